@@ -21,6 +21,7 @@ import type {
   ExperimentRunSummary,
   RunningExperiment,
 } from '../experiments/model/results.ts';
+import type { WhatIfProgress, WhatIfResult } from '../experiments/model/what-if.ts';
 import type { StudentSubmission } from '../exercises/model/results.ts';
 import type { ProtocolId } from '../consensus/protocols.ts';
 import type { GroupChoice } from '../formats/model/exchange-formats.ts';
@@ -39,7 +40,8 @@ export type ForkRequest = MethodParams<'forkRun'>;
 export type RerunRequest = MethodParams<'runAgain'>;
 export type RecordingLimitOptions = Pick<NewRunRequest, 'traceBytesMax'>;
 export type ProgramRequest = Pick<NewRunRequest, 'program'>;
-export type TimerOptions = Required<NonNullable<NewRunRequest['options']>>;
+export type ClusterOptions = NonNullable<NewRunRequest['options']>;
+type TimerOptions = Required<Pick<ClusterOptions, 'electionTimeoutMs' | 'heartbeatMs'>>;
 
 /** The id of a run, a UUIDv7. */
 export type RunId = string;
@@ -113,6 +115,7 @@ export interface TimerProfileSummary extends TimerOptions {
   /** False for a profile that menus leave out, unless it is the default of the selected system. */
   isListed: boolean;
   preVote?: boolean;
+  checkQuorum?: boolean;
 }
 
 /** The id of the system that consists of the lab's own nodes. */
@@ -263,8 +266,6 @@ interface ApiMethods {
    * line and column.
    */
   startOwnScenario: StartedRun;
-  /** Like `startOwnScenario`, but simulates the scenario. Returns when the run has ended. */
-  simulateScenario: { runId: RunId };
   /**
    * Starts one stage on the chosen program. Without `stage`, it runs the stages that have not passed, up to the first
    * failure, or all stages if all have passed. The `stages` stream reports the progress.
@@ -322,6 +323,10 @@ interface ApiMethods {
    * `runAgain` call then rejects.
    */
   cancelAgain: object;
+  /** Lists the results that are saved with a run, newest first: for each incident, the usual changes and the user's last. */
+  listWhatIfs: { results: WhatIfResult[] };
+  /** Simulates and saves the typical runs of a saved result, as it was and with the named change. */
+  openTypicalRuns: { baseline: RunId; changed: RunId };
   /** Returns a scenario that repeats the commands of a live or saved run. `name` is a suggested file name. */
   scenarioOfRun: { text: string; name: string };
   /** Stops the cluster and closes the trace. Returns when the trace is complete. */
@@ -463,6 +468,11 @@ interface ApiStreams {
    * Unsubscribing cancels the computation.
    */
   plan: { progress: PlanProgress } | { plan: Plan } | { problem: PlanProblem };
+  /**
+   * Computes the result of `quorum-lab what-if` for a finished run, and saves it with the run: the progress, and then
+   * the result or the reason why there is none. Unsubscribing cancels the computation.
+   */
+  whatIf: { progress: WhatIfProgress } | { result: WhatIfResult } | { reason: string };
   /**
    * Opens a range of a run with many Raft groups: the progress from 0 to 1, and then the run whose trace holds
    * that range. Unsubscribing cancels the simulation. If it fails, the stream ends with the reason.

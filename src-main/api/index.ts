@@ -92,6 +92,7 @@ export { formatEffectSize } from '../experiments/model/effect-size.ts';
 export * from '../experiments/model/results.ts';
 export { keepPlanScrapeLines } from '../experiments/model/scrape-lines.ts';
 export type * from '../experiments/model/plan.ts';
+export type * from '../experiments/model/what-if.ts';
 export * from '../experiments/model/plan-request.ts';
 export { planRequestSchema } from './plan-schema.ts';
 export * from '../experiments/figure/crop-figure.ts';

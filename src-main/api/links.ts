@@ -11,6 +11,7 @@ export const RUN_VIEW_NAMES = [
   'checks',
   'summary',
   'ranges',
+  'what-if',
   'compare',
   'query',
 ] as const;
@@ -46,6 +47,9 @@ export interface RunLocation {
   with?: string;
   alignA?: string;
   alignB?: string;
+  /** For the What if view, the number of the incident (0 for the whole run) and the name of the selected change. */
+  incident?: number;
+  change?: string;
   /** `first` checks the trace and goes to its first finding. */
   finding?: 'first';
 }
@@ -99,6 +103,8 @@ export function writeRunLocation(query: URLSearchParams, location: RunLocation):
   if (location.with !== undefined) query.set('with', location.with);
   if (alignA !== undefined) query.set('alignA', alignA);
   if (alignB !== undefined) query.set('alignB', alignB);
+  if (location.incident !== undefined) query.set('incident', String(location.incident));
+  if (location.change !== undefined) query.set('change', location.change);
   if (location.finding !== undefined) query.set('finding', location.finding);
 }
 
@@ -124,7 +130,15 @@ export function readRunLocation(query: URLSearchParams): RunLocation {
     const moment = query.get(name);
     if (moment !== null && moment.length <= SELECT_LENGTH_MAX) location[name] = moment;
   }
-  return location;
+  return { ...location, ...readWhatIfLocation(query) };
+}
+
+function readWhatIfLocation(query: URLSearchParams): RunLocation {
+  const [incident, change] = [query.get('incident') ?? '', query.get('change') ?? ''];
+  return {
+    ...(/^\d{1,9}$/.test(incident) && { incident: Number(incident) }),
+    ...(/^[a-z-]{1,64}$/.test(change) && { change }),
+  };
 }
 
 function nanosecondsIn(query: URLSearchParams, name: string): number | undefined {

@@ -1,5 +1,6 @@
 /** The contract between the three parts of a replay page: the packer, the loader and the window. */
 import type { TraceCheckResult } from '../checks/model/verdict.ts';
+import type { WhatIfResult } from '../experiments/model/what-if.ts';
 import type { QueryName } from '../trace/model/queries/queries.ts';
 import type { HelpPageSummary, RunSummary } from './contract.ts';
 
@@ -11,6 +12,7 @@ export interface ReplayContents {
   run: RunSummary;
   /** The result of checking the whole trace, or null if it was not checked. */
   check: TraceCheckResult | null;
+  whatIfs: WhatIfResult[];
   help: (HelpPageSummary & { markdown: string })[];
 }
 

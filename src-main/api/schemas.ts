@@ -102,6 +102,19 @@ const timers = {
   heartbeatMs: z.number().min(1, 'must be at least 1 ms').max(TIMEOUT_MS_MAX).optional(),
 };
 
+/** The options that the window can set. */
+const clusterOptions = z.strictObject({
+  ...timers,
+  preVote: z.boolean().optional(),
+  checkQuorum: z.boolean().optional(),
+});
+const clusterSize = z
+  .number()
+  .int()
+  .min(1, 'a cluster must have 1 to 9 nodes')
+  .max(9, 'a cluster must have 1 to 9 nodes');
+const incidentNumber = z.number().int().min(1);
+
 /** The settings of a rerun. Omitted settings keep their original values. */
 const again = {
   runId,
@@ -111,7 +124,7 @@ const again = {
   protocol: z.enum(PROTOCOL_IDS).optional(),
   profile: z.string().min(1).max(64).optional(),
   /** Overrides the options of the original run, or those of the new profile. */
-  options: z.strictObject({ ...timers, preVote: z.boolean().optional() }).optional(),
+  options: clusterOptions.optional(),
   seed,
 };
 
@@ -149,19 +162,15 @@ const methodSchemas = {
   listScenarios: nothing,
   listUnsupportedScenarios: z.strictObject({ system }),
   startRun: z.strictObject({
-    nodes: z
-      .number()
-      .int()
-      .min(1, 'a cluster must have 1 to 9 nodes')
-      .max(9, 'a cluster must have 1 to 9 nodes'),
+    nodes: clusterSize,
     /** Defaults to the lab's own nodes. */
     system: system.optional(),
     program,
     /** Defaults to Raft. */
     protocol: z.enum(PROTOCOL_IDS).optional(),
     profile: z.string().min(1).max(64),
-    /** Overrides the profile's timers. */
-    options: z.strictObject(timers).optional(),
+    /** Overrides the profile's options. */
+    options: clusterOptions.optional(),
     title: title.optional(),
     seed,
     /** The initial number of workload clients. */
@@ -171,6 +180,12 @@ const methodSchemas = {
   planAgain: z.strictObject(again),
   runAgain: z.strictObject({ ...again, ...recording }),
   cancelAgain: z.strictObject({ runId }),
+  listWhatIfs: z.strictObject({ runId }),
+  openTypicalRuns: z.strictObject({
+    runId,
+    incident: incidentNumber.nullable(),
+    change: z.string().regex(/^[a-z-]{1,64}$/),
+  }),
   scenarioOfRun: z.strictObject({ runId }),
   startScenario: z.strictObject({
     name: z.string().regex(/^(bugs\/|incidents\/|stages\/)?[a-z0-9-]{1,64}$/),
@@ -205,18 +220,11 @@ const methodSchemas = {
   }),
   pressOffer: z.strictObject({ runId, offer: exercise }),
   startOwnScenario: z.strictObject({ ...scenarioFile, ...scenarioRun }),
-  simulateScenario: z.strictObject(scenarioFile),
   /** Omitted settings keep their original values. */
   forkRun: z.strictObject({
     runId,
     atNs: ns,
-    options: z
-      .strictObject({
-        ...timers,
-        preVote: z.boolean().optional(),
-        checkQuorum: z.boolean().optional(),
-      })
-      .optional(),
+    options: clusterOptions.optional(),
     /** The seed for all random choices after the fork point. */
     seed,
     /** Whether a simulated fork still performs the original's later actions, such as faults. */
@@ -331,6 +339,20 @@ const streamSchemas = {
   transfers: nothing,
   experiments: nothing,
   plan: planRequestSchema,
+  whatIf: z.strictObject({
+    runId,
+    /** Defaults to the worst incident of server logs, and to the whole of a run that the lab recorded. */
+    incident: incidentNumber.optional(),
+    /** The user's own change, which is tried in place of the usual ones. */
+    change: z
+      .strictObject({
+        nodes: clusterSize.optional(),
+        protocol: again.protocol,
+        profile: again.profile,
+        options: again.options,
+      })
+      .optional(),
+  }),
   openRange: z.strictObject({ runId, group: z.number().int().min(0) }),
   /** `initial` is the initial value for an imported history, as EDN or plain text. */
   checkRun: z.strictObject({ runId, initial: z.string().max(65_536).optional() }),

@@ -19,6 +19,7 @@ export const COMMANDS: Readonly<Record<string, () => Promise<CommandRegistrar>>>
   fork: async () => (await import('./run/fork.ts')).addForkCommand,
   trace: async () => (await import('./traces/trace.ts')).addTraceCommand,
   diagnose: async () => (await import('./traces/diagnose.ts')).addDiagnoseCommand,
+  'what-if': async () => (await import('./experiments/what-if.ts')).addWhatIfCommand,
   report: async () => (await import('./traces/report.ts')).addReportCommand,
   check: async () => (await import('./traces/check.ts')).addCheckCommand,
   'check-history': async () => (await import('./traces/check-history.ts')).addCheckHistoryCommand,

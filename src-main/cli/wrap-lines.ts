@@ -26,3 +26,8 @@ export function wrapLines(text: string, width: number, linesMax: number = Infini
   }
   return line === '' ? lines : [...lines, line];
 }
+
+/** Breaks a text into lines. The first starts with `prefix`, and the others are indented as far. */
+export function wrapWithPrefix(text: string, prefix: string, width: number): string {
+  return prefix + wrapLines(text, width - prefix.length).join(`\n${' '.repeat(prefix.length)}`);
+}

@@ -3,7 +3,6 @@
  * browser server both use it.
  */
 import { v7 as uuid } from 'uuid';
-import { OWN_SYSTEM_ID } from '../api/contract.ts';
 import type { MethodName, MethodParams, MethodResult, RunId, StartedRun } from '../api/contract.ts';
 import { InvalidCallError, parseCall, parseSubscription, type ParsedCall } from '../api/schemas.ts';
 import { ChildProcessReaper } from '../processes/reaper.ts';
@@ -18,6 +17,7 @@ import { openDataRoot, type DataRoot } from './files/data-root.ts';
 import { ExerciseService } from './teaching/exercises.ts';
 import { GalleryService } from './teaching/gallery.ts';
 import { ExperimentService } from './experiments.ts';
+import { WhatIfService } from './what-if/what-if-service.ts';
 import { PlanService } from './plans.ts';
 import { forkRun } from './reruns/forks.ts';
 import { RequestRejectedError } from '../trace/model/commands/rejected-error.ts';
@@ -110,6 +110,7 @@ class DesktopLab implements AppBackend {
   readonly #incoming: FileOpener;
   readonly #sample: BundledSampleRun;
   readonly #experiments: ExperimentService;
+  readonly #whatIfs: WhatIfService;
   readonly #plans: PlanService;
   readonly #courses: ExercisePackStore;
   readonly #exercises: ExerciseService;
@@ -145,6 +146,9 @@ class DesktopLab implements AppBackend {
     const results = new StudentResultsStore(this.dataRoot.resultsFile, this.dataRoot.trash);
     this.#exercises = new ExerciseService(this.#runs, this.#courses, results);
     this.#reruns = new RerunManager(this.#runs, this.#reaper);
+    this.#whatIfs = new WhatIfService(this.#runs, this.#reruns, this.#reaper, (runId) =>
+      this.#exercises.assertFound(runId),
+    );
     this.#gallery = new GalleryService(this.#runs, this.#reruns);
     this.#transfers = new ImportExportManager(this.dataRoot, this.#reaper);
     this.#checks = new TraceCheckManager(this.#reaper);
@@ -217,9 +221,6 @@ class DesktopLab implements AppBackend {
       this.#start(await planScenario(name, asked, this.#program.find(asked.program))),
     startOwnScenario: async ({ file, text, ...asked }) =>
       this.#start(await planUserScenario(file, text, asked, this.#program.find(asked.program))),
-    simulateScenario: async ({ file, text }) => ({
-      runId: await this.#reruns.simulate(await planUserScenario(file, text, { system: OWN_SYSTEM_ID })),
-    }),
     runStages: (asked) => {
       this.#stages.run(asked);
       return {};
@@ -285,6 +286,8 @@ class DesktopLab implements AppBackend {
       this.#reruns.cancel(runId);
       return {};
     },
+    listWhatIfs: ({ runId }) => ({ results: this.#whatIfs.list(runId).map(({ result }) => result) }),
+    openTypicalRuns: (asked) => this.#whatIfs.openTypicalRuns(asked),
     scenarioOfRun: async ({ runId }) => {
       await this.#exercises.assertFound(runId);
       const title = this.#runs.title(runId);
@@ -462,6 +465,7 @@ class DesktopLab implements AppBackend {
       transfers: this.#transfers,
       experiments: this.#experiments,
       plans: this.#plans,
+      whatIfs: this.#whatIfs,
       reruns: this.#reruns,
       stages: this.#stages,
     };
@@ -496,6 +500,7 @@ class DesktopLab implements AppBackend {
       this.#sql.close(),
       this.#experiments.close(),
       this.#plans.close(),
+      this.#whatIfs.close(),
       this.#stages.stop(),
     ]);
     await this.#runs.live.close();

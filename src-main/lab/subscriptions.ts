@@ -10,6 +10,7 @@ import type { StageService } from './stages/stage-service.ts';
 import { SnapshotStream, type SnapshotThrottleFunction } from './stream.ts';
 import type { TraceCheckManager } from './traces/trace-checks.ts';
 import type { ImportExportManager } from './files/transfers.ts';
+import type { WhatIfService } from './what-if/what-if-service.ts';
 
 interface SubscriptionServices {
   readonly runs: RunManager;
@@ -18,6 +19,7 @@ interface SubscriptionServices {
   readonly experiments: ExperimentService;
   readonly plans: PlanService;
   readonly reruns: RerunManager;
+  readonly whatIfs: WhatIfService;
   readonly stages: StageService;
 }
 
@@ -31,7 +33,7 @@ interface UpdateSubscriber {
 
 /** Subscribes to a stream. Returns a function that unsubscribes. */
 export function subscribe(
-  { runs, checks, transfers, experiments, plans, reruns, stages }: SubscriptionServices,
+  { runs, checks, transfers, experiments, plans, reruns, whatIfs, stages }: SubscriptionServices,
   subscription: ParsedSubscription,
   subscriber: UpdateSubscriber,
 ): () => void {
@@ -44,6 +46,8 @@ export function subscribe(
       return follow<'experiments'>(subscriber, (emit) => experiments.watch(emit));
     case 'plan':
       return follow<'plan'>(subscriber, (emit) => plans.compute(subscription.params, emit));
+    case 'whatIf':
+      return follow<'whatIf'>(subscriber, (emit) => whatIfs.compute(subscription.params, emit));
     case 'openRange':
       return follow<'openRange'>(subscriber, (emit, end) => reruns.openRange(subscription.params, emit, end));
     case 'stages':

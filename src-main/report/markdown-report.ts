@@ -6,6 +6,7 @@ import {
   type WarningRow,
   type WarningTable,
 } from '../explain/summary-layout/warning-table.ts';
+import { layoutWhatIf } from '../explain/summary-layout/what-if-table.ts';
 import { listRemedies } from '../explain/remedies/list-remedies.ts';
 import type { Remedy } from '../explain/remedies/remedy.ts';
 import { getDecimalsForRows } from '../explain/wording/time.ts';
@@ -25,7 +26,7 @@ import {
   listDistinctRepeats,
 } from '../explain/findings/finding-groups.ts';
 import { describeFindingOrigin } from '../explain/findings/describe-findings.ts';
-import type { Incident, TraceInfo } from '../api/index.ts';
+import type { Incident, TraceInfo, WhatIfResult } from '../api/index.ts';
 import type { SourceLine } from '../trace/model/source-lines.ts';
 import { describeReportOrigin, type ReportData } from './report-data.ts';
 import type { ReportFinding } from './report-findings.ts';
@@ -48,6 +49,7 @@ export function renderMarkdownReport(data: ReportData<string>): string {
     ...summary.incidents.flatMap((incident) => renderIncident(incident, data)),
     ...listRemedies(summary.incidents).flatMap(renderRemedy),
     ...(warnings.isProminent ? [] : renderWarnings(warnings)),
+    ...(data.whatIfs ?? []).flatMap(renderWhatIf),
     ...section('Violations', renderFindings(data)),
     ...(verdict?.violations === 0 && findings.length === 0 && data.sections.has('findings')
       ? foldList(
@@ -105,6 +107,22 @@ function renderTable({ summary, info }: ReportData): string[] {
 
 function table(headings: readonly string[], rows: readonly (readonly string[])[]): string {
   return [headings, headings.map(() => '---'), ...rows].map((cells) => `| ${cells.join(' | ')} |`).join('\n');
+}
+
+function renderWhatIf(result: WhatIfResult): string[] {
+  const { title, headings, rows, remarks, assumptions } = layoutWhatIf(result);
+  return section(title, [
+    `**${escapeMarkdown(result.headline)}.** ${escapeMarkdown(result.summary.join(' '))}`,
+    table(
+      headings.map(escapeMarkdown),
+      rows.map((cells) => cells.map(escapeMarkdown)),
+    ),
+    ...remarks.flatMap((one) => [
+      `**${escapeMarkdown(one.title)}.** ${escapeMarkdown(one.sentences.join(' '))}`,
+      ...(one.flags === null ? [] : [fence(one.flags)]),
+    ]),
+    ...foldList('What the model assumes, and how accurate it is', [`${result.method}.`, ...assumptions]),
+  ]);
 }
 
 function renderWarnings({ rows, folds }: WarningTable): string[] {

@@ -23,6 +23,7 @@ interface ReplayPageInput {
   readonly info: TraceInfo;
   /** The result of checking that trace, or null if it was not checked. */
   readonly check: TraceCheckResult | null;
+  readonly whatIfs: ReplayContents['whatIfs'];
 }
 
 /**
@@ -30,12 +31,12 @@ interface ReplayPageInput {
  *
  * @throws ExchangeError if the page would be too large, or if the viewer has not been built.
  */
-export function renderReplayPage({ compactTrace, info, check }: ReplayPageInput): string {
+export function renderReplayPage({ compactTrace, info, check, whatIfs }: ReplayPageInput): string {
   const folder = getViewerFolder();
   const read = (name: string): Buffer => readFileSync(path.join(folder, name));
   const loader = read('loader.js');
   const windowScript = read('window.js');
-  const contents: ReplayContents = { run: summarizeRun(info), check, help: loadReplayHelp(folder) };
+  const contents: ReplayContents = { run: summarizeRun(info), check, whatIfs, help: loadReplayHelp(folder) };
   const parts: Record<ReplayPart, Uint8Array> = {
     style: gzipSync(read('window.css')),
     window: gzipSync(windowScript),

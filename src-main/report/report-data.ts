@@ -18,6 +18,7 @@ import type {
   RunVerdict,
   TraceInfo,
   TraceTotals,
+  WhatIfResult,
 } from '../api/index.ts';
 import { toRunVerdict } from '../checks/model/run-verdict.ts';
 import { formatUtcTime } from '../text/utc-time.ts';
@@ -28,6 +29,8 @@ interface ReportOptions {
   readonly sections: ReadonlySet<ReportSection>;
   /** True if the trace is a redacted copy. The report says so, and has no links, because the copy has a new id. */
   readonly redacted: boolean;
+  /** The answers to "What would have helped?" that are saved with the run. */
+  readonly whatIfs?: readonly WhatIfResult[];
 }
 
 export interface ReportBookmark<Picture> {

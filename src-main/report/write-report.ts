@@ -28,6 +28,7 @@ import {
 import type { ExportOutput } from '../formats/files/output-file.ts';
 import { getImportScratchFolder } from '../formats/files/partial-output.ts';
 import { copyTrace } from '../exchange/qlab/trace-copy.ts';
+import { readWhatIfs } from '../experiments/what-if/saved-what-ifs.ts';
 import { listProfiles } from '../scenarios/profile.ts';
 import { openTrace } from '../trace/reader/open.ts';
 import type { TraceQueryFunction } from '../api/index.ts';
@@ -134,7 +135,11 @@ async function render(
       ...pickMissingEventsFlag(info),
       summary: { ...toNodeIds(summary, names), displayNames },
     };
-    if (compactTrace) return { text: renderReplayPage({ compactTrace, info, check: result }), ...outcome };
+    // The results name members, and number the incidents of the whole run.
+    const saved = redact || range !== undefined ? [] : readWhatIfs(request.traceFile, original.runId);
+    const whatIfs = saved.map((one) => one.result);
+    if (compactTrace)
+      return { text: renderReplayPage({ compactTrace, info, check: result, whatIfs }), ...outcome };
     if (request.out === null) {
       const incident = sortWorstFirst(summary.incidents, info).find(
         ({ number }) => request.reproduce === 'worst' || request.reproduce === number,
@@ -145,7 +150,7 @@ async function render(
       return { text: '', ...outcome, reproduction: toNodeIds(reproduction, names) };
     }
     const context = { ask, summary, checked, madeAt: new Date().toISOString() };
-    const options = { sections: new Set(request.sections), redacted: redact };
+    const options = { sections: new Set(request.sections), redacted: redact, whatIfs: whatIfs.toReversed() };
     if (format === 'markdown') {
       const data = await gatherReportData(
         {

@@ -64,6 +64,12 @@ export function createRunHeader(plan: RunHeaderInput): RunHeader {
   };
 }
 
+/** Separates the protocol options in a run header from the planted bug and the names that are stored with them. */
+export function readRecordedOptions(stored: object): { options: ProtocolOptions; bug: string | undefined } {
+  const { bug, imported: _, ...options } = stored as ProtocolOptions & { bug?: string; imported?: object };
+  return { options, bug };
+}
+
 export const SEED_MAX = 2 ** 48;
 
 /** Returns a random seed, for runs that do not specify one. The tests fix it with `QUORUM_LAB_RUN_SEED`. */

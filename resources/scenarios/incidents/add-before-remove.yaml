@@ -61,6 +61,7 @@ notes:
 
 fix:
   title: Remove the dead member first
+  price: Until the new member has joined, the cluster survives no further failure.
   text: >-
     Without the dead member, the new one is the third voter, and the quorum stays at two. If it does not start,
     writes continue and the operator can remove it again.

@@ -69,6 +69,7 @@ notes:
 
 fix:
   title: Keep more entries in the log
+  price: The longer log needs more disk space.
   text: >-
     The leader keeps more entries than the clients write during one restore. The follower needs one more
     snapshot, because compacted entries do not come back, and then catches up from the log.

@@ -46,6 +46,7 @@ notes:
 
 fix:
   title: Store the index and the data atomically
+  price: An upgrade to a version with the fix.
   text: >-
     The applied index and the data are written in one transaction. After a crash, a member has either both or
     neither, and in the second case it applies the entry again from its log.

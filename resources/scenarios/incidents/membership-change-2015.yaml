@@ -48,6 +48,7 @@ notes:
 
 fix:
   title: Commit an entry before changing the membership
+  price: A new leader must commit one entry before it can change the membership.
   text: >-
     A new leader accepts a membership change only after it has committed an entry of its own term. A majority
     then has that entry, so a node with an uncommitted change from an older term can no longer win an election.

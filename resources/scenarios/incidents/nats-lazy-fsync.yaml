@@ -67,6 +67,7 @@ notes:
 
 fix:
   title: Sync before acknowledging
+  price: Each write waits for an fsync.
   text: >-
     Every node writes an entry to its disk before it acknowledges it. Any majority then contains a node that
     still has each committed entry, even after a power failure. In NATS, set sync_interval to always.

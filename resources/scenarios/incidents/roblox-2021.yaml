@@ -61,6 +61,7 @@ notes:
 
 fix:
   title: Transfer leadership to a fast node
+  price: An operator must notice the slow leader, and writes pause during the transfer.
   text: >-
     An operator moves leadership away from the slow node. A slow follower delays nothing, because the other
     nodes form a majority without it. This is a workaround: the disk is no faster.

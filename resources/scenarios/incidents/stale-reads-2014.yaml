@@ -40,6 +40,7 @@ notes:
 
 fix:
   title: Confirm the leadership before each read
+  price: Each read waits for one round trip to a quorum.
   text: >-
     With ReadIndex, the leader answers a read only after a majority has replied to a new round of heartbeats. An
     isolated leader gets no replies, so it cannot return an old value.

@@ -60,6 +60,7 @@ notes:
 
 fix:
   title: Step down when the disk stalls
+  price: A stall of the disk now costs an election.
   text: >-
     With `diskStallTimeoutMs`, a leader watches its own disk. When a write has taken 5 s, the leader steps down
     and stops its heartbeats, and the other nodes elect a leader. The outage is shorter, but not prevented.

@@ -10,7 +10,7 @@ import {
   listPlanColumns,
 } from '../../explain/plan/describe-plan.ts';
 import { formatTextTable } from '../output.ts';
-import { wrapLines } from '../wrap-lines.ts';
+import { wrapWithPrefix } from '../wrap-lines.ts';
 
 const WIDTH = 110;
 
@@ -76,8 +76,6 @@ function formatBullets(title: string, sentences: readonly string[]): string {
     : [title, ...sentences.map((sentence) => wrap(sentence, '  - '))].join('\n');
 }
 
-/** Breaks a text into lines. The first starts with `prefix`, and the others are indented as far. */
 function wrap(text: string, prefix: string): string {
-  const indent = ' '.repeat(prefix.length);
-  return prefix + wrapLines(text, WIDTH - prefix.length).join(`\n${indent}`);
+  return wrapWithPrefix(text, prefix, WIDTH);
 }

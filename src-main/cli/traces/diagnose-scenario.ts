@@ -66,22 +66,17 @@ export function formatScenarioOutcome(outcome: ScenarioOutcome): string {
     const about = outcome.incident === null ? '' : ` for incident ${outcome.incident}`;
     return wrapText(`No scenario was written${about}. ${outcome.reason}`).join('\n');
   }
-  const { file, incident, model, assumptions, settings } = outcome;
+  const { file, incident, model, assumptions } = outcome;
   const list = (sentences: readonly string[]): string[] =>
     sentences.flatMap((one) => wrapText(one, 4).map((line, at) => `${at === 0 ? '  - ' : '    '}${line}`));
-  const run = (flags = ''): string =>
-    `  ${formatCliCommand(`run ${quoteForShell(file)} --engine simulation --seed 1${flags}`)}`;
-  const { min, max } = settings.electionTimeoutMs;
   return [
     ...wrapText(`Wrote ${file}, a scenario for incident ${incident}.`),
     ...list(model),
     'It assumes:',
     ...list(assumptions),
     '',
-    'Run it, and then run it with another setting:',
-    run(),
-    run(` --option electionTimeoutMs.min=${min * 2} --option electionTimeoutMs.max=${max * 2}`),
-    ...(settings.preVote ? [] : [run(' --option preVote=true')]),
-    'Each run prints its elections. To see two runs side by side, open one in the window and choose Compare.',
+    'To run it once, and to find out which setting would have helped:',
+    `  ${formatCliCommand(`run ${quoteForShell(file)} --engine simulation --seed 1`)}`,
+    `  ${formatCliCommand(`what-if ${quoteForShell(file)}`)}`,
   ].join('\n');
 }

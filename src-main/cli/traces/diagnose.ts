@@ -1,17 +1,11 @@
 /** `quorum-lab diagnose`: says what went wrong in a run and why, from a trace or anything that can be imported. */
-import path from 'node:path';
 import type { Command } from 'commander';
 import { v7 as uuid } from 'uuid';
-import type { ImportedFile } from '../../formats/files/input-files.ts';
 import type { IncidentSummary } from '../../formats/model/incidents.ts';
 import type { Reproduction } from '../../formats/model/reproduction.ts';
-import { isTraceName } from '../../formats/model/exchange-formats.ts';
-import { describeSkippedFiles } from '../../formats/model/import-summary.ts';
-import type { ImportOutcome, ReportRequest } from '../../exchange/exchange-messages.ts';
+import type { ReportRequest } from '../../exchange/exchange-messages.ts';
 import { listRemedies } from '../../explain/remedies/list-remedies.ts';
-import { createScratchFolder } from '../../runtime/scratch.ts';
 import type { TraceInfo } from '../../trace/model/queries/queries.ts';
-import { findSqliteHeader, readFileHead } from '../../trace/reader/compressed-header.ts';
 import { startReport } from '../../trace-tasks/exchange-process.ts';
 import { createProgressPrinter, runHelperProcess } from '../helper-process.ts';
 import { print, printJson, UsageError } from '../output.ts';
@@ -23,7 +17,7 @@ import {
 } from './diagnose-scenario.ts';
 import { formatDiagnosis } from './format-diagnosis.ts';
 import { formatRemedies, offerRemedies } from './format-remedies.ts';
-import { addInputOptions, importFiles, type InputFlags } from './import-files.ts';
+import { addInputOptions, listInputNotes, withInputTrace, type InputFlags } from './import-files.ts';
 import { withPipedInputs } from './piped-inputs.ts';
 import { withTraceReader } from './trace-file.ts';
 import { MISSING_EVENTS_NOTE, pickMissingEventsFlag } from '../../trace/model/missing-events.ts';
@@ -38,7 +32,6 @@ interface Diagnosis {
   readonly summary: IncidentSummary;
   /** Not redacted. It only selects the layout. */
   readonly info: TraceInfo;
-  readonly imported?: ImportOutcome;
   readonly reproduction: Reproduction | undefined;
 }
 
@@ -67,7 +60,10 @@ async function diagnose(inputs: readonly string[], flags: DiagnoseFlags): Promis
   const { redact = false, json = false } = flags;
   const wanted = readScenarioFlags(flags);
   const { summary, info, imported, reproduction } = await withPipedInputs(inputs, (files) =>
-    summarizeInputs(files, flags, wanted?.incident),
+    withInputTrace(files, flags, async (file, outcome) => ({
+      ...(await summarize(file, redact, wanted?.incident)),
+      imported: outcome,
+    })),
   );
   const notes = imported === undefined ? [] : listInputNotes(imported, redact);
   if (info.isMissingEvents) notes.unshift(MISSING_EVENTS_NOTE);
@@ -87,34 +83,6 @@ async function diagnose(inputs: readonly string[], flags: DiagnoseFlags): Promis
   return scenario?.file === null ? 1 : 0;
 }
 
-async function summarizeInputs(
-  inputs: readonly ImportedFile[],
-  flags: DiagnoseFlags,
-  reproduce: ReportRequest['reproduce'],
-): Promise<Diagnosis> {
-  const redact = flags.redact === true;
-  const trace = inputs.map(({ file }) => file).find(isTrace);
-  if (trace !== undefined) {
-    if (inputs.length > 1) throw new UsageError(`${trace} is a trace. Diagnose it without other inputs.`);
-    if (flags.group !== undefined || flags.format !== 'auto')
-      throw new UsageError(`${trace} is a trace. Omit --group and --format, which apply only to an import.`);
-    return summarize(trace, redact, reproduce);
-  }
-  const scratch = createScratchFolder('diagnose');
-  try {
-    const out = path.join(scratch.folder, 'run.qlab');
-    const imported = await importFiles(inputs, out, flags);
-    return { ...(await summarize(out, redact, reproduce)), imported };
-  } finally {
-    scratch.remove();
-  }
-}
-
-function isTrace(file: string): boolean {
-  const head = readFileHead(file);
-  return isTraceName(file) || (head !== undefined && findSqliteHeader(head) !== undefined);
-}
-
 function summarize(file: string, redact: boolean, reproduce: ReportRequest['reproduce']): Promise<Diagnosis> {
   const request = {
     foreign: true,
@@ -131,22 +99,4 @@ function summarize(file: string, redact: boolean, reproduce: ReportRequest['repr
     );
     return { summary, reproduction, info: await reader.query('info', {}) };
   });
-}
-
-/** Says which parts of the input the diagnosis does not cover. */
-function listInputNotes({ groups, summary }: ImportOutcome, redact: boolean): string[] {
-  const others = groups?.listed.slice(1, 4).map(({ id }) => id) ?? [];
-  const choice = redact ? 'one' : groups?.listed[0]?.name;
-  return [
-    ...(groups && groups.count > 1
-      ? [
-          `The logs hold ${groups.count} Raft groups, and this is ${choice}. Choose another with --group${redact ? '' : `, such as ${others.join(', ')}`}.`,
-        ]
-      : []),
-    ...(summary === undefined || summary.skippedCount === 0
-      ? []
-      : redact || summary.skippedCount > 1
-        ? [`Skipped files: ${summary.skippedCount}. "trace import" says why.`]
-        : describeSkippedFiles(summary)),
-  ];
 }

@@ -1,13 +1,16 @@
-/** The flags and the import that `trace import` and `diagnose` share. */
+/** The flags and the import that `trace import`, `diagnose` and `what-if` share. */
 import path from 'node:path';
 import type { Command } from 'commander';
 import type { ImportOutcome } from '../../exchange/exchange-messages.ts';
 import type { ImportedFile } from '../../formats/files/input-files.ts';
-import { IMPORT_FORMATS } from '../../formats/model/exchange-formats.ts';
+import { IMPORT_FORMATS, isTraceName } from '../../formats/model/exchange-formats.ts';
+import { describeSkippedFiles } from '../../formats/model/import-summary.ts';
+import { createScratchFolder } from '../../runtime/scratch.ts';
+import { findSqliteHeader, readFileHead } from '../../trace/reader/compressed-header.ts';
 import { getAppVersion } from '../../runtime/version.ts';
 import { startImport } from '../../trace-tasks/exchange-process.ts';
 import { createProgressPrinter, runHelperProcess } from '../helper-process.ts';
-import { parseChoiceFlag } from '../output.ts';
+import { parseChoiceFlag, UsageError } from '../output.ts';
 
 export interface InputFlags {
   group?: string;
@@ -55,4 +58,49 @@ export async function importFiles(
     now: new Date().toISOString(),
   };
   return runHelperProcess((reaper) => startImport(options, reaper, createProgressPrinter()));
+}
+
+/** Calls `use` with the trace among the inputs, or with a temporary trace into which they are imported. */
+export async function withInputTrace<T>(
+  inputs: readonly ImportedFile[],
+  flags: InputFlags,
+  use: (file: string, imported?: ImportOutcome) => Promise<T>,
+): Promise<T> {
+  const trace = inputs.map(({ file }) => file).find(isTrace);
+  if (trace !== undefined) {
+    if (inputs.length > 1) throw new UsageError(`${trace} is a trace. Diagnose it without other inputs.`);
+    if (flags.group !== undefined || flags.format !== 'auto')
+      throw new UsageError(`${trace} is a trace. Omit --group and --format, which apply only to an import.`);
+    return use(trace);
+  }
+  const scratch = createScratchFolder('diagnose');
+  try {
+    const out = path.join(scratch.folder, 'run.qlab');
+    return await use(out, await importFiles(inputs, out, flags));
+  } finally {
+    scratch.remove();
+  }
+}
+
+function isTrace(file: string): boolean {
+  const head = readFileHead(file);
+  return isTraceName(file) || (head !== undefined && findSqliteHeader(head) !== undefined);
+}
+
+/** Says which parts of the input an answer does not cover. */
+export function listInputNotes({ groups, summary }: ImportOutcome, redact: boolean): string[] {
+  const others = groups?.listed.slice(1, 4).map(({ id }) => id) ?? [];
+  const choice = redact ? 'one' : groups?.listed[0]?.name;
+  return [
+    ...(groups && groups.count > 1
+      ? [
+          `The logs hold ${groups.count} Raft groups, and this is ${choice}. Choose another with --group${redact ? '' : `, such as ${others.join(', ')}`}.`,
+        ]
+      : []),
+    ...(summary === undefined || summary.skippedCount === 0
+      ? []
+      : redact || summary.skippedCount > 1
+        ? [`Skipped files: ${summary.skippedCount}. "trace import" says why.`]
+        : describeSkippedFiles(summary)),
+  ];
 }

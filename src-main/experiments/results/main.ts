@@ -1,10 +1,13 @@
-/** Entry point of the child process that reads experiment results, runs an experiment or computes a plan. */
+/** Entry point of the child process that reads experiment results, or runs an experiment, a plan or a What if. */
 import { availableParallelism, constants, setPriority } from 'node:os';
 import { connectToSupervisor } from '../../runtime/forked.ts';
 import { getErrorMessage } from '../../runtime/error-message.ts';
+import { createScratchFolder } from '../../runtime/scratch.ts';
 import type { PlanRequest } from '../model/plan-request.ts';
 import { computePlan } from '../plan/compute-plan.ts';
 import { PlanError } from '../plan/plan-error.ts';
+import { computeWhatIf } from '../what-if/compute-what-if.ts';
+import type { WhatIfRequest } from '../what-if/plan-experiment.ts';
 import { queryHandlers } from './query-handlers.ts';
 import type {
   MessageFromExperimentProcess,
@@ -65,6 +68,18 @@ function plan(request: PlanRequest): void {
   );
 }
 
+function compare(request: WhatIfRequest): void {
+  // The fix of a famous incident may run on real processes.
+  if (request.change !== 'fix') lowerPriority();
+  const { folder, remove } = createScratchFolder('what-if');
+  computeWhatIf(request, { folder, signal: ended.signal, progress: (at) => say({ kind: 'progress', ...at }) })
+    .finally(remove)
+    .then(
+      (saved) => leave(saved ? { kind: 'compared', saved } : { kind: 'ended' }),
+      (error: unknown) => leave({ kind: 'failed', error: getErrorMessage(error) }, 1),
+    );
+}
+
 function lowerPriority(): void {
   try {
     setPriority(constants.priority.PRIORITY_BELOW_NORMAL);
@@ -77,5 +92,6 @@ process.on('message', (message: MessageToExperimentProcess) => {
   if (message.kind === 'ask') void answer(message);
   else if (message.kind === 'run') run(message.root, message.order);
   else if (message.kind === 'plan') plan(message.request);
+  else if (message.kind === 'what-if') compare(message.request);
   else ended.abort();
 });

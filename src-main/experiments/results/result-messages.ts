@@ -13,6 +13,8 @@ import type {
   ElectionTimeoutRange,
   TrialEngine,
 } from '../model/results.ts';
+import type { WhatIfRequest } from '../what-if/plan-experiment.ts';
+import type { SavedWhatIf } from '../what-if/saved-what-ifs.ts';
 
 /** The parameters and the result type of each query. */
 export interface ResultsQueries {
@@ -59,6 +61,7 @@ export type MessageToExperimentProcess =
     }
   | { readonly kind: 'run'; readonly root: string; readonly order: ExperimentRequest }
   | { readonly kind: 'plan'; readonly request: PlanRequest }
+  | { readonly kind: 'what-if'; readonly request: WhatIfRequest }
   /** Stops the experiment. Completed trials are kept. */
   | { readonly kind: 'stop' };
 
@@ -74,5 +77,6 @@ export type MessageFromExperimentProcess =
     }
   | { readonly kind: 'planning'; readonly progress: PlanProgress }
   | { readonly kind: 'planned'; readonly result: { plan: Plan } | { problem: PlanProblem } }
+  | { readonly kind: 'compared'; readonly saved: SavedWhatIf }
   | { readonly kind: 'ended' }
   | { readonly kind: 'failed'; readonly error: string };

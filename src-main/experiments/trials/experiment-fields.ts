@@ -78,7 +78,7 @@ export const experimentFieldsSchema = z.strictObject({
   version: z.literal(1, 'this version of Quorum Lab supports only version 1 experiments'),
   title: z.string().trim().min(1).max(120),
   description: z.string().default(''),
-  /** The name of a built-in scenario, a path relative to this file, or an inline scenario. */
+  /** The name of a built-in scenario, a path relative to this file, an inline scenario, or a parameter that holds one. */
   scenario: z.union([z.string().min(1), anyRecord], {
     error:
       'expected the name of a built-in scenario, a file such as ./my.yaml, or a mapping with cluster and steps',
@@ -97,6 +97,8 @@ export const experimentFieldsSchema = z.strictObject({
   engine: z.enum(ENGINES, `the engine must be ${ENGINES.join(' or ')}`).default('simulation'),
   /** The measures to report. The first one is the primary measure. */
   measures: z.array(measureNameSchema).min(1, 'at least one measure is required').max(MEASURES_BY_ID.size),
+  /** Checks the safety rules in every trial, whatever the scenario expects. */
+  checkRules: z.boolean('expected true or false').optional(),
   /** The quantiles to report, in percent. */
   quantiles: z
     .array(z.number().gt(0, 'must be greater than 0').lt(100, 'must be less than 100'))

@@ -45,7 +45,7 @@ const OPTIONS_IN_ORDER = [
  * @param texts The scenario text of each grid point. Defaults to the experiment's own.
  */
 export function hashExperimentInputs(
-  { engine, seed, measures, points, disks }: Experiment,
+  { engine, seed, measures, points, disks, checkRules }: Experiment,
   texts: readonly string[] = points.map(({ text }) => text),
 ): string {
   const inputs = {
@@ -56,6 +56,7 @@ export function hashExperimentInputs(
     // Leave `disks` out if it has its default value, so that the hash matches results files written before
     // that field existed.
     ...(engine === 'process' && disks === 'memory' ? { disks } : {}),
+    ...(checkRules && { checkRules }),
   };
   return hashJson(inputs);
 }

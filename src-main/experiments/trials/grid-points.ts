@@ -27,6 +27,7 @@ import {
   expandGrid,
   countCombinations,
   PlaceholderResolver,
+  SINGLE_PLACEHOLDER_PATTERN,
   type ParameterCombination,
   type ParameterGrid,
   type ParameterLabel,
@@ -147,6 +148,8 @@ function baseOf(fields: ExperimentFields, folder: string | null, context: z.Refi
     const head = { format: 'quorum-lab/scenario', version: 1, title };
     return { value: over({ ...head, ...scenario }), path: ['scenario'] };
   }
+  if (SINGLE_PLACEHOLDER_PATTERN.test(scenario) && fields.with === undefined)
+    return { value: scenario, path: ['scenario'] };
   const isName = isBuiltInScenarioName(scenario);
   if (!isName && folder === null) {
     const message = `cannot load the scenario file "${scenario}"; include the scenario inline instead`;

@@ -46,7 +46,9 @@ export async function runProcessTrial(
       onStopping: () => noise.stop(),
       ...(signal === undefined ? {} : { signal }),
     };
-    const outcome = await (needsEvaluation(point) ? runScenario(run) : recordScenario(run));
+    const outcome = await (needsEvaluation(point) || experiment.checkRules
+      ? runScenario(run)
+      : recordScenario(run));
     if ('trace' in outcome && !outcome.trace.complete)
       throw new Error(
         `Trial ${key.number} cannot be measured, because its trace is incomplete. ${outcome.failure ?? ''}`,

@@ -4,6 +4,8 @@
  */
 import { mkdirSync } from 'node:fs';
 import path from 'node:path';
+import { IncrementalRunChecker } from '../../checks/live/run-checks.ts';
+import { readQuorums } from '../../trace/model/elections/quorums.ts';
 import { createScratchFolder } from '../../runtime/scratch.ts';
 import type { MultiGroupSimulation } from '../../simulation/groups/multi-group-simulation.ts';
 import { summarizeGroups } from '../../simulation/groups/summarize-groups.ts';
@@ -16,6 +18,7 @@ import { createInitialNodeIds } from '../../scenarios/language/names.ts';
 import { evaluateSimulatedRun, recordSimulatedScenario } from '../../scenarios/run-simulated.ts';
 import { VirtualTimeScenarioRun } from '../../scenarios/virtual-run.ts';
 import type { Experiment } from './experiment.ts';
+import { addRuleVerdicts } from './rule-checks.ts';
 import {
   createTrialHeader,
   getTrialGridPoint,
@@ -39,8 +42,9 @@ export async function runSimulatedTrial(
   scratch?: string,
 ): Promise<TrialResult> {
   const point = getTrialGridPoint(experiment, key);
-  const measuresTrace = point.scenario.cluster.groups === undefined && requiresTrace(experiment.measures);
-  if (!measuresTrace && !needsEvaluation(point)) return performTrial(experiment, key);
+  const needsTrace =
+    point.scenario.cluster.groups === undefined ? requiresTrace(experiment.measures) : experiment.checkRules;
+  if (!needsTrace && !needsEvaluation(point)) return performTrial(experiment, key);
   const { folder, remove } = createScratchFolder('trial', scratch);
   try {
     return await recordSimulatedTrial(experiment, key, path.join(folder, 'trial.qlab'), folder);
@@ -68,7 +72,10 @@ export async function recordSimulatedTrial(
       traceFile: file,
       onEvent: point.scenario.cluster.groups === undefined ? createFeed(collector) : undefined,
     });
-    const outcome = needsEvaluation(point) ? await evaluateSimulatedRun(recorded) : recorded.performed;
+    const outcome =
+      needsEvaluation(point) || experiment.checkRules
+        ? await evaluateSimulatedRun(recorded)
+        : recorded.performed;
     const { groups } = recorded.cluster;
     if (groups)
       return toTrialResult(
@@ -116,12 +123,25 @@ async function performTrial(experiment: Experiment, key: TrialKey): Promise<Tria
   const plan = planTrial(experiment, key);
   const collector = new MeasureCollector(experiment.measures, plan.options);
   const nodes = createInitialNodeIds(plan.scenario.cluster.nodes);
-  const staged = new VirtualTimeScenarioRun({ ...plan, nodes }, createFeed(collector));
+  const { protocol, options } = plan;
+  const facts = { protocol, clientSessions: options.clientSessions, quorums: readQuorums(options) };
+  const checker = experiment.checkRules ? new IncrementalRunChecker(facts) : undefined;
+  const feed = createFeed(collector);
+  const staged = new VirtualTimeScenarioRun({ ...plan, nodes }, (event) => {
+    feed(event);
+    if (checker?.wants(event)) checker.feed(event);
+  });
   staged.cluster.disableHash();
   const { performed } = await staged.perform();
   const { groups } = staged.cluster;
   const readings = groups
     ? readGroupMeasures(experiment.measures, groups, performed.failure)
     : collector.read(undefined, performed.failure);
-  return toTrialResult(experiment, key, performed, readings);
+  const result = toTrialResult(experiment, key, performed, readings);
+  if (checker === undefined) return result;
+  checker.finish();
+  return addRuleVerdicts(
+    result,
+    checker.standings.map(({ rule, verdict }) => ({ id: rule, verdict })),
+  );
 }

@@ -7,6 +7,7 @@ import type { ScenarioRunOptions } from '../../scenarios/run-scenario.ts';
 import type { Experiment } from './experiment.ts';
 import type { ExperimentGridPoint } from './grid-points.ts';
 import type { MachineTimingNoise } from './noise.ts';
+import { addRuleVerdicts } from './rule-checks.ts';
 
 /** Identifies one trial of one grid point (parameter combination) of an experiment. */
 export interface TrialKey {
@@ -83,7 +84,7 @@ export function toTrialResult(
 ): TrialResult {
   const { expectations, safety } =
     'met' in outcome ? { expectations: outcome.met, safety: undefined } : outcome;
-  return {
+  const result: TrialResult = {
     ...key,
     seed: getTrialSeed(experiment.seed, key),
     readings,
@@ -93,6 +94,7 @@ export function toTrialResult(
     noise: null,
     trace: null,
   };
+  return experiment.checkRules && 'rules' in outcome ? addRuleVerdicts(result, outcome.rules) : result;
 }
 
 /** Builds the run header for a trial's trace. */

@@ -12,6 +12,8 @@ export interface TimedFault {
   readonly atMs: number;
   readonly forMs: number;
   readonly writeMs: number;
+  /** True for a partition that is never healed. */
+  readonly isLasting: boolean;
 }
 
 interface ScenarioOutline extends Notes {
@@ -74,7 +76,10 @@ export function formatScenario(outline: ScenarioOutline): string {
 }
 
 /** Returns the steps that start and end a fault, each with its time. */
-function listActions({ type, node, atMs, forMs, writeMs }: TimedFault, at: number): [number, string][] {
+function listActions(
+  { type, node, atMs, forMs, writeMs, isLasting }: TimedFault,
+  at: number,
+): [number, string][] {
   const during = (start: string, end: string): [number, string][] => [
     [atMs, start],
     [atMs + forMs, end],
@@ -89,7 +94,10 @@ function listActions({ type, node, atMs, forMs, writeMs }: TimedFault, at: numbe
     case 'pause':
       return during(`pause: ${node}`, `resume: ${node}`);
     case 'isolate':
-      return during(`partition: { isolate: ${node} }, as: ${name}`, `heal: ${name}`);
+      return during(
+        `partition: { isolate: ${node} }, as: ${name}`,
+        isLasting ? 'say: The partition continues' : `heal: ${name}`,
+      );
     case 'slow-disk':
       return during(`slowDisk: { node: ${node}, write: ${writeMs}ms }, as: ${name}`, `heal: ${name}`);
   }

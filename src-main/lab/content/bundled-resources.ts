@@ -16,6 +16,7 @@ export function listProfileSummaries(): TimerProfileSummary[] {
     electionTimeoutMs: options.electionTimeoutMs,
     heartbeatMs: options.heartbeatMs,
     preVote: 'preVote' in options && options.preVote,
+    checkQuorum: 'checkQuorum' in options && options.checkQuorum,
   }));
 }
 

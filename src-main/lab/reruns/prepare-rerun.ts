@@ -18,7 +18,7 @@ import {
   describeIgnoredOptions,
 } from '../../scenarios/cluster-setup.ts';
 import { readReplaySource, type ReplaySource } from '../../scenarios/forking/fork-by-replay.ts';
-import { createRunHeader } from '../../scenarios/header.ts';
+import { createRunHeader, readRecordedOptions } from '../../scenarios/header.ts';
 import { findStepUnsupportedByProtocol } from '../../scenarios/language/unsupported-features.ts';
 import {
   applyOptionOverrides,
@@ -222,7 +222,7 @@ function takenOver(
 }
 
 function optionsIn({ options, protocol }: TraceInfo): { bug?: string; options: ProtocolOptions } {
-  const { bug, ...given } = options as ProtocolOptions & { readonly bug?: string };
+  const { bug, options: given } = readRecordedOptions(options);
   const resolved = getProtocol(protocol).options.resolve(given);
   return bug === undefined ? { options: resolved } : { bug, options: resolved };
 }

@@ -48,7 +48,7 @@ export async function createScenarioFromRecording(
     options: omitDefaultOptions(options, profile.options),
     ...(profile.protocol === readProfile(info.profile).protocol ? {} : { protocol: profile.protocol }),
     ...(system.adaptOptions === undefined ? {} : { system }),
-    events: await eventsOf(ask),
+    events: await loadScenarioEvents(ask),
   });
 }
 
@@ -62,7 +62,8 @@ export function toScenarioFileName(title: string | undefined): string {
   return `${name || 'run'}.yaml`;
 }
 
-async function eventsOf(ask: TraceQueryFunction): Promise<TraceEvent[]> {
+/** Loads the events from which a scenario is generated. */
+export async function loadScenarioEvents(ask: TraceQueryFunction): Promise<TraceEvent[]> {
   const found = new Map<string, TraceEvent>();
   for (let fromNs = 0; ;) {
     const { events } = await ask('events', {

@@ -28,6 +28,7 @@ import {
 } from './report-sections.ts';
 import { buildReportCss } from './report-style.ts';
 import { renderFold, renderListFold } from './report-table.ts';
+import { renderWhatIf } from './report-what-if.ts';
 
 export function renderReportPage(data: ReportData<TimelineImage>): string {
   const { info } = data;
@@ -52,7 +53,8 @@ export function renderReportPage(data: ReportData<TimelineImage>): string {
       </head>
       <body>
         <main>
-          ${renderOpening(data)} ${part('findings', renderChecksSection)}
+          ${renderOpening(data)} ${(data.whatIfs ?? []).map(renderWhatIf)}
+          ${part('findings', renderChecksSection)}
           ${renderListFold('unknowns', 'What could not be known', data.summary.unknowns)}
           ${part('elections', renderElectionsSection)} ${part('figures', renderMetricsSection)}
           ${part('latency', renderLatencySection)} ${part('faults', renderFaultsSection)}

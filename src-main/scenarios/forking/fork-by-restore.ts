@@ -13,7 +13,7 @@ import { getVocabulary } from '../../trace/model/protocols/protocols.ts';
 import type { TraceInfo } from '../../trace/model/queries/queries.ts';
 import type { WorkloadRequest } from '../../trace/model/commands/workload.ts';
 import type { RunHeader } from '../../trace/trace-messages.ts';
-import { createRunHeader } from '../header.ts';
+import { readRecordedOptions, createRunHeader } from '../header.ts';
 import { findOptionsProblem, applyOptionOverrides } from '../options.ts';
 import type { OptionOverrides } from '../options-schema.ts';
 import {
@@ -88,7 +88,7 @@ export async function prepareFork(
     );
   }
   if (atNs > info.durationNs) throw pastEndError(forkPoint);
-  const { bug = scheduledBug(info), ...recorded } = info.options as ProtocolOptions & { bug?: string };
+  const { bug = scheduledBug(info), options: recorded } = readRecordedOptions(info.options);
   const { protocol } = info;
   if (!isProtocolId(protocol))
     throw new ForkRejectedError(`The run "${info.title}" uses ${protocol}, which Quorum Lab cannot run.`);

@@ -1,7 +1,8 @@
 import path from 'node:path';
-import { getProtocol, type ProtocolOptions } from '../../consensus/protocols.ts';
+import { getProtocol } from '../../consensus/protocols.ts';
 import { PLANTED_BUGS } from '../../node/planted-bugs.ts';
 import type { RunHeader } from '../../trace/trace-messages.ts';
+import { readRecordedOptions } from '../header.ts';
 import type { SimulatedRunOptions } from '../run-simulated.ts';
 import { readStoredScenario } from '../scenario.ts';
 import { replacePlantedBug } from '../with-bug.ts';
@@ -15,7 +16,7 @@ export function planFromHeader(
   { header, file, forMs }: { readonly header: RunHeader; readonly file: string; readonly forMs?: number },
   source: string,
 ): SimulatedRunOptions {
-  const { bug: planted, ...recorded } = header.options as ProtocolOptions & { readonly bug?: string };
+  const { bug: planted, options: recorded } = readRecordedOptions(header.options);
   const bug = PLANTED_BUGS.find((known) => known === planted);
   return {
     scenario: replacePlantedBug(readStoredScenario(source, header.scenario ?? ''), bug ?? 'none'),

@@ -35,7 +35,7 @@ export async function selectGroup(
   if (!isDeepStrictEqual(readOverview(file), { ...original, selected: group }))
     throw new Error(
       'Simulating the run again gave different leaders or findings than the trace records, so nothing was saved. ' +
-        'Another version of Quorum Lab may have recorded the trace. Use “Run again” to get a new run in which every range opens.',
+        'Another version of Quorum Lab may have recorded the trace. Use “Run once” in What if to get a new run in which every range opens.',
     );
   return result;
 }

@@ -66,7 +66,12 @@ const entrySchema = variantSchema.extend({
   /** The name of a shipped scenario, or the fields of a scenario. */
   scenario: z.union([z.string().regex(/^(bugs\/)?[a-z0-9-]+$/), mapping]),
   /** The fix's overrides apply on top of the incident's. Its notes replace the incident's. */
-  fix: variantSchema.extend({ title, text: prose }),
+  fix: variantSchema.extend({
+    title,
+    text: prose,
+    /** What the fix costs, unless that follows from its timers, PreVote and CheckQuorum. */
+    price: prose.optional(),
+  }),
 });
 
 export interface IncidentEntry extends z.infer<typeof entrySchema> {

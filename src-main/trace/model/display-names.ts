@@ -60,6 +60,17 @@ export function readDisplayNames(options: object): DisplayNames {
   return names;
 }
 
+/** Adds the names of real members to the options of a run that models them, unless a name is another node's id. */
+export function attachDisplayNames<Options extends object>(
+  options: Options,
+  nodes: readonly NodeId[],
+  names: Readonly<Record<NodeId, string>>,
+): Options {
+  const renamed = Object.entries(names).filter(([node, name]) => node !== name);
+  if (renamed.length === 0 || renamed.some(([, name]) => nodes.includes(name))) return options;
+  return { ...options, imported: { displayNames: Object.fromEntries(renamed) } };
+}
+
 /** True if a text can stand for a node, and can be printed on one line. */
 export function isDisplayName(name: string): boolean {
   const isPrintable = /^\S(?:.*\S)?$/.test(name) && replaceUnprintable(name) === name;

@@ -1,0 +1,139 @@
+/** `quorum-lab what-if`: says which setting would have helped in an incident. */
+import { mkdirSync, writeFileSync } from 'node:fs';
+import path from 'node:path';
+import type { Command } from 'commander';
+import { NODES_MAX, NODES_MIN } from '../../cluster/cluster.ts';
+import { ResultsFileError } from '../../experiments/trials/results-file.ts';
+import { computeWhatIf } from '../../experiments/what-if/compute-what-if.ts';
+import { InvalidChangeError, NoModelError } from '../../experiments/what-if/incident-model.ts';
+import { DEFAULT_TRIALS } from '../../experiments/what-if/plan-experiment.ts';
+import type { ClusterChange } from '../../experiments/what-if/variants.ts';
+import { UnknownIncidentError } from '../../lab/what-if/model-run.ts';
+import { getErrorMessage } from '../../runtime/error-message.ts';
+import { createScratchFolder } from '../../runtime/scratch.ts';
+import { listProfileNames } from '../../scenarios/profile.ts';
+import { readMeasurableSystem } from '../../scenarios/system-setup.ts';
+import { createProgressReporter, runInterruptibly } from '../interruptible.ts';
+import { parseChoiceFlag, parseIntegerFlag, print, printJson, printProgress, UsageError } from '../output.ts';
+import { addProtocolOptionFlag, parseProtocolFlag, readOptionFlags } from '../run/option-flag.ts';
+import { addInputOptions, type InputFlags } from '../traces/import-files.ts';
+import { formatWhatIf } from './format-what-if.ts';
+import { modelInputs } from './what-if-inputs.ts';
+
+interface WhatIfFlags extends InputFlags {
+  incident?: string;
+  option?: string[];
+  nodes?: string;
+  profile?: string;
+  protocol?: string;
+  fix?: boolean;
+  system?: string;
+  trials?: string;
+  out?: string;
+  json?: boolean;
+}
+
+const TRIALS = { min: 2, max: 10_000 } as const;
+
+export function addWhatIfCommand(program: Command, finish: (code: number) => void): void {
+  const { simulation, process: real } = DEFAULT_TRIALS.changes;
+  const command = program
+    .command('what-if')
+    .description('Say which setting would have helped in an incident, and what it costs.')
+    .argument('<input...>', 'server logs, a trace, or the name or file of a scenario; - for standard input')
+    .option(
+      '--incident <n>',
+      'the incident that "diagnose" lists (default: the worst in logs, and all in a run)',
+    );
+  addProtocolOptionFlag(command, 'try this option instead of the usual changes')
+    .option('--nodes <count>', 'try this number of members')
+    .option('--profile <name>', 'try the timers and options of this profile')
+    .option('--protocol <name>', 'try this protocol')
+    .option('--fix', 'for a famous incident: try its own fix')
+    .option(
+      '--system <id>',
+      "run on real processes: an installed etcd, consul or nomad, or lab for the lab's nodes",
+    )
+    .option('--trials <count>', `the runs of each setting (default: ${simulation}, or ${real} with --system)`)
+    .option('--out <folder>', 'save the experiment, its trials and the answer');
+  addInputOptions(command)
+    .option('--json', 'print the answer as one JSON object')
+    .action(async (inputs: string[], flags: WhatIfFlags) => {
+      finish(await answer(inputs, flags).catch((error: unknown) => reportFailure(error, flags)));
+    });
+}
+
+/** Returns the exit code, which is 1 if the user interrupts. */
+async function answer(inputs: readonly string[], flags: WhatIfFlags): Promise<number> {
+  const own = readChange(flags);
+  if (flags.fix && (own ?? flags.incident) !== undefined)
+    throw new UsageError('--fix tries the fix of a whole famous incident. Remove it, or the other flags.');
+  const system = flags.system && readMeasurableSystem(flags.system).id;
+  const trials = parseOptional('--trials', flags.trials, TRIALS.min, TRIALS.max);
+  const incident = parseOptional('--incident', flags.incident, 1, 1_000_000);
+  const { model, notes, save } = await modelInputs(inputs, flags, { incident, isCustom: own !== undefined });
+  if (flags.fix && model.famous === null)
+    throw new UsageError('--fix needs a famous incident, such as incidents/cloudflare-2020.');
+  const scratch = createScratchFolder('what-if');
+  try {
+    const folder = flags.out === undefined ? scratch.folder : createFolder(flags.out);
+    const request = { model, change: flags.fix ? ('fix' as const) : own, system, trials };
+    const saved = await runInterruptibly((signal) =>
+      computeWhatIf(request, { folder, signal, progress: createProgressReporter() }),
+    );
+    if (saved === undefined) {
+      printProgress(`Interrupted.${flags.out === undefined ? '' : ' Run the same command again to resume.'}`);
+      return 1;
+    }
+    if (system === undefined) save?.(saved);
+    const result = { ...saved.result, summary: [...saved.result.summary, ...notes] };
+    const head = { format: 'quorum-lab/what-if-answer', version: 1 };
+    writeFileSync(path.join(folder, 'answer.json'), JSON.stringify({ ...head, ...result }, null, 2));
+    if (flags.json) printJson(result);
+    else print(formatWhatIf(result));
+    if (flags.out !== undefined)
+      printProgress(`Saved the experiment, its trials and the answer in ${folder}.`);
+    return 0;
+  } finally {
+    scratch.remove();
+  }
+}
+
+function reportFailure(error: unknown, { json }: WhatIfFlags): number {
+  if (error instanceof UnknownIncidentError)
+    throw new UsageError(`--incident: ${error.message} Choose a listed number, or omit --incident.`);
+  if (error instanceof InvalidChangeError || error instanceof ResultsFileError)
+    throw new UsageError(error.message, { cause: error });
+  if (!(error instanceof NoModelError)) throw error;
+  if (json) printJson({ reason: error.message, baseline: null, changes: [] });
+  else print(`The lab cannot say what would have helped. ${error.message}`);
+  return 1;
+}
+
+function readChange({ option, nodes, profile, protocol }: WhatIfFlags): ClusterChange | undefined {
+  if ((option ?? nodes ?? profile ?? protocol) === undefined) return undefined;
+  return {
+    options: readOptionFlags(option),
+    nodes: parseOptional('--nodes', nodes, NODES_MIN, NODES_MAX),
+    profile: profile && parseChoiceFlag('--profile', listProfileNames(), profile),
+    protocol: parseProtocolFlag(protocol),
+  };
+}
+
+function parseOptional(flag: string, text: string | undefined, min: number, max: number): number | undefined {
+  return text === undefined ? undefined : parseIntegerFlag(flag, text, min, max);
+}
+
+function createFolder(given: string): string {
+  try {
+    mkdirSync(given, { recursive: true });
+    return path.resolve(given);
+  } catch (error) {
+    throw new UsageError(
+      `--out: cannot create ${given} (${getErrorMessage(error)}). Choose another folder.`,
+      {
+        cause: error,
+      },
+    );
+  }
+}

@@ -1,0 +1,161 @@
+/** Chooses the scenario of a model, and writes the experiment that runs it with each change. */
+import { findIncidentEntry } from '../../scenarios/incidents/incident-entry.ts';
+import { loadBuiltInScenario } from '../../scenarios/scenario.ts';
+import { readMeasurableSystem } from '../../scenarios/system-setup.ts';
+import { explainMissingMeasure } from '../measures/measures.ts';
+import type { TrialEngine } from '../model/results.ts';
+import { parseExperiment, type Experiment } from '../trials/experiment.ts';
+import { runSimulatedTrial } from '../trials/simulated-trial.ts';
+import {
+  NEEDS_PROCESSES_REASON,
+  NoModelError,
+  type IncidentModel,
+  type ModelScenario,
+} from './incident-model.ts';
+import { awaitRecovery, prepareDraft } from './prepare-draft.ts';
+import { moveToSystem } from './real-system.ts';
+import { readDraft, toYaml, validateDraft } from './scenario-draft.ts';
+import {
+  createBaseline,
+  createVariant,
+  listVariants,
+  type ClusterChange,
+  type Variant,
+  type Variants,
+} from './variants.ts';
+
+export interface WhatIfRequest {
+  readonly model: IncidentModel;
+  /** The user's own change, or `fix` for the fix of a famous incident. By default, the usual changes. */
+  readonly change?: ClusterChange | 'fix' | undefined;
+  /** The system to run on real processes. By default, the runs are simulated. */
+  readonly system?: string | undefined;
+  readonly trials?: number | undefined;
+}
+
+export interface WhatIfPlan extends Variants {
+  /** Its grid points are the baseline and then the changes. */
+  readonly experiment: Experiment;
+  readonly text: string;
+  readonly assumptions: readonly string[];
+}
+
+/** The default number of runs of each setting. The runs of a fix are slower, because each is recorded and checked. */
+export const DEFAULT_TRIALS = {
+  changes: { simulation: 40, process: 6 },
+  fix: { simulation: 5, process: 2 },
+} as const;
+/** How long a run may take to recover after its last step, in the longest election timeouts of any setting. */
+const RECOVERY_TIMEOUTS = 5;
+/** The number of seeds on which a scenario is tried before it is preferred to the next one. */
+const PROBES = 2;
+
+/** @throws NoModelError or InvalidChangeError */
+export async function planExperiment(request: WhatIfRequest): Promise<WhatIfPlan> {
+  const { model, change } = request;
+  if (change === 'fix') return planFix(request);
+  for (const [at, scenario] of model.scenarios.entries()) {
+    const canProbe = validateDraft(readDraft(scenario.text)).engines.includes('simulation');
+    if (at === model.scenarios.length - 1 || !canProbe) return planChanges(scenario, request, change);
+    const simulated = planChanges(scenario, { model }, change);
+    if (await worksWithEveryChange(simulated, model)) return planChanges(scenario, request, change);
+  }
+  throw new NoModelError('The lab has no scenario for this incident.');
+}
+
+function planChanges(
+  scenario: ModelScenario,
+  { model, system, trials }: WhatIfRequest,
+  change: ClusterChange | undefined,
+): WhatIfPlan {
+  const { draft, assumptions } = prepareDraft(scenario, model, change);
+  const engine = system === undefined ? 'simulation' : 'process';
+  if (!validateDraft(draft).engines.includes(engine))
+    throw new NoModelError(
+      engine === 'simulation'
+        ? NEEDS_PROCESSES_REASON
+        : 'This scenario runs only in the simulation. Remove --system.',
+    );
+  const real = readMeasurableSystem(system);
+  const variants =
+    real.profile === undefined
+      ? listVariants(draft, model, change)
+      : moveToSystem(real, draft, model, change);
+  const finish = (one: Variant): Variant =>
+    model.isEndless ? one : { ...one, draft: awaitRecovery(one.draft, getRecoveryMs(variants)) };
+  const finished = {
+    ...variants,
+    baseline: finish(variants.baseline),
+    changes: variants.changes.map(finish),
+  };
+  return {
+    ...writeExperiment(finished, engine, trials ?? DEFAULT_TRIALS.changes[engine], true),
+    assumptions,
+  };
+}
+
+function getRecoveryMs({ baseline, changes }: Variants): number {
+  const timeouts = [baseline, ...changes].map(({ settings }) => settings.electionTimeoutMs.max);
+  return Math.ceil(RECOVERY_TIMEOUTS * Math.max(...timeouts));
+}
+
+function planFix({ model, system, trials }: WhatIfRequest): WhatIfPlan {
+  const entry = findIncidentEntry(model.famous ?? '')?.entry;
+  if (entry === undefined) throw new NoModelError('Only a famous incident has a fix of its own.');
+  const [failing, fixed] = [loadBuiltInScenario(entry.name), loadBuiltInScenario(entry.fixedName)];
+  const engine =
+    system === undefined && failing.scenario.engines.includes('simulation') ? 'simulation' : 'process';
+  const label = {
+    name: 'fix',
+    title: entry.fix.title,
+    subject: 'The fix',
+    detail: 'the fix',
+    price: entry.fix.price,
+  };
+  const variants = {
+    baseline: createBaseline(readDraft(failing.text), model),
+    changes: [createVariant(label, { draft: readDraft(fixed.text), names: {}, notes: [entry.fix.text] })],
+    skipped: [],
+  };
+  const planned = writeExperiment(variants, engine, trials ?? DEFAULT_TRIALS.fix[engine], false);
+  return { ...planned, assumptions: entry.model };
+}
+
+function writeExperiment(
+  variants: Variants,
+  engine: TrialEngine,
+  trials: number,
+  checkRules: boolean,
+): Omit<WhatIfPlan, 'assumptions'> {
+  const { baseline, changes } = variants;
+  const scenario = validateDraft(baseline.draft);
+  const text = toYaml({
+    format: 'quorum-lab/experiment',
+    version: 1,
+    title: `What if: ${scenario.title}`.slice(0, 120).toWellFormed(),
+    engine,
+    trials,
+    measures: ['unavailable', 'commitLatencyP99', 'leaderChanges'].filter(
+      (id) => explainMissingMeasure(id, scenario) === undefined,
+    ),
+    checkRules,
+    quantiles: trials < 10 ? [50] : [50, 90],
+    traces: 'none',
+    scenario: '<change>',
+    grid: { change: Object.fromEntries([baseline, ...changes].map(({ name, draft }) => [name, draft])) },
+  });
+  return { ...variants, text, experiment: parseExperiment('the experiment', text, null) };
+}
+
+/** A step that waits for an election, or expects one, fails or takes longer with a setting that prevents it. */
+async function worksWithEveryChange(plan: WhatIfPlan, { violatedRules }: IncidentModel): Promise<boolean> {
+  const recovery = `a commit within ${getRecoveryMs(plan)} ms`;
+  for (const point of plan.experiment.points.keys())
+    for (let number = 1; number <= PROBES; number++) {
+      const { failure, unmet, safety } = await runSimulatedTrial(plan.experiment, { point, number });
+      // A violation usually needs the exact order of the steps, which fixed times would lose.
+      if (safety === 'violated' && (point === 0 || violatedRules.length === 0)) return true;
+      if (failure !== null || unmet.some((text) => !text.startsWith(recovery))) return false;
+    }
+  return true;
+}

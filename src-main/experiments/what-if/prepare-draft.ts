@@ -1,0 +1,74 @@
+/** Prepares the scenario of an incident for many quick runs whose results can be compared. */
+import { resolveClusterSetup } from '../../scenarios/cluster-setup.ts';
+import { flattenSteps } from '../../scenarios/language/step.ts';
+import { getOperationTimeoutMs } from '../../scenarios/run-scenario.ts';
+import type { Scenario } from '../../scenarios/scenario.ts';
+import { isRecord } from '../../text/records.ts';
+import { ELECTION_OPTIONS } from './change-advice.ts';
+import type { IncidentModel, ModelScenario } from './incident-model.ts';
+import { mapSteps, readDraft, validateDraft, type ScenarioDraft } from './scenario-draft.ts';
+import type { ClusterChange } from './variants.ts';
+
+/** The load that replaces a heavier one. An outage hardly depends on the load, but the cost of a run does. */
+const LIGHT_LOAD = { perSecond: 20, clientsMin: 8 } as const;
+/** Matches the steps and options whose effect depends on the number of operations. */
+const LOAD_DEPENDENT =
+  /"(?:operations|rate|slow-apply|slow-restore)"|snapshot|acknowledged|"(?:entry|slot) \d/i;
+const SLOWING = /"(?:slow-disk|delay|regions|cpu-stall)"/;
+
+/** Removes the final expectations, which describe the incident as it was, and fixes the clients' behaviour. */
+export function prepareDraft(
+  { text, assumptions }: ModelScenario,
+  model: IncidentModel,
+  change: ClusterChange | undefined,
+): { draft: ScenarioDraft; assumptions: readonly string[] } {
+  const { expect: _, ...written } = readDraft(text);
+  const { system: __, ...cluster } = written.cluster;
+  const scenario = validateDraft({ ...written, cluster });
+  const patienceMs = getOperationTimeoutMs(resolveClusterSetup(scenario).options, scenario);
+  const draft: ScenarioDraft = { ...written, cluster, patience: `${patienceMs}ms` };
+  if (!canLightenLoad(scenario, model, change)) return { draft, assumptions };
+  const lighten = <Owner extends Readonly<Record<string, unknown>>>(owner: Owner): Owner => {
+    const { workload } = owner;
+    if (!isRecord(workload) || !workload['clients']) return owner;
+    const clients = Math.max(Number(workload['clients']), LIGHT_LOAD.clientsMin);
+    return { ...owner, workload: { ...workload, clients, perSecond: LIGHT_LOAD.perSecond } };
+  };
+  return {
+    draft: { ...lighten(draft), steps: mapSteps(draft.steps, lighten) },
+    assumptions: [
+      ...assumptions,
+      `Clients send ${LIGHT_LOAD.perSecond} operations per second in place of the original load.`,
+    ],
+  };
+}
+
+function canLightenLoad(
+  { workload, steps, bug, cluster }: Scenario,
+  { violatedRules }: IncidentModel,
+  change: ClusterChange | undefined,
+): boolean {
+  const rates = [workload, ...flattenSteps(steps).flatMap((step) => step.workload ?? [])]
+    .filter(({ clients }) => clients > 0)
+    .map(({ perSecond = workload.perSecond ?? Infinity }) => perSecond);
+  const text = JSON.stringify([steps, cluster.options]);
+  // A fixed rate can overload a slow cluster, and a violation may need many operations to show.
+  const mayOverload = rates.some(Number.isFinite) && SLOWING.test(text);
+  const mayViolate =
+    bug !== undefined ||
+    violatedRules.length > 0 ||
+    Object.keys(change?.options ?? {}).some((name) => !ELECTION_OPTIONS.includes(name));
+  return (
+    rates.some((rate) => rate > LIGHT_LOAD.perSecond) &&
+    !LOAD_DEPENDENT.test(text) &&
+    !mayOverload &&
+    !mayViolate
+  );
+}
+
+/** Lets a run continue until it commits again, so that its end does not cut short the outage of a slower setting. */
+export function awaitRecovery(draft: ScenarioDraft, withinMs: number): ScenarioDraft {
+  const { end, caption: _, ...timing } = draft.steps.at(-1) ?? {};
+  const recovery = { ...timing, expect: [{ commitWithin: `${withinMs}ms` }] };
+  return end === undefined ? draft : { ...draft, steps: [...draft.steps.slice(0, -1), recovery, { end }] };
+}

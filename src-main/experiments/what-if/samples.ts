@@ -1,0 +1,88 @@
+/** Turns the trials of one setting into the values of the compared measure. */
+import { median, quantile, sortAscending } from '../../runtime/quantile.ts';
+import { formatMilliseconds } from '../../text/time-format.ts';
+import { UNANSWERED_SHARE } from '../model/results.ts';
+import type { WhatIfMeasure, WhatIfRow } from '../model/what-if.ts';
+import { mean } from '../statistics/quantiles.ts';
+import { listViolatedRules } from '../trials/rule-checks.ts';
+import type { TrialResult } from '../trials/trial.ts';
+import { getSortedValuesIncludingTimeouts } from '../trials/values.ts';
+import { validateDraft } from './scenario-draft.ts';
+import type { Variant } from './variants.ts';
+
+export const MEASURES = {
+  unavailable: { id: 'unavailable', title: 'Time without writes', unit: 'ms' },
+  'write-latency': { id: 'write-latency', title: 'Write latency (p99)', unit: 'ms' },
+  violations: { id: 'violations', title: 'Runs that broke a rule', unit: 'runs' },
+  expectations: { id: 'expectations', title: 'Runs with the incident', unit: 'runs' },
+} as const satisfies Record<WhatIfMeasure['id'], WhatIfMeasure>;
+
+export interface Sample {
+  readonly variant: Variant;
+  readonly trials: readonly TrialResult[];
+}
+
+export function listReadings(trials: readonly TrialResult[], measure: string): number[] {
+  return [...getSortedValuesIncludingTimeouts(trials, measure)];
+}
+
+/** Summarizes the trials that have a value. */
+export function toRow({ variant, trials }: Sample, { id, unit }: WhatIfMeasure): WhatIfRow {
+  const { name, title, detail } = variant;
+  const patienceMs = validateDraft(variant.draft).patience ?? 0;
+  const runs = trials.flatMap((trial) => {
+    const value = readValue(trial, id, name === 'baseline', patienceMs);
+    return value === undefined ? [] : { seed: trial.seed, value: round(value) };
+  });
+  const values = runs.map(({ value }) => value);
+  const middle = median(values) ?? 0;
+  const failed = values.filter((value) => value > 0).length;
+  const typical = unit === 'runs' && name === 'baseline' ? Math.min(failed, 1) : middle;
+  const outages = sortAscending(listReadings(trials, 'unavailable'));
+  const getOutageMs = (share: number): number | null =>
+    outages.length === 0 ? null : round(quantile(outages, share));
+  return {
+    name,
+    title,
+    detail,
+    unavailableMs: { p50: getOutageMs(0.5), p90: getOutageMs(0.9) },
+    values,
+    value: unit === 'ms' || values.length === 0 ? middle : mean(values),
+    valueText:
+      values.length === 0
+        ? 'unknown'
+        : unit === 'ms'
+          ? formatMilliseconds(middle)
+          : `${failed} of ${values.length}`,
+    typicalSeed: runs.find(({ value }) => value === typical)?.seed ?? 1,
+  };
+}
+
+function readValue(
+  trial: TrialResult,
+  measure: WhatIfMeasure['id'],
+  isBaseline: boolean,
+  patienceMs: number,
+): number | undefined {
+  const isComplete = trial.failure === null;
+  const read = (id: string): number | undefined => (isComplete ? listReadings([trial], id)[0] : undefined);
+  switch (measure) {
+    case 'unavailable':
+      return read('unavailable');
+    case 'write-latency':
+      // Unanswered writes have no latency, so a setting that loses them must not look fast.
+      return (read(UNANSWERED_SHARE) ?? 0) > 0.01
+        ? Math.max(read('commitLatencyP99') ?? 0, patienceMs)
+        : read('commitLatencyP99');
+    case 'violations':
+      if (listViolatedRules(trial).length > 0) return 1;
+      return isComplete ? 0 : undefined;
+    case 'expectations':
+      // A famous incident expects its failure, and its fix expects the absence of that failure.
+      return Number((isComplete && trial.unmet.length === 0) === isBaseline);
+  }
+}
+
+function round(value: number): number {
+  return Math.round(value * 10) / 10;
+}

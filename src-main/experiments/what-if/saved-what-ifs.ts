@@ -1,0 +1,106 @@
+/** Stores the results of a run in a file next to its trace. */
+import { readFileSync } from 'node:fs';
+import path from 'node:path';
+import { z } from 'zod';
+import { writeFileAtomically } from '../../runtime/atomic-write.ts';
+import type { WhatIfResult } from '../model/what-if.ts';
+import type { IncidentModel } from './incident-model.ts';
+
+export interface SavedWhatIf {
+  readonly result: WhatIfResult;
+  /** The scenario of each row, so that any of its runs can be simulated again. */
+  readonly scenarios: readonly {
+    readonly name: string;
+    readonly text: string;
+    readonly names: IncidentModel['names'];
+  }[];
+}
+
+const HEAD = { format: 'quorum-lab/what-if', version: 1 } as const;
+
+const texts = z.array(z.string());
+const rowSchema = z.object({
+  name: z.string(),
+  title: z.string(),
+  detail: z.string(),
+  unavailableMs: z.object({ p50: z.number().nullable(), p90: z.number().nullable() }),
+  values: z.array(z.number()),
+  value: z.number(),
+  valueText: z.string(),
+  typicalSeed: z.int(),
+});
+const resultSchema = z.object({
+  incident: z.int().nullable(),
+  famous: z.string().nullable(),
+  isCustom: z.boolean(),
+  headline: z.string(),
+  summary: texts,
+  recommended: z.string().nullable(),
+  measure: z.object({
+    id: z.enum(['unavailable', 'write-latency', 'violations', 'expectations']),
+    title: z.string(),
+    unit: z.enum(['ms', 'runs']),
+  }),
+  observed: z.object({ ms: z.number(), isLowerBound: z.boolean() }).nullable(),
+  modelAgrees: z.boolean().nullable(),
+  baseline: rowSchema,
+  changes: z.array(
+    rowSchema.extend({
+      verdict: z.enum(['helps', 'same', 'hurts', 'unsafe']),
+      verdictText: z.string(),
+      price: z.string().nullable(),
+      notes: texts,
+      isWithinLimits: z.boolean(),
+      flags: z.string().nullable(),
+    }),
+  ),
+  skipped: z.array(z.object({ name: z.string(), title: z.string(), reason: z.string() })),
+  engine: z.enum(['simulation', 'process']),
+  trials: z.int(),
+  method: z.string(),
+  assumptions: texts,
+  settings: z.object({
+    nodes: z.int(),
+    protocol: z.string(),
+    profile: z.string(),
+    electionTimeoutMs: z.object({ min: z.number(), max: z.number() }),
+    heartbeatMs: z.number(),
+    preVote: z.boolean().nullable(),
+    checkQuorum: z.boolean().nullable(),
+  }),
+  members: texts,
+});
+const scenarioSchema = z.object({
+  name: z.string(),
+  text: z.string(),
+  names: z.record(z.string(), z.string()),
+});
+const fileSchema = z.object({
+  format: z.literal(HEAD.format),
+  version: z.literal(HEAD.version),
+  runId: z.string(),
+  saved: z.array(z.object({ result: resultSchema, scenarios: z.array(scenarioSchema) })),
+});
+
+function getFile(traceFile: string): string {
+  return path.join(path.dirname(traceFile), 'what-if.json');
+}
+
+/** Returns the results of a run, newest first. A file that cannot be read has none, and they are computed again. */
+export function readWhatIfs(traceFile: string, runId: string): SavedWhatIf[] {
+  try {
+    const stored = fileSchema.parse(JSON.parse(readFileSync(getFile(traceFile), 'utf8')));
+    return stored.runId === runId ? stored.saved : [];
+  } catch {
+    return [];
+  }
+}
+
+/** Each incident keeps one result of the usual changes, and one of the user's own change. */
+export function saveWhatIf(traceFile: string, runId: string, added: SavedWhatIf): void {
+  const { incident, isCustom } = added.result;
+  const others = readWhatIfs(traceFile, runId).filter(
+    ({ result }) => result.incident !== incident || result.isCustom !== isCustom,
+  );
+  writeFileAtomically(getFile(traceFile), JSON.stringify({ ...HEAD, runId, saved: [added, ...others] }));
+}

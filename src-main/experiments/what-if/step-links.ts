@@ -1,0 +1,51 @@
+/** Reads and replaces the nodes that a link fault lists by name. */
+import { isRecord } from '../../text/records.ts';
+import type { DraftStep } from './scenario-draft.ts';
+
+export type Link = readonly [from: string, to: string];
+
+/** Returns the name and the value of the step's action that has this field. */
+function findAction(step: DraftStep, field: string): [string, Record<string, unknown>] | undefined {
+  return Object.entries(step).find(
+    (entry): entry is [string, Record<string, unknown>] => isRecord(entry[1]) && field in entry[1],
+  );
+}
+
+/** Returns a field of the step's action, such as the `groups` of a partition. */
+export function readActionField<Value>(step: DraftStep, field: string): Value | undefined {
+  return findAction(step, field)?.[1][field] as Value | undefined;
+}
+
+/** Replaces a field of the step's action. A step without that field is returned as it is. */
+export function mapActionField<Value>(
+  step: DraftStep,
+  field: string,
+  replace: (value: Value) => Value,
+): DraftStep {
+  const [name, action] = findAction(step, field) ?? [];
+  return name && action ? { ...step, [name]: { ...action, [field]: replace(action[field] as Value) } } : step;
+}
+
+/** Returns the step's links, or none unless it names both ends of each. Other selectors fit a cluster of any size. */
+export function readLinks(step: DraftStep): Link[] {
+  const selectors = readActionField(step, 'links') ?? readActionField(step, 'on') ?? [];
+  const links = [selectors].flat().map((selector): Link[] => {
+    const [, both, from, to] = /^(between )?(n\d)(?: ?> ?| and )(n\d)$/.exec(String(selector).trim()) ?? [];
+    if (from === undefined || to === undefined) return [];
+    return [[from, to], ...(both ? [[to, from] as const] : [])];
+  });
+  return links.some((some) => some.length === 0) ? [] : links.flat();
+}
+
+export function mapLinks(step: DraftStep, replace: (links: readonly Link[]) => readonly Link[]): DraftStep {
+  const links = readLinks(step);
+  if (links.length === 0) return step;
+  const field = findAction(step, 'links') ? 'links' : 'on';
+  return mapActionField(step, field, () => replace(links).map((link) => link.join('>')));
+}
+
+/** Returns how many of the links that the step names or cuts lead to or from a node. */
+export function countAffectedLinks(step: DraftStep, node: string, size: number): number {
+  const group = readActionField<string[][]>(step, 'groups')?.find((one) => one.includes(node));
+  return group ? 2 * (size - group.length) : readLinks(step).filter((link) => link.includes(node)).length;
+}

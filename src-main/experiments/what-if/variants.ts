@@ -1,0 +1,216 @@
+/** Applies the usual changes, or the user's own, to the scenario of an incident. */
+import { NODES_MAX } from '../../cluster/cluster.ts';
+import type { ProtocolId, ProtocolOptions } from '../../consensus/protocols.ts';
+import { resolveClusterSetup } from '../../scenarios/cluster-setup.ts';
+import { deepMerge } from '../../scenarios/deep-merge.ts';
+import { flattenSteps } from '../../scenarios/language/step.ts';
+import type { OptionOverrides } from '../../scenarios/options-schema.ts';
+import { splitOptionsByProtocolSupport } from '../../scenarios/options.ts';
+import { formatInteger } from '../../text/amounts.ts';
+import { pluralize } from '../../text/words.ts';
+import { getProtocolName, isLeaderlessProtocol } from '../../trace/model/protocols/protocols.ts';
+import type { WhatIfResult, WhatIfSettings } from '../model/what-if.ts';
+import { VENDOR_LIMITS } from '../plan/vendor-limits.ts';
+import { InvalidChangeError, type IncidentModel } from './incident-model.ts';
+import { resizeCluster, type ResizedCluster } from './resize-cluster.ts';
+import { mapSteps, validateDraft, type DraftStep, type ScenarioDraft } from './scenario-draft.ts';
+import { MULTIPLIERS, usesMultiplier } from './system-settings.ts';
+
+export interface ClusterChange {
+  readonly nodes?: number | undefined;
+  readonly protocol?: ProtocolId | undefined;
+  readonly profile?: string | undefined;
+  readonly options?: OptionOverrides | undefined;
+}
+
+interface Label {
+  readonly name: string;
+  readonly title: string;
+  readonly detail: string;
+  /** The change as the subject of a sentence, such as `A longer election timeout`. */
+  readonly subject: string;
+  /** Set if the price does not follow from the settings. */
+  readonly price?: string | undefined;
+}
+
+/** The incident with one setting. */
+export interface Variant extends Label, ResizedCluster {
+  readonly settings: WhatIfSettings;
+  readonly options: ProtocolOptions;
+}
+
+export interface Variants {
+  readonly baseline: Variant;
+  /** From the cheapest change to the most expensive. */
+  readonly changes: readonly Variant[];
+  readonly skipped: WhatIfResult['skipped'];
+}
+
+/** A string in place of the change is the reason why it cannot be tried. */
+type UsualChange = Label & { readonly change: ClusterChange | string };
+
+const SIZE_WORDS = ['Three', 'Four', 'Five', 'Six', 'Seven', 'Eight', 'Nine'];
+
+/** @throws InvalidChangeError if the user's change cannot be applied. */
+export function listVariants(draft: ScenarioDraft, model: IncidentModel, own?: ClusterChange): Variants {
+  const baseline = createBaseline(draft, model);
+  if (own !== undefined) {
+    const label = {
+      name: 'custom',
+      title: 'Your change',
+      subject: 'Your change',
+      detail: describeChange(own),
+    };
+    return { baseline, changes: [applyChange(baseline, label, own)], skipped: [] };
+  }
+  const changes: Variant[] = [];
+  const skipped: WhatIfResult['skipped'][number][] = [];
+  for (const { change, ...label } of listUsualChanges(baseline.settings, model.system)) {
+    try {
+      if (typeof change === 'string') throw new InvalidChangeError(change);
+      changes.push(applyChange(baseline, label, change));
+    } catch (error) {
+      if (!(error instanceof InvalidChangeError)) throw error;
+      skipped.push({ name: label.name, title: label.title, reason: error.message });
+    }
+  }
+  return { baseline, changes, skipped };
+}
+
+export function createBaseline(draft: ScenarioDraft, { names }: IncidentModel): Variant {
+  const label = { name: 'baseline', title: 'As it was', subject: '', detail: '' };
+  const variant = createVariant(label, { draft, names, notes: [] });
+  const { nodes, electionTimeoutMs } = variant.settings;
+  return { ...variant, detail: `${pluralize(nodes, 'member')}, timeout ${formatMs(electionTimeoutMs.min)}` };
+}
+
+export function createVariant(label: Label, cluster: ResizedCluster): Variant {
+  const { protocol, profile, options } = resolveClusterSetup(validateDraft(cluster.draft));
+  const { electionTimeoutMs, heartbeatMs } = options;
+  const settings = {
+    nodes: cluster.draft.cluster.nodes,
+    protocol,
+    profile,
+    electionTimeoutMs,
+    heartbeatMs,
+    preVote: 'preVote' in options ? options.preVote : null,
+    checkQuorum: 'checkQuorum' in options ? options.checkQuorum : null,
+  };
+  return { ...label, ...cluster, settings, options };
+}
+
+function listUsualChanges(settings: WhatIfSettings, system: string | null): UsualChange[] {
+  const turnOn = (name: string, title: string, option: 'preVote' | 'checkQuorum'): UsualChange => ({
+    name,
+    title,
+    subject: title,
+    detail: 'on',
+    change:
+      settings[option] === false
+        ? { options: { [option]: true } }
+        : settings[option]
+          ? 'It was already on.'
+          : `${getProtocolName(settings.protocol)} does not have it.`,
+  });
+  // An even size tolerates no more failures than the odd size below it.
+  const added = settings.nodes % 2 === 0 ? 1 : 2;
+  const nodes = settings.nodes + added;
+  const title = `${SIZE_WORDS[nodes - 3] ?? 'More'} members`;
+  return [
+    turnOn('pre-vote', 'PreVote', 'preVote'),
+    turnOn('check-quorum', 'CheckQuorum', 'checkQuorum'),
+    scaleTimeout('Longer', 2, settings, system),
+    scaleTimeout('Shorter', 0.5, settings, system),
+    {
+      name: 'more-members',
+      title,
+      subject: title,
+      detail: added === 1 ? 'one more' : 'two more',
+      change: nodes > NODES_MAX ? `The lab runs at most ${NODES_MAX} members.` : { nodes },
+    },
+  ];
+}
+
+function scaleTimeout(
+  word: string,
+  factor: number,
+  { electionTimeoutMs: before, heartbeatMs, protocol }: WhatIfSettings,
+  system: string | null,
+): UsualChange {
+  const { min: lowest, max: highest, timeoutMs } = MULTIPLIERS;
+  const isMultiple = usesMultiplier(system) && before.min % timeoutMs === 0;
+  const min = isMultiple
+    ? timeoutMs * Math.min(Math.max(Math.floor((before.min * factor) / timeoutMs), lowest), highest)
+    : Math.round(before.min * factor);
+  const scale = (ms: number): number => Math.max(Math.floor((ms * min) / before.min), 1);
+  // etcd counts its timeout in whole heartbeats, and needs several of them.
+  const isTooSlow =
+    factor < 1 && (min < VENDOR_LIMITS.etcdTimeoutHeartbeats.value * heartbeatMs || min % heartbeatMs !== 0);
+  const heartbeat = (isMultiple || isTooSlow) && { heartbeatMs: scale(heartbeatMs) };
+  const obstacle = isLeaderlessProtocol(protocol)
+    ? `${getProtocolName(protocol)} has no elections.`
+    : min === before.min && `The system offers no ${word.toLowerCase()} timeout.`;
+  return {
+    name: `${word.toLowerCase()}-timeout`,
+    title: `${word} timeout`,
+    subject: `A ${word.toLowerCase()} election timeout`,
+    detail: `${formatMs(min)}${heartbeat ? `, heartbeat ${formatMs(heartbeat.heartbeatMs)}` : ''}`,
+    change: obstacle || { options: { electionTimeoutMs: { min, max: scale(before.max) }, ...heartbeat } },
+  };
+}
+
+function applyChange(baseline: Variant, label: Label, change: ClusterChange): Variant {
+  const { settings } = baseline;
+  const { nodes = settings.nodes, profile = settings.profile, options = {} } = change;
+  const protocol = change.protocol ?? (settings.protocol as ProtocolId);
+  const overridden = flattenSteps(validateDraft(baseline.draft).steps)
+    .flatMap((step) => Object.keys(step.options ?? {}))
+    .find((option) => option in options || profile !== settings.profile);
+  if (overridden !== undefined)
+    throw new InvalidChangeError(`The run itself sets ${overridden}, which would undo this change.`);
+  const { draft, names, notes } = resizeCluster(baseline.draft, baseline.names, nodes);
+  const kept = change.profile === undefined ? (draft.cluster.options ?? {}) : {};
+  const merged = deepMerge(splitOptionsByProtocolSupport(kept, protocol).known, options) as OptionOverrides;
+  const steps =
+    protocol === settings.protocol ? draft.steps : mapSteps(draft.steps, (one) => adaptStep(one, protocol));
+  return createVariant(label, {
+    draft: { ...draft, cluster: { ...draft.cluster, profile, protocol, options: merged }, steps },
+    names,
+    notes: [
+      ...notes,
+      ...(change.profile === undefined ? [] : ['The profile replaces all timers and options.']),
+    ],
+  });
+}
+
+/** Rewrites a step that chooses the leader for a protocol that has no transfers, or no leader. */
+function adaptStep(step: DraftStep, protocol: ProtocolId): DraftStep {
+  const { transfer, ...rest } = step;
+  const { at, after, campaign, wait } = step;
+  if (isLeaderlessProtocol(protocol) && ((transfer ?? campaign) !== undefined || wait === 'a leader'))
+    return { at, after, say: 'This protocol has no leader' };
+  return transfer === undefined || protocol === 'raft'
+    ? step
+    : { ...rest, campaign: transfer, refused: 'allowed' };
+}
+
+function describeChange({ nodes, protocol, profile, options = {} }: ClusterChange): string {
+  const { electionTimeoutMs: timeout, heartbeatMs, preVote, checkQuorum, ...others } = options;
+  return [
+    nodes !== undefined && pluralize(nodes, 'member'),
+    protocol !== undefined && getProtocolName(protocol),
+    profile !== undefined && `profile ${profile}`,
+    timeout &&
+      `timeout${timeout.min ? ` from ${formatMs(timeout.min)}` : ''}${timeout.max ? ` to ${formatMs(timeout.max)}` : ''}`,
+    heartbeatMs !== undefined && `heartbeat ${formatMs(heartbeatMs)}`,
+    preVote !== undefined && `PreVote ${preVote ? 'on' : 'off'}`,
+    checkQuorum !== undefined && `CheckQuorum ${checkQuorum ? 'on' : 'off'}`,
+    ...Object.entries(others).map(([name, value]) => `${name}=${JSON.stringify(value).replaceAll('"', '')}`),
+  ]
+    .filter(Boolean)
+    .join(', ');
+}
+
+function formatMs(ms: number): string {
+  return `${formatInteger(ms)} ms`;
+}

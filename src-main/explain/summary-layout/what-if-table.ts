@@ -1,0 +1,56 @@
+/** Lays out the answer to "What would have helped?" as text, for the command and the reports. */
+import type { WhatIfResult, WhatIfRow } from '../../api/index.ts';
+import { formatMilliseconds } from '../../text/time-format.ts';
+
+interface WhatIfLayout {
+  readonly title: string;
+  readonly headings: readonly string[];
+  readonly rows: readonly (readonly string[])[];
+  /** The price, the notes and the flags of each change that has any. */
+  readonly remarks: readonly { title: string; sentences: readonly string[]; flags: string | null }[];
+  /** The heading of `assumptions`. */
+  readonly method: string;
+  readonly assumptions: readonly string[];
+}
+
+export function layoutWhatIf(result: WhatIfResult): WhatIfLayout {
+  const { measure, baseline, changes, skipped } = result;
+  const isTime = measure.unit === 'ms';
+  const formatRange = (values: readonly number[]): string =>
+    values.length === 0
+      ? ''
+      : [...new Set([Math.min(...values), Math.max(...values)].map((ms) => formatMilliseconds(ms)))].join(
+          ' to ',
+        );
+  const toCells = ({ title, detail, valueText, values }: WhatIfRow, verdict: string): string[] => [
+    `${title} (${detail})`,
+    valueText,
+    ...(isTime ? [formatRange(values)] : []),
+    verdict,
+  ];
+  return {
+    title: `${result.isCustom ? 'Would another setting have helped' : 'What would have helped'}${result.incident === null ? '' : ` in incident ${result.incident}`}?`,
+    headings: ['Change', ...(isTime ? [`${measure.title}, median`, 'All runs'] : [measure.title]), 'Verdict'],
+    rows: [
+      toCells(baseline, ''),
+      ...changes.map((one) =>
+        toCells(
+          one,
+          one.verdict === 'helps' && !one.isWithinLimits ? 'Helps, not recommended' : one.verdictText,
+        ),
+      ),
+    ],
+    remarks: changes
+      .map(({ title, price, notes, flags }) => ({
+        title,
+        sentences: [...(price === null ? [] : [`Its price: ${price}`]), ...notes],
+        flags,
+      }))
+      .filter(({ sentences }) => sentences.length > 0),
+    method: `${result.method}. What the model assumes, and how accurate it is`,
+    assumptions: [
+      ...result.assumptions,
+      ...skipped.map(({ title, reason }) => `${title} has no verdict. ${reason}`),
+    ],
+  };
+}

@@ -1,0 +1,166 @@
+/** Makes the model of an incident in a trace, for the window and for `what-if`. */
+import { getImportFormat, hasServerClocks } from '../../api/index.ts';
+import type { Incident, TraceInfo, TraceQueryFunction } from '../../api/index.ts';
+import { isSafetyRule } from '../../experiments/trials/rule-checks.ts';
+import { NoModelError, type IncidentModel } from '../../experiments/what-if/incident-model.ts';
+import { formatRuleNames } from '../../experiments/what-if/judge-change.ts';
+import { modelIncident } from '../../explain/reproduction/reproduce-incident.ts';
+import { formatCause, sortWorstFirst } from '../../explain/summary-layout/incident-table.ts';
+import { loadIncidents, type RunIncidents } from '../../explain/summary/load-incidents.ts';
+import { composeIncidentScenario } from '../../scenarios/incidents/compose-scenario.ts';
+import { listIncidentEntries, type IncidentEntry } from '../../scenarios/incidents/incident-entry.ts';
+import { listProfiles } from '../../scenarios/profile.ts';
+import { pluralize } from '../../text/words.ts';
+import { isUserProgram } from '../../trace/model/coverage/run-system.ts';
+import { readDisplayNames, withDisplayNames } from '../../trace/model/display-names.ts';
+import { sumDurationsNs } from '../../trace/model/outages/outage-tracker.ts';
+import { loadObservedDelays } from './observed-delays.ts';
+import { listRecordedScenarios } from './recorded-scenarios.ts';
+
+/** The run has no incident with the requested number. */
+export class UnknownIncidentError extends NoModelError {}
+
+export interface ModelRequest {
+  readonly incident?: number | undefined;
+  /** True if the model must suit any timeout, and not only half and twice the original one. */
+  readonly isCustom: boolean;
+  /** True if the trace is one simulation of a scenario, and the question is about that scenario. */
+  readonly isScenario?: boolean;
+}
+
+export const MANY_GROUPS_REASON =
+  'A cluster with many Raft groups takes too long to simulate with every change. Write an experiment with the measure unavailable instead.';
+export const OWN_PROGRAM_REASON = 'The lab cannot simulate your own program, or change its settings.';
+const SLOWING_FAULTS = new Set(['slow-disk', 'delay', 'rate', 'loss', 'reorder', 'cpu-stall', 'slow-apply']);
+
+/** @throws NoModelError */
+export async function modelRun(askById: TraceQueryFunction, request: ModelRequest): Promise<IncidentModel> {
+  const info = await askById('info', {});
+  const obstacle = findObstacle(info);
+  if (obstacle !== undefined) throw new NoModelError(obstacle);
+  const ask = withDisplayNames(askById, readDisplayNames(info.options));
+  const loaded = await loadIncidents(ask);
+  const chosen = loaded.incidents.find(({ number }) => number === request.incident);
+  if (request.incident !== undefined && chosen === undefined)
+    throw new UnknownIncidentError(
+      `The diagnosis has ${pluralize(loaded.count, 'incident')}, and does not list incident ${request.incident}.`,
+    );
+  const delays = await loadObservedDelays(ask, loaded.run);
+  const model = hasServerClocks(info.coverage)
+    ? await modelLogs(ask, loaded, chosen ?? sortWorstFirst(loaded.incidents, info)[0], request)
+    : await modelRecording(askById, info, loaded, chosen, request);
+  return { ...model, delays };
+}
+
+function findObstacle(info: TraceInfo): string | undefined {
+  if (hasServerClocks(info.coverage)) return undefined;
+  if (getImportFormat(info.options) !== undefined)
+    return 'This import does not show the cluster’s settings and faults. Use the logs of its servers.';
+  if (info.groups !== undefined) return MANY_GROUPS_REASON;
+  if (isUserProgram(info.system)) return OWN_PROGRAM_REASON;
+  if (info.profile === 'simulation')
+    return 'This run follows a random schedule, whose faults cannot be repeated with other settings.';
+  return undefined;
+}
+
+async function modelLogs(
+  ask: TraceQueryFunction,
+  { run, incidents }: RunIncidents,
+  incident: Incident | undefined,
+  { isCustom }: ModelRequest,
+): Promise<Omit<IncidentModel, 'delays'>> {
+  if (incident === undefined) throw new NoModelError('The logs show no incident.');
+  const profiles = listProfiles().map(({ name, title, options }) => ({ name, title, ...options }));
+  const found = await modelIncident(ask, run, incident, profiles, { usesNames: true, isBrief: !isCustom });
+  if ('reason' in found) throw new NoModelError(found.reason);
+  const { text, model, assumptions, nodes } = found.scenario;
+  const included = [incident, ...incidents.filter(found.includes)];
+  const outages = included.flatMap(({ outage }) => outage?.ms ?? []);
+  const later = included
+    .slice(1)
+    .map(({ number }) => ` The same fault caused incident ${number}, which is included.`);
+  return {
+    source: 'logs',
+    incident: incident.number,
+    scenarios: [{ text, assumptions: [...model, ...assumptions] }],
+    famous: null,
+    system: found.system,
+    names: Object.fromEntries(nodes.flatMap(({ node, server }) => (server === null ? [] : [[node, server]]))),
+    description: describeIncident(incident) + later.slice(0, 3).join(''),
+    cause: incident.causes[0]?.kind ?? null,
+    // Logs show only the time without a leader, from when a member noticed it.
+    observed: outages.length === 0 ? null : { ms: outages.reduce((a, b) => a + b), isLowerBound: true },
+    skippedMs: found.skippedMs,
+    isEndless: false,
+    isSlowdown: incident.kind === 'slow-syncs' && outages.length === 0,
+    violatedRules: [],
+  };
+}
+
+async function modelRecording(
+  ask: TraceQueryFunction,
+  info: TraceInfo,
+  { incidents, count }: RunIncidents,
+  asked: Incident | undefined,
+  { isScenario = false, isCustom }: ModelRequest,
+): Promise<Omit<IncidentModel, 'delays'>> {
+  const famous = findFamousIncident(info.scenario);
+  const { outages: all } = await ask('outages', {});
+  const { findings } = await ask('findings', {});
+  const slowdowns = incidents.filter(({ faults }) => faults.some(({ type }) => SLOWING_FAULTS.has(type)));
+  const getWaitMs = ({ clients }: Incident): number => clients?.longestWaitMs ?? 0;
+  // The latency measure begins at the last fault, so a run without an outage is reduced to its worst slowdown.
+  const isReduced = all.length === 0 && findings.length === 0 && count > 1 && famous === undefined;
+  const only =
+    asked ?? (isReduced ? slowdowns.toSorted((a, b) => getWaitMs(b) - getWaitMs(a))[0] : undefined);
+  const worst = only ?? sortWorstFirst(incidents, info)[0];
+  const recorded = await listRecordedScenarios(ask, info, count > 1 ? only : undefined, incidents, isCustom);
+  const { written, timed, fromNs, toNs } = recorded;
+  const outages = all.filter((one) => one.fromNs >= fromNs && one.fromNs < toNs);
+  const violations = findings.filter(({ rule, atNs }) => isSafetyRule(rule) && atNs >= fromNs && atNs < toNs);
+  const violatedRules = [...new Set(violations.map(({ rule }) => rule))];
+  if (worst === undefined && violatedRules.length === 0)
+    throw new NoModelError('This run has no fault, outage or violation, so there is nothing to improve.');
+  const isEndless = outages.some((one) => one.toNs === null);
+  const ms = sumDurationsNs(outages, info.durationNs) / 1e6;
+  const prefersWritten = isScenario || violatedRules.length > 0;
+  const several = only === undefined && count > 1 ? `All ${count} incidents are included. The worst: ` : '';
+  const what =
+    worst && violatedRules.length === 0
+      ? `${several}${describeIncident(worst)}`
+      : `The run violated ${formatRuleNames(violatedRules)}.`;
+  return {
+    source: isScenario ? 'scenario' : 'trace',
+    incident: only?.number ?? null,
+    scenarios: (prefersWritten ? [written, timed] : [timed, written]).filter((one) => one !== undefined),
+    famous: famous?.name ?? null,
+    system: info.system?.id ?? findSystemOfProfile(info),
+    names: Object.fromEntries(readDisplayNames(info.options)),
+    description: famous?.mechanism ?? (isScenario ? `With seed ${info.seed}: ${what}` : what),
+    cause: worst?.causes[0]?.kind ?? null,
+    observed: isScenario ? null : { ms, isLowerBound: isEndless },
+    skippedMs: recorded.getSkippedMs(outages),
+    isEndless,
+    isSlowdown: outages.length === 0 && worst !== undefined && slowdowns.includes(worst),
+    violatedRules,
+  };
+}
+
+function describeIncident({ row, why }: Incident): string {
+  return why.isRepetition ? row.what : `${formatCause(why)}. ${row.what}`;
+}
+
+/** Returns the famous incident that has exactly this scenario. */
+function findFamousIncident(scenario: string | null): IncidentEntry | undefined {
+  if (!scenario?.includes('group: Incidents')) return undefined;
+  return listIncidentEntries().find(
+    (entry) => composeIncidentScenario({ entry, isFixed: false }) === scenario,
+  );
+}
+
+/** Returns the real system that a profile imitates, if any. */
+function findSystemOfProfile({ profile, protocol }: TraceInfo): string | null {
+  return protocol !== 'raft' || /^(raft-paper|workshop)/.test(profile)
+    ? null
+    : profile.replace('-documented', '');
+}

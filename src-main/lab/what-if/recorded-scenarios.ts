@@ -1,0 +1,104 @@
+/** Makes the scenarios that repeat a run of the lab, or one of its incidents, in the simulation. */
+import type { Incident, Nanoseconds, TraceInfo, TraceQueryFunction } from '../../api/index.ts';
+import { parseProtocolId } from '../../consensus/protocols.ts';
+import { DEFAULT_BEHAVIOUR_OPTIONS } from '../../consensus/raft/behaviour-options.ts';
+import { NoModelError, type ModelScenario } from '../../experiments/what-if/incident-model.ts';
+import { readDraft, toYaml, type ScenarioDraft } from '../../experiments/what-if/scenario-draft.ts';
+import { getErrorMessage } from '../../runtime/error-message.ts';
+import { generateScenarioFromRun } from '../../scenarios/generate-scenario.ts';
+import { readRecordedOptions } from '../../scenarios/header.ts';
+import { omitDefaultOptions } from '../../scenarios/options.ts';
+import { readProfile } from '../../scenarios/profile.ts';
+import { scenarioSchema } from '../../scenarios/scenario.ts';
+import { loadScenarioEvents } from '../reruns/recorded-scenario.ts';
+import { excerptRun, type RunExcerpt } from './run-excerpt.ts';
+
+interface RecordedScenarios extends Pick<RunExcerpt, 'getSkippedMs'> {
+  /** The run's own scenario, if that describes all that happened. */
+  readonly written: ModelScenario | undefined;
+  /** The run's commands at their recorded times. */
+  readonly timed: ModelScenario | undefined;
+  /** The part of the run that the scenarios repeat. */
+  readonly fromNs: Nanoseconds;
+  readonly toNs: Nanoseconds;
+}
+
+const TIMED =
+  'Each fault begins and ends at its recorded time. Before a fault, the member that led then receives the leadership, so that the fault keeps its role.';
+
+/** @throws NoModelError if neither scenario can be made. */
+export async function listRecordedScenarios(
+  ask: TraceQueryFunction,
+  info: TraceInfo,
+  only: Incident | undefined,
+  incidents: readonly Incident[],
+  suitsAnyTimeout: boolean,
+): Promise<RecordedScenarios> {
+  const events = await loadScenarioEvents(ask);
+  const getStartNs = ({ atNs, faults }: Incident): number =>
+    Math.min(atNs, ...faults.map((one) => one.fromNs));
+  const next =
+    only && incidents.find((one) => one.number > only.number && one.atNs >= (only.toNs ?? Infinity));
+  const [{ faults }, { outages }] = [await ask('faults', {}), await ask('outages', {})];
+  const range = { fromNs: only ? getStartNs(only) : 0, toNs: next ? getStartNs(next) : Infinity };
+  try {
+    const protocol = parseProtocolId(info.protocol);
+    const { bug, options: recorded } = readRecordedOptions(info.options);
+    // A run from before the behaviour options existed must not get them from today's profile.
+    const behaviour = protocol === 'raft' && info.system === undefined ? DEFAULT_BEHAVIOUR_OPTIONS : {};
+    const options = omitDefaultOptions(
+      { ...behaviour, ...recorded },
+      readProfile(info.profile, protocol).options,
+    );
+    const timeoutNs = suitsAnyTimeout ? Infinity : recorded.electionTimeoutMs.max * 1e6;
+    const excerpt = excerptRun({ events, faults, outages, durationNs: info.durationNs }, range, timeoutNs);
+    const stored = scenarioSchema.safeParse(readDraft(info.scenario ?? '')).success
+      ? readDraft(info.scenario ?? '')
+      : undefined;
+    const complete = (draft: ScenarioDraft): ScenarioDraft => ({
+      ...draft,
+      title: info.title,
+      engines: stored?.['engines'],
+      patience: stored?.['patience'],
+      bug,
+      cluster: { ...draft.cluster, system: undefined, profile: info.profile, protocol, options },
+      expect: [],
+    });
+    const shortened = { ...info, durationNs: excerpt.durationNs };
+    const generated = generateScenarioFromRun({ info: shortened, protocol, options, events: excerpt.events });
+    const timed = complete(chooseFirstLeader(readDraft(generated)));
+    const isWhole = only === undefined && info.forkedFrom === null && info.system === undefined;
+    const isUntouched = events.every((one) => one.kind !== 'operator' || one.origin !== 'window');
+    const written = stored && isWhole && isUntouched ? complete(stored) : undefined;
+    const problem = scenarioSchema.safeParse(timed).error?.issues[0]?.message;
+    if (problem !== undefined && written === undefined) throw new Error(`${problem}.`);
+    return {
+      ...range,
+      getSkippedMs: excerpt.getSkippedMs,
+      written: written && {
+        text: toYaml(written),
+        assumptions: ['The model runs the steps of the scenario.'],
+      },
+      timed: problem ? undefined : { text: toYaml(timed), assumptions: [TIMED, ...excerpt.assumptions] },
+    };
+  } catch (error) {
+    throw new NoModelError(`The run cannot be turned into a scenario: ${getErrorMessage(error)}`, {
+      cause: error,
+    });
+  }
+}
+
+/** Lets the first leader win the first election, because a later transfer would count as an outage. */
+function chooseFirstLeader(draft: ScenarioDraft): ScenarioDraft {
+  const [first, ...rest] = draft.steps;
+  const leader = first?.['transfer'] ?? first?.['campaign'];
+  if (first === undefined || leader === undefined || 'at' in first) return draft;
+  const setup = [{ campaign: leader, if: 'no leader', system: 'lab' }, { wait: 'a leader' }, first];
+  // The setup takes longer with some settings, so later times must not count from the start of the run.
+  const getSeconds = (at: number): number => Number.parseFloat(String(rest[at]?.['at'] ?? 0));
+  const relative = rest.map(({ at: _, ...step }, at) => {
+    const afterMs = Math.round(1000 * (getSeconds(at) - getSeconds(at - 1)));
+    return afterMs > 0 ? { after: `${afterMs}ms`, ...step } : step;
+  });
+  return { ...draft, cluster: { ...draft.cluster, awaitLeader: false }, steps: [...setup, ...relative] };
+}

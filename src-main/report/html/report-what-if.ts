@@ -1,0 +1,40 @@
+import type { WhatIfResult } from '../../api/index.ts';
+import { layoutWhatIf } from '../../explain/summary-layout/what-if-table.ts';
+import { html, type Markup } from './markup.ts';
+import { renderHeadingCells } from './report-table.ts';
+
+export function renderWhatIf(result: WhatIfResult): Markup {
+  const { title, headings, rows, remarks, method, assumptions } = layoutWhatIf(result);
+  return html`<section>
+    <h2>${title}</h2>
+    <p><b>${result.headline}.</b> ${result.summary.join(' ')}</p>
+    <div class="scroll">
+      <table>
+        <thead>
+          <tr>
+            ${renderHeadingCells(...headings)}
+          </tr>
+        </thead>
+        <tbody>
+          ${rows.map(
+            (cells) =>
+              html`<tr>
+                ${cells.map((cell) => html`<td>${cell}</td>`)}
+              </tr>`,
+          )}
+        </tbody>
+      </table>
+    </div>
+    ${remarks.map(
+      (one) =>
+        html`<p><b>${one.title}.</b> ${one.sentences.join(' ')}</p>
+          ${one.flags !== null && html`<pre>${one.flags}</pre>`}`,
+    )}
+    <details>
+      <summary>${method}</summary>
+      <ul>
+        ${assumptions.map((text) => html`<li>${text}</li>`)}
+      </ul>
+    </details>
+  </section>`;
+}
