@@ -33,15 +33,13 @@ import LinkPrompt from './features/places/LinkPrompt.vue';
 import { createPlaybackCommands } from './features/playback/playback-commands.ts';
 import { createLogsCommands } from './features/runs/logs-commands.ts';
 import LogsDialog from './features/runs/LogsDialog.vue';
-import { createRerunCommands } from './features/runs/rerun-commands.ts';
-import ReproduceDialog from './features/runs/ReproduceDialog.vue';
-import RerunDialog from './features/runs/RerunDialog.vue';
 import CommandHistoryDialog from './features/runs/CommandHistoryDialog.vue';
 import RunNotices from './features/runs/RunNotices.vue';
 import TimeBar from './features/time-bar/TimeBar.vue';
 import { createTourCommands } from './features/tour/tour-commands.ts';
 import { useTourStore } from './features/tour/tour-store.ts';
 import TourPanel from './features/tour/TourPanel.vue';
+import { createWhatIfCommands } from './features/what-if/what-if-commands.ts';
 import AlignmentBar from './shell/AlignmentBar.vue';
 import CommandPalette from './shell/CommandPalette.vue';
 import DropArea from './shell/DropArea.vue';
@@ -80,7 +78,7 @@ const nonce = document.querySelector<HTMLMetaElement>('meta[property=csp-nonce]'
 const current = computed(() => availableViews.get(view.needsRun && !run.runId ? 'home' : view.name));
 const showsRun = computed(() => view.needsRun && run.runId !== null);
 /** True for the views that are drawings, which have a tinted background. */
-const isCanvas = computed(() => showsRun.value && view.name !== 'summary');
+const isCanvas = computed(() => showsRun.value && view.name !== 'summary' && view.name !== 'what-if');
 
 const disposers = [
   defineCommands(createPlaybackCommands()),
@@ -94,7 +92,7 @@ const disposers = [
   defineCommands(createShareCommands()),
   defineCommands(createStartComparisonCommands()),
   defineCommands(createForkCommands()),
-  defineCommands(createRerunCommands()),
+  defineCommands(createWhatIfCommands()),
   defineCommands(createLogsCommands()),
   defineCommands(createHomeCommands()),
   defineCommands(createTourCommands()),
@@ -146,7 +144,7 @@ onUnmounted(() => {
           <OpeningNote v-if="showsRun && !run.info && !run.error" />
           <StatusMessage />
         </div>
-        <TimeBar v-if="showsRun" />
+        <TimeBar v-if="showsRun && view.name !== 'what-if'" />
       </div>
     </div>
     <CommandPalette />
@@ -156,9 +154,7 @@ onUnmounted(() => {
     <ImageDialog />
     <CompareDialog />
     <ForkDialog />
-    <RerunDialog />
     <LogsDialog />
-    <ReproduceDialog />
     <FollowPrompt />
     <BookmarkDialog />
     <LinkPrompt />

@@ -15,10 +15,10 @@ const NEEDS_APP = 'A replay page is read-only. To do this, open the trace file i
 const NOT_CHECKED =
   'This page was exported without a check. To check the run, open its trace file in Quorum Lab.';
 
-/** Creates the backend connection of a replay page. It answers queries and serves Help, and rejects the rest. */
+/** Creates the backend connection of a replay page. It answers from the page's contents, and rejects the rest. */
 export function createReplayBridge(
   host: Pick<ReplayHost, 'query'>,
-  { run, check, help }: ReplayContents,
+  { run, check, help, whatIfs }: ReplayContents,
 ): BackendConnection {
   const refuse = (): Promise<never> => Promise.reject(new Error(NEEDS_APP));
 
@@ -27,6 +27,7 @@ export function createReplayBridge(
       const asked = params as MethodParams<'query'>;
       return parseBackendResponse(await host.query(asked.query, asked.params));
     }
+    if (method === 'listWhatIfs') return { results: whatIfs };
     if (method === 'listHelp') return { pages: help };
     if (method === 'help')
       return help.find(({ name }) => name === (params as MethodParams<'help'>).name) ?? refuse();

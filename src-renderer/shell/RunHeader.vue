@@ -58,7 +58,11 @@ const isLesson = computed(() => view.isGuided || view.lessonTabs !== null);
           >
             {{ control.stopping ? 'Stopping…' : 'Stop' }}
           </CommandButton>
-          <CommandButton command="run.export" hide-key :class="view.name === 'summary' && 'button-primary'">
+          <CommandButton
+            command="run.export"
+            hide-key
+            :class="['summary', 'what-if'].includes(view.name) && 'button-primary'"
+          >
             Share
           </CommandButton>
         </template>

@@ -10,7 +10,7 @@ import { availableViews } from '../views/available.ts';
 const run = useRunStore();
 const view = useViewStore();
 
-const TABS: readonly ViewName[] = ['summary', 'ranges', 'cluster', 'timeline', 'latency', 'query'];
+const TABS: readonly ViewName[] = ['summary', 'ranges', 'cluster', 'timeline', 'latency', 'what-if', 'query'];
 
 function isSupported(name: ViewName): boolean {
   if (name === 'ranges') return run.info?.groups !== undefined;

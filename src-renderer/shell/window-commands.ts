@@ -21,6 +21,7 @@ const PLACES: [ViewName, string[]][] = [
   ['cluster', ['Shift+C']],
   ['timeline', ['Shift+T']],
   ['latency', ['Shift+L']],
+  ['what-if', []],
   ['experiments', ['Shift+M']],
   ['checks', ['Shift+A']],
   ['query', ['Alt+Shift+Q']],
@@ -31,6 +32,7 @@ const CONTENTS: Partial<Record<ViewName, string>> = {
   exercises: ': tour and exercises',
   incidents: ': outages and their fixes',
   stages: ': the stages',
+  'what-if': ': what would have helped',
   query: ' queries',
 };
 

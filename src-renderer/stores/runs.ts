@@ -47,6 +47,11 @@ export const useRunsStore = makeStoreAppWide(
       program.value = answer.program ?? null;
     }
 
+    /** Loads the choices unless Home has, as when a link opened the app. If that fails, a form offers fewer choices. */
+    function ensureChoices(): void {
+      if (systems.value.length === 0) loadChoices().catch(() => undefined);
+    }
+
     /** Lets the user choose a program in the host's file dialog. Rejects if the file cannot be run. */
     async function chooseProgram(): Promise<void> {
       program.value = (await bridge.call('chooseProgram', {})) ?? program.value;
@@ -81,6 +86,7 @@ export const useRunsStore = makeStoreAppWide(
       scenarios,
       program,
       loadChoices,
+      ensureChoices,
       chooseProgram,
       requestProgram,
       put,

@@ -1,6 +1,6 @@
 import { defineStore } from 'pinia';
 import { computed, ref } from 'vue';
-import { HAS_LAB } from '../bridge/replay.ts';
+import { HAS_LAB, replayContents } from '../bridge/replay.ts';
 
 export const RUN_VIEWS = [
   'cluster',
@@ -9,6 +9,7 @@ export const RUN_VIEWS = [
   'checks',
   'summary',
   'ranges',
+  'what-if',
   'compare',
   'query',
 ] as const;
@@ -34,6 +35,7 @@ export const VIEW_TITLES: Readonly<Record<ViewName, string>> = {
   cluster: 'Cluster',
   timeline: 'Timeline',
   latency: 'Latency',
+  'what-if': 'What if',
   query: 'SQL',
   checks: 'Checks',
   compare: 'Compare',
@@ -44,6 +46,7 @@ const LAB_VIEWS: readonly string[] = ['home', ...LEARN_VIEWS, 'experiments', 'co
 
 /** Returns true if this window has a view with the given name. */
 export function isViewName(text: string): text is ViewName {
+  if (text === 'what-if' && replayContents) return replayContents.whatIfs.length > 0;
   return Object.hasOwn(VIEW_TITLES, text) && (HAS_LAB || !LAB_VIEWS.includes(text));
 }
 

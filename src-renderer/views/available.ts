@@ -21,6 +21,7 @@ const FILES: [ViewName, string][] = [
   ['checks', 'ChecksView'],
   ['summary', 'SummaryView'],
   ['ranges', 'RangesView'],
+  ['what-if', 'WhatIfView'],
   ['compare', 'CompareView'],
   ['query', 'QueryView'],
   ['help', 'HelpView'],

@@ -118,6 +118,7 @@ inWindow('desktop', 'my program', (open) => {
     await expect.poll(() => line.innerText(), WAIT).toContain('\n    "rumour": "<i>x</i>"');
 
     await page.keyboard.press('Alt+P');
+    await page.getByRole('button', { name: 'Run once…' }).click(WAIT);
     await page.getByTestId('again').getByTestId('program').getByText('gossip.mjs').waitFor(WAIT);
     await page.keyboard.press('Escape');
 

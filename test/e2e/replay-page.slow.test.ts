@@ -140,7 +140,7 @@ describe('a replay page', () => {
     await page.getByRole('button', { name: 'Zoom in' }).waitFor();
 
     const needsLab =
-      /fork|compare|export the run|report|overlay|add bookmark|rename|run again|go to home|exercise|kill/i;
+      /fork|compare|export the run|report|overlay|add bookmark|rename|what if|go to home|exercise|kill/i;
     for (const view of VIEWS) {
       await show(page, view);
       await page.keyboard.press('Control+K');
@@ -153,7 +153,7 @@ describe('a replay page', () => {
       await page.keyboard.press('Escape');
       await page.getByTestId('palette').waitFor({ state: 'detached' });
       const buttons = page.getByRole('button', {
-        name: /^(fork|compare|export the run|report|overlay|add bookmark|share)/i,
+        name: /^(fork|compare|export the run|report|overlay|add bookmark|share|what (if|would))/i,
       });
       expect(await buttons.allTextContents(), view).toEqual([]);
     }

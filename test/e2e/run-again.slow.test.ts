@@ -1,5 +1,5 @@
 /**
- * Tests repeating a run with the other protocol, from the run's menu and from its row on Home, and comparing
+ * Tests repeating a run with the other protocol, from What if and from its row on Home, and comparing
  * the two runs.
  */
 import { mkdtempSync, rmSync } from 'node:fs';
@@ -15,6 +15,7 @@ import { expectAccessible } from './harness/accessible.ts';
 import { FaultWindow } from './harness/fault-window.ts';
 import { openAllRuns, openAllScenarios, openClusterForm } from './harness/home.ts';
 import type { WindowKind } from './harness/launch.ts';
+import { openSingleRun } from './harness/navigation.ts';
 import { takeScreenshot, checkAllSizes, takeThemeScreenshots } from './harness/pictures.ts';
 import { inSharedWindow } from './harness/shared-window.ts';
 
@@ -46,17 +47,18 @@ afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
 for (const kind of sized<WindowKind[]>(['desktop'], ['desktop', 'browser']))
   inSharedWindow(kind, 'repeating a run', (share) => {
-    it('simulates it with Paxos from the run menu, and compares the cost of both runs', async () => {
+    it('simulates it with Paxos from What if, and compares the cost of both runs', async () => {
       const { window } = await share({ open: [simulated] });
       const { page } = window;
       await page.getByText('Saved', { exact: true }).waitFor({ timeout: WAIT_MS });
-      await page.getByRole('button', { name: 'More actions for this run' }).click();
-      await page.getByRole('menuitem', { name: 'Run again with…' }).click();
-      const dialog = page.getByRole('dialog', { name: 'Run again with…' });
+      await page.keyboard.press('Alt+P');
+      const dialog = await openSingleRun(page);
+      await dialog.getByLabel(/^Protocol/).selectOption('paxos');
       await dialog.getByText(/Paxos.*preVote/).waitFor({ timeout: WAIT_MS });
       await expectAccessible(page);
       await takeThemeScreenshots(window, 'again-dialog');
-      await dialog.getByRole('button', { name: 'Run again' }).click();
+      await dialog.getByRole('button', { name: 'Run and compare' }).click();
+      await page.getByRole('button', { name: 'Metrics' }).click({ timeout: WAIT_MS });
       const figures = page.getByTestId('figures');
       await figures.waitFor({ timeout: WAIT_MS });
       await page.getByText(/protocols.*Raft.*Paxos/).waitFor({ timeout: WAIT_MS });
@@ -110,8 +112,9 @@ for (const kind of sized<WindowKind[]>(['desktop'], ['desktop', 'browser']))
       await expect.poll(() => rows.count()).toBe(2);
       await takeThemeScreenshots(window, 'again-home');
       await page.getByRole('button', { name: /^More actions for 3 Paxos nodes/ }).press('Enter');
-      await page.getByRole('menuitem', { name: 'Run again with…' }).press('Enter');
-      const dialog = page.getByRole('dialog', { name: 'Run again with…' });
+      await page.getByRole('menuitem', { name: 'What if' }).press('Enter');
+      const dialog = await openSingleRun(page);
+      await dialog.getByLabel(/^Protocol/).selectOption('raft');
       await dialog
         .getByText('The commands that were entered by hand are repeated')
         .waitFor({ timeout: WAIT_MS });

@@ -96,7 +96,7 @@ const windowGroups: readonly (readonly string[])[] = [
   ['views'],
   // Search is above all other features, because it searches their contents.
   ['features/search'],
-  ['features/home'],
+  ['features/home', 'features/what-if'],
   ['features/runs', 'features/gallery', 'features/time-bar'],
   ['features/compare', 'features/summary', 'features/images', 'features/tour'],
   [
@@ -121,7 +121,7 @@ const windowGroups: readonly (readonly string[])[] = [
   ],
   // A link can point to a finding.
   ['features/places'],
-  ['features/checks', 'features/incidents', 'features/timers'],
+  ['features/checks', 'features/incidents', 'features/cluster-settings'],
   ['features/following'],
   ['components'],
   ['commands'],

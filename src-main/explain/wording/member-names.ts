@@ -33,3 +33,16 @@ export function splitAtNames(text: string, names: readonly string[]): string[] {
   const patterns = names.toSorted((a, b) => b.length - a.length).map((name) => name.replace(/\W/g, '\\$&'));
   return text.split(new RegExp(`(?<![\\w.-])(${patterns.join('|')})(?![.-]?\\w)`));
 }
+
+/** What can follow the name `a`, but not the article. */
+const AFTER_NAME = /^(?:$|[.,:;)]| (?:and|or|is|was|has|had|took|became|probably|\(\w+)\b)/;
+
+/** True if a part from {@link splitAtNames} is a name, and not a number, a unit or an article with the same spelling. */
+export function isMemberName(parts: readonly string[], at: number): boolean {
+  if (at % 2 === 0) return false;
+  const [before = '', word = '', after = ''] = parts.slice(at - 1);
+  if (word.length > 1) return true;
+  if (word === 'a' && /(?:^|\. )$/.test(before)) return true;
+  if (word.toLowerCase() === 'a') return AFTER_NAME.test(after);
+  return !/\d/.test(word) && !/(?:\d\s|['’])$/.test(before);
+}

@@ -1,20 +1,14 @@
 <script setup lang="ts">
-import { useRunStore } from '../../stores/run.ts';
-import TimerFields from '../timers/TimerFields.vue';
+import ClusterSettings from '../cluster-settings/ClusterSettings.vue';
 import { useForkStore, type ForkDraft } from './fork-store.ts';
 
-/** The options of a fork: its timers, workload, faults and seed. */
+/** The options of a fork: its settings, workload, faults and seed. */
 const draft = defineModel<ForkDraft>({ required: true });
 const fork = useForkStore();
-const run = useRunStore();
 </script>
 
 <template>
-  <TimerFields
-    v-model="draft.timers"
-    legend="Timers from here on, in milliseconds"
-    :is-led="run.words.isLed"
-  />
+  <ClusterSettings v-model="draft.settings" :fields="['options']" problem-id="fork-problem" />
   <label v-if="!draft.simulated" class="flex items-center gap-2">
     <span class="text-t2">Number of clients</span>
     <input v-model.number="draft.clients" class="field mono w-20" type="number" min="0" max="256" />
@@ -27,5 +21,5 @@ const run = useRunStore();
     <input v-model="draft.newSeed" type="checkbox" class="accent-(--accent)" />
     Use a new random seed from here on
   </label>
-  <p v-if="fork.problem" class="text-fault" role="alert">{{ fork.problem }}</p>
+  <p v-if="fork.problem" id="fork-problem" class="text-fault" role="alert">{{ fork.problem }}</p>
 </template>

@@ -7,15 +7,15 @@ import { useBridge } from '../../stores/bridge.ts';
 import { useClusterState } from '../../stores/cluster-state.ts';
 import { useCursorStore } from '../../stores/cursor.ts';
 import { useRunStore } from '../../stores/run.ts';
+import { useRunsStore } from '../../stores/runs.ts';
 import { useSettingsStore } from '../../stores/settings.ts';
 import { formatError } from '../../../src-main/explain/wording/format.ts';
-import { useLocationStore } from '../places/location-store.ts';
 import {
-  getChangedTimerOptions,
-  readTimerValues,
-  validateTimers,
-  type TimerValues,
-} from '../timers/timers.ts';
+  createSettingsDraft,
+  resolveSettings,
+  type SettingsDraft,
+} from '../cluster-settings/resolve-settings.ts';
+import { useLocationStore } from '../places/location-store.ts';
 
 /** The fork request as it is being edited in the dialog. */
 export interface ForkDraft {
@@ -31,9 +31,7 @@ export interface ForkDraft {
   readonly leader: { readonly id: string; readonly term: number } | null;
   readonly down: readonly string[];
   readonly paused: readonly string[];
-  /** The timer settings (election timeout and heartbeat interval) of the original run. */
-  readonly timersBefore: Readonly<TimerValues>;
-  timers: TimerValues;
+  settings: SettingsDraft;
   clients: number;
   keepFaults: boolean;
   /** True to use a new random seed from the time of the fork onwards. */
@@ -46,6 +44,7 @@ const CLIENTS_MAX = 256;
 export const useForkStore = defineStore('fork', () => {
   const bridge = useBridge();
   const run = useRunStore();
+  const runs = useRunsStore();
   const cursor = useCursorStore();
   const cluster = useClusterState();
   const place = useLocationStore();
@@ -60,7 +59,6 @@ export const useForkStore = defineStore('fork', () => {
   function begin(): void {
     const { info } = run;
     if (!run.runId || !info) return;
-    const timers = readTimerValues(info.options);
     // Read the cluster state before pausing playback. The live state is available immediately, whereas after
     // pausing it would have to be queried from the trace.
     const { nodes, state } = cluster;
@@ -81,8 +79,11 @@ export const useForkStore = defineStore('fork', () => {
       leader: running.find(({ role }) => role === 'leader') ?? null,
       down: nodes.filter(isNodeDown).map(({ id }) => id),
       paused: nodes.filter(({ status }) => status === 'paused').map(({ id }) => id),
-      timersBefore: timers,
-      timers: { ...timers },
+      settings: createSettingsDraft({
+        protocol: info.protocol,
+        profile: info.profile,
+        options: info.options,
+      }),
       clients: state?.clients ?? 0,
       keepFaults: true,
       newSeed: false,
@@ -90,7 +91,11 @@ export const useForkStore = defineStore('fork', () => {
   }
 
   /** The validation error of the draft, or null if it is valid. */
-  const problem = computed(() => (draft.value ? validateDraft(draft.value, run.words.isLed) : null));
+  const problem = computed(
+    () =>
+      draft.value &&
+      (resolveSettings(draft.value.settings, runs).problem?.text ?? validateClients(draft.value)),
+  );
 
   async function start(): Promise<void> {
     const wanted = draft.value;
@@ -98,7 +103,11 @@ export const useForkStore = defineStore('fork', () => {
     busy.value = true;
     error.value = null;
     try {
-      const forked = await bridge.call('forkRun', { ...toForkRequest(wanted), ...settings.recording });
+      const forked = await bridge.call('forkRun', {
+        ...toForkRequest(wanted),
+        ...resolveSettings(wanted.settings, runs).changed,
+        ...settings.recording,
+      });
       draft.value = null;
       answer.value = forked;
       announcer.announce(`${forked.replayMismatch ?? ''} ${forked.same}`.trim());
@@ -124,21 +133,17 @@ export const useForkStore = defineStore('fork', () => {
   return { draft, answer, busy, error, problem, begin, start, close };
 });
 
-function validateDraft({ timers, clients }: ForkDraft, isLed: boolean): string | null {
-  const problem = validateTimers(timers, isLed);
-  if (problem !== null) return problem;
+function validateClients({ clients }: ForkDraft): string | null {
   if (!Number.isInteger(clients) || clients < 0 || clients > CLIENTS_MAX)
     return `The number of clients must be between 0 and ${CLIENTS_MAX}.`;
   return null;
 }
 
-/** Builds the fork request, leaving out the timers that are unchanged. */
 function toForkRequest(draft: ForkDraft): ForkRequest {
-  const { runId, atNs, simulated, timersBefore, timers, clients, keepFaults, newSeed } = draft;
+  const { runId, atNs, simulated, clients, keepFaults, newSeed } = draft;
   return {
     runId,
     atNs,
-    ...getChangedTimerOptions(timersBefore, timers),
     ...(newSeed ? { seed: Math.floor(Math.random() * 1_000_000) } : {}),
     ...(simulated ? { keepFaults } : { clients }),
   };

@@ -7,7 +7,9 @@ import { useBridge, useConnectionStore } from '../../stores/bridge.ts';
 import { useComparisonRunStore } from '../../stores/other-run.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useViewStore } from '../../stores/view.ts';
+import { WHOLE_RUN } from '../../stores/what-if-place.ts';
 import { useCompareStore } from '../compare/compare-store.ts';
+import { useLocationStore } from '../places/location-store.ts';
 import { useTourStore } from '../tour/tour-store.ts';
 
 /** The scenario that the lab is running for the gallery. */
@@ -44,6 +46,7 @@ export const useGalleryStore = defineStore('gallery', () => {
   const run = useRunStore();
   const other = useComparisonRunStore();
   const compare = useCompareStore();
+  const place = useLocationStore();
   const tour = useTourStore();
   const incidents = shallowRef<readonly GalleryIncident[]>([]);
   const wantedName = ref<string | null>(null);
@@ -53,7 +56,7 @@ export const useGalleryStore = defineStore('gallery', () => {
   const task = shallowRef<GalleryTask | null>(null);
   /** Why the last action failed. `name` is its incident, or null if the list could not be loaded. */
   const error = shallowRef<{ name: string | null; text: string } | null>(null);
-  /** The incident of each pair of runs that "Try the fix" has compared, by both run ids. */
+  /** The incident of each pair of runs that was compared, by both run ids. */
   const pairs = shallowRef<Readonly<Record<string, GalleryIncident>>>({});
   /** The incident that Compare shows together with its fix, if it does. */
   const compared = computed(() => pairs.value[`${run.runId} ${other.runId}`]);
@@ -80,7 +83,8 @@ export const useGalleryStore = defineStore('gallery', () => {
     wantedName.value = incident.name;
     error.value = null;
     isCancelled = false;
-    view.show('incidents');
+    if (view.name !== 'what-if') view.show('incidents');
+    const page = view.name;
     const startedMs = performance.now();
     const finished: FinishedRun[] = [];
     try {
@@ -89,41 +93,49 @@ export const useGalleryStore = defineStore('gallery', () => {
         finished.push(await bridge.call('runIncident', { name: scenario }));
         if (isCancelled) return [];
       }
-      if (view.name === 'incidents' && selected.value === incident) return finished;
+      if (view.name === page && selected.value === incident) return finished;
       announcer.announce(`“${incident.title}” is ready. Open it again under Learn.`);
     } catch (cause) {
       if (isCancelled) return [];
       error.value = { name: incident.name, text: formatError(cause) };
-      announcer.announce(error.value.text, view.name === 'incidents' ? 'screen-readers' : 'everyone');
+      announcer.announce(error.value.text, view.name === page ? 'screen-readers' : 'everyone');
     } finally {
       task.value = null;
     }
     return [];
   }
 
-  /** Plays notes as a tour. The button of its last step has the given label, and opens the comparison. */
-  function play(incident: GalleryIncident, notes: Tour, label: string): Promise<void> {
-    const ending = { label, run: () => tryFix(incident) };
+  /** Plays notes as a tour. The button of its last step has the given label, and calls `next`. */
+  function play(incident: GalleryIncident, notes: Tour, label: string, next: typeof tryFix): Promise<void> {
+    const ending = { label, run: () => next(incident) };
     return tour.start(notes, 0, { subject: incident.name, ending, showsClients: true });
   }
 
   async function watchIncident(incident: GalleryIncident): Promise<void> {
     const [failed] = await runAll(incident, incident.name);
-    if (failed) await play(incident, appendFixStep(failed.tour, incident), 'Try the fix');
+    if (failed) await play(incident, appendFixStep(failed.tour, incident), 'Try the fix', tryFix);
   }
 
   async function watchFix(incident: GalleryIncident): Promise<void> {
     const [fixed] = await runAll(incident, incident.fixedName);
-    if (fixed) await play(incident, fixed.tour, 'Compare');
+    if (fixed) await play(incident, fixed.tour, 'Compare', compareFix);
   }
 
+  /** Opens What if for the run of the incident. The lab recognises the run, and tries its fix. */
   async function tryFix(incident: GalleryIncident): Promise<void> {
+    const [failed] = await runAll(incident, incident.name);
+    if (!failed) return;
+    tour.leave();
+    await place.navigate(() => place.go({ runId: failed.runId, view: 'what-if', incident: WHOLE_RUN }));
+  }
+
+  async function compareFix(incident: GalleryIncident): Promise<void> {
     const [failed, fixed] = await runAll(incident, incident.name, incident.fixedName);
     if (!failed || !fixed) return;
     // An open tour of one of these runs would cover the comparison.
     tour.leave();
     pairs.value = { ...pairs.value, [`${failed.runId} ${fixed.runId}`]: incident };
-    await compare.start(failed.runId, fixed.runId, 'whole');
+    await place.navigate(() => compare.start(failed.runId, fixed.runId, 'whole'));
   }
 
   async function cancel(): Promise<void> {
@@ -144,6 +156,7 @@ export const useGalleryStore = defineStore('gallery', () => {
     watchIncident,
     watchFix,
     tryFix,
+    compareFix,
     cancel,
   };
 });

@@ -17,6 +17,7 @@ import { formatSelection, parseSelection, useSelectionStore } from '../../stores
 import { useTimelineFilterStore } from '../../stores/timeline-filter.ts';
 import { useTimelineStore } from '../../stores/timeline.ts';
 import { isViewName, useViewStore } from '../../stores/view.ts';
+import { useWhatIfPlaceStore } from '../../stores/what-if-place.ts';
 import { useShowFirstFinding } from '../checks/finding-on-timeline.ts';
 import { formatFollowTarget, parseFollowTarget } from '../../../src-main/explain/following/follow-target.ts';
 import { useFollowedItemStore } from '../following/following-store.ts';
@@ -54,10 +55,14 @@ export const useLocationStore = defineStore('place', () => {
   const filter = useTimelineFilterStore();
   const following = useFollowedItemStore();
   const other = useComparisonRunStore();
+  const whatIf = useWhatIfPlaceStore();
   const announcer = useAnnouncer();
   const showFirstFinding = useShowFirstFinding();
   /** True while a navigation is in progress. The URL must not be rewritten during that time. */
   const going = ref(false);
+  /** True during `navigate`. */
+  const isPushing = ref(false);
+  const isNavigating = computed(() => going.value || isPushing.value);
   /**
    * The target of a link to a run that is not on this machine. The app navigates to it once the user opens
    * that run's file.
@@ -81,6 +86,10 @@ export const useLocationStore = defineStore('place', () => {
       place.with = other.runId;
       if (other.wanted.a !== null) place.alignA = other.wanted.a;
       if (other.wanted.b !== null) place.alignB = other.wanted.b;
+    }
+    if (view.name === 'what-if') {
+      if (whatIf.incident !== null) place.incident = whatIf.incident;
+      if (whatIf.change !== null) place.change = whatIf.change;
     }
     if (view.name === 'timeline' || view.name === 'compare') {
       if (timeline.follow === 'none') {
@@ -106,10 +115,21 @@ export const useLocationStore = defineStore('place', () => {
       // If the user selected a view while the run was opening, even the view that was already shown, do not
       // switch to the link's view.
       if (view.choices === choices) view.show(name);
+      if (name === 'what-if') whatIf.choose(place.incident ?? null, place.change);
       if (run.error !== null && run.info === null) awaited.value = place;
       else show(place);
     } finally {
       going.value = false;
+    }
+  }
+
+  /** Runs steps that change both the run and the view, and makes them one entry in the browser's history. */
+  async function navigate(steps: () => Promise<void>): Promise<void> {
+    isPushing.value = true;
+    try {
+      await steps();
+    } finally {
+      isPushing.value = false;
     }
   }
 
@@ -162,5 +182,5 @@ export const useLocationStore = defineStore('place', () => {
     });
   }
 
-  return { going, awaited, here, go, goToLink, link };
+  return { going, isPushing, isNavigating, awaited, here, go, navigate, goToLink, link };
 });

@@ -36,18 +36,24 @@ export function syncUrl(): () => void {
   function scheduleUpdate(): void {
     timer ??= setTimeout(() => {
       timer = undefined;
-      if (place.going) scheduleUpdate();
+      if (place.isNavigating) scheduleUpdate();
       else write(false);
     }, URL_UPDATE_MS);
   }
 
   const stops = [
     watch(
-      [() => place.here.runId, () => place.here.view],
-      () => {
-        if (!place.going) write(true);
+      [() => place.here.runId, () => place.here.view, () => place.here.incident, () => place.here.change],
+      ([runId, view], [runIdBefore, viewBefore]) => {
+        if (!place.isNavigating) write(runId !== runIdBefore || view !== viewBefore);
       },
       { flush: 'post' },
+    ),
+    // Save the place that is being left, and add the new one on arrival.
+    watch(
+      () => place.isPushing,
+      (isLeaving) => write(!isLeaving),
+      { flush: 'sync' },
     ),
     watch(() => place.here, scheduleUpdate),
     useBridge().onOpenLink((text) => void place.goToLink(text)),

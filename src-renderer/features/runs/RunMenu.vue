@@ -9,7 +9,7 @@ import {
 } from 'reka-ui';
 import type { RunSummary } from '../../../src-main/api/index.ts';
 import { useImportExportStore } from '../exchange/exchange-store.ts';
-import { useRerunStore } from './rerun-store.ts';
+import { useLocationStore } from '../places/location-store.ts';
 
 /** The menu of actions in a row of the run list. The parent component can add items through Vue slots. */
 const props = defineProps<{
@@ -24,7 +24,7 @@ const props = defineProps<{
   renaming: boolean;
 }>();
 const emit = defineEmits<{ rename: [] }>();
-const again = useRerunStore();
+const place = useLocationStore();
 const exchange = useImportExportStore();
 
 function keepFocus(event: Event): void {
@@ -46,9 +46,9 @@ function keepFocus(event: Event): void {
         <DropdownMenuItem
           class="menu-item"
           :disabled="summary.status === 'refused'"
-          @select="again.begin(summary.runId)"
+          @select="place.navigate(() => place.go({ runId: summary.runId, view: 'what-if' }))"
         >
-          Run again with…
+          What if
         </DropdownMenuItem>
         <DropdownMenuItem
           class="menu-item"

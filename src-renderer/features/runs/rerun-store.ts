@@ -1,7 +1,7 @@
 import { defineStore } from 'pinia';
 import { computed, ref, shallowRef, watch } from 'vue';
-import { isUserProgram, OWN_SYSTEM_ID, PROTOCOL_IDS } from '../../../src-main/api/index.ts';
-import type { RerunRequest, RerunPlan, ProtocolId, RunId } from '../../../src-main/api/index.ts';
+import { OWN_SYSTEM_ID } from '../../../src-main/api/index.ts';
+import type { RerunRequest, RerunPlan, RunId } from '../../../src-main/api/index.ts';
 import { useAnnouncer } from '../../stores/announcer.ts';
 import { useBridge } from '../../stores/bridge.ts';
 import { useCursorStore } from '../../stores/cursor.ts';
@@ -10,20 +10,20 @@ import { useRunsStore } from '../../stores/runs.ts';
 import { useSettingsStore } from '../../stores/settings.ts';
 import { useViewStore } from '../../stores/view.ts';
 import { formatError } from '../../../src-main/explain/wording/format.ts';
+import {
+  createSettingsDraft,
+  resolveSettings,
+  type SettingsDraft,
+} from '../cluster-settings/resolve-settings.ts';
 import { useCompareStore } from '../compare/compare-store.ts';
 import { useLocationStore } from '../places/location-store.ts';
 import { useNewRunNoticeStore } from './notices-store.ts';
 
-/** The fields of the "Run again" dialog. An empty field keeps the value of the original run. */
+/** The fields of the "Run once" dialog. */
 interface RerunDraft {
   readonly runId: RunId;
-  readonly title: string;
-  /** True if the original run is still live, in which case it is stopped first. */
-  readonly live: boolean;
-  system: string;
-  /** Ignored if the system implements only one protocol. */
-  protocol: ProtocolId;
-  profile: string;
+  cluster: SettingsDraft;
+  /** Empty for the seed of the original run. */
   seed: number | '';
 }
 
@@ -36,7 +36,7 @@ interface Pair {
 /** The user counts as watching the end of a run if the playback cursor is at most this far from the end. */
 const NEWEST_NS = 1e9;
 
-/** Repeats a run with another system, protocol, profile or seed, and then compares the two runs. */
+/** Repeats a run with another system, protocol, profile, options or seed, and then compares the two runs. */
 export const useRerunStore = defineStore('again', () => {
   const bridge = useBridge();
   const runs = useRunsStore();
@@ -67,40 +67,34 @@ export const useRerunStore = defineStore('again', () => {
   const offered = shallowRef<Pair | null>(null);
   let planGeneration = 0;
 
-  /** Opens the dialog for a run, with the lab's own nodes and a different implementation preselected, unless it ran the user's own program. */
-  function begin(runId: RunId): void {
-    const summary = runs.byId.get(runId);
-    if (!summary) return;
-    // Load the systems and profiles here if necessary. The Home view normally loads them, but that view is skipped when
-    // the app is opened from a link. If loading fails, the rerun uses the original run's profile.
-    if (runs.systems.length === 0) runs.loadChoices().catch(() => undefined);
+  /** Opens the dialog with the settings of the open run. */
+  function begin(): void {
+    if (!run.runId || !run.info) return;
+    runs.ensureChoices();
+    const { protocol, profile, options } = run.info;
+    const system = run.system?.id ?? OWN_SYSTEM_ID;
     draft.value = {
-      runId,
-      title: summary.title,
-      live: summary.status === 'live',
-      system: summary.system && isUserProgram(summary.system) ? summary.system.id : OWN_SYSTEM_ID,
-      protocol:
-        PROTOCOL_IDS.find(
-          (id) => summary.system !== undefined || summary.groups !== undefined || id !== summary.protocol,
-        ) ?? 'raft',
-      profile: '',
+      runId: run.runId,
+      cluster: createSettingsDraft({ system, protocol, profile, options }),
       seed: '',
     };
   }
 
+  const resolved = computed(() => draft.value && resolveSettings(draft.value.cluster, runs));
   const asked = computed<RerunRequest | null>(() => {
-    if (!draft.value) return null;
-    const { runId, system, profile, seed } = draft.value;
-    const protocol = runs.systems.find(({ id }) => id === system)?.protocol ?? draft.value.protocol;
-    const isSameSystem = system === (runs.byId.get(runId)?.system?.id ?? OWN_SYSTEM_ID);
+    if (!draft.value || !resolved.value || resolved.value.problem) return null;
+    const { runId, cluster, seed } = draft.value;
+    const { original, system, profile } = cluster;
     const program = runs.requestProgram(system);
     if (!program) return null;
     return {
       runId,
       ...program,
-      ...(isSameSystem ? {} : { system }),
-      protocol,
-      ...(profile === '' || program.program ? {} : { profile }),
+      ...(system === original.system ? {} : { system }),
+      protocol: resolved.value.protocol,
+      ...(program.program ? {} : { profile }),
+      // A scenario's own options would override those of another profile, which the form shows.
+      ...(profile === original.profile ? resolved.value.changed : { options: resolved.value.shown }),
       ...(seed === '' ? {} : { seed }),
     };
   });
@@ -108,7 +102,7 @@ export const useRerunStore = defineStore('again', () => {
   async function loadPlan(): Promise<void> {
     const number = ++planGeneration;
     plan.value = null;
-    problem.value = null;
+    problem.value = resolved.value?.problem?.text ?? null;
     if (!asked.value) return;
     try {
       const answer = await bridge.call('planAgain', asked.value);
@@ -117,7 +111,7 @@ export const useRerunStore = defineStore('again', () => {
       if (number === planGeneration) problem.value = formatError(cause);
     }
   }
-  watch(() => JSON.stringify(asked.value), loadPlan);
+  watch(() => JSON.stringify([asked.value, resolved.value?.problem]), loadPlan);
 
   async function start(): Promise<void> {
     const [started, wanted] = [draft.value, asked.value];
@@ -141,7 +135,7 @@ export const useRerunStore = defineStore('again', () => {
       }
       draft.value = null;
       offered.value = null;
-      await (live ? place.go({ runId: second, view: 'cluster' }) : show(pair));
+      await (live ? place.navigate(() => place.go({ runId: second, view: 'cluster' })) : show(pair));
     } catch (cause) {
       if (!isOpen()) return;
       problem.value = formatError(cause);
@@ -159,7 +153,7 @@ export const useRerunStore = defineStore('again', () => {
 
   async function show({ first, second }: Pair): Promise<void> {
     offered.value = null;
-    await compare.start(first, second);
+    await place.navigate(() => compare.start(first, second));
   }
 
   const isWatched = (runId: RunId): boolean =>

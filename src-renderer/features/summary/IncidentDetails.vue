@@ -1,17 +1,12 @@
 <script setup lang="ts">
-import {
-  hasServerClocks,
-  replaceUnprintable,
-  type Incident,
-  type TraceInfo,
-} from '../../../src-main/api/index.ts';
+import { replaceUnprintable, type Incident, type TraceInfo } from '../../../src-main/api/index.ts';
 import { listRemedies } from '../../../src-main/explain/remedies/list-remedies.ts';
 import { formatCause, listCauses } from '../../../src-main/explain/summary-layout/incident-table.ts';
 import { loadCloseUp } from '../../../src-main/explain/summary-layout/lane-picture.ts';
 import { HAS_LAB } from '../../bridge/replay.ts';
 import { useLoader } from '../../stores/loader.ts';
 import { useRunStore } from '../../stores/run.ts';
-import { useReproductionStore } from '../incidents/reproduction-store.ts';
+import { useWhatIfPlaceStore } from '../../stores/what-if-place.ts';
 import EvidenceLine from './EvidenceLine.vue';
 import LanePicture from './LanePicture.vue';
 import RemedySteps from './RemedySteps.vue';
@@ -27,17 +22,18 @@ const { answer: closeUp } = useLoader(
   () => loadCloseUp(run.query, props.info, props.incident),
   { again: () => props.incident },
 );
-const reproductions = useReproductionStore();
-const { answer: reproduction } = useLoader(
-  () => (HAS_LAB && hasServerClocks(props.info.coverage) ? {} : null),
-  () => reproductions.load(props.incident),
-  { again: () => props.incident },
-);
+const whatIf = useWhatIfPlaceStore();
 const EVIDENCE = 'grid grid-cols-[max-content_fit-content(12rem)_minmax(0,1fr)_max-content] gap-x-4';
 </script>
 
 <template>
   <div class="mb-2.5 ml-7 grid grid-cols-1 gap-1.5 border-l-2 border-line pl-3.5">
+    <div class="flex flex-wrap gap-2">
+      <button type="button" class="button" @click="summary.show(incident)">Show on the Timeline</button>
+      <button v-if="HAS_LAB" type="button" class="button" @click="whatIf.show(incident.number)">
+        What would have helped?
+      </button>
+    </div>
     <template v-for="(cause, place) in listCauses(incident)" :key="place">
       <p v-if="incident.causes.length > 1" class="mt-1.5">
         <b class="font-semibold">{{ cause.label }}:</b> {{ formatCause(cause) }}
@@ -76,16 +72,5 @@ const EVIDENCE = 'grid grid-cols-[max-content_fit-content(12rem)_minmax(0,1fr)_m
         />
       </ul>
     </details>
-    <div class="flex flex-wrap gap-2">
-      <button type="button" class="button" @click="summary.show(incident)">Show on the Timeline</button>
-      <button
-        v-if="reproduction && 'text' in reproduction"
-        type="button"
-        class="button"
-        @click="reproductions.shown = reproduction"
-      >
-        Reproduce in the lab
-      </button>
-    </div>
   </div>
 </template>

@@ -1,5 +1,5 @@
 /** Moves around the window as a user does. */
-import type { Page } from 'playwright';
+import type { Locator, Page } from 'playwright';
 
 const RAIL = ['Home', 'Learn', 'Experiments', 'Run', 'Help'];
 
@@ -24,6 +24,12 @@ export async function chooseInViewMenu(page: Page, name: string): Promise<void> 
 export async function chooseInRunMenu(page: Page, name: string | RegExp): Promise<void> {
   await page.getByRole('button', { name: 'More actions for this run' }).click();
   await page.getByRole('menuitem', { name }).or(page.getByRole('menuitemcheckbox', { name })).click();
+}
+
+/** Opens the dialog for a single run from the What if view. */
+export async function openSingleRun(page: Page): Promise<Locator> {
+  await page.getByRole('button', { name: 'Run once…' }).press('Enter');
+  return page.getByRole('dialog', { name: 'Run once' });
 }
 
 /** Opens the Timeline's grid of logs or slots, unless an earlier test in the same window has left it open. */

@@ -3,6 +3,7 @@ import { expect, it } from 'vitest';
 import { expectAccessible } from '../harness/accessible.ts';
 import { inAnyWindow } from '../harness/every-window.ts';
 import { goTo } from '../harness/navigation.ts';
+import { WAIT_MS } from '../harness/person.ts';
 
 inAnyWindow('the gallery of incidents', (open) => {
   it('plays an incident by keyboard, and compares it with its fix', async () => {
@@ -24,12 +25,18 @@ inAnyWindow('the gallery of incidents', (open) => {
     }
     await tour.getByText(/^The fix: .*PreVote/).waitFor();
     await button('Try the fix').press('Enter');
+    await page.getByRole('row', { name: /PreVote.*Helps/ }).waitFor({ timeout: WAIT_MS });
+    await expectAccessible(page);
+    await button('Watch a typical run of each').press('Enter');
 
     const results = page.getByRole('region', { name: 'Main results' });
     await expect
       .poll(() => results.innerText())
       .toMatch(/B has the fix: .*PreVote.*New elections\s+A\s*[1-9]\d*\s*B\s*0\s/s);
     await expectAccessible(page);
+
+    await page.goBack();
+    await button('Watch a typical run of each').press('Enter');
 
     // The notes of the fix use the run that Compare shows.
     await button('Watch the fix').press('Enter');

@@ -24,9 +24,10 @@ const PLAN: RerunPlan = {
 };
 
 let lab: FakeLab;
-beforeEach(() => {
+beforeEach(async () => {
   lab = openWindow().lab;
   lab.setRuns(summary());
+  await useRunStore().open(RUN);
   lab.on('listProfiles', () => ({ profiles: [] }));
   lab.on('listScenarios', () => ({ scenarios: [] }));
   lab.on('planAgain', () => PLAN);
@@ -36,10 +37,12 @@ beforeEach(() => {
   });
 });
 
-/** Repeats the run with the default settings of the "Run again" dialog. */
+/** Repeats the run with Paxos. */
 async function runAgain(): Promise<ReturnType<typeof useRerunStore>> {
   const again = useRerunStore();
-  again.begin(RUN);
+  again.begin();
+  expect(again.draft?.cluster.protocol).toBe('raft');
+  if (again.draft) again.draft.cluster.protocol = 'paxos';
   await settle();
   expect(again.plan).toEqual(PLAN);
   await again.start();
@@ -53,7 +56,7 @@ async function secondEnds(): Promise<void> {
 }
 
 describe('running a run again', () => {
-  it('uses the other protocol by default, and shows which options were ignored', async () => {
+  it('uses the chosen protocol, and shows which options were ignored', async () => {
     await runAgain();
     expect(lab.calls.find(({ method }) => method === 'runAgain')?.params).toMatchObject({
       runId: RUN,
@@ -88,7 +91,7 @@ describe('running a run again', () => {
       throw new Error('Paxos has no step "add".');
     });
     const again = useRerunStore();
-    again.begin(RUN);
+    again.begin();
     await settle();
     expect(again.problem).toBe('Paxos has no step "add".');
     await again.start();
@@ -117,12 +120,12 @@ describe('a simulation whose dialog is closed', () => {
   /** Starts a simulation, closes its dialog while it runs, and opens the dialog again. */
   async function closed(): Promise<{ again: ReturnType<typeof useRerunStore>; over: Promise<void> }> {
     const again = useRerunStore();
-    again.begin(RUN);
+    again.begin();
     await settle();
     const over = again.start();
     expect(again.busy).toBe(true);
     again.close();
-    again.begin(RUN);
+    again.begin();
     await settle();
     expect(again.busy).toBe(false);
     return { again, over };

@@ -52,12 +52,23 @@ async function openGallery() {
 
 it('names the fix only while Compare shows the incident and its fix', async () => {
   const { gallery, end, view } = await openGallery();
-  void gallery.tryFix(INCIDENT);
+  void gallery.compareFix(INCIDENT);
   await end(RUN);
   await end(OTHER_RUN);
   expect([view.name, gallery.compared]).toEqual(['compare', INCIDENT]);
   await useRunStore().open(OTHER_RUN);
   expect(gallery.compared).toBeUndefined();
+});
+
+it('tries the fix in What if, and stays there while both runs are recorded', async () => {
+  const { gallery, end, view } = await openGallery();
+  void gallery.tryFix(INCIDENT);
+  await end(RUN);
+  void gallery.compareFix(INCIDENT);
+  await end(RUN);
+  expect([view.name, useRunStore().runId]).toEqual(['what-if', RUN]);
+  await end(OTHER_RUN);
+  expect(view.name).toBe('compare');
 });
 
 it('stays where the user went during the run', async () => {
@@ -83,7 +94,7 @@ it('shows why a run failed, but not that it was cancelled', async () => {
 
 it('does not start the fix if the incident ends just as the user cancels', async () => {
   const { lab, gallery, end, view } = await openGallery();
-  void gallery.tryFix(INCIDENT);
+  void gallery.compareFix(INCIDENT);
   await gallery.cancel();
   await end(RUN);
   expect(lab.calls.filter(({ method }) => method === 'runIncident')).toHaveLength(1);

@@ -1,0 +1,44 @@
+<script setup lang="ts">
+import { replaceUnprintable, type WhatIfChange } from '../../../src-main/api/index.ts';
+import { HAS_LAB } from '../../bridge/replay.ts';
+import { runCommand } from '../../commands/registry.ts';
+import CopyButton from '../../components/CopyButton.vue';
+import GalleryProgress from '../gallery/GalleryProgress.vue';
+import { useGalleryStore } from '../gallery/gallery-store.ts';
+import { useTypicalRunsStore } from './typical-runs-store.ts';
+
+/** The table row below the selected change: its notes, its flags and the link to Compare. */
+defineProps<{ change: WhatIfChange; columns: number }>();
+const typicalRuns = useTypicalRunsStore();
+const gallery = useGalleryStore();
+</script>
+
+<template>
+  <tr v-if="HAS_LAB || change.flags || change.notes.length > 0" class="border-t border-line">
+    <td :colspan="columns">
+      <div class="flex items-baseline gap-6">
+        <div class="grid min-w-0 flex-1 grid-cols-1 gap-1.5">
+          <p v-if="change.notes.length > 0" class="text-t2">
+            {{ replaceUnprintable(change.notes.join(' ')) }}
+          </p>
+          <div v-if="change.flags" class="flex items-center gap-3">
+            <code class="mono whitespace-pre-wrap [font-variant-ligatures:none]">{{ change.flags }}</code>
+            <CopyButton :text="change.flags" :what="change.flags" class="text-body">Copy</CopyButton>
+          </div>
+          <p v-if="typicalRuns.error" class="error-text" role="alert">{{ typicalRuns.error }}</p>
+        </div>
+        <button
+          v-if="HAS_LAB"
+          type="button"
+          class="min-h-6 min-w-48 shrink-0 text-right"
+          :class="typicalRuns.isBusy ? 'text-t2' : 'link'"
+          :aria-disabled="typicalRuns.isBusy || undefined"
+          @click="runCommand('what-if.watch')"
+        >
+          {{ typicalRuns.isBusy ? 'Recording both runs…' : 'Watch a typical run of each' }}
+        </button>
+      </div>
+      <GalleryProgress v-if="gallery.task" :task="gallery.task" class="mt-1 justify-end" />
+    </td>
+  </tr>
+</template>

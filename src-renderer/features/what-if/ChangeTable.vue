@@ -1,0 +1,86 @@
+<script setup lang="ts">
+import { computed } from 'vue';
+import { replaceUnprintable } from '../../../src-main/api/index.ts';
+import type { WhatIfChange, WhatIfResult, WhatIfVerdict } from '../../../src-main/api/index.ts';
+import { useWhatIfPlaceStore } from '../../stores/what-if-place.ts';
+import ChangeDetails from './ChangeDetails.vue';
+import RunDots from './RunDots.vue';
+import { useWhatIfStore } from './what-if-store.ts';
+
+/** The cluster as it was, and one row per change. The selected row shows its details. */
+const props = defineProps<{ result: WhatIfResult }>();
+
+const COLOURS: Readonly<Record<WhatIfVerdict, string>> = {
+  helps: 'text-ok',
+  same: 'text-t2',
+  hurts: 'text-fault',
+  unsafe: 'text-violation',
+};
+const store = useWhatIfStore();
+const place = useWhatIfPlaceStore();
+const scale = computed(() => {
+  const { measure, baseline, changes } = props.result;
+  const max = Math.max(0, ...[baseline, ...changes].flatMap(({ values }) => values));
+  return { unit: measure.unit, max, baseline: baseline.value };
+});
+const hasPrices = computed(() => props.result.changes.some(({ price }) => price !== null));
+const isDiscouraged = ({ verdict, isWithinLimits }: WhatIfChange): boolean =>
+  verdict === 'helps' && (!isWithinLimits || props.result.modelAgrees === false);
+const getColour = (change: WhatIfChange): string => COLOURS[isDiscouraged(change) ? 'same' : change.verdict];
+</script>
+
+<template>
+  <table
+    class="w-full table-fixed text-left text-[0.875rem]/5 [&_:is(td,th)]:px-2.5 [&_:is(td,th)]:py-2 [&_th]:font-normal"
+    aria-label="Changes"
+  >
+    <thead class="border-b border-line align-bottom text-body text-t2">
+      <tr>
+        <th scope="col" class="w-[24%]">Change</th>
+        <th scope="col">
+          {{ result.measure.title }}{{ scale.unit === 'runs' ? ' (filled)' : ', one dot per run' }}
+        </th>
+        <th scope="col" class="w-22">{{ scale.unit === 'runs' ? 'Runs' : 'Median' }}</th>
+        <th scope="col" class="w-35"><span class="sr-only">Verdict</span></th>
+        <th v-if="hasPrices" scope="col" class="w-[24%]">Its price</th>
+      </tr>
+    </thead>
+    <tbody class="border-b border-line">
+      <tr>
+        <th scope="row">
+          <b class="font-semibold">{{ result.baseline.title }}</b>
+          <p class="text-body text-t2">{{ replaceUnprintable(result.baseline.detail) }}</p>
+        </th>
+        <td><RunDots :row="result.baseline" v-bind="scale" class="text-t2" /></td>
+        <td class="font-semibold" :colspan="hasPrices ? 3 : 2">{{ result.baseline.valueText }}</td>
+      </tr>
+    </tbody>
+    <tbody
+      v-for="change in result.changes"
+      :key="change.name"
+      class="border-b border-line"
+      :class="change === store.selected ? 'bg-s2' : 'cursor-pointer hover:bg-s2/50'"
+    >
+      <tr @click="place.change = change.name">
+        <th scope="row">
+          <button
+            type="button"
+            class="w-full cursor-[inherit] text-left select-text"
+            :aria-expanded="change === store.selected"
+          >
+            <b class="block font-semibold">{{ change.title }}</b>
+            <span class="block text-body text-t2">{{ replaceUnprintable(change.detail) }}</span>
+          </button>
+        </th>
+        <td><RunDots :row="change" v-bind="scale" :class="getColour(change)" /></td>
+        <td class="font-semibold">{{ change.valueText }}</td>
+        <td>
+          <b class="font-semibold" :class="getColour(change)">{{ change.verdictText }}</b>
+          <p v-if="isDiscouraged(change)" class="text-body text-fault">Not recommended</p>
+        </td>
+        <td v-if="hasPrices" class="text-t2">{{ change.price }}</td>
+      </tr>
+      <ChangeDetails v-if="change === store.selected" :change="change" :columns="hasPrices ? 5 : 4" />
+    </tbody>
+  </table>
+</template>

@@ -1,0 +1,34 @@
+<script setup lang="ts">
+import { computed } from 'vue';
+import { replaceUnprintable } from '../../../src-main/api/index.ts';
+import { HAS_LAB } from '../../bridge/replay.ts';
+import { useRunStore } from '../../stores/run.ts';
+import { useWhatIfPlaceStore, WHOLE_RUN } from '../../stores/what-if-place.ts';
+import { useIncidentsStore } from '../incidents/incidents-store.ts';
+import { useWhatIfStore } from './what-if-store.ts';
+
+/** Chooses the incident, if the run has several. A replay page lists those with a saved result. */
+const run = useRunStore();
+const incidents = useIncidentsStore();
+const place = useWhatIfPlaceStore();
+const store = useWhatIfStore();
+const chosen = computed({ get: () => store.incident, set: (number) => place.choose(number) });
+const choices = computed(() => {
+  const listed = (incidents.loaded?.incidents ?? []).map(({ number, row, why }) => ({
+    number,
+    label: replaceUnprintable([number, row.when, why.title].filter(Boolean).join(' · ')),
+  }));
+  const all = run.hasServerClocks ? listed : [{ number: WHOLE_RUN, label: 'The whole run' }, ...listed];
+  if (HAS_LAB) return listed.length > 1 ? all : [];
+  return all.filter(({ number }) => store.savedIncidents.includes(number));
+});
+</script>
+
+<template>
+  <label v-if="choices.length > 1" class="flex items-center gap-2">
+    <span class="shrink-0 text-t2">Incident</span>
+    <select v-model="chosen" class="field min-w-0">
+      <option v-for="{ number, label } in choices" :key="label" :value="number">{{ label }}</option>
+    </select>
+  </label>
+</template>

@@ -1,0 +1,81 @@
+<script setup lang="ts">
+import { computed, useTemplateRef, watch } from 'vue';
+import { replaceUnprintable } from '../../src-main/api/index.ts';
+import CommandButton from '../components/CommandButton.vue';
+import ProgressBar from '../components/ProgressBar.vue';
+import NamedText from '../features/summary/NamedText.vue';
+import ChangeTable from '../features/what-if/ChangeTable.vue';
+import IncidentSelect from '../features/what-if/IncidentSelect.vue';
+import MethodDetails from '../features/what-if/MethodDetails.vue';
+import OwnChangeDialog from '../features/what-if/OwnChangeDialog.vue';
+import SingleRunDialog from '../features/what-if/SingleRunDialog.vue';
+import { useWhatIfStore } from '../features/what-if/what-if-store.ts';
+import WhatIfActions from '../features/what-if/WhatIfActions.vue';
+import { useRunStore } from '../stores/run.ts';
+
+/** The What if view: which changes would have helped, and at what price. */
+const run = useRunStore();
+const store = useWhatIfStore();
+const result = computed(() => (store.progress ? undefined : store.result));
+const hasContent = computed(
+  () => Boolean(store.result ?? store.progress ?? store.reason) || store.isCancelled,
+);
+
+// The focused button disappears when a computation starts or ends.
+const page = useTemplateRef('page');
+watch(
+  () => store.progress === null,
+  () => document.activeElement === document.body && page.value?.focus({ preventScroll: true }),
+  { flush: 'post' },
+);
+</script>
+
+<template>
+  <div ref="page" class="relative h-full overflow-y-auto" role="region" aria-label="What if" tabindex="0">
+    <div class="mx-auto grid max-w-285 grid-cols-1 gap-3.5 px-7.5 py-5 wrap-anywhere select-text">
+      <IncidentSelect v-if="!run.live" />
+      <header
+        v-if="run.live || hasContent"
+        class="grid grid-cols-1 justify-items-start gap-1.5 text-[0.875rem]/5 text-t2"
+      >
+        <h1 class="text-[1.625rem] leading-8 font-bold tracking-tight text-t1">
+          {{ result ? replaceUnprintable(result.headline) : 'What would have helped?' }}
+        </h1>
+        <template v-if="run.live">
+          <p>The lab repeats the faults of a finished run with other settings. This run is still live.</p>
+          <CommandButton command="run.stop" hide-key class="button-primary mt-2"
+            >Stop the run and find out</CommandButton
+          >
+        </template>
+        <template v-else-if="store.progress">
+          <p>The lab is repeating the faults on many seeds, with and without each change.</p>
+          <div class="mt-2 flex h-5 items-center gap-3 tabular-nums">
+            <ProgressBar
+              label="Finished runs"
+              :share="store.progress.done / (store.progress.wanted || 1)"
+              class="!w-64"
+            />
+            <span v-if="store.progress.wanted > 0"
+              >{{ store.progress.done }} of {{ store.progress.wanted }} runs</span
+            >
+          </div>
+        </template>
+        <div v-else-if="result">
+          <p v-for="(sentence, at) in result.summary" :key="at">
+            <NamedText :text="sentence" :names="result.members" />
+          </p>
+        </div>
+        <p v-else-if="store.reason" role="alert">{{ replaceUnprintable(store.reason) }}</p>
+        <p v-else>The runs were cancelled.</p>
+      </header>
+      <p v-if="result && store.reason" class="error-text" role="alert">
+        {{ `Your change has no result. ${replaceUnprintable(store.reason)}` }}
+      </p>
+      <div v-if="result" class="overflow-x-auto"><ChangeTable :result="result" class="min-w-130" /></div>
+      <WhatIfActions v-if="hasContent" />
+      <MethodDetails v-if="result" :result="result" />
+    </div>
+    <OwnChangeDialog />
+    <SingleRunDialog />
+  </div>
+</template>

@@ -1,0 +1,45 @@
+/** Tests the What if view on the logs of a real cluster. */
+import path from 'node:path';
+import { afterAll, it } from 'vitest';
+import { KEPT_RUNS, readRuns, writeLogs } from '../../servers/causes/stored-runs.ts';
+import { isFullSize } from '../../support/full-size.ts';
+import { ExchangeFolder } from '../../unit/exchange/exchange-helpers.ts';
+import { expectAccessible } from '../harness/accessible.ts';
+import { WAIT_MS } from '../harness/person.ts';
+import { checkAllSizes } from '../harness/pictures.ts';
+import { inSharedWindow } from '../harness/shared-window.ts';
+
+const folder = new ExchangeFolder();
+afterAll(() => folder.remove());
+
+inSharedWindow('desktop', 'What if', (share) => {
+  it('starts in one click and can be cancelled; at full size, keeps its answer after Compare and a reload', async () => {
+    const input = folder.file('logs');
+    writeLogs(input, readRuns(path.join(KEPT_RUNS, 'consul-1.7-json-disruptive-member'))[0]!.logs);
+    const { window } = await share({ open: [(await folder.imported(input)).out] });
+    const { page } = window;
+    await page.getByRole('button', { name: 'What would have helped?' }).click({ timeout: WAIT_MS });
+    await page.getByRole('progressbar', { name: 'Finished runs' }).waitFor();
+    await page.getByRole('button', { name: 'Cancel' }).press('Enter');
+    await page.getByText('The runs were cancelled.').waitFor();
+    // The usual changes take 200 trials. The test of the famous incidents shows a result after 10.
+    if (!isFullSize) return;
+
+    await page.getByRole('button', { name: 'Try again' }).press('Enter');
+    await page.getByRole('heading', { name: /PreVote/ }).waitFor({ timeout: WAIT_MS });
+    const table = page.getByRole('table', { name: 'Changes' });
+    await table.getByRole('button', { name: /^PreVote/, expanded: true }).waitFor();
+    await expectAccessible(page);
+    await checkAllSizes(window, 'what-if');
+
+    await table.getByRole('button', { name: /^Longer timeout/ }).press('Enter');
+    await page.keyboard.press('Tab');
+    await page.keyboard.press('Enter');
+    await page.waitForURL(/view=compare/, { timeout: WAIT_MS });
+    const selected = table.getByRole('button', { name: /^Longer timeout/, expanded: true });
+    await page.goBack();
+    await selected.waitFor();
+    await page.reload();
+    await selected.waitFor();
+  });
+});
