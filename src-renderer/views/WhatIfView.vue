@@ -31,14 +31,20 @@ watch(
 </script>
 
 <template>
-  <div ref="page" class="relative h-full overflow-y-auto" role="region" aria-label="What if" tabindex="0">
+  <div
+    ref="page"
+    class="relative h-full overflow-y-auto focus-visible:-outline-offset-4"
+    role="region"
+    aria-label="What if"
+    tabindex="0"
+  >
     <div class="mx-auto grid max-w-285 grid-cols-1 gap-3.5 px-7.5 py-5 wrap-anywhere select-text">
       <IncidentSelect v-if="!run.live" />
       <header
         v-if="run.live || hasContent"
         class="grid grid-cols-1 justify-items-start gap-1.5 text-[0.875rem]/5 text-t2"
       >
-        <h1 class="text-[1.625rem] leading-8 font-bold tracking-tight text-t1">
+        <h1 class="text-[1.625rem] leading-8 font-bold tracking-tight text-balance text-t1">
           {{ result ? replaceUnprintable(result.headline) : 'What would have helped?' }}
         </h1>
         <template v-if="run.live">

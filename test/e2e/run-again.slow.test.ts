@@ -61,6 +61,7 @@ for (const kind of sized<WindowKind[]>(['desktop'], ['desktop', 'browser']))
       await page.getByRole('button', { name: 'Metrics' }).click({ timeout: WAIT_MS });
       const figures = page.getByTestId('figures');
       await figures.waitFor({ timeout: WAIT_MS });
+      await page.getByRole('button', { name: 'First difference' }).click();
       await page.getByText(/protocols.*Raft.*Paxos/).waitFor({ timeout: WAIT_MS });
       const cost = figures.locator('tbody').first();
       await expect
@@ -125,6 +126,7 @@ for (const kind of sized<WindowKind[]>(['desktop'], ['desktop', 'browser']))
       await offer.waitFor({ timeout: WAIT_MS });
       await takeScreenshot(window, 'again-offer');
       await offer.click();
+      await page.getByRole('button', { name: 'First difference' }).click({ timeout: WAIT_MS });
       await page.getByText(/protocols.*Paxos.*Raft/).waitFor({ timeout: WAIT_MS });
     });
   });

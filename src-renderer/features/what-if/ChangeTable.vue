@@ -78,7 +78,7 @@ const getColour = (change: WhatIfChange): string => COLOURS[isDiscouraged(change
           <b class="font-semibold" :class="getColour(change)">{{ change.verdictText }}</b>
           <p v-if="isDiscouraged(change)" class="text-body text-fault">Not recommended</p>
         </td>
-        <td v-if="hasPrices" class="text-t2">{{ change.price }}</td>
+        <td v-if="hasPrices" class="text-body text-t2">{{ change.price }}</td>
       </tr>
       <ChangeDetails v-if="change === store.selected" :change="change" :columns="hasPrices ? 5 : 4" />
     </tbody>

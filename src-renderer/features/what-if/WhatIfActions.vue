@@ -11,7 +11,7 @@ const store = useWhatIfStore();
 const place = useWhatIfPlaceStore();
 /** The label of the link to the incident's other result, or null if it has none. */
 const otherLabel = computed(() => {
-  if (!store.result?.isCustom) return store.custom ? 'Show your last change' : null;
+  if (!store.result?.isCustom) return store.custom ? 'Show the last custom change' : null;
   if (store.usual?.changes[0]?.name === 'fix') return 'Back to the fix';
   return HAS_LAB || store.usual ? 'Back to the usual changes' : null;
 });
