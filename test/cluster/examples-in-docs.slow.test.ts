@@ -55,7 +55,7 @@ const RUN_ELSEWHERE: Readonly<Record<string, string>> = {
   'many-groups.md': 'unit/scenarios/shipped/shipped-scenarios',
   'own-programs.md': 'cluster/systems/starters',
   'real-systems.md': 'cluster/faults/wiped-disk',
-  'reproduce.md': 'cluster/traces/diagnose',
+  'what-if.md': 'cluster/traces/what-if',
   'sharing.md': 'cluster/traces/report',
   'simulation.md': 'unit/simulation/command-line',
 };

@@ -78,6 +78,11 @@ const CAMPAIGNS: Scripts = {
     run: ['test/campaigns/causes.ts'],
     isSeeded: true,
   },
+  'what-if': {
+    summary: 'checks the verdicts of what-if against chance and against a real etcd',
+    run: ['test/campaigns/what-if.ts'],
+    isSeeded: true,
+  },
   remedies: {
     summary: 'breaks a real etcd, and repairs it with the commands that the lab prints',
     run: ['test/campaigns/remedies.ts'],

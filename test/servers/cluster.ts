@@ -1,5 +1,5 @@
 /**
- * Runs a three-member cluster of a real server program, and continuously polls the members for the leader.
+ * Runs a cluster of a real server program, and continuously polls the members for the leader.
  */
 import { spawn, type ChildProcess } from 'node:child_process';
 import { closeSync, mkdirSync, openSync, readFileSync } from 'node:fs';
@@ -11,7 +11,7 @@ import { Links } from './links.ts';
 import { WORK_MS_MAX, type Member, type Program } from './program.ts';
 import { until } from './waiting.ts';
 
-const NAMES = ['alpha', 'beta', 'gamma'];
+const NAMES = ['alpha', 'beta', 'gamma', 'delta', 'epsilon'];
 const ASKED_EVERY_MS = 50;
 
 /** A member's own report that it is the leader in a term. */
@@ -57,8 +57,8 @@ export class Cluster {
   #isOver = false;
 
   /** @param logsJson Whether all members log in JSON. By default, one of them does. */
-  static async start(program: Program, folder: string, logsJson?: boolean): Promise<Cluster> {
-    const cluster = new Cluster(program, folder, await ClusterPorts.claim(), logsJson);
+  static async start(program: Program, folder: string, logsJson?: boolean, size = 3): Promise<Cluster> {
+    const cluster = new Cluster(program, folder, await ClusterPorts.claim(), logsJson, size);
     try {
       for (const member of cluster.members) await cluster.#spawn(member);
       await program.found?.(cluster.members);
@@ -69,7 +69,13 @@ export class Cluster {
     }
   }
 
-  private constructor(program: Program, folder: string, ports: ClusterPorts, logsJson: boolean | undefined) {
+  private constructor(
+    program: Program,
+    folder: string,
+    ports: ClusterPorts,
+    logsJson: boolean | undefined,
+    size: number,
+  ) {
     this.#program = program;
     this.#ports = ports;
     const taken: number[] = [];
@@ -78,7 +84,7 @@ export class Cluster {
       taken.push(next);
       return next;
     };
-    this.members = NAMES.map((name, at) => {
+    this.members = NAMES.slice(0, size).map((name, at) => {
       const own = path.join(folder, name);
       mkdirSync(own, { recursive: true });
       const ports = { peerPort: port(), apiPort: port(), gossipPort: port(), unusedPort: port() };

@@ -1,6 +1,5 @@
 /** Turns the trials of all settings into the answer. */
 import { createInitialNodeIds } from '../../scenarios/language/names.ts';
-import { formatMilliseconds } from '../../text/time-format.ts';
 import { modelErrors } from '../calibration/model-errors.ts';
 import type { WhatIfChange, WhatIfMeasure, WhatIfResult } from '../model/what-if.ts';
 import { describeModelError } from '../plan/notes.ts';
@@ -23,10 +22,11 @@ const VERDICT_ORDER = ['helps', 'same', 'hurts', 'unsafe'];
  * @throws NoModelError if the incident, or every change, failed to run.
  */
 export function buildResult(
-  { model, change }: WhatIfRequest,
+  { change }: WhatIfRequest,
   plan: WhatIfPlan,
   [baselineTrials = [], ...trials]: readonly (readonly TrialResult[])[],
 ): WhatIfResult {
+  const { model } = plan;
   const baseline = { variant: plan.baseline, trials: baselineTrials };
   const measure = change === 'fix' ? MEASURES.expectations : chooseMeasure(model, baseline);
   const baselineRow = toRow(baseline, measure);
@@ -36,7 +36,7 @@ export function buildResult(
   const comparison = { model, measure, baseline, baselineRow, modelAgrees: check.agrees };
 
   const changes: WhatIfChange[] = [];
-  const unjudged: WhatIfResult['skipped'][number][] = [];
+  const unjudged: WhatIfResult['skipped'][number][] = [...plan.untried];
   for (const [at, variant] of plan.changes.entries()) {
     const judged = judgeChange({ variant, trials: trials[at] ?? [] }, comparison);
     if (typeof judged === 'string')
@@ -60,15 +60,13 @@ export function buildResult(
       violated.length > 0 &&
       `Even without a change, some runs of the model violate ${formatRuleNames(violated)}.`,
     missing?.text,
-    ...unjudged.map(
-      ({ title }) => `${title} has no verdict, because its runs could not repeat the incident.`,
-    ),
+    unjudged.length > 0 && `The lab could not try: ${unjudged.map(({ title }) => title).join(', ')}.`,
   ];
   return {
     incident: model.incident,
     famous: change === 'fix' ? model.famous : null,
     isCustom: typeof change === 'object',
-    headline: writeHeadline(comparison, changes, best && { ...best, subject }),
+    headline: writeHeadline(comparison, changes, best && { ...best, subject }, unjudged.length === 0),
     summary: summary.filter((one): one is string => Boolean(one)),
     recommended: best?.name ?? null,
     measure,
@@ -114,8 +112,7 @@ function chooseBest(changes: readonly WhatIfChange[], { id }: WhatIfMeasure): Wh
 function describeRule({ id, unit }: WhatIfMeasure, runs: number): string {
   if (id === 'expectations')
     return 'The incident and its fix each have their own expectations. The fix helps if it meets them in every run.';
-  const size =
-    unit === 'ms' ? `, and is at least 10% and ${formatMilliseconds(SMALLEST_DIFFERENCE[id])}` : '';
+  const size = unit === 'ms' ? `, and is at least 10% and ${SMALLEST_DIFFERENCE[id]} ms` : '';
   const window = id === 'write-latency' ? ' The latency is measured from the start of the last fault.' : '';
   return `A difference counts if it is significant at the ${100 * getSignificanceLevel(runs)}% level${size}.${window}`;
 }

@@ -24,7 +24,7 @@ export async function computeWhatIf(
 ): Promise<SavedWhatIf | undefined> {
   const { system = null, model } = asked;
   const request = { ...asked, model: { ...model, system: toPlanSystem(system) ?? model.system } };
-  const plan = await planExperiment(request);
+  const plan = await planExperiment(request, run.signal);
   const written = system === null ? plan.experiment : switchExperimentSystem(plan.experiment, system);
   const { experiment } = await prepareExperiment(written, request.change !== 'fix');
   const head = { text: plan.text, ...describeEnvironment() };

@@ -17,7 +17,7 @@ export interface Comparison {
   readonly modelAgrees: boolean | null;
 }
 
-const VERDICT_TEXTS = {
+export const VERDICT_TEXTS = {
   helps: 'Helps',
   same: 'No difference',
   unclear: 'No clear difference',
@@ -122,5 +122,5 @@ function findObjection(
 
 export function formatRuleNames(rules: readonly string[]): string {
   const names = new Map<string, string>(RULE_IDS.map((id) => [id, RULE_DEFINITIONS[id].name]));
-  return formatList(rules.map((rule) => (names.has(rule) ? `the rule “${names.get(rule)}”` : rule)));
+  return formatList(rules.map((rule) => (names.has(rule) ? `“${names.get(rule)}”` : rule)));
 }

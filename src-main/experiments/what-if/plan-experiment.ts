@@ -37,6 +37,7 @@ export interface WhatIfPlan extends Variants {
   /** Its grid points are the baseline and then the changes. */
   readonly experiment: Experiment;
   readonly text: string;
+  readonly model: IncidentModel;
   readonly assumptions: readonly string[];
 }
 
@@ -47,20 +48,39 @@ export const DEFAULT_TRIALS = {
 } as const;
 /** How long a run may take to recover after its last step, in the longest election timeouts of any setting. */
 const RECOVERY_TIMEOUTS = 5;
+const RECOVERY_MS_MAX = 300_000;
 /** The number of seeds on which a scenario is tried before it is preferred to the next one. */
 const PROBES = 2;
 
 /** @throws NoModelError or InvalidChangeError */
-export async function planExperiment(request: WhatIfRequest): Promise<WhatIfPlan> {
-  const { model, change } = request;
-  if (change === 'fix') return planFix(request);
-  for (const [at, scenario] of model.scenarios.entries()) {
-    const canProbe = validateDraft(readDraft(scenario.text)).engines.includes('simulation');
-    if (at === model.scenarios.length - 1 || !canProbe) return planChanges(scenario, request, change);
-    const simulated = planChanges(scenario, { model }, change);
-    if (await worksWithEveryChange(simulated, model)) return planChanges(scenario, request, change);
+export async function planExperiment(asked: WhatIfRequest, signal?: AbortSignal): Promise<WhatIfPlan> {
+  const {
+    change,
+    model: { scenarios },
+  } = asked;
+  if (change === 'fix') return planFix(asked);
+  for (const scenario of scenarios) {
+    if (!validateDraft(readDraft(scenario.text)).engines.includes('simulation'))
+      return planChanges(scenario, asked, change);
+    const model = await extendIfRecoverable(scenario, asked.model);
+    const isChosen =
+      scenario === scenarios.at(-1) ||
+      (await worksWithEveryChange(planChanges(scenario, { model }, change), signal));
+    if (isChosen) return planChanges(scenario, { ...asked, model }, change);
   }
   throw new NoModelError('The lab has no scenario for this incident.');
+}
+
+/** A run that merely stopped in the middle of a failover must continue, or every slower setting would look the same. */
+async function extendIfRecoverable(scenario: ModelScenario, model: IncidentModel): Promise<IncidentModel> {
+  if (!model.isEndless) return model;
+  const plan = planChanges(scenario, { model: { ...model, isEndless: false } }, undefined);
+  const { unmet } = await runSimulatedTrial(plan.experiment, { point: 0, number: 1 });
+  return unmet.some((text) => isMissedRecovery(text, plan)) ? model : plan.model;
+}
+
+function isMissedRecovery(unmet: string, plan: WhatIfPlan): boolean {
+  return unmet.startsWith(`a commit within ${getRecoveryMs(plan)} ms`);
 }
 
 function planChanges(
@@ -82,7 +102,9 @@ function planChanges(
       ? listVariants(draft, model, change)
       : moveToSystem(real, draft, model, change);
   const finish = (one: Variant): Variant =>
-    model.isEndless ? one : { ...one, draft: awaitRecovery(one.draft, getRecoveryMs(variants)) };
+    model.isEndless || model.isSlowdown
+      ? one
+      : { ...one, draft: awaitRecovery(one.draft, getRecoveryMs(variants)) };
   const finished = {
     ...variants,
     baseline: finish(variants.baseline),
@@ -90,13 +112,14 @@ function planChanges(
   };
   return {
     ...writeExperiment(finished, engine, trials ?? DEFAULT_TRIALS.changes[engine], true),
+    model,
     assumptions,
   };
 }
 
 function getRecoveryMs({ baseline, changes }: Variants): number {
   const timeouts = [baseline, ...changes].map(({ settings }) => settings.electionTimeoutMs.max);
-  return Math.ceil(RECOVERY_TIMEOUTS * Math.max(...timeouts));
+  return Math.min(Math.ceil(RECOVERY_TIMEOUTS * Math.max(...timeouts)), RECOVERY_MS_MAX);
 }
 
 function planFix({ model, system, trials }: WhatIfRequest): WhatIfPlan {
@@ -116,9 +139,10 @@ function planFix({ model, system, trials }: WhatIfRequest): WhatIfPlan {
     baseline: createBaseline(readDraft(failing.text), model),
     changes: [createVariant(label, { draft: readDraft(fixed.text), names: {}, notes: [entry.fix.text] })],
     skipped: [],
+    untried: [],
   };
   const planned = writeExperiment(variants, engine, trials ?? DEFAULT_TRIALS.fix[engine], false);
-  return { ...planned, assumptions: entry.model };
+  return { ...planned, model, assumptions: entry.model };
 }
 
 function writeExperiment(
@@ -126,7 +150,7 @@ function writeExperiment(
   engine: TrialEngine,
   trials: number,
   checkRules: boolean,
-): Omit<WhatIfPlan, 'assumptions'> {
+): Omit<WhatIfPlan, 'model' | 'assumptions'> {
   const { baseline, changes } = variants;
   const scenario = validateDraft(baseline.draft);
   const text = toYaml({
@@ -148,14 +172,14 @@ function writeExperiment(
 }
 
 /** A step that waits for an election, or expects one, fails or takes longer with a setting that prevents it. */
-async function worksWithEveryChange(plan: WhatIfPlan, { violatedRules }: IncidentModel): Promise<boolean> {
-  const recovery = `a commit within ${getRecoveryMs(plan)} ms`;
+async function worksWithEveryChange(plan: WhatIfPlan, signal: AbortSignal | undefined): Promise<boolean> {
+  const { violatedRules } = plan.model;
   for (const point of plan.experiment.points.keys())
-    for (let number = 1; number <= PROBES; number++) {
+    for (let number = 1; number <= PROBES && !signal?.aborted; number++) {
       const { failure, unmet, safety } = await runSimulatedTrial(plan.experiment, { point, number });
       // A violation usually needs the exact order of the steps, which fixed times would lose.
       if (safety === 'violated' && (point === 0 || violatedRules.length === 0)) return true;
-      if (failure !== null || unmet.some((text) => !text.startsWith(recovery))) return false;
+      if (failure !== null || unmet.some((text) => !isMissedRecovery(text, plan))) return false;
     }
   return true;
 }

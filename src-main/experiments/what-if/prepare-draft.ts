@@ -69,6 +69,14 @@ function canLightenLoad(
 /** Lets a run continue until it commits again, so that its end does not cut short the outage of a slower setting. */
 export function awaitRecovery(draft: ScenarioDraft, withinMs: number): ScenarioDraft {
   const { end, caption: _, ...timing } = draft.steps.at(-1) ?? {};
-  const recovery = { ...timing, expect: [{ commitWithin: `${withinMs}ms` }] };
-  return end === undefined ? draft : { ...draft, steps: [...draft.steps.slice(0, -1), recovery, { end }] };
+  if (end === undefined) return draft;
+  const { workload, steps, cluster } = validateDraft(draft);
+  const { clients } = flattenSteps(steps).findLast((step) => step.workload)?.workload ?? workload;
+  // Without a client, every run would wait for the whole time.
+  const addsClient = clients === 0 && (cluster.zones === undefined || cluster.zones.clients !== undefined);
+  const recovery = { expect: [{ commitWithin: `${withinMs}ms` }] };
+  const last = addsClient
+    ? [{ ...timing, workload: { clients: 1, perSecond: LIGHT_LOAD.perSecond } }, recovery]
+    : [{ ...timing, ...recovery }];
+  return { ...draft, steps: [...draft.steps.slice(0, -1), ...last, { end }] };
 }

@@ -31,7 +31,7 @@ export function moveToSystem(
     profile,
     options: omitDefaultOptions(options, readProfile(profile).options),
   };
-  const { baseline, changes, skipped } = listVariants({ ...draft, cluster }, model, change);
+  const { baseline, changes, skipped, untried } = listVariants({ ...draft, cluster }, model, change);
   const unsupported = changes.flatMap((variant) => {
     const reason = findObstacle(system, variant);
     if (reason !== undefined && change !== undefined) throw new InvalidChangeError(reason);
@@ -40,7 +40,8 @@ export function moveToSystem(
   return {
     baseline,
     changes: changes.filter(({ name }) => !unsupported.some((one) => one.name === name)),
-    skipped: [...skipped, ...unsupported],
+    skipped,
+    untried: [...untried, ...unsupported],
   };
 }
 

@@ -43,7 +43,10 @@ export interface Variants {
   readonly baseline: Variant;
   /** From the cheapest change to the most expensive. */
   readonly changes: readonly Variant[];
+  /** The changes that the system does not offer. */
   readonly skipped: WhatIfResult['skipped'];
+  /** The changes that it offers, but that the lab cannot apply to this incident. */
+  readonly untried: WhatIfResult['skipped'];
 }
 
 /** A string in place of the change is the reason why it cannot be tried. */
@@ -61,20 +64,21 @@ export function listVariants(draft: ScenarioDraft, model: IncidentModel, own?: C
       subject: 'Your change',
       detail: describeChange(own),
     };
-    return { baseline, changes: [applyChange(baseline, label, own)], skipped: [] };
+    return { baseline, changes: [applyChange(baseline, label, own)], skipped: [], untried: [] };
   }
   const changes: Variant[] = [];
   const skipped: WhatIfResult['skipped'][number][] = [];
+  const untried: typeof skipped = [];
   for (const { change, ...label } of listUsualChanges(baseline.settings, model.system)) {
     try {
-      if (typeof change === 'string') throw new InvalidChangeError(change);
-      changes.push(applyChange(baseline, label, change));
+      if (typeof change === 'string') skipped.push({ name: label.name, title: label.title, reason: change });
+      else changes.push(applyChange(baseline, label, change));
     } catch (error) {
       if (!(error instanceof InvalidChangeError)) throw error;
-      skipped.push({ name: label.name, title: label.title, reason: error.message });
+      untried.push({ name: label.name, title: label.title, reason: error.message });
     }
   }
-  return { baseline, changes, skipped };
+  return { baseline, changes, skipped, untried };
 }
 
 export function createBaseline(draft: ScenarioDraft, { names }: IncidentModel): Variant {

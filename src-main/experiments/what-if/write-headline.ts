@@ -1,8 +1,9 @@
 /** Puts the answer into one sentence. */
 import type { CauseKind } from '../../formats/model/diagnosis.ts';
 import type { WhatIfChange } from '../model/what-if.ts';
+import { mean } from '../statistics/quantiles.ts';
 import { SMALLEST_DIFFERENCE } from './compare-samples.ts';
-import type { Comparison } from './judge-change.ts';
+import { VERDICT_TEXTS, type Comparison } from './judge-change.ts';
 
 /** What to do if no setting helps. */
 const REPAIRS: Readonly<Partial<Record<CauseKind, string>>> = {
@@ -17,11 +18,15 @@ const REPAIRS: Readonly<Partial<Record<CauseKind, string>>> = {
 /** With fewer runs, no difference can be significant. */
 const RUNS_MIN = 4;
 
-/** @param best The recommended change, with its name as the subject of a sentence. */
+/**
+ * @param best The recommended change, with its name as the subject of a sentence.
+ * @param isComplete False if a change that the system offers has no verdict.
+ */
 export function writeHeadline(
   comparison: Comparison,
   changes: readonly WhatIfChange[],
   best: (WhatIfChange & { readonly subject: string }) | undefined,
+  isComplete: boolean,
 ): string {
   const { model, measure, baseline, baselineRow, modelAgrees } = comparison;
   const [first] = changes;
@@ -39,6 +44,12 @@ export function writeHeadline(
   }
   if (measure.id === 'unavailable' && Math.max(...baselineRow.values) < SMALLEST_DIFFERENCE.unavailable)
     return 'The model has no outage that a setting could shorten';
+  if (measure.id === 'write-latency' && baselineRow.value < 2 * SMALLEST_DIFFERENCE[measure.id])
+    return 'The model has no slow writes that a setting could speed up';
+  const mayHelp = ({ verdictText, values, isWithinLimits }: WhatIfChange): boolean =>
+    verdictText === VERDICT_TEXTS.unclear && isWithinLimits && mean(values) < mean(baselineRow.values);
+  if (changes.some(mayHelp)) return 'No change clearly helped, but more runs may show one that does';
+  if (!isComplete) return 'None of the changes that the lab could try would have helped';
   const repair =
     measure.id === 'violations'
       ? baseline.variant.draft['bug'] !== undefined && 'fix the bug'
@@ -61,7 +72,7 @@ function describeBenefit(best: WhatIfChange, { measure, baselineRow }: Compariso
     case 'unavailable':
       if (Math.max(...best.values) < smallest) return 'prevented this outage';
       return isMedianLower && best.value >= smallest
-        ? `cut the outage ${change}`
+        ? `cut the modelled outage ${change}`
         : `made ${best.value < smallest ? 'this' : 'a long'} outage less likely`;
   }
 }

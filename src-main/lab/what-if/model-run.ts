@@ -124,10 +124,11 @@ async function modelRecording(
   const isEndless = outages.some((one) => one.toNs === null);
   const ms = sumDurationsNs(outages, info.durationNs) / 1e6;
   const prefersWritten = isScenario || violatedRules.length > 0;
-  const several = only === undefined && count > 1 ? `All ${count} incidents are included. The worst: ` : '';
+  const several =
+    only === undefined && count > 1 ? ` The model includes ${pluralize(count - 1, 'other incident')}.` : '';
   const what =
     worst && violatedRules.length === 0
-      ? `${several}${describeIncident(worst)}`
+      ? `${describeIncident(worst)}${several}`
       : `The run violated ${formatRuleNames(violatedRules)}.`;
   return {
     source: isScenario ? 'scenario' : 'trace',
@@ -136,7 +137,7 @@ async function modelRecording(
     famous: famous?.name ?? null,
     system: info.system?.id ?? findSystemOfProfile(info),
     names: Object.fromEntries(readDisplayNames(info.options)),
-    description: famous?.mechanism ?? (isScenario ? `With seed ${info.seed}: ${what}` : what),
+    description: famous?.mechanism ?? (isScenario ? `In one run: ${what}` : what),
     cause: worst?.causes[0]?.kind ?? null,
     observed: isScenario ? null : { ms, isLowerBound: isEndless },
     skippedMs: recorded.getSkippedMs(outages),

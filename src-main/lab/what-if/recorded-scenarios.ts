@@ -66,7 +66,7 @@ export async function listRecordedScenarios(
     });
     const shortened = { ...info, durationNs: excerpt.durationNs };
     const generated = generateScenarioFromRun({ info: shortened, protocol, options, events: excerpt.events });
-    const timed = complete(chooseFirstLeader(readDraft(generated)));
+    const timed = complete(chooseFirstLeader(allowRefusals(readDraft(generated))));
     const isWhole = only === undefined && info.forkedFrom === null && info.system === undefined;
     const isUntouched = events.every((one) => one.kind !== 'operator' || one.origin !== 'window');
     const written = stored && isWhole && isUntouched ? complete(stored) : undefined;
@@ -86,6 +86,14 @@ export async function listRecordedScenarios(
       cause: error,
     });
   }
+}
+
+/** With another seed or setting, a node may already have the role that a step gives it. */
+function allowRefusals(draft: ScenarioDraft): ScenarioDraft {
+  const steps = draft.steps.map((step) =>
+    'transfer' in step || 'campaign' in step ? { ...step, refused: 'allowed' } : step,
+  );
+  return { ...draft, steps };
 }
 
 /** Lets the first leader win the first election, because a later transfer would count as an outage. */

@@ -27,6 +27,7 @@ const PAGES: Readonly<Record<string, string>> = {
   'trace tour': 'tours.md',
   'trace query': 'sql.md',
   diagnose: 'causes.md',
+  'what-if': 'what-if.md',
   report: 'report.md',
   check: 'checks.md',
   'check-history': 'checks.md',

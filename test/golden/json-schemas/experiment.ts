@@ -12,12 +12,13 @@ export const EXPERIMENT_FIELD_DOCS: Readonly<
 > = {
   description: 'A description of the experiment.',
   scenario:
-    'The scenario of each trial: the name of a built-in scenario, a file next to this one (`./my.yaml`), or an inline scenario. In the scenario, a placeholder such as `<nodes>` is replaced by the value of the grid parameter `nodes`, as written. `<timers.heartbeatMs>` is replaced by the field `heartbeatMs` of the parameter `timers`.',
+    'The scenario of each trial: the name of a built-in scenario, a file next to this one (`./my.yaml`), or an inline scenario. In the scenario, a placeholder such as `<nodes>` is replaced by the value of the grid parameter `nodes`, as written. `<timers.heartbeatMs>` is replaced by the field `heartbeatMs` of the parameter `timers`. A placeholder can also stand for a whole scenario file.',
   with: 'Fields that override those of a scenario that is loaded from another file. Nested mappings are merged field by field.',
   grid: 'The parameters to vary, each with a list of values or a mapping from names to values. Without a grid, there is one configuration.',
   trials:
     'The number of trials per configuration. `{ atMost: 1000, medianWithin: 0.05 }` continues until the median of the first measure is known to within 5%.',
   measures: 'The measures to collect from every trial. The first one is the primary measure.',
+  checkRules: 'With `true`, every trial checks the safety rules. A simulated trial needs no trace for that.',
   engine: '`simulation` or `process`.',
   seed: 'The seed of the first trial. Later trials use consecutive seeds, and all configurations use the same seeds.',
   quantiles:

@@ -25,6 +25,9 @@ export interface Recording {
   readonly version: string;
   readonly case: string;
   readonly logsJson: boolean;
+  /** Arguments of every member, which override those of the case. */
+  readonly flags?: readonly string[];
+  readonly size?: number;
 }
 
 export async function recordRun(recording: Recording): Promise<Run> {
@@ -34,13 +37,14 @@ export async function recordRun(recording: Recording): Promise<Run> {
   const args: Program['args'] = (member, all) => [
     ...program.args(member, all),
     ...(plan.args?.(member, program.name) ?? []),
+    ...(recording.flags ?? []),
   ];
   const folder = mkdtempSync(path.join(tmpdir(), 'causes-'));
   const startedMs = Date.now();
   let cluster: Cluster | undefined;
   let load: WriteLoad | undefined;
   try {
-    cluster = await Cluster.start({ ...program, args }, folder, logsJson);
+    cluster = await Cluster.start({ ...program, args }, folder, logsJson, recording.size);
     load = new WriteLoad(program, cluster.members);
     const injector = new Injector(program, cluster, load);
     const delay = monitorEventLoopDelay();

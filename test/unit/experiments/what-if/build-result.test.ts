@@ -1,0 +1,137 @@
+/** Gives the answer trials whose outcome is known. */
+import { expect, it } from 'vitest';
+import { buildResult } from '../../../../src-main/experiments/what-if/build-result.ts';
+import type { IncidentModel } from '../../../../src-main/experiments/what-if/incident-model.ts';
+import { planExperiment } from '../../../../src-main/experiments/what-if/plan-experiment.ts';
+import type { ClusterChange } from '../../../../src-main/experiments/what-if/variants.ts';
+import { addRuleVerdicts } from '../../../../src-main/experiments/trials/rule-checks.ts';
+import type { TrialResult } from '../../../../src-main/experiments/trials/trial.ts';
+import { createModel, writeScenario } from './models.ts';
+
+type Outcome = number | ((trial: TrialResult) => TrialResult);
+
+/** A setting that `outcomes` does not list has an outage of 1,500 ms. */
+async function answer(model: IncidentModel, outcomes: Record<string, Outcome>, change?: ClusterChange) {
+  const plan = await planExperiment({ model, change });
+  const trials = [plan.baseline, ...plan.changes].map(({ name }, point) =>
+    Array.from({ length: 40 }, (_, at) => {
+      const outcome = outcomes[name] ?? 1_500;
+      const readings = {
+        unavailable: (typeof outcome === 'number' ? outcome : 0) + at - 19 * Number(outcome === 1_500),
+      };
+      const trial = {
+        point,
+        number: at + 1,
+        seed: at + 1,
+        readings,
+        failure: null,
+        unmet: [],
+        noise: null,
+        trace: null,
+      };
+      return typeof outcome === 'number' ? trial : outcome(trial);
+    }),
+  );
+  const result = buildResult({ model, change }, plan, trials);
+  return { ...result, find: (name: string) => result.changes.find((one) => one.name === name) };
+}
+
+const violating = (id: string, seed?: number) => (trial: TrialResult) =>
+  addRuleVerdicts(trial, [{ id, verdict: (seed ?? trial.seed) === trial.seed ? 'violated' : 'holds' }]);
+
+it('recommends the change that helps, with its price, its flags and its median run', async () => {
+  const result = await answer(createModel(), { 'shorter-timeout': 700, 'longer-timeout': 3_000 });
+  expect(result.headline).toBe(
+    'A shorter election timeout would have cut the modelled outage from 1.50 s to 719 ms',
+  );
+  expect(result.changes.map(({ verdict }) => verdict)).toEqual(['helps', 'same', 'same', 'hurts']);
+  expect(result.changes[0]).toMatchObject({
+    flags: '--heartbeat-interval=100 --election-timeout=500',
+    price: expect.stringContaining('400 ms instead of 900 ms'),
+    typicalSeed: 20,
+  });
+});
+
+it('prefers the cheaper of two equally good changes', async () => {
+  expect((await answer(createModel(), { 'pre-vote': 5, 'more-members': 0 })).recommended).toBe('pre-vote');
+});
+
+it.each([{ slowestSyncMs: 4_000 }, { roundTripMs: 80 }, { stallsMs: [700] }])(
+  'keeps the verdict of a shorter timeout, but does not recommend it with %o',
+  async (seen) => {
+    const model = createModel({ cause: 'slow-disk', delays: { ...createModel().delays, ...seen } });
+    const result = await answer(model, { 'shorter-timeout': 700 });
+    expect(result).toMatchObject({
+      headline: 'No safe setting would have helped; fix the disk',
+      recommended: null,
+    });
+    expect(result.changes[0]).toMatchObject({ verdict: 'helps', flags: null, isWithinLimits: false });
+  },
+);
+
+it.each([
+  [2_900, false, 0, true],
+  [3_100, false, 0, false],
+  [700, false, 0, false],
+  [3_100, true, 0, false],
+  [700, true, 0, true],
+  [61_500, true, 60_000, true],
+])(
+  'compares 1,500 ms with %d ms (lower bound: %s, skipped: %d)',
+  async (ms, isLowerBound, skippedMs, agrees) => {
+    const result = await answer(createModel({ observed: { ms, isLowerBound }, skippedMs }), {
+      'pre-vote': 0,
+    });
+    expect([result.modelAgrees, result.recommended, result.find('pre-vote')?.flags]).toEqual(
+      agrees ? [true, 'pre-vote', '--pre-vote=true'] : [false, null, null],
+    );
+  },
+);
+
+it('calls a change unsafe for one violation, but not for a missed time limit', async () => {
+  const outcomes = { 'pre-vote': violating('election-safety', 7), 'more-members': violating('liveness') };
+  const result = await answer(createModel(), outcomes);
+  expect(result.find('pre-vote')).toMatchObject({ verdict: 'unsafe', typicalSeed: 7, flags: null });
+  expect(result.recommended).toBe('more-members');
+});
+
+it('does not blame a change for a rule that was already broken, or recommend timers against it', async () => {
+  const broken = violating('linearizability');
+  const outcomes = { baseline: broken, 'pre-vote': broken, 'more-members': broken };
+  const result = await answer(createModel({ violatedRules: ['linearizability'] }), outcomes);
+  expect([result.find('pre-vote')?.verdict, result.find('longer-timeout')?.verdict]).toEqual([
+    'same',
+    'helps',
+  ]);
+  expect(result.recommended).toBeNull();
+});
+
+it('gives no verdict if the runs of a change fail', async () => {
+  const result = await answer(createModel(), {
+    'pre-vote': (trial) => ({ ...trial, failure: 'Step 2 failed.' }),
+  });
+  expect([result.find('pre-vote'), result.recommended]).toEqual([undefined, null]);
+  expect(result.skipped[0]?.reason).toContain('Step 2 failed.');
+});
+
+it('does not call a setting fast because it answers fewer writes', async () => {
+  const writes = (commitLatencyP99: number, unansweredShare: number) => (trial: TrialResult) => ({
+    ...trial,
+    readings: { unavailable: 0, commitLatencyP99, unansweredShare },
+  });
+  const outcomes = { baseline: writes(200, 0), custom: writes(5, 0.5) };
+  const result = await answer(createModel({ isSlowdown: true }), outcomes, { nodes: 5 });
+  expect([result.measure.id, result.changes[0]?.verdict]).toEqual(['write-latency', 'hurts']);
+});
+
+it('offers only the multipliers that the system has', async () => {
+  const of = (system: string) =>
+    createModel({ system }, writeScenario('{ kill: n1 }', `nodes: 3, profile: ${system}`));
+  expect((await answer(of('nomad'), {})).changes.map(({ name }) => name)).toEqual([
+    'longer-timeout',
+    'more-members',
+  ]);
+  expect((await answer(of('consul'), { 'shorter-timeout': 600 })).changes[0]?.flags).toBe(
+    'performance { raft_multiplier = 2 }',
+  );
+});

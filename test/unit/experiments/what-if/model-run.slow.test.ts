@@ -1,0 +1,83 @@
+/** Models runs whose incidents are known, and simulates each setting on a few seeds. */
+import { afterAll, expect, it } from 'vitest';
+import { runSimulatedTrial } from '../../../../src-main/experiments/trials/simulated-trial.ts';
+import { buildResult } from '../../../../src-main/experiments/what-if/build-result.ts';
+import {
+  planExperiment,
+  type WhatIfRequest,
+} from '../../../../src-main/experiments/what-if/plan-experiment.ts';
+import { modelRun } from '../../../../src-main/lab/what-if/model-run.ts';
+import { modelScenario } from '../../../../src-main/lab/what-if/model-scenario.ts';
+import { readScenarioText } from '../../../../src-main/scenarios/scenario.ts';
+import { openTrace } from '../../../../src-main/trace/reader/open.ts';
+import { KEPT_RUNS, readRuns, writeLogs } from '../../../servers/causes/stored-runs.ts';
+import { ExchangeFolder } from '../../exchange/exchange-helpers.ts';
+import { writeScenario } from './models.ts';
+
+const folder = new ExchangeFolder();
+afterAll(() => folder.remove());
+
+async function answer(request: WhatIfRequest) {
+  const plan = await planExperiment(request);
+  const trials = plan.experiment.points.map((_, point) =>
+    Promise.all([1, 2, 3, 4, 5].map((number) => runSimulatedTrial(plan.experiment, { point, number }))),
+  );
+  const result = buildResult(request, plan, await Promise.all(trials));
+  return {
+    ...result,
+    verdicts: Object.fromEntries(result.changes.map(({ name, verdict }) => [name, verdict])),
+  };
+}
+
+async function modelLogs(name: string) {
+  const input = folder.file(name);
+  writeLogs(input, readRuns(`${KEPT_RUNS}/${name}`)[0]!.logs);
+  const trace = openTrace((await folder.imported(input)).out);
+  return modelRun(async (query, params) => trace.query(query, params), { isCustom: false }).finally(() =>
+    trace.close(),
+  );
+}
+
+function modelSteps(steps: string, incident?: number, cluster?: string) {
+  return modelScenario(
+    readScenarioText('test', writeScenario(steps, cluster)),
+    { incident, isCustom: false },
+    false,
+  );
+}
+
+it('blames the disk in the logs of a stalled leader', async () => {
+  expect(await answer({ model: await modelLogs('etcd-3.4-json-slow-disk-leader') })).toMatchObject({
+    headline: 'No safe setting would have helped; fix the disk',
+    verdicts: { 'longer-timeout': 'hurts', 'shorter-timeout': 'helps' },
+    members: ['alpha', 'beta', 'gamma'],
+  });
+});
+
+it('uses fixed times if a step waits for the election that a change prevents', async () => {
+  const model = await modelSteps('{ partition: { isolate: follower }, for: 5s }, { wait: leader elected }');
+  expect((await answer({ model })).recommended).toBe('pre-vote');
+});
+
+it('models one incident with the earlier fault that is still active, and without a later one', async () => {
+  const steps =
+    '{ after: 1s, kill: leader }, { after: 6s, pause: follower, for: 4s }, { after: 12s, kill: leader, for: 9s }, { after: 12s, say: Over }';
+  const { baseline, changes } = await answer({ model: await modelSteps(steps, 2), change: { nodes: 5 } });
+  expect(Math.min(...baseline.values)).toBeGreaterThanOrEqual(4_000);
+  expect(baseline.value).toBeLessThan(7_000);
+  expect(changes[0]?.values).toEqual([0, 0, 0, 0, 0]);
+});
+
+it('lets the outage of a slower setting continue after the last step', async () => {
+  const model = await modelSteps('{ kill: leader }');
+  const change = { options: { electionTimeoutMs: { min: 5_000, max: 10_000 } } };
+  expect((await answer({ model, change })).changes[0]?.value).toBeGreaterThan(4_900);
+});
+
+it('finds the violation that a change causes', async () => {
+  const steps = `{ put: { key: x, value: 1 } }, { let: { $old: leader } }, { clockDrift: { node: $old, rate: 0.1 } },
+    { partition: { isolate: $old } }, { when: leader elected, put: { key: x, value: 2, node: leader } },
+    { get: { key: x, node: $old, only: true, patience: 1s } }`;
+  const result = await answer({ model: await modelSteps(steps), change: { options: { reads: 'lease' } } });
+  expect([result.headline, result.verdicts]).toEqual(['Your change is unsafe', { custom: 'unsafe' }]);
+});
