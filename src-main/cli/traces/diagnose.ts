@@ -8,7 +8,7 @@ import { listRemedies } from '../../explain/remedies/list-remedies.ts';
 import type { TraceInfo } from '../../trace/model/queries/queries.ts';
 import { startReport } from '../../trace-tasks/exchange-process.ts';
 import { createProgressPrinter, runHelperProcess } from '../helper-process.ts';
-import { print, printJson, UsageError } from '../output.ts';
+import { print, printJson } from '../output.ts';
 import {
   formatScenarioOutcome,
   readScenarioFlags,

@@ -117,7 +117,7 @@ function shareCommonFaults(
   const shared = new Set<unknown>();
   const startsMs = estimateStartsMs(scenario);
   let nextEndMs = Infinity;
-  return steps.flatMap((step, at) => {
+  return steps.flatMap<DraftStep>((step, at) => {
     const parsed = scenario.steps[at];
     if (parsed === undefined) return step;
     const nowMs = startsMs[at] ?? 0;

@@ -41,7 +41,7 @@ export function mapSteps(
   steps: readonly DraftStep[],
   replace: (step: DraftStep) => DraftStep | DraftStep[],
 ): DraftStep[] {
-  return steps.flatMap((step) => {
+  return steps.flatMap<DraftStep>((step) => {
     const { repeat, parallel } = step;
     if (isRecord(repeat))
       return { ...step, repeat: { ...repeat, steps: mapSteps(repeat['steps'] as DraftStep[], replace) } };
