@@ -78,9 +78,9 @@ const CAMPAIGNS: Scripts = {
     run: ['test/campaigns/causes.ts'],
     isSeeded: true,
   },
-  'what-if': {
+  verdicts: {
     summary: 'checks the verdicts of what-if against chance and against a real etcd',
-    run: ['test/campaigns/what-if.ts'],
+    run: ['test/campaigns/verdicts.ts'],
     isSeeded: true,
   },
   remedies: {

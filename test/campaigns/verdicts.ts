@@ -1,9 +1,9 @@
 /**
  * Checks the verdicts of `what-if` against known truth.
  *
- * - `npm run campaign -- what-if chance` draws pairs of disjoint samples from 800 trials with equal settings, and
+ * - `npm run campaign -- verdicts chance` draws pairs of disjoint samples from 800 trials with equal settings, and
  *   counts how often their verdict is `same`.
- * - `npm run campaign -- what-if etcd [CASE…]` breaks a real etcd with cases of `test/servers/causes/cases.ts`, and
+ * - `npm run campaign -- verdicts etcd [CASE…]` breaks a real etcd with cases of `test/servers/causes/cases.ts`, and
  *   gives its logs to the command. It then repeats each fault as it was, with the best change and with the worst.
  *   It needs what the campaign `causes` needs.
  *
