@@ -1,6 +1,6 @@
 /** Says what a change costs, whether it is within the planner's limits, and how to apply it. */
-import { isDeepStrictEqual } from 'node:util';
 import { majoritySize } from '../../consensus/members.ts';
+import { listOverruledOptions } from '../../scenarios/system-setup.ts';
 import { formatMilliseconds } from '../../text/time-format.ts';
 import { PLAN_SYSTEM_NAMES } from '../model/plan-request.ts';
 import type { WhatIfSettings } from '../model/what-if.ts';
@@ -17,10 +17,7 @@ const TIMERS = ['electionTimeoutMs', 'heartbeatMs'];
 export const ELECTION_OPTIONS: readonly string[] = [...TIMERS, 'preVote', 'checkQuorum'];
 
 function listChangedOptions(before: Variant, after: Variant): string[] {
-  const old = new Map(Object.entries(before.options));
-  return Object.entries(after.options).flatMap(([name, value]) =>
-    isDeepStrictEqual(old.get(name), value) ? [] : name,
-  );
+  return listOverruledOptions(Object.keys(after.options), before.options, after.options);
 }
 
 function changesTimers(before: Variant, after: Variant): boolean {

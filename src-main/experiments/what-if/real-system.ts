@@ -1,8 +1,7 @@
-import { isDeepStrictEqual } from 'node:util';
 import { resolveClusterSetup } from '../../scenarios/cluster-setup.ts';
 import { omitDefaultOptions } from '../../scenarios/options.ts';
 import { readProfile } from '../../scenarios/profile.ts';
-import { adaptToSystem } from '../../scenarios/system-setup.ts';
+import { adaptToSystem, listOverruledOptions } from '../../scenarios/system-setup.ts';
 import { FileError } from '../../scenarios/text-file.ts';
 import type { System } from '../../systems/system.ts';
 import { InvalidChangeError, type IncidentModel } from './incident-model.ts';
@@ -48,9 +47,7 @@ export function moveToSystem(
 function findObstacle(system: System, { draft, options, settings }: Variant): string | undefined {
   try {
     const actual = adaptToSystem(system, draft.cluster.protocol ?? 'raft', options, settings.nodes);
-    const wanted = new Map(Object.entries(options));
-    const [name] =
-      Object.entries(actual).find(([one, value]) => !isDeepStrictEqual(value, wanted.get(one))) ?? [];
+    const [name] = listOverruledOptions(Object.keys(actual), options, actual);
     return name && `The lab cannot run ${system.name} with this value of ${name}.`;
   } catch (error) {
     if (error instanceof FileError) return error.message;

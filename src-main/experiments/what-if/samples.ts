@@ -1,5 +1,5 @@
 /** Turns the trials of one setting into the values of the compared measure. */
-import { median, quantile, sortAscending } from '../../runtime/quantile.ts';
+import { median, quantile } from '../../runtime/quantile.ts';
 import { formatMilliseconds } from '../../text/time-format.ts';
 import { UNANSWERED_SHARE } from '../model/results.ts';
 import type { WhatIfMeasure, WhatIfRow } from '../model/what-if.ts';
@@ -22,6 +22,7 @@ export interface Sample {
   readonly trials: readonly TrialResult[];
 }
 
+/** Returns the values in ascending order. */
 export function listReadings(trials: readonly TrialResult[], measure: string): number[] {
   return [...getSortedValuesIncludingTimeouts(trials, measure)];
 }
@@ -38,7 +39,7 @@ export function toRow({ variant, trials }: Sample, { id, unit }: WhatIfMeasure):
   const middle = median(values) ?? 0;
   const failed = values.filter((value) => value > 0).length;
   const typical = unit === 'runs' && name === 'baseline' ? Math.min(failed, 1) : middle;
-  const outages = sortAscending(listReadings(trials, 'unavailable'));
+  const outages = listReadings(trials, 'unavailable');
   const getOutageMs = (share: number): number | null =>
     outages.length === 0 ? null : round(quantile(outages, share));
   return {

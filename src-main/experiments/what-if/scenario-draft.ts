@@ -37,11 +37,8 @@ export function validateDraft(draft: ScenarioDraft): Scenario {
 }
 
 /** Replaces each step, including those inside `repeat` and `parallel`. */
-export function mapSteps(
-  steps: readonly DraftStep[],
-  replace: (step: DraftStep) => DraftStep | DraftStep[],
-): DraftStep[] {
-  return steps.flatMap<DraftStep>((step) => {
+export function mapSteps(steps: readonly DraftStep[], replace: (step: DraftStep) => DraftStep): DraftStep[] {
+  return steps.map((step) => {
     const { repeat, parallel } = step;
     if (isRecord(repeat))
       return { ...step, repeat: { ...repeat, steps: mapSteps(repeat['steps'] as DraftStep[], replace) } };

@@ -1,5 +1,7 @@
 /** Reads and replaces the nodes that a link fault lists by name. */
+import { linkSelectorSchema } from '../../scenarios/language/links.ts';
 import { isRecord } from '../../text/records.ts';
+import { NODE_NAME_PATTERN } from '../../trace/model/node-names.ts';
 import type { DraftStep } from './scenario-draft.ts';
 
 export type Link = readonly [from: string, to: string];
@@ -12,7 +14,7 @@ function findAction(step: DraftStep, field: string): [string, Record<string, unk
 }
 
 /** Returns a field of the step's action, such as the `groups` of a partition. */
-export function readActionField<Value>(step: DraftStep, field: string): Value | undefined {
+function readActionField<Value>(step: DraftStep, field: string): Value | undefined {
   return findAction(step, field)?.[1][field] as Value | undefined;
 }
 
@@ -28,12 +30,14 @@ export function mapActionField<Value>(
 
 /** Returns the step's links, or none unless it names both ends of each. Other selectors fit a cluster of any size. */
 export function readLinks(step: DraftStep): Link[] {
-  const selectors = readActionField(step, 'links') ?? readActionField(step, 'on') ?? [];
-  const links = [selectors].flat().map((selector): Link[] => {
-    const [, both, from, to] = /^(between )?(n\d)(?: ?> ?| and )(n\d)$/.exec(String(selector).trim()) ?? [];
-    if (from === undefined || to === undefined) return [];
-    return [[from, to], ...(both ? [[to, from] as const] : [])];
-  });
+  const selectors = readActionField(step, 'links') ?? readActionField(step, 'on');
+  if (selectors === undefined) return [];
+  const links = (linkSelectorSchema.safeParse(selectors).data ?? []).map(
+    ({ from = '', to = '', both }): Link[] => {
+      if (!NODE_NAME_PATTERN.test(from) || !NODE_NAME_PATTERN.test(to)) return [];
+      return [[from, to], ...(both ? [[to, from] as const] : [])];
+    },
+  );
   return links.some((some) => some.length === 0) ? [] : links.flat();
 }
 

@@ -1,10 +1,14 @@
 /** Translates the settings of a model to those of a real system. */
-import { PLAN_SYSTEMS, type PlanSystem, type PlanTimers } from '../model/plan-request.ts';
+import { PLAN_LIMITS, PLAN_SYSTEMS, type PlanSystem, type PlanTimers } from '../model/plan-request.ts';
 import type { WhatIfSettings } from '../model/what-if.ts';
 import { getTimeoutMs } from '../plan/timers.ts';
 
 /** The range of the one setting that scales all timers of Consul, Nomad and Vault, and the timeout at 1. */
-export const MULTIPLIERS = { min: 1, max: 10, timeoutMs: getTimeoutMs({ multiplier: 1 }) } as const;
+export const MULTIPLIERS = {
+  min: 1,
+  max: PLAN_LIMITS.multiplier,
+  timeoutMs: getTimeoutMs({ multiplier: 1 }),
+} as const;
 
 export function toPlanSystem(system: string | null): PlanSystem | undefined {
   return PLAN_SYSTEMS.find((one) => one === system);

@@ -9,11 +9,11 @@ import { formatCause, sortWorstFirst } from '../../explain/summary-layout/incide
 import { loadIncidents, type RunIncidents } from '../../explain/summary/load-incidents.ts';
 import { composeIncidentScenario } from '../../scenarios/incidents/compose-scenario.ts';
 import { listIncidentEntries, type IncidentEntry } from '../../scenarios/incidents/incident-entry.ts';
-import { listProfiles } from '../../scenarios/profile.ts';
 import { pluralize } from '../../text/words.ts';
 import { isUserProgram } from '../../trace/model/coverage/run-system.ts';
 import { readDisplayNames, withDisplayNames } from '../../trace/model/display-names.ts';
 import { sumDurationsNs } from '../../trace/model/outages/outage-tracker.ts';
+import { listProfileSummaries } from '../content/bundled-resources.ts';
 import { loadObservedDelays } from './observed-delays.ts';
 import { listRecordedScenarios } from './recorded-scenarios.ts';
 
@@ -70,7 +70,7 @@ async function modelLogs(
   { isCustom }: ModelRequest,
 ): Promise<Omit<IncidentModel, 'delays'>> {
   if (incident === undefined) throw new NoModelError('The logs show no incident.');
-  const profiles = listProfiles().map(({ name, title, options }) => ({ name, title, ...options }));
+  const profiles = listProfileSummaries();
   const found = await modelIncident(ask, run, incident, profiles, { usesNames: true, isBrief: !isCustom });
   if ('reason' in found) throw new NoModelError(found.reason);
   const { text, model, assumptions, nodes } = found.scenario;

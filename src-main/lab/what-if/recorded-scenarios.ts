@@ -52,9 +52,8 @@ export async function listRecordedScenarios(
     );
     const timeoutNs = suitsAnyTimeout ? Infinity : recorded.electionTimeoutMs.max * 1e6;
     const excerpt = excerptRun({ events, faults, outages, durationNs: info.durationNs }, range, timeoutNs);
-    const stored = scenarioSchema.safeParse(readDraft(info.scenario ?? '')).success
-      ? readDraft(info.scenario ?? '')
-      : undefined;
+    const own = readDraft(info.scenario ?? '');
+    const stored = scenarioSchema.safeParse(own).success ? own : undefined;
     const complete = (draft: ScenarioDraft): ScenarioDraft => ({
       ...draft,
       title: info.title,

@@ -16,8 +16,11 @@ interface TableSection {
 
 /** Renders a folded section that contains one table, or nothing if the table has no rows. */
 export function renderTableSection(part: TableSection): Markup | false {
-  if (part.rows.length === 0) return false;
-  const table = html`<div class="scroll">
+  return part.rows.length > 0 && renderFold(part.id, part.title, renderTable(part));
+}
+
+export function renderTable(part: Omit<TableSection, 'id' | 'title'>): Markup {
+  return html`<div class="scroll">
     <table>
       ${
         part.caption !== undefined &&
@@ -35,7 +38,6 @@ export function renderTableSection(part: TableSection): Markup | false {
       </tbody>
     </table>
   </div>`;
-  return renderFold(part.id, part.title, table);
 }
 
 /** Renders a section that is closed at first. The style sheet opens it for printing. */

@@ -1,30 +1,14 @@
 import type { WhatIfResult } from '../../api/index.ts';
 import { layoutWhatIf } from '../../explain/summary-layout/what-if-table.ts';
 import { html, type Markup } from './markup.ts';
-import { renderHeadingCells } from './report-table.ts';
+import { renderTable } from './report-table.ts';
 
 export function renderWhatIf(result: WhatIfResult): Markup {
   const { title, headings, rows, remarks, method, assumptions } = layoutWhatIf(result);
   return html`<section>
     <h2>${title}</h2>
     <p><b>${result.headline}.</b> ${result.summary.join(' ')}</p>
-    <div class="scroll">
-      <table>
-        <thead>
-          <tr>
-            ${renderHeadingCells(...headings)}
-          </tr>
-        </thead>
-        <tbody>
-          ${rows.map(
-            (cells) =>
-              html`<tr>
-                ${cells.map((cell) => html`<td>${cell}</td>`)}
-              </tr>`,
-          )}
-        </tbody>
-      </table>
-    </div>
+    ${renderTable({ headings, rows: rows.map(renderRow) })}
     ${remarks.map(
       (one) =>
         html`<p><b>${one.title}.</b> ${one.sentences.join(' ')}</p>
@@ -37,4 +21,10 @@ export function renderWhatIf(result: WhatIfResult): Markup {
       </ul>
     </details>
   </section>`;
+}
+
+function renderRow(cells: readonly string[]): Markup {
+  return html`<tr>
+    ${cells.map((cell) => html`<td>${cell}</td>`)}
+  </tr>`;
 }
