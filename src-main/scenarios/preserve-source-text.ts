@@ -31,8 +31,7 @@ export function preserveSourceText(document: Document, text: string): string {
   visit(document, {
     Alias(_, alias, path) {
       const shared = alias.resolve(document);
-      const places = path.flatMap((node) => (isPair(node) && isScalar(node.key) ? [node.key.value] : []));
-      if (!isScalar(shared) || !isChanged(shared) || isClientKeyOrValueField(places)) return;
+      if (!isScalar(shared) || !isChanged(shared) || isClientKeyOrValueField(listFieldNames(path))) return;
       const { range } = alias;
       const own = new Scalar(shared.value);
       own.source = shared.source;
@@ -60,14 +59,19 @@ export function preserveSourceText(document: Document, text: string): string {
   const grid = isMap(document.contents) ? document.contents.get('grid', true) : undefined;
   if (isMap(grid))
     visit(grid, {
-      Scalar(at, scalar) {
-        if (!isChanged(scalar)) return;
+      Scalar(at, scalar, path) {
+        // A whole client call has been handled above, and its null must stay null.
+        if (!isChanged(scalar) || isClientKeyOrValueField(listFieldNames(path))) return;
         scalar.value = at === 'key' ? scalar.source : new ScalarWithSource(scalar.value, scalar.source);
       },
     });
   return quoted
     .sort((one, other) => other.from - one.from)
     .reduce((all, { from, to, text: typed }) => all.slice(0, from) + typed + all.slice(to), text);
+}
+
+function listFieldNames(path: readonly unknown[]): unknown[] {
+  return path.flatMap((node) => (isPair(node) && isScalar(node.key) ? [node.key.value] : []));
 }
 
 function nameOf({ key }: Pair): unknown {
