@@ -12,6 +12,8 @@ import { WORK_MS_MAX, type Member, type Program } from './program.ts';
 import { until } from './waiting.ts';
 
 const NAMES = ['alpha', 'beta', 'gamma', 'delta', 'epsilon'];
+/** Each member needs four ports, and a block has 19. */
+const MEMBERS_PER_BLOCK = 4;
 const ASKED_EVERY_MS = 50;
 
 /** A member's own report that it is the leader in a term. */
@@ -43,7 +45,7 @@ export class Cluster {
   /** The time from the cluster's start to its end. */
   lastedMs = 0;
   readonly #program: Program;
-  readonly #ports: ClusterPorts;
+  readonly #ports: readonly ClusterPorts[];
   readonly #processes = new Map<Member, ChildProcess>();
   /** Kills the servers if this process dies, because none of these programs exits when its parent does. */
   readonly #reaper = new ChildProcessReaper();
@@ -58,7 +60,9 @@ export class Cluster {
 
   /** @param logsJson Whether all members log in JSON. By default, one of them does. */
   static async start(program: Program, folder: string, logsJson?: boolean, size = 3): Promise<Cluster> {
-    const cluster = new Cluster(program, folder, await ClusterPorts.claim(), logsJson, size);
+    const blocks: ClusterPorts[] = [];
+    while (blocks.length * MEMBERS_PER_BLOCK < size) blocks.push(await ClusterPorts.claim());
+    const cluster = new Cluster(program, folder, blocks, logsJson, size);
     try {
       for (const member of cluster.members) await cluster.#spawn(member);
       await program.found?.(cluster.members);
@@ -72,22 +76,22 @@ export class Cluster {
   private constructor(
     program: Program,
     folder: string,
-    ports: ClusterPorts,
+    blocks: readonly ClusterPorts[],
     logsJson: boolean | undefined,
     size: number,
   ) {
     this.#program = program;
-    this.#ports = ports;
+    this.#ports = blocks;
     const taken: number[] = [];
-    const port = (): number => {
-      const next = ports.next(taken);
+    const port = (at: number): number => {
+      const next = blocks[Math.floor(at / MEMBERS_PER_BLOCK)]!.next(taken);
       taken.push(next);
       return next;
     };
     this.members = NAMES.slice(0, size).map((name, at) => {
       const own = path.join(folder, name);
       mkdirSync(own, { recursive: true });
-      const ports = { peerPort: port(), apiPort: port(), gossipPort: port(), unusedPort: port() };
+      const ports = { peerPort: port(at), apiPort: port(at), gossipPort: port(at), unusedPort: port(at) };
       return { name, host: `127.0.1.${at + 1}`, ...ports, folder: own, logsJson: logsJson ?? at === 1 };
     });
     this.#links = new Links((member) => this.pidOf(member));
@@ -197,7 +201,7 @@ export class Cluster {
     await Promise.all([...this.#processes.keys()].map((member) => this.#end(member, 'SIGKILL')));
     this.#reaper.close();
     this.#links.close();
-    this.#ports.release();
+    for (const block of this.#ports) block.release();
   }
 
   async #spawn(member: Member, configured: Member = member): Promise<void> {
