@@ -55,12 +55,14 @@ export function describePrice(baseline: Variant, variant: Variant, { system }: I
       'Split votes become more likely.',
     after.heartbeatMs < before.heartbeatMs && 'More heartbeats.',
     after.preVote && !before.preVote && 'Each election takes one more round trip.',
-    before.preVote && !after.preVote && 'A member that rejoins can depose a healthy leader.',
+    before.preVote && after.preVote === false && 'A member that rejoins can depose a healthy leader.',
     after.checkQuorum &&
       !before.checkQuorum &&
       'A leader steps down whenever a quorum is silent for one election timeout.',
-    before.checkQuorum && !after.checkQuorum && 'A leader that cannot commit may keep its role.',
-    isOther && 'The lab does not know the price of the other options.',
+    before.checkQuorum && after.checkQuorum === false && 'A leader that cannot commit may keep its role.',
+    after.protocol === before.protocol
+      ? isOther && 'The lab does not know the price of the other options.'
+      : 'The lab does not know the price of another protocol.',
   ];
   return prices.filter(Boolean).join(' ') || 'The lab does not know its price.';
 }
@@ -73,7 +75,7 @@ export function findExceededLimit(
 ): string | undefined {
   const [before, after] = [baseline.settings, variant.settings];
   const isShorter = getToleratedStallMs(after, model.system) < getToleratedStallMs(before, model.system);
-  const delay = isShorter ? findIntolerableDelay(before, after, model) : undefined;
+  const delay = isShorter ? findIntolerableDelay(after, model) : undefined;
   const system = toPlanSystem(model.system);
   if (delay !== undefined || system === undefined || before.profile !== after.profile) return delay;
   const [size] = listExceededLimits(system, { members: after.nodes, roundTripMs: 0, slowFsyncMs: 0 });
@@ -87,7 +89,6 @@ export function findExceededLimit(
 }
 
 function findIntolerableDelay(
-  before: WhatIfSettings,
   after: WhatIfSettings,
   { system, delays: { slowestSyncMs: fsyncMs, roundTripMs, stallsMs } }: IncidentModel,
 ): string | undefined {
@@ -102,11 +103,10 @@ function findIntolerableDelay(
     return `A round trip took ${formatMilliseconds(roundTripMs)}, and a timeout needs room for ${VENDOR_LIMITS.etcdTimeoutRoundTrips.value} of them.`;
   if (fsyncMs > 0 && fsyncMs >= getToleratedFsyncMs({ heartbeatMs: 1, electionMs }, delays))
     return `A disk took ${formatMilliseconds(fsyncMs)} for one sync. On such disks, a shorter timeout causes more elections.`;
-  // A longer stall costs the leadership with either timeout.
-  const stallMs = stallsMs.find((ms) => ms > toleratedMs && ms < before.electionTimeoutMs.max);
+  const stallMs = stallsMs.find((ms) => ms > toleratedMs);
   return stallMs === undefined
     ? undefined
-    : `A member stalled for ${formatMilliseconds(stallMs)}. With a shorter timeout, such stalls cause more elections.`;
+    : `A member stalled for ${formatMilliseconds(stallMs)}. On machines that stall, a shorter timeout causes more elections.`;
 }
 
 /** Returns null unless the real system has a flag for every option that the change sets. */
@@ -135,7 +135,7 @@ export function listPreconditions(
   return [
     toPlanSystem(system) !== undefined &&
       after.electionTimeoutMs.min < before.electionTimeoutMs.min &&
-      'One incident does not show your slowest syncs and links. Check this timeout with the planner first.',
+      'One incident does not show your slowest syncs and links. Check this timeout first, under Experiments, “Choose timeouts for my network”, or with the command plan.',
     usesMultiplier(system) &&
       after.preVote &&
       !before.preVote &&

@@ -1,5 +1,5 @@
 /** Lays out the answer to "What would have helped?" as text, for the command and the reports. */
-import type { WhatIfResult, WhatIfRow } from '../../api/index.ts';
+import type { WhatIfChange, WhatIfResult, WhatIfRow } from '../../api/index.ts';
 import { formatMilliseconds } from '../../text/time-format.ts';
 
 interface WhatIfLayout {
@@ -11,6 +11,14 @@ interface WhatIfLayout {
   /** The heading of `assumptions`. */
   readonly method: string;
   readonly assumptions: readonly string[];
+}
+
+/** True if a change helps in the model, but must not be recommended. */
+export function isDiscouraged(
+  { verdict, isWithinLimits }: WhatIfChange,
+  { modelAgrees }: WhatIfResult,
+): boolean {
+  return verdict === 'helps' && (!isWithinLimits || modelAgrees === false);
 }
 
 export function layoutWhatIf(result: WhatIfResult): WhatIfLayout {
@@ -34,10 +42,7 @@ export function layoutWhatIf(result: WhatIfResult): WhatIfLayout {
     rows: [
       toCells(baseline, ''),
       ...changes.map((one) =>
-        toCells(
-          one,
-          one.verdict === 'helps' && !one.isWithinLimits ? 'Helps, not recommended' : one.verdictText,
-        ),
+        toCells(one, isDiscouraged(one, result) ? 'Helps, not recommended' : one.verdictText),
       ),
     ],
     remarks: changes

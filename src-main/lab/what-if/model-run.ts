@@ -65,7 +65,7 @@ function findObstacle(info: TraceInfo): string | undefined {
 
 async function modelLogs(
   ask: TraceQueryFunction,
-  { run, incidents }: RunIncidents,
+  { run, incidents, count }: RunIncidents,
   incident: Incident | undefined,
   { isCustom }: ModelRequest,
 ): Promise<Omit<IncidentModel, 'delays'>> {
@@ -79,6 +79,7 @@ async function modelLogs(
   const later = included
     .slice(1)
     .map(({ number }) => ` The same fault caused incident ${number}, which is included.`);
+  const scope = count > included.length ? ` This answer is for incident ${incident.number} of ${count}.` : '';
   return {
     source: 'logs',
     incident: incident.number,
@@ -86,7 +87,7 @@ async function modelLogs(
     famous: null,
     system: found.system,
     names: Object.fromEntries(nodes.flatMap(({ node, server }) => (server === null ? [] : [[node, server]]))),
-    description: describeIncident(incident) + later.slice(0, 3).join(''),
+    description: describeIncident(incident) + scope + later.slice(0, 3).join(''),
     cause: incident.causes[0]?.kind ?? null,
     // Logs show only the time without a leader, from when a member noticed it.
     observed: outages.length === 0 ? null : { ms: outages.reduce((a, b) => a + b), isLowerBound: true },

@@ -2,6 +2,7 @@
 import { computed } from 'vue';
 import { replaceUnprintable } from '../../../src-main/api/index.ts';
 import type { WhatIfChange, WhatIfResult, WhatIfVerdict } from '../../../src-main/api/index.ts';
+import { isDiscouraged } from '../../../src-main/explain/summary-layout/what-if-table.ts';
 import { useWhatIfPlaceStore } from '../../stores/what-if-place.ts';
 import ChangeDetails from './ChangeDetails.vue';
 import RunDots from './RunDots.vue';
@@ -24,9 +25,8 @@ const scale = computed(() => {
   return { unit: measure.unit, max, baseline: baseline.value };
 });
 const hasPrices = computed(() => props.result.changes.some(({ price }) => price !== null));
-const isDiscouraged = ({ verdict, isWithinLimits }: WhatIfChange): boolean =>
-  verdict === 'helps' && (!isWithinLimits || props.result.modelAgrees === false);
-const getColour = (change: WhatIfChange): string => COLOURS[isDiscouraged(change) ? 'same' : change.verdict];
+const getColour = (change: WhatIfChange): string =>
+  COLOURS[isDiscouraged(change, props.result) ? 'same' : change.verdict];
 </script>
 
 <template>
@@ -76,7 +76,7 @@ const getColour = (change: WhatIfChange): string => COLOURS[isDiscouraged(change
         <td class="font-semibold">{{ change.valueText }}</td>
         <td>
           <b class="font-semibold" :class="getColour(change)">{{ change.verdictText }}</b>
-          <p v-if="isDiscouraged(change)" class="text-body text-fault">Not recommended</p>
+          <p v-if="isDiscouraged(change, result)" class="text-body text-fault">Not recommended</p>
         </td>
         <td v-if="hasPrices" class="text-body text-t2">{{ change.price }}</td>
       </tr>

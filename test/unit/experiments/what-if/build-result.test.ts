@@ -6,6 +6,9 @@ import { planExperiment } from '../../../../src-main/experiments/what-if/plan-ex
 import type { ClusterChange } from '../../../../src-main/experiments/what-if/variants.ts';
 import { addRuleVerdicts } from '../../../../src-main/experiments/trials/rule-checks.ts';
 import type { TrialResult } from '../../../../src-main/experiments/trials/trial.ts';
+import { layoutWhatIf } from '../../../../src-main/explain/summary-layout/what-if-table.ts';
+import { listIncidentEntries } from '../../../../src-main/scenarios/incidents/incident-entry.ts';
+import { loadBuiltInScenario } from '../../../../src-main/scenarios/scenario.ts';
 import { createModel, writeScenario } from './models.ts';
 
 type Outcome = number | ((trial: TrialResult) => TrialResult);
@@ -56,7 +59,7 @@ it('prefers the cheaper of two equally good changes', async () => {
   expect((await answer(createModel(), { 'pre-vote': 5, 'more-members': 0 })).recommended).toBe('pre-vote');
 });
 
-it.each([{ slowestSyncMs: 4_000 }, { roundTripMs: 80 }, { stallsMs: [700] }])(
+it.each([{ slowestSyncMs: 4_000 }, { roundTripMs: 80 }, { stallsMs: [700] }, { stallsMs: [7_000] }])(
   'keeps the verdict of a shorter timeout, but does not recommend it with %o',
   async (seen) => {
     const model = createModel({ cause: 'slow-disk', delays: { ...createModel().delays, ...seen } });
@@ -134,4 +137,29 @@ it('offers only the multipliers that the system has', async () => {
   expect((await answer(of('consul'), { 'shorter-timeout': 600 })).changes[0]?.flags).toBe(
     'performance { raft_multiplier = 2 }',
   );
+});
+
+it('marks a helpful change as not recommended in text if the model does not match', async () => {
+  const result = await answer(createModel({ observed: { ms: 9_000, isLowerBound: true } }), {
+    'pre-vote': 0,
+  });
+  expect(layoutWhatIf(result).rows[1]?.at(-1)).toBe('Helps, not recommended');
+});
+
+it('does not price a protocol by the options that it lacks', async () => {
+  const result = await answer(createModel(), { custom: 0 }, { protocol: 'basic-paxos' });
+  expect(result.changes[0]?.price).toBe('The lab does not know the price of another protocol.');
+});
+
+it.each(listIncidentEntries())('runs exactly the scenarios of $name', async ({ name, fixedName }) => {
+  const { experiment } = await planExperiment({ model: createModel({ famous: name }), change: 'fix' });
+  expect(experiment.points.map(({ scenario }) => scenario)).toEqual(
+    [name, fixedName].map((one) => loadBuiltInScenario(one).scenario),
+  );
+});
+
+it('warns about the timeouts of etcd if several members restart', async () => {
+  const steps = '{ kill: n1 }, { kill: n2 }, { restart: n1 }, { restart: n2 }';
+  expect((await answer(createModel({}, writeScenario(steps)), {})).summary.join()).toContain('may be wrong');
+  expect((await answer(createModel(), {})).summary.join()).not.toContain('may be wrong');
 });
