@@ -25,7 +25,11 @@ inAnyWindow('the gallery of incidents', (open) => {
     }
     await tour.getByText(/^The fix: .*PreVote/).waitFor();
     await button('Try the fix').press('Enter');
-    await page.getByRole('row', { name: /PreVote.*Helps/ }).waitFor({ timeout: WAIT_MS });
+    const progress = page.getByRole('progressbar', { name: 'Finished runs' });
+    await progress.waitFor({ timeout: WAIT_MS });
+    // Ten runs are recorded and checked, which takes as long as the other tests' use of the CPUs dictates.
+    await progress.waitFor({ state: 'detached', timeout: 0 });
+    await page.getByRole('row', { name: /PreVote.*Helps/ }).waitFor();
     await expectAccessible(page);
     await button('Watch a typical run of each').press('Enter');
 
