@@ -29,10 +29,11 @@ documented:
     electionTimeoutMs: { min: 1000, max: 2000 }
     heartbeatMs: 225
 behaviour:
-  source: etcd-io/raft, raft.go; etcd-io/etcd, server/etcdserver/raft.go
+  source: etcd-io/raft, raft.go; etcd-io/etcd, server/etcdserver/raft.go and server.go
   options:
     electionTimer: ticks
     blockingDisk: true
     # Traced on the write-ahead log of etcd 3.4.23.
     syncsPerAppend: 1
     syncsPerVote: 1
+    advanceOnRestart: true

@@ -186,6 +186,8 @@ export type ReplicaInput =
   /** The state machine has applied all entries up to and including `index`. */
   | { readonly kind: 'applied'; readonly index: LogIndex }
   | { readonly kind: 'machine'; readonly answer: StateMachineResponse }
+  /** The number of connected peers. Only a replica that sets `peerPollAt` receives it. */
+  | { readonly kind: 'peers'; readonly count: number }
   | { readonly kind: 'operator'; readonly command: OperatorInput };
 
 /**
@@ -286,6 +288,8 @@ export interface Replica {
    * the caller must ignore a later `deadline`.
    */
   readonly timerStopsAt?: Milliseconds | undefined;
+  /** When the replica wants its next `peers` input. */
+  readonly peerPollAt?: Milliseconds | undefined;
   step(input: ReplicaInput, now: Milliseconds): ReplicaEffects;
 }
 

@@ -140,6 +140,7 @@ export class NodeProcess {
       ...(protocolBug === undefined ? undefined : { bug: protocolBug }),
     });
     this.#host = new ReplicaRunner({
+      countPeers: () => this.#network.countConnectedPeers(),
       replica,
       clock: this.#clock,
       disk: this.#disk,

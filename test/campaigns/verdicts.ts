@@ -25,12 +25,13 @@ const CLI = path.resolve(import.meta.dirname, '../../src-main/cli/main.ts');
 const RESULTS = path.resolve(import.meta.dirname, '../.results/what-if');
 const CASES = ['kill-followers', 'slow-disk-leader', 'disruptive-member'];
 const REPEATS = 5;
+const LONGER_TIMEOUT_MS = 2_000;
 /** The load writes every 100 ms through each member in turn, so two missing members leave gaps of 300 ms. */
 const GAP_MS_MIN = 450;
 const SETTINGS: Readonly<Record<string, Pick<Recording, 'flags' | 'size'>>> = {
   'pre-vote': { flags: ['--pre-vote=true'] },
   'shorter-timeout': { flags: ['--election-timeout=500'] },
-  'longer-timeout': { flags: ['--election-timeout=2000'] },
+  'longer-timeout': { flags: [`--election-timeout=${LONGER_TIMEOUT_MS}`] },
   'more-members': { size: 5 },
 };
 
@@ -72,7 +73,10 @@ async function checkCase(name: string): Promise<boolean> {
   const tried = [byValue[0]!, byValue.at(-1)!];
   const rounds: number[][] = [];
   while (rounds.length < REPEATS) {
-    const runs = [baseline, ...tried].map((row) => recordRun({ ...recording, ...SETTINGS[row.name] }));
+    const delayMs = (rounds.length / REPEATS) * LONGER_TIMEOUT_MS;
+    const runs = [baseline, ...tried].map((row) =>
+      recordRun({ ...recording, delayMs, ...SETTINGS[row.name] }),
+    );
     rounds.push((await Promise.all(runs)).map(measureOutageMs));
   }
   const listReal = (at: number): number[] => rounds.map((round) => round[at]!).sort((a, b) => a - b);

@@ -166,6 +166,8 @@ function dispatch(basic: BasicPaxosState, input: ReplicaInput): void {
       // the node has caught up is discarded, so it affects no pending commands.
       if (handleStateMachineResponse(basic, input.answer) && basic.restoring) onSnapshotInstalled(basic);
       return;
+    case 'peers':
+      return;
     case 'operator':
       handleOperatorCommand(basic, input.command);
   }

@@ -102,6 +102,8 @@ function dispatch(paxos: PaxosState, input: ReplicaInput): void {
     case 'machine':
       onMachine(paxos, input.answer);
       return;
+    case 'peers':
+      return;
     case 'operator':
       handleOperatorCommand(paxos, input.command);
   }

@@ -37,6 +37,8 @@ export interface BehaviourOptions {
   readonly syncsPerAppend: number;
   /** The consecutive syncs that store a term and a vote, on a candidate and on each voter. */
   readonly syncsPerVote: number;
+  /** If true, a restarted node skips most of its election timeout once two peers are connected (etcd). */
+  readonly advanceOnRestart: boolean;
 }
 
 /** The behaviour that the Raft paper describes. A run that was recorded without these options had this behaviour. */
@@ -50,6 +52,7 @@ export const DEFAULT_BEHAVIOUR_OPTIONS: BehaviourOptions = {
   diskStallTimeoutMs: 0,
   syncsPerAppend: 1,
   syncsPerVote: 1,
+  advanceOnRestart: false,
 };
 
 export const SYNCS_PER_WRITE_MAX = 20;

@@ -4,6 +4,12 @@ import { countTicks, getMinimumTimeoutTicks, getTickMs } from './behaviour-optio
 import { mayStartElection, type RaftState } from './state.ts';
 
 /**
+ * After a start, etcd polls its connections. Once enough peers are connected, it skips its minimum timeout, except
+ * for the ticks that a leader's heartbeat needs to arrive (`--initial-election-tick-advance`).
+ */
+const ADVANCE = { pollMs: 50, withinMs: 5_000, peers: 2, ticksLeft: 2 } as const;
+
+/**
  * Restarts the election timer, if the node may be a candidate. Set `silent` for frequent resets, such as on
  * heartbeats, which would flood the trace.
  */
@@ -37,6 +43,30 @@ export function resetElectionTimer(raft: RaftState, silent = false): void {
 export function discardDrawnTimeout(raft: RaftState): void {
   raft.timeoutTicks = undefined;
   raft.nextPollAt = undefined;
+}
+
+/** Starts `advanceOnRestart` on a new replica. An early election could break a lease, so lease reads turn it off. */
+export function startPollingPeers(raft: RaftState): void {
+  const { options, term, now } = raft;
+  if (options.advanceOnRestart && options.reads !== 'lease' && term > 0)
+    raft.peerPoll = { at: now + ADVANCE.pollMs, until: now + ADVANCE.withinMs };
+}
+
+/** Advances the timer if enough peers are connected, and otherwise polls again. */
+export function handlePeerCount(raft: RaftState, count: number): void {
+  const { peerPoll, options, deadline, now } = raft;
+  if (peerPoll === undefined) return;
+  raft.peerPoll = undefined;
+  if (raft.leader !== null || deadline === undefined || now > peerPoll.until) return;
+  if (count < ADVANCE.peers) {
+    raft.peerPoll = { ...peerPoll, at: now + ADVANCE.pollMs };
+    return;
+  }
+  const skippedMs = (getMinimumTimeoutTicks(options) - ADVANCE.ticksLeft) * getTickMs(options);
+  raft.deadline = Math.max(deadline - skippedMs, now);
+  raft.electionTimeoutMs = raft.deadline - raft.timerSetAt;
+  const timeoutMs = raft.electionTimeoutMs;
+  raft.out.transitions.push({ kind: 'timer', timer: 'election', deadline: raft.deadline, timeoutMs });
 }
 
 /** Returns the time of the `count`th tick after `from`. */

@@ -11,7 +11,7 @@ import { resolveRaftOptions, type RaftOptionsInput } from './options.ts';
 import { createDecisionLogicWithBug, type RaftBug } from './planted-bugs.ts';
 import { restoreReplica } from './restore.ts';
 import { mayVote, type RaftState } from './state.ts';
-import { resetElectionTimer } from './election-timer.ts';
+import { resetElectionTimer, startPollingPeers } from './election-timer.ts';
 
 /** The configuration of a new replica. Omitted options use their defaults. */
 export type RaftConfig = ReplicaConfig<RaftOptionsInput, RaftBug>;
@@ -40,6 +40,7 @@ export function createRaftState(config: RaftConfig): RaftState {
     tickOrigin: undefined,
     timeoutTicks: undefined,
     nextPollAt: undefined,
+    peerPoll: undefined,
     blockedSince: undefined,
     heldMessages: [],
     term,
@@ -84,6 +85,7 @@ export function createRaftState(config: RaftConfig): RaftState {
   };
   if (!mayVote(raft)) raft.role = 'learner';
   resetElectionTimer(raft, true);
+  startPollingPeers(raft);
   return raft;
 }
 

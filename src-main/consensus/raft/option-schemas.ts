@@ -28,4 +28,5 @@ export const RAFT_OPTION_SCHEMAS: Readonly<Record<keyof RaftOptions, OptionSchem
   diskStallTimeoutMs: createIntegerOptionSchema('a number of milliseconds', 0, 3_600_000),
   syncsPerAppend: createIntegerOptionSchema('a number of syncs', 1, SYNCS_PER_WRITE_MAX),
   syncsPerVote: createIntegerOptionSchema('a number of syncs', 1, SYNCS_PER_WRITE_MAX),
+  advanceOnRestart: BOOLEAN_OPTION_SCHEMA,
 };

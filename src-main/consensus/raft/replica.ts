@@ -27,6 +27,7 @@ import {
   handleRequestVoteReply,
   checkLeaderStickiness,
 } from './election.ts';
+import { handlePeerCount } from './election-timer.ts';
 import { createRaftState, type RaftConfig } from './initial-state.ts';
 import type { RaftLog } from './log.ts';
 import { activateAppliedConfigurations } from './membership.ts';
@@ -92,6 +93,10 @@ class Raft implements RaftReplica {
     return getTimerStopTime(this.#raft);
   }
 
+  get peerPollAt(): Milliseconds | undefined {
+    return this.#raft.peerPoll?.at;
+  }
+
   get status(): RaftStatus {
     return statusOf(this.#raft);
   }
@@ -131,6 +136,9 @@ function dispatch(raft: RaftState, input: ReplicaInput): void {
       return;
     case 'machine':
       onMachine(raft, input.answer);
+      return;
+    case 'peers':
+      handlePeerCount(raft, input.count);
       return;
     case 'operator':
       handleOperatorCommand(raft, input.command);

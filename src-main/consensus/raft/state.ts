@@ -102,6 +102,8 @@ export interface RaftState {
   timeoutTicks: number | undefined;
   /** When a `polling` timer next wakes, or undefined if the next reset must start polling again. */
   nextPollAt: Milliseconds | undefined;
+  /** With `advanceOnRestart`, when the node next counts its connected peers, and when it gives up. */
+  peerPoll: { readonly at: Milliseconds; readonly until: Milliseconds } | undefined;
   /** With `blockingDisk`, when the write that blocks the node began. */
   blockedSince: Milliseconds | undefined;
   /** The messages that wait for that write. */

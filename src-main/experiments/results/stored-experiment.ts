@@ -52,7 +52,7 @@ export function loadExperimentForReplay(saved: ExperimentResultsDatabase): Exper
   const changed = listChangedProfiles(current, saved.asked?.profiles);
   if (changed.length === 0) return current;
   const measures = saved.asked?.measures ?? current.measures;
-  const earlier = [withSingleSyncs, withoutBehaviour].map((revert) => ({
+  const earlier = [withoutRestartAdvance, withSingleSyncs, withoutBehaviour].map((revert) => ({
     ...current,
     points: current.points.map(revert),
   }));
@@ -75,10 +75,16 @@ export function adaptToStoredTrial(experiment: Experiment, { safety }: TrialResu
   return { ...experiment, points };
 }
 
+/** Returns the grid point as it was before a profile set `advanceOnRestart`. */
+function withoutRestartAdvance(point: ExperimentGridPoint): ExperimentGridPoint {
+  const advance = point.protocol === 'raft' ? { advanceOnRestart: false } : {};
+  return { ...point, options: { ...point.options, ...advance } };
+}
+
 /** Returns the grid point as it was before the profiles counted their syncs. */
 function withSingleSyncs(point: ExperimentGridPoint): ExperimentGridPoint {
   const syncs = point.protocol === 'raft' ? { syncsPerAppend: 1, syncsPerVote: 1 } : {};
-  return { ...point, options: { ...point.options, ...syncs } };
+  return withoutRestartAdvance({ ...point, options: { ...point.options, ...syncs } });
 }
 
 /** Returns the grid point as it was before the profiles set the behaviour of their systems. */

@@ -16,8 +16,6 @@ import { toPlanSystem } from './system-settings.ts';
 import { writeHeadline } from './write-headline.ts';
 
 const VERDICT_ORDER = ['helps', 'same', 'hurts', 'unsafe'];
-const RESTART_CAVEAT =
-  'Real etcd starts an election sooner after a restart than the model does, so a verdict on a timeout may be wrong.';
 
 /**
  * @param trials The trials of each grid point of the plan.
@@ -58,7 +56,6 @@ export function buildResult(
   const summary = [
     model.description,
     check.text,
-    engine === 'simulation' && restartsEtcdMembers(plan) && RESTART_CAVEAT,
     measure.unit === 'ms' &&
       violated.length > 0 &&
       `Even without a change, some runs of the model violate ${formatRuleNames(violated)}.`,
@@ -92,10 +89,6 @@ export function buildResult(
     settings: plan.baseline.settings,
     members: createInitialNodeIds(plan.baseline.settings.nodes).map((node) => model.names[node] ?? node),
   };
-}
-
-function restartsEtcdMembers({ model, baseline }: WhatIfPlan): boolean {
-  return model.system === 'etcd' && baseline.draft.steps.filter((step) => 'restart' in step).length > 1;
 }
 
 function chooseMeasure(

@@ -34,6 +34,8 @@ export function formatScenario(outline: ScenarioOutline): string {
   const actions = faults.flatMap(listActions).sort(([a], [b]) => a - b);
   // Long enough for every timer to expire twice, and for the last slow write to end.
   const quietMs = Math.max(2 * electionTimeoutMs.max, 2_000);
+  // A real fault is not aligned with the leader's heartbeats and quorum checks.
+  const spreadMs = Math.round(electionTimeoutMs.max / 2);
   const lastMs = quietMs + Math.max(...faults.map(({ writeMs }) => writeMs));
   return [
     'format: quorum-lab/scenario',
@@ -63,7 +65,8 @@ export function formatScenario(outline: ScenarioOutline): string {
     `  - { transfer: ${leader} }`,
     '  # The incident. No step waits for an election, because another setting may prevent it.',
     ...actions.map(([atMs, action], at) => {
-      const afterMs = atMs - (actions[at - 1]?.[0] ?? -quietMs);
+      if (at === 0) return `  - { after: ${quietMs - spreadMs}ms to ${quietMs + spreadMs}ms, ${action} }`;
+      const afterMs = atMs - (actions[at - 1]?.[0] ?? 0);
       return `  - { ${afterMs > 0 ? `after: ${afterMs}ms, ` : ''}${action} }`;
     }),
     `  - { after: ${lastMs}ms, wait: a leader, within: 30m }`,

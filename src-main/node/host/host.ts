@@ -44,6 +44,8 @@ interface ReplicaRunnerOptions<P extends PackedMessage> {
   readonly machine: StateMachine;
   readonly door?: InboundFilter;
   readonly failpoints?: Failpoints;
+  /** Returns the number of connected peers. By default, there are none. */
+  readonly countPeers?: () => number;
 }
 
 type TimerTransition = Extract<ReplicaTransition, { kind: 'timer' }>;
@@ -70,6 +72,7 @@ export class ReplicaRunner<P extends PackedMessage = PackedMessage> {
   readonly #machine: StateMachine;
   readonly #door: InboundFilter;
   readonly #failpoints: Failpoints;
+  readonly #countPeers: (() => number) | undefined;
   readonly #outbox: Outbox<P>;
   readonly #clients: WaitingClients<P>;
   readonly #reads: WaitingReads<P>;
@@ -98,6 +101,7 @@ export class ReplicaRunner<P extends PackedMessage = PackedMessage> {
     this.#machine = parts.machine;
     this.#door = parts.door ?? PASS_THROUGH_FILTER;
     this.#failpoints = parts.failpoints ?? NO_FAILPOINTS;
+    this.#countPeers = parts.countPeers;
     this.#outbox = new Outbox(parts.recorder, parts.network, this.#failpoints);
     this.#clients = new WaitingClients(this.#outbox);
     this.#reads = new WaitingReads(this.#outbox, parts.machine);
@@ -120,7 +124,7 @@ export class ReplicaRunner<P extends PackedMessage = PackedMessage> {
       );
     }
     this.#recorder.flush();
-    this.#clock.alarm(deadline);
+    this.#setAlarm();
   }
 
   /** Handles a message from a peer. The inbound fault filter decides when it is delivered. */
@@ -149,9 +153,10 @@ export class ReplicaRunner<P extends PackedMessage = PackedMessage> {
     this.#recordPendingReset();
     this.#stepRequests();
     this.#stepOperators();
+    this.#stepPeerPoll();
     this.#stepTimer();
     this.#executeEffects();
-    this.#clock.alarm(this.#dueAt);
+    this.#setAlarm();
   }
 
   readonly #deliver = (envelope: MessageEnvelope): void => {
@@ -218,6 +223,12 @@ export class ReplicaRunner<P extends PackedMessage = PackedMessage> {
     }
   }
 
+  #stepPeerPoll(): void {
+    const { peerPollAt } = this.#replica;
+    if (peerPollAt !== undefined && this.#readClock() >= peerPollAt)
+      this.#feed({ kind: 'peers', count: this.#countPeers?.() ?? 0 }, ++this.#step, this.#armedBy);
+  }
+
   #stepTimer(): void {
     const deadline = this.#dueAt;
     if (deadline === undefined) return;
@@ -267,7 +278,7 @@ export class ReplicaRunner<P extends PackedMessage = PackedMessage> {
       // The write completed asynchronously, outside the main loop, so execute the effects that were waiting
       // for it now.
       this.#executeEffects();
-      this.#clock.alarm(this.#dueAt);
+      this.#setAlarm();
     };
     this.#disk.write(batch.persists, done, batch.isRestore);
     returned = true;
@@ -446,6 +457,11 @@ export class ReplicaRunner<P extends PackedMessage = PackedMessage> {
     this.#armedMs = timeoutMs;
     this.#recordedStop = timerStopsAt;
     this.#armedBy = formatEventId(head);
+  }
+
+  #setAlarm(): void {
+    const { peerPollAt } = this.#replica;
+    this.#clock.alarm(peerPollAt === undefined ? this.#dueAt : Math.min(peerPollAt, this.#dueAt ?? Infinity));
   }
 
   /** When the replica's timer fires, or undefined if it is not armed or is blocked by a disk write. */

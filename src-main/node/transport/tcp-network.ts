@@ -139,6 +139,10 @@ export class TcpNetwork implements Network<TcpPackedMessage>, InboundConnections
     this.#inbound.get(from)?.connection.reset(reason);
   }
 
+  countConnectedPeers(): number {
+    return [...this.#links.values()].filter(({ open }) => open).length;
+  }
+
   pack(message: Message): TcpPackedMessage {
     return packMessage(message);
   }

@@ -57,6 +57,8 @@ export interface SimNodeEnvironment {
   readonly sessions: boolean;
   readonly bug: AnyPlantedBugName | undefined;
   readonly isNode: (id: NodeId) => boolean;
+  /** Returns the number of other nodes that are up. Absent with many Raft groups. */
+  readonly countPeers?: (id: NodeId) => number;
   readonly receive: MessageArrivalHandler;
   /**
    * Records an event on behalf of the supervisor (the process that controls the cluster) rather than a node.
@@ -251,7 +253,8 @@ export class SimNode implements ConnectionTarget {
     const replica = this.#host?.wrap(core, streams.of(`host ${this.id}`, of)) ?? core;
     const network = new VirtualNetwork(this.id, links, isNode, receive);
     const ports = { clock, disk: writer, network, recorder, machine, door: doors, failpoints };
-    const host = new ReplicaRunner({ replica, ...ports });
+    const countPeers = (): number => this.#world.countPeers?.(this.id) ?? 0;
+    const host = new ReplicaRunner({ replica, countPeers, ...ports });
     recorder.record(createNodeStartedEvent(of, replica, facts, machine.applied, disk), 0);
     return { lifetime, replica, host, clock, writer, recorder, machine, doors };
   }

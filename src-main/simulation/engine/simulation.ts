@@ -101,6 +101,7 @@ export class Simulation {
       protocol: schedule.protocol,
       bug: getPlantedBugByName(this.protocol, bug),
       isNode: (id) => this.nodes.has(id),
+      countPeers: (id) => [...this.nodes.values()].filter((node) => node.id !== id && node.running).length,
       receive: this.#receive,
       record: this.record,
       wentDown: (node, cause) => this.book.wentDown(node, cause),

@@ -28,6 +28,8 @@ export interface Recording {
   /** Arguments of every member, which override those of the case. */
   readonly flags?: readonly string[];
   readonly size?: number;
+  /** Postpones the case, so that repeated runs meet the leader's timers in different phases. */
+  readonly delayMs?: number;
 }
 
 export async function recordRun(recording: Recording): Promise<Run> {
@@ -49,7 +51,7 @@ export async function recordRun(recording: Recording): Promise<Run> {
     const injector = new Injector(program, cluster, load);
     const delay = monitorEventLoopDelay();
     delay.enable();
-    await runCase(plan, injector).finally(() => delay.disable());
+    await runCase(plan, injector, recording.delayMs).finally(() => delay.disable());
     if (delay.max / 1e6 > STALL_MS_MAX)
       throw new Error(
         `The link proxy stalled for ${Math.round(delay.max / 1e6)} ms. The machine is too busy.`,
@@ -88,11 +90,11 @@ export async function recordRun(recording: Recording): Promise<Run> {
   }
 }
 
-async function runCase(plan: Case, injector: Injector): Promise<void> {
+async function runCase(plan: Case, injector: Injector, delayMs = 0): Promise<void> {
   const { cluster, load } = injector;
   if (plan.inject === undefined) return wait(MISCONFIGURED_MS);
   await load.served(cluster.members);
-  await wait(QUIET_MS);
+  await wait(QUIET_MS + delayMs);
   const leader = await cluster.agreed();
   const [first, second] = cluster.members.filter((member) => member !== leader);
   await plan.inject(injector, { leader, followers: [first!, second!] });

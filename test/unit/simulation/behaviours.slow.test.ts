@@ -6,7 +6,7 @@ import { generateSchedule } from '../../../src-main/simulation/schedule/generate
 const SCHEDULES = 30;
 
 it.each([
-  { electionTimer: 'ticks', blockingDisk: true },
+  { electionTimer: 'ticks', blockingDisk: true, advanceOnRestart: true },
   { electionTimer: 'ticks', ticksPerHeartbeat: 2, heartbeatsBypassDisk: true, reads: 'lease' },
   {
     electionTimer: 'polling',

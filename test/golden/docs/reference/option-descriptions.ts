@@ -84,6 +84,10 @@ export const OPTION_DESCRIPTIONS: Readonly<Record<keyof AllProtocolOptions, Opti
     purpose: 'a node with a pending disk write sends nothing and counts at most one tick',
     source: 'etcd',
   },
+  advanceOnRestart: {
+    purpose: 'a restarted node skips most of its election timeout once two peers are connected',
+    source: 'etcd',
+  },
   stickyUntilTimeout: {
     purpose: 'with `checkQuorum`, a follower refuses votes until its own election timer fires',
     source: 'hashicorp/raft',

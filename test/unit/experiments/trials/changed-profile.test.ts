@@ -16,7 +16,7 @@ title: Crashes
 scenario:
   cluster: { nodes: 3, profile: <timers> }
   steps: [{ kill: leader }, { wait: leader elected }, { end: run }]
-grid: { timers: [raft-paper, consul] }
+grid: { timers: [raft-paper, consul, etcd] }
 trials: 100
 measures: [election]
 `;
@@ -25,10 +25,10 @@ const experiment = parseExperiment('crashes.yaml', text);
 const folder = new ExchangeFolder();
 afterAll(() => folder.remove());
 
-/** Writes results in which one grid point ran with other options, and edits the stored settings with SQL. */
+/** Writes results in which the grid points from `point` on ran with other options, and edits the stored settings with SQL. */
 function saveResults(point: number, options: object, asked: string): { file: string; earlier: Experiment } {
   const points = experiment.points.map((one, at) =>
-    at === point ? { ...one, options: { ...one.options, ...options } } : one,
+    at >= point ? { ...one, options: { ...one.options, ...options } } : one,
   );
   const earlier = { ...experiment, points };
   const file = path.join(folder.file('results'), 'interrupted', 'results.db');
@@ -59,14 +59,22 @@ it('names the profile that has changed, and neither resumes nor replays its tria
 it('names the profile of results from before the behaviour options, and replays them without those', () => {
   const options = { ...DEFAULT_BEHAVIOUR_OPTIONS, overlapPersistence: true };
   const { file, earlier } = saveResults(1, options, `json_remove(asked, '$.profiles')`);
-  expect(() => ResultsFile.open(file, experiment, HEAD)).toThrow('(the profile consul has changed)');
+  expect(() => ResultsFile.open(file, experiment, HEAD)).toThrow(
+    '(the profiles consul and etcd have changed)',
+  );
   expect(loadForReplay(file).points[1]?.options).toEqual(earlier.points[1]?.options);
 });
 
 it('replays results from before the counts of syncs with one sync per write', () => {
-  const options = { syncsPerAppend: 1, syncsPerVote: 1 };
+  const options = { syncsPerAppend: 1, syncsPerVote: 1, advanceOnRestart: false };
   const { file, earlier } = saveResults(1, options, `json_set(asked, '$.profiles.consul', 'earlier')`);
   expect(loadForReplay(file).points[1]?.options).toEqual(earlier.points[1]?.options);
+});
+
+it('replays results from before advanceOnRestart without it', () => {
+  const asked = `json_set(asked, '$.profiles.etcd', 'earlier')`;
+  const { file, earlier } = saveResults(2, { advanceOnRestart: false }, asked);
+  expect(loadForReplay(file).points[2]?.options).toEqual(earlier.points[2]?.options);
 });
 
 it('blames no profile if only the seed has changed', () => {

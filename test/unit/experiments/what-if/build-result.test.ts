@@ -157,9 +157,3 @@ it.each(listIncidentEntries())('runs exactly the scenarios of $name', async ({ n
     [name, fixedName].map((one) => loadBuiltInScenario(one).scenario),
   );
 });
-
-it('warns about the timeouts of etcd if several members restart', async () => {
-  const steps = '{ kill: n1 }, { kill: n2 }, { restart: n1 }, { restart: n2 }';
-  expect((await answer(createModel({}, writeScenario(steps)), {})).summary.join()).toContain('may be wrong');
-  expect((await answer(createModel(), {})).summary.join()).not.toContain('may be wrong');
-});

@@ -63,7 +63,7 @@ it('gives the variant with the values of the article the behaviour of its system
   }
   for (const name of ['nomad', 'vault']) expect(behaviourOf(name), name).toEqual(behaviourOf('consul'));
   // The syncs of InfluxDB were not traced.
-  expect(behaviourOf('influxdb')).toEqual([...behaviourOf('consul').slice(0, -2), 1, 1]);
+  expect(behaviourOf('influxdb')).toEqual([...behaviourOf('consul').slice(0, -3), 1, 1, false]);
 });
 
 it('does not report the behaviour options as ignored by a real system', () => {
