@@ -35,6 +35,8 @@ interface RecordedRunInput {
   readonly options: object;
   /** The planted bug, if any. */
   readonly bug?: string;
+  /** True to give the leadership back to a leader that survived a fault, because other settings may depose it. */
+  readonly restoresLeader?: boolean;
   /** The events of the {@link REQUIRED_EVENT_KINDS}, in time order. */
   readonly events: readonly TraceEvent[];
 }
@@ -53,7 +55,7 @@ type CommandOfKind<Kind extends RecordedCommand['kind'] = RecordedCommand['kind'
 export function generateScenarioFromRun(run: RecordedRunInput): string {
   const { info, protocol, system, options, bug } = run;
   const generator = new StepGenerator(run.events, info.nodes, protocol, system?.abilities);
-  const steps = generator.steps();
+  const steps = generator.steps(run.restoresLeader ?? false);
   const endNs = Math.max(0, info.durationNs - generator.beginNs);
   const scenario = {
     format: 'quorum-lab/scenario',
@@ -164,7 +166,7 @@ class StepGenerator {
     return [...this.#allMembers];
   }
 
-  steps(): Step[] {
+  steps(restoresLeader: boolean): Step[] {
     const asked = new Set<TraceEvent>(this.#commands);
     const steps: Step[] = [];
     for (const event of this.#events) {
@@ -173,7 +175,7 @@ class StepGenerator {
       if (event.kind !== 'operator' || !asked.has(event)) continue;
       const at = formatSeconds(Math.max(0, event.atNs - this.beginNs));
       const before = NODE_TARGETING_COMMANDS.has((event.command as CommandOfKind).kind)
-        ? this.#roles.sameLeader()
+        ? [...this.#roles.sameLeader(), ...(restoresLeader ? this.#roles.restoreLeader() : [])]
         : [];
       steps.push(...[...before, ...this.#actions(event)].map((action) => ({ at, ...action })));
     }

@@ -47,6 +47,13 @@ export class RoleSelector {
     return this.#firstNodes === 1 || isHanded ? [] : [this.#takeOver(leader.node)];
   }
 
+  /** Returns the steps that give the leadership back to a leader that has kept it through a fault. */
+  restoreLeader(): Step[] {
+    const { recoveredLeader, canTransfer } = this.#state;
+    if (recoveredLeader === undefined || !canTransfer || !this.#canChooseLeader) return [];
+    return [{ if: 'a leader', ...this.#takeOver(recoveredLeader) }];
+  }
+
   /**
    * Returns a step that makes `node` the leader. If the protocol has no leadership transfer, the step starts
    * an election instead. The step is allowed to be rejected, because a node that is already the leader

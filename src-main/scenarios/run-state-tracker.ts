@@ -34,12 +34,19 @@ function blocksTransfer(fault: Extract<TraceEvent, { kind: 'fault-started' }>): 
 
 export class RunStateTracker {
   #leader: { readonly node: NodeId; readonly term: number } | undefined;
+  /** The leader, even if it was paused, and the latest fault on it or its links since its election. */
+  #tenure: { readonly node: NodeId; fault?: FaultId; hasRecovered?: boolean } | undefined;
   readonly #held = new Map<NodeId, Hold[]>();
   readonly #stopping = new Set<FaultId>();
 
   /** The most recently elected leader, unless it has since stepped down, exited or been paused. */
   get leader(): { readonly node: NodeId; readonly term: number } | undefined {
     return this.#leader;
+  }
+
+  /** The leader, if it has had a fault since its election, and the latest one has ended. */
+  get recoveredLeader(): NodeId | undefined {
+    return this.#tenure?.hasRecovered ? this.#tenure.node : undefined;
   }
 
   get canTransfer(): boolean {
@@ -53,6 +60,7 @@ export class RunStateTracker {
 
   /** Updates the tracked state with an event. Events must be passed in time order. */
   take(event: TraceEvent): void {
+    this.#trackTenure(event);
     switch (event.kind) {
       case 'role':
         if (event.to === 'leader') this.#leader = { node: event.source, term: event.term };
@@ -83,6 +91,22 @@ export class RunStateTracker {
         return;
       default:
     }
+  }
+
+  #trackTenure(event: TraceEvent): void {
+    if (event.kind === 'role' && event.to === 'leader') {
+      this.#tenure = { node: event.source };
+      return;
+    }
+    if (this.#tenure === undefined) return;
+    const { node, fault } = this.#tenure;
+    if (
+      event.kind === 'role' ? event.source === node : event.kind === 'process-exited' && event.node === node
+    )
+      this.#tenure = undefined;
+    else if (event.kind === 'fault-started' && event.targets.some((one) => one.split('>').includes(node)))
+      this.#tenure = { node, fault: event.fault };
+    else if (event.kind === 'fault-ended' && event.fault === fault) this.#tenure.hasRecovered = true;
   }
 
   #leaves(node: NodeId): void {

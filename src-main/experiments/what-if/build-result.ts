@@ -113,7 +113,8 @@ function describeRule({ id, unit }: WhatIfMeasure, runs: number): string {
   if (id === 'expectations')
     return 'The incident and its fix each have their own expectations. The fix helps if it meets them in every run.';
   const size = unit === 'ms' ? `, and is at least 10% and ${SMALLEST_DIFFERENCE[id]} ms` : '';
-  const window = id === 'write-latency' ? ' The latency is measured from the start of the last fault.' : '';
+  const window =
+    id === 'write-latency' ? ' The latency is measured from the start of the model’s last fault.' : '';
   return `A difference counts if it is significant at the ${100 * getSignificanceLevel(runs)}% level${size}.${window}`;
 }
 

@@ -63,8 +63,13 @@ export function judgeChange(sample: Sample, comparison: Comparison): WhatIfChang
   const notes = [
     unsafe.length > 0 && `${unsafe.length} of ${trials.length} runs violated ${formatRuleNames(broken)}.`,
     helps && objection !== undefined && `Not recommended. ${objection}`,
-    outcome === 'unclear' && 'The runs vary too much to tell whether this difference is chance.',
+    outcome === 'unclear' &&
+      'The runs are too few, or vary too much, to tell whether this difference is chance.',
     ...variant.notes,
+    'blockingDisk' in variant.options &&
+      variant.options.blockingDisk &&
+      variant.options.diskStallTimeoutMs > 0 &&
+      'With blockingDisk, a leader cannot check diskStallTimeoutMs during a long write.',
     ...(isAdvisable && !isFix ? listPreconditions(baseline.variant, variant, model) : []),
     missing?.text,
     unchecked > 0 && `In ${unchecked} of ${trials.length} runs, not every rule could be checked.`,

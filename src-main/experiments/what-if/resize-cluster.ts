@@ -4,11 +4,11 @@ import { listNodesInFault } from '../../scenarios/language/faults.ts';
 import { createInitialNodeIds } from '../../scenarios/language/names.ts';
 import { changesMembership, flattenSteps, getStepFault } from '../../scenarios/language/step.ts';
 import { resolveZones } from '../../scenarios/language/zones.ts';
-import { DEFAULT_STEP_TIMEOUT_MS } from '../../scenarios/performing/step-executor.ts';
 import type { Scenario } from '../../scenarios/scenario.ts';
 import { formatList } from '../../text/words.ts';
+import { copyFaults, estimateStartsMs, findCommonFaults, type MemberFault } from './common-faults.ts';
 import { InvalidChangeError, type IncidentModel } from './incident-model.ts';
-import { mapSteps, validateDraft, type DraftStep, type ScenarioDraft } from './scenario-draft.ts';
+import { mapSteps, renameNode, validateDraft, type DraftStep, type ScenarioDraft } from './scenario-draft.ts';
 import { countAffectedLinks, mapActionField, mapLinks, readLinks, type Link } from './step-links.ts';
 
 export interface ResizedCluster {
@@ -81,7 +81,8 @@ function addMembers(
       ? mapLinks(step, (links) => extendLinks(step, links))
       : mapActionField(mapActionField(step, 'groups', extendGroups), 'wan', extendRegions),
   );
-  const steps = shareCommonFaults(linked, scenario, added);
+  const common = findCommonFaults(linked, scenario);
+  const steps = copyFaults(linked, common, added);
   const zones = resolveZones(scenario.cluster)?.all ?? [];
   const placed = placeEvenly(
     zones.flatMap((zone) => zone.nodes.map(() => zone.name)),
@@ -92,72 +93,24 @@ function addMembers(
     ...members,
     ...added.filter((node) => placed[node] === zone),
   ]);
-  const spared = describeSpared(scenario, names, steps.length > linked.length);
+  const spared = describeSpared(scenario, names, common);
   return { draft: { ...draft, cluster, steps }, names, notes: [spared, ...notes] };
 }
 
-/** Returns when each top-level step starts, if every wait takes as long as it may. */
-function estimateStartsMs({ steps }: Scenario): number[] {
-  let nowMs = 0;
-  return steps.map(({ at, after, when, wait }) => {
-    nowMs = (at ?? nowMs) + (after?.min ?? 0) + ((when ?? wait) === undefined ? 0 : DEFAULT_STEP_TIMEOUT_MS);
-    return nowMs;
-  });
-}
-
-/** Repeats on the added members each fault that all members had at once, and ends it with that of the last one. */
-function shareCommonFaults(
-  steps: readonly DraftStep[],
+function describeSpared(
   scenario: Scenario,
-  added: readonly NodeId[],
-): DraftStep[] {
-  /** The members that have had each type of fault since a fault last ended. */
-  const affected = new Map<string, Set<NodeId>>();
-  /** The members and fault names whose next ending step applies to the added members too. */
-  const shared = new Set<unknown>();
-  const startsMs = estimateStartsMs(scenario);
-  let nextEndMs = Infinity;
-  return steps.flatMap<DraftStep>((step, at) => {
-    const parsed = scenario.steps[at];
-    if (parsed === undefined) return step;
-    const nowMs = startsMs[at] ?? 0;
-    const ending = ['restart', 'resume', 'heal'].find((field) => field in step);
-    if (ending !== undefined || nowMs >= nextEndMs) {
-      affected.clear();
-      nextEndMs = Infinity;
-    }
-    if (ending !== undefined && shared.delete(step[ending]))
-      return [
-        step,
-        ...added.map((node) => ({ [ending]: ending === 'heal' ? `${String(step[ending])}-${node}` : node })),
-      ];
-    const { field = '', draft: fault } = getStepFault(parsed) ?? {};
-    const [node, other] = fault?.kind === 'node' || fault?.kind === 'whole' ? listNodesInFault(fault) : [];
-    if (node === undefined || other !== undefined || !/^n\d$/.test(node)) return step;
-    const type = fault && 'fault' in fault ? fault.fault.type.replace('stop', 'kill') : field;
-    const members = (affected.get(type) ?? new Set()).add(node);
-    affected.set(type, members);
-    nextEndMs = Math.min(nextEndMs, nowMs + (parsed.for ?? Infinity));
-    if (members.size < Math.max(scenario.cluster.nodes, 2)) return step;
-    affected.delete(type);
-    shared.add(parsed.as);
-    if (type === 'kill' || type === 'pause' || type === 'power-loss') shared.add(node);
-    const copies = added.map((to) => ({
-      [field]: renameNode(step[field], node, to),
-      ...('for' in step && { for: step['for'] }),
-      ...(parsed.as !== undefined && { as: `${parsed.as}-${to}` }),
-    }));
-    return [step, ...copies];
-  });
-}
-
-function describeSpared(scenario: Scenario, names: IncidentModel['names'], isShared: boolean): string {
+  names: IncidentModel['names'],
+  common: readonly MemberFault[],
+): string {
   const steps = flattenSteps(scenario.steps);
   const faults = steps.flatMap((step) => getStepFault(step)?.draft ?? []);
   const targets = [...new Set(faults.flatMap(listNodesInFault))];
   if (steps.some(({ nemesis }) => nemesis !== undefined) || targets.includes('random'))
     return 'Random faults can also hit the new members.';
-  if (isShared || targets.includes('all') || targets.includes('followers'))
+  const copied = [...new Set(common.map(({ node }) => names[node] ?? node))];
+  if (copied.length > 0)
+    return `All members had a fault at once. This assumes that the new members would have had the same as ${formatList(copied)}.`;
+  if (targets.includes('all') || targets.includes('followers'))
     return `This assumes that a fault that hit all ${targets.includes('followers') ? 'followers' : 'members'} would also have hit the new members.`;
   const isNamed =
     faults.every((one) => listNodesInFault(one).length === 1) && /^(n\d)+$/.test(targets.join(''));
@@ -231,8 +184,4 @@ function resizeZones(
   const zones = resolveZones(scenario.cluster)?.all.map(({ name, nodes }) => [name, resize(nodes, name)]);
   const resized = zones && { zones: { ...(cluster['zones'] as object), nodes: Object.fromEntries(zones) } };
   return { ...cluster, nodes: size, ...resized };
-}
-
-function renameNode<Value>(value: Value, from: NodeId, to: NodeId): Value {
-  return JSON.parse(JSON.stringify(value).replaceAll(new RegExp(`\\b${from}\\b`, 'g'), to)) as Value;
 }

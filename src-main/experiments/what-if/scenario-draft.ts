@@ -1,4 +1,5 @@
 /** A scenario as it is written, so that it can be edited and written again. */
+import type { NodeId } from '../../consensus/replica.ts';
 import { parse, stringify } from 'yaml';
 import type { ProtocolId } from '../../consensus/protocols.ts';
 import type { OptionOverrides } from '../../scenarios/options-schema.ts';
@@ -46,4 +47,8 @@ export function mapSteps(steps: readonly DraftStep[], replace: (step: DraftStep)
       return { ...step, parallel: parallel.map((branch: DraftStep[]) => mapSteps(branch, replace)) };
     return replace(step);
   });
+}
+
+export function renameNode<Value>(value: Value, from: NodeId, to: NodeId): Value {
+  return JSON.parse(JSON.stringify(value).replaceAll(new RegExp(`\\b${from}\\b`, 'g'), to)) as Value;
 }

@@ -85,7 +85,15 @@ export function createBaseline(draft: ScenarioDraft, { names }: IncidentModel): 
   const label = { name: 'baseline', title: 'As it was', subject: '', detail: '' };
   const variant = createVariant(label, { draft, names, notes: [] });
   const { nodes, electionTimeoutMs } = variant.settings;
-  return { ...variant, detail: `${pluralize(nodes, 'member')}, timeout ${formatMs(electionTimeoutMs.min)}` };
+  const when = listOptionsSetBySteps(draft).includes('electionTimeoutMs') ? ' until the run changed it' : '';
+  return {
+    ...variant,
+    detail: `${pluralize(nodes, 'member')}, timeout ${formatMs(electionTimeoutMs.min)}${when}`,
+  };
+}
+
+function listOptionsSetBySteps(draft: ScenarioDraft): string[] {
+  return flattenSteps(validateDraft(draft).steps).flatMap((step) => Object.keys(step.options ?? {}));
 }
 
 export function createVariant(label: Label, cluster: ResizedCluster): Variant {
@@ -167,9 +175,9 @@ function applyChange(baseline: Variant, label: Label, change: ClusterChange): Va
   const { settings } = baseline;
   const { nodes = settings.nodes, profile = settings.profile, options = {} } = change;
   const protocol = change.protocol ?? (settings.protocol as ProtocolId);
-  const overridden = flattenSteps(validateDraft(baseline.draft).steps)
-    .flatMap((step) => Object.keys(step.options ?? {}))
-    .find((option) => option in options || profile !== settings.profile);
+  const overridden = listOptionsSetBySteps(baseline.draft).find(
+    (option) => option in options || profile !== settings.profile,
+  );
   if (overridden !== undefined)
     throw new InvalidChangeError(`The run itself sets ${overridden}, which would undo this change.`);
   const { draft, names, notes } = resizeCluster(baseline.draft, baseline.names, nodes);

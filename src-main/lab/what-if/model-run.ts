@@ -2,6 +2,7 @@
 import { getImportFormat, hasServerClocks } from '../../api/index.ts';
 import type { Incident, TraceInfo, TraceQueryFunction } from '../../api/index.ts';
 import { isSafetyRule } from '../../experiments/trials/rule-checks.ts';
+import { SMALLEST_DIFFERENCE } from '../../experiments/what-if/compare-samples.ts';
 import { NoModelError, type IncidentModel } from '../../experiments/what-if/incident-model.ts';
 import { formatRuleNames } from '../../experiments/what-if/judge-change.ts';
 import { modelIncident } from '../../explain/reproduction/reproduce-incident.ts';
@@ -110,8 +111,11 @@ async function modelRecording(
   const { findings } = await ask('findings', {});
   const slowdowns = incidents.filter(({ faults }) => faults.some(({ type }) => SLOWING_FAULTS.has(type)));
   const getWaitMs = ({ clients }: Incident): number => clients?.longestWaitMs ?? 0;
+  const isNegligible = (some: typeof all): boolean =>
+    some.every((one) => one.toNs !== null) &&
+    sumDurationsNs(some, info.durationNs) / 1e6 < SMALLEST_DIFFERENCE.unavailable;
   // The latency measure begins at the last fault, so a run without an outage is reduced to its worst slowdown.
-  const isReduced = all.length === 0 && findings.length === 0 && count > 1 && famous === undefined;
+  const isReduced = isNegligible(all) && findings.length === 0 && count > 1 && famous === undefined;
   const only =
     asked ?? (isReduced ? slowdowns.toSorted((a, b) => getWaitMs(b) - getWaitMs(a))[0] : undefined);
   const worst = only ?? sortWorstFirst(incidents, info)[0];
@@ -125,11 +129,14 @@ async function modelRecording(
   const isEndless = outages.some((one) => one.toNs === null);
   const ms = sumDurationsNs(outages, info.durationNs) / 1e6;
   const prefersWritten = isScenario || violatedRules.length > 0;
-  const several =
-    only === undefined && count > 1 ? ` The model includes ${pluralize(count - 1, 'other incident')}.` : '';
+  const slow = slowdowns.find(({ outage }) => outage === null);
+  const hint = slow ? ` Only outages are compared; for slow writes, choose incident ${slow.number}.` : '';
+  const scope = only
+    ? ` This answer is for incident ${only.number} of ${count}.`
+    : ` The model includes ${pluralize(count - 1, 'other incident')}.${hint}`;
   const what =
     worst && violatedRules.length === 0
-      ? `${describeIncident(worst)}${several}`
+      ? `${describeIncident(worst)}${count > 1 ? scope : ''}`
       : `The run violated ${formatRuleNames(violatedRules)}.`;
   return {
     source: isScenario ? 'scenario' : 'trace',
@@ -143,7 +150,7 @@ async function modelRecording(
     observed: isScenario ? null : { ms, isLowerBound: isEndless },
     skippedMs: recorded.getSkippedMs(outages),
     isEndless,
-    isSlowdown: outages.length === 0 && worst !== undefined && slowdowns.includes(worst),
+    isSlowdown: isNegligible(outages) && worst !== undefined && slowdowns.includes(worst),
     violatedRules,
   };
 }

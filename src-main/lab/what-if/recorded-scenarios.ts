@@ -24,7 +24,7 @@ interface RecordedScenarios extends Pick<RunExcerpt, 'getSkippedMs'> {
 }
 
 const TIMED =
-  'Each fault begins and ends at its recorded time. Before a fault, the member that led then receives the leadership, so that the fault keeps its role.';
+  'Each fault begins and ends at its recorded time. Before a fault, the member that led then receives the leadership, so that the fault keeps its role, unless an earlier fault still affects that member.';
 
 /** @throws NoModelError if neither scenario can be made. */
 export async function listRecordedScenarios(
@@ -64,7 +64,13 @@ export async function listRecordedScenarios(
       expect: [],
     });
     const shortened = { ...info, durationNs: excerpt.durationNs };
-    const generated = generateScenarioFromRun({ info: shortened, protocol, options, events: excerpt.events });
+    const generated = generateScenarioFromRun({
+      info: shortened,
+      protocol,
+      options,
+      events: excerpt.events,
+      restoresLeader: true,
+    });
     const timed = complete(chooseFirstLeader(allowRefusals(readDraft(generated))));
     const isWhole = only === undefined && info.forkedFrom === null && info.system === undefined;
     const isUntouched = events.every((one) => one.kind !== 'operator' || one.origin !== 'window');

@@ -129,7 +129,7 @@ export class WhatIfService {
     const plan = await planUserScenario(row.title, scenario.text, { system: OWN_SYSTEM_ID });
     const header = {
       ...plan.header,
-      title: `${row.title}: ${plan.header.title}`.slice(0, 120),
+      title: `${row.title}, in a model of “${plan.header.title}”`.slice(0, 120),
       seed: row.typicalSeed,
       options: attachDisplayNames(plan.header.options, plan.header.nodes, scenario.names),
     };

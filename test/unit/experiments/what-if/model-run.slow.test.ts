@@ -72,6 +72,21 @@ it('models one incident with the earlier fault that is still active, and without
   expect(changes[0]?.values).toEqual([0, 0, 0, 0, 0]);
 });
 
+it.each(['partition: { isolate: leader }', 'pause: leader'])(
+  'keeps a crash on the leader if a change deposes it at an earlier %s',
+  async (fault) => {
+    const model = await modelSteps(`{ after: 1s, ${fault}, for: 750ms }, { after: 3s, kill: leader }`);
+    const change = { options: { electionTimeoutMs: { min: 300, max: 400 }, heartbeatMs: 10 } };
+    const { changes } = await answer({ model: { ...model, scenarios: model.scenarios.slice(1) }, change });
+    expect(Math.min(...changes[0]!.values)).toBeGreaterThan(2 * 280);
+  },
+);
+
+it('compares slow writes despite a harmless transfer', async () => {
+  const steps = '{ slowDisk: { node: followers, write: 150ms }, for: 3s }, { after: 8s, transfer: follower }';
+  expect(await modelSteps(steps)).toMatchObject({ isSlowdown: true, incident: 1 });
+});
+
 it('lets the outage of a slower setting continue after the last step', async () => {
   const model = await modelSteps('{ kill: leader }');
   const change = { options: { electionTimeoutMs: { min: 5_000, max: 10_000 } } };

@@ -29,11 +29,23 @@ it('puts new members on the larger side of a partition', () => {
   ]);
 });
 
-it('shares a fault of all members with the new ones, and ends it', () => {
-  const { steps, note } = resize('{ kill: n1 }, { kill: n2 }, { kill: n3 }, { after: 2s, restart: n3 }');
-  expect(steps.flatMap((one) => one['kill'] ?? [])).toEqual(['n1', 'n2', 'n3', 'n4', 'n5']);
-  expect(steps.flatMap((one) => one['restart'] ?? [])).toEqual(['n3', 'n4', 'n5']);
-  expect(note).toContain('would also have hit the new members');
+it('gives new members the median of a fault that all members had, and ends it', () => {
+  const { steps, note } = resize(`{ kill: n1 }, { kill: n2 }, { kill: n3 },
+    { after: 2s, restart: n3 }, { after: 1s, restart: n1 }, { after: 1s, restart: n2 }`);
+  expect(steps.flatMap((one) => one['kill'] ?? [])).toEqual(['n1', 'n4', 'n5', 'n2', 'n3']);
+  expect(steps.flatMap((one) => one['restart'] ?? [])).toEqual(['n3', 'n1', 'n4', 'n5', 'n2']);
+  expect(note).toContain('the same as fir');
+});
+
+it.each([
+  ['{ slowDisk: { node: X, write: 3s }, for: 6s }', '{ slowDisk: { node: n3, write: 2ms }, for: 6s }'],
+  ['{ kill: X, for: 10s }', '{ kill: n3, for: 100ms }'],
+])('gives new members the fault of a member that hardly had %s, in any order', (severe, mild) => {
+  const others = ['n1', 'n2'].map((node) => severe.replace('X', node));
+  for (const at of [0, 1, 2])
+    expect(resize(`${others.toSpliced(at, 0, mild).join()}, { after: 20s, say: Over }`).note).toContain(
+      'the same as n3',
+    );
 });
 
 it.each([
