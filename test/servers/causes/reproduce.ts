@@ -71,7 +71,7 @@ function findLongestGap(timesMs: readonly number[]): number {
 function removeFaults(text: string): string {
   const [setup, incident = ''] = text.split(/(?=^ {2}# The incident)/m);
   return (
-    setup + incident.replaceAll(/^( {2}- \{ (?:after: \d+ms, )?)(?!after|wait|end).*$/gm, '$1say: No fault }')
+    setup + incident.replaceAll(/^( {2}- \{ (?:after: [^,]+, )?)(?!after|wait|end).*$/gm, '$1say: No fault }')
   );
 }
 

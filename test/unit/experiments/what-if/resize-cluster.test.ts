@@ -50,6 +50,7 @@ it.each([
 
 it.each([
   '{ kill: n1 }, { restart: n1 }, { kill: n2 }, { kill: n3 }',
+  '{ kill: n1 }, { restart: killed }, { kill: n2 }, { kill: n3 }',
   '{ kill: n1, for: 1s }, { after: 2s, kill: n2, for: 1s }, { after: 2s, kill: n3, for: 1s }',
 ])('spares new members from faults that came in turn: %s', (written) => {
   const { steps, note } = resize(written);
