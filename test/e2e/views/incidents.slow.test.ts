@@ -27,7 +27,7 @@ inAnyWindow('the gallery of incidents', (open) => {
     await button('Try the fix').press('Enter');
     const progress = page.getByRole('progressbar', { name: 'Finished runs' });
     await progress.waitFor({ timeout: WAIT_MS });
-    // Ten runs are recorded and checked, which takes as long as the other tests' use of the CPUs dictates.
+    // Recording and checking ten runs is CPU-bound, so only the test's own timeout limits this wait.
     await progress.waitFor({ state: 'detached', timeout: 0 });
     await page.getByRole('row', { name: /PreVote.*Helps/ }).waitFor();
     await expectAccessible(page);
