@@ -1,5 +1,5 @@
 /** Reconstructs an experiment from its results file, independently of its source files. */
-import { DEFAULT_BEHAVIOUR_OPTIONS } from '../../consensus/raft/behaviour-options.ts';
+import { DEFAULT_BEHAVIOUR_OPTIONS, type BehaviourOptions } from '../../consensus/raft/behaviour-options.ts';
 import { readStoredScenario } from '../../scenarios/scenario.ts';
 import { switchExperimentEngine, createExperimentFromGrid, type Experiment } from '../trials/experiment.ts';
 import { experimentFieldsSchema } from '../trials/experiment-fields.ts';
@@ -77,19 +77,25 @@ export function adaptToStoredTrial(experiment: Experiment, { safety }: TrialResu
 
 /** Returns the grid point as it was before a profile set `advanceOnRestart`. */
 function withoutRestartAdvance(point: ExperimentGridPoint): ExperimentGridPoint {
-  const advance = point.protocol === 'raft' ? { advanceOnRestart: false } : {};
-  return { ...point, options: { ...point.options, ...advance } };
+  return withBehaviour(point, { advanceOnRestart: false });
 }
 
 /** Returns the grid point as it was before the profiles counted their syncs. */
 function withSingleSyncs(point: ExperimentGridPoint): ExperimentGridPoint {
-  const syncs = point.protocol === 'raft' ? { syncsPerAppend: 1, syncsPerVote: 1 } : {};
-  return withoutRestartAdvance({ ...point, options: { ...point.options, ...syncs } });
+  return withBehaviour(withoutRestartAdvance(point), { syncsPerAppend: 1, syncsPerVote: 1 });
 }
 
 /** Returns the grid point as it was before the profiles set the behaviour of their systems. */
 function withoutBehaviour(point: ExperimentGridPoint): ExperimentGridPoint {
   const { overlapPersistence = true } = point.scenario.cluster.options;
-  const behaviour = point.protocol === 'raft' ? DEFAULT_BEHAVIOUR_OPTIONS : {};
-  return { ...point, options: { ...point.options, ...behaviour, overlapPersistence } };
+  const { options } = withBehaviour(point, DEFAULT_BEHAVIOUR_OPTIONS);
+  return { ...point, options: { ...options, overlapPersistence } };
+}
+
+/** Only Raft has behaviour options, so a grid point of another protocol stays as it is. */
+function withBehaviour(
+  point: ExperimentGridPoint,
+  behaviour: Partial<BehaviourOptions>,
+): ExperimentGridPoint {
+  return point.protocol === 'raft' ? { ...point, options: { ...point.options, ...behaviour } } : point;
 }
