@@ -22,8 +22,8 @@ export interface MemberFault {
 
 /** A fault below this share of the median severity is a different event. */
 const MILD_SHARE = 0.1;
-/** The targets with which a step ends the faults of added members too. */
-const GROUP_TARGETS: readonly unknown[] = ['all', 'killed', 'paused'];
+/** For each ending action, the target with which it ends the faults of added members too. */
+const GROUP_TARGETS: Readonly<Record<string, string>> = { heal: 'all', restart: 'killed', resume: 'paused' };
 const ENDING_FIELDS: Readonly<Record<string, string>> = {
   kill: 'restart',
   'power-loss': 'restart',
@@ -75,7 +75,7 @@ export function copyFaults(
           ...('as' in step && { as: `${String(step['as'])}-${to}` }),
         },
       ];
-    if (at !== end?.at || GROUP_TARGETS.includes(step[end.field])) return [];
+    if (at !== end?.at || step[end.field] === GROUP_TARGETS[end.field]) return [];
     return [{ [end.field]: end.field === 'heal' ? `${String(step['heal'])}-${to}` : to }];
   };
   return steps.flatMap((step, at) => [
@@ -94,7 +94,8 @@ function listMemberFaults(steps: readonly DraftStep[], scenario: Scenario): Memb
     const type = fault.type.replace('stop', 'kill');
     const findEnding = (later: DraftStep): string | undefined =>
       ['heal', ENDING_FIELDS[type] ?? 'heal'].find(
-        (one) => one in later && [...GROUP_TARGETS, one === 'heal' ? step.as : node].includes(later[one]),
+        (one) =>
+          one in later && [GROUP_TARGETS[one], one === 'heal' ? step.as : node].includes(String(later[one])),
       );
     const endAt = steps.findIndex((later, index) => index > at && findEnding(later) !== undefined);
     const ending = findEnding(steps[endAt] ?? {});

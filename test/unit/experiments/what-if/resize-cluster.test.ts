@@ -77,3 +77,9 @@ it('removes unaffected members, and keeps the names of the others', () => {
   expect(names).toEqual({ n1: 'fir', n2: 'n4', n3: 'n5' });
   expect(() => resize('{ kill: n4 }, { kill: n5 }', 1, five)).toThrow('involves 2 members');
 });
+
+it('does not take a fault that is named paused for all paused members', () => {
+  const { steps } = resize(`{ pause: n1, for: 1s }, { pause: n2, as: paused }, { pause: n3 },
+    { after: 2s, heal: paused }, { after: 1s, resume: n3 }`);
+  expect(steps.flatMap((one) => one['heal'] ?? [])).toEqual(['paused', 'paused-n4', 'paused-n5']);
+});
