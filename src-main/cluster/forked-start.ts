@@ -38,7 +38,13 @@ const HEAD_START_MS = { min: 600, max: 2_000 };
  */
 export function withElectionsDelayed(protocol: string, options: ProtocolOptions): ProtocolOptions {
   if (!canWait(protocol, options)) return options;
-  return { ...options, electionTimeoutMs: { min: DELAYED_ELECTION_MS, max: DELAYED_ELECTION_MS } };
+  // A restored node looks restarted, so it would skip that timeout. Later restarts get the run's own options.
+  const advance = 'advanceOnRestart' in options && { advanceOnRestart: false };
+  return {
+    ...options,
+    ...advance,
+    electionTimeoutMs: { min: DELAYED_ELECTION_MS, max: DELAYED_ELECTION_MS },
+  };
 }
 
 /**

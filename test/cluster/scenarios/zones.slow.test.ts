@@ -39,6 +39,16 @@ function readLastInvokeMs(trace: string): number {
   return Number(atMs);
 }
 
+function readFirstElectionReason(trace: string): unknown {
+  const database = openDatabase(trace, { readonly: true });
+  const reason = database
+    .prepare("SELECT body ->> '$.reason' FROM event WHERE kind = 'role' ORDER BY at_ns")
+    .pluck()
+    .get();
+  database.close();
+  return reason;
+}
+
 /** Expects that the fastest write took the time of the zones. A busy machine can only add to that. */
 function expectWritesThroughLeader(trace: string): void {
   const database = openDatabase(trace, { readonly: true });
@@ -72,6 +82,8 @@ it('A fork on real processes keeps the zones of a simulated run', { timeout: SCE
   const atMs = readLastInvokeMs(folder.trace('lab')) - 2 * WRITE_MS;
   const flags = ['--at', `${atMs}ms`, '--engine', 'process', '--for', '2s', '--trace', folder.trace('fork')];
   expect(await runCli('fork', folder.trace('lab'), ...flags)).toMatchObject({ code: 0 });
+  // A timer that fires while the fork starts can elect another leader.
+  expect(readFirstElectionReason(folder.trace('fork'))).toBe('an operator requested an election');
   expectWritesThroughLeader(folder.trace('fork'));
   const generated = path.join(folder.path, 'generated.yaml');
   await runCli('trace', 'scenario', folder.trace('lab'), '--out', generated);
