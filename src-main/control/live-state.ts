@@ -161,7 +161,7 @@ export class AwaitableClusterState<
 
   /**
    * Collects the nodes' acknowledgements of commands. A node records a command and any rejection of it in the
-   * same step.
+   * same step and with the same timestamp, so they arrive in the same snapshot.
    */
   #collectReceipts({ notable }: ObservedClusterState): void {
     for (const { id, event } of notable) {

@@ -13,7 +13,7 @@ import type {
   ReplicaTransition,
 } from '../../consensus/replica.ts';
 import { formatEventId } from '../../trace/model/events.ts';
-import type { EventId } from '../../trace/model/events.ts';
+import type { EventId, Nanoseconds } from '../../trace/model/events.ts';
 import { NO_FAILPOINTS } from './failpoints.ts';
 import type { Failpoints } from './failpoints.ts';
 import { executeStateMachineRequest } from './machine-requests.ts';
@@ -218,8 +218,11 @@ export class ReplicaRunner<P extends PackedMessage = PackedMessage> {
     this.#operators = [];
     for (const { command, cause } of operators) {
       const step = ++this.#step;
-      const head = this.#recorder.record({ kind: 'operator', command, origin: 'lab' }, step, cause);
-      this.#feed({ kind: 'operator', command }, step, formatEventId(head));
+      // A live trace advances by timestamp. If a rejection had a later one than its command, the lab could see
+      // the command alone and report it as accepted.
+      const atNs = this.#recorder.now();
+      const head = this.#recorder.record({ kind: 'operator', command, origin: 'lab' }, step, cause, atNs);
+      this.#feed({ kind: 'operator', command }, step, formatEventId(head), atNs);
     }
   }
 
@@ -353,9 +356,9 @@ export class ReplicaRunner<P extends PackedMessage = PackedMessage> {
 
   /**
    * Passes one input to the replica, records the resulting state changes in the trace, and queues the
-   * resulting effects.
+   * resulting effects. If `atNs` is set, all the state changes get that timestamp.
    */
-  #feed(input: ReplicaInput, step: number, cause: EventId | undefined): void {
+  #feed(input: ReplicaInput, step: number, cause: EventId | undefined, atNs?: Nanoseconds): void {
     const now = this.#readClock();
     const before = this.#replica.deadline;
     const effects: ReplicaEffects = this.#replica.step(input, now);
@@ -367,7 +370,7 @@ export class ReplicaRunner<P extends PackedMessage = PackedMessage> {
       this.#timer === 'election'
     )
       this.#pendingReset = { deadline, now, cause };
-    for (const transition of effects.transitions) this.#recordTransition(transition, now, step, cause);
+    for (const transition of effects.transitions) this.#recordTransition(transition, now, step, cause, atNs);
     for (const message of effects.send) this.#outbox.stageMessage(message, step, cause);
     if (effects.persist !== undefined) this.#writes.enqueue(effects.persist, cause);
     for (const message of effects.sendAfterPersist) this.#writes.holdMessage({ message, step, cause });
@@ -404,9 +407,10 @@ export class ReplicaRunner<P extends PackedMessage = PackedMessage> {
     now: Milliseconds,
     step: number,
     cause: EventId | undefined,
+    atNs: Nanoseconds | undefined,
   ): void {
-    if (transition.kind === 'timer') this.#recordTimer(transition, now, step, cause);
-    else this.#recorder.record(transition, step, cause);
+    if (transition.kind === 'timer') this.#recordTimer(transition, now, step, cause, false, atNs);
+    else this.#recorder.record(transition, step, cause, atNs);
   }
 
   /**
@@ -436,10 +440,10 @@ export class ReplicaRunner<P extends PackedMessage = PackedMessage> {
     now: Milliseconds,
     step: number,
     cause: EventId | undefined,
-    isRoutine = false,
+    isRoutine: boolean,
+    atNs: Nanoseconds = this.#recorder.now(),
   ): void {
     this.#pendingReset = undefined;
-    const atNs = this.#recorder.now();
     const deadlineNs = atNs + Math.round((deadline - now) * 1e6);
     const armed = isRoutine
       ? ({ kind: 'timer-armed', timer, deadlineNs, timeoutMs, routine: true } as const)

@@ -93,7 +93,7 @@ export class JournalRecorder implements TraceEventRecorder {
     this.#journal = journal;
   }
 
-  record(payload: EventPayload, step: number, cause?: string, atNs = 0): EventHeader {
+  record(payload: EventPayload, step: number, cause?: string, atNs = this.now()): EventHeader {
     const seq = this.events.length + 1;
     const head = {
       source: 'n1',

@@ -135,6 +135,24 @@ describe('The host’s event loop', () => {
     expect(recorder.of('leader')).toMatchObject([{ step: 3, cause: `n1/1/${operator?.seq}` }]);
   });
 
+  it('gives a command and its rejection one timestamp, so that a live trace never shows the command alone', () => {
+    const { host, recorder } = hostOf(() => ({
+      transitions: [
+        { kind: 'timer', timer: 'election', deadline: 150, timeoutMs: 150 },
+        { kind: 'refuse', what: 'campaign', peer: 'n1', reason: 'n1 is not a voter' },
+      ],
+    }));
+    let nowNs = 0;
+    recorder.now = () => (nowNs += 1_000);
+    host.operator({ kind: 'campaign' }, 'lab/1/3');
+    host.turn();
+    expect(recorder.events).toMatchObject([
+      { kind: 'operator', atNs: 1_000 },
+      { kind: 'timer-armed', atNs: 1_000 },
+      { kind: 'refuse', atNs: 1_000 },
+    ]);
+  });
+
   it('applies committed entries once earlier writes are durable, and records a reply before sending it', () => {
     const { host, journal, network, recorder } = hostOf((input) => {
       if (input.kind === 'propose') return { persist: persist(1) };
