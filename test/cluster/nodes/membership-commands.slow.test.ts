@@ -5,6 +5,7 @@ import Database from 'better-sqlite3';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { Command, CommandResult } from '../../../src-main/trace/model/commands/commands.ts';
 import { createAppBackend, type AppBackend } from '../../../src-main/lab/lab.ts';
+import { RELAXED_TIMERS } from '../harness/relaxed-timers.ts';
 
 describe('membership commands on a live run', () => {
   let home: string;
@@ -15,7 +16,12 @@ describe('membership commands on a live run', () => {
     home = mkdtempSync(path.join(tmpdir(), 'quorum-lab-test-'));
     process.env['QUORUM_LAB_HOME'] = home;
     lab = createAppBackend({ kind: 'browser', log: () => undefined });
-    const started = await lab.call('startRun', { nodes: 3, profile: 'raft-paper', clients: 2 });
+    const started = await lab.call('startRun', {
+      nodes: 3,
+      profile: 'raft-paper',
+      options: RELAXED_TIMERS,
+      clients: 2,
+    });
     ({ runId } = started as { runId: string });
   });
   afterAll(async () => {
@@ -26,6 +32,12 @@ describe('membership commands on a live run', () => {
 
   async function execute(command: Command): Promise<string> {
     return ((await lab.call('execute', { runId, command }, 'test')) as CommandResult).text;
+  }
+
+  async function configurationOf(node: string) {
+    const params = { atNs: Number.MAX_SAFE_INTEGER };
+    const { nodes } = await lab.call('query', { runId, query: 'stateAt', params });
+    return nodes.find(({ id }) => id === node).configuration;
   }
 
   it('a node joins as a learner, catches up, is promoted and becomes the leader', async () => {
@@ -92,7 +104,13 @@ describe('membership commands on a live run', () => {
     await expect(execute({ kind: 'add-node', node: 'n2', as: 'learner' })).rejects.toThrow(
       'This cluster already has a node n2.',
     );
-    await expect(execute({ kind: 'campaign', node: 'n3' })).rejects.toThrow(/^n3 rejected the command: /);
+    // The commit did not need n3, which may start an election until it learns of it (dissertation §4.2.2).
+    await expect
+      .poll(() => configurationOf('n3'), { timeout: 60_000 })
+      .toMatchObject({ committed: true, configuration: { learners: ['n3'], outgoing: [] } });
+    await expect(execute({ kind: 'campaign', node: 'n3' })).rejects.toThrow(
+      'n3 rejected the command: n3 is not a voter.',
+    );
   });
 
   it('the trace records the rejected commands and the final configuration', async () => {
