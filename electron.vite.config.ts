@@ -188,7 +188,19 @@ export default defineConfig({
       // Bundle these packages. Otherwise each child process would resolve and compile hundreds of files at
       // every start. It also leaves better-sqlite3 as the only dependency of an installed lab.
       externalizeDeps: {
-        exclude: ['commander', 'csv-parse', 'msgpackr', 'pino', 'tar', 'uuid', 'ws', 'yaml', 'yauzl', 'zod'],
+        exclude: [
+          'commander',
+          'csv-parse',
+          'msgpackr',
+          'pino',
+          'string-width',
+          'tar',
+          'uuid',
+          'ws',
+          'yaml',
+          'yauzl',
+          'zod',
+        ],
       },
       license: { fileName: 'licences.md' },
       rolldownOptions: {

@@ -2,7 +2,6 @@
 import { closeSync, fsyncSync, openSync, readFileSync, statfsSync, writeSync } from 'node:fs';
 import { cpus, totalmem } from 'node:os';
 import path from 'node:path';
-import type { Command } from 'commander';
 import { ClusterPorts } from '../processes/ports.ts';
 import { createScratchFolder, type ScratchFolder } from '../runtime/scratch.ts';
 import { isSourceCheckout } from '../runtime/command-text.ts';
@@ -27,18 +26,12 @@ const FREE_BYTES_MIN = 1024 ** 3;
 const SYNCS = 50;
 const SYNC_MS_SLOW = 20;
 
-export function addDoctorCommand(program: Command, finish: (code: number) => void): void {
-  program
-    .command('doctor')
-    .description('Check that this machine can run the lab, and suggest fixes.')
-    .option('--json', 'print the result as one JSON object')
-    .action(async (flags: { json?: boolean }) => {
-      const findings = await examine();
-      const ok = findings.every((finding) => finding.ok || finding.weight === 'optional');
-      if (flags.json) printJson({ ok, findings });
-      else for (const finding of findings) print(line(finding));
-      finish(ok ? 0 : 1);
-    });
+export async function checkMachine(flags: { json?: boolean }): Promise<number> {
+  const findings = await examine();
+  const ok = findings.every((finding) => finding.ok || finding.weight === 'optional');
+  if (flags.json) printJson({ ok, findings });
+  else for (const finding of findings) print(line(finding));
+  return ok ? 0 : 1;
 }
 
 function line({ ok, weight, what, found, remedy }: DiagnosticResult): string {

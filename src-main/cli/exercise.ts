@@ -1,6 +1,5 @@
 /** `quorum-lab exercise list|run|grade|check`: lists, plays, grades and verifies exercises. */
 import { existsSync } from 'node:fs';
-import { Option, type Command } from 'commander';
 import { explainUnavailableExercise } from '../exercises/availability.ts';
 import { FileError } from '../scenarios/text-file.ts';
 import { readCourse, loadBuiltInCourse, type Course } from '../exercises/course.ts';
@@ -21,8 +20,9 @@ import { generateRandomSeed } from '../scenarios/header.ts';
 import { ENGINES, type ScenarioEngine } from '../scenarios/evaluate-scenario.ts';
 import { gradeFiles, formatGrade, type GradeOutputOptions } from './exercise-grades.ts';
 import { onInterrupt } from './interruptible.ts';
-import { print, printJson, printProgress, formatTextTable, UsageError, parseIntegerFlag } from './output.ts';
+import { print, printJson, printProgress, UsageError, parseIntegerFlag } from './output.ts';
 import { chooseRunLocation } from '../lab/runs/run-location.ts';
+import { formatTextTable } from './table.ts';
 
 interface EngineFlags {
   engine: string;
@@ -37,69 +37,15 @@ interface RunFlags extends EngineFlags {
   trace?: string;
 }
 
-export function addExerciseCommand(program: Command, finish: (code: number) => void): void {
-  const exercise = program.command('exercise').description('List, run, grade and verify workshop exercises.');
-  exercise
-    .command('list')
-    .description('List the available exercises.')
-    .option('--pack <file>', 'list the exercises in this pack file instead of the built-in ones')
-    .option('--json', 'print the result as one JSON object')
-    .action(async ({ pack, json }: { pack?: string; json?: true }) => {
-      await list(pack === undefined ? loadBuiltInCourse() : readCourse(pack), json === true);
-      finish(0);
-    });
-  exercise
-    .command('run')
-    .description('Play an exercise automatically and grade the result.')
-    .argument('<exercise>', 'a built-in exercise name, or a file')
-    .option(
-      '--play <what>',
-      `the script to play: ${SOLUTION_SCRIPT_NAME}, ${BONUS_SCRIPT_NAME} (the solution, then the bonus task), nothing, or the name of a decoy (a wrong solution)`,
-      SOLUTION_SCRIPT_NAME,
-    )
-    .option(
-      '--answer <choices>',
-      'answer the final question with these choices, numbered as in the file, such as 2,1 (default: the solution answers correctly)',
-    )
-    .option('--engine <engine>', 'run on real processes (process) or in virtual time (simulation)', 'process')
-    .option('--seed <n>', 'seed for all random choices')
-    .option('--trace <file>', 'write the trace to this file instead of the data folder')
-    .option('--json', 'print the result as one JSON object')
-    .action(async (name: string, flags: RunFlags) => finish(await run(name, flags)));
-  exercise
-    .command('grade')
-    .description('Grade attempts from their traces and from students’ results files.')
-    .argument('<files...>', 'traces, results files, or folders that contain them')
-    .option('--exercise <file>', 'grade attempts against your own exercise or pack file')
-    .option('--csv <file>', 'write a CSV table to this file; - for standard output')
-    .addOption(
-      new Option('--each <what>', 'write one CSV row per exercise or per objective').choices([
-        'exercise',
-        'objective',
-      ]),
-    )
-    .option('--json', 'print the result as one JSON object')
-    .action(
-      async (files: string[], { exercise: own, ...form }: GradeOutputOptions & { exercise?: string }) => {
-        if (form.each !== undefined && form.csv === undefined) throw new UsageError('--each requires --csv.');
-        if (form.csv === '-' && form.json)
-          throw new UsageError('--json and --csv - both write to standard output. Give --csv a file name.');
-        const { exercises } = own === undefined ? loadBuiltInCourse() : open(own);
-        finish(await gradeFiles(files, exercises, form));
-      },
-    );
-  exercise
-    .command('check')
-    .description('Verify that an exercise is solved by its solution and not by its decoys (wrong solutions).')
-    .argument('<exercise>', 'a built-in exercise name, an exercise or pack file, or all')
-    .option(
-      '--engine <engine>',
-      'run on real processes (process) or in virtual time (simulation)',
-      'simulation',
-    )
-    .option('--seeds <n>', 'number of seeds to try', '20')
-    .option('--json', 'print the result as one JSON object')
-    .action(async (name: string, flags: EngineFlags) => finish(await check(name, flags)));
+export function gradeAttempts(
+  files: readonly string[],
+  { exercise: own, ...form }: GradeOutputOptions & { exercise?: string },
+): Promise<number> {
+  if (form.each !== undefined && form.csv === undefined) throw new UsageError('--each requires --csv.');
+  if (form.csv === '-' && form.json)
+    throw new UsageError('--json and --csv - both write to standard output. Give --csv a file name.');
+  const { exercises } = own === undefined ? loadBuiltInCourse() : open(own);
+  return gradeFiles(files, exercises, form);
 }
 
 function open(name: string): Pick<Course, 'exercises'> {
@@ -123,7 +69,8 @@ function engineOf({ engine: asked }: Pick<EngineFlags, 'engine'>): ScenarioEngin
   return engine;
 }
 
-async function list(course: Course, json: boolean): Promise<void> {
+export async function listExercises({ pack, json }: { pack?: string; json?: true }): Promise<void> {
+  const course = pack === undefined ? loadBuiltInCourse() : readCourse(pack);
   const reasons = await Promise.all(course.exercises.map(explainUnavailableExercise));
   const exercises = course.exercises.map((exercise, at) => {
     const reason = reasons[at] ?? null;
@@ -179,7 +126,7 @@ function withAnswers(exercise: Exercise, part: AttemptScript, given: string | un
   return withQuizAnswers(exercise, part, choices);
 }
 
-async function run(name: string, flags: RunFlags): Promise<number> {
+export async function runExercise(name: string, flags: RunFlags): Promise<number> {
   const exercise = openOne(name);
   const engine = engineOf(flags);
   const part = withAnswers(exercise, partOf(exercise, flags.play, engine), flags.answer);
@@ -203,7 +150,7 @@ async function run(name: string, flags: RunFlags): Promise<number> {
   }
 }
 
-async function check(name: string, flags: EngineFlags): Promise<number> {
+export async function checkExercises(name: string, flags: EngineFlags): Promise<number> {
   const { exercises } = name === 'all' ? loadBuiltInCourse() : open(name);
   const count = parseIntegerFlag('--seeds', flags.seeds, 1, 10_000);
   const seeds = Array.from({ length: count }, (_, at) => at + 1);

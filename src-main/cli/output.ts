@@ -1,5 +1,6 @@
 /** Output helpers for all commands. Results go to standard output, and progress goes to standard error. */
 import { explainCommaInNumber } from '../text/limit-errors.ts';
+import { highlight, isInteractive, supportsColour, type Highlights } from './colour.ts';
 
 /**
  * An error in the usage or input, which results in exit code 2. The message says what is wrong, where, and
@@ -7,18 +8,78 @@ import { explainCommaInNumber } from '../text/limit-errors.ts';
  */
 export class UsageError extends Error {}
 
+type Verbosity = 'quiet' | 'normal' | 'verbose';
+
+const CLEAR_LINE = '\r\u001b[K';
+const STATUS_LOG_INTERVAL_MS = 1_000;
+
+let verbosity: Verbosity = 'normal';
+let isStatusShown = false;
+let statusLoggedMs = -Infinity;
+
+export function setVerbosity(level: Verbosity): void {
+  verbosity = level;
+}
+
 export function printJson(value: object): void {
   // Escaping control characters does not change the data, because `\uXXXX` escapes are valid JSON.
-  process.stdout.write(`${escapeControlCharacters(JSON.stringify(value, undefined, 2))}\n`);
+  print(JSON.stringify(value, undefined, 2));
 }
 
 /** Prints a human-readable result to standard output. */
-export function print(text: string): void {
-  process.stdout.write(`${escapeControlCharacters(text)}\n`);
+export function print(text: string, highlights?: Highlights): void {
+  writeLine(process.stdout, text, highlights);
 }
 
+export function printError(text: string): void {
+  writeLine(process.stderr, `error: ${text}`, { red: /^error:/ });
+}
+
+/** Reports that a result is incomplete, or differs from what the user asked for. */
+export function printWarning(text: string): void {
+  writeLine(process.stderr, `warning: ${text}`, { yellow: /^warning:/ });
+}
+
+/** Prints a line to standard error even with `--quiet`, such as a requested log or the reason for exit code 1. */
+export function printNotice(text: string): void {
+  writeLine(process.stderr, text);
+}
+
+/** Prints a step or a hint, except with `--quiet`. */
 export function printProgress(text: string): void {
-  process.stderr.write(`${escapeControlCharacters(text)}\n`);
+  if (verbosity !== 'quiet') writeLine(process.stderr, text);
+}
+
+/** Prints only with `--verbose`. */
+export function printDetail(text: string): void {
+  if (verbosity === 'verbose') writeLine(process.stderr, `debug: ${text}`, { dim: /^debug:/ });
+}
+
+/**
+ * Shows a percentage or a bar on a terminal, until the next output replaces it. A redirected standard error gets it
+ * only with `--verbose`, at most once per second.
+ */
+export function showStatus(text: string): void {
+  if (verbosity === 'quiet') return;
+  if (isInteractive(process.stderr)) {
+    // A line that wraps could not be erased.
+    process.stderr.write(CLEAR_LINE + escapeToOneLine(text).slice(0, (process.stderr.columns || 80) - 1));
+    isStatusShown = true;
+  } else if (verbosity === 'verbose' && performance.now() - statusLoggedMs >= STATUS_LOG_INTERVAL_MS) {
+    statusLoggedMs = performance.now();
+    printDetail(text);
+  }
+}
+
+export function clearStatus(): void {
+  if (isStatusShown) process.stderr.write(CLEAR_LINE);
+  isStatusShown = false;
+}
+
+function writeLine(stream: NodeJS.WriteStream, text: string, highlights?: Highlights): void {
+  clearStatus();
+  const safe = escapeControlCharacters(text);
+  stream.write(`${highlights && supportsColour(stream) ? highlight(safe, highlights) : safe}\n`);
 }
 
 /**
@@ -35,26 +96,6 @@ export function escapeControlCharacters(text: string): string {
 /** Also escapes line breaks and tabs, so that an untrusted text cannot pass for other lines of the output. */
 export function escapeToOneLine(text: string): string {
   return escapeControlCharacters(text).replaceAll('\n', '\\n').replaceAll('\t', '\\t');
-}
-
-/** Formats rows as aligned columns. The first row is the heading, and numbers are right-aligned. */
-export function formatTextTable(rows: readonly (readonly (string | number)[])[]): string {
-  const widths: number[] = [];
-  for (const row of rows) {
-    row.forEach((cell, column) => (widths[column] = Math.max(widths[column] ?? 0, String(cell).length)));
-  }
-  return rows
-    .map((row) =>
-      row
-        .map((cell, column) =>
-          typeof cell === 'number'
-            ? String(cell).padStart(widths[column] ?? 0)
-            : cell.padEnd(widths[column] ?? 0),
-        )
-        .join('  ')
-        .trimEnd(),
-    )
-    .join('\n');
 }
 
 export function parseIntegerFlag(name: string, text: string, min: number, max: number): number {

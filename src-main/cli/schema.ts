@@ -4,21 +4,13 @@
  */
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
-import type { Command } from 'commander';
 import { getResourceFolder } from '../runtime/resources.ts';
 import { UsageError } from './output.ts';
 
 const ENDING = '.schema.json';
 
-export function addSchemaCommand(program: Command, finish: (code: number) => void): void {
-  program
-    .command('schema')
-    .description('Print the JSON Schema for a kind of file, for use in editors.')
-    .argument('<kind>', 'the kind of file: scenario, experiment, claim, exercise, pack, tour or fields')
-    .action((kind: string) => {
-      process.stdout.write(schemaOf(kind));
-      finish(0);
-    });
+export function printSchema(kind: string): void {
+  process.stdout.write(schemaOf(kind));
 }
 
 function schemaOf(kind: string): string {

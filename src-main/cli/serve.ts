@@ -1,8 +1,7 @@
 /** `quorum-lab serve`: serves the UI to a browser on this machine. */
-import type { Command } from 'commander';
 import { startBrowserHost } from '../browser/server.ts';
 import { print, printJson, printProgress, UsageError, parseIntegerFlag } from './output.ts';
-import { addProgramOptions, readProgramFlags, type ProgramFlags } from './programs/program-flags.ts';
+import { readProgramFlags, type ProgramFlags } from './programs/program-flags.ts';
 
 interface ServeFlags extends ProgramFlags {
   port: string;
@@ -10,23 +9,7 @@ interface ServeFlags extends ProgramFlags {
   json?: boolean;
 }
 
-export function addServeCommand(program: Command, finish: (code: number) => void): void {
-  const command = program
-    .command('serve')
-    .description('Serve the window to a browser on this machine (127.0.0.1 only).')
-    .argument(
-      '[trace...]',
-      'traces or quorum-lab:// links to open; with --bin, other words are arguments for the program',
-    )
-    .option('--finding', 'open the trace at its first finding')
-    .option('--port <n>', 'listen on this TCP port; 0 lets the system choose', '0')
-    .option('--json', 'print the address as one JSON object');
-  addProgramOptions(command).action(async (words: string[], flags: ServeFlags) =>
-    finish(await serve(words, flags)),
-  );
-}
-
-async function serve(words: string[], flags: ServeFlags): Promise<number> {
+export async function serve(words: string[], flags: ServeFlags): Promise<number> {
   const port = parseIntegerFlag('--port', flags.port, 0, 65_535);
   const isOpened = (word: string): boolean =>
     flags.bin === undefined || word.startsWith('quorum-lab:') || /\.qlab(\.gz)?$/i.test(word);

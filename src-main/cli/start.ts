@@ -10,8 +10,8 @@ if (compileCacheFolder !== undefined) {
   process.env['NODE_COMPILE_CACHE'] ??= compileCacheFolder;
 }
 const [asked, ...others] = process.argv.slice(2);
-// Answer `--version` here, because loading the commands would take much longer.
-if (asked === '--version' && others.length === 0) console.log(getAppVersion());
+// Answer `--version` here, because it needs no parser.
+if ((asked === '--version' || asked === '-V') && others.length === 0) console.log(getAppVersion());
 else {
   const { runAsProcess } = await import('./program.ts');
   await runAsProcess();

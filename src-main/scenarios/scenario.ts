@@ -348,6 +348,9 @@ export function listScenarioMetadata(within: ScenarioFolder): ScenarioMetadata[]
 const SUBFOLDERS = ['bugs/', INCIDENT_PREFIX, 'stages/'] as const;
 type ScenarioFolder = (typeof SUBFOLDERS)[number] | '';
 
+/** The folders whose scenarios can be run by name. A stage needs the user's program. */
+export const RUNNABLE_FOLDERS: readonly ScenarioFolder[] = ['', INCIDENT_PREFIX, 'bugs/'];
+
 function namesIn(within: ScenarioFolder): string[] {
   if (within === INCIDENT_PREFIX)
     return listIncidentEntries().flatMap(({ name, fixedName }) => [name, fixedName]);

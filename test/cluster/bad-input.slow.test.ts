@@ -78,7 +78,7 @@ it('a real process exits with 2 after it prints the error', async () => {
   expect(await runCli('run', 'leader-crash', '--for', 'soon')).toEqual({
     code: 2,
     stdout: '',
-    stderr: expect.stringMatching(/^--for "soon" is not a valid duration.*\n$/),
+    stderr: expect.stringMatching(/^error: --for "soon" is not a valid duration.*\n$/),
   });
 });
 

@@ -12,14 +12,13 @@ import {
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import Database from 'better-sqlite3';
-import { Command } from 'commander';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { COMMANDS } from '../../src-main/cli/commands.ts';
 import { loadBuiltInScenario } from '../../src-main/scenarios/scenario.ts';
 import { sized, isFullSize } from '../support/full-size.ts';
 import { missingTools, skipIfMissing } from '../runner/missing.ts';
 import { withRateLimit } from './harness/scenario-folder.ts';
 import { runCli, root, runCliWith } from './harness/run-cli.ts';
+import { createProgram } from '../../src-main/cli/definitions/create-program.ts';
 
 const DOCS = path.join(root, 'resources/docs');
 const LOGS = path.join(root, 'test/servers/causes/runs/etcd-3.5-json-pause-leader');
@@ -103,10 +102,8 @@ function splitArguments(command: string): string[] {
 
 /** Parses a command without running it. Rejects an unknown command, flag or scenario, and a missing argument. */
 async function parseCommand(command: string): Promise<void> {
-  const program = new Command().exitOverride().configureOutput({ writeErr: () => undefined });
-  for (const load of Object.values(COMMANDS)) (await load())(program, () => undefined);
-  for (const one of program.commands.flatMap((parent) => [parent, ...parent.commands]))
-    one.action(() => undefined);
+  const program = createProgram();
+  for (const known of program.flatten()) known.configureOutput({ writeErr: () => undefined });
   const args = splitArguments(command);
   await program.parseAsync(args, { from: 'user' });
   if (args[0] === 'run' && !args[1].endsWith('.yaml')) loadBuiltInScenario(args[1]);

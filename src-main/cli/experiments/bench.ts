@@ -1,10 +1,8 @@
 /** `quorum-lab bench NAME`: benchmarks the lab on this machine. */
 import { availableParallelism } from 'node:os';
 import path from 'node:path';
-import type { Command } from 'commander';
 import { NODES_MAX, NODES_MIN } from '../../cluster/cluster.ts';
 import { benchmarkFaults, type FaultBenchResult } from '../../bench/faults.ts';
-import { PROTOCOLS } from '../../consensus/protocols.ts';
 import { createScratchFolder, type ScratchFolder } from '../../runtime/scratch.ts';
 import { describeIgnoredOptions } from '../../scenarios/cluster-setup.ts';
 import { readProfile } from '../../scenarios/profile.ts';
@@ -21,8 +19,9 @@ import { pluralizePlain } from '../../text/words.ts';
 import { getProtocolName } from '../../trace/model/protocols/protocols.ts';
 import { openDataRoot } from '../../lab/files/data-root.ts';
 import { onInterrupt } from '../interruptible.ts';
-import { describeSystemFlag, parseProtocolFlag } from '../run/option-flag.ts';
-import { print, printJson, printProgress, formatTextTable, UsageError, parseIntegerFlag } from '../output.ts';
+import { parseProtocolFlag } from '../run/option-flag.ts';
+import { print, printJson, printProgress, UsageError, parseIntegerFlag } from '../output.ts';
+import { formatTextTable } from '../table.ts';
 
 interface BenchFlags {
   nodes: string;
@@ -34,7 +33,7 @@ interface BenchFlags {
   events: string;
   seed: string;
   trials: string;
-  keep?: string;
+  trace?: string;
   json?: boolean;
 }
 
@@ -46,38 +45,7 @@ const SPLIT_TRIALS_MAX = 10_000_000;
 const EVENTS_MIN = 10_000;
 const EVENTS_MAX = 100_000_000;
 
-export function addBenchCommand(program: Command, finish: (code: number) => void): void {
-  program
-    .command('bench')
-    .description(
-      'Benchmark this machine. throughput: puts per second on real processes, with and without tracing. trace: how fast a long trace is recorded, opened and queried. faults: whether delay, loss, partitions and rate limits behave as configured. split-votes: whether the simulated split-vote rate matches the closed-form prediction.',
-    )
-    .argument('<name>', 'the benchmark to run: throughput, trace, faults or split-votes')
-    .option('--nodes <n>', 'throughput: number of nodes in the cluster', '3')
-    .option(
-      '--clients <list>',
-      'throughput: comma-separated numbers of closed-loop clients; each number is measured separately',
-      '1,16,64,256',
-    )
-    .option('--seconds <n>', 'throughput: duration of each measurement, in seconds', '5')
-    .option('--system <system>', `throughput: ${describeSystemFlag()}`)
-    .option(
-      '--profile <name>',
-      "throughput: the profile (a named set of timers and options) that the nodes use (default: raft-paper, or the system's own)",
-    )
-    .option(
-      '--protocol <protocol>',
-      `throughput: the protocol to run: ${Object.keys(PROTOCOLS).join(' or ')} (default: the profile's protocol)`,
-    )
-    .option('--events <n>', 'trace: number of events to record', '1000000')
-    .option('--seed <n>', 'trace: seed of the simulated run', '7')
-    .option('--trials <n>', 'split-votes: number of elections to simulate for each cluster', '100000')
-    .option('--keep <file>', 'trace: save the trace to this file')
-    .option('--json', 'print the result as one JSON object')
-    .action(async (name: string, flags: BenchFlags) => finish(await bench(name, flags)));
-}
-
-async function bench(name: string, flags: BenchFlags): Promise<number> {
+export async function bench(name: string, flags: BenchFlags): Promise<number> {
   if (name === 'trace') return runTraceBench(flags);
   if (name === 'faults') return runFaultBench(flags);
   if (name === 'split-votes') return runSplitVoteBench(flags);
@@ -125,11 +93,11 @@ async function bench(name: string, flags: BenchFlags): Promise<number> {
   }
 }
 
-async function runTraceBench({ events, seed, keep, json }: BenchFlags): Promise<number> {
+async function runTraceBench({ events, seed, trace, json }: BenchFlags): Promise<number> {
   const count = parseIntegerFlag('--events', events, EVENTS_MIN, EVENTS_MAX);
   const { folder, remove } = makeFolder();
   try {
-    const file = keep === undefined ? path.join(folder, 'bench.qlab') : path.resolve(keep);
+    const file = trace === undefined ? path.join(folder, 'bench.qlab') : path.resolve(trace);
     const plan = { events: count, seed: parseIntegerFlag('--seed', seed, 0, 2 ** 48), folder, file };
     const result = await benchmarkTrace(plan, printProgress);
     if (json) printJson(result);

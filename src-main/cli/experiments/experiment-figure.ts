@@ -1,7 +1,6 @@
 /** The `--figure` options of `quorum-lab experiment`, which write a figure and its data. */
 import { mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import type { Command } from 'commander';
 import {
   COLUMN_WIDTHS,
   drawFigure,
@@ -31,21 +30,6 @@ export interface FigureRequest {
   readonly measure: string;
   /** Undefined for the title of the experiment. */
   readonly title: string | undefined;
-}
-
-export function addFigureOptions(command: Command): void {
-  command
-    .option(
-      '--figure <file>',
-      'write a figure of the results to this .svg or .pdf file, and its data to a .csv file next to it',
-    )
-    .option('--figure-columns <n>', 'width of the figure: 1 column (3.33 in) or 2 (7 in) (default: 1)')
-    .option('--figure-style <style>', 'dashes for black and white, or colour (default: dashes)')
-    .option('--figure-measure <measure>', 'the measure that the figure shows (default: the first)')
-    .option(
-      '--figure-title <text>',
-      'the title of the figure, or "" for none (default: the title of the experiment)',
-    );
 }
 
 /** Validates the flags, so that a mistake is reported before the trials run. Undefined without `--figure`. */

@@ -2,7 +2,6 @@
 import { existsSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import path from 'node:path';
-import type { Command } from 'commander';
 import { describeEnvironment } from '../../scenarios/header.ts';
 import { readSystem } from '../../scenarios/system-setup.ts';
 import { getAppVersion } from '../../runtime/version.ts';
@@ -38,7 +37,6 @@ import { runExperiment, runShard } from '../../experiments/trials/run-experiment
 import { summarizeExperiment, type GridPointSummary } from '../../experiments/trials/summary.ts';
 import { prepareExperiment, switchExperimentSystem } from '../../experiments/trials/trial-systems.ts';
 import { pluralizePlain } from '../../text/words.ts';
-import { describeSystemFlag } from '../run/option-flag.ts';
 import { runClaimsCommand } from './claims.ts';
 import {
   readShardFlag,
@@ -48,78 +46,27 @@ import {
   submitExperiment,
   TRIAL_FLAGS,
 } from './experiment-shards.ts';
-import {
-  addFigureOptions,
-  FIGURE_FLAGS,
-  parseFigureFlags,
-  type FigureRequest,
-  writeFigure,
-} from './experiment-figure.ts';
+import { FIGURE_FLAGS, parseFigureFlags, type FigureRequest, writeFigure } from './experiment-figure.ts';
 import { formatExperimentOutcome, type ExperimentOutcome } from './format-experiment.ts';
 import { runInterruptibly, createProgressReporter } from '../interruptible.ts';
 import { print, printJson, printProgress, UsageError, parseIntegerFlag } from '../output.ts';
 import { openDataRootOrFileError } from '../../lab/runs/run-location.ts';
 import type { ExperimentFlags } from './experiment-flags.ts';
 
-export function addExperimentCommand(program: Command, finish: (code: number) => void): void {
-  const command = program
-    .command('experiment')
-    .description('Run a scenario many times over a grid of parameters and print statistics.')
-    .argument(
-      '<experiment>',
-      'an experiment file, the name of a built-in experiment, claims to measure the built-in claims, or merge to join shards',
-    )
-    .argument('[folders...]', 'after merge: the folders of the shards to join')
-    .option(
-      '--engine <engine>',
-      'run in virtual time (simulation) or on real processes (process); overrides the experiment file',
-    )
-    .option('--system <system>', `${describeSystemFlag()}; overrides the experiment file`)
-    .option('--without <measures>', 'leave out these measures, such as firstCommit,splitVotes')
-    .option(
-      '--trials <n>',
-      'number of trials for each combination of parameters; overrides the experiment file',
-    )
-    .option('--quantiles <list>', 'percentiles to report, such as 50,90,99; overrides the experiment file')
-    .option(
-      '--only <parameter=values>',
-      'run only these values of a parameter, such as range=150-300,12-24; may be repeated',
-      several,
-    )
-    .option(
-      '--timeouts <ranges>',
-      'for the election-latency experiment: the election timeout ranges to compare, in ms, such as 150-300,150-155',
-    )
-    .option(
-      '--against <parameter=value>',
-      'compare all other results with those for this parameter value (default: the first combination); may be repeated',
-      several,
-    )
-    .option(
-      '--out <folder>',
-      'write results and traces to this folder, and resume an interrupted experiment from it (default: the data folder)',
-    )
-    .option('--workers <n>', 'number of threads that run simulated trials (default: one per core)')
-    .option('--shard <i/n>', 'run only part I of N, such as 3/8, and write it to the folder given by --out')
-    .option('--submit <scheduler>', 'submit the missing shards and a merge job to a scheduler: slurm')
-    .option('--shards <n>', 'with --submit: the number of shards')
-    .option('--json', 'print the result as one JSON object')
-    .action(async (name: string, folders: string[], flags: ExperimentFlags) => {
-      if (folders.length > 0 && name !== 'merge')
-        throw new UsageError(
-          `Unexpected argument "${folders[0]}": too many arguments. Only merge takes folders.`,
-        );
-      try {
-        finish(await (folders.length > 0 ? merge(folders, flags) : experiment(name, flags)));
-      } catch (error) {
-        throw error instanceof ResultsFileError ? new UsageError(error.message, { cause: error }) : error;
-      }
-    });
-  addFigureOptions(command);
-}
-
-function several(given: string, before: readonly string[] | undefined): string[] {
-  return [...(before ?? []), given];
+export async function runExperimentCommand(
+  name: string,
+  folders: readonly string[],
+  flags: ExperimentFlags,
+): Promise<number> {
+  if (folders.length > 0 && name !== 'merge')
+    throw new UsageError(
+      `Unexpected argument "${folders[0]}": too many arguments. Only merge takes folders.`,
+    );
+  try {
+    return await (folders.length > 0 ? merge(folders, flags) : experiment(name, flags));
+  } catch (error) {
+    throw error instanceof ResultsFileError ? new UsageError(error.message, { cause: error }) : error;
+  }
 }
 
 async function experiment(name: string, flags: ExperimentFlags): Promise<number> {

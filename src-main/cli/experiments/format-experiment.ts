@@ -17,7 +17,7 @@ import type { Experiment } from '../../experiments/trials/experiment.ts';
 import type { GridPointSummary } from '../../experiments/trials/summary.ts';
 import { formatPercent, formatPValue } from '../../text/amounts.ts';
 import { formatMilliseconds } from '../../text/time-format.ts';
-import { formatTextTable } from '../output.ts';
+import { formatTextTable } from '../table.ts';
 
 export interface ExperimentOutcome {
   readonly points: readonly GridPointSummary[];

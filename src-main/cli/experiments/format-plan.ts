@@ -9,8 +9,8 @@ import {
   formatTimers,
   listPlanColumns,
 } from '../../explain/plan/describe-plan.ts';
-import { formatTextTable } from '../output.ts';
 import { wrapWithPrefix } from '../wrap-lines.ts';
+import { formatTextTable } from '../table.ts';
 
 const WIDTH = 110;
 

@@ -1,8 +1,8 @@
 /** Prints the answer of `what-if`: the headline, a table of the changes, and what the numbers rest on. */
 import type { WhatIfResult } from '../../experiments/model/what-if.ts';
 import { layoutWhatIf } from '../../explain/summary-layout/what-if-table.ts';
-import { formatTextTable } from '../output.ts';
 import { wrapWithPrefix } from '../wrap-lines.ts';
+import { formatTextTable } from '../table.ts';
 
 const WIDTH = 100;
 

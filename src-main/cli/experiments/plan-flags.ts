@@ -16,7 +16,7 @@ import { readText } from '../../scenarios/text-file.ts';
 import { parseChoiceFlag, rejectCommaInNumber, UsageError } from '../output.ts';
 
 export interface PlanFlags {
-  for: string;
+  system: string;
   zones: string[];
   rtt?: string[];
   clientsIn?: string;
@@ -32,7 +32,7 @@ export interface PlanFlags {
 
 /** The flag that sets each field of a request. */
 export const FLAG_NAMES: Readonly<Record<keyof PlanRequest, string>> = {
-  system: '--for',
+  system: '--system',
   zones: '--zones',
   roundTrips: '--rtt',
   clientsIn: '--clients-in',
@@ -47,7 +47,7 @@ export function readPlanRequest(flags: PlanFlags): PlanRequest {
   rejectCommaInNumber('--fsyncs-per-second', flags.fsyncsPerSecond ?? '');
   const zones = splitList(flags.zones).map(parseZone);
   const parsed = planRequestSchema.safeParse({
-    system: parseChoiceFlag('--for', PLAN_SYSTEMS, flags.for.toLowerCase()),
+    system: parseChoiceFlag('--system', PLAN_SYSTEMS, flags.system.toLowerCase()),
     zones,
     roundTrips: parseRoundTrips(splitList(flags.rtt), zones),
     clientsIn: flags.clientsIn,

@@ -2,10 +2,9 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import path from 'node:path';
-import type { Command } from 'commander';
 import type { Plan } from '../../experiments/model/plan.ts';
 import { TRIALS_MAX } from '../../experiments/model/results.ts';
-import { computePlan, DEFAULT_PLAN_TRIALS } from '../../experiments/plan/compute-plan.ts';
+import { computePlan } from '../../experiments/plan/compute-plan.ts';
 import { PlanError } from '../../experiments/plan/plan-error.ts';
 import { formatCliCommand } from '../../runtime/command-text.ts';
 import { getErrorMessage } from '../../runtime/error-message.ts';
@@ -14,41 +13,8 @@ import { parseIntegerFlag, print, printJson, printProgress, UsageError } from '.
 import { formatPlan } from './format-plan.ts';
 import { FLAG_NAMES, readPlanRequest, type PlanFlags } from './plan-flags.ts';
 
-const collect = (value: string, earlier: string[] = []): string[] => [...earlier, value];
-
-export function addPlanCommand(program: Command, finish: (code: number) => void): void {
-  program
-    .command('plan')
-    .description('recommend timers and a cluster size for your zones and disk; contacts no server')
-    .option('--for <system>', 'etcd, consul, nomad or vault', 'etcd')
-    .requiredOption('--zones <list>', 'the members in each zone, such as a=2,b=2,c=1', collect)
-    .option(
-      '--rtt <list>',
-      'round-trip times, such as a-b=2ms,a-c=40ms; a time alone applies to all other pairs',
-      collect,
-    )
-    .option('--clients-in <zone>', "the clients' zone (default: the leader's zone)")
-    .option(
-      '--fsync <duration-or-file>',
-      "the fsync time, or a saved scrape of etcd's /metrics; repeat it for each disk (default: 2ms)",
-      collect,
-    )
-    .option('--fsyncs-per-second <rate>', 'the fsyncs per second on the leader (default: 50)')
-    .option(
-      '--timers <setting>',
-      'your current setting, and others to compare: heartbeat/election for etcd, such as 250ms/5s, or a multiplier',
-      collect,
-    )
-    .option('--stall <duration>', "show whether one stall of the leader's disk causes an election")
-    .option('--trials <count>', 'the simulated crashes for each row', String(DEFAULT_PLAN_TRIALS))
-    .option('--out <folder>', 'save the experiments behind the plan, to run them on a real system')
-    .option('--details', 'also print the assumptions and each comparison with real servers')
-    .option('--json', 'print the plan as JSON')
-    .action(async (flags: PlanFlags) => finish(await runPlanCommand(flags)));
-}
-
 /** Returns the exit code: 1 if no setting can be recommended or the user interrupts, and otherwise 0. */
-async function runPlanCommand(flags: PlanFlags): Promise<number> {
+export async function runPlanCommand(flags: PlanFlags): Promise<number> {
   const request = readPlanRequest(flags);
   const trials = parseIntegerFlag('--trials', flags.trials, 1, TRIALS_MAX);
   const plan = await runInterruptibly((signal) =>

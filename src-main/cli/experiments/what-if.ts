@@ -1,12 +1,10 @@
 /** `quorum-lab what-if`: says which setting would have helped in an incident. */
 import { mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import type { Command } from 'commander';
 import { NODES_MAX, NODES_MIN } from '../../cluster/cluster.ts';
 import { ResultsFileError } from '../../experiments/trials/results-file.ts';
 import { computeWhatIf } from '../../experiments/what-if/compute-what-if.ts';
 import { InvalidChangeError, NoModelError } from '../../experiments/what-if/incident-model.ts';
-import { DEFAULT_TRIALS } from '../../experiments/what-if/plan-experiment.ts';
 import type { ClusterChange } from '../../experiments/what-if/variants.ts';
 import { UnknownIncidentError } from '../../lab/what-if/model-run.ts';
 import { getErrorMessage } from '../../runtime/error-message.ts';
@@ -15,8 +13,8 @@ import { listProfileNames } from '../../scenarios/profile.ts';
 import { readMeasurableSystem } from '../../scenarios/system-setup.ts';
 import { createProgressReporter, runInterruptibly } from '../interruptible.ts';
 import { parseChoiceFlag, parseIntegerFlag, print, printJson, printProgress, UsageError } from '../output.ts';
-import { addProtocolOptionFlag, parseProtocolFlag, readOptionFlags } from '../run/option-flag.ts';
-import { addInputOptions, type InputFlags } from '../traces/import-files.ts';
+import { parseProtocolFlag, readOptionFlags } from '../run/option-flag.ts';
+import type { InputFlags } from '../traces/import-files.ts';
 import { formatWhatIf } from './format-what-if.ts';
 import { modelInputs } from './what-if-inputs.ts';
 
@@ -35,32 +33,8 @@ interface WhatIfFlags extends InputFlags {
 
 const TRIALS = { min: 2, max: 10_000 } as const;
 
-export function addWhatIfCommand(program: Command, finish: (code: number) => void): void {
-  const { simulation, process: real } = DEFAULT_TRIALS.changes;
-  const command = program
-    .command('what-if')
-    .description('Say which setting would have helped in an incident, and what it costs.')
-    .argument('<input...>', 'server logs, a trace, or the name or file of a scenario; - for standard input')
-    .option(
-      '--incident <n>',
-      'the incident that "diagnose" lists (default: the worst in logs, and all in a run)',
-    );
-  addProtocolOptionFlag(command, 'try this option instead of the usual changes')
-    .option('--nodes <count>', 'try this number of members')
-    .option('--profile <name>', 'try the timers and options of this profile')
-    .option('--protocol <name>', 'try this protocol')
-    .option('--fix', 'for a famous incident: try its own fix')
-    .option(
-      '--system <id>',
-      "run on real processes: an installed etcd, consul or nomad, or lab for the lab's nodes",
-    )
-    .option('--trials <count>', `the runs of each setting (default: ${simulation}, or ${real} with --system)`)
-    .option('--out <folder>', 'save the experiment, its trials and the answer');
-  addInputOptions(command)
-    .option('--json', 'print the answer as one JSON object')
-    .action(async (inputs: string[], flags: WhatIfFlags) => {
-      finish(await answer(inputs, flags).catch((error: unknown) => reportFailure(error, flags)));
-    });
+export function answerWhatIf(inputs: readonly string[], flags: WhatIfFlags): Promise<number> {
+  return answer(inputs, flags).catch((error: unknown) => reportFailure(error, flags));
 }
 
 /** Returns the exit code, which is 1 if the user interrupts. */

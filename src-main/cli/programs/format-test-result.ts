@@ -7,10 +7,11 @@ import { formatTimestamp } from '../../text/time-format.ts';
 import { pluralizePlain } from '../../text/words.ts';
 import { countOutcomes } from '../../trace/model/coverage/rule-outcome.ts';
 import { listNoticeTexts } from '../run/format-scenario-result.ts';
-import { escapeToOneLine, formatTextTable } from '../output.ts';
+import { escapeToOneLine } from '../output.ts';
 import type { EvidenceLine, FailureEvidence, FindingEvidence } from '../../lab/programs/program-evidence.ts';
 import type { FinishedStage, StageResult } from '../../lab/programs/run-stages.ts';
 import type { TestResult } from '../../lab/programs/run-test.ts';
+import { formatTextTable } from '../table.ts';
 
 const LEADERS_MAX = 8;
 const LINE_LENGTH_MAX = 400;

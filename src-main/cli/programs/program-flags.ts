@@ -1,6 +1,5 @@
 /** The flags with which a command names the user's own program. */
 import path from 'node:path';
-import type { Command } from 'commander';
 import type { UserProgram } from '../../node/node-messages.ts';
 import { readRaftNamesFile } from '../../scenarios/raft-names-file.ts';
 import { FileError } from '../../scenarios/text-file.ts';
@@ -12,25 +11,6 @@ export interface ProgramFlags {
   bin?: string;
   plain?: boolean;
   fields?: string;
-}
-
-/** Adds `--bin` and its companions. Call it after the command's own arguments, because it takes the remaining words. */
-export function addProgramFlags(command: Command): Command {
-  return addProgramOptions(command).argument(
-    '[args...]',
-    'arguments for the program of --bin; put those that start with a dash after --',
-  );
-}
-
-/** Like {@link addProgramFlags}, for a command whose own argument already takes the remaining words. */
-export function addProgramOptions(command: Command): Command {
-  return command
-    .option('--bin <program>', "run your own program, which speaks Maelstrom's protocol, as every node")
-    .option(
-      '--plain',
-      'with --bin: judge only what the clients see, and do not look for Raft in the messages',
-    )
-    .option('--fields <file>', "with --bin: a YAML file with your program's names for Raft's fields");
 }
 
 /** Returns the program that the flags name, or undefined without `--bin`. Throws {@link UsageError}. */

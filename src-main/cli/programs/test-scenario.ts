@@ -6,46 +6,8 @@ import { formatCliCommand } from '../../runtime/command-text.ts';
 import { createInitialNodeIds, firstNodeSchema, type FirstNode } from '../../scenarios/language/names.ts';
 import { readScenarioText, type BuiltInScenario } from '../../scenarios/scenario.ts';
 import { parseChoiceFlag, parseIntegerFlag, UsageError } from '../output.ts';
+import { NEMESIS_FAULTS, TEST_DEFAULTS, type TestScenarioFlags } from '../definitions/maelstrom-flags.ts';
 
-export interface TestScenarioFlags {
-  workload?: string;
-  nodes?: string;
-  nodeCount?: string;
-  concurrency?: string;
-  rate?: string;
-  timeLimit?: string;
-  keyCount?: string;
-  latency?: string;
-  latencyDist?: string;
-  nemesis?: string;
-  nemesisInterval?: string;
-  availability?: string;
-}
-
-/** Maelstrom's defaults, and the lab's own for `keyCount`. */
-export const TEST_DEFAULTS = {
-  workload: 'lin-kv',
-  nodes: 'n1,n2,n3,n4,n5',
-  concurrency: '1n',
-  rate: '5',
-  timeLimit: '60',
-  keyCount: '2',
-  latency: '0',
-  latencyDist: 'constant',
-  nemesisInterval: '10',
-} as const;
-
-/** The nemesis actions behind each word of `--nemesis`. */
-export const NEMESIS_FAULTS = {
-  partition: { partition: 2, 'isolate-leader': 1 },
-  kill: { kill: 2, 'kill-leader': 1 },
-  pause: { pause: 3 },
-  'one-way': { 'one-way': 3 },
-  loss: { loss: 3 },
-  duplicate: { duplicate: 3 },
-  reorder: { reorder: 3 },
-  replay: { replay: 3 },
-} as const;
 type NemesisFault = keyof typeof NEMESIS_FAULTS;
 
 const CLIENTS_MAX = 256;

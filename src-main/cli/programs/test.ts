@@ -1,5 +1,5 @@
 /** `quorum-lab test`: tests the user's own program with Maelstrom's flags, or runs the stages on it. */
-import { Option, type Command } from 'commander';
+import type { Command } from 'commander';
 import { readEventLines, type EvidenceLine } from '../../lab/programs/program-evidence.ts';
 import type { StageProgress, StageResult } from '../../lab/programs/run-stages.ts';
 import { runTest, type TestOptions } from '../../lab/programs/run-test.ts';
@@ -23,14 +23,9 @@ import {
   printProgress,
   UsageError,
 } from '../output.ts';
-import { addProgramFlags, readProgramFlags, type ProgramFlags } from './program-flags.ts';
-import {
-  createTestScenario,
-  NEMESIS_FAULTS,
-  readWorkloadFlag,
-  TEST_DEFAULTS,
-  type TestScenarioFlags,
-} from './test-scenario.ts';
+import { readProgramFlags, type ProgramFlags } from './program-flags.ts';
+import { createTestScenario, readWorkloadFlag } from './test-scenario.ts';
+import { SCENARIO_FLAGS, type TestScenarioFlags } from '../definitions/maelstrom-flags.ts';
 
 interface TestFlags extends ProgramFlags, TestScenarioFlags {
   testCount: string;
@@ -46,25 +41,6 @@ interface TestFlags extends ProgramFlags, TestScenarioFlags {
   json?: boolean;
 }
 
-/** The flags that shape the scenario. A stage brings its own. */
-const SCENARIO_FLAGS: Readonly<Record<keyof TestScenarioFlags, readonly [flag: string, help: string]>> = {
-  workload: ['-w, --workload <name>', 'the workload: lin-kv or echo'],
-  nodeCount: ['--node-count <n>', 'run this many nodes, named from n0 (overrides --nodes)'],
-  nodes: ['--nodes <names>', 'the names of the nodes'],
-  concurrency: ['--concurrency <n>', 'the number of clients; 2n means two per node'],
-  rate: ['--rate <n>', 'operations per second, across all clients'],
-  timeLimit: ['--time-limit <seconds>', 'how long the test runs'],
-  keyCount: ['--key-count <n>', 'the number of keys in use at a time'],
-  latency: ['--latency <ms>', 'the mean delay of a message between nodes'],
-  latencyDist: ['--latency-dist <name>', 'the distribution of that delay: constant, uniform or exponential'],
-  nemesis: ['--nemesis <faults>', `faults to inject, with commas: ${Object.keys(NEMESIS_FAULTS).join(', ')}`],
-  nemesisInterval: ['--nemesis-interval <seconds>', 'the mean time for which a fault is on, and then off'],
-  availability: ['--availability <share>', 'the share of operations that must succeed: 0 to 1, or total'],
-};
-
-/** Maelstrom's flags for other workloads. Maelstrom also accepts and ignores them for lin-kv and echo. */
-const IGNORED_FLAGS = ['consistency-models', 'max-txn-length', 'max-writes-per-key', 'topology'];
-
 const TEST_COUNT_MAX = 10_000;
 const LOGGED_KINDS = [
   ['logStderr', 'said'],
@@ -72,51 +48,23 @@ const LOGGED_KINDS = [
   ['logNetRecv', 'deliver'],
 ] as const satisfies readonly [keyof TestFlags, EventKind][];
 
-export function addTestCommand(program: Command, finish: (code: number) => void): void {
-  const command = addProgramFlags(program.command('test')).description(
-    "Test your own program, which speaks Maelstrom's protocol.",
+export async function testProgram(words: string[], flags: TestFlags, command: Command): Promise<number> {
+  // A script that calls `$MAELSTROM test …` repeats the command's name.
+  const args = command.parent?.args[1] === 'test' ? words.slice(1) : words;
+  const hasStages = flags.stages === true || flags.stage !== undefined || flags.from !== undefined;
+  rejectStageFlagConflicts(flags, hasStages);
+  if (hasStages) rejectScenarioFlags(command);
+  const workload = readWorkloadFlag(flags.workload);
+  if (flags.bin === undefined)
+    throw new UsageError('Name your program with --bin, as in --bin ./raft or --bin python3 raft.py.');
+  const tested = readProgramFlags(flags, args) as UserProgram;
+  const options = readTestOptions(flags);
+  const isOk = await runInterruptibly((signal) =>
+    hasStages
+      ? testStages(tested, flags, { ...options, signal })
+      : test({ ...tested, workload }, flags, { ...options, signal }),
   );
-  const defaults: TestScenarioFlags = TEST_DEFAULTS;
-  for (const [name, [flag, help]] of Object.entries(SCENARIO_FLAGS))
-    command.option(flag, help, defaults[name as keyof TestScenarioFlags]);
-  for (const name of IGNORED_FLAGS)
-    command.addOption(
-      new Option(
-        `--${name} <ignored>`,
-        'accepted for compatibility with Maelstrom; has no effect',
-      ).hideHelp(),
-    );
-  command
-    .option('--stages', 'run the stages in order, up to the first that fails')
-    .addOption(new Option('--course', 'an older name for `--stages`').implies({ stages: true }).hideHelp())
-    .option('--stage <name>', 'run one stage')
-    .option('--from <stage>', 'run the stages from this one on')
-    .option('--keep-going', 'with --stages or --from: continue after a stage fails')
-    .option('--test-count <n>', 'repeat the test or each stage this many times, up to the first failure', '1')
-    .option('--seed <n>', 'seed for the faults and the operations')
-    .option('--trace <file>', 'write the trace of the last run to this file instead of the data folder')
-    .option('--log-stderr', "after each run, print the nodes' standard error")
-    .option('--log-net-send', 'after each run, print the messages that nodes sent to each other')
-    .option('--log-net-recv', 'after each run, print the deliveries of those messages')
-    .option('--json', 'print the result as one JSON object')
-    .action(async (words: string[], flags: TestFlags) => {
-      // A script that calls `$MAELSTROM test …` repeats the command's name.
-      const args = program.args[1] === 'test' ? words.slice(1) : words;
-      const hasStages = flags.stages === true || flags.stage !== undefined || flags.from !== undefined;
-      rejectStageFlagConflicts(flags, hasStages);
-      if (hasStages) rejectScenarioFlags(command);
-      const workload = readWorkloadFlag(flags.workload);
-      if (flags.bin === undefined)
-        throw new UsageError('Name your program with --bin, as in --bin ./raft or --bin python3 raft.py.');
-      const tested = readProgramFlags(flags, args) as UserProgram;
-      const options = readTestOptions(flags);
-      const isOk = await runInterruptibly((signal) =>
-        hasStages
-          ? testStages(tested, flags, { ...options, signal })
-          : test({ ...tested, workload }, flags, { ...options, signal }),
-      );
-      finish(isOk ? 0 : 1);
-    });
+  return isOk ? 0 : 1;
 }
 
 function rejectStageFlagConflicts({ stage, from, keepGoing, trace }: TestFlags, hasStages: boolean): void {

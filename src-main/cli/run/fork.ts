@@ -4,7 +4,6 @@
  */
 import { existsSync, realpathSync, rmSync } from 'node:fs';
 import path from 'node:path';
-import type { Command } from 'commander';
 import { RequestRejectedError } from '../../cluster/cluster.ts';
 import { pluralizePlain } from '../../text/words.ts';
 import { TraceReaderProcess } from '../../trace-tasks/reader-process.ts';
@@ -39,7 +38,7 @@ import { parseScheduleActions } from '../../simulation/schedule/read.ts';
 import type { ScheduleAction, Schedule } from '../../simulation/schedule/schedule.ts';
 import { formatTimestamp } from '../../text/time-format.ts';
 import { onInterrupt, runInterruptibly } from '../interruptible.ts';
-import { addProtocolOptionFlag, readOptionFlags } from './option-flag.ts';
+import { readOptionFlags } from './option-flag.ts';
 import { print, printJson, printProgress, UsageError, parseIntegerFlag } from '../output.ts';
 import { validateTracePath, chooseRunLocation, type RunOutputLocation } from '../../lab/runs/run-location.ts';
 import { createBacklogReporter } from './backlog-reporter.ts';
@@ -78,30 +77,7 @@ interface Report {
 
 const FOR_MS = 10_000;
 
-export function addForkCommand(program: Command, finish: (code: number) => void): void {
-  addProtocolOptionFlag(program.command('fork'), 'change a timer or option from the fork point on')
-    .description('Continue a recorded run from a point in time with different faults, timers or seed.')
-    .argument('<trace>', 'the trace of the run')
-    .requiredOption(
-      '--at <duration>',
-      'the time at which to fork, measured from the start of the run, such as 12.4s',
-    )
-    .option(
-      '--engine <engine>',
-      'run the fork on real processes (process) or in virtual time (simulation); by default, only a simulated run is forked in the simulation',
-    )
-    .option(
-      '--scenario <file>',
-      'the scenario to run after the fork point; for a simulated schedule, a JSON list of actions',
-    )
-    .option('--trace <file>', 'write the new trace to this file instead of the data folder')
-    .option('--seed <n>', 'a new seed for all random choices after the fork point')
-    .option('--for <duration>', 'how long to run (default: 10s, or the length of the scenario or schedule)')
-    .option('--json', 'print the result as one JSON object')
-    .action(async (trace: string, flags: ForkFlags) => finish(await fork(trace, flags)));
-}
-
-async function fork(file: string, flags: ForkFlags): Promise<number> {
+export async function fork(file: string, flags: ForkFlags): Promise<number> {
   const atNs = durationNs('--at', flags.at);
   const forNs = flags.for === undefined ? undefined : durationNs('--for', flags.for);
   const seed = flags.seed === undefined ? undefined : parseIntegerFlag('--seed', flags.seed, 0, 2 ** 48);

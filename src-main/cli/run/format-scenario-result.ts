@@ -9,8 +9,9 @@ import type { BallotOutcomeCounts } from '../../trace/model/protocols/ballots.ts
 import { toTermTableCell } from '../../trace/model/protocols/protocol-vocabulary.ts';
 import { getVocabulary } from '../../trace/model/protocols/protocols.ts';
 import { formatDuration, formatTimestamp } from '../../text/time-format.ts';
-import { escapeToOneLine, formatTextTable } from '../output.ts';
+import { escapeToOneLine } from '../output.ts';
 import { countOutcomes } from '../../trace/model/coverage/rule-outcome.ts';
+import { formatTextTable } from '../table.ts';
 
 export function formatScenarioResult(
   scenario: Scenario,

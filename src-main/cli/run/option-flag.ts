@@ -1,5 +1,4 @@
 /** The `--option name=value` flag, which overrides the protocol options of the profile and the scenario. */
-import type { Command } from 'commander';
 import { parse } from 'yaml';
 import {
   isProtocolId,
@@ -12,18 +11,7 @@ import { findOptionsProblem, applyOptionOverrides } from '../../scenarios/option
 import { OPTION_NAMES, optionsSchema, type OptionOverrides } from '../../scenarios/options-schema.ts';
 import { BUG_CHOICES } from '../../scenarios/with-bug.ts';
 import type { PlantedBug } from '../../node/planted-bugs.ts';
-import { SYSTEMS } from '../../systems/systems.ts';
-import { formatList } from '../../text/words.ts';
 import { UsageError } from '../output.ts';
-
-/** Adds `--option` to a command. `what` is a short description of its effect, for the help text. */
-export function addProtocolOptionFlag(command: Command, what: string): Command {
-  return command.option(
-    '--option <name=value>',
-    `${what}, such as preVote=true or electionTimeoutMs.min=150; may be repeated`,
-    (given: string, before: readonly string[] | undefined) => [...(before ?? []), given],
-  );
-}
 
 /**
  * Parses the `--option` flags. Later flags override earlier ones. Throws {@link UsageError} for an unknown
@@ -149,9 +137,4 @@ function withoutUndefined(fields: Omit<OptionOverrides, 'electionTimeoutMs'>): P
 
 function isRecord(value: unknown): value is Record<string, unknown> {
   return typeof value === 'object' && value !== null;
-}
-
-export function describeSystemFlag(): string {
-  const others = SYSTEMS.flatMap(({ id, find }) => (find === undefined ? [] : [id]));
-  return `the software to run: lab for the lab's own nodes, or an installed ${formatList(others, 'or')}`;
 }

@@ -3,7 +3,6 @@ import { isProtocolId, parseProtocolId, PROTOCOLS } from '../../consensus/protoc
 import { mkdirSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import path from 'node:path';
-import type { Command } from 'commander';
 import { writeFileAtomically } from '../../runtime/atomic-write.ts';
 import { createRunHeader } from '../../scenarios/header.ts';
 import { readText } from '../../scenarios/text-file.ts';
@@ -28,7 +27,7 @@ import { shrinkSchedule } from '../../simulation/shrink.ts';
 import { writeSimulatedTrace } from '../../simulation/write-trace.ts';
 import { formatDuration, formatEstimatedDuration } from '../../text/time-format.ts';
 import { pluralizePlain } from '../../text/words.ts';
-import { addProtocolOptionFlag, readRandomScheduleOptions } from './option-flag.ts';
+import { readRandomScheduleOptions } from './option-flag.ts';
 import { print, printJson, printProgress, UsageError, parseIntegerFlag } from '../output.ts';
 
 interface SimulateFlags {
@@ -67,29 +66,7 @@ export interface SimulationReport {
 const VIOLATIONS_MAX = 20;
 const SCHEDULES_MAX = 10_000_000;
 
-export function addSimulateCommand(program: Command, finish: (code: number) => void): void {
-  addProtocolOptionFlag(
-    program.command('simulate'),
-    'set a protocol option for all schedules instead of choosing it at random',
-  )
-    .description('Run random fault schedules in virtual time and check every rule on each one.')
-    .option('--schedules <n>', 'number of random schedules to run (default: 1000)')
-    .option('--first-seed <s>', 'seed of the first schedule; the others use consecutive seeds (default: 1)')
-    .option('--nodes <n>', 'initial number of voters (default: random, 2 to 7)')
-    .option(
-      '--protocol <protocol>',
-      `the protocol to simulate: ${Object.keys(PROTOCOLS).join(' or ')}`,
-      'raft',
-    )
-    .option('--bug <id>', 'plant this bug and stop at the first schedule that exposes it')
-    .option('--workers <n>', 'number of threads that run schedules (default: one per core)')
-    .option('--out <folder>', 'write the traces of violations to this folder (default: the data folder)')
-    .option('--replay <file>', 'run only the schedule in this file')
-    .option('--json', 'print the result as one JSON object')
-    .action(async (flags: SimulateFlags) => finish(await simulate(flags)));
-}
-
-async function simulate(flags: SimulateFlags): Promise<number> {
+export async function simulate(flags: SimulateFlags): Promise<number> {
   if (!isProtocolId(flags.protocol))
     throw new UsageError(
       `Unknown protocol "${flags.protocol}". Available protocols: ${Object.keys(PROTOCOLS).join(', ')}.`,

@@ -1,19 +1,18 @@
 /** `quorum-lab check-history`: checks whether a recorded history is linearizable. */
-import { Option, type Command } from 'commander';
 import { MalformedCallError, UnsupportedCallError } from '../../checks/histories/history-call.ts';
 import { InitialValueError, type ModelOptions } from '../../checks/histories/interpret.ts';
 import {
   checkHistoryLinearizability,
   type HistoryCheckResult,
 } from '../../checks/histories/check-history.ts';
-import { HISTORY_FORMATS, openHistory, type HistoryFormat } from '../../checks/histories/read-history.ts';
+import { openHistory, type HistoryFormat } from '../../checks/histories/read-history.ts';
 import { DEFAULT_SEARCH_LIMITS } from '../../checks/judge/judge.ts';
 import { withPlainHistory } from '../../formats/history/compressed-history.ts';
 import { createLineError } from '../../formats/files/json-line.ts';
 import { ExchangeError } from '../../formats/files/output-file.ts';
 import { formatDuration, formatEventTimestamp } from '../../text/time-format.ts';
 import { pluralizePlain } from '../../text/words.ts';
-import { INITIAL_VALUE_OPTION, readModelFlags, createModelOption } from './model-flags.ts';
+import { readModelFlags } from './model-flags.ts';
 import { withPipedInputs } from './piped-inputs.ts';
 import { print, printJson, printProgress, UsageError, parseIntegerFlag } from '../output.ts';
 
@@ -25,24 +24,7 @@ interface Flags {
   json?: true;
 }
 
-export function addCheckHistoryCommand(program: Command, finish: (exit: number) => void): void {
-  program
-    .command('check-history <file>')
-    .description('Check whether a recorded history of client operations is linearizable.')
-    .addOption(
-      new Option(
-        '--format <format>',
-        'format of the history file (default: detected from the contents)',
-      ).choices(HISTORY_FORMATS),
-    )
-    .addOption(createModelOption())
-    .option(...INITIAL_VALUE_OPTION)
-    .option('--seconds <n>', 'stop checking after this long and report the verdict as unknown', '60')
-    .option('--json', 'print the result as one JSON object')
-    .action(async (file: string, flags: Flags) => finish(await checkHistory(file, flags)));
-}
-
-async function checkHistory(
+export async function checkHistory(
   named: string,
   { format, model, initial, seconds, json }: Flags,
 ): Promise<number> {

@@ -1,6 +1,5 @@
 /** `quorum-lab check`: checks every rule on a trace, and whether its client history is linearizable. */
 import path from 'node:path';
-import type { Command } from 'commander';
 import { formatRunTime } from '../../explain/drawing/ruler.ts';
 import {
   describeOmittedFindings,
@@ -32,28 +31,19 @@ import { getRuleOutcome } from '../../trace/model/coverage/rule-outcome.ts';
 import { formatDuration } from '../../text/time-format.ts';
 import { fileNeedsMigration } from '../../trace/reader/check-trace-file.ts';
 import { isCompressedTrace } from '../../trace/reader/compressed-header.ts';
-import { INITIAL_VALUE_OPTION, readModelFlags, createModelOption, type ModelFlags } from './model-flags.ts';
-import { print, printJson, formatTextTable, UsageError } from '../output.ts';
+import { readModelFlags, type ModelFlags } from './model-flags.ts';
+import { print, printJson, UsageError } from '../output.ts';
 import { withTraceFile } from './trace-file.ts';
 import { MISSING_EVENTS_NOTE } from '../../trace/model/missing-events.ts';
-
-export function addCheckCommand(program: Command, finish: (exit: number) => void): void {
-  program
-    .command('check <trace>')
-    .description('Check the invariants of a trace and the linearizability of its client history.')
-    .addOption(createModelOption())
-    .option(...INITIAL_VALUE_OPTION)
-    .option('--write', 'save new findings in the trace')
-    .option('--json', 'print the result as one JSON object')
-    .action(async (trace: string, flags: CheckFlags) => finish(await check(path.resolve(trace), flags)));
-}
+import { formatTextTable } from '../table.ts';
 
 interface CheckFlags extends ModelFlags {
   write?: true;
   json?: true;
 }
 
-async function check(file: string, { write, json, ...model }: CheckFlags): Promise<number> {
+export async function check(trace: string, { write, json, ...model }: CheckFlags): Promise<number> {
+  const file = path.resolve(trace);
   if (write && isCompressedTrace(file))
     throw new UsageError(
       `--write: ${file} is a compressed trace, which cannot be changed. Export it to a .qlab file and check that file, or omit --write.`,

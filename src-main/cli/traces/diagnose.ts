@@ -1,5 +1,4 @@
 /** `quorum-lab diagnose`: says what went wrong in a run and why, from a trace or anything that can be imported. */
-import type { Command } from 'commander';
 import { v7 as uuid } from 'uuid';
 import type { IncidentSummary } from '../../formats/model/incidents.ts';
 import type { Reproduction } from '../../formats/model/reproduction.ts';
@@ -17,7 +16,7 @@ import {
 } from './diagnose-scenario.ts';
 import { formatDiagnosis } from './format-diagnosis.ts';
 import { formatRemedies, offerRemedies } from './format-remedies.ts';
-import { addInputOptions, listInputNotes, withInputTrace, type InputFlags } from './import-files.ts';
+import { listInputNotes, withInputTrace, type InputFlags } from './import-files.ts';
 import { withPipedInputs } from './piped-inputs.ts';
 import { withTraceReader } from './trace-file.ts';
 import { MISSING_EVENTS_NOTE, pickMissingEventsFlag } from '../../trace/model/missing-events.ts';
@@ -35,28 +34,8 @@ interface Diagnosis {
   readonly reproduction: Reproduction | undefined;
 }
 
-export function addDiagnoseCommand(program: Command, finish: (code: number) => void): void {
-  const command = program
-    .command('diagnose')
-    .description('Say what went wrong in a cluster and why, from its server logs or a trace.')
-    .argument(
-      '<input...>',
-      'a trace, or the files, folders and archives that "trace import" accepts; - for standard input',
-    );
-  addInputOptions(command)
-    .option('--redact', 'leave out hosts, addresses, paths, errors and log lines')
-    .option('--steps', 'also print the steps that repair the cluster; the lab never runs them')
-    .option('--scenario <file>', 'also write a scenario that reproduces the worst incident in the lab')
-    .option('--incident <n>', 'for --scenario: reproduce the incident with this number instead')
-    .option('--force', 'for --scenario: overwrite the file if it exists')
-    .option('--json', 'print the diagnosis, with the log lines of its evidence, as one JSON object')
-    .action(async (inputs: string[], flags: DiagnoseFlags) => {
-      finish(await diagnose(inputs, flags));
-    });
-}
-
 /** Returns the exit code, which is 1 if a scenario was requested and there is none. */
-async function diagnose(inputs: readonly string[], flags: DiagnoseFlags): Promise<number> {
+export async function diagnose(inputs: readonly string[], flags: DiagnoseFlags): Promise<number> {
   const { redact = false, json = false } = flags;
   const wanted = readScenarioFlags(flags);
   const { summary, info, imported, reproduction } = await withPipedInputs(inputs, (files) =>

@@ -5,7 +5,8 @@ import {
   type ImportSummary,
 } from '../../formats/model/import-summary.ts';
 import { pluralizePlain } from '../../text/words.ts';
-import { escapeToOneLine, formatTextTable } from '../output.ts';
+import { escapeToOneLine } from '../output.ts';
+import { formatTextTable } from '../table.ts';
 
 export function formatImportSummary(summary: ImportSummary): string {
   const { files, fileCount, skippedCount } = summary;

@@ -1,6 +1,5 @@
 /** The flags and the import that `trace import`, `diagnose` and `what-if` share. */
 import path from 'node:path';
-import type { Command } from 'commander';
 import type { ImportOutcome } from '../../exchange/exchange-messages.ts';
 import type { ImportedFile } from '../../formats/files/input-files.ts';
 import { IMPORT_FORMATS, isTraceName } from '../../formats/model/exchange-formats.ts';
@@ -16,19 +15,6 @@ export interface InputFlags {
   group?: string;
   format: string;
   force?: boolean;
-}
-
-export function addInputOptions(command: Command): Command {
-  return command
-    .option(
-      '--format <format>',
-      `the format of the input: ${IMPORT_FORMATS.join(', ')}, or auto to detect it`,
-      'auto',
-    )
-    .option(
-      '--group <id>',
-      'the Raft group to import if the server logs hold several: a TiKV region, a CockroachDB range, or a program such as nomad (default: the group with the most elections)',
-    );
 }
 
 /** Generates an id. `uuid` is loaded on demand, because most `trace` subcommands do not need it. */

@@ -1,6 +1,5 @@
 /** `quorum-lab report`: writes an incident report or a replay page, without a window or a browser. */
 import path from 'node:path';
-import type { Command } from 'commander';
 import { v7 as uuid } from 'uuid';
 import { startReport } from '../../trace-tasks/exchange-process.ts';
 import { isSourceCheckout } from '../../runtime/command-text.ts';
@@ -15,7 +14,7 @@ import {
 import type { TimeInterval } from '../../trace/model/time-intervals.ts';
 import { createProgressPrinter, runHelperProcess } from '../helper-process.ts';
 import { escapeToOneLine, parseChoiceFlag, print, printJson, printProgress, UsageError } from '../output.ts';
-import { isUtcTimeFlag, parseTimeFlag, TIME_FLAG_FORMS } from './time-flag.ts';
+import { isUtcTimeFlag, parseTimeFlag } from './time-flag.ts';
 import { withTraceFile, withTraceReader, warnOfMissingEvents } from './trace-file.ts';
 
 interface ReportFlags {
@@ -28,28 +27,8 @@ interface ReportFlags {
   json?: boolean;
 }
 
-export function addReportCommand(program: Command, finish: (code: number) => void): void {
-  program
-    .command('report')
-    .description('Write an incident report on a trace, or a page that replays it in any browser.')
-    .argument('<trace>')
-    .option('--out <file>', 'the file to write, or - for standard output; optional with --json')
-    .option(
-      '--format <format>',
-      `${REPORT_FORMATS.join(', ')} (default: markdown for a .md file or standard output, otherwise html)`,
-    )
-    .option('--redact', 'leave out keys, values, hosts, notes and log lines')
-    .option('--from <time>', `for replay: keep details only from this time: ${TIME_FLAG_FORMS}`)
-    .option('--to <time>', 'for replay: keep details only up to this time')
-    .option('--force', 'overwrite the output file if it exists')
-    .option('--json', 'print the summary and the incidents as one JSON object')
-    .action(async (trace: string, flags: ReportFlags) => {
-      await report(path.resolve(trace), flags);
-      finish(0);
-    });
-}
-
-async function report(file: string, flags: ReportFlags): Promise<void> {
+export async function report(trace: string, flags: ReportFlags): Promise<void> {
+  const file = path.resolve(trace);
   const { redact = false, force = false, json = false } = flags;
   if (flags.out === undefined && !json)
     throw new UsageError('Name the file to write with --out, or use --out - for standard output.');

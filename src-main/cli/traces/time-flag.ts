@@ -3,8 +3,7 @@ import { parseDuration } from '../../scenarios/duration.ts';
 import { formatUtcTime, toUtcTimestamp } from '../../text/utc-time.ts';
 import type { TraceInfo } from '../../trace/model/queries/queries.ts';
 import { UsageError } from '../output.ts';
-
-export const TIME_FLAG_FORMS = 'since the start, such as 2.5s, or in UTC, such as 05:46:19';
+import { TIME_FLAG_FORMS } from '../definitions/constants.ts';
 
 type RunSpan = Pick<TraceInfo, 'startedAt' | 'durationNs'>;
 

@@ -1,22 +1,15 @@
 /** `quorum-lab trace query`: runs a user's SQL on a trace. */
-import type { Command } from 'commander';
 import { ChildProcessReaper } from '../../processes/reaper.ts';
 import { getErrorMessage } from '../../runtime/error-message.ts';
 import { parseDuration } from '../../scenarios/duration.ts';
 import { addBomIfNeeded, formatCsvRow } from '../../text/csv.ts';
 import { pluralizePlain } from '../../text/words.ts';
 import { runSqlQuery } from '../../trace-tasks/sql-query.ts';
-import {
-  SQL_LIMITS,
-  toJsonSqlResult,
-  type ExactSqlValue,
-  type SqlResult,
-} from '../../trace/model/queries/sql.ts';
+import { toJsonSqlResult, type ExactSqlValue, type SqlResult } from '../../trace/model/queries/sql.ts';
 import { runInterruptibly } from '../interruptible.ts';
 import {
   escapeControlCharacters,
   escapeToOneLine,
-  formatTextTable,
   parseIntegerFlag,
   print,
   printJson,
@@ -24,38 +17,29 @@ import {
   UsageError,
 } from '../output.ts';
 import { withTraceFile, warnOfMissingEvents } from './trace-file.ts';
+import { QUERY_ROWS_MAX } from '../definitions/constants.ts';
+import { formatTextTable } from '../table.ts';
 
 interface QueryFlags {
   limit: string;
   timeout: string;
-  csv?: boolean;
+  format: 'table' | 'csv';
   json?: boolean;
 }
 
-const LIMIT_MAX = 1_000_000;
 const TIMEOUT_MS_MAX = 3_600_000;
 /** Longer text is cut in the table, because every row is padded to the widest value. */
 const CELL_CHARS_MAX = 200;
 const INTERRUPTED = 130;
 
-export function addQueryCommand(trace: Command, finish: (code: number) => void): void {
-  trace
-    .command('query')
-    .description('Run a read-only SQL query on a trace.')
-    .argument('<file>')
-    .argument('<sql>')
-    .option('--limit <n>', `print at most this many rows, up to ${LIMIT_MAX}`, String(SQL_LIMITS.rowsMax))
-    .option('--timeout <duration>', 'stop the query after this long, up to 1h', `${SQL_LIMITS.msMax / 1000}s`)
-    .option('--csv', 'print the result as CSV')
-    .option('--json', 'print the result as one JSON object')
-    .action(async (file: string, sql: string, flags: QueryFlags) =>
-      finish(await runInterruptibly((signal) => query(file, sql, flags, signal))),
-    );
+export function queryTrace(file: string, sql: string, flags: QueryFlags): Promise<number> {
+  return runInterruptibly((signal) => query(file, sql, flags, signal));
 }
 
 async function query(file: string, sql: string, flags: QueryFlags, signal: AbortSignal): Promise<number> {
-  if (flags.csv && flags.json) throw new UsageError('--csv and --json cannot be combined. Choose one.');
-  const rowsMax = parseIntegerFlag('--limit', flags.limit, 1, LIMIT_MAX);
+  if (flags.format === 'csv' && flags.json)
+    throw new UsageError('--format csv and --json cannot be combined. Choose one.');
+  const rowsMax = parseIntegerFlag('--limit', flags.limit, 1, QUERY_ROWS_MAX);
   const msMax = parseDuration(flags.timeout);
   if (msMax === undefined || msMax < 1 || msMax > TIMEOUT_MS_MAX)
     throw new UsageError(`--timeout must be a duration from 1ms to 1h, such as 30s, not "${flags.timeout}".`);
@@ -74,7 +58,7 @@ async function query(file: string, sql: string, flags: QueryFlags, signal: Abort
   warnOfMissingEvents(result);
   const table = [result.columns, ...result.rows];
   if (flags.json) printJson(toJsonSqlResult(result));
-  else if (flags.csv) process.stdout.write(addBomIfNeeded(table.map(toCsvRow).join('')));
+  else if (flags.format === 'csv') process.stdout.write(addBomIfNeeded(table.map(toCsvRow).join('')));
   else print(formatTextTable(table.map((row) => row.map(toTableCell))));
   if (result.isTruncated)
     printProgress(`The result was cut after ${pluralizePlain(rowsMax, 'row')}. Use --limit to see more.`);

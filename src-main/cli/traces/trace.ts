@@ -1,8 +1,4 @@
-/**
- * `quorum-lab trace`: the `info`, `events`, `state`, `scenario` and `tour` subcommands. It also registers `export`,
- * `import` and `query`.
- */
-import type { Command } from 'commander';
+/** `quorum-lab trace info`, `trace state` and `trace events`. */
 import { formatUtcTimestamp, toUtcTimestamp } from '../../text/utc-time.ts';
 import { pluralizePlain } from '../../text/words.ts';
 import type { TraceReaderProcess } from '../../trace-tasks/reader-process.ts';
@@ -18,20 +14,9 @@ import { readImportSummary } from '../../formats/model/import-summary.ts';
 import { readSourceLines } from '../../trace/model/source-lines.ts';
 import { formatDuration, formatEventTimestamp, formatTimestamp } from '../../text/time-format.ts';
 import { formatImportSummary } from './format-import-summary.ts';
-import { parseTimeFlag, TIME_FLAG_FORMS } from './time-flag.ts';
-import { addExportCommand, addImportCommand } from './trace-exchange.ts';
-import { rejectExistingOutput, writeOutput } from './text-output.ts';
+import { parseTimeFlag } from './time-flag.ts';
 import { withTraceReader, warnOfMissingEvents } from './trace-file.ts';
-import { addQueryCommand } from './trace-query.ts';
-import {
-  escapeToOneLine,
-  print,
-  printJson,
-  printProgress,
-  formatTextTable,
-  UsageError,
-  parseIntegerFlag,
-} from '../output.ts';
+import { escapeToOneLine, print, printJson, printProgress, UsageError, parseIntegerFlag } from '../output.ts';
 import { formatMeasure, type RunMetricName } from '../../trace/model/coverage/certainty.ts';
 import {
   describeMissingCoverage,
@@ -40,89 +25,25 @@ import {
   OUTDATED_ELECTIONS_NOTE,
 } from '../../trace/model/coverage/coverage.ts';
 import { MISSING_EVENTS_NOTE } from '../../trace/model/missing-events.ts';
+import { formatTextTable } from '../table.ts';
 
-/**
- * The subcommands that write a YAML file from a trace. Their code is loaded on demand, because it takes
- * longer to load than a trace query takes to run.
- */
-const WRITERS = [
-  {
-    name: 'scenario',
-    description: 'Write a scenario that repeats the actions of a recorded run.',
-    load: async () => (await import('../../lab/reruns/recorded-scenario.ts')).createScenarioFromRecording,
-  },
-  {
-    name: 'tour',
-    description: 'Write a guided tour with one step for each bookmark of a trace.',
-    load: async () => (await import('../../lab/teaching/tour-file.ts')).createTourFromBookmarks,
-  },
-];
+export async function showInfo(file: string, flags: { verify?: boolean; json?: boolean }): Promise<number> {
+  let verified: Verified = null;
+  await withTraceReader(file, async (reader, reaper, traceFile) => {
+    if (flags.verify) verified = await verify(traceFile, reaper);
+    await info(file, reader, verified, flags.json ?? false);
+  });
+  return isIntact(verified) ? 0 : 1;
+}
 
-export function addTraceCommand(program: Command, finish: (code: number) => void): void {
-  const trace = program.command('trace').description('Inspect, export and import traces.');
-  addExportCommand(trace, finish);
-  addImportCommand(trace, finish);
-  for (const { name, description, load } of WRITERS)
-    trace
-      .command(name)
-      .description(description)
-      .argument('<file>')
-      .requiredOption('--out <file>', 'output file; - for standard output')
-      .option('--force', 'overwrite the output file if it exists')
-      .action(async (file: string, flags: { out: string; force?: boolean }) => {
-        if (flags.out !== '-' && flags.force !== true) rejectExistingOutput('--out', flags.out);
-        const write = await load();
-        await withTraceReader(file, async (reader) => {
-          warnOfMissingEvents(await reader.query('info', {}));
-          const text = await write((query, params) => reader.query(query, params));
-          if (flags.out === '-') process.stdout.write(text);
-          else writeOutput('--out', flags.out, text);
-        });
-        finish(0);
-      });
-  trace
-    .command('info')
-    .description('Summarise a trace and show whether it is complete.')
-    .argument('<file>')
-    .option('--verify', 'read the whole file and check its integrity')
-    .option('--json', 'print the result as one JSON object')
-    .action(async (file: string, flags: { verify?: boolean; json?: boolean }) => {
-      let verified: Verified = null;
-      await withTraceReader(file, async (reader, reaper, traceFile) => {
-        if (flags.verify) verified = await verify(traceFile, reaper);
-        await info(file, reader, verified, flags.json ?? false);
-      });
-      finish(isIntact(verified) ? 0 : 1);
-    });
-  trace
-    .command('state')
-    .description('Show the state of every node at a point in time.')
-    .argument('<file>')
-    .requiredOption('--at <time>', `the time to show: ${TIME_FLAG_FORMS}`)
-    .option('--json', 'print the result as one JSON object')
-    .action(async (file: string, flags: { at: string; json?: boolean }) => {
-      await withTraceReader(file, (reader) => state(flags.at, reader, flags.json ?? false));
-      finish(0);
-    });
-  trace
-    .command('events')
-    .description('List events in time order.')
-    .argument('<file>')
-    .option('--from <time>', `list events from this time on: ${TIME_FLAG_FORMS}`, '0s')
-    .option('--to <time>', 'list events up to this time')
-    .option('--node <id...>', 'list only events from these sources, such as n1, lab or load')
-    .option('--kind <kind...>', 'list only events of these kinds')
-    .option('--text <text>', 'list only events whose description or details contain this text')
-    .option('--limit <n>', 'list at most this many events', '100')
-    .option('--source-lines', 'show the lines of server logs that each event comes from')
-    .option('--json', 'print the result as one JSON object')
-    .action(async (file: string, flags: EventFlags) => {
-      const limit = parseIntegerFlag('--limit', flags.limit, 1, 5_000);
-      const filter = eventFilter(flags);
-      await withTraceReader(file, (reader) => events(limit, filter, reader, flags));
-      finish(0);
-    });
-  addQueryCommand(trace, finish);
+export function showState(file: string, flags: { at: string; json?: boolean }): Promise<void> {
+  return withTraceReader(file, (reader) => state(flags.at, reader, flags.json ?? false));
+}
+
+export async function listEvents(file: string, flags: EventFlags): Promise<void> {
+  const limit = parseIntegerFlag('--limit', flags.limit, 1, 5_000);
+  const filter = eventFilter(flags);
+  await withTraceReader(file, (reader) => events(limit, filter, reader, flags));
 }
 
 interface EventFlags {

@@ -1,6 +1,7 @@
 /** Generates the command reference from the command-line parser's own definitions. */
-import { Command, type Argument, type Option } from 'commander';
-import { COMMANDS } from '../../../src-main/cli/commands.ts';
+import type { Argument, Option } from 'commander';
+import { createProgram, GLOBAL_OPTIONS_HEADING } from '../../../src-main/cli/definitions/create-program.ts';
+import type { LabCommand } from '../../../src-main/cli/definitions/lab-command.ts';
 import {
   LOAD_LEVEL_JSON_FIELD_DOCS,
   RUN_JSON_FIELD_DOCS,
@@ -11,48 +12,23 @@ import {
 import { code, formatList, table } from './markdown.ts';
 import type { TableMaker } from './tables.ts';
 
-/** The page of the manual that explains each command. */
-const PAGES: Readonly<Record<string, string>> = {
-  run: 'scenarios.md',
-  test: 'own-programs.md',
-  starter: 'own-programs.md',
-  simulate: 'simulation.md',
-  experiment: 'experiments.md',
-  plan: 'choose-timeouts.md',
-  exercise: 'teaching.md',
-  fork: 'fork.md',
-  'trace scenario': 'scenarios.md',
-  'trace export': 'exchange.md',
-  'trace import': 'exchange.md',
-  'trace tour': 'tours.md',
-  'trace query': 'sql.md',
-  diagnose: 'causes.md',
-  'what-if': 'what-if.md',
-  report: 'report.md',
-  check: 'checks.md',
-  'check-history': 'checks.md',
-  bench: '#what-bench-measures',
-};
-
 interface Known {
   /** The name without the `quorum-lab` prefix. */
   readonly name: string;
-  readonly command: Command;
+  readonly command: LabCommand;
 }
 
 const JSON_OPTION = '--json';
 
-async function everyCommand(): Promise<Known[]> {
-  const program = new Command('lab');
-  for (const load of Object.values(COMMANDS)) (await load())(program, () => undefined);
-  return program.commands.flatMap((command) => {
+function everyCommand(): Known[] {
+  return createProgram().commands.flatMap((command) => {
     const name = command.name();
     if (command.commands.length === 0) return [{ name, command }];
     return command.commands.map((inner) => ({ name: `${name} ${inner.name()}`, command: inner }));
   });
 }
 
-const commands = await everyCommand();
+const commands = everyCommand();
 
 function argumentText(argument: Argument): string {
   const name = `${argument.name()}${argument.variadic ? '…' : ''}`;
@@ -63,23 +39,15 @@ function typed({ name, command }: Known): string {
   return code(['quorum-lab', name, ...command.registeredArguments.map(argumentText)].join(' '));
 }
 
-function firstSentence(text: string): string {
-  return /^.*?\.(?= |$)/.exec(text)?.[0] ?? text;
-}
-
 function linkTo(place: string): string {
-  return `[${place.replace(/^#|\.md$/, '').replaceAll('-', ' ')}](${place})`;
+  return `[${place.replace(/\.md$/, '').replaceAll('-', ' ')}](${place})`;
 }
 
 function overview(): string {
   const without = commands.filter(({ command }) => !command.options.some(({ long }) => long === JSON_OPTION));
   const rows = commands.map((known) => {
-    const place = PAGES[known.name] ?? PAGES[known.name.split(' ')[0] ?? ''];
-    return [
-      typed(known),
-      firstSentence(known.command.description()),
-      place === undefined ? '' : linkTo(place),
-    ];
+    const place = known.command.manualPage;
+    return [typed(known), known.command.summary(), place === undefined ? '' : linkTo(place)];
   });
   return [
     table(['command', 'description', 'see also'], rows),
@@ -108,7 +76,9 @@ function optionsOf(known: Known): string {
       .filter(({ description }) => description !== '')
       .map((argument) => [code(argumentText(argument)), '', argument.description]),
     ...command.options
-      .filter(({ long }) => long !== JSON_OPTION)
+      .filter(
+        ({ long, helpGroupHeading }) => long !== JSON_OPTION && helpGroupHeading !== GLOBAL_OPTIONS_HEADING,
+      )
       .map((option) => [code(option.flags), defaultText(option), meaningOf(option)]),
   ];
   // The heading omits the program's name, so that links work however the command is invoked.

@@ -197,7 +197,7 @@ measures: [election]
     });
     results.close();
     expect(printed).toMatch(/^nodes +trials +median +longer +p/m);
-    expect(printed).toMatch(/^5 +8 +[+-][\d.]+ ms \([+-][\d.]+%\) /m);
+    expect(printed).toMatch(/^ +5 +8 +[+-][\d.]+ ms \([+-][\d.]+%\) /m);
   });
 
   it('are compared with the first configuration, or with the requested one', async () => {

@@ -2,10 +2,10 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { gzipSync } from 'node:zlib';
-import { Command } from 'commander';
 import { afterAll, afterEach, describe, expect, it, vi } from 'vitest';
-import { addCheckHistoryCommand } from '../../../../src-main/cli/traces/check-history.ts';
+import { checkHistory } from '../../../../src-main/cli/traces/check-history.ts';
 import { UsageError } from '../../../../src-main/cli/output.ts';
+import { createProgram } from '../../../../src-main/cli/definitions/create-program.ts';
 
 const folder = mkdtempSync(path.join(tmpdir(), 'check-history-'));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
@@ -32,8 +32,12 @@ async function checkPath(
     said += String(chunk);
     return true;
   });
-  const program = new Command().exitOverride();
-  addCheckHistoryCommand(program, (code) => (exit = code));
+  const program = createProgram();
+  program.commands
+    .find((command) => command.name() === 'check-history')
+    ?.action(async (named, parsed) => {
+      exit = await checkHistory(named, parsed);
+    });
   const usual = ['--format', 'jepsen', '--model', 'cas-register'];
   await program.parseAsync(['check-history', file, ...usual, ...flags], { from: 'user' });
   return { exit, said };

@@ -10,7 +10,7 @@ import { formatLayout } from '../../../../src-main/explain/plan/describe-plan.ts
 import { REAL_SCRAPE } from './scrapes.ts';
 
 const read = (flags: Partial<PlanFlags>) =>
-  readPlanRequest({ for: 'etcd', zones: ['a=2,b=1'], trials: '1', ...flags });
+  readPlanRequest({ system: 'etcd', zones: ['a=2,b=1'], trials: '1', ...flags });
 
 describe('the flags of a plan', () => {
   it('reads zone names with hyphens, and a time for all other pairs', () => {
@@ -32,7 +32,7 @@ describe('the flags of a plan', () => {
   });
 
   it.each<[Partial<PlanFlags>, string]>([
-    [{ for: 'zookeeper' }, '--for must be one of etcd, consul, nomad, vault'],
+    [{ system: 'zookeeper' }, '--system must be one of etcd, consul, nomad, vault'],
     [{ zones: ['a'] }, '--zones: "a" is not a zone and its number of members'],
     [{ zones: ['a=1,a=2'] }, '--zones: the zone "a" is listed twice'],
     [{ zones: ['a=0'] }, '--zones: a cluster must have 1 to 9 members, but the zones have 0'],
@@ -49,8 +49,8 @@ describe('the flags of a plan', () => {
     [{ zones: ['köln=3'] }, '"köln" must start with a letter from a to z'],
     [{ timers: ['3'] }, '--timers: etcd takes a heartbeat interval and an election timeout'],
     [{ timers: ['0.5ms/5ms'] }, 'whole milliseconds'],
-    [{ for: 'vault', timers: ['1s/5s'] }, '--timers: Vault scales all its timers with one multiplier'],
-    [{ for: 'nomad', timers: ['11'] }, 'the multiplier must be an integer from 1 to 10'],
+    [{ system: 'vault', timers: ['1s/5s'] }, '--timers: Vault scales all its timers with one multiplier'],
+    [{ system: 'nomad', timers: ['11'] }, 'the multiplier must be an integer from 1 to 10'],
   ])('rejects %j', (flags, message) => {
     expect(() => read(flags)).toThrow(message);
   });
@@ -110,7 +110,7 @@ describe('the timers of a plan', () => {
     expect(list({ timers: ['100ms/1s'] }, 1)).toEqual([1000, 2500, 5000, 10_000]);
     expect(list({}, 400)).toEqual([1000, 5000, 10_000, 20_000]);
     expect(list({}, 1, { heartbeatMs: 100, electionMs: 31_000 })).toEqual([1000, 2500, 5000, 31_000]);
-    expect(list({ for: 'consul' }, 400)).toEqual([3, 5, 7, 10]);
+    expect(list({ system: 'consul' }, 400)).toEqual([3, 5, 7, 10]);
   });
 });
 

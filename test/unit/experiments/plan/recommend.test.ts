@@ -16,7 +16,7 @@ import { CASES } from '../../../calibration/cases.ts';
 import { formatBuckets, REAL_SCRAPE, STALLING_SCRAPE } from './scrapes.ts';
 
 const read = (flags: Partial<PlanFlags>) =>
-  readPlanRequest({ for: 'etcd', zones: ['a=3'], trials: '1', ...flags });
+  readPlanRequest({ system: 'etcd', zones: ['a=3'], trials: '1', ...flags });
 
 function study(request: PlanRequest) {
   const inputs = resolveInputs(request);
@@ -68,23 +68,23 @@ describe('the recommendation of a plan', () => {
     [{ zones: ['a=9'] }, /: This plan is outside.*FAQ asks for at most 7 members/],
     [{ timers: ['1500ms/7500ms'] }, /=7500: Keep your timers.*Give the fsync time/],
     [{ timers: ['1500ms/7500ms'], fsync: ['2ms'] }, /=1000:.*only the heartbeat interval in the first round/],
-    [{ for: 'vault', fsync: ['2ms'] }, /Restart and unseal/],
-    [{ for: 'consul' }, /^3 with performance \{ raft_multiplier = 5 \}.*Give the fsync time/],
-    [{ for: 'consul', fsync: ['2ms'] }, /= 1 \}: Change.*41 times the 2.00 ms of your slowest disk/],
-    [{ for: 'consul', fsync: ['100ms', '2ms'] }, /= 3 \}: This plan is outside/],
-    [{ for: 'nomad', timers: ['4'] }, /= 4 \}: Keep your timers/],
+    [{ system: 'vault', fsync: ['2ms'] }, /Restart and unseal/],
+    [{ system: 'consul' }, /^3 with performance \{ raft_multiplier = 5 \}.*Give the fsync time/],
+    [{ system: 'consul', fsync: ['2ms'] }, /= 1 \}: Change.*41 times the 2.00 ms of your slowest disk/],
+    [{ system: 'consul', fsync: ['100ms', '2ms'] }, /= 3 \}: This plan is outside/],
+    [{ system: 'nomad', timers: ['4'] }, /= 4 \}: Keep your timers/],
     [
-      { for: 'nomad', rtt: ['300ms'] },
+      { system: 'nomad', rtt: ['300ms'] },
       /^3 with server \{ raft_multiplier = 2 \}.*under 10 ms between servers/,
     ],
-    [{ for: 'nomad', fsync: ['300ms'] }, /= 8 \}: Change.*may elect no leader/],
-    [{ for: 'nomad', fsync: ['600ms'] }, /= 10 \}: This plan is outside.*No setting has the usual margin/],
-    [{ for: 'nomad', fsync: ['900ms'] }, /^This plan is outside.*No timers that Nomad accepts/],
+    [{ system: 'nomad', fsync: ['300ms'] }, /= 8 \}: Change.*may elect no leader/],
+    [{ system: 'nomad', fsync: ['600ms'] }, /= 10 \}: This plan is outside.*No setting has the usual margin/],
+    [{ system: 'nomad', fsync: ['900ms'] }, /^This plan is outside.*No timers that Nomad accepts/],
     [
-      { for: 'vault', fsync: ['2ms'], stall: '20s' },
+      { system: 'vault', fsync: ['2ms'], stall: '20s' },
       /^3 with storage "raft" \{ performance_multiplier = 5 \}/,
     ],
-    [{ for: 'vault', rtt: ['2s'] }, /No timers that Vault accepts/],
+    [{ system: 'vault', rtt: ['2s'] }, /No timers that Vault accepts/],
   ])('for %j', (flags, expected) => {
     expect(choose(flags)).toMatch(expected);
   });
@@ -121,7 +121,7 @@ describe('the recommendation of a plan', () => {
         ['0.256', slow],
         ['+Inf', 0],
       ]);
-    expect(choose({ for: 'nomad' }, scrape(1e6, 0) + scrape(0, 100))).toContain('raft_multiplier = 7');
+    expect(choose({ system: 'nomad' }, scrape(1e6, 0) + scrape(0, 100))).toContain('raft_multiplier = 7');
     const stalling = (fast: number, slow: number) =>
       formatBuckets([
         ['0.002', fast],
@@ -144,7 +144,7 @@ describe('the recommendation of a plan', () => {
 it.each(['etcd', 'consul', 'nomad', 'vault'])(
   'writes experiments that the real system can run in place of %s',
   (system) => {
-    const request = read({ for: system, zones: ['a=3,b=1,c=1'], rtt: ['1ms'] });
+    const request = read({ system: system, zones: ['a=3,b=1,c=1'], rtt: ['1ms'] });
     const orders = study(request).studies.flatMap((layout) => layout.orders);
     expect(new Set(orders.map(({ experiment }) => experiment.file)).size).toBe(4);
     for (const { experiment, numbers } of orders) {

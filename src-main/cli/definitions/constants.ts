@@ -1,0 +1,29 @@
+/** The values that the help shows. */
+
+/** The `--model` value that asks for the model to be inferred. */
+export const AUTO_MODEL = 'auto';
+
+export const TIME_FLAG_FORMS = 'since the start, such as 2.5s, or in UTC, such as 05:46:19';
+
+export const LANGUAGES = ['python', 'javascript'] as const;
+export const QUERY_ROWS_MAX = 1_000_000;
+
+// The modules that own the following values are too slow to load for the help. A test compares each with its source.
+export const PROTOCOL_IDS = ['raft', 'paxos', 'basic-paxos'];
+export const SERVER_SYSTEM_IDS = ['etcd', 'consul', 'nomad'];
+export const HISTORY_FORMATS = ['jepsen', 'edn', 'json', 'porcupine-kv', 'etcd-operations'];
+export const MODEL_NAMES = [
+  'register',
+  'cas-register',
+  'mutex',
+  'queue',
+  'unordered-queue',
+  'kv',
+  'append-kv',
+  'set',
+  'counter',
+  'list-append',
+  'rw-register',
+];
+export const PLAN_TRIALS = 200;
+export const WHAT_IF_TRIALS = { simulation: 40, process: 6 };

@@ -1,0 +1,60 @@
+/** The layout of the help, and of the parser's errors. */
+import path from 'node:path';
+import { Help } from 'commander';
+import { formatCliCommand } from '../runtime/command-text.ts';
+import { getResourceFolder } from '../runtime/resources.ts';
+import { applyStyle, supportsColour } from './colour.ts';
+import type { LabCommand } from './definitions/lab-command.ts';
+import { printError } from './output.ts';
+
+const styleTitle = (title: string): string => applyStyle('bold', title);
+const styleName = (name: string): string => applyStyle('cyan', name);
+
+export function configureHelp(command: LabCommand): void {
+  command
+    .configureOutput({
+      // Commander removes the styles from the help if these return false.
+      getOutHasColors: () => supportsColour(process.stdout),
+      getErrHasColors: () => supportsColour(process.stderr),
+      outputError: (text) => printError(text.replace(/^error: /, '').trimEnd()),
+    })
+    .configureHelp({
+      styleTitle,
+      styleOptionTerm: styleName,
+      styleArgumentTerm: styleName,
+      styleSubcommandTerm: styleName,
+      subcommandTerm: (inner) => inner.name(),
+      commandDescription: () => command.description() || `${command.summary()}.`,
+      formatHelp: (_, help) => Help.prototype.formatHelp.call(help, command, help) + formatFooter(command),
+    });
+  if (command.commands.length > 0) command.helpCommand('help [command]', 'Print the help for a command');
+}
+
+function formatFooter({ exampleLines, commands, manualPage = 'command-line.md' }: LabCommand): string {
+  const examples =
+    exampleLines.length > 0 ? exampleLines : commands.flatMap((inner) => inner.exampleLines.slice(0, 1));
+  const page = path.join(getResourceFolder(), 'docs', manualPage);
+  return [
+    '',
+    styleTitle('Examples:'),
+    ...examples.map((example) => `  ${formatCliCommand(example)}`),
+    '',
+    styleTitle('Manual:'),
+    // Other programs cannot read the files in the archive of the desktop app.
+    `  Open Help in the app${page.includes('app.asar') ? '.' : `, or read ${page}`}`,
+    '',
+  ].join('\n');
+}
+
+/**
+ * Rewrites `help trace export` to `trace export --help`, because Commander's own help command reads only one name.
+ * For an unknown name, it leaves out `--help`, so that the parser reports the name and suggests another.
+ */
+export function expandHelpCommand(command: LabCommand, args: readonly string[], isHelp = false): string[] {
+  const [name, ...rest] = args;
+  if (name === undefined || name.startsWith('-') || command.commands.length === 0)
+    return isHelp ? ['--help'] : [...args];
+  if (name === 'help') return expandHelpCommand(command, rest, true);
+  const inner = command.commands.find((known) => known.name() === name);
+  return inner === undefined ? [name] : [name, ...expandHelpCommand(inner, rest, isHelp)];
+}

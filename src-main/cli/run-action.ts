@@ -1,0 +1,61 @@
+/** Loads and runs the code of a command, and maps its errors to exit codes. */
+import { inspect } from 'node:util';
+import { getErrorMessage } from '../runtime/error-message.ts';
+import { FileError } from '../scenarios/text-file.ts';
+import { TraceOpenError } from '../trace/reader/trace-open-error.ts';
+import type { LabCommand } from './definitions/lab-command.ts';
+import { clearStatus, printDetail, printError, printProgress, setVerbosity, UsageError } from './output.ts';
+import { getAppVersion } from '../runtime/version.ts';
+import { formatMilliseconds } from '../text/time-format.ts';
+
+/** Runs a command whose arguments have been parsed, and returns its exit code. */
+export async function runAction(command: LabCommand): Promise<number> {
+  const startedMs = performance.now();
+  const code = await loadAndRun(command).catch(reportError);
+  clearStatus();
+  printDetail(`exit code ${code} after ${formatMilliseconds(performance.now() - startedMs)}`);
+  return code;
+}
+
+async function loadAndRun(command: LabCommand): Promise<number> {
+  const { quiet, verbose } = command.optsWithGlobals();
+  setVerbosity(quiet ? 'quiet' : verbose ? 'verbose' : 'normal');
+  if (quiet && verbose) throw new UsageError('Use either --quiet or --verbose, not both.');
+  printDetail(
+    `Quorum Lab ${getAppVersion()}, Node.js ${process.versions.node}, ${process.platform} ${process.arch}`,
+  );
+  printDetail(`${command.name()} ${JSON.stringify(command.args)} with ${JSON.stringify(command.opts())}`);
+  rejectEmptyArguments(command);
+  const action = await command.loadAction?.();
+  if (command.needsRecovery) {
+    const { recoverAfterCrash } = await import('../lab/runs/crash-recovery.ts');
+    await recoverAfterCrash(printProgress);
+  }
+  const args = [...command.processedArgs, command.opts(), command] as never[];
+  const code = await action?.(...args);
+  return typeof code === 'number' ? code : 0;
+}
+
+function reportError(error: unknown): number {
+  printError(getErrorMessage(error));
+  printDetail(inspect(error));
+  return error instanceof UsageError || error instanceof FileError || error instanceof TraceOpenError ? 2 : 1;
+}
+
+/** Matches the command-line options whose value may be an empty string: search texts and stored values. */
+const MAY_BE_EMPTY = /<(?:text|value)>/;
+
+/**
+ * Rejects empty arguments. The shell expands an unset variable to an empty string, and an empty path would
+ * mean the current folder.
+ */
+function rejectEmptyArguments(command: LabCommand): void {
+  const option = command.options.find(
+    (one) =>
+      !MAY_BE_EMPTY.test(one.flags) && [command.getOptionValue(one.attributeName())].flat().includes(''),
+  );
+  const at = command.args.indexOf('');
+  const empty =
+    option?.long ?? (at < 0 ? undefined : `<${command.registeredArguments[at]?.name() ?? 'argument'}>`);
+  if (empty !== undefined) throw new UsageError(`${empty} is empty. Give it a value or remove it.`);
+}

@@ -1,0 +1,33 @@
+/** `quorum-lab trace scenario` and `trace tour`, which write a YAML file from a trace. */
+import { createScenarioFromRecording } from '../../lab/reruns/recorded-scenario.ts';
+import { createTourFromBookmarks } from '../../lab/teaching/tour-file.ts';
+import type { TraceQueryFunction } from '../../trace/model/queries/query-function.ts';
+import { rejectExistingOutput, writeOutput } from './text-output.ts';
+import { warnOfMissingEvents, withTraceReader } from './trace-file.ts';
+
+interface OutputFlags {
+  out: string;
+  force?: boolean;
+}
+
+export function saveScenario(file: string, flags: OutputFlags): Promise<void> {
+  return save(file, flags, createScenarioFromRecording);
+}
+
+export function saveTour(file: string, flags: OutputFlags): Promise<void> {
+  return save(file, flags, createTourFromBookmarks);
+}
+
+async function save(
+  file: string,
+  flags: OutputFlags,
+  write: (query: TraceQueryFunction) => Promise<string>,
+): Promise<void> {
+  if (flags.out !== '-' && flags.force !== true) rejectExistingOutput('--out', flags.out);
+  await withTraceReader(file, async (reader) => {
+    warnOfMissingEvents(await reader.query('info', {}));
+    const text = await write((query, params) => reader.query(query, params));
+    if (flags.out === '-') process.stdout.write(text);
+    else writeOutput('--out', flags.out, text);
+  });
+}
