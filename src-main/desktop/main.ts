@@ -30,6 +30,7 @@ import {
 } from './open-requests.ts';
 import { registerAppScheme, servePage } from './app-scheme.ts';
 import { printToPdf } from './print-to-pdf.ts';
+import { restoreShellPath } from './restore-shell-path.ts';
 import { applySecurityRestrictions, denyPermissions } from './security.ts';
 import { openWindow, showWindow } from './window.ts';
 
@@ -76,7 +77,7 @@ function main(): void {
   app.on('window-all-closed', () => app.quit());
   requests.add(...parseTracesAndLinksToOpen(process.argv.slice(1), process.cwd()));
 
-  void app.whenReady().then(() => start(dataRoot));
+  void Promise.all([app.whenReady(), restoreShellPath()]).then(() => start(dataRoot));
 }
 
 function start(dataRoot: DataRoot): void {

@@ -1,6 +1,6 @@
 /** Finds the program of a system on this machine. The lab never downloads one, and no file or API call names one. */
 import { execFile } from 'node:child_process';
-import { accessSync, constants, statSync } from 'node:fs';
+import { accessSync, constants, lstatSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { promisify } from 'node:util';
 import { getErrorMessage } from '../runtime/error-message.ts';
@@ -41,7 +41,9 @@ export function findOnPath(command: string): string | undefined {
   const name = process.platform === 'win32' && path.extname(command) === '' ? `${command}.exe` : command;
   // Relative entries are skipped, because they would run a file from whichever folder the lab was started in.
   const folders = (process.env['PATH'] ?? '').split(path.delimiter).filter((one) => path.isAbsolute(one));
-  return folders.map((one) => path.join(one, name)).find(isExecutable);
+  const found = folders.map((one) => path.join(one, name)).filter(isExecutable);
+  // An alias comes last, because Windows has one for Python even if Python is not installed.
+  return found.find((file) => !isAppExecutionAlias(file)) ?? found[0];
 }
 
 /** Locates the program and asks it for its version. */
@@ -73,6 +75,23 @@ export function isExecutable(file: string): boolean {
     accessSync(file, constants.X_OK);
     return statSync(file).isFile();
   } catch {
+    return isAppExecutionAlias(file);
+  }
+}
+
+/** True for the link through which Windows starts a Store app, such as Python. `stat` cannot follow such a link. */
+function isAppExecutionAlias(file: string): boolean {
+  if (process.platform !== 'win32') return false;
+  try {
+    if (lstatSync(file).isDirectory()) return false;
+  } catch {
     return false;
+  }
+  try {
+    // A link to a missing file does not throw.
+    statSync(file, { throwIfNoEntry: false });
+    return false;
+  } catch {
+    return true;
   }
 }

@@ -32,18 +32,17 @@ type Decision = { readonly executable: string } | StartupProblem;
  * Decides whether Electron can start. The checks run from cheapest to most expensive, so that Electron is not
  * downloaded on a machine that cannot run it.
  */
-async function decide(given: StartArguments): Promise<Decision> {
+async function decide(given: StartArguments, installed = findElectron(root)): Promise<Decision> {
   const noDisplay = checkDisplay(localSystemInfo);
   if (noDisplay) return noDisplay;
-  const installed = findElectron(root);
   if (installed && !installed.found) return installed;
   if (!given.noSandbox) {
     const noSandbox = await checkSandbox(localSystemInfo, installed?.executable);
     if (noSandbox) return noSandbox;
   }
-  const binary = installed ?? (await downloadElectron(root, say));
-  if (!binary.found) return binary;
-  return (await checkElectronBinary(localSystemInfo, binary.executable)) ?? binary;
+  if (installed) return (await checkElectronBinary(localSystemInfo, installed.executable)) ?? installed;
+  // Some checks of the sandbox need the binary, so all checks run again after the download.
+  return decide(given, await downloadElectron(root, say));
 }
 
 /** True once this process has been asked to stop. The browser fallback is then skipped. */

@@ -5,6 +5,7 @@
 import { spawn } from 'node:child_process';
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import path from 'node:path';
+import { quoteForShell } from '../../runtime/command-text.ts';
 
 /**
  * The reason why Electron cannot start, and how to fix it. Both are sentence fragments for an error message.
@@ -97,7 +98,7 @@ function setuidRoot(file: string): boolean {
 
 /**
  * Checks that Chromium's sandbox can start. It needs a non-root user, and either user namespaces or a setuid
- * helper.
+ * helper. Without `executable`, the checks that depend on Electron's binary are left out.
  */
 export async function checkSandbox(
   machine: SystemInfoProvider,
@@ -116,6 +117,8 @@ export async function checkSandbox(
   const setting = FORBIDS_NAMESPACES.find(
     ({ file, value }) => machine.readFile(`/proc/sys/${file}`)?.trim() === value,
   );
+  if (!setting && machine.readFile(APPARMOR_RESTRICTION)?.trim() === '1')
+    return executable === undefined ? undefined : checkAppArmorProfile(machine, executable);
   if (tried === undefined && setting === undefined) return undefined;
   const allow = setting === undefined ? '' : `enable them ("sudo sysctl ${setting.allowed}"), or `;
   return {
@@ -124,14 +127,32 @@ export async function checkSandbox(
   };
 }
 
+/** Since 23.10, Ubuntu grants user namespaces only to programs that have an AppArmor profile. */
+const APPARMOR_RESTRICTION = '/proc/sys/kernel/apparmor_restrict_unprivileged_userns';
+
+async function checkAppArmorProfile(
+  machine: SystemInfoProvider,
+  executable: string,
+): Promise<StartupProblem | undefined> {
+  const profile = await evaluate(machine, executable, "fs.readFileSync('/proc/self/attr/current', 'utf8')");
+  if (profile?.output.trim() !== 'unconfined') return undefined;
+  return {
+    reason: "Ubuntu allows Chromium's sandbox only for programs with an AppArmor profile",
+    remedy: `add a profile for this one program with "sudo sh resources/packaging/allow-sandbox.sh ${quoteForShell(executable)}"`,
+  };
+}
+
+/** Makes Electron print the value of a JavaScript expression, without opening a window. */
+function evaluate(
+  machine: SystemInfoProvider,
+  executable: string,
+  expression: string,
+): ReturnType<SystemInfoProvider['run']> {
+  return machine.run(executable, ['-p', expression], { ...machine.environment, ELECTRON_RUN_AS_NODE: '1' });
+}
+
 /** The kernel settings that disable user namespaces. Any one of them is enough. */
 const FORBIDS_NAMESPACES = [
-  // Ubuntu 23.10 and later.
-  {
-    file: 'kernel/apparmor_restrict_unprivileged_userns',
-    value: '1',
-    allowed: 'kernel.apparmor_restrict_unprivileged_userns=0',
-  },
   { file: 'kernel/unprivileged_userns_clone', value: '0', allowed: 'kernel.unprivileged_userns_clone=1' },
   { file: 'user/max_user_namespaces', value: '0', allowed: 'user.max_user_namespaces=10000' },
 ] as const;
@@ -171,8 +192,7 @@ export async function checkElectronBinary(
   machine: SystemInfoProvider,
   executable: string,
 ): Promise<StartupProblem | undefined> {
-  const asNode = { ...machine.environment, ELECTRON_RUN_AS_NODE: '1' };
-  const tried = await machine.run(executable, ['-p', 'process.versions.electron'], asNode);
+  const tried = await evaluate(machine, executable, 'process.versions.electron');
   if (tried?.code === 0) return undefined;
   if (machine.platform === 'linux') {
     const linked = await machine.run('ldd', [executable]);

@@ -18,7 +18,8 @@ export function packLinuxApp(
     copyFileSync(path.join(root, 'LICENSE'), path.join(folder, 'LICENSE'));
     copyFileSync(path.join(packaging, 'quorum-lab.sh'), path.join(folder, 'quorum-lab'));
     chmodSync(path.join(folder, 'quorum-lab'), 0o755);
-    copyFileSync(path.join(packaging, 'apparmor'), path.join(folder, 'resources/apparmor'));
+    for (const name of ['apparmor', 'allow-sandbox.sh'])
+      copyFileSync(path.join(packaging, name), path.join(folder, 'resources', name));
   };
   const form = {
     platform: 'linux',

@@ -20,7 +20,7 @@ export function resolveUserProgram(command: string, args: readonly string[] = []
       'invalid-setup',
       `The program ${command} is neither in this folder nor on the PATH.`,
     );
-  if (!isFile(file))
+  if (!isFile(file) && !isExecutable(file))
     throw new RequestRejectedError(
       'invalid-setup',
       existsSync(file) ? `${file} is a folder, not a program.` : `The program ${file} does not exist.`,

@@ -67,7 +67,6 @@ describe('the check whether Electron can start', () => {
   });
 
   it.each([
-    ['kernel/apparmor_restrict_unprivileged_userns', '1', 'kernel.apparmor_restrict_unprivileged_userns=0'],
     ['kernel/unprivileged_userns_clone', '0', 'kernel.unprivileged_userns_clone=1'],
     ['user/max_user_namespaces', '0', 'user.max_user_namespaces=10000'],
   ])('names the setting that forbids namespaces: %s', async (file, value, remedy) => {
@@ -78,6 +77,22 @@ describe('the check whether Electron can start', () => {
     expect(obstacle?.remedy).toBe(
       `enable them ("sudo sysctl ${remedy}"), or run "npm start -- --no-sandbox"`,
     );
+  });
+
+  it('advises a profile for the one binary on Ubuntu, until it has one', async () => {
+    const ubuntu = (profile) =>
+      machine({
+        files: { '/proc/sys/kernel/apparmor_restrict_unprivileged_userns': '1\n' },
+        programs: {
+          unshare: { code: 1, output: '' },
+          '/my lab/electron': { code: 0, output: `${profile}\n\n` },
+        },
+      });
+    expect(await checkSandbox(ubuntu('unconfined'), undefined)).toBeUndefined();
+    expect((await checkSandbox(ubuntu('unconfined'), '/my lab/electron'))?.remedy).toContain(
+      "allow-sandbox.sh '/my lab/electron'",
+    );
+    expect(await checkSandbox(ubuntu('quorum-lab-1 (unconfined)'), '/my lab/electron')).toBeUndefined();
   });
 
   it('names no setting if none forbids namespaces, as in a container', async () => {

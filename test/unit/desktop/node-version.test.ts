@@ -1,3 +1,4 @@
+import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
@@ -11,6 +12,16 @@ it('requires the same Node version in the command, the package and the manual', 
   const [, major = '', minor = ''] = /NODE_MIN = \[(\d+), (\d+)\]/.exec(read('src-main/cli/main.ts')) ?? [];
   const { engines } = JSON.parse(read('package.json')) as { engines: { node: string } };
   expect(engines.node).toBe(`>=${major}.${minor}`);
-  for (const page of ['README.md', '.github/CONTRIBUTING.md'])
+  for (const page of ['README.md', 'resources/docs/limits.md'])
     expect(read(page), page).toContain(`Node ${major}.${minor} or newer`);
+});
+
+it('stops every script with one sentence on a Node that cannot run TypeScript, as 22.14 cannot', () => {
+  const { format: _format, ...scripts } = JSON.parse(read('package.json')).scripts;
+  const env = { ...process.env, NODE_OPTIONS: '--no-experimental-strip-types' };
+  for (const script of Object.values(scripts))
+    expect(spawnSync(script, { shell: true, cwd: root, env, encoding: 'utf8' }), script).toMatchObject({
+      status: 2,
+      stderr: expect.stringMatching(/^A checkout .+ 22\.18 or newer.+ install Node\.js 24.+\n$/),
+    });
 });
