@@ -8,7 +8,7 @@ export * from './limits.ts';
 export type * from './replay-page.ts';
 export * from './stage-types.ts';
 export * from './tour.ts';
-export type * from '../trace/model/state/live-snapshot.ts';
+export * from '../trace/model/state/live-snapshot.ts';
 export type * from '../trace/model/protocols/ballot-progress.ts';
 export type * from '../trace/model/protocols/ballots.ts';
 export type * from '../trace/model/queries/run-metrics.ts';

@@ -36,8 +36,8 @@ import type { PlantedBug } from '../../node/planted-bugs.ts';
 import type { RunHeader, TraceLimits } from '../../trace/trace-messages.ts';
 import { getTraceFilePath } from './run-folder.ts';
 import { resolveZones } from '../../scenarios/language/zones.ts';
+import { SnapshotRate } from './live-snapshot-interval.ts';
 
-const SNAPSHOTS_PER_SECOND = 30;
 /**
  * How many times per second the recorder sends the cluster's state when the UI is not showing the run and
  * only a scenario or command is waiting for that state.
@@ -91,6 +91,7 @@ export class LiveRun {
   readonly #cluster: RunningCluster;
   readonly #live: AwaitableClusterState<LiveSnapshot>;
   readonly #watchers: Set<(snapshot: LiveSnapshot) => void>;
+  readonly #rate = new SnapshotRate();
   readonly #aborted = new AbortController();
   /** Aborted when a rule violation freezes the cluster, so that the scenario performs no further steps. */
   readonly #frozen: AbortSignal;
@@ -216,11 +217,16 @@ export class LiveRun {
 
   /** Calls `onSnapshot` with the latest snapshot and each new one. Returns a function that unsubscribes. */
   watch(onSnapshot: (snapshot: LiveSnapshot) => void): () => void {
-    this.#watchers.add(onSnapshot);
+    const watcher = (snapshot: LiveSnapshot): void => {
+      onSnapshot(snapshot);
+      this.#rate.take(snapshot);
+      this.#adjustWatch();
+    };
+    this.#watchers.add(watcher);
     this.#adjustWatch();
     if (this.latest) onSnapshot(this.latest);
     return () => {
-      this.#watchers.delete(onSnapshot);
+      this.#watchers.delete(watcher);
       this.#adjustWatch();
     };
   }
@@ -312,7 +318,8 @@ export class LiveRun {
 
   #adjustWatch(): void {
     const waits = this.#scenario !== undefined || this.#commandsInFlight > 0;
-    const hz = this.#watchers.size > 0 ? SNAPSHOTS_PER_SECOND : waits ? SNAPSHOTS_PER_SECOND_UNWATCHED : 0;
+    if (waits) this.#rate.expectChanges();
+    const hz = this.#watchers.size > 0 ? this.#rate.perSecond : waits ? SNAPSHOTS_PER_SECOND_UNWATCHED : 0;
     if (hz === this.#hz) return;
     this.#hz = hz;
     this.#cluster.watch(hz);

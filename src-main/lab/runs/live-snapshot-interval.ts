@@ -3,12 +3,40 @@
  * happening, because a redraw costs the same CPU and GPU time no matter how little has changed.
  */
 import { getMessageTypeInfo } from '../../trace/model/protocols/protocols.ts';
-import type { LiveSnapshot } from '../../trace/model/state/live-snapshot.ts';
+import { isUnderHeavyLoad, type LiveSnapshot } from '../../trace/model/state/live-snapshot.ts';
 
 /** The interval between UI updates while clients are active and only counters change. */
 const SERVING_MS = 100;
 /** The interval between UI updates while the cluster is idle and only the clock advances. */
 const IDLE_MS = 250;
+
+/** How long after a command or a notable event more changes are expected. */
+const EVENTFUL_MS = 3_000;
+const SNAPSHOTS_PER_SECOND_MAX = 30;
+
+/**
+ * Chooses how often the recorder sends snapshots of a run that the UI shows. Each one costs a transaction in the
+ * trace, so a steady cluster sends no more than the UI displays.
+ */
+export class SnapshotRate {
+  #latest: LiveSnapshot | undefined;
+  #eventfulUntilMs = 0;
+
+  take(snapshot: LiveSnapshot): void {
+    if (!this.#latest || getLiveSnapshotIntervalMs(this.#latest, snapshot) === 0) this.expectChanges();
+    this.#latest = snapshot;
+  }
+
+  expectChanges(): void {
+    this.#eventfulUntilMs = performance.now() + EVENTFUL_MS;
+  }
+
+  get perSecond(): number {
+    if (!this.#latest || performance.now() < this.#eventfulUntilMs) return SNAPSHOTS_PER_SECOND_MAX;
+    const { state } = this.#latest;
+    return 1000 / (state.clients > 0 && !isUnderHeavyLoad(state) ? SERVING_MS : IDLE_MS);
+  }
+}
 
 /** Returns the minimum delay between sending two snapshots of the cluster's state to the UI. */
 export function getLiveSnapshotIntervalMs(before: LiveSnapshot, after: LiveSnapshot): number {

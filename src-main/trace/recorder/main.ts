@@ -85,8 +85,9 @@ class Recorder {
   watch(hz: number): void {
     this.#hz = Math.min(30, Math.max(0, hz));
     this.#snapshotOut = false;
-    this.#pace = this.#hz > 0 ? LIVE_VIEW_POLLING_POLICY : BACKGROUND_POLLING_POLICY;
-    if (this.#pace === BACKGROUND_POLLING_POLICY || this.#closing) return;
+    const isOften = this.#hz > 1000 / BACKGROUND_POLLING_POLICY.busyMs;
+    this.#pace = isOften ? LIVE_VIEW_POLLING_POLICY : BACKGROUND_POLLING_POLICY;
+    if (this.#hz === 0 || this.#closing) return;
     clearTimeout(this.#timer);
     this.#round();
   }

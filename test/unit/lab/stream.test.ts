@@ -1,6 +1,9 @@
 /** Tests the rate at which a window receives snapshots of the lab's state. */
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { getLiveSnapshotIntervalMs } from '../../../src-main/lab/runs/live-snapshot-interval.ts';
+import {
+  getLiveSnapshotIntervalMs,
+  SnapshotRate,
+} from '../../../src-main/lab/runs/live-snapshot-interval.ts';
 import { SnapshotStream, type SnapshotThrottleFunction } from '../../../src-main/lab/stream.ts';
 import type { LiveSnapshot } from '../../../src-main/trace/model/state/live-snapshot.ts';
 
@@ -48,12 +51,12 @@ interface Shown {
   readonly faults?: readonly string[];
 }
 
-function snapshot({ event = 'lab/1/1', invoked = [0, 0], faults = [] }: Shown): LiveSnapshot {
+function snapshot({ event = 'lab/1/1', invoked = [0, 0], faults = [], ...load }: Shown): LiveSnapshot {
   return {
     notable: [{ id: event }],
     traffic: { messages: [], operations: [] },
     checks: null,
-    state: { faults: faults.map((type) => ({ type })) },
+    state: { ...load, faults: faults.map((type) => ({ type })) },
     operations: invoked.map((count) => ({ invoked: count, acknowledged: count })),
   } as unknown as LiveSnapshot;
 }
@@ -69,5 +72,31 @@ describe('the snapshot interval of a live run', () => {
   it('is zero after a notable event, and while the user steps through messages', () => {
     expect(getLiveSnapshotIntervalMs(calm, snapshot({ event: 'n1/1/7' }))).toBe(0);
     expect(getLiveSnapshotIntervalMs(calm, snapshot({ faults: ['clock-freeze'] }))).toBe(0);
+  });
+});
+
+describe('the rate at which the recorder sends snapshots', () => {
+  function settle(shown) {
+    const rate = new SnapshotRate();
+    rate.take(snapshot(shown));
+    vi.advanceTimersByTime(5_000);
+    rate.take(snapshot(shown));
+    return rate;
+  }
+
+  it.each([
+    [{}, 4],
+    [{ clients: 1, perSecond: 50 }, 10],
+    [{ clients: 8 }, 4],
+    [{ faults: ['clock-freeze'] }, 30],
+  ])('settles for %j at %i per second', (shown, perSecond) => {
+    expect(settle(shown).perSecond).toBe(perSecond);
+  });
+
+  it('rises after a notable event or a command', () => {
+    const [elected, commanded] = [settle({}), settle({})];
+    elected.take(snapshot({ event: 'n1/1/7' }));
+    commanded.expectChanges();
+    expect([elected.perSecond, commanded.perSecond]).toEqual([30, 30]);
   });
 });

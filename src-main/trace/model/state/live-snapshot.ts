@@ -93,3 +93,10 @@ export interface RecorderStatusSnapshot extends Omit<LiveSnapshot, 'checks'> {
   /** The number of findings in the trace. */
   findings: number;
 }
+
+const HEAVY_LOAD_PER_SECOND = 200;
+
+/** True if the workload is so heavy that the cluster needs the CPU time more than the UI does. */
+export function isUnderHeavyLoad({ clients, perSecond = Infinity }: ClusterState): boolean {
+  return clients > 0 && perSecond > HEAVY_LOAD_PER_SECOND;
+}

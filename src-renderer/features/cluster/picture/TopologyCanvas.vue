@@ -1,12 +1,14 @@
 <script setup lang="ts">
 import { useDocumentVisibility } from '@vueuse/core';
 import { computed, onMounted, onUnmounted, useTemplateRef, watch } from 'vue';
+import { isUnderHeavyLoad } from '../../../../src-main/api/index.ts';
 import { getDesynchronizedCanvasContext } from '../../../components/surface.ts';
 import { useAppearanceStore } from '../../../stores/appearance.ts';
 import { useCursorStore } from '../../../stores/cursor.ts';
 import { useThrottledClusterStateStore } from '../../../stores/displayed.ts';
 import { useRunStore } from '../../../stores/run.ts';
 import { formatPartitionGroups } from '../../faults/partitions.ts';
+import { findChangedArea, type TopologyPicture } from '../topology/changed-area.ts';
 import { formatOperationLabel, hasOneServingNode, locateClient } from '../topology/draw-client.ts';
 import {
   drawTopology,
@@ -33,16 +35,18 @@ const visibility = useDocumentVisibility();
 const canvas = useTemplateRef('canvas');
 const recorded = useRecordedTraffic();
 
-/** The least time between frames. Under heavy load, the cluster needs the CPU time more than the picture does. */
+/** The least time between frames. */
 const FRAME_MS_MIN = { normal: 34, underLoad: 66 };
-const HEAVY_LOAD_PER_SECOND = 200;
-const frameMs = computed(() => {
-  const { clients = 0, perSecond = Infinity } = (run.live ? run.snapshot?.state : null) ?? {};
-  return clients > 0 && perSecond > HEAVY_LOAD_PER_SECOND ? FRAME_MS_MIN.underLoad : FRAME_MS_MIN.normal;
-});
+const frameMs = computed(() =>
+  run.live && run.snapshot && isUnderHeavyLoad(run.snapshot.state)
+    ? FRAME_MS_MIN.underLoad
+    : FRAME_MS_MIN.normal,
+);
 
 let live = new LiveAnimator();
 let clientNode: string | undefined;
+/** What the canvas shows. Undefined if all of it must be repainted. */
+let shown: TopologyPicture | undefined;
 let isScheduled = false;
 let timer: ReturnType<typeof setTimeout> | undefined;
 /** The earliest time of the next frame. */
@@ -53,6 +57,11 @@ function requestDraw(): void {
   if (isScheduled || visibility.value !== 'visible') return;
   isScheduled = true;
   timer = setTimeout(() => requestAnimationFrame(onFrame), dueMs - performance.now());
+}
+
+function repaintAll(): void {
+  shown = undefined;
+  requestDraw();
 }
 
 function onFrame(): void {
@@ -97,10 +106,23 @@ function draw(element: HTMLCanvasElement, nowMs: number): void {
   if (!context || scene.size.width === 0) return;
   const scale = window.devicePixelRatio;
   const [width, height] = [Math.round(scene.size.width * scale), Math.round(scene.size.height * scale)];
-  if (element.width !== width || element.height !== height) Object.assign(element, { width, height });
-  context.setTransform(scale, 0, 0, scale, 0, 0);
+  if (element.width !== width || element.height !== height) {
+    Object.assign(element, { width, height });
+    shown = undefined;
+  }
   const frame = getFrame(nowMs);
+  const picture = { scene, frame, tokens: appearance.tokens, focus };
+  const { left, top, right, bottom } = findChangedArea(shown, picture);
+  shown = picture;
+  // Clip to whole device pixels, because a partly cleared pixel would leave a seam.
+  const [x, y] = [Math.floor(left * scale), Math.floor(top * scale)];
+  context.save();
+  context.beginPath();
+  context.rect(x, y, Math.ceil(right * scale) - x, Math.ceil(bottom * scale) - y);
+  context.clip();
+  context.scale(scale, scale);
   drawTopology(context, scene, frame, appearance.tokens, focus);
+  context.restore();
 
   // Expose what was drawn as data attributes, because tests cannot inspect a canvas.
   const operation = frame.client?.operation;
@@ -139,7 +161,7 @@ watch(
     if (live.isBusy(performance.now())) requestDraw();
   },
 );
-onMounted(() => void document.fonts.ready.then(requestDraw));
+onMounted(() => void document.fonts.ready.then(repaintAll));
 onUnmounted(() => clearTimeout(timer));
 </script>
 
@@ -149,5 +171,6 @@ onUnmounted(() => clearTimeout(timer));
     data-testid="topology"
     class="pointer-events-none absolute inset-0 h-full w-full"
     aria-hidden="true"
+    @contextrestored="repaintAll"
   ></canvas>
 </template>

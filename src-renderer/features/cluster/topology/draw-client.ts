@@ -71,7 +71,7 @@ export function formatOperationLabel(
 }
 
 /** Reserves a place for the client on the outer side of its node. Returns null if there is no room. */
-function placeClient(
+export function placeClient(
   { nodes, layout, size }: TopologyScene,
   node: NodeState,
   rem: number,

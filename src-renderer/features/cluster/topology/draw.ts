@@ -5,7 +5,7 @@ import { drawClient, type ClientFrame } from './draw-client.ts';
 import { drawHeldMessages, drawLinkLabels, drawLinks } from './draw-links.ts';
 import { computePartitionRegions, drawPartitionRegions } from './draw-partition.ts';
 import { LabelPlacer } from './label-placer.ts';
-import { getPointAlong } from './layout.ts';
+import { getPointAlong, type Point } from './layout.ts';
 import { formatMessageLabel, isElectionMessage, isReply, type MessageInFlight } from './message-animation.ts';
 import { isLinkAlive, type LinkFocus, type TopologyScene } from './scene.ts';
 import { drawCross, drawDot, writeBeside } from './shapes.ts';
@@ -44,10 +44,7 @@ export function drawTopology(
   const placer = new LabelPlacer(layout, size);
   drawLinks(context, scene, focus, tokens);
   if (client) drawClient(context, scene, client, tokens, placer);
-  const dots = flights.flatMap((flight) => {
-    const link = scene.links.find(({ from, to }) => from === flight.from && to === flight.to);
-    return link ? { flight, at: getPointAlong(link.line, flight.progress) } : [];
-  });
+  const dots = locateFlights(scene, flights);
   for (const { flight, at } of dots) {
     const radius = (isHeartbeatRow(flight.row) || isReply(flight.row) ? 0.29 : 0.375) * tokens.rem;
     if (flight.lost) drawCross(context, at, tokens);
@@ -60,6 +57,16 @@ export function drawTopology(
     else if (isLabelled && dots.length <= LABELS_MAX)
       writeBeside(context, formatMessageLabel(flight.row), at, tokens, placer);
   }
+}
+
+export function locateFlights(
+  scene: TopologyScene,
+  flights: readonly MessageInFlight[],
+): { flight: MessageInFlight; at: Point }[] {
+  return flights.flatMap((flight) => {
+    const link = scene.links.find(({ from, to }) => from === flight.from && to === flight.to);
+    return link ? { flight, at: getPointAlong(link.line, flight.progress) } : [];
+  });
 }
 
 /**

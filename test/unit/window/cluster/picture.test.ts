@@ -4,6 +4,7 @@ import { FULL_COVERAGE, RAFT_VOCABULARY } from '../../../../src-main/api/index.t
 import type { ActiveFault, MessageRow, NodeState, OperationRow } from '../../../../src-main/api/index.ts';
 import { drawSvgImage } from '../../../../src-main/explain/drawing/svg-image.ts';
 import { createDesignTokens } from '../../../../src-main/explain/drawing/tokens.ts';
+import { findChangedArea } from '../../../../src-renderer/features/cluster/topology/changed-area.ts';
 import {
   formatOperationLabel,
   locateClient,
@@ -291,4 +292,65 @@ it('Home’s picture loops through failovers, in which no timer of a follower ru
       if (timer) expect(state.atNs - timer.sinceNs).toBeLessThan(timer.timeoutNs);
   }
   expect(leaders).toEqual(['n1', '', 'n3', '', 'n5']);
+});
+
+describe('the repainted area', () => {
+  const nodes = [node('n1', { role: 'leader' }), node('n2'), node('n3')];
+  const still = {
+    scene: sceneOf(nodes),
+    tokens: TOKENS,
+    focus: { chosen: [], hovered: [], threatened: [], rates: null },
+  };
+  const pictureOf = (traffic, isLabelled = false) => ({
+    ...still,
+    frame: {
+      flights: traffic.flights,
+      isLabelled,
+      client: locateClient(nodes, traffic.operation, 'n1', true),
+    },
+  });
+  const messages = [
+    message('a', 'n1>n2', 'AppendEntries', 1, { entries: 1 }),
+    message('b', 'n3>n1', 'RequestVote', 700),
+  ];
+  const plan = planTraffic({ messages, operations: [WRITE] }, 1);
+  const WHOLE = { left: 0, top: 0, right: ROOM.width, bottom: ROOM.height };
+  /** Returns the calls that draw a picture, as JSON. */
+  function recordCalls({ scene, frame, tokens, focus }) {
+    const calls = new Set();
+    const record =
+      (_, name) =>
+      (...args) => {
+        calls.add(JSON.stringify([name, ...args]));
+        return { width: 50 };
+      };
+    drawTopology(new Proxy({}, { get: record }), scene, frame, tokens, focus);
+    return calls;
+  }
+
+  it('contains everything that differs between two frames, and is usually small', () => {
+    let smallAreas = 0;
+    for (let step = 0; step < 60; step++) {
+      const [before, after] = [step, step + 1].map((one) =>
+        pictureOf(getAnimatedTraffic(plan, one * 34 * MS)),
+      );
+      const { left, top, right, bottom } = findChangedArea(before, after);
+      if (right - left === ROOM.width) continue;
+      smallAreas++;
+      for (const call of recordCalls(before).symmetricDifference(recordCalls(after))) {
+        const [name, x, y, radius] = JSON.parse(call);
+        expect(name).toBe('arc');
+        expect(Math.min(x - left, right - x, y - top, bottom - y)).toBeGreaterThan(radius + 1);
+      }
+    }
+    expect(smallAreas).toBeGreaterThan(50);
+  });
+
+  it('is the whole picture if labels move, or the cluster, the theme or the selection changes', () => {
+    const traffic = getAnimatedTraffic(plan, 500 * MS);
+    const picture = pictureOf(traffic);
+    expect(findChangedArea(pictureOf(traffic, true), picture)).toEqual(WHOLE);
+    for (const [name, value] of Object.entries(still))
+      expect(findChangedArea(picture, { ...picture, [name]: { ...value } })).toEqual(WHOLE);
+  });
 });
