@@ -16,6 +16,7 @@ import { diagnoseElectron } from './doctor-in-checkout.ts';
 import { print, printJson } from './output.ts';
 import { getAbilities } from '../trace/model/coverage/abilities.ts';
 import type { DiagnosticResult } from './diagnostic-result.ts';
+import { VERDICT_LABELS } from './verdict-colours.ts';
 
 /**
  * The minimum major version of Node.js. A source checkout runs TypeScript directly, which needs version 24,
@@ -30,7 +31,7 @@ export async function checkMachine(flags: { json?: boolean }): Promise<number> {
   const findings = await examine();
   const ok = findings.every((finding) => finding.ok || finding.weight === 'optional');
   if (flags.json) printJson({ ok, findings });
-  else for (const finding of findings) print(line(finding));
+  else for (const finding of findings) print(line(finding), VERDICT_LABELS);
   return ok ? 0 : 1;
 }
 

@@ -23,7 +23,7 @@ import { isTraceName } from '../formats/model/exchange-formats.ts';
 import { readDeclaredFormat } from '../text/file-formats.ts';
 import { formatTimestamp } from '../text/time-format.ts';
 import type { TraceQueryFunction } from '../trace/model/queries/query-function.ts';
-import { print, printJson, printProgress, UsageError } from './output.ts';
+import { print, printJson, printProgress, UsageError, printWarning } from './output.ts';
 import { withTraceReader } from './traces/trace-file.ts';
 import { MISSING_EVENTS_NOTE } from '../trace/model/missing-events.ts';
 
@@ -65,14 +65,14 @@ export async function gradeFiles(
         else if ('isMissingEvents' in found) ungraded.push(found);
         else traces.push(found);
       } else if (file === one) throw new UsageError(found);
-      else printProgress(found);
+      else printWarning(found);
     }
-  for (const { file } of ungraded) printProgress(`${file} was not graded. ${MISSING_EVENTS_NOTE}`);
+  for (const { file } of ungraded) printWarning(`${file} was not graded. ${MISSING_EVENTS_NOTE}`);
   const students = withTraces(
     submitted.map(({ student }) => student),
     traces,
   );
-  for (const sentence of findSubmissionWarnings(students)) printProgress(sentence);
+  for (const sentence of findSubmissionWarnings(students)) printWarning(sentence);
   const results = students.flatMap(({ seat, name, attempts }) =>
     attempts.map((attempt) => ({ seat, name, ...attempt })),
   );

@@ -17,12 +17,15 @@ import {
 import { runAndRecordAttempt } from '../exercises/recorded-attempt.ts';
 import { verifyExercise, type ExerciseVerification } from '../exercises/verify-exercise.ts';
 import { generateRandomSeed } from '../scenarios/header.ts';
-import { ENGINES, type ScenarioEngine } from '../scenarios/evaluate-scenario.ts';
+import type { ScenarioEngine } from '../scenarios/evaluate-scenario.ts';
 import { gradeFiles, formatGrade, type GradeOutputOptions } from './exercise-grades.ts';
 import { onInterrupt } from './interruptible.ts';
-import { print, printJson, printProgress, UsageError, parseIntegerFlag } from './output.ts';
+import { print, printJson, printProgress, UsageError, parseIntegerFlag, printError } from './output.ts';
 import { chooseRunLocation } from '../lab/runs/run-location.ts';
 import { formatTextTable } from './table.ts';
+import { suggestName } from '../text/nearest-name.ts';
+import { parseEngineFlag } from './run/option-flag.ts';
+import { VERDICT_LABELS } from './verdict-colours.ts';
 
 interface EngineFlags {
   engine: string;
@@ -62,12 +65,6 @@ function openOne(name: string): Exercise {
 
 /** The number of seeds to try on real processes for an exercise that cannot be simulated. */
 const SEEDS_ON_PROCESSES = 3;
-
-function engineOf({ engine: asked }: Pick<EngineFlags, 'engine'>): ScenarioEngine {
-  const engine = ENGINES.find((known) => known === asked);
-  if (engine === undefined) throw new UsageError(`Unknown engine "${asked}". Use ${ENGINES.join(' or ')}.`);
-  return engine;
-}
 
 export async function listExercises({ pack, json }: { pack?: string; json?: true }): Promise<void> {
   const course = pack === undefined ? loadBuiltInCourse() : readCourse(pack);
@@ -111,7 +108,10 @@ function partOf(exercise: Exercise, wanted: string, engine: ScenarioEngine): Att
   const part = parts.find(({ name }) => name === wanted);
   if (part !== undefined) return part;
   throw new UsageError(
-    `--play "${wanted}" is not valid for this exercise. Valid values: "${parts.map(({ name }) => name).join('", "')}".`,
+    `--play "${wanted}" is not valid for this exercise. Valid values: "${parts.map(({ name }) => name).join('", "')}".${suggestName(
+      wanted,
+      parts.map(({ name }) => name),
+    )}`,
   );
 }
 
@@ -128,7 +128,7 @@ function withAnswers(exercise: Exercise, part: AttemptScript, given: string | un
 
 export async function runExercise(name: string, flags: RunFlags): Promise<number> {
   const exercise = openOne(name);
-  const engine = engineOf(flags);
+  const engine = parseEngineFlag(flags.engine);
   const part = withAnswers(exercise, partOf(exercise, flags.play, engine), flags.answer);
   const seed =
     flags.seed === undefined ? generateRandomSeed() : parseIntegerFlag('--seed', flags.seed, 0, 2 ** 48);
@@ -138,10 +138,10 @@ export async function runExercise(name: string, flags: RunFlags): Promise<number
     const trace = flags.trace === undefined ? {} : { trace: flags.trace };
     const place = (runId: string) => chooseRunLocation(trace, runId, engine);
     const played = await runAndRecordAttempt(exercise, part, { engine, seed, place, signal: ended.signal });
-    if (played.failure !== null) printProgress(played.failure);
+    if (played.failure !== null) printError(played.failure);
     if (flags.json) printJson(played);
     else {
-      print(formatGrade(exercise.title, played));
+      print(formatGrade(exercise.title, played), VERDICT_LABELS);
       printProgress(`Trace: ${played.trace}`);
     }
     return played.solved ? 0 : 1;
@@ -154,7 +154,7 @@ export async function checkExercises(name: string, flags: EngineFlags): Promise<
   const { exercises } = name === 'all' ? loadBuiltInCourse() : open(name);
   const count = parseIntegerFlag('--seeds', flags.seeds, 1, 10_000);
   const seeds = Array.from({ length: count }, (_, at) => at + 1);
-  const engine = engineOf(flags);
+  const engine = parseEngineFlag(flags.engine);
   const proofs: ExerciseVerification[] = [];
   const skipped: { id: string; reason: string }[] = [];
   for (const exercise of exercises) {

@@ -1,11 +1,13 @@
 /** The layout of the help, and of the parser's errors. */
 import path from 'node:path';
-import { Help } from 'commander';
+import { Help, InvalidArgumentError } from 'commander';
 import { formatCliCommand } from '../runtime/command-text.ts';
 import { getResourceFolder } from '../runtime/resources.ts';
 import { applyStyle, supportsColour } from './colour.ts';
 import type { LabCommand } from './definitions/lab-command.ts';
 import { printError } from './output.ts';
+import { suggestOrList } from '../text/nearest-name.ts';
+import { HELP_SUMMARY } from './definitions/constants.ts';
 
 const styleTitle = (title: string): string => applyStyle('bold', title);
 const styleName = (name: string): string => applyStyle('cyan', name);
@@ -27,7 +29,16 @@ export function configureHelp(command: LabCommand): void {
       commandDescription: () => command.description() || `${command.summary()}.`,
       formatHelp: (_, help) => Help.prototype.formatHelp.call(help, command, help) + formatFooter(command),
     });
-  if (command.commands.length > 0) command.helpCommand('help [command]', 'Print the help for a command');
+  for (const option of command.options) {
+    const choices = option.argChoices;
+    if (choices !== undefined) option.argParser((given) => parseChoice(given, choices));
+  }
+  if (command.commands.length > 0) command.helpCommand('help [command]', HELP_SUMMARY);
+}
+
+function parseChoice(given: string, choices: readonly string[]): string {
+  if (choices.includes(given)) return given;
+  throw new InvalidArgumentError(suggestOrList(given, choices, 'choices'));
 }
 
 function formatFooter({ exampleLines, commands, manualPage = 'command-line.md' }: LabCommand): string {

@@ -4,9 +4,8 @@ import { ChildProcessReaper } from '../processes/reaper.ts';
 import type { ImportExportProgress } from '../exchange/exchange-messages.ts';
 import { ExchangeError } from '../formats/files/output-file.ts';
 import { onInterrupt } from './interruptible.ts';
-import { printProgress, UsageError } from './output.ts';
-
-const REPORT_MS = 1_000;
+import { UsageError, clearStatus, showStatus } from './output.ts';
+import { formatWholePercent } from '../text/amounts.ts';
 
 export async function runHelperProcess<T>(
   begin: (reaper: ChildProcessReaper) => ImportExportTask<T>,
@@ -20,20 +19,17 @@ export async function runHelperProcess<T>(
   } catch (error) {
     throw error instanceof ExchangeError ? new UsageError(error.message, { cause: error }) : error;
   } finally {
+    clearStatus();
     stopListening();
     reaper.close();
   }
 }
 
-/** Returns a listener that prints progress to standard error once per second, but not during the first second of work. */
-export function createProgressPrinter(): (at: ImportExportProgress) => void {
-  let reportedMs: number | undefined;
-  return ({ phase, done, total }) => {
-    // The first report marks the start of the work. Starting the process can take a second too.
-    reportedMs ??= performance.now();
-    if (performance.now() - reportedMs < REPORT_MS) return;
-    reportedMs = performance.now();
-    const share = total === 0 ? 0 : Math.floor((done / total) * 100);
-    printProgress(`${phase} ${share}%`);
-  };
+export function showTaskProgress({ phase, done, total }: ImportExportProgress): void {
+  showStatus(`${phase} ${formatWholePercent(total === 0 ? 0 : done / total)}`);
+}
+
+/** With `--out -`, the helper process writes to standard output itself, and would write into the status line. */
+export function showProgressUnlessPrinting(out: string | null): typeof showTaskProgress {
+  return out === '-' ? () => undefined : showTaskProgress;
 }

@@ -1,7 +1,7 @@
 /** Graceful shutdown on Ctrl+C, and progress reporting for long commands. */
 import type { ExperimentProgress } from '../experiments/trials/run-experiment.ts';
 import { formatEstimatedDuration } from '../text/time-format.ts';
-import { printProgress } from './output.ts';
+import { printProgress, printNotice } from './output.ts';
 
 /**
  * Signals within this interval count as one. A single Ctrl+C can arrive twice: from the terminal, which
@@ -20,7 +20,7 @@ export function onInterrupt(end: () => void): () => void {
       if (performance.now() - askedMs > SAME_MS) process.exit(130);
       return;
     }
-    printProgress('Stopping gracefully. Press Ctrl+C again to stop immediately.');
+    printNotice('Stopping gracefully. Press Ctrl+C again to stop immediately.');
     end();
     askedMs = performance.now();
   };

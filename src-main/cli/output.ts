@@ -1,6 +1,7 @@
 /** Output helpers for all commands. Results go to standard output, and progress goes to standard error. */
-import { explainCommaInNumber } from '../text/limit-errors.ts';
+import { explainCommaInNumber } from '../text/amounts.ts';
 import { highlight, isInteractive, supportsColour, type Highlights } from './colour.ts';
+import { suggestName } from '../text/nearest-name.ts';
 
 /**
  * An error in the usage or input, which results in exit code 2. The message says what is wrong, where, and
@@ -120,6 +121,9 @@ export function parseChoiceFlag<const Word extends string>(
   given: string,
 ): Word {
   const word = words.find((known) => known === given);
-  if (word === undefined) throw new UsageError(`${flag} must be one of ${words.join(', ')}, not "${given}".`);
+  if (word === undefined)
+    throw new UsageError(
+      `${flag} must be one of ${words.join(', ')}, not "${given}".${suggestName(given, words)}`,
+    );
   return word;
 }

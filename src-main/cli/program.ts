@@ -8,6 +8,12 @@ import { configureHelp, expandHelpCommand } from './help.ts';
 export async function main(args: string[]): Promise<number> {
   let code = 0;
   const program = createProgram();
+  // The completion scripts call this. Its words are an unfinished command line, which the parser would reject.
+  if (args[0] === '__complete') {
+    const { printCompletion } = await import('./completion/complete.ts');
+    await printCompletion(program, args.slice(1));
+    return 0;
+  }
   for (const command of program.flatten()) {
     configureHelp(command);
     if (command.loadAction !== undefined)

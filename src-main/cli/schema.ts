@@ -2,10 +2,11 @@
  * `quorum-lab schema KIND`: prints the JSON Schema that editors use to complete and validate that kind of
  * file.
  */
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import path from 'node:path';
-import { getResourceFolder } from '../runtime/resources.ts';
+import { getResourceFolder, listResourceNames } from '../runtime/resources.ts';
 import { UsageError } from './output.ts';
+import { suggestOrList } from '../text/nearest-name.ts';
 
 const ENDING = '.schema.json';
 
@@ -15,9 +16,7 @@ export function printSchema(kind: string): void {
 
 function schemaOf(kind: string): string {
   const folder = path.join(getResourceFolder(), 'schemas');
-  const kinds = readdirSync(folder).flatMap((file) =>
-    file.endsWith(ENDING) ? [file.slice(0, -ENDING.length)] : [],
-  );
+  const kinds = listResourceNames('schemas', ENDING);
   if (kinds.includes(kind)) return readFileSync(path.join(folder, `${kind}${ENDING}`), 'utf8');
-  throw new UsageError(`Unknown schema "${kind}". Available schemas: ${kinds.sort().join(', ')}.`);
+  throw new UsageError(`Unknown schema "${kind}". ${suggestOrList(kind, kinds, 'schemas')}`);
 }

@@ -1,6 +1,14 @@
 /** `quorum-lab serve`: serves the UI to a browser on this machine. */
 import { startBrowserHost } from '../browser/server.ts';
-import { print, printJson, printProgress, UsageError, parseIntegerFlag } from './output.ts';
+import {
+  print,
+  printJson,
+  printProgress,
+  UsageError,
+  parseIntegerFlag,
+  printError,
+  printWarning,
+} from './output.ts';
 import { readProgramFlags, type ProgramFlags } from './programs/program-flags.ts';
 
 interface ServeFlags extends ProgramFlags {
@@ -8,6 +16,8 @@ interface ServeFlags extends ProgramFlags {
   finding?: boolean;
   json?: boolean;
 }
+
+const PRINTERS = { info: printProgress, warn: printWarning, error: printError };
 
 export async function serve(words: string[], flags: ServeFlags): Promise<number> {
   const port = parseIntegerFlag('--port', flags.port, 0, 65_535);
@@ -26,7 +36,7 @@ export async function serve(words: string[], flags: ServeFlags): Promise<number>
     open,
     atFinding,
     program,
-    log: (level, text) => printProgress(`${level}: ${text}`),
+    log: (level, text) => PRINTERS[level](text),
   }).catch((error: Error) => {
     throw new UsageError(error.message, { cause: error });
   });

@@ -27,7 +27,7 @@ export function joinCells(cells: readonly string[]): string {
 
 function alignColumn([heading = '', ...body]: readonly string[]): string[] {
   const values = body.filter((cell) => !NO_VALUE.test(cell));
-  const isNumeric = values.length > 0 && values.every((cell) => QUANTITY.test(cell));
+  const isNumeric = values.every((cell) => QUANTITY.test(cell));
   const cells = [
     heading,
     ...(isNumeric && values.every((cell) => PLAIN_NUMBER.test(cell)) ? padFractions(body) : body),

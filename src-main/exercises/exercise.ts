@@ -13,6 +13,7 @@ import { getSystem } from '../systems/systems.ts';
 import { expandScriptSteps, buildRawExerciseScenario, getExerciseSystem } from './exercise-scenario.ts';
 import { EXERCISE_ACTIONS, EXERCISE_PANEL_ACTIONS } from './checkpoints.ts';
 import { exerciseFields, type ExerciseFields, type Exercise } from './exercise-fields.ts';
+import { suggestOrList } from '../text/nearest-name.ts';
 
 /** The schema of an exercise file. The exercise's id is not a field; it comes from the file name. */
 export const exerciseSchema = exerciseFields.superRefine((exercise, context) => {
@@ -185,6 +186,10 @@ export function loadBuiltInExercise(name: string): Exercise {
   const found = all.find((one) => one.id === name);
   if (found !== undefined) return found;
   throw new FileError(
-    `Unknown exercise "${name}". Available exercises: ${all.map((one) => one.id).join(', ')}.`,
+    `Unknown exercise "${name}". ${suggestOrList(
+      name,
+      all.map((one) => one.id),
+      'exercises',
+    )}`,
   );
 }

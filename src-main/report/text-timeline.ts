@@ -2,6 +2,7 @@
 import { formatRunTime } from '../explain/drawing/ruler.ts';
 import type { LanePicture, Span } from '../explain/summary-layout/lane-picture.ts';
 import type { LaneSegment, TraceInfo } from '../api/index.ts';
+import { measureColumns, padToColumns } from '../text/measure-columns.ts';
 
 const COLUMNS = 64;
 /** From the least to the most important. A column that covers several states shows the most important one. */
@@ -58,11 +59,11 @@ export function renderTextTimeline(picture: LanePicture, info: TraceInfo): strin
       ),
     ]),
   ];
-  const width = Math.max(0, ...rows.map(([name]) => name.length));
+  const width = Math.max(0, ...rows.map(([name]) => measureColumns(name)));
   const start = formatRunTime(info, fromNs);
   return [
     `${''.padEnd(width + 1)}${start}${formatRunTime(info, toNs).padStart(COLUMNS + 2 - start.length)}`,
-    ...rows.map(([name, row]) => `${name.padEnd(width)} |${row}|`),
+    ...rows.map(([name, row]) => `${padToColumns(name, width)} |${row}|`),
   ].join('\n');
 }
 

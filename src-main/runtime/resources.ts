@@ -1,5 +1,5 @@
 /** Locates the bundled files (`resources/`), both in a checkout and in a packaged app. */
-import { existsSync } from 'node:fs';
+import { existsSync, readdirSync } from 'node:fs';
 import path from 'node:path';
 
 let found: string | undefined;
@@ -16,4 +16,12 @@ export function getResourceFolder(): string {
     }
   }
   return found;
+}
+
+/** Returns the sorted names of the bundled files in a folder, without their ending. */
+export function listResourceNames(folder: string, ending: string = '.yaml'): string[] {
+  return readdirSync(path.join(getResourceFolder(), folder))
+    .filter((file) => file.endsWith(ending))
+    .map((file) => file.slice(0, -ending.length))
+    .sort();
 }

@@ -4,7 +4,7 @@ import { isMember } from '../consensus/members.ts';
 import type { ProcessMemory } from '../cluster/memory-log.ts';
 import type { BallotOutcomeCounts } from '../trace/model/protocols/ballots.ts';
 import type { FaultId, Nanoseconds } from '../trace/model/events.ts';
-import { formatShortSize } from '../text/amounts.ts';
+import { formatShortSize, formatExactNumber } from '../text/amounts.ts';
 import type { ElectionRow, FaultRow, LeaderlessPeriodRow } from '../trace/model/queries/rows.ts';
 import { formatMeasurement, formatPercent } from '../text/amounts.ts';
 import { pluralizePlain } from '../text/words.ts';
@@ -134,7 +134,7 @@ function checkUnavailableShare(
 }
 
 function checkRecovery(withinMs: number, groups: GroupsResult | undefined): ExpectationResult {
-  const text = `every range recovers within ${withinMs} ms`;
+  const text = `every range recovers within ${formatExactNumber(withinMs)} ms`;
   if (groups === undefined) return { text, ...NO_RANGES };
   const { lastRecoveryMs: ms, unrecovered, affected } = groups;
   if (ms === null)
@@ -151,7 +151,7 @@ function checkWritesKept({ lost, underReplicated }: WriteLosses): ExpectationRes
 }
 
 function checkNewLeader(withinMs: number, elections: readonly ElectionRow[]): ExpectationResult {
-  const text = `a new leader within ${withinMs} ms of losing the old one`;
+  const text = `a new leader within ${formatExactNumber(withinMs)} ms of losing the old one`;
   const replacements = elections.flatMap((election) =>
     election.lostNs === null ? [] : [(election.electedNs - election.lostNs) / 1e6],
   );

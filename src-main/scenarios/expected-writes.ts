@@ -4,6 +4,7 @@
  */
 import type { Expectation } from './language/expectation.ts';
 import type { ExpectationResult } from './performing/expectation-result.ts';
+import { formatExactNumber } from '../text/amounts.ts';
 
 /** The default grace period for operations that are still in flight when writes are expected to stop. */
 export const IN_FLIGHT_GRACE_PERIOD_MS = 500;
@@ -33,7 +34,7 @@ export function parseWriteAvailabilityExpectation({
   if (given === undefined) return undefined;
   const { for: forMs, during } = given;
   const interval = (preposition: string): string =>
-    during === undefined ? `${preposition} ${forMs} ms` : `during ${during}`;
+    during === undefined ? `${preposition} ${formatExactNumber(forMs ?? 0)} ms` : `during ${during}`;
   const mustStop = writesStop !== undefined;
   const atLeast = numberOr(writesGoOn?.['atLeast'], 1);
   const text = mustStop

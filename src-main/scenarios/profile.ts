@@ -8,6 +8,7 @@ import { optionsSchema, type OptionOverrides } from './options-schema.ts';
 import { getResourceFolder } from '../runtime/resources.ts';
 import { FileError } from './text-file.ts';
 import { readYamlFile } from './yaml-file.ts';
+import { suggestOrList } from '../text/nearest-name.ts';
 
 const sourced = z.strictObject({ source: z.string().min(1), options: optionsSchema });
 
@@ -144,5 +145,5 @@ export function readProfile(name: string, protocol?: ProtocolId): ResolvedProfil
       ...convertOptionsToProtocol(profile.options, profile.protocol, taken),
     };
   }
-  throw new FileError(`Unknown profile "${name}". Available profiles: ${listProfileNames().join(', ')}.`);
+  throw new FileError(`Unknown profile "${name}". ${suggestOrList(name, listProfileNames(), 'profiles')}`);
 }

@@ -44,6 +44,8 @@ import { getResourceFolder } from '../runtime/resources.ts';
 import { FileError, readText } from './text-file.ts';
 import { readStoredYaml, readYaml, readYamlFile, type ParsedYaml } from './yaml-file.ts';
 import { validateZones, zonesSchema } from './language/zones.ts';
+import { suggestName } from '../text/nearest-name.ts';
+import { formatCliCommand } from '../runtime/command-text.ts';
 
 const protocolIds = Object.keys(PROTOCOLS) as [ProtocolId, ...ProtocolId[]];
 /** The default of `engines`. It is compared by identity, to tell it from a list that the file gives. */
@@ -351,6 +353,10 @@ type ScenarioFolder = (typeof SUBFOLDERS)[number] | '';
 /** The folders whose scenarios can be run by name. A stage needs the user's program. */
 export const RUNNABLE_FOLDERS: readonly ScenarioFolder[] = ['', INCIDENT_PREFIX, 'bugs/'];
 
+export function listScenarioNames(): string[] {
+  return RUNNABLE_FOLDERS.flatMap(namesIn);
+}
+
 function namesIn(within: ScenarioFolder): string[] {
   if (within === INCIDENT_PREFIX)
     return listIncidentEntries().flatMap(({ name, fixedName }) => [name, fixedName]);
@@ -398,5 +404,7 @@ export function loadBuiltInScenario(given: string, protocol?: string): BuiltInSc
   const found =
     names.find((one) => one === own) ?? names.find((one) => withoutNumber(one) === withoutNumber(name));
   if (found !== undefined) return loadShipped(found);
-  throw new FileError(`Unknown scenario "${given}". Available scenarios: ${names.join(', ')}.`);
+  throw new FileError(
+    `Unknown scenario "${given}".${suggestName(name, listScenarioNames())} "${formatCliCommand('scenarios')}" lists the built-in scenarios.`,
+  );
 }

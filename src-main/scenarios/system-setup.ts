@@ -9,12 +9,17 @@ import { RequestRejectedError } from '../trace/model/commands/rejected-error.ts'
 import type { RunSystem } from '../trace/model/coverage/run-system.ts';
 import { readProfile } from './profile.ts';
 import { FileError } from './text-file.ts';
+import { suggestOrList } from '../text/nearest-name.ts';
 
 /** Returns a system by id, by default the lab's own nodes. Throws {@link FileError} if the id is unknown. */
 export function readSystem(id: string | undefined): System {
   if (id === undefined || SYSTEMS.some((one) => one.id === id)) return getSystem(id);
   throw new FileError(
-    `Unknown system "${id}". Available systems: ${SYSTEMS.map((one) => one.id).join(', ')}.`,
+    `Unknown system "${id}". ${suggestOrList(
+      id ?? '',
+      SYSTEMS.map((one) => one.id),
+      'systems',
+    )}`,
   );
 }
 

@@ -1,7 +1,7 @@
 /** Implements the `writeLatency` expectation. */
 import type { WriteTimes } from '../checks/disks/audit-messages.ts';
 import { getQuantileRank } from '../runtime/quantile.ts';
-import { formatMeasurement } from '../text/amounts.ts';
+import { formatMeasurement, formatExactNumber } from '../text/amounts.ts';
 import { pluralizePlain } from '../text/words.ts';
 import type { Expectation } from './language/expectation.ts';
 import type { ExpectationResult } from './performing/expectation-result.ts';
@@ -29,8 +29,8 @@ export function checkWriteLatency(
     const rank = getQuantileRank(percent / 100, all.length) - 1;
     const [low = 0, high = Infinity] = [shortest[rank], longest[rank]];
     const limits = [
-      ...(atLeast === undefined ? [] : [`at least ${atLeast} ms`]),
-      ...(atMost === undefined ? [] : [`at most ${atMost} ms`]),
+      ...(atLeast === undefined ? [] : [`at least ${formatExactNumber(atLeast)} ms`]),
+      ...(atMost === undefined ? [] : [`at most ${formatExactNumber(atMost)} ms`]),
     ];
     return {
       text: `${name} ${limits.join(' and ')}`,

@@ -1,9 +1,10 @@
 /** Parses a YAML file and validates it against a schema. Errors include the line and column. */
 import { isAlias, isMap, isScalar, LineCounter, parseDocument, visit, type Node } from 'yaml';
 import type { z } from 'zod';
-import { describeViolatedSchemaLimit, explainCommaInNumber } from '../text/limit-errors.ts';
+import { describeViolatedSchemaLimit } from '../text/limit-errors.ts';
 import { FileError, readText } from './text-file.ts';
 import { preserveSourceText } from './preserve-source-text.ts';
+import { explainCommaInNumber } from '../text/amounts.ts';
 
 const BYTES_MAX = 1024 * 1024;
 

@@ -30,6 +30,11 @@ export function formatInteger(value: number): string {
   return String(Math.round(value)).replace(/\B(?=(\d{3})+(?!\d))/g, ',');
 }
 
+/** Separates the thousands of a number without rounding it: `10,000`, `1,500.25`. */
+export function formatExactNumber(value: number): string {
+  return String(value).replace(/\d+/, (whole) => formatInteger(Number(whole)));
+}
+
 /** Formats a fraction as a percentage: `3.1%`. */
 export function formatPercent(share: number, decimals = 1): string {
   return `${(share * 100).toFixed(decimals)}%`;
@@ -62,4 +67,11 @@ export function formatMeasurement(value: number): string {
 export function formatEstimate(value: number): string {
   const rounded = Number(value.toPrecision(2));
   return rounded >= 10 ? formatInteger(rounded) : String(rounded);
+}
+
+/** Returns a clause that says what is wrong with a number such as `1,000` or `2,5ms`, or undefined for other text. */
+export function explainCommaInNumber(text: string): string | undefined {
+  return /^\d+(,\d+)+ ?[a-zµμ%]*$/.test(text)
+    ? `"${text}" has a comma; write thousands without a separator (1000), and fractions with a point (0.5)`
+    : undefined;
 }

@@ -33,10 +33,3 @@ export function createRangeErrorOptions(what: string): { error: (issue: z.core.$
     },
   };
 }
-
-/** Returns a clause that says what is wrong with a number such as `1,000` or `2,5ms`, or undefined for other text. */
-export function explainCommaInNumber(text: string): string | undefined {
-  return /^\d+(,\d+)+ ?[a-zµμ%]*$/.test(text)
-    ? `"${text}" has a comma; write thousands without a separator (1000), and fractions with a point (0.5)`
-    : undefined;
-}

@@ -100,7 +100,7 @@ describe('quorum-lab run reports the file, line and problem of an invalid scenar
   it('for a missing file, a folder and an unknown scenario name', async () => {
     await refuses(['run', 'missing.yaml'], /missing\.yaml: file not found/);
     await refuses(['run', '.'], /is a folder, not a file/);
-    await refuses(['run', 'nonsense'], /Unknown scenario "nonsense"\. Available scenarios: .*leader-crash/);
+    await refuses(['run', 'nonsense'], /Unknown scenario "nonsense"\. ".* scenarios" lists/);
   });
 });
 
@@ -129,7 +129,7 @@ describe('quorum-lab run names an invalid flag and starts nothing', () => {
     [
       'an unsafe option',
       ['--option', 'reads=lease'],
-      /^--option: reads is set to lease, but checkQuorum is off.*Turn checkQuorum on/,
+      /^error: --option: reads is set to lease, but checkQuorum is off.*Turn checkQuorum on/,
     ],
     ['an unknown bug', ['--bug', 'gremlin'], /--bug gremlin: unknown bug\. Available bugs: commit-old/],
     ['an empty string as the disk folder', ['--keep-disks', ''], /--keep-disks is empty/],

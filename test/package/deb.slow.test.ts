@@ -68,6 +68,12 @@ describe('the Debian package', () => {
     expect(readFileSync(path.join(installed, 'usr/share/mime/packages/quorum-lab.xml'), 'utf8')).toContain(
       '<glob pattern="*.qlab" />',
     );
+    for (const script of [
+      'bash-completion/completions/quorum-lab',
+      'zsh/vendor-completions/_quorum-lab',
+      'fish/vendor_completions.d/quorum-lab.fish',
+    ])
+      expect(readFileSync(path.join(installed, 'usr/share', script), 'utf8')).toContain('__complete');
     for (const icon of ['16x16/apps/quorum-lab.png', 'scalable/apps/quorum-lab.svg'])
       expect(existsSync(path.join(installed, 'usr/share/icons/hicolor', icon)), icon).toBe(true);
     // In KiB, about 25% above the size with Electron 33.

@@ -1,7 +1,6 @@
 /** Defines the commands that read logs and traces. */
 import { Option } from 'commander';
-import { REPORT_FORMATS } from '../../formats/model/report-formats.ts';
-import { HISTORY_FORMATS, TIME_FLAG_FORMS, WHAT_IF_TRIALS } from './constants.ts';
+import { HISTORY_FORMATS, TIME_FLAG_FORMS, WHAT_IF_TRIALS, REPORT_FORMATS } from './constants.ts';
 import type { LabCommand } from './lab-command.ts';
 import {
   addInputOptions,

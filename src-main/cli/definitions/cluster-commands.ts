@@ -2,7 +2,13 @@
 import { formatList } from '../../text/words.ts';
 import { PROTOCOL_IDS } from './constants.ts';
 import type { LabCommand } from './lab-command.ts';
-import { addProgramFlags, addProgramOptions, addProtocolOptionFlag, SYSTEM_HELP } from './shared-flags.ts';
+import {
+  addProgramFlags,
+  addProgramOptions,
+  addProtocolOptionFlag,
+  SYSTEM_HELP,
+  TRACE_HELP,
+} from './shared-flags.ts';
 
 export function addClusterCommands(program: LabCommand): void {
   program.commandsGroup('Run clusters:');
@@ -17,7 +23,7 @@ function addRunCommand(program: LabCommand): void {
   const command = addProtocolOptionFlag(program.command('run'), 'override an option of the protocol')
     .summary('Run a scenario and check its expectations')
     .description('Run a scenario and report whether its expectations were met.')
-    .argument('[scenario]', 'a scenario file, or a built-in scenario name')
+    .argument('[scenario]', 'a scenario file, or a built-in scenario name; - for standard input')
     .option(
       '--engine <engine>',
       'run on real processes (process) or in virtual time (simulation) (default: process, or simulation for many groups)',
@@ -97,7 +103,7 @@ function addForkCommand(program: LabCommand): void {
   addProtocolOptionFlag(program.command('fork'), 'change a timer or option from the fork point on')
     .summary('Continue a recorded run with other faults or timers')
     .description('Continue a recorded run from a point in time with different faults, timers or seed.')
-    .argument('<trace>', 'the trace of the run')
+    .argument('<trace>', TRACE_HELP)
     .requiredOption(
       '--at <duration>',
       'the time at which to fork, measured from the start of the run, such as 12.4s',
@@ -133,7 +139,7 @@ function addSimulateCommand(program: LabCommand): void {
     .option('--bug <id>', 'plant this bug and stop at the first schedule that exposes it')
     .option('--workers <n>', 'number of threads that run schedules (default: one per core)')
     .option('--out <folder>', 'write the traces of violations to this folder (default: the data folder)')
-    .option('--replay <file>', 'run only the schedule in this file')
+    .option('--replay <file>', 'run only the schedule in this file; - for standard input')
     .json()
     .examples('simulate --schedules 200', 'simulate --nodes 5 --option preVote=true')
     .manual('simulation')

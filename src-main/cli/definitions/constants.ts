@@ -6,11 +6,36 @@ export const AUTO_MODEL = 'auto';
 export const TIME_FLAG_FORMS = 'since the start, such as 2.5s, or in UTC, such as 05:46:19';
 
 export const LANGUAGES = ['python', 'javascript'] as const;
+export const BENCHMARKS = ['throughput', 'trace', 'faults', 'split-votes'];
+export const SHELLS = ['bash', 'zsh', 'fish'] as const;
+export const HELP_SUMMARY = 'Print the help for a command';
 export const QUERY_ROWS_MAX = 1_000_000;
 
 // The modules that own the following values are too slow to load for the help. A test compares each with its source.
 export const PROTOCOL_IDS = ['raft', 'paxos', 'basic-paxos'];
 export const SERVER_SYSTEM_IDS = ['etcd', 'consul', 'nomad'];
+export const EXPORT_FORMATS = [
+  'qlab',
+  'ndjson',
+  'etcd-ndjson',
+  'perfetto',
+  'shiviz',
+  'csv',
+  'jepsen',
+  'jepsen-log',
+];
+export const IMPORT_FORMATS = [
+  'ndjson',
+  'etcd-ndjson',
+  'ccf-ndjson',
+  'maelstrom',
+  'jepsen',
+  'jepsen-edn',
+  'jepsen-json',
+  'etcd-operations',
+  'server-logs',
+];
+export const REPORT_FORMATS = ['html', 'markdown', 'replay'];
 export const HISTORY_FORMATS = ['jepsen', 'edn', 'json', 'porcupine-kv', 'etcd-operations'];
 export const MODEL_NAMES = [
   'register',

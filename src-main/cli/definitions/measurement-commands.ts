@@ -1,7 +1,7 @@
 /** Defines the commands that measure many runs. */
 import { PLAN_SYSTEMS } from '../../experiments/model/plan-request.ts';
 import { formatList } from '../../text/words.ts';
-import { PLAN_TRIALS, PROTOCOL_IDS } from './constants.ts';
+import { PLAN_TRIALS, PROTOCOL_IDS, BENCHMARKS } from './constants.ts';
 import type { LabCommand } from './lab-command.ts';
 import { collect, SYSTEM_HELP } from './shared-flags.ts';
 
@@ -99,7 +99,7 @@ function addPlanCommand(program: LabCommand): void {
     .option('--clients-in <zone>', "the clients' zone (default: the leader's zone)")
     .option(
       '--fsync <duration-or-file>',
-      "the fsync time, or a saved scrape of etcd's /metrics; repeat it for each disk (default: 2ms)",
+      "the fsync time, or a saved scrape of etcd's /metrics (- for standard input); repeat it for each disk (default: 2ms)",
       collect,
     )
     .option('--fsyncs-per-second <rate>', 'the fsyncs per second on the leader (default: 50)')
@@ -132,7 +132,7 @@ function addBenchCommand(program: LabCommand): void {
         '  split-votes  whether the simulated split-vote rate matches its formula',
       ].join('\n'),
     )
-    .argument('<name>', 'the benchmark to run: throughput, trace, faults or split-votes')
+    .argument('<name>', `the benchmark to run: ${formatList(BENCHMARKS, 'or')}`)
     .option('--nodes <n>', 'throughput: number of nodes in the cluster', '3')
     .option(
       '--clients <list>',

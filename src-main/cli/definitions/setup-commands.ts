@@ -1,10 +1,14 @@
 /** Defines the commands that set up and maintain an installation. */
 import type { LabCommand } from './lab-command.ts';
+import { SHELLS } from './constants.ts';
+import { formatList } from '../../text/words.ts';
+import { formatCliCommand } from '../../runtime/command-text.ts';
 
 export function addSetupCommands(program: LabCommand): void {
   program.commandsGroup('Set up:');
   addDoctorCommand(program);
   addSchemaCommand(program);
+  addCompletionCommand(program);
 }
 
 function addDoctorCommand(program: LabCommand): void {
@@ -27,4 +31,21 @@ function addSchemaCommand(program: LabCommand): void {
     .examples('schema scenario')
     .skipsRecovery()
     .loads(async () => (await import('../schema.ts')).printSchema);
+}
+
+function addCompletionCommand(program: LabCommand): void {
+  program
+    .command('completion')
+    .summary('Print the script for Tab completion in bash, zsh or fish')
+    .description(
+      [
+        'Print the script for Tab completion. To load it:\n',
+        `  bash, zsh  eval "$(${formatCliCommand('completion SHELL')})"`,
+        `  fish       ${formatCliCommand('completion fish')} | source`,
+      ].join('\n'),
+    )
+    .argument('<shell>', formatList(SHELLS, 'or'))
+    .examples('completion zsh')
+    .skipsRecovery()
+    .loads(async () => (await import('../completion/print-script.ts')).printScript);
 }

@@ -1,12 +1,11 @@
 /** The flags and help texts that several commands share. */
 import { Option } from 'commander';
-import { IMPORT_FORMATS } from '../../formats/model/exchange-formats.ts';
 import { formatList } from '../../text/words.ts';
-import { AUTO_MODEL, MODEL_NAMES, SERVER_SYSTEM_IDS } from './constants.ts';
+import { AUTO_MODEL, MODEL_NAMES, SERVER_SYSTEM_IDS, IMPORT_FORMATS } from './constants.ts';
 import type { LabCommand } from './lab-command.ts';
 
 export const SYSTEM_HELP = `the software to run: lab for the lab's own nodes, or an installed ${formatList(SERVER_SYSTEM_IDS, 'or')}`;
-export const TRACE_HELP = 'a trace file';
+export const TRACE_HELP = 'a trace file; - for standard input';
 
 /** Collects the values of a flag that may be repeated. */
 export function collect(value: string, earlier: readonly string[] = []): string[] {

@@ -1,8 +1,7 @@
 /** Defines `trace` and its subcommands. */
 import { Option } from 'commander';
-import { EXPORT_FORMATS } from '../../formats/model/exchange-formats.ts';
 import { SQL_LIMITS } from '../../trace/model/queries/sql.ts';
-import { QUERY_ROWS_MAX, TIME_FLAG_FORMS } from './constants.ts';
+import { QUERY_ROWS_MAX, TIME_FLAG_FORMS, EXPORT_FORMATS } from './constants.ts';
 import type { LabCommand } from './lab-command.ts';
 import { addInputOptions, TRACE_HELP } from './shared-flags.ts';
 

@@ -15,13 +15,15 @@ import {
 } from '../../bench/throughput.ts';
 import { benchmarkTrace, type TraceBenchResult } from '../../bench/traces.ts';
 import { formatPercent } from '../../text/amounts.ts';
-import { pluralizePlain } from '../../text/words.ts';
+import { pluralizePlain, formatList } from '../../text/words.ts';
 import { getProtocolName } from '../../trace/model/protocols/protocols.ts';
 import { openDataRoot } from '../../lab/files/data-root.ts';
 import { onInterrupt } from '../interruptible.ts';
 import { parseProtocolFlag } from '../run/option-flag.ts';
-import { print, printJson, printProgress, UsageError, parseIntegerFlag } from '../output.ts';
+import { print, printJson, printProgress, UsageError, parseIntegerFlag, printWarning } from '../output.ts';
 import { formatTextTable } from '../table.ts';
+import { BENCHMARKS } from '../definitions/constants.ts';
+import { suggestName } from '../../text/nearest-name.ts';
 
 interface BenchFlags {
   nodes: string;
@@ -50,7 +52,9 @@ export async function bench(name: string, flags: BenchFlags): Promise<number> {
   if (name === 'faults') return runFaultBench(flags);
   if (name === 'split-votes') return runSplitVoteBench(flags);
   if (name !== 'throughput')
-    throw new UsageError(`Unknown benchmark "${name}". Use throughput, trace, faults or split-votes.`);
+    throw new UsageError(
+      `Unknown benchmark "${name}". Use ${formatList(BENCHMARKS, 'or')}.${suggestName(name, BENCHMARKS)}`,
+    );
   const nodes = parseIntegerFlag('--nodes', flags.nodes, NODES_MIN, NODES_MAX);
   const seconds = parseIntegerFlag('--seconds', flags.seconds, 1, SECONDS_MAX);
   const clients = flags.clients
@@ -62,7 +66,7 @@ export async function bench(name: string, flags: BenchFlags): Promise<number> {
   const protocol = parseProtocolFlag(flags.protocol);
   // `readProfile` throws with the list of valid profiles if the name is unknown.
   const leftOut = describeIgnoredOptions(readProfile(profile, protocol));
-  if (leftOut !== undefined) printProgress(leftOut);
+  if (leftOut !== undefined) printWarning(leftOut);
   const { folder, remove } = makeFolder();
   const ended = new AbortController();
   const stopListening = onInterrupt(() =>

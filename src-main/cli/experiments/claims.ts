@@ -15,7 +15,7 @@ import {
   runClaimExperiments,
 } from '../../experiments/claims/run-claims.ts';
 import { CLAIMS_SOURCE_NOTICE } from '../../experiments/model/claim.ts';
-import { ENGINES, type ScenarioEngine } from '../../scenarios/evaluate-scenario.ts';
+import type { ScenarioEngine } from '../../scenarios/evaluate-scenario.ts';
 import type { ClaimMetric, ClaimReport, RealSystemReport } from '../../experiments/model/claim.ts';
 import { ResultsFileError } from '../../experiments/trials/results-file.ts';
 import { openDataRoot } from '../../lab/files/data-root.ts';
@@ -24,7 +24,9 @@ import { formatUnansweredShare } from '../../experiments/model/caveats.ts';
 import { formatConfidenceInterval } from '../../experiments/model/results.ts';
 import { formatMachineNoise } from './format-experiment.ts';
 import { runInterruptibly, createProgressReporter } from '../interruptible.ts';
-import { print, printJson, printProgress, UsageError, parseIntegerFlag } from '../output.ts';
+import { print, printJson, UsageError, parseIntegerFlag, printNotice } from '../output.ts';
+import { suggestOrList } from '../../text/nearest-name.ts';
+import { parseEngineFlag } from '../run/option-flag.ts';
 
 interface ClaimsFlags {
   engine?: string;
@@ -44,7 +46,7 @@ interface ClaimsFlags {
  * confirmed.
  */
 export async function runClaimsCommand(flags: ClaimsFlags): Promise<number> {
-  const engine = readEngineFlag(flags);
+  const engine = flags.engine === undefined ? undefined : parseEngineFlag(flags.engine);
   const chosen = selectClaims(flags);
   const claims = await applySystemFlag(
     engine === undefined ? chosen : applyEngineOverride(chosen, engine),
@@ -62,7 +64,7 @@ export async function runClaimsCommand(flags: ClaimsFlags): Promise<number> {
     throw error instanceof ResultsFileError ? new UsageError(error.message, { cause: error }) : error;
   });
   if (reports.length < claims.length) {
-    printProgress(`Interrupted. The results so far are in ${folder}. Run the same command again to resume.`);
+    printNotice(`Interrupted. The results so far are in ${folder}. Run the same command again to resume.`);
     return 1;
   }
   if (flags.json) printJson({ claims: reports, results: folder });
@@ -88,12 +90,6 @@ async function applySystemFlag(
   return planRealSystems(about, engine);
 }
 
-function readEngineFlag({ engine: name }: ClaimsFlags): ScenarioEngine | undefined {
-  const engine = ENGINES.find((known) => known === name);
-  if (name === undefined || engine !== undefined) return engine;
-  throw new UsageError(`Unknown engine "${name}". Use ${ENGINES.join(' or ')}.`);
-}
-
 function selectClaims({ trials, quantiles, against, without, only = [] }: ClaimsFlags): ClaimFile[] {
   if ([trials, quantiles, against].some((flag) => flag !== undefined))
     throw new UsageError(
@@ -110,7 +106,7 @@ function selectClaims({ trials, quantiles, against, without, only = [] }: Claims
   });
   const unknown = asked.find((id) => !ids.includes(id));
   if (unknown !== undefined)
-    throw new UsageError(`Unknown claim "${unknown}". Available claims: ${ids.join(', ')}.`);
+    throw new UsageError(`Unknown claim "${unknown}". ${suggestOrList(unknown, ids, 'claims')}`);
   return asked.length === 0 ? all : all.filter(({ claim }) => asked.includes(claim.id));
 }
 

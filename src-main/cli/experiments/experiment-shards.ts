@@ -6,7 +6,7 @@ import type { Experiment } from '../../experiments/trials/experiment.ts';
 import { getResultsFilePath } from '../../experiments/trials/results-location.ts';
 import { formatShard, SHARDS_MAX, type Shard } from '../../experiments/trials/shard.ts';
 import type { ExperimentFlags } from './experiment-flags.ts';
-import { parseChoiceFlag, parseIntegerFlag, print, printJson, printProgress, UsageError } from '../output.ts';
+import { parseChoiceFlag, parseIntegerFlag, print, printJson, UsageError, printNotice } from '../output.ts';
 import { openDataRootOrFileError } from '../../lab/runs/run-location.ts';
 
 type FlagName = keyof ExperimentFlags;
@@ -51,11 +51,11 @@ export function reportMissingShards(
   isJson: boolean,
 ): boolean {
   const { count } = shards[0].shard;
-  for (const folder of empty) printProgress(`There are no results in ${folder}.`);
+  for (const folder of empty) printNotice(`There are no results in ${folder}.`);
   if (missing.length === 0 && incomplete.length === 0) return false;
-  for (const index of missing) printProgress(`Missing: ${formatShard({ index, count })}`);
-  for (const { shard, folder } of incomplete) printProgress(`Incomplete: ${formatShard(shard)} in ${folder}`);
-  printProgress('Nothing was merged. Run or resume these shards, then merge again.');
+  for (const index of missing) printNotice(`Missing: ${formatShard({ index, count })}`);
+  for (const { shard, folder } of incomplete) printNotice(`Incomplete: ${formatShard(shard)} in ${folder}`);
+  printNotice('Nothing was merged. Run or resume these shards, then merge again.');
   if (isJson) printJson({ shards: count, missing, incomplete: incomplete.map(({ shard }) => shard.index) });
   return true;
 }

@@ -5,7 +5,6 @@ import path from 'node:path';
 import { describeEnvironment } from '../../scenarios/header.ts';
 import { readSystem } from '../../scenarios/system-setup.ts';
 import { getAppVersion } from '../../runtime/version.ts';
-import { ENGINES } from '../../scenarios/evaluate-scenario.ts';
 import {
   ELECTION_TIMEOUT_LIMITS_MS,
   TRIALS_MAX,
@@ -49,9 +48,11 @@ import {
 import { FIGURE_FLAGS, parseFigureFlags, type FigureRequest, writeFigure } from './experiment-figure.ts';
 import { formatExperimentOutcome, type ExperimentOutcome } from './format-experiment.ts';
 import { runInterruptibly, createProgressReporter } from '../interruptible.ts';
-import { print, printJson, printProgress, UsageError, parseIntegerFlag } from '../output.ts';
+import { print, printJson, UsageError, parseIntegerFlag, printNotice, printWarning } from '../output.ts';
 import { openDataRootOrFileError } from '../../lab/runs/run-location.ts';
 import type { ExperimentFlags } from './experiment-flags.ts';
+import { suggestName } from '../../text/nearest-name.ts';
+import { parseEngineFlag } from '../run/option-flag.ts';
 
 export async function runExperimentCommand(
   name: string,
@@ -95,9 +96,9 @@ async function experiment(name: string, flags: ExperimentFlags): Promise<number>
     flags.out === undefined
       ? chooseResultsFolder(path.join(openDataRootOrFileError().experiments, title), asked)
       : { folder: path.resolve(flags.out), leftBehind: undefined };
-  for (const note of notes) printProgress(note);
+  for (const note of notes) printNotice(note);
   if (leftBehind !== undefined)
-    printProgress(
+    printWarning(
       `Starting a new run. The interrupted experiment cannot be resumed, because ${leftBehind.change}. Its results remain in ${leftBehind.folder}.`,
     );
   const results = ResultsFile.open(getResultsFilePath(folder), asked, {
@@ -155,7 +156,7 @@ function readThreads({ workers }: ExperimentFlags): number {
 }
 
 function reportInterruption({ file }: ResultsFile): number {
-  printProgress(`Interrupted. The results so far are in ${file}. Run the same command again to resume.`);
+  printNotice(`Interrupted. The results so far are in ${file}. Run the same command again to resume.`);
   return 1;
 }
 
@@ -208,8 +209,7 @@ function rangesIn(list: string): ElectionTimeoutRange[] {
 function withFlags(written: Experiment, flags: ExperimentFlags): Experiment {
   const { engine: name, system, without, trials, quantiles, only } = flags;
   const read = system === undefined ? written : switchExperimentSystem(written, system);
-  const engine = name === undefined ? read.engine : ENGINES.find((known) => known === name);
-  if (engine === undefined) throw new UsageError(`Unknown engine "${name}". Use ${ENGINES.join(' or ')}.`);
+  const engine = name === undefined ? read.engine : parseEngineFlag(name);
   const asked = {
     ...pointsWith(switchExperimentEngine(read, engine), '--only', only),
     ...(without === undefined ? {} : { measures: omitMeasures(read.measures, without.split(',')) }),
@@ -239,7 +239,7 @@ function omitMeasures([first = '', ...others]: readonly string[], omitted: reado
   const wrong = omitted.find((id) => !others.includes(id));
   if (wrong === undefined) return [first, ...others.filter((id) => !omitted.includes(id))];
   throw new UsageError(
-    `--without "${wrong}": only the measures after the first can be left out. This experiment has ${[first, ...others].join(', ')}.`,
+    `--without "${wrong}": only the measures after the first can be left out. This experiment has ${[first, ...others].join(', ')}.${suggestName(wrong, others)}`,
   );
 }
 

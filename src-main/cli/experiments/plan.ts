@@ -9,13 +9,16 @@ import { PlanError } from '../../experiments/plan/plan-error.ts';
 import { formatCliCommand } from '../../runtime/command-text.ts';
 import { getErrorMessage } from '../../runtime/error-message.ts';
 import { runInterruptibly } from '../interruptible.ts';
-import { parseIntegerFlag, print, printJson, printProgress, UsageError } from '../output.ts';
+import { parseIntegerFlag, print, printJson, UsageError, printNotice } from '../output.ts';
 import { formatPlan } from './format-plan.ts';
 import { FLAG_NAMES, readPlanRequest, type PlanFlags } from './plan-flags.ts';
+import { withPipedInputs } from '../traces/piped-inputs.ts';
 
 /** Returns the exit code: 1 if no setting can be recommended or the user interrupts, and otherwise 0. */
 export async function runPlanCommand(flags: PlanFlags): Promise<number> {
-  const request = readPlanRequest(flags);
+  const request = await withPipedInputs(flags.fsync ?? [], async (inputs) =>
+    readPlanRequest({ ...flags, ...(flags.fsync && { fsync: inputs.map(({ file }) => file) }) }),
+  );
   const trials = parseIntegerFlag('--trials', flags.trials, 1, TRIALS_MAX);
   const plan = await runInterruptibly((signal) =>
     computePlan(request, { threads: availableParallelism(), trials, signal }),
@@ -25,7 +28,7 @@ export async function runPlanCommand(flags: PlanFlags): Promise<number> {
     throw new UsageError(`${place}: ${error.message}`, { cause: error });
   });
   if (plan === undefined) {
-    printProgress('Interrupted.');
+    printNotice('Interrupted.');
     return 1;
   }
   const files = flags.out === undefined ? [] : saveExperiments(plan, flags.out);

@@ -12,7 +12,15 @@ import { createScratchFolder } from '../../runtime/scratch.ts';
 import { listProfileNames } from '../../scenarios/profile.ts';
 import { readMeasurableSystem } from '../../scenarios/system-setup.ts';
 import { createProgressReporter, runInterruptibly } from '../interruptible.ts';
-import { parseChoiceFlag, parseIntegerFlag, print, printJson, printProgress, UsageError } from '../output.ts';
+import {
+  parseChoiceFlag,
+  parseIntegerFlag,
+  print,
+  printJson,
+  printProgress,
+  UsageError,
+  printNotice,
+} from '../output.ts';
 import { parseProtocolFlag, readOptionFlags } from '../run/option-flag.ts';
 import type { InputFlags } from '../traces/import-files.ts';
 import { formatWhatIf } from './format-what-if.ts';
@@ -56,7 +64,7 @@ async function answer(inputs: readonly string[], flags: WhatIfFlags): Promise<nu
       computeWhatIf(request, { folder, signal, progress: createProgressReporter() }),
     );
     if (saved === undefined) {
-      printProgress(`Interrupted.${flags.out === undefined ? '' : ' Run the same command again to resume.'}`);
+      printNotice(`Interrupted.${flags.out === undefined ? '' : ' Run the same command again to resume.'}`);
       return 1;
     }
     if (system === undefined) save?.(saved);

@@ -22,6 +22,8 @@ import {
   printJson,
   printProgress,
   UsageError,
+  printNotice,
+  printWarning,
 } from '../output.ts';
 import { readProgramFlags, type ProgramFlags } from './program-flags.ts';
 import { createTestScenario, readWorkloadFlag } from './test-scenario.ts';
@@ -36,7 +38,7 @@ interface TestFlags extends ProgramFlags, TestScenarioFlags {
   logNetRecv?: boolean;
   stages?: boolean;
   stage?: string;
-  from?: string;
+  fromStage?: string;
   keepGoing?: boolean;
   json?: boolean;
 }
@@ -51,7 +53,7 @@ const LOGGED_KINDS = [
 export async function testProgram(words: string[], flags: TestFlags, command: Command): Promise<number> {
   // A script that calls `$MAELSTROM test …` repeats the command's name.
   const args = command.parent?.args[1] === 'test' ? words.slice(1) : words;
-  const hasStages = flags.stages === true || flags.stage !== undefined || flags.from !== undefined;
+  const hasStages = flags.stages === true || flags.stage !== undefined || flags.fromStage !== undefined;
   rejectStageFlagConflicts(flags, hasStages);
   if (hasStages) rejectScenarioFlags(command);
   const workload = readWorkloadFlag(flags.workload);
@@ -67,13 +69,18 @@ export async function testProgram(words: string[], flags: TestFlags, command: Co
   return isOk ? 0 : 1;
 }
 
-function rejectStageFlagConflicts({ stage, from, keepGoing, trace }: TestFlags, hasStages: boolean): void {
+function rejectStageFlagConflicts(
+  { stage, fromStage: from, keepGoing, trace }: TestFlags,
+  hasStages: boolean,
+): void {
   if (stage !== undefined && from !== undefined)
-    throw new UsageError('Use either --stage, to run one stage, or --from, to run the later stages too.');
+    throw new UsageError(
+      'Use either --stage, to run one stage, or --from-stage, to run the later stages too.',
+    );
   if (keepGoing !== true) return;
   if (!hasStages || stage !== undefined)
     throw new UsageError(
-      '--keep-going continues with the next stage, so use it with --stages or --from, and without --stage.',
+      '--keep-going continues with the next stage, so use it with --stages or --from-stage, and without --stage.',
     );
   if (trace !== undefined)
     throw new UsageError(
@@ -88,7 +95,7 @@ function rejectScenarioFlags(command: Command): void {
   });
   if (given !== undefined)
     throw new UsageError(
-      `${given.long} cannot be used with --stages, --stage or --from, because each stage has its own settings.`,
+      `${given.long} cannot be used with --stages, --stage or --from-stage, because each stage has its own settings.`,
     );
 }
 
@@ -105,7 +112,7 @@ function readTestOptions(flags: TestFlags): TestOptions {
 }
 
 function printEventLine({ atMs, node, text }: EvidenceLine): void {
-  printProgress(`${formatTimestamp(Math.round(atMs * 1e6), 3)}  ${node}  ${escapeToOneLine(text)}`);
+  printNotice(`${formatTimestamp(Math.round(atMs * 1e6), 3)}  ${node}  ${escapeToOneLine(text)}`);
 }
 
 async function test(program: UserProgram, flags: TestFlags, options: TestOptions): Promise<boolean> {
@@ -131,7 +138,7 @@ async function testStages(program: UserProgram, flags: TestFlags, options: TestO
   const results = await runAndRecordStages(stages, program, {
     ...options,
     keepGoing: flags.keepGoing,
-    onUnsaved: printProgress,
+    onUnsaved: printWarning,
     onProgress: (progress) => printProgress(formatProgress(progress)),
     onStageEnd: (result) => {
       // A blank line separates the report of a failure from the next stage.
@@ -162,18 +169,18 @@ function formatProgress({ stage, number, total, activity }: StageProgress): stri
 function formatSummary(
   results: readonly StageResult[],
   passed: number,
-  { from, keepGoing }: TestFlags,
+  { fromStage: from, keepGoing }: TestFlags,
 ): string {
   const table = keepGoing === true ? `\n${formatStageTable(results)}\n` : '';
   const scope = from === undefined ? '' : `, counted from ${from}`;
   return `${table}\n${passed} of ${pluralizePlain(results.length, 'stage')} passed${scope}.`;
 }
 
-function chooseStages({ stage, from }: TestFlags): BuiltInScenario[] {
+function chooseStages({ stage, fromStage: from }: TestFlags): BuiltInScenario[] {
   const stages = listStages();
   const names = stages.map(({ name }) => name);
   const find = (flag: string, name: string): number => names.indexOf(parseChoiceFlag(flag, names, name));
-  if (stage === undefined) return from === undefined ? stages : stages.slice(find('--from', from));
+  if (stage === undefined) return from === undefined ? stages : stages.slice(find('--from-stage', from));
   const at = find('--stage', stage);
   return stages.slice(at, at + 1);
 }

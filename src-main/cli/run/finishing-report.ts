@@ -1,32 +1,25 @@
 /** Prints progress to standard error while an interrupted simulation finishes writing its trace. */
 import type { TraceFinalizationProgress } from '../../scenarios/run-simulated.ts';
 import { formatWholePercent } from '../../text/amounts.ts';
-import { printProgress } from '../output.ts';
+import { printProgress, showStatus } from '../output.ts';
 
-const REPORT_MS = 1_000;
-
-/** Stays silent until the user interrupts the run. From then on it prints each new phase, and the current state once per second. */
+/** Stays silent until the user interrupts the run. From then on it prints each phase, and shows how far it is. */
 export class ShutdownProgressReporter {
   #latest: TraceFinalizationProgress | undefined;
-  #timer: NodeJS.Timeout | undefined;
+  #printedPhase: string | undefined;
+  #isStarted = false;
 
   update(next: TraceFinalizationProgress): void {
-    const isNewPhase = next.phase !== this.#latest?.phase;
     this.#latest = next;
-    if (isNewPhase && this.#timer !== undefined) this.#print();
+    if (!this.#isStarted) return;
+    if (next.phase !== this.#printedPhase) printProgress(`${PHASES[next.phase]}…`);
+    this.#printedPhase = next.phase;
+    if (next.share !== undefined) showStatus(formatWholePercent(next.share));
   }
 
   start(): void {
-    this.#timer = setInterval(() => this.#print(), REPORT_MS);
-    this.#print();
-  }
-
-  stop(): void {
-    clearInterval(this.#timer);
-  }
-
-  #print(): void {
-    if (this.#latest !== undefined) printProgress(describe(this.#latest));
+    this.#isStarted = true;
+    if (this.#latest !== undefined) this.update(this.#latest);
   }
 }
 
@@ -36,7 +29,3 @@ const PHASES: Readonly<Record<TraceFinalizationProgress['phase'], string>> = {
   rules: 'Checking the rules',
   orders: 'Checking linearizability',
 };
-
-function describe({ phase, share }: TraceFinalizationProgress): string {
-  return share === undefined ? `${PHASES[phase]}…` : `${PHASES[phase]}: ${formatWholePercent(share)}`;
-}

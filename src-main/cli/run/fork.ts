@@ -38,8 +38,8 @@ import { parseScheduleActions } from '../../simulation/schedule/read.ts';
 import type { ScheduleAction, Schedule } from '../../simulation/schedule/schedule.ts';
 import { formatTimestamp } from '../../text/time-format.ts';
 import { onInterrupt, runInterruptibly } from '../interruptible.ts';
-import { readOptionFlags } from './option-flag.ts';
-import { print, printJson, printProgress, UsageError, parseIntegerFlag } from '../output.ts';
+import { readOptionFlags, parseEngineFlag } from './option-flag.ts';
+import { print, printJson, printProgress, UsageError, parseIntegerFlag, printWarning } from '../output.ts';
 import { validateTracePath, chooseRunLocation, type RunOutputLocation } from '../../lab/runs/run-location.ts';
 import { createBacklogReporter } from './backlog-reporter.ts';
 import { withTraceFile, warnOfMissingEvents } from '../traces/trace-file.ts';
@@ -84,7 +84,7 @@ export async function fork(file: string, flags: ForkFlags): Promise<number> {
   const options = flags.option === undefined ? undefined : readOptionFlags(flags.option);
   const reaper = new ChildProcessReaper();
   try {
-    checkPaths(path.resolve(file), flags.trace);
+    if (file !== '-') checkPaths(path.resolve(file), flags.trace);
     const report = await withTraceFile(file, async (traceFile) => {
       const moment = await momentOf(traceFile, atNs, reaper);
       warnOfMissingEvents(moment.info);
@@ -137,9 +137,7 @@ async function momentOf(traceFile: string, atNs: number, reaper: ChildProcessRea
  * real processes.
  */
 function engineOf(engine: string | undefined, { info, traceFile }: ForkPoint): ReplaySource | undefined {
-  if (engine === 'process') return undefined;
-  if (engine !== undefined && engine !== 'simulation')
-    throw new UsageError(`Unknown engine "${engine}". Use process or simulation.`);
+  if (engine !== undefined && parseEngineFlag(engine) === 'process') return undefined;
   const replay = readForkReplaySource(info);
   if (replay === undefined && engine === 'simulation')
     throw new UsageError(
@@ -157,7 +155,7 @@ function ofSimulated(moment: ForkPoint, replay: ReplaySource, asked: Asked): Pro
         ? inSimulation(moment, replay.schedule, asked, actions)
         : ofScenario(moment, replay, asked),
     async (replayMismatch) => {
-      printProgress(replayMismatch);
+      printWarning(replayMismatch);
       return { ...(await onProcesses(moment, asked, actions)), sameEvents: 0, replayMismatch };
     },
   );

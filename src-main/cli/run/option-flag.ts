@@ -12,6 +12,8 @@ import { OPTION_NAMES, optionsSchema, type OptionOverrides } from '../../scenari
 import { BUG_CHOICES } from '../../scenarios/with-bug.ts';
 import type { PlantedBug } from '../../node/planted-bugs.ts';
 import { UsageError } from '../output.ts';
+import { suggestOrList, suggestName } from '../../text/nearest-name.ts';
+import { ENGINES, type ScenarioEngine } from '../../scenarios/evaluate-scenario.ts';
 
 /**
  * Parses the `--option` flags. Later flags override earlier ones. Throws {@link UsageError} for an unknown
@@ -87,7 +89,7 @@ export function parseBugFlag(name: string | undefined): PlantedBug | 'none' | un
   if (name === undefined) return undefined;
   const bug = BUG_CHOICES.find((known) => known === name);
   if (bug === undefined)
-    throw new UsageError(`--bug ${name}: unknown bug. Available bugs: ${BUG_CHOICES.join(', ')}.`);
+    throw new UsageError(`--bug ${name}: unknown bug. ${suggestOrList(name, BUG_CHOICES, 'bugs')}`);
   return bug;
 }
 
@@ -95,8 +97,14 @@ export function parseBugFlag(name: string | undefined): PlantedBug | 'none' | un
 export function parseProtocolFlag(name: string | undefined): ProtocolId | undefined {
   if (name === undefined || isProtocolId(name)) return name;
   throw new UsageError(
-    `--protocol ${name}: unknown protocol. Available protocols: ${Object.keys(PROTOCOLS).join(', ')}.`,
+    `--protocol ${name}: unknown protocol. ${suggestOrList(name, Object.keys(PROTOCOLS), 'protocols')}`,
   );
+}
+
+export function parseEngineFlag(name: string): ScenarioEngine {
+  const engine = ENGINES.find((known) => known === name);
+  if (engine !== undefined) return engine;
+  throw new UsageError(`Unknown engine "${name}". Use ${ENGINES.join(' or ')}.${suggestName(name, ENGINES)}`);
 }
 
 function readFlag(flag: string): [name: string, value: unknown] {
@@ -127,7 +135,7 @@ function nested(name: string, value: unknown): Record<string, unknown> {
 
 function unknownOption(flag: string, name: string): UsageError {
   return new UsageError(
-    `--option ${flag}: unknown option "${name}". Available options: ${OPTION_NAMES.join(', ')}.`,
+    `--option ${flag}: unknown option "${name}". ${suggestOrList(name, OPTION_NAMES, 'options')}`,
   );
 }
 

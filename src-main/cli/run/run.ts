@@ -15,9 +15,11 @@ import { replacePlantedBug } from '../../scenarios/with-bug.ts';
 import { formatIncident } from './format-incident.ts';
 import { formatScenarioResult } from './format-scenario-result.ts';
 import { parseBugFlag } from './option-flag.ts';
-import { print, printJson, printProgress, UsageError } from '../output.ts';
+import { print, printJson, printProgress, UsageError, printError } from '../output.ts';
 import { readProgramFlags, type ProgramFlags } from '../programs/program-flags.ts';
 import { runScenarioWithFlags, type RunFlags } from './scenario-run.ts';
+import { VERDICT_LABELS } from '../verdict-colours.ts';
+import { withInputFile } from '../traces/piped-inputs.ts';
 
 type Flags = RunFlags & ProgramFlags & { json?: boolean; memory?: boolean };
 
@@ -31,12 +33,15 @@ export async function runScenarioCommand(
       `Specify a scenario file or a built-in scenario, such as leader-crash. "${formatCliCommand('scenarios')}" lists them.`,
     );
   const program = readProgramFlags(flags, args);
-  const source = open(name, flags.protocol);
+  const source = await withInputFile(name, (file) => open(file, flags.protocol));
   const result = await runScenarioWithFlags({ ...source, name }, flags, program);
-  if (result.failure !== null) printProgress(result.failure);
+  if (result.failure !== null) printError(result.failure);
   if (flags.json) printJson(result);
   else {
-    print(formatScenarioResult(replacePlantedBug(source.scenario, parseBugFlag(flags.bug)), result, flags));
+    print(
+      formatScenarioResult(replacePlantedBug(source.scenario, parseBugFlag(flags.bug)), result, flags),
+      VERDICT_LABELS,
+    );
     const incident = findIncidentEntry(name);
     if (incident !== undefined) print(`\n${formatIncident(incident)}`);
     printProgress(`To view the trace: ${formatCliCommand(`serve "${result.trace.file}"`)}`);

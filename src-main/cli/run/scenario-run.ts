@@ -11,7 +11,7 @@ import { generateRandomSeed, createRunHeader, SEED_MAX } from '../../scenarios/h
 import { DURATION_MS_MAX, parseDuration } from '../../scenarios/duration.ts';
 import { countMembers, GROUPS_NEED_SIMULATION } from '../../scenarios/language/groups.ts';
 import { isSoakTest } from '../../scenarios/performing/soak.ts';
-import { ENGINES, type ScenarioResult } from '../../scenarios/evaluate-scenario.ts';
+import type { ScenarioResult } from '../../scenarios/evaluate-scenario.ts';
 import { runScenario } from '../../scenarios/run-scenario.ts';
 import type { BuiltInScenario, Scenario } from '../../scenarios/scenario.ts';
 import {
@@ -31,8 +31,21 @@ import { createBacklogReporter } from './backlog-reporter.ts';
 import { ShutdownProgressReporter } from './finishing-report.ts';
 import { onInterrupt } from '../interruptible.ts';
 import { createLeaderReporter } from './leader-reporter.ts';
-import { applyOptionFlags, parseBugFlag, readOptionFlags, parseProtocolFlag } from './option-flag.ts';
-import { printProgress, UsageError, parseIntegerFlag } from '../output.ts';
+import {
+  applyOptionFlags,
+  parseBugFlag,
+  readOptionFlags,
+  parseProtocolFlag,
+  parseEngineFlag,
+} from './option-flag.ts';
+import {
+  printProgress,
+  UsageError,
+  parseIntegerFlag,
+  printWarning,
+  printNotice,
+  printDetail,
+} from '../output.ts';
 import { chooseRunLocation } from '../../lab/runs/run-location.ts';
 
 export interface RunFlags {
@@ -74,9 +87,7 @@ export async function runScenarioWithFlags(
   const { groups } = written.cluster;
   const group = parseGroupFlag(flags.group, written);
   const defaultEngine = groups === undefined ? 'process' : 'simulation';
-  const engine = ENGINES.find((known) => known === (flags.engine ?? defaultEngine));
-  if (engine === undefined)
-    throw new UsageError(`Unknown engine "${flags.engine}". Use ${ENGINES.join(' or ')}.`);
+  const engine = parseEngineFlag(flags.engine ?? defaultEngine);
   const needless = Object.entries(PROCESS_ONLY_FLAGS).find(
     ([flag]) => flags[flag as keyof RunFlags] !== undefined,
   );
@@ -138,7 +149,7 @@ export async function runScenarioWithFlags(
     ])
       printProgress(line);
   const leftOut = describeIgnoredOptions({ ...beginning, leftOut: [...beginning.leftOut, ...overruled] });
-  if (leftOut !== undefined) printProgress(leftOut);
+  if (leftOut !== undefined) printWarning(leftOut);
   const header = createRunHeader({
     title: scenario.title,
     system: installed,
@@ -153,6 +164,11 @@ export async function runScenarioWithFlags(
     ...(bug === undefined ? {} : { bug }),
   });
   const place = chooseRunLocation(flags, header.runId, engine);
+  printDetail(
+    `engine ${engine}, system ${system.id}, protocol ${protocol}, profile ${profile}, seed ${seed}`,
+  );
+  printDetail(`options ${JSON.stringify(options)}`);
+  printDetail(`recording to ${place.traceFile}`);
   const ended = new AbortController();
   const finishing = new ShutdownProgressReporter();
   const stopListening = onInterrupt(() => {
@@ -210,12 +226,11 @@ export async function runScenarioWithFlags(
   } catch (error) {
     failure = (error as Error).message;
     if (engine === 'simulation')
-      printProgress(`No trace was written. To reproduce the run, repeat the command with --seed ${seed}.`);
+      printNotice(`No trace was written. To reproduce the run, repeat the command with --seed ${seed}.`);
     throw error;
   } finally {
     clearTimeout(timer);
     stopListening();
-    finishing.stop();
     place.cleanUp(failure);
   }
 }

@@ -29,6 +29,8 @@ import { formatDuration, formatEstimatedDuration } from '../../text/time-format.
 import { pluralizePlain } from '../../text/words.ts';
 import { readRandomScheduleOptions } from './option-flag.ts';
 import { print, printJson, printProgress, UsageError, parseIntegerFlag } from '../output.ts';
+import { suggestOrList } from '../../text/nearest-name.ts';
+import { withInputFile } from '../traces/piped-inputs.ts';
 
 interface SimulateFlags {
   schedules?: string;
@@ -69,11 +71,13 @@ const SCHEDULES_MAX = 10_000_000;
 export async function simulate(flags: SimulateFlags): Promise<number> {
   if (!isProtocolId(flags.protocol))
     throw new UsageError(
-      `Unknown protocol "${flags.protocol}". Available protocols: ${Object.keys(PROTOCOLS).join(', ')}.`,
+      `Unknown protocol "${flags.protocol}". ${suggestOrList(flags.protocol, Object.keys(PROTOCOLS), 'protocols')}`,
     );
   const place = placeOf(flags.out);
   const report =
-    flags.replay === undefined ? await runRandomSchedules(flags, place) : await replay(flags.replay, place);
+    flags.replay === undefined
+      ? await runRandomSchedules(flags, place)
+      : await withInputFile(flags.replay, (file) => replay(file, place));
   if (flags.json) printJson(report);
   else print(describe(report));
   return report.violations.length === 0 ? 0 : 1;
@@ -132,7 +136,7 @@ function requestOf({ protocol, bug, nodes, option }: SimulateFlags): ScheduleReq
       `The bug ${bug} needs many Raft groups, but a schedule has one. Run the scenario bugs/${bug} instead.`,
     );
   if (bug !== undefined && !isOneOf(bugs, bug))
-    throw new UsageError(`Unknown planted bug "${bug}" for ${protocol}. Available bugs: ${bugs.join(', ')}.`);
+    throw new UsageError(`Unknown planted bug "${bug}" for ${protocol}. ${suggestOrList(bug, bugs, 'bugs')}`);
   const count = nodes === undefined ? undefined : parseIntegerFlag('--nodes', nodes, 1, 9);
   return {
     protocol: id,

@@ -14,7 +14,7 @@ import { formatDuration, formatEventTimestamp } from '../../text/time-format.ts'
 import { pluralizePlain } from '../../text/words.ts';
 import { readModelFlags } from './model-flags.ts';
 import { withPipedInputs } from './piped-inputs.ts';
-import { print, printJson, printProgress, UsageError, parseIntegerFlag } from '../output.ts';
+import { print, printJson, printProgress, UsageError, parseIntegerFlag, printNotice } from '../output.ts';
 
 interface Flags {
   format?: HistoryFormat;
@@ -57,7 +57,7 @@ export async function checkHistory(
     print(
       `${file}: ${verdict}, ${pluralizePlain(calls, 'operation')} on ${pluralizePlain(keys, 'key')} in ${formatDuration(ms * 1e6)}${by}`,
     );
-    if (reason !== undefined) printProgress(`The verdict is unknown because ${reason}.`);
+    if (reason !== undefined) printNotice(`The verdict is unknown because ${reason}.`);
     if (explanation !== null) print(explanation.text);
     if (violatedKeys > 1)
       print(

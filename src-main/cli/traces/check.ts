@@ -1,5 +1,4 @@
 /** `quorum-lab check`: checks every rule on a trace, and whether its client history is linearizable. */
-import path from 'node:path';
 import { formatRunTime } from '../../explain/drawing/ruler.ts';
 import {
   describeOmittedFindings,
@@ -32,10 +31,12 @@ import { formatDuration } from '../../text/time-format.ts';
 import { fileNeedsMigration } from '../../trace/reader/check-trace-file.ts';
 import { isCompressedTrace } from '../../trace/reader/compressed-header.ts';
 import { readModelFlags, type ModelFlags } from './model-flags.ts';
-import { print, printJson, UsageError } from '../output.ts';
+import { print, printJson, UsageError, showStatus } from '../output.ts';
 import { withTraceFile } from './trace-file.ts';
 import { MISSING_EVENTS_NOTE } from '../../trace/model/missing-events.ts';
 import { formatTextTable } from '../table.ts';
+import { VERDICT_CELLS } from '../verdict-colours.ts';
+import { resolveInput } from './piped-inputs.ts';
 
 interface CheckFlags extends ModelFlags {
   write?: true;
@@ -43,7 +44,9 @@ interface CheckFlags extends ModelFlags {
 }
 
 export async function check(trace: string, { write, json, ...model }: CheckFlags): Promise<number> {
-  const file = path.resolve(trace);
+  const file = resolveInput(trace);
+  if (write && file === '-')
+    throw new UsageError('--write cannot change standard input. Specify a trace file, or omit --write.');
   if (write && isCompressedTrace(file))
     throw new UsageError(
       `--write: ${file} is a compressed trace, which cannot be changed. Export it to a .qlab file and check that file, or omit --write.`,
@@ -60,18 +63,15 @@ export async function check(trace: string, { write, json, ...model }: CheckFlags
     const { ok, violations, findings } = verdict;
     if (write) await saveFindings(file, findings, reaper);
     if (json) printJson({ trace: file, ok, violations, ...found });
-    else print(formatCheck(found, verdict));
+    else print(formatCheck(found, verdict), VERDICT_CELLS);
     return ok ? 0 : 1;
   } finally {
     reaper.close();
   }
 }
 
-/** Shows progress, but only on a terminal. */
 function tell({ phase, share }: CheckProgress): void {
-  if (!process.stderr.isTTY) return;
-  const what = phase === 'rules' ? 'rules' : 'linearizability';
-  process.stderr.write(`\r${what}: ${formatWholePercent(share)}${share === 1 ? '\n' : '  '}`);
+  showStatus(`${phase === 'rules' ? 'rules' : 'linearizability'}: ${formatWholePercent(share)}`);
 }
 
 async function saveFindings(

@@ -6,7 +6,7 @@ import type { ReportRequest } from '../../exchange/exchange-messages.ts';
 import { listRemedies } from '../../explain/remedies/list-remedies.ts';
 import type { TraceInfo } from '../../trace/model/queries/queries.ts';
 import { startReport } from '../../trace-tasks/exchange-process.ts';
-import { createProgressPrinter, runHelperProcess } from '../helper-process.ts';
+import { showTaskProgress, runHelperProcess } from '../helper-process.ts';
 import { print, printJson } from '../output.ts';
 import {
   formatScenarioOutcome,
@@ -74,7 +74,7 @@ function summarize(file: string, redact: boolean, reproduce: ReportRequest['repr
   } as const;
   return withTraceReader(file, async (reader, _, traceFile) => {
     const { summary, reproduction } = await runHelperProcess((reaper) =>
-      startReport({ ...request, traceFile, freshId: uuid() }, reaper, createProgressPrinter()),
+      startReport({ ...request, traceFile, freshId: uuid() }, reaper, showTaskProgress),
     );
     return { summary, reproduction, info: await reader.query('info', {}) };
   });

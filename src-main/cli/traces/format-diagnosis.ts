@@ -21,7 +21,8 @@ import type { TraceInfo } from '../../trace/model/queries/queries.ts';
 import { escapeToOneLine } from '../output.ts';
 import { wrapLines } from '../wrap-lines.ts';
 import { toDisplayNames } from '../../trace/model/display-names.ts';
-import { measureColumns } from '../../text/measure-columns.ts';
+import { measureColumns, padToColumns } from '../../text/measure-columns.ts';
+import { COLUMN_GAP, joinCells } from '../table.ts';
 
 const COLUMNS = 100;
 const LINES = 40;
@@ -39,7 +40,6 @@ const TEXT_COLUMNS_MIN = 20;
 /** The numbers of messages under "Other errors and warnings". Fewer are listed if every cause is known. */
 const [WARNINGS_MIN, WARNINGS_BESIDE_CAUSES, WARNINGS_MAX] = [3, 6, 12];
 const MESSAGE_LENGTH_MAX = 300;
-const GAP = '  ';
 
 /** @param notes Closing sentences, such as those about the parts of the input that were not used. */
 export function formatDiagnosis(
@@ -169,7 +169,7 @@ function formatDetails(incident: Incident): string[] {
   const causes = listCauses(incident);
   if (why.isRepetition && causes.every(({ injected }) => injected.length > 0)) return [];
   const indent = (text: string): string[] =>
-    wrapLines(text, COLUMNS - 3, ADVICE_LINES_MAX).map((line) => ` ${GAP}${line}`);
+    wrapLines(text, COLUMNS - 3, ADVICE_LINES_MAX).map((line) => ` ${COLUMN_GAP}${line}`);
   const evidence = causes
     .filter(({ role }) => role !== 'alternative')
     .flatMap((cause, index) => (index === 0 ? cause.evidence : cause.evidence.slice(0, 1)))
@@ -217,19 +217,19 @@ function alignCells(rows: readonly (readonly string[])[], limits: readonly numbe
     );
   };
   const fixed = limits.map((limit, at) => (limit === Infinity ? 0 : fit(at, limit)));
-  const rest = fixed.reduce((left, width) => (width === 0 ? left : left - width - GAP.length), COLUMNS);
+  const rest = fixed.reduce(
+    (left, width) => (width === 0 ? left : left - width - COLUMN_GAP.length),
+    COLUMNS,
+  );
   const widths = fixed.map((width, at) =>
     limits[at] === Infinity ? fit(at, Math.max(rest, TEXT_COLUMNS_MIN)) : width,
   );
-  const pad = (text: string, width: number): string =>
-    text.padEnd(width + text.length - measureColumns(text));
   return rows.flatMap((row) => {
     const cells = widths.map((width, at) => wrapLines(row[at] ?? '', width, CELL_LINES_MAX));
     return Array.from({ length: Math.max(...cells.map(({ length }) => length)) }, (_, line) =>
-      widths
-        .flatMap((width, at) => (width === 0 ? [] : pad(cells[at]?.[line] ?? '', width)))
-        .join(GAP)
-        .trimEnd(),
+      joinCells(
+        widths.flatMap((width, at) => (width === 0 ? [] : padToColumns(cells[at]?.[line] ?? '', width))),
+      ),
     );
   });
 }

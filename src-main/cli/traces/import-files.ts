@@ -8,7 +8,7 @@ import { createScratchFolder } from '../../runtime/scratch.ts';
 import { findSqliteHeader, readFileHead } from '../../trace/reader/compressed-header.ts';
 import { getAppVersion } from '../../runtime/version.ts';
 import { startImport } from '../../trace-tasks/exchange-process.ts';
-import { createProgressPrinter, runHelperProcess } from '../helper-process.ts';
+import { showTaskProgress, runHelperProcess } from '../helper-process.ts';
 import { parseChoiceFlag, UsageError } from '../output.ts';
 
 export interface InputFlags {
@@ -43,7 +43,7 @@ export async function importFiles(
     labVersion: getAppVersion(),
     now: new Date().toISOString(),
   };
-  return runHelperProcess((reaper) => startImport(options, reaper, createProgressPrinter()));
+  return runHelperProcess((reaper) => startImport(options, reaper, showTaskProgress));
 }
 
 /** Calls `use` with the trace among the inputs, or with a temporary trace into which they are imported. */

@@ -53,6 +53,18 @@ export async function withPipedInputs<T>(
   }
 }
 
+/** Calls `work` with the path of a file. For `-`, that is a temporary copy of standard input. */
+export async function withInputFile<T>(given: string, work: (file: string) => T | Promise<T>): Promise<T> {
+  return given === '-'
+    ? withPipedInputs([given], async ([input]) => work(input?.file ?? given))
+    : work(given);
+}
+
+/** Returns an absolute path, or `-` unchanged. */
+export function resolveInput(given: string): string {
+  return given === '-' ? given : path.resolve(given);
+}
+
 /** Returns undefined if the argument is not a pipe. */
 function namePipe(file: string, position: number): string | undefined {
   if (STANDARD_INPUT.test(file)) return 'stdin';

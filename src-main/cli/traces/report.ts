@@ -12,10 +12,11 @@ import {
   type ReportFormat,
 } from '../../formats/model/report-formats.ts';
 import type { TimeInterval } from '../../trace/model/time-intervals.ts';
-import { createProgressPrinter, runHelperProcess } from '../helper-process.ts';
+import { showProgressUnlessPrinting, runHelperProcess } from '../helper-process.ts';
 import { escapeToOneLine, parseChoiceFlag, print, printJson, printProgress, UsageError } from '../output.ts';
 import { isUtcTimeFlag, parseTimeFlag } from './time-flag.ts';
 import { withTraceFile, withTraceReader, warnOfMissingEvents } from './trace-file.ts';
+import { resolveInput } from './piped-inputs.ts';
 
 interface ReportFlags {
   out?: string;
@@ -28,7 +29,7 @@ interface ReportFlags {
 }
 
 export async function report(trace: string, flags: ReportFlags): Promise<void> {
-  const file = path.resolve(trace);
+  const file = resolveInput(trace);
   const { redact = false, force = false, json = false } = flags;
   if (flags.out === undefined && !json)
     throw new UsageError('Name the file to write with --out, or use --out - for standard output.');
@@ -36,7 +37,8 @@ export async function report(trace: string, flags: ReportFlags): Promise<void> {
     throw new UsageError('--json and --out - both write to standard output. Use only one of them.');
   const out = flags.out === undefined ? null : flags.out === '-' ? '-' : path.resolve(flags.out);
   const format = parseChoiceFlag('--format', REPORT_FORMATS, flags.format ?? getDefaultFormat(out));
-  const range = await parseRange(file, flags, format);
+  if ((flags.from ?? flags.to) !== undefined && format !== 'replay')
+    throw new UsageError('--from and --to apply only to --format replay.');
   if (format === 'replay' && isSourceCheckout()) {
     const { ensureBuilt } = await import('../../desktop/launcher/build.ts');
     await ensureBuilt(path.dirname(getResourceFolder()), printProgress);
@@ -48,15 +50,19 @@ export async function report(trace: string, flags: ReportFlags): Promise<void> {
     redact,
     force,
     freshId: uuid(),
-    ...(range && { range }),
   };
-  const { summary, ...outcome } = await withTraceFile(file, (traceFile) =>
-    runHelperProcess((reaper) => {
+  const { summary, ...outcome } = await withTraceFile(file, async (traceFile) => {
+    const range = await parseRange(traceFile, flags);
+    return runHelperProcess((reaper) => {
       // The report process sees only the unpacked copy of a compressed trace, so it cannot protect the original.
       if (out !== null) rejectSourceAsOutput(out, file);
-      return startReport({ ...request, traceFile, out }, reaper, createProgressPrinter());
-    }),
-  );
+      return startReport(
+        { ...request, traceFile, out, ...(range && { range }) },
+        reaper,
+        showProgressUnlessPrinting(out),
+      );
+    });
+  });
   warnOfMissingEvents(outcome);
   if (json)
     printJson({ file, out, format: out === null ? null : format, redacted: redact, ...outcome, ...summary });
@@ -73,13 +79,8 @@ function getDefaultFormat(out: string | null): ReportFormat {
   return out === null || /^-$|\.(md|markdown)$/i.test(out) ? 'markdown' : 'html';
 }
 
-async function parseRange(
-  file: string,
-  { from, to }: ReportFlags,
-  format: ReportFormat,
-): Promise<TimeInterval | undefined> {
+async function parseRange(file: string, { from, to }: ReportFlags): Promise<TimeInterval | undefined> {
   if (from === undefined && to === undefined) return undefined;
-  if (format !== 'replay') throw new UsageError('--from and --to apply only to --format replay.');
   const run = [from, to].some(isUtcTimeFlag)
     ? await withTraceReader(file, (reader) => reader.query('info', {}))
     : undefined;

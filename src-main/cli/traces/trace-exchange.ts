@@ -7,8 +7,8 @@ import { EXPORT_FORMATS, isTraceName } from '../../formats/model/exchange-format
 import { describeSkippedFiles } from '../../formats/model/import-summary.ts';
 import { formatImportSummary } from './format-import-summary.ts';
 import { createRunId, importFiles, type InputFlags } from './import-files.ts';
-import { withPipedInputs } from './piped-inputs.ts';
-import { createProgressPrinter, runHelperProcess } from '../helper-process.ts';
+import { withPipedInputs, resolveInput } from './piped-inputs.ts';
+import { showProgressUnlessPrinting, runHelperProcess } from '../helper-process.ts';
 import { escapeToOneLine, parseChoiceFlag, print, printJson, printProgress, UsageError } from '../output.ts';
 import { withTraceFile, warnOfMissingEvents } from './trace-file.ts';
 
@@ -34,7 +34,7 @@ export async function exportTrace(trace: string, flags: ExportFlags): Promise<vo
   const format = parseChoiceFlag('--format', EXPORT_FORMATS, flags.format ?? 'qlab');
   if (flags.out === '-' && flags.json)
     throw new UsageError('--json and --out - both write to standard output. Use only one of them.');
-  const file = path.resolve(trace);
+  const file = resolveInput(trace);
   const { table, redact = false, force = false, json = false } = flags;
   const freshId = await createRunId();
   const out = flags.out === '-' ? '-' : path.resolve(flags.out);
@@ -45,7 +45,7 @@ export async function exportTrace(trace: string, flags: ExportFlags): Promise<vo
       return startExport(
         { traceFile, foreign: true, format, table, redact, out, force, freshId },
         reaper,
-        createProgressPrinter(),
+        showProgressUnlessPrinting(out),
       );
     }),
   );
@@ -63,7 +63,7 @@ export async function importTrace(
   flags: ImportFlags,
 ): Promise<void> {
   const files = [first, ...others];
-  const [file = '', ...more] = files.map((given) => (given === '-' ? given : path.resolve(given)));
+  const [file = '', ...more] = files.map(resolveInput);
   const out = path.resolve(flags.out);
   const outcome = await withPipedInputs(files, (inputs) => importFiles(inputs, out, flags));
   if (flags.json) {

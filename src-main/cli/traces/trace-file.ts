@@ -8,19 +8,21 @@ import { createScratchFolder } from '../../runtime/scratch.ts';
 import { TraceReaderProcess } from '../../trace-tasks/reader-process.ts';
 import { waitForCatchUp } from '../../trace/catch-up.ts';
 import { isCompressedTrace } from '../../trace/reader/compressed-header.ts';
-import { printProgress, UsageError } from '../output.ts';
+import { printProgress, UsageError, printWarning } from '../output.ts';
 import { resolveRealPath } from '../../runtime/real-path.ts';
 import {
   MISSING_EVENTS_NOTE,
   pickMissingEventsFlag,
   type MissingEventsFlag,
 } from '../../trace/model/missing-events.ts';
+import { withInputFile } from './piped-inputs.ts';
 
 /**
- * Calls `work` with the absolute path of an ordinary trace file. For a compressed trace, that is a temporary
+ * Calls `work` with the absolute path of an ordinary trace file. For a compressed trace or `-`, that is a temporary
  * file, which is removed afterwards; errors from `work` then name the user's file instead.
  */
 export async function withTraceFile<T>(given: string, work: (traceFile: string) => Promise<T>): Promise<T> {
+  if (given === '-') return withInputFile(given, (copy) => withTraceFile(copy, work));
   const file = path.resolve(given);
   await finishRecording(file);
   const scratch = isCompressedTrace(file) ? createScratchFolder('unpacked') : undefined;
@@ -44,7 +46,7 @@ export async function withTraceFile<T>(given: string, work: (traceFile: string) 
 
 /** Warns on standard error if an answer comes from a trace that lacks events. Returns the field for `--json`. */
 export function warnOfMissingEvents(answer: MissingEventsFlag): MissingEventsFlag {
-  if (answer.isMissingEvents) printProgress(MISSING_EVENTS_NOTE);
+  if (answer.isMissingEvents) printWarning(MISSING_EVENTS_NOTE);
   return pickMissingEventsFlag(answer);
 }
 

@@ -13,8 +13,8 @@ import {
   parseIntegerFlag,
   print,
   printJson,
-  printProgress,
   UsageError,
+  printWarning,
 } from '../output.ts';
 import { withTraceFile, warnOfMissingEvents } from './trace-file.ts';
 import { QUERY_ROWS_MAX } from '../definitions/constants.ts';
@@ -61,7 +61,7 @@ async function query(file: string, sql: string, flags: QueryFlags, signal: Abort
   else if (flags.format === 'csv') process.stdout.write(addBomIfNeeded(table.map(toCsvRow).join('')));
   else print(formatTextTable(table.map((row) => row.map(toTableCell))));
   if (result.isTruncated)
-    printProgress(`The result was cut after ${pluralizePlain(rowsMax, 'row')}. Use --limit to see more.`);
+    printWarning(`The result was cut after ${pluralizePlain(rowsMax, 'row')}. Use --limit to see more.`);
   return 0;
 }
 

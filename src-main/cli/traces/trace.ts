@@ -16,7 +16,15 @@ import { formatDuration, formatEventTimestamp, formatTimestamp } from '../../tex
 import { formatImportSummary } from './format-import-summary.ts';
 import { parseTimeFlag } from './time-flag.ts';
 import { withTraceReader, warnOfMissingEvents } from './trace-file.ts';
-import { escapeToOneLine, print, printJson, printProgress, UsageError, parseIntegerFlag } from '../output.ts';
+import {
+  escapeToOneLine,
+  print,
+  printJson,
+  UsageError,
+  parseIntegerFlag,
+  printNotice,
+  showStatus,
+} from '../output.ts';
 import { formatMeasure, type RunMetricName } from '../../trace/model/coverage/certainty.ts';
 import {
   describeMissingCoverage,
@@ -26,6 +34,9 @@ import {
 } from '../../trace/model/coverage/coverage.ts';
 import { MISSING_EVENTS_NOTE } from '../../trace/model/missing-events.ts';
 import { formatTextTable } from '../table.ts';
+import { suggestOrList } from '../../text/nearest-name.ts';
+import { formatWholePercent } from '../../text/amounts.ts';
+import { padToColumns } from '../../text/measure-columns.ts';
 
 export async function showInfo(file: string, flags: { verify?: boolean; json?: boolean }): Promise<number> {
   let verified: Verified = null;
@@ -61,7 +72,7 @@ function eventFilter(flags: EventFlags): EventFilter {
   const unknown = flags.kind?.find((kind) => !EVENT_KINDS.includes(kind as EventKind));
   if (unknown !== undefined)
     throw new UsageError(
-      `--kind ${unknown}: unknown event kind. Available kinds: ${EVENT_KINDS.join(', ')}.`,
+      `--kind ${unknown}: unknown event kind. ${suggestOrList(unknown, EVENT_KINDS, 'kinds')}`,
     );
   return {
     ...(flags.node ? { sources: flags.node } : {}),
@@ -78,11 +89,9 @@ function isIntact(verified: Verified): boolean {
 }
 
 async function verify(file: string, reaper: ChildProcessReaper): Promise<readonly string[]> {
-  let reportedPercent = 0;
-  const verification = new TraceVerifier(file, reaper, ({ share }) => {
-    const percent = Math.floor(share * 10) * 10;
-    if (percent > reportedPercent) printProgress(`verifying ${(reportedPercent = percent)}%`);
-  });
+  const verification = new TraceVerifier(file, reaper, ({ share }) =>
+    showStatus(`verifying ${formatWholePercent(share)}`),
+  );
   return (await verification.ended) ?? ['verification was stopped'];
 }
 
@@ -224,7 +233,7 @@ async function events(
   // A text search stops at a time limit, so repeat the query until the whole range is covered.
   let fromNs = found.goOnNs;
   while (fromNs !== undefined) {
-    printProgress(`searched up to ${formatRunTime(run, fromNs)}`);
+    showStatus(`searched up to ${formatRunTime(run, fromNs)}`);
     const next = await reader.query('events', { ...span, fromNs, limit, filter });
     found.events.push(...next.events.slice(0, limit - found.events.length));
     found.total += next.total;
@@ -245,12 +254,12 @@ async function events(
   }
   for (const { id, event, text } of found.events) {
     const time = isUtc ? formatUtcTimestamp(startedAt, event.atNs) : formatEventTimestamp(event.atNs);
-    print(`${time.padStart(14)}  ${id.padEnd(14)}  ${text}`);
+    print(`${time.padStart(14)}  ${padToColumns(id, 14)}  ${text}`);
     for (const one of sourceLines ? readSourceLines(event) : [])
       print(`    ${escapeToOneLine(`${one.file}:${one.line}: ${one.text}`)}`);
   }
   if (found.total > found.events.length)
-    printProgress(
+    printNotice(
       `Showing ${found.events.length} of ${found.total} events. Use --from and --limit to see more.`,
     );
 }

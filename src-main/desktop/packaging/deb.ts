@@ -30,7 +30,7 @@ export async function packDeb(
 ): Promise<string> {
   const packaging = path.join(root, 'resources/packaging');
   const icons = SIZES.map((size) => [`${size}x${size}`, path.join(packaging, `icons/${size}.png`)]);
-  const installer = new WithTraceType({
+  const installer = new WithSharedFiles({
     src: app,
     dest: destination,
     rename: (folder: string) => path.join(folder, '<%= name %>_<%= version %>_<%= arch %>.deb'),
@@ -54,7 +54,7 @@ export async function packDeb(
       scripts: { postinst: path.join(packaging, 'postinst'), postrm: path.join(packaging, 'postrm') },
     },
   });
-  installer.traceType = path.join(packaging, 'mime.xml');
+  installer.resources = path.join(root, 'resources');
   await installer.generateDefaults();
   installer.generateOptions();
   // Drop the dependency on `trash-cli` and its alternatives. The app does not use the desktop trash, and on a
@@ -71,15 +71,24 @@ export async function packDeb(
   return file;
 }
 
-/** Adds a step that installs the MIME type for traces, which the installer does not support itself. */
-class WithTraceType extends Installer {
-  traceType = '';
+/** Maps files in `resources` to their place in `/usr/share`. */
+const SHARED_FILES = {
+  'packaging/mime.xml': 'mime/packages/quorum-lab.xml',
+  'completion/quorum-lab.bash': 'bash-completion/completions/quorum-lab',
+  'completion/quorum-lab.zsh': 'zsh/vendor-completions/_quorum-lab',
+  'completion/quorum-lab.fish': 'fish/vendor_completions.d/quorum-lab.fish',
+};
+
+/** Adds a step that installs the MIME type for traces and the completion scripts, which the installer does not support itself. */
+class WithSharedFiles extends Installer {
+  resources = '';
 
   override get contentFunctions(): string[] {
-    return [...super.contentFunctions, 'copyTraceType'];
+    return [...super.contentFunctions, 'copySharedFiles'];
   }
 
-  copyTraceType(): void {
-    cpSync(this.traceType, path.join(this.stagingDir, 'usr/share/mime/packages/quorum-lab.xml'));
+  copySharedFiles(): void {
+    for (const [source, target] of Object.entries(SHARED_FILES))
+      cpSync(path.join(this.resources, source), path.join(this.stagingDir, 'usr/share', target));
   }
 }

@@ -10,6 +10,7 @@ import { isEventId } from '../../formats/events/field-schema.ts';
 import { ExchangeError } from '../../formats/files/output-file.ts';
 import type { ExportOutput } from '../../formats/files/output-file.ts';
 import type { TraceRedactor } from '../redaction/redaction.ts';
+import { suggestOrList } from '../../text/nearest-name.ts';
 
 type Value = CsvCell | Uint8Array;
 
@@ -28,7 +29,7 @@ export function listExportableTables(): string[] {
 export function createCsvWriter(table = 'event'): ExportWriter {
   const names = listExportableTables();
   if (!names.includes(table))
-    throw new ExchangeError(`Unknown table "${table}". Available tables: ${names.join(', ')}.`);
+    throw new ExchangeError(`Unknown table "${table}". ${suggestOrList(table, names, 'tables')}`);
   return table === 'event' ? writeEvents : (from, output) => writeTable(from, table, output);
 }
 

@@ -2,12 +2,11 @@
  * Loads experiment files. An experiment runs a scenario for every combination of parameter values, and
  * specifies what to measure and how many trials to run.
  */
-import { readdirSync } from 'node:fs';
 import path from 'node:path';
 import type { z } from 'zod';
 import { assertPlatformSupportsScenario } from '../../scenarios/cluster-setup.ts';
 import type { ScenarioEngine } from '../../scenarios/evaluate-scenario.ts';
-import { getResourceFolder } from '../../runtime/resources.ts';
+import { getResourceFolder, listResourceNames } from '../../runtime/resources.ts';
 import { getMinSampleSize } from '../statistics/quantiles.ts';
 import { readSystem } from '../../scenarios/system-setup.ts';
 import { GROUPS_NEED_SIMULATION } from '../../scenarios/language/groups.ts';
@@ -16,6 +15,7 @@ import { readYaml, readYamlFile } from '../../scenarios/yaml-file.ts';
 import { SIMULATED_BUGS } from '../../simulation/schedule/bias.ts';
 import { experimentFieldsSchema, type ExperimentFields } from './experiment-fields.ts';
 import { buildGridPoints, type ExperimentGridPoint } from './grid-points.ts';
+import { suggestOrList, suggestName } from '../../text/nearest-name.ts';
 
 export interface Experiment extends Omit<
   ExperimentFields,
@@ -72,17 +72,14 @@ export function getBuiltInExperimentsFolder(): string {
 
 /** Returns the names of the built-in experiments, sorted. */
 export function listBuiltInExperiments(): string[] {
-  return readdirSync(getBuiltInExperimentsFolder())
-    .filter((file) => file.endsWith('.yaml'))
-    .map((file) => file.slice(0, -'.yaml'.length))
-    .sort();
+  return listResourceNames('experiments');
 }
 
 /** Returns the path of a built-in experiment. Throws {@link FileError} if the name is unknown. */
 export function getBuiltInExperimentPath(name: string): string {
   const known = listBuiltInExperiments();
   if (known.includes(name)) return path.join(getBuiltInExperimentsFolder(), `${name}.yaml`);
-  throw new FileError(`Unknown experiment "${name}". Available experiments: ${known.join(', ')}.`);
+  throw new FileError(`Unknown experiment "${name}". ${suggestOrList(name, known, 'experiments')}`);
 }
 
 /** Returns an error message if there are too few trials for a requested quantile, and undefined otherwise. */
@@ -191,7 +188,7 @@ export function filterGridPoints(
   if (unknown !== undefined)
     throw new FileError(
       known.every((value) => value === '')
-        ? `"${experiment.title}" has no parameter "${name}".`
+        ? `"${experiment.title}" has no parameter "${name}".${suggestName(name, Object.keys(experiment.points[0]?.labels ?? {}))}`
         : `The parameter ${name} has no value ${unknown}. Available values: ${known.join(', ')}.`,
     );
   const chosen = experiment.chosen.filter((at) =>

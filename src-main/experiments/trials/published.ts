@@ -9,6 +9,7 @@ import { getResourceFolder } from '../../runtime/resources.ts';
 import type { CdfPoint } from '../statistics/distributions.ts';
 import { FileError } from '../../scenarios/text-file.ts';
 import { readYamlFile } from '../../scenarios/yaml-file.ts';
+import { suggestOrList } from '../../text/nearest-name.ts';
 
 export interface PublishedCurve {
   /** The quantiles between the minimum and the maximum, in ascending order. */
@@ -61,7 +62,7 @@ export function listPublishedCurveSets(): string[] {
 export function readPublishedCurveSet(name: string): PublishedCurveSet {
   const known = listPublishedCurveSets();
   if (!known.includes(name))
-    throw new FileError(`Unknown published curves "${name}". Available curves: ${known.join(', ')}.`);
+    throw new FileError(`Unknown published curves "${name}". ${suggestOrList(name, known, 'curves')}`);
   const { value } = readYamlFile(path.join(publishedFolder(), `${name}.yaml`), publishedSchema);
   const { title, source, licence } = value;
   return { title, source, licence, curves: curvesOf(value.curves) };

@@ -5,7 +5,7 @@ import type { NodeId, Term } from '../../consensus/replica.ts';
 import type { Nanoseconds } from '../../trace/model/events.ts';
 import { describeMembers } from '../../trace/model/state/members.ts';
 import type { NodeState } from '../../trace/model/state/state.ts';
-import { formatMeasurement } from '../../text/amounts.ts';
+import { formatMeasurement, formatExactNumber } from '../../text/amounts.ts';
 import { pluralizePlain } from '../../text/words.ts';
 import {
   parseWriteAvailabilityExpectation,
@@ -108,11 +108,11 @@ export class StepExpectationChecker {
     const measured = met
       ? `after ${formatMeasurement((this.#cluster.nowNs - begunNs) / 1e6)} ms`
       : `${pluralizePlain(this.#live.latest?.unavailableGroups ?? 0, 'range')} without a leader`;
-    return { text: `every range has a leader within ${withinMs} ms`, met, measured };
+    return { text: `every range has a leader within ${formatExactNumber(withinMs)} ms`, met, measured };
   }
 
   async #leaderWithin(withinMs: number): Promise<ExpectationResult> {
-    const text = `a leader within ${withinMs} ms`;
+    const text = `a leader within ${formatExactNumber(withinMs)} ms`;
     const seen = await this.#findWithin(withinMs, text, (shown, elected) => findLeader(shown) ?? elected[0]);
     if (seen === undefined) return notRecorded(text);
     const { found, afterMs } = seen;
@@ -123,7 +123,7 @@ export class StepExpectationChecker {
   async #noLeader(forMs: number, among: readonly string[] | undefined): Promise<ExpectationResult> {
     const nodes = among === undefined ? undefined : await this.#cast.resolveAll(among);
     const whom = nodes === undefined ? 'no node' : `none of ${nodes.join(', ')}`;
-    const text = `${whom} is leader for ${forMs} ms`;
+    const text = `${whom} is leader for ${formatExactNumber(forMs)} ms`;
     const isMeant = (id: NodeId): boolean => nodes === undefined || nodes.includes(id);
     const leads = ({ id, role, status }: NodeState): boolean =>
       role === 'leader' && status === 'running' && isMeant(id);
@@ -184,7 +184,7 @@ export class StepExpectationChecker {
    * flight do not count.
    */
   async #commitWithin(withinMs: number): Promise<ExpectationResult> {
-    const text = `a commit within ${withinMs} ms`;
+    const text = `a commit within ${formatExactNumber(withinMs)} ms`;
     const begunNs = this.#cluster.nowNs;
     const fromNs = begunNs + IN_FLIGHT_GRACE_PERIOD_MS * 1e6;
     const endNs = begunNs + withinMs * 1e6;
@@ -203,7 +203,7 @@ export class StepExpectationChecker {
   }
 
   async #noLeaderChange(forMs: number): Promise<ExpectationResult> {
-    const text = `no leader change for ${forMs} ms`;
+    const text = `no leader change for ${formatExactNumber(forMs)} ms`;
     const { position } = captureWaitStartPosition(this.#live);
     const begunNs = this.#cluster.nowNs;
     const seen = await this.#observeInterval(forMs, text);

@@ -110,7 +110,7 @@ it.each([
   [['--keep-going'], 'use it with --stages or --from'],
   [['--stage', 'echo', '--keep-going'], 'without --stage'],
   [['--stage', 'echo', '--from', 'elects'], 'either --stage'],
-  [['--from', 'nothing'], '--from must be one of echo, elects'],
+  [['--from', 'nothing'], '--from-stage must be one of echo, elects'],
   [['--stages', '--keep-going', '--trace', 'run.qlab'], 'cannot be used with --trace'],
 ])('rejects %j', async (flags, reason) => {
   const { code, stderr } = await callCli('test', ...flags, ...MISBEHAVING);

@@ -56,9 +56,7 @@ describe('Every planted bug', () => {
   it('is found by name, but is not listed among the regular scenarios', () => {
     expect(loadBuiltInScenario('bugs/stale-read').scenario.bug).toBe('stale-read');
     expect(listBuiltInScenarios().filter(({ scenario }) => scenario.bug !== undefined)).toEqual([]);
-    expect(() => loadBuiltInScenario('bugs/gremlin')).toThrow(
-      /Available scenarios: bugs\/accept-below-promise, /,
-    );
+    expect(() => loadBuiltInScenario('bugs/gremlin')).toThrow(/lists the built-in scenarios/);
   });
 });
 
