@@ -35,6 +35,8 @@ import { createLogsCommands } from './features/runs/logs-commands.ts';
 import LogsDialog from './features/runs/LogsDialog.vue';
 import CommandHistoryDialog from './features/runs/CommandHistoryDialog.vue';
 import RunNotices from './features/runs/RunNotices.vue';
+import FreeSpaceDialog from './features/storage/FreeSpaceDialog.vue';
+import { createStorageCommands } from './features/storage/storage-commands.ts';
 import TimeBar from './features/time-bar/TimeBar.vue';
 import { createTourCommands } from './features/tour/tour-commands.ts';
 import { useTourStore } from './features/tour/tour-store.ts';
@@ -95,6 +97,7 @@ const disposers = [
   defineCommands(createWhatIfCommands()),
   defineCommands(createLogsCommands()),
   defineCommands(createHomeCommands()),
+  defineCommands(createStorageCommands()),
   defineCommands(createTourCommands()),
   defineCommands(createGalleryCommands()),
   defineCommands(createPlanCommands()),
@@ -155,6 +158,7 @@ onUnmounted(() => {
     <CompareDialog />
     <ForkDialog />
     <LogsDialog />
+    <FreeSpaceDialog v-if="HAS_LAB" />
     <FollowPrompt />
     <BookmarkDialog />
     <LinkPrompt />

@@ -7,6 +7,7 @@ import type { savedRunSummarySchema, scenarioVerdictSchema } from './run-summary
 import type { MethodName, MethodParams, StreamName } from './schemas.ts';
 import type { GalleryIncident } from './gallery-types.ts';
 import type { StageOverview } from './stage-types.ts';
+import type { CleanupPlan, CleanupResult, StorageUsage } from './storage.ts';
 import type { Tour } from './tour.ts';
 import type { CheckProgress, TraceCheckResult } from '../checks/model/verdict.ts';
 import type { ClaimListItem } from '../experiments/model/claim.ts';
@@ -87,6 +88,8 @@ export interface RunSummary extends Omit<z.infer<typeof savedRunSummarySchema>, 
   openedAt?: string;
   /** The headline of the run's summary, once a window has shown it. */
   headline?: string;
+  /** Why the lab stopped the run, if neither the user nor a scenario did. */
+  stopReason?: string;
 }
 
 export type ScenarioVerdict = z.infer<typeof scenarioVerdictSchema>;
@@ -338,6 +341,11 @@ interface ApiMethods {
   renameRun: RunSummary;
   /** Moves the trace to the trash in the data folder. */
   deleteRun: object;
+  measureStorage: StorageUsage;
+  /** Lists what `freeSpace` would delete. It includes saved runs only if `olderThanDays` is given. */
+  planCleanup: CleanupPlan;
+  /** Permanently deletes the items of a plan. */
+  freeSpace: CleanupResult;
   /** Shows the host's file dialog and opens the chosen files. Returns null if the user cancelled. */
   openTraceDialog: { runId: RunId } | null;
   /** Opens the bundled recording of a leader crash. Opening it again reuses the same copy. */

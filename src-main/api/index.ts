@@ -7,6 +7,7 @@ export type * from './gallery-types.ts';
 export * from './limits.ts';
 export type * from './replay-page.ts';
 export * from './stage-types.ts';
+export * from './storage.ts';
 export * from './tour.ts';
 export * from '../trace/model/state/live-snapshot.ts';
 export type * from '../trace/model/protocols/ballot-progress.ts';

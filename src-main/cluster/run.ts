@@ -13,6 +13,7 @@ import type { FollowedState, LiveSnapshot } from '../trace/model/state/live-snap
 import type { NewFinding } from '../trace/model/queries/rows.ts';
 import { SQLITE_SIDE_FILE_SUFFIXES } from '../trace/side-files.ts';
 import {
+  NODE_DISK_FOLDERS,
   NODES_MAX,
   NODES_MIN,
   createLoadGeneratorStartMessage,
@@ -44,6 +45,7 @@ import { RunFollower } from './run-follower.ts';
 import { MessageStepModeController } from './step-mode.ts';
 import { readQuorums } from '../trace/model/elections/quorums.ts';
 import { findRunningLeader } from '../trace/model/state/state.ts';
+import { explainFullDisk } from '../runtime/full-disk.ts';
 
 export interface ClusterEvents {
   /** Called with the state of the trace, if `watch` has requested it. */
@@ -118,7 +120,7 @@ export class ClusterRun {
     mkdirSync(spoolFolder, { recursive: true });
     const { untraced = false } = config;
     this.spool = new SupervisorEventWriter(spoolFolder, this.originNs, untraced, (error) =>
-      events.recordingFailed?.(error),
+      this.#reportRecordingFailure(error),
     );
     const record = this.spool.record.bind(this.spool);
     // Create the reaper process only after the steps that can fail, so that it is not left running if the
@@ -195,7 +197,7 @@ export class ClusterRun {
           if (!unwatched) this.load.setLeader(findRunningLeader(snapshot.state.nodes)?.id);
           this.#events.snapshot?.({ ...snapshot, checks });
         },
-        failed: (error) => this.#events.recordingFailed?.(error),
+        failed: (error) => this.#reportRecordingFailure(error),
       },
     );
   }
@@ -214,7 +216,7 @@ export class ClusterRun {
     const ports = await ClusterPorts.claim();
     const forget = remover([
       config.folder,
-      ...['nodes', 'spool', 'witness', 'copies'].map((name) => path.join(config.folder, name)),
+      ...[...NODE_DISK_FOLDERS, 'spool'].map((name) => path.join(config.folder, name)),
       ...['', ...SQLITE_SIDE_FILE_SUFFIXES].map((suffix) => config.traceFile + suffix),
     ]);
     let run: ClusterRun | undefined;
@@ -231,11 +233,21 @@ export class ClusterRun {
       run.#follow();
       return run;
     } catch (error) {
+      const full = explainFullDisk(error, [path.dirname(config.traceFile), config.folder]);
       if (run) await run.#abandon();
       else ports.release();
       forget();
-      throw error;
+      throw full ?? error;
     }
+  }
+
+  #reportRecordingFailure(error: string): void {
+    this.#events.recordingFailed?.(this.#explainFullDisk(error)?.message ?? error);
+  }
+
+  #explainFullDisk(error: unknown): Error | undefined {
+    const { folder, traceFile } = this.config;
+    return explainFullDisk(error, [path.dirname(traceFile), folder], traceFile);
   }
 
   #follow(): void {
@@ -307,6 +319,8 @@ export class ClusterRun {
       this.spool.close();
       rmSync(path.join(this.config.folder, 'spool'), { recursive: true, force: true });
       return { ...closed, verdict };
+    } catch (error) {
+      throw this.#explainFullDisk(error) ?? error;
     } finally {
       this.#events.closing?.(0);
       this.#releaseResources();

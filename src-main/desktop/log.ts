@@ -18,6 +18,9 @@ export function openLog(folder: string, now = new Date()): Logger {
   return pino(
     { base: { pid: process.pid }, timestamp: pino.stdTimeFunctions.isoTime },
     // Write synchronously, because the last line before a crash matters most.
-    pino.destination({ dest: path.join(folder, today), sync: true }),
+    pino
+      .destination({ dest: path.join(folder, today), sync: true })
+      // On a full disk, the app must still be able to stop its cluster and to free space.
+      .on('error', () => undefined),
   );
 }

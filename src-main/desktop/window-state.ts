@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { z } from 'zod';
 import { writeFileAtomically } from '../runtime/atomic-write.ts';
+import { ignoreFullDisk } from '../runtime/full-disk.ts';
 
 const shape = z.object({
   format: z.literal('quorum-lab-window'),
@@ -34,7 +35,7 @@ export function readWindowState(file: string): WindowState | undefined {
 
 export function writeWindowState(file: string, state: Omit<WindowState, 'format' | 'version'>): void {
   const whole: WindowState = { format: 'quorum-lab-window', version: 1, ...state };
-  writeFileAtomically(file, JSON.stringify(whole));
+  ignoreFullDisk(() => writeFileAtomically(file, JSON.stringify(whole)));
 }
 
 /**

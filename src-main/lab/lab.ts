@@ -53,6 +53,10 @@ import { TraceCheckManager } from './traces/trace-checks.ts';
 import { ImportExportManager, type ExportSource } from './files/transfers.ts';
 import type { UploadedFile } from './files/upload.ts';
 import { readLogSources } from './files/log-sources.ts';
+import { describeTaskError, explainFullDisk } from '../runtime/full-disk.ts';
+import { UNATTENDED_REASON, UnattendedTimer } from './runs/unattended-timer.ts';
+import { measureDataFolder } from './storage/disk-usage.ts';
+import { StorageService } from './storage/storage-service.ts';
 
 export interface AppBackend {
   /** Validates and executes a call from the UI. Rejects with an Error that has a user-facing message. */
@@ -94,6 +98,14 @@ export function createAppBackend(host: HostEnvironment): AppBackend {
   return new DesktopLab(host);
 }
 
+async function withFullDiskExplained<T>(work: () => T | Promise<T>): Promise<T> {
+  try {
+    return await work();
+  } catch (error) {
+    throw explainFullDisk(error) ?? error;
+  }
+}
+
 type Handlers = {
   [M in MethodName]: (params: MethodParams<M>, origin: string) => MethodResult<M> | Promise<MethodResult<M>>;
 };
@@ -118,6 +130,8 @@ class DesktopLab implements AppBackend {
   readonly #settings: SettingsFile;
   readonly #program: ChosenProgram;
   readonly #stages: StageService;
+  readonly #storage: StorageService;
+  readonly #unattended = new UnattendedTimer(() => this.#stopUnattendedRuns());
 
   constructor(host: HostEnvironment) {
     this.#host = host;
@@ -155,6 +169,7 @@ class DesktopLab implements AppBackend {
     this.#incoming = new FileOpener(this.dataRoot, this.#runs.saved, this.#transfers, () =>
       this.#runs.changed(),
     );
+    this.#storage = new StorageService(this.dataRoot, this.#runs.saved, (runId) => this.#closeTrace(runId));
     this.#sample = new BundledSampleRun(this.#runs.saved);
   }
 
@@ -168,10 +183,12 @@ class DesktopLab implements AppBackend {
     // Pass query results through unparsed. Scrolling the timeline produces megabytes per second, and only the
     // UI reads them.
     if (call.method === 'query')
-      return this.#runs.queryText(
-        call.params.runId,
-        call.params.query,
-        call.params.params as QueryParams<QueryName>,
+      return withFullDiskExplained(() =>
+        this.#runs.queryText(
+          call.params.runId,
+          call.params.query,
+          call.params.params as QueryParams<QueryName>,
+        ),
       );
     return JSON.stringify((await this.#dispatch(call, origin)) ?? null);
   }
@@ -200,7 +217,7 @@ class DesktopLab implements AppBackend {
     origin: string,
   ): Promise<unknown> {
     const handler = this.#handlers[call.method] as (params: unknown, origin: string) => unknown;
-    return Promise.resolve(handler(call.params, origin));
+    return withFullDiskExplained(() => handler(call.params, origin));
   }
 
   readonly #handlers: Handlers = {
@@ -296,13 +313,7 @@ class DesktopLab implements AppBackend {
         name: toScenarioFileName(title),
       };
     },
-    stopRun: async ({ runId }) => {
-      await Promise.all([this.#checks.drop(runId), this.#sql.cancel(runId)]);
-      const isAttempt = this.#runs.live.get(runId)?.exercise !== undefined;
-      const stopped = await this.#runs.live.stop(runId, 'stopped by the user');
-      if (isAttempt) void this.#exercises.settle(runId);
-      return stopped;
-    },
+    stopRun: ({ runId }) => this.#stop(runId, () => this.#runs.live.stop(runId, 'stopped by the user')),
     noteRunOpened: ({ runId }) => {
       this.#runs.note(runId, { openedAt: new Date().toISOString() });
       return {};
@@ -314,11 +325,17 @@ class DesktopLab implements AppBackend {
     renameRun: ({ runId, title }) => this.#runs.rename(runId, title),
     deleteRun: async ({ runId }) => {
       if (this.#runs.live.has(runId)) throw new Error('This run is live. Stop it first.');
-      await Promise.all([this.#checks.drop(runId), this.#sql.cancel(runId)]);
+      await this.#runs.live.waitForStop(runId);
+      if (this.#runs.saved.recordings.isRecorded(runId))
+        throw new Error('Another Quorum Lab process is recording this run. Stop it there first.');
+      await this.#closeTrace(runId);
       await this.#runs.saved.remove(runId);
       this.#runs.changed();
       return {};
     },
+    measureStorage: () => measureDataFolder(this.dataRoot),
+    planCleanup: async (selection) => this.#storage.plan((await this.#runs.list()).runs, selection),
+    freeSpace: ({ planId }) => this.#storage.free(planId).finally(() => this.#runs.changed()),
     openTraceDialog: async () => {
       if (!this.#host.openDialog)
         throw new Error('This host has no file dialog. Choose the file in the window instead.');
@@ -444,6 +461,29 @@ class DesktopLab implements AppBackend {
     help: ({ name }) => ({ markdown: readHelpPage(name) }),
   };
 
+  /** Ends the checks and SQL queries that have a run's trace open. */
+  async #closeTrace(runId: RunId): Promise<void> {
+    await Promise.all([this.#checks.drop(runId), this.#sql.cancel(runId)]);
+  }
+
+  async #stop<T>(runId: RunId, stopCluster: () => Promise<T>): Promise<T> {
+    await this.#closeTrace(runId);
+    const isAttempt = this.#runs.live.get(runId)?.exercise !== undefined;
+    const stopped = await stopCluster();
+    if (isAttempt) void this.#exercises.settle(runId);
+    return stopped;
+  }
+
+  #stopUnattendedRuns(): void {
+    const { live } = this.#runs;
+    for (const runId of live.ids) {
+      const run = live.get(runId);
+      if (run?.isManual !== true || this.#settings.keepsRunning) continue;
+      this.#host.log('info', `Stopping and saving "${run.title}": ${UNATTENDED_REASON}.`);
+      void this.#stop(runId, () => live.interrupt(runId, UNATTENDED_REASON));
+    }
+  }
+
   async #start(plan: RunPlan, clients = 0): Promise<StartedRun> {
     const { leftOut, scenario } = plan;
     const started =
@@ -468,12 +508,16 @@ class DesktopLab implements AppBackend {
       whatIfs: this.#whatIfs,
       reruns: this.#reruns,
       stages: this.#stages,
+      unattended: this.#unattended,
     };
-    return subscribe(sources, parseSubscription(stream, params), { push, ended: onEnd });
+    return subscribe(sources, parseSubscription(stream, params), {
+      push,
+      ended: (reason) => onEnd(describeTaskError(reason)),
+    });
   }
 
   async openFile(file: string, ...more: string[]): Promise<RunId> {
-    return this.#incoming.open(file, more);
+    return withFullDiskExplained(() => this.#incoming.open(file, more));
   }
 
   takeDownload(address: string): { file: string; name: string; done(): void } | undefined {
@@ -481,20 +525,21 @@ class DesktopLab implements AppBackend {
   }
 
   async importTrace(name: string, chunks: AsyncIterable<Uint8Array>, ofBytes?: number): Promise<RunId> {
-    return this.#incoming.receive(name, chunks, ofBytes);
+    return withFullDiskExplained(() => this.#incoming.receive(name, chunks, ofBytes));
   }
 
   async importTraces(files: readonly UploadedFile[], chunks: AsyncIterable<Uint8Array>): Promise<RunId> {
-    return this.#incoming.receiveAll(files, chunks);
+    return withFullDiskExplained(() => this.#incoming.receiveAll(files, chunks));
   }
 
   async openLogs(logs: IncomingLogs, addTo: unknown): Promise<RunId> {
     // The call also validates the run id.
     if (addTo !== undefined) await this.call('checkLogSources', { runId: addTo });
-    return this.#incoming.openLogs(logs, addTo as RunId | undefined);
+    return withFullDiskExplained(() => this.#incoming.openLogs(logs, addTo as RunId | undefined));
   }
 
   async close(): Promise<void> {
+    this.#unattended.close();
     await Promise.all([
       this.#checks.close(),
       this.#sql.close(),

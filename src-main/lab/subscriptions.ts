@@ -11,6 +11,7 @@ import { SnapshotStream, type SnapshotThrottleFunction } from './stream.ts';
 import type { TraceCheckManager } from './traces/trace-checks.ts';
 import type { ImportExportManager } from './files/transfers.ts';
 import type { WhatIfService } from './what-if/what-if-service.ts';
+import type { UnattendedTimer } from './runs/unattended-timer.ts';
 
 interface SubscriptionServices {
   readonly runs: RunManager;
@@ -21,6 +22,7 @@ interface SubscriptionServices {
   readonly reruns: RerunManager;
   readonly whatIfs: WhatIfService;
   readonly stages: StageService;
+  readonly unattended: UnattendedTimer;
 }
 
 /** A UI client that has subscribed to a stream. */
@@ -33,13 +35,21 @@ interface UpdateSubscriber {
 
 /** Subscribes to a stream. Returns a function that unsubscribes. */
 export function subscribe(
-  { runs, checks, transfers, experiments, plans, reruns, whatIfs, stages }: SubscriptionServices,
+  { runs, checks, transfers, experiments, plans, reruns, whatIfs, stages, unattended }: SubscriptionServices,
   subscription: ParsedSubscription,
   subscriber: UpdateSubscriber,
 ): () => void {
   switch (subscription.stream) {
     case 'runs':
-      return follow<'runs'>(subscriber, (emit) => runs.watch(emit));
+      // Every window follows this stream for as long as it is connected, even while it is hidden.
+      return follow<'runs'>(subscriber, (emit) => {
+        const unwatch = runs.watch(emit);
+        const disconnect = unattended.connect();
+        return () => {
+          unwatch();
+          disconnect();
+        };
+      });
     case 'transfers':
       return follow<'transfers'>(subscriber, (emit) => transfers.watch((list) => emit({ transfers: list })));
     case 'experiments':

@@ -9,3 +9,9 @@ export function resolveRealPath(file: string): string {
     return path.resolve(file);
   }
 }
+
+/** True if `file` is `folder` or is below it. Symbolic links are not resolved. */
+export function isInFolder(file: string, folder: string): boolean {
+  const relative = path.relative(folder, file);
+  return relative.split(path.sep)[0] !== '..' && !path.isAbsolute(relative);
+}

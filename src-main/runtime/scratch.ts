@@ -38,7 +38,10 @@ export function createScratchFolder(what: string, parent = tmpdir()): ScratchFol
     const folder = mkdtempSync(path.join(parent, `quorum-lab-${what}-${getUniqueProcessId()}-`));
     return { folder, remove: () => rmSync(folder, { recursive: true, force: true }) };
   }
-  const folder = path.join(parent, `.quorum-lab-${what}-${randomBytes(6).toString('hex')}`);
+  const folder = path.join(
+    parent,
+    `.quorum-lab-${what}-${getUniqueProcessId()}-${randomBytes(6).toString('hex')}`,
+  );
   const claim = registerFilesForCleanup(folder);
   try {
     mkdirSync(folder, { mode: 0o700 });
@@ -53,6 +56,12 @@ export function createScratchFolder(what: string, parent = tmpdir()): ScratchFol
       claim.release();
     },
   };
+}
+
+/** True if this is the name of a scratch folder outside the system's temporary folder, and its owner has exited. */
+export function isAbandonedScratchFolder(name: string): boolean {
+  const owner = name.startsWith('.') ? NAME.exec(name.slice(1))?.[1] : undefined;
+  return owner !== undefined && !isProcessPossiblyRunning(owner);
 }
 
 /**

@@ -230,7 +230,8 @@ async function record(
   // If recording failed in a run with safety checks, the checks can still use the partial trace, so just
   // report the failure as the reason for stopping. A run without checks is used only for timing measurements,
   // which a partial trace would distort, so in that case an error is thrown below.
-  if (checked && recordingError !== undefined) limit ??= `The run was stopped: ${recordingError}.`;
+  if (checked && recordingError !== undefined)
+    limit ??= `The run was stopped: ${recordingError.replace(/\.$/, '')}.`;
   if (found.signal.aborted && performed?.interrupted === true && performed.failure === null)
     limit ??= ENDED_AT_FINDING;
   const reason = stopReason(limit, run.signal?.aborted === true, performed, stepError);

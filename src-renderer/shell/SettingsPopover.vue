@@ -4,6 +4,7 @@ import { PopoverContent, PopoverPortal, PopoverRoot, PopoverTrigger } from 'reka
 import { HAS_LAB } from '../bridge/replay.ts';
 import ChoiceRow from '../components/ChoiceRow.vue';
 import CommandButton from '../components/CommandButton.vue';
+import StorageSettings from '../features/storage/StorageSettings.vue';
 import { TRACE_SIZE_LIMIT_CHOICES_GB, useSettingsStore } from '../stores/settings.ts';
 import { useViewStore } from '../stores/view.ts';
 
@@ -58,6 +59,7 @@ const view = useViewStore();
               </option>
             </select>
           </label>
+          <StorageSettings v-if="HAS_LAB" />
           <p class="text-small text-t3">Saved on this machine. Change keyboard shortcuts in Help.</p>
           <CommandButton command="window.palette" @click="view.settingsOpen = false"
             >All commands…</CommandButton

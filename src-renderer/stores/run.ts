@@ -86,7 +86,8 @@ export const useRunStore = defineStore('run', () => {
 
   async function open(id: RunId): Promise<void> {
     openings.value++;
-    if (runId.value === id && info.value && !error.value) return;
+    // Opening a run again retries the recovery of its missing events.
+    if (runId.value === id && info.value && !info.value.isMissingEvents && !error.value) return;
     close();
     runId.value = id;
     opening = loadInfo(id);

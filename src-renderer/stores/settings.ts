@@ -15,6 +15,8 @@ interface Settings {
   motion: MotionPreference;
   /** The maximum trace size for new runs, in GB. 0 means that only disk space limits it. */
   traceGbMax: number;
+  /** Whether a cluster keeps running while no window is connected. The lab reads this from the saved settings. */
+  keepsRunning: boolean;
   /** The size of each resizable pane in rem, by name. */
   sizes: Record<string, number>;
   /** Whether each panel is open, by name. A panel that is not listed is closed. */
@@ -33,6 +35,7 @@ export function createDefaultSettings(): Settings {
     density: 'normal',
     motion: 'system',
     traceGbMax: 0,
+    keepsRunning: false,
     sizes: {},
     panels: {},
     keys: {},
@@ -55,6 +58,7 @@ export function parseSettings(text: string | null): Settings {
   if (stored['motion'] === 'system' || stored['motion'] === 'reduced') settings.motion = stored['motion'];
   if (TRACE_SIZE_LIMIT_CHOICES_GB.some((gb) => gb === stored['traceGbMax']))
     settings.traceGbMax = stored['traceGbMax'] as number;
+  settings.keepsRunning = stored['keepsRunning'] === true;
   if (isRecord(stored['sizes'])) {
     for (const [name, size] of Object.entries(stored['sizes'])) {
       if (typeof size === 'number' && Number.isFinite(size) && size >= 0 && size <= 200)
@@ -110,7 +114,9 @@ export const useSettingsStore = makeStoreAppWide(
       serializer,
       onError: () => undefined,
     });
-    const { theme, density, motion, traceGbMax, sizes, panels, keys } = toRefs(kept as Ref<Settings>);
+    const { theme, density, motion, traceGbMax, keepsRunning, sizes, panels, keys } = toRefs(
+      kept as Ref<Settings>,
+    );
 
     function keep(): void {
       bridge.call('keepSettings', { text: serializeSettings(kept.value) }).catch(() => undefined);
@@ -136,6 +142,6 @@ export const useSettingsStore = makeStoreAppWide(
       traceGbMax.value === 0 ? {} : { traceBytesMax: traceGbMax.value * 1e9 },
     );
 
-    return { theme, density, motion, traceGbMax, sizes, panels, keys, recording };
+    return { theme, density, motion, traceGbMax, keepsRunning, sizes, panels, keys, recording };
   }),
 );

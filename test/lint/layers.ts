@@ -97,7 +97,7 @@ const windowGroups: readonly (readonly string[])[] = [
   // Search is above all other features, because it searches their contents.
   ['features/search'],
   ['features/home', 'features/what-if'],
-  ['features/runs', 'features/gallery', 'features/time-bar'],
+  ['features/runs', 'features/gallery', 'features/time-bar', 'features/storage'],
   ['features/compare', 'features/summary', 'features/images', 'features/tour'],
   [
     'features/timeline',

@@ -90,9 +90,5 @@ function toUnpackError(error: unknown, name: string): TraceOpenError {
     );
   if (code.startsWith('Z_') || code.startsWith('SQLITE_CONSTRAINT'))
     return createDamagedTraceError(name, getErrorMessage(error), { cause: error });
-  if (code === 'ENOSPC' || code === 'SQLITE_FULL')
-    return new TraceOpenError(`Cannot unpack ${name}: the disk is full. Free up space and open it again.`, {
-      cause: error,
-    });
   return toTraceOpenError(error, name);
 }

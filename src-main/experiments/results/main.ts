@@ -1,7 +1,7 @@
 /** Entry point of the child process that reads experiment results, or runs an experiment, a plan or a What if. */
 import { availableParallelism, constants, setPriority } from 'node:os';
 import { connectToSupervisor } from '../../runtime/forked.ts';
-import { getErrorMessage } from '../../runtime/error-message.ts';
+import { describeTaskError } from '../../runtime/full-disk.ts';
 import { createScratchFolder } from '../../runtime/scratch.ts';
 import type { PlanRequest } from '../model/plan-request.ts';
 import { computePlan } from '../plan/compute-plan.ts';
@@ -30,7 +30,7 @@ async function answer({
     const found = queryHandlers[question] as (root: string, params: object) => unknown;
     say({ kind: 'answer', id, answer: await found(root, params) });
   } catch (error) {
-    say({ kind: 'error', id, error: getErrorMessage(error) });
+    say({ kind: 'error', id, error: describeTaskError(error) });
   }
 }
 
@@ -47,7 +47,7 @@ function run(root: string, order: ExperimentRequest): void {
     progress: (at) => say({ kind: 'progress', ...at }),
   }).then(
     () => leave({ kind: 'ended' }),
-    (error: unknown) => leave({ kind: 'failed', error: getErrorMessage(error) }, 1),
+    (error: unknown) => leave({ kind: 'failed', error: describeTaskError(error) }, 1),
   );
 }
 
@@ -61,7 +61,7 @@ function plan(request: PlanRequest): void {
     (error: unknown) => {
       const problem = {
         field: error instanceof PlanError ? error.field : null,
-        text: getErrorMessage(error),
+        text: describeTaskError(error),
       };
       leave({ kind: 'planned', result: { problem } });
     },
@@ -76,7 +76,7 @@ function compare(request: WhatIfRequest): void {
     .finally(remove)
     .then(
       (saved) => leave(saved ? { kind: 'compared', saved } : { kind: 'ended' }),
-      (error: unknown) => leave({ kind: 'failed', error: getErrorMessage(error) }, 1),
+      (error: unknown) => leave({ kind: 'failed', error: describeTaskError(error) }, 1),
     );
 }
 

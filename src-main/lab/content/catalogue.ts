@@ -7,6 +7,7 @@ import { z } from 'zod';
 import type { RunId, RunSummary } from '../../api/contract.ts';
 import { savedRunSummarySchema } from '../../api/run-summary-schema.ts';
 import { writeFileAtomically } from '../../runtime/atomic-write.ts';
+import { ignoreFullDisk } from '../../runtime/full-disk.ts';
 
 const RUNS_MAX = 2_000;
 const VERSION = 1;
@@ -34,6 +35,7 @@ const catalogueSchema = z.object({
       title: z.string().optional(),
       openedAt: z.string().optional(),
       headline: z.string().optional(),
+      stopReason: z.string().optional(),
       /**
        * The cached summary of the run. It is valid as long as the trace file has the size and modification
        * time stored with it.
@@ -45,8 +47,9 @@ const catalogueSchema = z.object({
 const laterSchema = z.object({ format: z.literal('quorum-lab/catalogue'), version: z.number().gt(VERSION) });
 type Runs = z.infer<typeof catalogueSchema>['runs'];
 
-export type RunNotes = Pick<RunSummary, 'openedAt' | 'headline'>;
+export type RunNotes = Pick<RunSummary, 'openedAt' | 'headline' | 'stopReason'>;
 
+/** Runs can be listed and deleted on a full disk: such a change stays in memory, and is saved with the next one. */
 export class RunCatalogue {
   #file: string;
   #runs = new Map<RunId, Runs[string]>();
@@ -89,9 +92,8 @@ export class RunCatalogue {
   }
 
   setVerified(runId: RunId, problems: readonly string[]): void {
-    this.#change(runId, {
-      verified: { problems: problems.map((problem) => problem.slice(0, 2_000)).slice(0, 16) },
-    });
+    const verified = { problems: problems.map((problem) => problem.slice(0, 2_000)).slice(0, 16) };
+    ignoreFullDisk(() => this.#change(runId, { verified }));
   }
 
   title(runId: RunId): string | undefined {
@@ -103,13 +105,19 @@ export class RunCatalogue {
   }
 
   note(runId: RunId, notes: RunNotes): void {
-    this.#change(runId, notes);
+    ignoreFullDisk(() => this.#change(runId, notes));
   }
 
   /** Adds the user's title and the notes, which are not stored in the trace. */
   annotate(summary: RunSummary): RunSummary {
-    const { title = summary.title, openedAt, headline } = this.#known(summary.runId) ?? {};
-    return { ...summary, title, ...(openedAt && { openedAt }), ...(headline && { headline }) };
+    const { title = summary.title, openedAt, headline, stopReason } = this.#known(summary.runId) ?? {};
+    return {
+      ...summary,
+      title,
+      ...(openedAt && { openedAt }),
+      ...(headline && { headline }),
+      ...(stopReason && { stopReason }),
+    };
   }
 
   /** Returns the cached summary, or undefined if the file has changed. */
@@ -123,12 +131,13 @@ export class RunCatalogue {
   remember(summary: RunSummary, file: string): void {
     const now = readFileSizeAndMtime(file);
     const value = savedRunSummarySchema.safeParse(summary);
-    if (now && value.success) this.#change(summary.runId, { summary: { ...now, value: value.data } });
+    if (now && value.success)
+      ignoreFullDisk(() => this.#change(summary.runId, { summary: { ...now, value: value.data } }));
   }
 
   drop(runId: RunId): void {
     this.#withLock(() => {
-      if (this.#runs.delete(runId)) this.#write();
+      if (this.#runs.delete(runId)) ignoreFullDisk(() => this.#write());
     });
   }
 

@@ -3,8 +3,9 @@
  * it.
  */
 import { accessSync, constants, existsSync, mkdirSync } from 'node:fs';
-import { homedir } from 'node:os';
 import path from 'node:path';
+import { getDataFolder } from '../../runtime/data-folder.ts';
+import { explainFullDisk } from '../../runtime/full-disk.ts';
 
 export interface DataRoot {
   folder: string;
@@ -34,26 +35,9 @@ export interface DataRoot {
   resultsFile: string;
 }
 
-function defaultFolder(): string {
-  const home = homedir();
-  if (process.platform === 'win32')
-    return path.join(folderIn('APPDATA') ?? path.join(home, 'AppData', 'Roaming'), 'Quorum Lab');
-  if (process.platform === 'darwin') return path.join(home, 'Library', 'Application Support', 'Quorum Lab');
-  return path.join(folderIn('XDG_DATA_HOME') ?? path.join(home, '.local', 'share'), 'quorum-lab');
-}
-
-/**
- * Reads a folder from an environment variable. The XDG base directory specification says to ignore empty or
- * relative paths.
- */
-function folderIn(variable: string): string | undefined {
-  const folder = process.env[variable];
-  return folder !== undefined && path.isAbsolute(folder) ? folder : undefined;
-}
-
 /** Opens the data folder, creating it if necessary. Throws a user-facing error if it is not writable. */
 export function openDataRoot(): DataRoot {
-  const folder = path.resolve(process.env['QUORUM_LAB_HOME']?.trim() || defaultFolder());
+  const folder = getDataFolder();
   const root: DataRoot = {
     folder,
     runs: path.join(folder, 'runs'),
@@ -72,9 +56,12 @@ export function openDataRoot(): DataRoot {
     for (const made of [root.runs, root.trash, root.logs]) makeFolder(made);
     accessSync(root.runs, constants.W_OK);
   } catch (error) {
-    throw new Error(
-      `Quorum Lab cannot write to its data folder ${folder} (${(error as NodeJS.ErrnoException).code}). Fix its permissions, or set QUORUM_LAB_HOME to a writable folder.`,
-      { cause: error },
+    throw (
+      explainFullDisk(error) ??
+      new Error(
+        `Quorum Lab cannot write to its data folder ${folder} (${(error as NodeJS.ErrnoException).code}). Fix its permissions, or set QUORUM_LAB_HOME to a writable folder.`,
+        { cause: error },
+      )
     );
   }
   return root;

@@ -14,6 +14,15 @@ export class SettingsFile {
     return existsSync(this.#file) ? readFileSync(this.#file, 'utf8') : null;
   }
 
+  /** True if the user chose to keep clusters running while no window is connected. */
+  get keepsRunning(): boolean {
+    try {
+      return (JSON.parse(this.read() ?? '{}') as { keepsRunning?: unknown }).keepsRunning === true;
+    } catch {
+      return false;
+    }
+  }
+
   write(text: string): void {
     writeFileAtomically(this.#file, text);
   }

@@ -4,7 +4,7 @@ import type { UserProgram } from '../../node/node-messages.ts';
 import type { ChildProcessReaper } from '../../processes/reaper.ts';
 import { simulateInChildProcess } from '../../scenarios/forking/fork-by-replay.ts';
 import type { ScenarioResult } from '../../scenarios/evaluate-scenario.ts';
-import { getErrorMessage } from '../../runtime/error-message.ts';
+import { describeTaskError } from '../../runtime/full-disk.ts';
 import { openRange } from './open-range.ts';
 import { prepareRerun, type PreparedRerun } from './prepare-rerun.ts';
 import { withRunFolder } from '../runs/run-folder.ts';
@@ -61,7 +61,7 @@ export class RerunManager {
     const { signal } = controller;
     openRange(this.#runs, this.#reaper, asked, { signal, onProgress: (share) => emit({ share }) }).then(
       (runId) => emit({ runId }),
-      (error: unknown) => !signal.aborted && failed(getErrorMessage(error)),
+      (error: unknown) => !signal.aborted && failed(describeTaskError(error)),
     );
     return () => controller.abort();
   }

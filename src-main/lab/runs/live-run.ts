@@ -102,6 +102,7 @@ export class LiveRun {
   readonly #performer: CommandExecutor;
   #commandsInFlight = 0;
   #hz = 0;
+  #isLeftRunning = false;
 
   private constructor(
     plan: LiveRunPlan,
@@ -179,8 +180,8 @@ export class LiveRun {
     const signal = AbortSignal.any([this.#aborted.signal, this.#frozen]);
     const ended = (error?: string): void => {
       // An open-ended scenario leaves the cluster running for the user.
-      if (error === undefined && leavesClusterRunning(scenario.steps)) return;
-      if (!this.#frozen.aborted) events.scenarioEnded(error);
+      if (error === undefined && leavesClusterRunning(scenario.steps)) this.#isLeftRunning = true;
+      else if (!this.#frozen.aborted) events.scenarioEnded(error);
     };
     const performing = runSteps({ scenario, options, seed: header.seed, signal }, this.#cluster, this.#live);
     this.#performing = performing.catch(() => undefined);
@@ -199,6 +200,11 @@ export class LiveRun {
   /** For a forked run, the nodes whose logs contain all entries that were committed in the original run. */
   get sameCommitted(): readonly NodeId[] {
     return this.#cluster.sameCommitted;
+  }
+
+  /** True if only the user would stop the cluster: it has no scenario, or its scenario has left it running. */
+  get isManual(): boolean {
+    return this.#scenario === undefined || this.#isLeftRunning;
   }
 
   /** The current number of nodes. */

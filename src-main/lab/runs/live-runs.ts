@@ -6,6 +6,8 @@ import { LiveRun, type LiveRunPlan } from './live-run.ts';
 import { getTraceFilePath } from './run-folder.ts';
 import { saveScenarioVerdict } from './scenario-verdict.ts';
 import type { SavedRuns } from './saved-runs.ts';
+import { getErrorMessage } from '../../runtime/error-message.ts';
+import { FullDiskError } from '../../runtime/full-disk.ts';
 
 export interface LiveRunsEvents {
   /** Called when a run has started, ended or changed. */
@@ -45,6 +47,11 @@ export class LiveRuns {
 
   has(runId: RunId): boolean {
     return this.#runs.has(runId);
+  }
+
+  /** Resolves once the run's trace is closed and evaluated, if the run is being stopped. */
+  async waitForStop(runId: RunId): Promise<void> {
+    await this.#stopping.get(runId)?.catch(() => undefined);
   }
 
   /** The ids of the runs that are live or starting. */
@@ -91,6 +98,21 @@ export class LiveRuns {
     const stopping = this.#stopLive(live, reason).finally(() => this.#stopping.delete(runId));
     this.#stopping.set(runId, stopping);
     return stopping;
+  }
+
+  /** Stops a run that the user did not ask to stop, and notes the reason for the list of runs. Never rejects. */
+  async interrupt(runId: RunId, reason: string): Promise<void> {
+    if (!this.#runs.has(runId) || this.#stopping.has(runId)) return;
+    this.#noteStopReason(runId, reason);
+    await this.stop(runId, reason).catch((failure: Error) => this.#events.failed(failure.message));
+  }
+
+  #noteStopReason(runId: RunId, stopReason: string): void {
+    try {
+      this.#saved.note(runId, { stopReason });
+    } catch (error) {
+      this.#events.failed(getErrorMessage(error));
+    }
   }
 
   /** Calls `end` when the run ends. Returns a function that removes the callback. */
@@ -151,7 +173,7 @@ export class LiveRuns {
       },
       recordingFailed: (error) => {
         this.#events.failed(error);
-        void this.stop(runId, error).catch((failure: Error) => this.#events.failed(failure.message));
+        void this.interrupt(runId, error);
       },
     }).catch((error: unknown) => {
       recorded();
@@ -169,15 +191,23 @@ export class LiveRuns {
     return { runId };
   }
 
+  #removeMarker(runId: RunId): void {
+    this.#recorded.get(runId)?.();
+    this.#recorded.delete(runId);
+  }
+
   async #stopLive(live: LiveRun, reason: string): Promise<RunSummary> {
     const { runId } = live.header;
     let judge: Awaited<ReturnType<LiveRun['stop']>>;
     try {
       judge = await live.stop(reason);
+    } catch (error) {
+      if (error instanceof FullDiskError) this.#noteStopReason(runId, error.message);
+      throw error;
     } finally {
       this.#runs.delete(runId);
-      this.#recorded.get(runId)?.();
-      this.#recorded.delete(runId);
+      // The evaluation reads the nodes' disks, which the marker protects from being deleted.
+      if (judge === undefined || this.#closed) this.#removeMarker(runId);
       this.#saved.forget(runId);
       for (const end of this.#ends.get(runId) ?? []) end(reason);
       this.#ends.delete(runId);
@@ -185,10 +215,12 @@ export class LiveRuns {
     }
     // Skip evaluating the scenario's expectations if the app is shutting down.
     if (judge !== undefined && !this.#closed) {
-      await judge().then(
-        (result) => saveScenarioVerdict(live.folder, result, live.visibleBug),
-        (error: Error) => this.#events.failed(error.message),
-      );
+      await judge()
+        .finally(() => this.#removeMarker(runId))
+        .then(
+          (result) => saveScenarioVerdict(live.folder, result, live.visibleBug),
+          (error: Error) => this.#events.failed(error.message),
+        );
       this.#events.changed();
     }
     return this.#saved.summary(runId);

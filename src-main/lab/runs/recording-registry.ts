@@ -23,6 +23,7 @@ import {
 import { removeTrace } from '../../trace/side-files.ts';
 import { restoreTraceBackup } from './replaced-trace.ts';
 import { resolveRealPath } from '../../runtime/real-path.ts';
+import { omitFullDiskRemedy } from '../../runtime/full-disk.ts';
 
 const POLL_MS = 50;
 
@@ -102,13 +103,29 @@ export class RecordingRegistry {
    * it from the run's raw event files (spools).
    */
   leave(runId: RunId, reason: string): void {
-    this.#change(runId, { reason });
+    try {
+      this.#change(runId, { reason: omitFullDiskRemedy(reason) });
+    } catch {
+      // The disk may be full. Recovery works without the reason.
+    }
   }
 
   /** True if a running instance of the app, including this one, is recording the run. */
   isRecorded(runId: RunId): boolean {
     const note = this.#read(this.#fileOf(runId));
     return note !== undefined && isAlive(note);
+  }
+
+  /**
+   * Returns `in use` if any process, even on another machine, may be recording or recovering the run, and `abandoned`
+   * if that process is gone. Returns undefined if the run has no marker.
+   */
+  getState(runId: RunId): 'in use' | 'abandoned' | undefined {
+    const marker = this.#fileOf(runId);
+    const note = this.#read(marker);
+    if (note !== undefined) return isAlive(note) || mayLiveElsewhere(note) ? 'in use' : 'abandoned';
+    const claim = this.#claims().find(({ file }) => file === marker);
+    return claim && (isProcessPossiblyRunning(claim.owner) ? 'in use' : 'abandoned');
   }
 
   /** True if a running instance of the app is recording to this file. */
@@ -323,6 +340,11 @@ async function settleOlder(note: RecordingMarker, notify: (text: string) => void
 
 /** Writes a marker atomically. */
 function writeNote(file: string, note: RecordingMarker): void {
-  writeFileSync(`${file}.new`, JSON.stringify(note));
-  renameSync(`${file}.new`, file);
+  try {
+    writeFileSync(`${file}.new`, JSON.stringify(note));
+    renameSync(`${file}.new`, file);
+  } catch (error) {
+    rmSync(`${file}.new`, { force: true });
+    throw error;
+  }
 }

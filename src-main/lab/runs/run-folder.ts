@@ -1,11 +1,21 @@
 /** Helpers for a run's folder inside the data folder. */
-import { mkdirSync, rmSync } from 'node:fs';
+import { existsSync, mkdirSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import type { RunId } from '../../api/contract.ts';
 import type { RunHeader } from '../../trace/trace-messages.ts';
 
 export function getTraceFilePath(folder: string): string {
   return path.join(folder, 'run.qlab');
+}
+
+/** Returns the file that holds the title of a run in the trash, which the catalogue no longer knows. */
+export function getTitleFilePath(folder: string): string {
+  return path.join(folder, 'title.txt');
+}
+
+/** True if the run is live, or has events that have not been recovered. */
+export function hasSpools(folder: string): boolean {
+  return existsSync(path.join(folder, 'spool'));
 }
 
 /**

@@ -95,6 +95,8 @@ export class RunManager {
    * run.
    */
   async query<Q extends QueryName>(runId: RunId, query: Q, params: QueryParams<Q>): Promise<QueryResult<Q>> {
+    // A window starts with this query when it opens a run.
+    if (query === 'info') this.saved.retryRecovery(runId);
     const answer = await this.queryFunctionFor(runId)(query, params);
     return query === 'info' ? (this.#titled(answer as TraceInfo) as QueryResult<Q>) : answer;
   }

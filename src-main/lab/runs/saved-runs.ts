@@ -1,5 +1,5 @@
 /** Manages the traces on disk, both those in the data folder and external ones. */
-import { existsSync, readdirSync, renameSync, rmSync } from 'node:fs';
+import { existsSync, readdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import type { TraceCopyInProgress, RunId, RunSummary, TraceVerificationStatus } from '../../api/contract.ts';
 import { unpackTraceFile } from '../../trace-tasks/exchange-process.ts';
@@ -22,8 +22,9 @@ import type { CheckableTrace } from '../traces/trace-checks.ts';
 import { TraceReaderPool, type TraceOpenMode } from '../traces/trace-readers.ts';
 import { readScenarioVerdict } from './scenario-verdict.ts';
 import { VerificationQueue } from '../traces/verifications.ts';
-import { getTraceFilePath } from './run-folder.ts';
+import { getTitleFilePath, getTraceFilePath, hasSpools } from './run-folder.ts';
 import { waitForCatchUp } from '../../trace/catch-up.ts';
+import { describeTaskError, ignoreFullDisk, omitFullDiskRemedy } from '../../runtime/full-disk.ts';
 
 const EXCESSES_MAX = 2;
 const STILL_RECORDED =
@@ -36,13 +37,17 @@ export class SavedRuns {
   readonly #catalogue: RunCatalogue;
   readonly #foreign: ExternalTraceStore;
   readonly #verifications: VerificationQueue;
+  readonly #changed: () => void;
   readonly #copies: TraceCopyProgressTracker;
+  /** The runs whose recovery failed when their readers were opened, for example on a full disk. */
+  readonly #unrecovered = new Set<RunId>();
   readonly recordings: RecordingRegistry;
 
   /** @param changed Called when the list of runs changes, or a copy or verification advances. */
   constructor(root: DataRoot, reaper: ChildProcessReaper, changed: () => void = () => undefined) {
     this.#root = root;
     this.#reaper = reaper;
+    this.#changed = changed;
     this.#copies = new TraceCopyProgressTracker(changed);
     this.#readers = new TraceReaderPool((runId, file, how) => this.#openReader(runId, file, how));
     this.#catalogue = new RunCatalogue(root.catalogueFile);
@@ -113,7 +118,8 @@ export class SavedRuns {
     const runs = [...new Set([...own, ...this.#foreign.runs()])].filter((runId) => !except.has(runId));
     const summaries: RunSummary[] = [];
     // Load them one at a time, because each uncached summary needs a reader process.
-    for (const runId of runs) summaries.push(await this.summary(runId));
+    // A run may be deleted in the meantime.
+    for (const runId of runs) if (this.has(runId)) summaries.push(await this.summary(runId));
     return summaries.sort((a, b) => b.startedAt.localeCompare(a.startedAt));
   }
 
@@ -126,7 +132,7 @@ export class SavedRuns {
       if (summary.status !== 'recording') this.#catalogue.remember(summary, file);
       return this.#withStatus(this.#catalogue.annotate(summary));
     } catch (error) {
-      return createUnreadableRunSummary(runId, (error as Error).message);
+      return this.#catalogue.annotate(createUnreadableRunSummary(runId, describeTaskError(error)));
     }
   }
 
@@ -223,17 +229,33 @@ export class SavedRuns {
     return this.#settle(incoming, name, undefined, undefined);
   }
 
-  /** Moves a run to the trash. The original of an external trace is not touched. */
-  remove(runId: RunId): Promise<void> {
-    return this.#whileClosed(runId, () => {
-      for (const folder of [this.folderOf(runId), path.dirname(this.#foreign.fileOf(runId))]) {
-        if (!existsSync(folder)) continue;
-        const trashed = path.join(this.#root.trash, runId);
-        rmSync(trashed, { recursive: true, force: true });
-        renameSync(folder, trashed);
-      }
+  /** Returns the folders in the data folder that hold a run's files. */
+  listFolders(runId: RunId): string[] {
+    return [this.folderOf(runId), path.dirname(this.#foreign.fileOf(runId))].filter((folder) =>
+      existsSync(folder),
+    );
+  }
+
+  /**
+   * Deletes a run. The original of an external trace is not touched.
+   *
+   * @param discard Removes the run's folders once its trace is closed. By default, they are moved to the trash.
+   */
+  remove(runId: RunId, discard = (): void | Promise<void> => this.#moveToTrash(runId)): Promise<void> {
+    return this.#whileClosed(runId, async () => {
+      await discard();
       this.#catalogue.drop(runId);
     });
+  }
+
+  #moveToTrash(runId: RunId): void {
+    for (const folder of this.listFolders(runId)) {
+      const trashed = path.join(this.#root.trash, runId);
+      rmSync(trashed, { recursive: true, force: true });
+      renameSync(folder, trashed);
+      const title = this.#catalogue.summary(runId, getTraceFilePath(trashed))?.title;
+      if (title !== undefined) ignoreFullDisk(() => writeFileSync(getTitleFilePath(trashed), title));
+    }
   }
 
   /**
@@ -242,6 +264,11 @@ export class SavedRuns {
    */
   forget(runId: RunId): void {
     this.#readers.forget(runId);
+  }
+
+  /** Makes the next query of a run repeat its recovery, if that has failed. */
+  retryRecovery(runId: RunId): void {
+    if (this.#unrecovered.delete(runId)) this.forget(runId);
   }
 
   async close(): Promise<void> {
@@ -273,6 +300,8 @@ export class SavedRuns {
       // A run folder that was moved or copied has its spools, but is not in the registry.
       await recoverInterruptedTrace(file, spoolFolder, this.#reaper);
       await waitForCatchUp(file);
+      if (existsSync(spoolFolder)) this.#unrecovered.add(runId);
+      else this.#changed();
     }
     return TraceReaderProcess.open(file, this.#reaper);
   }
@@ -350,7 +379,13 @@ export class SavedRuns {
     const { runId } = summary;
     if (!this.#isForeign(runId)) {
       const verdict = readScenarioVerdict(this.folderOf(runId));
-      return verdict === undefined ? summary : { ...summary, verdict };
+      const { stopReason } = summary;
+      const isRecovered = stopReason !== undefined && !hasSpools(this.folderOf(runId));
+      return {
+        ...summary,
+        ...(verdict && { verdict }),
+        ...(isRecovered && { stopReason: omitFullDiskRemedy(stopReason) }),
+      };
     }
     const noted = summary.status === 'recording' ? { ...summary, error: STILL_RECORDED } : summary;
     return { ...noted, verification: this.#verification(runId) };

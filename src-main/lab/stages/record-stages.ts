@@ -1,7 +1,7 @@
 /** Runs the stages and saves their results, so that the window can show them. */
 import type { StageNodeState, StoredStageOutcome } from '../../api/stage-types.ts';
 import type { UserProgram } from '../../node/node-messages.ts';
-import { getErrorMessage } from '../../runtime/error-message.ts';
+import { describeTaskError } from '../../runtime/full-disk.ts';
 import { getAppVersion } from '../../runtime/version.ts';
 import type { BuiltInScenario } from '../../scenarios/scenario.ts';
 import { getProgramIdentity } from '../../systems/program/user-program.ts';
@@ -54,7 +54,7 @@ export function runAndRecordStages(
           });
         } catch (error) {
           options.onUnsaved(
-            `The result of the stage ${result.name} was not saved: ${getErrorMessage(error)}`,
+            `The result of the stage ${result.name} was not saved: ${describeTaskError(error)}`,
           );
         }
       options.onStageEnd?.(result);

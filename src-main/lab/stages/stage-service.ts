@@ -5,7 +5,7 @@ import type { MethodParams, MethodResult, RunId } from '../../api/contract.ts';
 import type { RunningStage, StageOverview, TestedProgram } from '../../api/stage-types.ts';
 import type { UserProgram } from '../../node/node-messages.ts';
 import { formatCliCommand, quoteForShell } from '../../runtime/command-text.ts';
-import { getErrorMessage } from '../../runtime/error-message.ts';
+import { describeTaskError } from '../../runtime/full-disk.ts';
 import { listStages, type BuiltInScenario } from '../../scenarios/scenario.ts';
 import { getProgramIdentity, type ProgramCommand } from '../../systems/program/user-program.ts';
 import type { ChosenProgram } from '../content/chosen-program.ts';
@@ -97,7 +97,7 @@ export class StageService {
         sent = text;
       } catch (error) {
         unwatch();
-        end(`Cannot read the results of the stages: ${getErrorMessage(error)}`);
+        end(`Cannot read the results of the stages: ${describeTaskError(error)}`);
       }
     };
     const timer = setInterval(look, POLL_MS).unref();
@@ -135,7 +135,7 @@ export class StageService {
     })
       .then(
         () => undefined,
-        (error: unknown) => void (this.#failure = getErrorMessage(error)),
+        (error: unknown) => void (this.#failure = describeTaskError(error)),
       )
       .finally(() => this.#setRunning(null));
   }

@@ -9,7 +9,7 @@ import type { WhatIfRequest } from '../../experiments/what-if/plan-experiment.ts
 import { readWhatIfs, saveWhatIf, type SavedWhatIf } from '../../experiments/what-if/saved-what-ifs.ts';
 import { SupervisedChildProcess } from '../../processes/child.ts';
 import type { ChildProcessReaper } from '../../processes/reaper.ts';
-import { getErrorMessage } from '../../runtime/error-message.ts';
+import { describeTaskError } from '../../runtime/full-disk.ts';
 import { attachDisplayNames } from '../../trace/model/display-names.ts';
 import type { RerunManager } from '../reruns/reruns.ts';
 import { planUserScenario } from '../runs/run-plans.ts';
@@ -48,7 +48,7 @@ export class WhatIfService {
   compute(asked: StreamParams<'whatIf'>, emit: Emit): () => void {
     const controller = new AbortController();
     const ended = this.#compute(asked, emit, controller.signal)
-      .catch((error: unknown) => emit({ reason: getErrorMessage(error) }))
+      .catch((error: unknown) => emit({ reason: describeTaskError(error) }))
       .finally(() => this.#running.delete(controller));
     this.#running.set(controller, ended);
     return () => controller.abort();

@@ -1,8 +1,9 @@
 /** Enforces the size limits of a trace. Events are never dropped, so reaching a limit ends the run. */
-import { statSync, statfsSync } from 'node:fs';
+import { statSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { formatShortSize } from '../../text/amounts.ts';
 import type { TraceLimits } from '../trace-messages.ts';
+import { describeHowToFreeSpace, readFreeBytes } from '../../runtime/full-disk.ts';
 
 /** The default free space to leave on the disk. Closing the trace needs some of it. */
 const FREE_BYTES_MIN = 256e6;
@@ -29,7 +30,7 @@ export class TraceLimitChecker {
   constructor(
     file: string,
     { traceBytesMax = Infinity, freeBytesMin = FREE_BYTES_MIN }: TraceLimits,
-    freeBytes: (folder: string) => number = freeBytesOf,
+    freeBytes: (folder: string) => number = (folder) => readFreeBytes(folder) ?? Infinity,
   ) {
     this.#file = file;
     this.#traceBytesMax = traceBytesMax;
@@ -60,7 +61,7 @@ export class TraceLimitChecker {
     const free = this.#freeBytes(dirname(this.#file));
     this.#roomBytes = Math.min(this.#traceBytesMax - bytes, free - this.#freeBytesMin);
     if (free < this.#freeBytesMin)
-      return `only ${formatShortSize(free)} is left on the disk that holds ${this.#file}, and ${formatShortSize(this.#freeBytesMin)} must stay free; free up space or record to another disk`;
+      return `only ${formatShortSize(free)} is left on the disk that holds ${this.#file}, and ${formatShortSize(this.#freeBytesMin)} must stay free; ${describeHowToFreeSpace(this.#file)}, or record to another disk`;
     return undefined;
   }
 }
@@ -70,9 +71,4 @@ export function getTraceSizeBytes(file: string): number {
   let bytes = 0;
   for (const name of [file, `${file}-wal`]) bytes += statSync(name, { throwIfNoEntry: false })?.size ?? 0;
   return bytes;
-}
-
-function freeBytesOf(folder: string): number {
-  const { bavail, bsize } = statfsSync(folder);
-  return bavail * bsize;
 }

@@ -31,6 +31,7 @@ const wanted = ref('');
         title="Search by name, system, protocol, profile or status"
         @keydown.escape="wanted = ''"
       />
+      <CommandButton command="storage.free">Free up space…</CommandButton>
       <OpenTrace />
     </div>
     <DataFolder />

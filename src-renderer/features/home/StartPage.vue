@@ -8,6 +8,7 @@ import ClusterPreview from '../cluster/picture/ClusterPreview.vue';
 import LibraryError from '../runs/LibraryError.vue';
 import { useRunLibraryStore } from '../runs/library-store.ts';
 import { describeResult, formatLastUse, selectRecentRuns } from '../runs/recent-runs.ts';
+import LargeFolderNote from '../storage/LargeFolderNote.vue';
 import { useSummaryStore } from '../summary/summary-store.ts';
 import { useHomeStore } from './home-store.ts';
 import HomeChoices from './HomeChoices.vue';
@@ -95,6 +96,7 @@ const scenarios = computed(() =>
           @choose="library.startScenario($event, {})"
         />
       </div>
+      <LargeFolderNote />
     </template>
   </div>
 </template>

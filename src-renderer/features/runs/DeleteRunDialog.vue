@@ -32,8 +32,8 @@ function remove(): void {
         </AlertDialogTitle>
         <AlertDialogDescription class="mb-4 text-t2 break-words">
           Its trace is moved to the trash folder in
-          {{ connection.capabilities?.dataFolder ?? 'the data folder' }}, and stays there until you empty that
-          folder.
+          {{ connection.capabilities?.dataFolder ?? 'the data folder' }}, and stays there until you choose
+          “Free up space” in Settings.
         </AlertDialogDescription>
         <div class="flex justify-end gap-2">
           <AlertDialogCancel class="button">Cancel</AlertDialogCancel>

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { refDebounced } from '@vueuse/core';
 import { computed } from 'vue';
+import { capitalize } from '../../../src-main/api/index.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useRunsStore } from '../../stores/runs.ts';
 import { useViewStore } from '../../stores/view.ts';
@@ -21,6 +22,7 @@ const runs = useRunsStore();
 const run = useRunStore();
 const view = useViewStore();
 const ended = computed(() => runs.byId.get(again.offered?.second ?? '')?.title);
+const stopReason = computed(() => run.summary?.stopReason?.replace(/\.$/, ''));
 const library = useRunLibraryStore();
 const isStarting = computed(() => library.busy === 'scenario');
 const wasStarting = refDebounced(isStarting, SLOW_MS);
@@ -33,6 +35,15 @@ const BAR = 'flex min-h-7 shrink-0 items-center gap-3 border-b border-line bg-s2
   <LibraryError v-if="view.name !== 'home'" class="shrink-0 border-b border-line bg-s2 px-3 py-1.5" />
   <p v-if="isSlow" :class="BAR" role="status">
     Starting the scenario… A scenario with many ranges is simulated to its end first.
+  </p>
+  <p
+    v-if="stopReason && view.needsRun"
+    :class="BAR"
+    class="wrap-anywhere"
+    role="status"
+    data-testid="stop-reason"
+  >
+    The lab stopped this run. {{ capitalize(stopReason) }}.
   </p>
   <ProgramNotices v-if="run.isProgram && view.needsRun" />
   <div v-if="notices.text && view.needsRun" :class="BAR" data-testid="run-notice">

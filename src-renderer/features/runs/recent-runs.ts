@@ -20,10 +20,20 @@ export function selectRecentRuns(runs: readonly RunSummary[]): RunSummary[] {
 }
 
 /** Returns a run's result in one line, or an empty string if it is unknown. */
-export function describeResult({ status, headline, findings, groups, verification }: RunSummary): string {
+export function describeResult({
+  status,
+  headline,
+  findings,
+  groups,
+  verification,
+  stopReason,
+}: RunSummary): string {
   if (status === 'live') return 'Running now';
   if (verification?.state === 'damaged') return 'The trace is damaged';
-  return headline ?? (findings || groups?.violated ? 'A rule was violated' : '');
+  const isViolated = Boolean(findings || groups?.violated);
+  // The remedy that follows the reason is too long for one line.
+  if (stopReason !== undefined && !isViolated) return `Stopped: ${stopReason.replace(/[:;] .*/s, '')}`;
+  return headline ?? (isViolated ? 'A rule was violated' : '');
 }
 
 /** Returns how long ago a saved run was last used, such as `10 minutes ago`. */

@@ -40,7 +40,7 @@ describe('the size limits of a trace', () => {
     free = 255 * MB;
     expect(limits.reached(100)).toBeUndefined();
     expect(limits.reached(1_000)).toBe(
-      `only 255 MB is left on the disk that holds ${file}, and 256 MB must stay free; free up space or record to another disk`,
+      `only 255 MB is left on the disk that holds ${file}, and 256 MB must stay free; free up space on it, or record to another disk`,
     );
     expect(asked).toEqual([folder, folder]);
   });

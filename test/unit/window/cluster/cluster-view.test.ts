@@ -319,6 +319,7 @@ describe('settings', () => {
       ...createDefaultSettings(),
       theme: 'light',
       traceGbMax: 5,
+      keepsRunning: true,
       sizes: { inspector: 25 },
       keys: { a: ['Y'] },
     } as const;

@@ -1,0 +1,182 @@
+/** Tests what freeing space deletes, and what it must keep. */
+import { randomBytes, randomUUID } from 'node:crypto';
+import {
+  existsSync,
+  linkSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  symlinkSync,
+  utimesSync,
+  writeFileSync,
+} from 'node:fs';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+import { afterEach, beforeEach, expect, it } from 'vitest';
+import type { RunSummary } from '../../../src-main/api/contract.ts';
+import { createUnreadableRunSummary } from '../../../src-main/api/run-summary.ts';
+import { isDataFolderLarge } from '../../../src-main/api/storage.ts';
+import type { DataRoot } from '../../../src-main/lab/files/data-root.ts';
+import { SavedRuns } from '../../../src-main/lab/runs/saved-runs.ts';
+import { measureDataFolder } from '../../../src-main/lab/storage/disk-usage.ts';
+import { StorageService, type RunSelection } from '../../../src-main/lab/storage/storage-service.ts';
+import { ChildProcessReaper } from '../../../src-main/processes/reaper.ts';
+import { getUniqueProcessId } from '../../../src-main/runtime/liveness.ts';
+import { createScratchFolder } from '../../../src-main/runtime/scratch.ts';
+import { createTestDataRoot } from './test-data-root.ts';
+
+const FILE_BYTES = 65_536;
+const DEAD_PID = 2 ** 30;
+const ALL = { olderThanDays: 0 };
+
+let folder: string;
+let root: DataRoot;
+let reaper: ChildProcessReaper;
+let saved: SavedRuns;
+let storage: StorageService;
+let runs: RunSummary[];
+beforeEach(() => {
+  folder = mkdtempSync(path.join(tmpdir(), 'storage-'));
+  mkdirSync(path.join(folder, 'home'));
+  root = createTestDataRoot(path.join(folder, 'home'));
+  reaper = new ChildProcessReaper();
+  saved = new SavedRuns(root, reaper);
+  storage = new StorageService(root, saved);
+  runs = [];
+});
+afterEach(() => {
+  reaper.close();
+  rmSync(folder, { recursive: true });
+});
+
+function write(parent: string, name: string, ageDays = 0): string {
+  const file = path.join(parent, name);
+  mkdirSync(path.dirname(file), { recursive: true });
+  writeFileSync(file, randomBytes(FILE_BYTES));
+  const time = new Date(Date.now() - ageDays * 86_400_000);
+  utimesSync(file, time, time);
+  return file;
+}
+
+/** Returns the folder of a new run with a trace and one node's disk. */
+function addRun(title: string, ageDays = 0, notes: Partial<RunSummary> = {}): string {
+  const runId = randomUUID();
+  runs.push({ ...createUnreadableRunSummary(runId, ''), title, ...notes });
+  for (const name of ['run.qlab', 'nodes/n1/log.db']) write(saved.folderOf(runId), name, ageDays);
+  return saved.folderOf(runId);
+}
+
+function markRecorded(run: string, owner: object = {}): string {
+  const runId = path.basename(run);
+  saved.recordings.begin({ runId, folder: run, traceFile: path.join(run, 'run.qlab'), temporary: false });
+  const marker = path.join(root.recordings, `${runId}.json`);
+  writeFileSync(marker, JSON.stringify({ ...JSON.parse(readFileSync(marker, 'utf8')), ...owner }));
+  return marker;
+}
+
+async function free(selection: RunSelection = {}): Promise<string[]> {
+  const { planId, items } = await storage.plan(runs, selection);
+  const { deleted } = await storage.free(planId);
+  expect(new Set(deleted)).toEqual(new Set(items));
+  return deleted.map(({ kind, title }) => `${kind} ${title}`).sort();
+}
+
+it('deletes the trash and node disks, and no run, by default', async () => {
+  const run = addRun('old', 400);
+  write(root.trash, 'deleted/run.qlab');
+  write(root.experiments, 'study/results.db');
+  expect(await measureDataFolder(root)).toMatchObject({
+    bytes: 4 * FILE_BYTES,
+    parts: { runs: 2 * FILE_BYTES, trash: FILE_BYTES, experiments: FILE_BYTES, other: 0 },
+  });
+  expect(await free()).toEqual(['disks old', 'trash deleted']);
+  expect(readdirSync(run)).toEqual(['run.qlab']);
+  expect((await measureDataFolder(root)).bytes).toBe(2 * FILE_BYTES);
+});
+
+it('deletes the runs that are named, or were neither changed nor opened recently', async () => {
+  addRun('old', 31);
+  addRun('new', 29);
+  addRun('opened', 31, { openedAt: new Date().toISOString() });
+  const runIds = [path.basename(addRun('named'))];
+  expect(await free({ olderThanDays: 30, runIds })).toEqual([
+    'disks new',
+    'disks opened',
+    'run named',
+    'run old',
+  ]);
+  expect([readdirSync(root.runs).length, readdirSync(root.trash)]).toEqual([2, []]);
+});
+
+it('keeps what appeared, changed or came into use after the plan, and uses a plan once', async () => {
+  const [changed, taken] = [addRun('changed', 1), addRun('taken')];
+  write(root.trash, 'replaced/run.qlab', 1);
+  const { planId } = await storage.plan(runs, ALL);
+  const files = [
+    write(changed, 'run.qlab'),
+    write(root.trash, 'replaced/run.qlab'),
+    write(root.trash, 'later'),
+    addRun('later'),
+    taken,
+  ];
+  markRecorded(taken);
+  expect(await storage.free(planId)).toMatchObject({ deleted: [], kept: { length: 3 } });
+  expect(files.filter((file) => existsSync(file))).toEqual(files);
+  await expect(storage.free(planId)).rejects.toThrow('nothing was deleted');
+});
+
+it('keeps all of a run that any process may be recording or recovering', async () => {
+  markRecorded(addRun('here'));
+  markRecorded(addRun('in a container'), { pid: DEAD_PID, owner: `${DEAD_PID}.1.1` });
+  const marker = markRecorded(addRun('being recovered'), { pid: DEAD_PID, owner: `${DEAD_PID}` });
+  renameSync(marker, `${marker}.${getUniqueProcessId()}`);
+  write(addRun('without a marker'), 'spool/n1-1.spool');
+  expect(await storage.plan(runs, ALL)).toMatchObject({ items: [], kept: { length: 4 } });
+});
+
+it('deletes the disks of a killed run, but not its unrecovered events, even in the trash', async () => {
+  const run = addRun('killed');
+  write(run, 'spool/n1-1.spool');
+  write(root.trash, 'deleted/spool/n1-1.spool');
+  markRecorded(run, { pid: DEAD_PID, owner: `${DEAD_PID}` });
+  expect(await free(ALL)).toEqual(['disks killed']);
+  expect(readdirSync(run)).toEqual(['run.qlab', 'spool']);
+});
+
+it('deletes the disks of a killed experiment, but not those of one that may be running', async () => {
+  const study = path.dirname(write(root.experiments, 'study/results.db', 2));
+  const running = createScratchFolder('disks', study);
+  const killed = running.folder.replace(getUniqueProcessId(), `${DEAD_PID}`);
+  for (const disks of [running.folder, killed]) write(disks, 'log.db', 2);
+  write(`${killed}0`, 'log.db');
+  expect(await free()).toEqual([`temporary ${path.relative(root.folder, killed)}`]);
+  running.remove();
+});
+
+it('neither counts nor deletes what links lead to', async () => {
+  const outside = path.join(folder, 'outside');
+  const run = addRun('moved');
+  renameSync(run, outside);
+  symlinkSync(outside, run);
+  symlinkSync(outside, path.join(root.trash, 'soft'));
+  linkSync(path.join(outside, 'run.qlab'), path.join(root.trash, 'hard'));
+  expect((await measureDataFolder(root)).bytes).toBeLessThan(FILE_BYTES);
+  expect(await free()).toEqual(['trash hard', 'trash soft']);
+  rmSync(root.trash, { recursive: true });
+  symlinkSync(outside, root.trash);
+  await free(ALL);
+  expect(readdirSync(outside, { recursive: true })).toHaveLength(4);
+});
+
+it.each([
+  [4e9, 100e9, false],
+  [4e9, null, false],
+  [5e9, 100e9, true],
+  [2e9, 1e9, true],
+])('a folder of %d bytes with %s free is large: %s', (bytes, freeBytes, isLarge) => {
+  const parts = { runs: bytes, experiments: 0, trash: 0, other: 0 };
+  expect(isDataFolderLarge({ bytes, parts, freeBytes })).toBe(isLarge);
+});
