@@ -1,10 +1,10 @@
 /** `quorum-lab doctor`: checks this machine's prerequisites and suggests fixes. */
-import { closeSync, fsyncSync, openSync, readFileSync, statfsSync, writeSync } from 'node:fs';
+import { closeSync, fsyncSync, openSync, readFileSync, writeSync } from 'node:fs';
 import { cpus, totalmem } from 'node:os';
 import path from 'node:path';
 import { ClusterPorts } from '../processes/ports.ts';
 import { createScratchFolder, type ScratchFolder } from '../runtime/scratch.ts';
-import { isSourceCheckout } from '../runtime/command-text.ts';
+import { formatCliCommand, isSourceCheckout } from '../runtime/command-text.ts';
 import { openDataRoot } from '../lab/files/data-root.ts';
 import { getUiFolder } from '../lab/files/ui-files.ts';
 import type { System } from '../systems/system.ts';
@@ -17,6 +17,8 @@ import { print, printJson } from './output.ts';
 import { getAbilities } from '../trace/model/coverage/abilities.ts';
 import type { DiagnosticResult } from './diagnostic-result.ts';
 import { VERDICT_LABELS } from './verdict-colours.ts';
+import { describeStorageUsage } from '../api/storage.ts';
+import { measureDataFolder } from '../lab/storage/disk-usage.ts';
 
 /**
  * The minimum major version of Node.js. A source checkout runs TypeScript directly, which needs version 24,
@@ -45,7 +47,7 @@ async function examine(): Promise<DiagnosticResult[]> {
     nodeVersion(),
     processors(),
     sqlite(),
-    dataFolder(),
+    await dataFolder(),
     disk(),
     await ports(),
     pause(),
@@ -99,20 +101,19 @@ function sqlite(): DiagnosticResult {
   }
 }
 
-function dataFolder(): DiagnosticResult {
+async function dataFolder(): Promise<DiagnosticResult> {
   const finding = {
     weight: 'needed',
     what: 'Data folder',
-    remedy: 'Free some space, or set QUORUM_LAB_HOME to a folder on a larger disk.',
+    remedy: `Free up space with "${formatCliCommand('runs --free')}", or set QUORUM_LAB_HOME to a folder on a larger disk.`,
   } as const;
   try {
-    const { folder } = openDataRoot();
-    const { bavail, bsize } = statfsSync(folder);
-    const free = bavail * bsize;
+    const root = openDataRoot();
+    const usage = await measureDataFolder(root);
     return {
       ...finding,
-      ok: free >= FREE_BYTES_MIN,
-      found: `${folder}, ${(free / 1024 ** 3).toFixed(1)} GiB free`,
+      ok: (usage.freeBytes ?? 0) >= FREE_BYTES_MIN,
+      found: `${root.folder}, ${describeStorageUsage(usage)}`,
     };
   } catch (error) {
     return { ...finding, ok: false, found: (error as Error).message };

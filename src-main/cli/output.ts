@@ -22,6 +22,21 @@ export function setVerbosity(level: Verbosity): void {
   verbosity = level;
 }
 
+/** Reports a failure to write the result in one sentence. The command continues, so that it closes its files. */
+export function handleOutputErrors(): void {
+  let hasFailed = false;
+  process.stdout.on('error', ({ code }: NodeJS.ErrnoException) => {
+    // The reader may close the pipe early, as `| head` does.
+    if (code === 'EPIPE' || hasFailed) return;
+    hasFailed = true;
+    const remedy = code === 'ENOSPC' ? ', because its disk is full: free up space, or' : ` (${code}):`;
+    printError(`Cannot write to standard output${remedy} redirect the output to another place.`);
+    process.once('exit', () => (process.exitCode = 2));
+  });
+  // Lost progress does not change the result, and there is nowhere to report it.
+  process.stderr.on('error', () => undefined);
+}
+
 export function printJson(value: object): void {
   // Escaping control characters does not change the data, because `\uXXXX` escapes are valid JSON.
   print(JSON.stringify(value, undefined, 2));

@@ -3,6 +3,7 @@ import { CommanderError } from 'commander';
 import { exitWhenNpmExits } from '../runtime/npm.ts';
 import { createProgram } from './definitions/create-program.ts';
 import { configureHelp, expandHelpCommand } from './help.ts';
+import { handleOutputErrors } from './output.ts';
 
 /** Returns the exit code: 0 on success, 1 if a check or expectation failed, 2 for invalid usage or input. */
 export async function main(args: string[]): Promise<number> {
@@ -33,12 +34,7 @@ export async function main(args: string[]): Promise<number> {
 
 /** Runs the command that this process was started with. */
 export async function runAsProcess(): Promise<void> {
-  // Ignore EPIPE: the reader may close the pipe early, as `| head` does.
-  for (const stream of [process.stdout, process.stderr]) {
-    stream.on('error', (error: NodeJS.ErrnoException) => {
-      if (error.code !== 'EPIPE') throw error;
-    });
-  }
+  handleOutputErrors();
   exitWhenNpmExits('lab');
   process.exitCode = await main(process.argv.slice(2));
 }

@@ -1,4 +1,5 @@
 /** Loads and runs the code of a command, and maps its errors to exit codes. */
+import { tmpdir } from 'node:os';
 import { inspect } from 'node:util';
 import { getErrorMessage } from '../runtime/error-message.ts';
 import { FileError } from '../scenarios/text-file.ts';
@@ -7,11 +8,13 @@ import type { LabCommand } from './definitions/lab-command.ts';
 import { clearStatus, printDetail, printError, printProgress, setVerbosity, UsageError } from './output.ts';
 import { getAppVersion } from '../runtime/version.ts';
 import { formatMilliseconds } from '../text/time-format.ts';
+import { getDataFolder } from '../runtime/data-folder.ts';
+import { explainFullDisk } from '../runtime/full-disk.ts';
 
 /** Runs a command whose arguments have been parsed, and returns its exit code. */
 export async function runAction(command: LabCommand): Promise<number> {
   const startedMs = performance.now();
-  const code = await loadAndRun(command).catch(reportError);
+  const code = await loadAndRun(command).catch((error: unknown) => reportError(error, command));
   clearStatus();
   printDetail(`exit code ${code} after ${formatMilliseconds(performance.now() - startedMs)}`);
   return code;
@@ -36,10 +39,21 @@ async function loadAndRun(command: LabCommand): Promise<number> {
   return typeof code === 'number' ? code : 0;
 }
 
-function reportError(error: unknown): number {
-  printError(getErrorMessage(error));
+function reportError(error: unknown, command: LabCommand): number {
+  const full = explainFullDisk(error, listWrittenFolders(command));
+  printError(getErrorMessage(full ?? error));
   printDetail(inspect(error));
+  // A run that had started has failed, like one that reaches its size limit.
+  if (full !== undefined) return full.traceFile === undefined ? 2 : 1;
   return error instanceof UsageError || error instanceof FileError || error instanceof TraceOpenError ? 2 : 1;
+}
+
+function listWrittenFolders(command: LabCommand): string[] {
+  const { out, trace, keepDisks } = command.opts<Record<string, unknown>>();
+  const chosen = [out, trace, keepDisks].filter(
+    (given): given is string => typeof given === 'string' && given !== '-',
+  );
+  return [...(chosen.length > 0 ? chosen : [getDataFolder()]), tmpdir()];
 }
 
 /** Matches the command-line options whose value may be an empty string: search texts and stored values. */

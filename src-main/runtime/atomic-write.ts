@@ -13,6 +13,8 @@ export function writeFileAtomically(file: string, text: string): void {
     renameSync(fresh, file);
   } catch (error) {
     rmSync(fresh, { force: true });
+    // A failed write has no path, without which a full disk cannot be named.
+    (error as NodeJS.ErrnoException).path ??= file;
     throw error;
   }
 }

@@ -42,7 +42,7 @@ export function omitFullDiskRemedy(reason: string): string {
 
 export function describeHowToFreeSpace(folder: string): string {
   return isInFolder(folder, getDataFolder())
-    ? `free up space in Settings or with "${formatCliCommand('runs free')}"`
+    ? `free up space in Settings or with "${formatCliCommand('runs --free')}"`
     : 'free up space on it';
 }
 

@@ -7,6 +7,7 @@ import { formatCliCommand } from '../../runtime/command-text.ts';
 export function addSetupCommands(program: LabCommand): void {
   program.commandsGroup('Set up:');
   addDoctorCommand(program);
+  addRunsCommand(program);
   addSchemaCommand(program);
   addCompletionCommand(program);
 }
@@ -20,6 +21,29 @@ function addDoctorCommand(program: LabCommand): void {
     .examples('doctor')
     .skipsRecovery()
     .loads(async () => (await import('../doctor.ts')).checkMachine);
+}
+
+function addRunsCommand(program: LabCommand): void {
+  program
+    .command('runs')
+    .summary('List the saved runs with their sizes, or free up space')
+    .argument('[run...]', 'the ids of the runs to list or, with --free, to delete')
+    .option(
+      '--free',
+      'delete the trash, leftover node disks and the selected runs, after listing them and asking',
+    )
+    .option(
+      '--older-than <days>',
+      'for --free: select the runs that have not been used for this many days; 0 selects all',
+    )
+    .option('--dry-run', 'for --free: only list what would be deleted')
+    .option('--yes', 'for --free: delete without asking')
+    .json()
+    .examples('runs', 'runs --free', 'runs --free --older-than 30 --dry-run')
+    .manual('disk-space')
+    // Crash recovery needs free space.
+    .skipsRecovery()
+    .loads(async () => (await import('../runs.ts')).manageRuns);
 }
 
 function addSchemaCommand(program: LabCommand): void {

@@ -44,6 +44,7 @@ import { validateTracePath, chooseRunLocation, type RunOutputLocation } from '..
 import { createBacklogReporter } from './backlog-reporter.ts';
 import { withTraceFile, warnOfMissingEvents } from '../traces/trace-file.ts';
 import { assertPlatformSupportsScenario } from '../../scenarios/cluster-setup.ts';
+import { getErrorMessage } from '../../runtime/error-message.ts';
 
 interface ForkFlags {
   at: string;
@@ -284,6 +285,7 @@ async function onProcesses(
   const timer = given === undefined || forNs === undefined ? undefined : setTimeout(interrupt, forNs / 1e6);
   const stopListening = onInterrupt(interrupt);
   let same: readonly string[] = [];
+  let failure: string | undefined;
   try {
     const scenario =
       actions === undefined
@@ -317,12 +319,13 @@ async function onProcesses(
       recorded: result.trace,
     };
   } catch (error) {
+    failure = getErrorMessage(error);
     rmSync(path.join(folder, 'nodes'), { recursive: true, force: true });
     throw error;
   } finally {
     clearTimeout(timer);
     stopListening();
-    place.cleanUp();
+    place.cleanUp(failure);
   }
 }
 

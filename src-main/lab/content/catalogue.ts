@@ -9,7 +9,7 @@ import { savedRunSummarySchema } from '../../api/run-summary-schema.ts';
 import { writeFileAtomically } from '../../runtime/atomic-write.ts';
 import { ignoreFullDisk } from '../../runtime/full-disk.ts';
 
-const RUNS_MAX = 2_000;
+const RUNS_MAX = 20_000;
 const VERSION = 1;
 
 const printSchema = z.object({ fileBytes: z.number(), changedMs: z.number() });

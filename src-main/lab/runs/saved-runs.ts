@@ -111,15 +111,21 @@ export class SavedRuns {
    * Returns the summaries of all runs except those in `except`, newest first. A trace that cannot be opened
    * is listed with its error.
    */
-  async list(except: ReadonlySet<RunId>): Promise<RunSummary[]> {
+  async list(
+    except: ReadonlySet<RunId>,
+    progress?: (done: number, total: number) => void,
+  ): Promise<RunSummary[]> {
     const own = readdirSync(this.#root.runs).filter((runId) =>
       existsSync(getTraceFilePath(this.folderOf(runId))),
     );
     const runs = [...new Set([...own, ...this.#foreign.runs()])].filter((runId) => !except.has(runId));
     const summaries: RunSummary[] = [];
     // Load them one at a time, because each uncached summary needs a reader process.
-    // A run may be deleted in the meantime.
-    for (const runId of runs) if (this.has(runId)) summaries.push(await this.summary(runId));
+    for (const runId of runs) {
+      progress?.(summaries.length, runs.length);
+      // A run may have been deleted in the meantime.
+      if (this.has(runId)) summaries.push(await this.summary(runId));
+    }
     return summaries.sort((a, b) => b.startedAt.localeCompare(a.startedAt));
   }
 

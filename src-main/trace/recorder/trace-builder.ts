@@ -100,6 +100,7 @@ export class TraceBuilder {
       this.run = claimTraceForRecording(database, this.#gathered, header.runId);
     } catch (error) {
       database?.close();
+      if (database !== undefined) removeWithJournal(this.#gathered);
       this.#claim.release();
       throw addFileNameToError(error, file);
     }
