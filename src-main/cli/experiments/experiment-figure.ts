@@ -13,6 +13,7 @@ import { renderFigureCsv } from '../../experiments/figure/figure.ts';
 import { computeExperimentResults } from '../../experiments/results/outcome.ts';
 import { ExperimentResultsDatabase } from '../../experiments/results/saved-results.ts';
 import { parseChoiceFlag, printProgress, UsageError } from '../output.ts';
+import { explainFullDisk } from '../../runtime/full-disk.ts';
 
 export interface FigureFlags {
   figure?: string;
@@ -71,9 +72,12 @@ export function writeFigure({ file, layout, measure, title }: FigureRequest, res
       writeFileSync(file, render(drawFigure(figure, layout)));
       writeFileSync(dataFile, renderFigureCsv(figure));
     } catch (cause) {
-      throw new UsageError(
-        `Cannot write the figure ${file} (the results are in ${resultsFile}): ${(cause as Error).message}`,
-        { cause },
+      throw (
+        explainFullDisk(cause, [file]) ??
+        new UsageError(
+          `Cannot write the figure ${file} (the results are in ${resultsFile}): ${(cause as Error).message}`,
+          { cause },
+        )
       );
     }
     printProgress(`Wrote the figure to ${file} and its data to ${dataFile}.`);

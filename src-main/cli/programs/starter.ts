@@ -5,6 +5,7 @@ import { formatCliCommand } from '../../runtime/command-text.ts';
 import { getResourceFolder } from '../../runtime/resources.ts';
 import { parseChoiceFlag, print, printJson, UsageError } from '../output.ts';
 import { LANGUAGES } from '../definitions/constants.ts';
+import { explainFullDisk } from '../../runtime/full-disk.ts';
 
 const STARTERS = {
   python: { name: 'raft.py', interpreter: process.platform === 'win32' ? 'python' : 'python3' },
@@ -27,11 +28,14 @@ function createFile(file: string, content: Buffer): void {
     writeFileSync(file, content, { flag: 'wx', mode: 0o755 });
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
-    throw new UsageError(
-      code === 'EEXIST'
-        ? `${file} already exists, so it was not overwritten. Name another file after the language.`
-        : `Cannot write ${file} (${code}). Name a file in an existing, writable folder.`,
-      { cause: error },
+    throw (
+      explainFullDisk(error, [file]) ??
+      new UsageError(
+        code === 'EEXIST'
+          ? `${file} already exists, so it was not overwritten. Name another file after the language.`
+          : `Cannot write ${file} (${code}). Name a file in an existing, writable folder.`,
+        { cause: error },
+      )
     );
   }
 }

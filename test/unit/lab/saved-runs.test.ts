@@ -21,6 +21,7 @@ import { SCHEMA_VERSION } from '../../../src-main/trace/schema.ts';
 import { openDatabase } from '../../../src-main/trace/sqlite.ts';
 import { watchOpenFiles } from '../../support/open-files.ts';
 import { createTestDataRoot } from './test-data-root.ts';
+import { StorageService } from '../../../src-main/lab/storage/storage-service.ts';
 
 const EARLIER = path.resolve(import.meta.dirname, '../../golden/traces/v1.qlab');
 
@@ -72,7 +73,7 @@ it('an old trace that is hard-linked to its original is migrated in a separate c
 it('a trace is replaced and deleted only after its reader has exited', async () => {
   const [first, second] = [path.join(folder, 'first.qlab'), path.join(folder, 'second.qlab')];
   for (const file of [first, second]) copyFileSync(EARLIER, file);
-  const { runId } = await saved.openFile(first);
+  const { runId, title } = await saved.openFile(first);
   await saved.query(runId, 'info', {});
   await saved.openFile(second);
   const inFlight = saved.query(runId, 'info', {});
@@ -80,4 +81,7 @@ it('a trace is replaced and deleted only after its reader has exited', async () 
   expect((await inFlight).runId).toBe(runId);
   expect(saved.has(runId)).toBe(false);
   expect(readdirSync(root.trash)).toEqual([runId]);
+  expect((await new StorageService(root, saved).plan([], {})).items).toMatchObject([
+    { kind: 'trash', title },
+  ]);
 }, 60_000);
