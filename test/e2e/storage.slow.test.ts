@@ -38,6 +38,7 @@ inWindow('browser', 'a full disk', (open) => {
     await takeThemeScreenshots(window, 'storage-stopped');
 
     await goTo(page, 'Home');
+    await see('Stopped: The disk');
     await click('Settings');
     await see(/Data folder\s+[\d.]+ [kM]B/);
     await see(/Little space is left for the data folder: .* 0 B free/);

@@ -13,7 +13,7 @@ interface HelpPage extends HelpPageSummary {
 
 /** The guides in reading order, each with its reference pages. `resources/docs/README.md` lists the same. */
 const GUIDES: Readonly<Record<string, readonly string[]>> = {
-  'getting-started': ['command-line', 'limits'],
+  'getting-started': ['command-line', 'disk-space', 'limits'],
   primer: ['raft', 'paxos', 'glossary'],
   'reading-the-views': ['checks'],
   'break-a-cluster': ['faults', 'scenarios', 'zones', 'many-groups', 'planted-bugs', 'incidents'],
