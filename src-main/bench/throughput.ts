@@ -14,6 +14,7 @@ import { readProfile } from '../scenarios/profile.ts';
 import { adaptToSystem, readSystem } from '../scenarios/system-setup.ts';
 import type { RunSystem } from '../trace/model/coverage/run-system.ts';
 import { getHeadlessSettings, getOperationTimeoutMs } from '../scenarios/run-scenario.ts';
+import { readAwakeMs } from '../runtime/sleep/awake-clock.ts';
 
 interface ThroughputBenchPlan {
   nodes: number;
@@ -194,10 +195,10 @@ function setClients(cluster: RunningCluster, clients: number): void {
 }
 
 async function firstAcknowledged(cluster: RunningCluster, signal: AbortSignal | undefined): Promise<void> {
-  const deadlineMs = performance.now() + FIRST_MS_MAX;
+  const deadlineMs = readAwakeMs() + FIRST_MS_MAX;
   while ((await cluster.measure(FIRST_LOOK_MS)).acknowledged === 0) {
     signal?.throwIfAborted();
-    if (performance.now() > deadlineMs) {
+    if (readAwakeMs() > deadlineMs) {
       const nodes = cluster.nodes.length;
       throw new Error(
         `A cluster of ${nodes} nodes acknowledged no operation within ${FIRST_MS_MAX / 1000} s.`,

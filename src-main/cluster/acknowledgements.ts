@@ -4,6 +4,7 @@
  */
 import type { NodeId } from '../consensus/replica.ts';
 import { ACKNOWLEDGEMENT_TIMEOUT_MS } from '../systems/member.ts';
+import { AwakeTimer } from '../runtime/sleep/awake-timer.ts';
 
 export const UNRESPONSIVE_NODE_MESSAGE = `it has not responded for ${ACKNOWLEDGEMENT_TIMEOUT_MS / 1_000} s; kill it, or find out what is blocking it`;
 
@@ -29,10 +30,10 @@ export function awaitAcknowledgements(pending: ReadonlyMap<NodeId, Promise<void>
     allAcknowledged,
     unresponsive: new Promise((resolve) => {
       const done = (): void => {
-        clearTimeout(timer);
+        timer.cancel();
         resolve([...silent]);
       };
-      const timer = setTimeout(done, ACKNOWLEDGEMENT_TIMEOUT_MS);
+      const timer = new AwakeTimer(done, ACKNOWLEDGEMENT_TIMEOUT_MS);
       allAcknowledged.then(done, done);
     }),
   };

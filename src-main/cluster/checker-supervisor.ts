@@ -17,6 +17,8 @@ import type { LiveCheckResults } from '../trace/model/state/live-snapshot.ts';
 import type { NewFinding } from '../trace/model/queries/rows.ts';
 import { SupervisedChildProcess } from '../processes/child.ts';
 import type { ChildProcessReaper } from '../processes/reaper.ts';
+import { readAwakeMs } from '../runtime/sleep/awake-clock.ts';
+import { AwakeTimer } from '../runtime/sleep/awake-timer.ts';
 
 const RESTART_MS = 100;
 const EXIT_GRACE_MS = 5_000;
@@ -53,7 +55,7 @@ export class CheckerSupervisor {
   #isEnding = false;
   #isOver = false;
   #ended: (verdict: LiveVerdict | undefined) => void = () => undefined;
-  #silence: NodeJS.Timeout | undefined;
+  #silence: AwakeTimer | undefined;
   /** The callers that are waiting for the checker to reach a given time. */
   #waiting: { readonly untilNs: Nanoseconds; readonly knows: () => void }[] = [];
 
@@ -90,7 +92,7 @@ export class CheckerSupervisor {
   ): LiveCheckResults | null {
     if (this.#standing === undefined || this.#isOver) return null;
     const { rules, behindMs } = this.#standing;
-    const silentMs = performance.now() - this.#heardMs;
+    const silentMs = readAwakeMs() - this.#heardMs;
     return {
       rules: rules.map(({ rule: id, ...standing }) => ({ id, ...standing })),
       findings,
@@ -150,7 +152,7 @@ export class CheckerSupervisor {
   }
 
   #take({ kind, standing, findings }: Exclude<MessageFromLiveChecker, { kind: 'failed' }>): void {
-    this.#heardMs = performance.now();
+    this.#heardMs = readAwakeMs();
     this.#atWorkMs = Math.min(this.#atWorkMs, this.#heardMs);
     const fresh = findings.filter((finding) => this.#isNew(finding));
     this.#findings.push(...fresh);
@@ -189,7 +191,7 @@ export class CheckerSupervisor {
   #restart(): void {
     // Reset the failure count after a checker has run for a while, but not once the run is ending. A caller
     // is then waiting for the verdict, so the number of restarts must be bounded.
-    if (!this.#isEnding && performance.now() - this.#atWorkMs > STEADY_MS) this.#failures = 0;
+    if (!this.#isEnding && readAwakeMs() - this.#atWorkMs > STEADY_MS) this.#failures = 0;
     if (++this.#failures > FAILURES_MAX) {
       this.#end(undefined);
       return;
@@ -202,13 +204,13 @@ export class CheckerSupervisor {
   #end(verdict: LiveVerdict | undefined): void {
     this.#isOver = true;
     this.#reach(Infinity);
-    clearTimeout(this.#silence);
+    this.#silence?.cancel();
     this.#ended(verdict);
   }
 
   #resetWatchdog(): void {
-    clearTimeout(this.#silence);
+    this.#silence?.cancel();
     if (this.#isOver) return;
-    this.#silence = setTimeout(() => this.#child?.signal('SIGKILL'), SILENCE_MS_MAX).unref();
+    this.#silence = new AwakeTimer(() => this.#child?.signal('SIGKILL'), SILENCE_MS_MAX).unref();
   }
 }

@@ -34,6 +34,7 @@ import type { RunningCluster } from './running-cluster.ts';
 import { ClusterRun, type ClusterRunResult, type ClusterEvents } from './run.ts';
 import { NodeLifecycle } from './node-lifecycle.ts';
 import { getAbilities, type Abilities } from '../trace/model/coverage/abilities.ts';
+import { readAwakeNs } from '../runtime/sleep/awake-clock.ts';
 
 export { NODES_MAX, NODES_MIN, type ClusterConfig } from './cluster-config.ts';
 export { RequestRejectedError } from '../trace/model/commands/rejected-error.ts';
@@ -91,7 +92,7 @@ export class Cluster implements RunningCluster {
   }
 
   get nowNs(): Nanoseconds {
-    return Number(process.hrtime.bigint() - this.#run.originNs);
+    return Number(readAwakeNs() - this.#run.originNs);
   }
 
   get workload(): Workload {

@@ -29,6 +29,7 @@ import {
 } from './acknowledgements.ts';
 import type { ClusterMember } from '../systems/member.ts';
 import { createOperatorEvent, RequestRejectedError } from '../trace/model/commands/rejected-error.ts';
+import { AwakeTimer } from '../runtime/sleep/awake-timer.ts';
 
 interface FaultProgress {
   /** Resolves once the fault has taken effect, which takes time if it stops a node. It never rejects. */
@@ -186,10 +187,10 @@ export class FaultManager {
     const tracked = this.#active.start(fault, { cause, forMs, confirmedBy }, () => ({}));
     if (forMs === undefined) return tracked;
     const { id } = tracked;
-    const timer = setTimeout(() => {
+    const timer = new AwakeTimer(() => {
       this.end(id).catch((error: unknown) => this.#couldNotEnd(id, error));
     }, forMs);
-    tracked.undo = () => clearTimeout(timer);
+    tracked.undo = () => timer.cancel();
     return tracked;
   }
 

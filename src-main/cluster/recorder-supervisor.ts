@@ -14,6 +14,7 @@ import type { RecorderStatusSnapshot } from '../trace/model/state/live-snapshot.
 import type { BookmarkChange, NewFinding } from '../trace/model/queries/rows.ts';
 import { SupervisedChildProcess, wasKilled, type ChildExit } from '../processes/child.ts';
 import type { ChildProcessReaper } from '../processes/reaper.ts';
+import { AwakeTimer } from '../runtime/sleep/awake-timer.ts';
 
 interface RecordingConfig {
   traceFile: string;
@@ -232,16 +233,16 @@ export class RecorderSupervisor {
     child: SupervisedChildProcess<MessageFromRecorder, MessageToRecorder>,
     answer: Promise<T>,
   ): Promise<T | ChildExit> {
-    let timer: NodeJS.Timeout | undefined;
+    let timer: AwakeTimer | undefined;
     this.#stillClosing = () => {
-      clearTimeout(timer);
-      timer = setTimeout(() => child.signal('SIGKILL'), CLOSING_SILENCE_MS_MAX);
+      timer?.cancel();
+      timer = new AwakeTimer(() => child.signal('SIGKILL'), CLOSING_SILENCE_MS_MAX);
     };
     this.#stillClosing();
     try {
       return await Promise.race([answer, child.exited]);
     } finally {
-      clearTimeout(timer);
+      timer?.cancel();
     }
   }
 

@@ -46,6 +46,7 @@ import { MessageStepModeController } from './step-mode.ts';
 import { readQuorums } from '../trace/model/elections/quorums.ts';
 import { findRunningLeader } from '../trace/model/state/state.ts';
 import { explainFullDisk } from '../runtime/full-disk.ts';
+import { readAwakeNs, watchForSleep } from '../runtime/sleep/awake-clock.ts';
 
 export interface ClusterEvents {
   /** Called with the state of the trace, if `watch` has requested it. */
@@ -56,6 +57,8 @@ export interface ClusterEvents {
   closing?(backlogBytes: number): void;
   /** Called when a node goes up or down, or is paused or resumed. */
   changed?(): void;
+  /** Called when the machine wakes up from a sleep. */
+  slept?(): void;
   /** Called with new findings. */
   found?(findings: readonly NewFinding[]): void;
   /**
@@ -97,6 +100,8 @@ export class ClusterRun {
   readonly #ports: ClusterPorts;
   readonly #host: MemberHost;
   readonly #reaper: ChildProcessReaper;
+  #stopWatchingForSleep: (() => void) | undefined;
+  #isStopRecorded = false;
   #sameCommitted: readonly NodeId[] = [];
   #ending: Promise<ClusterRunResult> | undefined;
 
@@ -114,7 +119,7 @@ export class ClusterRun {
     const members: PeerAddress[] = [];
     for (const id of config.header.nodes)
       members.push({ id, port: ports.next(members.map(({ port }) => port)) });
-    this.originNs = process.hrtime.bigint();
+    this.originNs = readAwakeNs();
     const secret = new Uint8Array(randomBytes(32));
     const spoolFolder = path.join(config.folder, 'spool');
     mkdirSync(spoolFolder, { recursive: true });
@@ -220,9 +225,12 @@ export class ClusterRun {
       ...['', ...SQLITE_SIDE_FILE_SUFFIXES].map((suffix) => config.traceFile + suffix),
     ]);
     let run: ClusterRun | undefined;
+    // The clock must be shared before the first child process starts.
+    const stopWatchingForSleep = watchForSleep((sleptMs) => run && run.#recordSleep(sleptMs));
     try {
       mkdirSync(config.folder, { recursive: true });
       run = new ClusterRun(config, system, openHost, ports, events);
+      run.#stopWatchingForSleep = stopWatchingForSleep;
       const zones = getRunZones(config);
       run.spool.record({ kind: 'run-started', nodes: ids, ...(zones && { zones }) });
       if (config.fork === undefined) await run.#startNew();
@@ -236,6 +244,7 @@ export class ClusterRun {
       const full = explainFullDisk(error, [path.dirname(config.traceFile), config.folder]);
       if (run) await run.#abandon();
       else ports.release();
+      stopWatchingForSleep();
       forget();
       throw full ?? error;
     }
@@ -248,6 +257,13 @@ export class ClusterRun {
   #explainFullDisk(error: unknown): Error | undefined {
     const { folder, traceFile } = this.config;
     return explainFullDisk(error, [path.dirname(traceFile), folder], traceFile);
+  }
+
+  #recordSleep(sleptMs: number): void {
+    if (this.#isStopRecorded) return;
+    // The limit is 104 days.
+    this.spool.record({ kind: 'machine-slept', forNs: Math.min(sleptMs * 1e6, Number.MAX_SAFE_INTEGER) });
+    this.#events.slept?.();
   }
 
   #follow(): void {
@@ -304,6 +320,7 @@ export class ClusterRun {
     await Promise.all(this.nodes.every.map((node) => node.retire(STOP_GRACE_MS)));
     await this.#host.close?.();
     this.spool.record({ kind: 'run-stopped', reason });
+    this.#isStopRecorded = true;
     try {
       if (this.#follower !== undefined) {
         this.recording?.drain();
@@ -337,6 +354,7 @@ export class ClusterRun {
   }
 
   #releaseResources(): void {
+    this.#stopWatchingForSleep?.();
     this.spool.close();
     this.#reaper.close();
     this.#ports.release();

@@ -12,6 +12,7 @@ import { listAllLinks, listLinksBetween } from '../trace/model/faults/links.ts';
 import { UNRESPONSIVE_NODE_MESSAGE } from './acknowledgements.ts';
 import type { LoadGeneratorSupervisor } from './load-supervisor.ts';
 import { RequestRejectedError } from '../trace/model/commands/rejected-error.ts';
+import { readAwakeMs } from '../runtime/sleep/awake-clock.ts';
 
 const POLL_MS = 5;
 
@@ -125,9 +126,9 @@ export class MessageStepModeController {
       frozen.map(({ id }) => id),
       cause,
     );
-    const untilMs = performance.now() + msMax;
+    const untilMs = readAwakeMs() + msMax;
     try {
-      while (this.on && performance.now() < untilMs && (await this.#findReceiver()) === undefined)
+      while (this.on && readAwakeMs() < untilMs && (await this.#findReceiver()) === undefined)
         await sleep(POLL_MS);
     } finally {
       if (this.on)

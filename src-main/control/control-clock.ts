@@ -1,4 +1,6 @@
 /** The clock that scenarios and commands use, in real or virtual time. */
+import { readAwakeMs } from '../runtime/sleep/awake-clock.ts';
+import { AwakeTimer } from '../runtime/sleep/awake-timer.ts';
 
 /** A real or virtual clock. */
 export interface ControlClock {
@@ -9,10 +11,10 @@ export interface ControlClock {
 }
 
 export const realClock: ControlClock = {
-  nowMs: () => performance.now(),
+  nowMs: readAwakeMs,
   after: (ms, task) => {
-    const timer = setTimeout(task, ms);
-    return () => clearTimeout(timer);
+    const timer = new AwakeTimer(task, ms);
+    return () => timer.cancel();
   },
 };
 

@@ -6,7 +6,7 @@
  */
 import { existsSync } from 'node:fs';
 import path from 'node:path';
-import { app, dialog, session, shell, type BrowserWindow } from 'electron';
+import { app, dialog, powerSaveBlocker, session, shell, type BrowserWindow } from 'electron';
 import { formatLink } from '../api/links.ts';
 import { recoverAfterCrash } from '../lab/runs/crash-recovery.ts';
 import { openDataRoot, type DataRoot } from '../lab/files/data-root.ts';
@@ -99,6 +99,10 @@ function start(dataRoot: DataRoot): void {
     saveDialog: async (name) => (window && (await chooseExportFile(window, folders, name))) ?? null,
     programDialog: async () => window && chooseProgram(window, folders),
     printToPdf,
+    preventSleep: () => {
+      const id = powerSaveBlocker.start('prevent-app-suspension');
+      return () => powerSaveBlocker.stop(id);
+    },
     showInFolder: (file) => shell.showItemInFolder(file),
     log: (level, text) => log[level](text),
   });

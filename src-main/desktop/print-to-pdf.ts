@@ -1,5 +1,6 @@
 /** Prints a report to a PDF. */
 import { BrowserWindow, session, type Session } from 'electron';
+import { AwakeTimer } from '../runtime/sleep/awake-timer.ts';
 
 /** A separate in-memory session that serves only the report page. */
 const PARTITION = 'report';
@@ -27,17 +28,17 @@ export async function printToPdf(html: string): Promise<Uint8Array> {
       webviewTag: false,
     },
   });
-  let late: NodeJS.Timeout | undefined;
+  let late: AwakeTimer | undefined;
   try {
     const deadline = new Promise<never>((_resolve, reject) => {
-      late = setTimeout(
+      late = new AwakeTimer(
         () => reject(new Error('Printing the report took over a minute. Save it as HTML instead.')),
         PRINT_MS_MAX,
       );
     });
     return await Promise.race([print(hidden), deadline]);
   } finally {
-    clearTimeout(late);
+    late?.cancel();
     hidden.destroy();
     pages.protocol.unhandle('app');
   }

@@ -15,6 +15,7 @@ import type {
 import type { StreamSnapshot } from '../api/contract.ts';
 import { SupervisedChildProcess } from '../processes/child.ts';
 import type { ChildProcessReaper } from '../processes/reaper.ts';
+import type { HostEnvironment } from './host.ts';
 
 type Snapshot = StreamSnapshot<'experiments'>;
 
@@ -49,6 +50,7 @@ export class ExperimentService {
   readonly #reaper: ChildProcessReaper;
   /** Throws if a cluster is running. */
   readonly #assertNoCluster: () => void;
+  readonly #preventSleep: HostEnvironment['preventSleep'];
   readonly #watchers = new Set<(snapshot: Snapshot) => void>();
   readonly #waiting = new Map<number, Waiting>();
   #reader: SupervisedChildProcess<MessageFromExperimentProcess, MessageToExperimentProcess> | undefined;
@@ -65,7 +67,13 @@ export class ExperimentService {
   /** The error from the last attempt to read the results, or null. */
   #lookError: string | null = null;
 
-  constructor(root: string, reaper: ChildProcessReaper, assertNoCluster: () => void) {
+  constructor(
+    root: string,
+    reaper: ChildProcessReaper,
+    assertNoCluster: () => void,
+    preventSleep: HostEnvironment['preventSleep'],
+  ) {
+    this.#preventSleep = preventSleep;
     this.#root = root;
     this.#reaper = reaper;
     this.#assertNoCluster = assertNoCluster;
@@ -122,7 +130,9 @@ export class ExperimentService {
       const running: Running = { child, engine, at: undefined };
       this.#running = running;
       child.send({ kind: 'run', root: this.#root, order });
+      const allowSleep = this.#preventSleep?.();
       void child.exited.then(({ code, lastWords }) => {
+        allowSleep?.();
         this.#running = undefined;
         // Cancel the pending progress report, because the next results update will report that the experiment
         // has ended.

@@ -31,6 +31,8 @@ export interface HostEnvironment {
   showInFolder?: (file: string) => void;
   /** Prints a self-contained HTML page to a PDF. */
   printToPdf?: (html: string) => Promise<Uint8Array>;
+  /** Prevents idle sleep until the returned function is called. Unlike `keepAwake`, it needs no other program. */
+  preventSleep?: () => () => void;
   log(level: 'info' | 'warn' | 'error', text: string): void;
 }
 

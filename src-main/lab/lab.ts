@@ -142,8 +142,11 @@ class DesktopLab implements AppBackend {
       failed: (error) => host.log('error', error),
       obstacle: () => this.#experiments.obstacle ?? this.#stages.obstacle,
     });
-    this.#experiments = new ExperimentService(this.dataRoot.experiments, this.#reaper, () =>
-      this.#runs.live.assertNoLiveRun(),
+    this.#experiments = new ExperimentService(
+      this.dataRoot.experiments,
+      this.#reaper,
+      () => this.#runs.live.assertNoLiveRun(),
+      host.preventSleep,
     );
     this.#plans = new PlanService(this.#reaper, () =>
       this.#experiments.obstacle === undefined

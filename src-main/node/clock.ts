@@ -1,5 +1,6 @@
 import type { Milliseconds } from '../consensus/replica.ts';
 import type { InjectedFault } from '../trace/model/faults/fault.ts';
+import { readAwakeMs } from '../runtime/sleep/awake-clock.ts';
 import { ClockWithFaults } from './faults/faulty-time.ts';
 import type { Clock } from './host/ports.ts';
 
@@ -21,8 +22,8 @@ export class ProcessClock implements Clock {
   #immediate: NodeJS.Immediate | undefined;
   #stopped = false;
 
-  /** `read` defaults to the machine's monotonic clock. */
-  constructor(turn: () => void, read: () => Milliseconds = () => performance.now()) {
+  /** `read` defaults to the awake clock. */
+  constructor(turn: () => void, read: () => Milliseconds = readAwakeMs) {
     this.#turn = turn;
     this.#read = read;
     this.#time = new ClockWithFaults(read);

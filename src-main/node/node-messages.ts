@@ -65,7 +65,7 @@ export interface NodeStartMessage {
   spoolPartBytes?: number | undefined;
   /** If true, nothing is recorded. Used to measure the cost of recording. */
   untraced?: boolean;
-  /** The value of `process.hrtime.bigint()` at the start of the run. It is the same in all processes. */
+  /** The value of `readAwakeNs()` at the start of the run. It is the same in all processes. */
   originNs: bigint;
   /** The shared secret with which peers and clients authenticate each other. */
   secret: Uint8Array;

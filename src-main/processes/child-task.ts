@@ -1,4 +1,5 @@
 /** Runs a one-shot child process, which receives one request, replies and exits. */
+import { AwakeTimer } from '../runtime/sleep/awake-timer.ts';
 import type { ChildKind } from './child-entries.ts';
 import { SupervisedChildProcess, type ChildExit, type ChildProcessLaunchOptions } from './child.ts';
 import { ProcessWatchdog, type ProcessLimits } from './process-watchdog.ts';
@@ -47,7 +48,7 @@ export async function runChildTask<In extends { kind: string }, Out extends { ki
     timedOut = true;
     kill();
   };
-  const timer = timeoutMs === undefined ? undefined : setTimeout(expire, timeoutMs);
+  const timer = timeoutMs === undefined ? undefined : new AwakeTimer(expire, timeoutMs);
   const watchdog = new ProcessWatchdog(child);
   const extend = (): void => {
     timer?.refresh();
@@ -59,7 +60,7 @@ export async function runChildTask<In extends { kind: string }, Out extends { ki
   onSpawn?.(child.pid);
   child.send(request);
   const exit = await child.exited;
-  clearTimeout(timer);
+  timer?.cancel();
   watchdog.end();
   signal?.removeEventListener('abort', kill);
   return {

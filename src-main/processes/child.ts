@@ -1,5 +1,7 @@
 /** Starts a child process, exchanges messages with it and stops it. */
 import { fork, type ChildProcess, type Serializable } from 'node:child_process';
+import { AwakeTimer } from '../runtime/sleep/awake-timer.ts';
+import { shareAwakeClock } from '../runtime/sleep/awake-clock.ts';
 import { childEntryPath, type ChildKind } from './child-entries.ts';
 import { compileCacheFolder } from './compile-cache.ts';
 import type { ChildProcessReaper } from './reaper.ts';
@@ -34,6 +36,8 @@ export interface ChildProcessLaunchOptions {
   hasOwnSession?: boolean;
 }
 
+/** The processes that read the clock of a live run. */
+const RUN_CHILD_KINDS: ReadonlySet<ChildKind> = new Set(['node', 'load', 'wire', 'recorder', 'checker']);
 const STDERR_BYTES_KEPT = 8_192;
 /**
  * How long a child process may take to report that it is ready. The limit is generous because a slow machine
@@ -62,11 +66,11 @@ export abstract class ProcessHandle<Out> {
 
   /** Waits for the process to exit, and kills it after `graceMs`. */
   async waitForExit(graceMs: number): Promise<ChildExit> {
-    const timer = setTimeout(() => this.signal('SIGKILL'), graceMs);
+    const timer = new AwakeTimer(() => this.signal('SIGKILL'), graceMs);
     try {
       return await this.exited;
     } finally {
-      clearTimeout(timer);
+      timer.cancel();
     }
   }
 
@@ -82,9 +86,9 @@ export abstract class ProcessHandle<Out> {
 
   /** Resolves once the child is ready. Rejects if it fails to start or is not ready within `msMax`. */
   async started(msMax = CHILD_STARTUP_TIMEOUT_MS): Promise<void> {
-    let timer: NodeJS.Timeout | undefined;
+    let timer: AwakeTimer | undefined;
     const silent = new Promise<never>((_, reject) => {
-      timer = setTimeout(
+      timer = new AwakeTimer(
         () =>
           reject(
             new Error(`The ${this.#kind} process (pid ${this.pid}) was not ready after ${msMax / 1000} s.`),
@@ -101,7 +105,7 @@ export abstract class ProcessHandle<Out> {
     try {
       await Promise.race([this.#start.promise, silent, gone]);
     } finally {
-      clearTimeout(timer);
+      timer?.cancel();
     }
   }
 }
@@ -136,6 +140,7 @@ export class SupervisedChildProcess<
       env: {
         ...(compileCacheFolder === undefined ? {} : { NODE_COMPILE_CACHE: compileCacheFolder }),
         ...process.env,
+        ...(RUN_CHILD_KINDS.has(kind) && shareAwakeClock()),
         ELECTRON_RUN_AS_NODE: '1',
         NODE_OPTIONS: '',
         // Unset this variable to speed up startup: some Node.js versions always load the extra certificates,

@@ -1,3 +1,5 @@
+import { AwakeTimer } from '../runtime/sleep/awake-timer.ts';
+
 /** Tracks pending responses by request key. */
 export class PendingResponses<T> {
   readonly #waiting = new Map<string, (answer: T) => void>();
@@ -6,11 +8,11 @@ export class PendingResponses<T> {
   of(key: string, msMax?: number): Promise<T | undefined> {
     return new Promise((resolve) => {
       const finish = (answer: T | undefined): void => {
-        clearTimeout(timer);
+        timer?.cancel();
         this.#waiting.delete(key);
         resolve(answer);
       };
-      const timer = msMax === undefined ? undefined : setTimeout(() => finish(undefined), msMax);
+      const timer = msMax === undefined ? undefined : new AwakeTimer(() => finish(undefined), msMax);
       this.#waiting.set(key, finish);
     });
   }

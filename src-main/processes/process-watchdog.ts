@@ -2,6 +2,7 @@
  * Kills a child process that exceeds its limits, because an untrusted file may be crafted to exhaust CPU or
  * memory.
  */
+import { AwakeStopwatch } from '../runtime/sleep/awake-timer.ts';
 import type { SupervisedChildProcess } from './child.ts';
 import { CAN_READ_PROCESS_USAGE, readProcessUsage } from './process-usage.ts';
 
@@ -34,7 +35,7 @@ export class ProcessWatchdog {
   #limits: ProcessLimits | undefined;
   #timer: NodeJS.Timeout | undefined;
   #cpuMsBefore = 0;
-  #sinceMs = 0;
+  #stopwatch = new AwakeStopwatch();
   /**
    * Describes the limit that the process exceeded, as a verb phrase for an error message. Undefined if it
    * stayed within its limits.
@@ -58,7 +59,7 @@ export class ProcessWatchdog {
     const wallMsMax = this.#hasUsage ? Infinity : BUSY_FACTOR * limits.cpuMsMax;
     this.#limits = { ...limits, wallMsMax: Math.min(limits.wallMsMax, wallMsMax) };
     if (!continues) this.#cpuMsBefore = readProcessUsage(this.#child.pid)?.cpuMs ?? 0;
-    this.#sinceMs = performance.now();
+    this.#stopwatch = new AwakeStopwatch();
     this.#timer ??= setInterval(this.#poll, POLL_MS).unref();
   }
 
@@ -71,7 +72,7 @@ export class ProcessWatchdog {
     const limits = this.#limits;
     if (limits === undefined) return;
     const usage = readProcessUsage(this.#child.pid);
-    const tookMs = performance.now() - this.#sinceMs;
+    const tookMs = this.#stopwatch.read();
     if (usage !== undefined && usage.rssBytes > limits.rssBytesMax)
       this.#exceed(`used more than ${Math.round(limits.rssBytesMax / 2 ** 20)} MiB of memory`);
     else if (usage !== undefined && usage.cpuMs - this.#cpuMsBefore > limits.cpuMsMax)

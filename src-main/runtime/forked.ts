@@ -3,6 +3,7 @@
  * the parent does.
  */
 import module from 'node:module';
+import { joinAwakeClock } from './sleep/awake-clock.ts';
 import { getErrorMessage } from './error-message.ts';
 
 interface SupervisorChannel<Message> {
@@ -27,6 +28,7 @@ export function connectToSupervisor<Message extends { readonly kind: string }>(
   // Save the compile cache now. Node.js would save it only on a normal exit, but trace reader processes are
   // always killed. The call is optional because Electron 33 lacks this API.
   module.flushCompileCache?.();
+  joinAwakeClock();
   const say: SupervisorChannel<Message>['say'] = (message, then) => {
     if (process.connected && process.send !== undefined) process.send(message, () => then?.());
     else then?.();

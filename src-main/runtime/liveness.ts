@@ -3,21 +3,28 @@
  * the same pid does not count.
  */
 import { readFileSync, readlinkSync } from 'node:fs';
-import { hostname } from 'node:os';
+import { getMachineName, isThisMachine } from './machine-name.ts';
 
 /**
  * Returns a token that, together with the pid, distinguishes this process from a later one that reuses the
  * pid.
  */
 export function getProcessIdentityToken(): string {
-  return tokenOf(process.pid) ?? `host ${hostname()}`;
+  return tokenOf(process.pid) ?? `host ${getMachineName()}`;
 }
 
 /** True if the process with this pid is alive and is the one that wrote the token. */
 export function isRecorderAlive(pid: number | null, token: string | null): boolean {
   if (pid === null || token === null) return false;
-  if (token.startsWith('host ')) return token === `host ${hostname()}` && processExists(pid);
+  if (token.startsWith('host ')) return isTokenFromHere(token) && processExists(pid);
   return tokenOf(pid) === token;
+}
+
+/** True if a process on this machine wrote the token. On Linux, this is known only until the next reboot. */
+export function isTokenFromHere(token: string): boolean {
+  if (token.startsWith('host ')) return isThisMachine(token.slice('host '.length));
+  const boot = readBootId();
+  return boot !== undefined && token.startsWith(`boot ${boot} `);
 }
 
 /**
@@ -61,9 +68,13 @@ function pidNamespace(): string | undefined {
  */
 function tokenOf(pid: number): string | undefined {
   const start = startOf(pid);
+  const boot = readBootId();
+  return start === undefined || boot === undefined ? undefined : `boot ${boot} start ${start}`;
+}
+
+function readBootId(): string | undefined {
   try {
-    const boot = readFileSync('/proc/sys/kernel/random/boot_id', 'latin1').trim();
-    return start === undefined ? undefined : `boot ${boot} start ${start}`;
+    return readFileSync('/proc/sys/kernel/random/boot_id', 'latin1').trim();
   } catch {
     return undefined;
   }

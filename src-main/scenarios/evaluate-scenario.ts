@@ -104,6 +104,8 @@ export interface ScenarioResult {
     /** With many Raft groups, the one whose trace has those events. */
     group?: number;
   }[];
+  /** Present if the machine slept during the run. All other times leave the sleeps out. */
+  sleeps?: { atMs: number; ms: number }[];
   /** For a user's program: what its author should know, although it does not fail the run. */
   notices?: { about: string; node: string; atMs: number; text: string }[];
   /** The verdict of every applicable rule, including `linearizability`. `unknown` never counts as a pass. */
@@ -206,6 +208,9 @@ export async function evaluateScenario(
           faults,
           run.cluster ? widenToCluster(outcome, run.cluster) : outcome,
         ),
+        ...(info.sleeps && {
+          sleeps: info.sleeps.map(({ atNs, forNs }) => ({ atMs: atNs / 1e6, ms: forNs / 1e6 })),
+        }),
         ...(isProgram && { notices: await readNotices(reader, durationNs) }),
       };
     } finally {

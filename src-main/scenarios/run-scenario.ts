@@ -14,6 +14,7 @@ import { assertPlatformSupportsScenario } from './cluster-setup.ts';
 import { needsAckTimes } from './expectations.ts';
 import { evaluateScenario, type ScenarioResult } from './evaluate-scenario.ts';
 import { AwaitableClusterState } from '../control/live-state.ts';
+import { AwakeTimer } from '../runtime/sleep/awake-timer.ts';
 import { runSteps, ScenarioFailedError, type StepsOutcome } from './performing/run-steps.ts';
 import type { StepRunConfig } from './performing/step-run-config.ts';
 import { readRunActivity } from './run-activity.ts';
@@ -46,6 +47,8 @@ export interface ScenarioRunOptions {
   onStarted?: (cluster: RunningCluster) => void;
   /** Called after the last step, before the lab stops the nodes. States continue to arrive. */
   onStopping?: () => void;
+  /** Called when the machine wakes up from a sleep. */
+  onSlept?: () => void;
   /** Stops the run early with a graceful shutdown. */
   signal?: AbortSignal;
   /** Limits on the size of the trace. Reaching a limit stops the run and marks it as failed. */
@@ -166,7 +169,7 @@ async function record(
   let limit: string | undefined;
   let frozen: Promise<unknown> | undefined;
   const found = new AbortController();
-  let foundTimer: NodeJS.Timeout | undefined;
+  let foundTimer: AwakeTimer | undefined;
   const cluster = await Cluster.start(
     {
       header: run.header,
@@ -194,12 +197,13 @@ async function record(
       },
       found: () => {
         if (run.endAfterFindingMs !== undefined)
-          foundTimer ??= setTimeout(() => found.abort(), run.endAfterFindingMs).unref();
+          foundTimer ??= new AwakeTimer(() => found.abort(), run.endAfterFindingMs).unref();
       },
       followed: (state) => {
         live.take(state);
         run.onState?.(state);
       },
+      slept: () => run.onSlept?.(),
       snapshot: (snapshot) => run.onSnapshot?.(snapshot),
       closing: (backlogBytes) => run.onClosing?.(backlogBytes),
       recordingFailed: (error) => {

@@ -12,6 +12,7 @@ import { SupervisedChildProcess, CHILD_STARTUP_TIMEOUT_MS } from '../processes/c
 import { getMigrationLimits, type MigrationLimits } from './migration.ts';
 import { ProcessWatchdog, type ProcessLimits } from '../processes/process-watchdog.ts';
 import type { ChildProcessReaper } from '../processes/reaper.ts';
+import { AwakeTimer } from '../runtime/sleep/awake-timer.ts';
 
 export interface TraceReaderOptions {
   /**
@@ -90,7 +91,7 @@ export class TraceReaderProcess {
   readonly #watch: ProcessWatchdog | undefined;
   readonly #opening: ProcessLimits;
   /** The timeout of the current query. */
-  #deadline: NodeJS.Timeout | undefined;
+  #deadline: AwakeTimer | undefined;
   #count = 0;
 
   private constructor(
@@ -218,14 +219,14 @@ export class TraceReaderProcess {
    * the process's resource use is attributed to that query.
    */
   #timeFirst(): void {
-    clearTimeout(this.#deadline);
+    this.#deadline?.cancel();
     const [first] = this.#waiting;
     if (first === undefined) {
       this.#watch?.end();
       return;
     }
     const [id, { query }] = first;
-    this.#deadline = setTimeout(() => {
+    this.#deadline = new AwakeTimer(() => {
       this.#take(id)?.reject(
         new Error(
           `The "${query}" query on ${this.#name} timed out after ${QUERY_MS_MAX / 1000} s, so its reader was stopped.`,

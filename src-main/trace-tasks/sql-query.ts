@@ -6,6 +6,7 @@ import { SQL_LIMITS, type ExactSqlValue, type SqlResult } from '../trace/model/q
 import { fileNeedsMigration } from '../trace/reader/check-trace-file.ts';
 import { MEMORY_EXCEEDED } from '../trace/reader/memory-guard.ts';
 import type { MessageFromReader, MessageToReader } from '../trace/trace-messages.ts';
+import { AwakeTimer } from '../runtime/sleep/awake-timer.ts';
 import { getMigrationLimits } from './migration.ts';
 import { getTraceOpenLimits, readFileBytes, type TraceReaderOptions } from './reader-process.ts';
 
@@ -37,7 +38,7 @@ export async function runSqlQuery(
     : getTraceOpenLimits(readFileBytes(file));
 
   let outcome = undefined as SqlResult<ExactSqlValue> | Error | undefined;
-  let deadline: NodeJS.Timeout | undefined;
+  let deadline: AwakeTimer | undefined;
   const stop = (reason: string): void => {
     outcome ??= new Error(reason);
     child.signal('SIGKILL');
@@ -56,7 +57,7 @@ export async function runSqlQuery(
         child.send({ kind: 'start-sql', traceFile: file, foreign });
       } else if (message.kind === 'ready') {
         watchdog.end();
-        deadline = setTimeout(expire, msMax);
+        deadline = new AwakeTimer(expire, msMax);
         child.send({ kind: 'sql', sql, rowsMax });
       } else if (message.kind === 'rows') outcome ??= message.result;
       else if (message.kind === 'refused') outcome ??= new Error(message.error.replaceAll(file, () => name));
@@ -66,7 +67,7 @@ export async function runSqlQuery(
   const watchdog = new ProcessWatchdog(child);
   signal?.addEventListener('abort', cancel);
   const exit = await child.exited;
-  clearTimeout(deadline);
+  deadline?.cancel();
   watchdog.end();
   signal?.removeEventListener('abort', cancel);
 

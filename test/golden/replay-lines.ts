@@ -150,6 +150,7 @@ class Replay {
       case 'complaint':
       case 'run-started':
       case 'run-stopped':
+      case 'machine-slept':
       case 'inherited':
       case 'gap':
       case 'forgotten':

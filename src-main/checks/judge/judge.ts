@@ -7,6 +7,7 @@ import { runWorkerPool } from '../../runtime/worker-pool.ts';
 import type { ConsistencyModel } from '../model/linearizability/model.ts';
 import type { Operation } from '../model/linearizability/operation.ts';
 import type { SearchVerdict } from '../model/linearizability/search.ts';
+import { AwakeTimer } from '../../runtime/sleep/awake-timer.ts';
 import { searchKey, type KeySearchLimits, type KeySearchResult } from './search-key.ts';
 import type { SearchTask } from './search-messages.ts';
 
@@ -88,13 +89,15 @@ export async function checkLinearizability(
     if (object.result.verdict === 'not-linearizable')
       Atomics.store(effortMax, 0, Math.min(Atomics.load(effortMax, 0), Math.max(share, 2 * object.effort)));
   };
-  const shared = { untilMs: startedMs + limits.msMax, cacheBytesMax: limits.cacheBytesMax, effortMax };
-  const inlineUntilMs = Math.min(shared.untilMs, startedMs + INLINE_SEARCH_MS);
-  searchInline(model, objects, { ...shared, untilMs: inlineUntilMs }, record);
+  const expired = new Int32Array(new SharedArrayBuffer(4));
+  const shared = { expired, cacheBytesMax: limits.cacheBytesMax, effortMax };
+  const inlineMs = Math.min(limits.msMax, INLINE_SEARCH_MS);
+  searchInline(model, objects, shared, () => Date.now() > startedMs + inlineMs, record);
+  const deadline = new AwakeTimer(() => Atomics.store(expired, 0, 1), limits.msMax - inlineMs);
   await searchInWorkers(model, objects.slice(byKey.size), shared, limits.threads, (object) => {
     record(object);
     onProgress(byKey.size, objects.length);
-  });
+  }).finally(() => deadline.cancel());
   const judged = objects.flatMap(({ key }) => byKey.get(key) ?? []);
   // Whether a search can exceed the final limit depends on when it ran. Ignoring such a result makes the
   // list the same for any speed and any number of threads.
@@ -126,11 +129,12 @@ function searchInline(
   model: ConsistencyModel,
   objects: readonly KeyHistory[],
   limits: KeySearchLimits,
+  isLate: () => boolean,
   onResult: (object: CheckedObject) => void,
 ): void {
   for (const object of objects) {
-    if (Date.now() > limits.untilMs) return;
-    const found = searchKey(model, object.operations, limits);
+    if (isLate()) return;
+    const found = searchKey(model, object.operations, limits, isLate);
     if (found.result.verdict === 'unknown') return;
     onResult({ ...object, ...found });
   }

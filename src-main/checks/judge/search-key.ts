@@ -8,8 +8,8 @@ import {
 } from '../model/linearizability/search.ts';
 
 export interface KeySearchLimits {
-  /** The deadline of the search, as a `Date.now()` value. */
-  readonly untilMs: number;
+  /** One number in shared memory, which becomes 1 when the time limit expires. */
+  readonly expired: Int32Array;
   readonly cacheBytesMax: number;
   /** One number in shared memory: the maximum effort for a key. It may be lowered during the search. */
   readonly effortMax: Int32Array;
@@ -30,10 +30,11 @@ const FREE_STEPS_PER_OPERATION = 500;
 export function searchKey(
   model: ConsistencyModel,
   operations: readonly Operation[],
-  { untilMs, cacheBytesMax, effortMax }: KeySearchLimits,
+  { expired, cacheBytesMax, effortMax }: KeySearchLimits,
+  isLate = (): boolean => Atomics.load(expired, 0) === 1,
 ): KeySearchResult {
   let effort = -Math.ceil((operations.length * FREE_STEPS_PER_OPERATION) / STEPS_PER_BUDGET_CHECK);
-  const isOver = (): boolean => ++effort > Atomics.load(effortMax, 0) || Date.now() > untilMs;
+  const isOver = (): boolean => ++effort > Atomics.load(effortMax, 0) || isLate();
   const result = findLinearization(model, operations, { isOver, cacheBytesMax });
   return { result, effort };
 }

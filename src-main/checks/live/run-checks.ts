@@ -17,6 +17,7 @@ import type { ProtocolSettings } from '../model/rule.ts';
 import type { HistoryFinding } from '../model/linearizability/history-segment.ts';
 import { IncrementalHistoryChecker } from '../model/linearizability/incremental-history-checker.ts';
 import { formatOperation } from '../model/linearizability/value-text.ts';
+import { readAwakeMs } from '../../runtime/sleep/awake-clock.ts';
 import { ForkInheritedStateTracker } from './inherited-state.ts';
 import type { CheckedEventFilter } from './spooled-events.ts';
 
@@ -54,8 +55,8 @@ export class IncrementalRunChecker implements CheckedEventFilter {
     this.kinds = new Set<EventKind>([...this.#checks.kinds, ...this.#historyKinds]);
     this.#before = new ForkInheritedStateTracker(clientSessions);
     const budget = () => {
-      const untilMs = performance.now() + SEARCH_MS_MAX;
-      return { isOver: () => performance.now() > untilMs, cacheBytesMax: SEARCH_BYTES_MAX };
+      const untilMs = readAwakeMs() + SEARCH_MS_MAX;
+      return { isOver: () => readAwakeMs() > untilMs, cacheBytesMax: SEARCH_BYTES_MAX };
     };
     this.#history = new IncrementalHistoryChecker({ ...WINDOW, budget }, (finding) => this.#note(finding));
   }

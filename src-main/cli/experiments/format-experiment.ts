@@ -1,6 +1,7 @@
 /** Formats the results of an experiment for the terminal. */
 import { MEASURES_BY_ID } from '../../experiments/measures/measures.ts';
 import {
+  describeRepeatsAfterSleep,
   describeSafety,
   describeUnmetExpectations,
   formatUnansweredShare,
@@ -143,6 +144,7 @@ function comparisons({ measures, points }: Experiment, reference: number, byPoin
 /** Returns the caveats for the results of one parameter combination. */
 function notes(point: GridPointSummary): string[] {
   const { labels, censored, censoredAt, failed, failure, noise, medianNotWithin, trials } = point;
+  const repeats = describeRepeatsAfterSleep(noise?.repeatsAfterSleep);
   const where = Object.values(labels).join(', ') || 'all';
   return [
     ...(censored === 0
@@ -159,6 +161,7 @@ function notes(point: GridPointSummary): string[] {
       : [
           `${where}: the median is still not accurate to within ${formatPercentage(medianNotWithin)} after the maximum of ${trials + failed} trials`,
         ]),
+    ...(repeats === undefined ? [] : [`${where}: ${repeats}`]),
     ...(noise === null || noise.warning === null ? [] : [`${where}: ${noise.warning}`]),
   ];
 }

@@ -12,6 +12,7 @@ import type { EvidenceLine, FailureEvidence, FindingEvidence } from '../../lab/p
 import type { FinishedStage, StageResult } from '../../lab/programs/run-stages.ts';
 import type { TestResult } from '../../lab/programs/run-test.ts';
 import { formatTextTable } from '../table.ts';
+import { describeRepeatsAfterSleep } from '../../experiments/model/caveats.ts';
 
 const LEADERS_MAX = 8;
 const LINE_LENGTH_MAX = 400;
@@ -32,8 +33,10 @@ const REASON_LENGTH_MAX = 90;
 
 export function formatTestResult(title: string, result: TestResult): string {
   const isInterrupted = result.trace !== null && result.interrupted;
-  const verdict = result.ok ? 'passed' : isInterrupted ? 'interrupted' : 'failed';
-  return formatRun(`${title}: ${formatVerdict(verdict, result)}`, result);
+  const failed = result.disturbedBySleep ? 'inconclusive' : 'failed';
+  const verdict = result.ok ? 'passed' : isInterrupted ? 'interrupted' : failed;
+  const repeats = describeRepeatsAfterSleep(result.repeatsAfterSleep);
+  return formatRun(`${title}: ${formatVerdict(verdict, result)}`, result, repeats ? [[repeats]] : []);
 }
 
 /** @param isBrief If true, a stage that passed gets only one line. */

@@ -45,6 +45,7 @@ import { createBacklogReporter } from './backlog-reporter.ts';
 import { withTraceFile, warnOfMissingEvents } from '../traces/trace-file.ts';
 import { assertPlatformSupportsScenario } from '../../scenarios/cluster-setup.ts';
 import { getErrorMessage } from '../../runtime/error-message.ts';
+import { AwakeTimer } from '../../runtime/sleep/awake-timer.ts';
 
 interface ForkFlags {
   at: string;
@@ -282,7 +283,8 @@ async function onProcesses(
   const { fork: start, header } = prepared;
   const ended = new AbortController();
   const interrupt = (): void => ended.abort();
-  const timer = given === undefined || forNs === undefined ? undefined : setTimeout(interrupt, forNs / 1e6);
+  const timer =
+    given === undefined || forNs === undefined ? undefined : new AwakeTimer(interrupt, forNs / 1e6);
   const stopListening = onInterrupt(interrupt);
   let same: readonly string[] = [];
   let failure: string | undefined;
@@ -323,7 +325,7 @@ async function onProcesses(
     rmSync(path.join(folder, 'nodes'), { recursive: true, force: true });
     throw error;
   } finally {
-    clearTimeout(timer);
+    timer?.cancel();
     stopListening();
     place.cleanUp(failure);
   }

@@ -12,6 +12,7 @@ import { formatDuration, formatTimestamp } from '../../text/time-format.ts';
 import { escapeToOneLine } from '../output.ts';
 import { countOutcomes } from '../../trace/model/coverage/rule-outcome.ts';
 import { formatTextTable } from '../table.ts';
+import { describeSleeps } from '../../trace/wording/describe-sleeps.ts';
 
 export function formatScenarioResult(
   scenario: Scenario,
@@ -109,8 +110,11 @@ function downtimeLines({ longestDowntime }: ScenarioResult): string[] {
 }
 
 /** Returns each notice once. A node repeats its notice at every restart. */
-export function listNoticeTexts({ notices = [] }: ScenarioResult): string[] {
-  return [...new Set(notices.map(({ text }) => escapeToOneLine(text)))];
+export function listNoticeTexts({ notices = [], sleeps = [] }: ScenarioResult): string[] {
+  return [
+    ...new Set(notices.map(({ text }) => escapeToOneLine(text))),
+    ...describeSleeps(sleeps.map(({ atMs, ms }) => ({ atNs: atMs * 1e6, forNs: ms * 1e6 }))),
+  ];
 }
 
 function electionRows({ protocol, elections }: ScenarioResult): (string | number)[][] {

@@ -47,6 +47,7 @@ import {
   printDetail,
 } from '../output.ts';
 import { chooseRunLocation } from '../../lab/runs/run-location.ts';
+import { AwakeTimer } from '../../runtime/sleep/awake-timer.ts';
 
 export interface RunFlags {
   engine?: string;
@@ -178,7 +179,7 @@ export async function runScenarioWithFlags(
   // Only real processes need a timer to enforce `--for`. A simulation ends in virtual time, and a soak test
   // stops by itself after its current round.
   const isCutShort = forMs !== undefined && engine === 'process' && !isSoakTest(scenario.steps);
-  const timer = isCutShort ? setTimeout(() => ended.abort(), forMs) : undefined;
+  const timer = isCutShort ? new AwakeTimer(() => ended.abort(), forMs) : undefined;
   const plan = {
     scenario,
     header,
@@ -229,7 +230,7 @@ export async function runScenarioWithFlags(
       printNotice(`No trace was written. To reproduce the run, repeat the command with --seed ${seed}.`);
     throw error;
   } finally {
-    clearTimeout(timer);
+    timer?.cancel();
     stopListening();
     place.cleanUp(failure);
   }

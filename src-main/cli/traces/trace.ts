@@ -37,6 +37,7 @@ import { formatTextTable } from '../table.ts';
 import { suggestOrList } from '../../text/nearest-name.ts';
 import { formatWholePercent } from '../../text/amounts.ts';
 import { padToColumns } from '../../text/measure-columns.ts';
+import { describeSleeps } from '../../trace/wording/describe-sleeps.ts';
 
 export async function showInfo(file: string, flags: { verify?: boolean; json?: boolean }): Promise<number> {
   let verified: Verified = null;
@@ -130,6 +131,7 @@ async function info(
           : `${pluralizePlain(found.nodes.length, 'node')}, ${found.protocol}, profile ${found.profile}${coverage.setup === 'none' ? '' : `, seed ${found.seed}`}`,
       ],
       ...describeMissingCoverage(coverage).map((note, at) => [at === 0 ? 'coverage' : '', note]),
+      ...describeSleeps(found.sleeps).map((note) => ['sleep', note]),
       ...(found.forgotten.length > 0 ? [['kept', 'detailed events only in some time ranges']] : []),
       ['events', `${found.events} (${found.gaps === 0 ? 'no gaps' : pluralizePlain(found.gaps, 'gap')})`],
       ['messages', shown('messages', found.messages)],

@@ -18,6 +18,12 @@ export function describeSafety(points: readonly CountedTrials[]): string {
   return others === 0 ? verdict : `${verdict} Not checked: ${pluralizePlain(others, 'trial')}.`;
 }
 
+/** Says how often a run was repeated because the machine slept. Undefined if none was. */
+export function describeRepeatsAfterSleep(repeats = 0): string | undefined {
+  if (repeats === 0) return undefined;
+  return `The machine slept during ${pluralizePlain(repeats, 'attempt')}, which the lab discarded and repeated.`;
+}
+
 /** Returns one line for each expectation that trials of a grid point did not meet. */
 export function describeUnmetExpectations({ unmet, trials, failed }: CountedTrials): string[] {
   const all = pluralizePlain(trials + failed, 'trial');

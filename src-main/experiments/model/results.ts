@@ -205,6 +205,8 @@ export interface MachineNoiseMetrics {
   readonly syncMsP50: number | null;
   readonly stolen: number | null;
   readonly busy: number | null;
+  /** The total number of attempts that were discarded because the machine slept. Absent if there were none. */
+  readonly repeatsAfterSleep?: number;
   /** A warning if the noise makes the results unreliable. */
   readonly warning: string | null;
 }

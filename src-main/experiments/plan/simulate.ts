@@ -7,6 +7,7 @@ import { parseExperiment } from '../trials/experiment.ts';
 import type { TrialResult } from '../trials/trial.ts';
 import type { TrialBatch } from '../trials/worker-messages.ts';
 import { runTrialPool } from '../trials/worker-pool.ts';
+import { keepAwake } from '../../runtime/sleep/keep-awake.ts';
 
 export interface PlanOptions {
   /** The number of worker threads. The result does not depend on it. */
@@ -61,12 +62,14 @@ export async function simulate(
       progress?.({ done, wanted });
     };
     const trials = batches.flatMap(({ numbers }) => numbers).length;
-    await runTrialPool(
-      { experiment: { ...first.experiment, points, measures: [measure] }, folder: '' },
-      batches,
-      Math.min(threads, Math.ceil(trials / THREAD_TRIALS_MIN)),
-      take,
-      signal,
+    await keepAwake(() =>
+      runTrialPool(
+        { experiment: { ...first.experiment, points, measures: [measure] }, folder: '' },
+        batches,
+        Math.min(threads, Math.ceil(trials / THREAD_TRIALS_MIN)),
+        take,
+        signal,
+      ),
     );
   }
   return new Map(runs.map(({ order, values }) => [order, values]));

@@ -19,6 +19,8 @@ export interface MachineTimingNoise {
   readonly stolen: number | null;
   /** The fraction of CPU time in use by any process. Null if the system does not report it. */
   readonly busy: number | null;
+  /** The number of attempts that were discarded because the machine slept. Absent if there were none. */
+  readonly repeatsAfterSleep?: number;
 }
 
 export const NOISE_EVENT_KINDS: readonly EventKind[] = ['timer-armed', 'timer-fired', 'persist-completed'];
@@ -116,6 +118,7 @@ export function summarizeNoise(
   if (noise.length === 0) return null;
   const middle = (of: (one: MachineTimingNoise) => number | null): number | null =>
     median(noise.flatMap((one) => of(one) ?? []));
+  const repeatsAfterSleep = noise.reduce((sum, one) => sum + (one.repeatsAfterSleep ?? 0), 0);
   return {
     timerLateMsP50: middle((one) => one.timerLateMsP50),
     timerLateMsP99: middle((one) => one.timerLateMsP99),
@@ -125,6 +128,7 @@ export function summarizeNoise(
     syncShare: middle((one) => one.syncShare),
     stolen: middle((one) => one.stolen),
     busy: middle((one) => one.busy),
+    ...(repeatsAfterSleep > 0 && { repeatsAfterSleep }),
     warning: getMachineNoiseWarning(noise) ?? null,
   };
 }

@@ -20,9 +20,12 @@ import {
   type TrialResult,
 } from './trial.ts';
 
+const ATTEMPTS_MAX = 3;
+
 /**
  * Runs a trial, keeping its trace in `folder` and deleting the nodes' disks. Rejects if the cluster cannot
- * start or recording fails.
+ * start or recording fails. A trial that a sleep interrupts is repeated with the same seed, because a machine that
+ * has just woken up is busy, and the timers of other systems may have expired.
  */
 export async function runProcessTrial(
   experiment: Experiment,
@@ -30,6 +33,26 @@ export async function runProcessTrial(
   folder: string,
   signal: AbortSignal | undefined,
 ): Promise<TrialResult> {
+  for (let repeats = 0; repeats < ATTEMPTS_MAX; repeats++) {
+    const result = await attemptTrial(experiment, key, folder, signal, repeats);
+    if (result !== undefined) return result;
+    removeTrace(path.join(folder, getTrialTracePath(key)));
+    signal?.throwIfAborted();
+  }
+  throw new Error(
+    `The machine slept during each of ${ATTEMPTS_MAX} attempts at trial ${key.number}. The completed trials are saved. Keep the machine awake and resume the experiment.`,
+  );
+}
+
+/** Resolves to undefined if the machine slept. */
+async function attemptTrial(
+  experiment: Experiment,
+  key: TrialKey,
+  folder: string,
+  signal: AbortSignal | undefined,
+  repeatsAfterSleep: number,
+): Promise<TrialResult | undefined> {
+  const slept = new AbortController();
   const point = getTrialGridPoint(experiment, key);
   const trace = getTrialTracePath(key);
   const traceFile = path.join(folder, trace);
@@ -44,11 +67,13 @@ export async function runProcessTrial(
       folder: disks.folder,
       traceFile,
       onStopping: () => noise.stop(),
-      ...(signal === undefined ? {} : { signal }),
+      onSlept: () => slept.abort(),
+      signal: AbortSignal.any([slept.signal, ...(signal ? [signal] : [])]),
     };
     const outcome = await (needsEvaluation(point) || experiment.checkRules
       ? runScenario(run)
       : recordScenario(run));
+    if (slept.signal.aborted) return undefined;
     if ('trace' in outcome && !outcome.trace.complete)
       throw new Error(
         `Trial ${key.number} cannot be measured, because its trace is incomplete. ${outcome.failure ?? ''}`,
@@ -59,7 +84,14 @@ export async function runProcessTrial(
       noise,
       outcome.failure,
     );
-    return { ...toTrialResult(experiment, key, outcome, readings), trace, noise: noise.read() };
+    return {
+      ...toTrialResult(experiment, key, outcome, readings),
+      trace,
+      noise: { ...noise.read(), ...(repeatsAfterSleep > 0 && { repeatsAfterSleep }) },
+    };
+  } catch (error) {
+    if (slept.signal.aborted) return undefined;
+    throw error;
   } finally {
     disks.remove();
   }

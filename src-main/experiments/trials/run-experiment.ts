@@ -8,6 +8,8 @@ import { runTrialPool } from './worker-pool.ts';
 import { getMaxTrialCount, getMinTrialCount, type Experiment } from './experiment.ts';
 import { selectTracesToKeep } from './outliers.ts';
 import { removeTrace } from '../../trace/side-files.ts';
+import { readAwakeMs } from '../../runtime/sleep/awake-clock.ts';
+import { keepAwake } from '../../runtime/sleep/keep-awake.ts';
 import { runProcessTrial } from './process-trial.ts';
 import type { TrialBatch } from './worker-messages.ts';
 import { isTrialInShard, type Shard } from './shard.ts';
@@ -55,7 +57,7 @@ export async function runShard(run: ExperimentRunOptions, shard: Shard): Promise
   );
   if (missing.length > 0) {
     results.reopen();
-    await runTrials(run, missing, total);
+    await keepAwake(() => runTrials(run, missing, total));
   }
   if (signal?.aborted === true) return undefined;
   if (experiment.traces === 'none') await keepTraces(run, wanted);
@@ -67,7 +69,11 @@ export async function runShard(run: ExperimentRunOptions, shard: Shard): Promise
  * Resolves to true if the experiment completed, or false if it was stopped. Rejects if a trial cannot run at
  * all.
  */
-export async function runExperiment(run: ExperimentRunOptions): Promise<boolean> {
+export function runExperiment(run: ExperimentRunOptions): Promise<boolean> {
+  return keepAwake(() => runUntilPrecise(run));
+}
+
+async function runUntilPrecise(run: ExperimentRunOptions): Promise<boolean> {
   const { experiment, results, signal } = run;
   const isStopped = (): boolean => signal?.aborted === true;
   const wanted = experiment.points.map((_, at) =>
@@ -135,11 +141,11 @@ async function runTrials(
   all: number,
 ): Promise<void> {
   const { experiment, results, folder, threads, signal, progress } = run;
-  const begunMs = performance.now();
+  const begunMs = readAwakeMs();
   let done = 0;
   const reportProgress = (count: number): void => {
     done += count;
-    const secondsLeft = ((performance.now() - begunMs) / 1000 / done) * (missing.length - done);
+    const secondsLeft = ((readAwakeMs() - begunMs) / 1000 / done) * (missing.length - done);
     progress?.({ done: all - missing.length + done, wanted: all, secondsLeft });
   };
   if (experiment.engine === 'simulation') {

@@ -2,7 +2,7 @@
  * The time scales of the Timeline ruler: time since the start of the run, time relative to a chosen origin,
  * and wall-clock time.
  */
-import type { TraceInfo } from '../../api/index.ts';
+import type { MachineSleep, TraceInfo } from '../../api/index.ts';
 import {
   formatTimestamp,
   getTimestampDecimals,
@@ -81,18 +81,25 @@ export function createRelativeScale(originNs: number, view: Viewport): TimeScale
 
 /**
  * Creates a scale that shows UTC, such as `09:00:02.477`, which is how logs from different machines are
- * usually compared.
+ * usually compared. The time jumps at each sleep, so ticks are round only between the sleeps around `alignedAtNs`.
  */
-export function createWallClockScale(startedAt: string): TimeScale {
+export function createWallClockScale(
+  startedAt: string,
+  sleeps: readonly MachineSleep[] = [],
+  alignedAtNs = 0,
+): TimeScale {
   const startedMs = Date.parse(startedAt);
   const sinceMidnightMs = Number.isNaN(startedMs) ? 0 : ((startedMs % DAY_MS) + DAY_MS) % DAY_MS;
   const zeroNs = -sinceMidnightMs * 1e6;
+  const sleptNs = (untilNs: number): number =>
+    sleeps.reduce((sum, { atNs, forNs }) => (atNs <= untilNs ? sum + forNs : sum), 0);
   return {
     mode: 'wall',
-    zeroNs,
+    zeroNs: zeroNs - sleptNs(alignedAtNs),
     name: 'UTC',
-    write: (atNs, decimals) => formatClock(atNs - zeroNs, decimals),
-    writeDay: (atNs) => new Date(startedMs + atNs / 1e6).toUTCString().slice(5, 11).replace(/^0/, ''),
+    write: (atNs, decimals) => formatClock(atNs + sleptNs(atNs) - zeroNs, decimals),
+    writeDay: (atNs) =>
+      new Date(startedMs + (atNs + sleptNs(atNs)) / 1e6).toUTCString().slice(5, 11).replace(/^0/, ''),
   };
 }
 
@@ -135,10 +142,16 @@ export function formatRunTime(
 
 export function createTimeScale(
   mode: RulerMode,
-  given: { view: Viewport; originNs: number; startedAt: string | null },
+  given: {
+    view: Viewport;
+    originNs: number;
+    startedAt: string | null;
+    sleeps?: readonly MachineSleep[] | undefined;
+  },
 ): TimeScale {
   if (mode === 'relative') return createRelativeScale(given.originNs, given.view);
-  if (mode === 'wall' && given.startedAt !== null) return createWallClockScale(given.startedAt);
+  if (mode === 'wall' && given.startedAt !== null)
+    return createWallClockScale(given.startedAt, given.sleeps, given.view.fromNs);
   return RUN_TIME_SCALE;
 }
 

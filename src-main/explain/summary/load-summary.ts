@@ -31,6 +31,7 @@ import { describeLeaderlessTime } from '../wording/election-times.ts';
 import { formatCount, formatList, pluralize } from '../wording/format.ts';
 import { getRuleName } from '../wording/verdicts.ts';
 import { listFindingNotes, listFindings, type FindingListItem } from '../findings/check-rows.ts';
+import { describeSleeps } from '../../trace/wording/describe-sleeps.ts';
 import { accountForWarnings } from './account-warnings.ts';
 import { claimLastLeader } from './claims.ts';
 import { listNotableWaits } from './client-effect.ts';
@@ -113,7 +114,7 @@ export async function summarizeIncidents(
   const outcome = describeOutcome(result, coverage);
   const summary: IncidentSummary = {
     headline: formatHeadline(result),
-    outcome: outcome.join(' '),
+    outcome: [...outcome, ...describeSleeps(info.sleeps)].join(' '),
     alerts: [...program.mistakes, ...(findings.length > 0 ? verdictSentences : [])],
     recovered: judgeRunRecovery(result),
     claims,
@@ -121,6 +122,7 @@ export async function summarizeIncidents(
       ? outcome
       : [
           describeRun(run),
+          ...describeSleeps(info.sleeps),
           ...describeIncidents(incidents, count, run),
           ...coverage,
           ...(await describeClients(ask, info, longestWait)),

@@ -10,6 +10,7 @@ import type {
   LaneSegment,
   LeaderlessPeriodRow,
   LeasePeriod,
+  MachineSleep,
   MessageClass,
   MessageRow,
   NodeId,
@@ -44,6 +45,7 @@ export interface WholeRunAnnotations {
   readonly findings: readonly FindingRow[];
   /** The operator commands that were rejected. */
   readonly refused: readonly EventDetail[];
+  readonly sleeps: readonly MachineSleep[];
 }
 
 /** The counts of the messages that match the filter. */
@@ -129,33 +131,38 @@ const BALLOTS_MAX = 900;
 const NO_BALLOTS = { ballots: [], crowds: [] } as const;
 
 export async function loadWholeRunAnnotations(query: TraceQueryFunction): Promise<WholeRunAnnotations> {
-  const [elections, leaderless, faults, findings, refused] = await Promise.all([
+  const [elections, leaderless, faults, findings, labEvents] = await Promise.all([
     query('elections', {}),
     query('leaderless', {}),
     query('faults', {}),
     query('findings', {}),
-    loadRejectedCommands(query),
+    loadLabEvents(query),
   ]);
   return {
     elections: elections.elections,
     interruptions: leaderless.leaderless.filter(endedWithoutElection),
     faults: faults.faults,
     findings: findings.findings,
-    refused,
+    ...labEvents,
   };
 }
 
 /** The maximum number of user commands to load. It is far more than a manually controlled run contains. */
 const COMMANDS_MAX = 2_000;
 
-async function loadRejectedCommands(query: TraceQueryFunction): Promise<EventDetail[]> {
+async function loadLabEvents(
+  query: TraceQueryFunction,
+): Promise<Pick<WholeRunAnnotations, 'refused' | 'sleeps'>> {
   const { events } = await query('events', {
     fromNs: 0,
     toNs: Number.MAX_SAFE_INTEGER,
     limit: COMMANDS_MAX,
-    filter: { kinds: ['operator'] },
+    filter: { kinds: ['operator', 'machine-slept'] },
   });
-  return events.filter(({ event }) => event.kind === 'operator' && event.refused !== undefined);
+  return {
+    refused: events.filter(({ event }) => event.kind === 'operator' && event.refused !== undefined),
+    sleeps: events.flatMap(({ event }) => (event.kind === 'machine-slept' ? [event] : [])),
+  };
 }
 
 /**

@@ -19,6 +19,7 @@ import { EMPTY_BALLOT_LAYOUT, layoutBallots } from './ballots.ts';
 import type { BallotLayout } from './ballots.ts';
 import { drawBallotLabels, drawBallots, drawPreemptions } from './draw-ballots.ts';
 import { drawClientOperationsRow } from './draw-clients.ts';
+import { drawSleeps } from './draw-sleeps.ts';
 import { drawPaxosSlotsRow } from './draw-slots.ts';
 import { drawElections, drawQuorumLossPeriods } from './draw-elections.ts';
 import { drawFollowedItem } from './draw-followed.ts';
@@ -166,6 +167,7 @@ export function paintTimeline(
     primitives += drawPaxosSlotsRow(context, data.contests, layout, axis, edgeNs, palette, names);
     primitives += drawFaults(context, picture.faults, layout, axis, palette, names);
     primitives += drawRejectedUserCommands(context, data.refused, layout, axis, palette);
+    primitives += drawSleeps(context, data.sleeps, layout, axis, palette);
     primitives += drawFindings(context, data.findings, layout, axis, palette);
     if (layout.clients.heightPx > 0)
       primitives += drawClientOperationsRow(

@@ -324,6 +324,7 @@ export const EVENT_FIELD_SCHEMAS: { readonly [Kind in EventKind]: FieldsOf<Kind>
   },
   'run-stopped': { reason: diagnosticField, warnings: loggedWarningsField },
   gap: { of: sourceField, ofIncarnation: countField, fromSeq: countField, toSeq: countField },
+  'machine-slept': { forNs: countField },
   forgotten: { fromNs: countField, toNs: countField },
   verdict: {
     keys: countField,

@@ -3,7 +3,7 @@ import type { UserProgram } from '../../node/node-messages.ts';
 import { SEED_MAX } from '../../scenarios/header.ts';
 import { loadEchoFallback, type BuiltInScenario } from '../../scenarios/scenario.ts';
 import { readMistakes, type FindingEvidence } from './program-evidence.ts';
-import { repeatUntilFailure, runOnce, type TestOptions, type TestRun } from './run-test.ts';
+import { ATTEMPTS_MAX, repeatUntilFailure, runOnce, type TestOptions, type TestRun } from './run-test.ts';
 import { judgeStageRun, type JudgedRun } from './stage-verdict.ts';
 
 /** The last run of a stage. */
@@ -23,7 +23,6 @@ export interface StageOptions extends Omit<TestOptions, 'observe'> {
   readonly onActivity?: (activity: string) => void;
 }
 
-const ATTEMPTS_MAX = 3;
 /** Keeps the seeds of repeated attempts apart from the consecutive seeds of the runs. */
 const ATTEMPT_SEED_STEP = 100_000;
 const LONG_WAIT_MS = 2_000;
@@ -82,6 +81,7 @@ async function runWithProgress(
 
 /** True if the program met every `echo` with silence, an error or an exit. A wrong reply does not count. */
 async function lacksEcho(run: TestRun): Promise<boolean> {
+  if (run.disturbedBySleep) return false;
   if (run.ok || run.trace === null || run.interrupted || run.operations.acknowledged > 0) return false;
   return (await readMistakes(run.trace.file)).every((mistake) => mistake === 'exited');
 }

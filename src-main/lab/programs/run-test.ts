@@ -47,10 +47,22 @@ export type TestRun = (ProcessRunResult | AbortedRun) & {
   firstFinding?: FindingEvidence;
   /** The nodes at the time of the failure. Set if the run failed without a `firstFinding`. */
   atFailure?: FailureEvidence;
+  /** Set if the run did not pass, and a sleep of the machine may be the reason. */
+  disturbedBySleep?: true;
 };
 
 /** The result of the last run, which is the one that failed if any did. `runs` includes it. */
-export type TestResult = TestRun & { runs: number };
+export type TestResult = TestRun & {
+  runs: number;
+  /** The number of attempts that were repeated because the machine slept. Absent if there were none. */
+  repeatsAfterSleep?: number;
+};
+
+/** The limit on the attempts at one run. An inconclusive attempt is repeated. */
+export const ATTEMPTS_MAX = 3;
+const SLEEP_FAILURE = 'The machine slept during the run, so the result says nothing about the program.';
+/** The program can react to a sleep before the lab has recorded it. */
+const SLEEP_MARGIN_MS = 1_000;
 
 /**
  * A stage continues this long after its first finding. A rule may need later messages to prove the cause of a
@@ -62,12 +74,20 @@ const AFTER_FINDING_MS = 1_000;
  * Repeats the scenario with consecutive seeds until it fails. Throws only {@link FileError}, if the scenario cannot
  * run on this machine or its trace cannot be written.
  */
-export function runTest(
+export async function runTest(
   source: BuiltInScenario,
   program: UserProgram,
   options: TestOptions = {},
 ): Promise<TestResult> {
-  return repeatUntilFailure((seed) => runOnce(source, program, seed, options), options);
+  let repeatsAfterSleep = 0;
+  const last = await repeatUntilFailure(async (seed) => {
+    for (let attempts = 1; ; attempts++) {
+      const run = await runOnce(source, program, seed, options);
+      if (!run.disturbedBySleep || attempts === ATTEMPTS_MAX || options.signal?.aborted === true) return run;
+      repeatsAfterSleep++;
+    }
+  }, options);
+  return { ...last, ...(repeatsAfterSleep > 0 && { repeatsAfterSleep }) };
 }
 
 /** Calls `run` with consecutive seeds, and returns its last result with the number of calls. */
@@ -104,7 +124,20 @@ export async function runOnce(
     };
   }
   await options.onRunEnd?.(result);
-  return result.ok ? result : addEvidence(result);
+  if (result.ok) return result;
+  return maySleepExplain(result)
+    ? { ...result, failure: SLEEP_FAILURE, blame: 'setup', disturbedBySleep: true }
+    : addEvidence(result);
+}
+
+/**
+ * True if a run had no finding before the machine slept. The lab cannot stop the program's own clock, so all of the
+ * program's timers may have expired at once.
+ */
+function maySleepExplain({ sleeps: [first] = [], findings, interrupted }: ScenarioResult): boolean {
+  return (
+    first !== undefined && !interrupted && findings.every(({ atMs }) => atMs > first.atMs - SLEEP_MARGIN_MS)
+  );
 }
 
 /**

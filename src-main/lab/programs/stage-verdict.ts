@@ -13,6 +13,7 @@ export type JudgedRun = TestRun & {
 };
 
 export function judgeStageRun(scenario: Pick<Scenario, 'stage'>, recorded: TestRun): JudgedRun {
+  if (recorded.disturbedBySleep) return { ...recorded, verdict: 'inconclusive', reason: recorded.failure };
   const run = explainMissingRaft(scenario, omitIdleNotice(recorded));
   const judge = (verdict: JudgedRun['verdict'], reason: string | null): JudgedRun => ({
     ...run,

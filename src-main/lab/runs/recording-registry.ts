@@ -19,6 +19,7 @@ import {
   isRecorderAlive,
   getProcessIdentityToken,
   isProcessRunningHere,
+  isTokenFromHere,
 } from '../../runtime/liveness.ts';
 import { removeTrace } from '../../trace/side-files.ts';
 import { restoreTraceBackup } from './replaced-trace.ts';
@@ -308,8 +309,9 @@ function isAlive({ pid, token }: RecordingMarker): boolean {
   return isRecorderAlive(pid, token);
 }
 
-function mayLiveElsewhere({ host = hostname(), owner }: RecordingMarker): boolean {
-  return host !== hostname() || (owner !== undefined && isProcessPossiblyRunning(owner));
+function mayLiveElsewhere({ host = hostname(), token, owner }: RecordingMarker): boolean {
+  const isFromHere = host === hostname() || isTokenFromHere(token);
+  return !isFromHere || (owner !== undefined && isProcessPossiblyRunning(owner));
 }
 
 /**

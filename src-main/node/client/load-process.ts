@@ -23,6 +23,8 @@ import type { CallSource, WorkloadSettings } from './workload.ts';
 import { DistantConnection } from './distant-connection.ts';
 import { TIMED_LATENCY_MS_MIN } from '../transport/zone-latency.ts';
 import { getClientLatencyMs } from '../../trace/model/zones.ts';
+import { readAwakeMs } from '../../runtime/sleep/awake-clock.ts';
+import { AwakeTimer } from '../../runtime/sleep/awake-timer.ts';
 
 /**
  * The size of the range of operation numbers that the load generator uses between restarts. Each restart
@@ -128,7 +130,7 @@ export class LoadGeneratorProcess {
   measure(ms: number, done: (measured: WorkloadMetrics) => void): void {
     const meter = new LatencyMeter();
     this.#workload.meter = meter;
-    setTimeout(() => {
+    new AwakeTimer(() => {
       if (this.#workload.meter === meter) this.#workload.meter = undefined;
       done(meter.read());
     }, ms);
@@ -137,7 +139,7 @@ export class LoadGeneratorProcess {
   /** Runs a single operation that a user or scenario requested. Operations start in the order of the requests. */
   call({ call, node, isNodeReady, cause }: CallMessage, done: (result: CallResult) => void): void {
     if (call.call !== 'get') this.#calls?.noteWrite(call.key);
-    const untilMs = performance.now() + CONNECT_MS_MAX;
+    const untilMs = readAwakeMs() + CONNECT_MS_MAX;
     this.#callsStarted = this.#callsStarted.then(async () => {
       if (node !== undefined && isNodeReady === true) await this.#waitForConnection(node, untilMs);
       this.#console.call(call, node, cause, done);
@@ -146,7 +148,7 @@ export class LoadGeneratorProcess {
 
   /** The connection to a node that has just started may still be in its reconnect backoff. */
   async #waitForConnection(node: NodeId, untilMs: number): Promise<void> {
-    while (!this.#session.isConnectedTo(node) && performance.now() < untilMs) await sleep(CONNECT_POLL_MS);
+    while (!this.#session.isConnectedTo(node) && readAwakeMs() < untilMs) await sleep(CONNECT_POLL_MS);
   }
 
   /** Stops starting operations, waits for those in flight, and shuts down. */

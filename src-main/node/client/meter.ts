@@ -1,6 +1,7 @@
 import { createHistogram } from 'node:perf_hooks';
 import type { Milliseconds } from '../../consensus/replica.ts';
 import type { WorkloadMetrics } from '../node-messages.ts';
+import { readAwakeMs } from '../../runtime/sleep/awake-clock.ts';
 import type { OperationCompletion } from './operation.ts';
 
 const figures = { lowest: 1, highest: 3_600_000_000, figures: 3 };
@@ -10,7 +11,7 @@ const figures = { lowest: 1, highest: 3_600_000_000, figures: 3 };
  * digits.
  */
 export class LatencyMeter {
-  readonly #startedMs = performance.now();
+  readonly #startedMs = readAwakeMs();
   readonly #latencyUs = createHistogram(figures);
   #failed = 0;
 
@@ -24,7 +25,7 @@ export class LatencyMeter {
     const percentileMs = (share: number): number | null =>
       acknowledged === 0 ? null : this.#latencyUs.percentile(share) / 1000;
     return {
-      ms: performance.now() - this.#startedMs,
+      ms: readAwakeMs() - this.#startedMs,
       acknowledged,
       failed: this.#failed,
       p50Ms: percentileMs(50),

@@ -1,16 +1,17 @@
 import type { Milliseconds } from '../../consensus/replica.ts';
 import type { Nanoseconds } from '../../trace/model/events.ts';
 import { TaskScheduler } from '../faults/task-scheduler.ts';
+import { readAwakeMs } from '../../runtime/sleep/awake-clock.ts';
 import type { ClientClock } from './ports.ts';
 
-const nowNs = (): Nanoseconds => Math.round(performance.now() * 1e6);
+const nowNs = (): Nanoseconds => Math.round(readAwakeMs() * 1e6);
 
 /** The real-time clock of the load generator process. */
 export class ProcessClock implements ClientClock {
   readonly #dueTimes = new TaskScheduler(nowNs);
 
   now(): Milliseconds {
-    return performance.now();
+    return readAwakeMs();
   }
 
   after(ms: Milliseconds, task: () => void): void {

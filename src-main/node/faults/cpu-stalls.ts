@@ -1,4 +1,5 @@
 import type { InjectedFault, FaultOf } from '../../trace/model/faults/fault.ts';
+import { readAwakeMs } from '../../runtime/sleep/awake-clock.ts';
 
 /** Implements the `cpu-stall` fault by periodically blocking the process's only thread in a busy loop. */
 export class CpuStallInjector {
@@ -19,6 +20,6 @@ export class CpuStallInjector {
 }
 
 function stall(ms: number): void {
-  const end = performance.now() + ms;
-  while (performance.now() < end);
+  const end = readAwakeMs() + ms;
+  while (readAwakeMs() < end);
 }

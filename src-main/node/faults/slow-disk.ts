@@ -2,6 +2,7 @@ import type { Milliseconds, PersistRequest } from '../../consensus/replica.ts';
 import type { InjectedFault, FaultOf } from '../../trace/model/faults/fault.ts';
 import type { Disk, DurableStateSummary } from '../host/ports.ts';
 import { getQuantileForZScore, sampleStandardNormal } from '../../trace/model/faults/distribution.ts';
+import { AwakeTimer } from '../../runtime/sleep/awake-timer.ts';
 
 /** Returns the time by which a `slow-restore` fault delays the write that installs a snapshot, or 0. */
 export function getRestoreDelayMs(faults: readonly InjectedFault[]): Milliseconds {
@@ -23,7 +24,7 @@ export class SlowDisk implements Disk {
   readonly #random: () => number;
   #fault: FaultOf<'slow-disk'> | undefined;
   #restoreMs: Milliseconds = 0;
-  #waiting: NodeJS.Timeout | undefined;
+  #waiting: AwakeTimer | undefined;
 
   constructor(disk: Disk, random: () => number) {
     this.#disk = disk;
@@ -47,7 +48,7 @@ export class SlowDisk implements Disk {
       return;
     }
     const ms = this.#fault ? getQuantileForZScore(this.#fault.write, sampleStandardNormal(this.#random)) : 0;
-    this.#waiting = setTimeout(() => this.#delay(syncs - 1, 0, write), ms + restoreMs);
+    this.#waiting = new AwakeTimer(() => this.#delay(syncs - 1, 0, write), ms + restoreMs);
   }
 
   durable(): DurableStateSummary {
@@ -56,6 +57,6 @@ export class SlowDisk implements Disk {
 
   /** Cancels any write that has not started. */
   stop(): void {
-    clearTimeout(this.#waiting);
+    this.#waiting?.cancel();
   }
 }

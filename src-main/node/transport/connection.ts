@@ -1,4 +1,5 @@
 import type { Socket } from 'node:net';
+import { AwakeTimer } from '../../runtime/sleep/awake-timer.ts';
 import { ThrottledByteReader } from './connection-fault-effects.ts';
 import type { ConnectionFaultEffects } from './connection-fault-effects.ts';
 import { FrameReader, encodeFrame, MAX_HANDSHAKE_PAYLOAD_BYTES, MAX_PAYLOAD_BYTES } from './frame.ts';
@@ -31,18 +32,18 @@ export class Connection {
   readonly #socket: Socket;
   readonly #events: ConnectionEvents;
   readonly #reader: FrameReader;
-  readonly #handshakeTimer: NodeJS.Timeout;
+  readonly #handshakeTimer: AwakeTimer;
   #staged: Buffer[] = [];
   #stagedBytes = 0;
   #disturbance: ConnectionFaultEffects | undefined;
   #slicer: ThrottledByteReader | undefined;
-  #closing: NodeJS.Timeout | undefined;
+  #closing: AwakeTimer | undefined;
 
   constructor(socket: Socket, events: ConnectionEvents) {
     this.#socket = socket;
     this.#events = events;
     this.#reader = new FrameReader(MAX_HANDSHAKE_PAYLOAD_BYTES, (payload) => this.#take(payload));
-    this.#handshakeTimer = setTimeout(() => this.close('the handshake timed out'), handshakeMsMax);
+    this.#handshakeTimer = new AwakeTimer(() => this.close('the handshake timed out'), handshakeMsMax);
     socket.setNoDelay(true);
     socket.on('data', (chunk: Buffer) => {
       if (this.#slicer === undefined) this.#read(chunk);
@@ -131,8 +132,8 @@ export class Connection {
     this.#closed = true;
     this.#open = false;
     this.#reader.stop();
-    clearTimeout(this.#handshakeTimer);
-    clearTimeout(this.#closing);
+    this.#handshakeTimer.cancel();
+    this.#closing?.cancel();
     this.#socket.destroy();
     this.#events.closed(reason);
   }
@@ -153,7 +154,7 @@ export class Connection {
   #ended(reason: string): void {
     const ms = this.#disturbance?.slowCloseMs;
     if (ms === undefined) this.close(reason);
-    else this.#closing ??= setTimeout(() => this.close(reason), ms);
+    else this.#closing ??= new AwakeTimer(() => this.close(reason), ms);
   }
 
   #take(payload: Buffer): void {
@@ -177,7 +178,7 @@ export class Connection {
 
   #become(other: RemoteIdentity): void {
     this.#open = true;
-    clearTimeout(this.#handshakeTimer);
+    this.#handshakeTimer.cancel();
     this.#reader.payloadLimit = MAX_PAYLOAD_BYTES;
     this.#events.opened(other);
   }

@@ -9,6 +9,7 @@ import { createInternalEntry } from '../observer/observed-message.ts';
 import { RaftObserver } from '../observer/raft-observer.ts';
 import type { CarriedCluster, Carrier, Place, Wire } from '../wire/external-system.ts';
 import { LOOPBACK, waitUntilListening } from '../wire/listening.ts';
+import { AwakeTimer } from '../../runtime/sleep/awake-timer.ts';
 import { callEtcd } from './grpc.ts';
 import { PeerProxy, type EtcdPeer } from './peer-proxy.ts';
 import { ETCD_PROGRAM } from './program.ts';
@@ -70,11 +71,11 @@ function moveLeader(port: number, { etcdId }: EtcdPeer, timeoutMs: number): Prom
   // A failed session closes its streams, which reports the failure.
   session.on('error', () => undefined);
   // etcd aborts a transfer after an election timeout, but never answers the call.
-  const timer = setTimeout(() => session.destroy(), timeoutMs);
+  const timer = new AwakeTimer(() => session.destroy(), timeoutMs);
   return new Promise((resolve) => {
     const request = encodeProtobuf([TARGET_ID, BigInt(`0x${etcdId}`)]);
     callEtcd(session, 'Maintenance/MoveLeader', request, ({ code, reason }) => {
-      clearTimeout(timer);
+      timer.cancel();
       session.destroy();
       resolve(code === '0' ? undefined : reason);
     });

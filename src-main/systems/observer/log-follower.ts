@@ -2,6 +2,10 @@ import { closeSync, fstatSync, openSync, readSync } from 'node:fs';
 import { StringDecoder } from 'node:string_decoder';
 import type { LogLine } from '../../server-logs/lines/log-line.ts';
 import { parseJsonObject, parseStructuredLine } from '../../server-logs/lines/line-formats.ts';
+import { readAwakeMs } from '../../runtime/sleep/awake-clock.ts';
+
+/** Allows for coarse timestamps, and for a member that dates a line before it writes it. */
+const LATE_LINE_MS_MAX = 2_000;
 
 const buffer = Buffer.alloc(64 * 1024);
 
@@ -12,6 +16,7 @@ export class LogFollower {
   readonly #handle: (line: LogLine, ageNs: number) => void;
   #position: number;
   #partialLine = '';
+  #caughtUpMs = readAwakeMs();
 
   /**
    * Starts at the file's current end, and creates the file if it is missing.
@@ -28,12 +33,13 @@ export class LogFollower {
   read(): void {
     for (;;) {
       const length = readSync(this.#descriptor, buffer, 0, buffer.length, this.#position);
-      if (length === 0) return;
+      if (length === 0) break;
       this.#position += length;
       const lines = (this.#partialLine + this.#decoder.write(buffer.subarray(0, length))).split('\n');
       this.#partialLine = lines.pop() ?? '';
       for (const text of lines) this.#parse(text);
     }
+    this.#caughtUpMs = readAwakeMs();
   }
 
   close(): void {
@@ -46,6 +52,9 @@ export class LogFollower {
     if (parsed === undefined) return;
     const { stamp } = parsed;
     const ageUs = stamp === undefined ? 0 : Date.now() * 1e3 - (stamp.localUs - (stamp.offsetUs ?? 0));
-    this.#handle(parsed.line, Math.max(0, Math.round(ageUs * 1e3)));
+    // A line cannot be much older than the previous read, unless the wall clock has jumped, as it does in a sleep.
+    const unreadMs = readAwakeMs() - this.#caughtUpMs;
+    const ageMs = ageUs / 1e3 > unreadMs + LATE_LINE_MS_MAX ? unreadMs : ageUs / 1e3;
+    this.#handle(parsed.line, Math.max(0, Math.round(ageMs * 1e6)));
   }
 }

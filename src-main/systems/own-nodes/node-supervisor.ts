@@ -10,6 +10,7 @@ import type { EventId } from '../../trace/model/events.ts';
 import type { MemberAdmin, MemberDisk } from '../member.ts';
 import { SupervisedMember } from '../supervised-member.ts';
 import type { SystemContext } from '../system.ts';
+import { readAwakeMs } from '../../runtime/sleep/awake-clock.ts';
 
 const STOPPED_MS_MAX = 100;
 const STOPPED_POLL_MS = 2;
@@ -93,8 +94,8 @@ export class NodeSupervisor extends SupervisedMember {
  * timeout.
  */
 async function waitUntilStopped(pid: number): Promise<void> {
-  const deadline = performance.now() + STOPPED_MS_MAX;
-  while (performance.now() < deadline && !STOPPED_STATE.test(statusOf(pid))) await wait(STOPPED_POLL_MS);
+  const deadline = readAwakeMs() + STOPPED_MS_MAX;
+  while (readAwakeMs() < deadline && !STOPPED_STATE.test(statusOf(pid))) await wait(STOPPED_POLL_MS);
 }
 
 /** Returns `/proc/<pid>/stat`, or an empty string on other systems or if the process has exited. */

@@ -5,6 +5,7 @@ import type { GroupSize } from '../../processes/group-size.ts';
 import { isRecord } from '../../text/records.ts';
 import type { ProgramMistake } from '../../trace/model/events.ts';
 import type { MemberPipes, Wire } from '../wire/external-system.ts';
+import { AwakeTimer } from '../../runtime/sleep/awake-timer.ts';
 import { FloodGuard, type OutputStream } from './flood-guard.ts';
 import { LineReader, type LineLimits } from './line-reader.ts';
 import { formatLine, parseLine, type ProgramMessage } from './protocol.ts';
@@ -103,8 +104,8 @@ export class ProgramMember {
   async initialize(members: readonly NodeId[]): Promise<void> {
     const body = { type: 'init', msg_id: INIT_ID, node_id: this.id, node_ids: members };
     this.#wire.write(this.id, formatLine({ src: INIT_CLIENT, dest: this.id, body }));
-    const timer = setTimeout(() => this.#failInit(this.#explainSilence()), INIT_MS_MAX);
-    await this.#init.promise.finally(() => clearTimeout(timer));
+    const timer = new AwakeTimer(() => this.#failInit(this.#explainSilence()), INIT_MS_MAX);
+    await this.#init.promise.finally(() => timer.cancel());
   }
 
   /** @param what A predicate whose subject is the member. */

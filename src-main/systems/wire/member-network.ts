@@ -1,6 +1,7 @@
 import type { NodeId } from '../../consensus/replica.ts';
 import type { NodeStartMessage } from '../../node/node-messages.ts';
 import { ClusterPorts } from '../../processes/ports.ts';
+import { readAwakeNs } from '../../runtime/sleep/awake-clock.ts';
 import type { Wire } from './external-system.ts';
 import type { MemberSurroundings, WiredMember } from './wired-member.ts';
 
@@ -23,7 +24,7 @@ export class MemberNetwork implements MemberSurroundings {
       whenWhole: (one, other, task) => this.#whenWhole(one, other, task),
       record: (member, event, cause, atNs) => void members.get(member)?.record(event, cause, atNs),
       recordGap: (member) => members.get(member)?.recordGap(),
-      now: () => Number(process.hrtime.bigint() - originNs),
+      now: () => Number(readAwakeNs() - originNs),
       isFrozen: (member) => members.get(member)?.isFrozen === true,
       isPaused: (member) => members.get(member)?.isPaused === true,
       getPid: (member) => members.get(member)?.group.pid,

@@ -29,7 +29,7 @@ import type { Zones } from './zones.ts';
  * message id.
  */
 export type EventId = string;
-/** Nanoseconds since the start of the run on the machine's monotonic clock; an integer below 2^53. */
+/** Nanoseconds since the start of the run without the time that the machine slept; an integer below 2^53. */
 export type Nanoseconds = number;
 /** The process that recorded an event: a node, `lab` or `load`. */
 export type SourceId = string;
@@ -520,6 +520,8 @@ type RunEvent =
       readonly logs?: readonly MemberLog[];
     }
   | { readonly kind: 'run-stopped'; readonly reason: string; readonly warnings?: LoggedWarnings }
+  /** The machine woke up from a sleep of `forNs`, during which the run's clock was stopped. */
+  | { readonly kind: 'machine-slept'; readonly forNs: Nanoseconds }
   /**
    * Log entries with the same term that a forked run inherits from the original run, including compacted
    * ones. `hash` is the hash of the whole log up to `last`. If `hash` is absent, the entries are Paxos values
@@ -681,6 +683,7 @@ export const EVENT_KINDS = Object.keys({
   complete: true,
   'run-started': true,
   'run-stopped': true,
+  'machine-slept': true,
   inherited: true,
   gap: true,
   forgotten: true,

@@ -29,6 +29,7 @@ export const NOTABLE_EVENT_KINDS: ReadonlySet<EventKind> = new Set<EventKind>([
   'notice',
   'run-started',
   'run-stopped',
+  'machine-slept',
   'gap',
   'verdict',
 ]);

@@ -14,6 +14,7 @@ import type { SqliteDatabase, SqliteStatement } from '../sqlite.ts';
 const RETAINED_KINDS: readonly EventKind[] = [
   'run-started',
   'run-stopped',
+  'machine-slept',
   'inherited',
   'gap',
   'forgotten',

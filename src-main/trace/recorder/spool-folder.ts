@@ -7,6 +7,7 @@ import type { Nanoseconds } from '../model/events.ts';
 import { spoolFileName } from '../trace-messages.ts';
 import { SpoolReader, parseSpoolFileName } from '../spool/reader.ts';
 import type { SpooledEvent, SpoolPosition } from '../spool/reader.ts';
+import { readAwakeNs } from '../../runtime/sleep/awake-clock.ts';
 
 /** One spool file, with the events that have been read but not yet returned. */
 interface Stream {
@@ -103,7 +104,7 @@ export class SpoolFolder {
 
   /** How far `reachedNs` lags behind the present. */
   get behindNs(): Nanoseconds {
-    return Math.max(0, this.#sinceOrigin(process.hrtime.bigint()) - this.#reachedNs);
+    return Math.max(0, this.#sinceOrigin(readAwakeNs()) - this.#reachedNs);
   }
 
   /**
@@ -112,7 +113,7 @@ export class SpoolFolder {
    * process has exited.
    */
   round(all = false): { events: SpooledEvent[]; progress: SpoolProgress[]; caughtUp: boolean } {
-    const started = process.hrtime.bigint();
+    const started = readAwakeNs();
     this.#findFiles();
     let readAnything = false;
     let caughtUp = true;

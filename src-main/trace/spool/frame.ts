@@ -19,7 +19,7 @@ const READABLE_VERSIONS: readonly unknown[] = [1, VERSION];
 export interface SpoolHeader {
   source: SourceId;
   incarnation: number;
-  /** The value of `process.hrtime.bigint()` at the start of the run. */
+  /** The value of `readAwakeNs()` at the start of the run. */
   originNs: bigint;
 }
 

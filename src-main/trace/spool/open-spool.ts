@@ -3,6 +3,7 @@
  * and serves as the baseline for measuring the overhead of recording.
  */
 import type { EventHeader, EventId, EventPayload, Nanoseconds, SourceId } from '../model/events.ts';
+import { readAwakeNs } from '../../runtime/sleep/awake-clock.ts';
 import { createEventHeader, SpoolWriter } from './writer.ts';
 import type { SpoolOptions } from './writer.ts';
 
@@ -35,7 +36,7 @@ class NullSpool implements EventSpoolFile {
   }
 
   now(): Nanoseconds {
-    return Number(process.hrtime.bigint() - this.#originNs);
+    return Number(readAwakeNs() - this.#originNs);
   }
 
   nextId(): EventId {

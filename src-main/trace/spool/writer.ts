@@ -7,6 +7,7 @@ import { join } from 'node:path';
 import { getErrorMessage } from '../../runtime/error-message.ts';
 import { spoolFileName } from '../trace-messages.ts';
 import type { EventHeader, EventId, EventPayload, Nanoseconds, SourceId } from '../model/events.ts';
+import { readAwakeNs } from '../../runtime/sleep/awake-clock.ts';
 import { EventBatch } from './event-batch.ts';
 import {
   FRAME_BODY_BYTES_MAX,
@@ -21,7 +22,7 @@ export interface SpoolOptions {
   folder: string;
   source: SourceId;
   incarnation: number;
-  /** The value of `process.hrtime.bigint()` at the start of the run. */
+  /** The value of `readAwakeNs()` at the start of the run. */
   originNs: bigint;
   /**
    * The size in bytes after which the writer starts a new file, so that older files can be deleted once they
@@ -88,7 +89,7 @@ export class SpoolWriter {
 
   /** Returns the nanoseconds since the start of the run. */
   now(): Nanoseconds {
-    return Number(process.hrtime.bigint() - this.#originNs);
+    return Number(readAwakeNs() - this.#originNs);
   }
 
   /** Returns the id that the next recorded event will have. */

@@ -265,6 +265,8 @@ function describeEnvironment(event: TraceEvent, words: ProtocolVocabulary): stri
       return `The run starts with ${pluralizePlain(event.nodes.length, 'node')}`;
     case 'run-stopped':
       return `The run stops: ${event.reason}`;
+    case 'machine-slept':
+      return `The machine slept for ${formatDuration(event.forNs)}, which does not count as run time`;
     case 'revealed':
       return `${event.source} sends the contents of ${positions(event.first, event.last, words)} for the first time`;
     case 'inherited':

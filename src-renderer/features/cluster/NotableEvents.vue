@@ -50,6 +50,7 @@ const KINDS: EventKind[] = [
   'notice',
   'run-started',
   'run-stopped',
+  'machine-slept',
   'gap',
 ];
 

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed, nextTick, useTemplateRef } from 'vue';
+import { describeRepeatsAfterSleep } from '../../../src-main/api/index.ts';
 import { pluralize } from '../../../src-main/explain/wording/format.ts';
 import CommandButton from '../../components/CommandButton.vue';
 import { usePanel } from '../../stores/panels.ts';
@@ -23,6 +24,11 @@ const trials = useTemplateRef<{ $el: HTMLElement }>('trials');
 
 const conclusion = computed(() => describeExperimentConclusion(store.points, store.measure, store.unit));
 const noise = computed(() => store.points.find((point) => point.noise?.warning)?.noise?.warning);
+const repeats = computed(() =>
+  describeRepeatsAfterSleep(
+    store.points.reduce((sum, point) => sum + (point.noise?.repeatsAfterSleep ?? 0), 0),
+  ),
+);
 const slowest = computed(() => {
   if (store.slowest === null) return null;
   const { point, row, value, isOfAll } = store.slowest;
@@ -57,6 +63,7 @@ async function showTrial(point: number, value: number): Promise<void> {
     <ExpectationsNote />
     <FailureNote />
     <p v-if="noise" class="mt-2 border-l-2 border-fault pl-3" role="status">Warning: {{ noise }}.</p>
+    <p v-if="repeats" class="mt-2 text-t2">{{ repeats }}</p>
     <ResultChart class="mt-2 h-[clamp(20rem,100vh-22.5rem,36rem)]" :as-table="asTable" @choose="showTrial" />
     <div class="mb-2 flex flex-wrap items-center gap-x-3">
       <p v-if="slowest" data-testid="slowest-trial">{{ slowest.text }}</p>

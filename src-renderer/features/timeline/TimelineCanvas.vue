@@ -122,6 +122,7 @@ const timeScale = computed(() =>
     view: timeline.view,
     originNs: zeroNs.value,
     startedAt: run.startedAt,
+    sleeps: props.data?.sleeps,
   }),
 );
 const picture = computed(() =>
@@ -256,6 +257,7 @@ const cursorText = computed(() =>
           view: timeline.view,
           originNs: 0,
           startedAt: run.startedAt,
+          sleeps: props.data?.sleeps,
         }),
         cursorNs.value,
         nsPerPx.value,

@@ -42,6 +42,9 @@ export const EVENT_GROUPS: readonly EventGroup[] = [
   },
   { name: 'standard error', kinds: ['said'], isOfProgram: true },
   { name: 'program errors and notices', kinds: ['mistake', 'notice'], isOfProgram: true },
-  { name: 'operators', kinds: ['operator', 'run-started', 'run-stopped', 'verdict', 'forgotten'] },
+  {
+    name: 'operators',
+    kinds: ['operator', 'run-started', 'run-stopped', 'machine-slept', 'verdict', 'forgotten'],
+  },
   { name: 'clients', kinds: ['invoke', 'complete', 'request', 'answer'] },
 ];

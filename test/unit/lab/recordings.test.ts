@@ -152,11 +152,21 @@ it('spools without a trace are deleted, unless the trace may be on an unmounted 
 
 it('a run that another machine or container may be recording is not recovered', async () => {
   const [pid, , start] = getUniqueProcessId().split('.');
-  for (const more of [{ host: 'another' }, { owner: `${pid}.1.${start}` }]) {
+  for (const more of [
+    { host: 'another', token: 'boot another start 1' },
+    { host: 'another', token: 'host another' },
+    { owner: `${pid}.1.${start}` },
+  ]) {
     registerOrphanedRun(more);
     await settle();
     expect(existsSync(spools)).toBe(true);
   }
+});
+
+it('a run that this machine recorded under another host name is cleaned up', async () => {
+  registerOrphanedRun({ host: 'earlier' });
+  await settle();
+  expect(existsSync(spools)).toBe(false);
 });
 
 it('a run whose lab is alive is not touched, and its trace counts as in use', async () => {

@@ -58,7 +58,7 @@ it('A rerun can be cancelled, and leaves nothing behind', async () => {
 });
 
 it('A rerun is stopped after five minutes, with an error that does not mention forks', async () => {
-  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] });
   const file = path.join(folder, 'run.qlab');
   const over = expect(
     simulateInChildProcess({ schedule: ENDLESS, header: HEADER, file }, reaper),

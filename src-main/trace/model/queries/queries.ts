@@ -100,6 +100,8 @@ export interface TraceInfo extends MissingEventsFlag {
    * events around findings (rule violations).
    */
   forgotten: TimeInterval[];
+  /** Present if the machine slept during the run. */
+  sleeps?: MachineSleep[];
   /** The run and time that this run was forked from, or null if it is not a fork. */
   forkedFrom: ForkSourceRun | null;
   /** Present if the run is a simulated scenario, which can be replayed. */
@@ -108,6 +110,12 @@ export interface TraceInfo extends MissingEventsFlag {
   zones?: Zones;
   /** Present if the run had many Raft groups. All other fields then describe the selected group. */
   groups?: GroupTally;
+}
+
+/** A sleep of the machine. It lasted `forNs` on the wall clock, and takes no run time. */
+export interface MachineSleep {
+  atNs: Nanoseconds;
+  forNs: Nanoseconds;
 }
 
 export interface ForkSourceRun {

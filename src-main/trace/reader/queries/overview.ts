@@ -4,7 +4,7 @@ import { readGroupTally } from '../read-groups.ts';
 import { parseForkPoint } from '../../model/commands/parse-recorded-command.ts';
 import type { EventId } from '../../model/events.ts';
 import { isLeaderlessProtocol } from '../../model/protocols/protocols.ts';
-import type { ForkSourceRun, TraceInfo, TraceTotals } from '../../model/queries/queries.ts';
+import type { ForkSourceRun, MachineSleep, TraceInfo, TraceTotals } from '../../model/queries/queries.ts';
 import type {
   ElectionRow,
   FaultRow,
@@ -25,6 +25,7 @@ import { isZones } from '../../model/zones.ts';
 
 const FINDINGS_MAX = 1_000;
 const DISCARDED_RANGES_MAX = 1_000;
+const SLEEPS_MAX = 10_000;
 const FAULTS_MAX = 10_000;
 const ELECTIONS_MAX = 100_000;
 
@@ -51,6 +52,7 @@ export function queryTraceInfo(trace: QueryableTrace): TraceInfo {
   const { status, reason, ...missing } = readTraceStatus(trace);
   const versions = JSON.parse(row.versions) as Record<string, string>;
   const system = readRunSystem(versions);
+  const sleeps = readSleeps(trace);
   const groups = readGroupTally(trace.database);
   return {
     runId: row.run_id,
@@ -82,6 +84,7 @@ export function queryTraceInfo(trace: QueryableTrace): TraceInfo {
     ...(isUserProgram(system) && !hasRaftEvents(trace) && { hasNoRaft: true as const }),
     ...(hasOutdatedElections(trace.database) && { hasOutdatedElections: true as const }),
     forgotten: forgotten(trace),
+    ...(sleeps.length > 0 && { sleeps }),
     forkedFrom: forkedFrom(trace),
     ...readStartSettings(trace),
     ...(groups && { groups }),
@@ -104,6 +107,16 @@ function forgotten(trace: QueryableTrace): TimeInterval[] {
       WHERE kind = 'forgotten' ORDER BY at_ns LIMIT ?`,
     )
     .all(DISCARDED_RANGES_MAX) as TimeInterval[];
+}
+
+function readSleeps(trace: QueryableTrace): MachineSleep[] {
+  const sleeps = trace
+    .statement(
+      `SELECT at_ns AS atNs, body ->> '$.forNs' AS forNs FROM event INDEXED BY event_by_kind
+      WHERE kind = 'machine-slept' AND NOT ${buildOversizedValueCondition('body')} AND json_valid(body) ORDER BY at_ns LIMIT ?`,
+    )
+    .all(SLEEPS_MAX) as MachineSleep[];
+  return sleeps.filter(({ forNs }) => Number.isSafeInteger(forNs) && forNs > 0);
 }
 
 /** Reads the settings that the `run-started` event records. */

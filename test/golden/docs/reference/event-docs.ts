@@ -183,6 +183,7 @@ export const EVENT_DOCS: Readonly<Record<EventKind, EventDoc>> = {
     says: 'A client’s operation completed. `isRead` marks an acknowledged `get` by one of the lab’s own clients. In an imported history, `written` is the original result. `written.isUnequal` means that a compare-and-set found a different value',
   },
   gap: { by: 'recorder', says: 'Some events are missing from the trace, because they could not be read' },
+  'machine-slept': { by: 'lab', says: 'The machine woke up. Timestamps leave out the `forNs` that it slept' },
   forgotten: { by: 'recorder', says: 'A time range whose detailed events were discarded; see below' },
   verdict: {
     by: 'lab',

@@ -10,7 +10,7 @@ import { listFacts } from '../../../support/facts.ts';
 
 const SECOND = 1e9;
 const view = { fromNs: 20 * SECOND, toNs: 40 * SECOND };
-const FACTS = { elections: [], interruptions: [], faults: [], findings: [], refused: [] };
+const FACTS = { elections: [], interruptions: [], faults: [], findings: [], refused: [], sleeps: [] };
 const NOTHING = {
   lanes: { segments: [], leases: [] },
   operationBuckets: { buckets: [] },
