@@ -63,8 +63,8 @@ function formatFooter({ exampleLines, commands, manualPage = 'command-line.md' }
  */
 export function expandHelpCommand(command: LabCommand, args: readonly string[], isHelp = false): string[] {
   const [name, ...rest] = args;
-  if (name === undefined || name.startsWith('-') || command.commands.length === 0)
-    return isHelp ? ['--help'] : [...args];
+  if (name === undefined || command.commands.length === 0) return isHelp ? ['--help'] : [...args];
+  if (name.startsWith('-')) return [name, ...expandHelpCommand(command, rest, isHelp)];
   if (name === 'help') return expandHelpCommand(command, rest, true);
   const inner = command.commands.find((known) => known.name() === name);
   return inner === undefined ? [name] : [name, ...expandHelpCommand(inner, rest, isHelp)];

@@ -29,7 +29,7 @@ export interface ImportResult {
 /** Imports the logs. Rejects with the command's error output if the import fails. */
 export async function importLogs(logs: readonly string[], out: string): Promise<ImportResult> {
   const startedMs = performance.now();
-  const args = [LAB, 'trace', 'import', ...logs, '--out', out, '--force', '--json'];
+  const args = [LAB, 'trace', 'import', ...logs, '--out', out, '--force', '--json', '--verbose'];
   const child = spawn(process.execPath, args, { stdio: ['ignore', 'pipe', 'pipe'] });
   const said = { out: '', error: '' };
   child.stdout.setEncoding('utf8').on('data', (text: string) => (said.out += text));

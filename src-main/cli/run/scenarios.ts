@@ -21,7 +21,9 @@ function listScenarios(json: boolean): void {
 }
 
 function printScenario(given: string, json: boolean): void {
-  const { name, scenario, text } = loadBuiltInScenario(given);
+  const { name, scenario, text: stored } = loadBuiltInScenario(given);
+  // The relative path of the schema would be wrong in a saved copy.
+  const text = stored.replace(/^# yaml-language-server:.*\n/, '');
   if (json) printJson({ name, title: scenario.title, description: scenario.description, text });
   else print(text.trimEnd());
 }

@@ -82,5 +82,6 @@ it('an interrupted simulation reports its progress while it finishes', async (co
   writeFileSync(path.join(folder, 'busy.yaml'), `${SCENARIO}workload: { clients: 1 }\n`);
   const { result, said } = await lab(['--engine', 'simulation'], /simulated nodes/, 'busy.yaml');
   expect(result).toMatchObject({ interrupted: true, trace: { complete: true } });
-  expect(said).toMatch(/Indexing the trace…\n[^]*Checking linearizability: 0%/);
+  expect(said).toMatch(/Indexing the trace…\n[^]*Checking linearizability…/);
+  expect(said).not.toContain('%');
 });

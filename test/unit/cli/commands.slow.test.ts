@@ -16,7 +16,7 @@ function pipe(input: string | Buffer, line: string, ...more: string[]): ReturnTy
 
 it.each([
   ['diagnos', 'diagnose'],
-  ['help trace exprot', 'export'],
+  ['-q help trace exprot', 'export'],
   ['run --sede 1', '--seed'],
   ['run leader-crsh', 'leader-crash'],
   ['scenarios cloudflare-2020', 'incidents/cloudflare-2020'],
@@ -45,6 +45,7 @@ it('lists the scenarios with their titles', async () => {
 it('prints a scenario, runs it from a pipe, and reads its trace from a pipe', async () => {
   const file = path.join(folder, 'run.qlab');
   const { stdout: text } = await callCli('scenarios', 'split-vote');
+  expect(text).toMatch(/^format: /);
   const run = await pipe(text, '--quiet run - --engine simulation --seed 1 --trace', file);
   expect(run).toEqual({ code: 0, stdout: expect.stringContaining('within 15,000 ms'), stderr: '' });
   const check = await pipe(readFileSync(file), 'check - --json --verbose');
