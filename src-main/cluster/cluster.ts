@@ -87,6 +87,10 @@ export class Cluster implements RunningCluster {
     return this.#run.nodes.present;
   }
 
+  get addresses(): RunningCluster['addresses'] {
+    return this.#run.nodes.addresses;
+  }
+
   get runId(): string {
     return this.#run.config.header.runId;
   }

@@ -22,6 +22,7 @@ import type { System } from '../systems/system.ts';
 import type { ProcessNamesAndPids } from './memory-log.ts';
 import type { ClusterRunResult } from './run.ts';
 import type { Abilities } from '../trace/model/coverage/abilities.ts';
+import type { PeerAddress } from '../node/node-messages.ts';
 
 /**
  * The operations that both real and simulated clusters support. Each throws or rejects with `RequestRejectedError`
@@ -89,6 +90,8 @@ export interface ControllableCluster {
 export interface RunningCluster extends ControllableCluster {
   readonly nodes: readonly ClusterMember[];
   node(id: NodeId): ClusterMember;
+  /** The loopback port on which each node serves clients. */
+  readonly addresses: readonly PeerAddress[];
   readonly runId: string;
   readonly workload: Workload;
   /** The cluster's processes by name, including the supervisor. */

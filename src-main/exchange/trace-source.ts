@@ -9,6 +9,7 @@ import { readInitialNodes } from '../trace/reader/queries/state-at.ts';
 import { readAllEvents } from '../trace/reader/rows.ts';
 import type { ExportOutput } from '../formats/files/output-file.ts';
 import type { TraceRedactor } from './redaction/redaction.ts';
+import { KeyRangeExpander } from './redaction/range-expander.ts';
 
 export interface TraceSource {
   readonly trace: TraceConnection;
@@ -67,8 +68,9 @@ export function createTraceSource(
     redaction,
     *events() {
       let done = 0;
+      const ranges = new KeyRangeExpander(trace);
       for (const event of readAllEvents(trace.database)) {
-        yield redaction === undefined ? event : redaction.event(event);
+        yield redaction === undefined ? event : redaction.event(ranges.expand(event));
         if (++done % PROGRESS_EVENTS === 0) progress(done, known.events);
       }
       progress(known.events, known.events);

@@ -51,8 +51,7 @@ export abstract class SupervisedMember implements ClusterMember {
   /**
    * Creates the member's next process, which then receives a `start` message.
    *
-   * @param spawned Must be called once the pid is known. Pass a port only if the member records the state of
-   *   its connections, because scenarios then wait for them.
+   * @param spawned Must be called once the pid is known. Pass a port if the process itself listens for clients.
    */
   protected abstract spawn(
     spawned: (pid: number, port?: number) => void,

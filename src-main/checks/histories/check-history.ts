@@ -58,6 +58,11 @@ export async function checkHistoryLinearizability(
     return noModelResult(error);
   }
   const judged = await checkOperationsAgainstModel(history.model, history.operations, judging);
+  const ended = calls.find(({ endsKey }) => endsKey);
+  if (judged.verdict === 'linearizable' && ended !== undefined) {
+    const reason = `an outside client may have changed the key of ${ended.id}, so the history omits later operations on it`;
+    return { ...judged, verdict: 'unknown', reason };
+  }
   if (judged.verdict !== 'not-linearizable') return judged;
   const doubt = await unorderedQueueReason(history, judging.limits);
   if (doubt !== undefined) {

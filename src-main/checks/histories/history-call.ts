@@ -17,6 +17,8 @@ export interface HistoryCall {
   readonly gave: Edn;
   /** True for a compare-and-set that failed because the current value differed from the expected one. */
   readonly isUnequal: boolean;
+  /** Set if the history omits the later calls on this key, because an outside client changed it. */
+  readonly endsKey?: true;
   /** False if the call's values were too long to be stored in the trace. */
   readonly isKept: boolean;
   /** The invocation time: a line number in a file, or nanoseconds in a trace. */

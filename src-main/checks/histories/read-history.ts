@@ -12,6 +12,7 @@ import { detectHistoryFormat } from '../../formats/detect-format.ts';
 import { SERVER_LOGS } from '../../server-logs/reading/detect-logs.ts';
 import type { HistoryFormat as ReadFormat } from '../../formats/model/exchange-formats.ts';
 import type { HistoryCall } from './history-call.ts';
+import { OUTSIDE_CHANGE_ERROR } from '../../trace/model/events.ts';
 
 /** Maps the format names of `quorum-lab check-history` to the format names of the importer. */
 const FORMATS = {
@@ -143,6 +144,7 @@ class CallCollector {
       outcome: end === undefined || end.type === 'info' ? 'unknown' : end.type === 'ok' ? 'ok' : 'fail',
       gave: end?.value ?? null,
       isUnequal: this.#reportsUnequal && end !== undefined && isCasMismatch(end),
+      ...(end?.error === OUTSIDE_CHANGE_ERROR && { endsKey: true }),
       isKept: true,
       invoked: note.at,
       completed,

@@ -58,7 +58,11 @@ export class IncrementalRunChecker implements CheckedEventFilter {
       const untilMs = readAwakeMs() + SEARCH_MS_MAX;
       return { isOver: () => readAwakeMs() > untilMs, cacheBytesMax: SEARCH_BYTES_MAX };
     };
-    this.#history = new IncrementalHistoryChecker({ ...WINDOW, budget }, (finding) => this.#note(finding));
+    this.#history = new IncrementalHistoryChecker(
+      { ...WINDOW, budget },
+      (finding) => this.#note(finding),
+      (key) => this.#checks.outside.findChange(key) !== undefined,
+    );
   }
 
   wants(payload: EventPayload): boolean {
@@ -100,10 +104,16 @@ export class IncrementalRunChecker implements CheckedEventFilter {
   /** The current status of every rule. */
   get standings(): readonly RuleStatus[] {
     const { checked, violations } = this.#history;
+    const skipReason = this.#checks.outside.explainUnchecked('linearizable');
     const doubt =
-      this.#history.doubt ?? explainCoverageGap(LINEARIZABILITY_CHECK_ID, this.#coverage, checked);
+      this.#history.doubt ??
+      skipReason ??
+      explainCoverageGap(LINEARIZABILITY_CHECK_ID, this.#coverage, checked);
     const verdict = violations > 0 ? 'violated' : doubt === undefined ? 'holds' : 'unknown';
-    const reason = verdict === 'unknown' && doubt !== undefined ? { reason: doubt } : {};
+    const reason =
+      verdict === 'unknown' && doubt !== undefined
+        ? { reason: doubt, ...(doubt === skipReason && { isBeyondCoverage: true as const }) }
+        : {};
     return [
       ...this.#checks.reports,
       { rule: LINEARIZABILITY_CHECK_ID, verdict, checked, violations, ...reason },

@@ -2,6 +2,7 @@
  * Checks the invariants of a protocol over a stream of events from a live, simulated or saved run, and
  * reports which rules hold. Performs no I/O.
  */
+import { decodeCommand } from '../../consensus/kv/command.ts';
 import { FULL_COVERAGE, type Coverage } from '../../trace/model/coverage/coverage.ts';
 import type {
   EventHeader,
@@ -12,6 +13,7 @@ import type {
 } from '../../trace/model/events.ts';
 import type { ProtocolVocabulary } from '../../trace/model/protocols/protocol-vocabulary.ts';
 import { getVocabulary } from '../../trace/model/protocols/protocols.ts';
+import { OutsideWriteTracker } from '../../trace/model/outside-writes.ts';
 import { NodeStateTracker } from './known-nodes.ts';
 import { CommittedSequence } from './committed-sequence.ts';
 import { CreatedEntryStore } from './created-entries.ts';
@@ -101,7 +103,7 @@ export class InvariantChecker {
     this.#livenessWanted = rules?.includes('liveness') === true;
     const wanted = new Set(rules ?? RULE_IDS.filter((id) => id !== 'exactly-once' || facts.clientSessions));
     const protocol = INVARIANT_SETS_BY_PROTOCOL[facts.protocol ?? 'raft'];
-    const { cluster, sequence, created, forced, coverage, findings } = this.#watch;
+    const { cluster, sequence, created, forced, outside, coverage, findings } = this.#watch;
     const common = [...protocol.safety(this.#watch, values), this.#staleReads, this.#liveness];
     const isProgram = findings instanceof ProgramFindingCollector;
     const all = isProgram ? createProgramRules(this.#watch, findings.messages, common) : common;
@@ -111,9 +113,17 @@ export class InvariantChecker {
     const followed = new Set(this.#judged.flatMap(({ follows = [] }) => follows));
     // The shared state is updated first, so rules see a state that includes the current event.
     this.#handlers = groupHandlers(
-      [cluster, sequence, created, forced, ...findings.follows, findings, ...followed, ...this.#judged].map(
-        ({ on }) => on,
-      ),
+      [
+        cluster,
+        sequence,
+        created,
+        forced,
+        outside,
+        ...findings.follows,
+        findings,
+        ...followed,
+        ...this.#judged,
+      ].map(({ on }) => on),
     );
     this.kinds = new Set<EventKind>([...this.#handlers.keys(), 'gap']);
   }
@@ -126,6 +136,11 @@ export class InvariantChecker {
   /** The times at which an operator forced a new cluster, in order. */
   get forcedClusters(): readonly ForcedCluster[] {
     return this.#watch.forced.all;
+  }
+
+  /** The keys that outside clients may have changed. */
+  get outside(): OutsideWriteTracker {
+    return this.#watch.outside;
   }
 
   /** Returns the sentences that follow the text of a linearizability finding, if there are any. */
@@ -208,12 +223,12 @@ export class InvariantChecker {
     return rule !== this.#liveness || this.#livenessWanted || this.#liveness.isAsked;
   }
 
-  #report({ id, checked, lostWrites }: InvariantRule): RuleReport {
+  #report({ id, checked, lostWrites, skipReason }: InvariantRule): RuleReport {
     const { findings, doubts, coverage } = this.#watch;
     const violations = findings.count(id);
     const unobservable = describeMissingEvidence(id, coverage) ?? findings.explainWithheld(id);
     const doubt = unobservable === undefined ? doubts.get(id) : undefined;
-    const reason = unobservable ?? doubt ?? explainCoverageGap(id, coverage, checked);
+    const reason = unobservable ?? doubt ?? skipReason ?? explainCoverageGap(id, coverage, checked);
     const lost = lostWrites === undefined ? undefined : { lostWrites };
     if (violations > 0) return { rule: id, verdict: 'violated', checked, violations, ...lost };
     if (reason === undefined) return { rule: id, verdict: 'holds', checked, violations };
@@ -246,6 +261,7 @@ class CheckContext implements RuleContext {
   readonly sequence = new CommittedSequence(this.cluster);
   readonly created = new CreatedEntryStore();
   readonly forced = new ForcedClusterTracker(this);
+  readonly outside: OutsideWriteTracker;
   readonly findings: FindingCollector;
   readonly doubts = new Map<RuleId, string>();
   readonly unsettled: InvariantRule[] = [];
@@ -256,6 +272,7 @@ class CheckContext implements RuleContext {
     const { protocol = 'raft', coverage = FULL_COVERAGE } = facts;
     this.facts = facts;
     this.coverage = coverage;
+    this.outside = new OutsideWriteTracker(coverage, decodeCommand);
     this.words = getVocabulary(protocol);
     this.findings =
       coverage.subject === 'program'

@@ -9,6 +9,7 @@ import type { CommittedSequence } from './committed-sequence.ts';
 import type { CreatedEntryStore } from './created-entries.ts';
 import type { FindingCollector } from './finding.ts';
 import type { ForcedCluster, ForcedClusterTracker } from './forced-clusters.ts';
+import type { OutsideWriteTracker } from '../../trace/model/outside-writes.ts';
 import type { RuleId } from './rule-book.ts';
 import type { RuleHandlers } from './rule-handlers.ts';
 
@@ -42,6 +43,8 @@ export interface InvariantRule {
   readonly checked: number;
   /** The number of lost writes. Set only by `acknowledged-never-lost`. */
   readonly lostWrites?: number;
+  /** The reason why the rule skipped operations on keys that an outside client changed, if it did. */
+  readonly skipReason?: string | undefined;
   /**
    * Called after `settleLater`, once all events with the current timestamp have been processed. Events with
    * equal timestamps are ordered by source name rather than causally, so a rule that compares nodes must wait
@@ -70,6 +73,7 @@ export interface RuleContext {
   readonly sequence: CommittedSequence;
   readonly created: CreatedEntryStore;
   readonly forced: ForcedClusterTracker;
+  readonly outside: OutsideWriteTracker;
   readonly findings: FindingCollector;
   /** The most recently processed event. */
   readonly lastEvent: EventHeader | undefined;

@@ -159,8 +159,9 @@ function readTrace(trace: TraceConnection, tell: (progress: CheckProgress) => vo
     recorded,
   };
   if (getDiscardedRangeEndNs(database) === 0) {
-    const { forcedClusters, ...checked } = checkInvariants(trace, run.untilNs, tell);
-    const clients = system === undefined ? clientsOf(database, forcedClusters) : readOperations(database);
+    const { forcedClusters, outside, ...checked } = checkInvariants(trace, run.untilNs, tell);
+    const clients =
+      system === undefined ? clientsOf(database, forcedClusters) : readOperations(database, [], outside);
     return { ...common, ...checked, clients, isToldLive: false };
   }
   const { rules, keys } = readRecordedVerdicts(trace);
@@ -230,7 +231,7 @@ function checkInvariants(
   untilNs: Nanoseconds,
   tell: (progress: CheckProgress) => void,
 ): Pick<TraceContents, 'rules' | 'events' | 'staleness' | 'explainAnswers'> &
-  Pick<InvariantChecker, 'forcedClusters'> {
+  Pick<InvariantChecker, 'forcedClusters' | 'outside'> {
   const { database } = trace;
   const checks = createInvariantChecker({
     facts: readProtocolSettings(database),
@@ -259,6 +260,7 @@ function checkInvariants(
     events,
     staleness: checks.staleness,
     forcedClusters: checks.forcedClusters,
+    outside: checks.outside,
     explainAnswers: (operations) => checks.explainAnswers(operations),
   };
 }
@@ -270,7 +272,7 @@ async function searchHistory(
   limits: SearchLimits,
   tell: (progress: CheckProgress) => void,
 ): Promise<HistorySearch> {
-  const { placed } = 'placed' in clients ? clients : { placed: [] };
+  const { placed = [], skipReason }: Partial<TraceOperations> = 'placed' in clients ? clients : {};
   const witness = verifyWitnessOrder(keyValueModel, placed);
   tell({ phase: 'orders', share: 0 });
   const judging = {
@@ -288,7 +290,7 @@ async function searchHistory(
       : await checkHistoryLinearizability(clients, asked, judging).catch(rethrowUnsupportedCall);
   const gap =
     verdict === 'linearizable'
-      ? explainCoverageGap(LINEARIZABILITY_CHECK_ID, coverage, operations)
+      ? (skipReason ?? explainCoverageGap(LINEARIZABILITY_CHECK_ID, coverage, operations))
       : undefined;
   return {
     verdict: {

@@ -1,7 +1,7 @@
 /** Reads the original calls from a trace that was imported from an external history. */
 import { readEdn } from '../../formats/history/edn.ts';
 import type { Edn } from '../../formats/history/edn.ts';
-import type { TraceEvent } from '../../trace/model/events.ts';
+import { OUTSIDE_CHANGE_ERROR, type TraceEvent } from '../../trace/model/events.ts';
 import { readEventsOfKinds } from '../../trace/reader/rows.ts';
 import type { SqliteDatabase } from '../../trace/sqlite.ts';
 import type { HistoryCall } from '../histories/history-call.ts';
@@ -86,6 +86,7 @@ function callOf(invoke: Invoke, end: Complete | undefined): HistoryCall {
     outcome: end?.outcome ?? 'unknown',
     gave: valueIn(end?.written?.value),
     isUnequal: end?.written?.isUnequal === true,
+    ...(end?.error === OUTSIDE_CHANGE_ERROR && { endsKey: true }),
     isKept,
     invoked,
     completed: end?.atNs ?? null,

@@ -2,6 +2,7 @@
 import type { Operation } from '../model/linearizability/operation.ts';
 import { copyDiscardedWrite, createRollbackOperations } from '../model/linearizability/rollback.ts';
 import type { ForcedCluster } from '../model/forced-clusters.ts';
+import type { OutsideWriteTracker } from '../../trace/model/outside-writes.ts';
 import { readInheritedOperations } from './inherited-operations.ts';
 import type { OperationInApplyOrder } from '../model/linearizability/witness.ts';
 import { CAS_MISMATCH_ERROR } from '../../trace/model/events.ts';
@@ -28,14 +29,20 @@ export interface TraceOperations {
   readonly operations: readonly Operation[];
   /** The operations whose position in the state machine's apply order is known. */
   readonly placed: readonly OperationInApplyOrder[];
+  /** The reason why operations on keys that an outside client changed were left out, if any were. */
+  readonly skipReason?: string | undefined;
 }
 
 const CALLS: Readonly<Record<string, string>> = { get: 'read', put: 'write', delete: 'delete', cas: 'cas' };
 
-/** @param forcedClusters The changes to include as operations (see `rollback.ts`). */
+/**
+ * @param forcedClusters The changes to include as operations (see `rollback.ts`).
+ * @param outside Ends the history of each key at its first outside change.
+ */
 export function readOperations(
   database: SqliteDatabase,
   forcedClusters: readonly ForcedCluster[] = [],
+  outside?: OutsideWriteTracker,
 ): TraceOperations {
   const rows = database
     .prepare(
@@ -45,7 +52,10 @@ export function readOperations(
     .iterate() as Iterable<Row>;
   const operations: Operation[] = readInheritedOperations(database);
   const placed: OperationInApplyOrder[] = [];
-  for (const row of rows) {
+  for (const stored of rows) {
+    const endNs = outside?.findChange(stored.op_key ?? '')?.atNs ?? Infinity;
+    if ((stored.invoked_ns ?? 0) > endNs) continue;
+    const row = (stored.completed_ns ?? 0) > endNs ? { ...stored, outcome: 'unknown' } : stored;
     const operation = operationOf(row);
     if (operation === undefined) continue;
     operations.push(operation);
@@ -67,7 +77,7 @@ export function readOperations(
     }
     offset += countSkippedPlaces(forced);
   }
-  return { operations, placed };
+  return { operations, placed, skipReason: outside?.explainUnchecked('linearizable') };
 }
 
 function countSkippedPlaces({ committedIndex, keptIndex }: ForcedCluster): number {

@@ -25,6 +25,7 @@ import { parseSize } from '../../scenarios/size.ts';
 import { replacePlantedBug } from '../../scenarios/with-bug.ts';
 import { SIMULATED_BUGS } from '../../simulation/schedule/bias.ts';
 import { saveScenarioVerdict } from '../../lab/runs/scenario-verdict.ts';
+import { describeClientAccess } from '../../explain/wording/client-command.ts';
 import { formatTimestamp } from '../../text/time-format.ts';
 import { pluralizePlain } from '../../text/words.ts';
 import { createBacklogReporter } from './backlog-reporter.ts';
@@ -218,6 +219,10 @@ export async function runScenarioWithFlags(
           printProgress(
             `${scenario.title}: ${pluralizePlain(cluster.nodes.length, 'node')} up${program ? ` (${header.nodes.join(', ')})` : ''}, run ${header.runId}`,
           );
+          const access = describeClientAccess(system.id, cluster.addresses);
+          if (access === undefined) return;
+          printProgress(`Client addresses: ${access.addresses}`);
+          printProgress(`To use your own client: ${access.command}`);
         },
         onClosing: createBacklogReporter(),
         ...createLeaderReporter(protocol, printProgress),

@@ -71,6 +71,22 @@ export function readInternalEntryName(text: string): string | undefined {
   return INTERNAL_ENTRY.exec(text)?.[1];
 }
 
+/** A log entry of a real system that a client other than the lab's caused. `detail` contains the client's text. */
+interface OutsideEntry {
+  readonly name: string;
+  readonly detail?: string | undefined;
+}
+
+export function encodeOutsideEntry({ name, detail }: OutsideEntry): string {
+  return JSON.stringify({ op: 'outside', name, detail });
+}
+
+/** Reverses {@link encodeOutsideEntry}. Returns undefined for any other text. */
+export function readOutsideEntry(data: string): OutsideEntry | undefined {
+  const { name, detail } = readFields(data, 'outside');
+  return typeof name === 'string' ? { name, ...(typeof detail === 'string' && { detail }) } : undefined;
+}
+
 /** A log entry of a user's program. `text` is its JSON with sorted keys, and `name` is shown to users. */
 interface ProgramEntry {
   readonly name: string;
@@ -83,12 +99,16 @@ export function encodeProgramEntry({ name, text }: ProgramEntry): string {
 
 /** Reverses {@link encodeProgramEntry}. Returns undefined for any other text. */
 export function readProgramEntry(data: string): ProgramEntry | undefined {
-  if (!data.startsWith('{"op":"program",')) return undefined;
+  const { text, name = text } = readFields(data, 'program');
+  return typeof text === 'string' && typeof name === 'string' ? { name, text } : undefined;
+}
+
+/** Returns the fields of an entry of this type, or no fields for any other text. */
+function readFields(data: string, op: string): Fields {
   try {
-    const { text, name = text } = JSON.parse(data) as Fields;
-    return typeof text === 'string' && typeof name === 'string' ? { name, text } : undefined;
+    return data.startsWith(`{"op":"${op}",`) ? (JSON.parse(data) as Fields) : {};
   } catch {
-    return undefined;
+    return {};
   }
 }
 
@@ -98,6 +118,8 @@ export function readProgramEntry(data: string): ProgramEntry | undefined {
  */
 export function describeCommand(text: string): string {
   if (text === '') return 'no-op';
+  const outside = readOutsideEntry(text);
+  if (outside !== undefined) return `outside ${outside.name} ${outside.detail ?? ''}`.trimEnd();
   const internal = readInternalEntryName(text) ?? readProgramEntry(text)?.name;
   if (internal !== undefined) return shortened(internal);
   const command = decodeCommand(text);

@@ -6,8 +6,9 @@
  * A Jepsen process runs one operation at a time and cannot be reused after an unknown outcome, so the client
  * then continues under a new process number.
  */
+import { OutsideWriteTracker } from '../../trace/model/outside-writes.ts';
 import { decodeCommand, isCommandDecodeFailure } from '../../consensus/kv/command.ts';
-import { CAS_MISMATCH_ERROR, type TraceEvent } from '../../trace/model/events.ts';
+import { CAS_MISMATCH_ERROR, OUTSIDE_CHANGE_ERROR, type TraceEvent } from '../../trace/model/events.ts';
 import { InheritedEntries } from '../../trace/inherited-entries.ts';
 import { EdnKeyword, readEdn, writeEdn } from '../../formats/history/edn.ts';
 import type { Edn } from '../../formats/history/edn.ts';
@@ -89,7 +90,7 @@ function* historyOf(from: TraceSource): Generator<Op> {
   const open = new Map<string, { process: number; invoke: Invoke }>();
   const faults = new NemesisTranslator();
   const before = new InitialStoreWrites(from);
-  for (const event of from.events()) {
+  for (const event of endChangedKeys(from)) {
     if (event.kind === 'invoke') yield* before.take(processes, event.atNs);
     else before.feed(event);
     if (event.kind === 'fault-started' || event.kind === 'fault-ended') {
@@ -118,6 +119,29 @@ function* historyOf(from: TraceSource): Generator<Op> {
       const isApplied = event.index !== undefined;
       yield { process, type, ...nameOf(invoke), value, timeNs: event.atNs, error: event.error, isApplied };
     }
+  }
+}
+
+/** Yields the events, but ends the history of a key that an outside client changed with an unknown outcome. */
+function* endChangedKeys(from: TraceSource): Generator<TraceEvent> {
+  const outside = new OutsideWriteTracker(from.info.coverage, decodeCommand);
+  const keysInFlight = new Map<string, string>();
+  const endedKeys = new Set<string>();
+  for (const event of from.events()) {
+    outside.feed(event);
+    if (event.kind === 'invoke' && event.stale !== true) {
+      if (endedKeys.has(event.key)) continue;
+      keysInFlight.set(event.operation, event.key);
+    } else if (event.kind === 'complete') {
+      const key = keysInFlight.get(event.operation);
+      keysInFlight.delete(event.operation);
+      if (key !== undefined && outside.findChange(key) !== undefined) {
+        endedKeys.add(key);
+        yield { ...event, outcome: 'unknown', error: OUTSIDE_CHANGE_ERROR };
+        continue;
+      }
+    }
+    yield event;
   }
 }
 

@@ -10,9 +10,11 @@ import { EMPTY_LOG_HASH } from '../../consensus/chain-hash.ts';
 import {
   decodeCommand,
   encodeInternalEntry,
+  encodeOutsideEntry,
   encodeProgramEntry,
   isCommandDecodeFailure,
   readInternalEntryName,
+  readOutsideEntry,
   readProgramEntry,
 } from '../../consensus/kv/command.ts';
 import type { ChainHash, NodeId } from '../../consensus/replica.ts';
@@ -35,7 +37,7 @@ import { keepStandardWords } from './standard-names.ts';
 const HASH_DIGITS = 16;
 const SENTENCE_LENGTH_MAX = 1_000;
 /** Matches the client names that Quorum Lab generates. */
-const OWN_CLIENT = /^(c\d{1,6}|console|probe|load|system)$/;
+const OWN_CLIENT = /^(c\d{1,6}|console|probe|load|system|outside)$/;
 const REDACTED_TITLE = 'Redacted trace';
 const REDACTED_PROGRAM = 'redacted-program';
 const FAULT_ID = /^[a-z]\d{1,9}$/;
@@ -204,8 +206,12 @@ export class TraceRedactor implements Redactor {
     if (readProgramEntry(text) !== undefined)
       return encodeProgramEntry({ name: this.hash(text), text: this.hash(text) });
     const internal = readInternalEntryName(text);
-    if (internal !== undefined)
-      return encodeInternalEntry(INTERNAL_ENTRY_NAME.test(internal) ? internal : this.hash(internal));
+    if (internal !== undefined) return encodeInternalEntry(this.#entryName(internal));
+    const outside = readOutsideEntry(text);
+    if (outside !== undefined) {
+      const { name, detail } = outside;
+      return encodeOutsideEntry({ name: this.#entryName(name), detail: detail && this.hash(detail) });
+    }
     const command = decodeCommand(text);
     if (!isCommandDecodeFailure(command)) {
       const { op, key } = command;
@@ -307,6 +313,10 @@ export class TraceRedactor implements Redactor {
       versions: this.#versions(header.versions),
       machine: { os: 'unknown', cpu: 'unknown', cores: 0 },
     };
+  }
+
+  #entryName(name: string): string {
+    return INTERNAL_ENTRY_NAME.test(name) ? name : this.hash(name);
   }
 
   #versions(versions: RunHeader['versions']): RunHeader['versions'] {

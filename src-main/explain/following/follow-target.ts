@@ -3,7 +3,7 @@
  * operation), and converts them to and from text for links and user input.
  */
 import { RAFT_VOCABULARY } from '../../api/index.ts';
-import type { ProtocolVocabulary } from '../../api/index.ts';
+import type { ProtocolVocabulary, TraceEvent } from '../../api/index.ts';
 
 export type FollowTarget =
   /** An event or the message that it sent, with its causes and effects. */
@@ -39,4 +39,10 @@ export function parseEntryTarget(
   if (term === undefined) return { kind: 'entry', index: number, term: null };
   const [named] = numbers(term, 1) ?? [];
   return named === undefined ? null : { kind: 'entry', index: number, term: named };
+}
+
+/** Returns the log entry of an outside client's request, or null if the event names none. */
+export function toOutsideEntryTarget(event: TraceEvent): FollowTarget | null {
+  if (event.kind !== 'outside-request' || event.index === undefined) return null;
+  return { kind: 'entry', index: event.index, term: event.term ?? null };
 }

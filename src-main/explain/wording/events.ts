@@ -57,6 +57,8 @@ function listFields(event: TraceEvent, words: ProtocolVocabulary, isTechnical: b
   return Object.entries(event).flatMap(([name, value]: [string, unknown]) => {
     if (HEAD.has(name) || LONG.has(name) || value === undefined) return [];
     if (QUOTING_KINDS.has(event.kind) && (name === 'text' || name === 'line')) return [];
+    // These are not escaped or shortened, and `detail` shows the same.
+    if (event.kind === 'outside-request' && (name === 'keys' || name === 'ranges')) return [];
     if (TECHNICAL.has(name) !== isTechnical) return [];
     if (typeof value === 'number' && isTerm(event, name))
       return [{ name: termName(event, name, words), value: words.number(value) }];

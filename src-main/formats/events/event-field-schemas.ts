@@ -315,6 +315,15 @@ export const EVENT_FIELD_SCHEMAS: { readonly [Kind in EventKind]: FieldsOf<Kind>
     term: countField,
     entries: listOf(recordOf({ id: optional(operationIdField), data: commandField })),
   },
+  'outside-request': {
+    name: protocolTextField,
+    detail: optional(sensitiveField),
+    index: optional(countField),
+    term: optional(countField),
+    keys: optional(listOf(sensitiveField)),
+    ranges: optional(listOf(recordOf({ from: sensitiveField, to: optional(sensitiveField) }))),
+    anyKey: optional(booleanField),
+  },
   inherited: {
     first: countField,
     last: countField,

@@ -2,7 +2,7 @@
  * Field schemas for events. Each schema defines both how an untrusted value is validated and how it is
  * redacted for sharing. Keeping the two together ensures that redaction misses no field.
  */
-import { CAS_MISMATCH_ERROR } from '../../trace/model/events.ts';
+import { CAS_MISMATCH_ERROR, OUTSIDE_CHANGE_ERROR } from '../../trace/model/events.ts';
 import { SOURCE_NAME_PATTERN } from '../../trace/model/source-name.ts';
 import { isRecord } from '../../text/records.ts';
 
@@ -35,7 +35,7 @@ export interface FieldSchema {
 export type FieldSchemas = Readonly<Record<string, FieldSchema>>;
 
 const TEXT_LENGTH_MAX = 1_048_576;
-const LIST_LENGTH_MAX = 1_000_000;
+export const LIST_LENGTH_MAX = 1_000_000;
 const SOURCE = new RegExp(`^${SOURCE_NAME_PATTERN}$`);
 const WORD = /^[A-Za-z][A-Za-z0-9 _.-]{0,63}$/;
 const EVENT_ID = new RegExp(String.raw`^${SOURCE_NAME_PATTERN}/\d{1,15}/\d{1,15}$`);
@@ -89,11 +89,10 @@ export const protocolTextField = form('a string', isText, (value, redaction) =>
 export const sensitiveField = form('a string', isText, (value, redaction) => redaction.hash(value as string));
 /**
  * The schema of an operation's error message. Redaction hashes the message, like {@link sensitiveField}. The
- * only exception is the error for a compare-and-set mismatch, which the checks must still be able to
- * recognise.
+ * only exceptions are the errors that the checks must still be able to recognise.
  */
 export const errorField = form('a string', isText, (value, redaction) =>
-  value === CAS_MISMATCH_ERROR ? value : redaction.hash(value as string),
+  value === CAS_MISMATCH_ERROR || value === OUTSIDE_CHANGE_ERROR ? value : redaction.hash(value as string),
 );
 /** The reason why a run, process or connection ended. It may quote the operating system or a server's log. */
 export const diagnosticField = form('a string', isText, (value, redaction) =>

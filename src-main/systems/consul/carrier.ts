@@ -20,6 +20,8 @@ export async function carryConsul(wire: Wire, cluster: CarriedCluster): Promise<
   if ('missing' in found) throw new Error(found.missing);
   return carryHashicorpRaft(wire, cluster, {
     raftByte: 1,
+    // A follower forwards `consul snapshot` to the leader in this way.
+    halfClosingByte: 5,
     hasPreVote: hasFeature(found.version, 'preVote'),
     readCommand,
     findCaller: ({ remoteAddress }, servers) => servers.find(({ host }) => host === remoteAddress)?.id,

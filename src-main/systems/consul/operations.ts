@@ -3,7 +3,8 @@ import type { LogIndex } from '../../consensus/replica.ts';
 import type { ClientReadMode } from '../../node/host/ports.ts';
 import { CAS_MISMATCH_ERROR } from '../../trace/model/events.ts';
 import type { HttpApi, PerformOperation } from '../hashicorp/http-connection.ts';
-import { encodeTransaction, toStoredKey } from './transactions.ts';
+import { toStoredKey } from './stored-keys.ts';
+import { encodeTransaction } from './transactions.ts';
 
 interface StoredPair {
   /** In Base64, or null if it is empty. */
@@ -33,9 +34,10 @@ export const performOperation: PerformOperation = async (api, { id, command, rea
     const transaction = encodeTransaction(id, command, current?.index ?? 0);
     const { isConflict, body } = await api.write('PUT', '/v1/txn', transaction);
     if (!isConflict) {
+      if (command.op === 'delete') return { outcome: 'ok', value: null, index: null };
       const { Results } = body as { readonly Results: readonly { readonly KV: StoredPair }[] | null };
       const index = Results?.[0]?.KV.ModifyIndex ?? null;
-      return { outcome: 'ok', value: command.op === 'delete' ? null : command.value, index };
+      return { outcome: 'ok', value: command.value, index };
     }
     if (command.op !== 'cas') return { outcome: 'fail', reason: 'Consul rolled back the transaction' };
   }
@@ -47,7 +49,7 @@ async function readKey(
   key: string,
   read: ClientReadMode,
 ): Promise<{ value: string | null; index: LogIndex | null }> {
-  const path = `/v1/kv/${encodeURIComponent(toStoredKey(key))}${READ_QUERIES[read]}`;
+  const path = `/v1/kv/${toStoredKey(key)}${READ_QUERIES[read]}`;
   const [pair] = ((await api.get(path)) ?? []) as readonly StoredPair[];
   if (pair === undefined) return { value: null, index: null };
   return { value: Buffer.from(pair.Value ?? '', 'base64').toString(), index: pair.ModifyIndex };

@@ -2,7 +2,11 @@
 import type { WriteCommand } from '../../consensus/kv/command.ts';
 import type { LogIndex, OperationId } from '../../consensus/replica.ts';
 import { openCommand } from '../hashicorp/log-entry.ts';
+import type { PackedMap } from '../hashicorp/message-pack.ts';
 import { createInternalEntry, type EntryContents } from '../observer/observed-message.ts';
+import { createOutsideEntry, isPlausibleOperation } from '../observer/outside-entry.ts';
+import { readKeyRequest, readSessionRequest, readTransaction } from './outside-requests.ts';
+import { fromStoredKey, toStoredKey } from './stored-keys.ts';
 
 const VERBS = { put: 'set', delete: 'delete', cas: 'cas' } as const;
 /**
@@ -10,7 +14,7 @@ const VERBS = { put: 'set', delete: 'delete', cas: 'cas' } as const;
  * keys under it, which has no effect and always succeeds.
  */
 const MARKER = /^operation\/([^=]+)(?:=(.*))?$/;
-const TYPE_TRANSACTION = 8;
+const TYPE = { key: 2, session: 3, transaction: 8 } as const;
 /** The types of command that Consul uses by itself. */
 const COMMAND_NAMES: Readonly<Record<number, string>> = {
   0: 'catalog registration',
@@ -19,15 +23,6 @@ const COMMAND_NAMES: Readonly<Record<number, string>> = {
   6: 'network coordinates',
   9: 'autopilot configuration',
 };
-
-/** Returns the name under which a key is stored. Consul reads keys as URL paths, and would rewrite `a//b` or `..`. */
-export function toStoredKey(key: string): string {
-  return key.replace(/[%/]|^\./g, (character) => `%${character.charCodeAt(0).toString(16)}`);
-}
-
-function fromStoredKey(stored: string): string {
-  return stored.replace(/%(2[5ef])/g, (_escape, code: string) => String.fromCharCode(parseInt(code, 16)));
-}
 
 /** @param modifyIndex For a compare-and-set, the index at which the key was last written, or 0 if it is absent. */
 export function encodeTransaction(id: OperationId, command: WriteCommand, modifyIndex = 0): object[] {
@@ -45,17 +40,35 @@ export function encodeTransaction(id: OperationId, command: WriteCommand, modify
 /** Decodes the command in a log entry. */
 export function readCommand(data: Buffer, index: LogIndex): EntryContents {
   const { type, reader } = openCommand(data);
-  const operations = type === TYPE_TRANSACTION ? reader.readMap().maps('Ops') : [];
-  const [write, marker] = operations.map((operation) => operation.map('KV'));
-  const [, id, expected] = MARKER.exec(marker?.map('DirEnt').text('Key') ?? '') ?? [];
-  if (write === undefined || id === undefined)
-    return createInternalEntry(index, COMMAND_NAMES[type] ?? 'other request');
+  switch (type) {
+    case TYPE.key: {
+      const request = reader.readMap();
+      return createOutsideEntry(index, readKeyRequest(request.text('Op'), request.map('DirEnt')));
+    }
+    case TYPE.session:
+      return createOutsideEntry(index, readSessionRequest(reader.readMap()));
+    case TYPE.transaction: {
+      const operations = reader
+        .readMap()
+        .maps('Ops')
+        .map((operation) => operation.map('KV'));
+      return decodeTransaction(operations) ?? createOutsideEntry(index, readTransaction(operations));
+    }
+    default:
+      return createInternalEntry(index, COMMAND_NAMES[type] ?? 'other request');
+  }
+}
+
+/** Reverses {@link encodeTransaction}. Returns undefined for any other transaction. */
+function decodeTransaction([write, marker, ...rest]: readonly PackedMap[]): EntryContents | undefined {
+  if (write === undefined || marker?.text('Verb') !== 'get-tree' || rest.length > 0) return undefined;
+  const [, id = '', expected] = MARKER.exec(marker.map('DirEnt').text('Key')) ?? [];
   const [verb, entry] = [write.text('Verb'), write.map('DirEnt')];
-  const command = {
+  const data = JSON.stringify({
     op: verb === VERBS.put ? 'put' : verb,
-    key: fromStoredKey(entry.text('Key')),
+    key: fromStoredKey(entry.text('Key'))?.toString(),
     ...(verb !== VERBS.delete && { value: entry.text('Value') }),
     ...(expected !== undefined && { expected: Buffer.from(expected, 'base64url').toString() }),
-  };
-  return { id, data: JSON.stringify(command) };
+  });
+  return isPlausibleOperation(id, data) ? { id, data } : undefined;
 }

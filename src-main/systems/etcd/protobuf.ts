@@ -9,9 +9,13 @@ const EMPTY = Buffer.alloc(0);
 export class ProtobufMessage {
   readonly #numbers: number[] = [];
   readonly #bytes: Buffer[][] = [];
+  readonly #buffer: Buffer;
+  /** Where each number starts in the buffer. */
+  readonly #starts: number[] = [];
 
   /** @throws RangeError if the bytes are not a protocol buffer. */
   constructor(buffer: Buffer = EMPTY) {
+    this.#buffer = buffer;
     let at = 0;
     // Values above 2^53, such as member ids, lose precision.
     const readVarint = (): number => {
@@ -24,8 +28,10 @@ export class ProtobufMessage {
     while (at < buffer.length) {
       const tag = readVarint();
       const [field, type] = [tag >>> 3, tag & 7];
-      if (type === VARINT) this.#numbers[field] = readVarint();
-      else {
+      if (type === VARINT) {
+        this.#starts[field] = at;
+        this.#numbers[field] = readVarint();
+      } else {
         const length = type === BYTES ? readVarint() : (FIXED_LENGTHS[type] ?? Infinity);
         if (at + length > buffer.length) throw new RangeError(`field ${field} does not fit into its message`);
         (this.#bytes[field] ??= []).push(buffer.subarray(at, (at += length)));
@@ -35,6 +41,20 @@ export class ProtobufMessage {
 
   number(field: number): number {
     return this.#numbers[field] ?? 0;
+  }
+
+  /** Like {@link number}, without the loss of precision. */
+  bigint(field: number): bigint {
+    let value = 0n;
+    for (const [at, byte] of this.#buffer.subarray(this.#starts[field] ?? Infinity).entries()) {
+      value |= BigInt(byte & 127) << BigInt(7 * at);
+      if (byte < 128) break;
+    }
+    return value;
+  }
+
+  bytes(field: number): Buffer {
+    return this.#bytes[field]?.[0] ?? EMPTY;
   }
 
   has(field: number): boolean {

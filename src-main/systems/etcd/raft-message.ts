@@ -2,6 +2,8 @@
 import type { LogIndex, Message, NodeId, Term } from '../../consensus/replica.ts';
 import { fromEtcdMessage } from '../../formats/etcd-raft/etcd-mapping.ts';
 import { createInternalEntry, type EntryContents, type ObservedEntry } from '../observer/observed-message.ts';
+import { createOutsideEntry, isPlausibleOperation } from '../observer/outside-entry.ts';
+import { readOutsideRequest } from './outside-requests.ts';
 import { encodeProtobuf, ProtobufMessage, type ProtobufField } from './protobuf.ts';
 import { decodeWrite } from './transactions.ts';
 
@@ -47,11 +49,13 @@ const MESSAGE = {
 } as const;
 const SNAPSHOT_METADATA = 2;
 const METADATA_INDEX = 2;
+const FOUNDING_TERM = 1;
 const ENTRY = { type: 1, term: 2, index: 3, data: 4 } as const;
 /** The fields of `InternalRaftRequest` that etcd uses by itself. */
 const REQUEST_NAMES: Readonly<Record<number, string>> = {
   7: 'compaction',
   10: 'alarm',
+  11: 'lease checkpoint',
   1300: 'cluster version',
   1301: 'member attributes',
 };
@@ -136,12 +140,18 @@ function toEntry(bytes: Buffer): ObservedEntry {
 
 function readContents(entry: ProtobufMessage): EntryContents {
   const index = entry.number(ENTRY.index);
-  if (entry.number(ENTRY.type) !== 0) return createInternalEntry(index, 'membership change');
-  if ((entry.repeated(ENTRY.data)[0]?.length ?? 0) === 0) return { data: '' };
+  // After a membership change, a quorum may commit entries with no message that passes through the lab.
+  if (entry.number(ENTRY.type) !== 0)
+    return entry.number(ENTRY.term) === FOUNDING_TERM
+      ? createInternalEntry(index, 'founding member')
+      : createOutsideEntry(index, { name: 'membership change', anyKey: true });
+  if (entry.bytes(ENTRY.data).length === 0) return { data: '' };
   const request = entry.message(ENTRY.data);
   const write = decodeWrite(request);
-  if (write !== undefined) return { id: write.id, data: JSON.stringify(write.command) };
-  return createInternalEntry(index, nameRequest(request));
+  const own = write && { id: write.id, data: JSON.stringify(write.command) };
+  if (own !== undefined && isPlausibleOperation(own.id, own.data)) return own;
+  const outside = readOutsideRequest(request);
+  return outside ? createOutsideEntry(index, outside) : createInternalEntry(index, nameRequest(request));
 }
 
 function nameRequest(request: ProtobufMessage): string {

@@ -17,7 +17,7 @@ export interface HashicorpServer extends RelayedServer {
 }
 
 /** What differs between the programs that embed the library. */
-interface HashicorpProgram extends Pick<RelayDialect, 'raftByte' | 'readCommand'> {
+interface HashicorpProgram extends Pick<RelayDialect, 'raftByte' | 'halfClosingByte' | 'readCommand'> {
   readonly hasPreVote: boolean;
   findCaller(socket: Socket, servers: readonly HashicorpServer[]): NodeId | undefined;
   /** The server must log JSON lines, and advertise 127.0.0.1. */
@@ -47,6 +47,7 @@ export async function carryHashicorpRaft(
     findMember,
     foundingEntries: [createConfigurationEntry(ids)],
     storesBeforeSending: true,
+    announcesRestore: ({ message }) => message === 'copied to local snapshot',
   });
   const observedWire = { ...wire, pass: observer.pass.bind(observer) };
   const dialect: RelayDialect = {

@@ -3,6 +3,7 @@ import { createVoterConfiguration, serializeConfiguration } from '../../consensu
 import type { LogIndex, NodeId } from '../../consensus/replica.ts';
 import { createInternalEntry, type EntryContents, type ObservedEntry } from '../observer/observed-message.ts';
 import { MessagePackReader, type PackedMap } from './message-pack.ts';
+import { createOutsideEntry } from '../observer/outside-entry.ts';
 
 /** What decoding an entry needs to know about the server that embeds the library. */
 export interface EntryDialect {
@@ -27,7 +28,7 @@ export function toObservedEntry(entry: PackedMap, dialect: EntryDialect): Observ
         return readContents(entry, index, dialect);
       } catch (error) {
         if (!(error instanceof RangeError)) throw error;
-        return createInternalEntry(index, 'unreadable entry');
+        return createOutsideEntry(index, { name: 'unreadable request', anyKey: true });
       }
     },
   };
@@ -50,6 +51,9 @@ export function openCommand(data: Buffer): { readonly type: number; readonly rea
 function readContents(entry: PackedMap, index: LogIndex, dialect: EntryDialect): EntryContents {
   switch (entry.number('Type')) {
     case TYPE.command:
+      // Consul splits a request of more than 512 KiB into several entries, and numbers them in this field.
+      if (entry.bytes('Extensions').length > 0)
+        return createOutsideEntry(index, { name: 'request in several parts', anyKey: true });
       return dialect.readCommand(entry.bytes('Data'), index);
     case TYPE.noOp:
       return { data: '' };
@@ -61,7 +65,15 @@ function readContents(entry: PackedMap, index: LogIndex, dialect: EntryDialect):
         servers
           .filter((server) => (server.number('Suffrage') === SUFFRAGE_VOTER) === areVoters)
           .map((server) => dialect.findMember(server.text('Address')) ?? server.text('Address'));
-      return createConfigurationEntry(list(true), list(false));
+      const voters = list(true);
+      // A single voter commits without sending messages, and those to an unknown server bypass the lab.
+      const isObservable =
+        voters.length > 1 &&
+        servers.every((server) => dialect.findMember(server.text('Address')) !== undefined);
+      return {
+        ...createConfigurationEntry(voters, list(false)),
+        ...(!isObservable && { outside: { name: 'membership change', anyKey: true } }),
+      };
     }
     default:
       return createInternalEntry(index, 'other entry');

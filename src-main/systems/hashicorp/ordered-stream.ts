@@ -10,7 +10,7 @@ interface StreamEnds {
   readonly to: NodeId;
   /** The socket to the receiver. */
   readonly sink: { readonly writable: boolean; write(bytes: Buffer): unknown };
-  /** Closes both directions. */
+  /** Closes the connection, or at least this direction. */
   close(): void;
 }
 

@@ -17,6 +17,8 @@ export interface RelayedServer {
 export interface RelayDialect extends EntryDialect {
   /** The first byte of a Raft connection. Other connections carry forwarded client requests. */
   readonly raftByte: number;
+  /** The first byte of a connection whose caller closes its own direction, and then waits for the reply. */
+  readonly halfClosingByte?: number;
   /** Returns the member that opened a connection. It is called only if the first bytes do not name the member. */
   findCaller(socket: Socket): NodeId | undefined;
 }
@@ -48,7 +50,14 @@ export async function relayTo(
           return void caller.pipe(callee).pipe(caller);
         }
         const raft = first[0] === dialect.raftByte ? new RaftCalls(dialect) : undefined;
-        const calls = new OrderedStream(wire, { from, to: server.id, sink: callee, close }, raft?.calls);
+        caller.allowHalfOpen = first[0] === dialect.halfClosingByte;
+        const closeCalls = caller.allowHalfOpen ? () => void callee.end() : close;
+        const calls = new OrderedStream(
+          wire,
+          { from, to: server.id, sink: callee, close: closeCalls },
+          raft?.calls,
+        );
+        if (caller.allowHalfOpen) caller.on('end', () => calls.end());
         const replies = new OrderedStream(
           wire,
           { from: server.id, to: from, sink: caller, close },

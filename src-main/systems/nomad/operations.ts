@@ -3,7 +3,7 @@ import type { KeyValueCommand } from '../../consensus/kv/command.ts';
 import type { LogIndex, OperationId } from '../../consensus/replica.ts';
 import { CAS_MISMATCH_ERROR } from '../../trace/model/events.ts';
 import type { HttpApi, PerformOperation } from '../hashicorp/http-connection.ts';
-import { encodeLabel, toVariablePath } from './variables.ts';
+import { encodeLabel, toVariablePath, UNREACHED_INDEX } from './variables.ts';
 
 /** In a conflict, a variable that does not exist has no items and the index 0. */
 interface Variable {
@@ -11,8 +11,6 @@ interface Variable {
   readonly ModifyIndex: LogIndex;
 }
 
-/** No variable was written at this index. */
-const UNREACHED_INDEX = Number.MAX_SAFE_INTEGER;
 /** Nomad limits the names and values of a variable's items to 64 KiB in total. */
 const VALUE_BYTES_MAX = 64 * 1024 - 'value'.length;
 

@@ -1,6 +1,7 @@
 /** The Raft messages of another system, in the lab's vocabulary. A system's codec produces them. */
 import { encodeInternalEntry } from '../../consensus/kv/command.ts';
 import type { Configuration, LogIndex, Message, OperationId, Term } from '../../consensus/replica.ts';
+import type { OutsideRequest } from '../../trace/model/outside-request.ts';
 
 /** What a log entry holds. A no-op has no id and empty `data`. */
 export interface EntryContents {
@@ -8,6 +9,8 @@ export interface EntryContents {
   readonly data: string;
   /** Set for a configuration entry. */
   readonly configuration?: Configuration;
+  /** Set if a client other than the lab's caused the entry. */
+  readonly outside?: OutsideRequest;
 }
 
 export interface ObservedEntry {

@@ -26,6 +26,11 @@ interface ObservedSystem {
    * broken Raft's guarantees, such a follower keeps a log that differs from the leader's.
    */
   readonly keepsCommitted?: boolean;
+  /**
+   * True if the line says that the member is about to replace its state with a snapshot. A leader does so only at a
+   * client's request, and serves the new state before any message shows it.
+   */
+  readonly announcesRestore?: (line: LogLine) => boolean;
 }
 
 /** How often log files are read while no message suggests a change of role. */
@@ -101,17 +106,21 @@ export class RaftObserver {
     return member;
   }
 
-  /** Returns a member after reading its log file, unless the message belongs to the leadership that it knows. */
+  /** Returns a member after reading its log file, if the file may have news that precedes the message. */
   #catchUp(id: NodeId, { term }: Message): ObservedMember {
     const member = this.#get(id);
     const { raft } = member;
-    if (raft.leader === null || (term !== 0 && term !== raft.term)) this.#logs.get(id)?.read();
+    const mayRestore = raft.role === 'leader' && this.#system.announcesRestore !== undefined;
+    if (mayRestore || raft.leader === null || (term !== 0 && term !== raft.term)) this.#logs.get(id)?.read();
     return member;
   }
 
   #readLine(member: ObservedMember, line: LogLine, ageNs: number): void {
     const { raft } = member;
     this.#loggedNs = this.#wire.now() - ageNs;
+    // A deposed leader installs its successor's snapshot before it logs that it is a follower.
+    if (raft.role === 'leader' && member.heard.term < raft.term && this.#system.announcesRestore?.(line))
+      member.record({ kind: 'outside-request', name: 'snapshot restore', anyKey: true, via: 'log' });
     for (const fact of this.#system.readFacts(line)) {
       if (fact.kind === 'because') raft.because(this.#nameMembers(fact.reason), fact.isFallback);
       else if (fact.kind === 'leader' && fact.leader === undefined)
@@ -143,7 +152,11 @@ export class RaftObserver {
       member.become('follower', term, 'derived');
     }
     if (isOfType(message, 'AppendEntries')) this.#observeAppend(member, message);
-    else if (isOfType(message, 'AppendEntriesReply')) {
+    else if (isOfType(message, 'InstallSnapshot')) {
+      const branch = this.#leaderships.find(raft.id, term);
+      if (branch !== undefined && raft.role === 'leader' && term === raft.term)
+        this.#skipUnseen(member, branch, message.body.lastIndex);
+    } else if (isOfType(message, 'AppendEntriesReply')) {
       if (message.body.success) this.#observeConfirmation(member, message, message.body.matchIndex);
     } else if (isOfType(message, 'InstallSnapshotReply')) {
       if (message.body.installed) this.#observeConfirmation(member, message, message.body.lastIndex);
@@ -205,7 +218,18 @@ export class RaftObserver {
     }
     this.#recordContents(leader, holder, contents, term);
     leader.extendLog(prefixOf(branch, Math.max(last, commit)), term);
-    if (term === disk.logTerm) leader.advanceCommit(commit);
+    if (term !== disk.logTerm) return;
+    this.#skipUnseen(leader, branch, commit);
+    leader.advanceCommit(commit);
+  }
+
+  /** Gives up on the entries up to `committed` that no message has carried, so that later ones can be recorded. */
+  #skipUnseen(leader: ObservedMember, branch: Branch, committed: LogIndex): void {
+    if (committed <= branch.recorded) return;
+    branch.recorded = committed;
+    branch.last = Math.max(branch.last, committed);
+    const name = 'entries that the lab did not see';
+    leader.record({ kind: 'outside-request', name, anyKey: true, via: 'derived' });
   }
 
   /** Records the contents of the next entries of a branch, which `member` has sent in `term`. */
@@ -220,7 +244,15 @@ export class RaftObserver {
     const last = branch.recorded + contents.length;
     branch.recorded = last;
     branch.last = Math.max(branch.last, last);
-    const entries = contents.map(({ configuration, ...entry }, at) => {
+    const entries = contents.map(({ configuration, outside, ...entry }, at) => {
+      if (outside !== undefined)
+        member.record({
+          kind: 'outside-request',
+          ...outside,
+          index: first + at,
+          term: branch.term,
+          via: 'wire',
+        });
       if (configuration !== undefined) branch.configurations.push({ index: first + at, configuration });
       return entry;
     });

@@ -95,7 +95,7 @@ function startMember(start: NodeStartMessage, codec: Carrier): void {
     say({ kind: 'exited', member: id, exit: { ...exit, lastWords } });
   });
   if (group.pid === undefined) return;
-  say({ kind: 'spawned', member: id, pid: group.pid });
+  say({ kind: 'spawned', member: id, pid: group.pid, ...(codec.request === undefined && { port }) });
   const prepare = async (): Promise<void> => {
     const started = codec.started(place, group.pipes, exited.signal);
     // A member must never block on a full pipe.

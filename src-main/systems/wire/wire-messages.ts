@@ -15,7 +15,7 @@ export type MessageToWire =
 
 export type MessageFromWire =
   | { kind: 'member'; member: NodeId; message: MessageFromNode }
-  | { kind: 'spawned'; member: NodeId; pid: number }
+  | { kind: 'spawned'; member: NodeId; pid: number; port?: number }
   /** The member has exited, and its spool is closed. */
   | { kind: 'exited'; member: NodeId; exit: ChildExit }
   /** The wire process itself has failed, and is about to exit. */

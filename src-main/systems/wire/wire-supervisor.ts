@@ -14,7 +14,10 @@ import type { MemberHost, SystemContext } from '../system.ts';
 import type { MessageFromWire, MessageToWire } from './wire-messages.ts';
 
 type WireChild = SupervisedChildProcess<MessageFromWire, MessageToWire>;
-type Listeners = [spawned: (pid: number) => void, onMessage: (message: MessageFromNode) => void];
+type Listeners = [
+  spawned: (pid: number, port?: number) => void,
+  onMessage: (message: MessageFromNode) => void,
+];
 
 export class WireSupervisor implements MemberHost {
   readonly #context: SystemContext;
@@ -128,7 +131,7 @@ class WiredProcess extends ProcessHandle<MessageToNode> {
     else if (message.kind === 'exited') this.end(message.exit);
     else {
       this.pid = message.pid;
-      spawned(message.pid);
+      spawned(message.pid, message.port);
     }
   }
 

@@ -23,6 +23,7 @@ import type {
 import type { LoggedWarnings } from './logged-warnings.ts';
 import type { SourceLine } from './source-lines.ts';
 import type { Zones } from './zones.ts';
+import type { OutsideRequest } from './outside-request.ts';
 
 /**
  * An id of the form `source/incarnation/seq`, such as `n3/2/1043`. The id of a `send` event is also the
@@ -346,6 +347,11 @@ type NodeEvent =
       readonly term: Term;
       readonly entries: readonly { readonly id?: OperationId; readonly data: string }[];
     }
+  /**
+   * A request of a client other than the lab's, recorded when a message first carries its entry. A change that has
+   * no visible entry, such as a snapshot restore, has no `index` and `term`.
+   */
+  | ({ readonly kind: 'outside-request'; readonly index?: LogIndex; readonly term?: Term } & OutsideRequest)
   /** The state machine was restored from a snapshot. */
   | { readonly kind: 'restore'; readonly index: LogIndex; readonly bytes: number }
   /**
@@ -601,6 +607,8 @@ export type TraceEvent = EventHeader & EventPayload & EventProvenance;
  * part of the history formats, so do not reword it.
  */
 export const CAS_MISMATCH_ERROR = 'compared unequal';
+/** The `error` of the call at which the exported history of a key ends. Do not reword it either. */
+export const OUTSIDE_CHANGE_ERROR = 'an outside client may have changed this key';
 
 const NON_NODE_SOURCES: ReadonlySet<SourceId> = new Set(['lab', 'load', 'recorder']);
 
@@ -671,6 +679,7 @@ export const EVENT_KINDS = Object.keys({
   'persist-completed': true,
   apply: true,
   revealed: true,
+  'outside-request': true,
   restore: true,
   request: true,
   answer: true,

@@ -27,6 +27,7 @@ export const NOTABLE_EVENT_KINDS: ReadonlySet<EventKind> = new Set<EventKind>([
   'complaint',
   'mistake',
   'notice',
+  'outside-request',
   'run-started',
   'run-stopped',
   'machine-slept',

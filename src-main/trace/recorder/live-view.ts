@@ -20,10 +20,11 @@ const RATE_SLOT_NS = 100_000_000;
 const RATE_SLOTS = 10;
 const NOTABLE_MAX = 50;
 /**
- * The maximum number of ballot events in the list of notable events, so that a long livelock does not push
- * all other events out of the list.
+ * The list of notable events keeps only a few of each of these kinds, so that a long livelock or a busy outside
+ * client does not push all other events out of it.
  */
-const BALLOTS_MAX = 10;
+const FREQUENT_KINDS: readonly string[] = ['ballot', 'outside-request'];
+const FREQUENT_MAX = 10;
 const BUCKET_NS = 250_000_000;
 const BUCKETS = 120;
 const LATENESS_NS = 5_000_000_000;
@@ -189,8 +190,10 @@ export class LiveActivityTracker implements RecordingListener {
   #note(event: TraceEvent): void {
     if (!isNotable(event) || isEcho(event, this.#notable)) return;
     this.#notable.push({ id: formatEventId(event), event, text: describeEvent(event, this.#protocol) });
-    const ballots = event.kind === 'ballot' ? this.#notable.filter((one) => one.event.kind === 'ballot') : [];
-    if (ballots.length > BALLOTS_MAX) this.#notable = this.#notable.filter((one) => one !== ballots[0]);
+    const same = FREQUENT_KINDS.includes(event.kind)
+      ? this.#notable.filter((one) => one.event.kind === event.kind)
+      : [];
+    if (same.length > FREQUENT_MAX) this.#notable = this.#notable.filter((one) => one !== same[0]);
     if (this.#notable.length > NOTABLE_MAX) this.#notable.shift();
   }
 }

@@ -29,7 +29,7 @@ export function extractColumnsFromJson(json: string): PayloadColumns {
 export function extractColumnsFromEvent(event: TraceEvent | EventPayload): PayloadColumns {
   const { kind } = event;
   const cause = kind === 'arrive' || kind === 'deliver' || kind === 'drop' ? event.message : null;
-  const term = kind === 'term' ? event.to : 'term' in event ? event.term : null;
+  const term = kind === 'term' ? event.to : 'term' in event ? (event.term ?? null) : null;
   return { kind, term, cause };
 }
 

@@ -269,6 +269,12 @@ function describeEnvironment(event: TraceEvent, words: ProtocolVocabulary): stri
       return `The machine slept for ${formatDuration(event.forNs)}, which does not count as run time`;
     case 'revealed':
       return `${event.source} sends the contents of ${positions(event.first, event.last, words)} for the first time`;
+    case 'outside-request':
+      return replaceUnprintable(
+        event.index === undefined
+          ? `Any key may have changed on ${event.source}: ${event.name}`
+          : `Entry ${event.index}: outside ${event.name} ${event.detail ?? ''}`.trimEnd(),
+      );
     case 'inherited':
       return `The nodes start with ${positions(event.first, event.last, words)} of ${words.named(event.term)} in their logs`;
     case 'gap': {

@@ -8,6 +8,7 @@ import { useViewStore } from '../../stores/view.ts';
 import { useFollowedItemStore } from '../following/following-store.ts';
 import { useClusterPanelsStore } from './actions/panels-store.ts';
 import { useConsoleStore } from './console-store.ts';
+import OutsideClientCommand from './OutsideClientCommand.vue';
 
 /** A console that reads and writes keys through the cluster, like any other client. */
 const store = useConsoleStore();
@@ -134,6 +135,7 @@ function recall(by: -1 | 1): void {
         </select>
       </label>
     </template>
+    <OutsideClientCommand v-if="run.system && !reason" />
     <div
       ref="log"
       class="mono min-h-5 flex-1 overflow-y-auto px-4 pb-2 leading-5 break-words whitespace-pre-wrap"

@@ -48,6 +48,7 @@ const KINDS: EventKind[] = [
   'complaint',
   'mistake',
   'notice',
+  'outside-request',
   'run-started',
   'run-stopped',
   'machine-slept',

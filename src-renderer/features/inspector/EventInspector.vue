@@ -12,6 +12,9 @@ import {
   listInternalEventFields,
 } from '../../../src-main/explain/wording/events.ts';
 import { APPROXIMATE_ORDER, readOwnLine } from '../../../src-main/explain/wording/program-text.ts';
+import { toOutsideEntryTarget } from '../../../src-main/explain/following/follow-target.ts';
+import { useViewStore } from '../../stores/view.ts';
+import { useFollowedItemStore } from '../following/following-store.ts';
 import { getEventBallot } from './find-ballot.ts';
 import BallotPhases from './BallotPhases.vue';
 import CauseAndEffects from './CauseAndEffects.vue';
@@ -27,9 +30,12 @@ const TIMER_RESET_NS_MIN = 5e6;
 const run = useRunStore();
 const when = useTimestampFormatter();
 const selection = useSelectionStore();
+const following = useFollowedItemStore();
+const view = useViewStore();
 const { answer: detail, error, isLoading } = useTraceQuery('event', () => ({ id: props.id }));
 const { answer: chain } = useTraceQuery('chain', () => ({ id: props.id, limit: CHAIN_ROWS }));
 const message = computed(() => (detail.value ? getMessageIdOfEvent(detail.value) : null));
+const entry = computed(() => (detail.value ? toOutsideEntryTarget(detail.value.event) : null));
 const ballot = computed(() =>
   detail.value && hasBallots(run.protocol) ? getEventBallot(detail.value.event) : null,
 );
@@ -77,6 +83,11 @@ const technicalFacts = computed(() =>
       ]
     : [],
 );
+
+function followEntry(): void {
+  if (entry.value) void following.follow(entry.value);
+  view.show('timeline');
+}
 </script>
 
 <template>
@@ -95,6 +106,7 @@ const technicalFacts = computed(() =>
       <button v-if="message" type="button" class="button mt-2" @click="selection.select('message', message)">
         Show the message
       </button>
+      <button v-if="entry" type="button" class="button mt-2" @click="followEntry">Follow the entry</button>
       <InspectorDetails :facts="[...facts, ...technicalFacts]" />
     </template>
     <p v-else-if="!isLoading" class="text-t3">This event is not in the run.</p>

@@ -46,5 +46,5 @@ export const EVENT_GROUPS: readonly EventGroup[] = [
     name: 'operators',
     kinds: ['operator', 'run-started', 'run-stopped', 'machine-slept', 'verdict', 'forgotten'],
   },
-  { name: 'clients', kinds: ['invoke', 'complete', 'request', 'answer'] },
+  { name: 'clients', kinds: ['invoke', 'complete', 'request', 'answer', 'outside-request'] },
 ];

@@ -32,8 +32,13 @@ interface WipedDiskOutcome {
  * Runs the scenario, and reads back every acknowledged write before the cluster stops.
  *
  * @param folder An empty folder for the disks and the trace.
+ * @param prepare Called before the scenario's first step.
  */
-export async function runWipedDiskReturns(systemId: string, folder: string): Promise<WipedDiskOutcome> {
+export async function runWipedDiskReturns(
+  systemId: string,
+  folder: string,
+  prepare?: (cluster: Cluster) => Promise<void>,
+): Promise<WipedDiskOutcome> {
   const shipped = loadBuiltInScenario('wiped-disk-returns').scenario;
   // Without its `end` step, the scenario leaves the cluster running.
   const scenario = { ...shipped, steps: shipped.steps.slice(0, -1) };
@@ -64,6 +69,7 @@ export async function runWipedDiskReturns(systemId: string, folder: string): Pro
   );
   try {
     cluster.watch(30);
+    await prepare?.(cluster);
     const performed = await runSteps({ scenario, options, seed: SEED }, cluster, live);
     if (performed.failure !== null) throw new Error(performed.failure);
     cluster.setWorkload({ ...cluster.workload, clients: 0 });

@@ -1,12 +1,15 @@
-import { existsSync } from 'node:fs';
+import { existsSync, mkdtempSync } from 'node:fs';
+import path from 'node:path';
 import { afterAll, beforeEach, describe, expect, it } from 'vitest';
 import { openDatabase } from '../../../src-main/trace/sqlite.ts';
 import { missingTools, skipIfMissing } from '../../runner/missing.ts';
 import { callCli } from '../../support/call-cli.ts';
+import { TEST_SEED } from '../../support/seed.ts';
 import { killLabWithPausedMember } from '../crashes/killed-lab.ts';
 import { isTraced } from '../harness/process-table.ts';
 import { runCli } from '../harness/run-cli.ts';
 import { listFailures, SCENARIO_MS_MAX, ScenarioFolder } from '../harness/scenario-folder.ts';
+import { expectChangedKeysUnknown } from './outside-clients.ts';
 
 const ETCD = ['--system', 'etcd'];
 const folder = new ScenarioFolder();
@@ -14,8 +17,12 @@ afterAll(() => folder.remove());
 
 async function run(name, rest) {
   const text = `format: quorum-lab/scenario\nversion: 1\ntitle: ${name}\n${rest}`;
-  const { result } = await folder.run(folder.write(`${name}.yaml`, text), ETCD, name);
+  const { result, stderr } = await folder.run(folder.write(`${name}.yaml`, text), ETCD, name);
   expect(listFailures(result)).toEqual([]);
+  const [{ node, port }] = readEvents(name, 'process-spawned').filter((event) => event.port);
+  expect(stderr).toMatch(
+    new RegExp(`Client addresses: .*${node} http://127.0.0.1:${port}.*\n.*etcdctl --endpoints=`),
+  );
   return result;
 }
 
@@ -36,7 +43,9 @@ it('refuses a scenario that etcd cannot perform, before anything starts', async 
 });
 
 describe('a real etcd', { timeout: SCENARIO_MS_MAX }, () => {
-  beforeEach((context) => skipIfMissing(context, missingTools({ etcd: 'etcd-server', strace: 'strace' })));
+  beforeEach((context) =>
+    skipIfMissing(context, missingTools({ etcd: 'etcd-server', etcdctl: 'etcd-client', strace: 'strace' })),
+  );
 
   it('loses nothing when its leader is killed, and a saved trace gets the same verdicts', async () => {
     const result = await run(
@@ -71,6 +80,9 @@ expect: [{ noFinding: true }, { acknowledgedWritesLost: 0 }, { gaps: 0 }]`,
       verdicts(result.rules.filter(({ id }) => id !== 'linearizability')),
     );
   });
+
+  it('has no finding when etcdctl changes keys of the workload', () =>
+    expectChangedKeysUnknown('etcd', mkdtempSync(path.join(folder.path, 'outside-')), TEST_SEED));
 
   it('replaces a leader whose disk stalls, which can then be paused, killed and healed', async () => {
     const result = await run(

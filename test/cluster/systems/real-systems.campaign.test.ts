@@ -2,6 +2,7 @@
 import { mkdtempSync } from 'node:fs';
 import path from 'node:path';
 import { afterAll, beforeEach, describe, expect, it } from 'vitest';
+import { describeClientAccess } from '../../../src-main/explain/wording/client-command.ts';
 import { loadBuiltInScenario } from '../../../src-main/scenarios/scenario.ts';
 import { getSystem } from '../../../src-main/systems/systems.ts';
 import { skipIfMissing } from '../../runner/missing.ts';
@@ -9,6 +10,7 @@ import { TEST_SEED } from '../../support/seed.ts';
 import { killLabWithPausedMember } from '../crashes/killed-lab.ts';
 import { ScenarioFolder, withRateLimit } from '../harness/scenario-folder.ts';
 import { runWipedDiskReturns } from '../faults/wiped-disk.ts';
+import { expectChangedKeysUnknown, openClient, runWithOutsideClient } from './outside-clients.ts';
 
 const id = process.env['QUORUM_LAB_CAMPAIGN_SYSTEM'] ?? 'etcd';
 const rounds = Number(process.env['QUORUM_LAB_ROUNDS'] ?? '1');
@@ -44,8 +46,19 @@ function listFlaws({ seed, failure, findings, operations, trace, rules }) {
     ...findings.map(({ rule, text }) => `${rule}: ${text}`),
     ...(operations.lost === 0 ? [] : [`${operations.lost} writes lost`]),
     ...(trace.gaps === 0 && trace.complete ? [] : ['the trace is incomplete']),
+    ...rules.flatMap(({ reason }) => (reason?.includes('outside client') ? [reason] : [])),
     ...baseless.map((rule) => `${rule.id} holds without evidence`),
   ].map((flaw) => `seed ${seed}: ${flaw}`);
+}
+
+const createFolder = () => mkdtempSync(path.join(folder.path, 'outside-'));
+
+/** Runs the command that the lab offers, until the cluster accepts it. */
+async function runOfferedCommand(port) {
+  const { command } = describeClientAccess(id, [{ id: 'n1', port }]);
+  // etcdctl refuses an endpoint that is given both as a flag and in its environment.
+  const line = command.replace(/^\S+ (--endpoints=\S+ )?/, '');
+  await expect.poll(() => openClient(id, port)(line), { timeout: 100_000 }).toBeDefined();
 }
 
 function reportMisses(name, results) {
@@ -89,6 +102,42 @@ describe(`${id} ${program.version ?? ''}`, { timeout: rounds * 3_600_000 }, () =
       expect({ ok: result.ok, lost: result.operations.lost }).toEqual({ ok: true, lost: missing });
     }
   });
+
+  campaign('outside writes to keys of the workload give no finding', () =>
+    repeat(5, 1, (seed) => expectChangedKeysUnknown(id, createFolder(), seed)),
+  );
+
+  campaign('outside writes to other keys change no verdict', async () => {
+    expect(
+      await runWithOutsideClient(id, createFolder(), TEST_SEED, ({ port }) => runOfferedCommand(port)),
+    ).toMatchObject({ verdict: 'holds', requests: [expect.stringContaining('put greeting')] });
+    const { result, missing } = await runWipedDiskReturns(id, createFolder(), ({ addresses }) =>
+      runOfferedCommand(addresses[0].port),
+    );
+    expect(missing).toBeGreaterThan(0);
+    expect({ ok: result.ok, lost: result.operations.lost }).toEqual({ ok: true, lost: missing });
+  });
+
+  // etcd restores a snapshot only into a new data folder.
+  if (id !== 'etcd')
+    campaign('an outside snapshot restore gives no finding', () =>
+      repeat(3, 1, async (seed) => {
+        const snapshot = id === 'nomad' ? 'operator snapshot' : 'snapshot';
+        const { reason } = await runWithOutsideClient(
+          id,
+          createFolder(),
+          seed,
+          async ({ client, call, folder }) => {
+            await client(`${snapshot} save ${folder}/saved`);
+            await call({ call: 'put', key: 'undone', value: '1' });
+            await client(`${snapshot} restore ${folder}/saved`);
+            expect(await call({ call: 'get', key: 'undone' })).toBeNull();
+            await call({ call: 'put', key: 'undone', value: '2' });
+          },
+        );
+        expect(reason).toContain('(snapshot restore)');
+      }),
+    );
 
   campaign('late-answers gives a stale read only with Consul', async () => {
     const results = await repeat(10, 5, (seed) => run('late-answers', seed));

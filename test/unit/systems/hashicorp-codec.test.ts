@@ -71,7 +71,8 @@ describe('the log entries of Consul', () => {
       ['system/4', { op: 'internal', name: 'autopilot configuration' }],
       ['console/1', { op: 'put', key: 'x', value: 'grün' }],
       ['console/2', { op: 'cas', key: 'x', expected: 'grün', value: 'blue' }],
-      ['console/4', { op: 'put', key: '../a//%2f ?#é', value: '' }],
+      // The lab does not store any key under this name.
+      [expect.stringMatching(/^outside\//), expect.objectContaining({ op: 'outside', name: 'txn' })],
       ['console/7', { op: 'delete', key: 'x' }],
     ]);
   });
@@ -88,7 +89,7 @@ describe('the log entries of Consul', () => {
   it('are marked as unreadable if their data is truncated', () => {
     const entry = new MessagePackReader(pack({ Index: 7, Data: Buffer.from([8, 0x81]) })).readMap();
     expect(toObservedEntry(entry, { readCommand, findMember: () => undefined }).read().data).toContain(
-      'unreadable entry',
+      'unreadable request',
     );
   });
 });

@@ -91,7 +91,7 @@ describe('the variables of Nomad', () => {
   it.each([
     [[24, 0x80], 'autopilot configuration'],
     [[0x80 + 32, 0x80], 'cluster metadata'],
-    [[50, 0x80], 'other request'],
+    [[49, 0x80], 'other request'],
   ])('are not confused with the command %j', (bytes, name) => {
     expect(readCommand(Buffer.from(bytes), 9)).toEqual({
       id: 'system/9',

@@ -21,7 +21,7 @@ function start(id, isWiped = false) {
   return observer.initialState({ id });
 }
 
-function open(storesBeforeSending = false, keepsCommitted = false) {
+function open(storesBeforeSending = false, keepsCommitted = false, announcesRestore = undefined) {
   const wire = {
     now: () => 0,
     record: (source, event) => events.push({ source, ...event }),
@@ -29,7 +29,13 @@ function open(storesBeforeSending = false, keepsCommitted = false) {
   };
   const foundingEntries = [{ data: '' }];
   const system = { members: MEMBERS, readFacts: parseEtcdFacts, findMember: (id) => `n${id}` };
-  observer = new RaftObserver(wire, { ...system, foundingEntries, storesBeforeSending, keepsCommitted });
+  observer = new RaftObserver(wire, {
+    ...system,
+    announcesRestore,
+    foundingEntries,
+    storesBeforeSending,
+    keepsCommitted,
+  });
   for (const id of MEMBERS) start(id);
 }
 
@@ -188,4 +194,21 @@ it('ignores the commit index that a replaced leader reads from its store', () =>
   log('n1', 'became follower at term 3');
   append('n1', 'n3', 2, [2, 2], [], { leaderCommit: 5, isLost: true });
   expect(recorded('n1', 'append', 'commit').slice(-2)).toMatchObject([{ last: 2 }, { to: 2 }]);
+});
+
+it('reports a restore on the leader and the index that it skips, and still records later entries', () => {
+  open(true, false, ({ message }) => message.endsWith('restores'));
+  elect('n1', 'n2', 2, [1, 1]);
+  append('n1', 'n2', 2, [1, 1], [2]);
+  send('n1', 'n3', 'InstallSnapshot', 2, { lastIndex: 2 });
+  log('n3', 'restores');
+  send('n3', 'n1', 'InstallSnapshotReply', 2, { installed: true, lastIndex: 2 });
+  log('n1', 'restores');
+  send('n1', 'n2', 'InstallSnapshot', 2, { lastIndex: 3 });
+  append('n1', 'n2', 2, [3, 2], [2]);
+  expect(events.filter(({ kind }) => kind === 'outside-request')).toMatchObject([
+    { source: 'n1', name: 'snapshot restore', anyKey: true },
+    { source: 'n1', name: 'entries that the lab did not see', anyKey: true },
+  ]);
+  expect(recorded('n1', 'append').at(-1).entries).toEqual([{ id: 'c2/4', data: 'x' }]);
 });

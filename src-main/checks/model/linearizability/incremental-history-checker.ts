@@ -108,12 +108,19 @@ export class IncrementalHistoryChecker {
   doubt: string | undefined;
   readonly #limits: HistoryCheckLimits;
   readonly #found: (finding: HistoryFinding) => void;
+  readonly #hasEnded: (key: string) => boolean;
   readonly #keys = new Map<string, KeyState>();
   readonly #inFlight = new Map<OperationId, InFlightCall>();
   #incarnation = 0;
   #isBlind = false;
 
-  constructor(limits: HistoryCheckLimits, found: (finding: HistoryFinding) => void) {
+  /** @param hasEnded True once a key's history has ended. Results that arrive later count as unknown. */
+  constructor(
+    limits: HistoryCheckLimits,
+    found: (finding: HistoryFinding) => void,
+    hasEnded: (key: string) => boolean = () => false,
+  ) {
+    this.#hasEnded = hasEnded;
     this.#limits = limits;
     this.#found = found;
   }
@@ -138,7 +145,7 @@ export class IncrementalHistoryChecker {
 
   /** Records an invocation. Stale reads are ignored, because they do not promise linearizability. */
   invoke(event: EventOf<'invoke'>): void {
-    if (event.stale === true || this.#isBlind) return;
+    if (event.stale === true || this.#isBlind || this.#hasEnded(event.key)) return;
     if (event.incarnation !== this.#incarnation) this.#abandon(event.incarnation);
     const key = this.#key(event.key);
     for (const other of key.inFlight) other.alone = false;
@@ -153,7 +160,7 @@ export class IncrementalHistoryChecker {
     this.#inFlight.delete(event.operation);
     const { key, alone } = inFlight;
     key.inFlight.delete(inFlight);
-    if (event.outcome === 'unknown') {
+    if (event.outcome === 'unknown' || this.#hasEnded(key.name)) {
       this.#leaveOpen(inFlight);
       return;
     }

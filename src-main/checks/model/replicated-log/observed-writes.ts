@@ -65,8 +65,13 @@ export class NoLostObservedWritesRule implements InvariantRule {
   #noteEntries({ first, term, entries }: PayloadOf<'append' | 'revealed'>, at: EventHeader): void {
     if (entries === undefined) return;
     const by = toEventRef(at);
-    for (const [offset, { id }] of entries.entries())
-      if (id !== undefined) this.#getWrite(id).entries.push({ index: first + offset, term, by });
+    for (const [offset, { id }] of entries.entries()) {
+      if (id === undefined) continue;
+      const write = this.#getWrite(id);
+      // A further entry after the acknowledgement is an outside client's copy, which must not hide a loss.
+      if (write.acknowledged === undefined || write.entries.length === 0)
+        write.entries.push({ index: first + offset, term, by });
+    }
   }
 
   #judge({ operation, entries, acknowledged }: Write): void {

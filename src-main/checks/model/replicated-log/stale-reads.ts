@@ -50,6 +50,10 @@ export class StaleReadsRule implements InvariantRule {
     complete: (event, at) => this.#complete(event, at),
   };
 
+  get skipReason(): string | undefined {
+    return this.#watch.outside.explainUnchecked('stale');
+  }
+
   settle(): void {
     const served = this.#served;
     this.#served = [];
@@ -72,6 +76,7 @@ export class StaleReadsRule implements InvariantRule {
     this.#keys.delete(operation);
     if (outcome !== 'ok' || index === undefined || value === undefined) return;
     if (this.#watch.forced.findChangeAfter(event) !== undefined) return;
+    if (this.#watch.outside.findChange(key) !== undefined) return;
     this.#served.push({ operation, key, index, value, node, at: toEventRef(at) });
     this.#watch.settleLater(this);
   }

@@ -117,6 +117,10 @@ export const EVENT_DOCS: Readonly<Record<EventKind, EventDoc>> = {
     by: 'node',
     says: 'Other systems only: the contents of entries whose `append` event has none, recorded when a message first carries them. For a user’s program, also an entry that is sent again with other contents; `data` is then JSON with `op: "program"`, the entry’s `text` and an optional short `name`, as in its `append` events',
   },
+  'outside-request': {
+    by: 'node',
+    says: 'Real systems only: a request of a client other than the lab’s, with the `index` and `term` of its entry if it has one. It may change the listed `keys`, those in `ranges` (hexadecimal bounds, `to` excluded), or `anyKey`',
+  },
   restore: { by: 'node', says: 'The state machine was restored from a snapshot' },
   sleep: {
     by: 'node',

@@ -2,6 +2,7 @@
 import {
   describeCommand,
   readInternalEntryName,
+  readOutsideEntry,
   readProgramEntry,
 } from '../../../../consensus/kv/command.ts';
 import { getBallotProposer } from '../../../../consensus/paxos/ballots.ts';
@@ -63,13 +64,15 @@ export function queryEntryLifecycle(
   const revealed = findRevealedEntries(trace, index, index).find((entry) => entry.term === term);
   const command =
     revealed?.data ?? (JSON.parse(created?.commands ?? '[]') as string[])[index - (created?.first ?? index)];
-  const isInternal = (readInternalEntryName(command ?? '') ?? readProgramEntry(command ?? '')) !== undefined;
+  const hasNoOperation = [readInternalEntryName, readOutsideEntry, readProgramEntry].some(
+    (read) => read(command ?? '') !== undefined,
+  );
   return {
     index,
     term,
     otherTerms: terms.filter((other) => other !== term),
     command: command === undefined ? null : (describeConfigurationEntry(command) ?? describeCommand(command)),
-    operation: isInternal ? null : (revealed?.id ?? operationOf(trace, index, moments)),
+    operation: hasNoOperation ? null : (revealed?.id ?? operationOf(trace, index, moments)),
     moments,
     messages,
     replies: moments
