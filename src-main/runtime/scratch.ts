@@ -22,7 +22,7 @@ export interface ScratchFolder {
   remove(): void;
 }
 
-const NAME = /^quorum-lab-[a-z]+-([\d.]+)-[^-]+$/;
+const NAME = /^quorum-lab-[a-z-]+-([\d.]+)-[^-]+$/;
 /**
  * The name of a marker file that lists unfinished files elsewhere on disk, so that they can be removed if
  * their owner dies. It is stored in its own temporary folder.

@@ -28,7 +28,7 @@ const source = new URL('../../../src-main/runtime/scratch.ts', import.meta.url).
 const script = `
   import { mkdirSync, writeFileSync } from 'node:fs';
   import { registerFilesForCleanup, createScratchFolder } from ${JSON.stringify(source)};
-  writeFileSync(createScratchFolder('run').folder + '/spool', 'much');
+  writeFileSync(createScratchFolder('what-if').folder + '/spool', 'much');
   writeFileSync(createScratchFolder('disks', process.argv[1]).folder + '/log', 'much');
   registerFilesForCleanup(process.argv[1] + '/.out.part');
   writeFileSync(process.argv[1] + '/.out.part', 'half');
