@@ -36,7 +36,7 @@ import type { PlantedBug } from '../../node/planted-bugs.ts';
 import type { RunHeader, TraceLimits } from '../../trace/trace-messages.ts';
 import { getTraceFilePath } from './run-folder.ts';
 import { resolveZones } from '../../scenarios/language/zones.ts';
-import { SnapshotRate } from './live-snapshot-interval.ts';
+import { SnapshotRate, SNAPSHOTS_PER_SECOND_MAX } from './live-snapshot-interval.ts';
 
 /**
  * How many times per second the recorder sends the cluster's state when the UI is not showing the run and
@@ -324,8 +324,8 @@ export class LiveRun {
 
   #adjustWatch(): void {
     const waits = this.#scenario !== undefined || this.#commandsInFlight > 0;
-    if (waits) this.#rate.expectChanges();
-    const hz = this.#watchers.size > 0 ? this.#rate.perSecond : waits ? SNAPSHOTS_PER_SECOND_UNWATCHED : 0;
+    const shownHz = waits ? SNAPSHOTS_PER_SECOND_MAX : this.#rate.perSecond;
+    const hz = this.#watchers.size > 0 ? shownHz : waits ? SNAPSHOTS_PER_SECOND_UNWATCHED : 0;
     if (hz === this.#hz) return;
     this.#hz = hz;
     this.#cluster.watch(hz);

@@ -4,37 +4,38 @@
  */
 import { getMessageTypeInfo } from '../../trace/model/protocols/protocols.ts';
 import { isUnderHeavyLoad, type LiveSnapshot } from '../../trace/model/state/live-snapshot.ts';
+import { findRunningLeader } from '../../trace/model/state/state.ts';
 
 /** The interval between UI updates while clients are active and only counters change. */
 const SERVING_MS = 100;
 /** The interval between UI updates while the cluster is idle and only the clock advances. */
 const IDLE_MS = 250;
 
-/** How long after a command or a notable event more changes are expected. */
+/** How long after a notable event, such as a command, more changes are expected. */
 const EVENTFUL_MS = 3_000;
-const SNAPSHOTS_PER_SECOND_MAX = 30;
+export const SNAPSHOTS_PER_SECOND_MAX = 30;
 
 /**
  * Chooses how often the recorder sends snapshots of a run that the UI shows. Each one costs a transaction in the
- * trace, so a steady cluster sends no more than the UI displays.
+ * trace, so a steady cluster sends no more than the UI displays. Under heavy load, only the loss of the
+ * leader raises the rate.
  */
 export class SnapshotRate {
   #latest: LiveSnapshot | undefined;
   #eventfulUntilMs = 0;
 
   take(snapshot: LiveSnapshot): void {
-    if (!this.#latest || getLiveSnapshotIntervalMs(this.#latest, snapshot) === 0) this.expectChanges();
+    if (!this.#latest || hasNotableChange(this.#latest, snapshot))
+      this.#eventfulUntilMs = performance.now() + EVENTFUL_MS;
     this.#latest = snapshot;
   }
 
-  expectChanges(): void {
-    this.#eventfulUntilMs = performance.now() + EVENTFUL_MS;
-  }
-
   get perSecond(): number {
-    if (!this.#latest || performance.now() < this.#eventfulUntilMs) return SNAPSHOTS_PER_SECOND_MAX;
+    if (!this.#latest || isFrozen(this.#latest)) return SNAPSHOTS_PER_SECOND_MAX;
     const { state } = this.#latest;
-    return 1000 / (state.clients > 0 && !isUnderHeavyLoad(state) ? SERVING_MS : IDLE_MS);
+    if (isUnderHeavyLoad(state) && findRunningLeader(state.nodes)) return 1000 / IDLE_MS;
+    if (performance.now() < this.#eventfulUntilMs) return SNAPSHOTS_PER_SECOND_MAX;
+    return 1000 / (state.clients > 0 ? SERVING_MS : IDLE_MS);
   }
 }
 

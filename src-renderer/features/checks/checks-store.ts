@@ -124,7 +124,7 @@ export const useChecksStore = defineStore('checks', () => {
   );
   // Reload the findings whenever their number changes, even after the run has ended. A scenario checks the
   // nodes' disks after closing its trace, which can add findings.
-  watch(() => [run.info, live.value?.findings, run.summary?.findings], look, { immediate: true });
+  watch([() => run.info, () => live.value?.findings, () => run.summary?.findings], look, { immediate: true });
   // A check that ran before those findings were written must be repeated.
   watch([findings, recorded], () => {
     const isMissing = (row: FindingRow): boolean => !findings.value.some(({ text }) => text === row.text);

@@ -54,7 +54,8 @@ export const useIncidentsStore = defineStore('incidents', () => {
     error,
     reload,
   } = useLoader(
-    () => (run.info === null || (run.live && visibility.value === 'hidden') ? null : {}),
+    // The first snapshot of a live run causes a load, so an earlier load would be wasted.
+    () => (run.info === null || (run.live && (!liveKey.value || visibility.value === 'hidden')) ? null : {}),
     async () => {
       startedMs = performance.now();
       const ask = bindQuery();

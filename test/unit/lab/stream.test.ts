@@ -56,7 +56,11 @@ function snapshot({ event = 'lab/1/1', invoked = [0, 0], faults = [], ...load }:
     notable: [{ id: event }],
     traffic: { messages: [], operations: [] },
     checks: null,
-    state: { ...load, faults: faults.map((type) => ({ type })) },
+    state: {
+      nodes: [{ status: 'running', role: 'leader', term: 1 }],
+      ...load,
+      faults: faults.map((type) => ({ type })),
+    },
     operations: invoked.map((count) => ({ invoked: count, acknowledged: count })),
   } as unknown as LiveSnapshot;
 }
@@ -93,10 +97,13 @@ describe('the rate at which the recorder sends snapshots', () => {
     expect(settle(shown).perSecond).toBe(perSecond);
   });
 
-  it('rises after a notable event or a command', () => {
-    const [elected, commanded] = [settle({}), settle({})];
-    elected.take(snapshot({ event: 'n1/1/7' }));
-    commanded.expectChanges();
-    expect([elected.perSecond, commanded.perSecond]).toEqual([30, 30]);
+  it.each([
+    [{}, 30],
+    [{ clients: 8 }, 4],
+    [{ clients: 8, nodes: [] }, 30],
+  ])('is, after a notable event with %j, %i per second', (shown, perSecond) => {
+    const rate = settle(shown);
+    rate.take(snapshot({ ...shown, event: 'n1/1/7' }));
+    expect(rate.perSecond).toBe(perSecond);
   });
 });

@@ -196,6 +196,26 @@ describe('the checks of the open run', () => {
     expect(lab.isChecking).toBe(true);
   });
 
+  it('load the findings of a live run only when their number changes', async () => {
+    useChecksStore();
+    lab.setRuns(summary({ status: 'live' }));
+    await settle();
+    let loads = 0;
+    lab.onQuery('findings', () => {
+      loads++;
+      return { findings: [] };
+    });
+    for (const findings of [0, 0, 0, 1, 1]) {
+      lab.push(
+        snapshotAt(2e9, {
+          checks: { rules: [], findings, behindMs: 0, stopsAtFinding: false, frozenAt: null },
+        }),
+      );
+      await settle();
+    }
+    expect(loads).toBe(2);
+  });
+
   it('take the verdicts of a live run from its snapshots and the findings from its trace', async () => {
     const checks = useChecksStore();
     lab.setRuns(summary({ status: 'live' }));
