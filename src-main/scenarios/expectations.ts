@@ -94,7 +94,7 @@ export function evaluateExpectation(
   if (termsWithoutLeader !== undefined) return checkLeaderlessTerms(termsWithoutLeader, outcome);
   if (ballotsOutbid !== undefined) {
     const count = outcome.ballots.reduce((sum, { outbid }) => sum + outbid, 0);
-    return checkBounds('preempted ballots', count, ballotsOutbid);
+    return checkBounds(['preempted ballot', 'preempted ballots'], count, ballotsOutbid);
   }
   if (writeLatency !== undefined) {
     const isCounted = createDuringTest(writeLatency.during, outcome);
@@ -200,12 +200,12 @@ function checkMemory(bytesMax: number, memory: readonly ProcessMemory[]): Expect
 function checkLeaderChanges(bounds: CountBounds, outcome: FinishedRunObservations): ExpectationResult {
   const isCounted = createDuringTest(bounds.during, outcome);
   const changes = outcome.elections.slice(1).filter(({ electedNs }) => isCounted(electedNs));
-  return checkBounds('leader changes', changes.length, bounds);
+  return checkBounds(['leader change', 'leader changes'], changes.length, bounds);
 }
 
 function checkSnapshotsInstalled(bounds: CountBounds, outcome: FinishedRunObservations): ExpectationResult {
   const installs = outcome.audit.snapshotsInstalledNs?.filter(createDuringTest(bounds.during, outcome));
-  const result = checkBounds('snapshots installed', installs?.length ?? 0, bounds);
+  const result = checkBounds(['snapshot installed', 'snapshots installed'], installs?.length ?? 0, bounds);
   return installs ? result : { ...result, met: false, measured: 'unknown: part of the trace was discarded' };
 }
 
@@ -215,7 +215,7 @@ function checkLeaderlessTerms(
 ): ExpectationResult {
   const won = new Set(elections.map(({ term }) => term));
   return checkBounds(
-    'terms without a leader',
+    ['term without a leader', 'terms without a leader'],
     audit.contestedTerms.filter((term) => !won.has(term)).length,
     bounds,
   );
@@ -236,7 +236,7 @@ function checkWrites(
 }
 
 function checkBounds(
-  what: string,
+  [singular, plural]: readonly [string, string],
   count: number,
   { atLeast = 0, atMost = Infinity, during }: CountBounds,
 ): ExpectationResult {
