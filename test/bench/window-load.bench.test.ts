@@ -37,8 +37,8 @@ const CORES_MAX = 0.5;
  */
 const RATE_SHARE_MIN = 0.8;
 /**
- * The CPU limit for an idle cluster, in cores. Its heartbeats move at up to 30 frames per second, and without a GPU
- * each frame adds about 4 ms of CPU time across three processes.
+ * The CPU limit for an idle cluster, in cores. Its heartbeats keep moving, and without a GPU each frame adds
+ * CPU time in three processes.
  */
 const IDLE_CORES_MAX = 0.25;
 

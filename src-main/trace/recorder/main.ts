@@ -85,6 +85,7 @@ class Recorder {
   watch(hz: number): void {
     this.#hz = Math.min(30, Math.max(0, hz));
     this.#snapshotOut = false;
+    // Background polls are enough for rare snapshots. On a busy machine they take longer, which spares the UI too.
     const isOften = this.#hz > 1000 / BACKGROUND_POLLING_POLICY.busyMs;
     this.#pace = isOften ? LIVE_VIEW_POLLING_POLICY : BACKGROUND_POLLING_POLICY;
     if (this.#hz === 0 || this.#closing) return;

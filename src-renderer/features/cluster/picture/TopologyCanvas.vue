@@ -36,12 +36,7 @@ const canvas = useTemplateRef('canvas');
 const recorded = useRecordedTraffic();
 
 /** The least time between frames. */
-const FRAME_MS_MIN = { normal: 34, underLoad: 66 };
-const frameMs = computed(() =>
-  run.live && run.snapshot && isUnderHeavyLoad(run.snapshot.state)
-    ? FRAME_MS_MIN.underLoad
-    : FRAME_MS_MIN.normal,
-);
+const FRAME_MS_MIN = { normal: 34, idle: 50, underLoad: 66 };
 
 let live = new LiveAnimator();
 let clientNode: string | undefined;
@@ -64,12 +59,22 @@ function repaintAll(): void {
   requestDraw();
 }
 
+function getFrameMs(): number {
+  const state = run.live ? run.snapshot?.state : undefined;
+  if (state && isUnderHeavyLoad(state)) return FRAME_MS_MIN.underLoad;
+  const { flights = [], client } = shown?.frame ?? {};
+  const hasOnlyHeartbeats =
+    !client?.operation && flights.every(({ row }) => row.entries === 0 && !isElectionMessage(row));
+  return cursor.atEdge && state?.clients === 0 && hasOnlyHeartbeats ? FRAME_MS_MIN.idle : FRAME_MS_MIN.normal;
+}
+
 function onFrame(): void {
   isScheduled = false;
   if (!canvas.value) return;
   const nowMs = performance.now();
   // A frame that is a little late does not delay the following ones.
-  dueMs = Math.max(dueMs + frameMs.value, nowMs + frameMs.value / 2);
+  const frameMs = getFrameMs();
+  dueMs = Math.max(dueMs + frameMs, nowMs + frameMs / 2);
   draw(canvas.value, nowMs);
   if (cursor.atEdge && live.isBusy(nowMs) && !appearance.reducedMotion) requestDraw();
 }
