@@ -12,7 +12,11 @@ import { open, PAINTED_MS_MAX, quit } from '../installed/app.ts';
 import { inBareDebian, mountSystem } from '../installed/bare-debian.ts';
 import { checkNoLeftovers } from '../installed/leftovers.ts';
 import { reportCheck, Machine, USER } from '../installed/machine.ts';
-import { checkUpgradeWhileRunning, checkInstalledApp } from '../installed/user-journey.ts';
+import {
+  checkUpgradeWhileRunning,
+  checkInstalledApp,
+  checkInstalledCommands,
+} from '../installed/user-journey.ts';
 
 /** The Debian packages that any desktop system has for its application menu, file types and URL handlers. */
 const OF_A_DESKTOP = ['libglib2.0-bin', 'shared-mime-info', 'desktop-file-utils'];
@@ -40,8 +44,7 @@ async function tryOn(machine: Machine, file: string, starts: number): Promise<vo
   machine.install('/tmp/quorum-lab.deb');
   machine.addUser();
   try {
-    const result = machine.asUser('quorum-lab run leader-crash --json 2>>~/said');
-    reportCheck('a new user runs a scenario on real processes', (JSON.parse(result) as { ok: boolean }).ok);
+    checkInstalledCommands(machine);
     machine.install(...OF_A_DESKTOP);
     await machine.startDisplay();
     await checkInstalledApp(machine);

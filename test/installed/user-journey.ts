@@ -56,13 +56,28 @@ export async function checkInstalledApp(machine: Machine): Promise<void> {
   await quit(machine, withTrace);
 }
 
-/** Drags the logs of an etcd cluster from the user's home folder onto the window, and waits for their cause. */
-async function dropLogs(machine: Machine, { page }: OpenedApp): Promise<void> {
+/** Writes the logs of an etcd cluster whose leader had a slow disk, and returns their paths. */
+function writeLogs(machine: Machine): string[] {
   const [stored] = readRuns(path.join(KEPT_RUNS, 'etcd-3.4-json-slow-disk-leader'));
-  const files = Object.entries(stored?.logs ?? {}).map(([member, text]) => {
+  return Object.entries(stored?.logs ?? {}).map(([member, text]) => {
     writeFileSync(machine.path(`${HOME}/${member}.log`), text);
     return `${HOME}/${member}.log`;
   });
+}
+
+export function checkInstalledCommands(machine: Machine): void {
+  const result = machine.asUser('quorum-lab run leader-crash --json 2>>~/said');
+  reportCheck('a new user runs a scenario on real processes', (JSON.parse(result) as { ok: boolean }).ok);
+  const logs = writeLogs(machine).join(' ');
+  const diagnosis = machine.asUser(`cat ${logs} | quorum-lab diagnose - 2>>~/said || true`);
+  reportCheck('piped logs are diagnosed', /slow\s+disk/.test(diagnosis));
+  const answer = machine.asUser(`quorum-lab what-if ${logs} 2>>~/said`);
+  reportCheck(`what-if answers: ${answer.split('\n')[0]}`, /five members/i.test(answer));
+}
+
+/** Drags the logs of an etcd cluster from the user's home folder onto the window, and waits for their cause. */
+async function dropLogs(machine: Machine, { page }: OpenedApp): Promise<void> {
+  const files = writeLogs(machine);
   const devtools = await page.context().newCDPSession(page);
   const data = { items: [], files, dragOperationsMask: 1 };
   for (const type of ['dragEnter', 'dragOver', 'drop'] as const)
