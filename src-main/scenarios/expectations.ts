@@ -244,6 +244,7 @@ function checkBounds(
     ...(atLeast > 0 ? [`at least ${atLeast}`] : []),
     ...(atMost < Infinity ? [`at most ${atMost}`] : []),
   ];
+  const what = (atMost < Infinity ? atMost : atLeast) === 1 ? singular : plural;
   const text = `${bounds.join(' and ')} ${what}${during === undefined ? '' : ` during ${during}`}`;
   return { text, met: count >= atLeast && count <= atMost, measured: `${count}` };
 }
