@@ -9,7 +9,7 @@ import type { FileWithDisplayName } from './transfers.ts';
 
 /** The limit on the copies for one run. A folder, or a file beyond the limit, is remembered by its path. */
 const KEPT_BYTES_MAX = 256 * 2 ** 20;
-const FOLDER = 'logs';
+export const LOG_SOURCES_FOLDER = 'logs';
 const LIST_FILE = 'sources.json';
 const REMEDY = 'Open all the logs together instead.';
 
@@ -30,7 +30,7 @@ export async function keepLogSources(
   { files, group }: LogSources,
   dataFolder: string,
 ): Promise<void> {
-  const folder = path.join(runFolder, FOLDER);
+  const folder = path.join(runFolder, LOG_SOURCES_FOLDER);
   try {
     await mkdir(folder, { mode: 0o700 });
     const listed: FileWithDisplayName[] = [];
@@ -56,7 +56,7 @@ export async function keepLogSources(
 
 /** @throws With a message for the user if any of the run's logs is not available. */
 export function readLogSources(runFolder: string): LogSources {
-  const folder = path.join(runFolder, FOLDER);
+  const folder = path.join(runFolder, LOG_SOURCES_FOLDER);
   const listFile = path.join(folder, LIST_FILE);
   const { data } = listSchema.safeParse(
     existsSync(listFile) && parseStoredJson(readFileSync(listFile, 'utf8')),

@@ -124,7 +124,11 @@ export class SavedRuns {
     for (const runId of runs) {
       progress?.(summaries.length, runs.length);
       // A run may have been deleted in the meantime.
-      if (this.has(runId)) summaries.push(await this.summary(runId));
+      if (!this.has(runId)) continue;
+      const summary = await this.summary(runId);
+      // Under its trace's id, a renamed or copied folder would stand for another folder, or for none.
+      const error = `This folder holds the run ${summary.runId}. Give the folder that name, or move it out of the data folder.`;
+      summaries.push(summary.runId === runId ? summary : createUnreadableRunSummary(runId, error));
     }
     return summaries.sort((a, b) => b.startedAt.localeCompare(a.startedAt));
   }

@@ -9,7 +9,7 @@ import { getErrorMessage } from '../../runtime/error-message.ts';
 import { isInFolder, resolveRealPath } from '../../runtime/real-path.ts';
 import { isAbandonedScratchFolder } from '../../runtime/scratch.ts';
 import type { DataRoot } from '../files/data-root.ts';
-import { getTitleFilePath, hasSpools } from '../runs/run-folder.ts';
+import { findAddedFile, getTitleFilePath, hasSpools } from '../runs/run-folder.ts';
 import type { SavedRuns } from '../runs/saved-runs.ts';
 import { listFolder, measureDiskUsage, type DiskUsage } from './disk-usage.ts';
 
@@ -139,6 +139,8 @@ export class StorageService {
         : undefined;
     const recording = this.#saved.recordings.getState(runId);
     if (recording === 'in use') return 'it is being recorded';
+    const added = kind === 'run' ? findAddedFile(this.#saved.folderOf(runId)) : undefined;
+    if (added !== undefined) return `${added} does not belong to the run; move or delete it first`;
     // Recovery does not read the node disks. Without a marker, however, spools may belong to a live run.
     if (kind === 'disks' && recording === 'abandoned') return undefined;
     return hasSpools(this.#saved.folderOf(runId))

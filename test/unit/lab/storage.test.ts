@@ -1,6 +1,7 @@
 /** Tests what freeing space deletes, and what it must keep. */
 import { randomBytes, randomUUID } from 'node:crypto';
 import {
+  cpSync,
   existsSync,
   linkSync,
   mkdirSync,
@@ -15,7 +16,7 @@ import {
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { afterEach, beforeEach, expect, it } from 'vitest';
+import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import type { RunSummary } from '../../../src-main/api/contract.ts';
 import { createUnreadableRunSummary } from '../../../src-main/api/run-summary.ts';
 import { isDataFolderLarge } from '../../../src-main/api/storage.ts';
@@ -179,4 +180,23 @@ it.each([
 ])('a folder of %d bytes with %s free is large: %s', (bytes, freeBytes, isLarge) => {
   const parts = { runs: bytes, experiments: 0, trash: 0, other: 0 };
   expect(isDataFolderLarge({ bytes, parts, freeBytes })).toBe(isLarge);
+});
+
+it('keeps a run whose folder has a file of the user', async () => {
+  const fork = write(addRun('Annotated'), 'fork.qlab');
+  const browsed = addRun('Browsed');
+  for (const name of ['.DS_Store', 'logs/1.input', 'run.qlab-wal', 'verdict.json']) write(browsed, name);
+  expect((await storage.plan(runs, ALL)).kept).toEqual([
+    { title: 'Annotated', reason: expect.stringContaining(fork) },
+  ]);
+  expect(await free(ALL)).toEqual(['disks Annotated', 'run Browsed']);
+});
+
+it('lists a copy of a run under the name of its folder, and deletes only what was selected', async () => {
+  const runId = path.basename(addRun('Original'));
+  cpSync(saved.folderOf(runId), saved.folderOf('backup'), { recursive: true });
+  vi.spyOn(saved, 'summary').mockResolvedValue(runs[0]);
+  runs = await saved.list(new Set());
+  expect(await free({ runIds: ['backup'] })).toEqual(['disks Original', 'run backup']);
+  expect(readdirSync(root.runs)).toEqual([runId]);
 });
