@@ -10,6 +10,7 @@ import { toLeaderLoss } from './leader-loss.ts';
 import { loadLogEvidence, type DiagnosedRun, type LogEvidence } from './log-evidence.ts';
 import { addMissingQuorum } from './missing-quorum.ts';
 import { toCauses, type Observation, type Suspect, type Explanation } from './suspect.ts';
+import { WINDOW_NS } from './time-windows.ts';
 import { explainTrouble } from './trouble-causes.ts';
 import { createUnknown } from './unknown-cause.ts';
 import { explainClusterStop } from './cluster-stop.ts';
@@ -57,9 +58,10 @@ async function explain(
     if (start && began[0]?.kind === 'unknown') return recorded;
     return addMemberFailures(logs, incident, await addMissingQuorum(ask, logs, incident, began));
   }
-  if (start) return recorded;
-  const prolonged = recorded.suspects.filter(({ kind }) => kind !== 'unknown');
-  return { suspects: [explainWithoutFault(run), ...prolonged], lostMajority: null };
+  const sleep = explainBySleep(incident, run);
+  if (start && !sleep) return recorded;
+  const prolonged = recorded.suspects.filter(({ kind, role }) => role === 'prolonged' && kind !== 'unknown');
+  return { suspects: [sleep ?? explainWithoutFault(run), ...prolonged], lostMajority: null };
 }
 
 /** Returns the events behind an incident's claims. They are all that an unknown cause may have to show. */
@@ -116,6 +118,19 @@ async function explainByFaults(
   const hasFaults =
     !hasServerClocks(coverage) || (coverage.clients !== 'none' && coverage.alignment === undefined);
   return hasFaults ? explainRecordedOutage(ask, incident, run) : { suspects, lostMajority: null };
+}
+
+/** Other systems keep their own clocks, so a sleep can expire their timers. No estimate of a fault holds then. */
+function explainBySleep({ claims }: ClaimedIncident, { info }: DiagnosedRun): Suspect | undefined {
+  const [loss] = selectClaims(claims, 'leader-lost');
+  if (loss === undefined || info.system === undefined) return undefined;
+  if (!info.sleeps?.some(({ atNs }) => Math.abs(loss.atNs - atNs) <= WINDOW_NS.wakes)) return undefined;
+  return {
+    ...createUnknown(
+      'Whether it happens again while the machine stays awake. A sleep can expire the timers of the members.',
+    ),
+    title: ['Unknown: the machine slept at that time', ''],
+  };
 }
 
 function explainWithoutFault({ info }: DiagnosedRun): Suspect {

@@ -10,7 +10,7 @@ const folder = new ExchangeFolder();
 afterAll(() => folder.remove());
 
 /** Makes n1 the leader, runs the steps, and returns the incidents. */
-async function run(steps: object[], options: object = {}) {
+async function run(steps: object[], options: object = {}, info = {}) {
   const trace = await simulate(folder, {
     cluster: { nodes: 3, profile: 'raft-paper', awaitLeader: false, options },
     workload: { clients: 1, perSecond: 20 },
@@ -22,7 +22,7 @@ async function run(steps: object[], options: object = {}) {
       { after: '2s', end: 'run' },
     ],
   });
-  return loadIncidents(trace);
+  return loadIncidents(trace, info);
 }
 
 const STALL = { busy: '600ms', every: '800ms' };
@@ -122,4 +122,19 @@ it('blames slow disks if the syncs of a vote do not fit in the election timeout'
       ?.causes.map(({ kind }) => kind);
   expect(await listKinds(6)).toContain('slow-disk');
   expect(await listKinds(1)).toEqual(['restart']);
+});
+
+describe('a leader that was lost around a sleep of the machine', () => {
+  const delay = { delay: { on: ['n1>n2', 'n1>n3'], by: '1s' } };
+  const system = { id: 'consul', name: 'Consul', version: '1.7.3' };
+
+  it.each([
+    ['has an unknown cause in another system', delay, system, 1.2e9, 'unknown'],
+    ['keeps a certain cause', { kill: 'n1' }, system, 1.2e9, 'restart n1 logged'],
+    ['keeps its cause if the sleep was at another time', delay, system, 0.1e9, 'network n1 likely'],
+    ['keeps its cause on nodes whose clocks stop', delay, undefined, 1.2e9, 'network n1 likely'],
+  ])('%s', async (_, step, ranOn, atNs, cause) => {
+    const incidents = await run([step], {}, { system: ranOn, sleeps: [{ atNs, forNs: 60e9 }] });
+    expect(listCauses(incidents.find(({ lostLeader }) => lostLeader === 'n1'))).toEqual([cause]);
+  });
 });

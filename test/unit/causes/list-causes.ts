@@ -3,10 +3,13 @@ import { loadSummary } from '../../../src-main/explain/summary/load-summary.ts';
 import type { Incident } from '../../../src-main/formats/model/incidents.ts';
 import { openTrace } from '../../../src-main/trace/reader/open.ts';
 
-export async function loadIncidents(file: string): Promise<readonly Incident[]> {
+/** @param info Replaces fields of the trace's `info`. */
+export async function loadIncidents(file: string, info = {}): Promise<readonly Incident[]> {
   const trace = openTrace(file);
   try {
-    return (await loadSummary(async (name, params) => trace.query(name, params), null)).incidents;
+    const ask = async (name, params) =>
+      name === 'info' ? { ...trace.query(name, params), ...info } : trace.query(name, params);
+    return (await loadSummary(ask, null)).incidents;
   } finally {
     trace.close();
   }
