@@ -53,8 +53,8 @@ describe('an entry of the gallery', () => {
     expect(() => compose({ notes })).toThrow(message);
   });
 
-  it('is listed in the error for an unknown name', () => {
-    expect(() => loadBuiltInScenario('incidents/none')).toThrow('incidents/cloudflare-2020-fixed');
+  it('is suggested for a similar name', () => {
+    expect(() => loadBuiltInScenario('cloudflare-2020')).toThrow('Did you mean "incidents/cloudflare-2020"?');
   });
 
   it('can be the scenario of an experiment, even one that may not read files', () => {
