@@ -78,7 +78,7 @@ export { readDeclaredFormat } from '../text/file-formats.ts';
 export { TextDecodingError, replaceUnprintable, decodeTextFile } from '../text/text-decoding.ts';
 export type * from '../checks/model/verdict.ts';
 export { isDiskFinding } from '../checks/model/recorded-findings.ts';
-export { toRunVerdict, type RunVerdict } from '../checks/model/run-verdict.ts';
+export { describeUncheckedOperations, toRunVerdict, type RunVerdict } from '../checks/model/run-verdict.ts';
 export type { ExplainedOperation, ViolationExplanation } from '../checks/model/linearizability/explain.ts';
 export {
   LINEARIZABILITY_CHECK_ID,

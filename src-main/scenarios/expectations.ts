@@ -1,5 +1,5 @@
 /** Evaluates a scenario's whole-run expectations against the trace and the disks after the run has ended. */
-import type { RunVerdict } from '../checks/model/run-verdict.ts';
+import { describeUncheckedOperations, type RunVerdict } from '../checks/model/run-verdict.ts';
 import { isMember } from '../consensus/members.ts';
 import type { ProcessMemory } from '../cluster/memory-log.ts';
 import type { BallotOutcomeCounts } from '../trace/model/protocols/ballots.ts';
@@ -74,16 +74,17 @@ export function evaluateExpectation(
     return { text: `a violation of ${whose}`, met: found !== undefined, measured };
   }
   if (noFinding !== undefined) {
-    // An unknown verdict never counts as a pass.
+    // An unknown verdict fails, unless this kind of run cannot decide the rule.
     const [doubt] = verdict.doubts.map(
       ({ id, reason }) =>
         `${id} is unknown: ${reason ?? 'the trace does not record everything that the rule needs'}`,
     );
     const [first] = verdict.findings;
+    const unchecked = describeUncheckedOperations(verdict);
     return {
       text: 'no findings',
       met: verdict.ok,
-      measured: first ? describeFinding(first) : (doubt ?? 'none'),
+      measured: first ? describeFinding(first) : (doubt ?? (unchecked ? `none, but ${unchecked}` : 'none')),
     };
   }
   if (acknowledged !== undefined) return checkAcknowledged(acknowledged, outcome);

@@ -2,6 +2,7 @@
 import { hasImportedHistory, isProtocolTrace } from '../../trace/model/coverage/coverage.ts';
 import type { TraceEvent } from '../../trace/model/events.ts';
 import { listOtherGroups } from '../../trace/model/groups.ts';
+import { OUTSIDE_CHANGE_REASON } from '../../trace/model/outside-writes.ts';
 import { orderFindings } from './finding-order.ts';
 import { LINEARIZABILITY_CHECK_ID } from './rule-book.ts';
 import type {
@@ -61,6 +62,14 @@ function isExcused(
   if (system !== undefined) return isBeyondCoverage === true && gaps === 0;
   if (hasImportedHistory(coverage)) return id !== LINEARIZABILITY_CHECK_ID;
   return isBeyondCoverage === true && isProtocolTrace(coverage);
+}
+
+/** Says why a run that passes has client operations that were not checked, as after an outside write. */
+export function describeUncheckedOperations({ rules }: RunVerdict): string | undefined {
+  return (
+    rules.find(({ verdict, reason }) => verdict === 'unknown' && reason?.startsWith(OUTSIDE_CHANGE_REASON))
+      ?.reason ?? undefined
+  );
 }
 
 /** A rule's status as a checker reports it and as a `verdict` event stores it. */

@@ -1,5 +1,6 @@
 /** Prints the sentences below the headline: how many incidents a run had, when, and how it ended. */
 import {
+  describeUncheckedOperations,
   formatDuration,
   hasServerClocks,
   isLoggingSystemUnknown,
@@ -108,6 +109,7 @@ export function describeOutcome(result: RunResult, coverage: readonly string[]):
     main.every(({ kind, toNs }) => kind === 'leader-lost' && toNs !== null) &&
     formatKnownTime(time) === undefined;
   const isFromLogs = hasServerClocks(info.coverage);
+  const unchecked = verdict && describeUncheckedOperations(verdict);
   return [
     describeCount(result),
     also.length > 0 && `They include ${formatList(also)}.`,
@@ -118,7 +120,10 @@ export function describeOutcome(result: RunResult, coverage: readonly string[]):
     isUntimed && `The ${isFromLogs ? 'logs do' : 'run does'} not show how long the outage lasted.`,
     isFromLogs && incidents.length === 0 && 'Trouble that leaves no line in these logs cannot be ruled out.',
     ...coverage,
-    !isFromLogs && verdict?.ok === true && violated.length === 0 && 'The checks found no violation.',
+    !isFromLogs &&
+      verdict?.ok === true &&
+      violated.length === 0 &&
+      `The checks found no violation${unchecked ? `, but ${unchecked}` : ''}.`,
   ].filter((sentence) => sentence !== false);
 }
 

@@ -21,6 +21,9 @@ interface OutsideChange {
 /** Writes that never reach the log would pile up during an outage. A forgotten write counts as an outside one. */
 const AWAITED_MAX = 100_000;
 
+/** The beginning of the reason for a verdict that is unknown because of an outside client. */
+export const OUTSIDE_CHANGE_REASON = 'an outside client may have changed the key';
+
 type PayloadOf<K extends EventKind> = Extract<EventPayload, { readonly kind: K }>;
 type Handlers = { readonly [K in EventKind]?: (event: PayloadOf<K>, at: EventHeader) => void };
 type Invoke = PayloadOf<'invoke'>;
@@ -70,7 +73,7 @@ export class OutsideWriteTracker {
     const others = keys.size > 1 ? ` and ${pluralize(keys.size - 1, 'other key')}` : '';
     // Redaction recognises the key by its quotes.
     return replaceUnprintable(
-      `an outside client may have changed the key ${JSON.stringify(first)} (${this.findChange(first)?.evidence})${others}, so later operations on ${others ? 'these keys' : 'this key'} were not checked`,
+      `${OUTSIDE_CHANGE_REASON} ${JSON.stringify(first)} (${this.findChange(first)?.evidence})${others}, so later operations on ${others ? 'these keys' : 'this key'} were not checked`,
     );
   }
 

@@ -159,3 +159,11 @@ it('names an outside entry, and redacts its text', async () => {
   for (const format of ['ndjson', 'csv', 'perfetto', 'shiviz', 'jepsen'])
     expect(folder.exported(file, format, { redact: true })).not.toMatch(/secret|736563726574/);
 });
+
+it.each([
+  ['a', /found no violation, but an outside client may have changed the key "a"/],
+  ['c', /found no violation\./],
+])('a diagnosis says what was checked after an outside write to %s', async (key, sentence) => {
+  const file = await record((run) => [run.outside({ keys: [key] }), run.get('a', '1')]);
+  expect((await callCli('diagnose', file)).stdout.replaceAll('\n', ' ')).toMatch(sentence);
+});

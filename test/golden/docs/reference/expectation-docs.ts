@@ -80,7 +80,7 @@ export const EXPECTATION_DOCS: Readonly<Record<Exclude<keyof Expectation, 'under
   },
   noFinding: {
     examples: ['noFinding: true'],
-    says: 'no rule is violated, the client history is linearizable, and no verdict is unknown',
+    says: 'no rule is violated, the client history is linearizable, and no verdict is unknown. On a real system, this leaves out the rules that it cannot show and the keys that an outside client changed',
   },
   finding: {
     examples: ['finding: lease-and-read-index', 'finding: any'],
