@@ -17,11 +17,33 @@ regained AS MATERIALIZED ( -- the same leader regained its quorum: whether it ha
   ) AS committed_ns
   FROM since s WHERE s.elections = 0 AND s.back_pos IS NOT NULL
 ),
+idle AS MATERIALIZED ( -- the run ended, and that leader had heard from a quorum again and had no entry to commit
+  SELECT pos FROM (
+    SELECT r.*,
+      (SELECT value FROM known WHERE what = 'configuration' AND subject = r.leader ORDER BY pos DESC LIMIT 1) AS configuration,
+      (SELECT value FROM known WHERE what = 'term' AND subject = r.leader ORDER BY pos DESC LIMIT 1) AS term
+    FROM regained r WHERE committed_ns IS NULL AND next_ns IS NULL AND EXISTS (SELECT 1 FROM event WHERE kind = 'run-stopped')
+  ) r WHERE (SELECT coalesce(max(p.last), 0) FROM proposal p WHERE p.source = r.leader AND p.at_ns >= r.elected_ns) <= (
+    SELECT coalesce(max(e.body ->> '$.to'), 0) FROM event e INDEXED BY event_by_kind
+    WHERE e.kind = 'commit' AND e.at_ns >= r.elected_ns AND e.source = r.leader
+  ) AND NOT EXISTS (
+    SELECT 1 FROM (SELECT coalesce(configuration ->> '$.voters', (SELECT nodes FROM run)) AS half UNION ALL SELECT configuration ->> '$.outgoing')
+    WHERE json_array_length(half) > 0 AND coalesce(nullif((SELECT options ->> '$.quorums.accept' FROM run), 0), json_array_length(half) / 2 + 1) > (
+      SELECT count(*) FROM json_each(half) AS v WHERE EXISTS (
+        SELECT 1 FROM event e INDEXED BY event_by_kind
+        WHERE e.kind = 'deliver' AND e.at_ns > r.back_ns AND e.source = r.leader AND v.value IN (r.leader, e.body ->> '$.from')
+          AND e.body ->> '$.term' = r.term AND e.body ->> '$.type' IN ('AppendEntriesReply', 'Accepted', 'HeartbeatReply')
+      )
+    )
+  )
+),
 period AS (
   SELECT from_ns, iif(had_to_commit, coalesce(committed_ns, iif(next_ns IS NULL, NULL, back_ns)), back_ns) AS to_ns, leader,
     CASE WHEN had_to_commit AND committed_ns IS NOT NULL THEN 'commit' WHEN had_to_commit AND next_ns IS NULL THEN NULL ELSE 'quorum' END AS ended_by,
     NULL AS election
-  FROM regained
+  FROM regained WHERE pos NOT IN idle
+  UNION ALL
+  SELECT from_ns, back_ns, leader, 'quorum', NULL FROM regained WHERE pos IN idle
   UNION ALL
   SELECT from_ns, NULL, iif(elections = 0, leader, NULL), NULL, NULL FROM since WHERE back_pos IS NULL
   UNION ALL

@@ -23,7 +23,6 @@ import type { ElectionRow, LeaderlessPeriodRow, OutageRow } from '../queries/row
 export const ELECTION_EVENT_KINDS: ReadonlySet<EventKind> = new Set<EventKind>([
   ...LEADERLESS_TIME_EVENT_KINDS,
   'tally',
-  'run-stopped',
 ]);
 
 /** Returns the kinds of events that the election detector needs for a trace. */

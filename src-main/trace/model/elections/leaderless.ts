@@ -35,6 +35,7 @@ export const LEADERLESS_TIME_EVENT_KINDS: readonly EventKind[] = [
   'forgotten',
   'sleep',
   'wake',
+  'run-stopped',
 ];
 
 /** The kinds of events after which delayed replies can reach the leader. */
@@ -169,6 +170,9 @@ export class LeaderlessTimeTracker {
         // A transfer of leadership is the cause of the loss that follows, even after a stall.
         if (event.stage === 'timeout-now') this.#entries.restartWait(event.source, event.atNs);
         return;
+      case 'run-stopped':
+        this.#finish();
+        return;
       default:
         this.#change(event);
     }
@@ -248,6 +252,16 @@ export class LeaderlessTimeTracker {
   #regain(leader: NodeId, atNs: Nanoseconds): void {
     if (this.#entries.hasPending(leader) || this.isAwaited) this.#regainedNs = atNs;
     else this.#interrupted(atNs, 'quorum');
+  }
+
+  /**
+   * Ends the last period if its leader has heard from a quorum again and has nothing to commit. The writes that kept
+   * the period open never reached its log, for example because a follower forwarded them to an earlier leader.
+   */
+  #finish(): void {
+    const regainedNs = this.#regainedNs;
+    if (regainedNs === null || this.hasPendingEntry) return;
+    if ((this.contactNs ?? 0) > regainedNs) this.#interrupted(regainedNs, 'quorum');
   }
 
   #commit(leader: NodeId, to: LogIndex, atNs: Nanoseconds): void {

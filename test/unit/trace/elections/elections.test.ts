@@ -327,6 +327,39 @@ describe('a leaderless period in a run whose old events are discarded', () => {
   });
 });
 
+describe('a leader that regains its quorum while a write waits, and commits nothing more', () => {
+  const reply = (ms: number): Happening => [
+    ms,
+    'n1',
+    { kind: 'deliver', message: 'n2/1/1', from: 'n2', type: 'AppendEntriesReply', term: 1 },
+  ];
+  const entry: Happening = [
+    400,
+    'n1',
+    { kind: 'append', first: 2, last: 2, term: 1, hash: 1, entries: [{ data: 'x' }] },
+  ];
+
+  it.each<[string, Happening[], number | null]>([
+    ['has recovered if a quorum replies', [reply(300)], 260e6],
+    ['has not recovered without a reply', [], null],
+    ['has not recovered with an uncommitted entry', [reply(300), entry], null],
+  ])('%s', (_, happenings, toNs) => {
+    const detector = fed(
+      new ElectionDetector(),
+      runs(1, 'n1', 'n2', 'n3'),
+      ...['n1', 'n2', 'n3'].map((node) => starts(2, node)),
+      ...first,
+      reply(125),
+      [130, 'load', { kind: 'invoke', operation: 'c1/1', client: 'c1', call: 'put', key: 'k' }],
+      [200, 'lab', { kind: 'process-paused', node: 'n1' }],
+      [260, 'lab', { kind: 'process-resumed', node: 'n1' }],
+      ...happenings,
+      [3_000, 'lab', { kind: 'run-stopped', reason: '' }],
+    );
+    expect(detector.leaderless()).toMatchObject([{ fromNs: 200e6, toNs }]);
+  });
+});
+
 describe('a leader with an entry that it never commits', () => {
   const up = [runs(1, 'n1', 'n2', 'n3'), starts(2, 'n1'), starts(3, 'n2'), starts(4, 'n3'), ...first];
   const creates = (ms: number, last: number): Happening => [
