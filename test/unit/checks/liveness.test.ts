@@ -10,7 +10,7 @@ function stable(leaderMustStay = true): History {
   const run = new History('n1', 'n2', 'n3').elect('n1', 1, 'n2').write('n1', ['n2'], 'no-op');
   run.create('n1', 'c1/1 put x a').sync('n1').copy('n1', 'n2').sync('n2').commit('n1', 2);
   run.phase = { fromNs: run.nowNs + MS, healthy: ['n1', 'n2'], boundNs: 100 * MS, leaderMustStay };
-  return run;
+  return run.invoke('c1/2', 'put');
 }
 
 describe('Liveness', () => {
@@ -81,7 +81,10 @@ describe('Liveness', () => {
     const run = new History('n1', 'n2', 'n3').elect('n1', 1, 'n2');
     const command = { kind: 'stable-phase', healthy: ['n1', 'n2'], boundMs: 100 };
     run.record('lab', { kind: 'operator', command, origin: 'scenario' });
-    run.wait(200).record('lab', { kind: 'run-stopped', reason: 'the scenario was over' });
+    run
+      .invoke('c1/1', 'put')
+      .wait(200)
+      .record('lab', { kind: 'run-stopped', reason: 'the scenario was over' });
     const checks = createInvariantChecker({ facts: { clientSessions: true } });
     for (const event of run.events) if (checks.wants(event)) checks.feed(event);
     checks.finish();
@@ -95,7 +98,10 @@ describe('Liveness', () => {
     run.write('n1', ['n2'], 'c1/1 put x a').wait(200);
     expect(run.judge().verdict('liveness')).toBe('holds');
     run.record('lab', { kind: 'operator', command, origin: 'scenario' });
-    expect(run.wait(200).judge().of('liveness')).toMatchObject({ verdict: 'violated', violations: 1 });
+    expect(run.invoke('c1/2', 'put').wait(200).judge().of('liveness')).toMatchObject({
+      verdict: 'violated',
+      violations: 1,
+    });
   });
 
   it('ignores a phase in which the run was forked, and checks a phase declared afterwards', () => {
@@ -105,7 +111,20 @@ describe('Liveness', () => {
     run.wait(20).record('lab', { kind: 'operator', command: { kind: 'fork' }, origin: 'fork' });
     expect(run.wait(200).elect('n2', 2, 'n1').judge().rules).not.toContain('liveness');
     run.record('lab', { kind: 'operator', command, origin: 'scenario' });
-    expect(run.wait(200).judge().verdict('liveness')).toBe('violated');
+    expect(run.invoke('c1/1', 'put').wait(200).judge().verdict('liveness')).toBe('violated');
+  });
+
+  it.each([
+    ['unknown', 'no write is in flight', ['n1', 'n2'], true],
+    ['violated', 'an earlier write still waits', ['n1', 'n2'], false],
+    ['violated', 'the healthy nodes elect no leader', ['n2', 'n3'], true],
+  ])('is %s if the clients only read and %s', (verdict, _, healthy, isAnswered) => {
+    const run = new History('n1', 'n2', 'n3').elect('n1', 1, 'n2').invoke('c1/1', 'put');
+    if (isAnswered) run.write('n1', ['n2'], 'c1/1 put x a').complete('c1/1', 1);
+    const command = { kind: 'stable-phase', healthy, boundMs: 100 };
+    run.record('lab', { kind: 'operator', command, origin: 'scenario' });
+    run.invoke('c2/1', 'get').wait(200).invoke('c3/1', 'put');
+    expect(run.judge().verdict('liveness')).toBe(verdict);
   });
 
   it('is unknown if the run ends before the time limit', () => {

@@ -1,5 +1,5 @@
-import type { LogIndex, NodeId } from '../../../consensus/replica.ts';
-import type { Nanoseconds } from '../../../trace/model/events.ts';
+import type { LogIndex, NodeId, OperationId } from '../../../consensus/replica.ts';
+import type { EventHeader, Nanoseconds } from '../../../trace/model/events.ts';
 import {
   parseRecordedCommand,
   type ParsedCommand,
@@ -32,7 +32,8 @@ type RecordedStablePhase = Extract<ParsedCommand, { readonly kind: 'stable-phase
 /**
  * Checks liveness during a stable phase (a period with a healthy majority): a healthy node must commit within
  * the time limit, and no healthy node may become leader after that limit. A commit counts only if it exceeds
- * every commit index from before the phase, because catching up is not progress.
+ * every commit index from before the phase, because catching up is not progress. A leader that no client
+ * asks for a write has nothing to commit, so the verdict is then unknown.
  */
 export class LivenessRule implements InvariantRule {
   readonly id = 'liveness';
@@ -45,6 +46,12 @@ export class LivenessRule implements InvariantRule {
   #committedSince: LogIndex = 0;
   #firstCommit: EventRef | undefined;
   #lastLeader: EventRef | undefined;
+  readonly #writesInFlight = new Set<OperationId>();
+  readonly #leaders = new Set<NodeId>();
+  /** True if a write was in flight at any time between the start of the phase and its time limit. */
+  #hadWrite = false;
+  /** True if a healthy node was the leader at the time limit. */
+  #hadLeader = false;
 
   constructor(watch: RuleContext) {
     this.#watch = watch;
@@ -65,6 +72,8 @@ export class LivenessRule implements InvariantRule {
     this.#healthy = new Set(phase.healthy);
     this.#committedBefore = Math.max(this.#committedBefore, this.#committedSince);
     this.#firstCommit = undefined;
+    this.#hadWrite = this.#writesInFlight.size > 0;
+    this.#hadLeader = this.#hasHealthyLeader();
   }
 
   readonly on: RuleHandlers = {
@@ -77,6 +86,15 @@ export class LivenessRule implements InvariantRule {
     // This handler does nothing. It is registered so that the checker receives the event and learns how long
     // the run lasted.
     'run-stopped': () => undefined,
+    invoke: ({ call, operation }, { atNs }) => {
+      if (call === 'get') return;
+      this.#writesInFlight.add(operation);
+      this.#hadWrite ||= this.#isBeforeLimit(atNs);
+    },
+    complete: ({ operation }) => {
+      this.#writesInFlight.delete(operation);
+    },
+    'node-started': (_event, at) => this.#setLeader(at, false),
     commit: (event, at) => {
       const phase = this.#phase;
       if (phase === undefined || at.atNs < phase.fromNs) {
@@ -88,6 +106,7 @@ export class LivenessRule implements InvariantRule {
       if (this.#healthy.has(at.source)) this.#firstCommit = toEventRef(at);
     },
     role: (event, at) => {
+      this.#setLeader(at, event.to === 'leader');
       if (event.to !== 'leader' || !this.#healthy.has(at.source)) return;
       const phase = this.#phase;
       if (phase === undefined) return;
@@ -113,14 +132,37 @@ export class LivenessRule implements InvariantRule {
     else if (this.checked === 0) this.#watch.markUnknown(this.id, 'no stable phase was declared');
   }
 
+  #isBeforeLimit(atNs: Nanoseconds): boolean {
+    return this.#phase !== undefined && atNs < this.#phase.fromNs + this.#phase.boundNs;
+  }
+
+  #hasHealthyLeader(): boolean {
+    return [...this.#leaders].some((node) => this.#healthy.has(node));
+  }
+
+  #setLeader({ source, atNs }: EventHeader, isLeader: boolean): void {
+    if (isLeader) this.#leaders.add(source);
+    else this.#leaders.delete(source);
+    if (this.#isBeforeLimit(atNs)) this.#hadLeader = this.#hasHealthyLeader();
+  }
+
   #judgeCommit({ fromNs, boundNs, healthy }: HealthyMajorityPeriod, endNs: Nanoseconds): void {
     const first = this.#firstCommit;
     if (first === undefined && endNs < fromNs + boundNs) {
       this.#watch.markUnknown(this.id, 'the stable phase ended before its time limit');
       return;
     }
+    const isInTime = first !== undefined && first.atNs <= fromNs + boundNs;
+    const lackedLeader = !this.#hadLeader && this.#watch.facts.protocol !== 'basic-paxos';
+    if (!isInTime && !this.#hadWrite && !lackedLeader) {
+      this.#watch.markUnknown(
+        this.id,
+        'no client asked for a write within the time limit of the stable phase',
+      );
+      return;
+    }
     this.checked++;
-    if (first !== undefined && first.atNs <= fromNs + boundNs) return;
+    if (isInTime) return;
     const committed =
       first === undefined
         ? 'nothing'

@@ -39,7 +39,7 @@ export const RULE_EVIDENCE_DESCRIPTIONS: Readonly<Record<RuleId, string>> = {
   'stale-reads':
     'Reads that allow stale results. Each must return the value that the committed entries produce, up to the applied index that the node reported. Staleness is measured, but is not a violation.',
   liveness:
-    'Checked only if a `stable` step declares a stable phase. Within the time limit, one of the healthy nodes must commit a new entry. If PreVote and CheckQuorum guarantee a stable leader, none of those nodes may become leader after that. A fork ends the phase without a verdict.',
+    'Checked only if a `stable` step declares a stable phase. Within the time limit, one of the healthy nodes must commit a new entry. If PreVote and CheckQuorum guarantee a stable leader, none of those nodes may become leader after that. If they have a leader but no write to commit, the verdict is unknown. A fork ends the phase without a verdict.',
   'elected-by-majority':
     'The granted votes that were delivered to a node before its first AppendEntries of a term. Each voter counts once, and the node’s own vote counts.',
   'committed-by-majority':
