@@ -2,6 +2,7 @@
 import { hasServerClocks, isInferredFault, selectClaims } from '../../api/index.ts';
 import type { ClaimedIncident, EventKind, FaultRow, TraceQueryFunction } from '../../api/index.ts';
 import { getTotalDurationNs, type TimeInterval } from '../../trace/model/time-intervals.ts';
+import { formatList } from '../wording/format.ts';
 import {
   blameUnstartedVoters,
   explainByCommand,
@@ -30,7 +31,7 @@ import { QuorumModel } from './quorum-model.ts';
 import { getSystemFamily } from './system-family.ts';
 import { readRunTimers, loadOptionsAt, type RunTimers } from './run-timers.ts';
 import { findSmallestSet, type Obstacle } from './smallest-set.ts';
-import type { Explanation, Suspect } from './suspect.ts';
+import type { Explanation, Observation, Suspect } from './suspect.ts';
 import { WINDOW_NS } from './time-windows.ts';
 import { createUnknown } from './unknown-cause.ts';
 
@@ -63,11 +64,15 @@ export async function explainRecordedOutage(
   const obstacles = [onset ?? [], findLaterOnsets(phases), prolongations].flat();
   const blamed = findSmallestSet(obstacles).sort((a, b) => a.fromNs - b.fromNs);
   const began = onset ? findSmallestSet([onset], blamed) : [];
+  const unblamed = onset?.active.filter((impairment) => !blamed.includes(impairment)) ?? [];
   const blame = (impairment: Impairment): Suspect[] => {
     const fault = faults.get(impairment);
     if (fault === undefined) return [];
-    if (began.includes(impairment))
-      return [blameFault(fault, onset?.isCertain && onset.isBlockedBy(began) ? 'logged' : 'likely')];
+    if (began.includes(impairment)) {
+      const suspect = blameFault(fault, onset?.isCertain && onset.isBlockedBy(began) ? 'logged' : 'likely');
+      const equal = observeEqualDelays(impairment, unblamed, faults);
+      return [{ ...suspect, observations: [...suspect.observations, ...equal] }];
+    }
     const others = blamed.filter((other) => other !== impairment);
     return [
       blameProlonging(
@@ -92,6 +97,29 @@ export async function explainRecordedOutage(
     lostMajority:
       needed.length + suspects.length === 0 ? findLostMajority(blamed, first.impairments, first.model) : null,
   };
+}
+
+/** The smallest set leaves out members that were as slow as the blamed one, which must not seem to be the only one. */
+function observeEqualDelays(
+  { part, usualNs, fault: { type, targets } }: Impairment,
+  unblamed: readonly Impairment[],
+  faults: ReadonlyMap<Impairment, RecordedFault>,
+): Observation[] {
+  if (part === 'link' || usualNs === Infinity) return [];
+  const equal = unblamed
+    .filter((other) => other.fault.type === type && other.usualNs === usualNs)
+    .flatMap((other) => faults.get(other) ?? [])
+    .filter((other) => other.targets[0] !== targets[0]);
+  if (equal.length === 0) return [];
+  const nodes = [...new Set(equal.flatMap((other) => other.targets))];
+  return [
+    {
+      nodes,
+      atNs: Math.max(...equal.map(({ fromNs }) => fromNs)),
+      text: `The same fault was also active on ${formatList(nodes)}.`,
+      events: equal.map(({ started }) => started),
+    },
+  ];
 }
 
 const UNEXPLAINED_LENGTH: Suspect = {

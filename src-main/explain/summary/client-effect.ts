@@ -1,9 +1,10 @@
 /** Describes the effect of an incident on the clients. */
 import { formatDuration, getVocabulary, hasClientTimes } from '../../api/index.ts';
 import type { Incident, ClientImpact, TraceInfo, TraceQueryFunction } from '../../api/index.ts';
-import type { TimeInterval } from '../../trace/model/time-intervals.ts';
+import { getTotalDurationNs, type TimeInterval } from '../../trace/model/time-intervals.ts';
 import { WINDOW_NS } from '../causes/time-windows.ts';
 import { formatCount, formatList, pluralize } from '../wording/format.ts';
+import type { RunRows } from './find-incidents.ts';
 
 const OPERATIONS_MAX = 1_000;
 const ETCD_TIMEOUT = /^etcdserver: request timed out/;
@@ -29,6 +30,19 @@ export async function explainLongWait(
   const whose = endedWith(ETCD_TIMEOUT) ? 'etcd’s request' : endedWith(CLIENT_TIMEOUT) ? 'their own' : null;
   if (whose === null) return '';
   return `For the last ${formatDuration(extraNs)} there was a leader, but the clients’ earlier requests got no answer until ${whose} timeout expired. `;
+}
+
+/** For an incident that is no outage, says how much of the clients' longest wait was during an outage. */
+export function explainWaitByOutage({ unanswered }: ClientImpact, { periods, stalls }: RunRows): string {
+  if (unanswered === null) return '';
+  const overlaps = [...periods, ...stalls]
+    .map(({ fromNs, toNs }) => ({
+      fromNs: Math.max(fromNs, unanswered.fromNs),
+      toNs: Math.min(toNs ?? Infinity, unanswered.toNs),
+    }))
+    .filter(({ fromNs, toNs }) => fromNs < toNs);
+  if (overlaps.length === 0) return '';
+  return `An outage, which is a separate incident, accounts for ${formatDuration(getTotalDurationNs(overlaps))} of that wait. `;
 }
 
 /** Returns the longest wait around an outage that has ended, and then the longest wait of the run. */

@@ -15,7 +15,13 @@ import { formatRunTime, getDefaultTimeScale } from '../drawing/ruler.ts';
 import { dropTimeUnit, getBoundRounding } from '../wording/time.ts';
 import { summarizeCauses } from './cause-sentences.ts';
 import { claimIncident } from './claims.ts';
-import { describeClientImpact, describeUnknownImpact, explainLongWait, getWaitNs } from './client-effect.ts';
+import {
+  describeClientImpact,
+  describeUnknownImpact,
+  explainLongWait,
+  explainWaitByOutage,
+  getWaitNs,
+} from './client-effect.ts';
 import {
   describeClaims,
   endsWithRelapse,
@@ -62,7 +68,7 @@ export async function describeIncident(
       const { id, type, targets, fromNs, toNs: endNs } = fault;
       return { id, type, targets, fromNs, toNs: endNs, inferred: isInferredFault(fault) };
     }),
-    ...(await loadClientEffect(ask, incident, info)),
+    ...(await loadClientEffect(ask, incident, run)),
     evidence: [],
   };
 }
@@ -118,8 +124,9 @@ function findLossBound({ claims, atNs }: ClaimedIncident): 'before' | undefined 
 async function loadClientEffect(
   ask: TraceQueryFunction,
   incident: ClaimedIncident,
-  info: TraceInfo,
+  run: RunRows,
 ): Promise<Pick<Incident, 'effect' | 'clients'>> {
+  const { info } = run;
   const { coverage, durationNs, forgotten } = info;
   const { atNs, toNs } = incident;
   const range = { fromNs: atNs, toNs: Math.max(toNs ?? durationNs, atNs + 1) };
@@ -131,7 +138,11 @@ async function loadClientEffect(
   const timeouts =
     isAboutLeader(incident) && toNs !== null ? await explainLongWait(ask, impact, toNs, info) : '';
   return {
-    effect: describeClientImpact(impact, timeouts, info),
+    effect: describeClientImpact(
+      impact,
+      isOutage(incident) ? timeouts : explainWaitByOutage(impact, run),
+      info,
+    ),
     clients: {
       acknowledged: impact.ok,
       failed: impact.fail,

@@ -84,6 +84,25 @@ describe('the causes of a recorded run', () => {
     expect(incidents.map(listCauses)).toEqual([['slow-disk n3 logged'], ['restart n1 logged']]);
   });
 
+  it('attributes the wait during a harmless fault to an overlapping outage', async () => {
+    const [disk, pause] = await run([IRRELEVANT[0]!, { after: '1s', pause: 'n1' }]);
+    expect(disk?.effect).toMatch(/An outage, which is a separate incident, accounts for \d+ ms of that wait/);
+    expect(pause?.effect).not.toContain('separate incident');
+  });
+
+  it.each([
+    ['3s', ['The same fault was also active on n2 and n3.']],
+    ['20ms', []],
+  ])('names the disks that are as slow as the leader’s 3s, if the others take %s', async (write, texts) => {
+    const incidents = await run(
+      ['n1', 'n2', 'n3'].map((node) => ({ slowDisk: { node, write: node === 'n1' ? '3s' : write } })),
+      { heartbeatsBypassDisk: true, overlapPersistence: false },
+    );
+    const stall = incidents.find(({ outage }) => outage !== null);
+    expect(listCauses(stall)).toEqual(['slow-disk n1 likely']);
+    expect(stall?.causes[0]?.evidence.slice(1).map(({ text }) => text)).toEqual(texts);
+  });
+
   it('says unknown for an election that no fault explains, whatever else is active', async () => {
     const timers = { options: { electionTimeoutMs: { min: 150, max: 152 }, heartbeatMs: 149.9 } };
     const incidents = await run([
