@@ -179,9 +179,13 @@ describe('quorum-lab serve prints a one-line error and exits with code 2', () =>
     [
       'if the port is in use',
       () => ['--port', String(port)],
-      /^Port \d+ on 127\.0\.0\.1 is in use\. Choose another with --port/,
+      /^error: Port \d+ on 127\.0\.0\.1 is in use\. Choose another with --port/,
     ],
-    ['if the port is invalid', () => ['--port', '99999'], /^--port must be an integer from 0 to 65535/],
+    [
+      'if the port is invalid',
+      () => ['--port', '99999'],
+      /^error: --port must be an integer from 0 to 65535/,
+    ],
     ['if the file is not a trace', () => [cli], /cli\.js is not a trace/],
     ['if the file does not exist', () => ['missing.qlab'], /missing\.qlab does not exist/],
     ['if the link is invalid', () => ['quorum-lab://run/nonsense'], /is not a valid Quorum Lab link/],
