@@ -10,9 +10,11 @@ import { findRunningLeader } from '../../trace/model/state/state.ts';
 const SERVING_MS = 100;
 /** The interval between UI updates while the cluster is idle and only the clock advances. */
 const IDLE_MS = 250;
+/** The interval for an idle cluster with a leader and no faults, in which nothing is about to happen. */
+const RESTING_MS = 500;
 
 /** How long after a notable event, such as a command, more changes are expected. */
-const EVENTFUL_MS = 3_000;
+const EVENTFUL_MS = 1_000;
 export const SNAPSHOTS_PER_SECOND_MAX = 30;
 
 /**
@@ -33,9 +35,11 @@ export class SnapshotRate {
   get perSecond(): number {
     if (!this.#latest || isFrozen(this.#latest)) return SNAPSHOTS_PER_SECOND_MAX;
     const { state } = this.#latest;
-    if (isUnderHeavyLoad(state) && findRunningLeader(state.nodes)) return 1000 / IDLE_MS;
+    const hasLeader = Boolean(findRunningLeader(state.nodes));
+    if (isUnderHeavyLoad(state) && hasLeader) return 1000 / IDLE_MS;
     if (performance.now() < this.#eventfulUntilMs) return SNAPSHOTS_PER_SECOND_MAX;
-    return 1000 / (state.clients > 0 ? SERVING_MS : IDLE_MS);
+    const isResting = hasLeader && state.clients === 0 && state.faults.length === 0;
+    return 1000 / (isResting ? RESTING_MS : SERVING_MS);
   }
 }
 

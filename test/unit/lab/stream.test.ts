@@ -58,6 +58,7 @@ function snapshot({ event = 'lab/1/1', invoked = [0, 0], faults = [], ...load }:
     checks: null,
     state: {
       nodes: [{ status: 'running', role: 'leader', term: 1 }],
+      clients: 0,
       ...load,
       faults: faults.map((type) => ({ type })),
     },
@@ -89,7 +90,9 @@ describe('the rate at which the recorder sends snapshots', () => {
   }
 
   it.each([
-    [{}, 4],
+    [{}, 2],
+    [{ nodes: [] }, 10],
+    [{ faults: ['partition'] }, 10],
     [{ clients: 1, perSecond: 50 }, 10],
     [{ clients: 8 }, 4],
     [{ faults: ['clock-freeze'] }, 30],

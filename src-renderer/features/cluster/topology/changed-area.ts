@@ -46,11 +46,21 @@ export function findChangedArea(before: TopologyPicture | undefined, after: Topo
 
 function differsOnlyInDots(before: TopologyPicture, after: TopologyPicture): boolean {
   return (
-    before.scene === after.scene &&
     before.tokens === after.tokens &&
-    before.focus === after.focus &&
+    ((before.scene === after.scene && before.focus === after.focus) ||
+      getSceneKey(before) === getSceneKey(after)) &&
     getClientKey(before.frame) === getClientKey(after.frame) &&
     [before, after].every(({ frame }) => !frame.isLabelled && frame.flights.every(({ count }) => count === 1))
+  );
+}
+
+/** Identifies the appearance of the links. Most snapshots change only counters and timers, which the canvas omits. */
+function getSceneKey({ scene, focus }: TopologyPicture): string {
+  const nodes = scene.nodes.map(({ id, status, role }) => [id, status, role]);
+  const showsRates = focus.chosen.length + focus.hovered.length + scene.outsiders.size > 0;
+  return JSON.stringify(
+    { ...scene, nodes, ...focus, rates: showsRates && focus.rates },
+    (_key, value: unknown) => (value instanceof Map || value instanceof Set ? [...value] : value),
   );
 }
 

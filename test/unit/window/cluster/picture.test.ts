@@ -350,7 +350,14 @@ describe('the repainted area', () => {
     const traffic = getAnimatedTraffic(plan, 500 * MS);
     const picture = pictureOf(traffic);
     expect(findChangedArea(pictureOf(traffic, true), picture)).toEqual(WHOLE);
-    for (const [name, value] of Object.entries(still))
-      expect(findChangedArea(picture, { ...picture, [name]: { ...value } })).toEqual(WHOLE);
+    const findAfter = (change) => findChangedArea(picture, { ...picture, ...change });
+    for (const change of [
+      { tokens: { ...TOKENS } },
+      { focus: { ...still.focus, hovered: ['n1>n2'] } },
+      { scene: sceneOf(nodes.with(0, node('n1'))) },
+      { scene: sceneOf(nodes, [fault('loss', ['n1>n2', 'n2>n1'], { share: 0.5 })]) },
+    ])
+      expect(findAfter(change)).toEqual(WHOLE);
+    expect(findAfter({ scene: sceneOf(nodes.with(1, node('n2', { applied: 99 }))) })).not.toEqual(WHOLE);
   });
 });
