@@ -154,7 +154,7 @@ function withoutLabViews(): Plugin {
     name: 'without-lab-views',
     enforce: 'pre',
     resolveId: (id) =>
-      /\/(?:Home|Exercises|Stages|Experiments|Compare|Query)View\.vue$/.test(id) ? EMPTY : undefined,
+      /\/(?:Home|Exercises|Stages|Experiments|Editor|Compare|Query)View\.vue$/.test(id) ? EMPTY : undefined,
     load: (id) => (id === EMPTY ? 'export default {};' : undefined),
   };
 }

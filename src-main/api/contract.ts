@@ -33,6 +33,7 @@ import type { SqlPreset, SqlResult } from '../trace/model/queries/sql.ts';
 import type { CommandResult } from '../trace/model/commands/commands.ts';
 import type { CourseSummary, ExerciseAttempt } from './exercise-types.ts';
 import type { Abilities } from '../trace/model/coverage/abilities.ts';
+import type { DocumentContent, SavedDocument } from './document-types.ts';
 
 export type { MethodName, MethodParams, StreamName, StreamParams } from './schemas.ts';
 export type NewRunRequest = MethodParams<'startRun'>;
@@ -164,6 +165,8 @@ export interface ScenarioSummary {
   profile: string;
   /** For an incident, the scenario with its fix, which is not listed by itself. */
   fix?: { name: string; title: string };
+  /** Set for a file in the user's data folder. */
+  isOwn?: true;
 }
 
 export interface ForkResponse {
@@ -258,14 +261,15 @@ interface ApiMethods {
   listSystems: { systems: SystemSummary[]; program?: ProgramSummary };
   /** Shows the host's file dialog for choosing the user's own program. Returns null if the user cancelled. */
   chooseProgram: ProgramSummary | null;
-  listScenarios: { scenarios: ScenarioSummary[] };
+  /** Lists the user's scenarios and the bundled ones. `invalid` has the user's files that cannot run. */
+  listScenarios: { scenarios: ScenarioSummary[]; invalid?: { name: string; problem: string }[] };
   /** Returns, by scenario name, why each bundled scenario that cannot run on a system cannot. */
   listUnsupportedScenarios: { reasons: Record<string, string> };
   startRun: StartedRun;
-  /** Starts a bundled scenario as a live run. One with many Raft groups is simulated to its end instead. */
+  /** Starts a listed scenario as a live run. One that needs the simulation is simulated to its end instead. */
   startScenario: StartedRun;
   /**
-   * Starts a user's own scenario. `file` is its name without a folder. If it is invalid, the error gives the
+   * Starts a scenario file, and adds it to the user's scenarios. `file` is its name without a folder. If it is invalid, the error gives the
    * line and column.
    */
   startOwnScenario: StartedRun;
@@ -397,17 +401,25 @@ interface ApiMethods {
   addBookmark: BookmarkRow;
   changeBookmark: object;
   removeBookmark: object;
+  /** Returns the text of a scenario, exercise or experiment, which may be invalid. */
+  readDocument: DocumentContent;
+  /** Saves a new file, from a template if there is no text. `isCopy` adds "(copy)" to its title. */
+  createDocument: SavedDocument;
+  /** Saves one of the user's files. If it no longer has `revision`, it is kept, and the text becomes a new file. */
+  saveDocument: SavedDocument;
+  /** Renames one of the user's files. A name that is taken gets a number. */
+  renameDocument: { name: string };
+  /** Moves one of the user's files to the trash. Its runs and results are kept. */
+  deleteDocument: object;
   /** Lists the bundled experiments, followed by the user's. */
   listExperiments: { experiments: ExperimentSummary[] };
   /**
-   * Saves a user's experiment, replacing any with the same file name. `file` is its name without a folder. If
+   * Saves a user's experiment, under a new name if its own is taken. `file` is its name without a folder. If
    * it is invalid, the error gives the line and column.
    */
   addExperiment: { experiment: ExperimentSummary };
   /** Creates and saves an experiment that compares ranges of election timeouts. */
   compareTimeouts: { experiment: ExperimentSummary };
-  /** Removes a user's experiment but keeps its results. */
-  removeExperiment: object;
   /** Lists the measurement curves from published papers that can be overlaid on experiment results. */
   listPublished: { published: PublishedLatencyCurves[] };
   /** Checks that the selected system can run an experiment, without starting it. */

@@ -150,3 +150,5 @@ export {
   findSubmissionWarnings,
 } from '../exercises/model/result-rows.ts';
 export { MISSING_EVENTS_NOTE } from '../trace/model/missing-events.ts';
+export type * from './document-types.ts';
+export { DOCUMENT_KINDS, type DocumentKind } from '../text/file-formats.ts';

@@ -1,5 +1,7 @@
 /** The maximum length of a scenario file sent by the UI. */
 export const SCENARIO_CHARS_MAX = 100 * 1024;
+/** The maximum length of a file in the editor. */
+export const DOCUMENT_CHARS_MAX = SCENARIO_CHARS_MAX;
 /** The maximum length of the headline that the list of runs remembers. */
 export const HEADLINE_CHARS_MAX = 400;
 export const SETTINGS_CHARS_MAX = 100 * 1024;

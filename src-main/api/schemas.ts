@@ -15,6 +15,7 @@ import { id, nothing, ns, querySchemas, span, type QueryName } from '../trace/mo
 import { SQL_LIMITS } from '../trace/model/queries/sql.ts';
 import { REPORT_FORMATS, REPORT_SECTION_NAMES } from '../formats/model/report-formats.ts';
 import {
+  DOCUMENT_CHARS_MAX,
   HEADLINE_CHARS_MAX,
   SCENARIO_CHARS_MAX,
   SETTINGS_CHARS_MAX,
@@ -22,6 +23,7 @@ import {
 } from './limits.ts';
 import { planRequestSchema } from './plan-schema.ts';
 import { STAGE_OUTCOMES } from './stage-types.ts';
+import { DOCUMENT_KINDS } from '../text/file-formats.ts';
 
 // Turn off Zod's code generation, because even its test for `eval` support would violate the UI's content
 // security policy.
@@ -41,6 +43,13 @@ const timeoutMs = z
   .number()
   .min(10, 'must be at least 10 ms')
   .max(TIMEOUT_MS_MAX, `must be at most ${TIMEOUT_MS_MAX} ms`);
+
+const documentKind = z.enum(DOCUMENT_KINDS);
+const documentName = z.string().regex(/^(bugs\/|incidents\/|stages\/)?[a-z0-9-]{1,64}$/);
+const documentText = z
+  .string()
+  .max(DOCUMENT_CHARS_MAX, `the editor takes at most ${DOCUMENT_CHARS_MAX} characters`);
+const document = { kind: documentKind, name: documentName };
 
 const workshopFile = z.strictObject({
   file: z.string().min(1).max(255),
@@ -188,7 +197,7 @@ const methodSchemas = {
   }),
   scenarioOfRun: z.strictObject({ runId }),
   startScenario: z.strictObject({
-    name: z.string().regex(/^(bugs\/|incidents\/|stages\/)?[a-z0-9-]{1,64}$/),
+    name: documentName,
     ...scenarioRun,
   }),
   runStages: z.strictObject({ program: program.unwrap(), stage: stage.optional() }),
@@ -292,6 +301,15 @@ const methodSchemas = {
   removeBookmark: z.strictObject({ runId, id: bookmarkId }),
   listExperiments: nothing,
   listPublished: nothing,
+  readDocument: z.strictObject({ ...document, isBuiltIn: z.boolean() }),
+  createDocument: z.strictObject({
+    kind: documentKind,
+    text: documentText.optional(),
+    isCopy: z.boolean().optional(),
+  }),
+  saveDocument: z.strictObject({ ...document, text: documentText, revision: z.string().max(64) }),
+  renameDocument: z.strictObject({ ...document, to: title }),
+  deleteDocument: z.strictObject(document),
   addExperiment: z.strictObject({
     file: z.string().min(1).max(255),
     text: z
@@ -302,7 +320,6 @@ const methodSchemas = {
       ),
   }),
   compareTimeouts: z.strictObject({ ranges: z.array(timeoutRange).min(2).max(6) }),
-  removeExperiment: z.strictObject({ name: experiment }),
   previewExperiment: z.strictObject(experimentSelection),
   startExperiment: z.strictObject({
     ...experimentSelection,

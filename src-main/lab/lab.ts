@@ -38,11 +38,7 @@ import { StudentResultsStore } from './teaching/student-results.ts';
 import { prepareRerun } from './reruns/prepare-rerun.ts';
 import { RunManager } from './runs/runs.ts';
 import { BundledSampleRun } from './content/sample.ts';
-import {
-  listProfileSummaries,
-  listPublishedResultCurves,
-  listScenarioSummaries,
-} from './content/bundled-resources.ts';
+import { listProfileSummaries, listPublishedResultCurves } from './content/bundled-resources.ts';
 import { RerunManager } from './reruns/reruns.ts';
 import { listSqlPresets } from './traces/sql-presets.ts';
 import { SqlQueryManager } from './traces/sql-queries.ts';
@@ -57,6 +53,15 @@ import { describeTaskError, explainFullDisk } from '../runtime/full-disk.ts';
 import { UNATTENDED_REASON, UnattendedTimer } from './runs/unattended-timer.ts';
 import { measureDataFolder } from './storage/disk-usage.ts';
 import { StorageService } from './storage/storage-service.ts';
+import {
+  createDocument,
+  moveDocumentToTrash,
+  readDocument,
+  renameDocument,
+  saveDocument,
+} from './documents/document-files.ts';
+import { importUserDocument } from '../runtime/user-documents.ts';
+import { listScenarioSummaries } from './content/scenario-list.ts';
 
 export interface AppBackend {
   /** Validates and executes a call from the UI. Rejects with an Error that has a user-facing message. */
@@ -227,7 +232,7 @@ class DesktopLab implements AppBackend {
     capabilities: () => getHostCapabilities(this.#host, this.dataRoot.folder),
     listRuns: () => this.#runs.list(),
     listProfiles: () => ({ profiles: listProfileSummaries() }),
-    listScenarios: () => ({ scenarios: listScenarioSummaries() }),
+    listScenarios: listScenarioSummaries,
     listSystems: async () => {
       const systems = await listSystemSummaries(this.#program.missing);
       const program = this.#program.summary;
@@ -239,8 +244,11 @@ class DesktopLab implements AppBackend {
       this.#start(await planRun(wanted, this.#program.find(wanted.program)), wanted.clients),
     startScenario: async ({ name, ...asked }) =>
       this.#start(await planScenario(name, asked, this.#program.find(asked.program))),
-    startOwnScenario: async ({ file, text, ...asked }) =>
-      this.#start(await planUserScenario(file, text, asked, this.#program.find(asked.program))),
+    startOwnScenario: async ({ file, text, ...asked }) => {
+      const plan = await planUserScenario(file, text, asked, this.#program.find(asked.program));
+      importUserDocument('scenario', file, text);
+      return this.#start(plan);
+    },
     runStages: (asked) => {
       this.#stages.run(asked);
       return {};
@@ -419,12 +427,19 @@ class DesktopLab implements AppBackend {
       await this.#runs.bookmark(runId, { kind: 'remove', id });
       return {};
     },
+    readDocument,
+    createDocument,
+    saveDocument,
+    renameDocument,
+    deleteDocument: (asked) => {
+      moveDocumentToTrash(asked, this.dataRoot.trash);
+      return {};
+    },
     listExperiments: async () => ({ experiments: await this.#experiments.ask('experiments', {}) }),
     addExperiment: async (sent) => ({ experiment: await this.#experiments.ask('keep', sent) }),
     compareTimeouts: async (asked) => ({
       experiment: await this.#experiments.ask('compareTimeouts', asked),
     }),
-    removeExperiment: ({ name }) => this.#experiments.ask('remove', { name }),
     listPublished: () => ({ published: listPublishedResultCurves() }),
     previewExperiment: (selection) => this.#experiments.ask('preview', selection),
     startExperiment: async (order) => ({ resultsId: await this.#experiments.run(order, order.engine) }),
@@ -490,9 +505,12 @@ class DesktopLab implements AppBackend {
   async #start(plan: RunPlan, clients = 0): Promise<StartedRun> {
     const { leftOut, scenario } = plan;
     const started =
-      scenario?.cluster.groups === undefined
+      scenario === undefined || scenario.engines.includes('process')
         ? await this.#runs.start(plan, clients)
-        : { runId: await this.#reruns.simulate(plan), hasRanges: true as const };
+        : {
+            runId: await this.#reruns.simulate(plan),
+            ...(scenario.cluster.groups !== undefined && { hasRanges: true as const }),
+          };
     return { ...started, ...(leftOut === undefined ? {} : { leftOut }) };
   }
 

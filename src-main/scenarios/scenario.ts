@@ -46,6 +46,7 @@ import { readStoredYaml, readYaml, readYamlFile, type ParsedYaml } from './yaml-
 import { validateZones, zonesSchema } from './language/zones.ts';
 import { suggestName } from '../text/nearest-name.ts';
 import { formatCliCommand } from '../runtime/command-text.ts';
+import { listUserDocuments } from '../runtime/user-documents.ts';
 
 const protocolIds = Object.keys(PROTOCOLS) as [ProtocolId, ...ProtocolId[]];
 /** The default of `engines`. It is compared by identity, to tell it from a list that the file gives. */
@@ -353,8 +354,9 @@ type ScenarioFolder = (typeof SUBFOLDERS)[number] | '';
 /** The folders whose scenarios can be run by name. A stage needs the user's program. */
 export const RUNNABLE_FOLDERS: readonly ScenarioFolder[] = ['', INCIDENT_PREFIX, 'bugs/'];
 
+/** Returns the names of the scenarios that can be run, including the user's. */
 export function listScenarioNames(): string[] {
-  return RUNNABLE_FOLDERS.flatMap(namesIn);
+  return [...RUNNABLE_FOLDERS.flatMap(namesIn), ...listUserDocuments('scenario').map(({ name }) => name)];
 }
 
 function namesIn(within: ScenarioFolder): string[] {

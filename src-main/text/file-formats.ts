@@ -8,3 +8,12 @@ const FORMAT = /^[\s{]*["']?format["']?\s*:\s*["']?(quorum-lab\/[a-z-]+)/m;
 export function readDeclaredFormat(text: string): string | undefined {
   return FORMAT.exec(text)?.[1];
 }
+
+/** The kinds of file that the editor opens. */
+export const DOCUMENT_KINDS = ['scenario', 'exercise', 'experiment'] as const;
+export type DocumentKind = (typeof DOCUMENT_KINDS)[number];
+
+/** Removes the comment that names a shipped file's schema, because its relative path is wrong in a copy. */
+export function removeSchemaComment(text: string): string {
+  return text.replace(/^# yaml-language-server:.*\r?\n/, '');
+}

@@ -7,10 +7,12 @@ import { getCommandShortcut, getCommandAvailability, runCommand } from '../comma
 import { useRunStore } from '../stores/run.ts';
 import { useViewStore } from '../stores/view.ts';
 import SettingsPopover from './SettingsPopover.vue';
+import { useDocumentsStore } from '../stores/documents.ts';
 
 /** The places of the app. The views of the open run are tabs in `RunHeader`. */
 const view = useViewStore();
 const run = useRunStore();
+const documents = useDocumentsStore();
 
 const PLACES: { name: string; title: string; icon: Component }[] = [
   { name: 'home', title: 'Home', icon: House },
@@ -19,7 +21,9 @@ const PLACES: { name: string; title: string; icon: Component }[] = [
   { name: 'run', title: 'Run', icon: Network },
   { name: 'help', title: 'Help', icon: CircleQuestionMark },
 ];
+const DOCUMENT_PLACES = { scenario: 'home', exercise: 'exercises', experiment: 'experiments' };
 const current = computed(() => {
+  if (view.name === 'editor') return DOCUMENT_PLACES[documents.current?.kind ?? 'scenario'];
   if (view.isLearn) return 'exercises';
   if (!view.needsRun) return view.name;
   return run.runId ? 'run' : 'home';

@@ -18,6 +18,7 @@ const LEARN_VIEWS = ['exercises', 'incidents', 'stages'] as const;
 export type ViewName =
   | 'home'
   | 'experiments'
+  | 'editor'
   | 'help'
   | (typeof LEARN_VIEWS)[number]
   | (typeof RUN_VIEWS)[number];
@@ -29,6 +30,7 @@ export const VIEW_TITLES: Readonly<Record<ViewName, string>> = {
   incidents: 'Famous incidents',
   stages: 'Your own Raft',
   experiments: 'Experiments',
+  editor: 'Editor',
   help: 'Help',
   summary: 'Summary',
   ranges: 'Ranges',
@@ -42,7 +44,7 @@ export const VIEW_TITLES: Readonly<Record<ViewName, string>> = {
 };
 
 /** The views that a replay page does not have. */
-const LAB_VIEWS: readonly string[] = ['home', ...LEARN_VIEWS, 'experiments', 'compare', 'query'];
+const LAB_VIEWS: readonly string[] = ['home', ...LEARN_VIEWS, 'experiments', 'editor', 'compare', 'query'];
 
 /** Returns true if this window has a view with the given name. */
 export function isViewName(text: string): text is ViewName {

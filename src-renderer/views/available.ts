@@ -24,6 +24,7 @@ const FILES: [ViewName, string][] = [
   ['what-if', 'WhatIfView'],
   ['compare', 'CompareView'],
   ['query', 'QueryView'],
+  ['editor', 'EditorView'],
   ['help', 'HelpView'],
 ];
 

@@ -96,6 +96,7 @@ const windowGroups: readonly (readonly string[])[] = [
   ['views'],
   // Search is above all other features, because it searches their contents.
   ['features/search'],
+  ['features/editor'],
   ['features/home', 'features/what-if'],
   ['features/runs', 'features/gallery', 'features/time-bar', 'features/storage'],
   ['features/compare', 'features/summary', 'features/images', 'features/tour'],

@@ -14,6 +14,7 @@ import {
 } from '../definitions/constants.ts';
 import type { LabCommand } from '../definitions/lab-command.ts';
 import { NEMESIS_FAULTS } from '../definitions/maelstrom-flags.ts';
+import { listUserDocuments } from '../../runtime/user-documents.ts';
 
 export type PathKind = 'files' | 'folders' | 'none';
 
@@ -24,14 +25,18 @@ const listScenarios: ValueSource = async () =>
 const listStages: ValueSource = async () =>
   (await import('../../scenarios/scenario.ts')).listStages().map(({ name }) => name);
 
+function listNames(kind: 'exercise' | 'experiment'): string[] {
+  return [...listResourceNames(`${kind}s`), ...listUserDocuments(kind).map(({ name }) => name)];
+}
+
 /** The values by flag or argument, unless its definition has `choices`. An entry with a command's name comes first. */
 export const VALUE_SOURCES: Readonly<Record<string, ValueSource>> = {
   scenario: listScenarios,
   'scenarios name': listScenarios,
   'what-if input': listScenarios,
-  experiment: () => [...listResourceNames('experiments'), 'claims', 'merge'],
-  exercise: () => listResourceNames('exercises'),
-  'check exercise': () => [...listResourceNames('exercises'), 'all'],
+  experiment: () => [...listNames('experiment'), 'claims', 'merge'],
+  exercise: () => listNames('exercise'),
+  'check exercise': () => [...listNames('exercise'), 'all'],
   'schema kind': () => listResourceNames('schemas', '.schema.json'),
   'bench name': BENCHMARKS,
   language: LANGUAGES,

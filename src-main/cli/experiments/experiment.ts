@@ -53,6 +53,7 @@ import { openDataRootOrFileError } from '../../lab/runs/run-location.ts';
 import type { ExperimentFlags } from './experiment-flags.ts';
 import { suggestName } from '../../text/nearest-name.ts';
 import { parseEngineFlag } from '../run/option-flag.ts';
+import { findUserDocument } from '../../runtime/user-documents.ts';
 
 export async function runExperimentCommand(
   name: string,
@@ -183,7 +184,9 @@ function readFrom(
   timeouts: string | undefined,
 ): { readonly file: string; readonly experiment: Experiment; readonly text: string } {
   if (timeouts === undefined) {
-    const file = isName ? getBuiltInExperimentPath(name) : path.resolve(name);
+    const file = isName
+      ? (findUserDocument('experiment', name) ?? getBuiltInExperimentPath(name))
+      : path.resolve(name);
     return { file, ...readExperiment(file) };
   }
   if (name !== TEMPLATE_EXPERIMENT_NAME)

@@ -5,7 +5,7 @@ import { NoModelError, type IncidentModel } from '../../experiments/what-if/inci
 import { saveWhatIf, type SavedWhatIf } from '../../experiments/what-if/saved-what-ifs.ts';
 import { modelRun, type ModelRequest } from '../../lab/what-if/model-run.ts';
 import { modelScenario } from '../../lab/what-if/model-scenario.ts';
-import { isBuiltInScenarioName, loadBuiltInScenario, readScenario } from '../../scenarios/scenario.ts';
+import { isBuiltInScenarioName, readScenario } from '../../scenarios/scenario.ts';
 import type { ScenarioWithText } from '../../scenarios/scenario.ts';
 import { FileError } from '../../scenarios/text-file.ts';
 import { MISSING_EVENTS_NOTE } from '../../trace/model/missing-events.ts';
@@ -13,6 +13,7 @@ import { UsageError } from '../output.ts';
 import { listInputNotes, withInputTrace, type InputFlags } from '../traces/import-files.ts';
 import { withPipedInputs } from '../traces/piped-inputs.ts';
 import { withTraceReader } from '../traces/trace-file.ts';
+import { loadScenarioByName } from '../../scenarios/user-scenarios.ts';
 
 interface ModelledInput {
   readonly model: IncidentModel;
@@ -65,7 +66,7 @@ function openScenario(inputs: readonly string[]): ScenarioWithText | undefined {
   if (other !== undefined || name === '-' || existsSync(name) || !isBuiltInScenarioName(name))
     return undefined;
   try {
-    return loadBuiltInScenario(name);
+    return loadScenarioByName(name);
   } catch (error) {
     if (error instanceof FileError) error.message = `There is no file or folder ${name}. ${error.message}`;
     throw error;

@@ -5,12 +5,7 @@
 import { existsSync } from 'node:fs';
 import { formatCliCommand } from '../../runtime/command-text.ts';
 import { findIncidentEntry } from '../../scenarios/incidents/incident-entry.ts';
-import {
-  isBuiltInScenarioName,
-  readScenario,
-  loadBuiltInScenario,
-  type Scenario,
-} from '../../scenarios/scenario.ts';
+import { isBuiltInScenarioName, readScenario, type Scenario } from '../../scenarios/scenario.ts';
 import { replacePlantedBug } from '../../scenarios/with-bug.ts';
 import { formatIncident } from './format-incident.ts';
 import { formatScenarioResult } from './format-scenario-result.ts';
@@ -20,6 +15,7 @@ import { readProgramFlags, type ProgramFlags } from '../programs/program-flags.t
 import { runScenarioWithFlags, type RunFlags } from './scenario-run.ts';
 import { VERDICT_LABELS } from '../verdict-colours.ts';
 import { withInputFile } from '../traces/piped-inputs.ts';
+import { loadScenarioByName } from '../../scenarios/user-scenarios.ts';
 
 type Flags = RunFlags & ProgramFlags & { json?: boolean; memory?: boolean };
 
@@ -51,5 +47,5 @@ export async function runScenarioCommand(
 
 function open(name: string, protocol: string | undefined): { scenario: Scenario; text: string } {
   const isName = isBuiltInScenarioName(name) && !existsSync(name);
-  return isName ? loadBuiltInScenario(name, protocol) : readScenario(name);
+  return isName ? loadScenarioByName(name, protocol) : readScenario(name);
 }

@@ -1,8 +1,10 @@
-/** `quorum-lab scenarios [NAME]`: lists the built-in scenarios, or prints one. */
+/** `quorum-lab scenarios [NAME]`: lists the built-in scenarios and the user's, or prints one. */
 import { formatCliCommand } from '../../runtime/command-text.ts';
-import { listScenarioMetadata, loadBuiltInScenario, RUNNABLE_FOLDERS } from '../../scenarios/scenario.ts';
+import { listScenarioMetadata, RUNNABLE_FOLDERS } from '../../scenarios/scenario.ts';
 import { print, printJson, printProgress } from '../output.ts';
 import { formatTextTable } from '../table.ts';
+import { listUserScenarios, loadScenarioByName } from '../../scenarios/user-scenarios.ts';
+import { removeSchemaComment } from '../../text/file-formats.ts';
 
 export function showScenarios(name: string | undefined, { json = false }: { json?: boolean }): void {
   if (name === undefined) listScenarios(json);
@@ -10,20 +12,25 @@ export function showScenarios(name: string | undefined, { json = false }: { json
 }
 
 function listScenarios(json: boolean): void {
-  const scenarios = RUNNABLE_FOLDERS.flatMap(listScenarioMetadata).map(({ name, title, description }) => ({
+  const builtIn = RUNNABLE_FOLDERS.flatMap(listScenarioMetadata).map(({ name, title, description }) => ({
     name,
     title,
     description,
   }));
+  const own = listUserScenarios().map(({ name, ...read }) =>
+    'problem' in read
+      ? { name, title: '(invalid file)', description: '', isOwn: true, problem: read.problem }
+      : { name, title: read.scenario.title, description: read.scenario.description, isOwn: true },
+  );
+  const scenarios = [...builtIn, ...own];
   if (json) return printJson({ scenarios });
   print(formatTextTable([['scenario', 'title'], ...scenarios.map(({ name, title }) => [name, title])]));
   printProgress(`\nTo run one: ${formatCliCommand('run NAME')}`);
 }
 
 function printScenario(given: string, json: boolean): void {
-  const { name, scenario, text: stored } = loadBuiltInScenario(given);
-  // The relative path of the schema would be wrong in a saved copy.
-  const text = stored.replace(/^# yaml-language-server:.*\n/, '');
+  const { name, scenario, text: stored } = loadScenarioByName(given);
+  const text = removeSchemaComment(stored);
   if (json) printJson({ name, title: scenario.title, description: scenario.description, text });
   else print(text.trimEnd());
 }

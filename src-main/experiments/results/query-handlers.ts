@@ -19,16 +19,12 @@ import { getTrialTracePath, type TrialKey } from '../trials/trial.ts';
 import { switchExperimentSystem } from '../trials/trial-systems.ts';
 import { getResultsFolder, listResultIds } from './folders.ts';
 import { getMeasureSummary, computeExperimentResults } from './outcome.ts';
-import {
-  saveUserExperiment,
-  loadExperimentByName,
-  listUserExperiments,
-  removeUserExperiment,
-} from './user-experiments.ts';
+import { saveUserExperiment, loadExperimentByName } from './user-experiments.ts';
 import type { ResultsQueryName, ResultsQueries } from './result-messages.ts';
 import { ExperimentResultsDatabase } from './saved-results.ts';
 import { previewSelection } from './selection.ts';
 import { adaptToStoredTrial, loadExperimentForReplay } from './stored-experiment.ts';
+import { listUserDocuments } from '../../runtime/user-documents.ts';
 
 type QueryHandlers = {
   [Q in ResultsQueryName]: (
@@ -44,7 +40,7 @@ type QueryHandlers = {
 export const queryHandlers: QueryHandlers = {
   experiments: (root) => [
     ...listBuiltInExperiments().map((name) => summaryOf(root, name)),
-    ...listUserExperiments(root).map((name) => summaryOfOwn(root, name)),
+    ...listUserDocuments('experiment', root).map(({ name }) => summaryOfOwn(root, name)),
   ],
   keep: (root, { file, text }) => summaryOfOwn(root, saveUserExperiment(root, file, text)),
   compareTimeouts: (root, { ranges }) => {
@@ -53,10 +49,6 @@ export const queryHandlers: QueryHandlers = {
   },
   preview: (root, selection) =>
     previewSelection(loadExperimentByName(root, selection.name).experiment, selection),
-  remove: (root, { name }) => {
-    removeUserExperiment(root, name);
-    return {};
-  },
   results: (root) =>
     listResultIds(root)
       .map((id) => summaryOfResults(root, id))

@@ -26,7 +26,6 @@ export interface ResultsQueries {
   compareTimeouts: { params: { ranges: readonly ElectionTimeoutRange[] }; answer: ExperimentSummary };
   /** Checks a selection against its systems, without running it. */
   preview: { params: ExperimentSelection; answer: ExperimentPreview };
-  remove: { params: { name: string }; answer: object };
   /** Lists all results, newest first. */
   results: { params: object; answer: ExperimentRunSummary[] };
   /**

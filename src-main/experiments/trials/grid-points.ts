@@ -33,6 +33,7 @@ import {
   type ParameterLabel,
 } from './parameters.ts';
 import { readPublishedCurves, type PublishedCurve } from './published.ts';
+import { findUserDocument } from '../../runtime/user-documents.ts';
 
 const POINTS_MAX = 1_000;
 
@@ -151,7 +152,8 @@ function baseOf(fields: ExperimentFields, folder: string | null, context: z.Refi
   if (SINGLE_PLACEHOLDER_PATTERN.test(scenario) && fields.with === undefined)
     return { value: scenario, path: ['scenario'] };
   const isName = isBuiltInScenarioName(scenario);
-  if (!isName && folder === null) {
+  // The user's scenario can change or be missing when a trial is replayed.
+  if (isName ? findUserDocument('scenario', scenario) !== undefined : folder === null) {
     const message = `cannot load the scenario file "${scenario}"; include the scenario inline instead`;
     context.addIssue({ code: 'custom', path: ['scenario'], message });
     return undefined;

@@ -1,4 +1,4 @@
-/** Lists the systems for the UI, and the bundled scenarios that each of them cannot run. */
+/** Lists the systems for the UI, and the scenarios that each of them cannot run. */
 import type { SystemSummary } from '../../api/contract.ts';
 import { assertPlatformSupportsScenario, resolveClusterSetup } from '../../scenarios/cluster-setup.ts';
 import {
@@ -9,6 +9,7 @@ import {
 import { readSystem } from '../../scenarios/system-setup.ts';
 import { FileError } from '../../scenarios/text-file.ts';
 import { SYSTEMS } from '../../systems/systems.ts';
+import { listUserScenarios } from '../../scenarios/user-scenarios.ts';
 
 /**
  * Looks for each system's program. The result is not cached, so a program installed later is found.
@@ -37,12 +38,12 @@ export function listSystemSummaries(noProgram?: string): Promise<SystemSummary[]
 /** Cached, because parsing the steps of all scenarios blocks this process. */
 let bundled: ReturnType<typeof listBuiltInScenarios> | undefined;
 
-/** Returns the reason for each bundled scenario that the system cannot run, by scenario name. */
+/** Returns the reason for each scenario that the system cannot run, by scenario name. */
 export function listUnsupportedScenarios(id: string): Record<string, string> {
   const system = readSystem(id);
   const reasons: Record<string, string> = {};
   bundled ??= [...listBuiltInScenarios(), ...listIncidentScenarios(), ...listPlantedBugScenarios()];
-  for (const { name, scenario } of bundled) {
+  for (const { name, scenario } of [...bundled, ...listUserScenarios().filter((one) => 'scenario' in one)]) {
     try {
       resolveClusterSetup(scenario, { system: id });
       // The window simulates a scenario with many Raft groups.

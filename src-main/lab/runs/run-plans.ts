@@ -1,5 +1,4 @@
 /** Turns a request from the UI into a run plan with a profile, options, title and seed. */
-import { formatCliCommand } from '../../runtime/command-text.ts';
 import type { NewRunRequest, RecordingLimitOptions, ScenarioRunRequest } from '../../api/contract.ts';
 import type { Exercise } from '../../exercises/exercise-fields.ts';
 import { buildAttemptScenario, buildSetupScenario } from '../../exercises/exercise-scenario.ts';
@@ -12,7 +11,7 @@ import {
 } from '../../scenarios/cluster-setup.ts';
 import { generateRandomSeed, createRunHeader } from '../../scenarios/header.ts';
 import { readProfile, resolveProfileOptions } from '../../scenarios/profile.ts';
-import { readScenarioText, loadBuiltInScenario, type Scenario } from '../../scenarios/scenario.ts';
+import { readScenarioText, type Scenario } from '../../scenarios/scenario.ts';
 import {
   adaptProgramToStage,
   adaptToSystem,
@@ -26,6 +25,7 @@ import type { RunSystem } from '../../trace/model/coverage/run-system.ts';
 import { getAbilities } from '../../trace/model/coverage/abilities.ts';
 import { getProtocolName } from '../../trace/model/protocols/protocols.ts';
 import type { LiveRunPlan } from './live-run.ts';
+import { loadScenarioByName } from '../../scenarios/user-scenarios.ts';
 
 /**
  * The plan for a live run, without the folder in which it is stored. The backend chooses the folder, not the
@@ -109,13 +109,13 @@ export async function planRun(wanted: NewRunRequest, program?: UserProgram): Pro
   return { header, options, program, ...toNotice(describeSetup(setup)), ...toTraceLimits(wanted) };
 }
 
-/** Plans a bundled scenario. Rejects if it does not exist or cannot run. */
+/** Plans a bundled scenario or one of the user's. Rejects if it does not exist or cannot run. */
 export async function planScenario(
   name: string,
   asked: ScenarioRunRequest = {},
   program?: UserProgram,
 ): Promise<RunPlan> {
-  const { scenario, text } = loadBuiltInScenario(name);
+  const { scenario, text } = loadScenarioByName(name);
   return planOf(scenario, asked, program, text);
 }
 
@@ -130,10 +130,6 @@ export async function planUserScenario(
   program?: UserProgram,
 ): Promise<RunPlan> {
   const { scenario, text } = readScenarioText(file, given);
-  if (!scenario.engines.includes('process') && scenario.cluster.groups === undefined)
-    throw new Error(
-      `${file}: "${scenario.title}" runs only in the simulation. Use ${formatCliCommand(`run ${file} --engine simulation`)}.`,
-    );
   return planOf(scenario, asked, program, text, file);
 }
 
@@ -163,8 +159,9 @@ async function planOf(
   const setup = resolveClusterSetup(scenario, { system: asked.system });
   const { system, protocol, profile, options } = setup;
   const source = file === undefined || text === undefined ? undefined : { file, text };
-  // A scenario with many Raft groups is always simulated.
-  if (scenario.cluster.groups === undefined) assertPlatformSupportsScenario(scenario, source, system);
+  if (scenario.engines.includes('process')) assertPlatformSupportsScenario(scenario, source, system);
+  else if (system.abilities.simulation !== undefined)
+    throw new Error(`“${scenario.title}” runs only in the simulation, so it cannot run on ${system.name}.`);
   const { stopAtFinding = false } = asked;
   const noFreezing = getAbilities({ systemAbilities: system.abilities })['stop-at-finding'];
   if (stopAtFinding && noFreezing !== undefined)

@@ -124,7 +124,7 @@ export const useExperimentsStore = makeStoreAppWide(
     }
     async function remove(name: string): Promise<void> {
       await attempt(async () => {
-        await bridge.call('removeExperiment', { name });
+        await bridge.call('deleteDocument', { kind: 'experiment', name });
         experiments.value = without(name);
       });
     }

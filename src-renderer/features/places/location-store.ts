@@ -22,22 +22,32 @@ import { useShowFirstFinding } from '../checks/finding-on-timeline.ts';
 import { formatFollowTarget, parseFollowTarget } from '../../../src-main/explain/following/follow-target.ts';
 import { useFollowedItemStore } from '../following/following-store.ts';
 import { toDisplayNames, toNodeIds } from '../../../src-main/api/index.ts';
+import { formatDocumentId, parseDocumentId, useDocumentsStore } from '../../stores/documents.ts';
 
 export interface AppLocation extends RunLocation {
   runId: string | null;
   view: string | null;
+  /** The file in the editor. */
+  file?: string;
 }
 
 /** Parses a location from a query string such as `?run=…&view=…&at=…&select=…`. */
 export function parseLocationQuery(search: string): AppLocation {
   const query = new URLSearchParams(search);
-  return { runId: query.get('run'), view: query.get('view'), ...readRunLocation(query) };
+  const file = query.get('file');
+  return {
+    runId: query.get('run'),
+    view: query.get('view'),
+    ...(file !== null && { file }),
+    ...readRunLocation(query),
+  };
 }
 
 export function formatLocationQuery(place: AppLocation): string {
   const query = new URLSearchParams();
   if (place.runId) query.set('run', place.runId);
   if (place.view && place.view !== 'home') query.set('view', place.view);
+  if (place.file !== undefined) query.set('file', place.file);
   if (place.runId) writeRunLocation(query, place);
   return query.size > 0 ? `?${query}` : '';
 }
@@ -56,6 +66,7 @@ export const useLocationStore = defineStore('place', () => {
   const following = useFollowedItemStore();
   const other = useComparisonRunStore();
   const whatIf = useWhatIfPlaceStore();
+  const documents = useDocumentsStore();
   const announcer = useAnnouncer();
   const showFirstFinding = useShowFirstFinding();
   /** True while a navigation is in progress. The URL must not be rewritten during that time. */
@@ -78,6 +89,7 @@ export const useLocationStore = defineStore('place', () => {
 
   const here = computed<AppLocation>(() => {
     const place: AppLocation = { runId: run.runId, view: view.name };
+    if (view.name === 'editor' && documents.current) place.file = formatDocumentId(documents.current);
     if (!run.runId) return place;
     if (!cursor.atEdge) place.atNs = Math.round(cursor.atNs);
     if (selection.item) place.select = formatSelection(renameItem(selection.item, toNodeIds));
@@ -112,6 +124,7 @@ export const useLocationStore = defineStore('place', () => {
       if (place.runId) await run.open(place.runId);
       else run.close();
       const name = place.view && isViewName(place.view) ? place.view : place.runId ? run.firstView : 'home';
+      if (name === 'editor') documents.select(parseDocumentId(place.file ?? ''));
       // If the user selected a view while the run was opening, even the view that was already shown, do not
       // switch to the link's view.
       if (view.choices === choices) view.show(name);

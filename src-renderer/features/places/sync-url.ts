@@ -7,6 +7,7 @@ import {
   useLocationStore,
   formatLocationQuery,
 } from './location-store.ts';
+import { useDocumentsStore } from '../../stores/documents.ts';
 
 const URL_UPDATE_MS = 400;
 
@@ -23,6 +24,7 @@ function readUrl(): AppLocation {
  */
 export function syncUrl(): () => void {
   const place = useLocationStore();
+  const documents = useDocumentsStore();
   let timer: ReturnType<typeof setTimeout> | undefined;
 
   function write(push: boolean): void {
@@ -43,9 +45,17 @@ export function syncUrl(): () => void {
 
   const stops = [
     watch(
-      [() => place.here.runId, () => place.here.view, () => place.here.incident, () => place.here.change],
-      ([runId, view], [runIdBefore, viewBefore]) => {
-        if (!place.isNavigating) write(runId !== runIdBefore || view !== viewBefore);
+      [
+        () => place.here.runId,
+        () => place.here.view,
+        () => documents.openings,
+        () => place.here.file,
+        () => place.here.incident,
+        () => place.here.change,
+      ],
+      ([runId, view, opening], [runIdBefore, viewBefore, openingBefore]) => {
+        if (!place.isNavigating)
+          write(runId !== runIdBefore || view !== viewBefore || opening !== openingBefore);
       },
       { flush: 'post' },
     ),

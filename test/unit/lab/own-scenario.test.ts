@@ -22,5 +22,7 @@ it('rejects an invalid scenario with the error’s position, and a simulation-on
     /^mine\.yaml:6:5: /,
   );
   const simulated = text.replace('steps:', 'engines: [simulation]\nsteps:');
-  await expect(planUserScenario('mine.yaml', simulated)).rejects.toThrow('runs only in the simulation');
+  await expect(planUserScenario('mine.yaml', simulated, { system: 'etcd' })).rejects.toThrow(
+    'runs only in the simulation',
+  );
 });

@@ -3,7 +3,7 @@ import { withDefaultReplicationOptions } from '../../../src-main/consensus/log-o
 import { parseCall } from '../../../src-main/api/schemas.ts';
 import { planRun, planScenario } from '../../../src-main/lab/runs/run-plans.ts';
 import { findIncidentEntry } from '../../../src-main/scenarios/incidents/incident-entry.ts';
-import { listScenarioSummaries } from '../../../src-main/lab/content/bundled-resources.ts';
+import { listScenarioSummaries } from '../../../src-main/lab/content/scenario-list.ts';
 import { readProfile } from '../../../src-main/scenarios/profile.ts';
 import {
   listPlantedBugScenarios,
@@ -14,8 +14,8 @@ import {
 } from '../../../src-main/scenarios/scenario.ts';
 
 describe('a listed scenario', () => {
-  const stages = listScenarioSummaries().filter(({ group }) => group === 'Stages');
-  const listed = listScenarioSummaries().filter((scenario) => !stages.includes(scenario));
+  const stages = listScenarioSummaries().scenarios.filter(({ group }) => group === 'Stages');
+  const listed = listScenarioSummaries().scenarios.filter((scenario) => !stages.includes(scenario));
 
   it('can be started by name, with its planted bug if it has one', async (context) => {
     if (process.platform === 'win32') context.skip('Windows cannot run the scenarios that pause a node');

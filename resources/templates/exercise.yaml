@@ -1,0 +1,33 @@
+format: quorum-lab/exercise
+version: 1
+title: New exercise
+minutes: 5
+summary: Kill the leader of a small cluster.
+goal: A majority of the nodes can replace a lost leader.
+misconception: A cluster needs all of its nodes to elect a leader.
+
+setup:
+  cluster: { nodes: 3, profile: workshop }
+
+# The actions that the student may use.
+tools: [kill, restart]
+
+objectives:
+  - id: elected
+    text: Kill the leader, and wait for a new one.
+    moments:
+      - { did: { kill: leader }, as: $old }
+      - { when: leader elected, while: $old is down }
+
+hints:
+  - Look for the node with the star.
+  - The other nodes start an election when its heartbeats stop.
+  - Click the node with the star, then Kill.
+
+explain: Two of three nodes are a majority, so they elected a new leader.
+
+# "Check" runs these steps, which must meet every objective.
+solution:
+  - kill: leader
+  - wait: leader elected
+  - { after: 2s, say: The cluster has a new leader }
