@@ -73,6 +73,7 @@ export * from '../trace/wording/describe-leader-loss.ts';
 export { getFaultName, isInferredFault } from '../trace/model/faults/inferred.ts';
 export { describeForkedRange } from '../trace/wording/describe-forked-range.ts';
 export { describeCommand } from '../trace/wording/describe-command.ts';
+export type { FileProblem } from '../text/file-problem.ts';
 export { isRecord } from '../text/records.ts';
 export { readDeclaredFormat } from '../text/file-formats.ts';
 export { TextDecodingError, replaceUnprintable, decodeTextFile } from '../text/text-decoding.ts';

@@ -7,11 +7,14 @@ import { createRangeErrorOptions } from '../text/limit-errors.ts';
 import {
   conditionInputSchema,
   CONDITION_EXAMPLES,
+  describeInvalidCondition,
   parseCondition,
   type Condition,
 } from '../scenarios/language/condition.ts';
 import { durationSchema } from '../scenarios/language/durations.ts';
 import { nodeAliasSchema } from '../scenarios/language/names.ts';
+import { reportFlaw } from '../scenarios/problems/flaw.ts';
+import { PLANTED_BUGS } from '../node/planted-bugs.ts';
 
 /** The status of a client operation that was started by an exercise button. */
 export type ButtonClientRequestStatus = 'open' | 'acknowledged' | 'failed';
@@ -49,32 +52,46 @@ const NOT_STARTED = /^(n[1-9]|\$[a-z][a-z0-9-]*) refuses to start$/;
 const REFUSED = /^(n[1-9]|\$[a-z][a-z0-9-]*) is refused for its log$/;
 const OF_OFFER = new RegExp(`^([a-z][a-z0-9-]*) (${Object.keys(OFFER_STATUSES).join('|')})$`);
 
+/** Examples of the conditions that an exercise can use. `write` and `read` are names of offers. */
+export const EXERCISE_CONDITION_EXAMPLES: readonly string[] = [
+  ...CONDITION_EXAMPLES,
+  UNANSWERED,
+  SPLIT,
+  'n2 is refused for its log',
+  'n2 refuses to start',
+  ...Object.keys(OFFER_STATUSES).map((status) => `write ${status}`),
+  'read gives blue',
+  `the bug is ${PLANTED_BUGS[0]}`,
+];
+
 export const exerciseConditionSchema = conditionInputSchema.transform(
   (given, context): ParsedExerciseCondition => {
-    const sentence = given.trim();
-    const [, offer, how] = OF_OFFER.exec(sentence) ?? [];
-    const known = parseCondition(sentence);
-    if (known !== undefined) return { ...known, sentence };
-    if (sentence === UNANSWERED) return { kind: 'unanswered', sentence };
-    if (sentence === SPLIT) return { kind: 'split-vote', sentence };
-    const [, bug] = PLANTED.exec(sentence) ?? [];
-    if (bug !== undefined) return { kind: 'planted', bug, sentence };
-    const [, unstarted] = NOT_STARTED.exec(sentence) ?? [];
-    if (unstarted !== undefined) return { kind: 'refuses-to-start', node: unstarted, sentence };
-    const [, node] = REFUSED.exec(sentence) ?? [];
-    if (node !== undefined) return { kind: 'refused-for-log', node, sentence };
-    if (offer !== undefined && how !== undefined)
-      return { kind: 'offer', offer, standing: OFFER_STATUSES[how as keyof typeof OFFER_STATUSES], sentence };
-    const [, read, value] = GIVES.exec(sentence) ?? [];
-    if (read !== undefined && value !== undefined)
-      return { kind: 'offer-gives', offer: read, value, sentence };
-    context.addIssue({
-      code: 'custom',
-      message: `"${given}" is not a valid condition; examples: "${[...CONDITION_EXAMPLES, UNANSWERED, SPLIT, 'n7 is refused for its log'].join('", "')}", and for an offer "red is open", "red is acknowledged", "red has failed" and "ask gives blue"`,
-    });
+    const condition = parseExerciseCondition(given);
+    if (condition !== undefined) return condition;
+    reportFlaw(context, describeInvalidCondition(given, EXERCISE_CONDITION_EXAMPLES, parseExerciseCondition));
     return z.NEVER;
   },
 );
+
+function parseExerciseCondition(given: string): ParsedExerciseCondition | undefined {
+  const sentence = given.trim();
+  const [, offer, how] = OF_OFFER.exec(sentence) ?? [];
+  const known = parseCondition(sentence);
+  if (known !== undefined) return { ...known, sentence };
+  if (sentence === UNANSWERED) return { kind: 'unanswered', sentence };
+  if (sentence === SPLIT) return { kind: 'split-vote', sentence };
+  const [, bug] = PLANTED.exec(sentence) ?? [];
+  if (bug !== undefined) return { kind: 'planted', bug, sentence };
+  const [, unstarted] = NOT_STARTED.exec(sentence) ?? [];
+  if (unstarted !== undefined) return { kind: 'refuses-to-start', node: unstarted, sentence };
+  const [, node] = REFUSED.exec(sentence) ?? [];
+  if (node !== undefined) return { kind: 'refused-for-log', node, sentence };
+  if (offer !== undefined && how !== undefined)
+    return { kind: 'offer', offer, standing: OFFER_STATUSES[how as keyof typeof OFFER_STATUSES], sentence };
+  const [, read, value] = GIVES.exec(sentence) ?? [];
+  if (read !== undefined && value !== undefined) return { kind: 'offer-gives', offer: read, value, sentence };
+  return undefined;
+}
 
 /**
  * The actions that a student can perform with the mouse. The `tools` field of an exercise file uses these
@@ -113,7 +130,10 @@ const didForm = z.union(
     z.string().regex(/^[a-z][a-z0-9-]*$/),
     z.partialRecord(
       actForm,
-      z.enum(['leader', 'follower'], 'expected leader or follower').or(z.string().regex(/^n[1-9]$/)),
+      z.union(
+        [z.enum(['leader', 'follower']), z.string().regex(/^n[1-9]$/, { abort: true })],
+        'expected leader, follower or a node such as n2',
+      ),
     ),
   ],
   {

@@ -8,6 +8,8 @@ import { scenarioSchema } from '../scenarios/scenario.ts';
 import { faultyEventSchema } from './faulty-event-schema.ts';
 import { quizSchema } from './quiz.ts';
 import { EXERCISE_ACTIONS, checkpointSchema, exerciseConditionSchema } from './checkpoints.ts';
+import { reportFlaw } from '../scenarios/problems/flaw.ts';
+import { parseOrFindFlaw } from '../scenarios/problems/schema-flaw.ts';
 
 const id = z
   .string()
@@ -26,8 +28,8 @@ type SchemaWrapper = (schema: z.ZodType) => z.ZodType<unknown>;
  */
 const asWritten: SchemaWrapper = (schema) =>
   z.unknown().superRefine((value, context) => {
-    const checked = schema.safeParse(value);
-    for (const issue of checked.error?.issues ?? []) context.issues.push({ ...issue, input: value } as never);
+    const { flaw } = parseOrFindFlaw(schema, value);
+    if (flaw !== undefined) reportFlaw(context, flaw);
   });
 
 const { cluster, workload } = scenarioSchema.shape;

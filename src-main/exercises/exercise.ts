@@ -3,27 +3,29 @@ import { createHash } from 'node:crypto';
 import { readdirSync } from 'node:fs';
 import path from 'node:path';
 import { isQuiescenceBug } from '../node/groups/planted-bugs.ts';
-import { scenarioSchema } from '../scenarios/scenario.ts';
 import { GROUPS_NEED_SIMULATION } from '../scenarios/language/groups.ts';
 import { FileError, readText } from '../scenarios/text-file.ts';
 import { readYaml } from '../scenarios/yaml-file.ts';
 import { getResourceFolder } from '../runtime/resources.ts';
 import { QUIZ_ID } from './quiz.ts';
 import { getSystem } from '../systems/systems.ts';
-import { expandScriptSteps, buildRawExerciseScenario, getExerciseSystem } from './exercise-scenario.ts';
+import { getExerciseSystem } from './exercise-scenario.ts';
 import { EXERCISE_ACTIONS, EXERCISE_PANEL_ACTIONS } from './checkpoints.ts';
 import { exerciseFields, type ExerciseFields, type Exercise } from './exercise-fields.ts';
 import { suggestOrList } from '../text/nearest-name.ts';
+import { describeUnknownWord, reportFlaw, type FieldFlaw, type Flaw } from '../scenarios/problems/flaw.ts';
+import { findScriptFlaw, listSteps } from './script-flaw.ts';
 
 /** The schema of an exercise file. The exercise's id is not a field; it comes from the file name. */
 export const exerciseSchema = exerciseFields.superRefine((exercise, context) => {
+  // The checks below rely on valid fields, and only the first error is reported.
+  if (context.issues.length > 0) return;
   const report = (path: PropertyKey[], message: string): void => {
     context.addIssue({ code: 'custom', path, message });
   };
   if ((exercise.setup === undefined) === (exercise.bugs === undefined))
     return report([], 'an exercise must have exactly one of "setup" and "bugs"');
-  for (const { path, message } of [...unknownNames(exercise), ...flawsOfBonus(exercise)])
-    report(path, message);
+  for (const flaw of [...unknownNames(exercise), ...flawsOfBonus(exercise)]) reportFlaw(context, flaw);
   if ((exercise.setup?.cluster as { groups?: unknown } | undefined)?.groups !== undefined)
     return report(
       ['setup', 'cluster', 'groups'],
@@ -37,15 +39,15 @@ export const exerciseSchema = exerciseFields.superRefine((exercise, context) => 
     report(['setup', 'cluster', 'system'], `the simulation cannot run ${system}; add "engines: [process]"`);
   if (exercise.quiz !== undefined && exercise.questions.some((one) => one.id === QUIZ_ID))
     report(['questions'], `the id "${QUIZ_ID}" is reserved for the final question`);
-  const lists = [
-    ['solution', exercise.solution],
-    ['further', getSolutionWithBonusSteps(exercise)],
-    ...exercise.decoys.map((decoy, at) => [`decoys.${at}.steps`, decoy.steps] as const),
-  ] as const;
-  for (const [field, steps] of lists) {
-    const all = buildRawExerciseScenario(exercise, { exercise: 'check' }, expandScriptSteps(exercise, steps));
-    const [issue] = scenarioSchema.safeParse(all).error?.issues ?? [];
-    if (issue !== undefined) report(field.split('.'), `${issue.message} (${issue.path.join('.')})`);
+  const solution = listSteps(exercise.solution, ['solution']);
+  const scripts = [
+    solution,
+    [...solution, ...listSteps(exercise.further, ['further'])],
+    ...exercise.decoys.map(({ steps }, at) => listSteps(steps, ['decoys', at, 'steps'])),
+  ];
+  for (const script of scripts) {
+    const flaw = findScriptFlaw(exercise, script);
+    if (flaw !== undefined) return reportFlaw(context, flaw);
   }
 });
 
@@ -59,13 +61,8 @@ export function getSolutionWithBonusSteps({
   return [...(solution as unknown[]), ...(further as unknown[])];
 }
 
-interface Flaw {
-  readonly path: PropertyKey[];
-  readonly message: string;
-}
-
 /** Validates that bonus objectives come last and have both an explanation and steps that meet them. */
-function* flawsOfBonus({ objectives, further }: ExerciseFields): Generator<Flaw> {
+function* flawsOfBonus({ objectives, further }: ExerciseFields): Generator<FieldFlaw> {
   const first = objectives.findIndex(({ bonus }) => bonus);
   if (first === 0)
     yield {
@@ -97,26 +94,32 @@ function* flawsOfBonus({ objectives, further }: ExerciseFields): Generator<Flaw>
 }
 
 /** Yields an error for each reference to an undefined objective, button or bug. */
-function* unknownNames({ objectives, offers, questions, decoys, bugs }: ExerciseFields): Generator<Flaw> {
+function* unknownNames({
+  objectives,
+  offers,
+  questions,
+  decoys,
+  bugs,
+}: ExerciseFields): Generator<FieldFlaw> {
   const ids = objectives.map((one) => one.id);
-  const noObjective = (name: string): string =>
-    `unknown objective "${name}"; defined objectives: ${ids.join(', ')}`;
+  const noObjective = (name: string): Flaw => describeUnknownWord('objective', name, ids);
   for (const [at, { unmet }] of decoys.entries())
     for (const one of unmet)
-      if (!ids.includes(one)) yield { path: ['decoys', at, 'unmet'], message: noObjective(one) };
+      if (!ids.includes(one)) yield { path: ['decoys', at, 'unmet'], ...noObjective(one) };
   for (const [at, { after, choices }] of questions.entries()) {
     if (after !== undefined && !ids.includes(after))
-      yield { path: ['questions', at, 'after'], message: noObjective(after) };
+      yield { path: ['questions', at, 'after'], ...noObjective(after) };
     for (const [place, { when: wanted }] of choices.entries())
       if (wanted?.kind === 'planted' && !bugs?.some(({ bug }) => bug === wanted.bug))
         yield {
-          path: ['questions', at, 'choices', place],
+          path: ['questions', at, 'choices', place, 'when'],
+          ...describeUnknownWord('bug', wanted.bug, bugs?.map(({ bug }) => bug) ?? []),
           message: `this exercise does not have the bug ${wanted.bug}`,
         };
   }
   for (const [name, { during = [] }] of Object.entries(offers))
     for (const one of during)
-      if (!ids.includes(one)) yield { path: ['offers', name, 'during'], message: noObjective(one) };
+      if (!ids.includes(one)) yield { path: ['offers', name, 'during'], ...noObjective(one) };
   const acts: readonly string[] = [...EXERCISE_ACTIONS, ...EXERCISE_PANEL_ACTIONS];
   for (const [at, { moments }] of objectives.entries())
     for (const [place, { did, when: wanted }] of moments.entries()) {
@@ -128,7 +131,12 @@ function* unknownNames({ objectives, offers, questions, decoys, bugs }: Exercise
         if (name !== undefined && offers[name] === undefined)
           yield {
             path: ['objectives', at, 'moments', place],
-            message: `"${name}" is neither an action nor an offer; valid names: ${[...acts, ...Object.keys(offers)].join(', ')}`,
+            ...describeUnknownWord(
+              'name',
+              name,
+              name === did ? [...acts, ...Object.keys(offers)] : Object.keys(offers),
+            ),
+            message: `"${name}" is neither an action nor an offer`,
           };
     }
 }

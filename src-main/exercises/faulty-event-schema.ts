@@ -6,6 +6,8 @@ import { z } from 'zod';
 import { EVENT_FIELD_SCHEMAS } from '../formats/events/event-field-schemas.ts';
 import type { FieldSchema } from '../formats/events/field-schema.ts';
 import { STATE_CHANGING_EVENT_KINDS } from '../trace/model/state/reducer.ts';
+import { describeUnknownWord, reportFlaw } from '../scenarios/problems/flaw.ts';
+import { findNearestName } from '../text/nearest-name.ts';
 
 const KINDS = [...STATE_CHANGING_EVENT_KINDS].sort();
 /**
@@ -32,11 +34,22 @@ const eventPattern = z
     const forms: Readonly<Record<string, FieldSchema>> = EVENT_FIELD_SCHEMAS[event];
     const names = Object.keys(forms).filter((name) => !TEXT_FIELDS.includes(name));
     for (const [name, value] of Object.entries(where)) {
-      const flaw = names.includes(name)
-        ? forms[name]?.validate(value)
-        : `cannot be matched in a ${event} event; use ${names.join(', ')}`;
+      const path = ['where', name];
+      const flaw = names.includes(name) ? forms[name]?.validate(value) : undefined;
       if (flaw !== undefined)
-        context.addIssue({ code: 'custom', path: ['where', name], message: `${name} ${flaw}` });
+        reportFlaw(context, {
+          path,
+          message: `${name} ${flaw}`,
+          word: String(value),
+          suggestion: findNearestName(String(value), forms[name]?.words ?? []),
+        });
+      if (!names.includes(name))
+        reportFlaw(context, {
+          ...describeUnknownWord('field', name, names),
+          message: `${name} cannot be matched in a ${event} event`,
+          path,
+          isKey: true,
+        });
     }
   });
 

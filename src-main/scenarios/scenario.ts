@@ -47,6 +47,7 @@ import { validateZones, zonesSchema } from './language/zones.ts';
 import { suggestName } from '../text/nearest-name.ts';
 import { formatCliCommand } from '../runtime/command-text.ts';
 import { listUserDocuments } from '../runtime/user-documents.ts';
+import { reportFlaw, requireKnownWord } from './problems/flaw.ts';
 
 const protocolIds = Object.keys(PROTOCOLS) as [ProtocolId, ...ProtocolId[]];
 /** The default of `engines`. It is compared by identity, to tell it from a list that the file gives. */
@@ -82,10 +83,7 @@ export const scenarioSchema = z
       ...GROUP_FIELDS,
       /** Defaults to n1. Only a user's program can have a node n0. */
       firstNode: firstNodeSchema.optional(),
-      profile: z.string().refine((name) => listProfileNames().includes(name), {
-        error: ({ input }) =>
-          `unknown profile "${String(input)}"; available profiles: ${listProfileNames().join(', ')}`,
-      }),
+      profile: z.string().superRefine(requireKnownWord('profile', listProfileNames)),
       /** The system to run unless another is requested. Defaults to the lab's own nodes. */
       system: systemIdSchema.optional(),
       /** Defaults to the profile's protocol. Profile options that this protocol lacks are ignored. */
@@ -128,8 +126,7 @@ export const scenarioSchema = z
     if (context.issues.length > 0) return;
     const { nodes, firstNode, system } = scenario.cluster;
     const groupsFlaw = findGroupsProblem(scenario);
-    if (groupsFlaw !== undefined)
-      context.addIssue({ code: 'custom', path: [...groupsFlaw.path], message: groupsFlaw.message });
+    if (groupsFlaw !== undefined) reportFlaw(context, groupsFlaw);
     if (firstNode === 'n0' && system !== 'program')
       context.addIssue({
         code: 'custom',
@@ -137,8 +134,7 @@ export const scenarioSchema = z
         message: 'only your own program can have a node n0; add "system: program"',
       });
     const flawed = validateSteps(createInitialNodeIds(nodes, firstNode), scenario.steps, scenario.expect);
-    if (flawed !== undefined)
-      context.addIssue({ code: 'custom', path: [...flawed.path], message: flawed.message });
+    if (flawed !== undefined) reportFlaw(context, flawed);
     checkProtocol(scenario, context);
     const { clients, perSecond } = scenario.workload;
     const hasClients =
@@ -146,11 +142,7 @@ export const scenarioSchema = z
       flattenSteps(scenario.steps).some((step) => setsClients(step) || getClientCallName(step) !== undefined);
     const zonesFlaw = validateZones(scenario.cluster, scenario.steps, hasClients);
     if (zonesFlaw !== undefined)
-      context.addIssue({
-        code: 'custom',
-        path: ['cluster', 'zones', ...zonesFlaw.path],
-        message: zonesFlaw.message,
-      });
+      reportFlaw(context, { ...zonesFlaw, path: ['cluster', 'zones', ...zonesFlaw.path] });
     if (perSecond !== undefined && clients === 0 && !flattenSteps(scenario.steps).some(setsClients))
       context.addIssue({
         code: 'custom',
@@ -161,7 +153,7 @@ export const scenarioSchema = z
       context.addIssue({
         code: 'custom',
         path: ['steps', scenario.steps.length - 1],
-        message: 'the last step must be "end: run"',
+        message: 'the last step must be "end: run"; add it after this one',
       });
     }
   })

@@ -154,7 +154,7 @@ inAnyWindow('a custom experiment file', (open, kind) => {
     await drop(page, 'My study.yaml', OWN.replace('kill: leader', 'kil: leader'));
     await page
       .getByRole('alert')
-      .filter({ hasText: /^My study\.yaml:8:\d+: unknown field "kil"/ })
+      .filter({ hasText: /^My study\.yaml:8:\d+: unknown step "kil"/ })
       .waitFor();
 
     await page

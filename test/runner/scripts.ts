@@ -55,6 +55,10 @@ const CAMPAIGNS: Scripts = {
     run: ['test/campaigns/outages.ts'],
     isSeeded: true,
   },
+  misspellings: {
+    summary: 'misspells every word of the shipped files, and checks the mark and the suggestion',
+    run: ['test/campaigns/misspellings.ts'],
+  },
   twins: {
     summary: 'compares two routes to one answer on generated runs',
     run: ['test/campaigns/twins.ts'],

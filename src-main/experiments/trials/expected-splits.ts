@@ -6,6 +6,8 @@ import { z } from 'zod';
 import { createRangeErrorOptions } from '../../text/limit-errors.ts';
 import { computeSplitVoteProbability } from '../split-votes/closed-form.ts';
 import { PlaceholderResolver, SINGLE_PLACEHOLDER_PATTERN } from './parameters.ts';
+import type { FieldFlaw } from '../../scenarios/problems/flaw.ts';
+import { parseOrFindFlaw } from '../../scenarios/problems/schema-flaw.ts';
 
 const election = z
   .strictObject({
@@ -35,15 +37,15 @@ export const splitVoteModelSchema = z.strictObject({
   timeoutMs: z.union([election.shape.timeoutMs, place]),
 });
 
-/** Returns the predicted rate from 0 to 1, or an error message if the parameters are invalid. */
+/** Returns the predicted rate from 0 to 1, or the error if the parameters are invalid. */
 export function predictSplitVoteRate(
   form: z.infer<typeof splitVoteModelSchema>,
   values: Readonly<Record<string, unknown>>,
-): number | string {
+): number | FieldFlaw {
   const filling = new PlaceholderResolver(values);
-  const read = election.safeParse(filling.fill(form));
-  if (filling.unknown[0] !== undefined) return filling.unknown[0].message;
-  if (!read.success) return read.error.issues[0]?.message ?? 'the election parameters are invalid';
+  const read = parseOrFindFlaw(election, filling.fill(form));
+  if (filling.unknown[0] !== undefined) return filling.unknown[0];
+  if (read.flaw !== undefined) return read.flaw;
   const { servers, alive, latencyMs, timeoutMs } = read.data;
   // If the timeout range is narrower than the latency, all servers become candidates.
   const latency = Math.min(1, latencyMs / (timeoutMs.max - timeoutMs.min));

@@ -7,10 +7,10 @@ import { TRIALS_MAX } from '../model/results.ts';
 import { ScalarWithSource } from '../../scenarios/preserve-source-text.ts';
 import { splitVoteModelSchema } from './expected-splits.ts';
 
-export const measureNameSchema = z.enum([...MEASURES_BY_ID.keys()], {
-  error: ({ input }) =>
-    `unknown measure "${String(input)}"; available measures: ${[...MEASURES_BY_ID.keys()].join(', ')}`,
-});
+export const measureNameSchema = z.enum(
+  [...MEASURES_BY_ID.keys()],
+  `the measure must be one of ${[...MEASURES_BY_ID.keys()].join(', ')}`,
+);
 
 const trialsForm = z.union(
   [

@@ -13,6 +13,7 @@ import { GROUPS_NEED_SIMULATION } from '../../scenarios/language/groups.ts';
 import { deepMerge } from '../../scenarios/deep-merge.ts';
 import {
   isBuiltInScenarioName,
+  listScenarioNames,
   readScenario,
   scenarioSchema,
   loadBuiltInScenario,
@@ -32,8 +33,10 @@ import {
   type ParameterGrid,
   type ParameterLabel,
 } from './parameters.ts';
-import { readPublishedCurves, type PublishedCurve } from './published.ts';
 import { findUserDocument } from '../../runtime/user-documents.ts';
+import { listPublishedCurveSets, readPublishedCurves, type PublishedCurve } from './published.ts';
+import { describeUnknownWord, reportFlaw, type FieldFlaw, type Flaw } from '../../scenarios/problems/flaw.ts';
+import { parseOrFindFlaw, readPath } from '../../scenarios/problems/schema-flaw.ts';
 
 const POINTS_MAX = 1_000;
 
@@ -81,8 +84,8 @@ export function buildGridPoints(
     const staged = scenarioAt(base, combination, fields, used, context);
     if (staged === undefined) return points;
     const splits = fields.closedForm && predictSplitVoteRate(fields.closedForm, combination.values);
-    if (typeof splits === 'string') {
-      context.addIssue({ code: 'custom', path: ['closedForm'], message: splits });
+    if (typeof splits === 'object') {
+      reportFlaw(context, { ...splits, path: ['closedForm', ...splits.path] });
       return points;
     }
     const { scenario, text } = staged;
@@ -165,7 +168,10 @@ function baseOf(fields: ExperimentFields, folder: string | null, context: z.Refi
     return { value: over(parse(text)), path: fields.with === undefined ? ['scenario'] : ['with'] };
   } catch (error) {
     if (!(error instanceof FileError)) throw error;
-    context.addIssue({ code: 'custom', path: ['scenario'], message: error.message.replace(/\.$/, '') });
+    const flaw = isName
+      ? describeUnknownWord('scenario', scenario, listScenarioNames())
+      : { message: `cannot load the scenario file "${scenario}"`, details: error.message };
+    reportFlaw(context, { ...flaw, path: ['scenario'] });
     return undefined;
   }
 }
@@ -185,21 +191,18 @@ function scenarioAt(
   const filled = filling.fill(base.value);
   for (const name of filling.used) used.add(name);
   const [unknown] = filling.unknown;
-  const report = (at: readonly PropertyKey[], message: string): undefined => {
-    const path = at.filter((part) => typeof part !== 'symbol');
-    context.addIssue({ code: 'custom', path: [...base.path, ...path], message });
+  const report = (flaw: FieldFlaw): undefined => {
+    const inGrid =
+      flaw.word === undefined ? undefined : findInGrid(base.value, flaw, fields.grid ?? {}, labels);
+    const isOverride = flaw.path.length > 0 && readPath(fields.with, flaw.path) !== undefined;
+    reportFlaw(context, { ...flaw, path: inGrid ?? [...(isOverride ? ['with'] : base.path), ...flaw.path] });
   };
-  if (unknown !== undefined) return report(unknown.path, unknown.message);
+  if (unknown !== undefined)
+    return void reportFlaw(context, { ...unknown, path: [...base.path, ...unknown.path] });
   const where = Object.entries(labels).map(([name, value]) => `${name} ${value}`);
   const there = where.length === 0 ? '' : ` (at ${where.join(', ')})`;
-  const read = scenarioSchema.safeParse(filled);
-  if (!read.success) {
-    const [issue] = read.error.issues;
-    const [field] = issue?.code === 'unrecognized_keys' ? issue.keys : [];
-    if (field !== undefined)
-      return report([...(issue?.path ?? []), field], `unknown field "${field}"${there}`);
-    return report(issue?.path ?? [], `${issue?.message ?? 'invalid format'}${there}`);
-  }
+  const read = parseOrFindFlaw(scenarioSchema, filled);
+  if (read.flaw !== undefined) return report({ ...read.flaw, message: read.flaw.message + there });
   const scenario = read.data;
   for (const [at, id] of fields.measures.entries()) {
     const missing = explainMissingMeasure(id, scenario);
@@ -224,20 +227,35 @@ function scenarioAt(
   return { scenario, text: stringify(filled) };
 }
 
+/** Returns the path in the grid of a wrong value, if a placeholder put that value into the scenario. */
+function findInGrid(
+  template: unknown,
+  { path, isKey }: FieldFlaw,
+  grid: ParameterGrid,
+  labels: ParameterCombination['labels'],
+): PropertyKey[] | undefined {
+  for (let depth = 0; depth <= path.length - (isKey === true ? 1 : 0); depth++) {
+    const value = readPath(template, path.slice(0, depth));
+    if (typeof value !== 'string' || !SINGLE_PLACEHOLDER_PATTERN.test(value)) continue;
+    const [name = '', ...inner] = value.slice(1, -1).split('.');
+    return Array.isArray(grid[name])
+      ? ['grid', name]
+      : ['grid', name, String(labels[name]), ...inner, ...path.slice(depth)];
+  }
+  return undefined;
+}
+
 function curvesOf(
   { published, grid }: ExperimentFields,
   context: z.RefinementCtx,
 ): ReadonlyMap<string, PublishedCurve> | undefined {
   if (published === undefined) return undefined;
-  const report = (field: string, message: string): undefined => {
-    context.addIssue({ code: 'custom', path: ['published', field], message });
+  const report = (field: string, flaw: Flaw): undefined => {
+    reportFlaw(context, { ...flaw, path: ['published', field] });
   };
   if (grid === undefined || !Object.hasOwn(grid, published.by))
-    return report('by', `the grid has no parameter "${published.by}"`);
-  try {
-    return readPublishedCurves(published.curves);
-  } catch (error) {
-    if (!(error instanceof FileError)) throw error;
-    return report('curves', error.message.replace(/\.$/, ''));
-  }
+    return report('by', describeUnknownWord('parameter', published.by, Object.keys(grid ?? {})));
+  const known = listPublishedCurveSets();
+  if (known.includes(published.curves)) return readPublishedCurves(published.curves);
+  return report('curves', describeUnknownWord('publication', published.curves, known));
 }

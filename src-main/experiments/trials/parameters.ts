@@ -5,6 +5,7 @@
 
 import { isClientKeyOrValueField } from '../../scenarios/language/calls.ts';
 import { ScalarWithSource } from '../../scenarios/preserve-source-text.ts';
+import { describeUnknownWord, type FieldFlaw } from '../../scenarios/problems/flaw.ts';
 
 export type ParameterLabel = string | number | boolean;
 
@@ -84,11 +85,6 @@ const PLACEHOLDER = /<([a-z][A-Za-z0-9]*(?:\.[A-Za-z0-9]+)*)>/g;
 /** Matches a string that consists of a single placeholder. */
 export const SINGLE_PLACEHOLDER_PATTERN = new RegExp(`^${PLACEHOLDER.source}$`);
 
-interface UnknownPlaceholder {
-  readonly path: readonly (string | number)[];
-  readonly message: string;
-}
-
 /**
  * Substitutes parameter values for placeholders. A string that is only a placeholder becomes the value
  * itself, of any type. A placeholder inside a longer string is interpolated.
@@ -97,7 +93,7 @@ export class PlaceholderResolver {
   readonly #values: Readonly<Record<string, unknown>>;
   /** The parameters that have been referenced so far. */
   readonly used = new Set<string>();
-  readonly unknown: UnknownPlaceholder[] = [];
+  readonly unknown: FieldFlaw[] = [];
 
   constructor(values: Readonly<Record<string, unknown>>) {
     this.#values = values;
@@ -130,8 +126,12 @@ export class PlaceholderResolver {
       value = isRecord ? (value as Readonly<Record<string, unknown>>)[field] : undefined;
     }
     if (value === undefined) {
-      const known = Object.keys(this.#values).join(', ') || 'none';
-      this.unknown.push({ path, message: `the grid does not define <${name}>; its parameters: ${known}` });
+      const known = Object.keys(this.#values);
+      this.unknown.push({
+        ...(!known.includes(parameter) && describeUnknownWord('parameter', parameter, known)),
+        path,
+        message: `the grid does not define <${name}>`,
+      });
     }
     return value;
   }

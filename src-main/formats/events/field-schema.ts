@@ -30,6 +30,8 @@ export interface FieldSchema {
   /** Returns the redacted value. The value must be valid. */
   redact(value: unknown, redaction: Redactor): unknown;
   readonly optional: boolean;
+  /** The valid values, if they are a fixed list. */
+  readonly words?: readonly string[];
 }
 
 export type FieldSchemas = Readonly<Record<string, FieldSchema>>;
@@ -122,7 +124,7 @@ export function orNull(inner: FieldSchema): FieldSchema {
 }
 
 export function oneOf(...words: readonly string[]): FieldSchema {
-  return form(`one of ${words.join(', ')}`, (value) => words.includes(value as string));
+  return { ...form(`one of ${words.join(', ')}`, (value) => words.includes(value as string)), words };
 }
 
 export function listOf(inner: FieldSchema): FieldSchema {

@@ -5,6 +5,7 @@ import { REGIONS } from '../../trace/model/faults/regions.ts';
 import { parseDuration } from '../duration.ts';
 import { durationSchema, getNegativeDurationError } from './durations.ts';
 import { delayDistributionSchema } from '../../trace/model/faults/fault-schema.ts';
+import { correctPhrase, reportFlaw } from '../problems/flaw.ts';
 
 export const networkRegionSchema = z.enum(REGIONS, `the region must be one of ${REGIONS.join(', ')}`);
 
@@ -156,6 +157,16 @@ export const stepDelaySchema = stepDelayInputSchema.transform((given, context): 
   const text = String(given).trim();
   const [, least, most = least] = HEARTBEATS.exec(text) ?? [];
   if (least !== undefined) return ordered(Number(least), Number(most), 'heartbeats', context);
+  const isRange = (phrase: string): boolean =>
+    HEARTBEATS.test(phrase) ||
+    BETWEEN.exec(phrase)
+      ?.slice(1)
+      .every((end) => parseDuration(end) !== undefined) === true;
+  const correction = isRange(text) ? {} : correctPhrase(text, ['heartbeats', 'heartbeat', 'to'], isRange);
+  if (correction.word !== undefined) {
+    reportFlaw(context, { ...correction, message: `"${text}" is not a valid delay` });
+    return z.NEVER;
+  }
   const ends = BETWEEN.exec(text)?.slice(1) ?? [given];
   const [min, max = min] = ends.map((end) => {
     const ms = durationSchema.safeParse(end);

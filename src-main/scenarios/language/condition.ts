@@ -6,6 +6,7 @@
 import { z } from 'zod';
 import { NODE_NAME_SOURCE } from '../../trace/model/node-names.ts';
 import type { NodeTarget } from './names.ts';
+import { correctPhrase, describeUnknownWord, listWords, reportFlaw, type Flaw } from '../problems/flaw.ts';
 
 const ROLES = ['leader', 'candidate', 'pre-candidate', 'follower', 'learner', 'proposer'] as const;
 type RoleName = (typeof ROLES)[number];
@@ -277,12 +278,30 @@ export const conditionInputSchema = z.string(`expected a condition such as "n2 i
 export const conditionSchema = conditionInputSchema.transform((sentence, context): ParsedCondition => {
   const condition = parseCondition(sentence);
   if (condition !== undefined) return { ...condition, sentence: sentence.trim() };
-  context.addIssue({
-    code: 'custom',
-    message: `"${sentence}" is not a valid condition; examples: "${CONDITION_EXAMPLES.join('", "')}"`,
-  });
+  reportFlaw(context, describeInvalidCondition(sentence, CONDITION_EXAMPLES, parseCondition));
   return z.NEVER;
 });
+
+/** Describes a phrase that `parse` rejects, with the word or else the example that was probably meant. */
+export function describeInvalidCondition(
+  sentence: string,
+  examples: readonly string[],
+  parse: (sentence: string) => unknown,
+): Flaw {
+  const forms = PHRASE_RULES.flatMap(([form]) => [form, form.replaceAll('s?', '')]);
+  const typo = correctPhrase(
+    sentence,
+    listWords([...examples, ...forms]),
+    (other) => parse(other) !== undefined,
+  );
+  return {
+    ...describeUnknownWord('condition', sentence, examples),
+    ...typo,
+    ...(typo.word !== undefined &&
+      typo.word !== sentence && { message: `unknown word "${typo.word}" in a condition` }),
+    details: `Examples: "${examples.join('", "')}".`,
+  };
+}
 
 /** Returns the names of the faults whose end the condition waits for. */
 export function listFaultsInCondition(condition: Condition): readonly string[] {

@@ -190,7 +190,8 @@ export const expectationSchema = z
     ({ under: _, system: _system, ...fields }) =>
       Object.values(fields).filter((value) => value !== undefined).length === 1,
     {
-      error: `an expectation must have exactly one of ${EXPECTATION_NAMES.join(', ')}`,
+      error: 'each item must have exactly one expectation',
+      params: { details: `Available expectations: ${EXPECTATION_NAMES.join(', ')}.` },
     },
   );
 export type Expectation = z.infer<typeof expectationSchema>;

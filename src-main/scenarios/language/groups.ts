@@ -4,6 +4,7 @@ import { NODES_MAX, NODES_MIN } from '../../cluster/cluster-config.ts';
 import { GROUP_NODES_MAX, GROUPS_MAX, type GroupPlan } from '../../trace/model/groups.ts';
 import type { StepValidationError } from './validate-steps.ts';
 import { resolveZones, type ZonedCluster } from './zones.ts';
+import { findNearestName } from '../../text/nearest-name.ts';
 
 const DEFAULT_REPLICAS = 3;
 const GROUP_LIMITS = `a cluster has 1 to ${GROUPS_MAX.toLocaleString('en-US')} groups`;
@@ -70,6 +71,8 @@ export function validateGroupFields(cluster: GroupFields & ZonedCluster): StepVa
   if (names.includes(plan.leaderZone)) return undefined;
   return {
     path: ['leaderZone'],
+    word: plan.leaderZone,
+    suggestion: findNearestName(plan.leaderZone, names),
     message: `no node is in the zone "${plan.leaderZone}"; the zones with nodes are ${names.join(', ')}`,
   };
 }

@@ -8,6 +8,7 @@ import { listAllLinks, listLinksBetween } from '../../trace/model/faults/links.t
 import type { LinkName } from '../../trace/model/faults/fault.ts';
 import { NODE_NAME_SOURCE } from '../../trace/model/node-names.ts';
 import type { NodeTarget } from './names.ts';
+import { correctPhrase, listWords, reportFlaw } from '../problems/flaw.ts';
 
 /**
  * Selects the directed links from `from` to `to`. An absent end matches every node, and `both` adds the
@@ -29,7 +30,9 @@ const PHRASES: readonly [RegExp, (ends: readonly string[]) => LinkSelector][] = 
   [new RegExp(`^${NODE} ?> ?${NODE}$`), ([from = '', to = '']) => ({ from, to, both: false })],
 ];
 
-const EXPECTED_LINKS = 'expected links such as all, from leader, to n2, of n3, between n1 and n2, or n1>n2';
+const WORDS = listWords(['follower', ...PHRASES.map(([pattern]) => pattern.source)]);
+const EXAMPLES = 'all, from leader, to n2, of n3, between n1 and n2, or n1>n2';
+const EXPECTED_LINKS = `expected links such as ${EXAMPLES}`;
 
 export const linkSelectorInputSchema = z.string(EXPECTED_LINKS);
 
@@ -47,7 +50,13 @@ export const linkSelectorSchema = z
     [given].flat().flatMap((text, at) => {
       const choice = readLinks(text);
       if (typeof choice !== 'string') return [choice];
-      context.addIssue({ code: 'custom', path: Array.isArray(given) ? [at] : [], message: choice });
+      const correction = correctPhrase(text, WORDS, (other) => typeof readLinks(other) !== 'string');
+      reportFlaw(context, {
+        ...correction,
+        path: Array.isArray(given) ? [at] : [],
+        message: choice,
+        details: `Examples: ${EXAMPLES}.`,
+      });
       return [];
     }),
   );
@@ -61,7 +70,7 @@ function readLinks(text: string): LinkSelector | string {
     const isLoop = chosen.from !== undefined && chosen.from === chosen.to;
     return isLoop ? 'a link must connect two different nodes' : chosen;
   }
-  return `"${text}" is not a valid link selector; ${EXPECTED_LINKS}`;
+  return `"${text}" is not a valid link selector`;
 }
 
 /**

@@ -30,10 +30,16 @@ const oneNode = z.string().regex(NODES, { error: EXPECTED_NODE_NAME, abort: true
 /**
  * The target of `resume` or `restart`. `leader`, `follower`, `killed` and `paused` are resolved when the step
  * runs.
+ *
+ * @param all The nodes that the action applies to, which the target `all` selects.
  */
-export const processTargetSchema = z.union([z.enum(['leader', 'follower', 'killed', 'paused']), oneNode], {
-  error: 'the target must be leader, follower, killed, paused or a node such as n2',
-});
+export function createProcessTargetSchema(all: 'killed' | 'paused') {
+  return z
+    .union([z.enum(['leader', 'follower', 'killed', 'paused', 'all']), oneNode], {
+      error: 'the target must be leader, follower, killed, paused, all or a node such as n2',
+    })
+    .transform((target) => (target === 'all' ? all : target));
+}
 
 /** The target of a fault. `random` picks any running node. */
 export const faultTargetSchema = z.union(

@@ -20,7 +20,7 @@ import {
   nodeNameSchema,
   createOneOrManySchema,
   singleNodeTargetSchema,
-  processTargetSchema,
+  createProcessTargetSchema,
 } from './names.ts';
 import { appliesToSystem, systemRestrictionSchema } from './system-id.ts';
 import { nemesisSchema } from './nemesis.ts';
@@ -99,8 +99,8 @@ const nameOfExercise = z
 
 const actions = {
   ...optional(FAULT_SCHEMAS),
-  resume: processTargetSchema.optional(),
-  restart: processTargetSchema.optional(),
+  resume: createProcessTargetSchema('paused').optional(),
+  restart: createProcessTargetSchema('killed').optional(),
   /** The names of the faults to heal, or `all`. */
   heal: z
     .union([z.literal('all'), faultNameSchema, z.array(faultNameSchema).min(1).max(50)], {
@@ -305,7 +305,12 @@ const FAULTS_AND_CALLS: readonly string[] = [...FAULT_FIELDS, ...Object.keys(CLI
 
 export const stepSchema: z.ZodType<ScenarioStep> = z
   .strictObject({ ...plainStep.shape, ...blocks })
-  .refine(doesOneThing, { error: `a step must have exactly one of ${ACTIONS.join(', ')}` })
+  .refine(doesOneThing, {
+    error: 'a step must have exactly one action',
+    // Otherwise a union of kinds of step would take any mapping for this kind.
+    abort: true,
+    params: { details: `Available actions: ${ACTIONS.join(', ')}.` },
+  })
   .refine((fields) => fields.transition === undefined || changesMembership(fields), {
     path: ['transition'],
     error: '"transition" applies only to a membership change (add, promote, demote, remove)',

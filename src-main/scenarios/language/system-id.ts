@@ -1,14 +1,13 @@
 import { z } from 'zod';
 import { getSystem, SYSTEMS } from '../../systems/systems.ts';
+import { requireKnownWord } from '../problems/flaw.ts';
 
 const listIds = (): string[] => SYSTEMS.map(({ id }) => id);
 
 /** The id of a system that the lab knows. A file can never name a program. */
 export const systemIdSchema = z
   .string('expected a system such as etcd')
-  .refine((id) => listIds().includes(id), {
-    error: ({ input }) => `unknown system "${String(input)}"; available systems: ${listIds().join(', ')}`,
-  });
+  .superRefine(requireKnownWord('system', listIds));
 
 /** The `system` field of a step or an expectation, which restricts it to these systems. */
 export const systemRestrictionSchema = z

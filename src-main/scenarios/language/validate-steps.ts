@@ -21,11 +21,12 @@ import {
   getStepFault,
   type ScenarioStep,
 } from './step.ts';
+import { findNearestName } from '../../text/nearest-name.ts';
+import type { Flaw } from '../problems/flaw.ts';
 
 /** A validation error and the path of its field under `steps` or `expect`. */
-export interface StepValidationError {
+export interface StepValidationError extends Flaw {
   readonly path: readonly (string | number)[];
-  readonly message: string;
 }
 
 /**
@@ -43,9 +44,8 @@ export function validateSteps(
   return validator.flawOfExpectations(expect, ['expect']);
 }
 
-interface Flaw {
+interface StepFlaw extends Flaw {
   readonly field: string;
-  readonly message: string;
 }
 
 const NAMING = [
@@ -94,20 +94,20 @@ class StepValidator {
   ): StepValidationError | undefined {
     for (const [position, expectation] of expectations.entries()) {
       const flaw = this.#flawOfExpectation(expectation);
-      if (flaw !== undefined) return { path: [...path, position, flaw.field], message: flaw.message };
+      if (flaw !== undefined) return { ...flaw, path: [...path, position, flaw.field] };
     }
     return undefined;
   }
 
   #take(step: ScenarioStep, path: StepValidationError['path']): StepValidationError | undefined {
     const flaw = this.#flawOfNames(step) ?? this.#flawOfRoles(step) ?? this.#change(step);
-    if (flaw !== undefined) return { path: [...path, flaw.field], message: flaw.message };
+    if (flaw !== undefined) return { ...flaw, path: [...path, flaw.field] };
     for (const name of Object.keys(step.let ?? {})) this.#bound.add(name);
     // A caption may use the aliases that its own step defines.
-    const message = (step.caption?.match(ALIASES_IN_TEXT) ?? [])
+    const unknown = (step.caption?.match(ALIASES_IN_TEXT) ?? [])
       .map((name) => this.#unknown(name))
       .find(Boolean);
-    if (message !== undefined) return { path: [...path, 'caption'], message };
+    if (unknown !== undefined) return { ...unknown, path: [...path, 'caption'] };
     if (step.as !== undefined && getStepFault(step) !== undefined) this.#faults.add(step.as);
     if (step.expect !== undefined) return this.#flawOfHere(step.expect, [...path, 'expect']);
     return this.#takeBlocks(step, path);
@@ -121,10 +121,10 @@ class StepValidator {
     const early = expectations[at];
     if (early === undefined) return this.flawOfExpectations(expectations, path);
     const [name = ''] = Object.entries(early).find(([, value]) => value !== undefined) ?? [];
-    const message =
-      this.flawOfExpectations([early], path)?.message ??
-      `${name} applies to the whole run; move it to the top-level "expect" list`;
-    return { path: [...path, at, name], message };
+    const flaw = this.flawOfExpectations([early], path) ?? {
+      message: `${name} applies to the whole run; move it to the top-level "expect" list`,
+    };
+    return { ...flaw, path: [...path, at, name] };
   }
 
   #takeBlocks(
@@ -147,17 +147,17 @@ class StepValidator {
     return undefined;
   }
 
-  #flawOfNames(step: ScenarioStep): Flaw | undefined {
+  #flawOfNames(step: ScenarioStep): StepFlaw | undefined {
     const { add = [], heal } = step;
     for (const [field, name] of listNodeReferencesInStep(step)) {
-      const message = this.#unknown(name);
-      if (message !== undefined && step.refused === undefined) return { field, message };
+      const flaw = this.#unknown(name);
+      if (flaw !== undefined && step.refused === undefined) return { ...flaw, field };
     }
     const faults: Named[] = (typeof heal === 'string' ? [heal] : (heal ?? [])).map((name) => ['heal', name]);
     faults.push(...listNamesInConditions(step, listFaultsInCondition));
     for (const [field, name] of faults) {
-      const message = this.#unknownFault(name);
-      if (message !== undefined && step.refused === undefined) return { field, message };
+      const flaw = this.#unknownFault(name);
+      if (flaw !== undefined && step.refused === undefined) return { ...flaw, field };
     }
     const known = add.find(({ node }) => this.#present.has(node));
     if (known === undefined) return undefined;
@@ -167,7 +167,7 @@ class StepValidator {
     };
   }
 
-  #flawOfExpectation(expectation: Expectation): Flaw | undefined {
+  #flawOfExpectation(expectation: Expectation): StepFlaw | undefined {
     for (const [field, value] of Object.entries(expectation)) {
       if (typeof value !== 'object' || value === null) continue;
       const {
@@ -175,32 +175,42 @@ class StepValidator {
         node,
         among = [],
       } = value as { during?: string; node?: NodeTarget; among?: NodeTarget[] };
-      const message =
+      const flaw =
         this.#unknownFault(during) ?? [node, ...among].map((name) => this.#unknown(name)).find(Boolean);
-      if (message !== undefined) return { field, message };
+      if (flaw !== undefined) return { ...flaw, field };
     }
     const { that } = expectation;
-    const message =
+    const flaw =
       that &&
       listNodesInCondition(that)
         .map((name) => this.#unknown(name))
         .find(Boolean);
-    return message === undefined ? undefined : { field: 'that', message };
+    return flaw && { ...flaw, field: 'that' };
   }
 
-  #unknownFault(name: string | undefined): string | undefined {
+  #unknownFault(name: string | undefined): Flaw | undefined {
     if (name === undefined || name === 'all' || this.#faults.has(name)) return undefined;
-    const known = [...this.#faults].join(', ') || 'none';
-    return `no earlier step names a fault "${name}" (as: ${name}); named faults: ${known}`;
+    return {
+      message: `no earlier step names a fault "${name}" (as: ${name})`,
+      word: name,
+      suggestion: findNearestName(name, [...this.#faults, 'all']),
+      details: `Named faults: ${[...this.#faults].join(', ') || 'none'}.`,
+    };
   }
 
-  #unknown(name: NodeTarget | undefined): string | undefined {
+  #unknown(name: NodeTarget | undefined): Flaw | undefined {
     if (name === undefined || !isIdOrAlias(name)) return undefined;
     if (!name.startsWith('$'))
-      return this.#present.has(name) ? undefined : `there is no node ${name} in ${this.#described()}`;
+      return this.#present.has(name)
+        ? undefined
+        : { message: `there is no node ${name} in ${this.#described()}`, word: name };
     return this.#bound.has(name)
       ? undefined
-      : `${name} is not defined; add an earlier step such as let: { ${name}: leader }`;
+      : {
+          message: `${name} is not defined; add an earlier step such as let: { ${name}: leader }`,
+          word: name,
+          suggestion: findNearestName(name, [...this.#bound]),
+        };
   }
 
   #described(): string {
@@ -211,7 +221,7 @@ class StepValidator {
       : `the cluster at this step, which has ${names.join(', ')}`;
   }
 
-  #flawOfRoles({ add = [], transfer }: ScenarioStep): Flaw | undefined {
+  #flawOfRoles({ add = [], transfer }: ScenarioStep): StepFlaw | undefined {
     const back = add.find(({ node, as }) => as === 'voter' && this.#removed.has(node));
     if (back !== undefined) {
       return {
@@ -228,7 +238,7 @@ class StepValidator {
     };
   }
 
-  #change(step: ScenarioStep): Flaw | undefined {
+  #change(step: ScenarioStep): StepFlaw | undefined {
     const { add = [], remove = [], replace, leave, transition } = step;
     for (const { node } of add) this.#present.add(node);
     // The step does not see the change commit and stops no nodes, so the resulting membership is unknown.
@@ -276,7 +286,7 @@ class StepValidator {
       );
   }
 
-  #settle(changed: ConfigurationChangeResult, field: string): Flaw | undefined {
+  #settle(changed: ConfigurationChangeResult, field: string): StepFlaw | undefined {
     if (isChangeRejected(changed)) return { field, message: changed.refusal };
     const { configuration } = changed;
     const left = configuration.autoLeave ? leaveJointConfiguration(configuration) : changed;

@@ -13,6 +13,7 @@ import { durationSchema } from './durations.ts';
 import { createInitialNodeIds, nodeNameSchema, type FirstNode } from './names.ts';
 import { flattenSteps, type ScenarioStep } from './step.ts';
 import type { StepValidationError } from './validate-steps.ts';
+import { describeUnknownWord } from '../problems/flaw.ts';
 
 const ZONE_NAME = /^[A-Za-z][\w.-]{0,31}$/;
 
@@ -123,7 +124,9 @@ function validateNames({ nodes, roundTrips = {}, clients }: ZonesSection): StepV
   if (unknown === undefined) return undefined;
   return {
     path: unknown.path,
-    message: `unknown zone "${unknown.name}"; the zones under "nodes" are ${names.join(', ')} (give a zone without nodes the number 0)`,
+    ...describeUnknownWord('zone', unknown.name, names),
+    isKey: unknown.path[0] === 'roundTrips',
+    details: `The zones under "nodes" are ${names.join(', ')}. Give a zone without nodes the number 0.`,
   };
 }
 

@@ -9,12 +9,12 @@ describe('an invalid exercise', () => {
     [
       'an invalid condition',
       objectiveYaml('when: leader erected'),
-      /a-test\.yaml:\d+:\d+: "leader erected" is not a valid condition/,
+      /a-test\.yaml:\d+:\d+: unknown word "erected" in a condition\. Did you mean "elected"\?/,
     ],
     [
       'an unknown action',
       objectiveYaml('did: explode'),
-      /"explode" is neither an action nor an offer; valid names: kill, restart/,
+      /"explode" is neither an action nor an offer\.\nAvailable names: kill, restart/,
     ],
     [
       'a moment with two kinds',
@@ -25,7 +25,7 @@ describe('an invalid exercise', () => {
     [
       'an unknown objective in a decoy',
       `${sound}\ndecoys: [{ name: Nothing, unmet: [other], steps: [{ kill: n1 }] }]`,
-      /unknown objective "other"; defined objectives: only/,
+      /unknown objective "other"\.\nAvailable objectives: only/,
     ],
     [
       'an unknown node in a decoy',

@@ -104,7 +104,7 @@ describe('an experiment', () => {
         'grid: { nodes: [3] }',
         'measures: [election]\nclosedForm: { servers: <nodes>, alive: 2, latencyMs: 1, timeoutMs: <nodes> }',
       ),
-      '11:13',
+      '11:68',
       'expected a range such as { min: 150, max: 300 }',
     ],
     [
@@ -129,8 +129,8 @@ describe('an experiment', () => {
     [
       'a placeholder that the grid does not define',
       lines('grid: { size: [3] }'),
-      '5:21',
-      'the grid does not define <nodes>; its parameters: size',
+      '5:22',
+      'the grid does not define <nodes>.\nAvailable parameters: size',
     ],
     [
       'a value that makes the scenario invalid',
@@ -142,7 +142,7 @@ describe('an experiment', () => {
       'an unknown measure',
       lines('grid: { nodes: [3] }', 'measures: [speed]'),
       '10:12',
-      'unknown measure "speed"; available measures: unavailable, leaderless',
+      'unknown value "speed".\nThe measure must be one of unavailable, leaderless',
     ],
     [
       'a measure that the scenario cannot produce',
@@ -191,13 +191,13 @@ describe('an experiment', () => {
       'an unknown scenario',
       ['scenario: nowhere', 'measures: [election]'],
       '4:11',
-      'Unknown scenario "nowhere"',
+      'unknown scenario "nowhere"',
     ],
     [
       'unknown published curves',
       lines('grid: { nodes: [3] }', 'measures: [election]\npublished: { curves: mine, by: nodes }'),
       '11:22',
-      'Unknown published curves "mine"',
+      'unknown publication "mine"',
     ],
   ])('with %s is rejected with line and column', (_, text, place, sentence) => {
     expect(() => parse(...text)).toThrow(sentence);

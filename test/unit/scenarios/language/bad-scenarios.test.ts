@@ -14,7 +14,7 @@ const scenarios: [what: string, text: string, sentence: RegExp][] = [
   [
     'an unknown field in a step',
     shipped.replace('kill: leader', 'slay: leader'),
-    /bad\.yaml:\d+:\d+: unknown field "slay" in steps\.0/,
+    /bad\.yaml:\d+:\d+: unknown step "slay"/,
   ],
   ['0 nodes', shipped.replace('nodes: 5', 'nodes: 0'), /bad\.yaml:\d+:\d+: a cluster has 1 to 9 nodes/],
   ['10 nodes', shipped.replace('nodes: 5', 'nodes: 10'), /bad\.yaml:\d+:\d+: a cluster has 1 to 9 nodes/],
@@ -69,7 +69,7 @@ const scenarios: [what: string, text: string, sentence: RegExp][] = [
     shipped.replace('clients: 8', 'perSecond: 800'),
     /bad\.yaml:\d+:14: perSecond requires at least one client, .* \(in workload\.perSecond/,
   ],
-  ['invalid YAML', 'a: [1\n', /bad\.yaml:2:1: invalid YAML/],
+  ['invalid YAML', 'a: [1\n', /bad\.yaml:1:5: invalid YAML/],
   ['an empty file', '', /bad\.yaml:1:1: the file is empty/],
   [
     'an alias without an anchor',
@@ -83,7 +83,7 @@ const scenarios: [what: string, text: string, sentence: RegExp][] = [
   ],
   ['a Markdown fence', `\n\`\`\`yaml\n${shipped}\`\`\`\n`, /bad\.yaml:2:1: this line of backticks/],
   ['a closing fence alone', 'a: 1\n```\n', /bad\.yaml:2:1: this line of backticks/],
-  ['invalid YAML after a fence inside a string', 'a: |\n  ```\nb: [1\n', /bad\.yaml:4:1: invalid YAML/],
+  ['invalid YAML after a fence inside a string', 'a: |\n  ```\nb: [1\n', /bad\.yaml:3:5: invalid YAML/],
   [
     'too many repetitions',
     shipped.replace('kill: leader', 'repeat: { times: 10001, steps: [{ say: x }] }'),
@@ -97,7 +97,7 @@ const scenarios: [what: string, text: string, sentence: RegExp][] = [
   [
     'too many clients',
     shipped.replace('clients: 8', 'clients: 257'),
-    /workload\.clients must be at most 256/,
+    /clients must be at most 256 \(in workload\.clients/,
   ],
   [
     'a promotion under Paxos',

@@ -34,7 +34,7 @@ describe('cluster.system', () => {
 
   it('rejects a path', () => {
     expect(() => parse('/usr/bin/etcd')).toThrow(
-      /^mine\.yaml:4:.*unknown system "\/usr\/bin\/etcd"; available systems: lab, etcd/,
+      /^mine\.yaml:4:.*unknown system "\/usr\/bin\/etcd"\.\nAvailable systems: lab, etcd/,
     );
   });
 });

@@ -35,8 +35,11 @@ describe('a step', () => {
   });
 
   it.each([
-    ['kill: n1, promote: n2', 'a step must have exactly one of kill, pause'],
-    ['after: 1s', 'a step must have exactly one of'],
+    [
+      'kill: n1, promote: n2',
+      'a step must have exactly one action (in steps.0).\nAvailable actions: kill, pause',
+    ],
+    ['after: 1s', 'a step must have exactly one action'],
     ['transfer: n1, transition: joint', '"transition" applies only to a membership change'],
     ['wait: { leader: any, operations: 5 }', 'must wait for exactly one of'],
     ['wait: {}', 'must wait for exactly one of'],

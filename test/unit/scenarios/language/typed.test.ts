@@ -146,7 +146,7 @@ it.each([
   ['title: Typed\n', '', /typed\.yaml:1:1: the field title is missing\./],
   ['title: Typed', 'title:', /typed\.yaml:3:\d: the field title has no value\./],
   ['title: Typed', 'title: 2024', /typed\.yaml:3:8: title must be a string; put it in quotes\./],
-  ['version: 1', 'version:\u00a01', /invalid YAML.* The space at typed\.yaml:2:9 is a special Unicode space/],
+  ['version: 1', 'version:\u00a01', /invalid YAML.*\nLine 2 has a special Unicode space/],
 ])('reports the error when %j is replaced with %j', (right, wrong, sentence) => {
   const text = scenario('  - kill: leader').replace(right, wrong);
   expect(() => parseScenario('typed.yaml', text)).toThrow(sentence);
@@ -156,12 +156,12 @@ it.each([
   [
     'version: 1',
     'version: "1"',
-    /typed\.yaml:2:10: "1" is a string because it is quoted; write 1 without quotes in version/,
+    /typed\.yaml:2:10: "1" is a string because it is quoted; write 1 without quotes/,
   ],
   [
     'nodes: 3',
     "nodes: '3'",
-    /"3" is a string because it is quoted; write 3 without quotes in cluster\.nodes/,
+    /"3" is a string because it is quoted; write 3 without quotes \(in cluster\.nodes/,
   ],
 ])('explains that a quoted number is a string: %s', (right, wrong, sentence) => {
   const text = scenario('  - kill: leader').replace(right, wrong);

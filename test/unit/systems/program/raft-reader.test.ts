@@ -193,7 +193,7 @@ it('records only valid events, whatever the messages contain', () => {
 
 describe('the file of field names', () => {
   it.each([
-    ['fields: { trem: epoch }', 'f.yaml:3:11: unknown field "trem" in fields.'],
+    ['fields: { trem: epoch }', 'f.yaml:3:11: unknown field "trem". Did you mean "term"?'],
     ['types: { RequestVote: a, AppendEntries: a }', 'each message needs its own type'],
   ])('rejects %s', (line, error) => {
     const text = `format: quorum-lab/fields\nversion: 1\n${line}`;

@@ -1,0 +1,70 @@
+import { expect, it } from 'vitest';
+import { describeFileProblem } from '../../../../src-main/scenarios/problems/describe-file-problem.ts';
+import { parseScenario } from '../../../../src-main/scenarios/scenario.ts';
+import { checkMisspelling, findProblem, listShippedWords } from './misspellings.ts';
+
+const withStep = (step: string): string =>
+  `format: quorum-lab/scenario\nversion: 1\ntitle: Crashes 💥\ncluster: { nodes: 5, profile: etcd }\nsteps:\n  - ${step}\n  - end: run\n`;
+
+it.each([
+  ['{ after: 3s, restrat: all }', 'restrat', 'Unknown step.', 'restart'],
+  ['xyzzy: all', 'xyzzy', 'Unknown step.', undefined],
+  ['kill: "laeder"', 'laeder', 'Unknown value.', 'leader'],
+  ['wait: n4 is laeder', 'laeder', 'Unknown condition.', 'leader'],
+  ['wait: pigs fly', 'pigs fly', 'Unknown condition.', undefined],
+  ['partition: { isloate: n1 }', 'isloate', 'Unknown field.', 'isolate'],
+  ['partition: { groups: [[n1], [n9]] }', 'n9', 'There is no node n9 in a cluster of 5.', undefined],
+  ['fault: { type: puase, node: n1 }', 'puase', 'Unknown value.', 'pause'],
+  ['say:', 'say', 'The field say has no value.', undefined],
+  ['kill', 'kill', 'Each item must be a mapping.', undefined],
+  ['after: 1s\n    within: 2s', 'after: 1s', 'A step must have exactly one action.', undefined],
+])('marks the error in %j', (step, marked, message, suggestion) => {
+  for (const text of [withStep(step), withStep(step).replaceAll('\n', '\r\n')]) {
+    const problem = findProblem('scenario', text)!;
+    expect([text.slice(problem.from, problem.to), problem.message, problem.suggestion]).toEqual([
+      marked,
+      message,
+      suggestion,
+    ]);
+  }
+});
+
+it('starts the error with its place, one sentence and the suggestion', () => {
+  expect(() => parseScenario('a.yaml', withStep('restrat: all'))).toThrow(
+    /^a\.yaml:6:5: unknown step "restrat"\. Did you mean "restart"\?\nAvailable fields: /,
+  );
+});
+
+it('reads "all" as the nodes that can be restarted or resumed', () => {
+  const { steps } = parseScenario('a.yaml', withStep('restart: all\n  - resume: all'));
+  expect(steps.slice(0, 2)).toEqual([{ restart: 'killed' }, { resume: 'paused' }]);
+});
+
+it('marks a range inside a half-typed text, and never names the file', () => {
+  const whole = withStep('{ after: 1s, partition: { groups: [["n1"], [rest]] } }').trimEnd();
+  for (let length = 0; length < whole.length; length++) {
+    const { from, to, message } = findProblem('scenario', whole.slice(0, length))!;
+    expect(from >= 0 && from <= to && to <= length).toBe(true);
+    expect(message).not.toMatch(/mine\.yaml|\n|undefined|Invalid input/);
+  }
+});
+
+it('marks the first line for an error without a place', () => {
+  expect(describeFileProblem(new Error('No.\nMore.'), 'a: 1\nb: 2')).toEqual({
+    from: 0,
+    to: 4,
+    message: 'No.',
+    details: 'More.',
+  });
+});
+
+it('marks and corrects a misspelling of each word in the shipped files', { timeout: 0 }, () => {
+  // Each word is tried in the shortest file that has it. The campaign tries every place.
+  const words = new Map(
+    listShippedWords()
+      .toReversed()
+      .map((one) => [one.word, one]),
+  );
+  expect(words.size).toBeGreaterThan(400);
+  expect([...words.values()].flatMap((word) => checkMisspelling(word) ?? [])).toEqual([]);
+});
