@@ -293,6 +293,10 @@ interface ApiMethods {
   openCourse: CourseSummary;
   /** Switches back to the built-in exercises. */
   closeCourse: CourseSummary;
+  /** Copies a file to the user's own exercises, for a pack that names it. Rejects if another file has its name. */
+  importExercise: object;
+  /** Returns a pack file that opens on any computer, because it includes the user's own exercises. */
+  makePack: { file: string; text: string };
   /** Returns the results file for the student to submit. `name` may be empty. */
   handInResults: { file: string; text: string };
   /** Parses a submitted results file. If it is invalid, the error gives the line and column. */

@@ -27,6 +27,15 @@ export interface ListedExercise extends ExerciseSummary {
   solvedRuns: string[];
 }
 
+/** One of the user's own exercise files. */
+export interface ListedUserExercise {
+  /** The file's name for the editor and for packs. The exercise's own `name` also identifies the revision. */
+  name: string;
+  /** Null if the file is invalid. */
+  exercise: ListedExercise | null;
+  problem: string | null;
+}
+
 /** The available exercises, and the student whose results are shown. */
 export interface CourseSummary {
   title: string;
@@ -38,6 +47,9 @@ export interface CourseSummary {
   /** The reason why the previously opened exercise pack can no longer be read, or null. */
   problem: string | null;
   exercises: ListedExercise[];
+  mine: ListedUserExercise[];
+  /** The built-in exercises, also while a pack is open. */
+  builtIn: Pick<ExerciseSummary, 'name' | 'title' | 'group' | 'minutes'>[];
   /** An anonymous code that identifies the student. */
   seat: string;
   /** The student's name, or an empty string if none was entered. */

@@ -141,6 +141,13 @@ export type { ProtocolId } from '../consensus/protocols.ts';
 export type { MessageType } from '../trace/model/protocols/protocols.ts';
 export type { MessageSymbol } from '../trace/model/protocols/message-type-info.ts';
 export * from '../experiments/model/claim.ts';
+export {
+  dropRepeatedRuns,
+  formatQuestion,
+  getChoiceText,
+  getExerciseTitles,
+  tallyAnswers,
+} from '../exercises/model/answers.ts';
 export type * from '../exercises/model/graded.ts';
 export { NODE_DECISION_KINDS } from '../exercises/model/node-decisions.ts';
 export type * from '../exercises/model/results.ts';

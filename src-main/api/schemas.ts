@@ -205,10 +205,22 @@ const methodSchemas = {
   clearStageResults: z.strictObject({ key: programKey }),
   openStageTrace: z.strictObject({ key: programKey, stage, outcome: z.enum(STAGE_OUTCOMES) }),
   listExercises: nothing,
-  startExercise: z.strictObject({ name: exercise, shown: z.boolean().optional(), ...recording }),
+  startExercise: z.strictObject({
+    name: exercise,
+    /** Prefers the user's file to an exercise of the same name in the open pack. */
+    isMine: z.boolean().optional(),
+    shown: z.boolean().optional(),
+    ...recording,
+  }),
   exerciseAttempt: z.strictObject({ runId }),
   openCourse: workshopFile,
   closeCourse: nothing,
+  importExercise: workshopFile,
+  makePack: z.strictObject({
+    title: z.string().trim().min(1).max(80),
+    showAfterMinutes: z.int().min(0).max(600),
+    exercises: z.array(exercise).min(1).max(100),
+  }),
   handInResults: z.strictObject({
     name: z.string().trim().max(80, 'the name must have at most 80 characters'),
   }),

@@ -13,8 +13,10 @@ import {
   formatResultsAsCsv,
   findSubmissionWarnings,
 } from '../exercises/model/result-rows.ts';
-import type { StudentSubmission } from '../exercises/model/results.ts';
-import { parseStudentResults } from '../exercises/results-file.ts';
+import type { AnswerTally, StudentSubmission } from '../exercises/model/results.ts';
+import { formatQuestion, tallyAnswers } from '../exercises/model/answers.ts';
+import { hashRevision } from '../exercises/user-exercises.ts';
+import { fillMissingWording, parseStudentResults, withWording } from '../exercises/results-file.ts';
 import { readText } from '../scenarios/text-file.ts';
 import { writeFileAtomically } from '../runtime/atomic-write.ts';
 import { getAppVersion } from '../runtime/version.ts';
@@ -76,19 +78,22 @@ export async function gradeFiles(
   const results = students.flatMap(({ seat, name, attempts }) =>
     attempts.map((attempt) => ({ seat, name, ...attempt })),
   );
-  const table = csv === undefined ? '' : formatResultsAsCsv(buildStudentResultRows(students), each);
+  const rows = buildStudentResultRows(students);
+  const answers = tallyAnswers(rows);
+  const table = csv === undefined ? '' : formatResultsAsCsv(rows, each);
   if (csv === '-') process.stdout.write(toTerminalSafeCsv(table));
   else if (csv !== undefined) {
     writeFileAtomically(path.resolve(csv), addBomIfNeeded(table));
     printProgress(`Wrote the table to ${csv}`);
   }
-  if (json) printJson({ results, ...(ungraded.length > 0 && { ungraded }) });
+  if (json) printJson({ results, answers, ...(ungraded.length > 0 && { ungraded }) });
   else if (csv === undefined) {
     for (const trace of traces) print(formatGrade(trace.file, trace));
     for (const { file, student } of submitted)
       print(
         `${file}: seat ${student.seat}${student.name && `, ${student.name}`}: ${formatSolvedCount(student)}`,
       );
+    if (submitted.length > 0) for (const tally of answers) print(formatTally(tally));
   }
   return ungraded.length === 0 && results.length > 0 && results.every(({ solved }) => solved) ? 0 : 1;
 }
@@ -101,21 +106,39 @@ function withTraces(submitted: readonly StudentSubmission[], traces: readonly Fo
   const regraded = new Map(traces.map(({ file: _, ...graded }) => [graded.runId, graded]));
   const students = submitted.map((student) => ({
     ...student,
-    attempts: student.attempts.map((attempt) => regraded.get(attempt.runId) ?? attempt),
+    attempts: student.attempts.map((attempt) => mergeGrades(attempt, regraded.get(attempt.runId))),
   }));
   for (const { attempts } of students) for (const { runId } of attempts) regraded.delete(runId);
   if (regraded.size === 0) return students;
   return [...students, { lab: getAppVersion(), seat: '', name: '', attempts: [...regraded.values()] }];
 }
 
+/** An answer to the final question that was given after the run had stopped is only in the submitted grade. */
+function mergeGrades(submitted: GradedRun, traced: GradedRun | undefined): GradedRun {
+  if (traced === undefined) return submitted;
+  if (!traced.solved || traced.quiz?.answers.length !== 0) return traced;
+  const { quiz, understood, wording } = submitted;
+  return quiz === null ? traced : { ...traced, quiz, understood, wording };
+}
+
+function formatTally(tally: AnswerTally): string {
+  const choices = tally.choices.map(
+    ({ count, say, isCorrect }) =>
+      `${String(count).padStart(5)} of ${tally.answered}  ${say}${isCorrect ? ' (correct)' : ''}`,
+  );
+  return ['', tally.title, `  ${formatQuestion(tally)}`, ...choices].join('\n');
+}
+
 function formatSolvedCount(student: StudentSubmission): string {
   const { attempts } = student;
-  const understood = buildStudentResultRows([student]).filter((row) => row.understood);
+  const withQuiz = buildStudentResultRows([student]).filter((row) => row.hasQuiz);
+  const understood =
+    withQuiz.length === 0 ? '' : `, understood ${withQuiz.filter((row) => row.understood).length}`;
   const solved = new Set(
     attempts.flatMap((one) => (one.solved && one.played === null ? [one.exercise] : [])),
   );
   const begun = new Set(attempts.map(({ exercise }) => exercise));
-  return `solved ${solved.size} of the ${begun.size} exercises started, understood ${understood.length}`;
+  return `solved ${solved.size} of the ${begun.size} exercises started${understood}`;
 }
 
 function filesIn(given: string): string[] {
@@ -141,7 +164,7 @@ async function readOne(
   if (!/\.json$/i.test(file)) return gradeFile(file, known);
   const text = readText(file);
   return readDeclaredFormat(text)?.startsWith('quorum-lab/') === true
-    ? parseStudentResults(file, text)
+    ? fillMissingWording(parseStudentResults(file, text), known)
     : `${file} is not a results file. Students save their results in the Exercises view.`;
 }
 
@@ -154,11 +177,19 @@ function gradeFile(file: string, known: readonly Exercise[]): Promise<Found | Un
     if (id === undefined) return `${file} is not an exercise attempt: no exercise was started in this run.`;
     // A copy of a built-in exercise from an earlier version differs from today's, and so has an id of its own.
     const exercise =
-      known.find((one) => one.id === id) ?? known.find((one) => one.id === toOwnExerciseId(id));
+      known.find((one) => one.id === id) ??
+      known.find((one) => one.id === toOwnExerciseId(id)) ??
+      findRevision(known, id);
     if (exercise === undefined)
       return `${file} is an attempt at "${id}", which is not a built-in exercise. Specify its file with --exercise.`;
-    return { file, runId, ...(await gradeTrace(exercise, ask)) };
+    return { file, runId, ...withWording(await gradeTrace(exercise, ask), exercise) };
   });
+}
+
+/** Finds a user's exercise by its content, because its file may have been renamed or given by its path. */
+function findRevision(known: readonly Exercise[], id: string): Exercise | undefined {
+  const found = known.find((one) => id.endsWith(`-${hashRevision(one)}`));
+  return found && { ...found, id };
 }
 
 const MARKS: Readonly<Record<GradedObjective['verdict'], string>> = {

@@ -15,12 +15,21 @@ import {
   type AttemptScript,
 } from '../exercises/scripted-attempt.ts';
 import { runAndRecordAttempt } from '../exercises/recorded-attempt.ts';
+import { findUserExercise, listUserExercises, readUserExercise } from '../exercises/user-exercises.ts';
 import { verifyExercise, type ExerciseVerification } from '../exercises/verify-exercise.ts';
 import { generateRandomSeed } from '../scenarios/header.ts';
 import type { ScenarioEngine } from '../scenarios/evaluate-scenario.ts';
 import { gradeFiles, formatGrade, type GradeOutputOptions } from './exercise-grades.ts';
 import { onInterrupt } from './interruptible.ts';
-import { print, printJson, printProgress, UsageError, parseIntegerFlag, printError } from './output.ts';
+import {
+  print,
+  printJson,
+  printProgress,
+  UsageError,
+  parseIntegerFlag,
+  printError,
+  printWarning,
+} from './output.ts';
 import { chooseRunLocation } from '../lab/runs/run-location.ts';
 import { formatTextTable } from './table.ts';
 import { suggestName } from '../text/nearest-name.ts';
@@ -48,12 +57,15 @@ export function gradeAttempts(
   if (form.csv === '-' && form.json)
     throw new UsageError('--json and --csv - both write to standard output. Give --csv a file name.');
   const { exercises } = own === undefined ? loadBuiltInCourse() : open(own);
-  return gradeFiles(files, exercises, form);
+  const mine = listUserExercises().flatMap(({ exercise }) => exercise ?? []);
+  return gradeFiles(files, [...exercises, ...mine], form);
 }
 
 function open(name: string): Pick<Course, 'exercises'> {
   const isName = /^[a-z0-9-]+$/.test(name) && !existsSync(name);
-  return isName ? { exercises: [loadBuiltInExercise(name)] } : readCourse(name);
+  if (!isName) return readCourse(name);
+  const document = findUserExercise(name);
+  return { exercises: [document === undefined ? loadBuiltInExercise(name) : readUserExercise(document)] };
 }
 
 /** Opens a single exercise. Throws if the name refers to a pack of several. */
@@ -68,8 +80,14 @@ const SEEDS_ON_PROCESSES = 3;
 
 export async function listExercises({ pack, json }: { pack?: string; json?: true }): Promise<void> {
   const course = pack === undefined ? loadBuiltInCourse() : readCourse(pack);
-  const reasons = await Promise.all(course.exercises.map(explainUnavailableExercise));
-  const exercises = course.exercises.map((exercise, at) => {
+  const mine = pack === undefined ? listUserExercises() : [];
+  for (const { problem } of mine) if (problem !== null) printWarning(problem);
+  const listed = [
+    ...course.exercises,
+    ...mine.flatMap(({ name, exercise }) => (exercise ? [{ ...exercise, id: name }] : [])),
+  ];
+  const reasons = await Promise.all(listed.map(explainUnavailableExercise));
+  const exercises = listed.map((exercise, at) => {
     const reason = reasons[at] ?? null;
     const { id, order, title, minutes, group, goal } = exercise;
     const { nodes } = buildSetupScenario(exercise).cluster;

@@ -2,15 +2,19 @@
  * Loads courses, which are ordered lists of exercises. One course is built in; teachers can distribute others
  * as single files.
  */
+import { parse, stringify } from 'yaml';
 import { z } from 'zod';
 import { createRangeErrorOptions } from '../text/limit-errors.ts';
 import { durationSchema } from '../scenarios/language/durations.ts';
-import { readText } from '../scenarios/text-file.ts';
+import { chooseUserDocument, listUserDocuments } from '../runtime/user-documents.ts';
+import { suggestName } from '../text/nearest-name.ts';
+import { FileError, readText } from '../scenarios/text-file.ts';
 import { readYaml } from '../scenarios/yaml-file.ts';
 import { readDeclaredFormat } from '../text/file-formats.ts';
 import { isEarlierBuiltInExercise } from './earlier-copies.ts';
 import { exerciseSchema, toExerciseId, parseExercise, listBuiltInExercises } from './exercise.ts';
-import { exerciseFileSchema, type Exercise } from './exercise-fields.ts';
+import { exerciseFileSchema, type Exercise, type ExerciseFields } from './exercise-fields.ts';
+import { findUserExercise, readUserExercise, withRevisionId } from './user-exercises.ts';
 
 export interface Course {
   readonly title: string;
@@ -23,7 +27,7 @@ export interface Course {
 
 const title = z.string().trim().min(1).max(80);
 
-function buildPackSchema(exercise: z.ZodType) {
+function buildPackSchema<Fields>(exercise: z.ZodType<Fields>) {
   return z.strictObject({
     format: z.literal('quorum-lab/pack', 'a pack must start with "format: quorum-lab/pack"'),
     version: z.literal(1, 'this version of Quorum Lab supports only version 1 packs'),
@@ -32,13 +36,19 @@ function buildPackSchema(exercise: z.ZodType) {
     showAfter: durationSchema.optional(),
     exercises: z
       .array(
-        z.union(
-          [z.string(), exercise],
-          'expected the name of a built-in exercise or a complete inline exercise',
-        ),
+        z.union([z.string(), exercise], 'expected the name of an exercise or a complete inline exercise'),
       )
       .min(1, 'at least one exercise is required')
       .max(100),
+    /** Copies of the author's own exercises, by the names that `exercises` uses for them. */
+    files: z
+      .record(
+        z
+          .string()
+          .regex(/^[a-z0-9-]{1,64}$/, 'expected a name made of lowercase letters, digits and hyphens'),
+        exercise,
+      )
+      .optional(),
   });
 }
 
@@ -55,22 +65,75 @@ const packSchema = buildPackSchema(exerciseSchema).transform((pack, context): Co
     const report = (message: string): void => {
       context.addIssue({ code: 'custom', path: ['exercises', at], message });
     };
-    const own = given as Omit<Exercise, 'id'>;
-    const found =
-      typeof given === 'string'
-        ? shipped.find(({ id }) => id === given)
-        : withDistinctId({ ...own, id: toExerciseId(own.title) }, shipped);
-    if (found === undefined)
-      report(
-        `unknown exercise "${String(given)}"; available exercises: ${shipped.map(({ id }) => id).join(', ')}`,
-      );
-    else if (exercises.some(({ id }) => id === found.id))
-      report(`the exercise "${found.id}" is listed twice`);
-    else exercises.push(found);
+    try {
+      const found =
+        typeof given === 'string'
+          ? resolveName(given, new Map(Object.entries(pack.files ?? {})), shipped)
+          : withDistinctId({ ...given, id: toExerciseId(given.title) }, shipped);
+      if (exercises.some(({ id }) => id === found.id)) report(`the exercise "${found.id}" is listed twice`);
+      else exercises.push(found);
+    } catch (error) {
+      if (!(error instanceof FileError)) throw error;
+      report(error.message.replace(/\.$/, ''));
+    }
   }
   const { minutes = null, showAfter: showAfterMs = 0 } = pack;
   return { title: pack.title, minutes, showAfterMs, exercises };
 });
+
+/** Looks for an exercise in the pack's `files`, then among the built-in ones, and then in the data folder. */
+function resolveName(
+  name: string,
+  files: ReadonlyMap<string, ExerciseFields>,
+  shipped: readonly Exercise[],
+): Exercise {
+  const included = files.get(name);
+  if (included !== undefined) return withRevisionId(name, included);
+  const builtIn = shipped.find(({ id }) => id === name);
+  if (builtIn !== undefined) return builtIn;
+  const document =
+    findUserExercise(name) ?? findUserExercise(chooseUserDocument('exercise', name, () => true).name);
+  if (document !== undefined) return readUserExercise(document);
+  const known = [
+    ...files.keys(),
+    ...shipped.map(({ id }) => id),
+    ...listUserDocuments('exercise').map((one) => one.name),
+  ];
+  const advice = suggestName(name, known) || ' It is neither built in nor one of your own exercises.';
+  throw new FileError(`unknown exercise "${name}".${advice}`);
+}
+
+interface PackOutline {
+  readonly title: string;
+  readonly showAfterMinutes: number;
+  /** The names of built-in exercises and of the user's own, in order. */
+  readonly exercises: readonly string[];
+}
+
+/** Returns a pack file that includes the user's own exercises. Throws a `FileError` if it would not open. */
+export function serializePack({ title, showAfterMinutes, exercises }: PackOutline): {
+  file: string;
+  text: string;
+} {
+  const files = listUserDocuments('exercise')
+    .filter(({ name }) => exercises.includes(name))
+    .map(({ name, file }): [string, unknown] => [
+      name,
+      parse(readYaml(name, readText(file), exerciseSchema).text),
+    ]);
+  const pack = {
+    format: 'quorum-lab/pack',
+    version: 1,
+    title,
+    ...(showAfterMinutes > 0 && { showAfter: `${showAfterMinutes}m` }),
+    exercises,
+    ...(files.length > 0 && { files: Object.fromEntries(files) }),
+  };
+  const file = `${toExerciseId(title)}.pack.yaml`;
+  const text = stringify(pack, { aliasDuplicateObjects: false });
+  parseCourse(file, text);
+  return { file, text };
+}
 
 /** Gives a modified copy of a built-in exercise its own id, so that their results are kept separate. */
 function withDistinctId(exercise: Exercise, shipped: readonly Exercise[]): Exercise {

@@ -4,6 +4,8 @@
  */
 import { z } from 'zod';
 import { readYaml } from '../scenarios/yaml-file.ts';
+import type { Exercise } from './exercise-fields.ts';
+import type { AttemptGrade } from './model/graded.ts';
 import { submissionSchema, type StudentSubmission } from './model/results.ts';
 
 const FORMAT = 'quorum-lab/exercise-results';
@@ -21,6 +23,38 @@ const resultsSchema = z.strictObject({
 export function parseStudentResults(file: string, text: string): StudentSubmission {
   const { format: _, version: __, ...student } = readYaml(file, text, resultsSchema).value;
   return student;
+}
+
+/** Adds the text of the answered questions. The other questions, and which choice is correct, stay secret. */
+export function withWording<Grade extends AttemptGrade>(
+  graded: Grade,
+  { title, questions, quiz }: Exercise,
+): Grade {
+  const toText = ({ ask, choices }: { ask: string; choices: readonly { say: string }[] }) => ({
+    ask,
+    choices: choices.map(({ say }) => say),
+  });
+  const answered = questions.filter(({ id }) =>
+    graded.questions.some((one) => one.id === id && one.answer !== null),
+  );
+  const wording = {
+    title,
+    questions: answered.map((question) => ({ id: question.id, ...toText(question) })),
+    ...(quiz !== undefined && graded.quiz?.answers[0] !== undefined && { quiz: toText(quiz) }),
+  };
+  return { ...graded, wording };
+}
+
+/** Adds the text that results from earlier releases lack, for the exercises that are known here. */
+export function fillMissingWording(
+  student: StudentSubmission,
+  known: readonly Exercise[],
+): StudentSubmission {
+  const attempts = student.attempts.map((attempt) => {
+    const exercise = known.find(({ id }) => id === attempt.exercise);
+    return attempt.wording !== undefined || exercise === undefined ? attempt : withWording(attempt, exercise);
+  });
+  return { ...student, attempts };
 }
 
 export function serializeStudentResults({ lab, seat, name, attempts }: StudentSubmission): string {

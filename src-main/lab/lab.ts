@@ -6,7 +6,9 @@ import { v7 as uuid } from 'uuid';
 import type { MethodName, MethodParams, MethodResult, RunId, StartedRun } from '../api/contract.ts';
 import { InvalidCallError, parseCall, parseSubscription, type ParsedCall } from '../api/schemas.ts';
 import { ChildProcessReaper } from '../processes/reaper.ts';
-import { parseStudentResults } from '../exercises/results-file.ts';
+import { serializePack } from '../exercises/course.ts';
+import { importUserExercise } from '../exercises/user-exercises.ts';
+import { fillMissingWording, parseStudentResults } from '../exercises/results-file.ts';
 import type { QueryName, QueryParams } from '../trace/model/queries/queries.ts';
 import type { BookmarkRow } from '../trace/model/queries/rows.ts';
 import { listTableColumns } from '../trace/schema.ts';
@@ -272,14 +274,21 @@ class DesktopLab implements AppBackend {
       return this.#exercises.describeCourse();
     },
     handInResults: ({ name }) => this.#exercises.handIn(name),
-    readResults: ({ file, text }) => ({ student: parseStudentResults(file, text) }),
+    readResults: ({ file, text }) => ({
+      student: fillMissingWording(parseStudentResults(file, text), this.#courses.known),
+    }),
+    importExercise: ({ file, text }) => {
+      importUserExercise(file, text);
+      return {};
+    },
+    makePack: serializePack,
     nextGroup: async () => {
       await this.#exercises.resetForNextStudent();
       return this.#exercises.describeCourse();
     },
-    startExercise: async ({ name, shown = false, ...recording }) =>
+    startExercise: async ({ name, isMine = false, shown = false, ...recording }) =>
       this.#start({
-        ...(await planExercise(this.#exercises.begin(name), shown)),
+        ...(await planExercise(this.#exercises.begin(name, isMine), shown)),
         ...toTraceLimits(recording),
       }),
     exerciseAttempt: async ({ runId }) => ({ attempt: await this.#exercises.attempt(runId) }),

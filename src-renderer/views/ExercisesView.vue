@@ -7,6 +7,7 @@ import CourseChapters from '../features/exercises/CourseChapters.vue';
 import { useExerciseEntry } from '../features/exercises/exercise-entry.ts';
 import { useExercisesStore } from '../features/exercises/exercises-store.ts';
 import GroupResults from '../features/exercises/GroupResults.vue';
+import MyExercises from '../features/exercises/MyExercises.vue';
 import WorkshopTools from '../features/exercises/WorkshopTools.vue';
 import { useRunLibraryStore } from '../features/runs/library-store.ts';
 import { useTourStore } from '../features/tour/tour-store.ts';
@@ -105,6 +106,7 @@ const nextLabel = computed(() => {
         {{ solved }} of {{ course.exercises.length }} solved, {{ understood }} understood
       </span>
     </WorkshopTools>
+    <MyExercises />
     <CourseChapters />
   </LearnPage>
 </template>

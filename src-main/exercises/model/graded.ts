@@ -7,6 +7,8 @@ const word = z.string().max(400);
 const place = z.number().int().min(0);
 const ms = z.number().min(0);
 
+const questionText = z.object({ ask: word, choices: z.array(word).max(20) });
+
 const objectives = z
   .array(
     z.object({
@@ -81,6 +83,17 @@ export const gradedRunSchema = z.object({
   understood: z.boolean().default(false),
   /** The number of events that were submitted in a find-the-bug exercise. */
   picks: place.default(0),
+  /**
+   * The exercise's title and the text of the questions that were answered, so that a teacher can read the
+   * results without the exercise. Only results files have it.
+   */
+  wording: z
+    .object({
+      title: word,
+      questions: z.array(questionText.extend({ id: word })).max(20),
+      quiz: questionText.optional(),
+    })
+    .optional(),
   /** The help that the student used. */
   help: z.object({
     hints: place,

@@ -3,8 +3,10 @@
  * of the student's attempts.
  */
 import { formatCsvRow, type CsvCell } from '../../text/csv.ts';
+import { formatList } from '../../text/words.ts';
+import { getChoiceText, listFirstAnswers } from './answers.ts';
 import type { GradedObjective, GradedRun } from './graded.ts';
-import type { ObjectiveResult, StudentResultRow, StudentSubmission } from './results.ts';
+import type { FirstAnswer, ObjectiveResult, StudentResultRow, StudentSubmission } from './results.ts';
 import { findFirstAnsweredAttempt } from './understanding.ts';
 
 /**
@@ -23,10 +25,24 @@ export function buildStudentResultRows(students: readonly StudentSubmission[]): 
 
 /**
  * Returns warnings for the teacher: several students share a seat code (the random id of a computer), or the
- * same run was submitted under several seat codes.
+ * same run was submitted under several seat codes or names.
  */
 export function findSubmissionWarnings(students: readonly StudentSubmission[]): string[] {
-  return [...sharedSeats(students), ...sharedRuns(students)];
+  return [...sharedSeats(students), ...sharedRuns(students), ...renamedRuns(students)];
+}
+
+function renamedRuns(students: readonly StudentSubmission[]): string[] {
+  const names = new Map<string, string[]>();
+  for (const { seat, name, attempts } of mergeSubmissionsByStudent(students))
+    for (const { runId } of attempts) {
+      const key = `${seat} ${runId}`;
+      names.set(key, [...(names.get(key) ?? []), name || '(no name)']);
+    }
+  const groups = [...names.values()].filter((group) => group.length > 1).map((group) => formatList(group));
+  return [...new Set(groups)].map(
+    (group) =>
+      `${group} submitted the same runs, so the lab cannot tell whose work they are. Totals count these runs once.`,
+  );
 }
 
 function sharedSeats(students: readonly StudentSubmission[]): string[] {
@@ -109,9 +125,7 @@ function rowOf({ seat, name, lab }: StudentSubmission, attempts: readonly Graded
     (found, one) => (found === undefined || isFurther(one, found) ? one : found),
     undefined,
   );
-  // Score the questions from the first attempt in which any was answered, since the student knows the answers
-  // afterwards.
-  const guessed = own.find(({ questions }) => questions.some(({ answer }) => answer !== null));
+  const answers = listFirstAnswers(own);
   const [any] = attempts;
   const { exercise = '', objectives = [], bonus = [], runId = '' } = best ?? any ?? {};
   const resultOf = ({ id, verdict }: GradedObjective): ObjectiveResult => ({
@@ -122,6 +136,9 @@ function rowOf({ seat, name, lab }: StudentSubmission, attempts: readonly Graded
     seat,
     name,
     exercise,
+    title: attempts.findLast(({ wording }) => wording !== undefined)?.wording?.title ?? exercise,
+    answers,
+    hasQuiz: attempts.some(({ quiz }) => quiz !== null),
     version: lab,
     solved: best?.solved === true,
     understood: findFirstAnsweredAttempt(own)?.understood === true,
@@ -130,7 +147,7 @@ function rowOf({ seat, name, lab }: StudentSubmission, attempts: readonly Graded
     objectives: objectives.map(resultOf),
     bonus: bonus.map(resultOf),
     asked: any?.questions.length ?? 0,
-    right: guessed?.questions.filter(({ right }) => right === true).length ?? 0,
+    right: answers.filter(({ kind, isCorrect }) => kind === 'question' && isCorrect).length,
     hints: Math.max(0, ...own.map(({ help }) => help.hints)),
     shown: attempts.length - own.length,
     resets: Math.max(0, own.length - 1),
@@ -156,6 +173,11 @@ function hasMoreAnswers(one: GradedRun, other: GradedRun): boolean {
 const metIn = (results: readonly ObjectiveResult[]): number => results.filter(({ met }) => met).length;
 const minutes = (ms: number): number => Math.round(ms / 6_000) / 10;
 const yes = (is: boolean): string => (is ? 'yes' : 'no');
+
+function toAnswerCells({ answers }: StudentResultRow, kind: FirstAnswer['kind']): CsvCell[] {
+  const answer = answers.find((one) => one.kind === kind);
+  return answer === undefined ? [null, null] : [answer.ask, getChoiceText(answer, answer.choice)];
+}
 
 /**
  * Formats the results as CSV.
@@ -204,6 +226,11 @@ export function formatResultsAsCsv(
             'understood',
             'attempts',
             'picks',
+            'title',
+            'question',
+            'answer',
+            'finalQuestion',
+            'finalAnswer',
           ],
           ...rows.map((row) => [
             row.seat,
@@ -226,6 +253,9 @@ export function formatResultsAsCsv(
             yes(row.understood),
             row.attempts,
             row.picks,
+            row.title,
+            ...toAnswerCells(row, 'question'),
+            ...toAnswerCells(row, 'quiz'),
           ]),
         ];
   return lines.map((cells) => formatCsvRow(cells)).join('');

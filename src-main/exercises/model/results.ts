@@ -19,12 +19,47 @@ export interface ObjectiveResult {
   readonly met: boolean;
 }
 
+/** A student's first answer to one question. Choices are numbered as in the exercise file, from 1. */
+export interface FirstAnswer {
+  /** `quiz` is the final question. */
+  readonly kind: 'question' | 'quiz';
+  /** Null, with no `choices`, if the results are from an earlier release and the exercise is unknown. */
+  readonly ask: string | null;
+  readonly choices: readonly string[];
+  readonly choice: number;
+  /** Null if the attempt ended before the cluster showed the outcome. */
+  readonly isCorrect: boolean | null;
+  /** Null if the attempt did not reveal it. */
+  readonly correctChoice: number | null;
+  readonly runId: string;
+}
+
+/** How a class answered one question. */
+export interface AnswerTally {
+  readonly exercise: string;
+  readonly title: string;
+  readonly kind: FirstAnswer['kind'];
+  readonly ask: string | null;
+  readonly answered: number;
+  readonly choices: readonly {
+    readonly number: number;
+    readonly say: string;
+    readonly count: number;
+    /** Null if no attempt revealed the correct choice, or if it differs between attempts. */
+    readonly isCorrect: boolean | null;
+  }[];
+}
+
 /** The combined result of one student's attempts at one exercise. */
 export interface StudentResultRow {
   readonly seat: string;
   /** The name that the student entered. May be empty. */
   readonly name: string;
   readonly exercise: string;
+  /** The exercise's title, or its id if the title is unknown. */
+  readonly title: string;
+  readonly answers: readonly FirstAnswer[];
+  readonly hasQuiz: boolean;
   /** The Quorum Lab version that graded the attempts. */
   readonly version: string;
   readonly solved: boolean;

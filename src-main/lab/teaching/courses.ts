@@ -2,16 +2,19 @@
  * Manages the current set of exercises (the "course"): either the built-in set or a teacher's exercise pack,
  * which is saved for the next start.
  */
-import { existsSync, rmSync } from 'node:fs';
+import { existsSync, rmSync, statSync } from 'node:fs';
 import { parseCourse, readCourse, loadBuiltInCourse, type Course } from '../../exercises/course.ts';
 import type { Exercise } from '../../exercises/exercise-fields.ts';
+import { listUserExercises } from '../../exercises/user-exercises.ts';
+import { listUserDocuments } from '../../runtime/user-documents.ts';
 import { writeFileAtomically } from '../../runtime/atomic-write.ts';
 
 export class ExercisePackStore {
   readonly #file: string;
   #shipped: Course | undefined;
   #pack: Course | undefined;
-  #isRead = false;
+  /** The state of the user's own exercises when the pack was read, because a pack can name them. */
+  #readWith: string | undefined;
   /** The reason why the saved exercise pack can no longer be used, or null. */
   #problem: string | null = null;
 
@@ -24,33 +27,38 @@ export class ExercisePackStore {
   }
 
   get isOwn(): boolean {
-    return this.current === this.#own;
+    return this.current === this.builtIn;
   }
 
   get current(): Course {
-    if (!this.#isRead) {
-      this.#isRead = true;
+    const stamp = stampUserExercises();
+    if (this.#readWith !== stamp) {
+      this.#readWith = stamp;
+      this.#pack = undefined;
+      this.#problem = null;
       try {
         if (existsSync(this.#file)) this.#pack = readCourse(this.#file);
       } catch (error) {
         this.#problem = (error as Error).message;
       }
     }
-    return this.#pack ?? this.#own;
+    return this.#pack ?? this.builtIn;
   }
 
-  /**
-   * Finds an exercise by name. It also searches the built-in exercises, because a student may have started
-   * one before the current exercise pack was loaded.
-   */
-  find(name: string | undefined): Exercise | undefined {
-    return [...this.current.exercises, ...this.#own.exercises].find(({ id }) => id === name);
+  /** Every exercise that results may refer to. A student may have started one before opening the pack. */
+  get known(): Exercise[] {
+    const mine = listUserExercises().flatMap(({ exercise }) => exercise ?? []);
+    return [...this.current.exercises, ...this.builtIn.exercises, ...mine];
+  }
+
+  find(id: string | undefined): Exercise | undefined {
+    return id === undefined ? undefined : this.known.find((exercise) => exercise.id === id);
   }
 
   /** Parses and saves an exercise pack. Throws a `FileError` with the line and column if it is invalid. */
   open(file: string, text: string): void {
     this.#pack = parseCourse(file, text);
-    this.#isRead = true;
+    this.#readWith = stampUserExercises();
     this.#problem = null;
     writeFileAtomically(this.#file, text);
   }
@@ -62,7 +70,13 @@ export class ExercisePackStore {
   }
 
   /** The built-in set of exercises. It is cached, because its files do not change while the app runs. */
-  get #own(): Course {
+  get builtIn(): Course {
     return (this.#shipped ??= loadBuiltInCourse());
   }
+}
+
+function stampUserExercises(): string {
+  return listUserDocuments('exercise')
+    .map(({ file }) => `${file} ${statSync(file, { throwIfNoEntry: false })?.mtimeMs}`)
+    .join();
 }

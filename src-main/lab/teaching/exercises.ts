@@ -6,6 +6,7 @@ import type {
   ExerciseAttempt,
   StudentActionRecord,
   ExerciseSummary,
+  ListedExercise,
 } from '../../api/exercise-types.ts';
 import { explainUnavailableExercise } from '../../exercises/availability.ts';
 import { getTriggeringEventId } from '../../exercises/faulty-event.ts';
@@ -21,7 +22,8 @@ import {
   type AttemptProgress,
 } from '../../exercises/allowed-commands.ts';
 import { QUIZ_ID } from '../../exercises/quiz.ts';
-import { serializeStudentResults } from '../../exercises/results-file.ts';
+import { findUserExercise, listUserExercises, readUserExercise } from '../../exercises/user-exercises.ts';
+import { fillMissingWording, serializeStudentResults, withWording } from '../../exercises/results-file.ts';
 import type { Command } from '../../trace/model/commands/commands.ts';
 import type { ExercisePackStore } from './courses.ts';
 import { showQuestion, showQuiz } from './exercise-questions.ts';
@@ -64,24 +66,43 @@ export class ExerciseService {
     const { current, isOwn, problem } = this.#courses;
     const { title, minutes, showAfterMs, exercises } = current;
     const { seat, name } = this.#results.student;
-    const summaries = await Promise.all(
-      exercises.map(async (exercise) => ({
-        ...this.#summaryOf(exercise),
-        unavailable: await explainUnavailableExercise(exercise),
-        solvedRuns: this.#results.solvedRuns(exercise.id),
+    const listed = await Promise.all(exercises.map((exercise) => this.#toListed(exercise)));
+    const mine = await Promise.all(
+      listUserExercises().map(async (file) => ({
+        name: file.name,
+        problem: file.problem,
+        exercise: file.exercise === undefined ? null : await this.#toListed(file.exercise),
       })),
     );
-    return { title, isOwn, minutes, showAfterMs, problem, exercises: summaries, seat, name };
+    const builtIn = this.#courses.builtIn.exercises.map((one) => ({
+      name: one.id,
+      title: one.title,
+      group: one.group,
+      minutes: one.minutes,
+    }));
+    return { title, isOwn, minutes, showAfterMs, problem, exercises: listed, mine, builtIn, seat, name };
+  }
+
+  async #toListed(exercise: Exercise): Promise<ListedExercise> {
+    return {
+      ...this.#summaryOf(exercise),
+      unavailable: await explainUnavailableExercise(exercise),
+      solvedRuns: this.#results.solvedRuns(exercise.id),
+    };
   }
 
   /**
    * Returns the variant of an exercise for this student. The variant determines the planted bug, so that
    * neighbouring students usually get different bugs. A student who solves one variant gets another one next
-   * time. Throws if the exercise does not exist.
+   * time. Throws if the exercise does not exist or is invalid.
+   *
+   * @param name An id, or the name of one of the user's files. The id of an earlier revision starts today's.
    */
-  begin(name: string): Exercise {
-    const exercise = this.#courses.find(name);
-    if (exercise !== undefined) return selectPlantedBug(exercise, this.#results.variantFor(name));
+  begin(name: string, isMine: boolean): Exercise {
+    const listed = isMine ? undefined : this.#courses.find(name);
+    const document = findUserExercise(name);
+    const exercise = listed ?? (document && readUserExercise(document));
+    if (exercise !== undefined) return selectPlantedBug(exercise, this.#results.variantFor(exercise.id));
     throw new Error(`The exercise "${name}" is no longer in this course.`);
   }
 
@@ -94,7 +115,7 @@ export class ExerciseService {
       )
         await this.settle(runId);
     this.#results.name(name);
-    const { student } = this.#results;
+    const student = fillMissingWording(this.#results.student, this.#courses.known);
     return { file: `results-${student.seat}.json`, text: serializeStudentResults(student) };
   }
 
@@ -137,8 +158,8 @@ export class ExerciseService {
     reading?.answerQuiz([...this.#results.quizAnswersIn(runId), ...newQuizAnswers]);
     // Save the grade only if the attempt belongs to the current student, because the app can also open other
     // people's runs. The grade of a trace that lacks events must not replace the one from the live run.
-    if (reading !== undefined && this.#results.has(runId) && !(await ask('info', {})).isMissingEvents)
-      this.#results.take(runId, reading.graded);
+    if (exercise && reading && this.#results.has(runId) && !(await ask('info', {})).isMissingEvents)
+      this.#results.take(runId, withWording(reading.graded, exercise));
     const attempt =
       exercise === undefined || reading === undefined ? null : this.#toAttempt(runId, exercise, reading);
     this.#saved = { runId, attempt };
@@ -184,7 +205,7 @@ export class ExerciseService {
     // This is the recorded title, which does not change when the user renames the run.
     const { title, scenario, options } = await this.#runs.queryFunctionFor(runId)('info', {});
     if (scenario !== null || !('bug' in options)) return false;
-    return this.#courses.current.exercises.some(
+    return this.#courses.known.some(
       (exercise) => exercise.bugs !== undefined && title.startsWith(exercise.title),
     );
   }
@@ -235,7 +256,7 @@ export class ExerciseService {
     attempting.readingOn = attempting.readingOn.catch(() => undefined).then(() => reading.readTo(toNs));
     await attempting.readingOn;
     const { graded } = reading;
-    if (graded.beganNs !== null) this.#results.take(live.header.runId, graded);
+    if (graded.beganNs !== null) this.#results.take(live.header.runId, withWording(graded, exercise));
     return this.#toAttempt(live.header.runId, exercise, reading, live.nowNs, toNs);
   }
 

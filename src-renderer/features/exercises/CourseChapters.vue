@@ -1,15 +1,15 @@
 <script setup lang="ts">
-import { Check, CheckCheck } from '@lucide/vue';
 import { computed } from 'vue';
 import { getProtocolName, type ListedExercise } from '../../../src-main/api/index.ts';
+import { useDocumentsStore } from '../../stores/documents.ts';
+import { usePanel } from '../../stores/panels.ts';
 import { useCourseStore } from './course-store.ts';
-import { useExerciseEntry } from './exercise-entry.ts';
-import { useExercisesStore } from './exercises-store.ts';
+import ExerciseRow from './ExerciseRow.vue';
 
 /** The course: numbered chapters, in which each exercise is one row that opens it. */
-const exercises = useExercisesStore();
 const course = useCourseStore();
-const { entryOf } = useExerciseEntry();
+const documents = useDocumentsStore();
+const hasTeacherTools = usePanel('teacher-tools');
 
 const chapters = computed(() => {
   const found: { title: string; members: ListedExercise[] }[] = [];
@@ -26,11 +26,6 @@ function protocolsOf({ title, members }: (typeof chapters.value)[number]): strin
   const names = [...new Set(members.map(({ protocol }) => getProtocolName(protocol)))].join(', ');
   return names === getProtocolName('raft') || names === title ? '' : names;
 }
-
-/** The goal gives away the answer to the prediction, so it is shown only once the exercise is solved. */
-function describe({ unavailable, solved, goal, summary }: ListedExercise): string {
-  return unavailable ?? (solved ? goal : (summary ?? ''));
-}
 </script>
 
 <template>
@@ -40,37 +35,23 @@ function describe({ unavailable, solved, goal, summary }: ListedExercise): strin
       <span class="ml-1.5 text-body font-normal text-t2">{{ protocolsOf(chapter) }}</span>
     </h3>
     <ol>
-      <li
+      <ExerciseRow
         v-for="(exercise, at) in chapter.members"
         :key="exercise.name"
-        class="relative flex items-baseline gap-3 border-t border-line py-2 has-enabled:hover:bg-s2"
+        :exercise="exercise"
+        :number="`${number + 1}.${at + 1}`"
       >
-        <span class="mono w-7 shrink-0 text-t2">{{ number + 1 }}.{{ at + 1 }}</span>
-        <span class="grid min-w-0 flex-1 items-start gap-x-3 @2xl:grid-cols-[17rem_1fr]">
-          <!-- The button's ::after box makes the whole row clickable. -->
-          <button
-            type="button"
-            class="text-left font-semibold after:absolute after:inset-0 enabled:cursor-pointer"
-            :class="exercise.unavailable !== null && 'text-t2'"
-            :disabled="exercises.starting || exercise.unavailable !== null"
-            :aria-label="`${entryOf(exercise).verb} ${exercise.title}`"
-            :aria-describedby="`about-${exercise.name} status-${exercise.name}`"
-            @click="entryOf(exercise).open()"
-          >
-            {{ exercise.title }}
-          </button>
-          <span :id="`about-${exercise.name}`" class="text-t2">{{ describe(exercise) }}</span>
-        </span>
-        <span :id="`status-${exercise.name}`" class="min-w-24 shrink-0 pr-1 text-right text-t2">
-          <CheckCheck
-            v-if="exercise.understanding === 'understood'"
-            class="inline size-4 text-ok"
-            aria-hidden="true"
-          />
-          <Check v-else-if="exercise.solved" class="inline size-4 text-accent" aria-hidden="true" />
-          {{ entryOf(exercise).status }}
-        </span>
-      </li>
+        <!-- The file contains the solution and the answers. -->
+        <button
+          v-if="hasTeacherTools && !course.isPackOpen"
+          type="button"
+          class="link relative shrink-0"
+          :aria-label="`View file of ${exercise.title}`"
+          @click="documents.open({ kind: 'exercise', name: exercise.name, isBuiltIn: true })"
+        >
+          View file
+        </button>
+      </ExerciseRow>
     </ol>
   </section>
 </template>

@@ -4,9 +4,13 @@ import { computed, nextTick, useTemplateRef, watch } from 'vue';
 import {
   mergeSubmissionsByStudent,
   formatDuration,
+  dropRepeatedRuns,
+  getChoiceText,
+  getExerciseTitles,
   buildStudentResultRows,
 } from '../../../src-main/api/index.ts';
 import type { StudentResultRow } from '../../../src-main/api/index.ts';
+import ClassAnswers from './ClassAnswers.vue';
 import { useCourseStore } from './course-store.ts';
 
 /** The results of a class: one row per student, one column per exercise. */
@@ -27,12 +31,40 @@ const students = computed(() =>
   })),
 );
 const columns = computed(() => {
-  const done = [...new Set(course.rows.map(({ exercise }) => exercise))];
-  const known = course.exercises.filter(({ name }) => done.includes(name));
-  const others = done.filter((name) => !known.some((one) => one.name === name));
-  return [...known, ...others.map((name) => ({ name, title: name }))];
+  const titles = getExerciseTitles(course.rows);
+  const inCourse = course.exercises.map(({ name }) => name).filter((name) => titles.has(name));
+  return [...new Set([...inCourse, ...titles.keys()])].map((name) => {
+    const submitted = course.rows.filter((row) => row.exercise === name);
+    const rows = dropRepeatedRuns(submitted);
+    const size = students.value.length - (submitted.length - rows.length);
+    const guesses = dropRepeatedRuns(
+      submitted
+        .flatMap(({ answers }) => answers)
+        .filter(({ kind, isCorrect }) => kind === 'question' && isCorrect !== null),
+    );
+    return {
+      name,
+      title: titles.get(name),
+      solved: `${rows.filter((row) => row.solved).length} of ${size}`,
+      understood: rows.some((row) => row.hasQuiz)
+        ? `${rows.filter((row) => row.understood).length} of ${size}`
+        : null,
+      guessed:
+        guesses.length > 0 ? `${guesses.filter((one) => one.isCorrect).length} of ${guesses.length}` : null,
+    };
+  });
 });
-const rowsOf = (exercise: string) => course.rows.filter((row) => row.exercise === exercise);
+const TOTALS = [
+  ['solved', 'Solved by'],
+  ['understood', 'Understood by'],
+  ['guessed', 'Guessed correctly'],
+] as const;
+/** A total is left out if no exercise asked its question. */
+const totals = computed(() => TOTALS.filter(([key]) => columns.value.some((column) => column[key] !== null)));
+
+function isShared({ runId }: StudentResultRow): boolean {
+  return course.rows.filter((row) => row.runId === runId).length > 1;
+}
 
 function describeProgress({ objectives }: StudentResultRow): string {
   return `${objectives.filter(({ met }) => met).length} of ${objectives.length}`;
@@ -40,8 +72,7 @@ function describeProgress({ objectives }: StudentResultRow): string {
 
 function describeRow({
   tookMs,
-  asked,
-  right,
+  answers,
   hints,
   shown,
   resets,
@@ -51,7 +82,7 @@ function describeRow({
 }: StudentResultRow): string {
   return [
     ...(tookMs === null ? [] : [`solved in ${formatDuration(tookMs * 1e6)}`]),
-    ...(asked === 0 ? [] : [right === asked ? 'guessed correctly' : 'guessed incorrectly']),
+    ...answers.map((one) => `answered “${getChoiceText(one, one.choice)}”`),
     ...(attempts === 0 ? [] : [`answers to the final question: ${attempts}`]),
     ...(picks === 0 ? [] : [`events submitted: ${picks}`]),
     ...(hints === 0 ? [] : [`hints: ${hints}`]),
@@ -104,33 +135,20 @@ function describeRow({
                     aria-label="solved"
                   />
                   <template v-else>{{ describeProgress(row) }}</template>
+                  <span v-if="isShared(row)" class="ml-1.5 text-t2">shared run</span>
                 </span>
               </template>
             </td>
           </tr>
         </tbody>
         <tfoot>
-          <tr>
-            <td colspan="2" class="text-t2">Solved by</td>
-            <td v-for="{ name } in columns" :key="name">
-              {{ rowsOf(name).filter(({ solved }) => solved).length }} of {{ students.length }}
-            </td>
-          </tr>
-          <tr>
-            <td colspan="2" class="text-t2">Understood by</td>
-            <td v-for="{ name } in columns" :key="name">
-              {{ rowsOf(name).filter(({ understood }) => understood).length }} of {{ students.length }}
-            </td>
-          </tr>
-          <tr>
-            <td colspan="2" class="text-t2">Guessed correctly</td>
-            <td v-for="{ name } in columns" :key="name">
-              {{ rowsOf(name).filter(({ asked, right }) => asked > 0 && right === asked).length }} of
-              {{ rowsOf(name).length }}
-            </td>
+          <tr v-for="[key, label] in totals" :key="key">
+            <td colspan="2" class="text-t2">{{ label }}</td>
+            <td v-for="column in columns" :key="column.name">{{ column[key] ?? '–' }}</td>
           </tr>
         </tfoot>
       </table>
     </div>
+    <ClassAnswers />
   </section>
 </template>

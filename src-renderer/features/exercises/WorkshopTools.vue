@@ -1,9 +1,11 @@
 <script setup lang="ts">
 import { ref, useTemplateRef, watch } from 'vue';
 import ModalDialog from '../../components/ModalDialog.vue';
+import { useDocumentsStore } from '../../stores/documents.ts';
 import { usePanel } from '../../stores/panels.ts';
 import { useViewStore } from '../../stores/view.ts';
 import { useCourseStore } from './course-store.ts';
+import PackDialog from './PackDialog.vue';
 import RoomTimer from './RoomTimer.vue';
 
 /** The heading of the course (the slot), and the tools for handing in results and for teachers, on request. */
@@ -13,6 +15,9 @@ const view = useViewStore();
 const hasTeacherTools = usePanel('teacher-tools');
 const isHandingIn = ref(false);
 const name = ref('');
+const documents = useDocumentsStore();
+const isSaving = ref(false);
+const isMakingPack = ref(false);
 const hasTimer = ref(false);
 const asksForNext = ref(false);
 const field = useTemplateRef('field');
@@ -31,6 +36,11 @@ function onChosen(): void {
   const files = [...(field.value?.files ?? [])];
   if (field.value) field.value.value = '';
   emit('open', files);
+}
+async function handIn(): Promise<void> {
+  isSaving.value = true;
+  await course.handIn(name.value);
+  isSaving.value = false;
 }
 async function next(): Promise<void> {
   asksForNext.value = false;
@@ -59,7 +69,7 @@ async function next(): Promise<void> {
         For teachers
       </button>
     </div>
-    <form v-if="isHandingIn" class="flex flex-wrap items-center gap-2" @submit.prevent="course.handIn(name)">
+    <form v-if="isHandingIn" class="flex flex-wrap items-center gap-2" @submit.prevent="isSaving || handIn()">
       <span class="text-t2"
         >Seat <b class="mono text-t1" data-testid="seat">{{ course.course.seat }}</b></span
       >
@@ -70,7 +80,7 @@ async function next(): Promise<void> {
         placeholder="Name (optional)"
         aria-label="Name (optional)"
       />
-      <button type="submit" class="button">Save results</button>
+      <button type="submit" class="button">{{ isSaving ? 'Saving…' : 'Save results' }}</button>
       <span class="text-t2">Saves one file to give to your teacher. It contains no other personal data.</span>
     </form>
     <div
@@ -79,6 +89,8 @@ async function next(): Promise<void> {
       role="group"
       aria-label="For teachers"
     >
+      <button type="button" class="button" @click="documents.create('exercise')">New exercise</button>
+      <button type="button" class="button" @click="isMakingPack = true">Make a pack…</button>
       <button
         type="button"
         class="button"
@@ -124,6 +136,7 @@ async function next(): Promise<void> {
         {{ title }}
       </button>
     </div>
+    <PackDialog v-model="isMakingPack" />
     <RoomTimer v-model="hasTimer" />
     <ModalDialog
       :open="asksForNext"

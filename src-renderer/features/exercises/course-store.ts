@@ -5,11 +5,15 @@ import {
   formatResultsAsCsv,
   findSubmissionWarnings,
   addBomIfNeeded,
+  MAX_EXERCISE_FILE_CHARS,
+  readDeclaredFormat,
 } from '../../../src-main/api/index.ts';
-import type { CourseSummary, StudentSubmission } from '../../../src-main/api/index.ts';
+import type { BrowserFile, CourseSummary, StudentSubmission } from '../../../src-main/api/index.ts';
 import { downloadFile } from '../../bridge/download.ts';
 import { useAnnouncer } from '../../stores/announcer.ts';
 import { useBridge } from '../../stores/bridge.ts';
+import { useViewStore } from '../../stores/view.ts';
+import { readTextFile } from '../../bridge/text-file.ts';
 import { useActionWithError } from '../../stores/attempt.ts';
 
 /**
@@ -24,6 +28,8 @@ export const useCourseStore = defineStore('course', () => {
   const { error, attempt: tried } = useActionWithError();
 
   const exercises = computed(() => course.value?.exercises ?? []);
+  const mine = computed(() => course.value?.mine ?? []);
+  const isPackOpen = computed(() => course.value?.isOwn === false);
   const rows = computed(() => buildStudentResultRows(students.value));
   const notes = computed(() => findSubmissionWarnings(students.value));
 
@@ -34,6 +40,27 @@ export const useCourseStore = defineStore('course', () => {
   /** Opens an exercise pack or a single exercise. `file` is the name used in error messages. */
   function open(file: string, text: string): Promise<boolean> {
     return tried(async () => (course.value = await bridge.call('openCourse', { file, text })));
+  }
+
+  /**
+   * If the files include a pack, opens it after adding the exercises among them to the user's own, because the
+   * pack may name them. Returns the files that are left to open.
+   */
+  async function openWithExercises(files: readonly BrowserFile[]): Promise<readonly BrowserFile[]> {
+    const small = files.filter(({ size }) => size <= MAX_EXERCISE_FILE_CHARS);
+    // An unreadable file is left, and reports its error when it is opened.
+    const read = await Promise.all(
+      small.map(async (file) => ({ file, text: await readTextFile(file).catch(() => '') })),
+    );
+    const pack = read.find(({ text }) => readDeclaredFormat(text) === 'quorum-lab/pack');
+    if (pack === undefined) return files;
+    const own = read.filter(({ text }) => readDeclaredFormat(text) === 'quorum-lab/exercise');
+    useViewStore().show('exercises');
+    const isImported = await tried(async () => {
+      for (const { file, text } of own) await bridge.call('importExercise', { file: file.name, text });
+    });
+    if (isImported) await open(pack.file.name, pack.text);
+    return files.filter((file) => ![pack, ...own].some((one) => one.file === file));
   }
 
   function close(): Promise<boolean> {
@@ -75,6 +102,8 @@ export const useCourseStore = defineStore('course', () => {
   return {
     course,
     exercises,
+    mine,
+    isPackOpen,
     students,
     rows,
     notes,
@@ -82,6 +111,7 @@ export const useCourseStore = defineStore('course', () => {
     load,
     open,
     close,
+    openWithExercises,
     handIn,
     gather,
     saveTable,

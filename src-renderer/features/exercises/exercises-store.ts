@@ -97,14 +97,16 @@ export const useExercisesStore = defineStore('exercises', () => {
   /**
    * Starts an exercise attempt, after stopping any attempt that is in progress. A live run that is not an
    * exercise is never stopped; in that case the backend returns an error.
+   *
+   * @param isMine True if `name` is one of the user's files, even if the open pack has the same name.
    */
-  async function begin(name: string, shown = false): Promise<void> {
+  async function begin(name: string, shown = false, isMine = false): Promise<void> {
     if (starting.value) return;
     preparing.value = name;
     await tried(async () => {
       if (attempt.value !== null && run.live && run.runId !== null)
         await bridge.call('stopRun', { runId: run.runId });
-      const { runId } = await bridge.call('startExercise', { name, shown, ...settings.recording });
+      const { runId } = await bridge.call('startExercise', { name, shown, isMine, ...settings.recording });
       begun.value = { runId, name, shown };
       await run.open(runId);
       view.show('cluster');

@@ -153,7 +153,7 @@ export const useRunLibraryStore = defineStore('library', () => {
     const [first, ...others] = together;
     if (first !== undefined)
       await openStarted(await attempt('file', () => bridge.openFile(first, ...others)));
-    for (const file of alone.filter(isYaml)) await openFile(file);
+    for (const file of await course.openWithExercises(alone.filter(isYaml))) await openFile(file);
   }
 
   /**

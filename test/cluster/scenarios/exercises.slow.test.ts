@@ -5,6 +5,7 @@
 import { mkdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { loadBuiltInExercise } from '../../../src-main/exercises/exercise.ts';
 import type { AttemptGrade } from '../../../src-main/exercises/model/graded.ts';
 import { serializeStudentResults } from '../../../src-main/exercises/results-file.ts';
 import { callCli } from '../../support/call-cli.ts';
@@ -92,7 +93,9 @@ it('grades a folder of traces and results files into one table that contains no 
   const [head, row, end] = readFileSync(table, 'utf8').split('\r\n');
   expect(head).toMatch(/^seat,name,exercise,version,solved,/);
   // The trace and the results file describe the same attempt, so they give one row.
-  expect(row).toBe(`K7QM,'@Ada,${EXERCISE},1.0.0,no,0,2,1,0,0,1,0,0,,${run.said.runId},,no,0,0`);
+  expect(row).toBe(
+    `K7QM,'@Ada,${EXERCISE},1.0.0,no,0,2,1,0,0,1,0,0,,${run.said.runId},,no,0,0,${loadBuiltInExercise(EXERCISE).title},,,,`,
+  );
   expect(end).toBe('');
 }, 60_000);
 

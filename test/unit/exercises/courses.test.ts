@@ -21,7 +21,7 @@ describe('a pack', () => {
     [
       'names an unknown exercise',
       'exercises: [duel, duell]',
-      /a\.yaml:4:19: unknown exercise "duell".* see-an-election/i,
+      /a\.yaml:4:19: unknown exercise "duell".*"duel"/i,
     ],
     [
       'lists an exercise twice',

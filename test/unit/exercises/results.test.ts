@@ -1,5 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
+import { loadBuiltInExercise } from '../../../src-main/exercises/exercise.ts';
+import { tallyAnswers } from '../../../src-main/exercises/model/answers.ts';
 import type { GradedRun } from '../../../src-main/exercises/model/graded.ts';
 import {
   buildStudentResultRows,
@@ -8,7 +10,12 @@ import {
 } from '../../../src-main/exercises/model/result-rows.ts';
 import type { StudentSubmission } from '../../../src-main/exercises/model/results.ts';
 import { toTerminalSafeCsv } from '../../../src-main/text/csv.ts';
-import { parseStudentResults, serializeStudentResults } from '../../../src-main/exercises/results-file.ts';
+import {
+  fillMissingWording,
+  withWording,
+  parseStudentResults,
+  serializeStudentResults,
+} from '../../../src-main/exercises/results-file.ts';
 
 /** Builds a graded attempt. Runs are numbered in the order in which they started. */
 function attempt(run: number, met: number, more: Partial<GradedRun> = {}): GradedRun {
@@ -87,8 +94,8 @@ describe('the results of a seat', () => {
   it('are exported as CSV, with names escaped so that they cannot be formulas', () => {
     const rows = buildStudentResultRows([{ ...student('A', attempt(1, 2)), name: '=1+1' }]);
     expect(formatResultsAsCsv(rows).split('\r\n')).toEqual([
-      'seat,name,exercise,version,solved,met,of,asked,right,hints,shown,resets,stuckMinutes,minutes,runId,bonus,understood,attempts,picks',
-      "A,'=1+1,duel,1.0.0,yes,2,2,0,0,0,0,0,0,1.5,01a29eef-0000-7000-8000-000000000001,,no,0,0",
+      'seat,name,exercise,version,solved,met,of,asked,right,hints,shown,resets,stuckMinutes,minutes,runId,bonus,understood,attempts,picks,title,question,answer,finalQuestion,finalAnswer',
+      "A,'=1+1,duel,1.0.0,yes,2,2,0,0,0,0,0,0,1.5,01a29eef-0000-7000-8000-000000000001,,no,0,0,duel,,,,",
       '',
     ]);
     expect(formatResultsAsCsv(rows, 'objective').split('\r\n')[2]).toMatch(/^A,'=1\+1,duel,1\.0\.0,two,yes,/);
@@ -146,12 +153,82 @@ it('a bonus is counted separately', () => {
   const rows = buildStudentResultRows([
     student('A', attempt(1, 2), attempt(2, 2, { bonus: early }), attempt(3, 2)),
   ]);
-  expect(formatResultsAsCsv(rows).split('\r\n')[1]).toMatch(/^A,,duel,1\.0\.0,yes,2,2,.*0002,1,no,0,0$/);
+  expect(formatResultsAsCsv(rows).split('\r\n')[1]).toMatch(/^A,,duel,1\.0\.0,yes,2,2,.*0002,1,no,0,0,/);
   const lines = formatResultsAsCsv(rows, 'objective').split('\r\n');
   expect(lines.slice(2, 4).map((one) => one.replace(/,01a.*,/, ','))).toEqual([
     'A,,duel,1.0.0,two,yes,no',
     'A,,duel,1.0.0,more,yes,yes',
   ]);
+});
+
+describe('the answers of a class', () => {
+  const exercise = loadBuiltInExercise('safe-write');
+  const answered = (run: number, answer: number, final: number[] = [], truth: number | null = 2) =>
+    attempt(run, 2, {
+      exercise: exercise.id,
+      questions: [
+        {
+          id: 'who',
+          answer,
+          answers: 1,
+          isOpen: false,
+          truth,
+          right: truth === null ? null : answer === truth,
+        },
+      ],
+      quiz: { answers: final, isCorrect: final.includes(4) },
+    });
+  const handIn = (one: StudentSubmission) =>
+    parseStudentResults('a.json', serializeStudentResults(fillMissingWording(one, [exercise])));
+  const tally = (...students: StudentSubmission[]) =>
+    tallyAnswers(buildStudentResultRows(students.map(handIn)));
+
+  it('count each student’s first answer, with its text, and no demonstration', () => {
+    const [question, quiz] = tally(
+      student('A', answered(1, 1, [3, 4]), answered(2, 2, [4])),
+      student('B', { ...answered(3, 3, [4]), played: 'solution' }, answered(4, 1)),
+      student('C', answered(5, 2, [3])),
+    );
+    expect(question).toMatchObject({ title: exercise.title, ask: exercise.questions[0]!.ask, answered: 3 });
+    expect(question!.choices.map(({ say, count, isCorrect }) => [say, count, isCorrect])).toEqual([
+      ['All three', 2, false],
+      ['n1 and one other node', 1, true],
+      ['Only n1', 0, false],
+    ]);
+    expect(quiz!.choices.map(({ count }) => count)).toEqual([0, 0, 2, 0]);
+  });
+
+  it('mark no choice as correct if the outcome is unknown or differs between students', () => {
+    for (const truths of [
+      [null, null],
+      [1, 2],
+    ]) {
+      const [question] = tally(...truths.map((truth, at) => student(`S${at}`, answered(at, 1, [], truth))));
+      expect(question!.choices.map(({ isCorrect }) => isCorrect)).toEqual([null, null, null]);
+    }
+  });
+
+  it('count a run that was saved under two names once, with a warning', () => {
+    const files = ['Ada', 'Bo'].map((name) => ({ ...student('A', answered(1, 1)), name }));
+    expect(tally(...files)).toMatchObject([{ answered: 1 }]);
+    expect(findSubmissionWarnings(files).at(-1)).toMatch(/^Ada and Bo submitted the same runs/);
+  });
+
+  it('keep versions of a question apart, and number the choices of an unknown exercise', () => {
+    const edited = { ...exercise, questions: [{ ...exercise.questions[0]!, ask: 'Who?' }] };
+    expect(
+      tally(student('A', answered(1, 1)), student('B', withWording(answered(2, 1), edited))),
+    ).toHaveLength(2);
+    expect(tally(student('A', { ...answered(1, 3), exercise: 'other' }))).toMatchObject([
+      { ask: null, choices: [{ say: 'Choice 3', count: 1 }] },
+    ]);
+  });
+
+  it('are in the CSV, and the file does not reveal an unanswered question', () => {
+    const csv = formatResultsAsCsv(buildStudentResultRows([handIn(student('A', answered(1, 1, [3])))]));
+    expect(csv).toMatch(/acknowledged\?",All three,"In a five.*",When all the followers have stored it\r/);
+    expect(JSON.stringify(handIn(student('A', answered(1, 1))))).not.toContain('five-node');
+  });
 });
 
 describe('a results file', () => {

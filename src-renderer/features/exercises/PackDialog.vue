@@ -1,0 +1,152 @@
+<script setup lang="ts">
+import { ArrowDown, ArrowUp } from '@lucide/vue';
+import { computed, nextTick, ref, watch } from 'vue';
+import { pluralize } from '../../../src-main/explain/wording/format.ts';
+import { downloadFile } from '../../bridge/download.ts';
+import ModalDialog from '../../components/ModalDialog.vue';
+import { useAnnouncer } from '../../stores/announcer.ts';
+import { useActionWithError } from '../../stores/attempt.ts';
+import { useBridge } from '../../stores/bridge.ts';
+import { useCourseStore } from './course-store.ts';
+
+/** Makes a pack: the teacher ticks exercises, orders them, and saves one file. */
+const isOpen = defineModel<boolean>({ required: true });
+const bridge = useBridge();
+const course = useCourseStore();
+const announcer = useAnnouncer();
+const { error, attempt } = useActionWithError();
+const title = ref('My workshop');
+const showAfterMinutes = ref(0);
+const names = ref<string[]>([]);
+const isSaving = ref(false);
+
+const MOVES = [
+  { by: -1, word: 'up', icon: ArrowUp },
+  { by: 1, word: 'down', icon: ArrowDown },
+] as const;
+
+const offered = computed(() => [
+  ...course.mine.map(({ name, exercise }) => ({
+    name,
+    title: exercise?.title ?? name,
+    group: 'My exercises',
+    minutes: exercise?.minutes ?? 0,
+    isValid: exercise !== null,
+  })),
+  ...(course.course?.builtIn ?? []).map((one) => ({ ...one, isValid: true })),
+]);
+const chosen = computed(() =>
+  names.value.flatMap((name) => offered.value.find((one) => one.name === name) ?? []),
+);
+const minutes = computed(() => chosen.value.reduce((sum, one) => sum + one.minutes, 0));
+
+// Start from the open pack, so that a teacher can revise it. An own exercise may have been edited since.
+watch(isOpen, (is) => {
+  if (!is || !course.course || !course.isPackOpen || names.value.length > 0) return;
+  title.value = course.course.title;
+  showAfterMinutes.value = Math.ceil(course.course.showAfterMs / 60_000);
+  const valid = offered.value.filter(({ isValid }) => isValid).map(({ name }) => name);
+  const found = course.exercises.flatMap(
+    ({ name: id }) => [id, id.replace(/-[0-9a-f]{8}$/, '')].find((name) => valid.includes(name)) ?? [],
+  );
+  names.value = [...new Set(found)];
+});
+
+async function move(from: number, by: number, { currentTarget }: Event): Promise<void> {
+  const order = [...chosen.value];
+  const [moved, other] = [order[from], order[from + by]];
+  if (moved === undefined || other === undefined) return;
+  [order[from], order[from + by]] = [other, moved];
+  names.value = order.map(({ name }) => name);
+  announcer.announce(`${moved.title} is now number ${from + by + 1}.`, 'screen-readers');
+  // An element loses the focus when it moves in the document.
+  await nextTick();
+  (currentTarget as HTMLElement).focus();
+}
+
+async function save(): Promise<void> {
+  isSaving.value = true;
+  await attempt(async () => {
+    const { file, text } = await bridge.call('makePack', {
+      title: title.value,
+      showAfterMinutes: showAfterMinutes.value,
+      exercises: chosen.value.map(({ name }) => name),
+    });
+    downloadFile(file, new Blob([text], { type: 'application/yaml' }));
+    announcer.announce(`Saved ${file}.`);
+    isOpen.value = false;
+  });
+  isSaving.value = false;
+}
+</script>
+
+<template>
+  <ModalDialog
+    :open="isOpen"
+    title="Make a pack"
+    class="top-[6vh] max-h-[90vh] w-[min(50rem,94vw)] overflow-y-auto"
+    @close="isOpen = false"
+  >
+    <template #description>A pack is one file for your students. It includes your own exercises.</template>
+    <form class="grid gap-3" @submit.prevent="save">
+      <label class="flex items-center gap-2">
+        Title
+        <input v-model.trim="title" class="field flex-1" maxlength="80" required />
+      </label>
+      <div class="grid h-[48vh] grid-cols-2 gap-4 border-y border-line">
+        <div class="overflow-y-auto px-1 pb-2" role="group" aria-label="Available exercises">
+          <template v-for="(one, at) in offered" :key="one.name">
+            <h3 v-if="one.group !== offered[at - 1]?.group" class="mt-2 font-semibold">{{ one.group }}</h3>
+            <label class="flex items-center gap-2 py-1">
+              <input v-model="names" type="checkbox" :value="one.name" :disabled="!one.isValid" />
+              <span class="min-w-0 flex-1 wrap-anywhere">{{ one.title }}</span>
+              <span class="text-t2">{{ one.isValid ? `${one.minutes} min` : 'has an error' }}</span>
+            </label>
+          </template>
+        </div>
+        <div class="overflow-y-auto px-1 py-2">
+          <p v-if="chosen.length === 0" class="text-t2">
+            Tick exercises to list them here, then put them in order.
+          </p>
+          <h3 v-else class="font-semibold">{{ pluralize(chosen.length, 'exercise') }}, {{ minutes }} min</h3>
+          <ol aria-label="Order of the exercises">
+            <li v-for="(one, at) in chosen" :key="one.name" class="flex items-center gap-1">
+              <span class="mono w-5 text-t2">{{ at + 1 }}</span>
+              <span class="min-w-0 flex-1 wrap-anywhere">{{ one.title }}</span>
+              <button
+                v-for="{ by, word, icon } in MOVES"
+                :key="word"
+                type="button"
+                class="button button-bare px-1.5"
+                :aria-label="`Move ${one.title} ${word}`"
+                :aria-disabled="chosen[at + by] === undefined || undefined"
+                @click="move(at, by, $event)"
+              >
+                <component :is="icon" class="size-4" aria-hidden="true" />
+              </button>
+            </li>
+          </ol>
+        </div>
+      </div>
+      <p v-if="error" role="alert" class="error-text">{{ error }}</p>
+      <div class="flex flex-wrap items-center gap-2">
+        <label class="mr-auto flex items-center gap-2">
+          Offer the solution after
+          <input
+            v-model.number="showAfterMinutes"
+            type="number"
+            class="field w-16"
+            min="0"
+            max="600"
+            required
+          />
+          min
+        </label>
+        <button type="button" class="button" @click="isOpen = false">Cancel</button>
+        <button type="submit" class="button button-primary" :disabled="chosen.length === 0 || isSaving">
+          Save pack
+        </button>
+      </div>
+    </form>
+  </ModalDialog>
+</template>
