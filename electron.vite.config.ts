@@ -36,6 +36,7 @@ const entries = {
   checker: source('src-main/checks/trace/main.ts'),
   'judge-worker': source('src-main/checks/judge/worker.ts'),
   restorer: source('src-main/node/restore/main.ts'),
+  author: source('src-main/lab/authoring/main.ts'),
   forker: source('src-main/scenarios/forking/main.ts'),
   experimenter: source('src-main/experiments/results/main.ts'),
   simulation: source('src-main/simulation/campaign/worker.ts'),

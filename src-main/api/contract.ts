@@ -31,7 +31,7 @@ import type { TraceStatus } from '../trace/model/queries/queries.ts';
 import type { BookmarkRow } from '../trace/model/queries/rows.ts';
 import type { SqlPreset, SqlResult } from '../trace/model/queries/sql.ts';
 import type { CommandResult } from '../trace/model/commands/commands.ts';
-import type { CourseSummary, ExerciseAttempt } from './exercise-types.ts';
+import type { CourseSummary, ExerciseAttempt, ExerciseCheck } from './exercise-types.ts';
 import type { Abilities } from '../trace/model/coverage/abilities.ts';
 import type { DocumentContent, SavedDocument } from './document-types.ts';
 
@@ -340,6 +340,8 @@ interface ApiMethods {
   openTypicalRuns: { baseline: RunId; changed: RunId };
   /** Returns a scenario that repeats the commands of a live or saved run. `name` is a suggested file name. */
   scenarioOfRun: { text: string; name: string };
+  /** Returns the text of an exercise that repeats a live or saved run, or the scenario in `text`. It takes seconds. */
+  draftExercise: { text: string };
   /** Stops the cluster and closes the trace. Returns when the trace is complete. */
   stopRun: RunSummary;
   /** Records that a window has opened the run. The trace does not change. */
@@ -492,6 +494,8 @@ interface ApiStreams {
    * Unsubscribing cancels the computation.
    */
   plan: { progress: PlanProgress } | { plan: Plan } | { problem: PlanProblem };
+  /** Checks an exercise's text, and sends one result or ends with the reason. Unsubscribing cancels the check. */
+  checkExercise: ExerciseCheck;
   /**
    * Computes the result of `quorum-lab what-if` for a finished run, and saves it with the run: the progress, and then
    * the result or the reason why there is none. Unsubscribing cancels the computation.

@@ -105,3 +105,6 @@ export interface ExerciseAttempt extends ExerciseSummary {
   /** The time since the student took control of the cluster. */
   sinceMs: number;
 }
+
+/** The result of `quorum-lab exercise check`. `passed` is a phrase such as `solved in 20 of 20 runs`. */
+export type ExerciseCheck = { passed: string } | { problems: string[] };

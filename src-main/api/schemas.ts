@@ -196,6 +196,7 @@ const methodSchemas = {
     change: z.string().regex(/^[a-z-]{1,64}$/),
   }),
   scenarioOfRun: z.strictObject({ runId }),
+  draftExercise: z.union([z.strictObject({ runId }), workshopFile.pick({ text: true })]),
   startScenario: z.strictObject({
     name: documentName,
     ...scenarioRun,
@@ -371,6 +372,7 @@ const streamSchemas = {
   transfers: nothing,
   experiments: nothing,
   plan: planRequestSchema,
+  checkExercise: workshopFile.pick({ text: true }),
   whatIf: z.strictObject({
     runId,
     /** Defaults to the worst incident of server logs, and to the whole of a run that the lab recorded. */

@@ -16,7 +16,12 @@ import {
 } from '../exercises/scripted-attempt.ts';
 import { runAndRecordAttempt } from '../exercises/recorded-attempt.ts';
 import { findUserExercise, listUserExercises, readUserExercise } from '../exercises/user-exercises.ts';
-import { verifyExercise, type ExerciseVerification } from '../exercises/verify-exercise.ts';
+import {
+  checkExercise,
+  describePassedCheck,
+  listCheckSeeds,
+  type ExerciseVerification,
+} from '../exercises/verify-exercise.ts';
 import { generateRandomSeed } from '../scenarios/header.ts';
 import type { ScenarioEngine } from '../scenarios/evaluate-scenario.ts';
 import { gradeFiles, formatGrade, type GradeOutputOptions } from './exercise-grades.ts';
@@ -74,9 +79,6 @@ function openOne(name: string): Exercise {
   if (exercise !== undefined && others.length === 0) return exercise;
   throw new UsageError(`${name} is a pack of several exercises. Specify one of them.`);
 }
-
-/** The number of seeds to try on real processes for an exercise that cannot be simulated. */
-const SEEDS_ON_PROCESSES = 3;
 
 export async function listExercises({ pack, json }: { pack?: string; json?: true }): Promise<void> {
   const course = pack === undefined ? loadBuiltInCourse() : readCourse(pack);
@@ -171,7 +173,7 @@ export async function runExercise(name: string, flags: RunFlags): Promise<number
 export async function checkExercises(name: string, flags: EngineFlags): Promise<number> {
   const { exercises } = name === 'all' ? loadBuiltInCourse() : open(name);
   const count = parseIntegerFlag('--seeds', flags.seeds, 1, 10_000);
-  const seeds = Array.from({ length: count }, (_, at) => at + 1);
+  const seeds = listCheckSeeds(count);
   const engine = parseEngineFlag(flags.engine);
   const proofs: ExerciseVerification[] = [];
   const skipped: { id: string; reason: string }[] = [];
@@ -185,9 +187,7 @@ export async function checkExercises(name: string, flags: EngineFlags): Promise<
   }
   for (const exercise of exercises) {
     if (skipped.some(({ id }) => id === exercise.id)) continue;
-    const isReal = engine === 'process' || !exercise.engines.includes(engine);
-    const some = engine === 'simulation' && isReal ? seeds.slice(0, SEEDS_ON_PROCESSES) : seeds;
-    const proof = await verifyExercise(exercise, some, isReal ? 'process' : 'simulation');
+    const proof = await checkExercise(exercise, seeds, engine);
     proofs.push(proof);
     if (!flags.json) print(formatProof(proof));
     else printProgress(`${proof.id}: ${proof.ok ? 'ok' : 'not ok'}`);
@@ -196,10 +196,9 @@ export async function checkExercises(name: string, flags: EngineFlags): Promise<
   return proofs.every(({ ok }) => ok) ? 0 : 1;
 }
 
-function formatProof({ id, ok, solution, bonus, decoys, problems }: ExerciseVerification): string {
-  const { solved, runs, seconds } = solution;
-  const summary = ok
-    ? `solved in ${solved} of ${runs} runs, in at most ${seconds} s${bonus === null ? '' : `; bonus met in ${bonus.met} of ${bonus.runs} runs`}; not solved by doing nothing or by ${decoys.length === 1 ? 'its decoy' : `its ${decoys.length} decoys`}`
-    : problems.map((problem) => `\n  ${problem}`).join('');
-  return `${id}: ${summary}`;
+function formatProof(proof: ExerciseVerification): string {
+  const summary = proof.ok
+    ? describePassedCheck(proof)
+    : proof.problems.map((problem) => `\n  ${problem}`).join('');
+  return `${proof.id}: ${summary}`;
 }

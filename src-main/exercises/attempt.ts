@@ -119,6 +119,14 @@ export class AttemptState {
     return { position: this.#happened.length, ...countAcknowledged(this.state) };
   }
 
+  /** Gives each alias the node at the same position. */
+  name(aliases: readonly string[], nodes: readonly NodeId[]): void {
+    for (const [at, alias] of aliases.entries()) {
+      const node = nodes[at];
+      if (node !== undefined) this.named.set(alias, node);
+    }
+  }
+
   get leader(): NodeId | undefined {
     return findLeader(this.#seen);
   }

@@ -12,7 +12,7 @@ import {
   type Condition,
 } from '../scenarios/language/condition.ts';
 import { durationSchema } from '../scenarios/language/durations.ts';
-import { nodeAliasSchema } from '../scenarios/language/names.ts';
+import { HEALTHY_TARGETS, nodeAliasSchema } from '../scenarios/language/names.ts';
 import { reportFlaw } from '../scenarios/problems/flaw.ts';
 import { PLANTED_BUGS } from '../node/planted-bugs.ts';
 
@@ -125,16 +125,29 @@ export const EXERCISE_PANEL_ACTIONS = ['point', 'answer'] as const;
 export type ExercisePanelAction = (typeof EXERCISE_PANEL_ACTIONS)[number];
 
 const actForm = z.enum(EXERCISE_ACTIONS, `the action must be one of ${EXERCISE_ACTIONS.join(', ')}`);
+const EXPECTED_TARGET = 'expected leader, follower or a node such as n2';
+const targetForm = z.union(
+  [
+    z.enum(['leader', 'follower', ...HEALTHY_TARGETS]),
+    z.string().regex(/^n[1-9]$/, { abort: true }),
+    nodeAliasSchema,
+  ],
+  EXPECTED_TARGET,
+);
+/** The sides of a partition that are not a majority. */
+const sidesForm = z.array(z.array(targetForm).min(1).max(4)).min(1).max(9);
 const didForm = z.union(
   [
     z.string().regex(/^[a-z][a-z0-9-]*$/),
-    z.partialRecord(
-      actForm,
-      z.union(
-        [z.enum(['leader', 'follower']), z.string().regex(/^n[1-9]$/, { abort: true })],
-        'expected leader, follower or a node such as n2',
+    z
+      .partialRecord(actForm, z.union([targetForm, sidesForm, z.literal('network')], EXPECTED_TARGET))
+      .refine(
+        (did) =>
+          Object.entries(did).every(([act, target]) =>
+            Array.isArray(target) ? act === 'partition' : target !== 'network' || act === 'heal',
+          ),
+        { error: 'only partition takes a list of sides, and only heal takes "network"' },
       ),
-    ),
   ],
   {
     error:
@@ -157,8 +170,8 @@ export const checkpointSchema = z
     times: z.int(createRangeErrorOptions('a number of times')).min(1).max(100).optional(),
     /** A condition that must hold from the previous checkpoint until this one. */
     while: exerciseConditionSchema.optional(),
-    /** An alias for the node that the action targets. */
-    as: nodeAliasSchema.optional(),
+    /** An alias for the node that the action targets, or one for each node in the sides of a partition. */
+    as: nodeAliasSchema.or(z.array(nodeAliasSchema).min(1).max(9)).optional(),
   })
   .refine(({ did, when, none }) => [did, when, none].filter((one) => one !== undefined).length === 1, {
     error: 'a moment must have exactly one of did, when and none',

@@ -11,6 +11,8 @@ import { EXERCISE_ACTIONS, checkpointSchema, exerciseConditionSchema } from './c
 import { reportFlaw } from '../scenarios/problems/flaw.ts';
 import { parseOrFindFlaw } from '../scenarios/problems/schema-flaw.ts';
 
+export const OBJECTIVES_MAX = 10;
+
 const id = z
   .string()
   .regex(/^[a-z][a-z0-9-]{0,40}$/, 'expected a short name made of lowercase letters, digits and hyphens');
@@ -163,7 +165,7 @@ function buildExerciseSchema(as: SchemaWrapper) {
         }),
       )
       .min(1)
-      .max(10),
+      .max(OBJECTIVES_MAX),
     /** Conditions that fail the attempt as soon as one of them is true. */
     never: z.array(exerciseConditionSchema).default([]),
     /** Up to three increasingly specific hints: where to look, what to do, and what to click. */

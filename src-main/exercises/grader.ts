@@ -2,17 +2,16 @@
  * Grades an exercise attempt by replaying its events in order. The result depends only on the events, so it
  * is the same during and after the run.
  */
-import type { NodeId } from '../consensus/replica.ts';
 import type { WaitStartPosition } from '../scenarios/performing/conditions.ts';
 import { formatEventId, type Nanoseconds, type TraceEvent } from '../trace/model/events.ts';
 import { isStateChange } from '../trace/model/state/reducer.ts';
 import {
   getActionFromEvent,
   getSingleActionFromEvent,
-  matchActionTarget,
   type PerformedAction,
   type EventLocation,
 } from './recorded-actions.ts';
+import { matchAction } from './match-action.ts';
 import { AttemptState } from './attempt.ts';
 import { describeWrongPick, FirstRuleBreakingEventFinder } from './faulty-event.ts';
 import type { Exercise } from './exercise-fields.ts';
@@ -111,7 +110,6 @@ export class Grader {
   take(event: TraceEvent): void {
     if (this.#isOver || !isStateChange(event.kind)) return;
     this.passTo(event.atNs);
-    const { leader } = this.#attempt;
     // `#offers` sorts the exercise's buttons to find the one that issued a command. Only `operator` events
     // record commands, so skip the sorting for other events.
     const offers = event.kind === 'operator' ? this.#offers : this.#exercise.offers;
@@ -140,7 +138,7 @@ export class Grader {
       this.untimely ??= label;
     if (event.kind === 'operator' && this.#lastDone?.command === JSON.stringify(event.command))
       this.#lastDone.again++;
-    for (let count = 0; count < MOMENTS_AT_ONCE && this.#tryAdvance(event, done, leader); count++);
+    for (let count = 0; count < MOMENTS_AT_ONCE && this.#tryAdvance(event, done); count++);
   }
 
   /**
@@ -250,7 +248,7 @@ export class Grader {
     if (this.#obstacle !== undefined || objective === undefined || moment === undefined)
       return { setback: this.#obstacle ?? '', instruction: '', status: '' };
     const { state, named } = this.#attempt;
-    const instruction = describeNextAction(objective.moments, this.#at, this.#exercise, state) ?? '';
+    const instruction = describeNextAction(objective.moments, this.#at, this.#exercise, state, named) ?? '';
     if (EXERCISE_PANEL_ACTIONS.some((action) => action === moment.did))
       return { setback: this.#setback, instruction, status: '' };
     const miss = objective.misses.find(({ when }) => this.#attempt.holds(when, this.#since));
@@ -356,23 +354,19 @@ export class Grader {
    * Tests whether an event completes the current checkpoint (one part of an objective). Returns true if the
    * event completes it and should also be tested against the next checkpoint.
    */
-  #tryAdvance(
-    event: TraceEvent,
-    done: PerformedAction | undefined,
-    leaderBefore: NodeId | undefined,
-  ): boolean {
+  #tryAdvance(event: TraceEvent, done: PerformedAction | undefined): boolean {
     const moment = this.#moment;
     if (moment === undefined) return false;
     const { did, when, none, while: meanwhile, for: forMs, times = 1, as } = moment;
     const isMeanwhile = meanwhile === undefined || this.#attempt.holds(meanwhile, this.#since);
     if (did !== undefined) {
-      const node = done && matchActionTarget(did, done, leaderBefore);
-      if (done === undefined || node === undefined) return false;
+      const nodes = done && matchAction(did, done, this.#attempt);
+      if (done === undefined || nodes === undefined) return false;
       if (!isMeanwhile) {
         this.#setback = `That only counts while ${this.#describe(meanwhile)}.`;
         return false;
       }
-      if (as !== undefined && node !== null) this.#attempt.named.set(as, node);
+      this.#attempt.name([as ?? []].flat(), nodes);
       const [at, begun, since] = [this.#at, this.#begun, this.#since];
       this.#next(done.place ?? placeOf(event), event.atNs);
       const command = JSON.stringify((event as Operator).command);
@@ -419,7 +413,7 @@ export class Grader {
     this.#lastDone = undefined;
     // Later checkpoints have already been completed, so keep the progress.
     if (goneOnTo !== this.#place) return;
-    if (before.at > this.#at) this.#met.pop();
+    if (before.at >= this.#at) this.#met.pop();
     [this.#at, this.#begun, this.#since] = [before.at, before.begun, before.since];
     this.#setback = `That action was rejected: ${event.refused ?? ''}`;
   }

@@ -1,5 +1,7 @@
 /** Tells the student how to reach the next checkpoint with the window's controls. */
 import { describeNodeTarget } from '../scenarios/language/describe-condition.ts';
+import { isHealthyTarget } from '../scenarios/language/names.ts';
+import { formatList } from '../text/words.ts';
 import { countHeldMessages } from '../trace/model/state/held-messages.ts';
 import { isNodeDown, type ClusterState } from '../trace/model/state/state.ts';
 import type { ExerciseAction, ExerciseCheckpoint, ExercisePanelAction } from './checkpoints.ts';
@@ -65,13 +67,47 @@ function describeAction(exercise: Exercise, action: ExerciseAction, target?: str
   return `click ${node}, then choose “${ACTION_LABELS[action]}”${PURPOSES[action] ?? ''}`;
 }
 
-function describeRequiredAction(did: NonNullable<ExerciseCheckpoint['did']>, exercise: Exercise): string {
+/** The node of each alias that the attempt has defined. */
+type Aliases = ReadonlyMap<string, string>;
+
+/** Describes the targets of an action: `the leader and 2 healthy followers`. */
+export function describeTargets(targets: readonly string[], named?: Aliases): string {
+  return formatList(
+    targets.flatMap((target, at) => {
+      if (!isHealthyTarget(target)) return describeNodeTarget(target, (alias) => named?.get(alias));
+      if (targets.indexOf(target) < at) return [];
+      const count = targets.filter((one) => one === target).length;
+      const noun = target.replace('-', ' ');
+      return count === 1 ? `a ${noun}` : `${count} ${noun}s`;
+    }),
+  );
+}
+
+/** Describes the minority sides of a partition, as the object of "cut off". */
+export function describeSides(sides: readonly (readonly string[])[], named?: Aliases): string {
+  const described = sides.map((side) => describeTargets(side, named));
+  return sides.length === 1
+    ? `${described[0]} from the other nodes`
+    : `${sides.length} separate groups: ${described.join('; ')}`;
+}
+
+function describeRequiredAction(
+  did: NonNullable<ExerciseCheckpoint['did']>,
+  exercise: Exercise,
+  named?: Aliases,
+): string {
   if (typeof did === 'string') {
     const offer = exercise.offers[did];
     return offer === undefined ? describeAction(exercise, did as ExerciseAction) : `click “${offer.label}”`;
   }
   const [action, target = ''] = Object.entries(did)[0] ?? [];
-  const node = target === 'leader' ? 'the leader (the node with the star)' : describeNodeTarget(target);
+  if (target === 'network') return 'click each node that is cut off, then choose “Reconnect”';
+  const targets = [target].flat(2);
+  if (Array.isArray(target) && targets.length > 1)
+    return `click “Partition…” above the picture, and cut off ${describeSides(target, named)}`;
+  const node =
+    targets[0] === 'leader' ? 'the leader (the node with the star)' : describeTargets(targets, named);
+  if (Array.isArray(target)) return `click ${node}, then choose “${ACTION_LABELS.partition}”`;
   return describeAction(exercise, action as ExerciseAction, node);
 }
 
@@ -112,6 +148,7 @@ export function describeNextAction(
   at: number,
   exercise: Exercise,
   state: Pick<ClusterState, 'nodes'>,
+  named?: Aliases,
 ): string | undefined {
   const { did, for: forMs } = moments[at] ?? {};
   const previous = moments[at - 1]?.did;
@@ -119,7 +156,7 @@ export function describeNextAction(
   const followsButton = did === undefined && typeof previous === 'string' && previous in exercise.offers;
   const change = followsButton ? undefined : describeNodeCountChange(moments.slice(at), exercise, state);
   if (change !== undefined) return change;
-  if (did !== undefined) return describeRequiredAction(did, exercise);
+  if (did !== undefined) return describeRequiredAction(did, exercise, named);
   if (forMs !== undefined) return undefined;
   // One checkpoint stands for any number of deliveries.
   if (previous === 'release' && state.nodes.some((node) => countHeldMessages(node) > 0))

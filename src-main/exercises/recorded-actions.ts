@@ -3,7 +3,7 @@ import type { NodeId } from '../consensus/replica.ts';
 import type { EventId, Nanoseconds, TraceEvent } from '../trace/model/events.ts';
 import type { Exercise } from './exercise-fields.ts';
 import { getButtonSteps } from './exercise-scenario.ts';
-import { EXERCISE_ACTIONS, type ExerciseAction, type ExerciseCheckpoint } from './checkpoints.ts';
+import { EXERCISE_ACTIONS, type ExerciseAction } from './checkpoints.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
 type OperatorEvent = Extract<TraceEvent, { kind: 'operator' }>;
@@ -14,6 +14,10 @@ export interface PerformedAction {
   /** The target nodes. For a single blocked link, these are both ends. */
   readonly nodes: readonly NodeId[];
   readonly offer: string | undefined;
+  /** The links that the action blocks. */
+  readonly links?: readonly string[];
+  /** The id of the fault that the action ends, unless it heals all faults. */
+  readonly endedFault?: string;
   /** The event that the action refers to. Defaults to the action's own event. */
   readonly place?: EventLocation;
 }
@@ -45,9 +49,10 @@ export function getActionFromEvent(event: OperatorEvent, offers: Offers): Perfor
   const act = getActionFromCommand(command);
   const offer = findMatchingButton(event, offers);
   if (act === undefined && offer === undefined) return undefined;
-  const { node } = partIn(command);
-  const nodes = typeof node === 'string' ? [node] : cutOff(faultIn(command)?.['links']);
-  return { act, nodes, offer };
+  const { node, links: blocked, fault } = partIn(command);
+  const links = Array.isArray(blocked) ? blocked.map(String) : [];
+  const nodes = typeof node === 'string' ? [node] : cutOff(links);
+  return { act, nodes, offer, links, ...(typeof fault === 'string' && { endedFault: fault }) };
 }
 
 /** True if the command releases more than one held message, or all that a node holds. */
@@ -97,9 +102,8 @@ function faultIn(command: Fields): Fields | undefined {
 }
 
 /** Returns the nodes being isolated, that is, the nodes that are an endpoint of every blocked link. */
-function cutOff(links: unknown): NodeId[] {
-  if (!Array.isArray(links)) return [];
-  const ends = links.map((link) => String(link).split('>'));
+function cutOff(links: readonly string[]): NodeId[] {
+  const ends = links.map((link) => link.split('>'));
   return (ends[0] ?? []).filter((node) => ends.every((pair) => pair.includes(node)));
 }
 
@@ -138,25 +142,4 @@ function isInjecting(step: Fields, { type, node }: Fields): boolean {
   if (wanted === undefined) return false;
   const target = typeof wanted === 'object' && wanted !== null ? (wanted as Fields)['node'] : wanted;
   return !/^n[1-9]$/.test(String(target)) || target === node;
-}
-
-/**
- * Compares the student's action with the action that a checkpoint requires (`did`). Returns the target node
- * if they match, null if they match but there is no target node, and undefined if they do not match.
- */
-export function matchActionTarget(
-  did: NonNullable<ExerciseCheckpoint['did']>,
-  { act, nodes, offer }: PerformedAction,
-  leaderBefore: NodeId | undefined,
-): NodeId | null | undefined {
-  if (typeof did === 'string') return offer === did || act === did ? (nodes[0] ?? null) : undefined;
-  for (const [wanted, who] of Object.entries(did)) {
-    if (act !== wanted) continue;
-    const node = nodes.find((one) => {
-      if (who === 'leader') return one === leaderBefore;
-      return who === 'follower' ? one !== leaderBefore : one === who;
-    });
-    if (node !== undefined) return node;
-  }
-  return undefined;
 }

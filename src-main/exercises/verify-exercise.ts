@@ -38,6 +38,32 @@ export interface ExerciseVerification {
 /** The step fields that do not act on the cluster, but only annotate or observe it. */
 const NO_ACTS = ['say', 'wait', 'expect', 'let'];
 
+/** The number of seeds to try on real processes for an exercise that cannot be simulated. */
+const SEEDS_ON_PROCESSES = 3;
+
+export function listCheckSeeds(count = 20): number[] {
+  return Array.from({ length: count }, (_, at) => at + 1);
+}
+
+/** Like {@link verifyExercise}, but an exercise that cannot be simulated runs on real processes, with fewer seeds. */
+export function checkExercise(
+  exercise: Exercise,
+  seeds: readonly number[] = listCheckSeeds(),
+  engine: ScenarioEngine = 'simulation',
+): Promise<ExerciseVerification> {
+  return engine === 'simulation' && !exercise.engines.includes(engine)
+    ? verifyExercise(exercise, seeds.slice(0, SEEDS_ON_PROCESSES), 'process')
+    : verifyExercise(exercise, seeds, engine);
+}
+
+/** Summarizes a check without problems, as a phrase that begins with `solved in`. */
+export function describePassedCheck({ solution, bonus, decoys }: ExerciseVerification): string {
+  const { solved, runs, seconds } = solution;
+  const bonusRuns = bonus === null ? '' : `; bonus met in ${bonus.met} of ${bonus.runs} runs`;
+  const mistakes = decoys.length === 1 ? 'its decoy' : `its ${decoys.length} decoys`;
+  return `solved in ${solved} of ${runs} runs, in at most ${seconds} s${bonusRuns}; not solved by doing nothing or by ${mistakes}`;
+}
+
 /**
  * Verifies an exercise with the given seeds. The solution is always recorded and graded from its trace, as in
  * `quorum-lab exercise run`. With the `process` engine, the wrong solutions and the bonus script are recorded

@@ -20,6 +20,7 @@ import { ExerciseService } from './teaching/exercises.ts';
 import { GalleryService } from './teaching/gallery.ts';
 import { ExperimentService } from './experiments.ts';
 import { WhatIfService } from './what-if/what-if-service.ts';
+import { AuthoringService } from './authoring/authoring-service.ts';
 import { PlanService } from './plans.ts';
 import { forkRun } from './reruns/forks.ts';
 import { RequestRejectedError } from '../trace/model/commands/rejected-error.ts';
@@ -131,6 +132,7 @@ class DesktopLab implements AppBackend {
   readonly #experiments: ExperimentService;
   readonly #whatIfs: WhatIfService;
   readonly #plans: PlanService;
+  readonly #authoring = new AuthoringService(this.#reaper);
   readonly #courses: ExercisePackStore;
   readonly #exercises: ExerciseService;
   readonly #gallery: GalleryService;
@@ -331,6 +333,14 @@ class DesktopLab implements AppBackend {
       return {
         text: await createScenarioFromRecording(this.#runs.queryFunctionFor(runId), title),
         name: toScenarioFileName(title),
+      };
+    },
+    draftExercise: async (source) => {
+      if ('text' in source) return { text: await this.#authoring.draftFromScenario(source.text) };
+      const { runId } = source;
+      await this.#exercises.assertFound(runId);
+      return {
+        text: await this.#authoring.draftFromRun(this.#runs.queryFunctionFor(runId), this.#runs.title(runId)),
       };
     },
     stopRun: ({ runId }) => this.#stop(runId, () => this.#runs.live.stop(runId, 'stopped by the user')),
@@ -535,6 +545,7 @@ class DesktopLab implements AppBackend {
       transfers: this.#transfers,
       experiments: this.#experiments,
       plans: this.#plans,
+      authoring: this.#authoring,
       whatIfs: this.#whatIfs,
       reruns: this.#reruns,
       stages: this.#stages,
@@ -575,6 +586,7 @@ class DesktopLab implements AppBackend {
       this.#sql.close(),
       this.#experiments.close(),
       this.#plans.close(),
+      this.#authoring.close(),
       this.#whatIfs.close(),
       this.#stages.stop(),
     ]);

@@ -2,6 +2,7 @@
 import type { StreamName, StreamSnapshot } from '../api/contract.ts';
 import type { ParsedSubscription } from '../api/schemas.ts';
 import type { ExperimentService } from './experiments.ts';
+import type { AuthoringService } from './authoring/authoring-service.ts';
 import type { PlanService } from './plans.ts';
 import type { RerunManager } from './reruns/reruns.ts';
 import type { RunManager } from './runs/runs.ts';
@@ -19,6 +20,7 @@ interface SubscriptionServices {
   readonly transfers: ImportExportManager;
   readonly experiments: ExperimentService;
   readonly plans: PlanService;
+  readonly authoring: AuthoringService;
   readonly reruns: RerunManager;
   readonly whatIfs: WhatIfService;
   readonly stages: StageService;
@@ -35,7 +37,18 @@ interface UpdateSubscriber {
 
 /** Subscribes to a stream. Returns a function that unsubscribes. */
 export function subscribe(
-  { runs, checks, transfers, experiments, plans, reruns, whatIfs, stages, unattended }: SubscriptionServices,
+  {
+    runs,
+    checks,
+    transfers,
+    experiments,
+    plans,
+    authoring,
+    reruns,
+    whatIfs,
+    stages,
+    unattended,
+  }: SubscriptionServices,
   subscription: ParsedSubscription,
   subscriber: UpdateSubscriber,
 ): () => void {
@@ -56,6 +69,10 @@ export function subscribe(
       return follow<'experiments'>(subscriber, (emit) => experiments.watch(emit));
     case 'plan':
       return follow<'plan'>(subscriber, (emit) => plans.compute(subscription.params, emit));
+    case 'checkExercise':
+      return follow<'checkExercise'>(subscriber, (emit, end) =>
+        authoring.check(subscription.params.text, emit, end),
+      );
     case 'whatIf':
       return follow<'whatIf'>(subscriber, (emit) => whatIfs.compute(subscription.params, emit));
     case 'openRange':

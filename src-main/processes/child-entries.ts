@@ -16,6 +16,7 @@ export type ChildKind =
   | 'audit'
   | 'checker'
   | 'restorer'
+  | 'author'
   | 'forker'
   | 'experimenter';
 
@@ -31,6 +32,7 @@ const SOURCES: Record<ChildKind, string> = {
   audit: '../checks/disks/main.ts',
   checker: '../checks/trace/main.ts',
   restorer: '../node/restore/main.ts',
+  author: '../lab/authoring/main.ts',
   forker: '../scenarios/forking/main.ts',
   experimenter: '../experiments/results/main.ts',
 };

@@ -25,7 +25,7 @@ export const REQUIRED_EVENT_KINDS = [
   ...TRACKED_EVENT_KINDS,
 ] as const;
 
-interface RecordedRunInput {
+export interface RecordedRunInput {
   readonly info: Pick<TraceInfo, 'title' | 'nodes' | 'profile' | 'durationNs' | 'seed' | 'zones'>;
   /** The protocol of the recorded run. Set only if it differs from the protocol of the run's profile. */
   readonly protocol?: string;
@@ -143,7 +143,7 @@ class StepGenerator {
     this.#roles = new RoleSelector(this.#state, getAbilities({ protocol, systemAbilities }), first.length);
     this.#known = new Set(first);
     this.#allMembers = new Set(first);
-    this.#commands = acceptedCommands(events);
+    this.#commands = listAcceptedCommands(events);
     const ledNs = servingNs(events, first, protocol);
     const askedNs =
       this.#commands.find(({ command }) => !AWAITS_LEADER.has((command as CommandOfKind).kind))?.atNs ??
@@ -310,7 +310,7 @@ class StepGenerator {
  * leader has the same timestamp as the election, and the trace, which breaks ties by source name, could list
  * the command first.
  */
-function sortRoleChangesFirst(events: readonly TraceEvent[]): readonly TraceEvent[] {
+export function sortRoleChangesFirst(events: readonly TraceEvent[]): readonly TraceEvent[] {
   const rank = ({ kind }: TraceEvent): number => (kind === 'role' ? 0 : 1);
   return events.toSorted((a, b) => a.atNs - b.atNs || rank(a) - rank(b));
 }
@@ -335,7 +335,7 @@ function servingNs(
 }
 
 /** Returns the user's commands, except those that were rejected. */
-function acceptedCommands(events: readonly TraceEvent[]): Operator[] {
+export function listAcceptedCommands(events: readonly TraceEvent[]): Operator[] {
   const asked: Operator[] = [];
   for (const event of events) {
     if (event.kind !== 'operator' || event.source !== 'lab') continue;

@@ -15,7 +15,7 @@ export function addTeachingCommands(program: LabCommand): void {
 function addExerciseCommand(program: LabCommand): void {
   const exercise = program
     .command('exercise')
-    .summary('List, run, grade and verify workshop exercises')
+    .summary('List, draft, run, grade and verify workshop exercises')
     .manual('teaching');
   exercise
     .command('list')
@@ -25,9 +25,19 @@ function addExerciseCommand(program: LabCommand): void {
     .examples('exercise list')
     .loads(async () => (await import('../exercise.ts')).listExercises);
   exercise
+    .command('new')
+    .summary('Draft an exercise from a trace or a scenario')
+    .argument('<file>', 'the exercise file to create')
+    .requiredOption('--from <trace>', 'a trace, a scenario file, or the name of a scenario')
+    .option('--force', 'overwrite the file if it exists')
+    .json()
+    .examples('exercise new --from leader-crash failover.yaml')
+    .manual('writing-exercises')
+    .loads(async () => (await import('../exercise-new.ts')).createExercise);
+  exercise
     .command('run')
     .summary('Play an exercise automatically and grade the result')
-    .argument('<exercise>', 'a built-in exercise name, or a file')
+    .argument('<exercise>', 'the name of a built-in exercise or of your own, or a file')
     .option(
       '--play <what>',
       'the script to play: solution, bonus (the solution, then the bonus task), nothing, or the name of a decoy (a wrong solution)',
@@ -63,7 +73,7 @@ function addExerciseCommand(program: LabCommand): void {
     .command('check')
     .summary('Verify the solution and the decoys of an exercise')
     .description('Verify that an exercise is solved by its solution and not by its decoys (wrong solutions).')
-    .argument('<exercise>', 'a built-in exercise name, an exercise or pack file, or all')
+    .argument('<exercise>', 'an exercise name, an exercise or pack file, or all (the built-in exercises)')
     .option(
       '--engine <engine>',
       'run on real processes (process) or in virtual time (simulation)',

@@ -1,27 +1,67 @@
 /** Converts the commands of a recorded run to a scenario. */
-import { isProtocolId, type ProtocolId } from '../../consensus/protocols.ts';
+import { isProtocolId, type ProtocolId, type ProtocolOptions } from '../../consensus/protocols.ts';
 import { DEFAULT_BEHAVIOUR_OPTIONS } from '../../consensus/raft/behaviour-options.ts';
 import { splitOptionsByProtocolSupport, omitDefaultOptions } from '../../scenarios/options.ts';
 import { listProfileNames, readProfile } from '../../scenarios/profile.ts';
-import { REQUIRED_EVENT_KINDS, generateScenarioFromRun } from '../../scenarios/generate-scenario.ts';
+import {
+  REQUIRED_EVENT_KINDS,
+  generateScenarioFromRun,
+  type RecordedRunInput,
+} from '../../scenarios/generate-scenario.ts';
 import { readSystem } from '../../scenarios/system-setup.ts';
 import type { System } from '../../systems/system.ts';
-import type { TraceEvent } from '../../trace/model/events.ts';
+import type { EventKind, TraceEvent } from '../../trace/model/events.ts';
 import { formatEventId } from '../../trace/model/events.ts';
 import type { TraceQueryFunction } from '../../trace/model/queries/query-function.ts';
+import { formatDuration } from '../../text/time-format.ts';
+import { shortenIdleTimes } from './shorten-idle-times.ts';
 
 const EVENTS_AT_ONCE = 5_000;
 
+interface OtherImplementation {
+  readonly protocol: ProtocolId;
+  readonly system: System;
+}
+
 /**
- * Returns the text of a scenario that repeats a run. Rejects if the run's profile is unknown.
+ * Returns the text of a scenario that repeats a run with its exact times. Rejects if the run's profile is unknown.
  *
  * @param instead The protocol and system to use instead of the run's own.
  */
 export async function createScenarioFromRecording(
   ask: TraceQueryFunction,
   title?: string,
-  instead?: { readonly protocol: ProtocolId; readonly system: System },
+  instead?: OtherImplementation,
 ): Promise<string> {
+  return generateScenarioFromRun(await readRecordedRun(ask, title, instead));
+}
+
+/** Like {@link createScenarioFromRecording}, but shortens long idle times, and says so in a comment. */
+export async function createShortScenario(ask: TraceQueryFunction, title?: string): Promise<string> {
+  const { durationNs, findings, groups, scenario } = await ask('info', {});
+  if (groups !== undefined && scenario !== null) return scenario;
+  const run = await readRecordedRun(ask, title);
+  // Whether a bug shows can depend on any delay.
+  if (findings > 0 || run.bug !== undefined) return generateScenarioFromRun(run);
+  // Whether a node needs a snapshot depends on the number of writes before it.
+  const snapshots = await loadScenarioEvents(ask, ['snapshot']);
+  const installed = snapshots.findLast((event) => event.kind === 'snapshot' && event.stage === 'installed');
+  const short = shortenIdleTimes({ events: run.events, durationNs }, run.timeoutMs, installed?.atNs ?? 0);
+  if (short.durationNs === durationNs) return generateScenarioFromRun(run);
+  const text = generateScenarioFromRun({
+    ...run,
+    events: short.events,
+    info: { ...run.info, durationNs: short.durationNs },
+  });
+  return `# Long idle times were shortened, by ${formatDuration(durationNs - short.durationNs)} in total.\n${text}`;
+}
+
+/** Reads what a scenario needs from a trace. `timeoutMs` is the run's longest election timeout. */
+export async function readRecordedRun(
+  ask: TraceQueryFunction,
+  title?: string,
+  instead?: OtherImplementation,
+): Promise<RecordedRunInput & { readonly timeoutMs: number }> {
   const info = await ask('info', {});
   if (info.groups !== undefined)
     throw new Error(
@@ -42,14 +82,16 @@ export async function createScenarioFromRecording(
   const options = Object.fromEntries(
     Object.entries(known).filter(([name]) => system.settableOptions?.includes(name) !== false),
   );
-  return generateScenarioFromRun({
+  const { electionTimeoutMs = profile.options.electionTimeoutMs } = info.options as Partial<ProtocolOptions>;
+  return {
+    timeoutMs: electionTimeoutMs.max,
     ...(bug === undefined ? {} : { bug }),
     info: title === undefined ? info : { ...info, title },
     options: omitDefaultOptions(options, profile.options),
     ...(profile.protocol === readProfile(info.profile).protocol ? {} : { protocol: profile.protocol }),
     ...(system.adaptOptions === undefined ? {} : { system }),
     events: await loadScenarioEvents(ask),
-  });
+  };
 }
 
 /** Builds a scenario file name from a title, using lower-case letters, digits and hyphens. */
@@ -63,14 +105,17 @@ export function toScenarioFileName(title: string | undefined): string {
 }
 
 /** Loads the events from which a scenario is generated. */
-export async function loadScenarioEvents(ask: TraceQueryFunction): Promise<TraceEvent[]> {
+export async function loadScenarioEvents(
+  ask: TraceQueryFunction,
+  kinds: readonly EventKind[] = REQUIRED_EVENT_KINDS,
+): Promise<TraceEvent[]> {
   const found = new Map<string, TraceEvent>();
   for (let fromNs = 0; ;) {
     const { events } = await ask('events', {
       fromNs,
       toNs: Number.MAX_SAFE_INTEGER,
       limit: EVENTS_AT_ONCE,
-      filter: { kinds: [...REQUIRED_EVENT_KINDS] },
+      filter: { kinds: [...kinds] },
     });
     const before = found.size;
     for (const { event } of events) found.set(formatEventId(event), event);

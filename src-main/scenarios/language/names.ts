@@ -53,10 +53,21 @@ export const singleNodeTargetSchema = z.union([z.enum(['leader', 'follower', 'ra
   error: 'the target must be leader, follower or a node such as n2',
 });
 
+/** A running voter that no partition cuts off from the majority. `healthy-follower` excludes the leader. */
+export const HEALTHY_TARGETS = ['healthy-follower', 'healthy-node'] as const;
+export type HealthyTarget = (typeof HEALTHY_TARGETS)[number];
+
+export function isHealthyTarget(target: NodeTarget): target is HealthyTarget {
+  return HEALTHY_TARGETS.some((known) => known === target);
+}
+
 /** What `let` gives an alias to. `other` is the first running node that has no alias yet. */
-export const aliasTargetSchema = z.union([z.enum(['leader', 'follower', 'random', 'other']), oneNode], {
-  error: 'the target must be leader, follower, other or a node such as n2',
-});
+export const aliasTargetSchema = z.union(
+  [z.enum(['leader', 'follower', 'random', 'other', ...HEALTHY_TARGETS]), oneNode],
+  {
+    error: 'the target must be leader, follower, other, healthy-follower, healthy-node or a node such as n2',
+  },
+);
 
 export const multiNodeTargetSchema = z.union([z.enum(['leader', 'follower', 'followers', 'all']), oneNode], {
   error: 'the target must be leader, follower, all or a node such as n2',
@@ -80,6 +91,7 @@ const WORDS = [
   'any',
   'rest',
   'other',
+  ...HEALTHY_TARGETS,
 ];
 
 /** True if the target is a node id or an alias, as opposed to a keyword such as `leader`. */

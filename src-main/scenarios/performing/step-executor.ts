@@ -195,7 +195,7 @@ export class StepExecutor {
     }
     if (step.workload !== undefined) return this.setWorkload(step.workload);
     if (step.options !== undefined) return this.#setOptions(step.options, step);
-    if (step.let !== undefined) return this.#bind(step.let);
+    if (step.let !== undefined) return this.#targets.bind(step.let);
     if (step.say !== undefined) return this.#note({ kind: 'say', text: step.say });
     if (step.handOver !== undefined) return this.#note({ kind: 'hand-over', ...step.handOver });
     if (step.point !== undefined) return this.#note({ kind: 'point' });
@@ -219,11 +219,6 @@ export class StepExecutor {
       if (target === undefined) continue;
       for (const node of await this.#targets.resolve(target)) await this.#do({ kind, node }, step);
     }
-  }
-
-  async #bind(names: Readonly<Record<string, string>>): Promise<void> {
-    for (const [name, target] of Object.entries(names))
-      this.#targets.bind(name, await this.#targets.one(target));
   }
 
   /** Changes the workload. Omitted fields default to the scenario's top-level workload. */

@@ -1,7 +1,8 @@
 /** Resolves a scenario's node references, such as `leader` or `$old`, while it runs. */
 import { RequestRejectedError } from '../../trace/model/commands/rejected-error.ts';
 import type { NodeId } from '../../consensus/replica.ts';
-import type { NodeTarget } from '../language/names.ts';
+import { isHealthyTarget, type NodeTarget } from '../language/names.ts';
+import { listHealthyNodes } from './healthy-nodes.ts';
 import { findLeader, type ClusterObserver } from '../../control/live-state.ts';
 import type { ClusterOperator } from '../../control/operator.ts';
 import type { ControllableCluster } from '../../cluster/running-cluster.ts';
@@ -32,8 +33,14 @@ export class TargetResolver {
     this.#signal = signal;
   }
 
-  bind(name: string, node: NodeId): void {
-    this.#bound.set(name, node);
+  /** Defines the aliases of a `let` step. A healthy target never selects a node that the step has already named. */
+  async bind(aliases: Readonly<Record<string, NodeTarget>>): Promise<void> {
+    const taken: NodeId[] = [];
+    for (const [name, target] of Object.entries(aliases)) {
+      const node = await this.one(target, isHealthyTarget(target) ? taken : []);
+      this.#bound.set(name, node);
+      taken.push(node);
+    }
   }
 
   /** The node of each alias that has been defined so far. */
@@ -50,8 +57,8 @@ export class TargetResolver {
    * Resolves a target to at least one node, waiting for a leader if the target depends on one. Rejects with
    * {@link RequestRejectedError} if no node matches.
    */
-  async resolve(target: NodeTarget): Promise<NodeId[]> {
-    const found = await this.#find(target);
+  async resolve(target: NodeTarget, except: readonly NodeId[] = []): Promise<NodeId[]> {
+    const found = (await this.#find(target)).filter((node) => !except.includes(node));
     if (found.length === 0)
       throw new RequestRejectedError('no-matching-node', `No node currently matches "${target}".`);
     return found;
@@ -63,8 +70,8 @@ export class TargetResolver {
     return found;
   }
 
-  async one(target: NodeTarget): Promise<NodeId> {
-    const [first = ''] = await this.resolve(target);
+  async one(target: NodeTarget, except?: readonly NodeId[]): Promise<NodeId> {
+    const [first = ''] = await this.resolve(target, except);
     return first;
   }
 
@@ -78,6 +85,8 @@ export class TargetResolver {
       const { up } = this;
       return up.length === 0 ? [] : [up[Math.floor(this.#random() * up.length)] ?? ''];
     }
+    if (isHealthyTarget(target))
+      return this.#live.latest ? listHealthyNodes(this.#live.latest.state, target) : [];
     if (target === 'other')
       return this.up.filter((id) => ![...this.#bound.values()].includes(id)).slice(0, 1);
     if (target.startsWith('$')) return [this.#bound.get(target)].filter((node) => node !== undefined);

@@ -156,7 +156,7 @@ export const STEP_DOCS: Readonly<
   },
   let: {
     examples: ['let: { $old: leader }'],
-    says: 'names the node that matches now, such as the current leader, so that later steps can refer to that same node. `other` is a running node that has no alias yet',
+    says: 'names the node that matches now, such as the current leader, so that later steps can refer to that same node. `other` is a running node that has no alias yet. `healthy-node` is a running voter that no partition cuts off from the majority, and `healthy-follower` is one that does not lead',
   },
   wait: {
     examples: ['wait: n2 is caught up', 'wait: { operations: 500 }'],

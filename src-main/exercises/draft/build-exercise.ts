@@ -1,0 +1,154 @@
+/** Builds the fields of an exercise file from a draft. */
+import { formatList } from '../../text/words.ts';
+import { EXERCISE_ACTIONS, type ExerciseAction } from '../checkpoints.ts';
+import { describeSides, describeTargets } from '../instructions.ts';
+import type { Draft, DraftActionKind, DraftNode, DraftObjective } from './draft.ts';
+
+type Fields = Record<string, unknown>;
+
+const INSTRUCTIONS: Readonly<Record<DraftActionKind, (nodes: string) => string>> = {
+  kill: (node) => `Kill ${node}`,
+  restart: (node) => `Restart ${node}`,
+  pause: (node) => `Pause ${node}`,
+  resume: (node) => `Resume ${node}`,
+  partition: (sides) => `Cut off ${sides}`,
+  reconnect: () => 'Reconnect the nodes that are cut off',
+  heal: () => 'Heal all faults',
+  transfer: (node) => `Transfer the leadership to ${node}`,
+  campaign: (node) => `Start an election on ${node}`,
+  add: () => 'Add a node',
+  promote: (node) => `Promote ${node}`,
+  remove: (node) => `Remove ${node}`,
+};
+/** The tool with which a student undoes a mistake. */
+const REMEDIES: Readonly<Partial<Record<DraftActionKind, ExerciseAction>>> = {
+  kill: 'restart',
+  pause: 'resume',
+  partition: 'heal',
+};
+const TITLE_CHARS_MAX = 80;
+const TEXT_CHARS_MAX = 400;
+
+export function buildExercise(draft: Draft): Fields {
+  const { title, cluster, workload, objectives } = draft;
+  const tools = objectives.flatMap(({ kind }) => [kind, REMEDIES[kind]]);
+  return {
+    format: 'quorum-lab/exercise',
+    version: 1,
+    title: title.slice(0, TITLE_CHARS_MAX),
+    minutes: 2 + Math.ceil(objectives.length / 2),
+    goal: 'A cluster makes progress while a majority of its nodes can communicate.',
+    misconception: 'Every fault has the same effect, whichever node it hits.',
+    source: 'The glossary in Help',
+    explain:
+      'An election and a write each need a majority. After each step, count the nodes that can still reach each other.',
+    setup: { cluster, ...(workload && { workload }) },
+    tools: EXERCISE_ACTIONS.filter((tool) => tools.includes(tool)),
+    objectives: objectives.map((objective, at) => ({
+      id: `${objective.kind}-${at + 1}`,
+      text: describeObjective(objective),
+      moments: buildMoments(objective, getHoldSeconds(draft)),
+    })),
+    solution: buildSolution(draft, getHoldSeconds(draft)),
+    decoys: objectives.slice(0, 1).map((first) => buildDecoy(first, draft)),
+  };
+}
+
+/** How long a lasting effect must hold, which is long enough for any node to time out. */
+export function getHoldSeconds({ timeoutMs }: Draft): number {
+  return Math.floor(timeoutMs / 1000) + 1;
+}
+
+function describeObjective({ kind, sides, effects }: DraftObjective): string {
+  const nodes = sides.map((side) => side.map((node) => ('role' in node ? node.role : node.words)));
+  const action = INSTRUCTIONS[kind](
+    kind === 'partition' ? describeSides(nodes) : describeTargets(nodes.flat()),
+  );
+  const clauses = effects.flatMap(({ words }) => words ?? []);
+  return `${action}.${clauses.length === 0 ? '' : ` Check that ${formatList(clauses)}.`}`.slice(
+    0,
+    TEXT_CHARS_MAX,
+  );
+}
+
+/** The first moment is the action, and each of the others is one effect. */
+function buildMoments(objective: DraftObjective, holdSeconds: number): Fields[] {
+  const nodes = objective.sides.flat();
+  const names = nodes.map(({ name }, at) => (name.startsWith('$') ? name : `$learner${at + 1}`));
+  const as = nodes.some((node) => 'role' in node) && { as: names.length === 1 ? names[0] : names };
+  return [
+    { did: buildDid(objective), ...as },
+    ...objective.effects.map(({ condition, lasts }) =>
+      lasts === undefined ? { when: condition } : { [lasts]: condition, for: `${holdSeconds}s` },
+    ),
+  ];
+}
+
+function buildDid({ kind, sides }: DraftObjective): unknown {
+  if (kind === 'heal' || kind === 'add') return kind;
+  if (kind === 'reconnect') return { heal: 'network' };
+  const targets = sides.map((side) => side.map(toTarget));
+  return { [kind]: kind === 'partition' ? targets : targets[0]?.[0] };
+}
+
+function toTarget(node: DraftNode): string {
+  return 'role' in node ? node.role : node.name;
+}
+
+/** Returns the steps of a student who takes `pauseSeconds` to read each objective. */
+export function buildSolution(draft: Draft, pauseSeconds: number): Fields[] {
+  const steps: Fields[] = [];
+  let partition: string | undefined;
+  let heldSeconds = 0;
+  for (const [at, objective] of draft.objectives.entries()) {
+    const { kind, sides, effects } = objective;
+    const roles = sides.flat().flatMap((node) => ('role' in node ? [[node.name, node.role]] : []));
+    const name = `cut-${at + 1}`;
+    const [first, ...rest] = [
+      ...(roles.length === 0 ? [] : [{ let: Object.fromEntries(roles) }]),
+      buildAction(objective, draft, name, partition),
+      ...effects.filter(({ lasts }) => lasts !== 'none').map(({ condition }) => ({ wait: condition })),
+    ];
+    steps.push({ after: `${heldSeconds + pauseSeconds}s`, ...first }, ...rest);
+    heldSeconds = effects.filter(({ lasts }) => lasts).length * getHoldSeconds(draft);
+    if (kind === 'partition') partition = name;
+    else if (kind === 'heal' || kind === 'reconnect') partition = undefined;
+  }
+  return [...steps, { after: `${heldSeconds + 1}s`, say: 'All steps are done' }];
+}
+
+/** A new partition is called `name`, and replaces the `active` one as it does in the window. */
+function buildAction(
+  { kind, sides }: DraftObjective,
+  { cluster }: Draft,
+  name: string,
+  active: string | undefined,
+): Fields {
+  const groups = sides.map((side) => side.map((node) => node.name));
+  const [node, ...others] = groups.flat();
+  if (kind === 'heal') return { heal: 'all' };
+  if (kind === 'reconnect') return { heal: active };
+  if (kind === 'add') return { add: { node } };
+  if (kind !== 'partition') return { [kind]: node };
+  const rest = others.length + 1 < cluster.nodes ? [['rest']] : [];
+  const step = {
+    partition: others.length === 0 ? { isolate: node } : { groups: [...groups, ...rest] },
+    as: name,
+  };
+  return active === undefined ? step : { parallel: [[step, { heal: active }]] };
+}
+
+/** Returns an attempt that gets the first action wrong. */
+function buildDecoy({ kind, sides }: DraftObjective, draft: Draft): Fields {
+  const targets = sides.flat().map(toTarget).join();
+  const wrong = targets === 'healthy-follower' ? 'leader' : 'follower';
+  const hasWrongNode = kind in REMEDIES && draft.cluster.nodes > 2 && !targets.includes('healthy-node');
+  const step = hasWrongNode
+    ? { [kind]: kind === 'partition' ? { isolate: wrong } : wrong }
+    : { [kind === 'kill' ? 'pause' : 'kill']: 'random' };
+  return {
+    name: hasWrongNode ? 'The wrong node' : 'The wrong action',
+    unmet: [`${kind}-1`],
+    steps: [step, { after: `${3 * getHoldSeconds(draft)}s`, say: 'The first objective is not met' }],
+  };
+}

@@ -1,0 +1,47 @@
+/** An exercise draft as data. It can be sent to another process as JSON. */
+import type { ExerciseAction } from '../checkpoints.ts';
+
+export type DraftActionKind =
+  | Exclude<ExerciseAction, 'release' | 'workload' | 'replace' | 'force-new-cluster' | 'lying-disk'>
+  /** Ends the partition, unlike `heal` without restarting or resuming any node. */
+  | 'reconnect';
+
+export type Role = 'leader' | 'healthy-follower' | 'healthy-node';
+
+/** A node that the student chooses by role, or one that is already known. `name` is its alias or its id. */
+export type DraftNode = { readonly name: string } & ({ readonly role: Role } | { readonly words: string });
+
+export interface DraftEffect {
+  readonly condition: string;
+  /** Set if the condition must stay true (`when`) or false (`none`) for a while. */
+  readonly lasts?: 'when' | 'none';
+  /** A clause for the objective's text. Absent if the effect only confirms the action. */
+  readonly words?: string;
+}
+
+export interface DraftObjective {
+  readonly kind: DraftActionKind;
+  /** The minority sides of a partition. Any other action has one side with its node, or none. */
+  readonly sides: readonly (readonly DraftNode[])[];
+  readonly effects: readonly DraftEffect[];
+  /** The action in the run, such as `Kill n3 at 4.2 s`. */
+  readonly origin: string;
+}
+
+export interface Draft {
+  readonly title: string;
+  readonly cluster: { readonly nodes: number };
+  readonly workload: object | undefined;
+  /** The longest election timeout. */
+  readonly timeoutMs: number;
+  readonly objectives: readonly DraftObjective[];
+  /** How the draft differs from the run. */
+  readonly notes: readonly string[];
+}
+
+/** Thrown if a run or scenario cannot become an exercise. */
+export class DraftError extends Error {
+  constructor(reason: string) {
+    super(`Cannot make an exercise, because ${reason}`);
+  }
+}

@@ -1,0 +1,52 @@
+/** Writes a draft as an exercise file with comments. */
+import { Document, isMap, isScalar, visit } from 'yaml';
+import { buildExercise } from './build-exercise.ts';
+import type { Draft } from './draft.ts';
+
+const COMMENTS: Readonly<Record<string, string>> = {
+  title: 'Replace these texts with your own.',
+  setup: 'The cluster that the student gets.',
+  tools: 'The actions that the student may use.',
+  objectives: 'Each action (did) with its effects. "as" names a node for later steps.',
+  solution: 'These steps prove that the objectives can be met.',
+  decoys: 'A mistake that must not count.',
+};
+const NOTES_MAX = 30;
+
+export function formatDraft(draft: Draft): string {
+  const document = new Document(buildExercise(draft), { aliasDuplicateObjects: false });
+  visit(document, {
+    Pair: (_, { key }, path) => {
+      if (path.length > 2 || !isScalar(key)) return;
+      const comment = COMMENTS[String(key.value)];
+      if (comment !== undefined)
+        Object.assign(key, { spaceBefore: true, commentBefore: toComment([comment]) });
+    },
+    Seq: (_, node) => {
+      node.flow = node.items.every(isScalar);
+    },
+    Map: (_, node, path) => {
+      const hasList = node.has('moments') || node.has('steps');
+      node.flow = path.length > 3 && !hasList;
+    },
+  });
+  for (const [at, { origin }] of draft.objectives.entries()) {
+    const objective = document.getIn(['objectives', at]);
+    if (isMap(objective)) objective.commentBefore = toComment([`In the run: ${origin}`]);
+  }
+  const { notes } = draft;
+  if (notes.length > 0)
+    document.commentBefore = toComment([
+      'How this draft differs from the run:',
+      ...notes.slice(0, NOTES_MAX).map((note) => `- ${note}`),
+      ...(notes.length > NOTES_MAX
+        ? [`- And ${notes.length - NOTES_MAX} more. The run's command history lists every action.`]
+        : []),
+    ]);
+  return document.toString({ lineWidth: 0, flowCollectionPadding: true });
+}
+
+/** A line can quote a trace, whose control characters must not end the comment. */
+function toComment(lines: readonly string[]): string {
+  return lines.map((line) => ` ${line.replace(/\p{Cc}/gu, ' ').slice(0, 300)}`).join('\n');
+}

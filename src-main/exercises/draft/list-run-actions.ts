@@ -1,0 +1,254 @@
+/** Lists what was done to a run's cluster, in terms of the tools that an exercise can offer. */
+import { majoritySize } from '../../consensus/members.ts';
+import type { NodeId } from '../../consensus/replica.ts';
+import { listAcceptedCommands, sortRoleChangesFirst } from '../../scenarios/generate-scenario.ts';
+import { findMinoritySides, listEndpoints } from '../../scenarios/performing/healthy-nodes.ts';
+import { formatTimestamp } from '../../text/time-format.ts';
+import type { RecordedCommand, RunAnnotation } from '../../trace/model/commands/commands.ts';
+import {
+  formatEventId,
+  type EventId,
+  type FaultId,
+  type Nanoseconds,
+  type TraceEvent,
+} from '../../trace/model/events.ts';
+import type { Fault } from '../../trace/model/faults/fault.ts';
+import { getVocabulary } from '../../trace/model/protocols/protocols.ts';
+import { describeCommand } from '../../trace/wording/describe-command.ts';
+import type { DraftActionKind } from './draft.ts';
+
+/** The cluster as the listed actions have left it. */
+export interface Situation {
+  /** The running leader of the highest term. */
+  readonly leader: NodeId | undefined;
+  /** The nodes that are down, paused or cut off from the majority. */
+  readonly impaired: readonly NodeId[];
+  readonly voters: readonly NodeId[];
+  readonly hasMajority: boolean;
+}
+
+export interface RunAction {
+  readonly kind: DraftActionKind;
+  readonly sides: readonly (readonly NodeId[])[];
+  readonly atNs: Nanoseconds;
+  readonly origin: string;
+  readonly before: Situation;
+  readonly after: Situation;
+}
+
+type Operator = Extract<TraceEvent, { kind: 'operator' }>;
+
+/** Commands that do nothing to the cluster. */
+const NOT_ACTIONS: ReadonlySet<string> = new Set<RunAnnotation['kind'] | 'stop-at-finding'>([
+  'wait',
+  'end',
+  'stable-phase',
+  'fork',
+  'fork-checked',
+  'hand-over',
+  'answer',
+  'point',
+  'hint',
+  'stuck',
+  'say',
+  'scenario-step',
+  'unreadable',
+  'stop-at-finding',
+]);
+/** Commands that are closer together than this belong to one click or one step. */
+const AT_ONCE_NS = 300e6;
+
+/**
+ * Returns the actions, and a note for each command that is not among them.
+ *
+ * @param events The events from which a scenario is generated, up to the start of the shutdown.
+ */
+export function listRunActions(
+  events: readonly TraceEvent[],
+  protocol: string,
+): { actions: RunAction[]; notes: string[] } {
+  return new ActionList(events, protocol);
+}
+
+class ActionList {
+  readonly actions: RunAction[] = [];
+  readonly notes: string[] = [];
+  readonly #protocol: string;
+  readonly #commands: readonly Operator[];
+  /** The command that started each fault. */
+  readonly #causes = new Map<FaultId, EventId | undefined>();
+  readonly #halted = new Map<NodeId, { readonly cause: EventId; readonly remedy: 'restart' | 'resume' }>();
+  readonly #partitions = new Map<EventId, readonly string[]>();
+  readonly #leaderTerms = new Map<NodeId, number>();
+  readonly #members = new Map<NodeId, 'voter' | 'learner'>();
+  #firstLeaderNs = Infinity;
+  #hasWorkload = false;
+  #now: Pick<RunAction, 'atNs' | 'origin'> = { atNs: 0, origin: '' };
+
+  constructor(events: readonly TraceEvent[], protocol: string) {
+    this.#protocol = protocol;
+    this.#commands = listAcceptedCommands(events).filter(
+      ({ command }) => !NOT_ACTIONS.has((command as RecordedCommand).kind),
+    );
+    const accepted = new Set(this.#commands);
+    for (const event of sortRoleChangesFirst(events))
+      if (event.kind !== 'operator' || accepted.has(event)) this.#take(event);
+  }
+
+  #take(event: TraceEvent): void {
+    const { atNs } = event;
+    const begin = (what: string): void => {
+      this.#now = { atNs, origin: `${what} at ${formatTimestamp(atNs, 1)}` };
+    };
+    if (event.kind === 'run-started') for (const node of event.nodes) this.#members.set(node, 'voter');
+    else if (event.kind === 'role' && event.to === 'leader') {
+      this.#leaderTerms.set(event.source, event.term);
+      this.#firstLeaderNs = Math.min(this.#firstLeaderNs, atNs);
+    } else if (event.kind === 'role') this.#leaderTerms.delete(event.source);
+    else if (event.kind === 'process-exited') this.#leaderTerms.delete(event.node);
+    else if (event.kind === 'fault-started') this.#causes.set(event.fault, event.cause);
+    else if (event.kind === 'fault-ended') {
+      begin(`The end of fault ${event.fault}`);
+      this.#endFault(event.fault);
+    } else if (event.kind === 'operator') {
+      begin(describeCommand(event.command, getVocabulary(this.#protocol)));
+      this.#perform(event);
+    }
+  }
+
+  #perform(event: Operator): void {
+    const command = event.command as RecordedCommand;
+    switch (command.kind) {
+      case 'kill':
+      case 'stop':
+      case 'pause':
+        return this.#inject({ type: command.kind, node: command.node }, formatEventId(event));
+      case 'inject':
+        return this.#inject(command.fault, formatEventId(event));
+      case 'restart':
+      case 'resume':
+        // A node's menu offers Restart only while the node is down.
+        if (command.kind === 'restart' && this.#halted.get(command.node)?.remedy !== 'restart')
+          this.#halt('kill', command.node, formatEventId(event), 'Done as a kill and a restart');
+        return this.#revive(command.node);
+      case 'end-fault':
+        return this.#endFault(command.fault);
+      case 'heal':
+        if (this.#situation.impaired.length === 0) return this.#leaveOut('the exercise has no fault to heal');
+        return this.#add('heal', [], () => {
+          this.#halted.clear();
+          this.#partitions.clear();
+        });
+      case 'transfer':
+      case 'campaign':
+        if (this.#onlyChoosesLeader(event)) return this.#leaveOut('the exercise works with any leader');
+        return this.#add(command.kind, [[command.node]]);
+      case 'workload':
+        if (this.#hasWorkload) this.#leaveOut('the exercise has a constant workload');
+        this.#hasWorkload ||= command.clients > 0;
+        return;
+      default:
+        return this.#changeMembership(command);
+    }
+  }
+
+  /** True for a change of leader at the start, or just before another command, as in a saved scenario. */
+  #onlyChoosesLeader(event: Operator): boolean {
+    const nextNs = this.#commands[this.#commands.indexOf(event) + 1]?.atNs ?? Infinity;
+    return Math.min(event.atNs - this.#firstLeaderNs, nextNs - event.atNs) < AT_ONCE_NS;
+  }
+
+  #changeMembership(command: RecordedCommand): void {
+    const [change, ...others] = listMembershipChanges(command);
+    if (change === undefined || others.length > 0) return this.#leaveOut();
+    const { kind, node } = change;
+    const was = this.#members.get(node);
+    if (kind === 'remove' && was !== undefined)
+      return this.#add('remove', [[node]], () => {
+        this.#members.delete(node);
+        this.#halted.delete(node);
+      });
+    if (kind === 'remove' || was === 'voter') return this.#leaveOut();
+    if (was === undefined) this.#add('add', [[node]], () => this.#members.set(node, 'learner'));
+    if (kind === 'add-voter') this.#add('promote', [[node]], () => this.#members.set(node, 'voter'));
+  }
+
+  #inject(fault: Fault, cause: EventId): void {
+    if (fault.type === 'pause' || (fault.type === 'kill' && fault.point === undefined))
+      return this.#halt(fault.type, fault.node, cause);
+    if (fault.type === 'stop') return this.#halt('kill', fault.node, cause, 'Done as a kill');
+    if (fault.type !== 'partition') return this.#leaveOut();
+    if (
+      findMinoritySides(fault.links) === undefined ||
+      listEndpoints(fault.links).length < this.#members.size
+    )
+      return this.#leaveOut('it does not split the cluster into separate sides');
+    this.#repartition(() => this.#partitions.set(cause, fault.links));
+  }
+
+  #halt(kind: 'kill' | 'pause', node: NodeId, cause: EventId, note?: string): void {
+    if (note !== undefined) this.notes.push(`${note}: ${this.#now.origin}.`);
+    this.#add(kind, [[node]], () =>
+      this.#halted.set(node, { cause, remedy: kind === 'kill' ? 'restart' : 'resume' }),
+    );
+  }
+
+  #revive(node: NodeId): void {
+    const remedy = this.#halted.get(node)?.remedy;
+    if (remedy === undefined) this.#leaveOut('the node is running in the exercise');
+    else this.#add(remedy, [[node]], () => this.#halted.delete(node));
+  }
+
+  #endFault(fault: FaultId): void {
+    const cause = this.#causes.get(fault) ?? '';
+    for (const [node, halted] of this.#halted) if (halted.cause === cause) this.#revive(node);
+    if (this.#partitions.has(cause)) this.#repartition(() => this.#partitions.delete(cause));
+  }
+
+  /** The window replaces a partition by starting the new one and ending the old one. That is one action. */
+  #repartition(change: () => void): void {
+    const before = this.#situation;
+    change();
+    const sides = this.#sides;
+    const last = this.actions.at(-1);
+    const isSameAction =
+      sides.length > 0 && last?.kind === 'partition' && this.#now.atNs - last.atNs < AT_ONCE_NS;
+    const remedy = this.#halted.size > 0 ? 'reconnect' : 'heal';
+    const kind = sides.length > 0 ? 'partition' : remedy;
+    const start = isSameAction ? this.actions.pop() : undefined;
+    this.actions.push({ ...this.#now, before, ...start, kind, sides, after: this.#situation });
+  }
+
+  #add(kind: DraftActionKind, sides: RunAction['sides'], change?: () => void): void {
+    const before = this.#situation;
+    change?.();
+    this.actions.push({ ...this.#now, kind, sides, before, after: this.#situation });
+  }
+
+  #leaveOut(reason = 'a draft has no tool for it'): void {
+    this.notes.push(`Left out, because ${reason}: ${this.#now.origin}.`);
+  }
+
+  get #sides(): NodeId[][] {
+    return findMinoritySides([...this.#partitions.values()].flat()) ?? [];
+  }
+
+  get #situation(): Situation {
+    const impaired = [...this.#halted.keys(), ...this.#sides.flat()];
+    const voters = [...this.#members].filter(([, kind]) => kind === 'voter').map(([node]) => node);
+    const leaders = [...this.#leaderTerms].filter(([node]) => !this.#halted.has(node));
+    return {
+      leader: leaders.sort(([, a], [, b]) => b - a)[0]?.[0],
+      impaired,
+      voters,
+      hasMajority: voters.filter((node) => !impaired.includes(node)).length >= majoritySize(voters.length),
+    };
+  }
+}
+
+function listMembershipChanges(command: RecordedCommand): readonly { kind: string; node: NodeId }[] {
+  if (command.kind === 'change-membership') return command.unstarted === undefined ? command.changes : [];
+  if (command.kind === 'add-node') return [{ kind: `add-${command.as}`, node: command.node }];
+  if (command.kind === 'promote') return [{ kind: 'add-voter', node: command.node }];
+  return command.kind === 'remove-node' ? [{ kind: 'remove', node: command.node }] : [];
+}

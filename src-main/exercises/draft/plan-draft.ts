@@ -1,0 +1,97 @@
+/** Plans an exercise that repeats the actions of a run, whichever node the student's cluster elects. */
+import type { NodeId } from '../../consensus/replica.ts';
+import type { RecordedCommand } from '../../trace/model/commands/commands.ts';
+import type { Nanoseconds, TraceEvent } from '../../trace/model/events.ts';
+import type { ClusterState } from '../../trace/model/state/state.ts';
+import { OBJECTIVES_MAX } from '../exercise-fields.ts';
+import { DraftError, type Draft, type DraftNode, type DraftObjective } from './draft.ts';
+import { findEffects } from './find-effects.ts';
+import { listRunActions, type RunAction } from './list-run-actions.ts';
+
+interface DraftSource extends Pick<Draft, 'title' | 'cluster' | 'timeoutMs' | 'notes'> {
+  readonly protocol: string;
+  readonly durationNs: Nanoseconds;
+  /** The events from which a scenario is generated. */
+  readonly events: readonly TraceEvent[];
+  readonly stateAt: (atNs: Nanoseconds) => Promise<ClusterState>;
+}
+
+/** A student takes minutes, so a low rate keeps the trace small. */
+const WORKLOAD = { clients: 4, perSecond: 5 };
+const PAST_TENSE: Readonly<Partial<Record<RunAction['kind'], string>>> = {
+  kill: 'killed',
+  pause: 'paused',
+  partition: 'cut off',
+};
+
+/** Throws {@link DraftError} if the run has no action that a student could repeat. */
+export async function planDraft(source: DraftSource): Promise<Draft> {
+  const { title, cluster, timeoutMs, events, stateAt } = source;
+  const commands = events.flatMap((event) =>
+    event.kind === 'operator' ? [{ ...(event.command as RecordedCommand), atNs: event.atNs }] : [],
+  );
+  const endNs = commands.findLast(({ kind }) => kind === 'end')?.atNs ?? source.durationNs;
+  const { actions, notes } = listRunActions(
+    events.filter(({ atNs }) => atNs <= endNs),
+    source.protocol,
+  );
+  if (actions.length === 0)
+    throw new DraftError(
+      [
+        'there is no action for a student to repeat. Kill, pause or isolate a node first.',
+        ...notes.slice(0, 3),
+      ].join(' '),
+    );
+  const workloads = commands.filter((command) => command.kind === 'workload');
+  const known = new Map<NodeId, DraftNode>();
+  const objectives: DraftObjective[] = [];
+  for (const [at, action] of actions.slice(0, OBJECTIVES_MAX).entries()) {
+    const { kind, origin, atNs: fromNs } = action;
+    const nextNs = actions[at + 1]?.atNs ?? endNs;
+    const toNs = nextNs - 1;
+    const middleNs = Math.floor((fromNs + toNs) / 2);
+    const { clients = 0, readRatio = 0 } = workloads.findLast(({ atNs }) => atNs <= middleNs) ?? {};
+    const sides = nameNodes(action, at + 1, known);
+    const effects = findEffects(action, sides[0]?.[0]?.name ?? '', {
+      middle: await stateAt(middleNs),
+      end: await stateAt(toNs),
+      // In virtual time, a step that waits for an election has the timestamp of that election.
+      elected: events.findLast(
+        (one) => one.kind === 'role' && one.to === 'leader' && one.atNs > fromNs && one.atNs <= nextNs,
+      )?.source,
+      isLong: nextNs - fromNs >= timeoutMs * 1e6,
+      hasWriters: clients > 0 && readRatio < 1,
+    });
+    objectives.push({ kind, origin, sides, effects });
+  }
+  const excess = actions
+    .slice(OBJECTIVES_MAX)
+    .map(
+      ({ origin }) => `Left out, because an exercise has at most ${OBJECTIVES_MAX} objectives: ${origin}.`,
+    );
+  const workload = workloads.some(({ clients }) => clients > 0) ? WORKLOAD : undefined;
+  return { title, cluster, timeoutMs, workload, objectives, notes: [...source.notes, ...notes, ...excess] };
+}
+
+/** Names the nodes of the action of objective `step`, and notes in `known` how later objectives refer to them. */
+function nameNodes(
+  { kind, sides, before }: RunAction,
+  step: number,
+  known: Map<NodeId, DraftNode>,
+): DraftNode[][] {
+  const { leader, impaired, voters } = before;
+  const hasLeader = leader !== undefined && !impaired.includes(leader);
+  const chosen = sides.flat().filter((node) => node !== leader && !impaired.includes(node));
+  const name = (node: NodeId): DraftNode => {
+    if (!voters.includes(node)) return { name: node, words: node };
+    const earlier = impaired.includes(node) ? known.get(node) : undefined;
+    if (earlier !== undefined) return earlier;
+    const noun = node === leader ? 'leader' : hasLeader ? 'follower' : 'node';
+    const letter = chosen.length > 1 ? 'abcdefghi'.charAt(chosen.indexOf(node)) : '';
+    const alias = `$${noun}${step}${letter}`;
+    const who = noun === 'leader' ? 'the old leader' : `${letter === '' ? 'the' : 'a'} ${noun}`;
+    known.set(node, { name: alias, words: `${who} that you ${PAST_TENSE[kind] ?? 'chose'} in step ${step}` });
+    return { name: alias, role: noun === 'leader' ? noun : `healthy-${noun}` };
+  };
+  return sides.map((side) => side.toSorted((a, b) => Number(b === leader) - Number(a === leader)).map(name));
+}

@@ -1,0 +1,12 @@
+/** The messages between the lab and the process that drafts and checks exercises. */
+import type { ExerciseCheck } from '../../api/exercise-types.ts';
+import type { Draft } from '../../exercises/draft/draft.ts';
+
+export type AuthoringRequest =
+  | { readonly kind: 'rehearse'; readonly draft: Draft }
+  | { readonly kind: 'draft-from-scenario' | 'check'; readonly text: string };
+
+export type AuthoringReply =
+  | { readonly kind: 'drafted'; readonly text: string }
+  | { readonly kind: 'checked'; readonly check: ExerciseCheck }
+  | { readonly kind: 'failed'; readonly reason: string };

@@ -1,0 +1,36 @@
+/** Resolves the targets `healthy-node` and `healthy-follower`, for steps and for the grader of exercises. */
+import { majoritySize } from '../../consensus/members.ts';
+import type { NodeId } from '../../consensus/replica.ts';
+import { findRunningLeader, type ClusterState } from '../../trace/model/state/state.ts';
+import type { HealthyTarget } from '../language/names.ts';
+import { findPartitionGroups } from '../run-state-tracker.ts';
+
+/** Returns the running voters that no partition cuts off from the majority. The leader comes last. */
+export function listHealthyNodes(
+  { nodes, faults }: Pick<ClusterState, 'nodes' | 'faults'>,
+  target: HealthyTarget,
+): NodeId[] {
+  const links = faults.flatMap(({ type, targets }) => (type === 'partition' ? targets : []));
+  const cutOff = findMinoritySides(links)?.flat() ?? listEndpoints(links);
+  const leader = findRunningLeader(nodes)?.id;
+  const healthy = nodes
+    .filter(({ id, status, role }) => status === 'running' && role !== 'learner' && !cutOff.includes(id))
+    .map(({ id }) => id);
+  return [
+    ...healthy.filter((id) => id !== leader),
+    ...healthy.filter((id) => id === leader && target === 'healthy-node'),
+  ];
+}
+
+/** Returns the sides of a partition that are not a majority, or undefined if the links do not form sides. */
+export function findMinoritySides(links: readonly string[]): NodeId[][] | undefined {
+  const nodes = listEndpoints(links);
+  return findPartitionGroups([...new Set(links)], nodes)?.filter(
+    (side) => side.length < majoritySize(nodes.length),
+  );
+}
+
+/** Returns the nodes at either end of the links, sorted. */
+export function listEndpoints(links: readonly string[]): NodeId[] {
+  return [...new Set(links.flatMap((link) => link.split('>')))].sort();
+}
