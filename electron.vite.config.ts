@@ -38,6 +38,7 @@ const entries = {
   restorer: source('src-main/node/restore/main.ts'),
   author: source('src-main/lab/authoring/main.ts'),
   forker: source('src-main/scenarios/forking/main.ts'),
+  previewer: source('src-main/lab/documents/main.ts'),
   experimenter: source('src-main/experiments/results/main.ts'),
   simulation: source('src-main/simulation/campaign/worker.ts'),
   trials: source('src-main/experiments/trials/worker.ts'),

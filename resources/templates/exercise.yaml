@@ -5,6 +5,7 @@ minutes: 5
 summary: Kill the leader of a small cluster.
 goal: A majority of the nodes can replace a lost leader.
 misconception: A cluster needs all of its nodes to elect a leader.
+source: Raft §5.2
 
 setup:
   cluster: { nodes: 3, profile: workshop }
@@ -17,6 +18,7 @@ objectives:
     text: Kill the leader, and wait for a new one.
     moments:
       - { did: { kill: leader }, as: $old }
+      - { when: $old is down }
       - { when: leader elected, while: $old is down }
 
 hints:
@@ -31,3 +33,11 @@ solution:
   - kill: leader
   - wait: leader elected
   - { after: 2s, say: The cluster has a new leader }
+
+# "Check" also runs each of these mistakes, which must leave the named objectives unmet.
+decoys:
+  - name: A follower is killed
+    unmet: [elected]
+    steps:
+      - kill: follower
+      - { after: 8s, say: The leader never changed }

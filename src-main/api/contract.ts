@@ -33,7 +33,7 @@ import type { SqlPreset, SqlResult } from '../trace/model/queries/sql.ts';
 import type { CommandResult } from '../trace/model/commands/commands.ts';
 import type { CourseSummary, ExerciseAttempt, ExerciseCheck } from './exercise-types.ts';
 import type { Abilities } from '../trace/model/coverage/abilities.ts';
-import type { DocumentContent, SavedDocument } from './document-types.ts';
+import type { DocumentContent, DocumentStatus, SavedDocument } from './document-types.ts';
 
 export type { MethodName, MethodParams, StreamName, StreamParams } from './schemas.ts';
 export type NewRunRequest = MethodParams<'startRun'>;
@@ -512,5 +512,7 @@ interface ApiStreams {
    * fails, the stream ends with the reason.
    */
   checkRun: TraceCheckStatus;
+  /** Validates the editor's text, and then simulates it if it is a scenario. Unsubscribing cancels both. */
+  previewDocument: DocumentStatus;
 }
 export type StreamSnapshot<S extends StreamName> = ApiStreams[S];

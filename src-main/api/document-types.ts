@@ -1,5 +1,8 @@
 /** The scenarios, exercises and experiments that the editor opens. */
 import type { DocumentKind } from '../text/file-formats.ts';
+import type { FileProblem } from '../text/file-problem.ts';
+import type { LanePicture } from '../formats/model/lane-picture.ts';
+import type { TraceInfo } from '../trace/model/queries/queries.ts';
 
 export interface DocumentId {
   kind: DocumentKind;
@@ -18,4 +21,38 @@ export interface SavedDocument {
   /** Differs from the requested name if that file was changed elsewhere, and the text was saved as a copy. */
   name: string;
   revision: string;
+}
+
+/** A step of a previewed scenario. */
+export interface PreviewedStep {
+  /** The offsets of the step in the text. */
+  from: number;
+  to: number;
+  /** When the step acted, after its delay. A repeated step has several spans, and a skipped one has none. */
+  spans: { fromNs: number; toNs: number }[];
+}
+
+/** What a scenario did in one simulated run. */
+export interface ScenarioPreview {
+  headline: string;
+  info: TraceInfo;
+  picture: LanePicture;
+  /** Why the steps could not be completed, or null. */
+  failure: string | null;
+  /** `isMet` is null for an expectation that was not evaluated. */
+  expectations: { text: string; measured: string; isMet: boolean | null }[];
+  /** A block comes before the steps inside it. */
+  steps: PreviewedStep[];
+}
+
+/** What the editor knows about a text so far. A valid scenario later gets `preview` or `noPreview`. */
+export interface DocumentStatus {
+  /** The first error in the text, or null if it is valid. */
+  problem: FileProblem | null;
+  title?: string;
+  /** True for a scenario that cannot run on real processes. */
+  needsSimulation?: boolean;
+  preview?: ScenarioPreview;
+  /** Why the scenario has no preview. */
+  noPreview?: string;
 }

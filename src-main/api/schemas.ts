@@ -387,6 +387,7 @@ const streamSchemas = {
       })
       .optional(),
   }),
+  previewDocument: z.strictObject({ kind: documentKind, text: documentText, seed: seed.unwrap() }),
   openRange: z.strictObject({ runId, group: z.number().int().min(0) }),
   /** `initial` is the initial value for an imported history, as EDN or plain text. */
   checkRun: z.strictObject({ runId, initial: z.string().max(65_536).optional() }),

@@ -65,6 +65,7 @@ import {
 } from './documents/document-files.ts';
 import { importUserDocument } from '../runtime/user-documents.ts';
 import { listScenarioSummaries } from './content/scenario-list.ts';
+import { PreviewService } from './documents/preview-service.ts';
 
 export interface AppBackend {
   /** Validates and executes a call from the UI. Rejects with an Error that has a user-facing message. */
@@ -133,6 +134,11 @@ class DesktopLab implements AppBackend {
   readonly #whatIfs: WhatIfService;
   readonly #plans: PlanService;
   readonly #authoring = new AuthoringService(this.#reaper);
+  readonly #previews = new PreviewService(this.#reaper, () =>
+    this.#runs.live.ids.size > 0 || (this.#experiments.obstacle ?? this.#stages.obstacle) !== undefined
+      ? 'There is no preview while a real cluster is running, because the simulation would affect its timing.'
+      : undefined,
+  );
   readonly #courses: ExercisePackStore;
   readonly #exercises: ExerciseService;
   readonly #gallery: GalleryService;
@@ -546,6 +552,7 @@ class DesktopLab implements AppBackend {
       experiments: this.#experiments,
       plans: this.#plans,
       authoring: this.#authoring,
+      previews: this.#previews,
       whatIfs: this.#whatIfs,
       reruns: this.#reruns,
       stages: this.#stages,
@@ -587,6 +594,7 @@ class DesktopLab implements AppBackend {
       this.#experiments.close(),
       this.#plans.close(),
       this.#authoring.close(),
+      this.#previews.close(),
       this.#whatIfs.close(),
       this.#stages.stop(),
     ]);

@@ -13,6 +13,7 @@ import type { TraceCheckManager } from './traces/trace-checks.ts';
 import type { ImportExportManager } from './files/transfers.ts';
 import type { WhatIfService } from './what-if/what-if-service.ts';
 import type { UnattendedTimer } from './runs/unattended-timer.ts';
+import type { PreviewService } from './documents/preview-service.ts';
 
 interface SubscriptionServices {
   readonly runs: RunManager;
@@ -21,6 +22,7 @@ interface SubscriptionServices {
   readonly experiments: ExperimentService;
   readonly plans: PlanService;
   readonly authoring: AuthoringService;
+  readonly previews: PreviewService;
   readonly reruns: RerunManager;
   readonly whatIfs: WhatIfService;
   readonly stages: StageService;
@@ -44,6 +46,7 @@ export function subscribe(
     experiments,
     plans,
     authoring,
+    previews,
     reruns,
     whatIfs,
     stages,
@@ -75,6 +78,10 @@ export function subscribe(
       );
     case 'whatIf':
       return follow<'whatIf'>(subscriber, (emit) => whatIfs.compute(subscription.params, emit));
+    case 'previewDocument':
+      return follow<'previewDocument'>(subscriber, (emit, end) =>
+        previews.preview(subscription.params, emit, end),
+      );
     case 'openRange':
       return follow<'openRange'>(subscriber, (emit, end) => reruns.openRange(subscription.params, emit, end));
     case 'stages':

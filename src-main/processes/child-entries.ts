@@ -18,6 +18,7 @@ export type ChildKind =
   | 'restorer'
   | 'author'
   | 'forker'
+  | 'previewer'
   | 'experimenter';
 
 const SOURCES: Record<ChildKind, string> = {
@@ -34,6 +35,7 @@ const SOURCES: Record<ChildKind, string> = {
   restorer: '../node/restore/main.ts',
   author: '../lab/authoring/main.ts',
   forker: '../scenarios/forking/main.ts',
+  previewer: '../lab/documents/main.ts',
   experimenter: '../experiments/results/main.ts',
 };
 

@@ -3,8 +3,8 @@
  * processes and for the simulation.
  */
 import type { LiveVerdict } from '../checks/live/live-check-messages.ts';
-import type { RunVerdict } from '../checks/model/run-verdict.ts';
-import type { CheckProgress, FindingOrigin } from '../checks/model/verdict.ts';
+import { toRunVerdict, type RunVerdict } from '../checks/model/run-verdict.ts';
+import type { CheckProgress, FindingOrigin, TraceCheckResult } from '../checks/model/verdict.ts';
 import type { ProcessMemory } from '../cluster/memory-log.ts';
 import { TraceReaderProcess } from '../trace-tasks/reader-process.ts';
 import { ChildProcessReaper } from '../processes/reaper.ts';
@@ -143,6 +143,8 @@ interface FinishedScenarioRun {
   readonly named: Readonly<Record<string, readonly FaultId[]>>;
   /** The verdict of the checks that ran during the run, if any did. */
   readonly verdict?: LiveVerdict | undefined;
+  /** The result of checking the trace, if the caller has already done that. */
+  readonly check?: TraceCheckResult | undefined;
   /** Receives progress updates while the trace is checked. */
   readonly onChecking?: ((progress: CheckProgress) => void) | undefined;
   /** Returns the memory use of the run's processes. Called after all other work has finished. */
@@ -172,7 +174,9 @@ export async function evaluateScenario(
       // this process.
       const [checked, totals, { elections }, { leaderless }, { faults }, { unanswered }, audited] =
         await Promise.all([
-          checkFinishedRun(run.traceFile, info, run.verdict, reaper, run.onChecking),
+          run.check
+            ? toRunVerdict(run.check)
+            : checkFinishedRun(run.traceFile, info, run.verdict, reaper, run.onChecking),
           reader.query('totals', {}),
           reader.query('elections', {}),
           reader.query('leaderless', {}),

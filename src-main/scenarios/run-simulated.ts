@@ -3,7 +3,7 @@
  */
 import { mkdirSync, rmSync } from 'node:fs';
 import path from 'node:path';
-import type { CheckProgress } from '../checks/model/verdict.ts';
+import type { CheckProgress, TraceCheckResult } from '../checks/model/verdict.ts';
 import { parseProtocolId } from '../consensus/protocols.ts';
 import { auditDisks } from '../checks/disks/audit.ts';
 import { readAckTimesAndElectionTerms } from '../checks/disks/run-activity.ts';
@@ -23,6 +23,7 @@ import type { StepsOutcome } from './performing/run-steps.ts';
 import type { ScenarioRunOptions } from './run-scenario.ts';
 import type { Scenario } from './scenario.ts';
 import { VirtualTimeScenarioRun, type SimulatedForkCommand } from './virtual-run.ts';
+import type { StepRunConfig } from './performing/step-run-config.ts';
 
 /** Progress of the work that follows the last step: writing the trace and checking it. */
 export interface TraceFinalizationProgress {
@@ -56,6 +57,7 @@ export type SimulatedRunOptions = Pick<
   readonly onSimulated?: (atNs: number) => void;
   /** Receives every recorded event. A run with many groups may be simulated twice, and reports both passes. */
   readonly onEvent?: ((event: TraceEvent) => void) | undefined;
+  readonly onStep?: StepRunConfig['onStep'];
   readonly onProgress?: (progress: TraceFinalizationProgress) => void;
 };
 
@@ -151,7 +153,11 @@ async function openGroup(
   const isInterrupted = (): boolean => run.signal?.aborted === true;
   let [pass, overview] = [first, recorded];
   if (group !== recorded.selected && !isInterrupted()) {
-    const second = await simulate({ ...run, group }, path.join(first.folder, 'selected'), false);
+    const second = await simulate(
+      { ...run, group, onStep: undefined },
+      path.join(first.folder, 'selected'),
+      false,
+    );
     if (second.cluster.hash === first.cluster.hash)
       [pass, overview] = [second, { ...recorded, selected: group }];
     else if (!isInterrupted()) throw new Error(`The run could not be repeated to record range ${group}.`);
@@ -160,13 +166,13 @@ async function openGroup(
 }
 
 export function evaluateSimulatedRun(
-  run: SimulatedTrace,
+  run: SimulatedTrace & { readonly check?: TraceCheckResult },
   onChecking?: (progress: CheckProgress) => void,
 ): Promise<ScenarioResult> {
-  const { traceFile, scenario, cluster, totals } = run;
+  const { traceFile, scenario, cluster, totals, check } = run;
   const { faults: named, ...performed } = run.performed;
   return evaluateScenario(
-    { scenario, traceFile, engine: 'simulation', named, onChecking, cluster: totals, ...performed },
+    { scenario, traceFile, engine: 'simulation', named, check, onChecking, cluster: totals, ...performed },
     () => ({
       ...auditDisks(traceFile, cluster.readDisks(totals?.groups.selected)),
       ...readAckTimesAndElectionTerms(traceFile),

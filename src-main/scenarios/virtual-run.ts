@@ -20,7 +20,7 @@ import {
 import { AwaitableClusterState, type ObservedClusterState } from '../control/live-state.ts';
 import { formatTimestamp } from '../text/time-format.ts';
 import { runSteps, type StepsOutcome } from './performing/run-steps.ts';
-import { ABORT_REASON_REPLACED_BY_FORK } from './performing/step-run-config.ts';
+import { ABORT_REASON_REPLACED_BY_FORK, type StepRunConfig } from './performing/step-run-config.ts';
 import { isSoakTest } from './performing/soak.ts';
 import { getOperationTimeoutMs } from './run-scenario.ts';
 import { readStoredScenario, type Scenario } from './scenario.ts';
@@ -29,7 +29,7 @@ import { SimulatedCluster } from '../control/simulated/simulated-cluster.ts';
 import { resolveGroupPlan } from './language/groups.ts';
 import { resolveZones } from './language/zones.ts';
 
-export interface VirtualTimeScenarioPlan {
+export interface VirtualTimeScenarioPlan extends Pick<StepRunConfig, 'onStep'> {
   readonly scenario: Scenario;
   readonly nodes: readonly NodeId[];
   /** Defaults to Raft. */
@@ -198,6 +198,7 @@ export class VirtualTimeScenarioRun {
       seed,
       signal,
       options: this.cluster.options,
+      onStep: this.#plan.onStep,
       stream: (purpose: string, number: number) => this.cluster.stream(`${purpose}${of}`, number),
       ...(forMs === undefined ? {} : { forMs }),
       ...(before === undefined ? {} : { isAlreadyRunning: true as const }),

@@ -54,7 +54,7 @@ export interface CommandListItem {
   ownKeys: readonly string[];
 }
 
-const PASTE_KEY = 'Ctrl+V';
+export const PASTE_KEY = 'Ctrl+V';
 
 const commands = shallowReactive(new Map<string, CommandDefinition>());
 

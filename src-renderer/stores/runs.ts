@@ -22,6 +22,8 @@ export const useRunsStore = makeStoreAppWide(
     const loaded = ref(false);
     const profiles = shallowRef<TimerProfileSummary[]>([]);
     const scenarios = shallowRef<ScenarioSummary[]>([]);
+    /** The user's scenario files that have an error. */
+    const invalidScenarios = shallowRef<{ name: string; problem: string }[]>([]);
     const systems = shallowRef<SystemSummary[]>([]);
     /** The user's own program, once it has been chosen. */
     const program = shallowRef<ProgramSummary | null>(null);
@@ -41,6 +43,7 @@ export const useRunsStore = makeStoreAppWide(
       ]);
       profiles.value = profileAnswer.profiles;
       scenarios.value = scenarioAnswer.scenarios;
+      invalidScenarios.value = scenarioAnswer.invalid ?? [];
       // Last, because the lab runs each system's program to read its version.
       const answer = await bridge.call('listSystems', {});
       systems.value = answer.systems;
@@ -84,6 +87,7 @@ export const useRunsStore = makeStoreAppWide(
       systems,
       profiles,
       scenarios,
+      invalidScenarios,
       program,
       loadChoices,
       ensureChoices,

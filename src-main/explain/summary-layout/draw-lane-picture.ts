@@ -38,12 +38,16 @@ const MARK_GAP_PX = 90;
 
 const measure = (text: string): number => estimateTextWidth(text, '12px');
 
-/** Returns null if there is nothing to draw, as for a client history without faults. */
+/**
+ * Returns null if there is nothing to draw, as for a client history without faults.
+ * @param highlights Times to point out, such as those of a scenario's step.
+ */
 export function drawLanePicture(
   picture: LanePicture,
   info: TraceInfo,
   palette: Palette,
   widthPx: number,
+  highlights: readonly Span[] = [],
 ): LaneDrawing | null {
   const { range, nodes, incidents, outages } = picture;
   if (picture.segments.length + incidents.length === 0) return null;
@@ -82,6 +86,19 @@ export function drawLanePicture(
     shapes: [
       ...drawOutages(shaded, top, bottom),
       ...lanes,
+      ...dropHidden(highlights.map(place)).map(({ x, width }) =>
+        shape('rect', {
+          x: x + 1,
+          y: top,
+          width: width - 2,
+          height: bottom - top,
+          fill: 'var(--accent)',
+          'fill-opacity': 0.12,
+          stroke: 'var(--accent)',
+          'stroke-width': 1.5,
+          'data-highlight': '',
+        }),
+      ),
       ...drawNumbers(incidents, place, widthPx),
       ...ticks.flatMap(({ atNs, label: text }) => {
         const x = round(toX(atNs));

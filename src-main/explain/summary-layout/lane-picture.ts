@@ -1,30 +1,11 @@
 /** Loads the data of a summary's picture, which has one lane per member. */
 import { getWarningInterval, hasServerClocks, selectClaims } from '../../api/index.ts';
-import type { Incident, LaneSegment, NodeId, TraceInfo, TraceQueryFunction } from '../../api/index.ts';
+import type { Incident, LaneSegment, TraceInfo, TraceQueryFunction } from '../../api/index.ts';
 import type { Viewport } from '../drawing/viewport.ts';
 import { getCloseUpRange } from '../summary/close-up.ts';
+import type { LaneMark, LanePicture, Span } from '../../formats/model/lane-picture.ts';
 
-/** A time range. One whose end is null lasts until the end of the run. */
-export interface Span {
-  readonly fromNs: number;
-  readonly toNs: number | null;
-}
-
-/** A burst of warnings that is the evidence of a cause, or a fault that was injected into a member. */
-export interface LaneMark extends Span {
-  readonly node: NodeId;
-  readonly text: string;
-}
-
-export interface LanePicture {
-  readonly range: Viewport;
-  readonly nodes: readonly NodeId[];
-  readonly segments: readonly LaneSegment[];
-  readonly marks: readonly LaneMark[];
-  /** In the order in which they were given. */
-  readonly incidents: readonly (Span & { readonly number: number })[];
-  readonly outages: readonly Span[];
-}
+export type { LaneMark, LanePicture, Span };
 
 /** Each event of the evidence takes one query. */
 const EVENTS_MAX = 300;

@@ -16,7 +16,7 @@ const GUIDES: Readonly<Record<string, readonly string[]>> = {
   'getting-started': ['command-line', 'disk-space', 'limits'],
   primer: ['raft', 'paxos', 'glossary'],
   'reading-the-views': ['checks'],
-  'break-a-cluster': ['faults', 'scenarios', 'zones', 'many-groups', 'planted-bugs', 'incidents'],
+  'break-a-cluster': ['faults', 'scenarios', 'editor', 'zones', 'many-groups', 'planted-bugs', 'incidents'],
   investigating: [
     'causes',
     'outages',

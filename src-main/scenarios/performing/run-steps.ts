@@ -168,6 +168,7 @@ class StepSequencer {
     for (const [at, step] of steps.entries()) {
       if (!appliesToSystem(step, this.#cluster.system?.id)) continue;
       const place = `${within}${at + 1}`;
+      let actedMs: number | undefined;
       try {
         await this.#begin(step, begunMs, since);
         if (this.#isOver) return true;
@@ -176,6 +177,7 @@ class StepSequencer {
             this.#evaluated.add(skipped);
           continue;
         }
+        actedMs = this.#nowMs;
         if (step.end !== undefined) {
           this.#recordCaption(step);
           this.#hasEnded = true;
@@ -192,6 +194,8 @@ class StepSequencer {
         if (this.#isOver) return true;
         if (error instanceof ScenarioFailedError) throw error;
         throw new ScenarioFailedError(this.#explainFailure(step, place, error), { cause: error });
+      } finally {
+        if (actedMs !== undefined) this.#play.onStep?.(step, actedMs, this.#nowMs);
       }
     }
     return false;

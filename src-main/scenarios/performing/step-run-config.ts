@@ -3,6 +3,7 @@ import type { ProtocolOptions } from '../../consensus/protocols.ts';
 import { createSeededRandom } from '../../node/random.ts';
 import { deriveProcessSeed } from '../../node/stream-seed.ts';
 import type { Scenario } from '../scenario.ts';
+import type { ScenarioStep } from '../language/step.ts';
 
 export interface StepRunConfig {
   readonly scenario: Scenario;
@@ -24,6 +25,8 @@ export interface StepRunConfig {
    * function that it returns is called when the wait ends.
    */
   readonly onWait?: ((awaited: string, msMax: number) => () => void) | undefined;
+  /** Called when a step ends or fails, with the times at which its action began and ended. */
+  readonly onStep?: ((step: ScenarioStep, fromMs: number, toMs: number) => void) | undefined;
 }
 
 /**

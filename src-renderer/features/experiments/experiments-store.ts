@@ -64,7 +64,8 @@ export const useExperimentsStore = makeStoreAppWide(
 
     /** Subscribes to updates of the results, and returns a function that unsubscribes. */
     function look(): () => void {
-      if (!isListed) void load();
+      // The user's files may have been edited since they were listed.
+      void load();
       return bridge.subscribe('experiments', {}, (snapshot) => {
         if (running.value !== null && snapshot.running === null) {
           const ended = snapshot.results.find(({ id }) => id === running.value?.id);
@@ -121,12 +122,6 @@ export const useExperimentsStore = makeStoreAppWide(
         fileError.value = formatError(cause);
         announcer.announce(fileError.value);
       }
-    }
-    async function remove(name: string): Promise<void> {
-      await attempt(async () => {
-        await bridge.call('deleteDocument', { kind: 'experiment', name });
-        experiments.value = without(name);
-      });
     }
     function without(name: string): ExperimentSummary[] {
       return experiments.value.filter((one) => one.name !== name);
@@ -192,10 +187,10 @@ export const useExperimentsStore = makeStoreAppWide(
       fileError,
       byId,
       look,
+      load,
       show,
       choose,
       addFile,
-      remove,
       start,
       startPreset,
       compareTimeouts,

@@ -1,12 +1,21 @@
 import type { CommandDefinition } from '../../commands/registry.ts';
 import { useRunLibraryStore } from '../runs/library-store.ts';
 import { useHomeStore } from './home-store.ts';
+import { useDocumentsStore } from '../../stores/documents.ts';
 
-/** Returns the commands that open the pages of Home and the sample incident. */
+/** Returns the commands that open the pages of Home, the sample incident and a new file. */
 export function createHomeCommands(): CommandDefinition[] {
   const home = useHomeStore();
   const library = useRunLibraryStore();
+  const documents = useDocumentsStore();
   return [
+    ...(['scenario', 'experiment'] as const).map((kind): CommandDefinition => ({
+      id: `editor.new-${kind}`,
+      title: `Write a new ${kind}`,
+      group: 'Run',
+      keys: [],
+      run: () => documents.create(kind),
+    })),
     {
       id: 'run.new',
       title: 'Start a cluster with options…',

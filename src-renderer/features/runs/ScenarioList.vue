@@ -16,14 +16,17 @@ import LibraryError from './LibraryError.vue';
 import ProgramField from '../../components/ProgramField.vue';
 import RunningNote from './RunningNote.vue';
 import { findScenarioGroups, splitFirstSentence } from './scenario-search.ts';
+import CommandButton from '../../components/CommandButton.vue';
+import { useDocumentsStore } from '../../stores/documents.ts';
 
 /**
- * Lists the bundled scenarios and lets the user run their own scenario file. A scenario defines its steps and
+ * Lists the user's scenarios and the bundled ones, to run or to open. A scenario defines its steps and
  * the expected outcome.
  */
 const runs = useRunsStore();
 const library = useRunLibraryStore();
 const connection = useConnectionStore();
+const documents = useDocumentsStore();
 const search = ref('');
 const protocol = ref<ProtocolId | null>(null);
 /** The only group to list, or null for all groups. */
@@ -51,7 +54,10 @@ const unsupportedCount = computed(
 );
 const listed = computed(() =>
   runs.scenarios
-    .filter(({ system }) => needsProgram.value === true || !isUserProgram({ id: system ?? '' }))
+    .filter(
+      ({ system, isOwn }) =>
+        isOwn === true || needsProgram.value === true || !isUserProgram({ id: system ?? '' }),
+    )
     .filter(({ name }) => showsUnsupported.value || unsupported.value[name] === undefined),
 );
 const found = computed(() => findScenarioGroups(listed.value, search.value, protocol.value));
@@ -85,6 +91,10 @@ function implementationOf(scenario: ScenarioSummary): string {
   return system?.protocol && !unsupported.value[scenario.name]
     ? system.name
     : PROTOCOL_INFO[scenario.protocol].name;
+}
+
+function openInEditor(name: string, isOwn = false): void {
+  documents.open({ kind: 'scenario', name, isBuiltIn: !isOwn });
 }
 
 function clearSearch(): void {
@@ -124,6 +134,7 @@ function onChosen(): void {
       >
         Run a file…
       </button>
+      <CommandButton command="editor.new-scenario">New scenario</CommandButton>
       <input
         ref="field"
         type="file"
@@ -188,6 +199,17 @@ function onChosen(): void {
       No scenario matches your search.
       <button type="button" class="button" @click="clearSearch">Show all scenarios</button>
     </p>
+    <p
+      v-for="{ name, problem } in runs.invalidScenarios"
+      :key="name"
+      class="mt-3 flex items-center justify-between gap-3 border-l-2 border-fault pl-3"
+      :title="problem"
+    >
+      Your scenario “{{ name }}” has an error, so it cannot run.
+      <button type="button" class="button" :aria-label="`Edit ${name}`" @click="openInEditor(name, true)">
+        Edit
+      </button>
+    </p>
     <template v-for="{ name, about, scenarios } in groups" :key="name">
       <div class="mt-5 mb-1.5 flex flex-wrap gap-x-2">
         <h2 class="font-semibold">{{ name }}</h2>
@@ -202,7 +224,9 @@ function onChosen(): void {
           <details class="min-w-0 flex-1">
             <summary class="cursor-pointer">
               <span class="font-medium">{{ scenario.title }}</span>
-              <span class="ml-2 text-small whitespace-nowrap text-t3">{{ implementationOf(scenario) }}</span>
+              <span class="ml-2 text-small whitespace-nowrap text-t3">{{
+                scenario.isOwn ? scenario.name : implementationOf(scenario)
+              }}</span>
               <span class="mt-0.5 block text-t2">{{ splitFirstSentence(scenario.description).first }}</span>
               <span v-if="obstacleOf(scenario)" class="mt-0.5 block text-small wrap-anywhere text-t3">{{
                 obstacleOf(scenario)
@@ -226,6 +250,14 @@ function onChosen(): void {
               >
             </p>
           </details>
+          <button
+            type="button"
+            class="button button-bare -mr-2 shrink-0 text-t2"
+            :aria-label="`${scenario.isOwn ? 'Edit' : 'View'} ${scenario.title}`"
+            @click="openInEditor(scenario.name, scenario.isOwn)"
+          >
+            {{ scenario.isOwn ? 'Edit' : 'View' }}
+          </button>
           <button
             type="button"
             class="button shrink-0"

@@ -2,6 +2,7 @@ import { PROTOCOL_INFO, type ProtocolId, type ScenarioSummary } from '../../../s
 
 /** The groups of scenarios from the simplest to the most advanced, each with what its scenarios show. */
 const GROUPS: Readonly<Record<string, string>> = {
+  'My scenarios': 'The files in your data folder.',
   Stages: 'The tests for your own program, in order. Each one aims at one common mistake.',
   Elections: 'How the nodes choose a leader, and what can delay them.',
   Ballots: 'How Paxos nodes compete to choose a value.',

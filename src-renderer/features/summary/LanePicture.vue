@@ -1,24 +1,23 @@
 <script setup lang="ts">
 import { computed, useTemplateRef } from 'vue';
-import type { TraceInfo } from '../../../src-main/api/index.ts';
+import { getVocabulary, type TraceInfo } from '../../../src-main/api/index.ts';
 import { createPalette } from '../../../src-main/explain/drawing/palette.ts';
 import { drawLanePicture } from '../../../src-main/explain/summary-layout/draw-lane-picture.ts';
-import type { LanePicture } from '../../../src-main/explain/summary-layout/lane-picture.ts';
+import type { LanePicture, Span } from '../../../src-main/explain/summary-layout/lane-picture.ts';
 import { useCanvasSize } from '../../components/surface.ts';
 import { useAppearanceStore } from '../../stores/appearance.ts';
-import { useRunStore } from '../../stores/run.ts';
 
 /** One lane per member, with the leaders, the outages and the evidence, as a report shows it. */
-const props = defineProps<{ picture: LanePicture; info: TraceInfo }>();
+const props = defineProps<{ picture: LanePicture; info: TraceInfo; highlights?: readonly Span[] }>();
 
 const WIDTH_PX_MIN = 320;
-const run = useRunStore();
 const appearance = useAppearanceStore();
 const size = useCanvasSize(useTemplateRef('box'));
 const widthPx = computed(() => Math.max(size.value.widthPx, WIDTH_PX_MIN));
 const drawing = computed(() => {
-  const palette = createPalette(appearance.tokens, run.words, run.coverage);
-  return drawLanePicture(props.picture, props.info, palette, widthPx.value);
+  const { protocol, coverage } = props.info;
+  const palette = createPalette(appearance.tokens, getVocabulary(protocol, coverage), coverage);
+  return drawLanePicture(props.picture, props.info, palette, widthPx.value, props.highlights);
 });
 </script>
 

@@ -1,0 +1,110 @@
+<script setup lang="ts">
+import { computed, onUnmounted, ref, useTemplateRef, watch } from 'vue';
+import type { DocumentId } from '../../../src-main/api/index.ts';
+import { defineCommands } from '../../commands/registry.ts';
+import CommandButton from '../../components/CommandButton.vue';
+import LibraryError from '../runs/LibraryError.vue';
+import { useAutosave } from './autosave.ts';
+import { createEditorCommands } from './editor-commands.ts';
+import ExperimentPane from './ExperimentPane.vue';
+import FileMenu from './FileMenu.vue';
+import { useLiveStatus } from './live-status.ts';
+import RenameDialog from './RenameDialog.vue';
+import ScenarioPane from './ScenarioPane.vue';
+import YamlEditor from './YamlEditor.vue';
+
+/** One file: its text on the left, and what it does on the right. Another file needs a new instance. */
+const props = defineProps<{ opened: DocumentId }>();
+const emit = defineEmits<{ renamed: [id: DocumentId] }>();
+
+const file = useAutosave(props.opened);
+const { id, text, notice } = file;
+const { kind, isBuiltIn } = id.value;
+const status = useLiveStatus(kind, text);
+const { latest, lastValid } = status;
+const editor = useTemplateRef('editor');
+const caret = ref(0);
+const isRenaming = ref(false);
+watch(id, (now) => emit('renamed', now));
+
+const error = computed(() => file.error.value ?? status.error.value);
+const readyText = computed(() =>
+  file.isSaved.value && lastValid.value?.text === text.value ? text.value : null,
+);
+const problemLine = computed(
+  () => latest.value?.text.slice(0, latest.value.problem?.from).split('\n').length,
+);
+const state = computed(() => {
+  if (isBuiltIn) return `Built-in ${kind} · Read-only`;
+  if (text.value === null) return `My ${kind}s`;
+  if (file.error.value !== null) return `My ${kind}s · Not saved`;
+  return `My ${kind}s · ${file.isSaved.value ? 'Saved' : 'Saving…'}`;
+});
+
+onUnmounted(defineCommands(createEditorCommands(file, status, isRenaming)));
+</script>
+
+<template>
+  <div class="@container flex h-full flex-col">
+    <header
+      class="flex min-h-11 shrink-0 flex-wrap items-center gap-x-4 border-b border-line bg-s1 py-1 pr-2 pl-4"
+    >
+      <div class="flex min-w-64 flex-1 items-baseline gap-4">
+        <h1 class="truncate text-title font-semibold">{{ lastValid?.title ?? id.name }}</h1>
+        <span class="shrink-0 text-t2" data-testid="file-state">{{ state }}</span>
+      </div>
+      <div v-if="text !== null" class="flex items-center gap-2">
+        <CommandButton v-if="isBuiltIn" command="editor.duplicate">Duplicate</CommandButton>
+        <template v-if="kind === 'scenario'">
+          <CommandButton command="editor.make-exercise">Make an exercise</CommandButton>
+          <CommandButton command="editor.run" hide-key class="button-primary">
+            {{ lastValid?.needsSimulation ? 'Run in the simulation' : 'Run on real processes' }}
+          </CommandButton>
+        </template>
+        <FileMenu :name="id.name" />
+      </div>
+    </header>
+    <p v-if="error" role="alert" class="error-text m-3">{{ error }}</p>
+    <p v-if="notice" role="status" class="flex justify-between gap-3 border-b border-line bg-s2 px-4 py-2">
+      {{ notice }}
+      <button type="button" class="link shrink-0" @click="notice = null">Dismiss</button>
+    </p>
+    <div
+      v-if="text !== null"
+      class="grid min-h-0 flex-1 grid-cols-1 grid-rows-2 @2xl:grid-cols-2 @2xl:grid-rows-1"
+    >
+      <div class="flex min-h-0 flex-col border-line @max-2xl:border-b @2xl:border-r">
+        <YamlEditor
+          ref="editor"
+          class="flex-1"
+          :kind="kind"
+          :text="text"
+          :is-read-only="isBuiltIn"
+          :checked="latest"
+          @change="file.edit"
+          @caret="caret = $event"
+        />
+        <div v-if="!isBuiltIn" class="flex h-12 shrink-0 items-center gap-3 border-t border-line px-6">
+          <button
+            v-if="latest?.problem"
+            type="button"
+            class="link ml-auto !text-fault"
+            @click="editor?.moveCaret(latest.problem.from)"
+          >
+            Go to the error in line {{ problemLine }}
+          </button>
+        </div>
+      </div>
+      <section
+        class="relative overflow-y-auto px-7 py-5 wrap-anywhere select-text"
+        aria-label="Preview"
+        tabindex="0"
+      >
+        <LibraryError class="mb-3" />
+        <ScenarioPane v-if="kind === 'scenario'" :status="status" :text="text" :caret="caret" />
+        <ExperimentPane v-else-if="kind === 'experiment'" :name="id.name" :ready-text="readyText" />
+      </section>
+    </div>
+    <RenameDialog v-if="isRenaming" :file="file" @close="isRenaming = false" />
+  </div>
+</template>

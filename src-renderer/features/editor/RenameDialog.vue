@@ -1,0 +1,29 @@
+<script setup lang="ts">
+import { ref } from 'vue';
+import ModalDialog from '../../components/ModalDialog.vue';
+import { useActionWithError } from '../../stores/attempt.ts';
+import type { AutosavedDocument } from './autosave.ts';
+
+const props = defineProps<{ file: AutosavedDocument }>();
+const emit = defineEmits<{ close: [] }>();
+const name = ref(props.file.id.value.name);
+const { error, attempt } = useActionWithError();
+
+async function rename(): Promise<void> {
+  if (await attempt(() => props.file.rename(name.value))) emit('close');
+}
+</script>
+
+<template>
+  <ModalDialog open title="Rename the file" class="top-[20vh] w-[min(26rem,92vw)]" @close="emit('close')">
+    <template #description>The command line uses this name. The lists show the title in the text.</template>
+    <form class="grid gap-3" @submit.prevent="rename">
+      <input v-model.trim="name" class="field mono" aria-label="File name" maxlength="60" />
+      <p v-if="error" role="alert" class="error-text">{{ error }}</p>
+      <div class="flex justify-end gap-2">
+        <button type="button" class="button" @click="emit('close')">Cancel</button>
+        <button type="submit" class="button button-primary" :disabled="name === ''">Rename</button>
+      </div>
+    </form>
+  </ModalDialog>
+</template>

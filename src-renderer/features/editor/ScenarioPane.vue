@@ -1,0 +1,108 @@
+<script setup lang="ts">
+import { refDebounced } from '@vueuse/core';
+import { computed, watch } from 'vue';
+import { capitalize, formatDuration, replaceUnprintable } from '../../../src-main/api/index.ts';
+import { formatCount } from '../../../src-main/explain/wording/format.ts';
+import CommandButton from '../../components/CommandButton.vue';
+import { useRunLibraryStore } from '../runs/library-store.ts';
+import RunningNote from '../runs/RunningNote.vue';
+import LanePicture from '../summary/LanePicture.vue';
+import type { LiveStatus } from './live-status.ts';
+import { findStepAtCaret } from './step-at-caret.ts';
+
+/** The simulated preview of a scenario: Summary's headline and picture, and the expectations. */
+const props = defineProps<{ status: LiveStatus; text: string; caret: number }>();
+
+const DIM_DELAY_MS = 300;
+/** An expectation in a repeated step has one result per round. */
+const EXPECTATIONS_MAX = 30;
+const MARKS = {
+  true: { symbol: '✓', label: 'Met', colour: 'text-ok' },
+  false: { symbol: '✗', label: 'Not met', colour: 'text-fault' },
+  null: { symbol: '?', label: 'Not evaluated', colour: 'text-t2' },
+};
+
+const library = useRunLibraryStore();
+watch(
+  () => library.running === null,
+  () => props.status.refresh(),
+);
+
+const shown = computed(() => props.status.previewed.value);
+const preview = computed(() => shown.value?.preview);
+const hasError = computed(() => Boolean(props.status.latest.value?.problem));
+const isOutdated = computed(() => {
+  const { lastValid, seed } = props.status;
+  return (
+    shown.value?.text !== (hasError.value ? lastValid.value?.text : props.text) ||
+    shown.value?.seed !== seed.value
+  );
+});
+const wasOutdated = refDebounced(isOutdated, DIM_DELAY_MS);
+const caption = computed(() => {
+  if (hasError.value && props.status.lastValid.value === null)
+    return 'The preview appears when the error is fixed.';
+  if (props.status.error.value !== null) return 'No preview of this version';
+  if (isOutdated.value) return 'Simulating…';
+  if (!preview.value) return 'No preview';
+  return `Simulated preview${hasError.value ? ' of the last valid version' : ''}, with seed ${shown.value?.seed}`;
+});
+
+const step = computed(() =>
+  findStepAtCaret(preview.value?.steps ?? [], shown.value?.text ?? '', props.text, props.caret),
+);
+const stepNote = computed(() => {
+  if (!step.value) return 'Click a step to mark it in the picture.';
+  const [first, second] = step.value.spans;
+  if (!first) return 'This step did not run.';
+  const [from, to] = [formatDuration(first.fromNs), formatDuration(first.toNs)];
+  if (second) return `This step ran ${formatCount(step.value.spans.length)} times, first at ${from}.`;
+  return from === to ? `This step ran at ${from}.` : `This step ran from ${from} to ${to}.`;
+});
+/** The expectations that were not met come first. */
+const expectations = computed(() =>
+  (preview.value?.expectations ?? []).toSorted((a, b) => Number(a.isMet === true) - Number(b.isMet === true)),
+);
+</script>
+
+<template>
+  <div class="grid grid-cols-1 gap-1" data-testid="preview" :aria-busy="caption === 'Simulating…'">
+    <p class="text-t2">{{ caption }}</p>
+    <div class="grid grid-cols-1 gap-3 transition-opacity" :class="isOutdated && wasOutdated && 'opacity-60'">
+      <template v-if="preview">
+        <h2 class="text-[1.1875rem] leading-6.5 font-bold tracking-tight">
+          {{ replaceUnprintable(preview.headline) }}
+        </h2>
+        <p v-if="preview.failure" class="text-fault">The scenario stopped early. {{ preview.failure }}</p>
+        <p v-if="preview.info.groups" class="text-t2">
+          The picture shows range {{ preview.info.groups.selected }}.
+        </p>
+        <LanePicture :picture="preview.picture" :info="preview.info" :highlights="step?.spans ?? []" />
+        <p class="text-t2">{{ stepNote }}</p>
+        <ul v-if="expectations.length > 0" class="grid gap-1" aria-label="Expectations">
+          <li v-for="(one, at) in expectations.slice(0, EXPECTATIONS_MAX)" :key="at" class="flex gap-2">
+            <span
+              role="img"
+              class="w-3 shrink-0"
+              :class="MARKS[`${one.isMet}`].colour"
+              :aria-label="MARKS[`${one.isMet}`].label"
+              >{{ MARKS[`${one.isMet}`].symbol }}</span
+            >
+            <span
+              >{{ one.isMet ? capitalize(one.text) : `Expected: ${one.text}` }}
+              <span class="text-t2">({{ one.measured }})</span></span
+            >
+          </li>
+          <li v-if="expectations.length > EXPECTATIONS_MAX" class="pl-5 text-t2">
+            {{ formatCount(expectations.length - EXPECTATIONS_MAX) }} more are not listed.
+          </li>
+        </ul>
+        <CommandButton command="editor.seed" class="button-bare -ml-2.5 justify-self-start !text-accent"
+          >Another seed</CommandButton
+        >
+      </template>
+      <p v-else-if="shown" class="text-title">{{ shown.noPreview }}</p>
+    </div>
+    <RunningNote class="mt-2" />
+  </div>
+</template>

@@ -1,0 +1,109 @@
+<script setup lang="ts">
+import { indentLess, indentMore, toggleComment } from '@codemirror/commands';
+import { yaml } from '@codemirror/lang-yaml';
+import { EditorState, type Transaction } from '@codemirror/state';
+import { EditorView, highlightActiveLine, keymap } from '@codemirror/view';
+import { onMounted, onUnmounted, useTemplateRef, watch } from 'vue';
+import { DOCUMENT_CHARS_MAX, MAX_API_CALL_BYTES, type DocumentKind } from '../../../src-main/api/index.ts';
+import { createCodeEditorBase } from '../../components/code-editor.ts';
+import { useAnnouncer } from '../../stores/announcer.ts';
+import type { CheckedText } from './live-status.ts';
+import { problemMark, setProblem } from './problem-mark.ts';
+import { findTextEdit, type TextEdit } from './text-edit.ts';
+
+/** The text of a scenario, exercise or experiment, with its first error marked in place. */
+const props = defineProps<{
+  kind: DocumentKind;
+  text: string;
+  isReadOnly: boolean;
+  checked: CheckedText | null;
+}>();
+const emit = defineEmits<{ change: [text: string]; caret: [offset: number] }>();
+
+/** Room for the other fields of the call that sends the text. */
+const CALL_OVERHEAD_BYTES = 1024;
+const THEME = EditorView.theme({
+  '&.cm-focused': { outline: 'none' },
+  '.cm-scroller': { lineHeight: '1.5rem' },
+  '.cm-content': { padding: '1rem 0 0.5rem' },
+  // The continuation of a wrapped line is indented, so that it does not look like a new field.
+  '.cm-line': { padding: '0 1rem 0 4.5rem', textIndent: '-3rem' },
+  '.cm-activeLine': { background: 'transparent' },
+  '&.cm-focused .cm-activeLine': { background: 'var(--s2)', boxShadow: 'inset 2px 0 var(--focus)' },
+});
+
+const announcer = useAnnouncer();
+const parent = useTemplateRef('parent');
+let view: EditorView | undefined;
+
+function isWithinLimit({ newDoc, docChanged }: Transaction): boolean {
+  const fits =
+    !docChanged ||
+    (newDoc.length <= DOCUMENT_CHARS_MAX &&
+      new TextEncoder().encode(JSON.stringify(newDoc.toString())).length <=
+        MAX_API_CALL_BYTES - CALL_OVERHEAD_BYTES);
+  if (!fits)
+    announcer.announce(
+      `The text was not inserted, because a file can have at most ${DOCUMENT_CHARS_MAX / 1024} KiB.`,
+    );
+  return fits;
+}
+
+onMounted(() => {
+  if (!parent.value) return;
+  view = new EditorView({
+    parent: parent.value,
+    doc: props.text,
+    extensions: [
+      THEME,
+      createCodeEditorBase(`Text of the ${props.kind}`, (text) => emit('change', text)),
+      EditorState.readOnly.of(props.isReadOnly),
+      EditorState.changeFilter.of(isWithinLimit),
+      EditorView.updateListener.of(({ state }) => emit('caret', state.selection.main.head)),
+      keymap.of([
+        { key: 'Mod-]', run: indentMore },
+        { key: 'Mod-[', run: indentLess },
+        { key: 'Mod-/', run: toggleComment },
+      ]),
+      yaml(),
+      highlightActiveLine(),
+      problemMark,
+    ],
+  });
+});
+onUnmounted(() => view?.destroy());
+watch(
+  () => props.text,
+  (text) => {
+    const shown = view?.state.doc.toString() ?? text;
+    if (shown !== text) view?.dispatch({ changes: findTextEdit(shown, text), filter: false });
+  },
+);
+watch(
+  () => props.checked,
+  (checked) => {
+    if (checked && checked.text === view?.state.doc.toString())
+      view.dispatch({ effects: setProblem.of(checked.problem) });
+  },
+);
+
+function moveCaret(offset: number): void {
+  if (!view) return;
+  const anchor = Math.min(offset, view.state.doc.length);
+  view.dispatch({ selection: { anchor }, effects: EditorView.scrollIntoView(anchor, { yMargin: 80 }) });
+  view.focus();
+}
+
+/** Applies an edit that the user can undo, and puts the caret after it. */
+function applyEdit(edit: TextEdit): void {
+  if (props.isReadOnly) return;
+  view?.dispatch({ changes: edit, userEvent: 'input' });
+  moveCaret(edit.from + edit.insert.trimEnd().length);
+}
+
+defineExpose({ moveCaret, applyEdit });
+</script>
+
+<template>
+  <div ref="parent" class="min-h-0 font-mono select-text [font-variant-ligatures:none]"></div>
+</template>
