@@ -17,7 +17,7 @@ import { openDataRoot } from '../files/data-root.ts';
 import { RecordingRegistry } from './recording-registry.ts';
 import { restoreTraceBackup, moveTraceToBackup, findBackupPath } from './replaced-trace.ts';
 import { removeTrace } from '../../trace/side-files.ts';
-import { getTraceFilePath } from './run-folder.ts';
+import { getTraceFilePath, hasSpools } from './run-folder.ts';
 import { registerFilesForCleanup, createScratchFolder } from '../../runtime/scratch.ts';
 import type { ScenarioEngine } from '../../scenarios/evaluate-scenario.ts';
 import { APPLICATION_ID } from '../../trace/schema.ts';
@@ -109,13 +109,13 @@ function recordedLocation(
     },
     cleanUp: (failure) => {
       if (older !== undefined) restoreTraceBackup(traceFile, older);
-      if (failure !== undefined && existsSync(path.join(folder, 'spool')) && existsSync(traceFile)) {
+      if (failure !== undefined && hasSpools(folder) && existsSync(traceFile)) {
         recorded.leave(failure);
         return;
       }
       recorded.end();
       // If nothing was recorded, the disks alone are not worth keeping.
-      const isNoRun = !existsSync(traceFile) && !existsSync(path.join(folder, 'spool'));
+      const isNoRun = !existsSync(traceFile) && !hasSpools(folder);
       if (temporary || (kept === 'run' && isNoRun)) rmSync(folder, { recursive: true, force: true });
     },
   };
