@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { refDebounced } from '@vueuse/core';
 import { computed, watch } from 'vue';
-import { capitalize, formatDuration, replaceUnprintable } from '../../../src-main/api/index.ts';
+import { formatDuration, replaceUnprintable } from '../../../src-main/api/index.ts';
 import { formatCount } from '../../../src-main/explain/wording/format.ts';
 import CommandButton from '../../components/CommandButton.vue';
 import { useRunLibraryStore } from '../runs/library-store.ts';
@@ -89,7 +89,7 @@ const expectations = computed(() =>
               >{{ MARKS[`${one.isMet}`].symbol }}</span
             >
             <span
-              >{{ one.isMet ? capitalize(one.text) : `Expected: ${one.text}` }}
+              >{{ one.isMet ? one.text : `expected: ${one.text}` }}
               <span class="text-t2">({{ one.measured }})</span></span
             >
           </li>
@@ -97,7 +97,7 @@ const expectations = computed(() =>
             {{ formatCount(expectations.length - EXPECTATIONS_MAX) }} more are not listed.
           </li>
         </ul>
-        <CommandButton command="editor.seed" class="button-bare -ml-2.5 justify-self-start !text-accent"
+        <CommandButton command="editor.seed" class="button-bare -ml-2 justify-self-start !text-accent"
           >Another seed</CommandButton
         >
       </template>

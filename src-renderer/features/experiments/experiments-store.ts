@@ -88,10 +88,15 @@ export const useExperimentsStore = makeStoreAppWide(
     }
 
     async function load(): Promise<void> {
-      await attempt(async () => {
-        experiments.value = (await bridge.call('listExperiments', {})).experiments;
+      try {
+        const listed = (await bridge.call('listExperiments', {})).experiments;
+        // A form resets its fields when it gets another object, so unchanged experiments keep theirs.
+        const known = new Map(experiments.value.map((one) => [JSON.stringify(one), one]));
+        experiments.value = listed.map((one) => known.get(JSON.stringify(one)) ?? one);
         isListed = true;
-      });
+      } catch (cause) {
+        error.value = formatError(cause);
+      }
     }
 
     function show(next: string): void {
