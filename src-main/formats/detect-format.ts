@@ -81,7 +81,7 @@ export function detectImportFormat(
   const format = chooseFormat(detectWithServerLogs(file, logs), named);
   if (format !== undefined) return format;
   throw new ExchangeError(
-    `${file} is not a trace or a file in a supported format (${IMPORT_FORMATS.join(', ')}). You can import the lab’s own ndjson, an etcd-io/raft trace, a CCF consensus trace, server logs from ${logs.products}, ${HISTORIES}, or a Jepsen or Maelstrom output folder. If the file is one of these, specify its format with "${formatCliCommand('trace import')} --format".`,
+    `${file} is not a trace or a file in a supported format.\nYou can import the lab’s own ndjson, an etcd-io/raft trace, a CCF consensus trace, server logs from ${logs.products}, ${HISTORIES}, or a Jepsen or Maelstrom output folder. If the file is one of these, specify its format with "${formatCliCommand('trace import')} --format" (${IMPORT_FORMATS.join(', ')}).`,
   );
 }
 

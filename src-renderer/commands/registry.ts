@@ -1,7 +1,6 @@
 import { computed, shallowReactive, shallowRef } from 'vue';
 import { HAS_LAB } from '../bridge/replay.ts';
 import { useAnnouncer } from '../stores/announcer.ts';
-import { useClusterControlStore } from '../stores/control.ts';
 import { useSettingsStore } from '../stores/settings.ts';
 import { formatError } from '../../src-main/explain/wording/format.ts';
 import { isHandledByFocusedElement, isPasteForFocusedElement, toShortcutName } from './keys.ts';
@@ -159,9 +158,7 @@ function startCommand(id: string, start: (definition: CommandDefinition) => unkn
   void Promise.resolve()
     .then(() => start(definition))
     .catch((error: unknown) => {
-      const text = formatError(error);
-      // The notice bar already shows the error of a command that the cluster rejected.
-      useAnnouncer().announce(text, useClusterControlStore().error === text ? 'screen-readers' : 'everyone');
+      useAnnouncer().announceError(formatError(error));
     });
   return true;
 }

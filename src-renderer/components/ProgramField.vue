@@ -3,6 +3,7 @@ import { replaceUnprintable } from '../../src-main/api/index.ts';
 import { useActionWithError } from '../stores/attempt.ts';
 import { useConnectionStore } from '../stores/bridge.ts';
 import { useRunsStore } from '../stores/runs.ts';
+import ErrorMessage from './ErrorMessage.vue';
 
 /** Shows the user's own program. In the desktop app, it also lets the user choose one. */
 const runs = useRunsStore();
@@ -30,6 +31,6 @@ const { error, attempt } = useActionWithError();
       Every node runs this program, with your permissions and without a sandbox. It must speak Maelstrom’s
       protocol.
     </p>
-    <p v-if="error" role="alert" class="error-text">{{ error }}</p>
+    <ErrorMessage v-if="error" class="error-text" :text="error" />
   </div>
 </template>

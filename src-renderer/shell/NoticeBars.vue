@@ -6,6 +6,7 @@ import { useLocationStore } from '../features/places/location-store.ts';
 import { useConnectionStore } from '../stores/bridge.ts';
 import { useClusterControlStore } from '../stores/control.ts';
 import { useRunStore } from '../stores/run.ts';
+import ErrorMessage from '../components/ErrorMessage.vue';
 
 /**
  * The error bars between the run bar and the view: a lost connection, a run that cannot be opened, or a
@@ -29,12 +30,10 @@ const BAR = 'flex min-h-7 shrink-0 items-center gap-3 border-b border-line px-3 
       restart the lab.
     </span>
   </div>
-  <div v-if="run.error" :class="BAR" class="bg-s2 text-fault" role="alert">
-    <span class="min-w-0 flex-1"
-      >Cannot open this run: {{ run.error }}
-      <span v-if="HAS_LAB && place.awaited && !canChoose" class="text-t1">
-        Drop its trace file on this window to follow the link.</span
-      ></span
+  <div v-if="run.error" :class="BAR" class="bg-s2">
+    <ErrorMessage class="flex-1" :text="`Cannot open this run: ${run.error}`" />
+    <span v-if="HAS_LAB && place.awaited && !canChoose"
+      >Drop its trace file on this window to follow the link.</span
     >
     <button
       v-if="place.awaited && canChoose"
@@ -48,8 +47,8 @@ const BAR = 'flex min-h-7 shrink-0 items-center gap-3 border-b border-line px-3 
       Back to Home
     </button>
   </div>
-  <div v-if="control.error" :class="BAR" class="bg-s2 text-fault" role="alert">
-    <span class="min-w-0 flex-1">{{ control.error }}</span>
+  <div v-if="control.error" :class="BAR" class="bg-s2">
+    <ErrorMessage class="flex-1" :text="control.error" />
     <button type="button" class="button !min-h-6" @click="control.dismiss()">Dismiss</button>
   </div>
 </template>

@@ -1,6 +1,7 @@
 import { defineStore } from 'pinia';
 import { ref } from 'vue';
 import { makeStoreAppWide } from './scope.ts';
+import { splitError } from '../wording/split-error.ts';
 
 /**
  * The latest status message, such as an election result or a rejected command. Screen readers read it, and
@@ -18,6 +19,16 @@ export const useAnnouncer = makeStoreAppWide(
       isVisible.value = audience === 'everyone';
       count.value++;
     }
-    return { text, count, isVisible, announce };
+
+    /** Announces an error without its details. */
+    function announceError(error: string): void {
+      announce(splitError(error).summary);
+    }
+
+    /** Hides the message if it repeats a text that is on screen. Screen readers still read it. */
+    function hideIfPartOf(shown: string): void {
+      if (isVisible.value && text.value !== '' && shown.includes(text.value)) isVisible.value = false;
+    }
+    return { text, count, isVisible, announce, announceError, hideIfPartOf };
   }),
 );

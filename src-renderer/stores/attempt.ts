@@ -24,7 +24,7 @@ export function useActionWithError(): ActionRunner {
       return true;
     } catch (cause) {
       error.value = formatError(cause);
-      announcer.announce(error.value);
+      announcer.announceError(error.value);
       return false;
     }
   }

@@ -23,6 +23,7 @@ import { useClusterState } from '../stores/cluster-state.ts';
 import { useRunStore } from '../stores/run.ts';
 import { useSelectionStore } from '../stores/selection.ts';
 import { useViewStore } from '../stores/view.ts';
+import ErrorMessage from '../components/ErrorMessage.vue';
 
 /**
  * The Cluster view: a sentence about the time at the cursor, the picture of the cluster, and below it the panels
@@ -51,9 +52,11 @@ onUnmounted(defineCommands([...createPanelCommands(), ...createImageCommands('cl
 <template>
   <WorkPane inspector-label="Inspector">
     <div class="relative flex h-full flex-col overflow-x-hidden overflow-y-auto bg-s0">
-      <p v-if="cluster.error" role="alert" class="border-b border-line px-4 py-1.5 text-fault">
-        Cannot read the cluster state at the cursor: {{ cluster.error }}
-      </p>
+      <ErrorMessage
+        v-if="cluster.error"
+        class="border-b border-line px-4 py-1.5"
+        :text="`Cannot read the cluster state at the cursor: ${cluster.error}`"
+      />
       <div
         v-if="hasTopRow"
         class="flex min-h-13 shrink-0 flex-wrap items-center justify-end gap-x-4 gap-y-1 px-4 py-1.5"

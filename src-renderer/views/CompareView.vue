@@ -30,6 +30,7 @@ import { useComparisonRunStore } from '../stores/other-run.ts';
 import { useRunStore } from '../stores/run.ts';
 import { useRunsStore } from '../stores/runs.ts';
 import { useTimelineStore } from '../stores/timeline.ts';
+import ErrorMessage from '../components/ErrorMessage.vue';
 
 /** The Compare view: the timelines of two runs, one above the other, aligned on a chosen event in each. */
 const run = useRunStore();
@@ -201,9 +202,11 @@ onUnmounted(dispose);
     </CompareOutcome>
     <WorkPane v-model:open="showsPanel" class="flex-1" inspector-label="Metrics and selection">
       <div class="flex h-full min-h-0 flex-col overflow-y-auto">
-        <p v-if="error" class="border-b border-line px-3.5 py-2 text-fault" role="alert">
-          The runs cannot be compared: {{ error }}
-        </p>
+        <ErrorMessage
+          v-if="error"
+          class="border-b border-line px-3.5 py-2"
+          :text="`The runs cannot be compared: ${error}`"
+        />
         <p
           v-if="warning"
           class="border-b border-line px-3.5 py-1.5 text-small wrap-anywhere text-t2"

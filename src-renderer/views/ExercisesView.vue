@@ -11,6 +11,7 @@ import MyExercises from '../features/exercises/MyExercises.vue';
 import WorkshopTools from '../features/exercises/WorkshopTools.vue';
 import { useRunLibraryStore } from '../features/runs/library-store.ts';
 import { useTourStore } from '../features/tour/tour-store.ts';
+import ErrorMessage from '../components/ErrorMessage.vue';
 
 /** The first page of Learn: the tour, the next exercise, the course, and the tools for teachers. */
 const exercises = useExercisesStore();
@@ -85,14 +86,12 @@ const nextLabel = computed(() => {
         </button>
       </section>
     </div>
-    <p
+    <ErrorMessage
       v-for="problem in [exercises.error, course.error, course.course?.problem].filter(Boolean)"
       :key="problem ?? ''"
-      role="alert"
       class="error-text mt-6"
-    >
-      {{ problem }}
-    </p>
+      :text="problem ?? ''"
+    />
     <p v-if="course.course === null && !course.error" role="status" class="mt-10 text-t2">Loading…</p>
     <WorkshopTools v-if="course.course" class="mt-11" @open="library.openFiles">
       <h2 class="text-large font-semibold">

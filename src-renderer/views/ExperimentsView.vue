@@ -11,6 +11,7 @@ import QuestionCards from '../features/experiments/QuestionCards.vue';
 import { QUESTIONS } from '../features/experiments/questions.ts';
 import ResultsTable from '../features/experiments/ResultsTable.vue';
 import RunExperimentForm from '../features/experiments/RunExperimentForm.vue';
+import ErrorMessage from '../components/ErrorMessage.vue';
 
 /** The Experiments view: questions that many trials can answer, the user's own experiments, and results. */
 const experiments = useExperimentsStore();
@@ -126,7 +127,7 @@ onUnmounted(dispose);
           <ExperimentProgress :id="experiments.openId" />
         </template>
       </header>
-      <p v-if="experiments.error" class="error-text mb-3" role="alert">{{ experiments.error }}</p>
+      <ErrorMessage v-if="experiments.error" class="error-text mb-3" :text="experiments.error" />
 
       <OutcomePage v-if="experiments.openId !== null" :key="experiments.openId" :as-table="asTable" />
       <ResultsTable v-else-if="experiments.page === 'results'" />

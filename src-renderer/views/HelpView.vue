@@ -8,6 +8,7 @@ import { resolveHelpLocation } from '../features/help/moved-pages.ts';
 import { useBridge } from '../stores/bridge.ts';
 import { useViewStore } from '../stores/view.ts';
 import { formatError } from '../../src-main/explain/wording/format.ts';
+import ErrorMessage from '../components/ErrorMessage.vue';
 
 /** The Help view: the bundled manual and the list of keyboard shortcuts. */
 const HITS_MAX = 20;
@@ -119,7 +120,7 @@ watch(
       tabindex="0"
       aria-label="Help"
     >
-      <p v-if="error" role="alert" class="mb-3 text-fault">{{ error }}</p>
+      <ErrorMessage v-if="error" class="mb-3" :text="error" />
       <CommandsTable v-if="shown === SHORTCUTS_PAGE" />
       <MarkdownPage v-else :markdown="markdown" :section="section" @page="show" />
     </article>

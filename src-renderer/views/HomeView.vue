@@ -9,6 +9,7 @@ import NewClusterForm from '../features/runs/NewClusterForm.vue';
 import ScenarioList from '../features/runs/ScenarioList.vue';
 import { useRunsStore } from '../stores/runs.ts';
 import { formatError } from '../../src-main/explain/wording/format.ts';
+import ErrorMessage from '../components/ErrorMessage.vue';
 
 /** The Home view: the start page, or the full list of runs or scenarios. */
 const runs = useRunsStore();
@@ -44,7 +45,7 @@ watch(
         <ArrowLeft class="size-3.5" aria-hidden="true" />
         Back
       </button>
-      <p v-if="choicesError" role="alert" class="error-text mb-3">{{ choicesError }}</p>
+      <ErrorMessage v-if="choicesError" class="error-text mb-3" :text="choicesError" />
       <AllRuns v-if="list === 'runs'" />
       <ScenarioList v-else-if="list === 'scenarios'" />
       <StartPage v-else />

@@ -6,6 +6,7 @@ import { useGalleryStore } from '../features/gallery/gallery-store.ts';
 import GalleryProgress from '../features/gallery/GalleryProgress.vue';
 import IncidentStory from '../features/gallery/IncidentStory.vue';
 import RunningNote from '../features/runs/RunningNote.vue';
+import ErrorMessage from '../components/ErrorMessage.vue';
 
 /** The page of Learn with the well-known incidents: a list, and the story of the selected one. */
 const gallery = useGalleryStore();
@@ -15,9 +16,11 @@ void gallery.load();
 <template>
   <LearnPage>
     <h1 class="sr-only">Famous incidents</h1>
-    <p v-if="gallery.error?.name === null" role="alert" class="error-text">
-      The incidents could not be loaded: {{ gallery.error.text }}
-    </p>
+    <ErrorMessage
+      v-if="gallery.error?.name === null"
+      class="error-text"
+      :text="`The incidents could not be loaded: ${gallery.error.text}`"
+    />
     <TabsRoot
       v-if="gallery.selected"
       :model-value="gallery.selected.name"
@@ -44,9 +47,11 @@ void gallery.load();
             <CommandButton command="incidents.fix" class="mr-2">Try the fix</CommandButton>
             <GalleryProgress v-if="gallery.task" :task="gallery.task" />
           </div>
-          <p v-if="gallery.error?.name === gallery.selected.name" role="alert" class="error-text">
-            {{ gallery.error.text }}
-          </p>
+          <ErrorMessage
+            v-if="gallery.error?.name === gallery.selected.name"
+            class="error-text"
+            :text="gallery.error.text"
+          />
           <RunningNote v-if="!gallery.task" />
         </IncidentStory>
       </TabsContent>

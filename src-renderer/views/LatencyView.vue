@@ -45,6 +45,7 @@ import {
   formatLabelledElectionTerm,
 } from '../../src-main/explain/wording/election-times.ts';
 import { formatCount, pluralize } from '../../src-main/explain/wording/format.ts';
+import ErrorMessage from '../components/ErrorMessage.vue';
 
 /** The Latency view: the latency of operations over time and its key metrics. Other charts open on request. */
 const run = useRunStore();
@@ -262,7 +263,7 @@ onUnmounted(dispose);
       class="@container flex h-full min-h-0 flex-col overflow-y-auto bg-page px-6 pt-4 pb-1 outline-none *:shrink-0"
       tabindex="-1"
     >
-      <p v-if="error" class="error-text mb-3" role="alert">Could not read the run: {{ error }}</p>
+      <ErrorMessage v-if="error" class="error-text mb-3" :text="`Could not read the run: ${error}`" />
       <p v-if="data === null" class="text-t2">Reading the run…</p>
       <template v-else>
         <p v-if="missingTimestamps" class="mb-3" role="note">{{ missingTimestamps }}</p>

@@ -18,6 +18,7 @@ import { usePanel } from '../stores/panels.ts';
 import { useRunStore } from '../stores/run.ts';
 import { useViewStore } from '../stores/view.ts';
 import { pluralize } from '../../src-main/explain/wording/format.ts';
+import ErrorMessage from '../components/ErrorMessage.vue';
 
 /** The SQL view: runs the user's SQL on the trace, and shows the rows as a table or a chart. */
 const run = useRunStore();
@@ -121,7 +122,7 @@ onUnmounted(
         <span class="min-w-0 flex-1 text-t2" role="status" data-testid="query-status">{{ status }}</span>
         <CommandButton v-if="hasRows" command="query.export">Export CSV</CommandButton>
       </div>
-      <p v-if="query.error" role="alert" class="error-text m-3">{{ query.error }}</p>
+      <ErrorMessage v-if="query.error" class="error-text m-3" :text="query.error" />
       <p v-else-if="query.result === null" class="p-3 text-t2">
         Choose a preset, or type a query and run it.
       </p>

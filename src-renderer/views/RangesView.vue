@@ -18,6 +18,7 @@ import { useRangesStore } from '../features/ranges/ranges-store.ts';
 import UnavailableChart from '../features/ranges/UnavailableChart.vue';
 import { useCursorStore } from '../stores/cursor.ts';
 import { useRunStore } from '../stores/run.ts';
+import ErrorMessage from '../components/ErrorMessage.vue';
 
 /** The Ranges view: all Raft groups of a run at the cursor, and how many were unavailable over time. */
 const run = useRunStore();
@@ -55,7 +56,7 @@ onUnmounted(() => {
 
 <template>
   <div class="h-full overflow-y-auto bg-page" role="region" aria-label="Ranges">
-    <p v-if="ranges.error" role="alert" class="error-text m-6">{{ ranges.error }}</p>
+    <ErrorMessage v-if="ranges.error" class="error-text m-6" :text="ranges.error" />
     <div
       v-else-if="shown"
       class="mx-auto flex h-full min-h-140 max-w-360 flex-col px-6 pt-4"
@@ -94,7 +95,7 @@ onUnmounted(() => {
           ]"
         />
       </div>
-      <p v-if="ranges.problem" role="alert" class="error-text my-1">{{ ranges.problem }}</p>
+      <ErrorMessage v-if="ranges.problem" class="error-text my-1" :text="ranges.problem" />
       <RangeTable v-if="form === 'table'" v-bind="shown" class="min-h-0 flex-1" />
       <template v-else>
         <RangeLegend :overview="shown.overview" class="mb-1.5" />

@@ -11,6 +11,7 @@ import StageList from '../features/stages/StageList.vue';
 import { useStagesStore } from '../features/stages/stages-store.ts';
 import TestedProgram from '../features/stages/TestedProgram.vue';
 import { useViewStore } from '../stores/view.ts';
+import ErrorMessage from '../components/ErrorMessage.vue';
 
 /** The page of Learn for the user's own Raft: which stages have passed, and why one has failed. */
 const stages = useStagesStore();
@@ -38,9 +39,12 @@ const isTraceFirst = computed(() => {
       </div>
       <TestedProgram class="mt-3" :is-primary="!isTraceFirst" />
     </template>
-    <p v-for="problem in problems" :key="problem" role="alert" class="error-text mt-3">
-      {{ replaceUnprintable(problem) }}
-    </p>
+    <ErrorMessage
+      v-for="problem in problems"
+      :key="problem"
+      class="error-text mt-3"
+      :text="replaceUnprintable(problem)"
+    />
     <TabsRoot
       v-if="stages.selected"
       :model-value="stages.selected.name"

@@ -16,6 +16,7 @@ import OtherWarnings from '../features/summary/OtherWarnings.vue';
 import { useSummaryStore } from '../features/summary/summary-store.ts';
 import SummaryAppendix from '../features/summary/SummaryAppendix.vue';
 import { useRunStore } from '../stores/run.ts';
+import ErrorMessage from '../components/ErrorMessage.vue';
 
 /** The Summary view: what happened in the run, in the same words as a report. */
 const run = useRunStore();
@@ -51,7 +52,7 @@ onUnmounted(() => {
       class="mx-auto grid max-w-240 grid-cols-1 gap-3 px-7.5 py-5 wrap-anywhere break-keep select-text"
       data-testid="summary"
     >
-      <p v-if="store.error" role="alert" class="text-fault">{{ store.error }}</p>
+      <ErrorMessage v-if="store.error" :text="store.error" />
       <template v-if="store.summary && store.info && store.picture">
         <header class="grid grid-cols-1 justify-items-start gap-1.5">
           <h1 class="text-[1.625rem] leading-8 font-bold tracking-tight">

@@ -22,6 +22,7 @@ import { useSettingsStore } from '../stores/settings.ts';
 import { useTimelineFilterStore } from '../stores/timeline-filter.ts';
 import { useTimelineStore } from '../stores/timeline.ts';
 import { formatCount } from '../../src-main/explain/wording/format.ts';
+import ErrorMessage from '../components/ErrorMessage.vue';
 
 /**
  * The Timeline view: one lane per node with the messages between them, elections, faults, client operations,
@@ -91,9 +92,11 @@ onUnmounted(dispose);
     </template>
 
     <div class="flex h-full min-h-0 flex-col">
-      <p v-if="error" class="border-b border-line px-3.5 py-2 text-fault" role="alert">
-        Could not read the run: {{ error }}
-      </p>
+      <ErrorMessage
+        v-if="error"
+        class="border-b border-line px-3.5 py-2"
+        :text="`Could not read the run: ${error}`"
+      />
       <div class="min-h-0 flex-1">
         <TimelineTable v-if="timeline.asTable" />
         <TimelineCanvas v-else :data="data" @plot-width="plotPx = $event" />

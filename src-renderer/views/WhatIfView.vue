@@ -12,6 +12,7 @@ import SingleRunDialog from '../features/what-if/SingleRunDialog.vue';
 import { useWhatIfStore } from '../features/what-if/what-if-store.ts';
 import WhatIfActions from '../features/what-if/WhatIfActions.vue';
 import { useRunStore } from '../stores/run.ts';
+import ErrorMessage from '../components/ErrorMessage.vue';
 
 /** The What if view: which changes would have helped, and at what price. */
 const run = useRunStore();
@@ -74,9 +75,11 @@ watch(
         <p v-else-if="store.reason" role="alert">{{ replaceUnprintable(store.reason) }}</p>
         <p v-else>The runs were cancelled.</p>
       </header>
-      <p v-if="result && store.reason" class="error-text" role="alert">
-        {{ `Your change has no result. ${replaceUnprintable(store.reason)}` }}
-      </p>
+      <ErrorMessage
+        v-if="result && store.reason"
+        class="error-text"
+        :text="`Your change has no result: ${replaceUnprintable(store.reason)}`"
+      />
       <div v-if="result" class="overflow-x-auto"><ChangeTable :result="result" class="min-w-130" /></div>
       <WhatIfActions v-if="hasContent" />
       <MethodDetails v-if="result" :result="result" />

@@ -293,6 +293,12 @@ inOneWindow('desktop', 'exporting and importing a trace', (look) => {
       .getByRole('alert')
       .filter({ hasText: 'is not a trace or a file in a supported format' });
     await refusal.waitFor({ timeout: WAIT_MS });
+    expect(await refusal.innerText()).toMatch(/supported format\.\s+Details$/);
+    const status = page.getByTestId('announcement');
+    expect(await status.textContent()).toContain('supported format');
+    expect(await status.getAttribute('class')).toBe('sr-only');
+    await refusal.getByText('Details').click();
+    await refusal.getByText('Jepsen').waitFor();
   });
 
   it('exports a compressed trace, and opens one that is dropped', async () => {

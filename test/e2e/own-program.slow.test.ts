@@ -91,6 +91,7 @@ inWindow('desktop', 'my program', (open) => {
     expect([await start.isDisabled(), await form.getByLabel('Profile').count()]).toEqual([true, 0]);
     await form.getByRole('button', { name: 'Choose program…' }).click();
     await start.click(WAIT);
+    await form.getByRole('alert').getByText('Details').click(WAIT);
     expect(await form.getByRole('alert').innerText(WAIT)).toMatch(/code 3[^]*first line\n {2}second line/);
 
     writeFileSync(file, GOSSIP);

@@ -69,7 +69,7 @@ async function saveRaw(): Promise<void> {
   try {
     if (props.raw) downloadTable(`${stem.value}-trials`, await props.raw());
   } catch (cause) {
-    announcer.announce(formatError(cause));
+    announcer.announceError(formatError(cause));
   }
 }
 </script>

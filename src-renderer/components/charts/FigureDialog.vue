@@ -15,6 +15,7 @@ import { useActionWithError } from '../../stores/attempt.ts';
 import ChoiceRow from '../ChoiceRow.vue';
 import ModalDialog from '../ModalDialog.vue';
 import { convertToPrintPng } from './rasterize.ts';
+import ErrorMessage from '../ErrorMessage.vue';
 
 /** Exports a figure for a paper. The user sets its size, labels and style, and sees a preview. */
 const props = defineProps<{ open: boolean; figures: readonly Figure[]; initial: Figure; stem: string }>();
@@ -208,7 +209,7 @@ function save(format: (typeof FORMATS)[number]): void {
         />
       </div>
     </div>
-    <p v-if="error" class="mt-2 text-fault" role="alert">{{ error }}</p>
+    <ErrorMessage v-if="error" class="mt-2" :text="error" />
     <div class="mt-3 flex justify-end gap-2">
       <button type="button" class="button" @click="emit('close')">Close</button>
       <button

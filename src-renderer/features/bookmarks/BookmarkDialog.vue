@@ -3,6 +3,7 @@ import { computed } from 'vue';
 import ModalDialog from '../../components/ModalDialog.vue';
 import { useTimestampFormatter } from '../../stores/run-clock.ts';
 import { useBookmarksStore } from './bookmarks-store.ts';
+import ErrorMessage from '../../components/ErrorMessage.vue';
 
 /** The dialog for entering or editing the title and note of a bookmark. */
 const bookmarks = useBookmarksStore();
@@ -47,7 +48,7 @@ const NOTE_MAX = 4_000;
           @keydown.meta.enter.prevent="bookmarks.save()"
         ></textarea>
       </label>
-      <p v-if="bookmarks.error" class="text-fault" role="alert">{{ bookmarks.error }}</p>
+      <ErrorMessage v-if="bookmarks.error" :text="bookmarks.error" />
       <div class="mt-1 flex justify-end gap-2">
         <button type="button" class="button" @click="bookmarks.discard()">Cancel</button>
         <button type="submit" class="button button-primary" :aria-disabled="bookmarks.busy">

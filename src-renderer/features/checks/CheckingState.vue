@@ -6,6 +6,7 @@ import CommandButton from '../../components/CommandButton.vue';
 import { useRunStore } from '../../stores/run.ts';
 import { formatCount, pluralize } from '../../../src-main/explain/wording/format.ts';
 import { useChecksStore } from './checks-store.ts';
+import ErrorMessage from '../../components/ErrorMessage.vue';
 
 /**
  * Shows the progress of the running trace check, a summary of the last check, or the reason why it failed.
@@ -51,7 +52,7 @@ const action = computed(() => {
       <button type="button" class="button" @click="checks.stop()">Cancel</button>
     </template>
     <template v-else>
-      <span v-if="checks.error" class="min-w-0 text-fault" role="alert">{{ checks.error }}</span>
+      <ErrorMessage v-if="checks.error" :text="checks.error" />
       <span v-else class="min-w-0 truncate text-t2">{{ summary }}</span>
       <CommandButton v-if="HAS_LAB && (run.live || checks.check === null)" command="checks.again">{{
         action

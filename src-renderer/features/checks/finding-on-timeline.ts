@@ -72,7 +72,7 @@ export function useShowFirstFinding(): () => Promise<void> {
       if (first) show(first);
       announcer.announce(first ? 'This is the first finding.' : 'The checks found no violation in this run.');
     } catch (cause) {
-      if (run.runId === runId) announcer.announce(formatError(cause));
+      if (run.runId === runId) announcer.announceError(formatError(cause));
     }
   };
 }

@@ -19,6 +19,7 @@ import { formatAlignmentChoice } from './alignment.ts';
 import { useCompareStore } from './compare-store.ts';
 import CompareMarks from './CompareMarks.vue';
 import type { ComparisonSide } from './linked-sides.ts';
+import ErrorMessage from '../../components/ErrorMessage.vue';
 
 /**
  * Shows one of the two compared runs: its title, timeline and inspector, and a selector for the event at
@@ -175,9 +176,11 @@ function activate(): void {
         </select>
       </label>
     </header>
-    <p v-if="run.error ?? error" class="border-b border-line px-3.5 py-1.5 text-fault" role="alert">
-      {{ run.error ?? error }}
-    </p>
+    <ErrorMessage
+      v-if="run.error ?? error"
+      class="border-b border-line px-3.5 py-1.5"
+      :text="run.error ?? error ?? ''"
+    />
     <div class="relative flex-1" :style="{ minHeight: `${minHeightPx}px` }">
       <div class="absolute inset-0">
         <TimelineCanvas

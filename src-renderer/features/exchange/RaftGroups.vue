@@ -8,6 +8,7 @@ import { useBridge } from '../../stores/bridge.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { formatCount } from '../../../src-main/explain/wording/format.ts';
 import { useLocationStore } from '../places/location-store.ts';
+import ErrorMessage from '../../components/ErrorMessage.vue';
 
 /** Says that the logs of the open run hold several Raft groups, and offers to import another one. */
 const bridge = useBridge();
@@ -79,7 +80,7 @@ async function importGroup(): Promise<void> {
         >
         <input v-model.trim="typed" class="field mono" maxlength="100" :placeholder="groups.chosen" />
       </label>
-      <p v-if="error" role="alert" class="error-text">{{ error }}</p>
+      <ErrorMessage v-if="error" class="error-text" :text="error" />
       <div class="flex justify-end gap-2">
         <DialogClose class="button">Cancel</DialogClose>
         <button type="submit" class="button button-primary">{{ isBusy ? 'Importing…' : 'Import' }}</button>

@@ -13,6 +13,7 @@ import { useLocationStore } from '../places/location-store.ts';
 import { useImportExportStore } from './exchange-store.ts';
 import ReportOptions from './ReportOptions.vue';
 import ShareChoice from './ShareChoice.vue';
+import ErrorMessage from '../../components/ErrorMessage.vue';
 
 /** The Share dialog, which lists the ways to share a run and what the recipient needs for each. */
 const exchange = useImportExportStore();
@@ -161,9 +162,7 @@ async function copyRunLink(): Promise<void> {
         </label>
       </div>
       <div class="sticky -bottom-4 -mx-4 -mb-4 grid gap-2 bg-s1 px-4 pt-1 pb-4">
-        <p v-if="exchange.error" role="alert" class="error-text">
-          {{ exchange.error }}
-        </p>
+        <ErrorMessage v-if="exchange.error" class="error-text" :text="exchange.error" />
         <div v-else-if="exchange.done" class="flex items-center gap-3 border-l-2 border-ok pl-3">
           <p class="min-w-0 flex-1 wrap-anywhere" data-testid="exported">{{ exchange.done }}</p>
           <button v-if="exchange.shownAs" type="button" class="button shrink-0" @click="exchange.show()">

@@ -136,7 +136,7 @@ export const useImportExportStore = defineStore('exchange', () => {
 
   function fail(cause: unknown): void {
     error.value = formatError(cause);
-    announcer.announce(error.value);
+    announcer.announceError(error.value);
   }
 
   /** Reveals the last exported file in its folder. */

@@ -14,6 +14,7 @@ import { useExercisesStore } from './exercises-store.ts';
 import FinishedSteps from './FinishedSteps.vue';
 import QuestionChoices from './QuestionChoices.vue';
 import VerdictLabel from './VerdictLabel.vue';
+import ErrorMessage from '../../components/ErrorMessage.vue';
 
 /** The lesson beside the picture. It shows the prediction, one step, the explanation or the final question. */
 const exercises = useExercisesStore();
@@ -79,7 +80,7 @@ watch(isSolved, (is) => is && run.live && selection.item?.kind === 'node' && sel
     :page="`${page} ${stepIndex}`"
     data-testid="exercise"
   >
-    <p v-if="exercises.error" role="alert" class="error-text mb-3">{{ exercises.error }}</p>
+    <ErrorMessage v-if="exercises.error" class="error-text mb-3" :text="exercises.error" />
     <ExercisePreparing v-if="exercises.isPreparing || !attempt || !graded" />
     <template v-else>
       <!-- A narrow panel keeps its space for the current step. -->

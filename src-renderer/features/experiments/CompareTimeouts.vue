@@ -4,6 +4,7 @@ import { ELECTION_TIMEOUT_LIMITS_MS, TIMEOUT_COMPARISON_TRIALS } from '../../../
 import type { ElectionTimeoutRange } from '../../../src-main/api/index.ts';
 import { formatCount } from '../../../src-main/explain/wording/format.ts';
 import { useExperimentsStore } from './experiments-store.ts';
+import ErrorMessage from '../../components/ErrorMessage.vue';
 
 /**
  * A form for running an experiment that compares how long the cluster is without a leader under two election
@@ -70,7 +71,7 @@ function compare(): void {
       />
       <span class="text-t2">ms</span>
     </div>
-    <p v-if="problem" class="text-small text-fault" role="alert">{{ problem }}</p>
+    <ErrorMessage v-if="problem" class="text-small" :text="problem" />
     <button
       type="submit"
       class="button button-primary mt-1 justify-self-start"

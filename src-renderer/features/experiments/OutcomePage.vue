@@ -13,6 +13,7 @@ import ResultChart from './ResultChart.vue';
 import ResultSection from './ResultSection.vue';
 import ResultStatistics from './ResultStatistics.vue';
 import TrialsPanes from './TrialsPanes.vue';
+import ErrorMessage from '../../components/ErrorMessage.vue';
 
 /** The results of an experiment: one sentence, one chart and the slowest trial. The rest opens on request. */
 defineProps<{ asTable: boolean }>();
@@ -54,7 +55,7 @@ async function showTrial(point: number, value: number): Promise<void> {
 </script>
 
 <template>
-  <p v-if="store.error" class="error-text mb-3" role="alert">{{ store.error }}</p>
+  <ErrorMessage v-if="store.error" class="error-text mb-3" :text="store.error" />
   <p v-if="store.outcome && store.points.length === 0" class="text-t2">
     {{ store.outcome.state === 'running' ? 'The first trials are running.' : 'No trial has finished.' }}
   </p>

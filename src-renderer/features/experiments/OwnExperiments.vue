@@ -4,6 +4,7 @@ import CommandButton from '../../components/CommandButton.vue';
 import { useExperimentsStore } from './experiments-store.ts';
 import RunExperimentForm from './RunExperimentForm.vue';
 import { useDocumentsStore } from '../../stores/documents.ts';
+import ErrorMessage from '../../components/ErrorMessage.vue';
 
 /** Chooses, adds and runs the user's experiment files. */
 const experiments = useExperimentsStore();
@@ -49,7 +50,7 @@ const flaw = computed(() => experiments.fileError ?? experiments.chosen?.flaw ??
       >
       <CommandButton command="experiments.file">Open a file…</CommandButton>
     </div>
-    <p v-if="flaw" role="alert" class="error-text">{{ flaw }}</p>
+    <ErrorMessage v-if="flaw" class="error-text" :text="flaw" />
     <RunExperimentForm v-if="experiments.chosen?.flaw === null" :experiment="experiments.chosen" />
     <details>
       <summary class="cursor-pointer text-t2">Start from a built-in experiment</summary>

@@ -11,6 +11,7 @@ import { useExperimentPreview } from './experiment-preview.ts';
 import { useExperimentsStore } from './experiments-store.ts';
 import GridPointChoice from './GridPointChoice.vue';
 import { listPresetPoints, type ExperimentPreset } from './presets.ts';
+import ErrorMessage from '../../components/ErrorMessage.vue';
 
 /** The options of an experiment. They start with the values of `preset`, or else with those of its file. */
 const props = defineProps<{ experiment: ExperimentSummary; preset?: ExperimentPreset }>();
@@ -92,7 +93,7 @@ function run(): void {
     <p v-if="experiment.description" class="text-t2">{{ experiment.description }}</p>
     <div class="grid max-w-md gap-3">
       <SystemSelect v-if="system !== null" v-model="system" without-program />
-      <p v-if="systemsError" class="error-text" role="alert">{{ systemsError }}</p>
+      <ErrorMessage v-if="systemsError" class="error-text" :text="systemsError" />
       <ChoiceRow
         v-model="engine"
         label="Engine"
@@ -123,7 +124,7 @@ function run(): void {
         Run without {{ omittable.join(', ') }}
       </label>
     </div>
-    <p v-if="refusal" class="error-text" role="alert">{{ refusal }}</p>
+    <ErrorMessage v-if="refusal" class="error-text" :text="refusal" />
     <p v-else-if="notes.length > 0" class="text-small text-t2">{{ notes.join(' ') }}</p>
     <div class="flex items-center gap-3">
       <button

@@ -125,7 +125,7 @@ export const useExperimentsStore = makeStoreAppWide(
         announcer.announce(`“${experiment.title}” is ready to run.`);
       } catch (cause) {
         fileError.value = formatError(cause);
-        announcer.announce(fileError.value);
+        announcer.announceError(fileError.value);
       }
     }
     function without(name: string): ExperimentSummary[] {

@@ -208,7 +208,7 @@ export const useExperimentResultsStore = defineStore('outcome', () => {
       await showTrace(runId);
     } catch (cause) {
       error.value = formatError(cause);
-      announcer.announce(error.value);
+      announcer.announceError(error.value);
     } finally {
       opening.value = null;
     }

@@ -17,6 +17,7 @@ import {
   PARTITION_PRESET_TEXTS,
   PARTITION_PRESETS,
 } from './partitions.ts';
+import ErrorMessage from '../../components/ErrorMessage.vue';
 
 /**
  * A keyboard-friendly dialog for partitioning the cluster, by preset or by assigning each node to a group. It
@@ -150,7 +151,7 @@ async function divide(): Promise<void> {
         }}
         <span v-if="replaces" class="text-t2"> The current partition will end.</span>
       </p>
-      <p v-if="refusal" class="text-fault" role="alert">{{ refusal }}</p>
+      <ErrorMessage v-if="refusal" :text="refusal" />
       <div class="flex justify-end gap-2">
         <button type="button" class="button" @click="faults.partitionOpen = false">Cancel</button>
         <button

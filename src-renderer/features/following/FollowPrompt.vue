@@ -6,6 +6,7 @@ import { useSelectionStore } from '../../stores/selection.ts';
 import { useViewStore } from '../../stores/view.ts';
 import { parseEntryTarget } from '../../../src-main/explain/following/follow-target.ts';
 import { useFollowedItemStore } from './following-store.ts';
+import ErrorMessage from '../../components/ErrorMessage.vue';
 
 /** The dialog that asks the user which log entry or client operation to follow through the cluster. */
 const following = useFollowedItemStore();
@@ -102,6 +103,6 @@ async function show(follow: () => Promise<void>): Promise<void> {
       />
       <button type="submit" class="button button-primary">Follow</button>
     </form>
-    <p v-if="error" class="mt-2 text-fault" role="alert">{{ error }}</p>
+    <ErrorMessage v-if="error" class="mt-2" :text="error" />
   </ModalDialog>
 </template>

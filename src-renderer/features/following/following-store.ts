@@ -224,7 +224,7 @@ export const useFollowedItemStore = defineStore('following', () => {
       else selection.select('event', detail.id);
       announcer.announce(`${when.value(detail.event.atNs)}: ${detail.text}`);
     } catch (cause) {
-      announcer.announce(formatError(cause));
+      announcer.announceError(formatError(cause));
     }
   }
 

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import ClusterSettings from '../cluster-settings/ClusterSettings.vue';
 import { useForkStore, type ForkDraft } from './fork-store.ts';
+import ErrorMessage from '../../components/ErrorMessage.vue';
 
 /** The options of a fork: its settings, workload, faults and seed. */
 const draft = defineModel<ForkDraft>({ required: true });
@@ -21,5 +22,5 @@ const fork = useForkStore();
     <input v-model="draft.newSeed" type="checkbox" class="accent-(--accent)" />
     Use a new random seed from here on
   </label>
-  <p v-if="fork.problem" id="fork-problem" class="text-fault" role="alert">{{ fork.problem }}</p>
+  <ErrorMessage v-if="fork.problem" id="fork-problem" :text="fork.problem" />
 </template>

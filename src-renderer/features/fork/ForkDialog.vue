@@ -5,6 +5,7 @@ import ModalDialog from '../../components/ModalDialog.vue';
 import { useRunStore } from '../../stores/run.ts';
 import { useForkStore } from './fork-store.ts';
 import ForkChoices from './ForkChoices.vue';
+import ErrorMessage from '../../components/ErrorMessage.vue';
 
 /** The fork dialog. It lists what a fork can and cannot restore, and afterwards shows the result. */
 const fork = useForkStore();
@@ -65,9 +66,7 @@ const lost = computed(() =>
         </ul>
       </section>
       <ForkChoices v-model="draft" />
-      <p v-if="fork.error" class="border-l-2 border-fault pl-3 text-fault wrap-anywhere" role="alert">
-        {{ fork.error }}
-      </p>
+      <ErrorMessage v-if="fork.error" class="error-text" :text="fork.error" />
       <div class="mt-1 flex items-center justify-end gap-2">
         <span class="mr-auto text-t2" role="status">
           {{ fork.busy ? (draft.simulated ? 'Replaying…' : 'Restoring disks and starting nodes…') : '' }}

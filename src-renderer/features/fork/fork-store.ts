@@ -118,7 +118,7 @@ export const useForkStore = defineStore('fork', () => {
       });
     } catch (cause) {
       error.value = formatError(cause);
-      announcer.announce(error.value);
+      announcer.announceError(error.value);
     } finally {
       busy.value = false;
     }

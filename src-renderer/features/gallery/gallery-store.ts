@@ -98,7 +98,7 @@ export const useGalleryStore = defineStore('gallery', () => {
     } catch (cause) {
       if (isCancelled) return [];
       error.value = { name: incident.name, text: formatError(cause) };
-      announcer.announce(error.value.text, view.name === page ? 'screen-readers' : 'everyone');
+      announcer.announceError(error.value.text);
     } finally {
       task.value = null;
     }

@@ -5,6 +5,7 @@ import ModalDialog from '../../components/ModalDialog.vue';
 import { useRunStore } from '../../stores/run.ts';
 import { useImageExportStore } from './image-store.ts';
 import { ANIMATION_SECONDS, FRAME_MS } from './plan-frames.ts';
+import ErrorMessage from '../../components/ErrorMessage.vue';
 
 const images = useImageExportStore();
 const run = useRunStore();
@@ -76,7 +77,7 @@ const FIELD = 'mono h-7 w-24 rounded border border-line bg-s0 px-2 text-t1';
           per second and lasts at most {{ ANIMATION_SECONDS.at(-1) }} s.
         </p>
       </template>
-      <p v-if="images.error" class="text-fault wrap-anywhere" role="alert">{{ images.error }}</p>
+      <ErrorMessage v-if="images.error" :text="images.error" />
       <div class="flex items-center justify-end gap-2">
         <progress
           v-if="isBusy && images.format === 'gif'"

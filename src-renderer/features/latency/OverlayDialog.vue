@@ -5,6 +5,7 @@ import { useRunStore } from '../../stores/run.ts';
 import { useRunsStore } from '../../stores/runs.ts';
 import { pluralize, formatDateTime } from '../../../src-main/explain/wording/format.ts';
 import { MAX_OVERLAID_CURVES, useOverlaidCurvesStore } from './overlay-store.ts';
+import ErrorMessage from '../../components/ErrorMessage.vue';
 
 /** The dialog for choosing the runs and published curves to overlay on the open run. */
 const overlay = useOverlaidCurvesStore();
@@ -28,7 +29,7 @@ const isLaid = (runId: string): boolean => overlay.runs.some((other) => other.ru
       Add up to {{ MAX_OVERLAID_CURVES }} curves to this run’s distribution. Published curves are shown only
       for “Detection + campaign”.
     </template>
-    <p v-if="overlay.error" class="mb-2 text-fault" role="alert">{{ overlay.error }}</p>
+    <ErrorMessage v-if="overlay.error" class="mb-2" :text="overlay.error" />
     <div class="grid max-h-[60vh] gap-4 overflow-y-auto" tabindex="-1">
       <fieldset class="min-w-0">
         <legend class="heading mb-1">Runs</legend>

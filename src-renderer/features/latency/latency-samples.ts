@@ -118,7 +118,7 @@ export function useShowLatencySample(
 
   return async (subject, ms) => {
     if (subject === 'operation') {
-      await showOperation(ms).catch((cause: unknown) => announcer.announce(formatError(cause)));
+      await showOperation(ms).catch((cause: unknown) => announcer.announceError(formatError(cause)));
       return;
     }
     if (subject === 'leaderless') {

@@ -3,6 +3,7 @@ import { ref, watch } from 'vue';
 import ModalDialog from '../../components/ModalDialog.vue';
 import { useViewStore } from '../../stores/view.ts';
 import { useLocationStore } from './location-store.ts';
+import ErrorMessage from '../../components/ErrorMessage.vue';
 
 /** A dialog for pasting a link, for systems that do not open `quorum-lab://` links automatically. */
 const view = useViewStore();
@@ -47,6 +48,6 @@ async function go(): Promise<void> {
       />
       <button type="submit" class="button button-primary">Open</button>
     </form>
-    <p v-if="error" class="mt-2 text-fault" role="alert">{{ error }}</p>
+    <ErrorMessage v-if="error" class="mt-2" :text="error" />
   </ModalDialog>
 </template>

@@ -84,7 +84,7 @@ export const useSteppingStore = defineStore('stepping', () => {
       selection.select(item.kind, item.id);
       announcer.announce(`${when.value(answer.atNs)}: ${answer.text}`);
     } catch (cause) {
-      announcer.announce(formatError(cause));
+      announcer.announceError(formatError(cause));
     } finally {
       isStepping = false;
     }

@@ -9,6 +9,7 @@ import { useViewStore } from '../../stores/view.ts';
 import { formatError } from '../../../src-main/explain/wording/format.ts';
 import CommandHistory from './CommandHistory.vue';
 import { useRunLibraryStore } from './library-store.ts';
+import ErrorMessage from '../../components/ErrorMessage.vue';
 
 /**
  * Lists the commands that were applied to the run, and shows them as a scenario that can be saved or run
@@ -79,7 +80,7 @@ function save(): void {
         <button type="button" class="button" :disabled="!scenario" @click="copy">Copy</button>
         <button type="button" class="button" :disabled="!scenario" @click="save">Save as scenario…</button>
       </div>
-      <p v-if="error" class="text-fault" role="alert">{{ error }}</p>
+      <ErrorMessage v-if="error" :text="error" />
       <pre
         v-if="scenario"
         class="mono max-h-[34vh] overflow-auto rounded border border-line bg-s0 p-2.5"

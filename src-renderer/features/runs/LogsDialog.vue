@@ -3,6 +3,7 @@ import { DialogClose } from 'reka-ui';
 import { computed, useTemplateRef } from 'vue';
 import ModalDialog from '../../components/ModalDialog.vue';
 import { useLogsDialogStore } from './logs-store.ts';
+import ErrorMessage from '../../components/ErrorMessage.vue';
 
 /** Takes pasted server logs. For the open diagnosis, it also takes files. */
 const store = useLogsDialogStore();
@@ -43,7 +44,7 @@ function onChosen(): void {
         spellcheck="false"
         aria-label="Log lines"
       />
-      <p v-if="store.error" role="alert" class="error-text">{{ store.error }}</p>
+      <ErrorMessage v-if="store.error" class="error-text" :text="store.error" />
       <div class="flex justify-end gap-2">
         <button
           v-if="isAdding"

@@ -7,6 +7,7 @@ import ClusterSettings from '../cluster-settings/ClusterSettings.vue';
 import { createSettingsDraft, resolveSettings } from '../cluster-settings/resolve-settings.ts';
 import { useRunLibraryStore } from './library-store.ts';
 import RunningNote from './RunningNote.vue';
+import ErrorMessage from '../../components/ErrorMessage.vue';
 
 const DEFAULT_PROFILE = 'workshop';
 
@@ -71,10 +72,8 @@ function start(): void {
       <input v-model="title" class="field" type="text" maxlength="120" placeholder="Untitled run" />
     </label>
     <div class="sticky -bottom-4 -mx-4 -mb-4 grid gap-2 bg-s1 px-4 pt-1 pb-4">
-      <p v-if="problem" id="new-cluster-problem" role="alert" class="text-fault">{{ problem.text }}</p>
-      <p v-if="library.error" role="alert" class="error-text max-h-[30vh] overflow-y-auto" tabindex="0">
-        {{ library.error.text }}
-      </p>
+      <ErrorMessage v-if="problem" id="new-cluster-problem" :text="problem.text" />
+      <ErrorMessage v-if="library.error" class="error-text" :text="library.error.text" />
       <div class="flex justify-end gap-2">
         <button type="button" class="button" @click="emit('cancel')">Cancel</button
         ><button

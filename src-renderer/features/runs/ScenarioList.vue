@@ -18,6 +18,7 @@ import RunningNote from './RunningNote.vue';
 import { findScenarioGroups, splitFirstSentence } from './scenario-search.ts';
 import CommandButton from '../../components/CommandButton.vue';
 import { useDocumentsStore } from '../../stores/documents.ts';
+import ErrorMessage from '../../components/ErrorMessage.vue';
 
 /**
  * Lists the user's scenarios and the bundled ones, to run or to open. A scenario defines its steps and
@@ -180,7 +181,7 @@ function onChosen(): void {
       <input v-model="showsUnsupported" type="checkbox" class="accent-(--accent)" />
       Show the {{ pluralize(unsupportedCount, 'scenario') }} that this system cannot run
     </label>
-    <p v-if="listError" role="alert" class="error-text mt-2">{{ listError }}</p>
+    <ErrorMessage v-if="listError" class="error-text mt-2" :text="listError" />
     <LibraryError class="mt-2" />
     <RunningNote class="mt-2" />
     <div class="mt-2 flex flex-wrap gap-1" role="group" aria-label="Show one group of scenarios">

@@ -77,7 +77,7 @@ export const useRunLibraryStore = defineStore('library', () => {
       return await work();
     } catch (cause) {
       error.value = { task, text: formatError(cause) };
-      announcer.announce(error.value.text);
+      announcer.announceError(error.value.text);
       return undefined;
     } finally {
       busy.value = null;

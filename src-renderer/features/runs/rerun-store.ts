@@ -139,7 +139,7 @@ export const useRerunStore = defineStore('again', () => {
     } catch (cause) {
       if (!isOpen()) return;
       problem.value = formatError(cause);
-      announcer.announce(problem.value);
+      announcer.announceError(problem.value);
     } finally {
       if (starting.value === started) starting.value = null;
     }

@@ -10,6 +10,7 @@ import {
 import { formatDateTime } from '../../../src-main/explain/wording/format.ts';
 import ModalDialog from '../../components/ModalDialog.vue';
 import { useStorageStore } from './storage-store.ts';
+import ErrorMessage from '../../components/ErrorMessage.vue';
 
 /** Lists what freeing space would delete, and deletes it on request. */
 const storage = useStorageStore();
@@ -71,7 +72,7 @@ const answer = computed(() => {
     <p class="mt-2 text-small text-t2">
       A run can still be opened, checked and forked without its node disks.
     </p>
-    <p v-if="error" role="alert" class="error-text mt-2">{{ error }}</p>
+    <ErrorMessage v-if="error" class="error-text mt-2" :text="error" />
     <div class="mt-3 flex flex-wrap items-center justify-end gap-2">
       <label v-if="!storage.result" class="mr-auto flex items-center gap-2 text-t2">
         Saved runs

@@ -6,6 +6,7 @@ import CopyButton from '../../components/CopyButton.vue';
 import GalleryProgress from '../gallery/GalleryProgress.vue';
 import { useGalleryStore } from '../gallery/gallery-store.ts';
 import { useTypicalRunsStore } from './typical-runs-store.ts';
+import ErrorMessage from '../../components/ErrorMessage.vue';
 
 /** The table row below the selected change: its notes, its flags and the link to Compare. */
 defineProps<{ change: WhatIfChange; columns: number }>();
@@ -25,7 +26,7 @@ const gallery = useGalleryStore();
             <code class="mono whitespace-pre-wrap [font-variant-ligatures:none]">{{ change.flags }}</code>
             <CopyButton :text="change.flags" :what="change.flags" class="text-body">Copy</CopyButton>
           </div>
-          <p v-if="typicalRuns.error" class="error-text" role="alert">{{ typicalRuns.error }}</p>
+          <ErrorMessage v-if="typicalRuns.error" class="error-text" :text="typicalRuns.error" />
         </div>
         <button
           v-if="HAS_LAB"

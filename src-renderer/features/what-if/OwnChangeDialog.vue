@@ -3,6 +3,7 @@ import { onUnmounted } from 'vue';
 import ModalDialog from '../../components/ModalDialog.vue';
 import ClusterSettings from '../cluster-settings/ClusterSettings.vue';
 import { useOwnChangeStore } from './own-change-store.ts';
+import ErrorMessage from '../../components/ErrorMessage.vue';
 
 /** The settings to try in place of the usual changes. */
 const store = useOwnChangeStore();
@@ -26,7 +27,7 @@ onUnmounted(close);
         :fields="['nodes', 'protocol', 'profile', 'options']"
         problem-id="own-change-problem"
       />
-      <p v-if="store.problem" id="own-change-problem" class="error-text" role="alert">{{ store.problem }}</p>
+      <ErrorMessage v-if="store.problem" id="own-change-problem" class="error-text" :text="store.problem" />
       <div class="flex items-center justify-end gap-2">
         <span v-if="!store.change" class="mr-auto text-t2">Change at least one setting.</span>
         <button type="button" class="button" @click="close">Cancel</button>

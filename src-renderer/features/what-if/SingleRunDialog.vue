@@ -6,6 +6,7 @@ import { useRunsStore } from '../../stores/runs.ts';
 import ClusterSettings from '../cluster-settings/ClusterSettings.vue';
 import { useRerunStore } from '../runs/rerun-store.ts';
 import { useWhatIfStore } from './what-if-store.ts';
+import ErrorMessage from '../../components/ErrorMessage.vue';
 
 /** The settings of a single rerun, which may also use another system or seed. */
 const again = useRerunStore();
@@ -54,15 +55,12 @@ onUnmounted(again.close);
       </label>
       <div class="sticky -bottom-4 -mx-4 -mb-4 grid grid-cols-1 gap-1 bg-s1 px-4 pt-1 pb-4">
         <div class="min-h-10" aria-live="polite">
-          <p
+          <ErrorMessage
             v-if="again.problem"
             id="single-run-problem"
-            class="error-text max-h-[30vh] overflow-y-auto"
-            role="alert"
-            tabindex="0"
-          >
-            {{ again.problem }}
-          </p>
+            class="error-text"
+            :text="again.problem"
+          />
           <template v-else-if="again.plan">
             <p>
               {{ pluralize(again.plan.nodes, 'node') }}, seed <span class="mono">{{ again.plan.seed }}</span

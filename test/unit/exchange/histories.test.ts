@@ -189,7 +189,7 @@ describe('a Jepsen or Maelstrom history', () => {
   it('is not detected in an unrelated file, and the error lists the supported formats', async () => {
     const file = folder.write('txt', 'Dear diary\n');
     await expect(folder.imported(file)).rejects.toThrow(
-      /is not a trace or a file in a supported format \(ndjson, etcd-ndjson/,
+      /is not a trace or a file in a supported format\.\n.*\(ndjson, etcd-ndjson/,
     );
   });
 });

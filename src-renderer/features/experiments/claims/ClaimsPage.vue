@@ -13,6 +13,7 @@ import {
 import ClaimDetail from './ClaimDetail.vue';
 import ClaimRun from './ClaimRun.vue';
 import { useClaimsStore } from './claims-store.ts';
+import ErrorMessage from '../../../components/ErrorMessage.vue';
 
 /** Introduces the article that the claims come from, and lists the claims with their verdicts. */
 const store = useClaimsStore();
@@ -23,7 +24,7 @@ void store.load();
 
 <template>
   <p class="max-w-3xl text-t2">{{ CLAIMS_SOURCE_NOTICE }}</p>
-  <p v-if="store.error" class="error-text mt-3" role="alert">{{ store.error }}</p>
+  <ErrorMessage v-if="store.error" class="error-text mt-3" :text="store.error" />
   <p v-if="!store.loaded" class="mt-4 text-t2">Loading claims…</p>
   <template v-else>
     <div class="my-4 flex flex-wrap items-center gap-x-5 gap-y-2">

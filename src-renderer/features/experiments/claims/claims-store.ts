@@ -55,7 +55,7 @@ export const useClaimsStore = defineStore('claims', () => {
       await showTrace(runId);
     } catch (cause) {
       error.value = formatError(cause);
-      announcer.announce(error.value);
+      announcer.announceError(error.value);
     } finally {
       opening.value = null;
     }

@@ -10,6 +10,7 @@ import { addZone, listZonePairs, removeZone } from './plan-draft.ts';
 import { usePlanStore } from './plan-store.ts';
 import PlanFormRow from './PlanFormRow.vue';
 import PlanNumberField from './PlanNumberField.vue';
+import ErrorMessage from '../../../components/ErrorMessage.vue';
 
 /** Asks for the system, the network and the disk, and shows the progress of the plan. */
 const store = usePlanStore();
@@ -185,7 +186,7 @@ function onFile(): void {
             : 'Starting the trials…'
         }}</span>
       </template>
-      <p v-else-if="problem?.field === null" class="error-text" role="alert">{{ problem.text }}</p>
+      <ErrorMessage v-else-if="problem?.field === null" class="error-text" :text="problem.text" />
     </div>
     <input
       ref="fileField"

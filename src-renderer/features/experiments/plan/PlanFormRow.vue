@@ -2,6 +2,7 @@
 import { computed, useId } from 'vue';
 import type { PlanRequest } from '../../../../src-main/api/index.ts';
 import { usePlanStore } from './plan-store.ts';
+import ErrorMessage from '../../../components/ErrorMessage.vue';
 
 /** One labelled row of the plan's form. It shows the problem with any of its `fields` in place of its hint. */
 const props = defineProps<{ label: string; fields: readonly (keyof PlanRequest)[]; hint?: string }>();
@@ -17,7 +18,7 @@ const problem = computed(() =>
     <span :id="id" class="leading-7.5 text-t2">{{ label }}</span>
     <div class="grid grid-cols-1 gap-1">
       <div class="flex min-h-7.5 flex-wrap items-center gap-x-5 gap-y-1.5"><slot /></div>
-      <p v-if="problem" class="error-text" role="alert">{{ problem.text }}</p>
+      <ErrorMessage v-if="problem" class="error-text" :text="problem.text" />
       <p v-else-if="hint" class="text-small text-t3">{{ hint }}</p>
     </div>
   </div>
