@@ -14,15 +14,15 @@ source: Raft §5.3, §5.4
 
 setup:
   cluster: { nodes: 5, profile: workshop, awaitLeader: false }
-  # The rate is limited to keep the trace small.
-  workload: { clients: 4, perSecond: 20 }
+  # There is no workload, so that the student's write is the only one in the logs.
   patience: 5m
   steps:
     # On a busy machine, n1 may already be the leader before this step.
     - { campaign: n1, refused: allowed }
     - wait: n1 is leader
-    - wait: 5 operations acknowledged
+    - wait: entry 1 committed everywhere
 
+logs: true
 tools: [partition, heal]
 offers:
   doomed:
@@ -43,25 +43,27 @@ questions:
 objectives:
   - id: two-leaders
     text: >-
-      Partition n1 and one follower from the other three nodes. Wait until there are two leaders.
-    moments: [{ did: partition }, { when: two leaders, for: 2s }]
+      Cut n1 off from the majority, alone or with one follower. Wait until there are two leaders.
+    moments: [{ did: partition }, { when: two leaders, for: 2s, while: n1 is leader }]
     misses:
       - {
           when: n1 is follower,
-          say: 'n1 has learned about the new leader, because the partition was healed too early.',
+          say: 'n1 has learned about the new leader and stepped down. Click “Start again”.',
         }
+      - { when: faults are over, say: 'No link is cut, so n1 remains the only leader until you cut it off.' }
   - id: no-answer
-    text: Send a write to n1, and watch the majority continue without it.
+    text: Send a write to n1, and watch its log.
     moments:
       - { did: doomed, while: two leaders }
-      - { when: 20 operations acknowledged, while: doomed is open }
+      - { when: doomed is open, for: 500ms, while: two leaders }
     misses:
       - {
           when: n1 is follower,
           say: 'n1 has learned about the new leader, because the partition was healed too early. Click “Start again”.',
         }
   - id: given-up
-    text: Heal the partition. n1 discards the entries that it could not commit.
+    text: >-
+      Your write is the last entry in n1’s log, and it gets no reply. Heal the partition, and watch that entry.
     moments: [{ did: heal }, { when: n1 truncates, within: 20s }, { when: everybody is caught up }]
 
 hints:
@@ -102,7 +104,7 @@ solution:
   - { after: 3s, offer: doomed }
   - { after: 6s, heal: cut }
   - wait: everybody is caught up
-  - wait: 5 operations acknowledged
+  - { after: 1s, say: The write is gone from every log }
 
 decoys:
   - name: The leader stays with the majority

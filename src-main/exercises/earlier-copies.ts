@@ -10,6 +10,7 @@ const EARLIER_FINGERPRINTS: ReadonlySet<string> = new Set([
   '2c0e5a10db03a59b', // away-for-too-long
   '56a3801ee234acb8', // duel
   'fa1ccb3a45ff9375', // leader-without-followers
+  'ba53b84f6cf0e49d', // leader-without-followers, with a final question
   '8af027dad48b29ba', // lying-disk
   '1db29d2d8cff49f3', // machine-that-forgot
   '9615af2a4b0aa053', // majority-and-gone

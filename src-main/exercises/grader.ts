@@ -13,6 +13,7 @@ import {
 } from './recorded-actions.ts';
 import { matchAction } from './match-action.ts';
 import { AttemptState } from './attempt.ts';
+import { ClientProgress } from './client-progress.ts';
 import { describeWrongPick, FirstRuleBreakingEventFinder } from './faulty-event.ts';
 import type { Exercise } from './exercise-fields.ts';
 import { HelpUsageTracker } from './help.ts';
@@ -43,12 +44,17 @@ interface LastDone {
 /** The maximum number of checkpoints (the ordered parts of an objective) that a single event can complete. */
 const MOMENTS_AT_ONCE = 20;
 
+/** A mistake is final if its message sends the student to this button. */
+const RESTART_ADVICE = /[“"]Start again[”"]/;
+
 export class Grader {
   readonly #exercise: Exercise;
   readonly #attempt: AttemptState;
   readonly #questions: QuestionTracker;
   readonly #quiz: QuizTracker;
   readonly #help = new HelpUsageTracker();
+  readonly #clients = new ClientProgress();
+  #nowNs: Nanoseconds = 0;
   readonly #culprit: FirstRuleBreakingEventFinder;
   /** The position of the selected planted bug in the exercise's list, starting at 1. */
   #drawn: number | null = null;
@@ -116,6 +122,7 @@ export class Grader {
     this.#attempt.take(event, offers);
     if (event.kind === 'gap' && this.#handedOver !== undefined) this.#isIncomplete = true;
     this.#culprit.take(event);
+    if (this.#exercise.setup?.workload !== undefined) this.#clients.take(event);
     const inPanel = event.kind === 'operator' ? this.#onOperator(event) : undefined;
     if (this.#handedOver === undefined || !this.#isOpen) return;
     this.#questions.look(this.#attempt, this.#handedOver, event.atNs);
@@ -148,6 +155,7 @@ export class Grader {
    */
   passTo(atNs: Nanoseconds): void {
     if (this.#isOver) return;
+    this.#nowNs = atNs;
     this.#help.passTo(atNs);
     if (this.#handedOver === undefined || !this.#isOpen) return;
     this.#questions.passTo(atNs);
@@ -184,9 +192,11 @@ export class Grader {
     const isWaiting = this.#isOpen && from !== undefined && totalMs !== undefined;
     const did = this.#moment?.did;
     const isMisled = this.#picks > 0 && did === 'point';
+    const advice = this.#advice;
     return {
-      wait: isWaiting ? { totalMs, endNs: from.atNs + totalMs * 1e6 } : null,
-      ...this.#advice,
+      wait: isWaiting && !advice.mustRestart ? { totalMs, endNs: from.atNs + totalMs * 1e6 } : null,
+      ...advice,
+      status: advice.status && joinSentences(this.#clients.describe(this.#nowNs), advice.status),
       offer: typeof did === 'string' && did in this.#exercise.offers ? did : null,
       suspect: isMisled ? (this.#culprit.of(this.#drawn ?? 0)?.event.split('/')[0] ?? null) : null,
     };
@@ -242,21 +252,28 @@ export class Grader {
     return this.#failed?.reason;
   }
 
-  get #advice(): Pick<StepGuidance, 'setback' | 'instruction' | 'status'> {
+  get #advice(): Pick<StepGuidance, 'setback' | 'instruction' | 'status' | 'mustRestart'> {
     const objective = this.#exercise.objectives[this.#met.length];
     const moment = this.#moment;
     if (this.#obstacle !== undefined || objective === undefined || moment === undefined)
-      return { setback: this.#obstacle ?? '', instruction: '', status: '' };
+      return {
+        setback: this.#obstacle ?? '',
+        instruction: '',
+        status: '',
+        mustRestart: this.#obstacle !== undefined && this.#handedOver !== undefined,
+      };
     const { state, named } = this.#attempt;
     const instruction = describeNextAction(objective.moments, this.#at, this.#exercise, state, named) ?? '';
     if (EXERCISE_PANEL_ACTIONS.some((action) => action === moment.did))
-      return { setback: this.#setback, instruction, status: '' };
+      return { setback: this.#setback, instruction, status: '', mustRestart: false };
     const miss = objective.misses.find(({ when }) => this.#attempt.holds(when, this.#since));
+    if (miss !== undefined && RESTART_ADVICE.test(miss.say))
+      return { setback: miss.say, instruction: '', status: '', mustRestart: true };
     const status = joinSentences(
       describeWait(moment, this.#exercise, named),
       miss?.say ?? describeClusterStatus(state, this.#exercise),
     );
-    return { setback: this.#setback, instruction, status };
+    return { setback: this.#setback, instruction, status, mustRestart: false };
   }
 
   /**

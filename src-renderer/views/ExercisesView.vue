@@ -35,6 +35,7 @@ const next = computed(() => {
 /** The tour is the primary action until the student has started on the exercises. */
 const isTourFirst = computed(
   () =>
+    course.suggestsTour &&
     solved.value === 0 &&
     course.course?.isOwn !== false &&
     (!next.value || entryOf(next.value).verb === 'Begin'),
@@ -102,7 +103,9 @@ const nextLabel = computed(() => {
         data-testid="course-progress"
         title="“Understood” means that your first answer to the final question was correct."
       >
-        {{ solved }} of {{ course.exercises.length }} solved, {{ understood }} understood
+        {{ solved }} of {{ course.exercises.length }} solved{{
+          understood > 0 ? `, ${understood} understood` : ''
+        }}
       </span>
     </WorkshopTools>
     <MyExercises />

@@ -3,8 +3,10 @@ import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Page } from 'playwright';
 import { expect, it } from 'vitest';
+import { readCourse } from '../../src-main/exercises/course.ts';
 import type { GradedRun } from '../../src-main/exercises/model/graded.ts';
 import { parseStudentResults, serializeStudentResults } from '../../src-main/exercises/results-file.ts';
+import { EXERCISE_TEXT } from '../unit/exercises/exercise-fixtures.ts';
 import { expectAccessible } from './harness/accessible.ts';
 import { chooseAction } from './harness/cluster-view.ts';
 import { listVisibleControls } from './harness/controls.ts';
@@ -37,6 +39,15 @@ const panel = (page: Page) => page.getByRole('region', { name: 'Exercise', exact
 const press = (page: Page, name: string | RegExp) =>
   page.getByRole('button', { name }).first().click({ timeout: WAIT_MS });
 
+const giveFiles = (page: Page, files: Record<string, string>) =>
+  page.getByLabel('Exercise pack or results files').setInputFiles(
+    Object.entries(files).map(([name, text]) => ({
+      name,
+      mimeType: 'text/plain',
+      buffer: Buffer.from(text),
+    })),
+  );
+
 const NODES = { leader: '[data-role=leader][data-status=running]', down: '[data-status=killed]' };
 const clickNode = (page: Page, state: keyof typeof NODES) =>
   page.locator(`button${NODES[state]}`).click({ timeout: WAIT_MS });
@@ -56,6 +67,9 @@ inAnyWindow('an exercise', (open) => {
     await goTo(page, 'Learn');
     await page.getByRole('heading', { name: 'The course' }).waitFor();
     await expectAccessible(page);
+    await press(page, 'For teachers');
+    await giveFiles(page, { 'pack.yaml': `${PACK}exercises: [see-an-election, duel]` });
+    await page.getByRole('heading', { name: 'An evening' }).waitFor();
     await press(page, 'Begin See an election');
 
     // Actions are withheld, with an explanation, until the student has answered the question.
@@ -96,7 +110,6 @@ inAnyWindow('an exercise', (open) => {
     // The final question can still be answered after the run has stopped.
     await chooseInRunMenu(page, 'Stop and leave');
     await press(page, 'Answer the final question');
-    await press(page, 'Final question');
     await press(page, 'Elect a new leader immediately');
     await page.getByTestId('quiz-feedback').getByText('Nothing tells the followers').waitFor();
     await expectAccessible(page);
@@ -132,7 +145,20 @@ inAnyWindow('an exercise', (open) => {
     await expectFewControls(page);
     expect(await page.getByTestId('exercise-understood').count()).toBe(0);
     await goTo(page, 'Learn');
-    await page.getByText('1 of 20 solved, 0 understood').waitFor();
+    await page.getByText('1 of 2 solved', { exact: true }).waitFor();
+
+    // Leaving a solved exercise stops its cluster.
+    await goTo(page, 'Home');
+    await page.getByRole('button', { name: 'Start a cluster' }).waitFor({ timeout: WAIT_MS });
+    await press(page, 'Continue the course');
+
+    await press(page, 'Hand in results');
+    const results = path.join(window.home, 'results.json');
+    await saveDownload(window, () => press(page, 'Save results'), results);
+    await giveFiles(page, { 'results.json': readFileSync(results, 'utf8') });
+    await page.getByRole('row', { name: 'Elect a new leader immediately 1 of 1' }).waitFor();
+    await expectAccessible(page);
+    await takeThemeScreenshots(window, 'class-answers');
   });
 });
 
@@ -143,17 +169,33 @@ inEveryWindow('exercise packs and results', (open) => {
     const { page } = window;
     await goTo(page, 'Learn');
     await press(page, 'For teachers');
-    const field = page.getByLabel('Exercise pack or results files');
-    const give = (file: string, text: string) =>
-      field.setInputFiles({ name: file, mimeType: 'text/plain', buffer: Buffer.from(text) });
+    const give = (file: string, text: string) => giveFiles(page, { [file]: text });
 
     await give('pack.yaml', `${PACK}exercises: [duel, nobody]\n`);
     await page.getByRole('alert').getByText('pack.yaml:4:19: unknown exercise "nobody"').waitFor();
-    await give('pack.yaml', `${PACK}exercises: [duel]\n`);
+    await giveFiles(page, { 'pack.yaml': `${PACK}exercises: [mine]\n`, 'mine.yaml': EXERCISE_TEXT });
     await page.getByRole('heading', { name: 'An evening' }).waitFor();
     expect(await page.getByRole('button', { name: /^Begin / }).count()).toBe(1);
+    expect(await page.getByRole('button', { name: /^(Edit|View file)/ }).count()).toBe(0);
     await press(page, 'Back to the built-in course');
     await page.getByRole('button', { name: 'Begin See an election' }).waitFor();
+    await page.getByRole('button', { name: 'Edit A test' }).waitFor();
+    await takeThemeScreenshots(window, 'my-exercises');
+
+    await press(page, 'Make a pack…');
+    for (const name of ['A test', 'See an election', 'Duelling proposers'])
+      await page.getByRole('checkbox', { name }).check();
+    await press(page, 'Move A test down');
+    await page.keyboard.press('Enter');
+    await expectAccessible(page);
+    await takeThemeScreenshots(window, 'make-a-pack');
+    const pack = path.join(window.home, 'saved.yaml');
+    await saveDownload(window, () => press(page, 'Save pack'), pack);
+    expect(readCourse(pack).exercises.map(({ title }) => title)).toEqual([
+      'See an election',
+      'Duelling proposers',
+      'A test',
+    ]);
 
     await press(page, 'Hand in results');
     await page.getByRole('textbox', { name: 'Name (optional)' }).fill('Ada');
@@ -171,7 +213,8 @@ inEveryWindow('exercise packs and results', (open) => {
     const table = page.getByRole('region', { name: 'Group results' });
     await table.getByRole('cell', { name: '<b>Bo</b>' }).waitFor();
     await table.getByText('was submitted from several seats').waitFor();
-    await table.getByRole('cell', { name: '2 of 2' }).first().waitFor();
+    await table.getByRole('cell', { name: '1 of 1' }).waitFor();
+    expect(await table.textContent()).not.toMatch(/Guessed|Understood/);
     await expectAccessible(page);
     await takeThemeScreenshots(window, 'group-results');
 

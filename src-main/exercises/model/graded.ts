@@ -116,6 +116,8 @@ export interface StepGuidance {
   readonly wait: { readonly totalMs: number; readonly endNs: Nanoseconds } | null;
   /** The latest mistake, such as a wrong pick, or the reason why the attempt cannot continue. May be empty. */
   readonly setback: string;
+  /** True if the attempt cannot be solved any more, so the student must start again. */
+  readonly mustRestart: boolean;
   /** What to click next, without a capital or a full stop. Empty if the student only has to wait. */
   readonly instruction: string;
   /** What the step is waiting for, and the state of the cluster. May be empty. */

@@ -11,7 +11,7 @@ export type ReceiverState = Pick<
   'id' | 'term' | 'votedFor' | 'lastIndex' | 'commit' | 'log' | 'snapshot'
 >;
 
-/** Describes the effect of delivering a message, as a sentence without a full stop: `n2 votes for n1`. */
+/** Describes the effect of delivering a message, as a sentence without a full stop: `n2 would vote for n1`. */
 export function predictDeliveryEffect(message: MessageDetail, to: ReceiverState, protocol = 'raft'): string {
   const words = getVocabulary(protocol);
   const { from, term, type, body } = message;
@@ -23,94 +23,96 @@ export function predictDeliveryEffect(message: MessageDetail, to: ReceiverState,
     case 'RequestVote':
       return isLate ? describeStaleRejection(to, protocol) : predictVote(message, to);
     case 'PreVote':
-      return `${node} says whether it would vote for ${from}`;
+      return `${node} would say whether it would vote for ${from}`;
     case 'RequestVoteReply':
     case 'PreVoteReply':
-      if (isLate) return `${node} ignores the message, because it is in ${words.named(to.term)}`;
+      if (isLate) return `${node} would ignore the message, because it is in ${words.named(to.term)}`;
       return readBooleanField(body, 'granted')
-        ? `${node} gets ${from}’s ${vote}`
-        : `${node} learns that ${from} denied its ${vote}`;
+        ? `${node} would get ${from}’s ${vote}`
+        : `${node} would learn that ${from} denied its ${vote}`;
     case 'AppendEntries':
       return isLate ? describeStaleRejection(to, protocol) : predictAppend(message, to);
     case 'AppendEntriesReply':
-      if (isBareHeartbeatReply(body)) return `${node} learns that ${from} is still reachable`;
+      if (isBareHeartbeatReply(body)) return `${node} would learn that ${from} is still reachable`;
       return readBooleanField(body, 'success')
-        ? `${node} learns that ${from}’s log matches up to entry ${formatCount(readNumberField(body, 'matchIndex') ?? 0)}`
-        : `${node} learns that ${from} rejected the entries, and sends earlier ones`;
+        ? `${node} would learn that ${from}’s log matches up to entry ${formatCount(readNumberField(body, 'matchIndex') ?? 0)}`
+        : `${node} would learn that ${from} rejected the entries, and send earlier ones`;
     case 'TimeoutNow':
-      return `${node} starts an election immediately`;
+      return `${node} would start an election immediately`;
     case 'Prepare':
-      return isLate ? describeStaleRejection(to, protocol) : `${node} promises ${words.named(term)}`;
+      return isLate ? describeStaleRejection(to, protocol) : `${node} would promise ${words.named(term)}`;
     case 'Promise':
-      return `${node} gets ${from}’s promise`;
+      return `${node} would get ${from}’s promise`;
     case 'Reject':
-      return `${node} learns that ${from} has promised ${words.named(readNumberField(body, 'promised') ?? 0)}`;
+      return `${node} would learn that ${from} has promised ${words.named(readNumberField(body, 'promised') ?? 0)}`;
     case 'Accept':
       return isLate
         ? describeStaleRejection(to, protocol)
-        : `${node} accepts ${slots} in ${words.named(term)}`;
+        : `${node} would accept ${slots} in ${words.named(term)}`;
     case 'Accepted':
-      return `${node} learns that ${from} has accepted`;
+      return `${node} would learn that ${from} has accepted`;
     case 'Heartbeat':
       return words.isLed
         ? describeHeartbeat(from, to)
-        : `${node} learns which slots ${from} knows to be chosen`;
+        : `${node} would learn which slots ${from} knows to be chosen`;
     case 'HeartbeatReply':
-      return `${node} learns that ${from} is still reachable`;
+      return `${node} would learn that ${from} is still reachable`;
     case 'Learn':
-      return `${node} tells ${from} which values are chosen`;
+      return `${node} would tell ${from} which values are chosen`;
     case 'Chosen':
-      return `${node} learns the chosen ${slots === '' ? 'values' : `values of ${slots}`}`;
+      return `${node} would learn the chosen ${slots === '' ? 'values' : `values of ${slots}`}`;
     case 'InstallSnapshot':
-      return `${node} receives a chunk of ${from}’s snapshot`;
+      return `${node} would receive a chunk of ${from}’s snapshot`;
     case 'InstallSnapshotReply':
-      return `${node} learns how much of the snapshot ${from} has received`;
+      return `${node} would learn how much of the snapshot ${from} has received`;
     case 'ReadIndex':
-      return `${node} sends ${from} a read index`;
+      return `${node} would send ${from} a read index`;
     case 'ReadIndexReply':
-      return `${node} gets its read index`;
+      return `${node} would get its read index`;
     default:
-      return describeForwardedMessage(message)?.effect ?? `${node} processes it`;
+      return describeForwardedMessage(message)?.effect ?? `${node} would process it`;
   }
 }
 
 /** Describes the rejection of a message from an older term or ballot. */
 function describeStaleRejection({ id, term }: ReceiverState, protocol: string): string {
-  return `${id} rejects it: it ${hasBallots(protocol) ? 'has promised' : 'is already in'} ${getVocabulary(protocol).named(term)}`;
+  return `${id} would reject it: it ${hasBallots(protocol) ? 'has promised' : 'is already in'} ${getVocabulary(protocol).named(term)}`;
 }
 
 function predictVote({ from, term, body }: MessageDetail, to: ReceiverState): string {
   if (term === to.term && to.votedFor !== null && to.votedFor !== from)
-    return `${to.id} denies its vote: it has already voted for ${to.votedFor}`;
+    return `${to.id} would deny its vote: it has already voted for ${to.votedFor}`;
   const own = { term: lastTerm(to), index: to.lastIndex };
   const others = {
     term: readNumberField(body, 'lastLogTerm') ?? 0,
     index: readNumberField(body, 'lastLogIndex') ?? 0,
   };
   if (others.term < own.term || (others.term === own.term && others.index < own.index))
-    return `${to.id} denies its vote: its log is more up to date than ${from}’s`;
-  return `${to.id} votes for ${from}`;
+    return `${to.id} would deny its vote: its log is more up to date than ${from}’s`;
+  return `${to.id} would vote for ${from}`;
 }
 
 function predictAppend(message: MessageDetail, to: ReceiverState): string {
   const { from, body } = message;
   const before = readNumberField(body, 'prevLogIndex') ?? 0;
   if (before > to.lastIndex)
-    return `${to.id} rejects it: it is missing entry ${formatCount(to.lastIndex + 1)}`;
+    return `${to.id} would reject it: it is missing entry ${formatCount(to.lastIndex + 1)}`;
   const runs = getMessageEntryRanges(message);
   if (runs.length > 0) {
     const what = formatPositions(runs, 'entry', 'entries');
-    if (runs.some((run) => differs(run, to))) return `${to.id} replaces its conflicting entries with ${what}`;
+    if (runs.some((run) => differs(run, to)))
+      return `${to.id} would replace its conflicting entries with ${what}`;
     const last = runs.at(-1)?.last ?? 0;
-    return last <= to.lastIndex ? `${to.id} already has ${what}` : `${to.id} appends ${what}`;
+    return last <= to.lastIndex ? `${to.id} already has ${what}` : `${to.id} would append ${what}`;
   }
   const commit = Math.min(readNumberField(body, 'leaderCommit') ?? 0, to.lastIndex);
-  if (commit > to.commit) return `${to.id} learns that entries up to ${formatCount(commit)} are committed`;
+  if (commit > to.commit)
+    return `${to.id} would learn that entries up to ${formatCount(commit)} are committed`;
   return describeHeartbeat(from, to);
 }
 
 function describeHeartbeat(from: string, { id }: ReceiverState): string {
-  return `${id} learns that ${from} is the leader`;
+  return `${id} would learn that ${from} is the leader`;
 }
 
 /** True if the receiver's log has an entry with a different term at any index in the given range. */

@@ -47,7 +47,7 @@ watch(
     <template v-if="step && guidance">
       <p><GlossaryText :text="step.text" /></p>
       <!-- The buttons come before the text that changes, so that they do not move under the pointer. -->
-      <template v-if="exercises.isOpen">
+      <template v-if="exercises.isOpen && !guidance.mustRestart">
         <SubmitEvent v-if="exercises.attempt?.asksForEvent && at === 0 && !isBonus" />
         <ExerciseOffers />
       </template>

@@ -1,10 +1,12 @@
 <script setup lang="ts">
-import { computed, onUnmounted, ref, watch } from 'vue';
+import { storeToRefs } from 'pinia';
+import { computed, onUnmounted, watch } from 'vue';
 import { defineCommands } from '../../commands/registry.ts';
 import CommandButton from '../../components/CommandButton.vue';
 import LessonPanel from '../../components/LessonPanel.vue';
 import { useRunStore } from '../../stores/run.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
+import { useCourseStore } from './course-store.ts';
 import CurrentStep from './CurrentStep.vue';
 import { createExerciseCommands } from './exercise-commands.ts';
 import ExercisePreparing from './ExercisePreparing.vue';
@@ -18,6 +20,7 @@ import ErrorMessage from '../../components/ErrorMessage.vue';
 
 /** The lesson beside the picture. It shows the prediction, one step, the explanation or the final question. */
 const exercises = useExercisesStore();
+const course = useCourseStore();
 const run = useRunStore();
 const selection = useSelectionStore();
 onUnmounted(defineCommands(createExerciseCommands()));
@@ -25,8 +28,7 @@ onUnmounted(defineCommands(createExerciseCommands()));
 const attempt = computed(() => exercises.attempt);
 const graded = computed(() => exercises.graded);
 const isSolved = computed(() => graded.value?.solved === true);
-/** What the panel shows once the exercise is solved. */
-const solvedPage = ref<'review' | 'quiz' | 'bonus'>('review');
+const { solvedPage } = storeToRefs(exercises);
 const page = computed(() => {
   if (isSolved.value) return solvedPage.value;
   return exercises.asks ? 'question' : 'step';
@@ -65,10 +67,6 @@ const isQuizDue = computed(
 );
 const hasBonus = computed(() => graded.value?.played === null && graded.value.bonus.length > 0);
 
-watch(
-  () => run.runId,
-  () => (solvedPage.value = 'review'),
-);
 // Close the menu of the node that the student used last, because it covers the result.
 watch(isSolved, (is) => is && run.live && selection.item?.kind === 'node' && selection.clear());
 </script>
@@ -137,7 +135,7 @@ watch(isSolved, (is) => is && run.live && selection.item?.kind === 'node' && sel
           <CommandButton v-else command="exercise.show">Show the solution</CommandButton>
         </template>
         <button
-          v-if="exercises.isOpen"
+          v-if="exercises.isOpen && (course.isPackOpen || exercises.isStuck)"
           type="button"
           class="button button-bare text-t2"
           title="Draws a red frame around this window, which a teacher can see from across the room"
@@ -149,7 +147,7 @@ watch(isSolved, (is) => is && run.live && selection.item?.kind === 'node' && sel
           v-if="!isPredicting"
           command="exercise.restart"
           class="ml-auto"
-          :class="run.live ? 'button-bare text-t2' : 'button-primary'"
+          :class="run.live && !attempt.guidance.mustRestart ? 'button-bare text-t2' : 'button-primary'"
         >
           {{ exercises.starting ? 'Preparing…' : 'Start again' }}
         </CommandButton>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { Check } from '@lucide/vue';
+import { Check, CircleHelp, X } from '@lucide/vue';
 import { computed } from 'vue';
 import { formatTimestamp, type GradedObjective } from '../../../src-main/api/index.ts';
 import { useCursorStore } from '../../stores/cursor.ts';
@@ -17,6 +17,10 @@ const prediction = computed(() => {
   if (asksForEvent) return undefined;
   return question?.choices.find(({ number }) => number === graded?.questions[0]?.answer)?.say;
 });
+/** Null until the exercise is solved, so that the mark does not give away the outcome. */
+const isRight = computed(() =>
+  exercises.graded?.solved ? (exercises.graded.questions[0]?.right ?? null) : null,
+);
 const steps = computed(() => {
   const { objectives = [], bonus = [] } = exercises.graded ?? {};
   return [...objectives, ...bonus].filter(({ verdict }) => verdict === 'met');
@@ -31,9 +35,16 @@ function show({ event, atNs }: GradedObjective): void {
 
 <template>
   <ol class="mb-4 grid grid-cols-1 gap-1.5 text-body text-t2 empty:hidden" aria-label="Finished steps">
-    <li v-if="prediction" class="flex gap-2" :title="exercises.attempt?.question?.ask">
-      <Check class="mt-px size-4 shrink-0 text-t3" aria-hidden="true" />
-      <span>You predicted: <b class="font-semibold">{{ prediction }}</b></span>
+    <li v-if="prediction" class="flex gap-2">
+      <component
+        :is="isRight === null ? CircleHelp : isRight ? Check : X"
+        class="mt-px size-4 shrink-0 text-t3"
+        aria-hidden="true"
+      />
+      <div>
+        <p>{{ exercises.attempt?.question?.ask }}</p>
+        <p>You predicted: <b class="font-semibold">{{ prediction }}</b></p>
+      </div>
     </li>
     <li v-for="(step, at) in steps" :key="step.id" class="flex gap-2" :title="step.text">
       <Check class="mt-px size-4 shrink-0 text-t3" aria-hidden="true" />

@@ -1,5 +1,5 @@
 import { defineStore } from 'pinia';
-import { computed, shallowRef } from 'vue';
+import { computed, shallowRef, watch } from 'vue';
 import {
   buildStudentResultRows,
   formatResultsAsCsv,
@@ -12,6 +12,7 @@ import type { BrowserFile, CourseSummary, StudentSubmission } from '../../../src
 import { downloadFile } from '../../bridge/download.ts';
 import { useAnnouncer } from '../../stores/announcer.ts';
 import { useBridge } from '../../stores/bridge.ts';
+import { usePanel } from '../../stores/panels.ts';
 import { useViewStore } from '../../stores/view.ts';
 import { readTextFile } from '../../bridge/text-file.ts';
 import { useActionWithError } from '../../stores/attempt.ts';
@@ -32,6 +33,12 @@ export const useCourseStore = defineStore('course', () => {
   const isPackOpen = computed(() => course.value?.isOwn === false);
   const rows = computed(() => buildStudentResultRows(students.value));
   const notes = computed(() => findSubmissionWarnings(students.value));
+
+  /** True until the user finishes the tour or solves an exercise. It is stored, so Home need not load the course. */
+  const suggestsTour = usePanel('tour-suggestion', true);
+  watch(exercises, (all) => {
+    if (all.some(({ solved }) => solved)) suggestsTour.value = false;
+  });
 
   function load(): Promise<boolean> {
     return tried(async () => (course.value = await bridge.call('listExercises', {})));
@@ -96,7 +103,10 @@ export const useCourseStore = defineStore('course', () => {
   }
 
   function nextGroup(): Promise<boolean> {
-    return tried(async () => (course.value = await bridge.call('nextGroup', {})));
+    return tried(async () => {
+      course.value = await bridge.call('nextGroup', {});
+      suggestsTour.value = true;
+    });
   }
 
   return {
@@ -104,6 +114,7 @@ export const useCourseStore = defineStore('course', () => {
     exercises,
     mine,
     isPackOpen,
+    suggestsTour,
     students,
     rows,
     notes,

@@ -29,7 +29,7 @@ export function useExerciseEntry(): { entryOf: (exercise: ListedExercise) => Exe
   }
 
   function isRunning(name: string): boolean {
-    return run.live && exercises.attempt?.name === name;
+    return run.live && exercises.attempt?.name === name && !exercises.attempt.graded.solved;
   }
 
   function entryOf(exercise: ListedExercise): ExerciseEntry {
@@ -42,6 +42,7 @@ export function useExerciseEntry(): { entryOf: (exercise: ListedExercise) => Exe
       // A running attempt would block the next exercise once another run is open.
       if (exercises.attempt !== null) await exercises.leave();
       await place.go({ runId, view: 'cluster' });
+      exercises.solvedPage = 'quiz';
     };
     return { status, verb: 'Resume', open };
   }

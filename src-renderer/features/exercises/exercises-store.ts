@@ -64,6 +64,11 @@ export const useExercisesStore = defineStore('exercises', () => {
    */
   const noted = ref<{ answers?: number; quizAnswers?: number; hints?: number; isStuck?: boolean }>({});
 
+  /** What the panel shows once the exercise is solved. */
+  const solvedPage = ref<'review' | 'quiz' | 'bonus'>('review');
+  /** The last request to stop an attempt that the student has left. */
+  let stopping: Promise<unknown> = Promise.resolve();
+
   const graded = computed(() => attempt.value?.graded ?? null);
   const question = computed(() => graded.value?.questions[0]);
   /** True if the question is waiting for an answer. */
@@ -104,6 +109,7 @@ export const useExercisesStore = defineStore('exercises', () => {
     if (starting.value) return;
     preparing.value = name;
     await tried(async () => {
+      await stopping;
       if (attempt.value !== null && run.live && run.runId !== null)
         await bridge.call('stopRun', { runId: run.runId });
       const { runId } = await bridge.call('startExercise', { name, shown, isMine, ...settings.recording });
@@ -116,6 +122,7 @@ export const useExercisesStore = defineStore('exercises', () => {
 
   /** Stops the attempt if it is still running, and returns to the course. */
   async function leave(): Promise<void> {
+    await stopping;
     const { runId, live } = run;
     if (!live || runId === null || (await tried(() => bridge.call('stopRun', { runId }))))
       view.show('exercises');
@@ -215,6 +222,16 @@ export const useExercisesStore = defineStore('exercises', () => {
   });
   watchEffect(() => (view.lessonTabs = tabs.value?.split(',').filter(isViewName) ?? null));
 
+  // A solved exercise that the student has left would block the next cluster. Its final question stays open.
+  watch(
+    () => run.live && graded.value?.solved === true && !view.needsRun && view.name !== 'help',
+    (isLeft) => {
+      const { runId } = run;
+      if (isLeft && runId !== null && !starting.value)
+        stopping = tried(() => bridge.call('stopRun', { runId }));
+    },
+  );
+
   // Announce that the exercise is ready. This replaces any status message left over from the setup, such as
   // one about an election.
   watch(isPreparing, (is) => {
@@ -226,6 +243,7 @@ export const useExercisesStore = defineStore('exercises', () => {
       attempt.value = null;
       answeredFor.value = null;
       noted.value = {};
+      solvedPage.value = 'review';
     },
     { flush: 'sync' },
   );
@@ -234,6 +252,7 @@ export const useExercisesStore = defineStore('exercises', () => {
     attempt,
     graded,
     asks,
+    solvedPage,
     isOpen,
     isQuizPending,
     hints,

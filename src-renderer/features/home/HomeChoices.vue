@@ -3,6 +3,8 @@ import { FlaskConical, Folder, GraduationCap, Waypoints } from '@lucide/vue';
 import { onMounted, useTemplateRef } from 'vue';
 import { runCommand } from '../../commands/registry.ts';
 import CommandButton from '../../components/CommandButton.vue';
+import { useViewStore } from '../../stores/view.ts';
+import { useCourseStore } from '../exercises/course-store.ts';
 import { useRunLibraryStore } from '../runs/library-store.ts';
 import OpenTrace from '../runs/OpenTrace.vue';
 import { useTourStore } from '../tour/tour-store.ts';
@@ -11,6 +13,8 @@ import HomeChoice from './HomeChoice.vue';
 /** One choice for each of the four uses of the lab. */
 const props = defineProps<{ isFirstRun: boolean }>();
 const library = useRunLibraryStore();
+const course = useCourseStore();
+const view = useViewStore();
 const tour = useTourStore();
 const choices = useTemplateRef('choices');
 
@@ -35,6 +39,14 @@ onMounted(() => {
     >
       <button v-if="tour.tour" type="button" class="button button-primary" @click="tour.goTo(tour.index)">
         Continue at step {{ tour.index + 1 }} of {{ tour.tour.steps.length }}
+      </button>
+      <button
+        v-else-if="!course.suggestsTour"
+        type="button"
+        class="button button-primary"
+        @click="view.show('exercises')"
+      >
+        Continue the course
       </button>
       <CommandButton v-else command="run.tour" class="button-primary" hide-key>
         {{ library.busy === 'tour' ? 'Opening…' : 'Take the tour' }}

@@ -37,6 +37,7 @@ async function forward(): Promise<void> {
   const offersExercise = tour.tour?.offersExercise;
   tour.leave();
   if (!offersExercise) return;
+  course.suggestsTour = false;
   // The Learn view shows the progress of starting the exercise, or the reason why it cannot start.
   view.show('exercises');
   await course.load();

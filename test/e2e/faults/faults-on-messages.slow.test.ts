@@ -163,7 +163,7 @@ inCluster('message faults', (whole) => {
     // Accept either predicted effect, because a follower that receives no heartbeats soon starts an election
     // and is then in a later term.
     const effect = new RegExp(
-      `^${a} (learns that ${leader} is the leader|rejects it: it is already in term)`,
+      `^${a} would (learn that ${leader} is the leader|reject it: it is already in term)`,
     );
     await held.first().getByText(effect).waitFor();
     const ids = await held.evaluateAll((rows) =>

@@ -56,13 +56,19 @@ export function locateClient(
   return node ? { node, isConnected: !operation && node === leader, operation } : null;
 }
 
+/** True for a generated value such as `c4/28...`, which means nothing to a viewer. */
+function isWorkloadValue(value: string): boolean {
+  return /^c\d+\/\d+$/.test(stripWorkloadValuePadding(value));
+}
+
 /** Returns the label of a request, such as `lamp = on`, or of its answer. */
 export function formatOperationLabel(
   { call, key, value, result, outcome }: OperationRow,
   isAnswer: boolean,
 ): string {
-  const request = call === 'put' ? `${key} = ${stripWorkloadValuePadding(value ?? '')}` : `${call} ${key}`;
-  const success = call === 'get' && result !== null ? stripWorkloadValuePadding(result) : 'done';
+  const write = isWorkloadValue(value ?? '') ? `write ${key}` : `${key} = ${value ?? ''}`;
+  const request = call === 'put' ? write : `${call} ${key}`;
+  const success = call === 'get' && result !== null && !isWorkloadValue(result) ? result : 'done';
   const answer = outcome === 'ok' ? success : outcome === 'fail' ? 'failed' : 'no answer';
   const characters = [...(isAnswer ? answer : request)];
   return characters.length > LABEL_LENGTH_MAX

@@ -56,13 +56,13 @@ const heartbeat = {
 
 describe('the predicted effect of a held message', () => {
   it.each([
-    ['RequestVote', { lastLogIndex: 6, lastLogTerm: 2 }, {}, reporting(['n2', 'n1'], /\bvotes\b/i)],
-    ['RequestVote', { lastLogIndex: 9, lastLogTerm: 1 }, {}, reporting(['n2', 'n1'], /denies.*log/i)],
+    ['RequestVote', { lastLogIndex: 6, lastLogTerm: 2 }, {}, reporting(['n2', 'n1'], /would vote/)],
+    ['RequestVote', { lastLogIndex: 9, lastLogTerm: 1 }, {}, reporting(['n2', 'n1'], /deny.*log/i)],
     [
       'RequestVote',
       { lastLogIndex: 6, lastLogTerm: 2 },
       { votedFor: 'n3' },
-      reporting(['n2', 'n3'], /denies/i),
+      reporting(['n2', 'n3'], /deny/i),
     ],
     ['RequestVote', { lastLogIndex: 6, lastLogTerm: 2 }, { term: 4 }, reporting(['n2', '4'], /reject/i)],
     ['RequestVoteReply', { granted: true }, {}, reporting(['n2', 'n1'], /vote/i)],
@@ -81,7 +81,7 @@ describe('the predicted effect of a held message', () => {
     const to = { ...receiver, term: 302 };
     const said = (type: string, body: object, term: number): string =>
       predictDeliveryEffect(message(type, body, { term }), to, protocol);
-    expect(said('Prepare', { from: 1 }, 401)).toEqual(reporting(['n2', '4', 'n1'], /promises.*ballot/i));
+    expect(said('Prepare', { from: 1 }, 401)).toEqual(reporting(['n2', '4', 'n1'], /would promise.*ballot/i));
     expect(said('Prepare', { from: 1 }, 201)).toEqual(reporting(['n2', '3', 'n2'], /reject/i));
     expect(said('Accept', carrying(7, 7, 401), 401)).toEqual(
       reporting(['n2', '7', '4', 'n1'], /accept.*slot.*ballot/i),
