@@ -34,7 +34,7 @@ const GUIDES: Readonly<Record<string, readonly string[]>> = {
   'choose-timeouts': ['calibration'],
   'real-systems': [],
   'own-programs': ['stages'],
-  teaching: [],
+  teaching: ['workshops'],
   'writing-exercises': ['tours'],
 };
 const LICENCES_PAGE = 'licences';

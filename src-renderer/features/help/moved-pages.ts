@@ -36,6 +36,7 @@ const MOVED: ReadonlyMap<string, string> = new Map(
     'log-inference#why-was-a-leader-lost': 'log-inference#how-was-a-leader-lost',
     'own-programs#the-course': 'stages#what-each-stage-does',
     'own-programs#the-stages': 'stages#what-each-stage-does',
+    'teaching#a-two-hour-plan': 'workshops#a-two-hour-plan',
     papers: 'glossary#papers',
     'planted-bugs#how-to-run-one': 'break-a-cluster#run-a-planted-bug',
     'raft-and-paxos': 'primer#raft-and-paxos-compared',
