@@ -93,7 +93,7 @@ inWindow('browser', 'the screenshots of the manual', (open) => {
     await stepUntilHeld(page, 'RequestVote');
     await page
       .getByTestId('held')
-      .getByText(/ votes for /)
+      .getByText(/ would vote for /)
       .first()
       .waitFor({ timeout: WAIT_MS });
     await takeBothThemes(page, 'etcd-stepping');

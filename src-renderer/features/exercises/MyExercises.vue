@@ -1,10 +1,12 @@
 <script setup lang="ts">
 import { useDocumentsStore } from '../../stores/documents.ts';
+import { usePanel } from '../../stores/panels.ts';
 import { useCourseStore } from './course-store.ts';
 import ExerciseRow from './ExerciseRow.vue';
 
 /** The user's own exercises. Their files contain solutions, so an open pack hides them from students. */
 const course = useCourseStore();
+const hasTeacherTools = usePanel('teacher-tools');
 const documents = useDocumentsStore();
 
 function edit(name: string): void {
@@ -37,4 +39,7 @@ function edit(name: string): void {
       </template>
     </ul>
   </section>
+  <p v-else-if="course.mine.length > 0 && hasTeacherTools" class="mt-3 text-t2">
+    “My exercises” is hidden while a pack is open. Click “Back to the built-in course” to edit your exercises.
+  </p>
 </template>

@@ -122,7 +122,6 @@ export const useExercisesStore = defineStore('exercises', () => {
 
   /** Stops the attempt if it is still running, and returns to the course. */
   async function leave(): Promise<void> {
-    await stopping;
     const { runId, live } = run;
     if (!live || runId === null || (await tried(() => bridge.call('stopRun', { runId }))))
       view.show('exercises');
