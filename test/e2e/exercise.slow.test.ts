@@ -156,7 +156,7 @@ inAnyWindow('an exercise', (open) => {
     const results = path.join(window.home, 'results.json');
     await saveDownload(window, () => press(page, 'Save results'), results);
     await giveFiles(page, { 'results.json': readFileSync(results, 'utf8') });
-    await page.getByRole('row', { name: 'Elect a new leader immediately 1 of 1' }).waitFor();
+    await page.getByRole('row', { name: 'Elect a new leader immediately wrong 1 of 1' }).waitFor();
     await expectAccessible(page);
     await takeThemeScreenshots(window, 'class-answers');
   });

@@ -9,7 +9,13 @@ export function listFirstAnswers(attempts: readonly GradedRun[]): FirstAnswer[] 
   // Only the first attempt with an answer counts, because the student knows the outcome afterwards.
   const guessed = attempts.find(({ questions }) => questions.some(({ answer }) => answer !== null));
   if (guessed !== undefined)
-    for (const { id, answer: choice, right: isCorrect, truth: correctChoice } of guessed.questions) {
+    for (const { id, answer: choice, right, truth } of guessed.questions) {
+      // The student may have started again before the cluster showed the outcome.
+      const revealed = attempts
+        .flatMap(({ drawn, questions }) => (drawn === guessed.drawn ? questions : []))
+        .find((one) => one.id === id && one.truth !== null);
+      const correctChoice = truth ?? revealed?.truth ?? null;
+      const isCorrect = right ?? (correctChoice === null ? null : choice === correctChoice);
       const { ask = null, choices = [] } = guessed.wording?.questions.find((one) => one.id === id) ?? {};
       if (choice !== null)
         answers.push({
@@ -26,7 +32,7 @@ export function listFirstAnswers(attempts: readonly GradedRun[]): FirstAnswer[] 
   const choice = final?.quiz?.answers[0];
   if (final?.quiz && choice !== undefined) {
     const { ask = null, choices = [] } = final.wording?.quiz ?? {};
-    const correctChoice = final.quiz.isCorrect ? (final.quiz.answers.at(-1) ?? null) : null;
+    const correctChoice = attempts.find(({ quiz }) => quiz?.isCorrect)?.quiz?.answers.at(-1) ?? null;
     const isCorrect = choice === correctChoice;
     answers.push({ kind: 'quiz', ask, choices, choice, isCorrect, correctChoice, runId: final.runId });
   }
@@ -73,6 +79,11 @@ export function tallyAnswers(rows: readonly StudentResultRow[]): AnswerTally[] {
       const [sample] = submitted;
       const answers = dropRepeatedRuns(submitted);
       const correct = new Set(submitted.flatMap(({ correctChoice }) => correctChoice ?? []));
+      const judge = (number: number): boolean | null => {
+        if (correct.size === 1) return correct.has(number);
+        const wasRejected = answers.some(({ choice, isCorrect }) => choice === number && isCorrect === false);
+        return correct.size === 0 && wasRejected ? false : null;
+      };
       const numbers = new Set([
         ...sample.choices.map((_, at) => at + 1),
         ...answers.map(({ choice }) => choice),
@@ -83,7 +94,7 @@ export function tallyAnswers(rows: readonly StudentResultRow[]): AnswerTally[] {
           number,
           say: getChoiceText(sample, number),
           count: answers.filter(({ choice }) => choice === number).length,
-          isCorrect: correct.size === 1 ? correct.has(number) : null,
+          isCorrect: judge(number),
         }));
       return { exercise, title, kind: sample.kind, ask: sample.ask, answered: answers.length, choices };
     });

@@ -27,9 +27,9 @@ export interface FirstAnswer {
   readonly ask: string | null;
   readonly choices: readonly string[];
   readonly choice: number;
-  /** Null if the attempt ended before the cluster showed the outcome. */
+  /** Null if no attempt got far enough to show the outcome. */
   readonly isCorrect: boolean | null;
-  /** Null if the attempt did not reveal it. */
+  /** Null if none of the student's attempts revealed it. */
   readonly correctChoice: number | null;
   readonly runId: string;
 }
@@ -45,7 +45,7 @@ export interface AnswerTally {
     readonly number: number;
     readonly say: string;
     readonly count: number;
-    /** Null if no attempt revealed the correct choice, or if it differs between attempts. */
+    /** Null if this is unknown, or if the correct choice differs between attempts. */
     readonly isCorrect: boolean | null;
   }[];
 }

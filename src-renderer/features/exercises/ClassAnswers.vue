@@ -14,7 +14,7 @@ const tallies = computed(() => tallyAnswers(course.rows));
     <h3 v-if="tally.exercise !== tallies[at - 1]?.exercise" class="mt-6 text-[0.9375rem]/5 font-semibold">
       First answers in “{{ tally.title }}”
     </h3>
-    <table class="mt-2 w-full wrap-anywhere">
+    <table class="mt-3 w-full wrap-anywhere">
       <caption class="mb-1 text-left text-t2">
         {{ formatQuestion(tally) }}
       </caption>
@@ -27,6 +27,9 @@ const tallies = computed(() => tallyAnswers(course.rows));
           <th scope="row" class="py-1 pr-3 text-left font-normal">
             {{ say }}
             <VerdictLabel v-if="isCorrect" is-right class="ml-2">correct</VerdictLabel>
+            <VerdictLabel v-else-if="isCorrect === false && count > 0" :is-right="false" class="ml-2"
+              >wrong</VerdictLabel
+            >
           </th>
           <td class="w-64">
             <div class="flex items-center gap-3">

@@ -208,6 +208,14 @@ describe('the answers of a class', () => {
     }
   });
 
+  it('judge a first answer by what later attempts revealed', () => {
+    const tallies = tally(student('A', answered(1, 1, [], null), answered(2, 2, [3])));
+    expect(tallies.map(({ choices }) => choices.map(({ isCorrect }) => isCorrect))).toEqual([
+      [false, true, false],
+      [null, null, false, null],
+    ]);
+  });
+
   it('count a run that was saved under two names once, with a warning', () => {
     const files = ['Ada', 'Bo'].map((name) => ({ ...student('A', answered(1, 1)), name }));
     expect(tally(...files)).toMatchObject([{ answered: 1 }]);
