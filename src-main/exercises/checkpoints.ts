@@ -5,7 +5,6 @@
 import { z } from 'zod';
 import { createRangeErrorOptions } from '../text/limit-errors.ts';
 import {
-  conditionInputSchema,
   CONDITION_EXAMPLES,
   describeInvalidCondition,
   parseCondition,
@@ -64,7 +63,10 @@ export const EXERCISE_CONDITION_EXAMPLES: readonly string[] = [
   `the bug is ${PLANTED_BUGS[0]}`,
 ];
 
-export const exerciseConditionSchema = conditionInputSchema.transform(
+/** A separate instance, so that the JSON Schema can list other examples than for a scenario. */
+export const exerciseConditionInputSchema = z.string('expected a condition such as "n2 is leader"');
+
+export const exerciseConditionSchema = exerciseConditionInputSchema.transform(
   (given, context): ParsedExerciseCondition => {
     const condition = parseExerciseCondition(given);
     if (condition !== undefined) return condition;
@@ -138,7 +140,10 @@ const targetForm = z.union(
 const sidesForm = z.array(z.array(targetForm).min(1).max(4)).min(1).max(9);
 const didForm = z.union(
   [
-    z.string().regex(/^[a-z][a-z0-9-]*$/),
+    z
+      .string()
+      .regex(/^[a-z][a-z0-9-]*$/)
+      .meta({ examples: [...EXERCISE_ACTIONS, ...EXERCISE_PANEL_ACTIONS] }),
     z
       .partialRecord(actForm, z.union([targetForm, sidesForm, z.literal('network')], EXPECTED_TARGET))
       .refine(

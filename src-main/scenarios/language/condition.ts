@@ -252,6 +252,12 @@ export const CONDITION_DOCS = PHRASE_RULES.map(([, example, , says = '']) => {
 
 export const CONDITION_EXAMPLES: readonly string[] = [
   ...PHRASE_RULES.map(([, example]) => example),
+  'n2 is follower',
+  'n2 is candidate',
+  'n2 is up',
+  'n2 is paused',
+  'everybody is caught up',
+  'everybody is connected',
   'n2 is leader or n1 is down',
 ];
 

@@ -12,6 +12,8 @@ import { useLiveStatus } from './live-status.ts';
 import RenameDialog from './RenameDialog.vue';
 import ScenarioPane from './ScenarioPane.vue';
 import YamlEditor from './YamlEditor.vue';
+import ErrorMessage from '../../components/ErrorMessage.vue';
+import AddStepMenu from './steps/AddStepMenu.vue';
 
 /** One file: its text on the left, and what it does on the right. Another file needs a new instance. */
 const props = defineProps<{ opened: DocumentId }>();
@@ -64,7 +66,7 @@ onUnmounted(defineCommands(createEditorCommands(file, status, isRenaming)));
         <FileMenu :name="id.name" />
       </div>
     </header>
-    <p v-if="error" role="alert" class="error-text m-3">{{ error }}</p>
+    <ErrorMessage v-if="error" class="error-text m-3" :text="error" />
     <p v-if="notice" role="status" class="flex justify-between gap-3 border-b border-line bg-s2 px-4 py-2">
       {{ notice }}
       <button type="button" class="link shrink-0" @click="notice = null">Dismiss</button>
@@ -85,6 +87,7 @@ onUnmounted(defineCommands(createEditorCommands(file, status, isRenaming)));
           @caret="caret = $event"
         />
         <div v-if="!isBuiltIn" class="flex h-12 shrink-0 items-center gap-3 border-t border-line px-6">
+          <AddStepMenu :kind="kind" :text="text" :caret="caret" @edit="editor?.applyEdit($event)" />
           <button
             v-if="latest?.problem"
             type="button"

@@ -3,6 +3,7 @@ import { computed, onUnmounted, ref, watch } from 'vue';
 import { useViewStore } from '../../stores/view.ts';
 import { useExperimentsStore } from '../experiments/experiments-store.ts';
 import RunExperimentForm from '../experiments/RunExperimentForm.vue';
+import ErrorMessage from '../../components/ErrorMessage.vue';
 
 /** The configurations of the edited experiment, and the form that runs it. */
 const props = defineProps<{
@@ -44,7 +45,7 @@ watch(
     :inert="isOutdated"
   >
     <h2 class="text-[1.1875rem] leading-6.5 font-bold tracking-tight">{{ experiment.title }}</h2>
-    <p v-if="experiments.error" class="error-text" role="alert">{{ experiments.error }}</p>
+    <ErrorMessage v-if="experiments.error" class="error-text" :text="experiments.error" />
     <RunExperimentForm :experiment="experiment" />
   </div>
   <p v-else class="text-t2">The configurations appear here when the file is valid.</p>

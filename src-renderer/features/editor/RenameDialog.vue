@@ -3,6 +3,7 @@ import { ref } from 'vue';
 import ModalDialog from '../../components/ModalDialog.vue';
 import { useActionWithError } from '../../stores/attempt.ts';
 import type { AutosavedDocument } from './autosave.ts';
+import ErrorMessage from '../../components/ErrorMessage.vue';
 
 const props = defineProps<{ file: AutosavedDocument }>();
 const emit = defineEmits<{ close: [] }>();
@@ -19,7 +20,7 @@ async function rename(): Promise<void> {
     <template #description>The command line uses this name. The lists show the title in the text.</template>
     <form class="grid gap-3" @submit.prevent="rename">
       <input v-model.trim="name" class="field mono" aria-label="File name" maxlength="60" />
-      <p v-if="error" role="alert" class="error-text">{{ error }}</p>
+      <ErrorMessage v-if="error" class="error-text" :text="error" />
       <div class="flex justify-end gap-2">
         <button type="button" class="button" @click="emit('close')">Cancel</button>
         <button type="submit" class="button button-primary" :disabled="name === ''">Rename</button>

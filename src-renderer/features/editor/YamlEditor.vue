@@ -1,4 +1,5 @@
 <script setup lang="ts">
+import { autocompletion } from '@codemirror/autocomplete';
 import { indentLess, indentMore, toggleComment } from '@codemirror/commands';
 import { yaml } from '@codemirror/lang-yaml';
 import { EditorState, type Transaction } from '@codemirror/state';
@@ -10,6 +11,7 @@ import { useAnnouncer } from '../../stores/announcer.ts';
 import type { CheckedText } from './live-status.ts';
 import { problemMark, setProblem } from './problem-mark.ts';
 import { findTextEdit, type TextEdit } from './text-edit.ts';
+import { createCompletionSource, KEY_COMPLETION } from './completion/completion-source.ts';
 
 /** The text of a scenario, exercise or experiment, with its first error marked in place. */
 const props = defineProps<{
@@ -66,6 +68,10 @@ onMounted(() => {
         { key: 'Mod-/', run: toggleComment },
       ]),
       yaml(),
+      autocompletion({
+        override: [createCompletionSource(props.kind)],
+        activateOnCompletion: ({ type }) => type === KEY_COMPLETION,
+      }),
       highlightActiveLine(),
       problemMark,
     ],

@@ -8,6 +8,7 @@ import { useAnnouncer } from '../../stores/announcer.ts';
 import { useActionWithError } from '../../stores/attempt.ts';
 import { useBridge } from '../../stores/bridge.ts';
 import { useCourseStore } from './course-store.ts';
+import ErrorMessage from '../../components/ErrorMessage.vue';
 
 /** Makes a pack: the teacher ticks exercises, orders them, and saves one file. */
 const isOpen = defineModel<boolean>({ required: true });
@@ -128,7 +129,7 @@ async function save(): Promise<void> {
           </ol>
         </div>
       </div>
-      <p v-if="error" role="alert" class="error-text">{{ error }}</p>
+      <ErrorMessage v-if="error" class="error-text" :text="error" />
       <div class="flex flex-wrap items-center gap-2">
         <label class="mr-auto flex items-center gap-2">
           Offer the solution after

@@ -48,6 +48,22 @@ inAnyWindow('the editor', (open) => {
     await click('restart');
     await expect.poll(readFile, WAIT).toBe(TWO_CRASHES);
 
+    await line('restart: all').click();
+    await click('Add a step');
+    await page.getByRole('menuitem', { name: 'Disk' }).click();
+    await takeThemeScreenshots(window, 'editor-add-step');
+    await page.getByRole('menuitem', { name: /^Wipe the disk/ }).click();
+    await line('wipedDisk').waitFor(WAIT);
+    await page.keyboard.type('\n- wai');
+    await page.getByRole('option', { name: 'wait', exact: true }).click(WAIT);
+    await page.getByRole('option', { name: 'no leader' }).waitFor(WAIT);
+    await takeThemeScreenshots(window, 'editor-completion');
+    await page.getByRole('option', { name: 'no leader' }).click();
+    await expect
+      .poll(readFile, WAIT)
+      .toContain('all }\n  - { after: 2s, wipedDisk: leader }\n  - wait: no leader\n');
+    while ((await text.innerText()).includes('wipedDisk')) await page.keyboard.press('Control+z');
+
     // Elsewhere in the window, Ctrl+V diagnoses the pasted text as a log.
     await page.keyboard.press('Control+End');
     await page.keyboard.type('# kept ');

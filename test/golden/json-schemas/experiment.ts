@@ -5,6 +5,7 @@ import {
   gridValueSchema,
   type ExperimentFields,
 } from '../../../src-main/experiments/trials/experiment-fields.ts';
+import { listScenarioMetadata } from '../../../src-main/scenarios/scenario.ts';
 
 /** Reference text for each field of an experiment, used by editors and the manual. */
 export const EXPERIMENT_FIELD_DOCS: Readonly<
@@ -61,6 +62,8 @@ export function buildExperimentJsonSchema(): object {
     override: ({ zodSchema, jsonSchema, path }) => {
       overrideGridValueSchema({ zodSchema, jsonSchema });
       const says = path.length === 2 ? words[String(path[1])] : undefined;
+      if (path.join() === 'properties,scenario')
+        jsonSchema.examples = listScenarioMetadata('').map(({ name }) => name);
       if (says !== undefined) jsonSchema.description = says;
     },
   });

@@ -7,6 +7,11 @@ import { SIZE_PATTERN, sizeInputSchema } from '../../../src-main/scenarios/size.
 import { stepDelayInputSchema, fractionInputSchema } from '../../../src-main/scenarios/language/amounts.ts';
 import { CONDITION_EXAMPLES, conditionInputSchema } from '../../../src-main/scenarios/language/condition.ts';
 import { linkSelectorInputSchema } from '../../../src-main/scenarios/language/links.ts';
+import {
+  EXERCISE_CONDITION_EXAMPLES,
+  exerciseConditionInputSchema,
+} from '../../../src-main/exercises/checkpoints.ts';
+import { SYSTEMS } from '../../../src-main/systems/systems.ts';
 
 /** Patterns and examples for string formats that cannot be derived from the zod types. */
 const TEXTS: readonly (readonly [schema: z.core.$ZodType, says: object])[] = [
@@ -32,6 +37,10 @@ const TEXTS: readonly (readonly [schema: z.core.$ZodType, says: object])[] = [
     { type: 'string', description: 'A condition phrase.', examples: CONDITION_EXAMPLES },
   ],
   [
+    exerciseConditionInputSchema,
+    { type: 'string', description: 'A condition phrase.', examples: EXERCISE_CONDITION_EXAMPLES },
+  ],
+  [
     linkSelectorInputSchema,
     {
       type: 'string',
@@ -53,6 +62,7 @@ export function toJsonSchema(schema: z.ZodType): object {
         delete jsonSchema.anyOf;
         Object.assign(jsonSchema, details);
       }
+      if (path.at(-1) === 'system') jsonSchema.examples = SYSTEMS.map(({ id }) => id);
       if (path.at(-1) === 'profile') jsonSchema['enum'] = listProfileNames();
     },
   });
