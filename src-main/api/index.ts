@@ -75,7 +75,7 @@ export { describeForkedRange } from '../trace/wording/describe-forked-range.ts';
 export { describeCommand } from '../trace/wording/describe-command.ts';
 export type { FileProblem } from '../text/file-problem.ts';
 export { isRecord } from '../text/records.ts';
-export { readDeclaredFormat } from '../text/file-formats.ts';
+export { readDeclaredFormat, readIntendedFormat } from '../text/file-formats.ts';
 export { TextDecodingError, replaceUnprintable, decodeTextFile } from '../text/text-decoding.ts';
 export type * from '../checks/model/verdict.ts';
 export { isDiskFinding } from '../checks/model/recorded-findings.ts';

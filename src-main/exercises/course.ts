@@ -10,7 +10,7 @@ import { chooseUserDocument, listUserDocuments } from '../runtime/user-documents
 import { suggestName } from '../text/nearest-name.ts';
 import { FileError, readText } from '../scenarios/text-file.ts';
 import { readYaml } from '../scenarios/yaml-file.ts';
-import { readDeclaredFormat } from '../text/file-formats.ts';
+import { readIntendedFormat } from '../text/file-formats.ts';
 import { isEarlierBuiltInExercise } from './earlier-copies.ts';
 import { exerciseSchema, toExerciseId, parseExercise, listBuiltInExercises } from './exercise.ts';
 import { exerciseFileSchema, type Exercise, type ExerciseFields } from './exercise-fields.ts';
@@ -152,7 +152,7 @@ export function toOwnExerciseId(builtInId: string): string {
  * column.
  */
 export function parseCourse(file: string, text: string): Course {
-  if (readDeclaredFormat(text) === 'quorum-lab/pack') return readYaml(file, text, packSchema).value;
+  if (readIntendedFormat(text) === 'quorum-lab/pack') return readYaml(file, text, packSchema).value;
   const exercise = withDistinctId(parseExercise(file, text), listBuiltInExercises());
   return { title: exercise.title, minutes: null, showAfterMs: 0, exercises: [exercise] };
 }

@@ -1,4 +1,5 @@
 /** Detects the type of a Quorum Lab YAML or JSON file from the `format` field at the start of the file. */
+import { findNearestName } from './nearest-name.ts';
 
 const FORMAT = /^[\s{]*["']?format["']?\s*:\s*["']?(quorum-lab\/[a-z-]+)/m;
 
@@ -7,6 +8,15 @@ const FORMAT = /^[\s{]*["']?format["']?\s*:\s*["']?(quorum-lab\/[a-z-]+)/m;
  */
 export function readDeclaredFormat(text: string): string | undefined {
   return FORMAT.exec(text)?.[1];
+}
+
+const OPENED_KINDS = ['scenario', 'exercise', 'experiment', 'pack', 'tour', 'exercise-results'];
+
+/** Like {@link readDeclaredFormat}, but corrects a typing error, so that the right parser can report it. */
+export function readIntendedFormat(text: string): string | undefined {
+  const declared = readDeclaredFormat(text);
+  const kind = findNearestName(declared?.split('/')[1] ?? '', OPENED_KINDS);
+  return kind === undefined ? declared : `quorum-lab/${kind}`;
 }
 
 /** The kinds of file that the editor opens. */

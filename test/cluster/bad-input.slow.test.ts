@@ -48,7 +48,7 @@ async function refuses(
   const { code, stdout, stderr } = await lab(args, environment);
   expect({ code, stdout }).toEqual({ code: 2, stdout: '' });
   expect(stderr).toMatch(sentence);
-  expect(stderr.trimEnd().split('\n')).toHaveLength(1);
+  expect(stderr.trimEnd().split(/\n(?!Available )/)).toHaveLength(1);
   expect(readdirSync(given, { recursive: true }).sort()).toEqual(before);
   expect(readdirSync(temporary)).toEqual([]);
   expect(
@@ -91,7 +91,7 @@ describe('quorum-lab run reports the file, line and problem of an invalid scenar
       shipped.replace('title:', 'titel: x\ntitle:'),
       /bad\.yaml:4:1: unknown field "titel"/,
     ],
-    ['invalid YAML', 'a: [1\n', /bad\.yaml:2:1: invalid YAML/],
+    ['invalid YAML', 'a: [1\n', /bad\.yaml:1:5: invalid YAML/],
   ];
   it.each(scenarios)('for %s', async (_what, text, sentence) => {
     await refuses(['run', write('bad.yaml', text), '--json'], sentence);

@@ -3,7 +3,6 @@ import { computed, onUnmounted, ref, useTemplateRef, watch } from 'vue';
 import type { DocumentId } from '../../../src-main/api/index.ts';
 import { defineCommands } from '../../commands/registry.ts';
 import CommandButton from '../../components/CommandButton.vue';
-import LibraryError from '../runs/LibraryError.vue';
 import { useAutosave } from './autosave.ts';
 import { createEditorCommands } from './editor-commands.ts';
 import ExperimentPane from './ExperimentPane.vue';
@@ -103,7 +102,6 @@ onUnmounted(defineCommands(createEditorCommands(file, status, isRenaming)));
         aria-label="Preview"
         tabindex="0"
       >
-        <LibraryError class="mb-3" />
         <ScenarioPane v-if="kind === 'scenario'" :status="status" :text="text" :caret="caret" />
         <ExperimentPane v-else-if="kind === 'experiment'" :name="id.name" :ready-text="readyText" />
       </section>

@@ -1,7 +1,7 @@
 import { until } from '@vueuse/core';
 import { defineStore } from 'pinia';
 import { computed, ref, watch } from 'vue';
-import { readDeclaredFormat, MAX_EXERCISE_FILE_CHARS } from '../../../src-main/api/index.ts';
+import { readIntendedFormat, MAX_EXERCISE_FILE_CHARS } from '../../../src-main/api/index.ts';
 import type {
   NewRunRequest,
   RunId,
@@ -170,7 +170,7 @@ export const useRunLibraryStore = defineStore('library', () => {
         await attempt('scenario', () => Promise.reject(read));
         return;
       }
-      switch (readDeclaredFormat(read)) {
+      switch (readIntendedFormat(read)) {
         case 'quorum-lab/scenario':
           await startOwnScenario(file.name, read, how);
           return;

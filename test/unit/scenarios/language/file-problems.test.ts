@@ -2,6 +2,7 @@ import { expect, it } from 'vitest';
 import { describeFileProblem } from '../../../../src-main/scenarios/problems/describe-file-problem.ts';
 import { parseScenario } from '../../../../src-main/scenarios/scenario.ts';
 import { checkMisspelling, findProblem, listShippedWords } from './misspellings.ts';
+import { parseCourse } from '../../../../src-main/exercises/course.ts';
 
 const withStep = (step: string): string =>
   `format: quorum-lab/scenario\nversion: 1\ntitle: Crashes 💥\ncluster: { nodes: 5, profile: etcd }\nsteps:\n  - ${step}\n  - end: run\n`;
@@ -33,6 +34,10 @@ it('starts the error with its place, one sentence and the suggestion', () => {
   expect(() => parseScenario('a.yaml', withStep('restrat: all'))).toThrow(
     /^a\.yaml:6:5: unknown step "restrat"\. Did you mean "restart"\?\nAvailable fields: /,
   );
+});
+
+it('reports a mistyped format with the parser that was meant', () => {
+  expect(() => parseCourse('a.yaml', 'format: quorum-lab/pakc')).toThrow('Did you mean "quorum-lab/pack"?');
 });
 
 it('reads "all" as the nodes that can be restarted or resumed', () => {
