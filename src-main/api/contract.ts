@@ -338,8 +338,8 @@ interface ApiMethods {
   listWhatIfs: { results: WhatIfResult[] };
   /** Simulates and saves the typical runs of a saved result, as it was and with the named change. */
   openTypicalRuns: { baseline: RunId; changed: RunId };
-  /** Returns a scenario that repeats the commands of a live or saved run. `name` is a suggested file name. */
-  scenarioOfRun: { text: string; name: string };
+  /** Returns a scenario that repeats the commands of a live or saved run, with long idle times shortened. */
+  scenarioOfRun: { text: string };
   /** Returns the text of an exercise that repeats a live or saved run, or the scenario in `text`. It takes seconds. */
   draftExercise: { text: string };
   /** Stops the cluster and closes the trace. Returns when the trace is complete. */

@@ -2,6 +2,7 @@
 import type { DocumentKind } from '../text/file-formats.ts';
 import type { FileProblem } from '../text/file-problem.ts';
 import type { LanePicture } from '../formats/model/lane-picture.ts';
+import type { ExerciseOutline } from './exercise-types.ts';
 import type { TraceInfo } from '../trace/model/queries/queries.ts';
 
 export interface DocumentId {
@@ -50,6 +51,8 @@ export interface DocumentStatus {
   /** The first error in the text, or null if it is valid. */
   problem: FileProblem | null;
   title?: string;
+  /** Set for a valid exercise. */
+  outline?: ExerciseOutline;
   /** True for a scenario that cannot run on real processes. */
   needsSimulation?: boolean;
   preview?: ScenarioPreview;

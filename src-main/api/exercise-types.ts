@@ -108,3 +108,12 @@ export interface ExerciseAttempt extends ExerciseSummary {
 
 /** The result of `quorum-lab exercise check`. `passed` is a phrase such as `solved in 20 of 20 runs`. */
 export type ExerciseCheck = { passed: string } | { problems: string[] };
+
+/** The texts of an exercise, as the editor shows them to its author. */
+export interface ExerciseOutline {
+  goal: string;
+  explain: string;
+  objectives: { text: string; bonus: boolean }[];
+  /** Only the final question has a choice that is known to be right before the exercise runs. */
+  questions: { ask: string; isFinal: boolean; choices: { say: string; right?: boolean }[] }[];
+}

@@ -103,7 +103,8 @@ function describeRequiredAction(
   const [action, target = ''] = Object.entries(did)[0] ?? [];
   if (target === 'network') return 'click each node that is cut off, then choose “Reconnect”';
   const targets = [target].flat(2);
-  if (Array.isArray(target) && targets.length > 1)
+  // A named node may be down or cut off already, and then its menu has no Isolate.
+  if (Array.isArray(target) && (targets.length > 1 || targets[0]?.startsWith('$')))
     return `click “Partition…” above the picture, and cut off ${describeSides(target, named)}`;
   const node =
     targets[0] === 'leader' ? 'the leader (the node with the star)' : describeTargets(targets, named);

@@ -27,7 +27,7 @@ import { RequestRejectedError } from '../trace/model/commands/rejected-error.ts'
 import { loadHelpPages, readHelpPage } from './content/help-pages.ts';
 import { getHostCapabilities, type HostEnvironment } from './host.ts';
 import { FileOpener, type IncomingLogs } from './files/file-opener.ts';
-import { createScenarioFromRecording, toScenarioFileName } from './reruns/recorded-scenario.ts';
+import { createShortScenario } from './reruns/recorded-scenario.ts';
 import {
   toTraceLimits,
   planExercise,
@@ -336,10 +336,7 @@ class DesktopLab implements AppBackend {
     scenarioOfRun: async ({ runId }) => {
       await this.#exercises.assertFound(runId);
       const title = this.#runs.title(runId);
-      return {
-        text: await createScenarioFromRecording(this.#runs.queryFunctionFor(runId), title),
-        name: toScenarioFileName(title),
-      };
+      return { text: await createShortScenario(this.#runs.queryFunctionFor(runId), title) };
     },
     draftExercise: async (source) => {
       if ('text' in source) return { text: await this.#authoring.draftFromScenario(source.text) };

@@ -164,7 +164,7 @@ export function createAppCommands(): CommandDefinition[] {
     },
     {
       id: 'run.by-hand',
-      title: 'Show the command history and save it as a scenario…',
+      title: 'Show the command history…',
       group: 'Run',
       keys: ['Alt+F'],
       when: () => run.runId !== null,

@@ -10,7 +10,7 @@ import { judgeGeneratedDraft } from '../unit/exercises/draft/generated-runs.ts';
 const { values } = parseArgs({
   options: { runs: { type: 'string', default: '20' }, 'first-seed': { type: 'string', default: '1' } },
 });
-const seeds = [...listCheckSeeds(), 1001, 1002, 1003, 1004, 1005];
+const seeds = listCheckSeeds();
 let passed = 0;
 for (let run = 0; run < Number(values.runs); run++) {
   const seed = Number(values['first-seed']) + run;

@@ -1,17 +1,17 @@
 import path from 'node:path';
 import { expect, it } from 'vitest';
 import { runCli } from '../cluster/harness/run-cli.ts';
+import { isFullSize } from '../support/full-size.ts';
 import { writeTree } from '../support/write-tree.ts';
 import { expectAccessible } from './harness/accessible.ts';
 import { inAnyWindow } from './harness/every-window.ts';
-import { saveDownload } from './harness/downloads.ts';
 import { ACTIONS_MAX, leaderAfter, Person, WAIT_MS } from './harness/person.ts';
 import { takeScreenshot } from './harness/pictures.ts';
 
 const folder = writeTree({});
 
 inAnyWindow('the main workflow', (open) => {
-  it('can be completed with the keyboard alone, and saved as a scenario that reproduces it', async () => {
+  it('can be completed with the keyboard alone, and saved as a scenario and an exercise', async () => {
     const window = await open();
     const { page } = window;
     const person = new Person(page);
@@ -34,16 +34,12 @@ inAnyWindow('the main workflow', (open) => {
 
     await page.keyboard.press('Alt+f');
     const dialog = page.getByTestId('by-hand');
-    await dialog
-      .getByTestId('scenario-text')
-      .getByText(`kill: n${first.number}`)
-      .waitFor({ timeout: WAIT_MS });
+    await dialog.waitFor({ timeout: WAIT_MS });
     await expectAccessible(page);
     await takeScreenshot(window, 'by-hand');
-    const scenario = path.join(folder, 'again.yaml');
-    const save = dialog.getByRole('button', { name: 'Save as scenario…' });
-    const name = await saveDownload(window, () => person.enterOn(save), scenario);
-    expect(name).toMatch(/\.yaml$/);
+    await person.enterOn(dialog.getByRole('button', { name: 'Save as scenario' }));
+    await page.locator('.cm-line', { hasText: `kill: n${first.number}` }).waitFor({ timeout: WAIT_MS });
+    const scenario = path.join(window.home, 'scenarios', '5-nodes-workshop-again.yaml');
     const trace = path.join(folder, 'again.qlab');
     const again = await runCli('run', scenario, '--engine', 'simulation', '--trace', trace, '--json');
     const result = JSON.parse(again.stdout) as { elections: { leader: string }[] };
@@ -52,5 +48,27 @@ inAnyWindow('the main workflow', (open) => {
     // or may not be elected before the run ends.
     const leaders = result.elections.map(({ leader }) => leader);
     expect(leaders.slice(-2)).toContain(`n${first.number}`);
+
+    // Drafting and checking are CPU-bound, so only the test's own timeout limits them.
+    const click = (name: string) => page.getByRole('button', { name, exact: true }).click({ timeout: 0 });
+    const see = (text: string) =>
+      page.getByRole('region', { name: 'Preview' }).getByText(text).waitFor({ timeout: 0 });
+    await page.goBack();
+    await page.getByRole('button', { name: /^Share/ }).click({ timeout: WAIT_MS });
+    await click('Make an exercise');
+    await see('Kill the leader. Check that a new leader is elected');
+    await click('Check');
+    await click('Add a question');
+    for (const name of ['Question', 'Choice 1', 'Choice 2'])
+      await page.getByRole('textbox', { name, exact: true }).fill(`${name}: <b>`);
+    await click('Add');
+    await see('Choice 1: <b> correct');
+    if (!isFullSize) return;
+    await see('The check passed: solved in 20 of 20 runs');
+    await see('Outdated');
+    await expectAccessible(page);
+    await click('Try as a student');
+    await click('Back to the editor');
+    await see('Final question');
   });
 });

@@ -50,6 +50,10 @@ const CAMPAIGNS: Scripts = {
     run: ['test/campaigns/groups.ts'],
     isSeeded: true,
   },
+  drafts: {
+    summary: 'drafts exercises from generated runs, and checks them',
+    run: ['test/campaigns/drafts.ts'],
+  },
   outages: {
     summary: 'checks outages and their causes by running generated faults again in subsets',
     run: ['test/campaigns/outages.ts'],

@@ -2,11 +2,17 @@
 import { formatList } from '../../text/words.ts';
 import { EXERCISE_ACTIONS, type ExerciseAction } from '../checkpoints.ts';
 import { describeSides, describeTargets } from '../instructions.ts';
-import type { Draft, DraftActionKind, DraftNode, DraftObjective } from './draft.ts';
+import {
+  getObjectiveId,
+  type Draft,
+  type DraftActionKind,
+  type DraftNode,
+  type DraftObjective,
+} from './draft.ts';
 
 type Fields = Record<string, unknown>;
 
-const INSTRUCTIONS: Readonly<Record<DraftActionKind, (nodes: string) => string>> = {
+const INSTRUCTIONS: Readonly<Record<DraftActionKind, (object: string) => string>> = {
   kill: (node) => `Kill ${node}`,
   restart: (node) => `Restart ${node}`,
   pause: (node) => `Pause ${node}`,
@@ -16,6 +22,7 @@ const INSTRUCTIONS: Readonly<Record<DraftActionKind, (nodes: string) => string>>
   heal: () => 'Heal all faults',
   transfer: (node) => `Transfer the leadership to ${node}`,
   campaign: (node) => `Start an election on ${node}`,
+  call: (label) => `Click “${label}”`,
   add: () => 'Add a node',
   promote: (node) => `Promote ${node}`,
   remove: (node) => `Remove ${node}`,
@@ -32,11 +39,14 @@ const TEXT_CHARS_MAX = 400;
 export function buildExercise(draft: Draft): Fields {
   const { title, cluster, workload, objectives } = draft;
   const tools = objectives.flatMap(({ kind }) => [kind, REMEDIES[kind]]);
+  const offers = objectives.flatMap(({ kind, offer }, at) =>
+    offer ? [{ ...offer, during: getObjectiveId(kind, at) }] : [],
+  );
   return {
     format: 'quorum-lab/exercise',
     version: 1,
     title: title.slice(0, TITLE_CHARS_MAX),
-    minutes: 2 + Math.ceil(objectives.length / 2),
+    minutes: 2 + Math.floor(objectives.length / 3),
     goal: 'A cluster makes progress while a majority of its nodes can communicate.',
     misconception: 'Every fault has the same effect, whichever node it hits.',
     source: 'The glossary in Help',
@@ -44,10 +54,11 @@ export function buildExercise(draft: Draft): Fields {
       'An election and a write each need a majority. After each step, count the nodes that can still reach each other.',
     setup: { cluster, ...(workload && { workload }) },
     tools: EXERCISE_ACTIONS.filter((tool) => tools.includes(tool)),
+    ...(offers.length > 0 && { offers: Object.fromEntries(offers.map((offer) => [offer.during, offer])) }),
     objectives: objectives.map((objective, at) => ({
-      id: `${objective.kind}-${at + 1}`,
+      id: getObjectiveId(objective.kind, at),
       text: describeObjective(objective),
-      moments: buildMoments(objective, getHoldSeconds(draft)),
+      moments: buildMoments(objective, at, getHoldSeconds(draft)),
     })),
     solution: buildSolution(draft, getHoldSeconds(draft)),
     decoys: objectives.slice(0, 1).map((first) => buildDecoy(first, draft)),
@@ -59,10 +70,10 @@ export function getHoldSeconds({ timeoutMs }: Draft): number {
   return Math.floor(timeoutMs / 1000) + 1;
 }
 
-function describeObjective({ kind, sides, effects }: DraftObjective): string {
+function describeObjective({ kind, sides, offer, effects }: DraftObjective): string {
   const nodes = sides.map((side) => side.map((node) => ('role' in node ? node.role : node.words)));
   const action = INSTRUCTIONS[kind](
-    kind === 'partition' ? describeSides(nodes) : describeTargets(nodes.flat()),
+    kind === 'partition' ? describeSides(nodes) : (offer?.label ?? describeTargets(nodes.flat())),
   );
   const clauses = effects.flatMap(({ words }) => words ?? []);
   return `${action}.${clauses.length === 0 ? '' : ` Check that ${formatList(clauses)}.`}`.slice(
@@ -72,12 +83,12 @@ function describeObjective({ kind, sides, effects }: DraftObjective): string {
 }
 
 /** The first moment is the action, and each of the others is one effect. */
-function buildMoments(objective: DraftObjective, holdSeconds: number): Fields[] {
+function buildMoments(objective: DraftObjective, index: number, holdSeconds: number): Fields[] {
   const nodes = objective.sides.flat();
   const names = nodes.map(({ name }, at) => (name.startsWith('$') ? name : `$learner${at + 1}`));
   const as = nodes.some((node) => 'role' in node) && { as: names.length === 1 ? names[0] : names };
   return [
-    { did: buildDid(objective), ...as },
+    { did: objective.offer ? getObjectiveId(objective.kind, index) : buildDid(objective), ...as },
     ...objective.effects.map(({ condition, lasts }) =>
       lasts === undefined ? { when: condition } : { [lasts]: condition, for: `${holdSeconds}s` },
     ),
@@ -104,13 +115,17 @@ export function buildSolution(draft: Draft, pauseSeconds: number): Fields[] {
     const { kind, sides, effects } = objective;
     const roles = sides.flat().flatMap((node) => ('role' in node ? [[node.name, node.role]] : []));
     const name = `cut-${at + 1}`;
-    const [first, ...rest] = [
-      ...(roles.length === 0 ? [] : [{ let: Object.fromEntries(roles) }]),
-      buildAction(objective, draft, name, partition),
-      ...effects.filter(({ lasts }) => lasts !== 'none').map(({ condition }) => ({ wait: condition })),
-    ];
+    // A step cannot wait for a button's reply, so the solution allows time for it.
+    const [first, ...rest] =
+      kind === 'call'
+        ? [{ offer: getObjectiveId(kind, at) }]
+        : [
+            ...(roles.length === 0 ? [] : [{ let: Object.fromEntries(roles) }]),
+            buildAction(objective, draft, name, partition),
+            ...effects.filter(({ lasts }) => lasts !== 'none').map(({ condition }) => ({ wait: condition })),
+          ];
     steps.push({ after: `${heldSeconds + pauseSeconds}s`, ...first }, ...rest);
-    heldSeconds = effects.filter(({ lasts }) => lasts).length * getHoldSeconds(draft);
+    heldSeconds = effects.filter(({ lasts }) => lasts ?? kind === 'call').length * getHoldSeconds(draft);
     if (kind === 'partition') partition = name;
     else if (kind === 'heal' || kind === 'reconnect') partition = undefined;
   }
@@ -148,7 +163,7 @@ function buildDecoy({ kind, sides }: DraftObjective, draft: Draft): Fields {
     : { [kind === 'kill' ? 'pause' : 'kill']: 'random' };
   return {
     name: hasWrongNode ? 'The wrong node' : 'The wrong action',
-    unmet: [`${kind}-1`],
+    unmet: [getObjectiveId(kind, 0)],
     steps: [step, { after: `${3 * getHoldSeconds(draft)}s`, say: 'The first objective is not met' }],
   };
 }

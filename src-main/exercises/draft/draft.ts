@@ -4,7 +4,9 @@ import type { ExerciseAction } from '../checkpoints.ts';
 export type DraftActionKind =
   | Exclude<ExerciseAction, 'release' | 'workload' | 'replace' | 'force-new-cluster' | 'lying-disk'>
   /** Ends the partition, unlike `heal` without restarting or resuming any node. */
-  | 'reconnect';
+  | 'reconnect'
+  /** A client operation, which the student starts with a button. */
+  | 'call';
 
 export type Role = 'leader' | 'healthy-follower' | 'healthy-node';
 
@@ -24,6 +26,8 @@ export interface DraftObjective {
   /** The minority sides of a partition. Any other action has one side with its node, or none. */
   readonly sides: readonly (readonly DraftNode[])[];
   readonly effects: readonly DraftEffect[];
+  /** The button of a `call`. */
+  readonly offer?: { readonly label: string; readonly do: object } | undefined;
   /** The action in the run, such as `Kill n3 at 4.2 s`. */
   readonly origin: string;
 }
@@ -37,6 +41,11 @@ export interface Draft {
   readonly objectives: readonly DraftObjective[];
   /** How the draft differs from the run. */
   readonly notes: readonly string[];
+}
+
+/** Returns the id of the objective at index `at`, which is also the name of its button. */
+export function getObjectiveId(kind: DraftActionKind, at: number): string {
+  return `${kind}-${at + 1}`;
 }
 
 /** Thrown if a run or scenario cannot become an exercise. */

@@ -6,6 +6,7 @@ import type { RunAction } from './list-run-actions.ts';
 
 /** What the run shows between an action and the next one. */
 export interface Aftermath {
+  readonly start: ClusterState;
   /** The states halfway through and at the end. Replies that were in flight arrive in the first half. */
   readonly middle: ClusterState;
   readonly end: ClusterState;
@@ -28,8 +29,9 @@ const CONFIRMATIONS: Readonly<Partial<Record<DraftActionKind, (node: string) => 
   remove: () => 'configuration committed',
 };
 
-/** @param name The alias of the action's node. */
+/** @param name The alias of the action's node, or the name of its button. */
 export function findEffects(action: RunAction, name: string, aftermath: Aftermath): DraftEffect[] {
+  if (action.kind === 'call') return findReply(action, name, aftermath);
   const confirmation = CONFIRMATIONS[action.kind]?.(name);
   const effects = [
     confirmation === undefined ? undefined : { condition: confirmation },
@@ -40,10 +42,17 @@ export function findEffects(action: RunAction, name: string, aftermath: Aftermat
   return [...effects.filter(({ lasts }) => !lasts), ...effects.filter(({ lasts }) => lasts)];
 }
 
+function findReply({ after }: RunAction, name: string, { start, end, isLong }: Aftermath): DraftEffect[] {
+  const condition = `${name} is acknowledged`;
+  const hasReply = end.operations.acknowledged > start.operations.acknowledged;
+  if (after.hasMajority) return hasReply ? [{ condition, words: 'the request succeeds' }] : [];
+  return isLong && !hasReply ? [{ condition, lasts: 'none', words: 'the request does not succeed' }] : [];
+}
+
 function findLeaderEffect(
   { kind, sides, before, after }: RunAction,
   name: string,
-  { end, elected, isLong }: Aftermath,
+  { end, elected, isLong, hasWriters }: Aftermath,
 ): DraftEffect | undefined {
   const hasElection = elected !== undefined;
   const leader = elected ?? findRunningLeader(end.nodes)?.id;
@@ -60,9 +69,13 @@ function findLeaderEffect(
   // An election that did not follow from the loss of the leader depends on the timing.
   if (after.impaired.includes(before.leader) || !after.voters.includes(before.leader))
     return hasElection ? { condition: 'leader elected', words: 'a new leader is elected' } : undefined;
-  return isLong && !hasElection && after.hasMajority && after.impaired.length > before.impaired.length
-    ? { condition: 'leader elected', lasts: 'none', words: 'the leader stays the same' }
-    : undefined;
+  if (!isLong || hasElection || after.impaired.length <= before.impaired.length) return undefined;
+  if (after.hasMajority)
+    return { condition: 'leader elected', lasts: 'none', words: 'the leader stays the same' };
+  // With clients, their failing writes show the loss of the majority better.
+  return hasWriters
+    ? undefined
+    : { condition: 'a leader', lasts: 'when', words: 'the leader keeps its role without a majority' };
 }
 
 function findCatchUp(

@@ -7,6 +7,7 @@ const COMMENTS: Readonly<Record<string, string>> = {
   title: 'Replace these texts with your own.',
   setup: 'The cluster that the student gets.',
   tools: 'The actions that the student may use.',
+  offers: 'The buttons that the student may click.',
   objectives: 'Each action (did) with its effects. "as" names a node for later steps.',
   solution: 'These steps prove that the objectives can be met.',
   decoys: 'A mistake that must not count.',

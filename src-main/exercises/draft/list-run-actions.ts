@@ -4,6 +4,7 @@ import type { NodeId } from '../../consensus/replica.ts';
 import { listAcceptedCommands, sortRoleChangesFirst } from '../../scenarios/generate-scenario.ts';
 import { findMinoritySides, listEndpoints } from '../../scenarios/performing/healthy-nodes.ts';
 import { formatTimestamp } from '../../text/time-format.ts';
+import { shortenMiddle } from '../../text/words.ts';
 import type { RecordedCommand, RunAnnotation } from '../../trace/model/commands/commands.ts';
 import {
   formatEventId,
@@ -15,7 +16,7 @@ import {
 import type { Fault } from '../../trace/model/faults/fault.ts';
 import { getVocabulary } from '../../trace/model/protocols/protocols.ts';
 import { describeCommand } from '../../trace/wording/describe-command.ts';
-import type { DraftActionKind } from './draft.ts';
+import type { DraftActionKind, DraftObjective } from './draft.ts';
 
 /** The cluster as the listed actions have left it. */
 export interface Situation {
@@ -27,11 +28,9 @@ export interface Situation {
   readonly hasMajority: boolean;
 }
 
-export interface RunAction {
-  readonly kind: DraftActionKind;
+export interface RunAction extends Pick<DraftObjective, 'kind' | 'origin' | 'offer'> {
   readonly sides: readonly (readonly NodeId[])[];
   readonly atNs: Nanoseconds;
-  readonly origin: string;
   readonly before: Situation;
   readonly after: Situation;
 }
@@ -57,6 +56,7 @@ const NOT_ACTIONS: ReadonlySet<string> = new Set<RunAnnotation['kind'] | 'stop-a
 ]);
 /** Commands that are closer together than this belong to one click or one step. */
 const AT_ONCE_NS = 300e6;
+const LABEL_CHARS_MAX = 40;
 
 /**
  * Returns the actions, and a note for each command that is not among them.
@@ -143,6 +143,10 @@ class ActionList {
       case 'campaign':
         if (this.#onlyChoosesLeader(event)) return this.#leaveOut('the exercise works with any leader');
         return this.#add(command.kind, [[command.node]]);
+      case 'put':
+      case 'get':
+      case 'delete':
+        return this.#call(command);
       case 'workload':
         if (this.#hasWorkload) this.#leaveOut('the exercise has a constant workload');
         this.#hasWorkload ||= command.clients > 0;
@@ -150,6 +154,19 @@ class ActionList {
       default:
         return this.#changeMembership(command);
     }
+  }
+
+  #call(command: Extract<RecordedCommand, { kind: 'put' | 'get' | 'delete' }>): void {
+    const { kind, key, node, only } = command;
+    const before = this.#situation;
+    if (only === true || (node !== undefined && before.impaired.includes(node)))
+      return this.#leaveOut('a button cannot address a node that the student chose');
+    if (kind === 'get' && (command.stale === true || command.read !== undefined)) return this.#leaveOut();
+    const label =
+      kind === 'put' ? `Write ${key} = ${command.value}` : `${kind === 'get' ? 'Read' : 'Delete'} ${key}`;
+    const step = { [kind]: { key, ...(kind === 'put' && { value: command.value }), awaited: false } };
+    const offer = { label: shortenMiddle(label, LABEL_CHARS_MAX), do: step };
+    this.actions.push({ ...this.#now, kind: 'call', sides: [], offer, before, after: before });
   }
 
   /** True for a change of leader at the start, or just before another command, as in a saved scenario. */

@@ -4,7 +4,7 @@ import type { RecordedCommand } from '../../trace/model/commands/commands.ts';
 import type { Nanoseconds, TraceEvent } from '../../trace/model/events.ts';
 import type { ClusterState } from '../../trace/model/state/state.ts';
 import { OBJECTIVES_MAX } from '../exercise-fields.ts';
-import { DraftError, type Draft, type DraftNode, type DraftObjective } from './draft.ts';
+import { DraftError, getObjectiveId, type Draft, type DraftNode, type DraftObjective } from './draft.ts';
 import { findEffects } from './find-effects.ts';
 import { listRunActions, type RunAction } from './list-run-actions.ts';
 
@@ -45,14 +45,23 @@ export async function planDraft(source: DraftSource): Promise<Draft> {
   const workloads = commands.filter((command) => command.kind === 'workload');
   const known = new Map<NodeId, DraftNode>();
   const objectives: DraftObjective[] = [];
-  for (const [at, action] of actions.slice(0, OBJECTIVES_MAX).entries()) {
-    const { kind, origin, atNs: fromNs } = action;
-    const nextNs = actions[at + 1]?.atNs ?? endNs;
+  const faults = actions.filter(({ kind }) => kind !== 'call');
+  // Client operations give way to the other actions if there are too many.
+  const kept = (actions.length > OBJECTIVES_MAX && faults.length > 0 ? faults : actions).slice(
+    0,
+    OBJECTIVES_MAX,
+  );
+  for (const [at, action] of kept.entries()) {
+    const { kind, origin, offer, atNs: fromNs } = action;
+    // A client operation does not end the effect of the fault before it.
+    const later = actions.slice(actions.indexOf(action) + 1);
+    const nextNs = later.find((next) => next.kind !== 'call')?.atNs ?? endNs;
     const toNs = nextNs - 1;
     const middleNs = Math.floor((fromNs + toNs) / 2);
     const { clients = 0, readRatio = 0 } = workloads.findLast(({ atNs }) => atNs <= middleNs) ?? {};
     const sides = nameNodes(action, at + 1, known);
-    const effects = findEffects(action, sides[0]?.[0]?.name ?? '', {
+    const effects = findEffects(action, sides[0]?.[0]?.name ?? getObjectiveId(kind, at), {
+      start: await stateAt(fromNs),
       middle: await stateAt(middleNs),
       end: await stateAt(toNs),
       // In virtual time, a step that waits for an election has the timestamp of that election.
@@ -62,10 +71,10 @@ export async function planDraft(source: DraftSource): Promise<Draft> {
       isLong: nextNs - fromNs >= timeoutMs * 1e6,
       hasWriters: clients > 0 && readRatio < 1,
     });
-    objectives.push({ kind, origin, sides, effects });
+    objectives.push({ kind, origin, offer, sides, effects });
   }
   const excess = actions
-    .slice(OBJECTIVES_MAX)
+    .filter((action) => !kept.includes(action))
     .map(
       ({ origin }) => `Left out, because an exercise has at most ${OBJECTIVES_MAX} objectives: ${origin}.`,
     );

@@ -93,10 +93,14 @@ function removeObstacle(draft: Draft, { objective: at, moment }: Obstacle): Draf
   }
   if (at === 0)
     throw new DraftError(`the first action cannot be repeated on a new cluster: ${objective?.origin}.`);
-  const reason = `Left out, because step ${at + 1} does not work in every attempt`;
+  const reason = 'Left out, because it or an earlier action does not work in every attempt';
+  const isStillTrue = (note: string): boolean => Number(/^Step (\d+)/.exec(note)?.[1] ?? 0) <= at;
   return {
     ...draft,
     objectives: objectives.slice(0, at),
-    notes: [...notes, ...objectives.slice(at).map(({ origin }) => `${reason}: ${origin}.`)],
+    notes: [
+      ...notes.filter(isStillTrue),
+      ...objectives.slice(at).map(({ origin }) => `${reason}: ${origin}.`),
+    ],
   };
 }

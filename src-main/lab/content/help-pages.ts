@@ -35,7 +35,7 @@ const GUIDES: Readonly<Record<string, readonly string[]>> = {
   'real-systems': [],
   'own-programs': ['stages'],
   teaching: ['workshops'],
-  'writing-exercises': ['tours'],
+  'writing-exercises': ['exercise-files', 'tours'],
 };
 const LICENCES_PAGE = 'licences';
 /** The licence lists that the build generates for bundled software and fonts. */

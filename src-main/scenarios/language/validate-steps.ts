@@ -231,7 +231,7 @@ class StepValidator {
     }
     const configuration = this.#configuration;
     if (configuration === undefined || transfer === undefined || transfer === 'follower') return undefined;
-    if (isVoter(configuration, transfer)) return undefined;
+    if (transfer.startsWith('$') || isVoter(configuration, transfer)) return undefined;
     return {
       field: 'transfer',
       message: `${transfer} is not a voter at this step, so it cannot become leader; promote it first`,

@@ -5,6 +5,7 @@ import { defineCommands } from '../../commands/registry.ts';
 import CommandButton from '../../components/CommandButton.vue';
 import { useAutosave } from './autosave.ts';
 import { createEditorCommands } from './editor-commands.ts';
+import ExercisePane from './exercise/ExercisePane.vue';
 import ExperimentPane from './ExperimentPane.vue';
 import FileMenu from './FileMenu.vue';
 import { useLiveStatus } from './live-status.ts';
@@ -104,6 +105,7 @@ onUnmounted(defineCommands(createEditorCommands(file, status, isRenaming)));
       >
         <ScenarioPane v-if="kind === 'scenario'" :status="status" :text="text" :caret="caret" />
         <ExperimentPane v-else-if="kind === 'experiment'" :name="id.name" :ready-text="readyText" />
+        <ExercisePane v-else :file="file" :status="status" :text="text" @edit="editor?.applyEdit($event)" />
       </section>
     </div>
     <RenameDialog v-if="isRenaming" :file="file" @close="isRenaming = false" />

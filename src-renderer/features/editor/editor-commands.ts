@@ -1,14 +1,14 @@
-import { ref, type Ref } from 'vue';
+import type { Ref } from 'vue';
 import { downloadFile } from '../../bridge/download.ts';
 import type { CommandDefinition } from '../../commands/registry.ts';
 import { useAnnouncer } from '../../stores/announcer.ts';
 import { useDocumentsStore } from '../../stores/documents.ts';
 import { useViewStore } from '../../stores/view.ts';
+import { useReuseStore } from '../exchange/reuse-store.ts';
 import { useHomeStore } from '../home/home-store.ts';
 import { useRunLibraryStore } from '../runs/library-store.ts';
 import type { AutosavedDocument } from './autosave.ts';
 import type { LiveStatus } from './live-status.ts';
-import { useBridge } from '../../stores/bridge.ts';
 
 /** Returns the commands for the file in the editor. */
 export function createEditorCommands(
@@ -20,6 +20,7 @@ export function createEditorCommands(
   const library = useRunLibraryStore();
   const announcer = useAnnouncer();
   const view = useViewStore();
+  const reuse = useReuseStore();
   const home = useHomeStore();
   const { kind, isBuiltIn } = file.id.value;
   const getText = (): string => file.text.value ?? '';
@@ -27,18 +28,6 @@ export function createEditorCommands(
   const isOwn = (): boolean => isRead() && !isBuiltIn;
   const isValidScenario = (): boolean | string =>
     kind === 'scenario' && isRead() && (status.latest.value?.problem ? 'the file has an error.' : true);
-
-  const isDrafting = ref(false);
-  async function makeExercise(): Promise<void> {
-    isDrafting.value = true;
-    announcer.announce('Making the exercise…');
-    try {
-      const { text } = await useBridge().call('draftExercise', { text: getText() });
-      await documents.create('exercise', text);
-    } finally {
-      isDrafting.value = false;
-    }
-  }
 
   async function remove(): Promise<void> {
     await file.remove();
@@ -60,8 +49,8 @@ export function createEditorCommands(
     {
       id: 'editor.make-exercise',
       title: 'Make an exercise from this scenario',
-      when: () => (isDrafting.value ? 'the exercise is being made.' : isValidScenario()),
-      run: makeExercise,
+      when: () => (reuse.busy ? 'the exercise is being made.' : isValidScenario()),
+      run: () => reuse.makeExercise({ text: getText() }),
     },
     {
       id: 'editor.seed',

@@ -3,26 +3,45 @@ import { useAnnouncer } from '../../stores/announcer.ts';
 import { useConnectionStore } from '../../stores/bridge.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useImportExportStore } from './exchange-store.ts';
+import { useReuseStore } from './reuse-store.ts';
 
-/** Returns the commands that create a report and that answer Ctrl+S. */
+/** Returns the commands that create a report, a scenario or an exercise from the run, and that answer Ctrl+S. */
 export function createShareCommands(): CommandDefinition[] {
   const exchange = useImportExportStore();
+  const reuse = useReuseStore();
   const run = useRunStore();
   const connection = useConnectionStore();
   const announcer = useAnnouncer();
   const reachable = (): true | string => connection.state !== 'lost' || 'the connection to the lab is lost.';
+  const hasRun = (): true | string => (run.runId ? reachable() : 'open or start a run first.');
   return [
     {
       id: 'run.report',
       title: 'Create an incident report…',
       group: 'Run',
       keys: ['Shift+R'],
-      when: () => (run.runId ? reachable() : 'open or start a run first.'),
+      when: hasRun,
       run: () => {
         if (run.runId === null) return;
         const title = run.summary?.title ?? run.info?.title ?? '';
         exchange.open({ runId: run.runId, title, protocol: run.protocol }, 'report');
       },
+    },
+    {
+      id: 'run.save-as-scenario',
+      title: 'Save as scenario',
+      group: 'Run',
+      keys: [],
+      when: hasRun,
+      run: () => run.runId && reuse.saveAsScenario(run.runId),
+    },
+    {
+      id: 'run.make-exercise',
+      title: 'Make an exercise from the run',
+      group: 'Run',
+      keys: [],
+      when: hasRun,
+      run: () => run.runId && reuse.makeExercise({ runId: run.runId }),
     },
     {
       id: 'run.save',

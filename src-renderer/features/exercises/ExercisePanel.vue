@@ -7,6 +7,7 @@ import LessonPanel from '../../components/LessonPanel.vue';
 import { useRunStore } from '../../stores/run.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
 import { useCourseStore } from './course-store.ts';
+import BackToEditor from './BackToEditor.vue';
 import CurrentStep from './CurrentStep.vue';
 import { createExerciseCommands } from './exercise-commands.ts';
 import ExercisePreparing from './ExercisePreparing.vue';
@@ -78,6 +79,7 @@ watch(isSolved, (is) => is && run.live && selection.item?.kind === 'node' && sel
     :page="`${page} ${stepIndex}`"
     data-testid="exercise"
   >
+    <template #header><BackToEditor /></template>
     <ErrorMessage v-if="exercises.error" class="error-text mb-3" :text="exercises.error" />
     <ExercisePreparing v-if="exercises.isPreparing || !attempt || !graded" />
     <template v-else>

@@ -120,11 +120,10 @@ export const useExercisesStore = defineStore('exercises', () => {
     preparing.value = null;
   }
 
-  /** Stops the attempt if it is still running, and returns to the course. */
-  async function leave(): Promise<void> {
+  /** Stops the attempt if it is still running, and returns to the course or the editor. */
+  async function leave(to: 'exercises' | 'editor' = 'exercises'): Promise<void> {
     const { runId, live } = run;
-    if (!live || runId === null || (await tried(() => bridge.call('stopRun', { runId }))))
-      view.show('exercises');
+    if (!live || runId === null || (await tried(() => bridge.call('stopRun', { runId })))) view.show(to);
   }
 
   /** Records an action of the student. Returns false if that failed. */

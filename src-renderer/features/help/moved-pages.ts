@@ -50,6 +50,12 @@ const MOVED: ReadonlyMap<string, string> = new Map(
     'server-logs#how-the-run-opens': 'server-logs#times-and-faults-in-the-run',
     'tours#take-a-tour': 'getting-started#take-the-tour',
     'tours#make-a-tour': 'writing-exercises#make-a-tour',
+    'writing-exercises#objectives': 'exercise-files#objectives',
+    'writing-exercises#other-fields': 'exercise-files#other-fields',
+    'writing-exercises#the-final-question': 'exercise-files#the-final-question',
+    'writing-exercises#test-an-exercise': 'exercise-files#test-an-exercise',
+    'writing-exercises#bonus-objectives': 'exercise-files#bonus-objectives',
+    'writing-exercises#find-the-bug-exercises': 'exercise-files#find-the-bug-exercises',
   }),
 );
 

@@ -15,7 +15,7 @@ export function buildExerciseJsonSchema(): object {
     ...toJsonSchema(exerciseFileSchema),
     title: 'Quorum Lab exercise',
     description:
-      'A prepared cluster, the objectives to achieve in it, and a solution. See resources/docs/writing-exercises.md for every field.',
+      'A prepared cluster, the objectives to achieve in it, and a solution. See resources/docs/exercise-files.md for every field.',
   };
 }
 

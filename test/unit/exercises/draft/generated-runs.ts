@@ -32,7 +32,9 @@ export function generateScenario(seed: number, actions: number): Scenario {
   let cuts: string[] = [];
   const act = (at: number): object => {
     const kind = pick(['kill', 'kill', 'pause', 'revive', 'revive', 'partition', 'reconnect', 'heal']);
-    const node = pick(nodes.filter((one) => halted.has(one) === (kind === 'revive')));
+    const able = nodes.filter((one) => halted.has(one) === (kind === 'revive'));
+    // n1 is the first leader, so favouring it gives more failovers.
+    const node = pick([able[0], pick(able)]);
     if (kind === 'partition' && cuts.length < 2) {
       cuts.push(`cut-${at}`);
       return {
@@ -56,7 +58,12 @@ export function generateScenario(seed: number, actions: number): Scenario {
     ...act(at),
   }));
   const profile = pick(['workshop', 'workshop', 'etcd', 'raft-paper']);
-  return createScenario(steps, { nodes: nodes.length, profile, protocol: seed % 4 === 0 ? 'paxos' : 'raft' });
+  return createScenario([{ campaign: 'n1', refused: 'allowed' }, ...steps], {
+    nodes: nodes.length,
+    profile,
+    awaitLeader: false,
+    protocol: seed % 4 === 0 ? 'paxos' : 'raft',
+  });
 }
 
 /** Drafts an exercise from a generated run, checks it with `seeds`, and lists what is wrong with it. */
@@ -70,6 +77,11 @@ export async function judgeGeneratedDraft(
   const problems = [...(await checkExercise(exercise, seeds)).problems];
   if (draft.objectives.length !== actions)
     problems.push(`${actions} actions gave ${draft.objectives.length} objectives.`);
+  for (const other of seeds.slice(0, 5).map((one) => one + 1000)) {
+    const script = { name: 'solution', steps: buildSolution(draft, 2 + (other % 7)) };
+    if (!(await runSimulatedAttempt(exercise, script, other)).solved)
+      problems.push(`The unrehearsed seed ${other} fails.`);
+  }
   for (const [at, { kind, sides }] of draft.objectives.entries()) {
     const node = sides[0]?.[0];
     const role = node && 'role' in node ? node.role : undefined;
