@@ -117,6 +117,7 @@ const NODE_FIELDS: ReadonlySet<string> = new Set([
   'learnersNext',
   'votes',
   'nodes',
+  'otherNodes',
   'targets',
   'candidates',
   'group',

@@ -23,7 +23,7 @@ function formatPart(part: number, count: number): string {
 
 /** Says in one line, without a full stop, how many ranges were unavailable and for how long. */
 export function formatOutageHeadline(
-  { outages, affected, unrecovered, longest, countsStalls }: GroupOutages,
+  { outages, affected, unrecovered, longest, countsStalls, withoutMajority }: GroupOutages,
   count: number,
 ): string {
   if (longest === null && !countsStalls) return 'No range lost its leader';
@@ -34,7 +34,16 @@ export function formatOutageHeadline(
     return `${start}${unrecovered === affected ? ' and' : `, and ${formatInteger(unrecovered)}`} did not recover`;
   if (!countsStalls)
     return `${start}, one of them for at least ${formatDuration(longest.durationNs, 'down')}`;
-  return `${start} for up to ${formatDuration(longest.durationNs)}${outages.length > affected ? ' at a time' : ''}`;
+  const formatLongest = (lostMajority: boolean): string => {
+    const own = outages.filter(({ group }) => withoutMajority.has(group) === lostMajority);
+    return `for up to ${formatDuration(own.reduce((ns, { durationNs }) => Math.max(ns, durationNs), 0))}`;
+  };
+  const each = outages.length > affected ? ' at a time' : '';
+  const lost = withoutMajority.size;
+  if (lost === 0) return `${start} ${formatLongest(false)}${each}`;
+  const others =
+    affected > lost ? `, and ${pluralize(affected - lost, 'other')} ${formatLongest(false)}` : '';
+  return `${formatPart(lost, count)} lost ${lost === 1 ? 'its majority and was' : 'their majority and were'} unavailable ${formatLongest(true)}${each}${others}`;
 }
 
 /** Returns the headline for violations in any range, or undefined if there are none. */
@@ -44,7 +53,7 @@ export function formatViolationHeadline({ count, violated }: GroupTally): string
 
 /** Returns the sentences that follow the headline: the peak and the longest outage. */
 export function describeOutages(outages: GroupOutages): string[] {
-  const { longest, peak, unavailableShareMax, unrecovered, countsStalls } = outages;
+  const { longest, peak, unavailableShareMax, unrecovered, countsStalls, withoutMajority } = outages;
   if (!countsStalls)
     return [
       'An earlier version recorded this run, and missed the outages of slow leaders in other ranges. Run its scenario again to count them.',
@@ -52,6 +61,9 @@ export function describeOutages(outages: GroupOutages): string[] {
   if (longest === null) return ['No range had an outage after its first election.'];
   const duration = formatDuration(longest.durationNs);
   return [
+    ...(withoutMajority.size > 0
+      ? [`In ${pluralize(withoutMajority.size, 'range')}, too few replicas were running to elect a leader.`]
+      : []),
     `The peak was ${pluralize(peak.count, 'range')} (${formatPercent(unavailableShareMax)}) at ${formatTimestamp(peak.atNs)}.`,
     longest.toNs === null
       ? `Range ${longest.group} had been unavailable for ${duration} when the run ended.`

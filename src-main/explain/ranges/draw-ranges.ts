@@ -1,7 +1,8 @@
 /** Paints the replicas of all ranges, node by node. */
-import type { GroupOverview } from '../../api/index.ts';
+import type { GroupOverview, NodeId } from '../../api/index.ts';
 import type { Palette } from '../drawing/palette.ts';
-import { COLUMN_LABEL_PX, type RangeLayout, type ReplicaTile } from './range-layout.ts';
+import { fitName } from '../wording/member-names.ts';
+import { COLUMN_LABEL_PX, ZONE_LABEL_PX, type RangeLayout, type ReplicaTile } from './range-layout.ts';
 import type { RangeStates, ReplicaMark } from './range-states.ts';
 
 /** The outlines that can surround a replica's mark. */
@@ -11,6 +12,7 @@ interface RangesScene {
   readonly overview: GroupOverview;
   readonly states: RangeStates;
   readonly layout: RangeLayout;
+  readonly zones: ReadonlyMap<NodeId, string>;
   /** The range under the pointer or the keyboard focus. */
   readonly pointed: ReplicaTile | undefined;
 }
@@ -22,6 +24,7 @@ type Point = Pick<ReplicaTile, 'x' | 'y'>;
 export function drawRanges(context: CanvasRenderingContext2D, scene: RangesScene, palette: Palette): void {
   const { overview, layout, pointed } = scene;
   drawBlocks(context, scene, palette);
+  drawZones(context, scene, palette);
   for (const tile of layout.tiles) drawMark(context, tile.mark, tile, layout.pitch, palette);
   const outline = (kind: RangeOutline, isWanted: (group: number) => boolean): void => {
     for (const tile of layout.tiles)
@@ -36,12 +39,14 @@ export function drawRanges(context: CanvasRenderingContext2D, scene: RangesScene
 
 function drawBlocks(
   context: CanvasRenderingContext2D,
-  { overview, states, layout }: RangesScene,
+  { overview, states, layout, zones }: RangesScene,
   palette: Palette,
 ): void {
   context.textBaseline = 'middle';
   context.textAlign = 'left';
-  for (const { node, x, y, width, height } of layout.blocks) {
+  const indent = zones.size > 0 ? ZONE_LABEL_PX : 0;
+  for (const { node, y, height, ...block } of layout.blocks) {
+    const [x, width] = [block.x + indent, block.width - indent];
     const status = states.nodes.get(node) ?? 'up';
     context.fillStyle = palette.s2;
     if (status !== 'up') context.fillRect(x, y, width, height);
@@ -64,6 +69,26 @@ function drawBlocks(
     const ys = layout.tiles.filter((tile) => tile.group === group).map(({ y }) => y);
     for (const [index, y] of ys.entries())
       context.fillRect(x - 1, y + layout.pitch / 2, 2, Math.max(0, (ys[index + 1] ?? y) - y - layout.pitch));
+  }
+}
+
+/** Names each zone beside its first node, and again where it continues in the next column. */
+function drawZones(
+  context: CanvasRenderingContext2D,
+  { layout, zones }: RangesScene,
+  palette: Palette,
+): void {
+  const fits = (text: string): boolean => context.measureText(text).width <= ZONE_LABEL_PX - 8;
+  context.font = palette.sans(12, 400);
+  context.textAlign = 'left';
+  context.fillStyle = palette.t2;
+  for (const [index, { node, x, y, width, height }] of layout.blocks.entries()) {
+    const [zone, above] = [zones.get(node), layout.blocks[index - 1]];
+    if (zone === undefined || (above?.x === x && zones.get(above.node) === zone)) continue;
+    const names = [...zones.values()];
+    const text = names.every((name) => fits(`Zone ${name}`)) ? `Zone ${zone}` : fitName(zone, names, fits);
+    context.fillRect(x, y, width, 1);
+    context.fillText(text, x + 4, y + height / 2 + 1);
   }
 }
 

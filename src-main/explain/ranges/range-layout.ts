@@ -38,6 +38,8 @@ export interface RangeLayout {
 /** The width of a node's name and status, at the start of its block. */
 const NODE_LABEL_PX = 76;
 export const COLUMN_LABEL_PX = 20;
+/** The width of a zone's name, before that of the node. */
+export const ZONE_LABEL_PX = 84;
 const ALIGNED_ROW = { min: 20, max: 40 };
 const ALIGNED_COLUMN = { min: 24, max: 120 };
 const PITCH = { min: 7, max: 24 };
@@ -49,13 +51,22 @@ const BLOCKS_ACROSS_MAX = 5;
 
 type Replica = Omit<ReplicaTile, 'x' | 'y'>;
 type Placement = Pick<GroupOverview, 'nodes' | 'groups'>;
+/** The nodes are in the order of their blocks, whose tiles start after `labelPx`. */
+type LabelledPlacement = Placement & { readonly labelPx: number };
 
+/** @param zones The zone of every node, or empty. The nodes of a zone are placed together. */
 export function layOutRanges(
-  placement: Placement,
+  { nodes, groups }: Placement,
   states: RangeStates,
   width: number,
   height: number,
+  zones: ReadonlyMap<NodeId, string> = new Map(),
 ): RangeLayout {
+  const placement = {
+    nodes: [...Map.groupBy(nodes, (node) => zones.get(node)).values()].flat(),
+    groups,
+    labelPx: NODE_LABEL_PX + (zones.size > 0 ? ZONE_LABEL_PX : 0),
+  };
   const held = placement.nodes.map((node) =>
     placement.groups
       .filter(({ members }) => members.includes(node))
@@ -65,15 +76,15 @@ export function layOutRanges(
 }
 
 function layOutAligned(
-  { nodes, groups }: Placement,
+  { nodes, groups, labelPx }: LabelledPlacement,
   held: readonly (readonly Replica[])[],
   width: number,
   height: number,
 ): RangeLayout | undefined {
-  const step = Math.min(ALIGNED_COLUMN.max, (width - NODE_LABEL_PX) / groups.length);
+  const step = Math.min(ALIGNED_COLUMN.max, (width - labelPx) / groups.length);
   const row = Math.floor(Math.min(ALIGNED_ROW.max, (height - COLUMN_LABEL_PX) / nodes.length));
   if (step < ALIGNED_COLUMN.min || row < ALIGNED_ROW.min) return undefined;
-  const getX = (group: number): number => Math.floor(NODE_LABEL_PX + (group + 0.5) * step);
+  const getX = (group: number): number => Math.floor(labelPx + (group + 0.5) * step);
   const getY = (index: number): number => Math.round(COLUMN_LABEL_PX + index * row);
   return {
     pitch: Math.min(PITCH.max, 2 * Math.floor(row / 2) - 4),
@@ -88,7 +99,7 @@ function layOutAligned(
 
 /** Chooses the largest tiles that fit, and for those the fewest blocks side by side. */
 function layOutPacked(
-  { nodes }: Placement,
+  { nodes, labelPx }: LabelledPlacement,
   held: readonly (readonly Replica[])[],
   width: number,
   height: number,
@@ -98,7 +109,7 @@ function layOutPacked(
   for (let pitch = PITCH.max; pitch >= PITCH.min; pitch--) {
     for (let across = 1; across <= BLOCKS_ACROSS_MAX; across++) {
       const blockWidth = Math.floor((width - (across - 1) * BLOCK_GAP) / across);
-      const perLine = Math.floor((blockWidth - NODE_LABEL_PX - 2) / pitch);
+      const perLine = Math.floor((blockWidth - labelPx - 2) / pitch);
       if (perLine < 1 && across > 1) break;
       const lines = Math.ceil(most / Math.max(1, perLine));
       const down = Math.ceil(nodes.length / across);
@@ -123,7 +134,7 @@ function layOutPacked(
       .toSorted((a, b) => REPLICA_MARKS.indexOf(a.mark) - REPLICA_MARKS.indexOf(b.mark))
       .map((replica, place) => ({
         ...replica,
-        x: x + NODE_LABEL_PX + (Math.floor(place / lines) + 0.5) * pitch,
+        x: x + labelPx + (Math.floor(place / lines) + 0.5) * pitch,
         y: y + top + ((place % lines) + 0.5) * pitch,
       })),
   );

@@ -21,3 +21,13 @@ export function listZoneDetails(zones: Zones | undefined, node: NodeId): [name: 
     ['round trips', replaceUnprintable(roundTrips.join(', '))],
   ];
 }
+
+/** Returns the zone of each node in a run with many ranges. The map is empty unless the trace records all of them. */
+export function mapNodesToZones(zones: Zones | undefined, nodes: readonly NodeId[]): Map<NodeId, string> {
+  const names = new Map(
+    zones?.all.flatMap(({ name, nodes: own, otherNodes = [] }) =>
+      [...own, ...otherNodes].map((node) => [node, replaceUnprintable(name)] as const),
+    ),
+  );
+  return nodes.every((node) => names.has(node)) ? names : new Map();
+}

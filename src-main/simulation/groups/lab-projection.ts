@@ -54,6 +54,7 @@ export class LabProjection {
         const all = zones?.all.map((zone) => ({
           ...zone,
           nodes: zone.nodes.filter((node) => this.#targets.has(node)),
+          otherNodes: zone.nodes.filter((node) => !this.#targets.has(node)),
         }));
         return { ...payload, nodes: this.#members, ...(all && { zones: { ...zones, all } }) };
       }

@@ -32,6 +32,8 @@ export interface GroupOutages extends Pick<GroupOverview, 'countsStalls'> {
   readonly affected: number;
   /** The number of ranges that were unavailable at the end of the run. */
   readonly unrecovered: number;
+  /** The ranges in which too many replicas were down or paused for a majority, at some time in an outage. */
+  readonly withoutMajority: ReadonlySet<number>;
   /** Of equally long outages, the first. Null if there was no outage. */
   readonly longest: GroupOutage | null;
   /**
@@ -62,6 +64,7 @@ export function computeGroupOutages(overview: GroupOverview): GroupOutages {
     unavailableShareMax: peak.count / overview.groups.length,
     affected: new Set(outages.map(({ group }) => group)).size,
     unrecovered,
+    withoutMajority: findGroupsWithoutMajority(overview, outages),
     longest,
     lastRecoveryMs: unrecovered > 0 ? null : (longest?.durationNs ?? 0) / 1e6,
   };
@@ -125,6 +128,28 @@ function findOutages({ groups, changes, endNs }: GroupOverview): GroupOutage[] {
       outages.push({ group, fromNs, toNs: null, durationNs: Math.max(0, endNs - fromNs) });
   }
   return outages.sort((one, other) => one.fromNs - other.fromNs || one.group - other.group);
+}
+
+function findGroupsWithoutMajority(
+  { groups, nodeChanges }: GroupOverview,
+  outages: readonly GroupOutage[],
+): Set<number> {
+  const found = new Set<number>();
+  const absent = new Set<string>();
+  const outagesByGroup = Map.groupBy(outages, ({ group }) => group);
+  for (const [index, { node, status, atNs }] of nodeChanges.entries()) {
+    if (status === 'up') absent.delete(node);
+    else absent.add(node);
+    const untilNs = nodeChanges[index + 1]?.atNs ?? Infinity;
+    if (untilNs === atNs) continue;
+    for (const { id, members } of groups) {
+      if (found.has(id) || 2 * members.filter((member) => absent.has(member)).length < members.length)
+        continue;
+      if (outagesByGroup.get(id)?.some(({ fromNs, toNs }) => fromNs < untilNs && atNs < (toNs ?? Infinity)))
+        found.add(id);
+    }
+  }
+  return found;
 }
 
 function countUnavailable(outages: readonly GroupOutage[]): UnavailableStep[] {

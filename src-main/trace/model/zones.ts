@@ -12,6 +12,8 @@ interface Zone {
   readonly name: string;
   /** The zone's nodes, including those that join later. A zone for the clients may have none. */
   readonly nodes: readonly NodeId[];
+  /** In the trace of one of many Raft groups, the zone's nodes outside that group. Earlier versions omit them. */
+  readonly otherNodes?: readonly NodeId[];
   /** The round-trip time to each zone, including this one, in the order of {@link Zones.all}. */
   readonly roundTripsMs: readonly number[];
 }
@@ -59,6 +61,7 @@ export function isZones(value: unknown): value is Zones {
     isRecord(zone) &&
     isName(zone['name']) &&
     isListOf(zone['nodes'], isName, GROUP_NODES_MAX) &&
+    isListOf(zone['otherNodes'] ?? [], isName, GROUP_NODES_MAX) &&
     isListOf(zone['roundTripsMs'], (ms) => typeof ms === 'number' && ms >= 0 && ms <= ROUND_TRIP_MS_MAX);
   return isRecord(value) && isListOf(value['all'], isZone) && isName(value['clients'] ?? '');
 }

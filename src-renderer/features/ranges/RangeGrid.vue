@@ -31,7 +31,7 @@ const room = useCanvasSize(box);
 const { focused } = useFocus(box);
 const palette = computed(() => createPalette(appearance.tokens));
 const layout = computed(() =>
-  layOutRanges(props.overview, props.states, room.value.widthPx, room.value.heightPx),
+  layOutRanges(props.overview, props.states, room.value.widthPx, room.value.heightPx, ranges.zones),
 );
 const size = computed(() => ({ widthPx: room.value.widthPx, heightPx: layout.value.height }));
 
@@ -50,7 +50,12 @@ useCanvasRedraw(
   canvas,
   size,
   () => [props.states, layout.value, pointed.value, palette.value],
-  (context) => drawRanges(context, { ...props, layout: layout.value, pointed: pointed.value }, palette.value),
+  (context) =>
+    drawRanges(
+      context,
+      { ...props, layout: layout.value, zones: ranges.zones, pointed: pointed.value },
+      palette.value,
+    ),
 );
 
 function hover({ offsetX, offsetY }: MouseEvent): void {

@@ -2,6 +2,7 @@ import { defineStore } from 'pinia';
 import { computed, ref, shallowRef, watch } from 'vue';
 import { computeGroupOutages } from '../../../src-main/api/index.ts';
 import { findLastChangeNs, getRangeStates } from '../../../src-main/explain/ranges/range-states.ts';
+import { mapNodesToZones } from '../../../src-main/explain/wording/zones.ts';
 import { HAS_LAB } from '../../bridge/replay.ts';
 import { useAnnouncer } from '../../stores/announcer.ts';
 import { useBridge } from '../../stores/bridge.ts';
@@ -20,6 +21,7 @@ export const useRangesStore = defineStore('ranges', () => {
   const place = useLocationStore();
   const announcer = useAnnouncer();
   const { answer: overview, error } = useTraceQuery('groups', () => (run.info?.groups ? {} : null));
+  const zones = computed(() => mapNodesToZones(run.info?.zones, overview.value?.nodes ?? []));
   const outages = computed(() => overview.value && computeGroupOutages(overview.value));
   const changedNs = computed(() => (overview.value ? findLastChangeNs(overview.value, cursor.atNs) : 0));
   /** The states at the cursor. During playback, they are computed again only after a change. */
@@ -80,5 +82,5 @@ export const useRangesStore = defineStore('ranges', () => {
 
   watch(() => run.runId, cancel, { flush: 'sync' });
 
-  return { overview, error, outages, states, obstacle, opening, problem, open, cancel, seek };
+  return { overview, zones, error, outages, states, obstacle, opening, problem, open, cancel, seek };
 });

@@ -9,6 +9,7 @@ import {
 import type { RangeLayout } from '../../../src-main/explain/ranges/range-layout.ts';
 import { describeRangeCounts, getRangeStates } from '../../../src-main/explain/ranges/range-states.ts';
 import { UNAVAILABLE_SQL } from '../../../src-main/explain/ranges/unavailable-chart.ts';
+import { mapNodesToZones } from '../../../src-main/explain/wording/zones.ts';
 import { computeGroupOutages } from '../../../src-main/trace/model/group-outages.ts';
 import type { GroupChange, GroupOverview } from '../../../src-main/trace/model/groups.ts';
 import { createTables } from '../../../src-main/trace/schema.ts';
@@ -66,6 +67,30 @@ describe('outages', () => {
       '0 ranges unavailable, 1 available, 2 starting.',
       '1 range unavailable, 2 available. n1 is down.',
     ]);
+  });
+
+  it.each([
+    [
+      'together',
+      7,
+      '1 of 2 ranges lost its majority and was unavailable for up to 9.00 s, and 1 other for up to 2.00 s',
+    ],
+    ['one after the other', 6, '2 of 2 ranges were unavailable for up to 9.00 s'],
+  ])('tell whether a majority was lost if two replicas are down %s', (_, restartAt, headline) => {
+    const overview = createOverview(2, 5, [
+      [1, 0, 'n1'],
+      [1, 1, 'n1'],
+      [5, 0, null],
+      [5, 1, null],
+      [7, 1, 'n4'],
+      [14, 0, 'n3'],
+    ]);
+    const nodeChanges: GroupOverview['nodeChanges'] = [
+      ...overview.nodeChanges,
+      { node: 'n2', atNs: 6 * SECOND, status: 'paused' },
+      { node: 'n1', atNs: restartAt * SECOND, status: 'up' },
+    ];
+    expect(formatOutageHeadline(computeGroupOutages({ ...overview, nodeChanges }), 2)).toBe(headline);
   });
 
   it('include a range that never has a leader, and one that does not recover', () => {
@@ -142,5 +167,27 @@ describe('the layout', () => {
         for (const direction of [1, -1] as const)
           reached.add(findNeighbourTile(layout, tile, axis, direction));
     expect(reached.size).toBe(3 * count);
+  });
+});
+
+describe('zones', () => {
+  const overview = createOverview(4, 4, []);
+  const east = { name: 'east', nodes: ['n1', 'n3'], roundTripsMs: [] };
+  const west = { name: 'west', nodes: ['n2'], roundTripsMs: [] };
+
+  it('keep their nodes together', () => {
+    const zones = mapNodesToZones({ all: [east, { ...west, otherNodes: ['n4'] }] }, overview.nodes);
+    const states = getRangeStates(overview, computeGroupOutages(overview), 0);
+    const { blocks } = layOutRanges(overview, states, 900, 400, zones);
+    expect(blocks.map(({ node }) => `${zones.get(node)} ${node}`)).toEqual([
+      'east n1',
+      'east n3',
+      'west n2',
+      'west n4',
+    ]);
+  });
+
+  it('are not guessed if the trace records only those of one range', () => {
+    expect(mapNodesToZones({ all: [east, west] }, overview.nodes).size).toBe(0);
   });
 });
