@@ -4,7 +4,8 @@ version: 1
 title: Election latency
 description: >-
   Measures how long five servers are without a leader after the leader crashes, for up to ten election timeout
-  ranges, and overlays the published curves. It reproduces the setup of §9.4 of Ongaro's dissertation. The
+  ranges with a heartbeat interval of half the minimum timeout, and overlays the published curves.
+  It reproduces the setup of §9.4 of Ongaro's dissertation. The
   leader is killed at a random point in its heartbeat interval, heartbeats reach all followers at the same
   time, and two of the four followers have logs that are too short to win. The broadcast time of about 15 ms
   is injected: a vote request takes up to 4 ms, a reply takes 8 to 12 ms, and the simulated disks and links

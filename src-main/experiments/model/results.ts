@@ -318,3 +318,8 @@ export interface PublishedLatencyCurves {
   readonly licence: string;
   readonly curves: readonly (QuantileCurve & { readonly name: string })[];
 }
+
+/** Returns the heartbeat interval for a comparison of ranges. They share it, so that only the timeout differs. */
+export function getSharedHeartbeatMs(ranges: readonly Pick<ElectionTimeoutRange, 'minMs'>[]): number {
+  return Math.min(...ranges.map(({ minMs }) => minMs)) / 2;
+}

@@ -1,6 +1,10 @@
 /** Generates a variant of the built-in election timeout experiment with ranges that the user chose. */
 import { parseDocument } from 'yaml';
-import { TIMEOUT_COMPARISON_TRIALS, type ElectionTimeoutRange } from '../model/results.ts';
+import {
+  getSharedHeartbeatMs,
+  TIMEOUT_COMPARISON_TRIALS,
+  type ElectionTimeoutRange,
+} from '../model/results.ts';
 import { readText } from '../../scenarios/text-file.ts';
 import { getBuiltInExperimentPath } from './experiment.ts';
 
@@ -13,15 +17,16 @@ export function buildTimeoutExperiment(ranges: readonly ElectionTimeoutRange[]):
   readonly text: string;
 } {
   const names = ranges.map(({ minMs, maxMs }) => `${minMs}-${maxMs}`);
+  const heartbeatMs = getSharedHeartbeatMs(ranges);
   const document = parseDocument(readText(getBuiltInExperimentPath(TEMPLATE_EXPERIMENT_NAME)));
   document.commentBefore = null;
-  document.set('title', `Election timeouts of ${names.join(' and ')} ms`);
+  document.set('title', `Election timeouts of ${names.join(' and ')} ms, heartbeat ${heartbeatMs} ms`);
   document.set(
     'description',
-    `How long a five-server cluster is leaderless after its leader crashes, with election timeouts of ${names.join(' and ')} ms. ${setUpOf(document.get('description'))}`,
+    `How long a five-server cluster is leaderless after its leader crashes, with election timeouts of ${names.join(' and ')} ms. The heartbeat interval is ${heartbeatMs} ms with every range. A follower's timeout starts at the last heartbeat, so an election can begin up to that much sooner after the crash. ${setUpOf(document.get('description'))}`,
   );
   document.set('grid', {
-    range: Object.fromEntries(ranges.map((range, at) => [names[at], timersOf(range)])),
+    range: Object.fromEntries(ranges.map((range, at) => [names[at], timersOf(range, heartbeatMs)])),
   });
   document.set('trials', TIMEOUT_COMPARISON_TRIALS);
   // The `published` and `onlySimulated` fields refer to the template's own timeout ranges, so they do not
@@ -42,13 +47,10 @@ function setUpOf(description: unknown): string {
     .join(' ');
 }
 
-/**
- * The heartbeat interval is half the minimum timeout, and the leader crashes at a random time between two
- * heartbeats.
- */
-function timersOf({ minMs, maxMs }: ElectionTimeoutRange): object {
+/** The leader crashes at a random time between two heartbeats. */
+function timersOf({ minMs, maxMs }: ElectionTimeoutRange, heartbeatMs: number): object {
   return {
-    timers: { electionTimeoutMs: { min: minMs, max: maxMs }, heartbeatMs: minMs / 2 },
-    crash: `${minMs}ms to ${minMs * 1.5}ms`,
+    timers: { electionTimeoutMs: { min: minMs, max: maxMs }, heartbeatMs },
+    crash: `${2 * heartbeatMs}ms to ${3 * heartbeatMs}ms`,
   };
 }

@@ -1,6 +1,10 @@
 <script setup lang="ts">
 import { computed, reactive } from 'vue';
-import { ELECTION_TIMEOUT_LIMITS_MS, TIMEOUT_COMPARISON_TRIALS } from '../../../src-main/api/index.ts';
+import {
+  ELECTION_TIMEOUT_LIMITS_MS,
+  getSharedHeartbeatMs,
+  TIMEOUT_COMPARISON_TRIALS,
+} from '../../../src-main/api/index.ts';
 import type { ElectionTimeoutRange } from '../../../src-main/api/index.ts';
 import { formatCount } from '../../../src-main/explain/wording/format.ts';
 import { useExperimentsStore } from './experiments-store.ts';
@@ -27,6 +31,9 @@ const problem = computed(() => {
   const [one, other] = ranges;
   return one?.minMs === other?.minMs && one?.maxMs === other?.maxMs ? 'Enter two different ranges.' : null;
 });
+const heartbeatMs = computed(() =>
+  getSharedHeartbeatMs(ranges.map(({ minMs }) => ({ minMs: Number(minMs) }))),
+);
 
 function compare(): void {
   if (problem.value === null && experiments.obstacle === null)
@@ -72,6 +79,9 @@ function compare(): void {
       <span class="text-t2">ms</span>
     </div>
     <ErrorMessage v-if="problem" class="text-small" :text="problem" />
+    <p v-else class="text-small text-t2">
+      Both ranges use a heartbeat interval of {{ heartbeatMs }} ms, half the shortest timeout.
+    </p>
     <button
       type="submit"
       class="button button-primary mt-1 justify-self-start"

@@ -2,6 +2,7 @@ import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
+import { buildTimeoutExperiment } from '../../../src-main/experiments/trials/timeout-experiment.ts';
 import { queryHandlers } from '../../../src-main/experiments/results/query-handlers.ts';
 
 const text = `format: quorum-lab/experiment
@@ -85,11 +86,19 @@ it('creates an experiment from two election timeout ranges, and stores it like a
     // The generated experiment has no published curves.
     description: expect.not.stringContaining('published') as string,
     name: 'timeouts-150-300-and-25-26-5',
-    title: 'Election timeouts of 150-300 and 25-26.5 ms',
+    title: 'Election timeouts of 150-300 and 25-26.5 ms, heartbeat 12.5 ms',
     trials: 200,
     points: { simulation: 2 },
     isOwn: true,
     flaw: null,
   });
   expect(await own()).toHaveLength(1);
+});
+
+it('compares two timeout ranges at the same heartbeat interval', () => {
+  const { text } = buildTimeoutExperiment([
+    { minMs: 1000, maxMs: 2000 },
+    { minMs: 150, maxMs: 300 },
+  ]);
+  expect(text.match(/heartbeatMs: 75\s+crash: 150ms to 225ms/g)).toHaveLength(2);
 });
