@@ -103,7 +103,7 @@ export * from '../experiments/figure/experiment-figure.ts';
 export * from '../experiments/figure/figure-files.ts';
 export * from '../experiments/figure/figure.ts';
 export * from '../experiments/statistics/cdf.ts';
-export { median } from '../runtime/quantile.ts';
+export { interpolateMedian } from '../runtime/quantile.ts';
 export type { Configuration } from '../consensus/replica.ts';
 export type { LogIndex, NodeId, OperationId, Role, Term } from '../consensus/replica.ts';
 export * from '../formats/model/exchange-formats.ts';

@@ -24,3 +24,13 @@ export function getQuantileRank(share: number, count: number): number {
 export function median(values: readonly number[]): number | null {
   return values.length === 0 ? null : quantile(sortAscending(values), 0.5);
 }
+
+/**
+ * Like {@link median}, but returns the mean of the two middle values if their number is even. Readers expect this
+ * for a few values that they can see, such as the failovers of one run.
+ */
+export function interpolateMedian(values: readonly number[]): number | null {
+  const sorted = sortAscending(values);
+  const upper = sorted[Math.floor(sorted.length / 2)];
+  return upper === undefined ? null : (quantile(sorted, 0.5) + upper) / 2;
+}

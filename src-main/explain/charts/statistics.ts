@@ -1,6 +1,6 @@
 /** Summary statistics for the charts of a run. */
 import type { ElectionRow, LeaderlessPeriodRow } from '../../api/index.ts';
-import { median } from '../../runtime/quantile.ts';
+import { interpolateMedian } from '../../runtime/quantile.ts';
 import { listLeaderlessDurationsMs } from './distribution-metrics.ts';
 
 interface ElectionSummary {
@@ -19,7 +19,7 @@ export function summarizeElections(
 ): ElectionSummary {
   return {
     elections: elections.length,
-    medianLeaderlessMs: median(listLeaderlessDurationsMs(leaderless)),
+    medianLeaderlessMs: interpolateMedian(listLeaderlessDurationsMs(leaderless)),
     splitVotes: elections.reduce((sum, row) => sum + row.splitVotes, 0),
   };
 }

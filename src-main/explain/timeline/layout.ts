@@ -46,7 +46,7 @@ export interface TimelineLayout {
   readonly faultRows: number;
   readonly lanesPx: number;
   readonly lanes: readonly NodeLaneLayout[];
-  /** False if the lanes have no band for log activity, because they are too low or the trace has no logs. */
+  /** False if the lanes have no band for log activity, because they are compact or the trace has no logs. */
   readonly hasLogActivity: boolean;
   /** The height is 0 if the trace does not record clients. */
   readonly clients: { readonly topPx: number; readonly heightPx: number };
@@ -106,7 +106,7 @@ export function layoutTimeline(size: {
     faultRows,
     lanesPx,
     lanes,
-    hasLogActivity: size.coverage?.logs !== 'none' && pitchPx >= REGULAR.lanePitchMin,
+    hasLogActivity: size.coverage?.logs !== 'none' && !size.isCompact,
     clients: { topPx: clientsPx, heightPx: clientsHeightPx },
   };
 }

@@ -5,7 +5,7 @@ import {
   formatMeasurement,
   getLeaderlessTimeMs,
   getVocabulary,
-  median,
+  interpolateMedian,
 } from '../../../src-main/api/index.ts';
 import type {
   BallotOutcomeCounts,
@@ -153,7 +153,7 @@ export function buildMetricsTable(a: RunMetricsInput, b: RunMetricsInput): Metri
               ),
               row(
                 'median leaderless time',
-                ({ leaderless }) => median(listLeaderlessDurationsMs(leaderless)),
+                ({ leaderless }) => interpolateMedian(listLeaderlessDurationsMs(leaderless)),
                 'ms',
                 'leaderless',
               ),
@@ -232,7 +232,7 @@ function ballotRows(a: RunMetricsInput, b: RunMetricsInput): MetricGroup {
  */
 function medianPhase(what: 'detectionMs' | 'campaignMs' | 'firstCommitMs') {
   return ({ elections }: RunMetricsInput): number | null =>
-    median(
+    interpolateMedian(
       elections.flatMap((election) => {
         const ms = election[what];
         return election.previousLeader === null || ms === null ? [] : [ms];
@@ -392,17 +392,17 @@ export function formatDifference({ a, b, unit, certainty }: MetricRow): string {
   return `${b > a ? '+' : '−'}${text}`;
 }
 
-/** Formats B ÷ A, such as `×1.25`. Returns an empty string if the ratio is not meaningful. */
+/** Formats B ÷ A, such as `×1.25`, or `÷917` if B is far smaller. Returns an empty string if the ratio is not meaningful. */
 export function formatRatio({ a, b, unit, certainty }: MetricRow): string {
   if (certainty !== undefined) return '';
   if (
     a === null ||
     b === null ||
     a <= 0 ||
-    b < 0 ||
+    b <= 0 ||
     formatMetricValue(a, unit) === formatMetricValue(b, unit)
   )
     return '';
-  const ratio = b / a;
-  return `×${ratio >= 100 ? Math.round(ratio) : Number(ratio.toPrecision(3))}`;
+  const [sign, ratio] = b < a / 10 ? ['÷', a / b] : ['×', b / a];
+  return `${sign}${ratio >= 100 ? formatCount(Math.round(ratio)) : Number(ratio.toPrecision(3))}`;
 }

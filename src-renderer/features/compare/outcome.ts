@@ -1,5 +1,5 @@
 /** Selects what the Compare view shows first: the settings that differ, and the results that clients notice. */
-import { getImportFormat, type TraceInfo } from '../../../src-main/api/index.ts';
+import { formatMilliseconds, getImportFormat, type TraceInfo } from '../../../src-main/api/index.ts';
 import { formatRunMetricValue, type MetricGroup, type MetricRow } from './metrics-table.ts';
 
 /** One result of both runs, formatted with its unit. */
@@ -51,8 +51,9 @@ function haveSimilarDurations(rows: readonly MetricRow[]): boolean {
 }
 
 function formatWithUnit(row: MetricRow, side: 'a' | 'b'): string {
-  const value = formatRunMetricValue(row, side);
-  return row.unit === 'ms' && row[side] !== null ? `${value} ms` : value;
+  const [value, certainty = 'exact'] = [row[side], row.certainty?.[side]];
+  if (row.unit !== 'ms' || value === null || certainty === 'unknown') return formatRunMetricValue(row, side);
+  return certainty === 'exact' ? formatMilliseconds(value) : `≥ ${formatMilliseconds(value, 'down')}`;
 }
 
 function isNotable({ a, b, certainty }: MetricRow): boolean {

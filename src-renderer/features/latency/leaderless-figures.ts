@@ -1,5 +1,5 @@
 import type { Coverage, LeaderlessPeriodRow } from '../../../src-main/api/index.ts';
-import { getMeasureCertainty, median } from '../../../src-main/api/index.ts';
+import { getMeasureCertainty, interpolateMedian } from '../../../src-main/api/index.ts';
 import { formatKnownTime } from '../../../src-main/explain/summary/leaderless-time.ts';
 import { formatCount } from '../../../src-main/explain/wording/format.ts';
 
@@ -9,7 +9,7 @@ const LISTED_MAX = 3;
 interface LeaderlessFigure {
   readonly name: string;
   readonly value: string;
-  /** The period that the value was measured from. */
+  /** The period that the value was measured from. For a median between two periods, the shorter one. */
   readonly period: LeaderlessPeriodRow;
 }
 
@@ -26,8 +26,8 @@ export function listLeaderlessFigures(
   const describe = (
     period: LeaderlessPeriodRow,
     name = `leaderless at ${when(period.fromNs)}`,
+    ns = lengthOf(period),
   ): LeaderlessFigure[] => {
-    const ns = lengthOf(period);
     const covered = getMeasureCertainty('leaderless', coverage, ns / 1e6);
     const certainty = covered === 'exact' && period.toNs === null ? 'at-least' : covered;
     const value = formatKnownTime({ ns, certainty, unseenNs: 0 });
@@ -35,11 +35,13 @@ export function listLeaderlessFigures(
   };
   const ended = periods.filter(({ toNs }) => toNs !== null);
   if (ended.length <= LISTED_MAX) return periods.flatMap((period) => describe(period));
-  const middleNs = median(ended.map(lengthOf));
+  const middleNs = interpolateMedian(ended.map(lengthOf)) ?? 0;
   const longest = ended.reduce((most, period) => (lengthOf(period) > lengthOf(most) ? period : most));
-  const middle = ended.find((period) => lengthOf(period) === middleNs) ?? longest;
+  const middle =
+    ended.toSorted((a, b) => lengthOf(b) - lengthOf(a)).find((period) => lengthOf(period) <= middleNs) ??
+    longest;
   return [
-    ...describe(middle, `leaderless, median of ${formatCount(ended.length)}`),
+    ...describe(middle, `leaderless, median of ${formatCount(ended.length)}`, middleNs),
     ...describe(longest, 'leaderless, longest'),
     ...periods.filter(({ toNs }) => toNs === null).flatMap((period) => describe(period)),
   ];

@@ -317,6 +317,7 @@ describe('the table of metrics', () => {
     const texts = (given: MetricRow) => [formatDifference(given), formatRatio(given)];
     expect(texts(row(100, 125))).toEqual(['+25.0', '×1.25']);
     expect(texts(row(100, 50, 'count'))).toEqual(['−50', '×0.5']);
+    expect(formatRatio(row(2_765, 3.02))).toBe('÷916');
     expect(texts(row(0, 5, 'count'))).toEqual(['+5', '']);
     expect(texts(row(7, 7))).toEqual(['same', '']);
     expect(texts(row(null, 7))).toEqual(['–', '']);

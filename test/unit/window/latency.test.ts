@@ -34,7 +34,7 @@ describe('the leaderless times of a run', () => {
 
   it('are summarized if there are many, without the period that has not ended', () => {
     expect(describePeriods([300, 900, 100, 200, null])).toEqual([
-      'leaderless, median of 4: 200 ms',
+      'leaderless, median of 4: 250 ms',
       'leaderless, longest: 900 ms',
       'leaderless at 50.0 s: at least 10.0 s',
     ]);
