@@ -4,6 +4,8 @@ import { useDocumentVisibility, useElementSize } from '@vueuse/core';
 import { computed, onMounted, ref, useTemplateRef, watch } from 'vue';
 import { formatMilliseconds } from '../../../src-main/api/index.ts';
 import { buildOperationSeries } from '../../../src-main/explain/charts/operation-series.ts';
+import { getDefaultTimeScale } from '../../../src-main/explain/drawing/ruler.ts';
+import { chooseTicks } from '../../../src-main/explain/drawing/ticks.ts';
 import { useAppearanceStore } from '../../stores/appearance.ts';
 import { useElectionsAndFaultsStore } from '../../stores/history.ts';
 import { useRunStore } from '../../stores/run.ts';
@@ -77,6 +79,7 @@ function draw(): void {
       atNs: shown.value.atNs,
       series: series.value,
       bands: bands.value,
+      ticks: chooseTicks({ fromNs, toNs }, width.value / 2, getDefaultTimeScale(run.info)),
     },
     appearance.tokens,
   );

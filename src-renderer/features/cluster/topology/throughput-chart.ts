@@ -4,6 +4,7 @@ import type {
   OperationSeries,
   TimeSeriesPoint,
 } from '../../../../src-main/explain/charts/operation-series.ts';
+import type { Tick } from '../../../../src-main/explain/drawing/ticks.ts';
 import type { DesignTokens } from '../../../../src-main/explain/drawing/tokens.ts';
 import type { Size } from './layout.ts';
 import { placeFaultLabels } from '../../../components/charts/fault-labels.ts';
@@ -24,7 +25,10 @@ interface ThroughputChartData {
   atNs: Nanoseconds;
   series: OperationSeries;
   bands: readonly FaultTimeRange[];
+  ticks: readonly Tick[];
 }
+
+const AXIS_REM = 1.125;
 
 /** Draws throughput above p99 latency on a shared time axis, with faults as background bands. */
 export function drawThroughputChart(
@@ -32,11 +36,13 @@ export function drawThroughputChart(
   scene: ThroughputChartData,
   tokens: DesignTokens,
 ): void {
-  const { size, series } = scene;
+  const { series } = scene;
   const { colour, rem } = tokens;
-  context.clearRect(0, 0, size.width, size.height);
+  context.clearRect(0, 0, scene.size.width, scene.size.height);
+  const size = { ...scene.size, height: scene.size.height - AXIS_REM * rem };
   const x = (ns: Nanoseconds): number => ((ns - scene.fromNs) / (scene.toNs - scene.fromNs)) * size.width;
-  drawBands(context, scene, x, tokens);
+  drawBands(context, { ...scene, size }, x, tokens);
+  drawAxis(context, { ...scene, size }, x, tokens);
   const track = size.height / 2;
   const pad = 0.25 * rem;
   const labels = scene.bands.length > 0 ? 0.875 * rem : 0;
@@ -57,6 +63,24 @@ export function drawThroughputChart(
     context.moveTo(0, Math.round(y) - 0.5);
     context.lineTo(size.width, Math.round(y) - 0.5);
     context.stroke();
+  }
+}
+
+/** Without an axis of its own, the chart would be read against the time bar below it, which has another scale. */
+function drawAxis(
+  context: CanvasRenderingContext2D,
+  { ticks, size }: ThroughputChartData,
+  x: (ns: Nanoseconds) => number,
+  { colour, rem }: DesignTokens,
+): void {
+  context.font = `${0.75 * rem}px 'JetBrains Mono Variable', monospace`;
+  context.textBaseline = 'top';
+  context.fillStyle = colour.t3;
+  for (const { atNs, label } of ticks) {
+    const left = Math.round(x(atNs));
+    if (left + 0.25 * rem + context.measureText(label).width > size.width) continue;
+    context.fillRect(left, size.height, 1, 0.25 * rem);
+    context.fillText(label, left + 0.25 * rem, size.height + 0.25 * rem);
   }
 }
 
