@@ -1,9 +1,11 @@
 /** Finds in server logs a member that raised its term while it was away, and deposed a healthy leader. */
-import type { NodeId, TraceEvent } from '../../api/index.ts';
+import { selectClaims } from '../../api/index.ts';
+import type { ClaimedIncident, NodeId, TraceEvent, TraceQueryFunction } from '../../api/index.ts';
 import { describeWarnings } from './describe-warnings.ts';
 import type { LeaderLoss } from './leader-loss.ts';
 import { selectLinkWarnings } from './link-causes.ts';
-import type { LogEvidence, Warning, EventOf } from './log-evidence.ts';
+import { loadLogEvidence } from './log-evidence.ts';
+import type { DiagnosedRun, LogEvidence, Warning, EventOf } from './log-evidence.ts';
 import { observe, type Suspect, type Observation } from './suspect.ts';
 import { WINDOW_NS } from './time-windows.ts';
 
@@ -37,6 +39,25 @@ export function explainDisruption(logs: LogEvidence, loss: LeaderLoss): Suspect[
     { kind: 'disruptive-member', node, certainty: 'likely', observations },
     ...explainAbsence(logs, deposition, absence),
   ];
+}
+
+/**
+ * Finds a member that raised its term without PreVote during an outage, and then deposed the first new leader. That
+ * costs another election, but is not a cause of the outage.
+ */
+export async function findLateDisruption(
+  ask: TraceQueryFunction,
+  { atNs, claims }: ClaimedIncident,
+  run: DiagnosedRun,
+): Promise<{ readonly node: NodeId; readonly leader: NodeId } | undefined> {
+  const [won, next] = selectClaims(claims, 'leader-elected');
+  if (won === undefined || next === undefined) return undefined;
+  const logs = await loadLogEvidence(ask, run, won.atNs);
+  const node = logs.warnings(['higher-term'], won.atNs, next.atNs, won.node)[0]?.peer;
+  if (node === undefined) return undefined;
+  const roles = logs.events('role', atNs, won.atNs, node);
+  const isAhead = roles.some(({ to, term }) => to === 'candidate' && term > (won.term ?? Infinity));
+  return isAhead && roles.every(({ to }) => to !== 'pre-candidate') ? { node, leader: won.node } : undefined;
 }
 
 function findDeposition(logs: LogEvidence, loss: LeaderLoss): Deposition | undefined {

@@ -1,7 +1,8 @@
 /** Finds the causes of an incident, in the faults that a run recorded or else in its server logs. */
 import { getWarningInterval, hasServerClocks, selectClaims } from '../../api/index.ts';
-import type { ClaimedIncident, Incident, TraceQueryFunction } from '../../api/index.ts';
+import type { Cause, ClaimedIncident, Incident, TraceQueryFunction } from '../../api/index.ts';
 import { isNode } from '../../trace/model/events.ts';
+import { findLateDisruption } from './disruption-causes.ts';
 import { explainRecordedOutage, loadRecordedFault } from './fault-causes.ts';
 import { blameFault } from './fault-kinds.ts';
 import { addMemberFailures } from './incident-failures.ts';
@@ -35,9 +36,26 @@ export async function findCauses(
   const rest = { lostMajority, ...(laterRemedies.length > 0 && { laterRemedies }) };
   const [first, ...others] = suspects;
   if (first?.kind !== 'unknown' || first.observations.length > 0)
-    return { causes: toCauses(suspects, run.info), ...rest };
+    return { causes: await addPreVoteCheck(ask, toCauses(suspects, run.info), incident, run), ...rest };
   const observations = await loadClaimedEvents(ask, incident);
   return { causes: toCauses([{ ...first, observations }, ...others], run.info), ...rest };
+}
+
+/** Extends the first check, in every cause that shares it, if the lack of PreVote cost another election. */
+async function addPreVoteCheck(
+  ask: TraceQueryFunction,
+  causes: Cause[],
+  incident: ClaimedIncident,
+  run: DiagnosedRun,
+): Promise<Cause[]> {
+  if (!hasServerClocks(run.info.coverage) || causes.some(({ kind }) => kind === 'disruptive-member'))
+    return causes;
+  const late = await findLateDisruption(ask, incident, run);
+  if (late === undefined) return causes;
+  const addition = `Also whether PreVote is on: ${late.node} had raised its term, and deposed the new leader, ${late.leader}.`;
+  return causes.map((cause) =>
+    cause.check === causes[0]?.check ? { ...cause, check: `${cause.check} ${addition}` } : cause,
+  );
 }
 
 async function explain(

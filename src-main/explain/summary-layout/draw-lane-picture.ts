@@ -35,6 +35,8 @@ const WIDE_LINES_MAX = 20;
 const NAMES_SHARE_MAX = 0.42;
 /** Marks that are closer than this share one label. */
 const MARK_GAP_PX = 90;
+/** The room for the band of a leader that was elected just before the end. */
+const LATE_LEADER_PX = 56;
 
 const measure = (text: string): number => estimateTextWidth(text, '12px');
 
@@ -55,10 +57,13 @@ export function drawLanePicture(
     fitName(node, nodes, (text) => measure(text) <= widthPx * NAMES_SHARE_MAX),
   );
   const left = Math.max(0, ...names.map(measure)) + 16;
+  const late = findLateLeader(picture, info, widthPx - left);
+  const right = widthPx - (late ? LATE_LEADER_PX : 0);
   const toX = (ns: number): number =>
-    left + Math.min(Math.max((ns - range.fromNs) / (range.toNs - range.fromNs), 0), 1) * (widthPx - left);
-  const place = ({ fromNs, toNs }: Span): Extent => {
-    const width = Math.max(toX(toNs ?? range.toNs) - toX(fromNs), WIDTH_PX_MIN);
+    left + Math.min(Math.max((ns - range.fromNs) / (range.toNs - range.fromNs), 0), 1) * (right - left);
+  const place = (span: Span): Extent => {
+    const { fromNs, toNs } = span;
+    const width = Math.max((span === late ? widthPx : toX(toNs ?? range.toNs)) - toX(fromNs), WIDTH_PX_MIN);
     return { x: round(Math.min(toX(fromNs), widthPx - width)), width: round(width) };
   };
   const top = incidents.length > 0 ? NUMBERS_PX : 0;
@@ -76,9 +81,7 @@ export function drawLanePicture(
     ];
   });
   const ticks =
-    info.coverage.times === 'none'
-      ? []
-      : chooseTicks(range, (widthPx - left) * 0.7, getDefaultTimeScale(info));
+    info.coverage.times === 'none' ? [] : chooseTicks(range, (right - left) * 0.7, getDefaultTimeScale(info));
   const time = (atNs: number): string => formatRunTime(info, atNs);
   return {
     widthPx,
@@ -110,6 +113,26 @@ export function drawLanePicture(
     ],
     text: `One lane per member${info.coverage.times === 'none' ? '' : ` from ${time(range.fromNs)} to ${time(range.toNs)}`}, which shows when it led and when it was down. The time in which no working leader is seen is shaded, and the incidents are numbered as in their list.`,
   };
+}
+
+/**
+ * Returns the leader that ended the last outage too late for its band to be seen. Logs often end with that election,
+ * and the cluster would look as if it had not recovered.
+ */
+function findLateLeader(
+  { range, segments, outages }: LanePicture,
+  info: TraceInfo,
+  plotPx: number,
+): LaneSegment | undefined {
+  const sinceNs = range.toNs - ((range.toNs - range.fromNs) * LATE_LEADER_PX) / plotPx;
+  const recoveredNs = Math.max(...outages.map(({ toNs }) => toNs ?? Infinity));
+  if (range.toNs < info.durationNs || recoveredNs < sinceNs || recoveredNs > range.toNs) return undefined;
+  return segments.find(
+    (segment) =>
+      getLaneSegmentStyle(segment) === 'leader' &&
+      segment.fromNs >= sinceNs &&
+      !segments.some(({ node, fromNs }) => node === segment.node && fromNs > segment.fromNs),
+  );
 }
 
 /** A narrow outage is a strong line, because a pale shade could not be seen. */
@@ -224,7 +247,7 @@ function drawMarks(
   ];
 }
 
-/** Draws a bar over each incident, and its number unless that would cover the number of an earlier one. */
+/** Draws a bar over each incident, and its number at the start, unless that would cover an earlier number. */
 function drawNumbers(
   incidents: LanePicture['incidents'],
   place: (span: Span) => Extent,
@@ -236,7 +259,7 @@ function drawNumbers(
     const bar = shape('rect', { x, width, y: NUMBERS_PX - 3, height: 3, fill: 'var(--fault)' });
     const text = String(incident.number);
     const half = measure(text) / 2 + 3;
-    const centre = round(Math.min(x + width / 2, right - half));
+    const centre = round(Math.min(x + Math.min(width / 2, half), right - half));
     if (taken.some((other) => Math.abs(other.centre - centre) < other.half + half)) return [bar];
     taken.push({ centre, half });
     return [bar, label(text, centre, NUMBERS_PX - 7, 'fault', { ...BOLD, ...CENTRED })];

@@ -106,7 +106,8 @@ const ROLE_LABELS: Readonly<Record<Cause['role'], string>> = {
  * Returns the causes of an incident, each with a label for its role. Advice is given only once, after the last cause
  * to which it applies, and not for a fault that the user injected.
  */
-export function listCauses({ causes }: Incident): (Cause & { readonly label: string })[] {
+export function listCauses(incident: Incident): (Cause & { readonly label: string })[] {
+  const causes = joinLostMajority(incident);
   return causes.map((cause, index) => {
     const isLast = causes.findLastIndex(({ check }) => check === cause.check) === index;
     return {
@@ -115,6 +116,25 @@ export function listCauses({ causes }: Incident): (Cause & { readonly label: str
       check: isLast && cause.injected.length === 0 ? cause.check : '',
     };
   });
+}
+
+/** Nodes that went down together for the same reason are one cause, with each observation listed once. */
+function joinLostMajority({ causes, lostMajority, why }: Incident): readonly Cause[] {
+  const [first] = causes;
+  if (!lostMajority || !first || causes.some(({ role, check }) => role !== 'began' || check !== first.check))
+    return causes;
+  const observations = causes.flatMap(({ evidence }) => evidence);
+  const distinct = new Map(observations.map((one) => [`${one.events.join()} ${one.text}`, one]));
+  return [
+    {
+      ...first,
+      node: null,
+      title: why.title,
+      certainty: why.certainty,
+      injected: causes.flatMap(({ injected }) => injected),
+      evidence: [...distinct.values()].sort((a, b) => a.atNs - b.atNs),
+    },
+  ];
 }
 
 export function formatCause(cause: Pick<Cause, 'title' | 'certainty'>): string {

@@ -50,12 +50,19 @@ export function addTroubles(
     if (trouble.type === 'warnings' && beginsOutage(trouble, run.faults)) continue;
     const span = { fromNs: trouble.fromNs, toNs: trouble.toNs ?? Infinity };
     const owners = drafts.filter((draft) => belongsTo(draft, trouble, span, troubles, run));
-    for (const owner of owners) attach(owner, trouble, span);
+    for (const owner of dropLaterLosses(owners, span)) attach(owner, trouble, span);
     if (owners.length > 0 || isPartOfStartup(trouble, startupEndNs)) continue;
     const none = { periods: [], stalls: [], triggers: [], faults: [] };
     drafts.push({ kind: getKind(trouble), atNs: span.fromNs, ...none, troubles: [trouble], span });
   }
   return drafts.sort((a, b) => a.atNs - b.atNs);
+}
+
+/** Trouble during one loss of a leader is not repeated in a loss that began well after the trouble had ended. */
+function dropLaterLosses(owners: readonly Draft[], span: TimeInterval): readonly Draft[] {
+  const isLoss = ({ kind }: Draft): boolean => kind === 'leader-lost';
+  if (!owners.some((owner) => isLoss(owner) && overlaps(owner.span, span, 0))) return owners;
+  return owners.filter((owner) => !isLoss(owner) || owner.atNs <= span.toNs + WINDOW_NS.electionTimeout);
 }
 
 function attach(owner: Draft, trouble: Trouble, span: TimeInterval): void {

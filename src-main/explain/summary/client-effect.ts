@@ -1,6 +1,8 @@
 /** Describes the effect of an incident on the clients. */
 import { formatDuration, getVocabulary, hasClientTimes } from '../../api/index.ts';
 import type { Incident, ClientImpact, TraceInfo, TraceQueryFunction } from '../../api/index.ts';
+import { showsStalls } from '../../trace/model/coverage/coverage.ts';
+import { sumDurationsNs } from '../../trace/model/outages/outage-tracker.ts';
 import { getTotalDurationNs, type TimeInterval } from '../../trace/model/time-intervals.ts';
 import { WINDOW_NS } from '../causes/time-windows.ts';
 import { formatCount, formatList, pluralize } from '../wording/format.ts';
@@ -61,6 +63,25 @@ export async function listNotableWaits(
   // After the last step, the lab waits for stuck requests and sends no others, so a last wait says little.
   const isLast = longest?.operation === null && worst !== undefined;
   return [around, isLast ? null : longest].filter((wait) => wait !== null);
+}
+
+/** Returns the first of the waits that was much longer than the outages during it, which lasted for `outageNs`. */
+export function findLongWait(
+  waits: readonly TimeInterval[],
+  { info, elections, periods, stalls }: RunRows,
+): { readonly fromNs: number; readonly ns: number; readonly outageNs: number } | undefined {
+  const { protocol, coverage, durationNs } = info;
+  if (!showsStalls(coverage)) return undefined;
+  const startupEndNs = elections[0]?.electedNs ?? (getVocabulary(protocol, coverage).isLed ? Infinity : 0);
+  return waits
+    .filter(({ fromNs }) => fromNs >= startupEndNs)
+    .map(({ fromNs, toNs }) => {
+      const outages = [...periods, ...stalls].filter(
+        (one) => one.fromNs < toNs && (one.toNs ?? Infinity) > fromNs,
+      );
+      return { fromNs, ns: toNs - fromNs, outageNs: sumDurationsNs(outages, durationNs) };
+    })
+    .find(({ ns, outageNs }) => ns - outageNs >= Math.max(WINDOW_NS.clientRetry, outageNs / 4));
 }
 
 export function getWaitNs({ unanswered }: ClientImpact): number {

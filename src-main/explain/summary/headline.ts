@@ -22,12 +22,14 @@ import { WINDOW_NS } from '../causes/time-windows.ts';
 import { formatList, pluralize } from '../wording/format.ts';
 import { getRuleName } from '../wording/verdicts.ts';
 import { formatBecause } from './cause-sentences.ts';
+import { findLongWait } from './client-effect.ts';
 import { isOutage } from './describe-claims.ts';
 import { formatFailure, selectOpenFailures } from './failed-members.ts';
 import type { IncidentRows, RunRows } from './find-incidents.ts';
 import { getIncidentTitle, putExplainedFirst } from './incident-title.ts';
 import { formatKnownTime, formatUnseenTime, sumOutageTime } from './leaderless-time.ts';
 import { listProducts } from './log-coverage.ts';
+import type { MemberGap } from './member-gap.ts';
 import { formatLevelCounts, formatMemberErrors, formatReservation } from './unexplained-warnings.ts';
 import { selectClusterStop } from '../causes/cluster-stop.ts';
 
@@ -40,6 +42,7 @@ export interface RunResult extends RunRows {
   readonly claims: readonly IncidentClaim[];
   /** The notable times in which clients waited and no operation was answered, the most notable first. */
   readonly waits: readonly TimeInterval[];
+  readonly memberGap: MemberGap | undefined;
   readonly verdict: RunVerdict | null;
   /** The ids of the violated rules. */
   readonly violated: readonly string[];
@@ -82,12 +85,20 @@ function formatIncidents(result: RunResult): string {
   if (isOutage(first)) {
     // Only the listed incidents were diagnosed.
     const scope = unlisted.some(isOutage) ? ` (judging by ${pluralize(main.length, 'outage')})` : '';
-    return `${formatOutage(main, result)}${formatBecause(main, result)}${scope}`;
+    return `${putClientsFirst(formatOutage(main, result), result)}${formatBecause(main, result)}${scope}`;
   }
   if (first.kind === 'space-alarm') return formatSpaceAlarms(main, result);
   if (first.kind === 'fault' && info.coverage.roles === 'full' && info.elections > 0)
     return `${formatSubject(info)} never lost its leader, despite ${count(info.faults, 'fault')}`;
   return formatTrouble(first, result);
+}
+
+/** Opens with the clients' wait if it was longer than all outages together, which would understate the harm. */
+function putClientsFirst(outage: string, result: RunResult): string {
+  const { waits, periods, stalls, info } = result;
+  const wait = findLongWait(waits, result);
+  if (!wait?.outageNs || wait.ns <= sumDurationsNs([...periods, ...stalls], info.durationNs)) return outage;
+  return `Clients waited ${formatDuration(wait.ns)}, and ${outage.replace(/^(?:The|Range) /, (word) => word.toLowerCase())}`;
 }
 
 function formatSpaceAlarms(listed: readonly Incident[], { info, unlisted }: RunResult): string {

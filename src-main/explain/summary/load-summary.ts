@@ -46,6 +46,7 @@ import {
   formatClusterSize,
   listProducts,
 } from './log-coverage.ts';
+import { loadLongestMemberGap } from './member-gap.ts';
 import { describeOutcome, judgeRunRecovery } from './outcome.ts';
 import { widenToAllRanges } from './range-summary.ts';
 import { listUnknowns } from './unknowns.ts';
@@ -90,6 +91,7 @@ export async function summarizeIncidents(
     ...run,
     unlisted,
     waits: await listNotableWaits(ask, longestWait, incidents),
+    memberGap: await loadLongestMemberGap(ask, incidents, info),
     incidents,
     incidentCount: count,
     claims,

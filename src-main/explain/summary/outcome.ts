@@ -7,15 +7,12 @@ import {
   isClientHistory,
   selectClaims,
   toUtcTimestamp,
-  getVocabulary,
 } from '../../api/index.ts';
 import type { Incident, Recovered, TraceInfo } from '../../api/index.ts';
-import { showsStalls } from '../../trace/model/coverage/coverage.ts';
-import { sumDurationsNs } from '../../trace/model/outages/outage-tracker.ts';
-import type { TimeInterval } from '../../trace/model/time-intervals.ts';
 import { WINDOW_NS } from '../causes/time-windows.ts';
 import { formatRunTime } from '../drawing/ruler.ts';
 import { capitalize, formatList, pluralize } from '../wording/format.ts';
+import { findLongWait } from './client-effect.ts';
 import { endsWithRelapse, endsWithStall, isAboutLeader, isOutage } from './describe-claims.ts';
 import { listFailedOutages, selectOpenFailures } from './failed-members.ts';
 import { hedge } from './fault-sentences.ts';
@@ -113,11 +110,11 @@ export function describeOutcome(result: RunResult, coverage: readonly string[]):
   return [
     describeCount(result),
     also.length > 0 && `They include ${formatList(also)}.`,
-    result.waits.map((wait) => describeLongWait(wait, result)).find(Boolean) ?? false,
+    describeLongWait(result),
     describeEnd(result),
     ...describeLaterErrors(result.warnings, main.length > 0 ? incidents : []),
     loop !== undefined && `${loop.node} ${hedge('was in a crash loop', loop)}.`,
-    isUntimed && `The ${isFromLogs ? 'logs do' : 'run does'} not show how long the outage lasted.`,
+    isUntimed && describeUnknownLength(result),
     isFromLogs && incidents.length === 0 && 'Trouble that leaves no line in these logs cannot be ruled out.',
     ...coverage,
     !isFromLogs &&
@@ -127,26 +124,21 @@ export function describeOutcome(result: RunResult, coverage: readonly string[]):
   ].filter((sentence) => sentence !== false);
 }
 
-/** Gives both times if clients waited for much longer than the cluster was unable to commit. */
-function describeLongWait(
-  wait: TimeInterval,
-  { info, elections, periods, stalls }: RunResult,
-): string | false {
-  if (!showsStalls(info.coverage) || wait.fromNs < getStartupEndNs(elections, info)) return false;
-  const waitNs = wait.toNs - wait.fromNs;
-  const outages = [...periods, ...stalls].filter(
-    ({ fromNs, toNs }) => fromNs < wait.toNs && (toNs ?? Infinity) > wait.fromNs,
-  );
-  const outageNs = sumDurationsNs(outages, info.durationNs);
-  if (waitNs - outageNs < Math.max(WINDOW_NS.clientRetry, outageNs / 4)) return false;
-  const waited = `No client operation was answered for ${formatDuration(waitNs)}`;
-  return outageNs === 0
-    ? `${waited} from ${formatRunTime(info, wait.fromNs)}, which does not count as an outage.`
-    : `${waited}, although that outage lasted only ${formatDuration(outageNs)}.`;
+function describeUnknownLength({ info, memberGap: gap }: RunResult): string {
+  const known =
+    gap &&
+    `, but the log of ${gap.node} shows no leader for ${formatDuration(gap.toNs - gap.fromNs)} from ${formatRunTime(info, gap.fromNs)}`;
+  return `The ${hasServerClocks(info.coverage) ? 'logs do' : 'run does'} not show how long the outage lasted${known ?? ''}.`;
 }
 
-function getStartupEndNs([first]: RunResult['elections'], { protocol, coverage }: TraceInfo): number {
-  return first?.electedNs ?? (getVocabulary(protocol, coverage).isLed ? Infinity : 0);
+/** Gives both times if clients waited for much longer than the cluster was unable to commit. */
+function describeLongWait(result: RunResult): string | false {
+  const wait = findLongWait(result.waits, result);
+  if (wait === undefined) return false;
+  const waited = `No client operation was answered for ${formatDuration(wait.ns)}`;
+  return wait.outageNs === 0
+    ? `${waited} from ${formatRunTime(result.info, wait.fromNs)}, which does not count as an outage.`
+    : `${waited}, although that outage lasted only ${formatDuration(wait.outageNs)}.`;
 }
 
 function describeCount({ info, logs, incidents, incidentCount }: RunResult): string {

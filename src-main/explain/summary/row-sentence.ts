@@ -3,7 +3,7 @@ import { formatDuration, hasServerClocks, selectClaims } from '../../api/index.t
 import type { ClaimOf, Incident, IncidentClaim, TraceInfo } from '../../api/index.ts';
 import { sumDurationsNs } from '../../trace/model/outages/outage-tracker.ts';
 import type { TimeInterval } from '../../trace/model/time-intervals.ts';
-import { formatList } from '../wording/format.ts';
+import { formatList, pluralize } from '../wording/format.ts';
 import {
   formatFaultLength,
   formatFaultsHeading,
@@ -100,7 +100,7 @@ export function describeCourse(incident: Claimed, info: TraceInfo): string {
   if (kind === 'no-leader') return describeFailedElections(claims);
   const [fault, ...others] = selectFaults(claims, 'trigger', 'meanwhile');
   return kind === 'fault' && fault
-    ? describeFaults(incident, fault, others.length === 0, info)
+    ? describeFaults(incident, fault, others.length, info)
     : describeTroubles(incident, info);
 }
 
@@ -197,11 +197,14 @@ function describeSignOfNoLeader(claims: readonly IncidentClaim[]): string {
     : `${formatList(series.map(({ node }) => node ?? ''))} started an election`;
 }
 
-function describeFaults(incident: Claimed, first: FaultClaim, isAlone: boolean, info: TraceInfo): string {
+function describeFaults(incident: Claimed, first: FaultClaim, others: number, info: TraceInfo): string {
   const { heading } = getIncidentTitle(incident);
-  const hasEnded = isAlone && first.toNs !== null;
+  const hasEnded = others === 0 && first.toNs !== null;
   const length = hasEnded && isTimed(first, info) ? formatFaultLength(first, formatDuration) : undefined;
-  if (first.type === 'fault-active') return `Fault: ${heading}${length ? `, ${length}` : ''}`;
+  if (first.type === 'fault-active') {
+    const more = others > 0 ? ` and ${pluralize(others, 'more fault')}` : '';
+    return `The fault “${first.title}”${more} ${length ? `was active ${length}` : 'started'}`;
+  }
   // The row has the time of the first outage, which may be long before the failed start.
   const [kept] = keepLastAttempts(selectFaults(incident.claims, 'trigger', 'meanwhile'));
   if (kept !== undefined && kept !== first && first.how !== 'failed-start')

@@ -120,7 +120,7 @@ function getFaultExpiry(fault: Pick<ActiveFault, 'startedNs' | 'parameters'>): N
 type FaultSummary = Pick<FaultRow, 'type' | 'targets' | 'parameters'>;
 
 /**
- * Returns a fault's title, including its targets: `kill n1`, `delay 200 ± 40 ms n1 → n2`,
+ * Returns a fault's title, including its targets: `kill n1`, `delay 200 ± 40 ms on n1 → n2`,
  * `partition n1 | n2 n3`.
  */
 export function formatFaultTitle(fault: FaultSummary): string {
@@ -128,7 +128,13 @@ export function formatFaultTitle(fault: FaultSummary): string {
   // For a partition, the description already lists the groups of nodes, which is clearer than listing the
   // blocked links.
   if (fault.type === 'partition' && what !== 'partition') return what;
-  return together(what, formatFaultTargets(fault.targets), isInferredFault(fault) ? '(inferred)' : '');
+  const targets = formatFaultTargets(fault.targets);
+  const hasDetails = what !== getFaultName(fault);
+  return together(
+    what,
+    hasDetails ? prefixed('on', targets) : targets,
+    isInferredFault(fault) ? '(inferred)' : '',
+  );
 }
 
 /** Describes a fault without its targets: `loss 20% of RequestVote`. */
@@ -142,7 +148,8 @@ export function describeFaultEffect({ type, parameters }: Pick<FaultSummary, 'ty
 function measure(type: string, of: Parameters): string {
   switch (type) {
     case 'partition':
-      return of.text('shape');
+      // A partition of single links is described by its targets.
+      return of.text('shape') === 'links' ? '' : of.text('shape');
     case 'delay':
       return of.distribution('delay');
     case 'slow-disk':

@@ -35,7 +35,7 @@ export function splitAtNames(text: string, names: readonly string[]): string[] {
 }
 
 /** What can follow the name `a`, but not the article. */
-const AFTER_NAME = /^(?:$|[.,:;)]| (?:and|or|is|was|has|had|took|became|probably|\(\w+)\b)/;
+const AFTER_NAME = /^(?:$|[.,:;)]| (?:and|or|is|was|were|has|had|took|became|probably|\(\w+)\b)/;
 
 /** True if a part from {@link splitAtNames} is a name, and not a number, a unit or an article with the same spelling. */
 export function isMemberName(parts: readonly string[], at: number): boolean {

@@ -38,7 +38,8 @@ export function toScenarioVerdict({
     const skipped = expectations.filter((one) => one.skipped).map(({ text }) => text);
     const note =
       skipped.length > 0 ? ` Not applicable to this system: ${[...new Set(skipped)].join('; ')}.` : '';
-    return { ok, text: asExpected(expectations.length - skipped.length, findings.length) + note };
+    const met = expectations.filter((one) => !one.skipped).map(({ text }) => text);
+    return { ok, text: asExpected(met, findings.length) + note };
   }
   const unjudged = expectations.filter(({ judged }) => judged === false);
   const unmet = expectations.filter(({ met, judged }) => !met && judged !== false);
@@ -57,8 +58,10 @@ export function toScenarioVerdict({
   return { ok, text: sentences.join(' '), ...(first === undefined ? {} : { firstUnmet: first }) };
 }
 
-function asExpected(expectations: number, findings: number): string {
+function asExpected(met: readonly string[], findings: number): string {
   if (findings > 0) return 'A rule was violated, as the scenario expects.';
-  if (expectations === 0) return 'Finished. The scenario has no expectations.';
-  return expectations === 1 ? 'The expectation was met.' : `All ${expectations} expectations were met.`;
+  if (met.length === 0) return 'Finished. The scenario has no expectations.';
+  return met.length === 1
+    ? `The expectation was met: ${met[0]}.`
+    : `All ${met.length} expectations were met.`;
 }

@@ -15,6 +15,7 @@ import {
 } from '../../explain/summary-layout/incident-table.ts';
 import type { LanePicture } from '../../explain/summary-layout/lane-picture.ts';
 import { layoutWarningTable } from '../../explain/summary-layout/warning-table.ts';
+import { isMemberName, splitAtNames } from '../../explain/wording/member-names.ts';
 import { LIGHT_TOKENS } from '../light-tokens.ts';
 import type { ReportData } from '../report-data.ts';
 import { html, Markup } from './markup.ts';
@@ -71,39 +72,59 @@ function renderIncidents(data: ReportData): Markup {
         >
           <summary class="row">
             <b class="place">${incident.number}</b>
-            ${columns.map(({ name }) => renderCell(incident, name))}
+            ${columns.map(({ name }) => renderCell(incident, name, data))}
           </summary>
-          <div class="opened">${renderIncident(incident, data)}</div>
+          <div
+            class="opened"
+            style="--time:${measureTimes(incident.causes.flatMap(({ evidence }) => evidence))}"
+          >
+            ${renderIncident(incident, data)}
+          </div>
         </details>`,
     )}
   </section>`;
 }
 
-function renderCell(incident: Incident, column: IncidentColumn): Markup {
+function renderCell(incident: Incident, column: IncidentColumn, { info }: ReportData): Markup {
   const { why } = incident;
   if (column === 'why' && !why.isRepetition)
     return html`<span><b>${why.title}</b> <span class="muted">${formatCertainty(why)}</span></span>`;
   const text = formatCell(incident, column);
   // A heading puts the incident into the outline of a PDF.
-  if (column === 'what') return html`<h2>${text}</h2>`;
+  if (column === 'what') return html`<h2>${emphasizeShortNames(text, info.nodes)}</h2>`;
   return column === 'when' ? html`<span class="mono">${text}</span>` : html`<b>${text}</b>`;
+}
+
+/** Makes one-letter names bold, because they would read as typing errors. */
+function emphasizeShortNames(text: string, nodes: readonly string[]): Markup[] {
+  const parts = splitAtNames(
+    text,
+    nodes.filter(({ length }) => length === 1),
+  );
+  return parts.map((part, at) => (isMemberName(parts, at) ? html`<b>${part}</b>` : html`${part}`));
 }
 
 function renderIncident(incident: Incident, data: ReportData): Markup {
   const { number, atNs, cause, recovery, clients, effect, evidence } = incident;
   const closeUp = data.closeUps.get(number);
-  return html`${listCauses(incident).map(
+  const causes = listCauses(incident);
+  return html`${causes.map(
       (one) =>
-        html`${incident.causes.length > 1 && html`<p><b>${one.label}:</b> ${formatCause(one)}</p>`}${renderCause(one)}`,
+        html`${causes.length > 1 && html`<p><b>${one.label}:</b> ${formatCause(one)}</p>`}${renderCause(one)}`,
     )}
     ${clients !== null && html`<p><b>Effect on clients:</b> ${effect}</p>`}
     ${closeUp !== undefined && renderLanePicture(closeUp, data, CLOSE_UP_PX)}
-    <details>
+    <details style="--time:${measureTimes(evidence)}">
       <summary>Sequence of events</summary>
       <p>${cause} ${recovery}</p>
       ${evidence.map((one) => renderEvidence(one.time, one.text, one.sourceLines))}
     </details>
     <p>${renderRunLink(data, atNs, undefined, 'Show on the Timeline')}</p>`;
+}
+
+/** Returns the CSS width of a column of times. Each row is laid out alone, so the width cannot come from the content. */
+function measureTimes(rows: readonly { readonly time: string }[]): string {
+  return `${Math.max(0, ...rows.map(({ time }) => dropTimeZone(time).length))}ch`;
 }
 
 function renderCause({ evidence, check }: Cause): Markup {

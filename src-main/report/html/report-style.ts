@@ -42,6 +42,7 @@ summary.row:hover{background:var(--s2)}
 .opened summary:not(.observed){padding:.15rem 0;color:var(--t2)}
 .observed{display:flex;gap:1rem;align-items:baseline;padding:.15rem 0}
 .observed>.mono,.more{flex:none}
+.observed>.mono{min-width:var(--time)}
 .who{flex:0 0 7.5rem}
 .said{flex:1}
 .more{color:var(--accent)}

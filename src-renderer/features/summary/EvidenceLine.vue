@@ -1,7 +1,8 @@
 <script setup lang="ts">
 import { ref } from 'vue';
-import { replaceUnprintable, type CauseEvidence } from '../../../src-main/api/index.ts';
+import type { CauseEvidence } from '../../../src-main/api/index.ts';
 import { dropTimeZone } from '../../../src-main/explain/summary-layout/incident-table.ts';
+import NamedText from './NamedText.vue';
 import QuotedLines from './QuotedLines.vue';
 
 /** One observation, with the log lines behind it on request. */
@@ -22,7 +23,7 @@ const isOpen = ref(false);
       {{ dropTimeZone(time) }}
     </button>
     <b v-if="who" class="font-semibold">{{ who }}</b>
-    <span :class="!who && 'col-span-2'">{{ replaceUnprintable(text) }}</span>
+    <span :class="!who && 'col-span-2'"><NamedText :text="text" /></span>
     <button
       v-if="lines.length > 0"
       type="button"

@@ -1,5 +1,6 @@
 <script setup lang="ts">
-import { replaceUnprintable, type Incident, type TraceInfo } from '../../../src-main/api/index.ts';
+import { computed } from 'vue';
+import type { Incident, TraceInfo } from '../../../src-main/api/index.ts';
 import { listRemedies } from '../../../src-main/explain/remedies/list-remedies.ts';
 import { formatCause, listCauses } from '../../../src-main/explain/summary-layout/incident-table.ts';
 import { loadCloseUp } from '../../../src-main/explain/summary-layout/lane-picture.ts';
@@ -9,6 +10,7 @@ import { useRunStore } from '../../stores/run.ts';
 import { useWhatIfPlaceStore } from '../../stores/what-if-place.ts';
 import EvidenceLine from './EvidenceLine.vue';
 import LanePicture from './LanePicture.vue';
+import NamedText from './NamedText.vue';
 import RemedySteps from './RemedySteps.vue';
 import { useSummaryStore } from './summary-store.ts';
 
@@ -22,6 +24,7 @@ const { answer: closeUp } = useLoader(
   () => loadCloseUp(run.query, props.info, props.incident),
   { again: () => props.incident },
 );
+const causes = computed(() => listCauses(props.incident));
 const whatIf = useWhatIfPlaceStore();
 const EVIDENCE = 'grid grid-cols-[max-content_fit-content(12rem)_minmax(0,1fr)_max-content] gap-x-4';
 </script>
@@ -34,8 +37,8 @@ const EVIDENCE = 'grid grid-cols-[max-content_fit-content(12rem)_minmax(0,1fr)_m
         What would have helped?
       </button>
     </div>
-    <template v-for="(cause, place) in listCauses(incident)" :key="place">
-      <p v-if="incident.causes.length > 1" class="mt-1.5">
+    <template v-for="(cause, place) in causes" :key="place">
+      <p v-if="causes.length > 1" class="mt-1.5">
         <b class="font-semibold">{{ cause.label }}:</b> {{ formatCause(cause) }}
       </p>
       <ul v-if="cause.evidence.length > 0" :class="EVIDENCE">
@@ -50,7 +53,7 @@ const EVIDENCE = 'grid grid-cols-[max-content_fit-content(12rem)_minmax(0,1fr)_m
         />
       </ul>
       <p v-if="cause.check" class="text-t2">
-        <b class="font-semibold text-t1">What to check:</b> {{ cause.check }}
+        <b class="font-semibold text-t1">What to check:</b> <NamedText :text="cause.check" />
       </p>
     </template>
     <RemedySteps v-for="remedy in listRemedies([incident])" :key="remedy.id" :remedy="remedy" />
@@ -60,7 +63,7 @@ const EVIDENCE = 'grid grid-cols-[max-content_fit-content(12rem)_minmax(0,1fr)_m
     <LanePicture v-if="closeUp" :picture="closeUp" :info="info" />
     <details>
       <summary class="w-fit cursor-pointer py-0.75 text-t2">Sequence of events</summary>
-      <p class="mb-1">{{ replaceUnprintable(`${incident.cause} ${incident.recovery}`) }}</p>
+      <p class="mb-1"><NamedText :text="`${incident.cause} ${incident.recovery}`" /></p>
       <ul v-if="incident.evidence.length > 0" :class="EVIDENCE">
         <EvidenceLine
           v-for="{ id, atNs, time, text, sourceLines } in incident.evidence"

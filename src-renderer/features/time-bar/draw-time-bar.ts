@@ -23,6 +23,8 @@ const BAND_PX = BAND_BOTTOM_PX - BAND_TOP_PX;
 const LABELS_PX = 54;
 /** Shorter outages are widened to this, so that one of milliseconds can be seen in a run of hours. */
 const OUTAGE_PX_MIN = 2;
+/** The last leader is at least this wide, so that a run that ends with an election does not end in red. */
+const LAST_LEADER_PX_MIN = 6;
 
 export function drawTimeBar(
   context: CanvasRenderingContext2D,
@@ -41,6 +43,11 @@ export function drawTimeBar(
   context.fillRect(0, BAND_TOP_PX, widthPx, BAND_PX);
   drawLeaders(context, toX, drawing);
   drawOutages(context, toX, drawing);
+  const last = drawing.band.at(-1);
+  if (last?.kind === 'leader' && toX(last.fromNs) > widthPx - LAST_LEADER_PX_MIN) {
+    context.fillStyle = palette.term(last.term).solid.fill;
+    context.fillRect(widthPx - LAST_LEADER_PX_MIN, BAND_TOP_PX, LAST_LEADER_PX_MIN, BAND_PX);
+  }
   context.restore();
   // The band does not show how long the other incidents last.
   context.fillStyle = palette.fault;

@@ -2,7 +2,9 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
+import { listCauses as listShownCauses } from '../../../src-main/explain/summary-layout/incident-table.ts';
 import { ExchangeFolder } from '../exchange/exchange-helpers.ts';
+import { report } from '../report/report-helpers.ts';
 import { candidate, follower, hclog, importLogs, leader, stamp, vault } from '../server-logs/short-logs.ts';
 import { election, IDS, start, type Happened } from '../server-logs/written-logs.ts';
 import { listCauses, loadIncidents } from './list-causes.ts';
@@ -456,4 +458,56 @@ describe('the causes in CockroachDB’s logs, which show no leaders', () => {
     const incidents = await loadIncidents((await importLogs(folder, { ada, bob: heartbeat(2) })).out);
     expect(new Set(incidents.flatMap(listCauses))).toEqual(new Set([cause]));
   });
+});
+
+describe('the crash of both followers', () => {
+  const CRASHES = [
+    isRefused(59, 'ada', 'bob'),
+    isRefused(59, 'ada', 'eve'),
+    ...stepsDown(60),
+    say(60, 'ada', 'raft.node: a1 lost leader a1 at term 2'),
+    ...start(68_000, 'bob', 2, 4),
+    ...start(68_000, 'eve', 2, 4),
+  ];
+  const FAILED = [62, 64, 66].flatMap((second, at) => stands(second, 'ada', 3 + at));
+  const DEPOSED = [
+    ...election(69_000, 'bob', 'eve', [], 3),
+    say(69.1, 'bob', 'b2 [term: 3] received a MsgAppResp message with higher term from a1 [term: 5]'),
+    say(69.1, 'bob', 'b2 became follower at term 5'),
+  ];
+  const RECOVERY = election(71_000, 'bob', 'eve', ['ada'], 6);
+
+  it.each([
+    ['a raised term deposed the new leader', [...FAILED, ...DEPOSED], true],
+    ['the raised term deposed no leader', FAILED, false],
+    ['the member has PreVote', [preVote(61), ...FAILED, ...DEPOSED], false],
+  ])('decides whether to mention PreVote if %s', async (_, story, isMentioned) => {
+    const causes = listShownCauses((await explainLoss([...CRASHES, ...story, ...RECOVERY]))!);
+    expect(causes.map(({ check }) => check.includes('PreVote'))).toEqual([isMentioned]);
+  });
+
+  it('is shown as one cause, without repeated evidence', async () => {
+    const [cause] = listShownCauses((await explainLoss([...CRASHES, ...RECOVERY]))!);
+    expect(cause!.title).toBe('2 of 3 nodes were down: bob and eve');
+    expect(cause!.evidence.filter(({ text }) => text.includes('stepped down'))).toHaveLength(1);
+    expect(cause!.evidence.filter(({ text }) => text.includes('refused'))).toHaveLength(2);
+  });
+
+  it.each([true, false])(
+    'gives the time for which one member saw no leader, if it kept running: %s',
+    async (isUp) => {
+      const story = [...CRASHES, ...FAILED, ...(isUp ? [] : start(70_000, 'ada', 5, 4)), ...RECOVERY];
+      const { text } = await report(
+        folder,
+        (await importLogs(folder, { ada: writeLog(story, 'ada', false) })).out,
+      );
+      expect(/outage lasted, but the log of \w+ shows no leader for 11\.0 s/.test(text)).toBe(isUp);
+    },
+  );
+});
+
+it('does not repeat the late heartbeats of one lost leader for the next', async () => {
+  const next = [isRefused(75, 'ada', 'bob'), ...election(76_000, 'eve', 'ada', [], 4)];
+  const incidents = await diagnose([...PAUSE, late(68, '9s'), ...next]);
+  expect(incidents.map(({ cause }) => cause.includes('late heartbeat'))).toEqual([true, false]);
 });

@@ -74,6 +74,7 @@ describe('an outage', () => {
     expect(summary.outcome).toMatch(
       /answered for 7\.\d+ s, although that outage lasted only (1\.\d+ s|9\d\d ms)/,
     );
+    expect(summary.headline).toMatch(/^Clients waited 7\.\d+ s, and the Raft cluster had no leader for /);
   });
 
   it('does not become normal by lasting for most of the run', async () => {

@@ -61,7 +61,7 @@ it('is read back as it was saved, including files from earlier versions', () => 
 
 it('does not present a run with a planted bug as a success, and records what the bug was', () => {
   const met = { ...PLAIN, ok: true, expectations: [{ text: 'a finding', met: true, measured: '1' }] };
-  expect(toScenarioVerdict(met).text).toBe('The expectation was met.');
+  expect(toScenarioVerdict(met).text).toBe('The expectation was met: a finding.');
   const findings = [{ rule: 'committed-is-durable', text: 'n1 committed too early' }];
   saveScenarioVerdict(folder, { ...met, findings } as unknown as ScenarioResult, 'ack-before-durable');
   expect(readScenarioVerdict(folder)).toEqual({

@@ -70,6 +70,25 @@ function draw(picture: object) {
 }
 
 describe('the picture of a summary', () => {
+  it('numbers a long incident at its start', async () => {
+    const { shapes, shaded } = draw(await loadLanePicture(trace(), info, [incident(7, DAY, DAY)]));
+    expect(shapes.find(({ text }) => text === '7').attributes.x - shaded[0].x).toBeLessThan(10);
+  });
+
+  it.each([true, false])('ends with a leader of the last second only if it stayed: %s', async (hasStayed) => {
+    const [wonNs, endNs] = [3 * DAY - SECOND, 3 * DAY];
+    const segments = hasStayed
+      ? [segment('bob', 'leader', wonNs, endNs)]
+      : [segment('bob', 'leader', wonNs, endNs - 1e6), segment('bob', 'follower', endNs - 1e6, endNs)];
+    const { texts, shaded } = draw(
+      await loadLanePicture(trace(segments), info, [incident(1, DAY, wonNs - DAY)]),
+    );
+    expect([texts.includes('leader'), shaded[0].x + shaded[0].width < WIDTH - 50]).toEqual([
+      hasStayed,
+      hasStayed,
+    ]);
+  });
+
   it.each([0, DAY, 3 * DAY - 3 * SECOND])('shows 3 s without a leader at %d ns of 3 days', async (atNs) => {
     const one = incident(7, atNs, 3 * SECOND);
     const picture = await loadLanePicture(trace(), info, [one]);

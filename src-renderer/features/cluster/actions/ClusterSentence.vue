@@ -19,7 +19,7 @@ import { useChecksStore } from '../../checks/checks-store.ts';
 import { useFaultsStore } from '../../faults/faults-store.ts';
 import { useHeldMessagesStore } from '../../faults/held-store.ts';
 import { useIncidentsStore } from '../../incidents/incidents-store.ts';
-import { splitAtNames } from '../../../../src-main/explain/wording/member-names.ts';
+import NamedText from '../../summary/NamedText.vue';
 
 /** Says what has just happened at the cursor, or else what state the cluster is in, and links to the next step. */
 interface Statement {
@@ -107,24 +107,11 @@ const statement = computed<Statement>(() => {
   const state = current && isOutage(current) ? null : describeClusterState(displayed, run.info);
   return { text: [sentence, state].filter((part) => part !== null).join(' '), links: listElectionLinks() };
 });
-
-/** The sentence in pieces, so that node names are bold. A name without a digit could be an ordinary word. */
-const pieces = computed(() =>
-  splitAtNames(statement.value.text, run.nodes).map((text) => ({
-    text,
-    isNode: /\d/.test(text) && run.nodes.includes(text),
-  })),
-);
 </script>
 
 <template>
   <p class="text-title" :data-testid="isFrozen ? 'frozen' : 'cluster-sentence'">
-    <span class="mr-2"
-      ><template v-for="({ text, isNode }, at) in pieces" :key="at"
-        ><strong v-if="isNode" class="font-semibold">{{ text }}</strong
-        ><template v-else>{{ text }}</template></template
-      ></span
-    >{{ ' ' }}
+    <span class="mr-2"><NamedText :text="statement.text" /></span>{{ ' ' }}
     <button
       v-for="link in statement.links"
       :key="link.label"

@@ -99,14 +99,14 @@ describe('a fault', () => {
   it('is named with its parameters and targets', () => {
     expect(
       title('delay', ['n3>n4', 'n4>n3'], { delay: { kind: 'normal', meanMs: 200, deviationMs: 40 } }),
-    ).toBe('delay 200 ± 40 ms n3 ⇄ n4');
+    ).toBe('delay 200 ± 40 ms on n3 ⇄ n4');
     expect(title('loss', ['n1>n2'], { share: 0.1, messages: ['RequestVoteReply'] })).toBe(
-      'loss 10% of RequestVoteReply n1 → n2',
+      'loss 10% of RequestVoteReply on n1 → n2',
     );
     expect(title('kill', ['n1'], { point: 'vote-before-write', nth: 3 })).toBe(
-      'kill at vote-before-write #3 n1',
+      'kill at vote-before-write #3 on n1',
     );
-    expect(title('clock-drift', ['n3'], { rate: 0.5 })).toBe('clock drift 0.5 × n3');
+    expect(title('clock-drift', ['n3'], { rate: 0.5 })).toBe('clock drift 0.5 × on n3');
     expect(title('partition', ['n1>n2'], { shape: 'n1 | n2 n3' })).toBe('partition n1 | n2 n3');
   });
   it('from an external trace is named after the fields that are recognized', () => {
@@ -190,7 +190,7 @@ describe('a fault with a duration', () => {
       startedNs: 5e9,
     };
     expect(listActiveFaultsAndOutages([], [loss])).toMatchObject([
-      { text: 'loss 100% n1 → n2', untilNs: 5.25e9 },
+      { text: 'loss 100% on n1 → n2', untilNs: 5.25e9 },
     ]);
   });
 });
