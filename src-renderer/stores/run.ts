@@ -48,10 +48,7 @@ export const useRunStore = defineStore('run', () => {
    * The words that this run's protocol uses for shared concepts, such as "term" in Raft and "ballot" in
    * Paxos.
    */
-  const words = computed(() => {
-    const vocabulary = getVocabulary(protocol.value, info.value?.coverage);
-    return usesServerClocks.value ? { ...vocabulary, paused: 'stalled' } : vocabulary;
-  });
+  const words = computed(() => getVocabulary(protocol.value, info.value?.coverage));
   /** Which aspects of the run the trace records, such as client operations and exact times. */
   const coverage = computed(() => info.value?.coverage ?? FULL_COVERAGE);
   /**

@@ -511,3 +511,9 @@ it('does not repeat the late heartbeats of one lost leader for the next', async 
   const incidents = await diagnose([...PAUSE, late(68, '9s'), ...next]);
   expect(incidents.map(({ cause }) => cause.includes('late heartbeat'))).toEqual([true, false]);
 });
+
+it('labels a silent member as stalled in the picture of a report', async () => {
+  const logs = Object.fromEntries(ALL.map((name) => [name, writeLog(PAUSE, name)]));
+  const { text } = await report(folder, (await importLogs(folder, logs)).out);
+  expect(new Set(text.match(/>(paused|stalled)</g))).toEqual(new Set(['>stalled<']));
+});

@@ -3,7 +3,7 @@
  * `consensus/protocols.ts`.
  */
 import type { ProtocolId } from '../../../consensus/protocols.ts';
-import { isOpaqueCluster, type Coverage } from '../coverage/coverage.ts';
+import { hasServerClocks, isOpaqueCluster, type Coverage } from '../coverage/coverage.ts';
 import type { MessageTypeInfo } from './message-type-info.ts';
 import {
   BASIC_PAXOS_MESSAGE_GROUPS,
@@ -120,8 +120,14 @@ const OPAQUE_VOCABULARY: ProtocolVocabulary = {
 export function getVocabulary(protocol: string, coverage?: Coverage): ProtocolVocabulary {
   const words = findProtocol(protocol)?.words ?? RAFT_VOCABULARY;
   if (words !== RAFT_VOCABULARY || coverage === undefined) return words;
+  const raft = getRaftVocabulary(coverage);
+  // Server logs show only that a member fell silent, not that it was paused.
+  return hasServerClocks(coverage) ? { ...raft, paused: 'stalled' } : raft;
+}
+
+function getRaftVocabulary(coverage: Coverage): ProtocolVocabulary {
   if (isOpaqueCluster(coverage)) return OPAQUE_VOCABULARY;
-  if (coverage.terms === 'full') return coverage.syncs === 'full' ? words : UNSEEN_SYNCS_VOCABULARY;
+  if (coverage.terms === 'full') return coverage.syncs === 'full' ? RAFT_VOCABULARY : UNSEEN_SYNCS_VOCABULARY;
   return coverage.terms === 'none' ? COUNTED_TERMS_VOCABULARY : PARTIAL_TERMS_VOCABULARY;
 }
 
