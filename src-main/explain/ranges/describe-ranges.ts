@@ -61,7 +61,8 @@ export function describeOutages(outages: GroupOutages): string[] {
   if (longest === null) return ['No range had an outage after its first election.'];
   const duration = formatDuration(longest.durationNs);
   return [
-    ...(withoutMajority.size > 0
+    // If every range recovered, the headline has this count.
+    ...(unrecovered > 0 && withoutMajority.size > 0
       ? [`In ${pluralize(withoutMajority.size, 'range')}, too few replicas were running to elect a leader.`]
       : []),
     `The peak was ${pluralize(peak.count, 'range')} (${formatPercent(unavailableShareMax)}) at ${formatTimestamp(peak.atNs)}.`,

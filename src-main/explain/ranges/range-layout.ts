@@ -42,7 +42,7 @@ export const COLUMN_LABEL_PX = 20;
 export const ZONE_LABEL_PX = 84;
 const ALIGNED_ROW = { min: 20, max: 40 };
 const ALIGNED_COLUMN = { min: 24, max: 120 };
-const PITCH = { min: 7, max: 24 };
+const PITCH = { min: 6, max: 24 };
 const BLOCK_HEIGHT_MIN = 17;
 /** The space above and below a block's tiles, in total. */
 const BLOCK_PADDING = { min: 3, max: 12 };

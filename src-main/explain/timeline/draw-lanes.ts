@@ -110,7 +110,15 @@ function drawLabel(
   if (form !== 'leader' && form !== 'dead' && (form !== 'follower' || !isDimmed)) {
     // Cover the bar's pattern and the messages that cross it.
     context.fillStyle = fills.tint.fill;
-    box(context, label.x - 4, y + 2, measureTextWidth(context, palette.sans(12), label.text) + 8, height - 4);
+    // In a low bar, the text needs the full height.
+    const inset = height < 16 ? 0 : 2;
+    box(
+      context,
+      label.x - 4,
+      y + inset,
+      measureTextWidth(context, palette.sans(12), label.text) + 8,
+      height - 2 * inset,
+    );
   }
   context.fillStyle = form === 'dead' ? palette.t3 : ink;
   context.font = palette.sans(12, form === 'leader' ? 600 : 400);

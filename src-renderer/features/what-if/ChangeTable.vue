@@ -36,13 +36,13 @@ const getColour = (change: WhatIfChange): string =>
   >
     <thead class="border-b border-line align-bottom text-body text-t2">
       <tr>
-        <th scope="col" class="w-[23%]">Change</th>
-        <th scope="col">
+        <th scope="col" class="w-[24%]">Change</th>
+        <th scope="col" class="text-balance">
           {{ result.measure.title }}{{ scale.unit === 'runs' ? ' (filled)' : ', one dot per run' }}
         </th>
         <th scope="col" class="w-22">{{ scale.unit === 'runs' ? 'Runs' : 'Median' }}</th>
-        <th scope="col" class="w-34"><span class="sr-only">Verdict</span></th>
-        <th v-if="hasPrices" scope="col" class="w-[22%]">Its price</th>
+        <th scope="col" class="w-35"><span class="sr-only">Verdict</span></th>
+        <th v-if="hasPrices" scope="col" class="w-[24%]">Its price</th>
       </tr>
     </thead>
     <tbody class="border-b border-line">
