@@ -26,6 +26,7 @@ import OtherRun from '../features/compare/OtherRun.vue';
 import { getSetupMismatchWarning } from '../features/compare/setup-warning.ts';
 import ComparedFix from '../features/gallery/ComparedFix.vue';
 import { useGalleryStore } from '../features/gallery/gallery-store.ts';
+import { useTypicalRunsStore } from '../features/what-if/typical-runs-store.ts';
 import { useComparisonRunStore } from '../stores/other-run.ts';
 import { useRunStore } from '../stores/run.ts';
 import { useRunsStore } from '../stores/runs.ts';
@@ -38,6 +39,7 @@ const runs = useRunsStore();
 const compare = useCompareStore();
 const other = useComparisonRunStore();
 const gallery = useGalleryStore();
+const typicalRuns = useTypicalRunsStore();
 const timeline = useTimelineStore();
 const showsPanel = computed({
   get: () => compare.panel !== null,
@@ -167,6 +169,9 @@ onUnmounted(dispose);
   <div v-else class="flex h-full flex-col">
     <CompareOutcome v-if="both" :a="both.a" :b="both.b" class="shrink-0 border-b border-line bg-s1 px-4 py-1">
       <ComparedFix v-if="gallery.compared" :incident="gallery.compared" />
+      <template v-if="typicalRuns.canGoBack" #link
+        ><button type="button" class="link" @click="typicalRuns.goBack">Back to What if</button></template
+      >
       <template #actions>
         <div class="flex shrink-0 items-center gap-1 pb-1">
           <CommandButton command="compare.zoom-out" label="Zoom out" hide-key class="button-bare">

@@ -14,7 +14,7 @@ const results = computed(() =>
 <template>
   <section class="grid min-w-0 grid-cols-1 gap-0.5" aria-label="Main results">
     <slot>
-      <p v-if="changed" class="wrap-anywhere">{{ changed }}</p>
+      <p v-if="changed || $slots['link']" class="wrap-anywhere">{{ changed }} <slot name="link" /></p>
     </slot>
     <div class="flex items-end gap-3">
       <dl class="flex min-w-0 flex-1 flex-wrap gap-x-5 gap-y-1">

@@ -1,12 +1,12 @@
 import { defineStore } from 'pinia';
-import { computed, ref, watch } from 'vue';
+import { computed, ref, shallowRef, watch } from 'vue';
 import { formatError } from '../../../src-main/explain/wording/format.ts';
 import { useBridge } from '../../stores/bridge.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useViewStore } from '../../stores/view.ts';
 import { useCompareStore } from '../compare/compare-store.ts';
 import { useGalleryStore } from '../gallery/gallery-store.ts';
-import { useLocationStore } from '../places/location-store.ts';
+import { useLocationStore, type AppLocation } from '../places/location-store.ts';
 import { useWhatIfStore } from './what-if-store.ts';
 
 /** Opens Compare with a run as it was and a run with the selected change. */
@@ -20,6 +20,9 @@ export const useTypicalRunsStore = defineStore('typical-runs', () => {
   const whatIf = useWhatIfStore();
   const isBusy = ref(false);
   const error = ref<string | null>(null);
+  /** The run that was opened last, and the answer from which it was opened. */
+  const origin = shallowRef<{ baseline: string; place: AppLocation } | null>(null);
+  const canGoBack = computed(() => origin.value?.baseline === run.runId);
   /** Identifies the selected row. The runs open only if the user is still looking at it. */
   const rowKey = computed(() => [run.runId, view.name, whatIf.incident, whatIf.selected?.name].join());
   watch(rowKey, () => (error.value = null));
@@ -45,7 +48,9 @@ export const useTypicalRunsStore = defineStore('typical-runs', () => {
         incident: result.incident,
         change: selected.name,
       });
-      if (rowKey.value === key) await location.navigate(() => compare.start(pair.baseline, pair.changed));
+      if (rowKey.value !== key) return;
+      origin.value = { baseline: pair.baseline, place: location.here };
+      await location.navigate(() => compare.start(pair.baseline, pair.changed));
     } catch (cause) {
       if (rowKey.value === key) error.value = formatError(cause);
     } finally {
@@ -53,5 +58,10 @@ export const useTypicalRunsStore = defineStore('typical-runs', () => {
     }
   }
 
-  return { isBusy, error, open };
+  async function goBack(): Promise<void> {
+    const place = origin.value?.place;
+    if (place) await location.navigate(() => location.go(place));
+  }
+
+  return { isBusy, error, canGoBack, open, goBack };
 });

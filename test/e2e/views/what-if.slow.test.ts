@@ -41,5 +41,8 @@ inSharedWindow('desktop', 'What if', (share) => {
     await selected.waitFor();
     await page.reload();
     await selected.waitFor();
+    await page.getByRole('button', { name: 'Watch a typical run of each' }).click();
+    await page.getByRole('button', { name: 'Back to What if' }).click({ timeout: WAIT_MS });
+    await selected.waitFor();
   });
 });
