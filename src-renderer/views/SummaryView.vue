@@ -11,7 +11,7 @@ import { useChecksStore } from '../features/checks/checks-store.ts';
 import VerdictNote from '../features/ending/VerdictNote.vue';
 import IncidentTable from '../features/summary/IncidentTable.vue';
 import LanePicture from '../features/summary/LanePicture.vue';
-import NamedText from '../features/summary/NamedText.vue';
+import NamedText from '../components/NamedText.vue';
 import OtherWarnings from '../features/summary/OtherWarnings.vue';
 import { useSummaryStore } from '../features/summary/summary-store.ts';
 import SummaryAppendix from '../features/summary/SummaryAppendix.vue';

@@ -3,7 +3,7 @@ import { computed, useTemplateRef, watch } from 'vue';
 import { replaceUnprintable } from '../../src-main/api/index.ts';
 import CommandButton from '../components/CommandButton.vue';
 import ProgressBar from '../components/ProgressBar.vue';
-import NamedText from '../features/summary/NamedText.vue';
+import NamedText from '../components/NamedText.vue';
 import ChangeTable from '../features/what-if/ChangeTable.vue';
 import IncidentSelect from '../features/what-if/IncidentSelect.vue';
 import MethodDetails from '../features/what-if/MethodDetails.vue';

@@ -2,7 +2,7 @@
 import { ref } from 'vue';
 import type { CauseEvidence } from '../../../src-main/api/index.ts';
 import { dropTimeZone } from '../../../src-main/explain/summary-layout/incident-table.ts';
-import NamedText from './NamedText.vue';
+import NamedText from '../../components/NamedText.vue';
 import QuotedLines from './QuotedLines.vue';
 
 /** One observation, with the log lines behind it on request. */

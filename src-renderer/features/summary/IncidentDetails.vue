@@ -10,7 +10,7 @@ import { useRunStore } from '../../stores/run.ts';
 import { useWhatIfPlaceStore } from '../../stores/what-if-place.ts';
 import EvidenceLine from './EvidenceLine.vue';
 import LanePicture from './LanePicture.vue';
-import NamedText from './NamedText.vue';
+import NamedText from '../../components/NamedText.vue';
 import RemedySteps from './RemedySteps.vue';
 import { useSummaryStore } from './summary-store.ts';
 

@@ -7,7 +7,7 @@ import {
   layoutIncidentTable,
 } from '../../../src-main/explain/summary-layout/incident-table.ts';
 import IncidentDetails from './IncidentDetails.vue';
-import NamedText from './NamedText.vue';
+import NamedText from '../../components/NamedText.vue';
 import { useSummaryStore } from './summary-store.ts';
 
 /** One row per incident, which opens to its details. */

@@ -19,7 +19,7 @@ import { useChecksStore } from '../../checks/checks-store.ts';
 import { useFaultsStore } from '../../faults/faults-store.ts';
 import { useHeldMessagesStore } from '../../faults/held-store.ts';
 import { useIncidentsStore } from '../../incidents/incidents-store.ts';
-import NamedText from '../../summary/NamedText.vue';
+import NamedText from '../../../components/NamedText.vue';
 
 /** Says what has just happened at the cursor, or else what state the cluster is in, and links to the next step. */
 interface Statement {

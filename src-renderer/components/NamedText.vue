@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import { replaceUnprintable } from '../../../src-main/api/index.ts';
-import { useRunStore } from '../../stores/run.ts';
-import { isMemberName, splitAtNames } from '../../../src-main/explain/wording/member-names.ts';
+import { replaceUnprintable } from '../../src-main/api/index.ts';
+import { useRunStore } from '../stores/run.ts';
+import { isMemberName, splitAtNames } from '../../src-main/explain/wording/member-names.ts';
 
 /** A sentence in which the names of the run's members, or the given `names`, are bold. */
 const props = defineProps<{ text: string; names?: readonly string[] }>();
