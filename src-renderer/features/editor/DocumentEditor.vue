@@ -76,17 +76,8 @@ onUnmounted(defineCommands(createEditorCommands(file, status, isRenaming)));
       class="grid min-h-0 flex-1 grid-cols-1 grid-rows-2 @2xl:grid-cols-2 @2xl:grid-rows-1"
     >
       <div class="flex min-h-0 flex-col border-line @max-2xl:border-b @2xl:border-r">
-        <YamlEditor
-          ref="editor"
-          class="flex-1"
-          :kind="kind"
-          :text="text"
-          :is-read-only="isBuiltIn"
-          :checked="latest"
-          @change="file.edit"
-          @caret="caret = $event"
-        />
-        <div v-if="!isBuiltIn" class="flex h-12 shrink-0 items-center gap-3 border-t border-line px-6">
+        <!-- Below the text, the status message would cover this row. -->
+        <div v-if="!isBuiltIn" class="flex h-11 shrink-0 items-center gap-3 border-b border-line px-6">
           <AddStepMenu :kind="kind" :text="text" :caret="caret" @edit="editor?.applyEdit($event)" />
           <button
             v-if="latest?.problem"
@@ -97,6 +88,16 @@ onUnmounted(defineCommands(createEditorCommands(file, status, isRenaming)));
             Go to the error in line {{ problemLine }}
           </button>
         </div>
+        <YamlEditor
+          ref="editor"
+          class="flex-1"
+          :kind="kind"
+          :text="text"
+          :is-read-only="isBuiltIn"
+          :checked="latest"
+          @change="file.edit"
+          @caret="caret = $event"
+        />
       </div>
       <section
         class="relative overflow-y-auto px-7 py-5 wrap-anywhere select-text"
