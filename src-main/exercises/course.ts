@@ -7,7 +7,6 @@ import { z } from 'zod';
 import { createRangeErrorOptions } from '../text/limit-errors.ts';
 import { durationSchema } from '../scenarios/language/durations.ts';
 import { chooseUserDocument, listUserDocuments } from '../runtime/user-documents.ts';
-import { suggestName } from '../text/nearest-name.ts';
 import { FileError, readText } from '../scenarios/text-file.ts';
 import { readYaml } from '../scenarios/yaml-file.ts';
 import { readIntendedFormat } from '../text/file-formats.ts';
@@ -15,6 +14,7 @@ import { isEarlierBuiltInExercise } from './earlier-copies.ts';
 import { exerciseSchema, toExerciseId, parseExercise, listBuiltInExercises } from './exercise.ts';
 import { exerciseFileSchema, type Exercise, type ExerciseFields } from './exercise-fields.ts';
 import { findUserExercise, readUserExercise, withRevisionId } from './user-exercises.ts';
+import { describeUnknownWord, reportFlaw, type Flaw } from '../scenarios/problems/flaw.ts';
 
 export interface Course {
   readonly title: string;
@@ -62,19 +62,19 @@ const packSchema = buildPackSchema(exerciseSchema).transform((pack, context): Co
   const shipped = listBuiltInExercises();
   const exercises: Exercise[] = [];
   for (const [at, given] of pack.exercises.entries()) {
-    const report = (message: string): void => {
-      context.addIssue({ code: 'custom', path: ['exercises', at], message });
-    };
+    const report = (flaw: Flaw): void => reportFlaw(context, { ...flaw, path: ['exercises', at] });
     try {
       const found =
         typeof given === 'string'
           ? resolveName(given, new Map(Object.entries(pack.files ?? {})), shipped)
           : withDistinctId({ ...given, id: toExerciseId(given.title) }, shipped);
-      if (exercises.some(({ id }) => id === found.id)) report(`the exercise "${found.id}" is listed twice`);
+      if ('message' in found) report(found);
+      else if (exercises.some(({ id }) => id === found.id))
+        report({ message: `the exercise "${found.id}" is listed twice` });
       else exercises.push(found);
     } catch (error) {
       if (!(error instanceof FileError)) throw error;
-      report(error.message.replace(/\.$/, ''));
+      report({ message: `your exercise "${String(given)}" has an error`, details: error.message });
     }
   }
   const { minutes = null, showAfter: showAfterMs = 0 } = pack;
@@ -86,7 +86,7 @@ function resolveName(
   name: string,
   files: ReadonlyMap<string, ExerciseFields>,
   shipped: readonly Exercise[],
-): Exercise {
+): Exercise | Flaw {
   const included = files.get(name);
   if (included !== undefined) return withRevisionId(name, included);
   const builtIn = shipped.find(({ id }) => id === name);
@@ -99,8 +99,7 @@ function resolveName(
     ...shipped.map(({ id }) => id),
     ...listUserDocuments('exercise').map((one) => one.name),
   ];
-  const advice = suggestName(name, known) || ' It is neither built in nor one of your own exercises.';
-  throw new FileError(`unknown exercise "${name}".${advice}`);
+  return describeUnknownWord('exercise', name, known);
 }
 
 interface PackOutline {
