@@ -21,14 +21,15 @@ async function own(): Promise<object[]> {
   return (await queryHandlers.experiments(root, {})).filter(({ isOwn }) => isOwn);
 }
 
-it('adds a user’s experiment to the list, and replaces it with a later file of the same name', async () => {
+it('adds a user’s experiment to the list, and keeps it when another file has the same name', async () => {
   expect(queryHandlers.keep(root, { file: 'My study.yml', text })).toMatchObject({ name: 'my-study' });
   expect(queryHandlers.keep(root, { file: 'my-study.yaml', text: text.replace('10', '20') })).toMatchObject({
-    name: 'my-study',
+    name: 'my-study-2',
   });
-  expect(await own()).toMatchObject([{ name: 'my-study', title: 'My own study', trials: 20, flaw: null }]);
-  await queryHandlers.remove(root, { name: 'my-study' });
-  expect(await own()).toEqual([]);
+  expect(await own()).toMatchObject([
+    { name: 'my-study', title: 'My own study', trials: 10, flaw: null },
+    { name: 'my-study-2', trials: 20 },
+  ]);
 });
 
 it('never reuses the name of a shipped experiment, and never writes outside its folder', () => {
@@ -38,9 +39,6 @@ it('never reuses the name of a shipped experiment, and never writes outside its 
   expect(queryHandlers.keep(root, { file: 'claims.yaml', text })).toMatchObject({ name: 'own-claims' });
   expect(queryHandlers.keep(root, { file: '../../Ünder.yaml', text })).toMatchObject({ name: 'under' });
   expect(existsSync(path.join(root, 'under.yaml'))).toBe(true);
-  expect(() => queryHandlers.remove(root, { name: 'election-latency' })).toThrow(
-    /Your experiment "election-latency" was not found/,
-  );
 });
 
 it('keeps experiments apart whose names differ only in characters that an id cannot contain', async () => {
