@@ -174,6 +174,8 @@ function formatSpecificStart(
   // The sentence already says `probably`.
   if (isSame && isProcessCause(cause) && down.length > 0 && down[0]?.how !== 'stalled')
     return formatFaultsHeading(down.map((claim) => ({ ...claim, certainty: 'logged' })));
+  if (cause.kind === 'restart' && fault?.type === 'kill')
+    return `${formatList(fault.targets)} ${fault.targets.length === 1 ? 'was' : 'were'} killed`;
   if (cause.kind === 'restart' && fault) return `of the fault “${formatFaultTitle(fault)}”`;
   const [error] = selectClaims(claims, 'warnings').flatMap(({ about }) => ERROR_PHRASES[about] ?? []);
   return cause.kind === 'misconfiguration' && error ? `of ${error}` : undefined;

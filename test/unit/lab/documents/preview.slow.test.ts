@@ -66,6 +66,15 @@ it(
   TIMEOUT_MS,
 );
 
+it(
+  'names a kill in plain words',
+  async () => {
+    const { headline } = await previewScenario(loadBuiltInScenario('figure-7').text, 1, createFolder());
+    expect(headline).toMatch(/because n4 was killed$/);
+  },
+  TIMEOUT_MS,
+);
+
 it.each([
   [TWO_CRASHES.replace('nodes: 5', 'nodes: 5, system: etcd'), 'it runs the real etcd'],
   [loadBuiltInScenario('stages/2-elects').text, 'it runs your own program'],
