@@ -47,7 +47,7 @@ inWindow('desktop', 'faults', (open) => {
 
     // Start the workload only now, because earlier it would just slow the window down.
     await window.load(8);
-    await picture.and(page.locator('[data-operation*=" = "]')).waitFor();
+    await picture.and(page.locator('[data-operation*="write "]')).waitFor();
     // The clock drift may have caused a leader change in the meantime.
     const leads = await window.leader();
     await window.onLinks([`${leads}>${leads === c ? leader : c}`], 'hold', {
