@@ -51,7 +51,7 @@ export * from '../trace/model/coverage/rule-outcome.ts';
 export { countHeldMessages } from '../trace/model/state/held-messages.ts';
 export type * from '../trace/model/queries/lifecycles.ts';
 export type * from '../trace/model/events.ts';
-export { EVENT_KINDS } from '../trace/model/events.ts';
+export { EVENT_KINDS, parseEventId } from '../trace/model/events.ts';
 export * from '../consensus/members.ts';
 export * from '../trace/model/state/members.ts';
 export * from '../trace/model/state/message-sampler.ts';
@@ -109,6 +109,8 @@ export type { LogIndex, NodeId, OperationId, Role, Term } from '../consensus/rep
 export * from '../formats/model/exchange-formats.ts';
 export type { RunComparisonScope } from '../trace/model/queries/run-outline.ts';
 export * from '../trace/model/queries/divergence.ts';
+export * from '../trace/model/queries/table-page.ts';
+export { findNearestName } from '../text/nearest-name.ts';
 export * from '../trace/model/groups.ts';
 export * from '../trace/model/group-outages.ts';
 export * from '../trace/model/faults/fault.ts';

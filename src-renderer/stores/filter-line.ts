@@ -5,6 +5,7 @@
 import {
   EVENT_KINDS,
   MESSAGE_TYPES,
+  findNearestName,
   getMessageGroups,
   getVocabulary,
   toNodeIds,
@@ -24,10 +25,7 @@ interface FilterContext {
   nodes: readonly NodeId[];
   /** A node that has a display name can also be given by its id. */
   displayNames?: DisplayNames;
-  /**
-   * The run's protocol. With Raft, message type names in the filter are validated. With any other protocol,
-   * every type name is accepted.
-   */
+  /** The run's protocol. If the lab does not know it, every message type is accepted. */
   protocol: string;
   /** True if messages may have types that a user's program chose. Every type name is then accepted. */
   hasOwnTypes?: boolean;
@@ -51,6 +49,8 @@ interface Word {
 export function parseFilter(line: string, known: FilterContext): ParsedFilter {
   const words = typedWords(line);
   if (words === null) return refuse('Missing closing quotation mark.');
+  const comparison = findComparison(line, known);
+  if (comparison !== null) return refuse(comparison);
   const filter: TimelineFilter = {};
   const text: string[] = [];
   for (const word of words) {
@@ -71,6 +71,33 @@ function refuse(error: string): ParsedFilter {
   return { filter: null, error };
 }
 
+/**
+ * Returns an error for a comparison in the syntax of other tools, such as `type == RequestVote`, which as search text
+ * would find nothing. `term=5` stays search text, because servers log their fields in that form.
+ */
+function findComparison(line: string, known: FilterContext): string | null {
+  const pattern = /"[^"]*"|(?<!\S)([a-z]+)(\s*(?:===?|!=|[<>]=?)|\s+=|=)\s*("[^"]*"|\S*)/gi;
+  for (const [, name, operator = '', typed = ''] of line.matchAll(pattern)) {
+    const nearest = name && findNearestName(name, keyNames(known));
+    const key = nearest && keyNamed(nearest, known);
+    if (!key) continue;
+    const value = typed.replaceAll('"', '');
+    if (operator === '=' && (key !== 'type' || typeNamed(value, known) === undefined)) continue;
+    const hint =
+      operator.trim().startsWith('=') && value !== ''
+        ? `Did you mean ${nearest}:${findNearestName(value, valuesOf(key, known)) ?? value}?`
+        : `Use ${EXAMPLES[key](known)}.`;
+    return `A filter has no “${operator.trim()}”. ${hint}`;
+  }
+  return null;
+}
+
+/** Returns a question that names the nearest valid word, or undefined if none is close. */
+function suggest(typed: string, valid: readonly string[]): string | undefined {
+  const nearest = findNearestName(typed, valid);
+  return nearest && `Did you mean ${nearest}?`;
+}
+
 /** Adds the values of one key to the filter. Returns an error message, or null on success. */
 function take(
   filter: TimelineFilter,
@@ -79,7 +106,11 @@ function take(
   known: FilterContext,
 ): string | null {
   const key = keyNamed(name, known);
-  if (key === undefined) return `Unknown filter “${name}:”. Use ${keyNames(known).join(', ')} or plain text.`;
+  if (key === undefined) {
+    const keys = keyNames(known).map((one) => `${one}:`);
+    const hint = suggest(`${name}:`, keys) ?? `Use ${keys.join(', ')} or plain text.`;
+    return `Unknown filter “${name}:”. ${hint}`;
+  }
   for (const value of values) {
     if (value === '') return `“${name}:” needs a value, such as ${EXAMPLES[key](known)}.`;
     const error = takeOne(filter, key, value, known);
@@ -105,14 +136,15 @@ function takeOne(filter: TimelineFilter, key: Key, value: string, known: FilterC
       const matches = (name: string): boolean => name.toLowerCase() === value.toLowerCase();
       const node =
         known.nodes.find(matches) ?? [...(known.displayNames ?? [])].find(([id]) => matches(id))?.[1];
-      if (node === undefined) return `Unknown node ${value}. This run has ${known.nodes.join(', ')}.`;
+      if (node === undefined)
+        return `Unknown node ${value}. ${suggest(value, known.nodes) ?? `This run has ${known.nodes.join(', ')}.`}`;
       filter.nodes = [...(filter.nodes ?? []), node];
       return null;
     }
     case 'type': {
       const type =
         typeNamed(value, known) ??
-        (known.protocol === 'raft' && known.hasOwnTypes !== true ? undefined : value);
+        (getMessageGroups(known.protocol).length > 0 && known.hasOwnTypes !== true ? undefined : value);
       if (type === undefined) return unknownType(value, known);
       filter.types = [...(filter.types ?? []), type];
       return null;
@@ -126,7 +158,8 @@ function takeOne(filter: TimelineFilter, key: Key, value: string, known: FilterC
     }
     case 'fate': {
       const fate = FATES.find((name) => name === value.toLowerCase());
-      if (fate === undefined) return `Unknown message outcome “${value}”. Use one of ${FATES.join(', ')}.`;
+      if (fate === undefined)
+        return `Unknown message outcome “${value}”. ${suggest(value, FATES) ?? `Use one of ${FATES.join(', ')}.`}`;
       filter.fates = [...(filter.fates ?? []), fate];
       return null;
     }
@@ -155,7 +188,10 @@ function unknownType(value: string, known: FilterContext): string {
   const near = typesOf(known)
     .filter((type) => type.toLowerCase().includes(value.toLowerCase()))
     .slice(0, 4);
-  const hint = near.length > 0 ? `Did you mean ${near.join(', ')}?` : `Try ${EXAMPLES.type(known)}.`;
+  const hint =
+    near.length > 0
+      ? `Did you mean ${near.join(', ')}?`
+      : (suggest(value, typesOf(known)) ?? `Try ${EXAMPLES.type(known)}.`);
   return `“${value}” is not a message type or an event kind. ${hint}`;
 }
 
@@ -185,7 +221,7 @@ function nameOf(key: Key, { protocol }: FilterContext): string {
 }
 
 function keyNames(known: FilterContext): string[] {
-  return KEYS.map((key) => `${nameOf(key, known)}:`);
+  return KEYS.map((key) => nameOf(key, known));
 }
 
 /**

@@ -1,10 +1,11 @@
 import { defineStore } from 'pinia';
-import { computed, ref } from 'vue';
-import type { BallotRow, ElectionRow } from '../../src-main/api/index.ts';
+import { computed, ref, watch } from 'vue';
+import { TABLE_NAMES, type BallotRow, type ElectionRow } from '../../src-main/api/index.ts';
 import type { TimelineOrder } from '../../src-main/explain/drawing/axis.ts';
 import type { RulerMode } from '../../src-main/explain/drawing/ruler.ts';
 import { getElectionEndNs } from '../../src-main/explain/drawing/spans.ts';
 import { useCursorStore } from './cursor.ts';
+import { usePageParam } from './place/page-params.ts';
 import { usePanel } from './panels.ts';
 import { replayBallot, replayElection, replayRange } from './replays.ts';
 import { useRunStore } from './run.ts';
@@ -22,7 +23,20 @@ export const useTimelineStore = defineStore('timeline', () => {
   const heartbeats = ref(false);
   /** Whether to show the standard error of a user's program. */
   const standardError = ref(true);
-  const asTable = usePanel('timeline-table');
+  /** The rows that the table lists, or null while the lanes are shown. Every run opens with its lanes. */
+  const table = usePageParam('timeline', 'table', TABLE_NAMES);
+  /** The name of the group of event kinds that the table lists, or null for all kinds. */
+  const eventGroup = usePageParam('timeline', 'kinds');
+  const asTable = computed({
+    get: () => table.value !== null,
+    set: (isOn) => (table.value = isOn ? (run.words.isLed ? 'events' : 'ballots') : null),
+  });
+  watch(
+    () => run.runId,
+    () => (table.value = null),
+    { flush: 'sync' },
+  );
+  watch(table, () => (eventGroup.value = null), { flush: 'sync' });
   const showsLogs = usePanel('timeline-logs');
   const showsLegend = usePanel('timeline-legend');
   const arrangement = ref<TimelineOrder>('time');
@@ -78,6 +92,8 @@ export const useTimelineStore = defineStore('timeline', () => {
     ...viewpoint,
     heartbeats,
     standardError,
+    table,
+    eventGroup,
     asTable,
     showsLogs,
     showsLegend,

@@ -15,7 +15,7 @@ import { useTimelineDependencies } from '../features/timeline/scope.ts';
 import { createTimelineCommands } from '../features/timeline/timeline-commands.ts';
 import { useTimelineData } from '../features/timeline/timeline-data.ts';
 import TimelineCanvas from '../features/timeline/TimelineCanvas.vue';
-import TimelineTable from '../features/timeline/TimelineTable.vue';
+import TimelineTable from '../features/timeline/table/TimelineTable.vue';
 import TimelineToolbar from '../features/timeline/TimelineToolbar.vue';
 import { useRunStore } from '../stores/run.ts';
 import { useSettingsStore } from '../stores/settings.ts';
@@ -79,7 +79,9 @@ const left = computed(() => {
 /** The number of matching messages and of all messages in the visible range. */
 const passing = computed(() => {
   const given = data.value?.passing;
-  return given && filter.active ? `${formatCount(given.total)} of ${formatCount(given.all)}` : null;
+  return given && filter.active && !timeline.asTable
+    ? `${formatCount(given.total)} of ${formatCount(given.all)}`
+    : null;
 });
 const dispose = defineCommands([...createTimelineCommands(), ...createImageCommands('timeline')]);
 onUnmounted(dispose);

@@ -626,6 +626,13 @@ export function formatEventId(
   return `${event[SOURCE_ID] ?? event.source}/${event.incarnation}/${event.seq}`;
 }
 
+/** Parses an event id. Returns undefined if the text is not a valid id. */
+export function parseEventId(id: EventId): Pick<EventHeader, 'source' | 'incarnation' | 'seq'> | undefined {
+  const [, source, incarnation, seq] = /^(.+)\/(\d{1,15})\/(\d{1,15})$/.exec(id) ?? [];
+  if (source === undefined) return undefined;
+  return { source, incarnation: Number(incarnation), seq: Number(seq) };
+}
+
 /** Splits an event id into the columns that identify the event in the trace database. */
 export function splitEventId(id: EventId): [source: SourceId, incarnation: number, seq: number] {
   const [source = '', incarnation, seq] = id.split('/');

@@ -112,7 +112,7 @@ onUnmounted(dispose);
         type="text"
         role="combobox"
         class="field w-full pr-7"
-        :class="store.active ? '!border-accent' : ''"
+        :class="store.active && store.error === null ? '!border-accent' : ''"
         :placeholder="`Filter: node, type, ${run.words.term}, fate, text`"
         :aria-label="`Filter by node, type, ${run.words.term}, message outcome or text`"
         aria-autocomplete="list"

@@ -21,23 +21,25 @@ const ICON = { class: 'size-4', 'stroke-width': 1.5, 'aria-hidden': true };
 <template>
   <FilterField :shown="passing" />
   <div class="flex items-center gap-0.5">
-    <!-- While the cursor is in the past, the time bar leads back to the present. -->
-    <CommandButton
-      v-if="run.live && cursor.atEdge && timeline.follow !== 'edge'"
-      command="timeline.follow"
-      hide-key
-      class="mr-1.5"
-      >Follow live</CommandButton
-    >
-    <CommandButton command="timeline.zoom-out" label="Zoom out" hide-key class="button-bare">
-      <Minus v-bind="ICON" />
-    </CommandButton>
-    <CommandButton command="timeline.zoom-in" label="Zoom in" hide-key class="button-bare">
-      <Plus v-bind="ICON" />
-    </CommandButton>
-    <CommandButton command="timeline.fit" label="Show the whole run" hide-key class="button-bare">
-      <ChevronsLeftRight v-bind="ICON" />
-    </CommandButton>
+    <template v-if="!timeline.asTable">
+      <!-- While the cursor is in the past, the time bar leads back to the present. -->
+      <CommandButton
+        v-if="run.live && cursor.atEdge && timeline.follow !== 'edge'"
+        command="timeline.follow"
+        hide-key
+        class="mr-1.5"
+        >Follow live</CommandButton
+      >
+      <CommandButton command="timeline.zoom-out" label="Zoom out" hide-key class="button-bare">
+        <Minus v-bind="ICON" />
+      </CommandButton>
+      <CommandButton command="timeline.zoom-in" label="Zoom in" hide-key class="button-bare">
+        <Plus v-bind="ICON" />
+      </CommandButton>
+      <CommandButton command="timeline.fit" label="Show the whole run" hide-key class="button-bare">
+        <ChevronsLeftRight v-bind="ICON" />
+      </CommandButton>
+    </template>
     <CommandButton
       v-if="run.coverage.logs !== 'none'"
       command="timeline.logs"

@@ -1,6 +1,7 @@
 /** Example parameters for every kind of query, taken from the trace that they will run on. */
 import type { QueryName, QueryParams } from '../../../src-main/trace/model/queries/queries.ts';
 import type { TraceHandle } from '../../../src-main/trace/reader/open.ts';
+import { getPositionAt, TABLE_NAMES } from '../../../src-main/trace/model/queries/table-page.ts';
 
 type QueryExamples = { [Q in QueryName]: QueryParams<Q>[] };
 
@@ -41,6 +42,9 @@ export function listQueryExamples(trace: TraceHandle): QueryExamples {
     lanes: ranges,
     clientImpact: ranges,
     operationTaking: [{ fromNs: 0, toNs: 1e10 }],
+    tablePage: TABLE_NAMES.flatMap((table) =>
+      times.map((atNs, at) => ({ table, start: getPositionAt(atNs), isBackward: at % 2 === 1, limit: 20 })),
+    ),
     operations: limited,
     ballots: limited.map((range) => ({ ...range, buckets: 10 })),
     operationBuckets: bucketed,

@@ -40,7 +40,7 @@ inAnyWindow('a recorded duel', (open) => {
     await takeThemeScreenshots(window, 'duel');
 
     await page.keyboard.press('t');
-    const table = page.getByRole('grid', { name: 'ballots in the visible time range' });
+    const table = page.getByRole('grid', { name: 'ballots of the run' });
     const won = table.getByRole('row', {
       name: /n1 proposed put colour green for slot 1 .*; it was chosen after/,
     });
@@ -98,7 +98,7 @@ inWindow('browser', 'a live basic Paxos cluster', (open) => {
     await inspector.getByRole('heading', { name: /^\d+\.n\d: / }).waitFor({ timeout: LIVE_MS });
     await page.keyboard.press('t');
     await page
-      .getByRole('grid', { name: 'ballots in the visible time range' })
+      .getByRole('grid', { name: 'ballots of the run' })
       .getByRole('row', { name: /it was chosen after/ })
       .first()
       .waitFor({ timeout: LIVE_MS });

@@ -81,7 +81,7 @@ async function showTable(page: Page, rows: 'Events' | 'Messages' | 'Operations')
   const table = page.getByRole('grid');
   if ((await table.count()) === 0) await page.keyboard.press('t');
   await page.getByRole('radio', { name: rows }).click();
-  await page.getByRole('grid', { name: new RegExp(`^${rows.toLowerCase()} in the visible`) }).waitFor();
+  await page.getByRole('grid', { name: new RegExp(`^${rows.toLowerCase()} of the run`) }).waitFor();
 }
 
 inOneWindow('desktop', 'investigating a recorded run', (look) => {

@@ -253,7 +253,7 @@ describe('the Timeline of a saved run (desktop)', () => {
   it('shows the same events as a table', async () => {
     await frameElection();
     await page.keyboard.press('T');
-    await page.getByRole('grid', { name: /events in the visible time range/ }).waitFor({ timeout: WAIT_MS });
+    await page.getByRole('grid', { name: /events of the run/ }).waitFor({ timeout: WAIT_MS });
     await page
       .getByRole('row', { name: /is elected|leader/ })
       .first()

@@ -49,6 +49,7 @@ export type {
 } from './query-schemas.ts';
 import type { Zones } from '../zones.ts';
 import type { MissingEventsFlag } from '../missing-events.ts';
+import type { TablePage } from './table-page.ts';
 
 /**
  * `complete`: the trace was closed cleanly. `recording`: the recorder is still writing it. `truncated`: a
@@ -216,6 +217,11 @@ interface TraceQueries {
    * starting after the cursor `after`. `next` is the cursor for the next page, or null at the end.
    */
   changes: { events: TraceEvent[]; next: { id: EventId; atNs: Nanoseconds } | null };
+  /**
+   * Returns the rows at or after `start`, or with `isBackward` those before it. The filter applies only to events
+   * and messages.
+   */
+  tablePage: TablePage;
   event: EventDetail | null;
   /**
    * Returns an event's causal chain. `causes` is oldest first and ends with the event itself. `effects` lists

@@ -2,6 +2,7 @@
 import { z } from 'zod';
 import { EVENT_KINDS } from '../events.ts';
 import { SOURCE_NAME_LENGTH_MAX } from '../source-name.ts';
+import { TABLE_NAMES } from './table-page.ts';
 
 /** The maximum number of rows that one query may request. */
 const QUERY_ROWS_MAX = 5_000;
@@ -88,6 +89,14 @@ export const querySchemas = {
     newestFirst: z.boolean().optional(),
   }),
   changes: z.strictObject({ after: z.strictObject({ id, atNs: ns }).optional(), toNs: ns, limit: rows }),
+  tablePage: z.strictObject({
+    table: z.enum(TABLE_NAMES),
+    start: z.tuple([ns, nodeName, z.number().int(), z.number().int()]),
+    isBackward: z.boolean(),
+    limit: rows,
+    filter: filter.optional(),
+    heartbeats: z.boolean().optional(),
+  }),
   event: z.strictObject({ id }),
   chain: z.strictObject({ id, limit: z.number().int().min(1).max(200) }),
   step: z.strictObject({

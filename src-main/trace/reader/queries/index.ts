@@ -35,6 +35,7 @@ import {
 import { getClusterStateAt } from './state-at.ts';
 import { queryAdjacentTimelineItem } from './events/step.ts';
 import { queryTraffic } from './timeline/traffic.ts';
+import { queryTablePage } from './timeline/table-page.ts';
 
 export const queryHandlers: {
   [Q in QueryName]: (trace: QueryableTrace, params: QueryParams<Q>) => QueryResult<Q>;
@@ -49,6 +50,7 @@ export const queryHandlers: {
   traffic: queryTraffic,
   message: queryMessage,
   events: queryEvents,
+  tablePage: queryTablePage,
   changes: queryStateChanges,
   event: queryEvent,
   chain: queryCausalChain,

@@ -7,6 +7,11 @@ import type { BallotOutcomeBucket, BallotRow } from '../../../../src-main/trace/
 import type { TraceEvent } from '../../../../src-main/trace/model/events.ts';
 import { openTrace, type TraceHandle } from '../../../../src-main/trace/reader/open.ts';
 import { duelTrace, type DuelTrace } from '../duel-trace.ts';
+import {
+  getPositionAt,
+  type RowPosition,
+  type TablePage,
+} from '../../../../src-main/trace/model/queries/table-page.ts';
 
 let duel: DuelTrace;
 let trace: TraceHandle;
@@ -37,6 +42,16 @@ describe('the ballots of duelling proposers', () => {
       expect(winner?.proposer).not.toBe(proposer);
       expect(winner?.ballot).toBeGreaterThan(ballot);
     }
+  });
+
+  it.each([false, true])('can be read page by page (backward: %s)', (isBackward) => {
+    const read: unknown[] = [];
+    for (let start: RowPosition | null = getPositionAt(isBackward ? endNs : 0); start !== null;) {
+      const page: TablePage = trace.query('tablePage', { table: 'ballots', start, isBackward, limit: 2 });
+      read.push(...page.items.map((item) => 'ballot' in item && item.ballot));
+      start = page.next;
+    }
+    expect(isBackward ? read.reverse() : read).toEqual(all);
   });
 
   it('record the value chosen in each slot, its original proposer, and the reason', () => {

@@ -50,6 +50,29 @@ describe('a filter line', () => {
     expect(parseFilter('type:Snapsho', RAFT).error).toContain('Did you mean InstallSnapshot,');
   });
 
+  it.each([
+    ['type == RequestVote', 'Did you mean type:RequestVote?'],
+    ['node:n1 tpye=="RequestVoet"', 'Did you mean type:RequestVote?'],
+    ['type=commit', 'Did you mean type:commit?'],
+    ['term > 3', 'A filter has no “>”. Use term:'],
+    ['ndoe:n1', 'Did you mean node:?'],
+    ['node:nn1', 'Did you mean n1?'],
+    ['type:ReqeustVote', 'Did you mean RequestVote?'],
+    ['fate:droped', 'Did you mean dropped?'],
+  ])('rejects %s and suggests a correction', (line, hint) => {
+    expect(parseFilter(line, RAFT).error).toContain(hint);
+  });
+
+  it('rejects a mistyped Paxos message', () => {
+    expect(parseFilter('type:Prepaer', { ...RAFT, protocol: 'paxos' }).error).toContain(
+      'Did you mean Prepare?',
+    );
+  });
+
+  it.each(['term=5', 'lamp = on', 'n1>n2', '"type == x"'])('searches for the text %s', (line) => {
+    expect(parseFilter(line, RAFT).filter).toEqual({ text: line.replaceAll('"', '') });
+  });
+
   it('accepts any type for a trace of an unknown protocol', () => {
     expect(parseFilter('type:MsgApp', { ...RAFT, protocol: 'etcd' }).filter).toEqual({ types: ['MsgApp'] });
   });

@@ -1,10 +1,9 @@
 /** Pages through the state-changing events of a run, in order. */
-import { EVENT_KINDS, formatEventId } from '../../../model/events.ts';
+import { EVENT_KINDS, formatEventId, parseEventId } from '../../../model/events.ts';
 import type { QueryResult, QueryParams } from '../../../model/queries/queries.ts';
 import { isStateChange } from '../../../model/state/reducer.ts';
 import type { QueryableTrace } from '../../queryable-trace.ts';
 import { EVENT_COLUMNS, parseEventRow, ORDER_BY_TIME, type EventRow } from '../../rows.ts';
-import { parseEventId } from './event-rows.ts';
 
 const KINDS = EVENT_KINDS.filter(isStateChange)
   .map((kind) => `'${kind}'`)

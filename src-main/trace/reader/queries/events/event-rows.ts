@@ -1,11 +1,11 @@
 /** Looks up single events and adds their descriptions. */
 import { describeEvent } from '../../../wording/describe.ts';
-import { formatEventId } from '../../../model/events.ts';
+import { formatEventId, parseEventId } from '../../../model/events.ts';
 import type { EventId, TraceEvent } from '../../../model/events.ts';
 import type { EventDetail } from '../../../model/queries/rows.ts';
 import type { QueryableTrace } from '../../queryable-trace.ts';
 import { EVENT_COLUMNS, parseEventRow } from '../../rows.ts';
-import type { EventRow, TracePosition } from '../../rows.ts';
+import type { EventRow } from '../../rows.ts';
 import { toDisplayNames } from '../../../model/display-names.ts';
 
 export function toEventDetail({ protocol, displayNames }: QueryableTrace, event: TraceEvent): EventDetail {
@@ -23,11 +23,4 @@ export function findEvent(trace: QueryableTrace, id: EventId): EventDetail | nul
     .statement(`SELECT ${EVENT_COLUMNS} FROM event WHERE source = ? AND incarnation = ? AND seq = ?`)
     .get(parts.source, parts.incarnation, parts.seq) as EventRow | undefined;
   return row === undefined ? null : toEventDetail(trace, parseEventRow(row));
-}
-
-/** Parses an event id. Returns undefined if the text is not a valid id. */
-export function parseEventId(id: EventId): Omit<TracePosition, 'atNs'> | undefined {
-  const [, source, incarnation, seq] = /^(.+)\/(\d{1,15})\/(\d{1,15})$/.exec(id) ?? [];
-  if (source === undefined) return undefined;
-  return { source, incarnation: Number(incarnation), seq: Number(seq) };
 }

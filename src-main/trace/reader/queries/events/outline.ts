@@ -5,13 +5,13 @@ import {
   listComparedEventKinds,
 } from '../../../model/queries/run-outline.ts';
 import type { ComparedEvent } from '../../../model/queries/run-outline.ts';
-import { formatEventId } from '../../../model/events.ts';
+import { formatEventId, parseEventId } from '../../../model/events.ts';
 import type { EventId } from '../../../model/events.ts';
 import type { QueryResult, QueryParams } from '../../../model/queries/queries.ts';
 import type { QueryableTrace } from '../../queryable-trace.ts';
 import { EVENT_COLUMNS, parseEventRow } from '../../rows.ts';
 import type { EventRow } from '../../rows.ts';
-import { parseEventId, toEventDetail } from './event-rows.ts';
+import { toEventDetail } from './event-rows.ts';
 
 /**
  * Implements the `outline` query, which returns a page of the run's significant events. It streams the events

@@ -2,6 +2,7 @@
  * Implements the `step` query: finds the next or previous event, election, fault or other item relative to
  * the timeline cursor.
  */
+import { parseEventId } from '../../../model/events.ts';
 import type { EventId, EventKind, Nanoseconds } from '../../../model/events.ts';
 import { isLeaderlessProtocol } from '../../../model/protocols/protocols.ts';
 import type {
@@ -13,7 +14,7 @@ import type {
 import type { QueryableTrace } from '../../queryable-trace.ts';
 import { EVENT_COLUMNS, ORDER_BY_TIME, ORDER_BY_TIME_DESC, parseEventRow } from '../../rows.ts';
 import type { EventRow, TracePosition } from '../../rows.ts';
-import { toEventDetail, findEvent, parseEventId } from './event-rows.ts';
+import { toEventDetail, findEvent } from './event-rows.ts';
 import { eventContainsText, readEventRows, buildIndexedEventQueries } from './events.ts';
 import type { IndexedEventQuery } from './events.ts';
 import { isFilterActive, filtersOnlyByKind } from './filter.ts';

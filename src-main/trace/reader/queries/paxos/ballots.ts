@@ -59,7 +59,7 @@ export function queryBallots(
     const crowds = countOutcomes(trace, { fromNs, toNs, buckets }, rowsMax);
     return { ballots: [], crowds, total: totalOf(crowds) };
   }
-  const ballots = ballotsIn(trace, params, isMany ? limit : Infinity);
+  const ballots = readOverlappingBallots(trace, params, isMany ? limit : Infinity);
   const ended = isMany ? totalOf(countOutcomes(trace, { fromNs, toNs, buckets: 1 }, rowsMax)) : 0;
   return { ballots: ballots.slice(0, limit), crowds: [], total: Math.max(ballots.length, ended) };
 }
@@ -91,7 +91,11 @@ export function readBallot(
   return fold.rows.find((row) => row.ballot === ballot);
 }
 
-function ballotsIn(trace: QueryableTrace, { fromNs, toNs }: TimeInterval, limit: number): BallotRow[] {
+export function readOverlappingBallots(
+  trace: QueryableTrace,
+  { fromNs, toNs }: TimeInterval,
+  limit: number,
+): BallotRow[] {
   const fold = new BallotTracker((proposal) => valueOf(trace, proposal));
   for (const event of before(trace, fromNs)) fold.feed(event);
   let hasRoom = true;

@@ -1,3 +1,4 @@
+import { parseEventId } from '../../../model/events.ts';
 import type { MessageId, Nanoseconds } from '../../../model/events.ts';
 import type { QueryResult, QueryParams, TimelineFilter } from '../../../model/queries/queries.ts';
 import type { MessageDetail, MessageDeliveryOutcome, MessageRow } from '../../../model/queries/rows.ts';
@@ -8,7 +9,6 @@ import {
 } from '../../../recorder/message-facts.ts';
 import { COARSE_SLOT_WIDTHS_NS, MESSAGE_DELAY_THRESHOLDS_NS } from '../../../schema.ts';
 import type { QueryableTrace } from '../../queryable-trace.ts';
-import { parseEventId } from '../events/event-rows.ts';
 import { isFilterActive, buildMessageConditions } from '../events/filter.ts';
 import { splitIntoSearchSlices } from './slices.ts';
 import { hasAtMostRows, splitTimeRange } from './time-slots.ts';
@@ -22,7 +22,7 @@ const SAMPLE_INTERVALS = 100;
  */
 const SHARE_MAX = 2;
 
-const COLUMNS =
+export const MESSAGE_COLUMNS =
   'id, sender, receiver, type, term, sent_ns, arrived_ns, delivered_ns, fate, reason, bytes, entries, granted';
 
 export interface StoredMessage {
@@ -47,7 +47,9 @@ export function queryMessage(trace: QueryableTrace, { id }: QueryParams<'message
 }
 
 export function findMessageById(trace: QueryableTrace, id: MessageId): MessageRow | null {
-  const row = trace.statement(`SELECT ${COLUMNS} FROM message WHERE id = ? AND sent_ns IS NOT NULL`).get(id);
+  const row = trace
+    .statement(`SELECT ${MESSAGE_COLUMNS} FROM message WHERE id = ? AND sent_ns IS NOT NULL`)
+    .get(id);
   return row === undefined ? null : toMessageRow(row as StoredMessage);
 }
 
@@ -76,7 +78,7 @@ export function queryMessages(
   const { fromNs, toNs, filter } = params;
   const limit = Math.min(params.limit, ROWS_MAX);
   if (isFilterActive(filter)) return searchMessages(trace, { ...params, limit }, filter);
-  const ranks = ranksOf(params.heartbeats);
+  const ranks = listMessageRanks(params.heartbeats);
   const rows: StoredMessage[] = [];
   let total = 0;
   for (const rank of ranks) {
@@ -90,8 +92,9 @@ export function queryMessages(
   return { rows: rows.map(toMessageRow), total };
 }
 
-function ranksOf(heartbeats: boolean): number[] {
-  return heartbeats
+/** Returns the priorities to read. A filter by type, outcome or text also finds heartbeats. */
+export function listMessageRanks(heartbeats: boolean, { types, fates, text }: TimelineFilter = {}): number[] {
+  return heartbeats || (types ?? fates ?? text) !== undefined
     ? [MESSAGE_PRIORITY_ELECTION, MESSAGE_PRIORITY_ENTRIES, MESSAGE_PRIORITY_HEARTBEAT]
     : [MESSAGE_PRIORITY_ELECTION, MESSAGE_PRIORITY_ENTRIES];
 }
@@ -109,9 +112,7 @@ function searchMessages(
   const keysOf = trace
     .statement(`SELECT key FROM message INDEXED BY message_by_rank WHERE ${MESSAGE_OVERLAPS_SQL} AND ${sql}`)
     .pluck();
-  const found = ranksOf(heartbeats || (filter.types ?? filter.fates ?? filter.text) !== undefined).map(
-    (rank) => ({ rank, keys: [] as number[] }),
-  );
+  const found = listMessageRanks(heartbeats, filter).map((rank) => ({ rank, keys: [] as number[] }));
   let goOnNs: Nanoseconds | undefined;
   for (const slice of splitIntoSearchSlices(trace, { fromNs, toNs })) {
     for (const { rank, keys } of found) {
@@ -125,7 +126,7 @@ function searchMessages(
     }
     goOnNs = slice.goOnNs;
   }
-  const rowOf = trace.statement(`SELECT ${COLUMNS} FROM message WHERE key = ?`);
+  const rowOf = trace.statement(`SELECT ${MESSAGE_COLUMNS} FROM message WHERE key = ?`);
   const rows: StoredMessage[] = [];
   let total = 0;
   let all = 0;
@@ -210,7 +211,7 @@ export function readOverlappingMessages(
   limit: number,
 ): StoredMessage[] {
   const statement = trace.statement(
-    `SELECT ${COLUMNS} FROM message INDEXED BY message_by_rank WHERE ${MESSAGE_OVERLAPS_SQL} ORDER BY sent_ns LIMIT ?`,
+    `SELECT ${MESSAGE_COLUMNS} FROM message INDEXED BY message_by_rank WHERE ${MESSAGE_OVERLAPS_SQL} ORDER BY sent_ns LIMIT ?`,
   );
   const rows: StoredMessage[] = [];
   for (const { span, sentFromNs } of getSendTimeBoundsByDelayClass(fromNs)) {
@@ -229,7 +230,7 @@ function sampleMessages(
   limit: number,
 ): StoredMessage[] {
   const statement = trace.statement(
-    `SELECT ${COLUMNS} FROM message INDEXED BY message_by_rank
+    `SELECT ${MESSAGE_COLUMNS} FROM message INDEXED BY message_by_rank
     WHERE rank = ? AND span = ? AND sent_ns >= ? AND sent_ns < ? ORDER BY sent_ns LIMIT ?`,
   );
   const intervals = Math.min(SAMPLE_INTERVALS, limit);

@@ -1,5 +1,5 @@
 /** The groups of event kinds that the Timeline table can filter by. */
-import type { EventKind } from '../../../src-main/api/index.ts';
+import type { EventKind } from '../../../../src-main/api/index.ts';
 
 interface EventGroup {
   readonly name: string;

@@ -1,0 +1,64 @@
+import { defineStore } from 'pinia';
+import { computed, reactive, type WritableComputedRef } from 'vue';
+
+/**
+ * The URL parameters that say where the user is within a view or a tour. Changing a `page` adds an entry to the
+ * browser's history, and changing a `detail` does not. The names must differ from those in `api/links.ts`.
+ */
+const PAGE_PARAMS = {
+  home: { page: 'page' },
+  experiments: { page: 'page', results: 'page', advice: 'page', claim: 'detail', experiment: 'detail' },
+  help: { page: 'page', section: 'page' },
+  incidents: { story: 'detail' },
+  stages: { program: 'detail', stage: 'detail' },
+  summary: { open: 'detail' },
+  timeline: { table: 'detail', kinds: 'detail' },
+  tour: { step: 'detail' },
+} as const;
+type Owner = keyof typeof PAGE_PARAMS;
+export type PageParams = Readonly<Record<string, string>>;
+
+function listParams(owner: string): [name: string, kind: string][] {
+  return Object.hasOwn(PAGE_PARAMS, owner) ? Object.entries(PAGE_PARAMS[owner as Owner]) : [];
+}
+
+/** Holds the parameters of every view, including the views that are not shown. */
+export const usePageParamsStore = defineStore('page-params', () => {
+  const values = reactive<Record<string, string | null>>({});
+
+  /** Returns the parameters that are set. */
+  function read(owner: string, only?: 'page'): PageParams {
+    return Object.fromEntries(
+      listParams(owner).flatMap(([name, kind]) => {
+        const value = values[`${owner}.${name}`];
+        return value && kind === (only ?? kind) ? [[name, value]] : [];
+      }),
+    );
+  }
+
+  /** Sets all parameters of an owner. Unknown names are ignored. */
+  function restore(owner: string, params: PageParams): void {
+    for (const [name] of listParams(owner)) values[`${owner}.${name}`] = params[name] ?? null;
+  }
+
+  return { values, read, restore };
+});
+
+/**
+ * Returns state that is stored in the URL, so that Reload and Back restore it. It is null by default.
+ *
+ * @param valid Any other value is read as null. Without it, the caller must tolerate any text.
+ */
+export function usePageParam<Of extends Owner, Value extends string = string>(
+  owner: Of,
+  name: keyof (typeof PAGE_PARAMS)[Of] & string,
+  valid?: readonly Value[],
+): WritableComputedRef<Value | null> {
+  const { values } = usePageParamsStore();
+  const key = `${owner}.${name}`;
+  return computed({
+    get: () =>
+      (valid ? valid.find((one) => one === values[key]) : (values[key] as Value | undefined)) ?? null,
+    set: (value) => (values[key] = value),
+  });
+}
