@@ -46,7 +46,7 @@ describe('a filter line', () => {
 
   it('suggests types for an unknown type', () => {
     expect(parseFilter('type:vote', RAFT).filter).toEqual({ types: ['vote'] });
-    expect(parseFilter('type:votes', RAFT).error).toContain('Try type:RequestVote or type:commit.');
+    expect(parseFilter('type:banana', RAFT).error).toContain('Try type:RequestVote or type:commit.');
     expect(parseFilter('type:Snapsho', RAFT).error).toContain('Did you mean InstallSnapshot,');
   });
 

@@ -117,7 +117,13 @@ function readOperations(trace: QueryableTrace, slice: TimeInterval, params: Para
 
 function readBallots(trace: QueryableTrace, slice: TimeInterval, { start, isBackward }: Params): TableItem[] {
   if (!isLeaderlessProtocol(trace.protocol)) return [];
-  return readOverlappingBallots(trace, slice, Infinity)
+  // A backoff that extends beyond the slice may be cut short by a later event, so read until it ends.
+  const toNs = readOverlappingBallots(trace, slice, Infinity).reduce(
+    (latestNs, { endedNs, pauseMs }) =>
+      Math.max(latestNs, Math.ceil((endedNs ?? 0) + (pauseMs ?? 0) * 1e6) + 1),
+    slice.toNs,
+  );
+  return readOverlappingBallots(trace, { ...slice, toNs }, Infinity)
     .filter(({ begunNs }) => begunNs >= slice.fromNs && begunNs < slice.toNs)
     .map((ballot): TableItem => ({ position: [ballot.begunNs, '', 0, ballot.ballot], ballot }))
     .filter(({ position }) => compareRowPositions(position, start) < 0 === isBackward);
