@@ -19,8 +19,10 @@ export const savedRunSummarySchema = z.object({
   error: z.string().nullable(),
   /** The number of rule violations found. Absent while the run is live. */
   findings: z.number().optional(),
-  /** For a run with many Raft groups: their number, the one in the trace, and how many have violations. */
-  groups: z.object({ count: z.number(), selected: z.number(), violated: z.number() }).optional(),
+  /** For a run with many Raft groups: their number, all their nodes, the one in the trace, and how many have violations. */
+  groups: z
+    .object({ count: z.number(), nodes: z.number().optional(), selected: z.number(), violated: z.number() })
+    .optional(),
   /** The run and time that this run was forked from. */
   forkedFrom: z.object({ runId: z.string(), title: z.string(), atNs: z.number() }).optional(),
 });

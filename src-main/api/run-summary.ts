@@ -23,7 +23,12 @@ export function summarizeRun(info: TraceInfo): RunSummary {
     error: info.statusReason,
     findings: info.findings,
     ...(groups && {
-      groups: { count: groups.count, selected: groups.selected, violated: groups.violated.length },
+      groups: {
+        count: groups.count,
+        nodes: groups.nodes,
+        selected: groups.selected,
+        violated: groups.violated.length,
+      },
     }),
     ...(info.forkedFrom === null ? {} : { forkedFrom: info.forkedFrom }),
   };

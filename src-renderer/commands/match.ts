@@ -1,13 +1,6 @@
 /**
- * The highest score that a fuzzy match can get. In a fuzzy match, the typed letters appear in the name in
- * order, but not as a substring.
- */
-const LETTERS_MAX = 25;
-
-/**
  * Scores how well `name` matches the query; higher is better. Each typed word must appear in the name. A
- * match at the start of a word scores highest, and a fuzzy match (the same letters in order) lowest. Returns
- * null if there is no match.
+ * match at the start of a word scores highest. Returns null if there is no match.
  */
 export function computeMatchScore(typed: string, name: string): number | null {
   const words = typed.toLowerCase().split(/\s+/).filter(Boolean);
@@ -17,30 +10,16 @@ export function computeMatchScore(typed: string, name: string): number | null {
     const at = text.indexOf(word);
     if (at === 0) score += 100;
     else if (at > 0) score += /[\s(:,–-]/.test(text[at - 1] ?? '') ? 60 : 30;
-    else if (lettersInOrder(word, text)) score += 5;
     else return null;
   }
   return score - text.length / 1_000;
 }
 
-function lettersInOrder(word: string, text: string): boolean {
-  let at = -1;
-  for (const letter of word) {
-    at = text.indexOf(letter, at + 1);
-    if (at < 0) return false;
-  }
-  return true;
-}
-
-/**
- * Returns the matching items, best first, or all items in their original order if the query is empty. Fuzzy
- * matches are returned only if there is no substring match.
- */
+/** Returns the matching items, best first, or all items in their original order if the query is empty. */
 export function rankMatches<T>(typed: string, items: readonly T[], nameOf: (item: T) => string): T[] {
   if (!typed.trim()) return [...items];
   const matches = items
     .map((item) => ({ item, score: computeMatchScore(typed, nameOf(item)) }))
     .filter((match): match is { item: T; score: number } => match.score !== null);
-  const byWord = matches.filter(({ score }) => score > LETTERS_MAX);
-  return (byWord.length > 0 ? byWord : matches).sort((a, b) => b.score - a.score).map((match) => match.item);
+  return matches.sort((a, b) => b.score - a.score).map((match) => match.item);
 }

@@ -29,6 +29,8 @@ export interface CommandDefinition {
   group: CommandGroup;
   /** The default shortcuts. The user's settings can override them. */
   keys: readonly string[];
+  /** True if the default shortcuts work, but only the list of all shortcuts in Help shows them. */
+  hidesKeys?: boolean;
   /**
    * Returns true if the command can run, false if it does not apply here (which hides it from the palette),
    * or a string that explains why it is disabled.
@@ -133,10 +135,16 @@ export function getCommandAvailability(id: string): boolean | string {
   return state === false ? false : (restrictionOf(definition)?.reason ?? state);
 }
 
-/** Returns the first shortcut of a command, taking custom key bindings into account. */
-export function getCommandShortcut(id: string): string | undefined {
+/** Returns the shortcuts to show beside a command. A shortcut that the user assigned is always shown. */
+export function listShownShortcuts(id: string): readonly string[] {
   const definition = commands.get(id);
-  return definition ? keysOf(definition)[0] : undefined;
+  if (!definition) return [];
+  return definition.hidesKeys ? (useSettingsStore().keys[id] ?? []) : keysOf(definition);
+}
+
+/** Returns the first shortcut to show beside a command. */
+export function getCommandShortcut(id: string): string | undefined {
+  return listShownShortcuts(id)[0];
 }
 
 /**

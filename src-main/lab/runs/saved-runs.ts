@@ -136,7 +136,8 @@ export class SavedRuns {
   async summary(runId: RunId): Promise<RunSummary> {
     const file = this.fileOf(runId);
     const known = this.#catalogue.summary(runId, file);
-    if (known) return this.#withStatus(known);
+    // Older versions did not store the size of a cluster with many groups.
+    if (known && (!known.groups || known.groups.nodes !== undefined)) return this.#withStatus(known);
     try {
       const summary = summarizeRun(await this.query(runId, 'info', {}));
       if (summary.status !== 'recording') this.#catalogue.remember(summary, file);

@@ -65,6 +65,8 @@ export interface GroupOverview {
 /** Which group a trace holds, and what the run's checks found in all groups. */
 export interface GroupTally {
   readonly count: number;
+  /** The size of the whole cluster. The trace holds only the nodes of the selected group. */
+  readonly nodes: number;
   readonly selected: number;
   /** The groups with at least one violation. */
   readonly violated: readonly number[];

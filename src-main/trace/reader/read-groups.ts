@@ -32,9 +32,10 @@ export function readGroupOverview(database: SqliteDatabase): GroupOverview | nul
 export function readGroupTally(database: SqliteDatabase): GroupTally | undefined {
   const stored = selectGroups(database);
   if (stored === undefined) return undefined;
-  const { selected, groups } = parseGroupOverview({ ...stored, changes: [], nodeChanges: [] });
+  const { selected, groups, nodes } = parseGroupOverview({ ...stored, changes: [], nodeChanges: [] });
   return {
     count: groups.length,
+    nodes: nodes.length,
     selected,
     violated: groups.filter(({ violations }) => (violations ?? 0) > 0).map(({ id }) => id),
     unchecked: groups.filter(({ violations }) => violations === null).map(({ id }) => id),

@@ -7,7 +7,7 @@ import { useTraceQuery } from '../../stores/trace-query.ts';
 import { useIncidentsStore } from '../incidents/incidents-store.ts';
 
 /**
- * Places the cursor of a run that has ended, unless the user has already moved it: at the incident that the Summary
+ * Places the cursor of a saved run when it is opened, unless the user has already moved it: at the incident that the Summary
  * view opens, or else where the cluster came up. A violation comes before an incident that is a mere fault. A run with
  * many ranges opens at its first violation, or else when the most ranges were unavailable.
  */

@@ -26,6 +26,7 @@ export function createFaultCommands(): CommandDefinition[] {
     title,
     group: 'Faults',
     keys,
+    hidesKeys: keys.some((key) => key.startsWith('Alt+')),
     when: () => (control.ready === true ? (refuse() ?? true) : control.ready),
     run: action,
   });

@@ -174,7 +174,16 @@ export function describePartition(cut: PartitionPlan, cluster: PartitionedCluste
   const sides = findConnectedGroups(cluster.nodes, new Set(cut.links));
   const outcome =
     sides.length === 1 ? 'all nodes are still connected indirectly' : describeSides(sides, cluster);
-  return `Blocks ${pluralizePlain(cut.links.length, 'link')}; ${outcome}.`;
+  return `Blocks ${describeLinkCount(cut.links)}; ${outcome}.`;
+}
+
+/** Counts links as the picture draws them: one for each pair of nodes. */
+function describeLinkCount(directions: readonly string[]): string {
+  const pairs = new Set(directions.map((link) => link.split('>').sort().join())).size;
+  const oneWay = 2 * pairs - new Set(directions).size;
+  const links = pluralizePlain(pairs, 'link');
+  if (oneWay === 0) return links;
+  return oneWay === pairs ? `${links} in one direction` : `${links}, ${oneWay} of them in one direction`;
 }
 
 function describeSides(sides: NodeGroups, { voters, down, leader, quorums }: PartitionedCluster): string {

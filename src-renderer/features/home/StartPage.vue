@@ -23,7 +23,7 @@ const home = useHomeStore();
 const FEATURED: Readonly<Record<string, string>> = {
   'leader-crash': 'The leader is killed under load.',
   'partition-and-heal': 'The leader and one follower are cut off.',
-  bridge: 'Broken links cause endless elections, as in a real outage of 2020.',
+  bridge: 'Broken links cause endless elections, although every node is running.',
 };
 
 // A run that ended in another view has no result yet, so load its summary. In an exercise, that could be a hint.

@@ -46,7 +46,6 @@ const rows = computed(() => {
       ? {
           ...summary,
           durationNs: live.atNs,
-          events: live.events,
           elections: live.elections.at(-1)?.number ?? 0,
           fileBytes: live.fileBytes,
         }
@@ -117,7 +116,6 @@ function move(event: KeyboardEvent, by: 1 | -1): void {
           <th v-if="!narrow" scope="col" class="text-right">Duration</th>
           <th v-if="medium" scope="col" class="text-right">Nodes</th>
           <th v-if="wide" scope="col">Profile</th>
-          <th v-if="medium" scope="col" class="text-right">Events</th>
           <th v-if="medium" scope="col" class="text-right">Elections</th>
           <th v-if="wide" scope="col" class="text-right">Size</th>
           <th v-if="!narrow" scope="col" class="text-right">Opened</th>
@@ -146,7 +144,7 @@ function move(event: KeyboardEvent, by: 1 | -1): void {
               @change="compare.choose(summary.runId, ($event.target as HTMLInputElement).checked)"
             />
           </td>
-          <td class="max-w-0 w-1/3 min-w-40">
+          <td class="max-w-0 w-1/3" :class="narrow ? 'min-w-40' : 'min-w-60'">
             <input
               v-if="renaming === summary.runId"
               :id="`rename-${summary.runId}`"
@@ -160,14 +158,13 @@ function move(event: KeyboardEvent, by: 1 | -1): void {
               @blur="save(summary)"
             />
             <template v-else-if="summary.status === 'refused'">
-              <span class="block truncate" :title="summary.title">{{ summary.title }}</span>
+              <span class="wrap-anywhere">{{ summary.title }}</span>
             </template>
             <div v-else class="flex gap-1.5">
               <button
                 type="button"
                 data-open-run
-                class="min-w-0 cursor-pointer truncate text-left font-semibold"
-                :title="summary.title"
+                class="min-w-0 cursor-pointer py-1 text-left font-semibold wrap-anywhere"
                 :aria-label="`Open ${summary.title}`"
                 :aria-describedby="numbers.has(summary.runId) ? `number-${summary.runId}` : undefined"
                 @click="library.open(summary.runId)"
@@ -190,7 +187,7 @@ function move(event: KeyboardEvent, by: 1 | -1): void {
           <template v-if="summary.status === 'refused'">
             <td></td>
             <td class="text-fault">{{ STATUS[summary.status].text }}</td>
-            <td :colspan="(narrow ? 1 : 3) + (medium ? 3 : 0) + (wide ? 2 : 0)" class="py-1 text-t2">
+            <td :colspan="(narrow ? 1 : 3) + (medium ? 2 : 0) + (wide ? 2 : 0)" class="py-1 text-t2">
               {{ summary.error }}
             </td>
           </template>
@@ -210,9 +207,8 @@ function move(event: KeyboardEvent, by: 1 | -1): void {
             <td v-if="!narrow" class="mono text-right whitespace-nowrap">
               {{ formatDuration(summary.durationNs) }}
             </td>
-            <td v-if="medium" class="mono text-right">{{ summary.nodes }}</td>
+            <td v-if="medium" class="mono text-right">{{ summary.groups?.nodes ?? summary.nodes }}</td>
             <td v-if="wide" class="whitespace-nowrap text-t2">{{ formatProfile(summary) }}</td>
-            <td v-if="medium" class="mono text-right">{{ formatCount(summary.events) }}</td>
             <td v-if="medium" class="mono text-right">
               {{ isLeaderlessProtocol(summary.protocol) ? '–' : formatCount(summary.elections) }}
             </td>

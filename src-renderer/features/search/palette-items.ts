@@ -9,6 +9,7 @@ import { rankMatches } from '../../commands/match.ts';
 import {
   COMMAND_GROUPS,
   getCommandAvailability,
+  listShownShortcuts,
   registeredCommands,
   runCommand,
 } from '../../commands/registry.ts';
@@ -77,9 +78,10 @@ function currentCommandItems(): CommandPaletteItem[] {
   return [...registeredCommands.value]
     .sort((a, b) => COMMAND_GROUPS.indexOf(a.group) - COMMAND_GROUPS.indexOf(b.group))
     .filter(({ id }) => id !== 'window.palette')
-    .flatMap(({ id, title, group, keys }): CommandPaletteItem[] => {
+    .flatMap(({ id, title, group }): CommandPaletteItem[] => {
       const state = getCommandAvailability(id);
       if (state === false) return [];
+      const keys = listShownShortcuts(id);
       const command = { id: `command:${id}`, title, kind: group, keys, choose: () => runCommand(id) };
       return [state === true ? command : { ...command, notNow: state }];
     });

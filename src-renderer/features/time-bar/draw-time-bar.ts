@@ -90,6 +90,8 @@ function drawLeaders(
 ): void {
   context.font = palette.sans(12, 600);
   let drawnX = -1;
+  /** The leader whose name was drawn last. It is not named again until another node has led. */
+  let named: string | undefined;
   for (const period of band) {
     const [left, right] = [toX(period.fromNs), toX(period.toNs)];
     if (period.kind !== 'leader' || right - drawnX < 1) continue;
@@ -98,8 +100,10 @@ function drawLeaders(
     context.fillStyle = fill;
     context.fillRect(left, BAND_TOP_PX, Math.max(right - left, 1), BAND_PX);
     context.fillStyle = ink;
-    if (right - left > 20 && context.measureText(period.node).width + 14 <= right - left)
-      context.fillText(period.node, left + 10, BAND_TOP_PX + BAND_PX / 2 + 0.5);
+    if (period.node === named) continue;
+    const hasRoom = right - left > 20 && context.measureText(period.node).width + 14 <= right - left;
+    named = hasRoom ? period.node : undefined;
+    if (hasRoom) context.fillText(period.node, left + 10, BAND_TOP_PX + BAND_PX / 2 + 0.5);
   }
 }
 

@@ -46,7 +46,7 @@ inCluster('partitions', (whole) => {
 
     await dragTo(window, leader);
     const said = page.getByTestId('partition-tray').getByRole('status');
-    await expect.poll(() => said.innerText()).toMatch(/Blocks 8 links; .* keep a quorum\./);
+    await expect.poll(() => said.innerText()).toMatch(/Blocks 4 links; .* keep a quorum\./);
     await page.mouse.up();
     await expect.poll(() => shapes(window)).toEqual([[leader, [a, ...others].join(' ')].sort().join(' | ')]);
     const stopped = page.getByTestId('topology');
@@ -105,7 +105,7 @@ inCluster('partitions', (whole) => {
       await page.keyboard.press('Space');
       await expect
         .poll(() => dialog.getByTestId('cut-sentence').innerText())
-        .toContain(`Blocks ${links} links`);
+        .toContain(`Blocks ${shape === 'One way' ? links : links / 2} links`);
       await page.keyboard.press('Enter');
       await dialog.waitFor({ state: 'detached' });
       await expectBlockedLinks(window, links);

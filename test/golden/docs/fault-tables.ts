@@ -53,8 +53,7 @@ function valuesOf(form: Form): string {
 
 function sectionOf(type: FaultType, schema: z.ZodType): string {
   const entry = findFaultCatalogueEntry(type);
-  const inWindow =
-    entry === undefined ? [] : [`In the window: _${getFullFaultTitle(entry)}_ (${entry.key}).`];
+  const inWindow = entry === undefined ? [] : [`In the window: _${getFullFaultTitle(entry)}_.`];
   const parameters = parametersOf(schema);
   const told = parameters === '' ? [] : [`Parameters: ${parameters}.`];
   const { does, promised } = FAULT_DOCS[type];

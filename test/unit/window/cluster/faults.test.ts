@@ -64,22 +64,23 @@ describe('a partition', () => {
     const cluster = { nodes: FIVE, voters: FIVE, down: [], quorums: { prepare: 0, accept: 0 } };
     const say = (links: string[]): string => describePartition({ links, shape: '' }, cluster);
     expect(listFacts(say(createPartitionFromPreset('halves', FIVE, 'n4').links))).toEqual([
-      '12',
+      '6',
       'n2',
       'n3',
       'n5',
     ]);
     expect(listFacts(say(createPartitionFromPreset('isolate-leader', FIVE, 'n4').links))).toEqual([
-      '8',
+      '4',
       'n1',
       'n2',
       'n3',
       'n5',
     ]);
-    expect(say(createPartitionFromPreset('bridge', FIVE, 'n4').links)).toEqual(reporting(['8'], /indirect/i));
-    expect(say(listAllLinks(FIVE))).toEqual(reporting(['20'], /\bno\b.*quorum/i));
+    expect(say(createPartitionFromPreset('bridge', FIVE, 'n4').links)).toEqual(reporting(['4'], /indirect/i));
+    expect(say(['n1>n2', 'n2>n1', 'n1>n3'])).toContain('2 links, 1 of them in one direction');
+    expect(say(listAllLinks(FIVE))).toEqual(reporting(['10'], /\bno\b.*quorum/i));
     expect(say(createPartitionFromPreset('one-way', FIVE, 'n4').links)).toEqual(
-      reporting(['4'], /indirect/i),
+      reporting(['4'], /one direction.*indirect/i),
     );
   });
   it('has presets for halves with the leader in the minority, and for a ring in which each node reaches a majority', () => {

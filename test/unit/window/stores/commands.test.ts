@@ -20,6 +20,7 @@ import { useSettingsStore } from '../../../../src-renderer/stores/settings.ts';
 import { clusterState, node, openWindow, RUN, settle, snapshotAt, summary } from '../fake-lab.ts';
 import type { FakeLab } from '../fake-lab.ts';
 import { listFacts } from '../../../support/facts.ts';
+import { createFaultCommands } from '../../../../src-renderer/features/faults/fault-commands.ts';
 
 let lab: FakeLab;
 const disposers: (() => void)[] = [];
@@ -170,10 +171,10 @@ describe('the cluster commands', () => {
 
 describe('command search', () => {
   const names = ['Kill the selected node', 'Skip', 'Speed 1/200: 200× slower', 'Stop the run'];
-  it('ranks a prefix match first, then a substring, then a subsequence', () => {
+  it('ranks a prefix match first, then a substring, and ignores scattered letters', () => {
     expect(rankMatches('k', names, String)[0]).toBe('Kill the selected node');
     expect(rankMatches('slow', names, String)).toEqual(['Speed 1/200: 200× slower']);
-    expect(rankMatches('str', names, String)).toContain('Stop the run');
+    expect(rankMatches('str', names, String)).toEqual([]);
   });
   it('requires every typed word to match', () => {
     expect(computeMatchScore('stop run', 'Stop the run')).not.toBeNull();
@@ -182,4 +183,13 @@ describe('command search', () => {
   it('keeps the original order for an empty query', () => {
     expect(rankMatches(' ', names, String)).toEqual(names);
   });
+});
+
+it('runs a rare fault by its shortcut, but shows only a shortcut that the user assigned', () => {
+  disposers.push(defineCommands(createFaultCommands().map((command) => ({ ...command, when: () => true }))));
+  const id = findCommandByShortcut('Alt+Shift+J')!;
+  expect(id).toContain('clock-step');
+  expect(getCommandShortcut(id)).toBeUndefined();
+  useSettingsStore().keys = { [id]: ['F2'] };
+  expect(getCommandShortcut(id)).toBe('F2');
 });

@@ -2,6 +2,8 @@
 import { describe, expect, it } from 'vitest';
 import { chooseMark, groupMarks, type TimeMark } from '../../../../src-renderer/features/time-bar/marks.ts';
 import { toThroughputLine } from '../../../../src-renderer/features/time-bar/throughput.ts';
+import { drawTimeBar } from '../../../../src-renderer/features/time-bar/draw-time-bar.ts';
+import { recordedCanvas } from '../timeline/recorded-canvas.ts';
 
 const mark = (kind: TimeMark['kind'], atNs: number, number?: number): TimeMark => ({
   kind,
@@ -50,4 +52,22 @@ describe('the throughput line', () => {
     const line = toThroughputLine(buckets, 2e9, 6.1e9, [{ fromNs: 2e9, toNs: 4e9 }]);
     expect(line.map(({ perSecond }) => perSecond)).toEqual([20, null, 20]);
   });
+});
+
+it('names a leader again only after another node has led', () => {
+  const { context, drawn } = recordedCanvas();
+  const band = ['n3', 'n3', 'n1', 'n3'].map((node, at) => ({
+    kind: 'leader' as const,
+    node,
+    term: at + 1,
+    fromNs: at,
+    toNs: at + 1,
+  }));
+  const palette = { term: () => ({ solid: {} }), sans: String, mono: String } as never;
+  drawTimeBar(context, 800, { endNs: 4, band, incidents: [], throughput: [], ticks: [], palette });
+  expect(drawn.filter(({ call }) => call === 'fillText').map(({ args }) => args[0])).toEqual([
+    'n3',
+    'n1',
+    'n3',
+  ]);
 });
