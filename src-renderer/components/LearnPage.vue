@@ -21,7 +21,7 @@ onMounted(async () => {
 </script>
 
 <template>
-  <div class="h-full overflow-y-auto px-8 pt-2 pb-9 [scrollbar-gutter:stable]" tabindex="-1">
+  <div class="h-full overflow-y-auto px-8 pt-2 pb-9 [scrollbar-gutter:stable]" data-page-scroll tabindex="-1">
     <div class="@container mx-auto max-w-[60rem]">
       <nav ref="tabs" aria-label="Pages of Learn" class="mb-5 flex border-b border-line">
         <button

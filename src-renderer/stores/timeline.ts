@@ -24,18 +24,13 @@ export const useTimelineStore = defineStore('timeline', () => {
   /** Whether to show the standard error of a user's program. */
   const standardError = ref(true);
   /** The rows that the table lists, or null while the lanes are shown. Every run opens with its lanes. */
-  const table = usePageParam('timeline', 'table', TABLE_NAMES);
+  const table = usePageParam('timeline', 'table', null, TABLE_NAMES);
   /** The name of the group of event kinds that the table lists, or null for all kinds. */
-  const eventGroup = usePageParam('timeline', 'kinds');
+  const eventGroup = usePageParam('timeline', 'kinds', null);
   const asTable = computed({
     get: () => table.value !== null,
     set: (isOn) => (table.value = isOn ? (run.words.isLed ? 'events' : 'ballots') : null),
   });
-  watch(
-    () => run.runId,
-    () => (table.value = null),
-    { flush: 'sync' },
-  );
   watch(table, () => (eventGroup.value = null), { flush: 'sync' });
   const showsLogs = usePanel('timeline-logs');
   const showsLegend = usePanel('timeline-legend');

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, nextTick, onUnmounted, ref, useTemplateRef, watch } from 'vue';
+import { computed, nextTick, onUnmounted, useTemplateRef, watch } from 'vue';
 import { getCommandAvailability, defineCommands, runCommand } from '../commands/registry.ts';
 import ChoiceRow from '../components/ChoiceRow.vue';
 import WorkPane from '../components/WorkPane.vue';
@@ -13,11 +13,12 @@ import VerdictCounts from '../features/checks/VerdictCounts.vue';
 import CursorInspector from '../features/inspector/CursorInspector.vue';
 import { useRunStore } from '../stores/run.ts';
 import { pluralize } from '../../src-main/explain/wording/format.ts';
+import { usePageParam } from '../stores/place/page-params.ts';
 
 /** The Checks view: which rules of the protocol held in this run, which were violated, and the evidence. */
 const run = useRunStore();
 const checks = useChecksStore();
-const form = ref<'drawing' | 'table'>('drawing');
+const form = usePageParam('checks', 'form', 'drawing', ['table']);
 const list = useTemplateRef('list');
 
 const explanation = computed(() => checks.check?.linearizability.explanation ?? null);
@@ -97,7 +98,13 @@ onUnmounted(dispose);
       <CheckingState class="ml-auto" />
     </template>
 
-    <div class="@container h-full overflow-y-auto" tabindex="0" role="region" aria-label="Rules and findings">
+    <div
+      class="@container h-full overflow-y-auto"
+      data-page-scroll
+      tabindex="0"
+      role="region"
+      aria-label="Rules and findings"
+    >
       <!-- The findings come first in DOM order. In the two-column layout the order is reversed, so that
            the rules appear on the left. -->
       <div

@@ -2,6 +2,7 @@
 import { ArrowLeft } from '@lucide/vue';
 import { computed, onUnmounted, ref, useTemplateRef, watch } from 'vue';
 import { defineCommands } from '../commands/registry.ts';
+import ClaimsPage from '../features/experiments/claims/ClaimsPage.vue';
 import ExperimentProgress from '../features/experiments/ExperimentProgress.vue';
 import { useExperimentsStore } from '../features/experiments/experiments-store.ts';
 import OutcomePage from '../features/experiments/OutcomePage.vue';
@@ -22,7 +23,11 @@ const scroller = useTemplateRef('scroller');
 const fileField = useTemplateRef('fileField');
 const asTable = ref(false);
 
-const TITLES: Readonly<Record<string, string>> = { results: 'Earlier results', own: 'Your own experiments' };
+const TITLES: Readonly<Record<string, string>> = {
+  own: 'Your own experiments',
+  results: 'Earlier results',
+  claims: 'Tested claims',
+};
 const isOpen = computed(() => experiments.openId !== null);
 const isStart = computed(() => !isOpen.value && experiments.page === 'questions');
 const summary = computed(() => experiments.byId.get(experiments.openId ?? ''));
@@ -51,6 +56,11 @@ watch(
   },
   { flush: 'post' },
 );
+
+function showLatestPlan(): void {
+  plans.page = 'result';
+  experiments.show('plan');
+}
 
 function onFile(): void {
   const file = fileField.value?.files?.[0];
@@ -96,7 +106,12 @@ onUnmounted(dispose);
 </script>
 
 <template>
-  <div ref="scroller" class="relative h-full overflow-y-auto px-8 py-5 outline-none" tabindex="-1">
+  <div
+    ref="scroller"
+    class="relative h-full overflow-y-auto px-8 py-5 outline-none"
+    data-page-scroll
+    tabindex="-1"
+  >
     <div class="@container mx-auto max-w-[70rem]">
       <button
         v-if="!isStart"
@@ -117,9 +132,14 @@ onUnmounted(dispose);
           {{ title }}
         </h1>
         <template v-if="isStart">
-          <button type="button" class="link" @click="experiments.show('own')">{{ TITLES['own'] }}</button>
-          <button type="button" class="link" @click="experiments.show('results')">
-            {{ TITLES['results'] }}
+          <button
+            v-for="(text, page) in TITLES"
+            :key="page"
+            type="button"
+            class="link"
+            @click="experiments.show(page)"
+          >
+            {{ text }}
           </button>
         </template>
         <template v-else-if="experiments.openId !== null">
@@ -130,7 +150,13 @@ onUnmounted(dispose);
       <ErrorMessage v-if="experiments.error" class="error-text mb-3" :text="experiments.error" />
 
       <OutcomePage v-if="experiments.openId !== null" :key="experiments.openId" :as-table="asTable" />
-      <ResultsTable v-else-if="experiments.page === 'results'" />
+      <template v-else-if="experiments.page === 'results'">
+        <button v-if="plans.latest" type="button" class="link mb-3" @click="showLatestPlan">
+          Latest timeout advice
+        </button>
+        <ResultsTable />
+      </template>
+      <ClaimsPage v-else-if="experiments.page === 'claims'" />
       <OwnExperiments v-else-if="experiments.page === 'own'" />
       <component :is="question.page" v-else-if="question?.page" />
       <template v-else-if="question?.preset">

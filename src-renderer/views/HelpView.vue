@@ -9,6 +9,7 @@ import { useBridge } from '../stores/bridge.ts';
 import { useViewStore } from '../stores/view.ts';
 import { formatError } from '../../src-main/explain/wording/format.ts';
 import ErrorMessage from '../components/ErrorMessage.vue';
+import { usePageParam } from '../stores/place/page-params.ts';
 
 /** The Help view: the bundled manual and the list of keyboard shortcuts. */
 const HITS_MAX = 20;
@@ -24,15 +25,18 @@ const error = computed(() => pageError.value ?? help.error);
 const wanted = ref('');
 const hits = computed(() => help.find(wanted.value, HITS_MAX));
 
-void help.listed.then(() => {
-  const [first] = help.pages;
-  if (turns === 0 && first) void show(first.name);
-});
+const wantedPage = usePageParam('help', 'page', null);
+const wantedSection = usePageParam('help', 'section', null);
+
+function show(name: string, at?: string): void {
+  wantedPage.value = name;
+  wantedSection.value = at ?? null;
+}
 
 /** Counts page requests, so that a response that arrives out of order is ignored. */
 let turns = 0;
 
-async function show(name: string, at?: string): Promise<void> {
+async function load(name: string, at?: string): Promise<void> {
   const turn = ++turns;
   if (name !== SHORTCUTS_PAGE) {
     try {
@@ -61,7 +65,7 @@ async function prepare(): Promise<void> {
 /** Opens the best search result when the user presses Enter. */
 function openFirst(): void {
   const [first] = hits.value;
-  if (first) void show(first.page, first.section);
+  if (first) show(first.page, first.section);
 }
 
 watch(
@@ -69,8 +73,16 @@ watch(
   (place) => {
     if (!place) return;
     view.helpAt = null;
-    const { page, section: at } = resolveHelpLocation(place);
-    void show(page, at);
+    show(place.page, place.section);
+  },
+  { immediate: true },
+);
+watch(
+  [() => wantedPage.value ?? help.pages[0]?.name, wantedSection],
+  ([page, at]) => {
+    if (page === undefined) return;
+    const place = resolveHelpLocation({ page, ...(at !== null && { section: at }) });
+    void load(place.page, place.section);
   },
   { immediate: true },
 );
@@ -117,6 +129,7 @@ watch(
     <article
       ref="article"
       class="relative min-w-0 flex-1 overflow-y-auto px-12 pt-8 pb-16 -outline-offset-2 max-[900px]:px-5"
+      data-page-scroll
       tabindex="0"
       aria-label="Help"
     >

@@ -34,7 +34,12 @@ watch(
 </script>
 
 <template>
-  <div ref="scroller" class="relative h-full overflow-y-auto px-8 py-5 outline-none" tabindex="-1">
+  <div
+    ref="scroller"
+    class="relative h-full overflow-y-auto px-8 py-5 outline-none"
+    data-page-scroll
+    tabindex="-1"
+  >
     <div class="@container mx-auto max-w-[70rem]">
       <button
         v-if="list"

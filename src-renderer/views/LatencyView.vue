@@ -261,6 +261,7 @@ onUnmounted(dispose);
   <WorkPane inspector-label="Inspector">
     <div
       class="@container flex h-full min-h-0 flex-col overflow-y-auto bg-page px-6 pt-4 pb-1 outline-none *:shrink-0"
+      data-page-scroll
       tabindex="-1"
     >
       <ErrorMessage v-if="error" class="error-text mb-3" :text="`Could not read the run: ${error}`" />

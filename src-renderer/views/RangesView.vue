@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, onUnmounted, ref } from 'vue';
+import { computed, onUnmounted } from 'vue';
 import { formatTimestamp } from '../../src-main/api/index.ts';
 import {
   describeOutages,
@@ -19,12 +19,13 @@ import UnavailableChart from '../features/ranges/UnavailableChart.vue';
 import { useCursorStore } from '../stores/cursor.ts';
 import { useRunStore } from '../stores/run.ts';
 import ErrorMessage from '../components/ErrorMessage.vue';
+import { usePageParam } from '../stores/place/page-params.ts';
 
 /** The Ranges view: all Raft groups of a run at the cursor, and how many were unavailable over time. */
 const run = useRunStore();
 const cursor = useCursorStore();
 const ranges = useRangesStore();
-const form = ref<'drawing' | 'table'>('drawing');
+const form = usePageParam('ranges', 'form', 'drawing', ['table']);
 const shown = computed(() => {
   const { overview, outages, states } = ranges;
   return overview && outages && states && { overview, outages, states };
@@ -55,7 +56,7 @@ onUnmounted(() => {
 </script>
 
 <template>
-  <div class="h-full overflow-y-auto bg-page" role="region" aria-label="Ranges">
+  <div class="h-full overflow-y-auto bg-page" role="region" aria-label="Ranges" data-page-scroll>
     <ErrorMessage v-if="ranges.error" class="error-text m-6" :text="ranges.error" />
     <div
       v-else-if="shown"

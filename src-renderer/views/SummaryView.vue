@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { useTimeout } from '@vueuse/core';
 import { computed, onUnmounted, watch } from 'vue';
-import { replaceUnprintable, MISSING_EVENTS_NOTE } from '../../src-main/api/index.ts';
+import { formatDuration, replaceUnprintable, MISSING_EVENTS_NOTE } from '../../src-main/api/index.ts';
 import { formatViolationCount } from '../../src-main/explain/findings/describe-findings.ts';
 import { layoutWarningTable } from '../../src-main/explain/summary-layout/warning-table.ts';
 import { HAS_LAB } from '../bridge/replay.ts';
@@ -47,7 +47,13 @@ onUnmounted(() => {
 </script>
 
 <template>
-  <div class="relative h-full overflow-y-auto" role="region" aria-label="Summary" tabindex="0">
+  <div
+    class="relative h-full overflow-y-auto"
+    data-page-scroll
+    role="region"
+    aria-label="Summary"
+    tabindex="0"
+  >
     <div
       class="mx-auto grid max-w-240 grid-cols-1 gap-3 px-7.5 py-5 wrap-anywhere break-keep select-text"
       data-testid="summary"
@@ -69,6 +75,10 @@ onUnmounted(() => {
               Add logs…
             </button>
           </div>
+          <p v-if="store.isPartial" class="text-t3" data-testid="summary-partial">
+            This summary covers the first {{ formatDuration(store.info.durationNs) }}.
+            {{ run.live ? 'It is updated while the run continues.' : 'Reading the rest of the run…' }}
+          </p>
           <VerdictNote v-if="verdict" :verdict="verdict" class="max-w-full" />
           <p v-if="!run.live && store.info.isMissingEvents" class="font-semibold text-fault">
             {{ MISSING_EVENTS_NOTE }}

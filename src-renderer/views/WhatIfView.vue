@@ -35,6 +35,7 @@ watch(
   <div
     ref="page"
     class="relative h-full overflow-y-auto focus-visible:-outline-offset-4"
+    data-page-scroll
     role="region"
     aria-label="What if"
     tabindex="0"

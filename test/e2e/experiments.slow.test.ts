@@ -104,7 +104,7 @@ inWindow('desktop', 'an experiment', (open) => {
     await page.keyboard.press('Backspace');
     await page.getByRole('region', { name: 'Results' }).getByText('complete').waitFor();
     await button('Back').press('Enter');
-    await button('See the claims').press('Enter');
+    await button('Tested claims').press('Enter');
     await page
       .getByRole('list', { name: 'Claims' })
       .getByRole('button', { name: 'etcd' })
@@ -177,6 +177,8 @@ inAnyWindow('a custom experiment file', (open, kind) => {
     await page.getByRole('img', { name: /against Nodes: medians/ }).waitFor();
 
     await page.reload();
+    await page.getByText('12 trials', { exact: true }).waitFor({ timeout: WAIT_MS });
+    await page.goBack();
     await chosen.getByText('My own study').waitFor({ state: 'attached' });
     await page.getByRole('button', { name: 'Back', exact: true }).click();
     await page.getByRole('button', { name: 'Earlier results' }).click();

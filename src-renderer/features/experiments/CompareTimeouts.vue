@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, reactive } from 'vue';
+import { computed } from 'vue';
 import {
   ELECTION_TIMEOUT_LIMITS_MS,
   getSharedHeartbeatMs,
@@ -9,13 +9,14 @@ import type { ElectionTimeoutRange } from '../../../src-main/api/index.ts';
 import { formatCount } from '../../../src-main/explain/wording/format.ts';
 import { useExperimentsStore } from './experiments-store.ts';
 import ErrorMessage from '../../components/ErrorMessage.vue';
+import { useSessionState } from '../../stores/place/session-state.ts';
 
 /**
  * A form for running an experiment that compares how long the cluster is without a leader under two election
  * timeout ranges.
  */
 const experiments = useExperimentsStore();
-const ranges = reactive<{ minMs: number | ''; maxMs: number | '' }[]>([
+const ranges = useSessionState<{ minMs: number | ''; maxMs: number | '' }[]>('timeout-ranges', [
   { minMs: 150, maxMs: 300 },
   { minMs: 150, maxMs: 155 },
 ]);
@@ -23,21 +24,21 @@ const NAMES = ['First range', 'Second range'];
 
 const problem = computed(() => {
   const { min, max } = ELECTION_TIMEOUT_LIMITS_MS;
-  for (const { minMs, maxMs } of ranges) {
+  for (const { minMs, maxMs } of ranges.value) {
     if (minMs === '' || maxMs === '') return 'Enter a minimum and a maximum for both ranges.';
     if (minMs < min || maxMs > max) return `Timeouts must be between ${min} and ${formatCount(max)} ms.`;
     if (minMs > maxMs) return `The minimum (${minMs}) must not exceed the maximum (${maxMs}).`;
   }
-  const [one, other] = ranges;
+  const [one, other] = ranges.value;
   return one?.minMs === other?.minMs && one?.maxMs === other?.maxMs ? 'Enter two different ranges.' : null;
 });
 const heartbeatMs = computed(() =>
-  getSharedHeartbeatMs(ranges.map(({ minMs }) => ({ minMs: Number(minMs) }))),
+  getSharedHeartbeatMs(ranges.value.map(({ minMs }) => ({ minMs: Number(minMs) }))),
 );
 
 function compare(): void {
   if (problem.value === null && experiments.obstacle === null)
-    void experiments.compareTimeouts(ranges.map((range) => ({ ...range }) as ElectionTimeoutRange));
+    void experiments.compareTimeouts(ranges.value.map((range) => ({ ...range }) as ElectionTimeoutRange));
 }
 </script>
 

@@ -1,4 +1,3 @@
-import { useSessionStorage } from '@vueuse/core';
 import { defineStore } from 'pinia';
 import { computed, ref, shallowRef } from 'vue';
 import { EXPERIMENT_FILE_CHARS_MAX } from '../../../src-main/api/index.ts';
@@ -19,6 +18,7 @@ import { useActionWithError } from '../../stores/attempt.ts';
 import { useViewStore } from '../../stores/view.ts';
 import { formatError } from '../../../src-main/explain/wording/format.ts';
 import { listPresetPoints, type ExperimentPreset } from './presets.ts';
+import { usePageParam } from '../../stores/place/page-params.ts';
 
 /**
  * A UTF-8 file has at least as many bytes as characters, so this byte limit also enforces the character
@@ -47,11 +47,11 @@ export const useExperimentsStore = makeStoreAppWide(
       return running.value === null && !starting.value ? null : 'An experiment is already running.';
     });
     /** The id of the experiment results that are open, or null while `page` is shown. */
-    const openId = ref<ResultsId | null>(null);
+    const openId = usePageParam('experiments', 'results', null);
     /** `questions`, `results`, `own` or the id of a question. Closing the open results returns to this page. */
-    const page = useSessionStorage('quorum-lab.experiments-page', 'questions', { onError: () => undefined });
+    const page = usePageParam('experiments', 'page', 'questions');
     const own = computed(() => experiments.value.filter(({ isOwn }) => isOwn));
-    const chosenName = ref('');
+    const chosenName = usePageParam('experiments', 'experiment', '');
     /** The selected one of the user's own experiments. */
     const chosen = computed(() => own.value.find(({ name }) => name === chosenName.value) ?? own.value[0]);
     /** The validation error of the last opened file, with its line and column. */

@@ -1,8 +1,7 @@
 /** The questions that the Experiments view opens on. Each entry is one card. */
-import { BookCheck, Gauge, GitCompareArrows, Network, Server, Timer, Vote } from '@lucide/vue';
+import { Gauge, GitCompareArrows, Network, Server, Timer, Vote } from '@lucide/vue';
 import type { Component } from 'vue';
-import { CLAIMS_ARTICLE, TIMEOUT_COMPARISON_TRIALS } from '../../../src-main/api/index.ts';
-import ClaimsPage from './claims/ClaimsPage.vue';
+import { TIMEOUT_COMPARISON_TRIALS } from '../../../src-main/api/index.ts';
 import CompareTimeouts from './CompareTimeouts.vue';
 import PlanPage from './plan/PlanPage.vue';
 import type { ExperimentPreset } from './presets.ts';
@@ -46,7 +45,7 @@ export const QUESTIONS: readonly Question[] = [
     measures: `The time to elect a new leader in ${TIMEOUT_COMPARISON_TRIALS} crashes with each of two timeout ranges that you choose.`,
     takes: 'About 5 seconds',
     page: CompareTimeouts,
-    button: 'Choose timeouts',
+    button: 'Compare two ranges',
   },
   {
     id: 'plan',
@@ -87,14 +86,5 @@ export const QUESTIONS: readonly Question[] = [
       'The p99 latency of clients that wait for each response, and of clients that send at a fixed rate.',
     takes: 'About a minute',
     preset: { name: 'coordinated-omission', trials: 10 },
-  },
-  {
-    id: 'claims',
-    icon: BookCheck,
-    text: 'Are the usual claims true?',
-    measures: `${CLAIMS_ARTICLE} is a short introductory article. The lab tests its claims about quorums, failovers and real systems.`,
-    takes: 'Seconds to minutes per claim',
-    page: ClaimsPage,
-    button: 'See the claims',
   },
 ];

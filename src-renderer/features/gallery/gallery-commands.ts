@@ -33,6 +33,7 @@ export function createGalleryCommands(): CommandDefinition[] {
     command('watch', 'watch it', gallery.watchIncident),
     command('fix', 'try the fix', gallery.tryFix),
     command('watch-fix', 'watch the fix', gallery.watchFix),
+    command('compare-fix', 'compare it with its fix', gallery.compareFix),
     {
       id: 'incidents.cancel',
       title: 'Incident: cancel the run',

@@ -1,5 +1,5 @@
 import { defineStore } from 'pinia';
-import { computed, ref, shallowRef } from 'vue';
+import { computed, shallowRef } from 'vue';
 import type { GalleryIncident, RunId, Tour } from '../../../src-main/api/index.ts';
 import { formatError } from '../../../src-main/explain/wording/format.ts';
 import { useAnnouncer } from '../../stores/announcer.ts';
@@ -11,6 +11,8 @@ import { WHOLE_RUN } from '../../stores/what-if-place.ts';
 import { useCompareStore } from '../compare/compare-store.ts';
 import { useLocationStore } from '../places/location-store.ts';
 import { useTourStore } from '../tour/tour-store.ts';
+import { usePageParam } from '../../stores/place/page-params.ts';
+import { useSessionState } from '../../stores/place/session-state.ts';
 
 /** The scenario that the lab is running for the gallery. */
 export interface GalleryTask {
@@ -49,7 +51,7 @@ export const useGalleryStore = defineStore('gallery', () => {
   const place = useLocationStore();
   const tour = useTourStore();
   const incidents = shallowRef<readonly GalleryIncident[]>([]);
-  const wantedName = ref<string | null>(null);
+  const wantedName = usePageParam('incidents', 'story', null);
   const selected = computed(
     () => incidents.value.find(({ name }) => name === wantedName.value) ?? incidents.value[0],
   );
@@ -57,7 +59,7 @@ export const useGalleryStore = defineStore('gallery', () => {
   /** Why the last action failed. `name` is its incident, or null if the list could not be loaded. */
   const error = shallowRef<{ name: string | null; text: string } | null>(null);
   /** The incident of each pair of runs that was compared, by both run ids. */
-  const pairs = shallowRef<Readonly<Record<string, GalleryIncident>>>({});
+  const pairs = useSessionState<Readonly<Record<string, GalleryIncident>>>('compared-fixes', {});
   /** The incident that Compare shows together with its fix, if it does. */
   const compared = computed(() => pairs.value[`${run.runId} ${other.runId}`]);
   /** Why no incident can be run now, or null. */
@@ -105,20 +107,20 @@ export const useGalleryStore = defineStore('gallery', () => {
     return [];
   }
 
-  /** Plays notes as a tour. The button of its last step has the given label, and calls `next`. */
-  function play(incident: GalleryIncident, notes: Tour, label: string, next: typeof tryFix): Promise<void> {
-    const ending = { label, run: () => next(incident) };
+  /** Plays notes as a tour. The button of its last step has the given label, and runs `command`. */
+  function play(incident: GalleryIncident, notes: Tour, label: string, command: string): Promise<void> {
+    const ending = { label, command };
     return tour.start(notes, 0, { subject: incident.name, ending, showsClients: true });
   }
 
   async function watchIncident(incident: GalleryIncident): Promise<void> {
     const [failed] = await runAll(incident, incident.name);
-    if (failed) await play(incident, appendFixStep(failed.tour, incident), 'Try the fix', tryFix);
+    if (failed) await play(incident, appendFixStep(failed.tour, incident), 'Try the fix', 'incidents.fix');
   }
 
   async function watchFix(incident: GalleryIncident): Promise<void> {
     const [fixed] = await runAll(incident, incident.fixedName);
-    if (fixed) await play(incident, fixed.tour, 'Compare', compareFix);
+    if (fixed) await play(incident, fixed.tour, 'Compare', 'incidents.compare-fix');
   }
 
   /** Opens What if for the run of the incident. The lab recognises the run, and tries its fix. */
@@ -143,6 +145,9 @@ export const useGalleryStore = defineStore('gallery', () => {
     isCancelled = true;
     await bridge.call('cancelIncident', { name: task.value.scenario });
   }
+
+  // After a reload, the commands of an open tour need its incident.
+  if (tour.extras) void load();
 
   return {
     incidents,

@@ -1,5 +1,4 @@
 <script setup lang="ts">
-import { ref } from 'vue';
 import CommandButton from '../../components/CommandButton.vue';
 import { useRunsStore } from '../../stores/runs.ts';
 import { useCompareStore } from '../compare/compare-store.ts';
@@ -7,11 +6,12 @@ import DataFolder from '../runs/DataFolder.vue';
 import LibraryError from '../runs/LibraryError.vue';
 import OpenTrace from '../runs/OpenTrace.vue';
 import RunsTable from '../runs/RunsTable.vue';
+import { usePageParam } from '../../stores/place/page-params.ts';
 
 /** The page that lists every run, to find, compare, rename or delete them. */
 const runs = useRunsStore();
 const compare = useCompareStore();
-const wanted = ref('');
+const wanted = usePageParam('home', 'search', '');
 </script>
 
 <template>

@@ -23,12 +23,15 @@ import { formatFollowTarget, parseFollowTarget } from '../../../src-main/explain
 import { useFollowedItemStore } from '../following/following-store.ts';
 import { toDisplayNames, toNodeIds } from '../../../src-main/api/index.ts';
 import { formatDocumentId, parseDocumentId, useDocumentsStore } from '../../stores/documents.ts';
+import { usePageParamsStore, type PageParams } from '../../stores/place/page-params.ts';
 
 export interface AppLocation extends RunLocation {
   runId: string | null;
   view: string | null;
   /** The file in the editor. */
   file?: string;
+  /** The place within the view and the tour. Navigating without it leaves that place as it is. */
+  params?: PageParams;
 }
 
 /** Parses a location from a query string such as `?run=…&view=…&at=…&select=…`. */
@@ -48,6 +51,7 @@ export function formatLocationQuery(place: AppLocation): string {
   if (place.runId) query.set('run', place.runId);
   if (place.view && place.view !== 'home') query.set('view', place.view);
   if (place.file !== undefined) query.set('file', place.file);
+  for (const [name, value] of Object.entries(place.params ?? {})) query.set(name, value);
   if (place.runId) writeRunLocation(query, place);
   return query.size > 0 ? `?${query}` : '';
 }
@@ -67,10 +71,13 @@ export const useLocationStore = defineStore('place', () => {
   const other = useComparisonRunStore();
   const whatIf = useWhatIfPlaceStore();
   const documents = useDocumentsStore();
+  const pageParams = usePageParamsStore();
   const announcer = useAnnouncer();
   const showFirstFinding = useShowFirstFinding();
   /** True while a navigation is in progress. The URL must not be rewritten during that time. */
   const going = ref(false);
+  /** Counts navigations, so that one that is overtaken by a later one changes nothing. */
+  let turns = 0;
   /** True during `navigate`. */
   const isPushing = ref(false);
   const isNavigating = computed(() => going.value || isPushing.value);
@@ -90,6 +97,8 @@ export const useLocationStore = defineStore('place', () => {
   const here = computed<AppLocation>(() => {
     const place: AppLocation = { runId: run.runId, view: view.name };
     if (view.name === 'editor' && documents.current) place.file = formatDocumentId(documents.current);
+    const params = { ...pageParams.read(view.name), ...pageParams.read('tour') };
+    if (Object.keys(params).length > 0) place.params = params;
     if (!run.runId) return place;
     if (!cursor.atEdge) place.atNs = Math.round(cursor.atNs);
     if (selection.item) place.select = formatSelection(renameItem(selection.item, toNodeIds));
@@ -120,20 +129,29 @@ export const useLocationStore = defineStore('place', () => {
     const place = waiting && waiting.runId === to.runId && to.atNs === undefined ? waiting : to;
     awaited.value = null;
     going.value = true;
+    const turn = ++turns;
     try {
       if (place.runId) await run.open(place.runId);
       else run.close();
-      const name = place.view && isViewName(place.view) ? place.view : place.runId ? run.firstView : 'home';
-      if (name === 'editor') documents.select(parseDocumentId(place.file ?? ''));
-      // If the user selected a view while the run was opening, even the view that was already shown, do not
-      // switch to the link's view.
-      if (view.choices === choices) view.show(name);
-      if (name === 'what-if') whatIf.choose(place.incident ?? null, place.change);
+      if (turn !== turns) return;
+      showView(place, choices);
       if (run.error !== null && run.info === null) awaited.value = place;
       else show(place);
     } finally {
-      going.value = false;
+      if (turn === turns) going.value = false;
     }
+  }
+
+  function showView(place: AppLocation, choices: number): void {
+    const name = place.view && isViewName(place.view) ? place.view : place.runId ? run.firstView : 'home';
+    if (name === 'editor') documents.select(parseDocumentId(place.file ?? ''));
+    // If the user selected a view while the run was opening, even the view that was already shown, do not
+    // switch to the link's view.
+    if (view.choices === choices) view.show(name);
+    if (name === 'what-if') whatIf.choose(place.incident ?? null, place.change);
+    if (place.params) pageParams.restore(name, place.params);
+    // Going back to a page from before the tour does not restart the tour.
+    if (place.params?.['step']) pageParams.restore('tour', place.params);
   }
 
   /** Runs steps that change both the run and the view, and makes them one entry in the browser's history. */
@@ -195,5 +213,5 @@ export const useLocationStore = defineStore('place', () => {
     });
   }
 
-  return { going, isPushing, isNavigating, awaited, here, go, navigate, goToLink, link };
+  return { isNavigating, awaited, here, go, navigate, goToLink, link };
 });

@@ -12,6 +12,7 @@ import { formatError } from '../../../src-main/explain/wording/format.ts';
 import { suggestChart, type ChartChoice } from './chart-data.ts';
 import { addToHistory, parseHistory, serializeHistory } from './query-history.ts';
 import type { RowTarget } from './row-target.ts';
+import { useSessionState } from '../../stores/place/session-state.ts';
 
 /** How much time the Timeline shows on each side of a row's event. */
 const CONTEXT_NS = 100e6;
@@ -26,7 +27,7 @@ export const useQueryStore = defineStore('query', () => {
   const views = useViewStore();
 
   /** The text in the editor. */
-  const sql = ref('');
+  const sql = useSessionState('sql', '');
   const history = useStorage<string[]>('quorum-lab.query-history', [], undefined, {
     serializer: { read: parseHistory, write: serializeHistory },
     onError: () => undefined,

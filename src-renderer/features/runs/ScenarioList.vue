@@ -19,6 +19,7 @@ import { findScenarioGroups, splitFirstSentence } from './scenario-search.ts';
 import CommandButton from '../../components/CommandButton.vue';
 import { useDocumentsStore } from '../../stores/documents.ts';
 import ErrorMessage from '../../components/ErrorMessage.vue';
+import { usePageParam } from '../../stores/place/page-params.ts';
 
 /**
  * Lists the user's scenarios and the bundled ones, to run or to open. A scenario defines its steps and
@@ -28,10 +29,10 @@ const runs = useRunsStore();
 const library = useRunLibraryStore();
 const connection = useConnectionStore();
 const documents = useDocumentsStore();
-const search = ref('');
+const search = usePageParam('home', 'search', '');
 const protocol = ref<ProtocolId | null>(null);
 /** The only group to list, or null for all groups. */
-const chosenGroup = ref<string | null>(null);
+const chosenGroup = usePageParam('home', 'group', null);
 /** The system to run the scenarios on, or null for the one that each scenario names. */
 const systemId = ref<string | null>(null);
 /** Why a scenario cannot run on the chosen system, by name. */

@@ -1,10 +1,11 @@
 import { defineStore } from 'pinia';
-import { computed, ref, shallowRef, watch } from 'vue';
+import { computed, shallowRef, watch } from 'vue';
 import type { ListedStage, StageOverview } from '../../../src-main/api/index.ts';
 import { useActionWithError } from '../../stores/attempt.ts';
 import { useBridge } from '../../stores/bridge.ts';
 import { useRunsStore } from '../../stores/runs.ts';
 import { useLocationStore } from '../places/location-store.ts';
+import { usePageParam } from '../../stores/place/page-params.ts';
 
 /** How much time the Timeline shows before a failure that has no finding. */
 const CONTEXT_NS = 2e9;
@@ -18,8 +19,8 @@ export const useStagesStore = defineStore('stages', () => {
   const { error, attempt } = useActionWithError();
   const overview = shallowRef<StageOverview | null>(null);
   /** The key of the program that the user selected. By default, the lab chooses. */
-  const wantedKey = ref<string>();
-  const wantedStage = ref<string>();
+  const wantedKey = usePageParam('stages', 'program', null);
+  const wantedStage = usePageParam('stages', 'stage', null);
 
   const stages = computed(() => overview.value?.stages ?? []);
   const program = computed(() => overview.value?.programs.find(({ key }) => key === overview.value?.shown));
@@ -39,13 +40,16 @@ export const useStagesStore = defineStore('stages', () => {
     () =>
       running.value?.name ?? latestFailure.value?.name ?? overview.value?.next ?? stages.value.at(-1)?.name,
   );
-  const selected = computed(() =>
-    stages.value.find(({ name }) => name === (wantedStage.value ?? suggested.value)),
+  const selected = computed(
+    () =>
+      stages.value.find(({ name }) => name === wantedStage.value) ??
+      stages.value.find(({ name }) => name === suggested.value),
   );
   watch(
-    [() => latestFailure.value?.finishedAt ?? '', () => program.value?.key],
-    ([at, key], [atBefore, keyBefore]) => {
-      if (at > atBefore || key !== keyBefore) wantedStage.value = undefined;
+    [() => latestFailure.value?.finishedAt ?? '', () => program.value?.key, () => overview.value !== null],
+    ([at, key], [atBefore, keyBefore, hadOverview]) => {
+      // The first overview must not clear a stage that the URL selected.
+      if (hadOverview && (at > atBefore || key !== keyBefore)) wantedStage.value = null;
     },
   );
   watch([() => selected.value?.name, () => program.value?.key], () => (error.value = null));
@@ -58,7 +62,7 @@ export const useStagesStore = defineStore('stages', () => {
         onCleanup(
           bridge.subscribe(
             'stages',
-            key === undefined ? {} : { key },
+            key === null ? {} : { key },
             (snapshot) => (overview.value = snapshot),
             (reason) => (error.value = reason),
           ),
@@ -70,7 +74,7 @@ export const useStagesStore = defineStore('stages', () => {
   /** Runs one stage, or those that have not passed. */
   function start(stage?: string): Promise<boolean> {
     const id = program.value?.id ?? '';
-    wantedStage.value = stage;
+    wantedStage.value = stage ?? null;
     return attempt(() =>
       bridge.call('runStages', { program: id, ...(stage === undefined ? {} : { stage }) }),
     );
@@ -88,7 +92,7 @@ export const useStagesStore = defineStore('stages', () => {
     return attempt(async () => {
       const before = runs.program;
       await runs.chooseProgram();
-      if (runs.program !== before) wantedKey.value = undefined;
+      if (runs.program !== before) wantedKey.value = null;
     });
   }
 

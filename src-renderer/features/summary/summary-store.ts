@@ -1,6 +1,6 @@
 import { useDocumentVisibility, useIntervalFn } from '@vueuse/core';
 import { defineStore } from 'pinia';
-import { computed, ref, shallowRef, watch } from 'vue';
+import { computed, ref, watch } from 'vue';
 import type { EventId, Incident, IncidentSummary, TraceInfo } from '../../../src-main/api/index.ts';
 import { useCursorStore } from '../../stores/cursor.ts';
 import { useLoader } from '../../stores/loader.ts';
@@ -14,6 +14,7 @@ import { getCloseUpRange } from '../../../src-main/explain/summary/close-up.ts';
 import { summarizeIncidents } from '../../../src-main/explain/summary/load-summary.ts';
 import { sortWorstFirst } from '../../../src-main/explain/summary-layout/incident-table.ts';
 import { loadLanePicture, type LanePicture } from '../../../src-main/explain/summary-layout/lane-picture.ts';
+import { usePageParam } from '../../stores/place/page-params.ts';
 
 const LIVE_REFRESH_MS = 5_000;
 const LIVE_INTERVAL_MS_MIN = 1_000;
@@ -70,20 +71,22 @@ export const useSummaryStore = defineStore('summary', () => {
   const summary = computed(() => answer.value?.summary ?? null);
   /** The run as it was when the summary was loaded. A live run has grown since. */
   const info = computed(() => answer.value?.info ?? null);
+  /** True while the summary lacks the end of the run: it is live, or its last events are still being read. */
+  const isPartial = computed(
+    () => run.live || info.value?.status !== run.info?.status || run.snapshot !== null,
+  );
   const picture = computed(() => answer.value?.picture ?? null);
 
-  /** The numbers of the incidents that the user has left open, or null until they open or close one. */
-  const chosen = shallowRef<ReadonlySet<number> | null>(null);
-  const opened = computed(() => chosen.value ?? new Set([answer.value?.worst ?? 0]));
-  watch(
-    () => run.runId,
-    () => (chosen.value = null),
+  /** The numbers of the incidents that the user has left open, such as `1-3`, or null until they open or close one. */
+  const chosen = usePageParam('summary', 'open', null);
+  const opened = computed(
+    () => new Set(chosen.value?.split('-').map(Number).filter(Boolean) ?? [answer.value?.worst ?? 0]),
   );
 
   function toggle({ number }: Incident): void {
     const numbers = new Set(opened.value);
     if (!numbers.delete(number)) numbers.add(number);
-    chosen.value = numbers;
+    chosen.value = [...numbers].join('-') || 'none';
   }
 
   /** Shows an incident on the Timeline, with the cursor at its start or at the given time and event. */
@@ -98,5 +101,5 @@ export const useSummaryStore = defineStore('summary', () => {
     views.show('timeline');
   }
 
-  return { summary, info, picture, opened, error, isShown, toggle, show };
+  return { summary, info, picture, opened, isPartial, error, isShown, toggle, show };
 });

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { RotateCcw, X } from '@lucide/vue';
 import { computed, onMounted, onUnmounted, useTemplateRef, watchEffect } from 'vue';
-import { defineCommands } from '../../commands/registry.ts';
+import { defineCommands, runCommand } from '../../commands/registry.ts';
 import CommandButton from '../../components/CommandButton.vue';
 import GlossaryText from '../../components/GlossaryText.vue';
 import LessonPanel from '../../components/LessonPanel.vue';
@@ -33,7 +33,10 @@ const speed = computed(() => {
 
 async function forward(): Promise<void> {
   if (!tour.isLast) return tour.goTo(tour.index + 1);
-  if (tour.extras) return tour.extras.ending.run();
+  if (tour.extras) {
+    runCommand(tour.extras.ending.command);
+    return;
+  }
   const offersExercise = tour.tour?.offersExercise;
   tour.leave();
   if (!offersExercise) return;

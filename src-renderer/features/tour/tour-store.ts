@@ -1,5 +1,5 @@
 import { defineStore } from 'pinia';
-import { computed, ref, shallowRef, watch, watchEffect } from 'vue';
+import { computed, ref, watch, watchEffect } from 'vue';
 import type { Tour } from '../../../src-main/api/index.ts';
 import { useAppearanceStore } from '../../stores/appearance.ts';
 import { useCursorStore } from '../../stores/cursor.ts';
@@ -8,13 +8,15 @@ import { useSelectionStore } from '../../stores/selection.ts';
 import { useViewStore } from '../../stores/view.ts';
 import { useBookmarksStore } from '../bookmarks/bookmarks-store.ts';
 import { useLocationStore } from '../places/location-store.ts';
+import { usePageParam } from '../../stores/place/page-params.ts';
+import { useSessionState } from '../../stores/place/session-state.ts';
 
 /** What a feature adds to a tour that it starts. */
 interface TourExtras {
   /** Identifies what the tour is about, for that feature. */
   readonly subject: string;
-  /** The button of the last step. */
-  readonly ending: { readonly label: string; run(): Promise<void> };
+  /** The button of the last step, and the id of its command. */
+  readonly ending: { readonly label: string; readonly command: string };
   /** True if the Cluster view should show the clients' throughput and latency. */
   readonly showsClients: boolean;
 }
@@ -27,9 +29,17 @@ export const useTourStore = defineStore('tour', () => {
   const selection = useSelectionStore();
   const bookmarks = useBookmarksStore();
   const place = useLocationStore();
-  const tour = shallowRef<Tour | null>(null);
-  const extras = shallowRef<TourExtras | null>(null);
-  const index = ref(0);
+  const tour = useSessionState<Tour | null>('tour', null);
+  const extras = useSessionState<TourExtras | null>('tour-extras', null);
+  const stepNumber = usePageParam('tour', 'step', null);
+  const index = computed({
+    get: () => {
+      const at = Number(stepNumber.value) - 1;
+      return tour.value?.steps[at] ? at : 0;
+    },
+    set: (at) => (stepNumber.value = String(at + 1)),
+  });
+  watch([tour, stepNumber], () => tour.value === null && (stepNumber.value = null));
   /** The number of steps whose run is still being opened. */
   const opening = ref(0);
 

@@ -1,18 +1,22 @@
 import { defineStore } from 'pinia';
-import { computed, reactive, type WritableComputedRef } from 'vue';
+import { computed, reactive, watch, type WritableComputedRef } from 'vue';
+import { useRunStore } from '../run.ts';
+import { RUN_VIEWS } from '../view.ts';
 
 /**
  * The URL parameters that say where the user is within a view or a tour. Changing a `page` adds an entry to the
  * browser's history, and changing a `detail` does not. The names must differ from those in `api/links.ts`.
  */
 const PAGE_PARAMS = {
-  home: { page: 'page' },
+  home: { page: 'page', search: 'detail', group: 'detail' },
   experiments: { page: 'page', results: 'page', advice: 'page', claim: 'detail', experiment: 'detail' },
   help: { page: 'page', section: 'page' },
   incidents: { story: 'detail' },
   stages: { program: 'detail', stage: 'detail' },
   summary: { open: 'detail' },
   timeline: { table: 'detail', kinds: 'detail' },
+  checks: { form: 'detail' },
+  ranges: { form: 'detail' },
   tour: { step: 'detail' },
 } as const;
 type Owner = keyof typeof PAGE_PARAMS;
@@ -24,6 +28,7 @@ function listParams(owner: string): [name: string, kind: string][] {
 
 /** Holds the parameters of every view, including the views that are not shown. */
 export const usePageParamsStore = defineStore('page-params', () => {
+  const run = useRunStore();
   const values = reactive<Record<string, string | null>>({});
 
   /** Returns the parameters that are set. */
@@ -38,27 +43,38 @@ export const usePageParamsStore = defineStore('page-params', () => {
 
   /** Sets all parameters of an owner. Unknown names are ignored. */
   function restore(owner: string, params: PageParams): void {
-    for (const [name] of listParams(owner)) values[`${owner}.${name}`] = params[name] ?? null;
+    for (const [name] of listParams(owner)) values[`${owner}.${name}`] = params[name] || null;
   }
+
+  // The place in a view of a run does not carry over to the next run.
+  watch(
+    () => run.runId,
+    () => {
+      for (const view of RUN_VIEWS) restore(view, {});
+    },
+    { flush: 'sync' },
+  );
 
   return { values, read, restore };
 });
 
 /**
- * Returns state that is stored in the URL, so that Reload and Back restore it. It is null by default.
+ * Returns state that is stored in the URL, so that Reload and Back restore it.
  *
- * @param valid Any other value is read as null. Without it, the caller must tolerate any text.
+ * @param initial The value while the URL has none.
+ * @param valid Any other value is read as `initial`. Without it, the caller must tolerate any text.
  */
-export function usePageParam<Of extends Owner, Value extends string = string>(
+export function usePageParam<Of extends Owner, Initial extends string | null, Value extends string = string>(
   owner: Of,
   name: keyof (typeof PAGE_PARAMS)[Of] & string,
+  initial: Initial,
   valid?: readonly Value[],
-): WritableComputedRef<Value | null> {
+): WritableComputedRef<Value | Initial> {
   const { values } = usePageParamsStore();
   const key = `${owner}.${name}`;
   return computed({
     get: () =>
-      (valid ? valid.find((one) => one === values[key]) : (values[key] as Value | undefined)) ?? null,
-    set: (value) => (values[key] = value),
+      (valid ? valid.find((one) => one === values[key]) : (values[key] as Value | undefined)) ?? initial,
+    set: (value) => (values[key] = value === initial ? null : value),
   });
 }

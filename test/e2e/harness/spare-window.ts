@@ -77,6 +77,7 @@ async function keepIfClean(window: LabWindow): Promise<void> {
   }
   await window.zoom(1);
   await page.mouse.move(0, 0);
+  await page.evaluate(() => sessionStorage.clear());
   await page.goto('about:blank');
   await electron?.evaluate(({ session }) =>
     session.defaultSession.clearStorageData({ storages: ['localstorage'] }),

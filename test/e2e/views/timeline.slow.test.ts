@@ -250,7 +250,7 @@ describe('the Timeline of a saved run (desktop)', () => {
     expect(zoomed.toNs).not.toBe(panned.toNs);
   });
 
-  it('shows the same events as a table', async () => {
+  it('shows a table that opens at the cursor and scrolls beyond its first rows', async () => {
     await frameElection();
     await page.keyboard.press('T');
     await page.getByRole('grid', { name: /events of the run/ }).waitFor({ timeout: WAIT_MS });
@@ -258,6 +258,21 @@ describe('the Timeline of a saved run (desktop)', () => {
       .getByRole('row', { name: /is elected|leader/ })
       .first()
       .waitFor({ timeout: WAIT_MS });
+    const grid = page.getByRole('grid');
+    const current = grid.locator('[aria-current]');
+    const isInView = () =>
+      current.evaluate((row) => {
+        const { x, y } = row.getBoundingClientRect();
+        return row.contains(document.elementFromPoint(x + 9, y + 9));
+      });
+    await expect.poll(isInView, { timeout: WAIT_MS }).toBe(true);
+    const scrollDown = async () => {
+      await grid.evaluate(({ parentElement }) => parentElement?.scrollBy({ top: 9_000 }));
+      return current.count();
+    };
+    await expect.poll(scrollDown, { timeout: WAIT_MS }).toBe(0);
+    await page.keyboard.press('Home');
+    await expect.poll(isInView, { timeout: WAIT_MS }).toBe(true);
     await page.keyboard.press('T');
     await timelineOf(page).waitFor();
   });

@@ -7,6 +7,7 @@ import { formatError } from '../../../../src-main/explain/wording/format.ts';
 import { parseClaimResultsId } from './claim-results.ts';
 import { useExperimentsStore } from '../experiments-store.ts';
 import { useOpenTrialTrace } from '../trial-trace.ts';
+import { usePageParam } from '../../../stores/place/page-params.ts';
 
 /** Holds the claims (testable statements about Raft and Paxos) and their test results. */
 export const useClaimsStore = defineStore('claims', () => {
@@ -18,7 +19,7 @@ export const useClaimsStore = defineStore('claims', () => {
   const loaded = ref(false);
   const error = ref<string | null>(null);
   /** The claim whose details are open. */
-  const chosenId = ref<string | null>(null);
+  const chosenId = usePageParam('experiments', 'claim', null);
   /**
    * The index of the trace that is being opened, in the claim's list of traces. Null if no trace is being
    * opened.

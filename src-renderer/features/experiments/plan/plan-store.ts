@@ -1,6 +1,5 @@
-import { StorageSerializers, useSessionStorage } from '@vueuse/core';
 import { defineStore } from 'pinia';
-import { computed, ref, shallowRef } from 'vue';
+import { computed, shallowRef } from 'vue';
 import { PLAN_LIMITS } from '../../../../src-main/api/index.ts';
 import type { BrowserFile, Plan, PlanProblem, PlanProgress } from '../../../../src-main/api/index.ts';
 import { formatError } from '../../../../src-main/explain/wording/format.ts';
@@ -8,29 +7,22 @@ import { readTextFile } from '../../../bridge/text-file.ts';
 import { useAnnouncer } from '../../../stores/announcer.ts';
 import { useBridge } from '../../../stores/bridge.ts';
 import { makeStoreAppWide } from '../../../stores/scope.ts';
-import {
-  buildPlanRequest,
-  createPlanDraft,
-  SCRAPE_TOO_LARGE,
-  shrinkPlanDraft,
-  type PlanDraft,
-} from './plan-draft.ts';
+import { buildPlanRequest, createPlanDraft, SCRAPE_TOO_LARGE, shrinkPlanDraft } from './plan-draft.ts';
+import { usePageParam } from '../../../stores/place/page-params.ts';
+import { useSessionState } from '../../../stores/place/session-state.ts';
 
-/** Holds the plan's form and its result, which both remain while the user visits other views. A result also survives a reload. */
+/** Holds the plan's form and its result, which both survive a reload. */
 export const usePlanStore = makeStoreAppWide(
   defineStore('plan', () => {
     const bridge = useBridge();
     const announcer = useAnnouncer();
-    const result = useSessionStorage<{ draft: PlanDraft; plan: Plan } | null>('quorum-lab.plan', null, {
-      serializer: StorageSerializers.object,
-      shallow: true,
-      onError: () => undefined,
-    });
-    const draft = ref(result.value?.draft ?? createPlanDraft());
+    const draft = useSessionState('plan-draft', createPlanDraft(), shrinkPlanDraft);
+    const latest = useSessionState<Plan | null>('plan', null);
+    const page = usePageParam('experiments', 'advice', 'form', ['result']);
     /** Null unless a plan is being computed. */
     const progress = shallowRef<PlanProgress | null>(null);
-    /** The plan for `draft`, or null while the form is shown. */
-    const plan = computed(() => result.value?.plan ?? null);
+    /** The latest plan, or null while the form is shown. */
+    const plan = computed(() => (page.value === 'result' ? latest.value : null));
     const problem = shallowRef<PlanProblem | null>(null);
     let unsubscribe: (() => void) | undefined;
 
@@ -60,7 +52,8 @@ export const usePlanStore = makeStoreAppWide(
             problem.value = snapshot.problem;
             return;
           }
-          result.value = { draft: shrinkPlanDraft(draft.value), plan: snapshot.plan };
+          latest.value = snapshot.plan;
+          page.value = 'result';
           announcer.announce('The plan is ready.', 'screen-readers');
         },
         (reason) => {
@@ -72,7 +65,7 @@ export const usePlanStore = makeStoreAppWide(
 
     /** Returns to the form. */
     function edit(): void {
-      result.value = null;
+      page.value = 'form';
     }
 
     async function openScrape(file: BrowserFile): Promise<void> {
@@ -85,6 +78,6 @@ export const usePlanStore = makeStoreAppWide(
       }
     }
 
-    return { draft, progress, plan, problem, compute, cancel, edit, openScrape };
+    return { draft, progress, latest, page, plan, problem, compute, cancel, edit, openScrape };
   }),
 );

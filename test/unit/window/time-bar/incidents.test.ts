@@ -23,6 +23,7 @@ import { ExchangeFolder, withTrace } from '../../exchange/exchange-helpers.ts';
 import { simulate } from '../../report/report-helpers.ts';
 import { etcdLog } from '../../server-logs/written-logs.ts';
 import { clusterState, node, openWindow, RUN, snapshotAt, summary, type FakeLab } from '../fake-lab.ts';
+import { useSummaryStore } from '../../../../src-renderer/features/summary/summary-store.ts';
 
 const WHOLE_RUN = { fromNs: 0, toNs: Number.MAX_SAFE_INTEGER };
 const folder = new ExchangeFolder();
@@ -94,6 +95,40 @@ describe('a finished run', () => {
     serve(calm);
     await open();
     expect(useCursorStore().atNs).toBe(electionsOf(calm)[0]?.electedNs);
+  });
+
+  it('stays at its end if it was watched live, and its summary is marked as partial until it is read again', async () => {
+    const lab = serve(failover, { status: 'live' });
+    const store = useSummaryStore();
+    store.isShown = true;
+    await open();
+    const durationNs = useRunStore().info!.durationNs;
+    lab.push(snapshotAt(durationNs));
+    await pass(2_000);
+    expect([store.summary !== null, store.isPartial]).toEqual([true, true]);
+    const { promise, resolve } = Promise.withResolvers<void>();
+    lab.onQuery('faults', () => promise.then(() => ({ faults: [] })));
+    lab.setRuns(summary({ durationNs }));
+    await pass(2_000);
+    expect(store.isPartial).toBe(true);
+    resolve();
+    await pass(2_000);
+    expect(store.isPartial).toBe(false);
+    expect(useCursorStore().atNs).toBe(durationNs);
+  });
+
+  it('opens where the later of two quick navigations leads, and leaves its table behind when it is closed', async () => {
+    serve(failover);
+    const place = useLocationStore();
+    const params = { table: 'messages' };
+    await Promise.all([
+      place.go({ runId: RUN, view: 'latency' }),
+      place.go({ runId: RUN, view: 'timeline', params }),
+    ]);
+    expect(place.here).toMatchObject({ view: 'timeline', params });
+    useRunStore().close();
+    await place.go({ runId: RUN, view: 'timeline' });
+    expect(place.here.params).toBeUndefined();
   });
 
   it('opens at the time in a link, even if that time is 0', async () => {
