@@ -14,6 +14,8 @@ import {
 } from '../../../src-main/experiments/trials/simulated-trial.ts';
 import type { ScenarioResult } from '../../../src-main/scenarios/evaluate-scenario.ts';
 import { loadBuiltInScenario, readScenarioText } from '../../../src-main/scenarios/scenario.ts';
+import { summarizeRun } from '../../../src-main/api/run-summary.ts';
+import { withTrace } from '../exchange/exchange-helpers.ts';
 
 vi.spyOn(process.stderr, 'write').mockReturnValue(true);
 const folder = mkdtempSync(path.join(tmpdir(), 'quorum-lab-groups-'));
@@ -41,6 +43,13 @@ function run(source: typeof oneLost, flags: RunFlags): Promise<ScenarioResult> {
 }
 
 describe('run with many groups', () => {
+  it('is listed with the nodes of the whole cluster', async () => {
+    const text = oneLost.text.replace('nodes: 3', 'nodes: 5');
+    const { trace } = await run({ name: 'my.yaml', ...readScenarioText('my.yaml', text) }, {});
+    const summary = withTrace(trace.file, (opened) => summarizeRun(opened.query('info', {})));
+    expect(summary).toMatchObject({ nodes: 3, groups: { nodes: 5 } });
+  });
+
   it('needs no engine flag, and starts its result with the ranges', async () => {
     const result = await run(oneLost, { group: '4' });
     const lines = formatScenarioResult(oneLost.scenario, result).split('\n');

@@ -97,7 +97,7 @@ describe('a finished run', () => {
     expect(useCursorStore().atNs).toBe(electionsOf(calm)[0]?.electedNs);
   });
 
-  it('stays at its end if it was watched live, and its summary is marked as partial until it is read again', async () => {
+  it('has a summary that is marked as partial until the end of the run has been read', async () => {
     const lab = serve(failover, { status: 'live' });
     const store = useSummaryStore();
     store.isShown = true;
@@ -114,7 +114,6 @@ describe('a finished run', () => {
     resolve();
     await pass(2_000);
     expect(store.isPartial).toBe(false);
-    expect(useCursorStore().atNs).toBe(durationNs);
   });
 
   it('opens where the later of two quick navigations leads, and leaves its table behind when it is closed', async () => {
@@ -184,7 +183,7 @@ describe('a live run', () => {
   });
 
   it.each([null, 0.5e9])(
-    'moves to its worst incident when it stops, unless the cursor is at %s',
+    'leaves the cursor where it is when it stops (moved to: %s)',
     async (chosenNs) => {
       const lab = serve(failover, { status: 'live' });
       await open();
@@ -194,7 +193,7 @@ describe('a live run', () => {
       if (chosenNs !== null) useCursorStore().seek(chosenNs);
       lab.setRuns(summary());
       await pass(1_000);
-      expect(useCursorStore().atNs).toBe(chosenNs ?? electionsOf(failover)[2]?.lostNs);
+      expect(useCursorStore().atNs).toBe(chosenNs ?? 2e9);
     },
   );
 });
