@@ -87,7 +87,7 @@ function findComparison(line: string, known: FilterContext): string | null {
       operator.trim().startsWith('=') && value !== ''
         ? `Did you mean ${nearest}:${findNearestName(value, valuesOf(key, known)) ?? value}?`
         : `Use ${EXAMPLES[key](known)}.`;
-    return `A filter has no “${operator.trim()}”. ${hint}`;
+    return `Filters do not support “${operator.trim()}”. ${hint}`;
   }
   return null;
 }

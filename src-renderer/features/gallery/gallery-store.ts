@@ -1,5 +1,5 @@
 import { defineStore } from 'pinia';
-import { computed, shallowRef } from 'vue';
+import { computed, shallowRef, watch } from 'vue';
 import type { GalleryIncident, RunId, Tour } from '../../../src-main/api/index.ts';
 import { formatError } from '../../../src-main/explain/wording/format.ts';
 import { useAnnouncer } from '../../stores/announcer.ts';
@@ -147,7 +147,11 @@ export const useGalleryStore = defineStore('gallery', () => {
   }
 
   // After a reload, the commands of an open tour need its incident.
-  if (tour.extras) void load();
+  watch(
+    () => tour.extras,
+    (extras) => extras && load(),
+    { immediate: true },
+  );
 
   return {
     incidents,

@@ -49,7 +49,8 @@ export function parseLocationQuery(search: string): AppLocation {
 export function formatLocationQuery(place: AppLocation): string {
   const query = new URLSearchParams();
   if (place.runId) query.set('run', place.runId);
-  if (place.view && place.view !== 'home') query.set('view', place.view);
+  // A URL with a run and no view opens that run.
+  if (place.view && (place.runId || place.view !== 'home')) query.set('view', place.view);
   if (place.file !== undefined) query.set('file', place.file);
   for (const [name, value] of Object.entries(place.params ?? {})) query.set(name, value);
   if (place.runId) writeRunLocation(query, place);

@@ -90,8 +90,8 @@ function drawLeaders(
 ): void {
   context.font = palette.sans(12, 600);
   let drawnX = -1;
-  /** The leader whose name was drawn last. It is not named again until another node has led. */
-  let named: string | undefined;
+  /** An outage can split a term, whose leader is still named only once. */
+  let named: { node: string; term: number } | undefined;
   for (const period of band) {
     const [left, right] = [toX(period.fromNs), toX(period.toNs)];
     if (period.kind !== 'leader' || right - drawnX < 1) continue;
@@ -100,9 +100,9 @@ function drawLeaders(
     context.fillStyle = fill;
     context.fillRect(left, BAND_TOP_PX, Math.max(right - left, 1), BAND_PX);
     context.fillStyle = ink;
-    if (period.node === named) continue;
+    if (period.node === named?.node && period.term === named.term) continue;
     const hasRoom = right - left > 20 && context.measureText(period.node).width + 14 <= right - left;
-    named = hasRoom ? period.node : undefined;
+    named = hasRoom ? period : undefined;
     if (hasRoom) context.fillText(period.node, left + 10, BAND_TOP_PX + BAND_PX / 2 + 0.5);
   }
 }

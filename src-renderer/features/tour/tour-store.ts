@@ -29,9 +29,12 @@ export const useTourStore = defineStore('tour', () => {
   const selection = useSelectionStore();
   const bookmarks = useBookmarksStore();
   const place = useLocationStore();
-  const tour = useSessionState<Tour | null>('tour', null);
-  const extras = useSessionState<TourExtras | null>('tour-extras', null);
+  /** The tour that was started last. It is kept after it is closed, so that Back can return to it. */
+  const latest = useSessionState<{ tour: Tour; extras: TourExtras | null } | null>('tour', null);
+  /** Null while no tour is open. */
   const stepNumber = usePageParam('tour', 'step', null);
+  const tour = computed(() => (stepNumber.value === null ? null : (latest.value?.tour ?? null)));
+  const extras = computed(() => (tour.value && latest.value?.extras) ?? null);
   const index = computed({
     get: () => {
       const at = Number(stepNumber.value) - 1;
@@ -39,7 +42,6 @@ export const useTourStore = defineStore('tour', () => {
     },
     set: (at) => (stepNumber.value = String(at + 1)),
   });
-  watch([tour, stepNumber], () => tour.value === null && (stepNumber.value = null));
   /** The number of steps whose run is still being opened. */
   const opening = ref(0);
 
@@ -75,15 +77,14 @@ export const useTourStore = defineStore('tour', () => {
   }
 
   function start(opened: Tour, at = 0, added: TourExtras | null = null): Promise<void> {
-    extras.value = added;
-    tour.value = opened;
+    latest.value = { tour: opened, extras: added };
+    index.value = at;
     return goTo(at);
   }
 
   function leave(): void {
     if (isShown.value) cursor.pause();
-    tour.value = null;
-    extras.value = null;
+    stepNumber.value = null;
   }
 
   // When the user plays the run beyond a step, the text follows the cursor like a caption.

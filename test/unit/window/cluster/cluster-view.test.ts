@@ -305,6 +305,7 @@ describe('the window’s URL', () => {
     const place = { runId: RUN, view: 'timeline', atNs: 2_460_112_000, select: 'node:n3' };
     expect(parseLocationQuery(formatLocationQuery(place))).toEqual(place);
     expect(formatLocationQuery({ runId: null, view: 'home' })).toBe('');
+    expect(formatLocationQuery({ runId: 'x', view: 'home' })).toBe('?run=x&view=home');
   });
   it('ignores an invalid time or selection', () => {
     expect(parseLocationQuery('?run=x&at=-5').atNs).toBeUndefined();

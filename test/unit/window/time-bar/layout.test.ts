@@ -54,12 +54,12 @@ describe('the throughput line', () => {
   });
 });
 
-it('names a leader again only after another node has led', () => {
+it('names a leader once in each term', () => {
   const { context, drawn } = recordedCanvas();
   const band = ['n3', 'n3', 'n1', 'n3'].map((node, at) => ({
     kind: 'leader' as const,
     node,
-    term: at + 1,
+    term: Math.max(at, 1),
     fromNs: at,
     toNs: at + 1,
   }));

@@ -54,7 +54,7 @@ describe('a filter line', () => {
     ['type == RequestVote', 'Did you mean type:RequestVote?'],
     ['node:n1 tpye=="RequestVoet"', 'Did you mean type:RequestVote?'],
     ['type=commit', 'Did you mean type:commit?'],
-    ['term > 3', 'A filter has no “>”. Use term:'],
+    ['term > 3', 'Filters do not support “>”. Use term:'],
     ['ndoe:n1', 'Did you mean node:?'],
     ['node:nn1', 'Did you mean n1?'],
     ['type:ReqeustVote', 'Did you mean RequestVote?'],
