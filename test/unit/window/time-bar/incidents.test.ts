@@ -106,12 +106,12 @@ describe('a finished run', () => {
     lab.push(snapshotAt(durationNs));
     await pass(2_000);
     expect([store.summary !== null, store.isPartial]).toEqual([true, true]);
-    const { promise, resolve } = Promise.withResolvers<void>();
+    const { promise, resolve } = Promise.withResolvers<null>();
     lab.onQuery('faults', () => promise.then(() => ({ faults: [] })));
     lab.setRuns(summary({ durationNs }));
     await pass(2_000);
     expect(store.isPartial).toBe(true);
-    resolve();
+    resolve(null);
     await pass(2_000);
     expect(store.isPartial).toBe(false);
   });
