@@ -16,6 +16,7 @@ import { usePanel } from '../../stores/panels.ts';
 import { useViewStore } from '../../stores/view.ts';
 import { readTextFile } from '../../bridge/text-file.ts';
 import { useActionWithError } from '../../stores/attempt.ts';
+import { useSessionState } from '../../stores/place/session-state.ts';
 
 /**
  * Holds the current course of exercises, the results of this computer's user, and the results that a teacher
@@ -25,7 +26,7 @@ export const useCourseStore = defineStore('course', () => {
   const bridge = useBridge();
   const announcer = useAnnouncer();
   const course = shallowRef<CourseSummary | null>(null);
-  const students = shallowRef<readonly StudentSubmission[]>([]);
+  const students = useSessionState<readonly StudentSubmission[]>('class-results', []);
   const { error, attempt: tried } = useActionWithError();
 
   const exercises = computed(() => course.value?.exercises ?? []);

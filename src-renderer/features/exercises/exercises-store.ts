@@ -18,6 +18,7 @@ import { isViewName, useViewStore } from '../../stores/view.ts';
 import { useCourseStore } from './course-store.ts';
 import { getExerciseRestriction } from './exercise-controls.ts';
 import { listLessonTabs } from './lesson-tabs.ts';
+import { useSessionState } from '../../stores/place/session-state.ts';
 
 const ASK_AGAIN_MS = 500;
 /**
@@ -64,8 +65,12 @@ export const useExercisesStore = defineStore('exercises', () => {
    */
   const noted = ref<{ answers?: number; quizAnswers?: number; hints?: number; isStuck?: boolean }>({});
 
+  const solvedPages = useSessionState<Record<RunId, 'review' | 'quiz' | 'bonus'>>('solved-pages', {});
   /** What the panel shows once the exercise is solved. */
-  const solvedPage = ref<'review' | 'quiz' | 'bonus'>('review');
+  const solvedPage = computed({
+    get: () => solvedPages.value[run.runId ?? ''] ?? 'review',
+    set: (next) => (solvedPages.value[run.runId ?? ''] = next),
+  });
   /** The last request to stop an attempt that the student has left. */
   let stopping: Promise<unknown> = Promise.resolve();
 
@@ -241,7 +246,6 @@ export const useExercisesStore = defineStore('exercises', () => {
       attempt.value = null;
       answeredFor.value = null;
       noted.value = {};
-      solvedPage.value = 'review';
     },
     { flush: 'sync' },
   );
