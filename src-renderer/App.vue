@@ -144,7 +144,7 @@ onUnmounted(() => {
           </main>
           <ExercisePanel v-if="showsRun && view.name !== 'compare' && !tour.isShown" />
           <TourPanel v-if="HAS_LAB && tour.isShown" />
-          <OpeningNote v-if="showsRun && !run.info && !run.error" />
+          <OpeningNote v-if="(showsRun || !HAS_LAB) && !run.info && !run.error" />
           <StatusMessage />
         </div>
         <TimeBar v-if="showsRun && view.name !== 'what-if'" />

@@ -58,10 +58,11 @@ export const useGalleryStore = defineStore('gallery', () => {
   const task = shallowRef<GalleryTask | null>(null);
   /** Why the last action failed. `name` is its incident, or null if the list could not be loaded. */
   const error = shallowRef<{ name: string | null; text: string } | null>(null);
-  /** The incident of each pair of runs that was compared, by both run ids. */
-  const pairs = useSessionState<Readonly<Record<string, GalleryIncident>>>('compared-fixes', {});
+  /** The incident's name for each pair of runs that was compared, by both run ids. */
+  const pairs = useSessionState<Readonly<Record<string, string>>>('compared-fixes', {});
+  const comparedName = computed(() => pairs.value[`${run.runId} ${other.runId}`]);
   /** The incident that Compare shows together with its fix, if it does. */
-  const compared = computed(() => pairs.value[`${run.runId} ${other.runId}`]);
+  const compared = computed(() => incidents.value.find(({ name }) => name === comparedName.value));
   /** Why no incident can be run now, or null. */
   const obstacle = computed(() => {
     if (connection.state === 'lost') return 'the connection to the lab is lost.';
@@ -95,7 +96,7 @@ export const useGalleryStore = defineStore('gallery', () => {
         finished.push(await bridge.call('runIncident', { name: scenario }));
         if (isCancelled) return [];
       }
-      if (view.name === page && selected.value === incident) return finished;
+      if (view.name === page && selected.value?.name === incident.name) return finished;
       announcer.announce(`“${incident.title}” is ready. Open it again under Learn.`);
     } catch (cause) {
       if (isCancelled) return [];
@@ -136,7 +137,7 @@ export const useGalleryStore = defineStore('gallery', () => {
     if (!failed || !fixed) return;
     // An open tour of one of these runs would cover the comparison.
     tour.leave();
-    pairs.value = { ...pairs.value, [`${failed.runId} ${fixed.runId}`]: incident };
+    pairs.value = { ...pairs.value, [`${failed.runId} ${fixed.runId}`]: incident.name };
     await place.navigate(() => compare.start(failed.runId, fixed.runId, 'whole'));
   }
 
@@ -146,10 +147,10 @@ export const useGalleryStore = defineStore('gallery', () => {
     await bridge.call('cancelIncident', { name: task.value.scenario });
   }
 
-  // After a reload, the commands of an open tour need its incident.
+  // After a reload, an open tour or comparison needs its incident.
   watch(
-    () => tour.extras,
-    (extras) => extras && load(),
+    () => tour.extras?.subject ?? comparedName.value,
+    (name) => name && load(),
     { immediate: true },
   );
 

@@ -15,10 +15,7 @@ inWindow('browser', 'Reload and Back', (open) => {
     const scroller = page.locator('[data-page-scroll]');
 
     await openAllScenarios(page);
-    await page
-      .getByRole('button', { name: /^Run \S/ })
-      .first()
-      .waitFor(WAIT);
+    await button('Run Split vote').waitFor(WAIT);
     await scroller.evaluate((element) => element.scrollTo({ top: 300 }));
     await expect.poll(() => page.evaluate(() => history.state), WAIT).toBe(300);
     await goTo(page, 'Help');
