@@ -42,7 +42,10 @@ export const useCursorStore = defineStore('cursor', () => {
    */
   const behindNs = computed(() => (run.live && !atEdge.value ? run.endNs - atNs.value : 0));
 
-  /** True until the cursor is first moved. A run that was watched to its end counts as moved, and stays there. */
+  /**
+   * True if the user has not moved the cursor since the run was opened. For a run that was watched live, only
+   * moves after the end of the run count.
+   */
   let isUntouched = true;
   let frame = 0;
   let lastMs = 0;
@@ -173,7 +176,10 @@ export const useCursorStore = defineStore('cursor', () => {
     () => run.live,
     (live, before) => {
       if (live) atEdge.value = !playing.value && chosenNs.value === 0;
-      else if (before && atEdge.value) seek(run.endNs);
+      else if (before && atEdge.value) {
+        seek(run.endNs);
+        isUntouched = true;
+      }
     },
     { flush: 'sync' },
   );

@@ -9,7 +9,10 @@ import { describeIncidentAt } from '../../../../src-main/explain/summary/row-sen
 import { loadIncidents } from '../../../../src-main/explain/summary/load-incidents.ts';
 import { openTrace } from '../../../../src-main/trace/reader/open.ts';
 import { queryHandlers } from '../../../../src-main/trace/reader/queries/index.ts';
-import { useOpeningCursor } from '../../../../src-renderer/features/ending/opening-cursor.ts';
+import {
+  findTimeBeforeShutdown,
+  useOpeningCursor,
+} from '../../../../src-renderer/features/ending/opening-cursor.ts';
 import { useOpenTrialTrace } from '../../../../src-renderer/features/experiments/trial-trace.ts';
 import { useIncidentsStore } from '../../../../src-renderer/features/incidents/incidents-store.ts';
 import { placeIncidents } from '../../../../src-renderer/features/incidents/place-incidents.ts';
@@ -130,6 +133,15 @@ describe('a finished run', () => {
     expect(place.here.params).toBeUndefined();
   });
 
+  it('ends before its nodes were shut down, and not at an earlier stop of one node', () => {
+    const stopped = { node: 'n1', toNs: null, status: 'stopped', role: 'follower', term: 1 } as const;
+    const segments = [1e9, 9e9, 9.1e9].map((fromNs) => ({ ...stopped, fromNs }));
+    expect(findTimeBeforeShutdown(segments)).toBe(9e9 - 1);
+    expect(
+      findTimeBeforeShutdown([...segments, { ...stopped, fromNs: 0, status: 'running' }]),
+    ).toBeUndefined();
+  });
+
   it('opens at the time in a link, even if that time is 0', async () => {
     serve(failover);
     await useLocationStore().go({ runId: RUN, view: 'cluster', atNs: 0 });
@@ -182,20 +194,17 @@ describe('a live run', () => {
     ]);
   });
 
-  it.each([null, 0.5e9])(
-    'leaves the cursor where it is when it stops (moved to: %s)',
-    async (chosenNs) => {
-      const lab = serve(failover, { status: 'live' });
-      await open();
-      lab.push(snapshotAt(2e9));
-      await pass();
-      expect(useCursorStore().atNs).toBe(2e9);
-      if (chosenNs !== null) useCursorStore().seek(chosenNs);
-      lab.setRuns(summary());
-      await pass(1_000);
-      expect(useCursorStore().atNs).toBe(chosenNs ?? 2e9);
-    },
-  );
+  it.each([null, 0.5e9])('stays at its end when it stops, unless the cursor is at %s', async (chosenNs) => {
+    const lab = serve(failover, { status: 'live' });
+    await open();
+    lab.push(snapshotAt(2e9));
+    await pass();
+    expect(useCursorStore().atNs).toBe(2e9);
+    if (chosenNs !== null) useCursorStore().seek(chosenNs);
+    lab.setRuns(summary());
+    await pass(1_000);
+    expect(useCursorStore().atNs).toBe(chosenNs ?? electionsOf(failover)[2]!.lostNs! + 1e9);
+  });
 });
 
 describe('an incident', () => {
