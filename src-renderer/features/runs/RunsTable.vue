@@ -46,6 +46,7 @@ const rows = computed(() => {
       ? {
           ...summary,
           durationNs: live.atNs,
+          events: live.events,
           elections: live.elections.at(-1)?.number ?? 0,
           fileBytes: live.fileBytes,
         }
@@ -116,6 +117,7 @@ function move(event: KeyboardEvent, by: 1 | -1): void {
           <th v-if="!narrow" scope="col" class="text-right">Duration</th>
           <th v-if="medium" scope="col" class="text-right">Nodes</th>
           <th v-if="wide" scope="col">Profile</th>
+          <th v-if="medium" scope="col" class="text-right">Events</th>
           <th v-if="medium" scope="col" class="text-right">Elections</th>
           <th v-if="wide" scope="col" class="text-right">Size</th>
           <th v-if="!narrow" scope="col" class="text-right">Opened</th>
@@ -144,7 +146,7 @@ function move(event: KeyboardEvent, by: 1 | -1): void {
               @change="compare.choose(summary.runId, ($event.target as HTMLInputElement).checked)"
             />
           </td>
-          <td class="max-w-0 w-1/3" :class="narrow ? 'min-w-40' : 'min-w-60'">
+          <td class="max-w-0 w-1/3 min-w-40">
             <input
               v-if="renaming === summary.runId"
               :id="`rename-${summary.runId}`"
@@ -187,7 +189,7 @@ function move(event: KeyboardEvent, by: 1 | -1): void {
           <template v-if="summary.status === 'refused'">
             <td></td>
             <td class="text-fault">{{ STATUS[summary.status].text }}</td>
-            <td :colspan="(narrow ? 1 : 3) + (medium ? 2 : 0) + (wide ? 2 : 0)" class="py-1 text-t2">
+            <td :colspan="(narrow ? 1 : 3) + (medium ? 3 : 0) + (wide ? 2 : 0)" class="py-1 text-t2">
               {{ summary.error }}
             </td>
           </template>
@@ -209,6 +211,7 @@ function move(event: KeyboardEvent, by: 1 | -1): void {
             </td>
             <td v-if="medium" class="mono text-right">{{ summary.groups?.nodes ?? summary.nodes }}</td>
             <td v-if="wide" class="whitespace-nowrap text-t2">{{ formatProfile(summary) }}</td>
+            <td v-if="medium" class="mono text-right">{{ formatCount(summary.events) }}</td>
             <td v-if="medium" class="mono text-right">
               {{ isLeaderlessProtocol(summary.protocol) ? '–' : formatCount(summary.elections) }}
             </td>
