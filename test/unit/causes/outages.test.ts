@@ -48,6 +48,16 @@ describe('an outage', () => {
     expect(outages).toMatchObject([{ kind: 'stall', toNs: null }]);
   });
 
+  it.each([3, 5, 7])('excludes a write that waits at a deposed leader, with %i nodes', async (nodes) => {
+    const steps = [
+      { partition: { isolate: 'n1' } },
+      { wait: 'leader elected' },
+      { after: '2s', put: { key: 'k', value: 'v', node: 'n1', only: true, awaited: false } },
+    ];
+    const scenario = { ...toScenario({ nodes, profile: 'workshop' }, steps, 12, 0), patience: '10s' };
+    expect((await diagnoseScenario(scenario, 1)).outages).toMatchObject([{ kind: 'leaderless' }]);
+  });
+
   it('is not over after a failover, if the next leader hangs', async () => {
     const { recovered, outcome } = await run(
       { profile: 'nomad' },

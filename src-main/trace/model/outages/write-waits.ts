@@ -243,7 +243,9 @@ export class WriteWaitTracker {
   /** A leader that has nothing to do and hears from a quorum works. The clients are waiting for another member. */
   #excuseIdleLeader(): void {
     if (this.#sinceNs === undefined || this.#isWaitForCluster()) return;
-    if (this.#leadership.contactNs !== this.#nowNs) return;
+    // This is the oldest reply of the quorum, so it is in the past if the leader needs more than one follower.
+    const { contactNs = -1 } = this.#leadership;
+    if (contactNs !== this.#nowNs && contactNs <= this.#sinceNs) return;
     this.#end();
     if (this.#writes.size > 0) this.#begin();
   }
