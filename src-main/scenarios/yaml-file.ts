@@ -8,6 +8,7 @@ import { formatLocation, LocatedFileError } from './problems/describe-file-probl
 import type { FieldFlaw, Flaw } from './problems/flaw.ts';
 import { clipToLine, locateFlaw } from './problems/locate-flaw.ts';
 import { parseOrFindFlaw } from './problems/schema-flaw.ts';
+import { findTextWithColon, findTextWithComma } from './problems/unquoted-text.ts';
 
 const BYTES_MAX = 1024 * 1024;
 
@@ -64,6 +65,8 @@ function check<T>(
   prepare(document);
   const result = parseOrFindFlaw(schema, plain(document, errorAt));
   if (result.flaw === undefined) return result.data;
+  const prose = result.flaw.isKey ? findTextWithComma(document, text, result.flaw.path) : undefined;
+  if (prose) throw errorAt(prose.flaw, prose.from, prose.to);
   const flaw = explainMisreadValue(document, text, result.flaw, schema) ?? result.flaw;
   throw new LocatedFileError(file, text, locateFlaw(document, text, flaw), flaw);
 }
@@ -87,6 +90,8 @@ function checkSyntax(document: Document, text: string, errorAt: ErrorFactory): v
     const message = `this line of ${/^ *`/.test(text.slice(fence)) ? 'backticks' : 'tildes'} is a Markdown code fence, not YAML`;
     throw errorAt({ message, details: 'Delete the fences and any text outside them.' }, fence);
   }
+  const prose = broken.code === 'BLOCK_AS_IMPLICIT_KEY' ? findTextWithColon(text, from) : undefined;
+  if (prose) throw errorAt(prose.flaw, prose.from, prose.to);
   const space = text.search(/[\u00a0\u2007\u202f\u3000]/);
   const details =
     space < 0

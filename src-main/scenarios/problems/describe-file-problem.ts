@@ -12,7 +12,8 @@ export class LocatedFileError extends FileError {
 
   constructor(file: string, text: string, range: TextRange, flaw: Flaw & Partial<FieldFlaw>) {
     const { message, label = message, word, suggestion, details, path = [] } = flaw;
-    const question = suggestion === undefined ? '' : ` Did you mean "${suggestion}"?`;
+    const quoted = suggestion?.startsWith('"') ? suggestion : `"${suggestion}"`;
+    const question = suggestion === undefined ? '' : ` Did you mean ${quoted}?`;
     const field = path.length > 1 && flaw.label === undefined ? ` (in ${path.join('.')})` : '';
     const rest = details === undefined ? '' : `\n${details}`;
     super(`${formatLocation(file, text, range.from)}: ${message}${field}.${question}${rest}`);
