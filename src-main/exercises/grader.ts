@@ -392,6 +392,7 @@ export class Grader {
       return false;
     }
     if (!isMeanwhile) {
+      if (when !== undefined) this.#held = undefined;
       this.#restartObjective(placeOf(event), `It is no longer true that ${this.#describe(meanwhile)}.`);
       return false;
     }

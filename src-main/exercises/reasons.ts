@@ -17,6 +17,7 @@ import type {
   ButtonClientRequestStatus,
   ParsedExerciseCondition,
 } from './checkpoints.ts';
+import { listCutOffNodes } from '../scenarios/performing/healthy-nodes.ts';
 
 /** Says what the student has to wait for: `Waiting for round 8.` Empty if the checkpoint is an action. */
 export function describeWait(
@@ -54,6 +55,7 @@ export function describeExerciseCondition(
 ): string {
   const lookup = (alias: string): NodeId | undefined => named.get(alias);
   const label = (offer: string): string => `“${offers[offer]?.label ?? offer}”`;
+  if (condition.kind === 'few-elections' && condition.atMost === 0) return 'the leader is the same';
   switch (condition.kind) {
     case 'offer':
       return `${label(condition.offer)} ${OFFER_STATUS_TEXT[condition.standing]}`;
@@ -76,7 +78,7 @@ export function describeExerciseCondition(
 
 /** Summarizes the cluster: `Currently n1 is the leader in term 1; n3 is down; 2 messages are held.` */
 export function describeClusterStatus(
-  { nodes }: Pick<ClusterState, 'nodes'>,
+  { nodes, faults }: Pick<ClusterState, 'nodes' | 'faults'>,
   exercise: Pick<Exercise, 'setup'>,
 ): string {
   const protocol = getExerciseProtocol(exercise);
@@ -84,12 +86,19 @@ export function describeClusterStatus(
     .filter(({ role, status }) => role === 'leader' && status === 'running')
     .map(({ id, term }) => `${id} is the leader in ${getVocabulary(protocol).named(term)}`);
   const down = nodes.filter(isNodeDown).map(({ id }) => id);
+  const paused = nodes.filter(({ status }) => status === 'paused').map(({ id }) => id);
   const usesLeader = nodes.every(({ role }) => role !== 'proposer');
   const held = nodes.reduce((sum, node) => sum + countHeldMessages(node), 0);
   const parts = [
     ...(leaders.length === 0 && usesLeader ? ['there is no leader'] : leaders),
-    ...(down.length === 0 ? [] : [`${formatList(down)} ${down.length === 1 ? 'is' : 'are'} down`]),
+    ...describeNodes(down, 'down'),
+    ...describeNodes(paused, 'paused'),
+    ...describeNodes(listCutOffNodes({ nodes, faults }), 'cut off'),
     ...(held === 0 ? [] : [held === 1 ? '1 message is held' : `${held} messages are held`]),
   ];
   return parts.length === 0 ? '' : `Currently ${parts.join('; ')}.`;
+}
+
+function describeNodes(ids: readonly NodeId[], state: string): string[] {
+  return ids.length === 0 ? [] : [`${formatList(ids)} ${ids.length === 1 ? 'is' : 'are'} ${state}`];
 }

@@ -47,11 +47,15 @@ export function buildExercise(draft: Draft): Fields {
     version: 1,
     title: title.slice(0, TITLE_CHARS_MAX),
     minutes: 2 + Math.floor(objectives.length / 3),
+    summary: 'Break a cluster step by step, and watch how it reacts.',
     goal: 'A cluster makes progress while a majority of its nodes can communicate.',
     misconception: 'Every fault has the same effect, whichever node it hits.',
     source: 'The glossary in Help',
     explain:
       'An election and a write each need a majority. After each step, count the nodes that can still reach each other.',
+    hints: [
+      'If a step does not finish, undo any fault that the steps did not ask for, or click “Start again”.',
+    ],
     setup: { cluster, ...(workload && { workload }) },
     tools: EXERCISE_ACTIONS.filter((tool) => tools.includes(tool)),
     ...(offers.length > 0 && { offers: Object.fromEntries(offers.map((offer) => [offer.during, offer])) }),
@@ -70,13 +74,13 @@ export function getHoldSeconds({ timeoutMs }: Draft): number {
   return Math.floor(timeoutMs / 1000) + 1;
 }
 
-function describeObjective({ kind, sides, offer, effects }: DraftObjective): string {
+function describeObjective({ kind, sides, offer, effects, isReplacement }: DraftObjective): string {
   const nodes = sides.map((side) => side.map((node) => ('role' in node ? node.role : node.words)));
   const action = INSTRUCTIONS[kind](
     kind === 'partition' ? describeSides(nodes) : (offer?.label ?? describeTargets(nodes.flat())),
   );
   const clauses = effects.flatMap(({ words }) => words ?? []);
-  return `${action}.${clauses.length === 0 ? '' : ` Check that ${formatList(clauses)}.`}`.slice(
+  return `${action}${isReplacement ? ', in place of the current partition' : ''}.${clauses.length === 0 ? '' : ` Check that ${formatList(clauses)}.`}`.slice(
     0,
     TEXT_CHARS_MAX,
   );
@@ -85,13 +89,17 @@ function describeObjective({ kind, sides, offer, effects }: DraftObjective): str
 /** The first moment is the action, and each of the others is one effect. */
 function buildMoments(objective: DraftObjective, index: number, holdSeconds: number): Fields[] {
   const nodes = objective.sides.flat();
-  const names = nodes.map(({ name }, at) => (name.startsWith('$') ? name : `$learner${at + 1}`));
-  const as = nodes.some((node) => 'role' in node) && { as: names.length === 1 ? names[0] : names };
+  const names = nodes.map(({ name }, at) => (name.startsWith('$') ? name : `$other${at + 1}`));
+  const guard = objective.effects.find((effect) => effect.guard)?.guard;
+  const as = (objective.kind === 'add' || nodes.some((node) => 'role' in node)) && {
+    as: names.length === 1 ? names[0] : names,
+  };
   return [
     { did: objective.offer ? getObjectiveId(objective.kind, index) : buildDid(objective), ...as },
-    ...objective.effects.map(({ condition, lasts }) =>
-      lasts === undefined ? { when: condition } : { [lasts]: condition, for: `${holdSeconds}s` },
-    ),
+    ...objective.effects.map(({ condition, lasts, words }) => ({
+      ...(lasts === undefined ? { when: condition } : { [lasts]: condition, for: `${holdSeconds}s` }),
+      ...(guard !== undefined && words !== undefined && { while: guard }),
+    })),
   ];
 }
 
@@ -112,7 +120,7 @@ export function buildSolution(draft: Draft, pauseSeconds: number): Fields[] {
   let partition: string | undefined;
   let heldSeconds = 0;
   for (const [at, objective] of draft.objectives.entries()) {
-    const { kind, sides, effects } = objective;
+    const { kind, sides, effects, addedId } = objective;
     const roles = sides.flat().flatMap((node) => ('role' in node ? [[node.name, node.role]] : []));
     const name = `cut-${at + 1}`;
     // A step cannot wait for a button's reply, so the solution allows time for it.
@@ -122,6 +130,7 @@ export function buildSolution(draft: Draft, pauseSeconds: number): Fields[] {
         : [
             ...(roles.length === 0 ? [] : [{ let: Object.fromEntries(roles) }]),
             buildAction(objective, draft, name, partition),
+            ...(kind !== 'add' ? [] : sides.flat().map((node) => ({ let: { [node.name]: addedId } }))),
             ...effects.filter(({ lasts }) => lasts !== 'none').map(({ condition }) => ({ wait: condition })),
           ];
     steps.push({ after: `${heldSeconds + pauseSeconds}s`, ...first }, ...rest);
@@ -134,7 +143,7 @@ export function buildSolution(draft: Draft, pauseSeconds: number): Fields[] {
 
 /** A new partition is called `name`, and replaces the `active` one as it does in the window. */
 function buildAction(
-  { kind, sides }: DraftObjective,
+  { kind, sides, addedId }: DraftObjective,
   { cluster }: Draft,
   name: string,
   active: string | undefined,
@@ -143,8 +152,8 @@ function buildAction(
   const [node, ...others] = groups.flat();
   if (kind === 'heal') return { heal: 'all' };
   if (kind === 'reconnect') return { heal: active };
-  if (kind === 'add') return { add: { node } };
-  if (kind !== 'partition') return { [kind]: node };
+  if (kind === 'add') return { add: { node: addedId } };
+  if (kind !== 'partition') return { [kind]: addedId ?? node };
   const rest = others.length + 1 < cluster.nodes ? [['rest']] : [];
   const step = {
     partition: others.length === 0 ? { isolate: node } : { groups: [...groups, ...rest] },

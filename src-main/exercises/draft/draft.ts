@@ -17,6 +17,8 @@ export interface DraftEffect {
   readonly condition: string;
   /** Set if the condition must stay true (`when`) or false (`none`) for a while. */
   readonly lasts?: 'when' | 'none';
+  /** A condition that must hold from the action until the last effect, or else the objective starts over. */
+  readonly guard?: string | undefined;
   /** A clause for the objective's text. Absent if the effect only confirms the action. */
   readonly words?: string;
 }
@@ -26,6 +28,10 @@ export interface DraftObjective {
   /** The minority sides of a partition. Any other action has one side with its node, or none. */
   readonly sides: readonly (readonly DraftNode[])[];
   readonly effects: readonly DraftEffect[];
+  /** The id that the solution gives to the node that it adds or promotes. The student's may have another. */
+  readonly addedId?: string | undefined;
+  /** True for a partition that takes the place of an active one. */
+  readonly isReplacement?: boolean | undefined;
   /** The button of a `call`. */
   readonly offer?: { readonly label: string; readonly do: object } | undefined;
   /** The action in the run, such as `Kill n3 at 4.2 s`. */

@@ -46,7 +46,9 @@ function findReply({ after }: RunAction, name: string, { start, end, isLong }: A
   const condition = `${name} is acknowledged`;
   const hasReply = end.operations.acknowledged > start.operations.acknowledged;
   if (after.hasMajority) return hasReply ? [{ condition, words: 'the request succeeds' }] : [];
-  return isLong && !hasReply ? [{ condition, lasts: 'none', words: 'the request does not succeed' }] : [];
+  return isLong && !hasReply
+    ? [{ condition, lasts: 'none', words: 'the request is not acknowledged without a majority' }]
+    : [];
 }
 
 function findLeaderEffect(
@@ -68,14 +70,25 @@ function findLeaderEffect(
     return hasElection ? { condition: 'a leader', words: 'the cluster has a leader again' } : undefined;
   // An election that did not follow from the loss of the leader depends on the timing.
   if (after.impaired.includes(before.leader) || !after.voters.includes(before.leader))
-    return hasElection ? { condition: 'leader elected', words: 'a new leader is elected' } : undefined;
+    return hasElection ? expectNewLeader(kind, name) : undefined;
   if (!isLong || hasElection || after.impaired.length <= before.impaired.length) return undefined;
   if (after.hasMajority)
-    return { condition: 'leader elected', lasts: 'none', words: 'the leader stays the same' };
+    return {
+      condition: 'a leader',
+      lasts: 'when',
+      guard: 'at most 0 leaders elected',
+      words: 'the leader stays the same',
+    };
   // With clients, their failing writes show the loss of the majority better.
   return hasWriters
     ? undefined
     : { condition: 'a leader', lasts: 'when', words: 'the leader keeps its role without a majority' };
+}
+
+/** If the student brought the old leader back, it could win the election itself. */
+function expectNewLeader(kind: DraftActionKind, name: string): DraftEffect {
+  const guard = kind === 'kill' || kind === 'pause' ? CONFIRMATIONS[kind]?.(name) : undefined;
+  return { condition: 'leader elected', guard, words: 'a new leader is elected' };
 }
 
 function findCatchUp(

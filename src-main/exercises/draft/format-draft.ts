@@ -5,6 +5,7 @@ import type { Draft } from './draft.ts';
 
 const COMMENTS: Readonly<Record<string, string>> = {
   title: 'Replace these texts with your own.',
+  goal: 'The student reads the goal and the explanation after solving the exercise.',
   setup: 'The cluster that the student gets.',
   tools: 'The actions that the student may use.',
   offers: 'The buttons that the student may click.',
@@ -12,12 +13,23 @@ const COMMENTS: Readonly<Record<string, string>> = {
   solution: 'These steps prove that the objectives can be met.',
   decoys: 'A mistake that must not count.',
 };
+/** The teacher rewrites these. In a block, colons, quotes and # need no escaping. */
+const PROSE_FIELDS: ReadonlySet<unknown> = new Set([
+  'title',
+  'summary',
+  'goal',
+  'misconception',
+  'source',
+  'explain',
+  'text',
+]);
 const NOTES_MAX = 30;
 
 export function formatDraft(draft: Draft): string {
   const document = new Document(buildExercise(draft), { aliasDuplicateObjects: false });
   visit(document, {
-    Pair: (_, { key }, path) => {
+    Pair: (_, { key, value }, path) => {
+      if (isScalar(key) && PROSE_FIELDS.has(key.value) && isScalar(value)) value.type = 'BLOCK_FOLDED';
       if (path.length > 2 || !isScalar(key)) return;
       const comment = COMMENTS[String(key.value)];
       if (comment !== undefined)

@@ -26,6 +26,7 @@ export interface Situation {
   readonly impaired: readonly NodeId[];
   readonly voters: readonly NodeId[];
   readonly hasMajority: boolean;
+  readonly isPartitioned: boolean;
 }
 
 export interface RunAction extends Pick<DraftObjective, 'kind' | 'origin' | 'offer'> {
@@ -81,6 +82,8 @@ class ActionList {
   readonly #partitions = new Map<EventId, readonly string[]>();
   readonly #leaderTerms = new Map<NodeId, number>();
   readonly #members = new Map<NodeId, 'voter' | 'learner'>();
+  /** The nodes that have exited and were not restarted, also because of a fault that is left out. */
+  readonly #exited = new Set<NodeId>();
   #firstLeaderNs = Infinity;
   #hasWorkload = false;
   #now: Pick<RunAction, 'atNs' | 'origin'> = { atNs: 0, origin: '' };
@@ -105,8 +108,10 @@ class ActionList {
       this.#leaderTerms.set(event.source, event.term);
       this.#firstLeaderNs = Math.min(this.#firstLeaderNs, atNs);
     } else if (event.kind === 'role') this.#leaderTerms.delete(event.source);
-    else if (event.kind === 'process-exited') this.#leaderTerms.delete(event.node);
-    else if (event.kind === 'fault-started') this.#causes.set(event.fault, event.cause);
+    else if (event.kind === 'process-exited') {
+      this.#leaderTerms.delete(event.node);
+      this.#exited.add(event.node);
+    } else if (event.kind === 'fault-started') this.#causes.set(event.fault, event.cause);
     else if (event.kind === 'fault-ended') {
       begin(`The end of fault ${event.fault}`);
       this.#endFault(event.fault);
@@ -126,14 +131,13 @@ class ActionList {
       case 'inject':
         return this.#inject(command.fault, formatEventId(event));
       case 'restart':
+        return this.#restart(command.node, formatEventId(event));
       case 'resume':
-        // A node's menu offers Restart only while the node is down.
-        if (command.kind === 'restart' && this.#halted.get(command.node)?.remedy !== 'restart')
-          this.#halt('kill', command.node, formatEventId(event), 'Done as a kill and a restart');
         return this.#revive(command.node);
       case 'end-fault':
         return this.#endFault(command.fault);
       case 'heal':
+        this.#exited.clear();
         if (this.#situation.impaired.length === 0) return this.#leaveOut('the exercise has no fault to heal');
         return this.#add('heal', [], () => {
           this.#halted.clear();
@@ -193,7 +197,8 @@ class ActionList {
   #inject(fault: Fault, cause: EventId): void {
     if (fault.type === 'pause' || (fault.type === 'kill' && fault.point === undefined))
       return this.#halt(fault.type, fault.node, cause);
-    if (fault.type === 'stop') return this.#halt('kill', fault.node, cause, 'Done as a kill');
+    if (fault.type === 'stop' || fault.type === 'power-loss')
+      return this.#halt('kill', fault.node, cause, 'Done as a kill');
     if (fault.type !== 'partition') return this.#leaveOut();
     if (
       findMinoritySides(fault.links) === undefined ||
@@ -210,7 +215,15 @@ class ActionList {
     );
   }
 
+  #restart(node: NodeId, cause: EventId): void {
+    // A node's menu offers Restart only while the node is down.
+    if (this.#halted.get(node)?.remedy !== 'restart' && !this.#exited.has(node))
+      this.#halt('kill', node, cause, 'Done as a kill and a restart');
+    this.#revive(node);
+  }
+
   #revive(node: NodeId): void {
+    this.#exited.delete(node);
     const remedy = this.#halted.get(node)?.remedy;
     if (remedy === undefined) this.#leaveOut('the node is running in the exercise');
     else this.#add(remedy, [[node]], () => this.#halted.delete(node));
@@ -258,6 +271,7 @@ class ActionList {
       leader: leaders.sort(([, a], [, b]) => b - a)[0]?.[0],
       impaired,
       voters,
+      isPartitioned: this.#partitions.size > 0,
       hasMajority: voters.filter((node) => !impaired.includes(node)).length >= majoritySize(voters.length),
     };
   }

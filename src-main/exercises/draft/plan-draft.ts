@@ -71,7 +71,9 @@ export async function planDraft(source: DraftSource): Promise<Draft> {
       isLong: nextNs - fromNs >= timeoutMs * 1e6,
       hasWriters: clients > 0 && readRatio < 1,
     });
-    objectives.push({ kind, origin, offer, sides, effects });
+    const addedId = kind === 'add' || kind === 'promote' ? action.sides[0]?.[0] : undefined;
+    const isReplacement = kind === 'partition' && action.before.isPartitioned;
+    objectives.push({ kind, origin, offer, sides, effects, addedId, isReplacement });
   }
   const excess = actions
     .filter((action) => !kept.includes(action))
@@ -92,7 +94,9 @@ function nameNodes(
   const hasLeader = leader !== undefined && !impaired.includes(leader);
   const chosen = sides.flat().filter((node) => node !== leader && !impaired.includes(node));
   const name = (node: NodeId): DraftNode => {
-    if (!voters.includes(node)) return { name: node, words: node };
+    if (kind === 'add')
+      known.set(node, { name: `$added${step}`, words: `the node that you added in step ${step}` });
+    if (!voters.includes(node)) return known.get(node) ?? { name: node, words: node };
     const earlier = impaired.includes(node) ? known.get(node) : undefined;
     if (earlier !== undefined) return earlier;
     const noun = node === leader ? 'leader' : hasLeader ? 'follower' : 'node';

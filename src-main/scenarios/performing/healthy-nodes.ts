@@ -10,7 +10,7 @@ export function listHealthyNodes(
   { nodes, faults }: Pick<ClusterState, 'nodes' | 'faults'>,
   target: HealthyTarget,
 ): NodeId[] {
-  const links = faults.flatMap(({ type, targets }) => (type === 'partition' ? targets : []));
+  const links = listBlockedLinks(faults);
   const cutOff = findMinoritySides(links)?.flat() ?? listEndpoints(links);
   const leader = findRunningLeader(nodes)?.id;
   const healthy = nodes
@@ -20,6 +20,19 @@ export function listHealthyNodes(
     ...healthy.filter((id) => id !== leader),
     ...healthy.filter((id) => id === leader && target === 'healthy-node'),
   ];
+}
+
+/** Returns the running nodes on the minority sides. It returns none if the cluster is not split into separate sides. */
+export function listCutOffNodes({ nodes, faults }: Pick<ClusterState, 'nodes' | 'faults'>): NodeId[] {
+  const links = listBlockedLinks(faults);
+  const running = nodes.filter(({ status }) => status === 'running').map(({ id }) => id);
+  const ends = listEndpoints(links);
+  const sides = running.every((id) => ends.includes(id)) ? findMinoritySides(links) : undefined;
+  return running.filter((id) => sides?.flat().includes(id));
+}
+
+function listBlockedLinks(faults: ClusterState['faults']): string[] {
+  return faults.flatMap(({ type, targets }) => (type === 'partition' ? targets : []));
 }
 
 /** Returns the sides of a partition that are not a majority, or undefined if the links do not form sides. */

@@ -44,6 +44,38 @@ describe('an exercise draft', () => {
     expect(await countMet(draft, ...start, { after: '9s', restart: '$a' })).toBe(3);
   });
 
+  it('does not accept another leader as the same one, or the old leader as a new one', async () => {
+    const same = await plan([{ kill: 'follower' }]);
+    expect(await countMet(same, { kill: 'follower' })).toBe(1);
+    expect(
+      await countMet(same, { kill: 'follower' }, { after: '100ms', kill: 'leader' }, { say: 'Wait' }),
+    ).toBe(0);
+    const back = [{ kill: 'leader' }, { after: '10ms', restart: 'killed' }];
+    expect(await countMet(await plan([{ kill: 'leader' }]), ...back)).toBe(0);
+  });
+
+  it('accepts an added node under any id', async () => {
+    const draft = await plan([{ add: { node: 'n7' } }, { after, promote: 'n7' }], { nodes: 3 });
+    expect(await countMet(draft, { add: { node: 'n4' } }, { promote: 'n4' })).toBe(2);
+    expect((await checkExercise(toExercise(draft), [1])).problems).toEqual([]);
+  });
+
+  it.each([{ remove: ['follower'] }, { campaign: 'follower' }])('can be solved after %j', async (step) => {
+    const draft = await plan([{ after: '1s', ...step }], { nodes: 3 });
+    expect((await checkExercise(toExercise(draft), [1])).problems).toEqual([]);
+  });
+
+  it('keeps the role of a node that lost power', async () => {
+    const draft = await plan([{ powerLoss: { node: 'leader' } }, { after, restart: 'all' }], { nodes: 3 });
+    expect(listTexts(draft).join('|')).toMatch(/^Kill the leader[^|]*\|Restart the old leader[^|]*$/);
+  });
+
+  it('takes any punctuation in the texts that a teacher rewrites', async () => {
+    const goal = `"Fault #3": who's left?`;
+    const text = formatDraft(await plan([{ kill: 'n1' }], { nodes: 1 })).replace(/A cluster makes.*/, goal);
+    expect(parseExercise('draft.yaml', text).goal).toBe(goal);
+  });
+
   it('requires the same sides of a partition, and Reconnect while a node must stay down', async () => {
     const cut = (...side: string[]) => ({ partition: { groups: [side, ['rest']] }, as: 'cut' });
     const start = [cut('leader', 'follower'), { after, kill: 'leader' }];
@@ -74,7 +106,9 @@ describe('an exercise draft', () => {
     });
     const [first, , last] = listTexts(draft);
     expect(first).toBe('Click “Write a = red”. Check that the request succeeds.');
-    expect(last).toBe('Click “Write a = red”. Check that the request does not succeed.');
+    expect(last).toBe(
+      'Click “Write a = red”. Check that the request is not acknowledged without a majority.',
+    );
     expect((await checkExercise(toExercise(draft), [1])).problems).toEqual([]);
   });
 
