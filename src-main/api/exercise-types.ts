@@ -111,6 +111,7 @@ export type ExerciseCheck = { passed: string } | { problems: string[] };
 
 /** The texts of an exercise, as the editor shows them to its author. */
 export interface ExerciseOutline {
+  summary: string | undefined;
   goal: string;
   explain: string;
   objectives: { text: string; bonus: boolean }[];

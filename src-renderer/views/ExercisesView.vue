@@ -74,7 +74,7 @@ const nextLabel = computed(() => {
       <section v-if="next" class="flex flex-col items-start gap-1.5">
         <h2 class="text-title font-semibold">Next exercise: {{ next.title }}</h2>
         <p class="mb-1.5 flex-1 text-t2">
-          {{ next.summary }} You predict what a real cluster will do, try it, and read why.
+          {{ next.summary }} You try it on a real cluster, and then read why it happens.
         </p>
         <button
           type="button"

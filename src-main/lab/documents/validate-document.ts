@@ -19,8 +19,17 @@ export function validateDocument(kind: DocumentKind, text: string): DocumentStat
   }
 }
 
-function describeExercise({ title, goal, explain, objectives, questions, quiz }: Exercise): DocumentStatus {
+function describeExercise({
+  title,
+  summary,
+  goal,
+  explain,
+  objectives,
+  questions,
+  quiz,
+}: Exercise): DocumentStatus {
   const outline = {
+    summary,
     goal,
     explain,
     objectives: objectives.map(({ text, bonus }) => ({ text, bonus })),

@@ -39,6 +39,7 @@ watch(feedback, (shown) => shown?.scrollIntoView({ block: 'nearest' }));
     <p v-if="latest?.why" :key="latest.number" ref="feedback" data-testid="quiz-feedback">
       <VerdictLabel :is-right="isCorrect" class="mr-1.5">{{ verdict }}</VerdictLabel>
       <GlossaryText :text="latest.why" />
+      <span v-if="!isCorrect && isAnswerable" class="block text-t2">Choose another answer.</span>
     </p>
     <p v-else class="text-t2">{{ note }}</p>
   </QuestionChoices>

@@ -82,8 +82,8 @@ function describeRow({
 }: StudentResultRow): string {
   return [
     ...(tookMs === null ? [] : [`solved in ${formatDuration(tookMs * 1e6)}`]),
-    ...answers.map((one) => `answered “${getChoiceText(one, one.choice)}”`),
-    ...(attempts === 0 ? [] : [`answers to the final question: ${attempts}`]),
+    ...answers.map((one) => `first answered “${getChoiceText(one, one.choice)}”`),
+    ...(attempts === 0 ? [] : [`attempts at the final question: ${attempts}`]),
     ...(picks === 0 ? [] : [`events submitted: ${picks}`]),
     ...(hints === 0 ? [] : [`hints: ${hints}`]),
     ...(resets === 0 ? [] : [`restarts: ${resets}`]),
@@ -149,6 +149,9 @@ function describeRow({
         </tfoot>
       </table>
     </div>
+    <p class="mt-1 text-t2">
+      One tick means solved. Two mean understood: the first answer to the final question was also correct.
+    </p>
     <ClassAnswers />
   </section>
 </template>

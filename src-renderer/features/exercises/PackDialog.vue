@@ -88,7 +88,7 @@ async function save(): Promise<void> {
     class="top-[6vh] max-h-[90vh] w-[min(50rem,94vw)] overflow-y-auto"
     @close="isOpen = false"
   >
-    <template #description>A pack is one file for your students. It includes your own exercises.</template>
+    <template #description>A pack is one file for your students. Tick the exercises to include.</template>
     <form class="grid gap-3" @submit.prevent="save">
       <label class="flex items-center gap-2">
         Title

@@ -52,12 +52,8 @@ async function next(): Promise<void> {
   <div v-if="course.course" class="grid gap-3">
     <div class="flex flex-wrap items-baseline gap-x-4 gap-y-1">
       <slot />
-      <button
-        type="button"
-        class="link ml-auto"
-        :aria-expanded="isHandingIn"
-        @click="isHandingIn = !isHandingIn"
-      >
+      <button type="button" class="link ml-auto" @click="field?.click()">Open a pack…</button>
+      <button type="button" class="link" :aria-expanded="isHandingIn" @click="isHandingIn = !isHandingIn">
         Hand in results
       </button>
       <button
@@ -83,6 +79,16 @@ async function next(): Promise<void> {
       <button type="submit" class="button">{{ isSaving ? 'Saving…' : 'Save results' }}</button>
       <span class="text-t2">Saves one file to give to your teacher. It contains no other personal data.</span>
     </form>
+    <input
+      ref="field"
+      type="file"
+      multiple
+      accept=".yaml,.yml,.json"
+      class="hidden"
+      aria-label="Exercise pack or results files"
+      tabindex="-1"
+      @change="onChosen"
+    />
     <div
       v-if="hasTeacherTools || course.course.problem"
       class="flex flex-wrap items-center gap-2"
@@ -97,18 +103,8 @@ async function next(): Promise<void> {
         title="Or drop the files anywhere on this window"
         @click="field?.click()"
       >
-        Open a pack or results…
+        Open results…
       </button>
-      <input
-        ref="field"
-        type="file"
-        multiple
-        accept=".yaml,.yml,.json"
-        class="hidden"
-        aria-label="Exercise pack or results files"
-        tabindex="-1"
-        @change="onChosen"
-      />
       <button type="button" class="button" @click="hasTimer = true">Timer</button>
       <button
         type="button"

@@ -85,7 +85,7 @@ onUnmounted(defineCommands(commands.map((command) => ({ ...command, group: 'Wind
     <div>
       <p class="text-t2">What the student sees{{ latest?.problem ? ', in the last valid version' : '' }}</p>
       <h2 class="text-[1.1875rem] leading-6.5 font-bold tracking-tight">{{ lastValid?.title }}</h2>
-      <p>{{ outline.goal }}</p>
+      <p>{{ outline.summary }}</p>
     </div>
     <div>
       <h3 class="heading mb-1">Steps</h3>
@@ -96,7 +96,8 @@ onUnmounted(defineCommands(commands.map((command) => ({ ...command, group: 'Wind
       </ol>
     </div>
     <div>
-      <h3 class="heading mb-1">Why it happened</h3>
+      <h3 class="heading mb-1">After solving it</h3>
+      <p class="font-medium">{{ outline.goal }}</p>
       <p>{{ outline.explain }}</p>
     </div>
     <div v-for="(question, at) in outline.questions" :key="at">

@@ -29,7 +29,7 @@ const choice = (title: string, does: string, fields: string): StepChoice => ({
 
 export const STEP_GROUPS: readonly StepGroup[] = [
   ...FAULT_GROUPS.map((title) => ({
-    title,
+    title: title === 'Messages' ? 'Partitions and messages' : title,
     choices: FAULT_CATALOGUE.filter(({ group }) => group === title).map(toFaultChoice),
   })),
   {
