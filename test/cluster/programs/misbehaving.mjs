@@ -20,7 +20,6 @@ const afterInit = {
   garbage: (id) =>
     print(`debug\n${format(id, 'n1', {})}${format(id, 'n1', {})}\n[1]\n${format(id, 'nobody', {})}\n`),
   'long-line': () => print(`${'x'.repeat(5_000_000)}\n`),
-  'exit-later': (id) => id === 'n2' && setTimeout(() => process.exit(3), 200),
   deaf: (id) => id === 'n3' && process.stdin.pause(),
   children: () => spawn('sh', ['-c', 'sleep 600 & wait'], { stdio: 'ignore' }),
   // These floods end by themselves, in case the lab does not stop them.
@@ -56,6 +55,7 @@ createInterface(process.stdin).on('line', async (line) => {
     print(`${reply()}\n`);
     afterInit[mistake]?.(dest);
   } else if (mistake === 'exit-on-echo' && body.type === 'echo') process.exit(4);
+  else if (mistake === 'exit-later' && dest === 'n2' && body.type === 'write') process.exit(3);
   else if (mistake === 'wrong-type') print(`${reply({ type: 'ok' })}\n`);
   // The final reads ask every node, but only the one that took the write has the value.
   else if (body.type === 'read' && mistake in floods && !values.has(body.key))

@@ -82,8 +82,9 @@ describe('a program that misbehaves', () => {
   it('stays down after it crashes, even if everything is healed', async () => {
     const { result, events, mistakes } = await run(
       'exit-later',
-      `{ wait: n2 is down }, { heal: all }, ${PUT_AND_GET}`,
+      `{ put: { key: y, value: 1, node: n2, only: true, awaited: false } }, { wait: n2 is down }, { heal: all }, ${PUT_AND_GET}`,
     );
+    expect(result.failure).toBeNull();
     expect({ ok: result.ok, mistakes }).toEqual({ ok: false, mistakes: ['exited'] });
     expect(events.filter(({ kind, node }) => kind === 'process-ready' && node === 'n2')).toHaveLength(1);
   });
