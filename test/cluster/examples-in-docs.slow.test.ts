@@ -85,8 +85,9 @@ const pages = readdirSync(DOCS)
  */
 function writeFiles(folder: string, text: string, commands: readonly string[]): void {
   const names = new Set(commands.flatMap((command) => command.match(/\b[\w-]+\.yaml\b/g) ?? []));
-  // `diagnose --scenario` writes its file itself.
-  for (const command of commands) names.delete(/\bdiagnose .*--scenario (\S+)/.exec(command)?.[1] ?? '');
+  // `diagnose --scenario` and `exercise new` write their files themselves.
+  for (const command of commands)
+    names.delete(/\b(?:diagnose .*--scenario|exercise new --from \S+) (\S+)/.exec(command)?.[1] ?? '');
   const [, shown] = /^```yaml\n((?:#.*\n)?format: [^]*?)^```$/m.exec(text) ?? [];
   const steady = shown?.replace('workload: { clients: 4 }', 'workload: { clients: 4, perSecond: 30 }');
   if (steady?.includes('quorum-lab/experiment') === true) expect(steady).toContain('perSecond');

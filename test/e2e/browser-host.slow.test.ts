@@ -174,7 +174,7 @@ describe('the browser host', () => {
   });
 });
 
-describe('quorum-lab serve prints a one-line error and exits with code 2', () => {
+describe('quorum-lab serve prints an error without a stack trace and exits with code 2', () => {
   it.each([
     [
       'if the port is in use',
@@ -193,6 +193,12 @@ describe('quorum-lab serve prints a one-line error and exits with code 2', () =>
     const { code, stdout, stderr } = await ended(serve(...args()));
     expect({ code, stdout }).toEqual({ code: 2, stdout: '' });
     expect(stderr).toMatch(sentence);
-    expect(stderr.trimEnd().split('\n')).toHaveLength(1);
+    // The list of formats follows on a line of its own.
+    expect(
+      stderr
+        .replace(/\nYou can import .*/, '')
+        .trimEnd()
+        .split('\n'),
+    ).toHaveLength(1);
   });
 });

@@ -61,7 +61,7 @@ it('the templates work, and the command line finds them by name', async () => {
   for (const kind of DOCUMENT_KINDS) expect(createDocument({ kind }).name).toBe(`new-${kind}`);
   for (const command of [
     'run new-scenario --engine simulation --seed 1',
-    'exercise check new-exercise',
+    'exercise check new-exercise --seeds 3',
     'experiment new-experiment --trials 10',
   ])
     expect(await callCli(...command.split(' ')), command).toMatchObject({ code: 0 });
