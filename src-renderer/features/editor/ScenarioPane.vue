@@ -73,7 +73,9 @@ const expectations = computed(() =>
         <h2 class="text-[1.1875rem] leading-6.5 font-bold tracking-tight">
           {{ replaceUnprintable(preview.headline) }}
         </h2>
-        <p v-if="preview.failure" class="text-fault">The scenario stopped early. {{ preview.failure }}</p>
+        <p v-if="preview.failure" class="text-fault">
+          The scenario stopped early, so these results cover only its first steps. {{ preview.failure }}
+        </p>
         <p v-if="preview.info.groups" class="text-t2">
           The picture shows range {{ preview.info.groups.selected }}.
         </p>

@@ -74,7 +74,7 @@ async function save(): Promise<void> {
       exercises: chosen.value.map(({ name }) => name),
     });
     downloadFile(file, new Blob([text], { type: 'application/yaml' }));
-    announcer.announce(`Saved ${file}.`);
+    announcer.announce(`Give ${file} to your students.`);
     isOpen.value = false;
   });
   isSaving.value = false;

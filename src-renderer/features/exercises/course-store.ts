@@ -80,7 +80,7 @@ export const useCourseStore = defineStore('course', () => {
     return tried(async () => {
       const { file, text } = await bridge.call('handInResults', { name });
       downloadFile(file, new Blob([text], { type: 'application/json' }));
-      announcer.announce(`Saved ${file}.`);
+      announcer.announce(`Give ${file} to your teacher.`);
     });
   }
 
