@@ -14,6 +14,8 @@ import ScenarioPane from './ScenarioPane.vue';
 import YamlEditor from './YamlEditor.vue';
 import ErrorMessage from '../../components/ErrorMessage.vue';
 import AddStepMenu from './steps/AddStepMenu.vue';
+import { useSessionState } from '../../stores/place/session-state.ts';
+import { formatDocumentId } from '../../stores/documents.ts';
 
 /** One file: its text on the left, and what it does on the right. Another file needs a new instance. */
 const props = defineProps<{ opened: DocumentId }>();
@@ -25,7 +27,7 @@ const { kind, isBuiltIn } = id.value;
 const status = useLiveStatus(kind, text);
 const { latest, lastValid } = status;
 const editor = useTemplateRef('editor');
-const caret = ref(0);
+const caret = useSessionState(`caret.${formatDocumentId(id.value)}`, 0);
 const isRenaming = ref(false);
 watch(id, (now) => emit('renamed', now));
 
@@ -95,6 +97,7 @@ onUnmounted(defineCommands(createEditorCommands(file, status, isRenaming)));
           :text="text"
           :is-read-only="isBuiltIn"
           :checked="latest"
+          :caret="caret"
           @change="file.edit"
           @caret="caret = $event"
         />

@@ -18,6 +18,8 @@ const props = defineProps<{
   kind: DocumentKind;
   text: string;
   isReadOnly: boolean;
+  /** Where the caret starts. */
+  caret: number;
   checked: CheckedText | null;
 }>();
 const emit = defineEmits<{ change: [text: string]; caret: [offset: number] }>();
@@ -53,9 +55,12 @@ function isWithinLimit({ newDoc, docChanged }: Transaction): boolean {
 
 onMounted(() => {
   if (!parent.value) return;
+  const anchor = Math.min(props.caret, props.text.length);
   view = new EditorView({
     parent: parent.value,
     doc: props.text,
+    selection: { anchor },
+    scrollTo: EditorView.scrollIntoView(anchor, { y: 'center' }),
     extensions: [
       THEME,
       createCodeEditorBase(`Text of the ${props.kind}`, (text) => emit('change', text)),

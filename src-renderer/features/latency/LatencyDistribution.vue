@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, ref } from 'vue';
+import { computed } from 'vue';
 import { CONFIDENCE_BANDS_MAX, getMeasureCertainty, withUnit } from '../../../src-main/api/index.ts';
 import { describeCdfChart, describeHistogram } from '../../../src-main/explain/charts/describe-charts.ts';
 import { listLegendEntries } from '../../components/charts/chart-style.ts';
@@ -21,6 +21,7 @@ import type { LatencyData } from './latency-data.ts';
 import { findPeriodWithClosestDuration, useShowLatencySample } from './latency-samples.ts';
 import { measureDistribution, useRunLatencyCurves } from './run-distributions.ts';
 import { buildDistributionSql } from './trace-sql.ts';
+import { usePageParam } from '../../stores/place/page-params.ts';
 
 /** The latency distribution of a run, optionally overlaid with other runs and published curves. */
 const props = defineProps<{ data: LatencyData; asTable: boolean; file: string; sqlOf: string }>();
@@ -29,8 +30,8 @@ const run = useRunStore();
 const place = useLocationStore();
 const show = useShowLatencySample(() => props.data);
 
-const form = ref<'cdf' | 'histogram'>('cdf');
-const wanted = ref<DistributionMetric | null>(null);
+const form = usePageParam('latency', 'form', 'cdf', ['cdf', 'histogram']);
+const wanted = usePageParam('latency', 'metric', null);
 /** The metrics that the run has values for. */
 const subjects = computed(() =>
   DISTRIBUTION_METRICS.map(({ value }) => value).filter((metric) => {

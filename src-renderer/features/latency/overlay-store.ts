@@ -1,5 +1,5 @@
 import { defineStore } from 'pinia';
-import { computed, ref, shallowRef, watch } from 'vue';
+import { computed, ref, watch } from 'vue';
 import type { PublishedLatencyCurves, RunId } from '../../../src-main/api/index.ts';
 import { queryTrace } from '../../../src-main/api/index.ts';
 import { useBridge } from '../../stores/bridge.ts';
@@ -7,6 +7,7 @@ import { useRunStore } from '../../stores/run.ts';
 import { formatError } from '../../../src-main/explain/wording/format.ts';
 import type { LatencyData } from './latency-data.ts';
 import { chooseRunBuckets } from './run-buckets.ts';
+import { useSessionState } from '../../stores/place/session-state.ts';
 
 /** The latency data of another run that is overlaid on the open run. */
 export interface OverlaidRun extends Pick<LatencyData, 'elections' | 'leaderless' | 'classes' | 'whole'> {
@@ -22,10 +23,10 @@ export const useOverlaidCurvesStore = defineStore('overlay', () => {
   const bridge = useBridge();
   const run = useRunStore();
   const dialogOpen = ref(false);
-  const runs = shallowRef<readonly OverlaidRun[]>([]);
-  const published = shallowRef<readonly PublishedLatencyCurves[]>([]);
+  const runs = useSessionState<readonly OverlaidRun[]>('overlaid-runs', []);
+  const published = useSessionState<readonly PublishedLatencyCurves[]>('published-curves', []);
   /** The keys of the selected published curves, such as `election-latency/150-300`. */
-  const curves = ref<string[]>([]);
+  const curves = useSessionState<string[]>('overlaid-curves', []);
   const error = ref<string | null>(null);
   const count = computed(() => runs.value.length + curves.value.length);
 

@@ -1,5 +1,5 @@
 import { defineStore } from 'pinia';
-import { computed, ref, shallowRef, watch } from 'vue';
+import { computed, ref, watch } from 'vue';
 import { formatError } from '../../../src-main/explain/wording/format.ts';
 import { useBridge } from '../../stores/bridge.ts';
 import { useRunStore } from '../../stores/run.ts';
@@ -8,6 +8,7 @@ import { useCompareStore } from '../compare/compare-store.ts';
 import { useGalleryStore } from '../gallery/gallery-store.ts';
 import { useLocationStore, type AppLocation } from '../places/location-store.ts';
 import { useWhatIfStore } from './what-if-store.ts';
+import { useSessionState } from '../../stores/place/session-state.ts';
 
 /** Opens Compare with a run as it was and a run with the selected change. */
 export const useTypicalRunsStore = defineStore('typical-runs', () => {
@@ -21,7 +22,7 @@ export const useTypicalRunsStore = defineStore('typical-runs', () => {
   const isBusy = ref(false);
   const error = ref<string | null>(null);
   /** The run that was opened last, and the answer from which it was opened. */
-  const origin = shallowRef<{ baseline: string; place: AppLocation } | null>(null);
+  const origin = useSessionState<{ baseline: string; place: AppLocation } | null>('what-if-origin', null);
   const canGoBack = computed(() => origin.value?.baseline === run.runId);
   /** Identifies the selected row. The runs open only if the user is still looking at it. */
   const rowKey = computed(() => [run.runId, view.name, whatIf.incident, whatIf.selected?.name].join());

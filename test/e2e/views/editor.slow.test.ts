@@ -71,7 +71,7 @@ inAnyWindow('the editor', (open) => {
     await line('# kept # kept').waitFor(WAIT);
     await page.keyboard.type('!');
     await page.reload();
-    await line('# kept # kept !').waitFor(WAIT);
+    await text.locator('.cm-activeLine', { hasText: '# kept # kept !' }).waitFor(WAIT);
     await expect.poll(readFile, WAIT).toBe(`${TWO_CRASHES}# kept # kept !`);
     expect(readdirSync(path.join(home, 'runs'))).toEqual([]);
 
