@@ -52,7 +52,10 @@ export class ExercisePackStore {
   }
 
   find(id: string | undefined): Exercise | undefined {
-    return id === undefined ? undefined : this.known.find((exercise) => exercise.id === id);
+    if (id === undefined) return undefined;
+    const hasId = (exercise: Exercise): boolean => exercise.id === id;
+    // `known` reads and parses every file of the user's.
+    return this.current.exercises.find(hasId) ?? this.known.find(hasId);
   }
 
   /** Parses and saves an exercise pack. Throws a `FileError` with the line and column if it is invalid. */
