@@ -6,7 +6,7 @@ import ErrorMessage from '../../../components/ErrorMessage.vue';
 import { useActionWithError } from '../../../stores/attempt.ts';
 import { useBridge } from '../../../stores/bridge.ts';
 import { useRunStore } from '../../../stores/run.ts';
-import { useRunsStore } from '../../../stores/runs.ts';
+import { useRunLibraryStore } from '../../runs/library-store.ts';
 import { useExercisesStore } from '../../exercises/exercises-store.ts';
 import type { AutosavedDocument } from '../autosave.ts';
 import type { LiveStatus } from '../live-status.ts';
@@ -21,7 +21,7 @@ const props = defineProps<{ file: AutosavedDocument; status: LiveStatus; text: s
 const emit = defineEmits<{ edit: [edit: TextEdit] }>();
 const bridge = useBridge();
 const run = useRunStore();
-const runs = useRunsStore();
+const library = useRunLibraryStore();
 const exercises = useExercisesStore();
 const check = useExerciseCheck(() => props.text);
 const { error, attempt } = useActionWithError();
@@ -33,7 +33,6 @@ const outline = computed(() => lastValid.value?.outline);
 const canAddQuestion = computed(
   () => !props.file.id.value.isBuiltIn && outline.value?.questions.every(({ isFinal }) => !isFinal) === true,
 );
-const liveRun = computed(() => runs.runs.find(({ status }) => status === 'live'));
 const isValid = (): true | string => !latest.value?.problem || 'the file has an error.';
 
 async function tryAsStudent(): Promise<void> {
@@ -43,7 +42,7 @@ async function tryAsStudent(): Promise<void> {
     if (!(await props.file.save())) return;
     // `begin` stops an open attempt, but no other run.
     const isAttemptOpen = run.live && exercises.attempt !== null;
-    if (liveRun.value && !isAttemptOpen) await bridge.call('stopRun', { runId: liveRun.value.runId });
+    if (library.running && !isAttemptOpen) await bridge.call('stopRun', { runId: library.running.runId });
     const { name, isBuiltIn } = props.file.id.value;
     await exercises.begin(name, false, !isBuiltIn);
     error.value = exercises.error;
@@ -112,7 +111,7 @@ onUnmounted(defineCommands(commands.map((command) => ({ ...command, group: 'Wind
     <div class="sticky -bottom-5 -mx-7 mt-auto -mb-5 grid gap-2 border-t border-line bg-s0 px-7 py-2.5">
       <CheckResult :check="check" />
       <ErrorMessage v-if="error" :text="error" />
-      <p v-else-if="liveRun && !isStarting" class="text-t2">
+      <p v-else-if="library.running && !isStarting" class="text-t2">
         Trying the exercise stops and saves the running cluster.
       </p>
       <div class="flex flex-wrap gap-2">
