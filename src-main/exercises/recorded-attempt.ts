@@ -9,7 +9,7 @@ import type { ScenarioEngine } from '../scenarios/evaluate-scenario.ts';
 import { recordScenario } from '../scenarios/run-scenario.ts';
 import { recordSimulatedScenario } from '../scenarios/run-simulated.ts';
 import { findRunSystem } from '../scenarios/system-setup.ts';
-import { openTrace } from '../trace/reader/open.ts';
+import { withTraceQueries } from '../trace/reader/open.ts';
 import type { Exercise } from './exercise-fields.ts';
 import { gradeWholeTrace, type IncrementalGrader } from './graded-trace.ts';
 import {
@@ -93,10 +93,5 @@ export function createRecordingAttemptRunner(engine: ScenarioEngine): ScriptedAt
  * process that isolates untrusted traces.
  */
 async function readOwnTrace(exercise: Exercise, file: string): Promise<IncrementalGrader> {
-  const trace = openTrace(file);
-  try {
-    return await gradeWholeTrace(exercise, (query, params) => Promise.resolve(trace.query(query, params)));
-  } finally {
-    trace.close();
-  }
+  return withTraceQueries(file, { foreign: false }, (ask) => gradeWholeTrace(exercise, ask));
 }

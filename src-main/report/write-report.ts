@@ -30,7 +30,7 @@ import { getImportScratchFolder } from '../formats/files/partial-output.ts';
 import { copyTrace } from '../exchange/qlab/trace-copy.ts';
 import { readWhatIfs } from '../experiments/what-if/saved-what-ifs.ts';
 import { listProfiles } from '../scenarios/profile.ts';
-import { openTrace } from '../trace/reader/open.ts';
+import { withTraceQueries } from '../trace/reader/open.ts';
 import type { TraceQueryFunction } from '../api/index.ts';
 import { renderReportPage } from './html/report-page.ts';
 import { LIGHT_TOKENS } from './light-tokens.ts';
@@ -105,7 +105,9 @@ async function render(
     return out;
   };
   if (format === 'replay' && range === undefined) {
-    const { events, forgotten } = await withQueries(request.traceFile, foreign, (ask) => ask('info', {}));
+    const { events, forgotten } = await withTraceQueries(request.traceFile, { foreign }, (ask) =>
+      ask('info', {}),
+    );
     if (forgotten.length === 0) checkReplayPageSize(events * PAGE_BYTES_PER_EVENT_MIN);
   }
   const whole = redact ? await copy('redacted.qlab', { range: undefined }) : request.traceFile;
@@ -118,7 +120,7 @@ async function render(
   if (compactTrace) checkReplayPageSize((compactTrace.length * 4) / 3);
   // A copy of a time range lacks the events that the checks need.
   const checked = await check(range === undefined ? file : whole, foreign, progress);
-  return withQueries(file, foreign, async (queryById) => {
+  return withTraceQueries(file, { foreign }, async (queryById) => {
     const original = await queryById('info', {});
     const names = readDisplayNames(original.options);
     const query = withDisplayNames(queryById, names);
@@ -169,19 +171,6 @@ async function render(
     );
     return { text: renderReportPage(data), ...outcome };
   });
-}
-
-async function withQueries<T>(
-  file: string,
-  foreign: boolean,
-  work: (ask: TraceQueryFunction) => Promise<T>,
-): Promise<T> {
-  const trace = openTrace(file, { foreign });
-  try {
-    return await work((name, params) => Promise.resolve(trace.query(name, params)));
-  } finally {
-    trace.close();
-  }
 }
 
 /** A report is still useful without verdicts, so a check that fails does not fail the report. */

@@ -13,7 +13,7 @@ import type { Scenario } from '../../scenarios/scenario.ts';
 import { readSystem } from '../../scenarios/system-setup.ts';
 import type { TraceInfo } from '../../trace/model/queries/queries.ts';
 import type { TraceQueryFunction } from '../../trace/model/queries/query-function.ts';
-import { openTrace } from '../../trace/reader/open.ts';
+import { withTraceQueries } from '../../trace/reader/open.ts';
 import { readRecordedRun } from '../reruns/recorded-scenario.ts';
 
 const MANY_RANGES = 'an exercise has one Raft group, and this cluster has many ranges.';
@@ -70,10 +70,7 @@ export async function planExerciseFromScenario(scenario: Scenario, seed = 1): Pr
     const traceFile = path.join(folder, 'run.qlab');
     const { performed } = await recordSimulatedScenario({ ...setup, scenario, header, folder, traceFile });
     if (performed.failure !== null) throw new DraftError(`the scenario stops early. ${performed.failure}`);
-    const trace = openTrace(traceFile);
-    return await planExerciseFromRun(async (query, params) => trace.query(query, params)).finally(() =>
-      trace.close(),
-    );
+    return await withTraceQueries(traceFile, { foreign: false }, planExerciseFromRun);
   } finally {
     remove();
   }

@@ -2,7 +2,6 @@
 import path from 'node:path';
 import { isNode, parseDocument } from 'yaml';
 import type { PreviewedStep, ScenarioPreview } from '../../api/document-types.ts';
-import type { TraceQueryFunction } from '../../api/index.ts';
 import { BOUNDED_SEARCH_LIMITS } from '../../checks/judge/judge.ts';
 import { checkTrace } from '../../checks/trace/check-trace.ts';
 import { sortWorstFirst } from '../../explain/summary-layout/incident-table.ts';
@@ -16,7 +15,7 @@ import { evaluateSimulatedRun, recordSimulatedScenario } from '../../scenarios/r
 import { readScenarioText, type Scenario } from '../../scenarios/scenario.ts';
 import { readSystem } from '../../scenarios/system-setup.ts';
 import { SIMULATED_BUGS } from '../../simulation/schedule/bias.ts';
-import { openTrace } from '../../trace/reader/open.ts';
+import { withTraceQueries } from '../../trace/reader/open.ts';
 import { describeOversizedPreview } from './preview-messages.ts';
 
 const EVENTS_MAX = 500_000;
@@ -68,9 +67,7 @@ export async function previewScenario(
   const { failure, expectations, violations } = await evaluateSimulatedRun({ ...recorded, check });
   // The evaluation compares the disks, and adds what it finds there to the trace.
   const lastCheck = violations === 0 ? check : await checkTrace(traceFile, { limits: BOUNDED_SEARCH_LIMITS });
-  const trace = openTrace(traceFile, { foreign: false });
-  try {
-    const ask: TraceQueryFunction = (name, params) => Promise.resolve(trace.query(name, params));
+  return withTraceQueries(traceFile, { foreign: false }, async (ask) => {
     const info = await ask('info', {});
     const { headline, incidents } = await loadSummary(ask, lastCheck);
     return {
@@ -85,9 +82,7 @@ export async function previewScenario(
       })),
       steps: [...steps.values()],
     };
-  } finally {
-    trace.close();
-  }
+  });
 }
 
 function explainWhyNotSimulated({ cluster, engines, bug }: Scenario): string | undefined {

@@ -12,7 +12,7 @@ import { runScenario } from '../../scenarios/run-scenario.ts';
 import { runSimulatedScenario } from '../../scenarios/run-simulated.ts';
 import type { ScenarioWithText } from '../../scenarios/scenario.ts';
 import { readSystem } from '../../scenarios/system-setup.ts';
-import { openTrace } from '../../trace/reader/open.ts';
+import { withTraceQueries } from '../../trace/reader/open.ts';
 import { MANY_GROUPS_REASON, modelRun, OWN_PROGRAM_REASON, type ModelRequest } from './model-run.ts';
 
 /**
@@ -41,12 +41,9 @@ export async function modelScenario(
     const plan = planFromHeader({ header, file }, title);
     const { failure } = await (isSimulated ? runSimulatedScenario(plan) : runScenario(plan));
     if (failure !== null) throw new NoModelError(`The scenario fails as it is. ${failure}`);
-    const trace = openTrace(file, { foreign: false });
-    const model = modelRun((name, params) => Promise.resolve(trace.query(name, params)), {
-      ...request,
-      isScenario: true,
-    });
-    return await model.finally(() => trace.close());
+    return await withTraceQueries(file, { foreign: false }, (ask) =>
+      modelRun(ask, { ...request, isScenario: true }),
+    );
   } finally {
     scratch.remove();
   }

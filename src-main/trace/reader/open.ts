@@ -6,6 +6,7 @@ import { queryHandlers } from './queries/index.ts';
 import { validateQueryResult } from './validate-result.ts';
 import { createDamagedTraceError, toTraceOpenError } from './check-trace-file.ts';
 import { readTraceStatus } from './status.ts';
+import type { TraceQueryFunction } from '../model/queries/query-function.ts';
 
 /** How long an idle connection to a truncated trace stays open. */
 const IDLE_MS = 1_000;
@@ -89,5 +90,19 @@ class TraceReader implements TraceHandle {
     if (readTraceStatus(connection).status === 'truncated')
       this.#idle = setTimeout(() => this.close(), IDLE_MS).unref();
     else this.close();
+  }
+}
+
+/** Opens a trace in this process for the duration of `work`. */
+export async function withTraceQueries<T>(
+  file: string,
+  options: { readonly foreign: boolean },
+  work: (ask: TraceQueryFunction) => Promise<T>,
+): Promise<T> {
+  const trace = openTrace(file, options);
+  try {
+    return await work((name, params) => Promise.resolve(trace.query(name, params)));
+  } finally {
+    trace.close();
   }
 }
