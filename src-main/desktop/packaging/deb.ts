@@ -2,19 +2,55 @@
  * Builds the Debian and Ubuntu package, which includes the app, the `quorum-lab` command, a menu entry, and
  * handlers for traces and links.
  */
-import { cpSync, mkdirSync } from 'node:fs';
+import { execFileSync } from 'node:child_process';
+import {
+  chmodSync,
+  cpSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import path from 'node:path';
-import { Installer } from 'electron-installer-debian';
+import { runExternalProgram } from './tool.ts';
 
-const SIZES = [16, 32, 48, 128, 256, 512];
-const TRACE_TYPE = 'application/vnd.quorum-lab.trace';
-/**
- * Adds the ALSA library as a dependency. Electron requires it, but electron-installer-debian lists it only as
- * recommended.
- */
-const SOUND = 'libasound2t64 | libasound2';
-/** The prebuilt binary of better-sqlite3 needs this glibc version. */
-const GLIBC = 'libc6 (>= 2.34)';
+const APP_FOLDER = 'usr/lib/quorum-lab';
+const ICON_SIZES = [16, 32, 48, 128, 256, 512];
+
+const DEPENDENCIES = [
+  // Electron needs these.
+  'libgtk-3-0',
+  'libnotify4',
+  'libnss3',
+  'xdg-utils',
+  'libatspi2.0-0',
+  'libdrm2',
+  'libgbm1',
+  'libxcb-dri3-0',
+  'libsecret-1-0',
+  'libasound2t64 | libasound2',
+  // The prebuilt binary of better-sqlite3 needs this glibc version.
+  'libc6 (>= 2.34)',
+];
+
+/** Maps files of the checkout to their place in `/usr/share`. */
+const SHARED_FILES = {
+  LICENSE: 'doc/quorum-lab/copyright',
+  'resources/packaging/quorum-lab.desktop': 'applications/quorum-lab.desktop',
+  'resources/packaging/mime.xml': 'mime/packages/quorum-lab.xml',
+  'resources/packaging/icon.svg': 'icons/hicolor/scalable/apps/quorum-lab.svg',
+  ...Object.fromEntries(
+    ICON_SIZES.map((size) => [
+      `resources/packaging/icons/${size}.png`,
+      `icons/hicolor/${size}x${size}/apps/quorum-lab.png`,
+    ]),
+  ),
+  'resources/completion/quorum-lab.bash': 'bash-completion/completions/quorum-lab',
+  'resources/completion/quorum-lab.zsh': 'zsh/vendor-completions/_quorum-lab',
+  'resources/completion/quorum-lab.fish': 'fish/vendor_completions.d/quorum-lab.fish',
+};
 
 /**
  * Builds the package and returns its path.
@@ -22,73 +58,57 @@ const GLIBC = 'libc6 (>= 2.34)';
  * @param app The folder of the packaged app.
  * @param compression `zstd` is faster, but Debian 11 does not support it.
  */
-export async function packDeb(
-  root: string,
-  app: string,
-  destination: string,
-  compression: 'xz' | 'zstd',
-): Promise<string> {
-  const packaging = path.join(root, 'resources/packaging');
-  const icons = SIZES.map((size) => [`${size}x${size}`, path.join(packaging, `icons/${size}.png`)]);
-  const installer = new WithSharedFiles({
-    src: app,
-    dest: destination,
-    rename: (folder: string) => path.join(folder, '<%= name %>_<%= version %>_<%= arch %>.deb'),
-    logger: () => undefined,
-    options: {
-      name: 'quorum-lab',
-      bin: 'quorum-lab',
-      arch: process.arch === 'x64' ? 'amd64' : process.arch,
-      productName: 'Quorum Lab',
-      genericName: 'Consensus lab',
-      maintainer: 'The Quorum Lab maintainers <maintainers@quorum-lab.invalid>',
-      productDescription:
-        'Runs real consensus clusters on this machine, injects faults, records every message and replays the runs.',
-      section: 'devel',
-      compression,
-      // The lab needs strace to slow down the disk of etcd, Consul or Nomad.
-      recommends: ['strace'],
-      mimeType: [TRACE_TYPE, 'x-scheme-handler/quorum-lab'],
-      icon: { ...Object.fromEntries(icons), scalable: path.join(packaging, 'icon.svg') },
-      desktopTemplate: path.join(packaging, 'desktop.ejs'),
-      scripts: { postinst: path.join(packaging, 'postinst'), postrm: path.join(packaging, 'postrm') },
-    },
-  });
-  installer.resources = path.join(root, 'resources');
-  await installer.generateDefaults();
-  installer.generateOptions();
-  // Drop the dependency on `trash-cli` and its alternatives. The app does not use the desktop trash, and on a
-  // minimal Debian the dependency pulls in much of KDE.
-  const needed = installer.options.depends.filter((one) => !one.includes('trash-cli'));
-  installer.options.depends = [...needed, SOUND, GLIBC];
-  await installer.createStagingDir();
-  await installer.createContents();
-  await installer.createPackage();
+export function packDeb(root: string, app: string, destination: string, compression: 'xz' | 'zstd'): string {
+  const manifest = JSON.parse(readFileSync(path.join(root, 'package.json'), 'utf8')) as {
+    version: string;
+    description: string;
+  };
+  // In a Debian version, the tilde sorts a prerelease before its release.
+  const version = manifest.version.replace('-', '~');
+  const arch = process.arch === 'x64' ? 'amd64' : process.arch;
   mkdirSync(destination, { recursive: true });
-  await installer.movePackage();
-  const [file] = installer.options.packagePaths ?? [];
-  if (file === undefined) throw new Error('The installer produced no package.');
-  return file;
+  const tree = mkdtempSync(path.join(destination, 'deb-'));
+  try {
+    copyContents(root, app, tree);
+    const kib = Number.parseInt(
+      execFileSync('du', ['-sk', '--apparent-size', tree], { encoding: 'utf8' }),
+      10,
+    );
+    // The lab needs strace to slow down the disk of etcd, Consul or Nomad.
+    const control = `Package: quorum-lab
+Version: ${version}
+Section: devel
+Priority: optional
+Architecture: ${arch}
+Depends: ${DEPENDENCIES.join(', ')}
+Recommends: strace
+Installed-Size: ${kib}
+Maintainer: The Quorum Lab maintainers <maintainers@quorum-lab.invalid>
+Description: ${manifest.description}
+ Runs real consensus clusters on this machine, injects faults, records every
+ message and replays the runs.
+`;
+    writeFileSync(path.join(tree, 'DEBIAN/control'), control);
+    // The installed files must not depend on the builder's umask.
+    runExternalProgram('chmod', ['-R', 'u=rwX,go=rX,g-s', tree]);
+    // Without user namespaces, Chromium's sandbox needs its helper to be setuid.
+    chmodSync(path.join(tree, APP_FOLDER, 'chrome-sandbox'), 0o4755);
+    const file = path.join(destination, `quorum-lab_${version}_${arch}.deb`);
+    runExternalProgram('dpkg-deb', [`-Z${compression}`, '--root-owner-group', '--build', tree, file]);
+    return file;
+  } finally {
+    rmSync(tree, { recursive: true, force: true });
+  }
 }
 
-/** Maps files in `resources` to their place in `/usr/share`. */
-const SHARED_FILES = {
-  'packaging/mime.xml': 'mime/packages/quorum-lab.xml',
-  'completion/quorum-lab.bash': 'bash-completion/completions/quorum-lab',
-  'completion/quorum-lab.zsh': 'zsh/vendor-completions/_quorum-lab',
-  'completion/quorum-lab.fish': 'fish/vendor_completions.d/quorum-lab.fish',
-};
-
-/** Adds a step that installs the MIME type for traces and the completion scripts, which the installer does not support itself. */
-class WithSharedFiles extends Installer {
-  resources = '';
-
-  override get contentFunctions(): string[] {
-    return [...super.contentFunctions, 'copySharedFiles'];
-  }
-
-  copySharedFiles(): void {
-    for (const [source, target] of Object.entries(SHARED_FILES))
-      cpSync(path.join(this.resources, source), path.join(this.stagingDir, 'usr/share', target));
+function copyContents(root: string, app: string, tree: string): void {
+  cpSync(app, path.join(tree, APP_FOLDER), { recursive: true, verbatimSymlinks: true });
+  for (const [source, target] of Object.entries(SHARED_FILES))
+    cpSync(path.join(root, source), path.join(tree, 'usr/share', target));
+  mkdirSync(path.join(tree, 'usr/bin'));
+  symlinkSync('../lib/quorum-lab/quorum-lab', path.join(tree, 'usr/bin/quorum-lab'));
+  for (const script of ['postinst', 'postrm']) {
+    cpSync(path.join(root, 'resources/packaging', script), path.join(tree, 'DEBIAN', script));
+    chmodSync(path.join(tree, 'DEBIAN', script), 0o755);
   }
 }

@@ -69,10 +69,7 @@ const FORMATS: Readonly<Record<string, Format>> = {
   deb: {
     make: async () => packDeb(root, await linuxApp(), dist, 'xz'),
     madeOn: { linux: 'Linux' },
-    tools: {
-      names: ['dpkg-deb', 'fakeroot'],
-      remedy: 'on Debian and Ubuntu, run "apt install dpkg-dev fakeroot"',
-    },
+    tools: { names: ['dpkg-deb'], remedy: 'install dpkg, or build the package on Debian or Ubuntu' },
   },
   tar: { make: packTar, madeOn: { linux: 'Linux' } },
   exe: {
