@@ -19,7 +19,10 @@ export async function restoreShellPath(platform = process.platform, waitMs = SHE
     process.env['PATH'] = [...new Set(folders)].filter(Boolean).join(':');
   };
   const { shellPath } = await import('shell-path');
-  const restored = shellPath(shell ? { shell } : {}).then(setPath, () => undefined);
+  const restored = shellPath(shell ? { shell } : {})
+    // A shell such as Nushell rejects the POSIX command. The library tries zsh and bash only if no shell is named.
+    .catch(() => shellPath())
+    .then(setPath, () => undefined);
   // This follows the shell's start, because some startup files skip a folder that is already on the PATH.
   setPath();
   await Promise.race([restored, wait(waitMs, undefined, { ref: false })]);

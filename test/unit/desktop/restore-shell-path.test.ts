@@ -1,4 +1,4 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
@@ -33,10 +33,14 @@ describe.skipIf(process.platform === 'win32')('an app that was opened from Finde
     expect(await etcd.find()).toEqual({ file: path.join(folder, 'etcd'), version: '3.5.16' });
   });
 
-  it('looks in the folders of Homebrew if the shell fails', async () => {
+  it('asks another shell if the login shell fails, and looks in the folders of Homebrew', async () => {
     installShell('exit 1');
+    for (const name of ['HOME', 'ZDOTDIR', 'XDG_CONFIG_HOME']) vi.stubEnv(name, folder);
+    mkdirSync(path.join(folder, 'fish'));
+    for (const name of ['.profile', '.zshrc', 'fish/config.fish'])
+      install(name, `export PATH="${folder}:${FINDER_PATH}"`);
     await restoreShellPath('darwin', PATIENT_MS);
-    expect(process.env.PATH).toBe(WITH_HOMEBREW);
+    expect(process.env.PATH).toBe(`${folder}:${WITH_HOMEBREW}`);
   });
 
   it('does not wait for a slow shell, and uses its answer later', async () => {
