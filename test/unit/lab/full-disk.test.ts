@@ -16,7 +16,7 @@ it.each([
     { code: 'EDQUOT', path: path.join(tmpdir(), 'quorum-lab-run-1/a') },
     `${tmpdir()} is full: free up space on it, or set`,
   ],
-  [{ code: 'ENOSPC', path: '/from/a', dest: '/to/a' }, 'holds /to is full'],
+  [{ code: 'ENOSPC', path: '/from/a', dest: '/to/a' }, `holds ${path.resolve('/to')} is full`],
   [{ code: 'SQLITE_FULL' }, `${getDataFolder()} or ${tmpdir()} is full`],
 ])('names the folder for %j', (fields, text) => {
   expect(explainFullDisk(fail(fields))?.message).toContain(text);

@@ -17,12 +17,13 @@ const HOUR_MS = 3_600_000;
 let folder: string;
 beforeEach(() => {
   folder = mkdtempSync(path.join(tmpdir(), 'sleep-'));
+  // This hook runs after those that the test adds to close its files.
+  onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
 });
 afterEach(() => {
   vi.restoreAllMocks();
   vi.useRealTimers();
   vi.unstubAllEnvs();
-  rmSync(folder, { recursive: true, force: true });
 });
 
 describe('the processes of a run', () => {
