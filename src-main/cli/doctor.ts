@@ -14,7 +14,7 @@ import { formatMilliseconds } from '../text/time-format.ts';
 import { openDatabase } from '../trace/sqlite.ts';
 import { diagnoseElectron } from './doctor-in-checkout.ts';
 import { print, printJson } from './output.ts';
-import { getAbilities } from '../trace/model/coverage/abilities.ts';
+import { canUseSigstop } from '../processes/can-use-sigstop.ts';
 import type { DiagnosticResult } from './diagnostic-result.ts';
 import { VERDICT_LABELS } from './verdict-colours.ts';
 import { describeStorageUsage } from '../api/storage.ts';
@@ -171,12 +171,13 @@ async function ports(): Promise<DiagnosticResult> {
 }
 
 function pause(): DiagnosticResult {
-  const obstacle = getAbilities({ platform: process.platform }).pause;
   return {
     weight: 'optional',
     what: 'Pausing nodes',
-    ok: obstacle === undefined,
-    found: obstacle ?? 'SIGSTOP and SIGCONT',
+    ok: true,
+    found: canUseSigstop()
+      ? 'SIGSTOP and SIGCONT'
+      : "only the lab's own nodes, because Windows has no SIGSTOP",
   };
 }
 

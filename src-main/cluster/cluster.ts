@@ -33,7 +33,7 @@ import { RequestRejectedError } from '../trace/model/commands/rejected-error.ts'
 import type { RunningCluster } from './running-cluster.ts';
 import { ClusterRun, type ClusterRunResult, type ClusterEvents } from './run.ts';
 import { NodeLifecycle } from './node-lifecycle.ts';
-import { getAbilities, type Abilities } from '../trace/model/coverage/abilities.ts';
+import type { Abilities } from '../trace/model/coverage/abilities.ts';
 import { readAwakeNs } from '../runtime/sleep/awake-clock.ts';
 
 export { NODES_MAX, NODES_MIN, type ClusterConfig } from './cluster-config.ts';
@@ -73,10 +73,6 @@ export class Cluster implements RunningCluster {
 
   get systemAbilities(): Abilities {
     return this.#run.system.abilities;
-  }
-
-  get platform(): string {
-    return process.platform;
   }
 
   get sameCommitted(): readonly NodeId[] {
@@ -295,12 +291,6 @@ export class Cluster implements RunningCluster {
       throw new RequestRejectedError(
         'node-starting',
         `${id} is still starting. Copy its disk once it is up.`,
-      );
-    const obstacle = node.alive ? getAbilities(this).pause : undefined;
-    if (obstacle !== undefined)
-      throw new RequestRejectedError(
-        'not-supported',
-        `${obstacle}, so the disk of a running node cannot be copied. Stop ${id} first.`,
       );
     await diskOf(node).copy(cause);
   }

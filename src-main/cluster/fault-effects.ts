@@ -12,16 +12,12 @@ import type { EventId } from '../trace/model/events.ts';
 import type { Fault, FaultOf, NodeFault } from '../trace/model/faults/fault.ts';
 import { STOP_GRACE_MS, diskOf, type ClusterMember } from '../systems/member.ts';
 import { RequestRejectedError } from '../trace/model/commands/rejected-error.ts';
-import { getAbilities } from '../trace/model/coverage/abilities.ts';
 
 const KEPT_STEPS = 2 ** 32;
 
-/** Throws {@link RequestRejectedError} if the node's disk or the operating system does not allow the fault. */
+/** Throws {@link RequestRejectedError} if the node's disk does not allow the fault. */
 export function assertFaultApplicable(fault: NodeFault, node: ClusterMember): void {
   const { type } = fault;
-  const obstacle = type === 'pause' ? getAbilities({ platform: process.platform }).pause : undefined;
-  if (obstacle !== undefined)
-    throw new RequestRejectedError('not-supported', `${obstacle}, so nodes cannot be paused on this system.`);
   if (type === 'bit-rot') {
     const nothing = explainWhyFileCannotBeCorrupted(diskOf(node).folder, fault.file);
     if (nothing !== undefined)

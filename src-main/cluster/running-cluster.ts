@@ -35,10 +35,8 @@ export interface ControllableCluster {
   readonly options: ProtocolOptions;
   /** Absent in the simulation, which runs the lab's own nodes. */
   readonly system?: Pick<System, 'id' | 'coverage'>;
-  /** What the cluster's system cannot do. Use `getAbilities(cluster)` to include its protocol and platform. */
+  /** What the cluster's system cannot do. Use `getAbilities(cluster)` to include its protocol. */
   readonly systemAbilities?: Abilities;
-  /** The operating system of the cluster's processes. Absent in the simulation. */
-  readonly platform?: string;
   /** The schedule version that selects how the simulation behaves. Absent on real processes. */
   readonly simulationVersion?: number;
   /** The members of each Raft group, if the cluster has many. */

@@ -8,7 +8,6 @@ import { NODES_MAX, NODES_MIN } from '../cluster/cluster.ts';
 import { UPLOAD_BYTES_MAX } from './files/upload.ts';
 import type { UserProgram } from '../node/node-messages.ts';
 import { SYSTEMS } from '../systems/systems.ts';
-import { getAbilities } from '../trace/model/coverage/abilities.ts';
 
 const CLIENTS_MAX = 256;
 export const NO_PDF_IN_BROWSER = 'To get a PDF in a browser, save the report as HTML, open it and print it.';
@@ -37,12 +36,11 @@ export interface HostEnvironment {
 }
 
 export function getHostCapabilities(host: HostEnvironment, dataFolder: string): AvailableFeatures {
-  const noPause = getAbilities({ platform: process.platform }).pause;
   return {
     host: host.kind,
     platform: process.platform,
     version: getAppVersion(),
-    pause: noPause === undefined ? { available: true } : { available: false, reason: `${noPause}.` },
+    pause: { available: true },
     systemAbilities: Object.fromEntries(SYSTEMS.map(({ id, abilities }) => [id, abilities])),
     openDialog:
       host.openDialog !== undefined

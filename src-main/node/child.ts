@@ -2,6 +2,7 @@
  * Shutdown and error handling for the node processes and the load generator process. Unlike other child
  * processes, these save their recorded trace events before they exit.
  */
+import { readSync } from 'node:fs';
 import { connectToSupervisor } from '../runtime/forked.ts';
 import { getErrorMessage } from '../runtime/error-message.ts';
 
@@ -24,6 +25,8 @@ interface ParentChannel<Message> {
   say(message: Message): void;
   /** Reports the error to the parent process and exits with code 1. */
   fail(error: unknown): void;
+  /** Blocks the process until the parent writes one byte to its standard input. Exits if the parent exits first. */
+  block(): void;
 }
 
 /**
@@ -33,7 +36,8 @@ interface ParentChannel<Message> {
 export function connectToParent<Message extends { readonly kind: string }>(
   hooks: ChildShutdownHooks,
 ): ParentChannel<Message> {
-  const { say, leave } = connectToSupervisor<Message | Failed>(() => hooks.end('the lab has exited'));
+  const onParentExit = (): void => hooks.end('the lab has exited');
+  const { say, leave } = connectToSupervisor<Message | Failed>(onParentExit);
   let failing = false;
   const fail = (error: unknown): void => {
     if (failing) return;
@@ -51,5 +55,21 @@ export function connectToParent<Message extends { readonly kind: string }>(
     hooks.end('received a termination signal');
     process.exit(0);
   });
-  return { say, fail };
+  const block = (): void => {
+    if (readInputByte()) return;
+    onParentExit();
+    process.exit(0);
+  };
+  return { say, fail, block };
+}
+
+/** Waits for one byte of standard input. Returns false at the end of the input. */
+function readInputByte(): boolean {
+  try {
+    return readSync(0, Buffer.alloc(1)) === 1;
+  } catch (error) {
+    // Windows can report the end of a pipe as an error.
+    if ((error as NodeJS.ErrnoException).code === 'EOF') return false;
+    throw error;
+  }
 }

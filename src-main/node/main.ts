@@ -15,7 +15,7 @@ let node: NodeProcess | undefined;
  */
 let handled = Promise.resolve();
 
-const { say, fail } = connectToParent<MessageFromNode>({
+const { say, fail, block } = connectToParent<MessageFromNode>({
   end: (reason) => node?.stop(reason),
   rescue: () => node?.rescue(),
 });
@@ -51,6 +51,10 @@ async function handleMessage(message: MessageToNode): Promise<void> {
       return;
     case 'members':
       node?.readdress(message.members);
+      return;
+    case 'pause':
+      say({ kind: 'paused', request: message.request });
+      block();
       return;
     case 'stop':
       node?.stop('stopped by the lab');

@@ -103,6 +103,8 @@ export type MessageToNode =
    * `oldest-held`.
    */
   | { kind: 'oldest-held'; request: number }
+  /** Replaces SIGSTOP. The node replies with `paused`, and blocks until it reads one byte from its standard input. */
+  | { kind: 'pause'; request: number }
   | { kind: 'stop' }
   | { kind: 'operator'; command: OperatorInput; cause: string }
   /** Replaces the list of node addresses. */
@@ -111,6 +113,7 @@ export type MessageFromNode =
   /** The node is listening and running. */
   | { kind: 'ready'; hash?: ChainHash }
   | { kind: 'faults-set'; version: number }
+  | { kind: 'paused'; request: number }
   /** Reports how many messages were released. */
   | { kind: 'released'; request: number; messages: number }
   /** Reports the arrival time of the oldest held message, or null if none is held. */

@@ -30,6 +30,8 @@ export interface ChildProcessLaunchOptions {
   heapMibMax?: number;
   /** V8 flags. */
   flags?: readonly string[];
+  /** With `pipe`, the process can read what {@link SupervisedChildProcess.writeInput} writes. */
+  stdin?: 'ignore' | 'pipe';
   /** What to do with the process's standard output. */
   stdout?: 'ignore' | 'inherit';
   /** Starts the process in its own session, except on Windows. Linux usually shares CPU time among sessions. */
@@ -129,14 +131,20 @@ export class SupervisedChildProcess<
     kind: ChildKind,
     reaper: ChildProcessReaper,
     onMessage: (message: In) => void,
-    { heapMibMax, flags = [], stdout = 'ignore', hasOwnSession = false }: ChildProcessLaunchOptions = {},
+    {
+      heapMibMax,
+      flags = [],
+      stdin = 'ignore',
+      stdout = 'ignore',
+      hasOwnSession = false,
+    }: ChildProcessLaunchOptions = {},
   ) {
     super(kind);
     this.#process = fork(childEntryPath(kind), [], {
       execArgv: [...flags, ...(heapMibMax === undefined ? [] : [`--max-old-space-size=${heapMibMax}`])],
       serialization: 'advanced',
       detached: hasOwnSession && process.platform !== 'win32',
-      stdio: ['ignore', stdout, 'pipe', 'ipc'],
+      stdio: [stdin, stdout, 'pipe', 'ipc'],
       env: {
         ...(compileCacheFolder === undefined ? {} : { NODE_COMPILE_CACHE: compileCacheFolder }),
         ...process.env,
@@ -163,6 +171,8 @@ export class SupervisedChildProcess<
       throw new Error(`The ${kind} process could not be started from ${childEntryPath(kind)}.`);
     this.pid = pid;
     reaper.watch(pid);
+    // A write fails if the child has just exited, which `exited` reports.
+    this.#process.stdin?.on('error', () => undefined);
     this.#process.stderr?.setEncoding('utf8').on('data', (text: string) => {
       this.#stderr = (this.#stderr + text).slice(-STDERR_BYTES_KEPT);
     });
@@ -179,6 +189,11 @@ export class SupervisedChildProcess<
    */
   send(message: Out): void {
     if (this.#process.connected) this.#process.send(message as Serializable, () => undefined);
+  }
+
+  /** Writes to the child's standard input, if that is a pipe. */
+  writeInput(text: string): void {
+    this.#process.stdin?.write(text);
   }
 
   signal(signal: NodeJS.Signals): void {

@@ -3,7 +3,6 @@ import { PROTOCOLS, type ProtocolId, type ProtocolOptions } from '../consensus/p
 import { listPlantedBugs } from '../node/planted-bugs.ts';
 import { isLeaderlessProtocol, getProtocolName } from '../trace/model/protocols/protocols.ts';
 import {
-  findStepUnsupportedByPlatform,
   findStepUnsupportedByProtocol,
   findStepUnsupportedBySystem,
   findUnobservableWait,
@@ -14,6 +13,7 @@ import { splitOptionsByProtocolSupport } from './options.ts';
 import { readProfile, resolveProfileOptions } from './profile.ts';
 import { explainUnsupportedBug, type Scenario } from './scenario.ts';
 import { adaptToSystem, listOverruledOptions, readSystem } from './system-setup.ts';
+import { omitRandomPauses } from './stage-pauses.ts';
 import { FileError } from './text-file.ts';
 import { getYamlFieldLocation } from './yaml-file.ts';
 import type { System } from '../systems/system.ts';
@@ -86,10 +86,10 @@ function resolveOptions(
  * Call this before a scenario starts on real processes.
  * @param source the scenario's file and text, so that the error can name the line
  * @param system the system to run, if it is not the lab's own nodes
- * @throws FileError if the scenario needs something that the system or this operating system lacks
+ * @throws FileError if the scenario needs something that the system lacks on this machine
  */
 export function assertPlatformSupportsScenario(
-  { title, cluster, steps: allSteps, engines, bug }: Scenario,
+  { title, cluster, steps: allSteps, stage, bug }: Scenario,
   source?: { readonly file: string; readonly text: string },
   system?: Pick<System, 'id' | 'name' | 'abilities' | 'coverage'>,
 ): void {
@@ -101,20 +101,17 @@ export function assertPlatformSupportsScenario(
     );
   const steps = blankSkippedSteps(allSteps, system?.id);
   const noBugs = bug === undefined ? undefined : system?.abilities['planted-bugs'];
-  const ofSystem =
+  const flaw =
     noBugs === undefined
       ? system &&
-        (findStepUnsupportedBySystem(system.name, system.abilities, steps) ??
+        (findStepUnsupportedBySystem(
+          system.name,
+          system.abilities,
+          stage ? steps.map(omitRandomPauses) : steps,
+        ) ??
           findUnobservableWait(steps, system.coverage))
       : { path: ['bug'], message: noBugs };
-  const flaw = ofSystem ?? findStepUnsupportedByPlatform(steps, process.platform);
-  if (flaw === undefined) return;
-  const place = locate(flaw.path);
-  if (ofSystem !== undefined) throw new FileError(`${place}"${title}" cannot run: ${flaw.message}.`);
-  const simulate = engines.includes('simulation') ? 'in the simulation (--engine simulation), or ' : '';
-  throw new FileError(
-    `${place}"${title}" cannot run on real processes on this system: ${flaw.message}. Run it ${simulate}on Linux or macOS.`,
-  );
+  if (flaw !== undefined) throw new FileError(`${locate(flaw.path)}"${title}" cannot run: ${flaw.message}.`);
 }
 
 /**

@@ -34,6 +34,7 @@ import { pluralizePlain } from '../text/words.ts';
 import { getSystem } from '../systems/systems.ts';
 import type { RunSystem } from '../trace/model/coverage/run-system.ts';
 import type { Scenario } from './scenario.ts';
+import { describeOmittedPauses } from './stage-pauses.ts';
 
 export interface ScenarioResult {
   ok: boolean;
@@ -48,6 +49,8 @@ export interface ScenarioResult {
   failure: string | null;
   /** Set if a stage, or a step with `otherwise`, caused the failure. */
   blame?: Blame;
+  /** Names a setting without which the failed run passes. */
+  hint?: string;
   /** True if the run was stopped before all steps finished. An interrupted run is never `ok`. */
   interrupted: boolean;
   /** The scenario's expectations, followed by any unmet expectation that every scenario has implicitly. */
@@ -215,7 +218,12 @@ export async function evaluateScenario(
         ...(info.sleeps && {
           sleeps: info.sleeps.map(({ atNs, forNs }) => ({ atMs: atNs / 1e6, ms: forNs / 1e6 })),
         }),
-        ...(isProgram && { notices: await readNotices(reader, durationNs) }),
+        ...(isProgram && {
+          notices: [
+            ...listStageNotices(run.scenario, info.system?.id),
+            ...(await readNotices(reader, durationNs)),
+          ],
+        }),
       };
     } finally {
       await reader.close();
@@ -234,6 +242,14 @@ function widenToCluster(
   const isWorse = selected.verdict.violations > 0;
   const combined = combineGroupChecks(isWorse ? checks.with(groups.selected, selected) : checks);
   return { ...selected, ...combined, groups, operations, faults, audit: { ...selected.audit, ...times } };
+}
+
+function listStageNotices(
+  scenario: Scenario,
+  systemId: string | undefined,
+): NonNullable<ScenarioResult['notices']> {
+  const text = describeOmittedPauses(scenario, getSystem(systemId).abilities);
+  return text === undefined ? [] : [{ about: 'no-pauses', node: 'lab', atMs: 0, text }];
 }
 
 const NOTICES_MAX = 200;

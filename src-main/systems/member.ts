@@ -46,7 +46,8 @@ interface MemberProcess extends QueryableNodeState {
   kill(cause?: EventId): Promise<void>;
   /** Shuts down gracefully, resuming a paused process first. Sends SIGKILL after `graceMs`. */
   stop(graceMs: number, cause?: EventId): Promise<void>;
-  pause(cause?: EventId): void;
+  /** Resolves when the pause is recorded. An unresponsive member may pause only later. */
+  pause(cause?: EventId): Promise<void>;
   resume(cause?: EventId): void;
   /** Stops the member if it is up, and prevents any later start. */
   retire(graceMs: number): Promise<void>;

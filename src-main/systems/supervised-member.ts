@@ -30,7 +30,7 @@ export abstract class SupervisedMember implements ClusterMember {
   readonly #events: NodeProcessEvents;
   #child: ProcessHandle<MessageToNode> | undefined;
   #incarnation = 0;
-  #paused = false;
+  #pause: 'requested' | 'confirmed' | undefined;
   #error: string | undefined;
   #ending: { how: 'killed' | 'stopped'; cause?: EventId } | undefined;
   #ended: Promise<void> = Promise.resolve();
@@ -82,7 +82,12 @@ export abstract class SupervisedMember implements ClusterMember {
   }
 
   get paused(): boolean {
-    return this.alive && this.#paused;
+    return this.alive && this.#pause !== undefined;
+  }
+
+  /** True once a pause has taken effect. */
+  protected get isSuspended(): boolean {
+    return this.#pause === 'confirmed';
   }
 
   get pid(): number | undefined {
@@ -121,7 +126,7 @@ export abstract class SupervisedMember implements ClusterMember {
     const of = ++this.#incarnation;
     this.#error = undefined;
     this.#ending = undefined;
-    this.#paused = false;
+    this.#pause = undefined;
     this.#ready = false;
     const spawned = (pid: number, port?: number): void =>
       this.#events.record(
@@ -140,7 +145,7 @@ export abstract class SupervisedMember implements ClusterMember {
       const ending = this.#ending;
       const error = this.#error ?? (ending ? undefined : exit.lastWords);
       this.#error = error;
-      this.#paused = false;
+      this.#pause = undefined;
       const reason =
         this.#error !== undefined && exit.code !== 0 && exit.signal === null
           ? 'failed'
@@ -196,7 +201,7 @@ export abstract class SupervisedMember implements ClusterMember {
   }
 
   async stop(graceMs: number, cause?: EventId): Promise<void> {
-    if (this.#paused) this.resume(cause);
+    if (this.#pause !== undefined) this.resume(cause);
     this.#ending ??= { how: 'stopped', ...(cause === undefined ? {} : { cause }) };
     this.#child?.send({ kind: 'stop' });
     await this.#child?.waitForExit(graceMs);
@@ -216,20 +221,34 @@ export abstract class SupervisedMember implements ClusterMember {
     this.#events.changed();
   }
 
-  pause(cause?: EventId): void {
-    this.#child?.signal('SIGSTOP');
-    this.#paused = true;
-    this.#events.record({ kind: 'process-paused', node: this.id }, cause);
-    this.#events.changed();
+  pause(cause?: EventId): Promise<void> {
+    // A fault can arrive while the member is paused for a copy of its disk. One resume must end both.
+    if (this.#pause !== undefined) return Promise.resolve();
+    this.#pause = 'requested';
+    return this.suspendProcess(() => {
+      this.#pause = 'confirmed';
+      this.#events.record({ kind: 'process-paused', node: this.id }, cause);
+      this.#events.changed();
+    });
   }
 
   resume(cause?: EventId): void {
-    // Record the resume event before sending SIGCONT, so that it precedes the node's next events in the
-    // trace.
-    this.#events.record({ kind: 'process-resumed', node: this.id }, cause);
-    this.#paused = false;
-    this.#child?.signal('SIGCONT');
+    // Record the event first, so that it precedes the node's next events in the trace.
+    if (this.isSuspended) this.#events.record({ kind: 'process-resumed', node: this.id }, cause);
+    this.#pause = undefined;
+    this.continueProcess();
     this.#events.changed();
+  }
+
+  /** Suspends the process, and calls `confirm` unless the process is continued first. */
+  protected suspendProcess(confirm: () => void): Promise<void> {
+    this.#child?.signal('SIGSTOP');
+    confirm();
+    return Promise.resolve();
+  }
+
+  protected continueProcess(): void {
+    this.#child?.signal('SIGCONT');
   }
 
   async abandon(): Promise<void> {

@@ -43,14 +43,14 @@ export const useClusterControlStore = defineStore('control', () => {
   });
 
   const missing = computed(() => {
-    const { systemAbilities: bySystem = {}, platform } = connection.capabilities ?? {};
+    const { systemAbilities: bySystem = {} } = connection.capabilities ?? {};
     const system = run.info?.system?.id;
     const systemAbilities = system === undefined ? undefined : bySystem[system];
-    return getAbilities({ systemAbilities, protocol: run.protocol, platform });
+    return getAbilities({ systemAbilities, protocol: run.protocol });
   });
 
   /**
-   * Returns the reason why the run's system, protocol or platform lacks an ability or cannot inject a fault, or
+   * Returns the reason why the run's system or protocol lacks an ability or cannot inject a fault, or
    * null if nothing is missing.
    */
   function lacks(needed: Ability | Fault): string | null {

@@ -16,17 +16,10 @@ interface PlatformNeed {
 }
 
 /** Each pattern matches the source text of a string with its quotes, or the start of a property or a method call. */
-const FEATURES: readonly (PlatformNeed & { readonly pattern: RegExp; readonly folders?: RegExp })[] = [
+const FEATURES: readonly (PlatformNeed & { readonly pattern: RegExp })[] = [
   { what: '/proc', failsOn: PLATFORMS, pattern: /(?:['"`]|\bcat )\/proc\b/ },
   { what: 'a shell', failsOn: ['win32'], pattern: /['"`]#!\/|['`](?:\/bin\/)?(?:ba)?sh[' ]|\/[\w-]+\.sh'/ },
-  { what: 'a pause', failsOn: ['win32'], pattern: /'SIG(?:STOP|CONT)'/ },
-  // Unit tests pause only simulated nodes.
-  {
-    what: 'a pause',
-    failsOn: ['win32'],
-    pattern: /\bpause: |'pause'|\.pause\([^)]/,
-    folders: /^test\/(?:cluster|e2e)\//,
-  },
+  { what: 'SIGSTOP', failsOn: ['win32'], pattern: /'SIG(?:STOP|CONT)'/ },
 ];
 
 /** Returns the platforms on which `condition` can have the given value. */
@@ -111,9 +104,7 @@ const NO_NEEDS: FileNeeds = { declared: new Map(), problems: [] };
 
 /** @param imported The needs of the declarations in the helpers that the file imports. */
 function analyse(file: string, text: string, imported: FileNeeds['declared']): FileNeeds {
-  const features = FEATURES.filter(
-    ({ pattern, folders }) => (folders?.test(file) ?? true) && pattern.test(text),
-  );
+  const features = FEATURES.filter(({ pattern }) => pattern.test(text));
   if (features.length === 0 && imported.size === 0) return NO_NEEDS;
   const source = ts.createSourceFile(file, text, ts.ScriptTarget.Latest, true);
   const declarations = new Map(

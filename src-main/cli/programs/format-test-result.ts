@@ -39,10 +39,14 @@ export function formatTestResult(title: string, result: TestResult): string {
   return formatRun(`${title}: ${formatVerdict(verdict, result)}`, result, repeats ? [[repeats]] : []);
 }
 
-/** @param isBrief If true, a stage that passed gets only one line. */
+/** @param isBrief If true, a stage that passed gets only one line, and another if it left out its pauses. */
 export function formatStageResult(result: FinishedStage, isBrief: boolean): string {
   const heading = `Stage ${result.name}: ${formatVerdict(result.verdict, result)}`;
-  if (result.ok) return isBrief ? heading : formatRun(heading, result);
+  if (result.ok && isBrief) {
+    const omitted = result.notices?.find(({ about }) => about === 'no-pauses');
+    return omitted ? `${heading}\n  ${omitted.text}` : heading;
+  }
+  if (result.ok) return formatRun(heading, result);
   const { unansweredEcho: echo } = result;
   return formatRun(heading, result, [
     echo

@@ -55,9 +55,8 @@ export function wipeDisk(folder: string): void {
 export function copyDisk(folder: string, copy: string): void {
   rmSync(copy, { recursive: true, force: true });
   mkdirSync(copy, { recursive: true });
-  cpSync(folder, copy, { recursive: true });
-  // Remove the shared-memory files, which would be stale when the copy is restored.
-  for (const file of readdirSync(copy)) if (file.endsWith('-shm')) rmSync(join(copy, file));
+  // The shared-memory files would be stale when the copy is restored, and Windows locks them while the node is up.
+  cpSync(folder, copy, { recursive: true, filter: (file) => !file.endsWith('-shm') });
 }
 
 /** Replaces the disk of a stopped node with a copy. The copy is kept. */

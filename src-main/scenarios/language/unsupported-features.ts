@@ -12,7 +12,6 @@ import {
 import type { ParsedCondition, Condition } from './condition.ts';
 import { listNodeReferencesInStep } from './validate-steps.ts';
 import { appliesToProtocol, type Expectation } from './expectation.ts';
-import { listNodesInFault } from './faults.ts';
 import { explainUnmetNeed, explainUnobservableCondition } from './needed-coverage.ts';
 import type { Coverage } from '../../trace/model/coverage/coverage.ts';
 import type { NemesisActionKind } from './nemesis.ts';
@@ -126,39 +125,6 @@ export function findStepUnsupportedByProtocol(
   { steps, expect }: { readonly steps: readonly ScenarioStep[]; readonly expect: readonly Expectation[] },
 ): UnsupportedFeature | undefined {
   return flawOfSteps(steps, (step) => flawOfStep(protocol, step)) ?? flawOfExpectations(protocol, expect);
-}
-
-/**
- * Returns the first step that real processes cannot perform on this operating system. (The simulation can
- * perform every such step.) A `nemesis` step with default weights is accepted, because the nemesis draws only
- * the faults that are available.
- */
-export function findStepUnsupportedByPlatform(
-  steps: readonly ScenarioStep[],
-  platform: NodeJS.Platform,
-): UnsupportedFeature | undefined {
-  const obstacle = getAbilities({ platform }).pause;
-  if (obstacle === undefined) return undefined;
-  const noPause = `${obstacle}, so a node cannot be paused`;
-  const takenDown = new Set<string>();
-  return flawOfSteps(steps, (step) => {
-    const found = getStepFault(step);
-    if (found !== undefined && 'fault' in found.draft) {
-      const { type } = found.draft.fault;
-      if (type === 'pause') return { path: [found.field], message: noPause };
-      if (type === 'stop' || type === 'kill')
-        for (const node of listNodesInFault(found.draft)) takenDown.add(node);
-    }
-    if ((step.nemesis?.weights?.pause ?? 0) > 0)
-      return { path: ['nemesis', 'weights', 'pause'], message: noPause };
-    // Copying the disk of a running node requires pausing the node, so without pause support the node must
-    // already be down.
-    if (step.copyDisk === undefined || takenDown.has(step.copyDisk)) return undefined;
-    return {
-      path: ['copyDisk'],
-      message: `${obstacle}, so ${step.copyDisk} must be stopped before its disk is copied`,
-    };
-  });
 }
 
 /**

@@ -64,11 +64,11 @@ export class Nemesis {
   }
 
   async perform(plan: NemesisPlan, random: () => number): Promise<void> {
-    const { protocol, systemAbilities, platform, simulationVersion } = this.#cluster;
+    const { protocol, systemAbilities, simulationVersion } = this.#cluster;
     const isSimulated = simulationVersion !== undefined;
     const engine =
       isSimulated && hasBehaviour(simulationVersion, 'drawsOnlySupportedFaults') ? 'simulation' : undefined;
-    const missing = getAbilities({ protocol, systemAbilities, platform, engine });
+    const missing = getAbilities({ protocol, systemAbilities, engine });
     const generator = new NemesisActionGenerator(random, plan.weights, protocol, missing);
     const { clock } = this.#live;
     const endsMs = clock.nowMs() + plan.for;

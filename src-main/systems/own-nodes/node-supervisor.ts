@@ -4,13 +4,16 @@ import { EMPTY_CONFIGURATION } from '../../consensus/configuration.ts';
 import type { StorageId } from '../../consensus/replica.ts';
 import { copyDisk } from '../../node/disk/disk-damage.ts';
 import type { MessageFromNode, MessageToNode, NodeStartMessage } from '../../node/node-messages.ts';
+import { canUseSigstop } from '../../processes/can-use-sigstop.ts';
 import { SupervisedChildProcess, type ProcessHandle } from '../../processes/child.ts';
 import type { ChildProcessReaper } from '../../processes/reaper.ts';
+import { RequestRejectedError } from '../../trace/model/commands/rejected-error.ts';
 import type { EventId } from '../../trace/model/events.ts';
 import type { MemberAdmin, MemberDisk } from '../member.ts';
 import { SupervisedMember } from '../supervised-member.ts';
 import type { SystemContext } from '../system.ts';
 import { readAwakeMs } from '../../runtime/sleep/awake-clock.ts';
+import { BlockingPause } from './blocking-pause.ts';
 
 const STOPPED_MS_MAX = 100;
 const STOPPED_POLL_MS = 2;
@@ -34,6 +37,8 @@ export class NodeSupervisor extends SupervisedMember {
     operate: (command, cause) => this.send({ kind: 'operator', command, cause }),
   };
   readonly #reaper: ChildProcessReaper;
+  /** Pauses the current process if SIGSTOP is not available. */
+  #blocking: BlockingPause | undefined;
 
   /** @param copyFolder The folder for a copy of the node's disk. */
   constructor(start: NodeStartMessage, copyFolder: string, context: SystemContext) {
@@ -56,16 +61,29 @@ export class NodeSupervisor extends SupervisedMember {
     spawned: (pid: number, port?: number) => void,
     onMessage: (message: MessageFromNode) => void,
   ): ProcessHandle<MessageToNode> {
+    const blocks = !canUseSigstop();
     const child = new SupervisedChildProcess<MessageFromNode, MessageToNode>(
       'node',
       this.#reaper,
       (message) => {
         if (message.kind === 'ready') this.disk.hash = message.hash;
+        this.#blocking?.receive(message);
         onMessage(message);
       },
+      { stdin: blocks ? 'pipe' : 'ignore' },
     );
+    this.#blocking = blocks ? new BlockingPause(child) : undefined;
     spawned(child.pid, this.settings.members.find(({ id }) => id === this.id)?.port);
     return child;
+  }
+
+  protected override suspendProcess(confirm: () => void): Promise<void> {
+    return this.#blocking?.begin(confirm) ?? super.suspendProcess(confirm);
+  }
+
+  protected override continueProcess(): void {
+    if (this.#blocking) this.#blocking.end();
+    else super.continueProcess();
   }
 
   #resetDisk(storageId: StorageId): void {
@@ -79,9 +97,14 @@ export class NodeSupervisor extends SupervisedMember {
   async #copyDisk(cause?: EventId): Promise<void> {
     const { pid } = this;
     const stop = this.alive && !this.paused;
-    if (stop) this.pause(cause);
+    if (stop) await this.pause(cause);
     try {
-      if (this.alive && pid !== undefined) await waitUntilStopped(pid);
+      if (this.alive && !this.isSuspended)
+        throw new RequestRejectedError(
+          'node-unresponsive',
+          `${this.id} did not pause, so its disk cannot be copied.`,
+        );
+      if (this.alive && pid !== undefined && !this.#blocking) await waitUntilStopped(pid);
       copyDisk(this.settings.folder, this.disk.copyFolder);
     } finally {
       if (stop && this.alive && this.paused) this.resume(cause);

@@ -1,4 +1,5 @@
 /** Defines a system whose members are programs that the lab did not write. They run behind the wire process. */
+import { canUseSigstop } from '../../processes/can-use-sigstop.ts';
 import type { Readable } from 'node:stream';
 import type { ProtocolOptions } from '../../consensus/protocols.ts';
 import type { Message, NodeId } from '../../consensus/replica.ts';
@@ -173,6 +174,10 @@ function getSlowDiskLimits(syncsInOneProcess: boolean): Abilities {
       };
 }
 
+const NO_SIGSTOP = withoutAbilities(
+  ['pause', 'stepping'],
+  "Windows has no SIGSTOP, so only the lab's own nodes can be paused there",
+);
 const NO_STEPPING: Abilities = { stepping: 'its timers keep running while it is stopped' };
 
 /**
@@ -206,6 +211,7 @@ export function defineExternalSystem({
       return {
         ...BEYOND_THE_WIRE,
         ...getSlowDiskLimits(system.syncsInOneProcess === true),
+        ...(!canUseSigstop() && NO_SIGSTOP),
         ...(!countsTicks && NO_STEPPING),
         ...(!transfersLeadership && { transfer: NO_OPERATOR_COMMANDS }),
         ...system.abilities,

@@ -17,8 +17,7 @@ describe('a listed scenario', () => {
   const stages = listScenarioSummaries().scenarios.filter(({ group }) => group === 'Stages');
   const listed = listScenarioSummaries().scenarios.filter((scenario) => !stages.includes(scenario));
 
-  it('can be started by name, with its planted bug if it has one', async (context) => {
-    if (process.platform === 'win32') context.skip('Windows cannot run the scenarios that pause a node');
+  it('can be started by name, with its planted bug if it has one', async () => {
     for (const { name, title } of listed) {
       expect(parseCall('startScenario', { name }).params).toEqual({ name });
       expect((await planScenario(name, { system: 'lab' })).header.title).toBe(title);

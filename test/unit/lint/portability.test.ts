@@ -5,7 +5,7 @@ import { findUnportableCode } from '../../lint/portability.ts';
 import { select } from '../../runner/selection.ts';
 import { writeTree } from '../../support/write-tree.ts';
 
-it('finds no unguarded use of /proc, a shell or a pause in the quick suite', () => {
+it('finds no unguarded use of /proc, a shell or SIGSTOP in the quick suite', () => {
   const root = path.resolve(import.meta.dirname, '../../..');
   const files = select(root, 'quick', []).tests.flatMap(({ files }) => files);
   // The examples below are only text.
@@ -19,23 +19,20 @@ it('finds no unguarded use of /proc, a shell or a pause in the quick suite', () 
 
 const PROC = '/proc, and fails on darwin and win32';
 const SHELL = 'a shell, and fails on win32';
-const PAUSE = 'a pause, and fails on win32';
+const PAUSE = 'SIGSTOP, and fails on win32';
 const HELPER = "import { isRunning, listOpen } from './helper.ts';";
 
 const CASES = [
-  ["it('a', () => run.cluster.pause(leader));", PAUSE],
-  ["it('a', () => run([{ pause: 'n1' }]));", PAUSE],
   ["it('a', () => execSync('bash x'));", SHELL],
   ["it('a', () => execFileSync('./x.sh'));", SHELL],
   ["const stat = read('/proc/self/stat'); it.runIf(process.platform === 'linux')('a', () => stat);", PROC],
   ["it.skipIf(process.platform === 'win32' && x)('a', () => spawn('sh'));", SHELL],
   ["it.skipIf(process.platform === 'win32' || x)('a', () => spawn('sh'));", undefined],
   ["it('a', ({ skip }) => { if (process.platform === 'win32') { skip(); } spawn('sh'); });", undefined],
-  ["it('a', () => socket.pause());", undefined],
   ["it('a', () => read(`/proc/${pid}/stat`));", PROC],
   ["it('a', () => execFileSync('sh', [file]));", SHELL],
   ["it('a', () => child.kill('SIGSTOP'));", PAUSE],
-  ["const STEPS = `${first}, { pause: n2 }`; it('a', () => run(STEPS));", PAUSE],
+  ["const STEPS = ['SIGSTOP']; it('a', () => run(STEPS));", PAUSE],
   ["beforeEach(() => install()); function install() { write('#!/bin/sh'); }", SHELL],
   [`${HELPER} it('a', () => pids.filter(isRunning));`, PROC],
   ["it.skipIf(process.platform === 'win32')('a', () => read('/proc'));", '/proc, and fails on darwin'],
@@ -46,7 +43,7 @@ const CASES = [
   [`${HELPER} describe.runIf(process.platform === 'linux')('a', () => it('b', isRunning));`, undefined],
   [`${HELPER} it('a', () => listOpen());`, undefined],
   ["it.skipIf(process.platform === 'win32').each([1])('a', () => spawn('sh'));", undefined],
-  ["it('a', () => run(process.platform === 'win32' ? 'stop: n1' : 'pause: n1'));", undefined],
+  ["it('a', () => run(process.platform === 'win32' ? 'SIGKILL' : 'SIGSTOP'));", undefined],
   ["it('a', () => fakeFiles({ '/proc/version': 'Linux' }));", undefined],
 ].map(([code, need], index) => ({ code, need, file: `test/cluster/${index}.test.ts` }));
 

@@ -30,7 +30,7 @@ describe.each(['raft', 'paxos', 'basic-paxos'] as const)('with %s', (protocol) =
     expectSupported(faults, getAbilities({ protocol, engine: 'simulation' }));
   });
 
-  it.each([{ engine: 'simulation' }, { platform: 'linux' }, { platform: 'win32' }] as const)(
+  it.each([{ engine: 'simulation' }, { engine: 'process' }] as const)(
     'the nemesis draws only faults that work with %o',
     (limits) => {
       const missing = getAbilities({ protocol, ...limits });

@@ -1,6 +1,6 @@
 /**
- * The table of abilities: what a cluster cannot do because of its system, its protocol, its engine or the
- * operating system, and why. Scenario checks, the nemesis, commands and the window all read this table.
+ * The table of abilities: what a cluster cannot do because of its system, its protocol or its engine,
+ * and why. Scenario checks, the nemesis, commands and the window all read this table.
  */
 import type { ProtocolId } from '../../../consensus/protocols.ts';
 import type { OperatorInput } from '../../../consensus/replica.ts';
@@ -37,8 +37,6 @@ interface AbilitySources {
   readonly systemAbilities?: Abilities | undefined;
   readonly protocol?: string | undefined;
   readonly engine?: 'process' | 'simulation' | undefined;
-  /** A value of `process.platform`. It does not limit the simulation. */
-  readonly platform?: string | undefined;
 }
 
 /** Returns a table in which all the given abilities are missing for the same reason. */
@@ -101,17 +99,10 @@ export const MANY_GROUPS_ABILITIES: Abilities = {
   ),
 };
 
-const ON_WINDOWS: Abilities = { pause: 'Windows has no SIGSTOP' };
-
 /** Combines the limits of a cluster. If several parts lack an ability, the system's reason takes precedence. */
-export function getAbilities({
-  systemAbilities,
-  protocol = '',
-  engine,
-  platform,
-}: AbilitySources): Abilities {
+export function getAbilities({ systemAbilities, protocol = '', engine }: AbilitySources): Abilities {
   const missing: Partial<Record<Ability, string>> = {
-    ...(engine === 'simulation' ? IN_SIMULATION : platform === 'win32' && ON_WINDOWS),
+    ...(engine === 'simulation' && IN_SIMULATION),
     ...(Object.hasOwn(BY_PROTOCOL, protocol) && BY_PROTOCOL[protocol as ProtocolId]),
     ...systemAbilities,
   };

@@ -21,7 +21,7 @@ export const FAULT_DOCS: Readonly<Record<FaultType, FaultDoc>> = {
       'The same as for a kill. A leader does not transfer leadership automatically, so transfer it first.',
   },
   pause: {
-    does: 'Sends SIGSTOP. The process freezes with all its state. Its clock keeps running, and the operating system buffers incoming data. Not available on Windows.',
+    does: 'Sends SIGSTOP. The process freezes with all its state. Its clock keeps running, and the operating system buffers incoming data. On [Windows](limits.md#windows), the node blocks itself instead.',
     promised:
       'A paused leader is replaced, and steps down when it sees the higher term. Until then it must not serve reads without confirming its leadership or holding a valid lease.',
   },

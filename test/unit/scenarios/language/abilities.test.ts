@@ -29,19 +29,18 @@ steps:
 }
 
 describe('the table of abilities', () => {
-  it('combines the system, the protocol and the platform', () => {
-    const missing = getAbilities({ systemAbilities: abilities, protocol: 'paxos', platform: 'win32' });
+  it('combines the system and the protocol', () => {
+    const missing = getAbilities({ systemAbilities: abilities, protocol: 'paxos' });
     expect(missing).toMatchObject({
       step: 'it is a toy',
       transfer: 'it is a toy',
       'change-membership': 'Paxos membership is fixed when the cluster starts',
-      pause: 'Windows has no SIGSTOP',
     });
-    expect(getAbilities({ protocol: 'raft', platform: 'linux' })).toEqual({});
+    expect(getAbilities({ protocol: 'raft' })).toEqual({});
   });
 
-  it('does not limit the simulation by the platform', () => {
-    const missing = getAbilities({ engine: 'simulation', platform: 'win32' });
+  it('limits the simulation to faults that need no real disk', () => {
+    const missing = getAbilities({ engine: 'simulation' });
     expect(Object.keys(missing)).toEqual(['failing-sync', 'full-disk', 'bit-rot', 'stale-disk']);
   });
 
@@ -78,7 +77,7 @@ describe('the table of abilities', () => {
       pause: 1,
       loss: 1,
     };
-    const missing = getAbilities({ systemAbilities: abilities, platform: 'win32' });
+    const missing = getAbilities({ systemAbilities: { ...abilities, pause: 'it is a toy' } });
     const generator = new NemesisActionGenerator(createSeededRandom(1), weights, 'raft', missing);
     expect(new Set(Array.from({ length: 200 }, () => generator.kind()))).toEqual(new Set(['kill', 'loss']));
   });

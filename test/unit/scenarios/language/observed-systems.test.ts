@@ -111,9 +111,8 @@ it('the nemesis draws only faults that etcd supports and must tolerate', () => {
       'transfer',
       'kill',
       'kill-leader',
-      'pause',
-      // Windows has no SIGTERM.
-      ...(process.platform === 'win32' ? [] : ['stop']),
+      // Windows has neither SIGSTOP nor SIGTERM.
+      ...(process.platform === 'win32' ? [] : ['pause', 'stop']),
       'partition',
       'isolate-leader',
       'one-way',
