@@ -33,7 +33,7 @@ import type { SqlPreset, SqlResult } from '../trace/model/queries/sql.ts';
 import type { CommandResult } from '../trace/model/commands/commands.ts';
 import type { CourseSummary, ExerciseAttempt, ExerciseCheck } from './exercise-types.ts';
 import type { Abilities } from '../trace/model/coverage/abilities.ts';
-import type { DocumentContent, DocumentStatus, SavedDocument } from './document-types.ts';
+import type { DocumentContent, DocumentStatus, DocumentVersion, SavedDocument } from './document-types.ts';
 
 export type { MethodName, MethodParams, StreamName, StreamParams } from './schemas.ts';
 export type NewRunRequest = MethodParams<'startRun'>;
@@ -60,7 +60,7 @@ export interface AvailableFeatures {
   host: 'desktop' | 'browser';
   platform: string;
   version: string;
-  /** Whether nodes can be paused with SIGSTOP. */
+  /** Whether the lab's own nodes can be paused. `systemAbilities` covers the other systems. */
   pause: FeatureAvailability;
   /** What each system cannot do, by system id. A system that is not listed has no limits. */
   systemAbilities?: Record<string, Abilities>;
@@ -413,6 +413,10 @@ interface ApiMethods {
   createDocument: SavedDocument;
   /** Saves one of the user's files. If it no longer has `revision`, it is kept, and the text becomes a new file. */
   saveDocument: SavedDocument;
+  /** Adds a text that `previewDocument` found valid to the versions of one of the user's files. */
+  keepDocumentVersion: object;
+  /** Lists the versions of one of the user's files, newest first. */
+  listDocumentVersions: { versions: DocumentVersion[] };
   /** Renames one of the user's files. A name that is taken gets a number. */
   renameDocument: { name: string };
   /** Moves one of the user's files to the trash. Its runs and results are kept. */

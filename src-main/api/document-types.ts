@@ -24,6 +24,15 @@ export interface SavedDocument {
   revision: string;
 }
 
+/** An earlier text of one of the user's files. */
+export interface DocumentVersion {
+  /** An ISO 8601 timestamp. */
+  keptAt: string;
+  /** Why the text was kept. The text before a first edit or a large deletion may be invalid. */
+  reason: 'valid' | 'first-edit' | 'deletion';
+  text: string;
+}
+
 /** A step of a previewed scenario. */
 export interface PreviewedStep {
   /** The offsets of the step in the text. */

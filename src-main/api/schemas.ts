@@ -321,6 +321,8 @@ const methodSchemas = {
     isCopy: z.boolean().optional(),
   }),
   saveDocument: z.strictObject({ ...document, text: documentText, revision: z.string().max(64) }),
+  keepDocumentVersion: z.strictObject({ ...document, text: documentText }),
+  listDocumentVersions: z.strictObject(document),
   renameDocument: z.strictObject({ ...document, to: title }),
   deleteDocument: z.strictObject(document),
   addExperiment: z.strictObject({

@@ -58,6 +58,8 @@ import { measureDataFolder } from './storage/disk-usage.ts';
 import { StorageService } from './storage/storage-service.ts';
 import {
   createDocument,
+  keepDocumentVersion,
+  listDocumentVersions,
   moveDocumentToTrash,
   readDocument,
   renameDocument,
@@ -452,6 +454,8 @@ class DesktopLab implements AppBackend {
     readDocument,
     createDocument,
     saveDocument,
+    keepDocumentVersion,
+    listDocumentVersions,
     renameDocument,
     deleteDocument: (asked) => {
       moveDocumentToTrash(asked, this.dataRoot.trash);

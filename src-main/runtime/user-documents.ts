@@ -5,6 +5,7 @@ import path from 'node:path';
 import type { DocumentKind } from '../text/file-formats.ts';
 import { writeFileAtomically } from './atomic-write.ts';
 import { getDataFolder } from './data-folder.ts';
+import { lockFolder } from './folder-lock.ts';
 import { listResourceNames } from './resources.ts';
 
 export interface UserDocument {
@@ -25,6 +26,20 @@ const RESERVED_NAMES: Readonly<Record<DocumentKind, readonly string[]>> = {
 
 export function getUserDocumentFolder(kind: DocumentKind): string {
   return path.join(getDataFolder(), `${kind}s`);
+}
+
+/** Runs a change to the user's files while no other lab can change them. */
+export function withDocumentsLock<Result>(
+  kind: DocumentKind,
+  change: () => Result,
+  folder = getUserDocumentFolder(kind),
+): Result {
+  const unlock = lockFolder(folder);
+  try {
+    return change();
+  } finally {
+    unlock();
+  }
 }
 
 /** Lists the user's files, sorted by name. It does not read them, so they may be invalid. */
@@ -78,9 +93,12 @@ export function importUserDocument(
   folder?: string,
 ): string {
   const hasText = (file: string): boolean => existsSync(file) && readFileSync(file, 'utf8') === text;
-  const { name, file } = chooseUserDocument(kind, fileName, hasText, folder);
-  if (!existsSync(file)) writeFileAtomically(file, text);
-  return name;
+  const store = (): string => {
+    const { name, file } = chooseUserDocument(kind, fileName, hasText, folder);
+    if (!existsSync(file)) writeFileAtomically(file, text);
+    return name;
+  };
+  return withDocumentsLock(kind, store, folder);
 }
 
 function listTakenNames(kind: DocumentKind): string[] {

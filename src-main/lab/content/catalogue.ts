@@ -2,11 +2,13 @@
  * Caches the list of runs in a small JSON file in the data folder, so that the Home view opens immediately
  * after the app starts.
  */
-import { closeSync, openSync, readFileSync, renameSync, rmSync, statSync } from 'node:fs';
+import { readFileSync, renameSync, statSync } from 'node:fs';
+import path from 'node:path';
 import { z } from 'zod';
 import type { RunId, RunSummary } from '../../api/contract.ts';
 import { savedRunSummarySchema } from '../../api/run-summary-schema.ts';
 import { writeFileAtomically } from '../../runtime/atomic-write.ts';
+import { lockFolder } from '../../runtime/folder-lock.ts';
 import { ignoreFullDisk } from '../../runtime/full-disk.ts';
 
 const RUNS_MAX = 20_000;
@@ -155,12 +157,12 @@ export class RunCatalogue {
    * app also write it.
    */
   #withLock(change: () => void): void {
-    const lock = takeLock(`${this.#file}.lock`);
+    const unlock = tryLock(path.dirname(this.#file));
     try {
       this.#refresh();
       change();
     } finally {
-      lock?.release();
+      unlock?.();
     }
   }
 
@@ -195,24 +197,12 @@ export class RunCatalogue {
   }
 }
 
-/**
- * A lock file is treated as stale after this long. A running process holds the lock only for one small write.
- */
-const LOCK_MS_MAX = 1_000;
-const LOCK_WAIT_MS = 5;
-
-/** Acquires a lock file. Returns undefined if it cannot be created, in which case the last writer wins. */
-function takeLock(file: string): { release(): void } | undefined {
-  const deadlineMs = performance.now() + LOCK_MS_MAX;
-  for (;;) {
-    try {
-      closeSync(openSync(file, 'wx'));
-      return { release: () => rmSync(file, { force: true }) };
-    } catch (error) {
-      if ((error as NodeJS.ErrnoException).code !== 'EEXIST') return undefined;
-      if (performance.now() > deadlineMs) rmSync(file, { force: true });
-      else Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, LOCK_WAIT_MS);
-    }
+/** Returns undefined if the lock is not available, in which case the last writer wins. */
+function tryLock(folder: string): (() => void) | undefined {
+  try {
+    return lockFolder(folder);
+  } catch {
+    return undefined;
   }
 }
 

@@ -1,22 +1,42 @@
 /** Reads and writes the files of the editor. No function here destroys text that the window has not seen. */
 import { createHash } from 'node:crypto';
-import { accessSync, constants, mkdirSync, readFileSync, realpathSync, renameSync, statSync } from 'node:fs';
+import {
+  accessSync,
+  constants,
+  existsSync,
+  mkdirSync,
+  readFileSync,
+  realpathSync,
+  renameSync,
+  statSync,
+} from 'node:fs';
 import path from 'node:path';
 import { isScalar, parseDocument, stringify } from 'yaml';
 import type { MethodParams } from '../../api/contract.ts';
-import type { DocumentContent, DocumentId, SavedDocument } from '../../api/document-types.ts';
+import type {
+  DocumentContent,
+  DocumentId,
+  DocumentVersion,
+  SavedDocument,
+} from '../../api/document-types.ts';
 import { DOCUMENT_CHARS_MAX } from '../../api/limits.ts';
 import { writeFileAtomically } from '../../runtime/atomic-write.ts';
 import { getResourceFolder, listResourceNames } from '../../runtime/resources.ts';
-import { chooseUserDocument, findUserDocument } from '../../runtime/user-documents.ts';
+import { chooseUserDocument, findUserDocument, withDocumentsLock } from '../../runtime/user-documents.ts';
 import { loadBuiltInScenario } from '../../scenarios/scenario.ts';
 import { readText } from '../../scenarios/text-file.ts';
 import { removeSchemaComment, type DocumentKind } from '../../text/file-formats.ts';
+import { addVersion, getVersionsFile, listVersions, renameVersions } from './document-versions.ts';
 
 /** The shortest limit that one of the formats has for a title. */
 const TITLE_CHARS_MAX = 80;
 const BYTES_PER_CHAR_MAX = 4;
 const COPY_MARK = ' (copy)';
+const LARGE_DELETION_CHARS = 100;
+const OWNER_WRITE = 0o200;
+
+/** The revision that this process last saved, by path. */
+const savedRevisions = new Map<string, string>();
 
 export function readDocument({ kind, name, isBuiltIn }: DocumentId): DocumentContent {
   if (isBuiltIn) return { text: toLineFeeds(removeSchemaComment(readBuiltIn(kind, name))), revision: '' };
@@ -33,9 +53,11 @@ export function readDocument({ kind, name, isBuiltIn }: DocumentId): DocumentCon
 /** Saves a new file, which is named after its title. Without a text, it starts from a template. */
 export function createDocument({ kind, text, isCopy }: MethodParams<'createDocument'>): SavedDocument {
   const given = text ?? readText(path.join(getResourceFolder(), 'templates', `${kind}.yaml`));
+  const create = (wanted: string, content: string): SavedDocument =>
+    withDocumentsLock(kind, () => writeNew(kind, wanted, content));
   const node = parseDocument(given).get('title', true);
-  if (!isScalar(node) || !node.range) return writeNew(kind, kind, given);
-  if (isCopy !== true) return writeNew(kind, String(node.value), given);
+  if (!isScalar(node) || !node.range) return create(kind, given);
+  if (isCopy !== true) return create(String(node.value), given);
   const title =
     String(node.value)
       .trim()
@@ -44,33 +66,69 @@ export function createDocument({ kind, text, isCopy }: MethodParams<'createDocum
   const to = given.slice(0, node.range[1]).trimEnd().length;
   const written =
     node.type === 'PLAIN' ? stringify(title, { lineWidth: 0 }).trimEnd() : JSON.stringify(title);
-  return writeNew(kind, title, given.slice(0, from) + written + given.slice(to));
+  return create(title, given.slice(0, from) + written + given.slice(to));
 }
 
 /** Replaces a file if it still has the given revision, and otherwise saves the text as a new file. */
 export function saveDocument({ kind, name, text, revision }: MethodParams<'saveDocument'>): SavedDocument {
-  const file = findUserDocument(kind, name);
-  if (file === undefined) return writeNew(kind, name, text);
-  const before = readFileSync(file);
-  const written = before.includes('\r\n') ? text.replaceAll('\n', '\r\n') : text;
-  const saved = { name, revision: toRevision(written) };
-  if (toRevision(before) === saved.revision) return saved;
-  if (toRevision(before) !== revision) return writeNew(kind, name, text);
-  assertWritable(file);
-  writeFileAtomically(realpathSync(file), written);
-  return saved;
+  return withDocumentsLock(kind, () => {
+    const file = findUserDocument(kind, name);
+    if (file === undefined) return writeNew(kind, name, text);
+    const before = readFileSync(file);
+    const written = before.includes('\r\n') ? text.replaceAll('\n', '\r\n') : text;
+    const saved = { name, revision: toRevision(written) };
+    if (toRevision(before) === saved.revision) return saved;
+    if (toRevision(before) !== revision) return writeNew(kind, name, text, statSync(file).mode | OWNER_WRITE);
+    assertWritable(file);
+    const replaced = toLineFeeds(readText(file));
+    if (savedRevisions.get(file) !== revision) addVersion(kind, name, 'first-edit', replaced);
+    else if (replaced.length - text.length >= LARGE_DELETION_CHARS)
+      addVersion(kind, name, 'deletion', replaced);
+    writeFileAtomically(realpathSync(file), written);
+    savedRevisions.set(file, saved.revision);
+    return saved;
+  });
+}
+
+export function keepDocumentVersion({ kind, name, text }: MethodParams<'keepDocumentVersion'>): object {
+  withDocumentsLock(kind, () => {
+    if (findUserDocument(kind, name) !== undefined) addVersion(kind, name, 'valid', text);
+  });
+  return {};
+}
+
+export function listDocumentVersions({ kind, name }: MethodParams<'listDocumentVersions'>): {
+  versions: DocumentVersion[];
+} {
+  // Only the name of an existing file may become part of a path.
+  locate(kind, name);
+  return { versions: listVersions(kind, name) };
 }
 
 export function renameDocument({ kind, name, to }: MethodParams<'renameDocument'>): { name: string } {
-  const file = locate(kind, name);
-  const next = chooseUserDocument(kind, to, (existing) => existing === file);
-  renameSync(file, next.file);
-  return { name: next.name };
+  return withDocumentsLock(kind, () => {
+    const file = locate(kind, name);
+    const next = chooseUserDocument(kind, to, (existing) => existing === file);
+    renameSync(file, next.file);
+    try {
+      renameVersions(kind, name, next.name);
+    } catch (error) {
+      renameSync(next.file, file);
+      throw error;
+    }
+    return { name: next.name };
+  });
 }
 
+/** The versions go to the trash too, because they may contain the only good text. */
 export function moveDocumentToTrash({ kind, name }: MethodParams<'deleteDocument'>, trash: string): void {
   mkdirSync(trash, { recursive: true });
-  renameSync(locate(kind, name), path.join(trash, `${kind}-${name}-${Date.now()}.yaml`));
+  withDocumentsLock(kind, () => {
+    const stem = path.join(trash, `${kind}-${name}-${Date.now()}`);
+    renameSync(locate(kind, name), `${stem}.yaml`);
+    const versions = getVersionsFile(kind, name);
+    if (existsSync(versions)) renameSync(versions, `${stem}.versions.json`);
+  });
 }
 
 function readBuiltIn(kind: DocumentKind, name: string): string {
@@ -86,9 +144,9 @@ function locate(kind: DocumentKind, name: string): string {
   return file;
 }
 
-function writeNew(kind: DocumentKind, wanted: string, text: string): SavedDocument {
+function writeNew(kind: DocumentKind, wanted: string, text: string, mode?: number): SavedDocument {
   const { name, file } = chooseUserDocument(kind, wanted);
-  writeFileAtomically(file, text);
+  writeFileAtomically(file, text, mode);
   return { name, revision: toRevision(text) };
 }
 

@@ -36,7 +36,7 @@ describe('a catalogue shared by two labs', () => {
   });
 
   it('is still written after a lab crashed while holding the lock, and the lock file is removed', () => {
-    writeFileSync(`${file}.lock`, '');
+    writeFileSync(path.join(folder, '.lab-lock-99999999'), '');
     new RunCatalogue(file).rename('a', 'After a crash');
     expect(new RunCatalogue(file).title('a')).toBe('After a crash');
     expect(readdirSync(folder)).toEqual(['catalogue.json']);
