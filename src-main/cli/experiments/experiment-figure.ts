@@ -10,8 +10,8 @@ import {
 import { renderFigurePdf, renderFigureSvg } from '../../experiments/figure/figure-files.ts';
 import { buildFigure, chooseFigureKind } from '../../experiments/figure/experiment-figure.ts';
 import { renderFigureCsv } from '../../experiments/figure/figure.ts';
-import { computeExperimentResults } from '../../experiments/results/outcome.ts';
-import { ExperimentResultsDatabase } from '../../experiments/results/saved-results.ts';
+import { computeExperimentResults, type ReportScope } from '../../experiments/results/outcome.ts';
+import type { ExperimentResultsDatabase } from '../../experiments/results/saved-results.ts';
 import { parseChoiceFlag, printProgress, UsageError } from '../output.ts';
 import { explainFullDisk } from '../../runtime/full-disk.ts';
 
@@ -50,38 +50,36 @@ export function parseFigureFlags(flags: FigureFlags, measures: readonly string[]
   return { file: path.resolve(figure), layout: { width: COLUMN_WIDTHS[columns], style }, measure, title };
 }
 
-/** Draws the grid points that the most recent run of a results file selected. */
-export function writeFigure({ file, layout, measure, title }: FigureRequest, resultsFile: string): void {
-  const saved = new ExperimentResultsDatabase(resultsFile);
+/** Draws the selected grid points. */
+export function writeFigure(
+  { file, layout, measure, title }: FigureRequest,
+  saved: ExperimentResultsDatabase,
+  scope: ReportScope,
+): void {
+  const results = computeExperimentResults(saved, '', undefined, scope);
+  const points = results.points.filter(({ point }) => scope.experiment.chosen.includes(point));
+  const trials = points.map(({ point }) => saved.trials(point, scope.counted[point] ?? null, [measure]));
+  const figure = buildFigure(chooseFigureKind(points), {
+    results: { ...results, title: title ?? results.title },
+    points,
+    trials,
+    measure,
+    withPublished: true,
+  });
+  const dataFile = file.replace(/\.\w+$/, '.csv');
+  const render = /\.pdf$/i.test(file) ? renderFigurePdf : renderFigureSvg;
   try {
-    const results = computeExperimentResults(saved, '');
-    const points = results.points.filter(({ point }) => saved.asked?.chosen.includes(point) ?? true);
-    const grid = saved.points;
-    const trials = points.map(({ point }) => saved.trials(point, grid[point]?.counted ?? null, [measure]));
-    const figure = buildFigure(chooseFigureKind(points), {
-      results: { ...results, title: title ?? results.title },
-      points,
-      trials,
-      measure,
-      withPublished: true,
-    });
-    const dataFile = file.replace(/\.\w+$/, '.csv');
-    const render = /\.pdf$/i.test(file) ? renderFigurePdf : renderFigureSvg;
-    try {
-      mkdirSync(path.dirname(file), { recursive: true });
-      writeFileSync(file, render(drawFigure(figure, layout)));
-      writeFileSync(dataFile, renderFigureCsv(figure));
-    } catch (cause) {
-      throw (
-        explainFullDisk(cause, [file]) ??
-        new UsageError(
-          `Cannot write the figure ${file} (the results are in ${resultsFile}): ${(cause as Error).message}`,
-          { cause },
-        )
-      );
-    }
-    printProgress(`Wrote the figure to ${file} and its data to ${dataFile}.`);
-  } finally {
-    saved.close();
+    mkdirSync(path.dirname(file), { recursive: true });
+    writeFileSync(file, render(drawFigure(figure, layout)));
+    writeFileSync(dataFile, renderFigureCsv(figure));
+  } catch (cause) {
+    throw (
+      explainFullDisk(cause, [file]) ??
+      new UsageError(
+        `Cannot write the figure ${file} (the results are in ${saved.file}): ${(cause as Error).message}`,
+        { cause },
+      )
+    );
   }
+  printProgress(`Wrote the figure to ${file} and its data to ${dataFile}.`);
 }

@@ -3,27 +3,16 @@ import { existsSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import path from 'node:path';
 import { describeEnvironment } from '../../scenarios/header.ts';
-import { readSystem } from '../../scenarios/system-setup.ts';
-import { getAppVersion } from '../../runtime/version.ts';
+import { FileError } from '../../scenarios/text-file.ts';
+import { readYaml } from '../../scenarios/yaml-file.ts';
+import { readReportScope } from '../../experiments/results/outcome.ts';
+import { ExperimentResultsDatabase } from '../../experiments/results/saved-results.ts';
 import {
-  ELECTION_TIMEOUT_LIMITS_MS,
-  TRIALS_MAX,
-  type ElectionTimeoutRange,
-} from '../../experiments/model/results.ts';
-import {
-  validateTrialCount,
-  parseExperiment,
-  readExperiment,
-  getBuiltInExperimentPath,
-  getMaxTrialCount,
+  createExperimentSchema,
   switchExperimentEngine,
-  filterGridPoints,
   type Experiment,
+  type ExperimentOutline,
 } from '../../experiments/trials/experiment.ts';
-import {
-  buildTimeoutExperiment,
-  TEMPLATE_EXPERIMENT_NAME,
-} from '../../experiments/trials/timeout-experiment.ts';
 import {
   chooseResultsFolder,
   getResultsFilePath,
@@ -31,11 +20,9 @@ import {
 } from '../../experiments/trials/results-location.ts';
 import { ResultsFile, ResultsFileError } from '../../experiments/trials/results-file.ts';
 import { findShards, mergeShards, openMergedResults } from '../../experiments/shards/merge.ts';
-import { formatShard } from '../../experiments/trials/shard.ts';
+import type { Shard } from '../../experiments/trials/shard.ts';
 import { runExperiment, runShard } from '../../experiments/trials/run-experiment.ts';
-import { summarizeExperiment, type GridPointSummary } from '../../experiments/trials/summary.ts';
 import { prepareExperiment, switchExperimentSystem } from '../../experiments/trials/trial-systems.ts';
-import { pluralizePlain } from '../../text/words.ts';
 import { runClaimsCommand } from './claims.ts';
 import {
   readShardFlag,
@@ -45,15 +32,16 @@ import {
   submitExperiment,
   TRIAL_FLAGS,
 } from './experiment-shards.ts';
-import { FIGURE_FLAGS, parseFigureFlags, type FigureRequest, writeFigure } from './experiment-figure.ts';
-import { formatExperimentOutcome, type ExperimentOutcome } from './format-experiment.ts';
+import { FIGURE_FLAGS } from './experiment-figure.ts';
+import { parseReportFlags, reportResults, reportShard, type ReportRequest } from './experiment-report.ts';
+import { applySelectionFlags } from './experiment-selection.ts';
+import { readExperimentSource, type ExperimentSource } from './experiment-source.ts';
+import { reportStoredResults } from './experiment-stored.ts';
 import { runInterruptibly, createProgressReporter } from '../interruptible.ts';
-import { print, printJson, UsageError, parseIntegerFlag, printNotice, printWarning } from '../output.ts';
+import { UsageError, parseIntegerFlag, printNotice, printWarning } from '../output.ts';
 import { openDataRootOrFileError } from '../../lab/runs/run-location.ts';
 import type { ExperimentFlags } from './experiment-flags.ts';
-import { suggestName } from '../../text/nearest-name.ts';
 import { parseEngineFlag } from '../run/option-flag.ts';
-import { findUserDocument } from '../../runtime/user-documents.ts';
 
 export async function runExperimentCommand(
   name: string,
@@ -81,53 +69,74 @@ async function experiment(name: string, flags: ExperimentFlags): Promise<number>
     return runClaimsCommand(flags);
   }
   const shard = readShardFlag(flags);
-  const { file, ...read } = readFrom(name, isName, flags.timeouts);
-  const { experiment: asked, notes } = await prepareExperiment(withFlags(read.experiment, flags));
-  const [reference = 0] = pointsWith(asked, '--against', flags.against).chosen;
+  const source = readExperimentSource(name, isName, flags.timeouts);
   const threads = readThreads(flags);
   if ((flags.shard ?? flags.submit) !== undefined)
     refuseFlags(flags, FIGURE_FLAGS, 'Shards have no figure, but merge can draw one.');
-  const figure = parseFigureFlags(flags, asked.measures);
-  const title = path.basename(file, '.yaml');
   if ((flags.submit ?? flags.shards) !== undefined) {
-    submitExperiment(isName ? name : file, title, asked, flags);
+    const { asked } = await prepare(source, flags);
+    submitExperiment(isName ? name : source.file, source.name, asked, flags);
     return 0;
   }
+  try {
+    return await run(source, shard, threads, flags);
+  } catch (error) {
+    const isRefusal = error instanceof FileError || error instanceof ResultsFileError;
+    const code = isRefusal ? reportStoredResults(source, shard, flags) : undefined;
+    if (code === undefined) throw error;
+    return code;
+  }
+}
+
+/** Validates the experiment and the flags against today's profiles, scenarios and installed systems. */
+async function prepare(
+  source: ExperimentSource,
+  flags: ExperimentFlags,
+): Promise<{ asked: Experiment; text: string; notes: readonly string[]; request: ReportRequest }> {
+  const { value, text } = readYaml(
+    source.file,
+    source.text,
+    createExperimentSchema(path.dirname(source.file)),
+  );
+  const read = flags.system === undefined ? value : switchExperimentSystem(value, flags.system);
+  const engine = flags.engine === undefined ? read.engine : parseEngineFlag(flags.engine);
+  const selected = applySelectionFlags(switchExperimentEngine(read, engine), flags);
+  const { experiment: asked, notes } = await prepareExperiment(selected);
+  return { asked, text, notes, request: parseReportFlags(asked, flags) };
+}
+
+/** Runs the missing trials, prints the results and returns the exit code. */
+async function run(
+  source: ExperimentSource,
+  shard: Shard | undefined,
+  threads: number,
+  flags: ExperimentFlags,
+): Promise<number> {
+  const { name } = source;
+  const { asked, text, notes, request } = await prepare(source, flags);
   const { folder, leftBehind }: ResultsLocation =
     flags.out === undefined
-      ? chooseResultsFolder(path.join(openDataRootOrFileError().experiments, title), asked)
+      ? chooseResultsFolder(path.join(openDataRootOrFileError().experiments, name), asked)
       : { folder: path.resolve(flags.out), leftBehind: undefined };
-  for (const note of notes) printNotice(note);
   if (leftBehind !== undefined)
     printWarning(
       `Starting a new run. The interrupted experiment cannot be resumed, because ${leftBehind.change}. Its results remain in ${leftBehind.folder}.`,
     );
   const results = ResultsFile.open(getResultsFilePath(folder), asked, {
-    text: read.text,
+    text,
     ...describeEnvironment(),
-    ...(shard && { shard, name: title }),
+    ...(shard && { shard, name }),
   });
+  for (const note of notes) printNotice(note);
   try {
     const plan = { experiment: asked, results, folder, threads, progress: createProgressReporter() };
     if (shard === undefined) {
       const isWhole = await runInterruptibly((signal) => runExperiment({ ...plan, signal }));
-      return isWhole ? report(title, asked, results, reference, flags, figure) : reportInterruption(results);
+      return isWhole ? report(name, asked, results, request) : reportInterruption(results);
     }
     const trials = await runInterruptibly((signal) => runShard({ ...plan, signal }, shard));
     if (trials === undefined) return reportInterruption(results);
-    if (flags.json)
-      printJson({
-        experiment: title,
-        shard: shard.index,
-        shards: shard.count,
-        trials,
-        results: results.file,
-      });
-    else
-      print(
-        `Completed ${formatShard(shard)} (${pluralizePlain(trials, 'trial')}).\nresults  ${results.file}`,
-      );
-    return 0;
+    return reportShard(name, { shard, trials, file: results.file }, flags);
   } finally {
     results.close();
   }
@@ -141,12 +150,11 @@ async function merge(folders: readonly string[], flags: ExperimentFlags): Promis
   if (reportMissingShards(found, flags.json === true)) return 1;
   const { experiment: asked, results } = openMergedResults(found, folder);
   try {
-    const [reference = 0] = pointsWith(asked, '--against', flags.against).chosen;
-    const figure = parseFigureFlags(flags, asked.measures);
+    const request = parseReportFlags(asked, flags);
     const plan = { experiment: asked, results, folder, threads };
     const isWhole = await runInterruptibly((signal) => mergeShards(found, { ...plan, signal }));
     const name = found.shards[0].asked.name ?? asked.title;
-    return isWhole ? report(name, asked, results, reference, flags, figure) : reportInterruption(results);
+    return isWhole ? report(name, asked, results, request) : reportInterruption(results);
   } finally {
     results.close();
   }
@@ -161,139 +169,16 @@ function reportInterruption({ file }: ResultsFile): number {
   return 1;
 }
 
-/** Prints the statistics of a complete experiment and returns the exit code. */
 function report(
-  title: string,
-  asked: Experiment,
-  results: ResultsFile,
-  reference: number,
-  flags: ExperimentFlags,
-  figure: FigureRequest | undefined,
+  name: string,
+  asked: ExperimentOutline,
+  { file }: ResultsFile,
+  request: ReportRequest,
 ): number {
-  const points = summarizeExperiment(asked, results, reference);
-  const outcome = { points, reference };
-  if (figure) writeFigure(figure, results.file);
-  if (flags.json) printJson(inJson(title, asked, outcome, results.file));
-  else print(`${formatExperimentOutcome(asked, outcome)}\nresults  ${results.file}`);
-  return points.every(({ trials, violated }) => trials > 0 && violated === 0) ? 0 : 1;
-}
-
-function readFrom(
-  name: string,
-  isName: boolean,
-  timeouts: string | undefined,
-): { readonly file: string; readonly experiment: Experiment; readonly text: string } {
-  if (timeouts === undefined) {
-    const file = isName
-      ? (findUserDocument('experiment', name) ?? getBuiltInExperimentPath(name))
-      : path.resolve(name);
-    return { file, ...readExperiment(file) };
+  const saved = new ExperimentResultsDatabase(file);
+  try {
+    return reportResults(name, saved, request, { ...readReportScope(saved), experiment: asked });
+  } finally {
+    saved.close();
   }
-  if (name !== TEMPLATE_EXPERIMENT_NAME)
-    throw new UsageError(
-      `--timeouts applies only to ${TEMPLATE_EXPERIMENT_NAME}. Other experiments set their options in their files.`,
-    );
-  const { file, text } = buildTimeoutExperiment(rangesIn(timeouts));
-  return { file, text, experiment: parseExperiment(file, text, null) };
-}
-
-function rangesIn(list: string): ElectionTimeoutRange[] {
-  return list.split(',').map((text) => {
-    const [, from, to] = /^\s*([\d.]+)-([\d.]+)\s*$/.exec(text) ?? [];
-    const range = { minMs: Number(from), maxMs: Number(to) };
-    const { min, max } = ELECTION_TIMEOUT_LIMITS_MS;
-    if (range.minMs >= min && range.minMs <= range.maxMs && range.maxMs <= max) return range;
-    throw new UsageError(
-      `--timeouts "${text}" is not a valid range. Give the minimum and maximum in milliseconds, between ${min} and ${max}, such as 150-300.`,
-    );
-  });
-}
-
-function withFlags(written: Experiment, flags: ExperimentFlags): Experiment {
-  const { engine: name, system, without, trials, quantiles, only } = flags;
-  const read = system === undefined ? written : switchExperimentSystem(written, system);
-  const engine = name === undefined ? read.engine : parseEngineFlag(name);
-  const asked = {
-    ...pointsWith(switchExperimentEngine(read, engine), '--only', only),
-    ...(without === undefined ? {} : { measures: omitMeasures(read.measures, without.split(',')) }),
-    ...(trials === undefined ? {} : { trials: parseIntegerFlag('--trials', trials, 1, TRIALS_MAX) }),
-    ...(quantiles === undefined ? {} : { quantiles: readQuantiles(quantiles) }),
-  };
-  const flaw = validateTrialCount(getMaxTrialCount(asked), asked);
-  if (flaw !== undefined) throw new UsageError(`--trials: ${flaw} with --quantiles.`);
-  return asked;
-}
-
-/**
- * Restricts the experiment to the parameter combinations that match all the given filters.
- *
- * @param flag The flag that supplied the filters, for error messages.
- */
-function pointsWith(experiment: Experiment, flag: string, given: readonly string[] = []): Experiment {
-  return given.reduce((some, one) => {
-    const [, parameter, values] = /^([^=]+)=(.+)$/.exec(one) ?? [];
-    if (parameter === undefined || values === undefined)
-      throw new UsageError(`${flag} ${one}: give a parameter and its values, such as nodes=3,5.`);
-    return filterGridPoints(some, parameter, values.split(','));
-  }, experiment);
-}
-
-function omitMeasures([first = '', ...others]: readonly string[], omitted: readonly string[]): string[] {
-  const wrong = omitted.find((id) => !others.includes(id));
-  if (wrong === undefined) return [first, ...others.filter((id) => !omitted.includes(id))];
-  throw new UsageError(
-    `--without "${wrong}": only the measures after the first can be left out. This experiment has ${[first, ...others].join(', ')}.${suggestName(wrong, others)}`,
-  );
-}
-
-function readQuantiles(list: string): number[] {
-  return list.split(',').map((text) => {
-    const percent = Number(text);
-    if (text.trim() !== '' && percent > 0 && percent < 100) return percent;
-    throw new UsageError(
-      `--quantiles "${text}" is not a valid percentile. Give numbers between 0 and 100, such as 50,90,99.`,
-    );
-  });
-}
-
-/**
- * Builds the `--json` output. The statistics of the first metric are in the row itself, and those of the
- * other metrics are under `measures`.
- */
-function inJson(
-  name: string,
-  { title, engine, seed, measures, rows, points: all, chosen }: Experiment,
-  { points, reference }: ExperimentOutcome,
-  results: string,
-): object {
-  const [first = '', ...others] = measures;
-  const systems = all.filter((_, at) => chosen.includes(at)).map(({ system }) => system);
-  const [system] = systems;
-  return {
-    experiment: name,
-    title,
-    engine,
-    system: systems.every((other) => other?.id === system?.id)
-      ? (system ?? { id: readSystem(undefined).id, version: getAppVersion() })
-      : null,
-    seed,
-    measure: first,
-    comparedWith: points.length > 1 ? (all[reference]?.labels ?? null) : null,
-    [rows]: points.map(({ labels, figures, rates, ...rest }, at) => ({
-      ...labels,
-      // A grid parameter may be named `system`, so this field needs another name.
-      ...(systems[at] && { ranOn: systems[at] }),
-      ...flat(figures[first]),
-      ...rates,
-      ...rest,
-      measures: Object.fromEntries(others.map((id) => [id, flat(figures[id])])),
-    })),
-    results,
-  };
-}
-
-function flat(figures: GridPointSummary['figures'][string] | undefined): object {
-  if (figures === undefined) return {};
-  const { quantiles, ...rest } = figures;
-  return { ...quantiles, ...rest };
 }

@@ -14,7 +14,7 @@ import {
   PREDICTED_SPLIT_VOTE_RATE_INFO,
 } from '../../experiments/model/results.ts';
 import type { ConfidenceInterval, MachineNoiseMetrics } from '../../experiments/model/results.ts';
-import type { Experiment } from '../../experiments/trials/experiment.ts';
+import type { ExperimentOutline } from '../../experiments/trials/experiment.ts';
 import type { GridPointSummary } from '../../experiments/trials/summary.ts';
 import { formatPercent, formatPValue } from '../../text/amounts.ts';
 import { formatMilliseconds } from '../../text/time-format.ts';
@@ -29,7 +29,7 @@ export interface ExperimentOutcome {
 type Cell = string | number;
 
 export function formatExperimentOutcome(
-  experiment: Experiment,
+  experiment: ExperimentOutline,
   { points, reference }: ExperimentOutcome,
 ): string {
   const { title, engine, measures } = experiment;
@@ -57,7 +57,7 @@ type ByPoint = (heading: readonly string[], cells: (point: GridPointSummary) => 
 
 /** Formats the statistics of one measure, with its rate. The first measure also has the machine noise. */
 function resultsTable(
-  { measures, quantiles }: Experiment,
+  { measures, quantiles }: ExperimentOutline,
   id: string,
   points: readonly GridPointSummary[],
   byPoint: ByPoint,
@@ -91,7 +91,7 @@ function resultsTable(
 }
 
 function intervals(
-  { measures, quantiles }: Experiment,
+  { measures, quantiles }: ExperimentOutline,
   points: readonly GridPointSummary[],
   byPoint: ByPoint,
 ): string {
@@ -106,7 +106,7 @@ function intervals(
 }
 
 /** Formats the statistical comparisons, with a legend for readers who do not know the tests. */
-function comparisons({ measures, points }: Experiment, reference: number, byPoint: ByPoint): string {
+function comparisons({ measures, points }: ExperimentOutline, reference: number, byPoint: ByPoint): string {
   const [first = ''] = measures;
   const unit = MEASURES_BY_ID.get(first)?.unit ?? 'count';
   const isTime = unit === 'ms';

@@ -1,6 +1,11 @@
 /** Selects the data and the default labels of an experiment's figure. */
 import { quantile, sortAscending } from '../../runtime/quantile.ts';
-import { describeSafety, describeUnansweredWrites } from '../model/caveats.ts';
+import {
+  describeChangedFiles,
+  describeCorrections,
+  describeSafety,
+  describeUnansweredWrites,
+} from '../model/caveats.ts';
 import type {
   ExperimentResults,
   GridPointResults,
@@ -54,7 +59,10 @@ export function chooseFigureKind(points: readonly Labelled[]): ExperimentFigureK
 }
 
 interface FigureSource {
-  readonly results: Pick<ExperimentResults, 'title' | 'measures' | 'engine' | 'systems'>;
+  readonly results: Pick<
+    ExperimentResults,
+    'title' | 'measures' | 'engine' | 'systems' | 'changed' | 'corrections'
+  >;
   /** The grid points to draw. */
   readonly points: readonly GridPointResults[];
   /** The trials, loaded with `measure` as their first measure. */
@@ -90,6 +98,8 @@ export function buildFigure(kind: ExperimentFigureKind, source: FigureSource): F
     describeSamples(samples, results),
     describeUnansweredWrites(points, measure, formatGridPointTitle),
     points.some(({ violated }) => violated > 0) && describeSafety(points),
+    describeChangedFiles(results),
+    describeCorrections(results, measure),
   ];
   const note = (marks: string): string => `${marks}${facts.filter(Boolean).join(' ')}`;
 

@@ -1,7 +1,7 @@
 /** Describes what the statistics of an experiment do not show. The terminal, the window and figures share these texts. */
 import { formatPercent } from '../../text/amounts.ts';
-import { pluralizePlain } from '../../text/words.ts';
-import type { GridPointResults, TrialChecks } from './results.ts';
+import { formatList, pluralizePlain } from '../../text/words.ts';
+import type { ChangedFile, GridPointResults, ResultChanges, TrialChecks } from './results.ts';
 
 type CountedTrials = TrialChecks & Pick<GridPointResults, 'trials' | 'failed'>;
 
@@ -53,4 +53,35 @@ export function describeUnansweredWrites(
   const share = `${others.length > 0 ? 'up to ' : ''}${formatUnansweredShare(shareOf(worst))}`;
   const where = points.length > 1 ? ` (at ${formatName(worst)})` : '';
   return `The latency leaves out ${share} of the writes${where}, which got no answer.`;
+}
+
+/** Says that these files have changed, as a clause. */
+export function formatChangedFiles(files: readonly ChangedFile[]): string {
+  const parts = [...new Set(files.map(({ kind }) => kind))].map((kind) => {
+    const names = files.filter((file) => file.kind === kind).map(({ name }) => name);
+    return `the ${kind}${names.length > 1 ? 's' : ''} ${formatList(names)}`;
+  });
+  return `${formatList(parts)} ${files.length > 1 ? 'have' : 'has'} changed`;
+}
+
+/** Returns the note for results whose built-in files have changed. Undefined if none has. */
+export function describeChangedFiles({ changed }: ResultChanges): string | undefined {
+  return (
+    changed && `These results show earlier settings: ${formatChangedFiles(changed)} since the trials ran.`
+  );
+}
+
+/**
+ * Returns the warning for results that a correction affects. Undefined if none does.
+ *
+ * @param shown The only measure to warn about. By default, all are named.
+ */
+export function describeCorrections({ corrections }: ResultChanges, shown?: string): string | undefined {
+  const measures = corrections?.measures.filter((id) => id === (shown ?? id)) ?? [];
+  const sentences = [
+    measures.length > 0 &&
+      `The definition of ${formatList(measures)} has been corrected since the trials ran: the stored values can leave out an outage.`,
+    corrections?.ranWithoutBug && 'An earlier version ran these trials without their planted bug.',
+  ].filter(Boolean);
+  return sentences.length === 0 ? undefined : `${sentences.join(' ')} Run the experiment again.`;
 }

@@ -268,7 +268,27 @@ export interface GridPointResults extends TrialChecks {
   readonly published: QuantileCurve | null;
 }
 
-export interface ExperimentResults extends ExperimentRunSummary {
+/** A built-in file that was changed or removed after the trials ran. */
+export interface ChangedFile {
+  readonly kind: 'profile' | 'scenario' | 'experiment';
+  readonly name: string;
+}
+
+/** The errors of an earlier version that affect stored trials. */
+export interface Corrections {
+  /** The ids of the measures whose definitions have been corrected. */
+  readonly measures: readonly string[];
+  /** True if the trials ran without the planted bug of their scenario. */
+  readonly ranWithoutBug: boolean;
+}
+
+/** What has changed since results were stored. A field is absent if it has nothing to report. */
+export interface ResultChanges {
+  readonly changed?: readonly ChangedFile[];
+  readonly corrections?: Corrections;
+}
+
+export interface ExperimentResults extends ExperimentRunSummary, ResultChanges {
   readonly description: string;
   readonly seed: number;
   /** The requested quantiles, in percent. */

@@ -2,16 +2,24 @@
 import { existsSync, statSync } from 'node:fs';
 import { z } from 'zod';
 import { isRecorderAlive } from '../../runtime/liveness.ts';
+import { readYaml } from '../../scenarios/yaml-file.ts';
 import { openDatabase, type SqliteDatabase } from '../../trace/sqlite.ts';
 import type { RunSystem } from '../../trace/model/coverage/run-system.ts';
 import { formatSystems, TRIALS_MAX } from '../model/results.ts';
-import type { GridPointTrials, ResultsId, ExperimentRunSummary } from '../model/results.ts';
+import type { Corrections, GridPointTrials, ResultsId, ExperimentRunSummary } from '../model/results.ts';
+import { readCorrections } from '../trials/corrections.ts';
+import { experimentFieldsSchema, type ExperimentFields } from '../trials/experiment-fields.ts';
 import {
   experimentRunSettingsSchema,
   assertResultsDatabase,
   type ExperimentRunSettings,
 } from '../trials/results-file.ts';
-import { readPointSystems, readTrials } from '../trials/results-tables.ts';
+import {
+  parseLabVersion,
+  readPointSystems,
+  readScenarioTexts,
+  readTrials,
+} from '../trials/results-tables.ts';
 import type { ParameterLabel } from '../trials/parameters.ts';
 import type { TrialResult } from '../trials/trial.ts';
 
@@ -20,6 +28,7 @@ const headSchema = z.object({
   engine: z.enum(['simulation', 'process']),
   seed: z.number(),
   text: z.string(),
+  versions: z.string(),
   started_at: z.string(),
   finished_at: z.string().nullable(),
   fingerprint: z.string(),
@@ -41,6 +50,7 @@ export class ExperimentResultsDatabase {
   /** The settings of the most recent run. Undefined in older files. */
   readonly asked: ExperimentRunSettings | undefined;
   readonly #database: SqliteDatabase;
+  #fields: ExperimentFields | undefined;
 
   /** Throws a user-facing error if the file is missing or is not a results file. */
   constructor(file: string) {
@@ -59,6 +69,21 @@ export class ExperimentResultsDatabase {
     }
   }
 
+  /** The fields of the stored experiment file. Throws a user-facing error if this version cannot parse them. */
+  get fields(): ExperimentFields {
+    this.#fields ??= readYaml(`the experiment in ${this.file}`, this.head.text, experimentFieldsSchema).value;
+    return this.#fields;
+  }
+
+  /** The version of Quorum Lab that ran the first trials. */
+  get version(): string {
+    return parseLabVersion(this.head.versions);
+  }
+
+  get corrections(): Corrections | undefined {
+    return readCorrections(this.#database);
+  }
+
   /** The parameters of every grid point, in order. */
   get points(): { labels: Record<string, ParameterLabel>; counted: number | null }[] {
     const rows = this.#database
@@ -73,7 +98,7 @@ export class ExperimentResultsDatabase {
 
   /** The scenario text of each grid point. */
   get scenarios(): string[] {
-    return this.#database.prepare('SELECT scenario FROM point ORDER BY point').pluck().all() as string[];
+    return readScenarioTexts(this.#database);
   }
 
   /** The system of each grid point, or undefined for the lab's own nodes. */

@@ -1,46 +1,32 @@
 /** Reconstructs an experiment from its results file, independently of its source files. */
 import { DEFAULT_BEHAVIOUR_OPTIONS, type BehaviourOptions } from '../../consensus/raft/behaviour-options.ts';
 import { readStoredScenario } from '../../scenarios/scenario.ts';
-import { switchExperimentEngine, createExperimentFromGrid, type Experiment } from '../trials/experiment.ts';
-import { experimentFieldsSchema } from '../trials/experiment-fields.ts';
-import { describeChangedProfiles, hashExperimentInputs, listChangedProfiles } from '../trials/fingerprint.ts';
+import { formatChangedFiles } from '../model/caveats.ts';
+import { switchExperimentEngine, type Experiment } from '../trials/experiment.ts';
+import { hashExperimentInputs, listChangedProfiles } from '../trials/fingerprint.ts';
 import { getGridPointSetup, type ExperimentGridPoint } from '../trials/grid-points.ts';
-import { expandGrid } from '../trials/parameters.ts';
 import type { TrialResult } from '../trials/trial.ts';
 import { readSystem } from '../../scenarios/system-setup.ts';
-import { readYaml } from '../../scenarios/yaml-file.ts';
-import { findPublishedCurveSet } from './outcome.ts';
+import { FileError } from '../../scenarios/text-file.ts';
 import type { ExperimentResultsDatabase } from './saved-results.ts';
+import { buildOutline } from './stored-outline.ts';
 
 /**
  * Returns the experiment with its recorded engine, systems and seed. Throws a user-facing error if this version cannot
  * parse its text.
  */
-export function loadStoredExperiment({
-  file,
-  head,
-  scenarios,
-  systems,
-}: Pick<ExperimentResultsDatabase, 'file' | 'head' | 'scenarios' | 'systems'>): Experiment {
-  const { text, engine, seed } = head;
-  const fields = readYaml(`the experiment in ${file}`, text, experimentFieldsSchema).value;
-  const combinations = expandGrid(fields.grid ?? {});
-  const { published } = fields;
-  const curves = published && findPublishedCurveSet(published.curves)?.curves;
-  const points = scenarios.map((said, at): ExperimentGridPoint => {
-    const scenario = readStoredScenario(`point ${at} in ${file}`, said);
-    const { labels, values } = combinations[at] ?? { labels: {}, values: {} };
+export function loadStoredExperiment(saved: ExperimentResultsDatabase): Experiment {
+  const outline = buildOutline(saved, saved.fields);
+  const points = outline.points.map(({ system, ...point }, at): ExperimentGridPoint => {
+    const scenario = readStoredScenario(`point ${at} in ${saved.file}`, point.text);
     return {
-      labels,
-      values,
+      ...point,
       scenario,
-      text: said,
       ...getGridPointSetup(scenario),
-      systemId: systems[at]?.id ?? readSystem(undefined).id,
-      published: curves?.get(String(combinations[at]?.labels[published?.by ?? ''])),
+      systemId: system?.id ?? readSystem(undefined).id,
     };
   });
-  return { ...switchExperimentEngine(createExperimentFromGrid(fields, points), engine), seed };
+  return switchExperimentEngine({ ...outline, points }, outline.engine);
 }
 
 /**
@@ -48,21 +34,29 @@ export function loadStoredExperiment({
  * simulated again. Throws a user-facing error if a profile has changed and its earlier options are unknown.
  */
 export function loadExperimentForReplay(saved: ExperimentResultsDatabase): Experiment {
-  const current = loadStoredExperiment(saved);
-  const changed = listChangedProfiles(current, saved.asked?.profiles);
-  if (changed.length === 0) return current;
-  const measures = saved.asked?.measures ?? current.measures;
-  const earlier = [withoutRestartAdvance, withSingleSyncs, withoutBehaviour].map((revert) => ({
-    ...current,
-    points: current.points.map(revert),
-  }));
-  const recorded = [current, ...earlier].find(
-    (one) => hashExperimentInputs({ ...one, measures }) === saved.head.fingerprint,
-  );
+  const changed = listChangedProfiles(saved.scenarios, saved.asked?.profiles);
+  const recorded = changed.length === 0 ? loadStoredExperiment(saved) : findRecordedExperiment(saved);
   if (recorded !== undefined) return recorded;
   throw new Error(
-    `This trial cannot be replayed, because ${describeChangedProfiles(changed)} since it ran. Run the experiment again.`,
+    `This trial cannot be replayed, because ${formatChangedFiles(changed)} since it ran. Run the experiment again.`,
   );
+}
+
+/** Returns the simulated experiment with the options that its trials ran with, or undefined if they are unknown. */
+export function findRecordedExperiment(saved: ExperimentResultsDatabase): Experiment | undefined {
+  try {
+    const stored = loadStoredExperiment(saved);
+    const current = { ...stored, measures: saved.asked?.measures ?? stored.measures };
+    const earlier = [withoutRestartAdvance, withSingleSyncs, withoutBehaviour].map((revert) => ({
+      ...current,
+      points: current.points.map(revert),
+    }));
+    return [current, ...earlier].find((one) => hashExperimentInputs(one) === saved.head.fingerprint);
+  } catch (error) {
+    // A stored scenario is invalid if its profile was removed, or now conflicts with its options.
+    if (error instanceof FileError) return undefined;
+    throw error;
+  }
 }
 
 /** Removes the planted bug if the trial is from older results, so that a replay shows the run that was measured. */

@@ -5,12 +5,17 @@ import { getAppVersion } from '../../runtime/version.ts';
 import { describeEnvironment } from '../../scenarios/header.ts';
 import { removeTrace } from '../../trace/side-files.ts';
 import { ExperimentResultsDatabase } from '../results/saved-results.ts';
-import { loadStoredExperiment } from '../results/stored-experiment.ts';
-import { getMaxTrialCount, getMinTrialCount, type Experiment } from '../trials/experiment.ts';
-import { describeChangedProfiles, hashExperimentInputs, listChangedProfiles } from '../trials/fingerprint.ts';
+import { findRecordedExperiment } from '../results/stored-experiment.ts';
+import { readStoredOutline } from '../results/stored-outline.ts';
+import { getMaxTrialCount, type Experiment, type ExperimentOutline } from '../trials/experiment.ts';
 import { ResultsFile, ResultsFileError, type ExperimentRunSettings } from '../trials/results-file.ts';
 import { getResultsFilePath } from '../trials/results-location.ts';
-import { getNextTrialCount, keepTraces, type ExperimentRunOptions } from '../trials/run-experiment.ts';
+import {
+  countRequiredTrials,
+  keepTraces,
+  removeUnselectedTraces,
+  type ExperimentRunOptions,
+} from '../trials/run-experiment.ts';
 import { formatShard, isTrialInShard, type Shard } from '../trials/shard.ts';
 import { getTrialTracePath, type TrialResult } from '../trials/trial.ts';
 import {
@@ -19,6 +24,8 @@ import {
   readStoredResults,
   type StoredResults,
 } from './stored-shard.ts';
+
+type MergeOptions = ExperimentRunOptions<ExperimentOutline>;
 
 interface StoredShard extends StoredResults {
   readonly asked: ExperimentRunSettings;
@@ -58,6 +65,7 @@ export function findShards(folders: readonly string[]): ShardSet {
       `There is no shard in ${folders.join(', ')}. Give the folders that --shard I/N --out wrote to.`,
     );
   for (const other of others) assertSameStudy(other, first);
+  assertSameCorrections(found);
   for (const [at, other] of others.entries())
     if (found[at]?.shard.index === other.shard.index)
       throw new ResultsFileError(
@@ -85,54 +93,54 @@ function assertSameStudy(one: StoredShard, first: StoredShard): void {
     );
 }
 
+function assertSameCorrections(shards: readonly StoredShard[]): void {
+  const older = shards.find(({ isOutdated }) => isOutdated === true);
+  const newer = shards.find(({ isOutdated }) => isOutdated === false);
+  if (older !== undefined && newer !== undefined)
+    throw new ResultsFileError(
+      `${older.folder} cannot be merged with ${newer.folder}: it ran before a correction of Quorum Lab that changes its values. Run ${formatShard(older.shard)} again in a new folder.`,
+    );
+}
+
 /**
- * Rebuilds the experiment from a shard and opens the file for the merged results, which the caller must
- * close. Throws {@link ResultsFileError} if this installation would not record the same traces as the shards.
+ * Reads the experiment from a shard and opens the file for the merged results, which the caller must close. Throws
+ * {@link ResultsFileError} if the folder contains other results.
  */
 export function openMergedResults(
   { shards: [first] }: ShardSet,
   folder: string,
-): { readonly experiment: Experiment; readonly results: ResultsFile } {
+): { readonly experiment: ExperimentOutline; readonly results: ResultsFile } {
   const { version, fingerprint, asked, shard } = first;
-  if (version !== getAppVersion())
-    throw new ResultsFileError(
-      `The shards were run with Quorum Lab ${version}, but this is ${getAppVersion()}. Merge them with ${version}.`,
-    );
-  const { experiment, text } = readShard(first, (saved) => {
-    const stored = loadStoredExperiment(saved);
-    const { systems } = saved;
-    const points = stored.points.map((point, at) => ({
-      ...point,
-      ...(systems[at] && { system: systems[at] }),
-    }));
-    const { trials, chosen, quantiles, measures = stored.measures } = asked;
-    return {
-      experiment: { ...stored, points, trials, chosen, quantiles, measures },
-      text: saved.head.text,
-    };
+  const [experiment, text] = readShard(
+    first,
+    (saved) => [readStoredOutline(saved), saved.head.text] as const,
+  );
+  const { versions, machine } = describeEnvironment();
+  const results = ResultsFile.openForMerge(getResultsFilePath(folder), experiment, {
+    text,
+    versions: { ...versions, 'quorum-lab': version },
+    machine,
+    fingerprint,
+    profiles: asked.profiles,
+    builtIn: asked.builtIn,
+    mergedShards: shard.count,
   });
-  if (experiment.engine === 'simulation' && hashExperimentInputs(experiment) !== fingerprint) {
-    const changed = listChangedProfiles(experiment, asked.profiles);
-    const which = changed.length === 0 ? '' : `: ${describeChangedProfiles(changed)}`;
-    throw new ResultsFileError(
-      `A profile of "${first.title}" differs from the one that the shards used${which}. Merge them where they ran.`,
-    );
-  }
-  const head = { text, ...describeEnvironment(), fingerprint, mergedShards: shard.count };
-  return { experiment, results: ResultsFile.open(getResultsFilePath(folder), experiment, head) };
+  return { experiment, results };
 }
 
 /**
  * Fills the results with the trials of a complete set of shards, replacing those of an earlier merge.
  * Resolves to false if it was stopped.
  */
-export async function mergeShards({ shards }: ShardSet, run: ExperimentRunOptions): Promise<boolean> {
+export async function mergeShards({ shards }: ShardSet, run: MergeOptions): Promise<boolean> {
   const { experiment, results, folder, signal } = run;
   for (const key of results.clear()) removeTrace(path.join(folder, getTrialTracePath(key)));
   const counts = experiment.points.map((_, point) =>
     experiment.chosen.includes(point) ? mergeGridPoint(shards, run, point) : 0,
   );
-  await keepTraces(run, counts);
+  const replayable = findReplayableExperiment(shards);
+  if (replayable === undefined) removeUnselectedTraces(run, counts);
+  else await keepTraces({ ...run, experiment: replayable }, counts);
   if (signal?.aborted === true) return false;
   if (experiment.engine === 'process' || experiment.traces === 'all')
     for (const [point, count] of counts.entries())
@@ -141,10 +149,17 @@ export async function mergeShards({ shards }: ShardSet, run: ExperimentRunOption
   return true;
 }
 
+/** Returns undefined unless this installation can simulate the trials again as they ran, to record their traces. */
+function findReplayableExperiment(shards: ShardSet['shards']): Experiment | undefined {
+  const [first] = shards;
+  if (first.engine !== 'simulation' || first.version !== getAppVersion()) return undefined;
+  return shards.some(({ isOutdated }) => isOutdated) ? undefined : readShard(first, findRecordedExperiment);
+}
+
 /** Adds the trials of one grid point, up to where the stop rule ends them, and returns their number. */
 function mergeGridPoint(
   shards: readonly StoredShard[],
-  { experiment, results }: ExperimentRunOptions,
+  { experiment, results }: MergeOptions,
   point: number,
 ): number {
   const most = getMaxTrialCount(experiment);
@@ -172,12 +187,7 @@ function mergeGridPoint(
       `${owner?.folder} lacks trial ${key.number} of configuration ${point + 1}. Run that shard again.`,
     );
   }
-  let count = 0;
-  let next = getMinTrialCount(experiment);
-  while (next !== count) {
-    count = next;
-    next = getNextTrialCount(experiment, count, () => trials.slice(0, count));
-  }
+  const count = countRequiredTrials(experiment, trials);
   results.add(trials.slice(0, count));
   return count;
 }
@@ -185,7 +195,7 @@ function mergeGridPoint(
 /** A trace that was not copied along with its shard is recorded as not kept. */
 function copyTrace(
   shards: readonly StoredShard[],
-  { results, folder }: ExperimentRunOptions,
+  { results, folder }: MergeOptions,
   trial: TrialResult,
 ): void {
   const owner = shards.find(({ shard }) => isTrialInShard(trial, shard));

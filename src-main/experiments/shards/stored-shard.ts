@@ -4,6 +4,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { z } from 'zod';
 import { getErrorMessage } from '../../runtime/error-message.ts';
 import { openDatabase } from '../../trace/sqlite.ts';
+import { readCorrections } from '../trials/corrections.ts';
 import {
   assertResultsDatabase,
   experimentRunSettingsSchema,
@@ -12,6 +13,7 @@ import {
   type ExperimentRunSettings,
 } from '../trials/results-file.ts';
 import { getResultsFilePath } from '../trials/results-location.ts';
+import { parseLabVersion } from '../trials/results-tables.ts';
 
 const rowSchema = z.object({
   title: z.string(),
@@ -36,6 +38,8 @@ interface StudyIdentity {
 export interface StoredResults extends StudyIdentity {
   readonly folder: string;
   readonly isFinished: boolean;
+  /** True if a correction affects its trials. Undefined if it has no trials. */
+  readonly isOutdated: boolean | undefined;
   /** Undefined in older files. */
   readonly asked: ExperimentRunSettings | undefined;
 }
@@ -54,15 +58,16 @@ export function readStoredResults(folder: string): StoredResults | undefined {
       assertResultsDatabase(database);
       const row = rowSchema.parse(database.prepare('SELECT * FROM experiment').get());
       const { title, engine, seed, fingerprint, asked } = row;
-      const versions = z.record(z.string(), z.string()).parse(JSON.parse(row.versions));
+      const hasTrials = database.prepare('SELECT 1 FROM trial').get() !== undefined;
       return {
         folder,
         title,
         engine,
         seed,
         fingerprint,
-        version: versions['quorum-lab'] ?? 'unknown',
+        version: parseLabVersion(row.versions),
         isFinished: row.finished_at !== null,
+        isOutdated: hasTrials ? readCorrections(database) !== undefined : undefined,
         asked: typeof asked === 'string' ? experimentRunSettingsSchema.parse(JSON.parse(asked)) : undefined,
       };
     } finally {

@@ -10,21 +10,24 @@ import { getResourceFolder, listResourceNames } from '../../runtime/resources.ts
 import { getMinSampleSize } from '../statistics/quantiles.ts';
 import { readSystem } from '../../scenarios/system-setup.ts';
 import { GROUPS_NEED_SIMULATION } from '../../scenarios/language/groups.ts';
-import { FileError } from '../../scenarios/text-file.ts';
+import { FileError, readText } from '../../scenarios/text-file.ts';
 import { readYaml, readYamlFile } from '../../scenarios/yaml-file.ts';
 import { SIMULATED_BUGS } from '../../simulation/schedule/bias.ts';
 import { experimentFieldsSchema, type ExperimentFields } from './experiment-fields.ts';
-import { buildGridPoints, type ExperimentGridPoint } from './grid-points.ts';
+import { buildGridPoints, type ExperimentGridPoint, type GridPointOutline } from './grid-points.ts';
 import { suggestOrList, suggestName } from '../../text/nearest-name.ts';
 
-export interface Experiment extends Omit<
+/** The settings and grid points of an experiment. They are enough to report stored trials, but not to run one. */
+export interface ExperimentOutline<Point extends GridPointOutline = GridPointOutline> extends Omit<
   ExperimentFields,
   'scenario' | 'with' | 'grid' | 'published' | 'format'
 > {
-  readonly points: readonly ExperimentGridPoint[];
+  readonly points: readonly Point[];
   /** The grid points (parameter combinations) that are selected to run, as indexes into `points`. */
   readonly chosen: readonly number[];
 }
+
+export type Experiment = ExperimentOutline<ExperimentGridPoint>;
 
 /**
  * Returns the schema that parses an experiment and expands its grid.
@@ -40,10 +43,10 @@ export function createExperimentSchema(folder: string | null): z.ZodType<Experim
 }
 
 /** Builds an experiment from the fields of its file and its grid points (one per parameter combination). */
-export function createExperimentFromGrid(
+export function createExperimentFromGrid<Point extends GridPointOutline>(
   fields: ExperimentFields,
-  points: readonly ExperimentGridPoint[],
-): Experiment {
+  points: readonly Point[],
+): ExperimentOutline<Point> {
   const { scenario: _scenario, with: _with, grid: _grid, published: _published, format: _, ...rest } = fields;
   return chooseFor(fields.engine, { ...rest, points, chosen: [...points.keys()] });
 }
@@ -80,6 +83,11 @@ export function getBuiltInExperimentPath(name: string): string {
   const known = listBuiltInExperiments();
   if (known.includes(name)) return path.join(getBuiltInExperimentsFolder(), `${name}.yaml`);
   throw new FileError(`Unknown experiment "${name}". ${suggestOrList(name, known, 'experiments')}`);
+}
+
+/** Returns the name of the built-in experiment that has exactly this text, or null. */
+export function findBuiltInExperiment(text: string): string | null {
+  return listBuiltInExperiments().find((name) => readText(getBuiltInExperimentPath(name)) === text) ?? null;
 }
 
 /** Returns an error message if there are too few trials for a requested quantile, and undefined otherwise. */
@@ -158,9 +166,12 @@ export function assertPlatformSupportsTrials(experiment: Experiment): void {
   }
 }
 
-function chooseFor(engine: ScenarioEngine, experiment: Experiment): Experiment {
+function chooseFor<Point extends GridPointOutline>(
+  engine: ScenarioEngine,
+  experiment: ExperimentOutline<Point>,
+): ExperimentOutline<Point> {
   if (engine === 'simulation') return experiment;
-  const isLeftOut = ({ labels }: ExperimentGridPoint): boolean =>
+  const isLeftOut = ({ labels }: Point): boolean =>
     Object.entries(experiment.onlySimulated).some(([name, values]) =>
       values.some((value) => value === labels[name]),
     );
@@ -168,7 +179,7 @@ function chooseFor(engine: ScenarioEngine, experiment: Experiment): Experiment {
   return { ...experiment, chosen };
 }
 
-function pointAt({ points }: Experiment, at: number): ExperimentGridPoint {
+function pointAt<Point extends GridPointOutline>({ points }: ExperimentOutline<Point>, at: number): Point {
   const point = points[at];
   if (point === undefined) throw new RangeError(`there is no point ${at}`);
   return point;
@@ -178,11 +189,11 @@ function pointAt({ points }: Experiment, at: number): ExperimentGridPoint {
  * Keeps only the grid points (parameter combinations) in which the named parameter has one of the given
  * values. Throws {@link FileError} if there are none.
  */
-export function filterGridPoints(
-  experiment: Experiment,
+export function filterGridPoints<Point extends GridPointOutline>(
+  experiment: ExperimentOutline<Point>,
   name: string,
   values: readonly string[],
-): Experiment {
+): ExperimentOutline<Point> {
   const known = [...new Set(experiment.points.map(({ labels }) => String(labels[name] ?? '')))];
   const unknown = values.find((value) => !known.includes(value));
   if (unknown !== undefined)

@@ -3,13 +3,12 @@
  * mixed.
  */
 import { createHash } from 'node:crypto';
-import { isDeepStrictEqual } from 'node:util';
 import type { ProtocolOptions } from '../../consensus/protocols.ts';
 import { DEFAULT_BEHAVIOUR_OPTIONS, isDefaultBehaviour } from '../../consensus/raft/behaviour-options.ts';
-import { readProfile } from '../../scenarios/profile.ts';
-import { readStoredScenario, type Scenario } from '../../scenarios/scenario.ts';
-import { formatList } from '../../text/words.ts';
+import { listProfileNames, readProfile } from '../../scenarios/profile.ts';
+import type { ChangedFile } from '../model/results.ts';
 import type { Experiment } from './experiment.ts';
+import { readScenarioNames } from './scenario-texts.ts';
 
 /**
  * The order in which the first release serialized the options. Do not change it: the hashes stored in saved
@@ -61,51 +60,33 @@ export function hashExperimentInputs(
   return hashJson(inputs);
 }
 
-/**
- * True if these scenario texts give the same trials as the experiment's. They may differ in their titles,
- * descriptions, groups and comments, and in how they write a number: the first release wrote `30.0` as `30`.
- */
-export function hasEquivalentScenarios({ points }: Experiment, texts: readonly string[]): boolean {
-  return (
-    texts.length === points.length &&
-    points.every(({ text }, at) => {
-      const [now, before] = [text, texts[at] ?? ''].map((one) =>
-        withoutProse(readStoredScenario(`point ${at}`, one)),
-      );
-      return isDeepStrictEqual(now, before);
-    })
-  );
-}
-
 /** Returns a hash of the options of each profile that the experiment uses, by the profile's name. */
 export function hashProfiles({ points }: Experiment): Record<string, string> {
   const names = [...new Set(points.map(({ profile }) => profile))];
-  return Object.fromEntries(names.map((name) => [name, hashJson(inOrder(readProfile(name).options))]));
+  return Object.fromEntries(names.map((name) => [name, hashProfile(name)]));
 }
 
 /**
- * Returns the experiment's profiles whose options have changed since its results were saved.
+ * Returns the profiles of saved results that have other options today, or no longer exist.
  *
+ * @param scenarios The saved scenario texts.
  * @param saved The result of {@link hashProfiles} at that time. Results without it are older than the behaviour
  * options, so every profile that sets one of those has changed.
  */
 export function listChangedProfiles(
-  experiment: Experiment,
+  scenarios: readonly string[],
   saved: Readonly<Record<string, string>> | undefined,
-): string[] {
-  const hashes = Object.entries(hashProfiles(experiment));
-  return hashes.flatMap(([name, hash]) => {
-    const hasChanged =
-      saved === undefined ? setsBehaviour(readProfile(name).options) : (saved[name] ?? hash) !== hash;
-    return hasChanged ? [name] : [];
-  });
+): ChangedFile[] {
+  const names = saved ? Object.keys(saved) : scenarios.map((text) => readScenarioNames(text).cluster.profile);
+  const hasChanged = (name: string): boolean => {
+    if (!listProfileNames().includes(name)) return true;
+    return saved ? saved[name] !== hashProfile(name) : setsBehaviour(readProfile(name).options);
+  };
+  return [...new Set(names)].filter(hasChanged).map((name) => ({ kind: 'profile', name }));
 }
 
-/** Says that these profiles have changed, as a clause. */
-export function describeChangedProfiles(names: readonly string[]): string {
-  return names.length === 1
-    ? `the profile ${names[0]} has changed`
-    : `the profiles ${formatList(names)} have changed`;
+function hashProfile(name: string): string {
+  return hashJson(inOrder(readProfile(name).options));
 }
 
 function setsBehaviour(options: ProtocolOptions): boolean {
@@ -114,11 +95,6 @@ function setsBehaviour(options: ProtocolOptions): boolean {
 
 function hashJson(value: unknown): string {
   return createHash('sha256').update(JSON.stringify(value)).digest('hex');
-}
-
-function withoutProse(scenario: Scenario): Scenario {
-  const stage = scenario.stage && { stage: { ...scenario.stage, hint: '', section: '' } };
-  return { ...scenario, ...stage, title: '', description: '', group: '' };
 }
 
 function inOrder(options: ProtocolOptions): Readonly<Record<string, unknown>> {

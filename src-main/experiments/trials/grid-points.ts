@@ -4,7 +4,7 @@
  */
 import path from 'node:path';
 import { parse, stringify } from 'yaml';
-import type { z } from 'zod';
+import { z } from 'zod';
 import type { ProtocolId, ProtocolOptions } from '../../consensus/protocols.ts';
 import { isLeaderlessProtocol, getProtocolName } from '../../trace/model/protocols/protocols.ts';
 import { explainMissingMeasure, MEASURES_BY_ID } from '../measures/measures.ts';
@@ -22,6 +22,7 @@ import {
 import { readMeasurableSystem, readSystem } from '../../scenarios/system-setup.ts';
 import type { RunSystem } from '../../trace/model/coverage/run-system.ts';
 import { FileError } from '../../scenarios/text-file.ts';
+import { readYamlFile } from '../../scenarios/yaml-file.ts';
 import { predictSplitVoteRate } from './expected-splits.ts';
 import type { ExperimentFields } from './experiment-fields.ts';
 import {
@@ -58,6 +59,12 @@ export interface ExperimentGridPoint {
   readonly published: PublishedCurve | undefined;
 }
 
+/** The part of a grid point that does not depend on today's profiles. */
+export type GridPointOutline = Pick<
+  ExperimentGridPoint,
+  'labels' | 'values' | 'text' | 'system' | 'published'
+>;
+
 /**
  * Builds the grid points and reports errors to `context`.
  *
@@ -75,7 +82,7 @@ export function buildGridPoints(
     context.addIssue({ code: 'custom', path: ['grid'], message });
     return [];
   }
-  const base = baseOf(fields, folder, context);
+  const base = baseOf(fields, (scenario) => loadScenarioText(scenario, folder, context));
   const curves = curvesOf(fields, context);
   if (base === undefined) return [];
   const used = new Set<string>();
@@ -144,7 +151,23 @@ interface Base {
   readonly path: readonly string[];
 }
 
-function baseOf(fields: ExperimentFields, folder: string | null, context: z.RefinementCtx): Base | undefined {
+/**
+ * Returns the scenario text of each grid point, without validating it. Throws {@link FileError} if the scenario cannot
+ * be loaded.
+ */
+export function expandScenarioTexts(fields: ExperimentFields, folder: string): string[] {
+  const base = baseOf(fields, (name) =>
+    isBuiltInScenarioName(name)
+      ? loadBuiltInScenario(name).text
+      : readYamlFile(path.resolve(folder, name), z.unknown()).text,
+  );
+  return expandGrid(fields.grid ?? {}).map(({ typed }) =>
+    stringify(new PlaceholderResolver(typed).fill(base?.value)),
+  );
+}
+
+/** @param load Returns the text of a scenario by its name or path. */
+function baseOf(fields: ExperimentFields, load: (scenario: string) => string | undefined): Base | undefined {
   const { scenario, title } = fields;
   const over = (value: unknown): unknown =>
     fields.with === undefined ? value : deepMerge(value, fields.with);
@@ -154,6 +177,17 @@ function baseOf(fields: ExperimentFields, folder: string | null, context: z.Refi
   }
   if (SINGLE_PLACEHOLDER_PATTERN.test(scenario) && fields.with === undefined)
     return { value: scenario, path: ['scenario'] };
+  const text = load(scenario);
+  if (text === undefined) return undefined;
+  return { value: over(parse(text)), path: fields.with === undefined ? ['scenario'] : ['with'] };
+}
+
+/** Returns the text of a valid scenario, or reports an error and returns undefined. */
+function loadScenarioText(
+  scenario: string,
+  folder: string | null,
+  context: z.RefinementCtx,
+): string | undefined {
   const isName = isBuiltInScenarioName(scenario);
   // The user's scenario can change or be missing when a trial is replayed.
   if (isName ? findUserDocument('scenario', scenario) !== undefined : folder === null) {
@@ -162,10 +196,7 @@ function baseOf(fields: ExperimentFields, folder: string | null, context: z.Refi
     return undefined;
   }
   try {
-    const { text } = isName
-      ? loadBuiltInScenario(scenario)
-      : readScenario(path.resolve(folder ?? '', scenario));
-    return { value: over(parse(text)), path: fields.with === undefined ? ['scenario'] : ['with'] };
+    return (isName ? loadBuiltInScenario(scenario) : readScenario(path.resolve(folder ?? '', scenario))).text;
   } catch (error) {
     if (!(error instanceof FileError)) throw error;
     const flaw = isName

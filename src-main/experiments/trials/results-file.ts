@@ -5,16 +5,20 @@ import path from 'node:path';
 import { z } from 'zod';
 import { isRecorderAlive, getProcessIdentityToken } from '../../runtime/liveness.ts';
 import { openDatabase, type SqliteDatabase, type SqliteStatement } from '../../trace/sqlite.ts';
+import { formatChangedFiles } from '../model/caveats.ts';
 import { formatSystems } from '../model/results.ts';
-import type { Experiment } from './experiment.ts';
+import { readCorrections } from './corrections.ts';
+import { findBuiltInExperiment, type Experiment, type ExperimentOutline } from './experiment.ts';
+import { hashExperimentInputs, hashProfiles, listChangedProfiles } from './fingerprint.ts';
 import {
-  describeChangedProfiles,
-  hashExperimentInputs,
-  hashProfiles,
-  hasEquivalentScenarios,
-  listChangedProfiles,
-} from './fingerprint.ts';
-import { ORIGIN_TABLE, readPointSystems, readTrials, RESULTS_TABLES } from './results-tables.ts';
+  hasColumn,
+  ORIGIN_TABLE,
+  readPointSystems,
+  readScenarioTexts,
+  readTrials,
+  RESULTS_TABLES,
+} from './results-tables.ts';
+import { areEquivalentScenarios } from './scenario-texts.ts';
 import { formatShard, SHARDS_MAX, type Shard } from './shard.ts';
 import type { TrialKey, TrialResult } from './trial.ts';
 
@@ -43,6 +47,8 @@ export const experimentRunSettingsSchema = z.object({
   mergedShards: z.number().optional(),
   /** A hash of each profile's options, by its name. Absent in older files. */
   profiles: z.record(z.string(), z.string()).optional(),
+  /** The name of the built-in experiment, or null for any other. Absent in older files. */
+  builtIn: z.string().nullish(),
 });
 export type ExperimentRunSettings = z.infer<typeof experimentRunSettingsSchema>;
 
@@ -60,9 +66,15 @@ interface ResultsMetadata {
   readonly shard?: Shard | undefined;
   readonly name?: string;
   readonly mergedShards?: number;
-  /** Defaults to the hash of the experiment. A merge passes the hash that its shards recorded. */
-  readonly fingerprint?: string;
 }
+
+/** The metadata, and what identifies the inputs of the trials. */
+interface ResultsHead extends ResultsMetadata, Pick<ExperimentRunSettings, 'profiles' | 'builtIn'> {
+  readonly fingerprint: string;
+}
+
+/** True if the trials of an existing file have the same inputs as those that will be added. */
+type InputsCheck = (database: SqliteDatabase, row: ExperimentRow) => boolean;
 
 export class ResultsFile {
   readonly file: string;
@@ -83,7 +95,29 @@ export class ResultsFile {
    * Creates the file, or reopens one that contains trials of the same experiment. Throws {@link
    * ResultsFileError} otherwise.
    */
-  static open(file: string, experiment: Experiment, head: ResultsMetadata): ResultsFile {
+  static open(file: string, experiment: Experiment, metadata: ResultsMetadata): ResultsFile {
+    const head = {
+      ...metadata,
+      fingerprint: hashExperimentInputs(experiment),
+      profiles: hashProfiles(experiment),
+      builtIn: findBuiltInExperiment(metadata.text),
+    };
+    return ResultsFile.#open(file, experiment, head, (database, row) =>
+      isOfExperiment(database, row, experiment),
+    );
+  }
+
+  /** Like {@link open}, but records the inputs that the shards stored, instead of today's. */
+  static openForMerge(file: string, experiment: ExperimentOutline, head: ResultsHead): ResultsFile {
+    return ResultsFile.#open(file, experiment, head, (_, row) => row.fingerprint === head.fingerprint);
+  }
+
+  static #open(
+    file: string,
+    experiment: ExperimentOutline,
+    head: ResultsHead,
+    hasSameInputs: InputsCheck,
+  ): ResultsFile {
     mkdirSync(path.dirname(file), { recursive: true });
     const database = openResultsDatabase(file);
     try {
@@ -92,7 +126,7 @@ export class ResultsFile {
       database
         .transaction(() => {
           if (isEmptyDatabase(database)) results.#make(experiment, head);
-          else results.#assertUsable(experiment, head);
+          else results.#assertUsable(experiment, head, hasSameInputs);
           results.#takeOver(experiment, head);
         })
         .immediate();
@@ -210,7 +244,7 @@ export class ResultsFile {
     this.#database.close();
   }
 
-  #make(experiment: Experiment, head: ResultsMetadata): void {
+  #make(experiment: ExperimentOutline, head: ResultsHead): void {
     const { text, versions, machine, shard, mergedShards, fingerprint } = head;
     const { title, engine, seed, points } = experiment;
     this.#database.transaction(() => {
@@ -227,7 +261,7 @@ export class ResultsFile {
           title,
           engine,
           seed,
-          fingerprint ?? hashExperimentInputs(experiment),
+          fingerprint,
           text,
           JSON.stringify(versions),
           JSON.stringify(machine),
@@ -241,9 +275,9 @@ export class ResultsFile {
     })();
   }
 
-  #assertUsable(experiment: Experiment, head: ResultsMetadata): void {
+  #assertUsable(experiment: ExperimentOutline, head: ResultsMetadata, hasSameInputs: InputsCheck): void {
     const row = this.#database.prepare('SELECT * FROM experiment').get() as ExperimentRow;
-    if (row.fingerprint !== head.fingerprint && !isOfExperiment(this.#database, row, experiment)) {
+    if (!hasSameInputs(this.#database, row)) {
       const same = row.title === experiment.title && row.engine === experiment.engine;
       const before = formatSystems(readPointSystems(this.#database));
       const now = formatSystems(experiment.points.map(({ system }) => system));
@@ -266,8 +300,12 @@ export class ResultsFile {
       );
   }
 
-  #takeOver(experiment: Experiment, { shard, name, mergedShards }: ResultsMetadata): void {
+  #takeOver(
+    experiment: ExperimentOutline,
+    { shard, name, mergedShards, profiles, builtIn }: ResultsHead,
+  ): void {
     const { trials, chosen, quantiles, measures } = experiment;
+    const row = this.#database.prepare('SELECT * FROM experiment').get() as ExperimentRow;
     const asked: ExperimentRunSettings = {
       trials,
       chosen: [...chosen],
@@ -276,7 +314,9 @@ export class ResultsFile {
       shard,
       name,
       mergedShards,
-      profiles: hashProfiles(experiment),
+      profiles,
+      // Stored text that is resumed may come from an earlier version of a built-in experiment.
+      builtIn: builtIn ?? (row.asked ? readPart(row).builtIn : builtIn),
     };
     this.#database
       .prepare('UPDATE experiment SET pid = ?, token = ?, asked = ?')
@@ -297,9 +337,7 @@ function describePartConflict(row: ExperimentRow, head: ResultsMetadata): string
   return undefined;
 }
 
-function readPart({
-  asked,
-}: ExperimentRow): Pick<ExperimentRunSettings, 'shard' | 'mergedShards' | 'profiles'> {
+function readPart({ asked }: ExperimentRow): Partial<ExperimentRunSettings> {
   return JSON.parse(asked ?? '{}') as Partial<ExperimentRunSettings>;
 }
 
@@ -312,40 +350,27 @@ function isOfExperiment(
   { fingerprint }: ExperimentRow,
   experiment: Experiment,
 ): boolean {
-  if (hasOutdatedTrials(database, experiment)) return false;
+  if (readCorrections(database) !== undefined) return false;
   if (fingerprint === hashExperimentInputs(experiment)) return true;
   const texts = readScenarioTexts(database);
   return fingerprint === hashExperimentInputs(experiment, texts) && hasEquivalentScenarios(experiment, texts);
 }
 
-/**
- * True if stored trials would have other values today. A trial without `safety` ran without its planted bug, and
- * its throughput left out outages.
- */
-function hasOutdatedTrials(database: SqliteDatabase, { measures, points }: Experiment): boolean {
-  if (!measures.includes('throughput') && points.every(({ scenario }) => scenario.bug === undefined))
-    return false;
-  const filter = hasColumn(database, 'trial', 'safety') ? 'WHERE safety IS NULL' : '';
-  return database.prepare(`SELECT 1 FROM trial ${filter}`).get() !== undefined;
-}
-
-function hasColumn(database: SqliteDatabase, table: string, column: string): boolean {
-  return (database.pragma(`table_info(${table})`) as { name: string }[]).some(({ name }) => name === column);
-}
-
-function readScenarioTexts(database: SqliteDatabase): string[] {
-  return database.prepare('SELECT scenario FROM point ORDER BY point').pluck().all() as string[];
+function hasEquivalentScenarios({ points }: ExperimentOutline, texts: readonly string[]): boolean {
+  return areEquivalentScenarios(
+    points.map(({ text }) => text),
+    texts,
+  );
 }
 
 /** Says why saved results no longer match their experiment, and names the changed profiles if there are any. */
-function describeChange(database: SqliteDatabase, row: ExperimentRow, experiment: Experiment): string {
+function describeChange(database: SqliteDatabase, row: ExperimentRow, experiment: ExperimentOutline): string {
+  const texts = readScenarioTexts(database);
   // With other scenarios, the results may never have used today's profiles.
-  const changed = hasEquivalentScenarios(experiment, readScenarioTexts(database))
-    ? listChangedProfiles(experiment, readPart(row).profiles)
+  const changed = hasEquivalentScenarios(experiment, texts)
+    ? listChangedProfiles(texts, readPart(row).profiles)
     : [];
-  return changed.length === 0
-    ? 'its file, its seed or Quorum Lab has changed'
-    : describeChangedProfiles(changed);
+  return changed.length === 0 ? 'its file, its seed or Quorum Lab has changed' : formatChangedFiles(changed);
 }
 
 /** Stores the path of a trial's trace. Safe to call while another process is writing the file. */

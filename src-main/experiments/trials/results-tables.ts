@@ -2,6 +2,7 @@
  * Defines the tables of a results file and reads their rows. `resources/docs/experiments.md` documents them
  * for use with other tools.
  */
+import { z } from 'zod';
 import type { RunSystem } from '../../trace/model/coverage/run-system.ts';
 import type { SqliteDatabase } from '../../trace/sqlite.ts';
 import type { MeasuredValue } from '../measures/metric-collector.ts';
@@ -100,6 +101,20 @@ export function readPointSystems(database: SqliteDatabase): (RunSystem | undefin
   return rows.map(({ system: id, system_version: version }) =>
     typeof id === 'string' && typeof version === 'string' ? { id, version } : undefined,
   );
+}
+
+/** Returns the scenario text of each grid point. */
+export function readScenarioTexts(database: SqliteDatabase): string[] {
+  return database.prepare('SELECT scenario FROM point ORDER BY point').pluck().all() as string[];
+}
+
+/** Returns the version of Quorum Lab from the column `versions`. */
+export function parseLabVersion(versions: string): string {
+  return z.record(z.string(), z.string()).parse(JSON.parse(versions))['quorum-lab'] ?? 'unknown';
+}
+
+export function hasColumn(database: SqliteDatabase, table: string, column: string): boolean {
+  return (database.pragma(`table_info(${table})`) as { name: string }[]).some(({ name }) => name === column);
 }
 
 interface TrialRow {

@@ -5,7 +5,7 @@
 import path from 'node:path';
 import type { ResultsFile } from './results-file.ts';
 import { runTrialPool } from './worker-pool.ts';
-import { getMaxTrialCount, getMinTrialCount, type Experiment } from './experiment.ts';
+import { getMaxTrialCount, getMinTrialCount, type Experiment, type ExperimentOutline } from './experiment.ts';
 import { selectTracesToKeep } from './outliers.ts';
 import { removeTrace } from '../../trace/side-files.ts';
 import { readAwakeMs } from '../../runtime/sleep/awake-clock.ts';
@@ -16,8 +16,8 @@ import { isTrialInShard, type Shard } from './shard.ts';
 import { isMedianConfidenceIntervalNarrow } from './stop-rule.ts';
 import { getTrialTracePath, needsEvaluation, type TrialKey, type TrialResult } from './trial.ts';
 
-export interface ExperimentRunOptions {
-  readonly experiment: Experiment;
+export interface ExperimentRunOptions<Study extends ExperimentOutline = Experiment> {
+  readonly experiment: Study;
   readonly results: ResultsFile;
   /** The results folder, which also holds the traces. */
   readonly folder: string;
@@ -102,6 +102,17 @@ async function runUntilPrecise(run: ExperimentRunOptions): Promise<boolean> {
   return true;
 }
 
+/** Returns the number of trials at which the stop rule ends a grid point, given its trials in order. */
+export function countRequiredTrials(experiment: ExperimentOutline, trials: readonly TrialResult[]): number {
+  let count = 0;
+  let next = getMinTrialCount(experiment);
+  while (next !== count) {
+    count = next;
+    next = getNextTrialCount(experiment, count, () => trials.slice(0, count));
+  }
+  return count;
+}
+
 /**
  * Trials run in stages. Returns the total number of trials to reach in the next stage: 50% more than now,
  * unless the primary measure is already precise enough. Precision is checked only between stages, so that
@@ -109,8 +120,8 @@ async function runUntilPrecise(run: ExperimentRunOptions): Promise<boolean> {
  *
  * @param read Returns the first `count` trials of the grid point.
  */
-export function getNextTrialCount(
-  experiment: Experiment,
+function getNextTrialCount(
+  experiment: ExperimentOutline,
   count: number,
   read: () => readonly TrialResult[],
 ): number {
@@ -199,7 +210,25 @@ function toBatches({ points }: Experiment, keys: readonly TrialKey[], record: bo
  */
 export async function keepTraces(run: ExperimentRunOptions, wanted: readonly number[]): Promise<void> {
   const { experiment, results, folder, threads, signal } = run;
-  if (experiment.traces === 'all') return;
+  const keys = removeUnselectedTraces(run, wanted);
+  if (experiment.engine !== 'simulation' || keys.length === 0) return;
+  await runTrialPool(
+    { experiment, folder },
+    toBatches(experiment, keys, true),
+    threads,
+    (recorded) => {
+      for (const result of recorded) results.setTrace(result, result.trace);
+    },
+    signal,
+  );
+}
+
+/** Deletes the traces that are not kept, and returns the selected trials that have none. */
+export function removeUnselectedTraces(
+  { experiment, results, folder }: ExperimentRunOptions<ExperimentOutline>,
+  wanted: readonly number[],
+): TrialKey[] {
+  if (experiment.traces === 'all') return [];
   const keys: TrialKey[] = [];
   for (const [point, count] of wanted.entries()) {
     const trials = results.read(point, count);
@@ -213,14 +242,5 @@ export async function keepTraces(run: ExperimentRunOptions, wanted: readonly num
       results.setTrace({ point, number }, null);
     }
   }
-  if (experiment.engine !== 'simulation') return;
-  await runTrialPool(
-    { experiment, folder },
-    toBatches(experiment, keys, true),
-    threads,
-    (recorded) => {
-      for (const result of recorded) results.setTrace(result, result.trace);
-    },
-    signal,
-  );
+  return keys;
 }

@@ -7,7 +7,7 @@ import { computeDistanceToQuantiles } from '../statistics/distributions.ts';
 import { mean, computeQuantileInterval } from '../statistics/quantiles.ts';
 import { BaselineGridPointTrials } from './comparison.ts';
 import { predictSplitVoteRate } from './expected-splits.ts';
-import type { Experiment } from './experiment.ts';
+import type { Experiment, ExperimentOutline } from './experiment.ts';
 import type { ExperimentGridPoint } from './grid-points.ts';
 import { summarizeNoise, type NoiseSummary } from './noise.ts';
 import type { ParameterLabel } from './parameters.ts';
@@ -58,8 +58,8 @@ type SummarisedExperiment = Pick<Experiment, 'measures' | 'quantiles' | 'trials'
  * @param reference The index of the grid point that the others are compared with.
  */
 export function summarizeExperiment(
-  experiment: Experiment,
-  results: ResultsFile,
+  experiment: ExperimentOutline,
+  results: Pick<ResultsFile, 'counted' | 'read'>,
   reference = experiment.chosen[0] ?? 0,
 ): GridPointSummary[] {
   const { counted } = results;

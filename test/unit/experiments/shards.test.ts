@@ -17,7 +17,6 @@ import { parseExperiment, type Experiment } from '../../../src-main/experiments/
 import { ResultsFile } from '../../../src-main/experiments/trials/results-file.ts';
 import { isTrialInShard } from '../../../src-main/experiments/trials/shard.ts';
 import { getTrialTracePath } from '../../../src-main/experiments/trials/trial.ts';
-import { getAppVersion } from '../../../src-main/runtime/version.ts';
 import { describeEnvironment } from '../../../src-main/scenarios/header.ts';
 import { openDatabase } from '../../../src-main/trace/sqlite.ts';
 
@@ -262,14 +261,6 @@ describe('the shards that a released version stored', () => {
 
   it('merge into the results of a run in one piece', async () => {
     const folders = [copyShard(2), copyShard(1)];
-    // Only the version that ran the shards merges them, so let them count as run by this one.
-    for (const folder of folders) {
-      const shard = openDatabase(path.join(folder, 'results.db'));
-      shard
-        .prepare(`UPDATE experiment SET versions = json_set(versions, '$."quorum-lab"', ?)`)
-        .run(getAppVersion());
-      shard.close();
-    }
     await merge(folders, path.join(root, 'merged'));
     const merged = openDatabase(path.join(root, 'merged/results.db'), { readonly: true });
     const column = (sql: string): unknown[] => merged.prepare(sql).pluck().all();

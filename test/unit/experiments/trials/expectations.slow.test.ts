@@ -137,7 +137,7 @@ scenario:
   expect(readFileSync(inFolder('outage.svg'), 'utf8')).toMatch(/4[7-9]\.\d%/);
 
   convertToOlderResults('outage');
-  expect(await runStudy(body, 'outage')).toMatchObject({
+  expect(await runStudy(body, 'outage', '--trials', '3')).toMatchObject({
     code: 2,
     stderr: expect.stringContaining('an earlier version'),
   });

@@ -1,0 +1,119 @@
+/** Prints the results of `quorum-lab experiment`. */
+import { describeChangedFiles, describeCorrections } from '../../experiments/model/caveats.ts';
+import type { ResultChanges } from '../../experiments/model/results.ts';
+import type { ReportScope } from '../../experiments/results/outcome.ts';
+import type { ExperimentResultsDatabase } from '../../experiments/results/saved-results.ts';
+import type { ExperimentOutline } from '../../experiments/trials/experiment.ts';
+import { formatShard, type Shard } from '../../experiments/trials/shard.ts';
+import { summarizeExperiment, type GridPointSummary } from '../../experiments/trials/summary.ts';
+import { readSystem } from '../../scenarios/system-setup.ts';
+import { pluralizePlain } from '../../text/words.ts';
+import { print, printJson, printNotice, printWarning } from '../output.ts';
+import { parseFigureFlags, writeFigure, type FigureRequest } from './experiment-figure.ts';
+import type { ExperimentFlags } from './experiment-flags.ts';
+import { selectGridPoints } from './experiment-selection.ts';
+import { formatExperimentOutcome, type ExperimentOutcome } from './format-experiment.ts';
+
+export interface ReportRequest {
+  /** The index of the grid point that the others are compared with. */
+  readonly reference: number;
+  readonly figure: FigureRequest | undefined;
+  readonly isJson: boolean;
+}
+
+interface CompletedShard {
+  readonly shard: Shard;
+  readonly trials: number;
+  readonly file: string;
+  readonly changes?: ResultChanges;
+}
+
+export function parseReportFlags(experiment: ExperimentOutline, flags: ExperimentFlags): ReportRequest {
+  const [reference = 0] = selectGridPoints(experiment, '--against', flags.against).chosen;
+  return { reference, figure: parseFigureFlags(flags, experiment.measures), isJson: flags.json === true };
+}
+
+/** Prints the statistics of a complete experiment and returns the exit code. */
+export function reportResults(
+  name: string,
+  saved: ExperimentResultsDatabase,
+  { reference, figure, isJson }: ReportRequest,
+  scope: ReportScope,
+): number {
+  const { experiment, counted, changes } = scope;
+  const points = summarizeExperiment(experiment, { counted, read: saved.read.bind(saved) }, reference);
+  const outcome = { points, reference };
+  printChanges(changes);
+  if (figure) writeFigure(figure, saved, scope);
+  if (isJson) printJson({ ...inJson(name, experiment, outcome, saved), ...changes });
+  else print(`${formatExperimentOutcome(experiment, outcome)}\nresults  ${saved.file}`);
+  return points.every(({ trials, violated }) => trials > 0 && violated === 0) ? 0 : 1;
+}
+
+/** Says that a shard is complete and returns the exit code. */
+export function reportShard(
+  name: string,
+  { shard, trials, file, changes = {} }: CompletedShard,
+  { json }: ExperimentFlags,
+): number {
+  printChanges(changes);
+  if (json)
+    printJson({
+      experiment: name,
+      shard: shard.index,
+      shards: shard.count,
+      trials,
+      results: file,
+      ...changes,
+    });
+  else print(`Completed ${formatShard(shard)} (${pluralizePlain(trials, 'trial')}).\nresults  ${file}`);
+  return 0;
+}
+
+function printChanges(changes: ResultChanges): void {
+  const [note, warning] = [describeChangedFiles(changes), describeCorrections(changes)];
+  if (note !== undefined) printNotice(note);
+  if (warning !== undefined) printWarning(warning);
+}
+
+/**
+ * Builds the `--json` output. The statistics of the first metric are in the row itself, and those of the
+ * other metrics are under `measures`.
+ */
+function inJson(
+  name: string,
+  { title, engine, seed, measures, rows, points: all, chosen }: ExperimentOutline,
+  { points, reference }: ExperimentOutcome,
+  { file, version }: ExperimentResultsDatabase,
+): object {
+  const [first = '', ...others] = measures;
+  const systems = all.filter((_, at) => chosen.includes(at)).map(({ system }) => system);
+  const [system] = systems;
+  return {
+    experiment: name,
+    title,
+    engine,
+    system: systems.every((other) => other?.id === system?.id)
+      ? (system ?? { id: readSystem(undefined).id, version })
+      : null,
+    seed,
+    measure: first,
+    comparedWith: points.length > 1 ? (all[reference]?.labels ?? null) : null,
+    [rows]: points.map(({ labels, figures, rates, ...rest }, at) => ({
+      ...labels,
+      // A grid parameter may be named `system`, so this field needs another name.
+      ...(systems[at] && { ranOn: systems[at] }),
+      ...flat(figures[first]),
+      ...rates,
+      ...rest,
+      measures: Object.fromEntries(others.map((id) => [id, flat(figures[id])])),
+    })),
+    results: file,
+  };
+}
+
+function flat(figures: GridPointSummary['figures'][string] | undefined): object {
+  if (figures === undefined) return {};
+  const { quantiles, ...rest } = figures;
+  return { ...quantiles, ...rest };
+}
