@@ -25,6 +25,7 @@ export function formatScenarioResult(
     ...(failure === null ? [] : [`  FAILED   ${escapeToOneLine(failure)}`]),
     ...rangeLines(result),
     ...expectationLines(result),
+    ...(result.hint === undefined ? [] : [`  hint     ${result.hint}`]),
     ...findingLines(result),
     ...listNoticeTexts(result).map((text) => `  notice   ${text}`),
     '',

@@ -12,6 +12,7 @@ import { DURATION_MS_MAX, parseDuration } from '../../scenarios/duration.ts';
 import { countMembers, GROUPS_NEED_SIMULATION } from '../../scenarios/language/groups.ts';
 import { isSoakTest } from '../../scenarios/performing/soak.ts';
 import type { ScenarioResult } from '../../scenarios/evaluate-scenario.ts';
+import { findRestartHint } from '../../scenarios/restart-hint.ts';
 import { runScenario } from '../../scenarios/run-scenario.ts';
 import type { BuiltInScenario, Scenario } from '../../scenarios/scenario.ts';
 import {
@@ -228,7 +229,13 @@ export async function runScenarioWithFlags(
         ...createLeaderReporter(protocol, printProgress),
       });
     if (flags.trace === undefined && flags.keepDisks === undefined) saveScenarioVerdict(place.folder, result);
-    return result;
+    timer?.cancel();
+    // An option that a flag turned on needs no hint, and an error in the search must not hide the verdict.
+    const hint =
+      'advanceOnRestart' in overrides
+        ? undefined
+        : await findRestartHint(plan, result).catch(() => undefined);
+    return hint === undefined ? result : { ...result, hint };
   } catch (error) {
     failure = (error as Error).message;
     if (engine === 'simulation')
