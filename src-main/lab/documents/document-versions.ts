@@ -24,7 +24,7 @@ const fileSchema = z.object({
   ),
 });
 
-/** Returns the versions of a file, newest first, with each text once. */
+/** Returns the versions of a file, newest first, with each text once. A text that is known to be valid has that reason. */
 export function listVersions(kind: DocumentKind, name: string): DocumentVersion[] {
   const file = getVersionsFile(kind, name);
   const versions = read(file);
@@ -32,7 +32,10 @@ export function listVersions(kind: DocumentKind, name: string): DocumentVersion[
     throw new Error(
       `${file} is damaged, belongs to another user, or needs a newer Quorum Lab. Try opening it in a text editor.`,
     );
-  return versions.filter(({ text }, at) => versions.findIndex((one) => one.text === text) === at);
+  const valid = new Set(versions.filter(({ reason }) => reason === 'valid').map(({ text }) => text));
+  return versions
+    .filter(({ text }, at) => versions.findIndex((one) => one.text === text) === at)
+    .map((version) => (valid.has(version.text) ? { ...version, reason: 'valid' } : version));
 }
 
 export function addVersion(

@@ -1,16 +1,18 @@
 <script setup lang="ts">
-import { computed, onUnmounted, ref, useTemplateRef, watch } from 'vue';
-import type { DocumentId } from '../../../src-main/api/index.ts';
+import { computed, onUnmounted, ref, shallowRef, useTemplateRef, watch } from 'vue';
+import type { DocumentId, DocumentVersion } from '../../../src-main/api/index.ts';
 import { defineCommands } from '../../commands/registry.ts';
 import CommandButton from '../../components/CommandButton.vue';
 import { useAutosave } from './autosave.ts';
 import { createEditorCommands } from './editor-commands.ts';
+import { useEditorMemory } from './editor-memory.ts';
 import ExercisePane from './exercise/ExercisePane.vue';
 import ExperimentPane from './ExperimentPane.vue';
 import FileMenu from './FileMenu.vue';
 import { useLiveStatus } from './live-status.ts';
 import RenameDialog from './RenameDialog.vue';
 import ScenarioPane from './ScenarioPane.vue';
+import VersionsDialog from './VersionsDialog.vue';
 import YamlEditor from './YamlEditor.vue';
 import ErrorMessage from '../../components/ErrorMessage.vue';
 import AddStepMenu from './steps/AddStepMenu.vue';
@@ -24,12 +26,20 @@ const emit = defineEmits<{ renamed: [id: DocumentId] }>();
 const file = useAutosave(props.opened);
 const { id, text, notice } = file;
 const { kind, isBuiltIn } = id.value;
-const status = useLiveStatus(kind, text);
+const memory = useEditorMemory(id);
+const status = useLiveStatus(kind, text, memory);
 const { latest, lastValid } = status;
 const editor = useTemplateRef('editor');
 const caret = useSessionState(`caret.${formatDocumentId(id.value)}`, 0);
 const isRenaming = ref(false);
+const shownVersions = shallowRef<DocumentVersion[] | null>(null);
 watch(id, (now) => emit('renamed', now));
+watch(
+  () => lastValid.value?.text,
+  (valid) => {
+    if (valid !== undefined) file.keepVersion(valid);
+  },
+);
 
 const error = computed(() => file.error.value ?? status.error.value);
 const readyText = computed(() =>
@@ -45,7 +55,18 @@ const state = computed(() => {
   return `My ${kind}s · ${file.isSaved.value ? 'Saved' : 'Saving…'}`;
 });
 
-onUnmounted(defineCommands(createEditorCommands(file, status, isRenaming)));
+function restore(earlier: string): void {
+  file.edit(earlier);
+  shownVersions.value = null;
+}
+
+/** Moves the focus from a closed dialog to the text, where Undo works. */
+function focusText(event: Event): void {
+  event.preventDefault();
+  editor.value?.moveCaret(caret.value);
+}
+
+onUnmounted(defineCommands(createEditorCommands(file, status, isRenaming, shownVersions)));
 </script>
 
 <template>
@@ -98,6 +119,8 @@ onUnmounted(defineCommands(createEditorCommands(file, status, isRenaming)));
           :is-read-only="isBuiltIn"
           :checked="latest"
           :caret="caret"
+          :snapshot="memory.snapshot"
+          @leave="memory.snapshot = $event"
           @change="file.edit"
           @caret="caret = $event"
         />
@@ -112,6 +135,14 @@ onUnmounted(defineCommands(createEditorCommands(file, status, isRenaming)));
         <ExercisePane v-else :file="file" :status="status" :text="text" @edit="editor?.applyEdit($event)" />
       </section>
     </div>
+    <VersionsDialog
+      v-if="shownVersions && text !== null"
+      :versions="shownVersions"
+      :text="text"
+      @restore="restore"
+      @close="shownVersions = null"
+      @close-auto-focus="focusText"
+    />
     <RenameDialog v-if="isRenaming" :file="file" @close="isRenaming = false" />
   </div>
 </template>

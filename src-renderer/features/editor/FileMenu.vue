@@ -17,6 +17,7 @@ defineProps<{ name: string }>();
 
 const LABELS = {
   'editor.duplicate': 'Duplicate',
+  'editor.versions': 'Earlier versions…',
   'editor.rename': 'Rename the file…',
   'editor.export': 'Export…',
   'editor.delete': 'Move to the trash',

@@ -1,10 +1,17 @@
 <script setup lang="ts">
 import { autocompletion } from '@codemirror/autocomplete';
-import { indentLess, indentMore, toggleComment } from '@codemirror/commands';
+import {
+  historyField,
+  indentLess,
+  indentMore,
+  isolateHistory,
+  toggleComment,
+  undoDepth,
+} from '@codemirror/commands';
 import { yaml } from '@codemirror/lang-yaml';
 import { EditorState, type Transaction } from '@codemirror/state';
 import { EditorView, highlightActiveLine, keymap } from '@codemirror/view';
-import { onMounted, onUnmounted, useTemplateRef, watch } from 'vue';
+import { onBeforeUnmount, onMounted, onUnmounted, useTemplateRef, watch } from 'vue';
 import { DOCUMENT_CHARS_MAX, MAX_API_CALL_BYTES, type DocumentKind } from '../../../src-main/api/index.ts';
 import { createCodeEditorBase } from '../../components/code-editor.ts';
 import { useAnnouncer } from '../../stores/announcer.ts';
@@ -21,11 +28,14 @@ const props = defineProps<{
   /** Where the caret starts. */
   caret: number;
   checked: CheckedText | null;
+  /** The value of an earlier `leave` event, whose undo history is continued. */
+  snapshot: unknown;
 }>();
-const emit = defineEmits<{ change: [text: string]; caret: [offset: number] }>();
+const emit = defineEmits<{ change: [text: string]; caret: [offset: number]; leave: [snapshot: unknown] }>();
 
 /** Room for the other fields of the call that sends the text. */
 const CALL_OVERHEAD_BYTES = 1024;
+const SNAPSHOT_FIELDS = { history: historyField };
 const THEME = EditorView.theme({
   '&.cm-focused': { outline: 'none' },
   '.cm-scroller': { lineHeight: '1.5rem' },
@@ -53,14 +63,8 @@ function isWithinLimit({ newDoc, docChanged }: Transaction): boolean {
   return fits;
 }
 
-onMounted(() => {
-  if (!parent.value) return;
-  const anchor = Math.min(props.caret, props.text.length);
-  view = new EditorView({
-    parent: parent.value,
-    doc: props.text,
-    selection: { anchor },
-    scrollTo: EditorView.scrollIntoView(anchor, { y: 'center' }),
+function createState(): EditorState {
+  const config = {
     extensions: [
       THEME,
       createCodeEditorBase(`Text of the ${props.kind}`, (text) => emit('change', text)),
@@ -80,16 +84,35 @@ onMounted(() => {
       highlightActiveLine(),
       problemMark,
     ],
+  };
+  if (props.snapshot !== undefined) return EditorState.fromJSON(props.snapshot, config, SNAPSHOT_FIELDS);
+  const anchor = Math.min(props.caret, props.text.length);
+  return EditorState.create({ ...config, doc: props.text, selection: { anchor } });
+}
+
+/** Shows a text that was not typed here, as a separate step of the undo history. */
+function showText(text: string): void {
+  const shown = view?.state.doc.toString() ?? text;
+  if (shown === text) return;
+  view?.dispatch({
+    changes: findTextEdit(shown, text),
+    filter: false,
+    annotations: isolateHistory.of('full'),
   });
+}
+
+onMounted(() => {
+  if (!parent.value) return;
+  const state = createState();
+  const scrollTo = EditorView.scrollIntoView(state.selection.main.head, { y: 'center' });
+  view = new EditorView({ parent: parent.value, state, scrollTo });
+  // The file may have changed since the snapshot.
+  showText(props.text);
+  if (undoDepth(state) > 0) view.focus();
 });
+onBeforeUnmount(() => emit('leave', view?.state.toJSON(SNAPSHOT_FIELDS)));
 onUnmounted(() => view?.destroy());
-watch(
-  () => props.text,
-  (text) => {
-    const shown = view?.state.doc.toString() ?? text;
-    if (shown !== text) view?.dispatch({ changes: findTextEdit(shown, text), filter: false });
-  },
-);
+watch(() => props.text, showText);
 watch(
   () => props.checked,
   (checked) => {

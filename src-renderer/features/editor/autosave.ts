@@ -1,7 +1,7 @@
 /** Keeps the editor's text and its file in step. */
 import { useIntervalFn, useTimeoutFn } from '@vueuse/core';
 import { computed, onScopeDispose, ref, shallowRef, type Ref } from 'vue';
-import type { DocumentContent, DocumentId } from '../../../src-main/api/index.ts';
+import type { DocumentContent, DocumentId, DocumentVersion } from '../../../src-main/api/index.ts';
 import { formatError } from '../../../src-main/explain/wording/format.ts';
 import { useBridge } from '../../stores/bridge.ts';
 import { readUnsavedText, writeUnsavedText } from './unsaved-text.ts';
@@ -14,11 +14,15 @@ export interface AutosavedDocument {
   readonly isSaved: Readonly<Ref<boolean>>;
   /** Why the file cannot be read or saved. */
   readonly error: Readonly<Ref<string | null>>;
-  /** What happened after the file was changed elsewhere. */
+  /** What happened after the file was changed elsewhere, or why a version was not kept. */
   readonly notice: Ref<string | null>;
   edit(text: string): void;
   /** Saves the text now. Returns true if the file has the text that was in the editor. */
   save(): Promise<boolean>;
+  /** Adds a valid text to the file's versions. */
+  keepVersion(text: string): void;
+  /** Lists the versions that differ from the editor's text, newest first. */
+  listVersions(): Promise<DocumentVersion[]>;
   rename(to: string): Promise<void>;
   remove(): Promise<void>;
 }
@@ -116,6 +120,19 @@ export function useAutosave(opened: DocumentId): AutosavedDocument {
       text.value = typed;
       keepUnsaved();
       if (!timer.isPending.value) timer.start();
+    },
+    keepVersion(valid) {
+      if (isBuiltIn) return;
+      enqueue(async () => {
+        await bridge.call('keepDocumentVersion', { kind, name: id.value.name, text: valid });
+      }).catch((cause: unknown) => {
+        notice.value = `This text was not added to the earlier versions. ${formatError(cause)}`;
+      });
+    },
+    async listVersions() {
+      await save();
+      const { versions } = await bridge.call('listDocumentVersions', { kind, name: id.value.name });
+      return versions.filter((version) => version.text !== text.value);
     },
     rename: (to) =>
       enqueue(async () => {

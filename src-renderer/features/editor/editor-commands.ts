@@ -1,4 +1,5 @@
 import type { Ref } from 'vue';
+import type { DocumentVersion } from '../../../src-main/api/index.ts';
 import { downloadFile } from '../../bridge/download.ts';
 import type { CommandDefinition } from '../../commands/registry.ts';
 import { useAnnouncer } from '../../stores/announcer.ts';
@@ -8,6 +9,7 @@ import { useReuseStore } from '../exchange/reuse-store.ts';
 import { useHomeStore } from '../home/home-store.ts';
 import { useRunLibraryStore } from '../runs/library-store.ts';
 import type { AutosavedDocument } from './autosave.ts';
+import { forgetEditorMemory } from './editor-memory.ts';
 import type { LiveStatus } from './live-status.ts';
 
 /** Returns the commands for the file in the editor. */
@@ -15,6 +17,7 @@ export function createEditorCommands(
   file: AutosavedDocument,
   status: LiveStatus,
   isRenaming: Ref<boolean>,
+  shownVersions: Ref<DocumentVersion[] | null>,
 ): CommandDefinition[] {
   const documents = useDocumentsStore();
   const library = useRunLibraryStore();
@@ -31,6 +34,7 @@ export function createEditorCommands(
 
   async function remove(): Promise<void> {
     await file.remove();
+    forgetEditorMemory(file.id.value);
     if (kind === 'scenario') home.show('scenarios');
     else view.show(`${kind}s`);
     announcer.announce(`“${file.id.value.name}” was moved to the trash in the data folder.`);
@@ -64,6 +68,12 @@ export function createEditorCommands(
       title: 'Duplicate this file',
       when: isRead,
       run: () => documents.create(kind, getText(), true),
+    },
+    {
+      id: 'editor.versions',
+      title: 'Restore an earlier version of this file…',
+      when: isOwn,
+      run: async () => (shownVersions.value = await file.listVersions()),
     },
     { id: 'editor.rename', title: 'Rename this file…', when: isOwn, run: () => (isRenaming.value = true) },
     {

@@ -22,15 +22,23 @@ export interface LiveStatus {
   refresh(): void;
 }
 
+/** The part of {@link LiveStatus} that outlives the page. */
+export interface RememberedStatus {
+  readonly lastValid: Ref<CheckedText | null>;
+  readonly previewed: Ref<CheckedText | null>;
+  readonly seed: Ref<number>;
+}
+
 const PAUSE_MS = 400;
 
-export function useLiveStatus(kind: DocumentKind, text: Readonly<Ref<string | null>>): LiveStatus {
+export function useLiveStatus(
+  kind: DocumentKind,
+  text: Readonly<Ref<string | null>>,
+  { lastValid, previewed, seed }: RememberedStatus,
+): LiveStatus {
   const bridge = useBridge();
   const latest = shallowRef<CheckedText | null>(null);
-  const lastValid = shallowRef<CheckedText | null>(null);
-  const previewed = shallowRef<CheckedText | null>(null);
   const error = ref<string | null>(null);
-  const seed = ref(1);
   let unsubscribe: (() => void) | undefined;
 
   function cancel(): void {

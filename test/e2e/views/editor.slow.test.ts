@@ -64,6 +64,16 @@ inAnyWindow('the editor', (open) => {
       .toContain('all }\n  - { after: 2s, wipedDisk: leader }\n  - wait: no leader\n');
     while ((await text.innerText()).includes('wipedDisk')) await page.keyboard.press('Control+z');
 
+    await page.keyboard.press('Control+a');
+    await page.keyboard.type('x');
+    await expect.poll(readFile, WAIT).toBe('x');
+    await goTo(page, 'Help');
+    await text.waitFor({ ...WAIT, state: 'detached' });
+    await page.goBack();
+    await see('Simulated preview of the last valid version');
+    await page.keyboard.press('Control+z');
+    await expect.poll(readFile, WAIT).toBe(TWO_CRASHES);
+
     // Elsewhere in the window, Ctrl+V diagnoses the pasted text as a log.
     await page.keyboard.press('Control+End');
     await page.keyboard.type('# kept ');
@@ -74,6 +84,17 @@ inAnyWindow('the editor', (open) => {
     await text.locator('.cm-activeLine', { hasText: '# kept # kept !' }).waitFor(WAIT);
     await expect.poll(readFile, WAIT).toBe(`${TWO_CRASHES}# kept # kept !`);
     expect(readdirSync(path.join(home, 'runs'))).toEqual([]);
+
+    await click('More actions for this file');
+    await page.getByRole('menuitem', { name: 'Earlier versions…' }).click(WAIT);
+    await page.getByRole('radio', { name: 'Valid version' }).last().check(WAIT);
+    const earlier = await page.getByRole('region', { name: 'Selected version' }).textContent();
+    await takeThemeScreenshots(window, 'editor-versions');
+    await click('Restore');
+    await expect.poll(readFile, WAIT).toBe(earlier);
+    await page.locator('.cm-focused').waitFor(WAIT);
+    await page.keyboard.press('Control+z');
+    await expect.poll(readFile, WAIT).toBe(`${TWO_CRASHES}# kept # kept !`);
 
     await openAllScenarios(page);
     await takeThemeScreenshots(window, 'editor-list');
