@@ -12,22 +12,29 @@ interface KeyPress {
   code?: string;
 }
 
+/** True if the viewer's keyboard has a Command key. The lab may run on another system. */
+function hasCommandKey(): boolean {
+  return /^(Mac|iP)/.test(navigator.platform);
+}
+
 /**
- * Returns the shortcut name of a key press, or undefined for a modifier on its own. Cmd is treated as Ctrl.
- * Shift is omitted for symbols such as `?`, where it is needed to type the character.
+ * Returns the shortcut name of a key press, or undefined if it cannot be a shortcut. Names are the same on
+ * every system: on macOS, `Ctrl` means Command, and Control is left to text editing. Shift is omitted for
+ * symbols such as `?`, where it is needed to type the character.
  */
 export function toShortcutName(press: KeyPress): string | undefined {
+  if (press.ctrlKey && hasCommandKey()) return undefined;
   // On some systems Alt changes the typed character, so use the physical key.
   const letter = press.altKey && !press.ctrlKey ? /^Key([A-Z])$/.exec(press.code ?? '')?.[1] : undefined;
-  if (letter) return press.shiftKey ? `Alt+Shift+${letter}` : `Alt+${letter}`;
-  if (MODIFIERS.has(press.key) || press.key === 'Dead' || press.key === 'Unidentified') return undefined;
-  const isLetter = /^\p{L}$/u.test(press.key);
-  const isCharacter = press.key.length === 1 && press.key !== ' ';
+  const key = letter ?? press.key;
+  if (MODIFIERS.has(key) || key === 'Dead' || key === 'Unidentified') return undefined;
+  const isLetter = /^\p{L}$/u.test(key);
+  const isCharacter = key.length === 1 && key !== ' ';
   const parts: string[] = [];
   if (press.ctrlKey || press.metaKey) parts.push('Ctrl');
   if (press.altKey) parts.push('Alt');
   if (press.shiftKey && (isLetter || !isCharacter)) parts.push('Shift');
-  parts.push(press.key === ' ' ? 'Space' : isLetter ? press.key.toUpperCase() : press.key);
+  parts.push(key === ' ' ? 'Space' : isLetter ? key.toUpperCase() : key);
   return parts.join('+');
 }
 
@@ -40,12 +47,27 @@ const SYMBOLS: Record<string, string> = {
   Delete: 'Del',
 };
 
-/** Formats a shortcut name for display, such as `Shift ←`. */
+/** The modifiers, in the order in which macOS shows them. */
+const MAC_MODIFIERS: Record<string, string> = { Alt: '⌥', Shift: '⇧', Ctrl: '⌘' };
+
+/** Formats a shortcut name for display, such as `Shift ←`, or `⇧←` on macOS. */
 export function formatShortcut(key: string): string {
-  return key
-    .split(/\+(?=.)/)
-    .map((part) => SYMBOLS[part] ?? part)
-    .join(' ');
+  const parts = key.split(/\+(?=.)/).map((part) => SYMBOLS[part] ?? part);
+  if (!hasCommandKey()) return parts.join(' ');
+  const modifiers = Object.entries(MAC_MODIFIERS).filter(([name]) => parts.includes(name));
+  return [...modifiers.map(([, symbol]) => symbol), parts.at(-1)].join('');
+}
+
+/** Formats the shortcuts in a page of the manual, which writes them as code, such as `Ctrl K`. */
+export function formatShortcutsInMarkdown(markdown: string): string {
+  return markdown.replaceAll(/(?<=`)(?:(?:Ctrl|Alt|Shift) )+[^\s`]+(?=`)/g, (written) =>
+    formatShortcut(written.replaceAll(' ', '+')),
+  );
+}
+
+/** Returns the value of `aria-keyshortcuts` for a shortcut name. */
+export function toAriaShortcut(key: string | undefined): string | undefined {
+  return key?.replace('Ctrl', hasCommandKey() ? 'Meta' : 'Control');
 }
 
 const TEXT_INPUTS = new Set(['text', 'search', 'number', 'email', 'url', 'password', 'tel', 'date', 'time']);

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import { formatShortcut } from '../commands/keys.ts';
+import { formatShortcut, toAriaShortcut } from '../commands/keys.ts';
 import {
   getCommandShortcut,
   getCommandAvailability,
@@ -29,7 +29,7 @@ const title = computed(() => {
     :aria-disabled="state !== true || undefined"
     :title="title"
     :aria-label="label"
-    :aria-keyshortcuts="key"
+    :aria-keyshortcuts="toAriaShortcut(key)"
     @click="runCommand(command)"
   >
     <slot />

@@ -62,8 +62,9 @@ useEventListener(
   <div class="max-w-3xl">
     <h1 class="mb-3 text-[1.625rem] leading-8 font-bold tracking-[-0.015em]">Keyboard shortcuts</h1>
     <p class="mb-4 text-t2">
-      Shortcuts work everywhere except in text fields. <kbd class="key">Ctrl K</kbd> opens the command
-      palette, which searches commands, runs, nodes and Help.
+      Shortcuts work everywhere except in text fields.
+      <kbd class="key">{{ formatShortcut('Ctrl+K') }}</kbd> opens the command palette, which searches
+      commands, runs, nodes and Help.
     </p>
     <section v-for="group in groups" :key="group.name" class="mb-5" :aria-label="group.name">
       <h2 class="heading mb-1">{{ group.name }}</h2>

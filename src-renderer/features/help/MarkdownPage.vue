@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import MarkdownIt from 'markdown-it';
 import { onMounted, useTemplateRef, watch } from 'vue';
+import { formatShortcutsInMarkdown } from '../../commands/keys.ts';
 import { toHeadingAnchor } from './sections.ts';
 
 /**
@@ -17,7 +18,10 @@ const root = useTemplateRef('root');
 const renderer = new MarkdownIt({ html: false, linkify: false, typographer: false });
 
 function render(): void {
-  const parsed = new DOMParser().parseFromString(renderer.render(props.markdown), 'text/html');
+  const parsed = new DOMParser().parseFromString(
+    renderer.render(formatShortcutsInMarkdown(props.markdown)),
+    'text/html',
+  );
   for (const link of parsed.querySelectorAll('a[href^="http"], a[href$=".html"]')) {
     link.setAttribute('target', '_blank');
     link.setAttribute('rel', 'noreferrer');

@@ -1,6 +1,7 @@
 import { defineStore } from 'pinia';
 import { ref, shallowRef } from 'vue';
 import type { HelpPageSummary } from '../../../src-main/api/index.ts';
+import { formatShortcutsInMarkdown } from '../../commands/keys.ts';
 import { useBridge } from '../../stores/bridge.ts';
 import { makeStoreAppWide } from '../../stores/scope.ts';
 import { formatError } from '../../../src-main/explain/wording/format.ts';
@@ -37,7 +38,10 @@ export const useHelpStore = makeStoreAppWide(
         pages.value
           .filter(({ name }) => name !== LICENCES_PAGE)
           .map(async (page) =>
-            splitIntoSections(page, (await bridge.call('help', { name: page.name })).markdown),
+            splitIntoSections(
+              page,
+              formatShortcutsInMarkdown((await bridge.call('help', { name: page.name })).markdown),
+            ),
           ),
       );
       index.value = indexSections(sections.flat());

@@ -4,7 +4,7 @@ import { WAIT_MS } from './person.ts';
 /** Opens the bundled sample of a leader crash from the command palette. It starts as a tour in the Timeline. */
 export async function startSampleTour(page: Page): Promise<void> {
   await page.getByRole('group', { name: 'First steps' }).waitFor({ timeout: WAIT_MS });
-  await page.keyboard.press('Control+K');
+  await page.keyboard.press('ControlOrMeta+K');
   await page.keyboard.type('watch the sample');
   await page.keyboard.press('Enter');
   await page.getByRole('region', { name: 'Tour' }).waitFor({ timeout: WAIT_MS });

@@ -11,7 +11,7 @@ export interface ActionMenuItem {
 <script setup lang="ts">
 import { useEventListener } from '@vueuse/core';
 import { computed, nextTick, ref, useTemplateRef, watch } from 'vue';
-import { formatShortcut } from '../../../commands/keys.ts';
+import { formatShortcut, toAriaShortcut } from '../../../commands/keys.ts';
 import { getCommandShortcut, runCommand } from '../../../commands/registry.ts';
 import { useClusterControlStore } from '../../../stores/control.ts';
 import { useCursorStore } from '../../../stores/cursor.ts';
@@ -104,7 +104,7 @@ useEventListener(document, 'click', async ({ target, detail }) => {
         type="button"
         class="menu-item w-full hover:bg-s3 focus-visible:bg-s3 focus-visible:ring-2 focus-visible:ring-focus"
         :class="item.isDestructive && 'font-medium text-fault'"
-        :aria-keyshortcuts="item.shortcut"
+        :aria-keyshortcuts="toAriaShortcut(item.shortcut)"
         @click="choose(item)"
       >
         {{ item.label }}

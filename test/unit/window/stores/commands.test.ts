@@ -1,5 +1,10 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { formatShortcut, toShortcutName } from '../../../../src-renderer/commands/keys.ts';
+import {
+  formatShortcut,
+  formatShortcutsInMarkdown,
+  toAriaShortcut,
+  toShortcutName,
+} from '../../../../src-renderer/commands/keys.ts';
 import { computeMatchScore, rankMatches } from '../../../../src-renderer/commands/match.ts';
 import {
   findCommandByShortcut,
@@ -26,6 +31,7 @@ let lab: FakeLab;
 const disposers: (() => void)[] = [];
 beforeEach(() => {
   ({ lab } = openWindow());
+  vi.stubGlobal('navigator', { platform: 'Win32' });
 });
 afterEach(() => {
   for (const dispose of disposers.splice(0)) dispose();
@@ -33,10 +39,7 @@ afterEach(() => {
   vi.restoreAllMocks();
 });
 
-function press(
-  key: string,
-  modifiers: Partial<Record<'ctrlKey' | 'metaKey' | 'altKey' | 'shiftKey', boolean>> = {},
-) {
+function press(key: string, modifiers: Partial<KeyboardEvent> = {}) {
   return toShortcutName({
     key,
     ctrlKey: false,
@@ -57,9 +60,21 @@ describe('key names', () => {
     expect(press('ArrowLeft', { shiftKey: true })).toBe('Shift+ArrowLeft');
     expect(press('?', { shiftKey: true })).toBe('?');
   });
-  it('treat Ctrl and Cmd as the same modifier', () => {
+  it('treat Ctrl and Meta as the same modifier, except on macOS', () => {
     expect(press('k', { ctrlKey: true })).toBe('Ctrl+K');
     expect(press('k', { metaKey: true })).toBe('Ctrl+K');
+  });
+  it('use only Command on macOS, and are displayed with its symbols', () => {
+    const manual = 'Press `Ctrl ]` or `Alt Shift Q`, not `Control Space` or Ctrl-C.';
+    expect(formatShortcutsInMarkdown(manual)).toBe(manual);
+    vi.stubGlobal('navigator', { platform: 'MacIntel' });
+    expect(press('k', { metaKey: true })).toBe('Ctrl+K');
+    expect(press('k', { ctrlKey: true })).toBeUndefined();
+    expect(press('Dead', { altKey: true, code: 'KeyI' })).toBe('Alt+I');
+    expect(press('Dead', { altKey: true, metaKey: true, code: 'KeyI' })).toBe('Ctrl+Alt+I');
+    expect(['Ctrl+Shift+Z', 'Ctrl++', 'Escape'].map(formatShortcut)).toEqual(['⇧⌘Z', '⌘+', 'Esc']);
+    expect(toAriaShortcut('Ctrl+K')).toBe('Meta+K');
+    expect(formatShortcutsInMarkdown(manual)).toBe('Press `⌘]` or `⌥⇧Q`, not `Control Space` or Ctrl-C.');
   });
   it('are undefined for a modifier alone', () => {
     expect(press('Shift', { shiftKey: true })).toBeUndefined();
