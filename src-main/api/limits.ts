@@ -8,3 +8,5 @@ export const SETTINGS_CHARS_MAX = 100 * 1024;
 /** The maximum length of an exercise pack or a student's results file. */
 export const MAX_EXERCISE_FILE_CHARS = 200 * 1024;
 export const MAX_API_CALL_BYTES = 256 * 1024;
+/** The maximum size of the files that a browser uploads together. */
+export const UPLOAD_BYTES_MAX = 1024 * 1024 * 1024;

@@ -16,9 +16,6 @@ import type { Zones } from '../trace/model/zones.ts';
 export const NODES_MIN = 1;
 export const NODES_MAX = 9;
 
-/** The subfolders of a run's folder that hold the nodes' disks. Nothing reads them after the run has been evaluated. */
-export const NODE_DISK_FOLDERS = ['nodes', 'witness', 'copies'] as const;
-
 export interface ClusterConfig {
   header: RunHeader;
   options: ProtocolOptions;

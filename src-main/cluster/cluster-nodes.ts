@@ -14,6 +14,7 @@ import { adminOf, diskOf, type ClusterMember } from '../systems/member.ts';
 import type { MemberHost } from '../systems/system.ts';
 import type { ClusterPorts } from '../processes/ports.ts';
 import { assertCanJoin, createMissingNodeError } from '../trace/model/commands/node-preconditions.ts';
+import { RUN_FOLDERS } from '../trace/run-files.ts';
 import type { NodeStartSettings } from './cluster-config.ts';
 
 export class ClusterNodes {
@@ -147,10 +148,10 @@ export class ClusterNodes {
       incarnation: 0,
       members: [...this.#addresses],
       configuration,
-      folder: path.join(this.#folder, 'nodes', id),
+      folder: path.join(this.#folder, RUN_FOLDERS.nodes, id),
       storageId,
-      witness: path.join(this.#folder, 'witness', id),
+      witness: path.join(this.#folder, RUN_FOLDERS.witness, id),
     };
-    return this.#host.create(start, path.join(this.#folder, 'copies', id));
+    return this.#host.create(start, path.join(this.#folder, RUN_FOLDERS.copies, id));
   }
 }

@@ -13,7 +13,6 @@ import type { FollowedState, LiveSnapshot } from '../trace/model/state/live-snap
 import type { NewFinding } from '../trace/model/queries/rows.ts';
 import { SQLITE_SIDE_FILE_SUFFIXES } from '../trace/side-files.ts';
 import {
-  NODE_DISK_FOLDERS,
   NODES_MAX,
   NODES_MIN,
   createLoadGeneratorStartMessage,
@@ -47,6 +46,9 @@ import { readQuorums } from '../trace/model/elections/quorums.ts';
 import { findRunningLeader } from '../trace/model/state/state.ts';
 import { explainFullDisk } from '../runtime/full-disk.ts';
 import { readAwakeNs, watchForSleep } from '../runtime/sleep/awake-clock.ts';
+import { removeSpools } from '../trace/spool/remove-spools.ts';
+import { NODE_DISK_FOLDERS, RUN_FOLDERS } from '../trace/run-files.ts';
+import { saveProgramFileList } from './program-file-list.ts';
 
 export interface ClusterEvents {
   /** Called with the state of the trace, if `watch` has requested it. */
@@ -121,7 +123,7 @@ export class ClusterRun {
       members.push({ id, port: ports.next(members.map(({ port }) => port)) });
     this.originNs = readAwakeNs();
     const secret = new Uint8Array(randomBytes(32));
-    const spoolFolder = path.join(config.folder, 'spool');
+    const spoolFolder = path.join(config.folder, RUN_FOLDERS.spool);
     mkdirSync(spoolFolder, { recursive: true });
     const { untraced = false } = config;
     this.spool = new SupervisorEventWriter(spoolFolder, this.originNs, untraced, (error) =>
@@ -221,7 +223,7 @@ export class ClusterRun {
     const ports = await ClusterPorts.claim();
     const forget = remover([
       config.folder,
-      ...[...NODE_DISK_FOLDERS, 'spool'].map((name) => path.join(config.folder, name)),
+      ...[...NODE_DISK_FOLDERS, RUN_FOLDERS.spool].map((name) => path.join(config.folder, name)),
       ...['', ...SQLITE_SIDE_FILE_SUFFIXES].map((suffix) => config.traceFile + suffix),
     ]);
     let run: ClusterRun | undefined;
@@ -319,6 +321,7 @@ export class ClusterRun {
     if (this.config.checked === 'at-end') this.checking?.start();
     await Promise.all(this.nodes.every.map((node) => node.retire(STOP_GRACE_MS)));
     await this.#host.close?.();
+    if (this.config.program) saveProgramFileList(this.config.folder, this.config.header.nodes);
     this.spool.record({ kind: 'run-stopped', reason });
     this.#isStopRecorded = true;
     try {
@@ -334,7 +337,7 @@ export class ClusterRun {
       // The trace now holds every event, so delete the per-process event files. Close the supervisor's own
       // file first, because Windows cannot remove a folder while a file in it is open.
       this.spool.close();
-      rmSync(path.join(this.config.folder, 'spool'), { recursive: true, force: true });
+      removeSpools(path.join(this.config.folder, RUN_FOLDERS.spool));
       return { ...closed, verdict };
     } catch (error) {
       throw this.#explainFullDisk(error) ?? error;

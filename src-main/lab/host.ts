@@ -5,7 +5,7 @@
 import { getAppVersion } from '../runtime/version.ts';
 import type { AvailableFeatures } from '../api/contract.ts';
 import { NODES_MAX, NODES_MIN } from '../cluster/cluster.ts';
-import { UPLOAD_BYTES_MAX } from './files/upload.ts';
+import { UPLOAD_BYTES_MAX } from '../api/limits.ts';
 import type { UserProgram } from '../node/node-messages.ts';
 import { SYSTEMS } from '../systems/systems.ts';
 

@@ -15,6 +15,7 @@ import type { TraceEvent } from '../trace/model/events.ts';
 import type { GroupOverview } from '../trace/model/groups.ts';
 import type { TraceBuildProgress } from '../trace/recorder/trace-builder.ts';
 import { TraceRecording } from '../trace/recorder/recording.ts';
+import { RUN_FOLDERS } from '../trace/run-files.ts';
 import { addViolations, checkGroups, chooseGroupToOpen } from './check-groups.ts';
 import { sumGroupTotals, type GroupTotals } from './group-totals.ts';
 import { createInitialNodeIds } from './language/names.ts';
@@ -85,7 +86,7 @@ export async function runSimulatedScenario(
  * a fork is invalid.
  */
 export async function recordSimulatedScenario(run: SimulatedRunOptions): Promise<SimulatedTrace> {
-  const spoolFolder = path.join(run.folder, 'spool');
+  const spoolFolder = path.join(run.folder, RUN_FOLDERS.spool);
   try {
     const first = await simulate(run, spoolFolder, true);
     const { cluster, scenario, performed, reason } = first;

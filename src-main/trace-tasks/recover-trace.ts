@@ -2,10 +2,11 @@
  * Recovers an interrupted run: a recorder process adds the events that remain in the run's spools
  * (per-process event files) to its trace.
  */
-import { existsSync, rmSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import type { MessageFromRecorder, MessageToRecorder } from '../trace/trace-messages.ts';
 import { runChildTask } from '../processes/child-task.ts';
 import type { ChildProcessReaper } from '../processes/reaper.ts';
+import { removeSpools } from '../trace/spool/remove-spools.ts';
 
 /** A callback that receives the number of bytes of recorded events that are still to be imported. */
 export type RecoveryProgress = (backlogBytes: number) => void;
@@ -41,5 +42,5 @@ export async function recoverInterruptedTrace(
       },
     },
   );
-  if (replies.closed) rmSync(spoolFolder, { recursive: true, force: true });
+  if (replies.closed) removeSpools(spoolFolder);
 }

@@ -4,6 +4,7 @@ import path from 'node:path';
 import { z } from 'zod';
 import { writeFileAtomically } from '../../runtime/atomic-write.ts';
 import type { WhatIfResult } from '../model/what-if.ts';
+import { RUN_FILES } from '../../trace/run-files.ts';
 import type { IncidentModel } from './incident-model.ts';
 
 export interface SavedWhatIf {
@@ -83,7 +84,7 @@ const fileSchema = z.object({
 });
 
 function getFile(traceFile: string): string {
-  return path.join(path.dirname(traceFile), 'what-if.json');
+  return path.join(path.dirname(traceFile), RUN_FILES.whatIf);
 }
 
 /** Returns the results of a run, newest first. A file that cannot be read has none, and they are computed again. */

@@ -13,11 +13,13 @@ import {
   type FileWithDisplayName,
   type ImportExportManager,
 } from './transfers.ts';
-import { saveUpload, saveUploads, peekUpload, type UploadedFile, UPLOAD_BYTES_MAX } from './upload.ts';
+import { saveUpload, saveUploads, peekUpload, type UploadedFile } from './upload.ts';
 import { readImportSummary, type ImportSummary } from '../../formats/model/import-summary.ts';
 import { copyBookmarks } from './copy-bookmarks.ts';
 import { keepLogSources, readLogSources, selectNewFiles } from './log-sources.ts';
 import { PASTED_TEXT } from '../../api/bridge.ts';
+import { RUN_FILES } from '../../trace/run-files.ts';
+import { UPLOAD_BYTES_MAX } from '../../api/limits.ts';
 
 /** Server logs with several Raft groups, from which another group can be imported. */
 interface GroupedLogs {
@@ -204,7 +206,7 @@ export class FileOpener {
     try {
       const { runId, groups, summary, format, hasServerLogs } = await this.#transfers.import(
         first,
-        join(scratch.folder, 'run.qlab'),
+        join(scratch.folder, RUN_FILES.trace),
         more,
         group,
       );

@@ -5,12 +5,11 @@ import { cp, link, mkdir, rm, stat, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { z } from 'zod';
 import { parseStoredJson } from '../../trace/stored-json.ts';
+import { getKeptLogName, LOG_LIST_FILE, RUN_FOLDERS } from '../../trace/run-files.ts';
 import type { FileWithDisplayName } from './transfers.ts';
 
 /** The limit on the copies for one run. A folder, or a file beyond the limit, is remembered by its path. */
 const KEPT_BYTES_MAX = 256 * 2 ** 20;
-export const LOG_SOURCES_FOLDER = 'logs';
-const LIST_FILE = 'sources.json';
 const REMEDY = 'Open all the logs together instead.';
 
 const listSchema = z.object({
@@ -30,7 +29,7 @@ export async function keepLogSources(
   { files, group }: LogSources,
   dataFolder: string,
 ): Promise<void> {
-  const folder = path.join(runFolder, LOG_SOURCES_FOLDER);
+  const folder = path.join(runFolder, RUN_FOLDERS.logs);
   try {
     await mkdir(folder, { mode: 0o700 });
     const listed: FileWithDisplayName[] = [];
@@ -38,7 +37,7 @@ export async function keepLogSources(
     for (const [at, { file, name }] of files.entries()) {
       const stats = await stat(file);
       const isKept = stats.isFile() && stats.size <= freeBytes;
-      const keptName = `${at + 1}.input`;
+      const keptName = getKeptLogName(at + 1);
       listed.push({ file: isKept ? keptName : file, name });
       if (!isKept) continue;
       freeBytes -= stats.size;
@@ -48,7 +47,7 @@ export async function keepLogSources(
       // The lab's own files never change, so runs can share them.
       await (file.startsWith(dataFolder + path.sep) ? link(file, kept).catch(copy) : copy());
     }
-    await writeFile(path.join(folder, LIST_FILE), JSON.stringify({ files: listed, group }));
+    await writeFile(path.join(folder, LOG_LIST_FILE), JSON.stringify({ files: listed, group }));
   } catch {
     await rm(folder, { recursive: true, force: true });
   }
@@ -56,8 +55,8 @@ export async function keepLogSources(
 
 /** @throws With a message for the user if any of the run's logs is not available. */
 export function readLogSources(runFolder: string): LogSources {
-  const folder = path.join(runFolder, LOG_SOURCES_FOLDER);
-  const listFile = path.join(folder, LIST_FILE);
+  const folder = path.join(runFolder, RUN_FOLDERS.logs);
+  const listFile = path.join(folder, LOG_LIST_FILE);
   const { data } = listSchema.safeParse(
     existsSync(listFile) && parseStoredJson(readFileSync(listFile, 'utf8')),
   );

@@ -2,8 +2,6 @@
 import { open } from 'node:fs/promises';
 import { FILE_HEAD_BYTES } from '../../trace/reader/compressed-header.ts';
 
-export const UPLOAD_BYTES_MAX = 1024 * 1024 * 1024;
-
 /** Thrown when an upload exceeds its size limit. */
 export class UploadTooLargeError extends Error {}
 

@@ -25,6 +25,8 @@ import { removeTrace } from '../../trace/side-files.ts';
 import { restoreTraceBackup } from './replaced-trace.ts';
 import { resolveRealPath } from '../../runtime/real-path.ts';
 import { omitFullDiskRemedy } from '../../runtime/full-disk.ts';
+import { listRunFolder, removeOwnFiles } from '../files/folder-inventory.ts';
+import { RUN_FOLDERS } from '../../trace/run-files.ts';
 
 const POLL_MS = 50;
 
@@ -203,8 +205,9 @@ export class RecordingRegistry {
     } else if (existsSync(path.dirname(note.traceFile))) {
       // The trace was never created, so there is nothing to recover. Delete the run's raw event files
       // (spools).
-      if (note.temporary || path.dirname(note.folder) === path.resolve(runs))
-        rmSync(note.folder, { recursive: true, force: true });
+      if (note.temporary) rmSync(note.folder, { recursive: true, force: true });
+      else if (path.dirname(note.folder) === path.resolve(runs))
+        await removeOwnFiles(await listRunFolder(note.folder));
       rmSync(file, { force: true });
     }
   }
@@ -232,7 +235,7 @@ export class RecordingRegistry {
     reaper: ChildProcessReaper,
     progress?: RecoveryProgress,
   ): Promise<void> {
-    const spools = path.join(note.folder, 'spool');
+    const spools = path.join(note.folder, RUN_FOLDERS.spool);
     if (await hasTrace(note))
       await recoverInterruptedTrace(note.traceFile, spools, reaper, progress, note.reason);
     if (existsSync(spools)) return;

@@ -1,32 +1,21 @@
 /** Helpers for a run's folder inside the data folder. */
-import { existsSync, mkdirSync, readdirSync, rmSync } from 'node:fs';
+import { existsSync, mkdirSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import type { RunId } from '../../api/contract.ts';
-import { NODE_DISK_FOLDERS } from '../../cluster/cluster-config.ts';
 import type { RunHeader } from '../../trace/trace-messages.ts';
-import { LOG_SOURCES_FOLDER } from '../files/log-sources.ts';
+import { RUN_FILES, RUN_FOLDERS } from '../../trace/run-files.ts';
 
 export function getTraceFilePath(folder: string): string {
-  return path.join(folder, 'run.qlab');
+  return path.join(folder, RUN_FILES.trace);
 }
 
-/** Returns the file that holds the title of a run in the trash, which the catalogue no longer knows. */
 export function getTitleFilePath(folder: string): string {
-  return path.join(folder, 'title.txt');
-}
-
-/** Returns the path of a file that the user put into a run's folder. Hidden files, such as Finder's, do not count. */
-export function findAddedFile(folder: string): string | undefined {
-  const own = [...NODE_DISK_FOLDERS, LOG_SOURCES_FOLDER, 'spool', 'run.qlab', 'verdict.json', 'title.txt'];
-  const added = (existsSync(folder) ? readdirSync(folder) : []).find(
-    (name) => !own.includes(name) && !/^(\.|run\.qlab[.-])/.test(name),
-  );
-  return added && path.join(folder, added);
+  return path.join(folder, RUN_FILES.title);
 }
 
 /** True if the run is live, or has events that have not been recovered. */
 export function hasSpools(folder: string): boolean {
-  return existsSync(path.join(folder, 'spool'));
+  return existsSync(path.join(folder, RUN_FOLDERS.spool));
 }
 
 /**

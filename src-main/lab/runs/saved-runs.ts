@@ -1,5 +1,5 @@
 /** Manages the traces on disk, both those in the data folder and external ones. */
-import { existsSync, readdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, readdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import type { TraceCopyInProgress, RunId, RunSummary, TraceVerificationStatus } from '../../api/contract.ts';
 import { unpackTraceFile } from '../../trace-tasks/exchange-process.ts';
@@ -25,6 +25,8 @@ import { VerificationQueue } from '../traces/verifications.ts';
 import { getTitleFilePath, getTraceFilePath, hasSpools } from './run-folder.ts';
 import { waitForCatchUp } from '../../trace/catch-up.ts';
 import { describeTaskError, ignoreFullDisk, omitFullDiskRemedy } from '../../runtime/full-disk.ts';
+import { moveRunToTrash } from '../files/trash.ts';
+import { RUN_FOLDERS } from '../../trace/run-files.ts';
 
 const EXCESSES_MAX = 2;
 const STILL_RECORDED =
@@ -261,9 +263,7 @@ export class SavedRuns {
 
   #moveToTrash(runId: RunId): void {
     for (const folder of this.listFolders(runId)) {
-      const trashed = path.join(this.#root.trash, runId);
-      rmSync(trashed, { recursive: true, force: true });
-      renameSync(folder, trashed);
+      const trashed = moveRunToTrash(folder, this.#root.trash);
       const title = this.#catalogue.summary(runId, getTraceFilePath(trashed))?.title;
       if (title !== undefined) ignoreFullDisk(() => writeFileSync(getTitleFilePath(trashed), title));
     }
@@ -303,7 +303,7 @@ export class SavedRuns {
    */
   async #openReader(runId: RunId, file: string, how: TraceOpenMode): Promise<TraceReaderProcess> {
     if (file === this.#foreign.fileOf(runId)) return this.#openForeign(runId, file);
-    const spoolFolder = path.join(this.folderOf(runId), 'spool');
+    const spoolFolder = path.join(this.folderOf(runId), RUN_FOLDERS.spool);
     // Do not recover a trace that a running instance of the app is recording, because that instance restarts
     // its own recorder.
     if (how === 'fold' && existsSync(spoolFolder) && !this.recordings.isRecorded(runId)) {

@@ -6,9 +6,10 @@ import { scenarioVerdictSchema } from '../../api/run-summary-schema.ts';
 import { BUG_DESCRIPTIONS } from '../content/bug-descriptions.ts';
 import type { PlantedBug } from '../../node/planted-bugs.ts';
 import type { ScenarioResult } from '../../scenarios/evaluate-scenario.ts';
+import { RUN_FILES } from '../../trace/run-files.ts';
 
 function noteIn(folder: string): string {
-  return path.join(folder, 'verdict.json');
+  return path.join(folder, RUN_FILES.verdict);
 }
 
 export function saveScenarioVerdict(folder: string, result: ScenarioResult, bug?: PlantedBug): void {

@@ -1,21 +1,29 @@
 /** Frees space in the data folder in two steps: a plan for the user to see, and the deletion of exactly that plan. */
 import { randomUUID } from 'node:crypto';
-import { readdir, readFile, rm } from 'node:fs/promises';
+import { readdir, readFile } from 'node:fs/promises';
 import path from 'node:path';
 import type { RunId, RunSummary } from '../../api/contract.ts';
 import type { CleanupItem, CleanupPlan, CleanupResult, KeptItem } from '../../api/storage.ts';
-import { NODE_DISK_FOLDERS } from '../../cluster/cluster-config.ts';
 import { getErrorMessage } from '../../runtime/error-message.ts';
 import { isInFolder, resolveRealPath } from '../../runtime/real-path.ts';
 import { isAbandonedScratchFolder } from '../../runtime/scratch.ts';
 import type { DataRoot } from '../files/data-root.ts';
-import { findAddedFile, getTitleFilePath, hasSpools } from '../runs/run-folder.ts';
+import {
+  listInventory,
+  listRunFolder,
+  removeOwnFiles,
+  type FolderInventory,
+} from '../files/folder-inventory.ts';
+import { listTrashEntry } from '../files/trash.ts';
+import { getTitleFilePath, hasSpools } from '../runs/run-folder.ts';
 import type { SavedRuns } from '../runs/saved-runs.ts';
+import { NODE_DISK_FOLDERS } from '../../trace/run-files.ts';
 import { listFolder, measureDiskUsage, type DiskUsage } from './disk-usage.ts';
 
 const DAY_MS = 86_400_000;
 /** Each open window may be showing a plan. */
 const PLANS_MAX = 8;
+const NAMED_FILES_MAX = 10;
 
 /** The saved runs to delete. By default, none. */
 export interface RunSelection {
@@ -27,7 +35,10 @@ export interface RunSelection {
 interface Target {
   readonly item: CleanupItem;
   readonly paths: readonly string[];
+  /** The size of the lab's own files in `paths`. */
   readonly usage: DiskUsage;
+  /** What the lab did not write. */
+  readonly added: readonly string[];
 }
 
 export class StorageService {
@@ -49,7 +60,7 @@ export class StorageService {
 
   /** Returns the size and the last use of a run, including its nodes' disks. */
   async measureRun(run: RunSummary): Promise<CleanupItem> {
-    return (await createTarget('run', this.#saved.listFolders(run.runId), run)).item;
+    return createItem('run', await measureDiskUsage(this.#saved.listFolders(run.runId)), run);
   }
 
   /** Lists the trash, abandoned temporary files, the selected runs, and the node disks of the other runs. */
@@ -78,7 +89,13 @@ export class StorageService {
       if (whole !== undefined && offer(whole)) continue;
       const folders = NODE_DISK_FOLDERS.map((name) => path.join(this.#saved.folderOf(run.runId), name));
       const disks = await createTarget('disks', folders, run);
-      if (disks.usage.length > 0 && this.#findObstacle(disks) === undefined) targets.push(disks);
+      if (disks.usage.length === 0 || this.#findObstacle(disks) !== undefined) continue;
+      targets.push(disks);
+      if (whole === undefined && disks.added.length > 0)
+        kept.push({
+          title: run.title,
+          reason: `${describeAdded(disks.added)}, and deletes only the rest of the node disks`,
+        });
     }
     const planId = randomUUID();
     this.#plans.set(planId, targets);
@@ -113,13 +130,13 @@ export class StorageService {
   /** Returns the reason if the target is kept. */
   async #delete(target: Target): Promise<string | undefined> {
     const { item, paths, usage } = target;
-    const { length, changedMs } = await measureDiskUsage(paths);
-    if (length !== usage.length || changedMs !== usage.changedMs)
+    const current = await createTarget(item.kind, paths, item);
+    if (current.usage.length !== usage.length || current.usage.changedMs !== usage.changedMs)
       return 'it was changed or moved after it was listed';
-    const obstacle = this.#findObstacle(target);
+    const obstacle = this.#findObstacle(current);
     if (obstacle !== undefined) return obstacle;
     const erase = async (): Promise<void> => {
-      for (const file of paths) await rm(file, { recursive: true, force: true, maxRetries: 2 });
+      for (const file of paths) await removeOwnFiles(await LIST_BY_KIND[item.kind](file));
     };
     if (item.kind === 'run' && item.runId !== undefined) {
       await this.#closeTrace(item.runId);
@@ -129,18 +146,19 @@ export class StorageService {
   }
 
   /** Returns why a target must not be deleted, if there is a reason. */
-  #findObstacle({ item: { kind, runId }, paths }: Target): string | undefined {
+  #findObstacle({ item: { kind, runId }, paths, added }: Target): string | undefined {
     const home = resolveRealPath(this.#root.folder);
     if (!paths.every((file) => isInFolder(resolveRealPath(path.dirname(file)), home)))
       return 'it is stored outside the data folder';
+    const recording = runId === undefined ? undefined : this.#saved.recordings.getState(runId);
+    if (recording === 'in use') return 'it is being recorded';
+    // Notes need their trace, but not the node disks.
+    if (kind !== 'disks' && added.length > 0)
+      return `${describeAdded(added)}; move or delete ${added.length > 1 ? 'them' : 'it'} first`;
     if (runId === undefined)
       return kind === 'trash' && paths.some(hasSpools)
         ? `it has events that are not in its trace; move ${paths.join()} to ${this.#root.runs} to recover them`
         : undefined;
-    const recording = this.#saved.recordings.getState(runId);
-    if (recording === 'in use') return 'it is being recorded';
-    const added = kind === 'run' ? findAddedFile(this.#saved.folderOf(runId)) : undefined;
-    if (added !== undefined) return `${added} does not belong to the run; move or delete it first`;
     // Recovery does not read the node disks. Without a marker, however, spools may belong to a live run.
     if (kind === 'disks' && recording === 'abandoned') return undefined;
     return hasSpools(this.#saved.folderOf(runId))
@@ -160,14 +178,42 @@ export class StorageService {
   }
 }
 
+const LIST_BY_KIND: Record<CleanupItem['kind'], (file: string) => Promise<FolderInventory>> = {
+  run: listRunFolder,
+  disks: (folder) => listRunFolder(path.dirname(folder), [path.basename(folder)]),
+  trash: listTrashEntry,
+  temporary: (folder) => listInventory(folder, () => true),
+};
+
+type Subject = Pick<CleanupItem, 'title' | 'runId'> & { readonly openedAt?: string };
+
 async function createTarget(
   kind: CleanupItem['kind'],
   paths: readonly string[],
-  { title, runId, openedAt = '' }: { title: string; runId?: RunId; openedAt?: string },
+  subject: Subject,
 ): Promise<Target> {
-  const usage = await measureDiskUsage(paths);
+  const inventories = await Promise.all(paths.map((file) => LIST_BY_KIND[kind](file)));
+  const usage = await measureDiskUsage(inventories.flatMap(({ files }) => files));
+  return {
+    item: createItem(kind, usage, subject),
+    paths,
+    usage,
+    added: inventories.flatMap(({ added }) => added),
+  };
+}
+
+function createItem(
+  kind: CleanupItem['kind'],
+  usage: DiskUsage,
+  { title, runId, openedAt = '' }: Subject,
+): CleanupItem {
   const usedAt = new Date(Math.max(usage.changedMs, Date.parse(openedAt) || 0) || Date.now()).toISOString();
-  return { item: { kind, title, ...(runId && { runId }), bytes: usage.bytes, usedAt }, paths, usage };
+  return { kind, title, ...(runId && { runId }), bytes: usage.bytes, usedAt };
+}
+
+function describeAdded(added: readonly string[]): string {
+  const more = added.length > NAMED_FILES_MAX ? ` and ${added.length - NAMED_FILES_MAX} more` : '';
+  return `the lab did not write ${added.slice(0, NAMED_FILES_MAX).join(', ')}${more}`;
 }
 
 function isOlderThan({ item }: Target, days: number): boolean {

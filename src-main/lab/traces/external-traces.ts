@@ -20,6 +20,8 @@ import { checkTraceHeader } from '../../trace/reader/check-trace-file.ts';
 import { isCompressedTrace } from '../../trace/reader/compressed-header.ts';
 import { saveUpload } from '../files/upload.ts';
 import { resolveRealPath } from '../../runtime/real-path.ts';
+import { moveRunToTrash } from '../files/trash.ts';
+import { RUN_FILES, UNFINISHED_TRACE_SUFFIXES } from '../../trace/run-files.ts';
 
 /**
  * The size above which a trace is hard-linked instead of copied, because copying would take too long. This
@@ -50,7 +52,7 @@ export class ExternalTraceStore {
   }
 
   fileOf(runId: RunId): string {
-    return path.join(this.#folder, runId, 'run.qlab');
+    return path.join(this.#folder, runId, RUN_FILES.trace);
   }
 
   has(runId: RunId): boolean {
@@ -96,11 +98,7 @@ export class ExternalTraceStore {
   /** Moves the copy to its final folder. An existing copy goes to `trash`, because it may contain notes. */
   settle(incoming: StagedTrace, runId: RunId, trash: string): string {
     const place = path.dirname(this.fileOf(runId));
-    if (existsSync(place)) {
-      const trashed = path.join(trash, runId);
-      rmSync(trashed, { recursive: true, force: true });
-      renameSync(place, trashed);
-    }
+    if (existsSync(place)) moveRunToTrash(place, trash);
     renameSync(incoming.folder, place);
     incoming.remove();
     return this.fileOf(runId);
@@ -125,7 +123,7 @@ export class ExternalTraceStore {
   async unshared(file: string): Promise<string> {
     const stats = statSync(file);
     if (stats.nlink > 1) {
-      const fresh = `${file}.own`;
+      const fresh = file + UNFINISHED_TRACE_SUFFIXES.copied;
       await copyInParts(file, fresh, () => undefined);
       await rename(fresh, file);
     }
@@ -149,7 +147,7 @@ export class ExternalTraceStore {
   async #incoming(fill: (file: string) => Promise<void>): Promise<StagedTrace> {
     mkdirSync(this.#folder, { recursive: true, mode: 0o700 });
     const scratch = createScratchFolder('incoming', this.#folder);
-    const file = path.join(scratch.folder, 'run.qlab');
+    const file = path.join(scratch.folder, RUN_FILES.trace);
     try {
       await fill(file);
       return { ...scratch, file };

@@ -1,6 +1,7 @@
 import { join } from 'node:path';
 import type { SqliteDatabase } from '../../trace/sqlite.ts';
 import { killOwnProcess } from '../faults/armed-crash-points.ts';
+import { NODE_FILES } from '../../trace/run-files.ts';
 import { createWriteError } from './disk-errors.ts';
 import { NO_DISK_FAULTS } from './disk-faults.ts';
 import type { DiskFaults } from './disk-faults.ts';
@@ -58,7 +59,7 @@ export class LogSyncManager {
     this.#folder = folder;
     this.#file = databaseFile;
     this.#frameBytes = walFrameHeaderBytes + pageBytes;
-    this.#mark = new WalSyncMarker(join(folder, 'log.synced'), `${databaseFile}-shm`);
+    this.#mark = new WalSyncMarker(join(folder, NODE_FILES.syncMarker), `${databaseFile}-shm`);
     this.#witness = witness === undefined ? undefined : new DiskRollbackDetector(witness);
     this.#faults = faults ?? NO_DISK_FAULTS;
     this.#die = die ?? killOwnProcess;

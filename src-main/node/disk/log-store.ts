@@ -9,6 +9,7 @@ import type { SqliteDatabase, SqliteStatement } from '../../trace/sqlite.ts';
 import { NO_FAILPOINTS } from '../host/failpoints.ts';
 import type { Failpoints } from '../host/failpoints.ts';
 import type { Disk, DurableStateSummary } from '../host/ports.ts';
+import { NODE_FILES } from '../../trace/run-files.ts';
 import { checkDatabaseBeforeOpen } from './before-open.ts';
 import { DamagedDiskError, createWriteError, WrongDiskError, REPLACE_NODE_ADVICE } from './disk-errors.ts';
 import type { DiskFaults } from './disk-faults.ts';
@@ -90,7 +91,7 @@ export class LogStore implements Disk {
     const { folder, storageId, protocol, node, mayBeEmpty, anyDisk = false } = options;
     const spaces = STORAGE_TABLES_BY_PROTOCOL[protocol].map(({ name }) => name);
     this.#facts = DISK_SUMMARY_TRACKER_FACTORIES[protocol]();
-    this.file = join(folder, 'log.db');
+    this.file = join(folder, NODE_FILES.log);
     if (isEmptyDisk(this.file) && !mayBeEmpty && !anyDisk)
       throw createLostDiskError(this.file, node, storageId);
     mkdirSync(folder, { recursive: true });

@@ -10,6 +10,7 @@
  */
 import { existsSync, readFileSync, renameSync, rmSync, statSync, truncateSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { NODE_FILES } from '../../trace/run-files.ts';
 import { countCommittedWalBytes } from './disk-damage.ts';
 
 /** The part of a node's disk that is guaranteed to survive a power loss. */
@@ -41,8 +42,6 @@ export interface PowerLossResult {
   readonly cutAt: number;
 }
 
-const noteName = 'platter.json';
-
 export function readSyncedState(folder: string): SyncedDiskState | undefined {
   return readNote(folder);
 }
@@ -54,15 +53,16 @@ export function readSyncedState(folder: string): SyncedDiskState | undefined {
  *   silently.
  */
 export function saveSyncedState(folder: string, platter: SyncedDiskState, lost: boolean): void {
-  const note = join(folder, noteName);
+  const note = join(folder, NODE_FILES.powerLoss);
+  const unfinished = join(folder, NODE_FILES.unfinishedPowerLoss);
   // Write and rename, so that a kill leaves either the old or the new file intact.
-  writeFileSync(`${note}.new`, JSON.stringify({ ...platter, lost } satisfies Note));
-  renameSync(`${note}.new`, note);
+  writeFileSync(unfinished, JSON.stringify({ ...platter, lost } satisfies Note));
+  renameSync(unfinished, note);
 }
 
 /** Deletes the record of what would survive a power loss. Called once all data is synced. */
 export function clearSyncedState(folder: string): void {
-  rmSync(join(folder, noteName), { force: true });
+  rmSync(join(folder, NODE_FILES.powerLoss), { force: true });
 }
 
 /**
@@ -80,7 +80,7 @@ export function applyPowerLoss(folder: string, kept: number, witness?: string): 
   const bytes = existsSync(wal) ? Math.max(syncedBytes, countCommittedWalBytes(readFileSync(wal))) : 0;
   const cutAt = syncedBytes + Math.floor(kept * (bytes - syncedBytes));
   if (bytes > 0) truncateSync(wal, cutAt);
-  writeFileSync(join(folder, 'log.synced'), Buffer.from(note.mark, 'base64'));
+  writeFileSync(join(folder, NODE_FILES.syncMarker), Buffer.from(note.mark, 'base64'));
   if (witness !== undefined && note.witness !== null)
     writeFileSync(witness, Buffer.from(note.witness, 'base64'));
   const state = join(folder, 'state.db-wal');
@@ -92,7 +92,7 @@ export function applyPowerLoss(folder: string, kept: number, witness?: string): 
 }
 
 function readNote(folder: string): Note | undefined {
-  const file = join(folder, noteName);
+  const file = join(folder, NODE_FILES.powerLoss);
   return existsSync(file) ? (JSON.parse(readFileSync(file, 'utf8')) as Note) : undefined;
 }
 

@@ -13,6 +13,7 @@
 import { closeSync, fstatSync, fsyncSync, openSync, readSync, renameSync, rmSync, writeSync } from 'node:fs';
 import { crc32 } from 'node:zlib';
 import type { LogIndex } from '../../consensus/replica.ts';
+import { UNFINISHED_FILE_SUFFIX } from '../../trace/run-files.ts';
 
 interface SnapshotHeader {
   readonly index: LogIndex;
@@ -48,9 +49,6 @@ export function writeSnapshotFile(file: string, index: LogIndex, parts: readonly
   renameSync(unfinished, file);
   return bytes;
 }
-
-/** The suffix of a snapshot file that is still being written. */
-export const UNFINISHED_FILE_SUFFIX = '.unfinished';
 
 /**
  * Reads and verifies the image in a snapshot file. If the file is corrupt, returns what is wrong and where.

@@ -1,12 +1,12 @@
 import { existsSync, mkdirSync, readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import type { LogIndex } from '../../consensus/replica.ts';
+import { getSnapshotName, UNFINISHED_FILE_SUFFIX } from '../../trace/run-files.ts';
 import { DamagedDiskError, createWriteError } from './disk-errors.ts';
 import { selectObsoleteSnapshots } from './obsolete-snapshots.ts';
 import {
   readSnapshotFile,
   readSnapshotSlice,
-  UNFINISHED_FILE_SUFFIX,
   writeSnapshotFile,
   type FileCorruption,
 } from './snapshot-file.ts';
@@ -121,7 +121,7 @@ export class SnapshotFolder {
   }
 
   #fileOf(index: LogIndex): string {
-    return join(this.#folder, `snapshot-${index}.bin`);
+    return join(this.#folder, getSnapshotName(index));
   }
 
   #refuse(index: LogIndex, { place, found }: FileCorruption): never {

@@ -7,6 +7,7 @@ import { NO_FAILPOINTS } from '../host/failpoints.ts';
 import type { Failpoints } from '../host/failpoints.ts';
 import { openDatabase } from '../../trace/sqlite.ts';
 import type { SqliteDatabase, SqliteStatement } from '../../trace/sqlite.ts';
+import { NODE_FILES } from '../../trace/run-files.ts';
 import { DamagedDiskError, createWriteError } from './disk-errors.ts';
 import { computeRowChecksum } from './rows.ts';
 
@@ -52,7 +53,7 @@ export class StateFile {
    * @throws DamagedDiskError if the file is corrupt.
    */
   constructor(folder: string, apart = false) {
-    this.file = join(folder, 'state.db');
+    this.file = join(folder, NODE_FILES.state);
     this.#apart = apart;
     this.#database = this.#trusted(() => {
       const database = openDatabase(this.file);

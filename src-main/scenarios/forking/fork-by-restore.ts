@@ -16,6 +16,7 @@ import type { RunHeader } from '../../trace/trace-messages.ts';
 import { readRecordedOptions, createRunHeader } from '../header.ts';
 import { findOptionsProblem, applyOptionOverrides } from '../options.ts';
 import type { OptionOverrides } from '../options-schema.ts';
+import { RUN_FOLDERS } from '../../trace/run-files.ts';
 import {
   ForkRejectedError,
   getDefaultForkTitle,
@@ -111,7 +112,7 @@ export async function prepareFork(
     ...(planted === undefined ? {} : { bug: planted }),
   };
   const header = createRunHeader(plan);
-  const folder = path.join(place(header), 'nodes');
+  const folder = path.join(place(header), RUN_FOLDERS.nodes);
   mkdirSync(folder, { recursive: true });
   try {
     const restored = await restoreDisks({ traceFile, atNs, folder }, reaper);

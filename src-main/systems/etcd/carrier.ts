@@ -10,6 +10,7 @@ import { RaftObserver } from '../observer/raft-observer.ts';
 import type { CarriedCluster, Carrier, Place, Wire } from '../wire/external-system.ts';
 import { LOOPBACK, waitUntilListening } from '../wire/listening.ts';
 import { AwakeTimer } from '../../runtime/sleep/awake-timer.ts';
+import { SERVER_FILE_SUFFIXES } from '../../trace/run-files.ts';
 import { callEtcd } from './grpc.ts';
 import { PeerProxy, type EtcdPeer } from './peer-proxy.ts';
 import { ETCD_PROGRAM } from './program.ts';
@@ -43,7 +44,7 @@ export async function carryEtcd(
   const proxy = new PeerProxy({ ...wire, pass: observer.pass.bind(observer) }, peers);
   return {
     launch(member) {
-      const logFile = `${member.folder}.log`;
+      const logFile = member.folder + SERVER_FILE_SUFFIXES.log;
       observer.prepare(member, logFile);
       return {
         program: locateProgram(ETCD_PROGRAM) ?? ETCD_PROGRAM.command,

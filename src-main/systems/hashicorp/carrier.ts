@@ -7,6 +7,7 @@ import { parseHashicorpFacts } from '../../server-logs/facts/hashicorp-facts.ts'
 import { RaftObserver } from '../observer/raft-observer.ts';
 import type { CarriedCluster, Carrier, Launch, Place, Wire } from '../wire/external-system.ts';
 import { LOOPBACK, waitUntilListening } from '../wire/listening.ts';
+import { SERVER_FILE_SUFFIXES } from '../../trace/run-files.ts';
 import { getServerHost } from './addresses.ts';
 import { createConfigurationEntry } from './log-entry.ts';
 import { relayTo, type RelayDialect, type RelayedServer } from './relay.ts';
@@ -57,7 +58,7 @@ export async function carryHashicorpRaft(
   };
   return {
     launch(member) {
-      const logFile = `${member.folder}.log`;
+      const logFile = member.folder + SERVER_FILE_SUFFIXES.log;
       observer.prepare(member, logFile);
       return { ...program.launch({ ...serverOf(member.id), ...member }, servers), logFile };
     },
@@ -82,7 +83,7 @@ export function listGossipPeers(server: HashicorpServer, servers: readonly Hashi
 
 /** Writes a server's configuration file next to its data folder, and returns its path. */
 export function writeConfigFile({ folder }: Pick<Place, 'folder'>, config: object): string {
-  const file = `${folder}.json`;
+  const file = folder + SERVER_FILE_SUFFIXES.config;
   writeFileSync(file, JSON.stringify(config, undefined, 2));
   return file;
 }

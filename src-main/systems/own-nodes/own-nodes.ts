@@ -4,6 +4,7 @@ import { createTcpConnectionFactory } from '../../node/client/tcp-connection.ts'
 import { FULL_COVERAGE } from '../../trace/model/coverage/coverage.ts';
 import { isLeaderlessProtocol } from '../../trace/model/protocols/protocols.ts';
 import type { System } from '../system.ts';
+import { RUN_FOLDERS } from '../../trace/run-files.ts';
 import { auditDisks } from './audit.ts';
 
 /** The lab's own nodes. They connect to each other directly, and apply faults and record events themselves. */
@@ -24,7 +25,7 @@ export const ownNodes: System = {
   }),
   connect: createTcpConnectionFactory,
   audit({ traceFile, folder }, reaper, options) {
-    const nodes = path.join(folder, 'nodes');
+    const nodes = path.join(folder, RUN_FOLDERS.nodes);
     const disks = readdirSync(nodes).map((id) => path.join(nodes, id));
     return auditDisks(traceFile, disks.sort(), reaper, options);
   },

@@ -16,6 +16,7 @@ import { removeSideFiles } from '../side-files.ts';
 import { measureSpoolBytes } from '../spool/reader.ts';
 import { openDatabase } from '../sqlite.ts';
 import type { SqliteDatabase } from '../sqlite.ts';
+import { UNFINISHED_TRACE_SUFFIXES } from '../run-files.ts';
 import { initializeTrace, syncFile, claimTraceForRecording, addFileNameToError } from './trace-file.ts';
 import type { StoredRun } from './trace-file.ts';
 
@@ -89,8 +90,8 @@ export class TraceBuilder {
     const { gapsSpooled = false, eventsApart = isWorthAThread(spoolFolder) } = options;
     this.onProgress = options.onProgress ?? (() => undefined);
     this.#file = file;
-    this.#whole = `${file}.making`;
-    this.#gathered = eventsApart ? `${this.#whole}.gathered` : this.#whole;
+    this.#whole = file + UNFINISHED_TRACE_SUFFIXES.built;
+    this.#gathered = eventsApart ? file + UNFINISHED_TRACE_SUFFIXES.gathered : this.#whole;
     for (const name of [this.#whole, this.#gathered]) removeWithJournal(name);
     this.#claim = registerFilesForCleanup(this.#whole);
     let database: SqliteDatabase | undefined;

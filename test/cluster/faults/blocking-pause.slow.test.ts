@@ -49,7 +49,8 @@ it('freezes a leader without a signal, until it is resumed', async () => {
   await test.node(old, ({ commit }) => commit >= index);
   await test.stop();
   expect(readHistory(test.traceFile, old)).toBe('runs paused resumed runs stopped');
-  expect((await checkTrace(test.traceFile)).violations).toBe(0);
+  const { rules } = await checkTrace(test.traceFile);
+  expect(rules.filter(({ verdict }) => verdict === 'violated')).toEqual([]);
 });
 
 it('copies, kills and stops a paused node, and omits a pause that ended before it began', async () => {

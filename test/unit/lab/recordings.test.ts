@@ -21,6 +21,7 @@ import { RecordingRegistry } from '../../../src-main/lab/runs/recording-registry
 import { moveTraceToBackup, findBackupPath } from '../../../src-main/lab/runs/replaced-trace.ts';
 import { getUniqueProcessId } from '../../../src-main/runtime/liveness.ts';
 import { openDatabase } from '../../../src-main/trace/sqlite.ts';
+import { removeSpools } from '../../../src-main/trace/spool/remove-spools.ts';
 
 const RUN = '018f0000-0000-7000-8000-000000000001';
 
@@ -148,6 +149,21 @@ it('spools without a trace are deleted, unless the trace may be on an unmounted 
   mkdirSync(path.join(folder, 'stick'));
   await settle();
   expect(existsSync(spools)).toBe(false);
+});
+
+it('a killed run whose trace the user has compressed loses only the files of the lab', async () => {
+  const run = path.join(folder, 'runs', RUN);
+  mkdirSync(path.join(run, 'spool'), { recursive: true });
+  for (const name of ['run.qlab.gz', 'spool/n1-1.spool']) writeFileSync(path.join(run, name), '');
+  registerOrphanedRun({ folder: run, traceFile: path.join(run, 'run.qlab'), temporary: false });
+  await settle();
+  expect(readdirSync(run)).toEqual(['run.qlab.gz']);
+});
+
+it("a user's file among the spools outlives them", () => {
+  for (const name of ['notes.md', 'n1-1.spool']) writeFileSync(path.join(spools, 'spool', name), '');
+  removeSpools(path.join(spools, 'spool'));
+  expect(readdirSync(spools, { recursive: true }).join()).toMatch(/^(spool-kept-\d+),\1.notes\.md$/);
 });
 
 it('a run that another machine or container may be recording is not recovered', async () => {

@@ -80,8 +80,8 @@ it('a trace is replaced and deleted only after its reader has exited', async () 
   await saved.remove(runId);
   expect((await inFlight).runId).toBe(runId);
   expect(saved.has(runId)).toBe(false);
-  expect(readdirSync(root.trash)).toEqual([runId]);
-  expect((await new StorageService(root, saved).plan([], {})).items).toMatchObject([
-    { kind: 'trash', title },
-  ]);
+  // The copy that was replaced is kept too.
+  expect(readdirSync(root.trash)).toEqual([runId, `${runId}-1`]);
+  const { items } = await new StorageService(root, saved).plan([], {});
+  expect(items.map((item) => item.title)).toEqual([title, `${runId}-1`]);
 }, 60_000);

@@ -161,13 +161,14 @@ it('neither counts nor deletes what links lead to', async () => {
   const outside = path.join(folder, 'outside');
   const run = addRun('moved');
   renameSync(run, outside);
-  symlinkSync(outside, run);
-  symlinkSync(outside, path.join(root.trash, 'soft'));
-  linkSync(path.join(outside, 'run.qlab'), path.join(root.trash, 'hard'));
+  symlinkSync(outside, run, 'junction');
+  symlinkSync(outside, path.join(root.trash, 'soft'), 'junction');
+  mkdirSync(path.join(root.trash, 'hard'));
+  linkSync(path.join(outside, 'run.qlab'), path.join(root.trash, 'hard/run.qlab'));
   expect((await measureDataFolder(root)).bytes).toBeLessThan(FILE_BYTES);
-  expect(await free()).toEqual(['trash hard', 'trash soft']);
+  expect(await free()).toEqual(['trash hard']);
   rmSync(root.trash, { recursive: true });
-  symlinkSync(outside, root.trash);
+  symlinkSync(outside, root.trash, 'junction');
   await free(ALL);
   expect(readdirSync(outside, { recursive: true })).toHaveLength(4);
 });
@@ -190,6 +191,68 @@ it('keeps a run whose folder has a file of the user', async () => {
     { title: 'Annotated', reason: expect.stringContaining(fork) },
   ]);
   expect(await free(ALL)).toEqual(['disks Annotated', 'run Browsed']);
+});
+
+it.each([
+  'run.qlab.gz',
+  'run.qlab.bak',
+  'run.qlab-notes',
+  'what-if.json.1',
+  '.notes',
+  'logs/production.log',
+  'copies/notes.txt',
+  'nodes/n1/log.db.bak',
+  'nodes/n1/member/wal/notes.wal',
+])('keeps and names %s in a run, in an external trace and in the trash', async (name) => {
+  const external = path.join(root.foreign, path.basename(addRun('External')));
+  const files = [path.join(root.trash, randomUUID()), external, addRun('Own')].map((run) => write(run, name));
+  const { kept } = await storage.plan(runs, ALL);
+  expect(kept.map(({ reason }) => reason)).toEqual(files.map((file) => expect.stringContaining(file)));
+  expect(await free(ALL)).toEqual(['disks External', 'disks Own']);
+  expect(files.filter((file) => existsSync(file))).toEqual(files);
+});
+
+it('names a file among the node disks of a run that is not selected, and does not count it', async () => {
+  const notes = write(addRun('Own'), 'nodes/n1/notes.md');
+  expect(await storage.plan(runs, {})).toMatchObject({
+    items: [{ kind: 'disks', bytes: FILE_BYTES }],
+    kept: [{ reason: expect.stringContaining(notes) }],
+  });
+  await free();
+  expect(readdirSync(path.dirname(notes))).toEqual(['notes.md']);
+});
+
+it('keeps a run that got an empty file after the plan', async () => {
+  const run = addRun('Own');
+  const { planId } = await storage.plan(runs, ALL);
+  writeFileSync(path.join(run, 'keep'), '');
+  expect(await storage.free(planId)).toMatchObject({ deleted: [], kept: { length: 1 } });
+});
+
+it('keeps what the user put into the trash, and the notes of a run that is deleted twice', async () => {
+  const run = addRun('Twice');
+  const runId = path.basename(run);
+  for (const name of ['notes.md', 'run.qlab']) {
+    write(run, name);
+    await saved.remove(runId);
+  }
+  const names = ['thesis.pdf', 'drafts/a.md', 'stages-0123456789abcdef-1798700000000/notes.json'];
+  const files = [
+    ...names.map((name) => write(root.trash, name)),
+    path.join(root.trash, `${runId}-1/notes.md`),
+  ];
+  expect(await free()).toEqual([`trash ${runId}`]);
+  expect(files.filter((file) => existsSync(file))).toEqual(files);
+});
+
+it("deletes a program's files only if the run lists them", async () => {
+  const [listed, unlisted] = [addRun('Listed'), addRun('Unlisted')];
+  for (const run of [listed, unlisted]) write(run, 'nodes/n0/raft-state/term');
+  cpSync(
+    path.join(import.meta.dirname, '../../golden/program-files/version-1.json'),
+    path.join(listed, 'program-files.json'),
+  );
+  expect(await free(ALL)).toEqual(['disks Unlisted', 'run Listed']);
 });
 
 it('lists a copy of a run under the name of its folder, and deletes only what was selected', async () => {
