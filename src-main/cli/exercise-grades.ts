@@ -17,7 +17,7 @@ import type { AnswerTally, StudentSubmission } from '../exercises/model/results.
 import { formatQuestion, tallyAnswers } from '../exercises/model/answers.ts';
 import { hashRevision } from '../exercises/user-exercises.ts';
 import { fillMissingWording, parseStudentResults, withWording } from '../exercises/results-file.ts';
-import { readText } from '../scenarios/text-file.ts';
+import { readText, JSON_CHARS_MAX } from '../scenarios/text-file.ts';
 import { writeFileAtomically } from '../runtime/atomic-write.ts';
 import { getAppVersion } from '../runtime/version.ts';
 import { addBomIfNeeded, toTerminalSafeCsv } from '../text/csv.ts';
@@ -162,7 +162,7 @@ async function readOne(
   known: readonly Exercise[],
 ): Promise<Found | Ungraded | StudentSubmission | string> {
   if (!/\.json$/i.test(file)) return gradeFile(file, known);
-  const text = readText(file);
+  const text = readText(file, JSON_CHARS_MAX);
   return readDeclaredFormat(text)?.startsWith('quorum-lab/') === true
     ? fillMissingWording(parseStudentResults(file, text), known)
     : `${file} is not a results file. Students save their results in the Exercises view.`;

@@ -1,14 +1,35 @@
 /** Reads a user's text file in any supported encoding. */
-import { readFileSync } from 'node:fs';
+import { closeSync, fstatSync, openSync, readSync } from 'node:fs';
 import { TextDecodingError, decodeTextFile } from '../text/text-decoding.ts';
 
 /** An error in a user's file. The message gives the file, line and column, and says what was expected. */
 export class FileError extends Error {}
 
-/** Returns the contents of a text file. Throws {@link FileError} if it cannot be read or is not text. */
-export function readText(file: string): string {
+/** The limits on the length of a text. */
+export const YAML_CHARS_MAX = 2 ** 20;
+export const JSON_CHARS_MAX = 32 * 2 ** 20;
+
+const CHUNK_BYTES = 65_536;
+
+/** The size at which reading stops, and the reason to report. */
+export interface SizeLimit {
+  readonly bytesMax: number;
+  readonly message: string;
+}
+
+/** Returns a limit that lets a text of `charsMax` characters pass in every encoding. */
+export function getTextLimit(charsMax: number): SizeLimit {
+  // A character or a byte order mark takes at most three bytes.
+  return { bytesMax: 3 * (charsMax + 1), message: `the file is too large (the limit is ${charsMax} bytes)` };
+}
+
+/** Returns the contents of a text file or pipe. Throws {@link FileError} if it cannot be read, is too long or is not text. */
+export function readText(file: string, charsMax = YAML_CHARS_MAX): string {
+  const { bytesMax, message } = getTextLimit(charsMax);
   try {
-    return decodeTextFile(readFileSync(file));
+    const bytes = readAtMost(file, bytesMax);
+    const text = bytes && decodeTextFile(bytes);
+    if (text !== undefined && text.length <= charsMax) return text;
   } catch (error) {
     if (error instanceof TextDecodingError) {
       const place = error.line === undefined ? file : `${file}:${error.line}`;
@@ -22,5 +43,25 @@ export function readText(file: string): string {
           ? 'is a folder, not a file'
           : `cannot read the file (${code})`;
     throw new FileError(`${file}: ${why}.`, { cause: error });
+  }
+  throw new FileError(`${file}: ${message}.`);
+}
+
+/** Returns undefined if there are more than `bytesMax` bytes. A pipe or a device has no size, so it is read until then. */
+function readAtMost(file: string, bytesMax: number): Buffer | undefined {
+  const descriptor = openSync(file, 'r');
+  try {
+    if (fstatSync(descriptor).size > bytesMax) return undefined;
+    const buffer = Buffer.allocUnsafe(CHUNK_BYTES);
+    const chunks: Buffer[] = [];
+    for (let bytes = 0; bytes <= bytesMax;) {
+      const length = readSync(descriptor, buffer);
+      if (length === 0) return Buffer.concat(chunks);
+      chunks.push(Buffer.from(buffer.subarray(0, length)));
+      bytes += length;
+    }
+    return undefined;
+  } finally {
+    closeSync(descriptor);
   }
 }

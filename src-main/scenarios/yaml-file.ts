@@ -1,7 +1,7 @@
 /** Parses a YAML file and validates it against a schema. Errors include the line and column. */
 import { isAlias, isMap, isScalar, parseDocument, visit, type Document, type Node } from 'yaml';
 import type { z } from 'zod';
-import { readText } from './text-file.ts';
+import { readText, getTextLimit, YAML_CHARS_MAX } from './text-file.ts';
 import { preserveSourceText } from './preserve-source-text.ts';
 import { explainCommaInNumber } from '../text/amounts.ts';
 import { formatLocation, LocatedFileError } from './problems/describe-file-problem.ts';
@@ -9,8 +9,6 @@ import type { FieldFlaw, Flaw } from './problems/flaw.ts';
 import { clipToLine, locateFlaw } from './problems/locate-flaw.ts';
 import { parseOrFindFlaw } from './problems/schema-flaw.ts';
 import { findTextWithColon, findTextWithComma } from './problems/unquoted-text.ts';
-
-const BYTES_MAX = 1024 * 1024;
 
 export interface ParsedYaml<T> {
   readonly value: T;
@@ -57,8 +55,7 @@ function check<T>(
 ): T {
   const errorAt: ErrorFactory = (flaw, from, to) =>
     new LocatedFileError(file, text, clipToLine(text, from, to), flaw);
-  if (text.length > BYTES_MAX)
-    throw errorAt({ message: `the file is too large (the limit is ${BYTES_MAX} bytes)` }, 0);
+  if (text.length > YAML_CHARS_MAX) throw errorAt({ message: getTextLimit(YAML_CHARS_MAX).message }, 0);
   const document = parseDocument(text, { prettyErrors: false });
   checkSyntax(document, text, errorAt);
   checkAliases(document, errorAt);

@@ -9,7 +9,7 @@ import type {
 } from '../../src-main/api/index.ts';
 import { parseBackendResponse } from './parse-response.ts';
 import type { ConnectionState, BackendConnection } from './connection.ts';
-import { PASTED_TEXT } from '../../src-main/api/index.ts';
+import { PASTED_TEXT, UPLOAD_BYTES_MAX } from '../../src-main/api/index.ts';
 
 /** The subset of the WebSocket API that `SocketBridge` uses. */
 export interface WebSocketLike {
@@ -120,6 +120,11 @@ export class SocketBridge implements BackendConnection {
   }
 
   async #upload(files: readonly BrowserFile[], headers: Record<string, string>): Promise<{ runId: string }> {
+    // The lab checks this too, but only after the page has read the files.
+    if (files.reduce((sum, { size }) => sum + size, 0) > UPLOAD_BYTES_MAX)
+      throw new Error(
+        `Cannot upload more than ${UPLOAD_BYTES_MAX / 2 ** 20} MiB. Use the desktop app or the command line.`,
+      );
     const answer = await this.#environment.upload(files, headers);
     if (typeof answer === 'object' && answer !== null) {
       if ('runId' in answer && typeof answer.runId === 'string') return { runId: answer.runId };

@@ -12,7 +12,7 @@ import {
 import { PlanError } from '../../experiments/plan/plan-error.ts';
 import { readFsyncHistogram } from '../../experiments/plan/scrape.ts';
 import { parseDuration } from '../../scenarios/duration.ts';
-import { readText } from '../../scenarios/text-file.ts';
+import { readText, type SizeLimit } from '../../scenarios/text-file.ts';
 import { parseChoiceFlag, rejectCommaInNumber, UsageError } from '../output.ts';
 
 export interface PlanFlags {
@@ -137,6 +137,11 @@ function readFsync(values: readonly string[]): NonNullable<PlanRequest['fsync']>
   return { scrape: files.map(readScrape).join('\n'), ...(times.length > 0 && { ms }) };
 }
 
+export const SCRAPE_LIMIT: SizeLimit = {
+  bytesMax: PLAN_LIMITS.scrapeChars,
+  message: `a scrape can have at most ${PLAN_LIMITS.scrapeChars / 2 ** 20} MiB. Keep only the lines that contain "wal_fsync" or "round_trip"`,
+};
+
 /** Checks each file by itself, so that an error names its file and line, and no file is silently ignored. */
 function readScrape(value: string): string {
   rejectCommaInNumber('--fsync', value);
@@ -146,11 +151,9 @@ function readScrape(value: string): string {
         ? '--fsync: this command never contacts a server. Save the scrape in a file, and give its path.'
         : `--fsync: "${value}" is neither a duration such as 2ms nor an existing file.`,
     );
-  if (statSync(value).size > PLAN_LIMITS.scrapeChars)
-    throw new UsageError(
-      `${value}: a scrape can have at most ${PLAN_LIMITS.scrapeChars / 2 ** 20} MiB. Keep only the lines that contain "wal_fsync" or "round_trip".`,
-    );
-  const text = readText(value);
+  if (statSync(value).size > SCRAPE_LIMIT.bytesMax)
+    throw new UsageError(`${value}: ${SCRAPE_LIMIT.message}.`);
+  const text = readText(value, PLAN_LIMITS.scrapeChars);
   try {
     readFsyncHistogram(text);
   } catch (error) {

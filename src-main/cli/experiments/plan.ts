@@ -11,13 +11,16 @@ import { getErrorMessage } from '../../runtime/error-message.ts';
 import { runInterruptibly } from '../interruptible.ts';
 import { parseIntegerFlag, print, printJson, UsageError, printNotice } from '../output.ts';
 import { formatPlan } from './format-plan.ts';
-import { FLAG_NAMES, readPlanRequest, type PlanFlags } from './plan-flags.ts';
+import { FLAG_NAMES, readPlanRequest, type PlanFlags, SCRAPE_LIMIT } from './plan-flags.ts';
 import { withPipedInputs } from '../traces/piped-inputs.ts';
 
 /** Returns the exit code: 1 if no setting can be recommended or the user interrupts, and otherwise 0. */
 export async function runPlanCommand(flags: PlanFlags): Promise<number> {
-  const request = await withPipedInputs(flags.fsync ?? [], async (inputs) =>
-    readPlanRequest({ ...flags, ...(flags.fsync && { fsync: inputs.map(({ file }) => file) }) }),
+  const request = await withPipedInputs(
+    flags.fsync ?? [],
+    async (inputs) =>
+      readPlanRequest({ ...flags, ...(flags.fsync && { fsync: inputs.map(({ file }) => file) }) }),
+    { limit: SCRAPE_LIMIT },
   );
   const trials = parseIntegerFlag('--trials', flags.trials, 1, TRIALS_MAX);
   const plan = await runInterruptibly((signal) =>

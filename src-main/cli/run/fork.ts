@@ -30,7 +30,7 @@ import type { OptionOverrides } from '../../scenarios/options-schema.ts';
 import type { ExpectationResult } from '../../scenarios/performing/expectation-result.ts';
 import { runScenario } from '../../scenarios/run-scenario.ts';
 import { parseScenario, readScenario, type Scenario } from '../../scenarios/scenario.ts';
-import { readText } from '../../scenarios/text-file.ts';
+import { readText, JSON_CHARS_MAX } from '../../scenarios/text-file.ts';
 import { openDataRoot } from '../../lab/files/data-root.ts';
 import { withRunFolder } from '../../lab/runs/run-folder.ts';
 import type { AnyProtocolOptionChanges } from '../../consensus/protocols.ts';
@@ -46,6 +46,7 @@ import { withTraceFile, warnOfMissingEvents } from '../traces/trace-file.ts';
 import { assertPlatformSupportsScenario } from '../../scenarios/cluster-setup.ts';
 import { getErrorMessage } from '../../runtime/error-message.ts';
 import { AwakeTimer } from '../../runtime/sleep/awake-timer.ts';
+import { RUN_FOLDERS } from '../../trace/run-files.ts';
 
 interface ForkFlags {
   at: string;
@@ -234,7 +235,7 @@ async function inPlace<T>(
 }
 
 function actionsOf(file: string): ScheduleAction[] {
-  const text = readText(file);
+  const text = readText(file, JSON_CHARS_MAX);
   try {
     return parseScheduleActions(text);
   } catch (error) {
@@ -322,7 +323,7 @@ async function onProcesses(
     };
   } catch (error) {
     failure = getErrorMessage(error);
-    rmSync(path.join(folder, 'nodes'), { recursive: true, force: true });
+    rmSync(path.join(folder, RUN_FOLDERS.nodes), { recursive: true, force: true });
     throw error;
   } finally {
     timer?.cancel();

@@ -16,6 +16,7 @@ import { runScenarioWithFlags, type RunFlags } from './scenario-run.ts';
 import { VERDICT_LABELS } from '../verdict-colours.ts';
 import { withInputFile } from '../traces/piped-inputs.ts';
 import { loadScenarioByName } from '../../scenarios/user-scenarios.ts';
+import { getTextLimit, YAML_CHARS_MAX } from '../../scenarios/text-file.ts';
 
 type Flags = RunFlags & ProgramFlags & { json?: boolean; memory?: boolean };
 
@@ -29,7 +30,11 @@ export async function runScenarioCommand(
       `Specify a scenario file or a built-in scenario, such as leader-crash. "${formatCliCommand('scenarios')}" lists them.`,
     );
   const program = readProgramFlags(flags, args);
-  const source = await withInputFile(name, (file) => open(file, flags.protocol));
+  const source = await withInputFile(
+    name,
+    (file) => open(file, flags.protocol),
+    getTextLimit(YAML_CHARS_MAX),
+  );
   const result = await runScenarioWithFlags({ ...source, name }, flags, program);
   if (result.failure !== null) printError(result.failure);
   if (flags.json) printJson(result);

@@ -5,7 +5,7 @@ import { availableParallelism } from 'node:os';
 import path from 'node:path';
 import { writeFileAtomically } from '../../runtime/atomic-write.ts';
 import { createRunHeader } from '../../scenarios/header.ts';
-import { readText } from '../../scenarios/text-file.ts';
+import { readText, JSON_CHARS_MAX, getTextLimit } from '../../scenarios/text-file.ts';
 import { openDataRoot } from '../../lab/files/data-root.ts';
 import {
   runCampaign,
@@ -31,6 +31,7 @@ import { readRandomScheduleOptions } from './option-flag.ts';
 import { print, printJson, printProgress, UsageError, parseIntegerFlag } from '../output.ts';
 import { suggestOrList } from '../../text/nearest-name.ts';
 import { withInputFile } from '../traces/piped-inputs.ts';
+import { RUN_FILES } from '../../trace/run-files.ts';
 
 interface SimulateFlags {
   schedules?: string;
@@ -77,7 +78,7 @@ export async function simulate(flags: SimulateFlags): Promise<number> {
   const report =
     flags.replay === undefined
       ? await runRandomSchedules(flags, place)
-      : await withInputFile(flags.replay, (file) => replay(file, place));
+      : await withInputFile(flags.replay, (file) => replay(file, place), getTextLimit(JSON_CHARS_MAX));
   if (flags.json) printJson(report);
   else print(describe(report));
   return report.violations.length === 0 ? 0 : 1;
@@ -102,7 +103,7 @@ async function runRandomSchedules(flags: SimulateFlags, place: TraceLocation): P
 }
 
 async function replay(file: string, place: TraceLocation): Promise<SimulationReport> {
-  const text = readText(file);
+  const text = readText(file, JSON_CHARS_MAX);
   let schedule: Schedule;
   try {
     schedule = parseSchedule(text);
@@ -205,7 +206,7 @@ function placeOf(out: string | undefined): TraceLocation {
   return {
     traceFile(runId, name) {
       const folder = out === undefined ? path.join(openDataRoot().runs, runId) : path.resolve(out);
-      const file = path.join(folder, out === undefined ? 'run.qlab' : `${name}.qlab`);
+      const file = path.join(folder, out === undefined ? RUN_FILES.trace : `${name}.qlab`);
       try {
         mkdirSync(folder, { recursive: true });
       } catch (error) {

@@ -7,6 +7,7 @@ import type { ImportedFile } from '../../formats/files/input-files.ts';
 import { isTraceName } from '../../formats/model/exchange-formats.ts';
 import { getErrorMessage } from '../../runtime/error-message.ts';
 import { createScratchFolder } from '../../runtime/scratch.ts';
+import type { SizeLimit } from '../../scenarios/text-file.ts';
 import { printProgress, UsageError } from '../output.ts';
 
 type StandardInput = Readable & { readonly isTTY?: boolean };
@@ -15,17 +16,27 @@ const STANDARD_INPUT = /^(?:-|\/dev\/stdin|\/(?:dev|proc\/self)\/fd\/0)$/;
 /** Matches what a shell passes for `<(…)`. Such a path is not valid in a child process. */
 const DESCRIPTOR = /^\/(?:dev|proc\/self)\/fd\/\d+$/;
 const WAITING_NOTE_MS = 5_000;
+/** Keeps an endless pipe from filling the disk. */
+const PIPE_LIMIT: SizeLimit = {
+  bytesMax: 8 * 2 ** 30,
+  message: 'a pipe can have at most 8 GiB. Save the input in a file, and specify that file',
+};
+
+interface PipeOptions {
+  readonly limit?: SizeLimit;
+  readonly openStandardInput?: () => StandardInput;
+}
 
 /**
  * Calls `work` with a path for each argument. A pipe is copied to a temporary file, which has a `name` to show
  * instead of its path. Errors from `work` use that name.
  *
- * @throws UsageError if a pipe is empty or cannot be copied, or if standard input is a terminal.
+ * @throws UsageError if a pipe is empty, too large or cannot be copied, or if standard input is a terminal.
  */
 export async function withPipedInputs<T>(
   given: readonly string[],
   work: (inputs: readonly ImportedFile[]) => Promise<T>,
-  openStandardInput = (): StandardInput => process.stdin,
+  { limit = PIPE_LIMIT, openStandardInput = () => process.stdin }: PipeOptions = {},
 ): Promise<T> {
   const names = given.map(namePipe);
   if (names.every((name) => name === undefined)) return work(given.map((file) => ({ file })));
@@ -40,7 +51,12 @@ export async function withPipedInputs<T>(
       const name = names[at];
       const copy = path.join(scratch.folder, `${at}.input`);
       if (name !== undefined)
-        await copyPipe(STANDARD_INPUT.test(file) ? openStandardInput() : createReadStream(file), name, copy);
+        await copyPipe(
+          STANDARD_INPUT.test(file) ? openStandardInput() : createReadStream(file),
+          name,
+          copy,
+          limit,
+        );
       inputs.push(name === undefined ? { file } : { file: copy, name });
     }
     return await work(inputs);
@@ -54,9 +70,13 @@ export async function withPipedInputs<T>(
 }
 
 /** Calls `work` with the path of a file. For `-`, that is a temporary copy of standard input. */
-export async function withInputFile<T>(given: string, work: (file: string) => T | Promise<T>): Promise<T> {
+export async function withInputFile<T>(
+  given: string,
+  work: (file: string) => T | Promise<T>,
+  limit = PIPE_LIMIT,
+): Promise<T> {
   return given === '-'
-    ? withPipedInputs([given], async ([input]) => work(input?.file ?? given))
+    ? withPipedInputs([given], async ([input]) => work(input?.file ?? given), { limit })
     : work(given);
 }
 
@@ -78,11 +98,19 @@ function namePipe(file: string, position: number): string | undefined {
   }
 }
 
-async function copyPipe(source: Readable, name: string, copy: string): Promise<void> {
+async function copyPipe(source: Readable, name: string, copy: string, limit: SizeLimit): Promise<void> {
   const note = `Waiting for the end of ${name}. A command that follows a log (-f) never ends.`;
   const timer = setTimeout(() => printProgress(note), WAITING_NOTE_MS);
+  let bytes = 0;
+  async function* readToLimit(): AsyncGenerator<Buffer> {
+    for await (const chunk of source as AsyncIterable<Buffer>) {
+      bytes += chunk.length;
+      if (bytes > limit.bytesMax) return;
+      yield chunk;
+    }
+  }
   try {
-    await pipeline(source, createWriteStream(copy));
+    await pipeline(readToLimit, createWriteStream(copy));
   } catch (error) {
     throw new UsageError(
       `Cannot copy ${name} to ${path.dirname(copy)}: ${getErrorMessage(error)}. Save the input in a file, and specify that file.`,
@@ -91,7 +119,8 @@ async function copyPipe(source: Readable, name: string, copy: string): Promise<v
   } finally {
     clearTimeout(timer);
   }
-  if (statSync(copy).size === 0)
+  if (bytes > limit.bytesMax) throw new UsageError(`${name}: ${limit.message}.`);
+  if (bytes === 0)
     throw new UsageError(
       `${name} is empty. Check the command that writes it. If that command prints to standard error, add 2>&1.`,
     );

@@ -12,7 +12,7 @@ import { findFirstAnsweredAttempt } from '../../exercises/model/understanding.ts
 import { parseStudentResults, serializeStudentResults } from '../../exercises/results-file.ts';
 import { getAppVersion } from '../../runtime/version.ts';
 import { writeFileAtomically } from '../../runtime/atomic-write.ts';
-import { readText } from '../../scenarios/text-file.ts';
+import { readText, JSON_CHARS_MAX } from '../../scenarios/text-file.ts';
 
 /**
  * The characters used in the short code that identifies a student. They are chosen so that they are not
@@ -94,7 +94,7 @@ export class StudentResultsStore {
   #read(): StudentSubmission {
     if (existsSync(this.#file))
       try {
-        return parseStudentResults(this.#file, readText(this.#file));
+        return parseStudentResults(this.#file, readText(this.#file, JSON_CHARS_MAX));
       } catch {
         // The file was written by a newer version or edited by hand. Keep it under another name and start a
         // new file.

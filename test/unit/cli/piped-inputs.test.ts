@@ -15,9 +15,16 @@ describe('piped input', () => {
         expect(readFileSync(piped?.file ?? '')).toEqual(BYTES);
         return piped?.file ?? '';
       },
-      openPipe,
+      { openStandardInput: openPipe },
     );
     expect(existsSync(copy)).toBe(false);
+  });
+
+  it('stops reading an endless pipe at the limit', async () => {
+    const endless = new Readable({ read: () => endless.push(BYTES) });
+    const options = { limit: { bytesMax: 100, message: 'too large' }, openStandardInput: () => endless };
+    await expect(withPipedInputs(['-'], async () => 0, options)).rejects.toThrow('stdin: too large.');
+    expect(endless.destroyed).toBe(true);
   });
 
   it.each([
@@ -27,7 +34,9 @@ describe('piped input', () => {
     [/only once/, ['-', '/dev/stdin'], openPipe],
   ])('reports %s', async (message, given, open) => {
     await expect(
-      withPipedInputs(given, ([input]) => Promise.reject(new Error(`${input?.file} is damaged`)), open),
+      withPipedInputs(given, ([input]) => Promise.reject(new Error(`${input?.file} is damaged`)), {
+        openStandardInput: open,
+      }),
     ).rejects.toThrow(message);
   });
 });

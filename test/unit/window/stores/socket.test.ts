@@ -135,5 +135,7 @@ describe('the WebSocket bridge', () => {
     await expect(bridge.openFile(file)).rejects.toThrow('a.qlab is not a trace.');
     uploaded = 'nonsense';
     await expect(bridge.openFile(file)).rejects.toThrow('unexpected response');
+    const large = { ...file, size: 600 * 2 ** 20 };
+    await expect(bridge.openFile(large, large)).rejects.toThrow('more than 1024 MiB');
   });
 });
