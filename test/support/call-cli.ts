@@ -7,7 +7,12 @@ import type { CliResult } from '../cluster/harness/run-cli.ts';
  * Like `runCli`. It captures the output of the whole process, so calls must not overlap. It misses what a child
  * process writes, as with `--out -`.
  */
-export async function callCli(...args: string[]): Promise<CliResult> {
+export function callCli(...args: string[]): Promise<CliResult> {
+  return captureCli(() => main(args));
+}
+
+/** Captures the output of a command that resolves to its exit code. */
+export async function captureCli(run: () => Promise<number>): Promise<CliResult> {
   const output = { stdout: '', stderr: '' };
   const spies = (['stdout', 'stderr'] as const).map((name) =>
     vi.spyOn(process[name], 'write').mockImplementation((text) => {
@@ -16,7 +21,7 @@ export async function callCli(...args: string[]): Promise<CliResult> {
     }),
   );
   try {
-    const code = await main(args);
+    const code = await run();
     return { code, ...output };
   } finally {
     for (const spy of spies) spy.mockRestore();

@@ -1,0 +1,97 @@
+/** Tests which commands are answered from the stored trials of an experiment that has changed since. */
+import { writeFileSync } from 'node:fs';
+import path from 'node:path';
+import { afterAll, expect, it } from 'vitest';
+import { queryHandlers } from '../../../src-main/experiments/results/query-handlers.ts';
+import { getBuiltInExperimentPath, readExperiment } from '../../../src-main/experiments/trials/experiment.ts';
+import { ResultsFile } from '../../../src-main/experiments/trials/results-file.ts';
+import { openDatabase } from '../../../src-main/trace/sqlite.ts';
+import { callCli } from '../../support/call-cli.ts';
+import { ExchangeFolder } from '../exchange/exchange-helpers.ts';
+
+const folder = new ExchangeFolder();
+afterAll(() => folder.remove());
+
+const ID = 'study/first';
+const [study, scenario] = [folder.file('study.yaml'), folder.file('crash.yaml')];
+const FILES = {
+  [study]: `format: quorum-lab/experiment
+version: 1
+title: Crashes
+scenario: ./${path.basename(scenario)}
+with: { cluster: { nodes: <nodes> } }
+grid: { nodes: [3, 5] }
+seed: 1
+trials: 4
+quantiles: [50]
+measures: [election, detection]`,
+  [scenario]: `format: quorum-lab/scenario
+version: 1
+title: A crash
+cluster: { nodes: 3, profile: raft-paper }
+steps: [{ after: 1s, kill: leader }, { wait: leader elected }, { end: run }]`,
+};
+
+function writeFiles(from = '', to = ''): void {
+  for (const [file, text] of Object.entries(FILES)) writeFileSync(file, text.replace(from, to));
+}
+
+/** Stores four trials per grid point, of which trial n took n ms, and edits the file. Returns the root of all results. */
+function storeResults(source: string, assignments: string): string {
+  const root = folder.file('results');
+  const { experiment, text } = readExperiment(source);
+  const results = ResultsFile.open(path.join(root, ID, 'results.db'), experiment, {
+    text,
+    versions: {},
+    machine: {},
+  });
+  const rest = { seed: 1, failure: null, unmet: [], noise: null, trace: null };
+  for (const point of experiment.chosen)
+    results.add([1, 2, 3, 4].map((number) => ({ ...rest, point, number, readings: { election: number } })));
+  results.finish(experiment.points.map(() => 4));
+  results.close();
+  const database = openDatabase(results.file);
+  database.exec(`UPDATE experiment SET fingerprint = 'earlier', ${assignments}`);
+  database.close();
+  return root;
+}
+
+function runEdited(from: string, to: string, ...flags: string[]) {
+  writeFiles();
+  const root = storeResults(study, `asked = json_set(asked, '$.profiles.raft-paper', 'earlier')`);
+  writeFiles(from, to);
+  return callCli('experiment', study, '--json', '--out', path.join(root, ID), ...flags);
+}
+
+it('prints a part of the stored trials, also after the scenario was reworded', async () => {
+  const { stdout } = await runEdited('A crash', 'One crash', '--only=nodes=5', '--trials=3');
+  expect(JSON.parse(stdout)).toMatchObject({
+    points: [{ nodes: 5, trials: 3, max: 3 }],
+    changed: [{ kind: 'profile', name: 'raft-paper' }],
+  });
+});
+
+it.each([
+  ['seed: 1', 'seed: 2'],
+  ['seed: 1', 'engine: process'],
+  ['trials: 4', 'trials: 5'],
+  ['[3, 5]', '[3, 7]'],
+  ['detection', 'campaign'],
+  ['after: 1s', 'after: 2s'],
+  ['raft-paper', 'etcd'],
+])('prints nothing if the user has changed "%s" to "%s"', async (from, to) => {
+  expect(await runEdited(from, to)).toMatchObject({
+    code: 2,
+    stderr: expect.stringContaining('contains results of'),
+  });
+});
+
+it('tells the window that a built-in experiment has changed', async () => {
+  const root = storeResults(
+    getBuiltInExperimentPath('coordinated-omission'),
+    `text = text || 'checkRules: true'`,
+  );
+  expect((await queryHandlers.outcome(root, { id: ID })).changed).toEqual([
+    { kind: 'experiment', name: 'coordinated-omission' },
+  ]);
+});
