@@ -45,7 +45,7 @@ export function reportResults(
   const outcome = { points, reference };
   printChanges(changes);
   if (figure) writeFigure(figure, saved, scope);
-  if (isJson) printJson({ ...inJson(name, experiment, outcome, saved), ...changes });
+  if (isJson) printJson({ ...changes, ...inJson(name, experiment, outcome, saved) });
   else print(`${formatExperimentOutcome(experiment, outcome)}\nresults  ${saved.file}`);
   return points.every(({ trials, violated }) => trials > 0 && violated === 0) ? 0 : 1;
 }

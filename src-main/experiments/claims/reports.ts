@@ -8,6 +8,7 @@ import type { ScenarioEngine } from '../../scenarios/evaluate-scenario.ts';
 import type { ClaimReport, ClaimListItem } from '../model/claim.ts';
 import { formatCliCommand } from '../../runtime/command-text.ts';
 import { parseTrialTracePath } from '../trials/trial.ts';
+import { findClaimChanges } from './claim-changes.ts';
 import { readBuiltInClaims, requiresRealProcesses, type ClaimFile } from './claim-file.ts';
 
 function fileIn(folder: string, id: string): string {
@@ -66,7 +67,7 @@ export function listClaimReports(experiments: string): ClaimListItem[] {
       // (`listed`).
       if (report === undefined) continue;
       const traceTitles = report.traces.map((trace) => titleOfTrace(claimed, trace));
-      return { ...report, ...listed, traceTitles };
+      return { ...report, ...listed, ...findClaimChanges(path.join(root, folder), claim.id), traceTitles };
     }
     return {
       ...listed,

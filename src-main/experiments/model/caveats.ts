@@ -83,5 +83,5 @@ export function describeCorrections({ corrections }: ResultChanges, shown?: stri
       `The definition of ${formatList(measures)} has been corrected since the trials ran: the stored values can leave out an outage.`,
     corrections?.ranWithoutBug && 'An earlier version ran these trials without their planted bug.',
   ].filter(Boolean);
-  return sentences.length === 0 ? undefined : `${sentences.join(' ')} Run the experiment again.`;
+  return sentences.length === 0 ? undefined : `${sentences.join(' ')} Start a new run for correct values.`;
 }

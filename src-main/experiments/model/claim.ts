@@ -2,7 +2,7 @@
  * Types for claims (testable statements about Raft and Paxos) and their test results, shared by the UI, the
  * supervisor and the CLI.
  */
-import type { MachineNoiseMetrics } from './results.ts';
+import type { MachineNoiseMetrics, ResultChanges } from './results.ts';
 
 /**
  * The result of testing a claim.
@@ -101,7 +101,7 @@ export interface ClaimReport extends Claim {
 }
 
 /** A claim report with extra fields for display. */
-export interface ClaimListItem extends ClaimReport {
+export interface ClaimListItem extends ClaimReport, ResultChanges {
   /** A title for each trace, such as `crash, servers 5, trial 3`. */
   readonly traceTitles: readonly string[];
   /** True if any of the claim's experiments cannot be simulated. */

@@ -1,13 +1,10 @@
 <script setup lang="ts">
 import { computed, nextTick, useTemplateRef } from 'vue';
-import {
-  describeChangedFiles,
-  describeCorrections,
-  describeRepeatsAfterSleep,
-} from '../../../src-main/api/index.ts';
+import { describeRepeatsAfterSleep } from '../../../src-main/api/index.ts';
 import { pluralize } from '../../../src-main/explain/wording/format.ts';
 import CommandButton from '../../components/CommandButton.vue';
 import { usePanel } from '../../stores/panels.ts';
+import ChangesNote from './ChangesNote.vue';
 import { describeExperimentConclusion } from './conclusion.ts';
 import ExpectationsNote from './ExpectationsNote.vue';
 import FailureNote from './FailureNote.vue';
@@ -28,8 +25,6 @@ const showsSetup = usePanel('experiment.setup');
 const trials = useTemplateRef<{ $el: HTMLElement }>('trials');
 
 const conclusion = computed(() => describeExperimentConclusion(store.points, store.measure, store.unit));
-const changed = computed(() => store.outcome && describeChangedFiles(store.outcome));
-const corrections = computed(() => store.outcome && describeCorrections(store.outcome));
 const noise = computed(() => store.points.find((point) => point.noise?.warning)?.noise?.warning);
 const repeats = computed(() =>
   describeRepeatsAfterSleep(
@@ -69,10 +64,7 @@ async function showTrial(point: number, value: number): Promise<void> {
     <p class="min-h-12 max-w-4xl text-[0.9375rem] leading-6" data-testid="conclusion">{{ conclusion }}</p>
     <ExpectationsNote />
     <FailureNote />
-    <p v-if="corrections" class="mt-2 border-l-2 border-fault pl-3" role="status">
-      Warning: {{ corrections }}
-    </p>
-    <p v-if="changed" class="mt-2 text-t2">{{ changed }}</p>
+    <ChangesNote :changes="store.outcome" />
     <p v-if="noise" class="mt-2 border-l-2 border-fault pl-3" role="status">Warning: {{ noise }}.</p>
     <p v-if="repeats" class="mt-2 text-t2">{{ repeats }}</p>
     <ResultChart class="mt-2 h-[clamp(20rem,100vh-22.5rem,36rem)]" :as-table="asTable" @choose="showTrial" />

@@ -1,7 +1,8 @@
 /** Tests which commands are answered from the stored trials of an experiment that has changed since. */
-import { writeFileSync } from 'node:fs';
+import { cpSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { afterAll, expect, it } from 'vitest';
+import { findClaimChanges } from '../../../src-main/experiments/claims/claim-changes.ts';
 import { queryHandlers } from '../../../src-main/experiments/results/query-handlers.ts';
 import { getBuiltInExperimentPath, readExperiment } from '../../../src-main/experiments/trials/experiment.ts';
 import { ResultsFile } from '../../../src-main/experiments/trials/results-file.ts';
@@ -94,4 +95,15 @@ it('tells the window that a built-in experiment has changed', async () => {
   expect((await queryHandlers.outcome(root, { id: ID })).changed).toEqual([
     { kind: 'experiment', name: 'coordinated-omission' },
   ]);
+});
+
+it('names each change once for all experiments of a claim', () => {
+  const stored = path.join(import.meta.dirname, '../../golden/releases/00fe8b83/experiments');
+  const root = folder.file('claims');
+  for (const [at, part] of ['failover/whole', 'failover/shard-1', 'throughput/shard-1'].entries())
+    cpSync(path.join(stored, part), path.join(root, `crashes.${at}`), { recursive: true });
+  const { changed, corrections } = findClaimChanges(root, 'crashes');
+  expect(changed?.filter(({ name }) => name === 'nomad')).toHaveLength(1);
+  expect(corrections?.measures).toEqual(['throughput']);
+  expect(findClaimChanges(root, 'crash')).toEqual({});
 });

@@ -10,6 +10,7 @@ import {
   formatMetricWithUnit,
   pickHeadlineMetric,
 } from '../../../wording/claims.ts';
+import ChangesNote from '../ChangesNote.vue';
 import ClaimDetail from './ClaimDetail.vue';
 import ClaimRun from './ClaimRun.vue';
 import { useClaimsStore } from './claims-store.ts';
@@ -50,6 +51,7 @@ void store.load();
           </p>
         </div>
         <p class="pl-4 text-t2" :class="claim.id !== store.chosenId && 'line-clamp-1'">“{{ claim.says }}”</p>
+        <ChangesNote class="pl-4" :changes="claim" />
         <ClaimDetail v-if="claim.id === store.chosenId" :claim="claim" />
         <p v-else-if="metric" class="pl-4">
           {{ metric.text }}{{ metric.at === '' ? '' : ` (${metric.at})` }}: {{ formatMetricWithUnit(metric)
