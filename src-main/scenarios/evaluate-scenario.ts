@@ -50,7 +50,7 @@ export interface ScenarioResult {
   /** Set if a stage, or a step with `otherwise`, caused the failure. */
   blame?: Blame;
   /** Names a setting without which the failed run passes. */
-  hint?: string;
+  optionHint?: string;
   /** True if the run was stopped before all steps finished. An interrupted run is never `ok`. */
   interrupted: boolean;
   /** The scenario's expectations, followed by any unmet expectation that every scenario has implicitly. */

@@ -25,7 +25,7 @@ export function formatScenarioResult(
     ...(failure === null ? [] : [`  FAILED   ${escapeToOneLine(failure)}`]),
     ...rangeLines(result),
     ...expectationLines(result),
-    ...(result.hint === undefined ? [] : [`  hint     ${result.hint}`]),
+    ...(result.optionHint === undefined ? [] : [`  hint     ${result.optionHint}`]),
     ...findingLines(result),
     ...listNoticeTexts(result).map((text) => `  notice   ${text}`),
     '',

@@ -12,7 +12,6 @@ import { DURATION_MS_MAX, parseDuration } from '../../scenarios/duration.ts';
 import { countMembers, GROUPS_NEED_SIMULATION } from '../../scenarios/language/groups.ts';
 import { isSoakTest } from '../../scenarios/performing/soak.ts';
 import type { ScenarioResult } from '../../scenarios/evaluate-scenario.ts';
-import { findRestartHint } from '../../scenarios/restart-hint.ts';
 import { runScenario } from '../../scenarios/run-scenario.ts';
 import type { BuiltInScenario, Scenario } from '../../scenarios/scenario.ts';
 import {
@@ -229,13 +228,16 @@ export async function runScenarioWithFlags(
         ...createLeaderReporter(protocol, printProgress),
       });
     if (flags.trace === undefined && flags.keepDisks === undefined) saveScenarioVerdict(place.folder, result);
+    const isAdvanceInherited =
+      'advanceOnRestart' in options &&
+      options.advanceOnRestart &&
+      !('advanceOnRestart' in { ...scenario.cluster.options, ...overrides });
+    if (result.ok || !isAdvanceInherited) return result;
     timer?.cancel();
-    // An option that a flag turned on needs no hint, and an error in the search must not hide the verdict.
-    const hint =
-      'advanceOnRestart' in overrides
-        ? undefined
-        : await findRestartHint(plan, result).catch(() => undefined);
-    return hint === undefined ? result : { ...result, hint };
+    const { findRestartHint } = await import('../../scenarios/forking/restart-hint.ts');
+    // An error in the search for a hint must not hide the verdict.
+    const hint = await findRestartHint(plan, result).catch(() => undefined);
+    return hint === undefined ? result : { ...result, optionHint: hint };
   } catch (error) {
     failure = (error as Error).message;
     if (engine === 'simulation')

@@ -14,7 +14,8 @@ export const RUN_JSON_FIELD_DOCS: Fields<ScenarioResult> = {
   seed: 'the seed for all random choices',
   runId: 'the id of the run',
   failure: 'the step that failed and why, or null',
-  hint: 'present if the failed run passes without [`advanceOnRestart`](raft.md#behaviour-of-real-systems)',
+  optionHint:
+    'present if the failed run passes without [`advanceOnRestart`](raft.md#behaviour-of-real-systems)',
   blame:
     '`program` if `failure` is the `otherwise` sentence of a step, or `setup` if a stage could not create its situation; absent in other cases',
   interrupted: 'true if the run was stopped before its steps finished; `ok` is then false',

@@ -1,17 +1,17 @@
 /** Finds out whether a scenario failed because of `advanceOnRestart`, which a profile can turn on unnoticed. */
 import path from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
-import { createScratchFolder } from '../runtime/scratch.ts';
-import { openDatabase } from '../trace/sqlite.ts';
-import type { ScenarioResult } from './evaluate-scenario.ts';
-import type { SimulatedRunOptions } from './run-simulated.ts';
+import { createScratchFolder } from '../../runtime/scratch.ts';
+import { openDatabase } from '../../trace/sqlite.ts';
+import type { ScenarioResult } from '../evaluate-scenario.ts';
+import { runSimulatedScenario, type SimulatedRunOptions } from '../run-simulated.ts';
 
 type FailedRun = Pick<SimulatedRunOptions, 'scenario' | 'header' | 'options' | 'bug' | 'forMs' | 'signal'>;
 
 /** A larger run takes too long to repeat for a hint. */
 const EVENTS_MAX = 100_000;
 
-/** Returns a hint if the simulation fails as this run did, and passes without the option. */
+/** For a run that failed with the option on: returns a hint if the simulation fails alike, and passes without it. */
 export async function findRestartHint(run: FailedRun, result: ScenarioResult): Promise<string | undefined> {
   if (!isWorthRepeating(run, result) || !(await simulate(run, false)).ok) return undefined;
   const simulated = result.engine === 'simulation' ? result : await simulate(run, true);
@@ -20,15 +20,12 @@ export async function findRestartHint(run: FailedRun, result: ScenarioResult): P
 }
 
 /** A safety violation gets no hint, because other timing would only hide it. */
-function isWorthRepeating({ scenario, header, options }: FailedRun, result: ScenarioResult): boolean {
+function isWorthRepeating({ scenario, header }: FailedRun, result: ScenarioResult): boolean {
   const { cluster, engines } = scenario;
-  const isInherited =
-    'advanceOnRestart' in options && options.advanceOnRestart && !('advanceOnRestart' in cluster.options);
-  const hasFailed =
-    !result.ok && !result.interrupted && result.violations === 0 && result.safety !== 'violated';
+  const isOrdinaryFailure = !result.interrupted && result.violations === 0 && result.safety !== 'violated';
   const canSimulate = header.system === undefined && engines.includes('simulation');
   const isSmall = cluster.groups === undefined && result.trace.events <= EVENTS_MAX;
-  return isInherited && hasFailed && canSimulate && isSmall && hasRestart(result.trace.file);
+  return isOrdinaryFailure && canSimulate && isSmall && hasRestart(result.trace.file);
 }
 
 function hasRestart(traceFile: string): boolean {
@@ -42,8 +39,6 @@ function hasRestart(traceFile: string): boolean {
 }
 
 async function simulate(run: FailedRun, advanceOnRestart: boolean): Promise<ScenarioResult> {
-  // Loading the simulation up front would delay every run on real processes.
-  const { runSimulatedScenario } = await import('./run-simulated.ts');
   const { folder, remove } = createScratchFolder('hint');
   // A run that failed early may be long when it passes.
   const limit = new AbortController();
