@@ -13,7 +13,7 @@ import { splitOptionsByProtocolSupport } from './options.ts';
 import { readProfile, resolveProfileOptions } from './profile.ts';
 import { explainUnsupportedBug, type Scenario } from './scenario.ts';
 import { adaptToSystem, listOverruledOptions, readSystem } from './system-setup.ts';
-import { omitRandomPauses } from './stage-pauses.ts';
+import { omitRandomPauses } from './language/stage-pauses.ts';
 import { FileError } from './text-file.ts';
 import { getYamlFieldLocation } from './yaml-file.ts';
 import type { System } from '../systems/system.ts';

@@ -34,7 +34,7 @@ import { pluralizePlain } from '../text/words.ts';
 import { getSystem } from '../systems/systems.ts';
 import type { RunSystem } from '../trace/model/coverage/run-system.ts';
 import type { Scenario } from './scenario.ts';
-import { describeOmittedPauses } from './stage-pauses.ts';
+import { describeOmittedPauses } from './language/stage-pauses.ts';
 
 export interface ScenarioResult {
   ok: boolean;

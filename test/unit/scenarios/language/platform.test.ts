@@ -5,7 +5,7 @@ import {
   resolveClusterSetup,
 } from '../../../../src-main/scenarios/cluster-setup.ts';
 import { listStages, parseScenario } from '../../../../src-main/scenarios/scenario.ts';
-import { describeOmittedPauses } from '../../../../src-main/scenarios/stage-pauses.ts';
+import { describeOmittedPauses } from '../../../../src-main/scenarios/language/stage-pauses.ts';
 
 beforeEach(() => void vi.stubEnv('QUORUM_LAB_NO_SIGSTOP', '1'));
 afterEach(() => void vi.unstubAllEnvs());

@@ -1,7 +1,7 @@
 /** Lets every stage run where a user's program cannot be paused, so that students on Windows can pass all of them. */
-import type { Abilities } from '../trace/model/coverage/abilities.ts';
-import { flattenSteps, type ScenarioStep } from './language/step.ts';
-import type { Scenario } from './scenario.ts';
+import type { Abilities } from '../../trace/model/coverage/abilities.ts';
+import { flattenSteps, type ScenarioStep } from './step.ts';
+import type { Scenario } from '../scenario.ts';
 
 /** Returns what a stage's step requires. The nemesis draws its other faults if it cannot pause a node. */
 export function omitRandomPauses(step: ScenarioStep): ScenarioStep {
