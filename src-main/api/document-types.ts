@@ -49,6 +49,8 @@ export interface ScenarioPreview {
   picture: LanePicture;
   /** Why the steps could not be completed, or null. */
   failure: string | null;
+  /** Names an option without which the failed scenario passes. */
+  optionHint?: string;
   /** `isMet` is null for an expectation that was not evaluated. */
   expectations: { text: string; measured: string; isMet: boolean | null }[];
   /** A block comes before the steps inside it. */

@@ -228,15 +228,10 @@ export async function runScenarioWithFlags(
         ...createLeaderReporter(protocol, printProgress),
       });
     if (flags.trace === undefined && flags.keepDisks === undefined) saveScenarioVerdict(place.folder, result);
-    const isAdvanceInherited =
-      'advanceOnRestart' in options &&
-      options.advanceOnRestart &&
-      !('advanceOnRestart' in { ...scenario.cluster.options, ...overrides });
-    if (result.ok || !isAdvanceInherited) return result;
+    if (result.ok || 'advanceOnRestart' in { ...overrides }) return result;
     timer?.cancel();
     const { findRestartHint } = await import('../../scenarios/forking/restart-hint.ts');
-    // An error in the search for a hint must not hide the verdict.
-    const hint = await findRestartHint(plan, result).catch(() => undefined);
+    const hint = await findRestartHint(plan, result);
     return hint === undefined ? result : { ...result, optionHint: hint };
   } catch (error) {
     failure = (error as Error).message;

@@ -9,6 +9,7 @@ import { loadLanePicture } from '../../explain/summary-layout/lane-picture.ts';
 import { loadSummary } from '../../explain/summary/load-summary.ts';
 import { formatCount } from '../../explain/wording/format.ts';
 import { resolveClusterSetup } from '../../scenarios/cluster-setup.ts';
+import { findRestartHint } from '../../scenarios/forking/restart-hint.ts';
 import { createRunHeader } from '../../scenarios/header.ts';
 import type { ScenarioStep } from '../../scenarios/language/step.ts';
 import { evaluateSimulatedRun, recordSimulatedScenario } from '../../scenarios/run-simulated.ts';
@@ -39,7 +40,7 @@ export async function previewScenario(
   const traceFile = path.join(folder, 'preview.qlab');
   const steps = locateSteps(source, scenario);
   let events = 0;
-  const recorded = await recordSimulatedScenario({
+  const run = {
     scenario,
     header: createRunHeader({
       title,
@@ -53,6 +54,9 @@ export async function previewScenario(
     }),
     options,
     ...bug,
+  };
+  const recorded = await recordSimulatedScenario({
+    ...run,
     folder,
     traceFile,
     onEvent: () => events++,
@@ -64,7 +68,9 @@ export async function previewScenario(
       steps.get(step)?.spans.push({ fromNs: Math.round(fromMs * 1e6), toNs: Math.round(toMs * 1e6) }),
   });
   const check = await checkTrace(traceFile, { limits: BOUNDED_SEARCH_LIMITS });
-  const { failure, expectations, violations } = await evaluateSimulatedRun({ ...recorded, check });
+  const result = await evaluateSimulatedRun({ ...recorded, check });
+  const { failure, expectations, violations } = result;
+  const optionHint = await findRestartHint(run, result);
   // The evaluation compares the disks, and adds what it finds there to the trace.
   const lastCheck = violations === 0 ? check : await checkTrace(traceFile, { limits: BOUNDED_SEARCH_LIMITS });
   return withTraceQueries(traceFile, { foreign: false }, async (ask) => {
@@ -75,6 +81,7 @@ export async function previewScenario(
       info,
       picture: await loadLanePicture(ask, info, sortWorstFirst(incidents, info)),
       failure,
+      ...(optionHint && { optionHint }),
       expectations: expectations.map((one) => ({
         text: one.text,
         measured: one.measured,

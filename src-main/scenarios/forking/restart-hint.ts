@@ -11,17 +11,24 @@ type FailedRun = Pick<SimulatedRunOptions, 'scenario' | 'header' | 'options' | '
 /** A larger run takes too long to repeat for a hint. */
 const EVENTS_MAX = 100_000;
 
-/** For a run that failed with the option on: returns a hint if the simulation fails alike, and passes without it. */
+/** Returns a hint if a run failed with its profile's option on, and the simulation fails alike and passes without it. */
 export async function findRestartHint(run: FailedRun, result: ScenarioResult): Promise<string | undefined> {
-  if (!isWorthRepeating(run, result) || !(await simulate(run, false)).ok) return undefined;
-  const simulated = result.engine === 'simulation' ? result : await simulate(run, true);
-  if (!failsAlike(simulated, result)) return undefined;
+  try {
+    if (!isWorthRepeating(run, result) || !(await simulate(run, false)).ok) return undefined;
+    const simulated = result.engine === 'simulation' ? result : await simulate(run, true);
+    if (!failsAlike(simulated, result)) return undefined;
+  } catch {
+    // An error in the search for a hint must not hide the verdict.
+    return undefined;
+  }
   return `This seed passes in the simulation without advanceOnRestart, which the profile ${run.header.profile} turns on: a restarted node skips most of its election timeout. To turn it off, add "advanceOnRestart: false" to the options of the scenario's cluster.`;
 }
 
 /** A safety violation gets no hint, because other timing would only hide it. */
-function isWorthRepeating({ scenario, header }: FailedRun, result: ScenarioResult): boolean {
+function isWorthRepeating({ scenario, header, options }: FailedRun, result: ScenarioResult): boolean {
   const { cluster, engines } = scenario;
+  const isOn = 'advanceOnRestart' in options && options.advanceOnRestart;
+  if (result.ok || !isOn || 'advanceOnRestart' in { ...cluster.options }) return false;
   const isOrdinaryFailure = !result.interrupted && result.violations === 0 && result.safety !== 'violated';
   const canSimulate = header.system === undefined && engines.includes('simulation');
   const isSmall = cluster.groups === undefined && result.trace.events <= EVENTS_MAX;

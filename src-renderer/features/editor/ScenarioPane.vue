@@ -76,6 +76,7 @@ const expectations = computed(() =>
         <p v-if="preview.failure" class="text-fault">
           The scenario stopped early, so these results cover only its first steps. {{ preview.failure }}
         </p>
+        <p v-if="preview.optionHint">{{ preview.optionHint }}</p>
         <p v-if="preview.info.groups" class="text-t2">
           The picture shows range {{ preview.info.groups.selected }}.
         </p>

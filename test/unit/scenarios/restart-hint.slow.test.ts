@@ -1,6 +1,7 @@
 /** Tests the hint for a scenario that fails because its profile turns on `advanceOnRestart`. */
-import { writeFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { afterAll, expect, it } from 'vitest';
+import { previewScenario } from '../../../src-main/lab/documents/preview-scenario.ts';
 import { callCli } from '../../support/call-cli.ts';
 import { ExchangeFolder } from '../exchange/exchange-helpers.ts';
 
@@ -45,4 +46,10 @@ expect: [${expectation}]`,
     folder.file('run.qlab'),
   );
   expect([ran.code, ran.stdout.includes('add "advanceOnRestart: false"')]).toEqual([code, hasHint]);
+  const { optionHint } = await previewScenario(
+    readFileSync(file, 'utf8'),
+    1,
+    mkdtempSync(folder.file('preview-')),
+  );
+  expect(optionHint !== undefined).toBe(hasHint);
 });
