@@ -89,8 +89,8 @@ describe('the check whether Electron can start', () => {
         },
       });
     expect(await checkSandbox(ubuntu('unconfined'), undefined)).toBeUndefined();
-    expect((await checkSandbox(ubuntu('unconfined'), '/my lab/electron'))?.remedy).toContain(
-      "allow-sandbox.sh '/my lab/electron'",
+    expect((await checkSandbox(ubuntu('unconfined'), '/my lab/electron'))?.remedy).toMatch(
+      /allow-sandbox\.sh (['"])\/my lab\/electron\1/,
     );
     expect(await checkSandbox(ubuntu('quorum-lab-1 (unconfined)'), '/my lab/electron')).toBeUndefined();
   });

@@ -45,8 +45,14 @@ const pass = (ms = 0) => vi.advanceTimersByTimeAsync(ms);
 
 function ask(file: string): TraceQueryFunction {
   const trace = openTrace(file);
-  onTestFinished(() => trace.close());
-  return (name, params) => Promise.resolve(trace.query(name, params));
+  let isClosed = false;
+  onTestFinished(() => {
+    isClosed = true;
+    trace.close();
+  });
+  // A late query of the window would open the file again, and Windows could then not remove it.
+  return (name, params) =>
+    isClosed ? new Promise(() => undefined) : Promise.resolve(trace.query(name, params));
 }
 
 /** Sets up a window whose lab answers from the given trace. */
