@@ -50,10 +50,6 @@ export const EARLIER_WORDING: readonly (readonly [current: string, previous: str
   ],
   ['A simulated cluster cannot be frozen at a finding', 'A simulated cluster is not frozen at findings'],
   ['so nodes cannot be paused on this system', 'so a node cannot be paused here'],
-  [
-    'so the disk of a running node cannot be copied. Stop',
-    'so the disk of a node that runs cannot be copied: stop',
-  ],
   // Step mode and held messages
   ['The cluster is already in step mode', 'The cluster goes step by step already'],
   ['The cluster is not in step mode', 'The cluster does not go step by step'],

@@ -176,7 +176,7 @@ function getSlowDiskLimits(syncsInOneProcess: boolean): Abilities {
 
 const NO_SIGSTOP = withoutAbilities(
   ['pause', 'stepping'],
-  "Windows has no SIGSTOP, so only the lab's own nodes can be paused there",
+  "Windows has no SIGSTOP, so nodes cannot be paused on this system, except the lab's own",
 );
 const NO_STEPPING: Abilities = { stepping: 'its timers keep running while it is stopped' };
 
