@@ -14,6 +14,7 @@ import { missingTools, skipIfMissing, type Missing } from '../runner/missing.ts'
 import { electronForPackages } from './electron.ts';
 import { wrongFuses } from './fuses.ts';
 import { openWindow, readLicences } from './installed.ts';
+import { OWN_BYTES_MAX, sumFileSizes } from './package-size.ts';
 
 const run = promisify(execFile);
 const root = path.resolve(import.meta.dirname, '../..');
@@ -49,7 +50,7 @@ beforeAll(async () => {
   const staged = path.join(folder, 'stage');
   stagePackageFiles(root, staged);
   const app = await packLinuxApp(root, staged, folder, await electronForPackages(runtime));
-  const file = await packDeb(root, app, folder, 'zstd');
+  const file = packDeb(root, app, folder, 'zstd');
   rmSync(app, { recursive: true });
   installed = path.join(folder, 'installed');
   mkdirSync(installed);
@@ -76,8 +77,13 @@ describe('the Debian package', () => {
       expect(readFileSync(path.join(installed, 'usr/share', script), 'utf8')).toContain('__complete');
     for (const icon of ['16x16/apps/quorum-lab.png', 'scalable/apps/quorum-lab.svg'])
       expect(existsSync(path.join(installed, 'usr/share/icons/hicolor', icon)), icon).toBe(true);
-    // In KiB, about 25% above the size with Electron 33.
-    expect(Number(/Installed-Size: (\d+)/.exec(control)?.[1])).toBeLessThan(296_000);
+    const declaredBytes = Number(/Installed-Size: (\d+)/.exec(control)?.[1]) * 1_024;
+    expect(declaredBytes / sumFileSizes(installed)).toBeCloseTo(1, 1);
+  });
+
+  it('adds little to Electron', () => {
+    const archive = statSync(path.join(installed, 'usr/lib/quorum-lab/resources/app.asar'));
+    expect(archive.size + sumFileSizes(path.join(installed, 'usr/share'))).toBeLessThan(OWN_BYTES_MAX);
   });
 
   it('depends on the libraries that it links against, and on no particular desktop', () => {

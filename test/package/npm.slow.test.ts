@@ -3,7 +3,7 @@
  * from an empty folder.
  */
 import { execFile, spawn } from 'node:child_process';
-import { mkdirSync, mkdtempSync, readdirSync, realpathSync, rmSync, statSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, realpathSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -14,6 +14,7 @@ import { packNpm } from '../../src-main/desktop/packaging/npm.ts';
 import { stagePackageFiles } from '../../src-main/desktop/packaging/stage.ts';
 import { findChromium } from '../e2e/runtime/chromium.ts';
 import { skipIfMissing } from '../runner/missing.ts';
+import { OWN_BYTES_MAX, sumFileSizes } from './package-size.ts';
 
 const run = promisify(execFile);
 const root = path.resolve(import.meta.dirname, '../..');
@@ -50,20 +51,16 @@ beforeAll(async () => {
 }, 120_000);
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-function sizeOf(place: string): number {
-  const files = readdirSync(place, { recursive: true, withFileTypes: true });
-  return files
-    .filter((file) => file.isFile())
-    .reduce((sum, file) => sum + statSync(path.join(file.parentPath, file.name)).size, 0);
-}
-
 describe('the npm package', () => {
   it('is small, has few dependencies, and runs no install scripts', () => {
     // The limits catch an accident, such as a bundled library. Each is about 25% above the actual size.
     expect(statSync(tarball).size).toBeLessThan(6.7 * MB);
     expect(Number(/added (\d+) package/.exec(said)?.[1])).toBeLessThanOrEqual(5);
     expect(said).not.toContain('install-scripts');
-    expect(sizeOf(path.join(folder, 'prefix'))).toBeLessThan(55 * MB);
+    const installed = path.join(folder, 'prefix/lib/node_modules/quorum-lab');
+    expect(sumFileSizes(installed) - sumFileSizes(path.join(installed, 'node_modules'))).toBeLessThan(
+      OWN_BYTES_MAX,
+    );
   });
 
   it('runs a scenario on real processes, and calls itself quorum-lab in its output', async () => {
