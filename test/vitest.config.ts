@@ -6,6 +6,7 @@ import { FILES_AT_ONCE, WINDOWS_AT_ONCE } from './runner/files-at-once.ts';
 import { LongestFirst } from './runner/longest-first.ts';
 import { ALONE } from './runner/named-files.ts';
 import { TEST_SEED } from './support/seed.ts';
+import { IS_UNDER_WINE } from './support/under-wine.ts';
 
 const root = path.resolve(import.meta.dirname, '..');
 /** These files mock modules, so each needs its own module instances. */
@@ -26,7 +27,8 @@ const ofWindow = 'test/unit/window/**/*.test.ts';
  */
 const natively = { experimental: { viteModuleRunner: false, nodeLoader: false } } as const;
 
-const inProcess = { isolate: false, maxWorkers, testTimeout: 20_000, hookTimeout: 20_000 } as const;
+const unitMsMax = IS_UNDER_WINE ? 120_000 : 20_000;
+const inProcess = { isolate: false, maxWorkers, testTimeout: unitMsMax, hookTimeout: unitMsMax } as const;
 const onProcesses = { ...natively, pool: 'forks', testTimeout: 120_000, hookTimeout: 60_000 } as const;
 
 const slowInWindows = 'test/e2e/**/*.{slow,campaign}.test.ts';
@@ -85,7 +87,7 @@ export default defineConfig({
       { extends: true, test: { name: 'unit-window', include: [ofWindow], exclude: [mocked], ...inProcess } },
       {
         extends: true,
-        test: { name: 'unit-mocked', include: [mocked], maxWorkers, testTimeout: 20_000 },
+        test: { name: 'unit-mocked', include: [mocked], maxWorkers, testTimeout: unitMsMax },
       },
       {
         extends: true,

@@ -118,7 +118,7 @@ const CAMPAIGNS: Scripts = {
     run: ['test/campaigns/installed.ts'],
   },
   wine: {
-    summary: 'runs the built command line with the Windows build of Node; needs wine64',
+    summary: 'installs, builds and tests a clone with the Windows build of Node; needs wine64',
     run: ['test/campaigns/wine.ts'],
   },
 };

@@ -2,6 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
+import { IS_UNDER_WINE } from '../../support/under-wine.ts';
 
 const root = path.resolve(import.meta.dirname, '../../..');
 const read = (file: string) => readFileSync(path.join(root, file), 'utf8');
@@ -16,12 +17,15 @@ it('requires the same Node version in the command, the package and the manual', 
     expect(read(page), page).toContain(`Node ${major}.${minor} or newer`);
 });
 
-it('stops every script with one sentence on a Node that cannot run TypeScript, as 22.14 cannot', () => {
-  const { format: _format, ...scripts } = JSON.parse(read('package.json')).scripts;
-  const env = { ...process.env, NODE_OPTIONS: '--no-experimental-strip-types' };
-  for (const script of Object.values(scripts))
-    expect(spawnSync(script, { shell: true, cwd: root, env, encoding: 'utf8' }), script).toMatchObject({
-      status: 2,
-      stderr: expect.stringMatching(/^A checkout .+ 22\.18 or newer.+ install Node\.js 24.+\n$/),
-    });
-});
+it.skipIf(IS_UNDER_WINE)(
+  'stops every script with one sentence on a Node that cannot run TypeScript, as 22.14 cannot',
+  () => {
+    const { format: _format, ...scripts } = JSON.parse(read('package.json')).scripts;
+    const env = { ...process.env, NODE_OPTIONS: '--no-experimental-strip-types' };
+    for (const script of Object.values(scripts))
+      expect(spawnSync(script, { shell: true, cwd: root, env, encoding: 'utf8' }), script).toMatchObject({
+        status: 2,
+        stderr: expect.stringMatching(/^A checkout .+ 22\.18 or newer.+ install Node\.js 24.+\n$/),
+      });
+  },
+);

@@ -27,6 +27,7 @@ import { StorageService, type RunSelection } from '../../../src-main/lab/storage
 import { ChildProcessReaper } from '../../../src-main/processes/reaper.ts';
 import { getUniqueProcessId } from '../../../src-main/runtime/liveness.ts';
 import { createScratchFolder } from '../../../src-main/runtime/scratch.ts';
+import { IS_UNDER_WINE } from '../../support/under-wine.ts';
 import { createTestDataRoot } from './test-data-root.ts';
 
 const FILE_BYTES = 65_536;
@@ -157,7 +158,7 @@ it('deletes the disks of a killed experiment, but not those of one that may be r
   running.remove();
 });
 
-it('neither counts nor deletes what links lead to', async () => {
+it.skipIf(IS_UNDER_WINE)('neither counts nor deletes what links lead to', async () => {
   const outside = path.join(folder, 'outside');
   const run = addRun('moved');
   renameSync(run, outside);

@@ -4,6 +4,7 @@ import path from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { openHistory, readHistory } from '../../../../src-main/checks/histories/read-history.ts';
 import { ExchangeFolder, withTrace } from '../../exchange/exchange-helpers.ts';
+import { IS_UNDER_WINE } from '../../../support/under-wine.ts';
 import { checkFileAndTrace } from './check-file-and-trace.ts';
 
 const folder = new ExchangeFolder();
@@ -186,23 +187,26 @@ describe('a test tool’s results folder', () => {
     'history.edn': edn,
     'jepsen.log': 'not looked at',
   });
-  symlinkSync(newest, path.join(store, 'latest'), 'junction');
 
-  it('yields the history of its newest run and reports which file was used', async () => {
-    for (const [named, said] of [
-      [store, /^Using .*history\.edn, from the newest of 2 runs\.$/],
-      [path.join(store, 'latest'), /^Using .*20260402T083000\.000Z.history\.edn\.$/],
-      [newest, /^Using .*history\.edn\.$/],
-      [old, /^Using .*history\.txt\.$/],
-    ] as const)
-      expect(openHistory(named).taken).toMatch(said);
-    expect(readHistory(store)).toEqual(readHistory(path.join(newest, 'history.edn')));
-    const { out, notes } = await folder.imported(store);
-    expect(notes).toEqual([expect.stringMatching(/^Using .*history\.edn/)]);
-    expect(withTrace(out, (trace) => trace.query('info', {}).title)).toBe(
-      'register/20260402T083000.000Z/history.edn (imported)',
-    );
-  });
+  it.skipIf(IS_UNDER_WINE)(
+    'yields the history of its newest run and reports which file was used',
+    async () => {
+      symlinkSync(newest, path.join(store, 'latest'), 'junction');
+      for (const [named, said] of [
+        [store, /^Using .*history\.edn, from the newest of 2 runs\.$/],
+        [path.join(store, 'latest'), /^Using .*20260402T083000\.000Z.history\.edn\.$/],
+        [newest, /^Using .*history\.edn\.$/],
+        [old, /^Using .*history\.txt\.$/],
+      ] as const)
+        expect(openHistory(named).taken).toMatch(said);
+      expect(readHistory(store)).toEqual(readHistory(path.join(newest, 'history.edn')));
+      const { out, notes } = await folder.imported(store);
+      expect(notes).toEqual([expect.stringMatching(/^Using .*history\.edn/)]);
+      expect(withTrace(out, (trace) => trace.query('info', {}).title)).toBe(
+        'register/20260402T083000.000Z/history.edn (imported)',
+      );
+    },
+  );
 
   it('falls back to the log if the test was interrupted', () => {
     const cut = runFolder('20260331T000000.000Z', {
