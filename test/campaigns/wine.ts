@@ -122,7 +122,7 @@ async function simulateAndSolve(lab: WindowsClone): Promise<void> {
 }
 
 async function pauseLeaders(lab: WindowsClone): Promise<void> {
-  const { ok, elections } = await lab.json<ScenarioResult>('run', 'paused-reads');
+  const { ok, elections } = await lab.json<ScenarioResult>('run', 'paused-reads', '--system', 'lab');
   reportCheck(`run paused-reads: ${elections.length} elections for three pauses`, ok && elections.length > 3);
 }
 
