@@ -61,7 +61,7 @@ interface RunLink extends RunLocation {
   later?: true;
 }
 
-const RUN_ID = /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/;
+export const RUN_ID = /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/;
 const SELECT_LENGTH_MAX = 100;
 const FILTER_LENGTH_MAX = 400;
 

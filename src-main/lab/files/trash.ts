@@ -1,6 +1,7 @@
 /** What the lab moves to the trash folder. Anything else in that folder belongs to the user. */
 import { existsSync, renameSync } from 'node:fs';
 import path from 'node:path';
+import { RUN_ID } from '../../api/links.ts';
 import { STAGE_OUTCOMES } from '../../api/stage-types.ts';
 import { listInventory, listRunFolder, type FolderInventory } from './folder-inventory.ts';
 
@@ -27,5 +28,6 @@ export function listTrashEntry(entry: string): Promise<FolderInventory> {
     return listInventory(entry, (_, type) => !type.isDirectory());
   if (STAGE_FOLDER.test(name))
     return listInventory(entry, (inner) => inner === '' || STAGE_RESULT.test(inner));
-  return listRunFolder(entry);
+  const isRun = RUN_ID.test(name) || RUN_ID.test(name.replace(/-\d+$/, ''));
+  return isRun ? listRunFolder(entry) : listInventory(entry, () => false);
 }

@@ -3,6 +3,7 @@ import { randomUUID } from 'node:crypto';
 import { readdir, readFile } from 'node:fs/promises';
 import path from 'node:path';
 import type { RunId, RunSummary } from '../../api/contract.ts';
+import { RUN_ID } from '../../api/links.ts';
 import type { CleanupItem, CleanupPlan, CleanupResult, KeptItem } from '../../api/storage.ts';
 import { getErrorMessage } from '../../runtime/error-message.ts';
 import { isInFolder, resolveRealPath } from '../../runtime/real-path.ts';
@@ -85,6 +86,11 @@ export class StorageService {
       if (target.usage.length > 0 && isOlderThan(target, 1)) offer(target);
     }
     for (const run of runs) {
+      // A folder with another name is the user's copy of a run.
+      if (!RUN_ID.test(run.runId) && !selection.runIds?.includes(run.runId)) {
+        kept.push({ title: run.title, reason: describeAdded(this.#saved.listFolders(run.runId)) });
+        continue;
+      }
       const whole = await this.#select(run, selection);
       if (whole !== undefined && offer(whole)) continue;
       const folders = NODE_DISK_FOLDERS.map((name) => path.join(this.#saved.folderOf(run.runId), name));

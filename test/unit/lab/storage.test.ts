@@ -32,6 +32,7 @@ import { createTestDataRoot } from './test-data-root.ts';
 
 const FILE_BYTES = 65_536;
 const DEAD_PID = 2 ** 30;
+const TRASHED = '018f0000-0000-7000-8000-000000000001';
 const ALL = { olderThanDays: 0 };
 
 let folder: string;
@@ -88,13 +89,13 @@ async function free(selection: RunSelection = {}): Promise<string[]> {
 
 it('deletes the trash and node disks, and no run, by default', async () => {
   const run = addRun('old', 400);
-  write(root.trash, 'deleted/run.qlab');
+  write(root.trash, `${TRASHED}/run.qlab`);
   write(root.experiments, 'study/results.db');
   expect(await measureDataFolder(root)).toMatchObject({
     bytes: 4 * FILE_BYTES,
     parts: { runs: 2 * FILE_BYTES, trash: FILE_BYTES, experiments: FILE_BYTES, other: 0 },
   });
-  expect(await free()).toEqual(['disks old', 'trash deleted']);
+  expect(await free()).toEqual(['disks old', `trash ${TRASHED}`]);
   expect(readdirSync(run)).toEqual(['run.qlab']);
   expect((await measureDataFolder(root)).bytes).toBe(2 * FILE_BYTES);
 });
@@ -115,11 +116,11 @@ it('deletes the runs that are named, or were neither changed nor opened recently
 
 it('keeps what appeared, changed or came into use after the plan, and uses a plan once', async () => {
   const [changed, taken] = [addRun('changed', 1), addRun('taken')];
-  write(root.trash, 'replaced/run.qlab', 1);
+  write(root.trash, `${TRASHED}/run.qlab`, 1);
   const { planId } = await storage.plan(runs, ALL);
   const files = [
     write(changed, 'run.qlab'),
-    write(root.trash, 'replaced/run.qlab'),
+    write(root.trash, `${TRASHED}/run.qlab`),
     write(root.trash, 'later'),
     addRun('later'),
     taken,
@@ -142,7 +143,7 @@ it('keeps all of a run that any process may be recording or recovering', async (
 it('deletes the disks of a killed run, but not its unrecovered events, even in the trash', async () => {
   const run = addRun('killed');
   write(run, 'spool/n1-1.spool');
-  write(root.trash, 'deleted/spool/n1-1.spool');
+  write(root.trash, `${TRASHED}/spool/n1-1.spool`);
   markRecorded(run, { pid: DEAD_PID, owner: `${DEAD_PID}` });
   expect(await free(ALL)).toEqual(['disks killed']);
   expect(readdirSync(run)).toEqual(['run.qlab', 'spool']);
@@ -163,11 +164,11 @@ it.skipIf(IS_UNDER_WINE)('neither counts nor deletes what links lead to', async 
   const run = addRun('moved');
   renameSync(run, outside);
   symlinkSync(outside, run, 'junction');
-  symlinkSync(outside, path.join(root.trash, 'soft'), 'junction');
-  mkdirSync(path.join(root.trash, 'hard'));
-  linkSync(path.join(outside, 'run.qlab'), path.join(root.trash, 'hard/run.qlab'));
+  symlinkSync(outside, path.join(root.trash, randomUUID()), 'junction');
+  mkdirSync(path.join(root.trash, TRASHED));
+  linkSync(path.join(outside, 'run.qlab'), path.join(root.trash, `${TRASHED}/run.qlab`));
   expect((await measureDataFolder(root)).bytes).toBeLessThan(FILE_BYTES);
-  expect(await free()).toEqual(['trash hard']);
+  expect(await free()).toEqual([`trash ${TRASHED}`]);
   rmSync(root.trash, { recursive: true });
   symlinkSync(outside, root.trash, 'junction');
   await free(ALL);
@@ -237,7 +238,7 @@ it('keeps what the user put into the trash, and the notes of a run that is delet
     write(run, name);
     await saved.remove(runId);
   }
-  const names = ['thesis.pdf', 'drafts/a.md', 'stages-0123456789abcdef-1798700000000/notes.json'];
+  const names = ['thesis.pdf', 'thesis/run.qlab', 'stages-0123456789abcdef-1798700000000/notes.json'];
   const files = [
     ...names.map((name) => write(root.trash, name)),
     path.join(root.trash, `${runId}-1/notes.md`),
@@ -261,6 +262,7 @@ it('lists a copy of a run under the name of its folder, and deletes only what wa
   cpSync(saved.folderOf(runId), saved.folderOf('backup'), { recursive: true });
   vi.spyOn(saved, 'summary').mockResolvedValue(runs[0]);
   runs = await saved.list(new Set());
+  expect(await storage.plan(runs, ALL)).toMatchObject({ items: [{ runId }], kept: [{ title: 'backup' }] });
   expect(await free({ runIds: ['backup'] })).toEqual(['disks Original', 'run backup']);
   expect(readdirSync(root.runs)).toEqual([runId]);
 });
