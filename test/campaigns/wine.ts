@@ -123,7 +123,10 @@ async function simulateAndSolve(lab: WindowsClone): Promise<void> {
 
 async function pauseLeaders(lab: WindowsClone): Promise<void> {
   const { ok, elections } = await lab.json<ScenarioResult>('run', 'paused-reads', '--system', 'lab');
-  reportCheck(`run paused-reads: ${elections.length} elections for three pauses`, ok && elections.length > 3);
+  reportCheck(
+    `run paused-reads: ${elections.length} elections while the leaders were paused in turn`,
+    ok && elections.length > 3,
+  );
 }
 
 async function passStages(lab: WindowsClone): Promise<void> {

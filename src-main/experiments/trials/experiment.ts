@@ -149,10 +149,10 @@ export function switchExperimentEngine(experiment: Experiment, engine: ScenarioE
 }
 
 /**
- * Checks that the experiment's trials can run on its engine and this operating system.
+ * Checks that the experiment's trials can run on its engine.
  *
- * @throws FileError if a selected grid point would run on real processes and needs a feature that this
- *   operating system lacks, or would be simulated without its planted bug.
+ * @throws FileError if a selected grid point would run on real processes and needs the
+ *   simulation, or would be simulated without its planted bug.
  */
 export function assertPlatformSupportsTrials(experiment: Experiment): void {
   const { title, engine, chosen } = experiment;

@@ -25,7 +25,7 @@ export function getDecimalsForPlaybackSpeed(rate: number): number | undefined {
 }
 
 /** Formats a date and time in the local time zone: `23 Nov 2025, 09:13`. */
-export function formatDateTime(iso: string): string {
+export function formatDateTime(iso: string, precision: 'minute' | 'second' = 'minute'): string {
   const date = new Date(iso);
   if (Number.isNaN(date.getTime())) return '—';
   return new Intl.DateTimeFormat('en-GB', {
@@ -34,6 +34,7 @@ export function formatDateTime(iso: string): string {
     year: 'numeric',
     hour: '2-digit',
     minute: '2-digit',
+    ...(precision === 'second' && { second: '2-digit' }),
   }).format(date);
 }
 

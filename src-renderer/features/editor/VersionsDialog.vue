@@ -54,7 +54,7 @@ watchPostEffect(() => {
           >
             <input v-model="selectedAt" type="radio" name="version" :value="at" />
             <span>
-              {{ formatDateTime(version.keptAt) }}
+              {{ formatDateTime(version.keptAt, 'second') }}
               <span class="block text-t2">{{ REASONS[version.reason] }}</span>
             </span>
           </label>

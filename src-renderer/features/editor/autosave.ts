@@ -14,7 +14,7 @@ export interface AutosavedDocument {
   readonly isSaved: Readonly<Ref<boolean>>;
   /** Why the file cannot be read or saved. */
   readonly error: Readonly<Ref<string | null>>;
-  /** What happened after the file was changed elsewhere, or why a version was not kept. */
+  /** What happened after the file was renamed or changed elsewhere, or why a version was not kept. */
   readonly notice: Ref<string | null>;
   edit(text: string): void;
   /** Saves the text now. Returns true if the file has the text that was in the editor. */
@@ -137,7 +137,9 @@ export function useAutosave(opened: DocumentId): AutosavedDocument {
     rename: (to) =>
       enqueue(async () => {
         await synchronize();
-        setName((await bridge.call('renameDocument', { kind, name: id.value.name, to })).name);
+        const { name } = await bridge.call('renameDocument', { kind, name: id.value.name, to });
+        setName(name);
+        if (name !== to) notice.value = `The name “${to}” is not available, so the file is now “${name}”.`;
       }),
     remove: () =>
       enqueue(async () => {

@@ -86,7 +86,7 @@ export const FAULT_CATALOGUE: readonly FaultCatalogueEntry[] = [
     'Alt+Q',
     'Shuts the node down gracefully, after it has written its pending data.',
   ),
-  ofProcess('pause', 'Pause', 'Alt+Z', 'Suspends the process with its state intact (SIGSTOP).'),
+  ofProcess('pause', 'Pause', 'Alt+Z', 'Suspends the process with its state intact, as SIGSTOP does.'),
   ofProcess(
     'cpu-stall',
     'Stall the CPU',
