@@ -162,7 +162,7 @@ it('matches the error of a node that is down in the words of earlier releases', 
 
 it('has a current phrase in the sources for every earlier wording', () => {
   const root = path.resolve(import.meta.dirname, '../../../src-main');
-  const sources = ['cluster', 'consensus', 'control', 'node', 'scenarios', 'trace/model']
+  const sources = ['cluster', 'consensus', 'control', 'node', 'scenarios', 'systems', 'trace/model']
     .flatMap((folder) =>
       readdirSync(path.join(root, folder), { recursive: true, encoding: 'utf8' }).map((name) =>
         path.join(root, folder, name),
