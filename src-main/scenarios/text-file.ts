@@ -1,5 +1,5 @@
 /** Reads a user's text file in any supported encoding. */
-import { closeSync, fstatSync, openSync, readSync } from 'node:fs';
+import { closeSync, openSync, readFileSync, readSync, statSync } from 'node:fs';
 import { TextDecodingError, decodeTextFile } from '../text/text-decoding.ts';
 
 /** An error in a user's file. The message gives the file, line and column, and says what was expected. */
@@ -49,9 +49,11 @@ export function readText(file: string, charsMax = YAML_CHARS_MAX): string {
 
 /** Returns undefined if there are more than `bytesMax` bytes. A pipe or a device has no size, so it is read until then. */
 function readAtMost(file: string, bytesMax: number): Buffer | undefined {
+  const stats = statSync(file);
+  // To open a built-in file of the desktop app, Electron would extract it and leave the copy behind.
+  if (stats.isFile()) return stats.size > bytesMax ? undefined : readFileSync(file);
   const descriptor = openSync(file, 'r');
   try {
-    if (fstatSync(descriptor).size > bytesMax) return undefined;
     const buffer = Buffer.allocUnsafe(CHUNK_BYTES);
     const chunks: Buffer[] = [];
     for (let bytes = 0; bytes <= bytesMax;) {

@@ -1,6 +1,15 @@
 /** Builds and extracts the Debian package, and checks its layout, its command and its Electron fuses. */
 import { execFile } from 'node:child_process';
-import { existsSync, mkdirSync, mkdtempSync, readFileSync, realpathSync, rmSync, statSync } from 'node:fs';
+import {
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  realpathSync,
+  rmSync,
+  statSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { promisify } from 'node:util';
@@ -92,6 +101,15 @@ describe('the Debian package', () => {
     expect(control).toMatch(/^Recommends: .*strace/m);
     expect(control).not.toContain('kde');
   });
+
+  it('reads its built-in files without leaving copies in the temporary folder', async () => {
+    const temporary = mkdtempSync(path.join(folder, 'tmp-'));
+    const env = { ...environment(), TMPDIR: temporary };
+    await run(path.join(installed, 'usr/bin/quorum-lab'), ['run', 'stale-read', '--engine=simulation'], {
+      env,
+    });
+    expect(readdirSync(temporary).filter((name) => name.includes('chromium'))).toEqual([]);
+  }, 60_000);
 
   it('includes the setuid sandbox helper that old kernels need', () => {
     expect(statSync(path.join(installed, 'usr/lib/quorum-lab/chrome-sandbox')).mode & 0o7777).toBe(0o4755);
