@@ -12,6 +12,10 @@ SELECT * FROM (
   UNION ALL SELECT lifted_ns, 'lab', 0, 0, 'fault-ended', json_object('fault', id) FROM fault -- older traces: the inferred end of a fault
   WHERE lifted_ns IS NOT NULL AND applied_ns IS NULL
 )
+WHERE kind NOT LIKE 'fault-%' OR body ->> '$.fault' NOT IN ( -- faults on messages that neither commits nor heartbeats need
+  SELECT id FROM fault WHERE json_type(parameters, '$.messages') = 'array' AND NOT EXISTS (
+    SELECT 1 FROM json_each(parameters, '$.messages')
+    WHERE value IN ('AppendEntries', 'AppendEntriesReply', 'Accept', 'Accepted', 'Heartbeat', 'HeartbeatReply', 'Prepare', 'Promise')))
 ORDER BY at_ns,
   iif((SELECT body ->> '$.simulated' FROM event WHERE kind = 'run-started') IS NULL, 0, -- older traces: the lab reacted within the same nanosecond
     CASE WHEN kind = 'node-started' THEN 2 WHEN source = 'lab' THEN 1 ELSE 0 END),

@@ -7,7 +7,6 @@ import { getErrorMessage, toError } from '../runtime/error-message.ts';
 import type { EventId, EventPayload, FaultId } from '../trace/model/events.ts';
 import { ActiveFaults, type HealResult, type TrackedFault } from '../trace/model/faults/active-faults.ts';
 import {
-  takesNodeDown,
   isLinkFault,
   getLinkFaultReceivingNodes,
   type InjectedFault,
@@ -30,6 +29,7 @@ import {
 import type { ClusterMember } from '../systems/member.ts';
 import { createOperatorEvent, RequestRejectedError } from '../trace/model/commands/rejected-error.ts';
 import { AwakeTimer } from '../runtime/sleep/awake-timer.ts';
+import { takesNodeDown } from '../trace/model/faults/effects.ts';
 
 interface FaultProgress {
   /** Resolves once the fault has taken effect, which takes time if it stops a node. It never rejects. */

@@ -5,7 +5,7 @@
 import type { NodeId } from '../consensus/replica.ts';
 import type { EventKind, FaultId, TraceEvent } from '../trace/model/events.ts';
 import { listLinksBetweenGroups, parseLinkName, formatLinkName } from '../trace/model/faults/links.ts';
-import { blocksMessages } from '../trace/model/faults/blocking.ts';
+import { blocksMessages } from '../trace/model/faults/effects.ts';
 
 /** The event kinds that {@link RunStateTracker} needs. */
 export const TRACKED_EVENT_KINDS = [

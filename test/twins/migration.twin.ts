@@ -27,6 +27,7 @@ function writeEarlierVersion(traceFile: string, file: string, version: number, p
     const computed = [
       'election',
       'leaderless',
+      'outage',
       ...(version === 1 ? ['density'] : []),
       ...(version === 4 && protocol === 'paxos' ? ['entry'] : []),
     ];

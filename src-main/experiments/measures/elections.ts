@@ -6,10 +6,10 @@ import type { NodeId, Term } from '../../consensus/replica.ts';
 import { FULL_COVERAGE } from '../../trace/model/coverage/coverage.ts';
 import {
   ELECTION_EVENT_KINDS,
-  ElectionDetector,
+  AvailabilityTracker,
   findElectionOfPeriod,
   findFailoverPeriod,
-} from '../../trace/model/elections/elections.ts';
+} from '../../trace/model/elections/availability-tracker.ts';
 import type { Nanoseconds, TraceEvent } from '../../trace/model/events.ts';
 import type { QuorumSizes } from '../../trace/model/elections/quorums.ts';
 import { sumDurationsNs } from '../../trace/model/outages/outage-tracker.ts';
@@ -29,14 +29,14 @@ const NOTHING = {
 
 export class FailoverMetricsCollector implements IncrementalMetricCollector {
   readonly kinds = ELECTION_EVENT_KINDS;
-  readonly #detector: ElectionDetector;
+  readonly #detector: AvailabilityTracker;
   /** The nodes that were candidates in each term, and when the first of them became one. */
   readonly #candidates = new Map<Term, { readonly firstNs: Nanoseconds; readonly nodes: Set<NodeId> }>();
   readonly #won = new Set<Term>();
   readonly #faultsNs: Nanoseconds[] = [];
 
   constructor(quorums: QuorumSizes, heartbeatNs?: Nanoseconds) {
-    this.#detector = new ElectionDetector(undefined, quorums, FULL_COVERAGE, heartbeatNs);
+    this.#detector = new AvailabilityTracker(undefined, quorums, FULL_COVERAGE, heartbeatNs);
   }
 
   feed(event: TraceEvent): void {

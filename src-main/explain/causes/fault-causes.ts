@@ -1,8 +1,15 @@
 /** Finds the causes of an outage among the faults and commands that a run recorded. */
-import { hasServerClocks, isInferredFault, selectClaims } from '../../api/index.ts';
+import {
+  getFaultEffect,
+  hasServerClocks,
+  isIdleFault,
+  isInferredFault,
+  selectClaims,
+} from '../../api/index.ts';
 import type { ClaimedIncident, EventKind, FaultRow, TraceQueryFunction } from '../../api/index.ts';
 import { getTotalDurationNs, type TimeInterval } from '../../trace/model/time-intervals.ts';
 import { formatList } from '../wording/format.ts';
+import type { RunTimers } from '../../trace/model/faults/delay-estimates.ts';
 import {
   blameUnstartedVoters,
   explainByCommand,
@@ -12,7 +19,7 @@ import {
   explainMembershipChange,
 } from './command-causes.ts';
 import { describeCandidacies } from './disruption-causes.ts';
-import { blameFault, getFaultKind, type RecordedFault } from './fault-kinds.ts';
+import { blameFault, type RecordedFault } from './blame-fault.ts';
 import type { Impairment } from './impairments.ts';
 import type { LossClaim } from './leader-loss.ts';
 import { loadEventsAround, type DiagnosedRun } from './log-evidence.ts';
@@ -29,7 +36,7 @@ import {
 import { getVoters, listImpairments, listPhases, narrowToEffect } from './outage-phases.ts';
 import { QuorumModel } from './quorum-model.ts';
 import { getSystemFamily } from './system-family.ts';
-import { readRunTimers, loadOptionsAt, type RunTimers } from './run-timers.ts';
+import { readRunTimers, loadOptionsAt } from './run-timers.ts';
 import { findSmallestSet, type Obstacle } from './smallest-set.ts';
 import type { Explanation, Observation, Suspect } from './suspect.ts';
 import { WINDOW_NS } from './time-windows.ts';
@@ -225,14 +232,17 @@ async function loadPhases(
 
 async function loadImpairments(
   ask: TraceQueryFunction,
-  { info, faults }: DiagnosedRun,
+  { info, faults, unsentMessages }: DiagnosedRun,
   range: TimeInterval,
   timers: RunTimers,
 ): Promise<Map<Impairment, RecordedFault>> {
   // A nemesis changes the wall clock, which Raft's timers do not read.
   const ignoresClocks = hasServerClocks(info.coverage) && getSystemFamily(info) !== 'cockroachdb';
   const rows = faults.filter(
-    (row) => !isInferredFault(row) && !(ignoresClocks && getFaultKind(row) === 'clock'),
+    (row) =>
+      !isInferredFault(row) &&
+      !isIdleFault(row, unsentMessages) &&
+      !(ignoresClocks && getFaultEffect(row).cause === 'clock'),
   );
   const found = new Map<Impairment, RecordedFault>();
   for (const impairment of listImpairments(rows, range, timers)) {

@@ -4,7 +4,7 @@ import type { Cause, ClaimedIncident, Incident, TraceQueryFunction } from '../..
 import { isNode } from '../../trace/model/events.ts';
 import { findLateDisruption } from './disruption-causes.ts';
 import { explainRecordedOutage, loadRecordedFault } from './fault-causes.ts';
-import { blameFault } from './fault-kinds.ts';
+import { blameFault } from './blame-fault.ts';
 import { addMemberFailures } from './incident-failures.ts';
 import { explainLeaderLoss } from './leader-causes.ts';
 import { toLeaderLoss } from './leader-loss.ts';

@@ -22,6 +22,8 @@ export interface DiagnosedRun {
   readonly logs: readonly MemberLog[] | undefined;
   readonly elections: readonly ElectionRow[];
   readonly faults: readonly FaultRow[];
+  /** The types of message that a fault is limited to, and that the run never sent. */
+  readonly unsentMessages: readonly string[];
 }
 
 /** A burst of warnings with the interval that it covers. */

@@ -1,7 +1,7 @@
 /** Finds in server logs the members whose absence left no quorum during an outage. */
+import { haltsNode } from '../../api/index.ts';
 import type { ClaimedIncident, NodeId, TraceQueryFunction } from '../../api/index.ts';
 import { getTotalDurationNs } from '../../trace/model/time-intervals.ts';
-import { getFaultEffect } from './fault-kinds.ts';
 import type { Impairment } from './impairments.ts';
 import type { LogEvidence } from './log-evidence.ts';
 import { findLostMajority } from './lost-majority.ts';
@@ -27,7 +27,7 @@ export async function addMissingQuorum(
   const unchanged = { suspects: began, lostMajority: null };
   if (first === undefined || run.info.coverage.clusterSize !== undefined) return unchanged;
   const range = { fromNs: first.fromNs, toNs: phases.at(-1)?.toNs ?? first.toNs };
-  const faults = run.faults.filter((fault) => getFaultEffect(fault) === 'down');
+  const faults = run.faults.filter(haltsNode);
   const down = listImpairments(faults, range, readRunTimers(run.info));
   if (down.every(({ fault }) => fault.targets.every((node) => node === first.leader))) return unchanged;
   const voters = getVoters(await ask('stateAt', { atNs: Math.round(first.fromNs) }), first.leader, run);

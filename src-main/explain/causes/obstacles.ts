@@ -2,10 +2,10 @@
 import type { Nanoseconds, NodeId, TraceEvent } from '../../api/index.ts';
 import { STALL_NS_MIN } from '../../trace/model/outages/normal-latency.ts';
 import type { TimeInterval } from '../../trace/model/time-intervals.ts';
+import type { RunTimers } from '../../trace/model/faults/delay-estimates.ts';
 import { isNodeDown, type Impairment } from './impairments.ts';
 import type { OutagePhase } from './outage-phases.ts';
 import { QuorumModel, type DelayFunction, type Estimate } from './quorum-model.ts';
-import type { RunTimers } from './run-timers.ts';
 import { findObstacle, splitAtChanges, type DelayTest, type Obstacle } from './smallest-set.ts';
 import { WINDOW_NS } from './time-windows.ts';
 

@@ -1,5 +1,5 @@
 /** Loads the phases of an outage, and the faults that were in effect around them. */
-import { selectClaims } from '../../api/index.ts';
+import { getFaultEffect, haltsNode, selectClaims } from '../../api/index.ts';
 import type {
   ClaimedIncident,
   ClusterState,
@@ -11,11 +11,10 @@ import type {
   TraceQueryFunction,
 } from '../../api/index.ts';
 import type { TimeInterval } from '../../trace/model/time-intervals.ts';
-import { getFaultEffect } from './fault-kinds.ts';
+import type { RunTimers } from '../../trace/model/faults/delay-estimates.ts';
 import { toImpairment, type Impairment } from './impairments.ts';
 import type { DiagnosedRun } from './log-evidence.ts';
 import type { Voters } from './quorum-model.ts';
-import type { RunTimers } from './run-timers.ts';
 import { WINDOW_NS } from './time-windows.ts';
 
 /** One leaderless period or one stall. */
@@ -33,8 +32,6 @@ export interface OutagePhase extends TimeInterval {
 /** The limits on the phases and faults that are examined for one incident. */
 const PHASES_MAX = 12;
 const FAULTS_MAX = 64;
-/** These faults end the process only at its next write. */
-const DELAYED_TYPES: readonly string[] = ['full-disk', 'failing-sync', 'power-loss'];
 
 /** Returns the first phase and the longest of the others, in time order. */
 export function listPhases({ claims }: ClaimedIncident, { info, elections }: DiagnosedRun): OutagePhase[] {
@@ -85,13 +82,13 @@ export function listImpairments(
 export async function narrowToEffect(ask: TraceQueryFunction, impairment: Impairment): Promise<Impairment> {
   const { fault } = impairment;
   if (impairment.part === 'restore') return narrowToRestore(ask, impairment);
-  if (getFaultEffect(fault) !== 'down' || fault.targets.length === 0) return impairment;
+  if (!haltsNode(fault) || fault.targets.length === 0) return impairment;
   const findNext = async (kind: EventKind, fromNs: Nanoseconds): Promise<TraceEvent | undefined> => {
     const filter = { kinds: [kind], nodes: fault.targets };
     return (await ask('events', { fromNs, toNs: Number.MAX_SAFE_INTEGER, limit: 1, filter })).events[0]
       ?.event;
   };
-  if (DELAYED_TYPES.includes(fault.type) || 'point' in fault.parameters) {
+  if (getFaultEffect(fault).exits === 'at-write') {
     const exitNs = (await findNext('process-exited', fault.fromNs))?.atNs ?? Infinity;
     if (exitNs > impairment.toNs) return { ...impairment, fromNs: Infinity };
     const toNs = (await findNext('node-started', exitNs))?.atNs ?? Infinity;

@@ -1,6 +1,7 @@
 /** Estimates how long a cluster needs for a commit or an election under a set of faults. */
-import { formatLinkName, formsQuorum, readQuorums } from '../../api/index.ts';
+import { affectsMessages, formatLinkName, formsQuorum, readQuorums } from '../../api/index.ts';
 import type { Configuration, Nanoseconds, NodeId } from '../../api/index.ts';
+import { ROUND_TRIPS, type RoundTrip } from '../../trace/model/protocols/round-trips.ts';
 import type { Impairment } from './impairments.ts';
 
 export type Voters = Pick<Configuration, 'voters' | 'outgoing'>;
@@ -12,18 +13,17 @@ export type DelayFunction = (impairments: readonly Impairment[], estimate: Estim
 /** One round trip from a node to a quorum, with everything that can delay it. */
 interface Round {
   readonly quorum: 'prepare' | 'accept';
-  readonly requests: readonly string[];
-  readonly replies: readonly string[];
+  readonly messages: RoundTrip;
   readonly ownParts: readonly Impairment['part'][];
   readonly peerParts: readonly Impairment['part'][];
   /** The option that says how many syncs each node makes. */
   readonly syncs: 'syncsPerAppend' | 'syncsPerVote';
 }
 
+const [HEARTBEATS] = ROUND_TRIPS.contact;
 const REPLICATION: Round = {
   quorum: 'accept',
-  requests: ['AppendEntries', 'Accept', 'Heartbeat'],
-  replies: ['AppendEntriesReply', 'Accepted', 'HeartbeatReply'],
+  messages: ROUND_TRIPS.contact,
   ownParts: ['process', 'disk'],
   peerParts: ['process', 'disk', 'restore'],
   syncs: 'syncsPerAppend',
@@ -32,8 +32,7 @@ const WRITE: Round = { ...REPLICATION, ownParts: ['process', 'disk', 'apply'] };
 const HEARTBEAT: Round = { ...REPLICATION, ownParts: ['process', 'disk', 'late-timers', 'early-timers'] };
 const ELECTION: Round = {
   quorum: 'prepare',
-  requests: ['PreVote', 'RequestVote', 'Prepare'],
-  replies: ['PreVoteReply', 'RequestVoteReply', 'Promise'],
+  messages: ROUND_TRIPS.election,
   ownParts: ['process', 'disk', 'late-timers'],
   peerParts: ['process', 'disk'],
   syncs: 'syncsPerVote',
@@ -75,7 +74,7 @@ export class QuorumModel {
     const ownParts: Round['ownParts'] = this.#isOn('heartbeatsBypassDisk')
       ? ['process']
       : ['process', 'disk'];
-    return this.#roundTrip({ ...REPLICATION, replies: [], ownParts, peerParts: [] }, leader);
+    return this.#roundTrip({ ...REPLICATION, messages: [HEARTBEATS, []], ownParts, peerParts: [] }, leader);
   }
 
   /** The delay until the best-placed member has been elected and has committed. */
@@ -97,7 +96,7 @@ export class QuorumModel {
   silence(leader: NodeId, follower: NodeId): DelayFunction {
     return (impairments, estimate) =>
       sum(impairments, estimate, isOnNode(follower, ['process', 'early-timers'])) +
-      sum(impairments, estimate, isOnLink(leader, follower, REPLICATION.requests));
+      sum(impairments, estimate, isOnLink(leader, follower, HEARTBEATS));
   }
 
   /** How long a candidate needs to store its own term or ballot. */
@@ -121,7 +120,8 @@ export class QuorumModel {
       Math.min(...getDelays.map((own) => Math.max(...own.map((get) => get(impairments, estimate)))));
   }
 
-  #roundTrip({ quorum, requests, replies, ownParts, peerParts, syncs }: Round, node: NodeId): DelayFunction {
+  #roundTrip({ quorum, messages, ownParts, peerParts, syncs }: Round, node: NodeId): DelayFunction {
+    const [requests, replies] = messages;
     const size = readQuorums(this.#options)[quorum];
     const syncCount = this.#countSyncs(syncs);
     return (impairments, estimate) => {
@@ -163,9 +163,9 @@ function isOnNode(node: NodeId, parts: Round['ownParts']): Filter {
 /** A nemesis names the nodes whose packets it disturbs, instead of their links. */
 function isOnLink(from: NodeId, to: NodeId, types: readonly string[]): Filter {
   const link = formatLinkName(from, to);
-  return ({ part, fault: { targets, parameters } }) => {
-    if (part !== 'link' || !(targets.includes(link) || targets.includes(from))) return false;
-    const { messages } = parameters as { messages?: unknown };
-    return types.some((type) => !Array.isArray(messages) || messages.includes(type));
-  };
+  return ({ part, messages, fault: { targets } }) =>
+    part === 'link' &&
+    (targets.includes(link) || targets.includes(from)) &&
+    types.length > 0 &&
+    affectsMessages({ messages }, types);
 }

@@ -2,17 +2,11 @@
 import type { TraceQueryFunction, Nanoseconds, TraceInfo } from '../../api/index.ts';
 import { isRecord } from '../../api/index.ts';
 import { readHeartbeatNs } from '../../trace/model/state/pending-entries.ts';
+import type { RunTimers } from '../../trace/model/faults/delay-estimates.ts';
 import { SECOND, WINDOW_NS } from './time-windows.ts';
 
 /** The limit on the commands that are searched for changes of the options. Scenarios make them first. */
 const CHANGES_MAX = 200;
-
-export interface RunTimers {
-  readonly heartbeatNs: Nanoseconds;
-  /** The bounds of the random election timeout. */
-  readonly minNs: Nanoseconds;
-  readonly maxNs: Nanoseconds;
-}
 
 /** The defaults are those of etcd. A trace's options are untrusted. */
 export function readRunTimers({ options, groups }: Pick<TraceInfo, 'options' | 'groups'>): RunTimers {

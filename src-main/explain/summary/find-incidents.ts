@@ -1,31 +1,24 @@
 /** Groups the outages and faults of a run into incidents. */
-import { blocksMessages, hasServerClocks, NODE_DOWN_FAULT_TYPES } from '../../api/index.ts';
+import { getFaultEffect, haltsNode, hasServerClocks } from '../../api/index.ts';
 import type {
   OutageRow,
   Coverage,
-  ElectionRow,
   FaultRow,
   IncidentClaim,
   IncidentKind,
   LeaderlessPeriodRow,
   Nanoseconds,
-  TraceInfo,
 } from '../../api/index.ts';
-import type { MemberLog } from '../../trace/model/events.ts';
 import { getLoggedOutage } from '../../trace/model/faults/inferred.ts';
 import { sumDurationsNs } from '../../trace/model/outages/outage-tracker.ts';
+import type { DiagnosedRun } from '../causes/log-evidence.ts';
 import { WINDOW_NS } from '../causes/time-windows.ts';
 
 /** The rows of a run in which its incidents are found. */
-export interface RunRows {
-  readonly info: TraceInfo;
-  /** Undefined if the run is not from server logs, or was imported by an earlier version. */
-  readonly logs: readonly MemberLog[] | undefined;
-  readonly elections: readonly ElectionRow[];
+export interface RunRows extends DiagnosedRun {
   readonly periods: readonly LeaderlessPeriodRow[];
   /** The outages in which no leader was lost. */
   readonly stalls: readonly OutageRow[];
-  readonly faults: readonly FaultRow[];
 }
 
 /** The rows that belong to one incident. It has at least one period, stall, fault or trouble. */
@@ -46,16 +39,9 @@ export interface IncidentRows {
 /** A crash loop has at least this many crashes. */
 const LOOP_CRASHES_MIN = 3;
 
-const OUTAGES: ReadonlySet<string> = new Set([...NODE_DOWN_FAULT_TYPES, 'crash', 'pause']);
-
-/** True if the fault takes its nodes down or pauses them. */
-function takesNodeDown({ type }: FaultRow): boolean {
-  return OUTAGES.has(type);
-}
-
 /** True if the fault can keep a leader from reaching its quorum. */
 function canBlockLeader(fault: FaultRow): boolean {
-  return takesNodeDown(fault) || blocksMessages(fault);
+  return getFaultEffect(fault).blocks;
 }
 
 export function isActiveAt({ fromNs, toNs }: FaultRow, atNs: Nanoseconds): boolean {
@@ -197,7 +183,7 @@ function hasRecovered({ periods, stalls }: OutageDraft, workedNs: Nanoseconds, c
 
 /** True if the fault is an outage of the leader that the period lost. */
 export function hasTakenDown(fault: FaultRow, { leader }: LeaderlessPeriodRow): boolean {
-  return leader !== null && takesNodeDown(fault) && fault.targets.includes(leader);
+  return leader !== null && haltsNode(fault) && fault.targets.includes(leader);
 }
 
 /** True if the lost leader's process ended soon after the loss, as it does after a transfer at shutdown. */

@@ -85,12 +85,22 @@ function formatIncidents(result: RunResult): string {
   if (isOutage(first)) {
     // Only the listed incidents were diagnosed.
     const scope = unlisted.some(isOutage) ? ` (judging by ${pluralize(main.length, 'outage')})` : '';
-    return `${putClientsFirst(formatOutage(main, result), result)}${formatBecause(main, result)}${scope}`;
+    return `${putClientsFirst(formatOutage(main, result), result)}${formatBecause(addPlannedOutages(main, result), result)}${scope}`;
   }
   if (first.kind === 'space-alarm') return formatSpaceAlarms(main, result);
   if (first.kind === 'fault' && info.coverage.roles === 'full' && info.elections > 0)
     return `${formatSubject(info)} never lost its leader, despite ${count(info.faults, 'fault')}`;
   return formatTrouble(first, result);
+}
+
+/** The total includes planned transfers, so they are among its reasons if they took most of it. */
+function addPlannedOutages(main: readonly Incident[], { incidents }: RunResult): readonly Incident[] {
+  const all = incidents.filter(isOutage);
+  const sumMs = (some: readonly Incident[]): number =>
+    some.reduce((ms, { outage }) => ms + (outage?.ms ?? 0), 0);
+  return main.every(({ outage }) => outage?.certainty === 'exact') && sumMs(all) > 2 * sumMs(main)
+    ? all
+    : main;
 }
 
 /** Opens with the clients' wait if it was longer than all outages together, which would understate the harm. */

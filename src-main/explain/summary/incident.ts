@@ -13,6 +13,7 @@ import { findCauses } from '../causes/find-causes.ts';
 import { WINDOW_NS } from '../causes/time-windows.ts';
 import { formatRunTime, getDefaultTimeScale } from '../drawing/ruler.ts';
 import { dropTimeUnit, getBoundRounding } from '../wording/time.ts';
+import { showsStalls } from '../../trace/model/coverage/coverage.ts';
 import { summarizeCauses } from './cause-sentences.ts';
 import { claimIncident } from './claims.ts';
 import {
@@ -47,6 +48,7 @@ export async function describeIncident(
   const { kind, atNs, toNs, claims, faults, causes, lostMajority, laterRemedies } = incident;
   const { what, noLeader, outage, ...texts } = describeClaims(putExplainedFirst(incident), info);
   const { when, ...times } = describeStart(incident, info);
+  const seen = await loadClientEffect(ask, incident, run);
   return {
     number,
     kind,
@@ -55,7 +57,7 @@ export async function describeIncident(
     why: summarizeCauses(incident),
     lostMajority,
     ...(laterRemedies && { laterRemedies }),
-    recovered: mayRecur(incident, run) ? 'unknown' : judgeRecovery(incident, run),
+    recovered: mayRecur(incident, run) ? 'unknown' : judgeRecovery(incident, seen.clients, run),
     row: { when, noLeader, outage, what },
     ...texts,
     atNs,
@@ -68,7 +70,7 @@ export async function describeIncident(
       const { id, type, targets, fromNs, toNs: endNs } = fault;
       return { id, type, targets, fromNs, toNs: endNs, inferred: isInferredFault(fault) };
     }),
-    ...(await loadClientEffect(ask, incident, run)),
+    ...seen,
     evidence: [],
   };
 }
@@ -178,11 +180,19 @@ function mayRecur(
   );
 }
 
-function judgeRecovery({ kind, toNs, claims, faults }: ClaimedIncident, run: RunRows): Recovered {
+function judgeRecovery(incident: ClaimedIncident, clients: Incident['clients'], run: RunRows): Recovered {
+  const { kind, toNs, claims, faults } = incident;
   const { coverage, status, durationNs } = run.info;
   const down = listFailedOutages({ claims }).filter((outage) => isStillDown(outage, run));
   const hasNoQuorum = coverage.clusterSize === undefined && down.length * 2 >= run.info.nodes.length;
   if (toNs === null && down.length > 0 && (hasNoQuorum || !isOutage({ kind }))) return 'no';
+  // A cluster can work while a fault lasts, but only its clients show that it does.
+  if (
+    toNs === null &&
+    isInjected(incident) &&
+    [...run.periods, ...run.stalls].every((one) => one.toNs !== null)
+  )
+    return showsStalls(coverage) && clients?.acknowledged ? 'yes' : 'unknown';
   if (toNs === null) return status === 'complete' && coverage.faults === 'full' ? 'no' : 'unknown';
   if (kind === 'crash-loop') return durationNs - toNs > WINDOW_NS.loopUptime ? 'yes' : 'unknown';
   if (kind === 'no-leader') return claims.some(({ type }) => type === 'leader-elected') ? 'yes' : 'unknown';

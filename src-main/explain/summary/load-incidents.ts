@@ -1,6 +1,13 @@
 /** Loads the incidents of a run. The time bar shows them, and the summary is built from them. */
-import { hasServerClocks, toShownInfo } from '../../api/index.ts';
-import type { FaultRow, Incident, IncidentKind, TraceInfo, TraceQueryFunction } from '../../api/index.ts';
+import { getFaultEffect, hasServerClocks, toShownInfo } from '../../api/index.ts';
+import type {
+  FaultRow,
+  Incident,
+  IncidentKind,
+  LeaderlessPeriodRow,
+  TraceInfo,
+  TraceQueryFunction,
+} from '../../api/index.ts';
 import { sumDurationsNs } from '../../trace/model/outages/outage-tracker.ts';
 import { addTroubles } from './add-troubles.ts';
 import { reviseLastPeriod } from './claims.ts';
@@ -43,15 +50,16 @@ const KIND_RANKS: Readonly<Record<IncidentKind, number>> = {
 
 export async function loadIncidents(ask: TraceQueryFunction): Promise<RunIncidents> {
   const info = toShownInfo(await ask('info', {}));
-  const run = await reviseLastPeriod(ask, {
+  const rows = {
     info,
     logs: await loadMemberLogs(ask, info),
     // A live run grows between queries. The periods are read first, because they refer to elections and faults.
-    periods: (await ask('leaderless', {})).leaderless,
+    periods: (await ask('leaderless', {})).leaderless.filter((period) => !isEmpty(period, info)),
     stalls: (await ask('outages', {})).outages.filter(({ kind }) => kind === 'stall'),
     elections: (await ask('elections', {})).elections,
     faults: await loadFaults(ask, info),
-  });
+  };
+  const run = await reviseLastPeriod(ask, { ...rows, unsentMessages: await loadUnsentMessages(ask, rows) });
   const troubles = await loadTroubles(ask, run);
   const all = joinClusterStops(addTroubles(findIncidents(run, info.coverage), troubles, run), run);
   // The last outage decides whether the cluster recovered, so it is always listed.
@@ -97,4 +105,19 @@ async function loadFaults(ask: TraceQueryFunction, { coverage }: TraceInfo): Pro
     restarts.set(fault, events[0]?.event.atNs);
   }
   return faults.map((fault) => ({ ...fault, toNs: restarts.get(fault) ?? fault.toNs }));
+}
+
+/** A quorum that is lost and regained in the same instant is no outage. Logs and imports may only lack the times. */
+function isEmpty({ fromNs, toNs, election }: LeaderlessPeriodRow, { coverage }: TraceInfo): boolean {
+  return toNs === fromNs && election === null && coverage.times === 'exact';
+}
+
+async function loadUnsentMessages(
+  ask: TraceQueryFunction,
+  { info, faults }: Pick<RunRows, 'info' | 'faults'>,
+): Promise<string[]> {
+  const types = new Set(faults.flatMap((fault) => getFaultEffect(fault).messages ?? []));
+  if (types.size === 0 || info.coverage.messages !== 'full' || info.forgotten.length > 0) return [];
+  for (const { type } of (await ask('figures', {})).messages) types.delete(type);
+  return [...types];
 }

@@ -2,7 +2,7 @@ import {
   getFaultName,
   isInferredFault,
   listAllLinks,
-  NODE_DOWN_FAULT_TYPES,
+  haltsNode,
   isMessageHoldingFault,
 } from '../../api/index.ts';
 import type { ActiveFault, FaultRow, Nanoseconds, NodeState, SentCommand } from '../../api/index.ts';
@@ -21,9 +21,6 @@ export interface ActiveFaultOrOutage {
   /** The action that heals this problem, such as `Restart`, or null if no single command can. */
   remedy: { title: string; command: SentCommand } | null;
 }
-
-/** Fault types whose effect is already shown by the node's status. */
-const BY_STATUS: ReadonlySet<string> = new Set([...NODE_DOWN_FAULT_TYPES, 'pause', 'crash']);
 
 /**
  * True if the cluster is in step-by-step mode: every clock is frozen, and all messages between running nodes
@@ -59,7 +56,7 @@ export function listActiveFaultsAndOutages(
   const list: ActiveFaultOrOutage[] = [];
   const frozen = isClusterFrozen(nodes, faults);
   const mentioned = new Set<string>();
-  const named = new Set(faults.flatMap((fault) => (BY_STATUS.has(fault.type) ? fault.targets : [])));
+  const named = new Set(faults.flatMap((fault) => (haltsNode(fault) ? fault.targets : [])));
   for (const node of nodes) {
     const paused = node.status === 'paused';
     const down =
@@ -68,7 +65,7 @@ export function listActiveFaultsAndOutages(
       (node.status === 'stopped' && named.has(node.id));
     if (!paused && !down) continue;
     mentioned.add(node.id);
-    const cause = faults.find(({ type, targets }) => BY_STATUS.has(type) && targets.includes(node.id));
+    const cause = faults.find((fault) => haltsNode(fault) && fault.targets.includes(node.id));
     list.push({
       key: node.id,
       text: nodeText(node, cause),
@@ -90,7 +87,7 @@ export function listActiveFaultsAndOutages(
   for (const fault of faults) {
     // Do not list the clock freezes and message holds that implement step-by-step mode as separate faults.
     if (frozen && (fault.type === 'clock-freeze' || holdsAll(fault))) continue;
-    if (BY_STATUS.has(fault.type) && fault.targets.every((target) => mentioned.has(target))) continue;
+    if (haltsNode(fault) && fault.targets.every((target) => mentioned.has(target))) continue;
     list.push({
       key: fault.id,
       text: formatFaultTitle(fault),

@@ -11,7 +11,7 @@ import type { NodeId } from '../../consensus/replica.ts';
 import type { FaultId } from '../../trace/model/events.ts';
 import { listFaultsOnNode } from '../../trace/model/faults/active-faults.ts';
 import { findFaultConflict, overlapsActiveBlockingFault } from '../../trace/model/faults/conflicts.ts';
-import { takesNodeDown, isLinkFault, type Fault } from '../../trace/model/faults/fault.ts';
+import { isLinkFault, type Fault } from '../../trace/model/faults/fault.ts';
 import { listLinksBetween } from '../../trace/model/faults/links.ts';
 import type { NemesisPlan } from '../language/nemesis.ts';
 import { findCommittedConfiguration } from '../../control/committed-configuration.ts';
@@ -26,6 +26,7 @@ import type { ExecuteCommand } from '../../control/command-executor.ts';
 import type { ControllableCluster } from '../../cluster/running-cluster.ts';
 import { pause } from '../../control/control-clock.ts';
 import { getAbilities } from '../../trace/model/coverage/abilities.ts';
+import { haltsNode } from '../../trace/model/faults/effects.ts';
 
 interface InjectedFault {
   readonly id: FaultId;
@@ -294,5 +295,5 @@ export class Nemesis {
 
 /** True if the fault may keep its node down or unresponsive while it is active. */
 function takesOut(fault: Fault): boolean {
-  return takesNodeDown(fault) || fault.type === 'pause' || fault.type === 'clock-freeze';
+  return haltsNode(fault) || fault.type === 'clock-freeze';
 }

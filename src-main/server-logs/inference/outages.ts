@@ -64,7 +64,7 @@ const DYING_US = 2_000_000;
 /** Logs that end within this time end together. */
 const SAME_END_US = 500_000;
 
-export class OutageTracker {
+export class MemberOutageTracker {
   /** The current time on the common clock. */
   nowUs = 0;
   readonly #record: (event: ServerEvent) => void;

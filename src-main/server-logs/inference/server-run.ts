@@ -13,7 +13,7 @@ import { findRunningMembers } from './running-members.ts';
 import type { LeadershipPeriod } from './own-leaderships.ts';
 import { logsEveryVote } from '../facts/log-system.ts';
 import type { IncarnationEnd, MergedLine } from '../clocks/merged-logs.ts';
-import { OutageTracker, type FindInjectedFaultUs } from './outages.ts';
+import { MemberOutageTracker, type FindInjectedFaultUs } from './outages.ts';
 import { ServerNode, type ServerEvent } from '../facts/server-node.ts';
 import { StartTracker } from './start-tracker.ts';
 import { markUnprovenTerms } from './term-marks.ts';
@@ -71,7 +71,7 @@ export class ServerLogEventBuilder {
   readonly #transfers = new Set<string>();
   readonly #starts = new StartTracker();
   readonly #messages: VoteMessages;
-  readonly #outages: OutageTracker;
+  readonly #outages: MemberOutageTracker;
   /** The servers whose process has started but has not created its Raft node yet. */
   readonly #beginning = new Set<NodeId>();
   /** The nodes whose current incarnation has a logged start. */
@@ -92,7 +92,7 @@ export class ServerLogEventBuilder {
     this.#connected = new Set(voters.map(({ node }) => node));
     this.#messages = new VoteMessages(this.#to, facts.counted, this.#connected);
     const filtered = new Set(facts.servers.filter(mayBeFiltered).map(({ node }) => node));
-    this.#outages = new OutageTracker(
+    this.#outages = new MemberOutageTracker(
       contacts,
       filtered,
       (event) => this.#recordOutage(event),

@@ -5,7 +5,6 @@ import { getAbilities } from '../../trace/model/coverage/abilities.ts';
 import type { EventId, EventPayload, FaultId, Nanoseconds } from '../../trace/model/events.ts';
 import { ActiveFaults, type HealResult, type TrackedFault } from '../../trace/model/faults/active-faults.ts';
 import {
-  takesNodeDown,
   isLinkFault,
   type InjectedFault,
   type Fault,
@@ -17,6 +16,7 @@ import { parseLinkName } from '../../trace/model/faults/links.ts';
 import { assertPaused, assertRunning } from '../../trace/model/commands/node-preconditions.ts';
 import { createOperatorEvent, RequestRejectedError } from '../../trace/model/commands/rejected-error.ts';
 import type { ScheduleVersion } from '../schedule/schedule.ts';
+import { takesNodeDown } from '../../trace/model/faults/effects.ts';
 import { applyNodeFault, toMessageLevelFault, type FaultableNode, type UndoFault } from './fault-effects.ts';
 import type { SimulatedLinks } from './links.ts';
 import type { SimNode } from './sim-node.ts';

@@ -2,7 +2,10 @@ import type { WriteTimes } from '../../checks/disks/audit-messages.ts';
 import { IncrementalRunChecker } from '../../checks/live/run-checks.ts';
 import type { ProtocolSettings } from '../../checks/model/rule.ts';
 import type { LogIndex, NodeId, OperationId } from '../../consensus/replica.ts';
-import { ELECTION_EVENT_KINDS, ElectionDetector } from '../../trace/model/elections/elections.ts';
+import {
+  ELECTION_EVENT_KINDS,
+  AvailabilityTracker,
+} from '../../trace/model/elections/availability-tracker.ts';
 import {
   formatEventId,
   type EventHeader,
@@ -32,7 +35,7 @@ export class GroupObserver {
   leader: NodeId | null = null;
   /** True if that leader sleeps. */
   isAsleep = false;
-  readonly detector: ElectionDetector;
+  readonly detector: AvailabilityTracker;
   readonly #undelivered = new Set<MessageId>();
   readonly #sleepers = new Set<NodeId>();
   readonly #open = new Map<OperationId, { readonly fromNs: Nanoseconds; readonly call: string }>();
@@ -44,7 +47,7 @@ export class GroupObserver {
     heartbeatNs: Nanoseconds,
     onChange: (leaderBefore: NodeId | null) => void,
   ) {
-    this.detector = new ElectionDetector(undefined, undefined, undefined, heartbeatNs);
+    this.detector = new AvailabilityTracker(undefined, undefined, undefined, heartbeatNs);
     this.checker = checked && new IncrementalRunChecker(checked);
     this.#onChange = onChange;
   }

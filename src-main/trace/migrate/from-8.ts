@@ -1,16 +1,4 @@
-/**
- * Migrates a trace from version 8, which had no `outage` table, and did not date the loss of a leader from its last
- * contact with a quorum.
- */
-import { markElectionsOutdated } from '../coverage-rows.ts';
-import { replaceGroupChanges } from '../group-rows.ts';
-import { markOutages } from '../model/group-outages.ts';
-import { GROUP_CHANGES_MAX } from '../model/group-schema.ts';
-import type { GroupOverview } from '../model/groups.ts';
-import { MALFORMED_ROW_CONDITIONS } from '../reader/malformed-rows.ts';
-import { readGroupOverview } from '../reader/read-groups.ts';
-import { readOutages } from '../reader/rows.ts';
-import { ElectionTableWriter } from '../recorder/election-rows.ts';
+/** Migrates a trace from version 8, which had no `outage` table. The next step fills it. */
 import { getExpectedSchemaObjects, SCHEMA_STATEMENTS } from '../schema.ts';
 import type { SqliteDatabase } from '../sqlite.ts';
 
@@ -19,59 +7,6 @@ export const SCHEMA_V8: readonly string[] = SCHEMA_STATEMENTS.filter(
   (statement) => !statement.startsWith('CREATE TABLE outage'),
 );
 
-const lacks = (path: string, type: string): string => `json_type(body, '$.${path}') IS NOT '${type}'`;
-const hasWrong = (path: string, type: string): string => `json_type(body, '$.${path}') <> '${type}'`;
-const LACKS_VOTERS = `${lacks('configuration.voters', 'array')} OR ${lacks('configuration.outgoing', 'array')}`;
-
-/** Matches an event that is valid JSON, but lacks a field without which elections cannot be detected. */
-const IS_INCOMPLETE_EVENT = `body ->> '$.kind' IS NOT kind OR CASE kind
-  WHEN 'run-started' THEN ${lacks('nodes', 'array')}
-  WHEN 'role' THEN ${lacks('term', 'integer')}
-  WHEN 'configuration' THEN ${LACKS_VOTERS}
-  WHEN 'node-started' THEN json_type(body, '$.configuration') IS NOT NULL AND (${LACKS_VOTERS})
-  WHEN 'fault-started' THEN ${lacks('parameters', 'object')} OR ${lacks('targets', 'array')}
-    OR EXISTS (SELECT 1 FROM json_each(body, '$.targets') WHERE type <> 'text')
-    OR ${hasWrong('confirmedBy', 'array')} OR ${hasWrong('parameters.messages', 'array')}
-END`;
-
-/**
- * Recomputes the elections, leaderless periods and outages, except in discarded time ranges, whose events are gone. A
- * damaged trace keeps its stored rows and is marked, so that it still opens and verification can report the
- * damage.
- *
- * @throws If the computation fails although the trace is not damaged.
- */
 export function migrateFromVersion8(database: SqliteDatabase): void {
   database.exec(getExpectedSchemaObjects().get('outage') ?? '');
-  try {
-    database.transaction(() => new ElectionTableWriter(database, { deferDetection: true }).finish())();
-  } catch (error) {
-    const { code = '' } = error as { code?: string };
-    const isFileError = /^SQLITE_(?!ERROR|CONSTRAINT|MISMATCH)/.test(code);
-    if (isFileError || !isDamaged(database)) throw error;
-    markElectionsOutdated(database);
-  }
-  correctSelectedRange(database);
-}
-
-/** A trace has the events of only one range, so the outages of the other ranges cannot be recomputed. */
-function correctSelectedRange(database: SqliteDatabase): void {
-  let overview: GroupOverview | null;
-  try {
-    overview = readGroupOverview(database);
-  } catch {
-    return; // Verification reports the damaged overview.
-  }
-  if (overview === null) return;
-  const outages = new Map([[overview.selected, readOutages(database, GROUP_CHANGES_MAX)]]);
-  replaceGroupChanges(database, markOutages(overview.changes, outages, overview.endNs));
-}
-
-function isDamaged(database: SqliteDatabase): boolean {
-  const hasRow = (table: string, condition: string): boolean =>
-    database.prepare(`SELECT 1 FROM ${table} WHERE ${condition} LIMIT 1`).get() !== undefined;
-  return (
-    Object.entries(MALFORMED_ROW_CONDITIONS).some(([table, condition]) => hasRow(table, condition)) ||
-    hasRow('event', IS_INCOMPLETE_EVENT)
-  );
 }

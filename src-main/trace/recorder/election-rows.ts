@@ -1,13 +1,13 @@
-/** Maintains the `election`, `leaderless` and `outage` tables from the election detector's results. */
+/** Maintains the `election`, `leaderless` and `outage` tables from the availability tracker's results. */
 import { isDeepStrictEqual } from 'node:util';
 import { readCoverageTable } from '../coverage-rows.ts';
 import { correctOlderImport } from '../migrate/older-imports.ts';
 import { hasServerClocks, type Coverage } from '../model/coverage/coverage.ts';
 import { repairOlderEvents } from '../migrate/older-events.ts';
 import type { EventKind, Nanoseconds, TraceEvent } from '../model/events.ts';
-import { ElectionDetector, getElectionEventKinds } from '../model/elections/elections.ts';
+import { AvailabilityTracker, getElectionEventKinds } from '../model/elections/availability-tracker.ts';
 import { STEADY_STATE_EVENT_KINDS } from '../model/elections/leaderless.ts';
-import type { StoredElectionRows } from '../model/elections/elections.ts';
+import type { StoredElectionRows } from '../model/elections/availability-tracker.ts';
 import { readHeartbeatNs } from '../model/state/pending-entries.ts';
 import { readQuorums, type QuorumSizes } from '../model/elections/quorums.ts';
 import type { ElectionRow, LeaderlessPeriodRow, OutageRow } from '../model/queries/rows.ts';
@@ -32,7 +32,7 @@ export class ElectionTableWriter {
   readonly #coverage: Coverage;
   readonly #kinds: ReadonlySet<EventKind>;
   readonly #heartbeatNs: Nanoseconds;
-  #detector = new ElectionDetector();
+  #detector = new AvailabilityTracker();
   #last: TraceEvent | undefined;
   /** The time of the earliest event that arrived out of order. */
   #lateNs = Infinity;
@@ -203,7 +203,7 @@ export class ElectionTableWriter {
   }
 
   #recompute(events: Iterable<TraceEvent> = readEventsOfKinds(this.#database, this.#kinds)): void {
-    this.#detector = new ElectionDetector(
+    this.#detector = new AvailabilityTracker(
       this.#readStoredRows(),
       this.#quorums,
       this.#coverage,

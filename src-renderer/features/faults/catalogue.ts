@@ -1,5 +1,5 @@
 /** The faults that the UI offers, with their titles, targets and editable parameters. */
-import { FAILPOINT_NAMES, NODE_DOWN_FAULT_TYPES } from '../../../src-main/api/index.ts';
+import { FAILPOINT_NAMES, takesNodeDown } from '../../../src-main/api/index.ts';
 import type { DelayDistribution, FaultType } from '../../../src-main/api/index.ts';
 
 /** The fault groups, in display order. */
@@ -308,5 +308,5 @@ export function getFaultListTitle({ title, type }: FaultCatalogueEntry): string 
  * until the node is restarted.
  */
 export function hasConfigurableDuration(type: FaultType): boolean {
-  return type !== 'clock-step' && !NODE_DOWN_FAULT_TYPES.some((down) => down === type);
+  return type !== 'clock-step' && !takesNodeDown({ type });
 }

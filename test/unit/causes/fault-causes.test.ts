@@ -1,9 +1,9 @@
 /** Simulates runs with known faults, and checks which of them are blamed for the lost leader. */
 import { afterAll, describe, expect, it } from 'vitest';
-import { getFaultKind } from '../../../src-main/explain/causes/fault-kinds.ts';
 import { faultSchema } from '../../../src-main/trace/model/faults/fault-schema.ts';
 import { ExchangeFolder } from '../exchange/exchange-helpers.ts';
 import { simulate } from '../report/report-helpers.ts';
+import { getFaultEffect } from '../../../src-main/trace/model/faults/effects.ts';
 import { listCauses, loadIncidents } from './list-causes.ts';
 
 const folder = new ExchangeFolder();
@@ -116,7 +116,7 @@ describe('the causes of a recorded run', () => {
   });
 
   it('has a kind for every type of fault, and none for an unknown fault of a nemesis', () => {
-    const kindOf = (type: string): string => getFaultKind({ type } as never);
+    const kindOf = (type: string): string => getFaultEffect({ type }).cause;
     const types = faultSchema.options.flatMap(({ shape }) => [...shape.type.values]);
     expect(types.filter((type) => kindOf(type) === 'unknown')).toEqual([]);
     expect(['kill-db', 'partition-halves', 'bump-clock', 'reset-clock', 'constructor'].map(kindOf)).toEqual([

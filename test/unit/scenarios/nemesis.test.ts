@@ -15,9 +15,10 @@ import { VirtualTimeScenarioRun } from '../../../src-main/scenarios/virtual-run.
 import type { TraceEvent } from '../../../src-main/trace/model/events.ts';
 import type { ControllableCluster } from '../../../src-main/cluster/running-cluster.ts';
 import { createSeededRandom } from '../../../src-main/node/random.ts';
-import { takesNodeDown, isLinkFault } from '../../../src-main/trace/model/faults/fault.ts';
+import { isLinkFault } from '../../../src-main/trace/model/faults/fault.ts';
 import { simulateSteps } from './simulate-steps.ts';
 import { faultSchema } from '../../../src-main/trace/model/faults/fault-schema.ts';
+import { takesNodeDown } from '../../../src-main/trace/model/faults/effects.ts';
 
 const nodes = ['n1', 'n2', 'n3', 'n4', 'n5'];
 const view: NemesisClusterState = {

@@ -4,7 +4,7 @@ import { getBallotProposer } from '../../../src-main/consensus/paxos/ballots.ts'
 import { toJournalListener } from '../../../src-main/simulation/engine/journal.ts';
 import { Simulation } from '../../../src-main/simulation/engine/simulation.ts';
 import { generateSchedule } from '../../../src-main/simulation/schedule/generate.ts';
-import { ElectionDetector } from '../../../src-main/trace/model/elections/elections.ts';
+import { AvailabilityTracker } from '../../../src-main/trace/model/elections/availability-tracker.ts';
 import {
   createInitialClusterState,
   reduceClusterState,
@@ -74,7 +74,7 @@ it('all rules also hold if the events of a run are checked in trace order', () =
 
 it('leader changes are detected as in Raft, with ballots instead of terms', () => {
   for (const seed of SEEDS) {
-    const detector = new ElectionDetector();
+    const detector = new AvailabilityTracker();
     const leaders: [number, string][] = [];
     for (const event of run(seed).events) {
       detector.feed(event);

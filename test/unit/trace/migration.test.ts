@@ -16,7 +16,7 @@ import { join, resolve } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { unpackTrace } from '../../../src-main/exchange/qlab/unpack-trace.ts';
 import { migrateTraceDatabase, getSchemaForVersion } from '../../../src-main/trace/migrate/migrate.ts';
-import { ElectionDetector } from '../../../src-main/trace/model/elections/elections.ts';
+import { AvailabilityTracker } from '../../../src-main/trace/model/elections/availability-tracker.ts';
 import type { QueryResult, QueryName, QueryParams } from '../../../src-main/trace/model/queries/queries.ts';
 import type { LaneSegment } from '../../../src-main/trace/model/queries/timeline-rows.ts';
 import type { ElectionRow } from '../../../src-main/trace/model/queries/rows.ts';
@@ -228,7 +228,7 @@ describe.each([5, 6])('a trace of version %i', (version) => {
 
   it('stays at its version if the detection of elections fails without any damage', () => {
     copyFileSync(join(GOLDEN, `v${version}.qlab`), file);
-    vi.spyOn(ElectionDetector.prototype, 'feed').mockImplementation(() => {
+    vi.spyOn(AvailabilityTracker.prototype, 'feed').mockImplementation(() => {
       throw new TypeError('a bug in the detector');
     });
     const database = openDatabase(file);
@@ -239,7 +239,7 @@ describe.each([5, 6])('a trace of version %i', (version) => {
 
   it('has its elections detected once', () => {
     copyFileSync(join(GOLDEN, `v${version}.qlab`), file);
-    const feed = vi.spyOn(ElectionDetector.prototype, 'feed');
+    const feed = vi.spyOn(AvailabilityTracker.prototype, 'feed');
     const trace = openTrace(file);
     expect(feed.mock.calls.filter(([{ kind }]) => kind === 'run-started')).toHaveLength(1);
     expect(trace.query('info', {})).not.toHaveProperty('hasOutdatedElections');

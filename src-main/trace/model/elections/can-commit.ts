@@ -4,13 +4,14 @@
  */
 import type { Configuration, NodeId, Term } from '../../../consensus/replica.ts';
 import { formatLinkName } from '../faults/links.ts';
-import { blocksLink, type RecordedFaultEffect } from '../faults/blocking.ts';
+import { blocksLink, type AnyFault } from '../faults/effects.ts';
+import { ROUND_TRIPS } from '../protocols/round-trips.ts';
 import { formsQuorum } from './quorums.ts';
 
 interface CommitAbilityInputs {
   /** Returns the term of a running node, or undefined if the node is down, paused or unknown. */
   termIfRunning(node: NodeId): Term | undefined;
-  readonly faults: readonly (RecordedFaultEffect & { readonly targets: readonly string[] })[];
+  readonly faults: readonly (AnyFault & { readonly targets: readonly string[] })[];
   /** The leader's own configuration, if it is known. */
   readonly configuration: Pick<Configuration, 'voters' | 'outgoing'> | null | undefined;
   /** The nodes that count as voters if the configuration is unknown. */
@@ -19,8 +20,7 @@ interface CommitAbilityInputs {
   readonly quorum: number;
 }
 
-const ENTRIES = ['AppendEntries', 'Accept'];
-const REPLIES = ['AppendEntriesReply', 'Accepted'];
+const [ENTRIES, REPLIES] = ROUND_TRIPS.entry;
 
 /**
  * True if the leader can commit entries. It must be running, and be able to exchange messages in both

@@ -5,6 +5,7 @@
 import type { Configuration, LogIndex, NodeId, Term } from '../../../consensus/replica.ts';
 import { canCommit } from './can-commit.ts';
 import type { EventKind, TraceEvent } from '../events.ts';
+import { getFaultEffect } from '../faults/effects.ts';
 import { LinkCuts } from './link-cuts.ts';
 import { formsQuorum } from './quorums.ts';
 
@@ -34,12 +35,6 @@ interface Member {
   /** A log index up to which the node's log is known to contain its current configuration. */
   configuredAt: LogIndex;
 }
-
-/**
- * Fault types that kill the node as soon as they start. Power losses and kills at a failpoint are not
- * included, because they take effect later.
- */
-const KILLING: ReadonlySet<string> = new Set(['kill', 'bit-rot', 'stale-disk', 'wiped-disk']);
 
 export class CommitAbilityTracker {
   readonly #members = new Map<NodeId, Member>();
@@ -90,9 +85,18 @@ export class CommitAbilityTracker {
 
   /** True if the leader and the followers that satisfy the test form a quorum. */
   hasQuorum(leader: NodeId, isIncluded: (follower: NodeId) => boolean): boolean {
+    return formsQuorum(this.#getVoters(leader), this.#quorum, (node) => node === leader || isIncluded(node));
+  }
+
+  /** Returns the leader's voters that are up. Without a leader, all nodes vote. */
+  listLiveVoters(leader: NodeId | undefined): NodeId[] {
+    const { voters, outgoing } = this.#getVoters(leader);
+    return [...new Set([...voters, ...outgoing])].filter((node) => this.#members.get(node)?.isUp);
+  }
+
+  #getVoters(leader: NodeId = ''): Pick<Configuration, 'voters' | 'outgoing'> {
     const own = this.#members.get(leader)?.configuration;
-    const configuration = own?.voters.length ? own : { voters: this.#nodes, outgoing: [] };
-    return formsQuorum(configuration, this.#quorum, (node) => node === leader || isIncluded(node));
+    return own?.voters.length ? own : { voters: this.#nodes, outgoing: [] };
   }
 
   feed(event: TraceEvent): void {
@@ -189,10 +193,9 @@ export class CommitAbilityTracker {
   }
 
   #begin(event: Extract<TraceEvent, { kind: 'fault-started' }>): void {
-    const { type, targets, parameters } = event;
-    const { point } = parameters as { point?: unknown };
-    if (KILLING.has(type) && point === undefined) for (const node of targets) this.#end(node);
-    if (type === 'stop') for (const node of targets) this.#stopping.add(node);
+    const { exits } = getFaultEffect(event);
+    if (exits === 'at-once') for (const node of event.targets) this.#end(node);
+    if (exits === 'gracefully') for (const node of event.targets) this.#stopping.add(node);
   }
 
   #find(): NodeId | null {

@@ -1,6 +1,6 @@
 /**
  * Measures leaderless time, which runs from the last time a leader was able to commit until the next commit
- * by any leader. The election detector uses this module to find out when the previous leader was lost. The
+ * by any leader. The availability tracker uses this module to find out when the previous leader was lost. The
  * module also records the periods that end without an election, because the same leader commits again. This
  * module does no I/O.
  */
@@ -9,6 +9,7 @@ import { COMMIT_ABILITY_EVENT_KINDS, CommitAbilityTracker } from './commit-abili
 import type { EventKind, FaultId, Nanoseconds, TraceEvent } from '../events.ts';
 import { PendingEntryTracker } from '../state/pending-entries.ts';
 import type { LeaderlessPeriodRow } from '../queries/rows.ts';
+import { getFaultEffect } from '../faults/effects.ts';
 import { QuorumContactTracker } from './quorum-contacts.ts';
 
 /** The kinds of events that occur in steady state: client operations, messages, appends and commits. */
@@ -105,6 +106,10 @@ export class LeaderlessTimeTracker {
 
   get hasAnyQuorum(): boolean {
     return this.#ability.hasAnyQuorum;
+  }
+
+  listLiveVoters(leader: NodeId | undefined): NodeId[] {
+    return this.#ability.listLiveVoters(leader);
   }
 
   /** When the latest leader last heard from a quorum, if it has. */
@@ -217,16 +222,11 @@ export class LeaderlessTimeTracker {
     return this.#entries.findUnseenStallStartNs(leader, Math.max(awaitedNs, stall.fromNs), nowNs);
   }
 
-  #noteFault({
-    fault,
-    type,
-    targets,
-    parameters,
-    atNs,
-  }: Extract<TraceEvent, { kind: 'fault-started' }>): void {
+  #noteFault(event: Extract<TraceEvent, { kind: 'fault-started' }>): void {
+    const { fault, targets, atNs } = event;
     this.#entries.noteFault(atNs);
-    const { write } = parameters as { write?: { ms?: number } };
-    if (type === 'slow-disk' && (write?.ms ?? 0) * 1e6 > this.#heartbeatNs)
+    const { part, delayNs } = getFaultEffect(event);
+    if (part === 'disk' && (delayNs(0) ?? 0) > this.#heartbeatNs)
       this.#stalledDisks.set(fault, { node: targets[0], fromNs: atNs });
   }
 

@@ -1,10 +1,10 @@
 /** Tracks the faults that block messages, and the links on which they are in effect. This module does no I/O. */
 import type { FaultId, TraceEvent } from '../events.ts';
-import { blocksMessages, type RecordedFaultEffect } from '../faults/blocking.ts';
+import { blocksMessages, type AnyFault } from '../faults/effects.ts';
 import { parseLinkName } from '../faults/links.ts';
 
 /** A fault that blocks messages. */
-interface Cut extends RecordedFaultEffect {
+interface Cut extends AnyFault {
   readonly links: readonly string[];
   /**
    * The links on which the fault is currently in effect. The receiving node of each link starts and stops

@@ -2,6 +2,7 @@
 import type { NodeId, Term } from '../../../consensus/replica.ts';
 import type { Nanoseconds, TraceEvent } from '../events.ts';
 import { formatLinkName } from '../faults/links.ts';
+import { ROUND_TRIPS } from '../protocols/round-trips.ts';
 import type { CommitAbilityTracker } from './commit-ability.ts';
 
 /**
@@ -10,7 +11,7 @@ import type { CommitAbilityTracker } from './commit-ability.ts';
  */
 export const CONTACT_WITHIN_HEARTBEATS = 1.4;
 
-const REPLIES: ReadonlySet<string> = new Set(['AppendEntriesReply', 'Accepted', 'HeartbeatReply']);
+const REPLIES: ReadonlySet<string> = new Set(ROUND_TRIPS.contact[1]);
 
 export class QuorumContactTracker {
   readonly #ability: CommitAbilityTracker;

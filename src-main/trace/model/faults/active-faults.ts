@@ -11,12 +11,12 @@ import {
   isLinkFault,
   getFaultParameters,
   getFaultTargets,
-  takesNodeDown,
   type InjectedFault,
   type Fault,
   type NodeFault,
 } from './fault.ts';
 import { parseLinkName } from './links.ts';
+import { haltsNode, takesNodeDown } from './effects.ts';
 
 /** A fault whose start is recorded and whose end is not. `Extra` holds what the engine keeps about it. */
 export type TrackedFault<Extra> = InjectedFault &
@@ -257,8 +257,4 @@ function getAffectedNodes(fault: Fault): NodeId[] {
     const { from, to } = parseLinkName(link);
     return [from, to];
   });
-}
-
-function haltsNode(fault: Fault): boolean {
-  return takesNodeDown(fault) || fault.type === 'pause';
 }

@@ -1,7 +1,7 @@
 /** Detects faults that cannot be active at the same time. */
 import type { InjectedFault, Fault, FaultType, LinkFault, LinkName, NodeFault } from './fault.ts';
 import { isLinkFault } from './fault.ts';
-import { isMessageHoldingFault, blocksMessages } from './blocking.ts';
+import { affectsMessages, blocksMessages, getFaultEffect, isMessageHoldingFault } from './effects.ts';
 
 const CLOCK_FAULTS: readonly FaultType[] = ['clock-drift', 'clock-strobe', 'clock-freeze'];
 
@@ -24,12 +24,12 @@ export function findFaultConflict(fault: Fault, active: readonly InjectedFault[]
 
 /** True if `fault` would block messages that an active fault of another type already blocks. */
 export function overlapsActiveBlockingFault(fault: Fault, active: readonly InjectedFault[]): boolean {
-  if (!isLinkFault(fault) || !stops(fault)) return false;
+  if (!isLinkFault(fault) || !blocksMessages(fault)) return false;
   return active.some(
     ({ fault: other }) =>
       isLinkFault(other) &&
       other.type !== fault.type &&
-      stops(other) &&
+      blocksMessages(other) &&
       fault.links.some((link) => other.links.includes(link)) &&
       messageTypesOverlap(fault, other),
   );
@@ -48,8 +48,6 @@ export function excludeLinksWithHoldFault(
   return links.filter((link) => !kept.has(link));
 }
 
-const stops = (fault: Fault): boolean => blocksMessages({ type: fault.type, parameters: fault });
-
 function contradict(one: LinkFault, other: LinkFault): boolean {
   if (one.type === other.type) return one.type !== 'partition';
   if (one.type === 'partition' || other.type === 'partition')
@@ -67,9 +65,6 @@ function contradictOnNode(one: NodeFault, other: NodeFault): boolean {
 }
 
 function messageTypesOverlap(one: LinkFault, other: LinkFault): boolean {
-  const of = (fault: LinkFault): readonly string[] | undefined =>
-    'messages' in fault ? fault.messages : undefined;
-  const some = of(one);
-  const others = of(other);
-  return some === undefined || others === undefined || some.some((type) => others.includes(type));
+  const { messages } = getFaultEffect(one);
+  return messages === undefined || affectsMessages(getFaultEffect(other), messages);
 }

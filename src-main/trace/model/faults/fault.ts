@@ -22,18 +22,6 @@ export type ClockFault = FaultOf<ClockFaultType>;
 export type DiskFault = FaultOf<DiskFaultType>;
 export type NodeFault = Exclude<Fault, LinkFault>;
 
-/** The fault types that take a node down until it is restarted. */
-export const NODE_DOWN_FAULT_TYPES = [
-  'kill',
-  'stop',
-  'failing-sync',
-  'full-disk',
-  'power-loss',
-  'bit-rot',
-  'stale-disk',
-  'wiped-disk',
-] as const satisfies readonly FaultType[];
-
 const MESSAGE_FAULT_TYPES: Readonly<Record<MessageFaultType, true>> = {
   partition: true,
   delay: true,
@@ -60,11 +48,6 @@ const TRANSPORT_TYPES: Readonly<Record<TransportFaultType, true>> = {
 
 export function isTransportFault(fault: Fault): fault is TransportFault {
   return fault.type in TRANSPORT_TYPES;
-}
-
-/** True if the fault takes its node down, either immediately or at a failpoint. */
-export function takesNodeDown(fault: { readonly type: string }): boolean {
-  return NODE_DOWN_FAULT_TYPES.some((type) => type === fault.type);
 }
 
 export function isLinkFault(fault: Fault): fault is LinkFault {

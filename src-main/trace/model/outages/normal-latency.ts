@@ -1,8 +1,14 @@
 /** Estimates how long a write normally takes in a run. This module does no I/O. */
-import type { Nanoseconds, TraceEvent } from '../events.ts';
-import { readFaultDelayNs } from '../faults/fault-size.ts';
+import type { NodeId } from '../../../consensus/replica.ts';
+import type { Nanoseconds } from '../events.ts';
+import type { FaultEffect } from '../faults/effects.ts';
+import { listAllLinks } from '../faults/links.ts';
 
-export type FaultStart = Extract<TraceEvent, { kind: 'fault-started' }>;
+/** The effect of an active fault, which began at `atNs`. */
+export interface ActiveEffect extends FaultEffect {
+  readonly targets: readonly string[];
+  readonly atNs: Nanoseconds;
+}
 
 /** A shorter wait is never a stall. */
 export const STALL_NS_MIN = 250e6;
@@ -23,7 +29,7 @@ const SIZE_Z = 1;
 
 export class NormalLatency {
   isSimulated = false;
-  /** How long a write can wait under the active faults that slow all disks or all links. */
+  /** How long a write can wait under the active faults that slow the disks or the links of all voters. */
   allowanceNs: Nanoseconds = 0;
   /** In ascending order. */
   readonly #samplesNs: Nanoseconds[] = [];
@@ -37,11 +43,11 @@ export class NormalLatency {
     return Math.max(this.isSimulated ? STALL_NS_MIN : REAL_STALL_NS_MIN, STALL_FACTOR * medianNs);
   }
 
-  setFaults(faults: readonly FaultStart[], nodeCount: number, atNs: Nanoseconds): void {
-    this.#calmSinceNs = faults.length === 0 ? atNs : Infinity;
+  /** @param faults The active faults that apply to the messages of a write. */
+  setFaults(faults: readonly ActiveEffect[], voters: readonly NodeId[], atNs: Nanoseconds): void {
+    this.#calmSinceNs = faults.length === 0 ? Math.min(this.#calmSinceNs, atNs) : Infinity;
     const evenNs =
-      findEvenDelayNs(faults, 'write', nodeCount) +
-      findEvenDelayNs(faults, 'delay', nodeCount * (nodeCount - 1));
+      findEvenDelayNs(faults, 'disk', voters) + findEvenDelayNs(faults, 'link', listAllLinks(voters));
     const limitNs = this.#samplesNs.length > 1 ? SLOWED_NS_MAX : ALWAYS_SLOW_NS_MAX;
     this.allowanceNs = Math.min(DELAYS_PER_WRITE * evenNs, evenNs < SLOWED_NS_MAX ? limitNs : 0);
   }
@@ -56,17 +62,16 @@ export class NormalLatency {
   }
 }
 
-/** Returns the delay that every one of `count` nodes or links has from the faults with this parameter. */
+/** Returns the delay that every one of these nodes or links has. */
 function findEvenDelayNs(
-  faults: readonly FaultStart[],
-  parameter: 'write' | 'delay',
-  count: number,
+  faults: readonly ActiveEffect[],
+  part: 'disk' | 'link',
+  targets: readonly string[],
 ): Nanoseconds {
-  const delaysNs = new Map<string, Nanoseconds>();
-  for (const { targets, parameters } of faults) {
-    const ns = readFaultDelayNs(parameters, parameter, SIZE_Z);
-    if (ns !== undefined)
-      for (const target of targets) delaysNs.set(target, (delaysNs.get(target) ?? 0) + ns);
-  }
-  return delaysNs.size > 0 && delaysNs.size >= count ? Math.min(...delaysNs.values()) : 0;
+  const delaysNs = targets.map((target) =>
+    faults
+      .filter((fault) => fault.part === part && fault.targets.includes(target))
+      .reduce((ns, { delayNs }) => Math.max(ns, delayNs(SIZE_Z) ?? 0), 0),
+  );
+  return targets.length === 0 ? 0 : delaysNs.reduce((a, b) => Math.min(a, b));
 }

@@ -3,8 +3,9 @@ import type { LogIndex, NodeId, OperationId } from '../../../consensus/replica.t
 import { STEADY_STATE_EVENT_KINDS, type LeaderlessTimeTracker } from '../elections/leaderless.ts';
 import { CONTACT_WITHIN_HEARTBEATS } from '../elections/quorum-contacts.ts';
 import { CAS_MISMATCH_ERROR, type FaultId, type Nanoseconds, type TraceEvent } from '../events.ts';
-import { readFaultDelayNs, readFaultNumber } from '../faults/fault-size.ts';
-import { NormalLatency, STALL_NS_MIN, type FaultStart } from './normal-latency.ts';
+import { affectsMessages, getFaultEffect } from '../faults/effects.ts';
+import { ROUND_TRIPS } from '../protocols/round-trips.ts';
+import { NormalLatency, STALL_NS_MIN, type ActiveEffect } from './normal-latency.ts';
 
 export interface WriteWait {
   readonly fromNs: Nanoseconds;
@@ -18,6 +19,21 @@ export interface WriteWait {
 
 type EventOf<Kind> = Extract<TraceEvent, { kind: Kind }>;
 
+/** The wait that has not ended. */
+interface OpenWait {
+  fromNs: Nanoseconds;
+  waitedNs: Nanoseconds;
+  allowanceNs: Nanoseconds;
+  /** The latest write in flight that has reached the leader. */
+  received?: OperationId | undefined;
+  /** True if the wait is known to be for the cluster, and not for a member that is cut off from it. */
+  isConfirmed?: true;
+  /** True while a write or an entry is in flight. */
+  isCounting?: boolean;
+  /** True if a client has given up on a write. */
+  hasTimedOut?: true;
+}
+
 export class WriteWaitTracker {
   readonly normal = new NormalLatency();
   /** The waits that have ended and were longer than `STALL_NS_MIN`, in order. */
@@ -28,25 +44,14 @@ export class WriteWaitTracker {
   readonly #contactWithinNs: Nanoseconds;
   /** The writes in flight, with their start times. */
   readonly #writes = new Map<OperationId, Nanoseconds>();
-  readonly #faults = new Map<FaultId, FaultStart>();
-  #nodeCount = 0;
+  readonly #faults = new Map<FaultId, ActiveEffect>();
   #phase: 'starting' | 'running' | 'stopping' = 'starting';
   /** The latest node that was elected, whether or not it can commit. */
   #leader: NodeId | undefined;
   #nowNs: Nanoseconds = 0;
-  /** The start of the current wait. */
-  #sinceNs: Nanoseconds | undefined;
-  #waitedNs: Nanoseconds = 0;
-  #allowanceNs: Nanoseconds = 0;
+  #wait: OpenWait | undefined;
   /** True while faults leave a protocol without a leader with no quorum. That is an outage even without writes. */
   #lacksQuorum = false;
-  /** The latest write in flight that reached the leader during the current wait. */
-  #received: OperationId | undefined;
-  /** True if the current wait is known to be for the cluster, and not for a member that is cut off from it. */
-  #isConfirmed = false;
-  #isWaiting = false;
-  /** True if a client has given up on a write during the current wait. */
-  #hasTimedOut = false;
   /**
    * True if the trace shows when entries are applied. A commit then counts only from that time, because a leader with
    * a hung disk can commit through its followers, and still answer no write.
@@ -76,17 +81,15 @@ export class WriteWaitTracker {
 
   /** The wait that has not ended, if it is longer than `STALL_NS_MIN`. */
   get current(): WriteWait | undefined {
-    const fromNs = this.#sinceNs;
-    if (fromNs === undefined || this.#waitedNs <= STALL_NS_MIN) return undefined;
-    const counts = this.#isConfirmed || this.#nowNs - fromNs > this.#contactWithinNs;
-    return counts
-      ? { fromNs, toNs: null, waitedNs: this.#waitedNs, allowanceNs: this.#allowanceNs }
-      : undefined;
+    if (this.#wait === undefined || this.#wait.waitedNs <= STALL_NS_MIN) return undefined;
+    const { fromNs, waitedNs, allowanceNs, isConfirmed } = this.#wait;
+    const counts = isConfirmed || this.#nowNs - fromNs > this.#contactWithinNs;
+    return counts ? { fromNs, toNs: null, waitedNs, allowanceNs } : undefined;
   }
 
   advanceTo(nowNs: Nanoseconds): void {
     if (this.#phase === 'stopping' || nowNs <= this.#nowNs) return;
-    if (this.#isWaiting) this.#waitedNs += nowNs - this.#nowNs;
+    if (this.#wait?.isCounting) this.#wait.waitedNs += nowNs - this.#nowNs;
     this.#nowNs = nowNs;
   }
 
@@ -95,11 +98,26 @@ export class WriteWaitTracker {
     this.advanceTo(event.atNs);
     if (this.hasStarted && this.#isShutdown(event)) this.#phase = 'stopping';
     this.#update(event);
-    if (!STEADY_STATE_EVENT_KINDS.has(event.kind)) this.#checkQuorum();
+    if (!STEADY_STATE_EVENT_KINDS.has(event.kind)) {
+      this.#checkQuorum();
+      this.#updateAllowance();
+    }
     const isStuck = this.#lacksQuorum || this.#hasPendingEntry();
     if (isStuck) this.#begin();
-    if (this.#sinceNs !== undefined && !this.#isConfirmed && this.#isWaitForCluster()) this.#confirm();
-    this.#isWaiting = this.#sinceNs !== undefined && (isStuck || this.#writes.size > 0);
+    const wait = this.#wait;
+    if (wait === undefined) return;
+    if (!wait.isConfirmed && this.#isWaitForCluster()) this.#confirm(wait);
+    wait.isCounting = isStuck || this.#writes.size > 0;
+  }
+
+  /** The allowance depends on the faults, on the voters and on which of them are up. */
+  #updateAllowance(): void {
+    const messages = ROUND_TRIPS[this.#leader === undefined ? 'proposal' : 'entry'].flat();
+    const faults = [...this.#faults.values()].filter((fault) => affectsMessages(fault, messages));
+    const voters =
+      faults.length === 0 || this.#lacksQuorum ? [] : this.#leadership.listLiveVoters(this.#leader);
+    this.normal.setFaults(faults, voters, this.#nowNs);
+    if (this.#wait) this.#wait.allowanceNs = Math.max(this.#wait.allowanceNs, this.normal.allowanceNs);
   }
 
   /** A user's program may need no quorum, so this applies only to the lab's own nodes. */
@@ -123,7 +141,6 @@ export class WriteWaitTracker {
     const isLeaders = event.source === this.#leadership.leader;
     switch (event.kind) {
       case 'run-started':
-        this.#nodeCount = event.nodes.length;
         this.normal.isSimulated = event.simulated !== undefined;
         break;
       case 'role':
@@ -154,8 +171,10 @@ export class WriteWaitTracker {
         if (isLeaders) this.#excuseIdleLeader();
         break;
       case 'fault-started':
+        this.#faults.set(event.fault, { ...getFaultEffect(event), targets: event.targets, atNs: event.atNs });
+        break;
       case 'fault-ended':
-        this.#changeFaults(event);
+        this.#endFault(event);
         break;
       case 'forgotten':
         this.#end();
@@ -173,7 +192,7 @@ export class WriteWaitTracker {
     this.#leader = leader;
     this.#committed = 0;
     this.#probe = undefined;
-    this.#received = undefined;
+    if (this.#wait) this.#wait.received = undefined;
   }
 
   #invoke({ operation, atNs }: EventOf<'invoke'>): void {
@@ -182,28 +201,27 @@ export class WriteWaitTracker {
   }
 
   #receive({ operation }: EventOf<'request'>): void {
-    if (!this.#writes.has(operation)) return;
-    this.#begin();
-    this.#received = operation;
+    if (this.#writes.has(operation)) this.#begin(operation);
   }
 
   #complete({ operation, outcome, index, error, atNs }: EventOf<'complete'>): void {
     const invokedNs = this.#writes.get(operation);
     if (invokedNs === undefined) return;
     this.#writes.delete(operation);
-    if (operation === this.#received) this.#received = undefined;
+    const wait = this.#wait;
+    if (wait?.received === operation) wait.received = undefined;
+    if (wait && outcome === 'unknown') wait.hasTimedOut = true;
     // A compare-and-set that found another value has failed, but the cluster did commit it.
     const isMismatch = outcome === 'fail' && (index !== undefined || error === CAS_MISMATCH_ERROR);
-    this.#hasTimedOut ||= outcome === 'unknown';
     if (outcome !== 'ok' && !isMismatch) return;
     this.resumedNs = Math.min(this.resumedNs, atNs);
     if (this.hasStarted) this.normal.add(invokedNs, atNs);
     this.#phase = 'running';
     // The other writes that were in flight at this answer may still be waiting for the same hung leader.
-    const received = this.#received;
+    const received = wait?.received;
     this.#end();
-    if (received !== undefined || (this.#leader === undefined && this.#writes.size > 0)) this.#begin();
-    this.#received = received;
+    if (received !== undefined || (this.#leader === undefined && this.#writes.size > 0))
+      this.#begin(received);
   }
 
   #advance(event: EventOf<'commit' | 'apply'>): void {
@@ -223,29 +241,24 @@ export class WriteWaitTracker {
   /** True for entries that no client waits for: retries, and the late writes of a stall whose clients have given up. */
   #isFutile(event: EventOf<'commit' | 'apply'>): boolean {
     const isRepeated = event.kind === 'apply' && (event.skipped?.length ?? 0) > event.to - event.from;
-    return (
-      isRepeated || (this.#hasTimedOut && this.#waitedNs > Math.max(this.normal.limitNs, this.#allowanceNs))
-    );
+    const { hasTimedOut = false, waitedNs = 0, allowanceNs = 0 } = this.#wait ?? {};
+    return isRepeated || (hasTimedOut && waitedNs > Math.max(this.normal.limitNs, allowanceNs));
   }
 
-  #changeFaults(event: EventOf<'fault-started' | 'fault-ended'>): void {
-    if (event.kind === 'fault-started') this.#faults.set(event.fault, event);
-    else this.#faults.delete(event.fault);
-    this.normal.setFaults([...this.#faults.values()], this.#nodeCount, event.atNs);
-    this.#allowanceNs = Math.max(this.#allowanceNs, this.normal.allowanceNs);
+  #endFault({ fault }: EventOf<'fault-ended'>): void {
+    this.#faults.delete(fault);
+    const wait = this.#wait;
+    if (wait === undefined || wait.isCounting) return;
     // The clients have given up and the faults are over, so nothing shows that the cluster is still unable to commit.
-    const isHealed = [...this.#faults.values()].every(
-      ({ atNs }) => atNs > (this.#sinceNs ?? 0) + STALL_NS_MIN,
-    );
-    if (event.kind === 'fault-ended' && isHealed && !this.#isWaiting) this.#end();
+    if ([...this.#faults.values()].every(({ atNs }) => atNs > wait.fromNs + STALL_NS_MIN)) this.#end();
   }
 
   /** A leader that has nothing to do and hears from a quorum works. The clients are waiting for another member. */
   #excuseIdleLeader(): void {
-    if (this.#sinceNs === undefined || this.#isWaitForCluster()) return;
+    if (this.#wait === undefined || this.#isWaitForCluster()) return;
     // This is the oldest reply of the quorum, so it is in the past if the leader needs more than one follower.
     const { contactNs = -1 } = this.#leadership;
-    if (contactNs !== this.#nowNs && contactNs <= this.#sinceNs) return;
+    if (contactNs !== this.#nowNs && contactNs <= this.#wait.fromNs) return;
     this.#end();
     if (this.#writes.size > 0) this.#begin();
   }
@@ -258,7 +271,7 @@ export class WriteWaitTracker {
   #isWaitForCluster(): boolean {
     const { leader } = this.#leadership;
     if (leader === null) return this.#leader === undefined;
-    return this.#hasPendingEntry() || this.#received !== undefined || this.#mayHideWrites(leader);
+    return this.#hasPendingEntry() || this.#wait?.received !== undefined || this.#mayHideWrites(leader);
   }
 
   #mayHideWrites(node: NodeId): boolean {
@@ -268,32 +281,28 @@ export class WriteWaitTracker {
   }
 
   /** The time before a write reached the leader counts only if that leader has missed a heartbeat. */
-  #confirm(): void {
-    if (this.#nowNs - (this.#sinceNs ?? 0) <= this.#contactWithinNs) {
-      this.#sinceNs = this.#nowNs;
-      this.#waitedNs = 0;
+  #confirm(wait: OpenWait): void {
+    if (this.#nowNs - wait.fromNs <= this.#contactWithinNs) {
+      wait.fromNs = this.#nowNs;
+      wait.waitedNs = 0;
     }
-    this.#isConfirmed = true;
+    wait.isConfirmed = true;
   }
 
-  #begin(): void {
-    if (this.hasStarted) this.#sinceNs ??= this.#nowNs;
+  #begin(received?: OperationId): void {
+    if (!this.hasStarted) return;
+    this.#wait ??= { fromNs: this.#nowNs, waitedNs: 0, allowanceNs: this.normal.allowanceNs };
+    if (received !== undefined) this.#wait.received = received;
   }
 
   #end(): void {
     const { current } = this;
     if (current !== undefined) this.ended.push({ ...current, toNs: this.#nowNs });
-    this.#sinceNs = undefined;
-    this.#allowanceNs = this.normal.allowanceNs;
-    this.#waitedNs = 0;
-    this.#received = undefined;
-    this.#isConfirmed = false;
-    this.#hasTimedOut = false;
+    this.#wait = undefined;
   }
 }
 
 /** True for a fault with which a leader can hold writes for long without recording that it has received them. */
-function hidesWrites({ type, parameters }: FaultStart): boolean {
-  if (type === 'slow-disk') return (readFaultDelayNs(parameters, 'write', 0) ?? 0) > STALL_NS_MIN;
-  return type === 'cpu-stall' && (readFaultNumber(parameters, 'busyMs') ?? 0) * 1e6 > STALL_NS_MIN;
+function hidesWrites({ part, delayNs }: ActiveEffect): boolean {
+  return (part === 'disk' || part === 'process') && (delayNs(0) ?? 0) > STALL_NS_MIN;
 }

@@ -1,16 +1,16 @@
 import { describe, expect, it } from 'vitest';
 import { FailoverMetricsCollector } from '../../../../src-main/experiments/measures/elections.ts';
-import { ElectionDetector } from '../../../../src-main/trace/model/elections/elections.ts';
+import { AvailabilityTracker } from '../../../../src-main/trace/model/elections/availability-tracker.ts';
 import type { EventPayload, TraceEvent } from '../../../../src-main/trace/model/events.ts';
 import type { ElectionRow, LeaderlessPeriodRow } from '../../../../src-main/trace/model/queries/rows.ts';
 
 type Happening = [ms: number, source: string, payload: EventPayload];
 
 function detect(...happenings: Happening[]): ElectionRow[] {
-  return fed(new ElectionDetector(), ...happenings).elections();
+  return fed(new AvailabilityTracker(), ...happenings).elections();
 }
 
-function fed<T extends Pick<ElectionDetector, 'feed'>>(detector: T, ...happenings: Happening[]): T {
+function fed<T extends Pick<AvailabilityTracker, 'feed'>>(detector: T, ...happenings: Happening[]): T {
   for (const [at, [ms, source, payload]] of happenings.entries()) {
     const head = { source, incarnation: 1, seq: at + 1, atNs: ms * 1_000_000, step: 0 };
     detector.feed({ ...head, ...payload } as TraceEvent);
@@ -132,7 +132,7 @@ describe('an election', () => {
       kills(210, 'n4'),
     ];
     const periods = (accept: number): number[] =>
-      fed(new ElectionDetector(undefined, { prepare: 3, accept }), ...lost)
+      fed(new AvailabilityTracker(undefined, { prepare: 3, accept }), ...lost)
         .leaderless()
         .map(({ fromNs }) => fromNs / 1e6);
     expect([periods(2), periods(3), periods(0)]).toEqual([[], [210], [210]]);
@@ -311,14 +311,14 @@ describe('a leaderless period in a run whose old events are discarded', () => {
       'load',
       { kind: 'invoke', operation: 'c1/1', client: 'c1', call: 'put', key: 'k', value: 'v' },
     ];
-    const detector = new ElectionDetector({ elections: [], leaderless: [], beforeNs: 5_000e6 });
+    const detector = new AvailabilityTracker({ elections: [], leaderless: [], beforeNs: 5_000e6 });
     fed(detector, ...up, write, forgotten(140, 5_000), paused(6_000), resumed(6_060));
     expect(detector.leaderless()).toEqual([pause(6_000, 6_060)]);
   });
 
   it('ends even if it started in the discarded range', () => {
     const known = [pause(200, 260), pause(4_000, null)];
-    const detector = new ElectionDetector({ elections: [], leaderless: known, beforeNs: 5_000e6 });
+    const detector = new AvailabilityTracker({ elections: [], leaderless: known, beforeNs: 5_000e6 });
     const before = [paused(200), resumed(260), paused(4_000)];
     fed(detector, ...up, forgotten(140, 5_000), ...before);
     expect(detector.leaderless()).toEqual(known);
@@ -345,7 +345,7 @@ describe('a leader that regains its quorum while a write waits, and commits noth
     ['has not recovered with an uncommitted entry', [reply(300), entry], null],
   ])('%s', (_, happenings, toNs) => {
     const detector = fed(
-      new ElectionDetector(),
+      new AvailabilityTracker(),
       runs(1, 'n1', 'n2', 'n3'),
       ...['n1', 'n2', 'n3'].map((node) => starts(2, node)),
       ...first,
@@ -428,14 +428,14 @@ describe('a leader with an entry that it never commits', () => {
     ],
     ['when it is killed', 2_000, [creates(1_000, 2), kills(2_000, 'n1')]],
   ])('is lost %s', (_, lostMs, happenings) => {
-    const detector = new ElectionDetector(undefined, undefined, undefined, 100e6);
+    const detector = new AvailabilityTracker(undefined, undefined, undefined, 100e6);
     fed(detector, ...up, ...happenings, campaigns(2_300, 'n2', 2), wins(2_310, 'n2', 2));
     expect(detector.elections()[1]).toMatchObject({ lostNs: lostMs * 1e6, detectionMs: 2_300 - lostMs });
     expect(detector.leaderless()).toMatchObject([{ leader: 'n1', fromNs: lostMs * 1e6, election: 2 }]);
   });
 
   it('is lost from the start of its stall if the followers depose it', () => {
-    const detector = new ElectionDetector(undefined, undefined, undefined, 100e6);
+    const detector = new AvailabilityTracker(undefined, undefined, undefined, 100e6);
     const votes: Happening = [2_301, 'n3', { kind: 'term', from: 1, to: 2, reason: '' }];
     fed(detector, ...up, creates(1_000, 2), campaigns(2_300, 'n2', 2), votes, wins(2_310, 'n2', 2));
     expect(detector.elections()[1]).toMatchObject({ lostNs: 1_000e6, detectionMs: 1_300 });
@@ -444,7 +444,7 @@ describe('a leader with an entry that it never commits', () => {
 
 it('keeps one leaderless period open if a new leader is paused before its first commit', () => {
   const up = [runs(1, 'n1', 'n2', 'n3'), starts(2, 'n1'), starts(3, 'n2'), starts(4, 'n3'), ...first];
-  const detector = fed(new ElectionDetector(), ...up, kills(1_000, 'n1'), campaigns(1_200, 'n2', 2));
+  const detector = fed(new AvailabilityTracker(), ...up, kills(1_000, 'n1'), campaigns(1_200, 'n2', 2));
   fed(
     detector,
     wins(1_210, 'n2', 2),

@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import type { Role } from '../../../../src-main/consensus/replica.ts';
-import { ElectionDetector } from '../../../../src-main/trace/model/elections/elections.ts';
+import { AvailabilityTracker } from '../../../../src-main/trace/model/elections/availability-tracker.ts';
 import type { EventPayload, TraceEvent } from '../../../../src-main/trace/model/events.ts';
 import type { ElectionRow } from '../../../../src-main/trace/model/queries/rows.ts';
 
 const MS = 1_000_000;
 
 function detect(...events: [ms: number, source: string, payload: EventPayload][]): ElectionRow | undefined {
-  const detector = new ElectionDetector();
+  const detector = new AvailabilityTracker();
   for (const [at, [ms, source, payload]] of events.entries())
     detector.feed({ source, incarnation: 1, seq: at + 1, atNs: ms * MS, step: 0, ...payload } as TraceEvent);
   return detector.elections().at(-1);

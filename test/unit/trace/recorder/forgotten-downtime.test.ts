@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { ElectionDetector } from '../../../../src-main/trace/model/elections/elections.ts';
+import { AvailabilityTracker } from '../../../../src-main/trace/model/elections/availability-tracker.ts';
 import {
   createFaultAction,
   MS,
@@ -20,7 +20,7 @@ it('an election keeps its downtime if the events around the loss of the leader a
   const killed = events.findIndex(({ kind }) => kind === 'process-exited');
   const reply = events.find(({ kind }) => kind === 'complete')!;
   const delayed = { ...reply, atNs: events[killed]!.atNs + MS };
-  const [whole, forgetting] = [new ElectionDetector(), new ElectionDetector()];
+  const [whole, forgetting] = [new AvailabilityTracker(), new AvailabilityTracker()];
   for (const event of [...events, delayed].sort((a, b) => a.atNs - b.atNs)) {
     whole.feed(event);
     forgetting.feed(event);

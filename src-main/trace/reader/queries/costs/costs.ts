@@ -3,7 +3,7 @@
  * same metrics, but this implementation scales to traces of any length.
  */
 import { getMeasureCertainty, COST_MEASURES } from '../../../model/coverage/certainty.ts';
-import { findElectionOfPeriod, findFailoverPeriod } from '../../../model/elections/elections.ts';
+import { findElectionOfPeriod, findFailoverPeriod } from '../../../model/elections/availability-tracker.ts';
 import type { Nanoseconds } from '../../../model/events.ts';
 import type { PaxosSlotRange } from '../../../model/protocols/ballot-progress.ts';
 import type { ConsensusCosts } from '../../../model/queries/run-metrics.ts';

@@ -18,14 +18,16 @@ import { LeaderlessPeriods } from './leaderless-periods.ts';
 import { LOGGED_LEADERLESS_EVENT_KINDS, LoggedLeaderlessTracker } from './logged-leaderless.ts';
 import { MAJORITY_QUORUMS, resolveQuorumSize, formsQuorum, type QuorumSizes } from './quorums.ts';
 import type { ElectionRow, LeaderlessPeriodRow, OutageRow } from '../queries/rows.ts';
+import { affectsMessages, getFaultEffect } from '../faults/effects.ts';
+import { ROUND_TRIPS } from '../protocols/round-trips.ts';
 
-/** The kinds of events that the election detector processes. */
+/** The kinds of events that the availability tracker processes. */
 export const ELECTION_EVENT_KINDS: ReadonlySet<EventKind> = new Set<EventKind>([
   ...LEADERLESS_TIME_EVENT_KINDS,
   'tally',
 ]);
 
-/** Returns the kinds of events that the election detector needs for a trace. */
+/** Returns the kinds of events that the availability tracker needs for a trace. */
 export function getElectionEventKinds(coverage: Coverage): ReadonlySet<EventKind> {
   if (!hasServerClocks(coverage)) return ELECTION_EVENT_KINDS;
   return new Set([...ELECTION_EVENT_KINDS, ...LOGGED_LEADERLESS_EVENT_KINDS]);
@@ -36,6 +38,8 @@ function isFromHistory(event: TraceEvent): boolean {
   if (event.kind === 'fault-started' || event.kind === 'fault-ended') return event.via === undefined;
   return event.kind === 'invoke' || event.kind === 'complete';
 }
+
+const NEEDED_MESSAGES = [...ROUND_TRIPS.contact, ...ROUND_TRIPS.proposal].flat();
 
 interface Candidacy {
   node: NodeId;
@@ -119,8 +123,8 @@ function isCommitPending({ ended, firstCommitNs, beganWithEntry, isAwaited }: Le
   return !ended && firstCommitNs === null && (isAwaited || beganWithEntry === true);
 }
 
-/** Detects elections in a stream of events. Pass the events ordered by (atNs, source, incarnation, seq). */
-export class ElectionDetector {
+/** Finds elections, leaderless periods and outages. Pass the events ordered by (atNs, source, incarnation, seq). */
+export class AvailabilityTracker {
   #candidacies: Candidacy[] = [];
   #preCandidacies: PreCandidacy[] = [];
   readonly #leaderships: Leadership[] = [];
@@ -148,6 +152,7 @@ export class ElectionDetector {
   #nodeCount = 0;
   #quorumUpNs: Nanoseconds | null = null;
   #rows: ElectionRow[] | undefined;
+  readonly #unrelatedFaults = new Set<string>();
   readonly #periods: LeaderlessPeriods;
   readonly #waits: WriteWaitTracker;
   readonly #outages: OutageTracker;
@@ -184,6 +189,7 @@ export class ElectionDetector {
 
   feed(event: TraceEvent): void {
     if (this.#coverage.alignment !== undefined && isFromHistory(event)) return;
+    if (this.#isUnrelatedFault(event)) return;
     const { isAwaited, sinceNs: lostNs } = this.#leaderless;
     this.#measureLeaderless(event);
     switch (event.kind) {
@@ -233,6 +239,15 @@ export class ElectionDetector {
         return;
     }
     this.#rows = undefined;
+  }
+
+  /** A fault on messages that neither commits nor heartbeats need must not date, excuse or end an outage. */
+  #isUnrelatedFault(event: TraceEvent): boolean {
+    if (event.kind === 'fault-started' && !affectsMessages(getFaultEffect(event), NEEDED_MESSAGES))
+      this.#unrelatedFaults.add(event.fault);
+    const isChange =
+      event.kind === 'fault-started' || event.kind === 'fault-lifted' || event.kind === 'fault-ended';
+    return isChange && this.#unrelatedFaults.has(event.fault);
   }
 
   #measureLeaderless(event: TraceEvent): void {

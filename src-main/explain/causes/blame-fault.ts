@@ -1,0 +1,39 @@
+/** Names a recorded fault as a cause. */
+import { getFaultEffect, parseLinkName } from '../../api/index.ts';
+import type { FaultRow, NodeId, TraceEvent } from '../../api/index.ts';
+import { formatFaultTitle } from '../wording/faults.ts';
+import { SPECIFIC_CHECKS } from './next-checks.ts';
+import { singleOut, type Suspect } from './suspect.ts';
+
+/** A fault with the event that started it. */
+export type RecordedFault = FaultRow & { readonly started: TraceEvent };
+
+/** Returns the members that each target names: one for a node, two for a link. */
+function listTargetNodes({ targets }: FaultRow): NodeId[][] {
+  return targets.map((target) => (target.includes('>') ? Object.values(parseLinkName(target)) : [target]));
+}
+
+export function blameFault(fault: RecordedFault, certainty: 'logged' | 'likely'): Suspect {
+  const { cause: kind, title } = getFaultEffect(fault);
+  const node = kind === 'unknown' ? null : singleOut(listTargetNodes(fault));
+  const isCrash = fault.type === 'crash';
+  return {
+    kind,
+    node,
+    certainty: kind === 'unknown' ? 'unknown' : certainty,
+    injected: isCrash ? [] : [fault.id],
+    // A member that was stopped and has started again was restarted.
+    ...(title && !(fault.type === 'stop' && fault.toNs !== null) && { title }),
+    check: isCrash
+      ? SPECIFIC_CHECKS.crash
+      : 'This fault was injected. Compare with a run without it, or with other options.',
+    observations: [
+      {
+        nodes: node === null ? [] : [node],
+        atNs: fault.fromNs,
+        text: isCrash ? 'Its process ended unexpectedly.' : `The fault “${formatFaultTitle(fault)}” started.`,
+        events: [fault.started],
+      },
+    ],
+  };
+}
