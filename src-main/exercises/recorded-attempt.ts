@@ -4,8 +4,8 @@
  */
 import path from 'node:path';
 import { createScratchFolder } from '../runtime/scratch.ts';
-import { createRunHeader } from '../scenarios/header.ts';
 import type { ScenarioEngine } from '../scenarios/evaluate-scenario.ts';
+import { planScenarioRun } from '../scenarios/planning/plan-scenario-run.ts';
 import { recordScenario } from '../scenarios/run-scenario.ts';
 import { recordSimulatedScenario } from '../scenarios/run-simulated.ts';
 import { findRunSystem } from '../scenarios/system-setup.ts';
@@ -51,13 +51,12 @@ export async function runAndRecordAttempt(
   how: ScriptedAttemptOptions,
 ): Promise<RecordedAttemptResult> {
   const { engine, seed, signal } = how;
-  const plan = planScriptedAttempt(exercise, part, seed, engine);
-  const { scenario, ...setup } = plan;
-  const system = await findRunSystem(plan.system);
-  const header = createRunHeader({ ...setup, system, title: scenario.title, nodes: scenario.cluster.nodes });
+  const { scenario, ...setup } = planScriptedAttempt(exercise, part, seed, engine);
+  const plan = planScenarioRun(scenario, { seed, setup, system: await findRunSystem(setup.system) });
+  const { header } = plan;
   const place = how.place(header.runId);
   const { folder, traceFile } = place;
-  const run = { ...plan, header, folder, traceFile, ...(signal === undefined ? {} : { signal }) };
+  const run = { ...plan, folder, traceFile, ...(signal === undefined ? {} : { signal }) };
   let failed: string | undefined;
   try {
     let failure: string | null;

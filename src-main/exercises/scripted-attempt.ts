@@ -7,6 +7,7 @@ import {
 } from '../scenarios/cluster-setup.ts';
 import { createInitialNodeIds } from '../scenarios/language/names.ts';
 import type { ScenarioEngine } from '../scenarios/evaluate-scenario.ts';
+import { findEngineObstacle } from '../scenarios/planning/engine-obstacle.ts';
 import { VirtualTimeScenarioRun, type VirtualTimeScenarioPlan } from '../scenarios/virtual-run.ts';
 import { FileError } from '../scenarios/text-file.ts';
 import type { TraceEvent } from '../trace/model/events.ts';
@@ -92,7 +93,7 @@ export type ScriptedAttemptRunner = (
 
 /** The inputs for running a script, with or without recording. */
 type ScriptedAttemptPlan = Pick<VirtualTimeScenarioPlan, 'scenario' | 'options' | 'seed' | 'bug'> &
-  Pick<ClusterSetup, 'system' | 'profile' | 'protocol'>;
+  ClusterSetup;
 
 /**
  * Builds the plan for running a script.
@@ -105,22 +106,18 @@ export function planScriptedAttempt(
   seed: number,
   engine: ScenarioEngine,
 ): ScriptedAttemptPlan {
-  if (engine === 'simulation' && !exercise.engines.includes(engine))
-    throw new FileError(
-      `The exercise ${exercise.id} cannot run in the simulation: its file says "engines: [${exercise.engines.join(', ')}]". Use --engine process.`,
-    );
   const scenario = buildAttemptScenario(selectPlantedBug(exercise, seed), name, steps);
-  const { system, profile, protocol, options } = resolveClusterSetup(scenario);
-  if (engine === 'process') assertPlatformSupportsScenario(scenario, undefined, system);
-  return {
-    scenario,
-    system,
-    profile,
-    protocol,
-    options,
-    seed,
-    ...(scenario.bug === undefined ? {} : { bug: scenario.bug }),
-  };
+  const setup = resolveClusterSetup(scenario);
+  const obstacle = findEngineObstacle(scenario, setup.system, engine);
+  if (engine === 'process') assertPlatformSupportsScenario(scenario, undefined, setup.system);
+  else if (obstacle !== undefined) {
+    const reason =
+      obstacle === 'bug'
+        ? `the bug ${scenario.bug} needs real disks. Add "engines: [process]" to its file.`
+        : `its file says "engines: [${exercise.engines.join(', ')}]". Use --engine process.`;
+    throw new FileError(`The exercise ${exercise.id} cannot run in the simulation: ${reason}`);
+  }
+  return { ...setup, scenario, seed, ...(scenario.bug && { bug: scenario.bug }) };
 }
 
 /**

@@ -10,7 +10,7 @@ import { SYSTEM_NAME_KEY, type RunSystem } from '../trace/model/coverage/run-sys
 import type { RunHeader } from '../trace/trace-messages.ts';
 import { createInitialNodeIds, type FirstNode } from './language/names.ts';
 
-interface RunHeaderInput {
+export interface RunHeaderInput {
   title: string;
   /** Defaults to Raft. */
   protocol?: ProtocolId;
@@ -23,7 +23,7 @@ interface RunHeaderInput {
   nodes: number;
   firstNode?: FirstNode | undefined;
   seed: number;
-  scenario?: string;
+  scenario?: string | undefined;
   /** The planted bug. It is recorded with the options so that the run is not mistaken for a bug-free one. */
   bug?: PlantedBug;
 }

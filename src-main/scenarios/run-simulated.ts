@@ -7,7 +7,7 @@ import type { CheckProgress, TraceCheckResult } from '../checks/model/verdict.ts
 import { parseProtocolId } from '../consensus/protocols.ts';
 import { auditDisks } from '../checks/disks/audit.ts';
 import { readAckTimesAndElectionTerms } from '../checks/disks/run-activity.ts';
-import type { ScheduleVersion } from '../simulation/schedule/schedule.ts';
+import { createScratchFolder } from '../runtime/scratch.ts';
 import type { MultiGroupSimulation } from '../simulation/groups/multi-group-simulation.ts';
 import { SimulatedEventSpoolWriter } from '../simulation/spools.ts';
 import { storeGroupOverview } from '../trace/group-rows.ts';
@@ -23,8 +23,7 @@ import { evaluateScenario, type ScenarioResult } from './evaluate-scenario.ts';
 import type { StepsOutcome } from './performing/run-steps.ts';
 import type { ScenarioRunOptions } from './run-scenario.ts';
 import type { Scenario } from './scenario.ts';
-import { VirtualTimeScenarioRun, type SimulatedForkCommand } from './virtual-run.ts';
-import type { StepRunConfig } from './performing/step-run-config.ts';
+import { VirtualTimeScenarioRun, type VirtualTimeScenarioPlan } from './virtual-run.ts';
 
 /** Progress of the work that follows the last step: writing the trace and checking it. */
 export interface TraceFinalizationProgress {
@@ -36,34 +35,20 @@ export interface TraceFinalizationProgress {
 export type SimulatedRunOptions = Pick<
   ScenarioRunOptions,
   'scenario' | 'header' | 'options' | 'bug' | 'folder' | 'traceFile' | 'signal'
-> & {
-  /**
-   * The amount of virtual time after which the run is stopped. For a soak test, this is how long the steps
-   * are repeated.
-   */
-  readonly forMs?: number;
-  /**
-   * The forks to apply, in time order. A fork changes the options, the seed or the remaining steps from a
-   * given time onwards.
-   */
-  readonly forks?: readonly SimulatedForkCommand[];
-  /** Set to replay a run that an earlier version of the simulation recorded. */
-  readonly version?: ScheduleVersion;
-  /**
-   * With many Raft groups, the one whose trace is written. By default, it is the group with the first finding, or
-   * else the one with the longest outage.
-   */
-  readonly group?: number | undefined;
-  /** Called with the virtual time whenever the simulation yields to the event loop, which can be very often. */
-  readonly onSimulated?: (atNs: number) => void;
-  /** Receives every recorded event. A run with many groups may be simulated twice, and reports both passes. */
-  readonly onEvent?: ((event: TraceEvent) => void) | undefined;
-  readonly onStep?: StepRunConfig['onStep'];
-  readonly onProgress?: (progress: TraceFinalizationProgress) => void;
-};
+> &
+  Pick<VirtualTimeScenarioPlan, 'forMs' | 'forks' | 'version' | 'onSimulated' | 'onStep'> & {
+    /**
+     * With many Raft groups, the one whose trace is written. By default, it is the group with the first finding, or
+     * else the one with the longest outage.
+     */
+    readonly group?: number | undefined;
+    /** Receives every recorded event. A run with many groups may be simulated twice, and reports both passes. */
+    readonly onEvent?: ((event: TraceEvent) => void) | undefined;
+    readonly onProgress?: (progress: TraceFinalizationProgress) => void;
+  };
 
 /** A simulated run whose trace has been written but not yet evaluated. */
-interface SimulatedTrace {
+export interface SimulatedTrace {
   readonly traceFile: string;
   /** The last scenario that ran. A fork can replace the original one. */
   readonly scenario: Scenario;
@@ -79,6 +64,24 @@ export async function runSimulatedScenario(
 ): Promise<ScenarioResult & { hash: string }> {
   const recorded = await recordSimulatedScenario(run);
   return { ...(await evaluateSimulatedRun(recorded, run.onProgress)), hash: recorded.cluster.hash };
+}
+
+/**
+ * Simulates a scenario in a scratch folder, which is removed when `use` has finished.
+ * @param place Set `traceFile` to keep the trace. A caller that may be killed sets `scratch`, the folder's parent.
+ */
+export async function withSimulatedTrace<Result>(
+  run: Omit<SimulatedRunOptions, 'folder' | 'traceFile'>,
+  use: (recorded: SimulatedTrace) => Promise<Result>,
+  place: { readonly traceFile?: string | undefined; readonly scratch?: string | undefined } = {},
+): Promise<Result> {
+  const { folder, remove } = createScratchFolder('simulation', place.scratch);
+  try {
+    const traceFile = place.traceFile ?? path.join(folder, 'run.qlab');
+    return await use(await recordSimulatedScenario({ ...run, folder, traceFile }));
+  } finally {
+    remove();
+  }
 }
 
 /**

@@ -3,7 +3,7 @@ import type { AnyProtocolOptionChanges, ProtocolId, ProtocolOptions } from '../c
 import type { NodeId } from '../consensus/replica.ts';
 import type { PlantedBug } from '../node/planted-bugs.ts';
 import { getErrorMessage } from '../runtime/error-message.ts';
-import { SIMULATED_BUGS } from '../simulation/schedule/bias.ts';
+import { isSimulatedBug } from '../simulation/schedule/bias.ts';
 import type { SimulatedEnvironment, ForkOrigin, ScheduleVersion } from '../simulation/schedule/schedule.ts';
 import {
   formatEventId,
@@ -36,7 +36,7 @@ export interface VirtualTimeScenarioPlan extends Pick<StepRunConfig, 'onStep'> {
   readonly protocol?: ProtocolId;
   readonly options: ProtocolOptions;
   readonly seed: number;
-  readonly bug?: PlantedBug;
+  readonly bug?: PlantedBug | undefined;
   /** Network and disk latencies while no fault is active. Defaults to loopback speed and a fast disk. */
   readonly environment?: SimulatedEnvironment;
   /** Set to replay a run that an earlier version of the simulation recorded. */
@@ -54,7 +54,7 @@ export interface VirtualTimeScenarioPlan extends Pick<StepRunConfig, 'onStep'> {
   readonly forks?: readonly SimulatedForkCommand[];
   /** With many Raft groups, the one whose events are passed on. Defaults to 0. It does not change the run. */
   readonly group?: number | undefined;
-  /** Called with the virtual time whenever the simulation yields to the event loop. */
+  /** Called with the virtual time whenever the simulation yields to the event loop, which can be very often. */
   readonly onSimulated?: (atNs: number) => void;
   /** With many Raft groups, true to check all of them during the run. */
   readonly checksGroups?: boolean;
@@ -112,13 +112,14 @@ export class VirtualTimeScenarioRun {
 
   /**
    * @param onEvent Receives every event, in order. With many groups, it receives those of the selected group.
-   * @throws RangeError if the selected group does not exist, or a run with many groups has a fork.
+   * @throws RangeError if the bug needs real disks, the group does not exist, or a run with many groups has a fork.
    */
   constructor(plan: VirtualTimeScenarioPlan, onEvent: (event: TraceEvent) => void) {
     this.#plan = plan;
     this.#onEvent = onEvent;
-    const { nodes, protocol = 'raft', options, seed, environment, version } = plan;
-    const bug = SIMULATED_BUGS.find((known) => known === plan.bug);
+    const { nodes, protocol = 'raft', options, seed, environment, version, bug } = plan;
+    if (bug !== undefined && !isSimulatedBug(bug))
+      throw new RangeError(`The bug ${bug} needs real disks, so it cannot be simulated. Use real processes.`);
     const groups = resolveGroupPlan(plan.scenario.cluster);
     const { group = 0, checksGroups: isChecked = false, forks = [] } = plan;
     if (!Number.isInteger(group) || group < 0 || group >= (groups?.count ?? 1))

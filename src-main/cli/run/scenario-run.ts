@@ -7,11 +7,13 @@ import {
 } from '../../scenarios/cluster-setup.ts';
 import type { UserProgram } from '../../node/node-messages.ts';
 import { needsAckTimes } from '../../scenarios/expectations.ts';
-import { generateRandomSeed, createRunHeader, SEED_MAX } from '../../scenarios/header.ts';
+import { generateRandomSeed, SEED_MAX } from '../../scenarios/header.ts';
 import { DURATION_MS_MAX, parseDuration } from '../../scenarios/duration.ts';
 import { countMembers, GROUPS_NEED_SIMULATION } from '../../scenarios/language/groups.ts';
 import { isSoakTest } from '../../scenarios/performing/soak.ts';
 import type { ScenarioResult } from '../../scenarios/evaluate-scenario.ts';
+import { findEngineObstacle } from '../../scenarios/planning/engine-obstacle.ts';
+import { planScenarioRun } from '../../scenarios/planning/plan-scenario-run.ts';
 import { runScenario } from '../../scenarios/run-scenario.ts';
 import type { BuiltInScenario, Scenario } from '../../scenarios/scenario.ts';
 import {
@@ -23,7 +25,6 @@ import {
 } from '../../scenarios/system-setup.ts';
 import { parseSize } from '../../scenarios/size.ts';
 import { replacePlantedBug } from '../../scenarios/with-bug.ts';
-import { SIMULATED_BUGS } from '../../simulation/schedule/bias.ts';
 import { saveScenarioVerdict } from '../../lab/runs/scenario-verdict.ts';
 import { describeClientAccess } from '../../explain/wording/client-command.ts';
 import { formatTimestamp } from '../../text/time-format.ts';
@@ -113,22 +114,22 @@ export async function runScenarioWithFlags(
   const overrides = readOptionFlags(flags.option);
   const asked = parseBugFlag(flags.bug);
   const scenario = replacePlantedBug(written, asked);
-  const { bug } = scenario;
   const system = readSystem(flags.system ?? (program === undefined ? scenario.cluster.system : 'program'));
   if (program !== undefined && system.needsProgram !== true)
     throw new UsageError('Use either --bin or --system, not both.');
-  if (engine === 'simulation' && system.abilities.simulation !== undefined)
+  const obstacle = findEngineObstacle(scenario, system, engine);
+  if (obstacle === 'system')
     throw new UsageError(
       `${system.name} cannot be simulated: ${system.abilities.simulation}. Remove --engine simulation, or use --system lab.`,
     );
-  if (!scenario.engines.includes(engine))
+  if (obstacle === 'engines')
     throw new UsageError(
       `"${scenario.title}" needs features that the ${engine} engine lacks. Run it with --engine ${scenario.engines.join(' or ')}.`,
     );
   if (engine === 'process') assertPlatformSupportsScenario(scenario, { file: name, text }, system);
-  if (engine === 'simulation' && bug !== undefined && !SIMULATED_BUGS.some((known) => known === bug))
+  if (obstacle === 'bug')
     throw new UsageError(
-      `The bug ${bug} needs real disks${groups === undefined ? `. Remove --engine ${engine}` : `, but ${GROUPS_NEED_SIMULATION}`}.`,
+      `The bug ${scenario.bug} needs real disks${groups === undefined ? `. Remove --engine ${engine}` : `, but ${GROUPS_NEED_SIMULATION}`}.`,
     );
   if (flags.keep === 'windows' && scenario.expect.some(needsAckTimes))
     throw new UsageError(
@@ -152,19 +153,9 @@ export async function runScenarioWithFlags(
       printProgress(line);
   const leftOut = describeIgnoredOptions({ ...beginning, leftOut: [...beginning.leftOut, ...overruled] });
   if (leftOut !== undefined) printWarning(leftOut);
-  const header = createRunHeader({
-    title: scenario.title,
-    system: installed,
-    program,
-    protocol,
-    profile,
-    options,
-    nodes: scenario.cluster.nodes,
-    firstNode: scenario.cluster.firstNode,
-    seed,
-    scenario: text,
-    ...(bug === undefined ? {} : { bug }),
-  });
+  const setup = { protocol, profile, options };
+  const planned = planScenarioRun(scenario, { text, seed, setup, system: installed, program });
+  const { header } = planned;
   const place = chooseRunLocation(flags, header.runId, engine);
   printDetail(
     `engine ${engine}, system ${system.id}, protocol ${protocol}, profile ${profile}, seed ${seed}`,
@@ -182,15 +173,11 @@ export async function runScenarioWithFlags(
   const isCutShort = forMs !== undefined && engine === 'process' && !isSoakTest(scenario.steps);
   const timer = isCutShort ? new AwakeTimer(() => ended.abort(), forMs) : undefined;
   const plan = {
-    scenario,
-    header,
-    options,
-    program,
+    ...planned,
     ...place,
     signal: ended.signal,
     ...(group === undefined ? {} : { group }),
     ...(forMs === undefined ? {} : { forMs }),
-    ...(bug === undefined ? {} : { bug }),
   };
   let failure: string | undefined;
   try {

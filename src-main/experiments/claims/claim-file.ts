@@ -6,6 +6,7 @@ import { readdirSync } from 'node:fs';
 import path from 'node:path';
 import { stringify } from 'yaml';
 import { z } from 'zod';
+import { canSimulate } from '../../scenarios/planning/engine-obstacle.ts';
 import { MEASURES_BY_ID } from '../measures/measures.ts';
 import type { Claim, RealSystemReport } from '../model/claim.ts';
 import {
@@ -172,9 +173,7 @@ export function readBuiltInClaims(): ClaimFile[] {
 
 /** True if any of the claim's experiments cannot be simulated. */
 export function requiresRealProcesses({ parts }: Pick<ClaimFile, 'parts'>): boolean {
-  return parts.some(({ experiment }) =>
-    experiment.points.some(({ scenario }) => !scenario.engines.includes('simulation')),
-  );
+  return parts.some(({ experiment }) => experiment.points.some(({ scenario }) => !canSimulate(scenario)));
 }
 
 export function findExperimentForMetric(

@@ -7,12 +7,12 @@ import type { z } from 'zod';
 import { assertPlatformSupportsScenario } from '../../scenarios/cluster-setup.ts';
 import type { ScenarioEngine } from '../../scenarios/evaluate-scenario.ts';
 import { getResourceFolder, listResourceNames } from '../../runtime/resources.ts';
+import { findEngineObstacle } from '../../scenarios/planning/engine-obstacle.ts';
 import { getMinSampleSize } from '../statistics/quantiles.ts';
 import { readSystem } from '../../scenarios/system-setup.ts';
 import { GROUPS_NEED_SIMULATION } from '../../scenarios/language/groups.ts';
 import { FileError, readText } from '../../scenarios/text-file.ts';
 import { readYaml, readYamlFile } from '../../scenarios/yaml-file.ts';
-import { SIMULATED_BUGS } from '../../simulation/schedule/bias.ts';
 import { experimentFieldsSchema, type ExperimentFields } from './experiment-fields.ts';
 import { buildGridPoints, type ExperimentGridPoint, type GridPointOutline } from './grid-points.ts';
 import { suggestOrList, suggestName } from '../../text/nearest-name.ts';
@@ -121,11 +121,11 @@ function checkQuantiles(fields: ExperimentFields, context: z.RefinementCtx): voi
 
 /** True if the scenario and the system of every grid point can run on this engine. */
 export function supportsEngine({ points }: Experiment, engine: ScenarioEngine): boolean {
-  return points.every(
-    ({ scenario, systemId }) =>
-      scenario.engines.includes(engine) &&
-      (engine === 'process' || readSystem(systemId).abilities.simulation === undefined),
-  );
+  return points.every(({ scenario, systemId }) => {
+    const obstacle = findEngineObstacle(scenario, readSystem(systemId), engine);
+    // A bug rules out only its own grid points, which the user may leave out.
+    return obstacle === undefined || obstacle === 'bug';
+  });
 }
 
 /**
@@ -133,18 +133,18 @@ export function supportsEngine({ points }: Experiment, engine: ScenarioEngine): 
  * support that engine.
  */
 export function switchExperimentEngine(experiment: Experiment, engine: ScenarioEngine): Experiment {
-  for (const { systemId } of engine === 'simulation' ? experiment.points : []) {
-    const { name, abilities } = readSystem(systemId);
-    if (abilities.simulation !== undefined)
+  for (const { scenario, systemId } of experiment.points) {
+    const system = readSystem(systemId);
+    const obstacle = findEngineObstacle(scenario, system, engine);
+    if (obstacle === 'system')
       throw new FileError(
-        `${name} cannot be simulated: ${abilities.simulation}. Remove --engine simulation, or use --system lab.`,
+        `${system.name} cannot be simulated: ${system.abilities.simulation}. Remove --engine simulation, or use --system lab.`,
+      );
+    if (obstacle === 'engines')
+      throw new FileError(
+        `"${experiment.title}" cannot run on the ${engine} engine: ${scenario.cluster.groups === undefined ? `its scenario supports only ${scenario.engines.join(' and ')}` : GROUPS_NEED_SIMULATION}.`,
       );
   }
-  const refusing = experiment.points.find(({ scenario }) => !scenario.engines.includes(engine));
-  if (refusing !== undefined)
-    throw new FileError(
-      `"${experiment.title}" cannot run on the ${engine} engine: ${refusing.scenario.cluster.groups === undefined ? `its scenario supports only ${refusing.scenario.engines.join(' and ')}` : GROUPS_NEED_SIMULATION}.`,
-    );
   return chooseFor(engine, { ...experiment, engine, chosen: [...experiment.points.keys()] });
 }
 
@@ -154,12 +154,12 @@ export function switchExperimentEngine(experiment: Experiment, engine: ScenarioE
  * @throws FileError if a selected grid point would run on real processes and needs the
  *   simulation, or would be simulated without its planted bug.
  */
-export function assertPlatformSupportsTrials(experiment: Experiment): void {
+export function assertEngineSupportsTrials(experiment: Experiment): void {
   const { title, engine, chosen } = experiment;
   for (const at of chosen) {
-    const { scenario } = pointAt(experiment, at);
+    const { scenario, systemId } = pointAt(experiment, at);
     if (engine === 'process') assertPlatformSupportsScenario({ ...scenario, title });
-    else if (scenario.bug !== undefined && !SIMULATED_BUGS.some((known) => known === scenario.bug))
+    else if (findEngineObstacle(scenario, readSystem(systemId), engine) === 'bug')
       throw new FileError(
         `"${title}" cannot be simulated: the bug ${scenario.bug} needs real disks. Set "engine: process".`,
       );

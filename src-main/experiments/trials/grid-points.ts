@@ -6,6 +6,7 @@ import path from 'node:path';
 import { parse, stringify } from 'yaml';
 import { z } from 'zod';
 import type { ProtocolId, ProtocolOptions } from '../../consensus/protocols.ts';
+import { findEngineObstacle } from '../../scenarios/planning/engine-obstacle.ts';
 import { isLeaderlessProtocol, getProtocolName } from '../../trace/model/protocols/protocols.ts';
 import { explainMissingMeasure, MEASURES_BY_ID } from '../measures/measures.ts';
 import { resolveClusterSetup } from '../../scenarios/cluster-setup.ts';
@@ -242,13 +243,14 @@ function scenarioAt(
     context.addIssue({ code: 'custom', path: ['measures', at], message });
     return undefined;
   }
-  const { name, abilities } = readMeasurableSystem(scenario.cluster.system);
-  if (fields.engine === 'simulation' && abilities.simulation !== undefined) {
-    const message = `${name} cannot be simulated; set "engine: process"`;
+  const system = readMeasurableSystem(scenario.cluster.system);
+  const obstacle = findEngineObstacle(scenario, system, fields.engine);
+  if (obstacle === 'system') {
+    const message = `${system.name} cannot be simulated; set "engine: process"`;
     context.addIssue({ code: 'custom', path: ['engine'], message });
     return undefined;
   }
-  if (!scenario.engines.includes(fields.engine)) {
+  if (obstacle === 'engines') {
     const message =
       scenario.cluster.groups === undefined
         ? `the scenario supports only the ${scenario.engines.join(' and ')} engine`

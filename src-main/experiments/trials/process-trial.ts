@@ -10,7 +10,6 @@ import { recordScenario, runScenario } from '../../scenarios/run-scenario.ts';
 import type { Experiment } from './experiment.ts';
 import { NOISE_EVENT_KINDS, MachineNoiseMeter } from './noise.ts';
 import {
-  createTrialHeader,
   getTrialGridPoint,
   getTrialTracePath,
   needsEvaluation,
@@ -63,7 +62,6 @@ async function attemptTrial(
   try {
     const run = {
       ...planTrial(experiment, key),
-      header: createTrialHeader(experiment, key),
       folder: disks.folder,
       traceFile,
       onStopping: () => noise.stop(),

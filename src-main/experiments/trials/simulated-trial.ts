@@ -6,7 +6,6 @@ import { mkdirSync } from 'node:fs';
 import path from 'node:path';
 import { IncrementalRunChecker } from '../../checks/live/run-checks.ts';
 import { readQuorums } from '../../trace/model/elections/quorums.ts';
-import { createScratchFolder } from '../../runtime/scratch.ts';
 import type { MultiGroupSimulation } from '../../simulation/groups/multi-group-simulation.ts';
 import { summarizeGroups } from '../../simulation/groups/summarize-groups.ts';
 import type { TraceEvent } from '../../trace/model/events.ts';
@@ -15,16 +14,20 @@ import { computeGroupMeasures } from '../measures/group-measures.ts';
 import { listStoredValues, requiresTrace, MeasureCollector } from '../measures/measures.ts';
 import { UNANSWERED_SHARE } from '../model/results.ts';
 import { createInitialNodeIds } from '../../scenarios/language/names.ts';
-import { evaluateSimulatedRun, recordSimulatedScenario } from '../../scenarios/run-simulated.ts';
+import {
+  evaluateSimulatedRun,
+  withSimulatedTrace,
+  type SimulatedTrace,
+} from '../../scenarios/run-simulated.ts';
 import { VirtualTimeScenarioRun } from '../../scenarios/virtual-run.ts';
 import type { Experiment } from './experiment.ts';
 import { addRuleVerdicts } from './rule-checks.ts';
 import {
-  createTrialHeader,
   getTrialGridPoint,
   needsEvaluation,
   planTrial,
   toTrialResult,
+  getTrialSeed,
   type TrialKey,
   type TrialResult,
 } from './trial.ts';
@@ -45,54 +48,37 @@ export async function runSimulatedTrial(
   const needsTrace =
     point.scenario.cluster.groups === undefined ? requiresTrace(experiment.measures) : experiment.checkRules;
   if (!needsTrace && !needsEvaluation(point)) return performTrial(experiment, key);
-  const { folder, remove } = createScratchFolder('trial', scratch);
-  try {
-    return await recordSimulatedTrial(experiment, key, path.join(folder, 'trial.qlab'), folder);
-  } finally {
-    remove();
-  }
+  return recordSimulatedTrial(experiment, key, undefined, scratch);
 }
 
-/** Runs a simulated trial and writes the trace that `quorum-lab run` would write. Recording does not change the result. */
+/**
+ * Runs a simulated trial and writes the trace that `quorum-lab run` would write. Recording does not change the result.
+ * @param traceFile Where to keep the trace. If undefined, the trace is removed.
+ */
 export async function recordSimulatedTrial(
   experiment: Experiment,
   key: TrialKey,
-  file: string,
+  traceFile: string | undefined,
   scratch?: string,
 ): Promise<TrialResult> {
   const point = getTrialGridPoint(experiment, key);
-  const collector = new MeasureCollector(experiment.measures, point.options);
-  const { folder, remove } = createScratchFolder('trial', scratch);
-  try {
-    mkdirSync(path.dirname(file), { recursive: true });
-    const recorded = await recordSimulatedScenario({
-      ...planTrial(experiment, key),
-      header: createTrialHeader(experiment, key),
-      folder,
-      traceFile: file,
-      onEvent: point.scenario.cluster.groups === undefined ? createFeed(collector) : undefined,
-    });
-    const outcome =
-      needsEvaluation(point) || experiment.checkRules
-        ? await evaluateSimulatedRun(recorded)
-        : recorded.performed;
-    const { groups } = recorded.cluster;
+  const { measures, checkRules } = experiment;
+  const collector = new MeasureCollector(measures, point.options);
+  const onEvent = point.scenario.cluster.groups === undefined ? createFeed(collector) : undefined;
+  const measure = async (run: SimulatedTrace): Promise<TrialResult> => {
+    const outcome = needsEvaluation(point) || checkRules ? await evaluateSimulatedRun(run) : run.performed;
+    const { groups } = run.cluster;
     if (groups)
-      return toTrialResult(
-        experiment,
-        key,
-        outcome,
-        readGroupMeasures(experiment.measures, groups, outcome.failure),
-      );
-    const trace = openDatabase(file, { readonly: true });
+      return toTrialResult(experiment, key, outcome, readGroupMeasures(measures, groups, outcome.failure));
+    const trace = openDatabase(run.traceFile, { readonly: true });
     try {
       return toTrialResult(experiment, key, outcome, collector.read(trace, outcome.failure));
     } finally {
       trace.close();
     }
-  } finally {
-    remove();
-  }
+  };
+  if (traceFile !== undefined) mkdirSync(path.dirname(traceFile), { recursive: true });
+  return withSimulatedTrace({ ...planTrial(experiment, key), onEvent }, measure, { traceFile, scratch });
 }
 
 function readGroupMeasures(
@@ -120,10 +106,10 @@ function createFeed(collector: MeasureCollector): (event: TraceEvent) => void {
 
 /** Runs a trial in memory. */
 async function performTrial(experiment: Experiment, key: TrialKey): Promise<TrialResult> {
-  const plan = planTrial(experiment, key);
-  const collector = new MeasureCollector(experiment.measures, plan.options);
-  const nodes = createInitialNodeIds(plan.scenario.cluster.nodes);
-  const { protocol, options } = plan;
+  const { scenario, protocol, options } = getTrialGridPoint(experiment, key);
+  const plan = { scenario, protocol, options, bug: scenario.bug, seed: getTrialSeed(experiment.seed, key) };
+  const collector = new MeasureCollector(experiment.measures, options);
+  const nodes = createInitialNodeIds(scenario.cluster.nodes);
   const facts = { protocol, clientSessions: options.clientSessions, quorums: readQuorums(options) };
   const checker = experiment.checkRules ? new IncrementalRunChecker(facts) : undefined;
   const feed = createFeed(collector);

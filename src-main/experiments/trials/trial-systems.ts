@@ -6,7 +6,7 @@ import { FileError } from '../../scenarios/text-file.ts';
 import type { System } from '../../systems/system.ts';
 import type { OneGroupMeasureId } from '../measures/definitions.ts';
 import { explainUnobservableMeasure } from '../measures/evidence.ts';
-import { assertPlatformSupportsTrials, type Experiment } from './experiment.ts';
+import { assertEngineSupportsTrials, type Experiment } from './experiment.ts';
 import type { ExperimentGridPoint } from './grid-points.ts';
 
 /** A system cannot run the selected grid points or measures. The message ends with a remedy that names a flag. */
@@ -59,7 +59,7 @@ export async function prepareExperiment(
   written: Experiment,
   keepsProfile = false,
 ): Promise<PreparedExperiment> {
-  assertPlatformSupportsTrials(written);
+  assertEngineSupportsTrials(written);
   const points = [...written.points];
   const notes = new Set<string>();
   for (const id of new Set(points.map(({ systemId }) => systemId))) {

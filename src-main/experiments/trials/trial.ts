@@ -1,9 +1,8 @@
+import { planScenarioRun, type ScenarioRunPlan } from '../../scenarios/planning/plan-scenario-run.ts';
 import type { MeasuredValue } from '../measures/metric-collector.ts';
 import type { SafetyVerdict, ScenarioResult } from '../../scenarios/evaluate-scenario.ts';
-import { createRunHeader } from '../../scenarios/header.ts';
 import { appliesToRun, isWholeRunExpectation } from '../../scenarios/language/expectation.ts';
 import type { StepsOutcome } from '../../scenarios/performing/run-steps.ts';
-import type { ScenarioRunOptions } from '../../scenarios/run-scenario.ts';
 import type { Experiment } from './experiment.ts';
 import type { ExperimentGridPoint } from './grid-points.ts';
 import type { MachineTimingNoise } from './noise.ts';
@@ -36,7 +35,7 @@ export interface TrialResult extends TrialKey {
 }
 
 /** Returns a trial's seed. It depends on the trial number, but not on the parameter values. */
-function getTrialSeed(experimentSeed: number, { number }: TrialKey): number {
+export function getTrialSeed(experimentSeed: number, { number }: TrialKey): number {
   return experimentSeed + number - 1;
 }
 
@@ -64,15 +63,13 @@ export function needsEvaluation(point: ExperimentGridPoint): boolean {
   return point.scenario.expect.some((one) => isWholeRunExpectation(one) && appliesToRun(one, point));
 }
 
-/** Returns what a trial runs, on either engine and with or without a trace. */
-export function planTrial(
-  experiment: Experiment,
-  key: TrialKey,
-): Pick<ScenarioRunOptions, 'scenario' | 'options' | 'bug'> &
-  Pick<ExperimentGridPoint, 'protocol'> & { seed: number } {
-  const { scenario, options, protocol } = getTrialGridPoint(experiment, key);
-  const { bug } = scenario;
-  return { scenario, options, protocol, seed: getTrialSeed(experiment.seed, key), ...(bug && { bug }) };
+/** Returns what a trial with a trace runs, on either engine. */
+export function planTrial(experiment: Experiment, key: TrialKey): ScenarioRunPlan {
+  const setup = getTrialGridPoint(experiment, key);
+  const { scenario, text, system, labels } = setup;
+  const where = Object.entries(labels).map(([name, label]) => `${name} ${label}`);
+  const title = [experiment.title, ...where, `trial ${key.number}`].join(', ').slice(0, 120);
+  return planScenarioRun(scenario, { title, text, seed: getTrialSeed(experiment.seed, key), setup, system });
 }
 
 /** Converts the outcome of a run, evaluated or not, to the result of a trial without noise or a kept trace. */
@@ -95,18 +92,4 @@ export function toTrialResult(
     trace: null,
   };
   return experiment.checkRules && 'rules' in outcome ? addRuleVerdicts(result, outcome.rules) : result;
-}
-
-/** Builds the run header for a trial's trace. */
-export function createTrialHeader(experiment: Experiment, key: TrialKey): ReturnType<typeof createRunHeader> {
-  const { scenario, text, system, profile, labels } = getTrialGridPoint(experiment, key);
-  const where = Object.entries(labels).map(([name, label]) => `${name} ${label}`);
-  return createRunHeader({
-    ...planTrial(experiment, key),
-    title: [experiment.title, ...where, `trial ${key.number}`].join(', ').slice(0, 120),
-    system,
-    profile,
-    nodes: scenario.cluster.nodes,
-    scenario: text,
-  });
 }

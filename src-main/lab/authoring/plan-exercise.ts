@@ -1,14 +1,12 @@
 /** Plans an exercise draft from a recorded run, or from a scenario by simulating it first. */
-import path from 'node:path';
 import { parse } from 'yaml';
 import { DraftError, type Draft } from '../../exercises/draft/draft.ts';
 import { planDraft } from '../../exercises/draft/plan-draft.ts';
-import { createScratchFolder } from '../../runtime/scratch.ts';
-import { resolveClusterSetup } from '../../scenarios/cluster-setup.ts';
 import { generateScenarioFromRun } from '../../scenarios/generate-scenario.ts';
-import { createRunHeader } from '../../scenarios/header.ts';
+import { findEngineObstacle } from '../../scenarios/planning/engine-obstacle.ts';
+import { planScenarioRun } from '../../scenarios/planning/plan-scenario-run.ts';
 import { listProfileNames } from '../../scenarios/profile.ts';
-import { recordSimulatedScenario } from '../../scenarios/run-simulated.ts';
+import { withSimulatedTrace } from '../../scenarios/run-simulated.ts';
 import type { Scenario } from '../../scenarios/scenario.ts';
 import { readSystem } from '../../scenarios/system-setup.ts';
 import type { TraceInfo } from '../../trace/model/queries/queries.ts';
@@ -58,20 +56,15 @@ function findObstacle(info: TraceInfo): string | undefined {
 
 /** Rejects with {@link DraftError} if the scenario cannot become an exercise. It leaves no run behind. */
 export async function planExerciseFromScenario(scenario: Scenario, seed = 1): Promise<Draft> {
-  const { title, cluster, engines, bug } = scenario;
-  if (cluster.groups !== undefined) throw new DraftError(MANY_RANGES);
-  const { system, profile, protocol, options } = resolveClusterSetup(scenario);
-  if (!engines.includes('simulation') || system.abilities.simulation !== undefined)
+  if (scenario.cluster.groups !== undefined) throw new DraftError(MANY_RANGES);
+  const obstacle = findEngineObstacle(scenario, readSystem(scenario.cluster.system), 'simulation');
+  if (obstacle !== undefined && obstacle !== 'bug')
     throw new DraftError('this scenario cannot be simulated. Run it, and make the exercise from the run.');
-  const setup = { options, ...(bug && { bug }) };
-  const header = createRunHeader({ ...setup, profile, protocol, seed, title, nodes: cluster.nodes });
-  const { folder, remove } = createScratchFolder('draft');
-  try {
-    const traceFile = path.join(folder, 'run.qlab');
-    const { performed } = await recordSimulatedScenario({ ...setup, scenario, header, folder, traceFile });
+  // An exercise does not keep the bug, so the run can do without it. The header still names it, for the draft's note.
+  const plan = planScenarioRun(scenario, { seed });
+  if (obstacle === 'bug') delete plan.bug;
+  return withSimulatedTrace(plan, ({ performed, traceFile }) => {
     if (performed.failure !== null) throw new DraftError(`the scenario stops early. ${performed.failure}`);
-    return await withTraceQueries(traceFile, { foreign: false }, planExerciseFromRun);
-  } finally {
-    remove();
-  }
+    return withTraceQueries(traceFile, { foreign: false }, planExerciseFromRun);
+  });
 }

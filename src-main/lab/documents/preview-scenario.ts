@@ -8,14 +8,13 @@ import { sortWorstFirst } from '../../explain/summary-layout/incident-table.ts';
 import { loadLanePicture } from '../../explain/summary-layout/lane-picture.ts';
 import { loadSummary } from '../../explain/summary/load-summary.ts';
 import { formatCount } from '../../explain/wording/format.ts';
-import { resolveClusterSetup } from '../../scenarios/cluster-setup.ts';
 import { findRestartHint } from '../../scenarios/forking/restart-hint.ts';
-import { createRunHeader } from '../../scenarios/header.ts';
 import type { ScenarioStep } from '../../scenarios/language/step.ts';
+import { findEngineObstacle, type EngineObstacle } from '../../scenarios/planning/engine-obstacle.ts';
+import { planScenarioRun } from '../../scenarios/planning/plan-scenario-run.ts';
 import { evaluateSimulatedRun, recordSimulatedScenario } from '../../scenarios/run-simulated.ts';
 import { readScenarioText, type Scenario } from '../../scenarios/scenario.ts';
 import { readSystem } from '../../scenarios/system-setup.ts';
-import { SIMULATED_BUGS } from '../../simulation/schedule/bias.ts';
 import { withTraceQueries } from '../../trace/reader/open.ts';
 import { describeOversizedPreview } from './preview-messages.ts';
 
@@ -34,27 +33,10 @@ export async function previewScenario(
   const { scenario, text } = readScenarioText('scenario.yaml', source);
   const obstacle = explainWhyNotSimulated(scenario);
   if (obstacle !== undefined) throw new Error(`This scenario cannot be simulated, because ${obstacle}.`);
-  const { protocol, profile, options } = resolveClusterSetup(scenario, {});
-  const { title, cluster } = scenario;
-  const bug = scenario.bug === undefined ? {} : { bug: scenario.bug };
+  const run = planScenarioRun(scenario, { text, seed });
   const traceFile = path.join(folder, 'preview.qlab');
   const steps = locateSteps(source, scenario);
   let events = 0;
-  const run = {
-    scenario,
-    header: createRunHeader({
-      title,
-      protocol,
-      profile,
-      options,
-      nodes: cluster.nodes,
-      seed,
-      scenario: text,
-      ...bug,
-    }),
-    options,
-    ...bug,
-  };
   const recorded = await recordSimulatedScenario({
     ...run,
     folder,
@@ -92,14 +74,15 @@ export async function previewScenario(
   });
 }
 
-function explainWhyNotSimulated({ cluster, engines, bug }: Scenario): string | undefined {
-  const { name, needsProgram, abilities } = readSystem(cluster.system);
-  if (abilities.simulation !== undefined)
-    return `it runs ${needsProgram ? 'your own program' : `the real ${name}`}`;
-  if (!engines.includes('simulation')) return 'its “engines” allow only real processes';
-  if (bug !== undefined && !SIMULATED_BUGS.some((known) => known === bug))
-    return `the bug ${bug} needs real disks`;
-  return undefined;
+function explainWhyNotSimulated(scenario: Scenario): string | undefined {
+  const system = readSystem(scenario.cluster.system);
+  const obstacle = findEngineObstacle(scenario, system, 'simulation');
+  const reasons: Record<EngineObstacle, string> = {
+    system: `it runs ${system.needsProgram ? 'your own program' : `the real ${system.name}`}`,
+    engines: 'its “engines” allow only real processes',
+    bug: `the bug ${scenario.bug} needs real disks`,
+  };
+  return obstacle && reasons[obstacle];
 }
 
 /** Finds each step in the text, except those that only a YAML alias refers to. */

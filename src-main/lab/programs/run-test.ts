@@ -3,7 +3,8 @@ import type { UserProgram } from '../../node/node-messages.ts';
 import { getErrorMessage } from '../../runtime/error-message.ts';
 import { assertPlatformSupportsScenario, resolveClusterSetup } from '../../scenarios/cluster-setup.ts';
 import type { ScenarioResult } from '../../scenarios/evaluate-scenario.ts';
-import { createRunHeader, generateRandomSeed, SEED_MAX } from '../../scenarios/header.ts';
+import { generateRandomSeed, SEED_MAX } from '../../scenarios/header.ts';
+import { planScenarioRun } from '../../scenarios/planning/plan-scenario-run.ts';
 import { runScenario, type ProcessRunResult, type ScenarioRunOptions } from '../../scenarios/run-scenario.ts';
 import type { BuiltInScenario } from '../../scenarios/scenario.ts';
 import { adaptProgramToStage, findRunSystem } from '../../scenarios/system-setup.ts';
@@ -177,30 +178,17 @@ async function recordAndEvaluate(
   { trace, signal, observe }: TestOptions,
 ): Promise<ProcessRunResult> {
   const program = adaptProgramToStage(named, scenario);
-  const { system, protocol, profile, options } = resolveClusterSetup(scenario, { system: 'program' });
-  assertPlatformSupportsScenario(scenario, { file: name, text }, system);
-  const { nodes, firstNode } = scenario.cluster;
-  const header = createRunHeader({
-    title: scenario.title,
-    system: await findRunSystem(system, program),
-    program,
-    protocol,
-    profile,
-    options,
-    nodes,
-    firstNode,
-    seed,
-    scenario: text,
-  });
+  const setup = resolveClusterSetup(scenario, { system: 'program' });
+  assertPlatformSupportsScenario(scenario, { file: name, text }, setup.system);
+  const system = await findRunSystem(setup.system, program);
+  const plan = planScenarioRun(scenario, { text, seed, setup, system, program });
+  const { header } = plan;
   const place = chooseRunLocation(trace === undefined ? {} : { trace }, header.runId);
   const listeners = observe?.(header);
   let failure: string | undefined;
   try {
     const result = await runScenario({
-      scenario,
-      header,
-      options,
-      program,
+      ...plan,
       folder: place.folder,
       traceFile: place.traceFile,
       ...(signal && { signal }),

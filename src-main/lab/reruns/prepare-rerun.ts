@@ -26,6 +26,7 @@ import {
   findOptionsProblem,
   splitOptionsByProtocolSupport,
 } from '../../scenarios/options.ts';
+import { planScenarioRun } from '../../scenarios/planning/plan-scenario-run.ts';
 import { readProfile } from '../../scenarios/profile.ts';
 import { readStoredScenario, type Scenario } from '../../scenarios/scenario.ts';
 import {
@@ -34,6 +35,7 @@ import {
   listOverruledSettings,
   readSystem,
 } from '../../scenarios/system-setup.ts';
+import { replacePlantedBug } from '../../scenarios/with-bug.ts';
 import type { System } from '../../systems/system.ts';
 import { SYSTEMS } from '../../systems/systems.ts';
 import { getNamedSystem, isUserProgram } from '../../trace/model/coverage/run-system.ts';
@@ -138,19 +140,15 @@ async function ofScenario(
   if (replay === undefined) assertPlatformSupportsScenario(scenario, undefined, system);
   const flaw = findOptionsProblem(protocol, options, info.nodes.length);
   if (flaw !== undefined) throw new Error(`This run cannot be repeated with ${target}: ${flaw.text}.`);
-  const header = createRunHeader({
+  const run = planScenarioRun(replacePlantedBug(scenario, planted ?? 'none'), {
     title: againTitle(info, target),
-    protocol,
-    profile,
-    options,
+    text,
     seed,
-    scenario: text,
+    setup: { protocol, profile, options },
     system: await findSystemToRun(system, program),
     program,
-    nodes: scenario.cluster.nodes,
-    firstNode: scenario.cluster.firstNode,
-    ...(planted === undefined ? {} : { bug: planted }),
   });
+  const { header } = run;
   const setup = { ...beginning, leftOut: [...kept.leftOut, ...overruled] };
   const notes = [
     ...(isByHand ? ['The commands that were entered by hand are repeated at the same times.'] : []),
@@ -176,13 +174,6 @@ async function ofScenario(
       },
     };
   }
-  const run: RunPlan = {
-    header,
-    options,
-    program,
-    scenario,
-    ...(planted === undefined ? {} : { bug: planted }),
-  };
   return { ...plan, simulated: false, run: { kind: 'processes', plan: run } };
 }
 

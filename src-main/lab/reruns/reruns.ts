@@ -5,6 +5,7 @@ import type { ChildProcessReaper } from '../../processes/reaper.ts';
 import { simulateInChildProcess } from '../../scenarios/forking/fork-by-replay.ts';
 import type { ScenarioResult } from '../../scenarios/evaluate-scenario.ts';
 import { describeTaskError } from '../../runtime/full-disk.ts';
+import { canSimulate } from '../../scenarios/planning/engine-obstacle.ts';
 import { openRange } from './open-range.ts';
 import { prepareRerun, type PreparedRerun } from './prepare-rerun.ts';
 import { withRunFolder } from '../runs/run-folder.ts';
@@ -46,7 +47,7 @@ export class RerunManager {
 
   /** Simulates a scenario to its end, and saves the run. Rejects if a run is live, or the scenario needs processes. */
   async simulate({ header, scenario }: RunPlan, signal = new AbortController().signal): Promise<RunId> {
-    if (scenario?.engines.includes('simulation') !== true)
+    if (scenario === undefined || !canSimulate(scenario, header.system?.id))
       throw new Error(`“${header.title}” cannot be simulated. Run it on real processes.`);
     return this.#simulate({ kind: 'simulation', header }, signal);
   }

@@ -10,6 +10,8 @@ import {
   type ClusterSetup,
 } from '../../scenarios/cluster-setup.ts';
 import { generateRandomSeed, createRunHeader } from '../../scenarios/header.ts';
+import { findEngineObstacle } from '../../scenarios/planning/engine-obstacle.ts';
+import { planScenarioRun } from '../../scenarios/planning/plan-scenario-run.ts';
 import { readProfile, resolveProfileOptions } from '../../scenarios/profile.ts';
 import { readScenarioText, type Scenario } from '../../scenarios/scenario.ts';
 import {
@@ -157,29 +159,23 @@ async function planOf(
 ): Promise<RunPlan> {
   const program = adaptProgramToStage(chosen, scenario);
   const setup = resolveClusterSetup(scenario, { system: asked.system });
-  const { system, protocol, profile, options } = setup;
+  const { system } = setup;
   const source = file === undefined || text === undefined ? undefined : { file, text };
   if (scenario.engines.includes('process')) assertPlatformSupportsScenario(scenario, source, system);
-  else if (system.abilities.simulation !== undefined)
+  else if (findEngineObstacle(scenario, system, 'simulation') === 'system')
     throw new Error(`“${scenario.title}” runs only in the simulation, so it cannot run on ${system.name}.`);
   const { stopAtFinding = false } = asked;
   const noFreezing = getAbilities({ systemAbilities: system.abilities })['stop-at-finding'];
   if (stopAtFinding && noFreezing !== undefined)
     throw new Error(`${system.name} cannot be frozen at the first finding, because ${noFreezing}.`);
-  const bug = scenario.bug === undefined ? {} : { bug: scenario.bug };
-  const header = createRunHeader({
-    title: scenario.title,
-    system: await findSystemToRun(system, program),
-    program,
-    protocol,
-    profile,
-    options,
-    nodes: scenario.cluster.nodes,
-    firstNode: scenario.cluster.firstNode,
+  const installed = await findSystemToRun(system, program);
+  const plan = planScenarioRun(scenario, {
+    text,
     seed: generateRandomSeed(),
-    ...(text === undefined ? {} : { scenario: text }),
-    ...bug,
+    setup,
+    system: installed,
+    program,
   });
   const notice = toNotice(describeSetup(setup, scenario.cluster.profile));
-  return { header, options, program, scenario, stopAtFinding, ...notice, ...bug, ...toTraceLimits(asked) };
+  return { ...plan, stopAtFinding, ...notice, ...toTraceLimits(asked) };
 }

@@ -3,6 +3,7 @@ import type { RunId } from '../../api/contract.ts';
 import type { GalleryIncident } from '../../api/gallery-types.ts';
 import type { Tour } from '../../api/tour.ts';
 import { listIncidentEntries } from '../../scenarios/incidents/incident-entry.ts';
+import { canSimulate } from '../../scenarios/planning/engine-obstacle.ts';
 import type { RerunManager } from '../reruns/reruns.ts';
 import { planScenario, type RunPlan } from '../runs/run-plans.ts';
 import type { RunManager } from '../runs/runs.ts';
@@ -63,7 +64,7 @@ export class GalleryService {
       const planned = await planScenario(name);
       const plan = { ...planned, header: { ...planned.header, seed: SEED } };
       const { runId, title } = plan.header;
-      if (plan.scenario?.engines.includes('simulation')) await this.#reruns.simulate(plan, controller.signal);
+      if (plan.scenario && canSimulate(plan.scenario)) await this.#reruns.simulate(plan, controller.signal);
       else await this.#runOnProcesses(plan, controller.signal);
       const { verdict } = await this.#runs.saved.summary(runId);
       if (verdict?.ok === true) return runId;

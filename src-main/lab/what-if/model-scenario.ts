@@ -5,11 +5,10 @@ import {
   type IncidentModel,
 } from '../../experiments/what-if/incident-model.ts';
 import { createScratchFolder } from '../../runtime/scratch.ts';
-import { resolveClusterSetup } from '../../scenarios/cluster-setup.ts';
-import { planFromHeader } from '../../scenarios/forking/plan-from-header.ts';
-import { createRunHeader } from '../../scenarios/header.ts';
-import { runScenario } from '../../scenarios/run-scenario.ts';
-import { runSimulatedScenario } from '../../scenarios/run-simulated.ts';
+import { canSimulate } from '../../scenarios/planning/engine-obstacle.ts';
+import { planScenarioRun } from '../../scenarios/planning/plan-scenario-run.ts';
+import { runScenario, type ScenarioResult } from '../../scenarios/run-scenario.ts';
+import { evaluateSimulatedRun, withSimulatedTrace } from '../../scenarios/run-simulated.ts';
 import type { ScenarioWithText } from '../../scenarios/scenario.ts';
 import { readSystem } from '../../scenarios/system-setup.ts';
 import { withTraceQueries } from '../../trace/reader/open.ts';
@@ -26,25 +25,26 @@ export async function modelScenario(
   request: ModelRequest,
   mayUseProcesses: boolean,
 ): Promise<IncidentModel> {
-  const { title, cluster, engines, bug } = scenario;
+  const { cluster } = scenario;
   const system = readSystem(cluster.system);
-  const isSimulated = engines.includes('simulation');
+  const isSimulated = canSimulate(scenario);
   if (cluster.groups !== undefined) throw new NoModelError(MANY_GROUPS_REASON);
   if (system.needsProgram) throw new NoModelError(OWN_PROGRAM_REASON);
   if (!isSimulated && !mayUseProcesses) throw new NoModelError(NEEDS_PROCESSES_REASON);
-  const { protocol, profile, options } = resolveClusterSetup(scenario);
-  const setup = { title, protocol, profile, options, nodes: cluster.nodes, ...(bug && { bug }) };
-  const header = createRunHeader({ ...setup, seed: 1, scenario: text });
-  const scratch = createScratchFolder('what-if');
-  try {
-    const file = path.join(scratch.folder, 'run.qlab');
-    const plan = planFromHeader({ header, file }, title);
-    const { failure } = await (isSimulated ? runSimulatedScenario(plan) : runScenario(plan));
+  const plan = planScenarioRun(scenario, { text, seed: 1 });
+  const model = (file: string, { failure }: ScenarioResult): Promise<IncidentModel> => {
     if (failure !== null) throw new NoModelError(`The scenario fails as it is. ${failure}`);
-    return await withTraceQueries(file, { foreign: false }, (ask) =>
+    return withTraceQueries(file, { foreign: false }, (ask) =>
       modelRun(ask, { ...request, isScenario: true }),
     );
+  };
+  if (isSimulated)
+    return withSimulatedTrace(plan, async (run) => model(run.traceFile, await evaluateSimulatedRun(run)));
+  const { folder, remove } = createScratchFolder('what-if');
+  try {
+    const traceFile = path.join(folder, 'run.qlab');
+    return await model(traceFile, await runScenario({ ...plan, folder, traceFile }));
   } finally {
-    scratch.remove();
+    remove();
   }
 }

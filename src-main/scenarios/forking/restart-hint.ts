@@ -1,10 +1,9 @@
 /** Finds out whether a scenario failed because of `advanceOnRestart`, which a profile can turn on unnoticed. */
-import path from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
-import { createScratchFolder } from '../../runtime/scratch.ts';
 import { openDatabase } from '../../trace/sqlite.ts';
 import type { ScenarioResult } from '../evaluate-scenario.ts';
-import { runSimulatedScenario, type SimulatedRunOptions } from '../run-simulated.ts';
+import { canSimulate } from '../planning/engine-obstacle.ts';
+import { evaluateSimulatedRun, withSimulatedTrace, type SimulatedRunOptions } from '../run-simulated.ts';
 
 type FailedRun = Pick<SimulatedRunOptions, 'scenario' | 'header' | 'options' | 'bug' | 'forMs' | 'signal'>;
 
@@ -26,13 +25,14 @@ export async function findRestartHint(run: FailedRun, result: ScenarioResult): P
 
 /** A safety violation gets no hint, because other timing would only hide it. */
 function isWorthRepeating({ scenario, header, options }: FailedRun, result: ScenarioResult): boolean {
-  const { cluster, engines } = scenario;
+  const { cluster } = scenario;
   const isOn = 'advanceOnRestart' in options && options.advanceOnRestart;
   if (result.ok || !isOn || 'advanceOnRestart' in { ...cluster.options }) return false;
   const isOrdinaryFailure = !result.interrupted && result.violations === 0 && result.safety !== 'violated';
-  const canSimulate = header.system === undefined && engines.includes('simulation');
   const isSmall = cluster.groups === undefined && result.trace.events <= EVENTS_MAX;
-  return isOrdinaryFailure && canSimulate && isSmall && hasRestart(result.trace.file);
+  return (
+    isOrdinaryFailure && canSimulate(scenario, header.system?.id) && isSmall && hasRestart(result.trace.file)
+  );
 }
 
 function hasRestart(traceFile: string): boolean {
@@ -45,25 +45,16 @@ function hasRestart(traceFile: string): boolean {
   }
 }
 
-async function simulate(run: FailedRun, advanceOnRestart: boolean): Promise<ScenarioResult> {
-  const { folder, remove } = createScratchFolder('hint');
+function simulate(run: FailedRun, advanceOnRestart: boolean): Promise<ScenarioResult> {
   // A run that failed early may be long when it passes.
   const limit = new AbortController();
   let events = 0;
-  try {
-    return await runSimulatedScenario({
-      ...run,
-      options: { ...run.options, advanceOnRestart },
-      folder,
-      traceFile: path.join(folder, 'run.qlab'),
-      signal: AbortSignal.any([limit.signal, run.signal ?? []].flat()),
-      onEvent: () => {
-        if (++events === EVENTS_MAX) limit.abort();
-      },
-    });
-  } finally {
-    remove();
-  }
+  const onEvent = (): void => {
+    if (++events === EVENTS_MAX) limit.abort();
+  };
+  const options = { ...run.options, advanceOnRestart };
+  const signal = AbortSignal.any([limit.signal, run.signal ?? []].flat());
+  return withSimulatedTrace({ ...run, options, signal, onEvent }, evaluateSimulatedRun);
 }
 
 /** On real processes another node may win the early election, so that a different step fails. */

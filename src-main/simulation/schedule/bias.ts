@@ -30,13 +30,13 @@ import type {
  */
 export type SimulatedBug = Exclude<PlantedBug, 'applied-not-atomic'>;
 
-export const SIMULATED_BUGS: readonly SimulatedBug[] = PLANTED_BUGS.filter(isSimulated);
+export const SIMULATED_BUGS: readonly SimulatedBug[] = PLANTED_BUGS.filter(isSimulatedBug);
 
 export function listSimulatedBugs(protocol: ProtocolId): readonly SimulatedBug[] {
-  return listPlantedBugs(protocol).filter(isSimulated);
+  return listPlantedBugs(protocol).filter(isSimulatedBug);
 }
 
-function isSimulated(bug: PlantedBug): bug is SimulatedBug {
+export function isSimulatedBug(bug: PlantedBug): bug is SimulatedBug {
   return bug !== 'applied-not-atomic';
 }
 
