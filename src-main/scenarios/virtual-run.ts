@@ -29,7 +29,7 @@ import { SimulatedCluster } from '../control/simulated/simulated-cluster.ts';
 import { resolveGroupPlan } from './language/groups.ts';
 import { resolveZones } from './language/zones.ts';
 
-export interface VirtualTimeScenarioPlan extends Pick<StepRunConfig, 'onStep'> {
+export interface VirtualTimeScenarioPlan extends Pick<StepRunConfig, 'onStep' | 'onFaults'> {
   readonly scenario: Scenario;
   readonly nodes: readonly NodeId[];
   /** Defaults to Raft. */
@@ -200,6 +200,7 @@ export class VirtualTimeScenarioRun {
       signal,
       options: this.cluster.options,
       onStep: this.#plan.onStep,
+      onFaults: this.#plan.onFaults,
       stream: (purpose: string, number: number) => this.cluster.stream(`${purpose}${of}`, number),
       ...(forMs === undefined ? {} : { forMs }),
       ...(before === undefined ? {} : { isAlreadyRunning: true as const }),

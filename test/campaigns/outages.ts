@@ -1,10 +1,10 @@
 /**
- * `npm run campaign -- outages [--episodes N] [--healthy N] [--first-seed N]`: checks outages and their causes on
- * generated runs (see `test/outages`). It prints each mistake with its scenario, and exits with 1 if a rate is below
- * its target.
+ * `npm run campaign -- outages [--episodes N] [--kind KIND] [--healthy N] [--first-seed N]`: checks outages and their
+ * causes on N generated runs of each kind (see `test/outages`). It prints each mistake with its scenario, and exits
+ * with 1 if a rate is below its target.
  */
 import { parseArgs } from 'node:util';
-import { generateEpisode, toScenario } from '../outages/generate-episode.ts';
+import { EPISODE_KINDS, generateEpisode, toScenario } from '../outages/generate-episode.ts';
 import { findFalseOutage } from '../outages/healthy-runs.ts';
 import { judgeEpisode, type Judgement } from '../outages/judge-episode.ts';
 import { formatScenario } from '../outages/simulate-scenario.ts';
@@ -21,10 +21,13 @@ const TARGETS = [
 const { values } = parseArgs({
   options: {
     episodes: { type: 'string', default: '200' },
+    kind: { type: 'string' },
     healthy: { type: 'string', default: '50' },
     'first-seed': { type: 'string', default: String(TEST_SEED) },
   },
 });
+const kinds = EPISODE_KINDS.filter((kind) => kind === (values.kind ?? kind));
+if (kinds.length === 0) throw new Error(`--kind must be one of ${EPISODE_KINDS.join(', ')}.`);
 const listSeeds = (count: string): number[] =>
   Array.from({ length: Number(count) }, (_, index) => Number(values['first-seed']) + index);
 
@@ -35,29 +38,31 @@ function report(what: string, results: readonly (string | undefined)[], target: 
   if (!isMet) process.exitCode = 1;
 }
 
-const judgements: Judgement[] = [];
-for (const seed of listSeeds(values.episodes)) {
-  const episode = await generateEpisode(seed);
-  const judgement = await judgeEpisode(episode);
-  judgements.push(judgement);
-  const mistakes = TARGETS.flatMap(([name]) =>
-    judgement[name] ? `seed ${seed}, ${name}: ${judgement[name]}` : [],
+for (const kind of kinds) {
+  const judgements: Judgement[] = [];
+  for (const seed of listSeeds(values.episodes)) {
+    const episode = await generateEpisode(seed, kind);
+    const judgement = await judgeEpisode(episode);
+    judgements.push(judgement);
+    const mistakes = TARGETS.flatMap(([name]) =>
+      judgement[name] ? `${kind} seed ${seed}, ${name}: ${judgement[name]}` : [],
+    );
+    if (mistakes.length > 0)
+      console.log(`${mistakes.join('\n')}\n  ${formatScenario(toScenario(episode, episode.faults))}`);
+  }
+  console.log(
+    `${kind}: the clients saw an outage in ${judgements.filter(({ hasOutage }) => hasOutage).length} episodes.`,
   );
-  if (mistakes.length > 0)
-    console.log(`${mistakes.join('\n')}\n  ${formatScenario(toScenario(episode, episode.faults))}`);
+  for (const [name, what, target] of TARGETS)
+    report(
+      what,
+      judgements.map((judgement) => judgement[name]),
+      target,
+    );
 }
 const headlines: (string | undefined)[] = [];
 for (const seed of listSeeds(values.healthy)) {
   headlines.push(await findFalseOutage(seed));
   if (headlines.at(-1)) console.log(`healthy seed ${seed}: ${headlines.at(-1)}`);
 }
-console.log(
-  `The clients saw an outage in ${judgements.filter(({ hasOutage }) => hasOutage).length} episodes.`,
-);
-for (const [name, what, target] of TARGETS)
-  report(
-    what,
-    judgements.map((judgement) => judgement[name]),
-    target,
-  );
 report('a healthy run has no outage', headlines, 1);

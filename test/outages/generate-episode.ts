@@ -1,4 +1,5 @@
 /** Generates an episode: a cluster under load, with overlapping faults of which some are harmless. */
+import { PROTOCOL_INFO } from '../../src-main/trace/model/protocols/protocols.ts';
 import { Random } from '../twins/random.ts';
 import { listEvents } from './simulate-scenario.ts';
 
@@ -6,6 +7,10 @@ export const PATIENCE_MS = 250;
 export const WRITES_PER_SECOND = 40;
 const FIRST_FAULT_MS = 3_000;
 const END_MS = 22_000;
+
+/** `filters` limits faults to some types of message, and `membership` changes the voters before or during the faults. */
+export const EPISODE_KINDS = ['plain', 'filters', 'membership'] as const;
+export type EpisodeKind = (typeof EPISODE_KINDS)[number];
 
 export interface TimedFault {
   readonly atMs: number;
@@ -21,6 +26,8 @@ export interface Episode {
   readonly timeoutMs: number;
   /** In time order. No two begin at the same time. */
   readonly faults: readonly TimedFault[];
+  /** The changes of the membership, which every subset of the faults keeps. */
+  readonly changes?: readonly Omit<TimedFault, 'isDecoy'>[];
 }
 
 const CLUSTERS = [
@@ -88,15 +95,62 @@ export function listDecoys(node: string, random: Random): object[] {
   ];
 }
 
-export async function generateEpisode(seed: number): Promise<Episode> {
+function listFilteredFaults(on: string, messages: string[], by: string): object[] {
+  return [
+    { delay: { on, messages, by } },
+    { loss: { on, messages, share: '100%' } },
+    { reorder: { on, messages, share: '100%', by } },
+    { clog: { on, messages } },
+  ];
+}
+
+/** Draws a severe fault on messages that a short run without reads never sends. */
+export function drawIdleFault(on: string, random: Random): object {
+  const messages = [random.pick(['InstallSnapshot', 'InstallSnapshotReply'])];
+  const faults = listFilteredFaults(on, messages, random.pick(['200ms', '1s']));
+  return random.pick([faults[0]!, ...faults]);
+}
+
+/** Draws one change before the faults, and sometimes one among them. */
+function drawChanges(leader: string, followers: readonly string[], random: Random) {
+  const [node, last] = [`n${followers.length + 2}`, followers.at(-1)!];
+  const { early, late, others } = random.pick([
+    { early: { add: { node, as: 'voter' } }, late: { remove: last }, others: [...followers, node] },
+    { early: { add: { node } }, late: { promote: node }, others: [...followers, node] },
+    { early: { demote: last }, late: { promote: last }, others: followers },
+    { early: { remove: last }, late: { remove: leader }, others: followers.slice(0, -1) },
+  ]);
+  const during = {
+    atMs: random.pick([2_900, 3_300, 6_000]),
+    step: { if: 'a leader', ...late, awaited: false },
+  };
+  return { others, changes: [{ atMs: 500, step: early }, ...(random.next() < 0.6 ? [during] : [])] };
+}
+
+export async function generateEpisode(seed: number, kind: EpisodeKind = 'plain'): Promise<Episode> {
   const random = new Random(seed);
-  const { timeoutMs, ...kind } = CLUSTERS[seed % CLUSTERS.length]!;
-  const cluster = { ...kind, nodes: random.pick([3, 3, 5]) };
+  const clusters = CLUSTERS.filter(({ protocol, groups }) => kind !== 'membership' || !(protocol ?? groups));
+  const { timeoutMs, ...fields } = clusters[seed % clusters.length]!;
+  const cluster = { ...fields, nodes: random.pick([3, 3, 5]) };
   // The same seed gives the same first leader, so the faults can name their nodes and stay the same in every subset.
   const start = await listEvents({ ...toScenario({ cluster }, []), steps: [{ at: '1s', end: 'run' }] }, seed);
   const leader = start.findLast((event) => event.kind === 'role' && event.to === 'leader')!.source;
-  const members = start.find((event) => event.kind === 'run-started')!.nodes;
-  const followers = members.filter((node) => node !== leader);
+  const first = start.find((event) => event.kind === 'run-started')!.nodes;
+  const others = first.filter((node) => node !== leader);
+  const { others: followers, changes } =
+    kind === 'membership' ? drawChanges(leader, others, random) : { others, changes: [] };
+  const members = first.filter((node) => node === leader || followers.includes(node));
+  const types = Object.keys(PROTOCOL_INFO[cluster.protocol ?? 'raft'].messages).filter(
+    (type) => !/Snapshot|Read/.test(type),
+  );
+  const listSevere = (node: string): object[] =>
+    kind === 'filters' && random.next() < 0.6
+      ? listFilteredFaults(
+          random.pick(['all', `from ${node}`, `to ${node}`, `of ${node}`]),
+          [random.pick(types), random.pick(types)],
+          random.pick(['2s', '8s']),
+        )
+      : listSevereFaults(node, random);
   // A run with many groups does not support these faults.
   const isSupported = (step: object): boolean =>
     !('groups' in cluster && ['hold', 'rate', 'slice'].some((name) => name in step));
@@ -107,27 +161,34 @@ export async function generateEpisode(seed: number): Promise<Episode> {
   const severe = [...(random.next() < 0.7 ? [leader] : []), ...followers.filter(() => random.next() < 0.6)];
   const steps = [
     ...(severe.length > 0 ? severe : [leader]).map((node) => ({
-      step: pickFault(listSevereFaults(node, random)),
+      step: pickFault(listSevere(node)),
       isDecoy: false,
     })),
     ...Array.from({ length: random.integer(1, 2) }, () => ({
       step: pickFault(listDecoys(random.pick(members), random)),
       isDecoy: true,
     })),
+    ...(kind === 'filters' ? [{ step: drawIdleFault('all', random), isDecoy: true }] : []),
   ];
+  // Only a short stall can be mistaken for an evenly slow cluster.
+  const drawMs = (): number =>
+    kind !== 'plain' && random.next() < 0.4 ? random.integer(600, 2_000) : random.integer(2_000, 10_000);
   const faults = steps.map(({ step, isDecoy }, index) => {
     const isEndless = 'clockStep' in step || 'wipedDisk' in step || random.next() < 0.15;
     return {
       atMs: FIRST_FAULT_MS + random.pick([0, 0, 10, 500, 1_000, 2_000]) + index,
-      step: { ...step, ...(!isEndless && { for: `${random.integer(2_000, 10_000)}ms` }) },
+      step: { ...step, ...(!isEndless && { for: `${drawMs()}ms` }) },
       isDecoy,
     };
   });
-  return { seed, cluster, timeoutMs, faults: faults.sort((a, b) => a.atMs - b.atMs) };
+  return { seed, cluster, timeoutMs, changes, faults: faults.sort((a, b) => a.atMs - b.atMs) };
 }
 
 /** Returns the fields of the episode's scenario with only the given faults. */
-export function toScenario({ cluster }: Pick<Episode, 'cluster'>, faults: readonly TimedFault[]): object {
+export function toScenario(
+  { cluster, changes = [] }: Pick<Episode, 'cluster' | 'changes'>,
+  faults: readonly TimedFault[],
+): object {
   const groups = cluster.groups ?? 1;
   return {
     cluster,
@@ -135,7 +196,9 @@ export function toScenario({ cluster }: Pick<Episode, 'cluster'>, faults: readon
     patience: `${PATIENCE_MS}ms`,
     steps: [
       // A fault is rejected if it conflicts with an earlier one, or if its node is down.
-      ...faults.map(({ atMs, step }) => ({ at: `${atMs}ms`, ...step, refused: 'allowed' })),
+      ...[...changes, ...faults]
+        .sort((a, b) => a.atMs - b.atMs)
+        .map(({ atMs, step }) => ({ at: `${atMs}ms`, ...step, refused: 'allowed' })),
       { at: `${END_MS}ms`, end: 'run' },
     ],
   };

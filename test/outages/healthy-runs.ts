@@ -38,6 +38,12 @@ export async function findFalseOutage(seed: number): Promise<string | undefined>
     clients: 'a',
   };
   const write = `${random.integer(50, getSlowestDiskMs(cluster))}ms`;
+  const changesMembers = seed % 3 === 2 && !(cluster.protocol ?? cluster.groups);
+  const change = random.pick([
+    { remove: 'follower' },
+    { add: { node: 'n4', as: 'voter' } },
+    { kill: 'follower' },
+  ]);
   const { summary, outages, overview } = await diagnoseScenario(
     {
       cluster: { ...cluster, nodes: 3, ...(seed % 3 === 1 && { zones }) },
@@ -47,6 +53,7 @@ export async function findFalseOutage(seed: number): Promise<string | undefined>
           ? { ...workload, clients: Math.min(workload.clients, 1) }
           : workload,
       steps: [
+        ...(changesMembers ? [change] : []),
         ...(seed % 3 === 2 ? [{ slowDisk: { node: 'all', write } }] : []),
         { after: '30s', end: 'run' },
       ],

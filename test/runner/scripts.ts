@@ -59,6 +59,11 @@ const CAMPAIGNS: Scripts = {
     run: ['test/campaigns/outages.ts'],
     isSeeded: true,
   },
+  rewrites: {
+    summary: 'rewrites generated scenarios, and expects the same outages, causes and What if plan',
+    run: ['test/campaigns/rewrites.ts'],
+    isSeeded: true,
+  },
   misspellings: {
     summary: 'misspells every word of the shipped files, and checks the mark and the suggestion',
     run: ['test/campaigns/misspellings.ts'],

@@ -53,7 +53,7 @@ async function answer(inputs: readonly string[], flags: WhatIfFlags): Promise<nu
   const system = flags.system && readMeasurableSystem(flags.system).id;
   const trials = parseOptional('--trials', flags.trials, TRIALS.min, TRIALS.max);
   const incident = parseOptional('--incident', flags.incident, 1, 1_000_000);
-  const { model, notes, save } = await modelInputs(inputs, flags, { incident, isCustom: own !== undefined });
+  const { model, notes, save } = await modelInputs(inputs, flags, { incident, change: own });
   if (flags.fix && model.famous === null)
     throw new UsageError('--fix needs a famous incident, such as incidents/cloudflare-2020.');
   const scratch = createScratchFolder('what-if');

@@ -1,117 +1,96 @@
-/** Finds the faults that all members had at once, and repeats them on added members. */
+/** Finds the faults that all members had at once, which added members get too, and which need no particular member. */
 import type { NodeId } from '../../consensus/replica.ts';
 import { listNodesInFault } from '../../scenarios/language/faults.ts';
-import { getStepFault } from '../../scenarios/language/step.ts';
-import { DEFAULT_STEP_TIMEOUT_MS } from '../../scenarios/performing/step-executor.ts';
-import type { Scenario } from '../../scenarios/scenario.ts';
-import { renameNode, type DraftStep } from './scenario-draft.ts';
+import { getFaultEffect, type AnyFault } from '../../trace/model/faults/effects.ts';
+import type { StepFault } from './record-step-faults.ts';
+import { mapSteps, omitActions, type DraftStep } from './scenario-draft.ts';
 
-/** A fault on one named member. */
-export interface MemberFault {
+interface MemberFault extends StepFault {
   readonly node: NodeId;
-  readonly type: string;
-  /** The index of the step that starts the fault, and the field of its action. */
-  readonly start: { readonly at: number; readonly field: string };
-  /** The step that ends the fault, if one does. */
-  readonly end: MemberFault['start'] | undefined;
-  readonly fromMs: number;
-  readonly toMs: number;
+  readonly fault: AnyFault;
   /** Its duration times its delay, if it has one. Only faults of the same type can be compared. */
   readonly severity: number;
 }
 
-/** A fault below this share of the median severity is a different event. */
-const MILD_SHARE = 0.1;
-/** For each ending action, the target with which it ends the faults of added members too. */
-const GROUP_TARGETS: Readonly<Record<string, string>> = { heal: 'all', restart: 'killed', resume: 'paused' };
-const ENDING_FIELDS: Readonly<Record<string, string>> = {
-  kill: 'restart',
-  'power-loss': 'restart',
-  pause: 'resume',
-};
-
-/** Returns when each top-level step starts, if every wait takes as long as it may. */
-export function estimateStartsMs({ steps }: Scenario): number[] {
-  let nowMs = 0;
-  return steps.map(({ at, after, when, wait }) => {
-    nowMs = (at ?? nowMs) + (after?.min ?? 0) + ((when ?? wait) === undefined ? 0 : DEFAULT_STEP_TIMEOUT_MS);
-    return nowMs;
-  });
+export interface CommonFault {
+  /** One for each member, the mildest first. */
+  readonly all: readonly MemberFault[];
+  /** That of the median member, because copies of it favour no size, or that of a member that was hardly affected. */
+  readonly typical: MemberFault;
 }
 
-/**
- * For each fault that all members had at once, returns that of the median member, because copies of it favour
- * no size. If one member was hardly affected, returns the fault of that member instead.
- */
-export function findCommonFaults(steps: readonly DraftStep[], scenario: Scenario): MemberFault[] {
-  const common: MemberFault[] = [];
-  for (const faults of Map.groupBy(listMemberFaults(steps, scenario), ({ type }) => type).values()) {
+/** A fault below this share of the median severity is a different event. */
+const MILD_SHARE = 0.1;
+/** Estimates are only compared with each other, so any timers will do. */
+const UNIT_TIMERS = { heartbeatNs: 1, minNs: 1, maxNs: 1 };
+
+export function findCommonFaults(faults: readonly StepFault[], nodes: readonly NodeId[]): CommonFault[] {
+  const common: CommonFault[] = [];
+  const members = faults.flatMap(toMemberFault).filter(({ node }) => nodes.includes(node));
+  for (const alike of Map.groupBy(members, ({ fault: { type } }) =>
+    type === 'stop' ? 'kill' : type,
+  ).values()) {
     let active: MemberFault[] = [];
-    for (const fault of faults) {
-      const overlaps = ({ end, toMs }: MemberFault): boolean =>
-        toMs >= fault.fromMs && (end === undefined ? toMs > fault.fromMs : end.at > fault.start.at);
-      active = [...active.filter((one) => one.node !== fault.node && overlaps(one)), fault];
-      if (active.length < Math.max(scenario.cluster.nodes, 2)) continue;
-      const sorted = active.splice(0).sort((a, b) => a.severity - b.severity);
-      const [mildest = fault, middle = fault] = [sorted[0], sorted[Math.floor(sorted.length / 2)]];
-      common.push(mildest.severity < MILD_SHARE * middle.severity ? mildest : middle);
+    for (const fault of alike) {
+      active = [
+        ...active.filter(({ node, order }) => node !== fault.node && order[1] > fault.order[0]),
+        fault,
+      ];
+      if (active.length < Math.max(nodes.length, 2)) continue;
+      const all = active.splice(0).sort((a, b) => a.severity - b.severity || a.node.localeCompare(b.node));
+      const [mildest = fault, middle = fault] = [all[0], all[Math.floor(all.length / 2)]];
+      common.push({ all, typical: mildest.severity < MILD_SHARE * middle.severity ? mildest : middle });
     }
   }
   return common;
 }
 
+function toMemberFault(recorded: StepFault): MemberFault[] {
+  const { draft, targets, durationMs } = recorded;
+  // These targets already include added members.
+  if (!('fault' in draft) || hasTarget(recorded, 'followers') || hasTarget(recorded, 'random')) return [];
+  const { delayNs, estimate } = getFaultEffect(draft.fault);
+  const severity = durationMs * (delayNs(0) ?? estimate?.(UNIT_TIMERS, 0).usualNs ?? 1);
+  return [{ ...recorded, node: targets[0] ?? '', fault: draft.fault, severity }];
+}
+
+function hasTarget({ draft }: StepFault, target: string): boolean {
+  return listNodesInFault(draft).includes(target);
+}
+
 /** Adds the steps that start and end each of these faults on the added members. */
 export function copyFaults(
   steps: readonly DraftStep[],
-  faults: readonly MemberFault[],
+  common: readonly CommonFault[],
   added: readonly NodeId[],
 ): DraftStep[] {
-  const copy = (step: DraftStep, at: number, { node, start, end }: MemberFault, to: NodeId): DraftStep[] => {
-    if (at === start.at)
-      return [
-        {
-          [start.field]: renameNode(step[start.field], node, to),
-          ...('for' in step && { for: step['for'] }),
-          ...('as' in step && { as: `${String(step['as'])}-${to}` }),
-        },
-      ];
-    if (at !== end?.at || step[end.field] === GROUP_TARGETS[end.field]) return [];
-    return [{ [end.field]: end.field === 'heal' ? `${String(step['heal'])}-${to}` : to }];
+  const copied = common.filter(({ all }) => !all.some((one) => hasTarget(one, 'all')));
+  // A step inside `repeat` starts its fault several times.
+  const byStep = new Map(copied.map(({ typical }) => [typical.startStep, typical]));
+  const copy = (
+    step: DraftStep,
+    at: number,
+    { fault, startStep, endStep }: MemberFault,
+    node: NodeId,
+  ): DraftStep[] => {
+    const as = `step-${startStep + 1}-on-${node}`;
+    if (at === startStep) return [{ fault: { ...fault, node }, for: step['for'], as, refused: 'allowed' }];
+    return at === endStep ? [{ heal: as, refused: 'allowed' }] : [];
   };
-  return steps.flatMap((step, at) => [
+  return mapSteps(steps, (step, at) => [
     step,
-    ...faults.flatMap((fault) => added.flatMap((to) => copy(step, at, fault, to))),
+    ...[...byStep.values()].flatMap((fault) => added.flatMap((node) => copy(step, at, fault, node))),
   ]);
 }
 
-function listMemberFaults(steps: readonly DraftStep[], scenario: Scenario): MemberFault[] {
-  const startsMs = estimateStartsMs(scenario);
-  return scenario.steps.flatMap((step, at) => {
-    const { field = '', draft } = getStepFault(step) ?? {};
-    const [node, other] = draft?.kind === 'node' || draft?.kind === 'whole' ? listNodesInFault(draft) : [];
-    if (node === undefined || other !== undefined || !/^n\d$/.test(node)) return [];
-    const fault = draft && 'fault' in draft ? draft.fault : { type: field };
-    const type = fault.type.replace('stop', 'kill');
-    const findEnding = (later: DraftStep): string | undefined =>
-      ['heal', ENDING_FIELDS[type] ?? 'heal'].find(
-        (one) =>
-          one in later && [GROUP_TARGETS[one], one === 'heal' ? step.as : node].includes(String(later[one])),
-      );
-    const endAt = steps.findIndex((later, index) => index > at && findEnding(later) !== undefined);
-    const ending = findEnding(steps[endAt] ?? {});
-    const end = ending === undefined ? undefined : { at: endAt, field: ending };
-    const fromMs = startsMs[at] ?? 0;
-    const toMs = Math.min(fromMs + (step.for ?? Infinity), startsMs[endAt] ?? Infinity);
-    const durationMs = Math.min(toMs, startsMs.at(-1) ?? 0) - fromMs;
-    const severity = durationMs * (findLongestDelayMs(fault) || 1);
-    return { node, type, start: { at, field }, end, fromMs, toMs, severity };
-  });
-}
-
-function findLongestDelayMs(fields: object): number {
-  const delays = Object.entries(fields).map(([name, value]: [string, unknown]) => {
-    if (typeof value === 'object' && value !== null) return findLongestDelayMs(value);
-    return typeof value === 'number' && /ms$/i.test(name) && name !== 'everyMs' ? value : 0;
-  });
-  return Math.max(0, ...delays);
+/** Removes the actions that start and end these faults on one member by its name. */
+export function omitFaults(
+  steps: readonly DraftStep[],
+  common: readonly CommonFault[],
+  node: NodeId,
+): DraftStep[] {
+  const own = common.flatMap(({ all }) => all).filter((one) => hasTarget(one, node));
+  return omitActions(steps, 'This step was for a removed member', (step, at) =>
+    own.some(({ startStep }) => startStep === at || (step.restart ?? step.resume) === node),
+  );
 }

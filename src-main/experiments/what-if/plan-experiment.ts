@@ -14,6 +14,7 @@ import {
 } from './incident-model.ts';
 import { awaitRecovery, prepareDraft } from './prepare-draft.ts';
 import { moveToSystem } from './real-system.ts';
+import { recordStepFaults, type StepFault } from './record-step-faults.ts';
 import { readDraft, toYaml, validateDraft } from './scenario-draft.ts';
 import {
   createBaseline,
@@ -41,6 +42,8 @@ export interface WhatIfPlan extends Variants {
   readonly assumptions: readonly string[];
 }
 
+type RecordedScenario = ModelScenario & { readonly faults: readonly StepFault[] };
+
 /** The default number of runs of each setting. The runs of a fix are slower, because each is recorded and checked. */
 export const DEFAULT_TRIALS = {
   changes: { simulation: 40, process: 6 },
@@ -59,12 +62,14 @@ export async function planExperiment(asked: WhatIfRequest, signal?: AbortSignal)
     model: { scenarios },
   } = asked;
   if (change === 'fix') return planFix(asked);
-  for (const scenario of scenarios) {
+  for (const written of scenarios) {
+    const { draft } = prepareDraft(written, asked.model, change);
+    const scenario = { ...written, faults: await recordStepFaults(draft, signal) };
     if (!validateDraft(readDraft(scenario.text)).engines.includes('simulation'))
       return planChanges(scenario, asked, change);
     const model = await extendIfRecoverable(scenario, asked.model);
     const isChosen =
-      scenario === scenarios.at(-1) ||
+      written === scenarios.at(-1) ||
       (await worksWithEveryChange(planChanges(scenario, { model }, change), signal));
     if (isChosen) return planChanges(scenario, { ...asked, model }, change);
   }
@@ -72,7 +77,7 @@ export async function planExperiment(asked: WhatIfRequest, signal?: AbortSignal)
 }
 
 /** A run that merely stopped in the middle of a failover must continue, or every slower setting would look the same. */
-async function extendIfRecoverable(scenario: ModelScenario, model: IncidentModel): Promise<IncidentModel> {
+async function extendIfRecoverable(scenario: RecordedScenario, model: IncidentModel): Promise<IncidentModel> {
   if (!model.isEndless) return model;
   const plan = planChanges(scenario, { model: { ...model, isEndless: false } }, undefined);
   const { unmet } = await runSimulatedTrial(plan.experiment, { point: 0, number: 1 });
@@ -84,7 +89,7 @@ function isMissedRecovery(unmet: string, plan: WhatIfPlan): boolean {
 }
 
 function planChanges(
-  scenario: ModelScenario,
+  scenario: RecordedScenario,
   { model, system, trials }: WhatIfRequest,
   change: ClusterChange | undefined,
 ): WhatIfPlan {
@@ -99,8 +104,8 @@ function planChanges(
   const real = readMeasurableSystem(system);
   const variants =
     real.profile === undefined
-      ? listVariants(draft, model, change)
-      : moveToSystem(real, draft, model, change);
+      ? listVariants(draft, model, change, scenario.faults)
+      : moveToSystem(real, draft, model, change, scenario.faults);
   const finish = (one: Variant): Variant =>
     model.isEndless || model.isSlowdown
       ? one

@@ -1,9 +1,11 @@
 /** Prepares the scenario of an incident for many quick runs whose results can be compared. */
 import { resolveClusterSetup } from '../../scenarios/cluster-setup.ts';
-import { flattenSteps } from '../../scenarios/language/step.ts';
+import { dependsOnLoad } from '../../scenarios/language/depends-on-load.ts';
+import { flattenSteps, listFaultsInStep } from '../../scenarios/language/step.ts';
 import { getOperationTimeoutMs } from '../../scenarios/run-scenario.ts';
 import type { Scenario } from '../../scenarios/scenario.ts';
 import { isRecord } from '../../text/records.ts';
+import { slowsWrites } from '../../trace/model/faults/effects.ts';
 import { ELECTION_OPTIONS } from './change-advice.ts';
 import type { IncidentModel, ModelScenario } from './incident-model.ts';
 import { mapSteps, readDraft, validateDraft, type ScenarioDraft } from './scenario-draft.ts';
@@ -11,10 +13,6 @@ import type { ClusterChange } from './variants.ts';
 
 /** The load that replaces a heavier one. An outage hardly depends on the load, but the cost of a run does. */
 const LIGHT_LOAD = { perSecond: 20, clientsMin: 8 } as const;
-/** Matches the steps and options whose effect depends on the number of operations. */
-const LOAD_DEPENDENT =
-  /"(?:operations|rate|slow-apply|slow-restore)"|snapshot|acknowledged|"(?:entry|slot) \d/i;
-const SLOWING = /"(?:slow-disk|delay|regions|cpu-stall)"/;
 
 /** Removes the final expectations, which describe the incident as it was, and fixes the clients' behaviour. */
 export function prepareDraft(
@@ -43,6 +41,11 @@ export function prepareDraft(
   };
 }
 
+/** True if the change sets any option other than those of elections. */
+export function setsOtherOptions(change: ClusterChange | undefined): boolean {
+  return Object.keys(change?.options ?? {}).some((name) => !ELECTION_OPTIONS.includes(name));
+}
+
 function canLightenLoad(
   { workload, steps, bug, cluster }: Scenario,
   { violatedRules }: IncidentModel,
@@ -51,16 +54,13 @@ function canLightenLoad(
   const rates = [workload, ...flattenSteps(steps).flatMap((step) => step.workload ?? [])]
     .filter(({ clients }) => clients > 0)
     .map(({ perSecond = workload.perSecond ?? Infinity }) => perSecond);
-  const text = JSON.stringify([steps, cluster.options]);
   // A fixed rate can overload a slow cluster, and a violation may need many operations to show.
-  const mayOverload = rates.some(Number.isFinite) && SLOWING.test(text);
-  const mayViolate =
-    bug !== undefined ||
-    violatedRules.length > 0 ||
-    Object.keys(change?.options ?? {}).some((name) => !ELECTION_OPTIONS.includes(name));
+  const mayOverload =
+    rates.some(Number.isFinite) && flattenSteps(steps).flatMap(listFaultsInStep).some(slowsWrites);
+  const mayViolate = bug !== undefined || violatedRules.length > 0 || setsOtherOptions(change);
   return (
     rates.some((rate) => rate > LIGHT_LOAD.perSecond) &&
-    !LOAD_DEPENDENT.test(text) &&
+    ![{ options: cluster.options }, ...steps].some(dependsOnLoad) &&
     !mayOverload &&
     !mayViolate
   );

@@ -5,6 +5,7 @@ import { adaptToSystem, listOverruledOptions } from '../../scenarios/system-setu
 import { FileError } from '../../scenarios/text-file.ts';
 import type { System } from '../../systems/system.ts';
 import { InvalidChangeError, type IncidentModel } from './incident-model.ts';
+import type { StepFault } from './record-step-faults.ts';
 import { validateDraft, type ScenarioDraft } from './scenario-draft.ts';
 import { listVariants, type ClusterChange, type Variant, type Variants } from './variants.ts';
 
@@ -19,6 +20,7 @@ export function moveToSystem(
   draft: ScenarioDraft,
   model: IncidentModel,
   change: ClusterChange | undefined,
+  faults: readonly StepFault[],
 ): Variants {
   const isOwnProfile = draft.cluster.profile.startsWith(system.id);
   const { profile, options } = resolveClusterSetup(validateDraft(draft), {
@@ -30,7 +32,7 @@ export function moveToSystem(
     profile,
     options: omitDefaultOptions(options, readProfile(profile).options),
   };
-  const { baseline, changes, skipped, untried } = listVariants({ ...draft, cluster }, model, change);
+  const { baseline, changes, skipped, untried } = listVariants({ ...draft, cluster }, model, change, faults);
   const unsupported = changes.flatMap((variant) => {
     const reason = findObstacle(system, variant);
     if (reason !== undefined && change !== undefined) throw new InvalidChangeError(reason);

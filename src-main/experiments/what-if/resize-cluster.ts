@@ -2,14 +2,18 @@
 import type { NodeId } from '../../consensus/replica.ts';
 import { listNodesInFault } from '../../scenarios/language/faults.ts';
 import { createInitialNodeIds } from '../../scenarios/language/names.ts';
-import { changesMembership, flattenSteps, getStepFault } from '../../scenarios/language/step.ts';
+import { changesMembership, flattenSteps } from '../../scenarios/language/step.ts';
+import { listNodesInStep, mapNodesInStep } from '../../scenarios/language/step-nodes.ts';
 import { resolveZones } from '../../scenarios/language/zones.ts';
 import type { Scenario } from '../../scenarios/scenario.ts';
 import { formatList } from '../../text/words.ts';
-import { copyFaults, estimateStartsMs, findCommonFaults, type MemberFault } from './common-faults.ts';
+import { parseLinkName } from '../../trace/model/faults/links.ts';
+import { NODE_NAME_PATTERN } from '../../trace/model/node-names.ts';
+import { copyFaults, findCommonFaults, omitFaults, type CommonFault } from './common-faults.ts';
 import { InvalidChangeError, type IncidentModel } from './incident-model.ts';
-import { mapSteps, renameNode, validateDraft, type DraftStep, type ScenarioDraft } from './scenario-draft.ts';
-import { countAffectedLinks, mapActionField, mapLinks, readLinks, type Link } from './step-links.ts';
+import type { StepFault } from './record-step-faults.ts';
+import { mapSteps, validateDraft, type DraftStep, type ScenarioDraft } from './scenario-draft.ts';
+import { mapActionField, mapLinks, readLinks, type Link } from './step-links.ts';
 
 export interface ResizedCluster {
   readonly draft: ScenarioDraft;
@@ -21,19 +25,21 @@ export interface ResizedCluster {
 /** Faults that begin within this time are parts of one fault, such as the delays between regions. */
 const SIMULTANEOUS_MS = 200;
 
-/** @throws InvalidChangeError if the faults have no meaning in a cluster of this size. */
+/**
+ * @param faults Those of one run of the draft.
+ * @throws InvalidChangeError if the faults have no meaning in a cluster of this size.
+ */
 export function resizeCluster(
   draft: ScenarioDraft,
   names: IncidentModel['names'],
   size: number,
+  faults: readonly StepFault[],
 ): ResizedCluster {
   if (size === draft.cluster.nodes) return { draft, names, notes: [] };
   const scenario = validateDraft(draft);
   if (flattenSteps(scenario.steps).some(changesMembership))
     throw new InvalidChangeError('The incident changes the membership, so its size cannot be changed.');
-  if (size > draft.cluster.nodes) return addMembers(draft, scenario, names, size);
-  const smaller = removeMember(draft, scenario, names);
-  return { ...resizeCluster(smaller.draft, smaller.names, size), notes: smaller.notes };
+  return (size > draft.cluster.nodes ? addMembers : removeMembers)(draft, scenario, names, size, faults);
 }
 
 function addMembers(
@@ -41,18 +47,19 @@ function addMembers(
   scenario: Scenario,
   names: IncidentModel['names'],
   size: number,
+  faults: readonly StepFault[],
 ): ResizedCluster {
   const all = createInitialNodeIds(size);
   const [nodes, added] = [all.slice(0, draft.cluster.nodes), all.slice(draft.cluster.nodes)];
   const notes = new Set<string>();
-  const startsMs = estimateStartsMs(scenario);
-  const getStartMs = (step: DraftStep): number => startsMs[draft.steps.indexOf(step)] ?? Number.NaN;
 
-  const extendLinks = (step: DraftStep, links: readonly Link[]): Link[] => {
-    const together = draft.steps.filter(
-      (one) => Math.abs(getStartMs(one) - getStartMs(step)) < SIMULTANEOUS_MS,
+  const extendLinks = (at: number, links: readonly Link[]): Link[] => {
+    const startMs = faults.find(({ startStep }) => startStep === at)?.fromMs ?? Number.NaN;
+    const together = faults.filter(({ fromMs }) => Math.abs(fromMs - startMs) < SIMULTANEOUS_MS);
+    const [model = ''] = sortLeastAffectedFirst(
+      nodes,
+      together.length > 0 ? listLinkEnds(together) : links.flat(),
     );
-    const model = findLeastAffected(nodes, nodes.length, together.length > 0 ? together : [step]) ?? '';
     const isEveryLink = links.length === nodes.length * (nodes.length - 1);
     if (!isEveryLink) notes.add(`The new members have the same links as ${names[model] ?? model}.`);
     const toOld = (node: NodeId): NodeId => (added.includes(node) ? model : node);
@@ -76,12 +83,12 @@ function addMembers(
     return { ...regions, ...placed };
   };
 
-  const linked = mapSteps(draft.steps, (step) =>
+  const linked = mapSteps(draft.steps, (step, at) =>
     readLinks(step).length > 0
-      ? mapLinks(step, (links) => extendLinks(step, links))
+      ? mapLinks(step, (links) => extendLinks(at, links))
       : mapActionField(mapActionField(step, 'groups', extendGroups), 'wan', extendRegions),
   );
-  const common = findCommonFaults(linked, scenario);
+  const common = findCommonFaults(faults, nodes);
   const steps = copyFaults(linked, common, added);
   const zones = resolveZones(scenario.cluster)?.all ?? [];
   const placed = placeEvenly(
@@ -93,27 +100,26 @@ function addMembers(
     ...members,
     ...added.filter((node) => placed[node] === zone),
   ]);
-  const spared = describeSpared(scenario, names, common);
+  const spared = describeSpared(scenario, names, faults, common);
   return { draft: { ...draft, cluster, steps }, names, notes: [spared, ...notes] };
 }
 
 function describeSpared(
   scenario: Scenario,
   names: IncidentModel['names'],
-  common: readonly MemberFault[],
+  faults: readonly StepFault[],
+  common: readonly CommonFault[],
 ): string {
-  const steps = flattenSteps(scenario.steps);
-  const faults = steps.flatMap((step) => getStepFault(step)?.draft ?? []);
-  const targets = [...new Set(faults.flatMap(listNodesInFault))];
-  if (steps.some(({ nemesis }) => nemesis !== undefined) || targets.includes('random'))
+  const named = faults.map(({ draft }) => listNodesInFault(draft));
+  const targets = [...new Set(named.flat())].sort();
+  if (flattenSteps(scenario.steps).some(({ nemesis }) => nemesis !== undefined) || targets.includes('random'))
     return 'Random faults can also hit the new members.';
-  const copied = [...new Set(common.map(({ node }) => names[node] ?? node))];
+  const copied = [...new Set(common.map(({ typical: { node } }) => names[node] ?? node))];
   if (copied.length > 0)
     return `All members had a fault at once. This assumes that the new members would have had the same as ${formatList(copied)}.`;
   if (targets.includes('all') || targets.includes('followers'))
     return `This assumes that a fault that hit all ${targets.includes('followers') ? 'followers' : 'members'} would also have hit the new members.`;
-  const isNamed =
-    faults.every((one) => listNodesInFault(one).length === 1) && /^(n\d)+$/.test(targets.join(''));
+  const isNamed = targets.length > 0 && named.every(({ length }) => length === 1) && targets.every(isNodeId);
   return isNamed
     ? `This assumes that whatever hit ${formatList(targets.map((node) => names[node] ?? node))} would have spared the new members.`
     : 'This assumes that the new members would have had no fault of their own.';
@@ -132,47 +138,67 @@ function describePlaces(placed: Readonly<Record<NodeId, string>>): string {
   return `The new members are in ${formatList([...new Set(Object.values(placed))])}.`;
 }
 
-/** Removes the member that the faults affect least. The last member takes its id, because ids have no gaps. */
-function removeMember(
+/** Removes the members that the faults affect least. The last members take their ids, because ids have no gaps. */
+function removeMembers(
   draft: ScenarioDraft,
   scenario: Scenario,
   names: IncidentModel['names'],
+  size: number,
+  faults: readonly StepFault[],
 ): ResizedCluster {
   const nodes = createInitialNodeIds(draft.cluster.nodes);
-  const omit = (node: NodeId): DraftStep[] =>
-    mapSteps(draft.steps, (step) =>
+  const common = findCommonFaults(faults, nodes);
+  const omit = (steps: readonly DraftStep[], node: NodeId): DraftStep[] =>
+    mapSteps(omitFaults(steps, common, node), (step) =>
       mapActionField<string[][]>(
         mapLinks(step, (links) => links.filter((link) => !link.includes(node))),
         'groups',
         (groups) => groups.map((group) => group.filter((one) => one !== node)),
       ),
     );
-  const unnamed = nodes.filter((node) => !new RegExp(`\\b${node}\\b`).test(JSON.stringify(omit(node))));
-  const removed = findLeastAffected(unnamed, nodes.length, draft.steps);
-  if (removed === undefined)
-    throw new InvalidChangeError(
-      `The incident involves ${nodes.length} members, so it needs at least as many.`,
-    );
-  const last = nodes.at(-1) ?? '';
-  const cluster = resizeZones(draft, scenario, nodes.length - 1, (members) =>
-    members.filter((node) => node !== removed),
+  const unnamed = nodes.filter((node) => !omit(draft.steps, node).flatMap(listNodesInStep).includes(node));
+  const involved = nodes.length - unnamed.length;
+  if (involved > size)
+    throw new InvalidChangeError(`The incident involves ${involved} members, so it needs at least as many.`);
+  // A member counts once for each other member that had a milder form of the same fault.
+  const worse = common.flatMap(({ all }) =>
+    all.flatMap((one) => all.filter(({ severity }) => severity > one.severity).map(({ node }) => node)),
   );
-  const { [last]: lastName = last, ...others } = names;
+  const removed = sortLeastAffectedFirst(unnamed, [...listLinkEnds(faults), ...worse])
+    .slice(0, nodes.length - size)
+    .sort();
+  const isKept = (node: NodeId): boolean => !removed.includes(node);
+  const moved = nodes.slice(size).filter(isKept);
+  const rename = (node: NodeId): NodeId => removed[moved.indexOf(node)] ?? node;
+  const cluster = resizeZones(draft, scenario, size, (members) => members.filter(isKept).map(rename));
+  const named = nodes.filter((node) => isKept(node) && (node in names || moved.includes(node)));
   return {
-    draft: { ...draft, ...renameNode({ cluster, steps: omit(removed) }, last, removed) },
-    names: removed === last ? others : { ...others, [removed]: lastName },
+    draft: {
+      ...draft,
+      cluster: { ...cluster, ...mapNodesInStep({ options: cluster.options ?? {} }, rename) },
+      steps: removed.reduce(omit, draft.steps).map((step) => mapNodesInStep(step, rename)),
+    },
+    names: Object.fromEntries(named.map((node) => [rename(node), names[node] ?? node])),
     notes: ['This assumes that the missing members are those that the faults affected least.'],
   };
 }
 
-function findLeastAffected(
-  candidates: readonly NodeId[],
-  size: number,
-  steps: readonly DraftStep[],
-): NodeId | undefined {
-  const count = (node: NodeId): number =>
-    steps.reduce((sum, step) => sum + countAffectedLinks(step, node, size), 0);
-  return candidates.toReversed().sort((a, b) => count(a) - count(b))[0];
+function isNodeId(target: string): boolean {
+  return NODE_NAME_PATTERN.test(target);
+}
+
+/** Returns both ends of each faulty link. A fault that names only roles hits other members in each run. */
+function listLinkEnds(faults: readonly StepFault[]): NodeId[] {
+  return faults
+    .filter(({ draft }) => listNodesInFault(draft).some(isNodeId))
+    .flatMap(({ targets }) => targets.filter((target) => !isNodeId(target)))
+    .flatMap((link) => Object.values(parseLinkName(link)));
+}
+
+/** @param affected Lists each node once for each way in which it is affected. */
+function sortLeastAffectedFirst(nodes: readonly NodeId[], affected: readonly NodeId[]): NodeId[] {
+  const count = (node: NodeId): number => affected.filter((one) => one === node).length;
+  return nodes.toReversed().sort((a, b) => count(a) - count(b));
 }
 
 function resizeZones(

@@ -1,10 +1,10 @@
 /** A scenario as it is written, so that it can be edited and written again. */
-import type { NodeId } from '../../consensus/replica.ts';
 import { parse, stringify } from 'yaml';
 import type { ProtocolId } from '../../consensus/protocols.ts';
 import type { OptionOverrides } from '../../scenarios/options-schema.ts';
 import { scenarioSchema, type Scenario } from '../../scenarios/scenario.ts';
 import { isRecord } from '../../text/records.ts';
+import { stepSchema, type ScenarioStep } from '../../scenarios/language/step.ts';
 import { InvalidChangeError } from './incident-model.ts';
 
 export type DraftStep = Readonly<Record<string, unknown>>;
@@ -37,18 +37,38 @@ export function validateDraft(draft: ScenarioDraft): Scenario {
   throw new InvalidChangeError(`The scenario is invalid with this change: ${error.issues[0]?.message}.`);
 }
 
-/** Replaces each step, including those inside `repeat` and `parallel`. */
-export function mapSteps(steps: readonly DraftStep[], replace: (step: DraftStep) => DraftStep): DraftStep[] {
-  return steps.map((step) => {
-    const { repeat, parallel } = step;
-    if (isRecord(repeat))
-      return { ...step, repeat: { ...repeat, steps: mapSteps(repeat['steps'] as DraftStep[], replace) } };
-    if (Array.isArray(parallel))
-      return { ...step, parallel: parallel.map((branch: DraftStep[]) => mapSteps(branch, replace)) };
-    return replace(step);
-  });
+/** Replaces each step inside and outside of blocks. `at` counts these steps in the order in which they are written. */
+export function mapSteps(
+  steps: readonly DraftStep[],
+  replace: (step: DraftStep, at: number) => DraftStep | DraftStep[],
+): DraftStep[] {
+  let at = 0;
+  const visit = (some: readonly DraftStep[]): DraftStep[] =>
+    some.flatMap((step) => {
+      const { repeat, parallel } = step;
+      if (isRecord(repeat))
+        return { ...step, repeat: { ...repeat, steps: visit(repeat['steps'] as DraftStep[]) } };
+      return Array.isArray(parallel) ? { ...step, parallel: parallel.map(visit) } : replace(step, at++);
+    });
+  return visit(steps);
 }
 
-export function renameNode<Value>(value: Value, from: NodeId, to: NodeId): Value {
-  return JSON.parse(JSON.stringify(value).replaceAll(new RegExp(`\\b${from}\\b`, 'g'), to)) as Value;
+/** Replaces some actions, and those that heal their faults, with a remark. The later steps keep their times. */
+export function omitActions(
+  steps: readonly DraftStep[],
+  say: string,
+  isOmitted: (step: ScenarioStep, at: number) => boolean,
+): DraftStep[] {
+  const names = new Set<string | undefined>();
+  return mapSteps(steps, (written, position) => {
+    const step = stepSchema.safeParse(written).data ?? {};
+    const heal = step.heal === undefined ? undefined : [step.heal].flat().filter((name) => !names.has(name));
+    if (heal?.length !== 0 && !isOmitted(step, position)) {
+      names.delete(step.as);
+      return Array.isArray(step.heal) ? { ...written, heal } : written;
+    }
+    names.add(step.as);
+    const { at, after, when, within, system } = written;
+    return { at, after, when, within, system, say };
+  });
 }

@@ -47,9 +47,3 @@ export function mapLinks(step: DraftStep, replace: (links: readonly Link[]) => r
   const field = findAction(step, 'links') ? 'links' : 'on';
   return mapActionField(step, field, () => replace(links).map((link) => link.join('>')));
 }
-
-/** Returns how many of the links that the step names or cuts lead to or from a node. */
-export function countAffectedLinks(step: DraftStep, node: string, size: number): number {
-  const group = readActionField<string[][]>(step, 'groups')?.find((one) => one.includes(node));
-  return group ? 2 * (size - group.length) : readLinks(step).filter((link) => link.includes(node)).length;
-}

@@ -3,7 +3,7 @@ import { NODES_MAX } from '../../cluster/cluster.ts';
 import type { ProtocolId, ProtocolOptions } from '../../consensus/protocols.ts';
 import { resolveClusterSetup } from '../../scenarios/cluster-setup.ts';
 import { deepMerge } from '../../scenarios/deep-merge.ts';
-import { flattenSteps } from '../../scenarios/language/step.ts';
+import { flattenSteps, type ScenarioStep } from '../../scenarios/language/step.ts';
 import type { OptionOverrides } from '../../scenarios/options-schema.ts';
 import { splitOptionsByProtocolSupport } from '../../scenarios/options.ts';
 import { formatInteger } from '../../text/amounts.ts';
@@ -12,8 +12,15 @@ import { getProtocolName, isLeaderlessProtocol } from '../../trace/model/protoco
 import type { WhatIfResult, WhatIfSettings } from '../model/what-if.ts';
 import { VENDOR_LIMITS } from '../plan/vendor-limits.ts';
 import { InvalidChangeError, type IncidentModel } from './incident-model.ts';
+import type { StepFault } from './record-step-faults.ts';
 import { resizeCluster, type ResizedCluster } from './resize-cluster.ts';
-import { mapSteps, validateDraft, type DraftStep, type ScenarioDraft } from './scenario-draft.ts';
+import {
+  mapSteps,
+  omitActions,
+  validateDraft,
+  type DraftStep,
+  type ScenarioDraft,
+} from './scenario-draft.ts';
 import { MULTIPLIERS, usesMultiplier } from './system-settings.ts';
 
 export interface ClusterChange {
@@ -55,7 +62,12 @@ type UsualChange = Label & { readonly change: ClusterChange | string };
 const SIZE_WORDS = ['Three', 'Four', 'Five', 'Six', 'Seven', 'Eight', 'Nine'];
 
 /** @throws InvalidChangeError if the user's change cannot be applied. */
-export function listVariants(draft: ScenarioDraft, model: IncidentModel, own?: ClusterChange): Variants {
+export function listVariants(
+  draft: ScenarioDraft,
+  model: IncidentModel,
+  own: ClusterChange | undefined,
+  faults: readonly StepFault[],
+): Variants {
   const baseline = createBaseline(draft, model);
   if (own !== undefined) {
     const label = {
@@ -64,7 +76,7 @@ export function listVariants(draft: ScenarioDraft, model: IncidentModel, own?: C
       subject: 'Your change',
       detail: describeChange(own),
     };
-    return { baseline, changes: [applyChange(baseline, label, own)], skipped: [], untried: [] };
+    return { baseline, changes: [applyChange(baseline, label, own, faults)], skipped: [], untried: [] };
   }
   const changes: Variant[] = [];
   const skipped: WhatIfResult['skipped'][number][] = [];
@@ -72,7 +84,7 @@ export function listVariants(draft: ScenarioDraft, model: IncidentModel, own?: C
   for (const { change, ...label } of listUsualChanges(baseline.settings, model.system)) {
     try {
       if (typeof change === 'string') skipped.push({ name: label.name, title: label.title, reason: change });
-      else changes.push(applyChange(baseline, label, change));
+      else changes.push(applyChange(baseline, label, change, faults));
     } catch (error) {
       if (!(error instanceof InvalidChangeError)) throw error;
       untried.push({ name: label.name, title: label.title, reason: error.message });
@@ -171,7 +183,12 @@ function scaleTimeout(
   };
 }
 
-function applyChange(baseline: Variant, label: Label, change: ClusterChange): Variant {
+function applyChange(
+  baseline: Variant,
+  label: Label,
+  change: ClusterChange,
+  faults: readonly StepFault[],
+): Variant {
   const { settings } = baseline;
   const { nodes = settings.nodes, profile = settings.profile, options = {} } = change;
   const protocol = change.protocol ?? (settings.protocol as ProtocolId);
@@ -180,11 +197,10 @@ function applyChange(baseline: Variant, label: Label, change: ClusterChange): Va
   );
   if (overridden !== undefined)
     throw new InvalidChangeError(`The run itself sets ${overridden}, which would undo this change.`);
-  const { draft, names, notes } = resizeCluster(baseline.draft, baseline.names, nodes);
+  const { draft, names, notes } = resizeCluster(baseline.draft, baseline.names, nodes, faults);
   const kept = change.profile === undefined ? (draft.cluster.options ?? {}) : {};
   const merged = deepMerge(splitOptionsByProtocolSupport(kept, protocol).known, options) as OptionOverrides;
-  const steps =
-    protocol === settings.protocol ? draft.steps : mapSteps(draft.steps, (one) => adaptStep(one, protocol));
+  const steps = protocol === settings.protocol ? draft.steps : adaptSteps(draft.steps, protocol);
   return createVariant(label, {
     draft: { ...draft, cluster: { ...draft.cluster, profile, protocol, options: merged }, steps },
     names,
@@ -195,15 +211,20 @@ function applyChange(baseline: Variant, label: Label, change: ClusterChange): Va
   });
 }
 
-/** Rewrites a step that chooses the leader for a protocol that has no transfers, or no leader. */
-function adaptStep(step: DraftStep, protocol: ProtocolId): DraftStep {
-  const { transfer, ...rest } = step;
-  const { at, after, campaign, wait } = step;
-  if (isLeaderlessProtocol(protocol) && ((transfer ?? campaign) !== undefined || wait === 'a leader'))
-    return { at, after, say: 'This protocol has no leader' };
-  return transfer === undefined || protocol === 'raft'
-    ? step
-    : { ...rest, campaign: transfer, refused: 'allowed' };
+/** Rewrites the steps that choose the leader for a protocol that has no transfers, or no leader. */
+function adaptSteps(steps: readonly DraftStep[], protocol: ProtocolId): readonly DraftStep[] {
+  if (protocol === 'raft') return steps;
+  if (isLeaderlessProtocol(protocol)) return omitActions(steps, 'This protocol has no leader', needsLeader);
+  return mapSteps(steps, ({ transfer, ...rest }) =>
+    transfer === undefined ? rest : { ...rest, campaign: transfer, refused: 'allowed' },
+  );
+}
+
+function needsLeader({ transfer, campaign, wait = {} }: ScenarioStep): boolean {
+  return (
+    (transfer ?? campaign) !== undefined ||
+    ('kind' in wait ? wait.kind === 'any-leader' : wait.leader === 'any')
+  );
 }
 
 function describeChange({ nodes, protocol, profile, options = {} }: ClusterChange): string {

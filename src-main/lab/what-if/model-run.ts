@@ -1,10 +1,12 @@
 /** Makes the model of an incident in a trace, for the window and for `what-if`. */
-import { getImportFormat, hasServerClocks } from '../../api/index.ts';
+import { getImportFormat, hasServerClocks, isIdleFault, slowsWrites } from '../../api/index.ts';
 import type { Incident, TraceInfo, TraceQueryFunction } from '../../api/index.ts';
 import { isSafetyRule } from '../../experiments/trials/rule-checks.ts';
 import { SMALLEST_DIFFERENCE } from '../../experiments/what-if/compare-samples.ts';
 import { NoModelError, type IncidentModel } from '../../experiments/what-if/incident-model.ts';
 import { formatRuleNames } from '../../experiments/what-if/judge-change.ts';
+import { setsOtherOptions } from '../../experiments/what-if/prepare-draft.ts';
+import type { ClusterChange } from '../../experiments/what-if/variants.ts';
 import { modelIncident } from '../../explain/reproduction/reproduce-incident.ts';
 import { formatCause, sortWorstFirst } from '../../explain/summary-layout/incident-table.ts';
 import { loadIncidents, type RunIncidents } from '../../explain/summary/load-incidents.ts';
@@ -15,6 +17,7 @@ import { isUserProgram } from '../../trace/model/coverage/run-system.ts';
 import { readDisplayNames, withDisplayNames } from '../../trace/model/display-names.ts';
 import { sumDurationsNs } from '../../trace/model/outages/outage-tracker.ts';
 import { listProfileSummaries } from '../content/bundled-resources.ts';
+import { getMessageTypeInfo } from '../../trace/model/protocols/protocols.ts';
 import { loadObservedDelays } from './observed-delays.ts';
 import { listRecordedScenarios } from './recorded-scenarios.ts';
 
@@ -23,8 +26,8 @@ export class UnknownIncidentError extends NoModelError {}
 
 export interface ModelRequest {
   readonly incident?: number | undefined;
-  /** True if the model must suit any timeout, and not only half and twice the original one. */
-  readonly isCustom: boolean;
+  /** The user's own change. The model must then suit any timeout, and not only half and twice the original one. */
+  readonly change?: ClusterChange | undefined;
   /** True if the trace is one simulation of a scenario, and the question is about that scenario. */
   readonly isScenario?: boolean;
 }
@@ -32,7 +35,6 @@ export interface ModelRequest {
 export const MANY_GROUPS_REASON =
   'A cluster with many Raft groups takes too long to simulate with every change. Write an experiment with the measure unavailable instead.';
 export const OWN_PROGRAM_REASON = 'The lab cannot simulate your own program, or change its settings.';
-const SLOWING_FAULTS = new Set(['slow-disk', 'delay', 'rate', 'loss', 'reorder', 'cpu-stall', 'slow-apply']);
 
 /** @throws NoModelError */
 export async function modelRun(askById: TraceQueryFunction, request: ModelRequest): Promise<IncidentModel> {
@@ -68,11 +70,11 @@ async function modelLogs(
   ask: TraceQueryFunction,
   { run, incidents, count }: RunIncidents,
   incident: Incident | undefined,
-  { isCustom }: ModelRequest,
+  { change }: ModelRequest,
 ): Promise<Omit<IncidentModel, 'delays'>> {
   if (incident === undefined) throw new NoModelError('The logs show no incident.');
   const profiles = listProfileSummaries();
-  const found = await modelIncident(ask, run, incident, profiles, { usesNames: true, isBrief: !isCustom });
+  const found = await modelIncident(ask, run, incident, profiles, { usesNames: true, isBrief: !change });
   if ('reason' in found) throw new NoModelError(found.reason);
   const { text, model, assumptions, nodes } = found.scenario;
   const included = [incident, ...incidents.filter(found.includes)];
@@ -102,24 +104,40 @@ async function modelLogs(
 async function modelRecording(
   ask: TraceQueryFunction,
   info: TraceInfo,
-  { incidents, count }: RunIncidents,
+  { run, incidents: listed, count }: RunIncidents,
   asked: Incident | undefined,
-  { isScenario = false, isCustom }: ModelRequest,
+  { isScenario = false, change }: ModelRequest,
 ): Promise<Omit<IncidentModel, 'delays'>> {
   const famous = findFamousIncident(info.scenario);
   const { outages: all } = await ask('outages', {});
   const { findings } = await ask('findings', {});
-  const slowdowns = incidents.filter(({ faults }) => faults.some(({ type }) => SLOWING_FAULTS.has(type)));
+  // A change can make the cluster send what the run did not. The usual changes affect only elections.
+  const maySendMore = setsOtherOptions(change) || (change?.profile ?? change?.protocol) !== undefined;
+  const unsent = run.unsentMessages.filter((type) => !maySendMore && !getMessageTypeInfo(type)?.isElection);
+  const idle = run.faults.filter((fault) => isIdleFault(fault, unsent)).map(({ id }) => id);
+  const slowing = run.faults.filter(slowsWrites).map(({ id }) => id);
+  const incidents = listed.filter(
+    ({ kind, faults }) => kind !== 'fault' || faults.some(({ id }) => !idle.includes(id)),
+  );
+  const others = count - 1 - (listed.length - incidents.length);
+  const slowdowns = incidents.filter(({ faults }) => faults.some(({ id }) => slowing.includes(id)));
   const getWaitMs = ({ clients }: Incident): number => clients?.longestWaitMs ?? 0;
   const isNegligible = (some: typeof all): boolean =>
     some.every((one) => one.toNs !== null) &&
     sumDurationsNs(some, info.durationNs) / 1e6 < SMALLEST_DIFFERENCE.unavailable;
   // The latency measure begins at the last fault, so a run without an outage is reduced to its worst slowdown.
-  const isReduced = isNegligible(all) && findings.length === 0 && count > 1 && famous === undefined;
+  const isReduced = isNegligible(all) && findings.length === 0 && others > 0 && famous === undefined;
   const only =
     asked ?? (isReduced ? slowdowns.toSorted((a, b) => getWaitMs(b) - getWaitMs(a))[0] : undefined);
-  const worst = only ?? sortWorstFirst(incidents, info)[0];
-  const recorded = await listRecordedScenarios(ask, info, count > 1 ? only : undefined, incidents, isCustom);
+  const worst = only ?? sortWorstFirst(incidents, info)[0] ?? listed[0];
+  const recorded = await listRecordedScenarios(
+    ask,
+    info,
+    others > 0 ? only : undefined,
+    incidents,
+    change !== undefined,
+    unsent,
+  );
   const { written, timed, fromNs, toNs } = recorded;
   const outages = all.filter((one) => one.fromNs >= fromNs && one.fromNs < toNs);
   const violations = findings.filter(({ rule, atNs }) => isSafetyRule(rule) && atNs >= fromNs && atNs < toNs);
@@ -133,10 +151,10 @@ async function modelRecording(
   const hint = slow ? ` Only outages are compared; for slow writes, choose incident ${slow.number}.` : '';
   const scope = only
     ? ` This answer is for incident ${only.number} of ${count}.`
-    : ` The model includes ${pluralize(count - 1, 'other incident')}.${hint}`;
+    : ` The model includes ${pluralize(others, 'other incident')}.${hint}`;
   const what =
     worst && violatedRules.length === 0
-      ? `${describeIncident(worst)}${count > 1 ? scope : ''}`
+      ? `${describeIncident(worst)}${others > 0 ? scope : ''}`
       : `The run violated ${formatRuleNames(violatedRules)}.`;
   return {
     source: isScenario ? 'scenario' : 'trace',
@@ -146,7 +164,9 @@ async function modelRecording(
     system: info.system?.id ?? findSystemOfProfile(info),
     names: Object.fromEntries(readDisplayNames(info.options)),
     description: famous?.mechanism ?? (isScenario ? `In one run: ${what}` : what),
-    cause: worst?.causes[0]?.kind ?? null,
+    cause:
+      worst?.causes.find(({ injected }) => injected.length === 0 || injected.some((id) => !idle.includes(id)))
+        ?.kind ?? null,
     observed: isScenario ? null : { ms, isLowerBound: isEndless },
     skippedMs: recorded.getSkippedMs(outages),
     isEndless,

@@ -1,9 +1,15 @@
-import { hasServerClocks, type TraceQueryFunction } from '../../api/index.ts';
+import {
+  affectsMessages,
+  getFaultEffect,
+  hasServerClocks,
+  isIdleFault,
+  type FaultEffect,
+  type TraceQueryFunction,
+} from '../../api/index.ts';
 import type { ObservedDelays } from '../../experiments/what-if/incident-model.ts';
 import { loadLogEvidence, type DiagnosedRun } from '../../explain/causes/log-evidence.ts';
-import { getQuantileForZScore } from '../../trace/model/faults/distribution.ts';
-import { delayDistributionSchema } from '../../trace/model/faults/fault-schema.ts';
 import type { ServerWarningKind } from '../../trace/model/events.ts';
+import { ROUND_TRIPS } from '../../trace/model/protocols/round-trips.ts';
 
 /** The z-score of the 99th percentile. */
 const Z_P99 = 2.33;
@@ -17,13 +23,13 @@ export async function loadObservedDelays(
   const logs = hasServerClocks(info.coverage) ? await loadLogEvidence(ask, run, 0) : undefined;
   const listLogged = (kind: ServerWarningKind): number[] =>
     logs?.warnings([kind], -Infinity, Infinity).map(({ worstNs = 0 }) => worstNs / 1e6) ?? [];
-  const listParameter = (name: string): unknown[] =>
-    faults.flatMap(({ parameters }) => (parameters as Record<string, unknown>)[name] ?? []);
-  const listInjected = (name: string): number[] =>
-    listParameter(name).map((value) => {
-      const { data } = delayDistributionSchema.safeParse(value);
-      return data ? getQuantileForZScore(data, Z_P99) : 0;
-    });
+  // Timeouts must allow only for the messages that they wait for.
+  const effects = faults
+    .filter((fault) => !isIdleFault(fault, run.unsentMessages))
+    .map(getFaultEffect)
+    .filter((effect) => affectsMessages(effect, [...ROUND_TRIPS.contact, ...ROUND_TRIPS.election].flat()));
+  const listInjected = (part: FaultEffect['part']): number[] =>
+    effects.flatMap((effect) => (effect.part === part && effect.delayNs(Z_P99)) || []).map((ns) => ns / 1e6);
   const getLongest = (values: readonly number[]): number => values.reduce((a, b) => Math.max(a, b), 0);
   const zones = info.zones?.all ?? [];
   const betweenMembers = zones.flatMap(({ nodes, roundTripsMs }) =>
@@ -31,11 +37,11 @@ export async function loadObservedDelays(
   );
   const pauses = faults.filter(({ type }) => type === 'pause');
   return {
-    slowestSyncMs: getLongest([...listLogged('slow-disk'), ...listInjected('write')]),
-    roundTripMs: getLongest(betweenMembers) + 2 * getLongest(listInjected('delay')),
+    slowestSyncMs: getLongest([...listLogged('slow-disk'), ...listInjected('disk')]),
+    roundTripMs: getLongest(betweenMembers) + 2 * getLongest(listInjected('link')),
     stallsMs: [
       ...listLogged('slow-heartbeat'),
-      ...listParameter('busyMs').map(Number),
+      ...listInjected('process'),
       ...pauses.flatMap(({ fromNs, toNs }) => (toNs === null ? [] : (toNs - fromNs) / 1e6)),
     ],
   };

@@ -1,4 +1,5 @@
 /** Makes the scenarios that repeat a run of the lab, or one of its incidents, in the simulation. */
+import { isIdleFault } from '../../api/index.ts';
 import type { Incident, Nanoseconds, TraceInfo, TraceQueryFunction } from '../../api/index.ts';
 import { parseProtocolId } from '../../consensus/protocols.ts';
 import { DEFAULT_BEHAVIOUR_OPTIONS } from '../../consensus/raft/behaviour-options.ts';
@@ -7,10 +8,12 @@ import { readDraft, toYaml, type ScenarioDraft } from '../../experiments/what-if
 import { getErrorMessage } from '../../runtime/error-message.ts';
 import { generateScenarioFromRun } from '../../scenarios/generate-scenario.ts';
 import { readRecordedOptions } from '../../scenarios/header.ts';
+import { durationSchema } from '../../scenarios/language/durations.ts';
 import { omitDefaultOptions } from '../../scenarios/options.ts';
 import { readProfile } from '../../scenarios/profile.ts';
 import { scenarioSchema } from '../../scenarios/scenario.ts';
 import { loadScenarioEvents } from '../reruns/recorded-scenario.ts';
+import { IDLE_FAULTS_ASSUMPTION, omitIdleEvents, omitIdleSteps } from './idle-faults.ts';
 import { excerptRun, type RunExcerpt } from './run-excerpt.ts';
 
 interface RecordedScenarios extends Pick<RunExcerpt, 'getSkippedMs'> {
@@ -26,15 +29,19 @@ interface RecordedScenarios extends Pick<RunExcerpt, 'getSkippedMs'> {
 const TIMED =
   'Each fault begins and ends at its recorded time. Before a fault, the member that led then receives the leadership, so that the fault keeps its role, unless an earlier fault still affects that member.';
 
-/** @throws NoModelError if neither scenario can be made. */
+/**
+ * @param unsent The types of message whose faults are left out.
+ * @throws NoModelError if neither scenario can be made.
+ */
 export async function listRecordedScenarios(
   ask: TraceQueryFunction,
   info: TraceInfo,
   only: Incident | undefined,
   incidents: readonly Incident[],
   suitsAnyTimeout: boolean,
+  unsent: readonly string[],
 ): Promise<RecordedScenarios> {
-  const events = await loadScenarioEvents(ask);
+  const events = omitIdleEvents(await loadScenarioEvents(ask), unsent);
   const getStartNs = ({ atNs, faults }: Incident): number =>
     Math.min(atNs, ...faults.map((one) => one.fromNs));
   const next =
@@ -74,17 +81,20 @@ export async function listRecordedScenarios(
     const timed = complete(chooseFirstLeader(allowRefusals(readDraft(generated))));
     const isWhole = only === undefined && info.forkedFrom === null && info.system === undefined;
     const isUntouched = events.every((one) => one.kind !== 'operator' || one.origin !== 'window');
-    const written = stored && isWhole && isUntouched ? complete(stored) : undefined;
+    const written = stored && isWhole && isUntouched ? omitIdleSteps(complete(stored), unsent) : undefined;
     const problem = scenarioSchema.safeParse(timed).error?.issues[0]?.message;
     if (problem !== undefined && written === undefined) throw new Error(`${problem}.`);
+    const idle = faults.some((fault) => isIdleFault(fault, unsent)) ? [IDLE_FAULTS_ASSUMPTION] : [];
     return {
       ...range,
       getSkippedMs: excerpt.getSkippedMs,
       written: written && {
         text: toYaml(written),
-        assumptions: ['The model runs the steps of the scenario.'],
+        assumptions: ['The model runs the steps of the scenario.', ...idle],
       },
-      timed: problem ? undefined : { text: toYaml(timed), assumptions: [TIMED, ...excerpt.assumptions] },
+      timed: problem
+        ? undefined
+        : { text: toYaml(timed), assumptions: [TIMED, ...excerpt.assumptions, ...idle] },
     };
   } catch (error) {
     throw new NoModelError(`The run cannot be turned into a scenario: ${getErrorMessage(error)}`, {
@@ -108,9 +118,9 @@ function chooseFirstLeader(draft: ScenarioDraft): ScenarioDraft {
   if (first === undefined || leader === undefined || 'at' in first) return draft;
   const setup = [{ campaign: leader, if: 'no leader', system: 'lab' }, { wait: 'a leader' }, first];
   // The setup takes longer with some settings, so later times must not count from the start of the run.
-  const getSeconds = (at: number): number => Number.parseFloat(String(rest[at]?.['at'] ?? 0));
+  const getMs = (at: number): number => durationSchema.safeParse(rest[at]?.['at']).data ?? 0;
   const relative = rest.map(({ at: _, ...step }, at) => {
-    const afterMs = Math.round(1000 * (getSeconds(at) - getSeconds(at - 1)));
+    const afterMs = Math.round(getMs(at) - getMs(at - 1));
     return afterMs > 0 ? { after: `${afterMs}ms`, ...step } : step;
   });
   return { ...draft, cluster: { ...draft.cluster, awaitLeader: false }, steps: [...setup, ...relative] };

@@ -1,6 +1,7 @@
 /** The schema for a scenario step: its timing, its action and its duration. */
 import { z } from 'zod';
 import { createRangeErrorOptions } from '../../text/limit-errors.ts';
+import type { AnyFault } from '../../trace/model/faults/effects.ts';
 import { MESSAGE_TYPES } from '../../trace/model/protocols/protocols.ts';
 import { workloadRequestSchema } from '../../trace/model/commands/workload.ts';
 import { durationSchema } from './durations.ts';
@@ -23,7 +24,7 @@ import {
   createProcessTargetSchema,
 } from './names.ts';
 import { appliesToSystem, systemRestrictionSchema } from './system-id.ts';
-import { nemesisSchema } from './nemesis.ts';
+import { DEFAULT_NEMESIS_WEIGHTS, nemesisSchema } from './nemesis.ts';
 
 const newNodeSchema = z.strictObject(
   {
@@ -369,6 +370,15 @@ export function getStepFault(step: Partial<PlainStep>) {
     if (draft !== undefined) return { field, draft };
   }
   return undefined;
+}
+
+/** Returns the type and the parameters of the step's fault, or the types from which its nemesis draws. */
+export function listFaultsInStep(step: ScenarioStep): AnyFault[] {
+  const { draft } = getStepFault(step) ?? {};
+  if (draft)
+    return ['fault' in draft ? draft.fault : { type: draft.kind === 'regions' ? 'delay' : 'partition' }];
+  const weights = step.nemesis ? (step.nemesis.weights ?? DEFAULT_NEMESIS_WEIGHTS) : {};
+  return Object.entries(weights).flatMap(([type, weight]) => (weight ? { type } : []));
 }
 
 export function getClientCallName(step: ScenarioStep): ClientCallName | undefined {

@@ -45,13 +45,18 @@ export class FaultStepRunner {
     this.#ask = ask;
   }
 
-  async begin(draft: UnresolvedFault, forMs: number | undefined, name: string | undefined): Promise<void> {
+  async begin(
+    draft: UnresolvedFault,
+    forMs: number | undefined,
+    name: string | undefined,
+  ): Promise<FaultId[]> {
     const ids: FaultId[] = [];
     for (const fault of await this.faultsOf(draft)) {
       const { fault: id } = await this.#ask(commandOf(fault, forMs));
       if (id !== undefined) ids.push(id);
     }
     if (name !== undefined) this.#names.give(name, ids);
+    return ids;
   }
 
   /** Heals the named faults, or all faults if `names` includes `all`. */

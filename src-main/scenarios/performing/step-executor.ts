@@ -173,7 +173,10 @@ export class StepExecutor {
   /** Executes a step. Rejects with `RequestRejectedError` or `CommandTimeoutError` and a user-facing message. */
   async act(step: ScenarioStep, since: WaitStartPosition): Promise<void> {
     const fault = getStepFault(step);
-    if (fault !== undefined) return this.#faults.begin(fault.draft, step.for, step.as);
+    if (fault !== undefined) {
+      const ids = await this.#faults.begin(fault.draft, step.for, step.as);
+      return this.#play.onFaults?.(step, ids);
+    }
     const call = getClientCallName(step);
     if (call !== undefined) return this.#caller.call(call, step);
     if (step.heal !== undefined)

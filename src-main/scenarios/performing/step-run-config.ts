@@ -27,6 +27,8 @@ export interface StepRunConfig {
   readonly onWait?: ((awaited: string, msMax: number) => () => void) | undefined;
   /** Called when a step ends or fails, with the times at which its action began and ended. */
   readonly onStep?: ((step: ScenarioStep, fromMs: number, toMs: number) => void) | undefined;
+  /** Called with the ids of the faults that a step has started. */
+  readonly onFaults?: ((step: ScenarioStep, faults: readonly string[]) => void) | undefined;
 }
 
 /**

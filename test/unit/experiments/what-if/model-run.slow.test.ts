@@ -33,17 +33,11 @@ async function modelLogs(name: string) {
   const input = folder.file(name);
   writeLogs(input, readRuns(`${KEPT_RUNS}/${name}`)[0]!.logs);
   const trace = openTrace((await folder.imported(input)).out);
-  return modelRun(async (query, params) => trace.query(query, params), { isCustom: false }).finally(() =>
-    trace.close(),
-  );
+  return modelRun(async (query, params) => trace.query(query, params), {}).finally(() => trace.close());
 }
 
 function modelSteps(steps: string, incident?: number, cluster?: string) {
-  return modelScenario(
-    readScenarioText('test', writeScenario(steps, cluster)),
-    { incident, isCustom: false },
-    false,
-  );
+  return modelScenario(readScenarioText('test', writeScenario(steps, cluster)), { incident }, false);
 }
 
 it('blames the disk in the logs of a stalled leader', async () => {
