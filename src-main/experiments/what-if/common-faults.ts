@@ -64,22 +64,23 @@ export function copyFaults(
   common: readonly CommonFault[],
   added: readonly NodeId[],
 ): DraftStep[] {
-  const copied = common.filter(({ all }) => !all.some((one) => hasTarget(one, 'all')));
-  // A step inside `repeat` starts its fault several times.
-  const byStep = new Map(copied.map(({ typical }) => [typical.startStep, typical]));
-  const copy = (
-    step: DraftStep,
-    at: number,
-    { fault, startStep, endStep }: MemberFault,
-    node: NodeId,
-  ): DraftStep[] => {
-    const as = `step-${startStep + 1}-on-${node}`;
-    if (at === startStep) return [{ fault: { ...fault, node }, for: step['for'], as, refused: 'allowed' }];
-    return at === endStep ? [{ heal: as, refused: 'allowed' }] : [];
-  };
-  return mapSteps(steps, (step, at) => [
-    step,
-    ...[...byStep.values()].flatMap((fault) => added.flatMap((node) => copy(step, at, fault, node))),
+  // The key drops repetitions, because a step inside `repeat` starts its fault several times.
+  const additions = new Map<string, { at: number | undefined; step: DraftStep }>();
+  for (const { all, typical } of common.filter(({ all }) => !all.some((one) => hasTarget(one, 'all')))) {
+    // A role may select an added member, so then every member that is left gets the fault after the last step.
+    const isByName = all.every((one) => hasTarget(one, one.node));
+    const { startStep } = isByName ? typical : all.reduce((a, b) => (a.order[0] > b.order[0] ? a : b));
+    const duration = typical.forMs !== undefined && { for: `${typical.forMs}ms` };
+    for (const node of isByName ? added : [...all.map((one) => one.node), ...added]) {
+      const as = `step-${startStep + 1}-on-${node}`;
+      additions.set(as, { at: startStep, step: { fault: { ...typical.fault, node }, ...duration, as } });
+      additions.set(`end of ${as}`, { at: typical.endStep, step: { heal: as } });
+    }
+  }
+  const byStep = Map.groupBy(additions.values(), ({ at }) => at);
+  return mapSteps(steps, (own, at) => [
+    own,
+    ...(byStep.get(at) ?? []).map(({ step }) => ({ ...step, refused: 'allowed' })),
   ]);
 }
 

@@ -13,12 +13,17 @@ export interface StepFault {
   readonly targets: readonly string[];
   readonly fromMs: number;
   readonly durationMs: number;
+  /** The duration that the step asks for, if any. */
+  readonly forMs: number | undefined;
   /** The order of its start and its end among those of all faults, which often have the same time. */
   readonly order: readonly [start: number, end: number];
   /** The positions of the steps that start and end the fault, as `mapSteps` counts them. */
   readonly startStep: number;
   readonly endStep: number | undefined;
 }
+
+/** The simulation records the effects of a step a few nanoseconds after it. */
+const RECORDING_LAG_MS = 0.001;
 
 /** Returns the faults of the steps in the order of their start. A planted bug is left out of the run. */
 export async function recordStepFaults(draft: ScenarioDraft, signal?: AbortSignal): Promise<StepFault[]> {
@@ -51,9 +56,12 @@ export async function recordStepFaults(draft: ScenarioDraft, signal?: AbortSigna
     const startStep = startSteps.get(event.fault) ?? -1;
     const end = events.findIndex((other) => other.kind === 'fault-ended' && other.fault === event.fault);
     const [fromMs, toMs] = [event.atNs / 1e6, (events[end]?.atNs ?? run.cluster.nowNs) / 1e6];
-    const endStep = endings.find((one) => end >= 0 && one.fromMs <= toMs && toMs <= one.toMs)?.at;
+    const endStep = endings.find(
+      (one) => end >= 0 && one.fromMs <= toMs && toMs <= one.toMs + RECORDING_LAG_MS,
+    )?.at;
     const times = {
       fromMs,
+      forMs: steps[startStep]?.for,
       durationMs: Math.round(toMs - fromMs),
       order: [start, end < 0 ? Infinity : end] as const,
     };
