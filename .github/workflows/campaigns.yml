@@ -25,6 +25,7 @@ jobs:
           - soak
           - simulation
           - twins
+          - rewrites
           - groups
           - exercises
           - stages

@@ -29,14 +29,18 @@ async function answer(
   seed: number,
 ): Promise<Record<string, unknown>> {
   const { outages, summary, model } = await queryScenario(fields, seed, async (ask) => ({
-    outages: await ask('outages', {}),
+    outages: (await ask('outages', {})).outages,
     summary: await loadSummary(ask, null),
     model: await modelRun(ask, { isScenario: true }),
   }));
   const incidents = summary.incidents.filter(({ outage }) => outage !== null);
   const { isSlowdown, isEndless, cause, delays, skippedMs } = model;
   const answers: Record<string, unknown> = {
-    outages,
+    outages: outages.map(({ kind, fromNs, toNs }) => [
+      kind,
+      Math.round(fromNs / 1e5),
+      toNs && Math.round(toNs / 1e5),
+    ]),
     recovered: summary.recovered,
     causes: incidents.map(({ causes }) =>
       causes.map(({ title, role, certainty }) => [title, role, certainty]),

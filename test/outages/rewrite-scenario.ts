@@ -5,6 +5,8 @@ import { drawIdleFault, listDecoys, listSevereFaults } from './generate-episode.
 
 type Step = Record<string, unknown>;
 
+/** A recorded caption delays later steps by a nanosecond. That changes the run if a step coincides with a heartbeat. */
+const OFFSET_MS = 0.3;
 const CLUSTERS = [
   { profile: 'etcd' },
   { profile: 'nomad' },
@@ -73,11 +75,15 @@ export function generateEqualScenarios(seed: number) {
     steps: [...steps, { at: '8s', end: 'run' }],
   });
   return {
-    plain: toScenario(listTimed(['all']).map(({ atMs, actions }) => ({ at: `${atMs}ms`, ...actions[0] }))),
+    plain: toScenario(
+      listTimed(['all']).map(({ atMs, actions }) => ({ at: `${atMs + OFFSET_MS}ms`, ...actions[0] })),
+    ),
     rewritten: toScenario(
       [...listTimed(nodes), idle]
         .sort((a, b) => a.atMs - b.atMs)
-        .flatMap(({ atMs, actions }) => wrap(actions, random).map((step) => ({ at: `${atMs}ms`, ...step }))),
+        .flatMap(({ atMs, actions }) =>
+          wrap(actions, random).map((step) => ({ at: `${atMs + OFFSET_MS}ms`, ...step })),
+        ),
     ),
   };
 }

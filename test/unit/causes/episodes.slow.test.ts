@@ -1,16 +1,23 @@
 /** A few seeds of `npm run campaign -- outages`. */
 import { expect, it } from 'vitest';
 import { FAULT_SCHEMAS } from '../../../src-main/scenarios/language/faults.ts';
-import { generateEpisode, listDecoys, listSevereFaults, toScenario } from '../../outages/generate-episode.ts';
+import {
+  EPISODE_KINDS,
+  generateEpisode,
+  listDecoys,
+  listSevereFaults,
+  toScenario,
+} from '../../outages/generate-episode.ts';
 import { findFalseOutage } from '../../outages/healthy-runs.ts';
 import { judgeEpisode } from '../../outages/judge-episode.ts';
 import { diagnoseScenario } from '../../outages/simulate-scenario.ts';
 import { Random } from '../../twins/random.ts';
 
-it.each([32, 50, 2018, 2103, 900029, 900124])(
-  'the diagnosis of episode %i agrees with the experiment',
-  async (seed) => {
-    expect(await judgeEpisode(await generateEpisode(seed))).toEqual({ hasOutage: true });
+it.each(EPISODE_KINDS)(
+  'the diagnosis of an episode of the kind %s agrees with the experiment',
+  async (kind) => {
+    const judgement = await judgeEpisode(await generateEpisode(2, kind));
+    expect(judgement).toEqual({ hasOutage: true });
   },
 );
 
@@ -37,7 +44,7 @@ it('the judge rejects a wrong cause, a missing outage and a false recovery', asy
   });
 });
 
-it('the episodes draw from every fault of the simulation', () => {
+it('generate-episode.ts draws from every fault of the simulation', () => {
   const drawn = [listSevereFaults, listDecoys]
     .flatMap((list) => list('n1', new Random(1)))
     .flatMap(Object.keys);

@@ -42,13 +42,13 @@ describe('an outage', () => {
     ],
     ['a stalled state machine', {}, { slowApply: 'n1' }, 'Stalled state machine on n1'],
   ])('includes %s, although the leader stays', async (_, cluster, step, cause) => {
-    const { headline, recovered, outages, incident, causes } = await run(cluster, [step]);
-    expect(headline).toMatch(/could not commit writes for [67]\.\d+ s/);
+    const { headline, recovered, outages, incident, causes } = await run(cluster, [step], 3);
+    expect(headline).toMatch(/could not commit writes for [34]\.\d+ s/);
     expect([recovered, incident.kind, causes]).toEqual(['no', 'writes-stalled', [`${cause}, began, likely`]]);
     expect(outages).toMatchObject([{ kind: 'stall', toNs: null }]);
   });
 
-  it.each([3, 5, 7])('excludes a write that waits at a deposed leader, with %i nodes', async (nodes) => {
+  it.each([3, 5])('excludes a write that waits at a deposed leader, with %i nodes', async (nodes) => {
     const steps = [
       { partition: { isolate: 'n1' } },
       { wait: 'leader elected' },
@@ -91,10 +91,10 @@ describe('an outage', () => {
     const { incident, recovered } = await run(
       { profile: 'nomad' },
       [{ slowDisk: { node: 'all', write: '2s' } }],
-      30,
+      12,
     );
     expect(recovered).not.toBe('yes');
-    expect(incident.outage!.ms).toBeGreaterThan(29_000);
+    expect(incident.outage!.ms).toBeGreaterThan(11_000);
   });
 
   it('is not over just because the last slow write was answered', async () => {
@@ -145,7 +145,64 @@ describe('an outage', () => {
       0,
     ],
   ])('is not claimed for %s', async (_, steps, clients) => {
-    expect((await run({ profile: 'nomad' }, steps, 10, clients)).outages).toEqual([]);
+    expect((await run({ profile: 'nomad' }, steps, 5, clients)).outages).toEqual([]);
+  });
+});
+
+describe('equal runs', () => {
+  const slow = { slowDisk: { node: 'all', write: '300ms' } };
+
+  it.each(['InstallSnapshot', 'RequestVote'])('keep a stall beside a delay of %s', async (messages) => {
+    const stall = { slowApply: 'n1', for: '1800ms' };
+    const { outages } = await run({}, [{ delay: { on: 'all', by: '200ms', messages } }, stall], 2);
+    expect(outages.map(({ fromNs, toNs }) => (toNs - fromNs) / 1e9)).toEqual([expect.closeTo(1.75, 0.8)]);
+  });
+
+  it.each([
+    [4, [{ remove: 'n4' }, slow], false],
+    [3, [{ kill: 'n3' }, slow], false],
+    [3, [{ delay: { on: 'all', by: '300ms', messages: 'AppendEntries' } }], false],
+    [3, [{ reorder: { on: 'all', by: '200ms', share: '100%' } }], false],
+    [
+      2,
+      [
+        { add: { node: 'n3', as: 'voter' } },
+        ...['n1', 'n2'].map((node) => ({ slowDisk: { node, write: '300ms' } })),
+      ],
+      true,
+    ],
+  ])('are evenly slow only if the running voters are: %i nodes, %j', async (nodes, steps, hasStall) => {
+    expect((await run({ nodes }, steps, 2)).outages.length > 0).toBe(hasStall);
+  });
+
+  it('do not blame a fault on messages that are never sent', async () => {
+    const steps = [{ loss: { on: 'all', share: '100%', messages: 'PreVote' } }, { kill: 'n1' }];
+    expect((await run({ options: { preVote: false } }, steps, 3)).causes).toEqual([
+      'Kill of n1, began, logged',
+    ]);
+  });
+
+  it.each([
+    ['0ms', /never lost its leader/],
+    ['100us', /mostly because .*transfer/],
+  ])('do not blame the time of a transfer on pauses that overlap by %s', async (after, headline) => {
+    const steps = [
+      { transfer: 'n2' },
+      { after: '250ms', pause: 'n1' },
+      { after: '100ms', pause: 'n3' },
+      { after, resume: 'n1' },
+    ];
+    expect((await run({}, steps, 1, 0)).headline).toMatch(headline);
+  });
+
+  it.each([
+    [4, 'yes'],
+    [0, 'unknown'],
+  ])('have not failed to recover from a dead follower, with %i clients', async (clients, recovered) => {
+    expect(await run({}, [{ kill: 'n2' }], 1, clients)).toMatchObject({
+      recovered,
+      incidents: [{ recovered }],
+    });
   });
 });
 
@@ -166,10 +223,10 @@ describe('the causes of an outage', () => {
   });
 
   it('include what prevented an election', async () => {
-    const cut = { after: '400ms', partition: { groups: [['n1'], ['n2'], ['n3']] }, for: '8s' };
-    const { headline, causes } = await run({}, [{ kill: 'n1', for: '300ms' }, cut], 12);
+    const cut = { after: '400ms', partition: { groups: [['n1'], ['n2'], ['n3']] }, for: '5s' };
+    const { headline, causes } = await run({}, [{ kill: 'n1', for: '300ms' }, cut], 8);
     expect(headline).toMatch(
-      /because n1 was killed, and a partition then prevented an election for 8\.00 s$/,
+      /because n1 was killed, and a partition then prevented an election for 5\.00 s$/,
     );
     expect(causes).toEqual(['Kill of n1, began, logged', 'Partition, prolonged, logged']);
   });

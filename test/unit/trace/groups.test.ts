@@ -168,3 +168,25 @@ describe('a stored run in which the disk of a leader hangs', () => {
     });
   });
 });
+
+it.each(['v9-hidden-stall.qlab.gz', 'v10.qlab.gz'])(
+  '%s has its stall despite a delay of unsent messages',
+  async (name) => {
+    const stored = await folder.unpacked(`${GOLDEN}/${name}`);
+    expect(withTrace(stored, (trace) => trace.query('outages', {}).outages)).toMatchObject([
+      { kind: 'stall' },
+    ]);
+  },
+);
+
+it('a range loses the stall that version 9 invented for evenly slow disks', async () => {
+  const stored = await folder.unpacked(`${GOLDEN}/v9-false-stall.qlab.gz`);
+  const [{ outages }, overview] = withTrace(stored, (trace) => [
+    trace.query('outages', {}),
+    trace.query('groups', {}),
+  ]);
+  expect(outages).toEqual([]);
+  expect(
+    overview.changes.filter(({ group }) => group === overview.selected).map(({ leader }) => leader),
+  ).toEqual([expect.any(String)]);
+});

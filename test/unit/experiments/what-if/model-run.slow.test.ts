@@ -81,6 +81,29 @@ it('compares slow writes despite a harmless transfer', async () => {
   expect(await modelSteps(steps)).toMatchObject({ isSlowdown: true, incident: 1 });
 });
 
+it.each([
+  ['slice: { on: all, bytes: 100, gap: 10ms }', true],
+  ['rate: { on: all, bytesPerSecond: 10000 }', true],
+  ['delay: { on: all, by: 10ms, messages: RequestVote }', false],
+])('compares slow writes only if the fault can slow them: %s', async (fault, isSlowdown) => {
+  expect(await modelSteps(`{ ${fault} }`)).toMatchObject({ isSlowdown });
+});
+
+it.each([
+  ['InstallSnapshot', undefined, false],
+  ['InstallSnapshot', { options: { snapshotEveryEntries: 10 } }, true],
+  ['PreVote', undefined, true],
+])(
+  'keeps a fault on unsent %s messages only if the change %j may send them',
+  async (type, change, isKept) => {
+    const text = writeScenario(
+      `{ clog: { on: all, messages: ${type} }, as: held }, { kill: follower }, { heal: held }`,
+    );
+    const { scenarios } = await modelScenario(readScenarioText('test', text), { change }, false);
+    expect(scenarios.map((one) => one.text.includes(`${type}\n`))).toEqual([isKept, isKept]);
+  },
+);
+
 it('lets the outage of a slower setting continue after the last step', async () => {
   const model = await modelSteps('{ kill: leader }');
   const change = { options: { electionTimeoutMs: { min: 5_000, max: 10_000 } } };
