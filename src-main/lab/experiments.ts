@@ -79,10 +79,10 @@ export class ExperimentService {
     this.#assertNoCluster = assertNoCluster;
   }
 
-  /** The reason why a cluster cannot be started now, or undefined if it can. */
+  /** What the user must stop before other heavy work starts. `LiveRuns.findObstacle` adds the reason. */
   get obstacle(): string | undefined {
     return this.#running?.engine === 'process'
-      ? 'An experiment is running on real processes. Stop it first, because two clusters on one machine affect each other’s timing.'
+      ? 'An experiment is running on real processes. Stop it first'
       : undefined;
   }
 

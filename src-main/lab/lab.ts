@@ -9,9 +9,13 @@ import { ChildProcessReaper } from '../processes/reaper.ts';
 import { serializePack } from '../exercises/course.ts';
 import { importUserExercise } from '../exercises/user-exercises.ts';
 import { fillMissingWording, parseStudentResults } from '../exercises/results-file.ts';
+import { TaskGroup } from '../processes/task-group.ts';
 import type { QueryName, QueryParams } from '../trace/model/queries/queries.ts';
 import type { BookmarkRow } from '../trace/model/queries/rows.ts';
 import { listTableColumns } from '../trace/schema.ts';
+import type { AuthoringRequest } from './authoring/authoring-messages.ts';
+import { draftExerciseInChild } from './authoring/authoring-tasks.ts';
+import { planExerciseFromRun } from './authoring/plan-exercise.ts';
 import { ChosenProgram } from './content/chosen-program.ts';
 import { SettingsFile } from './files/settings-file.ts';
 import { ExercisePackStore } from './teaching/courses.ts';
@@ -20,8 +24,6 @@ import { ExerciseService } from './teaching/exercises.ts';
 import { GalleryService } from './teaching/gallery.ts';
 import { ExperimentService } from './experiments.ts';
 import { WhatIfService } from './what-if/what-if-service.ts';
-import { AuthoringService } from './authoring/authoring-service.ts';
-import { PlanService } from './plans.ts';
 import { forkRun } from './reruns/forks.ts';
 import { RequestRejectedError } from '../trace/model/commands/rejected-error.ts';
 import { loadHelpPages, readHelpPage } from './content/help-pages.ts';
@@ -134,13 +136,8 @@ class DesktopLab implements AppBackend {
   readonly #sample: BundledSampleRun;
   readonly #experiments: ExperimentService;
   readonly #whatIfs: WhatIfService;
-  readonly #plans: PlanService;
-  readonly #authoring = new AuthoringService(this.#reaper);
-  readonly #previews = new PreviewService(this.#reaper, () =>
-    this.#runs.live.ids.size > 0 || (this.#experiments.obstacle ?? this.#stages.obstacle) !== undefined
-      ? 'There is no preview while a real cluster is running, because the simulation would affect its timing.'
-      : undefined,
-  );
+  readonly #tasks = new TaskGroup();
+  readonly #previews = new PreviewService(this.#reaper, () => this.#runs.live.findObstacle('simulation'));
   readonly #courses: ExercisePackStore;
   readonly #exercises: ExerciseService;
   readonly #gallery: GalleryService;
@@ -162,16 +159,11 @@ class DesktopLab implements AppBackend {
     this.#experiments = new ExperimentService(
       this.dataRoot.experiments,
       this.#reaper,
-      () => this.#runs.live.assertNoLiveRun(),
+      () => this.#runs.live.assertMayStart('cluster'),
       host.preventSleep,
     );
-    this.#plans = new PlanService(this.#reaper, () =>
-      this.#experiments.obstacle === undefined
-        ? undefined
-        : 'An experiment is running on real processes. Stop it or wait for it, because the plan’s simulations would affect its timing.',
-    );
     this.#stages = new StageService(this.dataRoot, this.#program, {
-      assertNoCluster: () => this.#runs.live.assertNoLiveRun(),
+      assertNoCluster: () => this.#runs.live.assertMayStart('cluster'),
       has: (runId) => this.#runs.saved.has(runId),
       openFile: (file) => this.openFile(file),
       changed: () => this.#runs.changed(),
@@ -341,12 +333,14 @@ class DesktopLab implements AppBackend {
       return { text: await createShortScenario(this.#runs.queryFunctionFor(runId), title) };
     },
     draftExercise: async (source) => {
-      if ('text' in source) return { text: await this.#authoring.draftFromScenario(source.text) };
+      this.#runs.live.assertMayStart('authoring');
+      const draft = (request: AuthoringRequest): Promise<string> =>
+        this.#tasks.run((signal) => draftExerciseInChild(request, this.#reaper, signal));
+      if ('text' in source) return { text: await draft({ kind: 'draft-from-scenario', text: source.text }) };
       const { runId } = source;
       await this.#exercises.assertFound(runId);
-      return {
-        text: await this.#authoring.draftFromRun(this.#runs.queryFunctionFor(runId), this.#runs.title(runId)),
-      };
+      const planned = await planExerciseFromRun(this.#runs.queryFunctionFor(runId), this.#runs.title(runId));
+      return { text: await draft({ kind: 'rehearse', draft: planned }) };
     },
     stopRun: ({ runId }) => this.#stop(runId, () => this.#runs.live.stop(runId, 'stopped by the user')),
     noteRunOpened: ({ runId }) => {
@@ -551,8 +545,8 @@ class DesktopLab implements AppBackend {
       checks: this.#checks,
       transfers: this.#transfers,
       experiments: this.#experiments,
-      plans: this.#plans,
-      authoring: this.#authoring,
+      tasks: this.#tasks,
+      reaper: this.#reaper,
       previews: this.#previews,
       whatIfs: this.#whatIfs,
       reruns: this.#reruns,
@@ -593,10 +587,8 @@ class DesktopLab implements AppBackend {
       this.#checks.close(),
       this.#sql.close(),
       this.#experiments.close(),
-      this.#plans.close(),
-      this.#authoring.close(),
+      this.#tasks.close(),
       this.#previews.close(),
-      this.#whatIfs.close(),
       this.#stages.stop(),
     ]);
     await this.#runs.live.close();

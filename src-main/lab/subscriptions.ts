@@ -1,9 +1,11 @@
 /** Implements the API's streams, which push changes to the UI. */
 import type { StreamName, StreamSnapshot } from '../api/contract.ts';
 import type { ParsedSubscription } from '../api/schemas.ts';
+import type { ChildProcessReaper } from '../processes/reaper.ts';
+import type { TaskGroup } from '../processes/task-group.ts';
+import { checkExerciseInChild } from './authoring/authoring-tasks.ts';
 import type { ExperimentService } from './experiments.ts';
-import type { AuthoringService } from './authoring/authoring-service.ts';
-import type { PlanService } from './plans.ts';
+import { computePlanInChild } from './plans.ts';
 import type { RerunManager } from './reruns/reruns.ts';
 import type { RunManager } from './runs/runs.ts';
 import { getLiveSnapshotIntervalMs } from './runs/live-snapshot-interval.ts';
@@ -20,8 +22,8 @@ interface SubscriptionServices {
   readonly checks: TraceCheckManager;
   readonly transfers: ImportExportManager;
   readonly experiments: ExperimentService;
-  readonly plans: PlanService;
-  readonly authoring: AuthoringService;
+  readonly tasks: TaskGroup;
+  readonly reaper: ChildProcessReaper;
   readonly previews: PreviewService;
   readonly reruns: RerunManager;
   readonly whatIfs: WhatIfService;
@@ -44,8 +46,8 @@ export function subscribe(
     checks,
     transfers,
     experiments,
-    plans,
-    authoring,
+    tasks,
+    reaper,
     previews,
     reruns,
     whatIfs,
@@ -71,13 +73,25 @@ export function subscribe(
     case 'experiments':
       return follow<'experiments'>(subscriber, (emit) => experiments.watch(emit));
     case 'plan':
-      return follow<'plan'>(subscriber, (emit) => plans.compute(subscription.params, emit));
+      runs.live.assertMayStart('simulation');
+      return follow<'plan'>(subscriber, (emit, end) =>
+        tasks.start((signal) => computePlanInChild(subscription.params, reaper, emit, signal), end),
+      );
     case 'checkExercise':
+      runs.live.assertMayStart('authoring');
       return follow<'checkExercise'>(subscriber, (emit, end) =>
-        authoring.check(subscription.params.text, emit, end),
+        tasks.start(
+          (signal) => checkExerciseInChild(subscription.params.text, reaper, signal).then(emit),
+          end,
+        ),
       );
     case 'whatIf':
-      return follow<'whatIf'>(subscriber, (emit) => whatIfs.compute(subscription.params, emit));
+      return follow<'whatIf'>(subscriber, (emit) =>
+        tasks.start(
+          (signal) => whatIfs.compute(subscription.params, emit, signal),
+          (reason) => emit({ reason }),
+        ),
+      );
     case 'previewDocument':
       return follow<'previewDocument'>(subscriber, (emit, end) =>
         previews.preview(subscription.params, emit, end),

@@ -5,13 +5,15 @@ import { SupervisedChildProcess, type ChildExit, type ChildProcessLaunchOptions 
 import { ProcessWatchdog, type ProcessLimits } from './process-watchdog.ts';
 import type { ChildProcessReaper } from './reaper.ts';
 
-interface ChildTaskOptions<In> extends Omit<ChildProcessLaunchOptions, 'heapMibMax'> {
+interface ChildTaskOptions<In, Out> extends Omit<ChildProcessLaunchOptions, 'heapMibMax'> {
   /** The process is killed if it exceeds a limit. */
   readonly limits?: (ProcessLimits & { readonly heapMibMax?: number }) | undefined;
   /** The process is killed after this time. Unlike `limits`, this does not poll the process. */
   readonly timeoutMs?: number;
   /** Kills the process. */
   readonly signal?: AbortSignal | undefined;
+  /** If set, `signal` sends this message instead, so that the process can clean up before it exits. */
+  readonly stopMessage?: Out;
   readonly onSpawn?: ((pid: number) => void) | undefined;
   /** Receives every message. `extend` restarts the timeout and the time limits, for a task that progresses. */
   readonly onMessage?: (message: In, extend: () => void) => void;
@@ -30,7 +32,7 @@ export async function runChildTask<In extends { kind: string }, Out extends { ki
   kind: ChildKind,
   request: Out,
   reaper: ChildProcessReaper,
-  { limits, timeoutMs, signal, onSpawn, onMessage, ...launch }: ChildTaskOptions<In> = {},
+  { limits, timeoutMs, signal, stopMessage, onSpawn, onMessage, ...launch }: ChildTaskOptions<In, Out> = {},
 ): Promise<ChildTaskOutcome<In>> {
   const replies: Record<string, In> = {};
   let timedOut = false;
@@ -55,14 +57,15 @@ export async function runChildTask<In extends { kind: string }, Out extends { ki
     if (limits !== undefined && watchdog.exceeded === undefined) watchdog.begin(limits);
   };
   if (limits !== undefined) watchdog.begin(limits, true);
-  signal?.addEventListener('abort', kill);
+  const stop = stopMessage === undefined ? kill : (): void => void child.send(stopMessage);
+  signal?.addEventListener('abort', stop);
   if (signal?.aborted === true) kill();
   onSpawn?.(child.pid);
   child.send(request);
   const exit = await child.exited;
   timer?.cancel();
   watchdog.end();
-  signal?.removeEventListener('abort', kill);
+  signal?.removeEventListener('abort', stop);
   return {
     ...exit,
     replies: replies as ChildTaskOutcome<In>['replies'],

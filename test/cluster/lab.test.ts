@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import Database from 'better-sqlite3';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { DraftError } from '../../src-main/exercises/draft/draft.ts';
 import { createAppBackend, type AppBackend } from '../../src-main/lab/lab.ts';
 import { watchOpenFiles } from '../support/open-files.ts';
 import { startCluster } from './harness/test-cluster.ts';
@@ -104,6 +105,14 @@ describe('a live run', () => {
     await expect(lab.call('startRun', { nodes: 1, profile: 'raft-paper' })).rejects.toThrow(
       /is running. Stop it first/,
     );
+    const follow = (stream: string, params: object) =>
+      new Promise((resolve) => lab.subscribe(stream, params, async (first) => resolve(first), resolve));
+    const refusal = /is running. Stop it first, because a simulation would affect/;
+    expect(await follow('whatIf', { runId })).toEqual({ reason: expect.stringMatching(refusal) });
+    await expect(
+      follow('plan', { system: 'etcd', zones: [{ name: 'a', members: 3 }], roundTrips: [] }),
+    ).rejects.toThrow(refusal);
+    await expect(lab.call('draftExercise', { runId })).rejects.toThrow(DraftError);
     await expect(lab.call('deleteRun', { runId })).rejects.toThrow('live');
     const resume = { runId, command: { kind: 'resume', node: 'n1' } };
     await expect(lab.call('execute', resume, 'test')).rejects.toThrow('n1 is not paused.');

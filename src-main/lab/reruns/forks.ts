@@ -64,7 +64,7 @@ async function traceOf(runs: RunManager, runId: RunId): Promise<{ traceFile: str
       traceFile: live.traceFile,
       info: await runs.saved.queryFile(runId, live.traceFile, 'info', {}),
     };
-  runs.live.assertNoLiveRun();
+  runs.live.assertMayStart('cluster');
   const info = await runs.saved.query(runId, 'info', {});
   return { traceFile: runs.saved.fileOf(runId), info };
 }

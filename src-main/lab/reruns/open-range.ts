@@ -29,7 +29,7 @@ export async function openRange(
   const replay = readReplaySource(info);
   if (replay?.kind !== 'scenario')
     throw new Error('The trace does not contain its scenario, so the run cannot be simulated again.');
-  runs.live.assertNoLiveRun();
+  runs.live.assertMayStart('simulation');
   const header: RunHeader = {
     ...createRunHeader({
       title: `${info.title.replace(/, range \d+$/, '').slice(0, 100)}, range ${group}`,

@@ -2,9 +2,9 @@
 import type { RerunResponse, RerunRequest, RunId, StreamParams, StreamSnapshot } from '../../api/contract.ts';
 import type { UserProgram } from '../../node/node-messages.ts';
 import type { ChildProcessReaper } from '../../processes/reaper.ts';
+import { TaskGroup } from '../../processes/task-group.ts';
 import { simulateInChildProcess } from '../../scenarios/forking/fork-by-replay.ts';
 import type { ScenarioResult } from '../../scenarios/evaluate-scenario.ts';
-import { describeTaskError } from '../../runtime/full-disk.ts';
 import { canSimulate } from '../../scenarios/planning/engine-obstacle.ts';
 import { openRange } from './open-range.ts';
 import { prepareRerun, type PreparedRerun } from './prepare-rerun.ts';
@@ -16,8 +16,8 @@ import { saveScenarioVerdict } from '../runs/scenario-verdict.ts';
 export class RerunManager {
   readonly #runs: RunManager;
   readonly #reaper: ChildProcessReaper;
-  /** The abort controller of each rerun in progress, with the id of its original run. */
-  readonly #inProgress = new Map<AbortController, RunId>();
+  /** The key of a rerun is the id of its original run. */
+  readonly #tasks = new TaskGroup();
 
   constructor(runs: RunManager, reaper: ChildProcessReaper) {
     this.#runs = runs;
@@ -35,14 +35,10 @@ export class RerunManager {
     program?: UserProgram,
     assertAllowed?: () => Promise<void>,
   ): Promise<RerunResponse> {
-    const controller = new AbortController();
-    this.#inProgress.set(controller, asked.runId);
-    try {
+    return this.#tasks.run(async (signal) => {
       await assertAllowed?.();
-      return await this.#start(asked, program, controller.signal);
-    } finally {
-      this.#inProgress.delete(controller);
-    }
+      return this.#start(asked, program, signal);
+    }, asked.runId);
   }
 
   /** Simulates a scenario to its end, and saves the run. Rejects if a run is live, or the scenario needs processes. */
@@ -58,13 +54,10 @@ export class RerunManager {
     emit: (snapshot: StreamSnapshot<'openRange'>) => void,
     failed: (reason: string) => void,
   ): () => void {
-    const controller = new AbortController();
-    const { signal } = controller;
-    openRange(this.#runs, this.#reaper, asked, { signal, onProgress: (share) => emit({ share }) }).then(
-      (runId) => emit({ runId }),
-      (error: unknown) => !signal.aborted && failed(describeTaskError(error)),
-    );
-    return () => controller.abort();
+    const onProgress = (share: number): void => emit({ share });
+    return this.#tasks.start(async (signal) => {
+      emit({ runId: await openRange(this.#runs, this.#reaper, asked, { signal, onProgress }) });
+    }, failed);
   }
 
   /**
@@ -72,7 +65,7 @@ export class RerunManager {
    * cluster keeps running.
    */
   cancel(runId: RunId): void {
-    for (const [controller, first] of this.#inProgress) if (first === runId) controller.abort();
+    this.#tasks.cancel(runId);
   }
 
   async #start(
@@ -102,7 +95,7 @@ export class RerunManager {
     signal: AbortSignal,
   ): Promise<RunId> {
     const runs = this.#runs;
-    runs.live.assertNoLiveRun();
+    runs.live.assertMayStart('simulation');
     const { runId } = header;
     const result = await withRunFolder<ScenarioResult | null>(
       (id) => runs.saved.folderOf(id),

@@ -14,12 +14,12 @@ export interface LiveRunsEvents {
   changed(): void;
   /** Reports an error from a background task, which has no caller to throw to. */
   failed(error: string): void;
-  /**
-   * Returns the reason why a cluster cannot be started now, such as a running experiment. Returns undefined
-   * if there is no such reason.
-   */
+  /** Asks the user to stop the experiment or the stages that use real processes, if any do. It has no full stop. */
   obstacle(): string | undefined;
 }
+
+/** Work that loads the machine. `authoring` is the simulation that drafts or checks an exercise. */
+type HeavyWork = 'cluster' | 'simulation' | 'authoring';
 
 export class LiveRuns {
   readonly #saved: SavedRuns;
@@ -66,24 +66,34 @@ export class LiveRuns {
 
   /** Starts a run. Rejects if another run is live. */
   async start(plan: LiveRunPlan, workload: WorkloadRequest): Promise<{ runId: RunId }> {
-    this.assertNoLiveRun();
+    this.assertMayStart('cluster');
     const { runId } = plan.header;
     const starting = this.#launch(plan, workload).finally(() => this.#starting.delete(runId));
     this.#starting.set(runId, starting);
     return starting;
   }
 
-  /** Throws a user-facing error if a run is live or starting. */
-  assertNoLiveRun(): void {
-    if (this.#closed) throw new Error('Quorum Lab is closing.');
-    const obstacle = this.#events.obstacle();
+  /**
+   * Returns why the work would disturb real processes now, or undefined if it may start. Only authoring may run
+   * beside a live run, because an exercise is drafted from one.
+   */
+  findObstacle(work: HeavyWork): string | undefined {
+    if (this.#closed) return 'Quorum Lab is closing.';
+    const [running] = this.#runs.values();
+    let obstacle = this.#events.obstacle();
+    if (work !== 'authoring' && this.ids.size > 0)
+      obstacle ??= `${running ? `"${running.title}" is running` : 'Another run is starting'}. Stop it first`;
+    const harm =
+      work === 'cluster'
+        ? "two clusters on one machine affect each other's timing"
+        : 'a simulation would affect the timing of a real cluster';
+    return obstacle && `${obstacle}, because ${harm}.`;
+  }
+
+  /** Throws the result of {@link findObstacle} as a user-facing error. */
+  assertMayStart(work: HeavyWork): void {
+    const obstacle = this.findObstacle(work);
     if (obstacle !== undefined) throw new Error(obstacle);
-    if (this.#runs.size + this.#starting.size > 0) {
-      const running = [...this.#runs.values()][0];
-      throw new Error(
-        `${running ? `"${running.title}" is running` : 'Another run is starting'}. Stop it first, because two clusters on one machine affect each other's timing.`,
-      );
-    }
   }
 
   /**

@@ -51,11 +51,9 @@ export class StageService {
     this.#runs = runs;
   }
 
-  /** The reason why a cluster cannot be started now, or undefined if it can. */
+  /** What the user must stop before other heavy work starts. `LiveRuns.findObstacle` adds the reason. */
   get obstacle(): string | undefined {
-    return this.#running === null
-      ? undefined
-      : 'The stages are running. Stop them under Learn first, because two clusters on one machine affect each other’s timing.';
+    return this.#running === null ? undefined : 'The stages are running. Stop them under Learn first';
   }
 
   /** Describes the results of the program with this key. By default, the first program in the list is shown. */

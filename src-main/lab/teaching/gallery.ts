@@ -2,6 +2,7 @@
 import type { RunId } from '../../api/contract.ts';
 import type { GalleryIncident } from '../../api/gallery-types.ts';
 import type { Tour } from '../../api/tour.ts';
+import { TaskGroup } from '../../processes/task-group.ts';
 import { listIncidentEntries } from '../../scenarios/incidents/incident-entry.ts';
 import { canSimulate } from '../../scenarios/planning/engine-obstacle.ts';
 import type { RerunManager } from '../reruns/reruns.ts';
@@ -17,7 +18,7 @@ export class GalleryService {
   readonly #reruns: RerunManager;
   /** The finished run of each scenario, so that watching an incident again does not add another run. */
   readonly #finished = new Map<string, RunId>();
-  readonly #inProgress = new Map<AbortController, string>();
+  readonly #tasks = new TaskGroup();
 
   constructor(runs: RunManager, reruns: RerunManager) {
     this.#runs = runs;
@@ -47,33 +48,28 @@ export class GalleryService {
    */
   async run(name: string): Promise<{ runId: RunId; tour: Tour }> {
     const known = this.#finished.get(name);
-    const runId = known !== undefined && this.#runs.saved.has(known) ? known : await this.#record(name);
+    const isSaved = known !== undefined && this.#runs.saved.has(known);
+    const runId = isSaved ? known : await this.#tasks.run((signal) => this.#record(name, signal), name);
     this.#finished.set(name, runId);
     return { runId, tour: await createIncidentTour(name, this.#runs.queryFunctionFor(runId)) };
   }
 
   /** Cancels the runs of a scenario that are in progress. */
   cancel(name: string): void {
-    for (const [controller, running] of this.#inProgress) if (running === name) controller.abort();
+    this.#tasks.cancel(name);
   }
 
-  async #record(name: string): Promise<RunId> {
-    const controller = new AbortController();
-    this.#inProgress.set(controller, name);
-    try {
-      const planned = await planScenario(name);
-      const plan = { ...planned, header: { ...planned.header, seed: SEED } };
-      const { runId, title } = plan.header;
-      if (plan.scenario && canSimulate(plan.scenario)) await this.#reruns.simulate(plan, controller.signal);
-      else await this.#runOnProcesses(plan, controller.signal);
-      const { verdict } = await this.#runs.saved.summary(runId);
-      if (verdict?.ok === true) return runId;
-      throw new Error(
-        `The run “${title}” did not go as its notes describe. ${verdict?.text ?? 'It ended early.'} Try again.`,
-      );
-    } finally {
-      this.#inProgress.delete(controller);
-    }
+  async #record(name: string, signal: AbortSignal): Promise<RunId> {
+    const planned = await planScenario(name);
+    const plan = { ...planned, header: { ...planned.header, seed: SEED } };
+    const { runId, title } = plan.header;
+    if (plan.scenario && canSimulate(plan.scenario)) await this.#reruns.simulate(plan, signal);
+    else await this.#runOnProcesses(plan, signal);
+    const { verdict } = await this.#runs.saved.summary(runId);
+    if (verdict?.ok === true) return runId;
+    throw new Error(
+      `The run “${title}” did not go as its notes describe. ${verdict?.text ?? 'It ended early.'} Try again.`,
+    );
   }
 
   /** Resolves once the run has ended and its expectations have been evaluated. A cancelled run goes to the trash. */

@@ -7,9 +7,8 @@ import type {
 } from '../../experiments/results/result-messages.ts';
 import type { WhatIfRequest } from '../../experiments/what-if/plan-experiment.ts';
 import { readWhatIfs, saveWhatIf, type SavedWhatIf } from '../../experiments/what-if/saved-what-ifs.ts';
-import { SupervisedChildProcess } from '../../processes/child.ts';
+import { runChildTask } from '../../processes/child-task.ts';
 import type { ChildProcessReaper } from '../../processes/reaper.ts';
-import { describeTaskError } from '../../runtime/full-disk.ts';
 import { attachDisplayNames } from '../../trace/model/display-names.ts';
 import type { RerunManager } from '../reruns/reruns.ts';
 import { planUserScenario } from '../runs/run-plans.ts';
@@ -23,7 +22,6 @@ export class WhatIfService {
   readonly #reruns: RerunManager;
   readonly #reaper: ChildProcessReaper;
   readonly #assertAllowed: (runId: RunId) => Promise<void>;
-  readonly #running = new Map<AbortController, Promise<void>>();
   /** The typical runs that were simulated, so that watching one again does not add another run. */
   readonly #typical = new Map<string, RunId>();
 
@@ -44,16 +42,6 @@ export class WhatIfService {
     return this.#runs.live.has(runId) ? [] : readWhatIfs(this.#runs.saved.fileOf(runId), runId);
   }
 
-  /** Emits the progress, and then the result or a reason. Returns a function that cancels the computation. */
-  compute(asked: StreamParams<'whatIf'>, emit: Emit): () => void {
-    const controller = new AbortController();
-    const ended = this.#compute(asked, emit, controller.signal)
-      .catch((error: unknown) => emit({ reason: describeTaskError(error) }))
-      .finally(() => this.#running.delete(controller));
-    this.#running.set(controller, ended);
-    return () => controller.abort();
-  }
-
   async openTypicalRuns({
     runId,
     incident,
@@ -70,18 +58,14 @@ export class WhatIfService {
     return { baseline, changed };
   }
 
-  async close(): Promise<void> {
-    for (const controller of this.#running.keys()) controller.abort();
-    await Promise.all(this.#running.values());
-  }
-
-  async #compute(
+  /** Emits the progress and then the result. Rejects with the reason if there is none. */
+  async compute(
     { runId, incident, change }: StreamParams<'whatIf'>,
     emit: Emit,
     signal: AbortSignal,
   ): Promise<void> {
     await this.#assertAllowed(runId);
-    this.#runs.live.assertNoLiveRun();
+    this.#runs.live.assertMayStart('simulation');
     const model = await modelRun(this.#runs.queryFunctionFor(runId), {
       incident,
       isCustom: change !== undefined,
@@ -98,24 +82,18 @@ export class WhatIfService {
   }
 
   async #runInChild(request: WhatIfRequest, emit: Emit, signal: AbortSignal): Promise<SavedWhatIf> {
-    let last: MessageFromExperimentProcess | undefined;
-    const child = new SupervisedChildProcess<MessageFromExperimentProcess, MessageToExperimentProcess>(
-      'experimenter',
-      this.#reaper,
-      (message) => {
-        last = message;
+    const { replies, lastWords } = await runChildTask<
+      MessageFromExperimentProcess,
+      MessageToExperimentProcess
+    >('experimenter', { kind: 'what-if', request }, this.#reaper, {
+      signal,
+      stopMessage: { kind: 'stop' },
+      onMessage: (message) => {
         if (message.kind === 'progress') emit({ progress: { done: message.done, wanted: message.wanted } });
       },
-    );
-    child.send({ kind: 'what-if', request });
-    const stop = (): void => void child.send({ kind: 'stop' });
-    signal.addEventListener('abort', stop);
-    const { lastWords } = await child.exited;
-    signal.removeEventListener('abort', stop);
-    if (last?.kind === 'compared') return last.saved;
-    throw new Error(
-      last?.kind === 'failed' ? last.error : (lastWords ?? 'The runs ended without a result. Try again.'),
-    );
+    });
+    if (replies.compared) return replies.compared.saved;
+    throw new Error(replies.failed?.error ?? lastWords ?? 'The runs ended without a result. Try again.');
   }
 
   async #simulate({ result, scenarios }: SavedWhatIf, name: string): Promise<RunId> {
