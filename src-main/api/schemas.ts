@@ -21,6 +21,7 @@ import {
   SETTINGS_CHARS_MAX,
   MAX_EXERCISE_FILE_CHARS,
 } from './limits.ts';
+import { RUN_ID } from './links.ts';
 import { planRequestSchema } from './plan-schema.ts';
 import { STAGE_OUTCOMES } from './stage-types.ts';
 import { DOCUMENT_KINDS } from '../text/file-formats.ts';
@@ -29,7 +30,7 @@ import { DOCUMENT_KINDS } from '../text/file-formats.ts';
 // security policy.
 z.config({ jitless: true });
 
-const runId = z.string().regex(/^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/, 'the run id must be a UUID');
+const runId = z.string().regex(RUN_ID, 'the run id must be a UUID');
 const title = z.string().trim().min(1).max(120);
 const exercise = z.string().regex(/^[a-z0-9-]{1,64}$/);
 const experiment = z.string().regex(/^[a-z0-9-]{1,64}$/);

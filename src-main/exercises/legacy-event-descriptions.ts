@@ -5,9 +5,7 @@
  */
 import { isJointConfiguration } from '../consensus/members.ts';
 import type { Configuration } from '../consensus/replica.ts';
-import type { TraceEvent } from '../trace/model/events.ts';
-
-type EventOf<Kind extends TraceEvent['kind']> = Extract<TraceEvent, { kind: Kind }>;
+import type { TraceEvent, EventOf } from '../trace/model/events.ts';
 
 interface LegacyEventDescription {
   /** The part that is generated from the event's fields. */

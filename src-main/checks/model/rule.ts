@@ -2,7 +2,7 @@
 import type { QuorumSizes } from '../../consensus/paxos/options.ts';
 import type { ProtocolId } from '../../consensus/protocols.ts';
 import type { Coverage } from '../../trace/model/coverage/coverage.ts';
-import type { EventHeader, EventKind, Nanoseconds, TraceEvent } from '../../trace/model/events.ts';
+import type { EventHeader, Nanoseconds } from '../../trace/model/events.ts';
 import type { ProtocolVocabulary } from '../../trace/model/protocols/protocol-vocabulary.ts';
 import type { NodeStateTracker, TrackedNodeState } from './known-nodes.ts';
 import type { CommittedSequence } from './committed-sequence.ts';
@@ -12,8 +12,6 @@ import type { ForcedCluster, ForcedClusterTracker } from './forced-clusters.ts';
 import type { OutsideWriteTracker } from '../../trace/model/outside-writes.ts';
 import type { RuleId } from './rule-book.ts';
 import type { RuleHandlers } from './rule-handlers.ts';
-
-export type EventOf<K extends EventKind> = Extract<TraceEvent, { readonly kind: K }>;
 
 export type { PayloadOf, RuleHandlers } from './rule-handlers.ts';
 

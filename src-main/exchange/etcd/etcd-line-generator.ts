@@ -3,7 +3,7 @@
  * The lines have the order and the state that etcd's TLA+ specification (`Traceetcdraft.tla`) expects.
  */
 import type { Configuration, NodeId, Role } from '../../consensus/replica.ts';
-import type { MessageId, TraceEvent } from '../../trace/model/events.ts';
+import type { MessageId, TraceEvent, EventOf } from '../../trace/model/events.ts';
 import { formatEventId } from '../../trace/model/events.ts';
 import { createInitialClusterState, reduceClusterState } from '../../trace/model/state/reducer.ts';
 import type { ClusterState, NodeState } from '../../trace/model/state/state.ts';
@@ -11,8 +11,6 @@ import { diffConfigurations, parseConfigurationEntry } from './etcd-changes.ts';
 import { createSelfReply, toEtcdMessage } from './etcd-messages.ts';
 import { ETCD_NO_NODE_ID, ETCD_ROLES, toEtcdId } from '../../formats/etcd-raft/etcd-mapping.ts';
 import type { EtcdConf, EtcdLine, EtcdMessage } from '../../formats/etcd-raft/etcd-mapping.ts';
-
-type EventOfKind<Kind extends TraceEvent['kind']> = Extract<TraceEvent, { kind: Kind }>;
 
 /** The limit on messages that were sent but not yet received. Beyond it, the oldest are treated as lost. */
 const IN_FLIGHT_MAX = 200_000;
@@ -129,7 +127,7 @@ export class EtcdLineGenerator {
    * Generates the lines for a node start. etcd sends messages only as part of a `Ready` batch. If the node
    * sent messages before it restarted and no `Ready` line covers them yet, that line is generated first.
    */
-  #start(writer: Writer, { configuration }: EventOfKind<'node-started'>): EtcdLine[] {
+  #start(writer: Writer, { configuration }: EventOf<'node-started'>): EtcdLine[] {
     const left = [...this.#inFlight.values()].some(
       (one) => one.from === writer && one.readies === writer.readies,
     );
@@ -164,7 +162,7 @@ export class EtcdLineGenerator {
    * Generates the lines for new log entries on a leader. An etcd leader writes the trace line before it
    * appends an entry, and afterwards sends itself an acknowledgement.
    */
-  #create(writer: Writer, { first, last, entries }: EventOfKind<'append'>): EtcdLine[] {
+  #create(writer: Writer, { first, last, entries }: EventOf<'append'>): EtcdLine[] {
     const lines: EtcdLine[] = [];
     let configuration = writer.node.configuration?.configuration;
     for (let index = first; index <= last; index++) {
@@ -194,7 +192,7 @@ export class EtcdLineGenerator {
     return lines;
   }
 
-  #send(writer: Writer, event: EventOfKind<'send'>): EtcdLine[] {
+  #send(writer: Writer, event: EventOf<'send'>): EtcdLine[] {
     const message = toEtcdMessage(event);
     if (message === undefined) return [];
     this.#inFlight.set(formatEventId(event), { from: writer, message, readies: writer.readies });

@@ -1,11 +1,12 @@
 /** Finds in server logs a member that raised its term while it was away, and deposed a healthy leader. */
 import { selectClaims } from '../../api/index.ts';
 import type { ClaimedIncident, NodeId, TraceEvent, TraceQueryFunction } from '../../api/index.ts';
+import type { EventOf } from '../../trace/model/events.ts';
 import { describeWarnings } from './describe-warnings.ts';
 import type { LeaderLoss } from './leader-loss.ts';
 import { selectLinkWarnings } from './link-causes.ts';
 import { loadLogEvidence } from './log-evidence.ts';
-import type { DiagnosedRun, LogEvidence, Warning, EventOf } from './log-evidence.ts';
+import type { DiagnosedRun, LogEvidence, Warning } from './log-evidence.ts';
 import { observe, type Suspect, type Observation } from './suspect.ts';
 import { WINDOW_NS } from './time-windows.ts';
 

@@ -1,5 +1,6 @@
 /** Finds the causes of a lost leader in server logs. */
 import type { NodeId } from '../../api/index.ts';
+import type { EventOf } from '../../trace/model/events.ts';
 import { describeWarnings } from './describe-warnings.ts';
 import { explainDisruption } from './disruption-causes.ts';
 import { describeLostQuorum, describeTimeouts, type LeaderLoss } from './leader-loss.ts';
@@ -13,7 +14,7 @@ import {
   selectLinkWarnings,
   UNREACHABLE_KINDS,
 } from './link-causes.ts';
-import type { LogEvidence, Warning, EventOf } from './log-evidence.ts';
+import type { LogEvidence, Warning } from './log-evidence.ts';
 import {
   explainExit,
   explainFailure,

@@ -1,6 +1,7 @@
 /** The facts about one loss of a leader that the rules for server logs share. */
 import type { ClaimOf, ElectionRow, Nanoseconds, NodeId } from '../../api/index.ts';
-import type { EventOf, LogEvidence } from './log-evidence.ts';
+import type { EventOf } from '../../trace/model/events.ts';
+import type { LogEvidence } from './log-evidence.ts';
 import { observe, type Observation } from './suspect.ts';
 import { WINDOW_NS } from './time-windows.ts';
 

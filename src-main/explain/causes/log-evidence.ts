@@ -12,6 +12,7 @@ import type {
   TraceInfo,
   TraceQueryFunction,
 } from '../../api/index.ts';
+import type { EventOf } from '../../trace/model/events.ts';
 import { getSystemFamily, type SystemFamily } from './system-family.ts';
 import { WINDOW_NS } from './time-windows.ts';
 import { loadRunEvents, type RunEvents } from './run-events.ts';
@@ -28,7 +29,6 @@ export interface DiagnosedRun {
 
 /** A burst of warnings with the interval that it covers. */
 export type Warning = ServerWarning & { readonly fromNs: Nanoseconds; readonly toNs: Nanoseconds };
-export type EventOf<Kind extends EventKind> = Extract<TraceEvent, { kind: Kind }>;
 
 /** The limit on the events that are loaded on each side of the start of an incident. */
 const EVENTS_MAX = 400;

@@ -1,7 +1,8 @@
 /** Finds out from server logs why a member went down. */
 import type { Nanoseconds, NodeId, ServerWarningKind } from '../../api/index.ts';
+import type { EventOf } from '../../trace/model/events.ts';
 import { describeWarnings } from './describe-warnings.ts';
-import type { EventOf, LogEvidence, Warning } from './log-evidence.ts';
+import type { LogEvidence, Warning } from './log-evidence.ts';
 import { blameMembers, findFailureWarnings } from './member-causes.ts';
 import { SPECIFIC_CHECKS } from './next-checks.ts';
 import { observe, type Suspect } from './suspect.ts';

@@ -2,8 +2,8 @@
 import { formatDuration, readLoggingSystems } from '../../api/index.ts';
 import type { Nanoseconds, TimerProfileSummary } from '../../api/index.ts';
 import type { ReproducedSettings } from '../../formats/model/reproduction.ts';
-import type { LoggedSettings } from '../../trace/model/events.ts';
-import type { EventOf, LogEvidence } from '../causes/log-evidence.ts';
+import type { LoggedSettings, EventOf } from '../../trace/model/events.ts';
+import type { LogEvidence } from '../causes/log-evidence.ts';
 import { SECOND } from '../causes/time-windows.ts';
 import { formatList } from '../wording/format.ts';
 

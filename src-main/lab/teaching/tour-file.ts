@@ -2,6 +2,7 @@
 import { stringify } from 'yaml';
 import { z } from 'zod';
 import { MAX_EXERCISE_FILE_CHARS } from '../../api/limits.ts';
+import { RUN_ID } from '../../api/links.ts';
 import { TOUR_NODE_PARTS, TOUR_VIEWS, type Tour, type TourHighlight, type TourPart } from '../../api/tour.ts';
 import { parseDuration } from '../../scenarios/duration.ts';
 import { FileError } from '../../scenarios/text-file.ts';
@@ -11,11 +12,12 @@ import type { TraceQueryFunction } from '../../trace/model/queries/query-functio
 const STEPS_MAX = 100;
 const PARTS = [...TOUR_NODE_PARTS, 'legend'] as const;
 const TIME = 'write a time with a unit, such as 2.5s or 250ms';
-const RUN_ID = 'name the run by its id, and not by a file. A tour exported from bookmarks contains the id';
+const RUN_ID_ADVICE =
+  'name the run by its id, and not by a file. A tour exported from bookmarks contains the id';
 const TARGET = `highlight a node (n1), a part of a node (n1.log), or one of ${PARTS.join(', ')}`;
 
 const time = z.string(TIME).refine((text) => Number.isSafeInteger(toNs(text)), TIME);
-const runId = z.string(RUN_ID).regex(/^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/, RUN_ID);
+const runId = z.string(RUN_ID_ADVICE).regex(RUN_ID, RUN_ID_ADVICE);
 const title = z.string().trim().min(1).max(120);
 const target = z.string().regex(new RegExp(`^[\\w-]{1,64}(\\.(${TOUR_NODE_PARTS.join('|')}))?$`), TARGET);
 

@@ -5,7 +5,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { ChainHash, LogIndex, Term } from '../../consensus/replica.ts';
 import type { SameTermEntryRange } from '../../consensus/status.ts';
-import type { EventKind, TraceEvent } from '../../trace/model/events.ts';
+import type { TraceEvent, EventOf } from '../../trace/model/events.ts';
 import type { RestoredAcceptorState, RestoredNode, SlotPromise } from './restore-messages.ts';
 
 /**
@@ -35,7 +35,6 @@ interface AcceptorDiskContents {
 }
 
 type Change = (contents: AcceptorDiskContents) => void;
-type EventOf<Kind extends EventKind> = Extract<TraceEvent, { kind: Kind }>;
 
 /**
  * For each snapshot, the highest ballot in which any of its slots was accepted, keyed by `node/index`. A node

@@ -601,6 +601,7 @@ export interface EventProvenance {
 }
 
 export type TraceEvent = EventHeader & EventPayload & EventProvenance;
+export type EventOf<Kind extends EventKind> = Extract<TraceEvent, { readonly kind: Kind }>;
 
 /**
  * The `error` of a compare-and-set that found another value, where no log index shows that it was applied. It is

@@ -3,11 +3,9 @@
  * no I/O.
  */
 import { isJointConfiguration } from '../../consensus/members.ts';
-import type { TraceEvent } from '../model/events.ts';
+import type { TraceEvent, EventOf } from '../model/events.ts';
 import { describeMembers } from '../model/state/members.ts';
 import type { ProtocolVocabulary } from '../model/protocols/protocol-vocabulary.ts';
-
-type EventOfKind<Kind extends TraceEvent['kind']> = Extract<TraceEvent, { kind: Kind }>;
 
 /**
  * Describes a configuration, lease, read, transfer or snapshot event. Returns undefined for any other event.
@@ -34,7 +32,7 @@ export function describeMembershipEvent(event: TraceEvent, words: ProtocolVocabu
 }
 
 function describeConfiguration(
-  { source, stage, index, configuration, via, forced }: EventOfKind<'configuration'>,
+  { source, stage, index, configuration, via, forced }: EventOf<'configuration'>,
   { entry }: ProtocolVocabulary,
 ): string {
   const members = describeMembers(configuration);
@@ -58,7 +56,7 @@ function describeConfiguration(
 }
 
 function describeReads(
-  { source, stage, mode, ids, atIndex, round }: EventOfKind<'reads'>,
+  { source, stage, mode, ids, atIndex, round }: EventOf<'reads'>,
   { entry, commitIndex }: ProtocolVocabulary,
 ): string {
   const one = ids.length === 1;
@@ -72,7 +70,7 @@ function describeReads(
   return `${source} confirms ${count} using ${how}: ${may} be served once ${entry} ${atIndex} is applied`;
 }
 
-function describeTransfer({ source, stage, to, reason }: EventOfKind<'transfer'>): string {
+function describeTransfer({ source, stage, to, reason }: EventOf<'transfer'>): string {
   switch (stage) {
     case 'started':
       return `${source} starts transferring leadership to ${to}: ${reason}`;
@@ -83,7 +81,7 @@ function describeTransfer({ source, stage, to, reason }: EventOfKind<'transfer'>
   }
 }
 
-function describeSnapshot(event: EventOfKind<'snapshot'>, { entry, entries }: ProtocolVocabulary): string {
+function describeSnapshot(event: EventOf<'snapshot'>, { entry, entries }: ProtocolVocabulary): string {
   const { source, stage, index, peer, bytes, total, reason } = event;
   const size = bytes === undefined ? '' : `, ${addThousandsSeparators(bytes)} bytes`;
   switch (stage) {

@@ -1,9 +1,7 @@
 /** Describes the Paxos events for which Raft's terminology would be misleading. This module does no I/O. */
-import type { TraceEvent } from '../model/events.ts';
+import type { TraceEvent, EventOf } from '../model/events.ts';
 import type { ProtocolVocabulary } from '../model/protocols/protocol-vocabulary.ts';
 import { formatMilliseconds } from '../../text/time-format.ts';
-
-type EventOfKind<Kind extends TraceEvent['kind']> = Extract<TraceEvent, { kind: Kind }>;
 
 /** Describes an event in Paxos terms. Returns undefined if the description is the same as in Raft. */
 export function describePaxosEvent(event: TraceEvent, words: ProtocolVocabulary): string | undefined {
@@ -54,7 +52,7 @@ export function describePaxosEvent(event: TraceEvent, words: ProtocolVocabulary)
 }
 
 function describeRole(
-  { source, to, from, term, reason }: EventOfKind<'role'>,
+  { source, to, from, term, reason }: EventOf<'role'>,
   words: ProtocolVocabulary,
 ): string {
   const ballot = `ballot ${words.number(term)}`;
@@ -73,7 +71,7 @@ function inSlot(slot: number | undefined): string {
   return slot === undefined ? '' : ` in slot ${slot}`;
 }
 
-function describeBallot(event: EventOfKind<'ballot'>, { number, reason }: ProtocolVocabulary): string {
+function describeBallot(event: EventOf<'ballot'>, { number, reason }: ProtocolVocabulary): string {
   const { source, stage, slot, by, pauseMs } = event;
   const ballot = `ballot ${number(event.ballot)}`;
   const why = reason(event.reason);

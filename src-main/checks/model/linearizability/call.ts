@@ -1,8 +1,7 @@
 /** Builds client calls from the `invoke` and `complete` events of a run. */
-import type { Nanoseconds } from '../../../trace/model/events.ts';
+import type { Nanoseconds, EventOf } from '../../../trace/model/events.ts';
 import type { EventRef } from '../finding.ts';
 import { toEventRef } from '../finding.ts';
-import type { EventOf } from '../rule.ts';
 import type { Operation, Value } from './operation.ts';
 
 export interface ClientCall {

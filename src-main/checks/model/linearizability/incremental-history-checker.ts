@@ -7,10 +7,9 @@
  * and all later ones see its result. A key that is not linearizable is reported once.
  */
 import type { OperationId } from '../../../consensus/replica.ts';
-import { CAS_MISMATCH_ERROR } from '../../../trace/model/events.ts';
+import { CAS_MISMATCH_ERROR, type EventOf } from '../../../trace/model/events.ts';
 import type { EventRef } from '../finding.ts';
 import { UNKNOWN_ROLLBACK, type ForcedCluster } from '../forced-clusters.ts';
-import type { EventOf } from '../rule.ts';
 import {
   getValueAfterOperation,
   createPendingCall,

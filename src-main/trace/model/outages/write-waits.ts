@@ -2,7 +2,13 @@
 import type { LogIndex, NodeId, OperationId } from '../../../consensus/replica.ts';
 import { STEADY_STATE_EVENT_KINDS, type LeaderlessTimeTracker } from '../elections/leaderless.ts';
 import { CONTACT_WITHIN_HEARTBEATS } from '../elections/quorum-contacts.ts';
-import { CAS_MISMATCH_ERROR, type FaultId, type Nanoseconds, type TraceEvent } from '../events.ts';
+import {
+  CAS_MISMATCH_ERROR,
+  type EventOf,
+  type FaultId,
+  type Nanoseconds,
+  type TraceEvent,
+} from '../events.ts';
 import { affectsMessages, getFaultEffect } from '../faults/effects.ts';
 import { ROUND_TRIPS } from '../protocols/round-trips.ts';
 import { NormalLatency, STALL_NS_MIN, type ActiveEffect } from './normal-latency.ts';
@@ -16,8 +22,6 @@ export interface WriteWait {
   /** The longest wait that evenly slow disks or links explain at that time. */
   readonly allowanceNs: Nanoseconds;
 }
-
-type EventOf<Kind> = Extract<TraceEvent, { kind: Kind }>;
 
 /** The wait that has not ended. */
 interface OpenWait {

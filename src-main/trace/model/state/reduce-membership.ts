@@ -1,13 +1,11 @@
 /** Applies configuration, lease, transfer and snapshot events to a node's state. This module does no I/O. */
 import { isMember } from '../../../consensus/members.ts';
 import type { Configuration } from '../../../consensus/replica.ts';
-import type { TraceEvent } from '../events.ts';
+import type { EventOf } from '../events.ts';
 import { compactLogRanges } from './log-runs.ts';
 import type { NodeState } from './state.ts';
 
-type EventOfKind<Kind extends TraceEvent['kind']> = Extract<TraceEvent, { kind: Kind }>;
-
-export function applyConfigurationEvent(node: NodeState, event: EventOfKind<'configuration'>): void {
+export function applyConfigurationEvent(node: NodeState, event: EventOf<'configuration'>): void {
   const { stage, index, configuration } = event;
   if (stage === 'committed') {
     // An older configuration can be committed while a newer one is already active.
@@ -30,7 +28,7 @@ export function applyConfigurationEvent(node: NodeState, event: EventOfKind<'con
  */
 export function applyForcedClusterEvent(
   nodes: readonly NodeState[],
-  { source, index, configuration }: EventOfKind<'configuration'>,
+  { source, index, configuration }: EventOf<'configuration'>,
 ): void {
   for (const node of nodes)
     if (node.id !== source) node.configuration = { configuration, index, committed: false };
@@ -47,20 +45,20 @@ function dropRemovedPeers({ progress }: NodeState, configuration: Configuration)
   }
 }
 
-export function applyLeaseEvent(node: NodeState, { held, forMs, atNs }: EventOfKind<'lease'>): void {
+export function applyLeaseEvent(node: NodeState, { held, forMs, atNs }: EventOf<'lease'>): void {
   node.lease = held ? { sinceNs: atNs, forMs } : null;
 }
 
 export function applyLeadershipTransferEvent(
   node: NodeState,
-  { stage, to, atNs }: EventOfKind<'transfer'>,
+  { stage, to, atNs }: EventOf<'transfer'>,
 ): void {
   if (stage === 'ended') node.transfer = null;
   else if (stage === 'started') node.transfer = { to, sinceNs: atNs, asked: false };
   else node.transfer = { to, sinceNs: node.transfer?.sinceNs ?? atNs, asked: true };
 }
 
-export function applySnapshotEvent(node: NodeState, event: EventOfKind<'snapshot'>): void {
+export function applySnapshotEvent(node: NodeState, event: EventOf<'snapshot'>): void {
   const { stage, index, term, peer, atNs } = event;
   const follower = peer === undefined ? undefined : node.progress[peer];
   switch (stage) {
@@ -91,7 +89,7 @@ export function applySnapshotEvent(node: NodeState, event: EventOfKind<'snapshot
  * Replaces the log (in Paxos, only the slots up to `index`) with a snapshot received from another node. The
  * state machine is updated later, by a `restore` event.
  */
-function install(node: NodeState, { index, term, hash, keepsBehind }: EventOfKind<'snapshot'>): void {
+function install(node: NodeState, { index, term, hash, keepsBehind }: EventOf<'snapshot'>): void {
   node.incoming = null;
   node.snapshot = { index, term };
   node.commit = index;

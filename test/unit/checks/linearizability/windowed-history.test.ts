@@ -5,9 +5,8 @@ import type { HistoryFinding } from '../../../../src-main/checks/model/lineariza
 import { IncrementalHistoryChecker } from '../../../../src-main/checks/model/linearizability/incremental-history-checker.ts';
 import { keyValueModel } from '../../../../src-main/checks/model/linearizability/models/register.ts';
 import type { Operation, Value } from '../../../../src-main/checks/model/linearizability/operation.ts';
-import type { EventOf } from '../../../../src-main/checks/model/rule.ts';
 import { createSeededRandom } from '../../../../src-main/node/random.ts';
-import { CAS_MISMATCH_ERROR } from '../../../../src-main/trace/model/events.ts';
+import { CAS_MISMATCH_ERROR, type EventOf } from '../../../../src-main/trace/model/events.ts';
 import { sized } from '../../../support/full-size.ts';
 import { canBeLinearized } from './brute-force.ts';
 import {
