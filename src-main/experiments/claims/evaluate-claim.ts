@@ -4,6 +4,7 @@
  */
 import { appendUnit } from '../../text/amounts.ts';
 import type { ClaimMetric, ClaimReport, ClaimVerdict } from '../model/claim.ts';
+import { describeUnmet } from '../trials/rule-checks.ts';
 import type { TrialResult } from '../trials/trial.ts';
 import { findExperimentForMetric, type ClaimFile, type MetricDefinition } from './claim-file.ts';
 import { computeClaimMetrics, type ExperimentTrialResults } from './claim-metrics.ts';
@@ -37,7 +38,7 @@ export function evaluateClaim(
  */
 function failuresOf({ failure, unmet, readings }: TrialResult): readonly string[] {
   const isOpen = Object.values(readings).some((reading) => typeof reading === 'object' && reading !== null);
-  return failure === null || isOpen ? unmet : [failure];
+  return failure === null || isOpen ? unmet.map(describeUnmet) : [failure];
 }
 
 function verdictOf(

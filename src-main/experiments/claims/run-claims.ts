@@ -13,6 +13,7 @@ import { supportsEngine, switchExperimentEngine } from '../trials/experiment.ts'
 import { getResultsFilePath, createTimestampedFolderName } from '../trials/results-location.ts';
 import { hashExperimentInputs } from '../trials/fingerprint.ts';
 import { ResultsFile } from '../trials/results-file.ts';
+import { describeUnmet } from '../trials/rule-checks.ts';
 import { runExperiment, type ExperimentProgress } from '../trials/run-experiment.ts';
 import type { ClaimFile, NamedClaimExperiment, RealSystemPlan } from './claim-file.ts';
 import { computeRealSystemMetrics } from './real-system.ts';
@@ -107,7 +108,9 @@ async function runOnRealSystem(
       const ran = await runPart(run, claimed, { ...part, name: `${part.name}-on-${system.id}` }, traces);
       if (ran === undefined) return undefined;
       trialsOf.set(part.name, ran);
-      const failures = ran.trials.flat().flatMap(({ failure, unmet }) => failure ?? unmet[0] ?? []);
+      const failures = ran.trials
+        .flat()
+        .flatMap(({ failure, unmet }) => failure ?? unmet.map(describeUnmet)[0] ?? []);
       if (failures[0] !== undefined)
         notes.push(
           `In the experiment "${part.name}", ${failures.length} of the trials failed: ${failures[0]}`,

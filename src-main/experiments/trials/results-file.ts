@@ -18,6 +18,7 @@ import {
   readTrials,
   RESULTS_TABLES,
 } from './results-tables.ts';
+import { describeUnmet } from './rule-checks.ts';
 import { areEquivalentScenarios } from './scenario-texts.ts';
 import { formatShard, SHARDS_MAX, type Shard } from './shard.ts';
 import type { TrialKey, TrialResult } from './trial.ts';
@@ -153,7 +154,7 @@ export class ResultsFile {
 
   /** Adds trial results in a single transaction. */
   add(results: readonly TrialResult[]): void {
-    const trial = this.#database.prepare('INSERT INTO trial VALUES (?, ?, ?, ?, ?, ?, ?, ?)');
+    const trial = this.#database.prepare('INSERT INTO trial VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)');
     const value = this.#database.prepare('INSERT INTO value VALUES (?, ?, ?, ?, ?)');
     let addOrigin: SqliteStatement | undefined;
     this.#database.transaction(() => {
@@ -174,7 +175,9 @@ export class ResultsFile {
           addOrigin.run(point, number, origin.shard, origin.machine);
         }
         const noiseText = noise === null ? null : JSON.stringify(noise);
-        trial.run(point, number, seed, failure, JSON.stringify(unmet), noiseText, trace, safety);
+        const sentences = JSON.stringify(unmet.map(describeUnmet));
+        const details = JSON.stringify(unmet, ['text', 'measured', 'step', 'rule']);
+        trial.run(point, number, seed, failure, sentences, noiseText, trace, safety, details);
         for (const [measure, reading] of Object.entries(readings)) {
           const isOpen = typeof reading === 'object' && reading !== null;
           value.run(point, number, measure, isOpen ? reading.atLeast : reading, isOpen ? 1 : 0);
@@ -452,7 +455,11 @@ function openResultsDatabase(file: string): SqliteDatabase {
     if (!isNew) assertResultsDatabase(database);
     database.pragma('journal_mode = WAL');
     // Older files lack these columns.
-    for (const [table, column] of Object.entries({ experiment: 'asked', trial: 'safety' }))
+    for (const [column, table] of Object.entries({
+      asked: 'experiment',
+      safety: 'trial',
+      unmet_details: 'trial',
+    }))
       if (!isNew && !hasColumn(database, table, column))
         database.exec(`ALTER TABLE ${table} ADD COLUMN ${column} TEXT`);
     return database;

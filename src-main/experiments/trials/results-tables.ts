@@ -7,6 +7,7 @@ import type { RunSystem } from '../../trace/model/coverage/run-system.ts';
 import type { SqliteDatabase } from '../../trace/sqlite.ts';
 import type { MeasuredValue } from '../measures/metric-collector.ts';
 import type { MachineTimingNoise } from './noise.ts';
+import type { UnmetExpectation } from './rule-checks.ts';
 import type { TrialResult } from './trial.ts';
 
 export const RESULTS_TABLES = [
@@ -42,6 +43,7 @@ export const RESULTS_TABLES = [
     noise TEXT,
     trace TEXT,
     safety TEXT,
+    unmet_details TEXT,
     PRIMARY KEY (point, trial)
   ) WITHOUT ROWID`,
   `CREATE TABLE value (
@@ -81,7 +83,7 @@ export function readTrials(database: SqliteDatabase, point: number, count: numbe
   const rows = database
     .prepare('SELECT * FROM trial WHERE point = ? AND trial <= ? ORDER BY trial')
     .all(point, count) as TrialRow[];
-  return rows.map(({ trial, seed, failure, unmet, noise, trace, safety }) => ({
+  return rows.map(({ trial, seed, failure, unmet, unmet_details: details, noise, trace, safety }) => ({
     point,
     number: trial,
     seed,
@@ -89,9 +91,19 @@ export function readTrials(database: SqliteDatabase, point: number, count: numbe
     trace,
     ...(safety && { safety }),
     readings: readings.get(trial) ?? {},
-    unmet: JSON.parse(unmet) as string[],
+    unmet: details
+      ? (JSON.parse(details) as UnmetExpectation[])
+      : (JSON.parse(unmet) as string[]).map(parseLegacyUnmet),
     noise: noise === null ? null : (JSON.parse(noise) as MachineTimingNoise),
   }));
+}
+
+/** Splits a sentence of a trial without `unmet_details` at the first colon outside quotation marks. */
+function parseLegacyUnmet(sentence: string): UnmetExpectation {
+  const unquoted = sentence.replace(/(?<= is rejected): |"[^"]*"/g, (part) => '_'.repeat(part.length));
+  const at = (unquoted.includes(': ') ? unquoted : `${sentence}: `).indexOf(': ');
+  const [text, measured] = [sentence.slice(0, at), sentence.slice(at + 2)];
+  return { text, measured, ...(text === 'no violated rule' && { rule: measured }) };
 }
 
 /** Returns the system of each grid point, or undefined where the lab's own nodes ran. */
@@ -124,6 +136,7 @@ interface TrialRow {
   unmet: string;
   noise: string | null;
   trace: string | null;
-  /** Older files lack this column. */
+  /** Older files lack these columns. */
+  unmet_details?: string | null;
   safety?: TrialResult['safety'] | null;
 }

@@ -1,13 +1,20 @@
-/** Records which safety rules a trial violated, for an experiment with `checkRules`. */
+/** The expectations that a trial missed. With `checkRules`, they include the safety rules that it violated. */
 import type { SafetyVerdict } from '../../scenarios/evaluate-scenario.ts';
+import type { ExpectationResult } from '../../scenarios/performing/expectation-result.ts';
+
+export interface UnmetExpectation extends Pick<ExpectationResult, 'text' | 'measured' | 'step'> {
+  /** The id of the violated rule, if the entry stands for one. */
+  readonly rule?: string;
+}
 
 interface CheckedTrial {
-  readonly unmet: readonly string[];
+  readonly unmet: readonly UnmetExpectation[];
   readonly safety?: SafetyVerdict | 'unchecked';
 }
 
-/** The start of the unmet expectation that stands for a violated rule. */
-const VIOLATED = 'no violated rule: ';
+export function describeUnmet({ text, measured }: UnmetExpectation): string {
+  return `${text}: ${measured}`;
+}
 
 /** Liveness is no safety rule: its time limit is part of the scenario, and fits only the scenario's own timers. */
 export function isSafetyRule(id: string): boolean {
@@ -23,13 +30,10 @@ export function addRuleVerdicts<Trial extends CheckedTrial>(
   const worst = (['violated', 'unknown'] as const).find(
     (one) => trial.safety === one || having(one).length > 0,
   );
-  return {
-    ...trial,
-    safety: worst ?? 'holds',
-    unmet: [...trial.unmet, ...having('violated').map((id) => `${VIOLATED}${id}`)],
-  };
+  const violated = having('violated').map((rule) => ({ text: 'no violated rule', measured: rule, rule }));
+  return { ...trial, safety: worst ?? 'holds', unmet: [...trial.unmet, ...violated] };
 }
 
 export function listViolatedRules({ unmet }: CheckedTrial): string[] {
-  return unmet.filter((text) => text.startsWith(VIOLATED)).map((text) => text.slice(VIOLATED.length));
+  return unmet.flatMap(({ rule }) => rule ?? []);
 }

@@ -13,6 +13,7 @@ import { summarizeNoise, type NoiseSummary } from './noise.ts';
 import type { ParameterLabel } from './parameters.ts';
 import type { PublishedCurve } from './published.ts';
 import type { ResultsFile } from './results-file.ts';
+import { describeUnmet } from './rule-checks.ts';
 import { isMedianConfidenceIntervalNarrow } from './stop-rule.ts';
 import type { TrialResult } from './trial.ts';
 import { findEarliestTrialTimeout, getSortedMeasureValues, summarizeUnanswered } from './values.ts';
@@ -110,7 +111,7 @@ export function summarizeGridPoint(
     censored,
     censoredAt: known(allSeenTo),
     failed: without.length,
-    failure: without[0]?.failure ?? without[0]?.unmet[0] ?? null,
+    failure: without[0]?.failure ?? without[0]?.unmet.map(describeUnmet)[0] ?? null,
     ...countChecks(trials),
     figures: Object.fromEntries(figures),
     rates: Object.fromEntries(rates) as Record<string, number>,
@@ -126,9 +127,8 @@ function countChecks(trials: readonly TrialResult[]): TrialChecks {
     trials.filter(({ safety }) => safety === verdict).length;
   const misses = new Map<string, { firstTrial: number; measured: string; numbers: Set<number> }>();
   for (const { number, unmet } of trials)
-    for (const stored of unmet) {
-      const [text = '', ...rest] = stored.split(': ');
-      const miss = misses.get(text) ?? { firstTrial: number, measured: rest.join(': '), numbers: new Set() };
+    for (const { text, measured } of unmet) {
+      const miss = misses.get(text) ?? { firstTrial: number, measured, numbers: new Set() };
       miss.numbers.add(number);
       misses.set(text, miss);
     }

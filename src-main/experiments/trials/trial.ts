@@ -6,7 +6,7 @@ import type { StepsOutcome } from '../../scenarios/performing/run-steps.ts';
 import type { Experiment } from './experiment.ts';
 import type { ExperimentGridPoint } from './grid-points.ts';
 import type { MachineTimingNoise } from './noise.ts';
-import { addRuleVerdicts } from './rule-checks.ts';
+import { addRuleVerdicts, type UnmetExpectation } from './rule-checks.ts';
 
 /** Identifies one trial of one grid point (parameter combination) of an experiment. */
 export interface TrialKey {
@@ -22,8 +22,7 @@ export interface TrialResult extends TrialKey {
   readonly readings: Readonly<Record<string, MeasuredValue>>;
   /** Describes the step that failed and why. Null if no step failed. */
   readonly failure: string | null;
-  /** The scenario expectations that were not met, each as `expected: measured`. */
-  readonly unmet: readonly string[];
+  readonly unmet: readonly UnmetExpectation[];
   /** Absent in older results, whose trials ran without their planted bug and were never checked. */
   readonly safety?: SafetyVerdict | 'unchecked';
   /** Machine noise during the trial. Null in virtual time. */
@@ -86,7 +85,7 @@ export function toTrialResult(
     seed: getTrialSeed(experiment.seed, key),
     readings,
     failure: outcome.failure,
-    unmet: expectations.flatMap(({ met, text, measured }) => (met ? [] : [`${text}: ${measured}`])),
+    unmet: expectations.filter(({ met }) => !met),
     safety: safety ?? 'unchecked',
     noise: null,
     trace: null,

@@ -5,6 +5,7 @@ import { readMeasurableSystem } from '../../scenarios/system-setup.ts';
 import { explainMissingMeasure } from '../measures/measures.ts';
 import type { TrialEngine } from '../model/results.ts';
 import { parseExperiment, type Experiment } from '../trials/experiment.ts';
+import type { UnmetExpectation } from '../trials/rule-checks.ts';
 import { runSimulatedTrial } from '../trials/simulated-trial.ts';
 import {
   NEEDS_PROCESSES_REASON,
@@ -81,11 +82,12 @@ async function extendIfRecoverable(scenario: RecordedScenario, model: IncidentMo
   if (!model.isEndless) return model;
   const plan = planChanges(scenario, { model: { ...model, isEndless: false } }, undefined);
   const { unmet } = await runSimulatedTrial(plan.experiment, { point: 0, number: 1 });
-  return unmet.some((text) => isMissedRecovery(text, plan)) ? model : plan.model;
+  return unmet.some((one) => isMissedRecovery(one, plan, 0)) ? model : plan.model;
 }
 
-function isMissedRecovery(unmet: string, plan: WhatIfPlan): boolean {
-  return unmet.startsWith(`a commit within ${getRecoveryMs(plan)} ms`);
+function isMissedRecovery({ step = 0 }: UnmetExpectation, plan: WhatIfPlan, point: number): boolean {
+  const expected = plan.experiment.points[point]?.scenario.steps[step - 1]?.expect;
+  return expected?.every(({ commitWithin }) => commitWithin === getRecoveryMs(plan)) === true;
 }
 
 function planChanges(
@@ -184,7 +186,7 @@ async function worksWithEveryChange(plan: WhatIfPlan, signal: AbortSignal | unde
       const { failure, unmet, safety } = await runSimulatedTrial(plan.experiment, { point, number });
       // A violation usually needs the exact order of the steps, which fixed times would lose.
       if (safety === 'violated' && (point === 0 || violatedRules.length === 0)) return true;
-      if (failure !== null || unmet.some((text) => !isMissedRecovery(text, plan))) return false;
+      if (failure !== null || unmet.some((one) => !isMissedRecovery(one, plan, point))) return false;
     }
   return true;
 }

@@ -125,7 +125,7 @@ describe('a claim', () => {
     expect(evaluateClaim(claim(), trialsOf([220], [210])).verdict).toBe('does not hold');
     const trials = trialsOf([220], [190]);
     const [first] = trials.get('crash')?.trials[0] ?? [];
-    Object.assign(first ?? {}, { unmet: ['writes stop: 3 acknowledged'] });
+    Object.assign(first ?? {}, { unmet: [{ text: 'writes stop', measured: '3 acknowledged' }] });
     expect(evaluateClaim(claim(), trials)).toMatchObject({
       verdict: 'does not hold',
       when: 'writes stop: 3 acknowledged',

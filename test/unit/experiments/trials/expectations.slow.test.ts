@@ -117,7 +117,10 @@ scenario:
   expect: [{ noFinding: true }, { unavailableShare: { atMost: 0% } }]`),
     FIRST,
   );
-  expect(trial).toMatchObject({ safety: 'holds', unmet: [expect.stringContaining('ranges unavailable')] });
+  expect(trial).toMatchObject({
+    safety: 'holds',
+    unmet: [{ text: expect.stringContaining('ranges unavailable') }],
+  });
   expect(trial.readings['unansweredShare']).toBeCloseTo(0.5, 1);
 });
 
