@@ -8,6 +8,7 @@ import { setTimeout as wait } from 'node:timers/promises';
 import type { ProtocolId, ProtocolOptions } from '../consensus/protocols.ts';
 import type { RunningCluster } from '../cluster/running-cluster.ts';
 import { Cluster } from '../cluster/cluster.ts';
+import { allowForElection } from '../control/command-deadline.ts';
 import type { WorkloadMetrics } from '../node/node-messages.ts';
 import { generateRandomSeed, createRunHeader } from '../scenarios/header.ts';
 import { readProfile } from '../scenarios/profile.ts';
@@ -195,14 +196,13 @@ function setClients(cluster: RunningCluster, clients: number): void {
 }
 
 async function firstAcknowledged(cluster: RunningCluster, signal: AbortSignal | undefined): Promise<void> {
-  const deadlineMs = readAwakeMs() + FIRST_MS_MAX;
+  const msMax = allowForElection(FIRST_MS_MAX, cluster.options);
+  const deadlineMs = readAwakeMs() + msMax;
   while ((await cluster.measure(FIRST_LOOK_MS)).acknowledged === 0) {
     signal?.throwIfAborted();
     if (readAwakeMs() > deadlineMs) {
       const nodes = cluster.nodes.length;
-      throw new Error(
-        `A cluster of ${nodes} nodes acknowledged no operation within ${FIRST_MS_MAX / 1000} s.`,
-      );
+      throw new Error(`A cluster of ${nodes} nodes acknowledged no operation within ${msMax / 1000} s.`);
     }
   }
 }

@@ -1,4 +1,5 @@
 /** Tracks the deadline of an operator request and the last reason why it could not complete. */
+import type { ProtocolOptions } from '../consensus/protocols.ts';
 import type { EventId } from '../trace/model/events.ts';
 import { pause, type ControlClock } from './control-clock.ts';
 
@@ -14,6 +15,19 @@ export interface CommandContext {
 
 /** The delay before a command is retried. */
 const PAUSE_MS = 100;
+
+/** A failover takes one election timeout, and each failed election another. */
+const ELECTION_TIMEOUTS_PER_WAIT = 3;
+/** The largest valid timeout. Scenarios and exercises use it to turn the election timer off. */
+const TIMER_OFF_MS = 600_000;
+
+/** Returns a default time limit of at least `usualMs` that leaves the cluster time to elect a leader. */
+export function allowForElection(
+  usualMs: number,
+  { electionTimeoutMs: { min, max } }: Pick<ProtocolOptions, 'electionTimeoutMs'>,
+): number {
+  return min >= TIMER_OFF_MS ? usualMs : Math.max(usualMs, ELECTION_TIMEOUTS_PER_WAIT * max);
+}
 
 export class CommandDeadline {
   readonly order: CommandContext;

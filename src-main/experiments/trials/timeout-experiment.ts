@@ -1,5 +1,7 @@
 /** Generates a variant of the built-in election timeout experiment with ranges that the user chose. */
-import { parseDocument } from 'yaml';
+import { parseDocument, isScalar, visit, type Document } from 'yaml';
+import { allowForElection } from '../../control/command-deadline.ts';
+import { parseDuration } from '../../scenarios/duration.ts';
 import {
   getSharedHeartbeatMs,
   TIMEOUT_COMPARISON_TRIALS,
@@ -28,11 +30,23 @@ export function buildTimeoutExperiment(ranges: readonly ElectionTimeoutRange[]):
   document.set('grid', {
     range: Object.fromEntries(ranges.map((range, at) => [names[at], timersOf(range, heartbeatMs)])),
   });
+  extendWaits(document, Math.max(...ranges.map(({ maxMs }) => maxMs)));
   document.set('trials', TIMEOUT_COMPARISON_TRIALS);
   // The `published` and `onlySimulated` fields refer to the template's own timeout ranges, so they do not
   // apply to the user's ranges.
   for (const field of ['published', 'onlySimulated']) document.delete(field);
   return { file: `timeouts-${names.join('-and-')}.yaml`, text: document.toString({ lineWidth: 0 }) };
+}
+
+/** The template's time limits suit its own ranges. A trial must not end before the user's timers can fire. */
+function extendWaits(document: Document, max: number): void {
+  visit(document, {
+    Pair(_, { key, value }) {
+      if (String(key) !== 'within' || !isScalar(value)) return;
+      const usualMs = parseDuration(String(value)) ?? 0;
+      value.value = `${allowForElection(usualMs, { electionTimeoutMs: { min: 0, max } }) / 1000}s`;
+    },
+  });
 }
 
 /**

@@ -1,5 +1,6 @@
 /** A run with a running cluster. It executes commands from the UI and publishes live snapshots. */
 import { setTimeout } from 'node:timers/promises';
+import { allowForElection } from '../../control/command-deadline.ts';
 import type { Exercise } from '../../exercises/exercise-fields.ts';
 import type {
   Command,
@@ -242,7 +243,8 @@ export class LiveRun {
    * failure, rejects with a user-facing message.
    */
   execute(command: Command, origin: string): Promise<CommandResult> {
-    const asker = { origin, msMax: COMMAND_MS_MAX, signal: this.#aborted.signal };
+    const msMax = allowForElection(COMMAND_MS_MAX, this.#cluster.options);
+    const asker = { origin, msMax, signal: this.#aborted.signal };
     return this.#watched(() => this.#performer.execute(command, asker));
   }
 

@@ -4,6 +4,7 @@
  */
 import { createVoterConfiguration } from '../../consensus/configuration.ts';
 import { isQuorum, listVoters } from '../../consensus/members.ts';
+import { allowForElection } from '../../control/command-deadline.ts';
 import { hasBehaviour } from '../../simulation/schedule/version-behaviours.ts';
 import { RequestRejectedError } from '../../trace/model/commands/rejected-error.ts';
 import type { ProtocolOptions } from '../../consensus/protocols.ts';
@@ -133,7 +134,9 @@ export class Nemesis {
       if (drawn === undefined || !this.#canBegin(drawn)) continue;
       const lastsMs = generator.between(plan.lasting);
       try {
-        const timeout = { msMax: plan.for + MEMBERSHIP_CHANGE_TIMEOUT_MS };
+        const timeout = {
+          msMax: plan.for + allowForElection(MEMBERSHIP_CHANGE_TIMEOUT_MS, this.#options),
+        };
         if (drawn.kind === 'membership') {
           this.#exchange.begin(drawn.node, drawn.successor, timeout);
           return undefined;

@@ -31,7 +31,7 @@ import {
   ABORT_REASON_REPLACED_BY_FORK,
   type StepRunConfig,
 } from './step-run-config.ts';
-import { StepExecutor, DEFAULT_STEP_TIMEOUT_MS } from './step-executor.ts';
+import { StepExecutor } from './step-executor.ts';
 import { listUnevaluatedExpectations, skipIfUnobservable } from './unevaluated-expectations.ts';
 
 /** Thrown when a scenario cannot continue. The message names the step and the reason. */
@@ -45,8 +45,6 @@ class UnmetExpectationError extends Error {}
  */
 export type Blame = 'program' | 'setup';
 
-/** How long to wait for the nodes to start and elect the first leader. */
-const FIRST_LEADER_MS_MAX = 60_000;
 /** The minimum pause between iterations of a `repeat` block. */
 const ROUND_MS_MIN = 1;
 
@@ -152,13 +150,13 @@ class StepSequencer {
         awaitLeader
           ? hasLeader(seen) || canAllNodesPropose(seen.state.nodes) || undefined
           : areAllNodesConnected(seen.state.nodes) || undefined,
-      FIRST_LEADER_MS_MAX,
+      this.#actor.timeoutMs,
       this.#play.signal,
     );
     if (ready !== undefined || this.#isOver) return;
     const isLed = !isLeaderlessProtocol(this.#cluster.protocol);
     const missing = awaitLeader && isLed ? 'No leader was elected' : 'Not all nodes started';
-    throw new ScenarioFailedError(`${missing} within ${FIRST_LEADER_MS_MAX / 1000} s of the start.`);
+    throw new ScenarioFailedError(`${missing} within ${this.#actor.timeoutMs / 1000} s of the start.`);
   }
 
   /** Runs a list of steps and returns true if the run should end. */
@@ -229,7 +227,7 @@ class StepSequencer {
     const { signal } = this.#play;
     if (step.at !== undefined) await pause(this.#live.clock, begunMs + step.at - this.#nowMs, signal);
     if (step.when !== undefined)
-      await this.#actor.waitForCondition(step.when, since, step.within ?? DEFAULT_STEP_TIMEOUT_MS);
+      await this.#actor.waitForCondition(step.when, since, step.within ?? this.#actor.timeoutMs);
     if (step.after !== undefined) await pause(this.#live.clock, this.#pickDelay(step.after), signal);
   }
 

@@ -24,7 +24,7 @@ import {
 } from '../language/step.ts';
 import { toOptionChanges } from '../options.ts';
 import type { OptionOverrides } from '../options-schema.ts';
-import { CommandTimeoutError } from '../../control/command-deadline.ts';
+import { CommandTimeoutError, allowForElection } from '../../control/command-deadline.ts';
 import { ClientCallRunner, type OnExpectation } from './client-call-runner.ts';
 import { TargetResolver } from './target-resolver.ts';
 import {
@@ -50,13 +50,16 @@ import {
   type ExecuteCommand,
   type CommandParametersOmittedFromTrace,
 } from '../../control/command-executor.ts';
-import { untilRecorded } from './until-recorded.ts';
+import { untilRecorded, BEHIND_MS_MAX } from './until-recorded.ts';
 import { runStablePhase } from './stable-phase.ts';
 import { getScenarioRandomStream, type StepRunConfig } from './step-run-config.ts';
 import type { ControllableCluster } from '../../cluster/running-cluster.ts';
 
-/** The default timeout of a step. */
+/** The default timeout of a step, unless an election can take longer. */
 export const DEFAULT_STEP_TIMEOUT_MS = 60_000;
+
+/** The same for an expectation that has no time limit of its own. */
+const DEFAULT_EXPECTATION_TIMEOUT_MS = 10_000;
 
 /** Step fields that send one command to each target node, paired with the command's kind. */
 const ON_ONE_NODE = [
@@ -106,6 +109,11 @@ export class StepExecutor {
     this.#expectNow = new StepExpectationChecker(live, cluster, this.#targets, this.conditions, signal);
   }
 
+  /** The timeout of a step without `within`, and of the wait for the first leader. */
+  get timeoutMs(): number {
+    return allowForElection(DEFAULT_STEP_TIMEOUT_MS, this.#cluster.options);
+  }
+
   /** The ids of all named faults, keyed by name. */
   get faults(): Readonly<Record<string, readonly FaultId[]>> {
     return this.#names.every;
@@ -130,11 +138,12 @@ export class StepExecutor {
     this.#note({ kind: 'wait', until: 'the current state is recorded' });
     const look = (seen: ObservedClusterState): boolean | undefined =>
       seen.atNs >= nowNs ? this.conditions.holds(condition, since, seen) : undefined;
-    return (await this.#live.until(look, DEFAULT_STEP_TIMEOUT_MS, this.#play.signal)) === true;
+    return (await this.#live.until(look, BEHIND_MS_MAX, this.#play.signal)) === true;
   }
 
   expect(expectation: Expectation, withinMs: number | undefined): Promise<ExpectationResult> {
-    return this.#expectNow.meet(expectation, withinMs);
+    const defaultMs = allowForElection(DEFAULT_EXPECTATION_TIMEOUT_MS, this.#cluster.options);
+    return this.#expectNow.meet(expectation, withinMs ?? defaultMs);
   }
 
   /**
@@ -184,12 +193,12 @@ export class StepExecutor {
     if (step.release !== undefined) return this.#faults.release(step.release);
     if (step.stepping !== undefined) return this.#faults.setStepping(step.stepping === 'on');
     if (step.step !== undefined)
-      return this.#faults.step(step.step, step.within ?? DEFAULT_STEP_TIMEOUT_MS, this.#play.signal);
+      return this.#faults.step(step.step, step.within ?? this.timeoutMs, this.#play.signal);
     if (step.nemesis !== undefined) return this.#nemesis(step.nemesis);
     if (step.stable !== undefined)
       return runStablePhase(step.stable, this.#cluster, this.#live, this.#targets, this.#play.signal);
     if (step.wait !== undefined) {
-      const msMax = step.within ?? DEFAULT_STEP_TIMEOUT_MS;
+      const msMax = step.within ?? this.timeoutMs;
       if ('kind' in step.wait) return this.waitForCondition(step.wait, since, msMax);
       const { operations: atLeast } = step.wait;
       if (atLeast === undefined) return this.#waitFor(step.wait, msMax);
@@ -316,6 +325,6 @@ export class StepExecutor {
     await this.#ask(command, unrecorded, step.within);
   }
 
-  readonly #ask: ExecuteCommand = (command, unrecorded = {}, msMax = DEFAULT_STEP_TIMEOUT_MS) =>
+  readonly #ask: ExecuteCommand = (command, unrecorded = {}, msMax = this.timeoutMs) =>
     this.#performer.execute(command, { origin: 'scenario', unrecorded, msMax, ...this.#ending });
 }

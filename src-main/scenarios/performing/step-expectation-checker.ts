@@ -29,9 +29,6 @@ import type { ControllableCluster } from '../../cluster/running-cluster.ts';
 import { pause } from '../../control/control-clock.ts';
 import { BEHIND_MS_MAX } from './until-recorded.ts';
 
-/** The default timeout for expectations that have no time limit of their own. */
-const DEFAULT_TIMEOUT_MS = 10_000;
-
 /** What was recorded during an interval. */
 interface ObservedInterval {
   readonly untilNs: Nanoseconds;
@@ -60,30 +57,25 @@ export class StepExpectationChecker {
     this.#signal = signal;
   }
 
-  async meet(expectation: Expectation, withinMs: number | undefined): Promise<ExpectationResult> {
+  async meet(expectation: Expectation, withinMs: number): Promise<ExpectationResult> {
     const { leader, leaderWithin, noLeader, logsIdentical, log } = expectation;
     const { commitWithin, noLeaderChange, nodeDown, that, configuration } = expectation;
     if (this.#cluster.groupMembers !== undefined && (leader ?? leaderWithin) !== undefined)
-      return this.#everyGroupLed(leaderWithin ?? withinMs ?? DEFAULT_TIMEOUT_MS);
-    if (leader !== undefined) return this.#leader(leader, withinMs ?? DEFAULT_TIMEOUT_MS);
+      return this.#everyGroupLed(leaderWithin ?? withinMs);
+    if (leader !== undefined) return this.#leader(leader, withinMs);
     if (leaderWithin !== undefined) return this.#leaderWithin(leaderWithin);
     if (noLeader !== undefined) return this.#noLeader(noLeader.for, noLeader.among);
     const writes = parseWriteAvailabilityExpectation(expectation);
     if (writes?.forMs !== undefined) return this.#writes(writes, writes.forMs);
-    if (logsIdentical !== undefined) return this.#logsIdentical(withinMs ?? DEFAULT_TIMEOUT_MS);
-    if (log !== undefined) return this.#log(log.node, log.terms, withinMs ?? DEFAULT_TIMEOUT_MS);
+    if (logsIdentical !== undefined) return this.#logsIdentical(withinMs);
+    if (log !== undefined) return this.#log(log.node, log.terms, withinMs);
     if (commitWithin !== undefined) return this.#commitWithin(commitWithin);
     if (noLeaderChange?.for !== undefined) return this.#noLeaderChange(noLeaderChange.for);
-    if (nodeDown !== undefined)
-      return this.#nodeDown(nodeDown.node, nodeDown.saying, withinMs ?? DEFAULT_TIMEOUT_MS);
-    if (configuration !== undefined)
-      return this.#configuration(configuration, withinMs ?? DEFAULT_TIMEOUT_MS);
+    if (nodeDown !== undefined) return this.#nodeDown(nodeDown.node, nodeDown.saying, withinMs);
+    if (configuration !== undefined) return this.#configuration(configuration, withinMs);
     if (that !== undefined) {
       const since = captureWaitStartPosition(this.#live);
-      const met = await this.#becomesTrue(
-        (seen) => this.#conditions.holds(that, since, seen),
-        withinMs ?? DEFAULT_TIMEOUT_MS,
-      );
+      const met = await this.#becomesTrue((seen) => this.#conditions.holds(that, since, seen), withinMs);
       return {
         text: describeCondition(that, (alias) => this.#cast.now(alias)[0]),
         met,

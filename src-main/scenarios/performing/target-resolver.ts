@@ -1,4 +1,5 @@
 /** Resolves a scenario's node references, such as `leader` or `$old`, while it runs. */
+import { allowForElection } from '../../control/command-deadline.ts';
 import { RequestRejectedError } from '../../trace/model/commands/rejected-error.ts';
 import type { NodeId } from '../../consensus/replica.ts';
 import { isHealthyTarget, type NodeTarget } from '../language/names.ts';
@@ -7,7 +8,7 @@ import { findLeader, type ClusterObserver } from '../../control/live-state.ts';
 import type { ClusterOperator } from '../../control/operator.ts';
 import type { ControllableCluster } from '../../cluster/running-cluster.ts';
 
-/** How long a step that refers to the leader waits for one to be elected. */
+/** How long a step that refers to the leader waits for one to be elected, with usual timers. */
 const LEADER_MS_MAX = 60_000;
 
 export class TargetResolver {
@@ -104,7 +105,8 @@ export class TargetResolver {
   async #find(target: NodeTarget): Promise<NodeId[]> {
     if (target !== 'leader' && target !== 'follower' && target !== 'followers') return this.now(target);
     const ending = this.#signal === undefined ? {} : { signal: this.#signal };
-    const leader = await this.#operator.leader({ cause: '', msMax: LEADER_MS_MAX, ...ending });
+    const msMax = allowForElection(LEADER_MS_MAX, this.#cluster.options);
+    const leader = await this.#operator.leader({ cause: '', msMax, ...ending });
     return target === 'leader' ? [leader] : this.now(target);
   }
 }

@@ -37,7 +37,7 @@ export const STEP_MODIFIER_DOCS: Readonly<Record<Qualifier, FieldDoc>> = {
   },
   within: {
     examples: ['within: 20s'],
-    says: 'the timeout for the step’s wait or command (default: 60 s)',
+    says: 'the timeout for the step’s wait or command (default: 60 s, or 10 s for `expect`, but at least three times the maximum election timeout, unless the timer is turned off with a minimum of 600,000 ms)',
   },
   if: {
     examples: ['if: n2 is leader'],

@@ -50,7 +50,7 @@ class LateRecording {
       undefined,
     );
     await vi.advanceTimersByTimeAsync(atMs);
-    const met = expectNow.meet(expectation, undefined);
+    const met = expectNow.meet(expectation, 10_000);
     await vi.advanceTimersByTimeAsync(BEHIND_MS_MAX + 5_000);
     return met;
   }
