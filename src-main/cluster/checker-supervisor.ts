@@ -168,7 +168,7 @@ export class CheckerSupervisor {
    * checker did not see them.
    */
   #withFindings(standing: RuleStatus): RuleStatus {
-    const { rule, violations, reason: _reason, ...counts } = standing;
+    const { rule, violations, reason: _reason, reasonCode: _code, ...counts } = standing;
     const found = this.#findings.filter((finding) => finding.rule === rule).length;
     if (found === 0) return standing;
     return { rule, ...counts, verdict: 'violated', violations: Math.max(violations, found) };

@@ -44,7 +44,7 @@ import { RunFollower } from './run-follower.ts';
 import { MessageStepModeController } from './step-mode.ts';
 import { readQuorums } from '../trace/model/elections/quorums.ts';
 import { findRunningLeader } from '../trace/model/state/state.ts';
-import { explainFullDisk } from '../runtime/full-disk.ts';
+import { explainFullDisk, type FullDiskError } from '../runtime/full-disk.ts';
 import { readAwakeNs, watchForSleep } from '../runtime/sleep/awake-clock.ts';
 import { removeSpools } from '../trace/spool/remove-spools.ts';
 import { NODE_DISK_FOLDERS, RUN_FOLDERS } from '../trace/run-files.ts';
@@ -73,8 +73,8 @@ export interface ClusterEvents {
    * that nothing goes unrecorded. It may be called more than once.
    */
   limitReached?(reason: string): void;
-  /** Called if recording cannot continue. The cluster keeps running. */
-  recordingFailed?(error: string): void;
+  /** Called if recording cannot continue. The cluster keeps running. `pastReason` is set for a full disk. */
+  recordingFailed?(error: string, pastReason?: string): void;
 }
 
 /** The summary of a finished run. */
@@ -253,10 +253,11 @@ export class ClusterRun {
   }
 
   #reportRecordingFailure(error: string): void {
-    this.#events.recordingFailed?.(this.#explainFullDisk(error)?.message ?? error);
+    const full = this.#explainFullDisk(error);
+    this.#events.recordingFailed?.(full?.message ?? error, full?.pastReason);
   }
 
-  #explainFullDisk(error: unknown): Error | undefined {
+  #explainFullDisk(error: unknown): FullDiskError | undefined {
     const { folder, traceFile } = this.config;
     return explainFullDisk(error, [path.dirname(traceFile), folder], traceFile);
   }
@@ -331,8 +332,10 @@ export class ClusterRun {
       }
       // Finish the checks first, so that the last findings are in the trace before it is closed.
       const verdict = await this.checking?.finish();
-      if (verdict !== undefined && this.config.windows !== undefined)
-        this.spool.record({ kind: 'verdict', keys: verdict.keys, rules: verdict.rules });
+      if (verdict !== undefined && this.config.windows !== undefined) {
+        const rules = verdict.rules.map(({ reasonCode: _code, ...stored }) => stored);
+        this.spool.record({ kind: 'verdict', keys: verdict.keys, rules });
+      }
       const closed = (await this.recording?.close(reason)) ?? { events: 0, gaps: 0 };
       // The trace now holds every event, so delete the per-process event files. Close the supervisor's own
       // file first, because Windows cannot remove a folder while a file in it is open.

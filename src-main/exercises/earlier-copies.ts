@@ -3,7 +3,7 @@
  * students' results refer to them by the built-in id. Add an exercise's fingerprint here before you change it.
  */
 import { createHash } from 'node:crypto';
-import type { Exercise } from './exercise-fields.ts';
+import { omitDerivedFields, type Exercise } from './exercise-fields.ts';
 
 const EARLIER_FINGERPRINTS: ReadonlySet<string> = new Set([
   'd4e07dc05e237a42', // ask-the-old-leader
@@ -29,6 +29,6 @@ const EARLIER_FINGERPRINTS: ReadonlySet<string> = new Set([
 
 export function isEarlierBuiltInExercise(exercise: Exercise): boolean {
   return EARLIER_FINGERPRINTS.has(
-    createHash('sha256').update(JSON.stringify(exercise)).digest('hex').slice(0, 16),
+    createHash('sha256').update(JSON.stringify(exercise, omitDerivedFields)).digest('hex').slice(0, 16),
   );
 }

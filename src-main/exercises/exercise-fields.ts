@@ -17,6 +17,15 @@ const id = z
   .string()
   .regex(/^[a-z][a-z0-9-]{0,40}$/, 'expected a short name made of lowercase letters, digits and hyphens');
 const line = z.string().trim().min(1).max(400);
+/** By the rules of the file format, a mistake is final if its message sends the student to “Start again”. */
+const missSchema = z
+  .strictObject({ when: exerciseConditionSchema, say: line })
+  .transform((miss) => ({ ...miss, isFinal: /[“"]Start again[”"]/.test(miss.say) }));
+
+/** A replacer for `JSON.stringify`. Released hashes of exercises do not cover the fields that loading derives. */
+export function omitDerivedFields(key: string, value: unknown): unknown {
+  return key === 'isFinal' ? undefined : value;
+}
 
 /**
  * Wraps the schema of an exercise field, such as `cluster`, whose value is copied into the scenario that is
@@ -157,7 +166,7 @@ function buildExerciseSchema(as: SchemaWrapper) {
           text: line,
           moments: z.array(checkpointSchema).min(1).max(10),
           /** Messages to show for common mistakes. */
-          misses: z.array(z.strictObject({ when: exerciseConditionSchema, say: line })).default([]),
+          misses: z.array(missSchema).default([]),
           /** Marks an optional objective for students who finish early. */
           bonus: z.boolean('expected true or false').default(false),
           /** The explanation shown when a bonus objective is met. */

@@ -44,9 +44,6 @@ interface LastDone {
 /** The maximum number of checkpoints (the ordered parts of an objective) that a single event can complete. */
 const MOMENTS_AT_ONCE = 20;
 
-/** A mistake is final if its message sends the student to this button. */
-const RESTART_ADVICE = /[“"]Start again[”"]/;
-
 export class Grader {
   readonly #exercise: Exercise;
   readonly #attempt: AttemptState;
@@ -267,8 +264,7 @@ export class Grader {
     if (EXERCISE_PANEL_ACTIONS.some((action) => action === moment.did))
       return { setback: this.#setback, instruction, status: '', mustRestart: false };
     const miss = objective.misses.find(({ when }) => this.#attempt.holds(when, this.#since));
-    if (miss !== undefined && RESTART_ADVICE.test(miss.say))
-      return { setback: miss.say, instruction: '', status: '', mustRestart: true };
+    if (miss?.isFinal === true) return { setback: miss.say, instruction: '', status: '', mustRestart: true };
     const status = joinSentences(
       describeWait(moment, this.#exercise, named),
       miss?.say ?? describeClusterStatus(state, this.#exercise),

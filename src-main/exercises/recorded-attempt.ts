@@ -3,6 +3,7 @@
  * run, and grades the trace.
  */
 import path from 'node:path';
+import { describePastFailure } from '../runtime/full-disk.ts';
 import { createScratchFolder } from '../runtime/scratch.ts';
 import type { ScenarioEngine } from '../scenarios/evaluate-scenario.ts';
 import { planScenarioRun } from '../scenarios/planning/plan-scenario-run.ts';
@@ -67,7 +68,7 @@ export async function runAndRecordAttempt(
     const played = toScriptResult(await readOwnTrace(exercise, traceFile), part, failure);
     return { ...played, runId: header.runId, seed, trace: traceFile };
   } catch (error) {
-    failed = (error as Error).message;
+    failed = describePastFailure(error);
     throw error;
   } finally {
     place.cleanUp(failed);

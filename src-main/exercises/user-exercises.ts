@@ -10,7 +10,7 @@ import {
 } from '../runtime/user-documents.ts';
 import { FileError, readText } from '../scenarios/text-file.ts';
 import { readYaml } from '../scenarios/yaml-file.ts';
-import type { Exercise, ExerciseFields } from './exercise-fields.ts';
+import { omitDerivedFields, type Exercise, type ExerciseFields } from './exercise-fields.ts';
 import { exerciseSchema } from './exercise.ts';
 
 const NAME_CHARS_MAX = 55;
@@ -69,10 +69,10 @@ export function hashRevision(fields: ExerciseFields): string {
   return hash(JSON.stringify(graded, toCanonical));
 }
 
-/** Leaves out what a later release may change: parsed conditions, empty lists and the order of fields. */
-function toCanonical(_: string, value: unknown): unknown {
+/** Leaves out what a later release may change: parsed conditions, derived fields, empty lists and the order of fields. */
+function toCanonical(key: string, value: unknown): unknown {
   if (Array.isArray(value)) return value.length === 0 ? undefined : value;
-  if (typeof value !== 'object' || value === null) return value;
+  if (typeof value !== 'object' || value === null) return omitDerivedFields(key, value);
   if ('sentence' in value && typeof value.sentence === 'string') return value.sentence;
   return Object.fromEntries(Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1)));
 }

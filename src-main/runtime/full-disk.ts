@@ -20,6 +20,8 @@ const NEARLY_FULL_BYTES = 64e6;
 export class FullDiskError extends Error {
   /** The trace of the run that the full disk interrupted, if any. */
   readonly traceFile: string | undefined;
+  /** The reason to show once that run has been recovered, when the remedy no longer applies. */
+  readonly pastReason: string;
 
   /** @param folders The full folder, or several if it is unknown which of them was full. */
   constructor(folders: readonly string[], cause: unknown, traceFile?: string) {
@@ -32,11 +34,17 @@ export class FullDiskError extends Error {
           : ', then try again';
     super(`The disk that holds ${place} is full: ${describeHowToFreeSpace(place)}${next}.`, { cause });
     this.traceFile = traceFile;
+    this.pastReason = `the disk that holds ${place} was full`;
   }
 }
 
-/** Rewords the message of a {@link FullDiskError} for a run that has been recovered. Other texts are unchanged. */
-export function omitFullDiskRemedy(reason: string): string {
+/** Returns why a run failed, in words that are still true after its recovery. */
+export function describePastFailure(error: unknown): string {
+  return explainFullDisk(error)?.pastReason ?? toError(error).message;
+}
+
+/** Rewords a stop reason that an earlier release stored without `pastReason`. The pattern describes stored files. */
+export function omitLegacyRemedy(reason: string): string {
   return reason.replace(/^The (disk that holds .*) is full: .*/s, 'the $1 was full');
 }
 

@@ -28,6 +28,18 @@ export interface ClusterSetup {
   readonly leftOut: readonly string[];
 }
 
+/** A valid scenario cannot run with the chosen system, protocol or engine. */
+export class CannotRunError extends FileError {
+  /** The message without the scenario's title and location. */
+  readonly reason: string;
+
+  /** @param predicate The rest of the sentence after "cannot". */
+  constructor(title: string, predicate: string, location = '') {
+    super(`${location}"${title}" cannot ${predicate}`);
+    this.reason = `Cannot ${predicate}`;
+  }
+}
+
 /** A system, protocol or profile to use instead of the one in the scenario. */
 interface SetupOverrides {
   readonly system?: string | undefined;
@@ -45,7 +57,7 @@ export function resolveClusterSetup(scenario: Scenario, overrides: SetupOverride
   if (cluster.firstNode === 'n0' && system.needsProgram !== true)
     throw new FileError(`"${scenario.title}" has a node n0, which only your own program can have.`);
   if (cluster.groups !== undefined && system.abilities.simulation !== undefined)
-    throw new FileError(`"${scenario.title}" cannot run on ${system.name}: ${GROUPS_NEED_SIMULATION}.`);
+    throw new CannotRunError(scenario.title, `run on ${system.name}: ${GROUPS_NEED_SIMULATION}.`);
   const profile = overrides.profile ?? system.profile ?? cluster.profile;
   const { protocol, options: requested, leftOut } = resolveOptions(scenario, profile, overrides.protocol);
   const options = adaptToSystem(system, protocol, requested, cluster.nodes);
@@ -62,8 +74,9 @@ function resolveOptions(
   const profile = readProfile(profileName, requestedProtocol ?? cluster.protocol);
   const { protocol } = profile;
   if (cluster.groups !== undefined && protocol !== 'raft')
-    throw new FileError(
-      `"${scenario.title}" cannot be run with ${getProtocolName(protocol)}: ${GROUPS_NEED_RAFT}.`,
+    throw new CannotRunError(
+      scenario.title,
+      `be run with ${getProtocolName(protocol)}: ${GROUPS_NEED_RAFT}.`,
     );
   const isAsWritten = protocol === (cluster.protocol ?? readProfile(cluster.profile).protocol);
   // The bug may come from an override instead of the scenario file, in which case the schema has not checked
@@ -72,7 +85,7 @@ function resolveOptions(
   const why =
     bugProblem ?? (isAsWritten ? undefined : findStepUnsupportedByProtocol(protocol, scenario)?.message);
   if (why !== undefined)
-    throw new FileError(`"${scenario.title}" cannot be run with ${getProtocolName(protocol)}: ${why}.`);
+    throw new CannotRunError(scenario.title, `be run with ${getProtocolName(protocol)}: ${why}.`);
   if (isAsWritten) {
     const options = resolveProfileOptions(profile, cluster.options);
     return { protocol, options, leftOut: profile.leftOut };
@@ -96,8 +109,10 @@ export function assertPlatformSupportsScenario(
   const locate = (path: readonly PropertyKey[]): string =>
     source === undefined ? '' : `${getYamlFieldLocation(source.file, source.text, path)}: `;
   if (cluster.groups !== undefined)
-    throw new FileError(
-      `${locate(['cluster', 'groups'])}"${title}" cannot run on real processes: ${GROUPS_NEED_SIMULATION}.`,
+    throw new CannotRunError(
+      title,
+      `run on real processes: ${GROUPS_NEED_SIMULATION}.`,
+      locate(['cluster', 'groups']),
     );
   const steps = blankSkippedSteps(allSteps, system?.id);
   const noBugs = bug === undefined ? undefined : system?.abilities['planted-bugs'];
@@ -111,7 +126,7 @@ export function assertPlatformSupportsScenario(
         ) ??
           findUnobservableWait(steps, system.coverage))
       : { path: ['bug'], message: noBugs };
-  if (flaw !== undefined) throw new FileError(`${locate(flaw.path)}"${title}" cannot run: ${flaw.message}.`);
+  if (flaw !== undefined) throw new CannotRunError(title, `run: ${flaw.message}.`, locate(flaw.path));
 }
 
 /**

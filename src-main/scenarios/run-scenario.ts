@@ -68,8 +68,6 @@ export interface ScenarioRunOptions {
 /** `endedAtFinding` is set if `endAfterFindingMs` cut the steps short. Such a run is not `ok`, and not `interrupted`. */
 export type ProcessRunResult = ScenarioResult & { endedAtFinding?: true };
 
-const ENDED_AT_FINDING = 'The run ended early because of a finding.';
-
 const SNAPSHOTS_PER_SECOND = 30;
 
 const OPERATION_MS = { min: 2_000, max: 20_000 };
@@ -101,13 +99,11 @@ export async function runScenario(run: ScenarioRunOptions): Promise<ProcessRunRe
   let auditPid: number | undefined;
   const memory = new MemoryUsageTracker(() => [...processes(), ['audit', auditPid]]);
   try {
-    const { performed, verdict } = await record(run, true, (cluster) => {
+    const { performed, verdict, endedAtFinding } = await record(run, true, (cluster) => {
       processes = () => cluster.processes;
     });
     const result = await evaluateProcessRun(run, performed, verdict, memory, (pid) => (auditPid = pid));
-    return result.failure === ENDED_AT_FINDING
-      ? { ...result, interrupted: false, endedAtFinding: true }
-      : result;
+    return endedAtFinding ? { ...result, interrupted: false, endedAtFinding } : result;
   } finally {
     memory.end();
   }
@@ -161,7 +157,7 @@ async function record(
   run: ScenarioRunOptions,
   checked: boolean,
   onUp?: (cluster: RunningCluster) => void,
-): Promise<{ performed: StepsOutcome; verdict: ClusterRunResult['verdict'] }> {
+): Promise<{ performed: StepsOutcome; verdict: ClusterRunResult['verdict']; endedAtFinding: boolean }> {
   assertPlatformSupportsScenario(run.scenario, undefined, getSystem(run.header.system?.id));
   const live = new AwaitableClusterState();
   const failed = new AbortController();
@@ -236,8 +232,12 @@ async function record(
   // which a partial trace would distort, so in that case an error is thrown below.
   if (checked && recordingError !== undefined)
     limit ??= `The run was stopped: ${recordingError.replace(/\.$/, '')}.`;
-  if (found.signal.aborted && performed?.interrupted === true && performed.failure === null)
-    limit ??= ENDED_AT_FINDING;
+  const endedAtFinding =
+    limit === undefined &&
+    found.signal.aborted &&
+    performed?.interrupted === true &&
+    performed.failure === null;
+  if (endedAtFinding) limit = 'The run ended early because of a finding.';
   const reason = stopReason(limit, run.signal?.aborted === true, performed, stepError);
   await frozen;
   run.onStopping?.();
@@ -250,7 +250,11 @@ async function record(
   if (stepError !== undefined) throw stepError;
   if (performed === undefined) throw new Error('the scenario did not run');
   const { blame: _blame, ...unblamed } = performed;
-  return { performed: limit === undefined ? performed : { ...unblamed, failure: limit }, verdict };
+  return {
+    performed: limit === undefined ? performed : { ...unblamed, failure: limit },
+    verdict,
+    endedAtFinding,
+  };
 }
 
 function stopReason(

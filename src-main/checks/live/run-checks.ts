@@ -110,9 +110,10 @@ export class IncrementalRunChecker implements CheckedEventFilter {
       skipReason ??
       explainCoverageGap(LINEARIZABILITY_CHECK_ID, this.#coverage, checked);
     const verdict = violations > 0 ? 'violated' : doubt === undefined ? 'holds' : 'unknown';
+    const skipped = { isBeyondCoverage: true, reasonCode: 'outside-change' } as const;
     const reason =
       verdict === 'unknown' && doubt !== undefined
-        ? { reason: doubt, ...(doubt === skipReason && { isBeyondCoverage: true as const }) }
+        ? { reason: doubt, ...(doubt === skipReason && skipped) }
         : {};
     return [
       ...this.#checks.reports,

@@ -61,6 +61,7 @@ export interface RuleReport {
   readonly lostWrites?: number;
   /** The reason why the verdict is unknown. */
   readonly reason?: string;
+  readonly reasonCode?: 'outside-change';
   /** Set if the verdict is unknown only because the trace's source cannot record the evidence. */
   readonly isBeyondCoverage?: true;
 }
@@ -232,7 +233,8 @@ export class InvariantChecker {
     const lost = lostWrites === undefined ? undefined : { lostWrites };
     if (violations > 0) return { rule: id, verdict: 'violated', checked, violations, ...lost };
     if (reason === undefined) return { rule: id, verdict: 'holds', checked, violations };
-    const unknown = { rule: id, verdict: 'unknown', checked, violations, reason } as const;
+    const code = reason === skipReason && ({ reasonCode: 'outside-change' } as const);
+    const unknown = { rule: id, verdict: 'unknown', checked, violations, reason, ...code } as const;
     return doubt === undefined ? { ...unknown, isBeyondCoverage: true } : unknown;
   }
 

@@ -16,6 +16,14 @@ export interface Finding {
   readonly text: string;
   /** The events that contradict each other, ending with `event`. */
   readonly events: readonly EventId[];
+  /** Set if the writes were lost because an operator forced `node` to form a new cluster. */
+  readonly forcedLoss?: ForcedLoss;
+}
+
+export interface ForcedLoss {
+  readonly node: string;
+  readonly writes: number;
+  readonly isLowerBound: boolean;
 }
 
 export type AnswerEvent = Extract<TraceEvent, { readonly kind: 'answer' }>;
@@ -67,7 +75,13 @@ export class FindingCollector {
    * @param sentence The description, without a final full stop.
    * @param others The events that `at` contradicts.
    */
-  report(rule: RuleId, sentence: string, at: EventRef, others: readonly (EventRef | undefined)[]): void {
+  report(
+    rule: RuleId,
+    sentence: string,
+    at: EventRef,
+    others: readonly (EventRef | undefined)[],
+    forcedLoss?: ForcedLoss,
+  ): void {
     const count = this.count(rule) + 1;
     this.#counts.set(rule, count);
     if (count > FINDINGS_MAX) return;
@@ -81,7 +95,7 @@ export class FindingCollector {
     const cited = `${sentence} (${describeRule(rule, this.#protocol).source}).`;
     const remark = this.findRemark(rule, at, others);
     const text = remark === undefined ? cited : `${cited} ${remark}`;
-    this.all.push({ rule, atNs: at.atNs, event, text, events });
+    this.all.push({ rule, atNs: at.atNs, event, text, events, ...(forcedLoss && { forcedLoss }) });
   }
 
   /** Returns the reason why violations of a rule are not recorded at present, if there is one. */

@@ -1,5 +1,6 @@
 /** Combines the findings that a trace has stored with the result of checking it again. */
 import type { FindingRow } from '../../trace/model/queries/rows.ts';
+import { parseStoredForcedLoss } from './replicated-log/forced-losses.ts';
 import { LINEARIZABILITY_CHECK_ID, type RuleId } from './rule-book.ts';
 import type { EvidenceEvent, FindingWithEvidence, RuleVerdict } from './verdict.ts';
 
@@ -23,7 +24,8 @@ export function toRecordedFinding(
   row: FindingRow,
   evidence: readonly EvidenceEvent[] = [],
 ): FindingWithEvidence {
-  return { ...row, evidence, origin: isDiskFinding(row) ? 'disks' : 'run', isRecorded: true };
+  const origin = isDiskFinding(row) ? 'disks' : 'run';
+  return { ...row, ...parseStoredForcedLoss(row.text), evidence, origin, isRecorded: true };
 }
 
 export interface RecheckScope {
@@ -78,7 +80,7 @@ function addToRule(
   );
   const violations = Math.max(rule.violations, found.length + kept.length) + ofDisks.length;
   if (violations === 0) return { ...rule, unconfirmed: ofRun.length };
-  const { isBeyondCoverage: _isBeyondCoverage, ...counts } = rule;
+  const { isBeyondCoverage: _isBeyondCoverage, reasonCode: _reasonCode, ...counts } = rule;
   const findings = [...found, ...kept, ...ofDisks].sort((a, b) => a.atNs - b.atNs);
   return { ...counts, verdict: 'violated', violations, findings, reason: null };
 }

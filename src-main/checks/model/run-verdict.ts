@@ -2,7 +2,6 @@
 import { hasImportedHistory, isProtocolTrace } from '../../trace/model/coverage/coverage.ts';
 import type { TraceEvent } from '../../trace/model/events.ts';
 import { listOtherGroups } from '../../trace/model/groups.ts';
-import { OUTSIDE_CHANGE_REASON } from '../../trace/model/outside-writes.ts';
 import { orderFindings } from './finding-order.ts';
 import { LINEARIZABILITY_CHECK_ID } from './rule-book.ts';
 import type {
@@ -66,17 +65,24 @@ function isExcused(
 
 /** Says why a run that passes has client operations that were not checked, as after an outside write. */
 export function describeUncheckedOperations({ rules }: RunVerdict): string | undefined {
-  return (
-    rules.find(({ verdict, reason }) => verdict === 'unknown' && reason?.startsWith(OUTSIDE_CHANGE_REASON))
-      ?.reason ?? undefined
-  );
+  return rules.find(({ reasonCode }) => reasonCode === 'outside-change')?.reason ?? undefined;
 }
 
 /** A rule's status as a checker reports it and as a `verdict` event stores it. */
-type ReportedStatus = Extract<TraceEvent, { kind: 'verdict' }>['rules'][number];
+type ReportedStatus = Extract<TraceEvent, { kind: 'verdict' }>['rules'][number] &
+  Pick<RuleVerdict, 'reasonCode'>;
 
 export function toRuleVerdict(
-  { rule: id, verdict, checked, violations, lostWrites, reason, isBeyondCoverage }: ReportedStatus,
+  {
+    rule: id,
+    verdict,
+    checked,
+    violations,
+    lostWrites,
+    reason,
+    reasonCode,
+    isBeyondCoverage,
+  }: ReportedStatus,
   findings: readonly FindingWithEvidence[] = [],
 ): RuleVerdict {
   return {
@@ -87,12 +93,13 @@ export function toRuleVerdict(
     ...(lostWrites !== undefined && { lostWrites }),
     findings,
     reason: reason ?? null,
+    ...(reasonCode && { reasonCode }),
     ...(isBeyondCoverage === true && { isBeyondCoverage }),
   };
 }
 
 export function toLinearizabilityRule(linearizability: LinearizabilityVerdict): RuleVerdict {
-  const { verdict, operations, violations, findings, reason, isBeyondCoverage, unconfirmed } =
+  const { verdict, operations, violations, findings, reason, reasonCode, isBeyondCoverage, unconfirmed } =
     linearizability;
   return {
     id: LINEARIZABILITY_CHECK_ID,
@@ -101,6 +108,7 @@ export function toLinearizabilityRule(linearizability: LinearizabilityVerdict): 
     violations,
     findings,
     reason,
+    ...(reasonCode && { reasonCode }),
     ...(isBeyondCoverage && { isBeyondCoverage }),
     ...(unconfirmed !== undefined && { unconfirmed }),
   };

@@ -6,6 +6,7 @@ import type { Coverage } from '../../trace/model/coverage/coverage.ts';
 import type { EventId, Nanoseconds } from '../../trace/model/events.ts';
 import type { GroupTally } from '../../trace/model/groups.ts';
 import type { FindingRow } from '../../trace/model/queries/rows.ts';
+import type { Finding } from './finding.ts';
 import type { ViolationExplanation } from './linearizability/explain.ts';
 import type { WitnessReport } from './linearizability/witness.ts';
 import type { StaleReadStatistics } from './staleness.ts';
@@ -27,7 +28,7 @@ export interface EvidenceEvent {
  */
 export type FindingOrigin = 'trace' | 'disks' | 'run';
 
-export interface FindingWithEvidence extends FindingRow {
+export interface FindingWithEvidence extends FindingRow, Pick<Finding, 'forcedLoss'> {
   /** Descriptions of the finding's `events`, omitting any that are not in the trace. */
   readonly evidence: readonly EvidenceEvent[];
   readonly origin: FindingOrigin;
@@ -49,6 +50,8 @@ export interface RuleVerdict {
   readonly findings: readonly FindingWithEvidence[];
   /** The reason why the verdict is unknown. */
   readonly reason: string | null;
+  /** Set if the reason is that an outside client changed keys, whose later operations were skipped. */
+  readonly reasonCode?: 'outside-change';
   /** Set if the verdict is unknown only because the trace's source cannot record the evidence. */
   readonly isBeyondCoverage?: true;
   /** The number of recorded findings that the check examined and did not confirm. Set only if the rule holds. */
@@ -58,7 +61,7 @@ export interface RuleVerdict {
 /** Each key that is not linearizable counts as one violation. */
 export interface LinearizabilityVerdict extends Pick<
   RuleVerdict,
-  'violations' | 'findings' | 'isBeyondCoverage' | 'unconfirmed'
+  'violations' | 'findings' | 'reasonCode' | 'isBeyondCoverage' | 'unconfirmed'
 > {
   readonly verdict: 'linearizable' | 'not-linearizable' | 'unknown';
   /**

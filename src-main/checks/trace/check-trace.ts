@@ -123,7 +123,11 @@ export async function checkTrace(
 }
 
 /** The missing events may violate any rule, but they cannot undo a violation. */
-function doubtUnlessViolated({ isBeyondCoverage: _isBeyondCoverage, ...rule }: RuleVerdict): RuleVerdict {
+function doubtUnlessViolated({
+  isBeyondCoverage: _coverage,
+  reasonCode: _code,
+  ...rule
+}: RuleVerdict): RuleVerdict {
   return rule.verdict === 'violated' ? rule : { ...rule, verdict: 'unknown', reason: MISSING_EVENTS_REASON };
 }
 
@@ -177,7 +181,7 @@ function readTrace(trace: TraceConnection, tell: (progress: CheckProgress) => vo
 }
 
 function withRuleVerdict(
-  { isBeyondCoverage: _isBeyondCoverage, ...search }: LinearizabilityVerdict,
+  { isBeyondCoverage: _coverage, reasonCode: _code, ...search }: LinearizabilityVerdict,
   { id: _id, verdict, checked, ...rule }: RuleVerdict,
 ): LinearizabilityVerdict {
   return { ...search, ...rule, verdict: SEARCH_VERDICTS[verdict], operations: checked };
@@ -304,6 +308,7 @@ async function searchHistory(
       ...NO_FINDINGS,
       violations: violatedKeys,
       ...(gap !== undefined && { verdict: 'unknown', reason: gap, isBeyondCoverage: true }),
+      ...(gap !== undefined && skipReason !== undefined && { reasonCode: 'outside-change' }),
     },
     explanations,
     isExhaustive: undecidedKeys === 0,

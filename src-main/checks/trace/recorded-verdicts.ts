@@ -6,6 +6,7 @@ import type { TraceEvent } from '../../trace/model/events.ts';
 import { EVENT_FIELD_SCHEMAS } from '../../formats/events/event-field-schemas.ts';
 import { validateFields } from '../../formats/events/field-schema.ts';
 import type { Coverage } from '../../trace/model/coverage/coverage.ts';
+import { OUTSIDE_CHANGE_REASON } from '../../trace/model/outside-writes.ts';
 import type { TraceConnection } from '../../trace/reader/connection.ts';
 import { LINEARIZABILITY_CHECK_ID, PROGRAM_RULES, RULE_IDS } from '../model/rule-book.ts';
 import { explainCoverageGap } from '../model/rule-needs.ts';
@@ -24,7 +25,12 @@ export function readRecordedVerdicts(trace: TraceConnection): { rules: RuleVerdi
   return {
     keys,
     rules: rules.map((status) =>
-      toRuleVerdict({ isBeyondCoverage: isUnobservable(status, trace.coverage), ...status }),
+      toRuleVerdict({
+        isBeyondCoverage: isUnobservable(status, trace.coverage),
+        // A `verdict` event has no field for the code.
+        ...(status.reason?.startsWith(OUTSIDE_CHANGE_REASON) && { reasonCode: 'outside-change' }),
+        ...status,
+      }),
     ),
   };
 }

@@ -5,6 +5,7 @@
 import { existsSync, realpathSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import { RequestRejectedError } from '../../cluster/cluster.ts';
+import { describePastFailure } from '../../runtime/full-disk.ts';
 import { pluralizePlain } from '../../text/words.ts';
 import { TraceReaderProcess } from '../../trace-tasks/reader-process.ts';
 import { ChildProcessReaper } from '../../processes/reaper.ts';
@@ -44,7 +45,6 @@ import { validateTracePath, chooseRunLocation, type RunOutputLocation } from '..
 import { createBacklogReporter } from './backlog-reporter.ts';
 import { withTraceFile, warnOfMissingEvents } from '../traces/trace-file.ts';
 import { assertPlatformSupportsScenario } from '../../scenarios/cluster-setup.ts';
-import { getErrorMessage } from '../../runtime/error-message.ts';
 import { AwakeTimer } from '../../runtime/sleep/awake-timer.ts';
 import { RUN_FOLDERS } from '../../trace/run-files.ts';
 
@@ -322,7 +322,7 @@ async function onProcesses(
       recorded: result.trace,
     };
   } catch (error) {
-    failure = getErrorMessage(error);
+    failure = describePastFailure(error);
     rmSync(path.join(folder, RUN_FOLDERS.nodes), { recursive: true, force: true });
     throw error;
   } finally {

@@ -1,5 +1,6 @@
 /** Runs one scenario as the flags of `quorum-lab run` ask. */
 import { DEFAULT_TRACE_RETENTION_POLICY } from '../../cluster/default-retention-policy.ts';
+import { describePastFailure } from '../../runtime/full-disk.ts';
 import {
   assertPlatformSupportsScenario,
   resolveClusterSetup,
@@ -221,7 +222,7 @@ export async function runScenarioWithFlags(
     const hint = await findRestartHint(plan, result);
     return hint === undefined ? result : { ...result, optionHint: hint };
   } catch (error) {
-    failure = (error as Error).message;
+    failure = describePastFailure(error);
     if (engine === 'simulation')
       printNotice(`No trace was written. To reproduce the run, repeat the command with --seed ${seed}.`);
     throw error;

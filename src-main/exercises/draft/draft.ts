@@ -36,6 +36,8 @@ export interface DraftObjective {
   readonly offer?: { readonly label: string; readonly do: object } | undefined;
   /** The action in the run, such as `Kill n3 at 4.2 s`. */
   readonly origin: string;
+  /** What a rehearsal changed in this objective. */
+  readonly notes?: readonly string[];
 }
 
 export interface Draft {

@@ -3,7 +3,7 @@ import { exerciseSchema } from '../exercise.ts';
 import { runSimulatedAttempt, SOLUTION_SCRIPT_NAME } from '../scripted-attempt.ts';
 import { listCheckSeeds } from '../verify-exercise.ts';
 import { buildExercise, buildSolution, getHoldSeconds } from './build-exercise.ts';
-import { DraftError, type Draft, type DraftNode } from './draft.ts';
+import { DraftError, type Draft, type DraftNode, type DraftObjective } from './draft.ts';
 
 /** The first moment that a student did not reach. Moment 0 is the objective's action. */
 interface Obstacle {
@@ -45,7 +45,7 @@ export async function rehearseDraft(planned: Draft): Promise<Draft> {
           passed.clear();
         }
       }
-  return draft;
+  return { ...draft, notes: [...draft.notes, ...draft.objectives.flatMap(({ notes = [] }) => notes)] };
 }
 
 async function findObstacle(draft: Draft, { seed, pauseSeconds }: Student): Promise<Obstacle | undefined> {
@@ -68,39 +68,28 @@ function removeObstacle(draft: Draft, { objective: at, moment }: Obstacle): Draf
   const { objectives, notes } = draft;
   const objective = objectives[at];
   const words = objective?.effects[moment - 1]?.words;
+  const revise = (changed: DraftObjective, note: string): Draft => ({
+    ...draft,
+    objectives: objectives.with(at, { ...changed, notes: [...(changed.notes ?? []), note] }),
+  });
   if (objective !== undefined && words !== undefined)
-    return {
-      ...draft,
-      objectives: objectives.with(at, { ...objective, effects: objective.effects.toSpliced(moment - 1, 1) }),
-      notes: [
-        ...notes,
-        `Step ${at + 1} does not check that ${words}, because that does not happen in every attempt.`,
-      ],
-    };
+    return revise(
+      { ...objective, effects: objective.effects.toSpliced(moment - 1, 1) },
+      `Step ${at + 1} does not check that ${words}, because that does not happen in every attempt.`,
+    );
   if (objective?.sides.flat().some((node) => 'role' in node && node.role !== 'healthy-node')) {
     const relax = (node: DraftNode): DraftNode => ('role' in node ? { ...node, role: 'healthy-node' } : node);
-    return {
-      ...draft,
-      objectives: objectives.with(at, {
-        ...objective,
-        sides: objective.sides.map((side) => side.map(relax)),
-      }),
-      notes: [
-        ...notes,
-        `Step ${at + 1} accepts any healthy node, because the roles differ between attempts.`,
-      ],
-    };
+    return revise(
+      { ...objective, sides: objective.sides.map((side) => side.map(relax)) },
+      `Step ${at + 1} accepts any healthy node, because the roles differ between attempts.`,
+    );
   }
   if (at === 0)
     throw new DraftError(`the first action cannot be repeated on a new cluster: ${objective?.origin}.`);
   const reason = 'Left out, because it or an earlier action does not work in every attempt';
-  const isStillTrue = (note: string): boolean => Number(/^Step (\d+)/.exec(note)?.[1] ?? 0) <= at;
   return {
     ...draft,
     objectives: objectives.slice(0, at),
-    notes: [
-      ...notes.filter(isStillTrue),
-      ...objectives.slice(at).map(({ origin }) => `${reason}: ${origin}.`),
-    ],
+    notes: [...notes, ...objectives.slice(at).map(({ origin }) => `${reason}: ${origin}.`)],
   };
 }

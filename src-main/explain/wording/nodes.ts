@@ -64,6 +64,11 @@ export function describeUncommittedEntries(
   return waiting > 0 ? `${pluralize(waiting, words.entry, words.entries)} waiting` : null;
 }
 
+/** True if the node lacks more entries than those that are usually in flight. */
+export function isFarBehind({ lastIndex }: NodeState, highestIndex: number): boolean {
+  return highestIndex - lastIndex > Math.max(1, highestIndex / 50);
+}
+
 /** Returns the third line of a node's box, which shows the most relevant detail of its current state. */
 export function getNodeDetailLine(
   node: NodeState,
@@ -78,8 +83,7 @@ export function getNodeDetailLine(
   if (node.asleepSinceNs !== undefined) return ASLEEP_LABEL;
   const doing = task(node);
   if (doing !== null) return doing;
-  const behind = highestIndex - node.lastIndex;
-  if (behind > 1 && behind > highestIndex / 50) return `behind by ${formatCount(behind)}`;
+  if (isFarBehind(node, highestIndex)) return `behind by ${formatCount(highestIndex - node.lastIndex)}`;
   if (node.role === 'leader' && node.logUntold === true) return '';
   if (node.role === 'leader')
     return `${words.commitShort} ${formatCount(node.commit)}${node.lease ? ' · lease' : ''}`;

@@ -38,6 +38,8 @@ const catalogueSchema = z.object({
       openedAt: z.string().optional(),
       headline: z.string().optional(),
       stopReason: z.string().optional(),
+      /** Replaces `stopReason` once the run has been recovered. */
+      pastReason: z.string().optional(),
       /**
        * The cached summary of the run. It is valid as long as the trace file has the size and modification
        * time stored with it.
@@ -49,7 +51,7 @@ const catalogueSchema = z.object({
 const laterSchema = z.object({ format: z.literal('quorum-lab/catalogue'), version: z.number().gt(VERSION) });
 type Runs = z.infer<typeof catalogueSchema>['runs'];
 
-export type RunNotes = Pick<RunSummary, 'openedAt' | 'headline' | 'stopReason'>;
+export type RunNotes = Pick<Runs[string], 'openedAt' | 'headline' | 'stopReason' | 'pastReason'>;
 
 /** Runs can be listed and deleted on a full disk: such a change stays in memory, and is saved with the next one. */
 export class RunCatalogue {
@@ -100,6 +102,10 @@ export class RunCatalogue {
 
   title(runId: RunId): string | undefined {
     return this.#known(runId)?.title;
+  }
+
+  pastReason(runId: RunId): string | undefined {
+    return this.#known(runId)?.pastReason;
   }
 
   rename(runId: RunId, title: string): void {

@@ -1,6 +1,10 @@
 /** Lists the systems for the UI, and the scenarios that each of them cannot run. */
 import type { SystemSummary } from '../../api/contract.ts';
-import { assertPlatformSupportsScenario, resolveClusterSetup } from '../../scenarios/cluster-setup.ts';
+import {
+  assertPlatformSupportsScenario,
+  resolveClusterSetup,
+  CannotRunError,
+} from '../../scenarios/cluster-setup.ts';
 import {
   listBuiltInScenarios,
   listIncidentScenarios,
@@ -50,7 +54,7 @@ export function listUnsupportedScenarios(id: string): Record<string, string> {
       if (scenario.cluster.groups === undefined) assertPlatformSupportsScenario(scenario, undefined, system);
     } catch (error) {
       if (!(error instanceof FileError)) throw error;
-      reasons[name] = error.message.replace(`"${scenario.title}" cannot`, 'Cannot');
+      reasons[name] = error instanceof CannotRunError ? error.reason : error.message;
     }
   }
   return reasons;

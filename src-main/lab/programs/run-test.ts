@@ -1,6 +1,7 @@
 /** Runs a scenario on the user's program, once or several times. */
 import type { UserProgram } from '../../node/node-messages.ts';
 import { getErrorMessage } from '../../runtime/error-message.ts';
+import { describePastFailure } from '../../runtime/full-disk.ts';
 import { assertPlatformSupportsScenario, resolveClusterSetup } from '../../scenarios/cluster-setup.ts';
 import type { ScenarioResult } from '../../scenarios/evaluate-scenario.ts';
 import { generateRandomSeed, SEED_MAX } from '../../scenarios/header.ts';
@@ -202,7 +203,7 @@ async function recordAndEvaluate(
     if (trace === undefined) saveScenarioVerdict(place.folder, result);
     return result;
   } catch (error) {
-    failure = getErrorMessage(error);
+    failure = describePastFailure(error);
     throw error;
   } finally {
     place.cleanUp(failure);

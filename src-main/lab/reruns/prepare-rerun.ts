@@ -27,6 +27,7 @@ import {
   splitOptionsByProtocolSupport,
 } from '../../scenarios/options.ts';
 import { planScenarioRun } from '../../scenarios/planning/plan-scenario-run.ts';
+import { LocatedFileError } from '../../scenarios/problems/describe-file-problem.ts';
 import { readProfile } from '../../scenarios/profile.ts';
 import { readStoredScenario, type Scenario } from '../../scenarios/scenario.ts';
 import {
@@ -60,8 +61,6 @@ export interface PreparedRerun extends RerunPlan {
         readonly group?: number;
       };
 }
-
-const BY_HAND = 'by-hand';
 
 /** The settings that replace those of the original run. */
 interface RerunSettings {
@@ -183,9 +182,9 @@ async function ofScenario(
  */
 function doneByHand({ title }: TraceInfo, text: string, target: string): Scenario {
   try {
-    return readStoredScenario(BY_HAND, text);
+    return readStoredScenario(title, text);
   } catch (error) {
-    const why = (error as Error).message.replace(/^by-hand(?::\d+)*: /, '');
+    const why = error instanceof LocatedFileError ? error.reason : (error as Error).message;
     throw new Error(`“${title}” cannot be run with ${target}: ${why}`, { cause: error });
   }
 }

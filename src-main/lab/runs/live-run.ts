@@ -77,7 +77,7 @@ interface LiveRunEvents {
   /** Called when the scenario has finished or failed. */
   scenarioEnded(error?: string): void;
   /** Called when recording has failed or the trace has reached a limit. The run must then be stopped. */
-  recordingFailed(error: string): void;
+  recordingFailed(error: string, pastReason?: string): void;
 }
 
 export class LiveRun {
@@ -166,7 +166,7 @@ export class LiveRun {
               events.scenarioEnded(`Could not freeze the cluster at a violation of ${rule}: ${refused}`);
           });
         },
-        recordingFailed: (error) => events.recordingFailed(error),
+        recordingFailed: (error, pastReason) => events.recordingFailed(error, pastReason),
         limitReached: (reason) => events.recordingFailed(reason),
       },
     );

@@ -111,15 +111,15 @@ export class LiveRuns {
   }
 
   /** Stops a run that the user did not ask to stop, and notes the reason for the list of runs. Never rejects. */
-  async interrupt(runId: RunId, reason: string): Promise<void> {
+  async interrupt(runId: RunId, reason: string, pastReason?: string): Promise<void> {
     if (!this.#runs.has(runId) || this.#stopping.has(runId)) return;
-    this.#noteStopReason(runId, reason);
+    this.#noteStopReason(runId, reason, pastReason);
     await this.stop(runId, reason).catch((failure: Error) => this.#events.failed(failure.message));
   }
 
-  #noteStopReason(runId: RunId, stopReason: string): void {
+  #noteStopReason(runId: RunId, stopReason: string, pastReason: string | undefined): void {
     try {
-      this.#saved.note(runId, { stopReason });
+      this.#saved.note(runId, { stopReason, pastReason });
     } catch (error) {
       this.#events.failed(getErrorMessage(error));
     }
@@ -181,9 +181,9 @@ export class LiveRuns {
           this.#events.failed(failure.message),
         );
       },
-      recordingFailed: (error) => {
+      recordingFailed: (error, pastReason) => {
         this.#events.failed(error);
-        void this.interrupt(runId, error);
+        void this.interrupt(runId, error, pastReason);
       },
     }).catch((error: unknown) => {
       recorded();
@@ -212,7 +212,7 @@ export class LiveRuns {
     try {
       judge = await live.stop(reason);
     } catch (error) {
-      if (error instanceof FullDiskError) this.#noteStopReason(runId, error.message);
+      if (error instanceof FullDiskError) this.#noteStopReason(runId, error.message, error.pastReason);
       throw error;
     } finally {
       this.#runs.delete(runId);

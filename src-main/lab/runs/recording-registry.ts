@@ -24,7 +24,6 @@ import {
 import { removeTrace } from '../../trace/side-files.ts';
 import { restoreTraceBackup } from './replaced-trace.ts';
 import { resolveRealPath } from '../../runtime/real-path.ts';
-import { omitFullDiskRemedy } from '../../runtime/full-disk.ts';
 import { listRunFolder, removeOwnFiles } from '../files/folder-inventory.ts';
 import { RUN_FOLDERS } from '../../trace/run-files.ts';
 
@@ -107,7 +106,7 @@ export class RecordingRegistry {
    */
   leave(runId: RunId, reason: string): void {
     try {
-      this.#change(runId, { reason: omitFullDiskRemedy(reason) });
+      this.#change(runId, { reason });
     } catch {
       // The disk may be full. Recovery works without the reason.
     }

@@ -24,7 +24,7 @@ import { readScenarioVerdict } from './scenario-verdict.ts';
 import { VerificationQueue } from '../traces/verifications.ts';
 import { getTitleFilePath, getTraceFilePath, hasSpools } from './run-folder.ts';
 import { waitForCatchUp } from '../../trace/catch-up.ts';
-import { describeTaskError, ignoreFullDisk, omitFullDiskRemedy } from '../../runtime/full-disk.ts';
+import { describeTaskError, ignoreFullDisk, omitLegacyRemedy } from '../../runtime/full-disk.ts';
 import { moveRunToTrash } from '../files/trash.ts';
 import { RUN_FOLDERS } from '../../trace/run-files.ts';
 
@@ -395,7 +395,7 @@ export class SavedRuns {
       return {
         ...summary,
         ...(verdict && { verdict }),
-        ...(isRecovered && { stopReason: omitFullDiskRemedy(stopReason) }),
+        ...(isRecovered && { stopReason: this.#catalogue.pastReason(runId) ?? omitLegacyRemedy(stopReason) }),
       };
     }
     const noted = summary.status === 'recording' ? { ...summary, error: STILL_RECORDED } : summary;

@@ -9,6 +9,8 @@ import { clipToLine, type TextRange } from './locate-flaw.ts';
 /** An error at a known place. The first line of its message is one sentence, and the details follow. */
 export class LocatedFileError extends FileError {
   readonly problem: FileProblem;
+  /** The message without the file, line and column. */
+  readonly reason: string;
 
   constructor(file: string, text: string, range: TextRange, flaw: Flaw & Partial<FieldFlaw>) {
     const { message, label = message, word, suggestion, details, path = [] } = flaw;
@@ -16,7 +18,9 @@ export class LocatedFileError extends FileError {
     const question = suggestion === undefined ? '' : ` Did you mean ${quoted}?`;
     const field = path.length > 1 && flaw.label === undefined ? ` (in ${path.join('.')})` : '';
     const rest = details === undefined ? '' : `\n${details}`;
-    super(`${formatLocation(file, text, range.from)}: ${message}${field}.${question}${rest}`);
+    const reason = `${message}${field}.${question}${rest}`;
+    super(`${formatLocation(file, text, range.from)}: ${reason}`);
+    this.reason = reason;
     // The word is not in the text if it was built from a placeholder or from escape sequences.
     const isMarked = word === undefined || text.slice(range.from, range.to) === word;
     this.problem = {

@@ -21,7 +21,7 @@ interface OutsideChange {
 /** Writes that never reach the log would pile up during an outage. A forgotten write counts as an outside one. */
 const AWAITED_MAX = 100_000;
 
-/** The beginning of the reason for a verdict that is unknown because of an outside client. */
+/** The beginning of the reason for a verdict that is unknown because of an outside client. Traces store it. */
 export const OUTSIDE_CHANGE_REASON = 'an outside client may have changed the key';
 
 type PayloadOf<K extends EventKind> = Extract<EventPayload, { readonly kind: K }>;

@@ -59,7 +59,7 @@ const isGrey = ref(false);
 const edits = reactive(new Map<string, string>());
 const toField = (place: string, label: string, text: string) => {
   const key = `${place}:${text}`;
-  return { key, label, value: edits.get(key) ?? text };
+  return { key, place, label, value: edits.get(key) ?? text };
 };
 const labelField = (place: keyof typeof LABELS) => toField(place, LABELS[place], figure.value[place]);
 const seriesField = (name: string, at: number) => toField(`series ${at}`, `Series ${at + 1}`, name);
@@ -183,12 +183,12 @@ function save(format: (typeof FORMATS)[number]): void {
             placeholder="end"
           />
         </div>
-        <label v-for="{ key, label, value } in fields" :key="key" class="flex items-center gap-2">
+        <label v-for="{ key, place, label, value } in fields" :key="key" class="flex items-center gap-2">
           <span class="w-16 shrink-0 text-t2">{{ label }}</span>
           <component
-            :is="label === LABELS.note ? 'textarea' : 'input'"
+            :is="place === 'note' ? 'textarea' : 'input'"
             class="field min-w-0 flex-1"
-            :rows="label === LABELS.note ? 3 : undefined"
+            :rows="place === 'note' ? 3 : undefined"
             maxlength="500"
             :value="value"
             @input="edit(key, $event)"

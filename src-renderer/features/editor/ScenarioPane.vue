@@ -39,11 +39,14 @@ const isOutdated = computed(() => {
   );
 });
 const wasOutdated = refDebounced(isOutdated, DIM_DELAY_MS);
+const wasNeverValid = computed(() => hasError.value && props.status.lastValid.value === null);
+const isSimulating = computed(
+  () => isOutdated.value && !wasNeverValid.value && props.status.error.value === null,
+);
 const caption = computed(() => {
-  if (hasError.value && props.status.lastValid.value === null)
-    return 'The preview appears when the error is fixed.';
+  if (wasNeverValid.value) return 'The preview appears when the error is fixed.';
   if (props.status.error.value !== null) return 'No preview of this version';
-  if (isOutdated.value) return 'Simulating…';
+  if (isSimulating.value) return 'Simulating…';
   if (!preview.value) return 'No preview';
   return `Simulated preview${hasError.value ? ' of the last valid version' : ''}, with seed ${shown.value?.seed}`;
 });
@@ -66,7 +69,7 @@ const expectations = computed(() =>
 </script>
 
 <template>
-  <div class="grid grid-cols-1 gap-1" data-testid="preview" :aria-busy="caption === 'Simulating…'">
+  <div class="grid grid-cols-1 gap-1" data-testid="preview" :aria-busy="isSimulating">
     <p class="text-t2">{{ caption }}</p>
     <div class="grid grid-cols-1 gap-3 transition-opacity" :class="isOutdated && wasOutdated && 'opacity-60'">
       <template v-if="preview">

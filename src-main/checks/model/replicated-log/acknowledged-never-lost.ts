@@ -102,12 +102,11 @@ export class NoLostWritesRule implements InvariantRule {
     const lost = [...forced.writes].filter(([id]) => received.has(id) && !this.#lost.has(id));
     if (lost.length === 0) return;
     for (const [id] of lost) this.#lost.add(id);
-    const sentence = describeForcedLosses(
-      forced,
-      lost.map(([, write]) => write),
-    );
+    const writes = lost.map(([, write]) => write);
+    const loss = { node: forced.at.source, writes: writes.length, isLowerBound: !forced.isFullyKnown };
+    const sentence = describeForcedLosses(forced, writes, loss);
     const evidence = lost.slice(0, LISTED_LOSSES_MAX).map(([id]) => received.get(id));
-    this.#watch.findings.report(this.id, sentence, forced.at, evidence);
+    this.#watch.findings.report(this.id, sentence, forced.at, evidence, loss);
   }
 
   #note({ operation, index, read }: PayloadOf<'answer' | 'complete'>, at: EventHeader): void {

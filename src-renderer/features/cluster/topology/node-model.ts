@@ -22,13 +22,13 @@ import {
   isNonMember,
 } from '../../../../src-main/explain/wording/membership.ts';
 import {
-  ASLEEP_LABEL,
   CANNOT_COMMIT_LABEL,
   describeNodeStatus,
   describeUncommittedEntries,
   getNodeAriaLabel,
   getNodeDetailLine,
   getRoleOrStatusLabel,
+  isFarBehind,
 } from '../../../../src-main/explain/wording/nodes.ts';
 import { findCutOffLeaders } from '../../faults/sides-store.ts';
 import type { BoxContent } from './layout.ts';
@@ -119,7 +119,9 @@ export function buildNodeModels(
       isTimerOff: timer !== null && isTimerOff(timer),
       role: isNodeDown(node) ? 'down' : getRoleOrStatusLabel(node, words),
       term: isUp ? nameTerm(node, words) : '',
-      note: isCutOff ? CANNOT_COMMIT_LABEL : (tally ?? getNote(node, detail, membership, isOutside, words)),
+      note: isCutOff
+        ? CANNOT_COMMIT_LABEL
+        : (tally ?? getNote(node, highestIndex, detail, membership, isOutside, words)),
       summary: [describeNodeStatus(node, atNs, words), membership, isUp && (waiting ?? votes?.text ?? detail)]
         .filter(Boolean)
         .join(' · '),
@@ -168,6 +170,7 @@ function nameTerm(node: NodeState, words: ProtocolVocabulary): string {
 /** Returns the part of a node's detail line or membership status that is worth showing all the time. */
 function getNote(
   node: NodeState,
+  highestIndex: number,
   detail: string,
   membership: string | null,
   isOutside: boolean,
@@ -175,7 +178,8 @@ function getNote(
 ): string {
   if (node.status !== 'running' || isOutside)
     return membership ?? (node.status === 'stopped' ? 'shut down' : '');
-  if (node.transfer || node.incoming || detail === ASLEEP_LABEL || detail.startsWith('behind')) return detail;
+  if (node.transfer || node.incoming || node.asleepSinceNs !== undefined || isFarBehind(node, highestIndex))
+    return detail;
   if (membership !== null) return membership;
   if (!words.isLed) return detail;
   if (node.role === 'leader') return node.lease ? 'lease' : '';

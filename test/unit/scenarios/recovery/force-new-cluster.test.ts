@@ -2,6 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { IncrementalRunChecker } from '../../../../src-main/checks/live/run-checks.ts';
 import { quoteValue } from '../../../../src-main/checks/model/replayed-values.ts';
+import { parseStoredForcedLoss } from '../../../../src-main/checks/model/replicated-log/forced-losses.ts';
 import { createInitialNodeIds } from '../../../../src-main/scenarios/language/names.ts';
 import { readProfile, resolveProfileOptions } from '../../../../src-main/scenarios/profile.ts';
 import { parseScenario } from '../../../../src-main/scenarios/scenario.ts';
@@ -55,7 +56,10 @@ describe.each(Object.entries(VARIANTS))('a forced new cluster %s', (_name, varia
       expect(broken).toMatchObject(
         lost.length === 0 ? [] : [{ rule: NO_LOST_WRITES, lostWrites: lost.length }],
       );
-      for (const { text } of findings) expect(text).toMatch(`The operator forced ${survivor} `);
+      for (const { text, forcedLoss } of findings) {
+        expect(forcedLoss?.node).toBe(survivor);
+        expect(parseStoredForcedLoss(text)).toEqual({ forcedLoss });
+      }
       const text = findings.map((finding) => finding.text).join();
       const named = lost.filter(({ key, value }) => text.includes(`${key} = ${quoteValue(value)}`));
       expect(named).toHaveLength(Math.min(lost.length, 20));
