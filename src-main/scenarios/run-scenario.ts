@@ -2,14 +2,10 @@
 import type { RunningCluster } from '../cluster/running-cluster.ts';
 import { Cluster, type ClusterConfig, type ClusterRunResult } from '../cluster/cluster.ts';
 import { MemoryUsageTracker, type ProcessNamesAndPids } from '../cluster/memory-log.ts';
-import type { ForkedRunInitialState } from '../cluster/restore-disks.ts';
 import type { ProtocolOptions } from '../consensus/protocols.ts';
-import type { UserProgram } from '../node/node-messages.ts';
-import type { PlantedBug } from '../node/planted-bugs.ts';
 import type { System } from '../systems/system.ts';
 import { getSystem } from '../systems/systems.ts';
 import type { FollowedState, LiveSnapshot } from '../trace/model/state/live-snapshot.ts';
-import type { RunHeader, TraceLimits, RetentionPolicy } from '../trace/trace-messages.ts';
 import { assertPlatformSupportsScenario } from './cluster-setup.ts';
 import { needsAckTimes } from './expectations.ts';
 import { evaluateScenario, type ScenarioResult } from './evaluate-scenario.ts';
@@ -23,18 +19,14 @@ import { resolveZones } from './language/zones.ts';
 
 export type { ScenarioResult } from './evaluate-scenario.ts';
 
-export interface ScenarioRunOptions {
+/** The settings that a run passes to its cluster unchanged. */
+export type ClusterPlan = Pick<
+  ClusterConfig,
+  'header' | 'options' | 'folder' | 'program' | 'bug' | 'fork' | 'limits' | 'windows'
+>;
+
+export interface ScenarioRunOptions extends ClusterPlan {
   scenario: Scenario;
-  header: RunHeader;
-  options: ProtocolOptions;
-  /** The program that the members run, if the header's system needs one. */
-  program?: UserProgram | undefined;
-  /** The bug to plant in every node. */
-  bug?: PlantedBug;
-  /** Set if the run is forked from a recorded run. The restored disks must already be in `folder`. */
-  fork?: ForkedRunInitialState;
-  /** The folder for the nodes' disks and their spools (temporary event files). */
-  folder: string;
   traceFile: string;
   /** The duration of a soak test. If absent, the soak steps run once. */
   forMs?: number;
@@ -51,10 +43,6 @@ export interface ScenarioRunOptions {
   onSlept?: () => void;
   /** Stops the run early with a graceful shutdown. */
   signal?: AbortSignal;
-  /** Limits on the size of the trace. Reaching a limit stops the run and marks it as failed. */
-  limits?: TraceLimits;
-  /** If set, the trace keeps only the events shortly before and after each finding (rule violation). */
-  windows?: RetentionPolicy;
   /** If true, the first finding freezes the cluster, stops the run and marks it as failed. */
   stopAtFinding?: boolean;
   /**
@@ -87,6 +75,16 @@ export function getOperationTimeoutMs(
     patienceMs ??
     Math.min(OPERATION_MS.max, Math.max(OPERATION_MS.min, options.electionTimeoutMs.max * 5))
   );
+}
+
+/** Returns the configuration that runs with and without a window share. */
+export function toClusterConfig(
+  plan: ClusterPlan & { scenario?: Scenario },
+  traceFile: string,
+): ClusterConfig {
+  const { scenario, ...config } = plan;
+  const operationTimeoutMs = getOperationTimeoutMs(plan.options, scenario, getSystem(plan.header.system?.id));
+  return { ...config, traceFile, operationTimeoutMs, zones: scenario && resolveZones(scenario.cluster) };
 }
 
 /**
@@ -167,20 +165,7 @@ async function record(
   const found = new AbortController();
   let foundTimer: AwakeTimer | undefined;
   const cluster = await Cluster.start(
-    {
-      header: run.header,
-      options: run.options,
-      folder: run.folder,
-      traceFile: run.traceFile,
-      program: run.program,
-      zones: resolveZones(run.scenario.cluster),
-      operationTimeoutMs: getOperationTimeoutMs(run.options, run.scenario, getSystem(run.header.system?.id)),
-      ...(run.bug === undefined ? {} : { bug: run.bug }),
-      ...(run.fork === undefined ? {} : { fork: run.fork }),
-      ...(run.limits === undefined ? {} : { limits: run.limits }),
-      ...(run.windows === undefined ? {} : { windows: run.windows }),
-      ...getHeadlessSettings(run, checked),
-    },
+    { ...toClusterConfig(run, run.traceFile), ...getHeadlessSettings(run, checked) },
     {
       limitReached: (reason) => {
         limit = `The run was stopped: ${reason}.`;

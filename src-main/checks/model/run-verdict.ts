@@ -1,6 +1,6 @@
 /** The one verdict on a run. The commands, the reports and the window print it and decide nothing themselves. */
 import { hasImportedHistory, isProtocolTrace } from '../../trace/model/coverage/coverage.ts';
-import type { TraceEvent } from '../../trace/model/events.ts';
+import type { EventOf } from '../../trace/model/events.ts';
 import { listOtherGroups } from '../../trace/model/groups.ts';
 import { orderFindings } from './finding-order.ts';
 import { LINEARIZABILITY_CHECK_ID } from './rule-book.ts';
@@ -69,22 +69,13 @@ export function describeUncheckedOperations({ rules }: RunVerdict): string | und
 }
 
 /** A rule's status as a checker reports it and as a `verdict` event stores it. */
-type ReportedStatus = Extract<TraceEvent, { kind: 'verdict' }>['rules'][number] &
-  Pick<RuleVerdict, 'reasonCode'>;
+type ReportedStatus = EventOf<'verdict'>['rules'][number] & Pick<RuleVerdict, 'reasonCode'>;
 
 export function toRuleVerdict(
-  {
-    rule: id,
-    verdict,
-    checked,
-    violations,
-    lostWrites,
-    reason,
-    reasonCode,
-    isBeyondCoverage,
-  }: ReportedStatus,
+  status: ReportedStatus,
   findings: readonly FindingWithEvidence[] = [],
 ): RuleVerdict {
+  const { rule: id, verdict, checked, violations, lostWrites, reason, reasonCode, isBeyondCoverage } = status;
   return {
     id,
     verdict,

@@ -11,7 +11,6 @@ import type {
 import { Cluster } from '../../cluster/cluster.ts';
 import type { RunningCluster } from '../../cluster/running-cluster.ts';
 import { MemoryUsageTracker } from '../../cluster/memory-log.ts';
-import type { ForkedRunInitialState } from '../../cluster/restore-disks.ts';
 import type { Nanoseconds } from '../../trace/model/events.ts';
 import type { LiveSnapshot } from '../../trace/model/state/live-snapshot.ts';
 import type { ForkSourceRun } from '../../trace/model/queries/queries.ts';
@@ -25,18 +24,16 @@ import { runSteps, type StepsOutcome } from '../../scenarios/performing/run-step
 import { listUnevaluatedExpectations } from '../../scenarios/performing/unevaluated-expectations.ts';
 import {
   evaluateProcessRun,
-  getOperationTimeoutMs,
+  toClusterConfig,
   type ScenarioResult,
+  type ClusterPlan,
 } from '../../scenarios/run-scenario.ts';
 import type { Scenario } from '../../scenarios/scenario.ts';
 import type { NodeId } from '../../consensus/replica.ts';
 import type { ProtocolOptions } from '../../consensus/protocols.ts';
-import type { UserProgram } from '../../node/node-messages.ts';
-import { getSystem } from '../../systems/systems.ts';
 import type { PlantedBug } from '../../node/planted-bugs.ts';
-import type { RunHeader, TraceLimits } from '../../trace/trace-messages.ts';
+import type { RunHeader } from '../../trace/trace-messages.ts';
 import { getTraceFilePath } from './run-folder.ts';
-import { resolveZones } from '../../scenarios/language/zones.ts';
 import { SnapshotRate, SNAPSHOTS_PER_SECOND_MAX } from './live-snapshot-interval.ts';
 
 /**
@@ -54,21 +51,12 @@ const REFUSED_LENGTH_MAX = 2_000;
  */
 const PERFORMED_MS_MAX = 1_000;
 
-export interface LiveRunPlan {
-  header: RunHeader;
-  options: ProtocolOptions;
-  folder: string;
-  /** The user's own program, if the header's system needs one. */
-  program?: UserProgram | undefined;
+export interface LiveRunPlan extends ClusterPlan {
   scenario?: Scenario;
   /** The exercise that the scenario sets up or demonstrates. */
   exercise?: Exercise;
-  /** Set if the run is a fork, which starts from the state that another run had at a given time. */
-  fork?: ForkedRunInitialState;
-  bug?: PlantedBug;
   /** Whether to freeze the cluster at the first rule violation. */
   stopAtFinding?: boolean;
-  limits?: TraceLimits;
 }
 
 interface LiveRunEvents {
@@ -136,22 +124,9 @@ export class LiveRun {
     const frozen = new AbortController();
     const cluster: RunningCluster = await Cluster.start(
       {
-        header: plan.header,
-        options: plan.options,
-        folder: plan.folder,
-        traceFile: getTraceFilePath(plan.folder),
-        operationTimeoutMs: getOperationTimeoutMs(
-          plan.options,
-          plan.scenario,
-          getSystem(plan.header.system?.id),
-        ),
-        program: plan.program,
-        zones: plan.scenario && resolveZones(plan.scenario.cluster),
+        ...toClusterConfig(plan, getTraceFilePath(plan.folder)),
         checked: true,
         freezeClientsWhileStepping: plan.scenario === undefined,
-        ...(plan.fork === undefined ? {} : { fork: plan.fork }),
-        ...(plan.bug === undefined ? {} : { bug: plan.bug }),
-        ...(plan.limits === undefined ? {} : { limits: plan.limits }),
       },
       {
         snapshot: (snapshot) => {
