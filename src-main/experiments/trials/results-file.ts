@@ -154,7 +154,9 @@ export class ResultsFile {
 
   /** Adds trial results in a single transaction. */
   add(results: readonly TrialResult[]): void {
-    const trial = this.#database.prepare('INSERT INTO trial VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)');
+    const trial = this.#database.prepare(
+      'INSERT INTO trial (point, trial, seed, failure, unmet, noise, trace, safety, unmet_details) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)',
+    );
     const value = this.#database.prepare('INSERT INTO value VALUES (?, ?, ?, ?, ?)');
     let addOrigin: SqliteStatement | undefined;
     this.#database.transaction(() => {
