@@ -1,5 +1,6 @@
 /** Chooses the scenario of a model, and writes the experiment that runs it with each change. */
 import { findIncidentEntry } from '../../scenarios/incidents/incident-entry.ts';
+import { canSimulate, findEngineObstacle } from '../../scenarios/planning/engine-obstacle.ts';
 import { loadBuiltInScenario } from '../../scenarios/scenario.ts';
 import { readMeasurableSystem } from '../../scenarios/system-setup.ts';
 import { explainMissingMeasure } from '../measures/measures.ts';
@@ -66,8 +67,7 @@ export async function planExperiment(asked: WhatIfRequest, signal?: AbortSignal)
   for (const written of scenarios) {
     const { draft } = prepareDraft(written, asked.model, change);
     const scenario = { ...written, faults: await recordStepFaults(draft, signal) };
-    if (!validateDraft(readDraft(scenario.text)).engines.includes('simulation'))
-      return planChanges(scenario, asked, change);
+    if (!canSimulate(validateDraft(draft))) return planChanges(scenario, asked, change);
     const model = await extendIfRecoverable(scenario, asked.model);
     const isChosen =
       written === scenarios.at(-1) ||
@@ -97,7 +97,7 @@ function planChanges(
 ): WhatIfPlan {
   const { draft, assumptions } = prepareDraft(scenario, model, change);
   const engine = system === undefined ? 'simulation' : 'process';
-  if (!validateDraft(draft).engines.includes(engine))
+  if (findEngineObstacle(validateDraft(draft), readMeasurableSystem(undefined), engine) !== undefined)
     throw new NoModelError(
       engine === 'simulation'
         ? NEEDS_PROCESSES_REASON
@@ -133,8 +133,7 @@ function planFix({ model, system, trials }: WhatIfRequest): WhatIfPlan {
   const entry = findIncidentEntry(model.famous ?? '')?.entry;
   if (entry === undefined) throw new NoModelError('Only a famous incident has a fix of its own.');
   const [failing, fixed] = [loadBuiltInScenario(entry.name), loadBuiltInScenario(entry.fixedName)];
-  const engine =
-    system === undefined && failing.scenario.engines.includes('simulation') ? 'simulation' : 'process';
+  const engine = system === undefined && canSimulate(failing.scenario) ? 'simulation' : 'process';
   const label = {
     name: 'fix',
     title: entry.fix.title,

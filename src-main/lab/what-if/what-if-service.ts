@@ -68,7 +68,7 @@ export class WhatIfService {
     this.#runs.live.assertMayStart('simulation');
     const model = await modelRun(this.#runs.queryFunctionFor(runId), {
       incident,
-      isCustom: change !== undefined,
+      change,
     });
     signal.throwIfAborted();
     const triesFix = model.famous !== null && incident === undefined;
