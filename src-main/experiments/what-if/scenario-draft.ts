@@ -44,7 +44,7 @@ export function mapSteps(
 ): DraftStep[] {
   let at = 0;
   const visit = (some: readonly DraftStep[]): DraftStep[] =>
-    some.flatMap((step) => {
+    some.flatMap<DraftStep>((step) => {
       const { repeat, parallel } = step;
       if (isRecord(repeat))
         return { ...step, repeat: { ...repeat, steps: visit(repeat['steps'] as DraftStep[]) } };

@@ -142,7 +142,12 @@ export class StepExecutor {
   }
 
   expect(expectation: Expectation, withinMs: number | undefined): Promise<ExpectationResult> {
-    const defaultMs = allowForElection(DEFAULT_EXPECTATION_TIMEOUT_MS, this.#cluster.options);
+    const { options } = this.#cluster;
+    // This limit decides verdicts, so it grows only if it could end before any election timer fires.
+    const defaultMs =
+      options.electionTimeoutMs.max > DEFAULT_EXPECTATION_TIMEOUT_MS
+        ? allowForElection(DEFAULT_EXPECTATION_TIMEOUT_MS, options)
+        : DEFAULT_EXPECTATION_TIMEOUT_MS;
     return this.#expectNow.meet(expectation, withinMs ?? defaultMs);
   }
 

@@ -47,3 +47,12 @@ it('measures an election in a comparison of long timeouts', async () => {
   const trial = await runSimulatedTrial(parseExperiment(file, text, null), { point: 0, number: 1 });
   expect(trial.failure).toBeNull();
 });
+
+it('keeps the default of 10 s for an expectation if an election timeout fits into it', async () => {
+  const { met } = await perform(
+    6_000,
+    10_000,
+    '{ pause: n1, for: 11s }, { expect: [{ that: faults are over }] },',
+  );
+  expect(met).toMatchObject([{ met: false }]);
+});

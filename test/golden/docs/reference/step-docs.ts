@@ -37,7 +37,7 @@ export const STEP_MODIFIER_DOCS: Readonly<Record<Qualifier, FieldDoc>> = {
   },
   within: {
     examples: ['within: 20s'],
-    says: 'the timeout for the step’s wait or command (default: 60 s, or 10 s for `expect`, but at least three times the maximum election timeout, unless the timer is turned off with a minimum of 600,000 ms)',
+    says: 'the timeout for the step’s wait or command (default: 60 s, or 10 s for `expect`). If the maximum election timeout exceeds 20 s, or 10 s for `expect`, the default is three times that timeout, unless its minimum of 600,000 ms turns the timer off',
   },
   if: {
     examples: ['if: n2 is leader'],
