@@ -1,4 +1,5 @@
 import type { BrowserFile } from '../../src-main/api/index.ts';
+import { listActivities, trackPromise } from './activity.ts';
 import type { BackendConnection } from './connection.ts';
 import { createDesktopBridge } from './desktop.ts';
 import { createReplayBridge, replayContents, replayHost } from './replay.ts';
@@ -11,9 +12,19 @@ const HIDDEN_ACK_MS = 1_000;
 
 /**
  * Connects the UI to the backend: through the loader in a replay page, through the preload API in the desktop
- * app, or else through a WebSocket to the server that served the page.
+ * app, or else through a WebSocket to the server that served the page. Calls in flight are listed as activities.
  */
 export function openBackendConnection(): BackendConnection {
+  const bridge = chooseBridge();
+  const { call, openFile, openLogs } = bridge;
+  bridge.call = (method, params) => trackPromise(method, call.call(bridge, method, params)) as never;
+  bridge.openFile = (...files) => trackPromise('openFile', openFile.apply(bridge, files));
+  bridge.openLogs = (...logs) => trackPromise('openLogs', openLogs.apply(bridge, logs));
+  window.quorumLabActivities = listActivities;
+  return bridge;
+}
+
+function chooseBridge(): BackendConnection {
   if (replayHost && replayContents) return createReplayBridge(replayHost, replayContents);
   return window.quorumLab ? createDesktopBridge(window.quorumLab) : socketBridge(window.location);
 }

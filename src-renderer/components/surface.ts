@@ -2,6 +2,7 @@ import { useDevicePixelRatio, useElementSize } from '@vueuse/core';
 import { computed, onScopeDispose, watch } from 'vue';
 import type { ComputedRef, Ref } from 'vue';
 import { clearTextWidthCache } from '../../src-main/explain/drawing/text-width.ts';
+import { beginActivity } from '../bridge/activity.ts';
 import { useAppearanceStore } from '../stores/appearance.ts';
 
 /**
@@ -77,7 +78,10 @@ export function useCanvasRedraw(
     draw(context, size.value);
   }
   function schedule(): void {
-    if (pendingPaints.size === 0) requestAnimationFrame(flushPaints);
+    if (pendingPaints.size === 0) {
+      requestAnimationFrame(flushPaints);
+      requestAnimationFrame(beginActivity('paint'));
+    }
     pendingPaints.add(paint);
   }
   watch([sources, canvas, size, pixelRatio, scale], schedule, { immediate: true, flush: 'post' });

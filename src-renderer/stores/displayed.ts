@@ -1,6 +1,7 @@
 import { defineStore } from 'pinia';
 import { computed, onScopeDispose, shallowRef, watch } from 'vue';
 import type { ClusterState } from '../../src-main/api/index.ts';
+import { trackWhile } from '../bridge/activity.ts';
 import { useClusterState } from './cluster-state.ts';
 import { useCursorStore } from './cursor.ts';
 import { useRunStore } from './run.ts';
@@ -42,6 +43,8 @@ export const useThrottledClusterStateStore = defineStore('displayed', () => {
     if (waitMs <= 0 || hasSignificantChange(shown.value.state, next.state)) show();
     else timer ??= setTimeout(show, waitMs);
   });
+  trackWhile('throttled state', () => shown.value !== newest.value);
+  trackWhile('running', () => run.live || cursor.playing);
   onScopeDispose(() => clearTimeout(timer));
 
   const snapshot = computed(() => shown.value.snapshot);

@@ -1,6 +1,7 @@
 import { computed, onScopeDispose, ref, shallowRef, watch } from 'vue';
 import type { ComputedRef, Ref, ShallowRef } from 'vue';
 import { formatError } from '../../src-main/explain/wording/format.ts';
+import { trackWhile } from '../bridge/activity.ts';
 import { useRunStore } from './run.ts';
 
 export interface LoaderOptions<Answer> {
@@ -58,6 +59,7 @@ export function useLoader<Params, Answer>(
     return wanted === null ? null : JSON.stringify([epoch.value, wanted]);
   });
   const finishedKey = ref<string | null>(null);
+  const isLoading = computed(() => key.value !== null && key.value !== finishedKey.value);
   let startedKey: string | null = null;
   let startedMs = -Infinity;
   let isRepeatDue = false;
@@ -127,6 +129,7 @@ export function useLoader<Params, Answer>(
   watch([key, () => again?.()], (now, before) => (now[1] === before[1] ? schedule() : repeat()), {
     immediate: true,
   });
+  trackWhile('load', () => isLoading.value);
   onScopeDispose(() => {
     isDisposed.value = true;
     clearTimeout(timer);
@@ -135,7 +138,7 @@ export function useLoader<Params, Answer>(
   return {
     answer,
     error,
-    isLoading: computed(() => key.value !== null && key.value !== finishedKey.value),
+    isLoading,
     reload: () =>
       new Promise((resolve) => {
         waiting.push(resolve);

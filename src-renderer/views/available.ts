@@ -1,12 +1,13 @@
 import { defineAsyncComponent } from 'vue';
 import type { Component } from 'vue';
+import { trackPromise } from '../bridge/activity.ts';
 import { isViewName, type ViewName } from '../stores/view.ts';
 
 const found = import.meta.glob<{ default: Component }>('./*View.vue');
 
 function load(file: string): Component | undefined {
   const loader = found[`./${file}.vue`];
-  return loader && defineAsyncComponent({ loader, delay: 300 });
+  return loader && defineAsyncComponent({ loader: () => trackPromise(file, loader()), delay: 300 });
 }
 
 const FILES: [ViewName, string][] = [

@@ -51,11 +51,7 @@ async function openByDialog(window: LabWindow, file: string): Promise<void> {
   await window.electron?.evaluate(({ dialog }, chosen) => {
     dialog.showOpenDialog = () => Promise.resolve({ canceled: false, filePaths: [chosen] });
   }, file);
-  const button = window.page.getByRole('button', { name: 'Open a trace or logs…' });
-  await button.waitFor({ timeout: WAIT_MS });
-  // The button uses a file input until the page has learned that the host has a dialog.
-  await window.page.getByLabel('Trace file', { exact: true }).waitFor({ state: 'detached' });
-  await button.click({ timeout: WAIT_MS });
+  await window.page.getByRole('button', { name: 'Open a trace or logs…' }).click({ timeout: WAIT_MS });
 }
 
 inOneWindow('desktop', 'an external trace', (look) => {

@@ -24,7 +24,6 @@ inAnyWindow('the main workflow', (open) => {
     await page.getByText('Saved', { exact: true }).waitFor({ timeout: WAIT_MS });
     await person.enterOn(page.getByRole('button', { name: 'Home' }));
     await person.enterOn(page.getByRole('button', { name: 'Open 5 nodes, workshop' }));
-    await page.getByRole('region', { name: 'Incidents' }).waitFor({ timeout: WAIT_MS });
     await person.press('Shift+E');
     await expect
       .poll(() => page.getByRole('status').textContent(), { timeout: WAIT_MS })

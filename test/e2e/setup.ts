@@ -17,9 +17,10 @@ const say = (line: string) => console.log(`e2e: ${line}`);
 export default async function setup(project: TestProject): Promise<() => void> {
   await ensureBuilt(root, say);
   const isQuick = project.name === 'e2e-quick';
+  const isBenchmark = project.name === 'bench';
   const runtime = isQuick
     ? await installedRuntime()
-    : await provisionRuntime(say, project.name === 'bench' ? 'benchmarks' : 'tests');
+    : await provisionRuntime(say, isBenchmark ? 'benchmarks' : 'tests');
 
   // Each test file that runs in parallel gets its own X display, because windows on one display steal the
   // focus from each other. The quick suite has only one window, which can also open on the user's desktop.
@@ -31,6 +32,7 @@ export default async function setup(project: TestProject): Promise<() => void> {
 
   const shared = mkdtempSync(path.join(os.tmpdir(), 'quorum-lab-e2e-shared-'));
   project.provide('shared', shared);
+  project.provide('isBenchmark', isBenchmark);
   project.provide('chromium', findChromium());
   project.provide('electron', electron);
   project.provide(

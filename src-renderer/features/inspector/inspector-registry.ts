@@ -1,6 +1,7 @@
 import { defineAsyncComponent } from 'vue';
 import type { Component } from 'vue';
 import type { SelectionKind } from '../../../src-main/explain/following/selected-item.ts';
+import { trackPromise } from '../../bridge/activity.ts';
 
 const found = import.meta.glob<{ default: Component }>(
   './{Event,Message,Election,Ballot,Fault,Operation}Inspector.vue',
@@ -26,7 +27,7 @@ export function getInspectorComponent(kind: SelectionKind): Component | undefine
   if (known) return known;
   const loader = found[FILES[kind] ?? ''];
   if (!loader) return undefined;
-  const component = defineAsyncComponent({ loader, delay: 300 });
+  const component = defineAsyncComponent({ loader: () => trackPromise('inspector', loader()), delay: 300 });
   loaded.set(kind, component);
   return component;
 }

@@ -11,6 +11,7 @@ import { _electron, chromium, type Browser, type Page } from 'playwright';
 import { inject } from 'vitest';
 import type { Missing } from '../../runner/missing.ts';
 import { isFullSize } from '../../support/full-size.ts';
+import { waitAfterActions } from './idle.ts';
 import { LISTENER, mainProcess, type MainProcess } from './main-process.ts';
 import { watchProblems, type Problems } from './problems.ts';
 import './provided.ts';
@@ -123,6 +124,7 @@ export async function launchDesktop(options: LaunchOptions = {}): Promise<LabWin
   const page = await application.firstWindow();
   const electron = await mainProcess(application, socket);
   const problems = watchProblems(page);
+  waitAfterActions(page);
   const viewport = controlViewport(page, options.size ?? SIZE, (wanted) =>
     electron.evaluate(({ BrowserWindow }, { width, height, zoom }) => {
       const [shown] = BrowserWindow.getAllWindows();
@@ -185,6 +187,7 @@ async function launchBrowser(options: LaunchOptions = {}): Promise<LabWindow> {
   const context = await browser.newContext({ viewport: size, reducedMotion: motionOf(options) });
   const page = await context.newPage();
   const problems = watchProblems(page);
+  waitAfterActions(page);
   await page.goto(server.address);
   await page.waitForSelector(SHOWN);
   const devtools = await context.newCDPSession(page);

@@ -11,5 +11,7 @@ declare module 'vitest' {
     /** A folder that all test files share. It is removed when they have finished. */
     shared: string;
     chromium: ChromiumFound;
+    /** Benchmarks time the window themselves, so their actions do not wait until it is idle. */
+    isBenchmark: boolean;
   }
 }

@@ -4,6 +4,7 @@ import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
 import type { Browser, Page } from 'playwright';
+import { waitAfterActions, waitForIdle } from './idle.ts';
 import { watchProblems, type Problems } from './problems.ts';
 
 const CLI = path.resolve(import.meta.dirname, '../../../out/main/cli.js');
@@ -31,6 +32,7 @@ export async function writeReplayPage(traceFile: string): Promise<string> {
 export async function openReplayPage(browser: Browser, file: string): Promise<OpenReplayPage> {
   const page = await browser.newPage({ viewport: { width: 1280, height: 800 } });
   const problems = watchProblems(page);
+  waitAfterActions(page);
   const url = pathToFileURL(file).href;
   const requests: string[] = [];
   page.on('request', (request) => {
@@ -38,5 +40,6 @@ export async function openReplayPage(browser: Browser, file: string): Promise<Op
   });
   await page.goto(url);
   await page.locator('main > *').first().waitFor();
+  await waitForIdle(page);
   return { page, problems, requests };
 }

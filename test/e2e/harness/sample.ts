@@ -13,13 +13,7 @@ export async function startSampleTour(page: Page): Promise<void> {
 /** Opens the sample run in the Cluster view, paused at its last bookmark, after the failover. */
 export async function openSample(page: Page): Promise<void> {
   await startSampleTour(page);
-  await page.getByRole('img', { name: /^Timeline from/ }).waitFor({ timeout: WAIT_MS });
   await page.getByRole('button', { name: 'Close the tour' }).click();
-  await page.keyboard.press('Shift+C');
-  await page.locator('button[data-node]').first().waitFor({ timeout: WAIT_MS });
-  await page.keyboard.press('End');
-  await page.locator('button[data-status="stopped"]').first().waitFor({ timeout: WAIT_MS });
-  await page.getByTestId('bookmark-mark').first().waitFor({ timeout: WAIT_MS });
-  await page.keyboard.press('Shift+V');
+  for (const key of ['Shift+C', 'End', 'Shift+V']) await page.keyboard.press(key);
   await page.locator('button[data-role="leader"][data-status="running"]').waitFor({ timeout: WAIT_MS });
 }

@@ -1,5 +1,5 @@
 import type { Page } from 'playwright';
-import { waitForFrames } from './frames.ts';
+import { waitForIdle } from './idle.ts';
 
 interface Viewport {
   readonly width: number;
@@ -25,8 +25,7 @@ export function controlViewport(
         Math.abs(innerWidth - width / zoom) <= 1 && Math.abs(innerHeight - height / zoom) <= 1,
       granted,
     );
-    // Components that observe their size receive it at the end of the next frame.
-    await waitForFrames(page, 2);
+    await waitForIdle(page);
   };
   return {
     resize: (width: number, height: number) => change({ width, height }),

@@ -188,7 +188,6 @@ inOneWindow('desktop', 'investigating a recorded run', (look) => {
     await expect.poll(() => said(page)).toMatch(/leader of term 1/);
     await page.keyboard.press('e');
     await expect.poll(() => said(page)).toMatch(/leader of term 2/);
-    // Name the entry, because the grid shows an earlier time until its query is answered.
     await page.locator('td[title^="n3, entry 33 of term 1"][title*="not committed"]').click();
     await page
       .getByRole('list', { name: 'Steps that never happened' })

@@ -7,6 +7,7 @@ import { expectAccessible } from '../harness/accessible.ts';
 import { waitForMessageInFlight } from '../harness/cluster-view.ts';
 import { saveDownload } from '../harness/downloads.ts';
 import { inAnyWindow } from '../harness/every-window.ts';
+import { withoutIdleWait } from '../harness/idle.ts';
 import { chooseInRunMenu } from '../harness/navigation.ts';
 import { openSample } from '../harness/sample.ts';
 
@@ -34,7 +35,6 @@ inAnyWindow('images of a run', (open) => {
     await waitForMessageInFlight(page);
     await page.keyboard.press('Space');
     await page.keyboard.press('End');
-    await page.locator('button[data-status="stopped"]').first().waitFor();
     await page.keyboard.press('Shift+V');
     await page.locator('button[data-role="leader"][data-status="running"]').waitFor();
 
@@ -66,9 +66,11 @@ inAnyWindow('images of a run', (open) => {
     await dialog.getByText('The end must be later than the start.').waitFor();
     await dialog.getByLabel('End in seconds').fill('9');
     await dialog.getByRole('radio', { name: '30 s' }).click();
-    await submit();
-    await dialog.getByRole('progressbar').waitFor();
-    await dialog.getByRole('button', { name: 'Cancel' }).click();
+    await withoutIdleWait(page, async () => {
+      await submit();
+      await dialog.getByRole('progressbar').waitFor();
+      await dialog.getByRole('button', { name: 'Cancel' }).click();
+    });
 
     // The cancelled export must not deliver a file, or this download would have the wrong name.
     await page.keyboard.press('Shift+T');

@@ -3,6 +3,7 @@ import { expect, it } from 'vitest';
 import { MAX_API_CALL_BYTES } from '../../../src-main/api/index.ts';
 import { expectAccessible } from '../harness/accessible.ts';
 import { inAnyWindow } from '../harness/every-window.ts';
+import { withoutIdleWait } from '../harness/idle.ts';
 import { checkAllSizes } from '../harness/pictures.ts';
 
 const WAIT = { timeout: 60_000 };
@@ -44,8 +45,10 @@ inAnyWindow('the plan for a network', (open) => {
     await page.getByLabel('stalls for').fill('2670');
     await expectAccessible(page);
 
-    await page.keyboard.press('Enter');
-    await page.getByRole('progressbar').waitFor();
+    await withoutIdleWait(page, async () => {
+      await page.keyboard.press('Enter');
+      await page.getByRole('progressbar').waitFor();
+    });
     await page.keyboard.press('Enter');
     await page.getByRole('progressbar').waitFor({ state: 'detached' });
     await page.keyboard.press('Enter');

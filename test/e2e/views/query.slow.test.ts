@@ -7,6 +7,7 @@ import { expectAccessible } from '../harness/accessible.ts';
 import { saveDownload } from '../harness/downloads.ts';
 import { exportFigure } from '../harness/figures.ts';
 import { inAnyWindow } from '../harness/every-window.ts';
+import { withoutIdleWait } from '../harness/idle.ts';
 import { WAIT_MS } from '../harness/person.ts';
 import { takeScreenshot } from '../harness/pictures.ts';
 import { openSample } from '../harness/sample.ts';
@@ -47,8 +48,10 @@ inAnyWindow('the SQL view', (open) => {
     await suggestion.click();
     await expect.poll(() => editor.innerText()).toBe('SELECT * FROM message WHERE delivered_ns');
 
-    await run('WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n) SELECT count(*) FROM n');
-    await status.getByText('Running…').waitFor(waiting);
+    await withoutIdleWait(page, async () => {
+      await run('WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n) SELECT count(*) FROM n');
+      await status.getByText('Running…').waitFor(waiting);
+    });
     await editor.press('Escape');
     await status.getByText('The query was cancelled.').waitFor(waiting);
     await run('SELECT * FROM missing');

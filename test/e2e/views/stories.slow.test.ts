@@ -16,9 +16,6 @@ inWindow('browser', 'answering a user’s question', (open) => {
   itInCampaign('why was there no leader for so long?', async () => {
     const { page } = await open({ open: [await recordedCrash(3)] });
     await goTo(page, 'Timeline');
-    // The end of the run is known only once the run has loaded.
-    await page.getByText('Saved', { exact: true }).waitFor({ timeout: WAIT_MS });
-    await page.getByRole('img', { name: /^Timeline from/ }).waitFor({ timeout: WAIT_MS });
     await page.keyboard.press('End');
     await page.keyboard.press('Shift+E');
     const happened = page.getByRole('region', { name: 'What happened' });

@@ -6,7 +6,6 @@ import { rm } from 'node:fs/promises';
 import path from 'node:path';
 import type { Page } from 'playwright';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { waitForFrames } from '../harness/frames.ts';
 import type { LabWindow } from '../harness/launch.ts';
 import { simulatedTrace } from '../harness/simulated-trace.ts';
 import { takeScreenshot } from '../harness/pictures.ts';
@@ -42,18 +41,13 @@ async function onTimeline({ page }: LabWindow): Promise<Page> {
   return page;
 }
 
-/** Waits until the Timeline has drawn the data for the visible range and is no longer changing. */
+/** Waits until the Timeline has drawn the data for the visible range, and returns that range. */
 async function drawn(page: Page): Promise<Shown> {
-  // Wait two frames, because the result of the last action is not drawn immediately.
-  await waitForFrames(page, 2);
-  const look = () =>
-    page.evaluate(() => {
-      const frame = window.timelineFrames?.at(-1);
-      return frame?.isRight === true && performance.now() - frame.atMs > 300 ? frame : null;
-    });
-  let frame = await look();
-  await expect.poll(async () => (frame = await look()) !== null, { timeout: 30_000 }).toBe(true);
-  if (frame === null) throw new Error('nothing was drawn');
+  const found = await page.waitForFunction(() => {
+    const last = window.timelineFrames?.at(-1);
+    return last?.isRight ? last : undefined;
+  });
+  const frame = (await found.jsonValue())!;
   return { from: frame.fromNs / 1e9, to: frame.toNs / 1e9 };
 }
 

@@ -5,7 +5,6 @@ import { skipIfMissing } from '../../runner/missing.ts';
 import type { DrawnFrame } from '../../../src-renderer/features/timeline/frame-log.ts';
 import { expectAccessible } from '../harness/accessible.ts';
 import { inWindow } from '../harness/every-window.ts';
-import { waitForFrames } from '../harness/frames.ts';
 import { keepFailure } from '../harness/keep-failure.ts';
 import { launchDesktop, findMissingRequirement, type LabWindow } from '../harness/launch.ts';
 import { chooseInViewMenu } from '../harness/navigation.ts';
@@ -29,28 +28,11 @@ async function nextRight(page: Page, act: () => Promise<unknown>): Promise<Drawn
     window.timelineFrames = [];
   });
   await act();
-  // Wait two frames, because the first frames after the action may still show the previous state.
-  await waitForFrames(page, 2);
-  const found = await page.waitForFunction(
-    () => window.timelineFrames?.findLast(({ isRight }) => isRight),
-    undefined,
-    {
-      timeout: WAIT_MS,
-    },
-  );
-  // The drawing is stable once two consecutive polls find the same last frame.
-  let last = (await found.jsonValue()) as DrawnFrame;
-  await expect
-    .poll(
-      async () => {
-        const before = last.atMs;
-        last = (await page.evaluate(() => window.timelineFrames?.at(-1))) ?? last;
-        return last.atMs === before && last.isRight;
-      },
-      { timeout: WAIT_MS, interval: 150 },
-    )
-    .toBe(true);
-  return last;
+  const found = await page.waitForFunction(() => {
+    const last = window.timelineFrames?.at(-1);
+    return last?.isRight && last;
+  });
+  return (await found.jsonValue()) as DrawnFrame;
 }
 
 const spanOf = ({ fromNs, toNs }: DrawnFrame): number => toNs - fromNs;
@@ -63,7 +45,6 @@ describe('the Timeline of a saved run (desktop)', () => {
     if (findMissingRequirement('desktop')) return;
     lab = await launchDesktop({ open: [await recordedCrash(3)] });
     page = lab.page;
-    await page.getByText('Saved', { exact: true }).waitFor({ timeout: WAIT_MS });
     await openTimeline(page);
   }, 120_000);
   afterAll(async () => {
@@ -81,24 +62,7 @@ describe('the Timeline of a saved run (desktop)', () => {
    */
   const frameElection = (): Promise<DrawnFrame> =>
     nextRight(page, async () => {
-      const heading = page.getByRole('heading', { name: /term \d/ }).first();
-      // The waits below must not be satisfied by the selection or the frames of an earlier test.
-      await page.keyboard.press('Escape');
-      await heading.waitFor({ state: 'detached' });
-      await page.keyboard.press('0');
-      await page.keyboard.press('End');
-      await page.keyboard.press('Shift+E');
-      await heading.waitFor({ timeout: WAIT_MS });
-      await waitForFrames(page, 2);
-      await page.keyboard.press('Z');
-      await page.waitForFunction(
-        () => {
-          const last = window.timelineFrames?.at(-1);
-          return last !== undefined && last.toNs - last.fromNs < 2e9;
-        },
-        undefined,
-        { timeout: WAIT_MS },
-      );
+      for (const key of ['Escape', '0', 'End', 'Shift+E', 'Z']) await page.keyboard.press(key);
     });
 
   async function plotPoint(share: number, y: number): Promise<{ x: number; y: number }> {
