@@ -7,7 +7,7 @@ import { formatShortcut } from '../../src-renderer/commands/keys.ts';
 import { KEPT_RUNS, readRuns, writeLogs } from '../servers/causes/stored-runs.ts';
 import { writeTree } from '../support/write-tree.ts';
 import { actOnNode } from './harness/cluster-view.ts';
-import { listVisibleControls } from './harness/controls.ts';
+import { expectControls } from './harness/controls.ts';
 import { drop } from './harness/drop.ts';
 import { inAnyWindow } from './harness/every-window.ts';
 import { startCluster } from './harness/home.ts';
@@ -28,11 +28,6 @@ const TESTED_ELSEWHERE = [
   'timeline.standard-error',
 ];
 const WAIT = { timeout: WAIT_MS };
-
-async function expectControls(page: Page, most: number): Promise<void> {
-  const controls = await listVisibleControls(page);
-  expect(controls.length, controls.join(' | ')).toBeLessThanOrEqual(most);
-}
 
 /** Returns the id and the shortcuts of each command in a list. */
 const readCommands = (page: Page) =>

@@ -38,7 +38,9 @@ inAnyWindow('a finished run', (open) => {
       .poll(() => slider.getAttribute('aria-valuetext'))
       .toMatch(/No working leader\. Incident 1: n\d lost its quorum/);
     await expect.poll(() => page.getByTestId('incident-mark').allTextContents()).toEqual(['1', '2']);
-    expect(await page.getByRole('region', { name: 'Time bar' }).getByRole('button').count()).toBe(4);
+    await expect
+      .poll(() => page.getByRole('region', { name: 'Time bar' }).getByRole('button').count())
+      .toBe(4);
     await expectAccessible(page);
     await takeThemeScreenshots(window, 'ended');
     await window.resize(1024, 700);
@@ -47,7 +49,9 @@ inAnyWindow('a finished run', (open) => {
 
     await page.getByTestId('incident-mark').last().click();
     await expectCursor(2.6);
-    expect(await page.getByTestId('time-tooltip').textContent()).toMatch(/Incident 2: n\d was killed/);
+    await expect
+      .poll(() => page.getByTestId('time-tooltip').textContent())
+      .toMatch(/Incident 2: n\d was killed/);
     await page.getByTestId('violation-mark').click();
     await expectCursor(1.2);
 

@@ -23,7 +23,7 @@ inAnyWindow('a real etcd', (open) => {
     const window = await open();
     const { page } = window;
     const first = await startEtcd(page);
-    expect(await page.getByTestId('run-system').innerText()).toMatch(/^etcd 3\.\d+\.\d+$/);
+    await expect.poll(() => page.getByTestId('run-system').innerText()).toMatch(/^etcd 3\.\d+\.\d+$/);
     await enterInConsole(page, 'put lamp on');
     await page.getByLabel('Console output').getByText('ok', { exact: true }).waitFor(WAIT);
 
@@ -58,8 +58,12 @@ inAnyWindow('a real etcd', (open) => {
     await actOnNode(page, `n${second.number}`, 'Details');
     await page.getByText('The lab observes etcd from outside').waitFor(WAIT);
     await actOnNode(page, `n${second.number}`, 'More faults…');
-    expect(await page.locator('[data-command="fault.full-disk"]').getAttribute('data-disabled')).toBe('');
-    expect(await page.locator('[data-command="fault.slow-disk"]').getAttribute('data-disabled')).toBeNull();
+    await expect
+      .poll(() => page.locator('[data-command="fault.full-disk"]').getAttribute('data-disabled'))
+      .toBe('');
+    await expect
+      .poll(() => page.locator('[data-command="fault.slow-disk"]').getAttribute('data-disabled'))
+      .toBeNull();
     await page.keyboard.press('Escape');
 
     await page.getByRole('button', { name: 'Stop run' }).click();

@@ -103,7 +103,7 @@ async function pasteAndAddLogs(window: LabWindow): Promise<void> {
   await expect.poll(() => field.inputValue()).toBe(logOf('bob'));
   await page.keyboard.press('Escape');
   await field.waitFor({ state: 'detached' });
-  expect(page.url()).not.toContain('run=');
+  await expect.poll(() => page.url()).not.toContain('run=');
 
   await page.keyboard.press('ControlOrMeta+v');
   await page.getByRole('heading', { name: 'Pasted logs', exact: true }).waitFor({ timeout: WAIT_MS });
@@ -183,6 +183,9 @@ inOneWindow('desktop', 'exporting and importing a trace', (look) => {
     await takeScreenshot(window, 'export-dialog');
     await page.keyboard.press('Escape');
     await openAllRuns(page);
+    await expect
+      .poll(async () => (await figuresOf(page, TITLE)).join(' '))
+      .toMatch(new RegExp(`complete .* ${events.toLocaleString('en')}`));
     const before = await figuresOf(page, TITLE);
     await page.getByRole('button', { name: `More actions for ${TITLE}` }).click();
     await page.getByRole('menuitem', { name: 'Delete…' }).click();
@@ -194,7 +197,6 @@ inOneWindow('desktop', 'exporting and importing a trace', (look) => {
     await expect.poll(() => page.url(), { timeout: WAIT_MS }).toContain('view=summary');
     await openAllRuns(page);
     await expect.poll(() => figuresOf(page, TITLE)).toEqual(before);
-    expect(before.join(' ')).toMatch(new RegExp(`complete .* ${events.toLocaleString('en')}`));
   });
 
   it('merges server logs that are dropped together into one run, and names the node whose log is missing', async () => {
@@ -208,11 +210,13 @@ inOneWindow('desktop', 'exporting and importing a trace', (look) => {
     const headline = page.getByRole('heading', { name: /^etcd .*leader.*\bada\b/ });
     await headline.waitFor({ timeout: WAIT_MS });
     const file = page.getByText(/^ada\.log: etcd 3\.5\.9/);
-    expect(await file.isVisible()).toBe(false);
+    await expect.poll(() => file.isVisible()).toBe(false);
     await page.getByText('How these logs were read').click();
     await file.waitFor({ timeout: WAIT_MS });
-    expect(await page.getByRole('main').textContent()).toMatch(/no log[^.]*\beve\b|\beve\b[^.]*no log/i);
-    expect(await page.getByTestId('cursor').textContent()).toMatch(/10:0\d:\d\d(\.\d+)? UTC/);
+    await expect
+      .poll(() => page.getByRole('main').textContent())
+      .toMatch(/no log[^.]*\beve\b|\beve\b[^.]*no log/i);
+    await expect.poll(() => page.getByTestId('cursor').textContent()).toMatch(/10:0\d:\d\d(\.\d+)? UTC/);
     await takeScreenshot(window, 'imported-logs');
 
     // Home lists the run first, although its logs are older than the other runs, and repeats its result.
@@ -293,10 +297,10 @@ inOneWindow('desktop', 'exporting and importing a trace', (look) => {
       .getByRole('alert')
       .filter({ hasText: 'is not a trace or a file in a supported format' });
     await refusal.waitFor({ timeout: WAIT_MS });
-    expect(await refusal.innerText()).toMatch(/supported format\.\s+Details$/);
+    await expect.poll(() => refusal.innerText()).toMatch(/supported format\.\s+Details$/);
     const status = page.getByTestId('announcement');
-    expect(await status.textContent()).toContain('supported format');
-    expect(await status.getAttribute('class')).toBe('sr-only');
+    await expect.poll(() => status.textContent()).toContain('supported format');
+    await expect.poll(() => status.getAttribute('class')).toBe('sr-only');
     await refusal.getByText('Details').click();
     await refusal.getByText('Jepsen').waitFor();
   });
@@ -364,7 +368,7 @@ inWindow('browser', 'exporting and importing', (open) => {
     await page.evaluate(() => (document.activeElement as HTMLElement).blur());
     await page.keyboard.press('Escape');
     await page.getByRole('dialog', { name: /^Share/ }).waitFor({ state: 'detached' });
-    expect(await node.getAttribute('aria-pressed')).toBe('true');
+    await expect.poll(() => node.getAttribute('aria-pressed')).toBe('true');
 
     const whole = path.join(folder, 'downloaded.qlab');
     const second = page.waitForEvent('download', { timeout: WAIT_MS });

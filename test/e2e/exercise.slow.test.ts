@@ -9,7 +9,7 @@ import { parseStudentResults, serializeStudentResults } from '../../src-main/exe
 import { EXERCISE_TEXT } from '../unit/exercises/exercise-fixtures.ts';
 import { expectAccessible } from './harness/accessible.ts';
 import { chooseAction } from './harness/cluster-view.ts';
-import { listVisibleControls } from './harness/controls.ts';
+import { expectControls } from './harness/controls.ts';
 import { inAnyWindow, inEveryWindow } from './harness/every-window.ts';
 import { saveDownload } from './harness/downloads.ts';
 import { chooseInRunMenu, goTo } from './harness/navigation.ts';
@@ -54,10 +54,7 @@ const clickNode = (page: Page, state: keyof typeof NODES) =>
 const expectInstruction = (page: Page, text: string) =>
   page.getByTestId('instruction').filter({ hasText: text }).waitFor({ timeout: WAIT_MS });
 
-async function expectFewControls(page: Page): Promise<void> {
-  const controls = await listVisibleControls(page);
-  expect(controls.length, controls.join(', ')).toBeLessThanOrEqual(25);
-}
+const expectFewControls = (page: Page) => expectControls(page, 25);
 
 inAnyWindow('an exercise', (open) => {
   it('can be started, predicted, solved, explained and restarted, with at most 25 controls', async () => {
@@ -76,7 +73,9 @@ inAnyWindow('an exercise', (open) => {
     await panel(page).getByText('There is no penalty for a wrong guess').waitFor({ timeout: WAIT_MS });
     await clickNode(page, 'leader');
     await page.getByTestId('action-menu').getByText('Answer the question first.').waitFor();
-    expect(await page.getByRole('button', { name: /^(Kill|Isolate|Partition…|Heal all)/ }).count()).toBe(0);
+    await expect
+      .poll(() => page.getByRole('button', { name: /^(Kill|Isolate|Partition…|Heal all)/ }).count())
+      .toBe(0);
     const box = await panel(page).boundingBox();
     await expectFewControls(page);
     await expectAccessible(page);
@@ -101,9 +100,9 @@ inAnyWindow('an exercise', (open) => {
       .getByText(/^Wait [12] s$/)
       .waitFor({ timeout: WAIT_MS });
     await page.getByTestId('exercise-solved').waitFor({ timeout: WAIT_MS });
-    expect(await panel(page).textContent()).toMatch(
-      /You predicted: Immediately.*Wrong prediction\s*What happened: After a second/s,
-    );
+    await expect
+      .poll(() => panel(page).textContent())
+      .toMatch(/You predicted: Immediately.*Wrong prediction\s*What happened: After a second/s);
     await expectFewControls(page);
     await expectAccessible(page);
 
@@ -113,7 +112,7 @@ inAnyWindow('an exercise', (open) => {
     await press(page, 'Elect a new leader immediately');
     await page.getByTestId('quiz-feedback').getByText('Nothing tells the followers').waitFor();
     await expectAccessible(page);
-    expect(await panel(page).boundingBox()).toEqual(box);
+    await expect.poll(() => panel(page).boundingBox()).toEqual(box);
     await takeThemeScreenshots(window, 'exercise-solved');
 
     // The saved run links to the events that solved the exercise.
@@ -143,7 +142,7 @@ inAnyWindow('an exercise', (open) => {
     await press(page, 'Elect a new leader after a timeout');
     await page.getByTestId('quiz-feedback').getByText('Correct.', { exact: true }).waitFor();
     await expectFewControls(page);
-    expect(await page.getByTestId('exercise-understood').count()).toBe(0);
+    await expect.poll(() => page.getByTestId('exercise-understood').count()).toBe(0);
     await goTo(page, 'Learn');
     await page.getByText('1 of 2 solved', { exact: true }).waitFor();
 
@@ -175,8 +174,8 @@ inEveryWindow('exercise packs and results', (open) => {
     await page.getByRole('alert').getByText('pack.yaml:4:19: unknown exercise "nobody"').waitFor();
     await giveFiles(page, { 'pack.yaml': `${PACK}exercises: [mine]\n`, 'mine.yaml': EXERCISE_TEXT });
     await page.getByRole('heading', { name: 'An evening' }).waitFor();
-    expect(await page.getByRole('button', { name: /^Begin / }).count()).toBe(1);
-    expect(await page.getByRole('button', { name: /^(Edit|View file)/ }).count()).toBe(0);
+    await expect.poll(() => page.getByRole('button', { name: /^Begin / }).count()).toBe(1);
+    await expect.poll(() => page.getByRole('button', { name: /^(Edit|View file)/ }).count()).toBe(0);
     await press(page, 'Back to the built-in course');
     await page.getByRole('button', { name: 'Begin See an election' }).waitFor();
     await page.getByRole('button', { name: 'Edit A test' }).waitFor();
@@ -214,7 +213,7 @@ inEveryWindow('exercise packs and results', (open) => {
     await table.getByRole('cell', { name: '<b>Bo</b>' }).waitFor();
     await table.getByText('was submitted from several seats').waitFor();
     await table.getByRole('cell', { name: '1 of 1' }).waitFor();
-    expect(await table.textContent()).not.toMatch(/Guessed|Understood/);
+    await expect.poll(() => table.textContent()).not.toMatch(/Guessed|Understood/);
     await expectAccessible(page);
     await takeThemeScreenshots(window, 'group-results');
 

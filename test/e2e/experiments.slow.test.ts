@@ -10,7 +10,7 @@ import { expectAccessible } from './harness/accessible.ts';
 import { inAnyWindow, inWindow } from './harness/every-window.ts';
 import { saveDownload } from './harness/downloads.ts';
 import { exportFigure } from './harness/figures.ts';
-import { listVisibleControls } from './harness/controls.ts';
+import { expectControls } from './harness/controls.ts';
 import { checkAllSizes } from './harness/pictures.ts';
 
 const WAIT_MS = 40_000;
@@ -38,11 +38,11 @@ inWindow('desktop', 'an experiment', (open) => {
     const trials = page.getByText(`${TRIALS * POINTS} trials`, { exact: true });
     await trials.waitFor({ timeout: WAIT_MS });
     await page.getByRole('img', { name: /distributions for 6 configurations/ }).waitFor();
-    expect(await page.getByTestId('conclusion').innerText()).toMatch(
-      /^The median ranges from .* with the range 12–24 ms to/,
-    );
+    await expect
+      .poll(() => page.getByTestId('conclusion').innerText())
+      .toMatch(/^The median ranges from .* with the range 12–24 ms to/);
     await button('Open this trial').waitFor();
-    expect((await listVisibleControls(page)).length).toBeLessThanOrEqual(16);
+    await expectControls(page, 16);
     for (const section of ['Statistics', 'Trials']) await button(section).press('Enter');
     const points = page.getByRole('region', { name: 'Configurations' }).getByRole('row');
     await expect.poll(() => points.count()).toBe(POINTS + 1);
@@ -162,8 +162,8 @@ inAnyWindow('a custom experiment file', (open, kind) => {
       .setInputFiles({ name: 'My study.yaml', mimeType: 'application/yaml', buffer: Buffer.from(OWN) });
     const chosen = page.getByLabel('Experiment', { exact: true });
     await expect.poll(() => chosen.inputValue(), { timeout: WAIT_MS }).toBe('my-study');
-    expect(await page.getByLabel('Trials per configuration').inputValue()).toBe('6');
-    expect(await page.getByRole('alert').count()).toBe(0);
+    await expect.poll(() => page.getByLabel('Trials per configuration').inputValue()).toBe('6');
+    await expect.poll(() => page.getByRole('alert').count()).toBe(0);
     if (kind === 'desktop') await expectAccessible(page);
     await page.getByText('Choose configurations (3 of 3)').click();
     await page.getByRole('checkbox', { name: '7', exact: true }).uncheck();

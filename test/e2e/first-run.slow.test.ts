@@ -46,15 +46,15 @@ inAnyWindow('the first launch', (open) => {
     await page.keyboard.press('Enter');
     await heading(page, steps[0]?.title).waitFor(WAIT);
     await expect.poll(() => outlined(page), WAIT).toHaveLength(5);
-    expect(await page.locator('[data-tour-part=role]').count()).toBe(5);
-    expect(await page.locator('[data-tour-part]:visible').count()).toBe(0);
+    await expect.poll(() => page.locator('[data-tour-part=role]').count()).toBe(5);
+    await expect.poll(() => page.locator('[data-tour-part]:visible').count()).toBe(0);
     const back = panel(page).getByRole('button', { name: 'Back' });
     const box = await back.boundingBox();
 
     for (const step of steps.slice(1)) {
       await page.keyboard.press('ArrowRight');
       await heading(page, step.title).waitFor(WAIT);
-      expect(await back.boundingBox()).toEqual(box);
+      await expect.poll(() => back.boundingBox()).toEqual(box);
       if (step.title !== 'A candidate asks for votes') continue;
       await page.keyboard.press('r');
       await expect.poll(() => atNs(page), WAIT).toBe(step.atNs);
@@ -72,7 +72,7 @@ inAnyWindow('the first launch', (open) => {
     await page.keyboard.press('Enter');
     await panel(page).getByRole('button', { name: 'First exercise' }).press('Enter');
     await page.getByText('LIVE', { exact: true }).waitFor(WAIT);
-    expect(await panel(page).count()).toBe(0);
+    await expect.poll(() => panel(page).count()).toBe(0);
   });
 
   it('plays bookmarks as a tour, and exports a tour that a student opens with its trace', async () => {

@@ -93,7 +93,7 @@ inWindow('desktop', 'forking a run', (open) => {
     await page.keyboard.press('Shift+B');
     const dialog = page.getByRole('dialog', { name: 'Fork from here' });
     await expect.poll(() => dialog.getByLabel('Heartbeat').inputValue({ timeout: WAIT_MS })).toBe('60');
-    expect(await dialog.getByLabel(/^Election timeout/).count()).toBe(0);
+    await expect.poll(() => dialog.getByLabel(/^Election timeout/).count()).toBe(0);
     await dialog.getByRole('button', { name: 'Fork', exact: true }).click();
     const answer = page.getByRole('dialog', { name: 'Forked' });
     await answer.getByText(/^Slots? 1\b.* (is|are) identical on n\d/).waitFor({ timeout: WAIT_MS });
@@ -120,7 +120,7 @@ inWindow('desktop', 'forking a run', (open) => {
     await answer.getByText(/^Entries 1 to 2\b.* identical on .*n\d\d/).waitFor({ timeout: WAIT_MS });
     await answer.getByRole('button', { name: 'Continue' }).click();
     await expect.poll(() => leader(page).count(), { timeout: WAIT_MS }).toBe(1);
-    expect(await sleepers.count()).toBe(0);
+    await expect.poll(() => sleepers.count()).toBe(0);
   });
 
   it('replays a simulated run up to the cursor and continues with different timers', async () => {

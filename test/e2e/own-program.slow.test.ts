@@ -6,7 +6,7 @@ import { expect, it, onTestFinished, vi } from 'vitest';
 import { runCli } from '../cluster/harness/run-cli.ts';
 import { expectAccessible } from './harness/accessible.ts';
 import { chooseAction } from './harness/cluster-view.ts';
-import { listVisibleControls } from './harness/controls.ts';
+import { expectControls } from './harness/controls.ts';
 import { inWindow } from './harness/every-window.ts';
 import { openClusterForm } from './harness/home.ts';
 import type { LabWindow } from './harness/launch.ts';
@@ -52,22 +52,21 @@ async function testStages({ page, home }: LabWindow, file: string): Promise<void
   await expect
     .poll(() => page.getByRole('heading', { level: 1 }).innerText())
     .toMatch(/^1 of \d+ stages passed. Next: /);
-  expect(await row('elects').innerText()).not.toMatch(/Failed|Inconclusive/);
+  await expect.poll(() => row('elects').innerText()).not.toMatch(/Failed|Inconclusive/);
 
   vi.stubEnv('QUORUM_LAB_HOME', home);
   onTestFinished(() => void vi.unstubAllEnvs());
   await runCli('test', '--stage', 'behind', '--bin', process.execPath, RAFT_NODE, 'votes-for-any-log');
   await page.getByRole('combobox', { name: 'Program' }).selectOption({ index: 1 }, WAIT);
   await expectStatus('behind', 'Failed');
-  expect(await page.getByTestId('stage').innerText()).toMatch(/Hint[^]*§5\.4\.1/);
-  expect(await page.getByTestId('stage-command').innerText()).toMatch(
-    /test --stages --bin .*votes-for-any-log$/,
-  );
-  expect(await page.locator('.button-primary:visible').allInnerTexts()).toEqual(['Show the messages']);
-  const controls = await listVisibleControls(page);
-  expect(controls.length - (await page.getByRole('tab').count()), controls.join(' | ')).toBeLessThanOrEqual(
-    15,
-  );
+  await expect.poll(() => page.getByTestId('stage').innerText()).toMatch(/Hint[^]*§5\.4\.1/);
+  await expect
+    .poll(() => page.getByTestId('stage-command').innerText())
+    .toMatch(/test --stages --bin .*votes-for-any-log$/);
+  await expect
+    .poll(() => page.locator('.button-primary:visible').allInnerTexts())
+    .toEqual(['Show the messages']);
+  await expectControls(page, 15 + (await page.getByRole('tab').count()));
   await expectAccessible(page);
   await press('Show the messages');
   await page.getByTestId('selected-finding').getByText(/vote/).first().waitFor(WAIT);
@@ -88,16 +87,20 @@ inWindow('desktop', 'my program', (open) => {
     const start = form.getByRole('button', { name: 'Start cluster' });
     await form.getByLabel('System').selectOption('program', WAIT);
     await form.getByLabel('Nodes', { exact: true }).fill('2');
-    expect([await start.isDisabled(), await form.getByLabel('Profile').count()]).toEqual([true, 0]);
+    await expect
+      .poll(async () => [await start.isDisabled(), await form.getByLabel('Profile').count()])
+      .toEqual([true, 0]);
     await form.getByRole('button', { name: 'Choose program…' }).click();
     await start.click(WAIT);
     await form.getByRole('alert').getByText('Details').click(WAIT);
-    expect(await form.getByRole('alert').innerText(WAIT)).toMatch(/code 3[^]*first line\n {2}second line/);
+    await expect
+      .poll(() => form.getByRole('alert').innerText(), WAIT)
+      .toMatch(/code 3[^]*first line\n {2}second line/);
 
     writeFileSync(file, GOSSIP);
     await start.click();
     await page.getByTestId('program-notice').getByText('not JSON').waitFor(WAIT);
-    expect(await page.getByTestId('run-system').innerText()).toBe('gossip.mjs');
+    await expect.poll(() => page.getByTestId('run-system').innerText()).toBe('gossip.mjs');
     await page.keyboard.press('0');
     await chooseAction(page, 'Details');
     await page.getByRole('heading', { name: 'n0', exact: true }).waitFor(WAIT);
@@ -111,7 +114,7 @@ inWindow('desktop', 'my program', (open) => {
     const line = page.getByTestId('program-line');
     await filter.fill('needle');
     await page.getByRole('gridcell', { name: /needle/ }).click(WAIT);
-    expect(await line.innerText(WAIT)).toBe('<b>needle</b>\ufffd');
+    await expect.poll(() => line.innerText(), WAIT).toBe('<b>needle</b>\ufffd');
     await expectAccessible(page);
     await filter.fill('type:gossip');
     await page.getByRole('radio', { name: 'Messages' }).click();

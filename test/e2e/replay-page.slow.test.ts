@@ -123,7 +123,7 @@ describe('a replay page', () => {
     }
     for (const view of VIEWS) {
       await show(page, view);
-      expect(await page.getByRole('alert').allTextContents(), view).toEqual([]);
+      await expect.poll(() => page.getByRole('alert').allTextContents(), { message: view }).toEqual([]);
     }
   });
 
@@ -145,17 +145,16 @@ describe('a replay page', () => {
       await show(page, view);
       await page.keyboard.press('Control+K');
       await page.getByRole('option').first().waitFor();
-      const commands = await page.getByRole('option').allTextContents();
-      expect(
-        commands.filter((title) => needsLab.test(title)),
-        view,
-      ).toEqual([]);
+      const commands = () => page.getByRole('option').allTextContents();
+      await expect
+        .poll(async () => (await commands()).filter((title) => needsLab.test(title)), { message: view })
+        .toEqual([]);
       await page.keyboard.press('Escape');
       await page.getByTestId('palette').waitFor({ state: 'detached' });
       const buttons = page.getByRole('button', {
         name: /^(fork|compare|export the run|report|overlay|add bookmark|share|what (if|would))/i,
       });
-      expect(await buttons.allTextContents(), view).toEqual([]);
+      await expect.poll(() => buttons.allTextContents(), { message: view }).toEqual([]);
     }
   });
 
@@ -189,13 +188,13 @@ describe('a replay page', () => {
     ).operations;
 
     const page = await open(file);
-    expect(await page.title()).toBe(`${MARKUP} · Quorum Lab`);
+    await expect.poll(() => page.title()).toBe(`${MARKUP} · Quorum Lab`);
     await page.goto(`${page.url().split('?')[0]}?view=timeline&select=operation:${operation!.id}`);
     await page.getByRole('heading', { name: MARKUP, exact: true }).waitFor();
     await chooseInViewMenu(page, 'Bookmarks');
     await page.getByText(`note ${MARKUP}`).waitFor();
     await page.locator('main').getByText(MARKUP.slice(0, 20)).filter({ hasText: /put/i }).first().waitFor();
-    expect(await page.locator('#injected').count()).toBe(0);
+    await expect.poll(() => page.locator('#injected').count()).toBe(0);
   });
 
   it('shows markup in log lines as text', async () => {
@@ -207,7 +206,7 @@ describe('a replay page', () => {
     const page = await open(file);
     await page.goto(`${page.url().split('?')[0]}?view=timeline&select=event:${event!.id}`);
     await page.getByText(MARKUP).first().waitFor();
-    expect(await page.locator('#injected').count()).toBe(0);
+    await expect.poll(() => page.locator('#injected').count()).toBe(0);
   });
 
   it('has a policy that blocks requests and other scripts', async () => {
@@ -234,7 +233,7 @@ describe('a replay page', () => {
     browser ??= await launchChromium();
     const page = await browser.newPage();
     await page.goto(pathToFileURL(folder.write('html', html.slice(0, html.length / 2))).href);
-    expect(await page.getByRole('alert').textContent()).toContain('the file is incomplete');
+    await expect.poll(() => page.getByRole('alert').textContent()).toContain('the file is incomplete');
     await page.close();
   });
 

@@ -67,7 +67,7 @@ for (const kind of sized<WindowKind[]>(['desktop'], ['desktop', 'browser']))
       await expect
         .poll(() => cost.innerText(), { timeout: WAIT_MS })
         .toMatch(/round trips per write\s+1\s+1\s+same/);
-      expect(await cost.innerText()).toMatch(/^Cost\s+messages per command/);
+      await expect.poll(() => cost.innerText()).toMatch(/^Cost\s+messages per command/);
       await expectAccessible(page);
       await checkAllSizes(window, 'again-compare');
     });

@@ -5,6 +5,7 @@
 import type { Locator, Page } from 'playwright';
 import { expect, it } from 'vitest';
 import { startCluster } from './harness/home.ts';
+import { waitForIdle } from './harness/idle.ts';
 import { leaderAfter } from './harness/person.ts';
 import { inOneWindow } from './harness/shared-window.ts';
 import { startSampleTour } from './harness/sample.ts';
@@ -97,6 +98,7 @@ inOneWindow('browser', 'a small window', (look) => {
       (place?.x ?? 0) + (place?.width ?? 0) / 2,
       (place?.y ?? 0) + (place?.height ?? 0) / 2,
     ] as const;
-    expect(await page.evaluate(pressed, middle)).toBeUndefined();
+    await waitForIdle(page);
+    await expect.poll(() => page.evaluate(pressed, middle)).toBeUndefined();
   });
 });

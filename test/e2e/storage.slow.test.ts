@@ -30,7 +30,7 @@ inWindow('browser', 'a full disk', (open) => {
       .poll(() => readFileSync(path.join(disk.folder, 'settings.json'), 'utf8'), { timeout: WAIT_MS })
       .toContain('"keepsRunning":true');
     await page.keyboard.press('Escape');
-    expect(await page.getByTestId('large-folder').count()).toBe(0);
+    await expect.poll(() => page.getByTestId('large-folder').count()).toBe(0);
     await startCluster(page);
     await page.getByRole('region', { name: 'Time bar' }).waitFor({ timeout: WAIT_MS });
     disk.fill();

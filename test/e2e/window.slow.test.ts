@@ -12,7 +12,7 @@ for (const kind of ['desktop', 'browser'] as const)
   inOneWindow(kind, 'the window', (look) => {
     it('opens on Home with its title and no serious accessibility problems', async () => {
       const window = await look();
-      expect(await window.page.title()).toContain('Quorum Lab');
+      await expect.poll(() => window.page.title()).toContain('Quorum Lab');
       await expectAccessible(window.page);
       await takeScreenshot(window, 'home-empty');
     });
@@ -35,7 +35,7 @@ for (const kind of ['desktop', 'browser'] as const)
       const { page } = await look();
       await page.reload();
       await page.waitForSelector('#app > *');
-      expect(await page.title()).toContain('Quorum Lab');
+      await expect.poll(() => page.title()).toContain('Quorum Lab');
     });
 
     if (kind !== 'desktop') return;

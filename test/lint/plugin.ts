@@ -1,6 +1,7 @@
 /** The project's own lint rules, as a plugin for oxlint and ESLint. */
 import { DISABLED_TEST, forbid, LITERAL_SPREAD } from './forbidden-syntax.ts';
 import { layering } from './layering.ts';
+import { polledReads } from './polled-reads.ts';
 import { typedCommands } from './typed-commands.ts';
 
 export default {
@@ -8,6 +9,7 @@ export default {
   rules: {
     layering,
     'typed-commands': typedCommands,
+    'polled-reads': polledReads,
     'no-literal-spread': forbid(LITERAL_SPREAD),
     'no-disabled-tests': forbid(DISABLED_TEST),
   },

@@ -23,7 +23,7 @@ inWindow('desktop', 'faults', (open) => {
     await window.box(leader).focus();
     await page.keyboard.press('Shift+ArrowRight');
     await page.getByTestId('action-menu').waitFor();
-    expect(await window.box(leader).getAttribute('aria-pressed')).toBe('false');
+    await expect.poll(() => window.box(leader).getAttribute('aria-pressed')).toBe('false');
     await page.keyboard.press('Escape');
 
     await window.onNodeForm(a, 'clock-drift');

@@ -52,7 +52,7 @@ inCluster('partitions', (whole) => {
     const stopped = page.getByTestId('topology');
     await expect.poll(() => stopped.getAttribute('data-stopped')).toContain(`${leader}>${a}`);
     const sides = [[leader], [a, ...others]].map((side) => side.sort().join(' ')).sort();
-    expect(await stopped.getAttribute('data-sides')).toBe(sides.join(' | '));
+    await expect.poll(() => stopped.getAttribute('data-sides')).toBe(sides.join(' | '));
     await page.getByRole('button', { name: 'Heal all (1)' }).waitFor();
 
     await window.until('the majority side elects a new leader', async () => {

@@ -179,8 +179,12 @@ inCluster('message faults', (whole) => {
 
     await act(third, 'Deliver');
     await page.locator(`[data-held="${third}"]`).waitFor({ state: 'detached' });
-    expect((await fate(third))?.fate).toBe('delivered');
-    expect(await page.locator(`[data-held="${first}"]`).count(), 'earlier messages are still held').toBe(1);
+    await expect.poll(async () => (await fate(third))?.fate).toBe('delivered');
+    await expect
+      .poll(() => page.locator(`[data-held="${first}"]`).count(), {
+        message: 'earlier messages are still held',
+      })
+      .toBe(1);
 
     await act(second, 'Drop');
     await page.locator(`[data-held="${second}"]`).waitFor({ state: 'detached' });
@@ -188,11 +192,13 @@ inCluster('message faults', (whole) => {
 
     await act(fourth, 'Duplicate');
     await expect.poll(async () => (await fate(fourth))?.fate).toBe('delivered');
-    expect(await page.locator(`[data-held="${fourth}"]`).count(), 'a copy is still held').toBe(1);
+    await expect
+      .poll(() => page.locator(`[data-held="${fourth}"]`).count(), { message: 'a copy is still held' })
+      .toBe(1);
 
     await page.keyboard.press('Shift+N');
     await page.locator(`[data-held="${first}"]`).waitFor({ state: 'detached' });
-    expect((await fate(first))?.fate).toBe('delivered');
+    await expect.poll(async () => (await fate(first))?.fate).toBe('delivered');
 
     await window.healOne(/^Heal: hold/);
     await expect.poll(() => page.getByTestId('held').count()).toBe(0);

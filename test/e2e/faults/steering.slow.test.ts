@@ -70,6 +70,6 @@ inOneWindow('browser', 'Space', (look) => {
       await expect.poll(async () => moments.has(await readCursorSeconds(page))).toBe(false);
       moments.add(await readCursorSeconds(page));
     }
-    expect(await button(page, 'Play').count()).toBe(1);
+    await expect.poll(() => button(page, 'Play').count()).toBe(1);
   });
 });

@@ -1,5 +1,7 @@
 /** Lists the controls that a user sees. */
 import type { Page } from 'playwright';
+import { expect } from 'vitest';
+import { waitForIdle } from './idle.ts';
 
 const ROLES = 'button link menuitem menuitemcheckbox menuitemradio option tab slider checkbox radio switch';
 const CONTROLS = [
@@ -11,7 +13,7 @@ const CONTROLS = [
  * Returns the names of the visible buttons, links, fields, menu items and disclosure headings. A control
  * counts even if the user must scroll to it.
  */
-export function listVisibleControls(page: Page): Promise<string[]> {
+function listVisibleControls(page: Page): Promise<string[]> {
   return page.locator(CONTROLS).evaluateAll((controls) =>
     controls
       .filter((control) => {
@@ -20,4 +22,18 @@ export function listVisibleControls(page: Page): Promise<string[]> {
       })
       .map((control) => (control.ariaLabel ?? control.textContent).trim().slice(0, 40)),
   );
+}
+
+/** Asserts that at most `most` controls are visible once the window is idle. A failure lists them. */
+export async function expectControls(page: Page, most: number): Promise<void> {
+  await waitForIdle(page);
+  await expect
+    .poll(
+      async () => {
+        const controls = await listVisibleControls(page);
+        return controls.length > most ? controls : [];
+      },
+      { message: `more than ${most} controls are visible` },
+    )
+    .toEqual([]);
 }

@@ -43,10 +43,15 @@ inAnyWindow('the Checks view for a run with a violation', (open) => {
       .poll(() => verdictOf(page, 'lease-and-read-index').textContent(), { timeout: WAIT_MS })
       .toMatch(/violated/);
     // Violated rules are listed above the rules that hold.
-    const rules = await page.locator('[data-rule]').evaluateAll((rows) => rows.map((row) => row.textContent));
-    expect(rules.findIndex((text) => text.includes('holds'))).toBeGreaterThan(
-      rules.findLastIndex((text) => text.includes('violated')),
-    );
+    await expect
+      .poll(async () => {
+        const rules = await page.locator('[data-rule]').allTextContents();
+        return (
+          rules.findIndex((text) => text.includes('holds')) -
+          rules.findLastIndex((text) => text.includes('violated'))
+        );
+      })
+      .toBeGreaterThan(0);
 
     const finding = page.locator('[data-finding="lease-and-read-index"]').first();
     const before = await page.getByTestId('cursor').textContent();
@@ -92,9 +97,11 @@ inWindow('desktop', 'the Checks view for a run whose events break no rule', (ope
     await expect
       .poll(() => verdictOf(page, 'linearizability').textContent(), { timeout: WAIT_MS })
       .toMatch(/holds/);
-    const [stored, ...checked] = await page.locator('[data-rule]').allTextContents();
-    expect(stored).toMatch(/^\s*violated\s*leader-lease/);
-    for (const verdict of checked) expect(verdict).toMatch(/^\s*(holds|not exercised)/);
+    const rules = page.locator('[data-rule]');
+    await expect.poll(() => rules.first().textContent()).toMatch(/^\s*violated\s*leader-lease/);
+    await expect
+      .poll(() => rules.filter({ hasNotText: /^\s*(holds|not exercised)/ }).allTextContents())
+      .toHaveLength(1);
     await expectAccessible(page);
     await checkAllSizes(window, 'checks-clean');
     // The name of a rule links to its full description in Help.

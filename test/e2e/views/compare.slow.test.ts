@@ -98,15 +98,16 @@ inOneWindow('desktop', 'comparing two runs', (look) => {
     const window = await openBoth(look);
     const page = await compareByKeys(window);
 
-    expect(await page.getByTestId('figures').or(page.getByTestId('divergence')).count()).toBe(0);
+    await expect.poll(() => page.getByTestId('figures').or(page.getByTestId('divergence')).count()).toBe(0);
     await checkAllSizes(window, 'compare-opened');
     await window.resize(1024, 700);
     await expect.poll(() => countCutTimelines(page)).toBe(0);
     await window.resize(1280, 800);
-    const [rangeA, rangeB] = await page
-      .getByRole('img', { name: /^Timeline from/ })
-      .evaluateAll((all) => all.map(({ ariaLabel }) => ariaLabel));
-    expect(rangeA).toBe(rangeB);
+    const ranges = () =>
+      page
+        .getByRole('img', { name: /^Timeline from/ })
+        .evaluateAll((all) => all.map(({ ariaLabel }) => ariaLabel));
+    await expect.poll(ranges).toSatisfy(([a, b]) => a !== undefined && a === b);
 
     await page.getByRole('button', { name: 'Metrics' }).click();
     await page.getByRole('button', { name: 'First difference' }).click();
@@ -116,10 +117,13 @@ inOneWindow('desktop', 'comparing two runs', (look) => {
 
     const kills = { a: killOf(traces.b), b: killOf(traces.a) };
     for (const side of ['A', 'B'] as const) {
-      const chosen = await page
-        .getByRole('combobox', { name: `Align ${side} at` })
-        .evaluate((select: HTMLSelectElement) => select.selectedOptions[0]?.textContent);
-      expect(chosen).toContain(`kill ${kills[side.toLowerCase() as 'a' | 'b'].targets[0]}, the leader`);
+      const chosen = () =>
+        page
+          .getByRole('combobox', { name: `Align ${side} at` })
+          .evaluate((select: HTMLSelectElement) => select.selectedOptions[0]?.textContent);
+      await expect
+        .poll(chosen)
+        .toContain(`kill ${kills[side.toLowerCase() as 'a' | 'b'].targets[0]}, the leader`);
     }
 
     const sources = ['n1', 'n2', 'n3', 'n4', 'n5', 'lab'];
@@ -127,32 +131,34 @@ inOneWindow('desktop', 'comparing two runs', (look) => {
       sources,
       scope: 'everything',
     });
-    const words = (await page.getByTestId('divergence').textContent()) ?? '';
-    expect(words).toContain(`First difference (${found?.first.source}):`);
-    if (found?.first.a) expect(words).toContain(found.first.a.text);
-    if (found?.first.b) expect(words).toContain(found.first.b.text);
+    const words = () => page.getByTestId('divergence').textContent();
+    await expect.poll(words).toContain(`First difference (${found?.first.source}):`);
+    if (found?.first.a) await expect.poll(words).toContain(found.first.a.text);
+    if (found?.first.b) await expect.poll(words).toContain(found.first.b.text);
 
     const [a, b] = [traces.b.query('figures', {}), traces.a.query('figures', {})];
     const okOf = (of: typeof a): number => of.operations.find(({ outcome }) => outcome === 'ok')?.count ?? 0;
-    expect((await figure(page, 'acknowledged', 'Operations')).slice(0, 2)).toEqual([
-      count(okOf(a)),
-      count(okOf(b)),
-    ]);
+    await expect
+      .poll(async () => (await figure(page, 'acknowledged', 'Operations')).slice(0, 2))
+      .toEqual([count(okOf(a)), count(okOf(b))]);
     const sent = (of: typeof a): number =>
       of.messages.find(({ type }) => type === 'AppendEntries')?.sent ?? 0;
-    const [inA, inB, difference, ratio] = await figure(page, 'AppendEntries', 'Messages sent');
-    expect([inA, inB]).toEqual([count(sent(a)), count(sent(b))]);
     const more = sent(b) - sent(a);
-    expect(difference).toBe(more === 0 ? 'same' : `${more > 0 ? '+' : '−'}${count(Math.abs(more))}`);
-    expect(ratio).toBe(more === 0 ? '' : `×${Number((sent(b) / sent(a)).toPrecision(3))}`);
-    expect((await figure(page, 'highest term', 'Run')).slice(0, 2)).toEqual([
-      count(a.termMax),
-      count(b.termMax),
-    ]);
+    await expect
+      .poll(async () => (await figure(page, 'AppendEntries', 'Messages sent')).slice(0, 4))
+      .toEqual([
+        count(sent(a)),
+        count(sent(b)),
+        more === 0 ? 'same' : `${more > 0 ? '+' : '−'}${count(Math.abs(more))}`,
+        more === 0 ? '' : `×${Number((sent(b) / sent(a)).toPrecision(3))}`,
+      ]);
+    await expect
+      .poll(async () => (await figure(page, 'highest term', 'Run')).slice(0, 2))
+      .toEqual([count(a.termMax), count(b.termMax)]);
     const elections = [traces.b, traces.a].map((trace) => trace.query('elections', {}).elections);
-    expect((await figure(page, 'elections', 'split votes')).slice(0, 2)).toEqual(
-      elections.map((rows) => count(rows.length)),
-    );
+    await expect
+      .poll(async () => (await figure(page, 'elections', 'split votes')).slice(0, 2))
+      .toEqual(elections.map((rows) => count(rows.length)));
     await expectAccessible(page);
     await checkAllSizes(window, 'compare');
   });

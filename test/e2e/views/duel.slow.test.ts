@@ -48,9 +48,11 @@ inAnyWindow('a recorded duel', (open) => {
     await page.keyboard.press('Enter');
     const chosen = inspector.getByRole('heading', { name: /^\d+\.n1: put colour green is chosen$/ });
     await chosen.waitFor({ timeout: WAIT_MS });
-    expect(await inspector.getByTestId('ballot-value').innerText()).toMatch(
-      /^The node had to propose put colour green \(the value that n\d accepted in ballot \d+\.n\d\)/,
-    );
+    await expect
+      .poll(() => inspector.getByTestId('ballot-value').innerText())
+      .toMatch(
+        /^The node had to propose put colour green \(the value that n\d accepted in ballot \d+\.n\d\)/,
+      );
     const phases = inspector.getByTestId('ballot-phase');
     await phases.filter({ hasText: 'promises' }).waitFor();
     await expectAccessible(page);
@@ -70,7 +72,7 @@ inAnyWindow('a recorded duel', (open) => {
         { timeout: WAIT_MS },
       )
       .toBe(1);
-    expect(await page.getByText(/no leader|elected|leaderless/i).count()).toBe(0);
+    await expect.poll(() => page.getByText(/no leader|elected|leaderless/i).count()).toBe(0);
   }, 240_000);
 });
 
@@ -89,9 +91,11 @@ inWindow('browser', 'a live basic Paxos cluster', (open) => {
     const inspector = page.getByRole('complementary');
     await chooseAction(page, 'More faults…');
     await page.locator('[data-command="cluster.snapshot"]').waitFor({ timeout: WAIT_MS });
-    expect(
-      await page.locator('[data-command="cluster.campaign"], [data-command="cluster.transfer"]').count(),
-    ).toBe(0);
+    await expect
+      .poll(() =>
+        page.locator('[data-command="cluster.campaign"], [data-command="cluster.transfer"]').count(),
+      )
+      .toBe(0);
     await page.keyboard.press('Escape');
     await page.getByRole('button', { name: 'Timeline', exact: true }).first().click();
     await page.keyboard.press('Shift+E');

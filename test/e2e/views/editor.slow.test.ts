@@ -3,7 +3,7 @@ import path from 'node:path';
 import { expect, it } from 'vitest';
 import { TWO_CRASHES } from '../../support/two-crashes.ts';
 import { expectAccessible } from '../harness/accessible.ts';
-import { listVisibleControls } from '../harness/controls.ts';
+import { expectControls } from '../harness/controls.ts';
 import { inAnyWindow } from '../harness/every-window.ts';
 import { openAllScenarios } from '../harness/home.ts';
 import { goTo } from '../harness/navigation.ts';
@@ -27,7 +27,7 @@ inAnyWindow('the editor', (open) => {
     await click('View Leader crash');
     await line('title:').dblclick(WAIT);
     await page.keyboard.type('zzz');
-    expect(await text.innerText()).not.toContain('zzz');
+    await expect.poll(() => text.innerText()).not.toContain('zzz');
     await click('Duplicate');
     await see('My scenarios · Saved');
     expect(readFile()).toContain('# Each step waits');
@@ -41,8 +41,8 @@ inAnyWindow('the editor', (open) => {
     await see('Simulated preview of the last valid version');
     await line('kill: leader').click();
     await see(/This step ran at [5-8]\.\d+ s/);
-    expect(await page.locator('[data-highlight]').count()).toBe(1);
-    expect((await listVisibleControls(page)).length).toBeLessThanOrEqual(20);
+    await expect.poll(() => page.locator('[data-highlight]').count()).toBe(1);
+    await expectControls(page, 20);
     await expectAccessible(page);
     await checkAllSizes(window, 'editor');
     await click('restart');

@@ -21,9 +21,8 @@ const cursorOf = async (page: Page) =>
   Number(await page.getByRole('slider', { name: 'Time' }).getAttribute('aria-valuenow'));
 const said = (page: Page) => page.getByTestId('announcement').textContent();
 /**
- * Waits until the displayed cursor time, which lags by up to 100 ms, matches the time announced for the last
- * step. Returns the cursor time in seconds, which is more precise than the announced time (three
- * significant digits).
+ * Asserts that the cursor is at the time announced for the last step. Returns the cursor time in seconds, which is
+ * more precise than the announced time (three significant digits).
  */
 async function arrived(page: Page): Promise<number> {
   const atS = parseFloat((await said(page)) ?? '');
@@ -74,7 +73,7 @@ async function setSpeed(page: Page, label: string): Promise<void> {
   for (let key = 0; key < 10; key++) await page.keyboard.press('.');
   for (let key = 0; key < 10 && (await button.textContent())?.trim() !== label; key++)
     await page.keyboard.press(',');
-  expect((await button.textContent())?.trim()).toBe(label);
+  await expect.poll(async () => (await button.textContent())?.trim()).toBe(label);
 }
 
 async function showTable(page: Page, rows: 'Events' | 'Messages' | 'Operations'): Promise<void> {
@@ -170,10 +169,10 @@ inOneWindow('desktop', 'investigating a recorded run', (look) => {
     await page.getByRole('textbox', { name: 'Index, or index@term' }).fill('12');
     await page.keyboard.press('Enter');
     await page.getByRole('heading', { name: 'Entry 12 of term 1' }).waitFor();
-    const words = (await steps(page).allTextContents()).join('\n');
+    const words = async () => (await steps(page).allTextContents()).join('\n');
     for (const stage of ['created', 'appended', 'durable', 'acknowledged', 'committed', 'applied'])
-      expect(words).toContain(stage);
-    for (const node of ['n1', 'n2', 'n3']) expect(words).toContain(`${node} applied`);
+      await expect.poll(words).toContain(stage);
+    for (const node of ['n1', 'n2', 'n3']) await expect.poll(words).toContain(`${node} applied`);
     await page.keyboard.press('j');
     await page.keyboard.press('z');
     await showLogs(page);
@@ -240,7 +239,7 @@ inOneWindow('desktop', 'investigating a recorded run', (look) => {
       .getByRole('heading', { name: `Operation ${id}` })
       .first()
       .waitFor();
-    const words = (await steps(page).allTextContents()).join('\n');
+    const words = async () => (await steps(page).allTextContents()).join('\n');
     for (const step of [
       'client called',
       'received',
@@ -250,8 +249,8 @@ inOneWindow('desktop', 'investigating a recorded run', (look) => {
       'replied',
       'client completed',
     ])
-      expect(words).toContain(step);
-    expect(words.match(/received/g)?.length).toBeGreaterThan(1);
+      await expect.poll(words).toContain(step);
+    await expect.poll(async () => (await words()).match(/received/g)?.length).toBeGreaterThan(1);
     await page.keyboard.press('t');
     await page.keyboard.press('j');
     await takeScreenshot(window, 'timeline-operation');
@@ -283,7 +282,7 @@ inOneWindow('desktop', 'investigating a recorded run', (look) => {
       const before = await said(page);
       await page.keyboard.press(key);
       await expect.poll(() => said(page), { message: key }).not.toBe(before);
-      expect(await said(page), key).toMatch(words);
+      await expect.poll(() => said(page), { message: key }).toMatch(words);
       at = await arrived(page);
     }
     await page.keyboard.press('ArrowRight');
@@ -391,7 +390,7 @@ inOneWindow('desktop', 'investigating a recorded run', (look) => {
     const shown = await closeUp(page);
     await page.keyboard.press('u');
     await expect.poll(() => said(page)).toMatch(/^Copied: quorum-lab:/);
-    const link = (await window.electron?.evaluate(({ clipboard }) => clipboard.readText())) ?? '';
+    const link = await window.electron!.evaluate(({ clipboard }) => clipboard.readText());
     expect(link).toMatch(/^quorum-lab:\/\/run\/.*\/timeline\?at=\d+&select=event/);
 
     await filterBy(page, '');
@@ -482,7 +481,7 @@ inWindow('browser', 'a link', (open) => {
     await second.goto(page.url());
     await expect.poll(() => cursorOf(second)).toBe(moment);
     await second.getByRole('heading', { name: /leads term 1/ }).waitFor();
-    expect(await filterField(second).inputValue()).toBe('type:RequestVoteReply');
+    await expect.poll(() => filterField(second).inputValue()).toBe('type:RequestVoteReply');
     await second.close();
 
     // Paste a link into the prompt.

@@ -18,9 +18,10 @@ inAnyWindow('images of a run', (open) => {
     const window = await open({ animated: true });
     const { page } = window;
     await openSample(page);
-    const followers = await page.locator('button[data-role="follower"][data-status="running"]').count();
-    expect(followers).toBeGreaterThanOrEqual(3);
-    expect(await page.locator('[data-tour-part="timer"]').count()).toBe(followers);
+    const running = page.locator('button[data-role="follower"][data-status="running"]');
+    await expect.poll(() => running.count()).toBeGreaterThanOrEqual(3);
+    const followers = await running.count();
+    await expect.poll(() => page.locator('[data-tour-part="timer"]').count()).toBe(followers);
     await expectAccessible(page);
     const ring = page.locator('button[data-role="follower"]:has([data-tour-part="timer"])').first();
     await ring.locator('[data-tour-part="timer"]').hover();

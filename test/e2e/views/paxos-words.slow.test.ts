@@ -6,6 +6,7 @@ import { afterAll, beforeAll, expect, it } from 'vitest';
 import type { EventDetail } from '../../../src-main/trace/model/queries/rows.ts';
 import { openTrace } from '../../../src-main/trace/reader/open.ts';
 import { listRaftOnlyWords } from '../../unit/trace/raft-terms.ts';
+import { waitForIdle } from '../harness/idle.ts';
 import { showLogs } from '../harness/navigation.ts';
 import { paxosTrace, type PaxosTrace } from '../harness/paxos-trace.ts';
 import { inOneWindow } from '../harness/shared-window.ts';
@@ -33,12 +34,8 @@ async function go(page: Page, query: Record<string, string>): Promise<void> {
   }, query);
 }
 
-/**
- * Waits for the element `sign` to appear, then returns any Raft terminology in the page's text, titles and
- * labels.
- */
-async function findRaftTerms(page: Page, sign: Locator): Promise<string[]> {
-  await sign.first().waitFor({ timeout: WAIT_MS });
+/** Returns any Raft terminology in the page's text, titles and labels. */
+async function findRaftTerms(page: Page): Promise<string[]> {
   const texts = await page.evaluate(() =>
     [...document.querySelectorAll('body *')].flatMap((element) => [
       ...[...element.childNodes].map((node) => (node instanceof Text ? node.data : '')),
@@ -50,6 +47,13 @@ async function findRaftTerms(page: Page, sign: Locator): Promise<string[]> {
   return [...new Set(texts.flatMap(listRaftOnlyWords))];
 }
 
+/** Waits for the element `sign` and for an idle window first, because a page that is still loading would pass. */
+async function expectNoRaftTerms(page: Page, sign: Locator, message?: string): Promise<void> {
+  await sign.first().waitFor({ timeout: WAIT_MS });
+  await waitForIdle(page);
+  await expect.poll(() => findRaftTerms(page), { message }).toEqual([]);
+}
+
 inOneWindow('desktop', 'a Paxos run', (look) => {
   it('uses no Raft terms in any view', async () => {
     const { page } = await look(trace.file);
@@ -59,39 +63,37 @@ inOneWindow('desktop', 'a Paxos run', (look) => {
 
     await go(page, { view: 'cluster', at, select: `node:${leader}` });
     const details = page.getByRole('button', { name: 'Details' });
-    expect(await findRaftTerms(page, details)).toEqual([]);
+    await expectNoRaftTerms(page, details);
     await details.click();
-    expect(await findRaftTerms(page, page.getByRole('complementary').getByText(/ballot/))).toEqual([]);
+    await expectNoRaftTerms(page, page.getByRole('complementary').getByText(/ballot/));
     await go(page, { view: 'cluster', at });
-    expect(await findRaftTerms(page, page.getByTestId('cluster-sentence').getByText('killed'))).toEqual([]);
+    await expectNoRaftTerms(page, page.getByTestId('cluster-sentence').getByText('killed'));
 
     await go(page, { view: 'timeline', at });
     await showLogs(page);
     const slots = page.getByRole('region', { name: 'Slots of all nodes at the cursor' });
-    expect(await findRaftTerms(page, slots.getByRole('button', { name: /of ballot/ }))).toEqual([]);
+    await expectNoRaftTerms(page, slots.getByRole('button', { name: /of ballot/ }));
     await page.getByRole('button', { name: 'View', exact: true }).click();
-    expect(await findRaftTerms(page, page.getByRole('menuitem', { name: /Follow a slot/ }))).toEqual([]);
+    await expectNoRaftTerms(page, page.getByRole('menuitem', { name: /Follow a slot/ }));
     await page.getByRole('menuitemcheckbox', { name: 'Legend' }).click();
-    expect(await findRaftTerms(page, page.getByText('chosen prefix advances'))).toEqual([]);
+    await expectNoRaftTerms(page, page.getByText('chosen prefix advances'));
     await page.keyboard.press('Escape');
     await page.keyboard.press('Control+k');
-    expect(await findRaftTerms(page, page.getByTestId('palette').getByRole('option'))).toEqual([]);
+    await expectNoRaftTerms(page, page.getByTestId('palette').getByRole('option'));
     await page.keyboard.press('Escape');
     await page.keyboard.press('t');
     await page.getByLabel('Event kind').selectOption('elections');
-    expect(await findRaftTerms(page, page.getByRole('row', { name: /promised .* promises ballot/ }))).toEqual(
-      [],
-    );
+    await expectNoRaftTerms(page, page.getByRole('row', { name: /promised .* promises ballot/ }));
 
     await go(page, { view: 'latency', at });
     for (const section of ['Elections by phase', 'Distribution'])
       await page.getByRole('button', { name: section, exact: true }).click();
-    expect(await findRaftTerms(page, page.getByLabel('Metric'))).toEqual([]);
+    await expectNoRaftTerms(page, page.getByLabel('Metric'));
     await go(page, { view: 'checks', at });
     const judged = page.locator('[data-rule="election-safety"]', { hasText: 'holds' });
-    expect(await findRaftTerms(page, judged)).toEqual([]);
+    await expectNoRaftTerms(page, judged);
     await page.keyboard.press('Shift+R');
-    expect(await findRaftTerms(page, page.getByRole('dialog'))).toEqual([]);
+    await expectNoRaftTerms(page, page.getByRole('dialog'));
     await page.keyboard.press('Escape');
   });
 
@@ -110,7 +112,7 @@ inOneWindow('desktop', 'a Paxos run', (look) => {
         select: `${type ? 'message' : 'event'}:${id}`,
       });
       const heading = inspector.getByRole('heading', { name: type ?? text, exact: true });
-      expect(await findRaftTerms(page, heading), what).toEqual([]);
+      await expectNoRaftTerms(page, heading, what);
     }
     expect([...seen]).toEqual(expect.arrayContaining(['Promise', 'Accepted', 'vote', 'accept', 'choose']));
   });

@@ -45,7 +45,7 @@ inOneWindow('desktop', 'a Paxos run', (look) => {
     const behind = slots.getByRole('button', { name: `Follow ${node}, slot ${slot + 1} of ballot` });
     await expect.poll(() => behind.getAttribute('aria-label')).toMatch(/of ballot \d+\.n[123].*\(chosen\)$/);
     const marks = slots.getByRole('list', { name: 'Slot legend' });
-    expect(await marks.getByRole('listitem').count()).toBeGreaterThan(5);
+    await expect.poll(() => marks.getByRole('listitem').count()).toBeGreaterThan(5);
     await expectAccessible(page);
     await takeThemeScreenshots(window, 'paxos-slots');
   });
@@ -65,7 +65,7 @@ inOneWindow('desktop', 'a Paxos run', (look) => {
       .getByRole('row')
       .filter({ has: page.getByRole('button', { name: `Follow slot ${slot}` }) });
     await row.getByRole('cell', { name: /^nothing; does not know/ }).waitFor({ timeout: WAIT_MS });
-    expect(await row.getByRole('cell').first().innerText()).toMatch(/^put k c\d\/\d+$/);
+    await expect.poll(() => row.getByRole('cell').first().innerText()).toMatch(/^put k c\d\/\d+$/);
     await expectAccessible(page);
     await takeThemeScreenshots(window, 'paxos-slots-in-words');
     await page.keyboard.press('t');
@@ -82,9 +82,9 @@ inOneWindow('desktop', 'a Paxos run', (look) => {
     await page.keyboard.press('Enter');
     const steps = page.getByRole('list', { name: 'Steps' });
     await steps.getByText(/^n\d proposed in \d+\.n\d$/).waitFor({ timeout: WAIT_MS });
-    const told = await steps.getByRole('listitem').allInnerTexts();
+    const told = async () => (await steps.getByRole('listitem').allInnerTexts()).join('\n');
     for (const step of ['re-proposed in', 'accepted in', 'chosen', 'applied'])
-      expect(told.join('\n')).toContain(step);
+      await expect.poll(told).toContain(step);
     await takeThemeScreenshots(window, 'paxos-followed');
   });
 
@@ -98,8 +98,8 @@ inOneWindow('desktop', 'a Paxos run', (look) => {
       .waitFor({ timeout: WAIT_MS });
     const inspector = page.getByRole('complementary');
     await inspector.getByText('Fields', { exact: true }).click();
-    expect(await inspector.innerText()).toContain('promises from');
-    expect(await inspector.innerText()).not.toMatch(/\bterm\b|\bvotes?\b/);
+    await expect.poll(() => inspector.innerText()).toContain('promises from');
+    await expect.poll(() => inspector.innerText()).not.toMatch(/\bterm\b|\bvotes?\b/);
     const [promises, acceptances] = ['promises', 'acceptances'].map((name) =>
       inspector.getByTestId('ballot-phase').filter({ hasText: name }),
     );

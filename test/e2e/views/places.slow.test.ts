@@ -24,7 +24,7 @@ inWindow('browser', 'Reload and Back', (open) => {
     await button('Describe my network').click();
     await page.getByRole('spinbutton').first().fill('3');
     await page.reload();
-    expect(await page.getByRole('spinbutton').first().inputValue()).toBe('3');
+    await expect.poll(() => page.getByRole('spinbutton').first().inputValue()).toBe('3');
     await page.goBack();
     await heading('Experiments');
     await page.goBack();
@@ -45,6 +45,6 @@ inWindow('browser', 'Reload and Back', (open) => {
       .getByText(/step 3 of|^3 of \d+/i)
       .first()
       .waitFor(WAIT);
-    expect(await page.evaluate(() => history.length)).toBe(entries);
+    await expect.poll(() => page.evaluate(() => history.length)).toBe(entries);
   });
 });

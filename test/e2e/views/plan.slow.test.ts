@@ -59,16 +59,18 @@ inAnyWindow('the plan for a network', (open) => {
       .first()
       .waitFor(WAIT);
     const recommendation = page.getByRole('region', { name: 'Recommendation' });
+    await expect
+      .poll(() => recommendation.innerText())
+      .toMatch(/to 2900 ms[^]*failover takes [\d.]+ s instead of [\d.]+ s/);
     const answer = await recommendation.innerText();
-    expect(answer).toMatch(/to 2900 ms[^]*failover takes [\d.]+ s instead of [\d.]+ s/);
     await page.reload();
-    expect(await recommendation.innerText()).toBe(answer);
+    await expect.poll(() => recommendation.innerText()).toBe(answer);
     await checkAllSizes(window, 'plan');
 
     await button('Compare settings').press('Enter');
     // A stall of 2.67 s is longer than any timeout that etcd picks by default.
     const byDefault = page.getByRole('row').filter({ hasText: 'default' }).first();
-    expect(await byDefault.innerText()).toMatch(/\d to [\d,]+\s+100%/);
+    await expect.poll(() => byDefault.innerText()).toMatch(/\d to [\d,]+\s+100%/);
     await page.getByRole('img', { name: /^Failover time against needless elections/ }).waitFor();
     await expectAccessible(page);
     await checkAllSizes(window, 'plan-settings');
@@ -81,6 +83,6 @@ inAnyWindow('the plan for a network', (open) => {
       .first()
       .waitFor();
     await button('Edit the network').press('Enter');
-    expect(await page.getByLabel('b to c').inputValue()).toBe('41');
+    await expect.poll(() => page.getByLabel('b to c').inputValue()).toBe('41');
   });
 });

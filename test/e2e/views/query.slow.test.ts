@@ -72,6 +72,8 @@ inAnyWindow('the SQL view', (open) => {
     await expect.poll(() => new URL(page.url()).searchParams.get('select'), waiting).toBe(`event:${event}`);
     await page.keyboard.press('Alt+Shift+Q');
     await rows.getByRole('cell', { name: event }).waitFor(waiting);
-    expect(await page.getByRole('region', { name: 'History' }).getByRole('listitem').count()).toBe(4);
+    await expect
+      .poll(() => page.getByRole('region', { name: 'History' }).getByRole('listitem').count())
+      .toBe(4);
   });
 });

@@ -28,7 +28,7 @@ inWindow('browser', 'the Ranges view', (open) => {
     const seconds = await readCursorSeconds(page);
 
     await page.getByTestId('range-grid').press('ArrowRight');
-    expect(await read('announcement')).toMatch(/On n1\. Range 1 is /);
+    await expect.poll(() => read('announcement')).toMatch(/On n1\. Range 1 is /);
     await page.keyboard.press('Enter');
     await page.waitForURL(/view=cluster/, WAIT);
     await expect.poll(() => read('run-range'), WAIT).toBe('Range 1');
@@ -38,15 +38,15 @@ inWindow('browser', 'the Ranges view', (open) => {
     const stored = await folder.unpacked(path.resolve(import.meta.dirname, '../../golden/traces/v8.qlab.gz'));
     const replay = await openReplayPage(page.context().browser()!, await writeReplayPage(stored));
     await goTo(replay.page, 'Ranges');
-    expect(await replay.page.getByTestId('ranges-obstacle').textContent()).toContain(
-      'events of range 2 only',
-    );
+    await expect
+      .poll(() => replay.page.getByTestId('ranges-obstacle').textContent())
+      .toContain('events of range 2 only');
     await replay.page.getByRole('radio', { name: 'Table' }).click();
     const table = replay.page.getByRole('region', { name: 'Ranges as a table', exact: true });
     await expect
       .poll(() => table.getByRole('row').nth(1).innerText())
       .toMatch(/^Range 0\s.*n5 \(paused\)\s+unavailable.*2$/s);
-    expect(await table.getByRole('button').allInnerTexts()).toEqual(['Range 2']);
+    await expect.poll(() => table.getByRole('button').allInnerTexts()).toEqual(['Range 2']);
     expect(await replay.problems.all()).toEqual([]);
   });
 });

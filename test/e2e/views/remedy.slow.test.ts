@@ -21,7 +21,7 @@ inSharedWindow('desktop', 'a remedy', (share) => {
     const { title, steps } = ETCD_REMEDIES['etcd-full-database'];
     const copy = page.getByRole('button', { name: 'Copy the commands of step 2' });
     await page.getByText(title).waitFor({ timeout: WAIT_MS });
-    expect(await copy.isVisible()).toBe(false);
+    await expect.poll(() => copy.isVisible()).toBe(false);
     await page.getByText(title).click();
     await copy.click();
     await expect

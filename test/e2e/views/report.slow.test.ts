@@ -73,7 +73,7 @@ inOneWindow('desktop', 'a report', (look) => {
     await page.keyboard.press('Enter');
     await expect.poll(() => offered(window), { timeout: WAIT_MS }).toBe('leader-crash-report.html');
     await expect.poll(() => dialog.getByRole('status').textContent(), { timeout: WAIT_MS }).toMatch(/^\s*$/);
-    expect(await dialog.isVisible()).toBe(true);
+    await expect.poll(() => dialog.isVisible()).toBe(true);
 
     await answerSaveDialog(window, file);
     await dialog.getByRole('button', { name: 'Save…' }).click();
@@ -112,7 +112,7 @@ inOneWindow('desktop', 'a report', (look) => {
     await page.keyboard.press('Enter');
     const refusal = page.getByRole('dialog', { name: /^Share/ }).getByRole('alert');
     await refusal.waitFor({ timeout: WAIT_MS });
-    expect(await refusal.textContent()).toMatch(/Cannot write .*report\.html \(ENOENT\)/);
+    await expect.poll(() => refusal.textContent()).toMatch(/Cannot write .*report\.html \(ENOENT\)/);
   });
 });
 
@@ -122,7 +122,7 @@ inWindow('browser', 'a report', (open) => {
     const page = await openWithTwoMarks(window);
     await page.keyboard.press('Shift+R');
     const dialog = page.getByRole('dialog', { name: /^Share/ });
-    expect(await dialog.getByRole('radio', { name: 'PDF' }).isDisabled()).toBe(true);
+    await expect.poll(() => dialog.getByRole('radio', { name: 'PDF' }).isDisabled()).toBe(true);
     await dialog.getByText(NO_PDF_IN_BROWSER).waitFor();
     const [download] = await Promise.all([
       page.waitForEvent('download', { timeout: WAIT_MS }),
@@ -135,29 +135,32 @@ inWindow('browser', 'a report', (open) => {
 
     const shown = await page.context().newPage();
     await shown.goto(`file://${file}`);
-    expect(await shown.title()).toBe('Leader crash – report');
+    await expect.poll(() => shown.title()).toBe('Leader crash – report');
     const pictures = shown.locator('figure img');
     // Each bookmark has an image that the browser can decode.
-    expect(
-      await pictures.evaluateAll((images: HTMLImageElement[]) => images.map((image) => image.naturalWidth)),
-    ).toEqual([896, 896]);
-    const wide = await shown.evaluate(
-      () => document.documentElement.scrollWidth - document.documentElement.clientWidth,
-    );
-    expect(wide).toBeLessThanOrEqual(0);
+    await expect
+      .poll(() =>
+        pictures.evaluateAll((images: HTMLImageElement[]) => images.map((image) => image.naturalWidth)),
+      )
+      .toEqual([896, 896]);
+    const wide = () =>
+      shown.evaluate(() => document.documentElement.scrollWidth - document.documentElement.clientWidth);
+    await expect.poll(wide).toBeLessThanOrEqual(0);
     await expectAccessible(shown);
     await takePageScreenshot(shown, 'report-page');
     const opening = await shown.locator('h1, .lead').allTextContents();
     const cells = await shown.locator('summary.row > :not(.place)').allInnerTexts();
     const worst = await shown.locator('.incidents > [open] .place').textContent();
     const settings = shown.getByText('Replica options');
-    expect(await settings.isVisible()).toBe(false);
+    await expect.poll(() => settings.isVisible()).toBe(false);
     await shown.close();
 
     await page.getByRole('button', { name: 'Summary' }).click();
     const summary = page.getByTestId('summary');
     for (const text of opening) await summary.getByText(text, { exact: true }).waitFor({ timeout: WAIT_MS });
-    expect((await summary.getByTestId('cell').allInnerTexts()).map((text) => text.trim())).toEqual(cells);
+    await expect
+      .poll(async () => (await summary.getByTestId('cell').allInnerTexts()).map((text) => text.trim()))
+      .toEqual(cells);
     await summary.getByRole('img').first().waitFor();
     await expectAccessible(page);
     await takeScreenshot(window, 'summary');
@@ -170,12 +173,13 @@ inWindow('browser', 'a report', (open) => {
     await row.press('Space');
     await show.press('Enter');
     await expect.poll(() => page.url()).toContain('view=timeline');
-    const cursor = await page.getByTestId('cursor').textContent();
     // Both texts are rounded, each by up to half a unit of its own last digit.
     const rounding = (text) => 0.5 * 10 ** -(/\.(\d+)/.exec(text)?.[1].length ?? 0);
-    expect(Math.abs(parseFloat(cursor) - parseFloat(when))).toBeLessThanOrEqual(
-      rounding(cursor) + rounding(when),
-    );
+    await expect
+      .poll(() => page.getByTestId('cursor').textContent())
+      .toSatisfy(
+        (cursor) => Math.abs(parseFloat(cursor) - parseFloat(when)) <= rounding(cursor) + rounding(when),
+      );
   });
 });
 

@@ -87,7 +87,7 @@ inWindow('browser', 'answering a user’s question', (open) => {
     await page.keyboard.press('f');
     const finding = page.getByTestId('selected-finding');
     await finding.getByRole('heading', { level: 3 }).waitFor({ timeout: WAIT_MS });
-    expect(await finding.innerText()).toMatch(/n\d/);
+    await expect.poll(() => finding.innerText()).toMatch(/n\d/);
     await finding.getByRole('button', { name: 'All findings' }).click();
     await page.getByRole('region', { name: 'Findings in time order' }).getByRole('article').first().waitFor();
   });

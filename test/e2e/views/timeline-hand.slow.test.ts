@@ -173,12 +173,8 @@ function logStrips(page: Page): Promise<{ full: number; pale: number }[]> {
 inOneWindow('desktop', 'the Timeline canvas', (look) => {
   it('shows under each lane where entries were appended (pale) and committed (solid)', async () => {
     const page = await onTimeline(await look(plain));
-    const strips = await logStrips(page);
-    expect(strips).toHaveLength(3);
-    for (const { full, pale } of strips) {
-      expect(full).toBeGreaterThan(20);
-      expect(pale).toBeGreaterThan(5);
-    }
+    const drawnStrip = expect.toSatisfy(({ full, pale }) => full > 20 && pale > 5);
+    await expect.poll(() => logStrips(page)).toEqual([drawnStrip, drawnStrip, drawnStrip]);
   });
 
   it('shows when each leader held and lost its lease, and draws no leases if they are disabled', async () => {
@@ -190,7 +186,7 @@ inOneWindow('desktop', 'the Timeline canvas', (look) => {
     const lost = await find(page, /lease lost/, { fromY: 60, toY: 500 });
     expect(lost.text).toMatch(/n\d: lease lost.*at [01]\.\d+ s/s);
     const other = await onTimeline(await look(plain));
-    expect(await leaseLines(other)).toEqual([]);
+    await expect.poll(() => leaseLines(other)).toEqual([]);
   });
 
   it('zooms in and out around a pinch gesture, at a different rate than the wheel', async () => {
@@ -209,7 +205,7 @@ inOneWindow('desktop', 'the Timeline canvas', (look) => {
     await page.keyboard.up('Control');
     expect(again.to - again.from).toBeCloseTo(whole.to - whole.from, 1);
     // The pinch has not zoomed the page itself.
-    expect(await page.evaluate(() => window.devicePixelRatio)).toBe(1);
+    await expect.poll(() => page.evaluate(() => window.devicePixelRatio)).toBe(1);
   });
 
   it('zooms to an election, a message or an operation on double-click', async () => {

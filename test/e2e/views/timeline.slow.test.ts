@@ -196,7 +196,7 @@ describe('the Timeline of a saved run (desktop)', () => {
       await page.getByRole('complementary').waitFor();
     });
     expect(opened.fromNs).toBe(whole.fromNs);
-    expect(spanOf(opened) / (await widthOf()) / nsPerPx).toBeCloseTo(1, 2);
+    await expect.poll(async () => spanOf(opened) / (await widthOf()) / nsPerPx).toBeCloseTo(1, 2);
 
     // The first click of a double-click opens the inspector under the pointer.
     await page.keyboard.press('Escape');

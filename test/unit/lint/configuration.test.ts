@@ -25,6 +25,16 @@ const CASES = [
   ['test/unit/dice.test.ts', 'use(Math.random);', ['no-restricted-properties']],
   ['test/unit/property.test.ts', "import fc from 'fast-check';\nuse(fc);", ['no-restricted-imports']],
   ['test/unit/alone.test.ts', "it.only('a', run);", ['no-disabled-tests']],
+  ['test/e2e/direct.ts', 'expect(await row.innerText());', ['polled-reads']],
+  ['test/e2e/nested.ts', 'expect.soft([(await row.textContent())?.trim()]);', ['polled-reads']],
+  ['test/e2e/variable.ts', 'const [a] = await row.allInnerTexts(); if (b) { expect(a); }', ['polled-reads']],
+  ['test/e2e/arrow.ts', 'const read = () => page.evaluate(a); expect(await read());', ['polled-reads']],
+  ['test/e2e/function.ts', 'function read() { return row.count(); } expect(await read());', ['polled-reads']],
+  ['test/e2e/polled.ts', 'const a = await row.count(); await expect.poll(() => row.count()).toBe(a);', []],
+  ['test/e2e/waiting.ts', 'const read = () => until(() => row.count()); expect(await read());', []],
+  ['test/e2e/script.ts', 'const result = await page.evaluate(scan); expect(result);', []],
+  ['test/e2e/file.ts', 'expect(await readFile(a), await row.innerText());', []],
+  ['test/unit/count.test.ts', 'expect(await rows.count());', []],
 ];
 
 const folder = writeTree(Object.fromEntries(CASES));
