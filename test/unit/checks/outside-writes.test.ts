@@ -3,6 +3,7 @@ import { afterAll, expect, it } from 'vitest';
 import { IncrementalRunChecker } from '../../../src-main/checks/live/run-checks.ts';
 import { toRunVerdict } from '../../../src-main/checks/model/run-verdict.ts';
 import { checkTrace } from '../../../src-main/checks/trace/check-trace.ts';
+import { formatDiagnosis } from '../../../src-main/cli/traces/format-diagnosis.ts';
 import { HASHICORP_COVERAGE as coverage } from '../../../src-main/systems/hashicorp/traits.ts';
 import { createOutsideEntry, toKeyRange } from '../../../src-main/systems/observer/outside-entry.ts';
 import { toSystemVersions } from '../../../src-main/trace/model/coverage/run-system.ts';
@@ -11,6 +12,7 @@ import { readAllEvents } from '../../../src-main/trace/reader/rows.ts';
 import { TraceRecording } from '../../../src-main/trace/recorder/recording.ts';
 import { callCli } from '../../support/call-cli.ts';
 import { ExchangeFolder, withTrace } from '../exchange/exchange-helpers.ts';
+import { diagnose } from '../report/report-helpers.ts';
 import { SampleRun, sampleHeader, startNode } from '../trace/sample-run.ts';
 
 const folder = new ExchangeFolder();
@@ -165,5 +167,7 @@ it.each([
   ['c', /found no violation\./],
 ])('a diagnosis says what was checked after an outside write to %s', async (key, sentence) => {
   const file = await record((run) => [run.outside({ keys: [key] }), run.get('a', '1')]);
-  expect((await callCli('diagnose', file)).stdout.replaceAll('\n', ' ')).toMatch(sentence);
+  const { summary } = await diagnose(folder, file);
+  const info = withTrace(file, (trace) => trace.query('info', {}));
+  expect(formatDiagnosis(summary, info, []).replaceAll('\n', ' ')).toMatch(sentence);
 });

@@ -2,7 +2,7 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { afterAll, describe, expect, it, vi } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { formatScenarioResult } from '../../../src-main/cli/run/format-scenario-result.ts';
 import { runScenarioWithFlags, type RunFlags } from '../../../src-main/cli/run/scenario-run.ts';
 import { UsageError } from '../../../src-main/cli/output.ts';
@@ -42,6 +42,12 @@ function run(source: typeof oneLost, flags: RunFlags): Promise<ScenarioResult> {
   );
 }
 
+/** Each run starts a process that reads its trace, so tests share this one. */
+let result: ScenarioResult;
+beforeAll(async () => {
+  result = await run(oneLost, { group: '4' });
+});
+
 describe('run with many groups', () => {
   it('is listed with the nodes of the whole cluster', async () => {
     const text = oneLost.text.replace('nodes: 3', 'nodes: 5');
@@ -50,8 +56,7 @@ describe('run with many groups', () => {
     expect(summary).toMatchObject({ nodes: 3, groups: { nodes: 5 } });
   });
 
-  it('needs no engine flag, and starts its result with the ranges', async () => {
-    const result = await run(oneLost, { group: '4' });
+  it('needs no engine flag, and starts its result with the ranges', () => {
     const lines = formatScenarioResult(oneLost.scenario, result).split('\n');
     expect(result).toMatchObject({ engine: 'simulation', groups: { count: 6, checked: 6, selected: 4 } });
     expect(lines[1]).toMatch(
@@ -114,7 +119,7 @@ describe('an experiment with many groups', () => {
       varied,
       'grid: { groups: [1, 6] }\nmeasures: [lastRecovery, unavailableShare, writeLatency]',
     );
-    const { groups } = await run(oneLost, { group: '0' });
+    const { groups } = result;
     expect((await runSimulatedTrial(experiment, { point: 0, number: 1 })).readings['unavailableShare']).toBe(
       100,
     );

@@ -1,7 +1,7 @@
 import { mkdirSync, readdirSync, readFileSync, writeFileSync, mkdtempSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
-import { afterAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { exportTrace } from '../../../src-main/exchange/export.ts';
 import { copyTrace } from '../../../src-main/exchange/qlab/trace-copy.ts';
 import { expandTrace } from '../../../src-main/trace/expand.ts';
@@ -52,11 +52,17 @@ const notesIn = (file: string): string[] =>
   withTrace(file, (trace) => trace.query('bookmarks', {}).bookmarks.map(({ note }) => note));
 
 describe('a trace exported as a .qlab file', () => {
-  it('has the same contents, its notes and its new title, but no deleted data', async () => {
+  let closed: { file: string; states: ReturnType<typeof sampleStates> };
+  beforeAll(async () => {
     const { file, recorder } = recording('closed');
     await recorder.close('complete', 'over');
+    closed = { file, states: sampleStates(file) };
+  });
+
+  it('has the same contents, its notes and its new title, but no deleted data', async () => {
+    const { file, states } = closed;
     const copy = await copied(file);
-    expect(sampleStates(copy)).toEqual(sampleStates(file));
+    expect(sampleStates(copy)).toEqual(states);
     expect(notesIn(copy)).toEqual([NOTE]);
     expect(withTrace(copy, (trace) => trace.query('info', {}))).toMatchObject({ title, status: 'complete' });
     expect(readFileSync(copy, 'latin1')).not.toContain(DELETED);
@@ -80,32 +86,28 @@ describe('a trace exported as a .qlab file', () => {
   });
 
   it('has a new id, and no user text, if it is redacted', async () => {
-    const { file, recorder } = recording('redacted');
-    await recorder.close('complete', 'over');
+    const { file, states } = closed;
     const copy = await copied(file, true);
     const known = withTrace(copy, (trace) => trace.query('info', {}));
     expect(known).toMatchObject({ runId: FRESH_ID, title: 'Redacted trace' });
     expect(notesIn(copy)).toEqual(['']);
     for (const text of [NOTE, title, 'A sample']) expect(readFileSync(copy, 'latin1')).not.toContain(text);
-    const leaders = (of: string) =>
-      sampleStates(of).map(({ nodes }) => nodes.map(({ role, term }) => [role, term]));
-    expect(leaders(copy)).toEqual(leaders(file));
+    const leaders = (of: typeof states) => of.map(({ nodes }) => nodes.map(({ role, term }) => [role, term]));
+    expect(leaders(sampleStates(copy))).toEqual(leaders(states));
   });
 
   it('has the same contents after it is compressed, decompressed and expanded', async () => {
-    const { file, recorder } = recording('compressed');
-    await recorder.close('complete', 'over');
+    const { file, states } = closed;
     const copy = await copied(file, false, true);
     writeFileSync(copy, gunzipSync(readFileSync(copy)));
     const database = openDatabase(copy);
     expandTrace((sql) => database.exec(sql));
     database.close();
-    expect(sampleStates(copy)).toEqual(sampleStates(file));
+    expect(sampleStates(copy)).toEqual(states);
   });
 
   it('never overwrites the original trace, in any format', async () => {
-    const { file, recorder } = recording('itself');
-    await recorder.close('complete', 'over');
+    const { file } = closed;
     const asked = {
       traceFile: file,
       redact: false,

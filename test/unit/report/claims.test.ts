@@ -1,14 +1,14 @@
 /** Tests what the summary claims about each kind of trouble in server logs, and what it must not claim. */
-import { mkdirSync, writeFileSync, readFileSync } from 'node:fs';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { loadSummary } from '../../../src-main/explain/summary/load-summary.ts';
 import type { IncidentSummary } from '../../../src-main/formats/model/incidents.ts';
 import { openTrace } from '../../../src-main/trace/reader/open.ts';
 import { openDatabase } from '../../../src-main/trace/sqlite.ts';
-import { callCli } from '../../support/call-cli.ts';
 import { ExchangeFolder } from '../exchange/exchange-helpers.ts';
 import { election, IDS, start, type Happened } from '../server-logs/written-logs.ts';
+import { diagnose } from './report-helpers.ts';
 
 const folder = new ExchangeFolder();
 afterAll(() => folder.remove());
@@ -437,9 +437,8 @@ describe('the outages in server logs', () => {
       'ada began',
       'eve prolonged',
     ]);
-    const scenario = folder.file('yaml');
-    await callCli('diagnose', file, '--scenario', scenario);
-    expect(readFileSync(scenario, 'utf8').match(/kill: n\d/g)).toEqual(['kill: n3', 'kill: n1']);
+    const { reproduction } = await diagnose(folder, file, 'worst');
+    expect(reproduction.text.match(/kill: n\d/g)).toEqual(['kill: n3', 'kill: n1']);
   });
 
   it('date a stall from its late heartbeats', async () => {

@@ -50,3 +50,9 @@ export async function report(folder: ExchangeFolder, traceFile: string, more: Pa
   );
   return { ...summary, text, images };
 }
+
+/** Returns what `quorum-lab diagnose` gets from its child process: the summary, and a scenario if one is requested. */
+export function diagnose(folder: ExchangeFolder, traceFile: string, reproduce?: ReportRequest['reproduce']) {
+  const asked = { traceFile, part: folder.file('part'), force: false, freshId: FRESH_ID, redact: false };
+  return writeReport({ ...asked, format: 'markdown', sections: [], out: null, reproduce }, () => undefined);
+}

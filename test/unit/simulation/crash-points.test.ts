@@ -10,6 +10,7 @@ import { MS, plainSchedule, quiet, writer } from './plain-schedule.ts';
 const NODES = ['n1', 'n2', 'n3'];
 /** The test expects every crash point to be reached within this many rounds of the `storm` workload. */
 const ROUNDS_MAX = 60;
+const CLIENTS = [writer('c1', 20_000, 10), writer('c2', 20_000, 10)];
 
 /** Starts a simulated cluster that has two clients and compacts its logs often. */
 function started(): { simulation: Simulation; events: TraceEvent[]; advance: (ms: number) => void } {
@@ -18,7 +19,7 @@ function started(): { simulation: Simulation; events: TraceEvent[]; advance: (ms
     plainSchedule({
       environment: { links: { ...quiet, delayNs: { min: 0.1 * MS, max: 0.2 * MS } } },
       options: { snapshotEveryEntries: 8, snapshotKeepEntries: 0 },
-      clients: [writer('c1', 20_000, 10), writer('c2', 20_000, 10)],
+      clients: CLIENTS,
     }),
     toJournalListener((event) => events.push(event)),
     (node, error) => {
@@ -31,7 +32,7 @@ function started(): { simulation: Simulation; events: TraceEvent[]; advance: (ms
     const untilNs = timeline.nowNs + ms * MS;
     while (timeline.next(untilNs));
   };
-  advance(1_000);
+  advance(500);
   return { simulation, events, advance };
 }
 
@@ -82,7 +83,11 @@ describe('A simulated node with a crash point', () => {
     expect(exits.every((exit) => exit.reason === 'killed' && exit.signal === 'SIGKILL')).toBe(true);
     simulation.book.endAll();
     expect(dead()).toEqual([]);
-    advance(2_000);
+    const listCommits = () => [...simulation.nodes.values()].map(({ status }) => status?.commitIndex ?? 0);
+    // Every node must commit entries that were written after the restart.
+    const wanted = Math.max(...events.flatMap((event) => (event.kind === 'commit' ? event.to : []))) + 20;
+    for (let ms = 0; ms < 2_000 && Math.min(...listCommits()) < wanted; ms += 50) advance(50);
+    expect(Math.min(...listCommits())).toBeGreaterThanOrEqual(wanted);
     for (const node of simulation.nodes.values())
       expect(node.status?.commitIndex).toBeGreaterThan(
         (simulation.leader?.status?.commitIndex ?? Infinity) - 20,

@@ -182,15 +182,18 @@ describe.each(SYMPTOMS)('$bug', ({ bug, rule, sound, broken, see }) => {
 
 describe('the randomised safety test', () => {
   const SCHEDULES = 1500;
+  const shapes = fc.sample(extendedSetup, { numRuns: SCHEDULES, seed: 7 });
 
   /**
    * Returns true if a random schedule violates a safety property with this bug. Every bug gets the same
    * schedules, which are generated lazily until the first violation.
+   *
+   * @param first The schedule to start with. One that is known to expose the bug saves the search.
    */
-  function findsViolation(bug: RaftBug): boolean {
-    const shapes = fc.sample(extendedSetup, { numRuns: SCHEDULES, seed: 7 });
+  function findsViolation(bug: RaftBug, first: number): boolean {
     const actions = fc.array(fc.oneof(...ACTIONS_WITH_WIPES), { minLength: 60, maxLength: 400, size: 'max' });
-    for (let at = 0; at < SCHEDULES; at++) {
+    for (let tried = 0; tried < SCHEDULES; tried++) {
+      const at = (first + tried) % SCHEDULES;
       const { size, seed, ...options } = shapes[at]!;
       const network = new Network(size, { ...options, heartbeatMs: 50 }, seed, 2, bug);
       const [schedule = []] = fc.sample(actions, { numRuns: 1, seed: at });
@@ -204,12 +207,14 @@ describe('the randomised safety test', () => {
     return false;
   }
 
-  it.each(['vote-not-durable', 'snapshot-drops-log', 'ack-before-durable', 'wiped-node-rejoins'] as const)(
-    'detects %s',
-    (bug) => {
-      expect(findsViolation(bug)).toBe(true);
-    },
-  );
+  it.each([
+    ['vote-not-durable', 353],
+    ['snapshot-drops-log', 31],
+    ['ack-before-durable', 82],
+    ['wiped-node-rejoins', 19],
+  ] as const)('detects %s', (bug, first) => {
+    expect(findsViolation(bug, first)).toBe(true);
+  });
 });
 
 describe('the scope of a planted bug', () => {

@@ -18,20 +18,19 @@ const listSubsets = <T>(items: T[]): T[][] =>
   Array.from({ length: 2 ** items.length }, (_, bits) => items.filter((_item, index) => (bits >> index) & 1));
 const listNames = (text = ''): string[] => text.match(/\b[a-d]\b/g) ?? [];
 
+/** A set of members is a bit mask. This is the size of each set of up to nine members. */
+const SET_SIZES = listSubsets(Array(9).fill(0)).map(({ length }) => length);
+
 function countByBruteForce(layout: Layout) {
   const members = layout.flatMap((zone) => Array.from({ length: zone.members }, () => zone.name));
-  const stopping = listSubsets(members).filter(
-    (failed) => members.length - failed.length <= members.length / 2,
+  const stopping = [...Array(2 ** members.length).keys()].filter(
+    (failed) => members.length - SET_SIZES[failed]! <= members.length / 2,
   );
   /** The further failures that never stop the cluster after the loss of these zones, or -1. */
-  const spare = (lost: string[]) => {
-    const countLost = (some: string[]) => some.filter((zone) => lost.includes(zone)).length;
-    const gone = countLost(members);
-    return (
-      Math.min(
-        ...stopping.filter((failed) => countLost(failed) === gone).map(({ length }) => length - gone),
-      ) - 1
-    );
+  const spare = (lost: string[]): number => {
+    const gone = members.reduce((bits, zone, index) => bits | (Number(lost.includes(zone)) << index), 0);
+    const sizes = stopping.filter((failed) => (failed & gone) === gone).map((failed) => SET_SIZES[failed]!);
+    return Math.min(...sizes) - SET_SIZES[gone]! - 1;
   };
   return {
     layout,

@@ -1,5 +1,5 @@
 /** Tests forced new clusters in the simulation: the command, and the verdicts of the live checks. */
-import { describe, expect, it } from 'vitest';
+import { beforeAll, describe, expect, it } from 'vitest';
 import { IncrementalRunChecker } from '../../../../src-main/checks/live/run-checks.ts';
 import { quoteValue } from '../../../../src-main/checks/model/replayed-values.ts';
 import { parseStoredForcedLoss } from '../../../../src-main/checks/model/replicated-log/forced-losses.ts';
@@ -74,9 +74,13 @@ describe.each(Object.entries(VARIANTS))('a forced new cluster %s', (_name, varia
 });
 
 describe('a real violation beside a forced new cluster', () => {
+  let events: readonly TraceEvent[];
+  beforeAll(async () => {
+    events = await simulate({ survivor: 'n1' }, 1);
+  });
+
   /** Changes the last matching event before the change, or the last one of the run. */
-  async function checkWith(side: string, change: (event: TraceEvent) => TraceEvent | false) {
-    const events = await simulate({ survivor: 'n1' }, 1);
+  function checkWith(side: string, change: (event: TraceEvent) => TraceEvent | false) {
     const forcedAt = events.findIndex((event) => event.kind === 'configuration' && event.forced);
     const at = events.findLastIndex(
       (event, place) => (side === 'after' || place < forcedAt) && change(event),
@@ -84,14 +88,14 @@ describe('a real violation beside a forced new cluster', () => {
     return check(events.with(at, change(events[at]!) as TraceEvent)).rules;
   }
 
-  it.each(['before', 'after'])('is found %s the change', async (side) => {
+  it.each(['before', 'after'])('is found %s the change', (side) => {
     expect(
-      await checkWith(
+      checkWith(
         side,
         (event) => event.kind === 'complete' && event.isRead === true && { ...event, value: 'x' },
       ),
     ).toEqual(expect.arrayContaining(['lease-and-read-index', 'linearizability']));
-    expect(await checkWith(side, (event) => event.kind === 'apply' && { ...event, hash: 7 })).toContain(
+    expect(checkWith(side, (event) => event.kind === 'apply' && { ...event, hash: 7 })).toContain(
       'state-machine-safety',
     );
   });
