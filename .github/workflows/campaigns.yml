@@ -20,6 +20,7 @@ jobs:
       matrix:
         campaign:
           - full
+          - coverage
           - kills
           - scenarios
           - soak

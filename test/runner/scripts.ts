@@ -20,6 +20,10 @@ const CAMPAIGNS: Scripts = {
     run: ['test/run.ts', 'full'],
     isSeeded: true,
   },
+  coverage: {
+    summary: 'prints the line coverage of the quick unit tests by folder; accepts paths',
+    run: ['test/campaigns/coverage.ts'],
+  },
   kills: {
     summary: 'repeats the tests that kill processes, many times',
     run: ['test/campaigns/kills.ts'],

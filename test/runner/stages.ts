@@ -117,7 +117,12 @@ export async function runTools(stage: ToolStage): Promise<Outcome> {
 }
 
 /** Runs test files of one stage. All but the quick unit tests need a current build. */
-export async function runTests(stage: TestStage, files: readonly string[], suite: Suite): Promise<Outcome> {
+export async function runTests(
+  stage: TestStage,
+  files: readonly string[],
+  suite: Suite,
+  vitestFlags: readonly string[] = [],
+): Promise<Outcome> {
   const startMs = performance.now();
   const tallyFile = path.join(root, 'test/.results', `${suite}-${stage}.json`);
   mkdirSync(path.dirname(tallyFile), { recursive: true });
@@ -127,7 +132,7 @@ export async function runTests(stage: TestStage, files: readonly string[], suite
   const flags = ['--project', `${stage}*`, ...(shard ? [`--shard=${shard}`] : [])];
   const scratch = mkdtempSync(path.join(tmpdir(), 'ql-'));
   const reporters = ['--reporter', 'default', '--reporter', './test/runner/tally.ts'];
-  const exitCode = await runCommand([...VITEST, ...flags, ...reporters, ...files], {
+  const exitCode = await runCommand([...VITEST, ...flags, ...vitestFlags, ...reporters, ...files], {
     QUORUM_LAB_TALLY: tallyFile,
     QUORUM_LAB_TEST_SCRATCH: scratch,
     ...(suite === 'full' ? { QUORUM_LAB_FULL_SIZE: '1' } : {}),
