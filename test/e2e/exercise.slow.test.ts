@@ -94,11 +94,11 @@ inAnyWindow('an exercise', (open) => {
     await expectInstruction(page, 'Click a node that is down, then choose Restart.');
     await clickNode(page, 'down');
     await expectFewControls(page);
-    await chooseAction(page, 'Restart');
-    await panel(page)
+    // The countdown lasts two seconds, so it may be over when the action returns.
+    const countdown = panel(page)
       .getByRole('timer')
-      .getByText(/^Wait [12] s$/)
-      .waitFor({ timeout: WAIT_MS });
+      .getByText(/^Wait [12] s$/);
+    await Promise.all([countdown.waitFor({ timeout: WAIT_MS }), chooseAction(page, 'Restart')]);
     await page.getByTestId('exercise-solved').waitFor({ timeout: WAIT_MS });
     await expect
       .poll(() => panel(page).textContent())
