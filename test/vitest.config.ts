@@ -27,7 +27,8 @@ const ofWindow = 'test/unit/window/**/*.test.ts';
  */
 const natively = { experimental: { viteModuleRunner: false, nodeLoader: false } } as const;
 
-const unitMsMax = IS_UNDER_WINE ? 120_000 : 20_000;
+/** Wine and coverage both slow the tests down. */
+const unitMsMax = IS_UNDER_WINE || process.argv.includes('--coverage.enabled') ? 120_000 : 20_000;
 const inProcess = { isolate: false, maxWorkers, testTimeout: unitMsMax, hookTimeout: unitMsMax } as const;
 const onProcesses = { ...natively, pool: 'forks', testTimeout: 120_000, hookTimeout: 60_000 } as const;
 

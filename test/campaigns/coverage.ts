@@ -17,9 +17,6 @@ const FLAGS = [
   '--coverage.reporter=html',
   `--coverage.reportsDirectory=${REPORT}`,
   '--coverage.reportOnFailure',
-  // Counting makes the code several times slower.
-  '--testTimeout=300000',
-  '--hookTimeout=300000',
 ];
 
 const files = select(root, 'quick', process.argv.slice(2)).tests.find(({ stage }) => stage === 'unit')?.files;
