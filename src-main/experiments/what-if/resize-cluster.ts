@@ -52,29 +52,33 @@ function addMembers(
   const all = createInitialNodeIds(size);
   const [nodes, added] = [all.slice(0, draft.cluster.nodes), all.slice(draft.cluster.nodes)];
   const notes = new Set<string>();
+  const common = findCommonFaults(faults, nodes);
+  const isCommon = (at: number): boolean =>
+    common.some((one) => one.all.some(({ startStep }) => startStep === at));
 
   const extendLinks = (at: number, links: readonly Link[]): Link[] => {
     const startMs = faults.find(({ startStep }) => startStep === at)?.fromMs ?? Number.NaN;
     const together = faults.filter(({ fromMs }) => Math.abs(fromMs - startMs) < SIMULTANEOUS_MS);
     const [model = ''] = sortLeastAffectedFirst(
       nodes,
-      together.length > 0 ? listLinkEnds(together) : links.flat(),
+      (together.length > 0 && !isCommon(at) ? listNamedLinks(together) : links).flat(),
     );
     const isEveryLink = links.length === nodes.length * (nodes.length - 1);
-    if (!isEveryLink) notes.add(`The new members have the same links as ${names[model] ?? model}.`);
+    if (!isEveryLink && !isCommon(at))
+      notes.add(`The new members have the same links as ${names[model] ?? model}.`);
     const toOld = (node: NodeId): NodeId => (added.includes(node) ? model : node);
     return all
       .flatMap((from) => all.filter((to) => to !== from).map((to) => [from, to] as const))
       .filter(([from, to]) => isEveryLink || links.some(([a, b]) => a === toOld(from) && b === toOld(to)));
   };
-  const extendGroups = (groups: string[][]): string[][] => {
+  const extendGroups = (at: number, groups: string[][]): string[][] => {
     if (groups.flat().some((one) => one === 'rest' || one === 'followers')) return groups;
     const largest = groups.reduce((best, group) => (group.length >= best.length ? group : best));
     if (largest.length === 1 && nodes.length > 2) {
       notes.add('The partition cuts every link, so it also isolates the new members.');
       return groups;
     }
-    notes.add('The new members are on the larger side of the partition.');
+    if (!isCommon(at)) notes.add('The new members are on the larger side of the partition.');
     return groups.map((group) => (group === largest ? [...group, ...added] : group));
   };
   const extendRegions = (regions: Record<NodeId, string>): Record<NodeId, string> => {
@@ -86,10 +90,13 @@ function addMembers(
   const linked = mapSteps(draft.steps, (step, at) =>
     readLinks(step).length > 0
       ? mapLinks(step, (links) => extendLinks(at, links))
-      : mapActionField(mapActionField(step, 'groups', extendGroups), 'wan', extendRegions),
+      : mapActionField(
+          mapActionField(step, 'groups', (groups: string[][]) => extendGroups(at, groups)),
+          'wan',
+          extendRegions,
+        ),
   );
-  const common = findCommonFaults(faults, nodes);
-  const steps = copyFaults(linked, common, added);
+  const steps = copyFaults(linked, common, added, all);
   const zones = resolveZones(scenario.cluster)?.all ?? [];
   const placed = placeEvenly(
     zones.flatMap((zone) => zone.nodes.map(() => zone.name)),
@@ -164,10 +171,13 @@ function removeMembers(
   const worse = common.flatMap(({ all }) =>
     all.flatMap((one) => all.filter(({ severity }) => severity > one.severity).map(({ node }) => node)),
   );
-  const removed = sortLeastAffectedFirst(unnamed, [...listLinkEnds(faults), ...worse])
-    .slice(0, nodes.length - size)
-    .sort();
+  const removed: NodeId[] = [];
   const isKept = (node: NodeId): boolean => !removed.includes(node);
+  while (nodes.length - removed.length > size) {
+    const links = listNamedLinks(faults).filter((link) => link.every(isKept));
+    removed.push(sortLeastAffectedFirst(unnamed.filter(isKept), [...links.flat(), ...worse])[0] ?? '');
+  }
+  removed.sort();
   const moved = nodes.slice(size).filter(isKept);
   const rename = (node: NodeId): NodeId => removed[moved.indexOf(node)] ?? node;
   const cluster = resizeZones(draft, scenario, size, (members) => members.filter(isKept).map(rename));
@@ -187,12 +197,12 @@ function isNodeId(target: string): boolean {
   return NODE_NAME_PATTERN.test(target);
 }
 
-/** Returns both ends of each faulty link. A fault that names only roles hits other members in each run. */
-function listLinkEnds(faults: readonly StepFault[]): NodeId[] {
+/** Returns the faulty links, except those of a fault that names only roles, which hits other members in each run. */
+function listNamedLinks(faults: readonly StepFault[]): NodeId[][] {
   return faults
     .filter(({ draft }) => listNodesInFault(draft).some(isNodeId))
     .flatMap(({ targets }) => targets.filter((target) => !isNodeId(target)))
-    .flatMap((link) => Object.values(parseLinkName(link)));
+    .map((link) => Object.values(parseLinkName(link)));
 }
 
 /** @param affected Lists each node once for each way in which it is affected. */

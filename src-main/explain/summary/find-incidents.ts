@@ -1,5 +1,5 @@
 /** Groups the outages and faults of a run into incidents. */
-import { getFaultEffect, haltsNode, hasServerClocks } from '../../api/index.ts';
+import { blocksLink, haltsNode, hasServerClocks } from '../../api/index.ts';
 import type {
   OutageRow,
   Coverage,
@@ -13,6 +13,7 @@ import { getLoggedOutage } from '../../trace/model/faults/inferred.ts';
 import { sumDurationsNs } from '../../trace/model/outages/outage-tracker.ts';
 import type { DiagnosedRun } from '../causes/log-evidence.ts';
 import { WINDOW_NS } from '../causes/time-windows.ts';
+import { ROUND_TRIPS } from '../../trace/model/protocols/round-trips.ts';
 
 /** The rows of a run in which its incidents are found. */
 export interface RunRows extends DiagnosedRun {
@@ -41,7 +42,7 @@ const LOOP_CRASHES_MIN = 3;
 
 /** True if the fault can keep a leader from reaching its quorum. */
 function canBlockLeader(fault: FaultRow): boolean {
-  return getFaultEffect(fault).blocks;
+  return haltsNode(fault) || blocksLink(fault, ROUND_TRIPS.contact.flat());
 }
 
 export function isActiveAt({ fromNs, toNs }: FaultRow, atNs: Nanoseconds): boolean {
@@ -134,10 +135,12 @@ function groupOutages(
     const isPeriod = 'leader' in phase;
     const isTriggered = faults.some((fault) => mayTrigger(fault, fromNs, WINDOW_NS.faultApplied));
     const triggers = isTriggered ? take((fault) => mayTrigger(fault, fromNs, getTogetherNs(coverage))) : [];
+    // A fault that blocks may be harmless beside one that slows, but it explains a lost leader better than an earlier one.
+    const slowedWithinNs = isTriggered && isPeriod ? WINDOW_NS.faultApplied : WINDOW_NS.faultShows;
     const others = take(
       (fault) =>
         (fromNs < fault.fromNs && fault.fromNs < (toNs ?? Infinity) - WINDOW_NS.faultApplied) ||
-        (!isTriggered && hasJustSlowed(fault, fromNs)),
+        hasJustSlowed(fault, fromNs, slowedWithinNs),
     );
     if (isPeriod && hasServerClocks(coverage) && !triggers.some((fault) => hasTakenDown(fault, phase)))
       others.push(...take((fault) => isLateEnd(fault, phase, phases[index + 1]?.fromNs)));
@@ -159,8 +162,8 @@ function mayTrigger(fault: FaultRow, atNs: Nanoseconds, withinNs: Nanoseconds): 
   return isActiveAt(fault, atNs) && atNs - fault.fromNs <= withinNs && canBlockLeader(fault);
 }
 
-function hasJustSlowed(fault: FaultRow, atNs: Nanoseconds): boolean {
-  return isActiveAt(fault, atNs) && atNs - fault.fromNs <= WINDOW_NS.faultShows && !canBlockLeader(fault);
+function hasJustSlowed(fault: FaultRow, atNs: Nanoseconds, withinNs: Nanoseconds): boolean {
+  return isActiveAt(fault, atNs) && atNs - fault.fromNs <= withinNs && !canBlockLeader(fault);
 }
 
 /** A new fault begins a new outage, unless writes were already stalled under the leader that it removes. */

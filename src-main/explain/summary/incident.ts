@@ -182,21 +182,25 @@ function mayRecur(
 
 function judgeRecovery(incident: ClaimedIncident, clients: Incident['clients'], run: RunRows): Recovered {
   const { kind, toNs, claims, faults } = incident;
-  const { coverage, status, durationNs } = run.info;
+  const { coverage, durationNs } = run.info;
   const down = listFailedOutages({ claims }).filter((outage) => isStillDown(outage, run));
   const hasNoQuorum = coverage.clusterSize === undefined && down.length * 2 >= run.info.nodes.length;
   if (toNs === null && down.length > 0 && (hasNoQuorum || !isOutage({ kind }))) return 'no';
-  // A cluster can work while a fault lasts, but only its clients show that it does.
-  if (
-    toNs === null &&
-    isInjected(incident) &&
-    [...run.periods, ...run.stalls].every((one) => one.toNs !== null)
-  )
-    return showsStalls(coverage) && clients?.acknowledged ? 'yes' : 'unknown';
-  if (toNs === null) return status === 'complete' && coverage.faults === 'full' ? 'no' : 'unknown';
+  if (toNs === null) return judgeOpenIncident(incident, clients, run);
   if (kind === 'crash-loop') return durationNs - toNs > WINDOW_NS.loopUptime ? 'yes' : 'unknown';
   if (kind === 'no-leader') return claims.some(({ type }) => type === 'leader-elected') ? 'yes' : 'unknown';
   if (faults.length === 0 && isUnsealed({ claims }, run)) return 'yes';
   // Warnings merely cease, which does not show that their cause is gone.
   return isOutage({ kind }) || kind === 'space-alarm' || faults.length > 0 ? 'yes' : 'unknown';
+}
+
+function judgeOpenIncident(
+  incident: ClaimedIncident,
+  clients: Incident['clients'],
+  { info: { coverage, status }, periods, stalls }: RunRows,
+): Recovered {
+  // A cluster can work while a fault lasts, but only its clients show that it does.
+  if (isInjected(incident) && [...periods, ...stalls].every(({ toNs }) => toNs !== null))
+    return showsStalls(coverage) && clients?.acknowledged ? 'yes' : 'unknown';
+  return status === 'complete' && coverage.faults === 'full' ? 'no' : 'unknown';
 }

@@ -181,6 +181,7 @@ function describeIncident({ row, why }: Incident): string {
 
 /** Returns the famous incident that has exactly this scenario. */
 function findFamousIncident(scenario: string | null): IncidentEntry | undefined {
+  // This only saves composing every incident for other scenarios.
   if (!scenario?.includes('group: Incidents')) return undefined;
   return listIncidentEntries().find(
     (entry) => composeIncidentScenario({ entry, isFixed: false }) === scenario,

@@ -175,6 +175,14 @@ describe('equal runs', () => {
     expect((await run({ nodes }, steps, 2)).outages.length > 0).toBe(hasStall);
   });
 
+  it.each([{ kill: 'n2' }, { loss: { on: 'all', share: '100%', messages: 'RequestVote' } }])(
+    'keep the cause of a stall in its incident beside %j',
+    async (harmless) => {
+      const { incident } = await run({}, [{ slowApply: 'n1' }, harmless], 1);
+      expect(incident.faults.map(({ type }) => type)).toContain('slow-apply');
+    },
+  );
+
   it('do not blame a fault on messages that are never sent', async () => {
     const steps = [{ loss: { on: 'all', share: '100%', messages: 'PreVote' } }, { kill: 'n1' }];
     expect((await run({ options: { preVote: false } }, steps, 3)).causes).toEqual([

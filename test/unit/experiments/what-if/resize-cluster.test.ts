@@ -61,6 +61,8 @@ it.each([
   ['{ pause: n1, for: 1s }, { wait: n1 is paused }, { pause: n2, for: 1s }, { pause: n3, for: 1s }', [1]],
   ['{ bitRot: n1 }, { bitRot: n2 }, { bitRot: n3 }, { after: 2s, heal: all }', [2]],
   ['{ pause: all, for: 1s }', [1]],
+  ['{ kill: all }, { after: 1s, restart: n1 }, { restart: n2 }', [1]],
+  ['{ kill: n1 }, { slowApply: n2 }, { slowApply: n3 }', [1]],
 ])('gives new members the median of a fault that all members had: %s', async (steps, seconds) => {
   expect(await listSeconds('n5', steps)).toEqual(seconds);
 });
@@ -123,4 +125,27 @@ it('removes the members that had the mildest form of a common fault', async () =
   const steps =
     '{ pause: n1, as: a }, { pause: n2 }, { pause: n3 }, { after: 1s, heal: a }, { resume: n3 }, { after: 1s, resume: n2 }';
   expect(await listSeconds('n1', steps, 1)).toEqual([2]);
+});
+
+it.each([
+  '{ partition: { isolate: X } }',
+  '{ partition: { groups: [[X], [Y, Z]] } }',
+  '{ loss: { on: from X, share: 100% } }',
+  '{ clog: { on: [Y>X, Z>X] } }',
+])('cuts all links of a larger cluster if each member had %s', async (step) => {
+  const steps = [0, 1, 2].map((at) =>
+    step.replaceAll(/[XYZ]/g, (name) => `n${(('XYZ'.indexOf(name) + at) % 3) + 1}`),
+  );
+  const { draft, note } = await resize(steps.join());
+  expect(new Set((await recordStepFaults(draft)).flatMap(({ targets }) => targets)).size).toBe(20);
+  expect(note).toMatch(/the same as n2\.$/);
+});
+
+it('keeps every side of a partition in a smaller cluster', async () => {
+  const { steps } = await resize(
+    '{ partition: { groups: [[n1, n2], [n3, n4], [n5]] } }',
+    3,
+    'nodes: 5, profile: etcd',
+  );
+  expect(steps).toEqual([{ partition: { groups: [['n1'], ['n3'], ['n2']] } }]);
 });
