@@ -34,7 +34,10 @@ END`;
  */
 export function migrateFromVersion9(database: SqliteDatabase): void {
   try {
-    database.transaction(() => new ElectionTableWriter(database, { deferDetection: true }).finish())();
+    // An incomplete fault would not fail the computation, but would be taken for a harmless one.
+    if (hasRow(database, 'event', `kind = 'fault-started' AND (${IS_INCOMPLETE_EVENT})`))
+      markElectionsOutdated(database);
+    else database.transaction(() => new ElectionTableWriter(database, { deferDetection: true }).finish())();
   } catch (error) {
     const { code = '' } = error as { code?: string };
     const isFileError = /^SQLITE_(?!ERROR|CONSTRAINT|MISMATCH)/.test(code);
@@ -61,10 +64,13 @@ function correctSelectedRange(database: SqliteDatabase): void {
 }
 
 function isDamaged(database: SqliteDatabase): boolean {
-  const hasRow = (table: string, condition: string): boolean =>
-    database.prepare(`SELECT 1 FROM ${table} WHERE ${condition} LIMIT 1`).get() !== undefined;
   return (
-    Object.entries(MALFORMED_ROW_CONDITIONS).some(([table, condition]) => hasRow(table, condition)) ||
-    hasRow('event', IS_INCOMPLETE_EVENT)
+    Object.entries(MALFORMED_ROW_CONDITIONS).some(([table, condition]) =>
+      hasRow(database, table, condition),
+    ) || hasRow(database, 'event', IS_INCOMPLETE_EVENT)
   );
+}
+
+function hasRow(database: SqliteDatabase, table: string, condition: string): boolean {
+  return database.prepare(`SELECT 1 FROM ${table} WHERE ${condition} LIMIT 1`).get() !== undefined;
 }
