@@ -3,6 +3,7 @@ import { describeFileProblem } from '../../../../src-main/scenarios/problems/des
 import { parseScenario } from '../../../../src-main/scenarios/scenario.ts';
 import { checkMisspelling, findProblem, listShippedWords } from './misspellings.ts';
 import { parseCourse } from '../../../../src-main/exercises/course.ts';
+import { sized } from '../../../support/full-size.ts';
 
 const withStep = (step: string): string =>
   `format: quorum-lab/scenario\nversion: 1\ntitle: Crashes 💥\ncluster: { nodes: 5, profile: etcd }\nsteps:\n  - ${step}\n  - end: run\n`;
@@ -63,13 +64,14 @@ it('marks the first line for an error without a place', () => {
   });
 });
 
-it('marks and corrects a misspelling of each word in the shipped files', { timeout: 0 }, () => {
-  // Each word is tried in the shortest file that has it. The campaign tries every place.
+it('marks and corrects a misspelling of the words in the shipped files', { timeout: 0 }, () => {
+  // A word is tried in the shortest file that has it. The campaign `misspellings` tries every word at every place.
   const words = new Map(
     listShippedWords()
       .toReversed()
       .map((one) => [one.word, one]),
   );
   expect(words.size).toBeGreaterThan(400);
-  expect([...words.values()].flatMap((word) => checkMisspelling(word) ?? [])).toEqual([]);
+  const sample = [...words.values()].filter((_, at) => at % sized(4, 1) === 0);
+  expect(sample.flatMap((word) => checkMisspelling(word) ?? [])).toEqual([]);
 });
