@@ -107,7 +107,9 @@ function wrap(actions: Step[], random: Random): Step[] {
 export function generateEqualMemberships(seed: number): object[] {
   const random = new Random(seed);
   const [profile, size] = [random.pick(['etcd', 'nomad']), random.pick([3, 4])];
-  const slow = (node: string): Step => ({ slowDisk: { node, write: '300ms' } });
+  // Nomad syncs more often. A write must stay well below 2 s, because any longer wait is a stall.
+  const write = profile === 'nomad' ? '150ms' : '300ms';
+  const slow = (node: string): Step => ({ slowDisk: { node, write } });
   const faults = random.pick([
     [slow('all')],
     createInitialNodeIds(size - 1).map(slow),

@@ -92,9 +92,14 @@ export function copyFaults(
     const { fault, scope, endStep } = typical;
     if (all.some((one) => hasTarget(one, 'all'))) {
       // The added members get this fault anyway, but the step that ends it may name only one node.
-      const field = takesNodeDown(fault) ? 'restart' : 'resume';
+      const [field, status] = takesNodeDown(fault)
+        ? (['restart', 'down'] as const)
+        : (['resume', 'paused'] as const);
       for (const node of haltsNode(fault) ? added : [])
-        additions.set(`${field} ${node} ${endStep}`, { at: endStep, step: { [field]: node } });
+        additions.set(`${field} ${node} ${endStep}`, {
+          at: endStep,
+          step: { if: `${node} is ${status}`, [field]: node },
+        });
       continue;
     }
     // A role may select an added member, so then every member that is left gets the fault after the last step.

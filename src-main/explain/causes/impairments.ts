@@ -1,9 +1,10 @@
 /** Turns a fault into what it delays, by how much, and from when until when. */
-import { getFaultEffect } from '../../api/index.ts';
+import { affectsMessages, getFaultEffect } from '../../api/index.ts';
 import type { FaultEffect, FaultRow, Nanoseconds } from '../../api/index.ts';
-import type { DelayEstimate, RunTimers } from '../../trace/model/faults/delay-estimates.ts';
+import { ENDLESS_NS, type DelayEstimate, type RunTimers } from '../../trace/model/faults/delay-estimates.ts';
 import type { DelayedPart } from '../../trace/model/faults/effect-table.ts';
 import type { TimeInterval } from '../../trace/model/time-intervals.ts';
+import { ROUND_TRIPS } from '../../trace/model/protocols/round-trips.ts';
 
 /** The effect of a fault, in the interval in which it has that effect. */
 export interface Impairment extends TimeInterval, Pick<FaultEffect, 'messages'> {
@@ -16,6 +17,7 @@ export interface Impairment extends TimeInterval, Pick<FaultEffect, 'messages'> 
 
 /** The percentiles of the usual and the worst delay, as standard normal values. */
 const [USUAL_Z, WORST_Z] = [0.5, 4];
+const INDISPENSABLE_MESSAGES = [...ROUND_TRIPS.entry, ...ROUND_TRIPS.election].flat();
 
 /** Returns undefined for a fault that delays nothing, such as duplicated messages. */
 export function toImpairment(fault: FaultRow, timers: RunTimers): Impairment | undefined {
@@ -31,8 +33,10 @@ export function isNodeDown({ part, usualNs }: Impairment): boolean {
 }
 
 function estimateDelay(fault: FaultRow, timers: RunTimers): DelayEstimate {
-  const { blocks, estimate, delayNs } = getFaultEffect(fault);
-  if (blocks) return { usualNs: Infinity };
+  const { blocks, estimate, delayNs, messages } = getFaultEffect(fault);
+  // Entries can replace the heartbeats of Paxos, so the effect of blocking only those is not certain.
+  if (blocks)
+    return { usualNs: affectsMessages({ messages }, INDISPENSABLE_MESSAGES) ? Infinity : ENDLESS_NS };
   if (estimate) return estimate(timers, (fault.toNs ?? fault.fromNs) - fault.fromNs);
   // A nemesis does not record the size of its faults, so they may be of any size.
   const usualNs = delayNs(USUAL_Z) ?? 0;

@@ -23,13 +23,17 @@ interface Round {
 const [HEARTBEATS] = ROUND_TRIPS.contact;
 const REPLICATION: Round = {
   quorum: 'accept',
-  messages: ROUND_TRIPS.contact,
+  messages: ROUND_TRIPS.entry,
   ownParts: ['process', 'disk'],
   peerParts: ['process', 'disk', 'restore'],
   syncs: 'syncsPerAppend',
 };
 const WRITE: Round = { ...REPLICATION, ownParts: ['process', 'disk', 'apply'] };
-const HEARTBEAT: Round = { ...REPLICATION, ownParts: ['process', 'disk', 'late-timers', 'early-timers'] };
+const HEARTBEAT: Round = {
+  ...REPLICATION,
+  messages: ROUND_TRIPS.contact,
+  ownParts: ['process', 'disk', 'late-timers', 'early-timers'],
+};
 const ELECTION: Round = {
   quorum: 'prepare',
   messages: ROUND_TRIPS.election,

@@ -14,6 +14,7 @@ import { WINDOW_NS } from '../causes/time-windows.ts';
 import { formatRunTime, getDefaultTimeScale } from '../drawing/ruler.ts';
 import { dropTimeUnit, getBoundRounding } from '../wording/time.ts';
 import { showsStalls } from '../../trace/model/coverage/coverage.ts';
+import { isLeaderlessProtocol } from '../../trace/model/protocols/protocols.ts';
 import { summarizeCauses } from './cause-sentences.ts';
 import { claimIncident } from './claims.ts';
 import {
@@ -197,10 +198,11 @@ function judgeRecovery(incident: ClaimedIncident, clients: Incident['clients'], 
 function judgeOpenIncident(
   incident: ClaimedIncident,
   clients: Incident['clients'],
-  { info: { coverage, status }, periods, stalls }: RunRows,
+  { info: { coverage, status, elections, protocol }, periods, stalls }: RunRows,
 ): Recovered {
+  const wasNeverLed = elections === 0 && coverage.roles === 'full' && !isLeaderlessProtocol(protocol);
   // A cluster can work while a fault lasts, but only its clients show that it does.
-  if (isInjected(incident) && [...periods, ...stalls].every(({ toNs }) => toNs !== null))
+  if (isInjected(incident) && !wasNeverLed && [...periods, ...stalls].every(({ toNs }) => toNs !== null))
     return showsStalls(coverage) && clients?.acknowledged ? 'yes' : 'unknown';
   return status === 'complete' && coverage.faults === 'full' ? 'no' : 'unknown';
 }

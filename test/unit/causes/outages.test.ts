@@ -214,7 +214,16 @@ describe('equal runs', () => {
   });
 });
 
+it('a cluster that was killed before its first election has not recovered', async () => {
+  expect((await run({ protocol: 'raft', awaitLeader: false }, [{ kill: 'all' }], 1)).recovered).toBe('no');
+});
+
 describe('the causes of an outage', () => {
+  it('are not certain if only heartbeats of Paxos were lost', async () => {
+    const steps = [{ loss: { on: 'all', share: '100%', messages: 'Heartbeat' } }];
+    expect((await run({ protocol: 'paxos' }, steps, 3, 0)).causes).toContain('Network fault, began, likely');
+  });
+
   it.each([
     [[{ remove: ['n1'] }], /because of the removal of n1$/],
     [

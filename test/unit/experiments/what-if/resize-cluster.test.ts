@@ -61,6 +61,7 @@ it.each([
   ['{ pause: n1, for: 1s }, { wait: n1 is paused }, { pause: n2, for: 1s }, { pause: n3, for: 1s }', [1]],
   ['{ bitRot: n1 }, { bitRot: n2 }, { bitRot: n3 }, { after: 2s, heal: all }', [2]],
   ['{ pause: all, for: 1s }', [1]],
+  ['{ kill: all }, { after: 1s, restart: killed }', [1]],
   ['{ kill: all }, { after: 1s, restart: n1 }, { restart: n2 }', [1]],
   ['{ kill: n1 }, { slowApply: n2 }, { slowApply: n3 }', [1]],
 ])('gives new members the median of a fault that all members had: %s', async (steps, seconds) => {
