@@ -1,8 +1,10 @@
-/** Reads the timers with which the size of a fault is compared. */
+/** Reads the timers and the election settings of a run, from its options or its logs. */
 import type { TraceQueryFunction, Nanoseconds, TraceInfo } from '../../api/index.ts';
 import { isRecord } from '../../api/index.ts';
 import { readHeartbeatNs } from '../../trace/model/state/pending-entries.ts';
 import type { RunTimers } from '../../trace/model/faults/delay-estimates.ts';
+import type { EventOf, LoggedSettings } from '../../trace/model/events.ts';
+import type { LogEvidence } from './log-evidence.ts';
 import { SECOND, WINDOW_NS } from './time-windows.ts';
 
 /** The limit on the commands that are searched for changes of the options. Scenarios make them first. */
@@ -42,4 +44,53 @@ export async function loadOptionsAt(
       event.kind === 'operator' && !event.refused && 'options' in event.command && event.command.options;
     return isRecord(changes) ? { ...all, ...changes } : all;
   }, options);
+}
+
+/** Returns the values that the members last logged before a time, the most common first. */
+export function listLoggedSetting<Name extends keyof LoggedSettings>(
+  { run }: LogEvidence,
+  name: Name,
+  atNs: Nanoseconds,
+): NonNullable<LoggedSettings[Name]>[] {
+  const values = (run.logs ?? []).flatMap(({ settings = [] }) => {
+    const stated = settings.filter((one) => one[name] !== undefined);
+    const value = stated.findLast((one) => one.atNs <= atNs)?.[name];
+    return value === undefined ? [] : [value as NonNullable<LoggedSettings[Name]>];
+  });
+  return [...Map.groupBy(values, (value) => value)]
+    .sort(([, a], [, b]) => b.length - a.length)
+    .map(([value]) => value);
+}
+
+/** Returns the logged candidacies that neither a transfer nor a successful pre-vote explains. */
+export function listTimeouts(logs: LogEvidence): EventOf<'role'>[] {
+  return logs
+    .events('role', -Infinity, Infinity)
+    .filter(
+      ({ from, to, via, atNs }) =>
+        via === 'log' &&
+        (to === 'pre-candidate' || (to === 'candidate' && from !== 'pre-candidate')) &&
+        logs.events('transfer', atNs - 2 * SECOND, atNs + 2 * SECOND).length === 0,
+    );
+}
+
+/** Returns undefined if the logs do not show the setting, or if the members differ. `reason` completes "PreVote is on, …". */
+export function findPreVote(
+  logs: LogEvidence,
+  atNs: Nanoseconds,
+): { isOn: boolean; reason: string } | undefined {
+  const [logged, other] = listLoggedSetting(logs, 'preVote', atNs);
+  if (logged !== undefined)
+    return other === undefined ? { isOn: logged, reason: 'as logged at startup' } : undefined;
+  const timeouts = listTimeouts(logs);
+  if (timeouts.some(({ to }) => to === 'pre-candidate'))
+    return { isOn: true, reason: 'because the logs show pre-votes' };
+  // hashicorp/raft logs an unanswered pre-vote like a candidacy, so only an election that was won decides.
+  const isWon = ({ source, atNs: sinceNs }: EventOf<'role'>): boolean =>
+    logs.events('role', sinceNs + 1, Infinity, source)[0]?.to === 'leader';
+  return timeouts.some(
+    (one) => logs.showsRoles(one.source, one.atNs) && (logs.family !== 'hashicorp' || isWon(one)),
+  )
+    ? { isOn: false, reason: 'because the logs show an election without a pre-vote' }
+    : undefined;
 }

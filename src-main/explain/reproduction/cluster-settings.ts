@@ -2,8 +2,8 @@
 import { formatDuration, readLoggingSystems } from '../../api/index.ts';
 import type { Nanoseconds, TimerProfileSummary } from '../../api/index.ts';
 import type { ReproducedSettings } from '../../formats/model/reproduction.ts';
-import type { LoggedSettings, EventOf } from '../../trace/model/events.ts';
 import type { LogEvidence } from '../causes/log-evidence.ts';
+import { findPreVote, listLoggedSetting, listTimeouts } from '../causes/run-timers.ts';
 import { SECOND } from '../causes/time-windows.ts';
 import { formatList } from '../wording/format.ts';
 
@@ -56,8 +56,8 @@ function chooseTimers(
     timers: { electionTimeoutMs: { min, max: 2 * min }, heartbeatMs },
     text: `election timeout is ${format(min)} to ${format(2 * min)}, and the heartbeat interval is ${format(heartbeatMs)}`,
   });
-  const timeouts = listLogged(logs, 'electionTimeoutMs', atNs);
-  const [[min], [heartbeatMs]] = [timeouts, listLogged(logs, 'heartbeatMs', atNs)];
+  const timeouts = listLoggedSetting(logs, 'electionTimeoutMs', atNs);
+  const [[min], [heartbeatMs]] = [timeouts, listLoggedSetting(logs, 'heartbeatMs', atNs)];
   if (
     min &&
     heartbeatMs &&
@@ -87,22 +87,6 @@ function chooseTimers(
   return timers;
 }
 
-/** Returns the values that the members last logged before a time, the most common first. */
-function listLogged<Name extends keyof LoggedSettings>(
-  { run }: LogEvidence,
-  name: Name,
-  atNs: Nanoseconds,
-): NonNullable<LoggedSettings[Name]>[] {
-  const values = (run.logs ?? []).flatMap(({ settings = [] }) => {
-    const stated = settings.filter((one) => one[name] !== undefined);
-    const value = stated.findLast((one) => one.atNs <= atNs)?.[name];
-    return value === undefined ? [] : [value as NonNullable<LoggedSettings[Name]>];
-  });
-  return [...Map.groupBy(values, (value) => value)]
-    .sort(([, a], [, b]) => b.length - a.length)
-    .map(([value]) => value);
-}
-
 /** Returns the shortest time from a server's start or candidacy to its next timeout, or infinity. */
 function findShortestTimeoutMs(logs: LogEvidence): number {
   const gaps = (logs.run.logs ?? []).flatMap(({ node, hasWholeSeconds }) => {
@@ -117,18 +101,6 @@ function findShortestTimeoutMs(logs: LogEvidence): number {
   return Math.min(...gaps.filter((ns) => ns >= SECOND)) / 1e6;
 }
 
-/** Returns the logged candidacies that neither a transfer nor a successful pre-vote explains. */
-function listTimeouts(logs: LogEvidence): EventOf<'role'>[] {
-  return logs
-    .events('role', -Infinity, Infinity)
-    .filter(
-      ({ from, to, via, atNs }) =>
-        via === 'log' &&
-        (to === 'pre-candidate' || (to === 'candidate' && from !== 'pre-candidate')) &&
-        logs.events('transfer', atNs - 2 * SECOND, atNs + 2 * SECOND).length === 0,
-    );
-}
-
 function choosePreVote(
   logs: LogEvidence,
   atNs: Nanoseconds,
@@ -136,28 +108,10 @@ function choosePreVote(
   { model, assumptions }: Notes,
 ): boolean {
   const describe = (isOn: boolean): string => `PreVote is ${isOn ? 'on' : 'off'}`;
-  const [logged, other] = listLogged(logs, 'preVote', atNs);
-  if (logged !== undefined) {
-    model.push(`${describe(logged)}, as logged at startup.`);
-    if (other !== undefined)
-      assumptions.push('All nodes have the same PreVote setting, although the servers did not.');
-    return logged;
-  }
-  const timeouts = listTimeouts(logs);
-  if (timeouts.some(({ to }) => to === 'pre-candidate')) {
-    model.push(`${describe(true)}, because the logs show pre-votes.`);
-    return true;
-  }
-  // hashicorp/raft logs an unanswered pre-vote like a candidacy, so only an election that was won decides.
-  const isWon = ({ source, atNs: sinceNs }: EventOf<'role'>): boolean =>
-    logs.events('role', sinceNs + 1, Infinity, source)[0]?.to === 'leader';
-  if (
-    timeouts.some(
-      (one) => logs.showsRoles(one.source, one.atNs) && (logs.family !== 'hashicorp' || isWon(one)),
-    )
-  ) {
-    model.push(`${describe(false)}, because the logs show an election without a pre-vote.`);
-    return false;
+  const found = findPreVote(logs, atNs);
+  if (found !== undefined) {
+    model.push(`${describe(found.isOn)}, ${found.reason}.`);
+    return found.isOn;
   }
   const preVote = profile.preVote === true;
   assumptions.push(
