@@ -1,4 +1,4 @@
-/** Extracts the membership and the server's own identity from hashicorp/raft log lines. */
+/** Extracts the membership, and the server's own identity and settings, from hashicorp/raft log lines. */
 import type { LogFact, MemberRef, LoggedMembers } from './facts.ts';
 import type { LogFields } from '../lines/log-line.ts';
 import { toMemberNameRef, getStringField } from './go-values.ts';
@@ -37,12 +37,14 @@ export const MEMBERSHIP_PATTERNS: readonly MessagePattern[] = [
   [
     /^creating Raft$/i,
     (fields) => {
-      const [, id] = /\bLocalID:"([^"]+)"/.exec(getStringField(fields, 'config')) ?? [];
-      if (id === undefined) return [];
+      const config = getStringField(fields, 'config');
+      const settings = parseVaultSettings(config);
+      const [, id] = /\bLocalID:"([^"]+)"/.exec(config) ?? [];
+      if (id === undefined) return settings;
       // A configured node id doubles as a display name. Skip UUIDs, which Vault generates when no id is
       // configured.
       const called: LogFact[] = UUID.test(id) ? [] : [{ kind: 'alias', refs: [id], called: id }];
-      return [{ kind: 'self', member: id }, ...called];
+      return [{ kind: 'self', member: id }, ...called, ...settings];
     },
   ],
   [
@@ -74,6 +76,21 @@ export const MEMBERSHIP_PATTERNS: readonly MessagePattern[] = [
     },
   ],
 ];
+
+/**
+ * Reads the timers from the leader's lease, which is half of the election timeout. The logged `ElectionTimeout` and
+ * `HeartbeatTimeout` would mislead, because Vault triples them while it starts.
+ */
+function parseVaultSettings(config: string): LogFact[] {
+  const [, leaseNs] = /\bLeaderLeaseTimeout:([1-9]\d{6,14}),/.exec(config) ?? [];
+  if (leaseNs === undefined) return [];
+  const electionTimeoutMs = (2 * Number(leaseNs)) / 1e6;
+  const [, disabled] = /\bPreVoteDisabled:(true|false)\b/.exec(config) ?? [];
+  const preVote = disabled !== undefined && { preVote: disabled === 'false' };
+  return [
+    { kind: 'settings', settings: { electionTimeoutMs, heartbeatMs: electionTimeoutMs / 10, ...preVote } },
+  ];
+}
 
 /**
  * Removes the suffix from a name such as `alpha.global`. Nomad appends the region, and Consul appends the
