@@ -13,6 +13,7 @@ import { getLoggedRange, scanClusterLogs, type ClusterLogSummary } from './serve
 import { getLogDetail, mayBeFiltered } from './servers/servers.ts';
 import { chooseCluster } from './servers/choose-cluster.ts';
 import { EventEvidence } from './event-evidence.ts';
+import { describeDistribution } from './facts/etcd-distribution.ts';
 import { LineStore } from './reading/line-store.ts';
 import { readServerLogs } from './reading/read-logs.ts';
 import { mergeLogs, type MergedLine } from './clocks/merged-logs.ts';
@@ -130,7 +131,7 @@ function buildRun(job: ImportJob, store: LineStore, interleave: Interleave | und
       ),
       summary,
       written: cluster.versions.filter((system) => system !== 'unknown'),
-      ...(chosen.logs.some(({ isEtcdManaged }) => isEtcdManaged) && { isEtcdManaged: true }),
+      ...describeDistribution(chosen.logs.flatMap(({ distributionClues = [] }) => distributionClues)),
       times: untimed
         ? 'none, so only the order of the lines is known'
         : 'as the servers logged them, aligned to a common clock',

@@ -1,6 +1,7 @@
 /** Redacts the texts that describe a run: its findings, its bookmarks, its ranges and the notes of its import. */
 import type { Redactor } from '../../formats/events/field-schema.ts';
 import type { AnnotationRow } from '../../formats/importing/import-job.ts';
+import { readEtcdDistribution } from '../../formats/model/import-summary.ts';
 import { splitImportNote } from '../../server-logs/import-notes.ts';
 import type { GroupOverview } from '../../trace/model/groups.ts';
 
@@ -55,10 +56,12 @@ export function redactImportDescription(imported: Fields, redaction: Redactor): 
   // Each item is the name of a system and then its version, which can be any text.
   const systems = [imported['written']].flat().map((item) => String(item).split(' ')[0]);
   const kept = FIXED_IMPORT_FIELDS.filter((name) => name in imported);
+  const etcdDistribution = readEtcdDistribution({ imported });
   return {
     ...Object.fromEntries(kept.map((name) => [name, redact(imported[name])])),
     ...('written' in imported && { written: redact(systems) }),
     ...(imported['isEtcdManaged'] === true && { isEtcdManaged: true }),
+    ...(etcdDistribution && { etcdDistribution }),
     ...('remarks' in imported && {
       remarks: listNotesAboutServers(imported).map((note) => redaction.sentence(note)),
     }),

@@ -1,5 +1,5 @@
 /** Chooses the advice for a cause: a check, and then a tested remedy or else a page of the vendor. */
-import { isEtcdManaged } from '../../api/index.ts';
+import { isEtcdManaged, readEtcdDistribution } from '../../api/index.ts';
 import type { Cause, CauseKind, RemedyId, TraceInfo } from '../../api/index.ts';
 import { getNextCheck, SPECIFIC_CHECKS } from './next-checks.ts';
 import { getSystemFamily, listSystemNames } from './system-family.ts';
@@ -29,7 +29,6 @@ const VENDOR_PAGES: readonly (readonly [system: RegExp, sentence: string])[] = [
   [/^(?:tikv|pd)\b/i, 'See “TiDB Cluster Troubleshooting Guide” in the TiDB documentation.'],
   [/^cockroach/i, 'See “Troubleshoot Self-Hosted Setup” in the CockroachDB documentation.'],
 ];
-const MANAGED_ETCD_PAGE = 'Before a repair, see “Backup and Restore” in the k3s or RKE2 documentation.';
 const ONLY_MEMBER_PAGE = 'For a cluster of one member, see “Disaster recovery” in the etcd documentation.';
 
 /** @param specific Replaces the usual advice of the kind. Its remedy is dropped unless it suits the system. */
@@ -44,11 +43,22 @@ export function advise(kind: CauseKind, specific: Partial<Advice>, info: TraceIn
   if (!REPAIRED_KINDS.includes(kind)) return { check };
   const names = listSystemNames(info);
   const page = isEtcdManaged(info.options)
-    ? MANAGED_ETCD_PAGE
+    ? getManagedEtcdPage(info)
     : VENDOR_PAGES.find(([system]) => names.some((name) => system.test(name)))?.[1];
   if (page !== undefined) return { check: `${check} ${page}` };
   if (remedy === undefined || getSystemFamily(info) !== 'etcd') return { check };
   return isAlone && remedy !== 'etcd-full-database'
     ? { check: `${check} ${ONLY_MEMBER_PAGE}` }
     : { check, remedy };
+}
+
+function getManagedEtcdPage({ options }: TraceInfo): string {
+  switch (readEtcdDistribution(options)) {
+    case 'k0s':
+      return 'Before a repair, see “Backup/Restore” in the k0s documentation.';
+    case 'talos':
+      return 'Before a repair, see “Disaster Recovery” in the Talos documentation.';
+    default:
+      return 'Before a repair, see “Backup and Restore” in the k3s or RKE2 documentation.';
+  }
 }

@@ -52,7 +52,18 @@ export function readLoggingSystems(options: object): string[] {
   return [written].flat().filter((name) => typeof name === 'string');
 }
 
-/** True for imported logs of an etcd whose members k3s or RKE2 manages. */
+const ETCD_DISTRIBUTIONS = ['k3s', 'rke2', 'k0s', 'talos', 'kubeadm'] as const;
+
+/** A Kubernetes distribution or installer that sets up etcd. */
+export type EtcdDistribution = (typeof ETCD_DISTRIBUTIONS)[number];
+
+/** Returns undefined unless the imported logs show which distribution runs etcd. It may still be managed. */
+export function readEtcdDistribution(options: object): EtcdDistribution | undefined {
+  const name = (options as { imported?: { etcdDistribution?: unknown } | null }).imported?.etcdDistribution;
+  return ETCD_DISTRIBUTIONS.find((known) => known === name);
+}
+
+/** True for imported logs of an etcd whose members k3s, RKE2, k0s or Talos manages. kubeadm only installs them. */
 export function isEtcdManaged(options: object): boolean {
   return (options as { imported?: { isEtcdManaged?: unknown } | null }).imported?.isEtcdManaged === true;
 }

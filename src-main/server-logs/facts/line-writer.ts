@@ -16,10 +16,6 @@ const ETCD_SERVER =
 const ETCD_SHARED =
   /^(?:api|apply|auth|backend|bbolt|cindex|config|fileutil|flags|grpclog|lease|membership|netutil|osutil|raft|read|schedule|schema|snap|storage|transport|txn|v2\w+|v3\w*|verify|version|wal|zapgrpc)[/@]/;
 const ETCD_CLIENT = /^clientv3\/|\/retry_interceptor\.go/;
-/** Matches the name of a distribution that runs etcd in its own process, but not a path with that name. */
-const ETCD_HOST = /(?<![\w/.-])(?:k3s|rke2)(?![\w/.-])/;
-/** Matches the syslog tag or the data folder of such a distribution. */
-const ETCD_HOST_CLUE = / (?:k3s|rke2)\[\d+\]:|\/(?:k3s|rke2)\/server\//;
 
 /** Other programs have a component named `core` too. */
 const VAULT_CORE = /\b(?:raft (?:cluster|leader)|security barrier|unseal|vault is)\b/;
@@ -72,13 +68,4 @@ export function mayBeEtcdCaller(caller: string): boolean {
 export function isFromClientLibrary({ part, fields, level }: LogLine): boolean {
   if (level === 'info') return false;
   return part.endsWith('etcd-client') || ETCD_CLIENT.test(getStringField(fields, 'caller') || part);
-}
-
-/** For a line about etcd, returns true if it shows that k3s or RKE2 runs the member. etcd itself never writes logfmt. */
-export function showsManagedEtcd({ format }: LogLine, text: string): boolean {
-  return format === 'logfmt' || ETCD_HOST_CLUE.test(text);
-}
-
-export function isFromEtcdHost({ format, message }: LogLine): boolean {
-  return format === 'logfmt' && ETCD_HOST.test(message);
 }

@@ -3,13 +3,12 @@ import type { InputFile } from '../../formats/files/input-file.ts';
 import type { NumberedLine } from '../../formats/files/lines.ts';
 import type { ServerWarningKind } from '../../trace/model/events.ts';
 import { SOURCE_TEXT_LENGTH_MAX } from '../../trace/model/source-lines.ts';
+import { findDistributionClue, isFromEtcdHost, type DistributionClue } from '../facts/etcd-distribution.ts';
 import { ENDING_WARNINGS, type LogFact } from '../facts/facts.ts';
 import {
   findFrameWriter,
   findLineWriter,
   findTaggedWriter,
-  isFromEtcdHost,
-  showsManagedEtcd,
   type LoggingProgram,
 } from '../facts/line-writer.ts';
 import type { RecognizedLine } from '../facts/log-system.ts';
@@ -65,8 +64,7 @@ export class LineStream implements ProcessClues {
   lines = 0;
   /** True if a logger wrote at least one of the lines. */
   isLog = false;
-  /** True if a line shows that k3s or RKE2 runs etcd. */
-  isEtcdManaged = false;
+  readonly distributionClues = new Set<DistributionClue>();
   readonly #store: LineStore;
   readonly #origin: string;
   readonly #clock: LineClock;
@@ -147,8 +145,8 @@ export class LineStream implements ProcessClues {
     this.lines++;
     if (unwrapped.syntax === 'bare') this.addFrame(unwrapped.line.message);
     this.isLog ||= isLogLine(unwrapped, text);
-    this.isEtcdManaged ||=
-      isFromEtcdHost(unwrapped.line) || (known?.system === 'etcd' && showsManagedEtcd(unwrapped.line, text));
+    const clue = findDistributionClue(unwrapped.line, text, known);
+    if (clue !== undefined) this.distributionClues.add(clue);
     if (!this.samples.has(layout))
       this.samples.set(layout, { number, text: structuredClone(text.slice(0, SOURCE_TEXT_LENGTH_MAX)) });
     if (this.#components.size < COMPONENTS_MAX) this.#components.add(unwrapped.line.part);

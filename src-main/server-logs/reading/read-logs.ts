@@ -142,7 +142,7 @@ function splitFile(
       host: stream.host,
       system,
       product,
-      isEtcdManaged: system === 'etcd' && stream.isEtcdManaged,
+      distributionClues: system === 'etcd' ? [...stream.distributionClues] : [],
       isUntimed: stream.isUntimed,
       lines() {
         const stored = store.readLines(one, input.label);

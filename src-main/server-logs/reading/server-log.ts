@@ -1,6 +1,7 @@
 /** The types that carry the lines of one server from the files to the later stages of an import. */
 import type { LineTime } from '../lines/log-line.ts';
 import type { SourceLine } from '../../trace/model/source-lines.ts';
+import type { DistributionClue } from '../facts/etcd-distribution.ts';
 import type { LogFact } from '../facts/facts.ts';
 import type { LogSourceSystem } from '../facts/log-system.ts';
 
@@ -31,8 +32,8 @@ export interface ServerLog {
   readonly system: LogSourceSystem;
   /** The product that embeds the system, such as Consul, if the lines identify it. */
   readonly product: string | undefined;
-  /** True if the lines show that k3s or RKE2 runs this etcd member. */
-  readonly isEtcdManaged?: boolean;
+  /** What the lines show about the distribution that runs this etcd member. */
+  readonly distributionClues?: readonly DistributionClue[];
   /** True if the lines have no timestamps. Their times then only give their order. */
   readonly isUntimed?: boolean;
   readonly clockSteps?: readonly ClockStep[];
