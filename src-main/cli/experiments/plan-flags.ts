@@ -9,6 +9,7 @@ import {
   type PlanZone,
   type ZoneRoundTrip,
 } from '../../experiments/model/plan-request.ts';
+import { parseTimers } from '../../experiments/plan/parse-timers.ts';
 import { PlanError } from '../../experiments/plan/plan-error.ts';
 import { readFsyncHistogram } from '../../experiments/plan/scrape.ts';
 import { parseDuration } from '../../scenarios/duration.ts';
@@ -53,7 +54,7 @@ export function readPlanRequest(flags: PlanFlags): PlanRequest {
     clientsIn: flags.clientsIn,
     fsync: flags.fsync === undefined ? undefined : readFsync(flags.fsync),
     fsyncsPerSecond: flags.fsyncsPerSecond === undefined ? undefined : Number(flags.fsyncsPerSecond),
-    timers: splitList(flags.timers).map(parseTimers),
+    timers: splitList(flags.timers).map(parseTimersFlag),
     stallMs: flags.stall === undefined ? undefined : parseDurationFlag('--stall', flags.stall),
   } satisfies PlanRequest);
   if (parsed.success) return parsed.data;
@@ -115,17 +116,10 @@ function parsePair(item: string, names: readonly string[]): ZoneRoundTrip {
   return { between, ms: parseDurationFlag('--rtt', item.slice(at + 1)) };
 }
 
-function parseTimers(text: string): PlanTimers {
-  if (/^\d+$/.test(text)) return { multiplier: Number(text) };
-  const [heartbeat = '', election, extra] = text.split('/');
-  if (election === undefined || extra !== undefined)
-    throw new UsageError(
-      `--timers: "${text}" is not a timer setting. For etcd, write the heartbeat interval and the election timeout, such as 250ms/2500ms. For the other systems, write a multiplier, such as 3.`,
-    );
-  return {
-    heartbeatMs: parseDurationFlag('--timers', heartbeat),
-    electionMs: parseDurationFlag('--timers', election),
-  };
+function parseTimersFlag(text: string): PlanTimers {
+  const timers = parseTimers(text);
+  if (typeof timers === 'string') throw new UsageError(`--timers: ${timers}.`);
+  return timers;
 }
 
 /** Joins the scrapes, and keeps the longest of the durations. */

@@ -1,10 +1,11 @@
 /** Completes a request with its defaults and with what its scrape says. */
 import type { PlanRequest, PlanTimers } from '../model/plan-request.ts';
 import { findQuantileBucket, getQuantileMs, getUpperEdgeMs } from './histogram.ts';
+import { getLongestRoundTripMs, type Layout } from './layouts.ts';
 import { resolveNetwork, type PlanNetwork } from './network.ts';
 import { readFsyncHistogram, type FsyncHistogram } from './scrape.ts';
 import { readSyncCounts, type SyncCounts } from './syncs.ts';
-import { DEFAULT_TIMERS } from './timers.ts';
+import { DEFAULT_TIMERS, type Delays } from './timers.ts';
 
 /** A typical fsync on an SSD. */
 export const DEFAULT_FSYNC_MS = 2;
@@ -52,5 +53,13 @@ export function resolveInputs(request: PlanRequest): PlanInputs {
     ),
     fsyncsPerSecond,
     ...resolveNetwork(request),
+  };
+}
+
+export function getDelays({ roundTrips, fsyncMs, syncs }: PlanInputs, layout: Layout): Delays {
+  return {
+    roundTripMs: getLongestRoundTripMs(layout, roundTrips),
+    fsyncMs,
+    electionSyncs: syncs.perElection,
   };
 }

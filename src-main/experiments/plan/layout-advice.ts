@@ -26,17 +26,18 @@ export function describeLayoutChange(given: Layout, chosen: Layout): string {
 
 /** Says what `chosen` survives, and names every kind of failure that only `given` survives. */
 export function describeTolerance(given: Layout, chosen: Layout): string[] {
-  const [before, after] = [countToleratedFailures(given), countToleratedFailures(chosen)];
-  const comparison = before !== after ? ` instead of ${before}` : given === chosen ? '' : ', as before';
   const fatal = listFatalZones(chosen);
   const zones =
     fatal.length === 0
       ? 'It survives the loss of any one zone.'
       : `It stops with the loss of zone ${formatList(fatal, 'or')}.`;
-  return [
-    `The cluster survives ${pluralize(after, 'failed member')}${comparison}. ${zones}`,
-    ...describeLostTolerance(given, chosen),
-  ];
+  return [`${describeToleratedFailures(given, chosen)} ${zones}`, ...describeLostTolerance(given, chosen)];
+}
+
+export function describeToleratedFailures(given: Layout, chosen: Layout): string {
+  const [before, after] = [countToleratedFailures(given), countToleratedFailures(chosen)];
+  const comparison = before !== after ? ` instead of ${before}` : given === chosen ? '' : ', as before';
+  return `The cluster survives ${pluralize(after, 'failed member')}${comparison}.`;
 }
 
 function describeLostTolerance(given: Layout, chosen: Layout): string[] {

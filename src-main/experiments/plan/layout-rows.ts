@@ -10,16 +10,10 @@ import {
   createWriteExperiment,
   WRITES_MEASURED,
 } from './experiment-files.ts';
-import type { PlanInputs } from './inputs.ts';
-import {
-  countMembers,
-  countToleratedFailures,
-  getLongestRoundTripMs,
-  listFatalZones,
-  type Layout,
-} from './layouts.ts';
+import { getDelays, type PlanInputs } from './inputs.ts';
+import { countMembers, countToleratedFailures, listFatalZones, type Layout } from './layouts.ts';
 import { searchTimers, type TimerChoice } from './search-timers.ts';
-import { summarizeValues, type TrialOrder } from './simulate.ts';
+import { simulate, summarizeValues, type TrialOrder } from './simulate.ts';
 import { computeElectionProbability, estimateElections, estimateWriteStallSeconds } from './stalls.ts';
 import { addDatabaseSyncs } from './syncs.ts';
 import { formatFlags } from './timer-advice.ts';
@@ -37,12 +31,8 @@ interface LayoutStudy {
 }
 
 export function studyLayout(inputs: PlanInputs, layout: Layout, trials: number): LayoutStudy {
-  const { request, roundTrips, disk, fsyncMs, syncs } = inputs;
-  const delays = {
-    roundTripMs: getLongestRoundTripMs(layout, roundTrips),
-    fsyncMs,
-    electionSyncs: syncs.perElection,
-  };
+  const { request, roundTrips, disk } = inputs;
+  const delays = getDelays(inputs, layout);
   const choice = searchTimers(inputs, delays, countMembers(layout));
   const settings = listTimerSettings(request, delays, choice?.timers);
   const cluster = { request, layout, roundTrips, disk };
@@ -108,6 +98,16 @@ export function studyLayout(inputs: PlanInputs, layout: Layout, trials: number):
       });
     },
   };
+}
+
+/** Returns a plan's median write latency for a leader in each zone, without simulating any failover. */
+export async function simulateWrites(inputs: PlanInputs, layout: Layout): Promise<PlanRow['writeMs']> {
+  const study = studyLayout(inputs, layout, 1);
+  const values = await simulate(
+    study.orders.filter(({ measure }) => measure === 'commitLatency'),
+    { threads: 1 },
+  );
+  return Object.fromEntries(study.createRows(values).flatMap(({ writeMs }) => Object.entries(writeMs)));
 }
 
 /**

@@ -57,6 +57,35 @@ export function findAlternativeLayout(
   roundTrips: readonly ZoneRoundTrip[],
   clientsIn: string | undefined,
 ): Layout {
+  const findBest = (size: number): Layout =>
+    chooseLayout(listPlacements(given, size), given, roundTrips, clientsIn);
+  const size = Math.max(3, 2 * countToleratedFailures(given) + 1);
+  const best = findBest(size);
+  return isBetterLayout(best, given) ? best : findBest(size === 3 ? 5 : size - 2);
+}
+
+/** Returns the best layout of a larger size in which no member moves and, if possible, no other zone becomes fatal. */
+export function growLayout(
+  given: Layout,
+  size: number,
+  roundTrips: readonly ZoneRoundTrip[],
+  clientsIn: string | undefined,
+): Layout {
+  const layouts = listPlacements(given, size).filter((layout) =>
+    given.every(({ name, members }) => getZoneMembers(layout, name) >= members),
+  );
+  const safe = layouts.filter((layout) =>
+    listFatalZones(layout).every((name) => listFatalZones(given).includes(name)),
+  );
+  return chooseLayout(safe.length > 0 ? safe : layouts, given, roundTrips, clientsIn);
+}
+
+function chooseLayout(
+  candidates: readonly Layout[],
+  given: Layout,
+  roundTrips: readonly ZoneRoundTrip[],
+  clientsIn: string | undefined,
+): Layout {
   const sum = (layout: Layout, weigh: (zone: PlanZone) => number): number =>
     layout.reduce((total, zone) => total + weigh(zone), 0);
   const costs: readonly ((layout: Layout) => number)[] = [
@@ -68,17 +97,12 @@ export function findAlternativeLayout(
     (layout) => sum(layout, ({ name, members }) => (name === clientsIn ? -members : 0)),
     (layout) => sumRoundTripsUs(layout, roundTrips),
   ];
-  const findBest = (size: number): Layout => {
-    let layouts = listPlacements(given, size);
-    for (const getCost of costs) {
-      const byCost = Map.groupBy(layouts, getCost);
-      layouts = byCost.get(Math.min(...byCost.keys())) ?? [];
-    }
-    return layouts[0] ?? given;
-  };
-  const size = Math.max(3, 2 * countToleratedFailures(given) + 1);
-  const best = findBest(size);
-  return isBetterLayout(best, given) ? best : findBest(size === 3 ? 5 : size - 2);
+  let layouts = candidates;
+  for (const getCost of costs) {
+    const byCost = Map.groupBy(layouts, getCost);
+    layouts = byCost.get(Math.min(...byCost.keys())) ?? [];
+  }
+  return layouts[0] ?? given;
 }
 
 /** Adds up the round trips between all members, in whole microseconds so that equal layouts tie exactly. */

@@ -21,12 +21,17 @@ const DISK_MARGIN = 2;
 /** The needless elections per month that a recommendation accepts for a faster failover. */
 const ELECTIONS_ACCEPTED = 1;
 
-const ROUND_HEARTBEATS_MS = [100, 200, 500, 1000, 2500];
+const ROUND_HEARTBEATS_MS = [100, 200, 250, 500, 1000, 2500];
+/** etcd's guide "Tuning" asks for a heartbeat interval of 0.5 to 1.5 round trips. */
+const HEARTBEAT_ROUND_TRIPS_MAX = 1.5;
 /** Tenths of a second up to 4 s, and then whole seconds. */
 const ROUND_TIMEOUTS_MS = Array.from(
   { length: VENDOR_LIMITS.etcdTimeoutMs.value / 100 },
   (_, index) => 100 * (index + 1),
 ).filter((ms) => ms <= 4000 || ms % 1000 === 0);
+
+const BELOW_DEFAULTS =
+  "A timer below etcd's default is never recommended, because pauses of the process are not modelled.";
 
 export interface TimerChoice {
   readonly timers: PlanTimers;
@@ -48,14 +53,14 @@ interface Need {
 /** Returns undefined if no setting leaves time for an election on the slowest disk. */
 export function searchTimers(inputs: PlanInputs, delays: Delays, members: number): TimerChoice | undefined {
   const isEtcd = inputs.request.system === 'etcd';
-  let candidates = (isEtcd ? listEtcdSettings(inputs) : listMultipliers()).filter(
+  let candidates = (isEtcd ? listEtcdSettings(inputs, delays) : listMultipliers()).filter(
     (timers) => checkTimers(timers, { ...delays, fsyncMs: inputs.slowFsyncMs }).problems.length === 0,
   );
   const clauses = isEtcd
     ? ["is not below etcd's defaults", 'suits the round trips']
     : ['suits the round trips'];
   const shortfalls: string[] = [];
-  for (const need of [createDiskNeed(inputs, delays), ...(isEtcd ? listStallNeeds(inputs, members) : [])]) {
+  for (const need of listNeeds(inputs, delays, members)) {
     const least = Math.max(0, Math.min(...candidates.map((timers) => need.getDeficit(timers))));
     candidates = candidates.filter((timers) => need.getDeficit(timers) <= least);
     if (least === 0) clauses.push(need.clause);
@@ -84,13 +89,47 @@ export function searchTimers(inputs: PlanInputs, delays: Delays, members: number
   };
 }
 
+/** Returns why the search rules out a setting, or undefined if it does not. It may still prefer a shorter one. */
+export function explainRejection(
+  inputs: PlanInputs,
+  delays: Delays,
+  members: number,
+  timers: PlanTimers,
+): string | undefined {
+  const [problem] = checkTimers(timers, { ...delays, fsyncMs: inputs.slowFsyncMs }).problems;
+  if (problem !== undefined) return problem;
+  if (inputs.request.system === 'etcd' && isBelowEtcdDefaults(timers)) return BELOW_DEFAULTS;
+  const chosen = searchTimers(inputs, delays, members)?.timers ?? timers;
+  const unmet = listNeeds(inputs, delays, members).find(
+    (need) => need.getDeficit(timers) > Math.max(need.getDeficit(chosen), 0),
+  );
+  return unmet
+    ? `The planner asks for a setting that ${unmet.clause}.`
+    : explainRiskOfLowering(inputs, delays, timers);
+}
+
+/** Returns the longest fsync time with which the search accepts a setting. */
+export function getAcceptedFsyncMs(timers: PlanTimers, delays: Delays): number {
+  return getToleratedFsyncMs(timers, delays) / DISK_MARGIN;
+}
+
+function listNeeds(inputs: PlanInputs, delays: Delays, members: number): Need[] {
+  return [
+    createDiskNeed(inputs, delays),
+    ...(inputs.request.system === 'etcd' ? listStallNeeds(inputs, members) : []),
+  ];
+}
+
 function listMultipliers(): PlanTimers[] {
   return Array.from({ length: PLAN_LIMITS.multiplier }, (_, index) => ({ multiplier: index + 1 }));
 }
 
 /** The operator's own setting wins a tie. Pauses of the process are not modelled, so etcd's defaults are the minimum. */
-function listEtcdSettings({ request }: PlanInputs): PlanTimers[] {
-  const round = ROUND_HEARTBEATS_MS.flatMap((heartbeatMs) =>
+function listEtcdSettings({ request }: PlanInputs, { roundTripMs }: Delays): PlanTimers[] {
+  const heartbeats = ROUND_HEARTBEATS_MS.filter(
+    (ms, at) => at === 0 || ms <= HEARTBEAT_ROUND_TRIPS_MAX * roundTripMs,
+  ).sort((a, b) => Math.abs(a - roundTripMs) - Math.abs(b - roundTripMs));
+  const round = heartbeats.flatMap((heartbeatMs) =>
     ROUND_TIMEOUTS_MS.filter((ms) => ms % heartbeatMs === 0).map((electionMs) => ({
       heartbeatMs,
       electionMs,
@@ -178,6 +217,10 @@ function describeStalls(
   const sentences = [
     `A disk stall longer than ${formatMilliseconds(getSafeStallMs(timers))} can cause an election.`,
   ];
+  if (request.stallMs !== undefined)
+    sentences.push(
+      'Without an election, writes wait for the whole stall, which can take longer than a failover.',
+    );
   if (histogram === undefined) sentences.push('Only a scrape shows how often that happens.');
   else {
     const { perMonth, observedMaxPerMonth } = estimateElections(histogram, fsyncsPerSecond, timers, members);
@@ -192,9 +235,6 @@ function describeStalls(
         `The scrape can miss rare stalls, so it cannot rule out ${formatEstimate(most)} needless elections per month.`,
       );
   }
-  if (request.timers?.some(isBelowEtcdDefaults) === true)
-    sentences.push(
-      "A timer below etcd's default is never recommended, because pauses of the process are not modelled.",
-    );
+  if (request.timers?.some(isBelowEtcdDefaults) === true) sentences.push(BELOW_DEFAULTS);
   return sentences;
 }

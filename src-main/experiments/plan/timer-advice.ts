@@ -1,9 +1,11 @@
 /** Says what a change of timers involves: the text to paste, and the side effects. */
 import { isDeepStrictEqual } from 'node:util';
+import type { EtcdDistribution } from '../../formats/model/import-summary.ts';
 import { formatMilliseconds } from '../../text/time-format.ts';
 import { formatList } from '../../text/words.ts';
 import type { PlanSetting } from '../model/plan.ts';
-import type { PlanSystem, PlanTimers } from '../model/plan-request.ts';
+import type { EtcdTimers, PlanSystem, PlanTimers } from '../model/plan-request.ts';
+import { createEtcdSetting } from './etcd-setting.ts';
 import type { PlanInputs } from './inputs.ts';
 import { getHeartbeatMs, getLeaderLeaseMs, getTimeoutMs } from './timers.ts';
 
@@ -15,22 +17,32 @@ function locateMultiplier(system: PlanSystem): [block: string, key: string] {
 
 /** Returns one line that sets these timers, for the system's command line or configuration file. */
 export function formatFlags(system: PlanSystem, timers: PlanTimers): string {
-  if (!('multiplier' in timers))
-    return `--heartbeat-interval=${timers.heartbeatMs} --election-timeout=${timers.electionMs}`;
+  if (!('multiplier' in timers)) return createEtcdSetting(toFlagValues(timers)).text;
   const [block, key] = locateMultiplier(system);
   return `${block} { ${key} = ${timers.multiplier} }`;
 }
 
+function toFlagValues({ heartbeatMs, electionMs }: EtcdTimers): Record<string, number> {
+  return { 'heartbeat-interval': heartbeatMs, 'election-timeout': electionMs };
+}
+
+/** @param etcd If it changes `preVote`, timers that stay the same are left out. */
 export function createSetting(
   { request: { system }, currentTimers }: PlanInputs,
   timers: PlanTimers,
+  etcd: { readonly distribution?: EtcdDistribution | undefined; readonly preVote?: boolean | undefined } = {},
 ): PlanSetting {
-  const rollout = describeRollout(system, currentTimers, timers);
-  if (!('multiplier' in timers))
-    return {
-      text: formatFlags(system, timers),
-      instructions: `These are flags of etcd, which ignores them if it has a --config-file. ${rollout}`,
+  const { distribution, preVote } = etcd;
+  const setsPreVote = preVote !== undefined;
+  const rollout = describeRollout(system, currentTimers, timers, setsPreVote);
+  if (!('multiplier' in timers)) {
+    const values = {
+      ...(setsPreVote && { 'pre-vote': preVote }),
+      ...(!(setsPreVote && isDeepStrictEqual(currentTimers, timers)) && toFlagValues(timers)),
     };
+    const { text, instructions } = createEtcdSetting(values, distribution);
+    return { text, instructions: `${instructions} ${rollout}` };
+  }
   const [block, key] = locateMultiplier(system);
   return {
     text: `${block} {\n  ${key} = ${timers.multiplier}\n}`,
@@ -38,9 +50,14 @@ export function createSetting(
   };
 }
 
-function describeRollout(system: PlanSystem, current: PlanTimers, chosen: PlanTimers): string {
+function describeRollout(
+  system: PlanSystem,
+  current: PlanTimers,
+  chosen: PlanTimers,
+  changesMore: boolean,
+): string {
   const same = 'All members need the same values.';
-  if (isDeepStrictEqual(current, chosen)) return same;
+  if (isDeepStrictEqual(current, chosen) && !changesMore) return same;
   const restart = `${same} Restart ${system === 'vault' ? 'and unseal ' : ''}one member at a time, and wait until it has rejoined.`;
   // During the change, a follower's timeout must outlast the heartbeat interval of a leader with the other values.
   const clashes = (leader: PlanTimers, follower: PlanTimers): boolean =>

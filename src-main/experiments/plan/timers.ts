@@ -51,9 +51,9 @@ export function getHeartbeatMs(timers: PlanTimers): number {
   return 'multiplier' in timers ? HASHICORP_TIMERS.heartbeatMs * timers.multiplier : timers.heartbeatMs;
 }
 
-/** Returns the longest silence of an etcd leader after which no follower has timed out. */
+/** Returns the longest silence of a leader after which it is sure to be the leader still. */
 export function getSafeStallMs(timers: PlanTimers): number {
-  return getTimeoutMs(timers) - getHeartbeatMs(timers);
+  return ('multiplier' in timers ? getLeaderLeaseMs(timers) : getTimeoutMs(timers)) - getHeartbeatMs(timers);
 }
 
 /** Returns the system that the lab can run in place of this one. Vault has the same Raft library as Nomad. */
