@@ -380,6 +380,8 @@ const streamSchemas = {
     runId,
     /** Defaults to the worst incident of server logs, and to the whole of a run that the lab recorded. */
     incident: incidentNumber.optional(),
+    /** The cluster's timers in the form of `plan --timers`, for logs that do not state them. */
+    timers: z.string().max(100).optional(),
     /** The user's own change, which is tried in place of the usual ones. */
     change: z
       .strictObject({

@@ -110,9 +110,9 @@ function table(headings: readonly string[], rows: readonly (readonly string[])[]
 }
 
 function renderWhatIf(result: WhatIfResult): string[] {
-  const { title, headings, rows, remarks, assumptions } = layoutWhatIf(result);
+  const { title, summary, headings, rows, remarks, assumptions } = layoutWhatIf(result);
   return section(title, [
-    `**${escapeMarkdown(result.headline)}.** ${escapeMarkdown(result.summary.join(' '))}`,
+    `**${escapeMarkdown(result.headline)}.** ${escapeMarkdown(summary.join(' '))}`,
     table(
       headings.map(escapeMarkdown),
       rows.map((cells) => cells.map(escapeMarkdown)),

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed, useTemplateRef, watch } from 'vue';
 import { replaceUnprintable } from '../../src-main/api/index.ts';
+import { OUTDATED_ANSWER } from '../../src-main/explain/summary-layout/what-if-table.ts';
 import CommandButton from '../components/CommandButton.vue';
 import ProgressBar from '../components/ProgressBar.vue';
 import NamedText from '../components/NamedText.vue';
@@ -9,6 +10,7 @@ import IncidentSelect from '../features/what-if/IncidentSelect.vue';
 import MethodDetails from '../features/what-if/MethodDetails.vue';
 import OwnChangeDialog from '../features/what-if/OwnChangeDialog.vue';
 import SingleRunDialog from '../features/what-if/SingleRunDialog.vue';
+import TimersField from '../features/what-if/TimersField.vue';
 import { useWhatIfStore } from '../features/what-if/what-if-store.ts';
 import WhatIfActions from '../features/what-if/WhatIfActions.vue';
 import { useRunStore } from '../stores/run.ts';
@@ -69,6 +71,7 @@ watch(
           </div>
         </template>
         <div v-else-if="result">
+          <p v-if="result.inputs === undefined" class="text-fault">{{ OUTDATED_ANSWER }}</p>
           <p v-for="(sentence, at) in result.summary" :key="at">
             <NamedText :text="sentence" :names="result.members" />
           </p>
@@ -76,10 +79,11 @@ watch(
         <p v-else-if="store.reason" role="alert">{{ replaceUnprintable(store.reason) }}</p>
         <p v-else>The runs were cancelled.</p>
       </header>
+      <TimersField v-if="result?.timers" :key="result.incident ?? 0" :timers="result.timers" />
       <ErrorMessage
         v-if="result && store.reason"
         class="error-text"
-        :text="`Your change has no result: ${replaceUnprintable(store.reason)}`"
+        :text="`${store.rejectedTimers === null ? 'Your change has no result' : 'Your timers were not applied'}: ${replaceUnprintable(store.reason)}`"
       />
       <div v-if="result" class="overflow-x-auto"><ChangeTable :result="result" class="min-w-130" /></div>
       <WhatIfActions v-if="hasContent" />

@@ -6,10 +6,12 @@
  * - `npm run campaign -- verdicts etcd [CASE…]` breaks a real etcd with cases of `test/servers/causes/cases.ts`, and
  *   gives its logs to the command. It then repeats each fault as it was, with the best change and with the worst.
  *   It needs what the campaign `causes` needs.
+ * - `npm run campaign -- verdicts timers [FOLDER]` breaks a real etcd and a real Vault whose timers are not the defaults,
+ *   and gives the command all logs, an excerpt and each member's log. With a folder, it reads the runs that it saved there.
  *
- * Without arguments, it does both. Exits with 1 if a check fails.
+ * Without arguments, it does all three. Exits with 1 if a check fails.
  */
-import { execFileSync } from 'node:child_process';
+import { spawnSync } from 'node:child_process';
 import path from 'node:path';
 import type { WhatIfResult } from '../../src-main/experiments/model/what-if.ts';
 import { compareSamples } from '../../src-main/experiments/what-if/compare-samples.ts';
@@ -17,9 +19,10 @@ import { createSeededRandom } from '../../src-main/node/random.ts';
 import { toShuffled } from '../../src-main/scenarios/performing/fault-step-runner.ts';
 import { median } from '../../src-main/runtime/quantile.ts';
 import { recordRun, type Recording } from '../servers/causes/record.ts';
-import { KEPT_RUNS, readRuns, writeLogs, type Run } from '../servers/causes/stored-runs.ts';
+import { KEPT_RUNS, readRuns, writeLogs, writeRun, type Run } from '../servers/causes/stored-runs.ts';
 import { choosePrograms, versionOf } from '../servers/programs.ts';
 import { TEST_SEED } from '../support/seed.ts';
+import { checkTunedRun, recordTunedRuns } from '../servers/causes/tuned-clusters.ts';
 
 const CLI = path.resolve(import.meta.dirname, '../../src-main/cli/main.ts');
 const RESULTS = path.resolve(import.meta.dirname, '../.results/what-if');
@@ -38,9 +41,7 @@ const SETTINGS: Readonly<Record<string, Pick<Recording, 'flags' | 'size'>>> = {
 function askWhatIf({ name, logs }: Run, ...flags: string[]): WhatIfResult {
   const files = writeLogs(path.join(RESULTS, name), logs);
   const args = [CLI, 'what-if', ...files, '--json', ...flags];
-  return JSON.parse(
-    execFileSync(process.execPath, args, { encoding: 'utf8', stdio: 'pipe' }),
-  ) as WhatIfResult;
+  return JSON.parse(spawnSync(process.execPath, args, { encoding: 'utf8' }).stdout) as WhatIfResult;
 }
 
 function checkChance(): boolean {
@@ -97,10 +98,16 @@ async function checkCase(name: string): Promise<boolean> {
 }
 
 const [part, ...cases] = process.argv.slice(2);
-if (![undefined, 'chance', 'etcd'].includes(part))
-  throw new Error(`Unknown part ${part}. Use chance or etcd.`);
-const outcomes = part === 'etcd' ? [] : [checkChance()];
-if (part !== 'chance')
+if (![undefined, 'chance', 'etcd', 'timers'].includes(part))
+  throw new Error(`Unknown part ${part}. Use chance, etcd or timers.`);
+const isWanted = (name: string): boolean => (part ?? name) === name;
+const outcomes = isWanted('chance') ? [checkChance()] : [];
+if (isWanted('etcd'))
   for (const name of cases.length > 0 ? cases : CASES) outcomes.push(await checkCase(name));
+if (isWanted('timers'))
+  for await (const run of cases[0] === undefined ? recordTunedRuns() : readRuns(cases[0])) {
+    writeRun(path.join(RESULTS, 'tuned'), run);
+    outcomes.push(checkTunedRun(run, askWhatIf));
+  }
 if (outcomes.every(Boolean)) console.log('campaign passed');
 else process.exitCode = 1;

@@ -197,7 +197,12 @@ export const layers: readonly Layer[] = [
   { path: main('runtime/error-message.ts'), mayImport: [], packages: [] },
   { path: main('runtime/quantile.ts'), mayImport: [], packages: [] },
   { path: main('experiments/statistics'), mayImport: [main('runtime/quantile.ts')], packages: [] },
-  { path: main('experiments/model'), mayImport: [main('text')], packages: [] },
+  {
+    path: main('experiments/model'),
+    mayImport: [main('text'), main('formats/model')],
+    typesOnlyFrom: [main('formats/model')],
+    packages: [],
+  },
   {
     path: main('experiments/figure'),
     mayImport: [

@@ -96,7 +96,7 @@ const CAMPAIGNS: Scripts = {
     isSeeded: true,
   },
   verdicts: {
-    summary: 'checks the verdicts of what-if against chance and against a real etcd',
+    summary: 'checks the verdicts of what-if against chance, a real etcd and a real Vault',
     run: ['test/campaigns/verdicts.ts'],
     isSeeded: true,
   },

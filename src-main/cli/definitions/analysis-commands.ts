@@ -56,6 +56,10 @@ function addWhatIfCommand(program: LabCommand): void {
     .option(
       '--incident <n>',
       'the incident that "diagnose" lists (default: the worst in logs, and all in a run)',
+    )
+    .option(
+      '--timers <setting>',
+      'your timers, if the logs do not state them: heartbeat/election for etcd, such as 250ms/5s, or a multiplier',
     );
   addProtocolOptionFlag(command, 'try this option instead of the usual changes')
     .option('--nodes <count>', 'try this number of members')

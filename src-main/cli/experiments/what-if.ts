@@ -6,6 +6,7 @@ import { ResultsFileError } from '../../experiments/trials/results-file.ts';
 import { computeWhatIf } from '../../experiments/what-if/compute-what-if.ts';
 import { InvalidChangeError, NoModelError } from '../../experiments/what-if/incident-model.ts';
 import type { ClusterChange } from '../../experiments/what-if/variants.ts';
+import { InvalidTimersError } from '../../lab/what-if/model-logs.ts';
 import { UnknownIncidentError } from '../../lab/what-if/model-run.ts';
 import { getErrorMessage } from '../../runtime/error-message.ts';
 import { createScratchFolder } from '../../runtime/scratch.ts';
@@ -28,6 +29,7 @@ import { modelInputs } from './what-if-inputs.ts';
 
 interface WhatIfFlags extends InputFlags {
   incident?: string;
+  timers?: string;
   option?: string[];
   nodes?: string;
   profile?: string;
@@ -53,7 +55,11 @@ async function answer(inputs: readonly string[], flags: WhatIfFlags): Promise<nu
   const system = flags.system && readMeasurableSystem(flags.system).id;
   const trials = parseOptional('--trials', flags.trials, TRIALS.min, TRIALS.max);
   const incident = parseOptional('--incident', flags.incident, 1, 1_000_000);
-  const { model, notes, save } = await modelInputs(inputs, flags, { incident, change: own });
+  const { model, notes, save } = await modelInputs(inputs, flags, {
+    incident,
+    change: own,
+    timers: flags.timers,
+  });
   if (flags.fix && model.famous === null)
     throw new UsageError('--fix needs a famous incident, such as incidents/cloudflare-2020.');
   const scratch = createScratchFolder('what-if');
@@ -84,6 +90,7 @@ async function answer(inputs: readonly string[], flags: WhatIfFlags): Promise<nu
 function reportFailure(error: unknown, { json }: WhatIfFlags): number {
   if (error instanceof UnknownIncidentError)
     throw new UsageError(`--incident: ${error.message} Choose a listed number, or omit --incident.`);
+  if (error instanceof InvalidTimersError) throw new UsageError(`--timers: ${error.message}`);
   if (error instanceof InvalidChangeError || error instanceof ResultsFileError)
     throw new UsageError(error.message, { cause: error });
   if (!(error instanceof NoModelError)) throw error;

@@ -75,8 +75,9 @@ export function formatScenarioOutcome(outcome: ScenarioOutcome): string {
     'It assumes:',
     ...list(assumptions),
     '',
-    'To run it once, and to find out which setting would have helped:',
+    'To run it once:',
     `  ${formatCliCommand(`run ${quoteForShell(file)} --engine simulation --seed 1`)}`,
-    `  ${formatCliCommand(`what-if ${quoteForShell(file)}`)}`,
+    'To find out which setting would have helped, give the logs to the command what-if.',
+    'It also accepts this file, but then treats the assumptions as facts.',
   ].join('\n');
 }

@@ -1,4 +1,5 @@
 /** The answer to "What would have helped?". The command, the window and the reports only print it. */
+import type { ModelInputs } from '../../formats/model/reproduction.ts';
 
 /** `unsafe`: the change broke a rule that held without it. */
 export type WhatIfVerdict = 'helps' | 'same' | 'hurts' | 'unsafe';
@@ -36,11 +37,13 @@ export interface WhatIfChange extends WhatIfRow {
   readonly verdict: WhatIfVerdict;
   /** Such as `Helps` or `No difference`. */
   readonly verdictText: string;
+  /** What the median does not show, such as `Prevents the election`. Absent in answers of earlier versions. */
+  readonly effects?: readonly string[] | undefined;
   /** What the change costs. Null unless it helps. */
   readonly price: string | null;
   /** Sentences that qualify the verdict, such as what was assumed, or why the change is not recommended. */
   readonly notes: readonly string[];
-  /** False if the setting is outside the planner's limits. */
+  /** False if the change must not be recommended: the planner rejects it, or its benefit depends on a guess. */
   readonly isWithinLimits: boolean;
   /** The text that applies the change. Null unless the change can be recommended and the system has flags for it. */
   readonly flags: string | null;
@@ -89,6 +92,10 @@ export interface WhatIfResult {
   /** Sentences about what the model does, what it assumes and how accurate it is. */
   readonly assumptions: readonly string[];
   readonly settings: WhatIfSettings;
+  /** What server logs show of the model's inputs. Null for a run or a scenario, and absent in answers of earlier versions. */
+  readonly inputs?: ModelInputs | null | undefined;
+  /** Present if the lab needs the user's timers, or was given them. */
+  readonly timers?: { readonly form: 'durations' | 'multiplier'; readonly given: string | null } | undefined;
   /** The names that the sentences use for the members. */
   readonly members: readonly string[];
 }

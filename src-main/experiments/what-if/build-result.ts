@@ -1,4 +1,5 @@
 /** Turns the trials of all settings into the answer. */
+import { findIncidentEntry } from '../../scenarios/incidents/incident-entry.ts';
 import { createInitialNodeIds } from '../../scenarios/language/names.ts';
 import { modelErrors } from '../calibration/model-errors.ts';
 import type { WhatIfChange, WhatIfMeasure, WhatIfResult } from '../model/what-if.ts';
@@ -6,12 +7,13 @@ import { describeModelError } from '../plan/notes.ts';
 import { getRealSystem } from '../plan/timers.ts';
 import { listViolatedRules } from '../trials/rule-checks.ts';
 import type { TrialResult } from '../trials/trial.ts';
+import type { BoundRuns } from './check-bounds.ts';
 import { checkModel } from './check-model.ts';
 import { compareSamples, getSignificanceLevel, SMALLEST_DIFFERENCE } from './compare-samples.ts';
 import { NoModelError, type IncidentModel } from './incident-model.ts';
-import { describeMissingRuns, formatRuleNames, judgeChange } from './judge-change.ts';
+import { formatRuleNames, judgeChange, type Judgement } from './judge-change.ts';
 import type { WhatIfPlan, WhatIfRequest } from './plan-experiment.ts';
-import { listReadings, MEASURES, toRow, type Sample } from './samples.ts';
+import { describeMissingRuns, listReadings, MEASURES, toRow, type Sample } from './samples.ts';
 import { toPlanSystem } from './system-settings.ts';
 import { writeHeadline } from './write-headline.ts';
 
@@ -19,35 +21,45 @@ const VERDICT_ORDER = ['helps', 'same', 'hurts', 'unsafe'];
 
 /**
  * @param trials The trials of each grid point of the plan.
+ * @param bounds The runs of the advisable changes at the bounds of the model. Without them, the answer is provisional.
  * @throws NoModelError if the incident, or every change, failed to run.
  */
 export function buildResult(
   { change }: WhatIfRequest,
   plan: WhatIfPlan,
   [baselineTrials = [], ...trials]: readonly (readonly TrialResult[])[],
+  bounds: readonly BoundRuns[] = [],
 ): WhatIfResult {
-  const { model } = plan;
+  const { model, quorumLossMs } = plan;
   const baseline = { variant: plan.baseline, trials: baselineTrials };
   const measure = change === 'fix' ? MEASURES.expectations : chooseMeasure(model, baseline);
   const baselineRow = toRow(baseline, measure);
   const missing = describeMissingRuns(baseline, baselineRow);
   if (missing?.areTooMany) throw new NoModelError(missing.text);
   const check = checkModel(model, measure, baseline, baselineRow);
-  const comparison = { model, measure, baseline, baselineRow, modelAgrees: check.agrees };
+  const comparison = {
+    model,
+    measure,
+    baseline,
+    baselineRow,
+    modelAgrees: check.agrees,
+    quorumLossMs,
+    bounds,
+  };
 
-  const changes: WhatIfChange[] = [];
+  const judgements: Judgement[] = [];
   const unjudged: WhatIfResult['skipped'][number][] = [...plan.untried];
   for (const [at, variant] of plan.changes.entries()) {
     const judged = judgeChange({ variant, trials: trials[at] ?? [] }, comparison);
     if (typeof judged === 'string')
       unjudged.push({ name: variant.name, title: variant.title, reason: judged });
-    else changes.push(judged);
+    else judgements.push(judged);
   }
+  const changes = judgements.map((one) => one.change);
   const skipped = [...unjudged, ...plan.skipped];
   if (changes.length === 0)
     throw new NoModelError(skipped.map(({ title, reason }) => `${title}: ${reason}`).join(' '));
   const best = check.agrees === false ? undefined : chooseBest(changes, measure);
-  const subject = plan.changes.find(({ name }) => name === best?.name)?.subject ?? '';
   const rank = (one: WhatIfChange): number => (one === best ? -1 : VERDICT_ORDER.indexOf(one.verdict));
   const violated = [...new Set(baselineTrials.flatMap(listViolatedRules))];
   const { engine, points } = plan.experiment;
@@ -56,6 +68,7 @@ export function buildResult(
   const summary = [
     model.description,
     check.text,
+    ...listCaveats(model, change),
     measure.unit === 'ms' &&
       violated.length > 0 &&
       `Even without a change, some runs of the model violate ${formatRuleNames(violated)}.`,
@@ -66,7 +79,12 @@ export function buildResult(
     incident: model.incident,
     famous: change === 'fix' ? model.famous : null,
     isCustom: typeof change === 'object',
-    headline: writeHeadline(comparison, changes, best && { ...best, subject }, unjudged.length === 0),
+    headline: writeHeadline(
+      comparison,
+      judgements,
+      judgements.find((one) => one.change === best),
+      unjudged.length === 0,
+    ),
     summary: summary.filter((one): one is string => Boolean(one)),
     recommended: best?.name ?? null,
     measure,
@@ -86,9 +104,19 @@ export function buildResult(
       describeRule(measure, runs),
       ...(engine === 'simulation' ? describeAccuracy(model) : []),
     ],
+    inputs: model.logged?.inputs ?? null,
+    timers: model.logged?.timers,
     settings: plan.baseline.settings,
     members: createInitialNodeIds(plan.baseline.settings.nodes).map((node) => model.names[node] ?? node),
   };
+}
+
+function listCaveats({ logged, famous }: IncidentModel, change: WhatIfRequest['change']): readonly string[] {
+  const fix = change === undefined && famous !== null ? findIncidentEntry(famous)?.entry.fix : undefined;
+  if (fix === undefined) return logged?.caveats ?? [];
+  return [
+    `This incident has a fix of its own, “${fix.title}”. That fix is judged by whether the same failure recurs, so its verdict can differ from those below.`,
+  ];
 }
 
 function chooseMeasure(

@@ -1,144 +1,181 @@
-/** Says what a change costs, whether it is within the planner's limits, and how to apply it. */
-import { majoritySize } from '../../consensus/members.ts';
+/** Asks the planner whether it accepts a change, and how to apply it. */
 import { listOverruledOptions } from '../../scenarios/system-setup.ts';
 import { formatMilliseconds } from '../../text/time-format.ts';
-import { PLAN_SYSTEM_NAMES } from '../model/plan-request.ts';
+import type { PlanSetting } from '../model/plan.ts';
+import { PLAN_SYSTEM_NAMES, type PlanTimers } from '../model/plan-request.ts';
 import type { WhatIfSettings } from '../model/what-if.ts';
+import { DEFAULT_FSYNC_MS, getDelays, resolveInputs, type PlanInputs } from '../plan/inputs.ts';
+import { isBetterLayout } from '../plan/layouts.ts';
+import { explainRejection, getAcceptedFsyncMs, searchTimers } from '../plan/search-timers.ts';
 import { readSyncCounts } from '../plan/syncs.ts';
-import { formatChangedMs, formatFlags } from '../plan/timer-advice.ts';
-import { checkTimers, getHeartbeatMs, getLeaderLeaseMs, getToleratedFsyncMs } from '../plan/timers.ts';
-import { listExceededLimits, VENDOR_LIMITS } from '../plan/vendor-limits.ts';
-import type { IncidentModel } from './incident-model.ts';
-import { toPlanSystem, toPlanTimers, usesMultiplier } from './system-settings.ts';
+import { createSetting } from '../plan/timer-advice.ts';
+import { checkTimers, getHeartbeatMs, getSafeStallMs, getTimeoutMs, type Delays } from '../plan/timers.ts';
+import { listExceededLimits } from '../plan/vendor-limits.ts';
+import { isKnown, type IncidentModel } from './incident-model.ts';
+import { toPlanSystem, toPlanTimers, toPlanZones, usesMultiplier } from './system-settings.ts';
 import type { Variant } from './variants.ts';
 
 const TIMERS = ['electionTimeoutMs', 'heartbeatMs'];
 /** The options whose price the lab knows. */
 export const ELECTION_OPTIONS: readonly string[] = [...TIMERS, 'preVote', 'checkQuorum'];
 
-function listChangedOptions(before: Variant, after: Variant): string[] {
+interface PlannedChange {
+  readonly inputs: PlanInputs;
+  readonly delays: Delays;
+  /** Undefined if the system has no setting that gives the timers of the change. */
+  readonly timers: PlanTimers | undefined;
+}
+
+export function listChangedOptions(before: Variant, after: Variant): string[] {
   return listOverruledOptions(Object.keys(after.options), before.options, after.options);
 }
 
-function changesTimers(before: Variant, after: Variant): boolean {
+export function changesTimers(before: Variant, after: Variant): boolean {
   return listChangedOptions(before, after).some((name) => TIMERS.includes(name));
 }
 
-/** Returns the longest silence of a leader after which it is sure to be the leader still. */
-function getToleratedStallMs(settings: WhatIfSettings, system: string | null): number {
-  const { electionTimeoutMs, heartbeatMs } = settings;
-  const timers = usesMultiplier(system) ? toPlanTimers('nomad', settings) : undefined;
-  return (timers ? getLeaderLeaseMs(timers) : electionTimeoutMs.min) - heartbeatMs;
+export function getToleratedStallMs(settings: WhatIfSettings, system: string | null): number {
+  const planned = toPlanSystem(system);
+  const timers = planned && toPlanTimers(planned, settings);
+  return timers ? getSafeStallMs(timers) : settings.electionTimeoutMs.min - settings.heartbeatMs;
 }
 
-export function describePrice(baseline: Variant, variant: Variant, { system }: IncidentModel): string {
-  const [before, after] = [baseline.settings, variant.settings];
-  const compare = (read: (one: WhatIfSettings) => number): string =>
-    formatChangedMs(read(before), read(after));
-  const tolerated = (one: WhatIfSettings): number => getToleratedStallMs(one, system);
-  const spread = ({ electionTimeoutMs: { min, max } }: WhatIfSettings): number => max - min;
-  const failures = ({ nodes }: WhatIfSettings): number => nodes - majoritySize(nodes);
-  const added = after.nodes - before.nodes;
-  const [quorumBefore, quorumAfter] = [majoritySize(before.nodes), majoritySize(after.nodes)];
-  const isOther = listChangedOptions(baseline, variant).some((name) => !ELECTION_OPTIONS.includes(name));
-  const prices = [
-    added > 0 && `${added} more ${added === 1 ? 'machine' : 'machines'}.`,
-    quorumAfter > quorumBefore && `Each write waits for ${quorumAfter} disks instead of ${quorumBefore}.`,
-    failures(after) < failures(before) &&
-      `The number of failures that the cluster survives falls from ${failures(before)} to ${failures(after)}.`,
-    after.electionTimeoutMs.min > before.electionTimeoutMs.min &&
-      `A crashed leader goes unnoticed for about ${compare((one) => one.electionTimeoutMs.min)}.`,
-    tolerated(after) < tolerated(before) &&
-      `More needless elections: a leader survives a stall of only ${compare(tolerated)}.`,
-    spread(after) < spread(before) &&
-      after.electionTimeoutMs.min >= before.electionTimeoutMs.min &&
-      'Split votes become more likely.',
-    after.heartbeatMs < before.heartbeatMs && 'More heartbeats.',
-    after.preVote && !before.preVote && 'Each election takes one more round trip.',
-    before.preVote && after.preVote === false && 'A member that rejoins can depose a healthy leader.',
-    after.checkQuorum &&
-      !before.checkQuorum &&
-      'A leader steps down whenever a quorum is silent for one election timeout.',
-    before.checkQuorum && after.checkQuorum === false && 'A leader that cannot commit may keep its role.',
-    after.protocol === before.protocol
-      ? isOther && 'The lab does not know the price of the other options.'
-      : 'The lab does not know the price of another protocol.',
-  ];
-  return prices.filter(Boolean).join(' ') || 'The lab does not know its price.';
+/** Puts the conditions of the incident as a question to the planner. Returns undefined for a system that it lacks. */
+export function askPlanner(
+  baseline: Variant,
+  { settings }: Variant,
+  model: IncidentModel,
+): PlannedChange | undefined {
+  const system = toPlanSystem(model.system);
+  if (system === undefined || settings.protocol !== 'raft') return undefined;
+  const { slowestSyncMs, roundTripMs, stallsMs } = model.delays;
+  const current = toPlanTimers(system, baseline.settings);
+  // Timers depend only on the longest round trip, so one zone can represent any layout.
+  const zones = [{ name: 'a', members: settings.nodes }];
+  const inputs = resolveInputs({
+    system,
+    zones,
+    roundTrips: roundTripMs > 0 ? [{ between: ['a', 'a'], ms: roundTripMs }] : [],
+    fsync: { ms: Math.max(slowestSyncMs, DEFAULT_FSYNC_MS) },
+    stallMs: stallsMs.length === 0 ? undefined : stallsMs.reduce((a, b) => Math.max(a, b)),
+    timers: current && [current],
+  });
+  return { inputs, delays: getDelays(inputs, zones), timers: toPlanTimers(system, settings) };
 }
 
-/** Returns a sentence about the first limit that the change exceeds, or undefined if it is within all of them. */
-export function findExceededLimit(
+/** Returns a sentence about a delay in the input that rules out a shorter timeout, whatever the system. */
+export function findIntolerableStall(
+  { settings: before }: Variant,
+  { settings: after }: Variant,
+  { system, delays }: IncidentModel,
+): string | undefined {
+  const toleratedMs = getToleratedStallMs(after, system);
+  const stallMs = [...delays.stallsMs, delays.slowestSyncMs].find((ms) => ms > toleratedMs);
+  return stallMs === undefined || toleratedMs >= getToleratedStallMs(before, system)
+    ? undefined
+    : `A member or its disk stalled for ${formatMilliseconds(stallMs)}. On machines that stall, a shorter timeout causes more elections.`;
+}
+
+/** Returns why the planner rejects the change, or undefined if it does not. */
+export function findPlannerObjection(
   baseline: Variant,
   variant: Variant,
   model: IncidentModel,
 ): string | undefined {
   const [before, after] = [baseline.settings, variant.settings];
-  const isShorter = getToleratedStallMs(after, model.system) < getToleratedStallMs(before, model.system);
-  const delay = isShorter ? findIntolerableDelay(after, model) : undefined;
-  const system = toPlanSystem(model.system);
-  if (delay !== undefined || system === undefined || before.profile !== after.profile) return delay;
+  const planned = askPlanner(baseline, variant, model);
+  if (planned === undefined) return checkOtherSystem(before, after, model);
+  const { inputs, delays, timers } = planned;
+  const { system } = inputs.request;
   const [size] = listExceededLimits(system, { members: after.nodes, roundTripMs: 0, slowFsyncMs: 0 });
   if (size !== undefined && after.nodes > before.nodes) return size;
-  if (!changesTimers(baseline, variant) || toPlanTimers(system, before) === undefined) return undefined;
-  const timers = toPlanTimers(system, after);
-  if (timers === undefined) return `${PLAN_SYSTEM_NAMES[system]} has no setting that gives these timeouts.`;
-  // A longer timeout suits the network at least as well as the one that it replaces.
-  const roundTripMs = isShorter || after.heartbeatMs < before.heartbeatMs ? model.delays.roundTripMs : 0;
-  return checkTimers(timers, { roundTripMs, fsyncMs: 0, electionSyncs: 1 }).problems[0];
+  if (!changesTimers(baseline, variant)) return undefined;
+  return timers === undefined
+    ? `${PLAN_SYSTEM_NAMES[system]} has no setting that gives these timeouts.`
+    : explainRejection(inputs, delays, after.nodes, timers);
 }
 
-function findIntolerableDelay(
-  after: WhatIfSettings,
-  { system, delays: { slowestSyncMs: fsyncMs, roundTripMs, stallsMs } }: IncidentModel,
+/** A shorter timeout in a system that the planner lacks must leave as much room for the network and the disk as in etcd. */
+function checkOtherSystem(
+  before: WhatIfSettings,
+  { electionTimeoutMs: { min } }: WhatIfSettings,
+  { delays }: IncidentModel,
 ): string | undefined {
-  const electionMs = after.electionTimeoutMs.min;
-  const toleratedMs = getToleratedStallMs(after, system);
-  const delays = {
-    roundTripMs,
-    fsyncMs,
-    electionSyncs: readSyncCounts(toPlanSystem(system) ?? 'etcd').perElection,
-  };
-  if (!usesMultiplier(system) && electionMs < VENDOR_LIMITS.etcdTimeoutRoundTrips.value * roundTripMs)
-    return `A round trip took ${formatMilliseconds(roundTripMs)}, and a timeout needs room for ${VENDOR_LIMITS.etcdTimeoutRoundTrips.value} of them.`;
-  if (fsyncMs > 0 && fsyncMs >= getToleratedFsyncMs({ heartbeatMs: 1, electionMs }, delays))
-    return `A disk took ${formatMilliseconds(fsyncMs)} for one sync. On such disks, a shorter timeout causes more elections.`;
-  const stallMs = stallsMs.find((ms) => ms > toleratedMs);
-  return stallMs === undefined
-    ? undefined
-    : `A member stalled for ${formatMilliseconds(stallMs)}. On machines that stall, a shorter timeout causes more elections.`;
+  if (min >= before.electionTimeoutMs.min) return undefined;
+  const { roundTripMs, slowestSyncMs: fsyncMs } = delays;
+  // This heartbeat interval is always within etcd's limits, and divides the timeout exactly.
+  const timers = { heartbeatMs: min / 8, electionMs: min };
+  return checkTimers(timers, { roundTripMs, fsyncMs, electionSyncs: readSyncCounts('etcd').perElection })
+    .problems[0];
 }
 
-/** Returns null unless the real system has a flag for every option that the change sets. */
-export function formatChangeFlags(baseline: Variant, variant: Variant, model: IncidentModel): string | null {
-  const system = toPlanSystem(model.system);
+/** Returns undefined unless the current timers are known, and the real system can set everything in the change. */
+export function createChangeSetting(
+  baseline: Variant,
+  variant: Variant,
+  model: IncidentModel,
+): PlanSetting | undefined {
+  const { inputs, timers } = askPlanner(baseline, variant, model) ?? {};
+  const { distribution, lacksPreVote } = model.logged ?? {};
   const changed = listChangedOptions(baseline, variant);
-  const settable = system === 'etcd' ? [...TIMERS, 'preVote'] : TIMERS;
-  const { settings } = variant;
-  if (system === undefined || settings.protocol !== 'raft') return null;
-  if (changed.some((name) => !settable.includes(name))) return null;
-  const flags = changed.includes('preVote') ? [`--pre-vote=${settings.preVote}`] : [];
-  if (changesTimers(baseline, variant)) {
-    const timers = toPlanTimers(system, settings);
-    if (timers === undefined || getHeartbeatMs(timers) !== settings.heartbeatMs) return null;
-    flags.push(formatFlags(system, timers));
-  }
-  return flags.join(' ') || null;
+  const settable = model.system === 'etcd' && !lacksPreVote ? [...TIMERS, 'preVote'] : TIMERS;
+  if (!inputs || !isKnown(model, 'electionTimeoutMs')) return undefined;
+  if (changed.length === 0 || changed.some((name) => !settable.includes(name))) return undefined;
+  const preVote = changed.includes('preVote') ? variant.settings.preVote === true : undefined;
+  if (!changesTimers(baseline, variant))
+    return createSetting(inputs, inputs.currentTimers, { distribution, preVote });
+  return timers && getHeartbeatMs(timers) === variant.settings.heartbeatMs
+    ? createSetting(inputs, timers, { distribution, preVote })
+    : undefined;
 }
 
-/** Returns sentences about what to do before a recommended change is applied to a real system. */
-export function listPreconditions(
-  { settings: before }: Variant,
-  { settings: after }: Variant,
-  { system }: IncidentModel,
-): string[] {
+/** For a shorter timeout, returns the longest fsync time with which the planner accepts it. */
+export function findFsyncLimitMs(
+  baseline: Variant,
+  variant: Variant,
+  model: IncidentModel,
+): number | undefined {
+  const planned = askPlanner(baseline, variant, model);
+  return planned?.timers && variant.settings.electionTimeoutMs.min < baseline.settings.electionTimeoutMs.min
+    ? getAcceptedFsyncMs(planned.timers, planned.delays)
+    : undefined;
+}
+
+/** For a longer timeout, says which one the planner chooses, if that is also longer than the current one. */
+export function describePlannedTimeout(
+  baseline: Variant,
+  variant: Variant,
+  model: IncidentModel,
+): string | undefined {
+  const planned = askPlanner(baseline, variant, model);
+  const currentMs = baseline.settings.electionTimeoutMs.min;
+  if (!planned || !isKnown(model, 'electionTimeoutMs') || variant.settings.electionTimeoutMs.min <= currentMs)
+    return undefined;
+  const chosen = searchTimers(planned.inputs, planned.delays, variant.settings.nodes)?.timers;
+  if (chosen === undefined || getTimeoutMs(chosen) <= currentMs) return undefined;
+  const setting =
+    'multiplier' in chosen
+      ? `a multiplier of ${chosen.multiplier}`
+      : `a timeout of ${formatMilliseconds(chosen.electionMs)}`;
+  return `For such delays, the planner chooses ${setting}. Its aim is to avoid needless and failed elections, even if writes then wait longer.`;
+}
+
+/** Returns what to know before a recommended change is applied to a real system. */
+export function listPreconditions(baseline: Variant, variant: Variant, model: IncidentModel): string[] {
+  const [before, after] = [baseline.settings, variant.settings];
+  const addsPreVote = after.preVote && !before.preVote;
   return [
-    toPlanSystem(system) !== undefined &&
-      after.electionTimeoutMs.min < before.electionTimeoutMs.min &&
-      'One incident does not show your slowest syncs and links. Check this timeout first, under Experiments, “Choose timeouts for my network”, or with the command plan.',
-    usesMultiplier(system) &&
-      after.preVote &&
-      !before.preVote &&
+    findFsyncLimitMs(baseline, variant, model) !== undefined &&
+      'One incident does not show your slowest syncs and links, and the planner lowers a timeout only if it knows them. Enter them first, under Experiments, “Choose timeouts for my network”, or in the command plan.',
+    toPlanSystem(model.system) !== undefined &&
+      after.nodes > before.nodes &&
+      !isBetterLayout(toPlanZones(variant.draft).zones, toPlanZones(baseline.draft).zones) &&
+      'The planner adds no members, because it plans only for as many failures as your cluster survives today.',
+    addsPreVote &&
+      model.system === 'etcd' &&
+      `PreVote needs etcd 3.4 or later${model.logged?.lacksPreVote ? ', so upgrade first' : ''}.`,
+    addsPreVote &&
+      usesMultiplier(model.system) &&
       'PreVote needs a version with hashicorp/raft 1.7 or later, where it is on by default.',
   ].filter((one) => typeof one === 'string');
 }

@@ -65,14 +65,17 @@ function checkOutage(model: IncidentModel, { value, valueText }: WhatIfRow): Mod
   const isLonger = exceeds(value, ms - skippedMs);
   const agrees = !exceeds(ms - skippedMs, value) && (isLowerBound || !isLonger);
   const shown = isLowerBound ? `at least ${formatMilliseconds(ms, 'down')}` : formatMilliseconds(ms);
+  const isFitted = agrees && model.logged?.isFitted === true;
   const sentences = [
     `${gives}, ${agrees ? 'and' : 'but'} ${describeSource(model)} ${shown}.`,
     skippedMs > 0 &&
       `The model skips ${formatMilliseconds(skippedMs)} of that, in which no fault began or ended.`,
     !agrees && 'They differ by more than a factor of two, so the verdicts may not apply.',
-    agrees && isLonger && 'That bound is too low to confirm the model.',
+    isFitted
+      ? 'That does not confirm the model, because the outage was used to time its faults.'
+      : agrees && isLonger && 'That bound is too low to confirm the model.',
   ];
-  return { agrees, text: sentences.filter(Boolean).join(' ') };
+  return { agrees: isFitted ? null : agrees, text: sentences.filter(Boolean).join(' ') };
 }
 
 function describeSource({ source }: IncidentModel): string {

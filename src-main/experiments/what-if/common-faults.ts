@@ -31,9 +31,16 @@ const MILD_SHARE = 0.1;
 /** Estimates are only compared with each other, so any timers will do. */
 const UNIT_TIMERS = { heartbeatNs: 1, minNs: 1, maxNs: 1 };
 
-export function findCommonFaults(faults: readonly StepFault[], nodes: readonly NodeId[]): CommonFault[] {
+/** @param among The members that must all have the fault. */
+export function findCommonFaults(
+  faults: readonly StepFault[],
+  nodes: readonly NodeId[],
+  among: readonly NodeId[] = nodes,
+): CommonFault[] {
   const common: CommonFault[] = [];
-  const members = faults.flatMap((one) => toMemberFault(one, nodes));
+  const members = faults
+    .flatMap((one) => toMemberFault(one, nodes))
+    .filter(({ node }) => among.includes(node));
   const getKind = ({ fault: { type }, scope }: MemberFault): string =>
     `${type === 'stop' ? 'kill' : type} ${scope}`;
   for (const alike of Map.groupBy(members, getKind).values()) {
@@ -47,13 +54,25 @@ export function findCommonFaults(faults: readonly StepFault[], nodes: readonly N
       const covered = new Set(
         [...active, ...(fault.scope === 'node' ? down.filter(overlaps) : [])].map(({ node }) => node),
       );
-      if (covered.size < nodes.length || active.length < Math.max(majoritySize(nodes.length), 2)) continue;
+      if (covered.size < among.length || active.length < Math.max(majoritySize(among.length), 2)) continue;
       const all = active.splice(0).sort((a, b) => a.severity - b.severity || a.node.localeCompare(b.node));
       const [mildest = fault, middle = fault] = [all[0], all[Math.floor(all.length / 2)]];
       common.push({ all, typical: mildest.severity < MILD_SHARE * middle.severity ? mildest : middle });
     }
   }
   return common;
+}
+
+/** Finds the faults that hit all members of a zone, but not the whole cluster. A role is in another zone in each run. */
+export function findZoneFaults(
+  faults: readonly StepFault[],
+  nodes: readonly NodeId[],
+  zone: readonly NodeId[],
+): CommonFault[] {
+  const everywhere = findCommonFaults(faults, nodes).flatMap(({ all }) => all.map(({ order }) => order));
+  return findCommonFaults(faults, nodes, zone).filter(({ all }) =>
+    all.every((one) => hasTarget(one, one.node) && !everywhere.includes(one.order)),
+  );
 }
 
 function toMemberFault(recorded: StepFault, nodes: readonly NodeId[]): MemberFault[] {
@@ -79,16 +98,15 @@ function hasTarget({ draft }: StepFault, target: string): boolean {
   return listNodesInFault(draft).includes(target);
 }
 
-/** Adds the steps that start and end each of these faults on the added members. `nodes` includes them. */
+/** Adds the steps that start and end each of these faults on its added members. `nodes` includes them. */
 export function copyFaults(
   steps: readonly DraftStep[],
-  common: readonly CommonFault[],
-  added: readonly NodeId[],
+  common: readonly (CommonFault & { readonly added: readonly NodeId[] })[],
   nodes: readonly NodeId[],
 ): DraftStep[] {
   // The key drops repetitions, because a step inside `repeat` starts its fault several times.
   const additions = new Map<string, { at: number | undefined; step: DraftStep }>();
-  for (const { all, typical } of common) {
+  for (const { all, typical, added } of common) {
     const { fault, scope, endStep } = typical;
     if (all.some((one) => hasTarget(one, 'all'))) {
       // The added members get this fault anyway, but the step that ends it may name only one node.

@@ -1,6 +1,7 @@
 /** Decides whether the runs of two settings differ by more than chance, and by enough to matter. */
 import { quantile, sortAscending } from '../../runtime/quantile.ts';
 import type { WhatIfMeasure } from '../model/what-if.ts';
+import { computeBinomialUpperTail } from '../statistics/binomial.ts';
 import { runMannWhitneyTest } from '../statistics/distributions.ts';
 import { mean } from '../statistics/quantiles.ts';
 
@@ -42,4 +43,23 @@ export function compareSamples(
   if (isSignificant && direction === Math.sign(larger - 0.5) && byMean !== -direction)
     return direction < 0 ? 'helps' : 'hurts';
   return byMean !== 0 || getDirection(median, SMALLEST_SHARE.mean) !== 0 ? 'unclear' : 'same';
+}
+
+/** Returns the 90th percentiles if they differ clearly, because nearly all of the slowest runs have one setting. */
+export function compareSlowRuns(
+  baseline: readonly number[],
+  changed: readonly number[],
+  measure: WhatIfMeasure['id'],
+): { before: number; after: number } | undefined {
+  const [before, after] = [quantile(sortAscending(baseline), 0.9), quantile(sortAscending(changed), 0.9)];
+  if (!(Math.abs(after - before) >= Math.max(SMALLEST_SHARE.mean * before, SMALLEST_DIFFERENCE[measure])))
+    return undefined;
+  const all = [...baseline, ...changed];
+  const edge = quantile(sortAscending(all), 0.8);
+  const countSlow = (values: readonly number[]): number => values.filter((value) => value > edge).length;
+  const slower = after > before ? changed : baseline;
+  const chance = 2 * computeBinomialUpperTail(countSlow(all), slower.length / all.length, countSlow(slower));
+  return chance < getSignificanceLevel(Math.min(baseline.length, changed.length))
+    ? { before, after }
+    : undefined;
 }

@@ -4,10 +4,20 @@ import { formatMilliseconds } from '../../text/time-format.ts';
 import { formatList } from '../../text/words.ts';
 import type { WhatIfChange, WhatIfMeasure, WhatIfRow } from '../model/what-if.ts';
 import { listViolatedRules } from '../trials/rule-checks.ts';
-import { describePrice, findExceededLimit, formatChangeFlags, listPreconditions } from './change-advice.ts';
+import {
+  changesTimers,
+  createChangeSetting,
+  describePlannedTimeout,
+  findIntolerableStall,
+  findPlannerObjection,
+  listPreconditions,
+} from './change-advice.ts';
+import { describePrice } from './change-price.ts';
+import { checkBounds, describeUnknowns, type BoundRuns } from './check-bounds.ts';
+import { compareRuns, describeElections } from './compare-runs.ts';
 import { compareSamples } from './compare-samples.ts';
-import type { IncidentModel } from './incident-model.ts';
-import { listReadings, toRow, type Sample } from './samples.ts';
+import { isKnown, type IncidentModel } from './incident-model.ts';
+import { describeMissingRuns, listReadings, toRow, type Sample } from './samples.ts';
 
 export interface Comparison {
   readonly model: IncidentModel;
@@ -15,6 +25,22 @@ export interface Comparison {
   readonly baseline: Sample;
   readonly baselineRow: WhatIfRow;
   readonly modelAgrees: boolean | null;
+  readonly quorumLossMs: number;
+  readonly bounds: readonly BoundRuns[];
+}
+
+export interface Judgement {
+  readonly change: WhatIfChange;
+  readonly sample: Sample;
+  /** True if the verdict is that of the recovery, which is only a small part of the outage. */
+  readonly isMinor: boolean;
+  /** Set if only a guess keeps the change from being recommended. It is the object of "depends on". */
+  readonly dependsOn: string | undefined;
+}
+
+interface Objection {
+  readonly text: string;
+  readonly dependsOn?: string;
 }
 
 export const VERDICT_TEXTS = {
@@ -24,25 +50,10 @@ export const VERDICT_TEXTS = {
   hurts: 'Hurts',
   unsafe: 'Unsafe',
 } as const;
-/** The share of the runs that must have a value. The others may be the worst ones. */
-const MEASURED_SHARE_MIN = 0.8;
-
-/** Returns a sentence about the runs that have no value, and whether the rest are too few for a verdict. */
-export function describeMissingRuns(
-  { trials }: Sample,
-  { values }: WhatIfRow,
-): { text: string; areTooMany: boolean } | undefined {
-  if (values.length === trials.length) return undefined;
-  const why = trials.find(({ failure }) => failure !== null)?.failure ?? 'They had no leader or no write.';
-  return {
-    text: `${trials.length - values.length} of ${trials.length} runs could not repeat the incident. ${why}`,
-    areTooMany: values.length < MEASURED_SHARE_MIN * trials.length,
-  };
-}
 
 /** Returns a sentence in place of the verdict if too few runs have a value. */
-export function judgeChange(sample: Sample, comparison: Comparison): WhatIfChange | string {
-  const { model, measure, baseline, baselineRow, modelAgrees } = comparison;
+export function judgeChange(sample: Sample, comparison: Comparison): Judgement | string {
+  const { model, measure, baseline, baselineRow, quorumLossMs } = comparison;
   const { variant, trials } = sample;
   const row = toRow(sample, measure);
   const broken = listNewlyBrokenRules(sample, comparison);
@@ -50,40 +61,64 @@ export function judgeChange(sample: Sample, comparison: Comparison): WhatIfChang
   const missing = describeMissingRuns(sample, row);
   if (missing?.areTooMany && unsafe.length === 0) return missing.text;
   const isFix = measure.id === 'expectations';
-  const outcome =
-    unsafe.length > 0
-      ? 'unsafe'
-      : isFix
-        ? judgeFix(baselineRow, row)
-        : compareSamples(baselineRow.values, row.values, measure.id);
+  const { isMinor, effects, ...compared } = compareRuns(baseline, sample, measure, quorumLossMs);
+  const outcome = unsafe.length > 0 ? 'unsafe' : isFix ? judgeFix(baselineRow, row) : compared.outcome;
   const helps = outcome === 'helps';
-  const objection = isFix ? undefined : findObjection(sample, row, comparison);
-  const isAdvisable = helps && objection === undefined && modelAgrees !== false;
-  const unchecked = trials.filter(({ safety }) => safety === 'unknown').length;
+  const objection = isFix ? undefined : findObjection(sample, row, comparison, { helps, isMinor });
+  const advice = helps ? advise(sample, objection, comparison) : { notes: [], flags: null };
   const notes = [
     unsafe.length > 0 && `${unsafe.length} of ${trials.length} runs violated ${formatRuleNames(broken)}.`,
-    helps && objection !== undefined && `Not recommended. ${objection}`,
-    outcome === 'unclear' &&
-      'The runs are too few, or vary too much, to tell whether this difference is chance.',
-    ...variant.notes,
-    'blockingDisk' in variant.options &&
-      variant.options.blockingDisk &&
-      variant.options.diskStallTimeoutMs > 0 &&
-      'With blockingDisk, a leader cannot check diskStallTimeoutMs during a long write.',
-    ...(isAdvisable && !isFix ? listPreconditions(baseline.variant, variant, model) : []),
+    (helps || (outcome === 'unclear' && row.value < baselineRow.value)) &&
+      objection !== undefined &&
+      `Not recommended. ${objection.text}`,
+    outcome === 'unclear' && 'The runs are too few, or vary too much, to tell whether a typical run differs.',
+    isMinor && 'For most of the outage, too few members ran for a quorum. The verdict is about the rest.',
+    ...listSampleNotes(sample),
     missing?.text,
-    unchecked > 0 && `In ${unchecked} of ${trials.length} runs, not every rule could be checked.`,
+    describePlannedTimeout(baseline.variant, variant, model),
+    ...advice.notes,
   ];
-  return {
+  const change: WhatIfChange = {
     ...row,
     typicalSeed: unsafe[0]?.seed ?? row.typicalSeed,
     verdict: outcome === 'unclear' ? 'same' : outcome,
     verdictText: VERDICT_TEXTS[outcome],
+    effects: [...(model.isEndless ? [] : describeElections(baseline, sample)), ...effects],
     price: helps ? (variant.price ?? describePrice(baseline.variant, variant, model)) : null,
     notes: notes.filter((one) => typeof one === 'string'),
     isWithinLimits: objection === undefined,
-    flags: isAdvisable ? formatChangeFlags(baseline.variant, variant, model) : null,
+    flags: advice.flags,
   };
+  return { change, sample, isMinor, dependsOn: objection?.dependsOn };
+}
+
+function listSampleNotes({ variant: { notes, options }, trials }: Sample): (string | false)[] {
+  const unchecked = trials.filter(({ safety }) => safety === 'unknown').length;
+  return [
+    ...notes,
+    'blockingDisk' in options &&
+      options.blockingDisk &&
+      options.diskStallTimeoutMs > 0 &&
+      'With blockingDisk, a leader cannot check diskStallTimeoutMs during a long write.',
+    unchecked > 0 && `In ${unchecked} of ${trials.length} runs, not every rule could be checked.`,
+  ];
+}
+
+/** Says how to apply a change that helps, if it can be recommended. */
+function advise(
+  { variant }: Sample,
+  objection: Objection | undefined,
+  { model, modelAgrees, baseline, bounds, measure }: Comparison,
+): Pick<WhatIfChange, 'notes' | 'flags'> {
+  if (objection !== undefined || modelAgrees === false) return { notes: [], flags: null };
+  const setting = createChangeSetting(baseline.variant, variant, model);
+  const notes = [
+    bounds.length > 0 &&
+      `The logs do not show ${describeUnknowns(model)}. ${checkBounds(variant.name, bounds, measure).text}`,
+    ...listPreconditions(baseline.variant, variant, model),
+    setting?.instructions,
+  ];
+  return { notes: notes.filter((one) => typeof one === 'string'), flags: setting?.text ?? null };
 }
 
 function judgeFix(baseline: WhatIfRow, fixed: WhatIfRow): 'helps' | 'same' | 'unclear' {
@@ -106,9 +141,36 @@ function listNewlyBrokenRules({ trials }: Sample, { baseline, model }: Compariso
 
 /** Returns why a change must not be recommended, even if it helps. */
 function findObjection(
+  sample: Sample,
+  row: WhatIfRow,
+  comparison: Comparison,
+  { helps, isMinor }: { helps: boolean; isMinor: boolean },
+): Objection | undefined {
+  const { model, measure, baseline, bounds } = comparison;
+  const { variant } = sample;
+  const harm = findHarm(sample, row, comparison) ?? findIntolerableStall(baseline.variant, variant, model);
+  if (harm !== undefined) return { text: harm };
+  if (changesTimers(baseline.variant, variant)) {
+    const laterMs = model.logged?.laterTimeoutMs;
+    if (isMinor) return { text: 'It changes too little of this outage to justify other timers.' };
+    if (laterMs)
+      return {
+        text: `A member last started with an election timeout of ${formatMilliseconds(laterMs)}, so the model does not have its current timers.`,
+      };
+    if (!isKnown(model, 'electionTimeoutMs'))
+      return { text: 'The logs do not state the current timers.', dependsOn: 'your timers' };
+  }
+  const limit = findPlannerObjection(baseline.variant, variant, model);
+  if (limit !== undefined) return { text: limit };
+  const { holds, text } = checkBounds(variant.name, helps ? bounds : [], measure);
+  const dependsOn = describeUnknowns(model);
+  return holds ? undefined : { text: `Whether it clearly helps depends on ${dependsOn}. ${text}`, dependsOn };
+}
+
+function findHarm(
   { variant, trials }: Sample,
   row: WhatIfRow,
-  { model, measure, baseline }: Comparison,
+  { measure, baseline }: Comparison,
 ): string | undefined {
   if (measure.id === 'violations') {
     if (row.value > 0) return 'Some runs still break a rule.';
@@ -117,12 +179,9 @@ function findObjection(
       return 'It only changes the timing, and safety must not depend on timing.';
   }
   const [before, after] = [listReadings(baseline.trials, 'unavailable'), listReadings(trials, 'unavailable')];
-  const limit = findExceededLimit(baseline.variant, variant, model);
-  return limit === undefined &&
-    measure.id === 'write-latency' &&
-    compareSamples(before, after, 'unavailable') === 'hurts'
+  return measure.id === 'write-latency' && compareSamples(before, after, 'unavailable') === 'hurts'
     ? `It causes an outage of ${formatMilliseconds(row.unavailableMs.p50 ?? 0)}.`
-    : limit;
+    : undefined;
 }
 
 export function formatRuleNames(rules: readonly string[]): string {

@@ -1,5 +1,6 @@
 /** Chooses the scenario of a model, and writes the experiment that runs it with each change. */
 import { findIncidentEntry } from '../../scenarios/incidents/incident-entry.ts';
+import { createInitialNodeIds } from '../../scenarios/language/names.ts';
 import { canSimulate, findEngineObstacle } from '../../scenarios/planning/engine-obstacle.ts';
 import { loadBuiltInScenario } from '../../scenarios/scenario.ts';
 import { readMeasurableSystem } from '../../scenarios/system-setup.ts';
@@ -16,7 +17,7 @@ import {
 } from './incident-model.ts';
 import { awaitRecovery, prepareDraft } from './prepare-draft.ts';
 import { moveToSystem } from './real-system.ts';
-import { recordStepFaults, type StepFault } from './record-step-faults.ts';
+import { recordStepFaults, sumQuorumLossMs, type StepFault } from './record-step-faults.ts';
 import { readDraft, toYaml, validateDraft } from './scenario-draft.ts';
 import {
   createBaseline,
@@ -34,6 +35,8 @@ export interface WhatIfRequest {
   /** The system to run on real processes. By default, the runs are simulated. */
   readonly system?: string | undefined;
   readonly trials?: number | undefined;
+  /** Limits the usual changes to those with these names. */
+  readonly only?: readonly string[];
 }
 
 export interface WhatIfPlan extends Variants {
@@ -42,6 +45,8 @@ export interface WhatIfPlan extends Variants {
   readonly text: string;
   readonly model: IncidentModel;
   readonly assumptions: readonly string[];
+  /** The time in which too few members ran for a quorum. */
+  readonly quorumLossMs: number;
 }
 
 type RecordedScenario = ModelScenario & { readonly faults: readonly StepFault[] };
@@ -92,7 +97,7 @@ function isMissedRecovery({ step = 0 }: UnmetExpectation, plan: WhatIfPlan, poin
 
 function planChanges(
   scenario: RecordedScenario,
-  { model, system, trials }: WhatIfRequest,
+  { model, system, trials, only }: WhatIfRequest,
   change: ClusterChange | undefined,
 ): WhatIfPlan {
   const { draft, assumptions } = prepareDraft(scenario, model, change);
@@ -115,12 +120,13 @@ function planChanges(
   const finished = {
     ...variants,
     baseline: finish(variants.baseline),
-    changes: variants.changes.map(finish),
+    changes: variants.changes.filter(({ name }) => only?.includes(name) ?? true).map(finish),
   };
   return {
     ...writeExperiment(finished, engine, trials ?? DEFAULT_TRIALS.changes[engine], true),
     model,
     assumptions,
+    quorumLossMs: sumQuorumLossMs(scenario.faults, createInitialNodeIds(draft.cluster.nodes)),
   };
 }
 
@@ -148,7 +154,7 @@ function planFix({ model, system, trials }: WhatIfRequest): WhatIfPlan {
     untried: [],
   };
   const planned = writeExperiment(variants, engine, trials ?? DEFAULT_TRIALS.fix[engine], false);
-  return { ...planned, model, assumptions: entry.model };
+  return { ...planned, model, assumptions: entry.model, quorumLossMs: 0 };
 }
 
 function writeExperiment(
@@ -156,7 +162,7 @@ function writeExperiment(
   engine: TrialEngine,
   trials: number,
   checkRules: boolean,
-): Omit<WhatIfPlan, 'model' | 'assumptions'> {
+): Omit<WhatIfPlan, 'model' | 'assumptions' | 'quorumLossMs'> {
   const { baseline, changes } = variants;
   const scenario = validateDraft(baseline.draft);
   const text = toYaml({

@@ -1,4 +1,6 @@
 /** Finds out by one simulation which nodes and links each step really hits, and for how long. */
+import { majoritySize } from '../../consensus/members.ts';
+import type { NodeId } from '../../consensus/replica.ts';
 import { resolveClusterSetup } from '../../scenarios/cluster-setup.ts';
 import { listNodesInFault, type UnresolvedFault } from '../../scenarios/language/faults.ts';
 import { createInitialNodeIds } from '../../scenarios/language/names.ts';
@@ -6,6 +8,7 @@ import { flattenSteps, getStepFault, type ScenarioStep } from '../../scenarios/l
 import { VirtualTimeScenarioRun } from '../../scenarios/virtual-run.ts';
 import { getAbilities } from '../../trace/model/coverage/abilities.ts';
 import type { FaultId, TraceEvent } from '../../trace/model/events.ts';
+import { haltsNode } from '../../trace/model/faults/effects.ts';
 import { validateDraft, type ScenarioDraft } from './scenario-draft.ts';
 
 export interface StepFault {
@@ -76,4 +79,19 @@ function toSimulatedAction(step: ScenarioStep): ScenarioStep {
   const { field = '', draft } = getStepFault(step) ?? {};
   if (!draft || !('fault' in draft) || !getAbilities({ engine: 'simulation' })[draft.fault.type]) return {};
   return { [field]: { kind: 'node', node: listNodesInFault(draft)[0], fault: { type: 'kill' } } };
+}
+
+/** Returns the time in which too few members ran for a quorum. No setting of a cluster of this size can shorten it. */
+export function sumQuorumLossMs(faults: readonly StepFault[], nodes: readonly NodeId[]): number {
+  const halts = faults.filter(({ draft }) => 'fault' in draft && haltsNode(draft.fault));
+  const times = halts
+    .flatMap(({ fromMs, durationMs }) => [fromMs, fromMs + durationMs])
+    .sort((a, b) => a - b);
+  return times.reduce((sum, ms, at) => {
+    const down = halts
+      .filter(({ fromMs, durationMs }) => fromMs <= ms && ms < fromMs + durationMs)
+      .flatMap(({ targets }) => targets);
+    const running = nodes.filter((node) => !down.includes(node));
+    return running.length < majoritySize(nodes.length) ? sum + (times[at + 1] ?? ms) - ms : sum;
+  }, 0);
 }

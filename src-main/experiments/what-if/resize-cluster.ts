@@ -9,17 +9,28 @@ import type { Scenario } from '../../scenarios/scenario.ts';
 import { formatList } from '../../text/words.ts';
 import { parseLinkName } from '../../trace/model/faults/links.ts';
 import { NODE_NAME_PATTERN } from '../../trace/model/node-names.ts';
-import { copyFaults, findCommonFaults, omitFaults, type CommonFault } from './common-faults.ts';
+import { describeTolerance } from '../plan/layout-advice.ts';
+import { countMembers, getZoneMembers, growLayout } from '../plan/layouts.ts';
+import {
+  copyFaults,
+  findCommonFaults,
+  findZoneFaults,
+  omitFaults,
+  type CommonFault,
+} from './common-faults.ts';
 import { InvalidChangeError, type IncidentModel } from './incident-model.ts';
 import type { StepFault } from './record-step-faults.ts';
 import { mapSteps, validateDraft, type DraftStep, type ScenarioDraft } from './scenario-draft.ts';
 import { mapActionField, mapLinks, readLinks, type Link } from './step-links.ts';
+import { toPlanZones, type PlanZones } from './system-settings.ts';
 
 export interface ResizedCluster {
   readonly draft: ScenarioDraft;
   readonly names: IncidentModel['names'];
   /** Sentences about what was assumed for the added or removed members. */
   readonly notes: readonly string[];
+  /** True if a fault of the old members is assumed to spare the added ones. */
+  readonly sparesAdded?: boolean;
 }
 
 /** Faults that begin within this time are parts of one fault, such as the delays between regions. */
@@ -55,36 +66,57 @@ function addMembers(
   const common = findCommonFaults(faults, nodes);
   const isCommon = (at: number): boolean =>
     common.some((one) => one.all.some(({ startStep }) => startStep === at));
+  const zones = resolveZones(scenario.cluster)?.all.filter((zone) => zone.nodes.length > 0) ?? [];
+  const placed = placeMembers(toPlanZones(draft), added);
+  // The fault of a zone's only member says nothing about the zone.
+  const shared = zones
+    .filter((zone) => zones.length > 1 && zone.nodes.length > 1)
+    .map((zone) => ({ ...zone, added: added.filter((node) => placed[node] === zone.name) }))
+    .filter((zone) => zone.added.length > 0);
+  const findZoneMembers = (node: NodeId): readonly NodeId[] | undefined =>
+    shared.find((zone) => zone.added.includes(node))?.nodes;
+  const unlessZoned = shared.length > 0 ? ', unless the fault hit their whole zone' : '';
 
   const extendLinks = (at: number, links: readonly Link[]): Link[] => {
     const startMs = faults.find(({ startStep }) => startStep === at)?.fromMs ?? Number.NaN;
     const together = faults.filter(({ fromMs }) => Math.abs(fromMs - startMs) < SIMULTANEOUS_MS);
-    const [model = ''] = sortLeastAffectedFirst(
-      nodes,
-      (together.length > 0 && !isCommon(at) ? listNamedLinks(together) : links).flat(),
-    );
+    const affected = (together.length > 0 && !isCommon(at) ? listNamedLinks(together) : links).flat();
+    const toOld = (node: NodeId): NodeId =>
+      added.includes(node)
+        ? (sortLeastAffectedFirst(findZoneMembers(node) ?? nodes, affected)[0] ?? node)
+        : node;
+    const models = [...new Set(added.map(toOld))].map((node) => names[node] ?? node);
     const isEveryLink = links.length === nodes.length * (nodes.length - 1);
     if (!isEveryLink && !isCommon(at))
-      notes.add(`The new members have the same links as ${names[model] ?? model}.`);
-    const toOld = (node: NodeId): NodeId => (added.includes(node) ? model : node);
+      notes.add(`The new members have the same links as ${formatList(models)}.`);
     return all
       .flatMap((from) => all.filter((to) => to !== from).map((to) => [from, to] as const))
       .filter(([from, to]) => isEveryLink || links.some(([a, b]) => a === toOld(from) && b === toOld(to)));
   };
   const extendGroups = (at: number, groups: string[][]): string[][] => {
-    if (groups.flat().some((one) => one === 'rest' || one === 'followers')) return groups;
+    const join = (fallback?: string[]): string[][] => {
+      const findGroup = (node: NodeId): string[] | undefined =>
+        groups.find((group) => findZoneMembers(node)?.every((one) => group.includes(one))) ?? fallback;
+      return groups.map((group) => [...group, ...added.filter((node) => findGroup(node) === group)]);
+    };
+    if (groups.flat().includes('followers')) return groups;
+    if (groups.flat().includes('rest')) return join();
     const largest = groups.reduce((best, group) => (group.length >= best.length ? group : best));
     if (largest.length === 1 && nodes.length > 2) {
       notes.add('The partition cuts every link, so it also isolates the new members.');
       return groups;
     }
-    if (!isCommon(at)) notes.add('The new members are on the larger side of the partition.');
-    return groups.map((group) => (group === largest ? [...group, ...added] : group));
+    if (!isCommon(at)) notes.add(`The new members are on the larger side of the partition${unlessZoned}.`);
+    return join(largest);
   };
   const extendRegions = (regions: Record<NodeId, string>): Record<NodeId, string> => {
-    const placed = placeEvenly(Object.values(regions), added);
-    notes.add(describePlaces(placed));
-    return { ...regions, ...placed };
+    const layout = [...Map.groupBy(Object.values(regions), (name) => name)].map(([name, { length }]) => ({
+      name,
+      members: length,
+    }));
+    const places = placeMembers({ zones: layout, roundTrips: [] }, added);
+    notes.add(describePlaces(places));
+    return { ...regions, ...places };
   };
 
   const linked = mapSteps(draft.steps, (step, at) =>
@@ -96,19 +128,30 @@ function addMembers(
           extendRegions,
         ),
   );
-  const steps = copyFaults(linked, common, added, all);
-  const zones = resolveZones(scenario.cluster)?.all ?? [];
-  const placed = placeEvenly(
-    zones.flatMap((zone) => zone.nodes.map(() => zone.name)),
-    added,
+  const inZones = shared.flatMap((zone) =>
+    findZoneFaults(faults, nodes, zone.nodes).map((one) => ({ ...one, zone: zone.name, added: zone.added })),
   );
+  const steps = copyFaults(linked, [...common.map((one) => ({ ...one, added })), ...inZones], all);
   if (zones.length > 0) notes.add(describePlaces(placed));
   const cluster = resizeZones(draft, scenario, size, (members, zone) => [
     ...members,
     ...added.filter((node) => placed[node] === zone),
   ]);
-  const spared = describeSpared(scenario, names, faults, common);
-  return { draft: { ...draft, cluster, steps }, names, notes: [spared, ...notes] };
+  if (zones.length > 1)
+    notes.add(
+      describeTolerance(toPlanZones(draft).zones, toPlanZones({ ...draft, cluster, steps }).zones).join(' '),
+    );
+  const lost = [...new Set(inZones.map(({ zone }) => zone))];
+  const spared =
+    lost.length > 0
+      ? `All members of zone ${formatList(lost)} had a fault at once, so the new members there get it too.`
+      : describeSpared(scenario, names, faults, common);
+  const sparesAdded = faults.some(
+    ({ startStep, draft: fault }) =>
+      !isCommon(startStep) &&
+      listNodesInFault(fault).some((one) => !['all', 'followers', 'random'].includes(one)),
+  );
+  return { draft: { ...draft, cluster, steps }, names, notes: [spared, ...notes], sparesAdded };
 }
 
 function describeSpared(
@@ -132,13 +175,15 @@ function describeSpared(
     : 'This assumes that the new members would have had no fault of their own.';
 }
 
-/** Puts each added node into the place that has the fewest nodes. `places` has one item for each existing node. */
-function placeEvenly(places: readonly string[], added: readonly NodeId[]): Record<NodeId, string> {
-  const placed: Record<NodeId, string> = {};
-  const count = (place: string): number =>
-    [...places, ...Object.values(placed)].filter((one) => one === place).length;
-  for (const node of added) placed[node] = places.toSorted((a, b) => count(a) - count(b))[0] ?? '';
-  return placed;
+/** Returns the zone that the planner chooses for each added member. */
+function placeMembers(
+  { zones, roundTrips, clientsIn }: PlanZones,
+  added: readonly NodeId[],
+): Record<NodeId, string> {
+  const places = growLayout(zones, countMembers(zones) + added.length, roundTrips, clientsIn).flatMap(
+    ({ name, members }) => Array.from({ length: members - getZoneMembers(zones, name) }, () => name),
+  );
+  return Object.fromEntries(added.map((node, at) => [node, places[at] ?? '']));
 }
 
 function describePlaces(placed: Readonly<Record<NodeId, string>>): string {

@@ -87,3 +87,19 @@ function readValue(
 function round(value: number): number {
   return Math.round(value * 10) / 10;
 }
+
+/** The share of the runs that must have a value. The others may be the worst ones. */
+const MEASURED_SHARE_MIN = 0.8;
+
+/** Returns a sentence about the runs that have no value, and whether the rest are too few for a verdict. */
+export function describeMissingRuns(
+  { trials }: Sample,
+  { values }: WhatIfRow,
+): { text: string; areTooMany: boolean } | undefined {
+  if (values.length === trials.length) return undefined;
+  const why = trials.find(({ failure }) => failure !== null)?.failure ?? 'They had no leader or no write.';
+  return {
+    text: `${trials.length - values.length} of ${trials.length} runs could not repeat the incident. ${why}`,
+    areTooMany: values.length < MEASURED_SHARE_MIN * trials.length,
+  };
+}

@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { z } from 'zod';
+import type { ModelInput } from '../../formats/model/reproduction.ts';
 import { writeFileAtomically } from '../../runtime/atomic-write.ts';
 import type { WhatIfResult } from '../model/what-if.ts';
 import { RUN_FILES } from '../../trace/run-files.ts';
@@ -18,6 +19,10 @@ export interface SavedWhatIf {
 }
 
 const HEAD = { format: 'quorum-lab/what-if', version: 1 } as const;
+
+function createInputSchema<Value>(value: z.ZodType<Value>): z.ZodType<ModelInput<Value>> {
+  return z.object({ certainty: z.enum(['known', 'bounded', 'assumed']), value, min: value, max: value });
+}
 
 const texts = z.array(z.string());
 const rowSchema = z.object({
@@ -49,6 +54,7 @@ const resultSchema = z.object({
     rowSchema.extend({
       verdict: z.enum(['helps', 'same', 'hurts', 'unsafe']),
       verdictText: z.string(),
+      effects: texts.optional(),
       price: z.string().nullable(),
       notes: texts,
       isWithinLimits: z.boolean(),
@@ -69,6 +75,15 @@ const resultSchema = z.object({
     preVote: z.boolean().nullable(),
     checkQuorum: z.boolean().nullable(),
   }),
+  inputs: z
+    .object({
+      size: createInputSchema(z.number()),
+      electionTimeoutMs: createInputSchema(z.number()),
+      preVote: createInputSchema(z.boolean()),
+      faultsMs: z.array(createInputSchema(z.number().nullable()).and(z.object({ server: z.string() }))),
+    })
+    .nullish(),
+  timers: z.object({ form: z.enum(['durations', 'multiplier']), given: z.string().nullable() }).optional(),
   members: texts,
 });
 const scenarioSchema = z.object({

@@ -11,7 +11,7 @@ import { pluralize } from '../../text/words.ts';
 import { getProtocolName, isLeaderlessProtocol } from '../../trace/model/protocols/protocols.ts';
 import type { WhatIfResult, WhatIfSettings } from '../model/what-if.ts';
 import { VENDOR_LIMITS } from '../plan/vendor-limits.ts';
-import { InvalidChangeError, type IncidentModel } from './incident-model.ts';
+import { InvalidChangeError, isKnown, type IncidentModel } from './incident-model.ts';
 import type { StepFault } from './record-step-faults.ts';
 import { resizeCluster, type ResizedCluster } from './resize-cluster.ts';
 import {
@@ -44,6 +44,8 @@ interface Label {
 export interface Variant extends Label, ResizedCluster {
   readonly settings: WhatIfSettings;
   readonly options: ProtocolOptions;
+  /** A sentence about the write latency with more members, if their distance matters. */
+  readonly writePrice?: string;
 }
 
 export interface Variants {
@@ -81,7 +83,7 @@ export function listVariants(
   const changes: Variant[] = [];
   const skipped: WhatIfResult['skipped'][number][] = [];
   const untried: typeof skipped = [];
-  for (const { change, ...label } of listUsualChanges(baseline.settings, model.system)) {
+  for (const { change, ...label } of listUsualChanges(baseline.settings, model)) {
     try {
       if (typeof change === 'string') skipped.push({ name: label.name, title: label.title, reason: change });
       else changes.push(applyChange(baseline, label, change, faults));
@@ -93,14 +95,15 @@ export function listVariants(
   return { baseline, changes, skipped, untried };
 }
 
-export function createBaseline(draft: ScenarioDraft, { names }: IncidentModel): Variant {
+export function createBaseline(draft: ScenarioDraft, model: IncidentModel): Variant {
   const label = { name: 'baseline', title: 'As it was', subject: '', detail: '' };
-  const variant = createVariant(label, { draft, names, notes: [] });
+  const variant = createVariant(label, { draft, names: model.names, notes: [] });
   const { nodes, electionTimeoutMs } = variant.settings;
   const when = listOptionsSetBySteps(draft).includes('electionTimeoutMs') ? ' until the run changed it' : '';
+  const mark = (input: 'size' | 'electionTimeoutMs'): string => (isKnown(model, input) ? '' : ' assumed');
   return {
     ...variant,
-    detail: `${pluralize(nodes, 'member')}, timeout ${formatMs(electionTimeoutMs.min)}${when}`,
+    detail: `${pluralize(nodes, 'member')}${mark('size')}, timeout ${formatMs(electionTimeoutMs.min)}${mark('electionTimeoutMs')}${when}`,
   };
 }
 
@@ -123,7 +126,7 @@ export function createVariant(label: Label, cluster: ResizedCluster): Variant {
   return { ...label, ...cluster, settings, options };
 }
 
-function listUsualChanges(settings: WhatIfSettings, system: string | null): UsualChange[] {
+function listUsualChanges(settings: WhatIfSettings, model: IncidentModel): UsualChange[] {
   const turnOn = (name: string, title: string, option: 'preVote' | 'checkQuorum'): UsualChange => ({
     name,
     title,
@@ -133,7 +136,7 @@ function listUsualChanges(settings: WhatIfSettings, system: string | null): Usua
       settings[option] === false
         ? { options: { [option]: true } }
         : settings[option]
-          ? 'It was already on.'
+          ? `${option === 'preVote' && !isKnown(model, option) ? 'The model assumes that it' : 'It'} was already on.`
           : `${getProtocolName(settings.protocol)} does not have it.`,
   });
   // An even size tolerates no more failures than the odd size below it.
@@ -143,8 +146,8 @@ function listUsualChanges(settings: WhatIfSettings, system: string | null): Usua
   return [
     turnOn('pre-vote', 'PreVote', 'preVote'),
     turnOn('check-quorum', 'CheckQuorum', 'checkQuorum'),
-    scaleTimeout('Longer', 2, settings, system),
-    scaleTimeout('Shorter', 0.5, settings, system),
+    scaleTimeout('Longer', 2, settings, model),
+    scaleTimeout('Shorter', 0.5, settings, model),
     {
       name: 'more-members',
       title,
@@ -159,10 +162,10 @@ function scaleTimeout(
   word: string,
   factor: number,
   { electionTimeoutMs: before, heartbeatMs, protocol }: WhatIfSettings,
-  system: string | null,
+  model: IncidentModel,
 ): UsualChange {
   const { min: lowest, max: highest, timeoutMs } = MULTIPLIERS;
-  const isMultiple = usesMultiplier(system) && before.min % timeoutMs === 0;
+  const isMultiple = usesMultiplier(model.system) && before.min % timeoutMs === 0;
   const min = isMultiple
     ? timeoutMs * Math.min(Math.max(Math.floor((before.min * factor) / timeoutMs), lowest), highest)
     : Math.round(before.min * factor);
@@ -173,12 +176,15 @@ function scaleTimeout(
   const heartbeat = (isMultiple || isTooSlow) && { heartbeatMs: scale(heartbeatMs) };
   const obstacle = isLeaderlessProtocol(protocol)
     ? `${getProtocolName(protocol)} has no elections.`
-    : min === before.min && `The system offers no ${word.toLowerCase()} timeout.`;
+    : min === before.min && `The system offers no timeout ${word.toLowerCase()} than ${formatMs(min)}.`;
   return {
     name: `${word.toLowerCase()}-timeout`,
     title: `${word} timeout`,
     subject: `A ${word.toLowerCase()} election timeout`,
-    detail: `${formatMs(min)}${heartbeat ? `, heartbeat ${formatMs(heartbeat.heartbeatMs)}` : ''}`,
+    // A value that follows from a guess could point the wrong way.
+    detail: isKnown(model, 'electionTimeoutMs')
+      ? `${formatMs(min)}${heartbeat ? `, heartbeat ${formatMs(heartbeat.heartbeatMs)}` : ''}`
+      : `${Math.round((100 * min) / before.min)}% of the current one`,
     change: obstacle || { options: { electionTimeoutMs: { min, max: scale(before.max) }, ...heartbeat } },
   };
 }
@@ -197,13 +203,13 @@ function applyChange(
   );
   if (overridden !== undefined)
     throw new InvalidChangeError(`The run itself sets ${overridden}, which would undo this change.`);
-  const { draft, names, notes } = resizeCluster(baseline.draft, baseline.names, nodes, faults);
+  const { draft, notes, ...resized } = resizeCluster(baseline.draft, baseline.names, nodes, faults);
   const kept = change.profile === undefined ? (draft.cluster.options ?? {}) : {};
   const merged = deepMerge(splitOptionsByProtocolSupport(kept, protocol).known, options) as OptionOverrides;
   const steps = protocol === settings.protocol ? draft.steps : adaptSteps(draft.steps, protocol);
   return createVariant(label, {
     draft: { ...draft, cluster: { ...draft.cluster, profile, protocol, options: merged }, steps },
-    names,
+    ...resized,
     notes: [
       ...notes,
       ...(change.profile === undefined ? [] : ['The profile replaces all timers and options.']),

@@ -1,6 +1,6 @@
 /** Turns one diagnosed cause into faults, with the times that its evidence gives. */
 import { formatDuration, selectClaims } from '../../api/index.ts';
-import type { Cause, Incident, Nanoseconds, NodeId, ServerWarningKind } from '../../api/index.ts';
+import type { Cause, FaultRow, Incident, Nanoseconds, NodeId, ServerWarningKind } from '../../api/index.ts';
 import type { ReproducedSettings } from '../../formats/model/reproduction.ts';
 import { formatEventId } from '../../trace/model/events.ts';
 import type { LogEvidence, Warning } from '../causes/log-evidence.ts';
@@ -12,6 +12,8 @@ export interface PlannedFault {
   readonly type: 'kill' | 'stop' | 'pause' | 'isolate' | 'slow-disk' | 'transfer';
   readonly server: NodeId;
   readonly fromNs: Nanoseconds;
+  /** Set if `fromNs` is only when the fault was noticed: the time before which it cannot have begun. */
+  readonly earliestNs?: Nanoseconds;
   /** Null if the logs do not show the end. */
   readonly toNs: Nanoseconds | null;
   /** For `slow-disk`, the duration of each write. */
@@ -103,12 +105,10 @@ function planOutages({ kind, node }: Blamed, { logs, incident }: IncidentContext
   );
   if (rows.length === 0) return undefined;
   return {
-    faults: rows.slice(0, OUTAGES_MAX).map(({ type, fromNs, toNs }) => ({
-      type: type === 'stop' ? 'stop' : 'kill',
-      server: node,
-      fromNs,
-      toNs,
-    })),
+    faults: rows
+      .slice(0, OUTAGES_MAX)
+      .flatMap(repeatOutage)
+      .filter(({ server }) => server === node),
     assumptions: [
       ...(kind === 'restart' ? [] : [`Only the end of ${node}’s process matters, not what led to it.`]),
       ...(rows.length > OUTAGES_MAX
@@ -116,6 +116,14 @@ function planOutages({ kind, node }: Blamed, { logs, incident }: IncidentContext
         : []),
     ],
   };
+}
+
+function repeatOutage({ type: recorded, targets, fromNs, toNs, parameters }: FaultRow): PlannedFault[] {
+  const type = OUTAGE_TYPES.get(recorded);
+  const { untold, silentNs } = parameters as { untold?: unknown; silentNs?: unknown };
+  const isUndated = Array.isArray(untold) && untold.includes('time');
+  const bound = isUndated && { earliestNs: typeof silentNs === 'number' ? fromNs - silentNs : 0 };
+  return type === undefined ? [] : targets.map((server) => ({ type, server, fromNs, toNs, ...bound }));
 }
 
 /** Repeats the member outages that overlap the incident and are not planned yet. They can matter with other settings. */
@@ -132,10 +140,7 @@ export function planOtherOutages(
     );
   const outages = logs.run.faults
     .filter((fault) => overlap(fault, { fromNs: incident.atNs, toNs: incident.toNs }))
-    .flatMap(({ type: recorded, targets, fromNs, toNs }) => {
-      const type = OUTAGE_TYPES.get(recorded);
-      return type === undefined ? [] : targets.map((server) => ({ type, server, fromNs, toNs }));
-    });
+    .flatMap(repeatOutage);
   return [...Map.groupBy(outages, ({ server }) => server).values()]
     .flatMap((own) => own.slice(0, OUTAGES_MAX))
     .filter((fault) => !isPlanned(fault));
@@ -145,8 +150,18 @@ export function planOtherOutages(
 function planInferredOutage(cause: Blamed, context: IncidentContext): CauseFaults {
   const fromNs = getFirstSignNs(cause, context);
   return {
-    faults: [{ type: 'kill', server: cause.node, fromNs, toNs: findReturnNs(cause.node, fromNs, context) }],
-    assumptions: [`${cause.node} crashed at the first sign of trouble. The logs do not show its exit.`],
+    faults: [
+      {
+        type: 'kill',
+        server: cause.node,
+        fromNs,
+        earliestNs: -Infinity,
+        toNs: findReturnNs(cause.node, fromNs, context),
+      },
+    ],
+    assumptions: [
+      `${cause.node} crashed at or shortly before the first sign of trouble. The logs do not show its exit.`,
+    ],
   };
 }
 

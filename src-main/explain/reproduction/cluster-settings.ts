@@ -1,11 +1,11 @@
 /** Chooses the profile, the timers and the PreVote setting of a reproduction. */
-import { formatDuration, readLoggingSystems } from '../../api/index.ts';
-import type { Nanoseconds, TimerProfileSummary } from '../../api/index.ts';
-import type { ReproducedSettings } from '../../formats/model/reproduction.ts';
+import { formatDuration, readEtcdDistribution, readLoggingSystems } from '../../api/index.ts';
+import type { Incident, TimerProfileSummary } from '../../api/index.ts';
+import type { ModelInput, ReproducedSettings } from '../../formats/model/reproduction.ts';
 import type { LogEvidence } from '../causes/log-evidence.ts';
-import { findPreVote, listLoggedSetting, listTimeouts } from '../causes/run-timers.ts';
-import { SECOND } from '../causes/time-windows.ts';
+import { findPreVote, listLoggedSetting } from '../causes/run-timers.ts';
 import { formatList } from '../wording/format.ts';
+import { estimateTimeoutMs, findTimeoutBoundsMs } from './timeout-bounds.ts';
 
 export type ProfileDefaults = Omit<TimerProfileSummary, 'description' | 'isListed'>;
 
@@ -13,12 +13,34 @@ export type ProfileDefaults = Omit<TimerProfileSummary, 'description' | 'isListe
 export interface Notes {
   readonly model: string[];
   readonly assumptions: string[];
+  /** The assumptions that the reader needs in order to understand the numbers. */
+  readonly caveats: string[];
+}
+
+/** Selects the likeliest value of every input, all lower bounds, or all upper bounds. */
+export type Estimate = 'value' | 'min' | 'max';
+
+export interface Timers {
+  readonly timeoutMs: number;
+  readonly heartbeatMs: number;
+}
+
+interface SettingInputs {
+  readonly electionTimeoutMs: ModelInput;
+  /** The heartbeat interval at the likeliest timeout. */
+  readonly heartbeatMs: number;
+  readonly hasLoggedTimers: boolean;
+  readonly preVote: ModelInput<boolean>;
 }
 
 /** The profile for each system that has none of its own, by the Raft library that it uses. */
 const SIMILAR_PROFILES: Readonly<Record<string, string>> = { 'hashicorp/raft': 'nomad', 'raft-rs': 'tikv' };
 /** The limits of a scenario's timers that leave room for a longer timeout. */
 const TIMEOUT_MS = { min: 10, max: 60_000 } as const;
+/** Consul, Nomad and Vault multiply one second by 1 to 10. Few other clusters are outside this range. */
+const USUAL_TIMEOUT_MS = { min: 1_000, max: 10_000 } as const;
+/** The election timeout that k3s and RKE2 give their etcd. */
+const K3S_TIMEOUT_MS = 5_000;
 
 export function chooseProfile(
   { run }: LogEvidence,
@@ -37,87 +59,176 @@ export function chooseProfile(
   return profile;
 }
 
+export function createKnown<Value>(value: Value): ModelInput<Value> {
+  return { certainty: 'known', value, min: value, max: value };
+}
+
+/** @param given The timers that the user states. Those in the logs take precedence. */
 export function chooseSettings(
   logs: LogEvidence,
-  atNs: Nanoseconds,
+  incident: Incident,
   profile: ProfileDefaults,
+  given: Timers | undefined,
   notes: Notes,
-): ReproducedSettings {
-  return { ...chooseTimers(logs, atNs, profile, notes), preVote: choosePreVote(logs, atNs, profile, notes) };
+): SettingInputs {
+  const logged = readLoggedTimers(logs, incident, notes);
+  const timers = logged ?? inferTimers(logs, incident, profile, given, notes);
+  return {
+    ...timers,
+    hasLoggedTimers: logged !== undefined,
+    preVote: choosePreVote(logs, incident, profile, notes),
+  };
 }
 
-function chooseTimers(
+export function toSettings(
+  { electionTimeoutMs, heartbeatMs, preVote }: SettingInputs,
+  estimate: Estimate,
+): ReproducedSettings {
+  const min = electionTimeoutMs[estimate];
+  return {
+    electionTimeoutMs: { min, max: 2 * min },
+    heartbeatMs: Math.max(Math.round((heartbeatMs * min) / electionTimeoutMs.value), 1),
+    preVote: preVote[estimate],
+  };
+}
+
+type TimerInputs = Pick<SettingInputs, 'electionTimeoutMs' | 'heartbeatMs'>;
+
+/** Returns the most common timers that the members had logged by a time, if a scenario can have them. */
+function findLoggedTimers(logs: LogEvidence, atNs: number): Timers | undefined {
+  const [[timeoutMs = 0], [loggedMs = 0]] = [
+    listLoggedSetting(logs, 'electionTimeoutMs', atNs),
+    listLoggedSetting(logs, 'heartbeatMs', atNs),
+  ];
+  // hashicorp/raft waits for a random time of one to two intervals.
+  const heartbeatMs = logs.family === 'hashicorp' ? 1.5 * loggedMs : loggedMs;
+  return heartbeatMs >= 1 && heartbeatMs < timeoutMs && timeoutMs === clamp(timeoutMs, TIMEOUT_MS)
+    ? { timeoutMs, heartbeatMs }
+    : undefined;
+}
+
+function readLoggedTimers(
   logs: LogEvidence,
-  atNs: Nanoseconds,
+  { atNs }: Incident,
+  { model, caveats }: Notes,
+): TimerInputs | undefined {
+  const timers = findLoggedTimers(logs, atNs);
+  if (timers === undefined) return undefined;
+  const { timeoutMs: value, heartbeatMs } = timers;
+  const all = listLoggedSetting(logs, 'electionTimeoutMs', atNs);
+  model.push(`${describeTimers(timers)}, as logged at startup.`);
+  if (all.length === 1) return { electionTimeoutMs: createKnown(value), heartbeatMs };
+  caveats.push(
+    `The members logged election timeouts of ${formatList(all.map(format))}, but they all need the same one.`,
+  );
+  const [min, max] = [clamp(Math.min(...all), TIMEOUT_MS), clamp(Math.max(...all), TIMEOUT_MS)];
+  return { electionTimeoutMs: { certainty: 'bounded', value, min, max }, heartbeatMs };
+}
+
+/** Chooses the timers if no member had logged them before the incident. */
+function inferTimers(
+  logs: LogEvidence,
+  incident: Incident,
+  profile: ProfileDefaults,
+  given: Timers | undefined,
+  notes: Notes,
+): TimerInputs {
+  const bounds = findTimeoutBoundsMs(logs);
+  const fits = ({ timeoutMs }: Timers): boolean => timeoutMs === clamp(timeoutMs, bounds);
+  const [next] = (logs.run.logs ?? [])
+    .flatMap(({ settings = [] }) => settings.map(({ atNs }) => atNs))
+    .sort((a, b) => a - b)
+    .flatMap((atNs) => findLoggedTimers(logs, atNs) ?? []);
+  const stated = given ?? (next && fits(next) ? next : undefined);
+  if (stated === undefined) return guessTimers(logs, incident, profile, notes);
+  notes.model.push(`${describeTimers(stated)}, as ${given ? 'you gave them' : 'logged at the next start'}.`);
+  if (given === undefined) notes.assumptions.push('The timers were not changed at that start.');
+  else if (!fits(given))
+    notes.caveats.push(
+      `Check the timers that you gave: the elections in the logs suggest a ${given.timeoutMs > bounds.max ? 'shorter' : 'longer'} timeout.`,
+    );
+  return { electionTimeoutMs: createKnown(stated.timeoutMs), heartbeatMs: stated.heartbeatMs };
+}
+
+function guessTimers(
+  logs: LogEvidence,
+  incident: Incident,
   profile: ProfileDefaults,
   { model, assumptions }: Notes,
-): Omit<ReproducedSettings, 'preVote'> {
-  const create = (min: number, heartbeatMs: number) => ({
-    timers: { electionTimeoutMs: { min, max: 2 * min }, heartbeatMs },
-    text: `election timeout is ${format(min)} to ${format(2 * min)}, and the heartbeat interval is ${format(heartbeatMs)}`,
-  });
-  const timeouts = listLoggedSetting(logs, 'electionTimeoutMs', atNs);
-  const [[min], [heartbeatMs]] = [timeouts, listLoggedSetting(logs, 'heartbeatMs', atNs)];
-  if (
-    min &&
-    heartbeatMs &&
-    heartbeatMs >= 1 &&
-    heartbeatMs < min &&
-    min >= TIMEOUT_MS.min &&
-    min <= TIMEOUT_MS.max
-  ) {
-    const { timers, text } = create(min, heartbeatMs);
-    model.push(`The ${text}, as logged at startup.`);
-    if (timeouts.length > 1)
-      assumptions.push(
-        `All nodes have the same timers, although the servers logged election timeouts of ${formatList(timeouts.map(format))}.`,
-      );
-    return timers;
+): TimerInputs {
+  const isMultiple = ['consul', 'nomad', 'vault'].includes(profile.name);
+  const stepMs = isMultiple ? 1_000 : 10;
+  const narrow = (range: Range, limits: Range): Range => {
+    const max = clamp(Math.floor(range.max / stepMs) * stepMs, limits);
+    return { min: Math.min(clamp(Math.ceil(range.min / stepMs) * stepMs, limits), max), max };
+  };
+  const bounds = findTimeoutBoundsMs(logs);
+  const isBounded = bounds.max < USUAL_TIMEOUT_MS.max || bounds.min > 0;
+  const usual = {
+    min: bounds.min || Math.min(USUAL_TIMEOUT_MS.min, bounds.max / 2),
+    max: isBounded ? bounds.max : USUAL_TIMEOUT_MS.max,
+  };
+  const { min, max } = narrow(usual, isMultiple ? USUAL_TIMEOUT_MS : TIMEOUT_MS);
+  const isK3s = ['k3s', 'rke2'].includes(readEtcdDistribution(logs.run.info.options) ?? '');
+  const defaultMs = isK3s ? K3S_TIMEOUT_MS : profile.electionTimeoutMs.min;
+  const likely = narrow(estimateTimeoutMs(logs, incident), { min, max });
+  // The first of several timers expires early in its range, so the timeout is near the upper estimate.
+  const value = defaultMs === clamp(defaultMs, likely) ? defaultMs : likely.max;
+  const heartbeatMs = (profile.heartbeatMs * value) / profile.electionTimeoutMs.min;
+  const text = describeTimers({ timeoutMs: value, heartbeatMs });
+  if (isMultiple && max === USUAL_TIMEOUT_MS.min) {
+    model.push(`${text}, because a server timed out sooner than any higher multiplier allows.`);
+    return { electionTimeoutMs: createKnown(value), heartbeatMs };
   }
-  const usualMs = profile.electionTimeoutMs.min;
-  const boundMs = logs.family === 'hashicorp' ? findShortestTimeoutMs(logs) : Infinity;
-  // Consul and Vault set their timers as a whole multiple of one second.
-  const chosenMs = Math.min(usualMs, Math.floor(boundMs / 1_000) * 1_000);
-  const { timers, text } = create(chosenMs, (profile.heartbeatMs * chosenMs) / usualMs);
+  const defaults = `the defaults of ${isK3s ? 'k3s and RKE2' : profile.title}`;
   assumptions.push(
-    chosenMs === usualMs
-      ? `The ${text}. These are the defaults of ${profile.title}, because the logs do not give the timers.`
-      : `The ${text}. The logs do not state the timers, but a server timed out within ${format(boundMs)}, sooner than the defaults of ${profile.title} allow.`,
+    value === defaultMs
+      ? `${text}. These are ${defaults}, because the logs do not state the timers.`
+      : `${text}. The logs do not state the timers, but their elections do not fit ${defaults}.`,
   );
-  return timers;
-}
-
-/** Returns the shortest time from a server's start or candidacy to its next timeout, or infinity. */
-function findShortestTimeoutMs(logs: LogEvidence): number {
-  const gaps = (logs.run.logs ?? []).flatMap(({ node, hasWholeSeconds }) => {
-    if (hasWholeSeconds) return [];
-    const starts = logs.events('node-started', -Infinity, Infinity, node).filter(({ via }) => via === 'log');
-    const candidacies = listTimeouts(logs).filter(({ source }) => source === node);
-    return candidacies.map(({ atNs, to }, at) => {
-      const before = [candidacies.slice(0, at).findLast((one) => one.to === to), ...starts];
-      return Math.min(...before.map((one) => (one && one.atNs < atNs ? atNs - one.atNs : Infinity)));
-    });
-  });
-  return Math.min(...gaps.filter((ns) => ns >= SECOND)) / 1e6;
+  const certainty = isBounded && (isMultiple || bounds.min > 0) ? 'bounded' : 'assumed';
+  return { electionTimeoutMs: { certainty, value, min, max }, heartbeatMs };
 }
 
 function choosePreVote(
   logs: LogEvidence,
-  atNs: Nanoseconds,
+  { atNs, causes }: Incident,
   profile: ProfileDefaults,
   { model, assumptions }: Notes,
-): boolean {
+): ModelInput<boolean> {
   const describe = (isOn: boolean): string => `PreVote is ${isOn ? 'on' : 'off'}`;
   const found = findPreVote(logs, atNs);
   if (found !== undefined) {
     model.push(`${describe(found.isOn)}, ${found.reason}.`);
-    return found.isOn;
+    return createKnown(found.isOn);
   }
-  const preVote = profile.preVote === true;
-  assumptions.push(
-    `${describe(preVote)}, which is the default of current versions of ${profile.title}. The logs do not show it.`,
+  const assume = (value: boolean, reason: string): ModelInput<boolean> => {
+    assumptions.push(`${describe(value)}, ${reason}.`);
+    return { certainty: 'assumed', value, min: false, max: true };
+  };
+  const [logged, other] = listLoggedSetting(logs, 'preVote', Infinity);
+  if (causes[0]?.kind === 'disruptive-member') return assume(false, 'because a member deposed the leader');
+  if (logged !== undefined)
+    return assume(
+      logged,
+      other === undefined ? 'as logged at a later start' : 'although the members logged different settings',
+    );
+  if (readLoggingSystems(logs.run.info.options).some((one) => /^etcd (?:2|3\.[0-4])\./.test(one)))
+    return assume(false, 'which is the default before etcd 3.5. The logs do not show it');
+  return assume(
+    profile.preVote === true,
+    `which is the default of current versions of ${profile.title}. The logs do not show it`,
   );
-  return preVote;
+}
+
+function describeTimers({ timeoutMs, heartbeatMs }: Timers): string {
+  return `The election timeout is ${format(timeoutMs)} to ${format(2 * timeoutMs)}, and the heartbeat interval is ${format(heartbeatMs)}`;
+}
+
+type Range = Pick<ModelInput, 'min' | 'max'>;
+
+function clamp(value: number, { min, max }: Range): number {
+  return Math.min(Math.max(value, min), max);
 }
 
 function format(ms: number): string {

@@ -12,11 +12,11 @@ export interface TimedFault {
   readonly atMs: number;
   readonly forMs: number;
   readonly writeMs: number;
-  /** True for a partition that is never healed. */
+  /** True for a fault that never ends. */
   readonly isLasting: boolean;
 }
 
-interface ScenarioOutline extends Notes {
+interface ScenarioOutline extends Omit<Notes, 'caveats'> {
   readonly title: string;
   readonly size: number;
   readonly profile: string;
@@ -85,7 +85,7 @@ function listActions(
 ): [number, string][] {
   const during = (start: string, end: string): [number, string][] => [
     [atMs, start],
-    [atMs + forMs, end],
+    [atMs + forMs, isLasting ? `say: The fault of ${node} continues` : end],
   ];
   const name = `fault-${at + 1}`;
   switch (type) {
@@ -97,10 +97,7 @@ function listActions(
     case 'pause':
       return during(`pause: ${node}`, `resume: ${node}`);
     case 'isolate':
-      return during(
-        `partition: { isolate: ${node} }, as: ${name}`,
-        isLasting ? 'say: The partition continues' : `heal: ${name}`,
-      );
+      return during(`partition: { isolate: ${node} }, as: ${name}`, `heal: ${name}`);
     case 'slow-disk':
       return during(`slowDisk: { node: ${node}, write: ${writeMs}ms }, as: ${name}`, `heal: ${name}`);
   }

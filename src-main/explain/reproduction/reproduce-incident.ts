@@ -1,29 +1,42 @@
 /** Turns a diagnosed incident into a scenario. */
-import { formatDuration, hasServerClocks, readLoggingSystems } from '../../api/index.ts';
+import { hasServerClocks, readLoggingSystems } from '../../api/index.ts';
 import type { Incident, NodeId, TraceQueryFunction } from '../../api/index.ts';
-import type { ReproducingScenario, Reproduction } from '../../formats/model/reproduction.ts';
+import { majoritySize } from '../../consensus/members.ts';
+import type { ModelInput, ReproducingScenario, Reproduction } from '../../formats/model/reproduction.ts';
 import { loadLogEvidence, type DiagnosedRun } from '../causes/log-evidence.ts';
+import { listLoggedSetting } from '../causes/run-timers.ts';
 import { formatList } from '../wording/format.ts';
+import { boundFaults, measureFaults } from './bound-faults.ts';
 import { toFaults, planOtherOutages, type IncidentContext, type PlannedFault } from './cause-faults.ts';
-import { chooseProfile, chooseSettings, type Notes, type ProfileDefaults } from './cluster-settings.ts';
-import { formatScenario, WORKLOAD, type TimedFault } from './format-scenario.ts';
-import { getModelledLengthNs, INTERVAL_MS_MAX, sumOverlapsNs } from './shorten-intervals.ts';
+import { chooseProfile, chooseSettings, createKnown, toSettings } from './cluster-settings.ts';
+import type { Estimate, Notes, ProfileDefaults, Timers } from './cluster-settings.ts';
+import { formatScenario, WORKLOAD } from './format-scenario.ts';
+import { timeFaults, type ModelStyle } from './time-faults.ts';
 
 const NODES_MAX = 9;
 /** The size of a cluster whose members no log lists. */
 const USUAL_SIZE = 3;
-/** A fault whose end is unknown lasts this many of the longest election timeouts. */
-const OPEN_FAULT_TIMEOUTS = 5;
 
-interface ModelStyle {
-  /** True if the sentences use the servers' names alone, because the reader does not see the scenario's node ids. */
-  readonly usesNames: boolean;
-  /** True to skip most of the time in which the cluster worked. The model then suits only similar timeouts. */
-  readonly isBrief: boolean;
+interface ModelOptions extends ModelStyle {
+  /** Returns the timers that the user states, whose form depends on the profile. */
+  readonly readTimers?: (profile: string) => Timers | undefined;
 }
 
 interface LoggedIncidentModel {
   readonly scenario: ReproducingScenario;
+  /** The scenario with all lower bounds and with all upper bounds, unless that is the same scenario. */
+  readonly bounds: readonly { readonly name: 'lower' | 'upper'; readonly text: string }[];
+  /** The assumptions that the reader needs in order to understand the numbers. */
+  readonly caveats: readonly string[];
+  /** True if the length of the outage timed a fault, so that it cannot confirm the model. */
+  readonly isFitted: boolean;
+  /** True if the outage continued beyond the logs. */
+  readonly isOpenEnded: boolean;
+  /** An election timeout that a member logged at its last start, if it is not that of the incident. */
+  readonly laterTimeoutMs: number | null;
+  /** True if the members logged their timers before the incident. */
+  readonly hasLoggedTimers: boolean;
+  readonly profile: string;
   /** The name of the system's own profile, or `other`. */
   readonly system: string;
   /** The part of the incident that the scenario skips. */
@@ -54,7 +67,7 @@ export async function modelIncident(
   run: DiagnosedRun,
   incident: Incident,
   profiles: readonly ProfileDefaults[],
-  { usesNames, isBrief }: ModelStyle,
+  options: ModelOptions,
 ): Promise<LoggedIncidentModel | { reason: string }> {
   const { coverage } = run.info;
   if (!hasServerClocks(coverage))
@@ -62,17 +75,21 @@ export async function modelIncident(
   if (coverage.roles === 'none')
     return { reason: 'The lab found no Raft role in these logs, so the leader is unknown.' };
   const logs = await loadLogEvidence(ask, run, incident.atNs);
-  const notes: Notes = { model: [], assumptions: [] };
+  const { usesNames } = options;
+  const notes = createNotes();
   const profile = chooseProfile(logs, profiles, notes);
-  const settings = chooseSettings(logs, incident.atNs, profile, notes);
-  const planned = planFaults({ logs, incident, settings }, notes);
+  const inputs = chooseSettings(logs, incident, profile, options.readTimers?.(profile.name), notes);
+  const { electionTimeoutMs, preVote } = inputs;
+  const settings = toSettings(inputs, 'value');
+  const context = { logs, incident, settings };
+  const planned = planFaults(context, notes);
   if ('reason' in planned) return planned;
 
   const leader = incident.lostLeader ?? findLeader(run, incident);
   const involved = [...(leader === undefined ? [] : [leader]), ...planned.map(({ server }) => server)];
-  const servers = await listServers(ask, run, incident, involved, notes);
-  if (servers.length > NODES_MAX)
-    return { reason: `The logs name ${servers.length} members, and the lab runs at most ${NODES_MAX}.` };
+  const { servers, size } = await listServers(ask, run, incident, involved, notes);
+  const reason = findSizeObstacle(planned, size.value, incident);
+  if (reason !== undefined) return { reason };
   const nodes = servers.map((server, at) => ({ node: `n${at + 1}`, server }));
   const toNode = (server: NodeId): NodeId => `n${servers.indexOf(server) + 1}`;
   const unharmed = nodes.find(({ server }) => server === null || !involved.includes(server))?.node ?? 'n1';
@@ -86,36 +103,99 @@ export async function modelIncident(
   );
 
   const timeoutNs = settings.electionTimeoutMs.max * 1e6;
-  const { faults, skippedMs } = timeFaults(
-    planned,
-    toNode,
-    { logs, incident, settings },
-    { usesNames, isBrief },
-    notes,
-  );
-  notes.assumptions.push(
+  const bounded = boundFaults(planned, size.value, context, 'value');
+  const { faults, skippedMs } = timeFaults(bounded, toNode, context, options, notes);
+  const faultsMs = measureFaults(planned, size.value, context, notes);
+  const { model, caveats } = notes;
+  const assumptions = [
+    ...notes.assumptions,
+    ...caveats,
     `Clients send ${WORKLOAD.perSecond} writes per second, the network is fast, and nothing else goes wrong.`,
-  );
+  ];
   const title = `${usesNames ? '' : 'Reproduction: '}${incident.why.title}`;
   const outline = {
-    ...notes,
+    model,
+    assumptions,
     title,
-    size: nodes.length,
+    size: size.value,
     profile: profile.name,
     settings,
     leader: first,
     faults,
   };
+  const text = formatScenario(outline);
+  const formatBound = (estimate: Estimate): string => {
+    // A setting with which the cause is impossible is no bound. PreVote, for example, rules out a disruptive member.
+    const extreme = toSettings(inputs, estimate);
+    const [bound = { ...context, planned }] = [extreme, { ...extreme, preVote: settings.preVote }].flatMap(
+      (one) => {
+        const found = planFaults({ ...context, settings: one }, createNotes());
+        return 'reason' in found
+          ? []
+          : { ...context, settings: one, planned: found.filter(({ server }) => servers.includes(server)) };
+      },
+    );
+    const timed = timeFaults(
+      boundFaults(bound.planned, size.value, bound, estimate),
+      toNode,
+      bound,
+      options,
+      createNotes(),
+    );
+    return formatScenario({ ...outline, settings: bound.settings, faults: timed.faults });
+  };
+  const bounds = [
+    { name: 'lower', text: formatBound('min') },
+    { name: 'upper', text: formatBound('max') },
+  ] as const;
   const isOwnProfile = readLoggingSystems(run.info.options).some((one) =>
     one.toLowerCase().startsWith(profile.name),
   );
   return {
-    scenario: { text: formatScenario(outline), nodes, settings, ...notes },
+    scenario: {
+      text,
+      nodes,
+      settings,
+      inputs: { size, electionTimeoutMs, preVote, faultsMs },
+      model,
+      assumptions,
+    },
+    bounds: bounds.filter((one) => one.text !== text),
+    caveats,
+    isFitted: bounded.some(({ end }) => end === 'recovery' || end === 'open'),
+    isOpenEnded: bounded.some(({ end }) => end === 'open'),
+    laterTimeoutMs:
+      listLoggedSetting(logs, 'electionTimeoutMs', Infinity).find((ms) => ms !== electionTimeoutMs.value) ??
+      null,
+    hasLoggedTimers: inputs.hasLoggedTimers,
+    profile: profile.name,
     system: isOwnProfile ? profile.name : 'other',
     skippedMs,
     includes: (other) =>
       other.atNs > incident.atNs && planned.some((one) => isEffectOf(one, other, timeoutNs)),
   };
+}
+
+function createNotes(): Notes {
+  return { model: [], assumptions: [], caveats: [] };
+}
+
+function findSizeObstacle(
+  planned: readonly PlannedFault[],
+  size: number,
+  { lostLeader, causes }: Incident,
+): string | undefined {
+  if (size > NODES_MAX) return `The logs name ${size} members, and the lab runs at most ${NODES_MAX}.`;
+  const faulty = [...new Set(planned.map(({ server }) => server))];
+  const isDeposed = causes.some(({ kind }) => kind === 'transfer' || kind === 'disruptive-member');
+  const onlyHalts = planned.every(({ type }) => type === 'kill' || type === 'stop');
+  return lostLeader === null ||
+    faulty.includes(lostLeader) ||
+    isDeposed ||
+    !onlyHalts ||
+    size - faulty.length < majoritySize(size)
+    ? undefined
+    : `The logs show an outage only of ${formatList(faulty)}, which cannot cost ${size} members their quorum. Add the logs of the other members.`;
 }
 
 /** A slow disk can cost several leaders, and the end of a partition can cause an election. */
@@ -172,95 +252,21 @@ async function listServers(
   { atNs }: Incident,
   involved: readonly NodeId[],
   { assumptions }: Notes,
-): Promise<(NodeId | null)[]> {
+): Promise<{ servers: (NodeId | null)[]; size: ModelInput }> {
   const range = { fromNs: 0, toNs: Math.max(Math.round(atNs), 1), limit: 1, newestFirst: true };
   const event = (await ask('events', { ...range, filter: { kinds: ['configuration'] } })).events[0]?.event;
   const voters = event?.kind === 'configuration' ? event.configuration.voters : [];
-  if (voters.length > 0 && involved.every((one) => voters.includes(one))) return voters.toSorted();
+  if (voters.length > 0 && involved.every((one) => voters.includes(one)))
+    return { servers: voters.toSorted(), size: createKnown(voters.length) };
   const servers = [...new Set([...info.nodes, ...involved])].sort();
   if (info.coverage.clusterSize === undefined) {
     assumptions.push('Every member that the logs name was a voter at that time.');
-    return servers;
+    return { servers, size: createKnown(servers.length) };
   }
   const size = Math.max(servers.length, USUAL_SIZE);
   assumptions.push(`The cluster had ${size} voters. No log lists its members.`);
-  return Array.from({ length: size }, (_, at) => servers[at] ?? null);
-}
-
-/** Converts the times of the logs to those of the scenario, and describes each fault. */
-function timeFaults(
-  planned: readonly PlannedFault[],
-  toNode: (server: NodeId) => NodeId,
-  { logs, incident, settings }: IncidentContext,
-  { usesNames, isBrief }: ModelStyle,
-  { model, assumptions }: Notes,
-): { faults: TimedFault[]; skippedMs: number } {
-  const timeoutNs = settings.electionTimeoutMs.max * 1e6;
-  const toMs = (ns: number): number => Math.max(Math.round(ns / 1e6), 0);
-  // Shortening the intervals between all starts and ends keeps their order, and so which faults overlap.
-  const lastNs = Math.max(...planned.map(({ fromNs }) => fromNs));
-  const getEndNs = ({ fromNs, toNs }: PlannedFault): number =>
-    Math.max(toNs ?? lastNs + OPEN_FAULT_TIMEOUTS * timeoutNs, fromNs);
-  const times = planned.flatMap((one) => [one.fromNs, getEndNs(one)]).sort((a, b) => a - b);
-  const outage = { fromNs: incident.atNs, toNs: incident.toNs ?? logs.run.info.durationNs };
-  const outages = incident.outage === null ? [] : [outage];
-  const intervals = times.map((toNs, at) => {
-    const fromNs = times[at - 1] ?? toNs;
-    return {
-      fromNs,
-      toNs,
-      keptNs: getModelledLengthNs({ fromNs, toNs }, outages, isBrief ? timeoutNs : Infinity),
-    };
-  });
-  const place = (ns: number): number =>
-    intervals.slice(0, times.indexOf(ns) + 1).reduce((sum, { keptNs }) => sum + toMs(keptNs), 0);
-  const cuts = intervals
-    .map(({ fromNs, toNs, keptNs }) => ({ fromNs: fromNs + keptNs, toNs }))
-    .filter(({ fromNs, toNs }) => toMs(toNs - fromNs) > 0);
-  if (cuts.length > 0)
-    assumptions.push(
-      isBrief
-        ? 'Long intervals in which no fault begins or ends are shortened.'
-        : `Nothing changes after ${format(INTERVAL_MS_MAX)}, so longer intervals are cut to that length.`,
-    );
-  // Only a lost majority is known to last as long as its faults do.
-  if (incident.lostMajority !== null && incident.toNs === null && planned.some(({ toNs }) => toNs === null))
-    cuts.push({ fromNs: Math.max(...times), toNs: Infinity });
-  const faults = planned.map((one) => {
-    const atMs = place(one.fromNs);
-    const writeMs = Math.min(toMs(one.writeNs ?? 0), INTERVAL_MS_MAX);
-    const fault = {
-      type: one.type,
-      node: toNode(one.server),
-      atMs,
-      forMs: place(getEndNs(one)) - atMs,
-      writeMs,
-      // The member's return could cause an election that the logs do not show.
-      isLasting: one.type === 'isolate' && one.toNs === null && incident.toNs !== null,
-    };
-    model.push(describeFault(fault, usesNames ? one.server : `${fault.node} (${one.server})`));
-    if (one.toNs === null)
-      assumptions.push(
-        `The fault of ${one.server} ${fault.isLasting ? 'did not end' : `lasted ${format(fault.forMs)}`}. The logs do not show its end.`,
-      );
-    return fault;
-  });
-  return { faults, skippedMs: outages.length === 0 ? 0 : sumOverlapsNs(outage, cuts) / 1e6 };
-}
-
-function describeFault({ type, atMs, forMs, writeMs, isLasting }: TimedFault, who: string): string {
-  const time = format(forMs);
-  const text = {
-    kill: `${who} is killed, and restarts after ${time}`,
-    stop: `${who} shuts down, and restarts after ${time}`,
-    pause: `${who} is paused for ${time}`,
-    isolate: `${who} is cut off${isLasting ? '' : ` for ${time}`}`,
-    'slow-disk': `${who} needs ${format(writeMs)} for each disk write, for ${time}`,
-    transfer: `${who} receives the leadership by a transfer`,
-  }[type];
-  return atMs === 0 ? `${text}.` : `${format(atMs)} after the first fault, ${text}.`;
-}
-
-function format(ms: number): string {
-  return formatDuration(ms * 1e6);
+  return {
+    servers: Array.from({ length: size }, (_, at) => servers[at] ?? null),
+    size: { ...createKnown(size), certainty: 'assumed' },
+  };
 }

@@ -4,6 +4,7 @@ import { formatMilliseconds } from '../../text/time-format.ts';
 
 interface WhatIfLayout {
   readonly title: string;
+  readonly summary: readonly string[];
   readonly headings: readonly string[];
   readonly rows: readonly (readonly string[])[];
   /** The price, the notes and the flags of each change that has any. */
@@ -12,6 +13,9 @@ interface WhatIfLayout {
   readonly method: string;
   readonly assumptions: readonly string[];
 }
+
+export const OUTDATED_ANSWER =
+  'An earlier version computed this answer, and did not check its guesses. Compute it again before you use it.';
 
 /** True if a change helps in the model, but must not be recommended. */
 export function isDiscouraged(
@@ -22,7 +26,7 @@ export function isDiscouraged(
 }
 
 export function layoutWhatIf(result: WhatIfResult): WhatIfLayout {
-  const { measure, baseline, changes, skipped } = result;
+  const { measure, baseline, changes, skipped, timers, inputs } = result;
   const isTime = measure.unit === 'ms';
   const formatRange = (values: readonly number[]): string =>
     values.length === 0
@@ -38,11 +42,26 @@ export function layoutWhatIf(result: WhatIfResult): WhatIfLayout {
   ];
   return {
     title: `${result.isCustom ? 'Would another setting have helped' : 'What would have helped'}${result.incident === null ? '' : ` in incident ${result.incident}`}?`,
+    summary: [
+      ...(inputs === undefined ? [OUTDATED_ANSWER] : []),
+      ...(timers?.given === null
+        ? [
+            `The logs do not state your timers. Give them with --timers ${timers.form === 'multiplier' ? 'MULTIPLIER' : 'HEARTBEAT/TIMEOUT'}.`,
+          ]
+        : []),
+      ...result.summary,
+    ],
     headings: ['Change', ...(isTime ? [`${measure.title}, median`, 'All runs'] : [measure.title]), 'Verdict'],
     rows: [
       toCells(baseline, ''),
       ...changes.map((one) =>
-        toCells(one, isDiscouraged(one, result) ? 'Helps, not recommended' : one.verdictText),
+        toCells(
+          one,
+          [
+            isDiscouraged(one, result) ? 'Helps, not recommended' : one.verdictText,
+            ...(one.effects ?? []),
+          ].join('. '),
+        ),
       ),
     ],
     remarks: changes

@@ -7,8 +7,7 @@ import { NoModelError, type IncidentModel } from '../../experiments/what-if/inci
 import { formatRuleNames } from '../../experiments/what-if/judge-change.ts';
 import { setsOtherOptions } from '../../experiments/what-if/prepare-draft.ts';
 import type { ClusterChange } from '../../experiments/what-if/variants.ts';
-import { modelIncident } from '../../explain/reproduction/reproduce-incident.ts';
-import { formatCause, sortWorstFirst } from '../../explain/summary-layout/incident-table.ts';
+import { sortWorstFirst } from '../../explain/summary-layout/incident-table.ts';
 import { loadIncidents, type RunIncidents } from '../../explain/summary/load-incidents.ts';
 import { composeIncidentScenario } from '../../scenarios/incidents/compose-scenario.ts';
 import { listIncidentEntries, type IncidentEntry } from '../../scenarios/incidents/incident-entry.ts';
@@ -16,8 +15,8 @@ import { pluralize } from '../../text/words.ts';
 import { isUserProgram } from '../../trace/model/coverage/run-system.ts';
 import { readDisplayNames, withDisplayNames } from '../../trace/model/display-names.ts';
 import { sumDurationsNs } from '../../trace/model/outages/outage-tracker.ts';
-import { listProfileSummaries } from '../content/bundled-resources.ts';
 import { getMessageTypeInfo } from '../../trace/model/protocols/protocols.ts';
+import { describeIncident, InvalidTimersError, modelLogs } from './model-logs.ts';
 import { loadObservedDelays } from './observed-delays.ts';
 import { listRecordedScenarios } from './recorded-scenarios.ts';
 
@@ -28,6 +27,8 @@ export interface ModelRequest {
   readonly incident?: number | undefined;
   /** The user's own change. The model must then suit any timeout, and not only half and twice the original one. */
   readonly change?: ClusterChange | undefined;
+  /** The cluster's timers in the form of `plan --timers`, for logs that do not state them. */
+  readonly timers?: string | undefined;
   /** True if the trace is one simulation of a scenario, and the question is about that scenario. */
   readonly isScenario?: boolean;
 }
@@ -41,6 +42,10 @@ export async function modelRun(askById: TraceQueryFunction, request: ModelReques
   const info = await askById('info', {});
   const obstacle = findObstacle(info);
   if (obstacle !== undefined) throw new NoModelError(obstacle);
+  if (request.timers !== undefined && !hasServerClocks(info.coverage))
+    throw new InvalidTimersError(
+      'Only server logs need this, because a run or a scenario states its timers. To try other timers, use --option.',
+    );
   const ask = withDisplayNames(askById, readDisplayNames(info.options));
   const loaded = await loadIncidents(ask);
   const chosen = loaded.incidents.find(({ number }) => number === request.incident);
@@ -50,7 +55,10 @@ export async function modelRun(askById: TraceQueryFunction, request: ModelReques
     );
   const delays = await loadObservedDelays(ask, loaded.run);
   const model = hasServerClocks(info.coverage)
-    ? await modelLogs(ask, loaded, chosen ?? sortWorstFirst(loaded.incidents, info)[0], request)
+    ? await modelLogs(ask, loaded, chosen ?? sortWorstFirst(loaded.incidents, info)[0], {
+        timers: request.timers,
+        isBrief: !request.change,
+      })
     : await modelRecording(askById, info, loaded, chosen, request);
   return { ...model, delays };
 }
@@ -64,41 +72,6 @@ function findObstacle(info: TraceInfo): string | undefined {
   if (info.profile === 'simulation')
     return 'This run follows a random schedule, whose faults cannot be repeated with other settings.';
   return undefined;
-}
-
-async function modelLogs(
-  ask: TraceQueryFunction,
-  { run, incidents, count }: RunIncidents,
-  incident: Incident | undefined,
-  { change }: ModelRequest,
-): Promise<Omit<IncidentModel, 'delays'>> {
-  if (incident === undefined) throw new NoModelError('The logs show no incident.');
-  const profiles = listProfileSummaries();
-  const found = await modelIncident(ask, run, incident, profiles, { usesNames: true, isBrief: !change });
-  if ('reason' in found) throw new NoModelError(found.reason);
-  const { text, model, assumptions, nodes } = found.scenario;
-  const included = [incident, ...incidents.filter(found.includes)];
-  const outages = included.flatMap(({ outage }) => outage?.ms ?? []);
-  const later = included
-    .slice(1)
-    .map(({ number }) => ` The same fault caused incident ${number}, which is included.`);
-  const scope = count > included.length ? ` This answer is for incident ${incident.number} of ${count}.` : '';
-  return {
-    source: 'logs',
-    incident: incident.number,
-    scenarios: [{ text, assumptions: [...model, ...assumptions] }],
-    famous: null,
-    system: found.system,
-    names: Object.fromEntries(nodes.flatMap(({ node, server }) => (server === null ? [] : [[node, server]]))),
-    description: describeIncident(incident) + scope + later.slice(0, 3).join(''),
-    cause: incident.causes[0]?.kind ?? null,
-    // Logs show only the time without a leader, from when a member noticed it.
-    observed: outages.length === 0 ? null : { ms: outages.reduce((a, b) => a + b), isLowerBound: true },
-    skippedMs: found.skippedMs,
-    isEndless: false,
-    isSlowdown: incident.kind === 'slow-syncs' && outages.length === 0,
-    violatedRules: [],
-  };
 }
 
 async function modelRecording(
@@ -173,10 +146,6 @@ async function modelRecording(
     isSlowdown: isNegligible(outages) && worst !== undefined && slowdowns.includes(worst),
     violatedRules,
   };
-}
-
-function describeIncident({ row, why }: Incident): string {
-  return why.isRepetition ? row.what : `${formatCause(why)}. ${row.what}`;
 }
 
 /** Returns the famous incident that has exactly this scenario. */

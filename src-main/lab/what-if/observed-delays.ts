@@ -13,6 +13,14 @@ import { ROUND_TRIPS } from '../../trace/model/protocols/round-trips.ts';
 
 /** The z-score of the 99th percentile. */
 const Z_P99 = 2.33;
+/** A disk that is slow for no longer than this many of its syncs has stalled. */
+const STALL_SYNCS = 3;
+
+interface Delay {
+  readonly ms: number;
+  /** How long the delay applied. */
+  readonly forMs: number;
+}
 
 /** Collects the delays of a whole run from its faults, its zones and the warnings in its logs. */
 export async function loadObservedDelays(
@@ -21,15 +29,27 @@ export async function loadObservedDelays(
 ): Promise<ObservedDelays> {
   const { faults, info } = run;
   const logs = hasServerClocks(info.coverage) ? await loadLogEvidence(ask, run, 0) : undefined;
-  const listLogged = (kind: ServerWarningKind): number[] =>
-    logs?.warnings([kind], -Infinity, Infinity).map(({ worstNs = 0 }) => worstNs / 1e6) ?? [];
+  const listLogged = (kind: ServerWarningKind): Delay[] =>
+    logs
+      ?.warnings([kind], -Infinity, Infinity)
+      .map(({ worstNs = 0, fromNs, toNs }) => ({ ms: worstNs / 1e6, forMs: (toNs - fromNs) / 1e6 })) ?? [];
   // Timeouts must allow only for the messages that they wait for.
   const effects = faults
     .filter((fault) => !isIdleFault(fault, run.unsentMessages))
-    .map(getFaultEffect)
-    .filter((effect) => affectsMessages(effect, [...ROUND_TRIPS.contact, ...ROUND_TRIPS.election].flat()));
-  const listInjected = (part: FaultEffect['part']): number[] =>
-    effects.flatMap((effect) => (effect.part === part && effect.delayNs(Z_P99)) || []).map((ns) => ns / 1e6);
+    .map((fault) => ({
+      effect: getFaultEffect(fault),
+      forMs: ((fault.toNs ?? Infinity) - fault.fromNs) / 1e6,
+    }))
+    .filter(({ effect }) =>
+      affectsMessages(effect, [...ROUND_TRIPS.contact, ...ROUND_TRIPS.election].flat()),
+    );
+  const listInjected = (part: FaultEffect['part']): Delay[] =>
+    effects
+      .filter(({ effect }) => effect.part === part)
+      .map(({ effect, forMs }) => ({ ms: (effect.delayNs(Z_P99) ?? 0) / 1e6, forMs }));
+  const toMs = (delays: readonly Delay[]): number[] => delays.map(({ ms }) => ms).filter((ms) => ms > 0);
+  const disks = [...listLogged('slow-disk'), ...listInjected('disk')];
+  const stalls = disks.filter(({ ms, forMs }) => forMs <= STALL_SYNCS * ms);
   const getLongest = (values: readonly number[]): number => values.reduce((a, b) => Math.max(a, b), 0);
   const zones = info.zones?.all ?? [];
   const betweenMembers = zones.flatMap(({ nodes, roundTripsMs }) =>
@@ -37,11 +57,10 @@ export async function loadObservedDelays(
   );
   const pauses = faults.filter(({ type }) => type === 'pause');
   return {
-    slowestSyncMs: getLongest([...listLogged('slow-disk'), ...listInjected('disk')]),
-    roundTripMs: getLongest(betweenMembers) + 2 * getLongest(listInjected('link')),
+    slowestSyncMs: getLongest(toMs(disks.filter((one) => !stalls.includes(one)))),
+    roundTripMs: getLongest(betweenMembers) + 2 * getLongest(toMs(listInjected('link'))),
     stallsMs: [
-      ...listLogged('slow-heartbeat'),
-      ...listInjected('process'),
+      ...toMs([...stalls, ...listLogged('slow-heartbeat'), ...listInjected('process')]),
       ...pauses.flatMap(({ fromNs, toNs }) => (toNs === null ? [] : (toNs - fromNs) / 1e6)),
     ],
   };

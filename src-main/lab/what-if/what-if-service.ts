@@ -60,7 +60,7 @@ export class WhatIfService {
 
   /** Emits the progress and then the result. Rejects with the reason if there is none. */
   async compute(
-    { runId, incident, change }: StreamParams<'whatIf'>,
+    { runId, incident, change, timers }: StreamParams<'whatIf'>,
     emit: Emit,
     signal: AbortSignal,
   ): Promise<void> {
@@ -69,6 +69,7 @@ export class WhatIfService {
     const model = await modelRun(this.#runs.queryFunctionFor(runId), {
       incident,
       change,
+      timers,
     });
     signal.throwIfAborted();
     const triesFix = model.famous !== null && incident === undefined;

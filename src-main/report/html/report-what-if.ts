@@ -4,10 +4,10 @@ import { html, type Markup } from './markup.ts';
 import { renderTable } from './report-table.ts';
 
 export function renderWhatIf(result: WhatIfResult): Markup {
-  const { title, headings, rows, remarks, method, assumptions } = layoutWhatIf(result);
+  const { title, summary, headings, rows, remarks, method, assumptions } = layoutWhatIf(result);
   return html`<section>
     <h2>${title}</h2>
-    <p><b>${result.headline}.</b> ${result.summary.join(' ')}</p>
+    <p><b>${result.headline}.</b> ${summary.join(' ')}</p>
     ${renderTable({ headings, rows: rows.map(renderRow) })}
     ${remarks.map(
       (one) =>

@@ -41,7 +41,7 @@ const getColour = (change: WhatIfChange): string =>
           {{ result.measure.title }}{{ scale.unit === 'runs' ? ' (filled)' : ', one dot per run' }}
         </th>
         <th scope="col" class="w-22">{{ scale.unit === 'runs' ? 'Runs' : 'Median' }}</th>
-        <th scope="col" class="w-35"><span class="sr-only">Verdict</span></th>
+        <th scope="col" class="w-42"><span class="sr-only">Verdict</span></th>
         <th v-if="hasPrices" scope="col" class="w-[24%]">Its price</th>
       </tr>
     </thead>
@@ -77,6 +77,7 @@ const getColour = (change: WhatIfChange): string =>
         <td>
           <b class="font-semibold" :class="getColour(change)">{{ change.verdictText }}</b>
           <p v-if="isDiscouraged(change, result)" class="text-body text-fault">Not recommended</p>
+          <p v-for="effect in change.effects" :key="effect" class="text-body text-t2">{{ effect }}</p>
         </td>
         <td v-if="hasPrices" class="text-body text-t2">{{ change.price }}</td>
       </tr>

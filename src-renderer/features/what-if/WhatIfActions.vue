@@ -15,6 +15,9 @@ const otherLabel = computed(() => {
   if (store.usual?.changes[0]?.name === 'fix') return 'Back to the fix';
   return HAS_LAB || store.usual ? 'Back to the usual changes' : null;
 });
+const isOutdated = computed(
+  () => HAS_LAB && !store.progress && store.result?.isCustom === false && store.result.inputs === undefined,
+);
 
 function showOther(): void {
   store.reset();
@@ -29,6 +32,7 @@ function showOther(): void {
       >Try your own change…</CommandButton
     >
     <button v-else-if="HAS_LAB" type="button" class="button" @click="store.compute()">Try again</button>
+    <button v-if="isOutdated" type="button" class="button" @click="store.compute()">Compute again</button>
     <CommandButton v-if="getCommandAvailability('what-if.run-once') !== false" command="what-if.run-once"
       >Run once…</CommandButton
     >

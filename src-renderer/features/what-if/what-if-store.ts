@@ -27,6 +27,8 @@ export const useWhatIfStore = defineStore('what-if', () => {
   const progress = shallowRef<WhatIfProgress | null>(null);
   /** Why the last computation gave no result. */
   const reason = ref<string | null>(null);
+  /** The new timers with which that computation failed. */
+  const rejectedTimers = ref<string | null>(null);
   const isCancelled = ref(false);
   let unsubscribe: (() => void) | undefined;
 
@@ -75,7 +77,7 @@ export const useWhatIfStore = defineStore('what-if', () => {
   function reset(): void {
     unsubscribe?.();
     unsubscribe = undefined;
-    progress.value = reason.value = null;
+    progress.value = reason.value = rejectedTimers.value = null;
     isCancelled.value = false;
   }
 
@@ -86,8 +88,9 @@ export const useWhatIfStore = defineStore('what-if', () => {
     isCancelled.value = true;
   }
 
-  function fail(text: string): void {
+  function fail(text: string, timers?: string): void {
     reset();
+    rejectedTimers.value = timers ?? null;
     reason.value = text;
   }
 
@@ -98,8 +101,9 @@ export const useWhatIfStore = defineStore('what-if', () => {
     announcer.announce(`${found.headline}.`, view.name === 'what-if' ? 'screen-readers' : 'everyone');
   }
 
-  /** Tries the given change or, by default, the usual ones. */
-  function compute(change?: OwnChange): void {
+  /** Tries the given change or, by default, the usual ones. The timers of the last answer apply until new ones are given. */
+  function compute(change?: OwnChange, newTimers?: string): void {
+    const timers = newTimers ?? (usual.value ?? custom.value)?.timers?.given;
     reset();
     if (run.runId === null) return;
     progress.value = { done: 0, wanted: 0 };
@@ -109,10 +113,11 @@ export const useWhatIfStore = defineStore('what-if', () => {
         runId: run.runId,
         ...(incident.value ? { incident: incident.value } : {}),
         ...(change && { change }),
+        ...(timers && { timers }),
       },
       (snapshot) => {
         if ('progress' in snapshot) progress.value = snapshot.progress;
-        else if ('reason' in snapshot) fail(snapshot.reason);
+        else if ('reason' in snapshot) fail(snapshot.reason, newTimers);
         else finish(snapshot.result);
       },
       fail,
@@ -138,6 +143,7 @@ export const useWhatIfStore = defineStore('what-if', () => {
     selected,
     progress,
     reason,
+    rejectedTimers,
     isCancelled,
     compute,
     cancel,

@@ -32,10 +32,12 @@ export interface Recording {
   readonly delayMs?: number;
 }
 
-export async function recordRun(recording: Recording): Promise<Run> {
+export async function recordRun(
+  recording: Recording,
+  program = PROGRAMS.find((one) => one.name === recording.program)!,
+  plan = CASES[recording.case]!,
+): Promise<Run> {
   const { name, version, logsJson } = recording;
-  const program = PROGRAMS.find((one) => one.name === recording.program)!;
-  const plan = CASES[recording.case]!;
   const args: Program['args'] = (member, all) => [
     ...program.args(member, all),
     ...(plan.args?.(member, program.name) ?? []),
