@@ -9,7 +9,7 @@ import { addMemberFailures } from './incident-failures.ts';
 import { explainLeaderLoss } from './leader-causes.ts';
 import { toLeaderLoss } from './leader-loss.ts';
 import { loadLogEvidence, type DiagnosedRun, type LogEvidence } from './log-evidence.ts';
-import { addMissingQuorum } from './missing-quorum.ts';
+import { addMissingQuorum, completeLostQuorum } from './missing-quorum.ts';
 import { toCauses, type Observation, type Suspect, type Explanation } from './suspect.ts';
 import { WINDOW_NS } from './time-windows.ts';
 import { explainTrouble } from './trouble-causes.ts';
@@ -74,7 +74,8 @@ async function explain(
     const began = explainByLogs(logs, incident);
     // What the servers logged outranks a fault whose effect is only estimated.
     if (start && began[0]?.kind === 'unknown') return recorded;
-    return addMemberFailures(logs, incident, await addMissingQuorum(ask, logs, incident, began));
+    const found = await addMissingQuorum(ask, logs, incident, began);
+    return addMemberFailures(logs, incident, await completeLostQuorum(ask, logs, incident, found));
   }
   const sleep = explainBySleep(incident, run);
   if (start && !sleep) return recorded;

@@ -1,17 +1,18 @@
 /** Finds in server logs the members whose absence left no quorum during an outage. */
-import { haltsNode } from '../../api/index.ts';
+import { haltsNode, selectClaims } from '../../api/index.ts';
 import type { ClaimedIncident, NodeId, TraceQueryFunction } from '../../api/index.ts';
 import { getTotalDurationNs } from '../../trace/model/time-intervals.ts';
 import type { Impairment } from './impairments.ts';
 import type { LogEvidence } from './log-evidence.ts';
 import { findLostMajority } from './lost-majority.ts';
 import { getVoters, listImpairments, listPhases, type OutagePhase } from './outage-phases.ts';
-import { explainFailure, explainOutage } from './process-causes.ts';
+import { explainClosedLink, explainFailure, explainOutage } from './process-causes.ts';
 import { QuorumModel } from './quorum-model.ts';
 import { readRunTimers } from './run-timers.ts';
 import { findObstacle, findSmallestSet, splitAtChanges, type Obstacle } from './smallest-set.ts';
 import type { Explanation, Suspect } from './suspect.ts';
 import { WINDOW_NS } from './time-windows.ts';
+import { askForMore, createUnknown } from './unknown-cause.ts';
 
 /** Adds the members that prevented an election to the suspects that began an outage. */
 export async function addMissingQuorum(
@@ -49,6 +50,53 @@ export async function addMissingQuorum(
   return {
     suspects: [...began, ...prolonged],
     lostMajority: isOnlyCause ? findLostMajority(blamed, down, model) : null,
+  };
+}
+
+/**
+ * Ensures that the followers that are blamed for a leader's lost quorum are enough to explain it. If they are too few,
+ * it adds those whose connections had closed, or else an unknown cause.
+ */
+export async function completeLostQuorum(
+  ask: TraceQueryFunction,
+  logs: LogEvidence,
+  { claims }: ClaimedIncident,
+  found: Explanation,
+): Promise<Explanation> {
+  const { clusterSize } = logs.run.info.coverage;
+  const [loss] = selectClaims(claims, 'leader-lost');
+  if (loss?.how !== 'lost-quorum' || found.lostMajority !== null || clusterSize === 'unknown') return found;
+  const { node: leader, atNs } = loss;
+  const voters = getVoters(await ask('stateAt', { atNs: Math.round(atNs) }), leader, logs.run);
+  const { members } = new QuorumModel(voters, logs.run.info.options, []);
+  const followers = members.filter((node) => node !== leader);
+  // Trouble of the leader itself, or of several links, needs no further member.
+  if (!found.suspects.every(({ kind, node }) => kind !== 'unknown' && followers.includes(node ?? '')))
+    return found;
+  const listUnblamed = (suspects: readonly Suspect[]): NodeId[] =>
+    followers.filter((node) => suspects.every((suspect) => suspect.node !== node));
+  const leavesQuorum = (suspects: readonly Suspect[]): boolean =>
+    (listUnblamed(suspects).length + 1) * 2 > members.length;
+  const added = (leavesQuorum(found.suspects) ? listUnblamed(found.suspects) : []).flatMap(
+    (node) => explainClosedLink(logs, leader, node, atNs) ?? [],
+  );
+  const unblamed = listUnblamed([...found.suspects, ...added]);
+  if (leavesQuorum([...found.suspects, ...added]))
+    added.push({
+      ...createUnknown(askForMore(logs, unblamed, atNs)),
+      title: ['Unknown loss of another member', ''],
+    });
+  const suspects = [
+    ...found.suspects.filter(({ role }) => role !== 'prolonged'),
+    ...added,
+    ...found.suspects.filter(({ role }) => role === 'prolonged'),
+  ];
+  const nodes = followers.filter((node) => !unblamed.includes(node));
+  const areAllDown = suspects.every(({ kind, role }) => kind === 'restart' && role !== 'prolonged');
+  const isCounted = areAllDown && nodes.length > 1 && clusterSize === undefined;
+  return {
+    suspects,
+    lostMajority: isCounted ? { nodes, voters: members.length, paused: 0, hasMore: false } : null,
   };
 }
 

@@ -5,9 +5,9 @@ import { describeWarnings } from './describe-warnings.ts';
 import type { LogEvidence, Warning } from './log-evidence.ts';
 import { blameMembers, findFailureWarnings } from './member-causes.ts';
 import { SPECIFIC_CHECKS } from './next-checks.ts';
-import { observe, type Suspect } from './suspect.ts';
+import { observe, type Observation, type Suspect } from './suspect.ts';
 import { WINDOW_NS } from './time-windows.ts';
-import { UNREACHABLE_KINDS } from './link-causes.ts';
+import { MISMATCH_KINDS, UNREACHABLE_KINDS } from './link-causes.ts';
 
 type Exit = EventOf<'process-exited'>;
 
@@ -174,15 +174,43 @@ export function explainRefusals(
     const started = logs.events('node-started', one.fromNs, toNs, node).find(({ via }) => via === 'log');
     return !logs.hasLogged(node, sinceNs, started ? started.atNs - 1 : toNs);
   });
-  if (refusals.length === 0) return undefined;
+  return refusals.length === 0 ? undefined : blameMissingProcess(node, describeWarnings(refusals));
+}
+
+function blameMissingProcess(node: NodeId | null, observations: readonly Observation[]): Suspect {
   return {
     kind: 'restart',
     node,
     certainty: 'likely',
     title: ['Crash or shutdown', 'of'],
     check: `The log of ${node ?? 'that peer'} and the journal of its host, for why its process ended.`,
-    observations: describeWarnings(refusals),
+    observations,
   };
+}
+
+/**
+ * Infers that the process of an etcd member was gone at a time, because its connection to the leader had closed and
+ * none timed out. That proves little alone, so use it only if the leader is known to have lacked another member.
+ */
+export function explainClosedLink(
+  logs: LogEvidence,
+  leader: NodeId,
+  node: NodeId,
+  atNs: Nanoseconds,
+): Suspect | undefined {
+  const links = logs.events('link', -Infinity, Infinity, leader).filter(({ peer }) => peer === node);
+  const closed = links.findLast((link) => link.atNs <= atNs);
+  if (logs.family !== 'etcd' || closed?.state !== 'down') return undefined;
+  const reopenedNs = links.find((link) => link.atNs > atNs)?.atNs ?? Infinity;
+  const untilNs = Math.min(reopenedNs, atNs + WINDOW_NS.firstProbe);
+  const hasOtherErrors = logs
+    .warnings([...UNREACHABLE_KINDS, ...MISMATCH_KINDS], closed.atNs - WINDOW_NS.reaction, untilNs)
+    .some(({ peer }) => peer === node);
+  if (hasOtherErrors || logs.showsRoles(node, atNs) || logs.hasLogged(node, atNs, untilNs)) return undefined;
+  return blameMissingProcess(node, [
+    observe(closed, `Its connection to ${node} was closed.`),
+    ...describeWarnings(findRefusals(logs, node, closed.atNs, untilNs)),
+  ]);
 }
 
 /**

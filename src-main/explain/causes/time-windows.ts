@@ -71,6 +71,8 @@ export const WINDOW_NS = {
   // Connections.
   /** etcd may report a refusal only at its next probe, which it sends every 5 s, and repeats an old error until then. */
   probe: 6 * SECOND,
+  /** etcd probes a peer that was healthy only every 30 s, so the first refusal can be this late. */
+  firstProbe: 35 * SECOND,
   /** etcd needs about 5 s to time out a stream, and hashicorp/raft 10 s to time out a call. */
   connectionTimeout: 12 * SECOND,
   /** The two ends of a broken link time out within this time of each other. */

@@ -276,6 +276,7 @@ function formatPlanned({ info, incidents, unlisted, faults: all }: RunResult): s
   ].filter((part) => part !== false);
   const isShown =
     hasServerClocks(info.coverage) &&
+    hasKnownLeaders(info) &&
     !unlisted.some(isOutage) &&
     incidents.every(({ kind, toNs }) => kind === 'fault' || toNs !== null);
   return `${formatSubject(info)} had ${formatList(parts)}${isShown ? ', and its logs show no outage' : ''}`;

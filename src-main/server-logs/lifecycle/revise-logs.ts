@@ -10,6 +10,7 @@ import { findSeals } from './seals.ts';
 import { ignoreSecondProcesses } from './second-processes.ts';
 import { findStrayPanics } from './stray-panics.ts';
 import { findUnlistedAddresses } from './unlisted-addresses.ts';
+import { findInitializationEnd, ignoreInitialization } from './vault-initialization.ts';
 
 /** Returns a replacement for each log that has changed. */
 export function reviseLifecycles(
@@ -35,6 +36,11 @@ export function reviseLifecycles(
       if (log.host !== undefined && log.milestones.some(({ fact }) => hasWarning([fact], 'failed-start'))) {
         const current = revised.get(log) ?? log;
         revised.set(log, { ...log, lines: () => ignoreSecondProcesses(current.lines()) });
+      }
+      const initialized = findInitializationEnd(log);
+      if (initialized !== undefined) {
+        const current = revised.get(log) ?? log;
+        revised.set(log, { ...log, lines: () => ignoreInitialization(current.lines(), initialized) });
       }
       isForeign = endsForeign(own, isForeign);
     }

@@ -6,6 +6,7 @@ import type { LineLoss } from '../../trace/model/logged-warnings.ts';
 import type { LogFact } from '../facts/facts.ts';
 import type { FactLine, ServerLog } from './server-log.ts';
 import { namesWriterInRaftLines, SUPPORTED_SERVERS } from '../facts/log-system.ts';
+import { moveStartsToHeaders } from './file-headers.ts';
 import { addHostKills, type LogOfProcess } from './host-kills.ts';
 import { TimeSteps } from './line-order.ts';
 import type { LineSelection, LineStore } from './line-store.ts';
@@ -146,7 +147,8 @@ function splitFile(
       isUntimed: stream.isUntimed,
       lines() {
         const stored = store.readLines(one, input.label);
-        return aliases.length === 0 ? stored : prependFacts(aliases, stored);
+        const dated = system === 'CockroachDB' ? moveStartsToHeaders(stored) : stored;
+        return aliases.length === 0 ? dated : prependFacts(aliases, dated);
       },
     }));
     processes.push(...own.map((log) => ({ log, clues: stream })));

@@ -71,9 +71,11 @@ export function areDifferent(
 /** True if the logs show that the cluster has no more than `count` members. */
 function isComplete(logs: readonly ServerLogSummary[], count: number): boolean {
   return logs.some(
-    ({ hasAskedAll, hasConfiguration, quorum, system }) =>
+    ({ hasAskedAll, hasConfiguration, quorum, system, mayBeFiltered }) =>
       (hasAskedAll && count >= 3) ||
       (quorum > 1 && count >= 2 * quorum - 1) ||
+      // A server that won alone may add peers later, but an unfiltered log would name them.
+      (quorum === 1 && count === 1 && !mayBeFiltered) ||
       // A hashicorp/raft follower logs only the configuration that it starts with, when the cluster may be forming.
       (hasConfiguration && (system !== 'hashicorp/raft' || count >= 3)),
   );
