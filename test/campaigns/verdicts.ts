@@ -8,8 +8,10 @@
  *   It needs what the campaign `causes` needs.
  * - `npm run campaign -- verdicts timers [FOLDER]` breaks a real etcd and a real Vault whose timers are not the defaults,
  *   and gives the command all logs, an excerpt and each member's log. With a folder, it reads the runs that it saved there.
+ * - `npm run campaign -- verdicts planner` checks that `plan` accepts every setting that the command can print for the
+ *   shipped scenarios and the stored logs.
  *
- * Without arguments, it does all three. Exits with 1 if a check fails.
+ * Without arguments, it does all of these. Exits with 1 if a check fails.
  */
 import { spawnSync } from 'node:child_process';
 import path from 'node:path';
@@ -23,6 +25,7 @@ import { KEPT_RUNS, readRuns, writeLogs, writeRun, type Run } from '../servers/c
 import { choosePrograms, versionOf } from '../servers/programs.ts';
 import { TEST_SEED } from '../support/seed.ts';
 import { checkTunedRun, recordTunedRuns } from '../servers/causes/tuned-clusters.ts';
+import { checkPlannerAgreement } from './planner-agreement.ts';
 
 const CLI = path.resolve(import.meta.dirname, '../../src-main/cli/main.ts');
 const RESULTS = path.resolve(import.meta.dirname, '../.results/what-if');
@@ -98,10 +101,11 @@ async function checkCase(name: string): Promise<boolean> {
 }
 
 const [part, ...cases] = process.argv.slice(2);
-if (![undefined, 'chance', 'etcd', 'timers'].includes(part))
-  throw new Error(`Unknown part ${part}. Use chance, etcd or timers.`);
+if (![undefined, 'chance', 'etcd', 'timers', 'planner'].includes(part))
+  throw new Error(`Unknown part ${part}. Use chance, etcd, timers or planner.`);
 const isWanted = (name: string): boolean => (part ?? name) === name;
 const outcomes = isWanted('chance') ? [checkChance()] : [];
+if (isWanted('planner')) outcomes.push(await checkPlannerAgreement(RESULTS));
 if (isWanted('etcd'))
   for (const name of cases.length > 0 ? cases : CASES) outcomes.push(await checkCase(name));
 if (isWanted('timers'))

@@ -114,6 +114,38 @@ describe('the scenario for an incident', () => {
     );
   });
 
+  it('keeps a member down if the logs do not show its return', async () => {
+    const { text, inputs } = await write([
+      stop(56_000, 'eve'),
+      stop(56_100, 'bob'),
+      ...stepsDown,
+      ...start(86_000, 'bob', 2, 9),
+      ...election(87_000, 'ada', 'bob', [], 3),
+    ]);
+    expect(text).toMatch(/restart: n2/);
+    expect(text).not.toMatch(/restart: n3/);
+    expect(inputs.faultsMs).toMatchObject([
+      { server: 'eve', certainty: 'bounded', min: 31_004, max: null },
+      { server: 'bob', certainty: 'known' },
+    ]);
+  });
+
+  it('uses no default timeout that the failed elections contradict', async () => {
+    const rounds = [61_000, 64_500, 69_500, 73_500].map((ms, at): Happened => [
+      ms,
+      'ada',
+      `a1 became candidate at term ${3 + at}`,
+    ]);
+    const { inputs, assumptions } = await write([
+      stop(56_000, 'eve'),
+      stop(56_100, 'bob'),
+      ...stepsDown,
+      ...rounds,
+    ]);
+    expect(inputs.electionTimeoutMs).toEqual({ certainty: 'bounded', value: 3_550, min: 1_980, max: 3_550 });
+    expect(assumptions.join()).toContain('do not show the end of the outage');
+  });
+
   it('shortens a fault that lasted for hours, and says so', async () => {
     const { text, assumptions } = await write([
       stop(59_000, 'ada'),

@@ -50,7 +50,9 @@ describe('the recommendation of a plan', () => {
       { zones: ['a=3,b=1,c=1'], rtt: ['1ms'] },
       /^5 with .*Add 1 member to zone b, and remove 1 member from zone a/,
     ],
-    [{ rtt: ['300ms'] }, /interval=200 --election-timeout=3000: This plan is outside the measured range/],
+    [{ rtt: ['240ms'], timers: ['20ms/2500ms'] }, /interval=250 --election-timeout=2500:/],
+    [{ rtt: ['210ms'], timers: ['20ms/3500ms'] }, /interval=250 --election-timeout=3500:/],
+    [{ rtt: ['300ms'] }, /interval=250 --election-timeout=3000: This plan is outside the measured range/],
     [{ timers: ['10ms/50ms'] }, /election-timeout=1000:.*below etcd's default is never recommended/],
     [{ rtt: ['80ms'], timers: ['2ms/1000ms'] }, /interval=100 .*at least half a round trip/],
     [

@@ -1,56 +1,29 @@
 /** Gives the answer trials whose outcome is known. */
 import { expect, it } from 'vitest';
-import { buildResult } from '../../../../src-main/experiments/what-if/build-result.ts';
-import type { IncidentModel } from '../../../../src-main/experiments/what-if/incident-model.ts';
 import { planExperiment } from '../../../../src-main/experiments/what-if/plan-experiment.ts';
-import type { ClusterChange } from '../../../../src-main/experiments/what-if/variants.ts';
 import { addRuleVerdicts } from '../../../../src-main/experiments/trials/rule-checks.ts';
 import type { TrialResult } from '../../../../src-main/experiments/trials/trial.ts';
 import { layoutWhatIf } from '../../../../src-main/explain/summary-layout/what-if-table.ts';
 import { listIncidentEntries } from '../../../../src-main/scenarios/incidents/incident-entry.ts';
 import { loadBuiltInScenario } from '../../../../src-main/scenarios/scenario.ts';
-import { createModel, writeScenario } from './models.ts';
-
-type Outcome = number | ((trial: TrialResult) => TrialResult);
-
-/** A setting that `outcomes` does not list has an outage of 1,500 ms. */
-async function answer(model: IncidentModel, outcomes: Record<string, Outcome>, change?: ClusterChange) {
-  const plan = await planExperiment({ model, change });
-  const trials = [plan.baseline, ...plan.changes].map(({ name }, point) =>
-    Array.from({ length: 40 }, (_, at) => {
-      const outcome = outcomes[name] ?? 1_500;
-      const readings = {
-        unavailable: (typeof outcome === 'number' ? outcome : 0) + at - 19 * Number(outcome === 1_500),
-      };
-      const trial = {
-        point,
-        number: at + 1,
-        seed: at + 1,
-        readings,
-        failure: null,
-        unmet: [],
-        noise: null,
-        trace: null,
-      };
-      return typeof outcome === 'number' ? trial : outcome(trial);
-    }),
-  );
-  const result = buildResult({ model, change }, plan, trials);
-  return { ...result, find: (name: string) => result.changes.find((one) => one.name === name) };
-}
+import { answer } from './known-trials.ts';
+import { createModel, SLOW_TIMERS, writeScenario } from './models.ts';
 
 const violating = (id: string, seed?: number) => (trial: TrialResult) =>
   addRuleVerdicts(trial, [{ id, verdict: (seed ?? trial.seed) === trial.seed ? 'violated' : 'holds' }]);
 
 it('recommends the change that helps, with its price, its flags and its median run', async () => {
-  const result = await answer(createModel(), { 'shorter-timeout': 700, 'longer-timeout': 3_000 });
+  const result = await answer(createModel({}, SLOW_TIMERS), {
+    'shorter-timeout': 700,
+    'longer-timeout': 3_000,
+  });
   expect(result.headline).toBe(
-    'A shorter election timeout would have cut the modelled outage from 1.50 s to 719 ms',
+    'A shorter election timeout would have cut the modelled outage from 1.50 s to 719 ms, if your fsyncs take under 249 ms',
   );
   expect(result.changes.map(({ verdict }) => verdict)).toEqual(['helps', 'same', 'same', 'hurts']);
   expect(result.changes[0]).toMatchObject({
-    flags: '--heartbeat-interval=100 --election-timeout=500',
-    price: expect.stringContaining('400 ms instead of 900 ms'),
+    flags: '--heartbeat-interval=100 --election-timeout=1000',
+    price: expect.stringContaining('900 ms instead of 1.90 s'),
     typicalSeed: 20,
   });
 });
@@ -59,18 +32,24 @@ it('prefers the cheaper of two equally good changes', async () => {
   expect((await answer(createModel(), { 'pre-vote': 5, 'more-members': 0 })).recommended).toBe('pre-vote');
 });
 
-it.each([{ slowestSyncMs: 4_000 }, { roundTripMs: 80 }, { stallsMs: [700] }, { stallsMs: [7_000] }])(
-  'keeps the verdict of a shorter timeout, but does not recommend it with %o',
-  async (seen) => {
-    const model = createModel({ cause: 'slow-disk', delays: { ...createModel().delays, ...seen } });
-    const result = await answer(model, { 'shorter-timeout': 700 });
-    expect(result).toMatchObject({
-      headline: 'No safe setting would have helped; fix the disk',
-      recommended: null,
-    });
-    expect(result.changes[0]).toMatchObject({ verdict: 'helps', flags: null, isWithinLimits: false });
-  },
-);
+it.each([
+  { slowestSyncMs: 4_000 },
+  { roundTripMs: 120 },
+  { slowestSyncMs: 300 },
+  { stallsMs: [850] },
+  { stallsMs: [7_000] },
+])('keeps the verdict of a shorter timeout, but does not recommend it with %o', async (seen) => {
+  const model = createModel(
+    { cause: 'slow-disk', delays: { ...createModel().delays, ...seen } },
+    SLOW_TIMERS,
+  );
+  const result = await answer(model, { 'shorter-timeout': 700 });
+  expect(result).toMatchObject({
+    headline: 'None of the usual changes would have safely shortened this outage; fix the disk',
+    recommended: null,
+  });
+  expect(result.changes[0]).toMatchObject({ verdict: 'helps', flags: null, isWithinLimits: false });
+});
 
 it.each([
   [2_900, false, 0, true],
@@ -135,7 +114,7 @@ it('offers only the multipliers that the system has', async () => {
     'more-members',
   ]);
   expect((await answer(of('consul'), { 'shorter-timeout': 600 })).changes[0]?.flags).toBe(
-    'performance { raft_multiplier = 2 }',
+    'performance {\n  raft_multiplier = 2\n}',
   );
 });
 

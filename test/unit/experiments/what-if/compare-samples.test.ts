@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { compareSamples } from '../../../../src-main/experiments/what-if/compare-samples.ts';
+import { compareSamples, compareSlowRuns } from '../../../../src-main/experiments/what-if/compare-samples.ts';
 import { createSeededRandom } from '../../../../src-main/node/random.ts';
 
 const random = createSeededRandom(1);
@@ -34,4 +34,12 @@ it('does not let a tiny constant shift make one outlier significant', () => {
       'unavailable',
     ),
   ).toBe('unclear');
+});
+
+it.each(Object.entries(SHAPES))('finds slower slow runs, and rarely by chance: %s', (_, shape) => {
+  const found = Array.from({ length: 500 }, () => compareSlowRuns(draw(shape), draw(shape), 'unavailable'));
+  expect(found.filter(Boolean).length).toBeLessThanOrEqual(5);
+  expect(
+    compareSlowRuns(draw(shape), [...draw(shape, 26), ...draw(() => 30_000, 14)], 'unavailable')?.after,
+  ).toBe(30_000);
 });

@@ -13,6 +13,7 @@ import { openTrace } from '../../../../src-main/trace/reader/open.ts';
 import { KEPT_RUNS, readRuns, writeLogs } from '../../../servers/causes/stored-runs.ts';
 import { ExchangeFolder } from '../../exchange/exchange-helpers.ts';
 import { writeScenario } from './models.ts';
+import { computeWhatIf } from '../../../../src-main/experiments/what-if/compute-what-if.ts';
 
 const folder = new ExchangeFolder();
 afterAll(() => folder.remove());
@@ -29,11 +30,22 @@ async function answer(request: WhatIfRequest) {
   };
 }
 
-async function modelLogs(name: string) {
+/** @param omitted Matches the lines to leave out. */
+async function modelLogs(name: string, omitted = /^$/, timers?: string) {
   const input = folder.file(name);
-  writeLogs(input, readRuns(`${KEPT_RUNS}/${name}`)[0]!.logs);
+  writeLogs(
+    input,
+    Object.fromEntries(
+      Object.entries(readRuns(`${KEPT_RUNS}/${name}`)[0]!.logs).map(([member, log]) => [
+        member,
+        log.replace(omitted, ''),
+      ]),
+    ),
+  );
   const trace = openTrace((await folder.imported(input)).out);
-  return modelRun(async (query, params) => trace.query(query, params), {}).finally(() => trace.close());
+  return modelRun(async (query, params) => trace.query(query, params), { timers }).finally(() =>
+    trace.close(),
+  );
 }
 
 function modelSteps(steps: string, incident?: number, cluster?: string) {
@@ -42,7 +54,7 @@ function modelSteps(steps: string, incident?: number, cluster?: string) {
 
 it('blames the disk in the logs of a stalled leader', async () => {
   expect(await answer({ model: await modelLogs('etcd-3.4-json-slow-disk-leader') })).toMatchObject({
-    headline: 'No safe setting would have helped; fix the disk',
+    headline: expect.stringMatching(/^None of the usual changes would have safely.*; fix the disk$/),
     verdicts: { 'longer-timeout': 'hurts', 'shorter-timeout': 'helps' },
     members: ['alpha', 'beta', 'gamma'],
   });
@@ -116,4 +128,38 @@ it('finds the violation that a change causes', async () => {
     { get: { key: x, node: $old, only: true, patience: 1s } }`;
   const result = await answer({ model: await modelSteps(steps), change: { options: { reads: 'lease' } } });
   expect([result.headline, result.verdicts]).toEqual(['Your change is unsafe', { custom: 'unsafe' }]);
+});
+
+it('checks its advice at both bounds of assumed timers, and accepts the real ones', async () => {
+  const [name, omitted] = ['etcd-3.4-json-disruptive-member', /^.*election-timeout.*\n/gm];
+  const { result } = (await computeWhatIf(
+    { model: await modelLogs(name, omitted), change: { options: { preVote: true } }, trials: 5 },
+    { folder: folder.file('bounds') },
+  ))!;
+  expect(result).toMatchObject({
+    recommended: 'custom',
+    timers: { given: null },
+    changes: [{ flags: null }],
+  });
+  expect(result.changes[0]?.notes.join()).toMatch(/all lower bounds.*all upper bounds/);
+  expect((await modelLogs(name, omitted, '100ms/1s')).logged).toMatchObject({ bounds: [], caveats: [] });
+  await expect(modelLogs(name, omitted, '3')).rejects.toThrow('etcd takes a heartbeat interval');
+  await expect(modelLogs(name, undefined, '100ms/2s')).rejects.toThrow(
+    'The logs state an election timeout of 1.00 s',
+  );
+});
+
+it('prices the distance to the members of a larger quorum', async () => {
+  const zones =
+    'nodes: 5, profile: etcd, zones: { nodes: { a: 3, b: 1, c: 1 }, roundTrips: { a: { b: 80ms, c: 80ms }, b: { c: 80ms } }, clients: a }';
+  const model = await modelSteps(
+    '{ transfer: n1 }, { kill: n3 }, { kill: n4 }, { kill: n5, for: 2s }',
+    undefined,
+    zones,
+  );
+  const saved = await computeWhatIf(
+    { model, change: { nodes: 7 }, trials: 4 },
+    { folder: folder.file('price') },
+  );
+  expect(saved?.result.changes[0]?.price).toMatch(/zone a.* 8\d\.\d ms instead of \d\.\d+ ms/);
 });

@@ -35,3 +35,9 @@ export function createModel(
     ...fields,
   };
 }
+
+/** A crash in an etcd whose timeout can be halved without falling below the default. */
+export const SLOW_TIMERS = writeScenario(
+  '{ kill: n1 }',
+  'nodes: 3, profile: etcd, options: { preVote: false, electionTimeoutMs: { min: 2000, max: 4000 } }',
+);

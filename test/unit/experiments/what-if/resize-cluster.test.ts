@@ -89,14 +89,34 @@ it.each([
   expect(note).toContain('whatever hit fir, n2 and n3 would have spared');
 });
 
-it('fills the smallest zones, but not that of the clients', async () => {
+it('places new members as the planner does, and none in the zone of the clients', async () => {
   const zones =
     'zones: { nodes: { a: 2, b: 1, c: 0 }, roundTrips: { a: { b: 9ms, c: 9ms }, b: { c: 9ms } }, clients: c }';
   expect(
     (await resize('{ kill: n1 }', 5, `nodes: 3, profile: etcd, ${zones}`)).cluster['zones'],
   ).toMatchObject({
-    nodes: { a: ['n1', 'n2', 'n5'], b: ['n3', 'n4'], c: [] },
+    nodes: { a: ['n1', 'n2', 'n4'], b: ['n3', 'n5'], c: [] },
   });
+});
+
+const TWO_ZONES =
+  'nodes: 3, profile: etcd, zones: { nodes: { a: 2, b: 1 }, roundTrips: { a: { b: 9ms } }, clients: b }';
+
+it.each([
+  ['n2', [1]],
+  ['n3', []],
+])('gives a new member the fault of its whole zone, with n1 and %s down', async (other, seconds) => {
+  const steps = `{ kill: n1 }, { kill: ${other} }`;
+  expect([
+    await listSeconds('n4', steps, 5, TWO_ZONES),
+    await listSeconds('n5', steps, 5, TWO_ZONES),
+  ]).toEqual([seconds, []]);
+});
+
+it('cuts a new member off with its zone', async () => {
+  expect((await resize('{ partition: { groups: [[n1, n2], [rest]] } }', 5, TWO_ZONES)).steps).toEqual([
+    { partition: { groups: [['n1', 'n2', 'n4'], ['rest']] } },
+  ]);
 });
 
 it('removes unaffected members, and keeps the names of the others', async () => {
