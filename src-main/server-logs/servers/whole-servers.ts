@@ -94,17 +94,17 @@ function findIdOnMachine(part: LogPart, parts: readonly LogPart[]): MemberRef | 
   return ids.size === 1 ? [...ids][0] : undefined;
 }
 
-/** A line that appears in several files, such as a fatal error, is yielded once. */
+/** If a line appears in several files, as a fatal error does, only its first copy keeps its facts. */
 function* mergeByTime(logs: readonly ServerLog[]): Generator<FactLine> {
   let heads = logs.map((log) => log.lines()[Symbol.iterator]()).map((rest) => ({ rest, next: rest.next() }));
   let previous: { atUs: number; facts: string } | undefined;
   while ((heads = heads.filter(({ next }) => next.done !== true)).length > 0) {
     const first = heads.reduce((one, other) => (other.next.value.atUs < one.next.value.atUs ? other : one));
-    const line: FactLine = first.next.value;
+    let line: FactLine = first.next.value;
     first.next = first.rest.next();
     if (line.facts.length > 0) {
       const facts = JSON.stringify(line.facts);
-      if (previous?.atUs === line.atUs && previous.facts === facts) continue;
+      if (previous?.atUs === line.atUs && previous.facts === facts) line = { ...line, facts: [] };
       previous = { atUs: line.atUs, facts };
     }
     yield line;

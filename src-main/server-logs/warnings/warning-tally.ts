@@ -4,6 +4,7 @@ import { LOG_LEVELS, WARNING_BINS, sumCounts, OTHER_MESSAGES } from '../../trace
 import type { LoggedMessage, LoggedWarnings } from '../../trace/model/logged-warnings.ts';
 import type { SourceLine } from '../../trace/model/source-lines.ts';
 import type { FactLine } from '../reading/server-log.ts';
+import { CopyDetector } from './copy-detector.ts';
 import { formatExample } from './format-example.ts';
 import { judgeMessage } from './harmless-messages.ts';
 import { SAMPLES_MAX, type LineLedger } from './line-ledger.ts';
@@ -22,6 +23,7 @@ interface Series {
   gapUs: number;
   readonly first: SourceLine;
   last: SourceLine;
+  readonly copies: CopyDetector;
 }
 
 const GAP_US = 500_000;
@@ -55,9 +57,12 @@ export class WarningTally {
     let byNode = this.#series.get(pattern);
     if (byNode === undefined) this.#series.set(pattern, (byNode = new Map()));
     let series = byNode.get(node);
-    if (series === undefined)
-      byNode.set(node, (series = { spans: [], gapUs: GAP_US, first: source, last: source }));
+    if (series === undefined) {
+      series = { spans: [], gapUs: GAP_US, first: source, last: source, copies: new CopyDetector() };
+      byNode.set(node, series);
+    }
     if (isOverlap && series.spans.some(({ fromUs, toUs }) => fromUs <= atUs && atUs <= toUs)) return;
+    if (series.copies.isCopy(line)) return;
     series.last = source;
     this.#append(series, { fromUs: atUs, toUs: atUs, count: 1 });
     while (series.spans.length > SERIES_SPANS_MAX) {

@@ -77,6 +77,26 @@ describe('warnings that no table knows', () => {
     expect(summary.unreadLines).toMatchObject([{ reason: 'repeated', count: 4 }]);
   });
 
+  it('are counted once if a log of less than a second is given twice, but not if one log repeats them', async () => {
+    const warning = line(0.2, 'warn', 'the widget is loose');
+    const log = [line(0.1, 'info', 'a1 became leader at term 4'), warning, warning].join('\n');
+    const { summary } = await diagnose({ elm: log, copy: log });
+    expect(list(summary.otherWarnings)).toEqual(['warning 2 the widget is loose']);
+  });
+
+  it('are counted once for each CockroachDB node that has them in several files', async () => {
+    const log = (node) =>
+      [
+        `I260501 09:59:00.000000 1 server/node.go:47  [n${node}] node=${node}: started with [] engine(s) and attributes []`,
+        ...range(
+          3,
+          (n) => `W260501 10:0${n}:00.000000 1 gossip/gossip.go:15  [n${node}] the widget is loose`,
+        ),
+      ].join('\n');
+    const { summary } = await diagnose({ one: log(1), link: log(1), two: log(2) });
+    expect(list(summary.otherWarnings)).toEqual(['warning 6 the widget is loose']);
+  });
+
   it('are all counted beyond the limits, and a flood hides no later error or repeated warning', async () => {
     const { otherWarnings, lineCounts, unreadLines } = await summarize(
       range(1_500, (n) => line(n / 10, 'warn', distinctWords(n, 4))),
