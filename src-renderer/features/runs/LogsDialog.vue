@@ -8,6 +8,7 @@ import ErrorMessage from '../../components/ErrorMessage.vue';
 /** Takes pasted server logs. For the open diagnosis, it also takes files. */
 const store = useLogsDialogStore();
 const isAdding = computed(() => store.request?.addTo !== undefined);
+const pasted = computed(() => store.request?.pasted);
 const field = useTemplateRef('field');
 
 function onChosen(): void {
@@ -19,20 +20,37 @@ function onChosen(): void {
 <template>
   <ModalDialog
     :open="store.request !== null"
-    :title="isAdding ? 'Add logs' : 'Diagnose pasted logs'"
+    :title="
+      pasted ? 'Add the pasted logs to this diagnosis?' : isAdding ? 'Add logs' : 'Diagnose pasted logs'
+    "
     class="top-[12vh] max-h-[80vh] w-[min(40rem,92vw)] overflow-y-auto"
     @close="store.close()"
   >
     <template #description>
       <template v-if="!store.request?.isPossible">{{ store.error }}</template>
+      <template v-else-if="pasted"
+        >Add them if they are from the same cluster. Your bookmarks and notes are kept.</template
+      >
       <template v-else-if="isAdding"
         >Paste the log of another member, or choose or drop files. Your bookmarks and notes are
         kept.</template
       >
       <template v-else>Paste the log of one member. You can add the logs of the others afterwards.</template>
     </template>
+    <div v-if="pasted" class="grid grid-cols-1 gap-3">
+      <!-- The primary button comes first, so that it gets the focus. -->
+      <div class="flex flex-wrap gap-2">
+        <button type="button" class="button button-primary" @click="store.submit(pasted)">Add</button>
+        <button type="button" class="button" @click="store.submit(pasted, { isSeparate: true })">
+          Diagnose separately
+        </button>
+        <span class="flex-1 self-center text-t2" role="status">{{ store.isBusy ? 'Reading…' : '' }}</span>
+        <DialogClose class="button">Cancel</DialogClose>
+      </div>
+      <ErrorMessage v-if="store.error" class="error-text" :text="store.error" />
+    </div>
     <form
-      v-if="store.request?.isPossible"
+      v-else-if="store.request?.isPossible"
       class="grid grid-cols-1 gap-3"
       @submit.prevent="store.submit(store.text)"
     >

@@ -23,6 +23,7 @@ import { useExperimentsStore } from '../experiments/experiments-store.ts';
 import { useLocationStore } from '../places/location-store.ts';
 import { useTourStore } from '../tour/tour-store.ts';
 import { selectFilesOfOneRun } from './files-of-one-run.ts';
+import { useLogsDialogStore } from './logs-store.ts';
 import { useNewRunNoticeStore } from './notices-store.ts';
 
 const YAML = /\.ya?ml$/i;
@@ -53,6 +54,7 @@ export const useRunLibraryStore = defineStore('library', () => {
   const settings = useSettingsStore();
   const notices = useNewRunNoticeStore();
   const tour = useTourStore();
+  const logsDialog = useLogsDialogStore();
   const busy = ref<RunLibraryAction | null>(null);
   const error = ref<{ task: RunLibraryAction; text: string } | null>(null);
   /** The live run. Only one cluster runs at a time. */
@@ -193,12 +195,15 @@ export const useRunLibraryStore = defineStore('library', () => {
     await openStarted(await attempt('file', () => bridge.openFile(file)));
   }
 
-  /** Diagnoses pasted logs, or follows a pasted link. */
+  /** Diagnoses pasted logs, or follows a pasted link. While a diagnosis is shown, offers to add the logs to it. */
   async function openPasted(text: string): Promise<void> {
     if (text.trim() === '')
       announcer.announce('The clipboard has no text. Copy the lines of a server log first.');
-    else if (!(await place.goToLink(text)))
+    else if (!(await place.goToLink(text))) {
+      const shown = view.needsRun && run.hasServerClocks ? run.runId : null;
+      if (shown !== null && (await logsDialog.offerToAdd(text, shown))) return;
       await openStarted(await attempt('file', () => bridge.openLogs(text)));
+    }
   }
 
   /**
