@@ -16,6 +16,9 @@ const LEVELS: ReadonlyMap<unknown, LogLevel> = new Map(
 const LEVEL_MARK =
   /(?:level|lvl|severity)\\?"?[=:] ?\\?"?(\w+)|\[(debug|info|warn(?:ing)?|error|fatal)\]|(?<![\w./-])(TRACE|DEBUG|INFO?|WARN(?:ING)?|WRN|ERR(?:OR?)?|FATAL?|PANIC|CRIT(?:ICAL)?)(?![\w./-])|^(?:==> )?([Ee]rror|[Ww]arning|[Ff]atal)[: (]/;
 const HEAD_LENGTH = 200;
+/** Matches the words that report a problem in a line of any level. */
+export const FAILURE =
+  /(?<![\w./-])(?:error|warning|failed|fatal|unable to|cannot|could not)(?![\w/-]|\.\w)|\/FAILURE\b/i;
 
 export function parseLevel(name: unknown): LogLevel | undefined {
   return LEVELS.get(name) ?? (typeof name === 'string' ? LEVELS.get(name.toLowerCase()) : undefined);

@@ -3,12 +3,16 @@ import type { ServerLogDetector } from '../../formats/detect-format.ts';
 import { ExchangeError } from '../../formats/files/output-file.ts';
 import { findLineWriter } from '../facts/line-writer.ts';
 import { recognizeLine, SUPPORTED_SERVERS } from '../facts/log-system.ts';
-import { findLevel } from '../lines/levels.ts';
+import { FAILURE, findLevel } from '../lines/levels.ts';
 import { recognizeUnsupportedSystem, UNSUPPORTED_LINES_MAX } from './other-systems.ts';
 import { readLogRecords } from './records.ts';
 import { unwrapLine, unwrapRecord, type UnwrappedLine } from './unwrap.ts';
 
 type Progress = (bytesRead: number) => void;
+
+/** Matches a timestamp that starts a line, or follows labels such as `host:`, and is not a cell of a CSV row. */
+const LEADING_TIME =
+  /^(?:\S{1,100}(?:[:\]]| +\|) +){0,4}\[?(?:[\d/-]{10}[T ]|\S{3} {1,2}\d\d? )\d\d:\d\d:\d\d(?:,\d+)?[^\s,;]*\s/;
 
 export const SERVER_LOGS: ServerLogDetector = {
   products: SUPPORTED_SERVERS,
@@ -28,10 +32,14 @@ export function containsServerLog(file: string, progress?: Progress): boolean {
   );
 }
 
-/** True if a logger wrote the line. A timestamp is not enough, because tables and prose have them too. */
+/**
+ * True if a logger wrote the line. A timestamp is not enough, because tables and prose have them too. A line in an
+ * unknown format also needs a level, a process id or words that report a problem.
+ */
 export function isLogLine({ line, stamp, wrapper }: UnwrappedLine, text: string): boolean {
   if (line.level !== undefined || stamp !== undefined) return true;
-  return wrapper.hasProcess === true || findLevel(text) !== undefined;
+  if (wrapper.hasProcess === true || findLevel(text) !== undefined) return true;
+  return LEADING_TIME.test(text) && FAILURE.test(text);
 }
 
 function isIdentifying({ line }: UnwrappedLine): boolean {

@@ -2,6 +2,7 @@
 import { statSync } from 'node:fs';
 import type { InputFile } from '../../formats/files/input-file.ts';
 import { ExchangeError } from '../../formats/files/output-file.ts';
+import { replaceUnprintable } from '../../text/text-decoding.ts';
 import type { LineLoss } from '../../trace/model/logged-warnings.ts';
 import type { LogFact } from '../facts/facts.ts';
 import type { FactLine, ServerLog } from './server-log.ts';
@@ -186,6 +187,9 @@ function explainSkipped({ input: { label }, streams, unsupported, kills }: Scann
 }
 
 function explainNoLogs(files: readonly ScannedFile[], inputs: readonly InputFile[]): string {
+  const kill = files.flatMap(({ kills }) => kills).at(-1)?.source;
+  if (kill !== undefined && files.every(({ unsupported }) => unsupported === undefined))
+    return `${kill.file} is the log of a host, so add the servers' own logs. Its last kill of a process is in line ${kill.line}: ${replaceUnprintable(kill.text)}`;
   const telling =
     files.find(({ unsupported }) => unsupported !== undefined) ??
     (inputs.length === 1 ? files[0] : undefined);

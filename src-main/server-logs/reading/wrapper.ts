@@ -23,9 +23,12 @@ const IP_ADDRESS = /^\d+(?:\.\d+){3}$/;
 const TAG = /(\S+)\[\d+\]:/;
 /** Matches the name and the process id of that tag in a whole line. */
 export const PROCESS_TAG = /^(?:[^\s{]+ +){1,6}?([\w.-]+)\[(\d+)\]: /;
-/** Matches the syslog header between the timestamp and the message, in the RFC 5424 or the classic form. */
+/**
+ * Matches the syslog header between the timestamp and the message, in the RFC 5424 or the classic form, or the
+ * bracket that closes the timestamp.
+ */
 const SYSLOG_HEADER =
-  /^(?: \S+ \S*[^\s:] \S+ \S+ (?:-|(?:\[[^\]]*\])+) |(?: \S*[^\s:]){0,2} \S+:(?: |$)| std(?:out|err) [FP] |)/;
+  /^(?: \S+ \S*[^\s:] \S+ \S+ (?:-|(?:\[[^\]]*\])+) |(?: \S*[^\s:]){0,2} \S+:(?: |$)| std(?:out|err) [FP] |\]:? |)/;
 /** A level and a logger, as in `ERROR db:`, look like the host and the tag of syslog. */
 const LEVEL_WORD = /^ (?:DEBUG|INFO|WARN(?:ING)?|ERROR|FATAL) /;
 

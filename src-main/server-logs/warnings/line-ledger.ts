@@ -5,7 +5,7 @@ import type { LineLoss, LogLevel, LostLines } from '../../trace/model/logged-war
 import { SOURCE_TEXT_LENGTH_MAX, type SourceLine } from '../../trace/model/source-lines.ts';
 import type { LogFact } from '../facts/facts.ts';
 import { formatMessage, getErrorField } from '../facts/warning-table.ts';
-import { findLevel } from '../lines/levels.ts';
+import { FAILURE, findLevel } from '../lines/levels.ts';
 import type { LogLine } from '../lines/log-line.ts';
 import { maskMessage, compileMasked } from './mask-message.ts';
 import { MessagePatterns, type MessagePattern, type MessageClass } from './message-patterns.ts';
@@ -26,8 +26,6 @@ const HASHED_LETTERS = 10;
 const NO_FACTS: readonly LogFact[] = [];
 /** These facts say who wrote a line, and nothing about its message. */
 const IDENTITY: ReadonlySet<string> = new Set(['self', 'other', 'replica', 'alias', 'version', 'settings']);
-const FAILURE =
-  /(?<![\w./-])(?:error|warning|failed|fatal|unable to|cannot|could not)(?![\w/-]|\.\w)|\/FAILURE\b/i;
 
 export class LineLedger {
   lines = 0;

@@ -97,6 +97,23 @@ describe('warnings that no table knows', () => {
     expect(list(summary.otherWarnings)).toEqual(['warning 6 the widget is loose']);
   });
 
+  it.each([
+    '10.0.0.7: user: warning: [2026-05-01T10:00:0#.5Z]: ',
+    '[2026-05-01 10:00:0#] ',
+    'May  1 10:00:0# elm init: ',
+  ])('are listed from lines in the unknown format "%s"', async (prefix) => {
+    const messages = ['task started', 'task failed with code 137'];
+    const log = range(6, (n) => prefix.replace('#', n) + messages[n % 2]).join('\n');
+    expect((await diagnose({ log })).summary.otherWarnings).toMatchObject([
+      { count: 3, example: messages[1] },
+    ]);
+  });
+
+  it.each(['Our backup at 2026-05-01 10:00:00 failed again.', '2026-05-01 10:00:00,order 7,failed'])(
+    'are not looked for in prose or a table: %s',
+    async (text) => expect(await diagnose({ text })).toBeUndefined(),
+  );
+
   it('are all counted beyond the limits, and a flood hides no later error or repeated warning', async () => {
     const { otherWarnings, lineCounts, unreadLines } = await summarize(
       range(1_500, (n) => line(n / 10, 'warn', distinctWords(n, 4))),

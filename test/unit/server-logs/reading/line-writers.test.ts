@@ -72,3 +72,8 @@ describe('a line next to those of a server', () => {
     expect(log?.lines.map(({ source }) => source.line)).toEqual([1, 2]);
   });
 });
+
+it('quotes the last kill if there is only the log of a host', () => {
+  const kill = 'May  1 10:00:00 elm kernel: Out of memory: Killed process 7 (etcd)';
+  expect(() => readLogTexts(folder, [kill])).toThrow(`line 1: ${kill}`);
+});
