@@ -28,8 +28,11 @@ export const QUOTED_LENGTH_MAX = 1_000_000;
 const NO_FIELDS: LogFields = {};
 const ISO = String.raw`\d{4}-\d\d-\d\d[T ]\d\d:\d\d:\d\d(?:[.,]\d+)?(?:Z|[+-]\d\d:?\d\d)?`;
 const GO_TIME = String.raw`\d{4}/\d\d/\d\d \d\d:\d\d:\d\d(?:\.\d+)?`;
-/** Matches the component that precedes a message. Nomad 0.10 adds a second one: `nomad: raft: …`. */
-const PART = /^(?:[\w./-]+\.go:\d+: )?(?:([a-z][\w/.-]{0,60}): )?(?:raft: )?/;
+/**
+ * Matches the component that precedes a message. Nomad 0.10 adds a second one: `nomad: raft: …`. A unit such as
+ * `nomad.service` is the subject of a message from systemd, and not its writer.
+ */
+const PART = /^(?:[\w./-]+\.go:\d+: )?(?:([a-z][\w/.-]{0,60})(?<!\.service): )?(?:raft: )?/;
 /**
  * Matches one field, as in `term=3 leader="Node at …"`. Older versions of hclog do not escape the quotes in a value, so
  * a quote ends it only before the next field. A value that is never closed takes the rest of the line.

@@ -8,6 +8,8 @@ import type { Timestamp, WrapperTimestamp, YearlessTimestamp } from '../lines/ti
 
 const MINUTE_US = 60_000_000;
 const DAY_US = 1_440 * MINUTE_US;
+/** A log takes its year from another only if that puts their last lines at most this far apart. */
+const SAME_PERIOD_US = 31 * DAY_US;
 
 export class LineClock {
   /** A local time near the next line, from which a missing year is taken. */
@@ -20,6 +22,8 @@ export class LineClock {
   #ownOffsetUs = 0;
   #hasYear = false;
   #isZoned = false;
+  /** The time of the last line that states its year. */
+  #datedUs: number | undefined;
 
   /**
    * @param modifiedMs The modification time of the file. It gives the year if no line does.
@@ -53,6 +57,26 @@ export class LineClock {
     this.#nearUs = own.localUs;
     this.#wrapperOffsetUs = roundToZone(this.#toLocal(wrapper) - atUs);
     return this.#toTime(atUs, own);
+  }
+
+  /**
+   * If no line stated a year, moves all lines to the year of another log from the same weeks. Call it after the last
+   * line.
+   */
+  takeYearFrom(others: readonly LineClock[]): void {
+    const lastUs = this.#nearUs;
+    if (this.#datedUs !== undefined || lastUs === undefined) return;
+    const lastMs = Math.floor(lastUs / 1_000);
+    const shiftsUs = others.flatMap((other) => {
+      const datedUs = other.#datedUs;
+      if (datedUs === undefined) return [];
+      const year = new Date(datedUs / 1_000).getUTCFullYear();
+      return [year - 1, year, year + 1]
+        .map((near) => (new Date(lastMs).setUTCFullYear(near) - lastMs) * 1_000)
+        .filter((shiftUs) => Math.abs(lastUs + shiftUs - datedUs) <= SAME_PERIOD_US);
+    });
+    const [shiftUs = 0] = shiftsUs.sort((a, b) => Math.abs(a) - Math.abs(b));
+    if (shiftUs !== 0) this.#correctEarlier(shiftUs, false);
   }
 
   #learnZone(shiftUs: number): void {
@@ -94,7 +118,8 @@ export class LineClock {
     return bestUs;
   }
 
-  #toTime(atUs: number, { withinUs }: WrapperTimestamp): LineTime {
-    return { atUs, withinUs, isZoned: this.#isZoned };
+  #toTime(atUs: number, stamp: WrapperTimestamp): LineTime {
+    if ('localUs' in stamp) this.#datedUs = atUs;
+    return { atUs, withinUs: stamp.withinUs, isZoned: this.#isZoned };
   }
 }

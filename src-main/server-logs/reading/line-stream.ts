@@ -50,6 +50,7 @@ export class LineStream implements ProcessClues {
   readonly isUntimed: boolean;
   /** The source of the section. */
   readonly source: string | undefined;
+  readonly clock: LineClock;
   readonly pids = new Set<string>();
   /** The first line of each layout. */
   readonly samples = new Map<Layouts, NumberedLine>();
@@ -67,7 +68,6 @@ export class LineStream implements ProcessClues {
   readonly distributionClues = new Set<DistributionClue>();
   readonly #store: LineStore;
   readonly #origin: string;
-  readonly #clock: LineClock;
   readonly #programs: LoggingProgram[] = [];
   readonly #components = new Set<string>();
   #ownLayouts: Layouts = 0;
@@ -84,7 +84,10 @@ export class LineStream implements ProcessClues {
     this.host = unwrapped.wrapper.host;
     this.#origin = unwrapped.wrapper.origin;
     if (unwrapped.wrapper.hasProcess) this.writer = findTaggedWriter(this.#origin);
-    this.#clock = new LineClock(modifiedMs, (shiftUs, isZoned) => store.shift(this.id, shiftUs, isZoned));
+    this.clock = new LineClock(modifiedMs, (shiftUs, isZoned) => {
+      store.shift(this.id, shiftUs, isZoned);
+      this.time &&= { ...this.time, atUs: this.time.atUs + shiftUs, isZoned };
+    });
   }
 
   /**
@@ -113,7 +116,7 @@ export class LineStream implements ProcessClues {
    */
   add(line: ScannedLine, earlier: readonly ScannedLine[] = []): void {
     const { unwrapped } = line;
-    const ownTime = this.#clock.next(unwrapped.stamp, unwrapped.wrapper.stamp);
+    const ownTime = this.clock.next(unwrapped.stamp, unwrapped.wrapper.stamp);
     const time = ownTime ?? (this.isUntimed ? undefined : this.time) ?? this.#placeInOrder();
     this.time = time;
     if (ownTime !== undefined) this.wrapperStamp = unwrapped.wrapper.stamp;

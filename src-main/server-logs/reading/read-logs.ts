@@ -60,6 +60,8 @@ export function readServerLogs(
   const files = scans.filter((scan) => 'streams' in scan);
   const chosen = Map.groupBy(chooseStreams(files), ({ stream }) => stream);
   if (chosen.size === 0) throw new ExchangeError(explainNoLogs(files, inputs));
+  const clocks = [...chosen.keys()].map(({ clock }) => clock);
+  for (const clock of clocks) clock.takeYearFrom(clocks);
   const parts = new Map(
     files.map((file) => [
       file,

@@ -37,6 +37,23 @@ describe('the time of a line', () => {
     ]);
   });
 
+  it.each([
+    ['Mar  4', '2024-03-04', '2024-03-04'],
+    ['Dec 31', '2024-01-01', '2023-12-31'],
+    ['Sep  4', '2024-03-04', '2028-09-04'],
+  ])('on %s, beside another log of %s, is on %s', (day, stated, expected) => {
+    const [log] = readLogTexts(folder, [journal(`${day} 08:00:00`), json(`${stated}T08:00:00Z`)]);
+    expect(log?.lines[0]?.atUs).toBe(Date.parse(`${expected}T08:00:00Z`) * 1_000);
+  });
+
+  it('does not come from systemd’s message about the server', () => {
+    const lines = [
+      'Mar 04 08:00:00 elm nomad[4]: 2024-03-04T08:00:00.400Z [INFO]  nomad: serf: started',
+      'Mar 04 08:00:01 elm systemd[1]: nomad.service: Main process exited, code=exited, status=1/FAILURE',
+    ];
+    expect(readTimes(lines)).toEqual(['2024-03-04T08:00:00Z']);
+  });
+
   it('takes only the year from a line that has no zone', () => {
     const lines = [
       journal('Apr 11 11:15:00'),
