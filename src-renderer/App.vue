@@ -33,6 +33,7 @@ import LinkPrompt from './features/places/LinkPrompt.vue';
 import { createPlaybackCommands } from './features/playback/playback-commands.ts';
 import { createLogsCommands } from './features/runs/logs-commands.ts';
 import LogsDialog from './features/runs/LogsDialog.vue';
+import MemberNamesDialog from './features/runs/MemberNamesDialog.vue';
 import CommandHistoryDialog from './features/runs/CommandHistoryDialog.vue';
 import RunNotices from './features/runs/RunNotices.vue';
 import FreeSpaceDialog from './features/storage/FreeSpaceDialog.vue';
@@ -158,6 +159,7 @@ onUnmounted(() => {
     <CompareDialog />
     <ForkDialog />
     <LogsDialog />
+    <MemberNamesDialog />
     <FreeSpaceDialog v-if="HAS_LAB" />
     <FollowPrompt />
     <BookmarkDialog />

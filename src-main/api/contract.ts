@@ -391,6 +391,10 @@ interface ApiMethods {
   importGroup: { runId: RunId };
   /** Rejects with the reason if no logs can be added to the run. */
   checkLogSources: Record<string, never>;
+  /** Rejects with the reason if the members of the run cannot be named. */
+  listMemberNames: { members: MemberName[] };
+  /** Returns a new run. A member that is not listed gets its original name. */
+  nameMembers: { runId: RunId };
   execute: CommandResult;
   /** Runs any query on a live or saved trace. */
   query: unknown;
@@ -520,3 +524,12 @@ interface ApiStreams {
   previewDocument: DocumentStatus;
 }
 export type StreamSnapshot<S extends StreamName> = ApiStreams[S];
+
+/** A member of a run from server logs. */
+export interface MemberName {
+  node: string;
+  /** The name, id or address that the logs give. */
+  originalName: string;
+  /** The name that the user gave, or an empty string. */
+  name: string;
+}

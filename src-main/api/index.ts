@@ -45,6 +45,7 @@ export {
   toNodeIds,
   type DisplayNames,
 } from '../trace/model/display-names.ts';
+export { GIVEN_NAME_LENGTH_MAX } from '../formats/model/given-names.ts';
 export { measureColumns } from '../text/measure-columns.ts';
 export { toShownInfo } from '../trace/model/coverage/shown-info.ts';
 export * from '../trace/model/coverage/rule-outcome.ts';

@@ -10,6 +10,7 @@ import {
 } from '../experiments/model/results.ts';
 import { commandSchema } from '../trace/model/commands/command-schema.ts';
 import { EXPORT_FORMATS, EXPORT_TABLES } from '../formats/model/exchange-formats.ts';
+import { GIVEN_NAME_LENGTH_MAX } from '../formats/model/given-names.ts';
 import { PROTOCOL_IDS } from '../trace/model/protocols/protocols.ts';
 import { id, nothing, ns, querySchemas, span, type QueryName } from '../trace/model/queries/query-schemas.ts';
 import { SQL_LIMITS } from '../trace/model/queries/sql.ts';
@@ -288,6 +289,13 @@ const methodSchemas = {
   }),
   showExport: z.strictObject({ shownAs: z.string().max(64) }),
   checkLogSources: z.strictObject({ runId }),
+  listMemberNames: z.strictObject({ runId }),
+  nameMembers: z.strictObject({
+    runId,
+    names: z
+      .array(z.strictObject({ node: id, name: z.string().min(1).max(GIVEN_NAME_LENGTH_MAX) }))
+      .max(1_000),
+  }),
   listImportGroups: z.strictObject({ runId }),
   importGroup: z.strictObject({ runId, group: z.string().min(1).max(100) }),
   cancelTransfer: z.strictObject({ id: z.number().int().min(0) }),

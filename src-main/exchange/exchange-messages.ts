@@ -1,5 +1,6 @@
 /** The IPC messages between the supervisor and the import/export process (`serialization: 'advanced'`). */
 import type { ExportFormat, GroupChoice, ImportFormat } from '../formats/model/exchange-formats.ts';
+import type { GivenName, NameRequest } from '../formats/model/given-names.ts';
 import type { ImportSummary } from '../formats/model/import-summary.ts';
 import type { TimeInterval } from '../trace/model/time-intervals.ts';
 import type { Reproduction } from '../formats/model/reproduction.ts';
@@ -49,6 +50,8 @@ export interface ImportOptions extends ImportedFile {
   readonly format: ImportFormat | 'auto';
   /** The Raft group to import from server logs. By default, it is the group with the most elections. */
   readonly group?: string | undefined;
+  /** The user's names for the members in server logs. */
+  readonly names?: readonly NameRequest[] | undefined;
   readonly out: string;
   /** A temporary path next to `out`, used until the file is complete. */
   readonly part: string;
@@ -96,6 +99,8 @@ export interface ImportOutcome {
   readonly notes?: readonly string[];
   /** Present if the server logs hold several Raft groups. */
   readonly groups?: GroupChoice;
+  /** The requested names whose members were found. */
+  readonly names?: readonly GivenName[];
   readonly runId: string;
   /** For a history with server logs, the format of the history. */
   readonly format: ImportFormat;

@@ -79,12 +79,12 @@ export async function importTrace(
     const title =
       companions !== undefined && inputs[0].isNamed ? inputs[0].label : (options.name ?? options.file);
     const name = history?.taken?.name ?? basename(title).replace(/\.gz$/i, '');
-    const { group, freshId, labVersion, now } = options;
+    const { group, names, freshId, labVersion, now } = options;
     if (group !== undefined && format !== 'server-logs' && companions === undefined)
       throw new ExchangeError(
         `${name} is in ${format} format. Omit --group, which applies only to server logs.`,
       );
-    const job = { file, name, inputs, scratchFolder, group, freshId, labVersion, now, progress: read };
+    const job = { file, name, inputs, scratchFolder, group, names, freshId, labVersion, now, progress: read };
     const record = (reader: (job: ImportJob) => ImportedRun): ReturnType<typeof recordImportedTrace> =>
       recordImportedTrace(
         part,
@@ -119,6 +119,7 @@ export async function importTrace(
       status,
       ...(notes.length > 0 ? { notes } : {}),
       ...(groups && { groups }),
+      ...(names && { names: run.names ?? [] }),
       ...(summary && { summary }),
     };
   } catch (error) {

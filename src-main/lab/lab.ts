@@ -397,6 +397,8 @@ class DesktopLab implements AppBackend {
       readLogSources(this.#runs.saved.folderOf(runId));
       return {};
     },
+    listMemberNames: async ({ runId }) => ({ members: await this.#incoming.listMemberNames(runId) }),
+    nameMembers: async ({ runId, names }) => ({ runId: await this.#incoming.nameMembers(runId, names) }),
     listImportGroups: ({ runId }) => ({ groups: this.#incoming.listGroups(runId) }),
     importGroup: async ({ runId, group }) => ({ runId: await this.#incoming.importGroup(runId, group) }),
     cancelTransfer: ({ id }) => {

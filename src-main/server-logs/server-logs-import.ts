@@ -72,7 +72,7 @@ function buildRun(job: ImportJob, store: LineStore, interleave: Interleave | und
     throw new ExchangeError(
       `${untimed.file} has no timestamps, so it cannot be aligned with a history. Export the log with timestamps.`,
     );
-  const cluster = scanClusterLogs(chosen.logs);
+  const cluster = scanClusterLogs(chosen.logs, job.names);
   const clock = new SourceClock(job.spools);
   const interleaved = interleave?.(cluster, clock);
   const recording = new RunClock(clock, cluster, new EventEvidence(cluster), interleaved);
@@ -150,6 +150,7 @@ function buildRun(job: ImportJob, store: LineStore, interleave: Interleave | und
     status: 'complete',
     reason: 'imported',
     groups: chosen.groups,
+    names: cluster.givenNames,
     noted: remarks.map((remark) => ({ table: 'bookmark', row: recording.bookmark(remark, job.now) })),
     notes: remarks.map(({ text }) => text),
   };

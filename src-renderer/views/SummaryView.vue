@@ -66,14 +66,12 @@ onUnmounted(() => {
           </h1>
           <div class="text-[0.9375rem] leading-5.5 text-t2">
             <p class="mr-1.5 inline"><NamedText :text="store.summary.outcome" /></p>
-            <button
-              v-if="HAS_LAB && run.hasServerClocks"
-              type="button"
-              class="link"
-              @click="runCommand('run.add-logs')"
-            >
-              Add logs…
-            </button>
+            <span v-if="HAS_LAB && run.hasServerClocks" class="inline-flex gap-3">
+              <button type="button" class="link" @click="runCommand('run.add-logs')">Add logs…</button>
+              <button type="button" class="link" @click="runCommand('run.name-members')">
+                Name members…
+              </button>
+            </span>
           </div>
           <p v-if="store.isPartial" class="text-t3" data-testid="summary-partial">
             This summary covers the first {{ formatDuration(store.info.durationNs) }}.

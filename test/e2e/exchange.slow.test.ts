@@ -89,7 +89,7 @@ function expectRedacted(file: string): void {
   expect(text).not.toMatch(/"k\d/);
 }
 
-/** Pastes one member's log, and adds the log of a member whose name is not a valid node id. */
+/** Pastes one member's log, adds the log of a member whose name is not a valid node id, and names a member. */
 async function pasteAndAddLogs(window: LabWindow): Promise<void> {
   const { page } = window;
   const logOf = (name: string): string => etcdLog({ name }).replaceAll(/\bada\b/g, 'zürich');
@@ -130,6 +130,26 @@ async function pasteAndAddLogs(window: LabWindow): Promise<void> {
     .first()
     .click();
   await page.waitForURL(/select=node%3Az-rich/);
+
+  await goTo(page, 'Summary');
+  await page.getByRole('button', { name: 'Name members…' }).click();
+  await page.getByRole('textbox', { name: 'bob' }).fill('<i &amp;');
+  await expectAccessible(page);
+  await takeScreenshot(window, 'name-members');
+  await page.keyboard.press('Enter');
+  await page
+    .getByRole('paragraph')
+    .filter({ hasText: 'the logs of <i &amp; and zürich' })
+    .waitFor({ timeout: WAIT_MS });
+
+  // The clipboard still has the first log.
+  await page.keyboard.press('ControlOrMeta+v');
+  const question = page.getByRole('dialog', { name: 'Add the pasted logs to this diagnosis?' });
+  await question.waitFor();
+  await page.keyboard.press('Enter');
+  await question.getByText(/already has these logs/).waitFor();
+  await question.getByRole('button', { name: 'Diagnose separately' }).click();
+  await page.getByRole('paragraph').filter({ hasText: 'Only the log of bob' }).waitFor({ timeout: WAIT_MS });
 }
 
 inOneWindow('desktop', 'exporting and importing a trace', (look) => {

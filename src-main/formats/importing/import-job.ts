@@ -5,6 +5,7 @@
 import { mkdirSync, rmSync } from 'node:fs';
 import { getErrorMessage } from '../../runtime/error-message.ts';
 import type { GroupChoice } from '../model/exchange-formats.ts';
+import type { GivenName, NameRequest } from '../model/given-names.ts';
 import { storeGroupOverview } from '../../trace/group-rows.ts';
 import type { GroupOverview } from '../../trace/model/groups.ts';
 import type { RunHeader } from '../../trace/trace-messages.ts';
@@ -34,6 +35,8 @@ export interface ImportJob {
   readonly scratchFolder: string;
   /** The Raft group to import from server logs. */
   readonly group?: string | undefined;
+  /** The user's names for the members in server logs. */
+  readonly names?: readonly NameRequest[] | undefined;
   readonly spools: ImportSpoolWriter;
   /** The run id to use if the file has none. */
   readonly freshId: string;
@@ -51,6 +54,8 @@ export interface ImportedRun extends MissingEventsFlag {
   /** Notes for the user. */
   readonly notes?: readonly string[];
   readonly groups?: GroupChoice | undefined;
+  /** The requested names whose members were found. */
+  readonly names?: readonly GivenName[];
   /** Present if the run had many Raft groups. */
   readonly overview?: GroupOverview | undefined;
 }

@@ -2,7 +2,7 @@
 import { createReadStream, existsSync, renameSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { createScratchFolder, type ScratchFolder } from '../../runtime/scratch.ts';
-import type { RunId } from '../../api/contract.ts';
+import type { MemberName, RunId } from '../../api/contract.ts';
 import type { DataRoot } from './data-root.ts';
 import type { SavedRuns } from '../runs/saved-runs.ts';
 import { UnrelatedFilesError } from '../../formats/files/output-file.ts';
@@ -12,9 +12,12 @@ import {
   needsImportBasedOnHeader,
   type FileWithDisplayName,
   type ImportExportManager,
+  type LogChoices,
 } from './transfers.ts';
 import { saveUpload, saveUploads, peekUpload, type UploadedFile } from './upload.ts';
 import { readImportSummary, type ImportSummary } from '../../formats/model/import-summary.ts';
+import { findNameProblem, type NameRequest } from '../../formats/model/given-names.ts';
+import { readDisplayNames } from '../../trace/model/display-names.ts';
 import { copyBookmarks } from './copy-bookmarks.ts';
 import { keepLogSources, readLogSources, selectNewFiles } from './log-sources.ts';
 import { PASTED_TEXT } from '../../api/bridge.ts';
@@ -87,16 +90,37 @@ export class FileOpener {
     );
   }
 
-  /** Imports logs as a new run. With `addTo`, it also has the logs and bookmarks of that run, which is not changed. */
+  /** Imports logs as a new run. With `addTo`, it also has the logs, names and bookmarks of that run, which is not changed. */
   openLogs(logs: IncomingLogs, addTo: RunId | undefined): Promise<RunId> {
     return this.#withFiles(logs, async (files) => {
-      const runId = addTo === undefined ? await this.#import(files) : await this.#add(files, addTo);
-      const ownTitle = files[0]?.name === PASTED_TEXT ? 'Pasted logs' : undefined;
-      const title = addTo === undefined ? ownTitle : this.#saved.title(addTo);
-      if (title !== undefined) this.#saved.rename(runId, title);
+      if (addTo !== undefined) return this.#add(files, addTo);
+      const runId = await this.#import(files);
+      if (files[0]?.name === PASTED_TEXT) this.#saved.rename(runId, 'Pasted logs');
       this.#changed();
       return runId;
     });
+  }
+
+  /** @throws With a message for the user if the run's logs are not available. */
+  async listMemberNames(runId: RunId): Promise<MemberName[]> {
+    const { names } = readLogSources(this.#saved.folderOf(runId));
+    const { nodes, options } = await this.#saved.query(runId, 'info', {});
+    const shown = readDisplayNames(options);
+    return nodes.map((node) => {
+      const given = names.find((one) => one.node === node);
+      return { node, originalName: given?.originalName ?? shown.get(node) ?? node, name: given?.name ?? '' };
+    });
+  }
+
+  /** Imports the logs of a run again, because a trace also has the names in its sentences. Returns the new run. */
+  async nameMembers(runId: RunId, names: readonly NameRequest[]): Promise<RunId> {
+    const members = await this.listMemberNames(runId);
+    const problem = findNameProblem(names, new Map(members.map((one) => [one.node, one.originalName])));
+    if (problem !== undefined) throw new Error(problem);
+    const { files, group } = readLogSources(this.#saved.folderOf(runId));
+    const named = await this.#import(files, { group, names });
+    await this.#copyAnnotations(runId, named);
+    return named;
   }
 
   listGroups(runId: RunId): GroupChoice | null {
@@ -108,7 +132,7 @@ export class FileOpener {
     const logs = this.#grouped;
     if (!logs?.runs.has(runId)) throw new Error('The logs of this run are no longer open. Open them again.');
     const [known] = [...logs.runs].find(([id, { chosen }]) => chosen === group && this.#saved.has(id)) ?? [];
-    return known ?? this.#import(logs.files, group);
+    return known ?? this.#import(logs.files, { group });
   }
 
   /** Removes the uploads that were kept. */
@@ -118,20 +142,28 @@ export class FileOpener {
   }
 
   async #add(given: readonly FileWithDisplayName[], addTo: RunId): Promise<RunId> {
-    const { files, group } = readLogSources(this.#saved.folderOf(addTo));
+    const { files, ...choices } = readLogSources(this.#saved.folderOf(addTo));
     const added = await selectNewFiles(files, given);
     if (added.length === 0)
       throw new Error('This diagnosis already has these logs. Add the log of another member.');
     const before = readImportSummary((await this.#saved.query(addTo, 'info', {})).options);
-    const runId = await this.#import([...files, ...added], group, (after) => assertExtended(before, after));
-    try {
-      await copyBookmarks(this.#saved, addTo, runId);
-    } catch (error) {
-      await this.#saved.remove(runId);
-      this.#changed();
-      throw error;
-    }
+    const runId = await this.#import([...files, ...added], choices, (after) => assertExtended(before, after));
+    await this.#copyAnnotations(addTo, runId);
     return runId;
+  }
+
+  /** Gives a new import the bookmarks and the title of the previous one. Removes the new run if that fails. */
+  async #copyAnnotations(from: RunId, to: RunId): Promise<void> {
+    try {
+      await copyBookmarks(this.#saved, from, to);
+      const title = this.#saved.title(from);
+      if (title !== undefined) this.#saved.rename(to, title);
+    } catch (error) {
+      await this.#saved.remove(to);
+      throw error;
+    } finally {
+      this.#changed();
+    }
   }
 
   #withFiles(
@@ -197,22 +229,26 @@ export class FileOpener {
    */
   async #import(
     files: readonly FileWithDisplayName[],
-    group?: string,
+    choices?: LogChoices,
     check?: (summary: ImportSummary | undefined) => void,
   ): Promise<RunId> {
     const [first, ...more] = files;
     if (first === undefined) throw new Error('No file was selected. Choose a file.');
     const scratch = createScratchFolder('import', this.#dataRoot.folder);
     try {
-      const { runId, groups, summary, format, hasServerLogs } = await this.#transfers.import(
+      const { runId, groups, names, summary, format, hasServerLogs } = await this.#transfers.import(
         first,
         join(scratch.folder, RUN_FILES.trace),
         more,
-        group,
+        choices,
       );
       check?.(summary);
       if (format === 'server-logs' || hasServerLogs)
-        await keepLogSources(scratch.folder, { files, group: groups?.chosen }, this.#dataRoot.folder);
+        await keepLogSources(
+          scratch.folder,
+          { files, group: groups?.chosen, names: names ?? [] },
+          this.#dataRoot.folder,
+        );
       if (groups !== undefined) {
         if (this.#grouped?.files !== files) this.close();
         this.#grouped ??= { files, runs: new Map() };

@@ -1,9 +1,10 @@
-/** Keeps the logs from which a run was imported in its folder, so that they can be imported again with more logs. */
+/** Keeps the logs from which a run was imported in its folder, so that they can be imported again with more logs or other names. */
 import { createHash } from 'node:crypto';
 import { createReadStream, existsSync, readFileSync } from 'node:fs';
 import { cp, link, mkdir, rm, stat, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { z } from 'zod';
+import type { GivenName } from '../../formats/model/given-names.ts';
 import { parseStoredJson } from '../../trace/stored-json.ts';
 import { getKeptLogName, LOG_LIST_FILE, RUN_FOLDERS } from '../../trace/run-files.ts';
 import type { FileWithDisplayName } from './transfers.ts';
@@ -15,18 +16,22 @@ const REMEDY = 'Open all the logs together instead.';
 const listSchema = z.object({
   files: z.array(z.object({ file: z.string(), name: z.string() })).min(1),
   group: z.string().optional(),
+  names: z
+    .array(z.object({ node: z.string(), name: z.string(), ref: z.string(), originalName: z.string() }))
+    .default([]),
 });
 
 export interface LogSources {
   readonly files: readonly FileWithDisplayName[];
   /** The Raft group that the run shows, if the logs hold several. */
   readonly group?: string | undefined;
+  readonly names: readonly GivenName[];
 }
 
 /** Keeps nothing if that fails, for example on a full disk, because the run is complete without its logs. */
 export async function keepLogSources(
   runFolder: string,
-  { files, group }: LogSources,
+  { files, group, names }: LogSources,
   dataFolder: string,
 ): Promise<void> {
   const folder = path.join(runFolder, RUN_FOLDERS.logs);
@@ -47,7 +52,7 @@ export async function keepLogSources(
       // The lab's own files never change, so runs can share them.
       await (file.startsWith(dataFolder + path.sep) ? link(file, kept).catch(copy) : copy());
     }
-    await writeFile(path.join(folder, LOG_LIST_FILE), JSON.stringify({ files: listed, group }));
+    await writeFile(path.join(folder, LOG_LIST_FILE), JSON.stringify({ files: listed, group, names }));
   } catch {
     await rm(folder, { recursive: true, force: true });
   }
@@ -62,15 +67,15 @@ export function readLogSources(runFolder: string): LogSources {
   );
   if (data === undefined)
     throw new Error(
-      `Cannot add logs, because the lab has only the trace of this run and not its original logs. ${REMEDY}`,
+      `Cannot change this diagnosis, because the lab has only the trace of this run and not its original logs. ${REMEDY}`,
     );
   const files = data.files.map(({ file, name }) => ({ file: path.resolve(folder, file), name }));
   const missing = files.find(({ file }) => !existsSync(file));
   if (missing !== undefined)
     throw new Error(
-      `Cannot add logs, because ${missing.name} was moved, deleted or too large to keep. ${REMEDY}`,
+      `Cannot change this diagnosis, because ${missing.name} was moved, deleted or too large to keep. ${REMEDY}`,
     );
-  return { files, group: data.group };
+  return { ...data, files };
 }
 
 /** Leaves out the files that a run already has, and numbers a name that is taken: `etcd (2).log`. */

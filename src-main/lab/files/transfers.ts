@@ -13,6 +13,7 @@ import type { ChildProcessReaper } from '../../processes/reaper.ts';
 import type {
   ExportOptions,
   ExportOutcome,
+  ImportOptions,
   ImportOutcome,
   ImportExportProgress,
 } from '../../exchange/exchange-messages.ts';
@@ -32,6 +33,9 @@ export interface FileWithDisplayName {
   readonly file: string;
   readonly name: string;
 }
+
+/** What the user can choose for an import of server logs. */
+export type LogChoices = Pick<ImportOptions, 'group' | 'names'>;
 
 export interface ExportSource extends Pick<CheckableTrace, 'file' | 'foreign'> {
   readonly title: string;
@@ -195,18 +199,17 @@ export class ImportExportManager {
    *
    * @param more Log files of other servers in the same cluster. The promise rejects with
    *   `UnrelatedFilesError` if the files do not belong to one cluster.
-   * @param group The Raft group to import from server logs. By default, the one with the most elections.
    */
   import(
     { file, name }: FileWithDisplayName,
     out: string,
     more: readonly FileWithDisplayName[] = [],
-    group?: string,
+    choices: LogChoices = {},
   ): Promise<ImportOutcome> {
     const now = new Date().toISOString();
     const format = name === PASTED_TEXT ? 'server-logs' : 'auto';
     const asked = { file, name, more, format, out, force: false, freshId: uuid(), now } as const;
-    const options = { ...asked, ...(group !== undefined && { group }), labVersion: getAppVersion() };
+    const options = { ...asked, ...choices, labVersion: getAppVersion() };
     return this.#run('import', name, (onProgress) => startImport(options, this.#reaper, onProgress));
   }
 

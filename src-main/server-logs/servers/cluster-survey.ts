@@ -4,6 +4,7 @@
  */
 import { formatUtcTime } from '../../text/utc-time.ts';
 import { ExchangeError } from '../../formats/files/output-file.ts';
+import type { GivenName, NameRequest } from '../../formats/model/given-names.ts';
 import {
   collectCauses,
   collectReceivedVoteReplies,
@@ -32,6 +33,7 @@ import type { NodeId } from '../../consensus/replica.ts';
 
 export interface ClusterLogSummary extends ClusterMembers {
   readonly members: MemberRegistry;
+  readonly givenNames: readonly GivenName[];
   readonly servers: readonly ServerWithLogs[];
   /** One clock per server. */
   readonly clocks: readonly ServerClock[];
@@ -54,7 +56,10 @@ export interface ClusterLogSummary extends ClusterMembers {
  *
  * @throws ExchangeError with the file at fault and a suggested fix.
  */
-export function scanClusterLogs(serverLogs: readonly ServerLog[]): ClusterLogSummary {
+export function scanClusterLogs(
+  serverLogs: readonly ServerLog[],
+  names: readonly NameRequest[] = [],
+): ClusterLogSummary {
   const asGiven = surveyServers(serverLogs.map(addUnloggedStepDowns).map(verifyLeaderClaims));
   const completed = asGiven.logs.map(
     (log) => ((log.mayBeFiltered || showsOnlySeals(log)) && addImpliedFacts(log)) || log,
@@ -99,8 +104,10 @@ export function scanClusterLogs(serverLogs: readonly ServerLog[]): ClusterLogSum
       .filter(({ leader }) => nodes.includes(leader)),
   );
   const leaderships = findLeadershipPeriods(together, announcements, members);
+  const givenNames = members.giveNames(names);
   return {
     members,
+    givenNames,
     nodes,
     clusterSize,
     servers,

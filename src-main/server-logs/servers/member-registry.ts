@@ -2,6 +2,7 @@
  * Resolves member identities. A member has an id, addresses and a name, and each log line uses one of them.
  */
 import type { NodeId } from '../../consensus/replica.ts';
+import type { GivenName, NameRequest } from '../../formats/model/given-names.ts';
 import type { MemberRef } from '../facts/facts.ts';
 import { chooseDisplayNames, chooseNodeId } from './member-names.ts';
 import type { LogLabel } from './log-names.ts';
@@ -16,6 +17,8 @@ interface MemberIdentity {
   /** The name that a log line gives. */
   loggedName?: string | undefined;
   label?: LogLabel | undefined;
+  /** The name that the user chose. */
+  givenName?: string;
 }
 
 /** The display name of a member that nothing identifies. */
@@ -118,6 +121,22 @@ export class MemberRegistry {
     return this.#displayNames.get(node) ?? node;
   };
 
+  /** Applies the user's names, and returns those whose member was found. Call it after all members are merged. */
+  giveNames(requests: readonly NameRequest[]): GivenName[] {
+    const given = new Map<MemberIdentity, GivenName>();
+    for (const { name, ...wanted } of requests) {
+      const refs = wanted.ref === undefined ? this.refsOfNode(wanted.node) : [wanted.ref];
+      const ref = refs.find((one) => getMemberRefKind(one) !== 'name') ?? refs[0] ?? '';
+      const known = this.#known.get(ref);
+      if (known === undefined) continue;
+      const node = this.nodeOf(ref);
+      given.set(known, { node, name, ref: known.id ?? ref, originalName: this.displayNameOf(node) });
+    }
+    for (const [known, { name }] of given) known.givenName = name;
+    this.#displayNames = undefined;
+    return [...given.values()];
+  }
+
   /** Replaces the member references in braces with display names. */
   reason(text: string): string {
     return text.replace(/\{([^{}]*)\}/g, (_braced, ref: string) =>
@@ -153,10 +172,11 @@ export class MemberRegistry {
   }
 
   /** Lists what a member could be called, in order of preference. */
-  #listNames({ refs, id, loggedName, label }: MemberIdentity): string[] {
+  #listNames({ refs, id, givenName, loggedName, label }: MemberIdentity): string[] {
     const byKind = Map.groupBy(refs, getMemberRefKind);
     const [names = [], addresses = []] = [byKind.get('name'), byKind.get('address')];
     const found = [
+      givenName,
       loggedName,
       ...names.map(shortOf).filter((name) => name !== label?.name),
       label?.use === 'name' ? label.name : undefined,

@@ -2,11 +2,13 @@ import type { CommandDefinition } from '../../commands/registry.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useRunLibraryStore } from './library-store.ts';
 import { useLogsDialogStore } from './logs-store.ts';
+import { useMemberNamesStore } from './member-names-store.ts';
 
 export function createLogsCommands(): CommandDefinition[] {
   const run = useRunStore();
   const library = useRunLibraryStore();
   const dialog = useLogsDialogStore();
+  const names = useMemberNamesStore();
   return [
     {
       id: 'run.paste-logs',
@@ -25,6 +27,15 @@ export function createLogsCommands(): CommandDefinition[] {
       keys: [],
       when: () => run.hasServerClocks && (library.obstacle ?? true),
       run: () => run.runId && dialog.open(run.runId),
+    },
+    {
+      id: 'run.name-members',
+      title: 'Name the members of this diagnosis…',
+      menu: 'Name members…',
+      group: 'Run',
+      keys: [],
+      when: () => run.hasServerClocks && (library.obstacle ?? true),
+      run: () => run.runId && names.open(run.runId),
     },
   ];
 }

@@ -2,10 +2,10 @@ import { mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node
 import os from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
-import type { TraceQueryFunction } from '../../../src-main/api/index.ts';
+import { readDisplayNames, type TraceQueryFunction } from '../../../src-main/api/index.ts';
 import { createAppBackend, type AppBackend } from '../../../src-main/lab/lab.ts';
 import { leader, vault } from '../../unit/server-logs/short-logs.ts';
-import { etcdLog } from '../../unit/server-logs/written-logs.ts';
+import { etcdLog, IDS } from '../../unit/server-logs/written-logs.ts';
 
 const folder = mkdtempSync(path.join(os.tmpdir(), 'add-logs-'));
 const startLab = (): AppBackend => createAppBackend({ kind: 'browser', log: () => undefined });
@@ -69,4 +69,30 @@ it('says why logs cannot be added, and leaves the runs as they are', async () =>
   rmSync(path.join(lab.dataRoot.runs, runId, 'logs'), { recursive: true });
   await expect(add(etcdLog({ name: 'bob' }))).rejects.toThrow('only the trace of this run');
   expect(readdirSync(lab.dataRoot.runs)).toEqual(runs);
+});
+
+it('names the members of an excerpt, and keeps the names when a log is added', async () => {
+  const excerpt = await lab.openFile(
+    write('etcd.log', etcdLog({ name: 'bob' }).replaceAll(/^.*T10:00:.*\n/gm, '')),
+  );
+  const list = async (runId: string) => (await lab.call('listMemberNames', { runId })).members;
+  const name = async (runId: string, names: Record<string, string>): Promise<string> => {
+    const all = (await list(runId)).map(({ node, originalName }) => ({ node, name: names[originalName] }));
+    return (await lab.call('nameMembers', { runId, names: all.filter((one) => one.name) })).runId;
+  };
+  const readShown = async (runId: string) => readDisplayNames((await queryRun(runId)('info', {})).options);
+  await expect(name(excerpt, { [IDS.bob]: 'x', [IDS.eve]: 'x' })).rejects.toThrow('another member');
+  await expect(name(excerpt, { [IDS.bob]: IDS.eve })).rejects.toThrow('another member');
+  await expect(name(excerpt, { [IDS.bob]: 'lab' })).rejects.toThrow('reserved');
+  await expect(name(excerpt, { [IDS.bob]: 'a>b' })).rejects.toThrow('cannot contain');
+
+  const named = await name(excerpt, { [IDS.bob]: '東京', [IDS.eve]: 'rack 2' });
+  expect(await list(named)).toContainEqual(expect.objectContaining({ originalName: IDS.bob, name: '東京' }));
+  expect(JSON.stringify(await queryRun(named)('bookmarks', {}))).not.toContain(IDS.eve);
+
+  // The whole log changes the member's node id.
+  const added = await lab.openLogs({ paths: [write('etcd.log', etcdLog({ name: 'eve' }))] }, named);
+  expect((await readShown(added)).get('eve')).toBe('rack 2');
+  expect([...(await readShown(added)).values()]).toContain('東京');
+  expect((await readShown(await name(added, {}))).has('eve')).toBe(false);
 });
