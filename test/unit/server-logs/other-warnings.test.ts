@@ -87,7 +87,7 @@ describe('warnings that no table knows', () => {
   it('are counted once for each CockroachDB node that has them in several files', async () => {
     const log = (node) =>
       [
-        `I260501 09:59:00.000000 1 server/node.go:47  [n${node}] node=${node}: started with [] engine(s) and attributes []`,
+        `I260501 09:59:00.000000 1 server/status/runtime.go:47  [n${node}] runtime stats: 1 MiB RSS`,
         ...range(
           3,
           (n) => `W260501 10:0${n}:00.000000 1 gossip/gossip.go:15  [n${node}] the widget is loose`,
