@@ -146,6 +146,7 @@ async function pasteAndAddLogs(window: LabWindow): Promise<void> {
   await page.keyboard.press('ControlOrMeta+v');
   const question = page.getByRole('dialog', { name: 'Add the pasted logs to this diagnosis?' });
   await question.waitFor();
+  await takeScreenshot(window, 'second-paste');
   await page.keyboard.press('Enter');
   await question.getByText(/already has these logs/).waitFor();
   await question.getByRole('button', { name: 'Diagnose separately' }).click();

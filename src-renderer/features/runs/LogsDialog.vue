@@ -39,13 +39,13 @@ function onChosen(): void {
     </template>
     <div v-if="pasted" class="grid grid-cols-1 gap-3">
       <!-- The primary button comes first, so that it gets the focus. -->
-      <div class="flex flex-wrap gap-2">
+      <div class="flex flex-row-reverse flex-wrap gap-2">
         <button type="button" class="button button-primary" @click="store.submit(pasted)">Add</button>
         <button type="button" class="button" @click="store.submit(pasted, { isSeparate: true })">
           Diagnose separately
         </button>
-        <span class="flex-1 self-center text-t2" role="status">{{ store.isBusy ? 'Reading…' : '' }}</span>
         <DialogClose class="button">Cancel</DialogClose>
+        <span class="flex-1 self-center text-t2" role="status">{{ store.isBusy ? 'Reading…' : '' }}</span>
       </div>
       <ErrorMessage v-if="store.error" class="error-text" :text="store.error" />
     </div>
