@@ -16,6 +16,8 @@ interface Details {
   readonly error: string;
 }
 
+const UNNAMED_PEER = 'a peer';
+
 const SENTENCES: Partial<Record<ServerWarningKind, (details: Details) => string>> = {
   'slow-disk': ({ times, took, error }) => {
     if (took === undefined) return `Its disk was slow${error}`;
@@ -41,9 +43,11 @@ const SENTENCES: Partial<Record<ServerWarningKind, (details: Details) => string>
   certificate: ({ peers, error }) => `TLS with ${peers} failed${error}`,
   membership: ({ error }) => `It reported a problem with the membership${error}`,
   'data-mismatch': ({ peers }) => `Its data differed from that of ${peers}`,
-  'corruption-alarm': () => 'The corruption alarm was raised, which blocks all writes',
+  'corruption-alarm': ({ peers }) =>
+    `The corruption alarm was raised${peers === UNNAMED_PEER ? '' : ` for ${peers}`}, which blocks all writes`,
   'peer-removed': ({ peers }) => `It applied the removal of ${peers} from the cluster`,
-  'own-cluster': () => 'It started with another cluster ID, and elected itself as the only member',
+  'own-cluster': () => 'It started a new cluster, and elected itself as the only member',
+  'unlisted-server': () => 'It started no election, because its configuration does not list it as a voter',
   'not-unsealed': () => 'It started, and logged no unseal for at least a minute',
   'snapshot-failed': ({ times, error }) =>
     `${times === 1 ? 'A snapshot transfer' : `${formatCount(times)} snapshot transfers`} failed${error}`,
@@ -77,7 +81,7 @@ function describe(group: readonly Warning[]): string {
       times,
       took: worstNs === 0 ? undefined : `${times > 1 ? 'up to ' : ''}${formatDuration(worstNs)}`,
       noRoute: group.every(({ noRoute }) => noRoute),
-      peers: formatList(peers) || 'a peer',
+      peers: formatList(peers) || UNNAMED_PEER,
       error: quoteError(group.find(({ error }) => error !== undefined)?.error),
     }) ?? 'It logged a warning'
   }.`;

@@ -10,6 +10,9 @@ import { explainLeaderLoss } from './leader-causes.ts';
 import { toLeaderLoss } from './leader-loss.ts';
 import { loadLogEvidence, type DiagnosedRun, type LogEvidence } from './log-evidence.ts';
 import { addMissingQuorum, completeLostQuorum } from './missing-quorum.ts';
+import { getDisruptionCheck, getNextCheck } from './next-checks.ts';
+import { findPreVote, loadOptionsAt } from './run-timers.ts';
+import { getSystemFamily } from './system-family.ts';
 import { toCauses, type Observation, type Suspect, type Explanation } from './suspect.ts';
 import { WINDOW_NS } from './time-windows.ts';
 import { explainTrouble } from './trouble-causes.ts';
@@ -35,27 +38,50 @@ export async function findCauses(
   const laterRemedies = toCauses(laterFailures, run.info).flatMap(({ remedy }) => remedy ?? []);
   const rest = { lostMajority, ...(laterRemedies.length > 0 && { laterRemedies }) };
   const [first, ...others] = suspects;
-  if (first?.kind !== 'unknown' || first.observations.length > 0)
-    return { causes: await addPreVoteCheck(ask, toCauses(suspects, run.info), incident, run), ...rest };
-  const observations = await loadClaimedEvents(ask, incident);
-  return { causes: toCauses([{ ...first, observations }, ...others], run.info), ...rest };
+  const lacksEvidence = first?.kind === 'unknown' && first.observations.length === 0;
+  const shown = lacksEvidence
+    ? [{ ...first, observations: await loadClaimedEvents(ask, incident) }, ...others]
+    : suspects;
+  return { causes: await addPreVoteCheck(ask, toCauses(shown, run.info), incident, run), ...rest };
 }
 
-/** Extends the first check, in every cause that shares it, if the lack of PreVote cost another election. */
+/**
+ * Says what is known about PreVote in the check of a disruptive member. If the lack of PreVote only cost another
+ * election, it extends the first check instead, in every cause that shares it.
+ */
 async function addPreVoteCheck(
   ask: TraceQueryFunction,
   causes: Cause[],
   incident: ClaimedIncident,
   run: DiagnosedRun,
 ): Promise<Cause[]> {
-  if (!hasServerClocks(run.info.coverage) || causes.some(({ kind }) => kind === 'disruptive-member'))
-    return causes;
-  const late = await findLateDisruption(ask, incident, run);
-  if (late === undefined) return causes;
-  const addition = `Also whether PreVote is on: ${late.node} had raised its term, and deposed the new leader, ${late.leader}.`;
-  return causes.map((cause) =>
-    cause.check === causes[0]?.check ? { ...cause, check: `${cause.check} ${addition}` } : cause,
-  );
+  const replaceCheck = (old: string | undefined, check: string): Cause[] =>
+    causes.map((cause) => (cause.check === old ? { ...cause, check } : cause));
+  if (causes.some(({ kind }) => kind === 'disruptive-member')) {
+    const preVote = await loadPreVote(ask, incident, run);
+    const question = getNextCheck('disruptive-member', getSystemFamily(run.info));
+    return preVote ? replaceCheck(question, getDisruptionCheck(preVote)) : causes;
+  }
+  const late = hasServerClocks(run.info.coverage) && (await findLateDisruption(ask, incident, run));
+  if (!late) return causes;
+  const preVote = await loadPreVote(ask, incident, run);
+  const disruption = `${late.node} had raised its term, and deposed the new leader, ${late.leader}.`;
+  const addition = preVote
+    ? `${disruption} PreVote is ${preVote.isOn ? `on, ${preVote.reason}, but ${late.node} logged no pre-vote` : `off, ${preVote.reason}`}.`
+    : `Also whether PreVote is on: ${disruption}`;
+  return replaceCheck(causes[0]?.check, `${causes[0]?.check} ${addition}`);
+}
+
+async function loadPreVote(
+  ask: TraceQueryFunction,
+  { atNs }: ClaimedIncident,
+  run: DiagnosedRun,
+): Promise<ReturnType<typeof findPreVote>> {
+  if (hasServerClocks(run.info.coverage)) return findPreVote(await loadLogEvidence(ask, run, atNs), atNs);
+  const { preVote } = (await loadOptionsAt(ask, run.info, atNs)) as { preVote?: unknown };
+  return typeof preVote === 'boolean'
+    ? { isOn: preVote, reason: 'as set in the options of this run' }
+    : undefined;
 }
 
 async function explain(

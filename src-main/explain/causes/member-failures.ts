@@ -30,6 +30,15 @@ export const MEMBER_FAILURES: ReadonlyMap<ServerWarningKind, MemberFailure> = ne
   ],
   ['removed-member', { kind: 'removed-member', predicate: 'was removed from the cluster' }],
   ['damaged-data', { kind: 'damaged-data', predicate: 'had damaged data' }],
+  [
+    'missing-data',
+    {
+      kind: 'damaged-data',
+      predicate: 'had an empty data folder',
+      title: ['Empty data folder', 'on'],
+      check: 'missingData',
+    },
+  ],
   ['corruption-alarm', { kind: 'damaged-data', predicate: 'had damaged data' }],
   ['data-mismatch', { kind: 'damaged-data', predicate: 'had damaged data' }],
   ['address-changed', { kind: 'address-changed', predicate: 'was not at its configured address' }],
@@ -51,6 +60,16 @@ export const MEMBER_FAILURES: ReadonlyMap<ServerWarningKind, MemberFailure> = ne
       title: ['Changed cluster ID', 'of'],
       check: 'changedCluster',
       remedy: 'etcd-wrong-cluster',
+    },
+  ],
+  [
+    'unlisted-server',
+    {
+      kind: 'misconfiguration',
+      predicate: 'was not in its own Raft configuration',
+      title: ['Missing configuration entry', 'for'],
+      check: 'unlistedServer',
+      isInferred: true,
     },
   ],
   [

@@ -76,6 +76,12 @@ export function getNextCheck(kind: CauseKind, family: SystemFamily): string {
   return CHECKS[kind][family] ?? CHECKS[kind].other;
 }
 
+/** Replaces the check of a disruptive member if the run shows whether PreVote is on. */
+export function getDisruptionCheck({ isOn, reason }: { isOn: boolean; reason: string }): string {
+  const effect = isOn ? '' : ' With PreVote, a member that cannot win an election does not raise its term.';
+  return `The link and the disk of that member. PreVote is ${isOn ? 'on' : 'off'}, ${reason}.${effect}`;
+}
+
 /** The checks of causes that are more specific than their kind. */
 export const SPECIFIC_CHECKS = {
   clusterStop: 'Nothing, if the stop was planned. Otherwise, what stopped several members at once.',
@@ -94,6 +100,10 @@ export const SPECIFIC_CHECKS = {
   lowSpace:
     'The free space of the data volume on each server. Writes stop if a majority of the replicas is full.',
   version: 'The version of each member, and whether the last upgrade skipped a version or was a downgrade.',
+  missingData:
+    'Whether --data-dir is right and its volume is mounted. If the data is lost, the member must be removed and added again.',
+  unlistedServer:
+    'Whether the id or the address of that server has changed: compare them with its line “initial configuration”. It starts no election until it is listed as a voter. Keep the data folder.',
   ownCluster:
     'Whether that member lost its data folder, its --initial-cluster, and whether clients have written to it since. Keep the data folder.',
   changedCluster:

@@ -95,6 +95,7 @@ async function loadScope(ask: TraceQueryFunction, incident: Incident, { run }: R
     if (event?.kind === 'complaint') cited.add(event.about);
   }
   if (cited.has('failed-start')) cited.add('fatal');
+  if (cited.has('own-cluster') || cited.has('unlisted-server')) cited.add('membership');
   if (cited.has('quota')) cited.add('quota-cleared');
   const ends = [...faults, ...claims].map((part) => ('toNs' in part ? (part.toNs ?? Infinity) : 0));
   return {

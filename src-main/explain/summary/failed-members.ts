@@ -47,6 +47,18 @@ export function isStillDown({ node, fromNs }: ClaimOf<'node-down'>, { info, logs
   return showsStarts || info.durationNs - fromNs <= WINDOW_NS.sameFailure;
 }
 
+/** Returns the members that started a cluster of their own, and that the logs do not show going down since. */
+export function listSeparatedMembers(
+  { claims }: Pick<Incident, 'claims'>,
+  { faults }: Pick<RunRows, 'faults'>,
+): NodeId[] {
+  const isRunning = ({ node, fromNs, toNs }: Warnings): boolean =>
+    !faults.some((fault) => fault.targets.includes(node) && fault.fromNs > (toNs ?? fromNs));
+  return selectClaims(claims, 'warnings')
+    .filter((claim) => claim.about === 'own-cluster' && isRunning(claim))
+    .map(({ node }) => node);
+}
+
 /** True if the incident is about sealed servers, and each of them has started its Raft node since. */
 export function isUnsealed({ claims }: Pick<Incident, 'claims'>, { faults }: RunRows): boolean {
   const failures = selectClaims(claims, 'warnings').filter(isMemberFailure);

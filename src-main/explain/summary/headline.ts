@@ -180,7 +180,7 @@ function findName(info: TraceInfo): string | undefined {
 
 function findProduct(info: TraceInfo): string | undefined {
   // The name of a Raft library is not that of the product.
-  const [product, other] = listProducts(info).filter((name) => !/raft/i.test(name));
+  const [product, other] = listProducts(info).filter((name) => name !== 'unknown' && !/raft/i.test(name));
   return other === undefined ? product : undefined;
 }
 

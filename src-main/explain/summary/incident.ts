@@ -31,7 +31,7 @@ import {
   isAboutLeader,
   isOutage,
 } from './describe-claims.ts';
-import { isStillDown, isUnsealed, listFailedOutages } from './failed-members.ts';
+import { isStillDown, isUnsealed, listFailedOutages, listSeparatedMembers } from './failed-members.ts';
 import { findStartBound, isTimed, selectFaults } from './fault-sentences.ts';
 import type { IncidentRows, RunRows } from './find-incidents.ts';
 import { putExplainedFirst } from './incident-title.ts';
@@ -184,6 +184,7 @@ function mayRecur(
 function judgeRecovery(incident: ClaimedIncident, clients: Incident['clients'], run: RunRows): Recovered {
   const { kind, toNs, claims, faults } = incident;
   const { coverage, durationNs } = run.info;
+  if (kind === 'fault' && listSeparatedMembers(incident, run).length > 0) return 'no';
   const down = listFailedOutages({ claims }).filter((outage) => isStillDown(outage, run));
   const hasNoQuorum = coverage.clusterSize === undefined && down.length * 2 >= run.info.nodes.length;
   if (toNs === null && down.length > 0 && (hasNoQuorum || !isOutage({ kind }))) return 'no';

@@ -14,7 +14,7 @@ import { formatRunTime } from '../drawing/ruler.ts';
 import { capitalize, formatList, pluralize } from '../wording/format.ts';
 import { findLongWait } from './client-effect.ts';
 import { endsWithRelapse, endsWithStall, isAboutLeader, isOutage } from './describe-claims.ts';
-import { listFailedOutages, selectOpenFailures } from './failed-members.ts';
+import { listFailedOutages, listSeparatedMembers, selectOpenFailures } from './failed-members.ts';
 import { hedge } from './fault-sentences.ts';
 import { isPlanned, selectMainIncidents, type RunResult } from './headline.ts';
 import { formatKnownTime, sumLeaderlessTime } from './leaderless-time.ts';
@@ -81,7 +81,9 @@ export function describeOutcome(result: RunResult, coverage: readonly string[]):
     return [`The trace shows ${pluralize(result.incidentCount, 'incident')}, but not how the run ended.`];
   if (isLoggingSystemUnknown(info))
     return [
-      'No line shows a supported server, so the lab only lists the errors and warnings, and cannot judge health.',
+      incidents.length > 0
+        ? 'No line shows a supported server, so the lab cannot judge the health of a cluster.'
+        : 'No line shows a supported server, so the lab only lists the errors and warnings, and cannot judge health.',
     ];
   const main = selectMainIncidents(incidents, info);
   const others = incidents.filter((one) => !main.includes(one) && !isPlanned(one, info));
@@ -177,7 +179,7 @@ function formatSpan(fromNs: number, toNs: number, info: TraceInfo): string {
 }
 
 /** Says whether the cluster recovered, and who led last. */
-function describeEnd({ info, incidents, claims }: RunResult): string | false {
+function describeEnd({ info, incidents, claims, faults }: RunResult): string | false {
   const isFromLogs = hasServerClocks(info.coverage);
   const isLive = info.status === 'recording';
   const node = selectClaims(claims, 'last-leader')[0]?.node;
@@ -191,8 +193,10 @@ function describeEnd({ info, incidents, claims }: RunResult): string | false {
     ...new Set(
       failures
         .filter(({ recovered }) => recovered === 'no')
-        .flatMap(listFailedOutages)
-        .map((outage) => outage.node),
+        .flatMap((failure) => [
+          ...listFailedOutages(failure).map((outage) => outage.node),
+          ...listSeparatedMembers(failure, { faults }),
+        ]),
     ),
   ];
   if (down.length > 0)

@@ -9,10 +9,14 @@ export function withholdRemedies(incidents: readonly Incident[]): readonly Incid
     const note = `The lab offers no steps to repair a member, because ${obstacle}, and the logs do not show which data to keep. See “Disaster recovery” in the etcd documentation.`;
     return incidents.map((incident) => withhold(incident, repairsMember, note));
   }
-  // The remedy for a wrong cluster also adds a removed member, and first shows the keys that it would lose.
-  return listRemedies(incidents).some(({ id }) => id === 'etcd-wrong-cluster')
-    ? incidents.map((incident) => withhold(incident, (id) => id === 'etcd-removed-member'))
-    : incidents;
+  if (!listRemedies(incidents).some(({ id }) => id === 'etcd-wrong-cluster')) return incidents;
+  // That remedy also replaces a removed or damaged member, and first shows the keys that it would lose. It disarms no alarm.
+  const hasAlarm = incidents.some(({ causes }) =>
+    causes.some(({ warning }) => warning === 'corruption-alarm'),
+  );
+  const isCovered = (id: RemedyId): boolean =>
+    id === 'etcd-removed-member' || (id === 'etcd-damaged-data' && !hasAlarm);
+  return incidents.map((incident) => withhold(incident, isCovered));
 }
 
 function repairsMember(id: RemedyId | undefined): boolean {

@@ -1,9 +1,9 @@
 /** Reads the warnings that any program may log: the errors that end a process, and failed writes. */
 import type { ServerWarningKind } from '../../trace/model/events.ts';
 import type { LogLine } from '../lines/log-line.ts';
-import { classifyDataError, classifyExitError, classifyWriteError } from './error-texts.ts';
+import { BOLT_DAMAGE, classifyDataError, classifyExitError, classifyWriteError } from './error-texts.ts';
 import { isFromEtcdPackage } from './etcd-server-facts.ts';
-import type { WarningFact } from './facts.ts';
+import type { LogFact, WarningFact } from './facts.ts';
 import { isFromStartup } from './start-errors.ts';
 import { formatMessage, getErrorField, shortenError } from './warning-table.ts';
 
@@ -19,6 +19,11 @@ export function readFatalWarnings(line: LogLine): WarningFact[] {
     'fatal',
   ] as const;
   return kinds.filter((about) => about !== undefined).map((about) => ({ kind: 'complaint', about, error }));
+}
+
+/** True for the few facts whose meaning does not depend on the program that wrote the line. */
+export function holdsForAnyProgram(fact: LogFact): boolean {
+  return fact.kind === 'complaint' && BOLT_DAMAGE.test(fact.error ?? '');
 }
 
 function classifyFatalError(error: string): ServerWarningKind | undefined {

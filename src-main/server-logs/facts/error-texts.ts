@@ -36,6 +36,10 @@ export const classifyWriteError = createClassifier([
   [/input\/output error|read-only file system/i, 'disk-error'],
 ]);
 
+/** Matches the errors that show a damaged BoltDB file, whichever program uses it. */
+export const BOLT_DAMAGE =
+  /invalid freelist page|page \d+ already freed|freepages: failed|Page expected to be/i;
+
 /** Classifies a failure to read the server's own data: its WAL, a snapshot or its database. */
 export const classifyDataError = createClassifier([
   // The files may be intact. Go's runtime also reports the corruption of its own memory.
@@ -50,16 +54,15 @@ export const classifyDataError = createClassifier([
     /(?:tocommit\(\d+\)|state\.commit \d+|to_commit \d+) is out of range|\blog not found|snapshot file doesn't exist|database file .{0,200}(?:is missing|does not match with snapshot)/i,
     'damaged-data',
   ],
-  // BoltDB.
-  [
-    /invalid (?:database\b(?! \w)|freelist page|page type)|page \d+ already freed|freepages: failed|Page expected to be|file size too small/i,
-    'damaged-data',
-  ],
+  [BOLT_DAMAGE, 'damaged-data'],
+  // BoltDB's errors that other programs may word alike.
+  [/invalid (?:database\b(?! \w)|page type)|file size too small/i, 'damaged-data'],
 ]);
 
 /** Classifies the error with which a process ended, apart from its memory and its disk. */
 export const classifyExitError = createClassifier([
   [/too many open files/i, 'file-limit'],
+  [/\bmember [0-9a-f]+ has already been bootstrapped/, 'missing-data'],
   [/address already in use|only one usage of each socket address/i, 'port-in-use'],
   // A machine lacks these addresses only if IPv6 is turned off.
   [/\[::1?\]:\d+: bind: /, undefined],

@@ -7,6 +7,7 @@ import type { LogFields } from '../lines/log-line.ts';
 
 const isSpaceAlarm = (fields: LogFields): boolean => getStringField(fields, 'alarm').includes('NOSPACE');
 const isCorruptionAlarm = (fields: LogFields): boolean => getStringField(fields, 'alarm').includes('CORRUPT');
+const hasAgreeingQuorum = (fields: LogFields): boolean => String(fields['quorum-exist']) === 'true';
 /** Port scans and health checks also fail the handshake, with `EOF` or a timeout. */
 const classifyHandshakeError: ErrorClassifier = (error) =>
   classifyConnectionError(error) === 'certificate' ? 'certificate' : undefined;
@@ -88,6 +89,11 @@ const STRUCTURED: readonly WarningForm[] = [
     about: 'membership',
     peer: 'removed-member-id',
     mayBeOutsider: true,
+  },
+  {
+    message:
+      /^(?<error>(?:rejected Raft|failed to process Raft message: cannot process) message to mismatch member)$/,
+    about: 'membership',
   },
   { message: /^failed to send database snapshot/, about: 'snapshot-failed', peer: 'remote-peer-id' },
   { message: /^failed to save incoming database snapshot/, about: 'snapshot-failed' },
@@ -192,7 +198,7 @@ const DAMAGE: readonly WarningForm[] = [
   },
   {
     message:
-      /^(?<error>same compact revision then hashes must match|(?:compact )?revision from follower must be less .*)/,
+      /^(?<error>same compact revision then hashes must match|failed compaction hash check|(?:compact )?revision from follower must be less .*)/,
     about: 'data-mismatch',
     peer: 'follower-peer-id',
   },
@@ -201,7 +207,23 @@ const DAMAGE: readonly WarningForm[] = [
     about: 'data-mismatch',
     peer: 'remote-peer-id',
   },
-  { message: /^(?<error>Detected compaction hash mismatch)/, about: 'data-mismatch' },
+  // If a quorum has the same hash, the leader raises the alarm for the other members, which may include itself.
+  {
+    message: /^(?<error>Detected compaction hash mismatch)/,
+    when: hasAgreeingQuorum,
+    about: 'corruption-alarm',
+    peer: 'peer-ids',
+  },
+  {
+    message: /^(?<error>Detected compaction hash mismatch)/,
+    when: (fields) => !hasAgreeingQuorum(fields),
+    about: 'data-mismatch',
+  },
+  {
+    message: /^Health check error$/,
+    when: (fields) => getStringField(fields, 'reason').includes('alarm activated: CORRUPT'),
+    about: 'corruption-alarm',
+  },
   {
     message:
       /^(?<error>found hash mismatch|snap file is corrupt|corrupted snapshot file .*|failed to find \[SNAPSHOT-INDEX\]\.snap\.db)/,
@@ -236,6 +258,12 @@ const JOINING: readonly WarningForm[] = [
   {
     message:
       /^(?<error>(?:cluster version of remote member is not compatible|failed version compatibility check|request (?:sent was ignored .*)?version incompatib).*)/,
+    about: 'version-mismatch',
+  },
+  // Other programs log this message too.
+  {
+    message: /^(?<error>failed to check version compatibility.*)/,
+    when: (fields) => 'local-member-id' in fields,
     about: 'version-mismatch',
   },
   // Before 3.5, the message does not say whether a client or a peer was rejected. Only a peer's names are checked.

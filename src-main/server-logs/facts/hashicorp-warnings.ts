@@ -62,6 +62,10 @@ const LIBRARY: readonly WarningForm[] = [
     about: 'membership',
   },
   {
+    message: /^heartbeat timeout reached, (?<error>not part of a stable configuration or a non-voter)/,
+    about: 'membership',
+  },
+  {
     message: /^(?<error>rejecting (?:pre-)?vote request since node is not in configuration)/,
     about: 'membership',
     peer: 'from',

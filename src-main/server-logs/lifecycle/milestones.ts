@@ -35,8 +35,23 @@ export function isComplete(milestones: readonly Milestone[]): boolean {
   return milestones.length < MILESTONES_MAX;
 }
 
+/** True if an etcd member rejected a message, because its peers know its address under another id. */
+export function isMisaddressed(fact: LogFact): boolean {
+  return isMembershipError(fact, 'mismatch member');
+}
+
+/** True if a hashicorp/raft server timed out, and started no election because it is not a voter. */
+export function lacksVote(fact: LogFact): boolean {
+  return isMembershipError(fact, 'stable configuration');
+}
+
+function isMembershipError(fact: LogFact, words: string): boolean {
+  return fact.kind === 'complaint' && fact.about === 'membership' && fact.error?.includes(words) === true;
+}
+
 function isMilestone(fact: LogFact): boolean {
   const { kind } = fact;
+  if (isMisaddressed(fact) || lacksVote(fact)) return true;
   if (kind === 'complaint')
     return fact.about === 'cluster-mismatch' || fact.about === 'fatal' || fact.about === 'failed-start';
   if (kind === 'role') return fact.to === 'leader';

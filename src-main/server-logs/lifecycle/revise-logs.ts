@@ -3,13 +3,21 @@ import { hasWarning } from '../facts/facts.ts';
 import type { ServerLog } from '../reading/server-log.ts';
 import type { MemberRegistry } from '../servers/member-registry.ts';
 import type { ServerWithLogs } from '../servers/servers.ts';
-import { applyRevisions, endsForeign, isComplete, type Milestone, type Revision } from './milestones.ts';
+import {
+  applyRevisions,
+  endsForeign,
+  isComplete,
+  lacksVote,
+  type Milestone,
+  type Revision,
+} from './milestones.ts';
 import { findChangedClusters, findOwnClusters } from './own-clusters.ts';
 import { datePrintedErrors, isPrintedError } from './printed-errors.ts';
 import { findSeals } from './seals.ts';
 import { ignoreSecondProcesses } from './second-processes.ts';
 import { findStrayPanics } from './stray-panics.ts';
 import { findUnlistedAddresses } from './unlisted-addresses.ts';
+import { findUnlistedServers } from './unlisted-servers.ts';
 import { findInitializationEnd, ignoreInitialization } from './vault-initialization.ts';
 
 /** Returns a replacement for each log that has changed. */
@@ -21,6 +29,7 @@ export function reviseLifecycles(
   const revisions = [
     ...findChangedClusters(milestones),
     ...findOwnClusters(milestones),
+    ...milestones.flatMap(findUnlistedServers),
     ...servers.flatMap(({ logs }) => logs.flatMap(findStrayPanics)),
     ...servers.flatMap((server) => reviseServer(server, members)),
   ];
@@ -51,7 +60,10 @@ export function reviseLifecycles(
 function reviseServer(server: ServerWithLogs, members: MemberRegistry): Revision[] {
   const { node, logs } = server;
   return logs.some(({ product }) => product === 'Vault')
-    ? findSeals(listMilestones(server), Math.max(...logs.map(({ lastUs }) => lastUs)))
+    ? findSeals(
+        listMilestones(server).filter(({ fact }) => !lacksVote(fact)),
+        Math.max(...logs.map(({ lastUs }) => lastUs)),
+      )
     : findUnlistedAddresses(listMilestones(server), members.refsOfNode(node));
 }
 

@@ -4,6 +4,7 @@
  */
 import type { SourceLine } from '../../trace/model/source-lines.ts';
 import { openDatabase, type SqliteDatabase, type SqliteStatement } from '../../trace/sqlite.ts';
+import { holdsForAnyProgram } from '../facts/common-warnings.ts';
 import type { LogFact, MemberRef } from '../facts/facts.ts';
 import type { LineTime } from '../lines/log-line.ts';
 import { LineLedger } from '../warnings/line-ledger.ts';
@@ -124,8 +125,7 @@ export class LineStore {
       atUs: block.atUs(at),
       withinUs: block.withinUs(at),
       isZoned: block.isZoned(at),
-      // The meaning of a line depends on the program that wrote it.
-      facts: selection.system === 'unknown' ? [] : block.facts(at),
+      facts: selection.system === 'unknown' ? block.facts(at).filter(holdsForAnyProgram) : block.facts(at),
       pattern: block.pattern(at),
       source: new StoredSource(file, block.number(at), this.#readText, block.id, at),
     }));

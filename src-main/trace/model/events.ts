@@ -124,6 +124,8 @@ export type ServerWarningKind =
   | 'file-limit'
   /** The server cannot read its own WAL, snapshot or database. */
   | 'damaged-data'
+  /** The server started without data, although its cluster knows it as a member that has run before. */
+  | 'missing-data'
   /** The server's data differs from that of `peer`. Either may be the damaged one. */
   | 'data-mismatch'
   /** etcd refuses all writes, because the data of a member is damaged. */
@@ -135,10 +137,12 @@ export type ServerWarningKind =
   | 'address-changed'
   /** The server advertises another address than the member list has for it. */
   | 'unlisted-address'
+  /** The server is not in its own Raft configuration, so it starts no election. */
+  | 'unlisted-server'
   /** The server itself was removed from the cluster. */
   | 'removed-member'
   | 'peer-removed'
-  /** The server started with another cluster ID, as the only member. */
+  /** The server started a new cluster, as the only member. */
   | 'own-cluster'
   /** The server restarted with another cluster ID, which some of its peers reject. */
   | 'changed-cluster'

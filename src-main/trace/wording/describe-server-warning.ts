@@ -43,6 +43,11 @@ const WORDS: Readonly<Record<ServerWarningKind, readonly [one: string, several: 
   'peer-removed': ['the removal', 'removals'],
   'changed-cluster': ['a start with another cluster ID', 'starts with another cluster ID'],
   'forced-cluster': ['a start with --force-new-cluster', 'starts with --force-new-cluster'],
+  'unlisted-server': [
+    'that it is not in its own configuration',
+    'starts with a configuration that does not list it',
+  ],
+  'missing-data': ['a start without its data', 'starts without its data'],
   'own-cluster': ['the start of a cluster of its own', 'starts of a cluster of its own'],
   'version-mismatch': ['an incompatible version', 'errors about an incompatible version'],
   'not-joined': ['a failed attempt to join the cluster', 'failed attempts to join the cluster'],

@@ -73,6 +73,13 @@ describe('the causes of a recorded run', () => {
     expect(listCauses(incidents.find(({ lostLeader }) => lostLeader === 'n1'))).toEqual(causes);
   });
 
+  it('does not ask whether PreVote is on, because the options say so', async () => {
+    const incidents = await run([{ partition: { isolate: 'n3' }, for: '1s' }]);
+    expect(incidents.find(({ lostLeader }) => lostLeader === 'n1')?.causes[0]?.check).toContain(
+      'PreVote is off',
+    );
+  });
+
   const IRRELEVANT = [
     { slowDisk: { node: 'n3', write: '20ms' } },
     { delay: { on: 'n2>n3', by: '5ms' } },

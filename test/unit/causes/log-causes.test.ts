@@ -484,6 +484,7 @@ describe('the crash of both followers', () => {
   ])('decides whether to mention PreVote if %s', async (_, story, isMentioned) => {
     const causes = listShownCauses((await explainLoss([...CRASHES, ...story, ...RECOVERY]))!);
     expect(causes.map(({ check }) => check.includes('PreVote'))).toEqual([isMentioned]);
+    expect(causes[0]!.check.includes('PreVote is off')).toBe(isMentioned);
   });
 
   it('is shown as one cause, without repeated evidence', async () => {

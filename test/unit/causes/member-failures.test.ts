@@ -40,6 +40,14 @@ const REMOVED = { error: 'the member has been permanently removed from the clust
 const NOT_LISTED =
   'Failed to test etcd connection: this server is a not a member of the etcd cluster. Found [ada-1=https://10.0.0.1:2380], expect: ';
 
+const founds = (second: number): string => boot(second, { voters: '161', term: 0 }) + leads(second + 1);
+const lacksVote = (second: number, more = ''): string =>
+  vault(
+    [0, `initial configuration: index=1 servers="[{Suffrage:Voter ID:bob Address:10.0.0.2:8201}${more}]"`],
+    [0, follower(1)],
+    [second, 'heartbeat timeout reached, not part of a stable configuration or a non-voter'],
+  );
+
 const unseals = (second: number): string =>
   vault(
     [
@@ -117,10 +125,52 @@ const CASES: Readonly<Record<string, readonly [log: string, answer: string, head
   ],
   'a cluster of its own': [
     STOPPED + boot(110, { cluster: 'c2', voters: '161', term: 0 }) + leads(111),
-    'restart logged, misconfiguration logged: unknown',
+    'restart logged, misconfiguration logged: no',
     'ada started a cluster of its own',
   ],
   'a cluster that always had one member': [boot(0, { voters: '161', term: 0 }) + leads(1), ': null'],
+  'a cluster of its own with the same ID': [
+    STOPPED + founds(110),
+    'restart logged, misconfiguration logged: no',
+    'of its own',
+  ],
+  'a new cluster that gets messages for another member': [
+    founds(0) + zap(2, 'warn', 'rejected Raft message to mismatch member'),
+    'misconfiguration logged: no',
+    'of its own',
+  ],
+  'a cluster of its own that was left again': [
+    STOPPED + founds(110) + zap(200, 'info', 'received signal; shutting down') + boot(210, { term: 0 }),
+    'restart logged, misconfiguration logged, restart logged: unknown',
+  ],
+  'a cluster that grows from one member': [
+    founds(0) + etcd([5, 'a1 switched to configuration voters=(161 178)']),
+    ': null',
+  ],
+  'an empty data folder': [
+    zap(0, 'fatal', 'discovery failed', { error: 'member a1 has already been bootstrapped' }),
+    'damaged-data logged: no',
+    'empty data folder',
+  ],
+  'a panic of BoltDB in an unknown program': [
+    'panic: page 7 already freed\n',
+    'damaged-data logged: unknown',
+    'damaged data',
+  ],
+  'another panic in an unknown program': ['panic: the image is corrupt\n', ': null'],
+  'a server that its configuration lacks': [
+    lacksVote(2),
+    'misconfiguration likely: unknown',
+    'not in its own Raft configuration',
+  ],
+  'a listed non-voter': [lacksVote(2, ' {Suffrage:Nonvoter ID:ada Address:10.0.0.1:8201}'), ': null'],
+  'a server that may have become a non-voter since its start': [lacksVote(600), ': null'],
+  'a hash that differs from that of the quorum': [
+    RUNNING +
+      zap(50, 'error', 'Detected compaction hash mismatch', { 'peer-ids': 'c3', 'quorum-exist': true }),
+    'damaged-data likely: unknown',
+    'c3 had damaged data',
+  ],
   'a new address in k3s': [
     k3s(0, `${NOT_LISTED}ada-1=10.0.0.9`),
     'address-changed logged: unknown',

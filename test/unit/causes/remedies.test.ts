@@ -109,6 +109,19 @@ describe('the choice of a remedy', () => {
     expect((await advise(readRuns(path.join(KEPT_RUNS, run))[0]!.logs)).ids).toEqual(ids);
   });
 
+  it('saves the keys of a damaged member that then started a cluster of its own', async () => {
+    const founds =
+      zap(200, 'info', 'starting local member', { 'local-member-id': 'a1', 'cluster-id': 'c1' }) +
+      etcd(
+        [200, start('a1', 0, 0)],
+        [200, 'a1 switched to configuration voters=(161)'],
+        [201, 'a1 became leader at term 2'],
+      ) +
+      zap(202, 'warn', 'rejected Raft message to mismatch member');
+    const ada = leads('161 178 195') + begins(110) + fails(111) + begins(200) + founds;
+    expect((await advise({ ada })).ids).toEqual(['etcd-wrong-cluster']);
+  });
+
   it('covers a former leader that fails to start after its successor was elected', async () => {
     const yields = etcd(
       [100.1, 'a1 became follower at term 3'],

@@ -38,6 +38,23 @@ const FORMS: Record<string, readonly Row[]> = {
     [zap('apply request took too long', { took: '2s', error: 'context canceled' }), 'slow-apply 2000'],
     [zap('serving /health false due to an alarm', { alarm: 'memberID:178 alarm:NOSPACE ' }), 'quota b2?'],
     [zap('serving /health false; no leader'), 'no-leader'],
+    [
+      zap('Detected compaction hash mismatch', { 'peer-ids': 'b2', 'quorum-exist': true }),
+      'corruption-alarm b2',
+    ],
+    [
+      zap('Detected compaction hash mismatch', { 'peer-ids': 'b2,c3', 'quorum-exist': true }),
+      'corruption-alarm',
+    ],
+    [zap('Detected compaction hash mismatch', { 'peer-ids': 'b2', 'quorum-exist': false }), 'data-mismatch'],
+    [
+      zap('Health check error', { reason: '[-]data_corruption failed: alarm activated: CORRUPT' }),
+      'corruption-alarm',
+    ],
+    [zap('Health check error', { reason: '[+]data_corruption ok' }), ''],
+    [zap('failed compaction hash check', { 'follower-peer-id': 'b2' }), 'data-mismatch b2'],
+    [zap('failed to check version compatibility', { 'local-member-id': 'a1' }), 'version-mismatch'],
+    [zap('failed to check version compatibility'), ''],
     [zap('snap file is corrupt'), 'damaged-data'],
     [zap('starting initial corruption check'), ''],
     [zap('failed version compatibility check'), 'version-mismatch'],
