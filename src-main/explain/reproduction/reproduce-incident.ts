@@ -221,6 +221,10 @@ function planFaults(context: IncidentContext, { assumptions }: Notes): PlannedFa
     const found = toFaults(cause, context);
     if ('reason' in found) {
       if (at === 0) return found;
+      if (cause.kind === 'unknown' && cause.role === 'began')
+        return {
+          reason: 'The known faults are too few to explain this outage. Add the logs of the other members.',
+        };
       assumptions.push(`Another cause does not matter: ${cause.title}. ${found.reason}`);
       continue;
     }

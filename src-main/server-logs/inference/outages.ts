@@ -49,6 +49,7 @@ interface Process {
   };
   /** The time at which the next process starts, once this one has logged its last line. */
   restartsUs?: number | undefined;
+  lastLineUs?: number;
 }
 
 /** Errors that a peer gets when a process exits, unlike a timeout. One closed connection causes them too. */
@@ -162,6 +163,7 @@ export class MemberOutageTracker {
     const process = this.#processes.get(node);
     if (!node.isUp || process === undefined) return;
     process.restartsUs = restartsUs;
+    process.lastLineUs = this.nowUs;
     if (process.stopping === undefined) {
       this.#silent.set(node, restartsUs === undefined ? 'end' : 'restart');
       return;
@@ -305,13 +307,16 @@ export class MemberOutageTracker {
     const { reason, untold, via } = exit;
     this.#silent.delete(node);
     node.isUp = false;
-    const how = this.#processes.get(node)?.failure?.how;
+    const { failure, lastLineUs } = this.#processes.get(node) ?? {};
+    const how = failure?.how;
     const isGuess = reason === 'crashed' && via === 'derived';
     const guess = untold?.includes('reason') === true ? 'went down' : 'probably crashed';
     this.#startFault(node, reason === 'stopped' ? 'stop' : 'crash', isGuess ? guess : EXIT_VERBS[reason], {
       ...(via === 'derived' && { inferred: true }),
       ...(how && { how }),
       ...(untold && { untold }),
+      ...(untold?.includes('time') &&
+        lastLineUs !== undefined && { silentNs: Math.round((this.nowUs - lastLineUs) * 1_000) }),
     });
     const of = this.#processes.get(node)?.incarnation ?? 1;
     this.#record({ kind: 'process-exited', node: node.id, of, code: null, ...exit });

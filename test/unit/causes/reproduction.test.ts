@@ -130,6 +130,21 @@ describe('the scenario for an incident', () => {
     ]);
   });
 
+  it('bounds a crash that no member noticed by its last line', async () => {
+    const { inputs } = await write(
+      [
+        [300_000, 'ada', 'compact tree index'],
+        ...start(900_000, 'ada', 2, 9),
+        ...election(902_000, 'ada', 'bob', [], 3),
+      ],
+      BEGINNING,
+      ['ada'],
+    );
+    expect(inputs.faultsMs).toMatchObject([
+      { certainty: 'bounded', min: expect.closeTo(0, -2), max: expect.closeTo(600_000, -2) },
+    ]);
+  });
+
   it('uses no default timeout that the failed elections contradict', async () => {
     const rounds = [61_000, 64_500, 69_500, 73_500].map((ms, at): Happened => [
       ms,
