@@ -1,7 +1,7 @@
 import type { NodeId } from '../../consensus/replica.ts';
 import type { CauseKind } from '../../formats/model/diagnosis.ts';
 import type { EtcdDistribution } from '../../formats/model/import-summary.ts';
-import type { ModelInputs } from '../../formats/model/reproduction.ts';
+import type { ModelEvidence, ModelInputs } from '../../formats/model/reproduction.ts';
 import type { WhatIfResult } from '../model/what-if.ts';
 
 /** The incident cannot be modelled. The message says why. */
@@ -29,20 +29,10 @@ export interface ObservedDelays {
 }
 
 /** What only the model of server logs has. A run or a scenario states all its inputs. */
-interface LoggedModel {
+interface LoggedModel extends ModelEvidence {
   readonly inputs: ModelInputs;
-  /** The scenario with all lower bounds and with all upper bounds, unless that is the same scenario. */
-  readonly bounds: readonly { readonly name: 'lower' | 'upper'; readonly text: string }[];
-  /** Sentences that the reader needs in order to understand the numbers. */
-  readonly caveats: readonly string[];
-  /** True if the length of the outage timed a fault, so that it cannot confirm the model. */
-  readonly isFitted: boolean;
-  /** True if the outage continued beyond the logs. */
-  readonly isOpenEnded: boolean;
   /** True if another kind of fault could have left the same lines. */
   readonly isCauseInferred: boolean;
-  /** An election timeout that a member logged at its last start, if it is not that of the incident. */
-  readonly laterTimeoutMs: number | null;
   readonly timers: WhatIfResult['timers'];
   readonly distribution: EtcdDistribution | undefined;
   /** True for a version of etcd before 3.4. */

@@ -72,6 +72,7 @@ function formatConditions({ model, baseline }: Comparison, best: Judgement | und
   const fsyncMs = variant && findFsyncLimitMs(baseline.variant, variant, model);
   const conditions = [
     model.logged?.isCauseInferred === true && 'the diagnosis is right',
+    model.logged?.isLeaderAssumed === true && 'the leader had no fault',
     !isKnown(model, 'size') && `the cluster had ${pluralize(nodes, 'member')}`,
     !best &&
       !isKnown(model, 'electionTimeoutMs') &&
@@ -93,9 +94,9 @@ function describeNoBenefit(
 ): string {
   const { model, measure, baseline, baselineRow } = comparison;
   if (measure.id === 'unavailable' && Math.max(...baselineRow.values) < SMALLEST_DIFFERENCE.unavailable)
-    return 'The model has no outage that a setting could shorten';
+    return `The model has no outage that a setting could shorten${conditions}`;
   if (measure.id === 'write-latency' && baselineRow.value < 2 * SMALLEST_DIFFERENCE[measure.id])
-    return 'The model has no slow writes that a setting could speed up';
+    return `The model has no slow writes that a setting could speed up${conditions}`;
   const mayHelp = ({ change: { verdictText, values } }: Judgement): boolean =>
     verdictText === VERDICT_TEXTS.unclear && mean(values) < 0.9 * mean(baselineRow.values);
   if (judgements.some((one) => one.change.isWithinLimits && mayHelp(one)))

@@ -32,6 +32,7 @@ export function boundFaults(
   const share = SHARES[estimate];
   const endNs = incident.toNs ?? logs.run.info.durationNs;
   const settledNs = Math.max(...planned.map(({ fromNs }) => fromNs)) + OPEN_FAULT_TIMEOUTS * timeoutNs;
+  const hasRecovered = incident.outage !== null && incident.toNs !== null;
   const needed = listNeededForQuorum(planned, size, context);
   return planned.map((fault) => {
     const fromNs = fault.fromNs - share * (fault.fromNs - findEarliestNs(fault, planned, context));
@@ -41,10 +42,13 @@ export function boundFaults(
       toNs: Math.max(toNs, fault.fromNs),
       end,
     });
-    if (needed.includes(fault) && incident.toNs !== null)
-      return endAt('recovery', endNs - (1 - share) * timeoutNs);
-    if (fault.toNs !== null) return endAt('logged', fault.toNs);
-    if (needed.length > 0 && incident.toNs === null) return endAt('open', Math.max(endNs, settledNs));
+    if (needed.includes(fault) && hasRecovered) return endAt('recovery', endNs - (1 - share) * timeoutNs);
+    if (fault.toNs !== null)
+      return endAt(
+        'logged',
+        fault.isSeenByPeers && estimate === 'min' ? Math.min(fault.toNs, endNs) : fault.toNs,
+      );
+    if (needed.length > 0 && !hasRecovered) return endAt('open', Math.max(endNs, settledNs));
     // The end of a partition could cause an election that the logs do not show.
     const mayEnd = estimate === 'min' && fault.type !== 'isolate';
     return mayEnd ? endAt('recovery', endNs) : endAt('lasting', settledNs);
@@ -73,7 +77,7 @@ export function measureFaults(
     const [min, value, max] = [shortest[at] ?? 0, likeliest[at] ?? null, longest[at] ?? null];
     if (max !== null && max - min > OPEN_FAULT_TIMEOUTS * settings.electionTimeoutMs.max)
       caveats.push(
-        `${server} was down for an unknown time of up to ${formatDuration(max * 1e6)}. The model uses a shorter time.`,
+        `${server} was down for an unknown time of up to ${formatDuration(max * 1e6)}, so the modelled times are only examples.`,
       );
     // No line marks the start of a partition or a stall.
     const certainty = type === 'isolate' || type === 'pause' ? 'assumed' : min === max ? 'known' : 'bounded';
@@ -83,7 +87,7 @@ export function measureFaults(
 
 /** A member that was running would soon have noticed the fault, but only if it cost the leader or the quorum. */
 function findEarliestNs(
-  { server, fromNs, earliestNs = fromNs }: PlannedFault,
+  { server, fromNs, earliestNs = fromNs, isSeenByPeers }: PlannedFault,
   planned: readonly PlannedFault[],
   { logs, incident, settings }: IncidentContext,
 ): Nanoseconds {
@@ -100,7 +104,7 @@ function findEarliestNs(
   const limits = [
     earliestNs,
     ...earlier.map(({ toNs }) => toNs ?? fromNs),
-    ...(hasWitness || earliestNs === -Infinity ? [unnoticedNs] : []),
+    ...(hasWitness || isSeenByPeers ? [unnoticedNs] : []),
   ];
   return Math.min(fromNs, Math.max(...limits));
 }
@@ -117,7 +121,7 @@ function listNeededForQuorum(
   const missing = new Set(active.map(({ server }) => server)).size - (size - majoritySize(size));
   const elected = selectClaims(incident.claims, 'leader-elected').at(-1)?.node;
   return active
-    .filter(({ toNs }) => toNs === null)
+    .filter(({ toNs, isSeenByPeers }) => toNs === null || isSeenByPeers)
     .sort((a, b) => Number(b.server === elected) - Number(a.server === elected))
     .filter(({ server }, at) => at < missing || server === elected);
 }

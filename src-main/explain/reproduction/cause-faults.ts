@@ -16,6 +16,8 @@ export interface PlannedFault {
   readonly earliestNs?: Nanoseconds;
   /** Null if the logs do not show the end. */
   readonly toNs: Nanoseconds | null;
+  /** Set if only other members noticed the fault. It then began before `fromNs`, and ended before `toNs`. */
+  readonly isSeenByPeers?: true;
   /** For `slow-disk`, the duration of each write. */
   readonly writeNs?: Nanoseconds;
 }
@@ -156,6 +158,7 @@ function planInferredOutage(cause: Blamed, context: IncidentContext): CauseFault
         server: cause.node,
         fromNs,
         earliestNs: -Infinity,
+        isSeenByPeers: true,
         toNs: findReturnNs(cause.node, fromNs, context),
       },
     ],

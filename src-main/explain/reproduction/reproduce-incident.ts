@@ -2,9 +2,15 @@
 import { hasServerClocks, readLoggingSystems } from '../../api/index.ts';
 import type { Incident, NodeId, TraceQueryFunction } from '../../api/index.ts';
 import { majoritySize } from '../../consensus/members.ts';
-import type { ModelInput, ReproducingScenario, Reproduction } from '../../formats/model/reproduction.ts';
+import type {
+  ModelEvidence,
+  ModelInput,
+  ReproducingScenario,
+  Reproduction,
+} from '../../formats/model/reproduction.ts';
 import { loadLogEvidence, type DiagnosedRun } from '../causes/log-evidence.ts';
 import { listLoggedSetting } from '../causes/run-timers.ts';
+import { getSystemFamily } from '../causes/system-family.ts';
 import { formatList } from '../wording/format.ts';
 import { boundFaults, measureFaults } from './bound-faults.ts';
 import { toFaults, planOtherOutages, type IncidentContext, type PlannedFault } from './cause-faults.ts';
@@ -24,16 +30,7 @@ interface ModelOptions extends ModelStyle {
 
 interface LoggedIncidentModel {
   readonly scenario: ReproducingScenario;
-  /** The scenario with all lower bounds and with all upper bounds, unless that is the same scenario. */
-  readonly bounds: readonly { readonly name: 'lower' | 'upper'; readonly text: string }[];
-  /** The assumptions that the reader needs in order to understand the numbers. */
-  readonly caveats: readonly string[];
-  /** True if the length of the outage timed a fault, so that it cannot confirm the model. */
-  readonly isFitted: boolean;
-  /** True if the outage continued beyond the logs. */
-  readonly isOpenEnded: boolean;
-  /** An election timeout that a member logged at its last start, if it is not that of the incident. */
-  readonly laterTimeoutMs: number | null;
+  readonly evidence: ModelEvidence;
   /** True if the members logged their timers before the incident. */
   readonly hasLoggedTimers: boolean;
   readonly profile: string;
@@ -160,13 +157,16 @@ export async function modelIncident(
       model,
       assumptions,
     },
-    bounds: bounds.filter((one) => one.text !== text),
-    caveats,
-    isFitted: bounded.some(({ end }) => end === 'recovery' || end === 'open'),
-    isOpenEnded: bounded.some(({ end }) => end === 'open'),
-    laterTimeoutMs:
-      listLoggedSetting(logs, 'electionTimeoutMs', Infinity).find((ms) => ms !== electionTimeoutMs.value) ??
-      null,
+    evidence: {
+      bounds: bounds.filter((one) => one.text !== text),
+      caveats,
+      isFitted: bounded.some(({ end }) => end === 'recovery' || end === 'open'),
+      isOpenEnded: bounded.some(({ end }) => end === 'open'),
+      laterTimeoutMs:
+        listLoggedSetting(logs, 'electionTimeoutMs', Infinity).find((ms) => ms !== electionTimeoutMs.value) ??
+        null,
+      isLeaderAssumed: leader === undefined && nodes.length > new Set(involved).size,
+    },
     hasLoggedTimers: inputs.hasLoggedTimers,
     profile: profile.name,
     system: isOwnProfile ? profile.name : 'other',
@@ -259,18 +259,23 @@ async function listServers(
 ): Promise<{ servers: (NodeId | null)[]; size: ModelInput }> {
   const range = { fromNs: 0, toNs: Math.max(Math.round(atNs), 1), limit: 1, newestFirst: true };
   const event = (await ask('events', { ...range, filter: { kinds: ['configuration'] } })).events[0]?.event;
-  const voters = event?.kind === 'configuration' ? event.configuration.voters : [];
-  if (voters.length > 0 && involved.every((one) => voters.includes(one)))
+  const { voters = [], learners = [] } = event?.kind === 'configuration' ? event.configuration : {};
+  const isComplete = info.coverage.clusterSize === undefined;
+  // A follower of hashicorp/raft logs only the configuration that it starts with, when the cluster may be forming.
+  const mayBeStale =
+    getSystemFamily(info) === 'hashicorp' &&
+    (!isComplete || learners.length > 0 || voters.length < Math.min(info.nodes.length, USUAL_SIZE));
+  if (voters.length > 0 && !mayBeStale && involved.every((one) => voters.includes(one)))
     return { servers: voters.toSorted(), size: createKnown(voters.length) };
-  const servers = [...new Set([...info.nodes, ...involved])].sort();
-  if (info.coverage.clusterSize === undefined) {
-    assumptions.push('Every member that the logs name was a voter at that time.');
-    return { servers, size: createKnown(servers.length) };
-  }
-  const size = Math.max(servers.length, USUAL_SIZE);
-  assumptions.push(`The cluster had ${size} voters. No log lists its members.`);
+  const named = [...new Set([...info.nodes, ...involved])].sort();
+  const size = isComplete ? named.length : Math.max(named.length, USUAL_SIZE);
+  assumptions.push(
+    isComplete
+      ? 'Every member that the logs name was a voter at that time.'
+      : `The cluster had ${size} voters. No log lists its members.`,
+  );
   return {
-    servers: Array.from({ length: size }, (_, at) => servers[at] ?? null),
-    size: { ...createKnown(size), certainty: 'assumed' },
+    servers: Array.from({ length: size }, (_, at) => named[at] ?? null),
+    size: { ...createKnown(size), certainty: isComplete && voters.length === 0 ? 'known' : 'assumed' },
   };
 }

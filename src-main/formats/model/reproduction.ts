@@ -28,6 +28,22 @@ export interface ModelInputs {
   readonly faultsMs: readonly (ModelInput<number | null> & { readonly server: NodeId })[];
 }
 
+/** How far the logs support a model, beyond its inputs. */
+export interface ModelEvidence {
+  /** The scenario with all lower bounds and with all upper bounds, unless that is the same scenario. */
+  readonly bounds: readonly { readonly name: 'lower' | 'upper'; readonly text: string }[];
+  /** The assumptions that the reader needs in order to understand the numbers. */
+  readonly caveats: readonly string[];
+  /** True if the length of the outage timed a fault, so that it cannot confirm the model. */
+  readonly isFitted: boolean;
+  /** True if the outage continued beyond the logs. */
+  readonly isOpenEnded: boolean;
+  /** An election timeout that a member logged at its last start, if it is not that of the incident. */
+  readonly laterTimeoutMs: number | null;
+  /** True if the logs do not show the leader, and the model chose a member without a fault. */
+  readonly isLeaderAssumed: boolean;
+}
+
 export interface ReproducingScenario {
   /** The scenario file, in YAML. */
   readonly text: string;

@@ -34,7 +34,7 @@ export async function modelLogs(
   });
   if ('reason' in found) throw new NoModelError(found.reason);
   const { text, model, assumptions, nodes, inputs } = found.scenario;
-  const { bounds, caveats, isFitted, isOpenEnded, laterTimeoutMs, profile, hasLoggedTimers } = found;
+  const { evidence, profile, hasLoggedTimers } = found;
   const { certainty, value: timeoutMs } = inputs.electionTimeoutMs;
   if (timers !== undefined && readTimers(timers, profile).timeoutMs !== timeoutMs)
     throw new InvalidTimersError(
@@ -52,7 +52,9 @@ export async function modelLogs(
   return {
     source: 'logs',
     incident: incident.number,
-    scenarios: [{ text, assumptions: [...model, ...assumptions.filter((one) => !caveats.includes(one))] }],
+    scenarios: [
+      { text, assumptions: [...model, ...assumptions.filter((one) => !evidence.caveats.includes(one))] },
+    ],
     famous: null,
     system: found.system,
     names: Object.fromEntries(nodes.flatMap(({ node, server }) => (server === null ? [] : [[node, server]]))),
@@ -66,11 +68,7 @@ export async function modelLogs(
     violatedRules: [],
     logged: {
       inputs,
-      bounds,
-      caveats,
-      isFitted,
-      isOpenEnded,
-      laterTimeoutMs,
+      ...evidence,
       isCauseInferred: cause?.certainty === 'likely' && AMBIGUOUS_CAUSES.includes(cause.kind),
       timers: needsTimers
         ? { form: usesMultiplier(profile) ? 'multiplier' : 'durations', given: timers ?? null }

@@ -88,6 +88,7 @@ export function checkTunedRun(
     });
     const holds =
       !isWrongWay &&
+      (inputs?.size.value ?? truth.members.length) === truth.members.length &&
       (certainty === 'assumed' || (min <= timeoutMs && timeoutMs <= max)) &&
       (!view.needsTimers || (certainty === 'known' && modelAgrees !== false));
     const timeout = inputs ? ` [${certainty}: ${min} to ${max} ms]` : '';
