@@ -72,10 +72,11 @@ export function measureFaults(
       );
     });
   const [shortest, likeliest, longest] = [list('min'), list('value'), list('max')];
+  const mayCostQuorum = size - new Set(planned.map(({ server }) => server)).size < majoritySize(size);
   return planned.flatMap(({ type, server }, at) => {
     if (type === 'transfer') return [];
     const [min, value, max] = [shortest[at] ?? 0, likeliest[at] ?? null, longest[at] ?? null];
-    if (max !== null && max - min > OPEN_FAULT_TIMEOUTS * settings.electionTimeoutMs.max)
+    if (mayCostQuorum && max !== null && max - min > OPEN_FAULT_TIMEOUTS * settings.electionTimeoutMs.max)
       caveats.push(
         `${server} was down for an unknown time of up to ${formatDuration(max * 1e6)}, so the modelled times are only examples.`,
       );

@@ -252,7 +252,7 @@ function findLeader({ elections }: DiagnosedRun, { atNs }: Incident): NodeId | u
 /** Returns the voters at the time of the incident. Null stands for a member that no log names. */
 async function listServers(
   ask: TraceQueryFunction,
-  { info }: DiagnosedRun,
+  { info, logs = [] }: DiagnosedRun,
   { atNs }: Incident,
   involved: readonly NodeId[],
   { assumptions }: Notes,
@@ -267,7 +267,9 @@ async function listServers(
     (!isComplete || learners.length > 0 || voters.length < Math.min(info.nodes.length, USUAL_SIZE));
   if (voters.length > 0 && !mayBeStale && involved.every((one) => voters.includes(one)))
     return { servers: voters.toSorted(), size: createKnown(voters.length) };
-  const named = [...new Set([...info.nodes, ...involved])].sort();
+  // A member without a log may be another one under a second name.
+  const distinct = info.coverage.clusterSize === 'unknown' ? logs.map(({ node }) => node) : info.nodes;
+  const named = [...new Set([...distinct, ...involved])].sort();
   const size = isComplete ? named.length : Math.max(named.length, USUAL_SIZE);
   assumptions.push(
     isComplete

@@ -10,6 +10,8 @@ const LAG_MS = 50;
 const ROUNDS_MIN = 2;
 /** The last heartbeat precedes a crash by at most this share of the timeout. */
 const HEARTBEAT_SHARE = 0.2;
+/** With any usual timers, a crash is noticed within this time. */
+const CRASH_WINDOW_NS = 30e9;
 
 /** A failed election lasts one to two timeouts. Without evidence, the bounds are 0 and Infinity. */
 export function findTimeoutBoundsMs(logs: LogEvidence): { min: number; max: number } {
@@ -19,7 +21,7 @@ export function findTimeoutBoundsMs(logs: LogEvidence): { min: number; max: numb
   for (const { node, hasWholeSeconds, mayBeFiltered } of logs.run.logs ?? []) {
     const errorMs = hasWholeSeconds ? 1_000 : LAG_MS;
     const own = timeouts.filter(({ source }) => source === node);
-    for (const [at, { atNs, to }] of own.entries()) {
+    for (const [at, { atNs, to, term }] of own.entries()) {
       const previousNs = own.slice(0, at).findLast((one) => one.to === to)?.atNs ?? -Infinity;
       const start = logs.events('node-started', previousNs, atNs, node).findLast(({ via }) => via === 'log');
       const ms = (atNs - (start?.atNs ?? previousNs)) / 1e6;
@@ -27,7 +29,8 @@ export function findTimeoutBoundsMs(logs: LogEvidence): { min: number; max: numb
         !start && ms < Infinity && logs.events('role', previousNs + 1, atNs - 1, node).length === 0;
       // etcd advances its timer at a start. hashicorp/raft never waits for less than a second.
       if (logs.family === 'hashicorp' ? ms >= 1_000 : isRound) waits.push(ms + errorMs);
-      if (isRound && !mayBeFiltered) rounds.push(ms - errorMs);
+      const isNextTerm = own[at - 1]?.term === term - 1;
+      if (isRound && (isNextTerm || !mayBeFiltered)) rounds.push(ms - errorMs);
     }
   }
   const max = Math.min(...waits);
@@ -41,13 +44,20 @@ export function findTimeoutBoundsMs(logs: LogEvidence): { min: number; max: numb
  */
 export function estimateTimeoutMs(
   logs: LogEvidence,
-  { lostLeader, atNs }: Incident,
+  { lostLeader, causes, atNs }: Incident,
 ): { min: number; max: number } {
-  const exit =
-    lostLeader === null ? undefined : logs.exits(lostLeader, atNs - LAG_MS * 1e6, atNs + LAG_MS * 1e6)[0];
-  const first = listTimeouts(logs).find((one) => one.atNs > atNs && one.source !== lostLeader);
-  if (!exit || !first || exit.untold?.some((one) => one !== 'reason')) return { min: 0, max: Infinity };
-  const ms = (first.atNs - exit.atNs) / 1e6;
+  const node = causes[0]?.kind === 'restart' ? causes[0].node : null;
+  const first = listTimeouts(logs).find((one) => one.atNs > atNs - LAG_MS * 1e6 && one.source !== node);
+  if (node === null || node !== (lostLeader ?? node) || first === undefined) return { min: 0, max: Infinity };
+  const closed = logs
+    .events('link', first.atNs - CRASH_WINDOW_NS, first.atNs)
+    .filter(({ peer }) => peer === node);
+  const signs = [
+    ...closed.slice(closed.findLastIndex(({ state }) => state === 'up') + 1),
+    ...(causes[0]?.evidence ?? []),
+  ];
+  const ms = (first.atNs - Math.min(...signs.map((one) => one.atNs))) / 1e6;
+  if (ms < LAG_MS || ms * 1e6 > CRASH_WINDOW_NS) return { min: 0, max: Infinity };
   // A follower of hashicorp/raft checks for its leader only once per timeout.
   return { min: ms / (logs.family === 'hashicorp' ? 3 : 2), max: ms / (1 - HEARTBEAT_SHARE) };
 }

@@ -1,14 +1,16 @@
 /** Tests the What if view on the logs of a real cluster. */
 import path from 'node:path';
 import { afterAll, it } from 'vitest';
+import { readLines, toLogs } from '../../servers/causes/log-lines.ts';
 import { KEPT_RUNS, readRuns, writeLogs } from '../../servers/causes/stored-runs.ts';
-import { isFullSize } from '../../support/full-size.ts';
+import { isFullSize, itInCampaign } from '../../support/full-size.ts';
 import { ExchangeFolder } from '../../unit/exchange/exchange-helpers.ts';
 import { expectAccessible } from '../harness/accessible.ts';
 import { WAIT_MS } from '../harness/person.ts';
 import { checkAllSizes } from '../harness/pictures.ts';
 import { inSharedWindow } from '../harness/shared-window.ts';
 
+const COMPUTE_MS = 400_000;
 const folder = new ExchangeFolder();
 afterAll(() => folder.remove());
 
@@ -45,4 +47,27 @@ inSharedWindow('desktop', 'What if', (share) => {
     await page.getByRole('button', { name: 'Back to What if' }).click({ timeout: WAIT_MS });
     await selected.waitFor();
   });
+
+  // The store's test and `model-run.slow.test.ts` cover the same without the 400 trials.
+  itInCampaign(
+    'asks for timers that the logs do not state, and then prints a setting',
+    async () => {
+      const input = folder.file('excerpt');
+      const { logs } = readRuns(path.join(KEPT_RUNS, 'etcd-3.4-json-disruptive-member'))[0]!;
+      writeLogs(input, toLogs(readLines(logs).filter(({ text }) => !text.includes('election-timeout'))));
+      const { window } = await share({ open: [(await folder.imported(input)).out] });
+      const { page } = window;
+      await page.getByRole('button', { name: 'What would have helped?' }).click({ timeout: WAIT_MS });
+      const field = page.getByLabel('Your heartbeat interval and election timeout');
+      await field.fill('100/1000', { timeout: COMPUTE_MS });
+      await field.press('Enter');
+      await page.getByText('Your timers were not applied').waitFor();
+      await expectAccessible(page);
+      await checkAllSizes(window, 'what-if-timers');
+      await field.fill('100ms/1s');
+      await field.press('Enter');
+      await page.getByText('--pre-vote=true').waitFor({ timeout: COMPUTE_MS });
+    },
+    2 * COMPUTE_MS,
+  );
 });

@@ -145,6 +145,45 @@ describe('the scenario for an incident', () => {
     ]);
   });
 
+  it('takes neither the size with which a Vault server joined, nor a default that is slower than its failover', async () => {
+    const lines = [
+      [
+        0,
+        '[INFO]  storage.raft: initial configuration: index=1 servers="[{Suffrage:Voter ID:ada Address:192.0.2.1:8201} {Suffrage:Nonvoter ID:bob Address:192.0.2.2:8201}]"',
+      ],
+      [
+        0,
+        '[INFO]  storage.raft: entering follower state: follower="Node at 192.0.2.2:8201 [Follower]" leader-address= leader-id=',
+      ],
+      [
+        60,
+        '[ERROR] core: error during forwarded RPC request: error="rpc error: code = Unavailable desc = transport: Error while dialing: dial tcp 192.0.2.1:8201: connect: connection refused"',
+      ],
+      [
+        62,
+        '[WARN]  storage.raft: heartbeat timeout reached, starting election: last-leader-addr=192.0.2.1:8201 last-leader-id=ada',
+      ],
+      [
+        62,
+        '[INFO]  storage.raft: entering candidate state: node="Node at 192.0.2.2:8201 [Candidate]" term=4',
+      ],
+      [
+        62.005,
+        '[ERROR] storage.raft: failed to make requestVote RPC: target="{Voter ada 192.0.2.1:8201}" error="dial tcp 192.0.2.1:8201: connect: connection refused" term=4',
+      ],
+      [62.01, '[INFO]  storage.raft: election won: term=4 tally=2'],
+      [62.01, '[INFO]  storage.raft: entering leader state: leader="Node at 192.0.2.2:8201 [Leader]"'],
+    ] as const;
+    expect(
+      await reproduce({ bob: lines.map(([seconds, text]) => `${stamp(seconds)} ${text}\n`).join('') }),
+    ).toMatchObject({
+      inputs: {
+        size: { certainty: 'assumed', value: 3 },
+        electionTimeoutMs: { certainty: 'assumed', value: 2_000 },
+      },
+    });
+  });
+
   it('uses no default timeout that the failed elections contradict', async () => {
     const rounds = [61_000, 64_500, 69_500, 73_500].map((ms, at): Happened => [
       ms,

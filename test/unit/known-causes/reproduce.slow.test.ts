@@ -47,16 +47,6 @@ describe('the reproduction of a real outage', () => {
     expect((await simulate(scenario.text, 1, changes)).leaders).toHaveLength(elections);
   });
 
-  it('does not take the size from the configuration with which a Vault server joined', async () => {
-    const { logs } = readRuns(path.join(KEPT_RUNS, 'vault-2.0-json-seal-leader'))[0]!;
-    const sizes: number[] = [];
-    for (const name of ['beta', 'gamma']) {
-      const found = await reproduce({ [name]: logs[name]! });
-      if (found && 'inputs' in found) sizes.push(found.inputs.size.value);
-    }
-    expect(new Set(sizes)).toEqual(new Set([3]));
-  });
-
   it('notices that Consul ran with shorter timers than its defaults, and without PreVote', async () => {
     const { settings } = (await load('consul-1.7-json-disruptive-member')).scenario;
     expect(settings).toEqual({

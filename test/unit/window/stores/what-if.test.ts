@@ -100,3 +100,12 @@ it('opens the typical runs unless the user has left, and computes nothing for th
   await settle();
   expect([view.name, streams]).toEqual(['compare', []]);
 });
+
+it('keeps accepted timers for a custom change, but not rejected ones', async () => {
+  const { store, streams } = await openWhatIf([{ ...USUAL, timers: { form: 'multiplier', given: '2' } }]);
+  store.compute(undefined, 'x');
+  streams[0]?.emit({ reason: 'Invalid.' });
+  expect(store.rejectedTimers).toBe('x');
+  store.compute({ nodes: 5 });
+  expect(streams.map(({ params }) => params)).toMatchObject([{ timers: 'x' }, { timers: '2' }]);
+});
