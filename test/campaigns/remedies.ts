@@ -2,7 +2,7 @@
  * Breaks real etcd clusters, and repairs them with the commands that `diagnose --steps` prints for their logs.
  *
  * `npm run campaign -- remedies [CASE…]` runs the named cases of `test/servers/remedies/cases.ts`, or all of them. It
- * listens on loopback addresses, and needs Linux, `etcd` and `etcdctl`. The logs and the output of each case are
+ * listens on loopback addresses, and needs Linux, `etcd`, `etcdctl` and `openssl`. The logs and the output of each case are
  * kept in `test/.results/remedies`. Exits with 1 if a case fails.
  */
 import { spawnSync } from 'node:child_process';

@@ -1,6 +1,8 @@
 /** The remedies for etcd. */
 import type { RemedyId } from '../../api/index.ts';
 import {
+  ADDRESS_GUARD,
+  BASIC_GUARDS,
   CLUSTER_GUARDS,
   MEMBER_GUARDS,
   OWN_WRITES_GUARD,
@@ -9,16 +11,21 @@ import {
   REPLACEMENT_GUARDS,
   SPACE_GUARD,
 } from './etcd-guards.ts';
+import { ADDRESS_SETTINGS, JOIN_SETTINGS, SETTINGS_GUARDS } from './etcd-settings-guards.ts';
 import type { Remedy, RemedyStep } from './remedy.ts';
 
-const SELF_MANAGED = 'Not for etcd that k3s, RKE2 or a Kubernetes operator manages.';
-const MEMBER_SCOPE = `For one faulty member among three or more. Work on its machine, which may not be the one that logged the errors. Without a quorum, see “Disaster recovery” in the etcd documentation. ${SELF_MANAGED}`;
+const SELF_MANAGED =
+  'If k3s, RKE2, k0s, Talos or a Kubernetes operator manages etcd, follow its documentation instead. If etcd has user authentication, follow the etcd documentation.';
+const MEMBER_SCOPE = `For one faulty voter among three or more, which systemd, a script or kubeadm starts. Work on its machine, which may not be the one that logged the errors. Without a quorum, see “Disaster recovery” in the etcd documentation, and for another set-up, “Runtime reconfiguration”. ${SELF_MANAGED}`;
 
 const BACKUP_VARIABLE = "BACKUP_DIR=''  # an existing folder with room for twice the data";
 const MEMBER_VARIABLES = [
-  "ENDPOINT=''    # the client URL of one healthy member",
+  "ENDPOINT=''    # the client URL of one healthy voter",
   "NAME=''        # the --name of the faulty member",
   "PEER_URL=''    # the peer URL at which the faulty member should be reached",
+  "STARTED_BY=''  # the name of its systemd unit, or the path of its start script or kubeadm manifest",
+  "DATA_DIR=''    # its --data-dir",
+  "WAL_DIR=''     # its --wal-dir, if it has one",
   BACKUP_VARIABLE,
 ];
 
@@ -29,13 +36,13 @@ function prepare(variables: readonly string[], guards: readonly string[]): Remed
   return [
     {
       effect: 'none',
-      text: 'Fill in these variables, and use the same bash session for every step. With TLS, also export ETCDCTL_CACERT, ETCDCTL_CERT and ETCDCTL_KEY.',
+      text: 'Run bash, and use that session for every step. Fill in these variables. With TLS, also export ETCDCTL_CACERT, ETCDCTL_CERT and ETCDCTL_KEY.',
       command: variables.join('\n'),
     },
     {
       effect: 'none',
-      text: 'Define the safety checks. They change nothing. If a later step prints STOP, do not continue.',
-      command: [CLUSTER_GUARDS, ...guards].join('\n'),
+      text: 'Paste the safety checks. They change nothing. If a later step prints STOP, do what it says before you continue.',
+      command: [BASIC_GUARDS, CLUSTER_GUARDS, ...guards].join('\n'),
     },
   ];
 }
@@ -56,26 +63,41 @@ function backUp(guards: string): RemedyStep {
 
 const STOP: RemedyStep = {
   effect: 'stop',
-  text: 'Stop etcd on the faulty member, and keep systemd or the kubelet from restarting it.',
+  text: 'Stop etcd on the faulty member, and keep it from restarting. With kubeadm, move the manifest out of its folder, and set STARTED_BY to the new path.',
+  precondition: 'the previous step printed OK.',
+};
+
+const CHANGE_SETTINGS: RemedyStep = {
+  effect: 'none',
+  text: 'Change the settings that this command prints, in the place that it names: the flags, the environment, the configuration file or the manifest. After editing a unit, run systemctl daemon-reload. Do not start etcd yet.',
+  command: 'show_changes',
+};
+
+const START: RemedyStep = {
+  effect: 'start',
+  text: 'Start etcd through STARTED_BY, and run the next step at once. With kubeadm, move the manifest back.',
   precondition: 'the previous step printed OK.',
 };
 
 const VERIFY: RemedyStep = {
   effect: 'none',
   text: 'Check the result. Repeat this step while a member is catching up.',
-  command: 'all_agree && ctl endpoint health --cluster && echo OK',
+  command: 'all_agree && healthy && echo OK',
 };
 
 const VERIFY_REPLACEMENT: RemedyStep = {
   ...VERIFY,
-  command: 'all_agree && has_space && ctl endpoint health --cluster && echo OK',
+  command: 'has_joined && all_agree && has_space && healthy && echo OK',
 };
 
-/** A member that is emptied but keeps its id has forgotten its votes, and panics when it hears from the leader. */
+/**
+ * A member that is emptied but keeps its id has forgotten its votes, and panics when it hears from the leader. One
+ * that is emptied but keeps its settings may start a second cluster, so the settings change before the data moves.
+ */
 function replaceMember(confirmation: RemedyStep, { isForeign = false } = {}): RemedyStep[] {
   const guards = [
     'backed_up',
-    'has_folder',
+    'can_start',
     'is_stopped',
     isForeign ? 'no_own_writes' : '{ knows_peers || no_own_writes; }',
     'others_agree',
@@ -83,38 +105,39 @@ function replaceMember(confirmation: RemedyStep, { isForeign = false } = {}): Re
   ];
   return [
     ...prepare(
+      [...MEMBER_VARIABLES, "OWN_URL=''     # the client URL of the faulty member", 'DISCARD_WRITES=no'],
       [
-        ...MEMBER_VARIABLES,
-        "DATA_DIR=''    # the --data-dir of the faulty member",
-        ...(isForeign ? ["OWN_URL=''     # the client URL of the faulty member"] : []),
-        'DISCARD_WRITES=no',
+        MEMBER_GUARDS,
+        REPLACEMENT_GUARDS,
+        SPACE_GUARD,
+        OWN_WRITES_GUARD,
+        ...(isForeign ? [] : [PEERS_GUARD]),
+        SETTINGS_GUARDS,
+        JOIN_SETTINGS,
       ],
-      [MEMBER_GUARDS, REPLACEMENT_GUARDS, SPACE_GUARD, OWN_WRITES_GUARD, ...(isForeign ? [] : [PEERS_GUARD])],
     ),
     confirmation,
-    backUp('has_folder && others_agree && is_broken'),
+    backUp('filled OWN_URL && has flock && others_agree && is_broken && knows_setup'),
     STOP,
+    CHANGE_SETTINGS,
     {
       effect: 'membership',
-      text: 'Remove the member if it is listed, and move its data to the backup folder.',
+      text: 'Remove the member if it is listed, and move any data and WAL to the backup folder.',
       precondition:
-        'the member is stopped and has no separate --wal-dir, and all other members are healthy. If its data may hold writes from another cluster, this step refuses. Set DISCARD_WRITES=yes only when you no longer need those writes.',
+        'the member is stopped and has the new settings, and all other members are healthy. If its data may hold writes from another cluster, this step refuses.',
       command: `${guards.join(' && ')} &&
   row=$(rows 1) && { [ -z "$row" ] || ctl member remove "\${row%%,*}"; } &&
-  mv "$DATA_DIR/member" "$backup/"`,
+  { [ ! -e "$WAL_DIR" ] || mv "\${WAL_DIR%/}" "$backup/wal"; } &&
+  { [ ! -e "$DATA_DIR/member" ] || mv "$DATA_DIR/member" "$backup/"; } && echo OK`,
     },
     {
       effect: 'membership',
-      text: 'Add the member with a new id. If etcd answers “unhealthy cluster”, repeat this step after five seconds.',
+      text: 'Add the member as a voter with a new id. If etcd answers “unhealthy cluster”, repeat this step after five seconds.',
       precondition: 'the old data was moved, and all other members are healthy.',
-      command: `backed_up && { [ -d "$backup/member" ] || refuse "the data was not moved"; } &&
-  others_agree && ctl member add "$NAME" --peer-urls "$PEER_URL"`,
+      command: `backed_up && can_start && is_empty && others_agree &&
+  ctl member add "$NAME" --peer-urls "$PEER_URL" >/dev/null && echo OK`,
     },
-    {
-      effect: 'start',
-      text: 'Start etcd with the four printed ETCD_ settings in place of the flags of the same names, and without --force-new-cluster.',
-      precondition: 'the previous step added the member.',
-    },
+    START,
   ];
 }
 
@@ -123,9 +146,9 @@ export const ETCD_REMEDIES: Readonly<Record<RemedyId, Remedy>> = {
     title: 'Free space in the database',
     scope: `For a database that is full of old revisions. If current keys fill it, the alarm returns: see “Maintenance” in the etcd documentation. ${SELF_MANAGED}`,
     steps: [
-      ...prepare(["ENDPOINT=''    # the client URL of one member", BACKUP_VARIABLE], [QUOTA_GUARDS]),
+      ...prepare(["ENDPOINT=''    # the client URL of one voter", BACKUP_VARIABLE], [QUOTA_GUARDS]),
       confirm('The alarm is NOSPACE, and a database is near --quota-backend-bytes.', SHOW_STATUS),
-      backUp('is_full && all_agree'),
+      backUp('is_full && no_learner && all_agree'),
       {
         effect: 'data',
         text: 'Delete the old revisions. If etcd answers that the revision has been compacted, continue.',
@@ -153,7 +176,7 @@ export const ETCD_REMEDIES: Readonly<Record<RemedyId, Remedy>> = {
     steps: [
       ...replaceMember(
         confirm(
-          'Only this member is down, or only its hash differs during a CORRUPT alarm.',
+          'Only this member is down, or only its hash differs during a CORRUPT alarm. If its data folder is empty or missing, first check that its volume is mounted.',
           `${SHOW_STATUS}\nctl endpoint hashkv --cluster`,
         ),
       ),
@@ -161,7 +184,7 @@ export const ETCD_REMEDIES: Readonly<Record<RemedyId, Remedy>> = {
         effect: 'alarm',
         text: 'Disarm the corruption alarm, if there is one. That also clears a NOSPACE alarm, until a write raises it again. Repeat this step while the member is catching up.',
         precondition: 'all members have the same data.',
-        command: `backed_up && all_agree && alarms=$(ctl alarm list) &&
+        command: `backed_up && has_joined && all_agree && alarms=$(ask alarm list) &&
   { [[ $alarms != *CORRUPT* ]] || ctl alarm disarm; }`,
       },
       VERIFY_REPLACEMENT,
@@ -178,13 +201,14 @@ export const ETCD_REMEDIES: Readonly<Record<RemedyId, Remedy>> = {
     ],
   },
   'etcd-wrong-cluster': {
-    title: 'Rejoin the member with the wrong cluster ID',
-    scope: `The member whose cluster ID differs may hold the only copy of the original data, if the others were restarted empty. Continue only if the others have your keys. ${MEMBER_SCOPE}`,
+    title: 'Rejoin the member that is in another cluster',
+    scope: `This member may hold the only copy of the original data, if the others were restarted empty. Continue only if the others have your keys. ${MEMBER_SCOPE}`,
     steps: [
       ...replaceMember(
         confirm(
-          'The faulty member has another cluster ID, or does not answer. If it lists keys, the other members may lack them: save those that you need now.',
+          'The faulty member has another member list or cluster ID, or does not answer. The first member of a cluster can have the same ID and list only itself. If it lists keys, the other members may lack them: save those that you need now.',
           `${LIST_MEMBERS}
+ENDPOINT=$OWN_URL ${LIST_MEMBERS}
 ctl endpoint status -w fields | field ClusterID
 ENDPOINT=$OWN_URL ctl endpoint status -w fields | field ClusterID
 ENDPOINT=$OWN_URL ctl get '' --prefix --keys-only --consistency s --limit 20`,
@@ -198,26 +222,23 @@ ENDPOINT=$OWN_URL ctl get '' --prefix --keys-only --consistency s --limit 20`,
     title: 'Update the address of the member',
     scope: MEMBER_SCOPE,
     steps: [
-      ...prepare(MEMBER_VARIABLES, [MEMBER_GUARDS]),
+      ...prepare(MEMBER_VARIABLES, [MEMBER_GUARDS, ADDRESS_GUARD, SETTINGS_GUARDS, ADDRESS_SETTINGS]),
       confirm(
         'The listed peer URL of this member has an address that its machine no longer has.',
         `${LIST_MEMBERS}\nip -brief address`,
       ),
-      backUp('others_agree && { rows 1 | one || refuse "this member is not listed"; }'),
+      backUp('others_agree && knows_setup && is_intact'),
       STOP,
+      CHANGE_SETTINGS,
       {
         effect: 'membership',
         text: 'Change the peer URL in the member list.',
         precondition:
           'the new address is permanent, any TLS certificates of the member name it, and all other members are healthy.',
-        command: `backed_up && others_agree &&
-  ctl member update "$(rows 1 | cut -d, -f1)" --peer-urls "$PEER_URL"`,
+        command: `backed_up && can_start && others_agree && is_intact &&
+  ctl member update "$(rows 1 | cut -d, -f1)" --peer-urls "$PEER_URL" && echo OK`,
       },
-      {
-        effect: 'start',
-        text: 'Start etcd with its existing data, and with the new address in its listen and advertise URLs.',
-        precondition: 'the previous step updated the member.',
-      },
+      START,
       VERIFY,
     ],
   },

@@ -1,13 +1,22 @@
-import { readFileSync, rmSync } from 'node:fs';
+import { mkdirSync, readFileSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import { Cluster } from '../cluster.ts';
 import { etcd } from '../etcd.ts';
 import { requestJson, type Member } from '../program.ts';
 import { until } from '../waiting.ts';
+import {
+  createSettings,
+  formatInitialCluster,
+  getPeerUrl,
+  writeCertificate,
+  type EtcdSetup,
+} from './etcd-setup.ts';
+import { writeSettings, type Settings, type WrittenSettings } from './member-settings.ts';
 
 export interface ListedMember {
   readonly ID: string;
   readonly peerURLs: readonly string[];
+  readonly isLearner?: boolean;
 }
 
 const WRITE_EVERY_MS = 200;
@@ -22,39 +31,91 @@ export class EtcdFixture {
   host: string;
   /** The keys of the acknowledged writes. Each value is `value-` and its key. */
   readonly acknowledged: string[] = [];
-  /** The flags that override a member's usual ones from its next start. */
-  readonly flags: Map<string, readonly string[]>;
-  readonly #timer: NodeJS.Timeout;
+  readonly setup: EtcdSetup;
+  /** The settings of each member's next start, by its name. */
+  readonly #written: Map<string, WrittenSettings>;
+  readonly #changes = new Map<Member, Settings>();
+  #timer: NodeJS.Timeout | undefined;
   #count = 0;
 
-  static async start(
-    folder: string,
-    listFlags?: (member: Member) => readonly string[],
-  ): Promise<EtcdFixture> {
-    const flags = new Map<string, readonly string[]>();
-    const args: typeof etcd.args = (member, all) => [
-      ...etcd.args(member, all),
-      ...(listFlags?.(member) ?? []),
-      ...(flags.get(member.name) ?? []),
-    ];
-    return new EtcdFixture(await Cluster.start({ ...etcd, args }, folder, true), flags);
+  static async start(folder: string, setup: EtcdSetup): Promise<EtcdFixture> {
+    mkdirSync(folder, { recursive: true });
+    if (setup.hasTls) writeCertificate(folder);
+    const written = new Map<string, WrittenSettings>();
+    // A cluster starts all its members at once. They run `true` until `found` has written their settings.
+    const args: typeof etcd.args = ({ name }) => written.get(name)?.command ?? ['true'];
+    const cluster = await Cluster.start(
+      { ...etcd, name: 'env', args },
+      folder,
+      true,
+      setup.hasLearner ? 4 : 3,
+    );
+    return new EtcdFixture(cluster, setup, written);
   }
 
-  private constructor(cluster: Cluster, flags: Map<string, readonly string[]>) {
+  private constructor(cluster: Cluster, setup: EtcdSetup, written: Map<string, WrittenSettings>) {
     this.cluster = cluster;
-    this.flags = flags;
+    this.setup = setup;
+    this.#written = written;
     [this.healthy, this.second, this.faulty] = cluster.members as [Member, Member, Member];
     this.host = this.faulty.host;
-    this.#timer = setInterval(() => void this.#tryWrite(this.healthy), WRITE_EVERY_MS);
   }
 
   get peerUrl(): string {
-    return `http://${this.host}:${this.faulty.peerPort}`;
+    return getPeerUrl({ ...this.faulty, host: this.host }, this.setup);
+  }
+
+  /** The settings of the faulty member. */
+  get written(): WrittenSettings {
+    return this.#written.get(this.faulty.name)!;
+  }
+
+  get voters(): Member[] {
+    return [this.healthy, this.second, this.faulty];
+  }
+
+  /** Starts the members and the load. */
+  async found(): Promise<void> {
+    const { cluster, faulty, setup } = this;
+    const order = [faulty, ...cluster.members.filter((member) => member !== faulty)];
+    for (const [at, member] of order.entries()) {
+      await cluster.exited(member);
+      const joins = setup.isGrown && at > 0;
+      const body = { peerURLs: [getPeerUrl(member, setup)], isLearner: true };
+      if (joins) await this.#changeMembers('add', body, (listed) => listed.length > at);
+      this.configure(member, {
+        ...(setup.isGrown && { 'initial-cluster': formatInitialCluster(order.slice(0, at + 1), setup) }),
+        ...(joins && { 'initial-cluster-state': 'existing' }),
+      });
+      await cluster.startAgain(member);
+      if (joins && this.voters.includes(member)) await this.promoteLearner();
+    }
+    for (const member of setup.isGrown ? order : []) await this.ask(member, 'maintenance/status');
+    this.#timer = setInterval(() => void this.tryWrite(this.healthy), WRITE_EVERY_MS);
+  }
+
+  async promoteLearner(): Promise<void> {
+    const learner = (await this.listMembers(this.faulty)).find(({ isLearner }) => isLearner);
+    await this.#changeMembers(
+      'promote',
+      { ID: learner?.ID },
+      (listed) => !listed.some(({ isLearner }) => isLearner),
+    );
+  }
+
+  /** Changes settings for the member's next start. See `writeSettings` for `ignored`. */
+  configure(member: Member, changes: Settings, ignored?: Settings): void {
+    this.#changes.set(member, { ...this.#changes.get(member), ...changes });
+    const settings = {
+      ...createSettings(member, this.cluster.members, this.setup),
+      ...this.#changes.get(member),
+    };
+    this.#written.set(member.name, writeSettings(member, this.setup.place ?? 'script', settings, ignored));
   }
 
   /** Resolves with the key of a write that the member has acknowledged. */
   write(member: Member): Promise<string> {
-    return until(`${member.name} accepts a write`, () => this.#tryWrite(member), 20_000);
+    return until(`${member.name} accepts a write`, () => this.tryWrite(member), 20_000);
   }
 
   async ask<Answer>(member: Member, route: string, body: object = {}): Promise<Partial<Answer>> {
@@ -82,12 +143,12 @@ export class EtcdFixture {
     rmSync(path.join(this.faulty.folder, 'member'), { recursive: true });
   }
 
-  /** Throws unless the three members form one cluster, accept writes, and each has every acknowledged write. */
+  /** Throws unless the three voters form one cluster, accept writes, and each has every acknowledged write. */
   async assertRepaired(): Promise<void> {
     const { members } = this.cluster;
-    for (const member of members) await this.write(member);
+    for (const member of this.voters) await this.write(member);
     const keys = [...this.acknowledged];
-    for (const member of members) {
+    for (const member of this.voters) {
       const urls = (await this.listMembers(member)).flatMap(({ peerURLs }) => peerURLs);
       if (urls.length !== members.length || !urls.includes(this.peerUrl))
         throw new Error(`${member.name} has a wrong member list`);
@@ -111,10 +172,22 @@ export class EtcdFixture {
     await this.cluster.end();
   }
 
-  async #tryWrite(member: Member): Promise<string | undefined> {
+  async tryWrite(member: Member): Promise<string | undefined> {
     const key = `k${String(this.#count++).padStart(6, '0')}`;
     if (!(await etcd.write(member, key, `value-${key}`))) return undefined;
     this.acknowledged.push(key);
     return key;
+  }
+
+  /** Reads the result from the member list, because a request that timed out may have taken effect. */
+  async #changeMembers(
+    action: string,
+    body: object,
+    isDone: (listed: ListedMember[]) => boolean,
+  ): Promise<void> {
+    await until(`etcd accepts member ${action}`, async () => {
+      await requestJson(this.faulty, `/v3/cluster/member/${action}`, { method: 'POST', body });
+      return isDone(await this.listMembers(this.faulty)) || undefined;
+    });
   }
 }

@@ -60,14 +60,15 @@ export async function removeMember({ cluster, faulty, healthy }: EtcdFixture): P
 export async function changeAddress(fixture: EtcdFixture): Promise<void> {
   await fixture.cluster.stop(fixture.faulty);
   fixture.host = '127.0.1.9';
+  fixture.configure(fixture.faulty, { 'initial-advertise-peer-urls': fixture.peerUrl });
   await fixture.cluster.startAt(fixture.faulty, fixture.host);
   await fixture.listMembers(fixture.faulty);
 }
 
 async function restartAlone(fixture: EtcdFixture): Promise<void> {
-  const { cluster, faulty, flags, peerUrl } = fixture;
+  const { cluster, faulty, peerUrl } = fixture;
   await fixture.wipe();
-  flags.set(faulty.name, ['--initial-cluster', `${faulty.name}=${peerUrl}`]);
+  fixture.configure(faulty, { 'initial-cluster': `${faulty.name}=${peerUrl}` });
   await cluster.startAgain(faulty);
 }
 
@@ -88,8 +89,22 @@ export async function restartEmpty(fixture: EtcdFixture): Promise<void> {
   // A member that returns before the leader has missed it may be refilled instead of panicking.
   const { length } = fixture.acknowledged;
   await until('the others move on', () => fixture.acknowledged.length > length + 5 || undefined);
-  fixture.flags.set(fixture.faulty.name, ['--initial-cluster-state', 'existing']);
+  fixture.configure(fixture.faulty, { 'initial-cluster-state': 'existing' });
   await fixture.cluster.startInVain(fixture.faulty);
+}
+
+/** Empties the member and starts it with its first settings. etcd exits, because the others already know it. */
+export async function bootstrapAgain(fixture: EtcdFixture): Promise<void> {
+  await fixture.wipe();
+  await fixture.cluster.startInVain(fixture.faulty);
+}
+
+/** Empties the member from which the cluster grew. The cluster that it then starts has the same cluster ID. */
+export async function refoundCluster(fixture: EtcdFixture): Promise<void> {
+  await restartAlone(fixture);
+  await fixture.listMembers(fixture.faulty);
+  const { length } = fixture.acknowledged;
+  await until('the split has lasted', () => fixture.acknowledged.length > length + 50 || undefined);
 }
 
 export async function waitForMismatches(fixture: EtcdFixture): Promise<void> {

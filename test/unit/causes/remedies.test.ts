@@ -14,7 +14,7 @@ import { etcd, stamp, start } from '../server-logs/short-logs.ts';
 
 /** Matches a command that moves or deletes files, and any use of etcdctl that is not known to be read-only. */
 const CHANGING =
-  /\b(?:rm|mv) |\b(?:etcd)?ctl (?!--endpoints|endpoint |get |member list|alarm list|snapshot save)/;
+  /\b(?:rm|mv) |\b(?:(?:etcd)?ctl|(?<=\()ask) (?!--endpoints|endpoint |get |member list|alarm list|snapshot (?:save|--help)|&&|"\$@")/;
 
 describe.each(Object.entries(ETCD_REMEDIES))('the remedy %s', (id, remedy) => {
   const { steps } = remedy;
@@ -39,6 +39,22 @@ describe.each(Object.entries(ETCD_REMEDIES))('the remedy %s', (id, remedy) => {
       expect(command).toMatch(/^backed_up && [^]*_agree &&/);
       expect(command, 'one chain, which a failed guard ends').not.toMatch(/(?<!&&)\n|;(?! })/);
     }
+  });
+
+  it('checks the settings before it changes the membership', () => {
+    for (const { command } of steps.filter(({ effect }) => effect === 'membership'))
+      expect(command).toMatch(/^backed_up && can_start &&[^]*echo OK$/);
+  });
+
+  it('has the steps to which its checks refer', () => {
+    const texts: Record<string, string> = {
+      1: 'variables',
+      4: 'snapshot',
+      5: 'Stop etcd',
+      6: 'Change the settings',
+    };
+    for (const [, number = ''] of steps[1]!.command!.matchAll(/step (\d+)/g))
+      expect(steps[Number(number) - 1]?.text).toContain(texts[number]);
   });
 
   it('is printed with its commands unchanged', () => {
