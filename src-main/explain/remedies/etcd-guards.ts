@@ -51,6 +51,10 @@ export const QUOTA_GUARDS = `is_full() (
   [[ $active = *NOSPACE* ]] || refuse "there is no NOSPACE alarm" "diagnose newer logs" || exit
   [[ $active != *CORRUPT* ]] || refuse "there is a CORRUPT alarm too" "replace the damaged member first"
 )
+no_alarm() (
+  active=$(ask alarm list) || exit
+  [[ $active != *alarm:* ]] || refuse "an alarm is still active" "repeat any step that failed, or $(see Maintenance)"
+)
 no_learner() (
   list=$(ask member list) || exit
   learner=$(awk -F', ' '$6 == "true" { print $3 " (" $1 ")"; exit }' <<<"$list")

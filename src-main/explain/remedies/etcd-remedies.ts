@@ -166,7 +166,7 @@ export const ETCD_REMEDIES: Readonly<Record<RemedyId, Remedy>> = {
       {
         effect: 'none',
         text: `${VERIFY.text} Every database must now be well below the quota, or the alarm will return.`,
-        command: `ctl endpoint status --cluster -w table\n${VERIFY.command}`,
+        command: `ctl endpoint status --cluster -w table\nno_alarm && ${VERIFY.command}`,
       },
     ],
   },
@@ -206,7 +206,7 @@ export const ETCD_REMEDIES: Readonly<Record<RemedyId, Remedy>> = {
     steps: [
       ...replaceMember(
         confirm(
-          'The faulty member has another member list or cluster ID, or does not answer. The first member of a cluster can have the same ID and list only itself. If it lists keys, the other members may lack them: save those that you need now.',
+          'The faulty member has another member list or cluster ID, or does not answer. The first member of a cluster can have the same ID and list only itself. If it lists keys, the other members may lack them: save those that you need now. Keep clients away from it.',
           `${LIST_MEMBERS}
 ENDPOINT=$OWN_URL ${LIST_MEMBERS}
 ctl endpoint status -w fields | field ClusterID

@@ -212,7 +212,7 @@ export const CASES: Readonly<Record<string, RemedyCase>> = {
   'without-learner-guard': {
     ...FULL,
     ...LEARNER,
-    shell: 'no_learner() { true; }',
+    shell: 'no_learner() { true; }; etcdctl() { command etcdctl "$@" || [ "$3" = defrag ]; }',
     failure: /accepts a write|alarm/,
   },
   'without-compaction': { ...FULL, skips: /^Delete the old revisions/, failure: /accepts a write|alarm/ },

@@ -164,6 +164,7 @@ describe.skipIf(process.platform === 'win32')('the other checks', () => {
     ['could not check that etcd is stopped', 'flock() { return 66; }; is_stopped'],
     ['could not check without etcdutl', `${without('etcdutl')}; no_own_writes`],
     ['could not check the database file', 'etcdutl() { false; }; no_own_writes'],
+    ['still active', 'etcdctl() { echo alarm:NOSPACE; }; no_alarm', 'etcd-full-database'],
     ['one faulty voter', 'members=${members%false}true; others_agree'],
     ['two or more other voters', 'members=${members/false/true}; others_agree'],
     ['stop it at once', 'etcdctl() { grep "^${2/a/}" <<<"$members"; }; has_joined'],
