@@ -125,6 +125,7 @@ export const CASES: Readonly<Record<string, RemedyCase>> = {
   'separate-wal': SEPARATE_WAL,
   'beside-learner': { ...DAMAGED, ...LEARNER },
   'already-bootstrapped': { ...DAMAGED, inject: bootstrapAgain },
+  'emptied-first-member': { ...DAMAGED, isGrown: true, inject: bootstrapAgain },
   'empty-folder': { ...DAMAGED, afterDiagnosis: (fixture) => fixture.wipe() },
   'missing-folder': { ...DAMAGED, afterDiagnosis: ({ faulty }) => rm(faulty.folder, { recursive: true }) },
 

@@ -81,8 +81,7 @@ export class EtcdFixture {
     for (const [at, member] of order.entries()) {
       await cluster.exited(member);
       const joins = setup.isGrown && at > 0;
-      const body = { peerURLs: [getPeerUrl(member, setup)], isLearner: true };
-      if (joins) await this.#changeMembers('add', body, (listed) => listed.length > at);
+      if (joins) await this.addMember(member, faulty, true);
       this.configure(member, {
         ...(setup.isGrown && { 'initial-cluster': formatInitialCluster(order.slice(0, at + 1), setup) }),
         ...(joins && { 'initial-cluster-state': 'existing' }),
@@ -94,9 +93,17 @@ export class EtcdFixture {
     this.#timer = setInterval(() => void this.tryWrite(this.healthy), WRITE_EVERY_MS);
   }
 
+  async addMember(member: Member, through: Member, isLearner: boolean): Promise<void> {
+    const url = getPeerUrl(member, this.setup);
+    await this.#changeMembers(through, 'add', { peerURLs: [url], isLearner }, (listed) =>
+      listed.some(({ peerURLs }) => peerURLs.includes(url)),
+    );
+  }
+
   async promoteLearner(): Promise<void> {
     const learner = (await this.listMembers(this.faulty)).find(({ isLearner }) => isLearner);
     await this.#changeMembers(
+      this.faulty,
       'promote',
       { ID: learner?.ID },
       (listed) => !listed.some(({ isLearner }) => isLearner),
@@ -181,13 +188,14 @@ export class EtcdFixture {
 
   /** Reads the result from the member list, because a request that timed out may have taken effect. */
   async #changeMembers(
+    through: Member,
     action: string,
     body: object,
     isDone: (listed: ListedMember[]) => boolean,
   ): Promise<void> {
     await until(`etcd accepts member ${action}`, async () => {
-      await requestJson(this.faulty, `/v3/cluster/member/${action}`, { method: 'POST', body });
-      return isDone(await this.listMembers(this.faulty)) || undefined;
+      await requestJson(through, `/v3/cluster/member/${action}`, { method: 'POST', body });
+      return isDone(await this.listMembers(through)) || undefined;
     });
   }
 }

@@ -99,8 +99,15 @@ export async function bootstrapAgain(fixture: EtcdFixture): Promise<void> {
   await fixture.cluster.startInVain(fixture.faulty);
 }
 
-/** Empties the member from which the cluster grew. The cluster that it then starts has the same cluster ID. */
+/**
+ * Replaces the member from which the cluster grew, but keeps its settings. It starts a cluster with the same cluster
+ * ID. Without the removal, the leader's first heartbeat would make it panic.
+ */
 export async function refoundCluster(fixture: EtcdFixture): Promise<void> {
+  await removeMember(fixture);
+  // etcd 3.4 accepts messages for another member id, so it would follow the leader and never elect itself.
+  const { version } = await fixture.ask<{ version: string }>(fixture.healthy, 'maintenance/status');
+  if (!version?.startsWith('3.4.')) await fixture.addMember(fixture.faulty, fixture.healthy, false);
   await restartAlone(fixture);
   await fixture.listMembers(fixture.faulty);
   const { length } = fixture.acknowledged;
@@ -108,6 +115,11 @@ export async function refoundCluster(fixture: EtcdFixture): Promise<void> {
 }
 
 export async function waitForMismatches(fixture: EtcdFixture): Promise<void> {
-  const count = (): number => fixture.readLog(fixture.healthy).match(/ID mismatch.*/g)?.length ?? 0;
-  await until('the mismatch has lasted', () => count() >= MISMATCH_LINES || undefined);
+  // The leader logs most of the mismatches, and either peer may be the leader.
+  const hasLasted = (member: Member): boolean =>
+    (fixture.readLog(member).match(/ID mismatch.*/g)?.length ?? 0) >= MISMATCH_LINES;
+  await until(
+    'the mismatch has lasted',
+    () => [fixture.healthy, fixture.second].some(hasLasted) || undefined,
+  );
 }
