@@ -32,7 +32,7 @@ function isAccepted({ system, delays }: IncidentModel, members: number, timers: 
 }
 
 async function checkInput(files: string[]): Promise<boolean[]> {
-  const { model: found } = await modelInputs(files, {}, {});
+  const { model: found } = await modelInputs(files, { format: 'auto' }, {});
   const model = {
     ...found,
     scenarios: found.scenarios.slice(0, 1),

@@ -113,6 +113,14 @@ export function getAcceptedFsyncMs(timers: PlanTimers, delays: Delays): number {
   return getToleratedFsyncMs(timers, delays) / DISK_MARGIN;
 }
 
+/** Returns the longest round trip, in whole milliseconds, with which the search accepts a setting. */
+export function getAcceptedRoundTripMs(timers: PlanTimers): number {
+  let ms = 0;
+  while (checkTimers(timers, { roundTripMs: ms + 1, fsyncMs: 0, electionSyncs: 1 }).problems.length === 0)
+    ms++;
+  return ms;
+}
+
 function listNeeds(inputs: PlanInputs, delays: Delays, members: number): Need[] {
   return [
     createDiskNeed(inputs, delays),

@@ -6,7 +6,12 @@ import { PLAN_SYSTEM_NAMES, type PlanTimers } from '../model/plan-request.ts';
 import type { WhatIfSettings } from '../model/what-if.ts';
 import { DEFAULT_FSYNC_MS, getDelays, resolveInputs, type PlanInputs } from '../plan/inputs.ts';
 import { isBetterLayout } from '../plan/layouts.ts';
-import { explainRejection, getAcceptedFsyncMs, searchTimers } from '../plan/search-timers.ts';
+import {
+  explainRejection,
+  getAcceptedFsyncMs,
+  getAcceptedRoundTripMs,
+  searchTimers,
+} from '../plan/search-timers.ts';
 import { readSyncCounts } from '../plan/syncs.ts';
 import { createSetting } from '../plan/timer-advice.ts';
 import { checkTimers, getHeartbeatMs, getSafeStallMs, getTimeoutMs, type Delays } from '../plan/timers.ts';
@@ -89,6 +94,8 @@ export function findPlannerObjection(
   const { system } = inputs.request;
   const [size] = listExceededLimits(system, { members: after.nodes, roundTripMs: 0, slowFsyncMs: 0 });
   if (size !== undefined && after.nodes > before.nodes) return size;
+  if (model.logged && before.profile !== after.profile)
+    return `${PLAN_SYSTEM_NAMES[system]} has no setting that gives it another profile.`;
   if (!changesTimers(baseline, variant)) return undefined;
   return timers === undefined
     ? `${PLAN_SYSTEM_NAMES[system]} has no setting that gives these timeouts.`
@@ -129,16 +136,16 @@ export function createChangeSetting(
     : undefined;
 }
 
-/** For a shorter timeout, returns the longest fsync time with which the planner accepts it. */
-export function findFsyncLimitMs(
-  baseline: Variant,
-  variant: Variant,
-  model: IncidentModel,
-): number | undefined {
-  const planned = askPlanner(baseline, variant, model);
-  return planned?.timers && variant.settings.electionTimeoutMs.min < baseline.settings.electionTimeoutMs.min
-    ? getAcceptedFsyncMs(planned.timers, planned.delays)
-    : undefined;
+/** For a shorter timeout, returns the conditions on which the planner accepts it. Logs show no round trips. */
+export function listLoweringConditions(baseline: Variant, variant: Variant, model: IncidentModel): string[] {
+  const { timers, delays } = askPlanner(baseline, variant, model) ?? {};
+  if (!timers || !delays || variant.settings.electionTimeoutMs.min >= baseline.settings.electionTimeoutMs.min)
+    return [];
+  const roundTripMs = model.logged ? getAcceptedRoundTripMs(timers) : delays.roundTripMs;
+  return [
+    `your fsyncs take under ${formatMilliseconds(getAcceptedFsyncMs(timers, { ...delays, roundTripMs }), 'down')}`,
+    ...(model.logged ? [`your round trips under ${formatMilliseconds(roundTripMs, 'down')}`] : []),
+  ];
 }
 
 /** For a longer timeout, says which one the planner chooses, if that is also longer than the current one. */
@@ -165,7 +172,7 @@ export function listPreconditions(baseline: Variant, variant: Variant, model: In
   const [before, after] = [baseline.settings, variant.settings];
   const addsPreVote = after.preVote && !before.preVote;
   return [
-    findFsyncLimitMs(baseline, variant, model) !== undefined &&
+    listLoweringConditions(baseline, variant, model).length > 0 &&
       'One incident does not show your slowest syncs and links, and the planner lowers a timeout only if it knows them. Enter them first, under Experiments, “Choose timeouts for my network”, or in the command plan.',
     toPlanSystem(model.system) !== undefined &&
       after.nodes > before.nodes &&

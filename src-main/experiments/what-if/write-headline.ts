@@ -4,13 +4,14 @@ import { formatMilliseconds } from '../../text/time-format.ts';
 import { formatList, pluralize } from '../../text/words.ts';
 import { formatChangedMs } from '../plan/timer-advice.ts';
 import { mean } from '../statistics/quantiles.ts';
-import { findFsyncLimitMs } from './change-advice.ts';
+import { changesTimers, listLoweringConditions } from './change-advice.ts';
 import { checkBounds } from './check-bounds.ts';
 import { PREVENTS_ELECTION } from './compare-runs.ts';
 import { compareSamples, SMALLEST_DIFFERENCE } from './compare-samples.ts';
-import { isKnown } from './incident-model.ts';
+import { isKnown, type IncidentModel } from './incident-model.ts';
 import { VERDICT_TEXTS, type Comparison, type Judgement } from './judge-change.ts';
 import { listReadings, toRow } from './samples.ts';
+import type { Variant } from './variants.ts';
 
 /** What to do if no setting helps. */
 const REPAIRS: Readonly<Partial<Record<CauseKind, string>>> = {
@@ -69,7 +70,6 @@ function keepsLeader({ effects, verdict }: Judgement['change'], { measure }: Com
 function formatConditions({ model, baseline }: Comparison, best: Judgement | undefined): string {
   const { nodes, electionTimeoutMs, preVote } = baseline.variant.settings;
   const variant = best?.sample.variant;
-  const fsyncMs = variant && findFsyncLimitMs(baseline.variant, variant, model);
   const conditions = [
     model.logged?.isCauseInferred === true && 'the diagnosis is right',
     model.logged?.isLeaderAssumed === true && 'the leader had no fault',
@@ -81,9 +81,17 @@ function formatConditions({ model, baseline }: Comparison, best: Judgement | und
       variant?.settings.preVote !== preVote &&
       `PreVote was ${preVote ? 'on' : 'off'}`,
     variant?.sparesAdded === true && 'the fault had spared the new members',
-    fsyncMs !== undefined && `your fsyncs take under ${formatMilliseconds(fsyncMs, 'down')}`,
+    ...(variant ? listTimerConditions(baseline.variant, variant, model) : []),
   ].filter((one) => one !== false);
   return conditions.length === 0 ? '' : `, if ${formatList(conditions)}`;
+}
+
+function listTimerConditions(baseline: Variant, variant: Variant, model: IncidentModel): string[] {
+  const mayHaveChanged = model.logged?.timersLogged === 'after' && changesTimers(baseline, variant);
+  return [
+    ...(mayHaveChanged ? ['the timers were the same before the restart'] : []),
+    ...listLoweringConditions(baseline, variant, model),
+  ];
 }
 
 function describeNoBenefit(

@@ -35,7 +35,9 @@ export function boundFaults(
   const hasRecovered = incident.outage !== null && incident.toNs !== null;
   const needed = listNeededForQuorum(planned, size, context);
   return planned.map((fault) => {
-    const fromNs = fault.fromNs - share * (fault.fromNs - findEarliestNs(fault, planned, context));
+    // A partition is planned from the longest timeout before its first sign, but the shortest may have expired.
+    const lateNs = fault.type === 'isolate' && estimate === 'min' ? timeoutNs / 2 : 0;
+    const fromNs = fault.fromNs + lateNs - share * (fault.fromNs - findEarliestNs(fault, planned, context));
     const endAt = (end: BoundedFault['end'], toNs: number): BoundedFault => ({
       ...fault,
       fromNs,
@@ -80,8 +82,8 @@ export function measureFaults(
       caveats.push(
         `${server} was down for an unknown time of up to ${formatDuration(max * 1e6)}, so the modelled times are only examples.`,
       );
-    // No line marks the start of a partition or a stall.
-    const certainty = type === 'isolate' || type === 'pause' ? 'assumed' : min === max ? 'known' : 'bounded';
+    // No line marks the start of a stall.
+    const certainty = type === 'pause' ? 'assumed' : min === max ? 'known' : 'bounded';
     return { server, certainty, value, min, max };
   });
 }

@@ -3,6 +3,7 @@ import { formatDuration, selectClaims } from '../../api/index.ts';
 import type { Cause, FaultRow, Incident, Nanoseconds, NodeId, ServerWarningKind } from '../../api/index.ts';
 import type { ReproducedSettings } from '../../formats/model/reproduction.ts';
 import { formatEventId } from '../../trace/model/events.ts';
+import { getLoggedOutage } from '../../trace/model/faults/inferred.ts';
 import type { LogEvidence, Warning } from '../causes/log-evidence.ts';
 import { SECOND } from '../causes/time-windows.ts';
 
@@ -99,7 +100,8 @@ export function toFaults(cause: Cause, context: IncidentContext): CauseFaults {
 function planOutages({ kind, node }: Blamed, { logs, incident }: IncidentContext): CauseFaults | undefined {
   const own = new Set(incident.faults.map(({ id }) => id));
   const current = logs.outageAt(node, incident.atNs);
-  const rows = logs.run.faults.filter(
+  const rows = joinFailedStarts(
+    logs,
     (one) =>
       ['crash', 'kill', 'stop'].includes(one.type) &&
       one.targets.includes(node) &&
@@ -118,6 +120,20 @@ function planOutages({ kind, node }: Blamed, { logs, incident }: IncidentContext
         : []),
     ],
   };
+}
+
+/** Returns the matching faults. A process that fails to start never rejoins, so it only prolongs the previous outage. */
+function joinFailedStarts({ run }: LogEvidence, matches: (fault: FaultRow) => boolean): FaultRow[] {
+  const joined: { row: FaultRow; isMatch: boolean }[] = [];
+  for (const row of run.faults) {
+    const previous = joined.findLast((one) => one.row.targets[0] === row.targets[0]);
+    const [how, before] = [getLoggedOutage(row), previous && getLoggedOutage(previous.row)];
+    if (previous && (how === 'failed-start' || (how === 'removal' && before === how))) {
+      previous.row = { ...previous.row, toNs: row.toNs };
+      previous.isMatch ||= matches(row);
+    } else joined.push({ row, isMatch: matches(row) });
+  }
+  return joined.filter(({ isMatch }) => isMatch).map(({ row }) => row);
 }
 
 function repeatOutage({ type: recorded, targets, fromNs, toNs, parameters }: FaultRow): PlannedFault[] {
@@ -140,9 +156,9 @@ export function planOtherOutages(
     planned.some(
       (other) => other.server === fault.server && OUTAGE_TYPES.has(other.type) && overlap(other, fault),
     );
-  const outages = logs.run.faults
-    .filter((fault) => overlap(fault, { fromNs: incident.atNs, toNs: incident.toNs }))
-    .flatMap(repeatOutage);
+  const outages = joinFailedStarts(logs, (fault) =>
+    overlap(fault, { fromNs: incident.atNs, toNs: incident.toNs }),
+  ).flatMap(repeatOutage);
   return [...Map.groupBy(outages, ({ server }) => server).values()]
     .flatMap((own) => own.slice(0, OUTAGES_MAX))
     .filter((fault) => !isPlanned(fault));

@@ -1,7 +1,7 @@
 /** Chooses the profile, the timers and the PreVote setting of a reproduction. */
 import { formatDuration, readEtcdDistribution, readLoggingSystems } from '../../api/index.ts';
 import type { Incident, TimerProfileSummary } from '../../api/index.ts';
-import type { ModelInput, ReproducedSettings } from '../../formats/model/reproduction.ts';
+import type { ModelEvidence, ModelInput, ReproducedSettings } from '../../formats/model/reproduction.ts';
 import type { LogEvidence } from '../causes/log-evidence.ts';
 import { findPreVote, listLoggedSetting } from '../causes/run-timers.ts';
 import { formatList } from '../wording/format.ts';
@@ -29,7 +29,7 @@ interface SettingInputs {
   readonly electionTimeoutMs: ModelInput;
   /** The heartbeat interval at the likeliest timeout. */
   readonly heartbeatMs: number;
-  readonly hasLoggedTimers: boolean;
+  readonly timersLogged: ModelEvidence['timersLogged'];
   readonly preVote: ModelInput<boolean>;
 }
 
@@ -71,11 +71,10 @@ export function chooseSettings(
   given: Timers | undefined,
   notes: Notes,
 ): SettingInputs {
-  const logged = readLoggedTimers(logs, incident, notes);
-  const timers = logged ?? inferTimers(logs, incident, profile, given, notes);
+  const timers =
+    readLoggedTimers(logs, incident, notes) ?? inferTimers(logs, incident, profile, given, notes);
   return {
     ...timers,
-    hasLoggedTimers: logged !== undefined,
     preVote: choosePreVote(logs, incident, profile, notes),
   };
 }
@@ -92,7 +91,7 @@ export function toSettings(
   };
 }
 
-type TimerInputs = Pick<SettingInputs, 'electionTimeoutMs' | 'heartbeatMs'>;
+type TimerInputs = Omit<SettingInputs, 'preVote'>;
 
 /** Returns the most common timers that the members had logged by a time, if a scenario can have them. */
 function findLoggedTimers(logs: LogEvidence, atNs: number): Timers | undefined {
@@ -116,13 +115,19 @@ function readLoggedTimers(
   if (timers === undefined) return undefined;
   const { timeoutMs: value, heartbeatMs } = timers;
   const all = listLoggedSetting(logs, 'electionTimeoutMs', atNs);
-  model.push(`${describeTimers(timers)}, as logged at startup.`);
-  if (all.length === 1) return { electionTimeoutMs: createKnown(value), heartbeatMs };
+  model.push(
+    `${describeTimers(timers)}, ${logs.family === 'hashicorp' ? 'as follows from the lease' : 'as'} logged at startup.`,
+  );
+  if (all.length === 1) return { electionTimeoutMs: createKnown(value), heartbeatMs, timersLogged: 'before' };
   caveats.push(
     `The members logged election timeouts of ${formatList(all.map(format))}, but they all need the same one.`,
   );
   const [min, max] = [clamp(Math.min(...all), TIMEOUT_MS), clamp(Math.max(...all), TIMEOUT_MS)];
-  return { electionTimeoutMs: { certainty: 'bounded', value, min, max }, heartbeatMs };
+  return {
+    electionTimeoutMs: { certainty: 'bounded', value, min, max },
+    heartbeatMs,
+    timersLogged: 'before',
+  };
 }
 
 /** Chooses the timers if no member had logged them before the incident. */
@@ -139,7 +144,9 @@ function inferTimers(
     .flatMap(({ settings = [] }) => settings.map(({ atNs }) => atNs))
     .sort((a, b) => a - b)
     .flatMap((atNs) => findLoggedTimers(logs, atNs) ?? []);
-  const stated = given ?? (next && fits(next) ? next : undefined);
+  // An operator may have raised the timeout because of this incident.
+  const plausibleMs = Math.max(estimateTimeoutMs(logs, incident).max, USUAL_TIMEOUT_MS.min);
+  const stated = given ?? (next && fits(next) && next.timeoutMs <= plausibleMs ? next : undefined);
   if (stated === undefined) return guessTimers(logs, incident, profile, notes);
   notes.model.push(`${describeTimers(stated)}, as ${given ? 'you gave them' : 'logged at the next start'}.`);
   if (given === undefined) notes.assumptions.push('The timers were not changed at that start.');
@@ -147,7 +154,11 @@ function inferTimers(
     notes.caveats.push(
       `Check the timers that you gave: the elections in the logs suggest a ${given.timeoutMs > bounds.max ? 'shorter' : 'longer'} timeout.`,
     );
-  return { electionTimeoutMs: createKnown(stated.timeoutMs), heartbeatMs: stated.heartbeatMs };
+  return {
+    electionTimeoutMs: { ...createKnown(stated.timeoutMs), certainty: fits(stated) ? 'known' : 'assumed' },
+    heartbeatMs: stated.heartbeatMs,
+    timersLogged: given ? 'never' : 'after',
+  };
 }
 
 function guessTimers(
@@ -178,7 +189,7 @@ function guessTimers(
   const text = describeTimers({ timeoutMs: value, heartbeatMs });
   if (isMultiple && max === USUAL_TIMEOUT_MS.min) {
     model.push(`${text}, because a server timed out sooner than any higher multiplier allows.`);
-    return { electionTimeoutMs: createKnown(value), heartbeatMs };
+    return { electionTimeoutMs: createKnown(value), heartbeatMs, timersLogged: 'never' };
   }
   const defaults = `the defaults of ${isK3s ? 'k3s and RKE2' : profile.title}`;
   assumptions.push(
@@ -187,7 +198,7 @@ function guessTimers(
       : `${text}. The logs do not state the timers, but their elections do not fit ${defaults}.`,
   );
   const certainty = isBounded && (isMultiple || bounds.min > 0) ? 'bounded' : 'assumed';
-  return { electionTimeoutMs: { certainty, value, min, max }, heartbeatMs };
+  return { electionTimeoutMs: { certainty, value, min, max }, heartbeatMs, timersLogged: 'never' };
 }
 
 function choosePreVote(

@@ -31,8 +31,6 @@ interface ModelOptions extends ModelStyle {
 interface LoggedIncidentModel {
   readonly scenario: ReproducingScenario;
   readonly evidence: ModelEvidence;
-  /** True if the members logged their timers before the incident. */
-  readonly hasLoggedTimers: boolean;
   readonly profile: string;
   /** The name of the system's own profile, or `other`. */
   readonly system: string;
@@ -165,9 +163,9 @@ export async function modelIncident(
       laterTimeoutMs:
         listLoggedSetting(logs, 'electionTimeoutMs', Infinity).find((ms) => ms !== electionTimeoutMs.value) ??
         null,
+      timersLogged: inputs.timersLogged,
       isLeaderAssumed: leader === undefined && nodes.length > new Set(involved).size,
     },
-    hasLoggedTimers: inputs.hasLoggedTimers,
     profile: profile.name,
     system: isOwnProfile ? profile.name : 'other',
     skippedMs,
@@ -257,15 +255,19 @@ async function listServers(
   involved: readonly NodeId[],
   { assumptions }: Notes,
 ): Promise<{ servers: (NodeId | null)[]; size: ModelInput }> {
-  const range = { fromNs: 0, toNs: Math.max(Math.round(atNs), 1), limit: 1, newestFirst: true };
-  const event = (await ask('events', { ...range, filter: { kinds: ['configuration'] } })).events[0]?.event;
-  const { voters = [], learners = [] } = event?.kind === 'configuration' ? event.configuration : {};
+  const range = { fromNs: 0, toNs: Math.max(Math.round(atNs), 1), limit: 2 * NODES_MAX, newestFirst: true };
+  const { events } = await ask('events', { ...range, filter: { kinds: ['configuration'] } });
+  // The latest configuration lacks a member whose removal began the incident.
+  const { voters = [], learners = [] } =
+    events
+      .flatMap(({ event }) => (event.kind === 'configuration' ? event.configuration : []))
+      .find((one) => involved.every((server) => one.voters.includes(server))) ?? {};
   const isComplete = info.coverage.clusterSize === undefined;
   // A follower of hashicorp/raft logs only the configuration that it starts with, when the cluster may be forming.
   const mayBeStale =
     getSystemFamily(info) === 'hashicorp' &&
     (!isComplete || learners.length > 0 || voters.length < Math.min(info.nodes.length, USUAL_SIZE));
-  if (voters.length > 0 && !mayBeStale && involved.every((one) => voters.includes(one)))
+  if (voters.length > 0 && !mayBeStale)
     return { servers: voters.toSorted(), size: createKnown(voters.length) };
   // A member without a log may be another one under a second name.
   const distinct = info.coverage.clusterSize === 'unknown' ? logs.map(({ node }) => node) : info.nodes;
@@ -278,6 +280,6 @@ async function listServers(
   );
   return {
     servers: Array.from({ length: size }, (_, at) => named[at] ?? null),
-    size: { ...createKnown(size), certainty: isComplete && voters.length === 0 ? 'known' : 'assumed' },
+    size: { ...createKnown(size), certainty: isComplete && events.length === 0 ? 'known' : 'assumed' },
   };
 }

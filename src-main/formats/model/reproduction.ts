@@ -40,6 +40,8 @@ export interface ModelEvidence {
   readonly isOpenEnded: boolean;
   /** An election timeout that a member logged at its last start, if it is not that of the incident. */
   readonly laterTimeoutMs: number | null;
+  /** When the members logged the timers that the model uses, relative to the incident. */
+  readonly timersLogged: 'before' | 'after' | 'never';
   /** True if the logs do not show the leader, and the model chose a member without a fault. */
   readonly isLeaderAssumed: boolean;
 }

@@ -12,6 +12,7 @@ import { formatCause } from '../../explain/summary-layout/incident-table.ts';
 import type { RunIncidents } from '../../explain/summary/load-incidents.ts';
 import { formatMilliseconds } from '../../text/time-format.ts';
 import { listProfileSummaries } from '../content/bundled-resources.ts';
+import { loadObservedDelays } from './observed-delays.ts';
 
 /** The user's timers are invalid, or the input states others. */
 export class InvalidTimersError extends NoModelError {}
@@ -24,7 +25,7 @@ export async function modelLogs(
   { run, incidents, count }: RunIncidents,
   incident: Incident | undefined,
   { timers, isBrief }: { readonly timers: string | undefined; readonly isBrief: boolean },
-): Promise<Omit<IncidentModel, 'delays'>> {
+): Promise<IncidentModel> {
   if (incident === undefined) throw new NoModelError('The logs show no incident.');
   const profiles = listProfileSummaries();
   const found = await modelIncident(ask, run, incident, profiles, {
@@ -33,14 +34,14 @@ export async function modelLogs(
     readTimers: (profile) => (timers === undefined ? undefined : readTimers(timers, profile)),
   });
   if ('reason' in found) throw new NoModelError(found.reason);
-  const { text, model, assumptions, nodes, inputs } = found.scenario;
-  const { evidence, profile, hasLoggedTimers } = found;
+  const { text, model, assumptions, nodes, inputs, settings } = found.scenario;
+  const { evidence, profile } = found;
   const { certainty, value: timeoutMs } = inputs.electionTimeoutMs;
   if (timers !== undefined && readTimers(timers, profile).timeoutMs !== timeoutMs)
     throw new InvalidTimersError(
       `The logs state an election timeout of ${formatMilliseconds(timeoutMs)}, so leave out your timers.`,
     );
-  const needsTimers = !hasLoggedTimers && (certainty !== 'known' || timers !== undefined);
+  const needsTimers = evidence.timersLogged !== 'before' && (certainty !== 'known' || timers !== undefined);
   const { options } = run.info;
   const [cause] = incident.causes;
   const included = [incident, ...incidents.filter(found.includes)];
@@ -66,6 +67,7 @@ export async function modelLogs(
     isEndless: false,
     isSlowdown: incident.kind === 'slow-syncs' && outages.length === 0,
     violatedRules: [],
+    delays: await loadObservedDelays(ask, run, settings.heartbeatMs),
     logged: {
       inputs,
       ...evidence,

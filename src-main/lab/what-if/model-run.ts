@@ -53,14 +53,13 @@ export async function modelRun(askById: TraceQueryFunction, request: ModelReques
     throw new UnknownIncidentError(
       `The diagnosis has ${pluralize(loaded.count, 'incident')}, and does not list incident ${request.incident}.`,
     );
+  if (hasServerClocks(info.coverage))
+    return modelLogs(ask, loaded, chosen ?? sortWorstFirst(loaded.incidents, info)[0], {
+      timers: request.timers,
+      isBrief: !request.change,
+    });
   const delays = await loadObservedDelays(ask, loaded.run);
-  const model = hasServerClocks(info.coverage)
-    ? await modelLogs(ask, loaded, chosen ?? sortWorstFirst(loaded.incidents, info)[0], {
-        timers: request.timers,
-        isBrief: !request.change,
-      })
-    : await modelRecording(askById, info, loaded, chosen, request);
-  return { ...model, delays };
+  return { ...(await modelRecording(askById, info, loaded, chosen, request)), delays };
 }
 
 function findObstacle(info: TraceInfo): string | undefined {

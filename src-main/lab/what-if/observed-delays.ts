@@ -26,6 +26,7 @@ interface Delay {
 export async function loadObservedDelays(
   ask: TraceQueryFunction,
   run: DiagnosedRun,
+  heartbeatMs = 0,
 ): Promise<ObservedDelays> {
   const { faults, info } = run;
   const logs = hasServerClocks(info.coverage) ? await loadLogEvidence(ask, run, 0) : undefined;
@@ -60,7 +61,9 @@ export async function loadObservedDelays(
     slowestSyncMs: getLongest(toMs(disks.filter((one) => !stalls.includes(one)))),
     roundTripMs: getLongest(betweenMembers) + 2 * getLongest(toMs(listInjected('link'))),
     stallsMs: [
-      ...toMs([...stalls, ...listLogged('slow-heartbeat'), ...listInjected('process')]),
+      ...toMs([...stalls, ...listInjected('process')]),
+      // etcd logs only the time by which a heartbeat exceeded two intervals.
+      ...toMs(listLogged('slow-heartbeat')).map((ms) => ms + (logs?.family === 'etcd' ? 2 * heartbeatMs : 0)),
       ...pauses.flatMap(({ fromNs, toNs }) => (toNs === null ? [] : (toNs - fromNs) / 1e6)),
     ],
   };

@@ -57,6 +57,11 @@ it.each([
 });
 
 it('puts the conditions into the headline', async () => {
+  expect(
+    (await answer(fromLogs({}, { timersLogged: 'after' }), { 'shorter-timeout': 700 })).headline,
+  ).toMatch(
+    /, if the timers were the same before the restart, your fsyncs take under 200 ms and your round trips under 100 ms$/,
+  );
   expect((await answer(fromLogs({ size: assume(3) }), { 'more-members': 0 })).headline).toBe(
     'Five members would have prevented this outage, if the cluster had 3 members and the fault had spared the new members',
   );

@@ -142,7 +142,13 @@ it('checks its advice at both bounds of assumed timers, and accepts the real one
     changes: [{ flags: null }],
   });
   expect(result.changes[0]?.notes.join()).toMatch(/all lower bounds.*all upper bounds/);
-  expect((await modelLogs(name, omitted, '100ms/1s')).logged).toMatchObject({ bounds: [], caveats: [] });
+  expect((await modelLogs(name, omitted, '100ms/1s')).logged).toMatchObject({
+    inputs: { electionTimeoutMs: { certainty: 'known' } },
+    caveats: [],
+  });
+  expect((await modelLogs(name, omitted, '100ms/9s')).logged?.inputs.electionTimeoutMs.certainty).toBe(
+    'assumed',
+  );
   await expect(modelLogs(name, omitted, '3')).rejects.toThrow('etcd takes a heartbeat interval');
   await expect(modelLogs(name, undefined, '100ms/2s')).rejects.toThrow(
     'The logs state an election timeout of 1.00 s',
@@ -162,4 +168,11 @@ it('prices the distance to the members of a larger quorum', async () => {
     { folder: folder.file('price') },
   );
   expect(saved?.result.changes[0]?.price).toMatch(/zone a.* 8\d\.\d ms instead of \d\.\d+ ms/);
+});
+
+it('keeps a removed member down although its process starts again', async () => {
+  expect((await modelLogs('etcd-3.4-text-remove-leader')).logged?.inputs).toMatchObject({
+    size: { certainty: 'known', value: 3 },
+    faultsMs: [{ value: null }],
+  });
 });
