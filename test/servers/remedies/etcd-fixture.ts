@@ -171,6 +171,12 @@ export class EtcdFixture {
     }
     // A database that is still almost full accepts small writes.
     const hasRoom = await etcd.write(this.healthy, 'large', 'x'.repeat(1_000_000));
+    // A full learner raises its alarm only after the write was acknowledged.
+    const enough = this.acknowledged.length + (this.setup.hasLearner ? 25 : 0);
+    await until(
+      'the load continues',
+      async () => this.acknowledged.length >= enough || (await this.hasAlarm()) || undefined,
+    );
     if (!hasRoom || (await this.hasAlarm())) throw new Error('The database is full, or an alarm is active');
   }
 
