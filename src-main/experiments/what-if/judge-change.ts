@@ -114,7 +114,7 @@ function advise(
   const setting = createChangeSetting(baseline.variant, variant, model);
   const notes = [
     bounds.length > 0 &&
-      `The logs do not show ${describeUnknowns(model)}. ${checkBounds(variant.name, bounds, measure).text}`,
+      `The model has to estimate ${describeUnknowns(model)}. ${checkBounds(variant.name, bounds, measure).text}`,
     ...listPreconditions(baseline.variant, variant, model),
     setting?.instructions,
   ];

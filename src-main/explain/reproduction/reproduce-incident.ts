@@ -78,7 +78,13 @@ export async function modelIncident(
   const settings = toSettings(inputs, 'value');
   const context = { logs, incident, settings };
   const planned = planFaults(context, notes);
-  if ('reason' in planned) return planned;
+  if ('reason' in planned) {
+    const isCertain =
+      'reason' in planFaults({ ...context, settings: toSettings(inputs, 'min') }, createNotes());
+    return isCertain
+      ? planned
+      : { reason: `${planned.reason} The timers are only assumed, so give yours to what-if with --timers.` };
+  }
 
   const leader = incident.lostLeader ?? findLeader(run, incident);
   const involved = [...(leader === undefined ? [] : [leader]), ...planned.map(({ server }) => server)];

@@ -21,6 +21,10 @@ export function findTimeoutBoundsMs(logs: LogEvidence): { min: number; max: numb
   for (const { node, hasWholeSeconds, mayBeFiltered } of logs.run.logs ?? []) {
     const errorMs = hasWholeSeconds ? 1_000 : LAG_MS;
     const own = timeouts.filter(({ source }) => source === node);
+    // Vault triples its timeout after a start, until it finds a leader.
+    const mayBeSlowed =
+      logs.family === 'hashicorp' &&
+      logs.events('node-started', -Infinity, Infinity, node).some(({ via }) => via === 'log');
     for (const [at, { atNs, to, term }] of own.entries()) {
       const previousNs = own.slice(0, at).findLast((one) => one.to === to)?.atNs ?? -Infinity;
       const start = logs.events('node-started', previousNs, atNs, node).findLast(({ via }) => via === 'log');
@@ -30,7 +34,7 @@ export function findTimeoutBoundsMs(logs: LogEvidence): { min: number; max: numb
       // etcd advances its timer at a start. hashicorp/raft never waits for less than a second.
       if (logs.family === 'hashicorp' ? ms >= 1_000 : isRound) waits.push(ms + errorMs);
       const isNextTerm = own[at - 1]?.term === term - 1;
-      if (isRound && (isNextTerm || !mayBeFiltered)) rounds.push(ms - errorMs);
+      if (isRound && !mayBeSlowed && (isNextTerm || !mayBeFiltered)) rounds.push(ms - errorMs);
     }
   }
   const max = Math.min(...waits);

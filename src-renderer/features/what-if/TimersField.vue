@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { ref } from 'vue';
+import { onMounted, ref, useTemplateRef } from 'vue';
 import type { WhatIfResult } from '../../../src-main/api/index.ts';
 import { HAS_LAB } from '../../bridge/replay.ts';
 import { useWhatIfStore } from './what-if-store.ts';
@@ -13,6 +13,8 @@ const FORMS = {
 } as const;
 const store = useWhatIfStore();
 const text = ref(store.rejectedTimers ?? props.timers.given ?? '');
+const field = useTemplateRef('field');
+onMounted(() => store.rejectedTimers !== null && field.value?.focus());
 </script>
 
 <template>
@@ -25,6 +27,7 @@ const text = ref(store.rejectedTimers ?? props.timers.given ?? '');
       <label class="flex items-center gap-2">
         {{ FORMS[timers.form].label }}:
         <input
+          ref="field"
           v-model="text"
           class="field w-40"
           maxlength="100"
