@@ -77,7 +77,7 @@ export function formatScenarioOutcome(outcome: ScenarioOutcome): string {
     '',
     'To run it once:',
     `  ${formatCliCommand(`run ${quoteForShell(file)} --engine simulation --seed 1`)}`,
-    'To find out which setting would have helped, give the logs to the command what-if.',
-    'It also accepts this file, but then treats the assumptions as facts.',
+    'To find out which setting would have helped, use the logs. In this file, assumptions count as facts:',
+    `  ${formatCliCommand(`what-if LOGS --incident ${incident}`)}`,
   ].join('\n');
 }
