@@ -86,6 +86,21 @@ export function findIncidents(
   ].sort((a, b) => a.atNs - b.atNs);
 }
 
+/** Returns the triggers that `findIncidents` gives to one period, without grouping the whole run. */
+export function findTriggers(period: LeaderlessPeriodRow, run: RunRows): readonly FaultRow[] {
+  const { coverage } = run.info;
+  // Only an outage that was in progress when a fault began, or that followed it, can take that fault first.
+  const sinceNs = period.fromNs - getTogetherNs(coverage);
+  const isNear = ({ fromNs, toNs }: LeaderlessPeriodRow | OutageRow): boolean =>
+    fromNs <= period.fromNs && (toNs ?? Infinity) >= sinceNs;
+  const near = {
+    periods: run.periods.filter(isNear),
+    stalls: run.stalls.filter(isNear),
+    faults: run.faults.filter(({ fromNs }) => sinceNs <= fromNs && fromNs <= period.fromNs),
+  };
+  return findIncidents(near, coverage).find(({ periods }) => periods[0] === period)?.triggers ?? [];
+}
+
 function byStart(a: { fromNs: Nanoseconds }, b: { fromNs: Nanoseconds }): number {
   return a.fromNs - b.fromNs;
 }

@@ -48,7 +48,7 @@ const KIND_RANKS: Readonly<Record<IncidentKind, number>> = {
   fault: 0,
 };
 
-export async function loadIncidents(ask: TraceQueryFunction): Promise<RunIncidents> {
+export async function loadRunRows(ask: TraceQueryFunction): Promise<RunRows> {
   const info = toShownInfo(await ask('info', {}));
   const rows = {
     info,
@@ -59,7 +59,12 @@ export async function loadIncidents(ask: TraceQueryFunction): Promise<RunInciden
     elections: (await ask('elections', {})).elections,
     faults: await loadFaults(ask, info),
   };
-  const run = await reviseLastPeriod(ask, { ...rows, unsentMessages: await loadUnsentMessages(ask, rows) });
+  return reviseLastPeriod(ask, { ...rows, unsentMessages: await loadUnsentMessages(ask, rows) });
+}
+
+export async function loadIncidents(ask: TraceQueryFunction): Promise<RunIncidents> {
+  const run = await loadRunRows(ask);
+  const { info } = run;
   const troubles = await loadTroubles(ask, run);
   const all = joinClusterStops(addTroubles(findIncidents(run, info.coverage), troubles, run), run);
   // The last outage decides whether the cluster recovered, so it is always listed.

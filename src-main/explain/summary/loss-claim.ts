@@ -10,6 +10,7 @@ import type {
   TraceEvent,
   TraceQueryFunction,
 } from '../../api/index.ts';
+import { COMMIT_ABILITY_EVENT_KINDS } from '../../trace/model/elections/commit-ability.ts';
 import { findLeaderLoss } from '../../trace/model/elections/leader-loss.ts';
 import { formatEventId } from '../../trace/model/events.ts';
 import type { LoggedOutage } from '../../trace/model/faults/inferred.ts';
@@ -75,6 +76,7 @@ export async function claimLoss(
     claimTransfer(facts) ??
     claimOwnFault(facts) ??
     claimPromptReport(facts) ??
+    (await claimHigherTerm(ask, facts, won)) ??
     claimBlockedQuorum(facts) ??
     claimSilentLoss(facts)
   );
@@ -131,6 +133,33 @@ function claimPromptReport({ reported, triggers, event, base }: LossFacts): Loss
   const slackNs = reported.how === 'went-down' && triggers.length === 0 ? WINDOW_NS.faultApplied : 0;
   const isPrompt = (reported.reportedNs ?? Infinity) <= base.atNs + slackNs;
   return isPrompt || (event?.kind === 'role' && event.reasonCode === 'disk-stalled') ? reported : undefined;
+}
+
+/**
+ * The period began when the leader, or a follower that it needed, entered a higher term. On real processes, the
+ * leader's step-down is recorded slightly later, and an unrelated fault may have just begun.
+ */
+async function claimHigherTerm(
+  ask: TraceQueryFunction,
+  { reported, triggers, isRecorded, base }: LossFacts,
+  won: ElectionRow | undefined,
+): Promise<LossClaim | undefined> {
+  const { node, atNs } = base;
+  if (!isRecorded || won === undefined || triggers.some(({ fromNs }) => fromNs === atNs)) return undefined;
+  // A reply that was in flight can let the leader commit once more, which moves the start of the period.
+  const isDeposedSoon =
+    reported.how === 'deposed' && (reported.reportedNs ?? Infinity) <= atNs + WINDOW_NS.reaction;
+  const { events } = await ask('events', {
+    fromNs: isDeposedSoon ? Math.max(0, atNs - WINDOW_NS.reaction) : atNs,
+    toNs: atNs + 1,
+    limit: 1,
+    newestFirst: true,
+    filter: { kinds: COMMIT_ABILITY_EVENT_KINDS.filter((kind) => kind !== 'role') },
+  });
+  const last = events[0]?.event;
+  if (last?.kind !== 'term' || last.to <= won.term) return undefined;
+  if (last.source === node && reported.how === 'deposed') return reported;
+  return { ...base, how: 'deposed', certainty: 'logged', evidence: reported.evidence };
 }
 
 /** Faults on other nodes or on links began with the loss, before any election. */

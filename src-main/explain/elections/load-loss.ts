@@ -1,0 +1,87 @@
+/** Says how the leader was lost at the start of a failover, from the same claim as the summary. */
+import { getVocabulary, hasServerClocks } from '../../api/index.ts';
+import type {
+  ClaimOf,
+  FaultRow,
+  LeaderlessPeriodRow,
+  Nanoseconds,
+  NodeId,
+  TraceQueryFunction,
+} from '../../api/index.ts';
+import { listLinksBetween } from '../../trace/model/faults/links.ts';
+import { loadEventsAround } from '../causes/log-evidence.ts';
+import { WINDOW_NS } from '../causes/time-windows.ts';
+import { hedge } from '../summary/fault-sentences.ts';
+import { findTriggers, type RunRows } from '../summary/find-incidents.ts';
+import { formatLossVerb } from '../summary/incident-title.ts';
+import { loadRunRows } from '../summary/load-incidents.ts';
+import { claimLoss, findWonElection } from '../summary/loss-claim.ts';
+
+export interface LossDescription {
+  /** A clause without a full stop, such as `n2 was killed`. */
+  readonly label: string;
+  readonly sentence: string;
+}
+
+type LossClaim = ClaimOf<'leader-lost'>;
+
+/**
+ * Returns a function that describes the loss, or returns null if the failover did not begin with the loss of a known
+ * leader. It reads the run's rows once, so create a new loader when a live run has changed.
+ */
+export function createLossLoader(
+  ask: TraceQueryFunction,
+): (failover: { readonly startedNs: Nanoseconds }) => Promise<LossDescription | null> {
+  let loading: Promise<RunRows> | undefined;
+  return async ({ startedNs }) => {
+    const run = await (loading ??= loadRunRows(ask));
+    const period = run.periods.find(({ fromNs }) => fromNs === startedNs);
+    if (period === undefined) return null;
+    const triggers = findTriggers(period, run);
+    const loss = await claimLoss(ask, period, triggers, run);
+    if (loss === undefined) return null;
+    const { node, how, successor } = loss;
+    const isCutOff = how === 'lost-quorum' && triggers.some((fault) => isolates(fault, node, run.info.nodes));
+    const label = `${node} ${isCutOff ? hedge('was isolated', loss) : formatLossVerb(loss)}`;
+    const sender = await findHigherTermSender(ask, loss, period, run);
+    if (sender === undefined) return { label, sentence: `${label}${successor ? ` to ${successor}` : ''}.` };
+    const { term } = getVocabulary(run.info.protocol, run.info.coverage);
+    const effect = how === 'deposed' ? `${hedge('deposed', loss)} ${node}` : label;
+    return { label, sentence: `${sender} had a higher ${term}, and ${effect}.` };
+  };
+}
+
+function isolates({ type, targets }: FaultRow, node: NodeId, nodes: readonly NodeId[]): boolean {
+  const links = [...listLinksBetween([node], nodes), ...listLinksBetween(nodes, [node])];
+  return type === 'partition' && links.every((link) => targets.includes(link));
+}
+
+/** Returns the node whose message made the leader step down before it had a successor, if the trace shows it. */
+async function findHigherTermSender(
+  ask: TraceQueryFunction,
+  { node, how, evidence: [id] }: LossClaim,
+  period: LeaderlessPeriodRow,
+  run: RunRows,
+): Promise<NodeId | undefined> {
+  if (id === undefined || (how !== 'deposed' && how !== 'stepped-down')) return undefined;
+  const stepDown = (await ask('event', { id }))?.event;
+  if (stepDown?.kind !== 'role' || stepDown.from !== 'leader') return undefined;
+  const next = run.elections.find(({ number }) => number === period.election);
+  if (next && stepDown.atNs > next.electedNs) return undefined;
+  if (hasServerClocks(run.info.coverage)) return findLoggedSender(ask, node, stepDown.atNs);
+  if (stepDown.cause === undefined) return undefined;
+  const cause = (await ask('event', { id: stepDown.cause }))?.event;
+  const term = findWonElection(period, run)?.term ?? Infinity;
+  return cause?.kind === 'deliver' && cause.term > term ? cause.from : undefined;
+}
+
+async function findLoggedSender(
+  ask: TraceQueryFunction,
+  leader: NodeId,
+  atNs: Nanoseconds,
+): Promise<NodeId | undefined> {
+  for (const event of await loadEventsAround(ask, ['complaint'], atNs, WINDOW_NS.reaction))
+    if (event.kind === 'complaint' && event.source === leader && event.about === 'higher-term')
+      return event.peer;
+  return undefined;
+}
