@@ -18,6 +18,7 @@ export type * from '../trace/model/queries/queries.ts';
 export type { TraceQueryFunction } from '../trace/model/queries/query-function.ts';
 export type * from '../trace/model/queries/timeline-rows.ts';
 export type * from '../trace/model/queries/rows.ts';
+export type * from '../trace/model/rounds/election-rounds.ts';
 export { getLeaderlessTimeMs } from '../trace/model/elections/leaderless-periods.ts';
 export * from '../trace/model/state/state.ts';
 export { parseRecordedCommand } from '../trace/model/commands/parse-recorded-command.ts';

@@ -8,6 +8,13 @@ export function pluralizePlain(count: number, one: string, many = `${one}s`): st
   return `${count} ${count === 1 ? one : many}`;
 }
 
+const NUMBERS = ['no', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine'];
+
+/** Like {@link pluralize}, but with a word for a number below ten: `two rounds`. */
+export function spellCount(count: number, noun: string): string {
+  return pluralize(count, noun).replace(/^\d(?= )/, NUMBERS[count] ?? '');
+}
+
 /** Joins names into a list: `n1, n3 and n4`. */
 export function formatList(names: readonly string[], conjunction: 'and' | 'or' = 'and'): string {
   const last = names.at(-1) ?? '';

@@ -20,8 +20,8 @@ import { isPlanned, selectMainIncidents, type RunResult } from './headline.ts';
 import { formatKnownTime, sumLeaderlessTime } from './leaderless-time.ts';
 import { formatClusterSize } from './log-coverage.ts';
 import { describeLaterErrors } from './unexplained-warnings.ts';
+import { spellCount } from '../../text/words.ts';
 
-const NUMBERS = ['no', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine'];
 const DAY = new Intl.DateTimeFormat('en-GB', { day: 'numeric', month: 'long', timeZone: 'UTC' });
 const OTHER_KINDS: Readonly<Partial<Record<Incident['kind'], string>>> = {
   'leader-lost': 'the loss of a leader',
@@ -144,7 +144,7 @@ function describeLongWait(result: RunResult): string | false {
 }
 
 function describeCount({ info, logs, incidents, incidentCount }: RunResult): string {
-  const count = `${NUMBERS[incidentCount] ?? incidentCount} incident${incidentCount === 1 ? '' : 's'}`;
+  const count = spellCount(incidentCount, 'incident');
   const timed = incidents.filter(({ isTimed }) => isTimed);
   const [first, last] = [timed[0], timed.at(-1)];
   if (hasServerClocks(info.coverage) && incidentCount === 0) {

@@ -102,17 +102,20 @@ export function* readEventsOfKinds(
   for (const row of rows) yield parseEventRow(row as EventRow);
 }
 
-/** Reads up to `limit` elections, in order. */
-export function readElections(database: SqliteDatabase, limit: number): ElectionRow[] {
+/** Reads up to `limit` elections in order, starting with the one numbered `first`. */
+export function readElections(database: SqliteDatabase, limit: number, first = 0): ElectionRow[] {
   const rows = database
     .prepare(
       `SELECT number, term, leader, previous_leader AS previousLeader, lost_ns AS lostNs, started_ns AS startedNs,
         first_candidacy_ns AS firstCandidacyNs, elected_ns AS electedNs, first_commit_ns AS firstCommitNs,
         detection_ms AS detectionMs, campaign_ms AS campaignMs, first_commit_ms AS firstCommitMs,
         downtime_ms AS downtimeMs, split_votes AS splitVotes, candidates, voters, event
-      FROM election ORDER BY number LIMIT ?`,
+      FROM election WHERE number >= ? ORDER BY number LIMIT ?`,
     )
-    .all(limit) as (Omit<ElectionRow, 'candidates' | 'voters'> & { candidates: string; voters: string })[];
+    .all(first, limit) as (Omit<ElectionRow, 'candidates' | 'voters'> & {
+    candidates: string;
+    voters: string;
+  })[];
   return rows.map((row) => ({
     ...row,
     candidates: JSON.parse(row.candidates) as NodeId[],

@@ -29,6 +29,7 @@ export function listQueryExamples(trace: TraceHandle): QueryExamples {
     figures: [{}],
     costs: [{}],
     elections: [{}],
+    electionRounds: [{ election: 1 }, { election: 2 }, { election: 'open' }],
     keyMoments: [{}],
     groups: [{}],
     leaderless: [{}],

@@ -50,6 +50,7 @@ export type {
 import type { Zones } from '../zones.ts';
 import type { MissingEventsFlag } from '../missing-events.ts';
 import type { TablePage } from './table-page.ts';
+import type { ElectionRounds } from '../rounds/election-rounds.ts';
 
 /**
  * `complete`: the trace was closed cleanly. `recording`: the recorder is still writing it. `truncated`: a
@@ -235,6 +236,8 @@ interface TraceQueries {
    */
   step: TimelineStepResult | { goOnNs: Nanoseconds } | null;
   elections: { elections: ElectionRow[] };
+  /** Returns the rounds of the election with this number, or of the one that no node has won yet, if there is one. */
+  electionRounds: ElectionRounds | null;
   keyMoments: RunHighlights;
   /** Returns the overview of a run with many Raft groups, or null if the run had one group. */
   groups: GroupOverview | null;

@@ -36,6 +36,7 @@ import { getClusterStateAt } from './state-at.ts';
 import { queryAdjacentTimelineItem } from './events/step.ts';
 import { queryTraffic } from './timeline/traffic.ts';
 import { queryTablePage } from './timeline/table-page.ts';
+import { queryElectionRounds } from './election-rounds.ts';
 
 export const queryHandlers: {
   [Q in QueryName]: (trace: QueryableTrace, params: QueryParams<Q>) => QueryResult<Q>;
@@ -56,6 +57,7 @@ export const queryHandlers: {
   chain: queryCausalChain,
   step: queryAdjacentTimelineItem,
   elections: queryElections,
+  electionRounds: queryElectionRounds,
   keyMoments: queryRunHighlights,
   groups: ({ database }) => readGroupOverview(database),
   clientImpact: queryClientImpact,

@@ -71,6 +71,8 @@ function askEverything(): void {
   ask('info', {});
   ask('totals', {});
   ask('elections', {});
+  ask('electionRounds', { election: 1 });
+  ask('electionRounds', { election: 'open' });
   ask('keyMoments', {});
   ask('groups', {});
   ask('clientImpact', { fromNs: 1e9, toNs: 2e9 });

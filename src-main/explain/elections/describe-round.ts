@@ -1,0 +1,154 @@
+/** Puts the outcome of a round into words. */
+import { formatDuration, formatMilliseconds } from '../../api/index.ts';
+import type { Candidacy, ElectionRound, NodeId, ProtocolVocabulary, Vote } from '../../api/index.ts';
+import { findLeadingCandidacy } from '../../trace/model/rounds/group-rounds.ts';
+import { hasStatus } from '../../trace/model/rounds/judge-candidacies.ts';
+import { compareNodeIds } from '../../trace/model/state/reducer.ts';
+import { capitalize, formatList, pluralize } from '../wording/format.ts';
+
+/** Returns one line such as `Term 4: n1's log was behind.` */
+export function describeRound(round: ElectionRound, words: ProtocolVocabulary): string {
+  const name = round.pre ? `PreVote for ${words.named(round.term)}` : capitalize(words.named(round.term));
+  return `${name}: ${describeOutcome([round], words)}.`;
+}
+
+/** Returns a clause that says how one or more rounds with the same outcome ended. */
+export function describeOutcome(rounds: readonly ElectionRound[], words: ProtocolVocabulary): string {
+  const leading = rounds.map(({ candidacies }) => findLeadingCandidacy(candidacies));
+  const nodes = sortNodes(leading.map(({ node }) => node));
+  const names = formatList(nodes);
+  const votes = leading.flatMap((candidacy) => candidacy.votes);
+  const [first] = rounds as [ElectionRound];
+  switch (first.outcome) {
+    case 'won':
+      return `${names} ${first.pre ? 'passed' : 'won'} with ${formatVoteCount(first, words)}`;
+    case 'no-commit':
+      return `${names} won, but did not ${words.toCommit}`;
+    case 'split':
+      return `${formatList(sortNodes(rounds.flatMap(({ candidates }) => candidates)))} split the vote`;
+    case 'log-behind':
+      return nodes.length === 1 ? `${names}'s log was behind` : `the logs of ${names} were behind`;
+    case 'no-quorum':
+      return `${names} could not reach a quorum (${describeUnavailable(votes)})`;
+    case 'messages-lost':
+      return `${words.vote} requests or replies were lost`;
+    case 'timed-out':
+      return `${names} started again ${describeLateness(votes, words)}`;
+    case 'preempted':
+      return votes.some(hasStatus('late', 'not-sent')) &&
+        !votes.some(({ reasonCode }) => reasonCode === 'higher-term')
+        ? `another node overtook ${names} ${describeLateness(votes, words)}`
+        : `another node was ahead of ${names}, with a higher ${words.term} or more ${words.votes}`;
+    case 'refused':
+      return `${words.voters} ${votes.some(hasStatus('refused')) ? 'refused' : 'did not answer'} ${names}`;
+    case 'interrupted':
+      return `${names} went down or paused before the ${words.votes} arrived`;
+    case 'unused-quorum':
+      return `${names} had enough ${words.votes}, but did not become leader`;
+    case 'pending':
+      return `${names} had not won yet`;
+    case 'unknown':
+      return `${names} did not win, and the trace does not show why`;
+  }
+}
+
+function sortNodes(nodes: readonly NodeId[]): NodeId[] {
+  return [...new Set(nodes)].sort(compareNodeIds);
+}
+
+function describeUnavailable(votes: readonly Vote[]): string {
+  const absent = (['down', 'paused'] as const).flatMap((status) => {
+    const nodes = sortNodes(votes.filter(hasStatus(status)).map(({ voter }) => voter));
+    return nodes.length === 0 ? [] : `${formatList(nodes)} ${nodes.length === 1 ? 'was' : 'were'} ${status}`;
+  });
+  const isCut = votes.some(({ reasonCode }) => reasonCode === 'link-cut');
+  return [...(isCut ? ['links were cut'] : []), ...absent].join('; ');
+}
+
+/** Says where most of the late votes were when their candidacy ended. */
+function describeLateness(votes: readonly Vote[], words: ProtocolVocabulary): string {
+  const late = votes.filter(hasStatus('late', 'not-sent'));
+  const isMost = (test: (vote: Vote) => boolean): boolean => late.filter(test).length > late.length / 2;
+  if (isMost(hasStatus('not-sent'))) return `before the candidate's own ${words.vote} was on disk`;
+  if (isMost(({ reasonCode }) => reasonCode === 'slow-voter'))
+    return `before the ${words.voters} had sent their replies`;
+  return `before the ${words.votes} arrived`;
+}
+
+function countGranted({ votes }: Candidacy, among?: readonly NodeId[]): number {
+  return votes.filter(({ status, voter }) => status === 'granted' && (among?.includes(voter) ?? true)).length;
+}
+
+/** Returns `3 votes` or, in a joint configuration, `3 votes (2 new, 2 old)`. */
+function formatVoteCount({ candidacies, pre }: ElectionRound, words: ProtocolVocabulary): string {
+  const candidacy = findLeadingCandidacy(candidacies);
+  const [incoming, outgoing] = candidacy.quorums.map(({ voters }) => countGranted(candidacy, voters));
+  const halves = outgoing === undefined ? '' : ` (${incoming} new, ${outgoing} old)`;
+  return `${pluralize(countGranted(candidacy), pre ? 'pre-vote' : words.vote)}${halves}`;
+}
+
+/** Returns a few words such as `Split vote, 2 to 2` or `Won with 3 votes`. */
+export function formatRoundResult(round: ElectionRound, words: ProtocolVocabulary): string {
+  const { outcome, candidacies, pre } = round;
+  const count = formatVoteCount(round, words);
+  if (outcome === 'split') return `Split vote, ${candidacies.map((one) => countGranted(one)).join(' to ')}`;
+  const of = candidacies.length > 1 ? ` for ${findLeadingCandidacy(candidacies).node}` : '';
+  if (outcome === 'won' || outcome === 'no-commit') return `${pre ? 'Passed' : 'Won'} with ${count}${of}`;
+  return `${count}${of}${outcome === 'pending' ? ' so far' : ''}`;
+}
+
+/** Returns a sentence that supports a round's result, or an empty string. */
+export function describeRoundDetail(
+  round: ElectionRound,
+  words: ProtocolVocabulary,
+  hasTimes: boolean,
+): string {
+  const { outcome, candidacies } = round;
+  const leading = findLeadingCandidacy(candidacies);
+  const spreadNs = candidacies.at(-1)!.startedNs - candidacies[0]!.startedNs;
+  if (outcome === 'split' || outcome === 'won') {
+    if (candidacies.length === 1 || !hasTimes) return '';
+    return spreadNs === 0
+      ? 'They started at the same time.'
+      : `They started ${formatDuration(spreadNs)} apart.`;
+  }
+  if (outcome === 'pending') return '';
+  if (outcome === 'no-quorum') return `No quorum: ${describeUnavailable(leading.votes)}.`;
+  const quoted = leading.votes.find((vote) => hasStatus('refused', 'ignored')(vote) && !vote.reasonCode);
+  if (outcome === 'refused' && quoted?.reason) return `${quoted.voter}: “${words.reason(quoted.reason)}”`;
+  const clause = (outcome === 'log-behind' && compareLogs(leading)) || describeOutcome([round], words);
+  return `${clause.startsWith(leading.node) ? clause : capitalize(clause)}.`;
+}
+
+function compareLogs({ node, votes }: Candidacy): string | undefined {
+  const newer = votes.flatMap(({ voter, logs }) =>
+    logs ? { voter, own: logs.candidate, theirs: logs.voter } : [],
+  );
+  if (!newer[0]) return undefined;
+  const { voter, own, theirs } = newer[0];
+  const field = own.term === theirs.term ? 'index' : 'term';
+  const isShared = newer.length > 1 && newer.every((other) => other.theirs[field] === theirs[field]);
+  const place = field === 'index' ? 'at' : 'in term';
+  return `${node}'s log ends ${place} ${own[field]}, and ${isShared ? 'theirs' : `${voter}'s`} ${place} ${theirs[field]}`;
+}
+
+/** Returns a clause that names the longest step of the winner's last vote, if that step is a large part of `ms`. */
+export function describeLastVote({ node, lastVote }: Candidacy, ms: number): string | undefined {
+  if (!lastVote) return undefined;
+  const { voter, requestMs, transitMs, replyMs, paused } = lastVote;
+  if (paused) return `${paused.node} was paused for part of that time`;
+  const steps = [
+    { ms: requestMs, text: `${node} took ${formatMilliseconds(requestMs)} to send its request` },
+    {
+      ms: transitMs,
+      text: `delivering the request to ${voter} and its reply took ${formatMilliseconds(transitMs)}`,
+    },
+    { ms: replyMs, text: `${voter} took ${formatMilliseconds(replyMs)} to reply` },
+  ];
+  return (
+    steps
+      .filter((step) => step.ms > ms / 3 && step.ms <= ms)
+      .map(({ text }) => text)
+      .join(', and ') || undefined
+  );
+}

@@ -1,0 +1,207 @@
+/** Lays out an election as a table with one row per candidate and one column per voter. */
+import { formatMeasure, formatMilliseconds } from '../../api/index.ts';
+import type {
+  Candidacy,
+  ElectionRound,
+  ElectionRounds,
+  Nanoseconds,
+  NodeId,
+  RoundOutcome,
+  RunMetricName,
+} from '../../api/index.ts';
+import { compareNodeIds } from '../../trace/model/state/reducer.ts';
+import { formatCount, pluralize } from '../wording/format.ts';
+import { describeRoundDetail, formatRoundResult } from './describe-round.ts';
+import { describeVote, type VoteCell } from './describe-vote.ts';
+import { describeSlowestPart, sumRoundsMs, type RoundsWording } from './slowest-part.ts';
+
+export type { VoteCell };
+
+/** A time outside the rounds, such as the wait before the first one. */
+export interface PhaseRow {
+  readonly kind: 'phase';
+  readonly fromNs: Nanoseconds;
+  readonly text: string;
+  readonly time: string;
+}
+
+export interface RoundRow {
+  readonly kind: 'round';
+  readonly fromNs: Nanoseconds;
+  /** Such as `5`, `5.n2` or, for folded rounds, `4–15`. */
+  readonly term: string;
+  readonly isPreVote: boolean;
+  readonly outcome: RoundOutcome;
+  /** The cells are in the order of the table's voters. Folded rounds show those of their longest round. */
+  readonly candidates: readonly { readonly node: NodeId; readonly cells: readonly VoteCell[] }[];
+  readonly result: string;
+  /** A sentence that supports the result, or an empty string. */
+  readonly detail: string;
+  readonly time: string;
+  /** The repeated rounds that this row stands for. Empty for a single round. */
+  readonly folded: readonly RoundRow[];
+}
+
+export interface RoundsTable {
+  /** Names what cost the most time. It has no full stop. */
+  readonly sentence: string;
+  readonly voters: readonly NodeId[];
+  /** Such as `Result (3 votes needed)`. */
+  readonly resultHeading: string;
+  readonly rows: readonly (PhaseRow | RoundRow)[];
+}
+
+/** This many rounds in a row with one outcome are folded. */
+const FOLDED_MIN = 3;
+const NO_VOTER: VoteCell = {
+  text: '',
+  tone: 'quiet',
+  title: 'This node was not a voter for this candidate.',
+};
+
+/** @param loss A sentence that says how the previous leader was lost. */
+export function layOutRounds(explained: ElectionRounds, wording: RoundsWording, loss?: string): RoundsTable {
+  const { election, rounds, startedNs, waitMs, unknownMs, missing } = explained;
+  const { words, coverage } = wording;
+  const candidacies = rounds.flatMap((round) => round.candidacies);
+  const voters = [...new Set(candidacies.flatMap(({ votes }) => votes.map(({ voter }) => voter)))].sort(
+    compareNodeIds,
+  );
+  const needs = new Set(candidacies.map((candidacy) => formatNeeded(candidacy, wording)));
+  const phase = (measure: RunMetricName, fromNs: Nanoseconds, ms: number | null, text: string): PhaseRow => ({
+    kind: 'phase',
+    fromNs,
+    text,
+    time: ms === null ? '' : formatMeasure(measure, coverage, ms, formatMilliseconds),
+  });
+  const toRow = (round: ElectionRound): RoundRow => {
+    const row = toRoundRow(round, voters, wording);
+    return needs.size === 1
+      ? row
+      : { ...row, result: `${row.result}; ${formatNeeded(round.candidacies[0]!, wording)}` };
+  };
+  const start = [loss, describeStart(explained, wording)].filter(Boolean).join(' ');
+  const rows = [
+    phase('detection', startedNs, !election && missing === 'not-recorded' ? null : waitMs, start),
+    ...foldRepeats(rounds).map((group) =>
+      group.length === 1 ? toRow(group[0]!) : toFoldedRow(group, toRow, wording),
+    ),
+  ];
+  if (missing) {
+    const won = election
+      ? `Campaign: ${election.leader} won ${words.named(election.term)}.`
+      : 'No winner is recorded.';
+    const why =
+      missing === 'too-many' ? 'The later rounds are too many to list.' : 'The rounds are not recorded.';
+    rows.push(
+      phase(
+        'campaign',
+        rounds.at(-1)?.toNs ?? startedNs + Math.round(waitMs * 1e6),
+        unknownMs,
+        `${won} ${why}`,
+      ),
+    );
+  }
+  if (election && coverage.commits !== 'none') {
+    const { leader, electedNs, firstCommitNs, firstCommitMs } = election;
+    const none =
+      firstCommitNs === null
+        ? `No ${words.committed} ${words.value} of ${leader} is recorded.`
+        : `${leader} was ready at once: ${words.nothingToCommit}.`;
+    const text = firstCommitMs === null ? none : `${leader} ${words.learned} its first ${words.value}.`;
+    rows.push(phase('firstCommit', electedNs, firstCommitMs, text));
+  }
+  return {
+    sentence: describeSlowestPart(explained, wording),
+    voters,
+    resultHeading: needs.size === 1 ? `Result (${[...needs][0]})` : 'Result',
+    rows,
+  };
+}
+
+function formatNeeded({ quorums: [incoming, outgoing] }: Candidacy, { words }: RoundsWording): string {
+  const needed = incoming?.needed ?? 0;
+  return outgoing
+    ? `${needed} new and ${outgoing.needed} old ${words.voters} needed`
+    : `${pluralize(needed, words.vote)} needed`;
+}
+
+function describeStart(
+  { rounds, startedNs, missing, election }: ElectionRounds,
+  { words }: RoundsWording,
+): string {
+  const [round] = rounds;
+  if (!round && missing) return election ? `Detection: the time until a node ${words.stood}.` : '';
+  if (!round) return `No node has ${words.stood}.`;
+  const first = round.candidacies.find((one) => one.startedNs === round.fromNs) ?? round.candidacies[0]!;
+  const { node, trigger } = first;
+  if (trigger === 'transfer') return `The leader asked ${node} to take over.`;
+  if (trigger === 'operator') return `${node} was asked to start an election.`;
+  if (first.startedNs < startedNs) return `${node} had already ${words.stood}.`;
+  return trigger === 'timeout'
+    ? `The timer of ${node} was the first to run out.`
+    : `${node} ${words.stood} first.`;
+}
+
+function toRoundRow(
+  round: ElectionRound,
+  voters: readonly NodeId[],
+  { words, coverage }: RoundsWording,
+): RoundRow {
+  return {
+    kind: 'round',
+    fromNs: round.fromNs,
+    term: words.number(round.term),
+    isPreVote: round.pre === true,
+    outcome: round.outcome,
+    candidates: round.candidacies.map(({ node, votes }) => ({
+      node,
+      cells: voters.map((voter) => {
+        const vote = votes.find((one) => one.voter === voter);
+        return vote ? describeVote(vote, node, words) : NO_VOTER;
+      }),
+    })),
+    result: formatRoundResult(round, words),
+    detail: describeRoundDetail(round, words, coverage.times !== 'none'),
+    time:
+      round.ms === 0 && round.outcome !== 'won'
+        ? 'in parallel'
+        : formatMeasure('campaign', coverage, round.ms, formatMilliseconds),
+    folded: [],
+  };
+}
+
+/** Groups the repeats of a failure. A passed PreVote, or a round that took no time, does not interrupt them. */
+function foldRepeats(rounds: readonly ElectionRound[]): ElectionRound[][] {
+  const groups: ElectionRound[][] = [];
+  for (let first = 0; first < rounds.length; first += groups.at(-1)!.length) {
+    const { outcome, ms } = rounds[first]!;
+    const repeats: number[] = [];
+    for (let at = first; at < rounds.length && outcome !== 'won'; at++) {
+      const round = rounds[at]!;
+      if (round.outcome === outcome) repeats.push(at);
+      else if (ms === 0 || (round.outcome === 'won' ? !round.pre : round.ms > 0)) break;
+    }
+    groups.push(rounds.slice(first, (repeats.length < FOLDED_MIN ? first : repeats.at(-1)!) + 1));
+  }
+  return groups;
+}
+
+function toFoldedRow(
+  rounds: readonly ElectionRound[],
+  toRow: (round: ElectionRound) => RoundRow,
+  { words }: RoundsWording,
+): RoundRow {
+  const [{ outcome, fromNs }] = rounds as [ElectionRound];
+  const alike = rounds.filter((round) => round.outcome === outcome);
+  const longest = alike.reduce((most, round) => (round.ms > most.ms ? round : most));
+  const terms = rounds.map(({ term }) => term);
+  return {
+    ...toRow({ ...longest, ms: sumRoundsMs(rounds) }),
+    fromNs,
+    term: [...new Set([Math.min(...terms), Math.max(...terms)])].map(words.number).join('–'),
+    isPreVote: alike.every(({ pre }) => pre),
+    result: `${formatCount(alike.length)} ${outcome === 'split' ? 'split votes' : 'failed rounds'} like this one`,
+    folded: rounds.map(toRow),
+  };
+}

@@ -1,0 +1,125 @@
+/** An election as a list of rounds. `run --json` prints these types, so their fields and values are stable. */
+import type { VoteLogComparison } from '../../../consensus/reasons.ts';
+import type { NodeId, Term } from '../../../consensus/replica.ts';
+import type { MessageId, Nanoseconds } from '../events.ts';
+import type { ElectionRow } from '../queries/rows.ts';
+
+export type VoteStatus =
+  /** The vote reached the candidate during its candidacy. No other status counts towards a quorum. */
+  | 'granted'
+  | 'refused'
+  /** The voter received the request, and did not reply. */
+  | 'ignored'
+  | 'request-lost'
+  /** The voter granted its vote, and the reply was lost. */
+  | 'reply-lost'
+  /** The request or the reply was still on its way when the candidacy ended. */
+  | 'late'
+  | 'paused'
+  | 'down'
+  /** A fault cut the link, and no lost message is recorded. */
+  | 'unreachable'
+  /** The request never left the candidate, which must first write its own vote to disk. */
+  | 'not-sent'
+  | 'pending'
+  | 'unknown';
+
+/** What became of a candidate's request to one voter. The candidate is one of its own voters. */
+export interface Vote {
+  readonly voter: NodeId;
+  readonly status: VoteStatus;
+  /**
+   * Why the voter refused, if typed fields show it. `link-cut`: a fault blocked the message. `slow-voter`: a late voter
+   * had the request, and had not yet replied.
+   */
+  readonly reasonCode?: 'log-behind' | 'voted-for-rival' | 'higher-term' | 'link-cut' | 'slow-voter';
+  /** The recorded reason for a refusal or a loss. It is only quoted. */
+  readonly reason?: string;
+  /** The candidate that got this vote, if it was cast but did not count for this candidacy. */
+  readonly votedFor?: NodeId;
+  /** Set if the voter refused, and its log was newer than the candidate's. */
+  readonly logs?: VoteLogComparison;
+  /** The reply or, if there is none, the request. */
+  readonly message?: MessageId;
+}
+
+export type RoundOutcome =
+  | 'won'
+  /** The candidate became leader, but the failover continued because it did not commit. */
+  | 'no-commit'
+  /** The voters that refused a candidate in favour of a rival would have given it a quorum. */
+  | 'split'
+  | 'log-behind'
+  /** Too many voters were down, paused or cut off. */
+  | 'no-quorum'
+  | 'messages-lost'
+  /** The candidate gave up before enough votes had arrived. */
+  | 'timed-out'
+  /** Another node had a higher term or ballot, or won first. */
+  | 'preempted'
+  /** Voters refused or ignored the request for another reason, such as leader stickiness. */
+  | 'refused'
+  /** The candidate went down or was paused. */
+  | 'interrupted'
+  /** The candidate had a quorum and did not become leader. In Multi-Paxos, it must first catch up. */
+  | 'unused-quorum'
+  | 'pending'
+  | 'unknown';
+
+/** One attempt of one node to be elected, or to pass a PreVote. */
+export interface Candidacy {
+  readonly node: NodeId;
+  /** It can be earlier than the failover. */
+  readonly startedNs: Nanoseconds;
+  /** What made the node start: its timer, the leader or a command. Absent after a PreVote, or if it is not recorded. */
+  readonly trigger?: 'timeout' | 'transfer' | 'operator';
+  readonly outcome: RoundOutcome;
+  /** The sets of voters in which the candidate needs a quorum: one or, in a joint configuration, the new and the old. */
+  readonly quorums: readonly { readonly voters: readonly NodeId[]; readonly needed: number }[];
+  readonly votes: readonly Vote[];
+  /** For a winner, the steps of the last vote that it counted. */
+  readonly lastVote?: {
+    readonly voter: NodeId;
+    /** From the start of the candidacy until the request was sent. */
+    readonly requestMs: number;
+    /** From sending to delivery, for the request plus the reply. */
+    readonly transitMs: number;
+    /** From the delivery of the request until the reply was sent. */
+    readonly replyMs: number;
+    /** Set if the candidate or the voter was paused meanwhile. */
+    readonly paused?: { readonly node: NodeId };
+  };
+}
+
+export interface ElectionRound {
+  /** For a PreVote, the term that the candidate would enter. */
+  readonly term: Term;
+  readonly pre?: true;
+  readonly fromNs: Nanoseconds;
+  /** The start of the next round. It equals `fromNs` if the round ran beside another one, and delayed nothing. */
+  readonly toNs: Nanoseconds;
+  /** When the round's last message was sent or delivered. From then until `toNs`, the nodes wait for a timer. */
+  readonly settledNs: Nanoseconds;
+  readonly ms: number;
+  readonly outcome: RoundOutcome;
+  readonly candidates: readonly NodeId[];
+  /** In the order of `candidates`. */
+  readonly candidacies: readonly Candidacy[];
+}
+
+/** `waitMs`, the rounds, `unknownMs` and the election's `firstCommitMs` add up to `ms`. */
+export interface ElectionRounds {
+  /** Null if no node has won yet. */
+  readonly election: ElectionRow | null;
+  readonly previousLeader: NodeId | null;
+  readonly startedNs: Nanoseconds;
+  /** The duration of the failover or, if no node has won, the time until the end of the trace. */
+  readonly ms: number;
+  /** The time before the first round. */
+  readonly waitMs: number;
+  readonly rounds: readonly ElectionRound[];
+  /** The part of the campaign that follows the listed rounds. In a run from server logs, it is the whole campaign. */
+  readonly unknownMs: number;
+  /** Why rounds are missing, if any are. */
+  readonly missing?: 'not-recorded' | 'too-many';
+}

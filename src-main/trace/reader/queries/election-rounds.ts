@@ -1,0 +1,171 @@
+/** Implements the `electionRounds` query. It reads only the events of one election. */
+import { getLeaderlessTimeMs } from '../../model/elections/leaderless-periods.ts';
+import { readQuorums } from '../../model/elections/quorums.ts';
+import type { EventKind, Nanoseconds, TraceEvent } from '../../model/events.ts';
+import { getVocabulary } from '../../model/protocols/protocols.ts';
+import type { QueryParams } from '../../model/queries/queries.ts';
+import type { ElectionRow } from '../../model/queries/rows.ts';
+import {
+  ATTEMPT_MESSAGE_TYPES,
+  AttemptTracker,
+  recordsDecisions,
+} from '../../model/rounds/attempt-tracker.ts';
+import type { ElectionRound, ElectionRounds } from '../../model/rounds/election-rounds.ts';
+import { groupRounds } from '../../model/rounds/group-rounds.ts';
+import { judgeCandidacies } from '../../model/rounds/judge-candidacies.ts';
+import type { ClusterState } from '../../model/state/state.ts';
+import type { TimeInterval } from '../../model/time-intervals.ts';
+import { readRunOptions } from '../../run-row.ts';
+import type { QueryableTrace } from '../queryable-trace.ts';
+import { EVENT_COLUMNS, ORDER_BY_TIME, parseEventRow, readElections, type EventRow } from '../rows.ts';
+import { queryLeaderlessPeriods } from './overview.ts';
+import { getClusterStateAt, getTraceEndNs } from './state-at.ts';
+import { queryMessage } from './timeline/messages.ts';
+import { buildEventSelectionSql, overlapsDiscardedRange } from './timeline/time-slots.ts';
+import { queryEvent } from './events/events.ts';
+
+/** The limits on the events that are read for one election, and on the candidacies that are listed. */
+const EVENTS_MAX = 200_000;
+const CANDIDACIES_MAX = 2_000;
+/** A reply of another system that is sent within this time after the election is late, and not missing. */
+const LATE_REPLY_NS = 1e9;
+
+/** The events of candidacies, and those that change a voter's status, term, log, configuration or links. */
+const KINDS: readonly EventKind[] = [
+  'role',
+  'term',
+  'vote',
+  'refuse',
+  'send',
+  'deliver',
+  'gap',
+  'process-spawned',
+  'process-exited',
+  'process-paused',
+  'process-resumed',
+  'node-started',
+  'append',
+  'truncate',
+  'snapshot',
+  'configuration',
+  'fault-started',
+  'fault-ended',
+];
+
+export function queryElectionRounds(
+  trace: QueryableTrace,
+  { election: number }: QueryParams<'electionRounds'>,
+): ElectionRounds | null {
+  const election = number === 'open' ? null : readElections(trace.database, 1, number)[0];
+  const start = election === null ? findOpenElection(trace) : election;
+  if (election === undefined || start === undefined) return null;
+  const { startedNs: fromNs, previousLeader } = start;
+  const untilWonMs = election
+    ? election.detectionMs + election.campaignMs
+    : (getTraceEndNs(trace) - fromNs) / 1e6;
+  const toNs = fromNs + Math.round(untilWonMs * 1e6);
+  const failover = {
+    election,
+    previousLeader,
+    startedNs: fromNs,
+    ms: election ? getLeaderlessTimeMs(election) : untilWonMs,
+  };
+  const read = readRounds(trace, election, { fromNs, toNs });
+  if (read === undefined) {
+    const phases = { waitMs: election?.detectionMs ?? 0, unknownMs: election?.campaignMs ?? untilWonMs };
+    return { ...failover, ...phases, rounds: [], missing: 'not-recorded' };
+  }
+  const { rounds, untilNs } = read;
+  return {
+    ...failover,
+    waitMs: ((rounds[0]?.fromNs ?? untilNs) - fromNs) / 1e6,
+    rounds,
+    unknownMs: (toNs - untilNs) / 1e6,
+    ...(untilNs < toNs && { missing: 'too-many' }),
+  };
+}
+
+function findOpenElection(
+  trace: QueryableTrace,
+): Pick<ElectionRow, 'startedNs' | 'previousLeader'> | undefined {
+  const period = queryLeaderlessPeriods(trace).leaderless.at(-1);
+  if (period?.toNs === null && period.election === null)
+    return { startedNs: period.fromNs, previousLeader: period.leader };
+  const { roles, messages } = trace.coverage;
+  const showsLeaders = getVocabulary(trace.protocol).isLed && roles !== 'none' && messages === 'full';
+  const hasHadLeader = readElections(trace.database, 1).length > 0;
+  return showsLeaders && !hasHadLeader ? { startedNs: 0, previousLeader: null } : undefined;
+}
+
+/** Returns the rounds and the time up to which they were read, or undefined if the trace does not show them. */
+function readRounds(
+  trace: QueryableTrace,
+  election: ElectionRow | null,
+  { fromNs, toNs }: TimeInterval,
+): { rounds: ElectionRound[]; untilNs: Nanoseconds } | undefined {
+  const { coverage } = trace;
+  if (coverage.messages === 'none' || overlapsDiscardedRange(trace, { fromNs, toNs })) return undefined;
+  const state = getStateBeforeCandidacies(trace, Math.min(fromNs, toNs));
+  const events = readEvents(trace, KINDS, state.atNs + 1, toNs + 1);
+  if (events.some(({ kind }) => kind === 'gap')) return undefined;
+  const tracker = new AttemptTracker(state, {
+    coverage,
+    quorum: readQuorums(readRunOptions(trace.database)).prepare,
+    findMessage: (id) => queryMessage(trace, { id }),
+    findEvent: (id) => queryEvent(trace, { id })?.event,
+  });
+  let untilNs = toNs;
+  for (const [at, event] of events.entries()) {
+    if (at === EVENTS_MAX - 1 || tracker.attempts.length >= CANDIDACIES_MAX) {
+      untilNs = Math.max(fromNs, event.atNs);
+      break;
+    }
+    if (election || !endsRun(event, state)) tracker.feed(event);
+  }
+  const isWon = election !== null && untilNs === toNs;
+  tracker.finish(isWon ? toNs : null);
+  if (isWon && !recordsDecisions(coverage))
+    for (const event of readEvents(trace, ['send'], toNs + 1, toNs + LATE_REPLY_NS))
+      if (event.kind === 'send') tracker.feedReply(event);
+  const winner = tracker.attempts.findLast(
+    ({ node, term, isPre, end }) =>
+      node === election?.leader && term === election.term && !isPre && end?.how === 'won',
+  );
+  if (isWon && !winner) return undefined;
+  return {
+    rounds: groupRounds(judgeCandidacies(tracker, winner, coverage), winner, { fromNs, toNs: untilNs }),
+    untilNs,
+  };
+}
+
+/** Returns the state just before `atNs` or, if nodes were candidates then, before the first of them started. */
+function getStateBeforeCandidacies(trace: QueryableTrace, atNs: Nanoseconds): ClusterState {
+  const state = getClusterStateAt(trace, atNs - 1);
+  const startsNs = state.nodes
+    .filter(({ role, status }) => role.endsWith('candidate') && (status === 'running' || status === 'paused'))
+    .map(({ roleSinceNs }) => roleSinceNs);
+  return startsNs.length === 0 ? state : getClusterStateAt(trace, Math.min(...startsNs) - 1);
+}
+
+/** The shutdown at the end of a run did not cause the failure of the last round. */
+function endsRun(event: TraceEvent, { faults }: ClusterState): boolean {
+  if (event.kind !== 'process-exited' || event.reason !== 'stopped') return false;
+  return !faults.some(({ type, targets }) => type === 'stop' && targets.includes(event.node));
+}
+
+function readEvents(
+  trace: QueryableTrace,
+  kinds: readonly EventKind[],
+  fromNs: Nanoseconds,
+  toNs: Nanoseconds,
+): TraceEvent[] {
+  const types = ATTEMPT_MESSAGE_TYPES.map((type) => `'${type}'`).join(', ');
+  const rows = trace
+    .statement(
+      `SELECT ${EVENT_COLUMNS} ${buildEventSelectionSql(kinds)}
+      AND (kind NOT IN ('send', 'deliver', 'refuse') OR coalesce(body ->> '$.type', body ->> '$.what') IN (${types}))
+      ${ORDER_BY_TIME} LIMIT ?`,
+    )
+    .all(fromNs, toNs, EVENTS_MAX) as EventRow[];
+  return rows.map(parseEventRow);
+}
