@@ -14,7 +14,7 @@ import type { EventId, FaultId } from '../trace/model/events.ts';
 import { EXTERNAL_FAULT_ORIGIN } from '../trace/model/faults/recorded-fault.ts';
 import type { RunHighlights, TraceInfo, TraceTotals } from '../trace/model/queries/queries.ts';
 import { getLeaderlessTimeMs } from '../trace/model/elections/leaderless-periods.ts';
-import type { FaultRow, LeaderlessPeriodRow } from '../trace/model/queries/rows.ts';
+import type { ElectionRow, FaultRow, LeaderlessPeriodRow } from '../trace/model/queries/rows.ts';
 import {
   addDiskFindings,
   checkFinishedRun,
@@ -35,6 +35,9 @@ import { getSystem } from '../systems/systems.ts';
 import type { RunSystem } from '../trace/model/coverage/run-system.ts';
 import type { Scenario } from './scenario.ts';
 import { describeOmittedPauses } from './language/stage-pauses.ts';
+import type { ElectionRounds } from '../trace/model/rounds/election-rounds.ts';
+
+type RoundsResult = Pick<ElectionRounds, 'waitMs' | 'rounds' | 'missing'> & { unknownMs?: number };
 
 export interface ScenarioResult {
   ok: boolean;
@@ -58,11 +61,11 @@ export interface ScenarioResult {
   /** The verdict on `noFinding` and `acknowledgedWritesLost`. Absent if the scenario expects neither. */
   safety?: SafetyVerdict;
   /**
-   * Set for a run with many Raft groups. `elections`, `leaderless`, `downUnasked`, `longestDowntime` and `trace`
+   * Set for a run with many Raft groups. The elections, `leaderless`, `downUnasked`, `longestDowntime` and `trace`
    * then describe only the selected group, and all other fields the whole cluster.
    */
   groups?: GroupsResult;
-  elections: {
+  elections: (RoundsResult & {
     term: number;
     leader: string;
     detectionMs: number;
@@ -74,7 +77,9 @@ export interface ScenarioResult {
      */
     leaderlessMs: number;
     downtimeMs: number | null;
-  }[];
+  })[];
+  /** The election that no node had won at the end of the run. Absent if there was none. */
+  openElection?: RoundsResult & { atMs: number; ms: number };
   /**
    * Every period in which no leader could commit, including periods that ended without an election (`term` is
    * null).
@@ -215,6 +220,7 @@ export async function evaluateScenario(
           faults,
           run.cluster ? widenToCluster(outcome, run.cluster) : outcome,
         ),
+        ...(await readElectionResults(reader, elections)),
         ...(info.sleeps && {
           sleeps: info.sleeps.map(({ atNs, forNs }) => ({ atMs: atNs / 1e6, ms: forNs / 1e6 })),
         }),
@@ -337,6 +343,28 @@ function downUnasked(faults: readonly FaultRow[]): NonNullable<ScenarioResult['d
   });
 }
 
+async function readElectionResults(
+  reader: TraceReaderProcess,
+  rows: readonly ElectionRow[],
+): Promise<Pick<ScenarioResult, 'elections' | 'openElection'>> {
+  const elections: ScenarioResult['elections'] = [];
+  for (const row of rows) {
+    const { number, term, leader, detectionMs, campaignMs, firstCommitMs, downtimeMs } = row;
+    const parts = { detectionMs, campaignMs, firstCommitMs, leaderlessMs: getLeaderlessTimeMs(row) };
+    const rounds = await reader.query('electionRounds', { election: number });
+    elections.push({ term, leader, ...parts, downtimeMs, ...toRoundsResult(rounds!) });
+  }
+  const open = await reader.query('electionRounds', { election: 'open' });
+  return {
+    elections,
+    ...(open && { openElection: { atMs: open.startedNs / 1e6, ms: open.ms, ...toRoundsResult(open) } }),
+  };
+}
+
+function toRoundsResult({ waitMs, rounds, unknownMs, missing }: ElectionRounds): RoundsResult {
+  return { waitMs, rounds, ...(missing && { missing, unknownMs }) };
+}
+
 function result(
   run: FinishedScenarioRun,
   info: TraceInfo,
@@ -344,7 +372,7 @@ function result(
   unanswered: RunHighlights['unanswered'],
   faults: readonly FaultRow[],
   outcome: FinishedRunObservations,
-): ScenarioResult {
+): Omit<ScenarioResult, 'elections'> {
   const { elections, leaderless, losses, verdict, memory } = outcome;
   const { scenario, failure, engine, interrupted } = run;
   const expect = scenario.expect.filter((expectation) => appliesToRun(expectation, info));
@@ -376,11 +404,6 @@ function result(
     expectations,
     ...(safety && { safety: interrupted && safety === 'holds' ? 'unknown' : safety }),
     ...(outcome.groups && { groups: outcome.groups }),
-    elections: elections.map((election) => {
-      const { term, leader, detectionMs, campaignMs, firstCommitMs, downtimeMs } = election;
-      const parts = { detectionMs, campaignMs, firstCommitMs, leaderlessMs: getLeaderlessTimeMs(election) };
-      return { term, leader, ...parts, downtimeMs };
-    }),
     leaderless: leaderless.map(({ leader, fromNs, toNs, endedBy, election }) => ({
       atMs: fromNs / 1e6,
       leader,

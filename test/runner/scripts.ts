@@ -63,6 +63,11 @@ const CAMPAIGNS: Scripts = {
     run: ['test/campaigns/outages.ts'],
     isSeeded: true,
   },
+  elections: {
+    summary: "compares the rounds of generated elections with the candidates' own tallies",
+    run: ['test/campaigns/elections.ts'],
+    isSeeded: true,
+  },
   rewrites: {
     summary: 'rewrites generated scenarios, and expects the same outages, causes and What if plan',
     run: ['test/campaigns/rewrites.ts'],
