@@ -10,9 +10,14 @@ export function pluralizePlain(count: number, one: string, many = `${one}s`): st
 
 const NUMBERS = ['no', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine'];
 
+/** Returns a word for a number below ten, and digits for any other. */
+export function spellNumber(count: number): string {
+  return NUMBERS[count] ?? count.toLocaleString('en');
+}
+
 /** Like {@link pluralize}, but with a word for a number below ten: `two rounds`. */
 export function spellCount(count: number, noun: string): string {
-  return pluralize(count, noun).replace(/^\d(?= )/, NUMBERS[count] ?? '');
+  return pluralize(count, noun).replace(/^\d(?= )/, spellNumber(count));
 }
 
 /** Joins names into a list: `n1, n3 and n4`. */

@@ -6,7 +6,8 @@ import { useViewStore } from './view.ts';
 
 /**
  * Whether the inspector is open. It opens with a selection and closes with it, unless the user has pinned it.
- * In the Cluster view, a selected node or link has a menu instead, which offers the details.
+ * In the Cluster view, a selected node or link has a menu instead, which offers the details. The Latency view
+ * explains an election itself, and has nothing to add about a node or link.
  */
 export const useInspectorPanel = defineStore('inspector-panel', () => {
   const selection = useSelectionStore();
@@ -16,8 +17,9 @@ export const useInspectorPanel = defineStore('inspector-panel', () => {
   const request = ref<'open' | 'closed' | null>(null);
   const isOpen = computed(() => {
     if (isPinned.value) return true;
-    if (request.value !== null) return request.value === 'open';
     const kind = selection.item?.kind;
+    if (view.name === 'latency' && (kind === 'election' || kind === 'node' || kind === 'link')) return false;
+    if (request.value !== null) return request.value === 'open';
     return kind !== undefined && !(view.name === 'cluster' && (kind === 'node' || kind === 'link'));
   });
   watch(

@@ -77,9 +77,11 @@ async function saveRaw(): Promise<void> {
 <template>
   <section class="flex min-h-0 min-w-0 flex-col py-1.5" :aria-label="title">
     <div class="flex flex-wrap items-center gap-x-3 gap-y-1">
-      <h2 v-if="isOpen === undefined" class="text-title font-semibold">{{ title }}</h2>
-      <DisclosureHeading v-else v-model="isOpen">{{ title }}</DisclosureHeading>
-      <span class="flex-1 text-t2" :class="about && 'basis-40'">{{ about }}</span>
+      <slot name="heading">
+        <h2 v-if="isOpen === undefined" class="text-title font-semibold">{{ title }}</h2>
+        <DisclosureHeading v-else v-model="isOpen">{{ title }}</DisclosureHeading>
+        <span class="flex-1 text-t2" :class="about && 'basis-40'">{{ about }}</span>
+      </slot>
       <div v-if="isOpen !== false" class="flex flex-wrap items-center gap-x-3 gap-y-1">
         <slot name="options" />
         <DropdownMenuRoot>

@@ -1,17 +1,18 @@
-import { findElectionOfPeriod, findFailoverPeriod, type RunId } from '../../../src-main/api/index.ts';
+import { findFailoverPeriod, type RunId } from '../../../src-main/api/index.ts';
+import { listFailovers } from '../../../src-main/explain/elections/failovers.ts';
 import { useCursorStore } from '../../stores/cursor.ts';
+import { useFailoverPlaceStore } from '../../stores/place/failover-place.ts';
 import { useRunStore } from '../../stores/run.ts';
-import { useTimelineStore } from '../../stores/timeline.ts';
 import { useViewStore } from '../../stores/view.ts';
 
 /**
- * Returns a function that opens a trial's trace. The cursor is placed at the loss of the leader that the trial
- * measures or, if no leader was lost, at the start of the last fault.
+ * Returns a function that opens a trial's trace on the rounds of the failover that the trial measures, or else on
+ * the Timeline. The cursor is placed at the loss of the leader or, if none was lost, at the start of the last fault.
  */
 export function useOpenTrialTrace(): (runId: RunId) => Promise<void> {
   const run = useRunStore();
   const cursor = useCursorStore();
-  const timeline = useTimelineStore();
+  const place = useFailoverPlaceStore();
   const view = useViewStore();
   return async (runId) => {
     await run.open(runId);
@@ -22,13 +23,12 @@ export function useOpenTrialTrace(): (runId: RunId) => Promise<void> {
       leaderless,
       (untilNs) => faults.findLast(({ fromNs }) => fromNs <= untilNs)?.fromNs ?? 0,
     );
-    const election = measured && findElectionOfPeriod(measured, elections);
-    if (election) {
-      timeline.showElection(election);
-      return;
-    }
     cursor.pause();
     cursor.seek(measured?.fromNs ?? faults.at(-1)?.fromNs ?? 0);
-    view.show('timeline');
+    const failover = listFailovers({ elections, leaderless, endNs: run.endNs }, run.coverage).find(
+      ({ startedNs }) => startedNs === measured?.fromNs,
+    );
+    if (failover) place.show(failover);
+    else view.show('timeline');
   };
 }

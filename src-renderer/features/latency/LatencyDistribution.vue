@@ -18,23 +18,32 @@ import { formatCount, pluralize } from '../../../src-main/explain/wording/format
 import { useLocationStore } from '../places/location-store.ts';
 import { describeDetectionBound, describeMissingTimestamps } from './caveats.ts';
 import type { LatencyData } from './latency-data.ts';
+import type { LatencyHalf } from './latency-half.ts';
 import { findPeriodWithClosestDuration, useShowLatencySample } from './latency-samples.ts';
 import { measureDistribution, useRunLatencyCurves } from './run-distributions.ts';
 import { buildDistributionSql } from './trace-sql.ts';
 import { usePageParam } from '../../stores/place/page-params.ts';
 
 /** The latency distribution of a run, optionally overlaid with other runs and published curves. */
-const props = defineProps<{ data: LatencyData; asTable: boolean; file: string; sqlOf: string }>();
-const isOpen = defineModel<boolean>('open', { required: true });
+const props = defineProps<{
+  data: LatencyData;
+  half: LatencyHalf;
+  asTable: boolean;
+  file: string;
+  sqlOf: string;
+}>();
+/** Bind this for a chart that opens on request. */
+const isOpen = defineModel<boolean | undefined>('open', { default: undefined });
 const run = useRunStore();
 const place = useLocationStore();
 const show = useShowLatencySample(() => props.data);
 
 const form = usePageParam('latency', 'form', 'cdf', ['cdf', 'histogram']);
 const wanted = usePageParam('latency', 'metric', null);
-/** The metrics that the run has values for. */
+/** The metrics of this half that the run has values for. */
 const subjects = computed(() =>
   DISTRIBUTION_METRICS.map(({ value }) => value).filter((metric) => {
+    if ((metric === 'operation') !== (props.half === 'writes')) return false;
     const longest = measureDistribution(props.data, metric).curve.at(-1);
     if (longest === undefined) return false;
     // Without timestamps, the view still shows the order of events and says so.
@@ -88,7 +97,12 @@ async function choose(at: number, ms: number): Promise<void> {
     return;
   }
   const there = findPeriodWithClosestDuration(chosen.run, subject.value, ms);
-  await place.go({ runId: chosen.run.runId, view: there ? 'timeline' : 'latency', ...there });
+  await place.go({
+    runId: chosen.run.runId,
+    view: there && !there.select ? 'timeline' : 'latency',
+    ...there,
+    params: { half: props.half },
+  });
 }
 </script>
 
@@ -98,7 +112,7 @@ async function choose(at: number, ms: number): Promise<void> {
     v-model:open="isOpen"
     :class="isOpen && 'h-80'"
     title="Distribution"
-    :about="isOpen ? '' : 'CDF or histogram'"
+    :about="isOpen === false ? 'CDF or histogram' : ''"
     :legend="listLegendEntries(charts.cdf)"
     :table="table"
     :as-table="asTable"
@@ -108,7 +122,7 @@ async function choose(at: number, ms: number): Promise<void> {
     :figures="() => [charts[form], charts[form === 'cdf' ? 'histogram' : 'cdf']]"
   >
     <template #options>
-      <select v-model="subject" class="field" aria-label="Metric">
+      <select v-if="half === 'elections'" v-model="subject" class="field" aria-label="Metric">
         <option v-for="one in subjects" :key="one" :value="one">{{ getMetricLabel(one, run.words) }}</option>
       </select>
       <select v-if="!asTable" v-model="form" class="field" aria-label="Chart type">

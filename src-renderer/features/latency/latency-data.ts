@@ -8,6 +8,7 @@ import type {
   OperationBucket,
   QueryResult,
 } from '../../../src-main/api/index.ts';
+import { listFailovers, type Failover } from '../../../src-main/explain/elections/failovers.ts';
 import { useLoader } from '../../stores/loader.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { chooseRunBuckets } from './run-buckets.ts';
@@ -17,6 +18,7 @@ export interface LatencyData {
   readonly endNs: number;
   readonly elections: readonly ElectionRow[];
   readonly leaderless: readonly LeaderlessPeriodRow[];
+  readonly failovers: readonly Failover[];
   /** The ballot counts per proposer in basic Paxos. Null for other protocols. */
   readonly ballots: readonly BallotOutcomeCounts[] | null;
   readonly faults: readonly FaultRow[];
@@ -36,9 +38,10 @@ export function useLatencyData(): { data: ShallowRef<LatencyData | null>; error:
   async function load(): Promise<LatencyData> {
     const endNs = Math.ceil(run.endNs);
     const buckets = chooseRunBuckets(endNs);
-    const [elections, leaderless, faults, operations, whole, latencies, totals] = await Promise.all([
-      run.query('elections', {}),
+    // A live run grows between queries. The periods are read first, because they refer to elections.
+    const [leaderless, elections, faults, operations, whole, latencies, totals] = await Promise.all([
       run.query('leaderless', {}),
+      run.query('elections', {}),
       run.query('faults', {}),
       run.query('operationBuckets', buckets.chart),
       run.query('operationBuckets', buckets.whole),
@@ -49,6 +52,7 @@ export function useLatencyData(): { data: ShallowRef<LatencyData | null>; error:
       endNs,
       elections: elections.elections,
       leaderless: leaderless.leaderless,
+      failovers: listFailovers({ ...elections, ...leaderless, endNs }, run.coverage),
       ballots: totals?.ballots ?? null,
       faults: faults.faults,
       buckets: operations.buckets,

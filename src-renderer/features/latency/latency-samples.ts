@@ -10,6 +10,7 @@ import {
 } from '../../../src-main/explain/charts/distribution-metrics.ts';
 import { useAnnouncer } from '../../stores/announcer.ts';
 import { useCursorStore } from '../../stores/cursor.ts';
+import { useFailoverPlaceStore } from '../../stores/place/failover-place.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
 import { useTimelineStore } from '../../stores/timeline.ts';
@@ -70,23 +71,23 @@ export function useShowPeriod(): (period: { readonly fromNs: number; readonly to
   };
 }
 
-/** Returns a function that shows a leaderless period in the Timeline, with the election that ended it. */
+/** Returns a function that shows the rounds of a leaderless period or, if it had no election, its Timeline. */
 export function useShowLeaderlessPeriod(
   data: () => LatencyData | null,
 ): (period: LeaderlessPeriodRow) => void {
   const run = useRunStore();
-  const timeline = useTimelineStore();
+  const place = useFailoverPlaceStore();
   const showPeriod = useShowPeriod();
-  return ({ fromNs, toNs, election }) => {
-    const row = data()?.elections.find(({ number }) => number === election);
-    if (row) timeline.showElection(row);
+  return ({ fromNs, toNs }) => {
+    const failover = data()?.failovers.find(({ startedNs }) => startedNs === fromNs);
+    if (failover) place.show(failover);
     else showPeriod({ fromNs, toNs: toNs ?? run.endNs });
   };
 }
 
 /**
- * Returns a function that finds an election or operation in the open run that took about `ms` milliseconds,
- * and shows it in the Timeline.
+ * Returns a function that finds an election or operation in the open run that took about `ms` milliseconds.
+ * It shows an election's rounds, and an operation in the Timeline.
  */
 export function useShowLatencySample(
   data: () => LatencyData | null,
@@ -96,6 +97,7 @@ export function useShowLatencySample(
   const selection = useSelectionStore();
   const timeline = useTimelineStore();
   const view = useViewStore();
+  const place = useFailoverPlaceStore();
   const announcer = useAnnouncer();
   const showLeaderlessPeriod = useShowLeaderlessPeriod(data);
 
@@ -127,6 +129,6 @@ export function useShowLatencySample(
       return;
     }
     const election = findElectionByDuration(data()?.elections ?? [], subject, ms);
-    if (election) timeline.showElection(election);
+    if (election) place.show({ startedNs: election.startedNs, election });
   };
 }

@@ -1,13 +1,16 @@
 <script setup lang="ts">
 import { computed } from 'vue';
 import type { Incident, TraceInfo } from '../../../src-main/api/index.ts';
+import { findFailoverOfIncident } from '../../../src-main/explain/elections/failovers.ts';
 import { listRemedies } from '../../../src-main/explain/remedies/list-remedies.ts';
 import { formatCause, listCauses } from '../../../src-main/explain/summary-layout/incident-table.ts';
 import { loadCloseUp } from '../../../src-main/explain/summary-layout/lane-picture.ts';
 import { HAS_LAB } from '../../bridge/replay.ts';
 import { useLoader } from '../../stores/loader.ts';
+import { useFailoverPlaceStore } from '../../stores/place/failover-place.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useWhatIfPlaceStore } from '../../stores/what-if-place.ts';
+import { useIncidentsStore } from '../incidents/incidents-store.ts';
 import EvidenceLine from './EvidenceLine.vue';
 import LanePicture from './LanePicture.vue';
 import NamedText from '../../components/NamedText.vue';
@@ -26,6 +29,11 @@ const { answer: closeUp } = useLoader(
 );
 const causes = computed(() => listCauses(props.incident));
 const whatIf = useWhatIfPlaceStore();
+const incidents = useIncidentsStore();
+const failoverPlace = useFailoverPlaceStore();
+const failover = computed(
+  () => incidents.loaded && findFailoverOfIncident(props.incident, incidents.loaded.run),
+);
 const EVIDENCE = 'grid grid-cols-[max-content_fit-content(12rem)_minmax(0,1fr)_max-content] gap-x-4';
 </script>
 
@@ -33,6 +41,9 @@ const EVIDENCE = 'grid grid-cols-[max-content_fit-content(12rem)_minmax(0,1fr)_m
   <div class="mb-2.5 ml-7 grid grid-cols-1 gap-1.5 border-l-2 border-line pl-3.5">
     <div class="flex flex-wrap gap-2">
       <button type="button" class="button" @click="summary.show(incident)">Show on the Timeline</button>
+      <button v-if="failover" type="button" class="button" @click="failoverPlace.show(failover)">
+        Show the election
+      </button>
       <button v-if="HAS_LAB" type="button" class="button" @click="whatIf.show(incident.number)">
         What would have helped?
       </button>

@@ -15,7 +15,7 @@ const PAGE_PARAMS = {
   stages: { program: 'detail', stage: 'detail' },
   summary: { open: 'detail' },
   timeline: { table: 'detail', kinds: 'detail' },
-  latency: { form: 'detail', metric: 'detail' },
+  latency: { half: 'detail', failover: 'detail', form: 'detail', metric: 'detail' },
   checks: { form: 'detail' },
   ranges: { form: 'detail' },
   tour: { step: 'detail' },

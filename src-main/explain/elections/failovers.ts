@@ -1,0 +1,93 @@
+/** Lists the failovers of a run, and chooses those that a chart shows. */
+import {
+  formatMilliseconds,
+  formatWithCertainty,
+  getLeaderlessTimeMs,
+  getMeasureCertainty,
+  getRounding,
+  hasServerClocks,
+} from '../../api/index.ts';
+import type {
+  Coverage,
+  ElectionRow,
+  Incident,
+  LeaderlessPeriodRow,
+  MeasureCertainty,
+  Nanoseconds,
+} from '../../api/index.ts';
+import type { RunRows } from '../summary/find-incidents.ts';
+
+export interface Failover {
+  /** Identifies the failover, both before and after a node wins it. */
+  readonly startedNs: Nanoseconds;
+  /** The last of its elections, or null if no node has won. */
+  readonly election: ElectionRow | null;
+  /** True for the first election of a run. It replaces no leader, so it does not count as a failover. */
+  readonly isFirst: boolean;
+  readonly ms: number;
+  readonly certainty: MeasureCertainty;
+}
+
+interface RunElections {
+  readonly elections: readonly ElectionRow[];
+  readonly leaderless: readonly LeaderlessPeriodRow[];
+  readonly endNs: Nanoseconds;
+}
+
+/** With more failovers than this, only the slowest get a bar, because each bar reads its election's messages. */
+export const ALL_BARS_MAX = 8;
+export const SLOWEST_BARS = 5;
+
+/** Returns the first election and every failover, in time order. */
+export function listFailovers(
+  { elections, leaderless, endNs }: RunElections,
+  coverage: Coverage,
+): Failover[] {
+  const last = leaderless.at(-1);
+  const open = last?.toNs === null ? last : undefined;
+  const byStart = new Map<Nanoseconds, Failover>();
+  function add(startedNs: Nanoseconds, election: ElectionRow | null, isFirst: boolean): void {
+    const ms = election ? getLeaderlessTimeMs(election) : Math.max(0, endNs - startedNs) / 1e6;
+    const covered = getMeasureCertainty('leaderless', coverage, ms);
+    const isOver = election !== null && startedNs !== open?.fromNs;
+    byStart.set(startedNs, {
+      startedNs,
+      election,
+      isFirst: byStart.get(startedNs)?.isFirst ?? isFirst,
+      ms,
+      certainty: covered === 'exact' && !isOver ? 'at-least' : covered,
+    });
+  }
+  for (const row of elections) add(row.startedNs, row, row.number === 1 && row.previousLeader === null);
+  if (open?.election === null) add(open.fromNs, null, false);
+  // A trace that lacks some roles cannot show that there never was a leader.
+  if (byStart.size === 0 && coverage.roles === 'full' && !hasServerClocks(coverage)) add(0, null, true);
+  return [...byStart.values()];
+}
+
+/** Returns the failovers without the first election, slowest first. */
+export function sortSlowestFirst(all: readonly Failover[]): Failover[] {
+  return all.filter(({ isFirst }) => !isFirst).sort((a, b) => b.ms - a.ms);
+}
+
+/** Returns the slowest failover of an incident, if it had any. */
+export function findFailoverOfIncident(
+  { atNs, toNs, leaderless }: Incident,
+  { info, elections, periods }: RunRows,
+): Failover | undefined {
+  if (leaderless === null) return undefined;
+  const all = listFailovers({ elections, leaderless: periods, endNs: info.durationNs }, info.coverage);
+  return sortSlowestFirst(all).find(({ startedNs }) => startedNs >= atNs && startedNs <= (toNs ?? Infinity));
+}
+
+/** Returns the failovers that get a bar, in time order. The selected one always does. */
+export function chooseBars(all: readonly Failover[], selected: Failover | undefined): Failover[] {
+  const slowest = sortSlowestFirst(all);
+  const chosen = new Set(slowest.length > ALL_BARS_MAX ? slowest.slice(0, SLOWEST_BARS) : slowest);
+  return all.filter((failover) => failover === selected || chosen.has(failover));
+}
+
+/** Returns `1.72 s`, `at least 1.72 s` or `unknown`. */
+export function formatFailoverTime({ ms, certainty }: Pick<Failover, 'ms' | 'certainty'>): string {
+  return formatWithCertainty(formatMilliseconds(ms, getRounding(certainty)), certainty);
+}

@@ -1,0 +1,67 @@
+import { computed } from 'vue';
+import { findElection } from '../../../src-main/explain/drawing/spans.ts';
+import {
+  chooseBars,
+  sortSlowestFirst,
+  type Failover,
+} from '../../../src-main/explain/elections/failovers.ts';
+import { loadFailovers, type LoadedFailover } from '../../../src-main/explain/elections/load-failovers.ts';
+import { useLoader } from '../../stores/loader.ts';
+import { useFailoverPlaceStore } from '../../stores/place/failover-place.ts';
+import { useRunStore } from '../../stores/run.ts';
+import { useSelectionStore } from '../../stores/selection.ts';
+import type { LatencyData } from './latency-data.ts';
+
+/** In a live run, late votes can still change the rounds for this long after a failover. */
+const SETTLE_NS = 3e9;
+
+/** Chooses the failover whose rounds are shown, and loads the failovers that have a bar. */
+export function useFailoverData(data: () => LatencyData) {
+  const run = useRunStore();
+  const selection = useSelectionStore();
+  const place = useFailoverPlaceStore();
+
+  const selected = computed(() => {
+    const { elections, failovers } = data();
+    const election =
+      selection.item?.kind === 'election' ? findElection(elections, selection.item.id) : undefined;
+    const wantedNs = election?.startedNs ?? place.startedNs;
+    return (
+      failovers.find(({ startedNs }) => startedNs === wantedNs) ??
+      (run.live ? undefined : sortSlowestFirst(failovers)[0]) ??
+      failovers.at(-1)
+    );
+  });
+
+  /** Returns a text that changes whenever the failover must be loaded again. */
+  function getKey(failover: Failover): string {
+    const { endNs } = data();
+    const settledNs = failover.startedNs + failover.ms * 1e6 + SETTLE_NS;
+    return JSON.stringify([run.runId, run.live && Math.min(endNs, settledNs), failover]);
+  }
+  let cache = new Map<string, LoadedFailover | undefined>();
+  const { answer: loaded, error } = useLoader(
+    () =>
+      run.info &&
+      chooseBars(data().failovers, selected.value).map((failover) => ({ failover, key: getKey(failover) })),
+    async (wanted) => {
+      const next = new Map(wanted.map(({ key }) => [key, cache.get(key)]));
+      const missing = wanted.filter(({ key }) => !cache.has(key));
+      const added = await loadFailovers(
+        run.query,
+        run.info ?? {},
+        missing.map(({ failover }) => failover),
+      );
+      for (const [at, { key }] of missing.entries()) next.set(key, added[at]);
+      cache = next;
+      return [...next.values()].filter((failover) => failover !== undefined);
+    },
+    { showsOutdated: true },
+  );
+  /** The previous rounds stay until the selected ones have loaded, so that the page does not jump. */
+  const shown = computed<LoadedFailover | undefined>((previous) => {
+    const found = loaded.value?.find(({ startedNs }) => startedNs === selected.value?.startedNs);
+    return found ?? (error.value === null ? previous : undefined);
+  });
+  return { selected, shown, loaded, error };
+}
