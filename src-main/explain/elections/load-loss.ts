@@ -72,7 +72,8 @@ async function findHigherTermSender(
   if (stepDown.cause === undefined) return undefined;
   const cause = (await ask('event', { id: stepDown.cause }))?.event;
   const term = findWonElection(period, run)?.term ?? Infinity;
-  return cause?.kind === 'deliver' && cause.term > term ? cause.from : undefined;
+  // A Paxos rejection carries the rejected ballot, and ends a leadership only if its sender promised a higher one.
+  return cause?.kind === 'deliver' && (cause.term > term || cause.type === 'Reject') ? cause.from : undefined;
 }
 
 async function findLoggedSender(

@@ -14,7 +14,7 @@ import {
   unblockElectionTimer,
 } from './election-timer.ts';
 import { isNode } from '../events.ts';
-import type { EventKind, TraceEvent } from '../events.ts';
+import type { EventKind, EventOf, TraceEvent } from '../events.ts';
 import { applyMessageHoldEvent, applyMessageReleaseEvent } from './held-messages.ts';
 import { applyBallotEvent } from './reduce-ballot.ts';
 import { applyLogEvent } from './reduce-log.ts';
@@ -238,8 +238,7 @@ function reduceNode(node: NodeState, event: TraceEvent): void {
       enterRole(node, event.to, event.term, event.atNs);
       break;
     case 'term':
-      node.term = event.to;
-      node.votedFor = null;
+      enterTerm(node, event);
       break;
     case 'vote':
       // A lower promise for a single slot must not overwrite the node's highest promise.
@@ -321,6 +320,18 @@ function reduceNode(node: NodeState, event: TraceEvent): void {
     default:
       break;
   }
+}
+
+function enterTerm(node: NodeState, { to, atNs, via }: EventOf<'term'>): void {
+  // The lab's own nodes record their step-down slightly later. An observed leader may only have revealed its term.
+  if (node.role === 'leader' && via === undefined) deposeLeader(node, atNs);
+  node.term = to;
+  node.votedFor = null;
+}
+
+export function deposeLeader(node: NodeState, atNs: number): void {
+  enterRole(node, 'follower', node.term, atNs);
+  node.leader = null;
 }
 
 function enterRole(node: NodeState, role: Role, term: Term, atNs: number): void {
