@@ -57,6 +57,16 @@ function isSolvedByIsolating({ solution }: Exercise): boolean {
   return steps.some(({ partition }) => partition?.isolate !== undefined);
 }
 
+/** True if the solution heals a partition as it isolates the node with this alias. Only the dialog does both. */
+function replacesPartition({ solution }: Exercise, alias: ExerciseCheckpoint['as']): boolean {
+  const steps = solution as readonly {
+    parallel?: { partition?: { isolate?: unknown }; heal?: unknown }[][];
+  }[];
+  return steps
+    .flatMap(({ parallel = [] }) => parallel)
+    .some(([first, next]) => alias && first?.partition?.isolate === alias && next?.heal !== undefined);
+}
+
 function describeAction(exercise: Exercise, action: ExerciseAction, target?: string): string {
   const other = OTHER_INSTRUCTIONS[action];
   if (other !== undefined)
@@ -93,6 +103,7 @@ export function describeSides(sides: readonly (readonly string[])[], named?: Ali
 
 function describeRequiredAction(
   did: NonNullable<ExerciseCheckpoint['did']>,
+  alias: ExerciseCheckpoint['as'],
   exercise: Exercise,
   named?: Aliases,
 ): string {
@@ -104,7 +115,10 @@ function describeRequiredAction(
   if (target === 'network') return 'click each node that is cut off, then choose “Reconnect”';
   const targets = [target].flat(2);
   // A named node may be down or cut off already, and then its menu has no Isolate.
-  if (Array.isArray(target) && (targets.length > 1 || targets[0]?.startsWith('$')))
+  if (
+    Array.isArray(target) &&
+    (targets.length > 1 || targets[0]?.startsWith('$') || replacesPartition(exercise, alias))
+  )
     return `click “Partition…” above the picture, and cut off ${describeSides(target, named)}`;
   const node =
     targets[0] === 'leader' ? 'the leader (the node with the star)' : describeTargets(targets, named);
@@ -151,13 +165,13 @@ export function describeNextAction(
   state: Pick<ClusterState, 'nodes'>,
   named?: Aliases,
 ): string | undefined {
-  const { did, for: forMs } = moments[at] ?? {};
+  const { did, as, for: forMs } = moments[at] ?? {};
   const previous = moments[at - 1]?.did;
   // An exercise button, such as one that cuts the power, kills and restarts nodes by itself.
   const followsButton = did === undefined && typeof previous === 'string' && previous in exercise.offers;
   const change = followsButton ? undefined : describeNodeCountChange(moments.slice(at), exercise, state);
   if (change !== undefined) return change;
-  if (did !== undefined) return describeRequiredAction(did, exercise, named);
+  if (did !== undefined) return describeRequiredAction(did, as, exercise, named);
   if (forMs !== undefined) return undefined;
   // One checkpoint stands for any number of deliveries.
   if (previous === 'release' && state.nodes.some((node) => countHeldMessages(node) > 0))

@@ -117,7 +117,7 @@ function toTarget(node: DraftNode): string {
 /** Returns the steps of a student who takes `pauseSeconds` to read each objective. */
 export function buildSolution(draft: Draft, pauseSeconds: number): Fields[] {
   const steps: Fields[] = [];
-  let partition: string | undefined;
+  let partitions: string[] = [];
   let heldSeconds = 0;
   for (const [at, objective] of draft.objectives.entries()) {
     const { kind, sides, effects, addedId } = objective;
@@ -129,29 +129,30 @@ export function buildSolution(draft: Draft, pauseSeconds: number): Fields[] {
         ? [{ offer: getObjectiveId(kind, at) }]
         : [
             ...(roles.length === 0 ? [] : [{ let: Object.fromEntries(roles) }]),
-            buildAction(objective, draft, name, partition),
+            buildAction(objective, draft, name, partitions),
             ...(kind !== 'add' ? [] : sides.flat().map((node) => ({ let: { [node.name]: addedId } }))),
             ...effects.filter(({ lasts }) => lasts !== 'none').map(({ condition }) => ({ wait: condition })),
           ];
     steps.push({ after: `${heldSeconds + pauseSeconds}s`, ...first }, ...rest);
     heldSeconds = effects.filter(({ lasts }) => lasts ?? kind === 'call').length * getHoldSeconds(draft);
-    if (kind === 'partition') partition = name;
-    else if (kind === 'heal' || kind === 'reconnect') partition = undefined;
+    if (kind === 'heal' || kind === 'reconnect' || objective.isReplacement) partitions = [];
+    if (kind === 'partition') partitions.push(name);
   }
   return [...steps, { after: `${heldSeconds + 1}s`, say: 'All steps are done' }];
 }
 
-/** A new partition is called `name`, and replaces the `active` one as it does in the window. */
+/** A new partition is called `name`. A replacement ends the `active` ones as it does in the window. */
 function buildAction(
-  { kind, sides, addedId }: DraftObjective,
+  { kind, sides, addedId, isReplacement }: DraftObjective,
   { cluster }: Draft,
   name: string,
-  active: string | undefined,
+  active: readonly string[],
 ): Fields {
   const groups = sides.map((side) => side.map((node) => node.name));
   const [node, ...others] = groups.flat();
   if (kind === 'heal') return { heal: 'all' };
-  if (kind === 'reconnect') return { heal: active };
+  const heals = active.map((heal) => ({ heal }));
+  if (kind === 'reconnect') return heals.length > 1 ? { parallel: [heals] } : { heal: active[0] };
   if (kind === 'add') return { add: { node: addedId } };
   if (kind !== 'partition') return { [kind]: addedId ?? node };
   const rest = others.length + 1 < cluster.nodes ? [['rest']] : [];
@@ -159,7 +160,7 @@ function buildAction(
     partition: others.length === 0 ? { isolate: node } : { groups: [...groups, ...rest] },
     as: name,
   };
-  return active === undefined ? step : { parallel: [[step, { heal: active }]] };
+  return isReplacement ? { parallel: [[step, ...heals]] } : step;
 }
 
 /** Returns an attempt that gets the first action wrong. */

@@ -29,7 +29,7 @@ export interface Situation {
   readonly isPartitioned: boolean;
 }
 
-export interface RunAction extends Pick<DraftObjective, 'kind' | 'origin' | 'offer'> {
+export interface RunAction extends Pick<DraftObjective, 'kind' | 'origin' | 'offer' | 'isReplacement'> {
   readonly sides: readonly (readonly NodeId[])[];
   readonly atNs: Nanoseconds;
   readonly before: Situation;
@@ -205,7 +205,7 @@ class ActionList {
       listEndpoints(fault.links).length < this.#members.size
     )
       return this.#leaveOut('it does not split the cluster into separate sides');
-    this.#repartition(() => this.#partitions.set(cause, fault.links));
+    this.#repartition(() => this.#partitions.set(cause, fault.links), findMinoritySides(fault.links)?.flat());
   }
 
   #halt(kind: 'kill' | 'pause', node: NodeId, cause: EventId, note?: string): void {
@@ -235,8 +235,13 @@ class ActionList {
     if (this.#partitions.has(cause)) this.#repartition(() => this.#partitions.delete(cause));
   }
 
-  /** The window replaces a partition by starting the new one and ending the old one. That is one action. */
-  #repartition(change: () => void): void {
+  /**
+   * The window replaces a partition by starting the new one and ending the old one. That is one action. Isolate leaves
+   * the old one active.
+   *
+   * @param cutOff The nodes that a new partition cuts off by itself.
+   */
+  #repartition(change: () => void, cutOff: readonly NodeId[] = []): void {
     const before = this.#situation;
     change();
     const sides = this.#sides;
@@ -246,7 +251,11 @@ class ActionList {
     const remedy = this.#halted.size > 0 ? 'reconnect' : 'heal';
     const kind = sides.length > 0 ? 'partition' : remedy;
     const start = isSameAction ? this.actions.pop() : undefined;
-    this.actions.push({ ...this.#now, before, ...start, kind, sides, after: this.#situation });
+    const isIsolation =
+      !start && cutOff.length === 1 && !cutOff.some((node) => before.impaired.includes(node));
+    const action = { ...this.#now, before, ...start, kind, after: this.#situation } as const;
+    const isReplacement = kind === 'partition' && action.before.isPartitioned && !isIsolation;
+    this.actions.push({ ...action, sides: isIsolation ? [cutOff] : sides, isReplacement });
   }
 
   #add(kind: DraftActionKind, sides: RunAction['sides'], change?: () => void): void {

@@ -52,7 +52,7 @@ export async function planDraft(source: DraftSource): Promise<Draft> {
     OBJECTIVES_MAX,
   );
   for (const [at, action] of kept.entries()) {
-    const { kind, origin, offer, atNs: fromNs } = action;
+    const { kind, origin, offer, isReplacement, atNs: fromNs } = action;
     // A client operation does not end the effect of the fault before it.
     const later = actions.slice(actions.indexOf(action) + 1);
     const nextNs = later.find((next) => next.kind !== 'call')?.atNs ?? endNs;
@@ -72,7 +72,6 @@ export async function planDraft(source: DraftSource): Promise<Draft> {
       hasWriters: clients > 0 && readRatio < 1,
     });
     const addedId = kind === 'add' || kind === 'promote' ? action.sides[0]?.[0] : undefined;
-    const isReplacement = kind === 'partition' && action.before.isPartitioned;
     objectives.push({ kind, origin, offer, sides, effects, addedId, isReplacement });
   }
   const excess = actions

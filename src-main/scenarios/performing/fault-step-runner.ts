@@ -6,6 +6,7 @@ import type { Fault } from '../../trace/model/faults/fault.ts';
 import { PARTITION_SHAPE_LENGTH_MAX } from '../../trace/model/faults/fault-schema.ts';
 import {
   listLinksCutByBridgePartition,
+  formatIsolation,
   listLinksBetweenGroups,
   listLinksCutByMajorityRing,
   formatLinkName,
@@ -171,10 +172,7 @@ export class FaultStepRunner {
     if ('isolate' in shape) {
       const alone = await this.#cast.resolve(shape.isolate);
       const rest = nodes.filter((node) => !alone.includes(node));
-      return [
-        `${alone.join(' ')} isolated`,
-        listLinksBetweenGroups([...alone.map((node) => [node]), rest], nodes),
-      ];
+      return [formatIsolation(alone), listLinksBetweenGroups([...alone.map((node) => [node]), rest], nodes)];
     }
     if ('halves' in shape) {
       const drawn = toShuffled(nodes, this.#random);

@@ -6,7 +6,6 @@ import { useSelectionStore } from '../../stores/selection.ts';
 import { FAULT_CATALOGUE, getFullFaultTitle } from './catalogue.ts';
 import { useFaultsStore } from './faults-store.ts';
 import { useHeldMessagesStore } from './held-store.ts';
-import { createPartitionFromPreset } from './partitions.ts';
 
 /** Returns the commands that inject faults, partition the cluster and release held messages. */
 export function createFaultCommands(): CommandDefinition[] {
@@ -62,10 +61,7 @@ export function createFaultCommands(): CommandDefinition[] {
       'fault.isolate',
       'Isolate the selected node',
       ['Shift+I'],
-      () => {
-        const node = selection.nodeId;
-        return node && faults.divide(createPartitionFromPreset('isolate-leader', faults.nodes, node));
-      },
+      () => selection.nodeId && faults.isolate(selection.nodeId),
       () => {
         const node = selection.nodeId;
         if (!node) return 'select a node first (keys 1 to 9).';

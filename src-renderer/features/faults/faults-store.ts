@@ -28,7 +28,9 @@ import type { PartitionPlan, DropTarget, NodeGroups, PartitionedCluster } from '
 import {
   getLinksCutByPartitions,
   createPartitionFromGroups,
+  createIsolation,
   findConnectedGroups,
+  findIsolation,
   formatPartitionGroups,
   isSingleGroup,
   moveNodeToGroup,
@@ -39,10 +41,6 @@ interface DraggedNode {
   node: NodeId;
   /** The drop target under the pointer, or null if there is none. */
   over: DropTarget | null;
-}
-
-function findLargestGroup(groups: NodeGroups): readonly NodeId[] {
-  return groups.toSorted((a, b) => b.length - a.length)[0] ?? [];
 }
 
 /**
@@ -144,15 +142,33 @@ export const useFaultsStore = defineStore('faults', () => {
     );
   }
 
-  /** True if a partition keeps the node from the largest group. */
-  function isSeparated(node: NodeId): boolean {
-    return nodes.value.includes(node) && !findLargestGroup(groups.value).includes(node);
+  /** Cuts off one node. Active partitions continue, so a node that was isolated earlier stays isolated. */
+  async function isolate(node: NodeId): Promise<void> {
+    await inject({ type: 'partition', ...createIsolation(node, nodes.value) });
+    announcer.announce(`${node} is isolated.`);
   }
 
-  /** Moves a node into the largest group, and ends the partition if no other group is left. */
+  /** An isolated node is never the largest group, even if every other node is alone too. */
+  const largestGroup = computed(
+    () =>
+      groups.value
+        .filter((group) => !group.every((node) => findIsolation(node, active.value)))
+        .toSorted((a, b) => b.length - a.length)[0] ?? [],
+  );
+
+  /** True if a partition keeps the node from the largest group. */
+  function isSeparated(node: NodeId): boolean {
+    return nodes.value.includes(node) && !largestGroup.value.includes(node);
+  }
+
+  /** Ends a node's own isolation. Any other node moves into the largest group, which may end the partition. */
   async function reconnect(node: NodeId): Promise<void> {
-    const [member] = findLargestGroup(groups.value);
-    if (member !== undefined)
+    const isolation = findIsolation(node, active.value);
+    const [member] = largestGroup.value;
+    if (isolation) {
+      await end(isolation.id);
+      announcer.announce(`The isolation of ${node} has ended.`);
+    } else if (member !== undefined)
       await divide(toPlan(moveNodeToGroup(groups.value, node, { kind: 'group', with: member })));
   }
 
@@ -204,6 +220,7 @@ export const useFaultsStore = defineStore('faults', () => {
     cut,
     groups,
     divide,
+    isolate,
     isSeparated,
     reconnect,
     dragged,

@@ -1,5 +1,6 @@
 /** Partition presets, and helpers that compute the links a partition blocks and the groups that remain. */
 import {
+  formatIsolation,
   listLinksCutByBridgePartition,
   listLinksBetweenGroups,
   listLinksCutByMajorityRing,
@@ -71,6 +72,19 @@ export function createPartitionFromPreset(
 
 export function createPartitionFromGroups(groups: NodeGroups, nodes: readonly NodeId[]): PartitionPlan {
   return { links: listLinksBetweenGroups(groups, nodes), shape: formatPartitionGroups(groups) };
+}
+
+/** Returns a partition that cuts off one node. Its shape names no sides, so it stays true beside other partitions. */
+export function createIsolation(node: NodeId, nodes: readonly NodeId[]): PartitionPlan {
+  return { ...createPartitionFromPreset('isolate-leader', nodes, node), shape: formatIsolation([node]) };
+}
+
+/** Returns the active fault that was injected to isolate this node, if any. */
+export function findIsolation(node: NodeId, faults: readonly ActiveFault[]): ActiveFault | undefined {
+  return faults.find(
+    ({ type, parameters }) =>
+      type === 'partition' && 'shape' in parameters && parameters.shape === formatIsolation([node]),
+  );
 }
 
 /** Splits the nodes into a minority that contains `chosen`, and the rest. */

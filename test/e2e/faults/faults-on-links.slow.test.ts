@@ -116,7 +116,12 @@ inCluster('partitions', (whole) => {
     await page.keyboard.press(back.slice(1));
     await page.keyboard.press('Shift+I');
     await expectBlockedLinks(window, 8);
+    const second = back === 'n1' ? 'n2' : 'n1';
+    await actOnNode(page, second, 'Isolate');
+    await expect.poll(() => shapes(window)).toEqual([`${back} isolated`, `${second} isolated`]);
     await actOnNode(page, back, 'Reconnect');
+    await expect.poll(() => shapes(window)).toEqual([`${second} isolated`]);
+    await actOnNode(page, second, 'Reconnect');
     await expectBlockedLinks(window, 0);
 
     // The dialog opens with a proposal, which cuts off two nodes.

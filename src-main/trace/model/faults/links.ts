@@ -60,3 +60,8 @@ export function listLinksCutByMajorityRing(nodes: readonly NodeId[]): LinkName[]
     }),
   );
 }
+
+/** Returns the recorded shape of a partition that isolates the nodes. */
+export function formatIsolation(nodes: readonly NodeId[]): string {
+  return `${nodes.join(' ')} isolated`;
+}

@@ -6,6 +6,7 @@ import type { Draft } from '../../../../src-main/exercises/draft/draft.ts';
 import { formatDraft } from '../../../../src-main/exercises/draft/format-draft.ts';
 import { rehearseDraft } from '../../../../src-main/exercises/draft/rehearse-draft.ts';
 import { parseExercise } from '../../../../src-main/exercises/exercise.ts';
+import { describeNextAction } from '../../../../src-main/exercises/instructions.ts';
 import { checkExercise } from '../../../../src-main/exercises/verify-exercise.ts';
 import { runSimulatedAttempt } from '../../../../src-main/exercises/scripted-attempt.ts';
 import {
@@ -97,6 +98,21 @@ describe('an exercise draft', () => {
       ['partition', 1],
       ['heal', 0],
     ]);
+  });
+
+  it('asks for a second Isolate, and for the dialog only if the first isolation ended', async () => {
+    const isolate = (as: string) => ({ after, partition: { isolate: 'healthy-follower' }, as });
+    const both = [isolate('first'), isolate('second')];
+    const describeSecond = (draft: Draft) => {
+      const exercise = toExercise(draft);
+      return describeNextAction(exercise.objectives[1].moments, 0, exercise, { nodes: [] });
+    };
+    const draft = await plan([...both, { after, heal: 'first' }]);
+    expect(listTexts(draft)[1]).toMatch(/^Cut off a healthy follower from the other nodes\./);
+    expect(describeSecond(draft)).toContain('Isolate');
+    expect(await countMet(draft, ...both)).toBe(2);
+    expect((await checkExercise(toExercise(draft), [1])).problems).toEqual([]);
+    expect(describeSecond(await plan([...both, { heal: 'first' }]))).toContain('Partition…');
   });
 
   it('gives each write a button, with the reply that it got', async () => {

@@ -11,10 +11,12 @@ import { createFaultCommands } from '../../../../src-renderer/features/faults/fa
 import { useFaultsStore } from '../../../../src-renderer/features/faults/faults-store.ts';
 import {
   createPartitionFromGroups,
+  createIsolation,
   describePartition,
   proposePartition,
 } from '../../../../src-renderer/features/faults/partitions.ts';
 import { useClusterState } from '../../../../src-renderer/stores/cluster-state.ts';
+import { useClusterControlStore } from '../../../../src-renderer/stores/control.ts';
 import { useCursorStore } from '../../../../src-renderer/stores/cursor.ts';
 import { useRunStore } from '../../../../src-renderer/stores/run.ts';
 import { useSelectionStore } from '../../../../src-renderer/stores/selection.ts';
@@ -69,6 +71,23 @@ describe('the menu of a node', () => {
   it('offers to reconnect a node that is cut off', async () => {
     const list = await select({}, [fault('partition', ['n1>n2', 'n2>n1', 'n1>n3', 'n3>n1'])]);
     expect(list()).toBe('Kill, Pause, Reconnect');
+  });
+
+  it('isolates and reconnects each node without changing the others', async () => {
+    const isolations = ['n1', 'n2'].map((id, at) => {
+      const { links, shape } = createIsolation(id, ['n1', 'n2', 'n3']);
+      return { ...fault('partition', links), id: `f${at + 1}`, parameters: { shape } };
+    });
+    expect((await select({}, isolations))()).toBe('Kill, Pause, Reconnect');
+    const faults = useFaultsStore();
+    expect(faults.nodes.filter(faults.isSeparated)).toEqual(['n1', 'n2']);
+    const execute = vi.spyOn(useClusterControlStore(), 'execute').mockResolvedValue({});
+    await faults.reconnect('n2');
+    await faults.isolate('n3');
+    expect(execute.mock.calls.flatMap(([command]) => command)).toMatchObject([
+      { kind: 'end-fault', fault: 'f2' },
+      { kind: 'inject', fault: { shape: 'n3 isolated' } },
+    ]);
   });
 
   it.each([
