@@ -51,20 +51,24 @@ const PURPOSES: Partial<Record<ExerciseAction, string>> = {
   'lying-disk': ' and make its disk lie about fsync',
 };
 
+interface SolutionStep {
+  readonly partition?: { readonly isolate?: unknown };
+  readonly heal?: unknown;
+  readonly parallel?: readonly (readonly SolutionStep[])[];
+}
+
 /** True if the solution isolates a node. Any other partition, such as one cut link, needs the dialog. */
 function isSolvedByIsolating({ solution }: Exercise): boolean {
-  const steps = solution as readonly { partition?: { isolate?: unknown } }[];
+  const steps = solution as readonly SolutionStep[];
   return steps.some(({ partition }) => partition?.isolate !== undefined);
 }
 
-/** True if the solution heals a partition as it isolates the node with this alias. Only the dialog does both. */
+/** True if the solution heals a partition as it first isolates the node with this alias. Only the dialog does both. */
 function replacesPartition({ solution }: Exercise, alias: ExerciseCheckpoint['as']): boolean {
-  const steps = solution as readonly {
-    parallel?: { partition?: { isolate?: unknown }; heal?: unknown }[][];
-  }[];
-  return steps
-    .flatMap(({ parallel = [] }) => parallel)
-    .some(([first, next]) => alias && first?.partition?.isolate === alias && next?.heal !== undefined);
+  const together = (solution as readonly SolutionStep[])
+    .map((step) => step.parallel?.flat() ?? [step])
+    .find((steps) => alias !== undefined && steps.some(({ partition }) => partition?.isolate === alias));
+  return together?.some(({ heal }) => heal !== undefined) ?? false;
 }
 
 function describeAction(exercise: Exercise, action: ExerciseAction, target?: string): string {

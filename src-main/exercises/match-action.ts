@@ -20,16 +20,31 @@ export function matchAction(
 ): readonly NodeId[] | undefined {
   const { act, nodes, offer, links = [], endedFault } = action;
   if (typeof did === 'string') return offer === did || act === did ? nodes : undefined;
+  const partitions = attempt.state.faults.filter(({ type }) => type === 'partition');
+  const remaining = partitions.filter(({ id }) => id !== endedFault);
+  const endsPartition = remaining.length < partitions.length;
+  // Reconnecting one of several isolated nodes leaves a new partition.
+  if (endsPartition && Array.isArray(did.partition))
+    return matchSides(
+      did.partition,
+      remaining.flatMap(({ targets }) => targets),
+      attempt,
+    );
   const wanted = act && did[act];
   if (wanted === undefined) return undefined;
-  if (wanted === 'network') {
-    const [partition, ...others] = attempt.state.faults.filter(({ type }) => type === 'partition');
-    return partition !== undefined && partition.id === endedFault && others.length === 0 ? [] : undefined;
-  }
+  if (wanted === 'network') return endsPartition && remaining.length === 0 ? [] : undefined;
   if (typeof wanted === 'string') {
     const node = nodes.find((one) => isTarget(one, wanted, attempt));
     return node === undefined ? undefined : [node];
   }
+  return matchSides(wanted, links, attempt);
+}
+
+function matchSides(
+  wanted: readonly (readonly string[])[],
+  links: readonly string[],
+  attempt: Attempt,
+): NodeId[] | undefined {
   const sides = findMinoritySides(links);
   // A bridge has two sides too, but leaves a node connected to both.
   const ends = listEndpoints(links);

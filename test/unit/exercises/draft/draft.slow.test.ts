@@ -101,8 +101,11 @@ describe('an exercise draft', () => {
   });
 
   it('asks for a second Isolate, and for the dialog only if the first isolation ended', async () => {
-    const isolate = (as: string) => ({ after, partition: { isolate: 'healthy-follower' }, as });
-    const both = [isolate('first'), isolate('second')];
+    const isolate = (as: string) => [
+      { after, let: { [`$${as}`]: 'healthy-follower' } },
+      { after: '1ms', partition: { isolate: `$${as}` }, as },
+    ];
+    const both = ['first', 'second'].flatMap(isolate);
     const describeSecond = (draft: Draft) => {
       const exercise = toExercise(draft);
       return describeNextAction(exercise.objectives[1].moments, 0, exercise, { nodes: [] });
@@ -110,7 +113,8 @@ describe('an exercise draft', () => {
     const draft = await plan([...both, { after, heal: 'first' }]);
     expect(listTexts(draft)[1]).toMatch(/^Cut off a healthy follower from the other nodes\./);
     expect(describeSecond(draft)).toContain('Isolate');
-    expect(await countMet(draft, ...both)).toBe(2);
+    expect(await countMet(draft, ...both, { heal: 'second' })).toBe(2);
+    expect(await countMet(draft, ...both, { heal: 'first' })).toBe(3);
     expect((await checkExercise(toExercise(draft), [1])).problems).toEqual([]);
     expect(describeSecond(await plan([...both, { heal: 'first' }]))).toContain('Partition…');
   });
