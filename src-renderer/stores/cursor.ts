@@ -1,6 +1,7 @@
 import { defineStore } from 'pinia';
-import { computed, ref, watch } from 'vue';
+import { computed, ref, shallowRef, watch } from 'vue';
 import type { Nanoseconds } from '../../src-main/api/index.ts';
+import type { ReplayPart } from '../../src-main/explain/elections/plan-replay.ts';
 import { advanceCursor } from './playback.ts';
 import type { PlaybackDirection } from './playback.ts';
 import { useRunStore } from './run.ts';
@@ -22,6 +23,8 @@ interface TimeRangeReplay {
   readonly untilNs: Nanoseconds;
   readonly fromNs: Nanoseconds;
   readonly rate: number;
+  /** In time order. Forward playback skips the time between them, and uses their speeds. */
+  readonly parts?: readonly ReplayPart[];
 }
 
 /**
@@ -51,6 +54,10 @@ export const useCursorStore = defineStore('cursor', () => {
   let lastMs = 0;
   /** The current replay, whether playing or paused, and the speed to restore after it. */
   let replayed: (TimeRangeReplay & { readonly rateBefore: number }) | null = null;
+  const parts = shallowRef<readonly ReplayPart[]>([]);
+  /** True if the user chose a speed during the current replay. It replaces the speeds of the parts. */
+  let isRateChosen = false;
+  const caption = computed(() => parts.value.findLast(({ fromNs }) => fromNs <= atNs.value)?.caption);
 
   function seek(ns: Nanoseconds): void {
     const to = Math.max(0, Math.round(ns));
@@ -105,27 +112,41 @@ export const useCursorStore = defineStore('cursor', () => {
    */
   function setRate(next: number): void {
     rate.value = next;
+    isRateChosen = true;
     if (run.live && atEdge.value && next < 1) play(1);
   }
 
   /** Plays a part of the run, then pauses and restores the previous speed. */
-  function replay(part: TimeRangeReplay): void {
+  function replay(range: TimeRangeReplay): void {
     endReplay();
     pause();
-    seek(part.fromNs);
-    replayed = { ...part, rateBefore: rate.value };
-    rate.value = part.rate;
+    seek(range.fromNs);
+    replayed = { ...range, rateBefore: rate.value };
+    rate.value = range.rate;
+    parts.value = range.parts ?? [];
+    isRateChosen = false;
     play();
   }
 
   function endReplay(): void {
     if (replayed) rate.value = replayed.rateBefore;
     replayed = null;
+    parts.value = [];
   }
 
   function resetSpeed(): void {
-    replayed = null;
+    endReplay();
     rate.value = 1;
+  }
+
+  /** Returns where a frame that would end at `toNs` really ends. It never passes the start of the next part. */
+  function followParts(toNs: Nanoseconds): Nanoseconds {
+    if (direction.value < 0) return toNs;
+    const [current, next] = parts.value.filter(({ untilNs }) => untilNs > atNs.value);
+    const part = current && toNs < current.untilNs ? current : next;
+    if (part === undefined) return toNs;
+    if (!isRateChosen) rate.value = part.rate;
+    return part === next ? part.fromNs : Math.max(toNs, part.fromNs);
   }
 
   function onFrame(nowMs: number): void {
@@ -141,6 +162,7 @@ export const useCursorStore = defineStore('cursor', () => {
       elapsedMs: Math.min(elapsedMs, 250),
       endNs: run.endNs,
     });
+    moved.atNs = followParts(moved.atNs);
     if (replayed && (moved.atNs >= replayed.untilNs || moved.atNs < replayed.sinceNs)) {
       const { sinceNs, untilNs } = replayed;
       pause();
@@ -191,6 +213,7 @@ export const useCursorStore = defineStore('cursor', () => {
     rate,
     playing,
     direction,
+    caption,
     seek,
     suggest,
     toEdge,

@@ -1,8 +1,10 @@
 /** Slow-motion replays of parts of a run. */
 import type { BallotRow, ElectionRow, Nanoseconds } from '../../src-main/api/index.ts';
 import { getElectionEndNs } from '../../src-main/explain/drawing/spans.ts';
+import { planElectionReplay } from '../../src-main/explain/elections/plan-replay.ts';
 import type { useCursorStore } from './cursor.ts';
 import { REPLAY_LEAD_IN_NS } from './history.ts';
+import type { useRunStore } from './run.ts';
 
 /** How much recorded time a replay shows after its last event, so that the outcome is visible. */
 const TAIL_NS = 5e6;
@@ -15,12 +17,26 @@ function chooseContestRate(fromNs: Nanoseconds, untilNs: Nanoseconds): number {
   return 1 / Math.min(Math.max(timesSlower, 200), 1_000);
 }
 
-/** Plays an election in slow motion, from shortly before its first candidacy until shortly after its end. */
-export function replayElection(election: ElectionRow, cursor: ReturnType<typeof useCursorStore>): void {
-  const fromNs = Math.max(0, election.firstCandidacyNs - REPLAY_LEAD_IN_NS);
-  const untilNs = getElectionEndNs(election) + TAIL_NS;
-  const sinceNs = Math.min(election.startedNs, fromNs);
-  cursor.replay({ sinceNs, fromNs, untilNs, rate: chooseContestRate(fromNs, untilNs) });
+/**
+ * Plays an election in slow motion, from shortly before its first candidacy until shortly after its end. If its rounds
+ * are recorded, the waits between them are skipped.
+ */
+export async function replayElection(
+  election: ElectionRow,
+  cursor: ReturnType<typeof useCursorStore>,
+  run: ReturnType<typeof useRunStore>,
+): Promise<void> {
+  const leadInNs = Math.max(0, election.firstCandidacyNs - REPLAY_LEAD_IN_NS);
+  cursor.pause();
+  cursor.seek(leadInNs);
+  const [runId, pausedNs] = [run.runId, cursor.atNs];
+  const found = await run.query('electionRounds', { election: election.number }).catch(() => null);
+  if (run.runId !== runId || cursor.atNs !== pausedNs) return;
+  const parts = planElectionReplay(election, found?.rounds ?? [], run.words);
+  const fromNs = parts[0]?.fromNs ?? leadInNs;
+  const untilNs = parts.at(-1)?.untilNs ?? getElectionEndNs(election) + TAIL_NS;
+  const rate = parts[0]?.rate ?? chooseContestRate(fromNs, untilNs);
+  cursor.replay({ sinceNs: Math.min(election.startedNs, fromNs), fromNs, untilNs, rate, parts });
 }
 
 /** Plays a basic Paxos ballot in slow motion, from shortly before its start until shortly after its end. */

@@ -63,7 +63,7 @@ export const useTimelineStore = defineStore('timeline', () => {
   function replay(election: ElectionRow): void {
     if (views.name === 'cluster') selection.select('election', String(election.number));
     else showElection(election);
-    replayElection(election, cursor);
+    void replayElection(election, cursor, run);
   }
 
   /** Shows a basic Paxos ballot and its neighbours in the Timeline, and replays it in slow motion. */

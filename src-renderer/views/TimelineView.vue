@@ -17,6 +17,7 @@ import { useTimelineData } from '../features/timeline/timeline-data.ts';
 import TimelineCanvas from '../features/timeline/TimelineCanvas.vue';
 import TimelineTable from '../features/timeline/table/TimelineTable.vue';
 import TimelineToolbar from '../features/timeline/TimelineToolbar.vue';
+import { useCursorStore } from '../stores/cursor.ts';
 import { useRunStore } from '../stores/run.ts';
 import { useSettingsStore } from '../stores/settings.ts';
 import { useTimelineFilterStore } from '../stores/timeline-filter.ts';
@@ -29,6 +30,7 @@ import ErrorMessage from '../components/ErrorMessage.vue';
  * and, on request, all logs at the cursor.
  */
 const run = useRunStore();
+const cursor = useCursorStore();
 const settings = useSettingsStore();
 const timeline = useTimelineStore();
 watch(() => run.runId, timeline.appear, { immediate: true });
@@ -104,7 +106,15 @@ onUnmounted(dispose);
         <TimelineCanvas v-else :data="data" @plot-width="plotPx = $event" />
       </div>
       <p
-        v-if="!timeline.asTable"
+        v-if="cursor.caption && !timeline.asTable"
+        class="h-5 shrink-0 truncate px-4 font-semibold"
+        :title="cursor.caption"
+        data-testid="replay-caption"
+      >
+        {{ cursor.caption }}
+      </p>
+      <p
+        v-else-if="!timeline.asTable"
         class="h-5 shrink-0 truncate px-4 text-right text-small text-t3"
         :title="left ?? undefined"
       >

@@ -78,7 +78,7 @@ function listElectionLinks(): Statement['links'] {
   const election = run.words.isLed ? findElection() : null;
   if (election === null) return [];
   const replay = (): void => {
-    replayElection(election, cursor);
+    void replayElection(election, cursor, run);
     selection.select('election', String(election.number));
   };
   return [{ label: 'Replay the election', run: replay }];
@@ -92,6 +92,7 @@ const statement = computed<Statement>(() => {
       text: 'No node has started yet.',
       links: cursor.atEdge ? [] : [linkTo(`Go to the first ${run.words.contest}`, 'playback.next-election')],
     };
+  if (cursor.caption !== undefined) return { text: cursor.caption, links: listElectionLinks() };
   if (isFrozen.value) return describeFreeze();
   // The user may just have delivered enough messages for a commit, so do not claim that none was possible.
   const isInterrupted = history.interruption !== null && (history.interruption.toNs ?? Infinity) > atNs;

@@ -225,7 +225,7 @@ describe('the cursor', () => {
       await openSaved();
       const cursor = useCursorStore();
       cursor.setRate(10);
-      replayElection(crash, cursor);
+      await replayElection(crash, cursor, useRunStore());
       expect([cursor.playing, cursor.rate]).toEqual([true, 1 / 400]);
       expect(cursor.atNs).toBeLessThan(3e9);
       playOut(cursor);
@@ -234,15 +234,47 @@ describe('the cursor', () => {
       expect(cursor.atNs).toBeLessThan(3.04e9);
     });
 
+    it('skips the wait between two rounds, and keeps a speed that the user chooses', async () => {
+      await openSaved();
+      const cursor = useCursorStore();
+      const round = (term: number, outcome: string, fromNs: number, settledNs: number, toNs: number) => {
+        const candidacies = [{ node: 'n1', startedNs: fromNs, outcome, quorums: [], votes: [] }];
+        return { term, outcome, fromNs, settledNs, toNs, candidacies };
+      };
+      const rounds = [round(2, 'log-behind', 2.1e9, 2.2e9, 3e9), round(3, 'won', 3e9, 3.01e9, 3.01e9)];
+      lab.onQuery('electionRounds', () => ({ rounds }));
+      const watchReplay = (): string[] => {
+        const seen = new Set<string>();
+        for (let frame = 0; frame < 120 && cursor.playing; frame++, frames.pass(250))
+          seen.add(`${formatSpeed(cursor.rate)} ${cursor.caption?.slice(0, 6) ?? '-'}`);
+        expect([cursor.playing, cursor.caption]).toEqual([false, undefined]);
+        return [...seen];
+      };
+      await replayElection(crash, cursor, useRunStore());
+      expect(watchReplay()).toEqual(['1/70 -', '1/70 Term 2', '1/700 Term 2', '1/300 Term 3']);
+      await replayElection(crash, cursor, useRunStore());
+      cursor.setRate(1 / 50);
+      expect(watchReplay()).toEqual(['1/50 -', '1/50 Term 2', '1/50 Term 3']);
+    });
+
+    it('does not start if the user moves the cursor while the rounds load', async () => {
+      await openSaved();
+      const cursor = useCursorStore();
+      const starting = replayElection(crash, cursor, useRunStore());
+      cursor.seek(5e9);
+      await starting;
+      expect([cursor.playing, cursor.atNs]).toEqual([false, 5e9]);
+    });
+
     it('stays slow after a pause, and restores the original speed even if restarted', async () => {
       await openSaved();
       const cursor = useCursorStore();
-      replayElection(crash, cursor);
+      await replayElection(crash, cursor, useRunStore());
       frames.pass(250);
       cursor.pause();
       cursor.play();
       expect(cursor.rate).toBe(1 / 400);
-      replayElection(crash, cursor);
+      await replayElection(crash, cursor, useRunStore());
       playOut(cursor);
       expect(cursor.rate).toBe(1);
     });
@@ -263,7 +295,7 @@ describe('the cursor', () => {
       await openSaved();
       const cursor = useCursorStore();
       for (const leave of [() => cursor.seek(0), () => cursor.toEdge()]) {
-        replayElection(crash, cursor);
+        await replayElection(crash, cursor, useRunStore());
         frames.pass(250);
         leave();
         expect(cursor.rate).toBe(1);
@@ -273,9 +305,10 @@ describe('the cursor', () => {
     it('stops at the end of the recording if that comes first', async () => {
       await openSaved();
       const cursor = useCursorStore();
-      replayElection(
+      await replayElection(
         { ...crash, firstCandidacyNs: 7.99e9, electedNs: 8e9, firstCommitNs: null, firstCommitMs: null },
         cursor,
+        useRunStore(),
       );
       playOut(cursor);
       expect([cursor.atNs, cursor.playing, cursor.rate]).toEqual([8e9, false, 1]);
