@@ -1,6 +1,8 @@
 /** Gathers the data for a report from the trace of a run. */
 import { toShownInfo } from '../trace/model/coverage/shown-info.ts';
 import { computeAlignedTimeBuckets } from '../explain/drawing/ticks.ts';
+import { listFailovers, SLOWEST_BARS, sortSlowestFirst } from '../explain/elections/failovers.ts';
+import { loadFailovers, type LoadedFailover } from '../explain/elections/load-failovers.ts';
 import { sortWorstFirst } from '../explain/summary-layout/incident-table.ts';
 import { loadCloseUp, loadLanePicture, type LanePicture } from '../explain/summary-layout/lane-picture.ts';
 import { isImportNote } from '../explain/summary/unknowns.ts';
@@ -54,6 +56,8 @@ export interface ReportData<Picture = unknown> extends ReportOptions {
   readonly closeUps: ReadonlyMap<number, LanePicture>;
   readonly moments: readonly ReportBookmark<Picture>[];
   readonly elections: readonly ElectionRow[];
+  /** The slowest failovers, slowest first. Empty if the Elections section was not requested. */
+  readonly failovers: readonly LoadedFailover[];
   readonly faults: readonly FaultRow[];
   /**
    * The events in which a server crashed or stopped. They are loaded only if the trace does not record
@@ -104,6 +108,11 @@ export async function gatherReportData<Picture>(
     filter: { kinds: ['process-exited' as const] },
   };
   const buckets = computeAlignedTimeBuckets(all, Math.max(info.durationNs / BUCKETS, BUCKET_NS_MIN));
+  const { elections } = await ask('elections', {});
+  const { leaderless } = await ask('leaderless', {});
+  const failovers = sortSlowestFirst(
+    listFailovers({ elections, leaderless, endNs: info.durationNs }, info.coverage),
+  );
   return {
     ...options,
     info,
@@ -113,7 +122,10 @@ export async function gatherReportData<Picture>(
     picture: await loadLanePicture(ask, info, worstFirst),
     closeUps,
     moments: sections.has('moments') ? await gatherBookmarks(context, info) : [],
-    elections: (await ask('elections', {})).elections,
+    elections,
+    failovers: sections.has('elections')
+      ? await loadFailovers(ask, info, failovers.slice(0, SLOWEST_BARS))
+      : [],
     faults: (await ask('faults', {})).faults,
     exits: info.coverage.faults === 'none' ? (await ask('events', exits)).events : [],
     figures: await ask('figures', {}),

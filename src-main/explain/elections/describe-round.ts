@@ -1,5 +1,5 @@
 /** Puts the outcome of a round into words. */
-import { formatDuration, formatMilliseconds } from '../../api/index.ts';
+import { formatDuration } from '../../api/index.ts';
 import type { Candidacy, ElectionRound, NodeId, ProtocolVocabulary, Vote } from '../../api/index.ts';
 import { findLeadingCandidacy } from '../../trace/model/rounds/group-rounds.ts';
 import { hasStatus } from '../../trace/model/rounds/judge-candidacies.ts';
@@ -33,7 +33,7 @@ export function describeOutcome(rounds: readonly ElectionRound[], words: Protoco
     case 'messages-lost':
       return `${words.vote} requests or replies were lost`;
     case 'timed-out':
-      return `${names} started again ${describeLateness(votes, words)}`;
+      return `${names} started a new round ${describeLateness(votes, words)}`;
     case 'preempted':
       return votes.some(hasStatus('late', 'not-sent')) &&
         !votes.some(({ reasonCode }) => reasonCode === 'higher-term')
@@ -52,7 +52,7 @@ export function describeOutcome(rounds: readonly ElectionRound[], words: Protoco
   }
 }
 
-function sortNodes(nodes: readonly NodeId[]): NodeId[] {
+export function sortNodes(nodes: readonly NodeId[]): NodeId[] {
   return [...new Set(nodes)].sort(compareNodeIds);
 }
 
@@ -130,25 +130,4 @@ function compareLogs({ node, votes }: Candidacy): string | undefined {
   const isShared = newer.length > 1 && newer.every((other) => other.theirs[field] === theirs[field]);
   const place = field === 'index' ? 'at' : 'in term';
   return `${node}'s log ends ${place} ${own[field]}, and ${isShared ? 'theirs' : `${voter}'s`} ${place} ${theirs[field]}`;
-}
-
-/** Returns a clause that names the longest step of the winner's last vote, if that step is a large part of `ms`. */
-export function describeLastVote({ node, lastVote }: Candidacy, ms: number): string | undefined {
-  if (!lastVote) return undefined;
-  const { voter, requestMs, transitMs, replyMs, paused } = lastVote;
-  if (paused) return `${paused.node} was paused for part of that time`;
-  const steps = [
-    { ms: requestMs, text: `${node} took ${formatMilliseconds(requestMs)} to send its request` },
-    {
-      ms: transitMs,
-      text: `delivering the request to ${voter} and its reply took ${formatMilliseconds(transitMs)}`,
-    },
-    { ms: replyMs, text: `${voter} took ${formatMilliseconds(replyMs)} to reply` },
-  ];
-  return (
-    steps
-      .filter((step) => step.ms > ms / 3 && step.ms <= ms)
-      .map(({ text }) => text)
-      .join(', and ') || undefined
-  );
 }

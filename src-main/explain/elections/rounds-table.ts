@@ -9,9 +9,8 @@ import type {
   RoundOutcome,
   RunMetricName,
 } from '../../api/index.ts';
-import { compareNodeIds } from '../../trace/model/state/reducer.ts';
 import { formatCount, pluralize } from '../wording/format.ts';
-import { describeRoundDetail, formatRoundResult } from './describe-round.ts';
+import { describeRoundDetail, formatRoundResult, sortNodes } from './describe-round.ts';
 import { describeVote, type VoteCell } from './describe-vote.ts';
 import { describeSlowestPart, sumRoundsMs, type RoundsWording } from './slowest-part.ts';
 
@@ -64,9 +63,7 @@ export function layOutRounds(explained: ElectionRounds, wording: RoundsWording, 
   const { election, rounds, startedNs, waitMs, unknownMs, missing } = explained;
   const { words, coverage } = wording;
   const candidacies = rounds.flatMap((round) => round.candidacies);
-  const voters = [...new Set(candidacies.flatMap(({ votes }) => votes.map(({ voter }) => voter)))].sort(
-    compareNodeIds,
-  );
+  const voters = sortNodes(candidacies.flatMap(({ votes }) => votes.map(({ voter }) => voter)));
   const needs = new Set(candidacies.map((candidacy) => formatNeeded(candidacy, wording)));
   const phase = (measure: RunMetricName, fromNs: Nanoseconds, ms: number | null, text: string): PhaseRow => ({
     kind: 'phase',
@@ -80,7 +77,9 @@ export function layOutRounds(explained: ElectionRounds, wording: RoundsWording, 
       ? row
       : { ...row, result: `${row.result}; ${formatNeeded(round.candidacies[0]!, wording)}` };
   };
-  const start = [loss, describeStart(explained, wording)].filter(Boolean).join(' ');
+  const asleep =
+    explained.wasAsleep && 'The range was asleep, so no election timer ran until a follower woke.';
+  const start = [loss, asleep, describeStart(explained, wording)].filter(Boolean).join(' ');
   const rows = [
     phase('detection', startedNs, !election && missing === 'not-recorded' ? null : waitMs, start),
     ...foldRepeats(rounds).map((group) =>
@@ -164,7 +163,7 @@ function toRoundRow(
     result: formatRoundResult(round, words),
     detail: describeRoundDetail(round, words, coverage.times !== 'none'),
     time:
-      round.ms === 0 && round.outcome !== 'won'
+      round.ms === 0 && (round.pre || round.outcome !== 'won')
         ? 'in parallel'
         : formatMeasure('campaign', coverage, round.ms, formatMilliseconds),
     folded: [],
@@ -179,7 +178,7 @@ function foldRepeats(rounds: readonly ElectionRound[]): ElectionRound[][] {
     const repeats: number[] = [];
     for (let at = first; at < rounds.length && outcome !== 'won'; at++) {
       const round = rounds[at]!;
-      if (round.outcome === outcome) repeats.push(at);
+      if (round.outcome === outcome && (ms > 0 || round.ms === 0)) repeats.push(at);
       else if (ms === 0 || (round.outcome === 'won' ? !round.pre : round.ms > 0)) break;
     }
     groups.push(rounds.slice(first, (repeats.length < FOLDED_MIN ? first : repeats.at(-1)!) + 1));
@@ -192,8 +191,11 @@ function toFoldedRow(
   toRow: (round: ElectionRound) => RoundRow,
   { words }: RoundsWording,
 ): RoundRow {
-  const [{ outcome, fromNs }] = rounds as [ElectionRound];
-  const alike = rounds.filter((round) => round.outcome === outcome);
+  const [{ outcome, fromNs, ms }] = rounds as [ElectionRound];
+  const failed = rounds.filter((round) => round.outcome !== 'won');
+  const alike = failed.filter((round) => round.outcome === outcome && (round.ms > 0 || ms === 0));
+  const others =
+    failed.length > alike.length ? `, and ${formatCount(failed.length - alike.length)} in parallel` : '';
   const longest = alike.reduce((most, round) => (round.ms > most.ms ? round : most));
   const terms = rounds.map(({ term }) => term);
   return {
@@ -201,7 +203,7 @@ function toFoldedRow(
     fromNs,
     term: [...new Set([Math.min(...terms), Math.max(...terms)])].map(words.number).join('–'),
     isPreVote: alike.every(({ pre }) => pre),
-    result: `${formatCount(alike.length)} ${outcome === 'split' ? 'split votes' : 'failed rounds'} like this one`,
+    result: `${pluralize(alike.length, outcome === 'split' ? 'split vote' : 'round')} like this${others}`,
     folded: rounds.map(toRow),
   };
 }

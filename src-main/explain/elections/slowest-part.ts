@@ -4,8 +4,13 @@ import type { Coverage, ElectionRound, ElectionRounds, NodeId, ProtocolVocabular
 import { spellCount } from '../../text/words.ts';
 import { findLeadingCandidacy } from '../../trace/model/rounds/group-rounds.ts';
 import { hasStatus, isEnough } from '../../trace/model/rounds/judge-candidacies.ts';
-import { capitalize } from '../wording/format.ts';
-import { describeLastVote, describeOutcome } from './describe-round.ts';
+import { capitalize, formatList } from '../wording/format.ts';
+import { describeOutcome, sortNodes } from './describe-round.ts';
+import {
+  findUncoveredIntervals,
+  getTotalDurationNs,
+  type TimeInterval,
+} from '../../trace/model/time-intervals.ts';
 
 export interface RoundsWording {
   readonly words: ProtocolVocabulary;
@@ -19,40 +24,92 @@ export function sumRoundsMs(rounds: readonly ElectionRound[]): number {
   return rounds.reduce((sum, { ms }) => sum + ms, 0);
 }
 
+/** A share of an election's time with one explanation. */
+export interface ElectionPart {
+  readonly kind: 'failures' | 'timeout' | 'wait' | 'voting' | 'commit' | 'no-quorum';
+  readonly ms: number;
+  /** A clause that gives the time and the explanation. */
+  readonly text: string;
+}
+
 /** Returns one sentence without a full stop. */
 export function describeSlowestPart(explained: ElectionRounds, wording: RoundsWording): string {
   const { election, ms, missing, unknownMs } = explained;
-  const { words, coverage } = wording;
   if (missing === 'not-recorded') return describePhases(explained, wording);
-  if (coverage.times === 'none')
+  if (wording.coverage.times === 'none')
     return 'The trace has no timestamps, so it shows only the order of the rounds';
-  const format = (value: number): string => formatMeasure('detection', coverage, value, formatMilliseconds);
-  if (explained.rounds.length === 0 && !missing) return `No node has ${words.stood} in ${format(ms)}`;
+  const parts = listNotableParts(explained, wording);
+  const hasList = parts.length > 2 || parts[0]?.kind === 'failures';
+  const text = parts.map((part) => part.text).join(hasList ? '; ' : ', and ') || 'no time has passed';
+  if (missing)
+    return `In the first ${formatMilliseconds(ms - unknownMs - (election?.firstCommitMs ?? 0))}, ${text}`;
+  return election ? capitalize(text) : `No winner yet; ${text}`;
+}
 
+/** Returns the largest part, followed by the others that a reader needs. */
+export function listNotableParts(explained: ElectionRounds, wording: RoundsWording): ElectionPart[] {
+  if (explained.missing === 'not-recorded' || wording.coverage.times === 'none') return [];
+  const [largest, ...others] = listParts(explained, wording)
+    .filter(({ ms }) => ms > 0)
+    .sort((a, b) => b.ms - a.ms);
+  if (!largest) return [];
+  const totalMs = explained.ms - explained.unknownMs;
+  const isNotable = ({ kind, ms }: ElectionPart): boolean =>
+    kind === 'failures' || kind === 'no-quorum'
+      ? ms > totalMs * NOTABLE_SHARE
+      : ms > totalMs / 4 && largest.ms < totalMs / 2;
+  return [largest, ...others.filter(isNotable)];
+}
+
+function listParts(explained: ElectionRounds, { words, coverage }: RoundsWording): ElectionPart[] {
+  const { election, startedNs } = explained;
+  const gaps = selectHiddenGaps(explained);
   const idle = countIdleRounds(explained.rounds);
-  const rounds = explained.rounds.slice(idle).flatMap(separateEarlyLoser);
-  const failed = rounds.filter(
-    ({ outcome, ms: took }) => outcome !== 'won' && outcome !== 'pending' && took > 0,
+  const rounds = explained.rounds
+    .slice(idle)
+    .flatMap(separateEarlyLoser)
+    .map((round) => ({ ...round, ms: measureOutsideMs(round, gaps) }))
+    .filter(({ ms }) => ms > 0);
+  const isVoting = ({ outcome }: ElectionRound): boolean => outcome === 'won' || outcome === 'pending';
+  const [failed, voting] = [rounds.filter((round) => !isVoting(round)), rounds.filter(isVoting)];
+  const first = explained.rounds[idle];
+  const waitMs = measureOutsideMs(
+    { fromNs: startedNs, toNs: first?.fromNs ?? startedNs + Math.round(explained.waitMs * 1e6) },
+    gaps,
   );
-  const voting = rounds.filter(({ outcome }) => outcome === 'won' || outcome === 'pending');
-  const waitMs = explained.waitMs + sumRoundsMs(explained.rounds.slice(0, idle));
+  const wait = formatMeasure('detection', coverage, waitMs, formatMilliseconds);
+  const where = idle > 0 ? ' in the connected majority' : '';
   const commitMs = election?.firstCommitMs ?? 0;
-  const failures = { ms: sumRoundsMs(failed), describe: () => describeFailures(failed, words) };
-  const parts = [
-    failures,
-    { ms: waitMs, describe: () => `${nameWait(rounds[0], idle)} took ${format(waitMs)}` },
-    { ms: sumRoundsMs(voting), describe: () => describeVoting(voting, words) },
+  const gapMs = getTotalDurationNs(gaps) / 1e6;
+  const absent = sortNodes(gaps.flatMap(({ nodes }) => nodes));
+  return [
+    { kind: 'failures', ms: sumRoundsMs(failed), text: describeFailures(failed, words) },
+    first?.candidacies[0]?.trigger === 'timeout' && !explained.wasAsleep
+      ? { kind: 'timeout', ms: waitMs, text: `waiting for an election timeout${where} took ${wait}` }
+      : { kind: 'wait', ms: waitMs, text: `no node${where} ${words.stood} for ${wait}` },
+    { kind: 'voting', ms: sumRoundsMs(voting), text: describeVoting(voting, words) },
     {
+      kind: 'commit',
       ms: commitMs,
-      describe: () =>
-        `after its election, ${election?.leader} took ${formatMilliseconds(commitMs)} to ${words.toCommit}`,
+      text: `the new leader took ${formatMilliseconds(commitMs)} to ${words.toCommit}`,
+    },
+    {
+      kind: 'no-quorum',
+      ms: gapMs,
+      text: `too few ${words.voters} were running for ${formatMilliseconds(gapMs)} (down or paused: ${formatList(absent)})`,
     },
   ];
-  const largest = parts.reduce((most, part) => (part.ms >= most.ms ? part : most));
-  const clauses = [largest, ...(largest !== failures && failures.ms > ms * NOTABLE_SHARE ? [failures] : [])];
-  const text = clauses.map(({ describe }) => describe()).join(', and ');
-  if (missing) return `In the first ${formatMilliseconds(ms - unknownMs - commitMs)}, ${text}`;
-  return election ? capitalize(text) : `No winner yet; ${text}`;
+}
+
+/** Returns the times without a running quorum, unless rounds that failed for that reason cover most of them. */
+function selectHiddenGaps({ quorumGaps, rounds }: ElectionRounds): ElectionRounds['quorumGaps'] {
+  const shown = rounds.filter(({ outcome }) => outcome === 'no-quorum');
+  const hiddenMs = quorumGaps.reduce((sum, gap) => sum + measureOutsideMs(gap, shown), 0);
+  return hiddenMs > sumRoundsMs(shown) ? quorumGaps : [];
+}
+
+function measureOutsideMs(interval: TimeInterval, others: readonly TimeInterval[]): number {
+  return getTotalDurationNs(findUncoveredIntervals(others, interval)) / 1e6;
 }
 
 function describePhases(
@@ -96,22 +153,23 @@ function separateEarlyLoser(round: ElectionRound): ElectionRound[] {
   if (round.outcome !== 'won' || candidacies.length === 0 || ms <= round.ms / 2) return [round];
   const { outcome } = findLeadingCandidacy(candidacies);
   return [
-    { ...round, ms, outcome, candidacies },
-    { ...round, ms: round.ms - ms },
+    { ...round, toNs: winner.startedNs, outcome, candidacies },
+    { ...round, fromNs: winner.startedNs },
   ];
 }
 
-function nameWait(first: ElectionRound | undefined, idle: number): string {
-  if (first?.candidacies[0]?.trigger !== 'timeout') return 'waiting for a candidate';
-  return `waiting for an election timeout${idle > 0 ? ' in the connected majority' : ''}`;
-}
-
 function describeVoting(rounds: readonly ElectionRound[], words: ProtocolVocabulary): string {
-  const longest = rounds.reduce((most, round) => (round.ms > most.ms ? round : most));
-  const candidacy = findLeadingCandidacy(longest.candidacies);
-  const step = describeLastVote(candidacy, longest.ms);
-  const what = rounds.some(({ pre }) => pre) ? 'pre-votes and votes' : words.votes;
-  return `collecting the ${what} took ${formatMilliseconds(sumRoundsMs(rounds))}${step ? ` (${step})` : ''}`;
+  const ms = sumRoundsMs(rounds);
+  const text = `collecting the ${rounds.some(({ pre }) => pre) ? 'pre-votes and votes' : words.votes} took ${formatMilliseconds(ms)}`;
+  const votes = rounds.flatMap(({ candidacies }) => findLeadingCandidacy(candidacies).lastVote ?? []);
+  const paused = votes.find((vote) => vote.paused)?.paused;
+  if (paused) return `${text}, and ${paused.node} was paused meanwhile`;
+  const transitMs = votes.reduce((sum, vote) => sum + vote.transitMs, 0);
+  const nodesMs = votes.reduce((sum, vote) => sum + vote.requestMs + vote.replyMs, 0);
+  // Part of these times may be outside the rounds, if a candidacy began before the failover.
+  const mostMs = ms / 2 + Math.max(0, transitMs + nodesMs - ms);
+  if (transitMs > mostMs) return `${text}, mostly to deliver the messages`;
+  return nodesMs > mostMs ? `${text}, mostly for the nodes to store and send them` : text;
 }
 
 function describeFailures(rounds: readonly ElectionRound[], words: ProtocolVocabulary): string {
@@ -122,7 +180,10 @@ function describeFailures(rounds: readonly ElectionRound[], words: ProtocolVocab
     return `${start}: ${kinds.map((kind) => describeOutcome(kind, words)).join(', and then ')}`;
   const largest = kinds
     .sort((a, b) => sumRoundsMs(b) - sumRoundsMs(a))
-    .filter((kind, at) => at === 0 || (at === 1 && sumRoundsMs(kind) > totalMs * NOTABLE_SHARE))
-    .map((kind) => `${formatMilliseconds(sumRoundsMs(kind))} because ${describeOutcome(kind, words)}`);
-  return `${start}: ${largest.join(', and ')}`;
+    .filter((kind, at) => at === 0 || (at === 1 && sumRoundsMs(kind) > totalMs * NOTABLE_SHARE));
+  if (largest.length === 1) return `${start}, mostly because ${describeOutcome(largest[0]!, words)}`;
+  const reasons = largest.map(
+    (kind) => `${formatMilliseconds(sumRoundsMs(kind))} because ${describeOutcome(kind, words)}`,
+  );
+  return `${start}: ${reasons.join(', and ')}`;
 }

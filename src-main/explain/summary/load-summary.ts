@@ -50,6 +50,7 @@ import { loadLongestMemberGap } from './member-gap.ts';
 import { describeOutcome, judgeRunRecovery } from './outcome.ts';
 import { widenToAllRanges } from './range-summary.ts';
 import { listUnknowns } from './unknowns.ts';
+import { addFailedRounds } from './add-failed-rounds.ts';
 
 /** The limit on the incidents that get evidence and a close-up. */
 const DETAILED_MAX = 20;
@@ -77,7 +78,10 @@ export async function summarizeIncidents(
   for (const incident of listed)
     incidents.push(
       detailed.has(incident.number)
-        ? { ...incident, evidence: await loadEvidence(ask, incident, incidents.at(-1), info) }
+        ? {
+            ...(await addFailedRounds(ask, incident, run)),
+            evidence: await loadEvidence(ask, incident, incidents.at(-1), info),
+          }
         : incident,
     );
   const verdict = check && toRunVerdict(check);

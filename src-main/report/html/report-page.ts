@@ -19,6 +19,7 @@ import { describeReportOrigin, type ReportData } from '../report-data.ts';
 import { formatUtcTime } from '../../text/utc-time.ts';
 import { renderBookmarksSection } from './report-bookmarks.ts';
 import { renderOpening } from './report-incidents.ts';
+import { renderRoundsSection } from './report-rounds.ts';
 import {
   renderElectionsSection,
   renderFaultsSection,
@@ -56,9 +57,9 @@ export function renderReportPage(data: ReportData<TimelineImage>): string {
           ${renderOpening(data)} ${(data.whatIfs ?? []).map(renderWhatIf)}
           ${part('findings', renderChecksSection)}
           ${renderListFold('unknowns', 'What could not be known', data.summary.unknowns)}
-          ${part('elections', renderElectionsSection)} ${part('figures', renderMetricsSection)}
-          ${part('latency', renderLatencySection)} ${part('faults', renderFaultsSection)}
-          ${part('settings', renderSettingsSection)}
+          ${part('elections', renderElectionsSection)} ${part('elections', renderRoundsSection)}
+          ${part('figures', renderMetricsSection)} ${part('latency', renderLatencySection)}
+          ${part('faults', renderFaultsSection)} ${part('settings', renderSettingsSection)}
           ${renderFold(
             'run',
             'About this run',

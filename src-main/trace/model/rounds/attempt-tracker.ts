@@ -93,6 +93,10 @@ export class AttemptTracker {
 
   feed(event: TraceEvent): void {
     reduceClusterState(this.#state, event);
+    // Another system takes part in elections before the lab sees that it is ready.
+    const node = this.#findNode(event.source);
+    if (node?.status === 'starting' && (event.kind === 'send' || event.kind === 'role'))
+      node.status = 'running';
     switch (event.kind) {
       case 'role':
         return this.#changeRole(event);

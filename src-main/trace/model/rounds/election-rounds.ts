@@ -3,6 +3,7 @@ import type { VoteLogComparison } from '../../../consensus/reasons.ts';
 import type { NodeId, Term } from '../../../consensus/replica.ts';
 import type { MessageId, Nanoseconds } from '../events.ts';
 import type { ElectionRow } from '../queries/rows.ts';
+import type { TimeInterval } from '../time-intervals.ts';
 
 export type VoteStatus =
   /** The vote reached the candidate during its candidacy. No other status counts towards a quorum. */
@@ -107,6 +108,12 @@ export interface ElectionRound {
   readonly candidacies: readonly Candidacy[];
 }
 
+/** A time in which too few voters were running. No round shows it if no node was left to start one. */
+export interface QuorumGap extends TimeInterval {
+  /** The voters that were down or paused in it. */
+  readonly nodes: readonly NodeId[];
+}
+
 /** `waitMs`, the rounds, `unknownMs` and the election's `firstCommitMs` add up to `ms`. */
 export interface ElectionRounds {
   /** Null if no node has won yet. */
@@ -117,7 +124,11 @@ export interface ElectionRounds {
   readonly ms: number;
   /** The time before the first round. */
   readonly waitMs: number;
+  /** Set if followers were asleep at the start, so that their election timers were not running. */
+  readonly wasAsleep?: true;
   readonly rounds: readonly ElectionRound[];
+  /** They overlap the wait and the rounds. Empty if the trace does not record every fault. */
+  readonly quorumGaps: readonly QuorumGap[];
   /** The part of the campaign that follows the listed rounds. In a run from server logs, it is the whole campaign. */
   readonly unknownMs: number;
   /** Why rounds are missing, if any are. */

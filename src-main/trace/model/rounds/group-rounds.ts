@@ -104,6 +104,9 @@ function runsBeside({ attempt, candidacy: { outcome } }: JudgedAttempt, open: Gr
   if (others.some(({ node }) => node === attempt.node)) return false;
   if (others.every(({ abandonedNs = Infinity }) => abandonedNs <= attempt.startedNs)) return false;
   if (outcome !== 'won' && listReached(attempt).length === 1) return true;
+  const isPassing = ({ isPre, end }: Attempt): boolean =>
+    isPre && end?.how === 'won' && end.atNs >= attempt.startedNs;
+  if (attempt.isPre && others.some(isPassing)) return true;
   const meets = others.some((other) => shareVoter(attempt, other));
   if (!meets) return outcome === 'no-quorum';
   const isOvertaken = others.some(({ term, isPre }) => !isPre && term >= attempt.term);

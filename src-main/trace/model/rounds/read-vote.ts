@@ -62,8 +62,8 @@ function readFate(
   if (fate !== 'dropped' && fate !== 'delivered' && coverage.messages !== 'full')
     return { status: 'unknown' };
   const cut = isCut && ({ reasonCode: 'link-cut' } as const);
-  // A reply to a candidate that went down is no loss in the network.
-  const isLost = fate === 'dropped' || fate === 'lost';
+  // A message that was in flight when the run ended, or when its candidate went down, is no loss in the network.
+  const isLost = fate === 'dropped' || (fate === 'lost' && attempt.end !== undefined);
   if (isLost && (isCut || lost === 'request-lost' || attempt.end?.how !== 'interrupted'))
     return { status: lost, ...cut, ...(reason !== null && { reason }) };
   if (cut) return { status: 'unreachable', ...cut };

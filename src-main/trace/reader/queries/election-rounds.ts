@@ -1,7 +1,7 @@
 /** Implements the `electionRounds` query. It reads only the events of one election. */
 import { getLeaderlessTimeMs } from '../../model/elections/leaderless-periods.ts';
 import { readQuorums } from '../../model/elections/quorums.ts';
-import type { EventKind, Nanoseconds, TraceEvent } from '../../model/events.ts';
+import { isNode, type EventKind, type Nanoseconds, type TraceEvent } from '../../model/events.ts';
 import { getVocabulary } from '../../model/protocols/protocols.ts';
 import type { QueryParams } from '../../model/queries/queries.ts';
 import type { ElectionRow } from '../../model/queries/rows.ts';
@@ -10,7 +10,7 @@ import {
   AttemptTracker,
   recordsDecisions,
 } from '../../model/rounds/attempt-tracker.ts';
-import type { ElectionRound, ElectionRounds } from '../../model/rounds/election-rounds.ts';
+import type { ElectionRounds } from '../../model/rounds/election-rounds.ts';
 import { groupRounds } from '../../model/rounds/group-rounds.ts';
 import { judgeCandidacies } from '../../model/rounds/judge-candidacies.ts';
 import type { ClusterState } from '../../model/state/state.ts';
@@ -23,6 +23,7 @@ import { getClusterStateAt, getTraceEndNs } from './state-at.ts';
 import { queryMessage } from './timeline/messages.ts';
 import { buildEventSelectionSql, overlapsDiscardedRange } from './timeline/time-slots.ts';
 import { queryEvent } from './events/events.ts';
+import { QuorumGapTracker } from '../../model/rounds/quorum-gaps.ts';
 
 /** The limits on the events that are read for one election, and on the candidacies that are listed. */
 const EVENTS_MAX = 200_000;
@@ -40,6 +41,7 @@ const KINDS: readonly EventKind[] = [
   'deliver',
   'gap',
   'process-spawned',
+  'process-ready',
   'process-exited',
   'process-paused',
   'process-resumed',
@@ -73,13 +75,13 @@ export function queryElectionRounds(
   const read = readRounds(trace, election, { fromNs, toNs });
   if (read === undefined) {
     const phases = { waitMs: election?.detectionMs ?? 0, unknownMs: election?.campaignMs ?? untilWonMs };
-    return { ...failover, ...phases, rounds: [], missing: 'not-recorded' };
+    return { ...failover, ...phases, rounds: [], quorumGaps: [], missing: 'not-recorded' };
   }
-  const { rounds, untilNs } = read;
+  const { untilNs, ...found } = read;
   return {
     ...failover,
-    waitMs: ((rounds[0]?.fromNs ?? untilNs) - fromNs) / 1e6,
-    rounds,
+    waitMs: ((found.rounds[0]?.fromNs ?? untilNs) - fromNs) / 1e6,
+    ...found,
     unknownMs: (toNs - untilNs) / 1e6,
     ...(untilNs < toNs && { missing: 'too-many' }),
   };
@@ -102,25 +104,32 @@ function readRounds(
   trace: QueryableTrace,
   election: ElectionRow | null,
   { fromNs, toNs }: TimeInterval,
-): { rounds: ElectionRound[]; untilNs: Nanoseconds } | undefined {
+): (Pick<ElectionRounds, 'rounds' | 'quorumGaps' | 'wasAsleep'> & { untilNs: Nanoseconds }) | undefined {
   const { coverage } = trace;
   if (coverage.messages === 'none' || overlapsDiscardedRange(trace, { fromNs, toNs })) return undefined;
   const state = getStateBeforeCandidacies(trace, Math.min(fromNs, toNs));
   const events = readEvents(trace, KINDS, state.atNs + 1, toNs + 1);
   if (events.some(({ kind }) => kind === 'gap')) return undefined;
+  const wasAsleep = state.nodes.some(
+    ({ role, asleepSinceNs }) => role !== 'leader' && asleepSinceNs !== undefined,
+  );
+  const quorum = readQuorums(readRunOptions(trace.database)).prepare;
+  const gaps = new QuorumGapTracker(quorum);
+  gaps.observe(state);
   const tracker = new AttemptTracker(state, {
     coverage,
-    quorum: readQuorums(readRunOptions(trace.database)).prepare,
+    quorum,
     findMessage: (id) => queryMessage(trace, { id }),
     findEvent: (id) => queryEvent(trace, { id })?.event,
   });
   let untilNs = toNs;
-  for (const [at, event] of events.entries()) {
+  for (const [at, event] of (election ? events : dropShutdown(events)).entries()) {
     if (at === EVENTS_MAX - 1 || tracker.attempts.length >= CANDIDACIES_MAX) {
       untilNs = Math.max(fromNs, event.atNs);
       break;
     }
-    if (election || !endsRun(event, state)) tracker.feed(event);
+    tracker.feed(event);
+    gaps.observe(state);
   }
   const isWon = election !== null && untilNs === toNs;
   tracker.finish(isWon ? toNs : null);
@@ -134,6 +143,8 @@ function readRounds(
   if (isWon && !winner) return undefined;
   return {
     rounds: groupRounds(judgeCandidacies(tracker, winner, coverage), winner, { fromNs, toNs: untilNs }),
+    quorumGaps: coverage.faults === 'full' ? gaps.list({ fromNs, toNs: untilNs }) : [],
+    ...(wasAsleep && { wasAsleep }),
     untilNs,
   };
 }
@@ -147,10 +158,27 @@ function getStateBeforeCandidacies(trace: QueryableTrace, atNs: Nanoseconds): Cl
   return startsNs.length === 0 ? state : getClusterStateAt(trace, Math.min(...startsNs) - 1);
 }
 
-/** The shutdown at the end of a run did not cause the failure of the last round. */
-function endsRun(event: TraceEvent, { faults }: ClusterState): boolean {
-  if (event.kind !== 'process-exited' || event.reason !== 'stopped') return false;
-  return !faults.some(({ type, targets }) => type === 'stop' && targets.includes(event.node));
+/** Leaves out the shutdown at the end of a run, which resumes and stops nodes, but did not make a round fail. */
+function dropShutdown(events: TraceEvent[]): TraceEvent[] {
+  const faultAt = events.findLastIndex(({ kind }) => kind === 'fault-started');
+  const stoppedByFault = events.flatMap((event) =>
+    event.kind === 'fault-started' && event.type === 'stop' ? event.targets : [],
+  );
+  const exitAt = events.findIndex(
+    (event, at) =>
+      at > faultAt &&
+      event.kind === 'process-exited' &&
+      event.reason === 'stopped' &&
+      event.cause === undefined &&
+      isNode(event.node) &&
+      !stoppedByFault.includes(event.node),
+  );
+  if (exitAt === -1) return events;
+  const before = events.slice(0, exitAt);
+  // Every other resumption ends its fault.
+  const healedAt = before.findLastIndex(({ kind }) => kind === 'fault-ended');
+  const resumedAt = before.findIndex(({ kind }, at) => at > healedAt && kind === 'process-resumed');
+  return resumedAt === -1 ? before : before.slice(0, resumedAt);
 }
 
 function readEvents(

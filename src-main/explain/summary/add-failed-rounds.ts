@@ -1,0 +1,26 @@
+/** Adds to an incident's row what the failed rounds of its election cost. */
+import { getVocabulary, selectClaims } from '../../api/index.ts';
+import type { Incident, TraceQueryFunction } from '../../api/index.ts';
+import { listNotableParts } from '../elections/slowest-part.ts';
+import { capitalize } from '../wording/format.ts';
+import type { RunRows } from './find-incidents.ts';
+import { findFailoverOfIncident } from '../elections/failovers.ts';
+
+/** If the incident has several failovers, the sentence is about the longest. */
+export async function addFailedRounds(
+  ask: TraceQueryFunction,
+  incident: Incident,
+  run: RunRows,
+): Promise<Incident> {
+  const { coverage, protocol } = run.info;
+  if (coverage.messages === 'none' || incident.kind !== 'leader-lost') return incident;
+  const longest = findFailoverOfIncident(incident, run);
+  const rounds = longest && (await ask('electionRounds', { election: longest.election?.number ?? 'open' }));
+  if (!rounds || rounds.missing) return incident;
+  const parts = listNotableParts(rounds, { words: getVocabulary(protocol, coverage), coverage });
+  const text = parts.find(({ kind }) => kind === 'failures')?.text;
+  if (text === undefined) return incident;
+  const hasOthers = selectClaims(incident.claims, 'leaderless').length > 1;
+  const what = `${incident.row.what} ${hasOthers ? `In the longest election, ${text}` : capitalize(text)}.`;
+  return { ...incident, row: { ...incident.row, what } };
+}
