@@ -55,6 +55,11 @@ export async function compareRounds(
 ): Promise<ElectionRounds[]> {
   const { protocol, coverage, durationNs } = await ask('info', {});
   const all = await loadAllRounds(ask);
+  // Candidacies during the shutdown, which follows the last command, are not rounds.
+  const filter = { kinds: ['operator' as const] };
+  const [end] = (
+    await ask('events', { fromNs: 0, toNs: durationNs + 1, limit: 1, newestFirst: true, filter })
+  ).events;
   for (const explained of all) {
     const { election, rounds, startedNs, waitMs, ms } = explained;
     const name = `election ${election?.number ?? 'open'}`;
@@ -71,7 +76,8 @@ export async function compareRounds(
     });
     const tallies = listTallies(events.map(({ event }) => event));
     const absent = tallies.filter(
-      ({ key, atNs }) => atNs >= startedNs && !listed.some((one) => one.key === key),
+      ({ key, atNs }) =>
+        atNs >= startedNs && (election || atNs <= end!.event.atNs) && !listed.some((one) => one.key === key),
     );
     comparisons.equal(`${name}, missing candidacies`, absent, []);
     for (const { key, votes, outcome, quorums } of listed) {

@@ -88,6 +88,7 @@ function trace(changes: Partial<Record<QueryName, unknown>> = {}): TraceQueryFun
     event: null,
     leaderless: { leaderless: [] },
     outages: { outages: [] },
+    electionRounds: null,
     keyMoments: { unanswered: null },
     clientImpact: { ok: 5, fail: 0, unknown: 1, open: 0, unanswered: null },
     events: { events: [] },

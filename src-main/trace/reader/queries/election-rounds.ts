@@ -1,4 +1,5 @@
 /** Implements the `electionRounds` query. It reads only the events of one election. */
+import { hasServerClocks } from '../../model/coverage/coverage.ts';
 import { getLeaderlessTimeMs } from '../../model/elections/leaderless-periods.ts';
 import { readQuorums } from '../../model/elections/quorums.ts';
 import { isNode, type EventKind, type Nanoseconds, type TraceEvent } from '../../model/events.ts';
@@ -106,7 +107,13 @@ function readRounds(
   { fromNs, toNs }: TimeInterval,
 ): (Pick<ElectionRounds, 'rounds' | 'quorumGaps' | 'wasAsleep'> & { untilNs: Nanoseconds }) | undefined {
   const { coverage } = trace;
-  if (coverage.messages === 'none' || overlapsDiscardedRange(trace, { fromNs, toNs })) return undefined;
+  // Server logs mention some votes, but not which messages were lost or late.
+  if (
+    coverage.messages === 'none' ||
+    hasServerClocks(coverage) ||
+    overlapsDiscardedRange(trace, { fromNs, toNs })
+  )
+    return undefined;
   const state = getStateBeforeCandidacies(trace, Math.min(fromNs, toNs));
   const events = readEvents(trace, KINDS, state.atNs + 1, toNs + 1);
   if (events.some(({ kind }) => kind === 'gap')) return undefined;
