@@ -121,7 +121,7 @@ export * from '../trace/model/faults/links.ts';
 export * from '../trace/model/faults/regions.ts';
 export * from '../trace/model/faults/failpoint-names.ts';
 export { canCommit } from '../trace/model/elections/can-commit.ts';
-export { findElectionOfPeriod, findFailoverPeriod } from '../trace/model/elections/availability-tracker.ts';
+export { findFailoverPeriod } from '../trace/model/elections/availability-tracker.ts';
 export * from '../trace/model/faults/effects.ts';
 export { explainMissingFault, getAbilities, type Ability } from '../trace/model/coverage/abilities.ts';
 export { findFaultConflict } from '../trace/model/faults/conflicts.ts';

@@ -84,11 +84,11 @@ inWindow('desktop', 'an experiment', (open) => {
       .getByRole('button', { name: /^Open trial/ })
       .first()
       .press('Enter');
-    // The trace of a simulated trial is generated on demand. It opens where the leader was lost.
+    // The trace of a simulated trial is generated on demand. It opens on the rounds of its failover.
     await page.getByText(/^Election latency, range 150-300, trial \d$/).waitFor({ timeout: WAIT_MS });
-    await expect.poll(() => page.url(), { timeout: WAIT_MS }).toMatch(/view=timeline.*select=election/);
+    await expect.poll(() => page.url(), { timeout: WAIT_MS }).toMatch(/view=latency.*select=election/);
+    await page.getByRole('region', { name: 'Rounds' }).getByText(/^Won/).waitFor();
 
-    await page.keyboard.press('Shift+L');
     await button('Distribution').press('Enter');
     await page.getByLabel('Metric', { exact: true }).selectOption('election');
     await page.keyboard.press('Shift+Y');
@@ -96,8 +96,7 @@ inWindow('desktop', 'an experiment', (open) => {
     await page.getByRole('button', { name: 'Done' }).press('Enter');
     await page.getByRole('img', { name: /^Distribution of “Detection \+ campaign”: 2 curves/ }).waitFor();
     expect(await figureOf('Distribution')).toContain('>150-300 ms, published<');
-    await button('Elections by phase').press('Enter');
-    expect(await figureOf('Elections by phase')).toContain('>Duration (ms)<');
+    expect(await figureOf('Failovers')).toContain('>Duration (ms)<');
     await expectAccessible(page);
 
     await page.keyboard.press('Shift+M');

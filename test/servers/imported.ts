@@ -2,10 +2,8 @@
 import { spawn } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
-import {
-  createLeaderLossQuery,
-  describeLeaderLoss,
-} from '../../src-main/trace/wording/describe-leader-loss.ts';
+import { createLeaderLossQuery } from '../../src-main/trace/wording/describe-leader-loss.ts';
+import { describeLeaderLoss } from '../support/leader-loss.ts';
 import { openTrace } from '../../src-main/trace/reader/open.ts';
 import type { ReportedLeader } from './cluster.ts';
 

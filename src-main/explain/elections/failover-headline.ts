@@ -25,7 +25,7 @@ export function formatFailoverHeadline(
   }
   if (open === undefined) return capitalize(describeDurations(won));
   const unfinished = isLive ? 'has no winner yet' : 'had no winner';
-  if (won.length > 0) return `${capitalize(describeDurations(won))}, and one ${unfinished}`;
+  if (won.length > 0) return `${capitalize(describeDurations(won))}, and another ${unfinished}`;
   if (isLive || open.certainty === 'unknown') return `One failover ${unfinished}`;
   return `One failover ${unfinished} after ${formatMilliseconds(open.ms, 'down')}`;
 }
@@ -43,7 +43,7 @@ function describeDurations(slowestFirst: readonly Failover[]): string {
 }
 
 /**
- * Describes what the failovers have in common. Returns an empty string if the trace does not show that.
+ * Describes what the failovers have in common or, if the trace does not show that, what a failover is.
  *
  * @param loaded The failovers that have a bar.
  */
@@ -56,7 +56,7 @@ export function formatFailoverSubline(
   const failovers = all.filter(({ isFirst }) => !isFirst);
   const starts = new Set(all.map(({ startedNs }) => startedNs));
   const others = leaderless.filter(({ fromNs, toNs }) => toNs !== fromNs && !starts.has(fromNs)).length;
-  return [
+  const subline = [
     failovers.length > ALL_BARS_MAX
       ? describeMedian(failovers)
       : describeRoundCounts(loaded.filter(isWonFailover)),
@@ -66,6 +66,7 @@ export function formatFailoverSubline(
   ]
     .filter(Boolean)
     .join(' ');
+  return subline || 'A failover lasts from the loss of a leader until a new leader is working.';
 }
 
 const isWonFailover = ({ isFirst, election }: Failover): boolean => !isFirst && election !== null;
@@ -78,8 +79,8 @@ function describeMedian(failovers: readonly Failover[]): string {
 }
 
 function describeRoundCounts(won: readonly LoadedFailover[]): string {
-  const isKnown = ({ rounds }: LoadedFailover): boolean =>
-    rounds !== null && rounds.missing === undefined && rounds.rounds.length > 0;
+  const isKnown = ({ rounds, certainty }: LoadedFailover): boolean =>
+    certainty === 'exact' && rounds !== null && rounds.missing === undefined && rounds.rounds.length > 0;
   // The heading of its rounds already describes a single failover.
   if (won.length < 2 || !won.every(isKnown)) return '';
   const quick = won.filter(({ rounds }) =>
@@ -87,12 +88,13 @@ function describeRoundCounts(won: readonly LoadedFailover[]): string {
   );
   const everyOne = won.length === 2 ? 'Both' : `All ${spellNumber(won.length)}`;
   if (quick.length === 0) return `${everyOne} needed more than one round.`;
+  if (quick.length < won.length / 2)
+    return `${capitalize(spellNumber(won.length - quick.length))} needed more than one round.`;
   const subject = quick.length === won.length ? everyOne : capitalize(spellNumber(quick.length));
   const hasPreVote = quick.some(({ rounds }) => rounds?.rounds.some(({ pre }) => pre));
   const needed = `${subject} ${hasPreVote ? 'lost no time to failed rounds' : 'needed one round'}`;
   const onlyWaited = quick.every(
-    ({ rounds, ms, certainty, waitedForTimeout }) =>
-      waitedForTimeout && certainty === 'exact' && (rounds?.waitMs ?? 0) >= NEARLY_ALL * ms,
+    ({ rounds, ms, waitedForTimeout }) => waitedForTimeout && (rounds?.waitMs ?? 0) >= NEARLY_ALL * ms,
   );
   if (!onlyWaited) return `${needed}.`;
   return `${needed}, and spent nearly all ${quick.length === 1 ? 'its' : 'their'} time waiting for an election timeout.`;

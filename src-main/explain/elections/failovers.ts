@@ -80,11 +80,13 @@ export function findFailoverOfIncident(
   return sortSlowestFirst(all).find(({ startedNs }) => startedNs >= atNs && startedNs <= (toNs ?? Infinity));
 }
 
-/** Returns the failovers that get a bar, in time order. The selected one always does. */
+/** Returns the failovers that get a bar, in time order. The selected one and an open one always do. */
 export function chooseBars(all: readonly Failover[], selected: Failover | undefined): Failover[] {
   const slowest = sortSlowestFirst(all);
   const chosen = new Set(slowest.length > ALL_BARS_MAX ? slowest.slice(0, SLOWEST_BARS) : slowest);
-  return all.filter((failover) => failover === selected || chosen.has(failover));
+  return all.filter(
+    (failover) => failover === selected || failover.election === null || chosen.has(failover),
+  );
 }
 
 /** Returns `1.72 s`, `at least 1.72 s` or `unknown`. */

@@ -1,7 +1,7 @@
 /** Explains how a leader was lost, from the events of that leader. This module does no I/O. */
 import type { Rounding } from '../../text/time-format.ts';
-import { findLeaderLoss, type LeaderLoss, type Outage } from '../model/elections/leader-loss.ts';
-import type { EventKind, Nanoseconds, TraceEvent } from '../model/events.ts';
+import type { LeaderLoss, Outage } from '../model/elections/leader-loss.ts';
+import type { EventKind, Nanoseconds } from '../model/events.ts';
 import type { QueryParams } from '../model/queries/queries.ts';
 import type { ElectionRow } from '../model/queries/rows.ts';
 
@@ -27,27 +27,6 @@ export function createLeaderLossQuery(election: ElectionRow, durationNs: Nanosec
     limit: EVENTS_MAX,
     filter: { nodes: [election.leader], kinds: KINDS },
   };
-}
-
-/**
- * Describes what happened to the leader before an election.
- *
- * @param previousTerm The term of the lost leader.
- * @param events The result of `createLeaderLossQuery` for the lost leader's own election.
- */
-export function describeLeaderLoss(
-  election: ElectionRow,
-  previousTerm: number | undefined,
-  events: readonly TraceEvent[],
-  formatTime: (atNs: Nanoseconds) => string,
-): string {
-  const { loss, event } = findLeaderLoss(
-    election.previousLeader ?? 'The leader',
-    previousTerm,
-    events,
-    election,
-  );
-  return formatLeaderLoss({ ...loss, atNs: election.startedNs }, event?.via === 'derived', formatTime);
 }
 
 /** Puts the loss of a leader at `atNs` into words. */

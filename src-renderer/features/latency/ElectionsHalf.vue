@@ -59,7 +59,7 @@ const bars = computed(() =>
 );
 const aboutSlowest = computed(
   () =>
-    `The ${SLOWEST_BARS} slowest of ${formatCount(count.value)} failovers${bars.value.length > SLOWEST_BARS ? ', and the selected election' : ''}.`,
+    `The ${SLOWEST_BARS} slowest of ${formatCount(count.value)} failovers${bars.value.length > SLOWEST_BARS ? `, and ${bars.value.length - SLOWEST_BARS} more` : ''}.`,
 );
 function describeFigures() {
   const note = [hasMany.value && aboutSlowest.value, caveat.value].filter(Boolean).join(' ');
@@ -147,6 +147,7 @@ onUnmounted(
       <FailoverBars
         class="mt-1.5"
         :bars="bars"
+        :is-growing="run.live && loaded.at(-1)?.election === null"
         :selected-ns="shown?.startedNs"
         @choose="show(loaded[$event])"
       />

@@ -8,12 +8,22 @@ import {
 import { useAppearanceStore } from '../../stores/appearance.ts';
 
 /** One horizontal bar for each failover, on a common scale. */
-const props = defineProps<{ bars: readonly FailoverBar[]; selectedNs: number | undefined }>();
+const props = defineProps<{
+  bars: readonly FailoverBar[];
+  selectedNs: number | undefined;
+  /** True while the last bar gets longer. */
+  isGrowing: boolean;
+}>();
 const emit = defineEmits<{ choose: [at: number] }>();
 const appearance = useAppearanceStore();
-const longestMs = computed(() =>
-  Math.max(Number.EPSILON, ...props.bars.map(({ segments }) => sumSegmentsMs(segments))),
-);
+const GROWING_SCALE_MS_MIN = 2_000;
+const scaleMs = computed(() => {
+  const lengths = props.bars.map(({ segments }) => sumSegmentsMs(segments));
+  const longest = Math.max(Number.EPSILON, ...lengths);
+  // A bar that always filled the scale would not be seen to grow, so the scale doubles instead.
+  const needsRoom = props.isGrowing && longest === lengths.at(-1);
+  return needsRoom ? 2 ** Math.ceil(Math.log2(Math.max(longest, GROWING_SCALE_MS_MIN))) : longest;
+});
 </script>
 
 <template>
@@ -38,7 +48,7 @@ const longestMs = computed(() =>
           class="flex h-5 shrink-0 flex-wrap overflow-hidden rounded-xs bg-clip-padding leading-5 whitespace-nowrap text-on-term before:h-5 before:w-px"
           :class="part === 'successful rounds' ? 'min-w-0.75' : 'border-r border-transparent'"
           :style="{
-            width: `${(ms / longestMs) * 100}%`,
+            width: `${(ms / scaleMs) * 100}%`,
             backgroundColor: appearance.tokens.colour[PART_COLOURS[part]],
           }"
           :title="label"

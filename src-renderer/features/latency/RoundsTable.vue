@@ -33,7 +33,7 @@ const rows = computed(() =>
 );
 const hasRounds = computed(() => props.table.rows.some(({ kind }) => kind === 'round'));
 const voterClass = computed(() =>
-  props.table.voters.length > WIDE_VOTERS_MAX ? '!px-1 text-small' : '@4xl:w-26 @4xl:whitespace-nowrap',
+  props.table.voters.length > WIDE_VOTERS_MAX ? 'w-17 !px-1 text-small' : '@4xl:w-26 @4xl:whitespace-nowrap',
 );
 </script>
 

@@ -86,9 +86,11 @@ inOneWindow('desktop', 'a Paxos run', (look) => {
     await expectNoRaftTerms(page, page.getByRole('row', { name: /promised .* promises ballot/ }));
 
     await go(page, { view: 'latency', at });
-    for (const section of ['Elections by phase', 'Distribution'])
-      await page.getByRole('button', { name: section, exact: true }).click();
+    await page.getByRole('region', { name: 'Rounds' }).waitFor();
+    await page.getByRole('button', { name: 'Distribution', exact: true }).click();
     await expectNoRaftTerms(page, page.getByLabel('Metric'));
+    await page.getByRole('radio', { name: 'Writes' }).click();
+    await expectNoRaftTerms(page, page.getByText('p99 latency'));
     await go(page, { view: 'checks', at });
     const judged = page.locator('[data-rule="election-safety"]', { hasText: 'holds' });
     await expectNoRaftTerms(page, judged);

@@ -20,11 +20,11 @@ inWindow('browser', 'answering a user’s question', (open) => {
     await page.keyboard.press('Shift+E');
     const happened = page.getByRole('region', { name: 'What happened' });
     await happened
-      // Accept any cause, because on a busy machine a leader may lose its quorum before the scenario kills one.
-      .getByText(/\bn\d\b.*[\d.]+ s\b.*election.*[\d.]+ .?s.*detection/)
+      .getByRole('button', { name: /^Term \d+, .*\b\d votes/ })
+      .last()
       .waitFor({ timeout: WAIT_MS });
-    await happened.getByText(/\bn\d\b.*term \d+.*\b\d votes/).waitFor();
-    await page.getByRole('button', { name: /^detection/ }).waitFor();
+    await happened.getByRole('button', { name: 'Show the full table' }).click();
+    await page.getByRole('region', { name: 'Rounds' }).waitFor();
   });
 
   // Runs only in the full test campaign, because `follow.slow.test.ts` already traces a write in a live run.

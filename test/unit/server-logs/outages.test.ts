@@ -3,10 +3,8 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { importTrace } from '../../../src-main/exchange/import.ts';
-import {
-  createLeaderLossQuery,
-  describeLeaderLoss,
-} from '../../../src-main/trace/wording/describe-leader-loss.ts';
+import { createLeaderLossQuery } from '../../../src-main/trace/wording/describe-leader-loss.ts';
+import { describeLeaderLoss } from '../../support/leader-loss.ts';
 import { formatFaultTitle } from '../../../src-main/explain/wording/faults.ts';
 import { ExchangeFolder, FRESH_ID, withTrace } from '../exchange/exchange-helpers.ts';
 

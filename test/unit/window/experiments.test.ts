@@ -159,7 +159,7 @@ describe('the results of an experiment', () => {
       point: 0,
       trial: 2,
     });
-    expect(useViewStore().name).toBe('timeline');
+    expect(useViewStore().name).toBe('latency');
     expect(useCursorStore().atNs).toBe(2e9);
     expect(useSelectionStore().item).toEqual({ kind: 'election', id: '2' });
   });

@@ -16,7 +16,7 @@ import { formatMilliseconds } from '../../../src-main/text/time-format.ts';
 import { openTrace } from '../../../src-main/trace/reader/open.ts';
 import { readEventsOfKinds } from '../../../src-main/trace/reader/rows.ts';
 import { openDatabase } from '../../../src-main/trace/sqlite.ts';
-import { summarizeElections } from '../../../src-main/explain/charts/statistics.ts';
+import { listLeaderlessDurationsMs } from '../../../src-main/explain/charts/distribution-metrics.ts';
 import { buildMetricsTable } from '../../../src-renderer/features/compare/metrics-table.ts';
 import { describeElection } from '../../../src-renderer/stores/elections.ts';
 import {
@@ -101,7 +101,7 @@ function agreed({ result, measured, info, elections, leaderless, figures }: Run)
   if (period === undefined) throw new Error('no leader was lost');
   const ms = result.leaderless[0]?.ms ?? NaN;
   expect(measured['leaderless']).toBeCloseTo(ms, 6);
-  expect(summarizeElections(elections, [period]).medianLeaderlessMs).toBeCloseTo(ms, 6);
+  expect(listLeaderlessDurationsMs([period])[0]).toBeCloseTo(ms, 6);
   const side = { info, elections, leaderless: [period], figures, unanswered: null, costs: null };
   const compared = buildMetricsTable(side, side).flatMap(({ rows }) => rows);
   expect(compared.find(({ name }) => name === 'median leaderless time')?.a).toBeCloseTo(ms, 6);

@@ -54,8 +54,6 @@ export interface ProtocolVocabulary {
   readonly splitVotes: string;
   /** The adjective for terms that ended without a winner, as in `2 split`. */
   readonly split: string;
-  /** The words that complete the sentence "The term ended …" for a term without a winner. */
-  readonly tie: string;
   readonly roles: Readonly<Record<Role, string>>;
   /** Formats a role with its term: `leader of term 5`. */
   roleIn(role: Role, term: Term): string;
@@ -134,7 +132,6 @@ export const RAFT_VOCABULARY: ProtocolVocabulary = {
   standsAgain: (term) => `is asked to start the first election, and leads term ${term + 1} if it wins`,
   splitVotes: 'split votes',
   split: 'split',
-  tie: 'in a split vote',
   roles: {
     leader: 'leader',
     candidate: 'candidate',
@@ -223,7 +220,6 @@ export const PAXOS_VOCABULARY: ProtocolVocabulary = {
   standsAgain: () => 'is asked to prepare a higher ballot first, and leads that ballot if a quorum promises',
   splitVotes: 'lost ballots',
   split: 'lost',
-  tie: 'without a leader because the proposers preempted each other',
   roles: PAXOS_ROLES,
   roleIn: (role, ballot) =>
     `${PAXOS_ROLES[role]} ${role === 'candidate' ? '' : 'of '}ballot ${formatBallot(ballot)}`,

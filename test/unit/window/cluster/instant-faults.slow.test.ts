@@ -14,7 +14,7 @@ import { formatEventId, type TraceEvent } from '../../../../src-main/trace/model
 import { openTrace } from '../../../../src-main/trace/reader/open.ts';
 import { readAllEvents } from '../../../../src-main/trace/reader/rows.ts';
 import { openDatabase } from '../../../../src-main/trace/sqlite.ts';
-import { summarizeElections } from '../../../../src-main/explain/charts/statistics.ts';
+import { listLeaderlessDurationsMs } from '../../../../src-main/explain/charts/distribution-metrics.ts';
 import { findLeadersWithoutQuorum } from '../../../../src-renderer/features/faults/sides-store.ts';
 import { sized } from '../../../support/full-size.ts';
 import { expectSqlToAgree } from '../../trace/elections/independent-sql.ts';
@@ -108,7 +108,7 @@ it.each(Array.from({ length: sized(6, 200) }, (_, at) => at + 1))(
     const faultNs = trace.query('faults', {}).faults.findLast(({ fromNs }) => fromNs <= lastLossNs)!.fromNs;
     expect(measured).toBe(lengthsMs[leaderless.findIndex(({ fromNs }) => fromNs >= faultNs)]);
     for (const [at, period] of leaderless.entries()) {
-      expect(summarizeElections(elections, [period]).medianLeaderlessMs).toBeCloseTo(lengthsMs[at]!, 6);
+      expect(listLeaderlessDurationsMs([period])[0]).toBeCloseTo(lengthsMs[at]!, 6);
       const able = (atNs: number) => {
         const { nodes, faults } = trace.query('stateAt', { atNs });
         const cutOff = findLeadersWithoutQuorum(nodes, faults, 0);

@@ -166,6 +166,10 @@ describe('a finished run', () => {
     await pass();
     const { faults } = await ask(stuck)('faults', {});
     expect(useCursorStore().atNs).toBe(faults.at(-1)?.fromNs);
+    expect(useLocationStore().here).toMatchObject({
+      view: 'latency',
+      params: { half: 'elections', failover: String(faults.at(-1)?.fromNs) },
+    });
   });
 });
 

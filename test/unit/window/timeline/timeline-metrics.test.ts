@@ -5,7 +5,7 @@ import {
   isIsolatedDataPoint,
   buildOperationSeries,
 } from '../../../../src-main/explain/charts/operation-series.ts';
-import { summarizeElections } from '../../../../src-main/explain/charts/statistics.ts';
+import { listLeaderlessDurationsMs } from '../../../../src-main/explain/charts/distribution-metrics.ts';
 import { findElection, findFault } from '../../../../src-main/explain/drawing/spans.ts';
 import { median } from '../../../../src-main/runtime/quantile.ts';
 import { findPeriodWithClosestDuration } from '../../../../src-renderer/features/latency/latency-samples.ts';
@@ -15,7 +15,7 @@ import { LIGHT_TOKENS } from '../../../../src-main/report/light-tokens.ts';
 import { buckets, election, fault } from './timeline-rows.ts';
 
 describe('the election metrics of a run', () => {
-  it('use the median of the leaderless periods that have ended', () => {
+  it('use the leaderless periods that have ended', () => {
     const period = (ms: number | null): LeaderlessPeriodRow => ({
       leader: 'n1',
       fromNs: 1e9,
@@ -23,13 +23,10 @@ describe('the election metrics of a run', () => {
       endedBy: ms === null ? null : 'commit',
       election: null,
     });
-    const elections = [election({ splitVotes: 1 }), election({})];
-    const figures = summarizeElections(elections, [115, 215, 910, null].map(period));
-    expect(figures).toEqual({ elections: 2, medianLeaderlessMs: 215, splitVotes: 1 });
+    expect(listLeaderlessDurationsMs([115, 215, 910, null].map(period))).toEqual([115, 215, 910]);
   });
 
   it('are null, not zero, if there was no election', () => {
-    expect(summarizeElections([], [])).toMatchObject({ medianLeaderlessMs: null });
     expect(median([])).toBeNull();
   });
 });
