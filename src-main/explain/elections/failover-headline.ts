@@ -62,7 +62,10 @@ export function formatFailoverSubline(
       : describeRoundCounts(loaded.filter(isWonFailover)),
     others > 0 &&
       `No election is recorded for ${spellCount(others, failovers.length > 0 ? 'other period' : 'period')} without a working leader.`,
-    isLive && failovers.length === 0 && all[0]?.election && 'Kill the leader, and its failover appears here.',
+    isLive &&
+      failovers.length === 0 &&
+      all[0]?.election &&
+      'Kill the leader in the Cluster view, and its failover appears here.',
   ]
     .filter(Boolean)
     .join(' ');

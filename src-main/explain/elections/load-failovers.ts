@@ -1,5 +1,6 @@
 /** Loads the rounds of the failovers that a chart shows. */
-import type { ElectionRounds, TraceInfo, TraceQueryFunction } from '../../api/index.ts';
+import type { ElectionRounds, TraceQueryFunction } from '../../api/index.ts';
+import type { RunRows } from '../summary/find-incidents.ts';
 import type { Failover } from './failovers.ts';
 import { createLossLoader, type LossDescription } from './load-loss.ts';
 
@@ -10,35 +11,30 @@ export interface LoadedFailover extends Failover {
   readonly waitedForTimeout: boolean;
 }
 
+/** @param rows The rows of the run, if the caller has them already. */
 export function loadFailovers(
   ask: TraceQueryFunction,
-  { groups }: Pick<TraceInfo, 'groups'>,
   failovers: readonly Failover[],
+  rows?: RunRows,
 ): Promise<LoadedFailover[]> {
-  const loadLoss = createLossLoader(ask);
+  const loadLoss = createLossLoader(ask, rows);
   return Promise.all(
     failovers.map(async (failover) => {
       const [rounds, loss] = await Promise.all([
         ask('electionRounds', { election: failover.election?.number ?? 'open' }),
         failover.isFirst ? null : loadLoss(failover),
       ]);
-      // One of many ranges may have been asleep, with no timer running.
-      const waitedForTimeout = rounds !== null && !groups && (await wasTimerRunning(ask, rounds));
+      const waitedForTimeout = rounds !== null && isWaitATimeout(rounds);
       // Only the rounds know when a first election began that no node has won.
       return { ...failover, ms: rounds?.ms ?? failover.ms, rounds, loss, waitedForTimeout };
     }),
   );
 }
 
-/** True if the first candidate was a running follower for the whole wait, and started its election by itself. */
-async function wasTimerRunning(
-  ask: TraceQueryFunction,
-  { startedNs, rounds }: ElectionRounds,
-): Promise<boolean> {
-  const first = rounds[0]?.candidacies[0];
-  if (first?.trigger !== 'timeout' || first.startedNs <= startedNs) return false;
-  const { segments } = await ask('lanes', { fromNs: startedNs, toNs: first.startedNs });
-  return segments.every(
-    ({ node, status, role }) => node !== first.node || (status === 'running' && role !== 'leader'),
+function isWaitATimeout({ rounds: [first], wasAsleep, quorumGaps }: ElectionRounds): boolean {
+  return (
+    first?.candidacies[0]?.trigger === 'timeout' &&
+    !wasAsleep &&
+    quorumGaps.every(({ fromNs }) => fromNs >= first.fromNs)
   );
 }

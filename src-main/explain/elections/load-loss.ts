@@ -27,14 +27,15 @@ type LossClaim = ClaimOf<'leader-lost'>;
 
 /**
  * Returns a function that describes the loss, or returns null if the failover did not begin with the loss of a known
- * leader. It reads the run's rows once, so create a new loader when a live run has changed.
+ * leader. Without `rows`, it reads them once, so create a new loader when a live run has changed.
  */
 export function createLossLoader(
   ask: TraceQueryFunction,
+  rows?: RunRows,
 ): (failover: { readonly startedNs: Nanoseconds }) => Promise<LossDescription | null> {
   let loading: Promise<RunRows> | undefined;
   return async ({ startedNs }) => {
-    const run = await (loading ??= loadRunRows(ask));
+    const run = rows ?? (await (loading ??= loadRunRows(ask)));
     const period = run.periods.find(({ fromNs }) => fromNs === startedNs);
     if (period === undefined) return null;
     const triggers = findTriggers(period, run);

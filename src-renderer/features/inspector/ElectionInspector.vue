@@ -119,15 +119,6 @@ const facts = computed(() => {
   ];
 });
 
-const { answer: stateAtLoss } = useTraceQuery('stateAt', () => {
-  const lostNs = election.value?.lostNs ?? null;
-  return lostNs === null || run.info?.simulated === undefined ? null : { atNs: lostNs };
-});
-const wasAsleep = computed(() =>
-  stateAtLoss.value?.nodes.some(
-    ({ role, asleepSinceNs }) => role !== 'leader' && asleepSinceNs !== undefined,
-  ),
-);
 const sections = computed(() =>
   rounds.value?.rounds.some(({ candidacies }) => candidacies.some(({ trigger }) => trigger === 'transfer'))
     ? { sections: ['5.2'], dissertation: ['3.10'] }
@@ -148,10 +139,6 @@ const sections = computed(() =>
       <p v-if="roundsError" class="text-fault">{{ roundsError }}</p>
       <section v-else-if="table" aria-label="What happened">
         <p>{{ table.sentence }}. <PaperSections v-bind="sections" /></p>
-        <p v-if="wasAsleep" class="mt-1.5">
-          The range was asleep, so no election timer was running. A sleeping follower wakes when its leader’s
-          node goes silent or restarts, or when a message from its leader arrives.
-        </p>
         <RoundsList class="my-1.5" :table="table" />
         <button
           type="button"

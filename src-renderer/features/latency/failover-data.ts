@@ -10,6 +10,7 @@ import { useLoader } from '../../stores/loader.ts';
 import { useFailoverPlaceStore } from '../../stores/place/failover-place.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
+import { useIncidentsStore } from '../incidents/incidents-store.ts';
 import type { LatencyData } from './latency-data.ts';
 
 /** In a live run, late votes can still change the rounds for this long after a failover. */
@@ -19,6 +20,7 @@ const SETTLE_NS = 3e9;
 export function useFailoverData(data: () => LatencyData) {
   const run = useRunStore();
   const selection = useSelectionStore();
+  const incidents = useIncidentsStore();
   const place = useFailoverPlaceStore();
 
   const selected = computed(() => {
@@ -42,15 +44,17 @@ export function useFailoverData(data: () => LatencyData) {
   let cache = new Map<string, LoadedFailover | undefined>();
   const { answer: loaded, error } = useLoader(
     () =>
-      run.info &&
       chooseBars(data().failovers, selected.value).map((failover) => ({ failover, key: getKey(failover) })),
     async (wanted) => {
       const next = new Map(wanted.map(({ key }) => [key, cache.get(key)]));
       const missing = wanted.filter(({ key }) => !cache.has(key));
+      // The time bar has usually read the rows of a saved run already.
+      const rows = incidents.loaded?.run;
+      const isCurrent = !run.live && rows?.info.durationNs === run.endNs;
       const added = await loadFailovers(
         run.query,
-        run.info ?? {},
         missing.map(({ failover }) => failover),
+        isCurrent ? rows : undefined,
       );
       for (const [at, { key }] of missing.entries()) next.set(key, added[at]);
       cache = next;

@@ -21,7 +21,10 @@ inWindow('browser', 'the elections of a run', (open) => {
     const rounds = page.getByRole('region', { name: 'Rounds' });
     const inspector = page.getByRole('complementary', { name: 'Inspector' });
     const findNode = async (role: string): Promise<string> =>
-      (await page.locator(`button[data-role="${role}"]`).first().getAttribute('data-node', WAIT)) ?? '';
+      (await page
+        .locator(`button[data-role="${role}"][data-status="running"]`)
+        .first()
+        .getAttribute('data-node', WAIT)) ?? '';
 
     await startCluster(page);
     const leader = await findNode('leader');

@@ -90,7 +90,7 @@ describe('in a simulated run', () => {
     const ask: TraceQueryFunction = (name, params) => Promise.resolve(trace.query(name, params));
     const { run, incidents } = await loadIncidents(ask);
     const all = listFailovers({ ...run, leaderless: run.periods, endNs: run.info.durationNs }, FULL_COVERAGE);
-    const loaded = await loadFailovers(ask, run.info, chooseBars(all, undefined));
+    const loaded = await loadFailovers(ask, chooseBars(all, undefined));
     return {
       loaded,
       linked: incidents.flatMap((incident) => findFailoverOfIncident(incident, run)?.startedNs ?? []),
