@@ -21,7 +21,9 @@ export const RUN_JSON_FIELD_DOCS: Fields<ScenarioResult> = {
   interrupted: 'true if the run was stopped before its steps finished; `ok` is then false',
   expectations:
     'a list of the expectations, each with `text`, `met` and `measured`. An item also has `judged: false` if it could not be evaluated, `atMs` if it failed at a known time, and `step` if a step declared it',
-  elections: 'a list of the elections, each with its phases, `leaderlessMs` and `downtimeMs`',
+  elections:
+    'a list of the elections, each with its phases, `leaderlessMs`, `downtimeMs` and [rounds](elections.md#in-json)',
+  openElection: 'the election that no node had won at the end, with its rounds; absent if there was none',
   leaderless:
     'every period in which no leader could commit, with or without an election: `atMs`, `leader`, `ms`, `endedBy`, `term`',
   safety:
