@@ -127,8 +127,8 @@ export async function compareRounds(
     );
     comparisons.equal(
       `${name}, rows`,
-      shown.map(({ outcome }) => outcome),
-      rounds.map(({ outcome }) => outcome),
+      shown.map(({ outcome }) => outcome).sort(),
+      rounds.map(({ outcome }) => outcome).sort(),
     );
   }
   return all;

@@ -52,6 +52,8 @@ export interface RoundsTable {
 
 /** This many rounds in a row with one outcome are folded. */
 const FOLDED_MIN = 3;
+/** If more rows than this remain, the rounds of one outcome are folded even if others lie between them. */
+const ROWS_MAX = 12;
 const NO_VOTER: VoteCell = {
   text: '',
   tone: 'quiet',
@@ -82,7 +84,7 @@ export function layOutRounds(explained: ElectionRounds, wording: RoundsWording, 
   const start = [loss, asleep, describeStart(explained, wording)].filter(Boolean).join(' ');
   const rows = [
     phase('detection', startedNs, !election && missing === 'not-recorded' ? null : waitMs, start),
-    ...foldRepeats(rounds).map((group) =>
+    ...foldRounds(rounds).map((group) =>
       group.length === 1 ? toRow(group[0]!) : toFoldedRow(group, toRow, wording),
     ),
   ];
@@ -170,6 +172,13 @@ function toRoundRow(
   };
 }
 
+function foldRounds(rounds: readonly ElectionRound[]): ElectionRound[][] {
+  const inOrder = foldRepeats(rounds);
+  if (inOrder.length <= ROWS_MAX) return inOrder;
+  const byOutcome = Map.groupBy(rounds.slice(0, -1), ({ outcome, pre }) => `${outcome} ${pre}`);
+  return [...byOutcome.values(), rounds.slice(-1)];
+}
+
 /** Groups the repeats of a failure. A passed PreVote, or a round that took no time, does not interrupt them. */
 function foldRepeats(rounds: readonly ElectionRound[]): ElectionRound[][] {
   const groups: ElectionRound[][] = [];
@@ -191,19 +200,19 @@ function toFoldedRow(
   toRow: (round: ElectionRound) => RoundRow,
   { words }: RoundsWording,
 ): RoundRow {
-  const [{ outcome, fromNs, ms }] = rounds as [ElectionRound];
-  const failed = rounds.filter((round) => round.outcome !== 'won');
-  const alike = failed.filter((round) => round.outcome === outcome && (round.ms > 0 || ms === 0));
-  const others =
-    failed.length > alike.length ? `, and ${formatCount(failed.length - alike.length)} in parallel` : '';
+  const [{ outcome, fromNs }] = rounds as [ElectionRound];
+  const ms = sumRoundsMs(rounds);
+  const alike = rounds.filter((round) => round.outcome === outcome && (round.ms > 0 || ms === 0));
+  const parallel = rounds.filter((round) => ms > 0 && round.ms === 0).length;
+  const others = parallel > 0 ? `, and ${formatCount(parallel)} in parallel` : '';
   const longest = alike.reduce((most, round) => (round.ms > most.ms ? round : most));
   const terms = rounds.map(({ term }) => term);
   return {
-    ...toRow({ ...longest, ms: sumRoundsMs(rounds) }),
+    ...toRow({ ...longest, ms }),
     fromNs,
     term: [...new Set([Math.min(...terms), Math.max(...terms)])].map(words.number).join('–'),
     isPreVote: alike.every(({ pre }) => pre),
-    result: `${pluralize(alike.length, outcome === 'split' ? 'split vote' : 'round')} like this${others}`,
+    result: `${pluralize(alike.length, outcome === 'split' ? 'split vote' : outcome === 'won' ? 'passed round' : 'failed round')} like this${others}`,
     folded: rounds.map(toRow),
   };
 }

@@ -161,3 +161,21 @@ it('shows that a higher ballot preempted a lower one', async () => {
 it.each([5, 12])('agrees with the tallies under random faults, seed %i', async (seed) => {
   expect((await explain(generateElections(seed), seed)).rounds.length).toBeGreaterThan(1);
 });
+
+it('fits a long election with alternating outcomes into a few rows', async () => {
+  const { rows, rounds, sentence } = await explain(
+    {
+      cluster: { nodes: 7, profile: 'etcd' },
+      workload: { clients: 1, perSecond: 20 },
+      steps: [
+        { loss: { on: 'all', share: '40%' } },
+        { after: '1s to 2s', kill: 'leader' },
+        { after: '15s', end: 'run' },
+      ],
+    },
+    15,
+  );
+  expect(rounds.length).toBeGreaterThan(50);
+  expect(rows.length).toBeLessThan(12);
+  expect(sentence).toContain('because vote requests or replies were lost');
+});
