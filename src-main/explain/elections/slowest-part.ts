@@ -101,11 +101,11 @@ function listParts(explained: ElectionRounds, { words, coverage }: RoundsWording
   ];
 }
 
-/** Returns the times without a running quorum, unless rounds that failed for that reason cover most of them. */
-function selectHiddenGaps({ quorumGaps, rounds }: ElectionRounds): ElectionRounds['quorumGaps'] {
+/** Returns the times without a running quorum, unless they are short, or failed rounds already show most of them. */
+function selectHiddenGaps({ quorumGaps, rounds, ms }: ElectionRounds): ElectionRounds['quorumGaps'] {
   const shown = rounds.filter(({ outcome }) => outcome === 'no-quorum');
   const hiddenMs = quorumGaps.reduce((sum, gap) => sum + measureOutsideMs(gap, shown), 0);
-  return hiddenMs > sumRoundsMs(shown) ? quorumGaps : [];
+  return hiddenMs > Math.max(sumRoundsMs(shown), ms * NOTABLE_SHARE) ? quorumGaps : [];
 }
 
 function measureOutsideMs(interval: TimeInterval, others: readonly TimeInterval[]): number {

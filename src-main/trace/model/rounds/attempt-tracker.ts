@@ -157,7 +157,8 @@ export class AttemptTracker {
   }
 
   #findTrigger({ reasonCode, cause }: EventOf<'role'>): Candidacy['trigger'] {
-    if (reasonCode === 'election-timeout') return 'timeout';
+    // For another system, the reason of a role event is only inferred.
+    if (reasonCode === 'election-timeout' && recordsDecisions(this.#source.coverage)) return 'timeout';
     const event = cause === undefined ? undefined : this.#source.findEvent(cause);
     if (event?.kind === 'operator') return 'operator';
     return event?.kind === 'deliver' && event.type === 'TimeoutNow' ? 'transfer' : undefined;
