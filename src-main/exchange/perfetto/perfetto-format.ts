@@ -82,7 +82,7 @@ class TraceEvents {
       const args = {
         leader: shown(leader),
         [fieldOf(this.#words.candidates)]: candidates.map(shown).join(' '),
-        [fieldOf(this.#words.splitVotes)]: isExact('splitVotes')
+        [fieldOf(this.#words.splitVotesExported)]: isExact('splitVotes')
           ? splitVotes
           : formatMeasure('splitVotes', coverage, splitVotes),
         ...(isExact('leaderless')

@@ -86,8 +86,13 @@ export function renderFigureCsv({ kind, xLabel, yLabel, series, categories = [] 
     ...rowsOf(`${name}, published`, published),
   ]);
   const bounds = hasBounds ? ['95% lower bound', '95% upper bound'] : [];
-  const header = ['Series', xLabel, kind === 'boxes' ? 'Quantile' : yLabel, ...bounds];
+  const header = ['Series', xLabel, kind === 'boxes' ? 'Quantile' : yLabel, ...bounds].map(toCsvHeader);
   if (hasShares) header.push('Share of unanswered writes');
   const skipped = series.length === 1 && series[0]?.name === '' ? 1 : 0;
   return addBomIfNeeded([header, ...rows].map((row) => formatCsvRow(row.slice(skipped))).join(''));
+}
+
+/** Other tools parse the CSV headers, so a measure keeps the title that it had in earlier releases. */
+function toCsvHeader(label: string): string {
+  return label.replace('Terms with two or more candidates and no winner', 'Split votes');
 }

@@ -91,7 +91,13 @@ const ALL: readonly MeasureDefinition[] = [
     unit: 'ms',
     missing: (scenario) => checkScenarioDisruptsLeader(scenario) ?? checkScenarioHasOperations(scenario),
   },
-  { id: 'splitVotes', title: 'Split votes', unit: 'count', rate: 'splitVoteRate', ...ELECTIONS },
+  {
+    id: 'splitVotes',
+    title: 'Terms with two or more candidates and no winner',
+    unit: 'count',
+    rate: 'splitVoteRate',
+    ...ELECTIONS,
+  },
   { id: 'termsWithoutLeader', title: 'Terms without a leader', unit: 'count', ...ELECTIONS },
   {
     id: 'leaderChanges',

@@ -15,6 +15,7 @@ import {
   formatEntryTerm,
 } from '../../api/index.ts';
 import type { Coverage, ElectionRow, LeaderlessPeriodRow, ProtocolVocabulary } from '../../api/index.ts';
+import { pluralize } from './format.ts';
 
 /** Formats a leaderless time: `493 ms`, `at least 59.3 s` or `unknown`. A lower bound is never rounded up. */
 function formatLeaderlessMs(ms: number, coverage: Coverage): string {
@@ -55,7 +56,7 @@ export function formatElectionPhases(election: ElectionRow): {
 }
 
 /**
- * Formats the leaderless time as a sum: `493 ms = 231 detect + 255 campaign, 1 split + 7 commit`. If the
+ * Formats the leaderless time as a sum: `493 ms = 231 detect + 255 campaign + 7 commit`. If the
  * total is not exact, returns only the headline.
  */
 export function formatElectionBreakdown(
@@ -68,7 +69,7 @@ export function formatElectionBreakdown(
   const total = formatLeaderlessTime(election);
   const { detection, campaign, commit } = formatElectionPhases(election);
   const short = (part: string): string => (total.endsWith(' ms') ? part.replace(' ms', '') : part);
-  const split = election.splitVotes > 0 ? `, ${election.splitVotes} ${words.split}` : '';
+  const split = election.splitVotes > 0 ? ` (${formatSplitVotes(election.splitVotes, words)})` : '';
   const none = election.firstCommitNs === null ? `, ${words.noCommit}` : `, ${words.nothingToCommit}`;
   const tail = election.firstCommitMs === null ? none : ` + ${short(commit)} ${words.commitShort}`;
   return `${total} = ${short(detection)} detection + ${short(campaign)} campaign${split}${tail}`;
@@ -102,6 +103,11 @@ export function formatElectionTerm({ term }: ElectionRow, words: ProtocolVocabul
 /** Formats an election's term together with the protocol's word for it: `term 5` or `an unknown term`. */
 export function formatLabelledElectionTerm({ term }: ElectionRow, words: ProtocolVocabulary): string {
   return term === 0 ? formatEntryTerm(term) : words.named(term);
+}
+
+/** Formats a number of terms with two or more candidates and no winner. */
+export function formatSplitVotes(count: number, words: ProtocolVocabulary = RAFT_VOCABULARY): string {
+  return pluralize(count, words.splitVote, words.splitVotes);
 }
 
 /** Lists the nodes that voted for the leader, as far as the trace records them. */

@@ -4,7 +4,7 @@ import { formatMeasurement } from '../../../src-main/explain/wording/format.ts';
 
 export interface TableColumn {
   readonly name: string;
-  /** The heading on screen, if `read` shows the values in another unit than the CSV has. */
+  /** The heading on screen, if it differs from the name in the CSV. */
   readonly heading?: string;
   /** Formats a number in this column. Default: a duration in ms with three significant digits. */
   readonly read?: (value: number) => string;

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, nextTick, useTemplateRef } from 'vue';
 import { describeRepeatsAfterSleep } from '../../../src-main/api/index.ts';
-import { pluralize } from '../../../src-main/explain/wording/format.ts';
+import { formatSplitVotes } from '../../../src-main/explain/wording/election-times.ts';
 import CommandButton from '../../components/CommandButton.vue';
 import { usePanel } from '../../stores/panels.ts';
 import ChangesNote from './ChangesNote.vue';
@@ -41,7 +41,7 @@ const slowest = computed(() => {
     row.open ? 'timed out at ' : '',
     formatMeasureAmount(value, store.unit),
     store.points.length > 1 ? ` with ${describeGridPoint(point)}` : '',
-    votes > 0 ? `, after ${pluralize(votes, 'split vote')}` : '',
+    votes > 0 ? `, after ${formatSplitVotes(votes)}` : '',
   ];
   const hasTrace = row.recorded || store.outcome?.engine === 'simulation';
   return { text: `${parts.join('')}.`, point: point.point, trial: row.trial, hasTrace };

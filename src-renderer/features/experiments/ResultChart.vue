@@ -29,7 +29,7 @@ import { formatCount, pluralize } from '../../../src-main/explain/wording/format
 import { useExperimentResultsStore } from './outcome-store.ts';
 import { useGridPointColours } from './point-colours.ts';
 import { buildTrialsTable } from './trials-table.ts';
-import { formatGridPointName, formatMeasureValue, idToHeading } from './grid-points.ts';
+import { formatGridPointName, formatMeasureValue, nameColumn } from './grid-points.ts';
 import { buildBoxPlotSql, buildDistributionsSql, RESULTS_FILE } from './results-sql.ts';
 
 /** The main chart of an experiment: the distributions of its configurations, and any published curves. */
@@ -191,7 +191,7 @@ const table = computed<ChartTable>(() => {
         })),
       ),
       ...['max', 'mean'].map((name) => ({ name, read: formatMeasureValue })),
-      ...names.map((name) => ({ name: idToHeading(name), read: formatPercent })),
+      ...names.map((name) => ({ ...nameColumn(name), read: formatPercent })),
       { name: 'max CDF gap to published curve', read: (share) => share.toFixed(3) },
       ...(reference === undefined
         ? []

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue';
 import InspectorSection from '../../components/InspectorSection.vue';
+import { formatSplitVotes } from '../../../src-main/explain/wording/election-times.ts';
 import { formatCount, pluralize } from '../../../src-main/explain/wording/format.ts';
 import { useExperimentResultsStore } from './outcome-store.ts';
 import { formatGridPointName, formatMeasureAmount } from './grid-points.ts';
@@ -24,9 +25,7 @@ const words = computed(() => {
   const votes =
     split === 0
       ? ''
-      : split === selected.length
-        ? ' All had split votes.'
-        : ` ${formatCount(split)} had split votes.`;
+      : ` ${split === selected.length ? 'All' : formatCount(split)} had a term with two or more candidates and no winner.`;
   return `${formatCount(selected.length)} of ${isWhole ? '' : 'the first '}${pluralize(rows.length, 'trial')}.${votes}`;
 });
 /**
@@ -48,7 +47,7 @@ const over = computed({
 });
 function sumOf(parts: Readonly<Record<string, number | null>>): string {
   const split = parts['splitVotes'] ?? 0;
-  return split > 0 ? pluralize(split, 'split vote') : '';
+  return split > 0 ? formatSplitVotes(split) : '';
 }
 </script>
 
@@ -81,7 +80,9 @@ function sumOf(parts: Readonly<Record<string, number | null>>): string {
           >{{ row.open ? '> ' : ''
           }}{{ row.value === null ? '–' : formatMeasureAmount(row.value, store.unit) }}</span
         >
-        <span class="min-w-0 flex-1 truncate pl-4 text-t2">{{ sumOf(row.parts) }}</span>
+        <span class="min-w-0 flex-1 truncate pl-4 text-t2" :title="sumOf(row.parts)">{{
+          sumOf(row.parts)
+        }}</span>
         <button
           v-if="row.recorded || isSimulated"
           type="button"

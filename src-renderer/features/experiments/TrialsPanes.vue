@@ -10,10 +10,11 @@ import ChartFrame from '../../components/charts/ChartFrame.vue';
 import PhasesChart from '../../components/charts/PhasesChart.vue';
 import TrialsChart from '../../components/charts/TrialsChart.vue';
 import { useAppearanceStore } from '../../stores/appearance.ts';
-import { formatCount, pluralize } from '../../../src-main/explain/wording/format.ts';
+import { formatSplitVotes } from '../../../src-main/explain/wording/election-times.ts';
+import { formatCount } from '../../../src-main/explain/wording/format.ts';
 import { useExperimentResultsStore } from './outcome-store.ts';
 import { useGridPointColours } from './point-colours.ts';
-import { formatGridPointName, formatMeasureAmount, formatMeasureValue, idToHeading } from './grid-points.ts';
+import { formatGridPointName, formatMeasureAmount, formatMeasureValue, nameColumn } from './grid-points.ts';
 import { buildElectionPhasesSql, buildTrialsSql, RESULTS_FILE } from './results-sql.ts';
 import SelectedTrials from './SelectedTrials.vue';
 
@@ -43,7 +44,7 @@ const tips = computed(() =>
     const votes = parts['splitVotes'] ?? 0;
     return {
       title: `trial ${trial}`,
-      sum: `${formatMeasureAmount(value ?? 0, store.unit)}${votes > 0 ? `, ${pluralize(votes, 'split vote')}` : ''}`,
+      sum: `${formatMeasureAmount(value ?? 0, store.unit)}${votes > 0 ? `, ${formatSplitVotes(votes)}` : ''}`,
     };
   }),
 );
@@ -99,7 +100,7 @@ const table = computed<ChartTable>(() => {
   return {
     columns: [
       { name: 'trial', read: formatCount },
-      ...[store.measure, ...others].map((part) => ({ name: idToHeading(part), read: formatMeasureValue })),
+      ...[store.measure, ...others].map((part) => ({ ...nameColumn(part), read: formatMeasureValue })),
       { name: 'timed out' },
     ],
     rows: store.selected.map((row) => ({

@@ -76,15 +76,10 @@ function describeComparison(
   return [size, significance, describeSplitRates([high, low])].filter(Boolean).join(' ');
 }
 
-/**
- * If the split-vote rates of two configurations differ by more than this, the summary names split votes as
- * the reason why one is slower.
- */
+/** The summary mentions `splitVoteRate` if it differs by more than this between two configurations. */
 const SPLITS_MORE = 0.05;
 
-/**
- * Describes how often each configuration had split votes, if that explains why the first one is slower.
- */
+/** Describes each configuration's `splitVoteRate`, if that may explain why the first one is slower. */
 function describeSplitRates(points: readonly GridPointResults[]): string {
   const shares = points.map(({ rates }) => rates['splitVoteRate']);
   const [slow, quick] = shares;
@@ -93,5 +88,5 @@ function describeSplitRates(points: readonly GridPointResults[]): string {
     (point, at) =>
       `${Number(((shares[at] ?? 0) * 100).toFixed(1))}%${at === 0 ? ' of the trials' : ''} with ${describeGridPoint(point)}`,
   );
-  return `Votes were split in ${parts.join(' and in ')}: nodes that time out together need another term.`;
+  return `A term had two or more candidates and no winner in ${parts.join(' and in ')}.`;
 }

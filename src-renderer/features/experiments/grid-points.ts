@@ -3,6 +3,7 @@ import {
   formatDuration,
   formatEffectSize,
   formatGridPointTitle,
+  RAFT_VOCABULARY,
   VISIBLE_CURVES_MAX,
 } from '../../../src-main/api/index.ts';
 import type {
@@ -37,14 +38,21 @@ export function describeGridPoint({ labels }: Pick<GridPointResults, 'labels'>):
   return named && numbered ? `${named} (${numbered})` : named || numbered;
 }
 
-/** Converts an id into a column heading: `splitVoteRate` → `split vote rate`. */
-export function idToHeading(id: string): string {
-  return id.replace(/[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`);
+/** The headings for ids that would be misleading as words. */
+const HEADINGS = new Map([
+  ['splitVotes', RAFT_VOCABULARY.splitVotes],
+  ['splitVoteRate', `trials with a ${RAFT_VOCABULARY.splitVote}`],
+]);
+
+/** Returns a column's name in a CSV file (`firstCommit` → `first commit`), and its heading on screen. */
+export function nameColumn(id: string): { name: string; heading: string } {
+  const name = id.replace(/[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`);
+  return { name, heading: HEADINGS.get(id) ?? name };
 }
 
-/** Returns the heading for the fraction of trials with an event: `splitVoteRate` → `split votes`. */
+/** Returns the heading for the fraction of trials with an event. */
 export function rateToHeading(rate: string): string {
-  return idToHeading(rate.replace(/Rate$/, 's'));
+  return HEADINGS.get(rate) ?? nameColumn(rate.replace(/Rate$/, 's')).heading;
 }
 
 /** Formats a measured value. Integers are shown exactly, and other numbers are rounded to three digits. */

@@ -44,7 +44,7 @@ export function buildElectionsTable(
       { name: 'campaign (ms)' },
       { name: `${words.firstCommit} (ms)` },
       { name: 'client downtime (ms)' },
-      { name: words.splitVotes, read: formatCount },
+      { name: words.splitVotesExported, heading: words.splitVotes, read: formatCount },
       ...['previous leader', words.candidates, `${words.votes} from`].map((name) => ({ name })),
     ],
     rows: elections.map((row) => ({

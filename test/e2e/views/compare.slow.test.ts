@@ -157,7 +157,7 @@ inOneWindow('desktop', 'comparing two runs', (look) => {
       .toEqual([count(a.termMax), count(b.termMax)]);
     const elections = [traces.b, traces.a].map((trace) => trace.query('elections', {}).elections);
     await expect
-      .poll(async () => (await figure(page, 'elections', 'split votes')).slice(0, 2))
+      .poll(async () => (await figure(page, 'elections', 'failed multi-candidate terms')).slice(0, 2))
       .toEqual(elections.map((rows) => count(rows.length)));
     await expectAccessible(page);
     await checkAllSizes(window, 'compare');

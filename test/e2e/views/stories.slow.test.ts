@@ -104,6 +104,6 @@ inWindow('browser', 'answering a user’s question', (open) => {
         /\d ms.*150–300 ms.*\d ms.*150–155 ms.*\+[\d.,]+ ms.*\+[\d.,]+%.*\b200\b.*longer.*150–155 ms/,
       )
       .waitFor({ timeout: WAIT_MS });
-    await page.getByText(/split.*\d%.*150–155 ms.*\d%.*150–300 ms/).waitFor();
+    await page.getByText(/no winner.*\d%.*150–155 ms.*\d%.*150–300 ms/).waitFor();
   });
 });

@@ -51,9 +51,12 @@ export interface ProtocolVocabulary {
    * restarted from its disk.
    */
   standsAgain(term: Term): string;
+  /** The title of the count of terms with two or more candidates and no winner. Their vote need not have been split. */
   readonly splitVotes: string;
-  /** The adjective for terms that ended without a winner, as in `2 split`. */
-  readonly split: string;
+  /** The singular of `splitVotes`. */
+  readonly splitVote: string;
+  /** The name of that count in CSV and Perfetto files, which other tools read. */
+  readonly splitVotesExported: string;
   readonly roles: Readonly<Record<Role, string>>;
   /** Formats a role with its term: `leader of term 5`. */
   roleIn(role: Role, term: Term): string;
@@ -130,8 +133,9 @@ export const RAFT_VOCABULARY: ProtocolVocabulary = {
   stood: 'started an election',
   paused: 'paused',
   standsAgain: (term) => `is asked to start the first election, and leads term ${term + 1} if it wins`,
-  splitVotes: 'split votes',
-  split: 'split',
+  splitVotes: 'failed multi-candidate terms',
+  splitVote: 'failed multi-candidate term',
+  splitVotesExported: 'split votes',
   roles: {
     leader: 'leader',
     candidate: 'candidate',
@@ -219,7 +223,8 @@ export const PAXOS_VOCABULARY: ProtocolVocabulary = {
   paused: 'paused',
   standsAgain: () => 'is asked to prepare a higher ballot first, and leads that ballot if a quorum promises',
   splitVotes: 'lost ballots',
-  split: 'lost',
+  splitVote: 'lost ballot',
+  splitVotesExported: 'lost ballots',
   roles: PAXOS_ROLES,
   roleIn: (role, ballot) =>
     `${PAXOS_ROLES[role]} ${role === 'candidate' ? '' : 'of '}ballot ${formatBallot(ballot)}`,
