@@ -2,6 +2,7 @@
 import { formatDuration } from '../../api/index.ts';
 import type { ElectionRound, ElectionRow, Nanoseconds, ProtocolVocabulary } from '../../api/index.ts';
 import { getElectionEndNs } from '../drawing/spans.ts';
+import { pluralize } from '../wording/format.ts';
 import { describeRound } from './describe-round.ts';
 
 /** A time range that is played at one speed. */
@@ -14,10 +15,11 @@ export interface ReplayPart {
 }
 
 /** Wall-clock times. The rounds share `election`, within the limits for one round. */
-const SHOWN_NS = { election: 20e9, roundMin: 2e9, roundMax: 10e9, commit: 3e9, outcome: 2e9 } as const;
+const SHOWN_NS = { election: 20e9, roundMin: 4e9, roundMax: 10e9, commit: 3e9, outcome: 2e9 } as const;
 /** The fractions of a round's wall-clock time before, during and after its messages. */
-const SHARES = { leadIn: 0.05, messages: 0.75, outcome: 0.2 } as const;
+const SHARES = { leadIn: 0.05, messages: 0.7, outcome: 0.25 } as const;
 const RATE_MIN = 1 / 1_000;
+const ROUNDS_MAX = 14;
 
 /** Returns a round speed, such as 1/300, at which `ns` of the run takes at most `shownNs`. */
 function chooseRate(ns: Nanoseconds, shownNs: Nanoseconds): number {
@@ -27,14 +29,32 @@ function chooseRate(ns: Nanoseconds, shownNs: Nanoseconds): number {
   return 1 / (Math.floor(timesSlower / step) * step);
 }
 
+/** A long election leaves out its PreVotes, and then the rounds in the middle. The first round is always played. */
+function selectRounds(rounds: readonly ElectionRound[]): readonly ElectionRound[] {
+  // A round that ran beside another one has no time of its own.
+  const timed = rounds.filter(({ fromNs, toNs, outcome }) => toNs > fromNs || outcome === 'won');
+  if (timed.length <= ROUNDS_MAX) return timed;
+  const kept = timed.filter(({ pre }, at) => !pre || at === 0);
+  return kept.toSpliced(ROUNDS_MAX / 2, Math.max(0, kept.length - ROUNDS_MAX));
+}
+
+/** Says what lies between a round's last message and `nextNs`, where the replay continues. */
+function describeSkip(round: ElectionRound, nextNs: Nanoseconds, rounds: readonly ElectionRound[]): string {
+  const time = formatDuration(nextNs - round.settledNs);
+  if (nextNs <= round.toNs) return `Skipping a wait of ${time}.`;
+  // The list of a very long election ends before its last round.
+  if (rounds.every(({ toNs }) => toNs < nextNs)) return `Skipping the remaining rounds (${time}).`;
+  const { length } = rounds.filter(({ fromNs }) => round.toNs <= fromNs && fromNs < nextNs);
+  return `Skipping ${pluralize(length, 'round')} (${time}).`;
+}
+
 /** Returns the parts in time order, or none if no round is recorded. */
 export function planElectionReplay(
   election: ElectionRow,
   rounds: readonly ElectionRound[],
   words: ProtocolVocabulary,
 ): ReplayPart[] {
-  // A round that ran beside another one has no time of its own.
-  const played = rounds.filter(({ fromNs, toNs, outcome }) => toNs > fromNs || outcome === 'won');
+  const played = selectRounds(rounds);
   if (played.length === 0) return [];
   const shownNs = Math.min(Math.max(SHOWN_NS.election / played.length, SHOWN_NS.roundMin), SHOWN_NS.roundMax);
   const parts: ReplayPart[] = [];
@@ -52,12 +72,11 @@ export function planElectionReplay(
     rate = chooseRate(settledNs - fromNs, shownNs * SHARES.messages);
     add(fromNs - shownNs * SHARES.leadIn * rate, settledNs);
     const untilNs = Math.min(toNs, settledNs + shownNs * SHARES.outcome * rate);
-    const wait = untilNs < toNs ? ` The replay skips a wait of ${formatDuration(toNs - settledNs)}.` : '';
-    caption = `${describeRound(round, words)}${wait}`;
+    const nextNs = played[at + 1]?.fromNs ?? election.electedNs;
+    caption = describeRound(round, words);
+    if (untilNs < nextNs) caption += ` ${describeSkip(round, nextNs, rounds)}`;
     add(settledNs, untilNs);
   }
-  if (played.every(({ toNs }) => toNs < election.electedNs))
-    caption = 'The replay skips the remaining rounds.';
   const endNs = getElectionEndNs(election);
   rate = Math.max(rate, chooseRate(endNs - election.electedNs, SHOWN_NS.commit));
   add(election.electedNs, endNs + SHOWN_NS.outcome * rate);

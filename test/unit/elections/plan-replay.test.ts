@@ -34,7 +34,9 @@ it.each<[string, object[], number, number]>([
   expect(countSeconds(parts)).toBeLessThan(secondsMax);
   const times = parts.flatMap(({ fromNs, untilNs }) => [fromNs, untilNs]);
   expect(times).toEqual(times.toSorted((a, b) => a - b));
-  for (const round of rounds) {
+  if (rounds.length > 14)
+    expect(parts.map(({ caption }) => caption).join()).toContain(`Skipping ${rounds.length - 14} rounds`);
+  for (const round of [...rounds.slice(0, 7), ...rounds.slice(-7)]) {
     expect(parts.some(({ fromNs, untilNs }) => fromNs <= round.fromNs && round.settledNs <= untilNs)).toBe(
       true,
     );
@@ -42,7 +44,7 @@ it.each<[string, object[], number, number]>([
       caption?.startsWith(describeRound(round, RAFT_VOCABULARY)),
     );
     expect(captioned[0].fromNs).toBe(round.settledNs);
-    expect(countSeconds(captioned)).toBeGreaterThanOrEqual(0.5);
+    expect(countSeconds(captioned)).toBeGreaterThanOrEqual(1);
   }
   expect(planElectionReplay(election, [], RAFT_VOCABULARY)).toEqual([]);
 });
