@@ -123,9 +123,7 @@ export async function gatherReportData<Picture>(
     closeUps,
     moments: sections.has('moments') ? await gatherBookmarks(context, info) : [],
     elections,
-    failovers: sections.has('elections')
-      ? await loadFailovers(ask, info, failovers.slice(0, SLOWEST_BARS))
-      : [],
+    failovers: sections.has('elections') ? await loadFailovers(ask, failovers.slice(0, SLOWEST_BARS)) : [],
     faults: (await ask('faults', {})).faults,
     exits: info.coverage.faults === 'none' ? (await ask('events', exits)).events : [],
     figures: await ask('figures', {}),
