@@ -71,7 +71,7 @@ onUnmounted(dispose);
             class="flex items-start justify-between gap-4"
             :class="half === 'writes' && 'mb-3'"
           >
-            <h1 class="text-[1.625rem] leading-8 font-bold tracking-tight">
+            <h1 class="text-large leading-8 font-bold tracking-tight text-balance @2xl:text-[1.625rem]">
               {{
                 half === 'writes'
                   ? 'What the clients saw'

@@ -40,7 +40,11 @@ const showsNodes = computed(
   <BookmarksPanel />
   <SelectedFinding />
   <MessageInspector v-if="selection.item?.kind === 'message'" :id="selection.item.id" />
-  <ElectionInspector v-else-if="selection.item?.kind === 'election'" :id="selection.item.id" />
+  <ElectionInspector
+    v-else-if="selection.item?.kind === 'election'"
+    :id="selection.item.id"
+    :key="selection.item.id"
+  />
   <BallotInspector v-else-if="selection.item?.kind === 'ballot'" :id="selection.item.id" />
   <FaultInspector v-else-if="selection.item?.kind === 'fault'" :id="selection.item.id" />
   <EventInspector v-else-if="selection.item?.kind === 'event'" :id="selection.item.id" />

@@ -62,23 +62,21 @@ const { answer: chain } = useTraceQuery('chain', () =>
   election.value ? { id: election.value.event, limit: CHAIN_ROWS } : null,
 );
 
-const { answer: loaded, error: roundsError } = useLoader(
+const { answer: rounds, error: roundsError } = useLoader(
   () => election.value,
-  async (row) => {
-    const [rounds, loss] = await Promise.all([
-      run.query('electionRounds', { election: row.number }),
-      createLossLoader(run.query)(row),
-    ]);
-    return { rounds, loss };
-  },
+  ({ number }) => run.query('electionRounds', { election: number }),
   // The trace file of a live run can be behind its snapshots.
   {
     pollMs: (): number | null =>
       run.live && rounds.value?.election?.firstCommitNs !== election.value?.firstCommitNs ? RETRY_MS : null,
   },
 );
-const rounds = computed(() => loaded.value?.rounds);
-const table = computed(() => rounds.value && layOutRounds(rounds.value, run, loaded.value?.loss?.sentence));
+// The loss takes many queries, so the rounds do not wait for it.
+const { answer: loss } = useLoader(
+  () => rounds.value && { startedNs: rounds.value.startedNs },
+  (failover) => createLossLoader(run.query)(failover),
+);
+const table = computed(() => rounds.value && layOutRounds(rounds.value, run, loss.value?.sentence));
 
 function listPhases(row: ElectionRow): LabelledValue[] {
   const { detection, campaign, commit } = formatElectionPhases(row);
@@ -136,6 +134,14 @@ const sections = computed(() =>
         </h3>
       </div>
       <p class="mb-1.5 font-semibold">{{ capitalize(formatElectionHeadline(election, run.coverage)) }}</p>
+      <div class="my-2.5 flex flex-wrap gap-2">
+        <button type="button" class="button button-primary" @click="timeline.replayElection(election)">
+          Replay this election
+        </button>
+        <button type="button" class="button" @click="timeline.showElection(election)">
+          {{ view.name === 'timeline' ? 'Zoom to it' : 'Show on the Timeline' }}
+        </button>
+      </div>
       <p v-if="roundsError" class="text-fault">{{ roundsError }}</p>
       <section v-else-if="table" aria-label="What happened">
         <p>{{ table.sentence }}. <PaperSections v-bind="sections" /></p>
@@ -148,14 +154,6 @@ const sections = computed(() =>
           Show the full table
         </button>
       </section>
-      <div class="mt-2.5 flex flex-wrap gap-2">
-        <button type="button" class="button button-primary" @click="timeline.replayElection(election)">
-          Replay this election
-        </button>
-        <button type="button" class="button" @click="timeline.showElection(election)">
-          {{ view.name === 'timeline' ? 'Zoom to it' : 'Show on the Timeline' }}
-        </button>
-      </div>
       <InspectorDetails :facts="facts" />
     </template>
     <p v-else-if="!isLoading" class="text-t3">This election is not in the run.</p>

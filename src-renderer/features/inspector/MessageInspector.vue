@@ -106,7 +106,7 @@ function timeFacts({
       <div class="mb-1.5 flex flex-wrap items-center gap-2">
         <h3 class="text-title font-semibold">{{ message.type }}</h3>
         <span class="mono">{{ message.from }} → {{ message.to }}</span>
-        <span class="badge" :class="tone">{{
+        <span class="badge bg-s2" :class="tone">{{
           isHeld ? 'held' : message.fate === 'under-way' ? 'in flight' : message.fate
         }}</span>
       </div>

@@ -33,7 +33,6 @@ const scaleMs = computed(() => {
       :key="bar.startedNs"
       type="button"
       class="col-span-full grid min-h-7 cursor-pointer grid-cols-subgrid items-center rounded-md px-2.5 text-left hover:bg-s2 aria-pressed:bg-s2"
-      :aria-label="`${bar.start}, ${bar.label}: ${bar.time}`"
       :aria-pressed="bar.startedNs === selectedNs"
       data-testid="failover"
       @click="emit('choose', at)"

@@ -15,6 +15,8 @@ import type { LatencyData } from './latency-data.ts';
 
 /** In a live run, late votes can still change the rounds for this long after a failover. */
 const SETTLE_NS = 3e9;
+/** An open election is read again as it grows, which may take only this share of the time. */
+const LIVE_SHARE_MAX = 1 / 4;
 
 /** Chooses the failover whose rounds are shown, and loads the failovers that have a bar. */
 export function useFailoverData(data: () => LatencyData) {
@@ -41,11 +43,13 @@ export function useFailoverData(data: () => LatencyData) {
     const settledNs = failover.startedNs + failover.ms * 1e6 + SETTLE_NS;
     return JSON.stringify([run.runId, run.live && Math.min(endNs, settledNs), failover]);
   }
+  let tookMs = 0;
   let cache = new Map<string, LoadedFailover | undefined>();
   const { answer: loaded, error } = useLoader(
     () =>
       chooseBars(data().failovers, selected.value).map((failover) => ({ failover, key: getKey(failover) })),
     async (wanted) => {
+      const startedMs = performance.now();
       const next = new Map(wanted.map(({ key }) => [key, cache.get(key)]));
       const missing = wanted.filter(({ key }) => !cache.has(key));
       // The time bar has usually read the rows of a saved run already.
@@ -56,11 +60,16 @@ export function useFailoverData(data: () => LatencyData) {
         missing.map(({ failover }) => failover),
         isCurrent ? rows : undefined,
       );
-      for (const [at, { key }] of missing.entries()) next.set(key, added[at]);
+      for (const [at, { key, failover }] of missing.entries()) {
+        // An open failover has no rounds if a node has won it since it was listed.
+        const previous = [...cache.values()].find((one) => one?.startedNs === failover.startedNs);
+        next.set(key, run.live && previous && added[at]?.rounds === null ? previous : added[at]);
+      }
+      tookMs = performance.now() - startedMs;
       cache = next;
       return [...next.values()].filter((failover) => failover !== undefined);
     },
-    { showsOutdated: true },
+    { showsOutdated: true, minIntervalMs: () => (run.live ? tookMs / LIVE_SHARE_MAX : 0) },
   );
   /** The previous rounds stay until the selected ones have loaded, so that the page does not jump. */
   const shown = computed<LoadedFailover | undefined>((previous) => {

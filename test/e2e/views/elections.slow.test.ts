@@ -48,8 +48,8 @@ inWindow('browser', 'the elections of a run', (open) => {
     }
     await goTo(page, 'Latency');
     await page.getByRole('heading', { name: /another has no winner yet/ }).waitFor(WAIT);
-    const before = await bars.last().getAttribute('aria-label');
-    await expect.poll(() => bars.last().getAttribute('aria-label')).not.toBe(before);
+    const before = await bars.last().innerText();
+    await expect.poll(() => bars.last().innerText()).not.toBe(before);
     await rounds.getByRole('button', { expanded: false }).first().click(WAIT);
     await expect.poll(() => rounds.getByRole('row').count()).toBeGreaterThan(5);
 
@@ -61,6 +61,7 @@ inWindow('browser', 'the elections of a run', (open) => {
     await checkAllSizes(window, 'elections');
     await rounds.getByRole('button', { name: /^✓:/ }).first().click();
     await inspector.getByRole('heading', { name: 'RequestVoteReply' }).waitFor();
+    await page.waitForURL(/select=message/);
     await page.reload();
     await rounds.getByRole('button', { pressed: true }).waitFor(WAIT);
     await expectAccessible(page);
@@ -73,6 +74,8 @@ inWindow('browser', 'the elections of a run', (open) => {
     );
 
     await button('First election').click();
+    await goTo(page, 'Timeline');
+    await button('Show the full table').click();
     await bars.filter({ hasText: 'First election' }).waitFor();
     await goTo(page, 'Summary');
     await button('Show the election').click();
