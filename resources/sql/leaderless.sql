@@ -47,7 +47,8 @@ period AS (
   UNION ALL
   SELECT from_ns, NULL, iif(elections = 0, leader, NULL), NULL, NULL FROM since WHERE back_pos IS NULL
   UNION ALL
-  SELECT started_ns, iif(is_to_commit, NULL, iif(first_commit_ms IS NULL, elected_ns, first_commit_ns)), previous_leader,
+  SELECT started_ns, iif(is_to_commit, NULL, iif(first_commit_ms IS NULL, elected_ns, first_commit_ns)),
+    first_value(previous_leader) OVER (PARTITION BY started_ns ORDER BY number),
     iif(is_to_commit, NULL, iif(first_commit_ms IS NULL, 'election', 'commit')), number
   FROM elected WHERE number > 1
 ),

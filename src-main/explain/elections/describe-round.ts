@@ -2,7 +2,7 @@
 import { formatDuration } from '../../api/index.ts';
 import type { Candidacy, ElectionRound, NodeId, ProtocolVocabulary, Vote } from '../../api/index.ts';
 import { findLeadingCandidacy } from '../../trace/model/rounds/group-rounds.ts';
-import { hasStatus } from '../../trace/model/rounds/judge-candidacies.ts';
+import { hasStatus, isCutOff } from '../../trace/model/rounds/judge-candidacies.ts';
 import { compareNodeIds } from '../../trace/model/state/reducer.ts';
 import { capitalize, formatList, pluralize } from '../wording/format.ts';
 
@@ -28,8 +28,11 @@ export function describeOutcome(rounds: readonly ElectionRound[], words: Protoco
       return `${formatList(sortNodes(rounds.flatMap(({ candidates }) => candidates)))} split the vote`;
     case 'log-behind':
       return nodes.length === 1 ? `${names}'s log was behind` : `the logs of ${names} were behind`;
-    case 'no-quorum':
-      return `${names} could not reach a quorum (${describeUnavailable(votes)})`;
+    case 'no-quorum': {
+      const why = describeUnavailable(votes);
+      const wasAtOnce = leading.some((one) => describeUnavailable(one.votes) === why);
+      return `${names} could not reach a quorum (${wasAtOnce ? '' : 'at different times, '}${why})`;
+    }
     case 'messages-lost':
       return `${words.vote} requests or replies were lost`;
     case 'timed-out':
@@ -61,7 +64,7 @@ function describeUnavailable(votes: readonly Vote[]): string {
     const nodes = sortNodes(votes.filter(hasStatus(status)).map(({ voter }) => voter));
     return nodes.length === 0 ? [] : `${formatList(nodes)} ${nodes.length === 1 ? 'was' : 'were'} ${status}`;
   });
-  const isCut = votes.some(({ reasonCode }) => reasonCode === 'link-cut');
+  const isCut = votes.some(isCutOff);
   return [...(isCut ? ['links were cut'] : []), ...absent].join('; ');
 }
 

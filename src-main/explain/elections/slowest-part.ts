@@ -3,7 +3,7 @@ import { formatMeasure, formatMilliseconds, getMeasureCertainty } from '../../ap
 import type { Coverage, ElectionRound, ElectionRounds, NodeId, ProtocolVocabulary } from '../../api/index.ts';
 import { spellCount } from '../../text/words.ts';
 import { findLeadingCandidacy } from '../../trace/model/rounds/group-rounds.ts';
-import { hasStatus, isEnough } from '../../trace/model/rounds/judge-candidacies.ts';
+import { isEnough } from '../../trace/model/rounds/judge-candidacies.ts';
 import { capitalize, formatList } from '../wording/format.ts';
 import { describeOutcome, sortNodes } from './describe-round.ts';
 import {
@@ -64,34 +64,35 @@ export function listNotableParts(explained: ElectionRounds, wording: RoundsWordi
 function listParts(explained: ElectionRounds, { words, coverage }: RoundsWording): ElectionPart[] {
   const { election, startedNs } = explained;
   const gaps = selectHiddenGaps(explained);
-  const idle = countIdleRounds(explained.rounds);
-  const rounds = explained.rounds
+  const all = explained.rounds.flatMap(separateEarlyLoser);
+  const idle = countIdleRounds(all);
+  const rounds = all
     .slice(idle)
-    .flatMap(separateEarlyLoser)
     .map((round) => ({ ...round, ms: measureOutsideMs(round, gaps) }))
     .filter(({ ms }) => ms > 0);
   const isVoting = ({ outcome }: ElectionRound): boolean => outcome === 'won' || outcome === 'pending';
   const [failed, voting] = [rounds.filter((round) => !isVoting(round)), rounds.filter(isVoting)];
-  const first = explained.rounds[idle];
+  const first = all[idle];
   const waitMs = measureOutsideMs(
     { fromNs: startedNs, toNs: first?.fromNs ?? startedNs + Math.round(explained.waitMs * 1e6) },
     gaps,
   );
   const wait = formatMeasure('detection', coverage, waitMs, formatMilliseconds);
-  const where = idle > 0 ? ' in the connected majority' : '';
+  const where = idle > 0 ? ' that could win' : '';
+  const timeout = idle > 0 ? `the election timeout of ${first?.candidacies[0]?.node}` : 'an election timeout';
   const commitMs = election?.firstCommitMs ?? 0;
   const gapMs = getTotalDurationNs(gaps) / 1e6;
   const absent = sortNodes(gaps.flatMap(({ nodes }) => nodes));
   return [
     { kind: 'failures', ms: sumRoundsMs(failed), text: describeFailures(failed, words) },
     first?.candidacies[0]?.trigger === 'timeout' && !explained.wasAsleep
-      ? { kind: 'timeout', ms: waitMs, text: `waiting for an election timeout${where} took ${wait}` }
+      ? { kind: 'timeout', ms: waitMs, text: `waiting for ${timeout} took ${wait}` }
       : { kind: 'wait', ms: waitMs, text: `no node${where} ${words.stood} for ${wait}` },
     { kind: 'voting', ms: sumRoundsMs(voting), text: describeVoting(voting, words) },
     {
       kind: 'commit',
       ms: commitMs,
-      text: `the new leader took ${formatMilliseconds(commitMs)} to ${words.toCommit}`,
+      text: `the new leader took ${formatMilliseconds(commitMs)} to ${words.toCommit}${(explained.untilFirstEntryMs ?? 0) > commitMs / 2 ? `, mostly before it ${words.created} its first ${words.value}` : ''}`,
     },
     {
       kind: 'no-quorum',
@@ -104,8 +105,16 @@ function listParts(explained: ElectionRounds, { words, coverage }: RoundsWording
 /** Returns the times without a running quorum, unless they are short, or failed rounds already show most of them. */
 function selectHiddenGaps({ quorumGaps, rounds, ms }: ElectionRounds): ElectionRounds['quorumGaps'] {
   const shown = rounds.filter(({ outcome }) => outcome === 'no-quorum');
-  const hiddenMs = quorumGaps.reduce((sum, gap) => sum + measureOutsideMs(gap, shown), 0);
-  return hiddenMs > Math.max(sumRoundsMs(shown), ms * NOTABLE_SHARE) ? quorumGaps : [];
+  // A pause during a winning round cost nothing if another voter was slower.
+  const unaffected = rounds.filter(
+    ({ outcome, candidacies }) =>
+      outcome === 'won' && candidacies.length === 1 && candidacies[0]?.lastVote?.paused === undefined,
+  );
+  const gaps = quorumGaps.flatMap((gap) =>
+    findUncoveredIntervals(unaffected, gap).map((part) => ({ ...gap, ...part })),
+  );
+  const hiddenMs = gaps.reduce((sum, gap) => sum + measureOutsideMs(gap, shown), 0);
+  return hiddenMs > Math.max(sumRoundsMs(shown), ms * NOTABLE_SHARE) ? gaps : [];
 }
 
 function measureOutsideMs(interval: TimeInterval, others: readonly TimeInterval[]): number {
@@ -128,21 +137,28 @@ function describePhases(
 }
 
 /**
- * Counts the first rounds if they are those of a cut-off minority, while the nodes that later voted were still waiting
- * for their first timeout. Such rounds delayed nothing.
+ * Counts the first rounds if they are those of a cut-off minority or refused PreVotes, while the nodes that later
+ * voted were still waiting for their first timeout. Such rounds delayed nothing.
  */
 function countIdleRounds(rounds: readonly ElectionRound[]): number {
-  const count = rounds.findIndex(({ outcome }) => outcome !== 'no-quorum');
-  if (count <= 0) return 0;
-  const affected = new Set<NodeId>(
-    rounds
-      .slice(0, count)
-      .flatMap(({ candidacies }) => candidacies.flatMap(({ votes }) => votes))
-      .filter((vote) => vote.reasonCode !== 'link-cut' || hasStatus('reply-lost')(vote))
-      .map(({ voter }) => voter),
+  const count = rounds.findIndex(
+    ({ outcome, pre }) => outcome !== 'no-quorum' && !(pre && outcome === 'refused'),
   );
+  if (count <= 0) return 0;
+  // A PreVote changes no voter's term or timer.
+  const listAffected = ({ outcome, candidates, candidacies }: ElectionRound): readonly NodeId[] =>
+    outcome === 'refused'
+      ? candidates
+      : candidacies
+          .flatMap(({ votes }) => votes)
+          .filter(({ reasonCode, status }) => reasonCode !== 'link-cut' || status === 'reply-lost')
+          .map(({ voter }) => voter);
+  const affected = new Set(rounds.slice(0, count).flatMap(listAffected));
   const next = findLeadingCandidacy(rounds[count]!.candidacies);
-  return !affected.has(next.node) && isEnough(next, ({ voter }) => !affected.has(voter)) ? count : 0;
+  const isSeparate =
+    rounds.slice(0, count).every(({ outcome }) => outcome === 'refused') ||
+    isEnough(next, ({ voter }) => !affected.has(voter));
+  return isSeparate && !affected.has(next.node) ? count : 0;
 }
 
 /** If a rival had already failed when the winner started in the same term, that time belongs to the rival's failure. */
@@ -154,7 +170,7 @@ function separateEarlyLoser(round: ElectionRound): ElectionRound[] {
   const { outcome } = findLeadingCandidacy(candidacies);
   return [
     { ...round, toNs: winner.startedNs, outcome, candidacies },
-    { ...round, fromNs: winner.startedNs },
+    { ...round, fromNs: winner.startedNs, candidacies: [winner] },
   ];
 }
 
@@ -168,7 +184,7 @@ function describeVoting(rounds: readonly ElectionRound[], words: ProtocolVocabul
   const nodesMs = votes.reduce((sum, vote) => sum + vote.requestMs + vote.replyMs, 0);
   // Part of these times may be outside the rounds, if a candidacy began before the failover.
   const mostMs = ms / 2 + Math.max(0, transitMs + nodesMs - ms);
-  if (transitMs > mostMs) return `${text}, mostly to deliver the messages`;
+  if (transitMs > mostMs) return `${text}, mostly while messages were in transit or waiting to be read`;
   return nodesMs > mostMs ? `${text}, mostly for the nodes to store and send them` : text;
 }
 

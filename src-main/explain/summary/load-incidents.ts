@@ -8,6 +8,7 @@ import type {
   TraceInfo,
   TraceQueryFunction,
 } from '../../api/index.ts';
+import { nameLostLeaders } from '../../trace/model/elections/leaderless-periods.ts';
 import { sumDurationsNs } from '../../trace/model/outages/outage-tracker.ts';
 import { addTroubles } from './add-troubles.ts';
 import { reviseLastPeriod } from './claims.ts';
@@ -59,7 +60,9 @@ export async function loadRunRows(ask: TraceQueryFunction): Promise<RunRows> {
     elections: (await ask('elections', {})).elections,
     faults: await loadFaults(ask, info),
   };
-  return reviseLastPeriod(ask, { ...rows, unsentMessages: await loadUnsentMessages(ask, rows) });
+  // Earlier versions stored the leader before a period's last election.
+  const periods = nameLostLeaders(rows.periods, rows.elections);
+  return reviseLastPeriod(ask, { ...rows, periods, unsentMessages: await loadUnsentMessages(ask, rows) });
 }
 
 export async function loadIncidents(ask: TraceQueryFunction): Promise<RunIncidents> {

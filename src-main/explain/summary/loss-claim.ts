@@ -78,6 +78,7 @@ export async function claimLoss(
     claimPromptReport(facts) ??
     (await claimHigherTerm(ask, facts, won)) ??
     claimBlockedQuorum(facts) ??
+    (await claimFailedTransfer(ask, facts)) ??
     claimSilentLoss(facts)
   );
 }
@@ -168,6 +169,17 @@ function claimBlockedQuorum({ triggers, next, base }: LossFacts): LossClaim | un
   return triggers.length > 0 && !wasOusted
     ? { ...base, how: 'lost-quorum', ...citeFaults(triggers) }
     : undefined;
+}
+
+/** The leader asked a follower to start an election, which then deposed it. No follower had missed the leader. */
+async function claimFailedTransfer(
+  ask: TraceQueryFunction,
+  { reported, isRecorded, base }: LossFacts,
+): Promise<LossClaim | undefined> {
+  if (!isRecorded || reported.how !== 'deposed' || reported.reportedNs === undefined) return undefined;
+  const filter = { kinds: ['deliver' as const], types: ['TimeoutNow'] };
+  const { events } = await ask('events', { fromNs: base.atNs, toNs: reported.reportedNs, limit: 1, filter });
+  return events.length > 0 ? reported : undefined;
 }
 
 /** A recording has every event, so a leader that did nothing itself was cut off from its followers' support. */

@@ -67,7 +67,7 @@ export class LeaderlessPeriods {
     { interruptions, sinceNs, lost }: UnelectedTime,
     isCommitPending: boolean,
   ): LeaderlessPeriodRow[] {
-    const ended = elections.slice(1).map(getPeriodEndedBy);
+    const ended = nameLostLeaders(elections.slice(1).map(getPeriodEndedBy), elections);
     const last = ended.at(-1);
     if (isCommitPending && last !== undefined) Object.assign(last, STILL_OPEN);
     const knownNs = this.#stored.at(-1)?.toNs ?? 0;
@@ -92,4 +92,16 @@ export function getPeriodEndedBy(election: ElectionRow): LeaderlessPeriodRow {
   const { number, previousLeader: leader, startedNs: fromNs, firstCommitMs } = election;
   const toNs = fromNs + Math.round(getLeaderlessTimeMs(election) * 1e6);
   return { leader, fromNs, toNs, endedBy: firstCommitMs === null ? 'election' : 'commit', election: number };
+}
+
+/** If a period had several elections, its lost leader is the one before the first of them. */
+export function nameLostLeaders(
+  periods: readonly LeaderlessPeriodRow[],
+  elections: readonly ElectionRow[],
+): LeaderlessPeriodRow[] {
+  const byStart = Map.groupBy(elections.slice(1), ({ startedNs }) => startedNs);
+  return periods.map((period) => {
+    const [first, second] = byStart.get(period.fromNs) ?? [];
+    return first && second && period.election !== null ? { ...period, leader: first.previousLeader } : period;
+  });
 }

@@ -16,7 +16,7 @@ import type { Candidacy, Vote } from './election-rounds.ts';
 const REQUESTS: readonly string[] = ROUND_TRIPS.election[0];
 const REPLIES: readonly string[] = [...ROUND_TRIPS.election[1], 'Reject'];
 /** The tracker needs the `send` and `deliver` events of only these messages. */
-export const ATTEMPT_MESSAGE_TYPES: readonly string[] = [...REQUESTS, ...REPLIES];
+export const ATTEMPT_MESSAGE_TYPES: readonly string[] = [...REQUESTS, ...REPLIES, 'TimeoutNow'];
 
 type Absence = 'down' | 'paused' | undefined;
 
@@ -26,6 +26,8 @@ export interface Exchange {
   readonly voter: NodeId;
   absenceAtRequest: Absence;
   absenceAtEnd?: Absence;
+  /** Set if the voter was paused after the candidacy began, and before it replied. */
+  wasPaused?: true;
   /** True if a fault blocked the request or the reply. */
   isCut: boolean;
   request?: MessageDetail;
@@ -76,6 +78,8 @@ export class AttemptTracker {
   readonly #latest = new Map<NodeId, Attempt>();
   /** By the id of a request, of its delivery, and of its reply. */
   readonly #exchanges = new Map<EventId, Exchange>();
+  /** For each node, the term of the leader that last asked it to take over. */
+  readonly #transfers = new Map<NodeId, Term>();
   readonly #votes = new Map<string, NodeId>();
 
   /** @param state The state before the first event. The tracker changes it. */
@@ -156,9 +160,13 @@ export class AttemptTracker {
     (isKnown ? latest : this.#start(source, sought, isPre, atNs, this.#findTrigger(event))).hasRole = true;
   }
 
-  #findTrigger({ reasonCode, cause }: EventOf<'role'>): Candidacy['trigger'] {
-    // For another system, the reason of a role event is only inferred.
-    if (reasonCode === 'election-timeout' && recordsDecisions(this.#source.coverage)) return 'timeout';
+  #findTrigger({ source, from, to, term, reasonCode, cause }: EventOf<'role'>): Candidacy['trigger'] {
+    // The role events of another system have no cause, and their reasons are only inferred.
+    if (!recordsDecisions(this.#source.coverage))
+      return from === 'follower' && to === 'candidate' && this.#transfers.get(source) === term - 1
+        ? 'transfer'
+        : undefined;
+    if (reasonCode === 'election-timeout') return 'timeout';
     const event = cause === undefined ? undefined : this.#source.findEvent(cause);
     if (event?.kind === 'operator') return 'operator';
     return event?.kind === 'deliver' && event.type === 'TimeoutNow' ? 'transfer' : undefined;
@@ -218,6 +226,10 @@ export class AttemptTracker {
   }
 
   #halt({ kind, node, atNs }: EventOf<'process-exited' | 'process-paused'>): void {
+    for (const { exchanges, end } of this.#latest.values()) {
+      const exchange = exchanges.get(node);
+      if (exchange && !end && !exchange.reply && kind === 'process-paused') exchange.wasPaused = true;
+    }
     const attempt = this.#latest.get(node);
     if (!attempt) return;
     attempt.abandonedNs ??= atNs;
@@ -257,6 +269,7 @@ export class AttemptTracker {
 
   #deliver(event: EventOf<'deliver'>): void {
     const { source, from, type, term, message, atNs } = event;
+    if (type === 'TimeoutNow') this.#transfers.set(source, term);
     const exchange = this.#exchanges.get(message);
     if (exchange) this.#touch(exchange.attempt, atNs);
     if (REQUESTS.includes(type)) {

@@ -34,6 +34,8 @@ export interface Vote {
    * had the request, and had not yet replied.
    */
   readonly reasonCode?: 'log-behind' | 'voted-for-rival' | 'higher-term' | 'link-cut' | 'slow-voter';
+  /** Set if the voter refused, and a fault blocked its reply, so that a vote would not have arrived either. */
+  readonly isReplyCut?: true;
   /** The recorded reason for a refusal or a loss. It is only quoted. */
   readonly reason?: string;
   /** The candidate that got this vote, if it was cast but did not count for this candidacy. */
@@ -131,6 +133,8 @@ export interface ElectionRounds {
   readonly quorumGaps: readonly QuorumGap[];
   /** The part of the campaign that follows the listed rounds. In a run from server logs, it is the whole campaign. */
   readonly unknownMs: number;
+  /** The part of `firstCommitMs` in which the leader had no entry to commit. Absent if that is unknown. */
+  readonly untilFirstEntryMs?: number;
   /** Why rounds are missing, if any are. */
   readonly missing?: 'not-recorded' | 'too-many';
 }

@@ -25,8 +25,12 @@ export function hasStatus(...statuses: VoteStatus[]): VoteTest {
 }
 
 /** True if the voter was down, paused or cut off. */
-export function isUnavailable({ status, reasonCode }: Vote): boolean {
-  return status === 'down' || status === 'paused' || reasonCode === 'link-cut';
+function isUnavailable(vote: Vote): boolean {
+  return hasStatus('down', 'paused')(vote) || isCutOff(vote);
+}
+
+export function isCutOff({ reasonCode, isReplyCut }: Vote): boolean {
+  return reasonCode === 'link-cut' || isReplyCut === true;
 }
 
 /** True if a quorum voted for the candidate, whether or not the votes reached it. */
@@ -105,7 +109,7 @@ function measureLastVote({ node, exchanges, wasPaused }: Attempt): Pick<Candidac
     counted.sentNs < request.deliveredNs
   )
     return {};
-  const paused = wasPaused ? node : last.absenceAtRequest === 'paused' && last.voter;
+  const paused = wasPaused ? node : (last.absenceAtRequest === 'paused' || last.wasPaused) && last.voter;
   return {
     lastVote: {
       voter: last.voter,

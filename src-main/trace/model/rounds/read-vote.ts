@@ -25,7 +25,11 @@ function readAnswer(exchange: Exchange, votedFor: NodeId | undefined, coverage: 
   const isOwn = recordsDecisions(coverage);
   // The lab delivers to the socket of another system even while its process is paused.
   const hasReplied = reply !== undefined && reply.sentNs <= (attempt.end?.atNs ?? Infinity);
-  if (exchange.refusal && (isOwn || hasReplied)) return readRefusal(exchange, votedFor);
+  if (exchange.refusal && (isOwn || hasReplied))
+    return {
+      ...readRefusal(exchange, votedFor),
+      ...(exchange.isCut && reply?.deliveredNs === null && { isReplyCut: true }),
+    };
   const isCast = reply?.granted === true || (!attempt.isPre && votedFor === attempt.node);
   const cast = isCast && { votedFor: attempt.node };
   if (hasReplied) return { ...readFate(reply, 'reply-lost', exchange, coverage), ...cast };
@@ -54,7 +58,7 @@ function readUndelivered(exchange: Exchange, coverage: Coverage): Answer {
 
 /** Explains a message that was sent, and was not delivered during the candidacy. */
 function readFate(
-  { fate, reason }: MessageRow,
+  { fate, reason, arrivedNs }: MessageRow,
   lost: 'request-lost' | 'reply-lost',
   { attempt, isCut }: Exchange,
   coverage: Coverage,
@@ -62,8 +66,8 @@ function readFate(
   if (fate !== 'dropped' && fate !== 'delivered' && coverage.messages !== 'full')
     return { status: 'unknown' };
   const cut = isCut && ({ reasonCode: 'link-cut' } as const);
-  // A message that was in flight when the run ended, or when its candidate went down, is no loss in the network.
-  const isLost = fate === 'dropped' || (fate === 'lost' && attempt.end !== undefined);
+  // A message that was held or in flight when the run ended, or when its candidate went down, is no loss in the network.
+  const isLost = fate === 'dropped' || (fate === 'lost' && arrivedNs === null && attempt.end !== undefined);
   if (isLost && (isCut || lost === 'request-lost' || attempt.end?.how !== 'interrupted'))
     return { status: lost, ...cut, ...(reason !== null && { reason }) };
   if (cut) return { status: 'unreachable', ...cut };

@@ -83,9 +83,22 @@ export function queryElectionRounds(
     ...failover,
     waitMs: ((found.rounds[0]?.fromNs ?? untilNs) - fromNs) / 1e6,
     ...found,
+    ...(election && measureFirstEntry(trace, election)),
     unknownMs: (toNs - untilNs) / 1e6,
     ...(untilNs < toNs && { missing: 'too-many' }),
   };
+}
+
+/** A leader that writes no entry of its own when it is elected must wait for a client. */
+function measureFirstEntry(
+  trace: QueryableTrace,
+  { leader, electedNs, firstCommitNs }: ElectionRow,
+): Pick<ElectionRounds, 'untilFirstEntryMs'> {
+  const atNs = trace
+    .statement(`SELECT min(at_ns) ${buildEventSelectionSql(['append', 'accept'])} AND source = ?`)
+    .pluck()
+    .get(electedNs, (firstCommitNs ?? 0) + 1, leader) as Nanoseconds | null;
+  return atNs === null ? {} : { untilFirstEntryMs: (atNs - electedNs) / 1e6 };
 }
 
 function findOpenElection(

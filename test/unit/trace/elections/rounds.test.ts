@@ -103,7 +103,7 @@ it('names the failed rounds in the row of the incident', async () => {
 it('does not blame an isolated candidate for the wait of the majority', async () => {
   const steps = [{ partition: { isolate: 'n5' } }, { kill: 'n1' }, { campaign: 'n5' }, ...N2_WINS];
   const { sentence } = await explain(plantElection(steps, { nodes: 5 }));
-  expect(sentence).toMatch(/^No node in the connected majority started an election for 1\.0\d s$/);
+  expect(sentence).toMatch(/^No node that could win started an election for 1\.0\d s$/);
 });
 
 it('does not blame a timer or a split vote for the time in which all nodes were down', async () => {
@@ -120,7 +120,7 @@ it('does not blame a timer or a split vote for the time in which all nodes were 
 });
 
 it.each([
-  [{ delay: { on: 'all', by: '300ms', messages: 'RequestVote' } }, 'mostly to deliver the messages'],
+  [{ delay: { on: 'all', by: '300ms', messages: 'RequestVote' } }, 'mostly while messages were in transit'],
   [{ slowDisk: { node: 'all', write: '300ms' } }, 'mostly for the nodes to store and send them'],
 ])('says where the time of a slow winning round went (%#)', async (fault, reason) => {
   const { sentence } = await explain(
@@ -178,4 +178,46 @@ it('fits a long election with alternating outcomes into a few rows', async () =>
   expect(rounds.length).toBeGreaterThan(50);
   expect(rows.length).toBeLessThan(12);
   expect(sentence).toContain('because vote requests or replies were lost');
+});
+
+it('reports no split vote if a one-way cut would have blocked the vote', async () => {
+  const steps = [
+    { kill: 'n1' },
+    { partition: { links: ['n3>n2'] }, for: '900ms' },
+    { campaign: 'n3' },
+    { campaign: 'n2' },
+    ...N2_WINS,
+  ];
+  expect((await explain(plantElection(steps))).outcomes).toEqual(['no-quorum', 'won']);
+});
+
+it('does not blame the pause of a voter while another was slower', async () => {
+  const steps = [
+    { kill: 'n5' },
+    { slowDisk: { node: 'n4', write: '1s' } },
+    { kill: 'n1' },
+    { pause: 'n3', for: '700ms' },
+    { campaign: 'n2' },
+    ...N2_WINS.slice(1),
+  ];
+  expect((await explain(plantElection(steps, { nodes: 5 }))).sentence).not.toContain('paused');
+});
+
+it('names the killed leader, although its successors were lost before they committed', async () => {
+  const { summary } = await diagnoseScenario(
+    {
+      cluster: { nodes: 3, profile: 'raft-paper' },
+      steps: [
+        { transfer: 'n1' },
+        { after: '1s', kill: 'n1' },
+        { loss: { on: 'all', share: '100%', messages: 'AppendEntries' }, for: '1s' },
+        { after: '3s', end: 'run' },
+      ],
+    },
+    1,
+  );
+  expect(summary.incidents.at(-1)).toMatchObject({
+    lostLeader: 'n1',
+    row: { what: expect.stringMatching(/^n1 was killed/) },
+  });
 });
