@@ -65,6 +65,8 @@ describe('the loss of a leader', () => {
       .join('\n');
     const { out } = await importLogs(folder, { ada });
     expect(await describeLoss(out)).toEqual(['deposed', 'eve had a higher term, and deposed ada.']);
+    const { segments } = withTrace(out, (trace) => trace.query('lanes', { fromNs: 0, toNs: 20e9 }));
+    expect(segments.filter(({ role }) => role === 'leader').map(({ term }) => term)).toEqual([2, 6]);
   });
 });
 

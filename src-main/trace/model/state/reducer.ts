@@ -322,9 +322,9 @@ function reduceNode(node: NodeState, event: TraceEvent): void {
   }
 }
 
-function enterTerm(node: NodeState, { to, atNs, via }: EventOf<'term'>): void {
-  // The lab's own nodes record their step-down slightly later. An observed leader may only have revealed its term.
-  if (node.role === 'leader' && via === undefined) deposeLeader(node, atNs);
+function enterTerm(node: NodeState, { from, to, atNs }: EventOf<'term'>): void {
+  // The step-down is recorded slightly later. In server logs, a leader of term 0 may only have revealed its term.
+  if (node.role === 'leader' && from > 0) deposeLeader(node, atNs);
   node.term = to;
   node.votedFor = null;
 }
