@@ -352,7 +352,8 @@ async function readElectionResults(
     const { number, term, leader, detectionMs, campaignMs, firstCommitMs, downtimeMs } = row;
     const parts = { detectionMs, campaignMs, firstCommitMs, leaderlessMs: getLeaderlessTimeMs(row) };
     const rounds = await reader.query('electionRounds', { election: number });
-    elections.push({ term, leader, ...parts, downtimeMs, ...toRoundsResult(rounds!) });
+    if (rounds === null) throw new Error(`Election ${number} is missing from the trace`);
+    elections.push({ term, leader, ...parts, downtimeMs, ...toRoundsResult(rounds) });
   }
   const open = await reader.query('electionRounds', { election: 'open' });
   return {

@@ -108,7 +108,8 @@ export function describeRoundDetail(
 ): string {
   const { outcome, candidacies } = round;
   const leading = findLeadingCandidacy(candidacies);
-  const spreadNs = candidacies.at(-1)!.startedNs - candidacies[0]!.startedNs;
+  const startsNs = candidacies.map(({ startedNs }) => startedNs);
+  const spreadNs = Math.max(...startsNs) - Math.min(...startsNs);
   if (outcome === 'split' || outcome === 'won') {
     if (candidacies.length === 1 || !hasTimes) return '';
     return spreadNs === 0

@@ -9,6 +9,7 @@ import type {
   RoundOutcome,
   RunMetricName,
 } from '../../api/index.ts';
+import { findLeadingCandidacy } from '../../trace/model/rounds/group-rounds.ts';
 import { formatCount, pluralize } from '../wording/format.ts';
 import { describeRoundDetail, formatRoundResult, sortNodes } from './describe-round.ts';
 import { describeVote, type VoteCell } from './describe-vote.ts';
@@ -77,15 +78,18 @@ export function layOutRounds(explained: ElectionRounds, wording: RoundsWording, 
     const row = toRoundRow(round, voters, wording);
     return needs.size === 1
       ? row
-      : { ...row, result: `${row.result}; ${formatNeeded(round.candidacies[0]!, wording)}` };
+      : {
+          ...row,
+          result: `${row.result}; ${formatNeeded(findLeadingCandidacy(round.candidacies), wording)}`,
+        };
   };
   const asleep =
     explained.wasAsleep && 'The range was asleep, so no election timer ran until a follower woke.';
   const start = [loss, asleep, describeStart(explained, wording)].filter(Boolean).join(' ');
   const rows = [
     phase('detection', startedNs, !election && missing === 'not-recorded' ? null : waitMs, start),
-    ...foldRounds(rounds).map((group) =>
-      group.length === 1 ? toRow(group[0]!) : toFoldedRow(group, toRow, wording),
+    ...foldRounds(rounds).flatMap((group) =>
+      group.length === 1 ? group.map(toRow) : toFoldedRow(group, toRow, wording),
     ),
   ];
   if (missing) {
@@ -134,7 +138,9 @@ function describeStart(
   const [round] = rounds;
   if (!round && missing) return election ? `Detection: the time until a node ${words.stood}.` : '';
   if (!round) return `No node has ${words.stood}.`;
-  const first = round.candidacies.find((one) => one.startedNs === round.fromNs) ?? round.candidacies[0]!;
+  const first =
+    round.candidacies.find((one) => one.startedNs === round.fromNs) ??
+    findLeadingCandidacy(round.candidacies);
   const { node, trigger } = first;
   if (trigger === 'transfer') return `The leader asked ${node} to take over.`;
   if (trigger === 'operator') return `${node} was asked to start an election.`;
@@ -182,15 +188,16 @@ function foldRounds(rounds: readonly ElectionRound[]): ElectionRound[][] {
 /** Groups the repeats of a failure. A passed PreVote, or a round that took no time, does not interrupt them. */
 function foldRepeats(rounds: readonly ElectionRound[]): ElectionRound[][] {
   const groups: ElectionRound[][] = [];
-  for (let first = 0; first < rounds.length; first += groups.at(-1)!.length) {
-    const { outcome, ms } = rounds[first]!;
+  let next = 0;
+  for (const [first, { outcome, ms }] of rounds.entries()) {
+    if (first < next) continue;
     const repeats: number[] = [];
-    for (let at = first; at < rounds.length && outcome !== 'won'; at++) {
-      const round = rounds[at]!;
+    for (const [at, round] of rounds.slice(first).entries()) {
       if (round.outcome === outcome && (ms > 0 || round.ms === 0)) repeats.push(at);
       else if (ms === 0 || (round.outcome === 'won' ? !round.pre : round.ms > 0)) break;
     }
-    groups.push(rounds.slice(first, (repeats.length < FOLDED_MIN ? first : repeats.at(-1)!) + 1));
+    next = first + 1 + (outcome === 'won' || repeats.length < FOLDED_MIN ? 0 : Math.max(...repeats));
+    groups.push(rounds.slice(first, next));
   }
   return groups;
 }

@@ -144,7 +144,8 @@ function countIdleRounds(rounds: readonly ElectionRound[]): number {
   const count = rounds.findIndex(
     ({ outcome, pre }) => outcome !== 'no-quorum' && !(pre && outcome === 'refused'),
   );
-  if (count <= 0) return 0;
+  const first = rounds[count];
+  if (!first) return 0;
   // A PreVote changes no voter's term or timer.
   const listAffected = ({ outcome, candidates, candidacies }: ElectionRound): readonly NodeId[] =>
     outcome === 'refused'
@@ -154,7 +155,7 @@ function countIdleRounds(rounds: readonly ElectionRound[]): number {
           .filter(({ reasonCode, status }) => reasonCode !== 'link-cut' || status === 'reply-lost')
           .map(({ voter }) => voter);
   const affected = new Set(rounds.slice(0, count).flatMap(listAffected));
-  const next = findLeadingCandidacy(rounds[count]!.candidacies);
+  const next = findLeadingCandidacy(first.candidacies);
   const isSeparate =
     rounds.slice(0, count).every(({ outcome }) => outcome === 'refused') ||
     isEnough(next, ({ voter }) => !affected.has(voter));
@@ -197,7 +198,7 @@ function describeFailures(rounds: readonly ElectionRound[], words: ProtocolVocab
   const largest = kinds
     .sort((a, b) => sumRoundsMs(b) - sumRoundsMs(a))
     .filter((kind, at) => at === 0 || (at === 1 && sumRoundsMs(kind) > totalMs * NOTABLE_SHARE));
-  if (largest.length === 1) return `${start}, mostly because ${describeOutcome(largest[0]!, words)}`;
+  if (largest.length === 1) return `${start}, mostly because ${describeOutcome(largest.flat(), words)}`;
   const reasons = largest.map(
     (kind) => `${formatMilliseconds(sumRoundsMs(kind))} because ${describeOutcome(kind, words)}`,
   );

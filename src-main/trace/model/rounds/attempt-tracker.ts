@@ -130,7 +130,7 @@ export class AttemptTracker {
     this.#exchanges.set(reply.id, exchange);
     this.#touch(exchange.attempt, event.atNs);
     // A duplicated request is answered twice.
-    if (exchange.reply?.deliveredNs == null) exchange.reply = reply;
+    if (!exchange.reply?.deliveredNs) exchange.reply = reply;
     exchange.isCut = this.#isCut(reply.from, reply.to, [reply.type]);
     if (reply.granted !== false || exchange.refusal || recordsDecisions(this.#source.coverage)) return;
     const logs = this.#compareLogs(exchange);

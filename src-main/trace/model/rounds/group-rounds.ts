@@ -18,13 +18,12 @@ export function findLeadingCandidacy(candidacies: readonly Candidacy[]): Candida
   const count = ({ votes }: Candidacy): number => votes.filter(hasStatus('granted')).length;
   const isStale = ({ outcome }: Candidacy): number =>
     Number(outcome === 'log-behind' || outcome === 'no-quorum');
-  return candidacies.toSorted(
-    (a, b) =>
-      rank(a) - rank(b) ||
-      Number(isChosenByVoters(b)) - Number(isChosenByVoters(a)) ||
-      isStale(a) - isStale(b) ||
-      count(b) - count(a),
-  )[0]!;
+  const compare = (a: Candidacy, b: Candidacy): number =>
+    rank(a) - rank(b) ||
+    Number(isChosenByVoters(b)) - Number(isChosenByVoters(a)) ||
+    isStale(a) - isStale(b) ||
+    count(b) - count(a);
+  return candidacies.reduce((best, one) => (compare(one, best) < 0 ? one : best));
 }
 
 /**
@@ -52,7 +51,7 @@ export function groupRounds(
   const starts = new Map<Group, Nanoseconds | null>();
   let open: Group | undefined;
   for (const one of relevant) {
-    const group = groups.get(one.attempt)!;
+    const group = groups.get(one.attempt) ?? [one];
     if (typeof starts.get(group) === 'number') continue;
     const opens = !open || (open !== winning && !runsBeside(one, open));
     starts.delete(group);
@@ -114,14 +113,15 @@ function runsBeside({ attempt, candidacy: { outcome } }: JudgedAttempt, open: Gr
 }
 
 function toRound(group: Group, fromNs: Nanoseconds, toNs: Nanoseconds): ElectionRound {
-  const { term, isPre } = group[0]!.attempt;
+  const [{ attempt }] = group as [JudgedAttempt];
+  const { term, isPre } = attempt;
   const candidacies = group.map(({ candidacy }) => candidacy);
   return {
     term,
     ...(isPre && { pre: true }),
     fromNs,
     toNs,
-    settledNs: Math.min(toNs, Math.max(fromNs, ...group.map(({ attempt }) => attempt.settledNs))),
+    settledNs: Math.min(toNs, Math.max(fromNs, ...group.map((one) => one.attempt.settledNs))),
     ms: (toNs - fromNs) / 1e6,
     outcome: findLeadingCandidacy(candidacies).outcome,
     candidates: candidacies.map(({ node }) => node),

@@ -73,13 +73,20 @@ export function judgeCandidacies(
  *
  * @param isDecided True if a quorum voted for one candidate of the term, which rules out a split vote.
  */
-function findObstacle({ end, wasPaused }: Attempt, poll: Poll, isDecided: boolean): RoundOutcome {
+function findObstacle({ end, wasPaused, exchanges }: Attempt, poll: Poll, isDecided: boolean): RoundOutcome {
   const isForRival: VoteTest = ({ reasonCode }) => reasonCode === 'voted-for-rival';
+  // One reply with a higher term ends a candidacy, whatever the other voters do.
+  const wasOutbid =
+    end?.how === 'preempted' &&
+    [...exchanges.values()].some(
+      ({ refusal, reply }) =>
+        refusal?.reasonCode === 'higher-term' && (reply?.deliveredNs ?? Infinity) <= end.atNs,
+    );
   const obstacles: [RoundOutcome, VoteTest][] = [
     ['no-quorum', isUnavailable],
     ['log-behind', ({ reasonCode }) => reasonCode === 'log-behind'],
     ['refused', (vote) => hasStatus('refused', 'ignored')(vote) && !vote.reasonCode],
-    ['preempted', ({ reasonCode }) => reasonCode === 'higher-term'],
+    ['preempted', ({ reasonCode }) => wasOutbid || reasonCode === 'higher-term'],
     // Without the rival, a voter with a newer log would still have refused.
     ['log-behind', ({ logs }) => logs !== undefined],
     ['messages-lost', hasStatus('request-lost', 'reply-lost')],
@@ -102,12 +109,7 @@ function measureLastVote({ node, exchanges, wasPaused }: Attempt): Pick<Candidac
     (a, b) => (b.counted?.deliveredNs ?? 0) - (a.counted?.deliveredNs ?? 0),
   );
   const { request, counted } = last ?? {};
-  if (
-    !last ||
-    request?.deliveredNs == null ||
-    counted?.deliveredNs == null ||
-    counted.sentNs < request.deliveredNs
-  )
+  if (!last || !request?.deliveredNs || !counted?.deliveredNs || counted.sentNs < request.deliveredNs)
     return {};
   const paused = wasPaused ? node : (last.absenceAtRequest === 'paused' || last.wasPaused) && last.voter;
   return {
