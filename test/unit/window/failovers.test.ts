@@ -1,5 +1,6 @@
 /** Tests the list of failovers, the sentences above their chart, and their bars. */
 import { afterAll, describe, expect, it, onTestFinished } from 'vitest';
+import { shallowRef } from 'vue';
 import { FULL_COVERAGE, RAFT_VOCABULARY } from '../../../src-main/api/index.ts';
 import type {
   Coverage,
@@ -25,8 +26,12 @@ import { loadFailovers } from '../../../src-main/explain/elections/load-failover
 import { loadIncidents } from '../../../src-main/explain/summary/load-incidents.ts';
 import { LIGHT_TOKENS } from '../../../src-main/report/light-tokens.ts';
 import { openTrace } from '../../../src-main/trace/reader/open.ts';
+import type { LatencyData } from '../../../src-renderer/features/latency/latency-data.ts';
+import { useLatencyHalf } from '../../../src-renderer/features/latency/latency-half.ts';
+import { usePageParamsStore } from '../../../src-renderer/stores/place/page-params.ts';
 import { ExchangeFolder } from '../exchange/exchange-helpers.ts';
 import { simulate } from '../report/report-helpers.ts';
+import { openWindow } from './fake-lab.ts';
 import { election } from './timeline/timeline-rows.ts';
 
 const LOGS: Coverage = { ...FULL_COVERAGE, roles: 'partial', faults: 'partial', times: 'approximate' };
@@ -74,6 +79,21 @@ it('gives a bar only to the slowest of many failovers, and to the selected one',
   const all = list([FIRST, ...Array.from({ length: 999 }, (_, at) => won(at + 2, at + 1))]);
   expect(chooseBars(all, all[7]).map(({ ms }) => ms)).toEqual([7, 995, 996, 997, 998, 999]);
   expect(formatFailoverSubline(all, [], [], false)).toBe('The median is 500 ms.');
+});
+
+it.each([
+  ['writes', 'without a failover', [], {}],
+  ['elections', 'with a failover that has no winner', [OPEN], {}],
+  ['writes', 'for a link to the distribution of operations', [OPEN], { metric: 'operation' }],
+  ['elections', 'for a link to that half', [], { half: 'elections' }],
+])('Latency opens on %s %s, and stays there', (expected, _, periods, params) => {
+  openWindow();
+  usePageParamsStore().restore('latency', params);
+  const whole = { invoked: 1, acknowledged: 1 };
+  const data = shallowRef({ failovers: list([FIRST], periods), whole } as unknown as LatencyData);
+  const half = useLatencyHalf(() => data.value);
+  data.value = { ...data.value, failovers: list([FIRST, won(2, 200)]) };
+  expect(half.value).toBe(expected);
 });
 
 describe('in a simulated run', () => {

@@ -103,7 +103,6 @@ it.each(Array.from({ length: sized(6, 200) }, (_, at) => at + 1))(
     // Compute the leaderless time as the UI does.
     const trace = openTrace(traceFile);
     const { leaderless } = trace.query('leaderless', {});
-    const { elections } = trace.query('elections', {});
     const lastLossNs = leaderless.at(-1)!.fromNs;
     const faultNs = trace.query('faults', {}).faults.findLast(({ fromNs }) => fromNs <= lastLossNs)!.fromNs;
     expect(measured).toBe(lengthsMs[leaderless.findIndex(({ fromNs }) => fromNs >= faultNs)]);
