@@ -113,8 +113,8 @@ export function describeRoundDetail(
   if (outcome === 'split' || outcome === 'won') {
     if (candidacies.length === 1 || !hasTimes) return '';
     return spreadNs === 0
-      ? 'They started at the same time.'
-      : `They started ${formatDuration(spreadNs)} apart.`;
+      ? 'The candidates started at the same time.'
+      : `The candidates started ${formatDuration(spreadNs)} apart.`;
   }
   if (outcome === 'pending') return '';
   if (outcome === 'no-quorum') return `No quorum: ${describeUnavailable(leading.votes)}.`;

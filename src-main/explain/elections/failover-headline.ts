@@ -95,7 +95,7 @@ function describeRoundCounts(won: readonly LoadedFailover[]): string {
     return `${capitalize(spellNumber(won.length - quick.length))} needed more than one round.`;
   const subject = quick.length === won.length ? everyOne : capitalize(spellNumber(quick.length));
   const hasPreVote = quick.some(({ rounds }) => rounds?.rounds.some(({ pre }) => pre));
-  const needed = `${subject} ${hasPreVote ? 'lost no time to failed rounds' : 'needed one round'}`;
+  const needed = `${subject} ${hasPreVote ? 'succeeded at the first attempt' : 'needed one round'}`;
   const onlyWaited = quick.every(
     ({ rounds, ms, waitedForTimeout }) => waitedForTimeout && (rounds?.waitMs ?? 0) >= NEARLY_ALL * ms,
   );

@@ -219,7 +219,7 @@ function toFoldedRow(
     fromNs,
     term: [...new Set([Math.min(...terms), Math.max(...terms)])].map(words.number).join('–'),
     isPreVote: alike.every(({ pre }) => pre),
-    result: `${pluralize(alike.length, outcome === 'split' ? 'split vote' : outcome === 'won' ? 'passed round' : 'failed round')} like this${others}`,
+    result: `${pluralize(alike.length, outcome === 'split' ? 'split vote' : outcome === 'won' ? 'passed round' : 'failed round')}${others} (longest shown)`,
     folded: rounds.map(toRow),
   };
 }

@@ -65,7 +65,7 @@ function listParts(explained: ElectionRounds, { words, coverage }: RoundsWording
   const { election, startedNs } = explained;
   const gaps = selectHiddenGaps(explained);
   const all = explained.rounds.flatMap(separateEarlyLoser);
-  const idle = countIdleRounds(all);
+  const idle = countIdleRounds(all, explained.ms);
   const rounds = all
     .slice(idle)
     .map((round) => ({ ...round, ms: measureOutsideMs(round, gaps) }))
@@ -140,12 +140,13 @@ function describePhases(
  * Counts the first rounds if they are those of a cut-off minority or refused PreVotes, while the nodes that later
  * voted were still waiting for their first timeout. Such rounds delayed nothing.
  */
-function countIdleRounds(rounds: readonly ElectionRound[]): number {
+function countIdleRounds(rounds: readonly ElectionRound[], totalMs: number): number {
   const count = rounds.findIndex(
     ({ outcome, pre }) => outcome !== 'no-quorum' && !(pre && outcome === 'refused'),
   );
   const first = rounds[count];
-  if (!first) return 0;
+  // A small correction is not worth numbers that differ from the table's.
+  if (!first || sumRoundsMs(rounds.slice(0, count)) <= totalMs * NOTABLE_SHARE) return 0;
   // A PreVote changes no voter's term or timer.
   const listAffected = ({ outcome, candidates, candidacies }: ElectionRound): readonly NodeId[] =>
     outcome === 'refused'

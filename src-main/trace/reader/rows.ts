@@ -56,8 +56,6 @@ function parsed(text: string): unknown {
   }
 }
 
-const STATE_KIND_LIST = [...STATE_CHANGING_EVENT_KINDS].map((kind) => `'${kind}'`).join(', ');
-
 /**
  * Yields the state-changing events in order, from just past the given position (`after`) up to and including
  * `toNs`.
@@ -66,11 +64,13 @@ export function* readStateChangingEvents(
   database: SqliteDatabase,
   after: TracePosition,
   toNs: Nanoseconds,
+  kinds: Iterable<EventKind> = STATE_CHANGING_EVENT_KINDS,
 ): Generator<TraceEvent> {
+  const list = Array.from(kinds, (kind) => `'${kind}'`).join(', ');
   const rows = database
     .prepare(
       `SELECT ${EVENT_COLUMNS} FROM event INDEXED BY event_by_time
-      WHERE at_ns >= ? AND at_ns <= ? AND kind IN (${STATE_KIND_LIST})
+      WHERE at_ns >= ? AND at_ns <= ? AND kind IN (${list})
         AND (at_ns > ? OR (source, incarnation, seq) > (?, ?, ?)) ${ORDER_BY_TIME}`,
     )
     .iterate(after.atNs, toNs, after.atNs, after.source, after.incarnation, after.seq);

@@ -32,15 +32,13 @@ const CANDIDACIES_MAX = 2_000;
 /** A reply of another system that is sent within this time after the election is late, and not missing. */
 const LATE_REPLY_NS = 1e9;
 
-/** The events of candidacies, and those that change a voter's status, term, log, configuration or links. */
-const KINDS: readonly EventKind[] = [
+/** The events that change a voter's status, term, log, configuration or links. */
+const STATE_KINDS: readonly EventKind[] = [
   'role',
   'term',
   'vote',
-  'refuse',
-  'send',
-  'deliver',
-  'gap',
+  'sleep',
+  'wake',
   'process-spawned',
   'process-ready',
   'process-exited',
@@ -54,6 +52,7 @@ const KINDS: readonly EventKind[] = [
   'fault-started',
   'fault-ended',
 ];
+const KINDS: readonly EventKind[] = [...STATE_KINDS, 'refuse', 'send', 'deliver', 'gap'];
 
 export function queryElectionRounds(
   trace: QueryableTrace,
@@ -171,11 +170,11 @@ function readRounds(
 
 /** Returns the state just before `atNs` or, if nodes were candidates then, before the first of them started. */
 function getStateBeforeCandidacies(trace: QueryableTrace, atNs: Nanoseconds): ClusterState {
-  const state = getClusterStateAt(trace, atNs - 1);
+  const state = getClusterStateAt(trace, atNs - 1, STATE_KINDS);
   const startsNs = state.nodes
     .filter(({ role, status }) => role.endsWith('candidate') && (status === 'running' || status === 'paused'))
     .map(({ roleSinceNs }) => roleSinceNs);
-  return startsNs.length === 0 ? state : getClusterStateAt(trace, Math.min(...startsNs) - 1);
+  return startsNs.length === 0 ? state : getClusterStateAt(trace, Math.min(...startsNs) - 1, STATE_KINDS);
 }
 
 /** Leaves out the shutdown at the end of a run, which resumes and stops nodes, but did not make a round fail. */

@@ -4,7 +4,7 @@
  */
 import type { NodeId } from '../../../consensus/replica.ts';
 import { isNode } from '../../model/events.ts';
-import type { Nanoseconds } from '../../model/events.ts';
+import type { EventKind, Nanoseconds } from '../../model/events.ts';
 import {
   compareNodeIds,
   createInitialClusterState,
@@ -16,8 +16,16 @@ import type { QueryableTrace } from '../queryable-trace.ts';
 import { readKeyframe, readStateChangingEvents } from '../rows.ts';
 import { isSteppingDown } from './stepping-down.ts';
 
-/** Returns the cluster state after all events up to and including `atNs`. */
-export function getClusterStateAt(trace: QueryableTrace, atNs: Nanoseconds): ClusterState {
+/**
+ * Returns the cluster state after all events up to and including `atNs`.
+ *
+ * @param kinds The events to replay, if the caller needs only the fields that these change.
+ */
+export function getClusterStateAt(
+  trace: QueryableTrace,
+  atNs: Nanoseconds,
+  kinds?: readonly EventKind[],
+): ClusterState {
   const keyframe = readKeyframe(trace.database, atNs);
   const state = keyframe?.state ?? createInitialClusterState(readInitialNodes(trace));
   const from = keyframe ?? { atNs: 0, source: '', incarnation: 0, seq: 0 };
@@ -28,7 +36,8 @@ export function getClusterStateAt(trace: QueryableTrace, atNs: Nanoseconds): Clu
       isSteppingDown(trace, node.id, node.roleSinceNs, from.atNs)
     )
       deposeLeader(node, from.atNs);
-  for (const event of readStateChangingEvents(trace.database, from, atNs)) reduceClusterState(state, event);
+  for (const event of readStateChangingEvents(trace.database, from, atNs, kinds))
+    reduceClusterState(state, event);
   state.atNs = atNs;
   return state;
 }
