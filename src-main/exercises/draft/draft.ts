@@ -31,7 +31,7 @@ export interface DraftObjective {
   /** The id that the solution gives to the node that it adds or promotes. The student's may have another. */
   readonly addedId?: string | undefined;
   /** True for a partition that takes the place of an active one. */
-  readonly isReplacement?: boolean | undefined | undefined;
+  readonly isReplacement?: boolean | undefined;
   /** The button of a `call`. */
   readonly offer?: { readonly label: string; readonly do: object } | undefined;
   /** The action in the run, such as `Kill n3 at 4.2 s`. */

@@ -45,7 +45,10 @@ export function createLossLoader(
     const isCutOff = how === 'lost-quorum' && triggers.some((fault) => isolates(fault, node, run.info.nodes));
     const label = `${node} ${isCutOff ? hedge('was isolated', loss) : formatLossVerb(loss)}`;
     const sender = await findHigherTermSender(ask, loss, period, run);
-    if (sender === undefined) return { label, sentence: `${label}${successor ? ` to ${successor}` : ''}.` };
+    const why =
+      loss.reason && hasServerClocks(run.info.coverage) ? `: ${loss.reason.replace(/\.$/, '')}` : '';
+    if (sender === undefined)
+      return { label, sentence: `${label}${successor ? ` to ${successor}` : ''}${why}.` };
     const { term } = getVocabulary(run.info.protocol, run.info.coverage);
     const effect = how === 'deposed' ? `${hedge('deposed', loss)} ${node}` : label;
     return { label, sentence: `${sender} had a higher ${term}, and ${effect}.` };

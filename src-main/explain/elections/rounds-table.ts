@@ -96,14 +96,13 @@ export function layOutRounds(explained: ElectionRounds, wording: RoundsWording, 
     const won = election
       ? `Campaign: ${election.leader} won ${words.named(election.term)}.`
       : 'No winner is recorded.';
-    const why =
-      missing === 'too-many' ? 'The later rounds are too many to list.' : 'The rounds are not recorded.';
+    const why = missing === 'too-many' ? ' The later rounds are too many to list.' : '';
     rows.push(
       phase(
         'campaign',
         rounds.at(-1)?.toNs ?? startedNs + Math.round(waitMs * 1e6),
         unknownMs,
-        `${won} ${why}`,
+        `${won}${why}`,
       ),
     );
   }

@@ -43,7 +43,7 @@ export function describeSlowestPart(explained: ElectionRounds, wording: RoundsWo
   const text = parts.map((part) => part.text).join(hasList ? '; ' : ', and ') || 'no time has passed';
   if (missing)
     return `In the first ${formatMilliseconds(ms - unknownMs - (election?.firstCommitMs ?? 0))}, ${text}`;
-  return election ? capitalize(text) : `No winner yet; ${text}`;
+  return election ? capitalize(text) : `No node has won; ${text}`;
 }
 
 /** Returns the largest part, followed by the others that a reader needs. */

@@ -139,7 +139,7 @@ it('folds the repeated PreVotes of an election that no node has won', async () =
     { kind: 'phase' },
     { isPreVote: true, outcome: 'no-quorum', folded: { length: rounds.length } },
   ]);
-  expect(sentence).toMatch(/^No winner yet; \d+ failed rounds added .* \(n\d was down; n\d was paused\)$/);
+  expect(sentence).toMatch(/^No node has won; \d+ failed rounds added .* \(n\d was down; n\d was paused\)$/);
 });
 
 it('shows a transfer, and both quorums of a joint configuration', async () => {
