@@ -222,8 +222,8 @@ export const PAXOS_VOCABULARY: ProtocolVocabulary = {
   stood: 'prepared a ballot',
   paused: 'paused',
   standsAgain: () => 'is asked to prepare a higher ballot first, and leads that ballot if a quorum promises',
-  splitVotes: 'lost ballots',
-  splitVote: 'lost ballot',
+  splitVotes: 'failed multi-proposer ballots',
+  splitVote: 'failed multi-proposer ballot',
   splitVotesExported: 'lost ballots',
   roles: PAXOS_ROLES,
   roleIn: (role, ballot) =>
