@@ -6,6 +6,8 @@ import { leaderAfter, WAIT_MS } from './person.ts';
 import { openClusterForm } from './home.ts';
 
 const STEPS_MAX = 40;
+/** etcd does not answer every message, and nothing shows that it will not. */
+const ANSWER_MS = 3_000;
 
 /** Starts three members from the form on Home, and returns the first leader. */
 export async function startEtcd(page: Page): Promise<{ number: number; term: number }> {
@@ -40,6 +42,12 @@ export async function stepUntilHeld(page: Page, type: string): Promise<void> {
     await page.getByRole('button', { name: 'Step', exact: true }).click();
     await expect.poll(listHeld, { timeout: WAIT_MS }).not.toEqual(before);
     await banner.getByText('The cluster is frozen').waitFor({ timeout: WAIT_MS });
+    // The list can be empty until etcd answers. Another step would then deliver the answer before it is seen.
+    await page
+      .locator('[data-held]')
+      .first()
+      .waitFor({ timeout: ANSWER_MS })
+      .catch(() => undefined);
   }
   throw new Error(`No ${type} was held after ${STEPS_MAX} steps.`);
 }
