@@ -164,3 +164,13 @@ export {
 export { MISSING_EVENTS_NOTE } from '../trace/model/missing-events.ts';
 export type * from './document-types.ts';
 export { DOCUMENT_KINDS, type DocumentKind } from '../text/file-formats.ts';
+export { WRITE_PARTS } from '../trace/model/writes/write-path.ts';
+export type {
+  LatencyParts,
+  ParallelWork,
+  PartTime,
+  WriteLeg,
+  WritePart,
+  WriteSample,
+  WriteStep,
+} from '../trace/model/writes/write-path.ts';

@@ -29,6 +29,10 @@ export function listQueryExamples(trace: TraceHandle): QueryExamples {
     figures: [{}],
     costs: [{}],
     elections: [{}],
+    latencyParts: [
+      { fromNs: 0, toNs: 1e12 },
+      { fromNs: 0, toNs: 1e12, sample: 20 },
+    ],
     electionRounds: [{ election: 1 }, { election: 2 }, { election: 'open' }],
     keyMoments: [{}],
     groups: [{}],

@@ -2,6 +2,7 @@
 import type { LogIndex, NodeId, OperationId, Term } from '../../../consensus/replica.ts';
 import type { EventId, MessageId, Nanoseconds, SourceId } from '../events.ts';
 import type { MessageRow, OperationRow } from './rows.ts';
+import type { WritePath } from '../writes/write-path.ts';
 
 /**
  * A stage in the life of an entry, a Paxos value or an operation.
@@ -84,7 +85,7 @@ export interface EntryLifecycle {
   missing: MissingLifecycleStep[];
 }
 
-export interface OperationLifecycle {
+export interface OperationLifecycle extends WritePath {
   operation: OperationRow & { expected: string | null; attempts: number | null };
   /** The operation's stages, in time order. The stages of its entries are in `entries`. */
   moments: LifecycleStep[];

@@ -51,6 +51,7 @@ import type { Zones } from '../zones.ts';
 import type { MissingEventsFlag } from '../missing-events.ts';
 import type { TablePage } from './table-page.ts';
 import type { ElectionRounds } from '../rounds/election-rounds.ts';
+import type { LatencyParts } from '../writes/write-path.ts';
 
 /**
  * `complete`: the trace was closed cleanly. `recording`: the recorder is still writing it. `truncated`: a
@@ -238,6 +239,8 @@ interface TraceQueries {
   elections: { elections: ElectionRow[] };
   /** Returns the rounds of the election with this number, or of the one that no node has won yet, if there is one. */
   electionRounds: ElectionRounds | null;
+  /** Returns where the time of writes went. With `sample`, the whole result describes only about that many operations. */
+  latencyParts: LatencyParts;
   keyMoments: RunHighlights;
   /** Returns the overview of a run with many Raft groups, or null if the run had one group. */
   groups: GroupOverview | null;

@@ -107,6 +107,7 @@ export const querySchemas = {
     filter: timelineFilter.optional(),
   }),
   elections: nothing,
+  latencyParts: z.strictObject({ ...span, sample: z.number().int().min(1).optional() }),
   electionRounds: z.strictObject({ election: z.union([z.number().int().min(1), z.literal('open')]) }),
   keyMoments: nothing,
   groups: nothing,

@@ -37,6 +37,7 @@ import { queryAdjacentTimelineItem } from './events/step.ts';
 import { queryTraffic } from './timeline/traffic.ts';
 import { queryTablePage } from './timeline/table-page.ts';
 import { queryElectionRounds } from './election-rounds.ts';
+import { queryLatencyParts } from './writes/latency-parts.ts';
 
 export const queryHandlers: {
   [Q in QueryName]: (trace: QueryableTrace, params: QueryParams<Q>) => QueryResult<Q>;
@@ -57,6 +58,7 @@ export const queryHandlers: {
   chain: queryCausalChain,
   step: queryAdjacentTimelineItem,
   elections: queryElections,
+  latencyParts: queryLatencyParts,
   electionRounds: queryElectionRounds,
   keyMoments: queryRunHighlights,
   groups: ({ database }) => readGroupOverview(database),

@@ -71,6 +71,7 @@ function askEverything(): void {
   ask('info', {});
   ask('totals', {});
   ask('elections', {});
+  ask('latencyParts', { fromNs: 0, toNs: 1e12, sample: 200 });
   ask('electionRounds', { election: 1 });
   ask('electionRounds', { election: 'open' });
   ask('keyMoments', {});

@@ -1,6 +1,6 @@
 /** Follows one client operation from call to reply. */
 import type { OperationId } from '../../../../consensus/replica.ts';
-import type { EventKind, Nanoseconds, TraceEvent } from '../../../model/events.ts';
+import type { EventKind, TraceEvent } from '../../../model/events.ts';
 import type { QueryParams } from '../../../model/queries/queries.ts';
 import type {
   EntryLifecycle,
@@ -10,15 +10,14 @@ import type {
   LifecycleStage,
 } from '../../../model/queries/lifecycles.ts';
 import type { QueryableTrace } from '../../queryable-trace.ts';
-import { EVENT_COLUMNS, ORDER_BY_TIME, parseEventRow } from '../../rows.ts';
-import type { EventRow } from '../../rows.ts';
 import { queryEntryLifecycle, toLifecycleStep } from '../entries/entry-lifecycle.ts';
+import { readWritePath } from '../writes/write-path.ts';
+import { readOperationEvents } from './operation-events.ts';
 
 /**
  * How long after an unsuccessful operation to search for related events. Clients time out sooner than this.
  */
 const LASTS_NS_MAX = 120_000_000_000;
-const MOMENTS_MAX = 500;
 const ENTRIES_MAX = 4;
 
 const STAGES: Partial<Record<EventKind, LifecycleStage>> = {
@@ -45,38 +44,20 @@ export function queryOperationLifecycle(
   const { invokedNs, completedNs } = operation;
   // A node may still process the operation after its client has timed out.
   const toNs = (completedNs ?? invokedNs) + (operation.outcome === 'ok' ? 0 : LASTS_NS_MAX);
-  const events = eventsAbout(trace, id, invokedNs, toNs);
+  const events = readOperationEvents(trace, id, invokedNs, toNs);
   const moments: LifecycleStep[] = [];
   for (const event of events) {
     const stage = STAGES[event.kind];
     if (stage !== undefined) moments.push(toLifecycleStep(trace, stage, event, null));
   }
   const entries = entriesOf(trace, id, events);
-  return { operation, moments, entries, missing: missingOf(trace, operation, moments, entries) };
-}
-
-/** Returns the events that refer to the operation, in order. */
-function eventsAbout(
-  trace: QueryableTrace,
-  id: OperationId,
-  fromNs: Nanoseconds,
-  toNs: Nanoseconds,
-): TraceEvent[] {
-  const named = JSON.stringify(id);
-  const rows = trace
-    .statement(
-      `SELECT ${EVENT_COLUMNS} FROM event INDEXED BY event_by_kind
-      WHERE kind IN ('invoke', 'request', 'reads', 'answer', 'complete', 'append', 'accept', 'revealed') AND at_ns >= ? AND at_ns <= ?
-        AND instr(body, ?) > 0 ${ORDER_BY_TIME} LIMIT ${MOMENTS_MAX}`,
-    )
-    .all(fromNs, toNs, named) as EventRow[];
-  // The id may also appear elsewhere in a body, such as in a key or value.
-  return rows.map(parseEventRow).filter((event) => {
-    if (event.kind === 'append' || event.kind === 'accept' || event.kind === 'revealed')
-      return event.entries?.some((entry) => entry.id === id) ?? false;
-    if (event.kind === 'reads') return event.ids.includes(id);
-    return 'operation' in event && event.operation === id;
-  });
+  return {
+    operation,
+    moments,
+    entries,
+    missing: missingOf(trace, operation, moments, entries),
+    ...readWritePath(trace, operation),
+  };
 }
 
 /**

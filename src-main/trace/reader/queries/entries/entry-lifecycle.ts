@@ -8,20 +8,19 @@ import {
 import { getBallotProposer } from '../../../../consensus/paxos/ballots.ts';
 import type { LogIndex, NodeId, OperationId, Term } from '../../../../consensus/replica.ts';
 import { formatEventId } from '../../../model/events.ts';
-import type { EventKind, MessageId, Nanoseconds, TraceEvent } from '../../../model/events.ts';
+import type { MessageId, Nanoseconds, TraceEvent } from '../../../model/events.ts';
 import { describeConfigurationEntry } from '../../../model/state/members.ts';
 import type { QueryParams } from '../../../model/queries/queries.ts';
 import type { EntryLifecycle, LifecycleStep, LifecycleStage } from '../../../model/queries/lifecycles.ts';
 import type { QueryableTrace } from '../../queryable-trace.ts';
-import { EVENT_COLUMNS, parseEventRow } from '../../rows.ts';
-import type { EventRow } from '../../rows.ts';
 import { findDiskWriteAfterEvent } from './durable.ts';
 import { findMessagesCarryingEntry } from './entry-carriers.ts';
 import { findMissingLifecycleSteps } from './entry-missing.ts';
 import { toEventDetail, findEvent } from '../events/event-rows.ts';
 import { findMessageById } from '../timeline/messages.ts';
 import { findRevealedEntries } from './revealed-entries.ts';
-import { readAllNodes, getTraceEndNs } from '../state-at.ts';
+import { readAllNodes } from '../state-at.ts';
+import { findNodeEvent, type NodeSpan } from '../events/node-events.ts';
 
 /** A period during which one node held the entry. */
 interface EntryHoldingPeriod {
@@ -111,7 +110,7 @@ function wasCommitted(
  * entry before the node held it.
  */
 function commitOf(trace: QueryableTrace, index: LogIndex, held: EntryHoldingPeriod): TraceEvent | undefined {
-  const event = firstEvent(trace, held, 'commit', "body ->> '$.to' >= ?", [index]);
+  const event = findNodeEvent(trace, held, 'commit', "body ->> '$.to' >= ?", [index]);
   return event?.kind === 'commit' && event.from < index ? event : undefined;
 }
 
@@ -123,11 +122,11 @@ function chosenBefore(
   commit: TraceEvent | undefined,
 ): TraceEvent | undefined {
   const where = "body ->> '$.peer' IS NULL AND body ->> '$.first' <= ? AND body ->> '$.last' >= ?";
-  return firstEvent(trace, { ...held, toNs: commit?.atNs ?? held.toNs }, 'choose', where, [index, index]);
+  return findNodeEvent(trace, { ...held, toNs: commit?.atNs ?? held.toNs }, 'choose', where, [index, index]);
 }
 
 function applyOf(trace: QueryableTrace, index: LogIndex, held: EntryHoldingPeriod): TraceEvent | undefined {
-  const event = firstEvent(trace, held, 'apply', "body ->> '$.to' >= ?", [index]);
+  const event = findNodeEvent(trace, held, 'apply', "body ->> '$.to' >= ?", [index]);
   return event?.kind === 'apply' && event.from <= index ? event : undefined;
 }
 
@@ -191,17 +190,17 @@ function beginning(trace: QueryableTrace, index: LogIndex, held: EntryHoldingPer
   const at = momentAt(held.node, held.fromNs);
   return (
     writtenAt(trace, at, index) ??
-    firstEvent(trace, at, 'node-started', "body ->> '$.lastIndex' >= ?", [index])
+    findNodeEvent(trace, at, 'node-started', "body ->> '$.lastIndex' >= ?", [index])
   );
 }
 
 type Written = Extract<TraceEvent, { kind: 'append' | 'accept' | 'choose' }>;
 
 /** Finds the event that wrote to this log index on the given node and in the given time range. */
-function writtenAt(trace: QueryableTrace, span: Span, index: LogIndex): TraceEvent | undefined {
+function writtenAt(trace: QueryableTrace, span: NodeSpan, index: LogIndex): TraceEvent | undefined {
   for (const kind of ['append', 'accept', 'choose'] as const) {
     const where = "body ->> '$.first' <= ? AND body ->> '$.last' >= ?";
-    const event = firstEvent(trace, span, kind, where, [index, index]);
+    const event = findNodeEvent(trace, span, kind, where, [index, index]);
     if (event !== undefined) return event;
   }
   return undefined;
@@ -229,7 +228,7 @@ function acknowledgedAt(
   index: LogIndex,
   held: EntryHoldingPeriod,
 ): TraceEvent | undefined {
-  return firstEvent(
+  return findNodeEvent(
     trace,
     held,
     'send',
@@ -249,18 +248,18 @@ function endOf(
   atNs: Nanoseconds,
 ): [LifecycleStage, TraceEvent] | undefined {
   const at = momentAt(node, atNs);
-  const truncated = firstEvent(trace, at, 'truncate', "body ->> '$.first' <= ?", [index]);
+  const truncated = findNodeEvent(trace, at, 'truncate', "body ->> '$.first' <= ?", [index]);
   if (truncated !== undefined) return ['truncated', truncated];
   const compacted =
-    firstEvent(trace, at, 'compact', "body ->> '$.to' >= ?", [index]) ??
-    firstEvent(trace, at, 'snapshot', "body ->> '$.stage' = 'installed'", []);
+    findNodeEvent(trace, at, 'compact', "body ->> '$.to' >= ?", [index]) ??
+    findNodeEvent(trace, at, 'snapshot', "body ->> '$.stage' = 'installed'", []);
   if (compacted !== undefined) return ['compacted', compacted];
   // Check whether another value replaced the entry. Accepting the same value in a higher ballot does not
   // count as a removal.
   const replaced = writtenAt(trace, at, index);
   if (isWritten(replaced) && replaced.kind !== 'append')
     return replaced.term === term ? undefined : ['truncated', replaced];
-  const started = firstEvent(trace, at, 'node-started', '1', []);
+  const started = findNodeEvent(trace, at, 'node-started', '1', []);
   return started === undefined
     ? undefined
     : [started.kind === 'node-started' && started.lastIndex >= index ? 'compacted' : 'lost', started];
@@ -278,7 +277,7 @@ function restoredMoment(
 ): LifecycleStep[] {
   const fromNs = Math.min(...held.map((one) => one.fromNs));
   const where = "body ->> '$.stage' = 'installed' AND body ->> '$.index' >= ?";
-  const event = firstEvent(trace, { node, fromNs, toNs: null }, 'snapshot', where, [index]);
+  const event = findNodeEvent(trace, { node, fromNs, toNs: null }, 'snapshot', where, [index]);
   return event === undefined
     ? []
     : [toLifecycleStep(trace, 'restored', event, triggeringMessage(trace, event))];
@@ -297,54 +296,6 @@ function operationOf(
     : null;
 }
 
-/**
- * A time range on one node. It is half-open, because a node can remove an entry and process its replacement
- * at the same timestamp.
- */
-type Span = Pick<EntryHoldingPeriod, 'node' | 'fromNs' | 'toNs'>;
-
-function momentAt(node: NodeId, atNs: Nanoseconds): Span {
+function momentAt(node: NodeId, atNs: Nanoseconds): NodeSpan {
   return { node, fromNs: atNs, toNs: atNs + 1 };
-}
-
-function firstEvent(
-  trace: QueryableTrace,
-  span: Span,
-  kind: EventKind,
-  where: string,
-  values: readonly number[],
-): TraceEvent | undefined {
-  for (const event of eventsOf(trace, span, kind, where, values)) return event;
-  return undefined;
-}
-
-/**
- * Lazily yields a node's events of one kind in a time range. Events with equal timestamps stay in the order
- * of the SQL index, because sorting them would make SQLite scan ahead for another match, which may not exist.
- */
-function* eventsOf(
-  trace: QueryableTrace,
-  { node, fromNs, toNs }: Span,
-  kind: EventKind,
-  where: string,
-  values: readonly number[],
-): Generator<TraceEvent> {
-  const rows = trace.database
-    .prepare(
-      `SELECT ${EVENT_COLUMNS} FROM event INDEXED BY event_by_kind
-      WHERE kind = ? AND at_ns >= ? AND at_ns < ? AND source = ? AND ${where} ORDER BY at_ns, key`,
-    )
-    .iterate(kind, fromNs, toNs ?? lastOf(trace, node) + 1, node, ...values);
-  for (const row of rows) yield parseEventRow(row as EventRow);
-}
-
-/** Returns the time of a node's last event, which bounds searches. */
-function lastOf(trace: QueryableTrace, node: NodeId): Nanoseconds {
-  const last = trace
-    .statement(
-      'SELECT at_ns FROM event INDEXED BY event_by_id WHERE source = ? ORDER BY incarnation DESC, seq DESC LIMIT 1',
-    )
-    .pluck()
-    .get(node) as Nanoseconds | undefined;
-  return last ?? getTraceEndNs(trace);
 }

@@ -1,0 +1,64 @@
+/** Decides whether one part explains the time of a write, or the difference between two samples of writes. */
+import {
+  formatDuration,
+  type LatencyParts,
+  type PartTime,
+  type WritePart,
+  type WriteSample,
+} from '../../api/index.ts';
+import { describeWait } from './part-names.ts';
+
+export interface DominantPart {
+  readonly part: WritePart;
+  readonly ns: number;
+  readonly share: number;
+  /** The words that follow "spent 54 ms". */
+  readonly wait: string;
+}
+
+const DOMINANT_SHARE = 0.8;
+
+export function findDominantPart(parts: readonly PartTime[]): DominantPart | undefined {
+  const totalNs = sumNs(parts);
+  const join = (part: WritePart, other: WritePart): PartTime => {
+    const both = parts.filter((one) => one.part === part || one.part === other);
+    return { part, ns: sumNs(both), nodes: [...new Set(both.flatMap(({ nodes }) => nodes))] };
+  };
+  const candidates = [
+    // A member that forwards a request is a follower too.
+    ...[...parts, join('follower', 'forwarder')].map((one) => ({ ...one, wait: describeWait(one) })),
+    { ...join('in-transit', 'send-queue'), wait: 'in transit between nodes, or waiting to be sent or read' },
+  ];
+  const found = candidates.find(({ ns }) => ns > 0 && ns >= totalNs * DOMINANT_SHARE);
+  return found?.wait === undefined
+    ? undefined
+    : { part: found.part, ns: found.ns, share: found.ns / totalNs, wait: found.wait };
+}
+
+/** Names the part in which `slow` lost its time against `fast`. Returns null if no part dominates. */
+export function explainIncrease(
+  fast: WriteSample,
+  slow: WriteSample,
+): { part: WritePart; sentence: string } | null {
+  const increases = slow.parts
+    .map((one) => ({ ...one, ns: one.ns - sumNs(fast.parts.filter(({ part }) => part === one.part)) }))
+    .filter(({ ns }) => ns > 0);
+  const found = slow.meanNs > fast.meanNs ? findDominantPart(increases) : undefined;
+  if (found === undefined) return null;
+  return {
+    part: found.part,
+    sentence: `${found.share >= 0.95 ? 'Nearly all' : 'Most'} of the added time was spent ${found.wait}.`,
+  };
+}
+
+export function describeSlowestWrites({ typical, slowest }: LatencyParts): string {
+  if (typical === null || slowest === null) return 'No write was acknowledged.';
+  const slow = formatDuration(slowest.meanNs);
+  const took = slowest.count === 1 ? `write took ${slow}` : `1% of the writes took ${slow} on average`;
+  const times = `The slowest ${took}, and a typical write ${formatDuration(typical.meanNs)}.`;
+  return [times, explainIncrease(typical, slowest)?.sentence].filter(Boolean).join(' ');
+}
+
+function sumNs(parts: readonly PartTime[]): number {
+  return parts.reduce((all, { ns }) => all + ns, 0);
+}

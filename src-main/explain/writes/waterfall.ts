@@ -1,0 +1,114 @@
+/** Lays out the path of one write as a waterfall. */
+import { formatDuration } from '../../api/index.ts';
+import type { OperationLifecycle, ParallelWork, WriteLeg, WritePart } from '../../api/index.ts';
+import { getTotalDurationNs } from '../../trace/model/time-intervals.ts';
+import { sumParts } from '../../trace/model/writes/sum-parts.ts';
+import { describeLeg } from './describe-leg.ts';
+import { findDominantPart } from './dominant-part.ts';
+
+export interface WaterfallRow {
+  /** For example, "n3's disk, this entry". */
+  readonly label: string;
+  readonly part: WritePart;
+  readonly fromNs: number;
+  readonly toNs: number;
+  /** The text beside the bar, such as "61.2 ms, not needed". */
+  readonly text: string;
+  /** False for work that ran meanwhile and did not delay the write. It is drawn in grey, and can end after the write. */
+  readonly isOnPath: boolean;
+}
+
+export interface Waterfall {
+  /** For example, "This write spent 54 of its 56 ms waiting for the disk of n3". */
+  readonly sentence: string;
+  /** The rows on the path come first, in time order, and cover the write without gaps or overlaps. */
+  readonly rows: readonly WaterfallRow[];
+}
+
+type Row = Omit<WaterfallRow, 'text'>;
+
+/** A step inside a node gets no row of its own below this share of the write. */
+const OWN_ROW_SHARE = 0.005;
+/** Applying and replying share a row below this share of the write. */
+const SHARED_ROW_SHARE = 0.25;
+const MINOR_PARTS: readonly WritePart[] = ['leader', 'follower', 'send-queue', 'retry', 'unknown'];
+
+/** Returns null if the operation has no path, as for a read or in Paxos. */
+export function layOutWaterfall({ operation, legs, meanwhile }: OperationLifecycle): Waterfall | null {
+  if (legs.length === 0) return null;
+  const totalNs = getTotalDurationNs(legs);
+  // One unit and one precision for all rows let the reader add them.
+  const digits = totalNs < 1e7 ? 2 : 1;
+  const format = (ns: number): string => `${(ns / 1e6).toFixed(digits)} ms`;
+  return {
+    sentence: describeWrite(operation, legs),
+    rows: [
+      ...joinLegs(legs, totalNs).map((row) => ({ ...row, text: format(row.toNs - row.fromNs) })),
+      ...meanwhile.map((work) => toParallelRow(work, format)),
+    ],
+  };
+}
+
+function joinLegs(legs: readonly WriteLeg[], totalNs: number): Row[] {
+  const ending = legs.filter(({ step, part }) => part === 'apply' || step === 'reply');
+  const isEndingShort = getTotalDurationNs(ending) < totalNs * SHARED_ROW_SHARE;
+  const rows = joinRows(
+    legs.map((leg): Row => {
+      const label = isEndingShort && ending.includes(leg) ? 'Apply and reply' : describeLeg(leg);
+      return { label, part: leg.part, fromNs: leg.fromNs, toNs: leg.toNs, isOnPath: true };
+    }),
+  );
+  return joinRows(
+    rows,
+    ({ part, fromNs, toNs }) => MINOR_PARTS.includes(part) && toNs - fromNs < totalNs * OWN_ROW_SHARE,
+  );
+}
+
+/** Adds a row to the one before it if it has the same label, or is negligible. */
+function joinRows(rows: readonly Row[], isNegligible?: (row: Row) => boolean): Row[] {
+  const joined: Row[] = [];
+  for (const row of rows) {
+    const last = joined.at(-1);
+    if (last && (last.label === row.label || isNegligible?.(row)))
+      joined.splice(-1, 1, { ...last, toNs: row.toNs });
+    else joined.push(row);
+  }
+  return joined;
+}
+
+function toParallelRow(
+  { node, part, fromNs, toNs, outcome }: ParallelWork,
+  format: (ns: number) => string,
+): WaterfallRow {
+  const took = format(toNs - fromNs);
+  const text = { early: took, late: `${took}, not needed`, unfinished: 'no reply yet, not needed' }[outcome];
+  return {
+    label: `Meanwhile: ${node}${part === 'leader-disk' ? "'s disk" : ''}`,
+    part,
+    fromNs,
+    toNs,
+    text,
+    isOnPath: false,
+  };
+}
+
+function describeWrite({ outcome }: OperationLifecycle['operation'], legs: readonly WriteLeg[]): string {
+  const totalNs = getTotalDurationNs(legs);
+  const total = formatDuration(totalNs);
+  const parts = sumParts([legs]);
+  const dominant = findDominantPart(parts);
+  const ended = outcome === 'ok' ? '' : outcome === 'fail' ? 'failed' : 'was not acknowledged';
+  const subject = ended ? `This write ${ended}. It` : 'This write';
+  if (dominant) {
+    const spent = formatDuration(dominant.ns);
+    const [number, unit] = spent.split(/ (.*)/);
+    const share = spent === total ? '' : `${total.endsWith(` ${unit}`) ? number : spent} of `;
+    return `${subject} spent ${share}its ${total} ${dominant.wait}`;
+  }
+  const largest = parts.find(({ ns }) => ns > totalNs / 2)?.part;
+  if (largest === 'unknown')
+    return `${subject} took ${total}, and the trace does not show where most of that time went`;
+  if (largest === 'to-and-from-leader')
+    return `${subject} took ${total}, mostly before the leader read it or after the leader replied`;
+  return `${subject} took ${total}, and no single part dominates`;
+}

@@ -1,0 +1,75 @@
+/** Reassigns the time of a write during which a node was paused or stalling, or no leader could commit. */
+import type { NodeId } from '../../../consensus/replica.ts';
+import type { Nanoseconds } from '../events.ts';
+import type { TimeInterval } from '../time-intervals.ts';
+import { splitLeg, type Claim } from './path-builder.ts';
+import type { WriteLeg, WritePart } from './write-path.ts';
+
+interface NodeInterval extends TimeInterval {
+  readonly node: NodeId;
+}
+
+/** A fault that stalls a node for `busyNs` in every `everyNs`. The times of the single stalls are not recorded. */
+export interface CpuStalls extends NodeInterval {
+  readonly busyNs: Nanoseconds;
+  readonly everyNs: Nanoseconds;
+}
+
+export interface Interruptions {
+  readonly pauses: readonly NodeInterval[];
+  readonly leaderless: readonly TimeInterval[];
+  readonly stalls: readonly CpuStalls[];
+}
+
+/** The parts in which the trace shows no work on the write, so that a missing leader explains the wait. */
+const IDLE_PARTS: readonly WritePart[] = [
+  'retry',
+  'to-and-from-leader',
+  'forwarder',
+  'leader',
+  'send-queue',
+  'unknown',
+];
+/** A leg keeps its part if stalls cannot have taken this share of it. */
+const STALLED_SHARE_MIN = 0.2;
+
+export function applyInterruptions(
+  legs: readonly WriteLeg[],
+  { pauses, leaderless, stalls }: Interruptions,
+): WriteLeg[] {
+  const claim = (leg: WriteLeg, part: WritePart, intervals: readonly Claim[]): WriteLeg[] =>
+    splitLeg(
+      leg,
+      intervals
+        .filter(({ fromNs, toNs }) => fromNs < leg.toNs && toNs > leg.fromNs)
+        .map(({ fromNs, toNs, node = null }) => ({ fromNs, toNs, part, node })),
+    );
+  return legs
+    .flatMap((leg) =>
+      claim(
+        leg,
+        'paused',
+        pauses.filter((pause) => waitsFor(leg, pause)),
+      ),
+    )
+    .flatMap((leg) =>
+      IDLE_PARTS.includes(leg.part) && leg.step !== 'reply' ? claim(leg, 'no-leader', leaderless) : leg,
+    )
+    .flatMap((leg) =>
+      claim(
+        leg,
+        'cpu-stall',
+        stalls.filter((stall) => mayBeStalled(leg, stall)),
+      ),
+    );
+}
+
+function waitsFor(leg: WriteLeg, { node }: NodeInterval): boolean {
+  return leg.node === node || leg.peer === node;
+}
+
+function mayBeStalled(leg: WriteLeg, stalls: CpuStalls): boolean {
+  if (leg.part === 'paused' || leg.part === 'no-leader' || !waitsFor(leg, stalls)) return false;
+  const ns = leg.toNs - leg.fromNs;
+  return Math.ceil(ns / stalls.everyNs) * stalls.busyNs >= ns * STALLED_SHARE_MIN;
+}

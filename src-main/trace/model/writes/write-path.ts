@@ -1,0 +1,108 @@
+/** Where the time of a Raft write went: the results of the `operationStory` and `latencyParts` queries. */
+import type { NodeId } from '../../../consensus/replica.ts';
+import type { Nanoseconds } from '../events.ts';
+import type { OperationRow } from '../queries/rows.ts';
+import type { TimeInterval } from '../time-intervals.ts';
+
+/** What a write can wait for, in the usual order. `resources/docs/slow-writes.md` defines each part. */
+export const WRITE_PARTS = [
+  'no-leader',
+  'retry',
+  'to-and-from-leader',
+  'forwarder',
+  'leader',
+  'leader-disk',
+  'send-queue',
+  'in-transit',
+  'follower',
+  'follower-disk',
+  'apply',
+  'paused',
+  'cpu-stall',
+  'unknown',
+] as const;
+export type WritePart = (typeof WRITE_PARTS)[number];
+
+/** How far a write has come. Its part says what it waits for there. */
+export type WriteStep =
+  /** A node has the request, and will not complete it. */
+  | 'attempt'
+  /** A node has rejected the request, and the next one has not read it yet. */
+  | 'redirect'
+  | 'request'
+  | 'forward'
+  | 'append'
+  /** The entry or its acknowledgement was sent, but a later message takes effect instead. */
+  | 'resend'
+  | 'replicate'
+  | 'store'
+  | 'acknowledge'
+  | 'commit'
+  /** The leader informs the member that forwarded the request. */
+  | 'notify'
+  | 'apply'
+  | 'reply'
+  | 'unknown';
+
+/** One interval of a write's path. */
+export interface WriteLeg extends TimeInterval {
+  readonly step: WriteStep;
+  readonly part: WritePart;
+  /** The node that the write waited for. For a message, this is the receiver. */
+  readonly node: NodeId | null;
+  /** The sender, while a message waits to be sent. */
+  readonly peer?: NodeId;
+  /** For a disk, which entries it was syncing. */
+  readonly sync?: 'earlier' | 'this' | 'later';
+}
+
+/** The leader's sync or a follower's round trip, if it did not delay the write. */
+export interface ParallelWork extends TimeInterval {
+  readonly node: NodeId;
+  readonly part: 'leader-disk' | 'follower';
+  /** `early`: it counted towards the quorum. `late`: it ended after the commit. `unfinished`: its end was not found. */
+  readonly outcome: 'early' | 'late' | 'unfinished';
+}
+
+/** A write whose client has an answer, or has stopped waiting. */
+export interface CompletedWrite extends OperationRow {
+  readonly completedNs: Nanoseconds;
+  readonly attempts: number | null;
+}
+
+export interface WritePath {
+  /** They cover a completed write without gaps or overlaps. Empty for a read, and if the trace cannot show paths. */
+  readonly legs: readonly WriteLeg[];
+  readonly meanwhile: readonly ParallelWork[];
+}
+
+/** The mean time that a sample of writes spent in one part. */
+export interface PartTime {
+  readonly part: WritePart;
+  readonly ns: Nanoseconds;
+  /** The nodes at which the time was spent. */
+  readonly nodes: readonly NodeId[];
+}
+
+/** A sample of acknowledged writes with similar latencies. */
+export interface WriteSample {
+  readonly count: number;
+  readonly meanNs: Nanoseconds;
+  /** In the order of `WRITE_PARTS`. They add up to `meanNs`. Empty if the trace cannot show the paths of writes. */
+  readonly parts: readonly PartTime[];
+  /** The write in the middle of the sample. */
+  readonly example: OperationRow;
+}
+
+/** The writes that were invoked in a time range. */
+export interface LatencyParts {
+  readonly acknowledged: number;
+  /** From p45 to p55. Null if no write was acknowledged. */
+  readonly typical: WriteSample | null;
+  /** Above p99. Null if no write was acknowledged. */
+  readonly slowest: WriteSample | null;
+  /** The few slowest acknowledged writes, the slowest first. */
+  readonly slowestWrites: readonly OperationRow[];
+  /** The writes that failed or got no answer, and the few of them that waited longest. */
+  readonly unacknowledged: { readonly count: number; readonly writes: readonly OperationRow[] };
+}

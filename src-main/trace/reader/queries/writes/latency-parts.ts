@@ -1,0 +1,72 @@
+/** Implements the `latencyParts` query, which compares the typical writes of a time range with the slowest. */
+import { CAS_MISMATCH_ERROR } from '../../../model/events.ts';
+import type { QueryParams } from '../../../model/queries/queries.ts';
+import type { OperationRow } from '../../../model/queries/rows.ts';
+import { sumParts } from '../../../model/writes/sum-parts.ts';
+import type { CompletedWrite, LatencyParts, WriteSample } from '../../../model/writes/write-path.ts';
+import type { QueryableTrace } from '../../queryable-trace.ts';
+import { OPERATION_COLUMNS } from '../clients/operations.ts';
+import { readWriteLegs } from './write-path.ts';
+
+const FOLLOWED_MAX = 50;
+const LISTED_MAX = 5;
+const HASH_RANGE = 2 ** 32;
+const INVOKED = 'FROM operation INDEXED BY operation_by_invocation WHERE invoked_ns >= ? AND invoked_ns < ?';
+/** Sampling hashes the key, because every nth operation could belong to the same client. */
+const WRITES = `${INVOKED} AND key * 2654435761 % ${HASH_RANGE} < ? AND call <> 'get'`;
+/** A compare-and-set that found another value got its answer, and an open write may still get one. */
+const UNACKNOWLEDGED = `(outcome = 'unknown' OR outcome = 'open' AND NOT ?
+  OR outcome = 'fail' AND log_index IS NULL AND error IS NOT '${CAS_MISMATCH_ERROR}')`;
+
+export function queryLatencyParts(
+  trace: QueryableTrace,
+  { fromNs, toNs, sample }: QueryParams<'latencyParts'>,
+): LatencyParts {
+  const countAll = (): number =>
+    trace.statement(`SELECT count(*) ${INVOKED}`).pluck().get(fromNs, toNs) as number;
+  const range = [
+    fromNs,
+    toNs,
+    sample === undefined ? HASH_RANGE : (HASH_RANGE * sample) / Math.max(1, countAll()),
+  ];
+  const rank = (where: string, ...values: number[]): number[] =>
+    trace
+      .statement(`SELECT key ${WRITES} AND ${where} ORDER BY completed_ns - invoked_ns DESC`)
+      .pluck()
+      .all(...range, ...values) as number[];
+  const ranked = rank(`outcome = 'ok'`);
+  const unacknowledged = rank(UNACKNOWLEDGED, Number(trace.shared));
+  const between = (from: number, to: number): WriteSample | null =>
+    followSample(trace, ranked.slice(Math.floor(ranked.length * from), Math.ceil(ranked.length * to)));
+  return {
+    acknowledged: ranked.length,
+    typical: between(0.45, 0.55),
+    slowest: between(0, 0.01),
+    slowestWrites: readWrites(trace, ranked.slice(0, LISTED_MAX)),
+    unacknowledged: {
+      count: unacknowledged.length,
+      writes: readWrites(trace, unacknowledged.slice(0, LISTED_MAX)),
+    },
+  };
+}
+
+/** Follows acknowledged writes that are evenly spaced among `keys`. */
+function followSample(trace: QueryableTrace, keys: readonly number[]): WriteSample | null {
+  const count = Math.min(keys.length, FOLLOWED_MAX);
+  const chosen = Array.from(
+    { length: count },
+    (_, at) => keys[Math.floor(((at + 0.5) * keys.length) / count)] ?? 0,
+  );
+  const writes = readWrites(trace, chosen) as CompletedWrite[];
+  const example = writes[Math.floor(count / 2)];
+  if (example === undefined) return null;
+  const totalNs = writes.reduce((ns, { invokedNs, completedNs }) => ns + completedNs - invokedNs, 0);
+  return { count, meanNs: totalNs / count, parts: sumParts(readWriteLegs(trace, writes)), example };
+}
+
+function readWrites(trace: QueryableTrace, keys: readonly number[]): OperationRow[] {
+  const statement = trace.statement(
+    `SELECT ${OPERATION_COLUMNS}, attempts FROM operation WHERE operation.key = ?`,
+  );
+  return keys.map((key) => statement.get(key) as OperationRow);
+}

@@ -1,0 +1,168 @@
+/** Follows a write through the lab's own nodes, which record every request, sync and commit. */
+import type { LogIndex, NodeId } from '../../../../consensus/replica.ts';
+import {
+  splitEventId,
+  type EventId,
+  type EventOf,
+  type Nanoseconds,
+  type TraceEvent,
+} from '../../../model/events.ts';
+import type { TimeInterval } from '../../../model/time-intervals.ts';
+import type { Claim, PathBuilder } from '../../../model/writes/path-builder.ts';
+import type { CompletedWrite } from '../../../model/writes/write-path.ts';
+import type { QueryableTrace } from '../../queryable-trace.ts';
+import { EVENT_COLUMNS, parseEventRow, type EventRow } from '../../rows.ts';
+import { findNodeEvent, readNodeEvents } from '../events/node-events.ts';
+import type { WriteQuorum } from './quorum.ts';
+import {
+  addRoundTrip,
+  findAcknowledgements,
+  findWriteEntry,
+  type Hop,
+  type WriteEntry,
+} from './replication.ts';
+
+type DiskPart = 'leader-disk' | 'follower-disk';
+
+/** Adds the legs of a write to `path`, and returns its quorum if the trace shows one. */
+export function followRecordedWrite(
+  trace: QueryableTrace,
+  path: PathBuilder,
+  write: CompletedWrite,
+  events: readonly TraceEvent[],
+): WriteQuorum | undefined {
+  const own = events.filter(({ source }) => source === write.node);
+  const answer = own.findLast((event) => event.kind === 'answer' && event.outcome === write.outcome);
+  const entry = answer && findWriteEntry(own.slice(0, own.indexOf(answer)), write.id, write.completedNs);
+  const next = entry?.created ?? answer;
+  const request = next && own.slice(0, own.indexOf(next)).findLast(({ kind }) => kind === 'request');
+  addAttempts(path, write, events, request);
+  if (answer === undefined) return undefined;
+  const quorum = entry && addCommit(trace, path, entry, answer.atNs);
+  if (quorum) path.add(answer.atNs, 'apply', 'apply', answer.source);
+  else path.addUnknown(answer.atNs);
+  path.add(Infinity, 'reply', 'to-and-from-leader', null);
+  return quorum;
+}
+
+/** Adds the legs up to the request that succeeded or, without one, up to the end of the write. */
+function addAttempts(
+  path: PathBuilder,
+  write: CompletedWrite,
+  events: readonly TraceEvent[],
+  last: TraceEvent | undefined,
+): void {
+  const requests = events.filter(({ kind }) => kind === 'request');
+  const [first] = requests;
+  if (first === undefined) return;
+  // An attempt that reached no node has no time, so it may have come first.
+  if ((write.attempts ?? 1) > requests.length) path.add(first.atNs, 'unknown', 'unknown', first.source);
+  else path.add(first.atNs, 'request', first === last ? 'to-and-from-leader' : 'retry', first.source);
+  /** The nodes that have the request and have not answered. */
+  const silent = new Set<NodeId>();
+  const wait = (untilNs: Nanoseconds, next: NodeId | null): void => {
+    const node = [...silent].at(-1);
+    path.add(untilNs, node === undefined ? 'redirect' : 'attempt', 'retry', node ?? next);
+  };
+  for (const event of events.slice(events.indexOf(first))) {
+    if (event.kind !== 'request' && event.kind !== 'answer') continue;
+    wait(event.atNs, event.source);
+    if (event === last) return;
+    if (event.kind === 'request') silent.add(event.source);
+    else silent.delete(event.source);
+  }
+  if (write.outcome !== 'ok') wait(Infinity, null);
+}
+
+/** Adds the legs until the leader could apply the entry. */
+function addCommit(
+  trace: QueryableTrace,
+  path: PathBuilder,
+  entry: WriteEntry,
+  answeredNs: Nanoseconds,
+): WriteQuorum | undefined {
+  const { leader, index, fromNs } = entry;
+  path.add(fromNs, 'append', 'leader', leader);
+  const span = { node: leader, fromNs, toNs: answeredNs + 1 };
+  const commit = findNodeEvent(trace, span, 'commit', "body ->> '$.to' >= ?", [index]);
+  if (commit === undefined || findNodeEvent(trace, { ...span, toNs: commit.atNs }, 'term', '1', []))
+    return undefined;
+  const syncs = readSyncs(trace, span, 'leader-disk', index);
+  const durableNs = syncs.find(({ sync }) => sync === 'this')?.toNs;
+  // The leader commits as soon as it has a quorum, so the last reply before that completed it, in any configuration.
+  const reply = findAcknowledgements(trace, { ...entry, toNs: commit.atNs }).findLast(
+    ({ deliveredNs }) => deliveredNs <= commit.atNs,
+  );
+  const quorum = { entry, atNs: commit.atNs, durableNs };
+  // Even if its followers form a quorum, the leader applies only entries that are on its own disk.
+  if (durableNs !== undefined && durableNs > (reply?.deliveredNs ?? 0)) {
+    path.add(durableNs, 'store', 'leader', leader, { claims: syncs });
+    path.add(commit.atNs, 'commit', 'leader', leader);
+    return { ...quorum, decider: leader };
+  }
+  if (reply === undefined) return undefined;
+  const node = reply.sender;
+  addRoundTrip(trace, path, entry, reply, {
+    chooseCarrier: (carriers) => {
+      if (carriers.length === 1) return carriers[0];
+      const holds = "? BETWEEN body ->> '$.first' AND body ->> '$.last'";
+      const appended = findNodeEvent(trace, { ...span, node }, 'append', holds, [index]);
+      return appended && carriers.findLast(({ deliveredNs }) => deliveredNs <= appended.atNs);
+    },
+    claimQueue: (carrier) => claimQueue(trace, carrier, node, syncs),
+    claimStore: ({ deliveredNs }, { sentNs }) =>
+      readSyncs(trace, { node, fromNs: deliveredNs, toNs: sentNs + 1 }, 'follower-disk', index),
+  });
+  path.add(commit.atNs, 'commit', 'leader', leader);
+  return { ...quorum, decider: node };
+}
+
+/** Returns the syncs that held back a message: the leader's own, or the follower's sync before its previous reply. */
+function claimQueue(
+  trace: QueryableTrace,
+  carrier: Hop,
+  follower: NodeId,
+  leaderSyncs: readonly Claim[],
+): Claim[] {
+  const input = findLastInput(trace, carrier.id);
+  if (input?.kind === 'persist-completed') {
+    const ended = leaderSyncs.filter(({ toNs }) => toNs <= input.atNs);
+    return ended.at(-1)?.sync === 'later' ? ended.slice(-1) : ended;
+  }
+  if (input?.kind !== 'deliver' || input.from !== follower) return [];
+  const sync = findLastInput(trace, input.message);
+  return sync?.kind === 'persist-completed' ? [toClaim(sync, 'follower-disk', 'earlier')] : [];
+}
+
+/** Returns the last input that a node handled before an event. The `cause` of a held message is an earlier one. */
+function findLastInput(trace: QueryableTrace, id: EventId): TraceEvent | undefined {
+  const row = trace
+    .statement(
+      `SELECT ${EVENT_COLUMNS} FROM event INDEXED BY event_by_id WHERE source = ? AND incarnation = ? AND seq < ?
+      AND kind IN ('request', 'deliver', 'timer-fired', 'persist-completed') ORDER BY seq DESC LIMIT 1`,
+    )
+    .get(...splitEventId(id)) as EventRow | undefined;
+  return row && parseEventRow(row);
+}
+
+/** Returns the syncs that ended in a time range. */
+function readSyncs(
+  trace: QueryableTrace,
+  span: TimeInterval & { node: NodeId },
+  part: DiskPart,
+  index: LogIndex,
+): Claim[] {
+  const syncs = readNodeEvents(trace, span, 'persist-completed');
+  const own = syncs.findIndex(({ lastIndex }) => lastIndex >= index);
+  return syncs.map((sync, at) =>
+    toClaim(sync, part, at === own ? 'this' : own === -1 || at < own ? 'earlier' : 'later'),
+  );
+}
+
+function toClaim(
+  { source, atNs, tookNs }: EventOf<'persist-completed'>,
+  part: DiskPart,
+  sync: NonNullable<Claim['sync']>,
+): Claim {
+  return { part, node: source, sync, fromNs: atNs - tookNs, toNs: atNs };
+}
