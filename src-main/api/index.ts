@@ -27,6 +27,7 @@ export { escapeMarkup } from '../text/escape-markup.ts';
 export { getImportFormat } from '../trace/model/coverage/imported.ts';
 export * from '../formats/model/import-summary.ts';
 export type * from '../formats/model/incidents.ts';
+export type * from '../formats/model/slowdowns.ts';
 export type * from '../formats/model/reproduction.ts';
 export * from '../formats/model/diagnosis.ts';
 export * from '../trace/model/server-warnings.ts';

@@ -45,8 +45,8 @@ export function renderMarkdownReport(data: ReportData<string>): string {
     ...(picture.segments.length + picture.incidents.length > 0
       ? [fence(`${renderTextTimeline(picture, info)}\n\n${TEXT_TIMELINE_LEGEND}`)]
       : []),
-    ...(summary.incidents.length > 0 ? renderTable(data) : []),
-    ...summary.incidents.flatMap((incident) => renderIncident(incident, data)),
+    ...renderIncidents(data),
+    ...(summary.quietFaults === '' ? [] : [escapeMarkdown(summary.quietFaults)]),
     ...listRemedies(summary.incidents).flatMap(renderRemedy),
     ...(warnings.isProminent ? [] : renderWarnings(warnings)),
     ...(data.whatIfs ?? []).flatMap(renderWhatIf),
@@ -95,14 +95,19 @@ function foldList(title: string, items: readonly string[]): string[] {
   return fold(title, items.length > 0 ? [list(items)] : []);
 }
 
-function renderTable({ summary, info }: ReportData): string[] {
-  const { columns, caption } = layoutIncidentTable(summary, info);
+function renderIncidents(data: ReportData): string[] {
+  const { rows: incidents, columns, caption } = layoutIncidentTable(data.summary, data.info);
+  if (incidents.length === 0) return [];
   const headings = ['No.', ...columns.map(({ heading }) => heading)];
-  const rows = summary.incidents.map((incident) => [
+  const rows = incidents.map((incident) => [
     String(incident.number),
     ...columns.map(({ name }) => escapeMarkdown(formatCell(incident, name))),
   ]);
-  return [...(caption === '' ? [] : [escapeMarkdown(caption)]), table(headings, rows)];
+  return [
+    ...(caption === '' ? [] : [escapeMarkdown(caption)]),
+    table(headings, rows),
+    ...incidents.flatMap((incident) => renderIncident(incident, data)),
+  ];
 }
 
 function table(headings: readonly string[], rows: readonly (readonly string[])[]): string {

@@ -3,7 +3,7 @@ import { toShownInfo } from '../trace/model/coverage/shown-info.ts';
 import { computeAlignedTimeBuckets } from '../explain/drawing/ticks.ts';
 import { listFailovers, SLOWEST_BARS, sortSlowestFirst } from '../explain/elections/failovers.ts';
 import { loadFailovers, type LoadedFailover } from '../explain/elections/load-failovers.ts';
-import { sortWorstFirst } from '../explain/summary-layout/incident-table.ts';
+import { chooseOpenRow, sortWorstFirst } from '../explain/summary-layout/incident-table.ts';
 import { loadCloseUp, loadLanePicture, type LanePicture } from '../explain/summary-layout/lane-picture.ts';
 import { isImportNote } from '../explain/summary/unknowns.ts';
 import type { TimelineImageRange } from '../explain/timeline/timeline-image.ts';
@@ -118,7 +118,7 @@ export async function gatherReportData<Picture>(
     info,
     madeAt,
     summary,
-    worst: worstFirst[0]?.number,
+    worst: chooseOpenRow(worstFirst),
     picture: await loadLanePicture(ask, info, worstFirst),
     closeUps,
     moments: sections.has('moments') ? await gatherBookmarks(context, info) : [],

@@ -96,11 +96,7 @@ onUnmounted(() => {
         </div>
         <OtherWarnings v-if="warnings?.isProminent" :table="warnings" />
         <LanePicture :picture="store.picture" :info="store.info" />
-        <IncidentTable
-          v-if="store.summary.incidents.length > 0"
-          :summary="store.summary"
-          :info="store.info"
-        />
+        <IncidentTable :summary="store.summary" :info="store.info" />
         <OtherWarnings v-if="warnings && !warnings.isProminent" :table="warnings" />
         <SummaryAppendix :summary="store.summary" :info="store.info" />
       </template>

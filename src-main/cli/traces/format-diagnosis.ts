@@ -49,9 +49,10 @@ export function formatDiagnosis(
 ): string {
   const summary = toDisplayNames(diagnosis, new Map(Object.entries(diagnosis.displayNames ?? {})));
   const { headline, outcome, incidents, incidentCount, checks } = summary;
-  const worstFirst = sortWorstFirst(incidents, info);
+  const worstFirst = sortWorstFirst(incidents, info).filter(({ isQuiet }) => !isQuiet);
   const violations = checks?.violations ?? 0;
   const closing = [
+    ...(summary.quietFaults === '' ? [] : [summary.quietFaults]),
     ...(violations > 0
       ? [`The checks found ${pluralize(violations, 'violation')}. "check" lists them.`]
       : []),
@@ -61,8 +62,12 @@ export function formatDiagnosis(
   const blocks = [[headline, outcome].flatMap((text) => wrapLines(text, COLUMNS, OPENING_LINES_MAX))];
   const { isProminent } = layoutWarningTable(summary, info);
   const least = isProminent ? WARNINGS_MIN : 1;
-  if (incidents.length > 0) {
-    const { lines, shown } = formatTable(worstFirst, incidentCount, info);
+  if (worstFirst.length > 0) {
+    const { lines, shown } = formatTable(
+      worstFirst,
+      incidentCount - incidents.length + worstFirst.length,
+      info,
+    );
     blocks.push(lines);
     closing.push('--json has every cause with its log lines.');
     // Incidents with the same cause have much the same evidence.
@@ -152,7 +157,13 @@ function formatTable(
     const hasWhy = shown.some((incident) => !incident.why.isRepetition);
     const rows = shown
       .toSorted((a, b) => a.number - b.number)
-      .map((one) => [`${one.number}`, one.row.when, one.row.outage, one.row.what, formatCell(one, 'why')]);
+      .map((one) => [
+        `${one.number}`,
+        one.row.when,
+        one.row.outage,
+        formatCell(one, 'what'),
+        hasWhy ? formatCell(one, 'why') : '',
+      ]);
     const lines = formatColumns(
       [['#', when, hasOutage ? outage : '', what, hasWhy ? why : ''], ...rows],
       [6, 20, 20, Infinity, WHY_COLUMNS_MAX],

@@ -8,6 +8,8 @@ import { listOutages } from './lane-picture.ts';
 export type IncidentColumn = 'when' | 'outage' | 'what' | 'why';
 
 interface IncidentTable {
+  /** The incidents that have a row. */
+  readonly rows: readonly Incident[];
   readonly columns: readonly { readonly name: IncidentColumn; readonly heading: string }[];
   /** The widths of the incident's number and of the columns, as a CSS `grid-template-columns`. */
   readonly template: string;
@@ -16,9 +18,10 @@ interface IncidentTable {
 }
 
 export function layoutIncidentTable(
-  { incidents, incidentCount }: IncidentSummary,
+  { incidents: listed, incidentCount }: IncidentSummary,
   info: TraceInfo,
 ): IncidentTable {
+  const incidents = listed.filter(({ isQuiet }) => !isQuiet);
   const causes = new Set(incidents.map(({ why }) => formatCause(why)));
   const isObvious = incidents.every(({ why }) => why.isRepetition);
   const shared = incidents.length > 1 && causes.size === 1 && !isObvious ? incidents[0]?.why : undefined;
@@ -37,6 +40,7 @@ export function layoutIncidentTable(
   });
   const numberEm = 1.3 + 0.7 * String(incidents.at(-1)?.number ?? 0).length;
   return {
+    rows: incidents,
     columns: names.map((name) => ({ name, heading: headings[name] })),
     template: [
       `${numberEm.toFixed(1)}em`,
@@ -45,8 +49,8 @@ export function layoutIncidentTable(
       ...(hasWhy ? ['minmax(0,2fr)'] : []),
     ].join(' '),
     caption: [
-      incidentCount > incidents.length &&
-        `Only ${incidents.length} of the ${formatCount(incidentCount)} incidents are listed and drawn.`,
+      incidentCount > listed.length &&
+        `Only ${listed.length} of the ${formatCount(incidentCount)} incidents are listed and drawn.`,
       shared &&
         (shared.certainty === 'unknown'
           ? 'The cause of every incident below is unknown.'
@@ -77,7 +81,7 @@ function hasOutageTime({ outage, claims }: Incident, info: TraceInfo): boolean {
 
 /**
  * Orders incidents by the time in an outage or with a space alarm, as the headline does. Among equals, a mere
- * fault comes last. The first one is open when a reader arrives.
+ * fault comes last, and larger slowdowns come first.
  */
 export function sortWorstFirst(incidents: readonly Incident[], { durationNs }: TraceInfo): Incident[] {
   const rank = (incident: Incident): number => {
@@ -88,11 +92,19 @@ export function sortWorstFirst(incidents: readonly Incident[], { durationNs }: T
       kind === 'fault' ? -1 : 0,
     );
   };
-  return incidents.toSorted((a, b) => rank(b) - rank(a));
+  const rankEffect = ({ slowdownRank, isQuiet }: Incident): number =>
+    slowdownRank === null ? -Number(isQuiet) : 1 / slowdownRank;
+  return incidents.toSorted((a, b) => rank(b) - rank(a) || rankEffect(b) - rankEffect(a));
+}
+
+/** Returns the number of the row that is open at first. That of a slowdown would only repeat the opening. */
+export function chooseOpenRow([worst]: readonly Incident[]): number | undefined {
+  return worst?.kind === 'fault' && worst.slowdownRank !== null ? undefined : worst?.number;
 }
 
 export function formatCell({ row, why }: Incident, column: IncidentColumn): string {
-  if (column === 'why') return why.isRepetition ? '' : formatCause(why);
+  if (column === 'why') return formatCause(why);
+  if (column === 'what') return `${row.what} ${row.writes}`.trim();
   return row[column] || '–';
 }
 
@@ -112,10 +124,19 @@ export function listCauses(incident: Incident): (Cause & { readonly label: strin
     const isLast = causes.findLastIndex(({ check }) => check === cause.check) === index;
     return {
       ...cause,
+      evidence: isInRow(cause, incident) ? [] : cause.evidence,
       label: index === 0 ? 'Cause' : ROLE_LABELS[cause.role],
       check: isLast && cause.injected.length === 0 ? cause.check : '',
     };
   });
+}
+
+/** True if the row already names the injected fault and its start, which is the only evidence. */
+function isInRow({ injected, evidence }: Cause, { why, atNs, faults }: Incident): boolean {
+  const isInjected = faults.some(
+    ({ id, type, inferred }) => injected.includes(id) && !inferred && type !== 'crash',
+  );
+  return why.isRepetition && isInjected && evidence.length === 1 && evidence[0]?.atNs === atNs;
 }
 
 /** Nodes that went down together for the same reason are one cause, with each observation listed once. */

@@ -51,7 +51,9 @@ export async function loadLanePicture(
     nodes,
     segments: await loadSegments(ask, info, range),
     marks: marks.filter(isVisible).sort((a, b) => a.fromNs - b.fromNs),
-    incidents: shown.map(({ number, atNs, toNs }) => ({ number, fromNs: atNs, toNs })),
+    incidents: shown
+      .filter(({ isQuiet }) => !isQuiet)
+      .map(({ number, atNs, toNs }) => ({ number, fromNs: atNs, toNs })),
     outages: shown.flatMap(listOutages).filter(isVisible),
   };
 }

@@ -91,11 +91,27 @@ function isProcessCause({ kind }: Cause): boolean {
 }
 
 /**
- * Returns the clause that names the causes of most of the time that the incidents took.
+ * Returns the clause that names the causes of most of the time that the incidents took. It is empty if
+ * `describeLikelyMainCause` names them.
  *
  * @param subject The member that the sentence is already about, and that is not named again.
  */
 export function formatBecause(incidents: readonly Incident[], run: RunRows, subject?: NodeId): string {
+  const reason = explainIncidents(incidents, run, subject);
+  return typeof reason === 'string' ? reason : '';
+}
+
+/** Returns a sentence for a reason that is both uncertain and partial, which is too much for a headline. */
+export function describeLikelyMainCause(incidents: readonly Incident[], run: RunRows): string | false {
+  const reason = explainIncidents(incidents, run);
+  return typeof reason !== 'string' && reason.sentence;
+}
+
+function explainIncidents(
+  incidents: readonly Incident[],
+  run: RunRows,
+  subject?: NodeId,
+): string | { sentence: string } {
   const main = selectDominant(incidents, run.info);
   const causes = main.flatMap(selectJoint).filter(({ kind }) => kind !== 'unknown');
   const isAll = main.length === incidents.length;
@@ -118,7 +134,7 @@ export function formatBecause(incidents: readonly Incident[], run: RunRows, subj
     return `, for an unknown reason, and ${formatNouns(causes, run)} followed`;
   const because = `because ${only && !other ? formatReason(only, run, subject) : `of ${formatKinds(causes, run)}`}`;
   if (isAll) return `, ${isLikely ? 'probably ' : ''}${because}`;
-  return isLikely ? `, probably ${because}, among other reasons` : `, mostly ${because}`;
+  return isLikely ? { sentence: `Most of the downtime was probably ${because}.` } : `, mostly ${because}`;
 }
 
 function weigh(incidents: readonly Incident[], info: TraceInfo): number {

@@ -1,6 +1,6 @@
 /** Describes the effect of an incident on the clients. */
 import { formatDuration, getVocabulary, hasClientTimes } from '../../api/index.ts';
-import type { Incident, ClientImpact, TraceInfo, TraceQueryFunction } from '../../api/index.ts';
+import type { Incident, ClientImpact, Slowdown, TraceInfo, TraceQueryFunction } from '../../api/index.ts';
 import { showsStalls } from '../../trace/model/coverage/coverage.ts';
 import { sumDurationsNs } from '../../trace/model/outages/outage-tracker.ts';
 import { getTotalDurationNs, type TimeInterval } from '../../trace/model/time-intervals.ts';
@@ -82,6 +82,19 @@ export function findLongWait(
       return { fromNs, ns: toNs - fromNs, outageNs: sumDurationsNs(outages, durationNs) };
     })
     .find(({ ns, outageNs }) => ns - outageNs >= Math.max(WINDOW_NS.clientRetry, outageNs / 4));
+}
+
+/** Returns null for a wait that is only the usual latency during a slowdown. It would read as one short pause. */
+export function omitSlowWrite(
+  wait: ClientImpact['unanswered'],
+  slowdowns: readonly Slowdown[],
+): ClientImpact['unanswered'] {
+  const isUsual = ({ fromNs, toNs, duringMs, tail }: Slowdown): boolean =>
+    wait !== null &&
+    wait.fromNs < toNs &&
+    fromNs < wait.toNs &&
+    wait.toNs - wait.fromNs <= 2e6 * (tail?.ms ?? duringMs ?? 0);
+  return slowdowns.some(isUsual) ? null : wait;
 }
 
 export function getWaitNs({ unanswered }: ClientImpact): number {

@@ -35,7 +35,7 @@ const TROUBLES_MAX = 4;
 
 /** The texts of an incident. `what`, `noLeader` and `outage` are for its row. */
 type IncidentTexts = Pick<Incident, 'title' | 'duration' | 'cause' | 'recovery'> &
-  Omit<Incident['row'], 'when'>;
+  Omit<Incident['row'], 'when' | 'writes'>;
 
 export function describeClaims(incident: Claimed, info: TraceInfo): IncidentTexts {
   const { claims, toNs } = incident;

@@ -12,16 +12,17 @@ import {
   selectClaims,
   isLoggingSystemUnknown,
 } from '../../api/index.ts';
-import type { Incident, IncidentClaim, TraceInfo } from '../../api/index.ts';
+import type { DescribedSlowdown, Incident, IncidentClaim, TraceInfo } from '../../api/index.ts';
 import { summarizeForcedLosses } from '../../checks/model/replicated-log/forced-losses.ts';
 import type { RunVerdict } from '../../checks/model/run-verdict.ts';
 import type { WarningAccount } from '../../formats/model/warning-account.ts';
 import { sumDurationsNs } from '../../trace/model/outages/outage-tracker.ts';
 import type { TimeInterval } from '../../trace/model/time-intervals.ts';
 import { WINDOW_NS } from '../causes/time-windows.ts';
+import { sortLargestFirst } from '../slowdowns/describe-slowdowns.ts';
 import { formatList, pluralize } from '../wording/format.ts';
 import { getRuleName } from '../wording/verdicts.ts';
-import { formatBecause } from './cause-sentences.ts';
+import { describeLikelyMainCause, formatBecause } from './cause-sentences.ts';
 import { findLongWait } from './client-effect.ts';
 import { isOutage } from './describe-claims.ts';
 import { formatFailure, selectOpenFailures } from './failed-members.ts';
@@ -39,6 +40,7 @@ export interface RunResult extends RunRows {
   readonly incidents: readonly Incident[];
   readonly unlisted: readonly IncidentRows[];
   readonly incidentCount: number;
+  readonly slowdowns: readonly DescribedSlowdown[];
   readonly claims: readonly IncidentClaim[];
   /** The notable times in which clients waited and no operation was answered, the most notable first. */
   readonly waits: readonly TimeInterval[];
@@ -71,8 +73,21 @@ function formatFailedChecks({ info, verdict, violated, programErrors }: RunResul
   return programErrors > 0 ? `${formatSubject(info)} made ${pluralize(programErrors, 'error')}` : undefined;
 }
 
+/** Returns the largest slowdown, unless the run has something graver to report. */
+export function findMainSlowdown(result: RunResult): DescribedSlowdown | undefined {
+  const [main] = selectMainIncidents(result.incidents, result.info);
+  const isMild = main === undefined || main.kind === 'fault' || main.kind === 'slow-syncs';
+  return isMild &&
+    selectOpenFailures(result.incidents).length === 0 &&
+    formatFailedChecks(result) === undefined
+    ? sortLargestFirst(result.slowdowns)[0]
+    : undefined;
+}
+
 function formatIncidents(result: RunResult): string {
   const { info, incidents, unlisted, stalls } = result;
+  const slowdown = findMainSlowdown(result);
+  if (slowdown) return slowdown.title;
   // Faults are the purpose of such a run, and the verdict is its result.
   if (info.coverage.clients !== 'none' && !hasKnownLeaders(info) && stalls.length === 0)
     return formatVerdict(result);
@@ -84,13 +99,26 @@ function formatIncidents(result: RunResult): string {
       : formatCalm(result);
   if (isOutage(first)) {
     // Only the listed incidents were diagnosed.
-    const scope = unlisted.some(isOutage) ? ` (judging by ${pluralize(main.length, 'outage')})` : '';
-    return `${putClientsFirst(formatOutage(main, result), result)}${formatBecause(addPlannedOutages(main, result), result)}${scope}`;
+    const because = formatBecause(addPlannedOutages(main, result), result);
+    const scope =
+      because && unlisted.some(isOutage) ? ` (judging by ${pluralize(main.length, 'outage')})` : '';
+    return `${putClientsFirst(formatOutage(main, result), result)}${because}${scope}`;
   }
   if (first.kind === 'space-alarm') return formatSpaceAlarms(main, result);
   if (first.kind === 'fault' && info.coverage.roles === 'full' && info.elections > 0)
     return `${formatSubject(info)} never lost its leader, despite ${count(info.faults, 'fault')}`;
   return formatTrouble(first, result);
+}
+
+/** Returns the sentence with the cause that a headline about outages leaves out, if it does. */
+export function describeOmittedCause(result: RunResult): string | false {
+  const main = selectMainIncidents(result.incidents, result.info);
+  const isAboutOutages = main.some(isOutage) && formatFailedChecks(result) === undefined;
+  return (
+    isAboutOutages &&
+    !result.unlisted.some(isOutage) &&
+    describeLikelyMainCause(addPlannedOutages(main, result), result)
+  );
 }
 
 /** The total includes planned transfers, so they are among its reasons if they took most of it. */
@@ -231,12 +259,14 @@ function formatOutage(
   const time = sumOutageTime(claims, info);
   const [unseen, known] = [formatUnseenTime(time), formatKnownTime(time)];
   const isOngoing = info.status === 'recording' && outages.at(-1)?.toNs === null;
+  const separate = [...incidents, ...unlisted].filter(isOutage).length;
+  const total = `${known}${separate > 1 ? ` across ${pluralize(separate, 'outage')}` : ''}`;
   if (stalls.length > 0)
-    return `${subject} ${isOngoing ? 'has been unable to' : 'could not'} commit writes for ${known}`;
+    return `${subject} ${isOngoing ? 'has been unable to' : 'could not'} commit writes for ${total}`;
   const losses = [...outages, ...unlisted].filter(({ kind }) => kind === 'leader-lost').length;
   if (losses === 0 && time.ns === 0) return formatUnledMembers(claims, unseen, info);
   if (unseen === undefined && known !== undefined)
-    return `${subject} ${isOngoing ? 'has had' : 'had'} no leader for ${known}`;
+    return `${subject} ${isOngoing ? 'has had' : 'had'} no leader for ${total}`;
   return `${subject} lost its leader${losses === 1 ? '' : losses === 2 ? ' twice' : ` ${losses} times`}`;
 }
 

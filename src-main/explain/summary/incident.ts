@@ -8,7 +8,14 @@ import {
   selectClaims,
   toUtcTimestamp,
 } from '../../api/index.ts';
-import type { ClaimedIncident, Incident, Recovered, TraceInfo, TraceQueryFunction } from '../../api/index.ts';
+import type {
+  ClaimedIncident,
+  Incident,
+  Recovered,
+  Slowdown,
+  TraceInfo,
+  TraceQueryFunction,
+} from '../../api/index.ts';
 import { findCauses } from '../causes/find-causes.ts';
 import { WINDOW_NS } from '../causes/time-windows.ts';
 import { formatRunTime, getDefaultTimeScale } from '../drawing/ruler.ts';
@@ -23,6 +30,7 @@ import {
   explainLongWait,
   explainWaitByOutage,
   getWaitNs,
+  omitSlowWrite,
 } from './client-effect.ts';
 import {
   describeClaims,
@@ -37,19 +45,20 @@ import type { IncidentRows, RunRows } from './find-incidents.ts';
 import { putExplainedFirst } from './incident-title.ts';
 import { sumLeaderlessTime, sumOutageTime } from './leaderless-time.ts';
 
-/** Returns the incident without its evidence. */
+/** Returns the incident without its evidence, and without the effects that `addWriteEffects` measures. */
 export async function describeIncident(
   ask: TraceQueryFunction,
   rows: IncidentRows,
   number: number,
   run: RunRows,
+  slowdowns: readonly Slowdown[],
 ): Promise<Incident> {
   const { info } = run;
   const incident = await diagnose(ask, rows, run);
   const { kind, atNs, toNs, claims, faults, causes, lostMajority, laterRemedies } = incident;
   const { what, noLeader, outage, ...texts } = describeClaims(putExplainedFirst(incident), info);
   const { when, ...times } = describeStart(incident, info);
-  const seen = await loadClientEffect(ask, incident, run);
+  const seen = await loadClientEffect(ask, incident, run, slowdowns);
   return {
     number,
     kind,
@@ -59,7 +68,9 @@ export async function describeIncident(
     lostMajority,
     ...(laterRemedies && { laterRemedies }),
     recovered: mayRecur(incident, run) ? 'unknown' : judgeRecovery(incident, seen.clients, run),
-    row: { when, noLeader, outage, what },
+    row: { when, noLeader, outage, what, writes: '' },
+    isQuiet: false,
+    slowdownRank: null,
     ...texts,
     atNs,
     toNs,
@@ -69,7 +80,8 @@ export async function describeIncident(
     outage: isOutage(incident) ? toMeasure(sumOutageTime(claims, info)) : null,
     faults: faults.map((fault) => {
       const { id, type, targets, fromNs, toNs: endNs } = fault;
-      return { id, type, targets, fromNs, toNs: endNs, inferred: isInferredFault(fault) };
+      const effect = { kind: 'unknown', reason: 'not-recorded' } as const;
+      return { id, type, targets, fromNs, toNs: endNs, inferred: isInferredFault(fault), effect };
     }),
     ...seen,
     evidence: [],
@@ -128,6 +140,7 @@ async function loadClientEffect(
   ask: TraceQueryFunction,
   incident: ClaimedIncident,
   run: RunRows,
+  slowdowns: readonly Slowdown[],
 ): Promise<Pick<Incident, 'effect' | 'clients'>> {
   const { info } = run;
   const { coverage, durationNs, forgotten } = info;
@@ -142,7 +155,7 @@ async function loadClientEffect(
     isAboutLeader(incident) && toNs !== null ? await explainLongWait(ask, impact, toNs, info) : '';
   return {
     effect: describeClientImpact(
-      impact,
+      isOutage(incident) ? impact : { ...impact, unanswered: omitSlowWrite(impact.unanswered, slowdowns) },
       isOutage(incident) ? timeouts : explainWaitByOutage(impact, run),
       info,
     ),

@@ -1,6 +1,7 @@
 /** Loads the incidents of a run. The time bar shows them, and the summary is built from them. */
 import { getFaultEffect, hasServerClocks, toShownInfo } from '../../api/index.ts';
 import type {
+  DescribedSlowdown,
   FaultRow,
   Incident,
   IncidentKind,
@@ -10,6 +11,7 @@ import type {
 } from '../../api/index.ts';
 import { nameLostLeaders } from '../../trace/model/elections/leaderless-periods.ts';
 import { sumDurationsNs } from '../../trace/model/outages/outage-tracker.ts';
+import { addWriteEffects, loadSlowdowns } from '../slowdowns/add-write-effects.ts';
 import { addTroubles } from './add-troubles.ts';
 import { reviseLastPeriod } from './claims.ts';
 import { isOutage } from './describe-claims.ts';
@@ -24,6 +26,8 @@ export interface RunIncidents {
   readonly run: RunRows;
   /** In time order, and without evidence. If there are very many, only the gravest are listed. */
   readonly incidents: readonly Incident[];
+  /** In time order, and without their parts. */
+  readonly slowdowns: readonly DescribedSlowdown[];
   /** The numbers of the listed incidents, gravest first. */
   readonly gravest: readonly number[];
   /** The incidents that are not listed. Totals include them. */
@@ -72,22 +76,28 @@ export async function loadIncidents(ask: TraceQueryFunction): Promise<RunInciden
   const all = joinClusterStops(addTroubles(findIncidents(run, info.coverage), troubles, run), run);
   // The last outage decides whether the cluster recovered, so it is always listed.
   const last = all.findLast(isOutage);
+  const writes = await loadSlowdowns(ask, run);
+  const slowing = new Set(writes.slowdowns.flatMap(({ faults, suspects }) => [...faults, ...suspects]));
   const ranked = all
     .map((rows, index) => ({
       rows,
       number: index + 1,
       ns: sumDurationsNs([...rows.periods, ...rows.stalls], info.durationNs),
+      slowingCount: rows.faults.filter(({ id }) => slowing.has(id)).length,
     }))
-    .sort((a, b) => KIND_RANKS[b.rows.kind] - KIND_RANKS[a.rows.kind] || b.ns - a.ns);
+    .sort(
+      (a, b) =>
+        KIND_RANKS[b.rows.kind] - KIND_RANKS[a.rows.kind] || b.ns - a.ns || b.slowingCount - a.slowingCount,
+    );
   const lastIndex = ranked.findIndex(({ rows }) => rows === last);
   if (lastIndex >= LISTED_MAX) ranked.splice(LISTED_MAX - 1, 0, ...ranked.splice(lastIndex, 1));
   const gravest = ranked.slice(0, LISTED_MAX);
   const incidents: Incident[] = [];
   for (const { rows, number } of gravest.toSorted((a, b) => a.number - b.number))
-    incidents.push(await describeIncident(ask, rows, number, run));
+    incidents.push(await describeIncident(ask, rows, number, run, writes.slowdowns));
   return {
     run,
-    incidents: withholdRemedies(incidents),
+    ...addWriteEffects(withholdRemedies(incidents), writes, run),
     gravest: gravest.map(({ number }) => number),
     unlisted: ranked.slice(LISTED_MAX).map(({ rows }) => rows),
     count: all.length,

@@ -32,12 +32,14 @@ import { formatCount, formatList, pluralize } from '../wording/format.ts';
 import { getRuleName } from '../wording/verdicts.ts';
 import { listFindingNotes, listFindings, type FindingListItem } from '../findings/check-rows.ts';
 import { describeSleeps } from '../../trace/wording/describe-sleeps.ts';
+import { addSlowParts } from '../slowdowns/add-slow-parts.ts';
+import { addSlowdownsToEffect, describeQuietFaults } from '../slowdowns/describe-slowdowns.ts';
 import { accountForWarnings } from './account-warnings.ts';
 import { claimLastLeader } from './claims.ts';
-import { listNotableWaits } from './client-effect.ts';
+import { listNotableWaits, omitSlowWrite } from './client-effect.ts';
 import { loadEvidence } from './evidence.ts';
 import type { RunRows } from './find-incidents.ts';
-import { formatHeadline } from './headline.ts';
+import { findMainSlowdown, formatHeadline } from './headline.ts';
 import { getIncidentTitle, putExplainedFirst } from './incident-title.ts';
 import { loadIncidents, type RunIncidents } from './load-incidents.ts';
 import {
@@ -74,8 +76,9 @@ export async function summarizeIncidents(
   const { info } = run;
   const warnings = await accountForWarnings(ask, loaded);
   const detailed = new Set(gravest.slice(0, DETAILED_MAX));
+  const slowdowns = await addSlowParts(ask, loaded.slowdowns, run);
   const incidents: Incident[] = [];
-  for (const incident of listed)
+  for (const incident of listed.map((one) => addSlowdownsToEffect(one, slowdowns, info)))
     incidents.push(
       detailed.has(incident.number)
         ? {
@@ -90,8 +93,10 @@ export async function summarizeIncidents(
   const verdictSentences = describeFindings(findings, verdict, info);
   const isOpen = incidents.some(({ kind, toNs }) => kind === 'no-leader' && toNs === null);
   const claims = isOpen ? [] : await claimLastLeader(ask, run);
-  const longestWait = info.operations > 0 ? (await ask('keyMoments', {})).unanswered : null;
+  const longestWait =
+    info.operations > 0 ? omitSlowWrite((await ask('keyMoments', {})).unanswered, slowdowns) : null;
   const result = {
+    slowdowns,
     ...run,
     unlisted,
     waits: await listNotableWaits(ask, longestWait, incidents),
@@ -137,13 +142,15 @@ export async function summarizeIncidents(
         ],
     incidentCount: count,
     incidents,
+    slowdowns,
+    quietFaults: describeQuietFaults(incidents, run),
     ...warnings,
     unknowns: [...program.notices, ...cut, ...listUnknowns(info, run.faults, verdict)],
     checks: verdict && { ok: verdict.ok, violations: verdict.violations },
   };
   const overview = info.groups && (await ask('groups', {}));
   return overview && info.groups
-    ? widenToAllRanges(summary, overview, info.groups, result.violated)
+    ? widenToAllRanges(summary, overview, info.groups, result.violated, findMainSlowdown(result))
     : summary;
 }
 

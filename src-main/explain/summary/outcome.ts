@@ -11,12 +11,19 @@ import {
 import type { Incident, Recovered, TraceInfo } from '../../api/index.ts';
 import { WINDOW_NS } from '../causes/time-windows.ts';
 import { formatRunTime } from '../drawing/ruler.ts';
+import { sortLargestFirst } from '../slowdowns/describe-slowdowns.ts';
 import { capitalize, formatList, pluralize } from '../wording/format.ts';
 import { findLongWait } from './client-effect.ts';
 import { endsWithRelapse, endsWithStall, isAboutLeader, isOutage } from './describe-claims.ts';
 import { listFailedOutages, listSeparatedMembers, selectOpenFailures } from './failed-members.ts';
 import { hedge } from './fault-sentences.ts';
-import { isPlanned, selectMainIncidents, type RunResult } from './headline.ts';
+import {
+  describeOmittedCause,
+  findMainSlowdown,
+  isPlanned,
+  selectMainIncidents,
+  type RunResult,
+} from './headline.ts';
 import { formatKnownTime, sumLeaderlessTime } from './leaderless-time.ts';
 import { formatClusterSize } from './log-coverage.ts';
 import { describeLaterErrors } from './unexplained-warnings.ts';
@@ -110,8 +117,11 @@ export function describeOutcome(result: RunResult, coverage: readonly string[]):
   const isFromLogs = hasServerClocks(info.coverage);
   const unchecked = verdict && describeUncheckedOperations(verdict);
   return [
-    describeCount(result),
-    also.length > 0 && `They include ${formatList(also)}.`,
+    describeOmittedCause(result),
+    findMainSlowdown(result)?.text ?? describeCount(result),
+    also.length > 0 &&
+      `${findMainSlowdown(result) ? 'The run also had' : 'They include'} ${formatList(also)}.`,
+    describeLesserSlowdown(result),
     describeLongWait(result),
     describeEnd(result),
     ...describeLaterErrors(result.warnings, main.length > 0 ? incidents : []),
@@ -124,6 +134,12 @@ export function describeOutcome(result: RunResult, coverage: readonly string[]):
       violated.length === 0 &&
       `The checks found no violation${unchecked ? `, but ${unchecked}` : ''}.`,
   ].filter((sentence) => sentence !== false);
+}
+
+/** Mentions the largest slowdown if the headline is about something graver. */
+function describeLesserSlowdown(result: RunResult): string | false {
+  const [largest] = sortLargestFirst(result.slowdowns);
+  return largest !== undefined && findMainSlowdown(result) === undefined && `${largest.title}.`;
 }
 
 function describeUnknownLength({ info, memberGap: gap }: RunResult): string {

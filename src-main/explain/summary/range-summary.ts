@@ -1,6 +1,13 @@
 /** Turns the summary of one range into the summary of a run with many ranges. */
 import { computeGroupOutages } from '../../api/index.ts';
-import type { GroupOutages, GroupOverview, GroupTally, IncidentSummary, Recovered } from '../../api/index.ts';
+import type {
+  DescribedSlowdown,
+  GroupOutages,
+  GroupOverview,
+  GroupTally,
+  IncidentSummary,
+  Recovered,
+} from '../../api/index.ts';
 import {
   describeOtherRangeProblems,
   describeOtherRanges,
@@ -15,12 +22,14 @@ import { formatList, pluralize } from '../wording/format.ts';
  * incidents remain those of the selected range.
  *
  * @param violated The rules that the selected range violated.
+ * @param slowdown The slowdown that the headline of the selected range is about.
  */
 export function widenToAllRanges(
   summary: IncidentSummary,
   overview: GroupOverview,
   tally: GroupTally,
   violated: readonly string[],
+  slowdown: DescribedSlowdown | undefined,
 ): IncidentSummary {
   const { selected, nodes, groups } = overview;
   const outages = computeGroupOutages(overview);
@@ -28,7 +37,11 @@ export function widenToAllRanges(
   const start = late ? `, after range ${selected} had waited ${late.row.noLeader} for its first leader` : '';
   const ofOutages = `${formatOutageHeadline(outages, tally.count)}${start}`;
   const isOnlyViolated = violated.length > 0 && tally.violated.every((id) => id === selected);
-  const headline = isOnlyViolated ? summary.headline : (formatViolationHeadline(tally) ?? ofOutages);
+  const ofSlowdown =
+    slowdown && outages.affected === 0 ? `${slowdown.title} in range ${selected}` : undefined;
+  const headline = isOnlyViolated
+    ? summary.headline
+    : (formatViolationHeadline(tally) ?? ofSlowdown ?? ofOutages);
   const scope = `range ${selected}, which has replicas on ${formatList(groups[selected]?.members ?? [])}`;
   const isOpenAtEnd = outages.outages.some(({ group, toNs }) => group === selected && toNs === null);
   const isClean = summary.checks?.ok === true && violated.length === 0;
@@ -36,6 +49,7 @@ export function widenToAllRanges(
     ...summary,
     headline,
     outcome: [
+      ...(slowdown && headline === ofSlowdown ? [slowdown.text] : []),
       ...(headline === ofOutages ? [] : [`${ofOutages}.`]),
       ...describeOutages(outages),
       ...(isClean ? ['The checks found no violation in any range.'] : []),

@@ -5,6 +5,7 @@ import type { EventId, Nanoseconds } from '../../trace/model/events.ts';
 import type { FaultRow } from '../../trace/model/queries/rows.ts';
 import type { SourceLine } from '../../trace/model/source-lines.ts';
 import type { Cause, IncidentClaim, IncidentKind, LostMajority, RemedyId } from './diagnosis.ts';
+import type { DescribedSlowdown, WriteEffect } from './slowdowns.ts';
 import type { WarningAccount } from './warning-account.ts';
 
 export interface IncidentEvidence {
@@ -29,6 +30,8 @@ interface IncidentRow {
   readonly outage: string;
   /** One sentence, such as `n1 stalled, and n2 took over.` */
   readonly what: string;
+  /** The sentence that follows `what`, such as `Writes were 28 times slower for 12.0 s.` It may be empty. */
+  readonly writes: string;
 }
 
 /** An outage with the faults that caused it, trouble without an election, or simultaneous faults. */
@@ -47,6 +50,10 @@ export interface Incident {
   readonly laterRemedies?: readonly RemedyId[];
   readonly recovered: Recovered;
   readonly row: IncidentRow;
+  /** True for injected faults that showed no effect. They are named in `quietFaults`, and have no row. */
+  readonly isQuiet: boolean;
+  /** The rank of its largest slowdown among those of the run, starting at 1. Null if it has none. */
+  readonly slowdownRank: number | null;
   readonly title: string;
   readonly atNs: Nanoseconds;
   /** When a leader could commit again or, if none was lost, when the trouble ended. Null if the trace does not show that. */
@@ -68,6 +75,7 @@ export interface Incident {
   readonly outage: Incident['leaderless'];
   readonly faults: readonly (Pick<FaultRow, 'id' | 'type' | 'targets' | 'fromNs' | 'toNs'> & {
     readonly inferred: boolean;
+    readonly effect: WriteEffect;
   })[];
   /** The operations that were in flight during the incident, or null if they are unknown. */
   readonly clients: {
@@ -97,6 +105,10 @@ export interface IncidentSummary extends WarningAccount {
   /** The number of incidents, which may exceed the length of the list. */
   readonly incidentCount: number;
   readonly incidents: readonly Incident[];
+  /** In time order. */
+  readonly slowdowns: readonly DescribedSlowdown[];
+  /** One line about the faults that showed no effect. Empty if there are none. */
+  readonly quietFaults: string;
   /** What the trace cannot show, one point per item. */
   readonly unknowns: readonly string[];
   /** In JSON output, the name that the sentences use for each node id. */

@@ -87,20 +87,17 @@ async function modelRecording(
   const maySendMore = setsOtherOptions(change) || (change?.profile ?? change?.protocol) !== undefined;
   const unsent = run.unsentMessages.filter((type) => !maySendMore && !getMessageTypeInfo(type)?.isElection);
   const idle = run.faults.filter((fault) => isIdleFault(fault, unsent)).map(({ id }) => id);
-  const slowing = run.faults.filter(slowsWrites).map(({ id }) => id);
   const incidents = listed.filter(
     ({ kind, faults }) => kind !== 'fault' || faults.some(({ id }) => !idle.includes(id)),
   );
   const others = count - 1 - (listed.length - incidents.length);
-  const slowdowns = incidents.filter(({ faults }) => faults.some(({ id }) => slowing.includes(id)));
-  const getWaitMs = ({ clients }: Incident): number => clients?.longestWaitMs ?? 0;
+  const slowdowns = listSlowIncidents(incidents, run);
   const isNegligible = (some: typeof all): boolean =>
     some.every((one) => one.toNs !== null) &&
     sumDurationsNs(some, info.durationNs) / 1e6 < SMALLEST_DIFFERENCE.unavailable;
   // The latency measure begins at the last fault, so a run without an outage is reduced to its worst slowdown.
   const isReduced = isNegligible(all) && findings.length === 0 && others > 0 && famous === undefined;
-  const only =
-    asked ?? (isReduced ? slowdowns.toSorted((a, b) => getWaitMs(b) - getWaitMs(a))[0] : undefined);
+  const only = asked ?? (isReduced ? slowdowns[0] : undefined);
   const worst = only ?? sortWorstFirst(incidents, info)[0] ?? listed[0];
   const recorded = await listRecordedScenarios(
     ask,
@@ -145,6 +142,19 @@ async function modelRecording(
     isSlowdown: isNegligible(outages) && worst !== undefined && slowdowns.includes(worst),
     violatedRules,
   };
+}
+
+/**
+ * Returns the incidents with a slowdown, the largest first. They are followed by those whose faults can slow writes
+ * but could not be judged in this run, because the model has its own clients.
+ */
+function listSlowIncidents(incidents: readonly Incident[], { faults }: RunIncidents['run']): Incident[] {
+  const slowing = new Set(faults.filter(slowsWrites).map(({ id }) => id));
+  const isUnjudged = ({ isQuiet, faults: own }: Incident): boolean =>
+    !isQuiet && own.some(({ id, effect }) => effect.kind !== 'none' && slowing.has(id));
+  return incidents
+    .filter((incident) => incident.slowdownRank !== null || isUnjudged(incident))
+    .sort((a, b) => (a.slowdownRank ?? Number.MAX_VALUE) - (b.slowdownRank ?? Number.MAX_VALUE));
 }
 
 /** Returns the famous incident that has exactly this scenario. */

@@ -1,6 +1,7 @@
 /** Reduces the events of a run to those of one time range, and shortens the intervals in which nothing changes. */
 import type { Nanoseconds } from '../../api/index.ts';
 import { getModelledLengthNs, sumOverlapsNs } from '../../explain/reproduction/shorten-intervals.ts';
+import { changesSetup } from '../../explain/slowdowns/load-periods.ts';
 import type { Span } from '../../explain/summary-layout/lane-picture.ts';
 import { formatEventId, type TraceEvent } from '../../trace/model/events.ts';
 import type { FaultRow } from '../../trace/model/queries/rows.ts';
@@ -20,8 +21,6 @@ export interface RunExcerpt {
   getSkippedMs(outages: readonly Span[]): number;
 }
 
-/** The commands whose effect lasts, although they start no fault. */
-const LASTING = /^(workload|set-options|change-membership|add-node|remove-node|promote|demote|leave-joint)$/;
 /** A fault is recorded slightly later than the command that asks for it. */
 const COMMAND_LEAD_NS = 1e9;
 
@@ -82,7 +81,7 @@ function selectEvents({ events, faults }: RecordedRun, fromNs: Nanoseconds, toNs
     }
     const isWanted =
       caused.get(formatEventId(event))?.some(({ fault }) => kept.has(fault)) ??
-      (event.atNs >= fromNs - COMMAND_LEAD_NS || LASTING.test((event.command as { kind: string }).kind));
+      (event.atNs >= fromNs - COMMAND_LEAD_NS || changesSetup(event.command));
     return isWanted ? event : [];
   });
 }

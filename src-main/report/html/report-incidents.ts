@@ -40,7 +40,8 @@ export function renderOpening(data: ReportData): Markup {
       ${summary.alerts.length > 0 && html`<p class="alert">${summary.alerts.join(' ')} ${link}</p>`}
     </header>
     ${warnings.isProminent && renderWarnings(warnings)} ${renderLanePicture(data.picture, data, PICTURE_PX)}
-    ${summary.incidents.length > 0 && renderIncidents(data)}
+    ${renderIncidents(data)}
+    ${summary.quietFaults !== '' && html`<p class="muted">${summary.quietFaults}</p>`}
     ${listRemedies(summary.incidents).map(renderRemedy)} ${!warnings.isProminent && renderWarnings(warnings)}`;
 }
 
@@ -57,14 +58,15 @@ function renderLanePicture(picture: LanePicture, { info }: ReportData, width: nu
   );
 }
 
-function renderIncidents(data: ReportData): Markup {
-  const { columns, template, caption } = layoutIncidentTable(data.summary, data.info);
+function renderIncidents(data: ReportData): Markup | false {
+  const { rows, columns, template, caption } = layoutIncidentTable(data.summary, data.info);
+  if (rows.length === 0) return false;
   return html`<section class="incidents" aria-label="Incidents" style="--columns:${template}">
     ${caption !== '' && html`<p>${caption}</p>`}
     <div class="row headings" aria-hidden="true">
       <span></span>${columns.map(({ heading }) => html`<span>${heading}</span>`)}
     </div>
-    ${data.summary.incidents.map(
+    ${rows.map(
       (incident) =>
         html`<details
           id="incident-${incident.number}"
@@ -87,7 +89,7 @@ function renderIncidents(data: ReportData): Markup {
 
 function renderCell(incident: Incident, column: IncidentColumn, { info }: ReportData): Markup {
   const { why } = incident;
-  if (column === 'why' && !why.isRepetition)
+  if (column === 'why')
     return html`<span><b>${why.title}</b> <span class="muted">${formatCertainty(why)}</span></span>`;
   const text = formatCell(incident, column);
   // A heading puts the incident into the outline of a PDF.

@@ -12,7 +12,7 @@ import { useChecksStore } from '../checks/checks-store.ts';
 import { useIncidentsStore } from '../incidents/incidents-store.ts';
 import { getCloseUpRange } from '../../../src-main/explain/summary/close-up.ts';
 import { summarizeIncidents } from '../../../src-main/explain/summary/load-summary.ts';
-import { sortWorstFirst } from '../../../src-main/explain/summary-layout/incident-table.ts';
+import { chooseOpenRow, sortWorstFirst } from '../../../src-main/explain/summary-layout/incident-table.ts';
 import { loadLanePicture, type LanePicture } from '../../../src-main/explain/summary-layout/lane-picture.ts';
 import { usePageParam } from '../../stores/place/page-params.ts';
 
@@ -45,7 +45,7 @@ export const useSummaryStore = defineStore('summary', () => {
     const summary = await summarizeIncidents(ask, loaded, checks.check);
     const worstFirst = sortWorstFirst(summary.incidents, info);
     const picture = await loadLanePicture(ask, info, worstFirst);
-    return { summary, info, picture, worst: worstFirst[0]?.number };
+    return { summary, info, picture, worst: chooseOpenRow(worstFirst) };
   }
   const isWanted = computed(() => isShown.value && visibility.value !== 'hidden');
   const sources = computed(() => [incidents.loaded, checks.check]);

@@ -181,6 +181,7 @@ function onKeydown(event: KeyboardEvent): void {
 
 const LOOKS = {
   incident: 'bg-fault text-on-term',
+  'quiet-incident': 'bg-s3 text-t2',
   violation: 'bg-violation text-on-term',
   bookmark: 'text-accent',
 };

@@ -51,7 +51,7 @@ export function drawTimeBar(
   context.restore();
   // The band does not show how long the other incidents last.
   context.fillStyle = palette.fault;
-  for (const { atNs, toNs } of drawing.incidents.filter((one) => !isOutage(one)))
+  for (const { atNs, toNs } of drawing.incidents.filter((one) => !isOutage(one) && !one.isQuiet))
     context.fillRect(toX(atNs), BAND_TOP_PX - 3, toX(toNs ?? endNs) - toX(atNs), 1.5);
   context.font = palette.mono(12);
   context.fillStyle = palette.t3;

@@ -1,7 +1,7 @@
 /** Places the marks above the band of the time bar. */
 
 /** In the order of importance. */
-const KINDS = ['violation', 'incident', 'bookmark'] as const;
+const KINDS = ['violation', 'incident', 'quiet-incident', 'bookmark'] as const;
 
 export interface TimeMark {
   readonly kind: (typeof KINDS)[number];

@@ -55,7 +55,7 @@ export const useTimeBarStore = defineStore('time-bar', () => {
         const text =
           info && (run.live || toNs !== null) ? describeIncidentAt(incident, Infinity, info) : row.what;
         return {
-          kind: 'incident',
+          kind: incident.isQuiet ? 'quiet-incident' : 'incident',
           atNs: shownNs,
           time: row.when,
           number,

@@ -90,6 +90,7 @@ function trace(changes: Partial<Record<QueryName, unknown>> = {}): TraceQueryFun
     outages: { outages: [] },
     electionRounds: null,
     keyMoments: { unanswered: null },
+    writeTimings: { timings: [] },
     clientImpact: { ok: 5, fail: 0, unknown: 1, open: 0, unanswered: null },
     events: { events: [] },
     totals: {

@@ -182,6 +182,16 @@ export interface RunHighlights {
 /** The operations that overlap a time range, counted by outcome, and the longest wait in that range. */
 export type ClientImpact = Record<OperationRow['outcome'], number> & Pick<RunHighlights, 'unanswered'>;
 
+/** The writes that were invoked in a time range, or a sample of them, as columns in the order of invocation. */
+export interface WriteTimings {
+  /** The number of writes that each one represents. */
+  weight: number;
+  invokedNs: Nanoseconds[];
+  /** Null for a write that has not completed. */
+  tookNs: (Nanoseconds | null)[];
+  isAnswered: boolean[];
+}
+
 /** Maps each query name to its result. `query-schemas.ts` defines the parameters. */
 interface TraceQueries {
   info: TraceInfo;
@@ -245,6 +255,8 @@ interface TraceQueries {
   /** Returns the overview of a run with many Raft groups, or null if the run had one group. */
   groups: GroupOverview | null;
   clientImpact: ClientImpact;
+  /** One item per range. A range with more than `limit` operations is sampled. */
+  writeTimings: { timings: WriteTimings[] };
   /** Returns every period in which no leader could commit, in order. */
   leaderless: { leaderless: LeaderlessPeriodRow[] };
   outages: { outages: OutageRow[] };

@@ -112,6 +112,7 @@ export const querySchemas = {
   keyMoments: nothing,
   groups: nothing,
   clientImpact: z.strictObject(span),
+  writeTimings: z.strictObject({ ranges: z.array(z.strictObject(span)).max(200), limit: rows }),
   leaderless: nothing,
   outages: nothing,
   ballots: z.strictObject({ ...span, limit: rows, buckets: buckets.optional() }),

@@ -8,6 +8,7 @@ import { queryBookmarks } from './bookmarks.ts';
 import { queryCausalChain } from './events/chain.ts';
 import { queryStateChanges } from './events/changes.ts';
 import { queryClientImpact } from './clients/client-impact.ts';
+import { queryWriteTimings } from './clients/write-timings.ts';
 import { queryCommits } from './timeline/commits.ts';
 import { queryConsensusCosts } from './costs/costs.ts';
 import { querySignificantEvents } from './events/outline.ts';
@@ -63,6 +64,7 @@ export const queryHandlers: {
   keyMoments: queryRunHighlights,
   groups: ({ database }) => readGroupOverview(database),
   clientImpact: queryClientImpact,
+  writeTimings: queryWriteTimings,
   leaderless: queryLeaderlessPeriods,
   outages: queryOutages,
   faults: queryFaults,

@@ -77,6 +77,7 @@ function askEverything(): void {
   ask('keyMoments', {});
   ask('groups', {});
   ask('clientImpact', { fromNs: 1e9, toNs: 2e9 });
+  ask('writeTimings', { ranges: [{ fromNs: 1e9, toNs: 2e9 }], limit: 100 });
   ask('faults', {});
   const { durationNs } = queryHandlers.info(trace, {});
   const middle = Math.floor(durationNs / 2);

@@ -9,7 +9,7 @@ import { countOutcomesInRange, maxOperationNs } from './operations.ts';
 
 const WHOLE_RUN: TimeInterval = { fromNs: 0, toNs: Number.MAX_SAFE_INTEGER };
 /** A compare-and-set that found another value has failed, but the cluster did answer it. */
-const IS_ANSWERED = `(outcome = 'ok' OR (outcome = 'fail' AND error IS '${CAS_MISMATCH_ERROR}'))`;
+export const IS_ANSWERED = `(outcome = 'ok' OR (outcome = 'fail' AND error IS '${CAS_MISMATCH_ERROR}'))`;
 const ANSWERS = `SELECT completed_ns FROM operation INDEXED BY operation_by_completion WHERE ${IS_ANSWERED}`;
 
 export function queryClientImpact(trace: QueryableTrace, range: QueryParams<'clientImpact'>): ClientImpact {

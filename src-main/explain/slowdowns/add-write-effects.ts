@@ -1,0 +1,172 @@
+/** Gives every fault and incident of a run its effect on writes. */
+import { hasClientTimes } from '../../api/index.ts';
+import type {
+  DescribedSlowdown,
+  Incident,
+  Slowdown,
+  TraceQueryFunction,
+  UnknownEffectReason,
+  WriteEffect,
+} from '../../api/index.ts';
+import type { Span } from '../../formats/model/lane-picture.ts';
+import { WINDOW_NS } from '../causes/time-windows.ts';
+import type { RunRows } from '../summary/find-incidents.ts';
+import { compareWrites, measureWrites, WRITES_MIN } from './compare-writes.ts';
+import {
+  describeEffectInRow,
+  describeSlowdown,
+  formatSlowdownTitle,
+  sortLargestFirst,
+} from './describe-slowdowns.ts';
+import { addBaselines, findSlowdowns, type ComparedPeriod } from './find-slowdowns.ts';
+import { loadPeriods } from './load-periods.ts';
+
+type Fault = Incident['faults'][number];
+
+interface MeasuredWrites {
+  readonly periods: readonly ComparedPeriod[];
+  readonly slowdowns: readonly Slowdown[];
+}
+
+interface Measured extends MeasuredWrites {
+  readonly run: RunRows;
+  readonly outages: readonly Incident[];
+}
+
+export async function loadSlowdowns(ask: TraceQueryFunction, run: RunRows): Promise<MeasuredWrites> {
+  const { info, faults } = run;
+  if (!hasWriteTimes(run) || info.operations === 0 || faults.length + run.periods.length === 0)
+    return { periods: [], slowdowns: [] };
+  const periods = addBaselines(await loadPeriods(ask, run), info.simulated !== undefined);
+  return { periods, slowdowns: findSlowdowns(periods, run) };
+}
+
+export function addWriteEffects(
+  listed: readonly Incident[],
+  writes: MeasuredWrites,
+  run: RunRows,
+): { incidents: Incident[]; slowdowns: DescribedSlowdown[] } {
+  const measured = { ...writes, run, outages: listed.filter(({ outage }) => outage !== null) };
+  const judged = listed.map((incident) => ({
+    ...incident,
+    faults: incident.faults.map((fault) => ({ ...fault, effect: judgeFault(fault, measured) })),
+  }));
+  const slowdowns = measured.slowdowns.map((slowdown) => ({
+    ...slowdown,
+    incident: findIncident(slowdown, listed)?.number ?? null,
+    title: formatSlowdownTitle(slowdown),
+    text: describeSlowdown(slowdown, run),
+  }));
+  const ranked = sortLargestFirst(slowdowns);
+  const incidents = judged.map((incident) => {
+    const own = ranked.filter((slowdown) => slowdown.incident === incident.number);
+    return {
+      ...incident,
+      slowdownRank: own[0] ? ranked.indexOf(own[0]) + 1 : null,
+      isQuiet: own.length === 0 && isQuiet(incident, slowdowns),
+      row: { ...incident.row, writes: describeEffectInRow(incident, own) },
+    };
+  });
+  return { incidents, slowdowns };
+}
+
+function hasWriteTimes({ info: { coverage, isMissingEvents } }: RunRows): boolean {
+  return (
+    coverage.clients !== 'none' &&
+    hasClientTimes(coverage) &&
+    coverage.alignment === undefined &&
+    !isMissingEvents
+  );
+}
+
+function overlaps(a: Span, b: Span): boolean {
+  return a.fromNs < (b.toNs ?? Infinity) && b.fromNs < (a.toNs ?? Infinity);
+}
+
+function unknown(reason: UnknownEffectReason): WriteEffect {
+  return { kind: 'unknown', reason };
+}
+
+function judgeFault(fault: Fault, measured: Measured): WriteEffect {
+  const { run, outages, slowdowns } = measured;
+  if (outages.some((outage) => hasCaused(fault, outage))) return { kind: 'outage' };
+  if (!hasWriteTimes(run)) return unknown('not-recorded');
+  const own = slowdowns.filter(({ faults }) => faults.includes(fault.id));
+  if (own.length > 0)
+    return { kind: own.every(({ kind }) => kind === 'throughput') ? 'fewer-writes' : 'slower-writes' };
+  if (slowdowns.some(({ suspects }) => suspects.includes(fault.id))) return unknown('overlap');
+  if (run.info.forgotten.some((gone) => overlaps(gone, fault))) return unknown('not-recorded');
+  return run.info.operations === 0 ? unknown('no-writes') : judgeUnblamedFault(fault, measured);
+}
+
+function hasCaused({ id, targets }: Fault, { causes, faults }: Incident): boolean {
+  return causes.some(
+    ({ role, injected, node }) =>
+      role !== 'alternative' &&
+      (injected.includes(id) ||
+        (injected.length === 0 &&
+          node !== null &&
+          targets.includes(node) &&
+          faults.some((one) => one.id === id))),
+  );
+}
+
+/** Judges a fault by the times in which it was active outside all slowdowns and outages. */
+function judgeUnblamedFault(fault: Fault, { run, outages, periods, slowdowns }: Measured): WriteEffect {
+  const free = periods.filter(
+    (one) => overlaps(one, fault) && !slowdowns.some((slow) => overlaps(slow, one)),
+  );
+  const results = [...Map.groupBy(free, ({ baseline }) => baseline)].flatMap(([baseline, alike]) =>
+    baseline ? compareWrites(measureWrites(alike), baseline) : [],
+  );
+  // The end of a fault can cause an outage too, as when a member returns with a higher term.
+  const reach = { fromNs: fault.fromNs, toNs: (fault.toNs ?? Infinity) + WINDOW_NS.faultShows };
+  const isSuspect = outages.some(
+    ({ atNs, toNs, causes }) =>
+      overlaps({ fromNs: atNs, toNs }, reach) &&
+      causes.some(
+        ({ kind, injected }) => injected.includes(fault.id) || (injected.length === 0 && kind !== 'transfer'),
+      ),
+  );
+  if (isSuspect) return unknown('unexplained-outage');
+  if (results.some((result) => result !== 'same' && result !== 'few-writes')) return unknown('inconclusive');
+  const isAloneOnly = slowdowns.some((slowdown) => overlaps(slowdown, fault));
+  if (results.includes('same')) return { kind: 'none', isAloneOnly };
+  if (free.some(({ baseline, stats }) => !baseline && stats.count >= WRITES_MIN))
+    return unknown('no-baseline');
+  if (isAloneOnly || [...run.periods, ...run.stalls].some((one) => overlaps(one, fault)))
+    return unknown('overlap');
+  // A short fault can fall between two writes of a running workload.
+  const isWriting = ({ setup, writes }: ComparedPeriod): boolean =>
+    writes.length > 0 ||
+    (Boolean(setup.workload?.clients) && periods.some((one) => one.setup === setup && one.writes.length > 0));
+  return unknown(free.length === 0 || free.some(isWriting) ? 'few-writes' : 'no-writes');
+}
+
+/** Returns the incident of the slowdown's last fault, or else the one with which the slowdown began. */
+function findIncident(
+  { faults, suspects, fromNs, leader }: Slowdown,
+  incidents: readonly Incident[],
+): Incident | undefined {
+  const earlier = incidents.filter(({ atNs }) => atNs <= fromNs);
+  if (faults.length === 0 && leader !== undefined) return earlier.findLast(({ outage }) => outage !== null);
+  const ids = [...faults, ...suspects];
+  return incidents.findLast((incident) =>
+    incident.faults.some(({ id, toNs }) => (ids.length > 0 ? ids.includes(id) : toNs === fromNs)),
+  );
+}
+
+/** A crash or a server's warning deserves a row even if the clients did not notice it. */
+function isQuiet({ kind, faults, causes }: Incident, slowdowns: readonly Slowdown[]): boolean {
+  const isUnnoticed = ({ id, type, inferred, effect }: Fault): boolean =>
+    !inferred &&
+    type !== 'crash' &&
+    (effect.kind === 'none' || (effect.kind === 'unknown' && effect.reason === 'overlap')) &&
+    !slowdowns.some(({ suspects }) => suspects.includes(id));
+  return (
+    kind === 'fault' &&
+    faults.length > 0 &&
+    faults.every(isUnnoticed) &&
+    causes.every(({ warning }) => warning === undefined)
+  );
+}

@@ -1,0 +1,155 @@
+/** Puts slowdowns and the effects of faults into words. */
+import { formatDuration } from '../../api/index.ts';
+import type {
+  DescribedSlowdown,
+  FaultRow,
+  Incident,
+  Slowdown,
+  UnknownEffectReason,
+} from '../../api/index.ts';
+import { formatRunTime } from '../drawing/ruler.ts';
+import type { RunRows } from '../summary/find-incidents.ts';
+import { formatFaultTitle } from '../wording/faults.ts';
+import { formatList, pluralize } from '../wording/format.ts';
+
+const NAMED_MAX = 3;
+const QUIET_NAMED_MAX = 6;
+const UNKNOWN_EFFECTS: Readonly<Record<UnknownEffectReason, string>> = {
+  'not-recorded': '',
+  'no-writes': 'Effect unknown: no client was writing.',
+  'few-writes': 'Effect unknown: too few writes to judge.',
+  'no-baseline': 'Effect unknown: no time without it had the same workload.',
+  overlap: 'Effect unknown: it overlapped another incident.',
+  'unexplained-outage': 'Effect unknown: it may have had a part in an outage.',
+  inconclusive: 'Effect unclear: writes were a little or briefly worse.',
+};
+
+/** Rounds to two significant digits, because a ratio of medians is no more exact. */
+function formatRounded(value: number): string {
+  return Number(value.toPrecision(2)).toLocaleString('en');
+}
+
+function formatShare(share: number): string {
+  return `${formatRounded(100 * (share < 1 ? Math.min(share, 0.99) : 1))}%`;
+}
+
+function formatMs(ms: number): string {
+  return formatDuration(ms * 1e6);
+}
+
+function formatSome(names: readonly string[], max: number): string {
+  const more = names.length - max;
+  return formatList([...names.slice(0, max), ...(more > 0 ? [`${more} more`] : [])]);
+}
+
+/** Orders slowdowns by their length, weighted by how much worse the writes were. */
+export function sortLargestFirst<T extends Slowdown>(slowdowns: readonly T[]): T[] {
+  const weigh = (one: Slowdown): number => {
+    const slower = one.tail
+      ? (one.tail.share * one.tail.ms) / one.beforeMs
+      : (one.duringMs ?? 0) / one.beforeMs;
+    const fewer = one.beforePerSecond / Math.max(one.duringPerSecond, one.beforePerSecond / 100);
+    return one.durationMs * Math.max(slower, fewer);
+  };
+  return slowdowns.toSorted((a, b) => weigh(b) - weigh(a));
+}
+
+export function formatSlowdownTitle(slowdown: Slowdown): string {
+  const { kind, tail, beforeMs, duringMs, beforePerSecond, duringPerSecond, unacknowledgedShare } = slowdown;
+  const length = `for ${formatMs(slowdown.durationMs)}`;
+  if (duringMs === null) return `No new write was acknowledged ${length}`;
+  if (kind === 'throughput')
+    return duringPerSecond > beforePerSecond / 2 && unacknowledgedShare > 0
+      ? `${formatShare(unacknowledgedShare)} of writes were not acknowledged ${length}`
+      : `Write throughput fell by ${formatShare(1 - duringPerSecond / beforePerSecond)} ${length}`;
+  const subject = tail ? `${formatShare(tail.share)} of writes` : 'Writes';
+  const factor = beforeMs > 0 ? `${formatRounded((tail?.ms ?? duringMs) / beforeMs)} times ` : '';
+  return `${subject} were ${factor}slower ${length}`;
+}
+
+/** @param where The sentence about where the writes waited, if that is known. */
+export function describeSlowdown(slowdown: Slowdown, run: RunRows, where?: string): string {
+  const { kind, tail, beforeMs, duringMs, beforePerSecond, duringPerSecond, unacknowledgedShare, suspects } =
+    slowdown;
+  const when = formatCircumstances(slowdown, run);
+  const rate = `Throughput ${duringPerSecond < beforePerSecond ? 'fell' : 'went'} from ${formatRounded(beforePerSecond)} to ${formatRounded(duringPerSecond)} writes per second`;
+  const latency = `${tail ? 'The slow writes took about' : 'A typical write took'} ${formatMs(tail?.ms ?? duringMs ?? 0)} instead of ${formatMs(beforeMs)}`;
+  return [
+    `${kind === 'throughput' ? rate : latency}${when}.`,
+    where,
+    kind !== 'throughput' && duringPerSecond < 0.8 * beforePerSecond && `${rate}.`,
+    unacknowledgedShare > 0 && `${formatShare(unacknowledgedShare)} of the writes failed or got no answer.`,
+    suspects.length > 0 &&
+      `The timing does not show ${suspects.length > 1 ? 'which of these faults' : 'whether that fault'} mattered.`,
+  ]
+    .filter(Boolean)
+    .join(' ');
+}
+
+function formatCircumstances({ faults, suspects, leader, fromNs }: Slowdown, run: RunRows): string {
+  const name = (some: readonly FaultRow[]): string =>
+    formatSome(
+      some.map((fault) => `“${formatFaultTitle(fault)}”`),
+      NAMED_MAX,
+    );
+  const active = run.faults.filter(({ id }) => faults.includes(id) || suspects.includes(id));
+  const during = active.length > 0 ? ` during ${name(active)}` : '';
+  if (leader !== undefined) return `${during}${during && ','} after ${leader} became the leader`;
+  const ended = run.faults.filter(({ toNs }) => toNs === fromNs);
+  return during || (ended.length > 0 ? ` after ${name(ended)} ended` : '');
+}
+
+/** Returns what an incident's row says about writes. The row of an outage already states that effect. */
+export function describeEffectInRow({ kind, faults }: Incident, own: readonly DescribedSlowdown[]): string {
+  const [largest] = sortLargestFirst(own);
+  if (largest)
+    return `${largest.title}${own.length > 1 ? `, the worst of ${pluralize(own.length, 'slowdown')}` : ''}.`;
+  const effects = faults.map(({ effect }) => effect);
+  if (kind !== 'fault' || effects.length === 0) return '';
+  if (effects.some((effect) => effect.kind === 'outage')) return 'It contributed to an outage.';
+  if (effects.every((effect) => effect.kind === 'none')) return 'No measured effect on writes.';
+  const unknown = effects.find((effect) => effect.kind === 'unknown');
+  return unknown ? UNKNOWN_EFFECTS[unknown.reason] : 'It contributed to a slowdown.';
+}
+
+/** Adds the incident's largest slowdowns to its sentences about the clients. */
+export function addSlowdownsToEffect(
+  incident: Incident,
+  all: readonly DescribedSlowdown[],
+  info: RunRows['info'],
+): Incident {
+  const own = sortLargestFirst(all.filter((slowdown) => slowdown.incident === incident.number));
+  const isOnlyEffect = own.length === 1 && incident.outage === null;
+  const texts = own
+    .slice(0, NAMED_MAX)
+    .map(({ title, text, fromNs }) =>
+      isOnlyEffect ? text : `${title} from ${formatRunTime(info, fromNs)}. ${text}`,
+    );
+  return {
+    ...incident,
+    effect: (isOnlyEffect ? [...texts, incident.effect] : [incident.effect, ...texts]).join(' '),
+  };
+}
+
+/** Returns the one line that stands for all incidents without a row. */
+export function describeQuietFaults(incidents: readonly Incident[], run: RunRows): string {
+  const titles = new Map(run.faults.map((fault) => [fault.id, formatFaultTitle(fault)]));
+  const quiet = incidents.flatMap(({ isQuiet, faults, number }) =>
+    isQuiet
+      ? faults.map(({ id, effect }) => ({ effect, name: `${titles.get(id)} (incident ${number})` }))
+      : [],
+  );
+  const groups = Map.groupBy(quiet, ({ effect }) => {
+    if (effect.kind !== 'none') return 'Effect hidden by another incident';
+    return `No measured effect on writes${effect.isAloneOnly ? ' by itself' : ''}`;
+  });
+  return [...groups]
+    .map(
+      ([label, alike]) =>
+        `${label}: ${formatSome(
+          alike.map(({ name }) => name),
+          QUIET_NAMED_MAX,
+        )}.`,
+    )
+    .join(' ');
+}

@@ -1,0 +1,228 @@
+/** Finds the slowdowns among the periods of a run, and the faults with which each began and ended. */
+import { getFaultEffect, isIdleFault } from '../../api/index.ts';
+import type { FaultRow, Slowdown } from '../../api/index.ts';
+import { getTotalDurationNs, type TimeInterval } from '../../trace/model/time-intervals.ts';
+import type { RunRows } from '../summary/find-incidents.ts';
+import { describeFaultEffect } from '../wording/faults.ts';
+import {
+  compareWrites,
+  FEW_WRITES_MIN,
+  isDrasticallySlower,
+  isEquallySlow,
+  measureWrites,
+  selectSlow,
+  toBaseline,
+  WRITES_MIN,
+} from './compare-writes.ts';
+import type { Baseline, Comparison, WriteStats } from './compare-writes.ts';
+import type { Period } from './load-periods.ts';
+
+export interface ComparedPeriod extends Period {
+  readonly stats: WriteStats;
+  /** Undefined if no other period with its setup has enough writes. */
+  readonly baseline: Baseline | undefined;
+}
+
+/** Consecutive periods that are clearly slow, and from which a slowdown is extended in both directions. */
+interface Seed {
+  readonly periods: readonly ComparedPeriod[];
+  readonly stats: WriteStats;
+  readonly baseline: Baseline;
+  readonly kind: Slowdown['kind'];
+}
+
+/** The neighbours on one side of a seed, the nearest first. */
+interface Side {
+  readonly slow: readonly ComparedPeriod[];
+  /** The periods after those, which have too few writes to tell. */
+  readonly unclear: readonly ComparedPeriod[];
+  /** The first period that is not part of the slowdown. */
+  readonly beyond: ComparedPeriod | undefined;
+}
+
+const KINDS: readonly Comparison[] = ['typical', 'tail', 'throughput'];
+
+function isSlow(comparison: Comparison): comparison is Slowdown['kind'] {
+  return KINDS.includes(comparison);
+}
+
+/**
+ * The baseline of a period is the last normal time without faults, or else the first time without faults, or else
+ * the fastest time.
+ */
+export function addBaselines(periods: readonly Period[], isSimulated: boolean): ComparedPeriod[] {
+  const measured = periods.map((period) => ({ ...period, stats: measureWrites([period]) }));
+  return [...Map.groupBy(measured, ({ setup }) => setup).values()].flatMap((alike) => {
+    const usable = alike.filter(({ stats }) => stats.count >= FEW_WRITES_MIN);
+    const large = usable.filter(({ stats }) => stats.count >= WRITES_MIN);
+    const [fastest] = large.toSorted((a, b) => a.stats.getMs(0.5) - b.stats.getMs(0.5));
+    const calm = [...large, ...usable].find(({ faults }) => faults.length === 0);
+    const isCalmBetter =
+      calm && (!fastest || large.includes(calm) || 2 * calm.stats.getMs(0.5) < fastest.stats.getMs(0.5));
+    const first = isCalmBetter ? calm : fastest;
+    let current = first && toBaseline(first.stats, isSimulated);
+    return alike.map((period) => {
+      const baseline = period === first ? undefined : current;
+      if (baseline && period.faults.length === 0 && isNewNormal(period.stats, baseline)) {
+        const perSecond = Math.min(baseline.perSecond, period.stats.perSecond);
+        current = toBaseline({ ...period.stats, perSecond }, isSimulated);
+      }
+      return { ...period, baseline };
+    });
+  });
+}
+
+function isNewNormal(stats: WriteStats, baseline: Baseline): boolean {
+  return (
+    stats.count >= WRITES_MIN &&
+    stats.getMs(0.95) < baseline.slowMs.tail &&
+    !isSlow(compareWrites(stats, baseline))
+  );
+}
+
+/** Returns the slowdowns in time order. They do not overlap. */
+export function findSlowdowns(periods: readonly ComparedPeriod[], run: RunRows): Slowdown[] {
+  const taken = new Set<ComparedPeriod>();
+  const slowdowns: Slowdown[] = [];
+  // Other faults can cut the time of one fault into periods that are each too short to judge.
+  const pooled = run.faults
+    .map((fault) => periods.filter(({ faults }) => faults.includes(fault)))
+    .filter((some) => some.length > 1 && some[0]?.setup === some.at(-1)?.setup);
+  for (const groups of [periods.map((period) => [period]), pooled]) {
+    const isFree = (some: readonly ComparedPeriod[]): boolean => !some.some((one) => taken.has(one));
+    const seeds = groups.filter(isFree).flatMap((some) => toSeed(some, run) ?? []);
+    // The largest period is the best sample. The shortest fault is the closest fit.
+    const order = groups === pooled ? 1 : -1;
+    seeds.sort(
+      (a, b) => KINDS.indexOf(a.kind) - KINDS.indexOf(b.kind) || order * (a.stats.count - b.stats.count),
+    );
+    for (const seed of seeds) {
+      if (!isFree(seed.periods)) continue;
+      const { fromNs, toNs } = getSpan(seed.periods);
+      const left = extend(seed, periods.filter((one) => one.toNs <= fromNs).reverse(), taken);
+      const right = extend(
+        seed,
+        periods.filter((one) => one.fromNs >= toNs),
+        taken,
+      );
+      const { members, ...blame } = attribute(seed, left, right, run);
+      for (const member of members) taken.add(member);
+      slowdowns.push({ ...measureSlowdown(members, seed), ...blame });
+    }
+  }
+  return slowdowns.sort((a, b) => a.fromNs - b.fromNs);
+}
+
+function getSpan(periods: readonly Period[]): TimeInterval {
+  return { fromNs: periods[0]?.fromNs ?? 0, toNs: periods.at(-1)?.toNs ?? 0 };
+}
+
+function toSeed(periods: readonly ComparedPeriod[], run: RunRows): Seed | undefined {
+  const [first, second] = periods;
+  if (!first?.baseline) return undefined;
+  const { baseline } = first;
+  const stats = second ? measureWrites(periods) : first.stats;
+  const kind = compareWrites(stats, baseline);
+  if (!isSlow(kind)) return undefined;
+  const isCredible =
+    first.faults.some((fault) => mayAffectWrites(fault, run)) ||
+    (kind === 'typical' && (run.info.simulated || isDrasticallySlower(stats, baseline)));
+  return isCredible ? { periods, stats, baseline, kind } : undefined;
+}
+
+function mayAffectWrites(fault: FaultRow, { unsentMessages }: RunRows): boolean {
+  const { part, cause } = getFaultEffect(fault);
+  return (part !== undefined || cause === 'unknown') && !isIdleFault(fault, unsentMessages);
+}
+
+function extend(seed: Seed, neighbours: readonly ComparedPeriod[], taken: ReadonlySet<Period>): Side {
+  const slow: ComparedPeriod[] = [];
+  const unclear: ComparedPeriod[] = [];
+  for (const next of neighbours) {
+    const isOtherLoad = next.setup !== seed.periods[0]?.setup;
+    const isApart =
+      taken.has(next) || (isOtherLoad && (seed.kind === 'throughput' || next.writes.length === 0));
+    const isSame = !isApart && isEquallySlow(next.stats, seed.stats, seed.kind, seed.baseline);
+    // A time without faults needs evidence of its own.
+    const isCalm = next.faults.length === 0 && !(isSame && next.baseline && seed.kind === 'typical');
+    if (isSame === false || isCalm) return { slow, unclear, beyond: next };
+    if (isSame) slow.push(...unclear.splice(0), next);
+    else unclear.push(next);
+  }
+  return { slow, unclear, beyond: undefined };
+}
+
+/** Blames the faults that were active throughout and fit the start and the end best, unless they differ in kind. */
+function attribute(
+  seed: Seed,
+  left: Side,
+  right: Side,
+  run: RunRows,
+): Pick<Slowdown, 'faults' | 'suspects' | 'leader'> & { members: ComparedPeriod[] } {
+  const core = [...left.slow.toReversed(), ...seed.periods, ...right.slow];
+  const seen = [...new Set(core.flatMap(({ faults }) => faults))].filter((one) => mayAffectWrites(one, run));
+  const active = seen.filter((fault) => core.every(({ faults }) => faults.includes(fault)));
+  const fits = (fault: FaultRow, { beyond }: Side): boolean => beyond?.faults.includes(fault) === false;
+  const score = (fault: FaultRow): number => Number(fits(fault, left)) + Number(fits(fault, right));
+  const bestScore = Math.max(0, ...active.map(score));
+  const best = active.filter((fault) => score(fault) === bestScore);
+  const isCovered = ({ faults }: Period): boolean => best.some((fault) => faults.includes(fault));
+  const leader = left.beyond && findNewLeader(left.beyond.fromNs, getSpan(core).fromNs, run);
+  // A new leader can be slower by itself, for example in a distant zone.
+  const isShown = leader === undefined ? bestScore > 0 : best.some((fault) => fits(fault, right));
+  const isBlamed = isShown && new Set(best.map(describeFaultEffect)).size === 1;
+  const ids = (best.length > 0 || leader !== undefined ? best : seen).map(({ id }) => id);
+  return {
+    members: [...left.unclear.filter(isCovered).reverse(), ...core, ...right.unclear.filter(isCovered)],
+    faults: isBlamed ? ids : [],
+    suspects: isBlamed ? [] : ids,
+    ...(leader !== undefined && { leader }),
+  };
+}
+
+function findNewLeader(beforeNs: number, atNs: number, { elections }: RunRows): string | undefined {
+  const [earlier, later] = [beforeNs, atNs].map(
+    (ns) => elections.findLast((one) => one.electedNs <= ns)?.leader,
+  );
+  return earlier === undefined || earlier === later ? undefined : later;
+}
+
+function measureSlowdown(members: readonly Period[], seed: Seed): Omit<Slowdown, 'faults' | 'suspects'> {
+  const { baseline } = seed;
+  const whole = measureWrites(members);
+  const isTail = seed.kind === 'typical' && whole.getMs(0.5) < baseline.slowMs.typical;
+  const kind = isTail ? 'tail' : seed.kind;
+  const periods = kind === 'typical' ? trimNormalEnds(whole, baseline) : members;
+  const stats = periods === members ? whole : measureWrites(periods);
+  const { share, ms } = selectSlow(stats, baseline.slowMs[seed.kind === 'tail' ? 'tail' : 'typical']);
+  return {
+    kind,
+    ...getSpan(periods),
+    durationMs: getTotalDurationNs(periods) / 1e6,
+    baseline: getSpan(baseline.periods),
+    beforeMs: baseline.getMs(0.5),
+    duringMs: stats.perSecond > 0 ? stats.getMs(0.5) : null,
+    beforePerSecond: baseline.perSecond,
+    duringPerSecond: stats.perSecond,
+    unacknowledgedShare: stats.unacknowledgedShare,
+    ...(kind === 'tail' && { tail: { share, ms } }),
+  };
+}
+
+/** Leaves out a long series of normal writes at either end, as when a queue takes time to fill or to drain. */
+function trimNormalEnds({ periods, own }: WriteStats, { slowMs }: Baseline): readonly Period[] {
+  const isWorse = own.map(({ ns, isAnswered }) => !isAnswered || ns >= slowMs.typical * 1e6);
+  const [first, last] = [isWorse.indexOf(true), isWorse.lastIndexOf(true)];
+  const least = Math.max(WRITES_MIN, own.length / 10);
+  const fromNs = (first >= least && own[first]?.atNs) || 0;
+  const toNs = (own.length - last > least && own[last + 1]?.atNs) || Infinity;
+  if (fromNs === 0 && toNs === Infinity) return periods;
+  return periods
+    .filter((one) => one.toNs > fromNs && one.fromNs < toNs)
+    .map((one) => ({
+      ...one,
+      fromNs: Math.max(one.fromNs, fromNs),
+      toNs: Math.min(one.toNs, toNs),
+      writes: one.writes.filter(({ atNs }) => fromNs <= atNs && atNs < toNs),
+    }));
+}
