@@ -68,6 +68,11 @@ const CAMPAIGNS: Scripts = {
     run: ['test/campaigns/elections.ts'],
     isSeeded: true,
   },
+  'slow-writes': {
+    summary: 'plants a delay and a decoy, and expects the planted part of the writes to be named',
+    run: ['test/campaigns/slow-writes.ts'],
+    isSeeded: true,
+  },
   rewrites: {
     summary: 'rewrites generated scenarios, and expects the same outages, causes and What if plan',
     run: ['test/campaigns/rewrites.ts'],

@@ -30,7 +30,7 @@ export function describeWait({ part, nodes }: PartTime): string | undefined {
   const leader = isOne ? `the leader, ${names}` : 'the leader';
   const waits: Record<WritePart, string | undefined> = {
     'no-leader': 'waiting for a working leader',
-    retry: 'on attempts that were rejected or got no answer',
+    retry: 'waiting for nodes that gave no answer or rejected the request',
     'to-and-from-leader': undefined,
     forwarder: `waiting for the forwarding ${isOne ? 'member' : 'members'} ${names}`,
     leader: `waiting for ${leader}`,

@@ -27,11 +27,19 @@ export interface Waterfall {
 
 type Row = Omit<WaterfallRow, 'text'>;
 
-/** A step inside a node gets no row of its own below this share of the write. */
-const OWN_ROW_SHARE = 0.005;
+/** A minor part gets no row of its own if it is below both this share of the write and this time. */
+const OWN_ROW_SHARE = 0.02;
+const OWN_ROW_NS = 250_000;
 /** Applying and replying share a row below this share of the write. */
 const SHARED_ROW_SHARE = 0.25;
-const MINOR_PARTS: readonly WritePart[] = ['leader', 'follower', 'send-queue', 'retry', 'unknown'];
+const MINOR_PARTS: readonly WritePart[] = [
+  'leader',
+  'follower',
+  'send-queue',
+  'retry',
+  'no-leader',
+  'unknown',
+];
 
 /** Returns null if the operation has no path, as for a read or in Paxos. */
 export function layOutWaterfall({ operation, legs, meanwhile }: OperationLifecycle): Waterfall | null {
@@ -60,7 +68,8 @@ function joinLegs(legs: readonly WriteLeg[], totalNs: number): Row[] {
   );
   return joinRows(
     rows,
-    ({ part, fromNs, toNs }) => MINOR_PARTS.includes(part) && toNs - fromNs < totalNs * OWN_ROW_SHARE,
+    ({ part, fromNs, toNs }) =>
+      MINOR_PARTS.includes(part) && toNs - fromNs < Math.min(OWN_ROW_NS, totalNs * OWN_ROW_SHARE),
   );
 }
 
@@ -110,5 +119,5 @@ function describeWrite({ outcome }: OperationLifecycle['operation'], legs: reado
     return `${subject} took ${total}, and the trace does not show where most of that time went`;
   if (largest === 'to-and-from-leader')
     return `${subject} took ${total}, mostly before the leader read it or after the leader replied`;
-  return `${subject} took ${total}, and no single part dominates`;
+  return `${subject} took ${total}, spread over several steps`;
 }

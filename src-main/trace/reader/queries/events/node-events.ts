@@ -26,7 +26,7 @@ export function findNodeEvent<Kind extends EventKind>(
   { node, fromNs, toNs }: NodeSpan,
   kind: Kind,
   where: string,
-  values: readonly number[],
+  values: readonly (number | string)[],
 ): EventOf<Kind> | undefined {
   const row = trace
     .statement(`${EVENTS} AND ${where} ${IN_ORDER} LIMIT 1`)

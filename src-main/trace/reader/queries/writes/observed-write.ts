@@ -28,6 +28,10 @@ export function followObservedWrite(
 ): WriteQuorum | undefined {
   const entry = findWriteEntry(events, write.id, write.completedNs);
   const { node: member } = write;
+  if (write.outcome === 'unknown') {
+    if (write.attempts === 1 && member !== null) path.add(Infinity, 'attempt', 'retry', member);
+    return undefined;
+  }
   if (entry === undefined || member === null) return undefined;
   const { leader } = entry;
   const before = { fromNs: write.invokedNs, toNs: entry.fromNs };
@@ -46,7 +50,7 @@ export function followObservedWrite(
   }
 
   const quorum = addQuorum(trace, path, entry);
-  if (quorum === undefined || write.outcome === 'unknown') return quorum;
+  if (quorum === undefined) return undefined;
   if (member === leader) path.add(Infinity, 'apply', 'leader', leader);
   else if (forwards.length > 0) addNotice(trace, path, quorum, member, forwards[0]?.type === 'Rpc');
   return quorum;
@@ -102,13 +106,10 @@ function addNotice(
     isRpc || findHops(trace, [member, leader], after, `body ->> '$.body.success' = 0`).length > 0;
   const notices = isAmbiguous ? delivered : delivered.slice(0, 1);
   if (notices.length === 0) return;
-  const commit = findNodeEvent(trace, { ...after, node: leader }, 'commit', "body ->> '$.to' >= ?", [index]);
-  path.add(
-    Math.min(getFirstSentNs(sent), isRpc ? Infinity : (commit?.atNs ?? Infinity)),
-    'commit',
-    'leader',
-    leader,
-  );
+  const announced = isRpc
+    ? undefined
+    : findNodeEvent(trace, { ...after, node: leader }, 'send', commits, [index]);
+  path.add(announced?.atNs ?? getFirstSentNs(sent), 'commit', 'leader', leader);
   path.add(getFirstSentNs(notices), 'notify', 'send-queue', member, { peer: leader });
   addOneOf(path, notices, 'notify', member);
   path.add(Infinity, 'apply', 'forwarder', member);

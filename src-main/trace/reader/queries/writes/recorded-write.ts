@@ -31,18 +31,41 @@ export function followRecordedWrite(
   write: CompletedWrite,
   events: readonly TraceEvent[],
 ): WriteQuorum | undefined {
-  const own = events.filter(({ source }) => source === write.node);
-  const answer = own.findLast((event) => event.kind === 'answer' && event.outcome === write.outcome);
-  const entry = answer && findWriteEntry(own.slice(0, own.indexOf(answer)), write.id, write.completedNs);
-  const next = entry?.created ?? answer;
-  const request = next && own.slice(0, own.indexOf(next)).findLast(({ kind }) => kind === 'request');
+  const answer = events.findLast(
+    (event) => event.kind === 'answer' && event.source === write.node && event.outcome === write.outcome,
+  );
+  const before = answer
+    ? events.slice(0, events.indexOf(answer)).filter(({ source }) => source === answer.source)
+    : events;
+  const entry = findWriteEntry(before, write.id, write.completedNs);
+  const endNs = answer?.atNs ?? write.completedNs;
+  const commitNs = entry && findCommitNs(trace, entry, endNs);
+  // Without an answer, the path follows the entry only if that was committed.
+  const next = answer || commitNs !== undefined ? (entry?.created ?? answer) : undefined;
+  const request =
+    next &&
+    events
+      .slice(0, events.indexOf(next))
+      .findLast(({ kind, source }) => kind === 'request' && source === next.source);
   addAttempts(path, write, events, request);
-  if (answer === undefined) return undefined;
-  const quorum = entry && addCommit(trace, path, entry, answer.atNs);
-  if (quorum) path.add(answer.atNs, 'apply', 'apply', answer.source);
-  else path.addUnknown(answer.atNs);
+  const quorum = entry && commitNs !== undefined ? addCommit(trace, path, entry, commitNs, endNs) : undefined;
+  if (quorum) addApply(trace, path, quorum, answer);
+  path.addUnknown(endNs);
   path.add(Infinity, 'reply', 'to-and-from-leader', null);
   return quorum;
+}
+
+/** Returns when the leader committed its entry, unless its term had ended by then. */
+function findCommitNs(
+  trace: QueryableTrace,
+  { leader, index, fromNs }: WriteEntry,
+  endNs: Nanoseconds,
+): Nanoseconds | undefined {
+  const span = { node: leader, fromNs, toNs: endNs + 1 };
+  const commit = findNodeEvent(trace, span, 'commit', "body ->> '$.to' >= ?", [index]);
+  return commit && !findNodeEvent(trace, { ...span, toNs: commit.atNs + 1 }, 'term', '1', [])
+    ? commit.atNs
+    : undefined;
 }
 
 /** Adds the legs up to the request that succeeded or, without one, up to the end of the write. */
@@ -79,25 +102,23 @@ function addCommit(
   trace: QueryableTrace,
   path: PathBuilder,
   entry: WriteEntry,
-  answeredNs: Nanoseconds,
+  commitNs: Nanoseconds,
+  endNs: Nanoseconds,
 ): WriteQuorum | undefined {
   const { leader, index, fromNs } = entry;
   path.add(fromNs, 'append', 'leader', leader);
-  const span = { node: leader, fromNs, toNs: answeredNs + 1 };
-  const commit = findNodeEvent(trace, span, 'commit', "body ->> '$.to' >= ?", [index]);
-  if (commit === undefined || findNodeEvent(trace, { ...span, toNs: commit.atNs }, 'term', '1', []))
-    return undefined;
+  const span = { node: leader, fromNs, toNs: endNs + 1 };
   const syncs = readSyncs(trace, span, 'leader-disk', index);
   const durableNs = syncs.find(({ sync }) => sync === 'this')?.toNs;
   // The leader commits as soon as it has a quorum, so the last reply before that completed it, in any configuration.
-  const reply = findAcknowledgements(trace, { ...entry, toNs: commit.atNs }).findLast(
-    ({ deliveredNs }) => deliveredNs <= commit.atNs,
+  const reply = findAcknowledgements(trace, { ...entry, toNs: commitNs }).findLast(
+    ({ deliveredNs }) => deliveredNs <= commitNs,
   );
-  const quorum = { entry, atNs: commit.atNs, durableNs };
+  const quorum = { entry, atNs: commitNs, durableNs };
   // Even if its followers form a quorum, the leader applies only entries that are on its own disk.
   if (durableNs !== undefined && durableNs > (reply?.deliveredNs ?? 0)) {
     path.add(durableNs, 'store', 'leader', leader, { claims: syncs });
-    path.add(commit.atNs, 'commit', 'leader', leader);
+    path.add(commitNs, 'commit', 'leader', leader);
     return { ...quorum, decider: leader };
   }
   if (reply === undefined) return undefined;
@@ -113,8 +134,35 @@ function addCommit(
     claimStore: ({ deliveredNs }, { sentNs }) =>
       readSyncs(trace, { node, fromNs: deliveredNs, toNs: sentNs + 1 }, 'follower-disk', index),
   });
-  path.add(commit.atNs, 'commit', 'leader', leader);
+  path.add(commitNs, 'commit', 'leader', leader);
   return { ...quorum, decider: node };
+}
+
+/** Adds the wait for the state machine, which first waits for every disk write that was already requested. */
+function addApply(
+  trace: QueryableTrace,
+  path: PathBuilder,
+  { entry, atNs, durableNs }: WriteQuorum,
+  answer: TraceEvent | undefined,
+): void {
+  const { leader: node, index, fromNs, toNs } = entry;
+  const end =
+    answer ??
+    findNodeEvent(trace, { node: 'lab', fromNs, toNs }, 'process-exited', "body ->> '$.node' = ?", [node]) ??
+    findNodeEvent(trace, { node, fromNs, toNs }, 'apply', "body ->> '$.to' >= ?", [index]);
+  if (end?.kind === 'process-exited') return;
+  const untilNs = end?.atNs ?? toNs;
+  const readyNs = Math.max(atNs, durableNs ?? Infinity);
+  if (readyNs >= untilNs) return;
+  const lastIndex =
+    readNodeEvents(trace, { node, fromNs, toNs: readyNs + 1 }, 'append').at(-1)?.last ?? index;
+  const syncs = readSyncs(trace, { node, fromNs, toNs: untilNs + 1 }, 'leader-disk', lastIndex);
+  // The client may have stopped waiting before those writes had ended.
+  if (!syncs.some(({ sync }) => sync === 'this')) return;
+  const claims = syncs
+    .filter(({ sync }) => sync !== 'later')
+    .map((claim): Claim => ({ ...claim, sync: 'later' }));
+  path.add(untilNs, 'apply', 'apply', node, { claims });
 }
 
 /** Returns the syncs that held back a message: the leader's own, or the follower's sync before its previous reply. */

@@ -21,14 +21,12 @@ export function readWritePath(trace: QueryableTrace, operation: OperationLifecyc
   const { call, completedNs } = operation;
   if (call === 'get' || completedNs === null || !showsWritePaths(trace)) return { legs: [], meanwhile: [] };
   const { legs, quorum } = followWrite(trace, { ...operation, completedNs }, readInterruptions(trace));
-  const hasWaitedForLeaderDisk = legs.some(
-    ({ node, sync }) => node === quorum?.entry.leader && sync === 'this',
-  );
+  // The write also waited for a leader that syncs before it sends, and for the member that forwarded it.
+  const awaited = legs
+    .filter(({ part, sync }) => sync === 'this' || part === 'forwarder')
+    .map(({ node }) => node);
   const meanwhile = quorum ? listParallelWork(trace, quorum) : [];
-  return {
-    legs,
-    meanwhile: meanwhile.filter(({ part }) => part !== 'leader-disk' || !hasWaitedForLeaderDisk),
-  };
+  return { legs, meanwhile: meanwhile.filter(({ node }) => !awaited.includes(node)) };
 }
 
 /** Returns the legs of each write, or no lists if the trace cannot show them. */
