@@ -22,7 +22,7 @@ export function plantDelay(part: string, seed: number) {
   }[part];
   const decoy = random.pick([
     ...(part === 'follower-disk' ? [] : [{ slowDisk: { node: '$a', write: ms(20, 200) } }]),
-    { delay: { on: 'of $a', by: ms(20, 200) } },
+    ...(part === 'in-transit' ? [] : [{ delay: { on: 'of $a', by: ms(20, 200) } }]),
     { loss: { on: 'to $a', share: '10%' } },
     { duplicate: { on: 'all', share: '20%' } },
     { slowApply: '$a' },

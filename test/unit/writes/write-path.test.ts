@@ -74,6 +74,15 @@ it.each(['etcd', 'tikv', 'consul'])(
   },
 );
 
+it('follows flow control back to the disk that held the earlier messages', async () => {
+  const write = await follow([slowDisk('n1')], {
+    cluster: { profile: 'vault' },
+    workload: { clients: 16, perSecond: 100 },
+  });
+  expect(write.sentence).toContain('the disk of the leader');
+  expect(msOf(write, 'send-queue') + msOf(write, 'unknown')).toBeLessThan(10);
+});
+
 it('does not blame a busy disk for a stopped state machine', async () => {
   const write = await follow([slowDisk('n1', '5ms'), { slowApply: 'n1', for: '200ms' }], {
     workload: { clients: 40, perSecond: 200 },
@@ -131,10 +140,13 @@ it('shows what a write without an answer waited for', async () => {
 
 it.each([
   ['raft', 'get'],
-  ['multi-paxos', 'put'],
+  ['paxos', 'put'],
 ])('has no path for %s and %s', (protocol, call) =>
   queryScenario(
-    { cluster: { nodes: 3, protocol, profile: 'etcd' }, steps: [put, { get: { key: 'lamp' } }] },
+    {
+      cluster: { nodes: 3, protocol, profile: 'etcd' },
+      steps: [put, { get: { key: 'lamp', read: 'log' } }, { end: 'run' }],
+    },
     1,
     async (ask) => {
       const { operations } = await ask('operations', { fromNs: 0, toNs: 1e12, limit: 10 });

@@ -7,22 +7,19 @@ import {
   type Nanoseconds,
   type TraceEvent,
 } from '../../../model/events.ts';
-import type { TimeInterval } from '../../../model/time-intervals.ts';
 import type { Claim, PathBuilder } from '../../../model/writes/path-builder.ts';
 import type { CompletedWrite } from '../../../model/writes/write-path.ts';
 import type { QueryableTrace } from '../../queryable-trace.ts';
 import { EVENT_COLUMNS, parseEventRow, type EventRow } from '../../rows.ts';
-import { findNodeEvent, readNodeEvents } from '../events/node-events.ts';
+import { findNodeEvent, readNodeEvents, type NodeSpan } from '../events/node-events.ts';
 import type { WriteQuorum } from './quorum.ts';
-import {
-  addRoundTrip,
-  findAcknowledgements,
-  findWriteEntry,
-  type Hop,
-  type WriteEntry,
-} from './replication.ts';
+import { addRoundTrip, findAcknowledgements, findWriteEntry, type WriteEntry } from './replication.ts';
+import { findEvent } from '../events/event-rows.ts';
 
 type DiskPart = 'leader-disk' | 'follower-disk';
+
+/** The limit on the earlier round trips that are examined for one queued message. */
+const ROUND_TRIPS_MAX = 50;
 
 /** Adds the legs of a write to `path`, and returns its quorum if the trace shows one. */
 export function followRecordedWrite(
@@ -130,7 +127,7 @@ function addCommit(
       const appended = findNodeEvent(trace, { ...span, node }, 'append', holds, [index]);
       return appended && carriers.findLast(({ deliveredNs }) => deliveredNs <= appended.atNs);
     },
-    claimQueue: (carrier) => claimQueue(trace, carrier, node, syncs),
+    claimQueue: (carrier) => claimQueue(trace, carrier.id, { ...span, node }, syncs),
     claimStore: ({ deliveredNs }, { sentNs }) =>
       readSyncs(trace, { node, fromNs: deliveredNs, toNs: sentNs + 1 }, 'follower-disk', index),
   });
@@ -158,28 +155,39 @@ function addApply(
     readNodeEvents(trace, { node, fromNs, toNs: readyNs + 1 }, 'append').at(-1)?.last ?? index;
   const syncs = readSyncs(trace, { node, fromNs, toNs: untilNs + 1 }, 'leader-disk', lastIndex);
   // The client may have stopped waiting before those writes had ended.
-  if (!syncs.some(({ sync }) => sync === 'this')) return;
+  if (!answer && !syncs.some(({ sync }) => sync === 'this')) return;
   const claims = syncs
     .filter(({ sync }) => sync !== 'later')
     .map((claim): Claim => ({ ...claim, sync: 'later' }));
   path.add(untilNs, 'apply', 'apply', node, { claims });
 }
 
-/** Returns the syncs that held back a message: the leader's own, or the follower's sync before its previous reply. */
+/**
+ * Returns the syncs that held back a message to a follower. If flow control made it wait for a reply, these are the
+ * syncs that held back that reply and its request.
+ */
 function claimQueue(
   trace: QueryableTrace,
-  carrier: Hop,
-  follower: NodeId,
+  id: EventId,
+  follower: NodeSpan,
   leaderSyncs: readonly Claim[],
+  depth = 0,
 ): Claim[] {
-  const input = findLastInput(trace, carrier.id);
-  if (input?.kind === 'persist-completed') {
+  const input = findLastInput(trace, id);
+  if (input === undefined || input.atNs <= follower.fromNs || depth === ROUND_TRIPS_MAX) return [];
+  if (input.kind === 'persist-completed') {
     const ended = leaderSyncs.filter(({ toNs }) => toNs <= input.atNs);
     return ended.at(-1)?.sync === 'later' ? ended.slice(-1) : ended;
   }
-  if (input?.kind !== 'deliver' || input.from !== follower) return [];
+  if (input.kind !== 'deliver' || input.from !== follower.node) return [];
   const sync = findLastInput(trace, input.message);
-  return sync?.kind === 'persist-completed' ? [toClaim(sync, 'follower-disk', 'earlier')] : [];
+  const request = findEvent(trace, findEvent(trace, input.message)?.event.cause ?? '')?.event;
+  return [
+    ...(sync?.kind === 'persist-completed' ? [toClaim(sync, 'follower-disk', 'earlier')] : []),
+    ...(request?.kind === 'deliver'
+      ? claimQueue(trace, request.message, follower, leaderSyncs, depth + 1)
+      : []),
+  ];
 }
 
 /** Returns the last input that a node handled before an event. The `cause` of a held message is an earlier one. */
@@ -194,12 +202,7 @@ function findLastInput(trace: QueryableTrace, id: EventId): TraceEvent | undefin
 }
 
 /** Returns the syncs that ended in a time range. */
-function readSyncs(
-  trace: QueryableTrace,
-  span: TimeInterval & { node: NodeId },
-  part: DiskPart,
-  index: LogIndex,
-): Claim[] {
+function readSyncs(trace: QueryableTrace, span: NodeSpan, part: DiskPart, index: LogIndex): Claim[] {
   const syncs = readNodeEvents(trace, span, 'persist-completed');
   const own = syncs.findIndex(({ lastIndex }) => lastIndex >= index);
   return syncs.map((sync, at) =>
