@@ -63,6 +63,11 @@ const CAMPAIGNS: Scripts = {
     run: ['test/campaigns/outages.ts'],
     isSeeded: true,
   },
+  slowdowns: {
+    summary: 'expects no slowdown from harmless faults, and the right one from a delay among decoys',
+    run: ['test/campaigns/slowdowns.ts'],
+    isSeeded: true,
+  },
   elections: {
     summary: "compares the rounds of generated elections with the candidates' own tallies",
     run: ['test/campaigns/elections.ts'],

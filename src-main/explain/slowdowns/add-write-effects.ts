@@ -63,7 +63,7 @@ export function addWriteEffects(
     return {
       ...incident,
       slowdownRank: own[0] ? ranked.indexOf(own[0]) + 1 : null,
-      isQuiet: own.length === 0 && isQuiet(incident, slowdowns),
+      isQuiet: own.length === 0 && isQuiet(incident),
       row: { ...incident.row, writes: describeEffectInRow(incident, own) },
     };
   });
@@ -94,7 +94,7 @@ function judgeFault(fault: Fault, measured: Measured): WriteEffect {
   const own = slowdowns.filter(({ faults }) => faults.includes(fault.id));
   if (own.length > 0)
     return { kind: own.every(({ kind }) => kind === 'throughput') ? 'fewer-writes' : 'slower-writes' };
-  if (slowdowns.some(({ suspects }) => suspects.includes(fault.id))) return unknown('overlap');
+  if (slowdowns.some(({ suspects }) => suspects.includes(fault.id))) return unknown('slowdown-suspect');
   if (run.info.forgotten.some((gone) => overlaps(gone, fault))) return unknown('not-recorded');
   return run.info.operations === 0 ? unknown('no-writes') : judgeUnblamedFault(fault, measured);
 }
@@ -116,7 +116,9 @@ function judgeUnblamedFault(fault: Fault, { run, outages, periods, slowdowns }: 
   const free = periods.filter(
     (one) => overlaps(one, fault) && !slowdowns.some((slow) => overlaps(slow, one)),
   );
-  const results = [...Map.groupBy(free, ({ baseline }) => baseline)].flatMap(([baseline, alike]) =>
+  const getBaseline = ({ baseline }: ComparedPeriod): ComparedPeriod['baseline'] =>
+    baseline?.periods.some((one) => overlaps(one, fault)) ? undefined : baseline;
+  const results = [...Map.groupBy(free, getBaseline)].flatMap(([baseline, alike]) =>
     baseline ? compareWrites(measureWrites(alike), baseline) : [],
   );
   // The end of a fault can cause an outage too, as when a member returns with a higher term.
@@ -128,12 +130,11 @@ function judgeUnblamedFault(fault: Fault, { run, outages, periods, slowdowns }: 
         ({ kind, injected }) => injected.includes(fault.id) || (injected.length === 0 && kind !== 'transfer'),
       ),
   );
-  if (isSuspect) return unknown('unexplained-outage');
+  if (isSuspect) return unknown('outage-suspect');
   if (results.some((result) => result !== 'same' && result !== 'few-writes')) return unknown('inconclusive');
   const isAloneOnly = slowdowns.some((slowdown) => overlaps(slowdown, fault));
   if (results.includes('same')) return { kind: 'none', isAloneOnly };
-  if (free.some(({ baseline, stats }) => !baseline && stats.count >= WRITES_MIN))
-    return unknown('no-baseline');
+  if (free.some((one) => !getBaseline(one) && one.stats.count >= WRITES_MIN)) return unknown('no-baseline');
   if (isAloneOnly || [...run.periods, ...run.stalls].some((one) => overlaps(one, fault)))
     return unknown('overlap');
   // A short fault can fall between two writes of a running workload.
@@ -157,12 +158,11 @@ function findIncident(
 }
 
 /** A crash or a server's warning deserves a row even if the clients did not notice it. */
-function isQuiet({ kind, faults, causes }: Incident, slowdowns: readonly Slowdown[]): boolean {
-  const isUnnoticed = ({ id, type, inferred, effect }: Fault): boolean =>
+function isQuiet({ kind, faults, causes }: Incident): boolean {
+  const isUnnoticed = ({ type, inferred, effect }: Fault): boolean =>
     !inferred &&
     type !== 'crash' &&
-    (effect.kind === 'none' || (effect.kind === 'unknown' && effect.reason === 'overlap')) &&
-    !slowdowns.some(({ suspects }) => suspects.includes(id));
+    (effect.kind === 'none' || (effect.kind === 'unknown' && effect.reason === 'overlap'));
   return (
     kind === 'fault' &&
     faults.length > 0 &&

@@ -20,7 +20,8 @@ const UNKNOWN_EFFECTS: Readonly<Record<UnknownEffectReason, string>> = {
   'few-writes': 'Effect unknown: too few writes to judge.',
   'no-baseline': 'Effect unknown: no time without it had the same workload.',
   overlap: 'Effect unknown: it overlapped another incident.',
-  'unexplained-outage': 'Effect unknown: it may have had a part in an outage.',
+  'outage-suspect': 'It may have contributed to an outage.',
+  'slowdown-suspect': 'It may have contributed to a slowdown.',
   inconclusive: 'Effect unclear: writes were a little or briefly worse.',
 };
 
@@ -131,13 +132,13 @@ export function addSlowdownsToEffect(
   };
 }
 
-/** Returns the one line that stands for all incidents without a row. */
+/** Returns the one line that names the faults without an effect, and all others that have no row. */
 export function describeQuietFaults(incidents: readonly Incident[], run: RunRows): string {
   const titles = new Map(run.faults.map((fault) => [fault.id, formatFaultTitle(fault)]));
   const quiet = incidents.flatMap(({ isQuiet, faults, number }) =>
-    isQuiet
-      ? faults.map(({ id, effect }) => ({ effect, name: `${titles.get(id)} (incident ${number})` }))
-      : [],
+    faults
+      .filter(({ effect }) => isQuiet || (effect.kind === 'none' && faults.length > 1))
+      .map(({ id, effect }) => ({ effect, name: `${titles.get(id)} (incident ${number})` })),
   );
   const groups = Map.groupBy(quiet, ({ effect }) => {
     if (effect.kind !== 'none') return 'Effect hidden by another incident';

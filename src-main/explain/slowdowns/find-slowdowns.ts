@@ -145,11 +145,17 @@ function extend(seed: Seed, neighbours: readonly ComparedPeriod[], taken: Readon
     const isSame = !isApart && isEquallySlow(next.stats, seed.stats, seed.kind, seed.baseline);
     // A time without faults needs evidence of its own.
     const isCalm = next.faults.length === 0 && !(isSame && next.baseline && seed.kind === 'typical');
-    if (isSame === false || isCalm) return { slow, unclear, beyond: next };
+    if (isSame === false || isCalm || hasOtherFaults(next, slow.at(-1) ?? seed.periods[0]))
+      return { slow, unclear, beyond: next };
     if (isSame) slow.push(...unclear.splice(0), next);
     else unclear.push(next);
   }
   return { slow, unclear, beyond: undefined };
+}
+
+function hasOtherFaults({ faults }: Period, other: Period | undefined): boolean {
+  const known = other?.faults ?? [];
+  return faults.length > 0 && known.length > 0 && !faults.some((fault) => known.includes(fault));
 }
 
 /** Blames the faults that were active throughout and fit the start and the end best, unless they differ in kind. */
@@ -171,7 +177,9 @@ function attribute(
   // A new leader can be slower by itself, for example in a distant zone.
   const isShown = leader === undefined ? bestScore > 0 : best.some((fault) => fits(fault, right));
   const isBlamed = isShown && new Set(best.map(describeFaultEffect)).size === 1;
-  const ids = (best.length > 0 || leader !== undefined ? best : seen).map(({ id }) => id);
+  const ids = (isShown ? best : active.length > 0 || leader !== undefined ? active : seen).map(
+    ({ id }) => id,
+  );
   return {
     members: [...left.unclear.filter(isCovered).reverse(), ...core, ...right.unclear.filter(isCovered)],
     faults: isBlamed ? ids : [],

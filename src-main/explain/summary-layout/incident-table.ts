@@ -1,8 +1,8 @@
 /** Lays out the table of incidents. */
 import { hasTimesOfDay } from '../../api/index.ts';
-import type { Cause, Incident, IncidentSummary, TraceInfo } from '../../api/index.ts';
+import type { Cause, CauseEvidence, Incident, IncidentSummary, TraceInfo } from '../../api/index.ts';
 import { formatKnownTime, formatUnseenTime, sumOutageTime } from '../summary/leaderless-time.ts';
-import { formatCount } from '../wording/format.ts';
+import { formatCount, formatList } from '../wording/format.ts';
 import { listOutages } from './lane-picture.ts';
 
 export type IncidentColumn = 'when' | 'outage' | 'what' | 'why';
@@ -153,9 +153,36 @@ function joinLostMajority({ causes, lostMajority, why }: Incident): readonly Cau
       title: why.title,
       certainty: why.certainty,
       injected: causes.flatMap(({ injected }) => injected),
-      evidence: [...distinct.values()].sort((a, b) => a.atNs - b.atNs),
+      evidence: joinAlike(
+        [...distinct.values()].sort((a, b) => a.atNs - b.atNs),
+        lostMajority.nodes,
+      ),
     },
   ];
+}
+
+/** Joins the lines that say the same, at the same time, about several members that were down. */
+function joinAlike(evidence: readonly CauseEvidence[], down: readonly string[]): CauseEvidence[] {
+  const findPeer = ({ text }: CauseEvidence): string | undefined =>
+    down.find((node) => text.includes(` to ${node} `));
+  const groups = Map.groupBy(evidence, (one) => {
+    const peer = findPeer(one);
+    return JSON.stringify([one.time, peer && one.nodes, one.text.split(` to ${peer} `)]);
+  });
+  return [...groups.values()].flatMap((alike) => {
+    const [first, second] = alike;
+    if (!first || !second) return alike;
+    const peers = [...new Set(alike.flatMap((one) => findPeer(one) ?? []))];
+    const nodes = [...new Set(alike.flatMap((one) => one.nodes))];
+    const text = first.text.split(` to ${peers[0]} `).join(` to ${formatList(peers)} `);
+    return {
+      ...first,
+      nodes,
+      text: nodes.length > 1 ? text.replace(/^Its? /, 'Each ') : text,
+      events: alike.flatMap(({ events }) => events),
+      sourceLines: alike.flatMap(({ sourceLines }) => sourceLines),
+    };
+  });
 }
 
 export function formatCause(cause: Pick<Cause, 'title' | 'certainty'>): string {

@@ -46,7 +46,8 @@ export type UnknownEffectReason =
   | 'few-writes'
   | 'no-baseline'
   | 'overlap'
-  | 'unexplained-outage'
+  | 'outage-suspect'
+  | 'slowdown-suspect'
   | 'inconclusive';
 
 /** The gravest thing that a fault did to writes. */

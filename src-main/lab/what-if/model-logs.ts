@@ -98,6 +98,7 @@ function readTimers(text: string, profile: string): Timers {
   return { timeoutMs: getTimeoutMs(timers), heartbeatMs: getHeartbeatMs(timers) };
 }
 
-export function describeIncident({ row, why }: Incident): string {
-  return why.isRepetition ? row.what : `${formatCause(why)}. ${row.what}`;
+export function describeIncident({ row, why, slowdownRank }: Incident): string {
+  const what = slowdownRank === null ? row.what : `${row.what} ${row.writes}`;
+  return why.isRepetition ? what : `${formatCause(why)}. ${what}`;
 }
