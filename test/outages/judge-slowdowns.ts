@@ -1,5 +1,5 @@
 /** Generates runs with harmless faults, changes of load or one planted delay, and checks their slowdowns. */
-import type { TraceQueryFunction } from '../../src-main/api/index.ts';
+import Database from 'better-sqlite3';
 import { loadSummary } from '../../src-main/explain/summary/load-summary.ts';
 import type { TimeInterval } from '../../src-main/trace/model/time-intervals.ts';
 import { Random } from '../twins/random.ts';
@@ -39,7 +39,7 @@ function generateRun(seed: number, isPlanted: boolean): object {
         { profile: 'etcd' },
         { profile: 'tikv' },
         { profile: 'raft-paper' },
-        { protocol: 'paxos' },
+        { profile: 'raft-paper', protocol: 'paxos' },
       ]),
     },
     workload: pickLoad(),
@@ -47,14 +47,20 @@ function generateRun(seed: number, isPlanted: boolean): object {
       { let: { $leader: 'leader' } },
       { let: { $spare: 'other' } },
       { parallel: [...decoys, [change], [{ after: '9s', say: 'Done' }]] },
+      { end: 'run' },
     ],
   };
 }
 
-async function queryMedianMs(ask: TraceQueryFunction, { fromNs, toNs }: TimeInterval): Promise<number> {
+function queryMedianMs(file: string, { fromNs, toNs }: TimeInterval): number {
   const writes = `FROM operation WHERE call <> 'get' AND outcome = 'ok' AND invoked_ns >= ${fromNs} AND invoked_ns < ${toNs}`;
   const text = `SELECT (completed_ns - invoked_ns) / 1e6 ${writes} ORDER BY 1 LIMIT 1 OFFSET (SELECT (count(*) - 1) / 2 ${writes})`;
-  return Number((await ask('sql', { text })).rows[0]?.[0]);
+  const database = new Database(file, { readonly: true });
+  try {
+    return Number(database.prepare(text).pluck().get());
+  } finally {
+    database.close();
+  }
 }
 
 /** Returns what is wrong with the slowdowns of a generated run, and the effect of each decoy. */
@@ -62,7 +68,7 @@ export function judgeSlowdowns(
   seed: number,
   isPlanted: boolean,
 ): Promise<{ errors: string[]; effects: string[] }> {
-  return queryScenario(generateRun(seed, isPlanted), seed, async (ask) => {
+  return queryScenario(generateRun(seed, isPlanted), seed, async (ask, file) => {
     const { slowdowns, incidents } = await loadSummary(ask, null);
     const faults = incidents.flatMap((incident) => incident.faults);
     const planted = faults.find(
@@ -72,7 +78,7 @@ export function judgeSlowdowns(
     for (const one of slowdowns) {
       if (one.faults.join() !== planted?.id || Math.round(one.durationMs) !== PLANTED_MS)
         errors.push(`${one.title}. ${one.text}`);
-      const medians = [await queryMedianMs(ask, one.baseline), await queryMedianMs(ask, one)];
+      const medians = [queryMedianMs(file, one.baseline), queryMedianMs(file, one)];
       if (medians[0] !== one.beforeMs || medians[1] !== one.duringMs)
         errors.push(`SQL gives ${medians.join(' and ')} ms, not ${one.beforeMs} and ${one.duringMs} ms`);
     }

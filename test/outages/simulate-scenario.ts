@@ -30,11 +30,11 @@ export async function listEvents(fields: object, seed: number): Promise<TraceEve
 export function queryScenario<T>(
   fields: object,
   seed: number,
-  use: (ask: TraceQueryFunction) => Promise<T>,
+  use: (ask: TraceQueryFunction, traceFile: string) => Promise<T>,
 ): Promise<T> {
   return withSimulatedTrace(plan(fields, seed), ({ performed, traceFile }) => {
     if (performed.failure !== null) throw new Error(`Seed ${seed}: ${performed.failure}`);
-    return withTraceQueries(traceFile, { foreign: false }, use);
+    return withTraceQueries(traceFile, { foreign: false }, (ask) => use(ask, traceFile));
   });
 }
 
