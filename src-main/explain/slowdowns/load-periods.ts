@@ -29,7 +29,7 @@ export interface Period extends TimeInterval {
 }
 
 /** About this many operations are read per period, and fewer in a run with very many periods. */
-const [SAMPLE_MAX, SAMPLE_MIN, ALL_SAMPLES_MAX] = [2_000, 200, 40_000];
+const [SAMPLE_MAX, SAMPLE_MIN, ALL_SAMPLES_MAX] = [1_000, 200, 40_000];
 const RANGES_PER_QUERY = 200;
 const COMMANDS_MAX = 5_000;
 /** A write that has waited this long was slow, whatever happened next. */

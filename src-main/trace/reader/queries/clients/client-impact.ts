@@ -9,7 +9,9 @@ import { countOutcomesInRange, maxOperationNs } from './operations.ts';
 
 const WHOLE_RUN: TimeInterval = { fromNs: 0, toNs: Number.MAX_SAFE_INTEGER };
 /** A compare-and-set that found another value has failed, but the cluster did answer it. */
-export const IS_ANSWERED = `(outcome = 'ok' OR (outcome = 'fail' AND error IS '${CAS_MISMATCH_ERROR}'))`;
+const IS_ANSWERED = `(outcome = 'ok' OR (outcome = 'fail' AND error IS '${CAS_MISMATCH_ERROR}'))`;
+/** SQLite short-circuits only conditions. As a plain value, this would read every row besides its index entry. */
+export const ANSWERED_FLAG = `CASE WHEN ${IS_ANSWERED} THEN 1 ELSE 0 END`;
 const ANSWERS = `SELECT completed_ns FROM operation INDEXED BY operation_by_completion WHERE ${IS_ANSWERED}`;
 
 export function queryClientImpact(trace: QueryableTrace, range: QueryParams<'clientImpact'>): ClientImpact {
@@ -39,17 +41,17 @@ export function findLongestUnanswered(
   range = WHOLE_RUN,
   completions = WHOLE_RUN,
 ): RunHighlights['unanswered'] {
-  const [completed = [], invoked = [], answered = []] = readColumns(
+  const [completed, tookNs, answered] = readColumns(
     trace,
-    [buildValueArraySql('completed_ns'), buildValueArraySql('invoked_ns'), buildValueArraySql('answered')],
-    `FROM (SELECT completed_ns, invoked_ns, ${IS_ANSWERED} AS answered FROM operation INDEXED BY operation_by_completion
-      WHERE completed_ns BETWEEN ? AND ? ORDER BY completed_ns DESC)`,
+    ['completed_ns', 'completed_ns - invoked_ns', ANSWERED_FLAG].map(buildValueArraySql),
+    'FROM operation INDEXED BY operation_by_completion WHERE completed_ns BETWEEN ? AND ?',
     [completions.fromNs, completions.toNs],
-  ) as [number[], number[], number[]];
+  ) as [number[], (number | null)[], number[]];
   let longest: { readonly fromNs: Nanoseconds; readonly toNs: Nanoseconds } | null = null;
-  let toNs = completed[0] ?? 0;
+  let toNs = completed.at(-1) ?? 0;
   let waitingSinceNs = Infinity;
-  for (const [at, completedNs] of completed.entries()) {
+  for (let at = completed.length - 1; at >= 0; at--) {
+    const completedNs = completed[at] ?? 0;
     if (answered[at] === 1) {
       const fromNs = Math.max(completedNs, waitingSinceNs);
       const overlaps = fromNs < range.toNs && toNs > range.fromNs;
@@ -57,7 +59,7 @@ export function findLongestUnanswered(
         longest = { fromNs, toNs };
       toNs = completedNs;
     }
-    waitingSinceNs = Math.min(waitingSinceNs, invoked[at] ?? Infinity);
+    waitingSinceNs = Math.min(waitingSinceNs, completedNs - (tookNs[at] ?? -Infinity));
   }
   const isLongest = toNs - waitingSinceNs > (longest === null ? 0 : longest.toNs - longest.fromNs);
   const isFirstWait = completions.fromNs === 0 && waitingSinceNs < range.toNs && toNs > range.fromNs;

@@ -3,7 +3,7 @@ import type { QueryParams, QueryResult, WriteTimings } from '../../../model/quer
 import type { TimeInterval } from '../../../model/time-intervals.ts';
 import type { QueryableTrace } from '../../queryable-trace.ts';
 import { buildValueArraySql, readColumns } from '../columns.ts';
-import { IS_ANSWERED } from './client-impact.ts';
+import { ANSWERED_FLAG } from './client-impact.ts';
 
 const INVOKED = 'FROM operation INDEXED BY operation_by_invocation WHERE invoked_ns >= ? AND invoked_ns < ?';
 /** Rows are sampled by a Fibonacci hash of their key, because every n-th row could miss a periodic stall. */
@@ -21,7 +21,7 @@ function readTimings(trace: QueryableTrace, { fromNs, toNs }: TimeInterval, limi
   const kept = operations <= limit ? HASH_VALUES : Math.ceil((HASH_VALUES * limit) / operations);
   const [invokedNs, tookNs, answered] = readColumns(
     trace,
-    ['invoked_ns', 'completed_ns - invoked_ns', IS_ANSWERED].map(buildValueArraySql),
+    ['invoked_ns', 'completed_ns - invoked_ns', ANSWERED_FLAG].map(buildValueArraySql),
     `${INVOKED} AND key * ${HASH_FACTOR} % ${HASH_VALUES} < ? AND call <> 'get'`,
     [fromNs, toNs, kept],
   ) as [number[], (number | null)[], number[]];

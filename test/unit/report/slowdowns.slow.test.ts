@@ -1,0 +1,146 @@
+import { describe, expect, it } from 'vitest';
+import type { IncidentSummary } from '../../../src-main/api/index.ts';
+import { loadWritesAnswer } from '../../../src-main/explain/slowdowns/load-writes-answer.ts';
+import { layoutIncidentTable } from '../../../src-main/explain/summary-layout/incident-table.ts';
+import { loadLanePicture } from '../../../src-main/explain/summary-layout/lane-picture.ts';
+import { loadSummary } from '../../../src-main/explain/summary/load-summary.ts';
+import { judgeSlowdowns } from '../../outages/judge-slowdowns.ts';
+import { diagnoseScenario, queryScenario } from '../../outages/simulate-scenario.ts';
+
+const DELAY = { delay: { on: 'all', by: '40ms' } };
+const slowDisk = (node: string) => ({ slowDisk: { node, write: '40ms' } });
+const workload = { clients: 4, perSecond: 40 };
+
+function compose(steps: object[], profile = 'etcd'): object {
+  const names = [{ $leader: 'leader' }, { $a: 'other' }, { $b: 'other' }].map((name) => ({ let: name }));
+  return {
+    cluster: { nodes: 3, profile },
+    workload,
+    steps: [...names, ...steps, { after: '3s', end: 'run' }],
+  };
+}
+
+function listEffects({ incidents }: IncidentSummary): string[] {
+  return incidents.flatMap(({ faults }) =>
+    faults.map(({ effect }) => ('reason' in effect ? effect.reason : effect.kind)),
+  );
+}
+
+describe('the effect of a fault', () => {
+  it('is the headline if a slow network made writes 150 times slower', async () => {
+    const steps = [
+      { after: '3s', delay: { on: 'all', by: '150ms' }, for: '10s' },
+      { after: '15s', end: 'run' },
+    ];
+    const scenario = {
+      cluster: { nodes: 5, profile: 'etcd' },
+      workload: { clients: 4, perSecond: 20 },
+      steps,
+    };
+    const { summary } = await diagnoseScenario(scenario, 1);
+    expect(summary.headline).toBe('Writes were 150 times slower for 10.0 s');
+    expect(summary.outcome).toContain('from 20 to 13 writes per second');
+    expect(summary.slowdowns).toMatchObject([
+      { beforeMs: expect.closeTo(2, 0), duringMs: expect.closeTo(301, 0), part: 'in-transit' },
+    ]);
+    expect(JSON.stringify(summary)).not.toMatch(/No operation was acknowledged|client downtime/);
+  });
+
+  it('gives a row and a number only to the second of two slow disks', async () => {
+    const steps = [
+      { after: '6s', ...slowDisk('$a') },
+      { after: '3s', ...slowDisk('$b') },
+    ];
+    await queryScenario(compose(steps, 'tikv'), 1, async (ask) => {
+      const [summary, info] = [await loadSummary(ask, null), await ask('info', {})];
+      expect(summary.headline).toBe('Writes were 29 times slower for 3.00 s');
+      expect(summary.slowdowns).toMatchObject([{ duringMs: expect.closeTo(55, 0), part: 'follower-disk' }]);
+      expect(listEffects(summary)).toEqual(['none', 'slower-writes']);
+      expect(summary.quietFaults).toBe(
+        'No measured effect on writes by itself: slow disk 40 ms on n1 (incident 1).',
+      );
+      expect(layoutIncidentTable(summary, info).rows).toMatchObject([{ number: 2 }]);
+      expect((await loadLanePicture(ask, info, summary.incidents)).incidents).toMatchObject([{ number: 2 }]);
+      expect((await loadWritesAnswer(ask)).headline).toBe(summary.headline);
+    });
+  });
+
+  const after = '1s';
+  const stalls = { cpuStall: { node: '$leader', busy: '50ms', every: '270ms' } };
+  it.each<[string, object[], string[], string[]]>([
+    ['a fault from the start', [{ ...DELAY, for: '2s' }], ['slower-writes'], ['typical 2 s']],
+    [
+      'a fault that is always active',
+      [DELAY, { after, slowApply: '$a', for: '1s' }],
+      ['no-baseline', expect.any(String)],
+      [],
+    ],
+    [
+      'faults that start together',
+      [{ after, ...DELAY }, slowDisk('$a')],
+      ['slowdown-suspect', 'slowdown-suspect'],
+      ['typical 3 s'],
+    ],
+    [
+      'a decoy that ends later',
+      [{ after, ...DELAY, for: '2s' }, slowDisk('$a')],
+      ['slower-writes', 'none'],
+      ['typical 2 s'],
+    ],
+    [
+      'consecutive faults',
+      [
+        { after, ...DELAY, for: '1s' },
+        { after, delay: { on: 'all', by: '50ms' } },
+      ],
+      ['slower-writes', 'slower-writes'],
+      ['typical 1 s', 'typical 3 s'],
+    ],
+    [
+      'a decoy in a slow tail',
+      [
+        { after, ...stalls },
+        { after, ...slowDisk('$a'), for: '1s' },
+      ],
+      ['slower-writes', 'overlap'],
+      ['tail 4 s'],
+    ],
+    [
+      'few, very slow writes',
+      [{ after, delay: { on: 'all', by: '400ms' }, for: '2s' }],
+      ['slower-writes'],
+      ['typical 2 s'],
+    ],
+    [
+      'a slowdown after a failover',
+      [
+        { after, ...slowDisk('$a') },
+        { after, kill: '$leader' },
+      ],
+      ['slowdown-suspect', 'outage'],
+      ['typical 2 s'],
+    ],
+    [
+      'a change of load in a slowdown',
+      [
+        { after, ...DELAY },
+        { after, workload: { clients: 2 } },
+      ],
+      ['slower-writes'],
+      ['typical 4 s'],
+    ],
+    ['a short fault', [{ after, ...slowDisk('$a'), for: '200ms' }], ['few-writes'], []],
+    ['a small delay', [{ after, delay: { on: 'all', by: '2ms' } }], ['inconclusive'], []],
+    ['only reads', [{ workload: { ...workload, readRatio: 1 } }, { after, ...DELAY }], ['no-writes'], []],
+  ])('is judged with %s', async (_, steps, effects, slowdowns) => {
+    const { summary } = await diagnoseScenario(compose(steps), 1);
+    expect(listEffects(summary)).toEqual(effects);
+    expect(
+      summary.slowdowns.map(({ kind, durationMs }) => `${kind} ${Math.round(durationMs / 1e3)} s`),
+    ).toEqual(slowdowns);
+  });
+
+  it.each([1, 2])('is never blamed on a decoy or a change of load (seed %i)', async (seed) => {
+    for (const isPlanted of [false, true]) expect((await judgeSlowdowns(seed, isPlanted)).errors).toEqual([]);
+  });
+});
