@@ -6,6 +6,9 @@ import { describeSlowdown, sortLargestFirst } from './describe-slowdowns.ts';
 
 /** Each one reads the paths of dozens of writes. */
 const EXPLAINED_MAX = 3;
+/** A path costs more under a heavy load. Of a slowdown with more writes than this, a smaller sample is followed. */
+const WRITES_MAX = 2_000;
+const SMALL_SAMPLE = 40;
 
 export async function addSlowParts(
   ask: TraceQueryFunction,
@@ -18,8 +21,7 @@ export async function addSlowParts(
   );
   const explained: DescribedSlowdown[] = [];
   for (const slowdown of slowdowns) {
-    const { baseline, fromNs, toNs } = slowdown;
-    const found = largest.includes(slowdown) && (await loadSlowPart(ask, baseline, { fromNs, toNs }));
+    const found = largest.includes(slowdown) && (await loadPart(ask, slowdown));
     explained.push(
       found
         ? { ...slowdown, part: found.part, text: describeSlowdown(slowdown, run, found.sentence) }
@@ -27,4 +29,14 @@ export async function addSlowParts(
     );
   }
   return explained;
+}
+
+function loadPart(ask: TraceQueryFunction, slowdown: DescribedSlowdown): ReturnType<typeof loadSlowPart> {
+  const { baseline, beforePerSecond, duringPerSecond, durationMs } = slowdown;
+  const before = {
+    fromNs: Math.max(baseline.fromNs, Math.floor(baseline.toNs - (WRITES_MAX / beforePerSecond) * 1e9)),
+    toNs: baseline.toNs,
+  };
+  const isLarge = (duringPerSecond * durationMs) / 1e3 > WRITES_MAX;
+  return loadSlowPart(ask, before, slowdown, 'typical', isLarge ? SMALL_SAMPLE : undefined);
 }

@@ -11,10 +11,11 @@ export async function loadSlowPart(
   before: TimeInterval,
   during: TimeInterval,
   writes: 'typical' | 'slowest' = 'typical',
+  sample = SAMPLE,
 ): Promise<{ part: WritePart; sentence: string } | null> {
   const [fast, slow] = await Promise.all(
     [before, during].map(
-      async ({ fromNs, toNs }) => (await ask('latencyParts', { fromNs, toNs, sample: SAMPLE }))[writes],
+      async ({ fromNs, toNs }) => (await ask('latencyParts', { fromNs, toNs, sample }))[writes],
     ),
   );
   return fast && slow ? explainIncrease(fast, slow) : null;

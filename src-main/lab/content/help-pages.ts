@@ -20,6 +20,7 @@ const GUIDES: Readonly<Record<string, readonly string[]>> = {
   investigating: [
     'causes',
     'outages',
+    'fault-effects',
     'elections',
     'remedies',
     'what-if',

@@ -491,7 +491,9 @@ describe('the crash of both followers', () => {
     const [cause] = listShownCauses((await explainLoss([...CRASHES, ...RECOVERY]))!);
     expect(cause!.title).toBe('2 of 3 nodes were down: bob and eve');
     expect(cause!.evidence.filter(({ text }) => text.includes('stepped down'))).toHaveLength(1);
-    expect(cause!.evidence.filter(({ text }) => text.includes('refused'))).toHaveLength(2);
+    expect(cause!.evidence.filter(({ text }) => text.includes('refused'))).toMatchObject([
+      { text: 'Connections to bob and eve were refused.' },
+    ]);
   });
 
   it.each([true, false])(
