@@ -9,6 +9,7 @@ import NodeMenu from '../features/cluster/actions/NodeMenu.vue';
 import { createPanelCommands } from '../features/cluster/actions/panel-commands.ts';
 import { useClusterPanelsStore } from '../features/cluster/actions/panels-store.ts';
 import KeyValueConsole from '../features/cluster/KeyValueConsole.vue';
+import LoadReadout from '../features/cluster/LoadReadout.vue';
 import NodesTable from '../features/cluster/NodesTable.vue';
 import NotableEvents from '../features/cluster/NotableEvents.vue';
 import OperationsStrip from '../features/cluster/OperationsStrip.vue';
@@ -45,6 +46,7 @@ const hasTopRow = computed(
 );
 const selection = useSelectionStore();
 const selected = computed(() => (selection.nodeId === null ? null : cluster.node(selection.nodeId)));
+const hasLatencies = computed(() => run.hasClients && run.coverage.times !== 'none');
 const hasConsole = computed(() => panels.console && run.live);
 onUnmounted(defineCommands([...createPanelCommands(), ...createImageCommands('cluster')]));
 </script>
@@ -77,8 +79,13 @@ onUnmounted(defineCommands([...createPanelCommands(), ...createImageCommands('cl
               <LinkMenu v-else />
             </template>
           </TopologyPane>
+          <LoadReadout
+            v-if="hasLatencies && !panels.table"
+            class="pointer-events-none absolute top-2 left-4"
+          />
         </div>
       </div>
+      <LoadReadout v-if="hasLatencies && panels.table" class="flex items-baseline gap-3 px-4 py-1" />
       <div v-if="panels.logs && !run.isOpaque" class="h-44 shrink-0 border-t border-line"><LogsMatrix /></div>
       <OperationsStrip v-if="panels.operations && run.hasClients" />
       <HeldPanel v-if="!view.isGuided" class="border-t border-line" />

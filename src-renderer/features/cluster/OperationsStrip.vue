@@ -38,12 +38,7 @@ const last = computed(
 const series = computed(() =>
   buildOperationSeries(shown.value.buckets, Math.min(shown.value.toNs, run.endNs)),
 );
-/** The throughput in the last complete interval before the cursor. */
-const rate = computed(() => {
-  const { intervals, intervalNs } = series.value;
-  const full = intervals.findLast(({ fromNs }) => fromNs + intervalNs <= shown.value.atNs);
-  return formatCount(Math.round(full?.perSecond ?? 0));
-});
+const rate = computed(() => formatCount(Math.round(shown.value.load?.perSecond ?? 0)));
 const p99 = computed(() =>
   last.value && last.value.p99Ms !== null ? formatMilliseconds(last.value.p99Ms) : '—',
 );

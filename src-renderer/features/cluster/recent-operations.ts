@@ -1,3 +1,4 @@
+import { createSharedComposable } from '@vueuse/core';
 import { computed } from 'vue';
 import type { ComputedRef } from 'vue';
 import type { Nanoseconds, OperationBucket } from '../../../src-main/api/index.ts';
@@ -5,6 +6,7 @@ import { useCursorStore } from '../../stores/cursor.ts';
 import { useThrottledClusterStateStore } from '../../stores/displayed.ts';
 import { useLoader } from '../../stores/loader.ts';
 import { useRunStore } from '../../stores/run.ts';
+import { measureCurrentLoad, type CurrentLoad } from './current-load.ts';
 
 const BUCKET_NS = 250e6;
 const BUCKETS = 120;
@@ -14,13 +16,14 @@ interface RecentOperations {
   toNs: Nanoseconds;
   atNs: Nanoseconds;
   buckets: OperationBucket[];
+  load: CurrentLoad | null;
 }
 
 /**
  * Provides the client operations of the 30 s before the cursor, in 250 ms buckets. They come from the live
  * snapshot while following a live run, and from a trace query otherwise.
  */
-export function useRecentOperations(): ComputedRef<RecentOperations> {
+export const useRecentOperations = createSharedComposable((): ComputedRef<RecentOperations> => {
   const run = useRunStore();
   const cursor = useCursorStore();
   const displayed = useThrottledClusterStateStore();
@@ -46,9 +49,19 @@ export function useRecentOperations(): ComputedRef<RecentOperations> {
   return computed(() => {
     const live = cursor.atEdge ? displayed.snapshot : null;
     const atNs = displayed.atNs;
-    if (!live) return { fromNs: 0, toNs: BUCKET_NS * BUCKETS, buckets: [], ...loaded.value, atNs };
+    if (!live) {
+      const saved = loaded.value ?? { fromNs: 0, toNs: BUCKET_NS * BUCKETS, buckets: [] };
+      // During playback, the cursor is ahead of the last query.
+      return { ...saved, atNs, load: measureCurrentLoad(saved.buckets, Math.min(atNs, saved.toNs)) };
+    }
     // Skip the newest bucket: it is incomplete and would look like a drop in throughput.
     const buckets = live.operations.filter(({ toNs }) => toNs <= atNs);
-    return { fromNs: endNs.value - BUCKET_NS * BUCKETS, toNs: endNs.value, atNs, buckets };
+    return {
+      fromNs: endNs.value - BUCKET_NS * BUCKETS,
+      toNs: endNs.value,
+      atNs,
+      buckets,
+      load: measureCurrentLoad(buckets, atNs),
+    };
   });
-}
+});

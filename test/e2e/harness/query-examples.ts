@@ -53,6 +53,8 @@ export function listQueryExamples(trace: TraceHandle): QueryExamples {
     ),
     operations: limited,
     ballots: limited.map((range) => ({ ...range, buckets: 10 })),
+    operationKinds: [{}],
+    operationAtQuantile: [{ fromNs: 0, toNs: 1e10, quantile: 0.5, writesOnly: true }],
     operationBuckets: bucketed,
     commits: bucketed,
     marks: bucketed,

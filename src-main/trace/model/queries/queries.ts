@@ -280,8 +280,14 @@ interface TraceQueries {
    * 2.2%. The counts over all buckets are always exact. Those of one bucket are exact if its width is a round
    * number (1, 2 or 5 times a power of ten) and it starts at a multiple of it. Otherwise, a stored interval that
    * crosses a bucket boundary is assigned to the bucket that contains its midpoint.
+   *
+   * The aggregates include reads, so `writesOnly` reads every operation, and finds none in a discarded time range.
    */
   operationBuckets: { buckets: OperationBucket[] };
+  /** Returns whether clients sent reads and writes. If `isPartial`, some time ranges were discarded. */
+  operationKinds: { hasReads: boolean; hasWrites: boolean; isPartial: boolean };
+  /** Returns the operation at a quantile of latency, among those that were acknowledged in the time range. */
+  operationAtQuantile: { operation: OperationRow | null };
   /**
    * Returns the latency histogram of all acknowledged operations, in ascending order. The buckets are
    * contiguous, and each upper bound is 4.4% higher than the previous one.

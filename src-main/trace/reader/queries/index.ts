@@ -21,8 +21,9 @@ import { queryTimelineLanes } from './timeline/lanes.ts';
 import { queryLogs } from './timeline/logs.ts';
 import { queryTimelineMarkers } from './timeline/marks.ts';
 import { queryMessage, queryMessages } from './timeline/messages.ts';
-import { queryLatencies, queryOperationByLatency } from './clients/latencies.ts';
+import { queryLatencies, queryOperationAtQuantile, queryOperationByLatency } from './clients/latencies.ts';
 import { queryOperationBuckets, queryOperations } from './clients/operations.ts';
+import { queryOperationKinds } from './clients/operation-kinds.ts';
 import { queryOperationLifecycle } from './clients/operation-lifecycle.ts';
 import {
   queryElections,
@@ -70,6 +71,8 @@ export const queryHandlers: {
   faults: queryFaults,
   findings: queryFindings,
   operations: queryOperations,
+  operationKinds: queryOperationKinds,
+  operationAtQuantile: queryOperationAtQuantile,
   operationBuckets: queryOperationBuckets,
   latencies: queryLatencies,
   operationTaking: queryOperationByLatency,

@@ -11,9 +11,8 @@ import type { PositionedLink } from './links.ts';
 import { isReply } from './message-animation.ts';
 import { isLinkAlive, type LinkFocus, type TopologyScene } from './scene.ts';
 import { drawCross, strokeLine, writeBeside, writePill } from './shapes.ts';
+import { FAULT_LABELS_MAX } from './shared-labels.ts';
 
-/** If more links than this have faults, only the selected and hovered ones are labelled. */
-const FAULT_LABELS_MAX = 4;
 /** Held messages are labelled with their type if at most this many links have any. */
 const HELD_LABELS_MAX = 8;
 /** If more links than this hold messages, only those with a waiting message show their gate. */
@@ -130,6 +129,9 @@ export function drawLinkLabels(
   const wordsOf = (name: LinkName): string => scene.troubles.get(name)?.words.join(', ') ?? '';
   const lines = scene.links.filter(ownsLine);
   const labelsAll = lines.filter(({ name }) => wordsOf(name) !== '').length <= FAULT_LABELS_MAX;
+  if (!labelsAll)
+    for (const { text, at } of scene.sharedLabels)
+      writePill(context, text, at, tokens.colour.fault, tokens, placer);
   const named = hovered.length > 0 ? hovered : chosen.length <= 2 ? chosen : [];
   for (const { name, back, from, to, line, isSplit } of lines) {
     const own = isSplit ? [name] : [name, back];

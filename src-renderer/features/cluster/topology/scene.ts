@@ -5,6 +5,7 @@ import { findPartitionSides } from '../../faults/sides-store.ts';
 import { layoutHeldMessages, type HeldMarker } from './held-markers.ts';
 import type { Size, TopologyLayout } from './layout.ts';
 import { collectLinkFaults, layoutLinks, type LinkFaultState, type PositionedLink } from './links.ts';
+import { layoutSharedLabels, type SharedLabel } from './shared-labels.ts';
 
 /** The part of the picture that depends only on the cluster's state. */
 export interface TopologyScene {
@@ -16,6 +17,8 @@ export interface TopologyScene {
   links: readonly PositionedLink[];
   /** The faults on each link. */
   troubles: ReadonlyMap<LinkName, LinkFaultState>;
+  /** The labels that are drawn if too many links have faults to label each. */
+  sharedLabels: readonly SharedLabel[];
   held: readonly HeldMarker[];
   /** The sides of the current partition. Empty if every node can reach every other node. */
   sides: readonly (readonly NodeId[])[];
@@ -51,6 +54,7 @@ export function buildScene(
     nodes,
     links,
     troubles,
+    sharedLabels: layoutSharedLabels(faults, links),
     outsiders: new Set(nodes.filter((node) => isNonMember(node, configuration)).map(({ id }) => id)),
     held: layoutHeldMessages(links, nodes, rem),
     sides: findPartitionSides(nodes, faults),

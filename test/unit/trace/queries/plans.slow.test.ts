@@ -97,6 +97,8 @@ function askEverything(): void {
     });
     ask('events', { ...window, limit: 10, filter: { sources: ['lab'] } });
     ask('operations', { ...window, limit: 10 });
+    ask('operationKinds', {});
+    ask('operationAtQuantile', { ...window, quantile: 0.5, writesOnly: true });
     for (const limit of [10, 100_000]) ask('messages', { ...window, limit, heartbeats: true });
     for (const buckets of [10, 1_000]) {
       ask('operationBuckets', { ...window, buckets });

@@ -1,10 +1,10 @@
-/** Computes the latencies of acknowledged operations over a whole run. */
+/** Computes the latencies of acknowledged operations, and finds operations by their latency. */
 import { getLatencyBucketEndMs, getLatencyBucketIndex } from '../../../model/queries/latency.ts';
 import type { QueryResult, QueryParams } from '../../../model/queries/queries.ts';
 import type { OperationRow } from '../../../model/queries/rows.ts';
 import { COARSE_SLOT_WIDTHS_NS } from '../../../schema.ts';
 import type { QueryableTrace } from '../../queryable-trace.ts';
-import { OPERATION_COLUMNS } from './operations.ts';
+import { AND_IS_WRITE, OPERATION_COLUMNS } from './operations.ts';
 import { hasAtMostRows, overlapsDiscardedRange } from '../timeline/time-slots.ts';
 
 /**
@@ -59,5 +59,22 @@ export function queryOperationByLatency(
       ORDER BY completed_ns - invoked_ns DESC LIMIT 1`,
     )
     .get(fromNs, toNs) as OperationRow | undefined;
+  return { operation: row ?? null };
+}
+
+/** Implements the `operationAtQuantile` query. It uses the nearest rank, as `operationBuckets` does. */
+export function queryOperationAtQuantile(
+  trace: QueryableTrace,
+  { fromNs, toNs, quantile, writesOnly }: QueryParams<'operationAtQuantile'>,
+): QueryResult<'operationAtQuantile'> {
+  const selection = `FROM operation INDEXED BY operation_by_completion WHERE completed_ns >= ? AND completed_ns < ?
+    AND outcome = 'ok' AND invoked_ns IS NOT NULL ${writesOnly ? AND_IS_WRITE : ''}`;
+  const count = trace.statement(`SELECT count(*) ${selection}`).pluck().get(fromNs, toNs) as number;
+  const row = trace
+    .statement(
+      `SELECT ${OPERATION_COLUMNS} FROM operation WHERE rowid =
+        (SELECT rowid ${selection} ORDER BY completed_ns - invoked_ns DESC, completed_ns LIMIT 1 OFFSET ?)`,
+    )
+    .get(fromNs, toNs, count - Math.max(1, Math.ceil(quantile * count))) as OperationRow | undefined;
   return { operation: row ?? null };
 }

@@ -38,6 +38,7 @@ const COMPLETED = `FROM operation INDEXED BY operation_by_completion
   WHERE completed_ns >= @from AND completed_ns <= @until AND invoked_ns < @to`;
 const NEVER_COMPLETED = `FROM operation INDEXED BY operation_by_completion
   WHERE completed_ns IS NULL AND invoked_ns < @to`;
+export const AND_IS_WRITE = `AND call <> 'get'`;
 export const OPERATION_COLUMNS = `id, client, call, op_key AS key, value, invoked_ns AS invokedNs, completed_ns AS completedNs, outcome,
   log_index AS "index", node, result, error`;
 
@@ -127,7 +128,7 @@ export function queryOperationBuckets(
   if (toNs <= fromNs) return { buckets: [] };
   const tallies = listBuckets(params).map((span) => ({ span, ...createTally() }));
   const { slots, rows } = splitTimeRange(trace, params, {
-    widthsNs: COARSE_SLOT_WIDTHS_NS,
+    widthsNs: params.writesOnly ? [] : COARSE_SLOT_WIDTHS_NS,
     hasFewRows: () => hasAtMostRows(trace, INVOKED, [fromNs, toNs], rowsMax),
   });
   for (const part of slots) addSlots(trace, params, part, tallies);
@@ -173,13 +174,15 @@ function addSlots(
 
 function addRows(
   trace: QueryableTrace,
-  range: BucketedRange,
+  range: QueryParams<'operationBuckets'>,
   { fromNs, toNs }: TimeInterval,
   tallies: readonly OperationTally[],
 ): void {
-  const [invoked = []] = readColumns(trace, [buildValueArraySql('invoked_ns')], INVOKED, [fromNs, toNs]) as [
-    number[],
-  ];
+  const filter = range.writesOnly ? AND_IS_WRITE : '';
+  const [invoked = []] = readColumns(trace, [buildValueArraySql('invoked_ns')], `${INVOKED} ${filter}`, [
+    fromNs,
+    toNs,
+  ]) as [number[]];
   for (const atNs of invoked) {
     const tally = tallies[getBucketAt(atNs, range)];
     if (tally) tally.counts.invoked++;
@@ -187,7 +190,7 @@ function addRows(
   const [completed = [], outcomes = [], began = []] = readColumns(
     trace,
     ['completed_ns', 'outcome', 'invoked_ns'].map(buildValueArraySql),
-    'FROM operation INDEXED BY operation_by_completion WHERE completed_ns >= ? AND completed_ns < ?',
+    `FROM operation INDEXED BY operation_by_completion WHERE completed_ns >= ? AND completed_ns < ? ${filter}`,
     [fromNs, toNs],
   ) as [number[], string[], (number | null)[]];
   for (const [row, atNs] of completed.entries()) {
