@@ -19,6 +19,7 @@ import { createPlanCommands } from './features/experiments/plan/plan-commands.ts
 import { createFaultCommands } from './features/faults/fault-commands.ts';
 import InjectDialog from './features/faults/InjectDialog.vue';
 import PartitionDialog from './features/faults/PartitionDialog.vue';
+import { createLatencyCommands } from './features/latency/latency-commands.ts';
 import { createFollowCommands } from './features/following/following-commands.ts';
 import FollowPrompt from './features/following/FollowPrompt.vue';
 import { createForkCommands } from './features/fork/fork-commands.ts';
@@ -86,6 +87,7 @@ const isCanvas = computed(() => showsRun.value && view.name !== 'summary' && vie
 const disposers = [
   defineCommands(createPlaybackCommands()),
   defineCommands(createFollowCommands()),
+  defineCommands(createLatencyCommands()),
   defineCommands(createBookmarkCommands()),
   defineCommands(createDeepLinkCommands()),
   defineCommands(createClusterCommands()),

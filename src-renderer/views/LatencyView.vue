@@ -7,10 +7,11 @@ import ErrorMessage from '../components/ErrorMessage.vue';
 import WorkPane from '../components/WorkPane.vue';
 import CursorInspector from '../features/inspector/CursorInspector.vue';
 import ElectionsHalf from '../features/latency/ElectionsHalf.vue';
-import { useLatencyData } from '../features/latency/latency-data.ts';
+import { hasOperations, useLatencyData } from '../features/latency/latency-data.ts';
 import { HALVES, useLatencyHalf } from '../features/latency/latency-half.ts';
 import { useOverlaidCurvesStore } from '../features/latency/overlay-store.ts';
 import OverlayDialog from '../features/latency/OverlayDialog.vue';
+import { useWritesAnswer } from '../features/latency/writes-answer.ts';
 import WritesHalf from '../features/latency/WritesHalf.vue';
 import { usePanel } from '../stores/panels.ts';
 import { useRunStore } from '../stores/run.ts';
@@ -18,8 +19,15 @@ import { useRunStore } from '../stores/run.ts';
 /** The Latency view. One half shows how long elections took, and the other how long operations took. */
 const run = useRunStore();
 const overlay = useOverlaidCurvesStore();
-const { data, error } = useLatencyData();
+const { data, error: dataError } = useLatencyData();
 const half = useLatencyHalf(() => data.value);
+const { answer, error: answerError } = useWritesAnswer(() => (half.value === 'writes' ? data.value : null));
+const error = computed(() => dataError.value ?? answerError.value);
+const headline = computed(() => {
+  if (data.value === null) return undefined;
+  if (half.value === 'elections') return formatFailoverHeadline(data.value.failovers, run.coverage, run.live);
+  return hasOperations(data.value) ? answer.value?.headline : 'No writes are recorded';
+});
 
 const asTable = usePanel('latency.tables');
 const showsDistribution = usePanel('latency.distribution');
@@ -66,33 +74,30 @@ onUnmounted(dispose);
         <ErrorMessage v-if="error" class="error-text mb-3" :text="`Could not read the run: ${error}`" />
         <p v-if="data === null" class="text-t2">Reading the run…</p>
         <template v-else>
-          <div
-            v-if="run.words.isLed"
-            class="flex items-start justify-between gap-4"
-            :class="half === 'writes' && 'mb-3'"
-          >
-            <h1 class="text-large leading-8 font-bold tracking-tight text-balance @2xl:text-[1.625rem]">
-              {{
-                half === 'writes'
-                  ? 'What the clients saw'
-                  : formatFailoverHeadline(data.failovers, run.coverage, run.live)
-              }}
+          <div class="flex min-h-8 items-start justify-between gap-4">
+            <h1
+              v-if="headline"
+              class="text-large leading-8 font-bold tracking-tight text-balance @2xl:text-[1.625rem]"
+            >
+              {{ headline }}
             </h1>
             <ChoiceRow
+              v-if="run.words.isLed"
               v-model="half"
-              class="h-8 shrink-0"
+              class="ml-auto h-8 shrink-0"
               label="Elections or writes"
               bare
               :choices="HALVES"
             />
           </div>
-          <component
-            :is="half === 'elections' ? ElectionsHalf : WritesHalf"
+          <ElectionsHalf
+            v-if="half === 'elections'"
             :data="data"
             :as-table="asTable"
             :file="file"
             :sql-of="OF"
           />
+          <WritesHalf v-else :answer="answer" :data="data" :as-table="asTable" :file="file" :sql-of="OF" />
         </template>
       </div>
     </div>

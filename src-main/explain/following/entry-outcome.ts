@@ -6,6 +6,7 @@ import type {
   EntryLifecycle,
   EventId,
   LogIndex,
+  MissingLifecycleStep,
   NodeId,
   OperationLifecycle,
   ProtocolVocabulary,
@@ -37,6 +38,7 @@ export interface EntryOutcome {
   readonly tone: StepDisplayStyle;
   readonly sentence: string;
   readonly nodes: readonly NodeEntryStatus[];
+  readonly missing: readonly MissingLifecycleStep[];
 }
 
 const HOLDINGS: Partial<Record<LifecycleStage, EntryPresence>> = {
@@ -51,11 +53,11 @@ const HOLDINGS: Partial<Record<LifecycleStage, EntryPresence>> = {
 };
 
 export function summarizeEntryOutcome(story: EntryLifecycle, words: ProtocolVocabulary): EntryOutcome {
-  const { index, term, moments } = story;
+  const { index, term, moments, missing } = story;
   const nodes = nodesOf(story);
   const committed = moments.find(({ stage }) => stage === 'committed' || stage === 'restored');
   const isRepeated = moments.some((moment) => moment.isRepeated === true);
-  const common = { index, term, nodes, isRepeated, isCommitted: committed !== undefined };
+  const common = { index, term, nodes, missing, isRepeated, isCommitted: committed !== undefined };
   if (committed !== undefined)
     return {
       ...common,

@@ -22,6 +22,7 @@ import type {
   Term,
 } from '../../api/index.ts';
 import { capitalize, formatCount } from '../wording/format.ts';
+import { layOutWaterfall, type Waterfall } from '../writes/waterfall.ts';
 import type { EntryOutcome, StepDisplayStyle } from './entry-outcome.ts';
 import { summarizeEntryOutcome, summarizeOperationOutcome } from './entry-outcome.ts';
 import type { FollowTarget } from './follow-target.ts';
@@ -62,6 +63,8 @@ export interface FollowedItem {
   readonly others: readonly { readonly index: LogIndex; readonly term: Term }[];
   /** The client operation that created the entry. */
   readonly operation: OperationId | null;
+  /** Where the time of a write went, if the trace shows its path. */
+  readonly waterfall?: Waterfall | null;
 }
 
 const LABELS: Record<LifecycleStage, string> = {
@@ -148,7 +151,20 @@ export function buildFollowedOperation(
     outcome: summarizeOperationOutcome(story, fates, words),
     others: [],
     operation: null,
+    waterfall: layOutWaterfall(story),
   };
+}
+
+/** Returns the time from the previous step on the same node to each step, or null for a node's first step. */
+export function listStepDelaysNs(
+  steps: readonly Pick<FollowedStep, 'node' | 'atNs'>[],
+): (Nanoseconds | null)[] {
+  const lastNs = new Map<SourceId, Nanoseconds>();
+  return steps.map(({ node, atNs }) => {
+    const beforeNs = lastNs.get(node);
+    lastNs.set(node, atNs);
+    return beforeNs === undefined ? null : atNs - beforeNs;
+  });
 }
 
 /** Formats an operation as a command: `put lamp on`, `cas lamp off on`, `get lamp`. */

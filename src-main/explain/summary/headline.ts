@@ -75,13 +75,16 @@ function formatFailedChecks({ info, verdict, violated, programErrors }: RunResul
 
 /** Returns the largest slowdown, unless the run has something graver to report. */
 export function findMainSlowdown(result: RunResult): DescribedSlowdown | undefined {
-  const [main] = selectMainIncidents(result.incidents, result.info);
-  const isMild = main === undefined || main.kind === 'fault' || main.kind === 'slow-syncs';
-  return isMild &&
-    selectOpenFailures(result.incidents).length === 0 &&
-    formatFailedChecks(result) === undefined
+  return areIncidentsMild(result.incidents, result.info) && formatFailedChecks(result) === undefined
     ? sortLargestFirst(result.slowdowns)[0]
     : undefined;
+}
+
+/** True if no incident is graver than a slowdown. */
+export function areIncidentsMild(incidents: readonly Incident[], info: TraceInfo): boolean {
+  const [main] = selectMainIncidents(incidents, info);
+  const isMild = main === undefined || main.kind === 'fault' || main.kind === 'slow-syncs';
+  return isMild && selectOpenFailures(incidents).length === 0;
 }
 
 function formatIncidents(result: RunResult): string {

@@ -1,6 +1,8 @@
 import type { Nanoseconds, OperationBucket } from '../../../src-main/api/index.ts';
 
 const WINDOW_NS = 1e9;
+/** After this many operations, a silence this long and much longer than any of them means that writes have stopped. */
+const STOP = { operations: 5, silenceMs: 500 };
 
 export interface CurrentLoad {
   /** Acknowledged operations per second. */
@@ -24,6 +26,10 @@ export function measureCurrentLoad(
       .toSorted((a, b) => (a.p50Ms ?? 0) - (b.p50Ms ?? 0))
       .find(({ acknowledged }) => (seen += acknowledged) >= count / 2)?.p50Ms ?? null;
   const slowestMs = Math.max(...recent.map(({ maxMs }) => maxMs ?? 0));
+  const silenceMs =
+    ((recent.at(-1)?.toNs ?? 0) - (recent.findLast(({ acknowledged }) => acknowledged > 0)?.toNs ?? 0)) / 1e6;
+  if (count >= STOP.operations && silenceMs >= Math.max(STOP.silenceMs, 2 * slowestMs))
+    return { perSecond: 0, latency: null };
   return {
     perSecond: (count * 1e9) / coveredNs,
     latency: typicalMs === null ? null : { typicalMs, slowestMs },

@@ -8,6 +8,7 @@ import type {
 } from '../../../src-main/explain/following/entry-outcome.ts';
 import type { StepDisplayStyle } from '../../../src-main/explain/following/entry-outcome.ts';
 import { useFollowedItemStore } from './following-store.ts';
+import MissingSteps from './MissingSteps.vue';
 
 /**
  * Shows the outcome of a write: the log entries created for it, whether each was committed, and which nodes
@@ -61,6 +62,7 @@ function goTo({ node, event }: NodeEntryStatus): void {
           </button>
         </li>
       </ul>
+      <MissingSteps class="mt-1" :steps="fate.missing" />
     </li>
   </ul>
 </template>

@@ -1,6 +1,6 @@
 import { defineStore } from 'pinia';
 import { computed, onScopeDispose, ref, shallowRef, watch } from 'vue';
-import type { EventDetail, EventId, ProtocolVocabulary } from '../../../src-main/api/index.ts';
+import type { EventDetail, EventId, OperationRow, ProtocolVocabulary } from '../../../src-main/api/index.ts';
 import { viewportContains, getViewportDurationNs } from '../../../src-main/explain/drawing/viewport.ts';
 import { useAnnouncer } from '../../stores/announcer.ts';
 import { useCursorStore } from '../../stores/cursor.ts';
@@ -93,6 +93,18 @@ export const useFollowedItemStore = defineStore('following', () => {
     cursor.pause();
     cursor.seek(done.atNs);
     leftLiveForNs = wasLive ? cursor.atNs : null;
+  }
+
+  /** Follows an operation, and shows it on the Timeline from its call to its reply. */
+  async function showOperation({ id, invokedNs, completedNs }: OperationRow): Promise<void> {
+    selection.clear();
+    view.show('timeline');
+    await follow({ kind: 'operation', id }, { keepCursor: true });
+    if (!isFollowed({ kind: 'operation', id })) return;
+    const endNs = completedNs ?? run.endNs;
+    cursor.pause();
+    cursor.seek(endNs);
+    timeline.show(invokedNs, Math.max(endNs, invokedNs + 1_000));
   }
 
   /** A live write can be found before its commit is recorded. The cursor then moves on, unless the user has moved it. */
@@ -238,7 +250,20 @@ export const useFollowedItemStore = defineStore('following', () => {
     },
   );
   onScopeDispose(() => requestId++);
-  return { target, followed, error, asking, position, follow, stop, isFollowed, step, goTo, walk };
+  return {
+    target,
+    followed,
+    error,
+    asking,
+    position,
+    follow,
+    showOperation,
+    stop,
+    isFollowed,
+    step,
+    goTo,
+    walk,
+  };
 });
 
 /** Returns an event's first effect, skipping message arrivals, which have no effects of their own. */

@@ -2,14 +2,15 @@
 import { computed } from 'vue';
 import { formatMeasure, formatMilliseconds } from '../../../src-main/api/index.ts';
 import MetricStrip from '../../components/MetricStrip.vue';
-import { useLoader } from '../../stores/loader.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useTimestampFormatter } from '../../stores/run-clock.ts';
 import { formatCount } from '../../../src-main/explain/wording/format.ts';
+import { describeDetectionBound } from './caveats.ts';
 import type { LatencyData } from './latency-data.ts';
 import { useShowLatencySample, useShowLeaderlessPeriod, useShowPeriod } from './latency-samples.ts';
 import { listLeaderlessFigures } from './leaderless-figures.ts';
 import { getLongestDowntimeMs } from './longest-downtime.ts';
+import { usePacedLoader } from './paced-loader.ts';
 
 /**
  * The key metrics of a run, as far as it has them. Each duration links to the operation, election or period
@@ -22,22 +23,10 @@ const showPeriod = useShowPeriod();
 const showLeaderless = useShowLeaderlessPeriod(() => props.data);
 const when = useTimestampFormatter();
 
-/** The query reads every operation, so in a long live run it may use only a tenth of the reader's time. */
-const LIVE_INTERVAL_FACTOR = 10;
-let tookMs = 0;
-const { answer: highlights } = useLoader(
-  () => props.data.endNs,
-  async () => {
-    const startedMs = performance.now();
-    const { unanswered } = await run.query('keyMoments', {});
-    tookMs = performance.now() - startedMs;
-    return { unanswered };
-  },
-  {
-    again: () => run.live,
-    minIntervalMs: (): number => (run.live ? LIVE_INTERVAL_FACTOR * tookMs : 0),
-    showsOutdated: true,
-  },
+const { answer: highlights } = usePacedLoader(
+  () => ({}),
+  () => run.query('keyMoments', {}),
+  { endNs: () => props.data.endNs, intervalMs: 0 },
 );
 const downtime = computed(() => {
   const name = 'longest client downtime';
@@ -70,6 +59,7 @@ const clients = computed(() => {
     ...count('outcome unknown', whole.unknown),
   ];
 });
+const detectionBound = computed(() => describeDetectionBound(run.coverage));
 const figures = computed(() => [
   ...clients.value,
   ...listLeaderlessFigures(props.data.leaderless, {
@@ -81,5 +71,8 @@ const figures = computed(() => [
 </script>
 
 <template>
-  <MetricStrip v-if="figures.length > 0" :figures="figures" />
+  <MetricStrip v-if="figures.length > 0" class="mb-3" :figures="figures" />
+  <p v-if="detectionBound && data.leaderless.length > 0" class="mb-2 max-w-4xl text-t2">
+    {{ detectionBound }}
+  </p>
 </template>

@@ -11,6 +11,7 @@ import type {
 import { listFailovers, type Failover } from '../../../src-main/explain/elections/failovers.ts';
 import { useLoader } from '../../stores/loader.ts';
 import { useRunStore } from '../../stores/run.ts';
+import { LIVE_INTERVAL_FACTOR } from './paced-loader.ts';
 import { chooseRunBuckets } from './run-buckets.ts';
 
 /** All the data that the Latency view shows, loaded from the trace in one pass. */
@@ -23,10 +24,19 @@ export interface LatencyData {
   readonly ballots: readonly BallotOutcomeCounts[] | null;
   readonly faults: readonly FaultRow[];
   readonly buckets: readonly OperationBucket[];
+  readonly kinds: QueryResult<'operationKinds'>;
+  /** True if clients sent both reads and writes. */
+  readonly isMixed: boolean;
+  /** The same as `buckets`, but without the reads of a mixed workload. */
+  readonly latencyBuckets: readonly OperationBucket[];
   /** The operation statistics for the whole run, as a single time bucket. */
   readonly whole: OperationBucket | null;
   /** The latency histogram of acknowledged operations. */
   readonly classes: QueryResult<'latencies'>['classes'];
+}
+
+export function hasOperations({ whole }: LatencyData): boolean {
+  return whole !== null && whole.invoked + whole.acknowledged > 0;
 }
 
 const LIVE_MS = 600;
@@ -34,20 +44,29 @@ const LIVE_MS = 600;
 export function useLatencyData(): { data: ShallowRef<LatencyData | null>; error: Ref<string | null> } {
   const run = useRunStore();
   const visibility = useDocumentVisibility();
+  /** Separating writes from reads takes longer as the run grows, so a live run is then reloaded less often. */
+  let scanMs = 0;
 
   async function load(): Promise<LatencyData> {
     const endNs = Math.ceil(run.endNs);
     const buckets = chooseRunBuckets(endNs);
     // A live run grows between queries. The periods are read first, because they refer to elections.
-    const [leaderless, elections, faults, operations, whole, latencies, totals] = await Promise.all([
+    const [leaderless, elections, faults, kinds, operations, whole, latencies, totals] = await Promise.all([
       run.query('leaderless', {}),
       run.query('elections', {}),
       run.query('faults', {}),
+      run.query('operationKinds', {}),
       run.query('operationBuckets', buckets.chart),
       run.query('operationBuckets', buckets.whole),
       run.query('latencies', {}),
       run.words.isLed ? null : run.query('totals', {}),
     ]);
+    const isMixed = kinds.hasReads && kinds.hasWrites;
+    const startedMs = performance.now();
+    const writes = isMixed
+      ? await run.query('operationBuckets', { ...buckets.chart, writesOnly: true })
+      : operations;
+    scanMs = performance.now() - startedMs;
     return {
       endNs,
       elections: elections.elections,
@@ -56,6 +75,9 @@ export function useLatencyData(): { data: ShallowRef<LatencyData | null>; error:
       ballots: totals?.ballots ?? null,
       faults: faults.faults,
       buckets: operations.buckets,
+      kinds,
+      isMixed,
+      latencyBuckets: writes.buckets,
       whole: whole.buckets[0] ?? null,
       classes: latencies.classes,
     };
@@ -64,7 +86,10 @@ export function useLatencyData(): { data: ShallowRef<LatencyData | null>; error:
   const { answer: data, error } = useLoader(
     () => (run.endNs > 0 && visibility.value !== 'hidden' ? [run.endNs, run.live] : null),
     load,
-    { minIntervalMs: () => LIVE_MS, showsOutdated: true },
+    {
+      minIntervalMs: () => Math.max(LIVE_MS, run.live ? LIVE_INTERVAL_FACTOR * scanMs : 0),
+      showsOutdated: true,
+    },
   );
   return { data, error };
 }

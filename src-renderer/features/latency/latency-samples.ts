@@ -11,8 +11,8 @@ import {
 import { useAnnouncer } from '../../stores/announcer.ts';
 import { useCursorStore } from '../../stores/cursor.ts';
 import { useFailoverPlaceStore } from '../../stores/place/failover-place.ts';
+import { useWritesPlaceStore } from '../../stores/place/writes-place.ts';
 import { useRunStore } from '../../stores/run.ts';
-import { useSelectionStore } from '../../stores/selection.ts';
 import { useTimelineStore } from '../../stores/timeline.ts';
 import { useViewStore } from '../../stores/view.ts';
 import { formatError } from '../../../src-main/explain/wording/format.ts';
@@ -87,16 +87,13 @@ export function useShowLeaderlessPeriod(
 
 /**
  * Returns a function that finds an election or operation in the open run that took about `ms` milliseconds.
- * It shows an election's rounds, and an operation in the Timeline.
+ * It shows an election's rounds, or an operation's path.
  */
 export function useShowLatencySample(
   data: () => LatencyData | null,
 ): (subject: DistributionMetric, ms: number) => Promise<void> {
   const run = useRunStore();
-  const cursor = useCursorStore();
-  const selection = useSelectionStore();
-  const timeline = useTimelineStore();
-  const view = useViewStore();
+  const writes = useWritesPlaceStore();
   const place = useFailoverPlaceStore();
   const announcer = useAnnouncer();
   const showLeaderlessPeriod = useShowLeaderlessPeriod(data);
@@ -107,15 +104,7 @@ export function useShowLatencySample(
     const toNs = (classes[findNearestIndex(midpoints, ms)]?.toMs ?? ms) * 1e6;
     // Search slightly beyond the histogram bucket, because its upper bound is rounded.
     const { operation } = await run.query('operationTaking', { fromNs: toNs * 0.95, toNs: toNs * 1.001 });
-    const { id, invokedNs, completedNs } = operation ?? {};
-    if (id === undefined || invokedNs === undefined || invokedNs === null) return;
-    const endNs = completedNs ?? invokedNs;
-    const aroundNs = Math.max(endNs - invokedNs, 1e5);
-    cursor.pause();
-    timeline.showExactly(Math.max(0, invokedNs - aroundNs), endNs + aroundNs);
-    cursor.seek(invokedNs);
-    selection.select('operation', id);
-    view.show('timeline');
+    if (operation) writes.showWrite(operation.id);
   }
 
   return async (subject, ms) => {

@@ -35,10 +35,10 @@ FROM election WHERE previous_leader IS NOT NULL AND ${part} IS NOT NULL ORDER BY
 }
 
 /** Returns a query for the throughput and latency of acknowledged operations, bucketed by completion time. */
-export function buildOperationsSql(bucketNs: number): string {
+export function buildOperationsSql(bucketNs: number, writesOnly = false): string {
   return `WITH took AS (
   SELECT completed_ns / ${bucketNs} AS bucket, (completed_ns - invoked_ns) / 1e6 AS ms
-  FROM operation WHERE outcome = 'ok'
+  FROM operation WHERE outcome = 'ok'${writesOnly ? ` AND call <> 'get'` : ''}
 ), ranked AS (
   SELECT bucket, ms, row_number() OVER (PARTITION BY bucket ORDER BY ms) AS rank,
     count(*) OVER (PARTITION BY bucket) AS count

@@ -11,6 +11,7 @@ import { useViewStore } from '../../stores/view.ts';
 import { formatError } from '../../../src-main/explain/wording/format.ts';
 import { suggestChart, type ChartChoice } from './chart-data.ts';
 import { addToHistory, parseHistory, serializeHistory } from './query-history.ts';
+import { useFollowedItemStore } from '../following/following-store.ts';
 import type { RowTarget } from './row-target.ts';
 import { useSessionState } from '../../stores/place/session-state.ts';
 
@@ -24,6 +25,7 @@ export const useQueryStore = defineStore('query', () => {
   const cursor = useCursorStore();
   const selection = useSelectionStore();
   const timeline = useTimelineStore();
+  const following = useFollowedItemStore();
   const views = useViewStore();
 
   /** The text in the editor. */
@@ -93,6 +95,8 @@ export const useQueryStore = defineStore('query', () => {
 
   /** Shows a row's event in the Timeline, or its time if the trace has no such event. */
   async function showOnTimeline(target: RowTarget): Promise<void> {
+    const story = target.operation ? await run.query('operationStory', { id: target.operation }) : null;
+    if (story) return following.showOperation(story.operation);
     const detail = target.event === null ? null : await run.query('event', { id: target.event });
     const atNs = detail?.event.atNs ?? target.atNs;
     if (atNs === null) throw new Error(`This run has no event ${target.event ?? ''}.`);

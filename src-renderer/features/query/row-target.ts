@@ -4,6 +4,8 @@ import { toNumber, type ResultCell } from './result.ts';
 export interface RowTarget {
   readonly event: string | null;
   readonly atNs: number | null;
+  /** A value that may be the id of a client operation. */
+  readonly operation?: string;
 }
 
 const EVENT_COLUMN = /^(?:id|event|event_id|cause)$/;
@@ -25,5 +27,9 @@ export function findRowTarget(columns: readonly string[], row: readonly ResultCe
   // A row that has its own time does not describe its cause, which happened earlier.
   const ids = cells.filter(({ name }) => EVENT_COLUMN.test(name) && (name !== 'cause' || atNs === undefined));
   const event = [ownId.join('/'), ...ids.map(({ value }) => String(value))].find((id) => EVENT_ID.test(id));
-  return event === undefined && atNs === undefined ? null : { event: event ?? null, atNs: atNs ?? null };
+  if (event !== undefined) return { event, atNs: atNs ?? null };
+  if (atNs === undefined) return null;
+  const isOperation = cells.some(({ name }) => /^(?:invoked|completed)_n?s$/.test(name));
+  const id = cells.find(({ name }) => name === 'id')?.value;
+  return { event: null, atNs, ...(isOperation && typeof id === 'string' && { operation: id }) };
 }

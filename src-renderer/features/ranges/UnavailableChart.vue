@@ -47,6 +47,7 @@ const table = computed((): ChartTable => ({
     <TimeChart
       label="The share of unavailable ranges over time"
       :chart="chart"
+      :fault-rows="1"
       :format="(percent) => `${Number(percent.toFixed(1))}%`"
     />
   </ChartFrame>

@@ -5,7 +5,7 @@ import { useSelectionStore } from '../selection.ts';
 import { useViewStore } from '../view.ts';
 import { usePageParam } from './page-params.ts';
 
-interface TimeRange {
+export interface TimeRange {
   readonly fromNs: number;
   readonly toNs: number;
 }

@@ -235,6 +235,8 @@ inOneWindow('desktop', 'investigating a recorded run', (look) => {
     const id = /^c\d\/\d+/.exec(slow ?? '')?.[0] ?? '';
     await page.getByRole('grid').getByText(`${id}:`).click();
     await page.getByRole('button', { name: 'Follow from call to reply' }).click();
+    await page.getByRole('list', { name: 'Path of the write' }).waitFor();
+    await page.getByRole('button', { name: 'Steps', exact: true }).click();
     await page
       .getByRole('heading', { name: `Operation ${id}` })
       .first()

@@ -111,6 +111,7 @@ it('loads the Latency view for a run that was opened while the previous one was 
   lab.setRuns(summary(), summary({ runId: OTHER_RUN, durationNs: 3e9 }));
   const slow = Promise.withResolvers<unknown>();
   lab.onQuery('operationBuckets', () => ({ buckets: [] }));
+  lab.onQuery('operationKinds', () => ({ hasReads: false, hasWrites: true, isPartial: false }));
   lab.onQuery('latencies', () => slow.promise);
   await useRunStore().open(RUN);
   const { data } = scope.run(useLatencyData)!;

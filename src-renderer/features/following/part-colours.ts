@@ -1,0 +1,19 @@
+import type { WritePart } from '../../../src-main/api/index.ts';
+
+/** The CSS colour of each part of a write. Disks are purple, messages blue, work in a node green, and stalls red. */
+export const WRITE_PART_COLOURS: Readonly<Record<WritePart, string>> = {
+  'no-leader': 'var(--fault)',
+  retry: 'color-mix(in srgb, var(--fault) 60%, var(--t1))',
+  'to-and-from-leader': 'var(--term-5)',
+  forwarder: 'var(--term-6)',
+  leader: 'var(--term-3)',
+  'leader-disk': 'var(--term-2)',
+  'send-queue': 'var(--term-4)',
+  'in-transit': 'var(--follower)',
+  follower: 'var(--term-6)',
+  'follower-disk': 'var(--candidate)',
+  apply: 'var(--learner)',
+  paused: 'var(--fault)',
+  'cpu-stall': 'var(--fault)',
+  unknown: 'var(--down)',
+};

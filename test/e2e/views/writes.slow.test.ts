@@ -1,0 +1,74 @@
+/** Tests the way from a slowdown to one of its writes, in a saved run in which most operations are fast reads. */
+import { afterAll, expect, it } from 'vitest';
+import { ExchangeFolder } from '../../unit/exchange/exchange-helpers.ts';
+import { simulate } from '../../unit/report/report-helpers.ts';
+import { expectAccessible } from '../harness/accessible.ts';
+import { goTo } from '../harness/navigation.ts';
+import { checkAllSizes } from '../harness/pictures.ts';
+import { inOneWindow } from '../harness/shared-window.ts';
+
+const folder = new ExchangeFolder();
+afterAll(() => folder.remove());
+
+inOneWindow('browser', 'slow writes', (look) => {
+  it('lead from the chart to a waterfall, and on to the Timeline', async () => {
+    const trace = await simulate(folder, {
+      cluster: { nodes: 3, profile: 'tikv' },
+      workload: { clients: 8, perSecond: 100, readRatio: 0.6 },
+      steps: [
+        // A planned failover must not make Latency open on Elections.
+        { after: '200ms', transfer: 'follower' },
+        { after: '200ms', let: { $leader: 'leader' } },
+        { let: { $a: 'other' } },
+        { let: { $b: 'other' } },
+        { after: '3s', slowDisk: { node: '$a', write: '40ms' } },
+        { slowDisk: { node: '$b', write: '40ms' } },
+        { after: '2s', end: 'run' },
+      ],
+    });
+    const window = await look(trace);
+    const { page } = window;
+    const button = (name: string) => page.getByRole('button', { name, exact: true });
+    const chosen = page.getByRole('region', { name: 'Selected write' });
+    const label = () => chosen.getByText(/^put /).innerText();
+
+    await goTo(page, 'Latency');
+    await page.getByRole('heading', { name: /times slower/ }).waitFor();
+    await chosen.getByRole('heading', { name: /disk of n\d/ }).waitFor();
+    await expect
+      .poll(() =>
+        page
+          .getByRole('list', { name: 'Faults' })
+          .getByText(/slow disk/)
+          .count(),
+      )
+      .toBe(2);
+    await checkAllSizes(window, 'writes');
+
+    const chart = page.getByRole('application');
+    await chart.click({ position: { x: 200, y: 130 } });
+    await page.waitForURL(/write=/);
+    await chosen.getByRole('heading', { name: /(took|its) \d\.\d+ ms/ }).waitFor();
+    const clicked = await label();
+    await page.reload();
+    await expect.poll(label).toBe(clicked);
+    await chart.press('ArrowRight');
+    await expect.poll(label).not.toBe(clicked);
+
+    await page.keyboard.press('Control+k');
+    await page.keyboard.type('slowest');
+    await page.getByRole('option', { name: /slowest acknowledged write/ }).click();
+    await button('Typical against slowest writes').click();
+    const slowest = page.getByRole('group', { name: 'Slowest acknowledged writes' }).getByRole('button');
+    await expect.poll(() => slowest.first().getAttribute('aria-pressed')).toBe('true');
+    await expectAccessible(page);
+
+    await button('Show on the Timeline').click();
+    await page.getByRole('complementary').getByRole('list', { name: 'Path of the write' }).waitFor();
+    await goTo(page, 'Cluster');
+    await page
+      .getByTestId('current-load')
+      .getByText(/^slowest \d\d/)
+      .waitFor();
+  });
+});
