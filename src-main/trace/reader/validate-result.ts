@@ -13,10 +13,9 @@ const TEXT_CHARS_MAX = 24 * 2 ** 20;
 const NUMERIC_FIELD =
   /(?:Ns|Ms|Bytes|Index)$|^(?:seq|incarnation|step|durableIndex|splitVotes|attempts|total)$/;
 /**
- * Inside the field with this name, `step` holds the text of a rejected scenario step, so it is exempt from
- * the check that `step` is a number.
+ * Inside the fields with these names, `step` is a text: a rejected scenario step, or a step of a write's path.
  */
-const COMMAND_FIELD = 'command';
+const TEXT_STEP_FIELDS = new Set(['command', 'legs']);
 
 /**
  * Validates a query result.
@@ -26,7 +25,7 @@ const COMMAND_FIELD = 'command';
 export function validateQueryResult(answer: unknown): void {
   let values = 0;
   let chars = 0;
-  const visit = (value: unknown, depth: number, inCommand = false): void => {
+  const visit = (value: unknown, depth: number, hasTextSteps = false): void => {
     if (++values > VALUES_MAX) throw new Error('the result has too many values to display');
     if (typeof value === 'string') {
       chars += value.length;
@@ -37,17 +36,18 @@ export function validateQueryResult(answer: unknown): void {
       throw new TypeError('a value has a type that traces do not use');
     } else if (typeof value === 'object' && value !== null) {
       if (depth > DEPTH_MAX) throw new TypeError('nested too deeply');
-      if (Array.isArray(value)) for (const item of value) visit(item, depth + 1, inCommand);
-      else for (const [name, inner] of Object.entries(value)) visitField(name, inner, depth + 1, inCommand);
+      if (Array.isArray(value)) for (const item of value) visit(item, depth + 1, hasTextSteps);
+      else
+        for (const [name, inner] of Object.entries(value)) visitField(name, inner, depth + 1, hasTextSteps);
     }
   };
-  const visitField = (name: string, value: unknown, depth: number, inCommand: boolean): void => {
+  const visitField = (name: string, value: unknown, depth: number, hasTextSteps: boolean): void => {
     // In a columnar result, a field holds an array of values.
     const values = Array.isArray(value) ? value : [value];
-    const isNumeric = NUMERIC_FIELD.test(name) && !(inCommand && name === 'step');
+    const isNumeric = NUMERIC_FIELD.test(name) && !(hasTextSteps && name === 'step');
     if (isNumeric && values.some((one) => typeof one === 'string' || typeof one === 'boolean'))
       throw new TypeError(`${name} is not a number`);
-    visit(value, depth, inCommand || name === COMMAND_FIELD);
+    visit(value, depth, hasTextSteps || TEXT_STEP_FIELDS.has(name));
   };
   visit(answer, 0);
 }

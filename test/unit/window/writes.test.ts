@@ -4,6 +4,7 @@ import { listAllLinks } from '../../../src-main/api/index.ts';
 import { listStepDelaysNs } from '../../../src-main/explain/following/followed-item.ts';
 import { summarizeOperations } from '../../../src-main/trace/model/queries/latency.ts';
 import { openTrace } from '../../../src-main/trace/reader/open.ts';
+import { validateQueryResult } from '../../../src-main/trace/reader/validate-result.ts';
 import { listChartPoints, stepAlongLine } from '../../../src-renderer/components/charts/chart-points.ts';
 import { layOutFaultBars } from '../../../src-renderer/components/charts/fault-bars.ts';
 import { measureCurrentLoad } from '../../../src-renderer/features/cluster/current-load.ts';
@@ -147,6 +148,7 @@ it('leaves reads out of the chart, and finds the write behind each point', async
     ['put', p99Ms],
   ]);
   expect(trace.query('operationAtQuantile', { ...range, toNs: 1, quantile: 0.5 }).operation).toBeNull();
+  expect(() => validateQueryResult(trace.query('operationStory', { id: found[0]!.id }))).not.toThrow();
   // The second query finds no new rows.
   for (let time = 1; time <= 2; time++)
     expect(trace.query('operationKinds', {})).toEqual({ hasReads: true, hasWrites: true, isPartial: false });
