@@ -22,6 +22,7 @@ const GUIDES: Readonly<Record<string, readonly string[]>> = {
     'outages',
     'fault-effects',
     'elections',
+    'slow-writes',
     'remedies',
     'what-if',
     'incident-models',
