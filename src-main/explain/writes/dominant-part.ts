@@ -24,10 +24,13 @@ export function findDominantPart(parts: readonly PartTime[]): DominantPart | und
     const both = parts.filter((one) => one.part === part || one.part === other);
     return { part, ns: sumNs(both), nodes: [...new Set(both.flatMap(({ nodes }) => nodes))] };
   };
+  const disks = join('follower-disk', 'leader-disk');
+  const isLeaderSlower = parts.some(({ part, ns }) => part === 'leader-disk' && ns > disks.ns / 2);
   const candidates = [
     // A member that forwards a request is a follower too.
     ...[...parts, join('follower', 'forwarder')].map((one) => ({ ...one, wait: describeWait(one) })),
     { ...join('in-transit', 'send-queue'), wait: 'in transit between nodes, or waiting to be sent or read' },
+    { ...disks, part: isLeaderSlower ? 'leader-disk' : disks.part, wait: describeWait(disks) } as const,
   ];
   const found = candidates.find(({ ns }) => ns > 0 && ns >= totalNs * DOMINANT_SHARE);
   return found?.wait === undefined

@@ -162,6 +162,7 @@ it.each([
   [{ 'leader-disk': 79, 'in-transit': 21 }, undefined],
   [{ 'send-queue': 40, 'in-transit': 50, apply: 10 }, 'in-transit'],
   [{ 'to-and-from-leader': 99, apply: 1 }, undefined],
+  [{ 'leader-disk': 50, 'follower-disk': 40, apply: 10 }, 'leader-disk'],
   [{ unknown: 99, apply: 1 }, undefined],
 ])('names the dominant part of %o as %s', (times, expected) => {
   const parts = Object.entries(times).map(([part, ns]) => ({ part, ns, nodes: ['n1'] }));

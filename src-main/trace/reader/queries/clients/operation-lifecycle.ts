@@ -18,6 +18,7 @@ import { readOperationEvents } from './operation-events.ts';
  * How long after an unsuccessful operation to search for related events. Clients time out sooner than this.
  */
 const LASTS_NS_MAX = 120_000_000_000;
+const MOMENTS_MAX = 500;
 const ENTRIES_MAX = 4;
 
 const STAGES: Partial<Record<EventKind, LifecycleStage>> = {
@@ -44,7 +45,7 @@ export function queryOperationLifecycle(
   const { invokedNs, completedNs } = operation;
   // A node may still process the operation after its client has timed out.
   const toNs = (completedNs ?? invokedNs) + (operation.outcome === 'ok' ? 0 : LASTS_NS_MAX);
-  const events = readOperationEvents(trace, id, invokedNs, toNs);
+  const events = readOperationEvents(trace, id, invokedNs, toNs, MOMENTS_MAX);
   const moments: LifecycleStep[] = [];
   for (const event of events) {
     const stage = STAGES[event.kind];

@@ -6,7 +6,7 @@ import { applyInterruptions, type Interruptions } from '../../../model/writes/in
 import { PathBuilder } from '../../../model/writes/path-builder.ts';
 import type { CompletedWrite, WriteLeg, WritePath } from '../../../model/writes/write-path.ts';
 import type { QueryableTrace } from '../../queryable-trace.ts';
-import { OPERATION_EVENTS_MAX, readOperationEvents } from '../clients/operation-events.ts';
+import { readOperationEvents } from '../clients/operation-events.ts';
 import { queryFaults, queryLeaderlessPeriods } from '../overview.ts';
 import { readAllNodes } from '../state-at.ts';
 import { buildEventSelectionSql, hasAtMostRows, overlapsDiscardedRange } from '../timeline/time-slots.ts';
@@ -16,6 +16,8 @@ import { followRecordedWrite } from './recorded-write.ts';
 
 /** A write during which more messages were sent is not followed, and its time is unknown. */
 const MESSAGES_MAX = 100_000;
+/** Each attempt adds two events. */
+const OPERATION_EVENTS_MAX = 5_000;
 
 export function readWritePath(trace: QueryableTrace, operation: OperationLifecycle['operation']): WritePath {
   const { call, completedNs } = operation;
@@ -67,7 +69,7 @@ function readCompleteEvents(
     !overlapsDiscardedRange(trace, { fromNs, toNs }) &&
     hasAtMostRows(trace, buildEventSelectionSql(['gap']), [fromNs, toNs], 0) &&
     hasAtMostRows(trace, buildEventSelectionSql(['send']), [fromNs, toNs], MESSAGES_MAX);
-  const events = isSearchable ? readOperationEvents(trace, id, fromNs, toNs) : [];
+  const events = isSearchable ? readOperationEvents(trace, id, fromNs, toNs, OPERATION_EVENTS_MAX) : [];
   return events.length < OPERATION_EVENTS_MAX ? events : [];
 }
 
