@@ -201,6 +201,12 @@ function foldRepeats(rounds: readonly ElectionRound[]): ElectionRound[][] {
   return groups;
 }
 
+const FOLDED_NOUNS: Partial<Record<ElectionRound['outcome'], string>> = {
+  split: 'split vote',
+  won: 'passed round',
+  pending: 'open round',
+};
+
 function toFoldedRow(
   rounds: readonly ElectionRound[],
   toRow: (round: ElectionRound) => RoundRow,
@@ -218,7 +224,7 @@ function toFoldedRow(
     fromNs,
     term: [...new Set([Math.min(...terms), Math.max(...terms)])].map(words.number).join('–'),
     isPreVote: alike.every(({ pre }) => pre),
-    result: `${pluralize(alike.length, outcome === 'split' ? 'split vote' : outcome === 'won' ? 'passed round' : 'failed round')}${others} (longest shown)`,
+    result: `${pluralize(alike.length, FOLDED_NOUNS[outcome] ?? 'failed round')}${others} (longest shown)`,
     folded: rounds.map(toRow),
   };
 }
