@@ -81,7 +81,7 @@ onUnmounted(defineCommands([...createPanelCommands(), ...createImageCommands('cl
           </TopologyPane>
           <LoadReadout
             v-if="hasLatencies && !panels.table"
-            class="pointer-events-none absolute top-2 left-4"
+            class="pointer-events-none absolute top-1 left-4"
           />
         </div>
       </div>

@@ -75,7 +75,7 @@ async function show(page: Page, view: string): Promise<void> {
   else await goTo(page, view);
   await page.waitForURL(new RegExp(`view=${view.toLowerCase()}`));
   await page.locator('main > *').first().waitFor();
-  if (view === 'Latency') await page.getByRole('region', { name: /^(Rounds|Throughput)$/ }).waitFor();
+  if (view === 'Latency') await page.getByRole('region', { name: /^(Rounds|Selected write)$/ }).waitFor();
 }
 
 async function protocolTrace(protocol: 'paxos' | 'basic-paxos'): Promise<string> {

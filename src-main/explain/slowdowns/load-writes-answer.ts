@@ -15,7 +15,7 @@ export interface WritesAnswer {
   readonly slowdown: TimeInterval | null;
 }
 
-const SAMPLE_MAX = 10_000;
+const SAMPLE_MAX = 5_000;
 
 /** @param known The incidents of the run, if they are already loaded. */
 export async function loadWritesAnswer(ask: TraceQueryFunction, known?: RunIncidents): Promise<WritesAnswer> {
@@ -36,7 +36,8 @@ export async function loadWritesAnswer(ask: TraceQueryFunction, known?: RunIncid
     outageNs > 0 &&
       coverage.times === 'exact' &&
       `No write could commit for ${formatDuration(outageNs)} in total.`,
-    describeQuietFaults(incidents, run),
+    // A longer list would push the chart off the screen. Summary has it.
+    run.faults.length <= 2 && describeQuietFaults(incidents, run),
   ];
   return {
     headline: title,

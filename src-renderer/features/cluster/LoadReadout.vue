@@ -25,12 +25,17 @@ const hasReads = computed(() => kinds.value?.hasReads ?? (displayed.state?.ackno
 
 <template>
   <div v-if="load && isUnderLoad" class="text-t2 tabular-nums" data-testid="current-load">
-    <p>Typical {{ hasReads ? 'read or write' : 'write' }}</p>
-    <p class="text-large font-semibold text-t1">
-      {{ load.latency ? formatMilliseconds(load.latency.typicalMs) : '—' }}
+    <p>
+      <b class="text-large font-semibold text-t1">{{
+        load.latency ? formatMilliseconds(load.latency.typicalMs) : '—'
+      }}</b>
+      typical {{ hasReads ? 'operation' : 'write' }}
     </p>
-    <p>{{ load.latency ? `${formatCount(Math.round(load.perSecond))} per second` : 'none acknowledged' }}</p>
-    <!-- Fast reads can hide slow writes from the median. -->
-    <p v-if="hasReads && load.latency">slowest {{ formatMilliseconds(load.latency.slowestMs) }}</p>
+    <p v-if="load.latency">
+      <!-- Fast reads can hide slow writes from the median. -->
+      <template v-if="hasReads">slowest {{ formatMilliseconds(load.latency.slowestMs) }} · </template>
+      {{ formatCount(Math.round(load.perSecond)) }} per second
+    </p>
+    <p v-else>none acknowledged</p>
   </div>
 </template>

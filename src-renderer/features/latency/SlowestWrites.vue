@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue';
-import { formatDuration } from '../../../src-main/api/index.ts';
+import { formatDuration, WRITE_PARTS } from '../../../src-main/api/index.ts';
 import { formatCount } from '../../../src-main/explain/wording/format.ts';
 import { describeSlowestWrites } from '../../../src-main/explain/writes/dominant-part.ts';
 import { getPartTitle } from '../../../src-main/explain/writes/part-names.ts';
@@ -42,7 +42,9 @@ const bars = computed(() => {
     : [];
 });
 const scaleNs = computed(() => Math.max(1, ...bars.value.map(({ meanNs }) => meanNs)));
-const parts = computed(() => [...new Set(bars.value.flatMap((bar) => bar.parts.map(({ part }) => part)))]);
+const parts = computed(() =>
+  WRITE_PARTS.filter((one) => bars.value.some((bar) => bar.parts.some(({ part }) => part === one))),
+);
 const table = computed(() => ({
   columns: [
     { name: 'writes' },

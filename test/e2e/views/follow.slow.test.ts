@@ -448,6 +448,7 @@ inWindow('desktop', 'a live run', (open) => {
     await page.getByText('PAST', { exact: true }).waitFor();
     await showLogs(page);
     await page.locator('td[data-followed]').first().waitFor();
+    await page.getByRole('button', { name: 'Steps', exact: true }).click();
     // While the run continues, the steps that the other nodes take later are added to the list.
     for (const node of ['n1', 'n2', 'n3', 'n4', 'n5'])
       await steps(page)

@@ -1,12 +1,15 @@
-/** Tests the way from a slowdown to one of its writes, in a saved run in which most operations are fast reads. */
+/** Tests the way from a slowdown to one of its writes, in a saved run with many fast reads and in a live run. */
 import { afterAll, expect, it } from 'vitest';
 import { ExchangeFolder } from '../../unit/exchange/exchange-helpers.ts';
 import { simulate } from '../../unit/report/report-helpers.ts';
 import { expectAccessible } from '../harness/accessible.ts';
+import { actOnNode } from '../harness/cluster-view.ts';
+import { startCluster } from '../harness/home.ts';
 import { goTo } from '../harness/navigation.ts';
 import { checkAllSizes } from '../harness/pictures.ts';
 import { inOneWindow } from '../harness/shared-window.ts';
 
+const WAIT = { timeout: 40_000 };
 const folder = new ExchangeFolder();
 afterAll(() => folder.remove());
 
@@ -68,7 +71,27 @@ inOneWindow('browser', 'slow writes', (look) => {
     await goTo(page, 'Cluster');
     await page
       .getByTestId('current-load')
-      .getByText(/^slowest \d\d/)
+      .getByText(/slowest \d\d/)
       .waitFor();
+  });
+
+  it('are shown in a live run, with no old latency once the quorum is lost', async () => {
+    const { page } = await look();
+    await startCluster(page);
+    await page.locator('button[data-role="leader"]').first().waitFor(WAIT);
+    await goTo(page, 'Latency');
+    await page.getByRole('radio', { name: 'Writes' }).click();
+    await page.getByRole('button', { name: 'Start a light workload' }).click();
+    await page.getByRole('list', { name: 'Path of the write' }).waitFor(WAIT);
+    await goTo(page, 'Cluster');
+    const load = page.getByTestId('current-load');
+    await load.getByText(/\d per second/).waitFor(WAIT);
+    for (const node of ['n1', 'n2', 'n3']) {
+      await actOnNode(page, node, 'Kill');
+      await page.keyboard.press('Escape');
+    }
+    await expect.poll(() => load.innerText(), WAIT).toMatch(/^\D*none acknowledged$/);
+    await page.getByRole('button', { name: 'Stop run' }).click();
+    await page.getByText('Saved', { exact: true }).waitFor(WAIT);
   });
 });

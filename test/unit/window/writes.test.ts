@@ -128,7 +128,7 @@ it('leaves reads out of the chart, and finds the write behind each point', async
   onTestFinished(() => folder.remove());
   const file = await simulate(folder, {
     workload: { clients: 4, perSecond: 100, readRatio: 0.7 },
-    steps: [{ after: '1s', end: 'run' }],
+    steps: [{ after: '400ms', end: 'run' }],
   });
   const trace = openTrace(file);
   onTestFinished(() => trace.close());
