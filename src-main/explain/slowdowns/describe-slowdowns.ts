@@ -22,7 +22,7 @@ const UNKNOWN_EFFECTS: Readonly<Record<UnknownEffectReason, string>> = {
   overlap: 'Effect unknown: it overlapped another incident.',
   'outage-suspect': 'It may have contributed to an outage.',
   'slowdown-suspect': 'It may have contributed to a slowdown.',
-  inconclusive: 'Effect unclear: writes were a little or briefly worse.',
+  inconclusive: 'Effect unclear: writes were worse, but not enough to count as a slowdown.',
 };
 
 /** Rounds to two significant digits, because a ratio of medians is no more exact. */
@@ -108,7 +108,7 @@ export function describeEffectInRow({ kind, faults }: Incident, own: readonly De
   const effects = faults.map(({ effect }) => effect);
   if (kind !== 'fault' || effects.length === 0) return '';
   if (effects.some((effect) => effect.kind === 'outage')) return 'It contributed to an outage.';
-  if (effects.every((effect) => effect.kind === 'none')) return 'No measured effect on writes.';
+  if (effects.every((effect) => effect.kind === 'none')) return 'Writes were not measurably slower.';
   const unknown = effects.find((effect) => effect.kind === 'unknown');
   return unknown ? UNKNOWN_EFFECTS[unknown.reason] : 'It contributed to a slowdown.';
 }

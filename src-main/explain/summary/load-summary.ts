@@ -77,8 +77,12 @@ export async function summarizeIncidents(
   const warnings = await accountForWarnings(ask, loaded);
   const detailed = new Set(gravest.slice(0, DETAILED_MAX));
   const slowdowns = await addSlowParts(ask, loaded.slowdowns, run);
+  const verdict = check && toRunVerdict(check);
+  const findings = listFindings(verdict, (await ask('findings', {})).findings);
+  // A fault that slowed no write may still have caused a violation, so it then keeps its row.
+  const shown = findings.length > 0 ? listed.map((one) => ({ ...one, isQuiet: false })) : listed;
   const incidents: Incident[] = [];
-  for (const incident of listed.map((one) => addSlowdownsToEffect(one, slowdowns, info)))
+  for (const incident of shown.map((one) => addSlowdownsToEffect(one, slowdowns, info)))
     incidents.push(
       detailed.has(incident.number)
         ? {
@@ -87,9 +91,7 @@ export async function summarizeIncidents(
           }
         : incident,
     );
-  const verdict = check && toRunVerdict(check);
   const program = await describeProgramEvents(ask, info);
-  const findings = listFindings(verdict, (await ask('findings', {})).findings);
   const verdictSentences = describeFindings(findings, verdict, info);
   const isOpen = incidents.some(({ kind, toNs }) => kind === 'no-leader' && toNs === null);
   const claims = isOpen ? [] : await claimLastLeader(ask, run);
@@ -143,7 +145,7 @@ export async function summarizeIncidents(
     incidentCount: count,
     incidents,
     slowdowns,
-    quietFaults: describeQuietFaults(incidents, run),
+    quietFaults: findings.length > 0 ? '' : describeQuietFaults(incidents, run),
     ...warnings,
     unknowns: [...program.notices, ...cut, ...listUnknowns(info, run.faults, verdict)],
     checks: verdict && { ok: verdict.ok, violations: verdict.violations },
