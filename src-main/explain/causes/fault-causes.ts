@@ -191,13 +191,15 @@ function blameProlonging(
   const preventing = obstacles.filter(
     (obstacle) => 'preventsElection' in obstacle && obstacle.preventsElection,
   );
+  // A fault that is not named, such as a brief pause, may be what blocked the election for exactly that long.
+  const isOwnLength = preventing.every((one) => one.isBlockedBy(blamed) || !one.isBlockedBy(one.active));
   return {
     ...blameFault(
       fault,
       obstacles.some((obstacle) => obstacle.isCertain && obstacle.isBlockedBy(blamed)) ? 'logged' : 'likely',
     ),
     role: 'prolonged',
-    preventedElectionNs: getTotalDurationNs(preventing),
+    preventedElectionNs: isOwnLength ? getTotalDurationNs(preventing) : 0,
   };
 }
 

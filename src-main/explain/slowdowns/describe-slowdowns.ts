@@ -9,7 +9,7 @@ import type {
 } from '../../api/index.ts';
 import { formatRunTime } from '../drawing/ruler.ts';
 import type { RunRows } from '../summary/find-incidents.ts';
-import { formatFaultTitle } from '../wording/faults.ts';
+import { describeFaultEffect, formatFaultTitle } from '../wording/faults.ts';
 import { formatList, pluralize } from '../wording/format.ts';
 
 const NAMED_MAX = 3;
@@ -87,16 +87,26 @@ export function describeSlowdown(slowdown: Slowdown, run: RunRows, where?: strin
     .join(' ');
 }
 
-function formatCircumstances({ faults, suspects, leader, fromNs }: Slowdown, run: RunRows): string {
+function formatCircumstances({ faults, suspects, leader, fromNs, toNs }: Slowdown, run: RunRows): string {
   const name = (some: readonly FaultRow[]): string =>
     formatSome(
       some.map((fault) => `“${formatFaultTitle(fault)}”`),
       NAMED_MAX,
     );
   const active = run.faults.filter(({ id }) => faults.includes(id) || suspects.includes(id));
-  const during = active.length > 0 ? ` during ${name(active)}` : '';
+  // A second slow follower matters only because of the first.
+  const effects = active.map(describeFaultEffect);
+  const earlier = run.faults.filter(
+    (fault) =>
+      !active.includes(fault) &&
+      fault.fromNs < fromNs &&
+      (fault.toNs ?? Infinity) > (fromNs + toNs) / 2 &&
+      effects.includes(describeFaultEffect(fault)),
+  );
+  const also = earlier.length > 0 ? `, with ${name(earlier)} already active` : '';
+  const during = active.length > 0 ? ` during ${name(active)}${also}` : '';
   if (leader !== undefined) return `${during}${during && ','} after ${leader} became the leader`;
-  const ended = run.faults.filter(({ toNs }) => toNs === fromNs);
+  const ended = run.faults.filter((fault) => fault.toNs === fromNs);
   return during || (ended.length > 0 ? ` after ${name(ended)} ended` : '');
 }
 

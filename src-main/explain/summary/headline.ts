@@ -125,7 +125,10 @@ export function describeOmittedCause(result: RunResult): string | false {
 }
 
 /** The total includes planned transfers, so they are among its reasons if they took most of it. */
-function addPlannedOutages(main: readonly Incident[], { incidents }: RunResult): readonly Incident[] {
+function addPlannedOutages(
+  main: readonly Incident[],
+  { incidents }: Pick<RunResult, 'incidents'>,
+): readonly Incident[] {
   const all = incidents.filter(isOutage);
   const sumMs = (some: readonly Incident[]): number =>
     some.reduce((ms, { outage }) => ms + (outage?.ms ?? 0), 0);
@@ -263,7 +266,9 @@ function formatOutage(
   const [unseen, known] = [formatUnseenTime(time), formatKnownTime(time)];
   const isOngoing = info.status === 'recording' && outages.at(-1)?.toNs === null;
   const separate = [...incidents, ...unlisted].filter(isOutage).length;
-  const total = `${known}${separate > 1 ? ` across ${pluralize(separate, 'outage')}` : ''}`;
+  // A planned transfer of a few milliseconds does not make one outage into two.
+  const isSum = addPlannedOutages(outages, { incidents }).length > 1;
+  const total = `${known}${isSum ? ` across ${pluralize(separate, 'outage')}` : ''}`;
   if (stalls.length > 0)
     return `${subject} ${isOngoing ? 'has been unable to' : 'could not'} commit writes for ${total}`;
   const losses = [...outages, ...unlisted].filter(({ kind }) => kind === 'leader-lost').length;

@@ -123,7 +123,7 @@ export function describeOutcome(result: RunResult, coverage: readonly string[]):
       `${findMainSlowdown(result) ? 'The run also had' : 'They include'} ${formatList(also)}.`,
     describeLesserSlowdown(result),
     describeLongWait(result),
-    describeEnd(result),
+    (findMainSlowdown(result) === undefined || incidents.some(isOutage)) && describeEnd(result),
     ...describeLaterErrors(result.warnings, main.length > 0 ? incidents : []),
     loop !== undefined && `${loop.node} ${hedge('was in a crash loop', loop)}.`,
     isUntimed && describeUnknownLength(result),

@@ -239,6 +239,30 @@ describe('the causes of an outage', () => {
     expect((await run({}, steps, 4)).headline).toMatch(headline);
   });
 
+  it('do not give a slow disk the length of an overlapping pause', async () => {
+    const steps = [
+      { transfer: 'n1' },
+      { after: '1s', kill: 'n1' },
+      { kill: 'n5' },
+      { slowDisk: { node: 'n4', write: '1s' } },
+      { after: '50ms', campaign: 'n2' },
+      { pause: 'n3', for: '700ms' },
+      { after: '4s', end: 'run' },
+    ];
+    const workload = { clients: 2, perSecond: 10 };
+    const { summary } = await diagnoseScenario(
+      { cluster: { nodes: 5, profile: 'workshop' }, workload, steps },
+      1,
+    );
+    expect(summary.headline).toMatch(/ s, probably because .* a slow disk on n4 then prolonged the outage$/);
+  });
+
+  it('say that the time is the sum of separate outages', async () => {
+    const steps = [{ kill: 'leader' }, { after: '2s', kill: 'leader' }, { after: '1s', end: 'run' }];
+    const { summary } = await diagnoseScenario({ cluster: { nodes: 5, profile: 'raft-paper' }, steps }, 1);
+    expect(summary.headline).toContain(' across 2 outages, ');
+  });
+
   it('include what prevented an election', async () => {
     const cut = { after: '400ms', partition: { groups: [['n1'], ['n2'], ['n3']] }, for: '5s' };
     const { headline, causes } = await run({}, [{ kill: 'n1', for: '300ms' }, cut], 8);
