@@ -117,13 +117,7 @@ export function describeOutcome(result: RunResult, coverage: readonly string[]):
   const isFromLogs = hasServerClocks(info.coverage);
   const unchecked = verdict && describeUncheckedOperations(verdict);
   return [
-    describeOmittedCause(result),
-    findMainSlowdown(result)?.text ?? describeCount(result),
-    also.length > 0 &&
-      `${findMainSlowdown(result) ? 'The run also had' : 'They include'} ${formatList(also)}.`,
-    describeLesserSlowdown(result),
-    describeLongWait(result),
-    (findMainSlowdown(result) === undefined || incidents.some(isOutage)) && describeEnd(result),
+    ...describeEvents(result, also),
     ...describeLaterErrors(result.warnings, main.length > 0 ? incidents : []),
     loop !== undefined && `${loop.node} ${hedge('was in a crash loop', loop)}.`,
     isUntimed && describeUnknownLength(result),
@@ -136,10 +130,18 @@ export function describeOutcome(result: RunResult, coverage: readonly string[]):
   ].filter((sentence) => sentence !== false);
 }
 
-/** Mentions the largest slowdown if the headline is about something graver. */
-function describeLesserSlowdown(result: RunResult): string | false {
-  const [largest] = sortLargestFirst(result.slowdowns);
-  return largest !== undefined && findMainSlowdown(result) === undefined && `${largest.title}.`;
+/** @param also The kinds of incident that the headline is not about. */
+function describeEvents(result: RunResult, also: readonly string[]): (string | false)[] {
+  const slowdown = findMainSlowdown(result);
+  const [lesser] = slowdown ? [] : sortLargestFirst(result.slowdowns);
+  return [
+    describeOmittedCause(result),
+    slowdown?.text ?? describeCount(result),
+    also.length > 0 && `${slowdown ? 'The run also had' : 'They include'} ${formatList(also)}.`,
+    lesser !== undefined && `${lesser.title}.`,
+    describeLongWait(result),
+    (slowdown === undefined || result.incidents.some(isOutage)) && describeEnd(result),
+  ];
 }
 
 function describeUnknownLength({ info, memberGap: gap }: RunResult): string {

@@ -10,7 +10,7 @@ function incident(number: number, node: string, text = 'One sync of its log took
     number,
     kind: 'leader-lost',
     claims: [{ type: 'leaderless', fromNs: 0, toNs: number === 77 ? 9_000 : number }],
-    row: { when: '05:46:19', outage: '6.0 s', what: `${node} stalled, and b took over.` },
+    row: { writes: '', when: '05:46:19', outage: '6.0 s', what: `${node} stalled, and b took over.` },
     why: cause,
     causes: [{ ...cause, role: 'began', injected: [], evidence }],
   };
@@ -26,6 +26,7 @@ function format(incidents: object[], more: object = {}, notes: string[] = []): s
   };
   const summary = {
     ...lists,
+    quietFaults: '',
     headline: 'No leader for 6 s',
     outcome: 'It recovered.',
     checks: null,
