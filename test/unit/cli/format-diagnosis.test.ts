@@ -10,6 +10,8 @@ function incident(number: number, node: string, text = 'One sync of its log took
     number,
     kind: 'leader-lost',
     claims: [{ type: 'leaderless', fromNs: 0, toNs: number === 77 ? 9_000 : number }],
+    faults: [],
+    slowdownRank: null,
     row: { writes: '', when: '05:46:19', outage: '6.0 s', what: `${node} stalled, and b took over.` },
     why: cause,
     causes: [{ ...cause, role: 'began', injected: [], evidence }],
