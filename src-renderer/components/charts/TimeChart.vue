@@ -2,7 +2,7 @@
 import type { Chart, ChartData, ChartOptions, Scale } from 'chart.js';
 import { computed, shallowRef, watch } from 'vue';
 import type { TimeChartDescription } from '../../../src-main/explain/charts/chart-description.ts';
-import { computePowerOfTenRange, decadeOf } from '../../../src-main/explain/charts/curves.ts';
+import { computePowerOfTenRange } from '../../../src-main/explain/charts/curves.ts';
 import { isIsolatedDataPoint } from '../../../src-main/explain/charts/operation-series.ts';
 import { formatRunTime, getDefaultTimeScale } from '../../../src-main/explain/drawing/ruler.ts';
 import { chooseTicks } from '../../../src-main/explain/drawing/ticks.ts';
@@ -69,11 +69,12 @@ function placeTimeTicks(axis: Scale): void {
   axis.ticks = ticks.map(({ atNs }) => ({ value: atNs / 1e9 }));
 }
 
-/** A logarithmic axis labels only the powers of ten, unless it spans only one decade. */
-function formatValueTick(this: Scale, value: number | string): string {
-  const digit = Math.round(Number(value) / decadeOf(Number(value)));
-  const isRound = digit === 1 || (this.max / this.min < 11 && ROUND_DIGITS.has(digit));
-  return isRound || this.type === 'linear' ? props.format(Number(value)) : '';
+/** A logarithmic axis has ticks only at the powers of ten, unless it spans only one decade. */
+function placeLogTicks(axis: Scale): void {
+  const decades = Math.round(Math.log10(axis.max / axis.min));
+  const factors =
+    decades === 1 ? [...ROUND_DIGITS, 10] : Array.from({ length: decades + 1 }, (_, at) => 10 ** at);
+  axis.ticks = factors.map((factor) => ({ value: axis.min * factor }));
 }
 
 const options = computed((): ChartOptions<'line'> => {
@@ -97,15 +98,15 @@ const options = computed((): ChartOptions<'line'> => {
       }),
       y: createAxis(look.value, {
         ...(allowsLogScale
-          ? { type: 'logarithmic', ...computePowerOfTenRange(values) }
+          ? { type: 'logarithmic', afterBuildTicks: placeLogTicks, ...computePowerOfTenRange(values) }
           : { beginAtZero: true }),
         grid: {
-          color: ({ tick }) => (tick?.label ? look.value.colour.line : 'transparent'),
+          color: look.value.colour.line,
           tickColor: 'transparent',
           tickLength: 6,
         },
         afterFit: (axis) => (axis.width = AXIS_PX * scale),
-        ticks: { maxTicksLimit: allowsLogScale ? 9 : 5, callback: formatValueTick },
+        ticks: { maxTicksLimit: allowsLogScale ? 9 : 5, callback: (value) => props.format(Number(value)) },
       }),
     },
     plugins: {

@@ -88,14 +88,16 @@ const pinKey = computed(() => getCommandShortcut('follow.pin'));
           {{ run.words.named(other.term) }}
         </button>
       </div>
-      <DisclosureHeading v-if="followed.waterfall" v-model="showsSteps">Steps</DisclosureHeading>
-      <template v-if="showsSteps || !followed.waterfall">
-        <StepList :steps="followed.moments" :position="following.position" @choose="following.goTo" />
-        <div class="mt-1.5 flex flex-wrap gap-2">
-          <button type="button" class="button" @click="runCommand('follow.previous')">Previous step</button>
-          <button type="button" class="button" @click="runCommand('follow.next')">Next step</button>
-        </div></template
-      >
+      <section>
+        <DisclosureHeading v-if="followed.waterfall" v-model="showsSteps">Steps</DisclosureHeading>
+        <template v-if="showsSteps || !followed.waterfall">
+          <StepList :steps="followed.moments" :position="following.position" @choose="following.goTo" />
+          <div class="mt-1.5 flex flex-wrap gap-2">
+            <button type="button" class="button" @click="runCommand('follow.previous')">Previous step</button>
+            <button type="button" class="button" @click="runCommand('follow.next')">Next step</button>
+          </div>
+        </template>
+      </section>
     </template>
     <p v-else-if="!following.error" class="text-t3">Loading…</p>
   </InspectorSection>

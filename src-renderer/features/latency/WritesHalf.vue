@@ -112,7 +112,7 @@ function latencyTick(ms: number): string {
       :figures="() => [chart]"
     >
       <template #heading>
-        <p class="mb-1 flex-1 basis-60 text-[0.875rem] text-t2">
+        <p class="mb-1 min-h-9 flex-1 basis-60 text-[0.875rem] text-t2">
           {{ answer?.sentence }} <span v-if="caveat" role="note">{{ caveat }}</span>
         </p>
       </template>
