@@ -239,7 +239,6 @@ function onKey(event: KeyboardEvent): void {
             v-if="ring && plot.width > 0"
             class="size-3.5 -translate-1/2 rounded-full border-[2.5px] border-accent bg-page"
             :style="{ left: `${toX(ring.x)}px`, top: `${plot.toY(ring.y)}px` }"
-            data-testid="ring"
           ></div>
         </div>
       </ChartCanvas>

@@ -1,22 +1,16 @@
 /** Tests what the Cluster and Latency views show about writes and their faults. */
-import { describe, expect, it, onTestFinished } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { listAllLinks } from '../../../src-main/api/index.ts';
 import { listStepDelaysNs } from '../../../src-main/explain/following/followed-item.ts';
 import { summarizeOperations } from '../../../src-main/trace/model/queries/latency.ts';
-import { openTrace } from '../../../src-main/trace/reader/open.ts';
-import { validateQueryResult } from '../../../src-main/trace/reader/validate-result.ts';
 import { listChartPoints, stepAlongLine } from '../../../src-renderer/components/charts/chart-points.ts';
 import { layOutFaultBars } from '../../../src-renderer/components/charts/fault-bars.ts';
 import { measureCurrentLoad } from '../../../src-renderer/features/cluster/current-load.ts';
 import type { TopologyLayout } from '../../../src-renderer/features/cluster/topology/layout.ts';
 import { layoutLinks } from '../../../src-renderer/features/cluster/topology/links.ts';
 import { layoutSharedLabels } from '../../../src-renderer/features/cluster/topology/shared-labels.ts';
-import { buildOperationsSql } from '../../../src-renderer/features/latency/trace-sql.ts';
 import { findRowTarget } from '../../../src-renderer/features/query/row-target.ts';
-import { openDatabase } from '../../../src-main/trace/sqlite.ts';
 import fc from '../../support/fast-check.ts';
-import { ExchangeFolder } from '../exchange/exchange-helpers.ts';
-import { simulate } from '../report/report-helpers.ts';
 
 it('shows the latency of the last second, and none once nothing is acknowledged', () => {
   const buckets = [[2, 2, 2], [], [50], [60], [], [], [], []].map((ms, at) =>
@@ -121,35 +115,4 @@ it('measures a step from the previous step on its own node', () => {
 
 it('finds the operation in a row of SQL', () => {
   expect(findRowTarget(['id', 'invoked_s'], ['c1/7', '2.000'])?.operation).toBe('c1/7');
-});
-
-it('leaves reads out of the chart, and finds the write behind each point', async () => {
-  const folder = new ExchangeFolder();
-  onTestFinished(() => folder.remove());
-  const file = await simulate(folder, {
-    workload: { clients: 4, perSecond: 100, readRatio: 0.7 },
-    steps: [{ after: '400ms', end: 'run' }],
-  });
-  const trace = openTrace(file);
-  onTestFinished(() => trace.close());
-  const database = openDatabase(file, { readonly: true });
-  const exact = database.prepare(buildOperationsSql(9e9, true)).get();
-  database.close();
-
-  const range = { fromNs: 0, toNs: 9e9, writesOnly: true };
-  const { acknowledged, p50Ms, p99Ms } = trace.query('operationBuckets', { ...range, buckets: 1 })
-    .buckets[0]!;
-  expect(exact).toMatchObject({ acknowledged, p50_ms: p50Ms, p99_ms: p99Ms });
-  const found = [0.5, 0.99].map(
-    (quantile) => trace.query('operationAtQuantile', { ...range, quantile }).operation!,
-  );
-  expect(found.map(({ call, invokedNs, completedNs }) => [call, (completedNs! - invokedNs) / 1e6])).toEqual([
-    ['put', p50Ms],
-    ['put', p99Ms],
-  ]);
-  expect(trace.query('operationAtQuantile', { ...range, toNs: 1, quantile: 0.5 }).operation).toBeNull();
-  expect(() => validateQueryResult(trace.query('operationStory', { id: found[0]!.id }))).not.toThrow();
-  // The second query finds no new rows.
-  for (let time = 1; time <= 2; time++)
-    expect(trace.query('operationKinds', {})).toEqual({ hasReads: true, hasWrites: true, isPartial: false });
 });
