@@ -15,6 +15,9 @@ const LIMITS = {
   real: { addedMs: 10, tailAddedMs: 40, tailShare: 0.05, tailSlices: 4, rateShare: 1 / 4, hiccupMs: 250 },
 };
 
+/** On a busy machine, the median of one quiet period can reach the p80 of another. */
+const NOISE_FACTOR = 1.5;
+
 export interface WriteStats {
   readonly periods: readonly Period[];
   /** The writes that are evidence about these periods. */
@@ -34,6 +37,13 @@ export interface Baseline extends WriteStats {
 }
 
 export type Comparison = Slowdown['kind'] | 'same' | 'few-writes' | 'inconclusive';
+
+/** The kinds of slowdown, the clearest first. */
+export const SLOWDOWN_KINDS: readonly Comparison[] = ['typical', 'tail', 'throughput'];
+
+export function isSlow(comparison: Comparison): comparison is Slowdown['kind'] {
+  return SLOWDOWN_KINDS.includes(comparison);
+}
 
 export function measureWrites(periods: readonly Period[]): WriteStats {
   const writes = ([] as Write[]).concat(...periods.map((period) => period.writes));
@@ -72,7 +82,11 @@ export function toBaseline(stats: WriteStats, isSimulated: boolean): Baseline {
     perSecond: Math.min(stats.perSecond, getTargetRate(stats)),
     limits,
     slowMs: {
-      typical: Math.max(2 * median, median + limits.addedMs, stats.getMs(0.8)),
+      typical: Math.max(
+        2 * median,
+        median + limits.addedMs,
+        (isSimulated ? 1 : NOISE_FACTOR) * stats.getMs(0.8),
+      ),
       tail: Math.max(3 * high, high + limits.tailAddedMs),
     },
   };
@@ -185,13 +199,24 @@ export function isEquallySlow(
       : next.perSecond < Math.min(before.perSecond * 0.75, (before.perSecond + slowdown.perSecond) / 2);
   }
   const [known, found] = [selectSlow(slowdown, before.slowMs[kind]), selectSlow(next, before.slowMs[kind])];
+  if (kind === 'typical' && next.count >= WRITES_MIN) {
+    const medians = getRatio(next.getMs(0.5), slowdown.getMs(0.5));
+    if (medians >= 1.5 && !isSlow(compareWrites(next, before))) return false;
+    // If about half of the writes are slow, the median can jump although nothing has changed.
+    if (medians >= 2 && (Math.abs(found.share - known.share) > 0.25 || getRatio(found.ms, known.ms) >= 2))
+      return false;
+  }
   // Slow writes come in bursts, so a short period can have none by chance.
   if (found.share < known.share / 4)
     return known.share * next.count >= (known.share > 0.9 ? FEW_WRITES_MIN : WRITES_MIN / 2)
       ? false
       : undefined;
   if (found.writes.length < FEW_WRITES_MIN) return undefined;
-  const ratio = Math.max(found.ms / known.ms, known.ms / found.ms);
+  const ratio = getRatio(found.ms, known.ms);
   if (ratio < (known.share > 0.9 ? 2 : 4)) return true;
   return found.writes.length >= WRITES_MIN || ratio > DRASTIC.factor ? false : undefined;
+}
+
+function getRatio(a: number, b: number): number {
+  return Math.max(a / b, b / a);
 }

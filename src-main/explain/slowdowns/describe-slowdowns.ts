@@ -113,8 +113,10 @@ function formatCircumstances({ faults, suspects, leader, fromNs, toNs }: Slowdow
 /** Returns what an incident's row says about writes. The row of an outage already states that effect. */
 export function describeEffectInRow({ kind, faults }: Incident, own: readonly DescribedSlowdown[]): string {
   const [largest] = sortLargestFirst(own);
-  if (largest)
-    return `${largest.title}${own.length > 1 ? `, the worst of ${pluralize(own.length, 'slowdown')}` : ''}.`;
+  if (largest) {
+    const doubt = largest.suspects.length > 0 ? ', possibly for another reason' : '';
+    return `${largest.title}${doubt}${own.length > 1 ? `, the worst of ${pluralize(own.length, 'slowdown')}` : ''}.`;
+  }
   const effects = faults.map(({ effect }) => effect);
   if (kind !== 'fault' || effects.length === 0) return '';
   if (effects.some((effect) => effect.kind === 'outage')) return 'It contributed to an outage.';

@@ -9,12 +9,14 @@ import {
   FEW_WRITES_MIN,
   isDrasticallySlower,
   isEquallySlow,
+  isSlow,
+  SLOWDOWN_KINDS,
   measureWrites,
   selectSlow,
   toBaseline,
   WRITES_MIN,
 } from './compare-writes.ts';
-import type { Baseline, Comparison, WriteStats } from './compare-writes.ts';
+import type { Baseline, WriteStats } from './compare-writes.ts';
 import type { Period } from './load-periods.ts';
 
 export interface ComparedPeriod extends Period {
@@ -38,12 +40,6 @@ interface Side {
   readonly unclear: readonly ComparedPeriod[];
   /** The first period that is not part of the slowdown. */
   readonly beyond: ComparedPeriod | undefined;
-}
-
-const KINDS: readonly Comparison[] = ['typical', 'tail', 'throughput'];
-
-function isSlow(comparison: Comparison): comparison is Slowdown['kind'] {
-  return KINDS.includes(comparison);
 }
 
 /**
@@ -94,7 +90,9 @@ export function findSlowdowns(periods: readonly ComparedPeriod[], run: RunRows):
     // The largest period is the best sample. The shortest fault is the closest fit.
     const order = groups === pooled ? 1 : -1;
     seeds.sort(
-      (a, b) => KINDS.indexOf(a.kind) - KINDS.indexOf(b.kind) || order * (a.stats.count - b.stats.count),
+      (a, b) =>
+        SLOWDOWN_KINDS.indexOf(a.kind) - SLOWDOWN_KINDS.indexOf(b.kind) ||
+        order * (a.stats.count - b.stats.count),
     );
     for (const seed of seeds) {
       if (!isFree(seed.periods)) continue;
@@ -144,7 +142,14 @@ function extend(seed: Seed, neighbours: readonly ComparedPeriod[], taken: Readon
       taken.has(next) || (isOtherLoad && (seed.kind === 'throughput' || next.writes.length === 0));
     const isSame = !isApart && isEquallySlow(next.stats, seed.stats, seed.kind, seed.baseline);
     // A time without faults needs evidence of its own.
-    const isCalm = next.faults.length === 0 && !(isSame && next.baseline && seed.kind === 'typical');
+    const isCalm =
+      next.faults.length === 0 &&
+      !(
+        isSame &&
+        next.baseline &&
+        seed.kind === 'typical' &&
+        compareWrites(next.stats, seed.baseline) === 'typical'
+      );
     if (isSame === false || isCalm || hasOtherFaults(next, slow.at(-1) ?? seed.periods[0]))
       return { slow, unclear, beyond: next };
     if (isSame) slow.push(...unclear.splice(0), next);

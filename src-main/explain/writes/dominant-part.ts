@@ -42,6 +42,7 @@ export function findDominantPart(parts: readonly PartTime[]): DominantPart | und
 export function explainIncrease(
   fast: WriteSample,
   slow: WriteSample,
+  subject = 'added time',
 ): { part: WritePart; sentence: string } | null {
   const increases = slow.parts
     .map((one) => ({ ...one, ns: one.ns - sumNs(fast.parts.filter(({ part }) => part === one.part)) }))
@@ -50,7 +51,7 @@ export function explainIncrease(
   if (found === undefined) return null;
   return {
     part: found.part,
-    sentence: `${found.share >= 0.95 ? 'Nearly all' : 'Most'} of the added time was spent ${found.wait}.`,
+    sentence: `${found.share >= 0.95 ? 'Nearly all' : 'Most'} of the ${subject} was spent ${found.wait}.`,
   };
 }
 
