@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import {
   compareWrites,
+  isEquallySlow,
   measureWrites,
   toBaseline,
 } from '../../../src-main/explain/slowdowns/compare-writes.ts';
@@ -35,4 +36,14 @@ it.each([
       ),
     ),
   ).toBe(expected);
+});
+
+it.each([
+  ['a quiet time with some slow writes', (at) => (at % 3 === 0 ? 90 : 20), false],
+  ['a much slower time', () => 290, false],
+  ['a similar time', (at) => (at % 4 === 0 ? 20 : 120), true],
+])('decides whether %s continues a noisy slowdown', (_, getMs, expected) => {
+  const slowdown = measure(200, (at) => (at % 5 === 0 ? 20 : 100));
+  const before = measure(200, () => 20);
+  expect(isEquallySlow(measure(200, getMs), slowdown, 'typical', toBaseline(before, false))).toBe(expected);
 });
