@@ -1,5 +1,5 @@
 /** Puts slowdowns and the effects of faults into words. */
-import { formatDuration } from '../../api/index.ts';
+import { formatDuration, getFaultEffect } from '../../api/index.ts';
 import type {
   DescribedSlowdown,
   FaultRow,
@@ -87,12 +87,24 @@ export function describeSlowdown(slowdown: Slowdown, run: RunRows, where?: strin
     .join(' ');
 }
 
+/** Faults that differ only in their targets share one title. */
+function formatFaults(faults: readonly FaultRow[]): string {
+  const titles = [...Map.groupBy(faults, (fault) => describeFaultEffect(fault)).values()].flatMap((alike) => {
+    const [first] = alike;
+    if (first === undefined || getFaultEffect(first).part === 'link')
+      return alike.map((fault) => formatFaultTitle(fault));
+    return formatFaultTitle({
+      ...first,
+      targets: [...new Set(alike.flatMap(({ targets }) => targets))].sort(),
+    });
+  });
+  return formatSome(
+    [...new Set(titles)].map((title) => `“${title}”`),
+    NAMED_MAX,
+  );
+}
+
 function formatCircumstances({ faults, suspects, leader, fromNs, toNs }: Slowdown, run: RunRows): string {
-  const name = (some: readonly FaultRow[]): string =>
-    formatSome(
-      some.map((fault) => `“${formatFaultTitle(fault)}”`),
-      NAMED_MAX,
-    );
   const active = run.faults.filter(({ id }) => faults.includes(id) || suspects.includes(id));
   // A second slow follower matters only because of the first.
   const effects = active.map(describeFaultEffect);
@@ -103,11 +115,10 @@ function formatCircumstances({ faults, suspects, leader, fromNs, toNs }: Slowdow
       (fault.toNs ?? Infinity) > (fromNs + toNs) / 2 &&
       effects.includes(describeFaultEffect(fault)),
   );
-  const also = earlier.length > 0 ? `, with ${name(earlier)} already active` : '';
-  const during = active.length > 0 ? ` during ${name(active)}${also}` : '';
+  const during = active.length > 0 ? ` during ${formatFaults([...earlier, ...active])}` : '';
   if (leader !== undefined) return `${during}${during && ','} after ${leader} became the leader`;
   const ended = run.faults.filter((fault) => fault.toNs === fromNs);
-  return during || (ended.length > 0 ? ` after ${name(ended)} ended` : '');
+  return during || (ended.length > 0 ? ` after ${formatFaults(ended)} ended` : '');
 }
 
 /** Returns what an incident's row says about writes. The row of an outage already states that effect. */

@@ -17,6 +17,7 @@ export interface DominantPart {
 }
 
 const DOMINANT_SHARE = 0.8;
+const FOLLOWER_PARTS: readonly WritePart[] = ['follower', 'follower-disk', 'forwarder'];
 
 export function findDominantPart(parts: readonly PartTime[]): DominantPart | undefined {
   const totalNs = sumNs(parts);
@@ -30,7 +31,11 @@ export function findDominantPart(parts: readonly PartTime[]): DominantPart | und
     // A member that forwards a request is a follower too.
     ...[...parts, join('follower', 'forwarder')].map((one) => ({ ...one, wait: describeWait(one) })),
     { ...join('in-transit', 'send-queue'), wait: 'in transit between nodes, or waiting to be sent or read' },
-    { ...disks, part: isLeaderSlower ? 'leader-disk' : disks.part, wait: describeWait(disks) } as const,
+    {
+      ...disks,
+      part: isLeaderSlower ? 'leader-disk' : disks.part,
+      wait: 'waiting for the disks of the leader and a follower',
+    } as const,
   ];
   const found = candidates.find(({ ns }) => ns > 0 && ns >= totalNs * DOMINANT_SHARE);
   return found?.wait === undefined
@@ -46,7 +51,9 @@ export function explainIncrease(
 ): { part: WritePart; sentence: string } | null {
   const increases = slow.parts
     .map((one) => ({ ...one, ns: one.ns - sumNs(fast.parts.filter(({ part }) => part === one.part)) }))
-    .filter(({ ns }) => ns > 0);
+    .filter(({ ns }) => ns > 0)
+    // Followers take turns in completing the quorum, so a sample does not show which of them were slow.
+    .map((one) => (FOLLOWER_PARTS.includes(one.part) ? { ...one, nodes: [] } : one));
   const found = slow.meanNs > fast.meanNs ? findDominantPart(increases) : undefined;
   if (found === undefined) return null;
   return {

@@ -48,10 +48,15 @@ export function layOutWaterfall({ operation, legs, meanwhile }: OperationLifecyc
   // One unit and one precision for all rows let the reader add them.
   const digits = totalNs < 1e7 ? 2 : 1;
   const format = (ns: number): string => `${(ns / 1e6).toFixed(digits)} ms`;
+  // Rounding the ends of the rows, and not their lengths, keeps the sum.
+  const round = (atNs: number): number => Number(((atNs - operation.invokedNs) / 1e6).toFixed(digits)) * 1e6;
   return {
     sentence: describeWrite(operation, legs),
     rows: [
-      ...joinLegs(legs, totalNs).map((row) => ({ ...row, text: format(row.toNs - row.fromNs) })),
+      ...joinLegs(legs, totalNs).map((row) => ({
+        ...row,
+        text: format(round(row.toNs) - round(row.fromNs)),
+      })),
       ...meanwhile.map((work) => toParallelRow(work, format)),
     ],
   };

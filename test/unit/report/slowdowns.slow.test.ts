@@ -55,7 +55,7 @@ describe('the effect of a fault', () => {
       const [summary, info] = [await loadSummary(ask, null), await ask('info', {})];
       expect(summary.headline).toBe('Writes were 29 times slower for 3.00 s');
       expect(summary.slowdowns).toMatchObject([{ duringMs: expect.closeTo(55, 0), part: 'follower-disk' }]);
-      expect(summary.outcome).toContain('with “slow disk 40 ms on n1” already active');
+      expect(summary.outcome).toContain('during “slow disk 40 ms on n1, n2”');
       expect(listEffects(summary)).toEqual(['none', 'slower-writes']);
       expect(summary.quietFaults).toBe(
         'No measured effect on writes by itself: slow disk 40 ms on n1 (incident 1).',
