@@ -13,6 +13,8 @@ export interface WritesAnswer {
   readonly sentence: string;
   /** The largest slowdown. */
   readonly slowdown: TimeInterval | null;
+  /** The slowdowns in which only some writes were slow, each with the quantile of a typical slow write. */
+  readonly tails: readonly { readonly fromNs: number; readonly quantile: number }[];
 }
 
 const SAMPLE_MAX = 5_000;
@@ -26,6 +28,7 @@ export async function loadWritesAnswer(ask: TraceQueryFunction, known?: RunIncid
       headline: 'The latency of writes is unknown',
       sentence: 'The history has no timestamps.',
       slowdown: null,
+      tails: [],
     };
   const [largest] = await addSlowParts(ask, sortLargestFirst(slowdowns).slice(0, 1), run);
   const { title, text } = largest ?? (await describeAllWrites(ask, durationNs));
@@ -43,6 +46,7 @@ export async function loadWritesAnswer(ask: TraceQueryFunction, known?: RunIncid
     headline: title,
     sentence: sentences.filter(Boolean).join(' '),
     slowdown: largest ? { fromNs: largest.fromNs, toNs: largest.toNs } : null,
+    tails: slowdowns.flatMap(({ fromNs, tail }) => (tail ? { fromNs, quantile: 1 - tail.share / 2 } : [])),
   };
 }
 

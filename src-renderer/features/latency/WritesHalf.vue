@@ -45,6 +45,7 @@ const {
 } = useChosenWrite(
   () => props.data,
   () => range.value,
+  () => props.answer?.tails.find(({ fromNs }) => fromNs === range.value?.fromNs)?.quantile ?? 0.5,
 );
 const ring = computed(() => {
   const chosen = story.value?.operation;

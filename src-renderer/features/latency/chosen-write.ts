@@ -15,10 +15,12 @@ const SETTLING_NS = 3e9;
  * Loads the write that the user has chosen, or else a typical one. In a run without writes, it is a read.
  *
  * @param range Returns the time range of the typical write: null for the whole run, and undefined while unknown.
+ * @param rank Returns the quantile of that write within the range.
  */
 export function useChosenWrite(
   data: () => LatencyData,
   range: () => TimeRange | null | undefined,
+  rank: () => number,
 ): Loader<OperationLifecycle | null> & { choosePoint: (point: ChartPoint) => Promise<void> } {
   const run = useRunStore();
   const place = useWritesPlaceStore();
@@ -34,11 +36,11 @@ export function useChosenWrite(
       if (place.write !== null || range() === undefined) return null;
       // A live run keeps its write until another slowdown starts, or the number of writes has grown tenfold.
       const count = data().latencyBuckets.reduce((sum, { acknowledged }) => sum + acknowledged, 0);
-      return [range()?.fromNs, Math.floor(Math.log10(count)), data().isMixed, run.live];
+      return [range()?.fromNs, rank() === 0.5, Math.floor(Math.log10(count)), data().isMixed, run.live];
     },
     async () => {
       const wanted = range();
-      return (wanted && (await find(wanted, 0.5))) ?? find({ fromNs: 0, toNs: data().endNs + 1 }, 0.5);
+      return (wanted && (await find(wanted, rank()))) ?? find({ fromNs: 0, toNs: data().endNs + 1 }, 0.5);
     },
   );
   const story: Loader<OperationLifecycle | null> = useLoader(

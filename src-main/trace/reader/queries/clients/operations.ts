@@ -106,7 +106,8 @@ export function maxOperationNs(trace: QueryableTrace): Nanoseconds {
  * and percentiles are within 2.2%.
  */
 const LOOKED_AT_MAX = 4_000;
-const INVOKED = 'FROM operation INDEXED BY operation_by_invocation WHERE invoked_ns >= ? AND invoked_ns < ?';
+export const INVOKED =
+  'FROM operation INDEXED BY operation_by_invocation WHERE invoked_ns >= ? AND invoked_ns < ?';
 
 /** The operations of one bucket. */
 interface OperationTally {

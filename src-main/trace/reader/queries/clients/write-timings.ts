@@ -4,10 +4,7 @@ import type { TimeInterval } from '../../../model/time-intervals.ts';
 import type { QueryableTrace } from '../../queryable-trace.ts';
 import { buildValueArraySql, readColumns } from '../columns.ts';
 import { ANSWERED_FLAG } from './client-impact.ts';
-
-const INVOKED = 'FROM operation INDEXED BY operation_by_invocation WHERE invoked_ns >= ? AND invoked_ns < ?';
-/** Rows are sampled by a Fibonacci hash of their key, because every n-th row could miss a periodic stall. */
-const [HASH_FACTOR, HASH_VALUES] = [40_503, 65_536];
+import { SAMPLED_WRITES, sampleWrites } from './sample-writes.ts';
 
 export function queryWriteTimings(
   trace: QueryableTrace,
@@ -16,14 +13,13 @@ export function queryWriteTimings(
   return { timings: ranges.map((range) => readTimings(trace, range, limit)) };
 }
 
-function readTimings(trace: QueryableTrace, { fromNs, toNs }: TimeInterval, limit: number): WriteTimings {
-  const operations = trace.statement(`SELECT count(*) ${INVOKED}`).pluck().get(fromNs, toNs) as number;
-  const kept = operations <= limit ? HASH_VALUES : Math.ceil((HASH_VALUES * limit) / operations);
+function readTimings(trace: QueryableTrace, range: TimeInterval, limit: number): WriteTimings {
+  const { values, weight } = sampleWrites(trace, range, limit);
   const [invokedNs, tookNs, answered] = readColumns(
     trace,
     ['invoked_ns', 'completed_ns - invoked_ns', ANSWERED_FLAG].map(buildValueArraySql),
-    `${INVOKED} AND key * ${HASH_FACTOR} % ${HASH_VALUES} < ? AND call <> 'get'`,
-    [fromNs, toNs, kept],
+    SAMPLED_WRITES,
+    values,
   ) as [number[], (number | null)[], number[]];
-  return { weight: HASH_VALUES / kept, invokedNs, tookNs, isAnswered: answered.map(Boolean) };
+  return { weight, invokedNs, tookNs, isAnswered: answered.map(Boolean) };
 }

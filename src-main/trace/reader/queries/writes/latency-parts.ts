@@ -1,5 +1,4 @@
 /** Implements the `latencyParts` query, which compares the typical writes of a time range with the slowest. */
-import { CAS_MISMATCH_ERROR } from '../../../model/events.ts';
 import type { QueryParams } from '../../../model/queries/queries.ts';
 import type { OperationRow } from '../../../model/queries/rows.ts';
 import { sumParts } from '../../../model/writes/sum-parts.ts';
@@ -7,31 +6,22 @@ import type { CompletedWrite, LatencyParts, WriteSample } from '../../../model/w
 import type { QueryableTrace } from '../../queryable-trace.ts';
 import { OPERATION_COLUMNS } from '../clients/operations.ts';
 import { readWriteLegs } from './write-path.ts';
+import { ANSWERED_FLAG } from '../clients/client-impact.ts';
+import { SAMPLED_WRITES, sampleWrites } from '../clients/sample-writes.ts';
 
 const FOLLOWED_MAX = 50;
 const LISTED_MAX = 5;
-const HASH_RANGE = 2 ** 32;
-const INVOKED = 'FROM operation INDEXED BY operation_by_invocation WHERE invoked_ns >= ? AND invoked_ns < ?';
-/** Sampling hashes the key, because every nth operation could belong to the same client. */
-const WRITES = `${INVOKED} AND key * 2654435761 % ${HASH_RANGE} < ? AND call <> 'get'`;
-/** A compare-and-set that found another value got its answer, and an open write may still get one. */
-const UNACKNOWLEDGED = `(outcome = 'unknown' OR outcome = 'open' AND NOT ?
-  OR outcome = 'fail' AND log_index IS NULL AND error IS NOT '${CAS_MISMATCH_ERROR}')`;
+/** In a live run, an open write may still get its answer. */
+const UNACKNOWLEDGED = `NOT ${ANSWERED_FLAG} AND (outcome <> 'open' OR NOT ?)`;
 
 export function queryLatencyParts(
   trace: QueryableTrace,
   { fromNs, toNs, sample }: QueryParams<'latencyParts'>,
 ): LatencyParts {
-  const countAll = (): number =>
-    trace.statement(`SELECT count(*) ${INVOKED}`).pluck().get(fromNs, toNs) as number;
-  const range = [
-    fromNs,
-    toNs,
-    sample === undefined ? HASH_RANGE : (HASH_RANGE * sample) / Math.max(1, countAll()),
-  ];
+  const range = sampleWrites(trace, { fromNs, toNs }, sample ?? Infinity).values;
   const rank = (where: string, ...values: number[]): number[] =>
     trace
-      .statement(`SELECT key ${WRITES} AND ${where} ORDER BY completed_ns - invoked_ns DESC`)
+      .statement(`SELECT key ${SAMPLED_WRITES} AND ${where} ORDER BY completed_ns - invoked_ns DESC`)
       .pluck()
       .all(...range, ...values) as number[];
   const ranked = rank(`outcome = 'ok'`);
