@@ -73,9 +73,9 @@ const CAMPAIGNS: Scripts = {
     run: ['test/campaigns/elections.ts'],
     isSeeded: true,
   },
-  'slow-writes': {
+  waterfalls: {
     summary: 'plants a delay and a decoy, and expects the planted part of the writes to be named',
-    run: ['test/campaigns/slow-writes.ts'],
+    run: ['test/campaigns/waterfalls.ts'],
     isSeeded: true,
   },
   rewrites: {

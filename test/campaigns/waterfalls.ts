@@ -1,7 +1,7 @@
 /**
  * Plants one delay and one decoy in each run, and counts how often the lab names the planted part.
  *
- * `npm run campaign -- slow-writes [COUNT]` makes COUNT runs, 100 by default, and a tenth as many with CPU stalls.
+ * `npm run campaign -- waterfalls [COUNT]` makes COUNT runs, 100 by default, and a tenth as many with CPU stalls.
  */
 import { TEST_SEED } from '../support/seed.ts';
 import { PLANTED_PARTS, readNamedParts } from '../writes/plant-delay.ts';
