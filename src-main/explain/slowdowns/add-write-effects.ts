@@ -20,6 +20,8 @@ import {
 } from './describe-slowdowns.ts';
 import { addBaselines, findSlowdowns, type ComparedPeriod } from './find-slowdowns.ts';
 import { loadPeriods } from './load-periods.ts';
+import { summarizeCauses } from '../summary/cause-sentences.ts';
+import { narrowSuspects } from './slow-parts.ts';
 
 type Fault = Incident['faults'][number];
 
@@ -38,7 +40,7 @@ export async function loadSlowdowns(ask: TraceQueryFunction, run: RunRows): Prom
   if (!hasWriteTimes(run) || info.operations === 0 || faults.length + run.periods.length === 0)
     return { periods: [], slowdowns: [] };
   const periods = addBaselines(await loadPeriods(ask, run), info.simulated !== undefined);
-  return { periods, slowdowns: findSlowdowns(periods, run) };
+  return { periods, slowdowns: await narrowSuspects(ask, findSlowdowns(periods, run), run) };
 }
 
 export function addWriteEffects(
@@ -64,10 +66,20 @@ export function addWriteEffects(
       ...incident,
       slowdownRank: own[0] ? ranked.indexOf(own[0]) + 1 : null,
       isQuiet: own.length === 0 && isQuiet(incident),
-      row: { ...incident.row, writes: describeEffectInRow(incident, own) },
+      row: { ...incident.row, writes: describeEffectInRow(incident, own, run) },
+      why: narrowWhy(incident),
     };
   });
   return { incidents, slowdowns };
+}
+
+/** Of the faults that share a row, only those with an effect are its reason. */
+function narrowWhy(incident: Incident): Incident['why'] {
+  const slowing = incident.faults.filter(({ effect }) => effect.kind !== 'none' && effect.kind !== 'unknown');
+  const causes = incident.causes.filter(({ injected }) => slowing.some(({ id }) => injected.includes(id)));
+  return incident.kind === 'fault' && causes.length > 0
+    ? summarizeCauses({ ...incident, causes })
+    : incident.why;
 }
 
 function hasWriteTimes({ info: { coverage, isMissingEvents } }: RunRows): boolean {

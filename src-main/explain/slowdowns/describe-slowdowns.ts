@@ -122,11 +122,18 @@ function formatCircumstances({ faults, suspects, leader, fromNs, toNs }: Slowdow
 }
 
 /** Returns what an incident's row says about writes. The row of an outage already states that effect. */
-export function describeEffectInRow({ kind, faults }: Incident, own: readonly DescribedSlowdown[]): string {
+export function describeEffectInRow(
+  { kind, faults }: Incident,
+  own: readonly DescribedSlowdown[],
+  run: RunRows,
+): string {
   const [largest] = sortLargestFirst(own);
   if (largest) {
+    const blamed = run.faults.filter(({ id }) => largest.faults.includes(id));
+    const during =
+      blamed.length > 0 && blamed.length < faults.length ? ` during ${formatFaults(blamed)}` : '';
     const doubt = largest.suspects.length > 0 ? ', possibly for another reason' : '';
-    return `${largest.title}${doubt}${own.length > 1 ? `, the worst of ${pluralize(own.length, 'slowdown')}` : ''}.`;
+    return `${largest.title}${during}${doubt}${own.length > 1 ? `, the worst of ${pluralize(own.length, 'slowdown')}` : ''}.`;
   }
   const effects = faults.map(({ effect }) => effect);
   if (kind !== 'fault' || effects.length === 0) return '';

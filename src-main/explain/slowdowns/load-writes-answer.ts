@@ -5,7 +5,7 @@ import { getPercentileMs } from '../../trace/model/queries/latency.ts';
 import type { TimeInterval } from '../../trace/model/time-intervals.ts';
 import { loadIncidents, type RunIncidents } from '../summary/load-incidents.ts';
 import { pluralize } from '../wording/format.ts';
-import { addSlowParts } from './add-slow-parts.ts';
+import { addSlowParts } from './slow-parts.ts';
 import { describeQuietFaults, sortLargestFirst } from './describe-slowdowns.ts';
 
 export interface WritesAnswer {

@@ -78,9 +78,19 @@ async function loadSegments(
 function listFaultMarks({ faults }: Incident): LaneMark[] {
   return faults
     .filter(({ type, inferred }) => !inferred && !PROCESS_FAULTS.has(type))
-    .flatMap(({ type, targets, fromNs, toNs }) =>
-      targets.map((node) => ({ node, text: type.replaceAll('-', ' '), fromNs, toNs })),
+    .flatMap(({ type, targets, fromNs, toNs, effect }) =>
+      (effect.kind === 'slower-writes' || effect.kind === 'fewer-writes' ? listLanes(targets) : targets).map(
+        (node) => ({ node, text: type.replaceAll('-', ' '), fromNs, toNs }),
+      ),
     );
+}
+
+/** Links have no lane, so their fault is drawn on the nodes that all of them share, or else on all their ends. */
+function listLanes(targets: readonly string[]): string[] {
+  const ends = targets.map((target) => target.split('>'));
+  const nodes = [...new Set(ends.flat())];
+  const shared = nodes.filter((node) => ends.every((pair) => pair.includes(node)));
+  return shared.length > 0 ? shared : nodes;
 }
 
 /** Returns the times in which an incident claims that there was no leader, or that writes stalled. */

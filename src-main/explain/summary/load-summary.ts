@@ -32,7 +32,7 @@ import { formatCount, formatList, pluralize } from '../wording/format.ts';
 import { getRuleName } from '../wording/verdicts.ts';
 import { listFindingNotes, listFindings, type FindingListItem } from '../findings/check-rows.ts';
 import { describeSleeps } from '../../trace/wording/describe-sleeps.ts';
-import { addSlowParts } from '../slowdowns/add-slow-parts.ts';
+import { addSlowParts } from '../slowdowns/slow-parts.ts';
 import { addSlowdownsToEffect, describeQuietFaults } from '../slowdowns/describe-slowdowns.ts';
 import { accountForWarnings } from './account-warnings.ts';
 import { claimLastLeader } from './claims.ts';

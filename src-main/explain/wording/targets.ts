@@ -38,6 +38,11 @@ function formatLinks(links: readonly string[]): string[] {
     return from < to ? [`${from} ⇄ ${to}`] : [];
   });
   if (words.length <= SHOWN) return words;
+  const [senders = [], receivers = []] = [0, 1].map((end) => [
+    ...new Set(links.map((link) => link.split('>')[end])),
+  ]);
+  if (senders.length === 1 || receivers.length === 1)
+    return [`${senders.join(', ')} → ${receivers.join(', ')}`];
   const shown = words.slice(0, SHOWN - 1);
   return [`${shown.join(', ')} and ${words.length - shown.length} more links`];
 }

@@ -9,7 +9,7 @@ const SYNCS = {
 /** Returns the label of a leg in a waterfall. */
 export function describeLeg(leg: WriteLeg): string {
   const { part, step, node, sync } = leg;
-  const disk = `${node}'s disk, ${SYNCS[sync ?? 'this']}`;
+  const disk = `${node}'s disk, ${step === 'apply' ? 'queued syncs before applying' : SYNCS[sync ?? 'this']}`;
   const inside = step === 'request' ? 'To and inside' : 'Inside';
   const replies = step === 'apply' ? ', and the reply' : '';
   const labels: Record<WritePart, string> = {
@@ -45,5 +45,6 @@ function describeMessage({ step, node }: WriteLeg): string {
 function describeStalledWork({ step, sync }: WriteLeg): string {
   if (sync !== undefined) return 'A disk sync';
   if (['append', 'store', 'commit', 'apply'].includes(step)) return 'Processing';
-  return ['attempt', 'redirect', 'resend'].includes(step) ? 'A retry' : 'In transit';
+  if (['attempt', 'redirect', 'resend'].includes(step)) return 'A retry';
+  return `${step === 'acknowledge' ? 'Reply' : step === 'replicate' ? 'Entry' : 'Request'} in transit`;
 }

@@ -79,6 +79,12 @@ describe('the effect of a fault', () => {
     [
       'faults that start together',
       [{ after, ...DELAY }, slowDisk('$a')],
+      ['slower-writes', 'overlap'],
+      ['typical 3 s'],
+    ],
+    [
+      'faults on links that start together',
+      [{ after, ...DELAY }, { loss: { on: 'to $a', share: '1%' } }],
       ['slowdown-suspect', 'slowdown-suspect'],
       ['typical 3 s'],
     ],

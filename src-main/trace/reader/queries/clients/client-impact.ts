@@ -9,7 +9,7 @@ import { countOutcomesInRange, maxOperationNs } from './operations.ts';
 
 const WHOLE_RUN: TimeInterval = { fromNs: 0, toNs: Number.MAX_SAFE_INTEGER };
 /** A compare-and-set that found another value has failed, but the cluster did answer it. */
-const IS_ANSWERED = `(outcome = 'ok' OR (outcome = 'fail' AND error IS '${CAS_MISMATCH_ERROR}'))`;
+const IS_ANSWERED = `(outcome = 'ok' OR (outcome = 'fail' AND (log_index IS NOT NULL OR error IS '${CAS_MISMATCH_ERROR}')))`;
 /** SQLite short-circuits only conditions. As a plain value, this would read every row besides its index entry. */
 export const ANSWERED_FLAG = `CASE WHEN ${IS_ANSWERED} THEN 1 ELSE 0 END`;
 const ANSWERS = `SELECT completed_ns FROM operation INDEXED BY operation_by_completion WHERE ${IS_ANSWERED}`;
