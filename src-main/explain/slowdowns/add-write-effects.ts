@@ -11,14 +11,15 @@ import type {
 import type { Span } from '../../formats/model/lane-picture.ts';
 import { WINDOW_NS } from '../causes/time-windows.ts';
 import type { RunRows } from '../summary/find-incidents.ts';
-import { compareWrites, measureWrites, WRITES_MIN } from './compare-writes.ts';
+import { compareWrites, FEW_WRITES_MIN, measureWrites, WRITES_MIN } from './compare-writes.ts';
 import {
   describeEffectInRow,
   describeSlowdown,
   formatSlowdownTitle,
   sortLargestFirst,
 } from './describe-slowdowns.ts';
-import { addBaselines, findSlowdowns, type ComparedPeriod } from './find-slowdowns.ts';
+import { addBaselines, type ComparedPeriod } from './add-baselines.ts';
+import { findSlowdowns } from './find-slowdowns.ts';
 import { loadPeriods } from './load-periods.ts';
 import { summarizeCauses } from '../summary/cause-sentences.ts';
 import { narrowSuspects } from './slow-parts.ts';
@@ -39,7 +40,7 @@ export async function loadSlowdowns(ask: TraceQueryFunction, run: RunRows): Prom
   const { info, faults } = run;
   if (!hasWriteTimes(run) || info.operations === 0 || faults.length + run.periods.length === 0)
     return { periods: [], slowdowns: [] };
-  const periods = addBaselines(await loadPeriods(ask, run), info.simulated !== undefined);
+  const periods = addBaselines(await loadPeriods(ask, run), info);
   return { periods, slowdowns: await narrowSuspects(ask, findSlowdowns(periods, run), run) };
 }
 
@@ -67,19 +68,17 @@ export function addWriteEffects(
       slowdownRank: own[0] ? ranked.indexOf(own[0]) + 1 : null,
       isQuiet: own.length === 0 && isQuiet(incident),
       row: { ...incident.row, writes: describeEffectInRow(incident, own, run) },
-      why: narrowWhy(incident),
+      why: summarizeCauses({ ...incident, causes: selectEffectiveCauses(incident) }),
     };
   });
   return { incidents, slowdowns };
 }
 
-/** Of the faults that share a row, only those with an effect are its reason. */
-function narrowWhy(incident: Incident): Incident['why'] {
-  const slowing = incident.faults.filter(({ effect }) => effect.kind !== 'none' && effect.kind !== 'unknown');
-  const causes = incident.causes.filter(({ injected }) => slowing.some(({ id }) => injected.includes(id)));
-  return incident.kind === 'fault' && causes.length > 0
-    ? summarizeCauses({ ...incident, causes })
-    : incident.why;
+/** Of the faults that share a row without an outage, only those with an effect are its reason. */
+export function selectEffectiveCauses({ kind, faults, causes }: Incident): Incident['causes'] {
+  const harmful = faults.filter(({ effect }) => effect.kind !== 'none' && effect.kind !== 'unknown');
+  const effective = causes.filter(({ injected }) => harmful.some(({ id }) => injected.includes(id)));
+  return kind === 'fault' && effective.length > 0 ? effective : causes;
 }
 
 function hasWriteTimes({ info: { coverage, isMissingEvents } }: RunRows): boolean {
@@ -128,10 +127,12 @@ function judgeUnblamedFault(fault: Fault, { run, outages, periods, slowdowns }: 
   const free = periods.filter(
     (one) => overlaps(one, fault) && !slowdowns.some((slow) => overlaps(slow, one)),
   );
-  const getBaseline = ({ baseline }: ComparedPeriod): ComparedPeriod['baseline'] =>
-    baseline?.periods.some((one) => overlaps(one, fault)) ? undefined : baseline;
+  const getBaseline = ({ baseline, leader }: ComparedPeriod): ComparedPeriod['baseline'] =>
+    baseline?.periods.some((one) => overlaps(one, fault) || (run.info.zones && one.leader !== leader))
+      ? undefined
+      : baseline;
   const results = [...Map.groupBy(free, getBaseline)].flatMap(([baseline, alike]) =>
-    baseline ? compareWrites(measureWrites(alike), baseline) : [],
+    baseline ? compareWrites(measureWrites(alike.map((one) => omitAftermath(one, slowdowns))), baseline) : [],
   );
   // The end of a fault can cause an outage too, as when a member returns with a higher term.
   const reach = { fromNs: fault.fromNs, toNs: (fault.toNs ?? Infinity) + WINDOW_NS.faultShows };
@@ -145,6 +146,14 @@ function judgeUnblamedFault(fault: Fault, { run, outages, periods, slowdowns }: 
   if (isSuspect) return unknown('outage-suspect');
   if (results.some((result) => result !== 'same' && result !== 'few-writes')) return unknown('inconclusive');
   const isAloneOnly = slowdowns.some((slowdown) => overlaps(slowdown, fault));
+  // A fault can start to matter when the load or the members change, and then no time is comparable.
+  const slowMs = Math.min(...free.map((one) => getBaseline(one)?.slowMs.typical ?? Infinity));
+  if (
+    free.some(
+      (one) => !getBaseline(one) && one.stats.count >= FEW_WRITES_MIN && one.stats.getMs(0.5) >= slowMs,
+    )
+  )
+    return unknown('no-baseline');
   if (results.includes('same')) return { kind: 'none', isAloneOnly };
   if (free.some((one) => !getBaseline(one) && one.stats.count >= WRITES_MIN)) return unknown('no-baseline');
   if (isAloneOnly || [...run.periods, ...run.stalls].some((one) => overlaps(one, fault)))
@@ -154,6 +163,13 @@ function judgeUnblamedFault(fault: Fault, { run, outages, periods, slowdowns }: 
     writes.length > 0 ||
     (Boolean(setup.workload?.clients) && periods.some((one) => one.setup === setup && one.writes.length > 0));
   return unknown(free.length === 0 || free.some(isWriting) ? 'few-writes' : 'no-writes');
+}
+
+/** Leaves out the writes that queued behind those of a slowdown. */
+function omitAftermath(period: ComparedPeriod, slowdowns: readonly Slowdown[]): ComparedPeriod {
+  const last = slowdowns.findLast(({ toNs }) => toNs <= period.fromNs);
+  const calmNs = last ? last.toNs + 2 * (last.duringMs ?? 0) * 1e6 : 0;
+  return { ...period, writes: period.writes.filter(({ atNs }) => atNs >= calmNs) };
 }
 
 /** Returns the incident of the slowdown's last fault, or else the one with which the slowdown began. */

@@ -11,8 +11,24 @@ const DRASTIC = { factor: 5, addedMs: 25 };
 const SLICES = 5;
 /** Real processes share their machine with other work, so they need a larger change. */
 const LIMITS = {
-  simulated: { addedMs: 5, tailAddedMs: 10, tailShare: 0.002, tailSlices: 3, rateShare: 1 / 2, hiccupMs: 25 },
-  real: { addedMs: 10, tailAddedMs: 40, tailShare: 0.05, tailSlices: 4, rateShare: 1 / 4, hiccupMs: 250 },
+  simulated: {
+    addedMs: 5,
+    tailAddedMs: 10,
+    tailShare: 0.002,
+    tailSlices: 3,
+    rateShare: 1 / 2,
+    hiccupMs: 25,
+    doubtFactor: 1.05,
+  },
+  real: {
+    addedMs: 10,
+    tailAddedMs: 40,
+    tailShare: 0.05,
+    tailSlices: 4,
+    rateShare: 1 / 4,
+    hiccupMs: 250,
+    doubtFactor: 1.25,
+  },
 };
 
 /** On a busy machine, the median of one quiet period can reach the p80 of another. */
@@ -171,15 +187,16 @@ function hasFewerWrites(during: WriteStats, before: Baseline): boolean {
 
 /** True for a change that is too small or too brief to report, but that makes "no effect" doubtful. */
 function isSomewhatWorse(during: WriteStats, before: Baseline): boolean {
-  const { addedMs, hiccupMs, rateShare } = before.limits;
+  const { addedMs, hiccupMs, rateShare, doubtFactor } = before.limits;
   const [median, usual] = [during.getMs(0.5), before.getMs(0.5)];
   return (
-    median >= Math.max(1.25 * usual, usual + addedMs) ||
+    median >= Math.max(doubtFactor * usual, usual + addedMs) ||
     median >= Math.max(2 * usual, usual + addedMs / 2) ||
     during.getMs(0.9) >= before.slowMs.tail ||
     selectSlow(during, 2 * before.getMs(0.99) + hiccupMs).share > 0 ||
     during.unacknowledgedShare > 2 * before.unacknowledgedShare ||
-    during.perSecond < 1.4 * rateShare * before.perSecond
+    (Boolean(during.periods[0]?.setup.workload?.clients) &&
+      during.perSecond < 1.4 * rateShare * before.perSecond)
   );
 }
 

@@ -18,7 +18,7 @@ const UNKNOWN_EFFECTS: Readonly<Record<UnknownEffectReason, string>> = {
   'not-recorded': '',
   'no-writes': 'Effect unknown: no client was writing.',
   'few-writes': 'Effect unknown: too few writes to judge.',
-  'no-baseline': 'Effect unknown: no time without it had the same workload.',
+  'no-baseline': 'Effect unknown: the run has no comparable time without it.',
   overlap: 'Effect unknown: it overlapped another incident.',
   'outage-suspect': 'It may have contributed to an outage.',
   'slowdown-suspect': 'It may have contributed to a slowdown.',

@@ -3,27 +3,20 @@ import { getFaultEffect, isIdleFault } from '../../api/index.ts';
 import type { FaultRow, Slowdown } from '../../api/index.ts';
 import { getTotalDurationNs, type TimeInterval } from '../../trace/model/time-intervals.ts';
 import type { RunRows } from '../summary/find-incidents.ts';
-import { describeFaultEffect } from '../wording/faults.ts';
+import { describeFaultEffect, formatFaultTitle } from '../wording/faults.ts';
 import {
   compareWrites,
-  FEW_WRITES_MIN,
   isDrasticallySlower,
   isEquallySlow,
   isSlow,
   SLOWDOWN_KINDS,
   measureWrites,
   selectSlow,
-  toBaseline,
   WRITES_MIN,
 } from './compare-writes.ts';
 import type { Baseline, WriteStats } from './compare-writes.ts';
 import type { Period } from './load-periods.ts';
-
-export interface ComparedPeriod extends Period {
-  readonly stats: WriteStats;
-  /** Undefined if no other period with its setup has enough writes. */
-  readonly baseline: Baseline | undefined;
-}
+import type { ComparedPeriod } from './add-baselines.ts';
 
 /** Consecutive periods that are clearly slow, and from which a slowdown is extended in both directions. */
 interface Seed {
@@ -42,40 +35,6 @@ interface Side {
   readonly beyond: ComparedPeriod | undefined;
 }
 
-/**
- * The baseline of a period is the last normal time without faults, or else the first time without faults, or else
- * the fastest time.
- */
-export function addBaselines(periods: readonly Period[], isSimulated: boolean): ComparedPeriod[] {
-  const measured = periods.map((period) => ({ ...period, stats: measureWrites([period]) }));
-  return [...Map.groupBy(measured, ({ setup }) => setup).values()].flatMap((alike) => {
-    const usable = alike.filter(({ stats }) => stats.count >= FEW_WRITES_MIN);
-    const large = usable.filter(({ stats }) => stats.count >= WRITES_MIN);
-    const [fastest] = large.toSorted((a, b) => a.stats.getMs(0.5) - b.stats.getMs(0.5));
-    const calm = [...large, ...usable].find(({ faults }) => faults.length === 0);
-    const isCalmBetter =
-      calm && (!fastest || large.includes(calm) || 2 * calm.stats.getMs(0.5) < fastest.stats.getMs(0.5));
-    const first = isCalmBetter ? calm : fastest;
-    let current = first && toBaseline(first.stats, isSimulated);
-    return alike.map((period) => {
-      const baseline = period === first ? undefined : current;
-      if (baseline && period.faults.length === 0 && isNewNormal(period.stats, baseline)) {
-        const perSecond = Math.min(baseline.perSecond, period.stats.perSecond);
-        current = toBaseline({ ...period.stats, perSecond }, isSimulated);
-      }
-      return { ...period, baseline };
-    });
-  });
-}
-
-function isNewNormal(stats: WriteStats, baseline: Baseline): boolean {
-  return (
-    stats.count >= WRITES_MIN &&
-    stats.getMs(0.95) < baseline.slowMs.tail &&
-    !isSlow(compareWrites(stats, baseline))
-  );
-}
-
 /** Returns the slowdowns in time order. They do not overlap. */
 export function findSlowdowns(periods: readonly ComparedPeriod[], run: RunRows): Slowdown[] {
   const taken = new Set<ComparedPeriod>();
@@ -83,8 +42,9 @@ export function findSlowdowns(periods: readonly ComparedPeriod[], run: RunRows):
   // Other faults can cut the time of one fault into periods that are each too short to judge.
   const pooled = run.faults
     .map((fault) => periods.filter(({ faults }) => faults.includes(fault)))
-    .filter((some) => some.length > 1 && some[0]?.setup === some.at(-1)?.setup);
+    .filter((some) => some.length > 1 && some[0]?.setup === some.at(-1)?.setup && !isNormalAlone(some));
   for (const groups of [periods.map((period) => [period]), pooled]) {
+    if (groups === pooled) slowdowns.push(...findRepeated(periods, taken, run));
     const isFree = (some: readonly ComparedPeriod[]): boolean => !some.some((one) => taken.has(one));
     const seeds = groups.filter(isFree).flatMap((some) => toSeed(some, run) ?? []);
     // The largest period is the best sample. The shortest fault is the closest fit.
@@ -109,6 +69,52 @@ export function findSlowdowns(periods: readonly ComparedPeriod[], run: RunRows):
     }
   }
   return slowdowns.sort((a, b) => a.fromNs - b.fromNs);
+}
+
+/** True if the slow writes during a fault are confined to the times in which further faults were active. */
+function isNormalAlone(periods: readonly ComparedPeriod[]): boolean {
+  const fewest = Math.min(...periods.map(({ faults }) => faults.length));
+  const alone = measureWrites(periods.filter(({ faults }) => faults.length === fewest));
+  const slowMs = periods[0]?.baseline?.slowMs.tail ?? Infinity;
+  return (
+    alone.count >= WRITES_MIN &&
+    selectSlow(alone, slowMs).share < selectSlow(measureWrites(periods), slowMs).share / 4
+  );
+}
+
+/** Finds the slowdowns of faults that recur, and are each too short to judge. Adds their periods to `taken`. */
+function findRepeated(
+  periods: readonly ComparedPeriod[],
+  taken: Set<ComparedPeriod>,
+  run: RunRows,
+): Slowdown[] {
+  const series = [...Map.groupBy(run.faults, (fault) => formatFaultTitle(fault)).values()];
+  return series
+    .filter(({ length }) => length > 1)
+    .flatMap((alike) => {
+      const isActive = ({ faults }: Period): boolean => faults.some((fault) => alike.includes(fault));
+      const all = periods.slice(periods.findIndex(isActive), periods.findLastIndex(isActive) + 1);
+      if (all.some((one) => taken.has(one) || one.setup !== all[0]?.setup)) return [];
+      const seed = toSeed(all.filter(isActive), run);
+      const between = measureWrites(all.filter((one) => !isActive(one)));
+      if (seed?.kind !== 'typical' || isEquallySlow(between, seed.stats, seed.kind, seed.baseline) !== false)
+        return [];
+      for (const period of all) taken.add(period);
+      // Another series of faults may have the same times.
+      const rivals = series.filter(
+        (other) =>
+          seed.periods.every(
+            ({ faults, writes }) => writes.length === 0 || faults.some((fault) => other.includes(fault)),
+          ) && other.length > 1,
+      );
+      const ids = rivals.flat().map(({ id }) => id);
+      const isClear = new Set(rivals.flat().map(describeFaultEffect)).size === 1;
+      return {
+        ...measureSlowdown(seed.periods, seed),
+        faults: isClear ? ids : [],
+        suspects: isClear ? [] : ids,
+      };
+    });
 }
 
 function getSpan(periods: readonly Period[]): TimeInterval {
@@ -173,12 +179,16 @@ function attribute(
   const core = [...left.slow.toReversed(), ...seed.periods, ...right.slow];
   const seen = [...new Set(core.flatMap(({ faults }) => faults))].filter((one) => mayAffectWrites(one, run));
   const active = seen.filter((fault) => core.every(({ faults }) => faults.includes(fault)));
-  const fits = (fault: FaultRow, { beyond }: Side): boolean => beyond?.faults.includes(fault) === false;
+  // If the leader changed too, the end of a fault is no evidence.
+  const fits = (fault: FaultRow, side: Side): boolean =>
+    side.beyond?.faults.includes(fault) === false &&
+    (side === left || side.beyond.leader === core.at(-1)?.leader);
   const score = (fault: FaultRow): number => Number(fits(fault, left)) + Number(fits(fault, right));
   const bestScore = Math.max(0, ...active.map(score));
   const best = active.filter((fault) => score(fault) === bestScore);
   const isCovered = ({ faults }: Period): boolean => best.some((fault) => faults.includes(fault));
-  const leader = left.beyond && findNewLeader(left.beyond.fromNs, getSpan(core).fromNs, run);
+  const leader =
+    left.beyond?.leader === undefined || left.beyond.leader === core[0]?.leader ? undefined : core[0]?.leader;
   // A new leader can be slower by itself, for example in a distant zone.
   const isShown = leader === undefined ? bestScore > 0 : best.some((fault) => fits(fault, right));
   const isBlamed = isShown && new Set(best.map(describeFaultEffect)).size === 1;
@@ -191,13 +201,6 @@ function attribute(
     suspects: isBlamed ? [] : ids,
     ...(leader !== undefined && { leader }),
   };
-}
-
-function findNewLeader(beforeNs: number, atNs: number, { elections }: RunRows): string | undefined {
-  const [earlier, later] = [beforeNs, atNs].map(
-    (ns) => elections.findLast((one) => one.electedNs <= ns)?.leader,
-  );
-  return earlier === undefined || earlier === later ? undefined : later;
 }
 
 function measureSlowdown(members: readonly Period[], seed: Seed): Omit<Slowdown, 'faults' | 'suspects'> {

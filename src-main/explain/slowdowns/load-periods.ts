@@ -23,6 +23,7 @@ interface Setup {
 
 export interface Period extends TimeInterval {
   readonly setup: Setup;
+  readonly leader: string | undefined;
   readonly faults: readonly FaultRow[];
   /** The writes that were invoked in it, in that order, except those that ran into an outage. */
   readonly writes: readonly Write[];
@@ -74,6 +75,7 @@ export async function loadPeriods(ask: TraceQueryFunction, run: RunRows): Promis
     return {
       ...range,
       setup: setups.findLast(({ fromNs }) => fromNs <= range.fromNs) ?? setups[0],
+      leader: elections.findLast(({ electedNs }) => electedNs <= range.fromNs)?.leader,
       faults: faults.filter((fault) => isActiveAt(fault, range.fromNs)),
       writes: timings[at] ? listWrites(timings[at], range.toNs, gapNs, endNs) : [],
     };

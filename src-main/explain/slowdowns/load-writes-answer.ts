@@ -46,7 +46,11 @@ export async function loadWritesAnswer(ask: TraceQueryFunction, known?: RunIncid
     headline: title,
     sentence: sentences.filter(Boolean).join(' '),
     slowdown: largest ? { fromNs: largest.fromNs, toNs: largest.toNs } : null,
-    tails: slowdowns.flatMap(({ fromNs, tail }) => (tail ? { fromNs, quantile: 1 - tail.share / 2 } : [])),
+    tails: slowdowns.flatMap(({ fromNs, toNs, durationMs, tail, faults }) => {
+      // A recurring fault slows only the writes of its own times.
+      const share = tail?.share ?? (faults.length > 1 ? (durationMs * 1e6) / (toNs - fromNs) : 1);
+      return share < 0.99 ? { fromNs, quantile: 1 - share / 2 } : [];
+    }),
   };
 }
 

@@ -19,6 +19,7 @@ import { getMessageTypeInfo } from '../../trace/model/protocols/protocols.ts';
 import { describeIncident, InvalidTimersError, modelLogs } from './model-logs.ts';
 import { loadObservedDelays } from './observed-delays.ts';
 import { listRecordedScenarios } from './recorded-scenarios.ts';
+import { selectEffectiveCauses } from '../../explain/slowdowns/add-write-effects.ts';
 
 /** The run has no incident with the requested number. */
 export class UnknownIncidentError extends NoModelError {}
@@ -134,8 +135,9 @@ async function modelRecording(
     names: Object.fromEntries(readDisplayNames(info.options)),
     description: famous?.mechanism ?? (isScenario ? `In one run: ${what}` : what),
     cause:
-      worst?.causes.find(({ injected }) => injected.length === 0 || injected.some((id) => !idle.includes(id)))
-        ?.kind ?? null,
+      (worst && selectEffectiveCauses(worst))?.find(
+        ({ injected }) => injected.length === 0 || injected.some((id) => !idle.includes(id)),
+      )?.kind ?? null,
     observed: isScenario ? null : { ms, isLowerBound: isEndless },
     skippedMs: recorded.getSkippedMs(outages),
     isEndless,

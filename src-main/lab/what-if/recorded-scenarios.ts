@@ -13,7 +13,13 @@ import { omitDefaultOptions } from '../../scenarios/options.ts';
 import { readProfile } from '../../scenarios/profile.ts';
 import { scenarioSchema } from '../../scenarios/scenario.ts';
 import { loadScenarioEvents } from '../reruns/recorded-scenario.ts';
-import { IDLE_FAULTS_ASSUMPTION, omitIdleEvents, omitIdleSteps } from './idle-faults.ts';
+import {
+  IDLE_FAULTS_ASSUMPTION,
+  LATER_FAULTS_ASSUMPTION,
+  listLaterQuietFaults,
+  omitIdleEvents,
+  omitIdleSteps,
+} from './idle-faults.ts';
 import { excerptRun, type RunExcerpt } from './run-excerpt.ts';
 
 interface RecordedScenarios extends Pick<RunExcerpt, 'getSkippedMs'> {
@@ -41,7 +47,8 @@ export async function listRecordedScenarios(
   suitsAnyTimeout: boolean,
   unsent: readonly string[],
 ): Promise<RecordedScenarios> {
-  const events = omitIdleEvents(await loadScenarioEvents(ask), unsent);
+  const later = listLaterQuietFaults(only, incidents);
+  const events = omitIdleEvents(await loadScenarioEvents(ask), unsent, later);
   const getStartNs = ({ atNs, faults }: Incident): number =>
     Math.min(atNs, ...faults.map((one) => one.fromNs));
   const next =
@@ -85,6 +92,7 @@ export async function listRecordedScenarios(
     const problem = scenarioSchema.safeParse(timed).error?.issues[0]?.message;
     if (problem !== undefined && written === undefined) throw new Error(`${problem}.`);
     const idle = faults.some((fault) => isIdleFault(fault, unsent)) ? [IDLE_FAULTS_ASSUMPTION] : [];
+    if (later.length > 0) idle.push(LATER_FAULTS_ASSUMPTION);
     return {
       ...range,
       getSkippedMs: excerpt.getSkippedMs,

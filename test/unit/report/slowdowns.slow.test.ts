@@ -9,6 +9,10 @@ import { diagnoseScenario, queryScenario } from '../../outages/simulate-scenario
 
 const DELAY = { delay: { on: 'all', by: '40ms' } };
 const slowDisk = (node: string) => ({ slowDisk: { node, write: '40ms' } });
+const DRIFT = { clockDrift: { node: 'n1', rate: 1.001 } };
+const compareAndSet = (from: number) => ({
+  repeat: { times: 30, every: '50ms', steps: [{ cas: { key: 'x', from, to: 1 } }] },
+});
 const workload = { clients: 4, perSecond: 40 };
 
 function compose(steps: object[], profile = 'etcd'): object {
@@ -136,6 +140,39 @@ describe('the effect of a fault', () => {
       ['slower-writes'],
       ['typical 4 s'],
     ],
+    [
+      'a fault that matters once a member has left',
+      [
+        { after, ...slowDisk('$a') },
+        { after, remove: '$b' },
+      ],
+      ['no-baseline'],
+      [],
+    ],
+    [
+      'a short fault that recurs during a decoy',
+      [
+        { after, ...DRIFT },
+        {
+          after,
+          repeat: { times: 4, every: '700ms', steps: [{ delay: { on: 'all', by: '10ms' }, for: '300ms' }] },
+        },
+      ],
+      ['none', ...Array(4).fill('slower-writes')],
+      ['typical 1 s'],
+    ],
+    [
+      'compare-and-sets that find another value',
+      [
+        { workload: { clients: 0 } },
+        { put: { key: 'x', value: 1 } },
+        compareAndSet(1),
+        DRIFT,
+        compareAndSet(7),
+      ],
+      ['none'],
+      [],
+    ],
     ['a short fault', [{ after, ...slowDisk('$a'), for: '200ms' }], ['few-writes'], []],
     ['a small delay', [{ after, delay: { on: 'all', by: '2ms' } }], ['inconclusive'], []],
     ['only reads', [{ workload: { ...workload, readRatio: 1 } }, { after, ...DELAY }], ['no-writes'], []],
@@ -145,6 +182,39 @@ describe('the effect of a fault', () => {
     expect(
       summary.slowdowns.map(({ kind, durationMs }) => `${kind} ${Math.round(durationMs / 1e3)} s`),
     ).toEqual(slowdowns);
+  });
+
+  it.each([
+    ['n3', DRIFT, 'n1'],
+    ['n1', slowDisk('n1'), 'n3'],
+  ])(
+    'is unknown under the leader %s if only another zone leads without the fault',
+    async (first, fault, second) => {
+      const zones = { nodes: { a: ['n1', 'n2'], b: ['n3'] }, roundTrips: { a: { b: '80ms' } }, clients: 'a' };
+      const steps = [
+        { transfer: first, refused: 'allowed' },
+        { wait: `${first} is leader` },
+        { ...fault, for: '3s' },
+        { after: '3s', transfer: second },
+      ];
+      const { summary } = await diagnoseScenario(
+        { ...compose(steps), cluster: { nodes: 3, profile: 'etcd', zones } },
+        1,
+      );
+      expect(listEffects(summary)).toEqual(['no-baseline']);
+    },
+  );
+
+  it('is not placed on rare CPU stalls', async () => {
+    const rare = { cpuStall: { node: '$leader', busy: '100ms', every: '5s' } };
+    const { summary } = await diagnoseScenario(
+      compose([
+        { after, ...rare },
+        { after, ...slowDisk('$leader') },
+      ]),
+      1,
+    );
+    expect(summary.slowdowns).toMatchObject([{ part: 'leader-disk' }]);
   });
 
   it.each([

@@ -1,7 +1,7 @@
 /** Reassigns the time of a write during which a node was paused or stalling, or no leader could commit. */
 import type { NodeId } from '../../../consensus/replica.ts';
 import type { Nanoseconds } from '../events.ts';
-import type { TimeInterval } from '../time-intervals.ts';
+import { getTotalDurationNs, type TimeInterval } from '../time-intervals.ts';
 import { splitLeg, type Claim } from './path-builder.ts';
 import type { WriteLeg, WritePart } from './write-path.ts';
 
@@ -30,8 +30,18 @@ const IDLE_PARTS: readonly WritePart[] = [
   'send-queue',
   'unknown',
 ];
-/** A leg keeps its part if stalls cannot have taken this share of it. */
-const STALLED_SHARE_MIN = 0.2;
+/** A write keeps its parts if stalls cannot have taken this share of it. */
+const STALLED_SHARE_MIN = 0.5;
+/** Stalls that hit less than this share of the writes cannot have delayed a typical one. */
+const HIT_SHARE_MIN = 0.2;
+
+/** Leaves out the stalls that are too rare to matter to the typical writes, which took `ns`. */
+export function omitRareStalls(interruptions: Interruptions, ns: Nanoseconds): Interruptions {
+  const stalls = interruptions.stalls.filter(
+    ({ busyNs, everyNs }) => (busyNs + ns) / everyNs >= HIT_SHARE_MIN,
+  );
+  return { ...interruptions, stalls };
+}
 
 export function applyInterruptions(
   legs: readonly WriteLeg[],
@@ -44,6 +54,12 @@ export function applyInterruptions(
         .filter(({ fromNs, toNs }) => fromNs < leg.toNs && toNs > leg.fromNs)
         .map(({ fromNs, toNs, node = null }) => ({ fromNs, toNs, part, node })),
     );
+  const ns = getTotalDurationNs(legs);
+  const active = stalls.filter((stall) =>
+    legs.some((leg) => waitsFor(leg, stall) && stall.fromNs < leg.toNs && stall.toNs > leg.fromNs),
+  );
+  const stalledNsMax = active.reduce((sum, { busyNs, everyNs }) => sum + Math.ceil(ns / everyNs) * busyNs, 0);
+  const possible = stalledNsMax >= ns * STALLED_SHARE_MIN ? active : [];
   return legs
     .flatMap((leg) =>
       claim(
@@ -59,7 +75,7 @@ export function applyInterruptions(
       claim(
         leg,
         'cpu-stall',
-        stalls.filter((stall) => mayBeStalled(leg, stall)),
+        possible.filter((stall) => mayBeStalled(leg, stall)),
       ),
     );
 }
@@ -69,7 +85,5 @@ function waitsFor(leg: WriteLeg, { node }: NodeInterval): boolean {
 }
 
 function mayBeStalled(leg: WriteLeg, stalls: CpuStalls): boolean {
-  if (leg.part === 'paused' || leg.part === 'no-leader' || !waitsFor(leg, stalls)) return false;
-  const ns = leg.toNs - leg.fromNs;
-  return Math.ceil(ns / stalls.everyNs) * stalls.busyNs >= ns * STALLED_SHARE_MIN;
+  return leg.part !== 'paused' && leg.part !== 'no-leader' && waitsFor(leg, stalls);
 }

@@ -88,6 +88,15 @@ it.each(['partition: { isolate: leader }', 'pause: leader'])(
   },
 );
 
+it('neither blames a harmless fault for a slowdown, nor measures from its start', async () => {
+  const model = await modelSteps(
+    `{ workload: { clients: 4, perSecond: 40 } }, { after: 1s, slowApply: follower, for: 1s }, { delay: { on: all, by: 30ms }, for: 4s },
+      { after: 3990ms, clockDrift: { node: n1, rate: 1.001 } }`,
+  );
+  expect(model).toMatchObject({ isSlowdown: true, cause: 'network' });
+  expect(model.scenarios[0].text).not.toMatch(/drift/i);
+});
+
 it('compares slow writes despite a harmless transfer', async () => {
   const steps = '{ slowDisk: { node: followers, write: 150ms }, for: 3s }, { after: 8s, transfer: follower }';
   expect(await modelSteps(steps)).toMatchObject({ isSlowdown: true, incident: 1 });

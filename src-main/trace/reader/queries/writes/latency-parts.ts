@@ -27,7 +27,11 @@ export function queryLatencyParts(
   const ranked = rank(`outcome = 'ok'`);
   const unacknowledged = rank(UNACKNOWLEDGED, Number(trace.shared));
   const between = (from: number, to: number): WriteSample | null =>
-    followSample(trace, ranked.slice(Math.floor(ranked.length * from), Math.ceil(ranked.length * to)));
+    followSample(
+      trace,
+      ranked.slice(Math.floor(ranked.length * from), Math.ceil(ranked.length * to)),
+      from > 0,
+    );
   return {
     acknowledged: ranked.length,
     typical: between(0.45, 0.55),
@@ -41,7 +45,11 @@ export function queryLatencyParts(
 }
 
 /** Follows acknowledged writes that are evenly spaced among `keys`. */
-function followSample(trace: QueryableTrace, keys: readonly number[]): WriteSample | null {
+function followSample(
+  trace: QueryableTrace,
+  keys: readonly number[],
+  isTypical: boolean,
+): WriteSample | null {
   const count = Math.min(keys.length, FOLLOWED_MAX);
   const chosen = Array.from(
     { length: count },
@@ -51,7 +59,8 @@ function followSample(trace: QueryableTrace, keys: readonly number[]): WriteSamp
   const example = writes[Math.floor(count / 2)];
   if (example === undefined) return null;
   const totalNs = writes.reduce((ns, { invokedNs, completedNs }) => ns + completedNs - invokedNs, 0);
-  return { count, meanNs: totalNs / count, parts: sumParts(readWriteLegs(trace, writes)), example };
+  const legs = readWriteLegs(trace, writes, isTypical && count > 2 ? totalNs / count : undefined);
+  return { count, meanNs: totalNs / count, parts: sumParts(legs), example };
 }
 
 function readWrites(trace: QueryableTrace, keys: readonly number[]): OperationRow[] {

@@ -2,7 +2,11 @@
 import type { TraceEvent } from '../../../model/events.ts';
 import type { OperationLifecycle } from '../../../model/queries/lifecycles.ts';
 import { recordsDecisions } from '../../../model/rounds/attempt-tracker.ts';
-import { applyInterruptions, type Interruptions } from '../../../model/writes/interruptions.ts';
+import {
+  applyInterruptions,
+  omitRareStalls,
+  type Interruptions,
+} from '../../../model/writes/interruptions.ts';
 import { PathBuilder } from '../../../model/writes/path-builder.ts';
 import type { CompletedWrite, WriteLeg, WritePath } from '../../../model/writes/write-path.ts';
 import type { QueryableTrace } from '../../queryable-trace.ts';
@@ -31,10 +35,18 @@ export function readWritePath(trace: QueryableTrace, operation: OperationLifecyc
   return { legs, meanwhile: meanwhile.filter(({ node }) => !awaited.includes(node)) };
 }
 
-/** Returns the legs of each write, or no lists if the trace cannot show them. */
-export function readWriteLegs(trace: QueryableTrace, writes: readonly CompletedWrite[]): WriteLeg[][] {
+/**
+ * Returns the legs of each write, or no lists if the trace cannot show them.
+ *
+ * @param typicalNs Their latency, if they are several typical writes.
+ */
+export function readWriteLegs(
+  trace: QueryableTrace,
+  writes: readonly CompletedWrite[],
+  typicalNs = Infinity,
+): WriteLeg[][] {
   if (!showsWritePaths(trace)) return [];
-  const interruptions = readInterruptions(trace);
+  const interruptions = omitRareStalls(readInterruptions(trace), typicalNs);
   return writes.map((write) => followWrite(trace, write, interruptions).legs);
 }
 
