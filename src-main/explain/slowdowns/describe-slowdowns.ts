@@ -165,13 +165,19 @@ export function addSlowdownsToEffect(
 /** Returns the one line that names the faults without an effect, and all others that have no row. */
 export function describeQuietFaults(incidents: readonly Incident[], run: RunRows): string {
   const titles = new Map(run.faults.map((fault) => [fault.id, formatFaultTitle(fault)]));
-  const quiet = incidents.flatMap(({ isQuiet, faults, number }) =>
+  const quiet = incidents.flatMap(({ isQuiet, kind, faults, number }) =>
     faults
-      .filter(({ effect }) => isQuiet || (effect.kind === 'none' && faults.length > 1))
+      .filter(
+        ({ effect }) =>
+          isQuiet ||
+          (faults.length > 1 &&
+            (effect.kind === 'none' ||
+              (kind === 'fault' && effect.kind === 'unknown' && effect.reason === 'overlap'))),
+      )
       .map(({ id, effect }) => ({ effect, name: `${titles.get(id)} (incident ${number})` })),
   );
   const groups = Map.groupBy(quiet, ({ effect }) => {
-    if (effect.kind !== 'none') return 'Effect hidden by another incident';
+    if (effect.kind !== 'none') return 'Effect hidden by a slowdown or an outage';
     return `No measured effect on writes${effect.isAloneOnly ? ' by itself' : ''}`;
   });
   return [...groups]

@@ -1,4 +1,4 @@
-/** Removes from a model the faults on messages that its run never sent, so that they cannot change the answer. */
+/** Removes from a model the faults that did not matter in its run, so that they cannot change the answer. */
 import { haltsNode, isIdleFault, type Incident, type TraceEvent } from '../../api/index.ts';
 import { omitActions, type ScenarioDraft } from '../../experiments/what-if/scenario-draft.ts';
 import { listFaultsInStep } from '../../scenarios/language/step.ts';
