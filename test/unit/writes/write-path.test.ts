@@ -109,6 +109,16 @@ it('includes the wait for a new leader', async () => {
   expect(msOf(write, 'unknown')).toBe(0);
 });
 
+it('lists the committed entry after many retries at an isolated leader', async () => {
+  const write = await follow([{ partition: { isolate: 'n1' } }, { pause: 'n2', for: '7s' }, put], {
+    cluster: { options: { checkQuorum: false } },
+  });
+  expect(write.entries.map(({ moments }) => moments.some(({ stage }) => stage === 'committed'))).toEqual([
+    false,
+    true,
+  ]);
+});
+
 it.each(['n1', 'n2'])('gives a pause of %s to that node', async (node) => {
   const write = await follow([{ kill: 'n3' }, { pause: node, for: '120ms' }, put]);
   expect(write.sentence).toContain(`waiting for ${node}, which was paused`);

@@ -66,16 +66,15 @@ export function queryOperationLifecycle(
  * a retried operation again. Client sessions ensure that only one of them takes effect.
  */
 function entriesOf(trace: QueryableTrace, id: OperationId, events: readonly TraceEvent[]): EntryLifecycle[] {
-  const stories: EntryLifecycle[] = [];
-  for (const event of events) {
-    if (event.kind !== 'append' && event.kind !== 'accept' && event.kind !== 'revealed') continue;
-    if (event.entries === undefined) continue;
-    if (stories.length === ENTRIES_MAX) break;
-    const at = event.entries.findIndex((entry) => entry.id === id);
-    const story = queryEntryLifecycle(trace, { index: event.first + at, term: event.term });
-    if (story !== null) stories.push(story);
-  }
-  return stories;
+  const all = events.flatMap((event) => {
+    if (event.kind !== 'append' && event.kind !== 'accept' && event.kind !== 'revealed') return [];
+    if (event.entries === undefined) return [];
+    return { index: event.first + event.entries.findIndex((entry) => entry.id === id), term: event.term };
+  });
+  // Many retries at an isolated leader must not displace the entry that was committed.
+  const shown =
+    all.length > ENTRIES_MAX ? all.filter((one) => one === all.find(({ term }) => term === one.term)) : all;
+  return shown.slice(-ENTRIES_MAX).flatMap((entry) => queryEntryLifecycle(trace, entry) ?? []);
 }
 
 function missingOf(
