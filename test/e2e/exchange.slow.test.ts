@@ -228,8 +228,9 @@ inOneWindow('desktop', 'exporting and importing a trace', (look) => {
     await drop(page, ...logs);
     await page.getByRole('heading', { name: 'etcd: ada, bob, eve' }).waitFor({ timeout: WAIT_MS });
     // The answer needs no click, and the details of the import stay folded.
-    const headline = page.getByRole('heading', { name: /^etcd .*leader.*\bada\b/ });
+    const headline = page.getByRole('heading', { name: /^etcd .*leader/ });
     await headline.waitFor({ timeout: WAIT_MS });
+    await expect.poll(() => page.getByRole('main').innerText()).toMatch(/^etcd .*leader.*\n+[^.]*\bada\b/m);
     const file = page.getByText(/^ada\.log: etcd 3\.5\.9/);
     await expect.poll(() => file.isVisible()).toBe(false);
     await page.getByText('How these logs were read').click();
