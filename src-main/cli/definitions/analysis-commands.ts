@@ -73,6 +73,7 @@ function addWhatIfCommand(program: LabCommand): void {
     .option('--trials <count>', `the runs of each setting (default: ${simulation}, or ${real} with --system)`)
     .option('--out <folder>', 'save the experiment, its trials and the answer');
   addInputOptions(command)
+    .details('the ranges, the assumptions and the error of the model')
     .option('--json', 'print the answer as one JSON object')
     .examples(
       'what-if logs/',

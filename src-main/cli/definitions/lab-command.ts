@@ -44,6 +44,11 @@ export class LabCommand extends Command {
     return this.option('--json', 'print the result as one JSON object');
   }
 
+  /** Adds `--details`. `what` names the parts of the result that only this flag prints. */
+  details(what: string): this {
+    return this.option('--details', `also print ${what}`);
+  }
+
   /** Keeps a renamed flag working, hidden from the help. A former switch sets the current flag to `implied`. */
   formerFlag(flags: string, current: string, implied?: string): this {
     const description = `an older name for \`${implied === undefined ? current : `${current} ${implied}`}\``;

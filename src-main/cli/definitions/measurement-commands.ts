@@ -55,6 +55,7 @@ function addExperimentCommand(program: LabCommand): void {
     .option('--shard <i/n>', 'run only part I of N, such as 3/8, and write it to the folder given by --out')
     .option('--submit <scheduler>', 'submit the missing shards and a merge job to a scheduler: slurm')
     .option('--shards <n>', 'with --submit: the number of shards')
+    .details('every measure, the confidence intervals and the statistical tests')
     .json()
     .examples(
       'experiment election-latency --trials 1000',
@@ -111,7 +112,7 @@ function addPlanCommand(program: LabCommand): void {
     .option('--stall <duration>', "show whether one stall of the leader's disk causes an election")
     .option('--trials <count>', 'the simulated crashes for each row', String(PLAN_TRIALS))
     .option('--out <folder>', 'save the experiments behind the plan, to run them on a real system')
-    .option('--details', 'also print the assumptions and each comparison with real servers')
+    .details('the cluster sizes, the assumptions and each comparison with real servers')
     .option('--json', 'print the plan as JSON')
     .examples('plan --zones a=1,b=1,c=1 --rtt 2ms', 'plan --system consul --zones a=2,b=2,c=1 --rtt 40ms')
     .manual('choose-timeouts')

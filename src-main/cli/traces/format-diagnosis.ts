@@ -23,8 +23,8 @@ import { wrapLines } from '../wrap-lines.ts';
 import { toDisplayNames } from '../../trace/model/display-names.ts';
 import { measureColumns, padToColumns } from '../../text/measure-columns.ts';
 import { COLUMN_GAP, joinCells } from '../table.ts';
+import { COLUMNS } from '../format-answer.ts';
 
-const COLUMNS = 100;
 const LINES = 40;
 const TABLE_LINES_MAX = 15;
 /** No real headline or outcome is this long. */
