@@ -5,9 +5,10 @@
 const ONE_GROUP_DEFINITIONS = {
   unavailable:
     'the total time in [outages](outages.md) from the first election until the end of the trial. 0 is a result. With many groups, it is the time in which any range had an outage',
-  leaderless: 'the time from when a leader could last commit until the next commit by any node',
+  leaderless:
+    'the time from when a leader could last commit until the next commit by any node. If a new leader ends this outage, it is a failover',
   election:
-    'the time from when a leader could last commit until a new leader is elected; equal to `detection` plus `campaign`',
+    'the time from when a leader could last commit until a new leader is elected; equal to `detection` plus `campaign`. A failover also includes `firstCommit`',
   detection:
     'the time from the loss of the leader until the first node becomes a candidate or, with PreVote, starts the pre-vote that leads to a candidacy',
   campaign: 'the time from the first candidacy until a leader is elected',
@@ -16,7 +17,7 @@ const ONE_GROUP_DEFINITIONS = {
   downtime:
     'the longest wait between two acknowledgements around the election, counting only time in which an operation was in flight',
   outage:
-    'the time from the loss of the leader (in basic Paxos, from the last fault) until an operation that started afterwards is acknowledged',
+    'the time from the loss of the leader (in basic Paxos, from the last fault) until an operation that started afterwards is acknowledged. Despite its id, this is not the length of an outage',
   splitVotes:
     'the number of terms in the election that had two or more candidates and no winner; `splitVoteRate` is the fraction of trials with at least one such term',
   termsWithoutLeader: 'the number of terms in the election that had at least one candidate and no winner',
