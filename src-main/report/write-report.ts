@@ -4,6 +4,7 @@ import path from 'node:path';
 import { createPalette } from '../explain/drawing/palette.ts';
 import { reproduceIncident } from '../explain/reproduction/reproduce-incident.ts';
 import { loadIncidents } from '../explain/summary/load-incidents.ts';
+import { toRunVerdict } from '../checks/model/run-verdict.ts';
 import { summarizeIncidents } from '../explain/summary/load-summary.ts';
 import { sortWorstFirst } from '../explain/summary-layout/incident-table.ts';
 import { loadLanePicture } from '../explain/summary-layout/lane-picture.ts';
@@ -130,7 +131,7 @@ async function render(
       name === 'info' ? Promise.resolve(info as never) : query(name, params);
     const result = checked.check ?? null;
     const loaded = await loadIncidents(ask);
-    const summary = await summarizeIncidents(ask, loaded, result);
+    const summary = await summarizeIncidents(ask, loaded, result && toRunVerdict(result));
     const displayNames = Object.fromEntries(original.nodes.map((node) => [node, names.get(node) ?? node]));
     const outcome = {
       events: info.events,

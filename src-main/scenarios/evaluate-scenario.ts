@@ -13,6 +13,7 @@ import type { BallotOutcomeCounts } from '../trace/model/protocols/ballots.ts';
 import type { EventId, FaultId } from '../trace/model/events.ts';
 import { EXTERNAL_FAULT_ORIGIN } from '../trace/model/faults/recorded-fault.ts';
 import type { RunHighlights, TraceInfo, TraceTotals } from '../trace/model/queries/queries.ts';
+import type { TraceQueryFunction } from '../trace/model/queries/query-function.ts';
 import { getLeaderlessTimeMs } from '../trace/model/elections/leaderless-periods.ts';
 import type { ElectionRow, FaultRow, LeaderlessPeriodRow } from '../trace/model/queries/rows.ts';
 import {
@@ -134,6 +135,9 @@ export type SafetyVerdict = 'holds' | 'violated' | 'unknown';
 export type ScenarioEngine = 'process' | 'simulation';
 export const ENGINES: readonly ScenarioEngine[] = ['process', 'simulation'];
 
+/** Reads a finished trace, which has its findings, before the reader of the evaluation is closed. */
+export type CheckedTraceListener = (ask: TraceQueryFunction, verdict: RunVerdict) => Promise<void>;
+
 interface FinishedScenarioRun {
   readonly scenario: Scenario;
   readonly traceFile: string;
@@ -155,6 +159,7 @@ interface FinishedScenarioRun {
   readonly check?: TraceCheckResult | undefined;
   /** Receives progress updates while the trace is checked. */
   readonly onChecking?: ((progress: CheckProgress) => void) | undefined;
+  readonly onChecked?: CheckedTraceListener | undefined;
   /** Returns the memory use of the run's processes. Called after all other work has finished. */
   readonly memory?: () => ProcessMemory[];
   /** Set for a run with many Raft groups, whose trace holds only one of them. */
@@ -210,6 +215,7 @@ export async function evaluateScenario(
         durationNs,
         memory: run.memory?.() ?? [],
       };
+      await run.onChecked?.(reader.query.bind(reader), verdict);
       const isProgram = run.engine === 'process' && getSystem(info.system?.id).needsProgram === true;
       return {
         ...result(

@@ -13,7 +13,7 @@ import type { GroupFinding } from './combine-group-checks.ts';
 import type { GroupsResult } from './group-totals.ts';
 import { parseWriteAvailabilityExpectation, type WriteAvailabilityExpectation } from './expected-writes.ts';
 import type { CountBounds, Expectation } from './language/expectation.ts';
-import type { ExpectationResult } from './performing/expectation-result.ts';
+import { MEMORY_NOT_MEASURED, type ExpectationResult } from './performing/expectation-result.ts';
 import { checkWriteLatency } from './write-latency.ts';
 
 export interface FinishedRunObservations {
@@ -189,7 +189,7 @@ function checkCompacted({ configuration, disks = [] }: RunAudit): ExpectationRes
 function checkMemory(bytesMax: number, memory: readonly ProcessMemory[]): ExpectationResult {
   const text = `every process uses less than ${formatShortSize(bytesMax)} of memory`;
   const [most] = memory.toSorted((a, b) => b.maxBytes - a.maxBytes);
-  if (most === undefined) return { text, met: true, measured: 'memory was not measured' };
+  if (most === undefined) return { text, met: true, measured: MEMORY_NOT_MEASURED };
   const measured = `${most.process} used ${formatShortSize(most.maxBytes)}`;
   return { text, met: most.maxBytes < bytesMax, measured };
 }

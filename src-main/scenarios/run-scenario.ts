@@ -8,7 +8,7 @@ import { getSystem } from '../systems/systems.ts';
 import type { FollowedState, LiveSnapshot } from '../trace/model/state/live-snapshot.ts';
 import { assertPlatformSupportsScenario } from './cluster-setup.ts';
 import { needsAckTimes } from './expectations.ts';
-import { evaluateScenario, type ScenarioResult } from './evaluate-scenario.ts';
+import { evaluateScenario, type CheckedTraceListener, type ScenarioResult } from './evaluate-scenario.ts';
 import { AwaitableClusterState } from '../control/live-state.ts';
 import { AwakeTimer } from '../runtime/sleep/awake-timer.ts';
 import { runSteps, ScenarioFailedError, type StepsOutcome } from './performing/run-steps.ts';
@@ -39,6 +39,7 @@ export interface ScenarioRunOptions extends ClusterPlan {
   onStarted?: (cluster: RunningCluster) => void;
   /** Called after the last step, before the lab stops the nodes. States continue to arrive. */
   onStopping?: () => void;
+  onChecked?: CheckedTraceListener | undefined;
   /** Called when the machine wakes up from a sleep. */
   onSlept?: () => void;
   /** Stops the run early with a graceful shutdown. */
@@ -114,7 +115,8 @@ export function evaluateProcessRun(
     header,
     traceFile,
     folder,
-  }: Pick<ScenarioRunOptions, 'scenario' | 'header' | 'traceFile' | 'folder'>,
+    onChecked,
+  }: Pick<ScenarioRunOptions, 'onChecked' | 'scenario' | 'header' | 'traceFile' | 'folder'>,
   { faults: named, ...performed }: StepsOutcome,
   verdict: ClusterRunResult['verdict'],
   memory: MemoryUsageTracker,
@@ -124,7 +126,7 @@ export function evaluateProcessRun(
   const system = getSystem(header.system?.id);
   const options = { times: scenario.expect.some(needsAckTimes), spawned: auditing };
   return evaluateScenario(
-    { ...judged, memory: () => memory.end() },
+    { ...judged, onChecked, memory: () => memory.end() },
     (reaper) =>
       system.audit?.({ traceFile, folder }, reaper, options) ?? readRunActivity(traceFile, reaper, options),
   );

@@ -34,9 +34,12 @@ export interface TraceFinalizationProgress {
 
 export type SimulatedRunOptions = Pick<
   ScenarioRunOptions,
-  'scenario' | 'header' | 'options' | 'bug' | 'folder' | 'traceFile' | 'signal'
+  'scenario' | 'header' | 'options' | 'bug' | 'folder' | 'traceFile' | 'signal' | 'onChecked'
 > &
-  Pick<VirtualTimeScenarioPlan, 'forMs' | 'forks' | 'version' | 'onSimulated' | 'onStep'> & {
+  Pick<
+    VirtualTimeScenarioPlan,
+    'forMs' | 'forks' | 'version' | 'onSimulated' | 'onStep' | 'onClusterEvent'
+  > & {
     /**
      * With many Raft groups, the one whose trace is written. By default, it is the group with the first finding, or
      * else the one with the longest outage.
@@ -63,7 +66,10 @@ export async function runSimulatedScenario(
   run: SimulatedRunOptions,
 ): Promise<ScenarioResult & { hash: string }> {
   const recorded = await recordSimulatedScenario(run);
-  return { ...(await evaluateSimulatedRun(recorded, run.onProgress)), hash: recorded.cluster.hash };
+  return {
+    ...(await evaluateSimulatedRun({ ...recorded, onChecked: run.onChecked }, run.onProgress)),
+    hash: recorded.cluster.hash,
+  };
 }
 
 /**
@@ -158,7 +164,7 @@ async function openGroup(
   let [pass, overview] = [first, recorded];
   if (group !== recorded.selected && !isInterrupted()) {
     const second = await simulate(
-      { ...run, group, onStep: undefined },
+      { ...run, group, onStep: undefined, onClusterEvent: undefined },
       path.join(first.folder, 'selected'),
       false,
     );
@@ -170,13 +176,23 @@ async function openGroup(
 }
 
 export function evaluateSimulatedRun(
-  run: SimulatedTrace & { readonly check?: TraceCheckResult },
+  run: SimulatedTrace & Pick<ScenarioRunOptions, 'onChecked'> & { readonly check?: TraceCheckResult },
   onChecking?: (progress: CheckProgress) => void,
 ): Promise<ScenarioResult> {
-  const { traceFile, scenario, cluster, totals, check } = run;
+  const { traceFile, scenario, cluster, totals, check, onChecked } = run;
   const { faults: named, ...performed } = run.performed;
   return evaluateScenario(
-    { scenario, traceFile, engine: 'simulation', named, check, onChecking, cluster: totals, ...performed },
+    {
+      scenario,
+      traceFile,
+      engine: 'simulation',
+      named,
+      check,
+      onChecking,
+      onChecked,
+      cluster: totals,
+      ...performed,
+    },
     () => ({
       ...auditDisks(traceFile, cluster.readDisks(totals?.groups.selected)),
       ...readAckTimesAndElectionTerms(traceFile),

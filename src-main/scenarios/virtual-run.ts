@@ -60,6 +60,8 @@ export interface VirtualTimeScenarioPlan extends Pick<StepRunConfig, 'onStep' | 
   readonly checksGroups?: boolean;
   /** With many Raft groups, receives the events of all of them. */
   readonly onGroupEvent?: (group: number, payload: EventPayload, head: EventHeader) => void;
+  /** Receives every event or, with many Raft groups, those that belong to no single group, such as faults. */
+  readonly onClusterEvent?: ((event: TraceEvent) => void) | undefined;
 }
 
 /** The changes that a fork makes to a run. Recorded as the command of an operator event. */
@@ -141,7 +143,11 @@ export class VirtualTimeScenarioRun {
         ...(environment === undefined ? {} : { environment }),
       },
       {
-        event: groups ? (event) => this.#observe(event) : (event) => this.#take(event),
+        event: (event) => {
+          plan.onClusterEvent?.(event);
+          if (groups === undefined) onEvent(event);
+          this.#observe(event);
+        },
         woken: () => (this.#isWoken = true),
         failed: (node, error) => {
           // A node is expected to fail when a bug has been planted, so the run does not count as failed. The
@@ -271,11 +277,6 @@ export class VirtualTimeScenarioRun {
     this.#seen.atNs = this.cluster.nowNs;
     if (this.#live.take(this.#seen)) this.#isWoken = true;
     this.#seen.notable = [];
-  }
-
-  #take(event: TraceEvent): void {
-    this.#onEvent(event);
-    this.#observe(event);
   }
 
   /** The steps see the nodes and the clients of the whole cluster, and the roles of group 0. */

@@ -1,7 +1,7 @@
 /** The verdict, findings and counts that `run`, `check`, the reports and the window give for one run. */
 import { toRunVerdict } from '../../src-main/checks/model/run-verdict.ts';
 import { checkTrace } from '../../src-main/checks/trace/check-trace.ts';
-import { formatCheck } from '../../src-main/cli/traces/check.ts';
+import { formatCheck } from '../../src-main/cli/traces/format-check.ts';
 import { formatScenarioResult } from '../../src-main/cli/run/format-scenario-result.ts';
 import { buildRuleStatusRows, listFindings } from '../../src-main/explain/findings/check-rows.ts';
 import { report } from '../unit/report/report-helpers.ts';
@@ -40,7 +40,7 @@ export const verdicts: Twin = {
     comparisons.equal(
       'violations: rules, run',
       violations,
-      readCount(formatScenarioResult(plan.scenario, result)),
+      readCount(formatScenarioResult(plan.scenario, result, { details: true })),
     );
     comparisons.equal('rules: check, run', toCounts(verdict.rules), toCounts(result.rules));
     comparisons.equal(

@@ -114,6 +114,7 @@ function addCheckCommand(program: LabCommand): void {
     .addOption(createModelOption())
     .option(...INITIAL_VALUE_OPTION)
     .option('--write', 'save new findings in the trace')
+    .details('the numbers of events and operations, and the rules that hold beside a violation')
     .json()
     .examples('check run.qlab', 'check run.qlab --json')
     .manual('checks')

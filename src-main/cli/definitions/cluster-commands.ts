@@ -58,6 +58,7 @@ function addRunCommand(program: LabCommand): void {
       '--bug <id>',
       'run every node with this planted bug; --bug none turns off a bug that the scenario plants',
     )
+    .details('every fault, the measured values, the elections and the counts')
     .option('--memory', 'also print the memory use of each process')
     .json();
   addProgramFlags(command)

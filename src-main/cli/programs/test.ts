@@ -12,7 +12,7 @@ import { pluralizePlain } from '../../text/words.ts';
 import type { EventKind } from '../../trace/model/events.ts';
 import { runInterruptibly } from '../interruptible.ts';
 import { createBacklogReporter } from '../run/backlog-reporter.ts';
-import { createLeaderReporter } from '../run/leader-reporter.ts';
+import { EventReporter } from '../run/event-reporter.ts';
 import { formatStageResult, formatStageTable, formatTestResult } from './format-test-result.ts';
 import {
   escapeToOneLine,
@@ -125,7 +125,7 @@ async function test(program: UserProgram, flags: TestFlags, options: TestOptions
           `${title}: ${pluralizePlain(nodes.length, 'node')} up (${nodes.join(', ')}), run ${runId}`,
         ),
       onClosing: createBacklogReporter(),
-      ...createLeaderReporter(protocol, printProgress),
+      ...new EventReporter(protocol).listeners,
     }),
   });
   if (flags.json) printJson(result);

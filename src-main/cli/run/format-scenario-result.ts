@@ -1,52 +1,102 @@
 /** Formats the result of a scenario run for the terminal. */
+import { describeFindingOrigin } from '../../explain/findings/describe-findings.ts';
 import { splitByRule } from '../../explain/findings/finding-groups.ts';
-import { describeFindingOrigin, formatViolationCount } from '../../explain/findings/describe-findings.ts';
+import type { SummaryOpening } from '../../explain/summary/load-summary.ts';
 import type { ScenarioResult } from '../../scenarios/evaluate-scenario.ts';
+import { isSkipped } from '../../scenarios/performing/expectation-result.ts';
 import type { Scenario } from '../../scenarios/scenario.ts';
-import { formatInteger, formatPercent, formatSize } from '../../text/amounts.ts';
-import { pluralize, pluralizePlain } from '../../text/words.ts';
-import type { BallotOutcomeCounts } from '../../trace/model/protocols/ballots.ts';
-import { toTermTableCell } from '../../trace/model/protocols/protocol-vocabulary.ts';
-import { getVocabulary } from '../../trace/model/protocols/protocols.ts';
+import { formatInteger, formatPercent } from '../../text/amounts.ts';
 import { formatDuration, formatTimestamp } from '../../text/time-format.ts';
-import { escapeToOneLine } from '../output.ts';
-import { countOutcomes } from '../../trace/model/coverage/rule-outcome.ts';
-import { formatTextTable } from '../table.ts';
+import { formatList, pluralize, pluralizePlain } from '../../text/words.ts';
 import { describeSleeps } from '../../trace/wording/describe-sleeps.ts';
+import { COLUMNS, formatAnswer, wrapSentences } from '../format-answer.ts';
+import { escapeToOneLine } from '../output.ts';
+import { wrapWithPrefix } from '../wrap-lines.ts';
+import { NODE_FAULT_VERBS } from './event-reporter.ts';
+import { formatMemoryTable, formatRunDetails } from './format-run-details.ts';
+
+interface ResultOptions {
+  readonly summary?: SummaryOpening | undefined;
+  readonly details?: boolean;
+  readonly memory?: boolean;
+}
 
 export function formatScenarioResult(
   scenario: Scenario,
   result: ScenarioResult,
-  { memory = false }: { memory?: boolean } = {},
+  { summary, details = false, memory = false }: ResultOptions = {},
 ): string {
-  const { operations, messages, trace, failure, groups } = result;
+  const sentences = [...(summary ? describeSummary(summary, result) : []), ...describeRanges(result)];
+  const notices = listNoticeTexts(result).filter((text) => !sentences.some((one) => one.includes(text)));
+  return formatAnswer({
+    sentences,
+    table: [
+      wrapSentences([`${scenario.title}: ${formatVerdict(result)} (seed ${result.seed})`]),
+      ...(result.failure === null ? [] : [formatRow('FAILED', result.failure)]),
+      ...expectationLines(result, details),
+      ...(result.optionHint === undefined ? [] : [formatRow('hint', result.optionHint)]),
+      ...findingLines(result),
+      ...notices.map((text) => formatRow('notice', text)),
+    ].join('\n'),
+    caveats: [
+      ...describeOperations(result),
+      ...describeNodesDown(result),
+      ...describeUnknowns(result),
+      ...describeBug(scenario, result),
+    ],
+    details: [details ? formatRunDetails(result) : '', memory ? formatMemoryTable(result) : ''],
+    next: [],
+  });
+}
+
+function formatRow(label: string, text: string): string {
+  return wrapWithPrefix(text, `  ${label.padEnd(9)}`, COLUMNS);
+}
+
+/** Leaves out the sentences that the lines about ranges and findings would repeat. */
+function describeSummary(
+  { headline, outcome, alerts }: SummaryOpening,
+  { groups, findings }: ScenarioResult,
+): string[] {
   return [
-    `${scenario.title}: ${formatVerdict(result)} (seed ${result.seed})`,
-    ...(failure === null ? [] : [`  FAILED   ${escapeToOneLine(failure)}`]),
-    ...rangeLines(result),
-    ...expectationLines(result),
-    ...(result.optionHint === undefined ? [] : [`  hint     ${result.optionHint}`]),
-    ...findingLines(result),
-    ...listNoticeTexts(result).map((text) => `  notice   ${text}`),
-    '',
-    ...(groups === undefined ? [] : [`Range ${groups.selected} only:`]),
-    formatTextTable(result.ballots === undefined ? electionRows(result) : ballotRows(result.ballots)),
-    '',
-    ...(memory ? memoryLines(result) : []),
-    ...downtimeLines(result),
-    ...leaderlessLines(result),
-    ...nodeDownLines(result),
-    ...wholeClusterLines(result),
-    ...bugLines(scenario, result),
-    `rules       ${formatRuleCounts(result)}`,
-    `operations  ${operations.invoked} invoked, ${operations.acknowledged} acknowledged, ${operations.failed} failed, ${operations.unknown} unknown, ${operations.lost ?? 'an unknown number'} lost${operations.underReplicated ? `, ${operations.underReplicated} on fewer disks than a quorum` : ''}`,
-    `messages    ${messages.sent} sent, ${messages.delivered} delivered, ${messages.dropped} undelivered`,
-    `trace       ${trace.file}: ${groups === undefined ? '' : `range ${groups.selected}, `}${pluralizePlain(trace.events, 'event')}, ${pluralizePlain(trace.gaps, 'gap')}, ${trace.complete ? 'complete' : 'incomplete'}`,
-  ].join('\n');
+    `${headline}.`,
+    ...(groups === undefined ? [outcome] : []),
+    ...(findings.length === 0 ? alerts : []),
+  ];
+}
+
+function describeOperations({ operations }: ScenarioResult): string[] {
+  const { invoked, acknowledged, lost, underReplicated } = operations;
+  const writes = (count: number): string =>
+    pluralize(count, 'acknowledged write was', 'acknowledged writes were');
+  return [
+    ...(acknowledged < invoked
+      ? [`${formatInteger(acknowledged)} of ${pluralize(invoked, 'client operation')} succeeded.`]
+      : []),
+    ...(lost ? [`${writes(lost)} lost.`] : []),
+    ...(lost === null && acknowledged > 0
+      ? ['The run does not show whether acknowledged writes were lost.']
+      : []),
+    ...(underReplicated ? [`${writes(underReplicated)} on fewer disks than a quorum at the end.`] : []),
+  ];
+}
+
+function describeUnknowns({ rules, trace }: ScenarioResult): string[] {
+  const unknown = rules.filter(({ verdict }) => verdict === 'unknown');
+  const [reason, ...otherReasons] = new Set(unknown.map((rule) => rule.reason));
+  const why = reason && otherReasons.length === 0 ? `: ${reason}` : '';
+  return [
+    ...(trace.gaps > 0
+      ? [`The trace has ${pluralize(trace.gaps, 'gap')}, in which events were not recorded.`]
+      : []),
+    ...(unknown.length > 0
+      ? [`The verdict is unknown for ${formatList(unknown.map(({ id }) => id))}${why}.`]
+      : []),
+  ];
 }
 
 /** Says how many ranges were unavailable and for how long, and which range the trace holds. */
-function rangeLines({ groups, seed }: ScenarioResult): string[] {
+function describeRanges({ groups, seed }: ScenarioResult): string[] {
   if (groups === undefined) return [];
   const { count, affected, unrecovered, unavailableShareMax, longestOutageMs, selected } = groups;
   const all = pluralize(count, 'range');
@@ -59,32 +109,7 @@ function rangeLines({ groups, seed }: ScenarioResult): string[] {
     affected === 0
       ? `No range was unavailable (${all}).`
       : `${formatInteger(affected)} of ${all} had an outage, at most ${formatPercent(unavailableShareMax)} at once. ${recovery}`;
-  return [
-    `  ranges   ${answer}`,
-    `           The trace holds range ${selected}. For another range, add --seed ${seed} --group N.`,
-  ];
-}
-
-/** Starts the part of the result that describes all ranges again. */
-function wholeClusterLines(result: ScenarioResult): string[] {
-  const { groups } = result;
-  if (groups === undefined) return [];
-  const { count, checked, writeLatencyMs, nodeHeartbeats } = groups;
-  const followsLines = [downtimeLines, leaderlessLines, nodeDownLines].some(
-    (list) => list(result).length > 0,
-  );
-  return [
-    ...(followsLines ? [''] : []),
-    `All ranges (${formatInteger(checked)} of ${formatInteger(count)} checked):`,
-    ...(writeLatencyMs === null
-      ? []
-      : [`writes      median ${inMs(writeLatencyMs.p50)} ms, p99 ${inMs(writeLatencyMs.p99)} ms`]),
-    ...(nodeHeartbeats === 0
-      ? []
-      : [
-          `liveness    ${pluralizePlain(nodeHeartbeats, 'heartbeat')} between nodes, in addition to the messages below`,
-        ]),
-  ];
+  return [answer, `The trace holds range ${selected}. For another range, add --seed ${seed} --group N.`];
 }
 
 /** Lists the first finding of each rule. */
@@ -96,18 +121,13 @@ function findingLines({ findings, rules }: ScenarioResult): string[] {
       others > 0 ? `and ${pluralizePlain(others, 'more violation')} of this rule` : undefined,
     ];
     return [
-      `  finding  ${first.rule}${first.group === undefined ? '' : ` in range ${first.group}`}: ${escapeToOneLine(first.text)}`,
-      ...notes.flatMap((note) => (note === undefined ? [] : [`           ${note}`])),
+      formatRow(
+        'finding',
+        `${first.rule}${first.group === undefined ? '' : ` in range ${first.group}`}: ${first.text}`,
+      ),
+      ...notes.flatMap((note) => (note === undefined ? [] : [formatRow('', note)])),
     ];
   });
-}
-
-function downtimeLines({ longestDowntime }: ScenarioResult): string[] {
-  if (longestDowntime === null) return [];
-  const { atMs, ms } = longestDowntime;
-  return [
-    `downtime    ${formatDuration(ms * 1e6)} from ${formatTimestamp(atMs * 1e6, 3)} was the longest time in which clients got no answer`,
-  ];
 }
 
 /** Returns each notice once. A node repeats its notice at every restart. */
@@ -118,61 +138,20 @@ export function listNoticeTexts({ notices = [], sleeps = [] }: ScenarioResult): 
   ];
 }
 
-function electionRows({ protocol, elections }: ScenarioResult): (string | number)[][] {
-  const words = getVocabulary(protocol);
-  const parts = ['detection', 'campaign', words.firstCommit, 'leaderless', 'downtime'];
-  return [
-    [words.term, 'leader', ...parts.map((part) => `${part} ms`)],
-    ...elections.map((election) => [
-      toTermTableCell(words, election.term),
-      election.leader,
-      ...[election.detectionMs, election.campaignMs, election.firstCommitMs, election.leaderlessMs].map(inMs),
-      inMs(election.downtimeMs),
-    ]),
-  ];
-}
-
-/** Basic Paxos has no elections, so ballots are listed instead. */
-function ballotRows(ballots: readonly BallotOutcomeCounts[]): (string | number)[][] {
-  return [
-    ['proposer', 'ballots chosen', 'ballots preempted'],
-    ...ballots.map(({ node, chosen, outbid }) => [node, chosen, outbid]),
-  ];
-}
-
-function inMs(ms: number | null): string {
-  return ms === null ? '-' : ms.toFixed(1);
-}
-
-/** Describes the leaderless periods that did not end with an election. */
-function leaderlessLines({ protocol, leaderless }: ScenarioResult): string[] {
-  return leaderless
-    .filter(({ term }) => term === null)
-    .map(({ leader, atMs, ms }) => {
-      const lasted = ms === null ? 'until the end' : `for ${inMs(ms)} ms, without an election`;
-      const who = leader === null ? 'no node could' : `${leader} could not`;
-      return `no leader   ${who} ${getVocabulary(protocol).toCommit} from ${formatTimestamp(atMs * 1e6, 3)} ${lasted}`;
-    });
-}
-
 /**
  * Names the deliberately injected bug, if any. Without this line, a run in which the bug causes no violation
  * would look like a run of the correct protocol.
  */
-function bugLines({ bug }: Scenario, { findings }: ScenarioResult): string[] {
+function describeBug({ bug }: Scenario, { findings }: ScenarioResult): string[] {
   if (bug === undefined) return [];
   const outcome =
-    findings.length > 0
-      ? 'planted in every node'
-      : `planted in every node, but no rule was violated. Run the scenario bugs/${bug} to trigger it`;
-  return [`bug         ${bug}: ${outcome}`];
+    findings.length > 0 ? '' : `, but no rule was violated. Run the scenario bugs/${bug} to trigger it`;
+  return [`The bug ${bug} was planted in every node${outcome}.`];
 }
 
 function formatVerdict({ ok, interrupted, expectations }: ScenarioResult): string {
   if (ok)
-    return expectations.every(({ skipped }) => skipped)
-      ? 'finished, with no expectations to check'
-      : 'all expectations met';
+    return expectations.every(isSkipped) ? 'finished, with no expectations to check' : 'all expectations met';
   const isBroken = expectations.some(({ met, judged }) => !met && judged !== false);
   if (!interrupted) return 'expectations NOT met';
   return `INTERRUPTED before its steps finished${isBroken ? '; expectations NOT met' : ''}`;
@@ -180,50 +159,31 @@ function formatVerdict({ ok, interrupted, expectations }: ScenarioResult): strin
 
 /**
  * Lists the expectations. A soak test repeats them every round, so each met expectation is shown once, with
- * its last measurement.
+ * its last measurement if `details` is set.
  */
-function expectationLines({ expectations }: ScenarioResult): string[] {
+function expectationLines({ expectations, findings }: ScenarioResult, details: boolean): string[] {
   const lines: string[] = [];
   const times = new Map<string, number>();
   for (const { met, text } of expectations) if (met) times.set(text, (times.get(text) ?? 0) + 1);
-  for (const { met, text, measured, judged, skipped } of expectations.toReversed()) {
+  const listed = splitByRule(findings).map(({ first }) => first.text);
+  for (const expectation of expectations.toReversed()) {
+    const { met, text, measured, judged } = expectation;
     const count = times.get(text) ?? 0;
-    if (judged === false) lines.push(`  unknown  ${text}: ${measured}`);
-    else if (!met) lines.push(`  NOT MET  ${text}: ${measured}`);
-    else if (times.delete(text))
+    if (met && !times.delete(text)) continue;
+    const full = `${text}: ${listed.some((one) => measured.endsWith(one)) ? 'see the finding below' : measured}`;
+    if (!met) lines.push(formatRow(judged === false ? 'unknown' : 'NOT MET', full));
+    else if (isSkipped(expectation)) lines.push(formatRow('skipped', full));
+    else
       lines.push(
-        `  ${skipped ? 'skipped' : 'met    '}  ${text}: ${measured}${count > 1 ? ` (last of ${count} checks)` : ''}`,
+        formatRow('met', details ? `${full}${count > 1 ? ` (last of ${count} checks)` : ''}` : text),
       );
   }
   return lines.reverse();
 }
 
-function formatRuleCounts({ rules, violations }: ScenarioResult): string {
-  const { holds, violated, 'not exercised': idle } = countOutcomes(rules);
-  const doubts = rules.flatMap(({ id, verdict, reason }) =>
-    verdict === 'unknown' ? [`${id}: ${reason ?? 'the evidence is incomplete'}`] : [],
-  );
-  const counts = `${holds} hold, ${idle > 0 ? `${idle} not exercised, ` : ''}${violated} violated${violations > 0 ? ` (${formatViolationCount({ violations })})` : ''}, ${doubts.length} unknown`;
-  return doubts.length === 0 ? counts : [counts, ...doubts].join('\n              ');
-}
-
-const ENDINGS: Readonly<Record<string, string>> = {
-  kill: 'was killed',
-  stop: 'was stopped',
-  crash: 'crashed',
-};
-
-function nodeDownLines({ downUnasked = [] }: ScenarioResult): string[] {
+function describeNodesDown({ downUnasked = [] }: ScenarioResult): string[] {
   return downUnasked.map(({ node, atMs, how, error }) => {
     const why = error === null ? 'the scenario did not request this' : error;
-    return `node down   ${node} ${ENDINGS[how] ?? how} at ${formatTimestamp(atMs * 1e6, 3)}: ${why}`;
+    return `${node} ${NODE_FAULT_VERBS[how] ?? how} at ${formatTimestamp(atMs * 1e6, 3)}: ${why.replace(/\.$/, '')}.`;
   });
-}
-
-function memoryLines({ memory }: ScenarioResult): string[] {
-  if (memory.length === 0) return [];
-  const rows = memory.map(({ process: name, firstBytes, maxBytes, lastBytes }) => {
-    return [name, ...[firstBytes, maxBytes, lastBytes].map(formatSize)];
-  });
-  return [formatTextTable([['memory', 'first', 'highest', 'last'], ...rows]), ''];
 }

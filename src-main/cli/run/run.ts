@@ -3,6 +3,9 @@
  * verdict.
  */
 import { existsSync } from 'node:fs';
+import { loadSummaryOpening, type SummaryOpening } from '../../explain/summary/load-summary.ts';
+import { getErrorMessage } from '../../runtime/error-message.ts';
+import type { CheckedTraceListener } from '../../scenarios/evaluate-scenario.ts';
 import { formatCliCommand } from '../../runtime/command-text.ts';
 import { findIncidentEntry } from '../../scenarios/incidents/incident-entry.ts';
 import { isBuiltInScenarioName, readScenario, type Scenario } from '../../scenarios/scenario.ts';
@@ -10,7 +13,7 @@ import { replacePlantedBug } from '../../scenarios/with-bug.ts';
 import { formatIncident } from './format-incident.ts';
 import { formatScenarioResult } from './format-scenario-result.ts';
 import { parseBugFlag } from './option-flag.ts';
-import { print, printJson, printProgress, UsageError, printError } from '../output.ts';
+import { print, printJson, printProgress, UsageError, printError, printWarning } from '../output.ts';
 import { readProgramFlags, type ProgramFlags } from '../programs/program-flags.ts';
 import { runScenarioWithFlags, type RunFlags } from './scenario-run.ts';
 import { VERDICT_LABELS } from '../verdict-colours.ts';
@@ -35,17 +38,36 @@ export async function runScenarioCommand(
     (file) => open(file, flags.protocol),
     getTextLimit(YAML_CHARS_MAX),
   );
-  const result = await runScenarioWithFlags({ ...source, name }, flags, program);
+  let summary: SummaryOpening | undefined;
+  const summarize: CheckedTraceListener = async (ask, verdict) => {
+    try {
+      summary = await loadSummaryOpening(ask, verdict);
+    } catch (error) {
+      // The verdict does not depend on the summary, and must still be printed.
+      printWarning(`The run could not be summarized: ${getErrorMessage(error)}`);
+    }
+  };
+  const result = await runScenarioWithFlags(
+    { ...source, name },
+    flags,
+    program,
+    flags.json ? undefined : summarize,
+  );
   if (result.failure !== null) printError(result.failure);
   if (flags.json) printJson(result);
   else {
+    printProgress('');
     print(
-      formatScenarioResult(replacePlantedBug(source.scenario, parseBugFlag(flags.bug)), result, flags),
+      formatScenarioResult(replacePlantedBug(source.scenario, parseBugFlag(flags.bug)), result, {
+        ...flags,
+        summary,
+      }),
       VERDICT_LABELS,
     );
     const incident = findIncidentEntry(name);
     if (incident !== undefined) print(`\n${formatIncident(incident)}`);
-    printProgress(`To view the trace: ${formatCliCommand(`serve "${result.trace.file}"`)}`);
+    const offer = flags.details ? '' : '--details adds the measured values and the counts. ';
+    printProgress(`\n${offer}To view the trace:\n${formatCliCommand(`serve "${result.trace.file}"`)}`);
   }
   return result.ok ? 0 : 1;
 }

@@ -12,7 +12,7 @@ import { generateRandomSeed, SEED_MAX } from '../../scenarios/header.ts';
 import { DURATION_MS_MAX, parseDuration } from '../../scenarios/duration.ts';
 import { countMembers, GROUPS_NEED_SIMULATION } from '../../scenarios/language/groups.ts';
 import { isSoakTest } from '../../scenarios/performing/soak.ts';
-import type { ScenarioResult } from '../../scenarios/evaluate-scenario.ts';
+import type { CheckedTraceListener, ScenarioResult } from '../../scenarios/evaluate-scenario.ts';
 import { findEngineObstacle } from '../../scenarios/planning/engine-obstacle.ts';
 import { planScenarioRun } from '../../scenarios/planning/plan-scenario-run.ts';
 import { runScenario } from '../../scenarios/run-scenario.ts';
@@ -33,7 +33,7 @@ import { pluralizePlain } from '../../text/words.ts';
 import { createBacklogReporter } from './backlog-reporter.ts';
 import { ShutdownProgressReporter } from './finishing-report.ts';
 import { onInterrupt } from '../interruptible.ts';
-import { createLeaderReporter } from './leader-reporter.ts';
+import { EventReporter } from './event-reporter.ts';
 import {
   applyOptionFlags,
   parseBugFlag,
@@ -67,6 +67,7 @@ export interface RunFlags {
   traceSizeMax?: string;
   stopAtFinding?: boolean;
   keep?: string;
+  details?: boolean;
 }
 
 const PROGRESS_MS = 3_000;
@@ -86,6 +87,7 @@ export async function runScenarioWithFlags(
   { name, scenario: written, text }: BuiltInScenario,
   flags: RunFlags,
   named: UserProgram | undefined,
+  onChecked?: CheckedTraceListener,
 ): Promise<ScenarioResult> {
   const program = adaptProgramToStage(named, written);
   const { groups } = written.cluster;
@@ -180,6 +182,7 @@ export async function runScenarioWithFlags(
     ...(group === undefined ? {} : { group }),
     ...(forMs === undefined ? {} : { forMs }),
   };
+  const reporter = new EventReporter(protocol, flags.details);
   let failure: string | undefined;
   try {
     let result: ScenarioResult;
@@ -192,6 +195,8 @@ export async function runScenarioWithFlags(
       const { runSimulatedScenario } = await import('../../scenarios/run-simulated.ts');
       result = await runSimulatedScenario({
         ...plan,
+        onChecked,
+        onClusterEvent: (event) => reporter.report(event),
         onProgress: (next) => finishing.update(next),
         ...(groups === undefined ? {} : { onSimulated: createSimulatedTimePrinter() }),
       });
@@ -212,8 +217,9 @@ export async function runScenarioWithFlags(
           printProgress(`Client addresses: ${access.addresses}`);
           printProgress(`To use your own client: ${access.command}`);
         },
+        onChecked,
         onClosing: createBacklogReporter(),
-        ...createLeaderReporter(protocol, printProgress),
+        ...reporter.listeners,
       });
     if (flags.trace === undefined && flags.keepDisks === undefined) saveScenarioVerdict(place.folder, result);
     if (result.ok || 'advanceOnRestart' in { ...overrides }) return result;

@@ -63,21 +63,30 @@ export async function loadSummary(
   ask: TraceQueryFunction,
   check: TraceCheckResult | null,
 ): Promise<IncidentSummary> {
-  return summarizeIncidents(ask, await loadIncidents(ask), check);
+  return summarizeIncidents(ask, await loadIncidents(ask), check && toRunVerdict(check));
+}
+
+export type SummaryOpening = Pick<IncidentSummary, 'headline' | 'outcome' | 'alerts'>;
+
+/** Loads the first sentences of the summary, which need no evidence for any incident. */
+export async function loadSummaryOpening(
+  ask: TraceQueryFunction,
+  verdict: RunVerdict,
+): Promise<SummaryOpening> {
+  return summarizeIncidents(ask, { ...(await loadIncidents(ask)), gravest: [] }, verdict);
 }
 
 /** Adds the evidence, the verdict and the sentences about the whole run to its incidents. */
 export async function summarizeIncidents(
   ask: TraceQueryFunction,
   loaded: RunIncidents,
-  check: TraceCheckResult | null,
+  verdict: RunVerdict | null,
 ): Promise<IncidentSummary> {
   const { run, incidents: listed, unlisted, gravest, count, cutNs } = loaded;
   const { info } = run;
   const warnings = await accountForWarnings(ask, loaded);
   const detailed = new Set(gravest.slice(0, DETAILED_MAX));
   const slowdowns = await addSlowParts(ask, loaded.slowdowns, run);
-  const verdict = check && toRunVerdict(check);
   const findings = listFindings(verdict, (await ask('findings', {})).findings);
   // A fault that slowed no write may still have caused a violation, so it then keeps its row.
   const shown = findings.length > 0 ? listed.map((one) => ({ ...one, isQuiet: false })) : listed;

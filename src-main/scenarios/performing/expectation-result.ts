@@ -12,3 +12,10 @@ export interface ExpectationResult {
   /** For a failed expectation, the time of the failure since the start of the run. */
   atMs?: number;
 }
+
+export const MEMORY_NOT_MEASURED = 'memory was not measured';
+
+/** True if the expectation counts as met only because the lab could not observe its subject. */
+export function isSkipped({ skipped, measured }: ExpectationResult): boolean {
+  return skipped === true || measured === MEMORY_NOT_MEASURED;
+}

@@ -42,7 +42,7 @@ export const useSummaryStore = defineStore('summary', () => {
     const ask = incidents.bindQuery();
     // A live run grows while its summary is loaded. The picture must not show more than the sentences cover.
     const { info } = loaded.run;
-    const summary = await summarizeIncidents(ask, loaded, checks.check);
+    const summary = await summarizeIncidents(ask, loaded, checks.verdict);
     const worstFirst = sortWorstFirst(summary.incidents, info);
     const picture = await loadLanePicture(ask, info, worstFirst);
     return { summary, info, picture, worst: chooseOpenRow(worstFirst) };

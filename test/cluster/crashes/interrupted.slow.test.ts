@@ -57,7 +57,7 @@ it.each([
 ] as const)('a run that is stopped early reports failure: %s', async (_, args, until) => {
   const { code, result, said } = await lab(args, until);
   expect(code).toBe(1);
-  expect(said).not.toContain('no leader');
+  expect(said).not.toMatch(/was (?:stopped|killed)/);
   expect(result).toMatchObject({
     ok: false,
     interrupted: true,

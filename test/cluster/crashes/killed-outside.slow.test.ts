@@ -33,6 +33,6 @@ it('the result names the node and says that the run did not request the kill', a
     { node: 'n2', how: 'kill', atMs: expect.any(Number) as number, error: null },
   ]);
   expect(formatScenarioResult(scenario, result)).toMatch(
-    /^node down {3}n2 was killed at \d+\.\d{3} s: the scenario did not request this$/m,
+    /^n2 was killed at \d+\.\d{3} s: the scenario did not request this\.$/m,
   );
 });

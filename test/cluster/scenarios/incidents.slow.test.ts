@@ -79,7 +79,9 @@ it(
     const flags = ['--engine', 'simulation', '--seed', '3', '--trace', folder.trace()];
     const { code, stdout } = await runCliWith({ timeout: RUN_MS_MAX }, 'run', name, ...flags);
     expect(code).toBe(0);
-    expect(stdout).toContain('The leader sends no heartbeats while it waits for its disk.');
+    expect(stdout.replaceAll('\n', ' ')).toContain(
+      'The leader sends no heartbeats while it waits for its disk.',
+    );
     expect(stdout).toContain(`run ${name}-fixed`);
 
     const trace = openTrace(folder.trace());

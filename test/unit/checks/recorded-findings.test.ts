@@ -5,7 +5,7 @@ import { createDiskFinding } from '../../../src-main/checks/model/recorded-findi
 import { toRunVerdict } from '../../../src-main/checks/model/run-verdict.ts';
 import { listCountNotes } from '../../../src-main/explain/findings/describe-findings.ts';
 import { checkTrace } from '../../../src-main/checks/trace/check-trace.ts';
-import { formatCheck } from '../../../src-main/cli/traces/check.ts';
+import { formatCheck } from '../../../src-main/cli/traces/format-check.ts';
 import { writeFindings } from '../../../src-main/trace/findings.ts';
 import type { FindingRow } from '../../../src-main/trace/model/queries/rows.ts';
 import { openDatabase } from '../../../src-main/trace/sqlite.ts';

@@ -87,7 +87,7 @@ describe('a trace whose spools are out of reach', () => {
   it('passes no rule, and gets no grade', async () => {
     const { code, stdout } = await callCli('check', file);
     expect(code).toBe(1);
-    expect(stdout).toContain(MISSING_EVENTS_NOTE);
+    expect(stdout.replaceAll('\n', ' ')).toContain(MISSING_EVENTS_NOTE);
     expect(stdout).not.toMatch(/holds|linearizable|not exercised/);
     expect(await callJson('exercise', 'grade', file)).toMatchObject({
       code: 1,

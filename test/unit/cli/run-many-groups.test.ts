@@ -57,13 +57,11 @@ describe('run with many groups', () => {
   });
 
   it('needs no engine flag, and starts its result with the ranges', () => {
-    const lines = formatScenarioResult(oneLost.scenario, result).split('\n');
+    const text = formatScenarioResult(oneLost.scenario, result, { details: true }).replaceAll('\n', ' ');
     expect(result).toMatchObject({ engine: 'simulation', groups: { count: 6, checked: 6, selected: 4 } });
-    expect(lines[1]).toMatch(
-      new RegExp(`${result.groups?.affected} of 6 ranges had an outage.* All recovered`),
-    );
-    expect(lines[2]).toContain('The trace holds range 4. For another range, add --seed 1 --group N.');
-    expect(lines).toContain('Range 4 only:');
+    expect(text).toMatch(new RegExp(`^${result.groups?.affected} of 6 ranges had an outage.* All recovered`));
+    expect(text).toContain('The trace holds range 4. For another range, add --seed 1 --group N.');
+    expect(text).toContain('Range 4 only:');
 
     const finding = {
       rule: 'election-safety',
@@ -81,7 +79,9 @@ describe('run with many groups', () => {
 
   it('does not claim a recovery without a quorum', async () => {
     const twoLost = sourceWith('{ kill: n1 }, { kill: n2 }');
-    expect(formatScenarioResult(twoLost.scenario, await run(twoLost, { group: '0' }))).toContain(
+    expect(
+      formatScenarioResult(twoLost.scenario, await run(twoLost, { group: '0' })).replaceAll('\n', ' '),
+    ).toContain(
       '6 of 6 ranges had an outage, at most 100.0% at once. 6 ranges did not recover; the longest outage lasted at least 5',
     );
   });

@@ -7,7 +7,7 @@ import { resolve } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { toRunVerdict } from '../../../src-main/checks/model/run-verdict.ts';
 import { checkTrace } from '../../../src-main/checks/trace/check-trace.ts';
-import { formatCheck } from '../../../src-main/cli/traces/check.ts';
+import { formatCheck } from '../../../src-main/cli/traces/format-check.ts';
 import { loadSummary } from '../../../src-main/explain/summary/load-summary.ts';
 import type { IncidentSummary } from '../../../src-main/formats/model/incidents.ts';
 import type { GroupOverview } from '../../../src-main/trace/model/groups.ts';
@@ -126,7 +126,7 @@ describe('a clean range', () => {
     const check = await checkTrace(file);
     const verdict = toRunVerdict(check);
     expect(verdict).toMatchObject({ ok: false, violations: 0, doubts: [] });
-    expect(formatCheck(check, verdict)).toMatch(/violations in range 0\.\n.*--group 0/);
+    expect(formatCheck(check, verdict)).toMatch(/violations in range 0\.\n[^]*--group\s0/);
     const summary = await summarize(file);
     expect(summary).toMatchObject({
       headline: '1 of 6 ranges violated a rule',

@@ -138,16 +138,16 @@ describe('the ballots of duelling proposers', () => {
 });
 
 it('the result of a basic Paxos run lists ballots instead of elections', () => {
-  const told = formatScenarioResult(duel.scenario, duel.result);
+  const told = formatScenarioResult(duel.scenario, duel.result, { details: true });
   expect(told).toMatch(/^proposer {2}ballots chosen {2}ballots preempted\nn1 +2 +\d+\nn2 +0 +\d+$/m);
   expect(told).not.toMatch(/leader|detection|campaign/);
 });
 
 it('the result of a run says that a leader without a quorum could not commit', () => {
   const leaderless = [{ atMs: 210, leader: 'n3', ms: null, endedBy: null, term: null }];
-  expect(formatScenarioResult(duel.scenario, { ...duel.result, protocol: 'raft', leaderless })).toContain(
-    'n3 could not commit from 0.210 s until the end',
-  );
+  expect(
+    formatScenarioResult(duel.scenario, { ...duel.result, protocol: 'raft', leaderless }, { details: true }),
+  ).toContain('n3 could not commit from 0.210 s until the end');
 });
 
 describe('a ballot whose proposer crashes', () => {
