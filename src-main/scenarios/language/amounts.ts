@@ -11,8 +11,9 @@ export const networkRegionSchema = z.enum(REGIONS, `the region must be one of ${
 
 /** A duration that may be negative. Parses to milliseconds. */
 export const signedDurationSchema = z
-  .string('expected a duration such as 250ms or -2s')
+  .union([z.string(), z.literal(0)], 'expected a duration such as 250ms or -2s')
   .transform((text, context) => {
+    if (text === 0) return 0;
     const sign = text.startsWith('-') ? -1 : 1;
     const ms = parseDuration(text.replace(/^[+-]/, ''));
     if (ms !== undefined) return sign * ms;
@@ -33,25 +34,20 @@ export const fractionInputSchema = z.union([z.string(), z.number()], {
   error: 'expected a fraction such as 10% or 0.1',
 });
 
-/** A fraction greater than 0 and at most 1, written as `10%` or `0.1`. */
-export const fractionSchema = createFractionSchema(false);
-export const fractionOrZeroSchema = createFractionSchema(true);
-
-function createFractionSchema(allowsZero: boolean) {
-  return fractionInputSchema.transform((value, context) => {
-    const percent = typeof value === 'string' ? /^(\d+(?:\.\d+)?)\s*%$/.exec(value.trim())?.[1] : undefined;
-    const share =
-      typeof value === 'number' ? value : percent === undefined ? Number.NaN : Number(percent) / 100;
-    if ((share > 0 || (allowsZero && share === 0)) && share <= 1) return share;
-    context.addIssue({
-      code: 'custom',
-      message: Number.isNaN(share)
-        ? `"${value}" is not a valid fraction; use a value such as 10% or 0.1`
-        : `${value} is out of range; it must be ${allowsZero ? 'at least' : 'greater than'} 0 and at most 100%`,
-    });
-    return z.NEVER;
+/** A fraction from 0 to 1, written as `10%` or `0.1`. */
+export const fractionSchema = fractionInputSchema.transform((value, context) => {
+  const percent = typeof value === 'string' ? /^(\d+(?:\.\d+)?)\s*%$/.exec(value.trim())?.[1] : undefined;
+  const share = typeof value === 'number' ? value : Number(percent) / 100;
+  if (share >= 0 && share <= 1) return share;
+  const lacksSign = typeof value === 'number' && value > 1 && value <= 100;
+  context.addIssue({
+    code: 'custom',
+    message: Number.isNaN(share)
+      ? `"${value}" is not a valid fraction; use a value such as 10% or 0.1`
+      : `${value} is out of range; ${lacksSign ? `for a percentage, write ${value}%` : 'it must be at least 0 and at most 100%'}`,
   });
-}
+  return z.NEVER;
+});
 
 const forms = z.union(
   [

@@ -3,8 +3,8 @@ import { z } from 'zod';
 import { DURATION_MS_MAX, parseDuration } from '../duration.ts';
 
 /**
- * The schema for a duration before it is parsed. It accepts bare numbers only so that the later error message
- * can say that the unit is missing.
+ * The schema for a duration before it is parsed. It accepts bare numbers because 0 needs no unit, and so that
+ * the error for any other number can say that the unit is missing.
  */
 export const durationInputSchema = z.union([z.string(), z.number()], {
   error: 'expected a duration such as 250ms or 2s',
@@ -21,6 +21,7 @@ export function getNegativeDurationError(value: unknown): string | undefined {
 
 /** A duration in a file. Parses to milliseconds. */
 export const durationSchema = durationInputSchema.transform((value, context) => {
+  if (value === 0) return 0;
   const ms = typeof value === 'string' ? parseDuration(value) : undefined;
   if (ms !== undefined && ms <= DURATION_MS_MAX) return ms;
   context.addIssue({

@@ -9,7 +9,7 @@ import { PROTOCOL_IDS } from '../../trace/model/protocols/protocols.ts';
 import { appliesToSystem, systemRestrictionSchema } from './system-id.ts';
 import { durationSchema } from './durations.ts';
 import { byteSizeSchema } from '../size.ts';
-import { fractionOrZeroSchema } from './amounts.ts';
+import { fractionSchema } from './amounts.ts';
 import { conditionSchema } from './condition.ts';
 import { faultNameSchema, nodeNameSchema, singleNodeTargetSchema } from './names.ts';
 
@@ -151,7 +151,7 @@ const shape = {
   /** With many groups: bounds on the largest fraction of the ranges that were unavailable at the same time. */
   unavailableShare: z
     .strictObject(
-      { atLeast: fractionOrZeroSchema.optional(), atMost: fractionOrZeroSchema.optional() },
+      { atLeast: fractionSchema.optional(), atMost: fractionSchema.optional() },
       {
         error: ({ code }) =>
           code === 'invalid_type' ? 'expected a mapping such as { atMost: 15% }' : undefined,

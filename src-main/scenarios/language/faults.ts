@@ -201,7 +201,7 @@ export const FAULT_SCHEMAS = {
       onLinks(on, { type: 'duplicate', share, ...onlyOf(types) }),
     ),
   reorder: z
-    .strictObject({ ...some, share: fractionSchema, by: positiveDurationSchema })
+    .strictObject({ ...some, share: fractionSchema, by: durationSchema })
     .transform(({ on, share, by, messages: types }) =>
       onLinks(on, { type: 'reorder', share, byMs: by, ...onlyOf(types) }),
     ),
@@ -218,7 +218,7 @@ export const FAULT_SCHEMAS = {
     .strictObject(some)
     .transform(({ on, messages: types }) => onLinks(on, { type: 'clog', ...onlyOf(types) })),
   replay: z
-    .strictObject({ ...some, share: fractionSchema, after: positiveDurationSchema })
+    .strictObject({ ...some, share: fractionSchema, after: durationSchema })
     .transform(({ on, share, after, messages: types }) =>
       onLinks(on, { type: 'replay', share, afterMs: after, ...onlyOf(types) }),
     ),
@@ -246,13 +246,13 @@ export const FAULT_SCHEMAS = {
     })
     .transform(({ on, bytes, gap }) => onLinks(on, { type: 'slice', bytes, gapMs: gap })),
   slowClose: z
-    .strictObject({ ...on, by: positiveDurationSchema })
+    .strictObject({ ...on, by: durationSchema })
     .transform(({ on, by }) => onLinks(on, { type: 'slow-close', ms: by })),
   kill: killSchema,
   stop: plain('stop'),
   pause: plain('pause'),
   cpuStall: z
-    .strictObject({ node: faultTargetSchema, busy: positiveDurationSchema, every: positiveDurationSchema })
+    .strictObject({ node: faultTargetSchema, busy: durationSchema, every: positiveDurationSchema })
     .refine(({ busy, every }) => busy < every, {
       path: ['busy'],
       error: '"busy" must be shorter than "every"',
@@ -273,14 +273,14 @@ export const FAULT_SCHEMAS = {
     })
     .transform(({ node, rate }) => onNode(node, { type: 'clock-drift', rate })),
   clockStrobe: z
-    .strictObject({ node: faultTargetSchema, by: positiveDurationSchema, every: positiveDurationSchema })
+    .strictObject({ node: faultTargetSchema, by: durationSchema, every: positiveDurationSchema })
     .transform(({ node, by, every }) => onNode(node, { type: 'clock-strobe', byMs: by, everyMs: every })),
   clockFreeze: plain('clock-freeze'),
   slowDisk: z
     .strictObject({ node: faultTargetSchema, write: distributionSchema })
     .transform(({ node, write }) => onNode(node, { type: 'slow-disk', write })),
   slowRestore: z
-    .strictObject({ node: faultTargetSchema, by: positiveDurationSchema })
+    .strictObject({ node: faultTargetSchema, by: durationSchema })
     .transform(({ node, by }) => onNode(node, { type: 'slow-restore', byMs: by })),
   failingSync,
   fullDisk: z

@@ -16,6 +16,7 @@ import { RequestRejectedError } from '../../trace/model/commands/rejected-error.
 import type { UnresolvedFault, PartitionShape } from '../language/faults.ts';
 import { resolveLinks } from '../language/links.ts';
 import type { ReleaseMessagesSpec } from '../language/step.ts';
+import { isZeroFault } from '../language/zero-faults.ts';
 import type { TargetResolver } from './target-resolver.ts';
 import type { FaultNameRegistry } from './fault-names.ts';
 import type { ClusterObserver } from '../../control/live-state.ts';
@@ -52,7 +53,9 @@ export class FaultStepRunner {
     name: string | undefined,
   ): Promise<FaultId[]> {
     const ids: FaultId[] = [];
+    // A fault of size zero resolves its targets too, so all grid points of a sweep draw the same random numbers.
     for (const fault of await this.faultsOf(draft)) {
+      if (isZeroFault(fault, forMs)) continue;
       const { fault: id } = await this.#ask(commandOf(fault, forMs));
       if (id !== undefined) ids.push(id);
     }

@@ -86,11 +86,10 @@ describe('a fault in a step', () => {
     ['partition: { groups: [[n1], [n9]] }', 'there is no node n9 in a cluster of 5 (in steps.0.partition)'],
     ['delay: { on: all, by: -5ms }', '"-5ms" is negative; a duration must be zero or more'],
     ['reset: { on: all, every: 0ms }', 'resets must be at least 1ms apart'],
-    ['cpuStall: { node: n1, busy: 0ms, every: 1s }', 'must be greater than 0'],
     ['cpuStall: { node: n1, busy: 2s, every: 1s }', '"busy" must be shorter than "every"'],
     ['clockStrobe: { node: n1, by: 10ms, every: 0ms }', 'must be greater than 0'],
-    ['slowClose: { on: all, by: 0s }', 'must be greater than 0'],
-    ['loss: { on: all, share: 120% }', 'greater than 0 and at most 100%'],
+    ['loss: { on: all, share: 10 }', 'for a percentage, write 10%'],
+    ['loss: { on: all, share: 120% }', 'at least 0 and at most 100%'],
     [
       'loss: { on: nobody, share: 10% }',
       '"nobody" is not a valid link selector (in steps.0.loss.on).\nExamples: all, from leader',
