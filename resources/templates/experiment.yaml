@@ -1,13 +1,15 @@
 format: quorum-lab/experiment
 version: 1
 title: New experiment
-description: Measures a failover in clusters of three sizes.
+description: Kills the leader and measures the failover.
 
 # The scenario runs once per trial. <nodes> comes from the grid.
 scenario:
   cluster: { nodes: <nodes>, profile: etcd }
   workload: { clients: 1, perSecond: 20 }
   steps:
+    # To vary a fault, add a step like this, and its values to the grid.
+    # - loss: { on: all, share: <loss> }
     - { after: 1s to 2s, kill: leader }
     - wait: leader elected
     - wait: 2 operations acknowledged
@@ -15,6 +17,7 @@ scenario:
 
 grid:
   nodes: [3, 5, 7]
+  # loss: [0%, 5%, 10%]
 trials: 100
 quantiles: [50, 90]
-measures: [outage]
+measures: [outage, election]

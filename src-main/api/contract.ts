@@ -13,6 +13,7 @@ import type { CheckProgress, TraceCheckResult } from '../checks/model/verdict.ts
 import type { ClaimListItem } from '../experiments/model/claim.ts';
 import type { Plan, PlanProblem, PlanProgress } from '../experiments/model/plan.ts';
 import type {
+  ExperimentOrigin,
   ExperimentPreview,
   ExperimentSummary,
   GridPointTrials,
@@ -454,6 +455,10 @@ interface ApiMethods {
   experimentOutcome: ExperimentResults;
   /** Returns the per-trial values of the given measures. */
   experimentTrials: { points: GridPointTrials[] };
+  /** Finds the file that results came from. Null if it is not in the data folder. */
+  experimentOrigin: { origin: ExperimentOrigin | null };
+  /** Saves how the results are drawn. Rejects if their folder is read-only. */
+  saveFigureChoice: object;
   /**
    * Lists the claims (statements from an introductory article on Paxos and Raft that the app can test) with
    * their latest verdicts.

@@ -105,6 +105,8 @@ export * from '../experiments/figure/draw-figure.ts';
 export * from '../experiments/figure/experiment-figure.ts';
 export * from '../experiments/figure/figure-files.ts';
 export * from '../experiments/figure/figure.ts';
+export * from '../experiments/figure/grid-parameters.ts';
+export * from '../experiments/model/figure-choice.ts';
 export * from '../experiments/statistics/cdf.ts';
 export { interpolateMedian } from '../runtime/quantile.ts';
 export type { Configuration } from '../consensus/replica.ts';

@@ -22,6 +22,7 @@ import {
   SETTINGS_CHARS_MAX,
   MAX_EXERCISE_FILE_CHARS,
 } from './limits.ts';
+import { figureChoiceSchema } from '../experiments/model/figure-choice-schema.ts';
 import { RUN_ID } from './links.ts';
 import { planRequestSchema } from './plan-schema.ts';
 import { STAGE_OUTCOMES } from './stage-types.ts';
@@ -357,6 +358,8 @@ const methodSchemas = {
   stopExperiment: nothing,
   experimentOutcome: z.strictObject({ resultsId, reference: point.optional() }),
   experimentTrials: z.strictObject({ resultsId, measures: z.array(measure).min(1).max(8) }),
+  experimentOrigin: z.strictObject({ resultsId }),
+  saveFigureChoice: z.strictObject({ resultsId, choice: figureChoiceSchema }),
   listClaims: nothing,
   measureClaims: z.strictObject({ claims: z.array(claim).max(100) }),
   openClaimTrace: z.strictObject({

@@ -477,6 +477,13 @@ class DesktopLab implements AppBackend {
     experimentTrials: async ({ resultsId: id, measures }) => ({
       points: await this.#experiments.ask('trials', { id, measures }),
     }),
+    experimentOrigin: async ({ resultsId: id }) => ({
+      origin: await this.#experiments.ask('origin', { id }),
+    }),
+    saveFigureChoice: async ({ resultsId: id, choice }) => {
+      await this.#experiments.ask('saveFigureChoice', { id, choice });
+      return {};
+    },
     listClaims: async () => ({ claims: await this.#experiments.ask('claims', {}) }),
     measureClaims: async ({ claims }) => {
       await this.#experiments.measureClaims(claims);

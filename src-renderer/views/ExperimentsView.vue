@@ -12,6 +12,7 @@ import QuestionCards from '../features/experiments/QuestionCards.vue';
 import { QUESTIONS } from '../features/experiments/questions.ts';
 import ResultsTable from '../features/experiments/ResultsTable.vue';
 import RunExperimentForm from '../features/experiments/RunExperimentForm.vue';
+import EditExperiment from '../features/experiments/setup/EditExperiment.vue';
 import ErrorMessage from '../components/ErrorMessage.vue';
 
 /** The Experiments view: questions that many trials can answer, the user's own experiments, and results. */
@@ -145,6 +146,7 @@ onUnmounted(dispose);
         <template v-else-if="experiments.openId !== null">
           <span class="text-t2">{{ source }}</span>
           <ExperimentProgress :id="experiments.openId" />
+          <EditExperiment :id="experiments.openId" />
         </template>
       </header>
       <ErrorMessage v-if="experiments.error" class="error-text mb-3" :text="experiments.error" />

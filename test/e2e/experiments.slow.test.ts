@@ -42,7 +42,7 @@ inWindow('desktop', 'an experiment', (open) => {
       .poll(() => page.getByTestId('conclusion').innerText())
       .toMatch(/^The median ranges from .* with the range 12–24 ms to/);
     await button('Open this trial').waitFor();
-    await expectControls(page, 16);
+    await expectControls(page, 18);
     for (const section of ['Statistics', 'Trials']) await button(section).press('Enter');
     const points = page.getByRole('region', { name: 'Configurations' }).getByRole('row');
     await expect.poll(() => points.count()).toBe(POINTS + 1);
@@ -173,7 +173,7 @@ inAnyWindow('a custom experiment file', (open, kind) => {
     await page.getByRole('button', { name: 'Statistics' }).click();
     const points = page.getByRole('region', { name: 'Configurations' }).getByRole('row');
     await expect.poll(() => points.last().innerText(), { timeout: WAIT_MS }).toMatch(/^\s*5\s+\d+/);
-    await page.getByRole('img', { name: /against Nodes: medians/ }).waitFor();
+    await page.getByRole('img', { name: /against Nodes\. Medians/ }).waitFor();
 
     await page.reload();
     await page.getByText('12 trials', { exact: true }).waitFor({ timeout: WAIT_MS });
@@ -182,5 +182,41 @@ inAnyWindow('a custom experiment file', (open, kind) => {
     await page.getByRole('button', { name: 'Back', exact: true }).click();
     await page.getByRole('button', { name: 'Earlier results' }).click();
     await page.getByRole('region', { name: 'Results' }).getByText('My own study').waitFor();
+  });
+});
+
+inAnyWindow('a new experiment', (open) => {
+  it('sweeps packet loss from zero, exports the chosen axes, and leads back to its file', async () => {
+    const window = await open();
+    const { page } = window;
+    const button = (name: string) => page.getByRole('button', { name, exact: true });
+    await page.keyboard.press('Shift+M');
+    await button('Your own experiments').click();
+    await button('New experiment').click();
+    const editor = page.locator('.cm-content');
+    await editor.getByText('# loss:').waitFor();
+    const template = (await editor.locator('.cm-line').allTextContents()).join('\n');
+    await editor.fill(
+      template
+        .replace('# - loss', '- loss')
+        .replace(/# loss.*/, 'loss: [0%, 20%, 40%]')
+        .replace('trials: 100', 'trials: 10'),
+    );
+    await page.getByText('Choose configurations (9 of 9)').waitFor({ timeout: WAIT_MS });
+    await button('Run').click();
+    await page.getByText('90 trials', { exact: true }).waitFor({ timeout: WAIT_MS });
+
+    await page.getByLabel('Metric', { exact: true }).selectOption('election');
+    await page.getByLabel('Parameter', { exact: true }).selectOption('loss');
+    await page.getByRole('group', { name: 'Y axis' }).getByLabel('Log scale').check();
+    await page.getByLabel('Statistic', { exact: true }).selectOption('p90');
+    const svg = await exportFigure(window, page.getByRole('button', { name: /^Export: / }));
+    expect(svg.replace(/(<[^>]*>\s*)+/g, ' ')).toMatch(/Nodes 3 5 7 0 20 40 .*Loss \(%\).*p90, log scale/);
+    await checkAllSizes(window, 'experiment-sweep', 1);
+
+    await page.reload();
+    await page.getByRole('img', { name: /against Loss \(%\)\. p90/ }).waitFor({ timeout: WAIT_MS });
+    await button('Edit').click();
+    await editor.getByText('40%').waitFor();
   });
 });

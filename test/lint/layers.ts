@@ -201,7 +201,7 @@ export const layers: readonly Layer[] = [
     path: main('experiments/model'),
     mayImport: [main('text'), main('formats/model')],
     typesOnlyFrom: [main('formats/model')],
-    packages: [],
+    packages: ['zod'],
   },
   {
     path: main('experiments/figure'),

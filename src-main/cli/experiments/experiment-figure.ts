@@ -8,11 +8,28 @@ import {
   type FigureLayout,
 } from '../../experiments/figure/draw-figure.ts';
 import { renderFigurePdf, renderFigureSvg } from '../../experiments/figure/figure-files.ts';
-import { buildFigure, chooseFigureKind } from '../../experiments/figure/experiment-figure.ts';
+import { buildFigure } from '../../experiments/figure/experiment-figure.ts';
 import { renderFigureCsv } from '../../experiments/figure/figure.ts';
+import {
+  chooseFigureKind,
+  chooseXParameter,
+  listGridParameters,
+} from '../../experiments/figure/grid-parameters.ts';
+import {
+  AXIS_SCALES,
+  changeFigureChoice,
+  chooseStatistic,
+  EXPERIMENT_FIGURE_KINDS,
+  listFigureStatistics,
+  LOG_SCALE_REFUSAL,
+  type AxisScale,
+  type FigureChoice,
+} from '../../experiments/model/figure-choice.ts';
 import { computeExperimentResults, type ReportScope } from '../../experiments/results/outcome.ts';
 import type { ExperimentResultsDatabase } from '../../experiments/results/saved-results.ts';
-import { parseChoiceFlag, printProgress, UsageError } from '../output.ts';
+import { saveFigureChoice } from '../../experiments/results/stored-figure-choice.ts';
+import type { ExperimentOutline } from '../../experiments/trials/experiment.ts';
+import { parseChoiceFlag, printProgress, printWarning, UsageError } from '../output.ts';
 import { explainFullDisk } from '../../runtime/full-disk.ts';
 
 export interface FigureFlags {
@@ -21,6 +38,11 @@ export interface FigureFlags {
   figureStyle?: string;
   figureMeasure?: string;
   figureTitle?: string;
+  figureChart?: string;
+  figureX?: string;
+  figureStatistic?: string;
+  figureXScale?: string;
+  figureYScale?: string;
 }
 
 export const FIGURE_FLAGS = ['figure'] as const;
@@ -31,13 +53,20 @@ export interface FigureRequest {
   readonly measure: string;
   /** Undefined for the title of the experiment. */
   readonly title: string | undefined;
+  /** The fields of the saved choice that the flags replace. */
+  readonly change: FigureChoice;
+  /** Whether this is the scale of a parameter or of the measure depends on the chart, which may be a saved choice. */
+  readonly xScale: AxisScale | 'auto' | undefined;
 }
 
+type FigureOutline = Pick<ExperimentOutline, 'measures' | 'quantiles' | 'points' | 'chosen'>;
+
 /** Validates the flags, so that a mistake is reported before the trials run. Undefined without `--figure`. */
-export function parseFigureFlags(flags: FigureFlags, measures: readonly string[]): FigureRequest | undefined {
+export function parseFigureFlags(flags: FigureFlags, experiment: FigureOutline): FigureRequest | undefined {
+  const { measures } = experiment;
   const { figure, figureColumns, figureStyle, figureMeasure, figureTitle: title } = flags;
   if (figure === undefined) {
-    if ((figureColumns ?? figureStyle ?? figureMeasure ?? title) === undefined) return undefined;
+    if (!Object.keys(flags).some((name) => /^figure./.test(name))) return undefined;
     throw new UsageError('The --figure-… options need a file. Add --figure figure.pdf.');
   }
   if (!/^\.(svg|pdf)$/i.test(path.extname(figure)))
@@ -47,19 +76,68 @@ export function parseFigureFlags(flags: FigureFlags, measures: readonly string[]
   const columns = parseChoiceFlag('--figure-columns', ['1', '2'], figureColumns ?? '1');
   const style = parseChoiceFlag('--figure-style', FIGURE_STYLES, figureStyle ?? 'dashes');
   const measure = parseChoiceFlag('--figure-measure', measures, figureMeasure ?? measures[0] ?? '');
-  return { file: path.resolve(figure), layout: { width: COLUMN_WIDTHS[columns], style }, measure, title };
+  return {
+    file: path.resolve(figure),
+    layout: { width: COLUMN_WIDTHS[columns], style },
+    measure,
+    title,
+    change: parseChange(flags, experiment),
+    xScale: parseScale('--figure-x-scale', flags.figureXScale),
+  };
 }
 
-/** Draws the selected grid points. */
+function parseScale(flag: string, given: string | undefined): FigureRequest['xScale'] {
+  return given === undefined ? undefined : parseChoiceFlag(flag, [...AXIS_SCALES, 'auto'], given);
+}
+
+const toSavedScale = (scale: AxisScale | 'auto'): AxisScale | undefined =>
+  scale === 'auto' ? undefined : scale;
+
+function parseChange(flags: FigureFlags, { points, chosen, quantiles }: FigureOutline): FigureChoice {
+  const { figureChart, figureX: x, figureStatistic: statistic } = flags;
+  const yScale = parseScale('--figure-y-scale', flags.figureYScale);
+  const needsParameter = (x ?? statistic ?? yScale) !== undefined;
+  if (figureChart === undefined && !needsParameter) return {};
+  const chart = parseChoiceFlag('--figure-chart', EXPERIMENT_FIGURE_KINDS, figureChart ?? 'parameter');
+  if (chart !== 'parameter' && needsParameter)
+    throw new UsageError(
+      `--figure-chart ${chart} shows whole distributions along the x axis. Remove --figure-x, --figure-statistic and --figure-y-scale.`,
+    );
+  const names = listGridParameters(points.filter((_, at) => chosen.includes(at))).map(({ name }) => name);
+  if (chart === 'parameter' && names.length === 0)
+    throw new UsageError(
+      'This figure needs a parameter for its x axis, but none varies. Select at least two configurations of the grid.',
+    );
+  return {
+    chart,
+    ...(x !== undefined && { x: parseChoiceFlag('--figure-x', names, x) }),
+    ...(statistic !== undefined && {
+      statistic: parseChoiceFlag(
+        '--figure-statistic',
+        listFigureStatistics(quantiles),
+        statistic === 'p50' ? 'median' : statistic,
+      ),
+    }),
+    ...(yScale && { measureScale: toSavedScale(yScale) }),
+  };
+}
+
+/** Draws the selected grid points, and saves what the flags chose with the results. */
 export function writeFigure(
-  { file, layout, measure, title }: FigureRequest,
+  { file, layout, measure, title, change, xScale }: FigureRequest,
   saved: ExperimentResultsDatabase,
   scope: ReportScope,
 ): void {
   const results = computeExperimentResults(saved, '', undefined, scope);
   const points = results.points.filter(({ point }) => scope.experiment.chosen.includes(point));
   const trials = points.map(({ point }) => saved.trials(point, scope.counted[point] ?? null, [measure]));
-  const figure = buildFigure(chooseFigureKind(points), {
+  const changed = changeFigureChoice(results.figureChoice, change);
+  const kind = chooseFigureKind(points, changed);
+  const x = kind === 'parameter' ? chooseXParameter(points, changed)?.name : undefined;
+  const xField = x === undefined ? 'measureScale' : 'parameterScale';
+  const choice = { ...changed, ...(xScale && { x: x ?? changed.x, [xField]: toSavedScale(xScale) }) };
+  const figure = buildFigure(kind, {
+    choice,
     results: { ...results, title: title ?? results.title },
     points,
     trials,
@@ -82,4 +160,14 @@ export function writeFigure(
     );
   }
   printProgress(`Wrote the figure to ${file} and its data to ${dataFile}.`);
+  if (Object.keys(results.figureChoice).length > 0) {
+    const chart = x === undefined ? kind : `${chooseStatistic(results.quantiles, choice)} against ${x}`;
+    printProgress(`The figure (${chart}) follows the choice that is saved with the results.`);
+  }
+  if (choice[xField] === 'log' && figure.scales?.x !== 'log') printWarning(LOG_SCALE_REFUSAL);
+  try {
+    if (change.chart ?? xScale) saveFigureChoice(saved.file, choice);
+  } catch (error) {
+    printWarning((error as Error).message);
+  }
 }

@@ -30,7 +30,7 @@ interface CompletedShard {
 
 export function parseReportFlags(experiment: ExperimentOutline, flags: ExperimentFlags): ReportRequest {
   const [reference = 0] = selectGridPoints(experiment, '--against', flags.against).chosen;
-  return { reference, figure: parseFigureFlags(flags, experiment.measures), isJson: flags.json === true };
+  return { reference, figure: parseFigureFlags(flags, experiment), isJson: flags.json === true };
 }
 
 /** Prints the statistics of a complete experiment and returns the exit code. */

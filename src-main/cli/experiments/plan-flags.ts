@@ -12,7 +12,7 @@ import {
 import { parseTimers } from '../../experiments/plan/parse-timers.ts';
 import { PlanError } from '../../experiments/plan/plan-error.ts';
 import { readFsyncHistogram } from '../../experiments/plan/scrape.ts';
-import { parseDuration } from '../../scenarios/duration.ts';
+import { parseDuration } from '../../text/parse-duration.ts';
 import { readText, type SizeLimit } from '../../scenarios/text-file.ts';
 import { parseChoiceFlag, rejectCommaInNumber, UsageError } from '../output.ts';
 

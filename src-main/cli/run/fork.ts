@@ -9,7 +9,7 @@ import { describePastFailure } from '../../runtime/full-disk.ts';
 import { pluralizePlain } from '../../text/words.ts';
 import { TraceReaderProcess } from '../../trace-tasks/reader-process.ts';
 import { ChildProcessReaper } from '../../processes/reaper.ts';
-import { parseDuration } from '../../scenarios/duration.ts';
+import { parseDuration } from '../../text/parse-duration.ts';
 import {
   describeReplayedEvents,
   forkSimulatedScenario,

@@ -9,7 +9,7 @@ import {
 import type { UserProgram } from '../../node/node-messages.ts';
 import { needsAckTimes } from '../../scenarios/expectations.ts';
 import { generateRandomSeed, SEED_MAX } from '../../scenarios/header.ts';
-import { DURATION_MS_MAX, parseDuration } from '../../scenarios/duration.ts';
+import { DURATION_MS_MAX, parseDuration } from '../../text/parse-duration.ts';
 import { countMembers, GROUPS_NEED_SIMULATION } from '../../scenarios/language/groups.ts';
 import { isSoakTest } from '../../scenarios/performing/soak.ts';
 import type { CheckedTraceListener, ScenarioResult } from '../../scenarios/evaluate-scenario.ts';

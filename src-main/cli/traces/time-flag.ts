@@ -1,5 +1,5 @@
 /** Parses the flags that name a time in a run, such as `--at` and `--from`. */
-import { parseDuration } from '../../scenarios/duration.ts';
+import { parseDuration } from '../../text/parse-duration.ts';
 import { formatUtcTime, toUtcTimestamp } from '../../text/utc-time.ts';
 import type { TraceInfo } from '../../trace/model/queries/queries.ts';
 import { UsageError } from '../output.ts';

@@ -1,7 +1,7 @@
 /** `quorum-lab trace query`: runs a user's SQL on a trace. */
 import { ChildProcessReaper } from '../../processes/reaper.ts';
 import { getErrorMessage } from '../../runtime/error-message.ts';
-import { parseDuration } from '../../scenarios/duration.ts';
+import { parseDuration } from '../../text/parse-duration.ts';
 import { addBomIfNeeded, formatCsvRow } from '../../text/csv.ts';
 import { pluralizePlain } from '../../text/words.ts';
 import { runSqlQuery } from '../../trace-tasks/sql-query.ts';

@@ -1,8 +1,11 @@
 /** Chooses the range, the scale and the ticks of a figure's axis. */
+import type { AxisScale } from '../model/figure-choice.ts';
 
 export interface Axis {
   readonly ticks: readonly { readonly value: number; readonly label: string }[];
   readonly isLogarithmic: boolean;
+  /** The position of the break between 0 and the rest of a logarithmic axis, if it has one. */
+  readonly breakAt?: number;
   /** Returns the position of a value, from 0 to 1. Infinity is at 1. */
   fractionOf(value: number): number;
 }
@@ -10,6 +13,10 @@ export interface Axis {
 /** An axis is logarithmic if its largest value is more than this many times its smallest. */
 const LINEAR_RATIO_MAX = 30;
 const TICKS_MAX = 10;
+/** Values are hard to tell apart in this lowest part of a linear axis. */
+const FLOOR_SHARE = 0.2;
+/** On a logarithmic axis with 0: the positions of 0, of the break, and of the start of the scale. */
+const ZERO_SLOT = { zero: 0.04, gap: 0.1, scale: 0.15 };
 const tidy = (value: number): number => Number(value.toPrecision(14));
 
 /** Returns 1, 2 and 5 times each power of ten, starting in the decade of `from`. */
@@ -38,9 +45,46 @@ function findRange(values: readonly number[]): { min: number; max: number; isWid
   return { min, max, isWide: min > 0 && max / min > LINEAR_RATIO_MAX };
 }
 
-/** Returns a logarithmic axis if the values span a wide range, and otherwise a linear axis that includes zero. */
-export function chooseValueAxis(values: readonly number[]): Axis {
-  return findRange(values).isWide ? chooseLogAxis(values) : chooseAxisFromZero(values);
+/** A scale is logarithmic if the values are positive and span a wide range. */
+export function chooseValueScale(values: readonly number[]): AxisScale {
+  return findRange(values).isWide ? 'log' : 'linear';
+}
+
+/** Like {@link chooseValueScale}, but also logarithmic if most points would be at the bottom of a linear axis. */
+export function chooseStatisticScale(values: readonly number[]): AxisScale {
+  const { min, max, isWide } = findRange(values);
+  const isCrowded = values.filter((value) => value < max * FLOOR_SHARE).length > values.length / 2;
+  return isWide || (min > 0 && isCrowded) ? 'log' : 'linear';
+}
+
+/** A scale is logarithmic if that spaces the positive values more evenly: for 1, 10, 100, but not for 1, 20, 40. */
+export function chooseParameterScale(values: readonly number[]): AxisScale {
+  const positive = [...new Set(values)].filter((value) => value > 0).sort((one, other) => one - other);
+  const findSmallestGap = (sorted: number[]): number => {
+    const { min, max } = findRange(sorted);
+    return Math.min(...sorted.map((value, at) => value - (sorted[at - 1] ?? -Infinity))) / (max - min);
+  };
+  return findRange(positive).isWide && findSmallestGap(positive.map(Math.log)) >= findSmallestGap(positive)
+    ? 'log'
+    : 'linear';
+}
+
+/** Returns an axis for measured values. A linear one includes zero. */
+export function chooseValueAxis(values: readonly number[], scale = chooseValueScale(values)): Axis {
+  return scale === 'log' ? withZeroSlot(values, chooseLogAxis) : chooseAxisFromZero(values);
+}
+
+/** Builds a logarithmic axis from the positive values. It has no place for 0, so 0 gets one before a break. */
+function withZeroSlot(values: readonly number[], build: (positive: number[]) => Axis): Axis {
+  const axis = build(values.filter((value) => value > 0 && value < Infinity));
+  if (!values.includes(0)) return axis;
+  const { zero, gap, scale } = ZERO_SLOT;
+  return {
+    isLogarithmic: true,
+    breakAt: gap,
+    ticks: [{ value: 0, label: '0' }, ...axis.ticks],
+    fractionOf: (value) => (value > 0 ? scale + (1 - scale) * axis.fractionOf(value) : zero),
+  };
 }
 
 export function chooseAxisFromZero(values: readonly number[]): Axis {
@@ -83,11 +127,15 @@ export function createCategoryAxis(names: readonly string[]): Axis {
 }
 
 /** Returns an axis that has a tick at each value of a parameter, and a margin at both ends. */
-export function chooseParameterAxis(values: readonly number[]): Axis {
-  const { min, max, isWide } = findRange(values);
+export function chooseParameterAxis(values: readonly number[], scale = chooseParameterScale(values)): Axis {
   const ticks = [...new Set(values)].sort((one, other) => one - other);
-  const margin = isWide ? (max / min) ** 0.07 : (max - min || 1) * 0.07;
-  return isWide
-    ? createAxis(min / margin, max * margin, ticks, true)
-    : createAxis(min - margin, max + margin, ticks, false);
+  if (scale === 'log')
+    return withZeroSlot(ticks, (positive) => {
+      const { min, max } = findRange(positive);
+      const margin = (max > min ? max / min : 10) ** 0.07;
+      return createAxis(min / margin, max * margin, positive, true);
+    });
+  const { min, max } = findRange(ticks);
+  const margin = (max - min || 1) * 0.07;
+  return createAxis(min - margin, max + margin, ticks, false);
 }

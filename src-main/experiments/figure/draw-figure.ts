@@ -10,9 +10,10 @@ import {
 import type { Axis } from './axis.ts';
 import { BAR_PITCH, drawBarRow, drawBarSwatch, drawStacks, groupBars, stackSeries } from './bar-marks.ts';
 import { measureFigureText, wrapText } from './drawing.ts';
-import type { Drawing, PathMark, TextMark } from './drawing.ts';
+import type { Drawing, PathMark, Position, TextMark } from './drawing.ts';
 import type { Figure } from './figure.ts';
 import {
+  drawAxisBreak,
   drawBox,
   drawCdf,
   drawCdfBackground,
@@ -21,8 +22,8 @@ import {
   drawLine,
   drawLines,
   drawMarker,
-  drawMedians,
   drawRectangle,
+  drawStatistics,
   drawSwatch,
   SWATCH_WIDTH,
 } from './series-marks.ts';
@@ -58,7 +59,7 @@ const MARGIN = 3;
 const BOX_ROW = 15;
 const SHADE = '#cfcfcf';
 const SHADE_WIDTH_MIN = 1.5;
-/** Series are shifted sideways by up to this much, so that equal medians do not hide each other. */
+/** Series are shifted sideways by up to this much, so that equal values do not hide each other. */
 const SHIFT = 4;
 
 interface Sheet {
@@ -139,6 +140,8 @@ export function drawFigure(figure: Figure, layout: FigureLayout): Drawing {
   sheet.paths.push(
     drawLine(left, top, left, bottom, palette.ink),
     drawLine(left, bottom, right, bottom, palette.ink),
+    ...drawBreak(xAxis, (at) => [left + at * (right - left), bottom], palette),
+    ...drawBreak(yAxis, (at) => [left, bottom - at * (bottom - top)], palette),
   );
   for (const x of (figure.marked ?? []).map((value) => plot.x(value)))
     sheet.paths.push({ ...drawLine(x, top, x, bottom, palette.ink), dashes: [0.6, 1.6] });
@@ -166,16 +169,32 @@ export function drawFigure(figure: Figure, layout: FigureLayout): Drawing {
   return { title: figure.title, width, height: Math.ceil(bottom + below), ...sheet };
 }
 
-function chooseAxes({ kind, series, categories = [], ...figure }: Figure): { xAxis: Axis; yAxis: Axis } {
+function drawBreak(
+  { breakAt }: Axis,
+  place: (fraction: number) => Position,
+  palette: FigurePalette,
+): PathMark[] {
+  return breakAt === undefined ? [] : drawAxisBreak(place(breakAt), palette);
+}
+
+function chooseParameterAxes({ categories, scales, xExtent }: Figure, xs: number[], ys: number[]) {
+  return {
+    xAxis: categories ? createCategoryAxis(categories) : chooseParameterAxis(xExtent ?? xs, scales?.x),
+    yAxis: chooseValueAxis(ys, scales?.y),
+  };
+}
+
+function chooseAxes(figure: Figure): { xAxis: Axis; yAxis: Axis } {
+  const { kind, series, categories = [] } = figure;
   const all = series.flatMap(({ points, published = [] }) => [...points, ...published]);
   const xs = [...all.map(({ x }) => x), ...series.flatMap(({ reached }) => reached ?? [])];
-  const ys = all.flatMap(({ y, low = y, high = y }) => [y, low, high]);
+  const ys = all.flatMap(({ y, low = y, high = y, atLeast = y }) => [atLeast, low, high]);
   switch (kind) {
     case 'parameter':
-      return { xAxis: chooseParameterAxis(xs), yAxis: chooseValueAxis(ys) };
+      return chooseParameterAxes(figure, xs, ys);
     case 'cdf':
     case 'boxes':
-      return { xAxis: chooseValueAxis(xs), yAxis: chooseAxisFromZero([1]) };
+      return { xAxis: chooseValueAxis(xs, figure.scales?.x), yAxis: chooseAxisFromZero([1]) };
     case 'histogram':
       return {
         xAxis: xs.every((x) => x > 0) ? chooseLogAxis(xs) : chooseLinearAxis(xs),
@@ -201,14 +220,23 @@ function chooseAxes({ kind, series, categories = [], ...figure }: Figure): { xAx
 }
 
 /** Draws the series of a figure that has no rows. */
-function drawSeries({ kind, series }: Figure, plot: Plot, penOf: (index: number) => Pen): PathMark[] {
+function drawSeries(
+  { kind, series, categories }: Figure,
+  plot: Plot,
+  penOf: (index: number) => Pen,
+): PathMark[] {
   const drawEach = (draw: typeof drawCdf): PathMark[] =>
     series.flatMap((one, at) => draw(one, plot, penOf(at), series.length));
   switch (kind) {
     case 'parameter':
       return drawEach((one, _, pen, count) => {
         const shift = (pen.index - (count - 1) / 2) * Math.min(SHIFT, (4 * SHIFT) / count);
-        return drawMedians(one, { ...plot, x: (value) => plot.x(value) + shift }, pen);
+        return drawStatistics(
+          one,
+          { ...plot, x: (value) => plot.x(value) + shift },
+          pen,
+          categories === undefined,
+        );
       });
     case 'cdf':
       return [...drawEach(drawCdfBackground), ...drawEach(drawCdf)];
@@ -233,7 +261,7 @@ function labelAxis(label: string, { isLogarithmic }: Axis): string {
 /** Draws the legend in as many columns as fit, and returns the position of its lower edge. */
 function drawLegend(
   sheet: Sheet,
-  { kind, series }: Figure,
+  { kind, series, legendTitle = '' }: Figure,
   penOf: (at: number) => Pen,
   top: number,
   width: number,
@@ -245,8 +273,18 @@ function drawLegend(
   const widths = entries.flatMap(({ lines }) => lines.map((line) => measureFigureText(line, SIZE.small)));
   const cell = indent + Math.max(0, ...widths) + 8;
   const columns = Math.max(1, Math.min(entries.length, Math.floor((width + 8) / cell)));
-  const left = MARGIN + (width + 8 - columns * cell) / 2;
-  let [y, end] = [top, top];
+  // The title is on the left of the entries if there is room, and otherwise above them.
+  const spare = width + 8 - columns * cell;
+  const titleWidth = legendTitle === '' ? 0 : measureFigureText(legendTitle, SIZE.small) + 8;
+  const isBeside = titleWidth <= spare;
+  const left = MARGIN + (spare + (isBeside ? titleWidth : 0)) / 2;
+  const title = wrapText(legendTitle, SIZE.small, width);
+  const titleX = isBeside ? left - titleWidth / 2 - 4 : MARGIN + width / 2;
+  title.forEach((text, line) =>
+    sheet.texts.push({ text, at: [titleX, top + 6 + line * LINE], size: SIZE.small, anchor: 'middle' }),
+  );
+  let end = top + (isBeside ? 0 : title.length * LINE);
+  let y = end;
   entries.forEach(({ lines, pen }, at) => {
     if (at % columns === 0) y = end;
     const x = left + (at % columns) * cell;

@@ -6,6 +6,8 @@ import {
   describeSafety,
   describeUnansweredWrites,
 } from '../model/caveats.ts';
+import { chooseStatistic } from '../model/figure-choice.ts';
+import type { ExperimentFigureKind, FigureChoice } from '../model/figure-choice.ts';
 import type {
   ExperimentResults,
   GridPointResults,
@@ -14,15 +16,14 @@ import type {
 } from '../model/results.ts';
 import { cdfFromValues, computeConfidenceBandEdge, downsampleCurve } from '../statistics/cdf.ts';
 import type { CdfCurve } from '../statistics/cdf.ts';
+import { chooseParameterScale, chooseStatisticScale, chooseValueScale } from './axis.ts';
 import { withUnit } from './figure.ts';
-import type { Figure, FigureKind, FigurePoint, FigureSeries } from './figure.ts';
+import type { Figure, FigurePoint, FigureSeries } from './figure.ts';
+import { chooseXParameter, type GridParameter } from './grid-parameters.ts';
+import { describeStatisticMarks, readStatistic, type MeasureSample } from './statistic-point.ts';
 
-/** The maximum number of curves that can be distinguished in one chart. */
-export const VISIBLE_CURVES_MAX = 6;
 /** With more curves than this, the confidence bands would overlap too much. */
 export const CONFIDENCE_BANDS_MAX = 3;
-
-export type ExperimentFigureKind = Extract<FigureKind, 'parameter' | 'cdf' | 'boxes'>;
 
 type Labelled = Pick<GridPointResults, 'labels'>;
 
@@ -35,33 +36,16 @@ export function formatGridPointTitle({ labels }: Labelled): string {
   return values.length === 0 ? 'all trials' : values.join(' · ');
 }
 
-/**
- * Returns the parameter that has the most different values, among those whose values are all numbers with the
- * same unit, such as `3` or `10ms`. Undefined if no such parameter varies.
- */
-export function findNumericParameter(
-  points: readonly Labelled[],
-): { name: string; unit: string } | undefined {
-  const found = Object.keys(points[0]?.labels ?? {}).flatMap((name) => {
-    const values = new Set(points.map(({ labels }) => String(labels[name])));
-    const units = new Set([...values].map((value) => /^-?\d+(?:\.\d+)? ?([a-z%]*)$/i.exec(value)?.[1]));
-    const [unit] = units;
-    return values.size > 1 && units.size === 1 && unit !== undefined ? [{ name, unit, values }] : [];
-  });
-  const [best] = found.sort((one, other) => other.values.size - one.values.size);
-  return best && { name: best.name, unit: best.unit };
-}
-
-/** Returns the kind of figure that can show all of these grid points readably. */
-export function chooseFigureKind(points: readonly Labelled[]): ExperimentFigureKind {
-  if (findNumericParameter(points)) return 'parameter';
-  return points.length <= VISIBLE_CURVES_MAX ? 'cdf' : 'boxes';
+/** Returns the name of the series that a grid point belongs to, if the parameter `x` is on the x axis. */
+export function formatSeriesName({ labels }: Labelled, x: string): string {
+  const { [x]: _, ...others } = labels;
+  return formatGridPointTitle({ labels: others });
 }
 
 interface FigureSource {
   readonly results: Pick<
     ExperimentResults,
-    'title' | 'measures' | 'engine' | 'systems' | 'changed' | 'corrections'
+    'title' | 'measures' | 'quantiles' | 'engine' | 'systems' | 'changed' | 'corrections'
   >;
   /** The grid points to draw. */
   readonly points: readonly GridPointResults[];
@@ -69,28 +53,29 @@ interface FigureSource {
   readonly trials: readonly GridPointTrials[];
   readonly measure: string;
   readonly withPublished: boolean;
+  readonly choice: FigureChoice;
 }
 
-interface Sample {
+interface Sample extends MeasureSample {
   readonly point: GridPointResults;
-  /** Sorted. A trial that timed out is Infinity. */
-  readonly values: Float64Array;
   readonly cutOff: number | undefined;
   readonly reached: number;
 }
 
 const BOX_SHARES = [0, 0.25, 0.5, 0.75, 1];
-const toAxisLabel = (parameter: string): string => parameter.replace(/^./, (first) => first.toUpperCase());
+const labelParameters = (names: readonly string[]): string =>
+  names.join(' · ').replace(/^./, (first) => first.toUpperCase());
 
 export function buildFigure(kind: ExperimentFigureKind, source: FigureSource): Figure {
-  const { results, points, trials, measure } = source;
+  const { results, points, trials, measure, choice } = source;
   const samples = points.map((point): Sample => {
     const own = trials.find((one) => one.point === point.point);
     const open = new Set(own?.open);
     const values = own?.values[measure]?.flatMap((value, at) => (open.has(at) ? Infinity : (value ?? [])));
     const [cutOff] = sortAscending([...open].flatMap((at) => own?.values[measure]?.[at] ?? []));
-    const reached = (own?.values[measure] ?? []).reduce<number>((most, one) => Math.max(most, one ?? 0), 0);
-    return { point, values: sortAscending(values ?? []), cutOff, reached };
+    const reached = sortAscending((own?.values[measure] ?? []).filter((value) => value !== null));
+    const lowerBounds = own?.trials.length === own?.total ? reached : new Float64Array();
+    return { point, values: sortAscending(values ?? []), lowerBounds, cutOff, reached: reached.at(-1) ?? 0 };
   });
   const { title = measure, unit = '' } = results.measures.find(({ id }) => id === measure) ?? {};
   const quantity = withUnit(title, unit);
@@ -101,26 +86,31 @@ export function buildFigure(kind: ExperimentFigureKind, source: FigureSource): F
     describeChangedFiles(results),
     describeCorrections(results, measure),
   ];
-  const note = (marks: string): string => `${marks}${facts.filter(Boolean).join(' ')}`;
+  const parameter = kind === 'parameter' ? chooseXParameter(points, choice) : undefined;
+  const others = Object.keys(points[0]?.labels ?? {}).filter((name) => name !== parameter?.name);
+  const legendTitle = labelParameters(others);
+  const { marks, ...plot } = parameter
+    ? plotStatistic(samples, parameter, quantity, source)
+    : plotDistributions(samples, kind === 'boxes' ? kind : 'cdf', quantity, source);
+  return {
+    ...plot,
+    ...(plot.kind === 'boxes' ? { yLabel: legendTitle } : { legendTitle }),
+    title: results.title,
+    isUndivided: others.length === 0,
+    note: [...marks, ...facts].filter(Boolean).join(' '),
+  };
+}
 
-  const parameter = kind === 'parameter' ? findNumericParameter(points) : undefined;
-  const isUndivided = points.every(({ labels }) =>
-    Object.keys(labels).every((name) => name === parameter?.name),
-  );
-  const head = { title: results.title, kind, isUndivided };
-  if (parameter) {
-    const xLabel = withUnit(toAxisLabel(parameter.name), parameter.unit);
-    const series = buildParameterSeries(samples, parameter.name, measure);
-    const isOpen = series.some((one) => one.points.some(({ y, high }) => y < Infinity && high === Infinity));
-    return {
-      ...head,
-      xLabel,
-      yLabel: quantity,
-      series,
-      note: note(`Medians with 95% confidence intervals. ${isOpen ? 'An end without a cap is open. ' : ''}`),
-    };
-  }
+/** `marks` are the sentences of the note that explain the marks and the axes. */
+type FigurePlot = Omit<Figure, 'title' | 'note'> & { readonly marks: readonly (string | false)[] };
 
+function plotDistributions(
+  samples: readonly Sample[],
+  kind: 'cdf' | 'boxes',
+  quantity: string,
+  source: FigureSource,
+): FigurePlot {
+  const { results, measure, choice } = source;
   // Published curves exist only for the experiment's first measure.
   const withPublished = source.withPublished && measure === results.measures[0]?.id;
   const hasBands = samples.length <= CONFIDENCE_BANDS_MAX;
@@ -134,37 +124,77 @@ export function buildFigure(kind: ExperimentFigureKind, source: FigureSource): F
       .filter(({ share }) => kind !== 'boxes' || BOX_SHARES.slice(1, -1).includes(share))
       .map(({ value, share }) => ({ x: value, y: share })),
   }));
-  const published = series.some((one) => one.published.length > 0)
-    ? `Grey lines: published ${kind === 'boxes' ? 'quartiles' : 'curves'}. `
-    : '';
-  if (kind === 'boxes') {
-    const marks = `Boxes: quartiles and median. Whiskers: minimum and maximum. ${published}`;
-    const yLabel = toAxisLabel(Object.keys(points[0]?.labels ?? {}).join(' · '));
-    return { ...head, xLabel: quantity, yLabel, series, note: note(marks) };
-  }
-  const marks = `${hasBands ? 'Bands: 95% confidence. ' : ''}${published}`;
-  const yLabel = 'Cumulative fraction of trials';
-  return { ...head, kind: 'cdf', xLabel: quantity, yLabel, series, note: note(marks) };
+  const drawn = series.flatMap(({ points, published, reached = NaN }) => [
+    reached,
+    ...[...points, ...published].map(({ x }) => x),
+  ]);
+  const isLogRefused = choice.measureScale === 'log' && drawn.some((value) => value <= 0);
+  return {
+    kind,
+    xLabel: quantity,
+    yLabel: 'Cumulative fraction of trials',
+    series,
+    scales: { x: isLogRefused ? 'linear' : (choice.measureScale ?? chooseValueScale(drawn)) },
+    marks: [
+      kind === 'boxes'
+        ? 'Boxes: quartiles and median. Whiskers: minimum and maximum.'
+        : hasBands && 'Bands: 95% confidence.',
+      series.some(({ published }) => published.length > 0) &&
+        `Grey lines: published ${kind === 'boxes' ? 'quartiles' : 'curves'}.`,
+    ],
+  };
+}
+
+function plotStatistic(
+  samples: readonly Sample[],
+  parameter: GridParameter,
+  quantity: string,
+  { results, measure, choice }: FigureSource,
+): FigurePlot {
+  const statistic = chooseStatistic(results.quantiles, choice);
+  const series = buildParameterSeries(samples, parameter, measure, statistic);
+  const points = series.flatMap((one) => one.points);
+  const xs = [...parameter.positions.values()];
+  const scales = {
+    x:
+      !parameter.isNumeric || xs.some((x) => x < 0)
+        ? 'linear'
+        : (choice.parameterScale ?? chooseParameterScale(xs)),
+    y: choice.measureScale ?? chooseStatisticScale(points.map(({ y, atLeast = y }) => atLeast)),
+  };
+  const hasBreak =
+    (scales.x === 'log' && xs.includes(0)) ||
+    (scales.y === 'log' && points.some(({ y, low, atLeast }) => [y, low, atLeast].includes(0)));
+  return {
+    kind: 'parameter',
+    xLabel: withUnit(labelParameters([parameter.name]), parameter.unit),
+    yLabel: statistic === 'median' ? quantity : `${quantity}, ${statistic}`,
+    series,
+    scales,
+    xExtent: xs,
+    ...(!parameter.isNumeric && { categories: [...parameter.positions.keys()] }),
+    marks: [
+      ...describeStatisticMarks(statistic, points),
+      hasBreak && 'A break separates 0 from the log scale.',
+    ],
+  };
 }
 
 function buildParameterSeries(
   samples: readonly Sample[],
-  parameter: string,
+  parameter: GridParameter,
   measure: string,
+  statistic: string,
 ): FigureSeries[] {
   const byName = new Map<string, FigurePoint[]>();
-  for (const { point, values } of samples) {
-    if (values.length === 0) continue;
-    const { [parameter]: x, ...labels } = point.labels;
-    const name = formatGridPointTitle({ labels });
+  for (const sample of samples) {
+    const { point, values } = sample;
     const found = point.figures[measure];
-    const median = {
-      x: Number.parseFloat(String(x)),
-      y: found?.quantiles['p50'] ?? quantile(values, 0.5),
-      low: found?.medianFrom ?? -Infinity,
-      high: found?.medianTo ?? Infinity,
-    };
-    byName.set(name, [...(byName.get(name) ?? []), addUnansweredShare(median, found)]);
+    if (values.length === 0 || found === undefined) continue;
+    const name = formatSeriesName(point, parameter.name);
+    const x = parameter.positions.get(String(point.labels[parameter.name])) ?? NaN;
+    const plotted = addUnansweredShare({ x, ...readStatistic(statistic, found, sample) }, found);
+    byName.set(name, [...(byName.get(name) ?? []), plotted]);
   }
   return [...byName].map(([name, points]) => ({
     name,
@@ -209,5 +239,10 @@ function describeSamples(samples: readonly Sample[], { engine, systems }: Figure
     const open = values.filter((value) => value === Infinity).length;
     return open === 0 ? [] : [`${open} at ${formatGridPointTitle(point)}`];
   });
-  return `${count} ${trials} each.${timedOut.length > 0 ? ` Timed out: ${timedOut.join(', ')}.` : ''}`;
+  const empty = samples
+    .filter(({ values }) => values.length === 0)
+    .map(({ point }) => formatGridPointTitle(point));
+  const list = (heading: string, items: string[]): string =>
+    items.length > 0 ? ` ${heading}: ${items.join(', ')}.` : '';
+  return `${count} ${trials} each.${list('Timed out', timedOut)}${list('No value', empty)}`;
 }

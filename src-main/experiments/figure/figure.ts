@@ -1,9 +1,10 @@
 /** A figure as labels and series of numbers, before it is laid out, and its export as CSV. */
 import { formatCsvRow, addBomIfNeeded } from '../../text/csv.ts';
+import type { AxisScale } from '../model/figure-choice.ts';
 import type { Axis } from './axis.ts';
 
 /**
- * - `parameter`: medians against a numeric parameter.
+ * - `parameter`: a statistic against a parameter. With categories, `x` is the index of one.
  * - `cdf`, `histogram`: distributions, drawn as steps.
  * - `boxes`: one horizontal box per series.
  * - `lines`, `dots`: values against a linear x axis.
@@ -19,6 +20,8 @@ export interface FigurePoint {
   /** The 95% confidence interval of `y`. */
   readonly low?: number;
   readonly high?: number;
+  /** A lower bound of a `y` that is unknown because trials timed out. The CSV ignores it. */
+  readonly atLeast?: number;
   /** For a write latency: the fraction of the writes that it leaves out. Only the CSV shows it. */
   readonly unansweredShare?: number | null;
 }
@@ -50,10 +53,14 @@ export interface Figure {
   readonly series: readonly FigureSeries[];
   /** Set if the only series holds all the data, so that a legend would add nothing. */
   readonly isUndivided?: boolean;
+  /** Names the parameters whose values are the names of the series. */
+  readonly legendTitle?: string;
+  /** For the kinds `parameter`, `cdf` and `boxes`. By default, a scale depends on the range of the values. */
+  readonly scales?: { readonly x: AxisScale; readonly y?: AxisScale };
   readonly categories?: readonly string[];
   /** For lines and dots: the y axis becomes logarithmic if the values span a wide range. */
   readonly allowsLogScale?: boolean;
-  /** For lines and dots: values that the x axis must include, such as the start and the end of a run. */
+  /** For lines, dots and a parameter: values that the x axis must include, such as the start and the end of a run. */
   readonly xExtent?: readonly number[];
   /** For lines and dots: a label and ticks that replace those of the x axis, such as times of day. The CSV ignores it. */
   readonly xScale?: { readonly label: string; readonly ticks: Axis['ticks'] };
@@ -76,7 +83,7 @@ export function renderFigureCsv({ kind, xLabel, yLabel, series, categories = [] 
   const rowsOf = (name: string, points: readonly FigurePoint[]) =>
     points.map(({ x, y, low, high, unansweredShare = null }) => [
       name,
-      kind === 'stacks' ? (categories[x] ?? null) : toCell(x),
+      kind !== 'bars' && categories.length > 0 ? (categories[x] ?? null) : toCell(x),
       kind === 'bars' ? (categories[y] ?? null) : toCell(y),
       ...(hasBounds ? [toCell(low), toCell(high)] : []),
       ...(hasShares ? [unansweredShare] : []),

@@ -90,19 +90,44 @@ function splitAtUnknown(points: readonly FigurePoint[], plot: Plot): Position[][
   return runs.filter((run) => run.length > 0);
 }
 
-/** Draws medians with error bars. An unknown median breaks the line, and an unknown bound has no cap. */
-export function drawMedians({ points }: FigureSeries, plot: Plot, pen: Pen): PathMark[] {
+/**
+ * Draws statistics with error bars. An unknown value breaks the line, and its lower bound has an arrow. An unknown end
+ * of an error bar has no cap.
+ */
+export function drawStatistics(
+  { points }: FigureSeries,
+  plot: Plot,
+  pen: Pen,
+  isConnected: boolean,
+): PathMark[] {
   const runs = splitAtUnknown(points, plot);
   const bars: PathMark[] = [];
-  for (const { x: value, y, low = y, high = y } of points) {
+  for (const { x: value, y, low = y, high = y, atLeast } of points) {
     const x = plot.x(value);
+    if (atLeast !== undefined) bars.push(...drawLowerBound([x, plot.y(atLeast)], pen));
     if (!Number.isFinite(y) || low === high) continue;
     bars.push(drawLine(x, plot.y(low), x, plot.y(high), pen.stroke));
     for (const end of [low, high].filter(Number.isFinite))
       bars.push(drawLine(x - 2, plot.y(end), x + 2, plot.y(end), pen.stroke));
   }
-  const lines = runs.filter((run) => run.length > 1).map((run) => drawCurve(run, pen));
+  const lines = runs.filter((run) => isConnected && run.length > 1).map((run) => drawCurve(run, pen));
   return [...lines, ...bars, ...runs.flat().map((at) => drawMarker(at, pen))];
+}
+
+function drawLowerBound([x, y]: Position, pen: Pen): PathMark[] {
+  const head = [-2, 0, 2].map((by): Position => [x + by, y - 8 + Math.abs(by)]);
+  return [
+    drawLine(x, y, x, y - 8, pen.stroke),
+    { points: head, stroke: pen.stroke, width: 0.8 },
+    drawMarker([x, y], pen),
+  ];
+}
+
+/** Draws the two slanted strokes that interrupt an axis. */
+export function drawAxisBreak([x, y]: Position, { ink, ground }: FigurePalette): PathMark[] {
+  const drawStroke = (by: number, colour: string, width?: number) =>
+    drawLine(x + by - 2, y + by + 2, x + by + 2, y + by - 2, colour, width);
+  return [drawStroke(0, ground, 2), drawStroke(-0.8, ink), drawStroke(0.8, ink)];
 }
 
 function toSteps(points: readonly FigurePoint[], plot: Plot, key: 'y' | 'low' | 'high'): Position[] {

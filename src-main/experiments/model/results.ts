@@ -2,6 +2,7 @@
  * Types for the experiment data that the supervisor sends to the UI: available experiments, progress and
  * results.
  */
+import type { FigureChoice } from './figure-choice.ts';
 
 /** The experiment's name and start time, such as `election-latency/2026-03-01T09-12-44`. */
 export type ResultsId = string;
@@ -302,6 +303,17 @@ export interface ExperimentResults extends ExperimentRunSummary, ResultChanges {
   readonly published: { readonly title: string; readonly source: string } | null;
   /** The path of the results file on the machine that runs the supervisor, for use with other tools. */
   readonly file: string;
+  /** The text of the experiment file when the trials ran. */
+  readonly text: string;
+  readonly figureChoice: FigureChoice;
+}
+
+/** The file in the editor that stored results came from. */
+export interface ExperimentOrigin {
+  readonly name: string;
+  readonly isBuiltIn: boolean;
+  /** True if its text differs from the text that ran. */
+  readonly isChanged: boolean;
 }
 
 /** The trials of one grid point as parallel arrays: index k in each array refers to the same trial. */

@@ -1,4 +1,4 @@
-import { parseDuration } from '../../scenarios/duration.ts';
+import { parseDuration } from '../../text/parse-duration.ts';
 import type { PlanTimers } from '../model/plan-request.ts';
 
 /** Parses `250ms/5s` or a multiplier. Returns what is wrong with any other text, without a full stop. */

@@ -14,6 +14,7 @@ import { summarizeGridPoint } from '../trials/summary.ts';
 import type { TrialResult } from '../trials/trial.ts';
 import { findChanges } from './changes.ts';
 import type { ExperimentResultsDatabase } from './saved-results.ts';
+import { readFigureChoice } from './stored-figure-choice.ts';
 import { findPublishedCurveSet, readStoredOutline } from './stored-outline.ts';
 
 /** The stored trials that a report covers. */
@@ -74,6 +75,8 @@ export function computeExperimentResults(
     points,
     reference,
     file: results.file,
+    text: results.head.text,
+    figureChoice: readFigureChoice(results.file),
     measures: measures.map(getMeasureSummary),
     published: publishedBy === undefined ? null : { title: publishedBy.title, source: publishedBy.source },
   };

@@ -17,6 +17,7 @@ import { storeTracePath } from '../trials/results-file.ts';
 import { recordSimulatedTrial } from '../trials/simulated-trial.ts';
 import { getTrialTracePath, type TrialKey } from '../trials/trial.ts';
 import { switchExperimentSystem } from '../trials/trial-systems.ts';
+import { findExperimentOrigin } from './find-origin.ts';
 import { getResultsFolder, listResultIds } from './folders.ts';
 import { getMeasureSummary, computeExperimentResults } from './outcome.ts';
 import { saveUserExperiment, loadExperimentByName } from './user-experiments.ts';
@@ -24,6 +25,7 @@ import type { ResultsQueryName, ResultsQueries } from './result-messages.ts';
 import { ExperimentResultsDatabase } from './saved-results.ts';
 import { previewSelection } from './selection.ts';
 import { adaptToStoredTrial, loadExperimentForReplay } from './stored-experiment.ts';
+import { saveFigureChoice } from './stored-figure-choice.ts';
 import { listUserDocuments } from '../../runtime/user-documents.ts';
 
 type QueryHandlers = {
@@ -61,6 +63,9 @@ export const queryHandlers: QueryHandlers = {
         .map(({ counted }, point) => results.trials(point, counted, measures))
         .filter(({ total }) => total > 0),
     ),
+  saveFigureChoice: (root, { id, choice }) =>
+    withResults(root, id, ({ file }) => saveFigureChoice(file, choice)),
+  origin: (root, { id }) => withResults(root, id, ({ head }) => findExperimentOrigin(root, id, head.text)),
   claims: (root) => listClaimReports(root),
   trace: traceOfTrial,
 };

@@ -1,8 +1,10 @@
 /** IPC messages between the supervisor and the child process that runs experiments or reads their results. */
 import type { ClaimListItem } from '../model/claim.ts';
+import type { FigureChoice } from '../model/figure-choice.ts';
 import type { PlanRequest } from '../model/plan-request.ts';
 import type { Plan, PlanProblem, PlanProgress } from '../model/plan.ts';
 import type {
+  ExperimentOrigin,
   ExperimentPreview,
   ExperimentSelection,
   ExperimentSummary,
@@ -34,6 +36,8 @@ export interface ResultsQueries {
    */
   outcome: { params: { id: ResultsId; reference?: number | undefined }; answer: ExperimentResults };
   trials: { params: { id: ResultsId; measures: readonly string[] }; answer: GridPointTrials[] };
+  saveFigureChoice: { params: { id: ResultsId; choice: FigureChoice }; answer: void };
+  origin: { params: { id: ResultsId }; answer: ExperimentOrigin | null };
   claims: { params: object; answer: ClaimListItem[] };
   /** Returns the path of a trial's trace. A simulated trial without a trace is run again to record one. */
   trace: { params: { id: ResultsId; point: number; trial: number }; answer: string };

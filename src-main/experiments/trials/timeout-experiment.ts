@@ -1,7 +1,7 @@
 /** Generates a variant of the built-in election timeout experiment with ranges that the user chose. */
 import { parseDocument, isScalar, visit, type Document } from 'yaml';
 import { allowForElection } from '../../control/command-deadline.ts';
-import { parseDuration } from '../../scenarios/duration.ts';
+import { parseDuration } from '../../text/parse-duration.ts';
 import {
   getSharedHeartbeatMs,
   TIMEOUT_COMPARISON_TRIALS,

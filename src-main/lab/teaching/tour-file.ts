@@ -4,7 +4,7 @@ import { z } from 'zod';
 import { MAX_EXERCISE_FILE_CHARS } from '../../api/limits.ts';
 import { RUN_ID } from '../../api/links.ts';
 import { TOUR_NODE_PARTS, TOUR_VIEWS, type Tour, type TourHighlight, type TourPart } from '../../api/tour.ts';
-import { parseDuration } from '../../scenarios/duration.ts';
+import { parseDuration } from '../../text/parse-duration.ts';
 import { FileError } from '../../scenarios/text-file.ts';
 import { readStoredYaml } from '../../scenarios/yaml-file.ts';
 import type { TraceQueryFunction } from '../../trace/model/queries/query-function.ts';

@@ -2,7 +2,7 @@
 import { z } from 'zod';
 import type { DelayDistribution } from '../../trace/model/faults/fault.ts';
 import { REGIONS } from '../../trace/model/faults/regions.ts';
-import { parseDuration } from '../duration.ts';
+import { parseDuration } from '../../text/parse-duration.ts';
 import { durationSchema, getNegativeDurationError } from './durations.ts';
 import { delayDistributionSchema } from '../../trace/model/faults/fault-schema.ts';
 import { correctPhrase, reportFlaw } from '../problems/flaw.ts';

@@ -1,6 +1,6 @@
 /** The schema for durations in files. */
 import { z } from 'zod';
-import { DURATION_MS_MAX, parseDuration } from '../duration.ts';
+import { DURATION_MS_MAX, parseDuration } from '../../text/parse-duration.ts';
 
 /**
  * The schema for a duration before it is parsed. It accepts bare numbers because 0 needs no unit, and so that

@@ -3,6 +3,7 @@ import type { Chart, ChartData, ChartOptions, Scale } from 'chart.js';
 import { computed } from 'vue';
 import { formatMeasurement } from '../../../src-main/explain/wording/format.ts';
 import type { BoxPlotStats } from '../../../src-main/explain/charts/box-plot.ts';
+import type { AxisScale } from '../../../src-main/api/index.ts';
 import { createAxis, createValueAxis } from './axes.ts';
 import ChartCanvas from './ChartCanvas.vue';
 import { useChartStyle } from './chart-style.ts';
@@ -35,7 +36,12 @@ interface BoxRow {
     readonly threeQuarters: number;
   } | null;
 }
-const props = defineProps<{ label: string; unit: string; rows: readonly BoxRow[] }>();
+const props = defineProps<{
+  label: string;
+  unit: string;
+  rows: readonly BoxRow[];
+  scale?: AxisScale | undefined;
+}>();
 /** `outlier` is the index among the row's outliers, or null if the box itself was clicked. */
 const emit = defineEmits<{ choose: [row: number, outlier: number | null] }>();
 
@@ -55,7 +61,7 @@ const xAxis = computed(() => {
     least.high,
     ...outliers,
   ]);
-  return createValueAxis(look.value, values, props.unit);
+  return createValueAxis(look.value, values, props.unit, props.scale);
 });
 
 const options = computed((): ChartOptions<'bar'> => {

@@ -29,6 +29,8 @@ const props = defineProps<{
   /** A short description of what the chart shows. */
   about?: string;
   legend?: readonly LegendEntry[];
+  /** Names the parameters whose values the legend lists. */
+  legendTitle?: string | undefined;
   table: ChartTable;
   /** Loads the raw data of the chart, with one row per trial. */
   raw?: () => Promise<ChartTable>;
@@ -119,6 +121,7 @@ async function saveRaw(): Promise<void> {
     </div>
     <template v-if="isOpen !== false">
       <div v-if="!asTable && legend?.length" class="flex flex-wrap gap-x-4 py-1">
+        <span v-if="legendTitle" class="text-t2">{{ legendTitle }}:</span>
         <span v-for="one in legend" :key="one.name" class="whitespace-nowrap text-t2"
           ><i
             class="mr-1.5 inline-block"
@@ -140,6 +143,7 @@ async function saveRaw(): Promise<void> {
       </div>
       <ChartDataTable v-if="asTable" class="min-h-0 flex-1" :label="title" :table="table" />
       <div v-else class="min-h-0 flex-1"><slot /></div>
+      <slot v-if="!asTable" name="footer" />
     </template>
     <FigureDialog
       v-if="exported[0]"

@@ -30,7 +30,7 @@ const curveNames = computed(() =>
 );
 const xAxis = computed(() => {
   const values = curves.value.flatMap(({ points }) => points.map(({ x }) => x));
-  return createValueAxis(look.value, values, props.unit);
+  return createValueAxis(look.value, values, props.unit, props.chart.scales?.x);
 });
 
 /** Converts fractions to percentages. */

@@ -25,10 +25,16 @@ const { error, attempt } = useActionWithError();
 /** The height of the text on a typical page: 9 inches, in points. */
 const PAGE_HEIGHT = 648;
 const FORMATS = ['csv', 'png', 'svg', 'pdf'] as const;
-const LABELS = { title: 'Title', xLabel: 'X axis', yLabel: 'Y axis', note: 'Note' } as const;
+const LABELS = {
+  title: 'Title',
+  xLabel: 'X axis',
+  yLabel: 'Y axis',
+  note: 'Note',
+  legendTitle: 'Legend',
+} as const;
 
 const KIND_NAMES: Record<FigureKind, string> = {
-  parameter: 'Medians',
+  parameter: 'Statistic',
   cdf: 'CDF',
   histogram: 'Histogram',
   boxes: 'Boxes',
@@ -61,10 +67,11 @@ const toField = (place: string, label: string, text: string) => {
   const key = `${place}:${text}`;
   return { key, place, label, value: edits.get(key) ?? text };
 };
-const labelField = (place: keyof typeof LABELS) => toField(place, LABELS[place], figure.value[place]);
+const labelField = (place: keyof typeof LABELS) => toField(place, LABELS[place], figure.value[place] ?? '');
 const seriesField = (name: string, at: number) => toField(`series ${at}`, `Series ${at + 1}`, name);
 const fields = computed(() => [
   ...(['title', 'xLabel', 'yLabel', 'note'] as const).map(labelField),
+  ...(figure.value.legendTitle ? [labelField('legendTitle')] : []),
   ...figure.value.series.flatMap(({ name }, at, all) =>
     name === '' && all.length === 1 ? [] : [seriesField(name, at)],
   ),
@@ -75,6 +82,7 @@ const edited = computed<Figure>(() => ({
   xLabel: labelField('xLabel').value,
   yLabel: labelField('yLabel').value,
   note: labelField('note').value,
+  legendTitle: labelField('legendTitle').value,
   series: figure.value.series.map((one, at) => ({ ...one, name: seriesField(one.name, at).value })),
 }));
 const drawing = computed(() =>

@@ -1,5 +1,6 @@
 /** The options of Chart.js axes, in the style that all charts share. */
 import type { Scale, ScaleOptions } from 'chart.js';
+import type { AxisScale } from '../../../src-main/api/index.ts';
 import { computeLogAxisRange, decadeOf, needsLinearAxis } from '../../../src-main/explain/charts/curves.ts';
 import { formatCount } from '../../../src-main/explain/wording/format.ts';
 import type { ChartStyle } from './chart-style.ts';
@@ -29,13 +30,14 @@ export function createBaseAxis(look: ChartStyle, own: AxisOptions, title?: strin
   return createAxis(look, { grid: { display: false }, border: { color: look.colour.line }, ...own }, title);
 }
 
-/** Returns an axis that contains the values. It is logarithmic unless one of them is 0. */
+/** Returns an axis that contains the values. It is logarithmic unless one of them is 0, or `scale` is linear. */
 export function createValueAxis(
   look: ChartStyle,
   values: readonly number[],
   title?: string,
+  scale?: AxisScale,
 ): { min: number; max: number } {
-  if (!needsLinearAxis(values)) return createLogAxis(look, values, title);
+  if (scale !== 'linear' && !needsLinearAxis(values)) return createLogAxis(look, values, title);
   const finite = values.filter(Number.isFinite);
   const high = finite.reduce((most, value) => Math.max(most, value), 0) || 1;
   const margin = high * LINEAR_MARGIN;

@@ -2,12 +2,14 @@
 import { computed } from 'vue';
 import { formatPercent, formatUnansweredShare } from '../../../src-main/api/index.ts';
 import InspectorSection from '../../components/InspectorSection.vue';
+import { useExperimentFigureStore } from './figure/figure-store.ts';
 import { useExperimentResultsStore } from './outcome-store.ts';
 import { useGridPointColours } from './point-colours.ts';
 import { formatGridPointName, formatMeasureAmount, rateToHeading } from './grid-points.ts';
 
 /** Lists the main statistics of each configuration. A row shows or hides its curve, and selects it. */
 const store = useExperimentResultsStore();
+const chart = useExperimentFigureStore();
 const colourOf = useGridPointColours();
 const last = computed(() => store.outcome?.quantiles.filter((percent) => percent > 50).at(-1));
 const hasPublished = computed(() => store.points.some(({ ksDistance }) => ksDistance !== null));
@@ -70,7 +72,8 @@ const rows = computed(() =>
           <td>
             <button
               type="button"
-              class="grid size-5 cursor-pointer place-items-center rounded hover:bg-s3"
+              class="grid size-5 place-items-center rounded enabled:cursor-pointer enabled:hover:bg-s3"
+              :disabled="chart.form === 'parameter'"
               :aria-pressed="row.colour !== null"
               :aria-label="`Show the curve of ${row.name}`"
               @click="store.toggle(row.point)"

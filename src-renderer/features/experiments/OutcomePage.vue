@@ -13,6 +13,7 @@ import { useExperimentResultsStore } from './outcome-store.ts';
 import ResultChart from './ResultChart.vue';
 import ResultSection from './ResultSection.vue';
 import ResultStatistics from './ResultStatistics.vue';
+import ResultSetup from './setup/ResultSetup.vue';
 import TrialsPanes from './TrialsPanes.vue';
 import ErrorMessage from '../../components/ErrorMessage.vue';
 
@@ -67,7 +68,7 @@ async function showTrial(point: number, value: number): Promise<void> {
     <ChangesNote :changes="store.outcome" />
     <p v-if="noise" class="mt-2 border-l-2 border-fault pl-3" role="status">Warning: {{ noise }}.</p>
     <p v-if="repeats" class="mt-2 text-t2">{{ repeats }}</p>
-    <ResultChart class="mt-2 h-[clamp(20rem,100vh-22.5rem,36rem)]" :as-table="asTable" @choose="showTrial" />
+    <ResultChart class="mt-2 h-[clamp(24rem,100vh-20.5rem,38rem)]" :as-table="asTable" @choose="showTrial" />
     <div class="mb-2 flex flex-wrap items-center gap-x-3">
       <p v-if="slowest" data-testid="slowest-trial">{{ slowest.text }}</p>
       <button
@@ -103,13 +104,7 @@ async function showTrial(point: number, value: number): Promise<void> {
       title="Setup"
       about="What was measured, and where the results are saved"
     >
-      <div class="grid max-w-3xl gap-2 py-2 text-t2">
-        <p v-if="store.outcome.description">{{ store.outcome.description }}</p>
-        <p v-if="store.outcome.published">
-          Dashed curves: {{ store.outcome.published.title }}. {{ store.outcome.published.source }}.
-        </p>
-        <p class="mono wrap-anywhere">{{ store.outcome.file }}</p>
-      </div>
+      <ResultSetup :results="store.outcome" />
     </ResultSection>
   </template>
 </template>

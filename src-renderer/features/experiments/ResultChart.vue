@@ -1,19 +1,17 @@
 <script setup lang="ts">
-import { computed, ref } from 'vue';
+import { storeToRefs } from 'pinia';
+import { computed } from 'vue';
 import {
   formatGridPointTitle,
-  buildFigure,
   cdfFromValues,
-  chooseFigureKind,
   CONFIDENCE_BANDS_MAX,
-  findNumericParameter,
   formatPercent,
   formatPValue,
   formatSystems,
   formatUnansweredShare,
   withUnit,
 } from '../../../src-main/api/index.ts';
-import type { ExperimentFigureKind, Figure } from '../../../src-main/api/index.ts';
+import type { Figure } from '../../../src-main/api/index.ts';
 import BoxChart from '../../components/charts/BoxChart.vue';
 import { computeBoxPlot } from '../../../src-main/explain/charts/box-plot.ts';
 import type { ChartDescription } from '../../../src-main/explain/charts/chart-description.ts';
@@ -26,6 +24,8 @@ import FigureChart from '../../components/charts/FigureChart.vue';
 import { useAppearanceStore } from '../../stores/appearance.ts';
 import { useBridge } from '../../stores/bridge.ts';
 import { formatCount, pluralize } from '../../../src-main/explain/wording/format.ts';
+import { useExperimentFigureStore } from './figure/figure-store.ts';
+import FigureAxes from './figure/FigureAxes.vue';
 import { useExperimentResultsStore } from './outcome-store.ts';
 import { useGridPointColours } from './point-colours.ts';
 import { buildTrialsTable } from './trials-table.ts';
@@ -40,32 +40,29 @@ const store = useExperimentResultsStore();
 const colourOf = useGridPointColours();
 const appearance = useAppearanceStore();
 const bridge = useBridge();
+const chart = useExperimentFigureStore();
+const { form, figure, shownPoints, showsPublished } = storeToRefs(chart);
 
-type ChartForm = ExperimentFigureKind | 'histogram';
-const forms = computed((): { value: ChartForm; label: string }[] => {
-  const parameter = findNumericParameter(store.points);
-  return [
-    ...(parameter ? [{ value: 'parameter', label: `By ${parameter.name}` } as const] : []),
-    { value: 'cdf', label: 'CDF' },
-    { value: 'histogram', label: 'Histogram' },
-    { value: 'boxes', label: 'Box plots' },
-  ];
-});
-/** The chart type that the user chose. Results open on the first type that applies. */
-const wantedForm = ref<ChartForm | null>(null);
-const form = computed<ChartForm>({
-  get: () => wantedForm.value ?? forms.value[0]?.value ?? 'cdf',
-  set: (next) => (wantedForm.value = next),
-});
-const showsPublished = ref(true);
+const forms = computed(
+  () =>
+    [
+      ...(chart.parameter ? [{ value: 'parameter', label: `By ${chart.parameter.name}` } as const] : []),
+      { value: 'cdf', label: 'CDF' },
+      { value: 'histogram', label: 'Histogram' },
+      { value: 'boxes', label: 'Box plots' },
+    ] as const,
+);
 const hasPublished = computed(
-  () => store.isFirstMeasure && store.points.some((point) => point.published !== null),
+  () =>
+    form.value !== 'parameter' &&
+    store.isFirstMeasure &&
+    store.points.some((point) => point.published !== null),
 );
 const measures = computed(() => store.outcome?.measures ?? []);
 const title = computed(() => store.measureTitle);
 const file = computed(() => store.outcome?.title ?? 'experiment');
 
-const shownPoints = computed(() => store.points.filter(({ point }) => colourOf(point) !== null));
+const legendTitle = computed(() => chart.build('cdf')?.legendTitle ?? '');
 const histogram = computed(() => {
   const curves = shownPoints.value.map((point) => {
     const rows = store.rowsByPoint.get(point.point) ?? [];
@@ -89,12 +86,15 @@ const histogram = computed(() => {
     title: file.value,
     caveat: timedOut ? 'Trials that timed out are in no bin.' : undefined,
   };
-  return describeHistogram(caption, withUnit(title.value, store.unit), [...curves, ...published]);
+  return {
+    ...describeHistogram(caption, withUnit(title.value, store.unit), [...curves, ...published]),
+    legendTitle: legendTitle.value,
+  };
 });
 /** The CDF or the histogram, with one series for each of `shownPoints`. */
 const distribution = computed((): ChartDescription => {
-  const [cdf] = form.value === 'cdf' ? buildFigures(['cdf']) : [];
-  if (!cdf) return histogram.value;
+  const cdf = figure.value;
+  if (cdf?.kind !== 'cdf') return histogram.value;
   const colours = shownPoints.value.map(({ point }) => colourOf(point));
   return {
     ...cdf,
@@ -126,24 +126,10 @@ const fileOfShown = computed(() => {
     : file.value;
 });
 
-function buildFigures(kinds: readonly ExperimentFigureKind[]): Figure[] {
-  const { outcome: results, trials, measure } = store;
-  if (results === null) return [];
-  return kinds.map((kind) => {
-    const points = kind === 'cdf' ? shownPoints.value : store.points;
-    return buildFigure(kind, { results, points, trials, measure, withPublished: showsPublished.value });
-  });
-}
-const parameterFigure = computed(() => buildFigures(['parameter'])[0]);
-/**
- * Returns the figures that the export dialog offers. It opens on the first, which is the chart on screen, unless
- * that is a CDF and there are too many configurations to print as curves.
- */
+/** Returns the figures that the export dialog offers. It opens on the first, which is the chart on screen. */
 function listFigures(): Figure[] {
-  const best = chooseFigureKind(store.points);
-  const first = form.value === 'histogram' || (form.value === 'cdf' && best === 'boxes') ? best : form.value;
-  const others = buildFigures([...new Set<ExperimentFigureKind>([first, best, 'cdf', 'boxes'])]);
-  return form.value === 'histogram' ? [histogram.value, ...others] : [...others, histogram.value];
+  const kinds = new Set([form.value, ...forms.value.map(({ value }) => value)]);
+  return [...kinds].flatMap((kind) => (kind === 'histogram' ? histogram.value : (chart.build(kind) ?? [])));
 }
 
 const boxes = computed(() =>
@@ -258,11 +244,12 @@ function chooseBox(at: number, outlier: number | null): void {
     :about="about"
     :title="title"
     :legend="legend"
+    :legend-title="form === 'cdf' || form === 'histogram' ? distribution.legendTitle : undefined"
     :table="table"
     :as-table="asTable"
     :sql="
       form === 'boxes' || form === 'parameter'
-        ? buildBoxPlotSql(store.measure)
+        ? buildBoxPlotSql(store.measure, form === 'parameter' ? chart.statistic : undefined)
         : buildDistributionsSql(store.measure)
     "
     :sql-of="RESULTS_FILE"
@@ -288,14 +275,15 @@ function chooseBox(at: number, outlier: number | null): void {
     </template>
     <template v-if="form === 'parameter'"
       ><FigureChart
-        v-if="parameterFigure"
-        :figure="parameterFigure"
-        :label="`${title} against ${parameterFigure.xLabel}: medians with 95% confidence intervals. The table view lists the values.`"
+        v-if="figure"
+        :figure="figure"
+        :label="`${title} against ${figure.xLabel}. ${figure.note} The table view lists the values.`"
     /></template>
     <BoxChart
       v-else-if="form === 'boxes'"
       :label="`${title}: box plots for ${pluralize(boxes.length, 'configuration')}. The table view lists the values.`"
       :rows="boxes"
+      :scale="figure?.scales?.x"
       :unit="store.unit"
       @choose="chooseBox"
     />
@@ -307,5 +295,6 @@ function chooseBox(at: number, outlier: number | null): void {
       :unit="store.unit"
       @choose="chooseValue"
     />
+    <template #footer><FigureAxes /></template>
   </ChartFrame>
 </template>

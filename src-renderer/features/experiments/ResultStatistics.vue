@@ -18,6 +18,7 @@ import PointComparisons from './PointComparisons.vue';
 const emit = defineEmits<{ choose: [point: number, value: number] }>();
 const store = useExperimentResultsStore();
 
+const predicted = computed(() => store.focus?.rates[PREDICTED_SPLIT_VOTE_RATE_INFO.rate]);
 const figures = computed(() => {
   const point = store.focus;
   if (!point || !store.outcome) return [];
@@ -27,7 +28,7 @@ const figures = computed(() => {
     value: value === null || value === undefined ? '–' : formatMeasureAmount(value, store.unit),
     go: typeof value === 'number' && name !== 'mean' ? () => emit('choose', point.point, value) : undefined,
   });
-  const { [PREDICTED_SPLIT_VOTE_RATE_INFO.rate]: expected, ...rates } = point.rates;
+  const { [PREDICTED_SPLIT_VOTE_RATE_INFO.rate]: _, ...rates } = point.rates;
   const loose = store.isFirstMeasure ? point.medianNotWithin : null;
   return [
     {
@@ -50,12 +51,6 @@ const figures = computed(() => {
     ...Object.entries(rates).map(([rate, share]) => ({
       name: rateToHeading(rate),
       value: formatPercent(share),
-      ...(rate === 'splitVoteRate' && expected !== undefined
-        ? {
-            note: `(predicted for an ideal election: ${formatPercent(expected)})`,
-            about: `This rate is ${PREDICTED_SPLIT_VOTE_RATE_INFO.assumes}.`,
-          }
-        : {}),
     })),
     ...(point.censored > 0
       ? [{ name: 'timed out', value: formatCount(point.censored), note: `of ${formatCount(point.trials)}` }]
@@ -73,5 +68,10 @@ const figures = computed(() => {
     <MetricStrip class="col-span-full py-2" :figures="figures" />
     <ConfidenceNote />
     <NoiseNote />
+    <details v-if="predicted !== undefined" class="col-span-full max-w-3xl pb-2 text-t2">
+      <summary class="cursor-pointer">Predicted rate of split votes</summary>
+      For the selected configuration, {{ formatPercent(predicted) }} is
+      {{ PREDICTED_SPLIT_VOTE_RATE_INFO.assumes }}.
+    </details>
   </div>
 </template>

@@ -22,8 +22,14 @@ ORDER BY v.point, share`;
 /**
  * Returns SQL for the quartiles of a measure in each experiment configuration. Trials that timed out sort
  * last, and a quartile that falls on such a trial is null.
+ *
+ * @param statistic A further column: `mean`, `max` or a quantile such as `p90`.
  */
-export function buildBoxPlotSql(measure: string): string {
+export function buildBoxPlotSql(measure: string, statistic = 'median'): string {
+  const value = statistic.startsWith('p')
+    ? `min(value) FILTER (WHERE 100 * rank >= ${statistic.slice(1)} * count)`
+    : `iif(count(value) = count, ${statistic === 'mean' ? 'avg' : 'max'}(value), NULL)`;
+  const further = statistic === 'median' ? '' : `,\n  ${value} AS "${statistic}"`;
   return `WITH ranked AS (
   SELECT parameters, point, iif(at_least, NULL, value) AS value,
     row_number() OVER (PARTITION BY point ORDER BY at_least, value) AS rank,
@@ -34,7 +40,7 @@ export function buildBoxPlotSql(measure: string): string {
 SELECT parameters, count,
   min(value) FILTER (WHERE rank >= 0.25 * count) AS quarter,
   min(value) FILTER (WHERE rank >= 0.5 * count) AS median,
-  min(value) FILTER (WHERE rank >= 0.75 * count) AS three_quarters
+  min(value) FILTER (WHERE rank >= 0.75 * count) AS three_quarters${further}
 FROM ranked GROUP BY point`;
 }
 

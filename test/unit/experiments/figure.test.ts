@@ -4,10 +4,16 @@ import { COLUMN_WIDTHS, drawFigure } from '../../../src-main/experiments/figure/
 import { measureFigureText } from '../../../src-main/experiments/figure/drawing.ts';
 import { renderFigurePdf, renderFigureSvg } from '../../../src-main/experiments/figure/figure-files.ts';
 import {
-  buildFigure,
-  chooseFigureKind,
-  type ExperimentFigureKind,
-} from '../../../src-main/experiments/figure/experiment-figure.ts';
+  chooseParameterScale,
+  chooseStatisticScale,
+  chooseValueAxis,
+} from '../../../src-main/experiments/figure/axis.ts';
+import { buildFigure } from '../../../src-main/experiments/figure/experiment-figure.ts';
+import { chooseFigureKind } from '../../../src-main/experiments/figure/grid-parameters.ts';
+import type {
+  ExperimentFigureKind,
+  FigureChoice,
+} from '../../../src-main/experiments/model/figure-choice.ts';
 import { renderFigureCsv } from '../../../src-main/experiments/figure/figure.ts';
 import type { ParameterValue } from '../../../src-main/experiments/model/results.ts';
 import { summarizeGridPoint } from '../../../src-main/experiments/trials/summary.ts';
@@ -17,8 +23,8 @@ type Row = [labels: Record<string, ParameterValue>, values: (number | null)[]];
 const ONE_COLUMN = { width: COLUMN_WIDTHS[1], style: 'dashes' } as const;
 
 /** Builds a figure from the values of each grid point. Infinity stands for a trial that timed out at 999. */
-function figureOf(kind: ExperimentFigureKind, rows: Row[], title = 'A study') {
-  const experiment = { measures: ['election'], quantiles: [50], trials: 5, closedForm: undefined };
+function figureOf(kind: ExperimentFigureKind, rows: Row[], title = 'A study', choice: FigureChoice = {}) {
+  const experiment = { measures: ['election'], quantiles: [50, 80], trials: 5, closedForm: undefined };
   const points = rows.map(([labels, values], point) => {
     const trials = values.map((value) => ({
       readings: { election: value === Infinity ? { atLeast: 999 } : value },
@@ -43,8 +49,8 @@ function figureOf(kind: ExperimentFigureKind, rows: Row[], title = 'A study') {
     total: values.length,
   }));
   const measures = [{ id: 'election', title: 'Election', unit: 'ms' }];
-  const results = { title, measures, engine: 'simulation' } as const;
-  return buildFigure(kind, { results, points, trials, measure: 'election', withPublished: true });
+  const results = { title, measures, quantiles: experiment.quantiles, engine: 'simulation' } as const;
+  return buildFigure(kind, { results, points, trials, measure: 'election', withPublished: true, choice });
 }
 
 const ROWS: Row[] = [
@@ -57,7 +63,9 @@ describe('the figure of an experiment', () => {
   it.each([
     ['parameter', [3, 5]],
     ['parameter', ['5ms', '10ms']],
-    ['cdf', ['5ms', '1s']],
+    ['parameter', ['5ms', '1s']],
+    ['parameter', [0, '10%']],
+    ['cdf', ['5ms', '10%']],
     ['cdf', [3]],
     ['cdf', ['150-300', '12-24']],
     ['boxes', [...'abcdefg']],
@@ -157,8 +165,15 @@ describe('the figure of an experiment', () => {
     [{ figure: 'a.svg', figureColumns: '3' }, /one of 1, 2/],
     [{ figure: 'a.svg', figureMeasure: 'outage' }, /one of election/],
     [{ figureStyle: 'colour' }, /Add --figure/],
+    [{ figureYScale: 'log' }, /Add --figure/],
+    [{ figure: 'a.svg', figureX: 'node' }, /one of nodes, protocol/],
+    [{ figure: 'a.svg', figureStatistic: 'p99' }, /one of median, p80, mean, max/],
+    [{ figure: 'a.svg', figureXScale: 'ln' }, /one of linear, log, auto/],
+    [{ figure: 'a.svg', figureChart: 'cdf', figureStatistic: 'max' }, /whole distributions/],
   ])('is refused for the flags %j', (flags, message) => {
-    expect(() => parseFigureFlags(flags, ['election'])).toThrow(message);
+    const points = ROWS.map(([labels]) => ({ labels, values: labels, text: '', published: undefined }));
+    const experiment = { measures: ['election'], quantiles: [50, 80], points, chosen: [0, 1, 2] };
+    expect(() => parseFigureFlags(flags, experiment)).toThrow(message);
   });
 });
 
@@ -176,4 +191,65 @@ it('has a legend if its trials are divided into series, whatever these are named
   expect(hasLegend('cdf', {})).toBe(false);
   expect(hasLegend('parameter', { nodes: 3 }, { nodes: 5 })).toBe(false);
   expect(hasLegend('cdf', { faults: 'all trials' })).toBe(true);
+});
+
+describe('the choice of a figure', () => {
+  const plot = (choice: FigureChoice, rows = ROWS) => figureOf('parameter', rows, '', choice);
+
+  it.each([
+    ['median', 30, 999],
+    ['p80', 40, 999],
+    ['mean', 30, 800.6],
+    ['max', 50, 999],
+  ])('plots the %s, or only its lower bound if trials timed out', (statistic, y, atLeast) => {
+    const figure = plot({ statistic });
+    expect(figure.series[0].points[1]).toMatchObject({ x: 5, y });
+    expect(figure.series[0].points[1]).not.toHaveProperty('atLeast');
+    expect(figure.series[1].points).toMatchObject([{ y: Infinity, atLeast }]);
+    expect(figure.note).toContain('An arrow marks a lower bound.');
+    expect(renderFigureCsv(figure)).toMatch(/^paxos,3,+\r$/m);
+  });
+
+  it('is ignored where it does not fit the results', () => {
+    expect(plot({ statistic: 'p99', x: 'loss' })).toEqual(plot({}));
+    expect(chooseFigureKind([{ labels: {} }], { chart: 'parameter' })).toBe('cdf');
+    expect(figureOf('cdf', [[{}, [0, 1, 900]]], '', { measureScale: 'log' }).scales.x).toBe('linear');
+  });
+
+  it('can put names on the x axis, and names the other parameter in the legend', () => {
+    const figure = plot({ x: 'protocol' });
+    expect(renderFigureCsv(figure)).toContain('5,raft,30');
+    expect(renderFigureSvg(drawFigure(figure, ONE_COLUMN))).toMatch(/>Nodes<.*>raft<.*>paxos<.*>Protocol</s);
+  });
+
+  it('keeps zero on both logarithmic axes, before a break', () => {
+    const rows = [0, '10ms', '1s'].map((delay, at): Row => [{ delay }, [at * 50]]);
+    const figure = plot({ parameterScale: 'log', measureScale: 'log' }, rows);
+    expect(figure.series[0].points.map(({ x }) => x)).toEqual([0, 10, 1_000]);
+    expect(figure.note).toContain('A break separates 0');
+    expect(renderFigureSvg(drawFigure(figure, ONE_COLUMN))).not.toMatch(/NaN|Infinity/);
+    const axis = chooseValueAxis([0, 1, 100], 'log');
+    expect(axis.fractionOf(0)).toBeLessThan(axis.breakAt);
+    expect(axis.fractionOf(1)).toBeGreaterThan(axis.breakAt);
+    expect(2 * axis.fractionOf(10)).toBeCloseTo(axis.fractionOf(1) + axis.fractionOf(100));
+    for (const values of [[], [0], [Infinity]])
+      expect(chooseValueAxis(values, 'log').fractionOf(0)).not.toBeNaN();
+  });
+
+  it('defaults to the scales that separate the points', () => {
+    expect(
+      [
+        [1, 10, 20, 40],
+        [3, 5, 7],
+        [0, 1, 10, 100],
+      ].map(chooseParameterScale),
+    ).toEqual(['linear', 'linear', 'log']);
+    expect(
+      [
+        [4, 8, 12],
+        [0, 1, 90],
+        [1, 1, 2, 15],
+      ].map(chooseStatisticScale),
+    ).toEqual(['linear', 'linear', 'log']);
+  });
 });

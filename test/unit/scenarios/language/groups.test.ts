@@ -88,7 +88,7 @@ describe('a cluster with groups', () => {
     ['engines: [process, simulation]', 'only in the simulation'],
     ['expect: [{ newLeaderWithin: 2s }]', 'use unavailableShare or rangesRecoverWithin'],
     ['expect: [{ leader: n2 }]', 'use "leader: any"'],
-    ['expect: [{ unavailableShare: { atMost: 15 } }]', 'at most 100%'],
+    ['expect: [{ unavailableShare: { atMost: 15 } }]', 'write 15%'],
     ['bug: sleeping-clock-stops', 'quiescence: true'],
   ])('rejects %s', (field, reason) => {
     expect(() => parse(MANY, undefined, field)).toThrow(new RegExp(`^my\\.yaml:8:\\d+: .*${reason}`));

@@ -1,0 +1,59 @@
+/** Reads the parameters of a grid as x axes, and chooses the chart for a grid. */
+import { parseDuration } from '../../text/parse-duration.ts';
+import type { ExperimentFigureKind, FigureChoice } from '../model/figure-choice.ts';
+import type { GridPointResults } from '../model/results.ts';
+
+/** The maximum number of curves that can be distinguished in one chart. */
+export const VISIBLE_CURVES_MAX = 6;
+
+type Labelled = Pick<GridPointResults, 'labels'>;
+
+export interface GridParameter {
+  readonly name: string;
+  readonly unit: string;
+  /** False if the values are names, which are placed at 0, 1, 2 and so on. */
+  readonly isNumeric: boolean;
+  /** The position of each value on the axis, by its label. */
+  readonly positions: ReadonlyMap<string, number>;
+}
+
+/** Returns the parameters that vary: numeric ones first, and among them those with the most values. */
+export function listGridParameters(points: readonly Labelled[]): GridParameter[] {
+  return Object.keys(points[0]?.labels ?? {})
+    .map((name) => readParameter(name, [...new Set(points.map(({ labels }) => String(labels[name])))]))
+    .filter(({ positions }) => positions.size > 1)
+    .sort((a, b) => Number(b.isNumeric) - Number(a.isNumeric) || b.positions.size - a.positions.size);
+}
+
+/** A bare 0 fits any unit, and durations in different units are converted to milliseconds. */
+function readParameter(name: string, labels: readonly string[]): GridParameter {
+  const place = (toPosition: (label: string, at: number) => number) =>
+    new Map(labels.map((label, at) => [label, toPosition(label, at)]));
+  const amounts = labels.filter((label) => label !== '0');
+  const [unit, ...others] = new Set(amounts.map((label) => /^-?\d+(?:\.\d+)? ?([a-z%]*)$/i.exec(label)?.[1]));
+  if (unit !== undefined && others.length === 0)
+    return { name, unit, isNumeric: true, positions: place(Number.parseFloat) };
+  if (amounts.every((label) => parseDuration(label) !== undefined))
+    return { name, unit: 'ms', isNumeric: true, positions: place((label) => parseDuration(label) ?? 0) };
+  return { name, unit: '', isNumeric: false, positions: place((_, at) => at) };
+}
+
+/** Returns the parameter for the x axis, or undefined if none varies. */
+export function chooseXParameter(
+  points: readonly Labelled[],
+  { x }: FigureChoice,
+): GridParameter | undefined {
+  const parameters = listGridParameters(points);
+  return parameters.find(({ name }) => name === x) ?? parameters[0];
+}
+
+/** Returns the chosen kind of figure, or else one that can show all of these grid points readably. */
+export function chooseFigureKind(
+  points: readonly Labelled[],
+  { chart }: FigureChoice = {},
+): ExperimentFigureKind {
+  const [parameter] = listGridParameters(points);
+  if (chart !== undefined && (chart !== 'parameter' || parameter)) return chart;
+  if (parameter?.isNumeric) return 'parameter';
+  return points.length <= VISIBLE_CURVES_MAX ? 'cdf' : 'boxes';
+}

@@ -1,0 +1,78 @@
+import { defineStore } from 'pinia';
+import { computed, ref, shallowRef, watch } from 'vue';
+import {
+  buildFigure,
+  changeFigureChoice,
+  chooseFigureKind,
+  chooseStatistic,
+  chooseXParameter,
+} from '../../../../src-main/api/index.ts';
+import type { ExperimentFigureKind, Figure, FigureChoice } from '../../../../src-main/api/index.ts';
+import { useActionWithError } from '../../../stores/attempt.ts';
+import { useBridge } from '../../../stores/bridge.ts';
+import { useExperimentsStore } from '../experiments-store.ts';
+import { useExperimentResultsStore } from '../outcome-store.ts';
+
+/** Holds the main chart of the open results, and saves the user's choice with them. */
+export const useExperimentFigureStore = defineStore('experiment-figure', () => {
+  const bridge = useBridge();
+  const experiments = useExperimentsStore();
+  const store = useExperimentResultsStore();
+  const { error, attempt } = useActionWithError();
+  /** The choice since the results were opened. It applies even if it could not be saved. */
+  const edited = shallowRef<FigureChoice | null>(null);
+  /** Only the window draws a histogram, so it is not part of the saved choice. */
+  const isHistogram = ref(false);
+  const showsPublished = ref(true);
+  watch(
+    () => experiments.openId,
+    () => {
+      edited.value = null;
+      error.value = null;
+      isHistogram.value = false;
+      showsPublished.value = true;
+    },
+    { flush: 'sync' },
+  );
+
+  const choice = computed(() => edited.value ?? store.outcome?.figureChoice ?? {});
+  const form = computed<ExperimentFigureKind | 'histogram'>({
+    get: () => (isHistogram.value ? 'histogram' : chooseFigureKind(store.points, choice.value)),
+    set: (chart) => {
+      isHistogram.value = chart === 'histogram';
+      if (chart !== 'histogram') change({ chart });
+    },
+  });
+  const parameter = computed(() => chooseXParameter(store.points, choice.value));
+  const statistic = computed(() => chooseStatistic(store.outcome?.quantiles ?? [], choice.value));
+  /** The configurations that have a curve in a CDF or a histogram. */
+  const shownPoints = computed(() => store.points.filter(({ point }) => store.hueOf(point) !== null));
+  /** The figure on screen. Undefined for a histogram. */
+  const figure = computed(() => (form.value === 'histogram' ? undefined : build(form.value)));
+
+  function build(kind: ExperimentFigureKind): Figure | undefined {
+    const { outcome: results, trials, measure } = store;
+    if (results === null) return undefined;
+    const points = kind === 'cdf' ? shownPoints.value : store.points;
+    return buildFigure(kind, {
+      results,
+      points,
+      trials,
+      measure,
+      withPublished: showsPublished.value,
+      choice: choice.value,
+    });
+  }
+
+  let saving: Promise<unknown> = Promise.resolve();
+  function change(fields: FigureChoice): void {
+    const resultsId = experiments.openId;
+    if (resultsId === null) return;
+    const next = changeFigureChoice(choice.value, fields);
+    edited.value = next;
+    // Saves run in order, so that the last choice is the one that stays.
+    saving = saving.then(() => attempt(() => bridge.call('saveFigureChoice', { resultsId, choice: next })));
+  }
+
+  return { choice, form, parameter, statistic, shownPoints, showsPublished, figure, error, build, change };
+});
