@@ -4,6 +4,7 @@ import type { Component } from 'vue';
 import { computed } from 'vue';
 import { formatShortcut } from '../commands/keys.ts';
 import { getCommandShortcut, getCommandAvailability, runCommand } from '../commands/registry.ts';
+import { useExperimentsStore } from '../features/experiments/experiments-store.ts';
 import { useRunStore } from '../stores/run.ts';
 import { useViewStore } from '../stores/view.ts';
 import SettingsPopover from './SettingsPopover.vue';
@@ -12,6 +13,7 @@ import { useDocumentsStore } from '../stores/documents.ts';
 /** The places of the app. The views of the open run are tabs in `RunHeader`. */
 const view = useViewStore();
 const run = useRunStore();
+const experiments = useExperimentsStore();
 const documents = useDocumentsStore();
 
 const PLACES: { name: string; title: string; icon: Component }[] = [
@@ -37,6 +39,8 @@ const places = computed(() =>
 );
 /** Learn opens on the page that the user left, so that it is one click from a trace back to the stages. */
 function go(name: string): void {
+  // A second click leads from a result back to the questions.
+  if (name === 'experiments' && view.name === name) experiments.show('questions');
   void runCommand(`go.${name === 'exercises' ? view.lastOfLearn : name}`);
 }
 /** In a window that is too low for a label below each icon, only the labels remain. */

@@ -27,6 +27,7 @@ import { getSetupMismatchWarning } from '../features/compare/setup-warning.ts';
 import ComparedFix from '../features/gallery/ComparedFix.vue';
 import { useGalleryStore } from '../features/gallery/gallery-store.ts';
 import { useTypicalRunsStore } from '../features/what-if/typical-runs-store.ts';
+import { useAppearanceStore } from '../stores/appearance.ts';
 import { useComparisonRunStore } from '../stores/other-run.ts';
 import { useRunStore } from '../stores/run.ts';
 import { useRunsStore } from '../stores/runs.ts';
@@ -38,6 +39,7 @@ const run = useRunStore();
 const runs = useRunsStore();
 const compare = useCompareStore();
 const other = useComparisonRunStore();
+const appearance = useAppearanceStore();
 const gallery = useGalleryStore();
 const typicalRuns = useTypicalRunsStore();
 const timeline = useTimelineStore();
@@ -89,6 +91,10 @@ function showRange(range: Viewport | null): void {
   timeline.view = range;
 }
 
+function playRange({ fromNs, toNs }: Viewport): void {
+  compare.shown.a?.cursor.replay({ fromNs, sinceNs: Math.floor(fromNs), untilNs: toNs, rate: 1 });
+}
+
 /** A URL is applied before run B has loaded, so a range that is longer than run A is cut to that run's length. */
 function isCutToRunA(): boolean {
   return (
@@ -108,6 +114,8 @@ watch(
     // A timeline scrolls after its cursor has moved, which would shift the range.
     await nextTick();
     showRange(range);
+    if (compare.playsOnOpen && !appearance.reducedMotion) playRange(range);
+    compare.playsOnOpen = false;
   },
   { flush: 'post' },
 );

@@ -2,6 +2,8 @@
 import { computed, useTemplateRef, watch } from 'vue';
 import { replaceUnprintable } from '../../src-main/api/index.ts';
 import { OUTDATED_ANSWER } from '../../src-main/explain/summary-layout/what-if-table.ts';
+import { removeIncidentScope } from '../../src-main/explain/wording/incident-scope.ts';
+import { HAS_LAB } from '../bridge/replay.ts';
 import CommandButton from '../components/CommandButton.vue';
 import ProgressBar from '../components/ProgressBar.vue';
 import NamedText from '../components/NamedText.vue';
@@ -73,7 +75,7 @@ watch(
         <div v-else-if="result">
           <p v-if="result.inputs === undefined" class="text-fault">{{ OUTDATED_ANSWER }}</p>
           <p v-for="(sentence, at) in result.summary" :key="at">
-            <NamedText :text="sentence" :names="result.members" />
+            <NamedText :text="HAS_LAB ? removeIncidentScope(sentence) : sentence" :names="result.members" />
           </p>
         </div>
         <p v-else-if="store.reason" role="alert">{{ replaceUnprintable(store.reason) }}</p>

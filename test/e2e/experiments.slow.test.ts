@@ -218,5 +218,9 @@ inAnyWindow('a new experiment', (open) => {
     await page.getByRole('img', { name: /against Loss \(%\)\. p90/ }).waitFor({ timeout: WAIT_MS });
     await button('Edit').click();
     await editor.getByText('40%').waitFor();
+    await button('Experiments').click();
+    await button('Edit').waitFor();
+    await button('Experiments').click();
+    await button('Your own experiments').waitFor();
   });
 });

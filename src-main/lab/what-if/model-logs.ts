@@ -1,4 +1,5 @@
 /** Makes the model of an incident in server logs. */
+import { describeIncidentScope } from '../../explain/wording/incident-scope.ts';
 import { isEtcdManaged, readEtcdDistribution, readLoggingSystems } from '../../api/index.ts';
 import type { Incident, TraceQueryFunction } from '../../api/index.ts';
 import { planRequestSchema } from '../../api/plan-schema.ts';
@@ -49,7 +50,7 @@ export async function modelLogs(
   const later = included
     .slice(1)
     .map(({ number }) => ` The same fault caused incident ${number}, which is included.`);
-  const scope = count > included.length ? ` This answer is for incident ${incident.number} of ${count}.` : '';
+  const scope = count > included.length ? describeIncidentScope(incident.number, count) : '';
   return {
     source: 'logs',
     incident: incident.number,

@@ -1,4 +1,5 @@
 /** Makes the model of an incident in a trace, for the window and for `what-if`. */
+import { describeIncidentScope } from '../../explain/wording/incident-scope.ts';
 import { getImportFormat, hasServerClocks, isIdleFault, slowsWrites } from '../../api/index.ts';
 import type { Incident, TraceInfo, TraceQueryFunction } from '../../api/index.ts';
 import { isSafetyRule } from '../../experiments/trials/rule-checks.ts';
@@ -120,7 +121,7 @@ async function modelRecording(
   const slow = slowdowns.find(({ outage }) => outage === null);
   const hint = slow ? ` Only outages are compared; for slow writes, choose incident ${slow.number}.` : '';
   const scope = only
-    ? ` This answer is for incident ${only.number} of ${count}.`
+    ? describeIncidentScope(only.number, count)
     : ` The model includes ${pluralize(others, 'other incident')}.${hint}`;
   const what =
     worst && violatedRules.length === 0

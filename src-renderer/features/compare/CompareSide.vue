@@ -17,6 +17,7 @@ import { useTimelineData } from '../timeline/timeline-data.ts';
 import TimelineCanvas from '../timeline/TimelineCanvas.vue';
 import { formatAlignmentChoice } from './alignment.ts';
 import { useCompareStore } from './compare-store.ts';
+import { omitMessagesToDeadNodes } from './compared-messages.ts';
 import CompareMarks from './CompareMarks.vue';
 import type { ComparisonSide } from './linked-sides.ts';
 import ErrorMessage from '../../components/ErrorMessage.vue';
@@ -72,6 +73,13 @@ const scope: TimelineDependencies = {
 };
 provideTimelineDependencies(scope);
 const { data, error } = useTimelineData(scope, plotPx);
+const drawn = computed(
+  () =>
+    data.value && {
+      ...data.value,
+      messages: omitMessagesToDeadNodes(data.value.messages, data.value.segments),
+    },
+);
 watchEffect(() => (compare.fullBarRates[props.side] = chooseFullBarRate(data.value?.buckets ?? [])));
 watchEffect(() => (timeline.extendedEndNs = props.bothEndNs));
 
@@ -184,7 +192,7 @@ function activate(): void {
     <div class="relative flex-1" :style="{ minHeight: `${minHeightPx}px` }">
       <div class="absolute inset-0">
         <TimelineCanvas
-          :data="data"
+          :data="drawn"
           is-compact
           :full-bar-rate="Math.max(compare.fullBarRates.a, compare.fullBarRates.b)"
           @plot-width="plotPx = $event"

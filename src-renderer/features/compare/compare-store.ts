@@ -44,6 +44,8 @@ export const useCompareStore = makeStoreAppWide(
     const whole = ref(true);
     /** What the timelines show at first: the outages of the aligned runs, or the whole of both. */
     const firstRange = ref<'aligned' | 'whole'>('aligned');
+    /** If true, that range is played once when both runs have loaded. */
+    const playsOnOpen = ref(false);
     const dialogOpen = ref(false);
     /** The runs that the user has selected for comparison in the Home view, at most two. */
     const chosen = ref<RunId[]>([]);
@@ -63,7 +65,12 @@ export const useCompareStore = makeStoreAppWide(
     });
 
     /** Opens the Compare view with runs `a` and `b`. */
-    async function start(a: RunId, b: RunId, range: 'aligned' | 'whole' = 'aligned'): Promise<void> {
+    async function start(
+      a: RunId,
+      b: RunId,
+      range: 'aligned' | 'whole' = 'aligned',
+      { plays = false } = {},
+    ): Promise<void> {
       if (a === b) throw new Error('A run cannot be compared with itself. Choose a different run.');
       dialogOpen.value = false;
       chosen.value = [];
@@ -71,6 +78,7 @@ export const useCompareStore = makeStoreAppWide(
       reset();
       await run.open(a);
       firstRange.value = range;
+      playsOnOpen.value = plays;
       other.runId = b;
       view.show('compare');
     }
@@ -81,6 +89,7 @@ export const useCompareStore = makeStoreAppWide(
       panel.value = null;
       showsDifference.value = false;
       firstRange.value = 'aligned';
+      playsOnOpen.value = false;
     }
 
     function choose(runId: RunId, on: boolean): void {
@@ -107,6 +116,7 @@ export const useCompareStore = makeStoreAppWide(
       scope,
       whole,
       firstRange,
+      playsOnOpen,
       dialogOpen,
       chosen,
       shown,

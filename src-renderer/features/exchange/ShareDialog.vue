@@ -10,6 +10,7 @@ import { useRunsStore } from '../../stores/runs.ts';
 import { describeImportExportProgress } from '../../wording/export-options.ts';
 import { copyLinkToClipboard } from '../places/copy-link.ts';
 import { useLocationStore } from '../places/location-store.ts';
+import ComparedRunChoice from './ComparedRunChoice.vue';
 import { useImportExportStore } from './exchange-store.ts';
 import ReportOptions from './ReportOptions.vue';
 import ReuseRun from './ReuseRun.vue';
@@ -84,6 +85,7 @@ async function copyRunLink(): Promise<void> {
       <template v-if="isLive">This run continues, and the copy contains what has happened so far.</template>
     </template>
     <form ref="form" class="grid gap-3" @submit.prevent="act()">
+      <ComparedRunChoice />
       <fieldset class="grid min-w-0 gap-0.5">
         <legend class="sr-only">Share as</legend>
         <ShareChoice way="replay" />

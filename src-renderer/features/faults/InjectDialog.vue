@@ -24,6 +24,7 @@ import {
   FAULT_CATALOGUE,
   FAULT_GROUPS,
   findFaultCatalogueEntry,
+  getFaultKeywords,
   getFaultListTitle,
   getFullFaultTitle,
   getFaultScope,
@@ -66,7 +67,7 @@ const choices = computed<Choice[]>(() =>
         group: one.group,
         label: getFaultListTitle(one),
         does: one.does,
-        keywords: getFullFaultTitle(one),
+        keywords: getFaultKeywords(one),
         // A plain kill is in the node's menu, so this one is for crash points.
         obstacle: control.lacks(one.type === 'kill' ? 'crash-points' : one.type),
       }),

@@ -310,3 +310,20 @@ export function getFaultListTitle({ title, type }: FaultCatalogueEntry): string 
 export function hasConfigurableDuration(type: FaultType): boolean {
   return type !== 'clock-step' && !takesNodeDown({ type });
 }
+
+/** The names that other tools use for a fault. */
+const SYNONYMS: Partial<Record<FaultType, string>> = {
+  kill: 'crash',
+  loss: 'network packet loss',
+  delay: 'network latency jitter',
+  duplicate: 'packet duplication',
+  rate: 'bandwidth throttle',
+  'slow-disk': 'fsync latency',
+  'clock-step': 'skew',
+  'clock-drift': 'skew',
+};
+
+/** Returns the words under which a search finds a fault. */
+export function getFaultKeywords(fault: FaultCatalogueEntry): string {
+  return `${getFullFaultTitle(fault)} ${fault.type} ${SYNONYMS[fault.type] ?? ''}`;
+}

@@ -138,7 +138,7 @@ export const useGalleryStore = defineStore('gallery', () => {
     // An open tour of one of these runs would cover the comparison.
     tour.leave();
     pairs.value = { ...pairs.value, [`${failed.runId} ${fixed.runId}`]: incident.name };
-    await place.navigate(() => compare.start(failed.runId, fixed.runId, 'whole'));
+    await place.navigate(() => compare.start(failed.runId, fixed.runId, 'whole', { plays: true }));
   }
 
   async function cancel(): Promise<void> {

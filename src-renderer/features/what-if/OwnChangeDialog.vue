@@ -3,10 +3,12 @@ import { onUnmounted } from 'vue';
 import ModalDialog from '../../components/ModalDialog.vue';
 import ClusterSettings from '../cluster-settings/ClusterSettings.vue';
 import { useOwnChangeStore } from './own-change-store.ts';
+import { useWhatIfStore } from './what-if-store.ts';
 import ErrorMessage from '../../components/ErrorMessage.vue';
 
-/** The settings to try in place of the usual changes. */
+/** The settings to try in place of the usual changes. A real server cannot change its protocol or profile. */
 const store = useOwnChangeStore();
+const whatIf = useWhatIfStore();
 const close = (): void => void (store.isOpen = false);
 onUnmounted(close);
 </script>
@@ -24,7 +26,7 @@ onUnmounted(close);
     <form v-if="store.draft" class="grid grid-cols-1 gap-3" novalidate @submit.prevent="store.start()">
       <ClusterSettings
         v-model="store.draft"
-        :fields="['nodes', 'protocol', 'profile', 'options']"
+        :fields="whatIf.result?.inputs ? ['nodes', 'options'] : ['nodes', 'protocol', 'profile', 'options']"
         problem-id="own-change-problem"
       />
       <ErrorMessage v-if="store.problem" id="own-change-problem" class="error-text" :text="store.problem" />

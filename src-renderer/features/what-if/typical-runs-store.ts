@@ -51,7 +51,7 @@ export const useTypicalRunsStore = defineStore('typical-runs', () => {
       });
       if (rowKey.value !== key) return;
       origin.value = { baseline: pair.baseline, place: location.here };
-      await location.navigate(() => compare.start(pair.baseline, pair.changed));
+      await location.navigate(() => compare.start(pair.baseline, pair.changed, 'aligned', { plays: true }));
     } catch (cause) {
       if (rowKey.value === key) error.value = formatError(cause);
     } finally {

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { omitMessagesToDeadNodes } from '../../../src-renderer/features/compare/compared-messages.ts';
 import { effectScope, nextTick, reactive, ref, shallowRef } from 'vue';
 import type {
   ElectionRow,
@@ -485,4 +486,17 @@ describe('a run whose cost metrics cannot be computed', () => {
     ]);
     scope.stop();
   });
+});
+
+it('leaves out only the lost messages whose receiver was dead', () => {
+  const segments = [
+    { node: 'n1', status: 'killed', fromNs: 10, toNs: 20 },
+    { node: 'n2', status: 'paused', fromNs: 0, toNs: 30 },
+  ];
+  const lost = { to: 'n1', sentNs: 15, fate: 'dropped' };
+  const kept = [{ sentNs: 9 }, { sentNs: 20 }, { to: 'n2' }, { fate: 'delivered' }].map((one) => ({
+    ...lost,
+    ...one,
+  }));
+  expect(omitMessagesToDeadNodes([lost, ...kept] as never, segments as never)).toEqual(kept);
 });

@@ -1,0 +1,15 @@
+import { expect, it } from 'vitest';
+import { rankMatches } from '../../../../src-renderer/commands/match.ts';
+import { FAULT_CATALOGUE, getFaultKeywords } from '../../../../src-renderer/features/faults/catalogue.ts';
+
+it.each([
+  ['packet loss', ['loss']],
+  ['latency', ['delay', 'slow-disk']],
+  ['clock skew', ['clock-drift', 'clock-step']],
+])('finds the faults for "%s"', (query, types) => {
+  expect(
+    rankMatches(query, FAULT_CATALOGUE, getFaultKeywords)
+      .map(({ type }) => type)
+      .sort(),
+  ).toEqual(types);
+});
