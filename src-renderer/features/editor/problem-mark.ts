@@ -76,9 +76,17 @@ export const problemMark: Extension = [
     if (problem === null) return Decoration.none;
     const line = state.doc.lineAt(Math.min(problem.from, state.doc.length));
     const to = Math.min(problem.to, line.to);
+    // The message belongs to the next line. CodeMirror loses a line break that follows a block widget when it reads
+    // typed text from the DOM, which would join the two lines.
+    const isLast = line.to === state.doc.length;
+    const message = Decoration.widget({
+      widget: new MessageWidget(problem),
+      block: true,
+      side: isLast ? 1 : -1,
+    });
     return Decoration.set([
       ...(to > problem.from ? [UNDERLINE.range(problem.from, to)] : []),
-      Decoration.widget({ widget: new MessageWidget(problem), block: true, side: 1 }).range(line.to),
+      message.range(isLast ? line.to : line.to + 1),
     ]);
   }),
 ];
