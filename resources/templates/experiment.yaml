@@ -3,13 +3,12 @@ version: 1
 title: New experiment
 description: Kills the leader and measures the failover.
 
-# The scenario runs once per trial. <nodes> comes from the grid.
+# The scenario runs once per trial. The grid sets <nodes> and <loss>.
 scenario:
   cluster: { nodes: <nodes>, profile: etcd }
   workload: { clients: 1, perSecond: 20 }
   steps:
-    # To vary a fault, add a step like this, and its values to the grid.
-    # - loss: { on: all, share: <loss> }
+    - loss: { on: all, share: <loss> }
     - { after: 1s to 2s, kill: leader }
     - wait: leader elected
     - wait: 2 operations acknowledged
@@ -17,7 +16,8 @@ scenario:
 
 grid:
   nodes: [3, 5, 7]
-  # loss: [0%, 5%, 10%]
+  # Packet loss. 0% means no fault.
+  loss: [0%, 10%]
 trials: 100
 quantiles: [50, 90]
 measures: [outage, election]

@@ -194,28 +194,28 @@ inAnyWindow('a new experiment', (open) => {
     await button('Your own experiments').click();
     await button('New experiment').click();
     const editor = page.locator('.cm-content');
-    await editor.getByText('# loss:').waitFor();
-    const template = (await editor.locator('.cm-line').allTextContents()).join('\n');
-    await editor.fill(
-      template
-        .replace('# - loss', '- loss')
-        .replace(/# loss.*/, 'loss: [0%, 20%, 40%]')
-        .replace('trials: 100', 'trials: 10'),
-    );
+    await editor.locator('.cm-line', { hasText: '10%' }).click();
+    for (const key of ['End', 'ArrowLeft']) await page.keyboard.press(key);
+    await page.keyboard.type(', 40%');
+    // Typing at the end of a line that has an error must not join it with the next line.
+    await editor.locator('.cm-line', { hasText: 'trials:' }).click();
+    for (const key of ['End', 'Backspace', 'Backspace', 'Backspace']) await page.keyboard.press(key);
+    await editor.getByRole('alert').waitFor({ timeout: WAIT_MS });
+    await page.keyboard.type('10');
     await page.getByText('Choose configurations (9 of 9)').waitFor({ timeout: WAIT_MS });
     await button('Run').click();
     await page.getByText('90 trials', { exact: true }).waitFor({ timeout: WAIT_MS });
 
     await page.getByLabel('Metric', { exact: true }).selectOption('election');
     await page.getByLabel('Parameter', { exact: true }).selectOption('loss');
-    await page.getByRole('group', { name: 'Y axis' }).getByLabel('Log scale').check();
     await page.getByLabel('Statistic', { exact: true }).selectOption('p90');
+    await page.getByRole('group', { name: 'Y axis' }).getByLabel('Log scale').check();
     const svg = await exportFigure(window, page.getByRole('button', { name: /^Export: / }));
-    expect(svg.replace(/(<[^>]*>\s*)+/g, ' ')).toMatch(/Nodes 3 5 7 0 20 40 .*Loss \(%\).*p90, log scale/);
+    expect(svg.replace(/(<[^>]*>\s*)+/g, ' ')).toMatch(/Nodes 3 5 7 0 10 40 .*Loss \(%\).*p90, log scale/);
     await checkAllSizes(window, 'experiment-sweep', 1);
 
     await page.reload();
-    await page.getByRole('img', { name: /against Loss \(%\)\. p90/ }).waitFor({ timeout: WAIT_MS });
+    await page.getByRole('img', { name: /elect.* against Loss \(%\)\. p90/i }).waitFor({ timeout: WAIT_MS });
     await button('Edit').click();
     await editor.getByText('40%').waitFor();
     await button('Experiments').click();

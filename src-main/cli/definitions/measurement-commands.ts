@@ -75,7 +75,7 @@ function addFigureOptions(command: LabCommand): void {
     )
     .option('--figure-columns <n>', 'width of the figure: 1 column (3.33 in) or 2 (7 in) (default: 1)')
     .option('--figure-style <style>', 'dashes for black and white, or colour (default: dashes)')
-    .option('--figure-measure <measure>', 'the measure that the figure shows (default: the first)')
+    .option('--figure-measure <measure>', 'the measure that the figure shows (default: as in the window)')
     .option('--figure-chart <chart>', 'parameter, cdf or boxes; saved with the results, like the next four')
     .option('--figure-x <parameter>', 'the grid parameter on the x axis')
     .option('--figure-statistic <name>', 'median, a quantile of the results such as p90, mean or max')

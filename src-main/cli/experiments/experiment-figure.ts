@@ -18,6 +18,7 @@ import {
 import {
   AXIS_SCALES,
   changeFigureChoice,
+  chooseMeasure,
   chooseStatistic,
   EXPERIMENT_FIGURE_KINDS,
   listFigureStatistics,
@@ -50,7 +51,8 @@ export const FIGURE_FLAGS = ['figure'] as const;
 export interface FigureRequest {
   readonly file: string;
   readonly layout: FigureLayout;
-  readonly measure: string;
+  /** Applies to this figure only, so that a script can draw several measures in any order. */
+  readonly measure: string | undefined;
   /** Undefined for the title of the experiment. */
   readonly title: string | undefined;
   /** The fields of the saved choice that the flags replace. */
@@ -75,7 +77,8 @@ export function parseFigureFlags(flags: FigureFlags, experiment: FigureOutline):
     );
   const columns = parseChoiceFlag('--figure-columns', ['1', '2'], figureColumns ?? '1');
   const style = parseChoiceFlag('--figure-style', FIGURE_STYLES, figureStyle ?? 'dashes');
-  const measure = parseChoiceFlag('--figure-measure', measures, figureMeasure ?? measures[0] ?? '');
+  const measure =
+    figureMeasure === undefined ? undefined : parseChoiceFlag('--figure-measure', measures, figureMeasure);
   return {
     file: path.resolve(figure),
     layout: { width: COLUMN_WIDTHS[columns], style },
@@ -124,12 +127,13 @@ function parseChange(flags: FigureFlags, { points, chosen, quantiles }: FigureOu
 
 /** Draws the selected grid points, and saves what the flags chose with the results. */
 export function writeFigure(
-  { file, layout, measure, title, change, xScale }: FigureRequest,
+  { file, layout, measure: asked, title, change, xScale }: FigureRequest,
   saved: ExperimentResultsDatabase,
   scope: ReportScope,
 ): void {
   const results = computeExperimentResults(saved, '', undefined, scope);
   const points = results.points.filter(({ point }) => scope.experiment.chosen.includes(point));
+  const measure = asked ?? chooseMeasure(results.measures, results.figureChoice);
   const trials = points.map(({ point }) => saved.trials(point, scope.counted[point] ?? null, [measure]));
   const changed = changeFigureChoice(results.figureChoice, change);
   const kind = chooseFigureKind(points, changed);
@@ -162,7 +166,7 @@ export function writeFigure(
   printProgress(`Wrote the figure to ${file} and its data to ${dataFile}.`);
   if (Object.keys(results.figureChoice).length > 0) {
     const chart = x === undefined ? kind : `${chooseStatistic(results.quantiles, choice)} against ${x}`;
-    printProgress(`The figure (${chart}) follows the choice that is saved with the results.`);
+    printProgress(`The figure (${measure}, ${chart}) follows the choice that is saved with the results.`);
   }
   if (choice[xField] === 'log' && figure.scales?.x !== 'log') printWarning(LOG_SCALE_REFUSAL);
   try {

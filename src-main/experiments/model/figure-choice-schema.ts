@@ -7,6 +7,7 @@ z.config({ jitless: true });
 /** Validates a `FigureChoice` from the window or from a file, and drops unknown fields. */
 export const figureChoiceSchema = z
   .object({
+    measure: z.string().max(200),
     chart: z.enum(EXPERIMENT_FIGURE_KINDS),
     x: z.string().max(200),
     statistic: z.string().max(40),

@@ -11,6 +11,7 @@ export const LOG_SCALE_REFUSAL =
 
 /** A field that is absent, or that does not fit the results, gets a default that suits the data. */
 export interface FigureChoice {
+  readonly measure?: string | undefined;
   readonly chart?: ExperimentFigureKind | undefined;
   /** The grid parameter on the x axis. */
   readonly x?: string | undefined;
@@ -25,6 +26,14 @@ export interface FigureChoice {
 export function listFigureStatistics(quantiles: readonly number[]): string[] {
   const others = quantiles.filter((percent) => percent !== 50).map((percent) => `p${percent}`);
   return ['median', ...others, 'mean', 'max'];
+}
+
+/** Returns the chosen measure, or the first if the results do not have it. */
+export function chooseMeasure(
+  measures: readonly { readonly id: string }[],
+  { measure }: FigureChoice = {},
+): string {
+  return (measures.find(({ id }) => id === measure) ?? measures[0])?.id ?? '';
 }
 
 /** Returns the chosen statistic, or the median if the results do not have it. */

@@ -260,7 +260,7 @@ function chooseBox(at: number, outlier: number | null): void {
     <template #options>
       <select
         v-if="measures.length > 1"
-        v-model="store.measure"
+        v-model="chart.measure"
         class="field max-w-56 truncate"
         aria-label="Metric"
       >

@@ -1,7 +1,7 @@
 import { useDocumentVisibility } from '@vueuse/core';
 import { defineStore } from 'pinia';
 import { computed, ref, shallowRef, watch } from 'vue';
-import { VISIBLE_CURVES_MAX } from '../../../src-main/api/index.ts';
+import { chooseMeasure, VISIBLE_CURVES_MAX } from '../../../src-main/api/index.ts';
 import type { GridPointResults, GridPointTrials, ExperimentResults } from '../../../src-main/api/index.ts';
 import { findNearestIndex } from '../../../src-main/explain/charts/curves.ts';
 import type { ChartSelection } from '../../components/charts/brush.ts';
@@ -46,7 +46,8 @@ export const useExperimentResultsStore = defineStore('outcome', () => {
   const opening = ref<number | null>(null);
 
   const measure = computed({
-    get: () => wantedMeasure.value ?? outcome.value?.measures[0]?.id ?? '',
+    get: () =>
+      wantedMeasure.value ?? chooseMeasure(outcome.value?.measures ?? [], outcome.value?.figureChoice),
     set: (next: string) => {
       wantedMeasure.value = next;
       brush.value = null;
@@ -163,7 +164,7 @@ export const useExperimentResultsStore = defineStore('outcome', () => {
         ...(against === null ? {} : { reference: against }),
       });
       const known = new Set(results.measures.map(({ id }) => id));
-      const first = wanted ?? results.measures[0]?.id ?? '';
+      const first = wanted ?? chooseMeasure(results.measures, results.figureChoice);
       const measures = [...new Set([first, ...PARTS])].filter((id) => known.has(id));
       return { results, ...(await bridge.call('experimentTrials', { resultsId, measures })) };
     },

@@ -43,6 +43,13 @@ export const useExperimentFigureStore = defineStore('experiment-figure', () => {
       if (chart !== 'histogram') change({ chart });
     },
   });
+  const measure = computed({
+    get: () => store.measure,
+    set: (id) => {
+      store.measure = id;
+      change({ measure: id });
+    },
+  });
   const parameter = computed(() => chooseXParameter(store.points, choice.value));
   const statistic = computed(() => chooseStatistic(store.outcome?.quantiles ?? [], choice.value));
   /** The configurations that have a curve in a CDF or a histogram. */
@@ -51,14 +58,14 @@ export const useExperimentFigureStore = defineStore('experiment-figure', () => {
   const figure = computed(() => (form.value === 'histogram' ? undefined : build(form.value)));
 
   function build(kind: ExperimentFigureKind): Figure | undefined {
-    const { outcome: results, trials, measure } = store;
+    const { outcome: results, trials } = store;
     if (results === null) return undefined;
     const points = kind === 'cdf' ? shownPoints.value : store.points;
     return buildFigure(kind, {
       results,
       points,
       trials,
-      measure,
+      measure: measure.value,
       withPublished: showsPublished.value,
       choice: choice.value,
     });
@@ -74,5 +81,17 @@ export const useExperimentFigureStore = defineStore('experiment-figure', () => {
     saving = saving.then(() => attempt(() => bridge.call('saveFigureChoice', { resultsId, choice: next })));
   }
 
-  return { choice, form, parameter, statistic, shownPoints, showsPublished, figure, error, build, change };
+  return {
+    choice,
+    measure,
+    form,
+    parameter,
+    statistic,
+    shownPoints,
+    showsPublished,
+    figure,
+    error,
+    build,
+    change,
+  };
 });
