@@ -1,6 +1,6 @@
 /**
- * Formats timestamps and durations for the UI, the command line and reports. Both have three significant
- * digits, and both are written in minutes and seconds from one minute onwards.
+ * Formats timestamps and durations for the UI, the command line and reports. Both have at least three significant
+ * digits. A timestamp is always in seconds, so that an axis or a list has one unit. Long durations have minutes.
  */
 import { formatMeasurement } from './amounts.ts';
 
@@ -17,7 +17,7 @@ const SECOND_NS = 1e9;
 const MINUTE_NS = 60e9;
 const HOUR_NS = 3_600e9;
 
-/** Formats a time since the start of the run: `0.204 s`, `2.48 s`, `24.6 s`, `2 min 14 s`, `1 h 4 min 9 s`. */
+/** Formats a time since the start of the run: `0.204 s`, `2.48 s`, `24.6 s`, `134.4 s`. */
 export function formatTimestamp(atNs: number, precision: TimePrecision = 'nearest'): string {
   const ns = Math.max(atNs, 0);
   if (typeof precision === 'number') return formatSeconds(ns, precision);
@@ -27,7 +27,7 @@ export function formatTimestamp(atNs: number, precision: TimePrecision = 'neares
 
 /** Returns the number of decimal places that {@link formatTimestamp} shows by default. */
 export function getTimestampDecimals(atNs: number): number {
-  if (atNs <= 0 || atNs >= MINUTE_NS) return 0;
+  if (atNs <= 0) return 0;
   return atNs < SECOND_NS ? 3 : atNs < 10 * SECOND_NS ? 2 : 1;
 }
 
@@ -44,7 +44,7 @@ export function formatDuration(ns: number, rounding: Rounding = 'nearest'): stri
   if (shownNs < 1e3) return `${shownNs} ns`;
   if (shownNs < 1e6) return `${formatMeasurement(shownNs / 1e3)} µs`;
   if (shownNs < SECOND_NS) return `${formatMeasurement(shownNs / 1e6)} ms`;
-  return formatTimestamp(shownNs);
+  return shownNs < MINUTE_NS ? formatTimestamp(shownNs) : formatMinutes(shownNs);
 }
 
 const OPPOSITE = { nearest: 'nearest', down: 'up', up: 'down' } as const;
@@ -56,7 +56,8 @@ export function formatMilliseconds(ms: number, rounding: Rounding = 'nearest'): 
 
 /** Formats an estimated duration, rounded to whole seconds: `12 s`, `3 min 20 s`. */
 export function formatEstimatedDuration(ns: number, rounding: Rounding = 'nearest'): string {
-  return formatSeconds(roundToStep(ns, Math.max(getDurationStepNs(ns), SECOND_NS), rounding), 0);
+  const shownNs = roundToStep(ns, Math.max(getDurationStepNs(ns), SECOND_NS), rounding);
+  return shownNs < MINUTE_NS ? formatSeconds(shownNs, 0) : formatMinutes(shownNs);
 }
 
 /** Rounds a time to a multiple of `stepNs`. */
@@ -75,13 +76,11 @@ function getDurationStepNs(ns: number): number {
 }
 
 function formatSeconds(ns: number, decimals: number): string {
-  // Round once, to an integer, so that a carry reaches every part (59.9996 s becomes 1 min 0.000 s).
-  const ticks = Math.round(ns / 10 ** (9 - decimals));
-  const perSecond = 10 ** decimals;
-  const seconds = Math.floor(ticks / perSecond);
-  const fraction = decimals > 0 ? `.${String(ticks - seconds * perSecond).padStart(decimals, '0')}` : '';
-  if (seconds < 60) return `${seconds}${fraction} s`;
+  return `${(Math.round(ns / 10 ** (9 - decimals)) / 10 ** decimals).toFixed(decimals)} s`;
+}
+
+function formatMinutes(ns: number): string {
+  const seconds = Math.round(ns / SECOND_NS);
   const hours = seconds < 3_600 ? '' : `${Math.floor(seconds / 3_600)} h `;
-  const tail = decimals === 0 && seconds % 60 === 0 ? '' : ` ${seconds % 60}${fraction} s`;
-  return `${hours}${Math.floor(seconds / 60) % 60} min${tail}`;
+  return `${hours}${Math.floor(seconds / 60) % 60} min${seconds % 60 === 0 ? '' : ` ${seconds % 60} s`}`;
 }

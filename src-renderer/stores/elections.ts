@@ -9,7 +9,7 @@ import { useAnnouncer } from './announcer.ts';
 import { useRunStore } from './run.ts';
 
 /**
- * Describes an election, such as `n3 elected, 493 ms without a working leader`. For the first election, which
+ * Describes an election, such as `n3 elected, the failover took 493 ms`. For the first election, which
  * replaced no leader, it is `n3 elected in 190 ms`.
  */
 export function describeElection(election: ElectionRow, coverage: Coverage = FULL_COVERAGE): string {

@@ -29,7 +29,7 @@ export function parseTimeFlag(flag: string, text: string, run?: RunSpan): number
   return atNs;
 }
 
-/** Parses `2.5s`, or a time as the lab prints it, such as `2 min 14.361 s`. Returns milliseconds. */
+/** Parses `2.5s`, or a time with several units, such as `2 min 14.361 s`. Returns milliseconds. */
 function parseTimeSinceStart(text: string): number | undefined {
   const parts = text.split(/(?<=h|min) (?=\d)/).map(parseDuration);
   return parts.every((ms) => ms !== undefined) ? parts.reduce((sum, ms) => sum + ms, 0) : undefined;

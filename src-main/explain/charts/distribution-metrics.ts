@@ -4,12 +4,12 @@ import { capitalize } from '../wording/format.ts';
 
 export const DISTRIBUTION_METRICS = [
   { value: 'operation', label: 'Operation latency' },
-  { value: 'leaderless', label: 'Leaderless time' },
+  { value: 'leaderless', label: 'Outage without a leader' },
   { value: 'election', label: 'Detection + campaign' },
   { value: 'detection', label: 'Detection' },
   { value: 'campaign', label: 'Campaign' },
   { value: 'firstCommit', label: 'First commit' },
-  { value: 'downtime', label: 'Client downtime' },
+  { value: 'downtime', label: 'Time that clients waited' },
 ] as const;
 export type DistributionMetric = (typeof DISTRIBUTION_METRICS)[number]['value'];
 /** The metrics that are measured per election. */

@@ -68,11 +68,7 @@ export function createRelativeScale(originNs: number, view: Viewport): TimeScale
     write(atNs, decimals) {
       const sinceNs = atNs - originNs;
       const digits = Math.max(0, Math.min(decimals, 9) - unit.decimals);
-      const size = Math.abs(sinceNs);
-      const text =
-        size >= 60 * SECOND
-          ? formatTimestamp(size, Math.max(decimals, 0))
-          : `${(size / unit.ns).toFixed(digits)} ${unit.name}`;
+      const text = `${(Math.abs(sinceNs) / unit.ns).toFixed(digits)} ${unit.name}`;
       if (/^[0.]+ /.test(text)) return `0 ${unit.name}`;
       return `${sinceNs < 0 ? '−' : '+'}${text}`;
     },

@@ -36,9 +36,7 @@ export async function loadWritesAnswer(ask: TraceQueryFunction, known?: RunIncid
   const sentences = [
     text,
     slowdowns.length > 1 && `Summary lists ${pluralize(slowdowns.length - 1, 'smaller slowdown')}.`,
-    outageNs > 0 &&
-      coverage.times === 'exact' &&
-      `The cluster was unavailable for ${formatDuration(outageNs)} in total.`,
+    outageNs > 0 && coverage.times === 'exact' && `Outages lasted ${formatDuration(outageNs)} in total.`,
     // A longer list would push the chart off the screen. Summary has it.
     run.faults.length <= 2 && describeQuietFaults(incidents, run),
   ];

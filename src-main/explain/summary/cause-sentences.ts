@@ -134,7 +134,9 @@ function explainIncidents(
     return `, for an unknown reason, and ${formatNouns(causes, run)} followed`;
   const because = `because ${only && !other ? formatReason(only, run, subject) : `of ${formatKinds(causes, run)}`}`;
   if (isAll) return `, ${isLikely ? 'probably ' : ''}${because}`;
-  return isLikely ? { sentence: `Most of the downtime was probably ${because}.` } : `, mostly ${because}`;
+  return isLikely
+    ? { sentence: `Most of the time in outages was probably ${because}.` }
+    : `, mostly ${because}`;
 }
 
 function weigh(incidents: readonly Incident[], info: TraceInfo): number {

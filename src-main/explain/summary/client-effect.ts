@@ -5,6 +5,7 @@ import { showsStalls } from '../../trace/model/coverage/coverage.ts';
 import { sumDurationsNs } from '../../trace/model/outages/outage-tracker.ts';
 import { getTotalDurationNs, type TimeInterval } from '../../trace/model/time-intervals.ts';
 import { WINDOW_NS } from '../causes/time-windows.ts';
+import { isWaitLikeOutage } from '../wording/client-wait.ts';
 import { formatCount, formatList, pluralize } from '../wording/format.ts';
 import type { RunRows } from './find-incidents.ts';
 
@@ -68,20 +69,35 @@ export async function listNotableWaits(
 /** Returns the first of the waits that was much longer than the outages during it, which lasted for `outageNs`. */
 export function findLongWait(
   waits: readonly TimeInterval[],
-  { info, elections, periods, stalls }: RunRows,
+  run: RunRows,
 ): { readonly fromNs: number; readonly ns: number; readonly outageNs: number } | undefined {
-  const { protocol, coverage, durationNs } = info;
+  const { protocol, coverage } = run.info;
   if (!showsStalls(coverage)) return undefined;
-  const startupEndNs = elections[0]?.electedNs ?? (getVocabulary(protocol, coverage).isLed ? Infinity : 0);
+  const startupEndNs =
+    run.elections[0]?.electedNs ?? (getVocabulary(protocol, coverage).isLed ? Infinity : 0);
   return waits
     .filter(({ fromNs }) => fromNs >= startupEndNs)
-    .map(({ fromNs, toNs }) => {
-      const outages = [...periods, ...stalls].filter(
-        (one) => one.fromNs < toNs && (one.toNs ?? Infinity) > fromNs,
-      );
-      return { fromNs, ns: toNs - fromNs, outageNs: sumDurationsNs(outages, durationNs) };
-    })
+    .map((wait) => ({
+      fromNs: wait.fromNs,
+      ns: wait.toNs - wait.fromNs,
+      outageNs: sumOutagesDuring(wait, run),
+    }))
     .find(({ ns, outageNs }) => ns - outageNs >= Math.max(WINDOW_NS.clientRetry, outageNs / 4));
+}
+
+/** Returns the total length of the outages that overlap a wait. */
+function sumOutagesDuring({ fromNs, toNs }: TimeInterval, { info, periods, stalls }: RunRows): number {
+  const outages = [...periods, ...stalls].filter(
+    (one) => one.fromNs < toNs && (one.toNs ?? Infinity) > fromNs,
+  );
+  return sumDurationsNs(outages, info.durationNs);
+}
+
+/** True if the wait only repeats the length of the outages during it. Server logs give no exact length to repeat. */
+export function repeatsOutage(wait: ClientImpact['unanswered'], run: RunRows): boolean {
+  if (wait === null || !showsStalls(run.info.coverage)) return false;
+  const outageNs = sumOutagesDuring(wait, run);
+  return outageNs > 0 && isWaitLikeOutage((wait.toNs - wait.fromNs) / 1e6, outageNs / 1e6);
 }
 
 /** Returns null for a wait that is only the usual latency during a slowdown. It would read as one short pause. */
@@ -101,15 +117,21 @@ export function getWaitNs({ unanswered }: ClientImpact): number {
   return unanswered === null ? 0 : unanswered.toNs - unanswered.fromNs;
 }
 
-export function describeClientImpact(impact: ClientImpact, whyLong: string, { coverage }: TraceInfo): string {
+/** @param isLengthShown True if the incident already shows about the same time as the length of its outage. */
+export function describeClientImpact(
+  impact: ClientImpact,
+  whyLong: string,
+  { coverage }: TraceInfo,
+  isLengthShown: boolean,
+): string {
   const { ok, fail, unknown, open } = impact;
   const total = ok + fail + unknown + open;
   if (total === 0) return 'No client operation was in flight.';
   const waitNs = getWaitNs(impact);
-  const wait =
-    hasClientTimes(coverage) && waitNs >= WINDOW_NS.clientDowntime
-      ? `No operation was acknowledged for ${formatDuration(waitNs)}. ${whyLong}`
-      : '';
+  const waited = isLengthShown
+    ? 'Clients waited during the outage. '
+    : `Clients waited ${formatDuration(waitNs)} with no operation acknowledged. ${whyLong}`;
+  const wait = hasClientTimes(coverage) && waitNs >= WINDOW_NS.clientDowntime ? waited : '';
   if (ok === total)
     return `${wait}${total === 1 ? 'The one operation' : total === 2 ? 'Both operations' : `All ${formatCount(total)} operations`} in flight during the incident succeeded${wait ? ' in the end' : ''}.`;
   const outcomes = [

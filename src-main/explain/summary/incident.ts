@@ -31,6 +31,7 @@ import {
   explainWaitByOutage,
   getWaitNs,
   omitSlowWrite,
+  repeatsOutage,
 } from './client-effect.ts';
 import {
   describeClaims,
@@ -158,6 +159,7 @@ async function loadClientEffect(
       isOutage(incident) ? impact : { ...impact, unanswered: omitSlowWrite(impact.unanswered, slowdowns) },
       isOutage(incident) ? timeouts : explainWaitByOutage(impact, run),
       info,
+      isOutage(incident) && repeatsOutage(impact.unanswered, run),
     ),
     clients: {
       acknowledged: impact.ok,

@@ -36,7 +36,7 @@ import { addSlowParts } from '../slowdowns/slow-parts.ts';
 import { addSlowdownsToEffect, describeQuietFaults } from '../slowdowns/describe-slowdowns.ts';
 import { accountForWarnings } from './account-warnings.ts';
 import { claimLastLeader } from './claims.ts';
-import { listNotableWaits, omitSlowWrite } from './client-effect.ts';
+import { listNotableWaits, omitSlowWrite, repeatsOutage } from './client-effect.ts';
 import { loadEvidence } from './evidence.ts';
 import type { RunRows } from './find-incidents.ts';
 import { findMainSlowdown, formatHeadline } from './headline.ts';
@@ -147,7 +147,7 @@ export async function summarizeIncidents(
           ...describeSleeps(info.sleeps),
           ...describeIncidents(incidents, count, run),
           ...coverage,
-          ...(await describeClients(ask, info, longestWait)),
+          ...(await describeClients(ask, info, repeatsOutage(longestWait, run) ? null : longestWait)),
           ...program.mistakes,
           ...verdictSentences,
         ],
@@ -254,7 +254,7 @@ async function describeClients(
   const waitNs = unanswered === null ? 0 : unanswered.toNs - unanswered.fromNs;
   const wait =
     waitNs >= WINDOW_NS.clientDowntime
-      ? `, and the longest client downtime was ${formatDuration(waitNs)}`
+      ? `, and clients waited up to ${formatDuration(waitNs)} with no operation acknowledged`
       : '';
   return [`${formatCount(acknowledged)} of ${pluralize(invoked, 'client operation')} succeeded${wait}.`];
 }

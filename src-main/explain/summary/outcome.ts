@@ -155,7 +155,7 @@ function describeUnknownLength({ info, memberGap: gap }: RunResult): string {
 function describeLongWait(result: RunResult): string | false {
   const wait = findLongWait(result.waits, result);
   if (wait === undefined) return false;
-  const waited = `No client operation was answered for ${formatDuration(wait.ns)}`;
+  const waited = `Clients waited ${formatDuration(wait.ns)}`;
   return wait.outageNs === 0
     ? `${waited} from ${formatRunTime(result.info, wait.fromNs)}, which does not count as an outage.`
     : `${waited}, although that outage lasted only ${formatDuration(wait.outageNs)}.`;

@@ -3,10 +3,11 @@
  * acknowledged.
  */
 import type { ElectionRow, OperationBucket, OperationRow } from '../../api/index.ts';
-import { formatDuration } from '../../api/index.ts';
+import { formatDuration, formatMilliseconds, getLeaderlessTimeMs } from '../../api/index.ts';
 import { quantile, sortAscending } from '../../runtime/quantile.ts';
 import type { TimelineAxis } from '../drawing/axis.ts';
 import { getElectionEndNs, assignSpansToRows } from '../drawing/spans.ts';
+import { isWaitLikeOutage } from '../wording/client-wait.ts';
 import type { TimelineLayout } from './layout.ts';
 
 /** A period in which clients were active but no operation was acknowledged. */
@@ -41,8 +42,8 @@ function trimIdleBuckets(
 
 /**
  * Finds consecutive time buckets in which operations were pending or invoked but none was acknowledged. If
- * such a period overlaps an election, its label uses that election's exact downtime. Otherwise the duration
- * is only as precise as the buckets, and the label says "about".
+ * such a period overlaps an election, its label has the exact wait, if that differs much from the failover.
+ * Otherwise the duration is only as precise as the buckets, and the label says "about".
  */
 export function findDowntimePeriods(
   buckets: readonly OperationBucket[],
@@ -55,15 +56,11 @@ export function findDowntimePeriods(
     const silent = served ? trimIdleBuckets(buckets.slice(start, end), buckets[end]) : [];
     const [first, last] = [silent[0], silent.at(-1)];
     if (!first || !last || silent.length < SILENT_BUCKETS_MIN) return;
-    const election = elections.find(
+    const election = elections.findLast(
       (row) => row.startedNs < last.toNs && getElectionEndNs(row) > first.fromNs && row.downtimeMs !== null,
     );
     if (!election && last.toNs - first.fromNs < SILENCE_NS_MIN) return;
-    const waitedMs = election?.downtimeMs ?? null;
-    const text =
-      waitedMs === null
-        ? `nothing acknowledged for about ${formatDuration(last.toNs - first.fromNs)}`
-        : `client downtime ${formatDuration(waitedMs * 1e6)}`;
+    const text = labelWait(last.toNs - first.fromNs, election);
     periods.push({ fromNs: first.fromNs, toNs: last.toNs, text });
   };
   for (const [position, bucket] of buckets.entries()) {
@@ -74,6 +71,14 @@ export function findDowntimePeriods(
   }
   close(buckets.length);
   return periods;
+}
+
+function labelWait(bucketsNs: number, election: ElectionRow | undefined): string {
+  if (election === undefined || election.downtimeMs === null)
+    return `clients waited about ${formatDuration(bucketsNs)}`;
+  return isWaitLikeOutage(election.downtimeMs, getLeaderlessTimeMs(election))
+    ? 'clients waited'
+    : `clients waited ${formatMilliseconds(election.downtimeMs)}`;
 }
 
 /**

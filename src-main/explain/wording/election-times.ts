@@ -33,7 +33,10 @@ export function describeLeaderlessTime(ms: number, coverage: Coverage): string {
 }
 
 export function formatElectionHeadline(election: ElectionRow, coverage: Coverage = FULL_COVERAGE): string {
-  return describeLeaderlessTime(getLeaderlessTimeMs(election), coverage);
+  const endsFailover = election.previousLeader !== null && election.firstCommitNs !== null;
+  return endsFailover && getMeasureCertainty('leaderless', coverage) === 'exact'
+    ? `the failover took ${formatLeaderlessTime(election, coverage)}`
+    : describeLeaderlessTime(getLeaderlessTimeMs(election), coverage);
 }
 
 /**

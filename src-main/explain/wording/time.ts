@@ -12,9 +12,9 @@ export function getDecimalsForTimeStep(stepNs: number): number {
   return Math.min(9, Math.max(0, 9 - Math.floor(Math.log10(Math.max(stepNs, 1)) + 1e-9)));
 }
 
-/** Removes the unit or time zone from a formatted timestamp, for a narrow column. `1 min 8 s` keeps its units. */
+/** Removes the unit or time zone from a formatted timestamp, for a narrow column. */
 export function dropTimeUnit(timestamp: string): string {
-  return timestamp.includes(' min') ? timestamp : timestamp.replace(/ (?:s|UTC)$/, '');
+  return timestamp.replace(/ (?:s|UTC)$/, '');
 }
 
 /**

@@ -11,6 +11,7 @@ import { formatCount } from '../../explain/wording/format.ts';
 import { findRestartHint } from '../../scenarios/forking/restart-hint.ts';
 import type { ScenarioStep } from '../../scenarios/language/step.ts';
 import { findEngineObstacle, type EngineObstacle } from '../../scenarios/planning/engine-obstacle.ts';
+import { isSkipped } from '../../scenarios/performing/expectation-result.ts';
 import { planScenarioRun } from '../../scenarios/planning/plan-scenario-run.ts';
 import { evaluateSimulatedRun, recordSimulatedScenario } from '../../scenarios/run-simulated.ts';
 import { readScenarioText, type Scenario } from '../../scenarios/scenario.ts';
@@ -67,7 +68,7 @@ export async function previewScenario(
       expectations: expectations.map((one) => ({
         text: one.text,
         measured: one.measured,
-        isMet: one.judged === false || one.skipped ? null : one.met,
+        isMet: one.judged === false || isSkipped(one) ? null : one.met,
       })),
       steps: [...steps.values()],
     };

@@ -58,8 +58,8 @@ export function renderElectionsSection(data: ReportData): Markup | false {
             '#detection',
             '#campaign',
             `#${words.firstCommit}`,
-            '#leaderless',
-            '#client downtime',
+            '#total',
+            '#clients waited',
             `#${words.splitVotes}`,
           ]
         : []),

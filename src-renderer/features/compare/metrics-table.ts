@@ -14,6 +14,7 @@ import type {
   FaultRow,
   LeaderlessPeriodRow,
   OperationMetrics,
+  OutageRow,
   ProtocolVocabulary,
   ConsensusCosts,
   RunHighlights,
@@ -30,6 +31,7 @@ export interface RunMetricsInput {
   readonly info: TraceInfo;
   readonly elections: readonly ElectionRow[];
   readonly leaderless: readonly LeaderlessPeriodRow[];
+  readonly outages: readonly OutageRow[];
   readonly faults?: readonly FaultRow[];
   readonly figures: RunMetrics;
   readonly unanswered: RunHighlights['unanswered'];
@@ -109,6 +111,8 @@ export function buildMetricsTable(a: RunMetricsInput, b: RunMetricsInput): Metri
         // runs use terms or both use ballots.
         ...(inA === inB ? [qualify('highestTerm', termRow(a, b, inA))] : []),
         row('faults', ({ info }) => info.faults, 'count', 'faults'),
+        row('time in outages', (run) => sum(listOutagesMs(run)), 'ms', 'leaderless'),
+        row('longest outage', (run) => maximum(listOutagesMs(run)), 'ms', 'leaderless'),
         ...(a.snapshotsInstalled || b.snapshotsInstalled
           ? [row('snapshots installed', ({ snapshotsInstalled }) => snapshotsInstalled ?? null)]
           : []),
@@ -152,13 +156,13 @@ export function buildMetricsTable(a: RunMetricsInput, b: RunMetricsInput): Metri
                 'splitVotes',
               ),
               row(
-                'median leaderless time',
+                'median outage without a leader',
                 ({ leaderless }) => interpolateMedian(listLeaderlessDurationsMs(leaderless)),
                 'ms',
                 'leaderless',
               ),
               row(
-                'longest leaderless time',
+                'longest outage without a leader',
                 ({ leaderless }) => maximum(listLeaderlessDurationsMs(leaderless)),
                 'ms',
                 'leaderless',
@@ -180,6 +184,12 @@ export function buildMetricsTable(a: RunMetricsInput, b: RunMetricsInput): Metri
     },
     { title: 'Messages sent', rows: messageRows(a, b).map((one) => qualify('messages', one)) },
   ];
+}
+
+/** An outage without an end lasts until the end of the run, unless the trace may only lack its end. */
+function listOutagesMs({ outages, info }: RunMetricsInput): number[] {
+  const isExact = getMeasureCertainty('leaderless', info.coverage) === 'exact';
+  return outages.map(({ fromNs, toNs }) => ((toNs ?? (isExact ? info.durationNs : fromNs)) - fromNs) / 1e6);
 }
 
 /** Counts the elections that replaced or re-elected a leader. A run's first election usually does neither. */
@@ -246,7 +256,7 @@ const COSTS: readonly (readonly [name: string, of: keyof ConsensusCosts, unit: M
   ['bytes per command', 'bytes', 'mean'],
   ['round trips per write', 'roundTrips', 'mean'],
   ['fsyncs per command', 'syncs', 'mean'],
-  ['client downtime at the failover', 'downtimeMs', 'ms'],
+  ['clients waited at the failover', 'downtimeMs', 'ms'],
   ['election messages at the failover', 'changeMessages', 'count'],
   ['election bytes at the failover', 'changeBytes', 'count'],
   ['slots recovered', 'slotsRecovered', 'count'],
@@ -286,11 +296,11 @@ function electionGroups(runA: RunMetricsInput, runB: RunMetricsInput): MetricGro
     return {
       title: `Election ${at + 1}: ${who(runA, inA)} / ${who(runB, inB)}`,
       rows: [
-        row('leaderless time', getLeaderlessTimeMs, 'leaderless'),
+        row('total', getLeaderlessTimeMs, 'leaderless'),
         row('detection', ({ detectionMs }) => detectionMs, 'detection'),
         row('campaign', ({ campaignMs }) => campaignMs, 'campaign'),
         row('first commit', ({ firstCommitMs }) => firstCommitMs, 'firstCommit'),
-        row('client downtime', ({ downtimeMs }) => downtimeMs, 'downtime'),
+        row('clients waited', ({ downtimeMs }) => downtimeMs, 'downtime'),
       ],
     };
   });
@@ -322,7 +332,7 @@ function downtimeRow(runA: RunMetricsInput, runB: RunMetricsInput): MetricRow {
   const [a, b] = [runA, runB].map(({ info, unanswered }) => getLongestDowntimeMs(info, unanswered));
   const valueOf = (ms: typeof a): number | null => (typeof ms === 'number' ? ms : null);
   const certaintyOf = (ms: typeof a): MeasureCertainty => (ms === 'unknown' ? ms : 'exact');
-  const row = { name: 'longest client downtime', a: valueOf(a), b: valueOf(b), unit: 'ms' } as const;
+  const row = { name: 'clients waited, longest', a: valueOf(a), b: valueOf(b), unit: 'ms' } as const;
   return a === 'unknown' || b === 'unknown'
     ? { ...row, certainty: { a: certaintyOf(a), b: certaintyOf(b) } }
     : row;

@@ -1,5 +1,6 @@
 /** Selects what the Compare view shows first: the settings that differ, and the results that clients notice. */
 import { formatMilliseconds, getImportFormat, type TraceInfo } from '../../../src-main/api/index.ts';
+import { isWaitLikeOutage } from '../../../src-main/explain/wording/client-wait.ts';
 import { formatRunMetricValue, type MetricGroup, type MetricRow } from './metrics-table.ts';
 
 /** One result of both runs, formatted with its unit. */
@@ -14,11 +15,12 @@ interface ComparedResult {
 const ELECTIONS_SINCE_FAULT = 'new elections since the first fault';
 /** The label of each result, by the name of its row in the table of metrics. */
 const RESULTS: Readonly<Record<string, string>> = {
+  'time in outages': 'Time in outages',
   'new elections': 'New elections',
   [ELECTIONS_SINCE_FAULT]: 'Elections since the fault',
   acknowledged: 'Acknowledged operations',
   'acknowledged, p50': 'Median latency',
-  'longest client downtime': 'Longest client downtime',
+  'clients waited, longest': 'Clients waited up to',
   'snapshots installed': 'Snapshots installed',
   findings: 'Violations found',
 };
@@ -30,9 +32,11 @@ const SETTINGS_MAX = 4;
 /** Returns the main results from the table of metrics. A result that neither run has is left out. */
 export function selectResults(table: readonly MetricGroup[]): ComparedResult[] {
   const rows = table.flatMap((group) => group.rows);
+  const longest = rows.find(({ name }) => name === 'longest outage');
   return Object.entries(RESULTS).flatMap(([name, label]) => {
     const row = rows.find((one) => one.name === name);
     if (!row || (row.a === null && row.b === null)) return [];
+    if (longest && isExplainedByOutages(row, longest)) return [];
     // An election that only sets up the scenario is not a result.
     if (name === 'new elections' && rows.some((one) => one.name === ELECTIONS_SINCE_FAULT)) return [];
     // A trace without findings may never have been checked, so two zeros must not look like a verdict.
@@ -43,6 +47,17 @@ export function selectResults(table: readonly MetricGroup[]): ComparedResult[] {
     if (name === 'acknowledged, p50' && !isNotable(row)) return [];
     return [{ label, a: formatWithUnit(row, 'a'), b: formatWithUnit(row, 'b'), isNotable: isNotable(row) }];
   });
+}
+
+/** True if a result adds nothing to the longest outage of each run, or would seem to contradict it. */
+function isExplainedByOutages(row: MetricRow, longest: MetricRow): boolean {
+  if (!longest.a && !longest.b) return row.name === 'time in outages';
+  // Clients with a fixed rate catch up after an outage, so similar counts would suggest that it cost nothing.
+  if (row.name === 'acknowledged') return !isNotable(row);
+  if (row.name !== 'clients waited, longest' || longest.certainty !== undefined) return false;
+  return (['a', 'b'] as const).every(
+    (side) => row[side] === null || isWaitLikeOutage(row[side], longest[side] ?? 0),
+  );
 }
 
 function haveSimilarDurations(rows: readonly MetricRow[]): boolean {

@@ -94,9 +94,9 @@ const expectations = computed(() =>
               :aria-label="MARKS[`${one.isMet}`].label"
               >{{ MARKS[`${one.isMet}`].symbol }}</span
             >
-            <span
+            <span :title="`Measured: ${one.measured}`"
               >{{ one.isMet ? one.text : `expected: ${one.text}` }}
-              <span class="text-t2">({{ one.measured }})</span></span
+              <span v-if="!one.isMet" class="text-t2">({{ one.measured }})</span></span
             >
           </li>
           <li v-if="expectations.length > EXPECTATIONS_MAX" class="pl-5 text-t2">

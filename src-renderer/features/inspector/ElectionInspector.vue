@@ -106,7 +106,7 @@ const facts = computed(() => {
     { name: 'elected', value: when.value(row.electedNs) },
     ...listPhases(row),
     {
-      name: 'client downtime',
+      name: 'clients waited',
       value: formatWithCertainty(
         row.downtimeMs === null
           ? 'not measurable'

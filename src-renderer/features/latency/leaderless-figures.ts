@@ -25,7 +25,7 @@ export function listLeaderlessFigures(
   const lengthOf = ({ fromNs, toNs }: LeaderlessPeriodRow): number => (toNs ?? endNs) - fromNs;
   const describe = (
     period: LeaderlessPeriodRow,
-    name = `leaderless at ${when(period.fromNs)}`,
+    name = `no leader at ${when(period.fromNs)}`,
     ns = lengthOf(period),
   ): LeaderlessFigure[] => {
     const covered = getMeasureCertainty('leaderless', coverage, ns / 1e6);
@@ -41,8 +41,8 @@ export function listLeaderlessFigures(
     ended.toSorted((a, b) => lengthOf(b) - lengthOf(a)).find((period) => lengthOf(period) <= middleNs) ??
     longest;
   return [
-    ...describe(middle, `leaderless, median of ${formatCount(ended.length)}`, middleNs),
-    ...describe(longest, 'leaderless, longest'),
+    ...describe(middle, `no leader, median of ${formatCount(ended.length)}`, middleNs),
+    ...describe(longest, 'no leader, longest'),
     ...periods.filter(({ toNs }) => toNs === null).flatMap((period) => describe(period)),
   ];
 }

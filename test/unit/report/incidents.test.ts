@@ -55,8 +55,8 @@ describe('the incidents of a lab run', () => {
       first.leader,
       formatTimestamp(faults[0].toNs),
     ]);
-    expect(listFacts(effect)).toContain(formatDuration(waitNs));
-    expect(listFacts(summary.find((text) => /client/.test(text)))).toContain(formatDuration(waitNs));
+    expect(listFacts(effect)).not.toContain(formatDuration(waitNs));
+    expect(listFacts(summary.find((text) => /client/.test(text)))).not.toContain(formatDuration(waitNs));
   });
 
   it('blame the second follower for a lost quorum, and say that the first was already down', async () => {

@@ -47,7 +47,7 @@ describe('the effect of a fault', () => {
     expect(summary.slowdowns).toMatchObject([
       { beforeMs: expect.closeTo(2, 0), duringMs: expect.closeTo(301, 0), part: 'in-transit' },
     ]);
-    expect(JSON.stringify(summary)).not.toMatch(/No operation was acknowledged|client downtime/);
+    expect(JSON.stringify(summary)).not.toMatch(/clients waited/i);
   });
 
   it('gives a row and a number only to the second of two slow disks', async () => {

@@ -59,9 +59,16 @@ it.each([
   [1.7391, '1.74 s'],
   [9.996, '10.0 s'],
   [59.505221, '59.5 s'],
-  [134.361, '2 min 14 s'],
 ])('formats %d seconds as %s, both as a time and as a duration', (seconds, text) => {
   expect([formatTimestamp(seconds * 1e9), formatDuration(seconds * 1e9)]).toEqual([text, text]);
+});
+
+it('writes a late time in seconds, and a long duration in minutes', () => {
+  expect([formatTimestamp(148.808e9), formatTimestamp(148.808e9, 3), formatDuration(148.808e9)]).toEqual([
+    '148.8 s',
+    '148.808 s',
+    '2 min 29 s',
+  ]);
 });
 
 it.each([

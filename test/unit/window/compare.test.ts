@@ -168,6 +168,7 @@ describe('the table of metrics', () => {
     } as unknown as RunMetricsInput['info'],
     elections,
     leaderless,
+    outages: [],
     figures: { termMax: 3, messages: [], operations: [], ...figures },
     unanswered: null,
     costs: null,
@@ -197,7 +198,7 @@ describe('the table of metrics', () => {
     const unanswered = { fromNs: 1e9, toNs: 2.498e9, operation: null };
     const a = { ...run([election(1, { downtimeMs: 400 })]), unanswered };
     const windowsOnly = { ...a, info: { ...a.info, forgotten: [{ fromNs: 0, toNs: 1e9 }] } };
-    expect(rows(a, windowsOnly, /./)['longest client downtime']).toMatchObject({
+    expect(rows(a, windowsOnly, /./)['clients waited, longest']).toMatchObject({
       a: 1_498,
       b: null,
       certainty: { a: 'exact', b: 'unknown' },
@@ -223,6 +224,17 @@ describe('the table of metrics', () => {
     ]);
   });
 
+  it('leads with an outage, and adds the wait of clients only if it differs much', () => {
+    const calm = run([], { operations: [{ outcome: 'ok', count: 344, p50Ms: 2, p99Ms: 3 }] });
+    const outages = [{ fromNs: 0, toNs: 291e6 }] as unknown as RunMetricsInput['outages'];
+    const compare = (waitNs: number): string[] => {
+      const crashed = { ...calm, outages, unanswered: { fromNs: 0, toNs: waitNs, operation: null } };
+      return selectResults(buildMetricsTable(crashed, calm)).map(({ label, a, b }) => `${label}: ${a}, ${b}`);
+    };
+    expect(compare(336e6)).toEqual(['Time in outages: 291 ms, 0 ms', 'New elections: 0, 0']);
+    expect(compare(3e9).at(-1)).toBe('Clients waited up to: 3.00 s, –');
+  });
+
   it('tells a re-election from a new leader, and does not lead with an election of the setup', () => {
     const faults = [fault('f1', 'kill', 'n2', 2.5e9)];
     const reElected = { ...run([election(1), election(3, { previousLeader: 'n1' })]), faults };
@@ -245,7 +257,7 @@ describe('the table of metrics', () => {
     const a = run([election(1), election(2, { detectionMs: 150, downtimeMs: 400, previousLeader: 'n1' })]);
     const b = run([election(1, { detectionMs: 80 })]);
     expect(rows(a, b, /^Election 1/)['detection']).toMatchObject({ a: 100, b: 80 });
-    expect(rows(a, b, /^Election 2: n1 in term 2 \/ none/)['client downtime']).toMatchObject({
+    expect(rows(a, b, /^Election 2: n1 in term 2 \/ none/)['clients waited']).toMatchObject({
       a: 400,
       b: null,
     });
@@ -255,9 +267,9 @@ describe('the table of metrics', () => {
   it('shows the leaderless time of each run, with and without an election', () => {
     const period = { leader: 'n1', fromNs: 1e9, toNs: 1.8e9, endedBy: 'commit', election: null } as const;
     const found = rows(run([], {}, [period, { ...period, fromNs: 3e9, toNs: null }]), run([]), /^Elections$/);
-    expect(found['median leaderless time']).toMatchObject({ a: 800, b: null });
+    expect(found['median outage without a leader']).toMatchObject({ a: 800, b: null });
     const one = run([election(1, { detectionMs: 150, campaignMs: 10, firstCommitMs: 5 })]);
-    expect(rows(one, one, /^Election 1/)['leaderless time']).toMatchObject({ a: 165 });
+    expect(rows(one, one, /^Election 1/)['total']).toMatchObject({ a: 165 });
   });
 
   it('starts with the cost metrics, and does not compare Raft terms with Paxos ballots', () => {
@@ -287,7 +299,7 @@ describe('the table of metrics', () => {
     ]);
     expect(texts).toContainEqual(['messages per command', '4', '3.99']);
     expect(texts).toContainEqual(['bytes per command', '380', '380']);
-    expect(texts).toContainEqual(['client downtime at the failover, ms', '189', '189']);
+    expect(texts).toContainEqual(['clients waited at the failover, ms', '189', '189']);
     expect(texts).toContainEqual(['slots recovered', '0', '2']);
     expect(Object.keys(rows(raft, paxos, /^Run$/))).not.toContain('highest term');
     expect(rows(paxos, paxos, /^Run$/)['highest round']).toMatchObject({ a: 5 });

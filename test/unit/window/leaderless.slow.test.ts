@@ -102,9 +102,9 @@ function agreed({ result, measured, info, elections, leaderless, figures }: Run)
   const ms = result.leaderless[0]?.ms ?? NaN;
   expect(measured['leaderless']).toBeCloseTo(ms, 6);
   expect(listLeaderlessDurationsMs([period])[0]).toBeCloseTo(ms, 6);
-  const side = { info, elections, leaderless: [period], figures, unanswered: null, costs: null };
+  const side = { info, elections, leaderless: [period], outages: [], figures, unanswered: null, costs: null };
   const compared = buildMetricsTable(side, side).flatMap(({ rows }) => rows);
-  expect(compared.find(({ name }) => name === 'median leaderless time')?.a).toBeCloseTo(ms, 6);
+  expect(compared.find(({ name }) => name === 'median outage without a leader')?.a).toBeCloseTo(ms, 6);
   const election = elections.find(({ number }) => number === period.election);
   if (election) expect(describeElection(election)).toContain(formatMilliseconds(ms));
   const timeline = election ? formatElectionBreakdown(election) : formatQuorumLossDuration(period);

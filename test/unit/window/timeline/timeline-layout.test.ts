@@ -253,10 +253,12 @@ describe('spans', () => {
 });
 
 describe("the clients' row", () => {
-  it('labels a period without replies with the client downtime of its election', () => {
+  it('labels a period without replies with its length only if that differs much from the failover', () => {
     const row = election({ startedNs: 200e6, electedNs: 500e6, firstCommitNs: 510e6 });
     const [period] = findDowntimePeriods(buckets([5, 6, 5, 0, 0, 0, 0, 0, 0, 0, 0, 6, 5]), [row]);
-    expect(period).toEqual({ fromNs: 150e6, toNs: 550e6, text: 'client downtime 506 ms' });
+    expect(period).toEqual({ fromNs: 150e6, toNs: 550e6, text: 'clients waited' });
+    const [long] = findDowntimePeriods(buckets([5, 0, 0, 0, 0, 0, 5]), [{ ...row, downtimeMs: 7_000 }]);
+    expect(long?.text).toBe('clients waited 7.00 s');
   });
 
   it('says "about" if the length is only known from the buckets', () => {

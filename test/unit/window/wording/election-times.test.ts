@@ -15,15 +15,15 @@ describe('the headline number of an election', () => {
     [58_900, 300, 96, '59.3 s'],
   ])('is the same in every view for %d + %d + %d ms', (detectionMs, campaignMs, firstCommitMs, headline) => {
     const row = election({ previousLeader: 'n1', leader: 'n5', detectionMs, campaignMs, firstCommitMs });
-    expect(describeElection(row)).toBe(`n5 elected, ${headline} without a working leader`);
-    expect(formatElectionHeadline(row)).toBe(`${headline} without a working leader`);
+    expect(describeElection(row)).toBe(`n5 elected, the failover took ${headline}`);
+    expect(formatElectionHeadline(row)).toBe(`the failover took ${headline}`);
     expect(formatElectionBreakdown(row).split(' = ')[0]).toBe(headline);
   });
 
   it('is the sum of its rounded parts', () => {
     const row = election({ detectionMs: 137.4, campaignMs: 152.3, firstCommitMs: 293.3 });
     expect(formatElectionPhases(row)).toEqual({ detection: '138 ms', campaign: '152 ms', commit: '293 ms' });
-    expect(formatElectionHeadline(row)).toBe('583 ms without a working leader');
+    expect(formatElectionHeadline(row)).toBe('the failover took 583 ms');
   });
 
   it('gives each part its own unit when the total is in seconds', () => {

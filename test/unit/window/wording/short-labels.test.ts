@@ -11,10 +11,6 @@ it.each([
   expect(formatFaultTitle({ type, targets, parameters })).toBe(title);
 });
 
-it('drops the unit of a time only if it has no other', () => {
-  expect(['8.25 s', '05:46:02 UTC', '1 min 8 s'].map(dropTimeUnit)).toEqual([
-    '8.25',
-    '05:46:02',
-    '1 min 8 s',
-  ]);
+it('drops the unit of a time', () => {
+  expect(['8.25 s', '05:46:02 UTC'].map(dropTimeUnit)).toEqual(['8.25', '05:46:02']);
 });
