@@ -19,6 +19,9 @@ steps:
   - campaign: n1
   - wait: n1 is leader
   - wait: everybody is caught up
+  - { loss: { on: all, share: 0% }, as: baseline }
+  - { pause: n2, for: 0s }
+  - heal: baseline
   - slowRestore: { node: n3, by: 1s }
   - kill: n3
   - put: { key: a, value: 1 }
@@ -39,7 +42,7 @@ expect:
 `;
 
 it(
-  'delays a restore, leaves a new voter down, and makes a stalled leader step down',
+  'skips faults of size zero, delays a restore, leaves a new voter down, and makes a stalled leader step down',
   async () => {
     const { result } = await folder.run(folder.write('scenario.yaml', SCENARIO));
     expect(listFailures(result)).toEqual([]);
@@ -51,6 +54,7 @@ it(
       expect(restoreNs).toBeGreaterThan(0.95e9);
       expect(read(`SELECT count(*) FROM event WHERE source = 'n4'`)).toBe(0);
       expect(read(`SELECT source FROM event WHERE body ->> '$.reasonCode' = 'disk-stalled'`)).toBe('n1');
+      expect(read(`SELECT group_concat(type ORDER BY from_ns) FROM fault`)).toBe('slow-restore,kill,slow-disk');
     } finally {
       trace.close();
     }
