@@ -25,6 +25,8 @@ interface TimeRangeReplay {
   readonly rate: number;
   /** In time order. Forward playback skips the time between them, and uses their speeds. */
   readonly parts?: readonly ReplayPart[];
+  /** Set if the timeline already shows the whole range, and must not scroll ahead of the cursor. */
+  readonly keepsView?: boolean;
 }
 
 /**
@@ -221,5 +223,6 @@ export const useCursorStore = defineStore('cursor', () => {
     pause,
     setRate,
     replay,
+    keepsView: (): boolean => replayed?.keepsView === true,
   };
 });

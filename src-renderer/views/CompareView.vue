@@ -91,8 +91,17 @@ function showRange(range: Viewport | null): void {
   timeline.view = range;
 }
 
+/** Playback stops after the recovery, and before the last 8% of the view, where a paused cursor scrolls it. */
+const PLAYED_SHARE = 0.919;
 function playRange({ fromNs, toNs }: Viewport): void {
-  compare.shown.a?.cursor.replay({ fromNs, sinceNs: Math.floor(fromNs), untilNs: toNs, rate: 1 });
+  const untilNs = fromNs + PLAYED_SHARE * (toNs - fromNs);
+  compare.shown.a?.cursor.replay({
+    fromNs: Math.ceil(fromNs),
+    sinceNs: fromNs,
+    untilNs,
+    rate: 1,
+    keepsView: true,
+  });
 }
 
 /** A URL is applied before run B has loaded, so a range that is longer than run A is cut to that run's length. */
