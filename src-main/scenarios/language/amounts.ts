@@ -40,8 +40,8 @@ export const fractionSchema = fractionInputSchema.transform((value, context) => 
   const share = typeof value === 'number' ? value : Number(percent) / 100;
   if (share >= 0 && share <= 1) return share;
   const lacksSign = typeof value === 'number' && value > 1 && value <= 100;
-  context.addIssue({
-    code: 'custom',
+  reportFlaw(context, {
+    ...(lacksSign && { word: String(value) }),
     message: Number.isNaN(share)
       ? `"${value}" is not a valid fraction; use a value such as 10% or 0.1`
       : `${value} is out of range; ${lacksSign ? `for a percentage, write ${value}%` : 'it must be at least 0 and at most 100%'}`,
