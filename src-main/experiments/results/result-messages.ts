@@ -36,7 +36,7 @@ export interface ResultsQueries {
    */
   outcome: { params: { id: ResultsId; reference?: number | undefined }; answer: ExperimentResults };
   trials: { params: { id: ResultsId; measures: readonly string[] }; answer: GridPointTrials[] };
-  saveFigureChoice: { params: { id: ResultsId; choice: FigureChoice }; answer: void };
+  saveFigureChoice: { params: { id: ResultsId; choice: FigureChoice }; answer: unknown };
   origin: { params: { id: ResultsId }; answer: ExperimentOrigin | null };
   claims: { params: object; answer: ClaimListItem[] };
   /** Returns the path of a trial's trace. A simulated trial without a trace is run again to record one. */

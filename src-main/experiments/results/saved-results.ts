@@ -3,7 +3,8 @@ import { existsSync, statSync } from 'node:fs';
 import { z } from 'zod';
 import { isRecorderAlive } from '../../runtime/liveness.ts';
 import { readYaml } from '../../scenarios/yaml-file.ts';
-import { openDatabase, type SqliteDatabase } from '../../trace/sqlite.ts';
+import { openOrCopy } from '../../trace/reader/connection.ts';
+import type { SqliteDatabase } from '../../trace/sqlite.ts';
 import type { RunSystem } from '../../trace/model/coverage/run-system.ts';
 import { formatSystems, TRIALS_MAX } from '../model/results.ts';
 import type { Corrections, GridPointTrials, ResultsId, ExperimentRunSummary } from '../model/results.ts';
@@ -50,13 +51,16 @@ export class ExperimentResultsDatabase {
   /** The settings of the most recent run. Undefined in older files. */
   readonly asked: ExperimentRunSettings | undefined;
   readonly #database: SqliteDatabase;
+  readonly #copy: { remove(): void } | undefined;
   #fields: ExperimentFields | undefined;
 
   /** Throws a user-facing error if the file is missing or is not a results file. */
   constructor(file: string) {
     this.file = file;
     if (!existsSync(file)) throw new Error(`There are no results at ${file}; they may have been removed.`);
-    this.#database = openDatabase(file, { readonly: true });
+    const { database, temporary } = openOrCopy(file);
+    this.#database = database;
+    this.#copy = temporary;
     try {
       assertResultsDatabase(this.#database);
       this.head = headSchema.parse(this.#database.prepare('SELECT * FROM experiment').get());
@@ -64,7 +68,7 @@ export class ExperimentResultsDatabase {
       this.asked =
         typeof asked === 'string' ? experimentRunSettingsSchema.parse(JSON.parse(asked)) : undefined;
     } catch (error) {
-      this.#database.close();
+      this.close();
       throw error;
     }
   }
@@ -176,5 +180,6 @@ export class ExperimentResultsDatabase {
 
   close(): void {
     this.#database.close();
+    this.#copy?.remove();
   }
 }

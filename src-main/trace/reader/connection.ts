@@ -125,10 +125,10 @@ function isBeingRecorded(database: SqliteDatabase): boolean {
 }
 
 /**
- * Opens a trace, falling back to a temporary copy if the folder is read-only. SQLite must create auxiliary
- * files next to the trace to read a truncated trace or to roll back an interrupted write.
+ * Opens a trace or a results file, falling back to a temporary copy if the folder is read-only. SQLite must create
+ * auxiliary files to read a database in WAL mode, such as a truncated trace, or to roll back an interrupted write.
  */
-function openOrCopy(file: string): Opened {
+export function openOrCopy(file: string): Opened {
   try {
     return { database: openReadable(file) };
   } catch (error) {

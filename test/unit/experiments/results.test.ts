@@ -270,6 +270,8 @@ describe('a box plot with timed-out trials', () => {
       CREATE TABLE value (point, trial, measure, value, at_least);
       INSERT INTO value VALUES (0, 1, 'election', 100, 1), (0, 2, 'election', 300, 0), (0, 3, 'election', 200, 0), (0, 4, 'election', 150, 1), (0, 5, 'election', 1, 0)`);
     const [row] = database.prepare(buildBoxPlotSql('election')).all();
+    for (const [name, value] of Object.entries({ p25: 200, p90: null, mean: null, max: null }))
+      expect(database.prepare(buildBoxPlotSql('election', name)).get()).toHaveProperty(name, value);
     database.close();
     expect(row).toMatchObject({ count: 4, quarter: 200, median: 300, three_quarters: null });
     expect(computeBoxPlot([Infinity, 300, 200, Infinity])).toMatchObject({

@@ -1,5 +1,14 @@
 /** Tests what stored results keep beside their trials: the choice of their figure, and the way back to their file. */
-import { cpSync, mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  chmodSync,
+  cpSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
@@ -62,6 +71,15 @@ it('draws the figure, with a warning, if the choice can be neither read nor save
   expect(draw({ figureStatistic: 'mean' })).toContain('Means, without');
   expect(vi.mocked(process.stderr).write.mock.calls.join()).toContain('figure-choice.json');
   expect((await readOutcome()).figureChoice).toEqual({});
+});
+
+it('draws results in a read-only folder', () => {
+  chmodSync(inRoot(id), 0o555);
+  try {
+    expect(draw({ figureStatistic: 'max' })).toContain('Maxima');
+  } finally {
+    chmodSync(inRoot(id), 0o755);
+  }
 });
 
 it('finds the file of results after it was renamed or changed', async () => {
