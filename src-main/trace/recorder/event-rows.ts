@@ -1,7 +1,8 @@
 /** Converts the events read from spools (per-process event files) to rows of the `event` table. */
 import type { EventHeader, EventId, EventPayload, TraceEvent } from '../model/events.ts';
 import type { SpooledEvent } from '../spool/reader.ts';
-import type { SqliteDatabase, SqliteStatement } from '../sqlite.ts';
+import type { SqliteDatabase } from '../sqlite.ts';
+import { BatchedInsert } from './batched-insert.ts';
 import type { PayloadColumns } from './payload-facts.ts';
 
 /**
@@ -21,23 +22,13 @@ export function toTraceEvent(spooled: SpooledEvent): TraceEvent {
   return event as TraceEvent;
 }
 
-/** The batch size for inserts. */
-const ROWS_AT_ONCE = 200;
-
-const COLUMNS = 'source, incarnation, seq, at_ns, step, cause, kind, term, body';
-const ROW = `(${COLUMNS.replaceAll(/\w+/g, '?')})`;
-const VALUES_PER_ROW = COLUMNS.split(', ').length;
+const COLUMNS = ['source', 'incarnation', 'seq', 'at_ns', 'step', 'cause', 'kind', 'term', 'body'];
 
 export class EventTableWriter {
-  readonly #insert: SqliteStatement;
-  readonly #insertMany: SqliteStatement;
-  /** The values of rows that are waiting for a full batch or for `flush`. */
-  #waiting: unknown[] = [];
+  readonly #rows: BatchedInsert;
 
   constructor(database: SqliteDatabase) {
-    this.#insert = database.prepare(`INSERT INTO event (${COLUMNS}) VALUES ${ROW}`);
-    const rows = Array.from({ length: ROWS_AT_ONCE }, () => ROW).join(', ');
-    this.#insertMany = database.prepare(`INSERT INTO event (${COLUMNS}) VALUES ${rows}`);
+    this.#rows = new BatchedInsert(database, 'event', COLUMNS);
   }
 
   /**
@@ -52,15 +43,10 @@ export class EventTableWriter {
     { kind, term, cause }: PayloadColumns,
     json: string,
   ): void {
-    this.#waiting.push(source, incarnation, seq, atNs, step, recordedCause ?? cause, kind, term, json);
-    if (this.#waiting.length < ROWS_AT_ONCE * VALUES_PER_ROW) return;
-    this.#insertMany.run(this.#waiting);
-    this.#waiting = [];
+    this.#rows.add(source, incarnation, seq, atNs, step, recordedCause ?? cause, kind, term, json);
   }
 
   flush(): void {
-    for (let at = 0; at < this.#waiting.length; at += VALUES_PER_ROW)
-      this.#insert.run(this.#waiting.slice(at, at + VALUES_PER_ROW));
-    this.#waiting = [];
+    this.#rows.flush();
   }
 }

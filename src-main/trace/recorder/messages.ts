@@ -4,6 +4,7 @@ import type { EventKind, MessageId, Nanoseconds, TraceEvent } from '../model/eve
 import type { MessageDeliveryOutcome } from '../model/queries/rows.ts';
 import { getDiscardedRangeEndNs } from '../reader/discarded-range.ts';
 import type { SqliteDatabase, SqliteStatement } from '../sqlite.ts';
+import { BatchedInsert } from './batched-insert.ts';
 import type { EventDensityWriter } from './density.ts';
 import {
   restoreMessageFromRow,
@@ -61,7 +62,7 @@ export class MessageTableWriter {
   #linksDown: LinkDown[] = [];
   /** When each paused receiver was resumed, or Infinity if it is still paused. */
   readonly #awakeNs = new Map<NodeId, Nanoseconds>();
-  readonly #write: SqliteStatement;
+  readonly #write: BatchedInsert;
   readonly #read: SqliteStatement;
   readonly #remove: SqliteStatement;
   readonly #lost: SqliteStatement;
@@ -74,14 +75,8 @@ export class MessageTableWriter {
    */
   constructor(database: SqliteDatabase, density: EventDensityWriter) {
     this.#density = density;
-    const marks = COLUMNS.replaceAll(/\w+/g, '?');
-    const updates = COLUMNS.split(', ')
-      .slice(1)
-      .map((column) => `${column} = excluded.${column}`)
-      .join(', ');
-    this.#write = database.prepare(
-      `INSERT INTO message (${COLUMNS}) VALUES (${marks}) ON CONFLICT (id) DO UPDATE SET ${updates}`,
-    );
+    const columns = COLUMNS.split(', ');
+    this.#write = new BatchedInsert(database, 'message', columns, columns.slice(1));
     this.#read = database.prepare(`SELECT ${COLUMNS} FROM message WHERE id = ?`);
     this.#remove = database.prepare('DELETE FROM message WHERE id = ?');
     const open = database.prepare(
@@ -161,6 +156,7 @@ export class MessageTableWriter {
   flush(reachedNs: Nanoseconds): void {
     if (this.#unsettled.length > 0) this.#settle(reachedNs);
     for (const copy of this.#dirty) this.#flushCopy(copy);
+    this.#write.flush();
     this.#dirty = [];
   }
 
@@ -230,7 +226,7 @@ export class MessageTableWriter {
     const endedNs = getMessageEndNs(copy, fate);
     const span = classifyTimeInFlight(sentNs, endedNs);
     this.#countLoss(copy, fate);
-    this.#write.run(
+    this.#write.add(
       copy.id,
       copy.sender,
       copy.receiver,

@@ -1,7 +1,8 @@
 /** Combines the invocation and completion of each client operation into one row. */
 import type { OperationId } from '../../consensus/replica.ts';
 import type { Nanoseconds, TraceEvent } from '../model/events.ts';
-import type { SqliteDatabase, SqliteStatement } from '../sqlite.ts';
+import type { SqliteDatabase } from '../sqlite.ts';
+import { BatchedInsert } from './batched-insert.ts';
 import type { EventDensityWriter } from './density.ts';
 
 type InvokeEvent = Extract<TraceEvent, { kind: 'invoke' }>;
@@ -23,8 +24,8 @@ export class OperationTableWriter {
   readonly #invokedNs = new Map<OperationId, Nanoseconds>();
   readonly #density: EventDensityWriter;
   #changed = new Map<OperationId, Operation>();
-  readonly #write: SqliteStatement;
-  readonly #complete: SqliteStatement;
+  readonly #write: BatchedInsert;
+  readonly #complete: BatchedInsert;
 
   /**
    * Resumes tracking the operations that were still in flight when an earlier recorder stopped writing this
@@ -38,11 +39,8 @@ export class OperationTableWriter {
     for (const row of open.raw().iterate() as Iterable<[OperationId, Nanoseconds]>)
       this.#invokedNs.set(...row);
     const columns = ['id', ...INVOKE_COLUMNS, ...COMPLETE_COLUMNS];
-    const invoked = INVOKE_COLUMNS.map((column) => `${column} = excluded.${column}`);
-    const completed = COMPLETE_COLUMNS.map((column) => `${column} = excluded.${column}`);
-    const insert = `INSERT INTO operation (${columns.join(', ')}) VALUES (${columns.map(() => '?').join(', ')})`;
-    this.#write = database.prepare(`${insert} ON CONFLICT (id) DO UPDATE SET ${invoked.join(', ')}`);
-    this.#complete = database.prepare(`${insert} ON CONFLICT (id) DO UPDATE SET ${completed.join(', ')}`);
+    this.#write = new BatchedInsert(database, 'operation', columns, INVOKE_COLUMNS);
+    this.#complete = new BatchedInsert(database, 'operation', columns, COMPLETE_COLUMNS);
   }
 
   invoke(event: InvokeEvent): void {
@@ -60,10 +58,12 @@ export class OperationTableWriter {
   }
 
   flush(): void {
-    for (const operation of this.#changed.values()) {
-      const statement = operation.invoke === undefined ? this.#complete : this.#write;
-      statement.run(operation.id, ...invocation(operation.invoke), ...completion(operation.complete));
+    for (const { id, invoke, complete } of this.#changed.values()) {
+      const rows = invoke === undefined ? this.#complete : this.#write;
+      rows.add(id, ...invocation(invoke), ...completion(complete));
     }
+    this.#complete.flush();
+    this.#write.flush();
     this.#changed.clear();
   }
 

@@ -4,6 +4,7 @@
  */
 import type { Nanoseconds } from '../model/events.ts';
 import type { SqliteDatabase, SqliteStatement } from '../sqlite.ts';
+import { BatchedInsert } from './batched-insert.ts';
 
 /**
  * Describes a table with one row per fixed time interval. A row is `(slot_ns, slot, …columns)`, where
@@ -31,7 +32,7 @@ export class TimeSlotAggregator<V> {
   readonly #kind: TimeSlotTable<V>;
   readonly #finestNs: number;
   readonly #read: SqliteStatement;
-  readonly #write: SqliteStatement;
+  readonly #write: BatchedInsert;
   #gathered = new Map<number, V>();
   /** For each interval width, the number of the latest time interval that may already have a stored row. */
   readonly #written: number[];
@@ -40,13 +41,10 @@ export class TimeSlotAggregator<V> {
     const { table, columns, widthsNs } = kind;
     this.#kind = kind;
     this.#finestNs = widthsNs[0] ?? 1;
-    const marks = columns.map(() => '?').join(', ');
     this.#read = database
       .prepare(`SELECT ${columns.join(', ')} FROM ${table} WHERE slot_ns = ? AND slot = ?`)
       .raw();
-    this.#write = database.prepare(
-      `INSERT OR REPLACE INTO ${table} (slot_ns, slot, ${columns.join(', ')}) VALUES (?, ?, ${marks})`,
-    );
+    this.#write = new BatchedInsert(database, table, ['slot_ns', 'slot', ...columns], columns);
     const newest = database.prepare(`SELECT max(slot) FROM ${table} WHERE slot_ns = ?`).pluck();
     this.#written = widthsNs.map((widthNs) => (newest.get(widthNs) as number | null) ?? -1);
   }
@@ -70,6 +68,7 @@ export class TimeSlotAggregator<V> {
       if (level > 0) gathered = this.#widened(gathered, widthNs / (this.#kind.widthsNs[level - 1] ?? 1));
       this.#writeLevel(level, widthNs, gathered);
     }
+    this.#write.flush();
   }
 
   #widened(narrow: Map<number, V>, times: number): Map<number, V> {
@@ -100,7 +99,7 @@ export class TimeSlotAggregator<V> {
         value = this.#kind.load(row);
         this.#kind.add(value, part);
       }
-      this.#write.run(widthNs, slot, ...this.#kind.store(value));
+      this.#write.add(widthNs, slot, ...this.#kind.store(value));
       if (slot > newest) newest = slot;
     }
     this.#written[level] = newest;
