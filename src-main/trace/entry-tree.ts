@@ -92,7 +92,7 @@ export function* hashEntries(
   let hash = before;
   for (const entry of expandEntryBatch(first, term, entries)) {
     hash = extendChainHash(hash, entry);
-    yield { ...entry, hash };
+    yield Object.assign(entry, { hash });
   }
 }
 
@@ -104,7 +104,8 @@ export function* expandEntryBatch(
 ): Generator<Entry> {
   for (const [at, { id, data }] of entries.entries()) {
     const kind = id !== undefined ? 'command' : data === '' ? 'no-op' : 'configuration';
-    yield { index: first + at, term, kind, data, ...(id === undefined ? {} : { id }) };
+    const index = first + at;
+    yield id === undefined ? { index, term, kind, data } : { index, term, kind, data, id };
   }
 }
 

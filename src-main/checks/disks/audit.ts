@@ -161,8 +161,8 @@ function compare(
   const lookAt = (index: LogIndex, id: OperationId | undefined): void => {
     for (; !write.done && (write.value.log_index ?? 0) <= index; write = writes.next())
       if (write.value.log_index !== index || write.value.id !== id) misplaced.add(write.value.id);
-    for (const { node, applied, pairs, compacted, hashAt } of disks) {
-      if (compacted === index && hashAt(compacted) !== hash) strays.add(node);
+    for (const { node, applied, pairs, compacted, compactedHash } of disks) {
+      if (compacted === index && compactedHash !== hash) strays.add(node);
       const flaw = applied === index ? difference(pairs, store.pairs) : undefined;
       if (flaw !== undefined) flaws.set(node, `the state of ${node} at ${place} ${applied}: ${flaw}`);
     }

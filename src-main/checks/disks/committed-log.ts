@@ -46,12 +46,15 @@ export class CommittedLog {
    */
   constructor(trace: SqliteDatabase, beforeNs: Nanoseconds = Number.MAX_SAFE_INTEGER) {
     this.#body = trace.prepare('SELECT body FROM event WHERE rowid = ?').pluck();
+    // Searching the text and sorting without the bodies is much faster than parsing and sorting them in SQL.
     const creations = trace.prepare(
-      `SELECT rowid, body FROM event WHERE kind IN ('append', 'inherited') AND body ->> '$.entries' IS NOT NULL
+      `SELECT rowid FROM event WHERE kind IN ('append', 'inherited') AND instr(body, '"entries"')
        ORDER BY at_ns, source, incarnation, seq`,
     );
-    for (const [row, body] of creations.raw().iterate() as Iterable<[number, string]>)
-      this.#add(row, JSON.parse(body) as EntryBatch);
+    for (const row of creations.pluck().all() as number[]) {
+      const batch = this.#readBatch(row);
+      if (Array.isArray(batch.entries)) this.#add(row, batch);
+    }
     const tip = this.#highest(trace, beforeNs);
     this.lastIndex = tip.index;
     this.#committed = this.#branchTo(tip.creation);
@@ -61,9 +64,7 @@ export class CommittedLog {
   *entries(): Generator<HashedEntry> {
     let hash = EMPTY_LOG_HASH;
     for (const [at, creation] of this.#committed.entries()) {
-      const { first, term, entries } = JSON.parse(
-        this.#body.get(this.#rows[creation] ?? 0) as string,
-      ) as EntryBatch;
+      const { first, term, entries } = this.#readBatch(this.#rows[creation] ?? 0);
       const next = this.#committed[at + 1];
       const end = next === undefined ? this.lastIndex : (this.#firsts[next] ?? 0) - 1;
       for (const entry of hashEntries(hash, first, term, entries.slice(0, end - first + 1))) {
@@ -71,6 +72,10 @@ export class CommittedLog {
         ({ hash } = entry);
       }
     }
+  }
+
+  #readBatch(row: number): EntryBatch {
+    return JSON.parse(this.#body.get(row) as string) as EntryBatch;
   }
 
   #add(row: number, { first, term, hash, entries }: EntryBatch): void {

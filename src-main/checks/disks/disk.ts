@@ -1,7 +1,7 @@
 /** Reads a node's databases independently of the code that wrote them. The node must be down. */
 import { existsSync } from 'node:fs';
 import path from 'node:path';
-import { extendChainHash, EMPTY_LOG_HASH } from '../../consensus/chain-hash.ts';
+import { EMPTY_LOG_HASH } from '../../consensus/chain-hash.ts';
 import type { ChainHash, Entry, LogIndex, NodeId, OperationId } from '../../consensus/replica.ts';
 import { openDatabase } from '../../trace/sqlite.ts';
 import type { SqliteDatabase } from '../../trace/sqlite.ts';
@@ -12,11 +12,8 @@ export interface AuditedDisk {
   /** The last entry removed by compaction. */
   readonly compacted: LogIndex;
   readonly last: LogIndex;
-  /**
-   * Returns the cumulative hash of the log up to an index, computed from the stored entries. It is defined
-   * for indexes from `compacted` up to the end of the log or its first gap.
-   */
-  hashAt(index: LogIndex): ChainHash | undefined;
+  /** The cumulative hash of the log up to `compacted`. */
+  readonly compactedHash: ChainHash;
   /** Returns the operation id of the entry at an index, if there is one. */
   operationAt(index: LogIndex): OperationId | undefined;
   readonly applied: LogIndex;
@@ -44,18 +41,15 @@ export function createAuditedDisk(
   state: StateDatabaseContents,
 ): AuditedDisk {
   const compacted = log.start.index;
-  const held: (Omit<Entry, 'index'> | undefined)[] = [];
-  for (const { index, value } of log.rows) held[index - compacted - 1] = value;
-  const hashes = [log.start.hash];
-  for (let entry = held[0]; entry !== undefined; entry = held[hashes.length - 1])
-    hashes.push(extendChainHash(hashes.at(-1) ?? EMPTY_LOG_HASH, entry));
+  const held: (OperationId | undefined)[] = [];
+  for (const { index, value } of log.rows) held[index - compacted - 1] = value.id;
   return {
     node,
     snapshot: log.snapshot,
     compacted,
     last: compacted + held.length,
-    hashAt: (index) => hashes[index - compacted],
-    operationAt: (index) => held[index - compacted - 1]?.id,
+    compactedHash: log.start.hash,
+    operationAt: (index) => held[index - compacted - 1],
     ...state,
   };
 }
@@ -75,8 +69,8 @@ interface StateDatabaseContents {
 
 function readLog(log: SqliteDatabase): LogDatabaseContents {
   const mark = log.prepare('SELECT value FROM snapshot WHERE key = 0').pluck().get() as string | undefined;
-  const found = log.prepare('SELECT key, value FROM log ORDER BY key').all();
-  const rows = (found as { key: number; value: string }[]).map(({ key, value }) => ({
+  const found = log.prepare('SELECT key, value FROM log ORDER BY key').raw().all();
+  const rows = (found as [LogIndex, string][]).map(([key, value]) => ({
     index: key,
     value: JSON.parse(value) as Omit<Entry, 'index'>,
   }));
