@@ -25,7 +25,7 @@ interface ThroughputBenchPlan {
   seconds: number;
   /**
    * The warm-up time before each measurement, with at least {@link WARM_UP_CLIENTS} clients, so that the JIT
-   * compiler has optimised all processes.
+   * compiler has optimised the processes. With 0, the measurement includes their slow start, as a scenario does.
    */
   warmUpSeconds: number;
   /** The default is the lab's own nodes. Without tracing, the members of another system connect directly. */
@@ -173,18 +173,21 @@ async function measureLevel(
   }
 }
 
-/** Warms up the cluster and measures. */
+/** Measures from the first acknowledged operation, or after the warm-up. */
 async function load(
   cluster: RunningCluster,
   clients: number,
   { seconds, warmUpSeconds }: ThroughputBenchPlan,
   signal: AbortSignal | undefined,
 ): Promise<WorkloadMetrics> {
-  setClients(cluster, Math.max(clients, WARM_UP_CLIENTS));
+  setClients(cluster, warmUpSeconds > 0 ? Math.max(clients, WARM_UP_CLIENTS) : clients);
   await firstAcknowledged(cluster, signal);
-  await pause(warmUpSeconds * 1000, signal);
-  setClients(cluster, clients);
-  await pause(SETTLE_MS, signal);
+  if (warmUpSeconds > 0) {
+    await pause(warmUpSeconds * 1000, signal);
+    setClients(cluster, clients);
+    await pause(SETTLE_MS, signal);
+  }
+  signal?.throwIfAborted();
   const ended = new Promise<never>((_, reject) => {
     signal?.addEventListener('abort', () => reject(signal.reason as Error));
   });

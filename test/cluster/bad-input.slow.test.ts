@@ -258,6 +258,7 @@ describe('quorum-lab bench rejects invalid arguments', () => {
     ['bench throughput --nodes 12', /--nodes must be an integer from 1 to 9, not "12"/],
     ['bench throughput --clients 1,none', /--clients must be an integer from 1 to 1024, not "none"/],
     ['bench throughput --seconds 0', /--seconds must be an integer from 1 to 3600, not "0"/],
+    ['bench throughput --warm-up long', /--warm-up must be an integer from 0 to 3600, not "long"/],
     ['bench throughput --profile lightning', /Unknown profile "lightning"\. Available profiles: /],
   ];
   for (const [args, sentence] of wrong) it(args, () => refuses(args.split(' '), sentence));

@@ -145,7 +145,8 @@ function addBenchCommand(program: LabCommand): void {
       'throughput: comma-separated numbers of closed-loop clients; each number is measured separately',
       '1,16,64,256',
     )
-    .option('--seconds <n>', 'throughput: duration of each measurement, in seconds', '5')
+    .option('--seconds <n>', 'throughput: duration of each measurement, in seconds', '10')
+    .option('--warm-up <n>', 'throughput: seconds of load before each measurement; a scenario has none', '0')
     .option('--system <system>', `throughput: ${SYSTEM_HELP}`)
     .option(
       '--profile <name>',

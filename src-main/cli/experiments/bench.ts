@@ -29,6 +29,7 @@ interface BenchFlags {
   nodes: string;
   clients: string;
   seconds: string;
+  warmUp: string;
   system?: string;
   profile?: string;
   protocol?: string;
@@ -41,8 +42,6 @@ interface BenchFlags {
 
 const CLIENTS_MAX = 1_024;
 const SECONDS_MAX = 3_600;
-/** The warm-up time, which is long enough for the JIT compiler to optimise the hot code in every process. */
-const WARM_UP_SECONDS = 6;
 const SPLIT_TRIALS_MAX = 10_000_000;
 const EVENTS_MIN = 10_000;
 const EVENTS_MAX = 100_000_000;
@@ -57,6 +56,7 @@ export async function bench(name: string, flags: BenchFlags): Promise<number> {
     );
   const nodes = parseIntegerFlag('--nodes', flags.nodes, NODES_MIN, NODES_MAX);
   const seconds = parseIntegerFlag('--seconds', flags.seconds, 1, SECONDS_MAX);
+  const warmUpSeconds = parseIntegerFlag('--warm-up', flags.warmUp, 0, SECONDS_MAX);
   const clients = flags.clients
     .split(',')
     .map((text) => parseIntegerFlag('--clients', text.trim(), 1, CLIENTS_MAX));
@@ -77,7 +77,7 @@ export async function bench(name: string, flags: BenchFlags): Promise<number> {
       nodes,
       clients,
       seconds,
-      warmUpSeconds: WARM_UP_SECONDS,
+      warmUpSeconds,
       system,
       profile,
       protocol,
@@ -214,6 +214,8 @@ function describe(result: ThroughputResult): string {
     system === undefined
       ? getProtocolName(protocol)
       : `${readMeasurableSystem(system.id).name} ${system.version}`;
+  const start =
+    result.warmUpSeconds === 0 ? 'without a warm-up' : `after a warm-up of ${result.warmUpSeconds} s`;
   const rows = traced.map((level, at) => {
     const bare = untraced[at];
     return [
@@ -238,7 +240,7 @@ function describe(result: ThroughputResult): string {
     'traced/untraced',
   ];
   return [
-    `Puts of ${valueBytes} bytes to ${pluralizePlain(nodes, `${name} node`)} (profile ${profile}), ${seconds} s per measurement, on ${machine.cores} × ${machine.cpu}`,
+    `Puts of ${valueBytes} bytes to ${pluralizePlain(nodes, `${name} node`)} (profile ${profile}), ${seconds} s per measurement ${start}, on ${machine.cores} × ${machine.cpu}`,
     '',
     formatTextTable([heading, ...rows]),
     ...(system === undefined
