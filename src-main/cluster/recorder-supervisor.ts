@@ -33,6 +33,8 @@ interface RecordingEvents {
   snapshot(snapshot: RecorderStatusSnapshot): void;
   /** Called repeatedly after the run, with the size of the events that are not in the trace yet. */
   closing(backlogBytes: number): void;
+  /** Called when the final trace can be read, before it is synced to disk. */
+  written(): void;
   /** Called when the trace reaches its size limit and the run must end. It may be called more than once. */
   limitReached(reason: string): void;
   /**
@@ -105,6 +107,8 @@ export class RecorderSupervisor {
         } else if (message.kind === 'closing') {
           this.#stillClosing();
           this.#events.closing(message.backlogBytes);
+        } else if (message.kind === 'written') {
+          this.#events.written();
         } else if (message.kind === 'closed') {
           this.#closed?.({ events: message.events, gaps: message.gaps });
         } else if (message.kind === 'bookmarked') {

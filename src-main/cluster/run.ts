@@ -57,6 +57,10 @@ export interface ClusterEvents {
   followed?(state: FollowedState): void;
   /** Called repeatedly after the run, with the size of the events that are not in the trace yet. */
   closing?(backlogBytes: number): void;
+  /** Called when the nodes have exited and the checks have ended. The recorder may still be working. */
+  checked?(verdict: LiveVerdict | undefined): void;
+  /** Called when the final trace can be read. `stop` resolves later, once the trace is synced to disk. */
+  written?(): void;
   /** Called when a node goes up or down, or is paused or resumed. */
   changed?(): void;
   /** Called when the machine wakes up from a sleep. */
@@ -198,6 +202,7 @@ export class ClusterRun {
         record: (payload) => this.spool.record(payload),
         limitReached: (reason) => this.#events.limitReached?.(reason),
         closing: (backlogBytes) => this.#events.closing?.(backlogBytes),
+        written: () => this.#events.written?.(),
         snapshot: ({ findings, ...snapshot }) => {
           const { on: stopsAtFinding, frozenAt } = this.freeze;
           const checks = this.checking?.status(findings, { stopsAtFinding, frozenAt }) ?? null;
@@ -336,6 +341,7 @@ export class ClusterRun {
         const rules = verdict.rules.map(({ reasonCode: _code, ...stored }) => stored);
         this.spool.record({ kind: 'verdict', keys: verdict.keys, rules });
       }
+      this.#events.checked?.(verdict);
       const closed = (await this.recording?.close(reason)) ?? { events: 0, gaps: 0 };
       // The trace now holds every event, so delete the per-process event files. Close the supervisor's own
       // file first, because Windows cannot remove a folder while a file in it is open.

@@ -14,6 +14,8 @@ interface ChildTaskOptions<In, Out> extends Omit<ChildProcessLaunchOptions, 'hea
   readonly signal?: AbortSignal | undefined;
   /** If set, `signal` sends this message instead, so that the process can clean up before it exits. */
   readonly stopMessage?: Out;
+  /** The process starts at once, but gets its request when this resolves. It is killed if this rejects. */
+  readonly after?: Promise<unknown> | undefined;
   readonly onSpawn?: ((pid: number) => void) | undefined;
   /** Receives every message. `extend` restarts the timeout and the time limits, for a task that progresses. */
   readonly onMessage?: (message: In, extend: () => void) => void;
@@ -32,7 +34,16 @@ export async function runChildTask<In extends { kind: string }, Out extends { ki
   kind: ChildKind,
   request: Out,
   reaper: ChildProcessReaper,
-  { limits, timeoutMs, signal, stopMessage, onSpawn, onMessage, ...launch }: ChildTaskOptions<In, Out> = {},
+  {
+    limits,
+    timeoutMs,
+    signal,
+    stopMessage,
+    after,
+    onSpawn,
+    onMessage,
+    ...launch
+  }: ChildTaskOptions<In, Out> = {},
 ): Promise<ChildTaskOutcome<In>> {
   const replies: Record<string, In> = {};
   let timedOut = false;
@@ -61,7 +72,8 @@ export async function runChildTask<In extends { kind: string }, Out extends { ki
   signal?.addEventListener('abort', stop);
   if (signal?.aborted === true) kill();
   onSpawn?.(child.pid);
-  child.send(request);
+  if (after === undefined) child.send(request);
+  else void after.then(() => child.send(request), kill);
   const exit = await child.exited;
   timer?.cancel();
   watchdog.end();

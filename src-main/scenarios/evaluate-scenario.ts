@@ -135,7 +135,10 @@ export type SafetyVerdict = 'holds' | 'violated' | 'unknown';
 export type ScenarioEngine = 'process' | 'simulation';
 export const ENGINES: readonly ScenarioEngine[] = ['process', 'simulation'];
 
-/** Reads a finished trace, which has its findings, before the reader of the evaluation is closed. */
+/**
+ * Reads a finished trace, which has its findings, before the reader of the evaluation is closed. For a trace without
+ * findings, it is called during the audit of the disks, and again if the audit finds a violation.
+ */
 export type CheckedTraceListener = (ask: TraceQueryFunction, verdict: RunVerdict) => Promise<void>;
 
 interface FinishedScenarioRun {
@@ -159,6 +162,8 @@ interface FinishedScenarioRun {
   readonly check?: TraceCheckResult | undefined;
   /** Receives progress updates while the trace is checked. */
   readonly onChecking?: ((progress: CheckProgress) => void) | undefined;
+  /** Resolves when the trace can be read. By default, it can be read at once. */
+  readonly written?: Promise<unknown> | undefined;
   readonly onChecked?: CheckedTraceListener | undefined;
   /** Returns the memory use of the run's processes. Called after all other work has finished. */
   readonly memory?: () => ProcessMemory[];
@@ -180,21 +185,17 @@ export async function evaluateScenario(
     // The audit of real disks has its own process, which can start together with the reader.
     const auditing = run.engine === 'process' ? Promise.resolve(reaper).then(audit) : undefined;
     auditing?.catch(() => undefined);
-    const reader = await TraceReaderProcess.open(run.traceFile, reaper);
+    const reader = await TraceReaderProcess.open(run.traceFile, reaper, { after: run.written });
     try {
       const info = await reader.query('info', {});
       // Start the checker process first, so that it runs in parallel while a simulation audits its disks in
       // this process.
-      const [checked, totals, { elections }, { leaderless }, { faults }, { unanswered }, audited] =
+      const checking = run.check
+        ? toRunVerdict(run.check)
+        : checkFinishedRun(run.traceFile, info, run.verdict, reaper, run.onChecking);
+      const [{ checked, totals, elections, leaderless, faults, unanswered, electionResults }, audited] =
         await Promise.all([
-          run.check
-            ? toRunVerdict(run.check)
-            : checkFinishedRun(run.traceFile, info, run.verdict, reaper, run.onChecking),
-          reader.query('totals', {}),
-          reader.query('elections', {}),
-          reader.query('leaderless', {}),
-          reader.query('faults', {}),
-          reader.query('keyMoments', {}),
+          readCheckedTrace(reader, checking, run.onChecked),
           auditing ?? Promise.resolve(reaper).then(audit),
         ]);
       const { gaps, durationNs, runId } = info;
@@ -215,7 +216,7 @@ export async function evaluateScenario(
         durationNs,
         memory: run.memory?.() ?? [],
       };
-      await run.onChecked?.(reader.query.bind(reader), verdict);
+      if (verdict.findings.length > 0) await run.onChecked?.(reader.query.bind(reader), verdict);
       const isProgram = run.engine === 'process' && getSystem(info.system?.id).needsProgram === true;
       return {
         ...result(
@@ -226,7 +227,7 @@ export async function evaluateScenario(
           faults,
           run.cluster ? widenToCluster(outcome, run.cluster) : outcome,
         ),
-        ...(await readElectionResults(reader, elections)),
+        ...electionResults,
         ...(info.sleeps && {
           sleeps: info.sleeps.map(({ atNs, forNs }) => ({ atMs: atNs / 1e6, ms: forNs / 1e6 })),
         }),
@@ -243,6 +244,25 @@ export async function evaluateScenario(
   } finally {
     reaper.close();
   }
+}
+
+/** Reads everything that does not depend on the audit, which takes longer. */
+async function readCheckedTrace(
+  reader: TraceReaderProcess,
+  checking: RunVerdict | Promise<RunVerdict>,
+  onChecked: CheckedTraceListener | undefined,
+) {
+  const [checked, totals, { elections }, { leaderless }, { faults }, { unanswered }] = await Promise.all([
+    checking,
+    reader.query('totals', {}),
+    reader.query('elections', {}),
+    reader.query('leaderless', {}),
+    reader.query('faults', {}),
+    reader.query('keyMoments', {}),
+  ]);
+  const electionResults = await readElectionResults(reader, elections);
+  if (checked.findings.length === 0) await onChecked?.(reader.query.bind(reader), checked);
+  return { checked, totals, elections, leaderless, faults, unanswered, electionResults };
 }
 
 /** Replaces what the trace of the selected group shows by the observations of all groups. */

@@ -1,5 +1,6 @@
 import type {
   AckTimesAndElectionTerms,
+  AuditOptions,
   AuditRequest,
   AuditResponse,
 } from '../checks/disks/audit-messages.ts';
@@ -10,13 +11,13 @@ import type { ChildProcessReaper } from '../processes/reaper.ts';
 export async function readRunActivity(
   traceFile: string,
   reaper: ChildProcessReaper,
-  { times, spawned }: { readonly times: boolean; readonly spawned: (pid: number) => void },
+  { times = true, spawned, after }: AuditOptions,
 ): Promise<AckTimesAndElectionTerms> {
   const { replies, lastWords } = await runChildTask<AuditResponse, AuditRequest>(
     'audit',
     { kind: 'audit', traceFile, times },
     reaper,
-    { onSpawn: spawned },
+    { onSpawn: spawned, after },
   );
   if (replies.read) return replies.read.result;
   throw new Error(replies.failed?.error ?? lastWords ?? 'The audit ended without a result.');

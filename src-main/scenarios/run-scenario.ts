@@ -98,10 +98,16 @@ export async function runScenario(run: ScenarioRunOptions): Promise<ProcessRunRe
   let auditPid: number | undefined;
   const memory = new MemoryUsageTracker(() => [...processes(), ['audit', auditPid]]);
   try {
-    const { performed, verdict, endedAtFinding } = await record(run, true, (cluster) => {
+    const { performed, verdict, endedAtFinding, written, stopped } = await record(run, true, (cluster) => {
       processes = () => cluster.processes;
     });
-    const result = await evaluateProcessRun(run, performed, verdict, memory, (pid) => (auditPid = pid));
+    const result = await evaluateProcessRun(
+      { ...run, written },
+      performed,
+      verdict,
+      memory,
+      (pid) => (auditPid = pid),
+    ).finally(() => stopped);
     return endedAtFinding ? { ...result, interrupted: false, endedAtFinding } : result;
   } finally {
     memory.end();
@@ -116,7 +122,9 @@ export function evaluateProcessRun(
     traceFile,
     folder,
     onChecked,
-  }: Pick<ScenarioRunOptions, 'onChecked' | 'scenario' | 'header' | 'traceFile' | 'folder'>,
+    written,
+  }: Pick<ScenarioRunOptions, 'onChecked' | 'scenario' | 'header' | 'traceFile' | 'folder'> &
+    Partial<Pick<RecordedRun, 'written'>>,
   { faults: named, ...performed }: StepsOutcome,
   verdict: ClusterRunResult['verdict'],
   memory: MemoryUsageTracker,
@@ -124,9 +132,9 @@ export function evaluateProcessRun(
 ): Promise<ScenarioResult> {
   const judged = { scenario, traceFile, engine: 'process', named, ...performed, verdict } as const;
   const system = getSystem(header.system?.id);
-  const options = { times: scenario.expect.some(needsAckTimes), spawned: auditing };
+  const options = { times: scenario.expect.some(needsAckTimes), spawned: auditing, after: written };
   return evaluateScenario(
-    { ...judged, onChecked, memory: () => memory.end() },
+    { ...judged, onChecked, written, memory: () => memory.end() },
     (reaper) =>
       system.audit?.({ traceFile, folder }, reaper, options) ?? readRunActivity(traceFile, reaper, options),
   );
@@ -153,11 +161,25 @@ export function getHeadlessSettings(
   return { unwatched: true, checked: checked && (isLive || 'at-end') };
 }
 
+interface RecordedRun {
+  performed: StepsOutcome;
+  verdict: ClusterRunResult['verdict'];
+  endedAtFinding: boolean;
+  /** Resolves when the final trace can be read. */
+  written: Promise<unknown>;
+  /** Resolves when the trace is synced to disk and the spools are removed. */
+  stopped: Promise<unknown>;
+}
+
+/**
+ * Performs and stops the run. For a `checked` run, it resolves when the checks end, so that the processes of the evaluation can start
+ * on the core that the checker has left. The caller must then await `stopped`.
+ */
 async function record(
   run: ScenarioRunOptions,
   checked: boolean,
   onUp?: (cluster: RunningCluster) => void,
-): Promise<{ performed: StepsOutcome; verdict: ClusterRunResult['verdict']; endedAtFinding: boolean }> {
+): Promise<RecordedRun> {
   assertPlatformSupportsScenario(run.scenario, undefined, getSystem(run.header.system?.id));
   const live = new AwaitableClusterState();
   const failed = new AbortController();
@@ -166,6 +188,8 @@ async function record(
   let frozen: Promise<unknown> | undefined;
   const found = new AbortController();
   let foundTimer: AwakeTimer | undefined;
+  const written = Promise.withResolvers<undefined>();
+  const judged = Promise.withResolvers<Pick<ClusterRunResult, 'verdict'>>();
   const cluster = await Cluster.start(
     { ...toClusterConfig(run, run.traceFile), ...getHeadlessSettings(run, checked) },
     {
@@ -189,6 +213,8 @@ async function record(
       slept: () => run.onSlept?.(),
       snapshot: (snapshot) => run.onSnapshot?.(snapshot),
       closing: (backlogBytes) => run.onClosing?.(backlogBytes),
+      checked: (verdict) => judged.resolve({ verdict }),
+      written: () => written.resolve(undefined),
       recordingFailed: (error) => {
         recordingError = error;
         failed.abort();
@@ -228,11 +254,13 @@ async function record(
   const reason = stopReason(limit, run.signal?.aborted === true, performed, stepError);
   await frozen;
   run.onStopping?.();
-  const { verdict } = await cluster.stop(reason).catch((error: unknown): ClusterRunResult => {
+  const stopped = cluster.stop(reason).catch((error: unknown): ClusterRunResult => {
     // If recording failed, that failure is also why the trace cannot be closed. Report the recording error,
     // which is more informative.
     throw recordingError === undefined ? error : new ScenarioFailedError(recordingError, { cause: error });
   });
+  const isEvaluated = checked && stepError === undefined;
+  const { verdict } = await (isEvaluated ? Promise.race([judged.promise, stopped]) : stopped);
   if (!checked && recordingError !== undefined) throw new ScenarioFailedError(recordingError);
   if (stepError !== undefined) throw stepError;
   if (performed === undefined) throw new Error('the scenario did not run');
@@ -241,6 +269,8 @@ async function record(
     performed: limit === undefined ? performed : { ...unblamed, failure: limit },
     verdict,
     endedAtFinding,
+    written: Promise.race([written.promise, stopped]),
+    stopped,
   };
 }
 

@@ -2,7 +2,7 @@
 import type { ProtocolOptions } from '../consensus/protocols.ts';
 import type { NodeId } from '../consensus/replica.ts';
 import type { CallSource } from '../node/client/workload.ts';
-import type { CompleteAuditResult } from '../checks/disks/audit-messages.ts';
+import type { AuditOptions, CompleteAuditResult } from '../checks/disks/audit-messages.ts';
 import type { ConnectionFactory } from '../node/client/ports.ts';
 import type { LoadGeneratorStartMessage, NodeStartMessage, UserProgram } from '../node/node-messages.ts';
 import type { LocalIdentity } from '../node/transport/handshake.ts';
@@ -66,7 +66,7 @@ export interface System {
   audit?(
     run: { readonly traceFile: string; readonly folder: string },
     reaper: ChildProcessReaper,
-    options: { readonly times: boolean; readonly spawned: (pid: number) => void },
+    options: AuditOptions,
   ): Promise<CompleteAuditResult>;
 }
 

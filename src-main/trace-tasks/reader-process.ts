@@ -15,6 +15,8 @@ import type { ChildProcessReaper } from '../processes/reaper.ts';
 import { AwakeTimer } from '../runtime/sleep/awake-timer.ts';
 
 export interface TraceReaderOptions {
+  /** For a trace that this lab is still writing: the process starts at once, but opens the file when this resolves. */
+  after?: Promise<unknown> | undefined;
   /**
    * True if the trace is external. It is then not trusted, and its reader has strict memory and time limits.
    */
@@ -110,7 +112,11 @@ export class TraceReaderProcess {
       (message) => {
         if (message.kind === 'loaded') {
           this.#watch?.begin(this.#opening);
-          this.#child.send({ kind: 'start', traceFile: file, foreign });
+          // `open` reports a rejection.
+          void Promise.resolve(options.after).then(
+            () => this.#child.send({ kind: 'start', traceFile: file, foreign }),
+            () => undefined,
+          );
         } else if (message.kind === 'ready') this.#child.ready();
         else if (message.kind === 'refused')
           this.#child.refuse(new TraceOpenError(this.#named(message.error)));
@@ -153,6 +159,7 @@ export class TraceReaderProcess {
     const migrating = fileNeedsMigration(file) ? getMigrationLimits(file) : undefined;
     const reader = new TraceReaderProcess(file, reaper, options, migrating);
     try {
+      await options.after;
       await reader.#child.started(migrating?.wallMsMax ?? CHILD_STARTUP_TIMEOUT_MS);
       reader.#watch?.end();
       return reader;

@@ -135,6 +135,8 @@ export type MessageFromRecorder =
    * Sent several times per second while the trace is closing, because the backlog can take minutes to record.
    */
   | { kind: 'closing'; backlogBytes: number }
+  /** The trace is final and can be read. It is not durable until `closed`. */
+  | { kind: 'written' }
   | { kind: 'closed'; events: number; gaps: number }
   | { kind: 'failed'; error: string };
 

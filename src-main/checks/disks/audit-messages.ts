@@ -76,6 +76,15 @@ export interface AckTimesAndElectionTerms {
 }
 export type CompleteAuditResult = DiskAuditResult & AckTimesAndElectionTerms;
 
+export interface AuditOptions {
+  /** Whether to report the acknowledgement time of each write. Defaults to true. */
+  readonly times?: boolean;
+  /** Called with the pid of the audit process. */
+  readonly spawned?: (pid: number) => void;
+  /** The audit process starts at once, but reads nothing until this resolves. */
+  readonly after?: Promise<unknown> | undefined;
+}
+
 export type AuditResponse =
   | { kind: 'audited'; result: CompleteAuditResult }
   | { kind: 'read'; result: AckTimesAndElectionTerms }

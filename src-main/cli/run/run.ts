@@ -43,6 +43,7 @@ export async function runScenarioCommand(
     try {
       summary = await loadSummaryOpening(ask, verdict);
     } catch (error) {
+      summary = undefined;
       // The verdict does not depend on the summary, and must still be printed.
       printWarning(`The run could not be summarized: ${getErrorMessage(error)}`);
     }

@@ -19,7 +19,7 @@ import { getLogStartIndex } from './raft-disk-summary-tracker.ts';
 import { isEmptyDisk, createLostDiskError } from './empty-disk.ts';
 import { LastRowDigestTracker } from './last-rows.ts';
 import { assertContiguous, buildLastRowQuery, loadRows, computeRowChecksum, createTableSql } from './rows.ts';
-import { syncFolder } from './sync-folder.ts';
+import { syncFolder } from '../../runtime/sync-folder.ts';
 
 interface LogStoreOptions {
   /** The node's data folder. It is created if missing. */

@@ -10,7 +10,7 @@ import {
   writeSnapshotFile,
   type FileCorruption,
 } from './snapshot-file.ts';
-import { syncFolder } from './sync-folder.ts';
+import { syncFolder } from '../../runtime/sync-folder.ts';
 
 const namePattern = /^snapshot-(\d+)\.bin$/;
 const snapshotRemedy =

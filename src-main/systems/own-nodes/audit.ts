@@ -1,14 +1,12 @@
 /** Runs a separate process that compares a closed trace with the nodes' disks. */
-import type { AuditRequest, CompleteAuditResult, AuditResponse } from '../../checks/disks/audit-messages.ts';
+import type {
+  AuditOptions,
+  AuditRequest,
+  CompleteAuditResult,
+  AuditResponse,
+} from '../../checks/disks/audit-messages.ts';
 import { runChildTask } from '../../processes/child-task.ts';
 import type { ChildProcessReaper } from '../../processes/reaper.ts';
-
-interface AuditOptions {
-  /** Whether to report the acknowledgement time of each write. Defaults to true. */
-  readonly times?: boolean;
-  /** Called with the pid of the audit process. */
-  readonly spawned?: (pid: number) => void;
-}
 
 /**
  * Audits the nodes' folders in `disks`. No node may be running. Rejects if a disk or the trace cannot be
@@ -18,13 +16,13 @@ export async function auditDisks(
   traceFile: string,
   disks: readonly string[],
   reaper: ChildProcessReaper,
-  { times = true, spawned }: AuditOptions = {},
+  { times = true, spawned, after }: AuditOptions = {},
 ): Promise<CompleteAuditResult> {
   const { replies, lastWords } = await runChildTask<AuditResponse, AuditRequest>(
     'audit',
     { kind: 'audit', traceFile, disks: [...disks], times },
     reaper,
-    { onSpawn: spawned },
+    { onSpawn: spawned, after },
   );
   if (replies.audited) return replies.audited.result;
   throw new Error(replies.failed?.error ?? lastWords ?? 'The disk audit ended without a result.');

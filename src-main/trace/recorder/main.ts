@@ -121,7 +121,9 @@ class Recorder {
     this.#closing = true;
     await this.drain();
     const limit = this.#hasReportedLimit ? this.#limits.reached() : undefined;
-    await this.#recording.close(limit === undefined ? 'complete' : 'truncated', limit ?? reason);
+    await this.#recording.close(limit === undefined ? 'complete' : 'truncated', limit ?? reason, () =>
+      say({ kind: 'written' }),
+    );
     const { events, gaps } = this.#recording;
     leave({ kind: 'closed', events, gaps });
   }

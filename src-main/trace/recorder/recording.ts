@@ -286,8 +286,14 @@ export class TraceRecording {
   /**
    * Copies all remaining events from the spools (per-process event files) into the trace, and closes it. All
    * processes that write events must have exited.
+   *
+   * @param onWritten See {@link closeTraceFile}.
    */
-  async close(status: 'complete' | 'truncated', reason: string | null): Promise<void> {
+  async close(
+    status: 'complete' | 'truncated',
+    reason: string | null,
+    onWritten?: () => void,
+  ): Promise<void> {
     if (this.#making !== undefined) {
       await this.#make(this.#making, status, reason);
       return;
@@ -298,7 +304,7 @@ export class TraceRecording {
       this.#closed = true;
     }
     this.#spools.close();
-    await closeTraceFile(this.#database, this.file);
+    await closeTraceFile(this.#database, this.file, onWritten);
   }
 
   async #make(making: TraceBuilder, status: 'complete' | 'truncated', reason: string | null): Promise<void> {

@@ -1,5 +1,6 @@
 /** Creates a trace file, or reopens one to continue recording. */
 import { closeSync, existsSync, fsyncSync, openSync } from 'node:fs';
+import { dirname } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { RunHeader } from '../trace-messages.ts';
 import { migrateTraceDatabase, getSchemaForVersion } from '../migrate/migrate.ts';
@@ -7,6 +8,7 @@ import { APPLICATION_ID, SCHEMA_VERSION, createTables } from '../schema.ts';
 import { openDatabase, enableFullSync } from '../sqlite.ts';
 import type { SqliteDatabase } from '../sqlite.ts';
 import { isRecorderAlive, getProcessIdentityToken } from '../../runtime/liveness.ts';
+import { syncFolder } from '../../runtime/sync-folder.ts';
 import { insertCoverage } from '../coverage-rows.ts';
 import { toSystemVersions } from '../model/coverage/run-system.ts';
 
@@ -171,14 +173,33 @@ function insertRun(database: SqliteDatabase, header: RunHeader): void {
  * Closes the trace, leaving a single file that is synced to disk. This waits for readers, which keep a live
  * trace open only briefly. If a reader still has it open after ten seconds, SQLite's auxiliary files remain,
  * but the trace is complete.
+ *
+ * @param onWritten Called before the sync, when other processes can use the file.
  */
-export async function closeTraceFile(database: SqliteDatabase, file: string): Promise<void> {
-  enableFullSync(database);
+export async function closeTraceFile(
+  database: SqliteDatabase,
+  file: string,
+  onWritten?: () => void,
+): Promise<void> {
+  // A trace that is recorded without fsync keeps its spools until this function returns, so one sync at the end is enough.
+  if (database.pragma('synchronous', { simple: true }) !== 0) enableFullSync(database);
   database.pragma('busy_timeout = 0');
   const deadlineMs = Date.now() + CLOSE_WAIT_MS_MAX;
-  while (!leftWal(database) && Date.now() < deadlineMs) await delay(20);
+  while (!leftWal(database)) {
+    // The write-ahead log may outlive this process.
+    enableFullSync(database);
+    if (Date.now() >= deadlineMs) break;
+    await delay(20);
+  }
   database.close();
+  onWritten?.();
   syncFile(file);
+  try {
+    // The deleted write-ahead log must not reappear after a power failure.
+    syncFolder(dirname(file));
+  } catch {
+    // Some file systems cannot sync a folder. SQLite ignores that too.
+  }
 }
 
 export function syncFile(file: string): void {

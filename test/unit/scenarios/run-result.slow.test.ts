@@ -1,13 +1,21 @@
 /** Tests what the result of a run says about its disks, its downtime and the reason for a failure. */
+import { renameSync } from 'node:fs';
+import { setTimeout as wait } from 'node:timers/promises';
 import { afterAll, expect, it } from 'vitest';
 import { toRunVerdict } from '../../../src-main/checks/model/run-verdict.ts';
 import { checkTrace } from '../../../src-main/checks/trace/check-trace.ts';
 import { formatScenarioResult } from '../../../src-main/cli/run/format-scenario-result.ts';
 import type { RunAudit } from '../../../src-main/scenarios/check-finished-run.ts';
-import { evaluateScenario } from '../../../src-main/scenarios/evaluate-scenario.ts';
+import {
+  evaluateScenario,
+  type CheckedTraceListener,
+} from '../../../src-main/scenarios/evaluate-scenario.ts';
+import { readRunActivity } from '../../../src-main/scenarios/run-activity.ts';
 import { parseScenario } from '../../../src-main/scenarios/scenario.ts';
 import { ExchangeFolder, withTrace } from '../exchange/exchange-helpers.ts';
 import { simulate } from '../report/report-helpers.ts';
+
+const STEPS = { failure: null, interrupted: false, met: [], named: {} };
 
 const folder = new ExchangeFolder();
 afterAll(() => folder.remove());
@@ -30,10 +38,15 @@ async function evaluate(audit: Partial<RunAudit>, expectations: object[] = []) {
     'run.yaml',
     withTrace(traceFile, (trace) => trace.query('info', {}).scenario ?? ''),
   );
+  let reported: { violations: number; recorded: number } | undefined;
+  const onChecked: CheckedTraceListener = async (ask, { violations }) => {
+    reported = { violations, recorded: (await ask('findings', {})).findings.length };
+  };
   const result = await evaluateScenario(
-    { scenario, traceFile, engine: 'simulation', failure: null, interrupted: false, met: [], named: {} },
+    { ...STEPS, scenario, traceFile, engine: 'simulation', onChecked },
     () => ({ acknowledgedNs: [], contestedTerms: [], isWhole: true, lost: [], disks: [], ...audit }),
   );
+  expect(reported).toEqual({ violations: result.violations, recorded: result.findings.length });
   return {
     result,
     text: formatScenarioResult(scenario, result, { details: true }),
@@ -70,4 +83,27 @@ it('counts what the disks show as violations, as a later check does, and names t
   expect(check.findings.map(({ text: one, origin }) => [one, origin])).toEqual(
     result.findings.map(({ text: one }) => [one, 'disks']),
   );
+});
+
+it('reads a trace only once it is written, and ends its processes if it never is', async () => {
+  const source = await simulate(folder, {
+    cluster: { nodes: 3, profile: 'raft-paper' },
+    steps: [{ after: '100ms', end: 'run' }],
+  });
+  const scenario = parseScenario(
+    'run.yaml',
+    withTrace(source, (trace) => trace.query('info', {}).scenario ?? ''),
+  );
+  const traceFile = `${source}.later`;
+  let auditing: Promise<RunAudit> | undefined;
+  const evaluateAfter = (written: Promise<unknown>) =>
+    evaluateScenario(
+      { ...STEPS, scenario, traceFile, engine: 'process', written },
+      (reaper) => (auditing = readRunActivity(traceFile, reaper, { after: written })),
+    );
+  await expect(evaluateAfter(Promise.reject(new Error('disk full')))).rejects.toThrow('disk full');
+  await expect(auditing).rejects.toThrow('without a result');
+  // The delay gives both processes time to start, and to fail if they do not wait.
+  const result = await evaluateAfter(wait(1_000).then(() => renameSync(source, traceFile)));
+  expect(result).toMatchObject({ ok: true, trace: { complete: true } });
 });

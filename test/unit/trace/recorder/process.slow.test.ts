@@ -132,6 +132,8 @@ describe('a recorder process', () => {
 
     run.close();
     recorder.say({ kind: 'close', reason: 'the test is over' });
+    await recorder.hear('written');
+    expect(trace.query('info', {}).status).toBe('complete');
     const closed = await recorder.hear('closed');
     expect(closed).toMatchObject({ gaps: 0 });
     expect(trace.query('info', {})).toMatchObject({ status: 'complete', events: closed.events });
