@@ -202,20 +202,27 @@ inAnyWindow('a new experiment', (open) => {
     for (const key of ['End', 'Backspace', 'Backspace', 'Backspace']) await page.keyboard.press(key);
     await editor.getByRole('alert').waitFor({ timeout: WAIT_MS });
     await page.keyboard.type('10');
-    await page.getByText('Choose configurations (9 of 9)').waitFor({ timeout: WAIT_MS });
+    await page.keyboard.insertText('\ntraces: none');
+    const trials = page.getByLabel('Trials per configuration');
+    await expect.poll(() => trials.inputValue(), { timeout: WAIT_MS }).toBe('10');
+    await trials.click();
+    await trials.fill('2');
     await button('Run').click();
-    await page.getByText('90 trials', { exact: true }).waitFor({ timeout: WAIT_MS });
+    await page.getByText('18 trials', { exact: true }).waitFor({ timeout: WAIT_MS });
 
     await page.getByLabel('Metric', { exact: true }).selectOption('election');
     await page.getByLabel('Parameter', { exact: true }).selectOption('loss');
-    await page.getByLabel('Statistic', { exact: true }).selectOption('p90');
-    await page.getByRole('group', { name: 'Y axis' }).getByLabel('Log scale').check();
+    await page.getByLabel('Statistic', { exact: true }).selectOption('max');
+    const logScale = page.getByRole('group', { name: 'Y axis' }).getByLabel('Log scale');
+    for (const isLog of [false, true]) await logScale.setChecked(isLog);
     const svg = await exportFigure(window, page.getByRole('button', { name: /^Export: / }));
-    expect(svg.replace(/(<[^>]*>\s*)+/g, ' ')).toMatch(/Nodes 3 5 7 0 10 40 .*Loss \(%\).*p90, log scale/);
+    expect(svg.replace(/(<[^>]*>\s*)+/g, ' ')).toMatch(/Nodes 3 5 7 0 10 40 .*Loss \(%\).*max, log scale/);
     await checkAllSizes(window, 'experiment-sweep', 1);
 
     await page.reload();
-    await page.getByRole('img', { name: /elect.* against Loss \(%\)\. p90/i }).waitFor({ timeout: WAIT_MS });
+    await page
+      .getByRole('img', { name: /elect.* against Loss \(%\)\. Maxima/i })
+      .waitFor({ timeout: WAIT_MS });
     await button('Edit').click();
     await editor.getByText('40%').waitFor();
     await button('Experiments').click();
