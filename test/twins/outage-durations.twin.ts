@@ -52,7 +52,8 @@ export const outageDurations: Twin = {
     }
 
     const total = /(?:no leader|commit writes) for .*/.exec(summary.headline)?.[0];
-    if (total === undefined) return;
+    // A long wait for the first leader can be the headline, but is no outage.
+    if (total === undefined || summary.incidents.some(({ kind }) => kind === 'no-leader')) return;
     const side = { ...rows, info, figures: trace.query('figures', {}), unanswered: null, costs: null };
     const [first] = selectResults(buildMetricsTable(side, side));
     comparisons.equal('time in outages: Summary, Compare', readDuration(total), readDuration(first?.a));

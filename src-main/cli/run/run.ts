@@ -3,7 +3,7 @@
  * verdict.
  */
 import { existsSync } from 'node:fs';
-import { loadSummaryOpening, type SummaryOpening } from '../../explain/summary/load-summary.ts';
+import type { SummaryOpening } from '../../explain/summary/load-summary.ts';
 import { getErrorMessage } from '../../runtime/error-message.ts';
 import type { CheckedTraceListener } from '../../scenarios/evaluate-scenario.ts';
 import { formatCliCommand } from '../../runtime/command-text.ts';
@@ -38,22 +38,19 @@ export async function runScenarioCommand(
     (file) => open(file, flags.protocol),
     getTextLimit(YAML_CHARS_MAX),
   );
+  // This large import happens before the run, so that it does not delay the verdict.
+  const summaries = flags.json ? undefined : await import('../../explain/summary/load-summary.ts');
   let summary: SummaryOpening | undefined;
   const summarize: CheckedTraceListener = async (ask, verdict) => {
     try {
-      summary = await loadSummaryOpening(ask, verdict);
+      summary = await summaries?.loadSummaryOpening(ask, verdict);
     } catch (error) {
       summary = undefined;
       // The verdict does not depend on the summary, and must still be printed.
       printWarning(`The run could not be summarized: ${getErrorMessage(error)}`);
     }
   };
-  const result = await runScenarioWithFlags(
-    { ...source, name },
-    flags,
-    program,
-    flags.json ? undefined : summarize,
-  );
+  const result = await runScenarioWithFlags({ ...source, name }, flags, program, summarize);
   if (result.failure !== null) printError(result.failure);
   if (flags.json) printJson(result);
   else {
