@@ -34,7 +34,8 @@ export function formatScenarioResult(
       wrapSentences([`${scenario.title}: ${formatVerdict(result)} (seed ${result.seed})`]),
       ...(result.failure === null ? [] : [formatRow('FAILED', result.failure)]),
       ...expectationLines(result, details),
-      ...(result.optionHint === undefined ? [] : [formatRow('hint', result.optionHint)]),
+      // The hint is not wrapped, because it has a setting to copy.
+      ...(result.optionHint === undefined ? [] : [`  hint     ${result.optionHint}`]),
       ...findingLines(result),
       ...notices.map((text) => formatRow('notice', text)),
     ].join('\n'),
