@@ -93,7 +93,8 @@ export {
 export type { RuleDescription } from '../checks/model/rule-book.ts';
 export { describeStaleness } from '../checks/model/staleness.ts';
 export * from '../experiments/model/caveats.ts';
-export { formatEffectSize } from '../experiments/model/effect-size.ts';
+export * from '../experiments/model/grid-point-names.ts';
+export * from '../experiments/model/measure-amounts.ts';
 export * from '../experiments/model/results.ts';
 export { keepPlanScrapeLines } from '../experiments/model/scrape-lines.ts';
 export type * from '../experiments/model/plan.ts';

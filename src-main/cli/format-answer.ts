@@ -1,6 +1,6 @@
 /** The layout that the results of `run`, `check`, `experiment`, `what-if` and `plan` share. */
 import { escapeToOneLine } from './output.ts';
-import { wrapLines } from './wrap-lines.ts';
+import { wrapLines, wrapWithPrefix } from './wrap-lines.ts';
 
 /** The terminal width for which results are laid out. */
 export const COLUMNS = 100;
@@ -33,4 +33,11 @@ export function formatAnswer({ sentences, table, caveats, details, next }: Answe
 /** Escapes each text, and breaks it into lines of the terminal's width. */
 export function wrapSentences(texts: readonly string[]): string {
   return texts.flatMap((text) => wrapLines(text, COLUMNS)).join('\n');
+}
+
+/** Formats a list under its title. An empty list gives an empty text. */
+export function formatBullets(title: string, items: readonly string[]): string {
+  return items.length === 0
+    ? ''
+    : [title, ...items.map((item) => wrapWithPrefix(item, '  - ', COLUMNS))].join('\n');
 }

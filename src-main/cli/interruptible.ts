@@ -1,7 +1,8 @@
 /** Graceful shutdown on Ctrl+C, and progress reporting for long commands. */
 import type { ExperimentProgress } from '../experiments/trials/run-experiment.ts';
 import { formatEstimatedDuration } from '../text/time-format.ts';
-import { printProgress, printNotice } from './output.ts';
+import { isInteractive } from './colour.ts';
+import { printProgress, printNotice, showStatus } from './output.ts';
 
 /**
  * Signals within this interval count as one. A single Ctrl+C can arrive twice: from the terminal, which
@@ -42,16 +43,26 @@ export async function runInterruptibly<T>(work: (signal: AbortSignal) => Promise
   }
 }
 
-const REPORT_MS = 1_000;
+const REPORT_MS = { terminal: 250, redirected: 60_000 } as const;
 
-/** Returns a function that prints experiment progress at most once per second, and on completion. */
+/**
+ * Returns a function that reports the progress of an experiment. A terminal shows one line, which the result replaces.
+ * A redirected standard error gets a line at the start, once per minute, and on completion.
+ */
 export function createProgressReporter(): (at: ExperimentProgress, what?: string) => void {
+  const [report, intervalMs] = isInteractive(process.stderr)
+    ? [showStatus, REPORT_MS.terminal]
+    : [printProgress, REPORT_MS.redirected];
   let reportedMs = -Infinity;
   return ({ done, wanted, secondsLeft }, what) => {
     const nowMs = performance.now();
-    if (nowMs - reportedMs < REPORT_MS && done < wanted) return;
+    if (nowMs - reportedMs < intervalMs && done < wanted) return;
+    // The first trials include the start of the workers, so they would give a far too long estimate.
+    const left =
+      reportedMs === -Infinity || done >= wanted
+        ? ''
+        : `, ${formatEstimatedDuration(secondsLeft * 1e9)} left`;
     reportedMs = nowMs;
-    const of = what === undefined ? '' : `${what}: `;
-    printProgress(`${of}${done} of ${wanted} trials, ${formatEstimatedDuration(secondsLeft * 1e9)} left`);
+    report(`${what === undefined ? '' : `${what}: `}Finished ${done} of ${wanted} trials${left}.`);
   };
 }

@@ -40,7 +40,7 @@ inWindow('desktop', 'an experiment', (open) => {
     await page.getByRole('img', { name: /distributions for 6 configurations/ }).waitFor();
     await expect
       .poll(() => page.getByTestId('conclusion').innerText())
-      .toMatch(/^The median ranges from .* with the range 12–24 ms to/);
+      .toMatch(/^The median .* with the range 12–24 ms \(/);
     await button('Open this trial').waitFor();
     await expectControls(page, 18);
     for (const section of ['Statistics', 'Trials']) await button(section).press('Enter');

@@ -2,7 +2,6 @@
  * `quorum-lab experiment claims`: runs experiments that test the statements made in an introductory article
  * on Paxos and Raft, and prints the verdicts.
  */
-import { appendUnit } from '../../text/amounts.ts';
 import { availableParallelism } from 'node:os';
 import path from 'node:path';
 import { readBuiltInClaims, type ClaimFile } from '../../experiments/claims/claim-file.ts';
@@ -14,15 +13,10 @@ import {
   findOrCreateOutputFolder,
   runClaimExperiments,
 } from '../../experiments/claims/run-claims.ts';
-import { CLAIMS_SOURCE_NOTICE } from '../../experiments/model/claim.ts';
 import type { ScenarioEngine } from '../../scenarios/evaluate-scenario.ts';
-import type { ClaimMetric, ClaimReport, RealSystemReport } from '../../experiments/model/claim.ts';
 import { ResultsFileError } from '../../experiments/trials/results-file.ts';
 import { openDataRoot } from '../../lab/files/data-root.ts';
-import { pluralizePlain } from '../../text/words.ts';
-import { formatUnansweredShare } from '../../experiments/model/caveats.ts';
-import { formatConfidenceInterval } from '../../experiments/model/results.ts';
-import { formatMachineNoise } from './format-experiment.ts';
+import { formatClaims } from './format-claims.ts';
 import { runInterruptibly, createProgressReporter } from '../interruptible.ts';
 import { print, printJson, UsageError, parseIntegerFlag, printNotice } from '../output.ts';
 import { suggestOrList } from '../../text/nearest-name.ts';
@@ -38,6 +32,7 @@ interface ClaimsFlags {
   only?: string[];
   out?: string;
   workers?: string;
+  details?: boolean;
   json?: boolean;
 }
 
@@ -67,8 +62,11 @@ export async function runClaimsCommand(flags: ClaimsFlags): Promise<number> {
     printNotice(`Interrupted. The results so far are in ${folder}. Run the same command again to resume.`);
     return 1;
   }
+  // The measurements of a real system are details, unless the user asked for that system.
+  const showsDetails =
+    flags.details === true || (flags.system !== undefined && reports.some(({ realSystem }) => realSystem));
   if (flags.json) printJson({ claims: reports, results: folder });
-  else print(`${CLAIMS_SOURCE_NOTICE}\n\n${reports.map(describe).join('\n\n')}\n\nresults  ${folder}`);
+  else print(formatClaims(reports, folder, showsDetails));
   return reports.some(({ verdict }) => verdict === 'unknown') ? 1 : 0;
 }
 
@@ -108,67 +106,4 @@ function selectClaims({ trials, quantiles, against, without, only = [] }: Claims
   if (unknown !== undefined)
     throw new UsageError(`Unknown claim "${unknown}". ${suggestOrList(unknown, ids, 'claims')}`);
   return asked.length === 0 ? all : all.filter(({ claim }) => asked.includes(claim.id));
-}
-
-function describe({
-  id,
-  says,
-  where,
-  verdict,
-  when,
-  waitsFor,
-  comment,
-  measured,
-  realSystem,
-  traces,
-}: ClaimReport): string {
-  const rest = verdict === 'waits' ? ` for ${waitsFor ?? ''}` : when === null ? '' : `: ${when}`;
-  return [
-    `${id}  ${verdict}${rest}`,
-    `  "${says}" (${where})`,
-    ...measured.map((figure) => `  ${formatMeasurement(figure)}`),
-    ...(realSystem === undefined ? [] : describeRealSystem(realSystem)),
-    ...(comment === null ? [] : [`  ${comment}`]),
-    ...(traces[0] === undefined
-      ? []
-      : [`  ${traces.length === 1 ? '1 trace:' : `${traces.length} traces, such as`} ${traces[0]}`]),
-  ].join('\n');
-}
-
-function describeRealSystem({ name, version, measured, notes }: RealSystemReport): string[] {
-  return [
-    version === null
-      ? `  Not measured on the real ${name}:`
-      : `  On the real ${name} ${version} (not part of the verdict):`,
-    ...[...measured.map(formatMeasurement), ...notes].map((line) => `    ${line}`),
-  ];
-}
-
-function formatMeasurement({
-  text,
-  at,
-  value,
-  unit,
-  from,
-  to,
-  engine,
-  trials,
-  wanted,
-  met,
-  noise,
-  warning,
-  unansweredShare,
-}: ClaimMetric): string {
-  const of = appendUnit('', unit);
-  const number = (some: number): string => String(Number(some.toPrecision(4)));
-  const range = from === to ? '' : ` (${formatConfidenceInterval({ from, to }, number)})`;
-  const judged =
-    wanted === null ? '' : `; expected ${wanted}: ${met === null ? 'unknown' : met ? 'met' : 'not met'}`;
-  const unknown = met === null ? 'unknown' : 'timed out';
-  return [
-    `${text}${at === '' ? '' : `, ${at}`}: ${value === null ? unknown : `${number(value)}${of}`}${range}${judged}`,
-    unansweredShare ? `; ${formatUnansweredShare(unansweredShare)} of the writes got no answer` : '',
-    ` [${pluralizePlain(trials, 'trial')}, ${engine}${noise === null ? '' : `; ${formatMachineNoise(noise)}`}]`,
-    warning === null ? '' : ` ${warning}`,
-  ].join('');
 }

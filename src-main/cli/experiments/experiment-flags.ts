@@ -15,5 +15,6 @@ export interface ExperimentFlags extends FigureFlags {
   shard?: string;
   submit?: string;
   shards?: string;
+  details?: boolean;
   json?: boolean;
 }

@@ -12,11 +12,10 @@ import { print, printJson, printNotice, printWarning } from '../output.ts';
 import { parseFigureFlags, writeFigure, type FigureRequest } from './experiment-figure.ts';
 import type { ExperimentFlags } from './experiment-flags.ts';
 import { selectGridPoints } from './experiment-selection.ts';
-import { formatExperimentOutcome, type ExperimentOutcome } from './format-experiment.ts';
+import type { ExperimentOutcome } from './format-experiment-details.ts';
+import { formatExperiment, type TextRequest } from './format-experiment.ts';
 
-export interface ReportRequest {
-  /** The index of the grid point that the others are compared with. */
-  readonly reference: number;
+export interface ReportRequest extends TextRequest {
   readonly figure: FigureRequest | undefined;
   readonly isJson: boolean;
 }
@@ -29,24 +28,32 @@ interface CompletedShard {
 }
 
 export function parseReportFlags(experiment: ExperimentOutline, flags: ExperimentFlags): ReportRequest {
-  const [reference = 0] = selectGridPoints(experiment, '--against', flags.against).chosen;
-  return { reference, figure: parseFigureFlags(flags, experiment), isJson: flags.json === true };
+  const against = flags.against && selectGridPoints(experiment, '--against', flags.against).chosen[0];
+  return {
+    against,
+    showsDetails: flags.details === true,
+    figure: parseFigureFlags(flags, experiment),
+    isJson: flags.json === true,
+  };
 }
 
 /** Prints the statistics of a complete experiment and returns the exit code. */
 export function reportResults(
   name: string,
   saved: ExperimentResultsDatabase,
-  { reference, figure, isJson }: ReportRequest,
+  { figure, isJson, ...text }: ReportRequest,
   scope: ReportScope,
 ): number {
   const { experiment, counted, changes } = scope;
-  const points = summarizeExperiment(experiment, { counted, read: saved.read.bind(saved) }, reference);
+  const results = { counted, read: saved.read.bind(saved), file: saved.file };
+  // Scripts expect the JSON to compare with the first grid point, even if it has no median.
+  const reference = text.against ?? experiment.chosen[0] ?? 0;
+  const points = summarizeExperiment(experiment, results, reference);
   const outcome = { points, reference };
   printChanges(changes);
   if (figure) writeFigure(figure, saved, scope);
   if (isJson) printJson({ ...changes, ...inJson(name, experiment, outcome, saved) });
-  else print(`${formatExperimentOutcome(experiment, outcome)}\nresults  ${saved.file}`);
+  else print(formatExperiment(experiment, results, text));
   return points.every(({ trials, violated }) => trials > 0 && violated === 0) ? 0 : 1;
 }
 
@@ -66,7 +73,7 @@ export function reportShard(
       results: file,
       ...changes,
     });
-  else print(`Completed ${formatShard(shard)} (${pluralizePlain(trials, 'trial')}).\nresults  ${file}`);
+  else print(`Completed ${formatShard(shard)} (${pluralizePlain(trials, 'trial')}).\nResults: ${file}`);
   return 0;
 }
 

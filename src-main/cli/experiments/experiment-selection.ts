@@ -3,6 +3,7 @@ import { TRIALS_MAX } from '../../experiments/model/results.ts';
 import {
   filterGridPoints,
   getMaxTrialCount,
+  listSupportedQuantiles,
   validateTrialCount,
   type ExperimentOutline,
 } from '../../experiments/trials/experiment.ts';
@@ -11,9 +12,11 @@ import { suggestName } from '../../text/nearest-name.ts';
 import { parseIntegerFlag, UsageError } from '../output.ts';
 import type { ExperimentFlags } from './experiment-flags.ts';
 
+/** @param isBuiltIn If true, a quantile that needs more trials is left out, because the user did not ask for it. */
 export function applySelectionFlags<Point extends GridPointOutline>(
   experiment: ExperimentOutline<Point>,
   { without, trials, quantiles, only }: ExperimentFlags,
+  isBuiltIn: boolean,
 ): ExperimentOutline<Point> {
   const asked = {
     ...selectGridPoints(experiment, '--only', only),
@@ -21,6 +24,8 @@ export function applySelectionFlags<Point extends GridPointOutline>(
     ...(trials === undefined ? {} : { trials: parseIntegerFlag('--trials', trials, 1, TRIALS_MAX) }),
     ...(quantiles === undefined ? {} : { quantiles: readQuantiles(quantiles) }),
   };
+  const supported = listSupportedQuantiles(getMaxTrialCount(asked), asked);
+  if (isBuiltIn && quantiles === undefined && supported.length > 0) return { ...asked, quantiles: supported };
   const flaw = validateTrialCount(getMaxTrialCount(asked), asked);
   if (flaw !== undefined) throw new UsageError(`--trials: ${flaw} with --quantiles.`);
   return asked;

@@ -34,7 +34,7 @@ export function reportStoredResults(
     const isBuiltIn = isOfBuiltIn(saved, source, current, flags);
     if (!isBuiltIn && !describesStoredTrials(saved, current, path.dirname(source.file))) return undefined;
     const fields = isBuiltIn ? saved.fields : current;
-    const experiment = applySelectionFlags(buildOutline(saved, fields), flags);
+    const experiment = applySelectionFlags(buildOutline(saved, fields), flags, source.builtIn !== undefined);
     if (!isDeepStrictEqual(experiment.measures, readStoredOutline(saved).measures)) return undefined;
     if (!ranAsRequested(experiment, fields, flags)) return undefined;
     const counted = countStoredTrials(saved, experiment, shard);

@@ -42,6 +42,7 @@ import { UsageError, parseIntegerFlag, printNotice, printWarning } from '../outp
 import { openDataRootOrFileError } from '../../lab/runs/run-location.ts';
 import type { ExperimentFlags } from './experiment-flags.ts';
 import { parseEngineFlag } from '../run/option-flag.ts';
+import { getMinSampleSize } from '../../experiments/statistics/quantiles.ts';
 
 export async function runExperimentCommand(
   name: string,
@@ -100,9 +101,18 @@ async function prepare(
   );
   const read = flags.system === undefined ? value : switchExperimentSystem(value, flags.system);
   const engine = flags.engine === undefined ? read.engine : parseEngineFlag(flags.engine);
-  const selected = applySelectionFlags(switchExperimentEngine(read, engine), flags);
+  const selected = applySelectionFlags(
+    switchExperimentEngine(read, engine),
+    flags,
+    source.builtIn !== undefined,
+  );
   const { experiment: asked, notes } = await prepareExperiment(selected);
-  return { asked, text, notes, request: parseReportFlags(asked, flags) };
+  const omitted =
+    flags.quantiles === undefined ? value.quantiles.filter((one) => !asked.quantiles.includes(one)) : [];
+  const omissions = omitted.map(
+    (one) => `The results leave out p${one}, which needs at least ${getMinSampleSize(one / 100)} trials.`,
+  );
+  return { asked, text, notes: [...notes, ...omissions], request: parseReportFlags(asked, flags) };
 }
 
 /** Runs the missing trials, prints the results and returns the exit code. */

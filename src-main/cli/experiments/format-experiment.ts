@@ -1,187 +1,121 @@
-/** Formats the results of an experiment for the terminal. */
-import { MEASURES_BY_ID } from '../../experiments/measures/measures.ts';
+/** Formats the results of an experiment for the terminal: the conclusion, one table and the caveats. */
+import { findReferencePoint, readRow } from '../../experiments/conclusion/rows.ts';
+import { writeConclusion } from '../../experiments/conclusion/write-conclusion.ts';
 import {
   describeRepeatsAfterSleep,
   describeSafety,
+  describeSplitRates,
+  describeUnansweredWrites,
   describeUnmetExpectations,
-  formatUnansweredShare,
 } from '../../experiments/model/caveats.ts';
-import { formatEffectSize } from '../../experiments/model/effect-size.ts';
-import {
-  formatConfidenceInterval,
-  formatSystems,
-  OPEN_INTERVAL_NOTE,
-  PREDICTED_SPLIT_VOTE_RATE_INFO,
-} from '../../experiments/model/results.ts';
-import type { ConfidenceInterval, MachineNoiseMetrics } from '../../experiments/model/results.ts';
+import { describeGridPoint } from '../../experiments/model/grid-point-names.ts';
+import { formatSystems, TRIALS_MAX } from '../../experiments/model/results.ts';
+import { getMeasureSummary } from '../../experiments/results/outcome.ts';
 import type { ExperimentOutline } from '../../experiments/trials/experiment.ts';
-import type { GridPointSummary } from '../../experiments/trials/summary.ts';
-import { formatPercent, formatPValue } from '../../text/amounts.ts';
-import { formatMilliseconds } from '../../text/time-format.ts';
-import { formatTextTable } from '../table.ts';
+import type { ResultsFile } from '../../experiments/trials/results-file.ts';
+import { summarizeExperiment, type GridPointSummary } from '../../experiments/trials/summary.ts';
+import type { TrialResult } from '../../experiments/trials/trial.ts';
+import { formatInteger, formatPercent } from '../../text/amounts.ts';
+import { pluralize } from '../../text/words.ts';
+import { formatAnswer } from '../format-answer.ts';
+import { formatExperimentDetails } from './format-experiment-details.ts';
+import { formatExperimentTable } from './format-experiment-table.ts';
 
-export interface ExperimentOutcome {
-  readonly points: readonly GridPointSummary[];
-  /** The index of the parameter combination that the others are compared with. */
-  readonly reference: number;
+export interface TextRequest {
+  /** The index of the grid point that `--against` names. */
+  readonly against: number | undefined;
+  readonly showsDetails: boolean;
 }
 
-type Cell = string | number;
-
-export function formatExperimentOutcome(
+export function formatExperiment(
   experiment: ExperimentOutline,
-  { points, reference }: ExperimentOutcome,
+  results: Pick<ResultsFile, 'counted' | 'read' | 'file'>,
+  { against, showsDetails }: TextRequest,
 ): string {
-  const { title, engine, measures } = experiment;
-  const [first = ''] = measures;
-  const names = Object.keys(points[0]?.labels ?? {});
-  /** Builds a table with one row per parameter combination, starting with its parameter values. */
-  const byPoint = (heading: readonly string[], cells: (point: GridPointSummary) => readonly Cell[]): string =>
-    formatTextTable([
-      [...names, ...heading],
-      ...points.map((point) => [...names.map((name) => String(point.labels[name])), ...cells(point)]),
-    ]);
-  const systems = experiment.chosen.map((at) => experiment.points[at]?.system);
-  const on = systems.some((system) => system !== undefined) ? `, ${formatSystems(systems)}` : '';
-  const parts = [
-    `${title} (${engine} engine${on})`,
-    ...measures.map((id) => resultsTable(experiment, id, points, byPoint)),
-    `95% confidence intervals of ${first} (${MEASURES_BY_ID.get(first)?.unit ?? 'count'}):\n${intervals(experiment, points, byPoint)}`,
-    ...(points.length > 1 ? [comparisons(experiment, reference, byPoint)] : []),
-    [...points.flatMap(notes), describeSafety(points)].join('\n'),
+  const {
+    chosen,
+    measures: [primary = ''],
+    quantiles,
+  } = experiment;
+  const measure = getMeasureSummary(primary);
+  const read = (point: number): TrialResult[] => results.read(point, results.counted[point] ?? TRIALS_MAX);
+  const reference =
+    findReferencePoint(against === undefined ? chosen : [against, ...chosen], read, primary) ??
+    chosen[0] ??
+    0;
+  const points = summarizeExperiment(experiment, results, reference);
+  const rows = points.map(({ labels, figures }, at) => ({
+    ...readRow(labels, read(chosen[at] ?? 0), primary),
+    statistics: figures[primary],
+  }));
+  const isUnsafe = points.some(({ violated }) => violated > 0);
+  const caveats = [
+    describeUnansweredWrites(points, primary, describeGridPoint),
+    describeSplitRates(points),
+    ...listWarnings(points),
+    against !== undefined &&
+      `The differences are from the median with ${describeGridPoint(experiment.points[reference] ?? { labels: {} })}${against === reference ? '' : ', because the row of --against has none'}.`,
+    `${describeMethod(experiment, points)} ${isUnsafe ? '' : describeSafety(points)}`,
   ];
-  return `${parts.join('\n\n')}\n`;
-}
-
-type ByPoint = (heading: readonly string[], cells: (point: GridPointSummary) => readonly Cell[]) => string;
-
-/** Formats the statistics of one measure, with its rate. The first measure also has the machine noise. */
-function resultsTable(
-  { measures, quantiles }: ExperimentOutline,
-  id: string,
-  points: readonly GridPointSummary[],
-  byPoint: ByPoint,
-): string {
-  const { title = id, unit = 'count', rate, isWriteLatency } = MEASURES_BY_ID.get(id) ?? {};
-  const predicted = PREDICTED_SPLIT_VOTE_RATE_INFO.rate;
-  const hasPrediction = id === (measures.includes('splitVotes') ? 'splitVotes' : measures[0]);
-  const rates = Object.keys(points[0]?.rates ?? {}).filter(
-    (name) => name === rate || (hasPrediction && name === predicted),
-  );
-  const isNoisy = id === measures[0] && points.some(({ noise }) => noise !== null);
-  const heading = ['trials', ...quantiles.map((percent) => `p${percent}`), 'max', 'mean', ...rates];
-  if (isWriteLatency) heading.push('unanswered writes');
-  const rows = byPoint([...heading, ...(isNoisy ? ['timer lag', 'CPU steal'] : [])], (point) => {
-    const found = point.figures[id];
-    return [
-      found?.trials ?? 0,
-      ...quantiles.map((percent) => formatNumber(found?.quantiles[`p${percent}`])),
-      formatNumber(found?.max),
-      formatNumber(found?.mean),
-      ...rates.map((name) => formatPercentage(point.rates[name])),
-      ...(isWriteLatency ? [formatUnansweredShare(found?.unansweredShare)] : []),
-      ...(isNoisy ? [lateness(point.noise), formatPercentage(point.noise?.stolen)] : []),
-    ];
+  return formatAnswer({
+    sentences: [...(isUnsafe ? [describeSafety(points)] : []), writeConclusion(rows, measure, true)],
+    table: formatExperimentTable(rows, measure, { quantiles, showsDifference: against !== undefined }),
+    caveats: caveats.filter((one) => typeof one === 'string'),
+    details: showsDetails ? formatExperimentDetails(experiment, { points, reference }) : [],
+    next: [
+      `Results: ${results.file}`,
+      ...(showsDetails
+        ? []
+        : [
+            'Add --details for every measure and the tests, or --figure FILE for a chart.',
+            'To reuse these trials, also add --out with the folder of the results.',
+          ]),
+    ],
   });
-  return [
-    `${id}: ${title} (${unit})`,
-    rows,
-    ...(rates.includes(predicted) ? [`${predicted}: ${PREDICTED_SPLIT_VOTE_RATE_INFO.assumes}.`] : []),
-  ].join('\n');
 }
 
-function intervals(
-  { measures, quantiles }: ExperimentOutline,
+function describeMethod(
+  { title, engine, chosen, points: grid }: ExperimentOutline,
   points: readonly GridPointSummary[],
-  byPoint: ByPoint,
 ): string {
-  const names = quantiles.map((percent) => `p${percent}`);
-  const listIntervals = ({ figures }: GridPointSummary): ConfidenceInterval[] =>
-    names.map((name) => figures[measures[0] ?? '']?.intervals[name] ?? { from: null, to: null });
-  const table = byPoint(names, (point) =>
-    listIntervals(point).map((one) => formatConfidenceInterval(one, formatNumber)),
+  const counts = points.map(({ trials, failed }) => trials + failed);
+  const [least, most] = [Math.min(...counts), Math.max(...counts)];
+  const count = `${least < most ? `${formatInteger(least)} to ` : ''}${pluralize(most, 'trial')}`;
+  const systems = chosen.map((at) => grid[at]?.system);
+  const where =
+    engine === 'simulation'
+      ? 'in the simulation'
+      : `on ${systems.some(Boolean) ? formatSystems(systems) : 'real processes'}`;
+  return `"${title}" ran ${count}${points.length > 1 ? ' per row' : ''} ${where}.`;
+}
+
+/** Returns each warning once, after the rows to which it applies. */
+function listWarnings(points: readonly GridPointSummary[]): string[] {
+  const all = points.flatMap((point) =>
+    listPointWarnings(point).map((text) => ({ text, name: Object.values(point.labels).join(', ') })),
   );
-  const isOpen = points.flatMap(listIntervals).some(({ from, to }) => from === null || to === null);
-  return isOpen ? `${table}\n${OPEN_INTERVAL_NOTE}` : table;
+  return [...Map.groupBy(all, ({ text }) => text)].map(([text, some]) => {
+    const where =
+      some.length === points.length
+        ? points.length > 1
+          ? 'Every row'
+          : 'Warning'
+        : `Row ${some.map(({ name }) => name).join(' and row ')}`;
+    return `${where}: ${text.replace(/\.$/, '')}.`;
+  });
 }
 
-/** Formats the statistical comparisons, with a legend for readers who do not know the tests. */
-function comparisons({ measures, points }: ExperimentOutline, reference: number, byPoint: ByPoint): string {
-  const [first = ''] = measures;
-  const unit = MEASURES_BY_ID.get(first)?.unit ?? 'count';
-  const isTime = unit === 'ms';
-  const larger = isTime ? 'longer' : 'more';
-  const there = Object.entries(points[reference]?.labels ?? {}).map(([name, label]) => `${name} ${label}`);
-  const rows = byPoint(
-    ['trials', 'median', larger, 'p', 'max CDF gap', 'p'],
-    ({ trials, figures: found }) => {
-      const comparison = found[first]?.comparison ?? null;
-      if (comparison === null) return [trials, '-', '-', '-', '-', '-'];
-      const { larger: share, largerP, distance, distanceP } = comparison;
-      const effect =
-        formatEffectSize(comparison, unit === 'count' ? '' : unit, (value) => Number(formatNumber(value))) ??
-        '-';
-      return [
-        trials,
-        effect,
-        formatPercentage(share),
-        formatPValue(largerP),
-        distance.toFixed(2),
-        formatPValue(distanceP),
-      ];
-    },
-  );
+function listPointWarnings(point: GridPointSummary): string[] {
+  const { failed, failure, noise, medianNotWithin, trials, figures } = point;
+  const lostWrites = figures['lostWrites']?.max ?? 0;
   return [
-    `${first} compared with ${there.join(', ')}:`,
-    rows,
-    'median: the difference between the medians, which is the size of the effect. A small p does not mean a large effect.',
-    `${larger}: the probability that a trial ${isTime ? 'takes longer' : 'has a higher value'} than a reference trial (50% means no difference).`,
-    'max CDF gap: the largest gap between the cumulative distribution of these trials and that of the reference trials (0 to 1).\np: the probability of a difference at least this large by chance alone. Below 0.05, chance is an unlikely explanation.',
-    'In the simulation, all configurations use the same seeds, so p is an upper bound.',
-  ].join('\n');
-}
-
-/** Returns the caveats for the results of one parameter combination. */
-function notes(point: GridPointSummary): string[] {
-  const { labels, censored, censoredAt, failed, failure, noise, medianNotWithin, trials } = point;
-  const repeats = describeRepeatsAfterSleep(noise?.repeatsAfterSleep);
-  const where = Object.values(labels).join(', ') || 'all';
-  return [
-    ...(censored === 0
-      ? []
-      : [`${where}: ${censored} of the trials timed out after ${formatNumber(censoredAt)} ms or more`]),
-    ...(failed === 0
-      ? []
-      : [
-          `${where}: ${failed} of the trials gave no result: ${failure ?? 'the steps finished, but the measured event did not occur'}`,
-        ]),
-    ...describeUnmetExpectations(point).map((line) => `${where}: ${line}`),
-    ...(medianNotWithin === null
-      ? []
-      : [
-          `${where}: the median is still not accurate to within ${formatPercentage(medianNotWithin)} after the maximum of ${trials + failed} trials`,
-        ]),
-    ...(repeats === undefined ? [] : [`${where}: ${repeats}`]),
-    ...(noise === null || noise.warning === null ? [] : [`${where}: ${noise.warning}`]),
-  ];
-}
-
-/** Formats machine noise, such as `timer lag 0.1 ms, CPU steal 0.0%`. */
-export function formatMachineNoise(noise: MachineNoiseMetrics): string {
-  return `timer lag ${lateness(noise)}, CPU steal ${formatPercentage(noise.stolen)}`;
-}
-
-function lateness(noise: Pick<MachineNoiseMetrics, 'timerLateMsP50'> | null): string {
-  const late = noise?.timerLateMsP50 ?? null;
-  return late === null ? '-' : formatMilliseconds(late);
-}
-
-function formatPercentage(share: number | null | undefined): string {
-  return share === null || share === undefined || Number.isNaN(share) ? '-' : formatPercent(share);
-}
-
-function formatNumber(value: number | null | undefined): string {
-  if (value === null || value === undefined) return '-';
-  // A rare event must not look like one that never happened.
-  return value !== 0 && Math.abs(value) < 0.1 ? value.toPrecision(1) : value.toFixed(1);
+    lostWrites > 0 && `a trial lost ${pluralize(lostWrites, 'acknowledged write')}`,
+    failed > 0 &&
+      `${failed} of the trials gave no result: ${failure ?? 'the steps finished, but the measured event did not occur'}`,
+    ...describeUnmetExpectations(point),
+    medianNotWithin !== null &&
+      `the median is still not accurate to within ${formatPercent(medianNotWithin)} after the maximum of ${trials + failed} trials`,
+    describeRepeatsAfterSleep(noise?.repeatsAfterSleep),
+    noise?.warning,
+  ].filter((one) => typeof one === 'string');
 }

@@ -1,81 +1,115 @@
-/** Prints a plan: the recommendation, a table for each layout, and what the numbers rest on. */
+/** Prints a plan: the recommendation, a table of settings, and what the numbers rest on. */
 import type { Plan, PlanRow } from '../../experiments/model/plan.ts';
+import { PLAN_SYSTEM_NAMES, type PlanZone } from '../../experiments/model/plan-request.ts';
 import {
   describeWriteLatency,
   formatFatalZones,
+  formatLayout,
   formatLayoutHeading,
-  formatPlanHeading,
   formatRowRemarks,
   formatTimers,
   listPlanColumns,
 } from '../../explain/plan/describe-plan.ts';
-import { wrapWithPrefix } from '../wrap-lines.ts';
+import { formatAnswer, formatBullets, wrapSentences } from '../format-answer.ts';
 import { formatTextTable } from '../table.ts';
 
-const WIDTH = 110;
-
 export function formatPlan(plan: Plan, showsDetails: boolean): string {
-  const { rows, warnings, assumptions, modelError } = plan;
-  return [
-    ...formatRecommendation(plan),
-    formatBullets('Warnings', warnings),
-    ...[...Map.groupBy(rows, ({ isGivenLayout }) => isGivenLayout).values()].map((some) =>
-      formatRows(plan, some),
-    ),
-    `Error of the model\n${wrap(modelError.summary, '  ')}`,
-    ...(showsDetails
-      ? [
-          formatBullets('Comparisons with real servers', modelError.comparisons),
-          formatBullets('Assumptions', assumptions),
-        ]
-      : ['--details adds the assumptions, and each comparison with real servers.']),
-  ]
-    .filter((section) => section !== '')
-    .join('\n\n');
+  const { caveats, decision, setting, effects, explanation, row } = plan.recommendation;
+  const system = PLAN_SYSTEM_NAMES[plan.system];
+  const recommended = plan.rows[row ?? -1];
+  const shown = plan.rows.filter(
+    (one) =>
+      one.isGivenLayout === (recommended?.isGivenLayout ?? true) ||
+      (one.isGivenLayout && (one.isRequested || one.isDefault)),
+  );
+  const keepsDefaults =
+    recommended?.isDefault &&
+    recommended.isGivenLayout &&
+    shown.every((one) => one.isDefault || !one.isRequested);
+  // A faster row above the recommended one raises the question why it was not chosen.
+  const isBrief = keepsDefaults === true && shown[0] === recommended && caveats.length === 0 && !showsDetails;
+  return formatAnswer({
+    sentences: [
+      recommended ? decision : `No setting of ${system} can be recommended. ${decision}`,
+      ...caveats,
+      effects.join(' '),
+    ],
+    table: formatTable(plan, shown),
+    caveats: [
+      ...(isBrief ? [] : [explanation]),
+      ...plan.warnings,
+      ...listProblems(
+        shown.filter(
+          ({ isRequested, problems }) => isRequested && !effects.join().includes(problems.join(' ')),
+        ),
+      ),
+      `The plan rests on a model of ${system} without CPU starvation, packet loss or jitter.`,
+      ...(setting === null || isBrief ? [] : [setting.instructions]),
+    ],
+    details: showsDetails ? formatDetails(plan) : [],
+    next: [
+      ...(setting === null
+        ? []
+        : ['The recommended setting is:', ...setting.text.split('\n').map((line) => `    ${line}`)]),
+      ...(showsDetails
+        ? []
+        : ['Add --details for each zone, another cluster size, the assumptions and the error of the model.']),
+    ],
+  });
 }
 
-function formatRecommendation(plan: Plan): string[] {
-  const { caveats, decision, setting, effects, explanation } = plan.recommendation;
+function formatDetails(plan: Plan): string[] {
+  const { rows, assumptions, modelError } = plan;
   return [
-    ...caveats.map((caveat) => wrap(caveat, '')),
-    `${formatPlanHeading(plan)}\n${wrap(decision, '  ')}`,
-    ...(setting === null ? [] : [setting.text.replaceAll(/^/gm, '    '), wrap(setting.instructions, '  ')]),
-    formatBullets('What to expect', effects),
-    `Why\n${wrap(explanation, '  ')}`,
+    ...[...Map.groupBy(rows, ({ isGivenLayout }) => isGivenLayout).values()].map((some) =>
+      formatLayoutDetails(plan, some),
+    ),
+    wrapSentences(['Error of the model', modelError.summary]),
+    formatBullets('Comparisons with real servers', modelError.comparisons),
+    formatBullets('Assumptions', assumptions),
   ];
 }
 
-function formatRows(plan: Plan, rows: readonly PlanRow[]): string {
+function formatLayoutDetails(plan: Plan, rows: readonly PlanRow[]): string {
   const [first] = rows;
   if (first === undefined) return '';
-  const columns = listPlanColumns({ ...plan, rows }, first.zones.length > 1 ? first.zones : []);
-  const heading = ['', 'Setting', ...columns.map(({ title }) => title), ''];
-  const cells = rows.map((row) => {
-    const isRecommended = plan.rows.indexOf(row) === plan.recommendation.row;
-    return [
-      isRecommended ? '*' : ' ',
-      row.flags,
-      ...columns.map((column) => column.format(row)),
-      formatRowRemarks(row, isRecommended),
-    ];
-  });
   return [
-    formatLayoutHeading(plan, first),
-    wrap(`Write latency: ${describeWriteLatency(rows)}`, '  '),
-    `  Zones whose loss stops the cluster: ${formatFatalZones(first.fatalZones)}`,
-    formatTextTable([heading, ...cells]),
-    ...rows.flatMap(({ timers, problems }) =>
-      problems.map((problem) => wrap(`Unsuitable, ${formatTimers(timers)}: ${problem}`, '  ')),
-    ),
+    formatBullets(formatLayoutHeading(plan, first), [
+      `Write latency: ${describeWriteLatency(rows)}`,
+      `Zones whose loss stops the cluster: ${formatFatalZones(first.fatalZones)}`,
+      ...listProblems(rows),
+    ]),
+    formatTable(plan, rows, first.zones.length > 1 ? first.zones : []),
   ].join('\n');
 }
 
-function formatBullets(title: string, sentences: readonly string[]): string {
-  return sentences.length === 0
-    ? ''
-    : [title, ...sentences.map((sentence) => wrap(sentence, '  - '))].join('\n');
+/** @param zones The zones that get a column for the failover from a leader there. */
+function formatTable(plan: Plan, rows: readonly PlanRow[], zones: readonly PlanZone[] = []): string {
+  const hasOneLayout = new Set(rows.map(({ isGivenLayout }) => isGivenLayout)).size === 1;
+  const columns = [
+    ...(hasOneLayout ? [] : [{ title: 'Members', format: (row: PlanRow) => formatLayout(row.zones) }]),
+    {
+      title: plan.system === 'etcd' ? 'Heartbeat/timeout' : 'Setting',
+      format: (row: PlanRow) => formatTimers(row.timers),
+    },
+    ...listPlanColumns({ ...plan, rows }, zones),
+    {
+      title: '',
+      format: (row: PlanRow) => formatRowRemarks(row, plan.rows.indexOf(row) === plan.recommendation.row),
+    },
+  ];
+  return formatTextTable([
+    columns.map(({ title }) => title),
+    ...rows.map((row) => columns.map((column) => column.format(row))),
+  ]);
 }
 
-function wrap(text: string, prefix: string): string {
-  return wrapWithPrefix(text, prefix, WIDTH);
+function listProblems(rows: readonly PlanRow[]): string[] {
+  return [
+    ...new Set(
+      rows.flatMap(({ timers, problems }) =>
+        problems.map((problem) => `The setting ${formatTimers(timers)} is unsuitable. ${problem}`),
+      ),
+    ),
+  ];
 }

@@ -1,29 +1,50 @@
 /** Prints the answer of `what-if`: the headline, a table of the changes, and what the numbers rest on. */
-import type { WhatIfResult } from '../../experiments/model/what-if.ts';
+import { NOT_RECOMMENDED, type WhatIfChange, type WhatIfResult } from '../../experiments/model/what-if.ts';
 import { layoutWhatIf } from '../../explain/summary-layout/what-if-table.ts';
-import { wrapWithPrefix } from '../wrap-lines.ts';
+import { COLUMNS, formatAnswer, formatBullets } from '../format-answer.ts';
 import { formatTextTable } from '../table.ts';
+import { wrapWithPrefix } from '../wrap-lines.ts';
 
-const WIDTH = 100;
-
-export function formatWhatIf(result: WhatIfResult): string {
-  // The effects would make the table too wide, so they get a line below their row.
-  const changes = result.changes.map((one) => ({ ...one, effects: [] }));
-  const { summary, headings, rows, remarks, method, assumptions } = layoutWhatIf({ ...result, changes });
-  const wrap = (texts: readonly string[], prefix: string): string[] =>
-    texts.map((text) => wrapWithPrefix(text, prefix, WIDTH));
-  return [
-    wrap([result.headline, ...summary], ''),
-    formatTextTable([headings, ...rows])
+export function formatWhatIf(result: WhatIfResult, showsDetails: boolean): string {
+  const changes = result.changes.map((one) => ({
+    ...(showsDetails ? one : keepWarnings(one, result)),
+    // The effects would make the table too wide, so they get a line below their row.
+    effects: [],
+  }));
+  const { summary, headings, rows, remarks, method, assumptions } = layoutWhatIf(
+    { ...result, changes },
+    showsDetails,
+  );
+  const formatEffects = (effects: readonly string[] = []): string[] =>
+    effects.length === 0 ? [] : [wrapWithPrefix(`${effects.join('. ')}.`, '  ', COLUMNS)];
+  return formatAnswer({
+    sentences: [`${result.headline}.`, summary.join(' ')],
+    table: formatTextTable([headings, ...rows])
       .split('\n')
-      .flatMap((line, at) => [line, ...wrap(result.changes[at - 2]?.effects ?? [], '  ')]),
-    ...remarks.map(({ title, sentences, flags }) => [
-      title,
-      ...wrap(sentences, '  '),
-      ...(flags === null ? [] : flags.split('\n').map((line) => `    ${line}`)),
-    ]),
-    [`${method}:`, ...wrap(assumptions, '  - ')],
-  ]
-    .map((lines) => lines.join('\n'))
-    .join('\n\n');
+      .flatMap((line, at) => [line, ...formatEffects(result.changes[at - 2]?.effects)])
+      .join('\n'),
+    caveats: remarks.map(({ title, sentences }) => `${title}. ${sentences.join(' ')}`),
+    details: showsDetails ? [formatBullets(`${method}:`, assumptions)] : [],
+    next: [
+      ...remarks.flatMap(({ title, flags }) =>
+        flags === null
+          ? []
+          : [`To apply "${title}", set:`, ...flags.split('\n').map((line) => `    ${line}`)],
+      ),
+      ...(showsDetails
+        ? []
+        : [`The rows have ${result.method}. Add --details for their ranges, prices and assumptions.`]),
+    ],
+  });
+}
+
+/** Leaves out the remarks on a change that the answer is not about, except those that warn against it. */
+function keepWarnings(change: WhatIfChange, { recommended, changes }: WhatIfResult): WhatIfChange {
+  if (change.name === recommended || changes.length === 1 || change.verdict === 'unsafe') return change;
+  return {
+    ...change,
+    price: null,
+    flags: null,
+    notes: change.notes.filter((note) => note.startsWith(NOT_RECOMMENDED)),
+  };
 }

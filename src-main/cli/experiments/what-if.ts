@@ -38,6 +38,7 @@ interface WhatIfFlags extends InputFlags {
   system?: string;
   trials?: string;
   out?: string;
+  details?: boolean;
   json?: boolean;
 }
 
@@ -78,7 +79,7 @@ async function answer(inputs: readonly string[], flags: WhatIfFlags): Promise<nu
     const head = { format: 'quorum-lab/what-if-answer', version: 1 };
     writeFileSync(path.join(folder, 'answer.json'), JSON.stringify({ ...head, ...result }, null, 2));
     if (flags.json) printJson(result);
-    else print(formatWhatIf(result));
+    else print(formatWhatIf(result, flags.details === true));
     if (flags.out !== undefined)
       printProgress(`Saved the experiment, its trials and the answer in ${folder}.`);
     return 0;

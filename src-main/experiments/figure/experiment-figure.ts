@@ -21,20 +21,12 @@ import { withUnit } from './figure.ts';
 import type { Figure, FigurePoint, FigureSeries } from './figure.ts';
 import { chooseXParameter, type GridParameter } from './grid-parameters.ts';
 import { describeStatisticMarks, readStatistic, type MeasureSample } from './statistic-point.ts';
+import { formatGridPointTitle } from '../model/grid-point-names.ts';
 
 /** With more curves than this, the confidence bands would overlap too much. */
 export const CONFIDENCE_BANDS_MAX = 3;
 
 type Labelled = Pick<GridPointResults, 'labels'>;
-
-/** Returns the title of a grid point in a chart, such as `150–300 ms` for a timeout range. */
-export function formatGridPointTitle({ labels }: Labelled): string {
-  const values = Object.entries(labels).map(([parameter, value]) => {
-    const [, from, to] = (parameter === 'range' && /^([\d.]+)-([\d.]+)$/.exec(String(value))) || [];
-    return from === undefined || to === undefined ? String(value) : `${from}–${to} ms`;
-  });
-  return values.length === 0 ? 'all trials' : values.join(' · ');
-}
 
 /** Returns the name of the series that a grid point belongs to, if the parameter `x` is on the x axis. */
 export function formatSeriesName({ labels }: Labelled, x: string): string {

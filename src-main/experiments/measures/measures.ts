@@ -237,7 +237,7 @@ const GROUP_MEASURES: readonly MeasureDefinition[] = [
   { id: 'affectedRanges', title: 'Ranges with an outage', unit: 'count', ...OF_GROUPS },
   { id: 'medianRecovery', title: 'Outage of a range, median', unit: 'ms', ...OF_GROUPS },
   { id: 'lastRecovery', title: 'Time until the last range recovers', unit: 'ms', ...OF_GROUPS },
-  { id: 'clusterMessages', title: 'Messages in the whole cluster', unit: 'per second', ...OF_GROUPS },
+  { id: 'clusterMessages', title: 'Message rate of the whole cluster', unit: 'per second', ...OF_GROUPS },
   { id: 'writeLatency', title: 'Write latency in all ranges, median', ...OF_GROUP_WRITES },
   { id: 'writeLatencyP99', title: 'Write latency in all ranges, 99th percentile', ...OF_GROUP_WRITES },
 ];

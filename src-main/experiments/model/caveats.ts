@@ -2,6 +2,7 @@
 import { formatPercent } from '../../text/amounts.ts';
 import { formatList, pluralizePlain } from '../../text/words.ts';
 import type { ChangedFile, GridPointResults, ResultChanges, TrialChecks } from './results.ts';
+import { describeGridPoint } from './grid-point-names.ts';
 
 type CountedTrials = TrialChecks & Pick<GridPointResults, 'trials' | 'failed'>;
 
@@ -39,12 +40,12 @@ export function formatUnansweredShare(share: number | null | undefined): string 
 }
 
 /** Says how many writes a latency leaves out. Undefined for other measures, and if every write was answered. */
-export function describeUnansweredWrites(
-  points: readonly GridPointResults[],
+export function describeUnansweredWrites<Point extends Pick<GridPointResults, 'figures'>>(
+  points: readonly Point[],
   measure: string,
-  formatName: (point: GridPointResults) => string,
+  formatName: (point: Point) => string,
 ): string | undefined {
-  const shareOf = ({ figures }: GridPointResults) => figures[measure]?.unansweredShare;
+  const shareOf = ({ figures }: Point) => figures[measure]?.unansweredShare;
   const [worst, ...others] = points
     .filter((point) => shareOf(point) !== undefined && shareOf(point) !== 0)
     .sort((one, other) => (shareOf(other) ?? 0) - (shareOf(one) ?? 0));
@@ -84,4 +85,21 @@ export function describeCorrections({ corrections }: ResultChanges, shown?: stri
     corrections?.ranWithoutBug && 'An earlier version ran these trials without their planted bug.',
   ].filter(Boolean);
   return sentences.length === 0 ? undefined : `${sentences.join(' ')} Start a new run for correct values.`;
+}
+
+const NOTABLE_SPLIT_RATE_GAP = 0.2;
+
+/** States the `splitVoteRate` of a pair of configurations if it differs much, because it can explain their times. */
+export function describeSplitRates(
+  points: readonly Pick<GridPointResults, 'labels' | 'rates'>[],
+): string | undefined {
+  const shares = points.map(({ rates }) => rates['splitVoteRate'] ?? Number.NaN);
+  const isNotable = points.length === 2 && Math.max(...shares) - Math.min(...shares) > NOTABLE_SPLIT_RATE_GAP;
+  const parts = points.map(
+    (point, at) =>
+      `${formatPercent(shares[at] ?? 0)}${at === 0 ? ' of the trials' : ''} with ${describeGridPoint(point)}`,
+  );
+  return isNotable
+    ? `A term had two or more candidates and no winner in ${parts.join(' and in ')}.`
+    : undefined;
 }

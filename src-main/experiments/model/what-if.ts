@@ -7,7 +7,7 @@ export type WhatIfVerdict = 'helps' | 'same' | 'hurts' | 'unsafe';
 /** The quantity that the verdicts compare. Lower is better. */
 export interface WhatIfMeasure {
   readonly id: 'unavailable' | 'write-latency' | 'violations' | 'expectations';
-  /** Such as `Time without writes`. */
+  /** Such as `Time in outages`. */
   readonly title: string;
   /** With `runs`, the value of a run is 1 if it failed and 0 if it did not. */
   readonly unit: 'ms' | 'runs';
@@ -32,6 +32,9 @@ export interface WhatIfRow {
   /** The seed of the median run or, for an unsafe change, of a run that broke a rule. */
   readonly typicalSeed: number;
 }
+
+/** The start of the note that says why a change must not be applied. */
+export const NOT_RECOMMENDED = 'Not recommended.';
 
 export interface WhatIfChange extends WhatIfRow {
   readonly verdict: WhatIfVerdict;

@@ -72,7 +72,7 @@ export function searchTimers(inputs: PlanInputs, delays: Delays, members: number
     candidates.find((setting) => !explainRiskOfLowering(inputs, delays, setting)) ??
     candidates.at(-1) ??
     shortest;
-  const minimum = `No ${isEtcd ? 'shorter round election timeout' : 'lower multiplier'}`;
+  const minimum = `No ${isEtcd ? 'shorter election timeout that the planner tried' : 'lower multiplier'}`;
   const reason =
     explainRiskOfLowering(inputs, delays, shortest) ??
     (shortfalls.length > 0
@@ -229,7 +229,10 @@ function describeStalls(
     sentences.push(
       'Without an election, writes wait for the whole stall, which can take longer than a failover.',
     );
-  if (histogram === undefined) sentences.push('Only a scrape shows how often that happens.');
+  if (histogram === undefined)
+    sentences.push(
+      "To estimate how often that happens, give the planner a saved copy of etcd's /metrics page.",
+    );
   else {
     const { perMonth, observedMaxPerMonth } = estimateElections(histogram, fsyncsPerSecond, timers, members);
     const most = perMonth.max ?? observedMaxPerMonth;

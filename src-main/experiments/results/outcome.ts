@@ -16,6 +16,8 @@ import { findChanges } from './changes.ts';
 import type { ExperimentResultsDatabase } from './saved-results.ts';
 import { readFigureChoice } from './stored-figure-choice.ts';
 import { findPublishedCurveSet, readStoredOutline } from './stored-outline.ts';
+import { findReferencePoint, readRow, type Row } from '../conclusion/rows.ts';
+import { writeConclusion } from '../conclusion/write-conclusion.ts';
 
 /** The stored trials that a report covers. */
 export interface ReportScope {
@@ -34,7 +36,7 @@ export function readReportScope(saved: ExperimentResultsDatabase): ReportScope {
 /**
  * Returns the statistics of every grid point in a results file.
  *
- * @param asked The index of the grid point to compare the others with. Defaults to the first that has trials.
+ * @param asked The index of the grid point to compare the others with. Defaults to the first that has a median.
  */
 export function computeExperimentResults(
   results: ExperimentResultsDatabase,
@@ -48,15 +50,20 @@ export function computeExperimentResults(
   const { description, seed, measures, quantiles, points: grid } = experiment;
   const publishedBy = findPublishedCurveSet(results.fields);
   const read = (point: number): TrialResult[] => results.read(point, counted[point] ?? TRIALS_MAX);
-  const reference = grid.length < 2 ? null : (asked ?? results.firstPoint);
+  const [primary = ''] = measures;
+  const reference =
+    grid.length < 2
+      ? null
+      : (asked ?? findReferencePoint([...grid.keys()], read, primary) ?? results.firstPoint);
+  const isComplete = progress.state === 'complete';
   // Compare only complete results. Repeating a significance test as trials arrive produces false positives.
   const against =
-    reference === null || progress.state !== 'complete'
-      ? null
-      : new BaselineGridPointTrials(read(reference), measures);
+    reference === null || !isComplete ? null : new BaselineGridPointTrials(read(reference), measures);
+  const rows = new Map<string, Row[]>(measures.map((measure) => [measure, []]));
   const points = grid.flatMap((outline, point): GridPointResults[] => {
     const trials = read(point);
     if (trials.length === 0) return [];
+    for (const [measure, some] of rows) some.push(readRow(outline.labels, trials, measure, primary));
     const { traces: _traces, ...summary } = summarizeGridPoint(
       experiment,
       outline,
@@ -73,6 +80,12 @@ export function computeExperimentResults(
     seed,
     quantiles,
     points,
+    conclusions: Object.fromEntries(
+      [...rows].map(([measure, some]) => [
+        measure,
+        writeConclusion(some, getMeasureSummary(measure), isComplete),
+      ]),
+    ),
     reference,
     file: results.file,
     text: results.head.text,

@@ -9,8 +9,7 @@ import { getClaimResultsFolder } from '../claims/reports.ts';
 import { applyEngineOverride, findOrCreateOutputFolder, runClaimExperiments } from '../claims/run-claims.ts';
 import { describeEnvironment } from '../../scenarios/header.ts';
 import type { ResultsId, TrialEngine } from '../model/results.ts';
-import { getMinSampleSize } from '../statistics/quantiles.ts';
-import { validateTrialCount, type Experiment } from '../trials/experiment.ts';
+import { listSupportedQuantiles, validateTrialCount, type Experiment } from '../trials/experiment.ts';
 import { chooseResultsFolder, getResultsFilePath } from '../trials/results-location.ts';
 import { ResultsFile } from '../trials/results-file.ts';
 import { runExperiment, type ExperimentProgress } from '../trials/run-experiment.ts';
@@ -85,8 +84,7 @@ async function planNewRun(
 ): Promise<Planned> {
   const { name, trials } = order;
   const { experiment: read, text } = loadExperimentByName(root, name);
-  // Drop the quantiles that cannot be estimated from the requested number of trials.
-  const quantiles = read.quantiles.filter((percent) => getMinSampleSize(percent / 100) <= trials);
+  const quantiles = listSupportedQuantiles(trials, read);
   const { experiment } = await prepareExperiment({ ...applySelection(read, order), trials, quantiles });
   const flaw = quantiles.length === 0 ? validateTrialCount(trials, { quantiles: [50] }) : undefined;
   if (flaw !== undefined) throw new Error(`${flaw}.`);

@@ -1,4 +1,6 @@
-/** Empirical distribution functions and two-sample tests. All inputs must be sorted. */
+/** Empirical distribution functions and tests that compare samples. All inputs must be sorted. */
+import { sortAscending } from '../../runtime/quantile.ts';
+import { mean } from './quantiles.ts';
 
 /** The empirical distribution function: returns the fraction of values that are at most `value`. */
 function empiricalCdf(sorted: ArrayLike<number>, value: number): number {
@@ -94,6 +96,42 @@ export function runMannWhitneyTest(one: ArrayLike<number>, other: ArrayLike<numb
   const distance = Math.max(0, Math.abs(wins - (n * m) / 2) - 0.5);
   const chance = variance <= 0 ? 1 : normalTails(distance / Math.sqrt(variance));
   return { larger: wins / (n * m), chance };
+}
+
+interface KruskalWallisResult {
+  /** The mean rank of each sample among all values. */
+  readonly meanRanks: readonly number[];
+  /** The asymptotic p-value. */
+  readonly chance: number;
+}
+
+/** The Kruskal–Wallis test of whether any sample tends to have larger values than another, corrected for ties. */
+export function runKruskalWallisTest(samples: readonly Float64Array[]): KruskalWallisResult {
+  const all = sortAscending(samples.flatMap((sample) => [...sample]));
+  const middle = (all.length + 1) / 2;
+  const rank = (value: number): number => (countBelow(all, value) + countUpTo(all, value) + 1) / 2;
+  const meanRanks = samples.map((sample) => mean(sample.map(rank)));
+  const between = samples.reduce(
+    (sum, { length }, at) => sum + length * ((meanRanks[at] ?? middle) - middle) ** 2,
+    0,
+  );
+  const total = all.reduce((sum, value) => sum + (rank(value) - middle) ** 2, 0);
+  const chance =
+    between === 0 ? 1 : computeChiSquaredTail(((all.length - 1) * between) / total, samples.length - 1);
+  return { meanRanks, chance };
+}
+
+/** Returns the probability that a chi-squared variable exceeds x > 0 (Abramowitz & Stegun, 26.4.4 and 26.4.5). */
+export function computeChiSquaredTail(x: number, degrees: number): number {
+  const isOdd = degrees % 2 === 1;
+  let tail = isOdd ? normalTails(Math.sqrt(x)) : 0;
+  // With hundreds of degrees of freedom, the first terms would underflow without logarithms.
+  let logTerm = -x / 2 + (isOdd ? Math.log((2 * x) / Math.PI) / 2 : 0);
+  for (let degree = isOdd ? 3 : 2; degree <= degrees; degree += 2) {
+    tail += Math.exp(logTerm);
+    logTerm += Math.log(x / degree);
+  }
+  return Math.min(1, tail);
 }
 
 function countBelow(sorted: ArrayLike<number>, value: number): number {

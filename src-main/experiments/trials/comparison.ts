@@ -8,12 +8,12 @@ import { findEarliestTrialTimeout, getSortedMeasureValues } from './values.ts';
 /**
  * A measure's sorted values over the trials, and the smallest value at which a trial timed out (`seenTo`).
  */
-interface Sample {
+export interface Sample {
   readonly values: Float64Array;
   readonly seenTo: number;
 }
 
-function sampleOf(trials: readonly TrialResult[], measure: string): Sample {
+export function readSample(trials: readonly TrialResult[], measure: string): Sample {
   return {
     values: getSortedMeasureValues(trials, measure),
     seenTo: findEarliestTrialTimeout(trials, measure),
@@ -25,24 +25,28 @@ function medianOf({ values }: Sample): number | null {
   return Number.isFinite(median) ? median : null;
 }
 
+/**
+ * Returns the values of the samples for a rank test. A trial that timed out gives only a lower bound, so it cannot be
+ * ranked against larger values. All values above the smallest such bound therefore become ties.
+ */
+export function alignTimeouts(samples: readonly Sample[]): Float64Array[] {
+  const allSeenTo = Math.min(...samples.map(({ seenTo }) => seenTo));
+  return samples.map(({ values }) => values.map((value) => (value > allSeenTo ? Infinity : value)));
+}
+
 /** The trials of the reference grid point: the baseline configuration that the others are compared with. */
 export class BaselineGridPointTrials {
   readonly #samples: ReadonlyMap<string, Sample>;
 
   constructor(trials: readonly TrialResult[], measures: readonly string[]) {
-    this.#samples = new Map(measures.map((measure) => [measure, sampleOf(trials, measure)]));
+    this.#samples = new Map(measures.map((measure) => [measure, readSample(trials, measure)]));
   }
 
   /** Compares `trials` with the reference. Returns null if either has no values for the measure. */
   compare(trials: readonly TrialResult[], measure: string): StatisticalComparison | null {
-    const [here, there] = [sampleOf(trials, measure), this.#samples.get(measure)];
+    const [here, there] = [readSample(trials, measure), this.#samples.get(measure)];
     if (there === undefined || here.values.length === 0 || there.values.length === 0) return null;
-    // A trial that timed out gives only a lower bound, so it cannot be ranked against larger values. Treat
-    // all values above the smallest such bound as ties.
-    const allSeenTo = Math.min(here.seenTo, there.seenTo);
-    const [one, other] = [here, there].map(({ values }) =>
-      values.map((value) => (value > allSeenTo ? Infinity : value)),
-    ) as [Float64Array, Float64Array];
+    const [one = [], other = []] = alignTimeouts([here, there]);
     const { larger, chance: largerP } = runMannWhitneyTest(one, other);
     const { distance, chance: distanceP } = runKolmogorovSmirnovTest(one, other);
     const medians = { median: medianOf(here), referenceMedian: medianOf(there) };

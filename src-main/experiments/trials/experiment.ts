@@ -90,6 +90,14 @@ export function findBuiltInExperiment(text: string): string | null {
   return listBuiltInExperiments().find((name) => readText(getBuiltInExperimentPath(name)) === text) ?? null;
 }
 
+/** Returns the quantiles that can be estimated from this number of trials. */
+export function listSupportedQuantiles(
+  trials: number,
+  { quantiles }: Pick<Experiment, 'quantiles'>,
+): number[] {
+  return quantiles.filter((percent) => getMinSampleSize(percent / 100) <= trials);
+}
+
 /** Returns an error message if there are too few trials for a requested quantile, and undefined otherwise. */
 export function validateTrialCount(
   trials: number,

@@ -25,7 +25,7 @@ export function checkModel(
     case 'expectations':
       return {
         agrees: value > 0 ? null : false,
-        text: `The incident occurs in ${valueText} runs of a model that follows the published accounts.`,
+        text: `The incident occurs in ${valueText} runs of a model, which adds assumptions to the published accounts.`,
       };
     case 'violations':
       return {
@@ -51,7 +51,7 @@ function checkOutage(model: IncidentModel, { value, valueText }: WhatIfRow): Mod
   const { observed, skippedMs, source, isEndless } = model;
   const subject =
     source === 'scenario' ? 'The scenario' : `The model of this ${model.incident ? 'incident' : 'run'}`;
-  const gives = `${subject} gives ${valueText} without writes${isEndless ? ' until its end' : ''}`;
+  const gives = `${subject} gives ${valueText} of outage${isEndless ? ' until its end' : ''}`;
   if (source === 'scenario')
     return { agrees: null, text: `${gives}. There is no real incident to compare that with.` };
   if (observed === null)

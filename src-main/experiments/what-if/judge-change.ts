@@ -2,7 +2,7 @@
 import { RULE_DEFINITIONS, RULE_IDS } from '../../checks/model/rule-book.ts';
 import { formatMilliseconds } from '../../text/time-format.ts';
 import { formatList } from '../../text/words.ts';
-import type { WhatIfChange, WhatIfMeasure, WhatIfRow } from '../model/what-if.ts';
+import { NOT_RECOMMENDED, type WhatIfChange, type WhatIfMeasure, type WhatIfRow } from '../model/what-if.ts';
 import { listViolatedRules } from '../trials/rule-checks.ts';
 import {
   changesTimers,
@@ -70,7 +70,7 @@ export function judgeChange(sample: Sample, comparison: Comparison): Judgement |
     unsafe.length > 0 && `${unsafe.length} of ${trials.length} runs violated ${formatRuleNames(broken)}.`,
     (helps || (outcome === 'unclear' && row.value < baselineRow.value)) &&
       objection !== undefined &&
-      `Not recommended. ${objection.text}`,
+      `${NOT_RECOMMENDED} ${objection.text}`,
     outcome === 'unclear' && 'The runs are too few, or vary too much, to tell whether a typical run differs.',
     isMinor && 'For most of the outage, too few members ran for a quorum. The verdict is about the rest.',
     ...listSampleNotes(sample),

@@ -11,7 +11,7 @@ import { validateDraft } from './scenario-draft.ts';
 import type { Variant } from './variants.ts';
 
 export const MEASURES = {
-  unavailable: { id: 'unavailable', title: 'Time without writes', unit: 'ms' },
+  unavailable: { id: 'unavailable', title: 'Time in outages', unit: 'ms' },
   'write-latency': { id: 'write-latency', title: 'Write latency (p99)', unit: 'ms' },
   violations: { id: 'violations', title: 'Runs that broke a rule', unit: 'runs' },
   expectations: { id: 'expectations', title: 'Runs with the incident', unit: 'runs' },

@@ -25,9 +25,10 @@ export function isDiscouraged(
   return verdict === 'helps' && (!isWithinLimits || modelAgrees === false);
 }
 
-export function layoutWhatIf(result: WhatIfResult): WhatIfLayout {
+export function layoutWhatIf(result: WhatIfResult, showsRanges: boolean = true): WhatIfLayout {
   const { measure, baseline, changes, skipped, timers, inputs } = result;
   const isTime = measure.unit === 'ms';
+  const hasRanges = isTime && showsRanges;
   const formatRange = (values: readonly number[]): string =>
     values.length === 0
       ? ''
@@ -37,7 +38,7 @@ export function layoutWhatIf(result: WhatIfResult): WhatIfLayout {
   const toCells = ({ title, detail, valueText, values }: WhatIfRow, verdict: string): string[] => [
     `${title} (${detail})`,
     valueText,
-    ...(isTime ? [formatRange(values)] : []),
+    ...(hasRanges ? [formatRange(values)] : []),
     verdict,
   ];
   return {
@@ -51,7 +52,12 @@ export function layoutWhatIf(result: WhatIfResult): WhatIfLayout {
         : []),
       ...result.summary,
     ],
-    headings: ['Change', ...(isTime ? [`${measure.title}, median`, 'All runs'] : [measure.title]), 'Verdict'],
+    headings: [
+      'Change',
+      isTime ? `${measure.title}, median` : measure.title,
+      ...(hasRanges ? ['All runs'] : []),
+      'Verdict',
+    ],
     rows: [
       toCells(baseline, ''),
       ...changes.map((one) =>

@@ -1,10 +1,14 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import { formatConfidenceInterval, OPEN_INTERVAL_NOTE } from '../../../src-main/api/index.ts';
+import {
+  formatConfidenceInterval,
+  OPEN_INTERVAL_NOTE,
+  formatMeasureAmount,
+} from '../../../src-main/api/index.ts';
 import FactList from '../../components/FactList.vue';
 import InspectorSection from '../../components/InspectorSection.vue';
 import { useExperimentResultsStore } from './outcome-store.ts';
-import { formatGridPointName, formatMeasureAmount } from './grid-points.ts';
+import { formatGridPointName } from './grid-points.ts';
 
 /** Shows the confidence intervals of the quantiles for the selected experiment configuration. */
 const store = useExperimentResultsStore();

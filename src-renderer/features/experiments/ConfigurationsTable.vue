@@ -1,11 +1,11 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import { formatPercent, formatUnansweredShare } from '../../../src-main/api/index.ts';
+import { formatPercent, formatUnansweredShare, formatMeasureAmount } from '../../../src-main/api/index.ts';
 import InspectorSection from '../../components/InspectorSection.vue';
 import { useExperimentFigureStore } from './figure/figure-store.ts';
 import { useExperimentResultsStore } from './outcome-store.ts';
 import { useGridPointColours } from './point-colours.ts';
-import { formatGridPointName, formatMeasureAmount, rateToHeading } from './grid-points.ts';
+import { formatGridPointName, rateToHeading } from './grid-points.ts';
 
 /** Lists the main statistics of each configuration. A row shows or hides its curve, and selects it. */
 const store = useExperimentResultsStore();

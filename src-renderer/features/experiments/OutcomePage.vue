@@ -1,14 +1,18 @@
 <script setup lang="ts">
 import { computed, nextTick, useTemplateRef } from 'vue';
-import { describeRepeatsAfterSleep } from '../../../src-main/api/index.ts';
+import {
+  describeRepeatsAfterSleep,
+  describeSplitRates,
+  describeUnansweredWrites,
+  describeGridPoint,
+  formatMeasureAmount,
+} from '../../../src-main/api/index.ts';
 import { formatSplitVotes } from '../../../src-main/explain/wording/election-times.ts';
 import CommandButton from '../../components/CommandButton.vue';
 import { usePanel } from '../../stores/panels.ts';
 import ChangesNote from './ChangesNote.vue';
-import { describeExperimentConclusion } from './conclusion.ts';
 import ExpectationsNote from './ExpectationsNote.vue';
 import FailureNote from './FailureNote.vue';
-import { describeGridPoint, formatMeasureAmount } from './grid-points.ts';
 import { useExperimentResultsStore } from './outcome-store.ts';
 import ResultChart from './ResultChart.vue';
 import ResultSection from './ResultSection.vue';
@@ -25,7 +29,12 @@ const showsTrials = usePanel('experiment.trials');
 const showsSetup = usePanel('experiment.setup');
 const trials = useTemplateRef<{ $el: HTMLElement }>('trials');
 
-const conclusion = computed(() => describeExperimentConclusion(store.points, store.measure, store.unit));
+const conclusion = computed(() => store.outcome?.conclusions[store.measure]);
+const remarks = computed(() =>
+  [describeUnansweredWrites(store.points, store.measure, describeGridPoint), describeSplitRates(store.points)]
+    .filter(Boolean)
+    .join(' '),
+);
 const noise = computed(() => store.points.find((point) => point.noise?.warning)?.noise?.warning);
 const repeats = computed(() =>
   describeRepeatsAfterSleep(
@@ -63,6 +72,7 @@ async function showTrial(point: number, value: number): Promise<void> {
   </p>
   <template v-else-if="store.outcome">
     <p class="min-h-12 max-w-4xl text-[0.9375rem] leading-6" data-testid="conclusion">{{ conclusion }}</p>
+    <p v-if="remarks" class="max-w-4xl">{{ remarks }}</p>
     <ExpectationsNote />
     <FailureNote />
     <ChangesNote :changes="store.outcome" />

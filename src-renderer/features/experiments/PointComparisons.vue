@@ -1,10 +1,10 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import { formatPercent, formatPValue } from '../../../src-main/api/index.ts';
+import { formatPercent, formatPValue, formatMedianDifference } from '../../../src-main/api/index.ts';
 import InspectorSection from '../../components/InspectorSection.vue';
 import { pluralize } from '../../../src-main/explain/wording/format.ts';
 import { useExperimentResultsStore } from './outcome-store.ts';
-import { formatGridPointName, formatMedianDifference } from './grid-points.ts';
+import { formatGridPointName } from './grid-points.ts';
 
 /**
  * Compares each experiment configuration with the reference configuration and shows whether the difference is

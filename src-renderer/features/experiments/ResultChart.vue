@@ -10,6 +10,7 @@ import {
   formatSystems,
   formatUnansweredShare,
   withUnit,
+  formatMeasureValue,
 } from '../../../src-main/api/index.ts';
 import type { Figure } from '../../../src-main/api/index.ts';
 import BoxChart from '../../components/charts/BoxChart.vue';
@@ -29,7 +30,7 @@ import FigureAxes from './figure/FigureAxes.vue';
 import { useExperimentResultsStore } from './outcome-store.ts';
 import { useGridPointColours } from './point-colours.ts';
 import { buildTrialsTable } from './trials-table.ts';
-import { formatGridPointName, formatMeasureValue, nameColumn } from './grid-points.ts';
+import { formatGridPointName, nameColumn } from './grid-points.ts';
 import { buildBoxPlotSql, buildDistributionsSql, RESULTS_FILE } from './results-sql.ts';
 
 /** The main chart of an experiment: the distributions of its configurations, and any published curves. */

@@ -4,12 +4,13 @@ import {
   formatGridPointTitle,
   formatPercent,
   PREDICTED_SPLIT_VOTE_RATE_INFO,
+  formatMeasureAmount,
 } from '../../../src-main/api/index.ts';
 import { formatCount } from '../../../src-main/explain/wording/format.ts';
 import MetricStrip from '../../components/MetricStrip.vue';
 import ConfidenceNote from './ConfidenceNote.vue';
 import ConfigurationsTable from './ConfigurationsTable.vue';
-import { formatMeasureAmount, rateToHeading } from './grid-points.ts';
+import { rateToHeading } from './grid-points.ts';
 import NoiseNote from './NoiseNote.vue';
 import { useExperimentResultsStore } from './outcome-store.ts';
 import PointComparisons from './PointComparisons.vue';

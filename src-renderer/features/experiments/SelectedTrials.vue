@@ -4,7 +4,8 @@ import InspectorSection from '../../components/InspectorSection.vue';
 import { formatSplitVotes } from '../../../src-main/explain/wording/election-times.ts';
 import { formatCount, pluralize } from '../../../src-main/explain/wording/format.ts';
 import { useExperimentResultsStore } from './outcome-store.ts';
-import { formatGridPointName, formatMeasureAmount } from './grid-points.ts';
+import { formatMeasureAmount } from '../../../src-main/api/index.ts';
+import { formatGridPointName } from './grid-points.ts';
 
 /** Lists the trials selected on the chart, slowest first, each with a button that opens its trace. */
 const store = useExperimentResultsStore();

@@ -1,6 +1,11 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import { formatGridPointTitle, withUnit } from '../../../src-main/api/index.ts';
+import {
+  formatGridPointTitle,
+  withUnit,
+  formatMeasureAmount,
+  formatMeasureValue,
+} from '../../../src-main/api/index.ts';
 import type { ChartDescription } from '../../../src-main/explain/charts/chart-description.ts';
 import { needsLinearAxis } from '../../../src-main/explain/charts/curves.ts';
 import { describePhasesChart } from '../../../src-main/explain/charts/describe-charts.ts';
@@ -14,7 +19,7 @@ import { formatSplitVotes } from '../../../src-main/explain/wording/election-tim
 import { formatCount } from '../../../src-main/explain/wording/format.ts';
 import { useExperimentResultsStore } from './outcome-store.ts';
 import { useGridPointColours } from './point-colours.ts';
-import { formatGridPointName, formatMeasureAmount, formatMeasureValue, nameColumn } from './grid-points.ts';
+import { formatGridPointName, nameColumn } from './grid-points.ts';
 import { buildElectionPhasesSql, buildTrialsSql, RESULTS_FILE } from './results-sql.ts';
 import SelectedTrials from './SelectedTrials.vue';
 

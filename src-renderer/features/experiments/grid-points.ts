@@ -1,19 +1,8 @@
 /** Helpers for displaying and selecting an experiment's grid points (parameter combinations) and trials. */
-import {
-  formatDuration,
-  formatEffectSize,
-  formatGridPointTitle,
-  RAFT_VOCABULARY,
-  VISIBLE_CURVES_MAX,
-} from '../../../src-main/api/index.ts';
-import type {
-  GridPointResults,
-  GridPointTrials,
-  StatisticalComparison,
-} from '../../../src-main/api/index.ts';
+import { RAFT_VOCABULARY, VISIBLE_CURVES_MAX } from '../../../src-main/api/index.ts';
+import type { GridPointResults, GridPointTrials } from '../../../src-main/api/index.ts';
 import { isInChartSelection } from '../../components/charts/brush.ts';
 import type { ChartSelection } from '../../components/charts/brush.ts';
-import { formatCount, formatMeasurement } from '../../../src-main/explain/wording/format.ts';
 
 /**
  * Returns a name for a grid point (one combination of experiment parameters), made of its parameter values,
@@ -22,20 +11,6 @@ import { formatCount, formatMeasurement } from '../../../src-main/explain/wordin
 export function formatGridPointName({ labels }: Pick<GridPointResults, 'labels'>): string {
   const values = Object.values(labels).map(String);
   return values.length === 0 ? 'all trials' : values.join(' · ');
-}
-
-/** Names a grid point within a sentence: `the range 150–300 ms`, `etcd`, `raft (nodes = 5)`. */
-export function describeGridPoint({ labels }: Pick<GridPointResults, 'labels'>): string {
-  const words: string[] = [];
-  const numbers: string[] = [];
-  for (const [name, value] of Object.entries(labels)) {
-    const title = formatGridPointTitle({ labels: { [name]: value } });
-    if (name === 'range') words.push(`the range ${title}`);
-    else if (/^(\d|true$|false$)/.test(title)) numbers.push(`${name} = ${title}`);
-    else words.push(title);
-  }
-  const [named, numbered] = [words.join(', '), numbers.join(', ')];
-  return named && numbered ? `${named} (${numbered})` : named || numbered;
 }
 
 /** The headings for ids that would be misleading as words. */
@@ -53,31 +28,6 @@ export function nameColumn(id: string): { name: string; heading: string } {
 /** Returns the heading for the fraction of trials with an event. */
 export function rateToHeading(rate: string): string {
   return HEADINGS.get(rate) ?? nameColumn(rate.replace(/Rate$/, 's')).heading;
-}
-
-/** Formats a measured value. Integers are shown exactly, and other numbers are rounded to three digits. */
-export function formatMeasureValue(value: number): string {
-  return Number.isInteger(value) ? formatCount(value) : formatMeasurement(value);
-}
-
-/** Rounds a measured value to the digits that {@link formatMeasureAmount} shows. */
-function roundMeasure(value: number, unit: string): number {
-  if (unit === 'ms' && value >= 60_000) return Math.round(value / 1_000) * 1_000;
-  return unit !== 'ms' && Number.isInteger(value) ? value : Number(value.toPrecision(3));
-}
-
-/** Formats a measured value with its unit, which is empty for a count: `204 ms`, `1.74 s`, `310 bytes`. */
-export function formatMeasureAmount(value: number, unit: string): string {
-  const rounded = roundMeasure(value, unit);
-  return unit === 'ms' ? formatDuration(rounded * 1e6) : `${formatMeasureValue(rounded)} ${unit}`.trim();
-}
-
-/** Formats the difference between two medians as {@link formatMeasureAmount} shows them. */
-export function formatMedianDifference(
-  comparison: Pick<StatisticalComparison, 'median' | 'referenceMedian'>,
-  unit: string,
-): string | null {
-  return formatEffectSize(comparison, unit, (value) => roundMeasure(value, unit));
 }
 
 /** One trial of an experiment, with its value for each metric that has been loaded. */

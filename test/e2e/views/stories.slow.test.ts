@@ -100,10 +100,8 @@ inWindow('browser', 'answering a user’s question', (open) => {
     await page.getByRole('button', { name: 'Compare', exact: true }).click({ timeout: WAIT_MS });
     await page
       .getByTestId('conclusion')
-      .getByText(
-        /\d ms.*150–300 ms.*\d ms.*150–155 ms.*\+[\d.,]+ ms.*\+[\d.,]+%.*\b200\b.*longer.*150–155 ms/,
-      )
+      .getByText(/\d% longer with the range 150–155 ms than with the range 150–300 ms/)
       .waitFor({ timeout: WAIT_MS });
-    await page.getByText(/no winner.*\d%.*150–155 ms.*\d%.*150–300 ms/).waitFor();
+    await page.getByText(/no winner.*\d%.*150–300 ms.*\d%.*150–155 ms/).waitFor();
   });
 });

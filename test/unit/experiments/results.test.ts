@@ -6,7 +6,7 @@ import { cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeF
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { formatExperimentOutcome } from '../../../src-main/cli/experiments/format-experiment.ts';
+import { formatExperiment } from '../../../src-main/cli/experiments/format-experiment.ts';
 import type { ExperimentResults } from '../../../src-main/experiments/model/results.ts';
 import { queryHandlers } from '../../../src-main/experiments/results/query-handlers.ts';
 import { getResultsFolder } from '../../../src-main/experiments/results/folders.ts';
@@ -191,13 +191,18 @@ measures: [election]
 
   it('are printed with the size of the effect and the number of trials', () => {
     const results = ResultsFile.open(file, experiment, { text, versions: {}, machine: {} });
-    const printed = formatExperimentOutcome(experiment, {
-      points: summarizeExperiment(experiment, results),
-      reference: 0,
-    });
+    const printed = formatExperiment(experiment, results, { showsDetails: true });
     results.close();
     expect(printed).toMatch(/^nodes +trials +median +longer +p/m);
     expect(printed).toMatch(/^ +5 +8 +[+-][\d.]+ ms \([+-][\d.]+%\) /m);
+  });
+
+  it('have the same conclusion in the terminal and in the window', async () => {
+    const { conclusions } = await completeOutcome();
+    const results = ResultsFile.open(file, experiment, { text, versions: {}, machine: {} });
+    const [answer] = formatExperiment(experiment, results, { showsDetails: false }).split('\n\n');
+    results.close();
+    expect(answer.replaceAll('\n', ' ')).toBe(conclusions.election);
   });
 
   it('are compared with the first configuration, or with the requested one', async () => {

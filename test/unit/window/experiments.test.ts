@@ -6,7 +6,6 @@ import type {
   ExperimentResults,
   ExperimentRunSummary,
 } from '../../../src-main/api/index.ts';
-import { describeExperimentConclusion } from '../../../src-renderer/features/experiments/conclusion.ts';
 import { buildTrialsTable } from '../../../src-renderer/features/experiments/trials-table.ts';
 import { useClaimsStore } from '../../../src-renderer/features/experiments/claims/claims-store.ts';
 import { useExperimentsStore } from '../../../src-renderer/features/experiments/experiments-store.ts';
@@ -17,7 +16,6 @@ import { useAnnouncer } from '../../../src-renderer/stores/announcer.ts';
 import { useCursorStore } from '../../../src-renderer/stores/cursor.ts';
 import { useSelectionStore } from '../../../src-renderer/stores/selection.ts';
 import { useViewStore } from '../../../src-renderer/stores/view.ts';
-import fc from '../../support/fast-check.ts';
 import { openWindow, RUN, settle, summary } from './fake-lab.ts';
 import type { FakeLab } from './fake-lab.ts';
 import { reporting } from '../../support/facts.ts';
@@ -66,6 +64,7 @@ const outcome: ExperimentResults = {
   quantiles: [50],
   measures: [{ id: 'election', title: 'Time to elect a new leader', unit: 'ms' }],
   points: [point],
+  conclusions: {},
   reference: null,
   published: null,
   file: '/results.db',
@@ -319,74 +318,7 @@ describe('a file dropped on the window', () => {
   });
 });
 
-describe('the comparison of two configurations', () => {
-  const compared = (p50: number, largerP: number, referenceMedian = 170): GridPointResults => ({
-    ...point,
-    point: 1,
-    labels: { range: '150-155' },
-    figures: {
-      election: {
-        quantiles: { p50 },
-        intervals: {},
-        max: 900,
-        mean: 290,
-        medianFrom: null,
-        medianTo: null,
-        comparison: {
-          median: p50,
-          referenceMedian,
-          larger: 0.6,
-          largerP,
-          distance: 0.4,
-          distanceP: largerP,
-        },
-      },
-    },
-  });
-
-  it('states the size of the effect, the number of trials and the significance', () => {
-    expect(describeExperimentConclusion([point, compared(252, 0.0001)], 'election', 'ms')).toEqual(
-      reporting(
-        ['170 ms', '150', '300 ms', '252 ms', '150', '155 ms', '82 ms', '48', '3', '150', '155 ms', '0.001'],
-        /\+82.*longer/i,
-      ),
-    );
-    expect(describeExperimentConclusion([point, compared(171.7, 0.0001)], 'election', 'ms')).toContain(
-      '+2 ms (+1.2%)',
-    );
-    expect(
-      describeExperimentConclusion([{ ...compared(165, 0.4), trials: 8 }, point], 'election', 'ms'),
-    ).toMatch(/-5 ms.*-2\.9%.*\b3\b.*\b8\b.*not.*significant.*0\.400/);
-  });
-
-  it('gives the difference between the medians as they are shown', () => {
-    const ms = fc.double({ min: 100, max: 999, noNaN: true });
-    fc.assert(
-      fc.property(ms, ms, (referenceMedian, median) => {
-        const other = compared(median, 0.5, referenceMedian);
-        const text = describeExperimentConclusion([point, other], 'election', 'ms');
-        const [, first, second, difference] =
-          /is (\d+) ms .* and (\d+) ms .* difference of ([+-]?\d+) ms/.exec(text) ?? [];
-        expect(Number(difference)).toBe(Number(second) - Number(first));
-      }),
-    );
-    expect(describeExperimentConclusion([point, compared(4_144.9, 0.5, 1_735.1)], 'election', 'ms')).toMatch(
-      /1\.74 s .* 4\.14 s .* \+2\.4 s/,
-    );
-  });
-
-  it('gives the lowest and the highest median of any other number of configurations', () => {
-    const many = [
-      { ...compared(1_500, 0.5), labels: { nodes: 5, protocol: 'paxos' } },
-      point,
-      compared(200, 0.5),
-    ];
-    expect(describeExperimentConclusion([point], 'election', 'ms')).toBe('The median is 170 ms.');
-    expect(describeExperimentConclusion(many, 'election', 'ms')).toBe(
-      'The median ranges from 170 ms with the range 150–300 ms to 1.50 s with paxos (nodes = 5).',
-    );
-  });
-
+describe('the table of trials', () => {
   it('exports one row per trial, or reports why it cannot', async () => {
     const table = await buildTrialsTable(useBridge(), outcome);
     expect(table.columns.map(({ name }) => name)).toEqual(['range', 'trial', 'given up', 'election ms']);

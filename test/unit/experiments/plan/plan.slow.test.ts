@@ -68,25 +68,28 @@ describe('quorum-lab plan', { timeout: TIMEOUT_MS }, () => {
     );
     expect(code).toBe(0);
     expect(stdout).toMatch(
-      /^This plan is outside[^]*?\n\nRecommended for Vault: 3 members \(a=2, b=1\)\n {2}Change the multiplier from 1 to 2\..*\n\n +storage "raft" \{\n +performance_multiplier = 2\n/,
+      /^Change the multiplier from 1 to 2\..*\nThis plan is outside[^]*\n +storage "raft" \{\n +performance_multiplier = 2\n/,
     );
     expect(stdout).toMatch(/Write latency: [\d.]+ ms with the leader in a, 2\d\d ms with the leader in b\n/);
     expect(stdout).toMatch(/Failover p50 +p50 from a/);
     expect(stdout).toContain('Zones whose loss stops the cluster: a\n');
+    expect(stdout).toMatch(/\nmultiplier 2 +[\d.]+ s .* at least 1 h 7 min +recommended\n/);
+    expect(stdout).toMatch(/multiplier 1 .* yours, unsuitable\n/);
+    expect(stdout).toContain("The setting multiplier 1 is unsuitable. The leader's lease of 500 ms");
     expect(stdout).toMatch(
-      /\n\* .* performance_multiplier = 2 \} +[\d.]+ s .* at least 1 h 7 min +recommended\n/,
+      /For comparison: 5 members[^]*\nError of the model\nVault was not measured[^]*\nAssumptions\n/,
     );
-    expect(stdout).toMatch(/performance_multiplier = 1 .* yours, unsuitable\n/);
-    expect(stdout).toContain("Unsuitable, multiplier 1: The leader's lease of 500 ms");
-    expect(stdout).toMatch(
-      /For comparison: 5 members[^]*\nError of the model\n {2}Vault was not measured[^]*\nAssumptions\n/,
-    );
+  });
+
+  it('fits one screen, and starts with the decision', async () => {
+    const { stdout } = await plan('--zones a=1,b=1,c=1 --rtt 2ms --trials 3');
+    expect(stdout).toMatch(/^Keep the default timers\. Keep your 3 members\.\n(.{0,100}\n){1,29}$/);
   });
 
   it.each([
     ['--zones a=2,b=1', 2, '--rtt: No round-trip time is given for a-b.'],
     ['--zones a=3 --fsync cut.txt', 2, 'cut.txt: The fsync histogram at line 1 of the scrape is cut off'],
-    ['--for nomad --zones a=3 --rtt 4s', 1, 'No recommendation for Nomad'],
+    ['--for nomad --zones a=3 --rtt 4s', 1, 'No setting of Nomad can be recommended'],
   ])('explains why %s has no answer', async (flags, expectedCode, message) => {
     const { code, stdout, stderr } = await plan(flags);
     expect(stdout + stderr).toContain(message);

@@ -7,7 +7,9 @@ import {
 } from '../../../../src-main/experiments/statistics/binomial.ts';
 import { sortAscending, quantile } from '../../../../src-main/runtime/quantile.ts';
 import {
+  computeChiSquaredTail,
   computeDistanceToQuantiles,
+  runKruskalWallisTest,
   runKolmogorovSmirnovTest,
   computeKolmogorovTailProbability,
   runMannWhitneyTest,
@@ -162,5 +164,26 @@ describe('an empirical CDF', () => {
       { share: 0.5, value: 70 },
     ];
     expect(computeDistanceToQuantiles(upTo(100), known)).toBeCloseTo(0.2, 12);
+  });
+});
+
+describe('the Kruskal–Wallis test', () => {
+  it.each([
+    [3.841, 1],
+    [5.991, 2],
+    [16.919, 9],
+    [124.342, 100],
+    [1_074.679, 1_000],
+  ])('finds a tail of 0.05 above %d with %i degrees of freedom', (x, degrees) => {
+    expect(computeChiSquaredTail(x, degrees)).toBeCloseTo(0.05, 4);
+  });
+
+  it('gives H = 7.2 for three separate samples of three, and no evidence for equal values', () => {
+    const test = (...samples) => runKruskalWallisTest(samples.map(sortAscending));
+    expect(test([1, 2, 3], [4, 5, 6], [7, 8, Infinity])).toEqual({
+      meanRanks: [2, 5, 8],
+      chance: expect.closeTo(Math.exp(-3.6), 9),
+    });
+    expect(test([1, 1], [1, 1]).chance).toBe(1);
   });
 });

@@ -10,10 +10,10 @@ beforeAll(() => (folder = mkdtempSync(path.join(tmpdir(), 'quorum-lab-test-'))))
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
 describe('quorum-lab experiment', () => {
-  it('prints the results of all ranges as one JSON object, and progress on stderr', async () => {
-    const few = ['--trials', '10', '--quantiles', '10,50,90', '--json'];
-    const { code, stdout, stderr } = await runCli('experiment', 'election-latency', ...few);
-    expect(stderr).toMatch(/100 of 100 trials, 0 s left/);
+  it('prints the results of all ranges as one JSON object or on one screen, and progress on stderr', async () => {
+    const few = ['--trials', '10', '--out', path.join(folder, 'few')];
+    const { code, stdout, stderr } = await runCli('experiment', 'election-latency', ...few, '--json');
+    expect(stderr).toMatch(/leave out p99[^]*100 of 100 trials/);
     expect(code).toBe(0);
     const report = JSON.parse(stdout) as { ranges: Record<string, unknown>[] };
     expect(report.ranges.map(({ range }) => range)).toEqual([
@@ -33,12 +33,19 @@ describe('quorum-lab experiment', () => {
         expect.arrayContaining(['trials', 'p10', 'p50', 'p90', 'max', 'mean', 'splitVoteRate', 'ksDistance']),
       );
     expect(report.ranges[5]).toMatchObject({ trials: 10, censored: 0, failed: 0 });
+    expect(report).toMatchObject({ comparedWith: { range: '150-150' } });
+
+    const brief = await callCli('experiment', 'election-latency', ...few);
+    expect(brief.stdout.replace(folder, '')).toMatch(/^The median time to elect(.{0,100}\n){1,30}$/);
+    expect(brief.stdout).toMatch(/^150-151 .*█$/m);
+    const detailed = await callCli('experiment', 'election-latency', ...few, '--details');
+    expect(detailed.stdout).toMatch(/splitVoteRateExpected: predicted[^]*compared with range 150-151/);
   }, 60_000);
 
   it.each([
     [['nothing'], 'Unknown experiment "nothing". Available experiments:'],
     [
-      ['election-latency', '--trials', '50'],
+      ['election-latency', '--trials', '50', '--quantiles', '99'],
       '--trials: 50 trials are too few for the quantile p99, which needs at least 100',
     ],
     [['election-latency', '--engine', 'steam'], 'Unknown engine "steam". Use process or simulation'],

@@ -76,7 +76,7 @@ scenario:
   expect(code).toBe(0);
   expect(stdout).toContain('2 of 2 trials did not meet "no node is leader');
   expect(stdout).toContain('2 of 2 trials did not meet "at least 5 leader changes" (trial 1: 0)');
-  expect(stdout).toContain('No safety violation in 2 checked trials.');
+  expect(stdout.replaceAll('\n', ' ')).toContain('No safety violation in 2 checked trials.');
 });
 
 it('plants the bug of the scenario, except in the replay of an older trial', async () => {
@@ -131,11 +131,11 @@ scenario:
   workload: { clients: 40, perSecond: 10 }
   patience: 1s
   steps: [{ after: 1s, pause: followers, for: 10s }, { at: 22s, end: run }]`;
-  const { stdout } = await runStudy(body, 'outage', '--figure', inFolder('outage.svg'));
+  const { stdout } = await runStudy(body, 'outage', '--details', '--figure', inFolder('outage.svg'));
   // About 110 of 210 writes succeed in 21 s.
   expect(stdout).toMatch(/throughput.*\n.*\n +2 +5\.[0-2] /);
   expect(stdout).toMatch(/unanswered writes\n.* 4[7-9]\.\d%/);
-  expect(stdout).toContain('The trials were not checked for safety.');
+  expect(stdout.replaceAll('\n', ' ')).toContain('The trials were not checked for safety.');
   expect(readFileSync(inFolder('outage.csv'), 'utf8')).toMatch(/unanswered writes\r\n.*,0\.4[7-9]/);
   expect(readFileSync(inFolder('outage.svg'), 'utf8')).toMatch(/4[7-9]\.\d%/);
 

@@ -8,6 +8,7 @@ import { listIncidentEntries } from '../../../../src-main/scenarios/incidents/in
 import { loadBuiltInScenario } from '../../../../src-main/scenarios/scenario.ts';
 import { answer } from './known-trials.ts';
 import { createModel, SLOW_TIMERS, writeScenario } from './models.ts';
+import { formatWhatIf } from '../../../../src-main/cli/experiments/format-what-if.ts';
 
 const violating = (id: string, seed?: number) => (trial: TrialResult) =>
   addRuleVerdicts(trial, [{ id, verdict: (seed ?? trial.seed) === trial.seed ? 'violated' : 'holds' }]);
@@ -135,4 +136,13 @@ it.each(listIncidentEntries())('runs exactly the scenarios of $name', async ({ n
   expect(experiment.points.map(({ scenario }) => scenario)).toEqual(
     [name, fixedName].map((one) => loadBuiltInScenario(one).scenario),
   );
+});
+
+it('prints the advice and every warning on one screen, and the assumptions only with the details', async () => {
+  const model = createModel({ delays: { ...createModel().delays, stallsMs: [7_000] } }, SLOW_TIMERS);
+  const result = await answer(model, { 'pre-vote': 0, 'shorter-timeout': 700, 'more-members': violating('election-safety') });
+  const brief = formatWhatIf(result, false);
+  expect(brief).toMatch(/^PreVote would have(.{0,100}\n){1,29}.{1,100}$/);
+  for (const text of ['--pre-vote=true', 'Shorter timeout. Not recommended.', '40 of 40 runs violated']) expect(brief).toContain(text);
+  expect([brief, formatWhatIf(result, true)].map((text) => text.includes('A difference counts'))).toEqual([false, true]);
 });

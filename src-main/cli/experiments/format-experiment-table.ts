@@ -1,0 +1,78 @@
+/** Formats the main table of an experiment: the primary measure at each grid point, with a bar for its median. */
+import type { Row } from '../../experiments/conclusion/rows.ts';
+import { formatMeasureValue, formatMedianDifference } from '../../experiments/model/measure-amounts.ts';
+import {
+  formatConfidenceInterval,
+  type MeasureStatistics,
+  type MeasureTitleAndUnit,
+} from '../../experiments/model/results.ts';
+import { measureColumns } from '../../text/measure-columns.ts';
+import { COLUMNS } from '../format-answer.ts';
+import { COLUMN_GAP, formatTextTable } from '../table.ts';
+
+export interface TableRow extends Row {
+  readonly statistics: MeasureStatistics | undefined;
+}
+
+interface Column {
+  readonly heading: string;
+  format(row: TableRow): string;
+}
+
+const BAR_WIDTH = { min: 6, max: 24 } as const;
+const EIGHTHS = ['', '▏', '▎', '▍', '▌', '▋', '▊', '▉'];
+
+export function formatExperimentTable(
+  rows: readonly TableRow[],
+  measure: MeasureTitleAndUnit,
+  { quantiles, showsDifference }: { quantiles: readonly number[]; showsDifference: boolean },
+): string {
+  const unit = measure.unit === 'count' ? '' : measure.unit;
+  const format = (value: number | null = null): string => (value === null ? '-' : formatMeasureValue(value));
+  /** Without a median, the other statistics would describe only the few trials that have a value. */
+  const createColumn = (heading: string, read: (statistics: MeasureStatistics) => string | null): Column => ({
+    heading,
+    format: ({ median, statistics }) =>
+      (median === null || statistics === undefined ? null : read(statistics)) ?? '-',
+  });
+  const columns: Column[] = [
+    ...Object.keys(rows[0]?.labels ?? {}).map((name): Column => ({
+      heading: name,
+      format: ({ labels }) => String(labels[name]),
+    })),
+    { heading: unit === '' ? 'median' : `median (${unit})`, format: ({ median }) => format(median) },
+    createColumn('95% interval', ({ medianFrom, medianTo }) =>
+      formatConfidenceInterval({ from: medianFrom, to: medianTo }, format),
+    ),
+    ...quantiles
+      .filter((percent) => percent !== 50)
+      .map((percent) => createColumn(`p${percent}`, (found) => format(found.quantiles[`p${percent}`]))),
+  ];
+  if (rows.some(({ timedOut }) => timedOut > 0))
+    columns.push({ heading: 'timed out', format: ({ timedOut }) => format(timedOut) });
+  if (showsDifference)
+    columns.push(
+      createColumn('difference', ({ comparison }) => comparison && formatMedianDifference(comparison, unit)),
+    );
+  const layOut = (some: readonly Column[]): string =>
+    formatTextTable([
+      some.map(({ heading }) => heading),
+      ...rows.map((row) => some.map((column) => column.format(row))),
+    ]);
+
+  const withoutBars = layOut(columns);
+  const largest = Math.max(...rows.map(({ median }) => median ?? 0));
+  if (rows.length < 2 || largest === 0) return withoutBars;
+  const free = COLUMNS - COLUMN_GAP.length - Math.max(...withoutBars.split('\n').map(measureColumns));
+  const width = Math.min(BAR_WIDTH.max, Math.max(BAR_WIDTH.min, free));
+  return layOut([
+    ...columns,
+    { heading: 'median', format: ({ median }) => drawBar(width * ((median ?? 0) / largest)) },
+  ]);
+}
+
+/** Draws a bar of this many columns. Only a length of 0 is invisible. */
+function drawBar(length: number): string {
+  const eighths = Math.ceil(8 * length);
+  return '█'.repeat(Math.floor(eighths / 8)) + (EIGHTHS[eighths % 8] ?? '');
+}

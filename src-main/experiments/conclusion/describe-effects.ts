@@ -1,0 +1,121 @@
+/** Puts the effects of a grid's parameters into sentences. */
+import { formatList } from '../../text/words.ts';
+import { describeGridPoint } from '../model/grid-point-names.ts';
+import { mean } from '../statistics/quantiles.ts';
+import { exceeds, type Effect, type Sweep } from './find-effects.ts';
+import type { MeasureWording } from './measure-wording.ts';
+import type { KnownRow, Row } from './rows.ts';
+
+type AffectedSweep = Sweep & { readonly effect: Effect };
+
+/** A longer list of names is replaced by their number. */
+const NAMES_MAX = 3;
+/** A measure that hardly varies makes any difference significant. One this small does not decide which row is best. */
+const TIE_RATIO_MAX = 1.02;
+
+/** Describes the largest effect of each parameter, starting with the strongest. Empty if no sweep has an effect. */
+export function describeEffects(sweeps: readonly Sweep[], words: MeasureWording): string[] {
+  const affected = sweeps
+    .filter((sweep): sweep is AffectedSweep => sweep.effect !== null)
+    .sort((one, other) => getSize(other.effect) - getSize(one.effect));
+  if (affected.length === 0) return [];
+  return [...new Set([...affected, ...sweeps].map(({ parameter }) => parameter))].map((parameter, at) => {
+    const largest = affected.find((sweep) => sweep.parameter === parameter);
+    if (largest === undefined) return `No effect of ${parameter} was found.`;
+    const others = sweeps.filter((sweep) => sweep.parameter === parameter && sweep !== largest);
+    const fixed = describeGridPoint({ labels: largest.fixed });
+    const effect = describeEffect(largest, words, at === 0 ? `median ${words.noun}` : 'median');
+    return `${fixed === '' ? 'The' : `For ${fixed}, the`} ${effect}${describeOtherSweeps(largest, others)}.`;
+  });
+}
+
+/** Returns a number that orders effects by the ratio of their medians. */
+function getSize({ kind, low, high }: Effect): number {
+  return kind === 'tendency' ? 0 : 1 - low.median / high.median;
+}
+
+function describeEffect(sweep: AffectedSweep, words: MeasureWording, subject: string): string {
+  const {
+    parameter,
+    rows,
+    effect: { kind, low, high },
+  } = sweep;
+  const [lowName, highName] = [nameRow(low, parameter), nameRow(high, parameter)];
+  if (kind === 'rise' || kind === 'fall') {
+    const [lowEnd, highEnd] = [low, high].map(
+      ({ median, labels }) => `${words.format(median)} at ${labels[parameter]}`,
+    );
+    return kind === 'rise'
+      ? `${subject} rose with ${parameter}, from ${lowEnd} to ${highEnd}`
+      : `${subject} fell with increasing ${parameter}, from ${highEnd} to ${lowEnd}`;
+  }
+  if (kind === 'tendency') {
+    const [highMean, lowMean] = [mean(high.values), mean(low.values)];
+    const means = Number.isFinite(highMean + lowMean)
+      ? `, means ${words.format(highMean)} and ${words.format(lowMean)}`
+      : '';
+    return `${words.noun} tended to be ${words.adjectives.higher} with ${highName} than with ${lowName} (medians ${words.format(high.median)} and ${words.format(low.median)}${means})`;
+  }
+  if (rows.length > 2) return `${subject} was ${describeExtremes(sweep, words)}`;
+  const { size, link } = words.compare(high.median, low.median);
+  return `${subject} was ${size} with ${highName} ${link} with ${lowName} (${words.format(high.median)} against ${words.format(low.median)})`;
+}
+
+/** Names the best row with those that are tied with it. If all rows but one are tied, it names that one. */
+function describeExtremes(
+  { parameter, rows, effect: { low, high } }: AffectedSweep,
+  words: MeasureWording,
+): string {
+  const quote = (row: KnownRow): string => `${nameRow(row, parameter)} (${words.format(row.median)})`;
+  const between = rows.filter((row) => row !== low && row !== high);
+  const isTie = (higher: KnownRow, lower: KnownRow): boolean =>
+    higher.median <= TIE_RATIO_MAX * lower.median || !exceeds(higher, lower);
+  const lowTies = between.filter((row) => isTie(row, low));
+  const highTies = between.filter((row) => isTie(high, row));
+  const [bestTies, worstTies] = words.isHigherBetter ? [highTies, lowTies] : [lowTies, highTies];
+  const ties = worstTies.length === 0 && 2 * bestTies.length > between.length ? worstTies : bestTies;
+  const { size, link } = words.compare(high.median, low.median);
+  const names =
+    ties.length > NAMES_MAX
+      ? `${ties.length} others`
+      : formatList(
+          ties.map((row) => nameRow(row, parameter)),
+          'or',
+        );
+  const tied = ties.length === 0 ? '' : `, but not clearly different with ${names}`;
+  return ties === lowTies
+    ? `${words.adjectives.lowest} with ${quote(low)}${tied}, and ${size} with ${quote(high)}`
+    : `${words.adjectives.highest} with ${quote(high)}, ${size} ${link} with ${quote(low)}${tied && `; ${names} may be as ${words.adjectives.high}`}`;
+}
+
+/** Says whether the two rows of an effect are in the same order for the other values of the other parameters. */
+function describeOtherSweeps(
+  { parameter, effect: { low, high } }: AffectedSweep,
+  others: readonly Sweep[],
+): string {
+  const listOrdered = (higher: Row, lower: Row): Sweep[] =>
+    others.filter(({ rows, effect }) => {
+      const [one, other] = [higher, lower].map(({ labels }) =>
+        rows.find((row) => row.labels[parameter] === labels[parameter]),
+      );
+      return effect !== null && one !== undefined && other !== undefined && exceeds(one, other);
+    });
+  const name = (sweeps: readonly Sweep[]): string => {
+    const [first = '', ...more] = Object.keys(sweeps[0]?.fixed ?? {});
+    return more.length > 0 || sweeps.length > NAMES_MAX
+      ? `${sweeps.length} of the ${others.length} other settings of ${formatList([first, ...more])}`
+      : formatList(sweeps.map(({ fixed }) => describeGridPoint({ labels: fixed }))).replaceAll(
+          ` ${first} = `,
+          ' ',
+        );
+  };
+  const [same, reversed] = [listOrdered(high, low), listOrdered(low, high)];
+  const unaffected = others.filter(({ effect }) => effect === null);
+  if (reversed.length > 0) return `; the direction was reversed for ${name(reversed)}`;
+  if (unaffected.length > 0) return `; no effect was found for ${name(unaffected)}`;
+  return same.length > 0 ? `; the direction was the same for ${name(same)}` : '';
+}
+
+function nameRow({ labels }: Row, parameter: string): string {
+  return describeGridPoint({ labels: { [parameter]: labels[parameter] ?? '' } });
+}

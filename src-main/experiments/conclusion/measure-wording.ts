@@ -1,0 +1,48 @@
+import { formatEstimate } from '../../text/amounts.ts';
+import { formatMeasureAmount, roundMeasure } from '../model/measure-amounts.ts';
+import type { MeasureTitleAndUnit } from '../model/results.ts';
+
+const OF_TIME = { high: 'long', higher: 'longer', highest: 'longest', lowest: 'shortest' } as const;
+const OF_AMOUNT = { high: 'high', higher: 'higher', highest: 'highest', lowest: 'lowest' } as const;
+const NOUN_PREFIXES: Readonly<Record<string, string>> = {
+  count: 'number of ',
+  bytes: 'number of ',
+  '%': 'share of ',
+};
+
+/** The words with which sentences name a measure and compare its values. */
+export class MeasureWording {
+  /** The title within a sentence: `time to elect a new leader`, `number of leader changes`, `p99 write latency`. */
+  readonly noun: string;
+  readonly adjectives: typeof OF_TIME | typeof OF_AMOUNT;
+  readonly isHigherBetter: boolean;
+  readonly #unit: string;
+
+  constructor({ id, title, unit }: MeasureTitleAndUnit) {
+    const name = title
+      .replace(/^./, (first) => first.toLowerCase())
+      .replace(/, median$/, '')
+      .replace(/(.*), 99th percentile$/, 'p99 $1');
+    this.noun = `${NOUN_PREFIXES[unit] ?? ''}${name}`;
+    this.adjectives = unit === 'ms' ? OF_TIME : OF_AMOUNT;
+    this.isHigherBetter = id === 'throughput' || id === 'toleratedFailures';
+    this.#unit = unit === 'count' ? '' : unit;
+  }
+
+  format(value: number): string {
+    return formatMeasureAmount(value, this.#unit);
+  }
+
+  /**
+   * Compares two values as they are shown, so that a reader can check the result: `45% longer` with the link `than`,
+   * or `2.1 times as long` with the link `as`.
+   */
+  compare(high: number, low: number): { size: string; link: string } {
+    const ratio = roundMeasure(high, this.#unit) / roundMeasure(low, this.#unit);
+    const { higher } = this.adjectives;
+    if (!Number.isFinite(ratio)) return { size: higher, link: 'than' };
+    if (ratio >= 2) return { size: `${formatEstimate(ratio)} times as ${this.adjectives.high}`, link: 'as' };
+    const percent = ratio < 1.01 ? 'less than 1' : Math.round(100 * (ratio - 1));
+    return { size: `${percent}% ${higher}`, link: 'than' };
+  }
+}

@@ -1,0 +1,110 @@
+/** Sums up one measure of an experiment. */
+import { formatInteger } from '../../text/amounts.ts';
+import { formatList, pluralize } from '../../text/words.ts';
+import { describeGridPoint } from '../model/grid-point-names.ts';
+import type { MeasureTitleAndUnit } from '../model/results.ts';
+import { describeEffects } from './describe-effects.ts';
+import { findEffects } from './find-effects.ts';
+import { MeasureWording } from './measure-wording.ts';
+import { hasMedian, type KnownRow, type Row } from './rows.ts';
+
+/** If the medians are further apart than this factor, "no difference" is more likely to mean "too few trials". */
+const SIMILAR_RATIO_MAX = 1.2;
+
+/** Returns the answer, followed by a sentence about the trials that timed out or gave no value, if any did. */
+export function writeConclusion(
+  all: readonly Row[],
+  measure: MeasureTitleAndUnit,
+  isComplete: boolean,
+): string {
+  const rows = omitConstantLabels(all);
+  const words = new MeasureWording(measure);
+  const known = rows.filter(hasMedian);
+  const unknown = rows.filter((row) => !hasMedian(row));
+  const sweeps = isComplete ? findEffects(known) : [];
+  const effects = describeEffects(sweeps, words);
+  const isAmongOthers = known.length > 1 && unknown.length > 0;
+  return [
+    ...(effects.length > 0
+      ? effects
+      : [describeMedians(known, words, { isComplete, isTested: sweeps.length > 0, isAmongOthers })]),
+    describeIncompleteTrials(
+      unknown,
+      known.length === 0
+        ? ''
+        : `, so ${unknown.length > 1 ? 'those are' : 'that configuration is'} not compared`,
+    ),
+    describeIncompleteTrials(
+      known.filter(({ timedOut, missing }) => timedOut + missing > 0),
+      describeTreatment(known, words),
+    ),
+  ]
+    .filter(Boolean)
+    .join(' ');
+}
+
+function omitConstantLabels(rows: readonly Row[]): Row[] {
+  return rows.map((row) => ({
+    ...row,
+    labels: Object.fromEntries(
+      Object.entries(row.labels).filter(([name, value]) => rows.some(({ labels }) => labels[name] !== value)),
+    ),
+  }));
+}
+
+function describeMedians(
+  rows: readonly KnownRow[],
+  words: MeasureWording,
+  { isComplete, isTested, isAmongOthers }: { isComplete: boolean; isTested: boolean; isAmongOthers: boolean },
+): string {
+  const rising = rows.toSorted((one, other) => one.median - other.median);
+  const [low, high] = [rising[0], rising.at(-1)];
+  const subject = `${isComplete ? 'The' : 'So far, the'} median ${words.noun}`;
+  if (low === undefined || high === undefined) return `${subject} is unknown.`;
+  const quote = (row: KnownRow): string =>
+    [words.format(row.median), describeGridPoint(row)].filter(Boolean).join(' with ');
+  if (low === high) return `${subject} was ${quote(low)}.`;
+  if (!isTested) return `${subject} ranged from ${quote(low)} to ${quote(high)}.`;
+  const names =
+    rows.length === 2
+      ? formatList(rows.map(describeGridPoint))
+      : `${isAmongOthers ? '' : 'the '}${rows.length} ${isAmongOthers ? 'of the ' : ''}configurations`;
+  const medians = [...new Set([low, high].map(({ median }) => words.format(median)))].join(' to ');
+  const doubt =
+    high.median > SIMILAR_RATIO_MAX * low.median
+      ? ' There are too few trials to distinguish that spread from chance.'
+      : '';
+  return `No difference was found between ${names}: the median ${words.noun} was ${medians}.${doubt}`;
+}
+
+function describeIncompleteTrials(rows: readonly Row[], consequence: string): string {
+  if (rows.length === 0) return '';
+  const sum = (field: 'trials' | 'timedOut' | 'missing'): number =>
+    rows.reduce((total, row) => total + row[field], 0);
+  const outcomes = [sum('timedOut') > 0 && 'timed out', sum('missing') > 0 && 'gave no value']
+    .filter(Boolean)
+    .join(' or ');
+  const where = describePlaces(rows);
+  return `${where && `With ${where}, `}${formatInteger(sum('timedOut') + sum('missing'))} of ${pluralize(sum('trials'), 'trial')} ${outcomes}${consequence}.`;
+}
+
+/** Names up to two rows. More are counted, and named by the values that they share. */
+function describePlaces(rows: readonly Row[]): string {
+  if (rows.length <= 2) return rows.map(describeGridPoint).join(' and with ');
+  const shared = Object.entries(rows[0]?.labels ?? {}).filter(([name, value]) =>
+    rows.every(({ labels }) => labels[name] === value),
+  );
+  return [`${rows.length} configurations`, describeGridPoint({ labels: Object.fromEntries(shared) })]
+    .filter(Boolean)
+    .join(' of ');
+}
+
+/** Says how the incomplete trials of these rows enter their medians. */
+function describeTreatment(rows: readonly KnownRow[], words: MeasureWording): string {
+  const treatments = [
+    rows.some(({ seenTo }) => seenTo < Infinity) &&
+      `a timeout counts as the ${words.adjectives.highest} value`,
+    rows.some(({ values, trials }) => values.length < trials) && 'a trial without a value is left out',
+  ].filter(Boolean);
+  return treatments.length === 0 ? '' : `; ${treatments.join(', and ')}`;
+}

@@ -1,0 +1,27 @@
+/** Names grid points in charts and sentences. */
+import type { GridPointResults } from './results.ts';
+
+type Labelled = Pick<GridPointResults, 'labels'>;
+
+/** Returns the title of a grid point in a chart, such as `150–300 ms` for a timeout range. */
+export function formatGridPointTitle({ labels }: Labelled): string {
+  const values = Object.entries(labels).map(([parameter, value]) => {
+    const [, from, to] = (parameter === 'range' && /^([\d.]+)-([\d.]+)$/.exec(String(value))) || [];
+    return from === undefined || to === undefined ? String(value) : `${from}–${to} ms`;
+  });
+  return values.length === 0 ? 'all trials' : values.join(' · ');
+}
+
+/** Names a grid point within a sentence: `the range 150–300 ms`, `etcd`, `raft (nodes = 5)`. */
+export function describeGridPoint({ labels }: Labelled): string {
+  const words: string[] = [];
+  const numbers: string[] = [];
+  for (const [name, value] of Object.entries(labels)) {
+    const title = formatGridPointTitle({ labels: { [name]: value } });
+    if (name === 'range') words.push(`the range ${title}`);
+    else if (/^(\d|true$|false$)/.test(title)) numbers.push(`${name} = ${title}`);
+    else words.push(title.includes(',') ? `"${title}"` : title);
+  }
+  const [named, numbered] = [words.join(', '), numbers.join(', ')];
+  return named && numbered ? `${named} (${numbered})` : named || numbered;
+}

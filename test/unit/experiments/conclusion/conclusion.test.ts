@@ -1,0 +1,97 @@
+import { describe, expect, it } from 'vitest';
+import { findReferencePoint } from '../../../../src-main/experiments/conclusion/rows.ts';
+import { conclude } from './conclude.ts';
+
+/** 21 values within 10% of their median. */
+const around = (median) => Array.from({ length: 21 }, (_, at) => (median * (90 + at)) / 100);
+const repeat = (length, reading) => Array.from({ length }, () => reading);
+const sweep = (name, medians, fixed = {}) =>
+  Object.entries(medians).map(([label, median]) => [{ ...fixed, [name]: label }, around(median)]);
+
+describe('the conclusion', () => {
+  it.each([
+    [{ a: 100 }, 'The median time was 100 ms.'],
+    [{ a: 145, b: 100 }, 'The median time was 45% longer with a than with b (145 ms against 100 ms).'],
+    [{ a: 100, b: 101 }, 'No difference was found between a and b: the median time was 100 ms to 101 ms.'],
+    [{ a: 200, b: 100, c: 300 }, 'shortest with b (100 ms), and 3 times as long with c (300 ms).'],
+    [{ a: 101, b: 100, c: 300, d: 200 }, 'shortest with b (100 ms), but not clearly different with a,'],
+    [{ a: 101, b: 100, c: 300, d: 102 }, 'longest with c (300 ms), 3 times as long as with b (100 ms).'],
+    [{ '1s': 300, '0ms': 100, '500ms': 200 }, 'rose with x, from 100 ms at 0ms to 300 ms at 1s.'],
+    [{ '0%': 300, '5%': 200, '10%': 100 }, 'fell with increasing x, from 300 ms at 0% to 100 ms at 10%.'],
+    [{ 1: 200, 2: 100, 3: 300 }, 'shortest with x = 2'],
+  ])('for the medians %o says "%s"', (medians, text) => {
+    expect(conclude(sweep('x', medians))).toContain(text);
+  });
+
+  it('names the highest throughput first', () => {
+    const measure = { id: 'throughput', title: 'Write throughput', unit: 'per second' };
+    expect(conclude(sweep('x', { a: 100, b: 300, c: 200 }), measure)).toMatch(
+      /^The median write throughput was highest with b \(300 per second\)/,
+    );
+  });
+
+  it.each([
+    [{ 1: 100, 2: 200, 3: 400 }, 'the direction was the same for b. No effect of kind was found.'],
+    [{ 1: 300, 2: 200, 3: 150 }, 'the direction was reversed for b.'],
+    [{ 1: 200, 2: 200, 3: 200 }, 'no effect was found for b.'],
+  ])('says whether a trend also holds for %o', (medians, text) => {
+    const conclusion = conclude([
+      ...sweep('x', { 1: 100, 2: 200, 3: 400 }, { kind: 'a' }),
+      ...sweep('x', medians, { kind: 'b' }),
+    ]);
+    expect(conclusion).toContain(
+      `For a, the median time rose with x, from 100 ms at 1 to 400 ms at 3; ${text}`,
+    );
+  });
+
+  it.each([
+    ['timed out', [1, 2, ...repeat(19, { atLeast: 9_000 })], '19 of 21 trials timed out'],
+    ['gave no value', [1, 2, ...repeat(19, null)], '19 of 21 trials gave no value'],
+    [
+      'were cut off below the median',
+      [...around(500), ...repeat(19, { atLeast: 1 })],
+      '19 of 40 trials timed out',
+    ],
+  ])('does not compare with a row whose trials %s', (_, readings, text) => {
+    expect(conclude([[{ x: 'a' }, readings], ...sweep('x', { b: 100 })])).toBe(
+      `The median time was 100 ms with b. With a, ${text}, so that configuration is not compared.`,
+    );
+    const read = (point) => [readings, around(100)][point].map((time) => ({ readings: { time } }));
+    expect(findReferencePoint([0, 1], read, 'time')).toBe(1);
+  });
+
+  it('counts timeouts against a row whose other trials are as fast', () => {
+    const rows = [
+      [{ x: 'a' }, [...around(100), ...repeat(19, { atLeast: 9_000 })]],
+      ...sweep('x', { b: 100 }),
+    ];
+    expect(conclude(rows)).toMatch(
+      /longer with a than with b.* With a, 19 of 40 trials timed out; a timeout counts as the longest/,
+    );
+  });
+
+  it('finds a difference that equal medians hide', () => {
+    const rows = [
+      [{ x: 'a' }, repeat(40, 0)],
+      [{ x: 'b' }, [...repeat(24, 0), ...repeat(16, 5)]],
+    ];
+    expect(conclude(rows, { title: 'Leader changes', unit: 'count' })).toBe(
+      'The number of leader changes tended to be higher with b than with a (medians 0 and 0, means 2 and 0).',
+    );
+  });
+
+  it('does not pass too few trials for equality', () => {
+    expect(
+      conclude([
+        [{ x: 'a' }, [1, 2]],
+        [{ x: 'b' }, [100, 200]],
+      ]),
+    ).toContain('too few trials');
+  });
+
+  it('tests nothing until the experiment is complete', () => {
+    expect(conclude(sweep('x', { a: 100, b: 300 }), { isComplete: false })).toBe(
+      'So far, the median time ranged from 100 ms with a to 300 ms with b.',
+    );
+  });
+});
