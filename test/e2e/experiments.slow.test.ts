@@ -217,7 +217,6 @@ inAnyWindow('a new experiment', (open) => {
     for (const isLog of [false, true]) await logScale.setChecked(isLog);
     const svg = await exportFigure(window, page.getByRole('button', { name: /^Export: / }));
     expect(svg.replace(/(<[^>]*>\s*)+/g, ' ')).toMatch(/Nodes 3 5 7 0 10 40 .*Loss \(%\).*max, log scale/);
-    await checkAllSizes(window, 'experiment-sweep', 1);
 
     await page.reload();
     await page

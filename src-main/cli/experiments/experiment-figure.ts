@@ -166,7 +166,9 @@ export function writeFigure(
   printProgress(`Wrote the figure to ${file} and its data to ${dataFile}.`);
   if (Object.keys(results.figureChoice).length > 0) {
     const chart = x === undefined ? kind : `${chooseStatistic(results.quantiles, choice)} against ${x}`;
-    printProgress(`The figure (${measure}, ${chart}) follows the choice that is saved with the results.`);
+    printProgress(
+      `Options that you left out come from the choice saved with the results (drawn: ${measure}, ${chart}).`,
+    );
   }
   if (choice[xField] === 'log' && figure.scales?.x !== 'log') printWarning(LOG_SCALE_REFUSAL);
   try {
