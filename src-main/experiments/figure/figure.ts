@@ -100,6 +100,13 @@ export function renderFigureCsv({ kind, xLabel, yLabel, series, categories = [] 
 }
 
 /** Other tools parse the CSV headers, so a measure keeps the title that it had in earlier releases. */
+const CSV_TITLES = Object.entries({
+  'Terms with two or more candidates and no winner': 'Split votes',
+  'Outage after the loss of the leader': 'Leaderless time',
+  'Time that clients waited': 'Client downtime',
+  'Time until a new request succeeds': 'Time until a new request is served after the crash',
+});
+
 function toCsvHeader(label: string): string {
-  return label.replace('Terms with two or more candidates and no winner', 'Split votes');
+  return CSV_TITLES.reduce((header, [title, released]) => header.replace(title, released), label);
 }

@@ -54,7 +54,9 @@ it(
       expect(restoreNs).toBeGreaterThan(0.95e9);
       expect(read(`SELECT count(*) FROM event WHERE source = 'n4'`)).toBe(0);
       expect(read(`SELECT source FROM event WHERE body ->> '$.reasonCode' = 'disk-stalled'`)).toBe('n1');
-      expect(read(`SELECT group_concat(type ORDER BY from_ns) FROM fault`)).toBe('slow-restore,kill,slow-disk');
+      expect(read(`SELECT group_concat(type ORDER BY from_ns) FROM fault`)).toBe(
+        'slow-restore,kill,slow-disk',
+      );
     } finally {
       trace.close();
     }
