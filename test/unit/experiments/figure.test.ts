@@ -258,6 +258,7 @@ describe('the choice of a figure', () => {
 it.each([
   ['leaderless', 'Leaderless time'],
   ['downtime', 'Client downtime'],
+  ['clusterMessages', 'Messages in the whole cluster'],
   ['outage', 'Time until a new request is served after the crash'],
 ])('keeps the released CSV header of %s', (id, header) => {
   const figure = { ...figureOf('parameter', ROWS), yLabel: MEASURES_BY_ID.get(id).title };
