@@ -40,7 +40,11 @@ export function formatExperimentTable(
       heading: name,
       format: ({ labels }) => String(labels[name]),
     })),
-    { heading: unit === '' ? 'median' : `median (${unit})`, format: ({ median }) => format(median) },
+    {
+      heading: unit === '' ? 'median' : `median (${unit})`,
+      format: ({ median, medianAtLeast }) =>
+        median === null && medianAtLeast !== null ? `≥ ${format(Math.floor(medianAtLeast))}` : format(median),
+    },
     createColumn('95% interval', ({ medianFrom, medianTo }) =>
       formatConfidenceInterval({ from: medianFrom, to: medianTo }, format),
     ),

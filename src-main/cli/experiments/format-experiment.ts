@@ -20,6 +20,7 @@ import { pluralize } from '../../text/words.ts';
 import { formatAnswer } from '../format-answer.ts';
 import { formatExperimentDetails } from './format-experiment-details.ts';
 import { formatExperimentTable } from './format-experiment-table.ts';
+import { getSortedValuesIncludingTimeouts } from '../../experiments/trials/values.ts';
 
 export interface TextRequest {
   /** The index of the grid point that `--against` names. */
@@ -58,7 +59,13 @@ export function formatExperiment(
     `${describeMethod(experiment, points)} ${isUnsafe ? '' : describeSafety(points)}`,
   ];
   return formatAnswer({
-    sentences: [...(isUnsafe ? [describeSafety(points)] : []), writeConclusion(rows, measure, true)],
+    sentences: [
+      ...(isUnsafe ? [describeSafety(points)] : []),
+      ...(experiment.measures.includes('lostWrites')
+        ? points.flatMap((point, at) => describeLostWrites(point, read(chosen[at] ?? 0)))
+        : []),
+      writeConclusion(rows, measure, true),
+    ],
     table: formatExperimentTable(rows, measure, { quantiles, showsDifference: against !== undefined }),
     caveats: caveats.filter((one) => typeof one === 'string'),
     details: showsDetails ? formatExperimentDetails(experiment, { points, reference }) : [],
@@ -72,6 +79,16 @@ export function formatExperiment(
           ]),
     ],
   });
+}
+
+function describeLostWrites(point: GridPointSummary, trials: readonly TrialResult[]): string[] {
+  const count = getSortedValuesIncludingTimeouts(trials, 'lostWrites').filter((lost) => lost > 0).length;
+  const where = describeGridPoint(point);
+  return count === 0
+    ? []
+    : [
+        `Acknowledged writes were lost in ${count} of ${pluralize(trials.length, 'trial')}${where && ` with ${where}`}.`,
+      ];
 }
 
 function describeMethod(
@@ -92,24 +109,22 @@ function describeMethod(
 /** Returns each warning once, after the rows to which it applies. */
 function listWarnings(points: readonly GridPointSummary[]): string[] {
   const all = points.flatMap((point) =>
-    listPointWarnings(point).map((text) => ({ text, name: Object.values(point.labels).join(', ') })),
+    listPointWarnings(point).map((text) => ({ text, name: describeGridPoint(point) })),
   );
   return [...Map.groupBy(all, ({ text }) => text)].map(([text, some]) => {
     const where =
       some.length === points.length
         ? points.length > 1
-          ? 'Every row'
+          ? 'In every row'
           : 'Warning'
-        : `Row ${some.map(({ name }) => name).join(' and row ')}`;
+        : `With ${some.map(({ name }) => name).join(', and also with ')}`;
     return `${where}: ${text.replace(/\.$/, '')}.`;
   });
 }
 
 function listPointWarnings(point: GridPointSummary): string[] {
-  const { failed, failure, noise, medianNotWithin, trials, figures } = point;
-  const lostWrites = figures['lostWrites']?.max ?? 0;
+  const { failed, failure, noise, medianNotWithin, trials } = point;
   return [
-    lostWrites > 0 && `a trial lost ${pluralize(lostWrites, 'acknowledged write')}`,
     failed > 0 &&
       `${failed} of the trials gave no result: ${failure ?? 'the steps finished, but the measured event did not occur'}`,
     ...describeUnmetExpectations(point),

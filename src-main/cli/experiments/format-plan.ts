@@ -12,6 +12,7 @@ import {
 } from '../../explain/plan/describe-plan.ts';
 import { formatAnswer, formatBullets, wrapSentences } from '../format-answer.ts';
 import { formatTextTable } from '../table.ts';
+import { pluralize } from '../../text/words.ts';
 
 export function formatPlan(plan: Plan, showsDetails: boolean): string {
   const { caveats, decision, setting, effects, explanation, row } = plan.recommendation;
@@ -27,7 +28,12 @@ export function formatPlan(plan: Plan, showsDetails: boolean): string {
     recommended.isGivenLayout &&
     shown.every((one) => one.isDefault || !one.isRequested);
   // A faster row above the recommended one raises the question why it was not chosen.
-  const isBrief = keepsDefaults === true && shown[0] === recommended && caveats.length === 0 && !showsDetails;
+  const isBrief =
+    keepsDefaults === true &&
+    plan.stallMs === null &&
+    shown[0] === recommended &&
+    caveats.length === 0 &&
+    !showsDetails;
   return formatAnswer({
     sentences: [
       recommended ? decision : `No setting of ${system} can be recommended. ${decision}`,
@@ -43,6 +49,11 @@ export function formatPlan(plan: Plan, showsDetails: boolean): string {
           ({ isRequested, problems }) => isRequested && !effects.join().includes(problems.join(' ')),
         ),
       ),
+      ...(recommended && recommended.failoverMs.p99 === null
+        ? [
+            `The failover times are rough, because a row has only ${pluralize(recommended.trials, 'simulated crash', 'simulated crashes')}.`,
+          ]
+        : []),
       `The plan rests on a model of ${system} without CPU starvation, packet loss or jitter.`,
       ...(setting === null || isBrief ? [] : [setting.instructions]),
     ],

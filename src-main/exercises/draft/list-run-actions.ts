@@ -41,6 +41,7 @@ type Operator = Extract<TraceEvent, { kind: 'operator' }>;
 /** Commands that do nothing to the cluster. */
 const NOT_ACTIONS: ReadonlySet<string> = new Set<RunAnnotation['kind'] | 'stop-at-finding'>([
   'wait',
+  'zero-fault',
   'end',
   'stable-phase',
   'fork',

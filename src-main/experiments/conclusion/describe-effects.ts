@@ -13,15 +13,24 @@ const NAMES_MAX = 3;
 /** A measure that hardly varies makes any difference significant. One this small does not decide which row is best. */
 const TIE_RATIO_MAX = 1.02;
 
-/** Describes the largest effect of each parameter, starting with the strongest. Empty if no sweep has an effect. */
-export function describeEffects(sweeps: readonly Sweep[], words: MeasureWording): string[] {
+/**
+ * Describes the largest effect of each parameter, starting with the strongest. Empty if no sweep has an effect.
+ *
+ * @param isPartial True if the grid has rows without a median.
+ */
+export function describeEffects(
+  sweeps: readonly Sweep[],
+  words: MeasureWording,
+  isPartial: boolean,
+): string[] {
   const affected = sweeps
     .filter((sweep): sweep is AffectedSweep => sweep.effect !== null)
     .sort((one, other) => getSize(other.effect) - getSize(one.effect));
   if (affected.length === 0) return [];
   return [...new Set([...affected, ...sweeps].map(({ parameter }) => parameter))].map((parameter, at) => {
     const largest = affected.find((sweep) => sweep.parameter === parameter);
-    if (largest === undefined) return `No effect of ${parameter} was found.`;
+    if (largest === undefined)
+      return `No effect of ${parameter} was found${isPartial ? ' where the medians are known' : ''}.`;
     const others = sweeps.filter((sweep) => sweep.parameter === parameter && sweep !== largest);
     const fixed = describeGridPoint({ labels: largest.fixed });
     const effect = describeEffect(largest, words, at === 0 ? `median ${words.noun}` : 'median');
@@ -43,7 +52,8 @@ function describeEffect(sweep: AffectedSweep, words: MeasureWording, subject: st
   const [lowName, highName] = [nameRow(low, parameter), nameRow(high, parameter)];
   if (kind === 'rise' || kind === 'fall') {
     const [lowEnd, highEnd] = [low, high].map(
-      ({ median, labels }) => `${words.format(median)} at ${labels[parameter]}`,
+      ({ median, labels }) =>
+        `${words.format(median)} at ${/\d$/.test(String(labels[parameter])) ? `${parameter} = ` : ''}${labels[parameter]}`,
     );
     return kind === 'rise'
       ? `${subject} rose with ${parameter}, from ${lowEnd} to ${highEnd}`
@@ -110,7 +120,7 @@ function describeOtherSweeps(
         );
   };
   const [same, reversed] = [listOrdered(high, low), listOrdered(low, high)];
-  const unaffected = others.filter(({ effect }) => effect === null);
+  const unaffected = others.filter(({ effect, isPartial }) => effect === null && !isPartial);
   if (reversed.length > 0) return `; the direction was reversed for ${name(reversed)}`;
   if (unaffected.length > 0) return `; no effect was found for ${name(unaffected)}`;
   return same.length > 0 ? `; the direction was the same for ${name(same)}` : '';

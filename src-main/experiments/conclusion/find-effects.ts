@@ -2,7 +2,7 @@
 import { listGridParameters } from '../figure/grid-parameters.ts';
 import { runKruskalWallisTest, runMannWhitneyTest } from '../statistics/distributions.ts';
 import { alignTimeouts } from '../trials/comparison.ts';
-import type { KnownRow, Row } from './rows.ts';
+import { hasMedian, type KnownRow, type Row } from './rows.ts';
 
 const SIGNIFICANCE_LEVEL = 0.05;
 
@@ -12,6 +12,8 @@ export interface Sweep {
   /** The values of the other parameters. */
   readonly fixed: Row['labels'];
   readonly rows: readonly KnownRow[];
+  /** True if rows without a median were left out. They may hide an effect. */
+  readonly isPartial: boolean;
   /** Null if chance can explain the differences between the rows. */
   readonly effect: Effect | null;
 }
@@ -27,25 +29,39 @@ export interface Effect {
   readonly high: KnownRow;
 }
 
-/** Returns every sweep that has at least two rows, with its effect. */
-export function findEffects(rows: readonly KnownRow[]): Sweep[] {
+/** Returns every sweep that has at least two rows with a median, with its effect. */
+export function findEffects(rows: readonly Row[]): Sweep[] {
   const sweeps = Object.keys(rows[0]?.labels ?? {}).flatMap((parameter) => {
     const getFixed = ({ labels: { [parameter]: _, ...fixed } }: Row): Row['labels'] => fixed;
     const groups = Map.groupBy(rows, (row) => JSON.stringify(getFixed(row)));
-    return [...groups.values()].flatMap((some) =>
-      some[1] === undefined ? [] : [{ parameter, fixed: getFixed(some[1]), rows: some }],
-    );
+    return [...groups.values()].flatMap((all) => {
+      const known = all.filter(hasMedian);
+      return known[1] === undefined
+        ? []
+        : [{ parameter, fixed: getFixed(known[1]), rows: known, isPartial: known.length < all.length }];
+    });
   });
   // Simulated sweeps share their seeds. Bonferroni's correction holds for dependent tests too.
   const level = SIGNIFICANCE_LEVEL / sweeps.length;
   return sweeps.map((sweep) => ({ ...sweep, effect: findEffect(sweep.rows, level) }));
 }
 
-/** True if the values of `one` are significantly larger. Call it only within a sweep that has an effect. */
+/**
+ * True if the values of `one` are significantly larger, whether the dropped trials are left out or count as the
+ * slowest. Call it only within a sweep that has an effect.
+ */
 export function exceeds(one: Row, other: Row): boolean {
-  const [ones = [], others = []] = alignTimeouts([one, other]);
-  const { larger, chance } = runMannWhitneyTest(ones, others);
-  return larger > 0.5 && chance < SIGNIFICANCE_LEVEL;
+  return [[one, other], [one, other].map(addDroppedTrials)].every((pair) => {
+    const [ones = [], others = []] = alignTimeouts(pair);
+    const { larger, chance } = runMannWhitneyTest(ones, others);
+    return larger > 0.5 && chance < SIGNIFICANCE_LEVEL;
+  });
+}
+
+function addDroppedTrials(row: Row): Row {
+  const values = new Float64Array(row.values.length + row.dropped).fill(Infinity);
+  values.set(row.values);
+  return { ...row, values };
 }
 
 function findEffect(rows: readonly KnownRow[], level: number): Effect | null {

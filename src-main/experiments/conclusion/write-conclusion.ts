@@ -11,7 +11,7 @@ import { hasMedian, type KnownRow, type Row } from './rows.ts';
 /** If the medians are further apart than this factor, "no difference" is more likely to mean "too few trials". */
 const SIMILAR_RATIO_MAX = 1.2;
 
-/** Returns the answer, followed by a sentence about the trials that timed out or gave no value, if any did. */
+/** Returns the answer, with a sentence about the trials that timed out or gave no value, if any did. */
 export function writeConclusion(
   all: readonly Row[],
   measure: MeasureTitleAndUnit,
@@ -21,22 +21,30 @@ export function writeConclusion(
   const words = new MeasureWording(measure);
   const known = rows.filter(hasMedian);
   const unknown = rows.filter((row) => !hasMedian(row));
-  const sweeps = isComplete ? findEffects(known) : [];
-  const effects = describeEffects(sweeps, words);
-  const isAmongOthers = known.length > 1 && unknown.length > 0;
+  const sweeps = isComplete ? findEffects(rows) : [];
+  const effects = describeEffects(sweeps, words, unknown.length > 0);
+  const omission = describeIncompleteTrials(
+    unknown,
+    known.length === 0
+      ? ''
+      : `, so ${unknown.length > 1 ? 'those are' : 'that configuration is'} not compared`,
+  );
+  const medians = describeMedians(known, words, {
+    isComplete,
+    isTested: sweeps.length > 0,
+    isAmongOthers: unknown.length > 0,
+  });
   return [
-    ...(effects.length > 0
-      ? effects
-      : [describeMedians(known, words, { isComplete, isTested: sweeps.length > 0, isAmongOthers })]),
-    describeIncompleteTrials(
-      unknown,
-      known.length === 0
-        ? ''
-        : `, so ${unknown.length > 1 ? 'those are' : 'that configuration is'} not compared`,
-    ),
+    // If the other rows are alike, the rows that did not finish are the finding.
+    ...(effects.length > 0 ? [...effects, omission] : [omission, medians]),
     describeIncompleteTrials(
       known.filter(({ timedOut, missing }) => timedOut + missing > 0),
       describeTreatment(known, words),
+    ),
+    describeTrials(
+      rows,
+      ({ unrecovered }) => unrecovered,
+      'ended during an outage, which counts only up to the last step',
     ),
   ]
     .filter(Boolean)
@@ -68,29 +76,47 @@ function describeMedians(
   const names =
     rows.length === 2
       ? formatList(rows.map(describeGridPoint))
-      : `${isAmongOthers ? '' : 'the '}${rows.length} ${isAmongOthers ? 'of the ' : ''}configurations`;
+      : `the ${isAmongOthers ? 'other ' : ''}${rows.length} configurations`;
   const medians = [...new Set([low, high].map(({ median }) => words.format(median)))].join(' to ');
   const doubt =
     high.median > SIMILAR_RATIO_MAX * low.median
-      ? ' There are too few trials to distinguish that spread from chance.'
+      ? ' There are too few results to distinguish that spread from chance.'
       : '';
   return `No difference was found between ${names}: the median ${words.noun} was ${medians}.${doubt}`;
 }
 
 function describeIncompleteTrials(rows: readonly Row[], consequence: string): string {
-  if (rows.length === 0) return '';
-  const sum = (field: 'trials' | 'timedOut' | 'missing'): number =>
-    rows.reduce((total, row) => total + row[field], 0);
-  const outcomes = [sum('timedOut') > 0 && 'timed out', sum('missing') > 0 && 'gave no value']
-    .filter(Boolean)
-    .join(' or ');
-  const where = describePlaces(rows);
-  return `${where && `With ${where}, `}${formatInteger(sum('timedOut') + sum('missing'))} of ${pluralize(sum('trials'), 'trial')} ${outcomes}${consequence}.`;
+  const outcomes = [
+    rows.some(({ timedOut }) => timedOut > 0) && 'timed out',
+    rows.some(({ missing }) => missing > 0) && 'gave no value',
+  ];
+  return describeTrials(
+    rows,
+    ({ timedOut, missing }) => timedOut + missing,
+    outcomes.filter(Boolean).join(' or ') + consequence,
+  );
 }
 
-/** Names up to two rows. More are counted, and named by the values that they share. */
+/** Says in which rows and how often something happened. Empty if it never did. */
+function describeTrials(all: readonly Row[], count: (row: Row) => number, event: string): string {
+  const rows = all.filter((row) => count(row) > 0);
+  if (rows.length === 0) return '';
+  const sum = (read: (row: Row) => number): number => rows.reduce((total, row) => total + read(row), 0);
+  const where = describePlaces(rows);
+  return `${where && `With ${where}, `}${formatInteger(sum(count))} of ${pluralize(
+    sum(({ trials }) => trials),
+    'trial',
+  )} ${event}.`;
+}
+
+/** Names up to three rows. More are counted, and named by the values that they share. */
 function describePlaces(rows: readonly Row[]): string {
-  if (rows.length <= 2) return rows.map(describeGridPoint).join(' and with ');
+  if (rows.length <= 3)
+    return formatList(
+      rows
+        .map(describeGridPoint)
+        .map((name) => (rows.length > 1 && name.includes(', ') ? `(${name})` : name)),
+    );
   const shared = Object.entries(rows[0]?.labels ?? {}).filter(([name, value]) =>
     rows.every(({ labels }) => labels[name] === value),
   );

@@ -50,6 +50,8 @@ interface FigureSource {
 
 interface Sample extends MeasureSample {
   readonly point: GridPointResults;
+  /** The number of trials without a value. */
+  readonly missing: number;
   readonly cutOff: number | undefined;
   readonly reached: number;
 }
@@ -67,7 +69,14 @@ export function buildFigure(kind: ExperimentFigureKind, source: FigureSource): F
     const [cutOff] = sortAscending([...open].flatMap((at) => own?.values[measure]?.[at] ?? []));
     const reached = sortAscending((own?.values[measure] ?? []).filter((value) => value !== null));
     const lowerBounds = own?.trials.length === own?.total ? reached : new Float64Array();
-    return { point, values: sortAscending(values ?? []), lowerBounds, cutOff, reached: reached.at(-1) ?? 0 };
+    return {
+      point,
+      values: sortAscending(values ?? []),
+      lowerBounds,
+      missing: (own?.trials.length ?? 0) - reached.length,
+      cutOff,
+      reached: reached.at(-1) ?? 0,
+    };
   });
   const { title = measure, unit = '' } = results.measures.find(({ id }) => id === measure) ?? {};
   const quantity = withUnit(title, unit);
@@ -231,10 +240,10 @@ function describeSamples(samples: readonly Sample[], { engine, systems }: Figure
     const open = values.filter((value) => value === Infinity).length;
     return open === 0 ? [] : [`${open} at ${formatGridPointTitle(point)}`];
   });
-  const empty = samples
-    .filter(({ values }) => values.length === 0)
-    .map(({ point }) => formatGridPointTitle(point));
+  const empty = samples.flatMap(({ point, missing }) =>
+    missing === 0 ? [] : [`${missing} at ${formatGridPointTitle(point)}`],
+  );
   const list = (heading: string, items: string[]): string =>
     items.length > 0 ? ` ${heading}: ${items.join(', ')}.` : '';
-  return `${count} ${trials} each.${list('Timed out', timedOut)}${list('No value', empty)}`;
+  return `${count} ${trials} each.${list('Timed out', timedOut)}${list('Trials without a value, left out', empty)}`;
 }

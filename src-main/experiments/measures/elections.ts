@@ -15,6 +15,7 @@ import type { QuorumSizes } from '../../trace/model/elections/quorums.ts';
 import { sumDurationsNs } from '../../trace/model/outages/outage-tracker.ts';
 import type { ElectionRow } from '../../trace/model/queries/rows.ts';
 import type { IncrementalMetricCollector, MeasuredValue } from './metric-collector.ts';
+import { ENDS_IN_OUTAGE } from '../model/results.ts';
 
 const NOTHING = {
   leaderless: null,
@@ -52,14 +53,16 @@ export class FailoverMetricsCollector implements IncrementalMetricCollector {
     else candidates.nodes.add(source);
   }
 
-  read(endNs: Nanoseconds): Record<keyof typeof NOTHING | 'leaderChanges' | 'unavailable', MeasuredValue> {
+  read(
+    endNs: Nanoseconds,
+  ): Record<keyof typeof NOTHING | 'leaderChanges' | 'unavailable' | typeof ENDS_IN_OUTAGE, MeasuredValue> {
+    const outages = this.#detector.outages(endNs);
     const elections = this.#detector.elections().length;
     return {
       ...this.#readFailover(endNs),
       leaderChanges: elections === 0 ? null : elections - 1,
-      unavailable: this.#detector.hasStarted
-        ? sumDurationsNs(this.#detector.outages(endNs), endNs) / 1e6
-        : null,
+      unavailable: this.#detector.hasStarted ? sumDurationsNs(outages, endNs) / 1e6 : null,
+      [ENDS_IN_OUTAGE]: Number(outages.some(({ toNs }) => toNs === null)),
     };
   }
 

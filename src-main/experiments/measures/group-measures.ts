@@ -6,11 +6,12 @@ import type { GroupOverview } from '../../trace/model/groups.ts';
 import { sumDurationsNs } from '../../trace/model/outages/outage-tracker.ts';
 import type { GroupMeasureId } from './definitions.ts';
 import type { MeasuredValue } from './metric-collector.ts';
+import { ENDS_IN_OUTAGE } from '../model/results.ts';
 
 export function computeGroupMeasures(
   overview: GroupOverview,
   { messages, writeLatencyMs }: Pick<GroupMeasures, 'messages' | 'writeLatencyMs'>,
-): Record<GroupMeasureId | 'unavailable', MeasuredValue> {
+): Record<GroupMeasureId | 'unavailable' | typeof ENDS_IN_OUTAGE, MeasuredValue> {
   const { outages, steps, unavailableShareMax, affected } = computeGroupOutages(overview);
   const shortest = Float64Array.from(outages, ({ durationNs }) => durationNs / 1e6).sort();
   const longest = Float64Array.from(outages, ({ toNs, durationNs }) =>
@@ -27,6 +28,7 @@ export function computeGroupMeasures(
   );
   return {
     unavailable: sumDurationsNs(withOutage, overview.endNs) / 1e6,
+    [ENDS_IN_OUTAGE]: Number(outages.some(({ toNs }) => toNs === null)),
     unavailableShare: 100 * unavailableShareMax,
     affectedRanges: affected,
     medianRecovery: recovery(0.5),

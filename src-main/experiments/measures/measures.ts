@@ -10,7 +10,7 @@ import { readQuorums, type QuorumSizes } from '../../trace/model/elections/quoru
 import { readCoverageTable } from '../../trace/coverage-rows.ts';
 import type { SqliteDatabase } from '../../trace/sqlite.ts';
 import type { Scenario } from '../../scenarios/scenario.ts';
-import { UNANSWERED_SHARE } from '../model/results.ts';
+import { ENDS_IN_OUTAGE, UNANSWERED_SHARE } from '../model/results.ts';
 import { FailoverMetricsCollector } from './elections.ts';
 import { adjustForMissingTraceData } from './evidence.ts';
 import type { IncrementalMetricCollector, MeasuredValue } from './metric-collector.ts';
@@ -267,6 +267,14 @@ export function listStoredValues(ids: readonly string[]): readonly string[] {
   return ids.some((id) => MEASURES_BY_ID.get(id)?.isWriteLatency) ? [...ids, UNANSWERED_SHARE] : ids;
 }
 
+/** Adds {@link ENDS_IN_OUTAGE} to the readings if their time in outages is only the part before the trial's end. */
+export function markOpenOutage(
+  readings: Record<string, MeasuredValue>,
+  all: Readonly<Record<string, MeasuredValue>>,
+): Record<string, MeasuredValue> {
+  return readings['unavailable'] && all[ENDS_IN_OUTAGE] ? { ...readings, [ENDS_IN_OUTAGE]: 1 } : readings;
+}
+
 /** Collects the requested measures for one trial. */
 export class MeasureCollector {
   /** The event kinds that must be passed to `feed`. */
@@ -313,11 +321,12 @@ export class MeasureCollector {
     if (failure !== null)
       for (const id of this.#ids) if (MEASURES_BY_ID.get(id)?.needsAllSteps) all[id] = null;
     const coverage = trace === undefined ? FULL_COVERAGE : readCoverageTable(trace);
-    return Object.fromEntries(
+    const readings = Object.fromEntries(
       this.#ids.map((id) => [
         id,
         adjustForMissingTraceData(id as OneGroupMeasureId, all[id] ?? null, coverage),
       ]),
     );
+    return markOpenOutage(readings, all);
   }
 }

@@ -14,7 +14,7 @@ import {
  */
 export const MEASURE_VIEWS_SQL = `CREATE TEMP VIEW trial_time AS SELECT
   coalesce(min(at_ns) FILTER (WHERE kind = 'operator' AND body ->> '$.command.kind' = 'end'), (SELECT duration_ns FROM run)) AS end_ns,
-  coalesce(max(at_ns) FILTER (WHERE kind = 'fault-started'), 0) AS calm_ns
+  coalesce(max(at_ns) FILTER (WHERE kind = 'fault-started' OR body ->> '$.command.kind' = 'zero-fault'), 0) AS calm_ns
 FROM event WHERE kind IN ('operator', 'fault-started');
 CREATE TEMP VIEW trial AS SELECT * FROM event WHERE at_ns <= (SELECT end_ns FROM trial_time);
 CREATE TEMP VIEW loss AS SELECT from_ns AS lost_ns, iif(to_ns <= end_ns, to_ns, NULL) AS to_ns, number

@@ -4,6 +4,7 @@ import { quantile, sortAscending } from '../../runtime/quantile.ts';
 import type { EventKind, Nanoseconds, TraceEvent } from '../../trace/model/events.ts';
 import { UNANSWERED_SHARE } from '../model/results.ts';
 import type { IncrementalMetricCollector, MeasuredValue } from './metric-collector.ts';
+import { parseRecordedCommand } from '../../trace/model/commands/parse-recorded-command.ts';
 
 interface Write {
   readonly isCompareAndSet: boolean;
@@ -17,7 +18,7 @@ interface Write {
 
 export class WriteMetricsCollector implements IncrementalMetricCollector {
   // `run-stopped` marks the end of a trial that has no `end` command.
-  readonly kinds = new Set<EventKind>(['invoke', 'complete', 'fault-started', 'run-stopped']);
+  readonly kinds = new Set<EventKind>(['invoke', 'complete', 'fault-started', 'operator', 'run-stopped']);
   /** Only the shutdown shows whether a write that is in flight at the last step gets an answer. */
   readonly needsShutdown = true;
   readonly #writes: Write[] = [];
@@ -25,7 +26,9 @@ export class WriteMetricsCollector implements IncrementalMetricCollector {
   #lastFaultNs: Nanoseconds = 0;
 
   feed(event: TraceEvent): void {
-    if (event.kind === 'fault-started') this.#lastFaultNs = event.atNs;
+    const isZeroFault =
+      event.kind === 'operator' && parseRecordedCommand(event.command)?.kind === 'zero-fault';
+    if (event.kind === 'fault-started' || isZeroFault) this.#lastFaultNs = event.atNs;
     else if (event.kind === 'invoke' && event.call !== 'get') {
       const write = {
         isCompareAndSet: event.call === 'cas',

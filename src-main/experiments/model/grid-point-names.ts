@@ -12,16 +12,19 @@ export function formatGridPointTitle({ labels }: Labelled): string {
   return values.length === 0 ? 'all trials' : values.join(' · ');
 }
 
+/** The parameters whose values, such as `etcd`, are clear without the parameter's name. */
+const SELF_EXPLANATORY: ReadonlySet<string> = new Set(['system', 'protocol', 'profile']);
+
 /** Names a grid point within a sentence: `the range 150–300 ms`, `etcd`, `raft (nodes = 5)`. */
 export function describeGridPoint({ labels }: Labelled): string {
   const words: string[] = [];
-  const numbers: string[] = [];
+  const assignments: string[] = [];
   for (const [name, value] of Object.entries(labels)) {
     const title = formatGridPointTitle({ labels: { [name]: value } });
     if (name === 'range') words.push(`the range ${title}`);
-    else if (/^(\d|true$|false$)/.test(title)) numbers.push(`${name} = ${title}`);
+    else if (!SELF_EXPLANATORY.has(name) || /^\d/.test(title)) assignments.push(`${name} = ${title}`);
     else words.push(title.includes(',') ? `"${title}"` : title);
   }
-  const [named, numbered] = [words.join(', '), numbers.join(', ')];
-  return named && numbered ? `${named} (${numbered})` : named || numbered;
+  const [named, assigned] = [words.join(', '), assignments.join(', ')];
+  return named && assigned ? `${named} (${assigned})` : named || assigned;
 }

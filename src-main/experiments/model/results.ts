@@ -18,6 +18,9 @@ export const TIMEOUT_COMPARISON_TRIALS = 200;
  */
 export const UNANSWERED_SHARE = 'unansweredShare';
 
+/** A trial that measures `unavailable` stores a 1 under this name if it ends during an outage. */
+export const ENDS_IN_OUTAGE = 'endsInOutage';
+
 export type TrialEngine = 'simulation' | 'process';
 export type ParameterValue = string | number | boolean;
 

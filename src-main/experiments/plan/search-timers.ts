@@ -85,6 +85,9 @@ export function searchTimers(inputs: PlanInputs, delays: Delays, members: number
       reason,
       describeMargin(inputs, delays, timers),
       ...(isEtcd ? describeStalls(inputs, timers, members) : []),
+      ...(!isEtcd && inputs.request.stallMs !== undefined
+        ? ['A disk stall causes no election, but writes wait for the whole stall, whatever the multiplier.']
+        : []),
     ],
   };
 }
@@ -155,7 +158,7 @@ function isBelowEtcdDefaults(timers: PlanTimers): boolean {
 function createDiskNeed({ slowFsyncMs }: PlanInputs, delays: Delays): Need {
   return {
     getDeficit: (timers) => DISK_MARGIN * slowFsyncMs - getToleratedFsyncMs(timers, delays),
-    clause: `has a margin of ${DISK_MARGIN} times over the disk`,
+    clause: `would work on a disk that is ${DISK_MARGIN} times as slow`,
     shortfall: `No setting has the usual margin of ${DISK_MARGIN} times over your slowest disk, so an election can fail. Use faster disks.`,
   };
 }

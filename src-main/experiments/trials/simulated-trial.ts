@@ -11,7 +11,7 @@ import { summarizeGroups } from '../../simulation/groups/summarize-groups.ts';
 import type { TraceEvent } from '../../trace/model/events.ts';
 import { openDatabase } from '../../trace/sqlite.ts';
 import { computeGroupMeasures } from '../measures/group-measures.ts';
-import { listStoredValues, requiresTrace, MeasureCollector } from '../measures/measures.ts';
+import { listStoredValues, markOpenOutage, requiresTrace, MeasureCollector } from '../measures/measures.ts';
 import { UNANSWERED_SHARE } from '../model/results.ts';
 import { createInitialNodeIds } from '../../scenarios/language/names.ts';
 import {
@@ -94,7 +94,8 @@ function readGroupMeasures(
     ...(failure !== null && { unavailable: null }),
     [UNANSWERED_SHARE]: writes.length === 0 ? null : unanswered.length / writes.length,
   };
-  return Object.fromEntries(Object.entries(all).filter(([id]) => listStoredValues(ids).includes(id)));
+  const stored = Object.entries(all).filter(([id]) => listStoredValues(ids).includes(id));
+  return markOpenOutage(Object.fromEntries(stored), all);
 }
 
 function createFeed(collector: MeasureCollector): (event: TraceEvent) => void {

@@ -51,7 +51,7 @@ function checkOutage(model: IncidentModel, { value, valueText }: WhatIfRow): Mod
   const { observed, skippedMs, source, isEndless } = model;
   const subject =
     source === 'scenario' ? 'The scenario' : `The model of this ${model.incident ? 'incident' : 'run'}`;
-  const gives = `${subject} gives ${valueText} of outage${isEndless ? ' until its end' : ''}`;
+  const gives = `${subject} gives ${valueText} of outage${isEndless ? ' before it stops' : ''}`;
   if (source === 'scenario')
     return { agrees: null, text: `${gives}. There is no real incident to compare that with.` };
   if (observed === null)

@@ -18,6 +18,7 @@ import { compareRuns, describeElections } from './compare-runs.ts';
 import { compareSamples } from './compare-samples.ts';
 import { isKnown, type IncidentModel } from './incident-model.ts';
 import { describeMissingRuns, listReadings, toRow, type Sample } from './samples.ts';
+import { ENDS_IN_OUTAGE } from '../model/results.ts';
 
 export interface Comparison {
   readonly model: IncidentModel;
@@ -83,13 +84,22 @@ export function judgeChange(sample: Sample, comparison: Comparison): Judgement |
     typicalSeed: unsafe[0]?.seed ?? row.typicalSeed,
     verdict: outcome === 'unclear' ? 'same' : outcome,
     verdictText: VERDICT_TEXTS[outcome],
-    effects: [...(model.isEndless ? [] : describeElections(baseline, sample)), ...effects],
+    effects: [
+      ...describeOpenOutages(sample),
+      ...(model.isEndless ? [] : describeElections(baseline, sample)),
+      ...effects,
+    ],
     price: helps ? (variant.price ?? describePrice(baseline.variant, variant, model)) : null,
     notes: notes.filter((one) => typeof one === 'string'),
     isWithinLimits: objection === undefined,
     flags: advice.flags,
   };
   return { change, sample, isMinor, dependsOn: objection?.dependsOn };
+}
+
+function describeOpenOutages({ trials }: Sample): string[] {
+  const open = listReadings(trials, ENDS_IN_OUTAGE).length;
+  return open === 0 ? [] : [`${open} of ${trials.length} runs ended during an outage`];
 }
 
 function listSampleNotes({ variant: { notes, options }, trials }: Sample): (string | false)[] {

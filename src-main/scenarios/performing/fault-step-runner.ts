@@ -54,8 +54,10 @@ export class FaultStepRunner {
   ): Promise<FaultId[]> {
     const ids: FaultId[] = [];
     // A fault of size zero resolves its targets too, so all grid points of a sweep draw the same random numbers.
-    for (const fault of await this.faultsOf(draft)) {
-      if (isZeroFault(fault, forMs)) continue;
+    const faults = await this.faultsOf(draft);
+    const injected = faults.filter((fault) => !isZeroFault(fault, forMs));
+    if (injected.length < faults.length) this.#cluster.recordOperator({ kind: 'zero-fault' }, 'scenario');
+    for (const fault of injected) {
       const { fault: id } = await this.#ask(commandOf(fault, forMs));
       if (id !== undefined) ids.push(id);
     }

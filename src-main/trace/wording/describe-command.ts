@@ -40,6 +40,7 @@ const PAST_TENSE = {
   send: 'sent',
   set: 'set',
   show: 'showed',
+  skip: 'skipped',
   start: 'started',
   stop: 'stopped',
   submit: 'submitted',
@@ -234,6 +235,8 @@ function runAction(fields: Fields, { entries, committed }: ProtocolVocabulary): 
   switch (fields['kind']) {
     case 'wait':
       return ['start', `waiting until ${text(fields['until'])}`];
+    case 'zero-fault':
+      return ['skip', 'a fault of size zero'];
     case 'end':
       return ['end', 'the run'];
     case 'stable-phase':

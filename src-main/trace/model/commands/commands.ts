@@ -41,6 +41,8 @@ export type RunAnnotation =
    * condition.
    */
   | { kind: 'wait'; until: string }
+  /** A step left out a fault of size zero. The measured window of a trial starts here, as it would with the fault. */
+  | { kind: 'zero-fault' }
   /** The run starts shutting down. Later events are excluded from all metrics. */
   | { kind: 'end' }
   /** From now on the `healthy` nodes stay up and connected, and must commit a new entry within `boundMs`. */

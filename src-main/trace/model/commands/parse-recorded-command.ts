@@ -6,7 +6,7 @@ import type { ChainHash, LogIndex, NodeId } from '../../../consensus/replica.ts'
 import type { ForkPoint } from './commands.ts';
 
 export type ParsedCommand =
-  | { readonly kind: 'wait' | 'end' | 'campaign' | 'heal' | 'end-fault' }
+  | { readonly kind: 'wait' | 'end' | 'campaign' | 'heal' | 'end-fault' | 'zero-fault' }
   | { readonly kind: 'workload'; readonly clients: number; readonly perSecond?: number }
   | { readonly kind: 'stepping' | 'stop-at-finding'; readonly on: boolean }
   | { readonly kind: 'inject'; readonly fault: unknown; readonly forMs: number | undefined }
@@ -46,6 +46,7 @@ export function parseRecordedCommand(command: object): ParsedCommand | undefined
     case 'campaign':
     case 'heal':
     case 'end-fault':
+    case 'zero-fault':
       return { kind: fields['kind'] };
     case 'workload': {
       const clients = numberIn(fields, 'clients');

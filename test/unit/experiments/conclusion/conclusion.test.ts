@@ -5,8 +5,11 @@ import { conclude } from './conclude.ts';
 /** 21 values within 10% of their median. */
 const around = (median) => Array.from({ length: 21 }, (_, at) => (median * (90 + at)) / 100);
 const repeat = (length, reading) => Array.from({ length }, () => reading);
-const sweep = (name, medians, fixed = {}) =>
-  Object.entries(medians).map(([label, median]) => [{ ...fixed, [name]: label }, around(median)]);
+const sweep = (medians, fixed = {}) =>
+  Object.entries(medians).map(([label, median]) => [
+    { ...fixed, [/\d/.test(label) ? 'x' : 'profile']: label },
+    around(median),
+  ]);
 
 describe('the conclusion', () => {
   it.each([
@@ -20,27 +23,27 @@ describe('the conclusion', () => {
     [{ '0%': 300, '5%': 200, '10%': 100 }, 'fell with increasing x, from 300 ms at 0% to 100 ms at 10%.'],
     [{ 1: 200, 2: 100, 3: 300 }, 'shortest with x = 2'],
   ])('for the medians %o says "%s"', (medians, text) => {
-    expect(conclude(sweep('x', medians))).toContain(text);
+    expect(conclude(sweep(medians))).toContain(text);
   });
 
   it('names the highest throughput first', () => {
     const measure = { id: 'throughput', title: 'Write throughput', unit: 'per second' };
-    expect(conclude(sweep('x', { a: 100, b: 300, c: 200 }), measure)).toMatch(
+    expect(conclude(sweep({ a: 100, b: 300, c: 200 }), measure)).toMatch(
       /^The median write throughput was highest with b \(300 per second\)/,
     );
   });
 
   it.each([
-    [{ 1: 100, 2: 200, 3: 400 }, 'the direction was the same for b. No effect of kind was found.'],
+    [{ 1: 100, 2: 200, 3: 400 }, 'the direction was the same for b. No effect of profile was found.'],
     [{ 1: 300, 2: 200, 3: 150 }, 'the direction was reversed for b.'],
     [{ 1: 200, 2: 200, 3: 200 }, 'no effect was found for b.'],
   ])('says whether a trend also holds for %o', (medians, text) => {
     const conclusion = conclude([
-      ...sweep('x', { 1: 100, 2: 200, 3: 400 }, { kind: 'a' }),
-      ...sweep('x', medians, { kind: 'b' }),
+      ...sweep({ 1: 100, 2: 200, 3: 400 }, { profile: 'a' }),
+      ...sweep(medians, { profile: 'b' }),
     ]);
     expect(conclusion).toContain(
-      `For a, the median time rose with x, from 100 ms at 1 to 400 ms at 3; ${text}`,
+      `For a, the median time rose with x, from 100 ms at x = 1 to 400 ms at x = 3; ${text}`,
     );
   });
 
@@ -53,17 +56,26 @@ describe('the conclusion', () => {
       '19 of 40 trials timed out',
     ],
   ])('does not compare with a row whose trials %s', (_, readings, text) => {
-    expect(conclude([[{ x: 'a' }, readings], ...sweep('x', { b: 100 })])).toBe(
-      `The median time was 100 ms with b. With a, ${text}, so that configuration is not compared.`,
+    expect(conclude([[{ profile: 'a' }, readings], ...sweep({ b: 100 })])).toBe(
+      `With a, ${text}, so that configuration is not compared. The median time was 100 ms with b.`,
     );
     const read = (point) => [readings, around(100)][point].map((time) => ({ readings: { time } }));
     expect(findReferencePoint([0, 1], read, 'time')).toBe(1);
   });
 
+  it('does not deny an effect where the slowest rows timed out', () => {
+    const rows = [
+      ...sweep({ 1: 100, 2: 200, 3: 400 }, { profile: 'a' }),
+      ...sweep({ 1: 100, 2: 100 }, { profile: 'b' }),
+      [{ profile: 'b', x: '3' }, repeat(21, { atLeast: 9_000 })],
+    ];
+    expect(conclude(rows)).toMatch(/to 400 ms at x = 3\. .* With b \(x = 3\), 21 of 21 trials timed out/);
+  });
+
   it('counts timeouts against a row whose other trials are as fast', () => {
     const rows = [
-      [{ x: 'a' }, [...around(100), ...repeat(19, { atLeast: 9_000 })]],
-      ...sweep('x', { b: 100 }),
+      [{ profile: 'a' }, [...around(100), ...repeat(19, { atLeast: 9_000 })]],
+      ...sweep({ b: 100 }),
     ];
     expect(conclude(rows)).toMatch(
       /longer with a than with b.* With a, 19 of 40 trials timed out; a timeout counts as the longest/,
@@ -72,8 +84,8 @@ describe('the conclusion', () => {
 
   it('finds a difference that equal medians hide', () => {
     const rows = [
-      [{ x: 'a' }, repeat(40, 0)],
-      [{ x: 'b' }, [...repeat(24, 0), ...repeat(16, 5)]],
+      [{ profile: 'a' }, repeat(40, 0)],
+      [{ profile: 'b' }, [...repeat(24, 0), ...repeat(16, 5)]],
     ];
     expect(conclude(rows, { title: 'Leader changes', unit: 'count' })).toBe(
       'The number of leader changes tended to be higher with b than with a (medians 0 and 0, means 2 and 0).',
@@ -83,14 +95,14 @@ describe('the conclusion', () => {
   it('does not pass too few trials for equality', () => {
     expect(
       conclude([
-        [{ x: 'a' }, [1, 2]],
-        [{ x: 'b' }, [100, 200]],
+        [{ profile: 'a' }, [1, 2]],
+        [{ profile: 'b' }, [100, 200]],
       ]),
-    ).toContain('too few trials');
+    ).toContain('too few results');
   });
 
   it('tests nothing until the experiment is complete', () => {
-    expect(conclude(sweep('x', { a: 100, b: 300 }), { isComplete: false })).toBe(
+    expect(conclude(sweep({ a: 100, b: 300 }), { isComplete: false })).toBe(
       'So far, the median time ranged from 100 ms with a to 300 ms with b.',
     );
   });

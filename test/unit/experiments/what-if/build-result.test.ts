@@ -140,9 +140,17 @@ it.each(listIncidentEntries())('runs exactly the scenarios of $name', async ({ n
 
 it('prints the advice and every warning on one screen, and the assumptions only with the details', async () => {
   const model = createModel({ delays: { ...createModel().delays, stallsMs: [7_000] } }, SLOW_TIMERS);
-  const result = await answer(model, { 'pre-vote': 0, 'shorter-timeout': 700, 'more-members': violating('election-safety') });
+  const result = await answer(model, {
+    'pre-vote': 0,
+    'shorter-timeout': 700,
+    'more-members': violating('election-safety'),
+  });
   const brief = formatWhatIf(result, false);
   expect(brief).toMatch(/^PreVote would have(.{0,100}\n){1,29}.{1,100}$/);
-  for (const text of ['--pre-vote=true', 'Shorter timeout. Not recommended.', '40 of 40 runs violated']) expect(brief).toContain(text);
-  expect([brief, formatWhatIf(result, true)].map((text) => text.includes('A difference counts'))).toEqual([false, true]);
+  for (const text of ['--pre-vote=true', 'Shorter timeout. Not recommended.', '40 of 40 runs violated'])
+    expect(brief).toContain(text);
+  expect([brief, formatWhatIf(result, true)].map((text) => text.includes('A difference counts'))).toEqual([
+    false,
+    true,
+  ]);
 });

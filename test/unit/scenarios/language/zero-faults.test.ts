@@ -34,8 +34,12 @@ it.each([
   'pause: leader, for: 0s',
   'partition: { isolate: leader }, for: 0',
   'rate: { on: all, bytesPerSecond: 100 }, for: 0s',
-])('records the same events with and without %s', async (fault) => {
-  expect(await simulate(fault)).toEqual(await simulate());
+])('lets the nodes and clients do the same with and without %s', async (fault) => {
+  const [events, usual] = [await simulate(fault), await simulate()];
+  expect(events.filter(({ source }) => source !== 'lab')).toEqual(
+    usual.filter(({ source }) => source !== 'lab'),
+  );
+  expect(events.filter(({ kind }) => kind === 'fault-started')).toHaveLength(1);
 });
 
 it.each([
