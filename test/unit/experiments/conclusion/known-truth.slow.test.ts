@@ -45,7 +45,7 @@ describe('an experiment', { timeout: 60_000 }, () => {
 
   it('begins with lost writes, even if they are not its first measure', async () => {
     const steps =
-      '{ lyingDisk: all }, { put: { key: a, value: <x> } }, { powerLoss: { node: all, kept: 0 } }, { after: 100ms, heal: all }';
+      '{ lyingDisk: all }, { workload: { clients: <x> } }, { after: 50ms, powerLoss: { node: all, kept: 0 } }, { after: 100ms, heal: all }';
     expect(await runSweep({ measures: 'unavailable, lostWrites', values: '1', steps, trials: 2 })).toMatch(
       /^Acknowledged writes were lost in 2 of 2 trials/,
     );
