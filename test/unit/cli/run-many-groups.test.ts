@@ -158,6 +158,7 @@ describe('an experiment with many groups', () => {
     const overview = { selected: 0, nodes: ['n1'], groups, changes, nodeChanges: [], endNs: 500e6 };
     expect(computeGroupMeasures(overview, { messages: 40, writeLatencyMs: null })).toEqual({
       unavailable: 400,
+      endsInOutage: 1,
       unavailableShare: 75,
       affectedRanges: 3,
       medianRecovery: 30,
