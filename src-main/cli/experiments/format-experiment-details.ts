@@ -135,7 +135,7 @@ function comparisons({ measures, points }: ExperimentOutline, reference: number,
       'median: the difference between the medians, which is the size of the effect. A small p does not mean a large effect.',
       `${larger}: the probability that a trial ${isTime ? 'takes longer' : 'has a higher value'} than a reference trial (50% means no difference).`,
       'max CDF gap: the largest gap between the cumulative distribution of these trials and that of the reference trials (0 to 1).',
-      'p: the probability of a difference at least this large by chance alone. Below 0.05, chance is an unlikely explanation.',
+      'p: the probability of a difference at least this large by chance alone. Below 0.05, chance is an unlikely explanation. The conclusion is stricter, because it allows for the number of comparisons.',
       'In the simulation, all configurations use the same seeds, so p is an upper bound.',
     ]),
   ].join('\n');

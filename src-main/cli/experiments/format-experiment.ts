@@ -64,7 +64,7 @@ export function formatExperiment(
       ...(experiment.measures.includes('lostWrites')
         ? points.flatMap((point, at) => describeLostWrites(point, read(chosen[at] ?? 0)))
         : []),
-      writeConclusion(rows, measure, true),
+      ...writeConclusion(rows, measure, true),
     ],
     table: formatExperimentTable(rows, measure, { quantiles, showsDifference: against !== undefined }),
     caveats: caveats.filter((one) => typeof one === 'string'),

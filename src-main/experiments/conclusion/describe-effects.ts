@@ -51,10 +51,11 @@ function describeEffect(sweep: AffectedSweep, words: MeasureWording, subject: st
   } = sweep;
   const [lowName, highName] = [nameRow(low, parameter), nameRow(high, parameter)];
   if (kind === 'rise' || kind === 'fall') {
-    const [lowEnd, highEnd] = [low, high].map(
-      ({ median, labels }) =>
-        `${words.format(median)} at ${/\d$/.test(String(labels[parameter])) ? `${parameter} = ` : ''}${labels[parameter]}`,
-    );
+    const [lowEnd, highEnd] = [low, high].map((row) => {
+      const label = String(row.labels[parameter]);
+      // A value without a unit needs the name of its parameter.
+      return `${words.format(row.median)} at ${/\d$/.test(label) ? nameRow(row, parameter) : label}`;
+    });
     return kind === 'rise'
       ? `${subject} rose with ${parameter}, from ${lowEnd} to ${highEnd}`
       : `${subject} fell with increasing ${parameter}, from ${highEnd} to ${lowEnd}`;
@@ -122,7 +123,7 @@ function describeOtherSweeps(
   const [same, reversed] = [listOrdered(high, low), listOrdered(low, high)];
   const unaffected = others.filter(({ effect, isPartial }) => effect === null && !isPartial);
   if (reversed.length > 0) return `; the direction was reversed for ${name(reversed)}`;
-  if (unaffected.length > 0) return `; no effect was found for ${name(unaffected)}`;
+  if (unaffected.length > 0) return `; this effect was not clear for ${name(unaffected)}`;
   return same.length > 0 ? `; the direction was the same for ${name(same)}` : '';
 }
 

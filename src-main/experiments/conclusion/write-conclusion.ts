@@ -11,12 +11,12 @@ import { hasMedian, type KnownRow, type Row } from './rows.ts';
 /** If the medians are further apart than this factor, "no difference" is more likely to mean "too few trials". */
 const SIMILAR_RATIO_MAX = 1.2;
 
-/** Returns the answer, with a sentence about the trials that timed out or gave no value, if any did. */
+/** Returns the main finding, followed by the smaller effects and the trials that timed out or gave no value. */
 export function writeConclusion(
   all: readonly Row[],
   measure: MeasureTitleAndUnit,
   isComplete: boolean,
-): string {
+): string[] {
   const rows = omitConstantLabels(all);
   const words = new MeasureWording(measure);
   const known = rows.filter(hasMedian);
@@ -36,7 +36,7 @@ export function writeConclusion(
   });
   return [
     // If the other rows are alike, the rows that did not finish are the finding.
-    ...(effects.length > 0 ? [...effects, omission] : [omission, medians]),
+    ...(effects.length > 0 ? [...effects, omission] : [`${omission} ${medians}`.trim()]),
     describeIncompleteTrials(
       known.filter(({ timedOut, missing }) => timedOut + missing > 0),
       describeTreatment(known, words),
@@ -46,9 +46,7 @@ export function writeConclusion(
       ({ unrecovered }) => unrecovered,
       'ended during an outage, which counts only up to the last step',
     ),
-  ]
-    .filter(Boolean)
-    .join(' ');
+  ].filter(Boolean);
 }
 
 function omitConstantLabels(rows: readonly Row[]): Row[] {

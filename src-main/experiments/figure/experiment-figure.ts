@@ -21,7 +21,8 @@ import { withUnit } from './figure.ts';
 import type { Figure, FigurePoint, FigureSeries } from './figure.ts';
 import { chooseXParameter, type GridParameter } from './grid-parameters.ts';
 import { describeStatisticMarks, readStatistic, type MeasureSample } from './statistic-point.ts';
-import { formatGridPointTitle } from '../model/grid-point-names.ts';
+import { describeGridPoint, formatGridPointTitle } from '../model/grid-point-names.ts';
+import { pluralize } from '../../text/words.ts';
 
 /** With more curves than this, the confidence bands would overlap too much. */
 export const CONFIDENCE_BANDS_MAX = 3;
@@ -176,6 +177,7 @@ function plotStatistic(
     ...(!parameter.isNumeric && { categories: [...parameter.positions.keys()] }),
     marks: [
       ...describeStatisticMarks(statistic, points),
+      series.length > 1 && 'Series are shifted sideways.',
       hasBreak && 'A break separates 0 from the log scale.',
     ],
   };
@@ -236,14 +238,14 @@ function describeSamples(samples: readonly Sample[], { engine, systems }: Figure
   const sizes = samples.map(({ values }) => values.length);
   const count = [...new Set([Math.min(...sizes), Math.max(...sizes)])].join(' to ');
   const trials = engine === 'simulation' ? 'simulated trials' : `trials on ${systems ?? 'real processes'}`;
+  const countTrials = (some: number, point: Labelled): string =>
+    [pluralize(some, 'trial'), describeGridPoint(point)].filter(Boolean).join(' with ');
   const timedOut = samples.flatMap(({ point, values }) => {
     const open = values.filter((value) => value === Infinity).length;
-    return open === 0 ? [] : [`${open} at ${formatGridPointTitle(point)}`];
+    return open === 0 ? [] : [countTrials(open, point)];
   });
-  const empty = samples.flatMap(({ point, missing }) =>
-    missing === 0 ? [] : [`${missing} at ${formatGridPointTitle(point)}`],
-  );
+  const empty = samples.flatMap(({ point, missing }) => (missing === 0 ? [] : [countTrials(missing, point)]));
   const list = (heading: string, items: string[]): string =>
-    items.length > 0 ? ` ${heading}: ${items.join(', ')}.` : '';
-  return `${count} ${trials} each.${list('Timed out', timedOut)}${list('Trials without a value, left out', empty)}`;
+    items.length > 0 ? ` ${heading}: ${items.join('; ')}.` : '';
+  return `${count} ${trials} each.${list('Timed out', timedOut)}${list('Left out for lack of a value', empty)}`;
 }

@@ -103,6 +103,7 @@ export function renderFigureCsv({ kind, xLabel, yLabel, series, categories = [] 
 const CSV_TITLES = Object.entries({
   'Terms with two or more candidates and no winner': 'Split votes',
   'Outage after the loss of the leader': 'Leaderless time',
+  'Outage without a leader': 'Leaderless time',
   'Time that clients waited': 'Client downtime',
   'Message rate of the whole cluster': 'Messages in the whole cluster',
   'Time until a new request succeeds': 'Time until a new request is served after the crash',

@@ -14,14 +14,17 @@ export function formatGridPointTitle({ labels }: Labelled): string {
 
 /** The parameters whose values, such as `etcd`, are clear without the parameter's name. */
 const SELF_EXPLANATORY: ReadonlySet<string> = new Set(['system', 'protocol', 'profile']);
+/** A value and its parameter that read well without an equals sign. */
+const READS_AS_AMOUNT = /^(?:(?!1 )\d+ (?:nodes|servers|clients|groups)|[\d.]+% loss)$/;
 
-/** Names a grid point within a sentence: `the range 150–300 ms`, `etcd`, `raft (nodes = 5)`. */
+/** Names a grid point within a sentence: `the range 150–300 ms`, `etcd`, `raft (5 nodes, delay = 2ms)`. */
 export function describeGridPoint({ labels }: Labelled): string {
   const words: string[] = [];
   const assignments: string[] = [];
   for (const [name, value] of Object.entries(labels)) {
     const title = formatGridPointTitle({ labels: { [name]: value } });
     if (name === 'range') words.push(`the range ${title}`);
+    else if (READS_AS_AMOUNT.test(`${title} ${name}`)) assignments.push(`${title} ${name}`);
     else if (!SELF_EXPLANATORY.has(name) || /^\d/.test(title)) assignments.push(`${name} = ${title}`);
     else words.push(title.includes(',') ? `"${title}"` : title);
   }

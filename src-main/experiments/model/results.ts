@@ -301,8 +301,8 @@ export interface ExperimentResults extends ExperimentRunSummary, ResultChanges {
   readonly measures: readonly MeasureTitleAndUnit[];
   /** The results of each grid point (parameter combination) that has at least one trial. */
   readonly points: readonly GridPointResults[];
-  /** What the experiment found, in a few sentences, keyed by measure. */
-  readonly conclusions: Readonly<Record<string, string>>;
+  /** What the experiment found, keyed by measure. The first sentence is the main finding. */
+  readonly conclusions: Readonly<Record<string, readonly string[]>>;
   /** The index of the grid point that the others are compared with. Null if there is only one. */
   readonly reference: number | null;
   readonly published: { readonly title: string; readonly source: string } | null;

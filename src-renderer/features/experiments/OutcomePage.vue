@@ -29,9 +29,13 @@ const showsTrials = usePanel('experiment.trials');
 const showsSetup = usePanel('experiment.setup');
 const trials = useTemplateRef<{ $el: HTMLElement }>('trials');
 
-const conclusion = computed(() => store.outcome?.conclusions[store.measure]);
+const conclusion = computed(() => store.outcome?.conclusions[store.measure] ?? []);
 const remarks = computed(() =>
-  [describeUnansweredWrites(store.points, store.measure, describeGridPoint), describeSplitRates(store.points)]
+  [
+    ...conclusion.value.slice(1),
+    describeUnansweredWrites(store.points, store.measure, describeGridPoint),
+    describeSplitRates(store.points),
+  ]
     .filter(Boolean)
     .join(' '),
 );
@@ -71,8 +75,8 @@ async function showTrial(point: number, value: number): Promise<void> {
     {{ store.outcome.state === 'running' ? 'The first trials are running.' : 'No trial has finished.' }}
   </p>
   <template v-else-if="store.outcome">
-    <p class="min-h-12 max-w-4xl text-[0.9375rem] leading-6" data-testid="conclusion">{{ conclusion }}</p>
-    <p v-if="remarks" class="max-w-4xl">{{ remarks }}</p>
+    <p class="min-h-12 max-w-4xl text-[0.9375rem] leading-6" data-testid="conclusion">{{ conclusion[0] }}</p>
+    <p v-if="remarks" class="mb-1 max-w-4xl text-t2">{{ remarks }}</p>
     <ExpectationsNote />
     <FailureNote />
     <ChangesNote :changes="store.outcome" />

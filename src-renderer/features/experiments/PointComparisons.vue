@@ -79,7 +79,8 @@ const rows = computed(() =>
       }}
       than a trial of {{ formatGridPointName(reference) }}; 50% means no difference. max gap: the largest gap
       between the two cumulative distributions. p: the probability of a difference this large by chance alone;
-      below 0.05 is significant. In the simulation all configurations use the same seeds, so p is an upper
+      below 0.05 is significant for one comparison. The conclusion above is stricter, because it allows for
+      the number of comparisons. In the simulation all configurations use the same seeds, so p is an upper
       bound.
     </p>
   </InspectorSection>

@@ -92,7 +92,7 @@ describe('the figure of an experiment', () => {
       'paxos,3,,,',
       '',
     ]);
-    expect(figure.note).toContain('Timed out: 4 at 3 · paxos.');
+    expect(figure.note).toContain('Timed out: 4 trials with paxos (3 nodes).');
   });
 
   it('knows where the trials of a box were cut off', () => {

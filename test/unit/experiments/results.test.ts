@@ -202,7 +202,7 @@ measures: [election]
     const results = ResultsFile.open(file, experiment, { text, versions: {}, machine: {} });
     const [answer] = formatExperiment(experiment, results, { showsDetails: false }).split('\n\n');
     results.close();
-    expect(answer.replaceAll('\n', ' ')).toBe(conclusions.election);
+    expect(answer.replaceAll('\n', ' ')).toBe(conclusions.election.join(' '));
   });
 
   it('are compared with the first configuration, or with the requested one', async () => {

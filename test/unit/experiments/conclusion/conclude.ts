@@ -8,5 +8,5 @@ export function conclude(rows, { id = 'time', title = 'Time', unit = 'ms', isCom
     rows.map(([labels, readings]) => readRow(labels, readings.map(toTrial), id)),
     { id, title, unit },
     isComplete,
-  );
+  ).join(' ');
 }

@@ -36,7 +36,7 @@ describe('the conclusion', () => {
   it.each([
     [{ 1: 100, 2: 200, 3: 400 }, 'the direction was the same for b. No effect of profile was found.'],
     [{ 1: 300, 2: 200, 3: 150 }, 'the direction was reversed for b.'],
-    [{ 1: 200, 2: 200, 3: 200 }, 'no effect was found for b.'],
+    [{ 1: 200, 2: 200, 3: 200 }, 'this effect was not clear for b.'],
   ])('says whether a trend also holds for %o', (medians, text) => {
     const conclusion = conclude([
       ...sweep({ 1: 100, 2: 200, 3: 400 }, { profile: 'a' }),
