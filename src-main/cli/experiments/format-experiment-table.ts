@@ -71,7 +71,7 @@ export function formatExperimentTable(
   const width = Math.min(BAR_WIDTH.max, Math.max(BAR_WIDTH.min, free));
   return layOut([
     ...columns,
-    { heading: 'median', format: ({ median }) => drawBar(width * ((median ?? 0) / largest)) },
+    { heading: '', format: ({ median }) => drawBar(width * ((median ?? 0) / largest)) },
   ]);
 }
 

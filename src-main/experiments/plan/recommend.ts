@@ -61,7 +61,7 @@ export function recommend(
       setting: createSetting(inputs, row.timers),
       effects: [
         describeFailover(before, row.failoverMs.p50),
-        ...describeWrites(rows, row, inputs.fsyncMs),
+        ...describeWrites(rows, row, inputs),
         describeSideEffects(inputs, row.timers),
         ...describeTolerance(given.layout, layout),
       ],
@@ -97,7 +97,11 @@ function describeFailover(before: PlanRow | undefined, afterMs: number): string 
 }
 
 /** Write latency depends on the layout, and not on the timers. */
-function describeWrites(rows: readonly PlanRow[], chosen: PlanRow, fsyncMs: number): string[] {
+function describeWrites(
+  rows: readonly PlanRow[],
+  chosen: PlanRow,
+  { request, fsyncMs }: PlanInputs,
+): string[] {
   const formatRange = (some: readonly PlanRow[]): string | undefined => {
     const times = some.flatMap(({ writeMs }) => Object.values(writeMs));
     if (times.length === 0) return undefined;
@@ -110,6 +114,6 @@ function describeWrites(rows: readonly PlanRow[], chosen: PlanRow, fsyncMs: numb
   return after === undefined
     ? []
     : [
-        `With fsyncs of ${formatMilliseconds(fsyncMs)} on every member, the median write takes ${after}${before === after ? '' : ` instead of ${before}`}.`,
+        `With ${request.fsync === undefined ? 'assumed ' : ''}fsyncs of ${formatMilliseconds(fsyncMs)} on every member, the median write takes ${after}${before === after ? '' : ` instead of ${before}`}.`,
       ];
 }

@@ -177,7 +177,7 @@ export function listPreconditions(baseline: Variant, variant: Variant, model: In
     toPlanSystem(model.system) !== undefined &&
       after.nodes > before.nodes &&
       !isBetterLayout(toPlanZones(variant.draft).zones, toPlanZones(baseline.draft).zones) &&
-      'The planner adds no members, because it plans only for as many failures as your cluster survives today.',
+      'Add them if you need to survive more failures at once. The planner adds no members, because it does not assume that need.',
     addsPreVote &&
       model.system === 'etcd' &&
       `PreVote needs etcd 3.4 or later${model.logged?.lacksPreVote ? ', so upgrade first' : ''}.`,
