@@ -66,6 +66,13 @@ it('shares the choice between the command line and the window', async () => {
   expect((await readOutcome()).figureChoice).not.toHaveProperty('measureScale');
 });
 
+it('reads every field of a choice in version 1', async () => {
+  const sample = path.join(import.meta.dirname, '../../golden/figure-choice/version-1.json');
+  cpSync(sample, inRoot(id, 'figure-choice.json'));
+  const { format: _format, version: _version, ...choice } = JSON.parse(readText(sample));
+  expect((await readOutcome()).figureChoice).toEqual(choice);
+});
+
 it('draws the figure, with a warning, if the choice can be neither read nor saved', async () => {
   mkdirSync(inRoot(id, 'figure-choice.json'));
   expect(draw({ figureStatistic: 'mean' })).toContain('Means, without');

@@ -16,6 +16,7 @@ import { sized } from '../../../support/full-size.ts';
 import { Random } from '../../../twins/random.ts';
 import { ExchangeFolder, withTrace } from '../../exchange/exchange-helpers.ts';
 import { expectSqlToAgree } from '../../trace/elections/independent-sql.ts';
+import { MEASURE_VIEWS_SQL } from '../../../../src-main/experiments/measures/sql.ts';
 
 const folder = new ExchangeFolder();
 afterAll(() => folder.remove());
@@ -114,7 +115,8 @@ function read<T>(file: string, use: (database: SqliteDatabase) => T): T {
 const readPeriodsUpToEnd = (database: SqliteDatabase): unknown[] =>
   database
     .prepare(
-      `SELECT from_ns, iif(to_ns <= (${END_NS}), to_ns, NULL) FROM leaderless WHERE from_ns <= (${END_NS}) ORDER BY from_ns`,
+      `SELECT from_ns, iif(to_ns <= (${END_NS}), to_ns, NULL)
+       FROM (SELECT from_ns, to_ns FROM leaderless UNION SELECT from_ns, to_ns FROM outage) WHERE from_ns <= (${END_NS}) ORDER BY from_ns`,
     )
     .all();
 
@@ -146,6 +148,13 @@ const rounded = (readings: unknown): unknown =>
     JSON.stringify(readings, (_, value) => (typeof value === 'number' ? Number(value.toFixed(6)) : value)),
   );
 
+function endsInOutage(database) {
+  database.exec(MEASURE_VIEWS_SQL);
+  return database
+    .prepare('SELECT 1 FROM outage, trial_time WHERE from_ns <= end_ns AND (to_ns IS NULL OR to_ns > end_ns)')
+    .get();
+}
+
 it(
   'the collector, the SQL of the measures and the tables agree on generated trials',
   async () => {
@@ -157,7 +166,7 @@ it(
       const { readings, failure } = await recordSimulatedTrial(experiment, { point: 0, number: 1 }, file);
       const upToEnd = copyUpToEnd(file);
       // The collector stops at the end of the trial. The shutdown can still redraw the last periods, for example
-      // by deposing a leader that had stalled, and then only the copy is comparable.
+      // by deposing a leader that had stalled or by letting a wait grow into a stall. Then only the copy is comparable.
       const isSettled = isDeepStrictEqual(read(file, readPeriodsUpToEnd), read(upToEnd, readPeriodsUpToEnd));
       for (const trace of isSettled ? [upToEnd, file] : [upToEnd]) {
         const { messagesPerLeaderChange, ...fromSql } = read(trace, (database) =>
@@ -165,6 +174,7 @@ it(
         );
         // SQL cannot see that a step failed, after which a trial reports no totals.
         if (failure !== null) Object.assign(fromSql, { leaderChanges: null, unavailable: null });
+        if (fromSql['unavailable'] && read(trace, endsInOutage)) fromSql['endsInOutage'] = 1;
         expect(rounded(fromSql), text).toEqual(rounded(readings));
         expect(rounded(readings), text).toMatchObject(rounded(read(trace, readFromTables)) as object);
         const { changeMessages } = withTrace(trace, (opened) => opened.query('costs', {}));
