@@ -69,6 +69,8 @@ export class LeaderlessTimeTracker {
    * quorum.
    */
   #isReleased = false;
+  /** True if the nodes record their own entries. A waiting write without an entry has then not reached the leader. */
+  #seesEveryEntry = false;
   readonly #contacts: QuorumContactTracker;
   readonly #entries: PendingEntryTracker;
   /** The writes that clients are waiting for, with their start times, oldest first. */
@@ -161,12 +163,11 @@ export class LeaderlessTimeTracker {
         this.#entries.clear();
         return;
       case 'append':
-        if (event.entries !== undefined && this.#ability.leads(event.source))
-          this.#entries.create(event.source, event.last, event.atNs);
+        if (event.entries !== undefined && this.#ability.leads(event.source)) this.#create(event);
         return;
       case 'accept':
         // A Paxos leader also re-proposes values from earlier ballots.
-        if (this.#ability.leads(event.source)) this.#entries.create(event.source, event.last, event.atNs);
+        if (this.#ability.leads(event.source)) this.#create(event);
         return;
       case 'commit':
         if (this.#ability.leads(event.source)) this.#commit(event.source, event.to, event.atNs);
@@ -218,8 +219,13 @@ export class LeaderlessTimeTracker {
   #findDiskStallStartNs(leader: NodeId, nowNs: Nanoseconds): Nanoseconds | undefined {
     const stall = [...this.#stalledDisks.values()].find(({ node }) => node === leader);
     const [awaitedNs] = this.#waiting.values();
-    if (stall === undefined || awaitedNs === undefined) return undefined;
+    if (this.#seesEveryEntry || stall === undefined || awaitedNs === undefined) return undefined;
     return this.#entries.findUnseenStallStartNs(leader, Math.max(awaitedNs, stall.fromNs), nowNs);
+  }
+
+  #create({ source, last, atNs, via }: Extract<TraceEvent, { kind: 'append' | 'accept' }>): void {
+    this.#seesEveryEntry = via === undefined;
+    this.#entries.create(source, last, atNs);
   }
 
   #noteFault(event: Extract<TraceEvent, { kind: 'fault-started' }>): void {

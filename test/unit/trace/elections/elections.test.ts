@@ -415,6 +415,11 @@ describe('a leader with an entry that it never commits', () => {
       [slowed(900), writes(1_000), commits(1_100, 'n1', 2), stepsDown],
     ],
     ['when its disk stalled, if a write was waiting', 1_200, [writes(1_000), slowed(1_200), stepsDown]],
+    [
+      'when it steps down, if it records its entries and the write never reached it',
+      2_000,
+      [creates(800, 2), commits(810, 'n1', 2), slowed(900), writes(1_000), stepsDown],
+    ],
     ['when it steps down, if no write waited for its disk', 2_000, [slowed(900), stepsDown]],
     [
       'when it steps down, if its disk is only a little slow',
