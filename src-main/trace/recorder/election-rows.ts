@@ -199,6 +199,11 @@ export class ElectionTableWriter {
 
   /** Finalizes the elections that ended before `beforeNs` and frees their data. */
   forget(beforeNs: Nanoseconds): void {
+    // A postponed correction needs the events that are about to be discarded.
+    if (this.#turnNs >= this.#lateNs && this.#lateNs < beforeNs) {
+      this.#detecting.run();
+      this.flush();
+    }
     this.#detector.forget(beforeNs);
   }
 

@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import type { QueryResult } from '../../../../src-main/trace/model/queries/queries.ts';
 import type { NewFinding } from '../../../../src-main/trace/model/queries/rows.ts';
 import type { RetentionPolicy } from '../../../../src-main/trace/trace-messages.ts';
@@ -9,6 +9,7 @@ import { openTrace } from '../../../../src-main/trace/reader/open.ts';
 import type { TraceHandle } from '../../../../src-main/trace/reader/open.ts';
 import { TraceRecording } from '../../../../src-main/trace/recorder/recording.ts';
 import { elect, MS, replicate, sampleHeader, writeSampleRun } from '../sample-run.ts';
+import { ThrottledTask } from '../../../../src-main/trace/recorder/throttled-task.ts';
 
 const WINDOWS: RetentionPolicy = {
   beforeMs: 500,
@@ -48,7 +49,10 @@ beforeAll(async () => {
     const others = ['n1', 'n2', 'n3'].filter((node) => node !== leader);
     for (let at = ms; at < ms + STEP_MS; at += 5) replicate(run.at(at), leader, others, term, index++);
     all.round(true);
+    // On a slow machine, a correction can be postponed until its events are about to be discarded.
+    const due = vi.spyOn(ThrottledTask.prototype, 'due', 'get').mockReturnValue(ms < 6_000 || ms >= 8_000);
     recording.round(true);
+    due.mockRestore();
     if (ms === FOUND_MS) {
       const events = [run.record('n1', { kind: 'node-stopped', reason: 'shown' })];
       finding = { rule: 'monotonic', atNs: run.nowNs, event: events[0] ?? '', text: 'broken', events };
