@@ -163,7 +163,11 @@ watch(
 );
 watch(
   () => cursorPosition.value.join(),
-  () => (followsCursor = true),
+  () => {
+    // A scroll event arrives with the next frame. One from before this move must not cancel the return to the cursor.
+    if (!followsCursor) scrollTop = scroller.value?.scrollTop ?? scrollTop;
+    followsCursor = true;
+  },
 );
 // A cursor that moves during a read is followed when the read has ended, so that reads do not queue up.
 watch(
