@@ -88,7 +88,11 @@ it('names the members of an excerpt, and keeps the names when a log is added', a
 
   const named = await name(excerpt, { [IDS.bob]: '東京', [IDS.eve]: 'rack 2' });
   expect(await list(named)).toContainEqual(expect.objectContaining({ originalName: IDS.bob, name: '東京' }));
-  expect(JSON.stringify(await queryRun(named)('bookmarks', {}))).not.toContain(IDS.eve);
+  const { bookmarks } = await queryRun(named)('bookmarks', {});
+  expect(bookmarks.map(({ title }) => title).toSorted()).toEqual([
+    `No log was provided for ${IDS.ada}.`,
+    'No log was provided for rack 2.',
+  ]);
 
   // The whole log changes the member's node id.
   const added = await lab.openLogs({ paths: [write('etcd.log', etcdLog({ name: 'eve' }))] }, named);
