@@ -2,17 +2,17 @@
 import { quantile } from '../../runtime/quantile.ts';
 
 export interface BoxPlotStats {
-  /** The ends of the whiskers: the outermost values within 1.5 interquartile ranges of the box. */
+  /** The ends of the whiskers: the minimum and the maximum, as in an exported figure. */
   readonly low: number;
   readonly high: number;
   readonly quarter: number;
   readonly median: number;
   readonly threeQuarters: number;
-  /** The indexes of the values beyond the whiskers, largest value first. */
+  /** The indexes of the values more than 1.5 interquartile ranges from the box, largest value first. */
   readonly outliers: readonly number[];
 }
 
-const WHISKER_IQR_FACTOR = 1.5;
+const OUTLIER_IQR_FACTOR = 1.5;
 
 /**
  * Computes the box plot statistics, or returns null if there are no values. Nulls are ignored, and Infinity
@@ -27,15 +27,15 @@ export function computeBoxPlot(values: readonly (number | null)[]): BoxPlotStats
   const quarter = quantile(ascending, 0.25);
   const median = quantile(ascending, 0.5);
   const threeQuarters = quantile(ascending, 0.75);
-  const reach = WHISKER_IQR_FACTOR * (threeQuarters - quarter);
+  const reach = OUTLIER_IQR_FACTOR * (threeQuarters - quarter);
   const isNear = ({ value }: { value: number }): boolean =>
     threeQuarters === Infinity || (value >= quarter - reach && value <= threeQuarters + reach);
   return {
     quarter,
     median,
     threeQuarters,
-    low: sorted.find(isNear)?.value ?? quarter,
-    high: sorted.findLast(isNear)?.value ?? threeQuarters,
+    low: quantile(ascending, 0),
+    high: quantile(ascending, 1),
     outliers: sorted
       .filter((one) => !isNear(one))
       .map(({ at }) => at)

@@ -25,7 +25,7 @@ interface BoxRow {
    * bound for the true statistics.
    */
   readonly least: BoxPlotStats;
-  /** The trial number of each outlier, in the same order as `box.outliers`. */
+  /** The value of each outlier, in the same order as `box.outliers`. */
   readonly outliers: readonly number[];
   /** The number of trials that timed out. */
   readonly open: number;
@@ -54,13 +54,7 @@ function placeOf(axis: Scale, value: number): number {
 }
 
 const xAxis = computed(() => {
-  const values = props.rows.flatMap(({ box, least, outliers }) => [
-    box.low,
-    box.high,
-    least.low,
-    least.high,
-    ...outliers,
-  ]);
+  const values = props.rows.flatMap(({ least }) => [least.low, least.high]);
   return createValueAxis(look.value, values, props.unit, props.scale);
 });
 

@@ -107,9 +107,9 @@ describe('bins', () => {
 });
 
 describe('a box plot', () => {
-  it('has whiskers of at most 1.5 times the interquartile range, and lists outliers largest first', () => {
+  it('has whiskers to the minimum and the maximum, and lists outliers largest first', () => {
     const box = computeBoxPlot([100, null, 12, 10, 11, 13, 14, 40]);
-    expect(box).toEqual({ low: 10, quarter: 11, median: 13, threeQuarters: 40, high: 40, outliers: [0] });
+    expect(box).toEqual({ low: 10, quarter: 11, median: 13, threeQuarters: 40, high: 100, outliers: [0] });
     expect(computeBoxPlot([1, 2, 3, 4, 90, 5, 6, 7, 80])?.outliers).toEqual([4, 8]);
     expect(computeBoxPlot([null])).toBeNull();
   });
@@ -129,7 +129,11 @@ describe('a box plot with timed-out trials', () => {
       high: Infinity,
       outliers: [],
     });
-    expect(computeBoxPlot([10, 11, 12, 13, Infinity])).toMatchObject({ median: 12, high: 13, outliers: [4] });
+    expect(computeBoxPlot([10, 11, 12, 13, Infinity])).toMatchObject({
+      median: 12,
+      high: Infinity,
+      outliers: [4],
+    });
   });
 });
 
