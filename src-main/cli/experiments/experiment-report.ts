@@ -13,7 +13,7 @@ import { parseFigureFlags, writeFigure, type FigureRequest } from './experiment-
 import type { ExperimentFlags } from './experiment-flags.ts';
 import { selectGridPoints } from './experiment-selection.ts';
 import type { ExperimentOutcome } from './format-experiment-details.ts';
-import { formatExperiment, type TextRequest } from './format-experiment.ts';
+import { findTableReference, formatExperiment, type TextRequest } from './format-experiment.ts';
 
 export interface ReportRequest extends TextRequest {
   readonly figure: FigureRequest | undefined;
@@ -47,13 +47,14 @@ export function reportResults(
   const { experiment, counted, changes } = scope;
   const results = { counted, read: saved.read.bind(saved), file: saved.file };
   // Scripts expect the JSON to compare with the first grid point, even if it has no median.
-  const reference = text.against ?? experiment.chosen[0] ?? 0;
+  const preferred = isJson ? text.against : findTableReference(experiment, results, text.against);
+  const reference = preferred ?? experiment.chosen[0] ?? 0;
   const points = summarizeExperiment(experiment, results, reference);
   const outcome = { points, reference };
   printChanges(changes);
   if (figure) writeFigure(figure, saved, scope);
   if (isJson) printJson({ ...changes, ...inJson(name, experiment, outcome, saved) });
-  else print(formatExperiment(experiment, results, text));
+  else print(formatExperiment(experiment, results, outcome, text));
   return points.every(({ trials, violated }) => trials > 0 && violated === 0) ? 0 : 1;
 }
 

@@ -13,12 +13,12 @@ import { formatSystems, TRIALS_MAX } from '../../experiments/model/results.ts';
 import { getMeasureSummary } from '../../experiments/results/outcome.ts';
 import type { ExperimentOutline } from '../../experiments/trials/experiment.ts';
 import type { ResultsFile } from '../../experiments/trials/results-file.ts';
-import { summarizeExperiment, type GridPointSummary } from '../../experiments/trials/summary.ts';
+import type { GridPointSummary } from '../../experiments/trials/summary.ts';
 import type { TrialResult } from '../../experiments/trials/trial.ts';
 import { formatInteger, formatPercent } from '../../text/amounts.ts';
 import { pluralize } from '../../text/words.ts';
 import { formatAnswer } from '../format-answer.ts';
-import { formatExperimentDetails } from './format-experiment-details.ts';
+import { formatExperimentDetails, type ExperimentOutcome } from './format-experiment-details.ts';
 import { formatExperimentTable } from './format-experiment-table.ts';
 import { getSortedValuesIncludingTimeouts } from '../../experiments/trials/values.ts';
 
@@ -28,9 +28,26 @@ export interface TextRequest {
   readonly showsDetails: boolean;
 }
 
+type StoredTrials = Pick<ResultsFile, 'counted' | 'read' | 'file'>;
+
+function readCountedTrials(results: StoredTrials, point: number): TrialResult[] {
+  return results.read(point, results.counted[point] ?? TRIALS_MAX);
+}
+
+/** Returns the grid point that the table compares with: `against` if it has a median, or else the first that has one. */
+export function findTableReference(
+  { chosen, measures: [primary = ''] }: ExperimentOutline,
+  results: StoredTrials,
+  against: number | undefined,
+): number | undefined {
+  const candidates = against === undefined ? chosen : [against, ...chosen];
+  return findReferencePoint(candidates, (point) => readCountedTrials(results, point), primary);
+}
+
 export function formatExperiment(
   experiment: ExperimentOutline,
-  results: Pick<ResultsFile, 'counted' | 'read' | 'file'>,
+  results: StoredTrials,
+  { points, reference }: ExperimentOutcome,
   { against, showsDetails }: TextRequest,
 ): string {
   const {
@@ -39,12 +56,7 @@ export function formatExperiment(
     quantiles,
   } = experiment;
   const measure = getMeasureSummary(primary);
-  const read = (point: number): TrialResult[] => results.read(point, results.counted[point] ?? TRIALS_MAX);
-  const reference =
-    findReferencePoint(against === undefined ? chosen : [against, ...chosen], read, primary) ??
-    chosen[0] ??
-    0;
-  const points = summarizeExperiment(experiment, results, reference);
+  const read = (point: number): TrialResult[] => readCountedTrials(results, point);
   const rows = points.map(({ labels, figures }, at) => ({
     ...readRow(labels, read(chosen[at] ?? 0), primary),
     statistics: figures[primary],

@@ -51,7 +51,9 @@ export function findEffects(rows: readonly Row[]): Sweep[] {
  * slowest. Call it only within a sweep that has an effect.
  */
 export function exceeds(one: Row, other: Row): boolean {
-  return [[one, other], [one, other].map(addDroppedTrials)].every((pair) => {
+  const pairs = [[one, other]];
+  if (one.dropped + other.dropped > 0) pairs.push([one, other].map(addDroppedTrials));
+  return pairs.every((pair) => {
     const [ones = [], others = []] = alignTimeouts(pair);
     const { larger, chance } = runMannWhitneyTest(ones, others);
     return larger > 0.5 && chance < SIGNIFICANCE_LEVEL;

@@ -191,7 +191,8 @@ measures: [election]
 
   it('are printed with the size of the effect and the number of trials', () => {
     const results = ResultsFile.open(file, experiment, { text, versions: {}, machine: {} });
-    const printed = formatExperiment(experiment, results, { showsDetails: true });
+    const outcome = { points: summarizeExperiment(experiment, results, 0), reference: 0 };
+    const printed = formatExperiment(experiment, results, outcome, { showsDetails: true });
     results.close();
     expect(printed).toMatch(/^nodes +trials +median +longer +p/m);
     expect(printed).toMatch(/^ +5 +8 +[+-][\d.]+ ms \([+-][\d.]+%\) /m);
@@ -200,7 +201,8 @@ measures: [election]
   it('have the same conclusion in the terminal and in the window', async () => {
     const { conclusions } = await completeOutcome();
     const results = ResultsFile.open(file, experiment, { text, versions: {}, machine: {} });
-    const [answer] = formatExperiment(experiment, results, { showsDetails: false }).split('\n\n');
+    const outcome = { points: summarizeExperiment(experiment, results, 0), reference: 0 };
+    const [answer] = formatExperiment(experiment, results, outcome, { showsDetails: false }).split('\n\n');
     results.close();
     expect(answer.replaceAll('\n', ' ')).toBe(conclusions.election.join(' '));
   });
