@@ -235,7 +235,13 @@ describe('the Timeline of a saved run (desktop)', () => {
       return current.count();
     };
     await expect.poll(scrollDown, { timeout: WAIT_MS }).toBe(0);
-    await page.keyboard.press('Home');
+    // The key is handled before the scroll event, which arrives with the next frame.
+    await grid.evaluate(({ parentElement }) => {
+      parentElement.scrollBy({ top: -50 });
+      document.activeElement.dispatchEvent(
+        new KeyboardEvent('keydown', { key: 'Home', code: 'Home', bubbles: true }),
+      );
+    });
     await expect.poll(isInView, { timeout: WAIT_MS }).toBe(true);
     await page.keyboard.press('T');
     await timelineOf(page).waitFor();
