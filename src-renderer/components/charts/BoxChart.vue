@@ -16,8 +16,8 @@ interface BoxRow {
   readonly name: string;
   readonly colour: string;
   /**
-   * The box statistics. A statistic that is unknown because trials timed out is Infinity and is drawn at the
-   * right edge.
+   * The box statistics. A statistic that is unknown because trials timed out is Infinity. The box or
+   * whisker then runs to the right edge.
    */
   readonly box: BoxPlotStats;
   /**
@@ -138,7 +138,7 @@ function drawWhiskers(chart: Chart): void {
     }
     ctx.strokeStyle = colour.t1;
     ctx.lineWidth = 2 * scale;
-    line(x(box.median), y - half, x(box.median), y + half);
+    if (box.median !== Infinity) line(x(box.median), y - half, x(box.median), y + half);
     ctx.fillStyle = hue;
     for (const ms of outliers) {
       ctx.beginPath();
