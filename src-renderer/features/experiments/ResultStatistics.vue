@@ -62,7 +62,7 @@ const figures = computed(() => {
 
 <template>
   <div
-    class="grid gap-x-10 @min-[52rem]:grid-cols-2 [&>section]:min-w-0 [&>section]:border-0 [&>section]:px-0"
+    class="grid gap-x-10 @min-[68rem]:grid-cols-2 [&>section]:min-w-0 [&>section]:border-0 [&>section]:px-0"
   >
     <ConfigurationsTable />
     <PointComparisons />
