@@ -9,11 +9,11 @@ import {
   describeUnmetExpectations,
 } from '../../experiments/model/caveats.ts';
 import { describeGridPoint } from '../../experiments/model/grid-point-names.ts';
-import { formatSystems, TRIALS_MAX } from '../../experiments/model/results.ts';
+import { formatSystems } from '../../experiments/model/results.ts';
 import { getMeasureSummary } from '../../experiments/results/outcome.ts';
 import type { ExperimentOutline } from '../../experiments/trials/experiment.ts';
 import type { ResultsFile } from '../../experiments/trials/results-file.ts';
-import type { GridPointSummary } from '../../experiments/trials/summary.ts';
+import { createTrialReader, type GridPointSummary } from '../../experiments/trials/summary.ts';
 import type { TrialResult } from '../../experiments/trials/trial.ts';
 import { formatInteger, formatPercent } from '../../text/amounts.ts';
 import { pluralize } from '../../text/words.ts';
@@ -30,10 +30,6 @@ export interface TextRequest {
 
 type StoredTrials = Pick<ResultsFile, 'counted' | 'read' | 'file'>;
 
-function readCountedTrials(results: StoredTrials, point: number): TrialResult[] {
-  return results.read(point, results.counted[point] ?? TRIALS_MAX);
-}
-
 /** Returns the grid point that the table compares with: `against` if it has a median, or else the first that has one. */
 export function findTableReference(
   { chosen, measures: [primary = ''] }: ExperimentOutline,
@@ -41,7 +37,7 @@ export function findTableReference(
   against: number | undefined,
 ): number | undefined {
   const candidates = against === undefined ? chosen : [against, ...chosen];
-  return findReferencePoint(candidates, (point) => readCountedTrials(results, point), primary);
+  return findReferencePoint(candidates, createTrialReader(results, results.counted), primary);
 }
 
 export function formatExperiment(
@@ -56,7 +52,7 @@ export function formatExperiment(
     quantiles,
   } = experiment;
   const measure = getMeasureSummary(primary);
-  const read = (point: number): TrialResult[] => readCountedTrials(results, point);
+  const read = createTrialReader(results, results.counted);
   const rows = points.map(({ labels, figures }, at) => ({
     ...readRow(labels, read(chosen[at] ?? 0), primary),
     statistics: figures[primary],

@@ -1,5 +1,4 @@
 /** Computes an experiment's outcome from its results file alone, since its source files may have changed. */
-import { TRIALS_MAX } from '../model/results.ts';
 import type {
   MeasureTitleAndUnit,
   GridPointResults,
@@ -10,8 +9,7 @@ import type {
 import { MEASURES_BY_ID } from '../measures/measures.ts';
 import { BaselineGridPointTrials } from '../trials/comparison.ts';
 import type { ExperimentOutline } from '../trials/experiment.ts';
-import { summarizeGridPoint } from '../trials/summary.ts';
-import type { TrialResult } from '../trials/trial.ts';
+import { createTrialReader, summarizeGridPoint } from '../trials/summary.ts';
 import { findChanges } from './changes.ts';
 import type { ExperimentResultsDatabase } from './saved-results.ts';
 import { readFigureChoice } from './stored-figure-choice.ts';
@@ -49,7 +47,7 @@ export function computeExperimentResults(
   const { experiment, counted, changes } = scope ?? readReportScope(results);
   const { description, seed, measures, quantiles, points: grid } = experiment;
   const publishedBy = findPublishedCurveSet(results.fields);
-  const read = (point: number): TrialResult[] => results.read(point, counted[point] ?? TRIALS_MAX);
+  const read = createTrialReader(results, counted);
   const [primary = ''] = measures;
   const reference =
     grid.length < 2

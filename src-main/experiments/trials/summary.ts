@@ -52,6 +52,14 @@ export interface GridPointSummary extends TrialChecks {
 
 type SummarisedExperiment = Pick<Experiment, 'measures' | 'quantiles' | 'trials' | 'closedForm'>;
 
+/** Returns a function that reads the trials of a grid point up to its number in `counted`, or all if that is null. */
+export function createTrialReader(
+  results: Pick<ResultsFile, 'read'>,
+  counted: readonly (number | null)[],
+): (point: number) => TrialResult[] {
+  return (point) => results.read(point, counted[point] ?? TRIALS_MAX);
+}
+
 /**
  * Summarizes the completed trials of each grid point (parameter combination). If the results file stores a
  * trial count for a grid point, trials beyond that count are ignored.
@@ -63,8 +71,7 @@ export function summarizeExperiment(
   results: Pick<ResultsFile, 'counted' | 'read'>,
   reference = experiment.chosen[0] ?? 0,
 ): GridPointSummary[] {
-  const { counted } = results;
-  const read = (at: number): TrialResult[] => results.read(at, counted[at] ?? TRIALS_MAX);
+  const read = createTrialReader(results, results.counted);
   const against = new BaselineGridPointTrials(read(reference), experiment.measures);
   return experiment.points.flatMap((point, at) =>
     experiment.chosen.includes(at)
