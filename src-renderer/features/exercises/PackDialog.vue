@@ -11,7 +11,6 @@ import { useCourseStore } from './course-store.ts';
 import ErrorMessage from '../../components/ErrorMessage.vue';
 
 /** Makes a pack: the teacher ticks exercises, orders them, and saves one file. */
-const isOpen = defineModel<boolean>({ required: true });
 const bridge = useBridge();
 const course = useCourseStore();
 const announcer = useAnnouncer();
@@ -41,9 +40,24 @@ const chosen = computed(() =>
 );
 const minutes = computed(() => chosen.value.reduce((sum, one) => sum + one.minutes, 0));
 
-// Start from the open pack, so that a teacher can revise it. An own exercise may have been edited since.
-watch(isOpen, (is) => {
-  if (!is || !course.course || !course.isPackOpen || names.value.length > 0) return;
+watch(
+  () => course.packRequest,
+  (request) => {
+    if (request === null) return;
+    if (names.value.length === 0) copyOpenPack();
+    const own = offered.value.find(({ name, isValid }) => isValid && name === request.include);
+    if (own !== undefined && !names.value.includes(own.name)) names.value.push(own.name);
+  },
+  { immediate: true },
+);
+
+function close(): void {
+  course.packRequest = null;
+}
+
+/** Starts from the open pack, so that a teacher can revise it. An own exercise may have been edited since. */
+function copyOpenPack(): void {
+  if (!course.course || !course.isPackOpen) return;
   title.value = course.course.title;
   showAfterMinutes.value = Math.ceil(course.course.showAfterMs / 60_000);
   const valid = offered.value.filter(({ isValid }) => isValid).map(({ name }) => name);
@@ -51,7 +65,7 @@ watch(isOpen, (is) => {
     ({ name: id }) => [id, id.replace(/-[0-9a-f]{8}$/, '')].find((name) => valid.includes(name)) ?? [],
   );
   names.value = [...new Set(found)];
-});
+}
 
 async function move(from: number, by: number, { currentTarget }: Event): Promise<void> {
   const order = [...chosen.value];
@@ -75,7 +89,7 @@ async function save(): Promise<void> {
     });
     downloadFile(file, new Blob([text], { type: 'application/yaml' }));
     announcer.announce(`Give ${file} to your students.`);
-    isOpen.value = false;
+    close();
   });
   isSaving.value = false;
 }
@@ -83,10 +97,10 @@ async function save(): Promise<void> {
 
 <template>
   <ModalDialog
-    :open="isOpen"
+    :open="course.packRequest !== null"
     title="Make a pack"
     class="top-[6vh] max-h-[90vh] w-[min(50rem,94vw)] overflow-y-auto"
-    @close="isOpen = false"
+    @close="close"
   >
     <template #description>A pack is one file for your students. Tick the exercises to include.</template>
     <form class="grid gap-3" @submit.prevent="save">
@@ -143,7 +157,7 @@ async function save(): Promise<void> {
           />
           min
         </label>
-        <button type="button" class="button" @click="isOpen = false">Cancel</button>
+        <button type="button" class="button" @click="close">Cancel</button>
         <button type="submit" class="button button-primary" :disabled="chosen.length === 0 || isSaving">
           Save pack
         </button>

@@ -17,7 +17,6 @@ const isHandingIn = ref(false);
 const name = ref('');
 const documents = useDocumentsStore();
 const isSaving = ref(false);
-const isMakingPack = ref(false);
 const hasTimer = ref(false);
 const asksForNext = ref(false);
 const field = useTemplateRef('field');
@@ -96,7 +95,7 @@ async function next(): Promise<void> {
       aria-label="For teachers"
     >
       <button type="button" class="button" @click="documents.create('exercise')">New exercise</button>
-      <button type="button" class="button" @click="isMakingPack = true">Make a pack…</button>
+      <button type="button" class="button" @click="course.openPackDialog()">Make a pack…</button>
       <button
         type="button"
         class="button"
@@ -132,7 +131,7 @@ async function next(): Promise<void> {
         {{ title }}
       </button>
     </div>
-    <PackDialog v-model="isMakingPack" />
+    <PackDialog />
     <RoomTimer v-model="hasTimer" />
     <ModalDialog
       :open="asksForNext"

@@ -1,5 +1,5 @@
 import { defineStore } from 'pinia';
-import { computed, shallowRef, watch } from 'vue';
+import { computed, ref, shallowRef, watch } from 'vue';
 import {
   buildStudentResultRows,
   formatResultsAsCsv,
@@ -75,6 +75,17 @@ export const useCourseStore = defineStore('course', () => {
     return tried(async () => (course.value = await bridge.call('closeCourse', {})));
   }
 
+  /** Set while Make a pack is open. `include` names an own exercise to tick. */
+  const packRequest = ref<{ include: string | undefined } | null>(null);
+
+  /** Goes to Learn and opens Make a pack. `name` is the file name of an own exercise to tick, without its extension. */
+  async function openPackDialog(name?: string): Promise<void> {
+    // The exercise may have been created or edited since the course was loaded.
+    if (name !== undefined) await load();
+    useViewStore().show('exercises');
+    packRequest.value = { include: name };
+  }
+
   /** Saves the exercise results on this computer to a file that the student can submit to the teacher. */
   function handIn(name: string): Promise<boolean> {
     return tried(async () => {
@@ -124,6 +135,8 @@ export const useCourseStore = defineStore('course', () => {
     open,
     close,
     openWithExercises,
+    packRequest,
+    openPackDialog,
     handIn,
     gather,
     saveTable,
