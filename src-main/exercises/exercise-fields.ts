@@ -6,6 +6,7 @@ import { stepSchema, stepTimingFields } from '../scenarios/language/step.ts';
 import { PLANTED_BUGS } from '../node/planted-bugs.ts';
 import { scenarioSchema } from '../scenarios/scenario.ts';
 import { faultyEventSchema } from './faulty-event-schema.ts';
+import { QUESTIONS_MAX } from './model/graded.ts';
 import { quizSchema } from './quiz.ts';
 import { EXERCISE_ACTIONS, checkpointSchema, exerciseConditionSchema } from './checkpoints.ts';
 import { reportFlaw } from '../scenarios/problems/flaw.ts';
@@ -141,12 +142,18 @@ function buildExerciseSchema(as: SchemaWrapper) {
           ask: line,
           /** Asks the question once this objective is met, and repeats it until the answer is correct. */
           after: id.optional(),
-          /** The correct choice is the one whose condition becomes true first. */
+          /** Asks for a prediction, which the student must make before working on this objective. */
+          before: id.optional(),
+          /** Asks the question once the exercise is solved, and repeats it until the answer is correct. */
+          final: z.boolean('expected true or false').optional(),
+          /** The correct choice is the one that is marked `right`, or whose condition becomes true first. */
           choices: z
             .array(
               z.strictObject({
                 say: line,
-                /** A choice without a condition is never correct. */
+                right: z.boolean('expected true or false').optional(),
+                /** Explains why the choice is right or wrong. */
+                why: line.optional(),
                 when: exerciseConditionSchema.optional(),
                 while: exerciseConditionSchema.optional(),
                 for: durationSchema.optional(),
@@ -156,7 +163,7 @@ function buildExerciseSchema(as: SchemaWrapper) {
             .max(6),
         }),
       )
-      .max(1, 'an exercise can have at most one question')
+      .max(QUESTIONS_MAX, `an exercise can have at most ${QUESTIONS_MAX} questions`)
       .default([]),
     /** The objectives, in order. Each one starts when the previous one is met. */
     objectives: z
@@ -165,6 +172,8 @@ function buildExerciseSchema(as: SchemaWrapper) {
           id,
           text: line,
           moments: z.array(checkpointSchema).min(1).max(10),
+          /** Hints for this objective. They are offered before the hints of the whole exercise. */
+          hints: z.array(line).max(3, 'a step can have at most three hints').optional(),
           /** Messages to show for common mistakes. */
           misses: z.array(missSchema).default([]),
           /** Marks an optional objective for students who finish early. */
@@ -192,6 +201,7 @@ function buildExerciseSchema(as: SchemaWrapper) {
 
 export const exerciseFields = buildExerciseSchema(asWritten);
 export type ExerciseFields = z.infer<typeof exerciseFields>;
+export type Question = ExerciseFields['questions'][number];
 
 /**
  * The exercise schema, including the full schemas of its embedded scenario fields. Used to generate the JSON

@@ -7,7 +7,7 @@ import { GROUPS_NEED_SIMULATION } from '../scenarios/language/groups.ts';
 import { FileError, readText } from '../scenarios/text-file.ts';
 import { readYaml } from '../scenarios/yaml-file.ts';
 import { getResourceFolder } from '../runtime/resources.ts';
-import { QUIZ_ID } from './quiz.ts';
+import { findQuestionFlaws } from './question-flaws.ts';
 import { getSystem } from '../systems/systems.ts';
 import { getExerciseSystem } from './exercise-scenario.ts';
 import { EXERCISE_ACTIONS, EXERCISE_PANEL_ACTIONS } from './checkpoints.ts';
@@ -25,7 +25,8 @@ export const exerciseSchema = exerciseFields.superRefine((exercise, context) => 
   };
   if ((exercise.setup === undefined) === (exercise.bugs === undefined))
     return report([], 'an exercise must have exactly one of "setup" and "bugs"');
-  for (const flaw of [...unknownNames(exercise), ...flawsOfBonus(exercise)]) reportFlaw(context, flaw);
+  for (const flaw of [...unknownNames(exercise), ...flawsOfBonus(exercise), ...findQuestionFlaws(exercise)])
+    reportFlaw(context, flaw);
   if ((exercise.setup?.cluster as { groups?: unknown } | undefined)?.groups !== undefined)
     return report(
       ['setup', 'cluster', 'groups'],
@@ -37,8 +38,6 @@ export const exerciseSchema = exerciseFields.superRefine((exercise, context) => 
   const system = getExerciseSystem(exercise);
   if (system !== undefined && system !== getSystem().id && exercise.engines.includes('simulation'))
     report(['setup', 'cluster', 'system'], `the simulation cannot run ${system}; add "engines: [process]"`);
-  if (exercise.quiz !== undefined && exercise.questions.some((one) => one.id === QUIZ_ID))
-    report(['questions'], `the id "${QUIZ_ID}" is reserved for the final question`);
   const solution = listSteps(exercise.solution, ['solution']);
   const scripts = [
     solution,
@@ -106,9 +105,10 @@ function* unknownNames({
   for (const [at, { unmet }] of decoys.entries())
     for (const one of unmet)
       if (!ids.includes(one)) yield { path: ['decoys', at, 'unmet'], ...noObjective(one) };
-  for (const [at, { after, choices }] of questions.entries()) {
-    if (after !== undefined && !ids.includes(after))
-      yield { path: ['questions', at, 'after'], ...noObjective(after) };
+  for (const [at, { after, before, choices }] of questions.entries()) {
+    for (const [field, name] of Object.entries({ after, before }))
+      if (name !== undefined && !ids.includes(name))
+        yield { path: ['questions', at, field], ...noObjective(name) };
     for (const [place, { when: wanted }] of choices.entries())
       if (wanted?.kind === 'planted' && !bugs?.some(({ bug }) => bug === wanted.bug))
         yield {

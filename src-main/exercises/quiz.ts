@@ -6,6 +6,8 @@ import type { GradedQuiz } from './model/graded.ts';
 /** The question id under which answers to the final question are recorded. */
 export const QUIZ_ID = 'quiz';
 
+export const ONE_RIGHT_CHOICE = 'exactly one choice must have "right: true"';
+
 const line = z.string().trim().min(1).max(400);
 
 export const quizSchema = z.strictObject({
@@ -22,7 +24,7 @@ export const quizSchema = z.strictObject({
     .min(2)
     .max(6)
     .refine((choices) => choices.filter(({ right }) => right).length === 1, {
-      error: 'exactly one choice must have "right: true"',
+      error: ONE_RIGHT_CHOICE,
     }),
 });
 type Quiz = z.infer<typeof quizSchema>;

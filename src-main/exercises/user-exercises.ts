@@ -64,7 +64,8 @@ export function withRevisionId(name: string, fields: ExerciseFields): Exercise {
 
 /** Hashes the task and the questions. The title, the hints and the explanation do not affect a grade. */
 export function hashRevision(fields: ExerciseFields): string {
-  const { setup, bugs, tools, oneAtATime, offers, questions, objectives, never, quiz } = fields;
+  const { setup, bugs, tools, oneAtATime, offers, questions, never, quiz } = fields;
+  const objectives = fields.objectives.map(({ hints: _, ...objective }) => objective);
   const graded = { setup, bugs, tools, oneAtATime, offers, questions, objectives, never, quiz };
   return hash(JSON.stringify(graded, toCanonical));
 }

@@ -3,6 +3,9 @@ import { z } from 'zod';
 import type { DeepReadonly } from '../../text/records.ts';
 import type { Nanoseconds } from '../../trace/model/events.ts';
 
+/** The maximum length of an exercise's `questions`. */
+export const QUESTIONS_MAX = 50;
+
 const word = z.string().max(400);
 const place = z.number().int().min(0);
 const ms = z.number().min(0);
