@@ -156,6 +156,7 @@ export {
   getExerciseTitles,
   tallyAnswers,
 } from '../exercises/model/answers.ts';
+export { findExerciseObstacle } from '../exercises/model/exercise-obstacle.ts';
 export type * from '../exercises/model/graded.ts';
 export { NODE_DECISION_KINDS } from '../exercises/model/node-decisions.ts';
 export type * from '../exercises/model/results.ts';

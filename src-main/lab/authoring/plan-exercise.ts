@@ -2,6 +2,7 @@
 import { parse } from 'yaml';
 import { DraftError, type Draft } from '../../exercises/draft/draft.ts';
 import { planDraft } from '../../exercises/draft/plan-draft.ts';
+import { findExerciseObstacle, MANY_RANGES } from '../../exercises/model/exercise-obstacle.ts';
 import { generateScenarioFromRun } from '../../scenarios/generate-scenario.ts';
 import { findEngineObstacle } from '../../scenarios/planning/engine-obstacle.ts';
 import { planScenarioRun } from '../../scenarios/planning/plan-scenario-run.ts';
@@ -9,17 +10,14 @@ import { listProfileNames } from '../../scenarios/profile.ts';
 import { withSimulatedTrace } from '../../scenarios/run-simulated.ts';
 import type { Scenario } from '../../scenarios/scenario.ts';
 import { readSystem } from '../../scenarios/system-setup.ts';
-import type { TraceInfo } from '../../trace/model/queries/queries.ts';
 import type { TraceQueryFunction } from '../../trace/model/queries/query-function.ts';
 import { withTraceQueries } from '../../trace/reader/open.ts';
 import { readRecordedRun } from '../reruns/recorded-scenario.ts';
 
-const MANY_RANGES = 'an exercise has one Raft group, and this cluster has many ranges.';
-
 /** Rejects with {@link DraftError} if the run cannot become an exercise. */
 export async function planExerciseFromRun(ask: TraceQueryFunction, title?: string): Promise<Draft> {
   const info = await ask('info', {});
-  const obstacle = findObstacle(info);
+  const obstacle = findExerciseObstacle(info, listProfileNames());
   if (obstacle !== undefined) throw new DraftError(obstacle);
   const run = await readRecordedRun(ask, title);
   const scenario = parse(generateScenarioFromRun(run)) as {
@@ -41,17 +39,6 @@ export async function planExerciseFromRun(ask: TraceQueryFunction, title?: strin
       ...(run.bug === undefined ? [] : [`Its nodes do not have the planted bug ${run.bug}.`]),
     ],
   });
-}
-
-function findObstacle(info: TraceInfo): string | undefined {
-  if (!listProfileNames().includes(info.profile))
-    return 'this run was imported or has no profile of this lab, so its cluster cannot be started again. Start a cluster and repeat the faults on it.';
-  if (info.groups !== undefined) return MANY_RANGES;
-  if (readSystem(info.system?.id).needsProgram === true)
-    return 'an exercise cannot start your own program. Repeat the faults on the lab’s own nodes.';
-  if (info.gaps > 0 || info.forgotten.length > 0 || info.isMissingEvents === true)
-    return 'events are missing from this run’s trace. Record a shorter run.';
-  return undefined;
 }
 
 /** Rejects with {@link DraftError} if the scenario cannot become an exercise. It leaves no run behind. */
