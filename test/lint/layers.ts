@@ -75,8 +75,9 @@ const speaksApi = new Set(['desktop', 'browser', 'cli', 'lab', 'report', 'replay
 function chainLayer(folder: string, behind: readonly string[]): Layer {
   if (folder === 'consensus')
     return { path: main(folder), mayImport: (pureParts[folder] ?? []).map(main), packages: [] };
-  // This layer needs zod to word the errors of a schema, and string-width for Unicode's tables of widths.
-  if (folder === 'text') return { path: main(folder), mayImport: [], packages: ['zod', 'string-width'] };
+  // This layer needs zod to word the errors of a schema, string-width for Unicode's widths, and yaml for edits.
+  if (folder === 'text')
+    return { path: main(folder), mayImport: [], packages: ['zod', 'string-width', 'yaml'] };
   const inner = [folder, ...behind].flatMap((name) => [name, ...(pureParts[name] ?? [])]);
   const mayImport = inner.filter((name) => name !== folder && !skipped[folder]?.includes(name)).map(main);
   return {
