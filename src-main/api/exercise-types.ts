@@ -1,5 +1,12 @@
 /** The exercise types that the API sends to the UI. */
-import type { AttemptGrade, ExerciseButtonResult, StepGuidance } from '../exercises/model/graded.ts';
+import type {
+  AttemptGrade,
+  ExerciseButtonResult,
+  FinalAnswers,
+  GradedQuestion,
+  StepGuidance,
+} from '../exercises/model/graded.ts';
+import type { Understanding } from '../exercises/model/understanding.ts';
 import type { MethodParams } from './schemas.ts';
 
 export interface ExerciseSummary {
@@ -15,8 +22,8 @@ export interface ExerciseSummary {
   goal: string;
   /** True if a student has solved the exercise on this machine. */
   solved: boolean;
-  /** The outcome of the student's first answer to the final question. Null if there is no such question. */
-  understanding: 'unanswered' | 'understood' | 'missed' | null;
+  /** The outcome of the student's first answers to the final questions. Null if there are none. */
+  understanding: Understanding | null;
 }
 
 /** An exercise in the list of a course. */
@@ -61,20 +68,40 @@ export type StudentActionRecord = MethodParams<'noteInExercise'>['note'];
 
 /** A multiple-choice question, with its choices in the order for this student's seat. */
 export interface ShownQuestion {
-  id: string;
+  readonly id: string;
   ask: string;
   /** `number` is the choice's position in the file, starting at 1. `why` is null until it may be shown. */
   choices: { number: number; say: string; why: string | null }[];
 }
 
+/** A question before or between the steps, with the student's answers. */
+export interface StepQuestion extends ShownQuestion, GradedQuestion {
+  /** True if the question takes one answer, and false if it is repeated until the answer is correct. */
+  isPrediction: boolean;
+  /** True if the question is asked on the page of the bonus task. */
+  isBonus: boolean;
+  /** The number of steps finished since the outcome was shown. Null while it must not be shown. */
+  stepsSinceOutcome: number | null;
+}
+
+export interface FinalQuestion extends ShownQuestion, FinalAnswers {
+  /** True if the student first answered this question in another run. Only a live run then accepts answers. */
+  isPractice: boolean;
+}
+
+export interface ShownHint {
+  text: string;
+  isRead: boolean;
+  /** Records that the student has read the hint. */
+  note: Extract<StudentActionRecord, { kind: 'hint' }>;
+}
+
 /** An exercise and the progress of an attempt, as shown in the exercise panel. */
 export interface ExerciseAttempt extends ExerciseSummary {
-  /** The question that the student must answer next, or null if none is pending. */
-  question: ShownQuestion | null;
-  /** The final question. Null until the exercise is solved, and always null in a demonstration. */
-  quiz: ShownQuestion | null;
-  /** True if the final question accepts answers. After the run has stopped, only one attempt can take them. */
-  isQuizAnswerable: boolean;
+  /** The questions that the student has reached, in the order in which they are asked. */
+  questions: StepQuestion[];
+  /** Empty until the exercise is solved, and always empty in a demonstration. */
+  finalQuestions: FinalQuestion[];
   /** The actions that the exercise allows. */
   tools: string[];
   /** True if held messages must be delivered one at a time. */
@@ -96,8 +123,8 @@ export interface ExerciseAttempt extends ExerciseSummary {
     /** The result of the last click on this button. */
     answer: ExerciseButtonResult | null;
   }[];
-  /** Increasingly specific hints: where to look, what to do, and what to click. */
-  hints: string[];
+  /** The hints of the current step, followed by those of the whole exercise. */
+  hints: ShownHint[];
   /** The explanation to show once the exercise is solved. */
   explain: string;
   source: string;

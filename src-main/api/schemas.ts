@@ -239,7 +239,11 @@ const methodSchemas = {
         choice: z.number().int().min(1).max(6),
       }),
       z.strictObject({ kind: z.literal('point'), event: id }),
-      z.strictObject({ kind: z.literal('hint'), hint: z.number().int().min(1).max(4) }),
+      z.strictObject({
+        kind: z.literal('hint'),
+        hint: z.number().int().min(1).max(4),
+        objective: exercise.optional(),
+      }),
       z.strictObject({ kind: z.literal('stuck'), on: z.boolean() }),
     ]),
   }),

@@ -15,8 +15,19 @@ import {
 } from '../exercises/model/result-rows.ts';
 import type { AnswerTally, StudentSubmission } from '../exercises/model/results.ts';
 import { formatQuestion, tallyAnswers } from '../exercises/model/answers.ts';
+import {
+  countFinalAnswers,
+  isRightAtFirst,
+  listFinalAnswers,
+  toFinalFields,
+} from '../exercises/model/understanding.ts';
 import { hashRevision } from '../exercises/user-exercises.ts';
-import { fillMissingWording, parseStudentResults, withWording } from '../exercises/results-file.ts';
+import {
+  fillMissingWording,
+  parseStudentResults,
+  withAnswerKey,
+  withWording,
+} from '../exercises/results-file.ts';
 import { readText, JSON_CHARS_MAX } from '../scenarios/text-file.ts';
 import { writeFileAtomically } from '../runtime/atomic-write.ts';
 import { getAppVersion } from '../runtime/version.ts';
@@ -78,7 +89,10 @@ export async function gradeFiles(
   const results = students.flatMap(({ seat, name, attempts }) =>
     attempts.map((attempt) => ({ seat, name, ...attempt })),
   );
-  const rows = buildStudentResultRows(students);
+  const revisions = [...new Set(results.map(({ exercise }) => exercise))].flatMap(
+    (id) => findRevision(known, id) ?? [],
+  );
+  const rows = buildStudentResultRows(students.map((one) => withAnswerKey(one, [...known, ...revisions])));
   const answers = tallyAnswers(rows);
   const table = csv === undefined ? '' : formatResultsAsCsv(rows, each);
   if (csv === '-') process.stdout.write(toTerminalSafeCsv(table));
@@ -113,12 +127,18 @@ function withTraces(submitted: readonly StudentSubmission[], traces: readonly Fo
   return [...students, { lab: getAppVersion(), seat: '', name: '', attempts: [...regraded.values()] }];
 }
 
-/** An answer to the final question that was given after the run had stopped is only in the submitted grade. */
+/** An answer to a final question that was given after the run had stopped is only in the submitted grade. */
 function mergeGrades(submitted: GradedRun, traced: GradedRun | undefined): GradedRun {
   if (traced === undefined) return submitted;
-  if (!traced.solved || traced.quiz?.answers.length !== 0) return traced;
-  const { quiz, understood, wording } = submitted;
-  return quiz === null ? traced : { ...traced, quiz, understood, wording };
+  const { packPosition, wording } = submitted;
+  const graded = { ...traced, ...(packPosition !== undefined && { packPosition }) };
+  const given = listFinalAnswers(submitted);
+  const all = listFinalAnswers(traced).map((one) =>
+    one.answers.length > 0 ? one : (given.find(({ id }) => id === one.id) ?? one),
+  );
+  const fields = toFinalFields(all);
+  if (!traced.solved || countFinalAnswers(fields) === countFinalAnswers(traced)) return graded;
+  return { ...graded, ...fields, understood: submitted.understood && all.every(isRightAtFirst), wording };
 }
 
 function formatTally(tally: AnswerTally): string {
@@ -198,10 +218,9 @@ const MARKS: Readonly<Record<GradedObjective['verdict'], string>> = {
   failed: 'failed',
 };
 
-export function formatGrade(
-  title: string,
-  { solved, objectives, bonus, quiz, understood }: AttemptGrade,
-): string {
+export function formatGrade(title: string, graded: AttemptGrade): string {
+  const { solved, objectives, bonus, understood } = graded;
+  const finals = listFinalAnswers(graded).length;
   const formatObjective = ({ verdict, text, reason, atNs }: GradedObjective): string => {
     const when = atNs === null ? '' : ` at ${formatTimestamp(atNs, 3)}`;
     return `${MARKS[verdict]}${when}: ${text}${verdict === 'met' ? '' : `\n    ${reason}`}`;
@@ -210,10 +229,10 @@ export function formatGrade(
     `${title}: ${solved ? 'solved' : 'not solved'}`,
     ...objectives.map((one) => `  ${formatObjective(one)}`),
     ...bonus.map((one) => `  bonus, ${formatObjective(one)}`),
-    ...(quiz === null
+    ...(finals === 0
       ? []
       : [
-          `  final question: ${understood ? 'understood' : 'not understood'}, attempts: ${quiz.answers.length}`,
+          `  ${finals === 1 ? 'final question' : `${finals} final questions`}: ${understood ? 'understood' : 'not understood'}, attempts: ${countFinalAnswers(graded)}`,
         ]),
   ].join('\n');
 }

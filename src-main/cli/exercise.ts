@@ -14,6 +14,7 @@ import {
   withQuizAnswers,
   type AttemptScript,
 } from '../exercises/scripted-attempt.ts';
+import { listFinalQuestions } from '../exercises/quiz.ts';
 import { runAndRecordAttempt } from '../exercises/recorded-attempt.ts';
 import { findUserExercise, listUserExercises, readUserExercise } from '../exercises/user-exercises.ts';
 import {
@@ -140,8 +141,8 @@ function withAnswers(exercise: Exercise, part: AttemptScript, given: string | un
     return [SOLUTION_SCRIPT_NAME, BONUS_SCRIPT_NAME].includes(part.name)
       ? withQuizAnswers(exercise, part)
       : part;
-  const count = exercise.quiz?.choices.length;
-  if (count === undefined) throw new UsageError('This exercise has no final question. Remove --answer.');
+  const count = Math.max(0, ...listFinalQuestions(exercise).map(({ choices }) => choices.length));
+  if (count === 0) throw new UsageError('This exercise has no final question. Remove --answer.');
   const choices = given.split(',').map((one) => parseIntegerFlag('--answer', one.trim(), 1, count));
   return withQuizAnswers(exercise, part, choices);
 }

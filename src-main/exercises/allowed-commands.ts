@@ -6,26 +6,22 @@ import { ACTION_LABELS } from './instructions.ts';
 /** Commands that are always allowed, because they only read or pause the cluster. */
 const ALWAYS_ALLOWED: readonly string[] = ['stepping', 'step', 'stop-at-finding', 'get'];
 
-/** True if the exercise starts with a question that must be answered before any action. */
-function asksFirst({ questions }: Pick<Exercise, 'questions'>): boolean {
-  return questions.some(({ after }) => after === undefined);
-}
-
-/** Returns a message if the opening question still has to be answered, and undefined otherwise. */
+/** Returns a message if the student has to make a prediction before acting, and undefined otherwise. */
 export function getPendingQuestionMessage(
-  exercise: Pick<Exercise, 'questions'>,
-  { isAnswered }: Pick<AttemptProgress, 'isAnswered'>,
+  { objectives }: Pick<Exercise, 'objectives'>,
+  { isAnswered, objective }: AttemptProgress,
 ): string | undefined {
-  return !isAnswered && asksFirst(exercise)
-    ? 'Answer the question first. There is no penalty for guessing.'
-    : undefined;
+  if (isAnswered) return undefined;
+  return objectives.some(({ id, bonus }) => bonus && id === objective)
+    ? 'Answer the question of the bonus task first.'
+    : 'Answer the question first. There is no penalty for guessing.';
 }
 
 /** The progress of an attempt. */
 export interface AttemptProgress {
   /** True once setup has finished and the student is in control. */
   readonly isReady: boolean;
-  /** True once the opening question has been answered. */
+  /** False while a prediction is waiting for its answer. */
   readonly isAnswered: boolean;
   /** The id of the objective that the student is currently working on. */
   readonly objective: string | undefined;

@@ -69,7 +69,8 @@ export function expandScriptSteps(exercise: ExerciseVariant, steps: unknown): Fi
 function rightAnswer(exercise: ExerciseVariant, question: string): Fields {
   const asked = exercise.questions.find(({ id }) => id === question);
   const at = asked?.choices.findIndex(
-    ({ when }) => when?.kind === 'planted' && when.bug === getSelectedBug(exercise),
+    ({ right, when }) =>
+      right === true || (when?.kind === 'planted' && when.bug === getSelectedBug(exercise)),
   );
   return { question, choice: (at ?? -1) + 1 };
 }

@@ -62,9 +62,9 @@ export class IncrementalGrader {
     if (toNs < END_NS) this.#grader.passTo(toNs);
   }
 
-  /** Adds answers to the final question that are not in the trace. An answer that is already known is ignored. */
-  answerQuiz(choices: readonly number[]): void {
-    for (const choice of choices) this.#grader.answerQuiz(choice);
+  /** Adds answers to a final question that are not in the trace. An answer that is already known is ignored. */
+  answerQuiz(question: string, choices: readonly number[]): void {
+    for (const choice of choices) this.#grader.answerQuiz(question, choice);
   }
 
   /** Returns the reply to the client operation that an exercise button started. */

@@ -25,7 +25,7 @@ import {
 } from './checkpoints.ts';
 import type { AttemptGrade, GradedObjective, ExerciseButtonResult, StepGuidance } from './model/graded.ts';
 import { QuestionTracker } from './questions.ts';
-import { QUIZ_ID, QuizTracker } from './quiz.ts';
+import { QuizTracker } from './quiz.ts';
 import { describeNextAction } from './instructions.ts';
 import { describeClusterStatus, describeExerciseCondition, describeWait } from './reasons.ts';
 import { getAvailableButtons } from './allowed-commands.ts';
@@ -93,11 +93,9 @@ export class Grader {
   constructor(exercise: Exercise) {
     this.#exercise = exercise;
     this.#attempt = new AttemptState(exercise);
-    this.#quiz = new QuizTracker(exercise.quiz);
+    this.#quiz = new QuizTracker(exercise);
     this.#culprit = new FirstRuleBreakingEventFinder(exercise);
-    this.#questions = new QuestionTracker(exercise, (objective) =>
-      exercise.objectives.some(({ id }, place) => id === objective && place < this.#met.length),
-    );
+    this.#questions = new QuestionTracker(exercise, () => this.#met.length);
   }
 
   /**
@@ -175,9 +173,9 @@ export class Grader {
     return true;
   }
 
-  /** Adds an answer to the final question that the student gave after the run had stopped. */
-  answerQuiz(choice: number): void {
-    this.#answer({ question: QUIZ_ID, choice });
+  /** Adds an answer to a final question that the student gave after the run had stopped. */
+  answerQuiz(question: string, choice: number): void {
+    this.#answer({ question, choice });
   }
 
   answerTo(offer: string): ExerciseButtonResult | undefined {
@@ -225,8 +223,7 @@ export class Grader {
       objectives: graded.filter((_, place) => objectives[place]?.bonus !== true),
       bonus: graded.filter((_, place) => objectives[place]?.bonus === true),
       questions: this.#questions.graded,
-      quiz: this.#quiz.graded,
-      understood: this.#quiz.isUnderstood,
+      ...this.#quiz.graded,
       picks: this.#picks,
       help: this.#help.taken,
     };
@@ -340,9 +337,8 @@ export class Grader {
   #answer(command: Fields): PerformedAction | undefined {
     if (this.#solved !== undefined && !this.#isForked) this.#quiz.answer(command);
     const isRight = this.#questions.answer(command['question'], command['choice']);
-    if (isRight === true) return doneInPanel('answer');
-    if (isRight === false) this.#setback = 'That is not correct.';
-    return undefined;
+    if (isRight !== undefined) this.#setback = isRight ? '' : 'That is not correct.';
+    return isRight === true ? doneInPanel('answer') : undefined;
   }
 
   #point({ event, of }: Fields): PerformedAction | undefined {

@@ -3,7 +3,8 @@ import type { Nanoseconds } from '../trace/model/events.ts';
 import type { HelpUsage } from './model/graded.ts';
 
 export class HelpUsageTracker {
-  #hints = 0;
+  /** The number of hints read, by objective. The key for the hints of the whole exercise is null. */
+  readonly #hints = new Map<string | null, number>();
   #stuckNs = 0;
   #stuckSinceNs: Nanoseconds | undefined;
   #nowNs: Nanoseconds = 0;
@@ -14,8 +15,10 @@ export class HelpUsageTracker {
    */
   applyCommand(command: Readonly<Record<string, unknown>>, atNs: Nanoseconds): void {
     this.passTo(atNs);
-    const { kind, hint, on } = command;
-    if (kind === 'hint' && typeof hint === 'number') this.#hints = Math.max(this.#hints, hint);
+    const { kind, hint, objective, on } = command;
+    const key = typeof objective === 'string' ? objective : null;
+    if (kind === 'hint' && typeof hint === 'number')
+      this.#hints.set(key, Math.max(this.#hints.get(key) ?? 0, hint));
     if (kind !== 'stuck') return;
     this.#stuckNs += this.#waitedNs;
     this.#stuckSinceNs = on === true ? atNs : undefined;
@@ -26,8 +29,12 @@ export class HelpUsageTracker {
   }
 
   get taken(): HelpUsage {
+    const stepHints = [...this.#hints].flatMap(([objective, hints]) =>
+      objective === null ? [] : { objective, hints },
+    );
     return {
-      hints: this.#hints,
+      hints: [...this.#hints.values()].reduce((sum, hints) => sum + hints, 0),
+      ...(stepHints.length > 0 && { stepHints }),
       stuckMs: Math.round((this.#stuckNs + this.#waitedNs) / 1e6),
       isStuck: this.#stuckSinceNs !== undefined,
     };

@@ -1,7 +1,8 @@
 /** Checks that each question of an exercise has its own id, one place, and one way to find the correct choice. */
 import type { FieldFlaw } from '../scenarios/problems/flaw.ts';
 import type { ExerciseFields, Question } from './exercise-fields.ts';
-import { ONE_RIGHT_CHOICE, QUIZ_ID } from './quiz.ts';
+import { QUIZ_ID } from './model/understanding.ts';
+import { ONE_RIGHT_CHOICE } from './quiz.ts';
 
 export function* findQuestionFlaws({ questions, quiz }: ExerciseFields): Generator<FieldFlaw> {
   for (const [at, question] of questions.entries()) {

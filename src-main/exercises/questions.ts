@@ -1,26 +1,53 @@
-/** Tracks an exercise's questions: the student's answers and the correct choices. */
+/** Tracks the questions before and between the steps: the student's answers and the correct choices. */
 import type { WaitStartPosition } from '../scenarios/performing/conditions.ts';
 import type { Nanoseconds } from '../trace/model/events.ts';
 import type { AttemptState } from './attempt.ts';
-import type { Exercise } from './exercise-fields.ts';
+import type { Exercise, Question } from './exercise-fields.ts';
 import type { GradedQuestion } from './model/graded.ts';
+import { getRightChoice } from './quiz.ts';
 
-type Question = Exercise['questions'][number];
 type Choice = Question['choices'][number];
 
+/** A question with its place among the steps. Both numbers count the objectives that must be met. */
+export interface PlacedQuestion extends Question {
+  readonly askedAt: number;
+  /** From here on, a student who has answered may see the outcome. */
+  readonly revealedAt: number;
+}
+
+/** Returns all questions but the final ones, in the order in which they are asked. */
+export function placeQuestions({
+  questions,
+  objectives,
+}: Pick<Exercise, 'questions' | 'objectives'>): PlacedQuestion[] {
+  const place = ({ before, after }: Question) => {
+    const step = objectives.findIndex(({ id }) => id === (before ?? after));
+    if (step < 0) return { askedAt: 0, revealedAt: objectives.filter(({ bonus }) => !bonus).length };
+    return { askedAt: before === undefined ? step + 1 : step, revealedAt: step + 1 };
+  };
+  return questions
+    .filter(({ final }) => final !== true)
+    .map((question) => ({ ...question, ...place(question) }))
+    .sort((a, b) => a.askedAt - b.askedAt);
+}
+
 export class QuestionTracker {
-  readonly #asked: readonly Question[];
+  readonly #asked: readonly PlacedQuestion[];
   /** The answers given to each question, in order. */
   readonly #answers = new Map<string, number[]>();
   readonly #truths = new Map<string, number>();
   /** The time since which each choice's condition has held continuously. */
   readonly #heldNs = new Map<Choice, Nanoseconds>();
-  readonly #isMet: (objective: string) => boolean;
+  /** For a prediction before a later step, the position at which that step began. */
+  readonly #stepStarts = new Map<string, WaitStartPosition>();
+  readonly #countMet: () => number;
 
-  /** @param isMet Reports whether an objective is met, which can unlock a question. */
-  constructor({ questions }: Pick<Exercise, 'questions'>, isMet: (objective: string) => boolean) {
-    this.#asked = questions;
-    this.#isMet = isMet;
+  /** @param countMet Returns the number of objectives that are met, which unlocks questions. */
+  constructor(exercise: Pick<Exercise, 'questions' | 'objectives'>, countMet: () => number) {
+    this.#asked = placeQuestions(exercise);
+    this.#countMet = countMet;
+    for (const question of this.#asked)
+      if (getRightChoice(question) > 0) this.#truths.set(question.id, getRightChoice(question));
   }
 
   /**
@@ -36,9 +63,14 @@ export class QuestionTracker {
     return asked.after === undefined ? undefined : choice === this.#truths.get(asked.id);
   }
 
-  look(attempt: AttemptState, since: WaitStartPosition, atNs: Nanoseconds): void {
-    for (const { id, choices } of this.#asked) {
+  look(attempt: AttemptState, handedOver: WaitStartPosition, atNs: Nanoseconds): void {
+    for (const { id, choices, before, askedAt } of this.#asked) {
       if (this.#truths.has(id)) continue;
+      if (before !== undefined && this.#countMet() < askedAt) {
+        this.#stepStarts.set(id, attempt.now);
+        continue;
+      }
+      const since = this.#stepStarts.get(id) ?? handedOver;
       for (const choice of choices) {
         const { when, while: meanwhile } = choice;
         if (when === undefined) continue;
@@ -71,16 +103,20 @@ export class QuestionTracker {
 
   get graded(): GradedQuestion[] {
     return this.#asked.map((question) => {
-      const { id, after } = question;
+      const { id, after, revealedAt } = question;
       const answers = this.#answersTo(question);
       // Only the first answer is graded.
       const [answer = null] = answers;
       const isOpen = this.#isOpen(question);
-      const truth = this.#truths.get(id) ?? null;
+      const latest = answers.slice(1).at(-1);
+      // A marked choice is known from the start, but must not give away what the step will show.
+      const isSecret = getRightChoice(question) > 0 && (answer === null || this.#countMet() < revealedAt);
+      const truth = isSecret ? null : (this.#truths.get(id) ?? null);
       return {
         id,
         answer,
         answers: answers.length,
+        ...(latest !== undefined && { latest }),
         isOpen,
         // Hide the correct choice while the student still has to find it.
         truth: after !== undefined && !this.#isFound(question) ? null : truth,
@@ -90,13 +126,12 @@ export class QuestionTracker {
   }
 
   /**
-   * True if the question currently accepts an answer. A question asked at the start of the exercise accepts
-   * only one answer. A question that is unlocked by an objective (its `after` field) accepts answers until
-   * one is correct.
+   * True if the question currently accepts an answer. A prediction accepts only one answer, and a question with
+   * `after` accepts answers until one is correct.
    */
-  #isOpen(question: Question): boolean {
-    if (question.after === undefined) return this.#answersTo(question).length === 0;
-    return this.#isMet(question.after) && !this.#isFound(question);
+  #isOpen(question: PlacedQuestion): boolean {
+    if (this.#countMet() < question.askedAt) return false;
+    return question.after === undefined ? this.#answersTo(question).length === 0 : !this.#isFound(question);
   }
 
   #isFound(question: Question): boolean {

@@ -1,10 +1,8 @@
-/** The final question of an exercise, which applies its idea to a new situation. */
+/** The final questions of an exercise, which apply its idea to a new situation. */
 import { createHash } from 'node:crypto';
 import { z } from 'zod';
-import type { GradedQuiz } from './model/graded.ts';
-
-/** The question id under which answers to the final question are recorded. */
-export const QUIZ_ID = 'quiz';
+import type { AttemptGrade } from './model/graded.ts';
+import { isRightAtFirst, QUIZ_ID, toFinalFields } from './model/understanding.ts';
 
 export const ONE_RIGHT_CHOICE = 'exactly one choice must have "right: true"';
 
@@ -27,10 +25,30 @@ export const quizSchema = z.strictObject({
       error: ONE_RIGHT_CHOICE,
     }),
 });
-type Quiz = z.infer<typeof quizSchema>;
 
-/** Returns the position of the correct choice in the file, starting at 1. */
-export function getRightChoice({ choices }: Quiz): number {
+/** What the `quiz` and the entries of `questions` have in common. */
+export interface ChoiceQuestion {
+  readonly id: string;
+  readonly ask: string;
+  readonly final?: boolean | undefined;
+  readonly choices: readonly { say: string; right?: boolean | undefined; why?: string | undefined }[];
+}
+
+interface QuestionFields {
+  readonly questions: readonly ChoiceQuestion[];
+  readonly quiz?: z.infer<typeof quizSchema> | undefined;
+}
+
+/** Returns the questions that are asked once the exercise is solved, in order. */
+export function listFinalQuestions({ questions, quiz }: QuestionFields): ChoiceQuestion[] {
+  return [
+    ...questions.filter(({ final }) => final),
+    ...(quiz === undefined ? [] : [{ ...quiz, id: QUIZ_ID }]),
+  ];
+}
+
+/** Returns the position of the choice that is marked `right`, starting at 1, or 0 if none is. */
+export function getRightChoice({ choices }: Pick<ChoiceQuestion, 'choices'>): number {
   return choices.findIndex(({ right }) => right) + 1;
 }
 
@@ -46,31 +64,33 @@ export function shuffleChoices<Choice>(choices: readonly Choice[], key: string):
     .map(({ choice }) => choice);
 }
 
-/** Collects the answers to the final question, which is repeated until it is answered correctly. */
+/** Collects the answers to the final questions. Each one is repeated until it is answered correctly. */
 export class QuizTracker {
-  readonly #quiz: Quiz | undefined;
-  readonly #answers: number[] = [];
+  readonly #asked: readonly (ChoiceQuestion & { readonly answers: number[] })[];
   #wasMissedBefore = false;
 
-  constructor(quiz: Quiz | undefined) {
-    this.#quiz = quiz;
+  constructor(exercise: QuestionFields) {
+    this.#asked = listFinalQuestions(exercise).map((question) => ({ ...question, answers: [] }));
   }
 
   /** Processes a recorded `answer` command. Repeating a choice, as in a double click, is not a new attempt. */
   answer({ question, choice, missedBefore }: Readonly<Record<string, unknown>>): void {
-    if (question !== QUIZ_ID || typeof choice !== 'number') return;
-    if (this.#quiz?.choices[choice - 1] === undefined) return;
-    if (this.graded?.isCorrect === true || this.#answers.includes(choice)) return;
-    this.#answers.push(choice);
+    const asked = this.#asked.find(({ id }) => id === question);
+    if (typeof choice !== 'number' || asked?.choices[choice - 1] === undefined) return;
+    if (asked.answers.includes(getRightChoice(asked)) || asked.answers.includes(choice)) return;
+    asked.answers.push(choice);
     if (missedBefore === true) this.#wasMissedBefore = true;
   }
 
-  get graded(): GradedQuiz | null {
-    if (this.#quiz === undefined) return null;
-    return { answers: [...this.#answers], isCorrect: this.#answers.includes(getRightChoice(this.#quiz)) };
-  }
-
-  get isUnderstood(): boolean {
-    return this.graded?.isCorrect === true && this.#answers.length === 1 && !this.#wasMissedBefore;
+  get graded(): Pick<AttemptGrade, 'finals' | 'quiz' | 'understood'> {
+    const all = this.#asked.map((asked) => ({
+      id: asked.id,
+      answers: [...asked.answers],
+      isCorrect: asked.answers.includes(getRightChoice(asked)),
+    }));
+    return {
+      ...toFinalFields(all),
+      understood: all.length > 0 && all.every(isRightAtFirst) && !this.#wasMissedBefore,
+    };
   }
 }

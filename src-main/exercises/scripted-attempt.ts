@@ -17,7 +17,7 @@ import type { Exercise } from './exercise-fields.ts';
 import { buildAttemptScenario } from './exercise-scenario.ts';
 import { Grader } from './grader.ts';
 import type { AttemptGrade } from './model/graded.ts';
-import { getRightChoice, QUIZ_ID } from './quiz.ts';
+import { getRightChoice, listFinalQuestions } from './quiz.ts';
 
 /** A named list of steps to run in place of a student. */
 export interface AttemptScript {
@@ -63,19 +63,29 @@ export function listAttemptScripts(
 }
 
 /**
- * Returns the script with answers to the final question at its end.
+ * Returns the script with answers to the final questions at its end.
  *
- * @param choices The positions of the choices in the file, starting at 1. The default is the correct choice.
+ * @param choices The positions of the choices in the file, starting at 1. A correct choice moves on to the next
+ * question. The default is the correct choice of each question.
  */
 export function withQuizAnswers(
-  { quiz }: Exercise,
+  exercise: Exercise,
   part: AttemptScript,
   choices?: readonly number[],
 ): AttemptScript {
-  if (quiz === undefined) return part;
-  const answers = (choices ?? [getRightChoice(quiz)]).map((choice) => ({
-    answer: { question: QUIZ_ID, choice },
-  }));
+  const questions = listFinalQuestions(exercise);
+  let question = questions[0];
+  if (question === undefined) return part;
+  const answers: object[] = [];
+  for (const choice of choices ?? questions.map(getRightChoice)) {
+    if (choice > question.choices.length)
+      throw new FileError(
+        `The question “${question.ask}” has no choice ${choice}. Use 1 to ${question.choices.length}.`,
+      );
+    answers.push({ answer: { question: question.id, choice } });
+    if (choice === getRightChoice(question))
+      question = questions[questions.indexOf(question) + 1] ?? question;
+  }
   return { ...part, steps: [...part.steps, ...answers] };
 }
 

@@ -8,7 +8,7 @@ import { InvalidCallError, parseCall, parseSubscription, type ParsedCall } from 
 import { ChildProcessReaper } from '../processes/reaper.ts';
 import { serializePack } from '../exercises/course.ts';
 import { importUserExercise } from '../exercises/user-exercises.ts';
-import { fillMissingWording, parseStudentResults } from '../exercises/results-file.ts';
+import { parseStudentResults, withAnswerKey } from '../exercises/results-file.ts';
 import { TaskGroup } from '../processes/task-group.ts';
 import type { QueryName, QueryParams } from '../trace/model/queries/queries.ts';
 import type { BookmarkRow } from '../trace/model/queries/rows.ts';
@@ -277,7 +277,7 @@ class DesktopLab implements AppBackend {
     },
     handInResults: ({ name }) => this.#exercises.handIn(name),
     readResults: ({ file, text }) => ({
-      student: fillMissingWording(parseStudentResults(file, text), this.#courses.known),
+      student: withAnswerKey(parseStudentResults(file, text), this.#courses.known),
     }),
     importExercise: ({ file, text }) => {
       importUserExercise(file, text);

@@ -1,42 +1,57 @@
 /** Finds each student's first answers, and counts them for a class. */
 import type { GradedRun } from './graded.ts';
 import type { AnswerTally, FirstAnswer, StudentResultRow } from './results.ts';
-import { findFirstAnsweredAttempt } from './understanding.ts';
+import { findFirstAnswered, listFinalAnswers, listFinalQuestionIds, QUIZ_ID } from './understanding.ts';
 
 /** @param attempts One student's own attempts at one exercise, oldest first. */
 export function listFirstAnswers(attempts: readonly GradedRun[]): FirstAnswer[] {
-  const answers: FirstAnswer[] = [];
-  // Only the first attempt with an answer counts, because the student knows the outcome afterwards.
-  const guessed = attempts.find(({ questions }) => questions.some(({ answer }) => answer !== null));
-  if (guessed !== undefined)
-    for (const { id, answer: choice, right, truth } of guessed.questions) {
-      // The student may have started again before the cluster showed the outcome.
-      const revealed = attempts
-        .flatMap(({ drawn, questions }) => (drawn === guessed.drawn ? questions : []))
-        .find((one) => one.id === id && one.truth !== null);
-      const correctChoice = truth ?? revealed?.truth ?? null;
-      const isCorrect = right ?? (correctChoice === null ? null : choice === correctChoice);
-      const { ask = null, choices = [] } = guessed.wording?.questions.find((one) => one.id === id) ?? {};
-      if (choice !== null)
-        answers.push({
-          kind: 'question',
-          ask,
-          choices,
-          choice,
-          isCorrect,
-          correctChoice,
-          runId: guessed.runId,
-        });
-    }
-  const final = findFirstAnsweredAttempt(attempts);
-  const choice = final?.quiz?.answers[0];
-  if (final?.quiz && choice !== undefined) {
-    const { ask = null, choices = [] } = final.wording?.quiz ?? {};
-    const correctChoice = attempts.find(({ quiz }) => quiz?.isCorrect)?.quiz?.answers.at(-1) ?? null;
-    const isCorrect = choice === correctChoice;
-    answers.push({ kind: 'quiz', ask, choices, choice, isCorrect, correctChoice, runId: final.runId });
-  }
-  return answers;
+  const ids = new Set(attempts.flatMap(({ questions }) => questions.map(({ id }) => id)));
+  return [
+    ...[...ids].flatMap((id) => findFirstGuess(attempts, id) ?? []),
+    ...listFinalQuestionIds(attempts).flatMap((id) => findFirstFinalAnswer(attempts, id) ?? []),
+  ];
+}
+
+/** Only the first attempt with an answer counts, because the student knows the outcome afterwards. */
+function findFirstGuess(attempts: readonly GradedRun[], id: string): FirstAnswer | undefined {
+  const all = attempts
+    .flatMap((attempt) => attempt.questions.map((one, index) => ({ ...one, index, attempt })))
+    .filter((one) => one.id === id);
+  const first = all.find(({ answer }) => answer !== null);
+  if (first === undefined || first.answer === null) return undefined;
+  const { answer: choice, index, attempt } = first;
+  const {
+    ask = null,
+    choices = [],
+    right = null,
+  } = attempt.wording?.questions.find((one) => one.id === id) ?? {};
+  // The student may have started again before the cluster showed the outcome.
+  const revealed = all.find((one) => one.attempt.drawn === attempt.drawn && one.truth !== null);
+  const correctChoice = first.truth ?? revealed?.truth ?? right;
+  const isCorrect = first.right ?? (correctChoice === null ? null : choice === correctChoice);
+  return { kind: 'question', index, ask, choices, choice, isCorrect, correctChoice, runId: attempt.runId };
+}
+
+function findFirstFinalAnswer(attempts: readonly GradedRun[], id: string): FirstAnswer | undefined {
+  const first = findFirstAnswered(attempts, id);
+  const choice = first?.answers[0];
+  if (first === undefined || choice === undefined) return undefined;
+  const { wording, runId } = first.attempt;
+  const text = id === QUIZ_ID ? wording?.quiz : wording?.questions.find((one) => one.id === id);
+  const { ask = null, choices = [], right = null } = text ?? {};
+  const found = attempts.flatMap(listFinalAnswers).find((one) => one.id === id && one.isCorrect);
+  const correctChoice = found?.answers.at(-1) ?? right;
+  const index = listFinalAnswers(first.attempt).findIndex((one) => one.id === id);
+  return {
+    kind: 'quiz',
+    index,
+    ask,
+    choices,
+    choice,
+    isCorrect: choice === correctChoice,
+    correctChoice,
+    runId,
+  };
 }
 
 export function getChoiceText({ choices }: FirstAnswer, number: number): string {
@@ -48,15 +63,21 @@ export function formatQuestion({ kind, ask }: AnswerTally): string {
   return `${kind === 'quiz' ? 'Final question' : 'Question'}: ${ask ?? 'its text was not recorded.'}`;
 }
 
-/** Keeps one item per run, because several students can submit the same run. */
-export function dropRepeatedRuns<Item extends { readonly runId: string }>(items: readonly Item[]): Item[] {
-  return [...new Map(items.map((item) => [item.runId, item])).values()];
+/** Keeps one item per run and question, because several students can submit the same run. */
+export function dropRepeatedRuns<Item extends { readonly runId: string; readonly index?: number }>(
+  items: readonly Item[],
+): Item[] {
+  return [...new Map(items.map((item) => [`${item.runId} ${item.index}`, item])).values()];
 }
 
-/** Returns the title of each exercise, by id. Exercises that share a title are told apart by their ids. */
+/**
+ * Returns the title of each exercise, by id, in the order of the students' pack. Exercises that share a title
+ * are told apart by their ids.
+ */
 export function getExerciseTitles(rows: readonly StudentResultRow[]): Map<string, string> {
+  const rank = ({ packPosition }: StudentResultRow): number => packPosition ?? Number.MAX_SAFE_INTEGER;
   const titles = new Map<string, string>();
-  for (const { exercise, title } of rows)
+  for (const { exercise, title } of rows.toSorted((a, b) => rank(a) - rank(b)))
     if (!titles.has(exercise) || title !== exercise) titles.set(exercise, title);
   const all = [...titles.values()];
   return new Map(
@@ -72,7 +93,7 @@ export function tallyAnswers(rows: readonly StudentResultRow[]): AnswerTally[] {
   return [...getExerciseTitles(rows)].flatMap(([exercise, title]) => {
     const questions = new Map<string, [FirstAnswer, ...FirstAnswer[]]>();
     for (const answer of rows.flatMap((row) => (row.exercise === exercise ? row.answers : []))) {
-      const key = JSON.stringify([answer.kind, answer.ask, answer.choices]);
+      const key = JSON.stringify([answer.kind, answer.index, answer.ask, answer.choices]);
       questions.set(key, [answer, ...(questions.get(key) ?? [])]);
     }
     return [...questions.values()].map((submitted): AnswerTally => {

@@ -10,7 +10,19 @@ const word = z.string().max(400);
 const place = z.number().int().min(0);
 const ms = z.number().min(0);
 
-const questionText = z.object({ ask: word, choices: z.array(word).max(20) });
+const questionText = z.object({
+  ask: word,
+  choices: z.array(word).max(20),
+  /** The position of the correct choice. The teacher's lab adds it, and a student's file never has it. */
+  right: place.optional(),
+});
+
+const finalAnswers = z.object({
+  /** The choices in the order in which they were tried, as positions in the exercise file starting at 1. */
+  answers: z.array(place).max(20),
+  /** True if the last answer is correct. */
+  isCorrect: z.boolean(),
+});
 
 const objectives = z
   .array(
@@ -50,6 +62,7 @@ export const gradedRunSchema = z.object({
   objectives,
   /** Optional objectives for students who finish early. */
   bonus: objectives.default([]),
+  /** The questions that are asked before and between the steps, in the order in which they are asked. */
   questions: z
     .array(
       z.object({
@@ -61,6 +74,8 @@ export const gradedRunSchema = z.object({
         answer: place.nullable(),
         /** The number of answers given. */
         answers: place,
+        /** The latest answer, if there were several. */
+        latest: place.optional(),
         /** True if the question is waiting for an answer. */
         isOpen: z.boolean(),
         /**
@@ -71,18 +86,15 @@ export const gradedRunSchema = z.object({
         right: z.boolean().nullable(),
       }),
     )
-    .max(20),
-  /** Null if the exercise has no final question. */
-  quiz: z
-    .object({
-      /** The choices in the order in which they were tried, as positions in the exercise file starting at 1. */
-      answers: z.array(place).max(20),
-      /** True if the last answer is correct. */
-      isCorrect: z.boolean(),
-    })
-    .nullable()
-    .default(null),
-  /** True if the first answer to the final question was correct, and no earlier run had a wrong one. */
+    .max(QUESTIONS_MAX),
+  /** The answers to the questions that have `final: true`. Absent if there are no such questions. */
+  finals: z
+    .array(finalAnswers.extend({ id: word }))
+    .max(QUESTIONS_MAX)
+    .optional(),
+  /** The answers to the `quiz`, which is the last final question. Null if the exercise has none. */
+  quiz: finalAnswers.nullable().default(null),
+  /** True if the first answer to every final question was correct, and no earlier run had a wrong one. */
   understood: z.boolean().default(false),
   /** The number of events that were submitted in a find-the-bug exercise. */
   picks: place.default(0),
@@ -93,13 +105,21 @@ export const gradedRunSchema = z.object({
   wording: z
     .object({
       title: word,
-      questions: z.array(questionText.extend({ id: word })).max(20),
+      questions: z.array(questionText.extend({ id: word })).max(QUESTIONS_MAX),
       quiz: questionText.optional(),
     })
     .optional(),
+  /** The exercise's position, from 1, in the pack that was open when the student handed in the results. */
+  packPosition: place.optional(),
   /** The help that the student used. */
   help: z.object({
+    /** The number of hints read, including those in `stepHints`. */
     hints: place,
+    /** The number of each objective's own hints that were read. Absent if none were. */
+    stepHints: z
+      .array(z.object({ objective: word, hints: place }))
+      .max(20)
+      .optional(),
     /** The total time that the student spent waiting for a teacher. */
     stuckMs: ms,
     isStuck: z.boolean(),
@@ -110,7 +130,7 @@ export type GradedRun = DeepReadonly<z.infer<typeof gradedRunSchema>>;
 export type AttemptGrade = Omit<GradedRun, 'runId'>;
 export type GradedObjective = GradedRun['objectives'][number];
 export type GradedQuestion = GradedRun['questions'][number];
-export type GradedQuiz = NonNullable<GradedRun['quiz']>;
+export type FinalAnswers = NonNullable<GradedRun['finals']>[number];
 export type HelpUsage = GradedRun['help'];
 
 /** Details of the current step that the lesson panel shows. They are not part of the grade. */

@@ -7,7 +7,7 @@ import { formatList } from '../../text/words.ts';
 import { getChoiceText, listFirstAnswers } from './answers.ts';
 import type { GradedObjective, GradedRun } from './graded.ts';
 import type { FirstAnswer, ObjectiveResult, StudentResultRow, StudentSubmission } from './results.ts';
-import { findFirstAnsweredAttempt } from './understanding.ts';
+import { countFinalAnswers, judgeUnderstanding, listFinalQuestionIds } from './understanding.ts';
 
 /**
  * Returns the rows sorted by student, with each student's exercises in the order they were first attempted.
@@ -138,11 +138,12 @@ function rowOf({ seat, name, lab }: StudentSubmission, attempts: readonly Graded
     exercise,
     title: attempts.findLast(({ wording }) => wording !== undefined)?.wording?.title ?? exercise,
     answers,
-    hasQuiz: attempts.some(({ quiz }) => quiz !== null),
+    packPosition: attempts.findLast(({ packPosition }) => packPosition !== undefined)?.packPosition,
+    hasQuiz: listFinalQuestionIds(attempts).length > 0,
     version: lab,
     solved: best?.solved === true,
-    understood: findFirstAnsweredAttempt(own)?.understood === true,
-    attempts: own.reduce((sum, { quiz }) => sum + (quiz?.answers.length ?? 0), 0),
+    understood: judgeUnderstanding(own) === 'understood',
+    attempts: own.reduce((sum, one) => sum + countFinalAnswers(one), 0),
     picks: own.reduce((sum, { picks }) => sum + picks, 0),
     objectives: objectives.map(resultOf),
     bonus: bonus.map(resultOf),
@@ -167,15 +168,35 @@ function isFurther(one: GradedRun, other: GradedRun): boolean {
 }
 
 function hasMoreAnswers(one: GradedRun, other: GradedRun): boolean {
-  return (one.quiz?.answers.length ?? 0) > (other.quiz?.answers.length ?? 0) || one.picks > other.picks;
+  const count = (run: GradedRun): number =>
+    run.questions.reduce((sum, { answers }) => sum + answers, countFinalAnswers(run) + run.picks);
+  return count(one) > count(other);
 }
 
 const metIn = (results: readonly ObjectiveResult[]): number => results.filter(({ met }) => met).length;
 const minutes = (ms: number): number => Math.round(ms / 6_000) / 10;
 const yes = (is: boolean): string => (is ? 'yes' : 'no');
 
-function toAnswerCells({ answers }: StudentResultRow, kind: FirstAnswer['kind']): CsvCell[] {
-  const answer = answers.find((one) => one.kind === kind);
+const ANSWER_HEADINGS = { question: ['question', 'answer'], quiz: ['finalQuestion', 'finalAnswer'] };
+type AnswerColumn = Pick<FirstAnswer, 'kind' | 'index'>;
+
+/** The first question of each kind always has its columns. Further questions follow, so that no column moves. */
+function listAnswerColumns(rows: readonly StudentResultRow[]): AnswerColumn[] {
+  const kinds = ['question', 'quiz'] as const;
+  const answers = rows.flatMap((row) => row.answers);
+  const further = kinds.flatMap((kind) => {
+    const length = answers.reduce((last, one) => (one.kind === kind ? Math.max(last, one.index) : last), 0);
+    return Array.from({ length }, (_, at) => ({ kind, index: at + 1 }));
+  });
+  return [...kinds.map((kind) => ({ kind, index: 0 })), ...further];
+}
+
+function toAnswerHeadings({ kind, index }: AnswerColumn): string[] {
+  return ANSWER_HEADINGS[kind].map((heading) => (index === 0 ? heading : `${heading}${index + 1}`));
+}
+
+function toAnswerCells({ answers }: StudentResultRow, { kind, index }: AnswerColumn): CsvCell[] {
+  const answer = answers.find((one) => one.kind === kind && one.index === index);
   return answer === undefined ? [null, null] : [answer.ask, getChoiceText(answer, answer.choice)];
 }
 
@@ -188,6 +209,7 @@ export function formatResultsAsCsv(
   rows: readonly StudentResultRow[],
   each: 'exercise' | 'objective' = 'exercise',
 ): string {
+  const answerColumns = listAnswerColumns(rows);
   const lines: CsvCell[][] =
     each === 'objective'
       ? [
@@ -227,10 +249,7 @@ export function formatResultsAsCsv(
             'attempts',
             'picks',
             'title',
-            'question',
-            'answer',
-            'finalQuestion',
-            'finalAnswer',
+            ...answerColumns.flatMap(toAnswerHeadings),
           ],
           ...rows.map((row) => [
             row.seat,
@@ -254,8 +273,7 @@ export function formatResultsAsCsv(
             row.attempts,
             row.picks,
             row.title,
-            ...toAnswerCells(row, 'question'),
-            ...toAnswerCells(row, 'quiz'),
+            ...answerColumns.flatMap((column) => toAnswerCells(row, column)),
           ]),
         ];
   return lines.map((cells) => formatCsvRow(cells)).join('');

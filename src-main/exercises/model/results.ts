@@ -21,15 +21,17 @@ export interface ObjectiveResult {
 
 /** A student's first answer to one question. Choices are numbered as in the exercise file, from 1. */
 export interface FirstAnswer {
-  /** `quiz` is the final question. */
+  /** `quiz` is a final question. */
   readonly kind: 'question' | 'quiz';
+  /** The question's position among the exercise's questions of this kind, from 0. */
+  readonly index: number;
   /** Null, with no `choices`, if the results are from an earlier release and the exercise is unknown. */
   readonly ask: string | null;
   readonly choices: readonly string[];
   readonly choice: number;
   /** Null if no attempt got far enough to show the outcome. */
   readonly isCorrect: boolean | null;
-  /** Null if none of the student's attempts revealed it. */
+  /** Null if none of the student's attempts revealed it, and no known exercise marks it. */
   readonly correctChoice: number | null;
   readonly runId: string;
 }
@@ -58,14 +60,16 @@ export interface StudentResultRow {
   readonly exercise: string;
   /** The exercise's title, or its id if the title is unknown. */
   readonly title: string;
+  /** The exercise's position in the student's pack, if the results record it. */
+  readonly packPosition: number | undefined;
   readonly answers: readonly FirstAnswer[];
   readonly hasQuiz: boolean;
   /** The Quorum Lab version that graded the attempts. */
   readonly version: string;
   readonly solved: boolean;
-  /** True if the student's very first answer to the final question was correct. */
+  /** True if the student's very first answer to every final question was correct. */
   readonly understood: boolean;
-  /** The number of answers to the final question, in all runs. */
+  /** The number of answers to final questions, in all runs. */
   readonly attempts: number;
   /** The number of events submitted in a find-the-bug exercise, in all runs. */
   readonly picks: number;

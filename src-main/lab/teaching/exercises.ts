@@ -21,12 +21,19 @@ import {
   getPendingQuestionMessage,
   type AttemptProgress,
 } from '../../exercises/allowed-commands.ts';
-import { QUIZ_ID } from '../../exercises/quiz.ts';
+import {
+  findFirstAnswered,
+  isRightAtFirst,
+  judgeUnderstanding,
+  listFinalAnswers,
+} from '../../exercises/model/understanding.ts';
+import { listFinalQuestions } from '../../exercises/quiz.ts';
 import { findUserExercise, listUserExercises, readUserExercise } from '../../exercises/user-exercises.ts';
 import { fillMissingWording, serializeStudentResults, withWording } from '../../exercises/results-file.ts';
 import type { Command } from '../../trace/model/commands/commands.ts';
 import type { ExercisePackStore } from './courses.ts';
-import { showQuestion, showQuiz } from './exercise-questions.ts';
+import { showHints } from './exercise-hints.ts';
+import { showFinalQuestions, showStepQuestions } from './exercise-questions.ts';
 import type { LiveRun } from '../runs/live-run.ts';
 import type { StudentResultsStore } from './student-results.ts';
 import type { RunManager } from '../runs/runs.ts';
@@ -39,11 +46,14 @@ const SETTLED_NS = 500e6;
 /** How long to wait for the action behind an exercise button to start. The action itself can take minutes. */
 const PRESSED_MS = 1_000;
 
+type Answer = Extract<StudentActionRecord, { kind: 'answer' }>;
+
 /** A student's attempt at an exercise, while its cluster is running. */
 interface LiveAttempt {
   readonly exercise: Exercise;
   readonly reading: IncrementalGrader;
-  isAnswered: boolean;
+  /** The ids of the questions that have an answer. The grade shows an answer only after a delay. */
+  readonly answered: Set<string>;
   /** The pending read of the trace. Reads are serialized. */
   readingOn: Promise<void>;
 }
@@ -110,13 +120,19 @@ export class ExerciseService {
     // Finish grading the attempts that ended without being graded.
     for (const { runId, ...graded } of this.#results.student.attempts)
       if (
-        (nextObjective(graded) !== undefined || graded.quiz?.isCorrect === false) &&
+        (nextObjective(graded) !== undefined ||
+          listFinalAnswers(graded).some(({ isCorrect }) => !isCorrect)) &&
         !this.#runs.live.has(runId)
       )
         await this.settle(runId);
     this.#results.name(name);
     const student = fillMissingWording(this.#results.student, this.#courses.known);
-    return { file: `results-${student.seat}.json`, text: serializeStudentResults(student) };
+    const pack = this.#courses.isOwn ? [] : this.#courses.current.exercises;
+    const attempts = student.attempts.map((attempt) => {
+      const packPosition = pack.findIndex(({ id }) => id === attempt.exercise) + 1;
+      return packPosition === 0 ? attempt : { ...attempt, packPosition };
+    });
+    return { file: `results-${student.seat}.json`, text: serializeStudentResults({ ...student, attempts }) };
   }
 
   /** Records the final result of a finished attempt. */
@@ -147,15 +163,16 @@ export class ExerciseService {
   }
 
   /**
-   * Grades a saved run. A finished trace cannot take more events, so answers to the final question that are
+   * Grades a saved run. A finished trace cannot take more events, so answers to final questions that are
    * given after the run has stopped are stored only in the student's results.
    */
-  async #attemptSaved(runId: RunId, newQuizAnswers: readonly number[] = []): Promise<ExerciseAttempt | null> {
+  async #attemptSaved(runId: RunId, added?: Answer): Promise<ExerciseAttempt | null> {
     const ask = this.#runs.queryFunctionFor(runId);
     const name = await findExerciseId(ask);
     const exercise = this.#courses.find(name);
     const reading = exercise && (await gradeWholeTrace(exercise, ask));
-    reading?.answerQuiz([...this.#results.quizAnswersIn(runId), ...newQuizAnswers]);
+    for (const { id, answers } of this.#results.finalAnswersIn(runId)) reading?.answerQuiz(id, answers);
+    if (added !== undefined) reading?.answerQuiz(added.question, [added.choice]);
     // Save the grade only if the attempt belongs to the current student, because the app can also open other
     // people's runs. The grade of a trace that lacks events must not replace the one from the live run.
     if (exercise && reading && this.#results.has(runId) && !(await ask('info', {})).isMissingEvents)
@@ -167,24 +184,29 @@ export class ExerciseService {
   }
 
   async note(runId: RunId, note: StudentActionRecord): Promise<void> {
-    if (note.kind === 'answer' && note.question === QUIZ_ID && !this.#runs.live.has(runId)) {
-      if ((await this.#attemptSaved(runId))?.isQuizAnswerable !== true)
-        throw new Error('The final question cannot be answered in this run. Start the exercise again.');
-      await this.#attemptSaved(runId, [note.choice]);
-      return;
-    }
-    const { live, attempting } = this.#ofRun(runId);
+    if (note.kind === 'answer')
+      return this.#runs.live.has(runId) ? this.#answerLive(runId, note) : this.#answerSaved(runId, note);
+    const { live } = this.#ofRun(runId);
     if (note.kind === 'point')
       live.note({ ...note, of: await this.#stimulusOf(runId, note.event) }, 'window');
-    else if (note.kind === 'answer' && note.question === QUIZ_ID) {
-      // Record an earlier wrong answer in this trace too, because a teacher may grade the trace on its own.
-      const first = this.#results.firstAnswered(attempting.exercise.id);
-      live.note(
-        first?.understood === false && first.runId !== runId ? { ...note, missedBefore: true } : note,
-        'window',
-      );
-    } else live.note(note, 'window');
-    if (note.kind === 'answer') attempting.isAnswered = true;
+    else live.note(note, 'window');
+  }
+
+  #answerLive(runId: RunId, answer: Answer): void {
+    const { live, attempting } = this.#ofRun(runId);
+    // Record an earlier wrong answer in this trace too, because a teacher may grade the trace on its own.
+    const first = findFirstAnswered(this.#results.attemptsAt(attempting.exercise.id), answer.question);
+    const wasMissed = first !== undefined && first.attempt.runId !== runId && !isRightAtFirst(first);
+    live.note(wasMissed ? { ...answer, missedBefore: true } : answer, 'window');
+    if (attempting.reading.graded.questions.some(({ id, isOpen }) => isOpen && id === answer.question))
+      attempting.answered.add(answer.question);
+  }
+
+  async #answerSaved(runId: RunId, answer: Answer): Promise<void> {
+    const asked = (await this.#attemptSaved(runId))?.finalQuestions.find(({ id }) => id === answer.question);
+    if (asked === undefined || asked.isPractice)
+      throw new Error('This question cannot be answered in this run. Start the exercise again.');
+    await this.#attemptSaved(runId, answer);
   }
 
   /** Throws if the student has not found the run's planted bug yet. */
@@ -274,16 +296,14 @@ export class ExerciseService {
     const known = this.#live.get(live);
     if (known !== undefined) return known;
     const reading = new IncrementalGrader(exercise, this.#runs.queryFunctionFor(header.runId));
-    const attempting = { exercise, reading, isAnswered: false, readingOn: Promise.resolve() };
+    const attempting = { exercise, reading, answered: new Set<string>(), readingOn: Promise.resolve() };
     this.#live.set(live, attempting);
     return attempting;
   }
 
   #summaryOf(exercise: Exercise): ExerciseSummary {
-    const { id: name, title, group, minutes, goal, summary = null, quiz } = exercise;
-    const first = this.#results.firstAnswered(name);
-    const answered = first?.understood === true ? 'understood' : 'missed';
-    const understanding = first === undefined ? 'unanswered' : answered;
+    const { id: name, title, group, minutes, goal, summary = null } = exercise;
+    const hasFinalQuestion = listFinalQuestions(exercise).length > 0;
     return {
       name,
       title,
@@ -293,7 +313,7 @@ export class ExerciseService {
       summary,
       protocol: getExerciseProtocol(exercise),
       solved: this.#results.solved.has(name),
-      understanding: quiz === undefined ? null : understanding,
+      understanding: hasFinalQuestion ? judgeUnderstanding(this.#results.attemptsAt(name)) : null,
     };
   }
 
@@ -308,17 +328,16 @@ export class ExerciseService {
     const { graded } = reading;
     const isDrawn = begun.drawn !== undefined || graded.drawn === null;
     const exercise = isDrawn ? begun : selectPlantedBug(begun, graded.drawn - 1);
-    const { offers, hints, explain, source, tools, oneAtATime } = exercise;
+    const { offers, explain, source, tools, oneAtATime } = exercise;
     const now = getAvailableButtons(exercise, progressOf(graded));
     const { seat } = this.#results.student;
     // Another student's trace, or a demonstration, must not give the answer away.
     const isQuizShown = graded.solved && graded.played === null && this.#results.has(runId);
-    const firstAnswered = this.#results.firstAnswered(exercise.id)?.runId ?? runId;
+    const attempts = this.#results.attemptsAt(exercise.id);
     return {
       ...this.#summaryOf(exercise),
-      question: showQuestion(exercise, seat),
-      quiz: isQuizShown ? showQuiz(exercise, seat, graded.quiz?.answers ?? []) : null,
-      isQuizAnswerable: isQuizShown && (this.#runs.live.has(runId) || firstAnswered === runId),
+      questions: showStepQuestions(exercise, seat, graded),
+      finalQuestions: isQuizShown ? showFinalQuestions(exercise, seat, { ...graded, runId }, attempts) : [],
       tools,
       oneAtATime,
       guidance: reading.guidance,
@@ -329,7 +348,7 @@ export class ExerciseService {
         isNow: now[name] !== undefined,
         answer: reading.answerTo(name) ?? null,
       })),
-      hints,
+      hints: showHints(exercise, nextObjective(graded)?.id, graded.help),
       explain,
       source,
       graded,
@@ -341,8 +360,10 @@ export class ExerciseService {
   }
 }
 
-function standingOf({ isAnswered, reading }: LiveAttempt): AttemptProgress {
-  return { isAnswered, ...progressOf(reading.graded) };
+function standingOf({ exercise, answered, reading: { graded } }: LiveAttempt): AttemptProgress {
+  const open = graded.questions.filter(({ id, isOpen }) => isOpen && !answered.has(id)).map(({ id }) => id);
+  const isAnswered = !exercise.questions.some(({ id, after }) => after === undefined && open.includes(id));
+  return { isAnswered, ...progressOf(graded) };
 }
 
 function progressOf(graded: AttemptGrade): Omit<AttemptProgress, 'isAnswered'> {

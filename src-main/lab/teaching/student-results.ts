@@ -6,9 +6,9 @@ import { randomInt } from 'node:crypto';
 import { existsSync, renameSync } from 'node:fs';
 import path from 'node:path';
 import type { RunId } from '../../api/contract.ts';
-import type { AttemptGrade, GradedRun } from '../../exercises/model/graded.ts';
+import type { AttemptGrade, FinalAnswers, GradedRun } from '../../exercises/model/graded.ts';
 import type { StudentSubmission } from '../../exercises/model/results.ts';
-import { findFirstAnsweredAttempt } from '../../exercises/model/understanding.ts';
+import { listFinalAnswers } from '../../exercises/model/understanding.ts';
 import { parseStudentResults, serializeStudentResults } from '../../exercises/results-file.ts';
 import { getAppVersion } from '../../runtime/version.ts';
 import { writeFileAtomically } from '../../runtime/atomic-write.ts';
@@ -45,9 +45,9 @@ export class StudentResultsStore {
     return new Set(solved.map(({ exercise }) => exercise));
   }
 
-  /** Returns the stored answers to the final question in one run. */
-  quizAnswersIn(runId: RunId): readonly number[] {
-    return this.student.attempts.find((attempt) => attempt.runId === runId)?.quiz?.answers ?? [];
+  /** Returns the stored answers to the final questions in one run. */
+  finalAnswersIn(runId: RunId): FinalAnswers[] {
+    return this.student.attempts.filter((attempt) => attempt.runId === runId).flatMap(listFinalAnswers);
   }
 
   /** Returns the student's own runs that solved the exercise, oldest first. */
@@ -58,9 +58,8 @@ export class StudentResultsStore {
       .sort();
   }
 
-  /** Returns the attempt in which the student first answered the exercise's final question. */
-  firstAnswered(exercise: string): GradedRun | undefined {
-    return findFirstAnsweredAttempt(this.student.attempts.filter((one) => one.exercise === exercise));
+  attemptsAt(exercise: string): GradedRun[] {
+    return this.student.attempts.filter((one) => one.exercise === exercise);
   }
 
   /**
@@ -118,7 +117,7 @@ export class StudentResultsStore {
  * Summarizes a grade so that changes worth saving can be detected. Fields that change constantly while the
  * cluster runs are left out.
  */
-function gist({ solved, objectives, bonus, questions, quiz, picks, help }: AttemptGrade): string {
+function gist({ solved, objectives, bonus, questions, finals, quiz, picks, help }: AttemptGrade): string {
   const verdicts = [...objectives, ...bonus].map(({ verdict }) => verdict);
-  return JSON.stringify([solved, verdicts, questions, quiz, picks, help.hints, help.isStuck]);
+  return JSON.stringify([solved, verdicts, questions, finals, quiz, picks, help.hints, help.isStuck]);
 }

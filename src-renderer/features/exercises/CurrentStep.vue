@@ -30,9 +30,7 @@ const countdown = computed(() => {
   const { totalMs, endNs } = wait;
   return { totalMs, leftMs: Math.max(0, (endNs - gradedToNs) / 1e6) };
 });
-const hints = computed(() =>
-  props.isBonus ? [] : (exercises.attempt?.hints.slice(0, exercises.hints) ?? []),
-);
+const hints = computed(() => exercises.hints.filter(({ isRead }) => isRead).map(({ text }) => text));
 const hintList = useTemplateRef('hintList');
 watch(
   () => hints.value.length,

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { storeToRefs } from 'pinia';
-import { computed, onUnmounted, watch } from 'vue';
+import { computed, onUnmounted, ref, watch } from 'vue';
 import { defineCommands } from '../../commands/registry.ts';
 import CommandButton from '../../components/CommandButton.vue';
 import LessonPanel from '../../components/LessonPanel.vue';
@@ -16,10 +16,11 @@ import ExerciseReview from './ExerciseReview.vue';
 import { useExercisesStore } from './exercises-store.ts';
 import FinishedSteps from './FinishedSteps.vue';
 import QuestionChoices from './QuestionChoices.vue';
+import QuestionOutcome from './QuestionOutcome.vue';
 import VerdictLabel from './VerdictLabel.vue';
 import ErrorMessage from '../../components/ErrorMessage.vue';
 
-/** The lesson beside the picture. It shows the prediction, one step, the explanation or the final question. */
+/** The lesson beside the picture. It shows one question, one step or the explanation. */
 const exercises = useExercisesStore();
 const course = useCourseStore();
 const run = useRunStore();
@@ -29,16 +30,42 @@ onUnmounted(defineCommands(createExerciseCommands()));
 const attempt = computed(() => exercises.attempt);
 const graded = computed(() => exercises.graded);
 const isSolved = computed(() => graded.value?.solved === true);
-const { solvedPage } = storeToRefs(exercises);
+const { solvedPage, question, dueFinalQuestion } = storeToRefs(exercises);
 const page = computed(() => {
-  if (isSolved.value) return solvedPage.value;
-  return exercises.asks ? 'question' : 'step';
+  if (exercises.asks) return 'question';
+  return isSolved.value ? solvedPage.value : 'step';
 });
 const objectives = computed(
   () => (page.value === 'bonus' ? graded.value?.bonus : graded.value?.objectives) ?? [],
 );
 const stepIndex = computed(() => objectives.value.findIndex(({ verdict }) => verdict !== 'met'));
-const isPredicting = computed(() => page.value === 'question' && attempt.value?.asksForEvent === false);
+const isPredicting = computed(() => question.value?.isPrediction === true);
+/** The latest wrong answer to a question that is repeated. */
+const rejected = computed(() => {
+  const { choices, answer, latest = answer } = question.value ?? {};
+  return choices?.find(({ number }) => number === latest);
+});
+/** The questions that the last finished step has answered. The review page lists its own. */
+const outcomes = computed(() => {
+  if (page.value === 'review' || page.value === 'quiz') return [];
+  return attempt.value?.questions.filter(
+    (one) => one.stepsSinceOutcome === 0 && one.isBonus === isSolved.value,
+  );
+});
+const nextHint = computed(() =>
+  exercises.isOpen ? exercises.hints.find(({ isRead }) => !isRead) : undefined,
+);
+
+const finals = computed(() => attempt.value?.finalQuestions ?? []);
+const finalIndex = ref(0);
+const finalQuestion = computed(() => finals.value[finalIndex.value]);
+// The page opens at the first question that is left. After an answer it stays, so that the student can read why.
+watch(
+  page,
+  () => (finalIndex.value = dueFinalQuestion.value ? finals.value.indexOf(dueFinalQuestion.value) : 0),
+  { immediate: true },
+);
+
 const heading = computed(() => {
   if (isPredicting.value) return 'Predict';
   const headings = {
@@ -51,6 +78,8 @@ const heading = computed(() => {
   return headings[page.value];
 });
 const progress = computed(() => {
+  if (page.value === 'quiz')
+    return finals.value.length > 1 ? `${finalIndex.value + 1} of ${finals.value.length}` : null;
   const isCounted = !isPredicting.value && stepIndex.value >= 0 && objectives.value.length > 1;
   return isCounted ? `step ${stepIndex.value + 1} of ${objectives.value.length}` : null;
 });
@@ -62,10 +91,8 @@ const upcoming = computed(() => {
     'Finally, read why it happened.',
   ];
 });
-/** True until the student has tried the final question. The next exercise is offered only after that. */
-const isQuizDue = computed(
-  () => attempt.value?.isQuizAnswerable === true && graded.value?.quiz?.answers.length === 0,
-);
+/** True until the student has tried every final question. The next exercise is offered only after that. */
+const isQuizDue = computed(() => dueFinalQuestion.value !== undefined);
 const hasBonus = computed(() => graded.value?.played === null && graded.value.bonus.length > 0);
 
 // Close the menu of the node that the student used last, because it covers the result.
@@ -76,7 +103,7 @@ watch(isSolved, (is) => is && run.live && selection.item?.kind === 'node' && sel
   <LessonPanel
     v-if="attempt || exercises.isPreparing"
     label="Exercise"
-    :page="`${page} ${stepIndex}`"
+    :page="`${page} ${stepIndex} ${question?.id} ${finalIndex}`"
     data-testid="exercise"
   >
     <template #header><BackToEditor /></template>
@@ -85,6 +112,9 @@ watch(isSolved, (is) => is && run.live && selection.item?.kind === 'node' && sel
     <template v-else>
       <!-- A narrow panel keeps its space for the current step. -->
       <FinishedSteps v-if="page !== 'quiz'" :class="page !== 'review' && '@max-3xs:hidden'" />
+      <div aria-live="polite">
+        <QuestionOutcome v-for="one in outcomes" :key="one.id" :question="one" class="mb-4" />
+      </div>
       <div class="mb-2 flex flex-wrap items-baseline gap-x-2" aria-live="polite">
         <h2>{{ heading }}</h2>
         <span v-if="progress" class="text-body text-t2">{{ progress }}</span>
@@ -93,17 +123,22 @@ watch(isSolved, (is) => is && run.live && selection.item?.kind === 'node' && sel
         <span v-if="graded.understood" class="badge" data-testid="exercise-understood">understood</span>
       </div>
       <QuestionChoices
-        v-if="page === 'question' && attempt.question"
-        :question="attempt.question"
-        @choose="exercises.answer(attempt.question, $event)"
+        v-if="question"
+        :question="question"
+        :is-closed="exercises.isPending(question)"
+        @choose="exercises.answer(question, $event)"
       >
-        <VerdictLabel v-if="graded.questions[0]?.answers" :is-right="false"
-          >That is not correct. Look at the event again.</VerdictLabel
-        >
+        <p v-if="isPredicting" class="text-body text-t2">There is no penalty for a wrong guess.</p>
+        <p v-else-if="exercises.isPending(question)" class="text-t2">Checking your answer…</p>
+        <p v-else-if="rejected">
+          <VerdictLabel :is-right="false"
+            >That is not correct.{{ attempt.asksForEvent ? ' Look at the event again.' : '' }}</VerdictLabel
+          >
+          {{ rejected.why }}
+        </p>
         <p v-else-if="attempt.asksForEvent" class="text-t2">You have found the event.</p>
-        <p v-else class="text-body text-t2">There is no penalty for a wrong guess.</p>
       </QuestionChoices>
-      <ExerciseQuiz v-else-if="page === 'quiz' && attempt.quiz" :quiz="attempt.quiz" />
+      <ExerciseQuiz v-else-if="page === 'quiz' && finalQuestion" :quiz="finalQuestion" />
       <template v-else-if="page === 'review'">
         <ExerciseReview />
         <button type="button" class="link mt-2 text-body" @click="exercises.seeSlowly()">
@@ -124,14 +159,9 @@ watch(isSolved, (is) => is && run.live && selection.item?.kind === 'node' && sel
           >Do it yourself</CommandButton
         >
       </template>
-      <template v-else-if="!isSolved">
+      <template v-else-if="!isSolved || question?.isBonus === false">
         <template v-if="!exercises.asks">
-          <button
-            v-if="exercises.isOpen && exercises.hints < attempt.hints.length"
-            type="button"
-            class="button"
-            @click="exercises.note({ kind: 'hint', hint: exercises.hints + 1 })"
-          >
+          <button v-if="nextHint" type="button" class="button" @click="exercises.note(nextHint.note)">
             Hint
           </button>
           <CommandButton v-else command="exercise.show">Show the solution</CommandButton>
@@ -159,7 +189,15 @@ watch(isSolved, (is) => is && run.live && selection.item?.kind === 'node' && sel
           Back
         </button>
         <button
-          v-if="hasBonus && page !== 'bonus'"
+          v-if="page === 'bonus' && nextHint"
+          type="button"
+          class="button"
+          @click="exercises.note(nextHint.note)"
+        >
+          Hint
+        </button>
+        <button
+          v-if="hasBonus && solvedPage !== 'bonus'"
           type="button"
           class="button"
           @click="solvedPage = 'bonus'"
@@ -167,15 +205,25 @@ watch(isSolved, (is) => is && run.live && selection.item?.kind === 'node' && sel
           Bonus task
         </button>
         <button
-          v-if="attempt.quiz && (page === 'review' || (page === 'bonus' && isQuizDue))"
+          v-if="finals.length > 0 && (page === 'review' || (page === 'bonus' && isQuizDue))"
           type="button"
           class="button"
           :class="isQuizDue && 'button-primary ml-auto'"
           @click="solvedPage = 'quiz'"
         >
-          Final question
+          {{ finals.length > 1 ? 'Final questions' : 'Final question' }}
         </button>
-        <template v-if="!isQuizDue">
+        <template v-if="page === 'quiz' && finalIndex + 1 < finals.length">
+          <button
+            v-if="finalQuestion !== dueFinalQuestion"
+            type="button"
+            class="button button-primary ml-auto"
+            @click="finalIndex++"
+          >
+            Next question
+          </button>
+        </template>
+        <template v-else-if="!isQuizDue">
           <button
             v-if="exercises.next"
             type="button"

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { Check, CircleHelp, X } from '@lucide/vue';
+import { Check, CircleHelp } from '@lucide/vue';
 import { computed } from 'vue';
 import { formatTimestamp, type GradedObjective } from '../../../src-main/api/index.ts';
 import { useCursorStore } from '../../stores/cursor.ts';
@@ -7,20 +7,18 @@ import { useRunStore } from '../../stores/run.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
 import { useExercisesStore } from './exercises-store.ts';
 
-/** One line for the prediction and for each finished step. In a saved run, a step links to its event. */
+/** One line for each finished step and for the latest open prediction. In a saved run, a step links to its event. */
 const exercises = useExercisesStore();
 const run = useRunStore();
 const cursor = useCursorStore();
 const selection = useSelectionStore();
 const prediction = computed(() => {
-  const { question, asksForEvent, graded } = exercises.attempt ?? {};
-  if (asksForEvent) return undefined;
-  return question?.choices.find(({ number }) => number === graded?.questions[0]?.answer)?.say;
+  const asked = exercises.attempt?.questions.findLast(
+    ({ isPrediction, answer, stepsSinceOutcome }) =>
+      isPrediction && answer !== null && stepsSinceOutcome === null,
+  );
+  return asked && { ask: asked.ask, say: asked.choices.find(({ number }) => number === asked.answer)?.say };
 });
-/** Null until the exercise is solved, so that the mark does not give away the outcome. */
-const isRight = computed(() =>
-  exercises.graded?.solved ? (exercises.graded.questions[0]?.right ?? null) : null,
-);
 const steps = computed(() => {
   const { objectives = [], bonus = [] } = exercises.graded ?? {};
   return [...objectives, ...bonus].filter(({ verdict }) => verdict === 'met');
@@ -35,17 +33,6 @@ function show({ event, atNs }: GradedObjective): void {
 
 <template>
   <ol class="mb-4 grid grid-cols-1 gap-1.5 text-body text-t2 empty:hidden" aria-label="Finished steps">
-    <li v-if="prediction" class="flex gap-2">
-      <component
-        :is="isRight === null ? CircleHelp : isRight ? Check : X"
-        class="mt-px size-4 shrink-0 text-t3"
-        aria-hidden="true"
-      />
-      <div>
-        <p>{{ exercises.attempt?.question?.ask }}</p>
-        <p>You predicted: <b class="font-semibold">{{ prediction }}</b></p>
-      </div>
-    </li>
     <li v-for="(step, at) in steps" :key="step.id" class="flex gap-2" :title="step.text">
       <Check class="mt-px size-4 shrink-0 text-t3" aria-hidden="true" />
       <span class="min-w-0 flex-1 truncate">{{ step.text }}</span>
@@ -59,6 +46,13 @@ function show({ event, atNs }: GradedObjective): void {
       >
         {{ formatTimestamp(step.atNs) }}
       </button>
+    </li>
+    <li v-if="prediction" class="flex gap-2">
+      <CircleHelp class="mt-px size-4 shrink-0 text-t3" aria-hidden="true" />
+      <div>
+        <p>{{ prediction.ask }}</p>
+        <p>You predicted: <b class="font-semibold">{{ prediction.say }}</b></p>
+      </div>
     </li>
   </ol>
 </template>

@@ -31,7 +31,7 @@ function toolOf(id: string): string {
 /**
  * Returns why a live attempt does not allow a command, or null if it does.
  *
- * @param mustPredict True while the opening question is waiting for an answer.
+ * @param mustPredict True while a prediction is waiting for an answer.
  */
 export function getExerciseRestriction(
   { id, group, needsLab }: Pick<CommandDefinition, 'id' | 'group' | 'needsLab'>,

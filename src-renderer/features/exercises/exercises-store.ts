@@ -4,7 +4,8 @@ import type {
   ExerciseAttempt,
   StudentActionRecord,
   RunId,
-  ShownQuestion,
+  FinalQuestion,
+  StepQuestion,
 } from '../../../src-main/api/index.ts';
 import { restrictCommands } from '../../commands/registry.ts';
 import { useAnnouncer } from '../../stores/announcer.ts';
@@ -27,6 +28,19 @@ const ASK_AGAIN_MS = 500;
  */
 const LEAD_NS = 2e9;
 const TAIL_NS = 500e6;
+
+/** `answers` counts the answers by question, and `hints` counts the hints read by objective. */
+function createNoted(): {
+  answers: Map<string, number>;
+  hints: Map<string | undefined, number>;
+  isStuck?: boolean;
+} {
+  return { answers: new Map(), hints: new Map() };
+}
+
+function countAnswers({ answers }: StepQuestion | FinalQuestion): number {
+  return typeof answers === 'number' ? answers : answers.length;
+}
 
 /** Holds the state of the exercise that the student is attempting in the open run. */
 export const useExercisesStore = defineStore('exercises', () => {
@@ -63,7 +77,7 @@ export const useExercisesStore = defineStore('exercises', () => {
    * The student's latest actions (answers, opened hints and requests for help). They are shown optimistically
    * until they appear in the trace.
    */
-  const noted = ref<{ answers?: number; quizAnswers?: number; hints?: number; isStuck?: boolean }>({});
+  const noted = ref(createNoted());
 
   const solvedPages = useSessionState<Record<RunId, 'review' | 'quiz' | 'bonus'>>('solved-pages', {});
   /** What the panel shows once the exercise is solved. */
@@ -75,23 +89,35 @@ export const useExercisesStore = defineStore('exercises', () => {
   let stopping: Promise<unknown> = Promise.resolve();
 
   const graded = computed(() => attempt.value?.graded ?? null);
-  const question = computed(() => graded.value?.questions[0]);
-  /** True if the question is waiting for an answer. */
-  const asks = computed(
-    () =>
-      run.live &&
-      graded.value?.played === null &&
-      // The question refers to the prepared cluster, so wait for setup to finish.
-      graded.value.beganNs !== null &&
-      question.value?.isOpen === true &&
-      question.value.answers >= (noted.value.answers ?? 0),
-  );
   /** True while the student can act, as opposed to watching a demonstration or a saved run. */
   const isOpen = computed(() => run.live && graded.value?.played === null);
-  const quizAnswers = computed(() => graded.value?.quiz?.answers.length ?? 0);
-  /** True from a click on a choice of the final question until that answer has been graded. */
-  const isQuizPending = computed(() => quizAnswers.value < (noted.value.quizAnswers ?? 0));
-  const hints = computed(() => Math.max(noted.value.hints ?? 0, graded.value?.help.hints ?? 0));
+  /** The question before or between the steps that is waiting for an answer. */
+  const question = computed(() => {
+    // A question refers to the prepared cluster, so wait for setup to finish.
+    if (!isOpen.value || graded.value?.beganNs === null) return undefined;
+    const open =
+      attempt.value?.questions.filter(
+        (one) => one.isOpen && (!one.isBonus || solvedPage.value === 'bonus'),
+      ) ?? [];
+    // The last prediction closes at once. Another one waits for its grade, so a double click cannot answer the next.
+    return open.every((one) => one.isPrediction && isPending(one)) ? undefined : open[0];
+  });
+  const asks = computed(() => question.value !== undefined);
+  /** The first final question that the student can answer and has not tried. */
+  const dueFinalQuestion = computed(() =>
+    attempt.value?.finalQuestions.find(
+      ({ answers, isPractice }) => answers.length === 0 && (run.live || !isPractice),
+    ),
+  );
+  /** The hints for the current step. Those of the whole exercise do not cover the bonus task. */
+  const hints = computed(() =>
+    (attempt.value?.hints ?? [])
+      .filter((one) => graded.value?.solved === false || one.note.objective !== undefined)
+      .map((one) => ({
+        ...one,
+        isRead: one.isRead || one.note.hint <= (noted.value.hints.get(one.note.objective) ?? 0),
+      })),
+  );
   const next = computed(() => {
     const at = course.exercises.findIndex(({ name }) => name === attempt.value?.name);
     const behind =
@@ -137,9 +163,7 @@ export const useExercisesStore = defineStore('exercises', () => {
     if (runId === null) return false;
     const isNoted = await tried(async () => {
       await bridge.call('noteInExercise', { runId, note: what });
-      if (what.kind === 'answer' && what.question === question.value?.id)
-        noted.value.answers = (question.value?.answers ?? 0) + 1;
-      else if (what.kind === 'hint') noted.value.hints = what.hint;
+      if (what.kind === 'hint') noted.value.hints.set(what.objective, what.hint);
       else if (what.kind === 'stuck') noted.value.isStuck = what.on;
     });
     await poller.reload();
@@ -147,9 +171,15 @@ export const useExercisesStore = defineStore('exercises', () => {
   }
 
   /** @param choice The `number` of the choice, which does not depend on the order in which it is shown. */
-  async function answer({ id }: ShownQuestion, choice: number): Promise<void> {
-    if (id === attempt.value?.quiz?.id) noted.value.quizAnswers = quizAnswers.value + 1;
-    if (!(await note({ kind: 'answer', question: id, choice }))) noted.value.quizAnswers = 0;
+  async function answer(asked: StepQuestion | FinalQuestion, choice: number): Promise<void> {
+    const { answers } = noted.value;
+    answers.set(asked.id, countAnswers(asked) + 1);
+    if (!(await note({ kind: 'answer', question: asked.id, choice }))) answers.delete(asked.id);
+  }
+
+  /** True from a click on a choice until that answer has been graded. */
+  function isPending(asked: StepQuestion | FinalQuestion): boolean {
+    return countAnswers(asked) < (noted.value.answers.get(asked.id) ?? 0);
   }
 
   async function press(offer: string): Promise<void> {
@@ -193,9 +223,10 @@ export const useExercisesStore = defineStore('exercises', () => {
 
   function take(found: ExerciseAttempt | null): void {
     const wasSolved = graded.value?.solved === true;
-    const answered = quizAnswers.value;
+    const understanding = attempt.value?.understanding ?? found?.understanding;
     attempt.value = found;
-    if (found !== null && (course.course === null || quizAnswers.value > answered)) void course.load();
+    if (found !== null && (course.course === null || found.understanding !== understanding))
+      void course.load();
     if (found?.graded.solved !== true || wasSolved) return;
     void course.load();
     announcer.announce('Solved.', 'screen-readers');
@@ -245,7 +276,7 @@ export const useExercisesStore = defineStore('exercises', () => {
     () => {
       attempt.value = null;
       answeredFor.value = null;
-      noted.value = {};
+      noted.value = createNoted();
     },
     { flush: 'sync' },
   );
@@ -253,10 +284,12 @@ export const useExercisesStore = defineStore('exercises', () => {
   return {
     attempt,
     graded,
+    question,
     asks,
+    dueFinalQuestion,
     solvedPage,
     isOpen,
-    isQuizPending,
+    isPending,
     hints,
     next,
     sinceMs,

@@ -12,9 +12,7 @@ const VIEW_MENTIONS: readonly (readonly [ViewName, RegExp])[] = [
 
 /** Returns the views that an exercise needs: the cluster, and every view that its text sends the student to. */
 export function listLessonTabs({ asksForEvent, hints, explain, graded }: ExerciseAttempt): ViewName[] {
-  const steps = [...graded.objectives, ...graded.bonus].map(({ text }) => text);
-  const text = [...steps, ...hints, graded.solved ? explain : '', asksForEvent ? 'Timeline Checks' : ''].join(
-    ' ',
-  );
+  const steps = [...graded.objectives, ...graded.bonus, ...hints].map(({ text }) => text);
+  const text = [...steps, graded.solved ? explain : '', asksForEvent ? 'Timeline Checks' : ''].join(' ');
   return ['cluster', ...VIEW_MENTIONS.filter(([, mention]) => mention.test(text)).map(([name]) => name)];
 }

@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest';
 import { listBuiltInExercises, loadBuiltInExercise } from '../../../src-main/exercises/exercise.ts';
 import { Grader } from '../../../src-main/exercises/grader.ts';
 import { buildStudentResultRows } from '../../../src-main/exercises/model/result-rows.ts';
-import { getRightChoice } from '../../../src-main/exercises/quiz.ts';
-import { showQuestion, showQuiz } from '../../../src-main/lab/teaching/exercise-questions.ts';
+import { getRightChoice, listFinalQuestions } from '../../../src-main/exercises/quiz.ts';
+import { showQuestion } from '../../../src-main/lab/teaching/exercise-questions.ts';
 import { buildExercise, objectiveYaml, playSteps, recordEvents } from './exercise-fixtures.ts';
 
 const QUIZ = `quiz:
@@ -54,7 +54,9 @@ it('rejects a final question without exactly one correct choice', () => {
 });
 
 it('explains only the choices that the student has tried', () => {
-  const explained = showQuiz(exercise, 'A', [3])?.choices.flatMap(({ why }) => why ?? []);
+  const explained = showQuestion(exercise, listFinalQuestions(exercise)[0]!, 'A', [3]).choices.flatMap(
+    ({ why }) => why ?? [],
+  );
   expect(explained).toEqual(['Not C']);
 });
 
@@ -63,10 +65,10 @@ describe('the built-in exercises', () => {
   const seats = Array.from({ length: 100 }, (_, at) => (at * 7_919 + 50_000).toString(36).toUpperCase());
 
   it.each(all)('$id shows no choice in one position on more than half of 100 seats', (one) => {
-    for (const show of [showQuestion, (_: unknown, seat: string) => showQuiz(one, seat, [])]) {
+    for (const question of [one.questions[0]!, listFinalQuestions(one)[0]!]) {
       const counts = new Map<string, number>();
       for (const seat of seats)
-        for (const [at, { number }] of show(one, seat)?.choices.entries() ?? [])
+        for (const [at, { number }] of showQuestion(one, question, seat, []).choices.entries())
           counts.set(`${number} at ${at}`, (counts.get(`${number} at ${at}`) ?? 0) + 1);
       expect(counts.size).toBeGreaterThanOrEqual(9);
       expect(Math.max(...counts.values())).toBeLessThanOrEqual(50);

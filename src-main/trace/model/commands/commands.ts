@@ -66,8 +66,8 @@ export type RunAnnotation =
    * the node was processing at the time. If both are absent, the student asked for the solution instead.
    */
   | { kind: 'point'; event?: EventId; of?: EventId }
-  /** The student read a hint. `hint` is the number of hints read so far. */
-  | { kind: 'hint'; hint: number }
+  /** The student read a hint. `hint` is the number of hints read so far, of `objective` or of the whole exercise. */
+  | { kind: 'hint'; hint: number; objective?: string | undefined }
   /** The student asked for help, or withdrew the request. */
   | { kind: 'stuck'; on: boolean }
   /** A caption to show to viewers of the run. A step's `caption` also records the node of each alias. */
