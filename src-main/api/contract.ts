@@ -343,6 +343,8 @@ interface ApiMethods {
   scenarioOfRun: { text: string };
   /** Returns the text of an exercise that repeats a live or saved run, or the scenario in `text`. It takes seconds. */
   draftExercise: { text: string };
+  /** Returns the text of a drafted exercise with one more step, which takes seconds, or without its last step. */
+  changeExerciseSteps: { text: string };
   /** Stops the cluster and closes the trace. Returns when the trace is complete. */
   stopRun: RunSummary;
   /** Records that a window has opened the run. The trace does not change. */

@@ -133,6 +133,16 @@ export interface ExerciseAttempt extends ExerciseSummary {
   sinceMs: number;
 }
 
+/** The steps that can be added to the end of an exercise, and whether its last step can be removed. */
+export interface StepChanges {
+  /** A step with a `placeholder` needs a client command, of which the placeholder is an example. */
+  addable: { id: string; label: string; placeholder?: string }[];
+  whyNotAdd: string | null;
+  whyNotRemove: string | null;
+}
+
+export type StepChange = { add: string; command?: string | undefined } | { remove: true };
+
 /** The result of `quorum-lab exercise check`. `passed` is a phrase such as `solved in 20 of 20 runs`. */
 export type ExerciseCheck = { passed: string } | { problems: string[] };
 

@@ -200,6 +200,12 @@ const methodSchemas = {
   }),
   scenarioOfRun: z.strictObject({ runId }),
   draftExercise: z.union([z.strictObject({ runId }), workshopFile.pick({ text: true })]),
+  changeExerciseSteps: workshopFile.pick({ text: true }).extend({
+    change: z.union([
+      z.strictObject({ add: z.string().max(100), command: z.string().max(10_000).optional() }),
+      z.strictObject({ remove: z.literal(true) }),
+    ]),
+  }),
   startScenario: z.strictObject({
     name: documentName,
     ...scenarioRun,

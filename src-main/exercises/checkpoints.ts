@@ -186,3 +186,31 @@ export const checkpointSchema = z
     error: '"none" requires a duration in "for"',
   });
 export type ExerciseCheckpoint = z.infer<typeof checkpointSchema>;
+
+/** Returns the action or the offer that a checkpoint asks for, if any. */
+export function getActionName({ did }: Pick<ExerciseCheckpoint, 'did'> = {}): string | undefined {
+  return typeof did === 'object' ? Object.keys(did)[0] : did;
+}
+
+/** Returns the targets of a checkpoint's action, in the order in which `as` names them. */
+export function listActionTargets({ did }: ExerciseCheckpoint): string[] {
+  return typeof did === 'object' ? Object.values(did).flat(2) : [];
+}
+
+const keptNodes = z
+  .array(
+    z.union(
+      [z.string().regex(/^n[1-9]$/, { abort: true }), nodeAliasSchema],
+      'expected a node such as n2 or $old',
+    ),
+  )
+  .min(1)
+  .max(9);
+
+export const keptFaultsSchema = z.strictObject({
+  down: keptNodes.optional(),
+  paused: keptNodes.optional(),
+  /** The sides of a partition that are not a majority. */
+  cutOff: z.array(keptNodes).min(1).max(9).optional(),
+});
+export type KeptFaults = z.infer<typeof keptFaultsSchema>;

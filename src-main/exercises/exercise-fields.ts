@@ -8,7 +8,12 @@ import { scenarioSchema } from '../scenarios/scenario.ts';
 import { faultyEventSchema } from './faulty-event-schema.ts';
 import { QUESTIONS_MAX } from './model/graded.ts';
 import { quizSchema } from './quiz.ts';
-import { EXERCISE_ACTIONS, checkpointSchema, exerciseConditionSchema } from './checkpoints.ts';
+import {
+  EXERCISE_ACTIONS,
+  checkpointSchema,
+  exerciseConditionSchema,
+  keptFaultsSchema,
+} from './checkpoints.ts';
 import { reportFlaw } from '../scenarios/problems/flaw.ts';
 import { parseOrFindFlaw } from '../scenarios/problems/schema-flaw.ts';
 
@@ -172,6 +177,8 @@ function buildExerciseSchema(as: SchemaWrapper) {
           id,
           text: line,
           moments: z.array(checkpointSchema).min(1).max(10),
+          /** The faults that must stay active from this objective's action until that of the next one. */
+          keeps: keptFaultsSchema.optional(),
           /** Hints for this objective. They are offered before the hints of the whole exercise. */
           hints: z.array(line).max(3, 'a step can have at most three hints').optional(),
           /** Messages to show for common mistakes. */

@@ -7,6 +7,7 @@ import { GROUPS_NEED_SIMULATION } from '../scenarios/language/groups.ts';
 import { FileError, readText } from '../scenarios/text-file.ts';
 import { readYaml } from '../scenarios/yaml-file.ts';
 import { getResourceFolder } from '../runtime/resources.ts';
+import { findKeptFaultFlaws } from './kept-faults.ts';
 import { findQuestionFlaws } from './question-flaws.ts';
 import { getSystem } from '../systems/systems.ts';
 import { getExerciseSystem } from './exercise-scenario.ts';
@@ -25,7 +26,12 @@ export const exerciseSchema = exerciseFields.superRefine((exercise, context) => 
   };
   if ((exercise.setup === undefined) === (exercise.bugs === undefined))
     return report([], 'an exercise must have exactly one of "setup" and "bugs"');
-  for (const flaw of [...unknownNames(exercise), ...flawsOfBonus(exercise), ...findQuestionFlaws(exercise)])
+  for (const flaw of [
+    ...unknownNames(exercise),
+    ...flawsOfBonus(exercise),
+    ...findKeptFaultFlaws(exercise),
+    ...findQuestionFlaws(exercise),
+  ])
     reportFlaw(context, flaw);
   if ((exercise.setup?.cluster as { groups?: unknown } | undefined)?.groups !== undefined)
     return report(

@@ -16,6 +16,7 @@ import { AttemptState } from './attempt.ts';
 import { ClientProgress } from './client-progress.ts';
 import { describeWrongPick, FirstRuleBreakingEventFinder } from './faulty-event.ts';
 import type { Exercise } from './exercise-fields.ts';
+import { FaultTracker } from './fault-tracker.ts';
 import { HelpUsageTracker } from './help.ts';
 import {
   EXERCISE_PANEL_ACTIONS,
@@ -47,6 +48,7 @@ const MOMENTS_AT_ONCE = 20;
 export class Grader {
   readonly #exercise: Exercise;
   readonly #attempt: AttemptState;
+  readonly #faults: FaultTracker;
   readonly #questions: QuestionTracker;
   readonly #quiz: QuizTracker;
   readonly #help = new HelpUsageTracker();
@@ -93,6 +95,7 @@ export class Grader {
   constructor(exercise: Exercise) {
     this.#exercise = exercise;
     this.#attempt = new AttemptState(exercise);
+    this.#faults = new FaultTracker(exercise, this.#attempt, () => [this.#met.length, this.#at]);
     this.#quiz = new QuizTracker(exercise);
     this.#culprit = new FirstRuleBreakingEventFinder(exercise);
     this.#questions = new QuestionTracker(exercise, () => this.#met.length);
@@ -140,7 +143,25 @@ export class Grader {
       this.untimely ??= label;
     if (event.kind === 'operator' && this.#lastDone?.command === JSON.stringify(event.command))
       this.#lastDone.again++;
-    for (let count = 0; count < MOMENTS_AT_ONCE && this.#tryAdvance(event, done); count++);
+    this.#advance(event, done);
+  }
+
+  /** Completes the checkpoints that the event reaches, or goes back if it ends a fault that is still needed. */
+  #advance(event: TraceEvent, done: PerformedAction | undefined): void {
+    const setback = this.#faults.take(event);
+    if (setback !== undefined) {
+      this.#setback = setback.reason;
+      if (setback.repeatFrom === undefined) return;
+      this.#met.length = setback.repeatFrom;
+      this.#at = 0;
+      this.#lastDone = undefined;
+      return this.#begin(placeOf(event));
+    }
+    for (let count = 0; count < MOMENTS_AT_ONCE && this.#faults.missing === undefined; count++) {
+      const { hasEnded } = this.#faults;
+      if (hasEnded === true) this.#next(placeOf(event), event.atNs);
+      else if (hasEnded === false || !this.#tryAdvance(event, done)) return;
+    }
   }
 
   /**
@@ -199,6 +220,7 @@ export class Grader {
 
   /** The start of the period that the current checkpoint's `for` measures, if that period has begun. */
   get #waitingSince(): EventLocation | undefined {
+    if (this.#faults.missing !== undefined) return undefined;
     return this.#held ?? (this.#moment?.none === undefined ? undefined : this.#begun);
   }
 
@@ -257,7 +279,10 @@ export class Grader {
         mustRestart: this.#obstacle !== undefined && this.#handedOver !== undefined,
       };
     const { state, named } = this.#attempt;
-    const instruction = describeNextAction(objective.moments, this.#at, this.#exercise, state, named) ?? '';
+    const instruction =
+      this.#faults.instruction ??
+      describeNextAction(objective.moments, this.#at, this.#exercise, state, named) ??
+      '';
     if (EXERCISE_PANEL_ACTIONS.some((action) => action === moment.did))
       return { setback: this.#setback, instruction, status: '', mustRestart: false };
     const miss = objective.misses.find(({ when }) => this.#attempt.holds(when, this.#since));
@@ -435,6 +460,7 @@ export class Grader {
    */
   #next(place: EventLocation, overNs: Nanoseconds): void {
     this.#setback = '';
+    this.#faults.noteProgress();
     this.#at++;
     this.#begin({ ...place, atNs: overNs });
     if (this.#moment !== undefined) return;

@@ -4,8 +4,15 @@ import { isHealthyTarget } from '../scenarios/language/names.ts';
 import { formatList } from '../text/words.ts';
 import { countHeldMessages } from '../trace/model/state/held-messages.ts';
 import { isNodeDown, type ClusterState } from '../trace/model/state/state.ts';
-import type { ExerciseAction, ExerciseCheckpoint, ExercisePanelAction } from './checkpoints.ts';
+import {
+  getActionName,
+  listActionTargets,
+  type ExerciseAction,
+  type ExerciseCheckpoint,
+  type ExercisePanelAction,
+} from './checkpoints.ts';
 import type { Exercise } from './exercise-fields.ts';
+import type { KeptFault } from './kept-faults.ts';
 
 /** The label of the control for each action. */
 export const ACTION_LABELS: Readonly<Record<ExerciseAction, string>> = {
@@ -130,6 +137,38 @@ function describeRequiredAction(
   return describeAction(exercise, action as ExerciseAction, node);
 }
 
+const FAULT_CONTROLS = {
+  down: { start: ACTION_LABELS.kill, end: ACTION_LABELS.restart },
+  paused: { start: ACTION_LABELS.pause, end: ACTION_LABELS.resume },
+  'cut off': { start: undefined, end: 'Reconnect' },
+} as const;
+
+/** Says how to start or end a fault, whose nodes are given by id. */
+export function describeFaultChange({ state, nodes }: KeptFault, change: 'start' | 'end'): string {
+  const control = FAULT_CONTROLS[state][change];
+  return control === undefined
+    ? `click “Partition…” above the picture, and cut off ${describeSides([nodes])}`
+    : `click ${nodes[0]}, then choose “${control}”`;
+}
+
+/** True if the action ends a fault that is not active, so that the window does not show its control. */
+function hasNothingToEnd(
+  moment: ExerciseCheckpoint,
+  { nodes, faults }: Pick<ClusterState, 'nodes' | 'faults'>,
+  named?: Aliases,
+): boolean {
+  const [target = ''] = listActionTargets(moment);
+  const node = nodes.find(({ id }) => id === (named?.get(target) ?? target));
+  const candidates = node === undefined ? nodes : [node];
+  const [isDown, isPaused] = [
+    candidates.some(isNodeDown),
+    candidates.some(({ status }) => status === 'paused'),
+  ];
+  const action = getActionName(moment);
+  if (action === 'heal') return faults.length === 0 && (target === 'network' || !(isDown || isPaused));
+  return (action === 'restart' && !isDown) || (action === 'resume' && !isPaused);
+}
+
 /**
  * Says how many nodes to kill or restart, if the next checkpoints need a different number of nodes to be down.
  * The kills and restarts that those checkpoints ask for are taken into account.
@@ -166,7 +205,7 @@ export function describeNextAction(
   moments: readonly ExerciseCheckpoint[],
   at: number,
   exercise: Exercise,
-  state: Pick<ClusterState, 'nodes'>,
+  state: Pick<ClusterState, 'nodes' | 'faults'>,
   named?: Aliases,
 ): string | undefined {
   const { did, as, for: forMs } = moments[at] ?? {};
@@ -175,6 +214,8 @@ export function describeNextAction(
   const followsButton = did === undefined && typeof previous === 'string' && previous in exercise.offers;
   const change = followsButton ? undefined : describeNodeCountChange(moments.slice(at), exercise, state);
   if (change !== undefined) return change;
+  if (!(String(did) in exercise.offers) && hasNothingToEnd({ did }, state, named))
+    return 'repeat the fault that this step ends, because it is no longer active';
   if (did !== undefined) return describeRequiredAction(did, as, exercise, named);
   if (forMs !== undefined) return undefined;
   // One checkpoint stands for any number of deliveries.

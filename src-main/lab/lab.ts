@@ -342,6 +342,11 @@ class DesktopLab implements AppBackend {
       const planned = await planExerciseFromRun(this.#runs.queryFunctionFor(runId), this.#runs.title(runId));
       return { text: await draft({ kind: 'rehearse', draft: planned }) };
     },
+    changeExerciseSteps: async (asked) => {
+      if ('add' in asked.change) this.#runs.live.assertMayStart('authoring');
+      const request = { kind: 'change-steps', ...asked } as const;
+      return { text: await this.#tasks.run((signal) => draftExerciseInChild(request, this.#reaper, signal)) };
+    },
     stopRun: ({ runId }) => this.#stop(runId, () => this.#runs.live.stop(runId, 'stopped by the user')),
     noteRunOpened: ({ runId }) => {
       this.#runs.note(runId, { openedAt: new Date().toISOString() });

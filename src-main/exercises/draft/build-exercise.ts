@@ -2,6 +2,7 @@
 import { formatList } from '../../text/words.ts';
 import { EXERCISE_ACTIONS, type ExerciseAction } from '../checkpoints.ts';
 import { describeSides, describeTargets } from '../instructions.ts';
+import { includesFault, listKeptFaults, type KeptFault } from '../kept-faults.ts';
 import {
   getObjectiveId,
   type Draft,
@@ -9,8 +10,15 @@ import {
   type DraftNode,
   type DraftObjective,
 } from './draft.ts';
+import { findKeptFaults } from './find-kept-faults.ts';
 
 type Fields = Record<string, unknown>;
+
+interface Decoy {
+  readonly name: string;
+  readonly unmet: readonly string[];
+  readonly steps: readonly Fields[];
+}
 
 const INSTRUCTIONS: Readonly<Record<DraftActionKind, (object: string) => string>> = {
   kill: (node) => `Kill ${node}`,
@@ -22,26 +30,36 @@ const INSTRUCTIONS: Readonly<Record<DraftActionKind, (object: string) => string>
   heal: () => 'Heal all faults',
   transfer: (node) => `Transfer the leadership to ${node}`,
   campaign: (node) => `Start an election on ${node}`,
-  call: (label) => `Click “${label}”`,
+  call: (request) => request,
   add: () => 'Add a node',
   promote: (node) => `Promote ${node}`,
   remove: (node) => `Remove ${node}`,
 };
+export const DRAFT_ACTION_KINDS = Object.keys(INSTRUCTIONS) as readonly DraftActionKind[];
 /** The tool with which a student undoes a mistake. */
 const REMEDIES: Readonly<Partial<Record<DraftActionKind, ExerciseAction>>> = {
   kill: 'restart',
   pause: 'resume',
   partition: 'heal',
 };
+const WRONG_NODE = 'The wrong node';
+const EARLY_ENDS: Readonly<Record<KeptFault['state'], string>> = {
+  down: 'Restarting too early',
+  paused: 'Resuming too early',
+  'cut off': 'Healing too early',
+};
+/** The names of the decoys in drafts, including one that earlier versions wrote. */
+export const DECOY_NAMES: readonly string[] = [WRONG_NODE, ...Object.values(EARLY_ENDS), 'The wrong action'];
 const TITLE_CHARS_MAX = 80;
 const TEXT_CHARS_MAX = 400;
 
-export function buildExercise(draft: Draft): Fields {
+export function buildExercise(draft: Draft) {
   const { title, cluster, workload, objectives } = draft;
   const tools = objectives.flatMap(({ kind }) => [kind, REMEDIES[kind]]);
   const offers = objectives.flatMap(({ kind, offer }, at) =>
-    offer ? [{ ...offer, during: getObjectiveId(kind, at) }] : [],
+    offer ? [{ label: offer.label, do: offer.do, during: getObjectiveId(kind, at) }] : [],
   );
+  const decoys = [...buildWrongNodeDecoy(draft), ...buildEarlyEndDecoys(draft)];
   return {
     format: 'quorum-lab/exercise',
     version: 1,
@@ -63,9 +81,10 @@ export function buildExercise(draft: Draft): Fields {
       id: getObjectiveId(objective.kind, at),
       text: describeObjective(objective),
       moments: buildMoments(objective, at, getHoldSeconds(draft)),
+      keeps: findKeptFaults(objectives, at + 1),
     })),
     solution: buildSolution(draft, getHoldSeconds(draft)),
-    decoys: objectives.slice(0, 1).map((first) => buildDecoy(first, draft)),
+    ...(decoys.length > 0 && { decoys }),
   };
 }
 
@@ -77,7 +96,7 @@ export function getHoldSeconds({ timeoutMs }: Draft): number {
 function describeObjective({ kind, sides, offer, effects, isReplacement }: DraftObjective): string {
   const nodes = sides.map((side) => side.map((node) => ('role' in node ? node.role : node.words)));
   const action = INSTRUCTIONS[kind](
-    kind === 'partition' ? describeSides(nodes) : (offer?.label ?? describeTargets(nodes.flat())),
+    kind === 'partition' ? describeSides(nodes) : (offer?.words ?? describeTargets(nodes.flat())),
   );
   const clauses = effects.flatMap(({ words }) => words ?? []);
   return `${action}${isReplacement ? ', in place of the current partition' : ''}.${clauses.length === 0 ? '' : ` Check that ${formatList(clauses)}.`}`.slice(
@@ -163,17 +182,61 @@ function buildAction(
   return isReplacement ? { parallel: [[step, ...heals]] } : step;
 }
 
-/** Returns an attempt that gets the first action wrong. */
-function buildDecoy({ kind, sides }: DraftObjective, draft: Draft): Fields {
-  const targets = sides.flat().map(toTarget).join();
+/** Returns an attempt that applies the first fault to a node with the wrong role, if there is such a node. */
+function buildWrongNodeDecoy(draft: Draft): Decoy[] {
+  const at = draft.objectives.findIndex(({ kind }) => kind in REMEDIES);
+  const objective = draft.objectives[at];
+  const targets = objective?.sides.flat().map(toTarget).join() ?? '';
+  const isTooSmall = draft.cluster.nodes < (objective?.kind === 'partition' ? 3 : 2);
+  if (objective === undefined || isTooSmall || targets.includes('healthy-node')) return [];
+  const { kind } = objective;
   const wrong = targets === 'healthy-follower' ? 'leader' : 'follower';
-  const hasWrongNode = kind in REMEDIES && draft.cluster.nodes > 2 && !targets.includes('healthy-node');
-  const step = hasWrongNode
-    ? { [kind]: kind === 'partition' ? { isolate: wrong } : wrong }
-    : { [kind === 'kill' ? 'pause' : 'kill']: 'random' };
+  const mistake = { [kind]: kind === 'partition' ? { isolate: wrong } : wrong };
+  return [buildDecoy(WRONG_NODE, draft, at, buildStepsUntil(draft, draft.objectives.slice(0, at), mistake))];
+}
+
+/** For each kind of fault, returns an attempt that ends it before a client operation, or else before its effect. */
+function buildEarlyEndDecoys(draft: Draft): Decoy[] {
+  const { objectives } = draft;
+  const attempts = objectives.flatMap((objective, at) =>
+    listKeptFaults(findKeptFaults(objectives, at + 1)).flatMap((fault) => {
+      const { kind, effects } = objective;
+      const {
+        state,
+        nodes: [node],
+      } = fault;
+      const end = { down: { restart: node }, paused: { resume: node }, 'cut off': { heal: 'all' } }[state];
+      const earlier = objectives.slice(0, at);
+      if (kind === 'call') {
+        const click = { after: '1s', offer: getObjectiveId(kind, at) };
+        return [{ state, at, isCall: true, steps: [...buildStepsUntil(draft, earlier, end), click] }];
+      }
+      const takesTime = effects.some(({ lasts, condition }) => lasts ?? condition === 'leader elected');
+      if (!takesTime || includesFault(listKeptFaults(findKeptFaults(earlier)), fault)) return [];
+      const steps = buildStepsUntil(draft, [...earlier, { ...objective, effects: [] }], {
+        after: '10ms',
+        ...end,
+      });
+      return [{ state, at, isCall: false, steps }];
+    }),
+  );
+  return Object.entries(EARLY_ENDS).flatMap(([state, name]) => {
+    const fitting = attempts.filter((one) => one.state === state);
+    const attempt = fitting.find(({ isCall }) => isCall) ?? fitting[0];
+    return attempt === undefined ? [] : [buildDecoy(name, draft, attempt.at, attempt.steps)];
+  });
+}
+
+/** Returns the steps that solve `objectives`, followed by a mistake. */
+function buildStepsUntil(draft: Draft, objectives: Draft['objectives'], mistake: Fields): Fields[] {
+  const steps = buildSolution({ ...draft, objectives }, getHoldSeconds(draft));
+  return steps.with(-1, { after: steps.at(-1)?.['after'], ...mistake });
+}
+
+function buildDecoy(name: string, draft: Draft, at: number, steps: readonly Fields[]): Decoy {
   return {
-    name: hasWrongNode ? 'The wrong node' : 'The wrong action',
-    unmet: [getObjectiveId(kind, 0)],
-    steps: [step, { after: `${3 * getHoldSeconds(draft)}s`, say: 'The first objective is not met' }],
+    name,
+    unmet: draft.objectives.slice(at, at + 1).map(({ kind }) => getObjectiveId(kind, at)),
+    steps: [...steps, { after: `${3 * getHoldSeconds(draft)}s`, say: `Step ${at + 1} is not done` }],
   };
 }

@@ -8,7 +8,8 @@ export type DraftActionKind =
   /** A client operation, which the student starts with a button. */
   | 'call';
 
-export type Role = 'leader' | 'healthy-follower' | 'healthy-node';
+export const ROLES = ['leader', 'healthy-follower', 'healthy-node'] as const;
+export type Role = (typeof ROLES)[number];
 
 /** A node that the student chooses by role, or one that is already known. `name` is its alias or its id. */
 export type DraftNode = { readonly name: string } & ({ readonly role: Role } | { readonly words: string });
@@ -32,8 +33,8 @@ export interface DraftObjective {
   readonly addedId?: string | undefined;
   /** True for a partition that takes the place of an active one. */
   readonly isReplacement?: boolean | undefined;
-  /** The button of a `call`. */
-  readonly offer?: { readonly label: string; readonly do: object } | undefined;
+  /** The button of a `call`, and the words in which the objective asks for it. */
+  readonly offer?: { readonly label: string; readonly do: object; readonly words?: string } | undefined;
   /** The action in the run, such as `Kill n3 at 4.2 s`. */
   readonly origin: string;
   /** What a rehearsal changed in this objective. */

@@ -9,9 +9,10 @@ const COMMENTS: Readonly<Record<string, string>> = {
   setup: 'The cluster that the student gets.',
   tools: 'The actions that the student may use.',
   offers: 'The buttons that the student may click.',
-  objectives: 'Each action (did) with its effects. "as" names a node for later steps.',
+  objectives:
+    'Each action (did) with its effects. "as" names a node for later steps, and "keeps" lists the faults that must stay.',
   solution: 'These steps prove that the objectives can be met.',
-  decoys: 'A mistake that must not count.',
+  decoys: 'Mistakes that must not count.',
 };
 /** The teacher rewrites these. In a block, colons, quotes and # need no escaping. */
 const PROSE_FIELDS: ReadonlySet<unknown> = new Set([
@@ -24,6 +25,8 @@ const PROSE_FIELDS: ReadonlySet<unknown> = new Set([
   'text',
 ]);
 const NOTES_MAX = 30;
+/** The start of the comment above each objective. */
+export const ORIGIN_COMMENT = 'In the run: ';
 
 export function formatDraft(draft: Draft): string {
   const document = new Document(buildExercise(draft), { aliasDuplicateObjects: false });
@@ -45,7 +48,7 @@ export function formatDraft(draft: Draft): string {
   });
   for (const [at, { origin }] of draft.objectives.entries()) {
     const objective = document.getIn(['objectives', at]);
-    if (isMap(objective)) objective.commentBefore = toComment([`In the run: ${origin}`]);
+    if (isMap(objective)) objective.commentBefore = toComment([ORIGIN_COMMENT + origin]);
   }
   const { notes } = draft;
   if (notes.length > 0)

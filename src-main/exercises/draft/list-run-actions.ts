@@ -37,6 +37,7 @@ export interface RunAction extends Pick<DraftObjective, 'kind' | 'origin' | 'off
 }
 
 type Operator = Extract<TraceEvent, { kind: 'operator' }>;
+type ClientCall = Extract<RecordedCommand, { kind: 'put' | 'get' | 'delete' }>;
 
 /** Commands that do nothing to the cluster. */
 const NOT_ACTIONS: ReadonlySet<string> = new Set<RunAnnotation['kind'] | 'stop-at-finding'>([
@@ -70,6 +71,21 @@ export function listRunActions(
   protocol: string,
 ): { actions: RunAction[]; notes: string[] } {
   return new ActionList(events, protocol);
+}
+
+/** Returns the button that sends a client command. */
+export function buildOffer(command: ClientCall): DraftObjective['offer'] {
+  const { kind, key } = command;
+  const shorten = (text: string): string => shortenMiddle(text, LABEL_CHARS_MAX);
+  const verb = kind === 'get' ? 'Read' : 'Delete';
+  return {
+    label: shorten(kind === 'put' ? `Write ${key} = ${command.value}` : `${verb} ${key}`),
+    words:
+      kind === 'put'
+        ? `Set “${shorten(key)}” to “${shorten(command.value)}”`
+        : `${verb} the key “${shorten(key)}”`,
+    do: { [kind]: { key, ...(kind === 'put' && { value: command.value }), awaited: false } },
+  };
 }
 
 class ActionList {
@@ -161,16 +177,13 @@ class ActionList {
     }
   }
 
-  #call(command: Extract<RecordedCommand, { kind: 'put' | 'get' | 'delete' }>): void {
-    const { kind, key, node, only } = command;
+  #call(command: ClientCall): void {
+    const { kind, node, only } = command;
     const before = this.#situation;
     if (only === true || (node !== undefined && before.impaired.includes(node)))
       return this.#leaveOut('a button cannot address a node that the student chose');
     if (kind === 'get' && (command.stale === true || command.read !== undefined)) return this.#leaveOut();
-    const label =
-      kind === 'put' ? `Write ${key} = ${command.value}` : `${kind === 'get' ? 'Read' : 'Delete'} ${key}`;
-    const step = { [kind]: { key, ...(kind === 'put' && { value: command.value }), awaited: false } };
-    const offer = { label: shortenMiddle(label, LABEL_CHARS_MAX), do: step };
+    const offer = buildOffer(command);
     this.actions.push({ ...this.#now, kind: 'call', sides: [], offer, before, after: before });
   }
 

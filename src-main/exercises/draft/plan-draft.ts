@@ -4,11 +4,18 @@ import type { RecordedCommand } from '../../trace/model/commands/commands.ts';
 import type { Nanoseconds, TraceEvent } from '../../trace/model/events.ts';
 import type { ClusterState } from '../../trace/model/state/state.ts';
 import { OBJECTIVES_MAX } from '../exercise-fields.ts';
-import { DraftError, getObjectiveId, type Draft, type DraftNode, type DraftObjective } from './draft.ts';
+import {
+  DraftError,
+  getObjectiveId,
+  type Draft,
+  type DraftEffect,
+  type DraftNode,
+  type DraftObjective,
+} from './draft.ts';
 import { findEffects } from './find-effects.ts';
 import { listRunActions, type RunAction } from './list-run-actions.ts';
 
-interface DraftSource extends Pick<Draft, 'title' | 'cluster' | 'timeoutMs' | 'notes'> {
+export interface DraftSource extends Pick<Draft, 'title' | 'cluster' | 'timeoutMs' | 'notes'> {
   readonly protocol: string;
   readonly durationNs: Nanoseconds;
   /** The events from which a scenario is generated. */
@@ -26,15 +33,9 @@ const PAST_TENSE: Readonly<Partial<Record<RunAction['kind'], string>>> = {
 
 /** Throws {@link DraftError} if the run has no action that a student could repeat. */
 export async function planDraft(source: DraftSource): Promise<Draft> {
-  const { title, cluster, timeoutMs, events, stateAt } = source;
-  const commands = events.flatMap((event) =>
-    event.kind === 'operator' ? [{ ...(event.command as RecordedCommand), atNs: event.atNs }] : [],
-  );
-  const endNs = commands.findLast(({ kind }) => kind === 'end')?.atNs ?? source.durationNs;
-  const { actions, notes } = listRunActions(
-    events.filter(({ atNs }) => atNs <= endNs),
-    source.protocol,
-  );
+  const { title, cluster, timeoutMs } = source;
+  const run = readActions(source);
+  const { actions, notes, workloads } = run;
   if (actions.length === 0)
     throw new DraftError(
       [
@@ -42,7 +43,6 @@ export async function planDraft(source: DraftSource): Promise<Draft> {
         ...notes.slice(0, 3),
       ].join(' '),
     );
-  const workloads = commands.filter((command) => command.kind === 'workload');
   const known = new Map<NodeId, DraftNode>();
   const objectives: DraftObjective[] = [];
   const faults = actions.filter(({ kind }) => kind !== 'call');
@@ -52,25 +52,9 @@ export async function planDraft(source: DraftSource): Promise<Draft> {
     OBJECTIVES_MAX,
   );
   for (const [at, action] of kept.entries()) {
-    const { kind, origin, offer, isReplacement, atNs: fromNs } = action;
-    // A client operation does not end the effect of the fault before it.
-    const later = actions.slice(actions.indexOf(action) + 1);
-    const nextNs = later.find((next) => next.kind !== 'call')?.atNs ?? endNs;
-    const toNs = nextNs - 1;
-    const middleNs = Math.floor((fromNs + toNs) / 2);
-    const { clients = 0, readRatio = 0 } = workloads.findLast(({ atNs }) => atNs <= middleNs) ?? {};
+    const { kind, origin, offer, isReplacement } = action;
     const sides = nameNodes(action, at + 1, known);
-    const effects = findEffects(action, sides[0]?.[0]?.name ?? getObjectiveId(kind, at), {
-      start: await stateAt(fromNs),
-      middle: await stateAt(middleNs),
-      end: await stateAt(toNs),
-      // In virtual time, a step that waits for an election has the timestamp of that election.
-      elected: events.findLast(
-        (one) => one.kind === 'role' && one.to === 'leader' && one.atNs > fromNs && one.atNs <= nextNs,
-      )?.source,
-      isLong: nextNs - fromNs >= timeoutMs * 1e6,
-      hasWriters: clients > 0 && readRatio < 1,
-    });
+    const effects = await observeEffects(run, action, sides[0]?.[0]?.name ?? getObjectiveId(kind, at));
     const addedId = kind === 'add' || kind === 'promote' ? action.sides[0]?.[0] : undefined;
     objectives.push({ kind, origin, offer, sides, effects, addedId, isReplacement });
   }
@@ -81,6 +65,57 @@ export async function planDraft(source: DraftSource): Promise<Draft> {
     );
   const workload = workloads.some(({ clients }) => clients > 0) ? WORKLOAD : undefined;
   return { title, cluster, timeoutMs, workload, objectives, notes: [...source.notes, ...notes, ...excess] };
+}
+
+/** Returns the effects of the run's last action. `name` is the alias of its node, or the name of its button. */
+export async function findLastEffects(source: DraftSource, name: string): Promise<DraftEffect[]> {
+  const run = readActions(source);
+  const action = run.actions.at(-1);
+  return action === undefined ? [] : observeEffects(run, action, name);
+}
+
+function readActions(source: DraftSource) {
+  const { events } = source;
+  const commands = events.flatMap((event) =>
+    event.kind === 'operator' ? [{ ...(event.command as RecordedCommand), atNs: event.atNs }] : [],
+  );
+  const endNs = commands.findLast(({ kind }) => kind === 'end')?.atNs ?? source.durationNs;
+  const { actions, notes } = listRunActions(
+    events.filter(({ atNs }) => atNs <= endNs),
+    source.protocol,
+  );
+  return {
+    ...source,
+    actions,
+    notes,
+    endNs,
+    workloads: commands.filter((command) => command.kind === 'workload'),
+  };
+}
+
+async function observeEffects(
+  { actions, endNs, workloads, events, timeoutMs, stateAt }: ReturnType<typeof readActions>,
+  action: RunAction,
+  name: string,
+): Promise<DraftEffect[]> {
+  const fromNs = action.atNs;
+  // A client operation does not end the effect of the fault before it.
+  const later = actions.slice(actions.indexOf(action) + 1);
+  const nextNs = later.find((next) => next.kind !== 'call')?.atNs ?? endNs;
+  const toNs = nextNs - 1;
+  const middleNs = Math.floor((fromNs + toNs) / 2);
+  const { clients = 0, readRatio = 0 } = workloads.findLast(({ atNs }) => atNs <= middleNs) ?? {};
+  return findEffects(action, name, {
+    start: await stateAt(fromNs),
+    middle: await stateAt(middleNs),
+    end: await stateAt(toNs),
+    // In virtual time, a step that waits for an election has the timestamp of that election.
+    elected: events.findLast(
+      (one) => one.kind === 'role' && one.to === 'leader' && one.atNs > fromNs && one.atNs <= nextNs,
+    )?.source,
+    isLong: nextNs - fromNs >= timeoutMs * 1e6,
+    hasWriters: clients > 0 && readRatio < 1,
+  });
 }
 
 /** Names the nodes of the action of objective `step`, and notes in `known` how later objectives refer to them. */

@@ -22,7 +22,28 @@ const OTHER_STUDENTS = 5;
 const SLOWNESS = 5;
 
 /** Throws {@link DraftError} if not even the first action can be repeated. */
-export async function rehearseDraft(planned: Draft): Promise<Draft> {
+export function rehearseDraft(planned: Draft): Promise<Draft> {
+  return rehearse(planned, removeObstacle);
+}
+
+/** Like {@link rehearseDraft}, but only drops effects of the last objective. Rejects if that is not enough. */
+export function rehearseLastStep(planned: Draft): Promise<Draft> {
+  return rehearse(planned, (draft, obstacle) => {
+    const { objective: at, moment } = obstacle;
+    if (at < draft.objectives.length - 1)
+      throw new Error(
+        `Step ${at + 1} does not work in every attempt, so no step can follow it. Remove it first.`,
+      );
+    const last = draft.objectives[at];
+    if (last?.effects[moment - 1]?.words === undefined)
+      throw new Error(
+        `“${last?.origin}” does not work in every attempt after step ${at}. Choose another step.`,
+      );
+    return removeObstacle(draft, obstacle);
+  });
+}
+
+async function rehearse(planned: Draft, revise: typeof removeObstacle): Promise<Draft> {
   const usual = getHoldSeconds(planned);
   const seeds = listCheckSeeds();
   const students = seeds.flatMap((seed): Student[] => [
@@ -41,7 +62,7 @@ export async function rehearseDraft(planned: Draft): Promise<Draft> {
         const obstacle = await findObstacle(draft, student);
         if (obstacle === undefined) passed.add(student);
         else {
-          draft = removeObstacle(draft, obstacle);
+          draft = revise(draft, obstacle);
           passed.clear();
         }
       }

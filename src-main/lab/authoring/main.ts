@@ -7,6 +7,7 @@ import { checkExercise, describePassedCheck } from '../../exercises/verify-exerc
 import { handleSingleRequest } from '../../runtime/forked.ts';
 import { parseScenario } from '../../scenarios/scenario.ts';
 import type { AuthoringReply, AuthoringRequest } from './authoring-messages.ts';
+import { changeExerciseSteps } from './change-steps.ts';
 import { planExerciseFromScenario } from './plan-exercise.ts';
 
 async function check(text: string): Promise<AuthoringReply> {
@@ -23,6 +24,8 @@ async function check(text: string): Promise<AuthoringReply> {
 handleSingleRequest<AuthoringRequest, AuthoringReply>(
   async (request) => {
     if (request.kind === 'check') return check(request.text);
+    if (request.kind === 'change-steps')
+      return { kind: 'drafted', text: await changeExerciseSteps(request.text, request.change) };
     const draft =
       request.kind === 'rehearse'
         ? request.draft

@@ -1,7 +1,7 @@
 /** Plans an exercise draft from a recorded run, or from a scenario by simulating it first. */
 import { parse } from 'yaml';
 import { DraftError, type Draft } from '../../exercises/draft/draft.ts';
-import { planDraft } from '../../exercises/draft/plan-draft.ts';
+import { planDraft, type DraftSource } from '../../exercises/draft/plan-draft.ts';
 import { findExerciseObstacle, MANY_RANGES } from '../../exercises/model/exercise-obstacle.ts';
 import { generateScenarioFromRun } from '../../scenarios/generate-scenario.ts';
 import { findEngineObstacle } from '../../scenarios/planning/engine-obstacle.ts';
@@ -16,6 +16,10 @@ import { readRecordedRun } from '../reruns/recorded-scenario.ts';
 
 /** Rejects with {@link DraftError} if the run cannot become an exercise. */
 export async function planExerciseFromRun(ask: TraceQueryFunction, title?: string): Promise<Draft> {
+  return planDraft(await readDraftSource(ask, title));
+}
+
+export async function readDraftSource(ask: TraceQueryFunction, title?: string): Promise<DraftSource> {
   const info = await ask('info', {});
   const obstacle = findExerciseObstacle(info, listProfileNames());
   if (obstacle !== undefined) throw new DraftError(obstacle);
@@ -24,7 +28,7 @@ export async function planExerciseFromRun(ask: TraceQueryFunction, title?: strin
     cluster: Draft['cluster'] & Record<string, unknown>;
   };
   const { system, awaitLeader: _, ...cluster } = scenario.cluster;
-  return planDraft({
+  return {
     title: run.info.title,
     cluster,
     timeoutMs: run.timeoutMs,
@@ -38,7 +42,7 @@ export async function planExerciseFromRun(ask: TraceQueryFunction, title?: strin
         : [`It uses the lab's own nodes, so students do not need ${String(system)}.`]),
       ...(run.bug === undefined ? [] : [`Its nodes do not have the planted bug ${run.bug}.`]),
     ],
-  });
+  };
 }
 
 /** Rejects with {@link DraftError} if the scenario cannot become an exercise. It leaves no run behind. */

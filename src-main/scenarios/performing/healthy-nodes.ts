@@ -31,7 +31,7 @@ export function listCutOffNodes({ nodes, faults }: Pick<ClusterState, 'nodes' | 
   return running.filter((id) => sides?.flat().includes(id));
 }
 
-function listBlockedLinks(faults: ClusterState['faults']): string[] {
+export function listBlockedLinks(faults: ClusterState['faults']): string[] {
   return faults.flatMap(({ type, targets }) => (type === 'partition' ? targets : []));
 }
 

@@ -22,7 +22,9 @@ const guidance = computed(() => exercises.attempt?.guidance);
 /** The instruction as a sentence, split so that the odd parts are the labels of controls. */
 const instruction = computed(() => {
   const text = exercises.isOpen ? (guidance.value?.instruction ?? '') : '';
-  return text === '' ? [] : `${text.charAt(0).toUpperCase()}${text.slice(1)}.`.split(/[“”]/);
+  // The highlighted button is directly above, so it needs no instruction.
+  const isButton = exercises.attempt?.offers.some(({ label }) => text === `click “${label}”`);
+  return text === '' || isButton ? [] : `${text.charAt(0).toUpperCase()}${text.slice(1)}.`.split(/[“”]/);
 });
 const countdown = computed(() => {
   const [wait, gradedToNs] = [guidance.value?.wait, exercises.attempt?.gradedToNs ?? null];

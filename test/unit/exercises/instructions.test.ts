@@ -43,7 +43,7 @@ it.each([
   ['nobody-can-lead', 'click “Partition…”'],
 ])('names the kind of partition that solves %s', (id, instruction) => {
   const exercise = loadBuiltInExercise(id);
-  expect(describeNextAction(exercise.objectives[0]!.moments, 0, exercise, { nodes: [] })).toContain(
-    instruction,
-  );
+  expect(
+    describeNextAction(exercise.objectives[0]!.moments, 0, exercise, { nodes: [], faults: [] }),
+  ).toContain(instruction);
 });

@@ -108,7 +108,7 @@ describe('an exercise draft', () => {
     const both = ['first', 'second'].flatMap(isolate);
     const describeSecond = (draft: Draft) => {
       const exercise = toExercise(draft);
-      return describeNextAction(exercise.objectives[1].moments, 0, exercise, { nodes: [] });
+      return describeNextAction(exercise.objectives[1].moments, 0, exercise, { nodes: [], faults: [] });
     };
     const draft = await plan([...both, { after, heal: 'first' }]);
     expect(listTexts(draft)[1]).toMatch(/^Cut off a healthy follower from the other nodes\./);

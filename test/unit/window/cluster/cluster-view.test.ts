@@ -5,7 +5,7 @@ import {
   formatMilliseconds,
   formatTimestamp,
 } from '../../../../src-main/text/time-format.ts';
-import { parseConsoleLine } from '../../../../src-renderer/features/cluster/console-line.ts';
+import { parseConsoleLine } from '../../../../src-main/trace/model/commands/console-line.ts';
 import {
   formatMessageLabel,
   getMessagesInFlightAtTime,

@@ -14,7 +14,7 @@ import {
 } from '../../../../src-renderer/commands/registry.ts';
 import RoleGlyph from '../../../../src-renderer/components/RoleGlyph.vue';
 import { createClusterCommands } from '../../../../src-renderer/features/cluster/cluster-commands.ts';
-import { parseConsoleLine } from '../../../../src-renderer/features/cluster/console-line.ts';
+import { parseConsoleLine } from '../../../../src-main/trace/model/commands/console-line.ts';
 import { useConsoleStore } from '../../../../src-renderer/features/cluster/console-store.ts';
 import { createPalette } from '../../../../src-main/explain/drawing/palette.ts';
 import { createDesignTokens } from '../../../../src-main/explain/drawing/tokens.ts';

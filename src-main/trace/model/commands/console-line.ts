@@ -1,4 +1,6 @@
-import type { Command, NodeId, ClientReadMode } from '../../../src-main/api/index.ts';
+/** Parses the client commands that a user types, such as `put lamp on`. */
+import type { NodeId } from '../../../consensus/replica.ts';
+import type { ClientReadMode, Command } from './commands.ts';
 
 export type ConsoleCommand = Extract<Command, { kind: 'put' | 'get' | 'delete' | 'cas' }>;
 

@@ -1,0 +1,72 @@
+/** Writes a change of the last step into the text of an exercise, and keeps what the teacher wrote. */
+import { isDeepStrictEqual } from 'node:util';
+import { editYaml, type YamlEdit } from '../../text/edit-yaml.ts';
+import type { ExerciseFields } from '../exercise-fields.ts';
+import { buildExercise, DECOY_NAMES } from './build-exercise.ts';
+import type { Draft } from './draft.ts';
+import { ORIGIN_COMMENT } from './format-draft.ts';
+
+type Built = ReturnType<typeof buildExercise>;
+
+/** `exercise` and `from` are read from `text`. `to` has one objective more or less than `from`. */
+export function editSteps(text: string, exercise: ExerciseFields, from: Draft, to: Draft): string {
+  const [before, after] = [buildExercise(from), buildExercise(to)];
+  const at = Math.min(from.objectives.length, to.objectives.length);
+  const [removed, added] = [before.objectives[at], after.objectives[at]];
+  const id = (removed ?? added)?.id ?? '';
+  const ownTools = exercise.tools.filter(
+    (tool) => after.tools.includes(tool) || !before.tools.includes(tool),
+  );
+  const newTools = after.tools.filter(
+    (tool) => !before.tools.includes(tool) || tool === to.objectives[at]?.kind,
+  );
+  const hasOnlyThisOffer = Object.keys(exercise.offers).join() === id;
+  // The comment that the draft put above a step would otherwise describe the next one that is added.
+  const origin = new RegExp(
+    `^ *# ${ORIGIN_COMMENT}.* at [\\d. min]+ s\\r?\\n(?=(?: *#.*\\r?\\n)* *- id: ${id}\\b)`,
+    'm',
+  );
+  return editYaml(text.replace(origin, ''), [
+    { path: ['objectives', at], value: added },
+    // Drafts of earlier versions do not say which faults they keep.
+    ...after.objectives
+      .slice(0, at)
+      .flatMap(({ keeps }, place) =>
+        exercise.objectives[place]?.keeps ? [] : { path: ['objectives', place, 'keeps'], value: keeps },
+      ),
+    { path: removed && hasOnlyThisOffer ? ['offers'] : ['offers', id], value: after.offers?.[id] },
+    { path: ['tools'], value: [...new Set([...ownTools, ...newTools])] },
+    { path: ['solution'], value: after.solution },
+    ...listDecoyEdits(exercise, before, after, removed?.id),
+    ...(exercise.minutes === before.minutes ? [{ path: ['minutes'], value: after.minutes }] : []),
+    ...exercise.questions.flatMap((question, place) =>
+      question.before === id
+        ? [
+            { path: ['questions', place, 'final'], value: true },
+            { path: ['questions', place, 'before'], value: undefined },
+          ]
+        : [],
+    ),
+  ]);
+}
+
+/** Replaces the draft's decoys. One of the teacher's own is removed only if it is about the removed step. */
+function listDecoyEdits(
+  { decoys }: ExerciseFields,
+  before: Built,
+  after: Built,
+  removedId: string | undefined,
+): YamlEdit[] {
+  const isAmong = (list: readonly { steps: unknown }[], { steps }: { steps: unknown }): boolean =>
+    list.some((one) => isDeepStrictEqual(one.steps, steps));
+  const kept = decoys
+    .map((decoy) => ({ ...decoy, unmet: decoy.unmet.filter((id) => id !== removedId) }))
+    .filter((decoy) => {
+      const isDrafted = DECOY_NAMES.includes(decoy.name) || isAmong(before.decoys ?? [], decoy);
+      if (isDrafted) return isAmong(after.decoys ?? [], decoy);
+      const steps = decoy.steps as readonly { offer?: string }[];
+      return decoy.unmet.length > 0 && !steps.some(({ offer = '' }) => offer === removedId);
+    });
+  const all = [...kept, ...(after.decoys ?? []).filter((decoy) => !isAmong(kept, decoy))];
+  return [{ path: ['decoys'], value: all.length === 0 ? undefined : all }];
+}

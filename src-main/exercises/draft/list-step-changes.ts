@@ -1,0 +1,106 @@
+/** Lists the steps that can follow the last step of a drafted exercise. It simulates nothing. */
+import type { StepChanges } from '../../api/exercise-types.ts';
+import { majoritySize } from '../../consensus/members.ts';
+import { nameAliases } from '../describe-completion.ts';
+import { OBJECTIVES_MAX, type ExerciseFields } from '../exercise-fields.ts';
+import { getExerciseProtocol } from '../exercise-scenario.ts';
+import { isLeaderlessProtocol } from '../../trace/model/protocols/protocols.ts';
+import type { Draft, DraftActionKind, DraftObjective, Role } from './draft.ts';
+import { findKeptFaults } from './find-kept-faults.ts';
+import { readDraft } from './read-draft.ts';
+
+type NextStep = StepChanges['addable'][number] & Pick<DraftObjective, 'kind' | 'sides'>;
+
+export const NOT_A_DRAFT =
+  'The steps of this exercise were written or changed by hand, so you can add or remove one only in the file.';
+const FAULT_VERBS = [
+  ['kill', 'Kill'],
+  ['partition', 'Isolate'],
+  ['pause', 'Pause'],
+] as const;
+
+export function listStepChanges(exercise: ExerciseFields): StepChanges {
+  const draft = readDraft(exercise);
+  if (draft === undefined) return { addable: [], whyNotAdd: NOT_A_DRAFT, whyNotRemove: NOT_A_DRAFT };
+  const isFull = draft.objectives.length >= OBJECTIVES_MAX;
+  return {
+    addable: isFull ? [] : listNextSteps(exercise, draft).map(({ kind: _, sides: __, ...step }) => step),
+    whyNotAdd: isFull ? `An exercise can have at most ${OBJECTIVES_MAX} steps.` : null,
+    whyNotRemove: explainUnremovable(exercise),
+  };
+}
+
+export function listNextSteps(exercise: ExerciseFields, draft: Draft): NextStep[] {
+  const { objectives, cluster } = draft;
+  const { down = [], paused = [], cutOff = [] } = findKeptFaults(objectives) ?? {};
+  const names = nameAliases(exercise, objectives.length);
+  const count = (kind: DraftActionKind): number => objectives.filter((one) => one.kind === kind).length;
+  const voters = cluster.nodes + count('promote') - count('remove');
+  const healthy = voters - new Set([...down, ...paused, ...cutOff.flat()]).size;
+  const protocol = getExerciseProtocol(exercise);
+  // Without a majority, whether a leader remains depends on the timing.
+  const hasLeader = healthy >= majoritySize(voters) && !isLeaderlessProtocol(protocol);
+  const roles: readonly Role[] = hasLeader ? ['leader', 'healthy-follower'] : ['healthy-node'];
+  const onRole = (kind: DraftActionKind, verb: string, role: Role): NextStep => {
+    const noun = role.replace('healthy-', '');
+    const label = `${verb} ${role === 'leader' ? 'the' : 'a'} ${noun}`;
+    return {
+      id: `${kind}-${noun}`,
+      label,
+      kind,
+      sides: [[{ name: `$${noun}${objectives.length + 1}`, role }]],
+    };
+  };
+  const onKnown = (kind: DraftActionKind, verb: string, name: string): NextStep => {
+    const words = names.get(name) ?? name;
+    return {
+      id: `${kind}-${name.replace('$', '')}`,
+      label: `${verb} ${words}`,
+      kind,
+      sides: [[{ name, words }]],
+    };
+  };
+  const plain = (kind: DraftActionKind, label: string): NextStep => ({ id: kind, label, kind, sides: [] });
+  const isHalted = down.length + paused.length > 0;
+  return [
+    { ...plain('call', 'Write or read a key'), placeholder: 'put lamp on' },
+    ...down.map((name) => onKnown('restart', 'Restart', name)),
+    ...paused.map((name) => onKnown('resume', 'Resume', name)),
+    ...(isHalted && cutOff.length > 0 ? [plain('reconnect', 'Heal the partition')] : []),
+    ...(healthy < voters ? [plain('heal', 'Heal all faults')] : []),
+    // Isolate cuts off exactly one node only if the other nodes are a majority.
+    ...FAULT_VERBS.filter(([kind]) => kind !== 'partition' || (voters > 2 && healthy > 1)).flatMap(
+      ([kind, verb]) => roles.slice(0, Math.max(0, healthy)).map((role) => onRole(kind, verb, role)),
+    ),
+    ...(hasLeader && healthy > 1 && protocol === 'raft'
+      ? [onRole('transfer', 'Transfer the leadership to', 'healthy-follower')]
+      : []),
+  ];
+}
+
+function explainUnremovable({ objectives, offers, questions, never }: ExerciseFields): string | null {
+  const last = objectives.at(-1);
+  if (last === undefined || objectives.length === 1) return 'An exercise needs at least one step.';
+  const earlier = objectives.slice(0, -1).flatMap(({ moments }) => moments.flatMap(({ as = [] }) => as));
+  const own = [last.id, ...last.moments.flatMap(({ as = [] }) => as)].filter(
+    (name) => !earlier.includes(name),
+  );
+  const references = {
+    'A question': questions.flatMap(({ after, choices }) => [
+      after,
+      ...choices.flatMap((choice) => [choice.when?.sentence, choice.while?.sentence]),
+    ]),
+    'A button': Object.entries(offers).flatMap(([name, { during }]) => (name === last.id ? [] : during)),
+    'A condition under “never”': never.map(({ sentence }) => sentence),
+  };
+  const [user] =
+    Object.entries(references).find(([, texts]) =>
+      texts
+        .join(' ')
+        .split(' ')
+        .some((word) => own.includes(word)),
+    ) ?? [];
+  return user === undefined
+    ? null
+    : `${user} depends on step ${objectives.length}. Change it in the file first.`;
+}

@@ -1,0 +1,77 @@
+/** Adds a step to the end of a drafted exercise, or removes its last step. */
+import type { StepChange } from '../../api/exercise-types.ts';
+import { buildSolution, getHoldSeconds } from '../../exercises/draft/build-exercise.ts';
+import { getObjectiveId, type Draft, type DraftObjective } from '../../exercises/draft/draft.ts';
+import { editSteps } from '../../exercises/draft/edit-steps.ts';
+import { buildOffer } from '../../exercises/draft/list-run-actions.ts';
+import { listNextSteps, listStepChanges, NOT_A_DRAFT } from '../../exercises/draft/list-step-changes.ts';
+import { findLastEffects } from '../../exercises/draft/plan-draft.ts';
+import { readDraft } from '../../exercises/draft/read-draft.ts';
+import { rehearseLastStep } from '../../exercises/draft/rehearse-draft.ts';
+import type { Exercise } from '../../exercises/exercise-fields.ts';
+import { buildAttemptScenario } from '../../exercises/exercise-scenario.ts';
+import { parseExercise } from '../../exercises/exercise.ts';
+import { SOLUTION_SCRIPT_NAME } from '../../exercises/scripted-attempt.ts';
+import { planScenarioRun } from '../../scenarios/planning/plan-scenario-run.ts';
+import { withSimulatedTrace } from '../../scenarios/run-simulated.ts';
+import { commandSchema } from '../../trace/model/commands/command-schema.ts';
+import { parseConsoleLine } from '../../trace/model/commands/console-line.ts';
+import { withTraceQueries } from '../../trace/reader/open.ts';
+import { readDraftSource } from './plan-exercise.ts';
+
+/** How many election timeouts a new step is observed for. */
+const OBSERVED_TIMEOUTS = 4;
+
+/** Returns the new text of the exercise. Rejects with a user-facing message. */
+export async function changeExerciseSteps(text: string, change: StepChange): Promise<string> {
+  const exercise = parseExercise('exercise', text);
+  const draft = readDraft(exercise);
+  if (draft === undefined) throw new Error(NOT_A_DRAFT);
+  const reason = listStepChanges(exercise)['add' in change ? 'whyNotAdd' : 'whyNotRemove'];
+  if (reason !== null) throw new Error(reason);
+  const changed =
+    'add' in change
+      ? await addStep(exercise, draft, change.add, change.command)
+      : { ...draft, objectives: draft.objectives.slice(0, -1) };
+  return editSteps(text, exercise, draft, changed);
+}
+
+async function addStep(exercise: Exercise, draft: Draft, choice: string, command = ''): Promise<Draft> {
+  const at = draft.objectives.length;
+  const step = listNextSteps(exercise, draft).find(({ id }) => id === choice);
+  if (step === undefined) throw new Error(`That step cannot follow step ${at}. Choose another one.`);
+  const { kind, sides, label: origin } = step;
+  const id = getObjectiveId(kind, at);
+  const offer = kind === 'call' ? parseOffer(command) : undefined;
+  const withEffects = (effects: DraftObjective['effects']): Draft => ({
+    ...draft,
+    objectives: [...draft.objectives, { kind, sides, origin, offer, effects }],
+  });
+  const seconds = getHoldSeconds(draft);
+  const scenario = buildAttemptScenario(
+    { ...exercise, offers: { ...exercise.offers, ...(offer && { [id]: offer }) } },
+    SOLUTION_SCRIPT_NAME,
+    [...buildSolution(withEffects([]), seconds), { after: `${OBSERVED_TIMEOUTS * seconds}s`, say: 'Done' }],
+  );
+  const effects = await withSimulatedTrace(
+    planScenarioRun(scenario, { seed: 1 }),
+    async ({ performed, traceFile }) =>
+      // The rehearsal repeats a run that has failed, and names the step.
+      performed.failure !== null
+        ? []
+        : withTraceQueries(traceFile, { foreign: false }, async (ask) =>
+            findLastEffects(await readDraftSource(ask), sides[0]?.[0]?.name ?? id),
+          ),
+  );
+  return rehearseLastStep(withEffects(effects));
+}
+
+function parseOffer(line: string): DraftObjective['offer'] {
+  const parsed = parseConsoleLine(line, []);
+  const command = parsed.kind === 'command' ? parsed.command : undefined;
+  if (command === undefined || command.kind === 'cas' || 'read' in command || 'stale' in command)
+    throw new Error('Type “put KEY VALUE”, “get KEY” or “delete KEY”, for example “put lamp on”.');
+  if (!commandSchema.safeParse(command).success)
+    throw new Error('The key is empty, or the key or the value is too long.');
+  return buildOffer(command);
+}
