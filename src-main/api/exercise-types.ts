@@ -146,12 +146,15 @@ export type StepChange = { add: string; command?: string | undefined } | { remov
 /** The result of `quorum-lab exercise check`. `passed` is a phrase such as `solved in 20 of 20 runs`. */
 export type ExerciseCheck = { passed: string } | { problems: string[] };
 
-/** The texts of an exercise, as the editor shows them to its author. */
+/** What the editor shows about an exercise besides its words. */
 export interface ExerciseOutline {
-  summary: string | undefined;
-  goal: string;
-  explain: string;
-  objectives: { text: string; bonus: boolean }[];
-  /** Only the final question has a choice that is known to be right before the exercise runs. */
-  questions: { ask: string; isFinal: boolean; choices: { say: string; right?: boolean }[] }[];
+  /** For each step, the words that follow “Done when”. */
+  completions: string[];
+  stepChanges: StepChanges;
+  /** The hash that results refer to. */
+  revision: string;
+  /** A check holds for as long as this stays the same. */
+  checkKey: string;
+  /** False if a check starts real processes. */
+  isSimulated: boolean;
 }

@@ -100,9 +100,9 @@ export function isPasteForFocusedElement(target: EventTarget | null): boolean {
 /** Returns true if the focused element handles this key itself, so that it must not trigger a shortcut. */
 export function isHandledByFocusedElement(target: EventTarget | null, key: string): boolean {
   if (!(target instanceof HTMLElement)) return false;
-  if (target.isContentEditable) return true;
-  if (target instanceof HTMLTextAreaElement || target instanceof HTMLSelectElement) return true;
   const global = key.startsWith('Ctrl+');
+  if (target.isContentEditable) return target.contentEditable !== 'plaintext-only' || !global;
+  if (target instanceof HTMLTextAreaElement || target instanceof HTMLSelectElement) return true;
   if (target instanceof HTMLInputElement && TEXT_INPUTS.has(target.type)) return !global;
   // The focus falls to the page if the focused button of a dialog is disabled or removed.
   if (target.closest(CONSUMES_ALL_KEYS) ?? target.ownerDocument.querySelector(OPEN_MODAL)) return !global;

@@ -27,7 +27,17 @@ export const useDocumentsStore = makeStoreAppWide(
     /** Counts the files that were opened. A file that only gets a new name stays open. */
     const openings = ref(0);
 
+    let isNew = false;
+
+    /** Returns true once after a file was created. */
+    function takeIsNew(): boolean {
+      const was = isNew;
+      isNew = false;
+      return was;
+    }
+
     function select(id: DocumentId | null): void {
+      isNew = false;
       current.value = id;
       openings.value++;
     }
@@ -46,9 +56,10 @@ export const useDocumentsStore = makeStoreAppWide(
           ...(text !== undefined && { text }),
         });
         open({ kind, name, isBuiltIn: false });
+        isNew = true;
       });
     }
 
-    return { current, openings, select, open, create };
+    return { current, openings, select, open, create, takeIsNew };
   }),
 );

@@ -1,6 +1,10 @@
+import { createHash } from 'node:crypto';
 import type { DocumentStatus } from '../../api/document-types.ts';
 import type { Exercise } from '../../exercises/exercise-fields.ts';
 import { parseExercise } from '../../exercises/exercise.ts';
+import { describeCompletion } from '../../exercises/describe-completion.ts';
+import { listStepChanges } from '../../exercises/draft/list-step-changes.ts';
+import { hashRevision } from '../../exercises/user-exercises.ts';
 import { parseExperiment } from '../../experiments/trials/experiment.ts';
 import { describeFileProblem } from '../../scenarios/problems/describe-file-problem.ts';
 import { parseScenario } from '../../scenarios/scenario.ts';
@@ -19,28 +23,27 @@ export function validateDocument(kind: DocumentKind, text: string): DocumentStat
   }
 }
 
-function describeExercise({
-  title,
-  summary,
-  goal,
-  explain,
-  objectives,
-  questions,
-  quiz,
-}: Exercise): DocumentStatus {
+function describeExercise(exercise: Exercise): DocumentStatus {
   const outline = {
-    summary,
-    goal,
-    explain,
-    objectives: objectives.map(({ text, bonus }) => ({ text, bonus })),
-    questions: [
-      ...questions.map(({ ask, choices }) => ({
-        ask,
-        isFinal: false,
-        choices: choices.map(({ say }) => ({ say })),
-      })),
-      ...(quiz ? [{ ...quiz, isFinal: true }] : []),
-    ],
+    completions: exercise.objectives.map((_, at) => describeCompletion(exercise, at)),
+    stepChanges: listStepChanges(exercise),
+    revision: hashRevision(exercise),
+    checkKey: hashCheckedFields(exercise),
+    isSimulated: exercise.engines.includes('simulation'),
   };
-  return { problem: null, title, outline };
+  return { problem: null, title: exercise.title, outline };
+}
+
+/** Leaves out the words, and the questions that no script answers, because a check does not depend on them. */
+function hashCheckedFields(exercise: Exercise): string {
+  const { engines, solution, further, decoys } = exercise;
+  const task = hashRevision({
+    ...exercise,
+    objectives: exercise.objectives.map((objective) => ({ ...objective, text: '' })),
+    questions: exercise.questions.filter(({ before, final }) => before === undefined && final !== true),
+    quiz: undefined,
+  });
+  return createHash('sha256')
+    .update(JSON.stringify([task, engines, solution, further, decoys]))
+    .digest('hex');
 }

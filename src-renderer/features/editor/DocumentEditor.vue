@@ -6,10 +6,14 @@ import CommandButton from '../../components/CommandButton.vue';
 import { useAutosave } from './autosave.ts';
 import { createEditorCommands } from './editor-commands.ts';
 import { useEditorMemory } from './editor-memory.ts';
-import ExercisePane from './exercise/ExercisePane.vue';
+import { useExerciseEditor } from './exercise/exercise-editor.ts';
+import ExerciseActions from './exercise/ExerciseActions.vue';
+import ExerciseNotices from './exercise/ExerciseNotices.vue';
+import ExercisePage from './exercise/ExercisePage.vue';
 import ExperimentPane from './ExperimentPane.vue';
 import FileMenu from './FileMenu.vue';
 import { useLiveStatus } from './live-status.ts';
+import { nameAfterTitle } from './name-after-title.ts';
 import RenameDialog from './RenameDialog.vue';
 import ScenarioPane from './ScenarioPane.vue';
 import VersionsDialog from './VersionsDialog.vue';
@@ -17,22 +21,26 @@ import YamlEditor from './YamlEditor.vue';
 import ErrorMessage from '../../components/ErrorMessage.vue';
 import AddStepMenu from './steps/AddStepMenu.vue';
 import { useSessionState } from '../../stores/place/session-state.ts';
-import { formatDocumentId } from '../../stores/documents.ts';
+import { formatDocumentId, useDocumentsStore } from '../../stores/documents.ts';
 
-/** One file: its text on the left, and what it does on the right. Another file needs a new instance. */
+/** One file: its text beside what it does, or the page of an exercise. Another file needs a new instance. */
 const props = defineProps<{ opened: DocumentId }>();
 const emit = defineEmits<{ renamed: [id: DocumentId] }>();
 
 const file = useAutosave(props.opened);
 const { id, text, notice } = file;
 const { kind, isBuiltIn } = id.value;
-const memory = useEditorMemory(id);
+const memory = useEditorMemory(id, useDocumentsStore().takeIsNew());
 const status = useLiveStatus(kind, text, memory);
 const { latest, lastValid } = status;
+const exercise = kind === 'exercise' ? useExerciseEditor(file, status, memory) : undefined;
+/** Set while the exercise page covers the text, which still holds the undo history. */
+const pageWords = computed(() => (memory.isFileShown.value ? undefined : exercise?.words.value));
 const editor = useTemplateRef('editor');
 const caret = useSessionState(`caret.${formatDocumentId(id.value)}`, 0);
 const isRenaming = ref(false);
 const shownVersions = shallowRef<DocumentVersion[] | null>(null);
+nameAfterTitle(file, status, memory);
 watch(id, (now) => emit('renamed', now));
 watch(
   () => lastValid.value?.text,
@@ -66,7 +74,7 @@ function focusText(event: Event): void {
   editor.value?.moveCaret(caret.value);
 }
 
-onUnmounted(defineCommands(createEditorCommands(file, status, isRenaming, shownVersions)));
+onUnmounted(defineCommands(createEditorCommands(file, status, memory, isRenaming, shownVersions)));
 </script>
 
 <template>
@@ -86,6 +94,7 @@ onUnmounted(defineCommands(createEditorCommands(file, status, isRenaming, shownV
             {{ lastValid?.needsSimulation ? 'Run in the simulation' : 'Run on real processes' }}
           </CommandButton>
         </template>
+        <ExerciseActions v-if="exercise" :editor="exercise" />
         <FileMenu :name="id.name" />
       </div>
     </header>
@@ -94,14 +103,25 @@ onUnmounted(defineCommands(createEditorCommands(file, status, isRenaming, shownV
       {{ notice }}
       <button type="button" class="link shrink-0" @click="notice = null">Dismiss</button>
     </p>
+    <ExercisePage
+      v-if="exercise && pageWords && text !== null"
+      :editor="exercise"
+      :words="pageWords"
+      :text="text"
+      :is-read-only="isBuiltIn"
+      @replace="(changed, isTyped) => editor?.replaceText(changed, isTyped)"
+    />
     <div
       v-if="text !== null"
-      class="grid min-h-0 flex-1 grid-cols-1 grid-rows-2 @2xl:grid-cols-2 @2xl:grid-rows-1"
+      v-show="!pageWords"
+      class="grid min-h-0 flex-1 grid-cols-1"
+      :class="exercise ? 'grid-rows-1' : 'grid-rows-2 @2xl:grid-cols-2 @2xl:grid-rows-1'"
     >
       <div class="flex min-h-0 flex-col border-line @max-2xl:border-b @2xl:border-r">
         <!-- Below the text, the status message would cover this row. -->
         <div v-if="!isBuiltIn" class="flex h-11 shrink-0 items-center gap-3 border-b border-line px-6">
-          <AddStepMenu :kind="kind" :text="text" :caret="caret" @edit="editor?.applyEdit($event)" />
+          <span v-if="kind === 'exercise'" class="mono text-t2">{{ id.name }}</span>
+          <AddStepMenu v-else :kind="kind" :text="text" :caret="caret" @edit="editor?.applyEdit($event)" />
           <button
             v-if="latest?.problem"
             type="button"
@@ -126,15 +146,16 @@ onUnmounted(defineCommands(createEditorCommands(file, status, isRenaming, shownV
         />
       </div>
       <section
+        v-if="!exercise"
         class="relative overflow-y-auto px-7 py-5 wrap-anywhere select-text"
         aria-label="Preview"
         tabindex="0"
       >
         <ScenarioPane v-if="kind === 'scenario'" :status="status" :text="text" :caret="caret" />
         <ExperimentPane v-else-if="kind === 'experiment'" :name="id.name" :ready-text="readyText" />
-        <ExercisePane v-else :file="file" :status="status" :text="text" @edit="editor?.applyEdit($event)" />
       </section>
     </div>
+    <ExerciseNotices v-if="exercise" :editor="exercise" />
     <VersionsDialog
       v-if="shownVersions && text !== null"
       :versions="shownVersions"
@@ -143,6 +164,11 @@ onUnmounted(defineCommands(createEditorCommands(file, status, isRenaming, shownV
       @close="shownVersions = null"
       @close-auto-focus="focusText"
     />
-    <RenameDialog v-if="isRenaming" :file="file" @close="isRenaming = false" />
+    <RenameDialog
+      v-if="isRenaming"
+      :file="file"
+      @renamed="memory.isUnnamed = false"
+      @close="isRenaming = false"
+    />
   </div>
 </template>

@@ -16,6 +16,9 @@ import { getCommandAvailability, runCommand } from '../../commands/registry.ts';
 defineProps<{ name: string }>();
 
 const LABELS = {
+  'editor.pack': 'Make a pack…',
+  'editor.undo': 'Undo',
+  'editor.redo': 'Redo',
   'editor.duplicate': 'Duplicate',
   'editor.versions': 'Earlier versions…',
   'editor.rename': 'Rename the file…',

@@ -6,12 +6,17 @@ import type { AutosavedDocument } from './autosave.ts';
 import ErrorMessage from '../../components/ErrorMessage.vue';
 
 const props = defineProps<{ file: AutosavedDocument }>();
-const emit = defineEmits<{ close: [] }>();
+const emit = defineEmits<{ renamed: []; close: [] }>();
 const name = ref(props.file.id.value.name);
 const { error, attempt } = useActionWithError();
 
 async function rename(): Promise<void> {
-  if (await attempt(() => props.file.rename(name.value))) emit('close');
+  const { id, notice } = props.file;
+  if (!(await attempt(() => props.file.rename(name.value)))) return;
+  if (id.value.name !== name.value)
+    notice.value = `The name “${name.value}” is not available, so the file is now “${id.value.name}”.`;
+  emit('renamed');
+  emit('close');
 }
 </script>
 

@@ -5,7 +5,9 @@ import {
   indentLess,
   indentMore,
   isolateHistory,
+  redo,
   toggleComment,
+  undo,
   undoDepth,
 } from '@codemirror/commands';
 import { yaml } from '@codemirror/lang-yaml';
@@ -13,6 +15,7 @@ import { EditorState, type Transaction } from '@codemirror/state';
 import { EditorView, highlightActiveLine, keymap } from '@codemirror/view';
 import { onBeforeUnmount, onMounted, onUnmounted, useTemplateRef, watch } from 'vue';
 import { DOCUMENT_CHARS_MAX, MAX_API_CALL_BYTES, type DocumentKind } from '../../../src-main/api/index.ts';
+import { defineCommands } from '../../commands/registry.ts';
 import { createCodeEditorBase } from '../../components/code-editor.ts';
 import { useAnnouncer } from '../../stores/announcer.ts';
 import type { CheckedText } from './live-status.ts';
@@ -135,7 +138,21 @@ function applyEdit(edit: TextEdit): void {
   moveCaret(edit.from + edit.insert.trimEnd().length);
 }
 
-defineExpose({ moveCaret, applyEdit });
+/** Applies a change that was made on the exercise page. Consecutive typing is one step of the undo history. */
+function replaceText(text: string, isTyped: boolean): void {
+  if (!view || text === view.state.doc.toString()) return;
+  const changes = findTextEdit(view.state.doc.toString(), text);
+  view.dispatch({ changes, annotations: isTyped ? [] : isolateHistory.of('full') });
+}
+
+const commands = [
+  { id: 'editor.undo', title: 'Undo the last edit', run: () => view && undo(view) },
+  { id: 'editor.redo', title: 'Redo the edit', run: () => view && redo(view) },
+];
+const when = (): boolean => !props.isReadOnly;
+onUnmounted(defineCommands(commands.map((command) => ({ ...command, when, group: 'Window', keys: [] }))));
+
+defineExpose({ moveCaret, applyEdit, replaceText });
 </script>
 
 <template>

@@ -23,6 +23,7 @@ export interface AutosavedDocument {
   keepVersion(text: string): void;
   /** Lists the versions that differ from the editor's text, newest first. */
   listVersions(): Promise<DocumentVersion[]>;
+  /** The new name is derived from `to`, and gets a number if it is taken. */
   rename(to: string): Promise<void>;
   remove(): Promise<void>;
 }
@@ -139,7 +140,6 @@ export function useAutosave(opened: DocumentId): AutosavedDocument {
         await synchronize();
         const { name } = await bridge.call('renameDocument', { kind, name: id.value.name, to });
         setName(name);
-        if (name !== to) notice.value = `The name “${to}” is not available, so the file is now “${name}”.`;
       }),
     remove: () =>
       enqueue(async () => {

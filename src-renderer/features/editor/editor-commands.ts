@@ -9,13 +9,14 @@ import { useReuseStore } from '../exchange/reuse-store.ts';
 import { useHomeStore } from '../home/home-store.ts';
 import { useRunLibraryStore } from '../runs/library-store.ts';
 import type { AutosavedDocument } from './autosave.ts';
-import { forgetEditorMemory } from './editor-memory.ts';
+import { forgetEditorMemory, type EditorMemory } from './editor-memory.ts';
 import type { LiveStatus } from './live-status.ts';
 
 /** Returns the commands for the file in the editor. */
 export function createEditorCommands(
   file: AutosavedDocument,
   status: LiveStatus,
+  memory: EditorMemory,
   isRenaming: Ref<boolean>,
   shownVersions: Ref<DocumentVersion[] | null>,
 ): CommandDefinition[] {
@@ -34,6 +35,7 @@ export function createEditorCommands(
 
   async function remove(): Promise<void> {
     await file.remove();
+    memory.checker?.cancel();
     forgetEditorMemory(file.id.value);
     if (kind === 'scenario') home.show('scenarios');
     else view.show(`${kind}s`);
@@ -80,14 +82,20 @@ export function createEditorCommands(
       id: 'editor.export',
       title: 'Export this file…',
       when: isRead,
-      run: () =>
-        downloadFile(
+      run: () => {
+        memory.isUnshared = false;
+        return downloadFile(
           `${file.id.value.name.replace('/', '-')}.yaml`,
           new Blob([getText()], { type: 'application/yaml' }),
-        ),
+        );
+      },
     },
     { id: 'editor.delete', title: 'Move this file to the trash', when: isOwn, run: remove },
-    { id: 'editor.help', title: 'Show help on the editor', run: () => view.showHelp('editor') },
+    {
+      id: 'editor.help',
+      title: 'Show help on the editor',
+      run: () => view.showHelp(kind === 'exercise' ? 'writing-exercises' : 'editor'),
+    },
   ];
   return commands.map((command) => ({ group: 'Window', keys: [], ...command }));
 }

@@ -1,45 +1,37 @@
-/** Runs `exercise check` on the editor's text. */
-import { computed, onScopeDispose, shallowRef, type Ref } from 'vue';
+/** Runs `exercise check` on one file's text. A check continues while the window shows another page. */
+import { shallowRef, type Ref } from 'vue';
 import type { ExerciseCheck } from '../../../../src-main/api/index.ts';
 import { useBridge } from '../../../stores/bridge.ts';
 
-type CheckResult = ExerciseCheck | { readonly failure: string };
+export type CheckResult = ExerciseCheck | { readonly failure: string };
 
 export interface ExerciseChecker {
-  readonly isRunning: Readonly<Ref<boolean>>;
-  readonly result: Readonly<Ref<CheckResult | undefined>>;
-  /** True if the text differs from the one that gave the result. */
-  readonly isOutdated: Readonly<Ref<boolean>>;
-  start(): void;
+  /** The latest check, with the `checkKey` of its exercise. It has no result while it runs. */
+  readonly latest: Readonly<Ref<{ readonly key: string; readonly result?: CheckResult } | undefined>>;
+  start(text: string, key: string): void;
   cancel(): void;
 }
 
-export function useExerciseCheck(getText: () => string): ExerciseChecker {
+export function createExerciseChecker(): ExerciseChecker {
   const bridge = useBridge();
-  const unsubscribe = shallowRef<() => void>();
-  const last = shallowRef<{ readonly text: string; readonly result: CheckResult }>();
+  const latest = shallowRef<ExerciseChecker['latest']['value']>();
+  let unsubscribe: (() => void) | undefined;
 
   function cancel(): void {
-    unsubscribe.value?.();
-    unsubscribe.value = undefined;
+    unsubscribe?.();
+    unsubscribe = undefined;
+    if (latest.value?.result === undefined) latest.value = undefined;
   }
 
-  function start(): void {
+  function start(text: string, key: string): void {
     cancel();
-    const text = getText();
+    latest.value = { key };
     const finish = (result: CheckResult): void => {
       cancel();
-      last.value = { text, result };
+      latest.value = { key, result };
     };
-    unsubscribe.value = bridge.subscribe('checkExercise', { text }, finish, (failure) => finish({ failure }));
+    unsubscribe = bridge.subscribe('checkExercise', { text }, finish, (failure) => finish({ failure }));
   }
 
-  onScopeDispose(cancel);
-  return {
-    isRunning: computed(() => unsubscribe.value !== undefined),
-    result: computed(() => last.value?.result),
-    isOutdated: computed(() => last.value !== undefined && last.value.text !== getText()),
-    start,
-    cancel,
-  };
+  return { latest, start, cancel };
 }
