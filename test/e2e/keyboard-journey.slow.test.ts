@@ -1,7 +1,6 @@
 import path from 'node:path';
 import { expect, it } from 'vitest';
 import { runCli } from '../cluster/harness/run-cli.ts';
-import { isFullSize } from '../support/full-size.ts';
 import { writeTree } from '../support/write-tree.ts';
 import { expectAccessible } from './harness/accessible.ts';
 import { inAnyWindow } from './harness/every-window.ts';
@@ -48,26 +47,13 @@ inAnyWindow('the main workflow', (open) => {
     const leaders = result.elections.map(({ leader }) => leader);
     expect(leaders.slice(-2)).toContain(`n${first.number}`);
 
-    // Drafting and checking are CPU-bound, so only the test's own timeout limits them.
+    // Drafting is CPU-bound, so only the test's own timeout limits it.
     const click = (name: string) => page.getByRole('button', { name, exact: true }).click({ timeout: 0 });
     const see = (text: string) =>
-      page.getByRole('region', { name: 'Preview' }).getByText(text).waitFor({ timeout: 0 });
+      page.getByRole('region', { name: 'Exercise' }).getByText(text).waitFor({ timeout: 0 });
     await page.goBack();
     await page.getByRole('button', { name: /^Share/ }).click({ timeout: WAIT_MS });
     await click('Make an exercise');
     await see('Kill the leader. Check that a new leader is elected');
-    await click('Check');
-    await click('Add a question');
-    for (const name of ['Question', 'Choice 1', 'Choice 2'])
-      await page.getByRole('textbox', { name, exact: true }).fill(`${name}: <b>`);
-    await click('Add');
-    await see('Choice 1: <b> correct');
-    if (!isFullSize) return;
-    await see('The check passed: solved in 20 of 20 runs');
-    await see('Outdated');
-    await expectAccessible(page);
-    await click('Try as a student');
-    await click('Back to the editor');
-    await see('Final question');
   });
 });

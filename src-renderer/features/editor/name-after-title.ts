@@ -13,6 +13,8 @@ export function nameAfterTitle(
   memory: EditorMemory,
 ): void {
   const firstName = file.id.value.name;
+  // After a notice, another program may have the file open.
+  watch(file.notice, () => (memory.isUnnamed = false));
   watch(
     () => lastValid.value?.title,
     (title, before) => {
