@@ -20,6 +20,7 @@ setup:
     - put: { key: colour, value: red }
     - wait: everybody is caught up
 
+showKey: colour
 tools: [partition]
 offers:
   heal: { label: Heal the partition, during: cut, do: { heal: all } }

@@ -36,7 +36,7 @@ objectives:
       - { did: promote }
       - { when: configuration committed }
   - id: stopped
-    text: Kill two of the four nodes, one after the other, and wait. Clients no longer get responses.
+    text: Kill two of the four nodes, one after the other, and watch whether writes continue.
     moments:
       - { did: kill }
       - { did: kill }

@@ -47,14 +47,14 @@ objectives:
       - { when: n1 is leader }
       - { when: 10 operations acknowledged, while: n1 is leader }
   - id: one-lost
-    text: Kill the leader. The range elects another leader, and writes resume.
+    text: Kill the leader, and watch whether writes resume.
     moments:
       - { did: { kill: leader } }
       - { when: 1 node is down }
       - { when: leader elected, while: 1 node is down }
       - { when: 10 operations acknowledged, while: 1 node is down }
   - id: two-lost
-    text: Kill a second node and wait. Seven of the nine nodes are up, but this range no longer responds.
+    text: Kill a second node, which leaves seven of the nine up. Watch whether this range still responds.
     moments:
       - { did: kill }
       - { when: 2 nodes are down }

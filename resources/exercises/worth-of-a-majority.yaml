@@ -28,19 +28,19 @@ questions:
 
 objectives:
   - id: two-dead
-    text: Kill two nodes. Writes continue.
+    text: Kill two nodes, and watch whether writes continue.
     moments:
       - { did: kill }
       - { when: 2 nodes are down }
       - { when: 40 operations acknowledged, while: 2 nodes are down }
   - id: three-dead
-    text: Kill a third node and wait. Clients no longer get responses.
+    text: Kill a third node, and watch whether the clients still get responses.
     moments:
       - { did: kill }
       - { when: 3 nodes are down }
       - { when: nobody is answered, while: 3 nodes are down, for: 6s }
   - id: one-back
-    text: Restart any one of the three nodes. Writes resume.
+    text: Restart any one of the three nodes, and watch the writes.
     moments:
       - { did: restart }
       - { when: 2 nodes are down }

@@ -111,6 +111,8 @@ export interface ExerciseAttempt extends ExerciseSummary {
   gradedToNs: number | null;
   /** True if the exercise is about the nodes' logs, so they should be shown. */
   logs: boolean;
+  /** The key whose value each node shows, or null. */
+  showKey: string | null;
   /** True if the student must select a trace event as the answer. */
   asksForEvent: boolean;
   /**

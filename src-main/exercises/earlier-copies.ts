@@ -7,6 +7,7 @@ import { omitDerivedFields, type Exercise } from './exercise-fields.ts';
 
 const EARLIER_FINGERPRINTS: ReadonlySet<string> = new Set([
   'd4e07dc05e237a42', // ask-the-old-leader
+  'bac1c09a7f9af88f', // ask-the-old-leader, with a final question
   '2c0e5a10db03a59b', // away-for-too-long
   '56a3801ee234acb8', // duel
   'fa1ccb3a45ff9375', // leader-without-followers
@@ -16,6 +17,8 @@ const EARLIER_FINGERPRINTS: ReadonlySet<string> = new Set([
   '9615af2a4b0aa053', // majority-and-gone
   '7655b50fe6fb85d4', // nobody-can-lead
   'f78ac34fdbdad084', // one-more-node
+  '579e3675ef1d1a1f', // one-more-node, with a final question
+  '94866075e57cdfdb', // one-range-of-many
   '150aba150c66246e', // planted-bug
   'cded75e83a382635', // safe-write
   '1a27eef03a105589', // see-an-election
@@ -25,6 +28,7 @@ const EARLIER_FINGERPRINTS: ReadonlySet<string> = new Set([
   '70d18d7cd055bdba', // who-may-lead
   'b2ffcff1b95b4eec', // wiped-etcd-member
   '43be9c2e90c9837a', // worth-of-a-majority
+  '898e5279a7bbc045', // worth-of-a-majority, with a final question
 ]);
 
 export function isEarlierBuiltInExercise(exercise: Exercise): boolean {

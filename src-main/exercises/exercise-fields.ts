@@ -115,6 +115,11 @@ function buildExerciseSchema(as: SchemaWrapper) {
       .optional(),
     /** Shows the nodes' logs below the cluster, for exercises that are about the logs. */
     logs: z.boolean('expected true or false').default(false),
+    /** Labels each node with the last value of this key that the node has applied. */
+    showKey: z
+      .string()
+      .regex(/^\S{1,40}$/, 'expected a key of at most 40 characters, without spaces')
+      .optional(),
     /** The actions that the student may use. Other actions are rejected. */
     tools: z
       .array(z.enum(EXERCISE_ACTIONS, `the tool must be one of ${EXERCISE_ACTIONS.join(', ')}`))

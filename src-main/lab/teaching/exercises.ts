@@ -355,6 +355,7 @@ export class ExerciseService {
       // Use the current time, because the run's last event may be old.
       sinceMs: nowNs === undefined || graded.beganNs === null ? 0 : Math.max(0, nowNs - graded.beganNs) / 1e6,
       logs: exercise.logs,
+      showKey: exercise.showKey ?? null,
       asksForEvent: exercise.bugs !== undefined,
     };
   }

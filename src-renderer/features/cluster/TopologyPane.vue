@@ -20,6 +20,7 @@ import ClusterLegend from './picture/ClusterLegend.vue';
 import HeldMessageButtons from './picture/HeldMessageButtons.vue';
 import { useLinkMessageRates } from './picture/link-rates.ts';
 import { useNodeDrag } from './picture/node-drag.ts';
+import { useNodeValues } from './picture/node-values.ts';
 import NodeBox from './picture/NodeBox.vue';
 import TopologyCanvas from './picture/TopologyCanvas.vue';
 import { getPointAlong, layoutTopology, type Point, type Size } from './topology/layout.ts';
@@ -46,6 +47,7 @@ const room = useTemplateRef('room');
 const { width, height } = useElementSize(room);
 
 const models = useNodeModels();
+const values = useNodeValues();
 const aheadNs = useTimerLead();
 const rem = computed(() => appearance.tokens.rem);
 const size = computed(() => ({ width: width.value, height: height.value }));
@@ -170,6 +172,7 @@ onUnmounted(
           :layout="layout"
           :palette="palette"
           :ahead-ns="aheadNs"
+          :value="values.get(model.node.id)"
           :zone="formatNodeZone(run.info?.zones, model.node.id)"
           :selected="selection.nodeId === model.node.id"
           :tabindex="tabStop === model.node.id ? 0 : -1"

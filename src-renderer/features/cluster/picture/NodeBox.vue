@@ -17,6 +17,8 @@ const props = defineProps<{
   selected: boolean;
   /** The name of the node's zone, if the run has zones. */
   zone?: string | undefined;
+  /** The node's value of the key that an exercise is about, such as `colour = red`. */
+  value?: string | undefined;
   /** True while another node is being dragged over this one. */
   beside?: boolean;
 }>();
@@ -66,6 +68,12 @@ const tooltip = computed(() => {
       class="absolute bottom-full left-1/2 mb-1.5 max-w-full -translate-x-1/2 truncate rounded bg-s0 px-1 text-small text-t2"
       data-testid="node-zone"
       >zone {{ zone }}</span
+    >
+    <span
+      v-if="value"
+      class="absolute right-1.5 -bottom-2 max-w-[90%] truncate rounded-full border border-line bg-s0 px-2 text-small font-semibold"
+      data-testid="node-value"
+      >{{ value }}</span
     >
     <span
       v-if="model.faults"
