@@ -159,6 +159,55 @@ inAnyWindow('an exercise', (open) => {
     await expectAccessible(page);
     await takeThemeScreenshots(window, 'class-answers');
   });
+
+  it('asks several questions one at a time, and ends a pack with handing in', async () => {
+    const window = await open();
+    const { page } = window;
+    const expectText = (text: string) => panel(page).getByText(text).waitFor({ timeout: WAIT_MS });
+    await window.resize(1366, 768);
+    await goTo(page, 'Learn');
+    const lamp = readFileSync(new URL('../unit/exercises/many-questions.yaml', import.meta.url), 'utf8');
+    await giveFiles(page, { 'pack.yaml': `${PACK}exercises: [lamp]`, 'lamp.yaml': lamp });
+    await page.getByRole('heading', { name: 'An evening' }).waitFor();
+    await press(page, 'Begin The lamp');
+    await press(page, 'Only the leader');
+    await press(page, 'Hint');
+    await expectText('Use the button above.');
+    await expectText('You predicted');
+    await expect.poll(() => panel(page).textContent()).not.toMatch(/Wrong|survive/);
+    await press(page, 'Write lamp');
+
+    await expectText('One copy would not survive a crash.');
+    await expect.poll(() => panel(page).textContent()).not.toMatch(/Check the lamp|Read lamp/);
+    await expect
+      .poll(() => page.getByTestId('node-value').allTextContents())
+      .toEqual(Array(3).fill('lamp = lit'));
+    await expectFewControls(page);
+    await takeThemeScreenshots(window, 'second-prediction');
+    await press(page, 'The new value');
+    await press(page, 'Read lamp');
+    await expectText('Right prediction');
+    await takeThemeScreenshots(window, 'several-outcomes');
+    await press(page, 'Final questions');
+    await press(page, 'It survives');
+    await expectText('A majority has stored it.');
+    await takeThemeScreenshots(window, 'first-final-question');
+    await press(page, 'Next question');
+    await expectText('2 of 2');
+
+    await chooseInRunMenu(page, 'Stop and leave');
+    await press(page, 'Answer the final question');
+    await press(page, 'Five nodes');
+    await press(page, 'Finish and hand in');
+    await page.getByText('You have finished this pack.').waitFor();
+    await takeThemeScreenshots(window, 'hand-in');
+    const results = path.join(window.home, 'results.json');
+    await saveDownload(window, () => press(page, 'Save results'), results);
+    await giveFiles(page, { 'results.json': readFileSync(results, 'utf8') });
+    await page.getByRole('row', { name: 'Three nodes correct 0 of 1' }).waitFor();
+    await page.getByRole('row', { name: 'Guessed correctly 1 of 2' }).waitFor();
+    await takeThemeScreenshots(window, 'several-answers');
+  });
 });
 
 // Run this test in both the desktop app and the browser, because they save files differently.
@@ -172,7 +221,10 @@ inEveryWindow('exercise packs and results', (open) => {
 
     await give('pack.yaml', `${PACK}exercises: [duel, nobody]\n`);
     await page.getByRole('alert').getByText('pack.yaml:4:19: unknown exercise "nobody"').waitFor();
-    await giveFiles(page, { 'pack.yaml': `${PACK}exercises: [mine]\n`, 'mine.yaml': EXERCISE_TEXT });
+    await giveFiles(page, {
+      'pack.yaml': `${PACK}exercises: [mine]\n`,
+      'mine.yaml': EXERCISE_TEXT.replace(/, workload: \{.*?\}/, ''),
+    });
     await page.getByRole('heading', { name: 'An evening' }).waitFor();
     await expect.poll(() => page.getByRole('button', { name: /^Begin / }).count()).toBe(1);
     await expect.poll(() => page.getByRole('button', { name: /^(Edit|View file)/ }).count()).toBe(0);
@@ -189,7 +241,10 @@ inEveryWindow('exercise packs and results', (open) => {
     await expectAccessible(page);
     await takeThemeScreenshots(window, 'make-a-pack');
     const pack = path.join(window.home, 'saved.yaml');
-    await saveDownload(window, () => press(page, 'Save pack'), pack);
+    await press(page, 'Save pack');
+    await page.getByRole('alert').getByText('“A test” did not pass its check.').waitFor({ timeout: 120_000 });
+    await takeThemeScreenshots(window, 'pack-check');
+    await saveDownload(window, () => press(page, 'Save anyway'), pack);
     expect(readCourse(pack).exercises.map(({ title }) => title)).toEqual([
       'See an election',
       'Duelling proposers',
@@ -217,6 +272,8 @@ inEveryWindow('exercise packs and results', (open) => {
     await expectAccessible(page);
     await takeThemeScreenshots(window, 'group-results');
 
+    await expect.poll(() => page.getByRole('heading', { name: 'The course' }).count()).toBe(0);
+    await table.getByRole('button', { name: 'Close' }).click();
     await press(page, 'Timer');
     await press(page, '8 minutes');
     await expect.poll(() => page.getByRole('timer').textContent()).toContain('8 min');

@@ -65,9 +65,12 @@ inAnyWindow('the first launch', (open) => {
     }
     await expect.poll(() => atNs(page), WAIT).toBe(steps.at(-1)?.atNs);
 
+    await goTo(page, 'Home');
+    await page.getByRole('button', { name: 'Continue the course' }).waitFor(WAIT);
+    await page.goBack();
+    await back.click();
     await goTo(page, 'Learn');
-    await page.getByRole('button', { name: `Continue at step ${steps.length}` }).press('Enter');
-    await page.keyboard.press('ArrowLeft');
+    await page.getByRole('button', { name: `Continue at step ${steps.length - 1}` }).press('Enter');
     await heading(page, steps.at(-2)?.title).waitFor(WAIT);
     await page.keyboard.press('Enter');
     await panel(page).getByRole('button', { name: 'First exercise' }).press('Enter');

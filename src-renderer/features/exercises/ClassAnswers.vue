@@ -6,14 +6,14 @@ import VerdictLabel from './VerdictLabel.vue';
 
 /** For each question, how many students chose each answer first. */
 const course = useCourseStore();
-const tallies = computed(() => tallyAnswers(course.rows));
+const tallies = computed(() => tallyAnswers(course.orderedRows));
 </script>
 
 <template>
   <template v-for="(tally, at) in tallies" :key="at">
-    <h3 v-if="tally.exercise !== tallies[at - 1]?.exercise" class="mt-6 text-[0.9375rem]/5 font-semibold">
+    <h2 v-if="tally.exercise !== tallies[at - 1]?.exercise" class="mt-6 text-[0.9375rem]/5 font-semibold">
       First answers in “{{ tally.title }}”
-    </h3>
+    </h2>
     <table class="mt-3 w-full wrap-anywhere">
       <caption class="mb-1 text-left text-t2">
         {{ formatQuestion(tally) }}

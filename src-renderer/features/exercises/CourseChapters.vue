@@ -6,12 +6,13 @@ import { usePanel } from '../../stores/panels.ts';
 import { useCourseStore } from './course-store.ts';
 import ExerciseRow from './ExerciseRow.vue';
 
-/** The course: numbered chapters, in which each exercise is one row that opens it. */
+/** The course: numbered chapters, in which each exercise is one row that opens it. A pack is one list. */
 const course = useCourseStore();
 const documents = useDocumentsStore();
 const hasTeacherTools = usePanel('teacher-tools');
 
 const chapters = computed(() => {
+  if (course.isPackOpen) return [{ title: '', members: course.exercises }];
   const found: { title: string; members: ListedExercise[] }[] = [];
   for (const exercise of course.exercises) {
     const last = found.at(-1);
@@ -30,7 +31,7 @@ function protocolsOf({ title, members }: (typeof chapters.value)[number]): strin
 
 <template>
   <section v-for="(chapter, number) in chapters" :key="number" class="mt-7">
-    <h3 class="mb-1.5 text-[0.9375rem]/5 font-semibold">
+    <h3 v-if="!course.isPackOpen" class="mb-1.5 text-[0.9375rem]/5 font-semibold">
       {{ number + 1 }}. {{ chapter.title }}
       <span class="ml-1.5 text-body font-normal text-t2">{{ protocolsOf(chapter) }}</span>
     </h3>
@@ -39,7 +40,7 @@ function protocolsOf({ title, members }: (typeof chapters.value)[number]): strin
         v-for="(exercise, at) in chapter.members"
         :key="exercise.name"
         :exercise="exercise"
-        :number="`${number + 1}.${at + 1}`"
+        :number="course.isPackOpen ? `${at + 1}` : `${number + 1}.${at + 1}`"
       >
         <!-- The file contains the solution and the answers. -->
         <button

@@ -235,7 +235,7 @@ watch(isSolved, (is) => is && run.live && selection.item?.kind === 'node' && sel
             {{ exercises.starting ? 'Preparing…' : 'Next exercise' }}
           </button>
           <button v-else type="button" class="button button-primary ml-auto" @click="exercises.leave()">
-            Finish
+            {{ course.isHandInDue ? 'Finish and hand in' : 'Finish' }}
           </button>
         </template>
       </template>

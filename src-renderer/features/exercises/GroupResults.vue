@@ -14,6 +14,7 @@ import ClassAnswers from './ClassAnswers.vue';
 import { useCourseStore } from './course-store.ts';
 
 /** The results of a class: one row per student, one column per exercise. */
+defineEmits<{ add: [] }>();
 const course = useCourseStore();
 const section = useTemplateRef('section');
 watch(
@@ -31,9 +32,7 @@ const students = computed(() =>
   })),
 );
 const columns = computed(() => {
-  const titles = getExerciseTitles(course.rows);
-  const inCourse = course.exercises.map(({ name }) => name).filter((name) => titles.has(name));
-  return [...new Set([...inCourse, ...titles.keys()])].map((name) => {
+  return [...getExerciseTitles(course.orderedRows)].map(([name, title]) => {
     const submitted = course.rows.filter((row) => row.exercise === name);
     const rows = dropRepeatedRuns(submitted);
     const size = students.value.length - (submitted.length - rows.length);
@@ -44,7 +43,7 @@ const columns = computed(() => {
     );
     return {
       name,
-      title: titles.get(name),
+      title,
       solved: `${rows.filter((row) => row.solved).length} of ${size}`,
       understood: rows.some((row) => row.hasQuiz)
         ? `${rows.filter((row) => row.understood).length} of ${size}`
@@ -83,7 +82,7 @@ function describeRow({
   return [
     ...(tookMs === null ? [] : [`solved in ${formatDuration(tookMs * 1e6)}`]),
     ...answers.map((one) => `first answered “${getChoiceText(one, one.choice)}”`),
-    ...(attempts === 0 ? [] : [`attempts at the final question: ${attempts}`]),
+    ...(attempts === 0 ? [] : [`attempts at final questions: ${attempts}`]),
     ...(picks === 0 ? [] : [`events submitted: ${picks}`]),
     ...(hints === 0 ? [] : [`hints: ${hints}`]),
     ...(resets === 0 ? [] : [`restarts: ${resets}`]),
@@ -94,9 +93,10 @@ function describeRow({
 </script>
 
 <template>
-  <section v-if="students.length > 0" ref="section" class="mb-10" aria-labelledby="group-results">
+  <section ref="section" class="mb-10" aria-labelledby="group-results">
     <div class="mb-1.5 flex flex-wrap items-center gap-2">
-      <h2 id="group-results" class="mr-auto text-title font-semibold">Group results</h2>
+      <h1 id="group-results" class="mr-auto text-title font-semibold">Group results</h1>
+      <button type="button" class="button" @click="$emit('add')">Add results…</button>
       <button type="button" class="button" @click="course.saveTable()">Save as CSV</button>
       <button type="button" class="button" @click="course.dismissTable()">Close</button>
     </div>
@@ -150,7 +150,7 @@ function describeRow({
       </table>
     </div>
     <p class="mt-1 text-t2">
-      One tick means solved. Two mean understood: the first answer to the final question was also correct.
+      One tick means solved. Two mean understood: the first answer to every final question was also correct.
     </p>
     <ClassAnswers />
   </section>

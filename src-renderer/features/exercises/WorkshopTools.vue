@@ -1,16 +1,15 @@
 <script setup lang="ts">
-import { ref, useTemplateRef, watch } from 'vue';
+import { ref, watch } from 'vue';
 import ModalDialog from '../../components/ModalDialog.vue';
 import { useDocumentsStore } from '../../stores/documents.ts';
 import { usePanel } from '../../stores/panels.ts';
 import { useViewStore } from '../../stores/view.ts';
 import { useCourseStore } from './course-store.ts';
-import PackDialog from './PackDialog.vue';
 import RoomTimer from './RoomTimer.vue';
 
 /** The heading of the course (the slot), and the tools for handing in results and for teachers, on request. */
 const course = useCourseStore();
-const emit = defineEmits<{ open: [files: readonly File[]] }>();
+defineEmits<{ open: [] }>();
 const view = useViewStore();
 const hasTeacherTools = usePanel('teacher-tools');
 const isHandingIn = ref(false);
@@ -19,10 +18,14 @@ const documents = useDocumentsStore();
 const isSaving = ref(false);
 const hasTimer = ref(false);
 const asksForNext = ref(false);
-const field = useTemplateRef('field');
 watch(
   () => course.course?.name,
   (kept) => (name.value = kept ?? ''),
+  { immediate: true },
+);
+watch(
+  () => course.isHandInDue,
+  (is) => (isHandingIn.value = is),
   { immediate: true },
 );
 
@@ -31,11 +34,6 @@ const PAGES = [
   ['writing-exercises', 'How to write an exercise'],
 ] as const;
 
-function onChosen(): void {
-  const files = [...(field.value?.files ?? [])];
-  if (field.value) field.value.value = '';
-  emit('open', files);
-}
 async function handIn(): Promise<void> {
   isSaving.value = true;
   await course.handIn(name.value);
@@ -51,7 +49,16 @@ async function next(): Promise<void> {
   <div v-if="course.course" class="grid gap-3">
     <div class="flex flex-wrap items-baseline gap-x-4 gap-y-1">
       <slot />
-      <button type="button" class="link ml-auto" @click="field?.click()">Open a pack…</button>
+      <span class="ml-auto"></span>
+      <button
+        v-if="course.isPackOpen || course.course.problem"
+        type="button"
+        class="link"
+        @click="course.close()"
+      >
+        Back to the built-in course
+      </button>
+      <button type="button" class="link" @click="$emit('open')">Open a pack…</button>
       <button type="button" class="link" :aria-expanded="isHandingIn" @click="isHandingIn = !isHandingIn">
         Hand in results
       </button>
@@ -65,6 +72,9 @@ async function next(): Promise<void> {
       </button>
     </div>
     <form v-if="isHandingIn" class="flex flex-wrap items-center gap-2" @submit.prevent="isSaving || handIn()">
+      <p v-if="course.isHandInDue" class="w-full font-semibold">
+        You have finished this pack. Save your results, and give the file to your teacher.
+      </p>
       <span class="text-t2"
         >Seat <b class="mono text-t1" data-testid="seat">{{ course.course.seat }}</b></span
       >
@@ -75,21 +85,13 @@ async function next(): Promise<void> {
         placeholder="Name (optional)"
         aria-label="Name (optional)"
       />
-      <button type="submit" class="button">{{ isSaving ? 'Saving…' : 'Save results' }}</button>
+      <button type="submit" class="button" :class="course.isHandInDue && 'button-primary'">
+        {{ isSaving ? 'Saving…' : 'Save results' }}
+      </button>
       <span class="text-t2">Saves one file to give to your teacher. It contains no other personal data.</span>
     </form>
-    <input
-      ref="field"
-      type="file"
-      multiple
-      accept=".yaml,.yml,.json"
-      class="hidden"
-      aria-label="Exercise pack or results files"
-      tabindex="-1"
-      @change="onChosen"
-    />
     <div
-      v-if="hasTeacherTools || course.course.problem"
+      v-if="hasTeacherTools"
       class="flex flex-wrap items-center gap-2"
       role="group"
       aria-label="For teachers"
@@ -100,7 +102,7 @@ async function next(): Promise<void> {
         type="button"
         class="button"
         title="Or drop the files anywhere on this window"
-        @click="field?.click()"
+        @click="$emit('open')"
       >
         Open results…
       </button>
@@ -114,14 +116,6 @@ async function next(): Promise<void> {
         Next group…
       </button>
       <button
-        v-if="!course.course.isOwn || course.course.problem"
-        type="button"
-        class="button"
-        @click="course.close()"
-      >
-        Back to the built-in course
-      </button>
-      <button
         v-for="[page, title] in PAGES"
         :key="page"
         type="button"
@@ -131,7 +125,6 @@ async function next(): Promise<void> {
         {{ title }}
       </button>
     </div>
-    <PackDialog />
     <RoomTimer v-model="hasTimer" />
     <ModalDialog
       :open="asksForNext"

@@ -8,7 +8,12 @@ import {
   MAX_EXERCISE_FILE_CHARS,
   readDeclaredFormat,
 } from '../../../src-main/api/index.ts';
-import type { BrowserFile, CourseSummary, StudentSubmission } from '../../../src-main/api/index.ts';
+import type {
+  BrowserFile,
+  CourseSummary,
+  StudentResultRow,
+  StudentSubmission,
+} from '../../../src-main/api/index.ts';
 import { downloadFile } from '../../bridge/download.ts';
 import { useAnnouncer } from '../../stores/announcer.ts';
 import { useBridge } from '../../stores/bridge.ts';
@@ -32,7 +37,23 @@ export const useCourseStore = defineStore('course', () => {
   const exercises = computed(() => course.value?.exercises ?? []);
   const mine = computed(() => course.value?.mine ?? []);
   const isPackOpen = computed(() => course.value?.isOwn === false);
+  /** True once the student has finished every exercise of a pack that can run on this computer. */
+  const isHandInDue = computed(() => {
+    const available = exercises.value.filter(({ unavailable }) => unavailable === null);
+    return (
+      isPackOpen.value &&
+      available.length > 0 &&
+      available.every(({ solved, understanding }) => solved && understanding !== 'unanswered')
+    );
+  });
   const rows = computed(() => buildStudentResultRows(students.value));
+  /** The rows in the order of the open course, for results that do not record the order of their pack. */
+  const orderedRows = computed(() => {
+    const ids = exercises.value.map(({ name }) => name);
+    const rank = ({ exercise }: StudentResultRow): number =>
+      ids.includes(exercise) ? ids.indexOf(exercise) : ids.length;
+    return rows.value.toSorted((a, b) => rank(a) - rank(b));
+  });
   const notes = computed(() => findSubmissionWarnings(students.value));
 
   /** True until the user finishes the tour or solves an exercise. It is stored, so Home need not load the course. */
@@ -129,6 +150,8 @@ export const useCourseStore = defineStore('course', () => {
     suggestsTour,
     students,
     rows,
+    orderedRows,
+    isHandInDue,
     notes,
     error,
     load,

@@ -119,6 +119,7 @@ export const useExercisesStore = defineStore('exercises', () => {
       })),
   );
   const next = computed(() => {
+    if (course.isHandInDue) return undefined;
     const at = course.exercises.findIndex(({ name }) => name === attempt.value?.name);
     const behind =
       at < 0 ? [] : course.exercises.slice(at + 1).filter(({ unavailable }) => unavailable === null);

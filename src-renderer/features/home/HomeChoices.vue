@@ -37,8 +37,13 @@ onMounted(() => {
       title="Learn Raft and Paxos"
       about="A five-minute tour, then exercises on a real cluster."
     >
-      <button v-if="tour.tour" type="button" class="button button-primary" @click="tour.goTo(tour.index)">
-        Continue at step {{ tour.index + 1 }} of {{ tour.tour.steps.length }}
+      <button
+        v-if="tour.canContinue"
+        type="button"
+        class="button button-primary"
+        @click="tour.goTo(tour.index)"
+      >
+        Continue at step {{ tour.index + 1 }} of {{ tour.tour?.steps.length }}
       </button>
       <button
         v-else-if="!course.suggestsTour"

@@ -40,13 +40,16 @@ async function forward(): Promise<void> {
   const offersExercise = tour.tour?.offersExercise;
   tour.leave();
   if (!offersExercise) return;
-  course.suggestsTour = false;
   // The Learn view shows the progress of starting the exercise, or the reason why it cannot start.
   view.show('exercises');
   await course.load();
   const [first] = course.exercises;
   if (first) await exercises.begin(first.name);
 }
+
+watchEffect(() => {
+  if (tour.isLast && tour.tour?.offersExercise) course.suggestsTour = false;
+});
 
 onUnmounted(defineCommands(createTourStepCommands()));
 

@@ -47,6 +47,7 @@ export const useTourStore = defineStore('tour', () => {
 
   const step = computed(() => tour.value?.steps[index.value] ?? null);
   const isLast = computed(() => index.value + 1 === tour.value?.steps.length);
+  const canContinue = computed(() => tour.value !== null && !isLast.value);
   const isShown = computed(
     () => step.value !== null && view.needsRun && (opening.value > 0 || run.runId === step.value.runId),
   );
@@ -99,5 +100,5 @@ export const useTourStore = defineStore('tour', () => {
     },
   );
 
-  return { tour, extras, index, step, isLast, isShown, start, goTo, leave };
+  return { tour, extras, index, step, isLast, canContinue, isShown, start, goTo, leave };
 });
