@@ -51,18 +51,20 @@ export function describeCompletion(exercise: Steps, index: number): string {
   const { objectives } = exercise;
   const { moments = [], keeps } = objectives[index] ?? {};
   const names = nameAliases(exercise, index);
-  const clauses = moments.flatMap((moment, at) =>
-    isImplied(moment, moments[at - 1], moments[at + 1]) ? [] : describeMoment(moment, exercise, names),
-  );
-  // A condition that merely says that the step's own action lasts is not worth a clause.
-  const guards = moments.flatMap(({ while: guard }) =>
-    guard === undefined || confirms(guard, moments[0]) ? [] : describeState(guard, exercise, names),
-  );
+  const clauses = moments.flatMap((moment, at) => {
+    const { while: guard } = moment;
+    const next = moments[at + 1];
+    const isGuarded =
+      guard !== undefined && guard.sentence !== next?.while?.sentence && !confirms(guard, moments[0]);
+    const clause = describeMoment(moment, exercise, names);
+    if (isGuarded) return `${clause} while ${describeState(guard, exercise, names)}`;
+    return isImplied(moment, moments[at - 1], next) ? [] : clause;
+  });
   const faults = listLastingFaults(objectives[index - 1]?.keeps, keeps).map((fault) =>
     describeFault(fault, names),
   );
-  const meanwhile = [...new Set([...guards, ...faults])];
-  return `${formatList(clauses)}${meanwhile.length === 0 ? '' : ` while ${formatList(meanwhile)}`}`;
+  const link = clauses.at(-1)?.includes(' while ') ? 'and' : 'while';
+  return formatList(clauses) + (faults.length === 0 ? '' : ` ${link} ${formatList(faults)}`);
 }
 
 /** Names each alias as the objective at `index` sees it: `the old leader`, `the follower from step 2`. */
@@ -95,7 +97,7 @@ function isImplied(
 ): boolean {
   const { did, when } = moment;
   if ((moment.for ?? moment.within) !== undefined) return false;
-  if (when !== undefined) return confirms(when, previous);
+  if (when !== undefined) return confirms(when, previous) || when.sentence === next?.while?.sentence;
   const result = next?.when ?? next?.none;
   if (result === undefined) return false;
   return 'offer' in result ? result.offer === did : did === 'heal' && result.kind === 'over';

@@ -1,10 +1,12 @@
 /**
  * `npm run campaign -- drafts [--runs N] [--first-seed N]`: drafts exercises from generated runs. Each draft must have
- * one objective per action, pass `exercise check` and five unrehearsed seeds, and count no wrong action.
+ * one objective per action, pass `exercise check` and five unrehearsed seeds, and count no wrong action. It must
+ * also pass after random steps are added and removed, and let a student who ends a fault early continue.
  */
 import { parseArgs } from 'node:util';
 import { formatDraft } from '../../src-main/exercises/draft/format-draft.ts';
 import { listCheckSeeds } from '../../src-main/exercises/verify-exercise.ts';
+import { judgeEditedDraft } from '../unit/exercises/draft/edited-drafts.ts';
 import { judgeGeneratedDraft } from '../unit/exercises/draft/generated-runs.ts';
 
 const { values } = parseArgs({
@@ -15,6 +17,7 @@ let passed = 0;
 for (let run = 0; run < Number(values.runs); run++) {
   const seed = Number(values['first-seed']) + run;
   const { draft, problems } = await judgeGeneratedDraft(seed, 3 + (seed % 5), seeds);
+  problems.push(...(await judgeEditedDraft(formatDraft(draft), seed, 3, seeds)));
   const steps = draft.objectives.map(
     ({ kind, effects }) => `${kind} (${effects.flatMap(({ words }) => words ?? []).join(', ')})`,
   );

@@ -69,7 +69,9 @@ describe('a bonus', () => {
     const idle = withBonus(undefined, 'further: [{ after: 1s, say: Nothing }]', DECOY);
     const { bonus, problems } = await verifyExercise(idle, [1]);
     expect(bonus).toEqual({ runs: 1, met: 0 });
-    expect(problems[0]).toMatch(/^The bonus is not met with seed 1\. back: Next: click a node that is down/);
+    expect(problems[0]).toMatch(
+      /^Step 2 is not completed by the solution in 1 of 1 runs.*Next: click a node that is down/,
+    );
   }, 60_000);
 
   it.each([

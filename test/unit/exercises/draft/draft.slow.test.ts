@@ -41,7 +41,7 @@ describe('an exercise draft', () => {
       'Restart the follower that you killed in step 1. Check that the cluster has a leader again, the node catches up and writes succeed.',
     ]);
     expect(await countMet(draft, { kill: 'leader' })).toBe(0);
-    expect(await countMet(draft, ...start, { after: '9s', restart: '$b' })).toBe(2);
+    expect(await countMet(draft, ...start, { after: '9s', restart: '$b' })).toBe(1);
     expect(await countMet(draft, ...start, { after: '9s', restart: '$a' })).toBe(3);
   });
 
@@ -83,7 +83,7 @@ describe('an exercise draft', () => {
     const draft = await plan([...start, { after, heal: 'cut' }]);
     expect(toExercise(draft).tools).toEqual(['kill', 'restart', 'partition', 'heal']);
     expect(await countMet(draft, cut('leader'))).toBe(0);
-    expect(await countMet(draft, ...start, { heal: 'all' })).toBe(2);
+    expect(await countMet(draft, ...start, { heal: 'all' })).toBe(0);
     expect(await countMet(draft, ...start, { heal: 'cut' })).toBe(3);
   });
 
@@ -113,7 +113,7 @@ describe('an exercise draft', () => {
     const draft = await plan([...both, { after, heal: 'first' }]);
     expect(listTexts(draft)[1]).toMatch(/^Cut off a healthy follower from the other nodes\./);
     expect(describeSecond(draft)).toContain('Isolate');
-    expect(await countMet(draft, ...both, { heal: 'second' })).toBe(2);
+    expect(await countMet(draft, ...both, { heal: 'second' })).toBe(1);
     expect(await countMet(draft, ...both, { heal: 'first' })).toBe(3);
     expect((await checkExercise(toExercise(draft), [1])).problems).toEqual([]);
     expect(describeSecond(await plan([...both, { heal: 'first' }]))).toContain('Partition…');
@@ -125,10 +125,8 @@ describe('an exercise draft', () => {
       nodes: 2,
     });
     const [first, , last] = listTexts(draft);
-    expect(first).toBe('Click “Write a = red”. Check that the request succeeds.');
-    expect(last).toBe(
-      'Click “Write a = red”. Check that the request is not acknowledged without a majority.',
-    );
+    expect(first).toBe('Set “a” to “red”. Check that the request succeeds.');
+    expect(last).toBe('Set “a” to “red”. Check that the request is not acknowledged without a majority.');
     expect((await checkExercise(toExercise(draft), [1])).problems).toEqual([]);
   });
 

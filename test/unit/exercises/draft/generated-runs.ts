@@ -66,13 +66,18 @@ export function generateScenario(seed: number, actions: number): Scenario {
   });
 }
 
+/** Returns the rehearsed draft of a generated run. `formatDraft` turns it into text. */
+export async function generateDraft(seed: number, actions: number): Promise<Draft> {
+  return rehearseDraft(await planExerciseFromScenario(generateScenario(seed, actions), seed));
+}
+
 /** Drafts an exercise from a generated run, checks it with `seeds`, and lists what is wrong with it. */
 export async function judgeGeneratedDraft(
   seed: number,
   actions: number,
   seeds: readonly number[],
 ): Promise<{ draft: Draft; problems: string[] }> {
-  const draft = await rehearseDraft(await planExerciseFromScenario(generateScenario(seed, actions), seed));
+  const draft = await generateDraft(seed, actions);
   const exercise = parseExercise('draft.yaml', formatDraft(draft));
   const problems = [...(await checkExercise(exercise, seeds)).problems];
   if (draft.objectives.length !== actions)

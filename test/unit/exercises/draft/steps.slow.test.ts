@@ -1,0 +1,183 @@
+import { describe, expect, it } from 'vitest';
+import { describeCompletion } from '../../../../src-main/exercises/describe-completion.ts';
+import { formatDraft } from '../../../../src-main/exercises/draft/format-draft.ts';
+import { listStepChanges } from '../../../../src-main/exercises/draft/list-step-changes.ts';
+import { listBuiltInExercises, parseExercise } from '../../../../src-main/exercises/exercise.ts';
+import { checkExercise } from '../../../../src-main/exercises/verify-exercise.ts';
+import { changeExerciseSteps } from '../../../../src-main/lab/authoring/change-steps.ts';
+import { planExerciseFromScenario } from '../../../../src-main/lab/authoring/plan-exercise.ts';
+import { editYaml } from '../../../../src-main/text/edit-yaml.ts';
+import { EXERCISE_TEXT } from '../exercise-fixtures.ts';
+import { playStudent } from './edited-drafts.ts';
+import { createScenario } from './generated-runs.ts';
+
+const slowly = (steps: object[]) => steps.map((step) => ({ after: '9s', ...step }));
+const parse = (text: string) => parseExercise('draft.yaml', text);
+const play = (text: string, ...steps: object[]) => playStudent(parse(text), slowly([...steps, { say: '.' }]));
+const check = (text: string) => checkExercise({ ...parse(text), minutes: 1 }, [1, 2]);
+const remove = (text: string) => changeExerciseSteps(text, { remove: true });
+
+async function draft(...steps: object[]): Promise<string> {
+  const scenario = createScenario(slowly(steps));
+  return formatDraft(
+    await planExerciseFromScenario({ ...scenario, workload: { ...scenario.workload, clients: 0 } }),
+  );
+}
+
+const isolate = { partition: { isolate: 'leader' } };
+const put = { put: { key: 'lamp', value: 'off', awaited: false } };
+const heal = { heal: 'all' };
+const lamp = await draft(isolate, put, heal);
+const withoutKeeps = lamp.replace(/ +keeps: .*\n/g, '');
+
+describe('a student who ends a fault', () => {
+  it('too early is sent back to the step that causes it, and can finish with the new leader', async () => {
+    expect(
+      await play(lamp, isolate, heal, put, { partition: { isolate: 'follower' } }, put, heal),
+    ).toMatchObject({
+      met: 0,
+      setback: expect.stringMatching(
+        /^You reconnected n\d too early: step 2 needs that node to be cut off\. Continue from step 1\.$/,
+      ),
+      instruction: 'click the leader (the node with the star), then choose “Isolate”',
+    });
+    expect((await play(lamp, isolate, heal, put, isolate, put, heal)).solved).toBe(true);
+  });
+
+  it('while a request is in flight must send it again', async () => {
+    expect(await play(lamp, isolate, put, { after: '0ms', ...heal }, isolate)).toMatchObject({
+      met: 1,
+      offer: 'call-2',
+    });
+  });
+
+  it('on time may use any control, but must end every fault', async () => {
+    const faults = [{ kill: 'follower' }, { let: { $a: 'follower' } }, { pause: '$a' }];
+    const text = await draft(...faults, heal);
+    const half = [...faults, { restart: 'killed' }];
+    expect(await play(text, ...half)).toMatchObject({ met: 2, wasAccused: false });
+    expect(await play(text, ...half, { resume: 'paused' })).toMatchObject({
+      solved: true,
+      wasAccused: false,
+    });
+    expect((await play(text, ...faults, { kill: '$a' })).instruction).toMatch(/^first .*Restart/);
+  });
+
+  it('that no step asked for is not accused', async () => {
+    const detour = [
+      { let: { $a: 'healthy-follower' } },
+      { partition: { isolate: '$a' }, as: 'extra' },
+      { heal: 'extra' },
+    ];
+    expect(await play(lamp, isolate, ...detour, put, heal)).toMatchObject({
+      solved: true,
+      wasAccused: false,
+    });
+  });
+
+  it.each([{ add: { node: 'n6' } }, { remove: ['n5'] }])(
+    'after %j restores it on the same node',
+    async (change) => {
+      const start = [{ let: { $a: 'follower' } }, { kill: '$a' }, change];
+      const text = await draft(...start, put);
+      const early = [...start, { restart: '$a' }, put];
+      expect(await play(text, ...early)).toMatchObject({
+        met: 2,
+        instruction: expect.stringMatching(/n\d.*Kill/),
+      });
+      expect((await play(text, ...early, { kill: '$a' }, put)).solved).toBe(true);
+    },
+  );
+
+  it('in an earlier draft keeps the grade, and is not sent to a missing button', async () => {
+    expect(await play(withoutKeeps, isolate, heal, put)).toMatchObject({
+      met: 2,
+      instruction: expect.stringMatching(/^repeat the fault/),
+    });
+  });
+});
+
+describe('Check', () => {
+  it('names the step that accepts an early heal', async () => {
+    expect((await check(withoutKeeps)).problems).toEqual([
+      'Step 2 is completed despite the mistake “Healing too early”.',
+    ]);
+  });
+
+  it('explains a needless action and a failing solution once each', async () => {
+    const path = ['solution', (parse(lamp).solution as object[]).length];
+    expect((await check(editYaml(lamp, [{ path, value: { kill: 'leader' } }]))).problems).toEqual([
+      'Step 3 is the last step, and is completed before item 9 of “solution” (Kill). Remove that item in the file.',
+    ]);
+    expect((await check(lamp.replace('offer: call-2', 'resume: n1'))).problems).toEqual([
+      expect.stringMatching(
+        /^Step 2 is not completed by the solution in 2 of 2 runs, first with seed 1\. n1 [^{$]*$/,
+      ),
+    ]);
+  });
+
+  it('needs and tries no mistake that the student cannot make', async () => {
+    const text = await draft(put);
+    expect(await check(text)).toMatchObject({ ok: true, decoys: [] });
+    const decoys = 'decoys: [{ name: A kill, unmet: [call-1], steps: [kill: random] }]';
+    expect(await check(text + decoys)).toMatchObject({ ok: true, decoys: [], skippedDecoys: ['A kill'] });
+  });
+});
+
+describe('the steps of an exercise', () => {
+  it('say when they are done', () => {
+    expect([0, 1, 2].map((at) => describeCompletion(parse(lamp), at))).toEqual([
+      'the leader is isolated and a new leader is elected',
+      'put lamp off succeeds while the old leader is isolated',
+      'all faults are healed and every running node has caught up',
+    ]);
+    for (const exercise of listBuiltInExercises())
+      for (const at of exercise.objectives.keys())
+        expect(describeCompletion(exercise, at)).not.toMatch(/\$|” node|^$/);
+  });
+
+  it('are the same after the last one is removed and added again, also in an earlier draft', async () => {
+    const text = await changeExerciseSteps(await remove(withoutKeeps), { add: 'heal' });
+    expect(parse(text)).toEqual(parse(lamp));
+    expect(text).not.toContain('In the run: Heal');
+  });
+
+  it('keep what the teacher wrote', async () => {
+    const question = { id: 'q', ask: 'On?', choices: [{ say: 'Yes' }, { say: 'No', right: true }] };
+    const decoy = { name: 'Mine', unmet: ['partition-1'], steps: [heal] };
+    const text = editYaml(lamp, [
+      { path: ['objectives', 0, 'text'], value: 'My words' },
+      { path: ['objectives', 0, 'hints'], value: ['My hint'] },
+      { path: ['questions', 0], value: { ...question, before: 'call-2' } },
+      { path: ['tools', 2], value: 'kill' },
+      { path: ['decoys', 2], value: { ...decoy, unmet: ['partition-1', 'heal-3'] } },
+    ]);
+    const { objectives, questions, tools, offers, decoys } = parse(await remove(await remove(text)));
+    expect(objectives).toMatchObject([{ text: 'My words', hints: ['My hint'] }]);
+    expect([questions, tools, offers]).toEqual([
+      [{ ...question, final: true }],
+      ['partition', 'heal', 'kill'],
+      {},
+    ]);
+    expect(decoys).toContainEqual(decoy);
+  });
+
+  it('do not change if that is not possible, with the reason', async () => {
+    expect(listStepChanges(parse(EXERCISE_TEXT))).toMatchObject({
+      addable: [],
+      whyNotAdd: expect.stringContaining('by hand'),
+    });
+    await expect(changeExerciseSteps(lamp, { add: 'heal' })).rejects.toThrow('cannot follow step 3');
+    await expect(changeExerciseSteps(lamp, { add: 'call', command: 'put a' })).rejects.toThrow(
+      'put KEY VALUE',
+    );
+    await expect(changeExerciseSteps(lamp, { add: 'call', command: 'get ""' })).rejects.toThrow('empty');
+    const shorter = await remove(lamp);
+    await expect(remove(`${shorter}never: [call-2 has failed]`)).rejects.toThrow('depends on step 2');
+    await expect(remove(await remove(shorter))).rejects.toThrow('at least one step');
+  });
+
+  it('cannot keep a fault of an unknown node', () => {
+    expect(() => parse(lamp.replace('cutOff: [ [ $leader1', 'cutOff: [ [ $leader9'))).toThrow('$leader9');
+  });
+});
