@@ -47,6 +47,8 @@ const NO_ACTS = ['say', 'wait', 'expect', 'let'];
 
 /** The number of seeds to try on real processes for an exercise that cannot be simulated. */
 const SEEDS_ON_PROCESSES = 3;
+/** A simulated run takes five times longer with a trace, and gets the same grade. */
+const RECORDED_SEEDS = 3;
 
 export function listCheckSeeds(count = 20): number[] {
   return Array.from({ length: count }, (_, at) => at + 1);
@@ -78,9 +80,9 @@ export function describePassedCheck({
 }
 
 /**
- * Verifies an exercise with the given seeds. The solution is always recorded and graded from its trace, as in
- * `quorum-lab exercise run`. With the `process` engine, the wrong solutions and the bonus script are recorded
- * too. All other runs are simulated without a trace, if the exercise supports the simulation.
+ * Verifies an exercise with the given seeds. The first runs of the solution are recorded and graded from their trace,
+ * as in `quorum-lab exercise run`. With the `process` engine, all its runs, the decoys and the bonus script are.
+ * All other runs are simulated without a trace, if the exercise supports the simulation.
  */
 export async function verifyExercise(
   exercise: Exercise,
@@ -98,7 +100,9 @@ export async function verifyExercise(
   const grade = engine === 'simulation' ? gradeSimulated : gradeRecorded;
   const [solution, nothing, ...others] = listAttemptScripts(exercise, isSimulated ? 'simulation' : 'process');
 
-  const solutions = await playAll(solution, seeds, gradeRecorded);
+  const solutions = await playAll(solution, seeds, (part, seed) =>
+    (seeds.indexOf(seed) < RECORDED_SEEDS ? gradeRecorded : grade)(part, seed),
+  );
   const times = solutions.flatMap(({ tookMs }) => tookMs ?? []);
   problems.push(...explainFailures(solutions, ({ objectives }) => objectives));
   const nameStep = (id: string): string =>
