@@ -6,38 +6,45 @@ summary: Kill the leader of a small cluster.
 goal: A majority of the nodes can replace a lost leader.
 misconception: A cluster needs all of its nodes to elect a leader.
 source: Raft §5.2
+explain: Two of three nodes are a majority, so they elected a new leader.
 
+# The cluster that the student gets.
 setup:
   cluster: { nodes: 3, profile: workshop }
 
 # The actions that the student may use.
 tools: [kill, restart]
 
+# Each action (did) with its effects. "as" names a node for later steps, and "keeps" lists the faults that must stay.
 objectives:
-  - id: elected
+  - id: kill-1
     text: Kill the leader, and wait for a new one.
+    hints: [Look for the node with the star.]
     moments:
-      - { did: { kill: leader }, as: $old }
-      - { when: $old is down }
-      - { when: leader elected, while: $old is down }
+      - { did: { kill: leader }, as: $leader1 }
+      - { when: $leader1 is down }
+      - { when: leader elected, while: $leader1 is down }
+    keeps: { down: [$leader1] }
 
-hints:
-  - Look for the node with the star.
-  - The other nodes start an election when its heartbeats stop.
-  - Click the node with the star, then Kill.
-
-explain: Two of three nodes are a majority, so they elected a new leader.
-
-# "Check" runs these steps, which must meet every objective.
+# These steps prove that the objectives can be met.
 solution:
-  - kill: leader
-  - wait: leader elected
-  - { after: 2s, say: The cluster has a new leader }
+  - { after: 4s, let: { $leader1: leader } }
+  - { kill: $leader1 }
+  - { wait: $leader1 is down }
+  - { wait: leader elected }
+  - { after: 1s, say: All steps are done }
 
-# "Check" also runs each of these mistakes, which must leave the named objectives unmet.
+# Mistakes that must not count.
 decoys:
-  - name: A follower is killed
-    unmet: [elected]
+  - name: The wrong node
+    unmet: [kill-1]
     steps:
-      - kill: follower
-      - { after: 8s, say: The leader never changed }
+      - { after: 1s, kill: follower }
+      - { after: 12s, say: Step 1 is not done }
+  - name: Restarting too early
+    unmet: [kill-1]
+    steps:
+      - { after: 4s, let: { $leader1: leader } }
+      - { kill: $leader1 }
+      - { after: 10ms, restart: $leader1 }
+      - { after: 12s, say: Step 1 is not done }
