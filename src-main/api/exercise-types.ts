@@ -155,8 +155,6 @@ export interface ExerciseOutline {
   stepChanges: StepChanges;
   /** The hash that results refer to. */
   revision: string;
-  /** A check holds for as long as this stays the same. */
-  checkKey: string;
   /** False if a check starts real processes. */
   isSimulated: boolean;
 }

@@ -1,4 +1,3 @@
-import { createHash } from 'node:crypto';
 import type { DocumentStatus } from '../../api/document-types.ts';
 import type { Exercise } from '../../exercises/exercise-fields.ts';
 import { parseExercise } from '../../exercises/exercise.ts';
@@ -28,22 +27,7 @@ function describeExercise(exercise: Exercise): DocumentStatus {
     completions: exercise.objectives.map((_, at) => describeCompletion(exercise, at)),
     stepChanges: listStepChanges(exercise),
     revision: hashRevision(exercise),
-    checkKey: hashCheckedFields(exercise),
     isSimulated: exercise.engines.includes('simulation'),
   };
   return { problem: null, title: exercise.title, outline };
-}
-
-/** Leaves out the words, and the questions that no script answers, because a check does not depend on them. */
-function hashCheckedFields(exercise: Exercise): string {
-  const { engines, solution, further, decoys } = exercise;
-  const task = hashRevision({
-    ...exercise,
-    objectives: exercise.objectives.map((objective) => ({ ...objective, text: '' })),
-    questions: exercise.questions.filter(({ before, final }) => before === undefined && final !== true),
-    quiz: undefined,
-  });
-  return createHash('sha256')
-    .update(JSON.stringify([task, engines, solution, further, decoys]))
-    .digest('hex');
 }

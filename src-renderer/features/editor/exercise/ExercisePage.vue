@@ -44,14 +44,13 @@ const blocks = computed(() =>
   ].sort((a, b) => a.place - b.place),
 );
 
-function apply(edits: readonly YamlEdit[], isTyped: boolean): boolean {
+function apply(edits: readonly YamlEdit[], isTyped: boolean): void {
   error.value = null;
   try {
     emit('replace', editYaml(props.text, edits), isTyped);
   } catch (cause) {
     error.value = formatError(cause);
   }
-  return error.value === null;
 }
 
 async function focusAddedField(work: () => unknown): Promise<void> {

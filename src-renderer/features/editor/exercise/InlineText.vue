@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { onMounted, useTemplateRef, watch } from 'vue';
+import { nextTick, onMounted, useTemplateRef, watch } from 'vue';
 import { setText } from './exercise-edits.ts';
 import { usePageContext } from './page-context.ts';
 import { collapseSpaces, type TextField } from './read-exercise-words.ts';
@@ -21,7 +21,9 @@ function saveText(): void {
   const typed = element.value?.innerText ?? '';
   // The browser leaves a line break in an emptied field, which would hide the placeholder.
   if (typed.trim() === '') element.value?.replaceChildren();
-  if (!page.type(setText(props.field, typed))) showText();
+  page.type(setText(props.field, typed));
+  // The file may have refused the text.
+  void nextTick(showText);
 }
 
 onMounted(showText);

@@ -38,7 +38,7 @@ async function move(event: Event): Promise<void> {
       <div class="flex items-center gap-4 text-body text-t2">
         <select
           v-if="isEditable && question.isMovable"
-          class="-ml-1 mr-auto field-sizing-content h-6 cursor-pointer rounded-sm bg-s0 hover:bg-s2"
+          class="-ml-1 mr-auto field-sizing-content h-6 cursor-pointer rounded-sm *:bg-s1 hover:bg-s2"
           :aria-label="`When ${question.name} is asked`"
           :value="question.place"
           @change="move"

@@ -1,5 +1,5 @@
 /** The state and the commands that the editor has for an exercise, on its page and in its file. */
-import { computed, onScopeDispose, ref, watch, type Ref } from 'vue';
+import { computed, onScopeDispose, ref, watch, watchEffect, type Ref } from 'vue';
 import type { ExerciseOutline } from '../../../../src-main/api/index.ts';
 import { defineCommands } from '../../../commands/registry.ts';
 import { useActionWithError } from '../../../stores/attempt.ts';
@@ -63,25 +63,29 @@ export function useExerciseEditor(
   });
   const problem = computed(() => describeFieldProblem(words.value) ?? fileProblem.value);
   const check = computed(() =>
-    checker.latest.value?.key === outline.value?.checkKey ? checker.latest.value : undefined,
+    checker.latest.value?.key === words.value?.checkKey ? checker.latest.value : undefined,
   );
   const isChecking = computed(() => check.value !== undefined && check.value.result === undefined);
 
-  const resultsId = computed(() => outline.value && `${file.id.value.name}-${outline.value.revision}`);
-  const sharedId = ref(resultsId.value);
-  watch(resultsId, (now) => {
-    if (memory.isUnshared || sharedId.value === undefined) sharedId.value = now;
+  const resultsId = ref<string>();
+  const sharedId = ref<string>();
+  const validKey = ref<string>();
+  watchEffect(() => {
+    // The last valid text can be from an earlier visit, and older than the file.
+    if (outline.value === undefined || lastValid.value?.text !== file.text.value) return;
+    validKey.value = words.value?.checkKey;
+    resultsId.value = `${file.id.value.name}-${outline.value.revision}`;
+    if (memory.isUnshared || sharedId.value === undefined) sharedId.value = resultsId.value;
   });
 
   function startCheck(): void {
-    const valid = lastValid.value;
-    if (valid?.outline) checker.start(valid.text, valid.outline.checkKey);
+    if (words.value) checker.start(file.text.value ?? '', words.value.checkKey);
   }
 
   watch(
-    () => outline.value?.checkKey,
-    () => {
-      if (check.value !== undefined) return;
+    validKey,
+    (key) => {
+      if (key === undefined || check.value !== undefined) return;
       checker.cancel();
       // Only the user may decide to start real nodes, or to load the machine under a running cluster.
       if (!isBuiltIn && outline.value?.isSimulated && !library.running) startCheck();

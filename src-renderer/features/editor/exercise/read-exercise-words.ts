@@ -45,6 +45,8 @@ export interface ExerciseWords extends Readonly<
   readonly questions: readonly QuestionWords[];
   readonly hints: readonly TextField[];
   readonly fields: readonly TextField[];
+  /** The rest of the file, on which a check depends. A check holds for as long as this stays the same. */
+  readonly checkKey: string;
 }
 
 export const AT_END = Number.MAX_SAFE_INTEGER;
@@ -123,6 +125,13 @@ export function readExerciseWords(text: string): ExerciseWords | undefined {
     source: read(['source'], 'Further reading'),
     goal: read(['goal'], 'Main point'),
     fields,
+    checkKey: JSON.stringify({
+      ...omit(data, ['title', 'summary', 'explain', 'source', 'goal', 'hints', 'quiz']),
+      objectives: steps.map(({ path }) => omit(get(...path), ['text', 'hints', 'explain'])),
+      questions: list('questions')
+        .filter((path) => (get(...path, 'before') ?? get(...path, 'final')) === undefined)
+        .map((path) => get(...path)),
+    }),
   };
 }
 
@@ -131,9 +140,14 @@ export function collapseSpaces(text: string): string {
   return text.replace(/\s+/g, ' ').trim();
 }
 
+function omit(fields: unknown, names: readonly string[]): object {
+  return Object.fromEntries(Object.entries(fields ?? {}).filter(([name]) => !names.includes(name)));
+}
+
 function parseOrSkip(text: string): unknown {
   try {
-    return parse(text, { logLevel: 'error' });
+    // JSON rejects a value that contains itself through an alias.
+    return JSON.parse(JSON.stringify(parse(text, { logLevel: 'error' })));
   } catch {
     return undefined;
   }
