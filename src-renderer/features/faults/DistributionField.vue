@@ -10,10 +10,10 @@ const id = useId();
 
 const KINDS: Record<DelayDistribution['kind'], string> = {
   fixed: 'fixed',
-  uniform: 'uniform from',
-  normal: 'normal, mean',
-  exponential: 'exponential, mean',
-  pareto: 'long-tailed from',
+  uniform: 'uniform',
+  normal: 'normal',
+  exponential: 'exponential',
+  pareto: 'long-tailed (Pareto)',
   histogram: 'histogram',
   wan: 'WAN between regions',
 };
@@ -44,9 +44,9 @@ const FIGURES: Partial<Record<DelayDistribution['kind'], readonly [string, strin
     ['meanMs', '', '±'],
     ['deviationMs', '', 'ms'],
   ],
-  exponential: [['meanMs', '', 'ms']],
+  exponential: [['meanMs', '', 'ms on average']],
   pareto: [
-    ['minMs', '', 'ms'],
+    ['minMs', 'at least', 'ms,'],
     ['shape', 'shape', ''],
   ],
 };
@@ -90,17 +90,8 @@ const WORDS: Record<string, string> = {
 
 <template>
   <div class="contents">
-    <label :for="id" class="text-t2">{{ label }}</label>
+    <span class="text-t2">{{ label }}</span>
     <div class="flex min-w-0 flex-wrap items-center gap-1.5">
-      <select
-        :id="id"
-        class="field min-w-0"
-        :value="model.kind"
-        :aria-label="`${label}: distribution`"
-        @change="setKind(($event.target as HTMLSelectElement).value)"
-      >
-        <option v-for="(words, kind) in KINDS" :key="kind" :value="kind">{{ words }}</option>
-      </select>
       <template v-for="figure in figures" :key="figure.name">
         <span v-if="figure.before" class="text-t2">{{ figure.before }}</span>
         <input
@@ -135,5 +126,15 @@ const WORDS: Record<string, string> = {
         </select>
       </template>
     </div>
+    <label :for="id" class="text-t2">distribution</label>
+    <select
+      :id="id"
+      class="field min-w-0 justify-self-start"
+      :value="model.kind"
+      :aria-label="`${label}: distribution`"
+      @change="setKind(($event.target as HTMLSelectElement).value)"
+    >
+      <option v-for="(words, kind) in KINDS" :key="kind" :value="kind">{{ words }}</option>
+    </select>
   </div>
 </template>

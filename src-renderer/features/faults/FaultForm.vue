@@ -15,7 +15,7 @@ import { useFaultsStore } from './faults-store.ts';
  * invalid fault can still be submitted, and the backend then rejects it.
  */
 const props = defineProps<{ type: FaultType; targets: readonly string[] }>();
-const emit = defineEmits<{ begun: [] }>();
+const emit = defineEmits<{ close: [] }>();
 
 const control = useClusterControlStore();
 const faults = useFaultsStore();
@@ -67,7 +67,7 @@ async function begin(): Promise<void> {
   refusal.value = null;
   try {
     await faults.inject(fault, seconds.value === '' ? undefined : seconds.value * 1_000);
-    emit('begun');
+    emit('close');
   } catch (cause) {
     refusal.value = foreseen ?? formatError(cause);
   } finally {
@@ -82,7 +82,7 @@ async function begin(): Promise<void> {
     <div class="grid grid-cols-[minmax(4rem,auto)_1fr] items-center gap-x-2 gap-y-1.5">
       <FaultFields v-model="parameters" :entry="entry" />
       <template v-if="hasConfigurableDuration(type)">
-        <label :for="`${type}-length`" class="text-t2">for</label>
+        <label :for="`${type}-length`" class="text-t2">duration</label>
         <div class="flex items-center gap-1.5">
           <input
             :id="`${type}-length`"
@@ -100,13 +100,6 @@ async function begin(): Promise<void> {
       </template>
     </div>
     <div class="flex items-start gap-2">
-      <button
-        type="submit"
-        class="button button-fault shrink-0"
-        :aria-disabled="obstacle !== null || busy || undefined"
-      >
-        {{ busy ? 'Injecting…' : entry.title }}
-      </button>
       <p
         v-if="refusal ?? obstacle ?? flaw"
         class="min-w-0 self-center"
@@ -116,6 +109,14 @@ async function begin(): Promise<void> {
       >
         {{ refusal ?? obstacle ?? flaw }}
       </p>
+      <button type="button" class="button ml-auto shrink-0" @click="emit('close')">Cancel</button>
+      <button
+        type="submit"
+        class="button button-fault shrink-0"
+        :aria-disabled="obstacle !== null || busy || undefined"
+      >
+        {{ busy ? 'Injecting…' : entry.title }}
+      </button>
     </div>
   </form>
 </template>

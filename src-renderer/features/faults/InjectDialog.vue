@@ -31,7 +31,7 @@ import {
 } from './catalogue.ts';
 import FaultForm from './FaultForm.vue';
 import { useFaultsStore } from './faults-store.ts';
-import LinkMatrix from './LinkMatrix.vue';
+import LinkChoice from './LinkChoice.vue';
 import { NODE_OPERATIONS } from './node-operations.ts';
 
 /**
@@ -212,14 +212,9 @@ function setNode(node: string): void {
             {{ node }}
           </button>
         </div>
-        <LinkMatrix
-          v-else
-          :nodes="faults.nodes"
-          :model-value="faults.dialogTargets"
-          @update:model-value="faults.dialogTargets = $event"
-        />
+        <LinkChoice v-else v-model="faults.dialogTargets" :nodes="faults.nodes" />
       </div>
-      <FaultForm :type="entry.type" :targets="faults.dialogTargets" @begun="faults.dialogOpen = false" />
+      <FaultForm :type="entry.type" :targets="faults.dialogTargets" @close="faults.dialogOpen = false" />
     </div>
   </ModalDialog>
 </template>

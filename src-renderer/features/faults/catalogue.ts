@@ -99,13 +99,13 @@ export const FAULT_CATALOGUE: readonly FaultCatalogueEntry[] = [
   ofProcess('slow-apply', 'Stop applying', 'Alt+A', 'The state machine stops applying new entries.'),
 
   ofClock('clock-step', 'Step', 'Alt+Shift+J', 'The clock jumps forwards or backwards.', {
-    fields: [number('byMs', 'by', 'ms', 5_000)],
+    fields: [number('byMs', 'jump by', 'ms', 5_000)],
   }),
   ofClock('clock-drift', 'Drift', 'Alt+Shift+D', 'The clock runs too fast or too slow.', {
     fields: [number('rate', 'speed', '× real time', 2)],
   }),
   ofClock('clock-strobe', 'Strobe', 'Alt+Shift+B', 'The clock jumps back and forth.', {
-    fields: [number('byMs', 'by', 'ms', 200), number('everyMs', 'every', 'ms', 100)],
+    fields: [number('byMs', 'jump by', 'ms', 200), number('everyMs', 'every', 'ms', 100)],
   }),
   ofClock('clock-freeze', 'Freeze', 'Alt+Shift+F', 'The clock stops.'),
 
@@ -186,7 +186,7 @@ export const FAULT_CATALOGUE: readonly FaultCatalogueEntry[] = [
       {
         kind: 'distribution',
         name: 'delay',
-        label: 'by',
+        label: 'delay',
         value: { kind: 'normal', meanMs: 200, deviationMs: 40 },
       },
     ],
@@ -205,7 +205,7 @@ export const FAULT_CATALOGUE: readonly FaultCatalogueEntry[] = [
     byType: true,
   }),
   ofMessages('rate', 'Limit the rate', 'Alt+R', 'Limits the bandwidth, in bytes per second.', {
-    fields: [number('bytesPerSecond', 'to', 'bytes/s', 2_000)],
+    fields: [number('bytesPerSecond', 'limit', 'bytes/s', 2_000)],
   }),
   ofMessages('clog', 'Clog', 'Alt+G', 'Queues messages until the fault ends, then delivers them in order.', {
     byType: true,
@@ -245,7 +245,7 @@ export const FAULT_CATALOGUE: readonly FaultCatalogueEntry[] = [
     'Alt+W',
     'A node notices late that its peer has closed the connection.',
     {
-      fields: [number('ms', 'by', 'ms', 3_000)],
+      fields: [number('ms', 'delay', 'ms', 3_000)],
     },
   ),
 ];
@@ -314,8 +314,13 @@ export function hasConfigurableDuration(type: FaultType): boolean {
 /** The names that other tools use for a fault. */
 const SYNONYMS: Partial<Record<FaultType, string>> = {
   kill: 'crash',
+  pause: 'freeze hang suspend GC',
+  partition: 'network split isolate disconnect blackhole',
+  'full-disk': 'ENOSPC out of space',
+  'bit-rot': 'corruption',
+  corrupt: 'packet corruption',
   loss: 'network packet loss',
-  delay: 'network latency jitter',
+  delay: 'network latency jitter lag slow',
   duplicate: 'packet duplication',
   rate: 'bandwidth throttle',
   'slow-disk': 'fsync latency',

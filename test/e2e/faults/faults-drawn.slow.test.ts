@@ -37,6 +37,14 @@ inWindow('desktop', 'faults', (open) => {
     await page.getByTestId('inject-dialog').getByRole('textbox').fill('delay');
     await takeThemeScreenshots(opened, 'faults-list');
     await page.keyboard.press('Enter');
+    await page.getByRole('button', { name: 'All links', exact: true }).click();
+    await expect.poll(() => page.locator('[data-targets]').innerText()).toContain('On all links');
+    await expect.poll(() => page.getByRole('checkbox').count()).toBe(0);
+    await takeThemeScreenshots(opened, 'faults-delay');
+    await page.getByRole('button', { name: 'Cancel' }).click();
+    await page.getByTestId('inject-dialog').waitFor({ state: 'detached' });
+    await page.keyboard.press('Alt+d');
+    await page.getByText('Choose individual links').click();
     const box = (name: string) => page.getByRole('checkbox', { name, exact: true });
     await box(`${leader} to ${b}`).check();
     await box(`${b} to ${leader}`).check();

@@ -86,7 +86,7 @@ inCluster('connection faults', (whole) => {
     const leader = await window.leader();
     const [a = ''] = await window.followers(leader);
     const fromNs = await window.now();
-    await window.byKey('slow-close', 'Alt+w', [`${a}>${leader}`], { by: '2000' });
+    await window.byKey('slow-close', 'Alt+w', [`${a}>${leader}`], { delay: '2000' });
     await window.onNode(a, 'kill');
     const noticed = await window.until('the leader notices that the connection is closed', async () => {
       const { events } = await window.query('events', {

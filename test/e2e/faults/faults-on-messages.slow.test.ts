@@ -60,8 +60,8 @@ inCluster('message faults', (whole) => {
 
     const delayed = await begin(0);
     await window.onLinks([delayed.there, delayed.back], 'delay', {
-      'by: distribution': 'fixed',
-      'by: milliseconds': '250',
+      'delay: distribution': 'fixed',
+      'delay: milliseconds': '250',
     });
     await window.until('messages are delayed by 250 ms in both directions', async () => {
       for (const link of [delayed.there, delayed.back])
@@ -112,7 +112,7 @@ inCluster('message faults', (whole) => {
     );
 
     const clogged = await begin(3);
-    await window.byKey('clog', 'Alt+g', [clogged.back], { for: '2.5' });
+    await window.byKey('clog', 'Alt+g', [clogged.back], { duration: '2.5' });
     await window.until('messages arrive in a burst when the clog ends', async () => {
       const rows = (await along(window, clogged.back, clogged.fromNs)).filter((row) => tookMs(row) > 200);
       const [one] = rows;
@@ -125,7 +125,7 @@ inCluster('message faults', (whole) => {
     });
 
     const narrowed = await begin(3);
-    await window.onLinks([narrowed.there], 'rate', { to: '3000' });
+    await window.onLinks([narrowed.there], 'rate', { limit: '3000' });
     await window.until(
       'messages queue up on the rate-limited link',
       async () =>

@@ -41,7 +41,7 @@ inCluster('process and clock faults', (whole) => {
     // Check the trace: the window shows the pause for only a second, and polling on a busy machine can miss
     // it.
     const pausedNs = await window.now();
-    await window.onNode(b, 'pause', { for: '1' });
+    await window.onNode(b, 'pause', { duration: '1' });
     await window.until('the pause ends automatically', async () => {
       const events = await eventsOf(window, 'lab', ['process-paused', 'process-resumed'], pausedNs);
       const was = (kind: EventKind) =>
@@ -98,7 +98,7 @@ inCluster('process and clock faults', (whole) => {
     await window.until('the election timeout expires immediately', async () => {
       const follower = (stood = await bystander());
       const steppedNs = await window.now();
-      await window.onNode(follower, 'clock-step', { by: '5000' });
+      await window.onNode(follower, 'clock-step', { 'jump by': '5000' });
       for (let look = 0; look < 6; look++)
         if (await startedElection(window, follower, steppedNs)) return true;
       return undefined;
@@ -116,7 +116,7 @@ inCluster('process and clock faults', (whole) => {
 
     const c = await bystander();
     const strobeNs = await window.now();
-    await window.onNode(c, 'clock-strobe', { by: '6000', every: '150' });
+    await window.onNode(c, 'clock-strobe', { 'jump by': '6000', every: '150' });
     await window.until('a node with a strobing clock times out', () => startedElection(window, c, strobeNs));
     await window.heal();
 
@@ -140,8 +140,8 @@ inCluster('process and clock faults', (whole) => {
     const refusal = form.getByTestId('refusal');
 
     await window.onLinksForm([`${a}>${b}`], 'delay');
-    await form.getByLabel('by: distribution').selectOption('fixed');
-    await form.getByLabel('by: milliseconds').fill('-5');
+    await form.getByLabel('delay: distribution').selectOption('fixed');
+    await form.getByLabel('delay: milliseconds').fill('-5');
     await expect.poll(() => refusal.innerText()).toMatch(/delay.*negative/);
     await form.locator('button[type=submit]').click();
     await expect.poll(() => refusal.getAttribute('role')).toBe('alert');

@@ -116,6 +116,7 @@ export class FaultWindow {
     await this.page.mouse.click(x, y);
     await chooseAction(this.page, 'More faults…');
     await this.chooseFault(type);
+    if (links.length > 1) await this.page.getByText('Choose individual links').click();
     for (const link of links.slice(1))
       await this.page
         .getByTestId('inject-dialog')
@@ -162,6 +163,7 @@ export class FaultWindow {
     await this.page.keyboard.press(key);
     const dialog = this.page.getByTestId('inject-dialog');
     await dialog.waitFor({ timeout: WAIT_MS });
+    if (targets[0]?.includes('>')) await dialog.getByText('Choose individual links').press('Enter');
     for (const target of targets) {
       const [from, to] = target.split('>');
       const place = to

@@ -5,6 +5,8 @@ import { FAULT_CATALOGUE, getFaultKeywords } from '../../../../src-renderer/feat
 it.each([
   ['packet loss', ['loss']],
   ['latency', ['delay', 'slow-disk']],
+  ['network split', ['partition']],
+  ['out of space', ['full-disk']],
   ['clock skew', ['clock-drift', 'clock-step']],
 ])('finds the faults for "%s"', (query, types) => {
   expect(
