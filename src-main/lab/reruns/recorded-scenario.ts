@@ -14,6 +14,7 @@ import type { EventKind, TraceEvent } from '../../trace/model/events.ts';
 import { formatEventId } from '../../trace/model/events.ts';
 import type { TraceQueryFunction } from '../../trace/model/queries/query-function.ts';
 import { formatDuration } from '../../text/time-format.ts';
+import { findScenarioObstacle } from '../../trace/wording/scenario-obstacle.ts';
 import { shortenIdleTimes } from './shorten-idle-times.ts';
 
 const EVENTS_AT_ONCE = 5_000;
@@ -63,14 +64,8 @@ export async function readRecordedRun(
   instead?: OtherImplementation,
 ): Promise<RecordedRunInput & { readonly timeoutMs: number }> {
   const info = await ask('info', {});
-  if (info.groups !== undefined)
-    throw new Error(
-      'Cannot create a scenario from this run, because its trace holds only one of its Raft groups. To repeat the run, use its original scenario and seed.',
-    );
-  if (!listProfileNames().includes(info.profile))
-    throw new Error(
-      `Cannot create a scenario from this run, because its profile "${info.profile}" is not available.`,
-    );
+  const obstacle = findScenarioObstacle(info, listProfileNames());
+  if (obstacle !== undefined) throw new Error(`Cannot create a scenario from this run, because ${obstacle}`);
   const by = instead?.protocol;
   const system = instead?.system ?? readSystem(info.system?.id);
   const { bug } = info.options as { readonly bug?: string };

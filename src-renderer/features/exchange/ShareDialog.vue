@@ -80,8 +80,7 @@ async function copyRunLink(): Promise<void> {
     @close="exchange.close()"
   >
     <template #description>
-      Runs are saved automatically in
-      <span class="mono select-text">{{ connection.capabilities?.dataFolder ?? 'the data folder' }}</span>.
+      Choose how to share this run.
       <template v-if="isLive">This run continues, and the copy contains what has happened so far.</template>
     </template>
     <form ref="form" class="grid gap-3" @submit.prevent="act()">

@@ -1,10 +1,17 @@
 import { defineStore } from 'pinia';
-import { ref } from 'vue';
-import type { MethodParams, RunId } from '../../../src-main/api/index.ts';
+import { computed, ref } from 'vue';
+import {
+  findExerciseObstacle,
+  findScenarioObstacle,
+  type MethodParams,
+  type RunId,
+  type TraceInfo,
+} from '../../../src-main/api/index.ts';
 import { useAnnouncer } from '../../stores/announcer.ts';
 import { useActionWithError } from '../../stores/attempt.ts';
 import { useBridge } from '../../stores/bridge.ts';
 import { useDocumentsStore } from '../../stores/documents.ts';
+import { useRunsStore } from '../../stores/runs.ts';
 
 type Kind = 'scenario' | 'exercise';
 
@@ -13,6 +20,7 @@ export const useReuseStore = defineStore('reuse', () => {
   const bridge = useBridge();
   const announcer = useAnnouncer();
   const documents = useDocumentsStore();
+  const runs = useRunsStore();
   const { error, attempt } = useActionWithError();
   /** The kind of file that is being written. */
   const busy = ref<Kind | null>(null);
@@ -28,7 +36,13 @@ export const useReuseStore = defineStore('reuse', () => {
     return isCreated;
   }
 
+  const profiles = computed(() => runs.profiles.map(({ name }) => name));
+
   return {
+    // Both are false until the run's details and the lab's profiles have been loaded.
+    canSaveAsScenario: (info: TraceInfo | null) =>
+      info !== null && !findScenarioObstacle(info, profiles.value),
+    canMakeExercise: (info: TraceInfo | null) => info !== null && !findExerciseObstacle(info, profiles.value),
     busy,
     error,
     saveAsScenario: (runId: RunId) => create('scenario', () => bridge.call('scenarioOfRun', { runId })),

@@ -32,7 +32,7 @@ export function createShareCommands(): CommandDefinition[] {
       title: 'Save as scenario',
       group: 'Run',
       keys: [],
-      when: hasRun,
+      when: () => (run.runId === null || reuse.canSaveAsScenario(run.info)) && hasRun(),
       run: () => run.runId && reuse.saveAsScenario(run.runId),
     },
     {
@@ -40,7 +40,7 @@ export function createShareCommands(): CommandDefinition[] {
       title: 'Make an exercise from the run',
       group: 'Run',
       keys: [],
-      when: hasRun,
+      when: () => (run.runId === null || reuse.canMakeExercise(run.info)) && hasRun(),
       run: () => run.runId && reuse.makeExercise({ runId: run.runId }),
     },
     {

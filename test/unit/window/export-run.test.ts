@@ -1,6 +1,9 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import { useImportExportStore } from '../../../src-renderer/features/exchange/exchange-store.ts';
-import { openWindow, RUN } from './fake-lab.ts';
+import { createShareCommands } from '../../../src-renderer/features/exchange/share-commands.ts';
+import { useRunStore } from '../../../src-renderer/stores/run.ts';
+import { useRunsStore } from '../../../src-renderer/stores/runs.ts';
+import { openWindow, RUN, summary } from './fake-lab.ts';
 import type { FakeLab } from './fake-lab.ts';
 
 let lab: FakeLab;
@@ -65,4 +68,21 @@ describe('exporting a run', () => {
     expect(lab.calls.at(-1)).toEqual({ method: 'showExport', params: { shownAs: 'that-file' } });
     expect(exchange.error).toBe('The file is not there any more.');
   });
+});
+
+it.each([
+  [{}, true, true],
+  [{ system: { id: 'etcd' } }, true, true],
+  [{ system: { id: 'program' } }, true, false],
+  [{ gaps: 1 }, true, false],
+  [{ profile: 'imported' }, false, false],
+  [{ groups: {} }, false, false],
+])('for a run with %j, offers a scenario (%s) and an exercise (%s)', async (changes, ...offered) => {
+  lab.setRuns(summary());
+  useRunsStore().profiles = [{ name: 'workshop' } as never];
+  const opened = useRunStore();
+  await opened.open(RUN);
+  opened.info = { ...opened.info, ...changes } as never;
+  const commands = createShareCommands().filter(({ id }) => /scenario|exercise/.test(id));
+  expect(commands.map(({ when }) => when?.())).toEqual(offered);
 });
