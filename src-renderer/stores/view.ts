@@ -79,7 +79,7 @@ export const useViewStore = defineStore('view', () => {
   const guidesClients = ref(false);
   /** The only tabs to offer while an exercise is open, or null for all tabs that the run supports. */
   const lessonTabs = ref<readonly ViewName[] | null>(null);
-  /** Where Help should open. Null keeps its current page. */
+  /** The place in Help that was last requested with `showHelp`. */
   const helpAt = ref<HelpLocation | null>(null);
   /** Incremented whenever a view is requested, even if that view is already shown. */
   const choices = ref(0);

@@ -6,7 +6,6 @@ import HelpContents from '../features/help/HelpContents.vue';
 import MarkdownPage from '../features/help/MarkdownPage.vue';
 import { resolveHelpLocation } from '../features/help/moved-pages.ts';
 import { useBridge } from '../stores/bridge.ts';
-import { useViewStore } from '../stores/view.ts';
 import { formatError } from '../../src-main/explain/wording/format.ts';
 import ErrorMessage from '../components/ErrorMessage.vue';
 import { usePageParam } from '../stores/place/page-params.ts';
@@ -14,7 +13,6 @@ import { usePageParam } from '../stores/place/page-params.ts';
 /** The Help view: the bundled manual and the list of keyboard shortcuts. */
 const HITS_MAX = 20;
 const bridge = useBridge();
-const view = useViewStore();
 const help = useHelpStore();
 const article = useTemplateRef('article');
 const shown = ref('');
@@ -68,15 +66,6 @@ function openFirst(): void {
   if (first) show(first.page, first.section);
 }
 
-watch(
-  () => view.helpAt,
-  (place) => {
-    if (!place) return;
-    view.helpAt = null;
-    show(place.page, place.section);
-  },
-  { immediate: true },
-);
 watch(
   [() => wantedPage.value ?? help.pages[0]?.name, wantedSection],
   ([page, at]) => {

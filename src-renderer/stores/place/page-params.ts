@@ -1,7 +1,7 @@
 import { defineStore } from 'pinia';
 import { computed, reactive, watch, type WritableComputedRef } from 'vue';
 import { useRunStore } from '../run.ts';
-import { RUN_VIEWS } from '../view.ts';
+import { RUN_VIEWS, useViewStore } from '../view.ts';
 
 /**
  * The URL parameters that say where the user is within a view or a tour. Changing a `page` adds an entry to the
@@ -37,6 +37,7 @@ function listParams(owner: string): [name: string, kind: string][] {
 /** Holds the parameters of every view, including the views that are not shown. */
 export const usePageParamsStore = defineStore('page-params', () => {
   const run = useRunStore();
+  const view = useViewStore();
   const values = reactive<Record<string, string | null>>({});
 
   /** Returns the parameters that are set. */
@@ -58,9 +59,16 @@ export const usePageParamsStore = defineStore('page-params', () => {
   watch(
     () => run.runId,
     () => {
-      for (const view of RUN_VIEWS) restore(view, {});
+      for (const name of RUN_VIEWS) restore(name, {});
     },
     { flush: 'sync' },
+  );
+
+  // Help loads on demand. If it set its own page, the history would first get an entry for its previous page.
+  watch(
+    () => view.helpAt,
+    (place) => place && restore('help', { ...place }),
+    { flush: 'sync', immediate: true },
   );
 
   return { values, read, restore };

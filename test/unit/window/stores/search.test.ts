@@ -5,7 +5,7 @@ import { useHelpStore } from '../../../../src-renderer/features/help/help-store.
 import { splitIntoSections } from '../../../../src-renderer/features/help/sections.ts';
 import { useCommandPaletteItems } from '../../../../src-renderer/features/search/palette-items.ts';
 import { useRunsStore } from '../../../../src-renderer/stores/runs.ts';
-import { useViewStore } from '../../../../src-renderer/stores/view.ts';
+import { usePageParamsStore } from '../../../../src-renderer/stores/place/page-params.ts';
 import { openWindow, settle, summary, type FakeLab } from '../fake-lab.ts';
 
 const FAULTS = `# Faults
@@ -97,7 +97,7 @@ describe('the command palette', () => {
     const page = found.value.find(({ kind }) => kind === 'Help');
     page?.choose();
     await settle();
-    expect(useViewStore().helpAt).toEqual({ page: 'faults', section: 'cut-one-direction' });
+    expect(usePageParamsStore().read('help')).toEqual({ page: 'faults', section: 'cut-one-direction' });
     typed.value = '';
     expect(found.value.map(({ title }) => title)).toEqual(['Draw a cut', 'Cut a link']);
   });
