@@ -14,7 +14,7 @@ import { useRunStore } from '../../stores/run.ts';
 import { useViewStore } from '../../stores/view.ts';
 import { useIncidentsStore } from '../incidents/incidents-store.ts';
 import { describeBandState, findBandPeriod } from './band.ts';
-import { BAND_TOP_PX, drawTimeBar } from './draw-time-bar.ts';
+import { BAND_TOP_PX, drawTimeBar, findCoveredPeriod } from './draw-time-bar.ts';
 import { chooseMark, groupMarks, type MarkGroup } from './marks.ts';
 import { toThroughputLine } from './throughput.ts';
 import { useTimeBarStore } from './time-bar-store.ts';
@@ -55,6 +55,7 @@ const draggedEndNs = ref<number | null>(null);
 const endNs = computed(() => draggedEndNs.value ?? bar.endNs);
 const widthPx = computed(() => Math.max(size.value.widthPx, 1));
 const groups = computed(() => groupMarks(bar.marks, widthPx.value / endNs.value));
+const covered = computed(() => findCoveredPeriod(bar.band, displayed.atNs, widthPx.value / endNs.value));
 const palette = computed(() => createPalette(appearance.tokens, run.words));
 const throughput = computed(() =>
   toThroughputLine(
@@ -68,11 +69,12 @@ const throughput = computed(() =>
 useCanvasRedraw(
   useTemplateRef<HTMLCanvasElement>('canvas'),
   size,
-  () => [endNs.value, bar.band, incidents.incidents, throughput.value, palette.value],
+  () => [endNs.value, bar.band, covered.value, incidents.incidents, throughput.value, palette.value],
   (context) =>
     drawTimeBar(context, widthPx.value, {
       endNs: endNs.value,
       band: bar.band,
+      covered: covered.value,
       incidents: incidents.incidents,
       throughput: throughput.value,
       ticks:

@@ -1,14 +1,16 @@
-/** Draws the parts of the time bar that do not depend on the cursor. All sizes are in logical pixels. */
+/** Draws the time bar without its handle and marks. All sizes are in logical pixels. */
 import type { Incident } from '../../../src-main/api/index.ts';
 import type { Palette } from '../../../src-main/explain/drawing/palette.ts';
 import type { Tick } from '../../../src-main/explain/drawing/ticks.ts';
 import { isOutage } from '../../../src-main/explain/summary/describe-claims.ts';
-import type { BandPeriod } from './band.ts';
+import { findBandPeriod, type BandPeriod } from './band.ts';
 import type { ThroughputPoint } from './throughput.ts';
 
 interface TimeBarDrawing {
   readonly endNs: number;
   readonly band: readonly BandPeriod[];
+  /** The period whose name the handle would hide. See {@link findCoveredPeriod}. */
+  readonly covered?: BandPeriod | undefined;
   readonly incidents: readonly Incident[];
   readonly throughput: readonly ThroughputPoint[];
   readonly ticks: readonly Tick[];
@@ -25,6 +27,19 @@ const LABELS_PX = 54;
 const OUTAGE_PX_MIN = 2;
 /** The last leader is at least this wide, so that a run that ends with an election does not end in red. */
 const LAST_LEADER_PX_MIN = 6;
+const NAME_INSET_PX = 10;
+/** While the handle is this close to the start of a period, the leader's name moves right by as much. */
+const COVERED_PX = 36;
+
+/** The result changes rarely, so that the bar is not drawn again for each move of the cursor. */
+export function findCoveredPeriod(
+  band: readonly BandPeriod[],
+  cursorNs: number,
+  pxPerNs: number,
+): BandPeriod | undefined {
+  const period = findBandPeriod(band, cursorNs);
+  return period && (cursorNs - period.fromNs) * pxPerNs < COVERED_PX ? period : undefined;
+}
 
 export function drawTimeBar(
   context: CanvasRenderingContext2D,
@@ -86,7 +101,7 @@ function drawThroughput(
 function drawLeaders(
   context: CanvasRenderingContext2D,
   toX: (ns: number) => number,
-  { band, palette }: TimeBarDrawing,
+  { band, covered, palette }: TimeBarDrawing,
 ): void {
   context.font = palette.sans(12, 600);
   let drawnX = -1;
@@ -101,9 +116,10 @@ function drawLeaders(
     context.fillRect(left, BAND_TOP_PX, Math.max(right - left, 1), BAND_PX);
     context.fillStyle = ink;
     if (period.node === named?.node && period.term === named.term) continue;
-    const hasRoom = right - left > 20 && context.measureText(period.node).width + 14 <= right - left;
-    named = hasRoom ? period : undefined;
-    if (hasRoom) context.fillText(period.node, left + 10, BAND_TOP_PX + BAND_PX / 2 + 0.5);
+    const sparePx = right - left > 20 ? right - left - context.measureText(period.node).width - 14 : -1;
+    named = sparePx >= 0 ? period : undefined;
+    const x = left + NAME_INSET_PX + (period === covered && sparePx >= COVERED_PX ? COVERED_PX : 0);
+    if (named) context.fillText(period.node, x, BAND_TOP_PX + BAND_PX / 2 + 0.5);
   }
 }
 

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { chooseMark, groupMarks, type TimeMark } from '../../../../src-renderer/features/time-bar/marks.ts';
 import { toThroughputLine } from '../../../../src-renderer/features/time-bar/throughput.ts';
-import { drawTimeBar } from '../../../../src-renderer/features/time-bar/draw-time-bar.ts';
+import { drawTimeBar, findCoveredPeriod } from '../../../../src-renderer/features/time-bar/draw-time-bar.ts';
 import { recordedCanvas } from '../timeline/recorded-canvas.ts';
 
 const mark = (kind: TimeMark['kind'], atNs: number, number?: number): TimeMark => ({
@@ -70,4 +70,17 @@ it('names a leader once in each term', () => {
     'n1',
     'n3',
   ]);
+});
+
+it.each([
+  [116, 146],
+  [50, 110],
+  [400, 110],
+])('with the handle at %i px, writes the name of the leader at %i px', (cursorNs, x) => {
+  const { context, drawn } = recordedCanvas();
+  const band = [{ kind: 'leader' as const, node: 'n1', term: 2, fromNs: 100, toNs: Infinity }];
+  const palette = { term: () => ({ solid: {} }), sans: String, mono: String } as never;
+  const covered = findCoveredPeriod(band, cursorNs, 1);
+  drawTimeBar(context, 800, { endNs: 800, band, covered, incidents: [], throughput: [], ticks: [], palette });
+  expect(drawn.find(({ call }) => call === 'fillText')?.args[1]).toBe(x);
 });
