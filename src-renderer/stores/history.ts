@@ -87,5 +87,5 @@ export const useElectionsAndFaultsStore = defineStore('history', () => {
     { immediate: true },
   );
 
-  return { elections, faults, latest, interruption };
+  return { elections, faults, leaderless, latest, interruption };
 });

@@ -25,6 +25,7 @@ import { drawLaneBars, drawLaneLabels } from '../../../../src-main/explain/timel
 import { drawArrows } from '../../../../src-main/explain/timeline/draw-messages.ts';
 import { drawCursor } from '../../../../src-main/explain/timeline/draw-overlay.ts';
 import { drawRuler } from '../../../../src-main/explain/timeline/draw-ruler.ts';
+import { backdateStalls } from '../../../../src-main/explain/drawing/spans.ts';
 import { drawFaultShading, drawFaults } from '../../../../src-main/explain/timeline/draw-spans.ts';
 import type { PositionedLabel } from '../../../../src-main/explain/timeline/draw-spans.ts';
 import { drawLogActivity } from '../../../../src-main/explain/timeline/draw-log-activity.ts';
@@ -185,6 +186,18 @@ describe('a fault', () => {
     });
     expect(band?.globalAlpha).toBeLessThan(0.5);
     expect(String(drawn.find(({ call }) => call === 'fillText')?.args[0])).toMatch(/n1/);
+  });
+
+  it('starts earlier only if it is the inferred stall that began a leaderless period', () => {
+    const stall = { ...cut, parameters: { inferred: true } };
+    const period = { leader: 'n1', fromNs: 1e8, toNs: 3e8, endedBy: null, election: 2 };
+    const start = (faults: FaultRow[], changes = {}) =>
+      backdateStalls(faults, [{ ...period, ...changes }])[0]?.fromNs;
+    expect(start([stall])).toBe(1e8);
+    expect(start([cut])).toBe(2e8);
+    expect(start([stall], { leader: 'n2' })).toBe(2e8);
+    expect(start([stall], { toNs: 1.5e8 })).toBe(2e8);
+    expect(start([stall, fault({ type: 'crash', targets: ['n2'], fromNs: 1e8 })])).toBe(2e8);
   });
 
   it('tints only the lane of its node', () => {
