@@ -173,7 +173,9 @@ function renderIncident(incident: Incident, { info, closeUps, worst }: ReportDat
     ...(closeUp ? [fence(renderTextTimeline(closeUp, info))] : []),
     ...fold('Sequence of events', [
       escapeMarkdown(`${cause} ${recovery}`),
-      ...timed(evidence.map(({ time, text }) => `${time}: ${text}`)),
+      ...timed(
+        evidence.flatMap(({ time, text, omitted }) => [`${time}: ${text}`, ...(omitted ? [omitted] : [])]),
+      ),
     ]),
     ...fold('Log lines', quote(lines)),
   ];

@@ -18,6 +18,8 @@ const FAULT_KINDS: EventKind[] = ['fault-started', 'fault-ended'];
 const LOADED_MAX = 200;
 /** The limit on the events of one incident. Those in the middle are left out first. */
 const SHOWN_MAX = 16;
+/** Repeated candidacies within this time of a listed event leave no gap that needs an explanation. */
+const GAP_NS_MIN = 1e9;
 
 /** Returns when the last of an incident's faults and leaderless periods ended. */
 export function getAftermathEndNs({ toNs, faults }: Incident, { durationNs }: TraceInfo): number {
@@ -44,8 +46,11 @@ export async function loadEvidence(
     nodes?: NodeId[],
   ): Promise<void> => {
     const range = { fromNs: Math.max(fromNs, 0), toNs: untilNs + 1, limit: LOADED_MAX };
-    const { events } = await ask('events', { ...range, filter: nodes ? { kinds, nodes } : { kinds } });
-    for (const detail of events) found.set(detail.id, detail);
+    const filter = nodes ? { kinds, nodes } : { kinds };
+    const { events } = await ask('events', { ...range, filter });
+    const last =
+      events.length < LOADED_MAX ? [] : (await ask('events', { ...range, filter, newestFirst: true })).events;
+    for (const detail of [...events, ...last.toReversed()]) found.set(detail.id, detail);
   };
   const endNs = toNs ?? info.durationNs;
   if (leaderless !== null) await load(atNs, endNs, [...PROCESS_KINDS, 'role', 'transfer']);
@@ -65,10 +70,9 @@ export async function loadEvidence(
         await load(ns - WINDOW_NS.faultApplied, ns + WINDOW_NS.faultApplied, PROCESS_KINDS, nodes);
     }
   }
-  const events = dropUninformativeRoles([...found.values()].sort((a, b) => a.event.atNs - b.event.atNs));
-  if (events.length > SHOWN_MAX) events.splice(SHOWN_MAX / 2, events.length - SHOWN_MAX);
+  const events = selectEvents([...found.values()].sort((a, b) => a.event.atNs - b.event.atNs));
   const quoted = new Set<string>();
-  return events.map(({ id, text, event }) => ({
+  return events.map(({ id, text, event, omitted }) => ({
     id,
     atNs: event.atNs,
     time:
@@ -80,7 +84,33 @@ export async function loadEvidence(
       const key = `${file}:${line}`;
       return !quoted.has(key) && quoted.add(key);
     }),
+    ...(omitted && { omitted }),
   }));
+}
+
+/** Keeps the first events, the last ones and the last election win, and explains the gaps that this leaves. */
+function selectEvents(all: readonly EventDetail[]): (EventDetail & { omitted?: string })[] {
+  const informative = dropUninformativeRoles(all);
+  const win = informative.findLast(({ event }) => event.kind === 'role' && event.to === 'leader');
+  const middle = informative.slice(SHOWN_MAX / 2).filter((one) => one !== win);
+  const cut = new Set(middle.slice(0, Math.max(0, informative.length - SHOWN_MAX)));
+  const shown = informative.filter((one) => !cut.has(one));
+  return shown.map((detail, at) => {
+    const next = shown[at + 1];
+    const skipped = all.slice(all.indexOf(detail) + 1, next && all.indexOf(next));
+    if (skipped.some((one) => cut.has(one)))
+      return { ...detail, omitted: 'More events followed, which are not listed here.' };
+    const hasRetries = skipped.some(
+      ({ event }) => isCandidacy(event) && event.atNs - detail.event.atNs >= GAP_NS_MIN,
+    );
+    return hasRetries
+      ? { ...detail, omitted: 'More election attempts followed, which are not listed here.' }
+      : detail;
+  });
+}
+
+function isCandidacy(event: TraceEvent): boolean {
+  return event.kind === 'role' && (event.to === 'candidate' || event.to === 'pre-candidate');
 }
 
 /** True for an inferred stall, and for a burst of warnings that an earlier version recorded after its end. */
@@ -96,7 +126,7 @@ function dropUninformativeRoles(events: readonly EventDetail[]): EventDetail[] {
     if (event.kind !== 'role') return true;
     // The import demotes a silent leader once it is replaced. The server itself did no such thing.
     if (event.via === 'derived' && event.to === 'follower') return false;
-    const isCandidate = event.to === 'candidate' || event.to === 'pre-candidate';
+    const isCandidate = isCandidacy(event);
     const isRepeated = isCandidate && candidates.has(event.source);
     if (isCandidate) candidates.add(event.source);
     else candidates.delete(event.source);

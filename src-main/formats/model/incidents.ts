@@ -15,6 +15,8 @@ export interface IncidentEvidence {
   readonly text: string;
   /** The log lines that the event was read or inferred from. */
   readonly sourceLines: readonly SourceLine[];
+  /** Says what the list leaves out after this event. */
+  readonly omitted?: string;
 }
 
 /** `no` needs a recording of the end of the run. The end of a log shows nothing, so it gives `unknown`. */

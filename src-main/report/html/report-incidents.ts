@@ -119,7 +119,7 @@ function renderIncident(incident: Incident, data: ReportData): Markup {
     <details style="--time:${measureTimes(evidence)}">
       <summary>Sequence of events</summary>
       <p>${cause} ${recovery}</p>
-      ${evidence.map((one) => renderEvidence(one.time, one.text, one.sourceLines))}
+      ${evidence.map((one) => html`${renderEvidence(one.time, one.text, one.sourceLines)}${one.omitted !== undefined && renderEvidence('…', one.omitted, [])}`)}
     </details>
     <p>${renderRunLink(data, atNs, undefined, 'Show on the Timeline')}</p>`;
 }

@@ -76,14 +76,15 @@ const EVIDENCE = 'grid grid-cols-[max-content_fit-content(12rem)_minmax(0,1fr)_m
       <summary class="w-fit cursor-pointer py-0.75 text-t2">Sequence of events</summary>
       <p class="mb-1"><NamedText :text="`${incident.cause} ${incident.recovery}`" /></p>
       <ul v-if="incident.evidence.length > 0" :class="EVIDENCE">
-        <EvidenceLine
-          v-for="{ id, atNs, time, text, sourceLines } in incident.evidence"
-          :key="id"
-          :time="time"
-          :text="text"
-          :lines="sourceLines"
-          @show="summary.show(incident, atNs, id)"
-        />
+        <template v-for="{ id, atNs, time, text, sourceLines, omitted } in incident.evidence" :key="id">
+          <EvidenceLine
+            :time="time"
+            :text="text"
+            :lines="sourceLines"
+            @show="summary.show(incident, atNs, id)"
+          />
+          <li v-if="omitted" class="col-[2/-1] py-0.5 text-t2 italic">{{ omitted }}</li>
+        </template>
       </ul>
     </details>
   </div>
