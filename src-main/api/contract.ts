@@ -269,6 +269,12 @@ interface ApiMethods {
   startRun: StartedRun;
   /** Starts a listed scenario as a live run. One that needs the simulation is simulated to its end instead. */
   startScenario: StartedRun;
+  /** Repeats the simulation behind the editor's preview, and saves it as a run. */
+  openPreview: StartedRun;
+  /** The progress of the scenario that is being simulated to its end, or null if there is none. */
+  scenarioProgress: { text: string | null };
+  /** Cancels that simulation, so that the call that started it rejects. */
+  cancelScenario: object;
   /**
    * Starts a scenario file, and adds it to the user's scenarios. `file` is its name without a folder. If it is invalid, the error gives the
    * line and column.

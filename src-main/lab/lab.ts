@@ -34,6 +34,7 @@ import {
   toTraceLimits,
   planExercise,
   planUserScenario,
+  planPreview,
   planRun,
   planScenario,
   type RunPlan,
@@ -252,6 +253,14 @@ class DesktopLab implements AppBackend {
       const plan = await planUserScenario(file, text, asked, this.#program.find(asked.program));
       importUserDocument('scenario', file, text);
       return this.#start(plan);
+    },
+    openPreview: async ({ text, seed }) => ({
+      runId: await this.#reruns.simulateWithProgress(planPreview(text, seed)),
+    }),
+    scenarioProgress: () => ({ text: this.#reruns.progress }),
+    cancelScenario: () => {
+      this.#reruns.cancelScenario();
+      return {};
     },
     runStages: (asked) => {
       this.#stages.run(asked);
@@ -542,7 +551,7 @@ class DesktopLab implements AppBackend {
       scenario === undefined || scenario.engines.includes('process')
         ? await this.#runs.start(plan, clients)
         : {
-            runId: await this.#reruns.simulate(plan),
+            runId: await this.#reruns.simulateWithProgress(plan),
             ...(scenario.cluster.groups !== undefined && { hasRanges: true as const }),
           };
     return { ...started, ...(leftOut === undefined ? {} : { leftOut }) };

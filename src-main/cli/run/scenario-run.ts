@@ -28,7 +28,7 @@ import { parseSize } from '../../scenarios/size.ts';
 import { replacePlantedBug } from '../../scenarios/with-bug.ts';
 import { saveScenarioVerdict } from '../../lab/runs/scenario-verdict.ts';
 import { describeClientAccess } from '../../explain/wording/client-command.ts';
-import { formatTimestamp } from '../../text/time-format.ts';
+import { reportSimulatedTime } from '../../scenarios/forking/report-simulated-time.ts';
 import { pluralizePlain } from '../../text/words.ts';
 import { createBacklogReporter } from './backlog-reporter.ts';
 import { ShutdownProgressReporter } from './finishing-report.ts';
@@ -198,7 +198,9 @@ export async function runScenarioWithFlags(
         onChecked,
         onClusterEvent: (event) => reporter.report(event),
         onProgress: (next) => finishing.update(next),
-        ...(groups === undefined ? {} : { onSimulated: createSimulatedTimePrinter() }),
+        ...(groups === undefined
+          ? {}
+          : { onSimulated: reportSimulatedTime(scenario, PROGRESS_MS, printProgress) }),
       });
       place.started();
     } else
@@ -237,19 +239,6 @@ export async function runScenarioWithFlags(
     stopListening();
     place.cleanUp(failure);
   }
-}
-
-/** Returns a listener that prints the virtual time every few seconds, because many groups take a while. */
-function createSimulatedTimePrinter(): (atNs: number) => void {
-  let [printedMs, lastNs] = [performance.now(), 0];
-  let label = 'Simulating all ranges';
-  return (atNs) => {
-    if (atNs < lastNs) label = 'Repeating the run to record one range';
-    lastNs = atNs;
-    if (performance.now() - printedMs < PROGRESS_MS) return;
-    printedMs = performance.now();
-    printProgress(`${label}: at ${formatTimestamp(atNs, 1)}`);
-  };
 }
 
 function parseGroupFlag(text: string | undefined, { title, cluster }: Scenario): number | undefined {

@@ -18,6 +18,8 @@ export class RerunManager {
   readonly #reaper: ChildProcessReaper;
   /** The key of a rerun is the id of its original run. */
   readonly #tasks = new TaskGroup();
+  /** The scenarios that users are waiting for, oldest first. Each is also the key of its task. */
+  readonly #awaited = new Set<{ text: string }>();
 
   constructor(runs: RunManager, reaper: ChildProcessReaper) {
     this.#runs = runs;
@@ -42,10 +44,32 @@ export class RerunManager {
   }
 
   /** Simulates a scenario to its end, and saves the run. Rejects if a run is live, or the scenario needs processes. */
-  async simulate({ header, scenario }: RunPlan, signal = new AbortController().signal): Promise<RunId> {
+  async simulate(
+    { header, scenario }: RunPlan,
+    signal = new AbortController().signal,
+    onStatus?: (text: string) => void,
+  ): Promise<RunId> {
     if (scenario === undefined || !canSimulate(scenario, header.system?.id))
       throw new Error(`“${header.title}” cannot be simulated. Run it on real processes.`);
-    return this.#simulate({ kind: 'simulation', header }, signal);
+    return this.#simulate({ kind: 'simulation', header }, signal, onStatus);
+  }
+
+  /** Like {@link simulate}, with {@link progress} and {@link cancelScenario}. */
+  simulateWithProgress(plan: RunPlan): Promise<RunId> {
+    const status = { text: 'Simulating' };
+    this.#awaited.add(status);
+    return this.#tasks
+      .run((signal) => this.simulate(plan, signal, (text) => (status.text = text)), status)
+      .finally(() => this.#awaited.delete(status));
+  }
+
+  get progress(): string | null {
+    return [...this.#awaited].at(-1)?.text ?? null;
+  }
+
+  /** Cancels the simulation that {@link progress} describes. */
+  cancelScenario(): void {
+    this.#tasks.cancel([...this.#awaited].at(-1) ?? null);
   }
 
   /** Implements the `openRange` stream. Returns a function that cancels it. */
@@ -93,13 +117,15 @@ export class RerunManager {
   async #simulate(
     { kind: _, header, ...how }: Extract<PreparedRerun['run'], { kind: 'simulation' }>,
     signal: AbortSignal,
+    onStatus?: (text: string) => void,
   ): Promise<RunId> {
     const runs = this.#runs;
     runs.live.assertMayStart('simulation');
     const { runId } = header;
     const result = await withRunFolder<ScenarioResult | null>(
       (id) => runs.saved.folderOf(id),
-      (place) => simulateInChildProcess({ ...how, header, file: place(header) }, this.#reaper, signal),
+      (place) =>
+        simulateInChildProcess({ ...how, header, file: place(header) }, this.#reaper, signal, onStatus),
     );
     if (result !== null) saveScenarioVerdict(runs.saved.folderOf(runId), result);
     runs.changed();

@@ -135,6 +135,12 @@ export async function planUserScenario(
   return planOf(scenario, asked, program, text, file);
 }
 
+/** Plans the simulated run that the editor previews. */
+export function planPreview(source: string, seed: number): RunPlan {
+  const { scenario, text } = readScenarioText('scenario.yaml', source);
+  return planScenarioRun(scenario, { text, seed });
+}
+
 /** Plans a run of an exercise. If `shown` is true, the app also demonstrates the solution. */
 export async function planExercise(exercise: Exercise, shown: boolean): Promise<RunPlan> {
   // Check that the solution, which includes the setup, can run on this machine. If it cannot, the student

@@ -187,8 +187,11 @@ export async function simulateInChildProcess(
   request: Omit<SimulateRequest, 'kind'>,
   reaper: ChildProcessReaper,
   signal?: AbortSignal,
+  onStatus?: (text: string) => void,
 ): Promise<ScenarioResult | null> {
-  const answer = await requestFromForker({ kind: 'simulate', ...request }, reaper, signal, SIMULATION_ENDED);
+  const answer = await requestFromForker({ kind: 'simulate', ...request }, reaper, signal, SIMULATION_ENDED, {
+    onStatus,
+  });
   if (answer.kind === 'simulated') return answer.result;
   throw new ForkRejectedError(answer.kind === 'refused' ? answer.error : NO_RESULT);
 }
@@ -204,7 +207,7 @@ export async function selectGroupInChildProcess(
     reaper,
     signal,
     SIMULATION_ENDED,
-    onProgress,
+    { onProgress },
   );
   if (answer.kind === 'simulated' && answer.result !== null) return answer.result;
   throw new ForkRejectedError(answer.kind === 'refused' ? answer.error : NO_RESULT);
@@ -216,6 +219,11 @@ const NO_RESULT = 'The process that replays the simulation ended without a resul
 interface AbortMessages {
   readonly interrupted: string;
   readonly tooLong: string;
+}
+
+interface ProgressListeners {
+  readonly onProgress?: (share: number) => void;
+  readonly onStatus?: ((text: string) => void) | undefined;
 }
 
 const TIMED_OUT = `The simulation did not finish within ${SIMULATION_MS_MAX / 60_000} minutes and was stopped. Nothing was saved.`;
@@ -238,13 +246,13 @@ async function requestFromForker(
   reaper: ChildProcessReaper,
   signal?: AbortSignal,
   ended = FORK_ENDED,
-  onProgress?: (share: number) => void,
+  listeners: ProgressListeners = {},
 ): Promise<ForkWorkerReply> {
   const { file } = request;
   const scratch = createScratchFolder('fork', path.dirname(file));
   const scratchFile = path.join(scratch.folder, path.basename(file));
   try {
-    const answer = await runForker({ ...request, file: scratchFile }, reaper, ended, signal, onProgress);
+    const answer = await runForker({ ...request, file: scratchFile }, reaper, ended, signal, listeners);
     if (answer.kind === 'refused' && answer.isMismatch) throw new ReplayMismatchError(answer.error);
     if (answer.kind === 'refused') return { ...answer, error: answer.error.replaceAll(scratchFile, file) };
     removeSideFiles(file);
@@ -260,7 +268,7 @@ async function runForker(
   reaper: ChildProcessReaper,
   { interrupted, tooLong }: AbortMessages,
   signal?: AbortSignal,
-  onProgress?: (share: number) => void,
+  { onProgress, onStatus }: ProgressListeners = {},
 ): Promise<ForkWorkerReply> {
   if (signal?.aborted === true) throw new Error(interrupted);
   let answer: ForkWorkerReply | undefined;
@@ -271,8 +279,11 @@ async function runForker(
     {
       timeoutMs: SIMULATION_MS_MAX,
       signal,
-      onMessage: (message) =>
-        message.kind === 'progress' ? onProgress?.(message.share) : (answer = message),
+      onMessage: (message) => {
+        if (message.kind === 'progress') onProgress?.(message.share);
+        else if (message.kind === 'status') onStatus?.(message.text);
+        else answer = message;
+      },
     },
   );
   if (answer !== undefined) return answer;

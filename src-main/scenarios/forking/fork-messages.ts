@@ -52,4 +52,6 @@ export type ForkWorkerReply =
   | { kind: 'scenario-forked'; result: ForkScenarioResult }
   | { kind: 'simulated'; result: ScenarioResult | null }
   | { kind: 'progress'; share: number }
+  /** The progress of a simulation whose length is not known in advance. */
+  | { kind: 'status'; text: string }
   | { kind: 'refused'; error: string; isMismatch: boolean };

@@ -14,7 +14,11 @@ handleSingleRequest<ForkWorkerRequest, ForkWorkerReply>(
         kind: 'simulated',
         result: await selectGroup(request, (share) => lab.say({ kind: 'progress', share })),
       };
-    if (request.kind === 'simulate') return { kind: 'simulated', result: await simulateFromStart(request) };
+    if (request.kind === 'simulate')
+      return {
+        kind: 'simulated',
+        result: await simulateFromStart(request, (text) => lab.say({ kind: 'status', text })),
+      };
     return request.kind === 'fork'
       ? { kind: 'forked', result: await forkTrace(request) }
       : { kind: 'scenario-forked', result: await forkScenario(request) };

@@ -6,6 +6,9 @@ import type { RunHeader } from '../../trace/trace-messages.ts';
 import type { ScenarioResult } from '../evaluate-scenario.ts';
 import { runSimulatedScenario } from '../run-simulated.ts';
 import { planFromHeader } from './plan-from-header.ts';
+import { reportSimulatedTime } from './report-simulated-time.ts';
+
+const STATUS_MS = 250;
 
 /**
  * A request to simulate a run from the start. It runs `schedule` if one is given, and otherwise the scenario
@@ -27,11 +30,20 @@ export interface SimulateRequest {
  * Simulates the run and returns the scenario's result, or null for a schedule, which has no expectations.
  * Rejects with a user-facing message on failure.
  */
-export async function simulateFromStart(request: SimulateRequest): Promise<ScenarioResult | null> {
+export async function simulateFromStart(
+  request: SimulateRequest,
+  onStatus: (text: string) => void = () => undefined,
+): Promise<ScenarioResult | null> {
   const { schedule, group, header, file } = request;
   if (schedule !== undefined) {
     await writeSimulatedTrace(schedule, file, header, path.dirname(file));
     return null;
   }
-  return runSimulatedScenario({ ...planFromHeader(request, header.title), group });
+  const plan = planFromHeader(request, header.title);
+  return runSimulatedScenario({
+    ...plan,
+    group,
+    onSimulated: reportSimulatedTime(plan.scenario, STATUS_MS, onStatus),
+    onProgress: () => onStatus('Saving and checking the trace'),
+  });
 }

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed, onUnmounted, ref, watch } from 'vue';
+import { formatList } from '../../../src-main/api/index.ts';
 import { useViewStore } from '../../stores/view.ts';
 import { useExperimentsStore } from '../experiments/experiments-store.ts';
 import RunExperimentForm from '../experiments/RunExperimentForm.vue';
@@ -16,6 +17,9 @@ const view = useViewStore();
 onUnmounted(experiments.look());
 
 const experiment = computed(() => experiments.experiments.find(({ name }) => name === props.name));
+const parameters = computed(() =>
+  Object.keys(experiment.value?.grid[0]?.labels ?? {}).map((name) => `“${name}”`),
+);
 /** The text that `experiment` describes. */
 const listedText = ref<string>();
 watch(
@@ -45,6 +49,11 @@ watch(
     :inert="isOutdated"
   >
     <h2 class="text-[1.1875rem] leading-6.5 font-bold tracking-tight">{{ experiment.title }}</h2>
+    <p>
+      Each trial runs the scenario once<template v-if="parameters.length > 0"
+        >, with one value of {{ formatList(parameters) }}</template
+      >. Metrics: {{ experiment.measures.map(({ title }) => title).join('; ') }}.
+    </p>
     <ErrorMessage v-if="experiments.error" class="error-text" :text="experiments.error" />
     <RunExperimentForm :experiment="experiment" />
   </div>

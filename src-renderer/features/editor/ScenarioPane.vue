@@ -1,9 +1,11 @@
 <script setup lang="ts">
 import { refDebounced } from '@vueuse/core';
-import { computed, watch } from 'vue';
+import { computed, onUnmounted, watch } from 'vue';
 import { formatDuration, replaceUnprintable } from '../../../src-main/api/index.ts';
 import { formatCount } from '../../../src-main/explain/wording/format.ts';
+import { defineCommands } from '../../commands/registry.ts';
 import CommandButton from '../../components/CommandButton.vue';
+import { VIEW_TITLES } from '../../stores/view.ts';
 import { useRunLibraryStore } from '../runs/library-store.ts';
 import RunningNote from '../runs/RunningNote.vue';
 import LanePicture from '../summary/LanePicture.vue';
@@ -66,6 +68,18 @@ const stepNote = computed(() => {
 const expectations = computed(() =>
   (preview.value?.expectations ?? []).toSorted((a, b) => Number(a.isMet === true) - Number(b.isMet === true)),
 );
+
+const dispose = defineCommands(
+  (['timeline', 'latency'] as const).map((view) => ({
+    id: `editor.${view}`,
+    title: `Save the preview as a run, and open its ${VIEW_TITLES[view]}`,
+    group: 'Window',
+    keys: [],
+    when: () => preview.value !== undefined && (library.obstacle ?? true),
+    run: () => shown.value && library.openPreview(shown.value.text, shown.value.seed, view),
+  })),
+);
+onUnmounted(dispose);
 </script>
 
 <template>
@@ -103,9 +117,15 @@ const expectations = computed(() =>
             {{ formatCount(expectations.length - EXPECTATIONS_MAX) }} more are not listed.
           </li>
         </ul>
-        <CommandButton command="editor.seed" class="button-bare -ml-2 justify-self-start !text-accent"
-          >Another seed</CommandButton
-        >
+        <div class="-ml-2 flex flex-wrap gap-1">
+          <CommandButton command="editor.seed" class="button-bare !text-accent">Another seed</CommandButton>
+          <CommandButton command="editor.timeline" class="button-bare !text-accent"
+            >Open Timeline</CommandButton
+          >
+          <CommandButton command="editor.latency" class="button-bare !text-accent"
+            >Open Latency</CommandButton
+          >
+        </div>
       </template>
       <p v-else-if="shown" class="text-title">{{ shown.noPreview }}</p>
     </div>

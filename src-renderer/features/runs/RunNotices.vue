@@ -8,6 +8,7 @@ import { useViewStore } from '../../stores/view.ts';
 import { useRunLibraryStore } from './library-store.ts';
 import LibraryError from './LibraryError.vue';
 import ProgramNotices from './ProgramNotices.vue';
+import ScenarioProgress from './ScenarioProgress.vue';
 import { useRerunStore } from './rerun-store.ts';
 import { useNewRunNoticeStore } from './notices-store.ts';
 
@@ -33,9 +34,7 @@ const BAR = 'flex min-h-7 shrink-0 items-center gap-3 border-b border-line bg-s2
 
 <template>
   <LibraryError v-if="view.name !== 'home'" class="shrink-0 border-b border-line bg-s2 px-3 py-1.5" />
-  <p v-if="isSlow" :class="BAR" role="status">
-    Starting the scenario… A scenario with many ranges is simulated to its end first.
-  </p>
+  <ScenarioProgress v-if="isSlow" :class="BAR" />
   <p
     v-if="stopReason && view.needsRun"
     :class="BAR"

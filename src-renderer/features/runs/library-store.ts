@@ -69,17 +69,23 @@ export const useRunLibraryStore = defineStore('library', () => {
    * before the action finishes, the action does not change the view.
    */
   let choices = 0;
+  let isCancelled = false;
 
   async function attempt<T>(task: RunLibraryAction, work: () => Promise<T>): Promise<T | undefined> {
     if (busy.value) return undefined;
     busy.value = task;
     error.value = null;
+    isCancelled = false;
     ({ choices } = view);
     try {
       return await work();
     } catch (cause) {
-      error.value = { task, text: formatError(cause) };
-      announcer.announceError(error.value.text);
+      const text = formatError(cause);
+      if (isCancelled) announcer.announce(text);
+      else {
+        error.value = { task, text };
+        announcer.announceError(text);
+      }
       return undefined;
     } finally {
       busy.value = null;
@@ -134,6 +140,16 @@ export const useRunLibraryStore = defineStore('library', () => {
     );
     await openStarted(answer, 'cluster');
     return answer !== undefined;
+  }
+
+  /** Saves the run that the editor previews, and opens it. */
+  async function openPreview(text: string, seed: number, firstView: ViewName): Promise<void> {
+    await openStarted(await attempt('scenario', () => bridge.call('openPreview', { text, seed })), firstView);
+  }
+
+  function cancelScenario(): void {
+    isCancelled = true;
+    bridge.call('cancelScenario', {}).catch(() => undefined);
   }
 
   /** Opens a trace through the operating system's file dialog. */
@@ -271,6 +287,8 @@ export const useRunLibraryStore = defineStore('library', () => {
     stop,
     startScenario,
     startOwnScenario,
+    openPreview,
+    cancelScenario,
     openDialog,
     openFile,
     openFiles,

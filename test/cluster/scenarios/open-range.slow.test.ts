@@ -4,9 +4,11 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
 import type { RerunResponse, RunId, StartedRun, StreamSnapshot } from '../../../src-main/api/contract.ts';
+import { previewScenario } from '../../../src-main/lab/documents/preview-scenario.ts';
 import { createAppBackend, type AppBackend } from '../../../src-main/lab/lab.ts';
 import type { TraceInfo } from '../../../src-main/trace/model/queries/queries.ts';
 import { openDatabase } from '../../../src-main/trace/sqlite.ts';
+import { TWO_CRASHES } from '../../support/two-crashes.ts';
 
 vi.setConfig({ testTimeout: 60_000, hookTimeout: 60_000 });
 
@@ -62,4 +64,22 @@ it('saves nothing if the simulation differs from the trace by a nanosecond', asy
   const before = readdirSync(lab.dataRoot.runs);
   await expect(open(first, 2)).rejects.toThrow('gave different leaders or findings');
   expect(readdirSync(lab.dataRoot.runs)).toEqual(before);
+});
+
+it('reports the progress of a scenario, and saves nothing if it is cancelled', async () => {
+  const before = readdirSync(path.join(home, 'runs'));
+  const ended = lab.call('startScenario', { name: 'node-loss-in-many-ranges' }).catch(String);
+  await expect
+    .poll(() => lab.call('scenarioProgress', {}), { timeout: 50_000 })
+    .toEqual({ text: expect.stringContaining('Simulating all ranges: at') });
+  await lab.call('cancelScenario', {});
+  expect(await ended).toContain('The simulation was cancelled');
+  expect(await lab.call('scenarioProgress', {})).toEqual({ text: null });
+  expect(readdirSync(path.join(home, 'runs'))).toEqual(before);
+});
+
+it('saves the same run that the editor previews', async () => {
+  const { info } = await previewScenario(TWO_CRASHES, 7, mkdtempSync(path.join(home, 'preview-')));
+  const { runId } = (await lab.call('openPreview', { text: TWO_CRASHES, seed: 7 })) as StartedRun;
+  expect(await readInfo(runId)).toMatchObject({ seed: 7, events: info.events, durationNs: info.durationNs });
 });

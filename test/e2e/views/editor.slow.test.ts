@@ -67,8 +67,9 @@ inAnyWindow('the editor', (open) => {
     await page.keyboard.press('Control+a');
     await page.keyboard.type('x');
     await expect.poll(readFile, WAIT).toBe('x');
-    await goTo(page, 'Help');
-    await text.waitFor({ ...WAIT, state: 'detached' });
+    await click('More actions for this file');
+    await page.getByRole('menuitem', { name: 'Help' }).click(WAIT);
+    await page.getByRole('heading', { name: 'The editor', exact: true }).waitFor(WAIT);
     await page.goBack();
     await see('Simulated preview of the last valid version');
     await page.keyboard.press('Control+z');
@@ -99,6 +100,9 @@ inAnyWindow('the editor', (open) => {
     await openAllScenarios(page);
     await takeThemeScreenshots(window, 'editor-list');
     await click('Edit Two crashes in a row');
+    await click('Open Timeline');
+    await page.waitForURL(/view=timeline/, WAIT);
+    await page.goBack();
     await click('Run on real processes');
     await page.getByRole('region', { name: 'Time bar' }).waitFor(WAIT);
     await click('Stop run');
@@ -109,6 +113,7 @@ inAnyWindow('the editor', (open) => {
     await click('New experiment');
     await page.getByLabel('Trials per configuration').click(WAIT);
     await page.getByLabel('Trials per configuration').fill('10');
+    await see(/Each trial runs the scenario once.*Metrics: /);
     await takeThemeScreenshots(window, 'editor-experiment');
     await page.getByRole('form', { name: 'Run an experiment' }).locator('[type=submit]').click(WAIT);
     await page.getByRole('button', { name: 'Back', exact: true }).waitFor(WAIT);
