@@ -88,9 +88,9 @@ function pick(type: string): void {
     </template>
   </template>
   <template v-if="entry.byType">
-    <span :id="`${id}-types`" class="pt-1 text-t2">messages</span>
+    <span :id="`${id}-types`" class="self-start leading-7 text-t2">messages</span>
     <details class="min-w-0" :open="Array.isArray(model['messages'])">
-      <summary class="flex min-h-7 cursor-pointer items-center text-t1" :aria-describedby="`${id}-types`">
+      <summary class="cursor-pointer leading-7 text-t1" :aria-describedby="`${id}-types`">
         {{ Array.isArray(model['messages']) ? (model['messages'] as string[]).join(', ') : 'all types' }}
       </summary>
       <div
