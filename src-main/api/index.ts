@@ -156,7 +156,7 @@ export {
   getExerciseTitles,
   tallyAnswers,
 } from '../exercises/model/answers.ts';
-export { findScenarioObstacle } from '../trace/wording/scenario-obstacle.ts';
+export { findScenarioObstacle, getScenarioOfRanges } from '../trace/wording/scenario-obstacle.ts';
 export { findExerciseObstacle } from '../exercises/model/exercise-obstacle.ts';
 export type * from '../exercises/model/graded.ts';
 export { NODE_DECISION_KINDS } from '../exercises/model/node-decisions.ts';

@@ -14,7 +14,7 @@ import type { EventKind, TraceEvent } from '../../trace/model/events.ts';
 import { formatEventId } from '../../trace/model/events.ts';
 import type { TraceQueryFunction } from '../../trace/model/queries/query-function.ts';
 import { formatDuration } from '../../text/time-format.ts';
-import { findScenarioObstacle } from '../../trace/wording/scenario-obstacle.ts';
+import { findScenarioObstacle, getScenarioOfRanges } from '../../trace/wording/scenario-obstacle.ts';
 import { shortenIdleTimes } from './shorten-idle-times.ts';
 
 const EVENTS_AT_ONCE = 5_000;
@@ -39,8 +39,10 @@ export async function createScenarioFromRecording(
 
 /** Like {@link createScenarioFromRecording}, but shortens long idle times, and says so in a comment. */
 export async function createShortScenario(ask: TraceQueryFunction, title?: string): Promise<string> {
-  const { durationNs, findings, groups, scenario } = await ask('info', {});
-  if (groups !== undefined && scenario !== null) return scenario;
+  const info = await ask('info', {});
+  const original = getScenarioOfRanges(info);
+  if (original !== null) return original;
+  const { durationNs, findings } = info;
   const run = await readRecordedRun(ask, title);
   // Whether a bug shows can depend on any delay.
   if (findings > 0 || run.bug !== undefined) return generateScenarioFromRun(run);

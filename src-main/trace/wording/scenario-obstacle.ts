@@ -6,3 +6,8 @@ export function findScenarioObstacle(info: TraceInfo, profiles: readonly string[
     return 'its trace holds only one of its Raft groups. To repeat the run, use its original scenario and seed.';
   return profiles.includes(info.profile) ? undefined : `its profile "${info.profile}" is not available.`;
 }
+
+/** Returns the original scenario of a run with many ranges, which is saved in place of the run's actions. */
+export function getScenarioOfRanges({ groups, scenario }: TraceInfo): string | null {
+  return groups === undefined ? null : scenario;
+}

@@ -3,6 +3,7 @@ import { computed, ref } from 'vue';
 import {
   findExerciseObstacle,
   findScenarioObstacle,
+  getScenarioOfRanges,
   type MethodParams,
   type RunId,
   type TraceInfo,
@@ -41,7 +42,7 @@ export const useReuseStore = defineStore('reuse', () => {
   return {
     // Both are false until the run's details and the lab's profiles have been loaded.
     canSaveAsScenario: (info: TraceInfo | null) =>
-      info !== null && !findScenarioObstacle(info, profiles.value),
+      info !== null && (getScenarioOfRanges(info) !== null || !findScenarioObstacle(info, profiles.value)),
     canMakeExercise: (info: TraceInfo | null) => info !== null && !findExerciseObstacle(info, profiles.value),
     busy,
     error,

@@ -76,6 +76,7 @@ it.each([
   [{ system: { id: 'program' } }, true, false],
   [{ gaps: 1 }, true, false],
   [{ profile: 'imported' }, false, false],
+  [{ groups: {}, scenario: 'steps: []' }, true, false],
   [{ groups: {} }, false, false],
 ])('for a run with %j, offers a scenario (%s) and an exercise (%s)', async (changes, ...offered) => {
   lab.setRuns(summary());
