@@ -5,6 +5,7 @@ import type { PlantedBug } from '../node/planted-bugs.ts';
 import { getErrorMessage } from '../runtime/error-message.ts';
 import { isSimulatedBug } from '../simulation/schedule/bias.ts';
 import type { SimulatedEnvironment, ForkOrigin, ScheduleVersion } from '../simulation/schedule/schedule.ts';
+import { hasBehaviour } from '../simulation/schedule/version-behaviours.ts';
 import {
   formatEventId,
   type EventHeader,
@@ -256,6 +257,10 @@ export class VirtualTimeScenarioRun {
    */
   #advance(): void {
     this.#isWoken = false;
+    // A step may be waiting for an event that it has just recorded. It normally sees that event after the next task,
+    // and the trials of stored experiments depend on this order. In an idle cluster, that task can be seconds away.
+    const isStalled = this.#hasChanges && this.#live.waited && this.cluster.isIdle;
+    if (isStalled && hasBehaviour(this.cluster.simulationVersion, 'continuesWhenIdle')) this.#publish();
     const untilMs = performance.now() + YIELD_INTERVAL_MS;
     for (let advanced = 1; !this.#isWoken; advanced++) {
       this.cluster.advance();

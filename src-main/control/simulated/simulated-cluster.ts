@@ -171,6 +171,11 @@ export class SimulatedCluster implements ControllableCluster {
     this.#single.streams.reseed(seed);
   }
 
+  /** True if nothing is scheduled for more than a heartbeat interval, as in a cluster without a leader or clients. */
+  get isIdle(): boolean {
+    return this.#simulation.timeline.idleNs > this.options.heartbeatMs * MS;
+  }
+
   /** Advances virtual time to the next scheduled task. Throws if there is none. */
   advance(): void {
     if (!this.#simulation.timeline.next(Infinity))

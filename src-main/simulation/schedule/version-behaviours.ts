@@ -27,6 +27,8 @@ const FIRST_VERSIONS = {
   drawsOnlySupportedFaults: 3,
   /** The nemesis's `isolate-leader` leaves the other nodes connected. */
   isolatesOnlyLeader: 3,
+  /** In an idle cluster, a step whose wait is over continues at once, instead of at the next scheduled task. */
+  continuesWhenIdle: 4,
 } as const satisfies Record<string, ScheduleVersion>;
 
 /** @param version Undefined for a cluster of real processes, which behaves like the current version. */

@@ -122,7 +122,7 @@ describe('the trace of a simulated scenario', () => {
     const started = trace
       .prepare("SELECT body ->> '$.simulated' FROM event WHERE kind = 'run-started'")
       .pluck();
-    expect(started.get()).toBe('{"version":3}');
+    expect(started.get()).toBe('{"version":4}');
     trace.close();
   }, 60_000);
 
