@@ -12,6 +12,7 @@ scenario:
     - { after: 1s to 2s, kill: leader }
     - wait: leader elected
     - wait: 2 operations acknowledged
+    # Optional. Without it, each trial runs a few seconds longer.
     - end: run
 
 grid:

@@ -2,14 +2,13 @@ format: quorum-lab/scenario
 version: 1
 title: New scenario
 cluster: { nodes: 5, profile: etcd }
-workload: { clients: 4, perSecond: 20 }
+workload: { perSecond: 20 }
 
 # Each step waits for the previous one.
 steps:
   - { after: 2s, kill: leader }
   - wait: leader elected
   - { after: 2s, restart: killed }
-  - { after: 2s, end: run }
 
 expect:
   - acknowledgedWritesLost: 0

@@ -62,8 +62,22 @@ export class ClusterOperator {
    */
   async changeMembership(request: MembershipRequest, order: CommandContext): Promise<void> {
     this.#assertSupported('change-membership');
-    const { add = [], promote = [], remove = [], transition = 'auto' } = request;
+    const { promote = [], remove = [], transition = 'auto' } = request;
     const deadline = this.#deadline(order);
+    await this.#withAddedNodes(request, order, async () => {
+      for (const node of promote) await this.#caughtUp(node, deadline);
+      await this.change(this.#changesOf(request), transition, order);
+    });
+    if (transition !== 'joint-explicit') await this.#retire(remove, order.cause);
+  }
+
+  /** Starts the nodes that the request adds, and then calls `send`. */
+  async #withAddedNodes(
+    request: MembershipRequest,
+    order: CommandContext,
+    send: () => Promise<void>,
+  ): Promise<void> {
+    const { add = [] } = request;
     const back = add.find(({ node, as }) => as === 'voter' && this.#cluster.wasRemoved(node));
     if (back !== undefined) throw new RequestRejectedError('must-rejoin-as-learner', comesBackAs(back.node));
     const joined: NodeId[] = [];
@@ -72,25 +86,25 @@ export class ClusterOperator {
         await this.#cluster.addNode(node, order.cause, request.unstarted?.includes(node));
         joined.push(node);
       }
-      for (const node of promote) await this.#caughtUp(node, deadline);
-      await this.change(this.#changesOf(request), transition, order);
+      await send();
     } catch (error) {
       // The change was rejected, so stop the nodes that were started for it.
       if (error instanceof RequestRejectedError) await this.#retire(joined, order.cause);
       throw error;
     }
-    if (transition !== 'joint-explicit') await this.#retire(remove, order.cause);
   }
 
   /**
    * Sends a membership change to the leader once, without waiting for it to commit. The leader's response is
-   * recorded. No process is started or stopped.
+   * recorded. Added nodes are started first, but removed nodes are not stopped.
    */
   async proposeChange(request: MembershipRequest, order: CommandContext): Promise<void> {
     const deadline = this.#deadline(order);
     const { transition = 'auto' } = request;
-    const command = { kind: 'change-membership', changes: this.#changesOf(request), transition } as const;
-    await this.#sendCommand(await this.#leader(deadline), command, deadline);
+    await this.#withAddedNodes(request, order, async () => {
+      const command = { kind: 'change-membership', changes: this.#changesOf(request), transition } as const;
+      await this.#sendCommand(await this.#leader(deadline), command, deadline);
+    });
   }
 
   /** Changes the configuration and waits for it to commit. No process is started or stopped. */

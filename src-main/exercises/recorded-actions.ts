@@ -138,6 +138,7 @@ function matchesCommand(step: Fields, command: Fields): boolean {
  */
 function isInjecting(step: Fields, { type, node }: Fields): boolean {
   const name = String(type).replace(/-([a-z])/g, (_, letter: string) => letter.toUpperCase());
+  if (type === 'partition' && step['isolate'] !== undefined) return true;
   const wanted = step[name];
   if (wanted === undefined) return false;
   const target = typeof wanted === 'object' && wanted !== null ? (wanted as Fields)['node'] : wanted;

@@ -10,6 +10,9 @@ import { FileError } from './text-file.ts';
 import { readYamlFile } from './yaml-file.ts';
 import { suggestOrList } from '../text/nearest-name.ts';
 
+/** The profile of a scenario that names none. */
+export const DEFAULT_PROFILE = 'raft-paper';
+
 const sourced = z.strictObject({ source: z.string().min(1), options: optionsSchema });
 
 const profileSchema = z

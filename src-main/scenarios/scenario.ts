@@ -8,11 +8,10 @@ import { getProtocol, PROTOCOLS, type ProtocolId } from '../consensus/protocols.
 import { isQuiescenceBug } from '../node/groups/planted-bugs.ts';
 import { PLANTED_BUGS, listPlantedBugs } from '../node/planted-bugs.ts';
 import { getProtocolName } from '../trace/model/protocols/protocols.ts';
-import { WORKLOAD_FIELDS } from '../trace/model/commands/workload.ts';
 import { GROUP_NODES_MAX } from '../trace/model/groups.ts';
 import { toOptionChanges, findOptionsProblem, applyOptionOverrides } from './options.ts';
 import { optionsSchema, type OptionOverrides } from './options-schema.ts';
-import { listProfileNames, readProfile, type Profile } from './profile.ts';
+import { DEFAULT_PROFILE, listProfileNames, readProfile, type Profile } from './profile.ts';
 import { composeIncidentScenario } from './incidents/compose-scenario.ts';
 import { findIncidentEntry, INCIDENT_PREFIX, listIncidentEntries } from './incidents/incident-entry.ts';
 import { durationSchema } from './language/durations.ts';
@@ -39,6 +38,7 @@ import {
   stepSchema,
   type ScenarioStep,
 } from './language/step.ts';
+import { scenarioWorkloadSchema } from './language/workload.ts';
 import { systemIdSchema } from './language/system-id.ts';
 import { getResourceFolder } from '../runtime/resources.ts';
 import { FileError, readText } from './text-file.ts';
@@ -74,28 +74,39 @@ export const scenarioSchema = z
           .default('lin-kv'),
       })
       .optional(),
-    cluster: z.strictObject({
-      nodes: z
-        .number('a number of nodes')
-        .int()
-        .min(NODES_MIN, NODE_LIMITS)
-        .max(GROUP_NODES_MAX, NODE_LIMITS),
-      ...GROUP_FIELDS,
-      /** Defaults to n1. Only a user's program can have a node n0. */
-      firstNode: firstNodeSchema.optional(),
-      profile: z.string().superRefine(requireKnownWord('profile', listProfileNames)),
-      /** The system to run unless another is requested. Defaults to the lab's own nodes. */
-      system: systemIdSchema.optional(),
-      /** Defaults to the profile's protocol. Profile options that this protocol lacks are ignored. */
-      protocol: z.enum(protocolIds, `the protocol must be ${protocolIds.join(' or ')}`).optional(),
-      options: optionsSchema.default({}),
-      zones: zonesSchema.optional(),
-      /**
-       * If false, the steps start as soon as all nodes are up and connected, so that a step can choose the
-       * first leader.
-       */
-      awaitLeader: z.boolean('expected true or false').default(true),
-    }),
+    cluster: z.strictObject(
+      {
+        nodes: z
+          .number('expected a number of nodes, as in "nodes: 5"')
+          .int()
+          .min(NODES_MIN, NODE_LIMITS)
+          .max(GROUP_NODES_MAX, NODE_LIMITS),
+        ...GROUP_FIELDS,
+        /** Defaults to n1. Only a user's program can have a node n0. */
+        firstNode: firstNodeSchema.optional(),
+        profile: z
+          .string()
+          .superRefine(requireKnownWord('profile', listProfileNames))
+          .default(DEFAULT_PROFILE),
+        /** The system to run unless another is requested. Defaults to the lab's own nodes. */
+        system: systemIdSchema.optional(),
+        /** Defaults to the profile's protocol. Profile options that this protocol lacks are ignored. */
+        protocol: z.enum(protocolIds, `the protocol must be ${protocolIds.join(' or ')}`).optional(),
+        options: optionsSchema.default({}),
+        zones: zonesSchema.optional(),
+        /**
+         * If false, the steps start as soon as all nodes are up and connected, so that a step can choose the
+         * first leader.
+         */
+        awaitLeader: z.boolean('expected true or false').default(true),
+      },
+      {
+        error: ({ code }) =>
+          code === 'invalid_type'
+            ? 'the cluster needs a number of nodes, as in "cluster: { nodes: 5 }"'
+            : undefined,
+      },
+    ),
     /**
      * The engines that can run the scenario. The simulation cannot corrupt disks or kill a node at a specific
      * place in its code (a crash point). With many groups, the default is the simulation alone.
@@ -106,20 +117,21 @@ export const scenarioSchema = z
       .default(() => DEFAULT_ENGINES),
     /** The bug to plant in every node. A `finding` expectation names the rule that detects it. */
     bug: z.enum(PLANTED_BUGS, `the planted bug must be one of ${PLANTED_BUGS.join(', ')}`).optional(),
-    workload: z
-      .strictObject({
-        clients: WORKLOAD_FIELDS.clients.default(0),
-        perSecond: WORKLOAD_FIELDS.perSecond.optional(),
-        keys: WORKLOAD_FIELDS.keys.default(100),
-        valueBytes: WORKLOAD_FIELDS.valueBytes.default(128),
-        readRatio: WORKLOAD_FIELDS.readRatio.default(0),
-        sendTo: WORKLOAD_FIELDS.sendTo.optional(),
-      })
-      .default({ clients: 0, keys: 100, valueBytes: 128, readRatio: 0 }),
+    workload: scenarioWorkloadSchema.default({ clients: 0, keys: 100, valueBytes: 128, readRatio: 0 }),
     /** How long a client waits for a reply. Defaults to a multiple of the maximum election timeout. */
     patience: durationSchema.optional(),
     steps: z.array(stepSchema).min(1).max(1_000),
-    expect: z.array(expectationSchema).default([]),
+    expect: z
+      .array(expectationSchema, 'expect must be a list; start each expectation with a dash')
+      .default([]),
+  })
+  .overwrite((scenario) => {
+    const { impliesClients, ...workload } = scenario.workload;
+    // If a step starts the clients, the top-level rate is only the default for that step.
+    const startsLater =
+      impliesClients === true &&
+      flattenSteps(scenario.steps).some((step) => setsClients(step) && !step.workload?.impliesClients);
+    return startsLater ? { ...scenario, workload: { ...workload, clients: 0 } } : scenario;
   })
   .superRefine((scenario, context) => {
     // A field with an error has not been converted to its parsed form, and only the first error is reported.
@@ -149,14 +161,20 @@ export const scenarioSchema = z
         path: ['workload', 'perSecond'],
         message: 'perSecond requires at least one client, as in { clients: 8, perSecond: 800 }',
       });
-    if (leavesClusterRunning(scenario.steps)) {
+    const endAt = scenario.steps.findIndex(({ end }) => end !== undefined);
+    if (endAt >= 0 && leavesClusterRunning(scenario.steps)) {
       context.addIssue({
         code: 'custom',
-        path: ['steps', scenario.steps.length - 1],
-        message: 'the last step must be "end: run"; add it after this one',
+        path: ['steps', endAt],
+        message: 'the steps after "end: run" would never run; delete this step or move it to the end',
       });
     }
   })
+  .overwrite((scenario) =>
+    leavesClusterRunning(scenario.steps)
+      ? { ...scenario, steps: [...scenario.steps, { end: 'run' as const, isImplied: true as const }] }
+      : scenario,
+  )
   .overwrite((scenario) =>
     scenario.cluster.groups === undefined ? scenario : { ...scenario, engines: ['simulation' as const] },
   );

@@ -9,6 +9,8 @@ import type { FieldFlaw, Flaw } from './problems/flaw.ts';
 import { clipToLine, locateFlaw } from './problems/locate-flaw.ts';
 import { parseOrFindFlaw } from './problems/schema-flaw.ts';
 import { findTextWithColon, findTextWithComma } from './problems/unquoted-text.ts';
+import { explainIndentation, explainSyntaxError, findJoinedWords } from './problems/yaml-slips.ts';
+import { explainStep } from './language/explain-step.ts';
 
 export interface ParsedYaml<T> {
   readonly value: T;
@@ -57,18 +59,20 @@ function check<T>(
     new LocatedFileError(file, text, clipToLine(text, from, to), flaw);
   if (text.length > YAML_CHARS_MAX) throw errorAt({ message: getTextLimit(YAML_CHARS_MAX).message }, 0);
   const document = parseDocument(text, { prettyErrors: false });
-  checkSyntax(document, text, errorAt);
+  checkSyntax(document, text, schema, errorAt);
   checkAliases(document, errorAt);
   prepare(document);
   const result = parseOrFindFlaw(schema, plain(document, errorAt));
   if (result.flaw === undefined) return result.data;
   const prose = result.flaw.isKey ? findTextWithComma(document, text, result.flaw.path) : undefined;
   if (prose) throw errorAt(prose.flaw, prose.from, prose.to);
+  const slip = findJoinedWords(document, result.flaw.path) ?? explainStep(document, text, result.flaw);
+  if (slip) throw new LocatedFileError(file, text, { from: slip.from, to: slip.to }, slip.flaw);
   const flaw = explainMisreadValue(document, text, result.flaw, schema) ?? result.flaw;
   throw new LocatedFileError(file, text, locateFlaw(document, text, flaw), flaw);
 }
 
-function checkSyntax(document: Document, text: string, errorAt: ErrorFactory): void {
+function checkSyntax(document: Document, text: string, schema: z.ZodType, errorAt: ErrorFactory): void {
   const [broken] = document.errors;
   if (broken === undefined) {
     if (isMap(document.contents)) return;
@@ -87,14 +91,24 @@ function checkSyntax(document: Document, text: string, errorAt: ErrorFactory): v
     const message = `this line of ${/^ *`/.test(text.slice(fence)) ? 'backticks' : 'tildes'} is a Markdown code fence, not YAML`;
     throw errorAt({ message, details: 'Delete the fences and any text outside them.' }, fence);
   }
-  const prose = broken.code === 'BLOCK_AS_IMPLICIT_KEY' ? findTextWithColon(text, from) : undefined;
-  if (prose) throw errorAt(prose.flaw, prose.from, prose.to);
   const space = text.search(/[\u00a0\u2007\u202f\u3000]/);
   const details =
     space < 0
       ? undefined
       : `Line ${text.slice(0, space).split('\n').length} has a special Unicode space; replace it with a normal one.`;
+  const slip =
+    explainSyntaxError(document, text, broken) ??
+    (broken.code === 'BLOCK_AS_IMPLICIT_KEY' ? findTextWithColon(text, from) : undefined) ??
+    (space < 0 ? explainIndentation(text, broken, (repaired) => isValid(repaired, schema)) : undefined);
+  if (slip) throw errorAt({ ...slip.flaw, details }, slip.from, slip.to);
   throw errorAt({ message: `invalid YAML: ${broken.message}`, details }, from);
+}
+
+/** Tests a repaired document. Its aliases have not been checked, so a document that has any does not count. */
+function isValid(document: Document, schema: z.ZodType): boolean {
+  let hasAlias = false;
+  visit(document, { Alias: () => void (hasAlias = true) });
+  return !hasAlias && document.errors.length === 0 && schema.safeParse(document.toJS()).success;
 }
 
 /** Returns a better error if YAML did not read a number or a boolean as its author meant it. */

@@ -91,7 +91,7 @@ describe('quorum-lab run reports the file, line and problem of an invalid scenar
       shipped.replace('title:', 'titel: x\ntitle:'),
       /bad\.yaml:4:1: unknown field "titel"/,
     ],
-    ['invalid YAML', 'a: [1\n', /bad\.yaml:1:5: invalid YAML/],
+    ['invalid YAML', 'a: [1\n', /bad\.yaml:1:4: this \[ is not closed/],
   ];
   it.each(scenarios)('for %s', async (_what, text, sentence) => {
     await refuses(['run', write('bad.yaml', text), '--json'], sentence);

@@ -2,11 +2,12 @@
 import { isDeepStrictEqual } from 'node:util';
 import { parse } from 'yaml';
 import { z } from 'zod';
+import { DEFAULT_PROFILE } from '../../scenarios/profile.ts';
 import { readStoredScenario, type Scenario } from '../../scenarios/scenario.ts';
 import { FileError } from '../../scenarios/text-file.ts';
 
 const namesSchema = z.object({
-  cluster: z.object({ profile: z.string(), system: z.string().optional() }),
+  cluster: z.object({ profile: z.string().default(DEFAULT_PROFILE), system: z.string().optional() }),
   bug: z.string().optional(),
 });
 

@@ -28,8 +28,8 @@ export function prepareDraft(
   if (!canLightenLoad(scenario, model, change)) return { draft, assumptions };
   const lighten = <Owner extends Readonly<Record<string, unknown>>>(owner: Owner): Owner => {
     const { workload } = owner;
-    if (!isRecord(workload) || !workload['clients']) return owner;
-    const clients = Math.max(Number(workload['clients']), LIGHT_LOAD.clientsMin);
+    if (!isRecord(workload) || !(workload['clients'] ?? workload['perSecond'])) return owner;
+    const clients = workload['clients'] && Math.max(Number(workload['clients']), LIGHT_LOAD.clientsMin);
     return { ...owner, workload: { ...workload, clients, perSecond: LIGHT_LOAD.perSecond } };
   };
   return {

@@ -67,7 +67,7 @@ export async function listRecordedScenarios(
     const timeoutNs = suitsAnyTimeout ? Infinity : recorded.electionTimeoutMs.max * 1e6;
     const excerpt = excerptRun({ events, faults, outages, durationNs: info.durationNs }, range, timeoutNs);
     const own = readDraft(info.scenario ?? '');
-    const stored = scenarioSchema.safeParse(own).success ? own : undefined;
+    const stored = scenarioSchema.safeParse(own).success ? addEnd(own, info.durationNs) : undefined;
     const complete = (draft: ScenarioDraft): ScenarioDraft => ({
       ...draft,
       title: info.title,
@@ -109,6 +109,12 @@ export async function listRecordedScenarios(
       cause: error,
     });
   }
+}
+
+/** An implied end depends on the election timeout, but runs with different timeouts must be comparable. */
+function addEnd(draft: ScenarioDraft, durationNs: number): ScenarioDraft {
+  if (draft.steps.at(-1)?.['end'] !== undefined) return draft;
+  return { ...draft, steps: [...draft.steps, { at: `${Math.round(durationNs / 1e6)}ms`, end: 'run' }] };
 }
 
 /** With another seed or setting, a node may already have the role that a step gives it. */

@@ -41,7 +41,7 @@ export const fractionSchema = fractionInputSchema.transform((value, context) => 
   if (share >= 0 && share <= 1) return share;
   const lacksSign = typeof value === 'number' && value > 1 && value <= 100;
   reportFlaw(context, {
-    ...(lacksSign && { word: String(value) }),
+    ...(lacksSign && { word: String(value), suggestion: `${value}%` }),
     message: Number.isNaN(share)
       ? `"${value}" is not a valid fraction; use a value such as 10% or 0.1`
       : `${value} is out of range; ${lacksSign ? `for a percentage, write ${value}%` : 'it must be at least 0 and at most 100%'}`,

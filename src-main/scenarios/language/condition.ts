@@ -288,6 +288,21 @@ export const conditionSchema = conditionInputSchema.transform((sentence, context
   return z.NEVER;
 });
 
+/** Phrases that people write for a condition. The most similar example would often mean something else. */
+const PARAPHRASES: readonly (readonly [phrase: RegExp, condition: string])[] = [
+  [
+    /^(?:an? |the )?(?:(?:new|next|another) leader(?: is)?(?: elected)?|leader (?:is elected|changes?)|(?:new |re-?)?election|failover)$/,
+    'leader elected',
+  ],
+  [/^(?:one |the |there is a )?leader$/, 'a leader'],
+  [/^(?:all(?: nodes)? |everyone )?(?:is |are )?caught up$/, 'everybody is caught up'],
+  [/^(\S+) (?:catches|has caught) up$/, '$1 is caught up'],
+  [/^(\S+) becomes /, '$1 is '],
+  [/^([n$]\S+) steps down$/, '$1 is follower'],
+];
+
+const isNegated = (phrase: string): boolean => /\b(?:no|not|never)\b|n't\b/.test(phrase);
+
 /** Describes a phrase that `parse` rejects, with the word or else the example that was probably meant. */
 export function describeInvalidCondition(
   sentence: string,
@@ -295,13 +310,19 @@ export function describeInvalidCondition(
   parse: (sentence: string) => unknown,
 ): Flaw {
   const forms = PHRASE_RULES.flatMap(([form]) => [form, form.replaceAll('s?', '')]);
-  const typo = correctPhrase(
-    sentence,
-    listWords([...examples, ...forms]),
+  const paraphrase = PARAPHRASES.map(([phrase, condition]) => sentence.replace(phrase, condition)).find(
     (other) => parse(other) !== undefined,
   );
+  const typo =
+    paraphrase !== undefined
+      ? { word: sentence, suggestion: paraphrase }
+      : correctPhrase(sentence, listWords([...examples, ...forms]), (other) => parse(other) !== undefined);
   return {
-    ...describeUnknownWord('condition', sentence, examples),
+    ...describeUnknownWord(
+      'condition',
+      sentence,
+      examples.filter((one) => isNegated(one) === isNegated(sentence)),
+    ),
     ...typo,
     ...(typo.word !== undefined &&
       typo.word !== sentence && { message: `unknown word "${typo.word}" in a condition` }),

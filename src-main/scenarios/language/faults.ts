@@ -29,7 +29,8 @@ type NodeFaultParameters = WithoutNode<NodeFault>;
 
 export type PartitionShape =
   | { readonly groups: readonly (readonly NodeTarget[])[] }
-  | { readonly isolate: NodeTarget }
+  /** With `skipsIsolated`, a role such as `follower` selects a node that is not isolated yet. */
+  | { readonly isolate: NodeTarget; readonly skipsIsolated?: true }
   | { readonly halves: 'random' }
   | { readonly ring: 'majority' }
   | { readonly oneWay: { readonly from: NodeTarget; readonly to: NodeTarget } }
@@ -191,6 +192,10 @@ const bitRot = z
 /** The schema of each fault, keyed by its field name in a step. */
 export const FAULT_SCHEMAS = {
   partition: partitionForm,
+  isolate: faultTargetSchema.transform((isolate): UnresolvedFault => ({
+    kind: 'partition',
+    shape: { isolate, skipsIsolated: true },
+  })),
   delay: delayForm,
   loss: z
     .strictObject({ ...some, share: fractionSchema })

@@ -127,4 +127,7 @@ export const faultNameSchema = z
     /^[a-z][a-z0-9-]{0,30}$/,
     'a name may contain only lowercase letters, digits and hyphens, and must start with a letter, as in "cut"',
   )
-  .refine((name) => name !== 'all' && !/^[nf]\d+$/.test(name), 'this name is reserved');
+  .refine(
+    (name) => name !== 'all' && !/^[nf]\d+$/.test(name),
+    'this name is reserved; give a fault a name such as "as: cut", and end it with "heal: cut" or "heal: all"',
+  );

@@ -3,10 +3,9 @@ import { z } from 'zod';
 import { createRangeErrorOptions } from '../../text/limit-errors.ts';
 import type { AnyFault } from '../../trace/model/faults/effects.ts';
 import { MESSAGE_TYPES } from '../../trace/model/protocols/protocols.ts';
-import { workloadRequestSchema } from '../../trace/model/commands/workload.ts';
 import { durationSchema } from './durations.ts';
 import { optionsSchema } from '../options-schema.ts';
-import { durationRangeSchema, stepDelaySchema } from './amounts.ts';
+import { durationRangeSchema, stepDelaySchema, type StepDelay } from './amounts.ts';
 import { CLIENT_CALL_SCHEMAS, type ClientCallName } from './calls.ts';
 import { conditionSchema } from './condition.ts';
 import { expectationSchema } from './expectation.ts';
@@ -25,6 +24,7 @@ import {
 } from './names.ts';
 import { appliesToSystem, systemRestrictionSchema } from './system-id.ts';
 import { DEFAULT_NEMESIS_WEIGHTS, nemesisSchema } from './nemesis.ts';
+import { stepWorkloadSchema } from './workload.ts';
 
 const newNodeSchema = z.strictObject(
   {
@@ -56,7 +56,9 @@ const waitRecord = z
   .refine((fields) => countDefined(fields) === 1, {
     error: 'a step must wait for exactly one of leader, operations, caughtUp, compacted',
   });
-export type WaitStepSpec = z.infer<typeof waitRecord>;
+export type WaitStepSpec = z.infer<typeof waitRecord> & { readonly delay?: StepDelay };
+
+const waitDelay = stepDelaySchema.transform((delay): WaitStepSpec => ({ delay }));
 
 const releaseForm = z
   .strictObject({
@@ -117,7 +119,7 @@ const actions = {
   /** Delivers this many held messages, starting with the oldest in the cluster. */
   step: z.int(createRangeErrorOptions('a number of messages')).min(1).max(1_000).optional(),
   copyDisk: faultTargetSchema.optional(),
-  workload: workloadRequestSchema.optional(),
+  workload: stepWorkloadSchema.optional(),
   /** Changes these options on every node. Omitted options keep their values. */
   options: optionsSchema.optional(),
   ...optional(CLIENT_CALL_SCHEMAS),
@@ -135,7 +137,7 @@ const actions = {
   let: z
     .record(nodeAliasSchema, aliasTargetSchema, 'expected node aliases such as { $old: leader }')
     .optional(),
-  wait: z.union([conditionSchema, waitRecord]).optional(),
+  wait: z.union([conditionSchema, waitRecord, waitDelay]).optional(),
   nemesis: nemesisSchema.optional(),
   /**
    * Starts a stable phase: declares a set of nodes healthy, after which the cluster is expected to make
@@ -225,6 +227,8 @@ export interface RepeatBlock {
 }
 
 export interface ScenarioStep extends PlainStep {
+  /** Marks the `end` step of a file that has none. It first waits for the earlier steps to take effect. */
+  readonly isImplied?: true;
   readonly repeat?: RepeatBlock | undefined;
   readonly parallel?: readonly (readonly ScenarioStep[])[] | undefined;
 }
@@ -310,21 +314,21 @@ export const stepSchema: z.ZodType<ScenarioStep> = z
     error: 'a step must have exactly one action',
     // Otherwise a union of kinds of step would take any mapping for this kind.
     abort: true,
-    params: { details: `Available actions: ${ACTIONS.join(', ')}.` },
+    params: { details: `Available actions: ${ACTIONS.join(', ')}. Start each step with its own dash.` },
   })
   .refine((fields) => fields.transition === undefined || changesMembership(fields), {
     path: ['transition'],
     error: '"transition" applies only to a membership change (add, promote, demote, remove)',
   })
-  .refine(({ awaited, add, ...fields }) => awaited === undefined || (!add && changesMembership(fields)), {
+  .refine((fields) => fields.awaited === undefined || changesMembership(fields), {
     path: ['awaited'],
     error:
-      '"awaited" applies here only to a membership change that adds no node; for a client operation, put it inside the operation',
+      '"awaited" applies here only to a membership change; for a client operation, put it inside the operation',
   })
   .refine((fields) => fields.timesOut === undefined || canTimeOut(fields), {
     path: ['timesOut'],
     error:
-      '"timesOut" applies only to a membership change, leave, transfer or wait, without "refused" or "awaited"',
+      '"timesOut" applies only to a membership change, leave, transfer or wait for a condition, without "refused" or "awaited"',
   })
   .refine((fields) => fields.for === undefined || getStepFault(fields) !== undefined, {
     path: ['for'],
@@ -360,7 +364,12 @@ export function changesMembership(fields: { readonly [field: string]: unknown } 
 
 function canTimeOut(step: Partial<PlainStep>): boolean {
   const waits = changesMembership(step) || (step.leave ?? step.transfer ?? step.wait) !== undefined;
-  return waits && (step.refused ?? step.awaited) === undefined;
+  return waits && getWaitDelay(step) === undefined && (step.refused ?? step.awaited) === undefined;
+}
+
+/** Returns the duration of a step such as `wait: 2s`. */
+export function getWaitDelay({ wait }: Partial<PlainStep>): StepDelay | undefined {
+  return typeof wait === 'object' && 'delay' in wait ? wait.delay : undefined;
 }
 
 /** Returns the fault that the step injects and the name of its field, or undefined if it injects none. */

@@ -1,6 +1,6 @@
 /** Formats a step for use in messages to the user, in nearly the same syntax as the scenario file. */
 import { describeFault } from '../../trace/wording/describe-fault.ts';
-import { getStepFault, type ScenarioStep } from '../language/step.ts';
+import { getStepFault, getWaitDelay, type ScenarioStep } from '../language/step.ts';
 
 const SILENT = [
   'at',
@@ -24,6 +24,7 @@ export function describeStep(step: ScenarioStep): string {
     if (draft.kind === 'node') return `${field}: ${draft.node}`;
     return draft.kind === 'whole' ? describeFault(draft.fault) : field;
   }
+  if (getWaitDelay(step) !== undefined) return 'wait';
   return Object.entries(step)
     .filter(([name, value]) => value !== undefined && !SILENT.includes(name))
     .map(([name, value]) => (BLOCKS.includes(name) ? name : formatStepField(name, value)))

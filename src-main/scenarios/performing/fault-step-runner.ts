@@ -30,6 +30,8 @@ export class FaultStepRunner {
   readonly #names: FaultNameRegistry;
   readonly #random: () => number;
   readonly #ask: ExecuteCommand;
+  /** The time at which each fault with a duration expires. */
+  readonly #expiryMs = new Map<FaultId, number>();
 
   constructor(
     cluster: ControllableCluster,
@@ -59,10 +61,18 @@ export class FaultStepRunner {
     if (injected.length < faults.length) this.#cluster.recordOperator({ kind: 'zero-fault' }, 'scenario');
     for (const fault of injected) {
       const { fault: id } = await this.#ask(commandOf(fault, forMs));
-      if (id !== undefined) ids.push(id);
+      if (id === undefined) continue;
+      ids.push(id);
+      if (forMs !== undefined) this.#expiryMs.set(id, this.#live.clock.nowMs() + forMs);
     }
     if (name !== undefined) this.#names.give(name, ids);
     return ids;
+  }
+
+  /** The time until the last active fault with a duration expires, or 0 if there is none. */
+  get remainingMs(): number {
+    const nowMs = this.#live.clock.nowMs();
+    return Math.max(nowMs, ...this.#cluster.faults.map(({ id }) => this.#expiryMs.get(id) ?? nowMs)) - nowMs;
   }
 
   /** Heals the named faults, or all faults if `names` includes `all`. */
@@ -175,7 +185,9 @@ export class FaultStepRunner {
       ];
     }
     if ('isolate' in shape) {
-      const alone = await this.#cast.resolve(shape.isolate);
+      const alone = await (shape.skipsIsolated
+        ? this.#cast.resolveConnected(shape.isolate, () => this.#isolated)
+        : this.#cast.resolve(shape.isolate));
       const rest = nodes.filter((node) => !alone.includes(node));
       return [formatIsolation(alone), listLinksBetweenGroups([...alone.map((node) => [node]), rest], nodes)];
     }
@@ -223,6 +235,16 @@ export class FaultStepRunner {
   /** Waits until each node reference (such as `leader`) can be resolved to a node. */
   async #settle(targets: readonly (string | undefined)[]): Promise<void> {
     for (const target of targets) if (target !== undefined) await this.#cast.resolve(target);
+  }
+
+  /** The nodes whose links to all other nodes are cut. */
+  get #isolated(): NodeId[] {
+    const cut = new Set(
+      this.#cluster.faults.flatMap(({ fault }) => (fault.type === 'partition' ? fault.links : [])),
+    );
+    if (cut.size === 0) return [];
+    const nodes = this.#present;
+    return nodes.filter((node) => listLinksBetween([node], nodes).every((link) => cut.has(link)));
   }
 
   get #present(): NodeId[] {

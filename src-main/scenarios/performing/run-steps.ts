@@ -11,6 +11,7 @@ import {
   leavesClusterRunning,
   flattenSteps,
   getClientCallName,
+  getWaitDelay,
   hasScriptedExerciseAttempt,
   type RepeatBlock,
   type ScenarioStep,
@@ -229,6 +230,7 @@ class StepSequencer {
     if (step.when !== undefined)
       await this.#actor.waitForCondition(step.when, since, step.within ?? this.#actor.timeoutMs);
     if (step.after !== undefined) await pause(this.#live.clock, this.#pickDelay(step.after), signal);
+    if (step.isImplied) await pause(this.#live.clock, this.#actor.finalPauseMs, signal);
   }
 
   /** Picks a random delay in milliseconds. A fixed delay does not advance the random number generator. */
@@ -251,7 +253,9 @@ class StepSequencer {
       for (const expectation of step.expect) await this.#expect(expectation, { step, number });
       return false;
     }
-    if (step.timesOut === true) await this.#expectTimeout(step, since);
+    const delay = getWaitDelay(step);
+    if (delay !== undefined) await pause(this.#live.clock, this.#pickDelay(delay), this.#play.signal);
+    else if (step.timesOut === true) await this.#expectTimeout(step, since);
     else await this.#attempt(step, since);
     this.#evaluated.add(step);
     return false;

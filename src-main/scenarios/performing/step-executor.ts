@@ -61,6 +61,9 @@ export const DEFAULT_STEP_TIMEOUT_MS = 60_000;
 /** The same for an expectation that has no time limit of its own. */
 const DEFAULT_EXPECTATION_TIMEOUT_MS = 10_000;
 
+/** The pause before an implied `end: run`, unless an election can take longer. */
+const FINAL_PAUSE_MS = 2_000;
+
 /** Step fields that send one command to each target node, paired with the command's kind. */
 const ON_ONE_NODE = [
   ['snapshot', 'snapshot'],
@@ -112,6 +115,11 @@ export class StepExecutor {
   /** The timeout of a step without `within`, and of the wait for the first leader. */
   get timeoutMs(): number {
     return allowForElection(DEFAULT_STEP_TIMEOUT_MS, this.#cluster.options);
+  }
+
+  /** How long the steps so far need to take effect: timed faults expire, and the cluster can then elect a leader. */
+  get finalPauseMs(): number {
+    return this.#faults.remainingMs + allowForElection(FINAL_PAUSE_MS, this.#cluster.options);
   }
 
   /** The ids of all named faults, keyed by name. */
@@ -239,8 +247,9 @@ export class StepExecutor {
   }
 
   /** Changes the workload. Omitted fields default to the scenario's top-level workload. */
-  setWorkload({ clients, ...changes }: NonNullable<ScenarioStep['workload']>): void {
+  setWorkload(changes: NonNullable<ScenarioStep['workload']>): void {
     const own = this.#play.scenario.workload;
+    const clients = Math.max(changes.clients, changes.impliesClients ? own.clients : 0);
     const { perSecond = own.perSecond, keys = own.keys } = changes;
     const { valueBytes = own.valueBytes, readRatio = own.readRatio, sendTo = own.sendTo } = changes;
     const rate = perSecond === undefined ? {} : { perSecond };

@@ -65,6 +65,22 @@ export class TargetResolver {
     return found;
   }
 
+  /** Like {@link resolve}, but a role selects none of the `isolated` nodes. `leader` waits for a successor. */
+  async resolveConnected(target: NodeTarget, isolated: () => readonly NodeId[]): Promise<NodeId[]> {
+    if (target !== 'leader' && target !== 'follower' && target !== 'random') return this.resolve(target);
+    const list = (): NodeId[] =>
+      (target === 'random' ? this.up : this.now(target === 'leader' ? target : 'followers')).filter(
+        (node) => !isolated().includes(node),
+      );
+    if (target === 'leader') await this.#live.until(() => list()[0], this.#leaderMsMax, this.#signal);
+    if (target === 'follower') await this.#find('leader');
+    const nodes = list();
+    const node = nodes[target === 'random' ? Math.floor(this.#random() * nodes.length) : 0];
+    if (node === undefined)
+      throw new RequestRejectedError('no-matching-node', `No connected node matches "${target}".`);
+    return [node];
+  }
+
   async resolveAll(targets: readonly NodeTarget[]): Promise<NodeId[]> {
     const found: NodeId[] = [];
     for (const target of targets) found.push(...(await this.resolve(target)));
@@ -102,11 +118,14 @@ export class TargetResolver {
     return target === 'follower' ? followers.slice(0, 1) : followers;
   }
 
+  get #leaderMsMax(): number {
+    return allowForElection(LEADER_MS_MAX, this.#cluster.options);
+  }
+
   async #find(target: NodeTarget): Promise<NodeId[]> {
     if (target !== 'leader' && target !== 'follower' && target !== 'followers') return this.now(target);
     const ending = this.#signal === undefined ? {} : { signal: this.#signal };
-    const msMax = allowForElection(LEADER_MS_MAX, this.#cluster.options);
-    const leader = await this.#operator.leader({ cause: '', msMax, ...ending });
+    const leader = await this.#operator.leader({ cause: '', msMax: this.#leaderMsMax, ...ending });
     return target === 'leader' ? [leader] : this.now(target);
   }
 }

@@ -1,10 +1,15 @@
 /** Finds the text that a validation error refers to. */
 import { isAlias, isMap, isNode, isScalar, isSeq, visit, type Document, type Node } from 'yaml';
-import type { FieldFlaw } from './flaw.ts';
+import type { FieldFlaw, Flaw } from './flaw.ts';
 
 export interface TextRange {
   readonly from: number;
   readonly to: number;
+}
+
+/** A flaw and the text that its suggestion replaces. */
+export interface LocatedFlaw extends TextRange {
+  readonly flaw: Flaw;
 }
 
 /** Returns the range of the wrong word, or else of the field, or else of its nearest existing parent. */

@@ -1,14 +1,9 @@
 /** Recognises prose whose punctuation YAML has read as syntax. */
 import { isMap, isScalar, type Document } from 'yaml';
-import type { Flaw } from './flaw.ts';
-import type { TextRange } from './locate-flaw.ts';
-
-interface UnquotedText extends TextRange {
-  readonly flaw: Flaw;
-}
+import type { LocatedFlaw } from './locate-flaw.ts';
 
 /** Finds a value such as `title: Part 1: leaders` in the line of `offset`. */
-export function findTextWithColon(text: string, offset: number): UnquotedText | undefined {
+export function findTextWithColon(text: string, offset: number): LocatedFlaw | undefined {
   const start = text.slice(0, offset).lastIndexOf('\n') + 1;
   const [line = ''] = text.slice(start).split('\n', 1);
   const [, field, value] = /^([ -]*\w+: +)([^\s"'{[].*)$/.exec(line.trimEnd()) ?? [];
@@ -23,7 +18,7 @@ export function findTextWithComma(
   document: Document,
   text: string,
   path: readonly PropertyKey[],
-): UnquotedText | undefined {
+): LocatedFlaw | undefined {
   const map = document.getIn(path.slice(0, -1), true);
   if (!isMap(map) || map.flow !== true) return undefined;
   const at = map.items.findIndex(({ key }) => isScalar(key) && key.value === path.at(-1));
@@ -38,7 +33,7 @@ export function findTextWithComma(
     : undefined;
 }
 
-function suggestQuotes(text: string, from: number, to: number, mark: string): UnquotedText {
+function suggestQuotes(text: string, from: number, to: number, mark: string): LocatedFlaw {
   return {
     from,
     to,

@@ -118,11 +118,11 @@ const FIELD_HEADING = ['field', 'default', 'meaning'];
 function scenarioFields(): string {
   const steps = [{ end: 'run' }];
   const head = { format: 'quorum-lab/scenario', version: 1, title: 'A scenario' };
-  const cluster = { nodes: 3, profile: 'raft-paper' };
+  const cluster = { nodes: 3 };
   const read = scenarioSchema.parse({ ...head, cluster, steps });
   return table(FIELD_HEADING, [
-    ...fieldRows(CLUSTER_FIELD_DOCS, { ...read.cluster, nodes: undefined, profile: undefined }, 'cluster.'),
-    ...fieldRows(WORKLOAD_FIELD_DOCS, read.workload, 'workload.'),
+    ...fieldRows(CLUSTER_FIELD_DOCS, { ...read.cluster, nodes: undefined }, 'cluster.'),
+    ...fieldRows(WORKLOAD_FIELD_DOCS, { ...read.workload, clients: undefined }, 'workload.'),
     ...fieldRows(SCENARIO_FIELD_DOCS, { ...read, title: undefined, steps: undefined }),
   ]);
 }

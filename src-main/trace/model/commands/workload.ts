@@ -6,9 +6,11 @@ import { createRangeErrorOptions } from '../../../text/limit-errors.ts';
 // violates the content security policy of the UI, where this module is also loaded.
 z.config({ jitless: true });
 
+export const CLIENTS_MAX = 256;
+
 export const WORKLOAD_FIELDS = {
   /** The number of clients. Each has at most one operation in flight. */
-  clients: z.number().int().min(0).max(256),
+  clients: z.number().int().min(0).max(CLIENTS_MAX),
   /**
    * The target rate across all clients. If absent, each client sends its next request as soon as it gets a
    * reply.

@@ -74,7 +74,7 @@ export const STEP_MODIFIER_DOCS: Readonly<Record<Qualifier, FieldDoc>> = {
   },
   awaited: {
     examples: ['awaited: false'],
-    says: 'for a membership change: sends the request to the leader once and does not wait for the reply. Removed nodes are not stopped',
+    says: 'for a membership change: sends the request to the leader once and does not wait for the reply. Added nodes are started, but removed nodes are not stopped',
   },
 };
 
@@ -107,8 +107,8 @@ export const STEP_DOCS: Readonly<
   },
   step: { examples: ['step: 3'], says: 'in step-by-step mode, delivers this many messages, oldest first' },
   workload: {
-    examples: ['workload: { clients: 20 }'],
-    says: 'changes the number of clients; the other fields are the same as in the top-level `workload`',
+    examples: ['workload: { clients: 20 }', 'workload: { perSecond: 100 }'],
+    says: 'changes the number of clients or their rate; the fields are the same as in the top-level `workload`',
   },
   options: {
     examples: ['options: { heartbeatMs: 50 }'],
@@ -159,8 +159,8 @@ export const STEP_DOCS: Readonly<
     says: 'names the node that matches now, such as the current leader, so that later steps can refer to that same node. `other` is a running node that has no alias yet. `healthy-node` is a running voter that no partition cuts off from the majority, and `healthy-follower` is one that does not lead',
   },
   wait: {
-    examples: ['wait: n2 is caught up', 'wait: { operations: 500 }'],
-    says: 'waits until the condition is true, or until this many operations are acknowledged',
+    examples: ['wait: 2s', 'wait: n2 is caught up', 'wait: { operations: 500 }'],
+    says: 'waits for this time (written like `after`), until the [condition](#conditions) is true, or until this many operations are acknowledged',
   },
   expect: {
     examples: ['expect: [{ leaderWithin: 2s }]'],
@@ -189,11 +189,15 @@ export const STEP_DOCS: Readonly<
   },
   point: null,
   answer: null,
-  end: { examples: ['end: run'], says: 'ends the run; must be the last step' },
+  end: {
+    examples: ['end: run'],
+    says: 'ends the run at once, without the [final pause](#the-end-of-a-run). It is optional, and must be the last step',
+  },
 };
 
 /** An example step for each fault. The manual's page on faults explains what they do. */
 export const FAULT_EXAMPLES: Readonly<Record<FaultFieldName, readonly string[]>> = {
+  isolate: ['isolate: leader'],
   partition: [
     'partition: { groups: [[n1, n2], [rest]] }',
     'partition: { isolate: leader }',

@@ -66,10 +66,10 @@ const scenarios: [what: string, text: string, sentence: RegExp][] = [
   ],
   [
     'a rate without clients',
-    shipped.replace('clients: 8', 'perSecond: 800'),
+    shipped.replace('clients: 8', 'perSecond: 800\n  clients: 0'),
     /bad\.yaml:\d+:14: perSecond requires at least one client, .* \(in workload\.perSecond/,
   ],
-  ['invalid YAML', 'a: [1\n', /bad\.yaml:1:5: invalid YAML/],
+  ['invalid YAML', 'a: [1\n', /bad\.yaml:1:4: this \[ is not closed/],
   ['an empty file', '', /bad\.yaml:1:1: the file is empty/],
   [
     'an alias without an anchor',
@@ -83,7 +83,11 @@ const scenarios: [what: string, text: string, sentence: RegExp][] = [
   ],
   ['a Markdown fence', `\n\`\`\`yaml\n${shipped}\`\`\`\n`, /bad\.yaml:2:1: this line of backticks/],
   ['a closing fence alone', 'a: 1\n```\n', /bad\.yaml:2:1: this line of backticks/],
-  ['invalid YAML after a fence inside a string', 'a: |\n  ```\nb: [1\n', /bad\.yaml:3:5: invalid YAML/],
+  [
+    'invalid YAML after a fence inside a string',
+    'a: |\n  ```\nb: [1\n',
+    /bad\.yaml:3:4: this \[ is not closed/,
+  ],
   [
     'too many repetitions',
     shipped.replace('kill: leader', 'repeat: { times: 10001, steps: [{ say: x }] }'),

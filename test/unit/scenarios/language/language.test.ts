@@ -162,10 +162,8 @@ describe('a membership change that is not awaited', () => {
     expect(() => parse(withSteps(...steps))).not.toThrow();
   });
 
-  it.each(['add: { node: n6 }, awaited: false', 'kill: n1, awaited: false'])('%s is rejected', (step) => {
-    expect(() => parse(withSteps(step))).toThrow(
-      '"awaited" applies here only to a membership change that adds no node',
-    );
+  it.each(['transfer: n2, awaited: false', 'kill: n1, awaited: false'])('%s is rejected', (step) => {
+    expect(() => parse(withSteps(step))).toThrow('"awaited" applies here only to a membership change');
   });
 });
 
