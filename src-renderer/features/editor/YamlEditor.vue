@@ -12,7 +12,7 @@ import {
 } from '@codemirror/commands';
 import { yaml } from '@codemirror/lang-yaml';
 import { EditorState, type Transaction } from '@codemirror/state';
-import { EditorView, highlightActiveLine, keymap } from '@codemirror/view';
+import { EditorView, highlightActiveLine, keymap, lineNumbers } from '@codemirror/view';
 import { onBeforeUnmount, onMounted, onUnmounted, useTemplateRef, watch } from 'vue';
 import { DOCUMENT_CHARS_MAX, MAX_API_CALL_BYTES, type DocumentKind } from '../../../src-main/api/index.ts';
 import { defineCommands } from '../../commands/registry.ts';
@@ -21,6 +21,7 @@ import { useAnnouncer } from '../../stores/announcer.ts';
 import type { CheckedText } from './live-status.ts';
 import { problemMark, setProblem } from './problem-mark.ts';
 import { findTextEdit, type TextEdit } from './text-edit.ts';
+import { yamlIndentation } from './yaml-indentation.ts';
 import { createCompletionSource, KEY_COMPLETION } from './completion/completion-source.ts';
 
 /** The text of a scenario, exercise or experiment, with its first error marked in place. */
@@ -44,7 +45,9 @@ const THEME = EditorView.theme({
   '.cm-scroller': { lineHeight: '1.5rem' },
   '.cm-content': { padding: '1rem 0 0.5rem' },
   // The continuation of a wrapped line is indented, so that it does not look like a new field.
-  '.cm-line': { padding: '0 1rem 0 4.5rem', textIndent: '-3rem' },
+  '.cm-line': { padding: '0 1rem 0 3.5rem', textIndent: '-3rem' },
+  '.cm-gutters': { background: 'transparent', border: 'none', color: 'var(--t3)' },
+  '.cm-lineNumbers .cm-gutterElement': { minWidth: '2.5rem', padding: '0 0.5rem' },
   '.cm-activeLine': { background: 'transparent' },
   '&.cm-focused .cm-activeLine': { background: 'var(--s2)', boxShadow: 'inset 2px 0 var(--focus)' },
 });
@@ -80,6 +83,8 @@ function createState(): EditorState {
         { key: 'Mod-/', run: toggleComment },
       ]),
       yaml(),
+      yamlIndentation,
+      lineNumbers(),
       autocompletion({
         override: [createCompletionSource(props.kind)],
         activateOnCompletion: ({ type }) => type === KEY_COMPLETION,

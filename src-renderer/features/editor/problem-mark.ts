@@ -47,10 +47,10 @@ class MessageWidget extends WidgetType {
 
   toDOM(view: EditorView): HTMLElement {
     const { message, suggestion, details } = this.problem;
-    const row = createElement('div', 'pr-3 pl-14 font-sans whitespace-normal text-fault', message);
+    const row = createElement('div', 'pr-3 pl-10 font-sans whitespace-normal text-fault', message);
     row.role = 'alert';
     if (suggestion !== undefined) {
-      const button = createElement('button', 'link', suggestion);
+      const button = createElement('button', 'link text-left', suggestion);
       button.addEventListener('click', () => applySuggestion(view));
       row.append(' Did you mean ', button, '?');
     } else if (details !== undefined) {

@@ -62,6 +62,11 @@ inAnyWindow('the editor', (open) => {
     await expect
       .poll(readFile, WAIT)
       .toContain('all }\n  - { after: 2s, wipedDisk: leader }\n  - wait: no leader\n');
+    await page.keyboard.type('\n- drop: 20%');
+    await see('Unknown step. Did you mean loss: { on: all, share: 20% }?');
+    await takeThemeScreenshots(window, 'editor-suggestion');
+    await click('loss: { on: all, share: 20% }');
+    await expect.poll(readFile, WAIT).toContain('no leader\n  - loss: { on: all, share: 20% }\n');
     while ((await text.innerText()).includes('wipedDisk')) await page.keyboard.press('Control+z');
 
     await page.keyboard.press('Control+a');

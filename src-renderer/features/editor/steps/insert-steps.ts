@@ -15,7 +15,7 @@ import type { DocumentKind } from '../../../../src-main/api/index.ts';
 import type { TextEdit } from '../text-edit.ts';
 
 /** The paths of the lists of steps. `#` stands for a position in a list. */
-const STEP_LIST = /(^|\.)(steps|parallel\.#)$|^(solution|further|offers\.[^.]+\.do)$/;
+const STEP_LIST = /(^|\.)(steps|parallel\.#)$/;
 const INDENT = 2;
 
 /**
@@ -39,11 +39,11 @@ export function insertSteps(
     );
     return insertIntoList(text, atCaret, last < 0 ? Infinity : last + 1, steps);
   }
-  const path = chooseMainList(kind, document, caret);
+  const path =
+    kind === 'experiment' ? [document.hasIn(['with', 'steps']) ? 'with' : 'scenario', 'steps'] : ['steps'];
   const list = document.getIn(path, true);
   if (isSeq(list)) return insertIntoList(text, list, Infinity, steps);
-  const all = kind === 'exercise' ? steps : [...steps, '{ end: run }'];
-  return createList(text, document.contents, path, all);
+  return createList(text, document.contents, path, steps);
 }
 
 /** Returns the innermost list of steps at the caret. A block list includes the line of its key. */
@@ -64,14 +64,6 @@ function findListAtCaret(document: Document, text: string, caret: number): YAMLS
     },
   });
   return found;
-}
-
-function chooseMainList(kind: DocumentKind, document: Document, caret: number): string[] {
-  if (kind === 'scenario') return ['steps'];
-  if (kind === 'experiment') return [document.hasIn(['with', 'steps']) ? 'with' : 'scenario', 'steps'];
-  const fields = isMap(document.contents) ? document.contents.items : [];
-  const field = String(fields.findLast(({ key }) => getStart(key) <= caret)?.key);
-  return field === 'setup' ? ['setup', 'steps'] : [field === 'further' ? field : 'solution'];
 }
 
 function insertIntoList(text: string, list: YAMLSeq, wanted: number, steps: readonly string[]): TextEdit {

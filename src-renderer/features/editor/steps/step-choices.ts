@@ -46,11 +46,7 @@ export const STEP_GROUPS: readonly StepGroup[] = [
       choice('For a leader', 'Continues as soon as the cluster has a leader.', 'wait: a leader'),
       choice('For an election', 'Continues when a new leader has been elected.', 'wait: leader elected'),
       choice('For the followers', 'Continues when every node has caught up.', 'wait: everybody is caught up'),
-      choice(
-        'For some time',
-        'Lets the cluster run, and then shows a caption.',
-        'after: 5s, say: Some time later',
-      ),
+      choice('For some time', 'Lets the cluster run.', 'wait: 5s'),
     ],
   },
   {
