@@ -59,6 +59,7 @@ const PURPOSES: Partial<Record<ExerciseAction, string>> = {
 };
 
 interface SolutionStep {
+  readonly isolate?: unknown;
   readonly partition?: { readonly isolate?: unknown };
   readonly heal?: unknown;
   readonly parallel?: readonly (readonly SolutionStep[])[];
@@ -67,14 +68,18 @@ interface SolutionStep {
 /** True if the solution isolates a node. Any other partition, such as one cut link, needs the dialog. */
 function isSolvedByIsolating({ solution }: Exercise): boolean {
   const steps = solution as readonly SolutionStep[];
-  return steps.some(({ partition }) => partition?.isolate !== undefined);
+  return steps.some(({ isolate, partition }) => (isolate ?? partition?.isolate) !== undefined);
 }
 
 /** True if the solution heals a partition as it first isolates the node with this alias. Only the dialog does both. */
 function replacesPartition({ solution }: Exercise, alias: ExerciseCheckpoint['as']): boolean {
   const together = (solution as readonly SolutionStep[])
     .map((step) => step.parallel?.flat() ?? [step])
-    .find((steps) => alias !== undefined && steps.some(({ partition }) => partition?.isolate === alias));
+    .find(
+      (steps) =>
+        alias !== undefined &&
+        steps.some(({ isolate, partition }) => (isolate ?? partition?.isolate) === alias),
+    );
   return together?.some(({ heal }) => heal !== undefined) ?? false;
 }
 
