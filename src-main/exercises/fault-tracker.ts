@@ -35,7 +35,6 @@ export class FaultTracker {
   #started: readonly KeptFault[] = [];
   /** The faults of the objectives that the student must repeat, with node ids. */
   #abandoned: readonly KeptFault[] = [];
-  #hasSetback = false;
   /** The nodes at the start. A partition does not block the links of a node that is added later. */
   #initialNodes: readonly NodeState[] | undefined;
 
@@ -68,13 +67,11 @@ export class FaultTracker {
     if (this.#isKilledWhilePaused(lost))
       this.#abandoned = [...this.#abandoned, { ...this.#resolve(lost), state: 'down' }];
     this.#started = [];
-    this.#hasSetback = true;
     return { reason: this.#describeLoss(lost, repeatFrom), repeatFrom };
   }
 
   noteProgress(): void {
     this.#abandoned = [];
-    this.#hasSetback = false;
   }
 
   /** A needed fault that is not active. Nothing counts until it is. */
@@ -98,8 +95,7 @@ export class FaultTracker {
   /** The instruction that takes the place of the objective's own. It is empty while a node is starting. */
   get instruction(): string | undefined {
     const { missing } = this;
-    if (missing !== undefined)
-      return this.#hasSetback ? describeFaultChange(this.#resolve(missing), 'start') : '';
+    if (missing !== undefined) return describeFaultChange(this.#resolve(missing), 'start');
     const [objective, moment] = this.#getPosition();
     const { keeps } = this.#objectives[moment === 0 ? objective - 1 : objective] ?? {};
     const wanted = listKeptFaults(keeps).map((fault) => this.#resolve(fault));

@@ -1,7 +1,7 @@
 /**
- * `npm run campaign -- drafts [--runs N] [--first-seed N]`: drafts exercises from generated runs. Each draft must have
- * one objective per action, pass `exercise check` and five unrehearsed seeds, and count no wrong action. It must
- * also pass after random steps are added and removed, and let a student who ends a fault early continue.
+ * `npm run campaign -- drafts [--runs N] [--first-seed N] [--check-seeds N]`: drafts exercises from generated runs.
+ * Each draft must have one objective per action, pass `exercise check` and five unrehearsed seeds, and count no
+ * wrong action. It must also pass after random steps are added and removed, and let a student who heals early continue.
  */
 import { parseArgs } from 'node:util';
 import { formatDraft } from '../../src-main/exercises/draft/format-draft.ts';
@@ -10,9 +10,13 @@ import { judgeEditedDraft } from '../unit/exercises/draft/edited-drafts.ts';
 import { judgeGeneratedDraft } from '../unit/exercises/draft/generated-runs.ts';
 
 const { values } = parseArgs({
-  options: { runs: { type: 'string', default: '20' }, 'first-seed': { type: 'string', default: '1' } },
+  options: {
+    runs: { type: 'string', default: '20' },
+    'first-seed': { type: 'string', default: '1' },
+    'check-seeds': { type: 'string', default: '20' },
+  },
 });
-const seeds = listCheckSeeds();
+const seeds = listCheckSeeds(Number(values['check-seeds']));
 let passed = 0;
 for (let run = 0; run < Number(values.runs); run++) {
   const seed = Number(values['first-seed']) + run;
