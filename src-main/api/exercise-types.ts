@@ -6,6 +6,7 @@ import type {
   GradedQuestion,
   StepGuidance,
 } from '../exercises/model/graded.ts';
+import type { StepChanges } from '../exercises/model/step-changes.ts';
 import type { Understanding } from '../exercises/model/understanding.ts';
 import type { MethodParams } from './schemas.ts';
 
@@ -135,14 +136,7 @@ export interface ExerciseAttempt extends ExerciseSummary {
   sinceMs: number;
 }
 
-/** The steps that can be added to the end of an exercise, and whether its last step can be removed. */
-export interface StepChanges {
-  /** A step with a `placeholder` needs a client command, of which the placeholder is an example. */
-  addable: { id: string; label: string; placeholder?: string }[];
-  whyNotAdd: string | null;
-  whyNotRemove: string | null;
-}
-
+export type { StepChanges };
 export type StepChange = { add: string; command?: string | undefined } | { remove: true };
 
 /** The result of `quorum-lab exercise check`. `passed` is a phrase such as `solved in 20 of 20 runs`. */

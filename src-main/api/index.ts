@@ -21,6 +21,11 @@ export type * from '../trace/model/queries/rows.ts';
 export type * from '../trace/model/rounds/election-rounds.ts';
 export { getLeaderlessTimeMs } from '../trace/model/elections/leaderless-periods.ts';
 export * from '../trace/model/state/state.ts';
+export {
+  CONSOLE_USAGE,
+  parseConsoleLine,
+  type ConsoleCommand,
+} from '../trace/model/commands/console-line.ts';
 export { parseRecordedCommand } from '../trace/model/commands/parse-recorded-command.ts';
 export { columnsToRows } from '../trace/model/queries/columns.ts';
 export { escapeMarkup } from '../text/escape-markup.ts';

@@ -11,7 +11,7 @@ import {
 import type { Exercise } from './exercise-fields.ts';
 import { getButtonSteps } from './exercise-scenario.ts';
 import { describeTargets } from './instructions.ts';
-import { listLastingFaults, type KeptFault } from './kept-faults.ts';
+import { listLastingFaults, type KeptFault } from './faults/kept-faults.ts';
 import { describeExerciseCondition } from './reasons.ts';
 
 type Steps = Pick<Exercise, 'objectives' | 'offers'>;
@@ -53,6 +53,13 @@ export function describeCompletion(exercise: Steps, index: number): string {
   const names = nameAliases(exercise, index);
   const clauses = moments.flatMap((moment, at) => {
     const { while: guard } = moment;
+    if (
+      moment.when?.kind === 'any-leader' &&
+      moment.for &&
+      guard?.kind === 'few-elections' &&
+      guard.atMost === 0
+    )
+      return `the leader stays the same for ${moment.for / 1000} s`;
     const next = moments[at + 1];
     const isGuarded =
       guard !== undefined && guard.sentence !== next?.while?.sentence && !confirms(guard, moments[0]);

@@ -7,7 +7,7 @@ import { GROUPS_NEED_SIMULATION } from '../scenarios/language/groups.ts';
 import { FileError, readText } from '../scenarios/text-file.ts';
 import { readYaml } from '../scenarios/yaml-file.ts';
 import { getResourceFolder } from '../runtime/resources.ts';
-import { findKeptFaultFlaws } from './kept-faults.ts';
+import { findKeptFaultFlaws } from './faults/kept-faults.ts';
 import { findQuestionFlaws } from './question-flaws.ts';
 import { getSystem } from '../systems/systems.ts';
 import { getExerciseSystem } from './exercise-scenario.ts';

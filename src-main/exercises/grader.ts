@@ -16,7 +16,7 @@ import { AttemptState } from './attempt.ts';
 import { ClientProgress } from './client-progress.ts';
 import { describeWrongPick, FirstRuleBreakingEventFinder } from './faulty-event.ts';
 import type { Exercise } from './exercise-fields.ts';
-import { FaultTracker } from './fault-tracker.ts';
+import { FaultTracker } from './faults/fault-tracker.ts';
 import { HelpUsageTracker } from './help.ts';
 import {
   EXERCISE_PANEL_ACTIONS,

@@ -12,7 +12,7 @@ import {
   type ExercisePanelAction,
 } from './checkpoints.ts';
 import type { Exercise } from './exercise-fields.ts';
-import type { KeptFault } from './kept-faults.ts';
+import type { KeptFault } from './faults/kept-faults.ts';
 
 /** The label of the control for each action. */
 export const ACTION_LABELS: Readonly<Record<ExerciseAction, string>> = {

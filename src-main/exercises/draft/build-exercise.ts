@@ -2,7 +2,7 @@
 import { formatList } from '../../text/words.ts';
 import { EXERCISE_ACTIONS, type ExerciseAction } from '../checkpoints.ts';
 import { describeSides, describeTargets } from '../instructions.ts';
-import { includesFault, listKeptFaults, type KeptFault } from '../kept-faults.ts';
+import { includesFault, listKeptFaults, type KeptFault } from '../faults/kept-faults.ts';
 import {
   getObjectiveId,
   type Draft,

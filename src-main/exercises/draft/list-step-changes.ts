@@ -1,10 +1,10 @@
 /** Lists the steps that can follow the last step of a drafted exercise. It simulates nothing. */
-import type { StepChanges } from '../../api/exercise-types.ts';
 import { majoritySize } from '../../consensus/members.ts';
 import { nameAliases } from '../describe-completion.ts';
 import { OBJECTIVES_MAX, type ExerciseFields } from '../exercise-fields.ts';
 import { getExerciseProtocol } from '../exercise-scenario.ts';
 import { isLeaderlessProtocol } from '../../trace/model/protocols/protocols.ts';
+import type { StepChanges } from '../model/step-changes.ts';
 import type { Draft, DraftActionKind, DraftObjective, Role } from './draft.ts';
 import { findKeptFaults } from './find-kept-faults.ts';
 import { readDraft } from './read-draft.ts';
@@ -68,7 +68,7 @@ export function listNextSteps(exercise: ExerciseFields, draft: Draft): NextStep[
     ...paused.map((name) => onKnown('resume', 'Resume', name)),
     ...(isHalted && cutOff.length > 0 ? [plain('reconnect', 'Heal the partition')] : []),
     ...(healthy < voters ? [plain('heal', 'Heal all faults')] : []),
-    // Isolate cuts off exactly one node only if the other nodes are a majority.
+    // Isolate must leave a side of at least two nodes, or it would cut off both sides.
     ...FAULT_VERBS.filter(([kind]) => kind !== 'partition' || (voters > 2 && healthy > 1)).flatMap(
       ([kind, verb]) => roles.slice(0, Math.max(0, healthy)).map((role) => onRole(kind, verb, role)),
     ),

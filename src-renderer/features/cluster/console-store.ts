@@ -6,8 +6,7 @@ import { useClusterControlStore } from '../../stores/control.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
 import { formatCount, formatError } from '../../../src-main/explain/wording/format.ts';
-import { parseConsoleLine, CONSOLE_USAGE } from '../../../src-main/trace/model/commands/console-line.ts';
-import type { ConsoleCommand } from '../../../src-main/trace/model/commands/console-line.ts';
+import { parseConsoleLine, CONSOLE_USAGE, type ConsoleCommand } from '../../../src-main/api/index.ts';
 
 interface ConsoleLine {
   number: number;

@@ -1,14 +1,14 @@
 /** Tracks the faults that the current objective needs, and decides where a student continues after ending one early. */
-import { majoritySize } from '../consensus/members.ts';
-import type { NodeId } from '../consensus/replica.ts';
-import { listBlockedLinks } from '../scenarios/performing/healthy-nodes.ts';
-import { formatList } from '../text/words.ts';
-import type { TraceEvent } from '../trace/model/events.ts';
-import { isNodeDown, type NodeState } from '../trace/model/state/state.ts';
-import type { AttemptState } from './attempt.ts';
-import { getActionName } from './checkpoints.ts';
-import type { Exercise } from './exercise-fields.ts';
-import { describeFaultChange } from './instructions.ts';
+import { majoritySize } from '../../consensus/members.ts';
+import type { NodeId } from '../../consensus/replica.ts';
+import { listBlockedLinks } from '../../scenarios/performing/healthy-nodes.ts';
+import { formatList } from '../../text/words.ts';
+import type { TraceEvent } from '../../trace/model/events.ts';
+import { isNodeDown, type NodeState } from '../../trace/model/state/state.ts';
+import type { AttemptState } from '../attempt.ts';
+import { getActionName } from '../checkpoints.ts';
+import type { Exercise } from '../exercise-fields.ts';
+import { describeFaultChange } from '../instructions.ts';
 import { includesFault, listKeptFaults, listLastingFaults, type KeptFault } from './kept-faults.ts';
 
 /** The indexes of the current objective and of its next checkpoint. */

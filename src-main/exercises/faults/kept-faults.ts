@@ -1,7 +1,7 @@
 /** The faults that an objective `keeps`: they must stay active from its action until the next objective's action. */
-import { describeUnknownWord, type FieldFlaw } from '../scenarios/problems/flaw.ts';
-import type { KeptFaults } from './checkpoints.ts';
-import type { ExerciseFields } from './exercise-fields.ts';
+import { describeUnknownWord, type FieldFlaw } from '../../scenarios/problems/flaw.ts';
+import type { KeptFaults } from '../checkpoints.ts';
+import type { ExerciseFields } from '../exercise-fields.ts';
 
 export interface KeptFault {
   readonly state: 'down' | 'paused' | 'cut off';
