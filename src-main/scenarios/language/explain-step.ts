@@ -16,6 +16,8 @@ const NEEDS_COLON = 'a step needs a colon, a space and a value after its action'
 
 /** Returns undefined if the flaw is not in a step, or already says more than a rewritten step would. */
 export function explainStep(document: Document, text: string, flaw: FieldFlaw): LocatedFlaw | undefined {
+  // The steps of a tour are captions, not actions.
+  if (document.get('format') === 'quorum-lab/tour') return undefined;
   const { path } = flaw;
   const depth = path.findLastIndex((_, at) => STEP_PATH.test(path.slice(0, at + 1).join('.'))) + 1;
   const step = depth === 0 ? undefined : document.getIn(path.slice(0, depth), true);
@@ -89,7 +91,8 @@ function adviseOnField(name: string, written: unknown, step: YAMLMap): Flaw | un
 
 function suggestForUnknownField(name: string, written: unknown): SuggestedAction | undefined {
   const action = suggestAction(name, written);
-  if (action !== undefined) return action;
+  // A valid action is an unknown field only in another kind of step, such as an exercise's `offer`.
+  if (action !== undefined) return action.field === name ? undefined : action;
   // The name may include the target, as in `killLeader: true`.
   const whole = suggestActionForPhrase(name);
   return whole?.dropsValue === false ? whole : undefined;
