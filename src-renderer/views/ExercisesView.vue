@@ -45,6 +45,9 @@ const nextLabel = computed(() => {
   if (!next.value || exercises.preparing === next.value.name) return 'Preparing…';
   return next.value.solved ? 'Answer the final question' : entryOf(next.value).verb;
 });
+const problems = computed(() =>
+  [exercises.error, course.error, course.course?.problem].flatMap((one) => one ?? []),
+);
 
 const field = useTemplateRef('field');
 function onChosen(): void {
@@ -57,7 +60,7 @@ function onChosen(): void {
 <template>
   <LearnPage>
     <template v-if="course.students.length > 0">
-      <ErrorMessage v-if="course.error" class="error-text mb-3" :text="course.error" />
+      <ErrorMessage v-for="problem in problems" :key="problem" class="error-text mb-3" :text="problem" />
       <GroupResults @add="field?.click()" />
     </template>
     <template v-else>
@@ -103,12 +106,7 @@ function onChosen(): void {
           </button>
         </section>
       </div>
-      <ErrorMessage
-        v-for="problem in [exercises.error, course.error, course.course?.problem].filter(Boolean)"
-        :key="problem ?? ''"
-        class="error-text mt-6"
-        :text="problem ?? ''"
-      />
+      <ErrorMessage v-for="problem in problems" :key="problem" class="error-text mt-6" :text="problem" />
       <p v-if="course.course === null && !course.error" role="status" class="mt-10 text-t2">Loading…</p>
       <WorkshopTools v-if="course.course" class="mt-11" @open="field?.click()">
         <h2 class="text-large font-semibold">

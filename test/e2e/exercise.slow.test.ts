@@ -102,7 +102,7 @@ inAnyWindow('an exercise', (open) => {
     await page.getByTestId('exercise-solved').waitFor({ timeout: WAIT_MS });
     await expect
       .poll(() => panel(page).textContent())
-      .toMatch(/You predicted: Immediately.*Wrong prediction\s*What happened: After a second/s);
+      .toMatch(/You predicted: Immediately.*Wrong prediction\s*Correct answer: After a second/s);
     await expectFewControls(page);
     await expectAccessible(page);
 
@@ -187,11 +187,9 @@ inAnyWindow('an exercise', (open) => {
     await press(page, 'The new value');
     await press(page, 'Read lamp');
     await expectText('Right prediction');
-    await takeThemeScreenshots(window, 'several-outcomes');
     await press(page, 'Final questions');
     await press(page, 'It survives');
     await expectText('A majority has stored it.');
-    await takeThemeScreenshots(window, 'first-final-question');
     await press(page, 'Next question');
     await expectText('2 of 2');
 
@@ -200,13 +198,11 @@ inAnyWindow('an exercise', (open) => {
     await press(page, 'Five nodes');
     await press(page, 'Finish and hand in');
     await page.getByText('You have finished this pack.').waitFor();
-    await takeThemeScreenshots(window, 'hand-in');
     const results = path.join(window.home, 'results.json');
     await saveDownload(window, () => press(page, 'Save results'), results);
     await giveFiles(page, { 'results.json': readFileSync(results, 'utf8') });
     await page.getByRole('row', { name: 'Three nodes correct 0 of 1' }).waitFor();
     await page.getByRole('row', { name: 'Guessed correctly 1 of 2' }).waitFor();
-    await takeThemeScreenshots(window, 'several-answers');
   });
 });
 
@@ -239,11 +235,13 @@ inEveryWindow('exercise packs and results', (open) => {
     await press(page, 'Move A test down');
     await page.keyboard.press('Enter');
     await expectAccessible(page);
-    await takeThemeScreenshots(window, 'make-a-pack');
     const pack = path.join(window.home, 'saved.yaml');
     await press(page, 'Save pack');
-    await page.getByRole('alert').getByText('“A test” did not pass its check.').waitFor({ timeout: 120_000 });
-    await takeThemeScreenshots(window, 'pack-check');
+    await page
+      .getByRole('alert')
+      .getByText('“A test” did not pass its check.')
+      .waitFor({ timeout: 2 * WAIT_MS });
+    await takeThemeScreenshots(window, 'make-a-pack');
     await saveDownload(window, () => press(page, 'Save anyway'), pack);
     expect(readCourse(pack).exercises.map(({ title }) => title)).toEqual([
       'See an election',

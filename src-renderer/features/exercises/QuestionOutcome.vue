@@ -13,17 +13,15 @@ const why = computed(() => [...new Set([chosen.value?.why, correct.value?.why])]
 
 <template>
   <div class="lesson-note" data-testid="exercise-guess">
+    <p class="text-body text-t2">{{ question.ask }}</p>
     <p class="mb-1 text-body text-t2">
-      {{ question.ask }}
       {{ question.isPrediction ? 'You predicted' : 'You answered' }}:
       <b class="font-semibold">{{ chosen?.say }}</b>
     </p>
     <VerdictLabel :is-right="question.right === true">
       {{ question.right ? 'Right' : 'Wrong' }} {{ question.isPrediction ? 'prediction' : 'at first' }}
     </VerdictLabel>
-    <p v-if="!question.right">
-      {{ question.isPrediction ? 'What happened' : 'Correct answer' }}: {{ correct?.say }}
-    </p>
+    <p v-if="!question.right">Correct answer: {{ correct?.say }}</p>
     <p v-if="why"><GlossaryText :text="why" /></p>
   </div>
 </template>

@@ -73,7 +73,7 @@ async function next(): Promise<void> {
     </div>
     <form v-if="isHandingIn" class="flex flex-wrap items-center gap-2" @submit.prevent="isSaving || handIn()">
       <p v-if="course.isHandInDue" class="w-full font-semibold">
-        You have finished this pack. Save your results, and give the file to your teacher.
+        You have finished this pack. Now hand in your results.
       </p>
       <span class="text-t2"
         >Seat <b class="mono text-t1" data-testid="seat">{{ course.course.seat }}</b></span

@@ -68,7 +68,11 @@ export const useCourseStore = defineStore('course', () => {
 
   /** Opens an exercise pack or a single exercise. `file` is the name used in error messages. */
   function open(file: string, text: string): Promise<boolean> {
-    return tried(async () => (course.value = await bridge.call('openCourse', { file, text })));
+    return tried(async () => {
+      course.value = await bridge.call('openCourse', { file, text });
+      if (students.value.length > 0)
+        announcer.announce(`Opened ${file}. Close Group results to see its exercises.`);
+    });
   }
 
   /**

@@ -7,6 +7,7 @@ import { useBridge } from '../../../stores/bridge.ts';
 import { useRunStore } from '../../../stores/run.ts';
 import { useCourseStore } from '../../exercises/course-store.ts';
 import { useExercisesStore } from '../../exercises/exercises-store.ts';
+import { passedTexts } from '../../exercises/pack-check.ts';
 import { useRunLibraryStore } from '../../runs/library-store.ts';
 import type { AutosavedDocument } from '../autosave.ts';
 import type { EditorMemory } from '../editor-memory.ts';
@@ -65,6 +66,9 @@ export function useExerciseEditor(
   const check = computed(() =>
     checker.latest.value?.key === words.value?.checkKey ? checker.latest.value : undefined,
   );
+  watch([lastValid, check], ([valid, found]) => {
+    if (valid && found?.result && 'passed' in found.result) passedTexts.add(valid.text);
+  });
   const isChecking = computed(() => check.value !== undefined && check.value.result === undefined);
 
   const resultsId = ref<string>();
