@@ -45,7 +45,7 @@ function addExerciseCommand(program: LabCommand): void {
     )
     .option(
       '--answer <choices>',
-      'answer the final question with these choices, numbered as in the file, such as 2,1 (default: the solution answers correctly)',
+      'answer the final questions with these choices, numbered as in the file, such as 2,1 (default: the solution answers correctly)',
     )
     .option('--engine <engine>', 'run on real processes (process) or in virtual time (simulation)', 'process')
     .option('--seed <n>', 'seed for all random choices')
