@@ -1,12 +1,16 @@
 import { defineStore } from 'pinia';
 import { ref, watch } from 'vue';
-import type { CommandResult, ClientReadMode } from '../../../src-main/api/index.ts';
-import { formatMilliseconds, stripWorkloadValuePadding } from '../../../src-main/api/index.ts';
+import type { CommandResult, ClientReadMode, ConsoleCommand } from '../../../src-main/api/index.ts';
+import {
+  CONSOLE_USAGE,
+  formatMilliseconds,
+  parseConsoleLine,
+  stripWorkloadValuePadding,
+} from '../../../src-main/api/index.ts';
 import { useClusterControlStore } from '../../stores/control.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
 import { formatCount, formatError } from '../../../src-main/explain/wording/format.ts';
-import { parseConsoleLine, CONSOLE_USAGE, type ConsoleCommand } from '../../../src-main/api/index.ts';
 
 interface ConsoleLine {
   number: number;
