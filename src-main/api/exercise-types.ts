@@ -147,6 +147,8 @@ export interface ExerciseOutline {
   /** For each step, the words that follow “Done when”. */
   completions: string[];
   stepChanges: StepChanges;
+  /** How a draft differed from the run that it was made from. */
+  draftNotes: string[];
   /** The hash that results refer to. */
   revision: string;
   /** False if a check starts real processes. */

@@ -24,6 +24,7 @@ const PROSE_FIELDS: ReadonlySet<unknown> = new Set([
   'explain',
   'text',
 ]);
+const NOTES_HEADING = 'How this draft differs from the run:';
 const NOTES_MAX = 30;
 /** The start of the comment above each objective. */
 export const ORIGIN_COMMENT = 'In the run: ';
@@ -53,13 +54,19 @@ export function formatDraft(draft: Draft): string {
   const { notes } = draft;
   if (notes.length > 0)
     document.commentBefore = toComment([
-      'How this draft differs from the run:',
+      NOTES_HEADING,
       ...notes.slice(0, NOTES_MAX).map((note) => `- ${note}`),
       ...(notes.length > NOTES_MAX
         ? [`- And ${notes.length - NOTES_MAX} more. The run's command history lists every action.`]
         : []),
     ]);
   return document.toString({ lineWidth: 0, flowCollectionPadding: true });
+}
+
+/** Returns the notes that {@link formatDraft} wrote at the top of a file. */
+export function readDraftNotes(text: string): string[] {
+  const [, rest = ''] = text.split(`# ${NOTES_HEADING}\n`);
+  return [...rest.matchAll(/# - (.*)\n/gy)].map(([, note = '']) => note);
 }
 
 /** A line can quote a trace, whose control characters must not end the comment. */

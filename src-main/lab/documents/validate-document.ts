@@ -2,6 +2,7 @@ import type { DocumentStatus } from '../../api/document-types.ts';
 import type { Exercise } from '../../exercises/exercise-fields.ts';
 import { parseExercise } from '../../exercises/exercise.ts';
 import { describeCompletion } from '../../exercises/describe-completion.ts';
+import { readDraftNotes } from '../../exercises/draft/format-draft.ts';
 import { listStepChanges } from '../../exercises/draft/list-step-changes.ts';
 import { hashRevision } from '../../exercises/user-exercises.ts';
 import { parseExperiment } from '../../experiments/trials/experiment.ts';
@@ -13,7 +14,7 @@ import type { DocumentKind } from '../../text/file-formats.ts';
 export function validateDocument(kind: DocumentKind, text: string): DocumentStatus {
   const file = `${kind}.yaml`;
   try {
-    if (kind === 'exercise') return describeExercise(parseExercise(file, text));
+    if (kind === 'exercise') return describeExercise(parseExercise(file, text), text);
     if (kind === 'experiment') return { problem: null, title: parseExperiment(file, text, null).title };
     const { title, engines } = parseScenario(file, text);
     return { problem: null, title, needsSimulation: !engines.includes('process') };
@@ -22,10 +23,11 @@ export function validateDocument(kind: DocumentKind, text: string): DocumentStat
   }
 }
 
-function describeExercise(exercise: Exercise): DocumentStatus {
+function describeExercise(exercise: Exercise, text: string): DocumentStatus {
   const outline = {
     completions: exercise.objectives.map((_, at) => describeCompletion(exercise, at)),
     stepChanges: listStepChanges(exercise),
+    draftNotes: readDraftNotes(text),
     revision: hashRevision(exercise),
     isSimulated: exercise.engines.includes('simulation'),
   };

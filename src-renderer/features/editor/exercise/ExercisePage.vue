@@ -137,6 +137,10 @@ onUnmounted(defineCommands(commands.map((command) => ({ ...command, when, group:
         <CommandButton command="editor.add-question">Add a question</CommandButton>
         <span v-if="isChangingSteps" class="text-t2">Simulating the changed steps…</span>
       </div>
+      <details v-if="outline?.draftNotes.length" class="mt-3 pl-8.5 text-body text-t2">
+        <summary class="w-fit cursor-pointer">The draft differs from your run</summary>
+        <p v-for="(note, at) in outline.draftNotes" :key="at" class="mt-1">{{ note }}</p>
+      </details>
       <PageBlock class="mt-4 -ml-3">
         <h3 class="text-title/7 font-bold">After solving it</h3>
         <InlineText :field="words.explain" class="w-full text-t2" />
