@@ -1,7 +1,7 @@
 /**
  * `npm run campaign -- drafts [--runs N] [--first-seed N] [--check-seeds N]`: drafts exercises from generated runs.
  * Each draft must have one objective per action, pass `exercise check` and five unrehearsed seeds, and count no
- * wrong action. It must also pass after random steps are added and removed, and let a student who heals early continue.
+ * wrong action. It must also pass after random edits on the exercise page, and let a student who heals early continue.
  */
 import { parseArgs } from 'node:util';
 import { formatDraft } from '../../src-main/exercises/draft/format-draft.ts';

@@ -223,7 +223,7 @@ inEveryWindow('exercise packs and results', (open) => {
     });
     await page.getByRole('heading', { name: 'An evening' }).waitFor();
     await expect.poll(() => page.getByRole('button', { name: /^Begin / }).count()).toBe(1);
-    await expect.poll(() => page.getByRole('button', { name: /^(Edit|View file)/ }).count()).toBe(0);
+    await expect.poll(() => page.getByRole('button', { name: /^(Edit|View) / }).count()).toBe(0);
     await press(page, 'Back to the built-in course');
     await page.getByRole('button', { name: 'Begin See an election' }).waitFor();
     await page.getByRole('button', { name: 'Edit A test' }).waitFor();

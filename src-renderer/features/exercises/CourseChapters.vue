@@ -47,10 +47,10 @@ function protocolsOf({ title, members }: (typeof chapters.value)[number]): strin
           v-if="hasTeacherTools && !course.isPackOpen"
           type="button"
           class="link relative shrink-0"
-          :aria-label="`View file of ${exercise.title}`"
+          :aria-label="`View ${exercise.title}`"
           @click="documents.open({ kind: 'exercise', name: exercise.name, isBuiltIn: true })"
         >
-          View file
+          View
         </button>
       </ExerciseRow>
     </ol>

@@ -67,7 +67,8 @@ export function useExerciseEditor(
     checker.latest.value?.key === words.value?.checkKey ? checker.latest.value : undefined,
   );
   watch([lastValid, check], ([valid, found]) => {
-    if (valid && found?.result && 'passed' in found.result) passedTexts.add(valid.text);
+    if (valid?.text === file.text.value && found?.result && 'passed' in found.result)
+      passedTexts.add(valid.text);
   });
   const isChecking = computed(() => check.value !== undefined && check.value.result === undefined);
 

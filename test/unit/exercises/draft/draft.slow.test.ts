@@ -3,7 +3,7 @@ import path from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { createExercise } from '../../../../src-main/cli/exercise-new.ts';
 import type { Draft } from '../../../../src-main/exercises/draft/draft.ts';
-import { formatDraft } from '../../../../src-main/exercises/draft/format-draft.ts';
+import { formatDraft, readDraftNotes } from '../../../../src-main/exercises/draft/format-draft.ts';
 import { rehearseDraft } from '../../../../src-main/exercises/draft/rehearse-draft.ts';
 import { parseExercise } from '../../../../src-main/exercises/exercise.ts';
 import { describeNextAction } from '../../../../src-main/exercises/instructions.ts';
@@ -152,7 +152,7 @@ describe('an exercise draft', () => {
         { repeat: { times: 6, steps: [{ pause: 'n3' }, { resume: 'n3' }] } },
       ]),
     );
-    expect(text.match(/# - Left out.*/g)).toEqual(
+    expect(readDraftNotes(text).filter((note) => note.startsWith('Left out'))).toEqual(
       [/disk/, /put/, /at most 10.*Pause n3/, /Resume n3/].map((part) => expect.stringMatching(part)),
     );
     expect(parseExercise('draft.yaml', text).objectives).toHaveLength(10);

@@ -12,6 +12,7 @@ import {
   reduceClusterState,
 } from '../../../../src-main/trace/model/state/reducer.ts';
 import { recordEvents } from '../exercise-fixtures.ts';
+import { editPageRandomly } from './random-page-edits.ts';
 
 /** Adds one of the offered steps, or removes the last step. Returns the same text if the simulation refuses the step. */
 export async function changeRandomStep(text: string, random: () => number): Promise<string> {
@@ -37,7 +38,8 @@ export async function judgeEditedDraft(
   const random = createSeededRandom(seed);
   let text = draft.replace(/^ {2}- (id|name): .*|^ {2}- \{.*/gm, '$& # mine');
   const comments = text.split('# mine').length;
-  for (let count = 0; count < changes; count++) text = await changeRandomStep(text, random);
+  for (let count = 0; count < changes; count++)
+    text = await changeRandomStep(editPageRandomly(text, random, 10), random);
   const exercise = parseExercise('draft.yaml', text);
   const problems = [
     ...(text.split('# mine').length === comments ? [] : ['A comment is lost.']),
