@@ -208,7 +208,8 @@ async function launchBrowser(options: LaunchOptions = {}): Promise<LabWindow> {
     pid: server.pid,
     electron: undefined,
     ...viewport,
-    screenshot: () => page.screenshot(),
+    // Playwright's own screenshot would restore the size that the page started with.
+    screenshot: async () => Buffer.from((await devtools.send('Page.captureScreenshot')).data, 'base64'),
     async close() {
       await browser.close();
       await inTime(server.stop(), 'quorum-lab serve', () => process.kill(server.pid, 'SIGKILL'));
