@@ -19,7 +19,8 @@ interface Solving {
   /** The steps of the bonus task, which follow once the exercise is solved. */
   readonly bonus?: readonly Press[];
 }
-type Press = string | RegExp | { readonly says: string };
+/** A `{ due }` item clicks an exercise's button once the lesson highlights it. */
+type Press = string | RegExp | { readonly says: string } | { readonly due: string };
 
 const EXERCISES: readonly Solving[] = [
   {
@@ -46,50 +47,34 @@ const EXERCISES: readonly Solving[] = [
     presses: [
       /^n1/,
       /^Isolate/,
-      { says: 'Click Write colour = blue' },
-      'Write colour = blue',
-      { says: 'Click Read locally from n1' },
-      'Read locally from n1',
-      { says: 'Click Read through the log' },
-      'Read through the log',
+      { due: 'Write colour = blue' },
+      { due: 'Read locally from n1' },
+      { due: 'Read through the log' },
     ],
     bonus: [
-      { says: 'Click Read from n1 with ReadIndex' },
-      'Read from n1 with ReadIndex',
-      { says: 'Click Heal the partition' },
-      'Heal the partition',
-      { says: 'Click Read from n1 with ReadIndex' },
-      'Read from n1 with ReadIndex',
+      { due: 'Read from n1 with ReadIndex' },
+      { due: 'Heal the partition' },
+      { due: 'Read from n1 with ReadIndex' },
       { says: 'As a follower, it asks the new leader' },
     ],
   },
   {
     title: 'Duelling proposers',
     guess: 'They preempt each other again and again',
-    presses: [
-      'Write red at n1 and green at n2',
-      { says: 'Click Turn on random backoff' },
-      'Turn on random backoff',
-    ],
+    presses: ['Write red at n1 and green at n2', { due: 'Turn on random backoff' }],
   },
   {
     title: 'The disk that lies',
     guess: 'Yes',
     presses: [
       'Write lamp = on',
-      { says: 'Click Power off all nodes' },
-      'Power off all nodes, then restart them',
-      { says: 'Click Read lamp' },
-      'Read lamp',
+      { due: 'Power off all nodes, then restart them' },
+      { due: 'Read lamp' },
       { says: '→ on' },
-      { says: 'Click Make all three disks lie' },
-      'Make all three disks lie',
-      { says: 'Click Write lamp = off' },
-      'Write lamp = off',
-      { says: 'Click Power off all nodes' },
-      'Power off all nodes, then restart them',
-      { says: 'Click Read lamp' },
-      'Read lamp',
+      { due: 'Make all three disks lie' },
+      { due: 'Write lamp = off' },
+      { due: 'Power off all nodes, then restart them' },
+      { due: 'Read lamp' },
     ],
   },
   {
@@ -112,8 +97,7 @@ const EXERCISES: readonly Solving[] = [
     presses: [
       /^n2/,
       'Force a new cluster',
-      { says: 'Click Read balance' },
-      'Read balance',
+      { due: 'Read balance' },
       { says: 'No acknowledged write was lost' },
       /^Add a node/,
     ],
@@ -140,6 +124,8 @@ inWindow('browser', 'solving an exercise with the mouse', (open) => {
         for (const next of all) {
           if (typeof next === 'object' && 'says' in next)
             await panel.getByText(next.says).waitFor({ timeout: WAIT_MS });
+          else if (typeof next === 'object' && 'due' in next)
+            await panel.locator('.button-primary', { hasText: next.due }).click({ timeout: WAIT_MS });
           else await press(page, next);
         }
       };
