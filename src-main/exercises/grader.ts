@@ -460,7 +460,6 @@ export class Grader {
    */
   #next(place: EventLocation, overNs: Nanoseconds): void {
     this.#setback = '';
-    this.#faults.noteProgress();
     this.#at++;
     this.#begin({ ...place, atNs: overNs });
     if (this.#moment !== undefined) return;

@@ -33,7 +33,7 @@ export class FaultTracker {
   readonly #needsByObjective: readonly (readonly [Needs, Needs])[];
   /** The needed faults that have taken effect. An action is recorded before its fault starts. */
   #started: readonly KeptFault[] = [];
-  /** The faults of the objectives that the student must repeat, with node ids. */
+  /** The faults that are left from the objectives that the student must repeat, with node ids. */
   #abandoned: readonly KeptFault[] = [];
   /** The nodes at the start. A partition does not block the links of a node that is added later. */
   #initialNodes: readonly NodeState[] | undefined;
@@ -55,6 +55,7 @@ export class FaultTracker {
     this.#started = [...required, ...toEnd].filter(
       (fault) => includesFault(this.#started, fault) || this.#isActive(fault),
     );
+    this.#abandoned = this.#abandoned.filter((fault) => this.#isActive(fault));
     // Heal all ends the faults one by one, and no state in between may complete a step.
     const healsAll = event.kind === 'operator' && (event.command as { kind?: unknown }).kind === 'heal';
     const remains = (fault: KeptFault): boolean => !healsAll && this.#isActive(fault);
@@ -63,15 +64,9 @@ export class FaultTracker {
     );
     if (lost === undefined) return undefined;
     const repeatFrom = this.#findObjectiveToRepeat(remains);
-    this.#abandoned = [...this.#abandoned, ...this.#started.map((fault) => this.#resolve(fault))];
-    if (this.#isKilledWhilePaused(lost))
-      this.#abandoned = [...this.#abandoned, { ...this.#resolve(lost), state: 'down' }];
+    if (repeatFrom !== undefined) this.#abandon(repeatFrom);
     this.#started = [];
     return { reason: this.#describeLoss(lost, repeatFrom), repeatFrom };
-  }
-
-  noteProgress(): void {
-    this.#abandoned = [];
   }
 
   /** A needed fault that is not active. Nothing counts until it is. */
@@ -96,12 +91,16 @@ export class FaultTracker {
   get instruction(): string | undefined {
     const { missing } = this;
     if (missing !== undefined) return describeFaultChange(this.#resolve(missing), 'start');
-    const [objective, moment] = this.#getPosition();
-    const { keeps } = this.#objectives[moment === 0 ? objective - 1 : objective] ?? {};
-    const wanted = listKeptFaults(keeps).map((fault) => this.#resolve(fault));
+    const wanted = this.#listFaults(this.#lastActed);
     const extra = this.#abandoned.find((fault) => this.#isActive(fault) && !includesFault(wanted, fault));
     if (extra !== undefined) return `first ${describeFaultChange(extra, 'end')}`;
     return this.hasEnded === undefined || this.#hasFaultToEnd ? undefined : '';
+  }
+
+  /** The index of the latest objective whose action is done. */
+  get #lastActed(): number {
+    const [objective, moment] = this.#getPosition();
+    return moment === 0 ? objective - 1 : objective;
   }
 
   get #needs(): Needs {
@@ -138,15 +137,27 @@ export class FaultTracker {
    * student stays at the current objective and restores the fault on the same node.
    */
   #findObjectiveToRepeat(remains: (fault: KeptFault) => boolean): number | undefined {
-    const [current, moment] = this.#getPosition();
+    const [current] = this.#getPosition();
     const size = this.#initialNodes?.length ?? 0;
-    for (let at = moment === 0 ? current - 1 : current; at >= 0; at--) {
+    for (let at = this.#lastActed; at >= 0; at--) {
       if (UNREPEATABLE_ACTIONS.includes(this.#getAction(at))) return at === current ? undefined : current;
       const faults = listKeptFaults(this.#objectives[at - 1]?.keeps);
       const impaired = new Set(faults.flatMap(({ nodes }) => nodes));
       if (faults.every(remains) && size - impaired.size >= majoritySize(size)) return at;
     }
     return 0;
+  }
+
+  #abandon(repeatFrom: number): void {
+    const wanted = this.#listFaults(repeatFrom - 1);
+    const left = this.#listFaults(this.#lastActed)
+      .map((fault): KeptFault => (this.#isKilledWhilePaused(fault) ? { ...fault, state: 'down' } : fault))
+      .filter((fault) => !includesFault(wanted, fault));
+    this.#abandoned = [...this.#abandoned, ...left];
+  }
+
+  #listFaults(objective: number): KeptFault[] {
+    return listKeptFaults(this.#objectives[objective]?.keeps).map((fault) => this.#resolve(fault));
   }
 
   #describeLoss(fault: KeptFault, repeatFrom: number | undefined): string {

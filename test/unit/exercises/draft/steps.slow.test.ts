@@ -63,6 +63,15 @@ describe('a student who ends a fault', () => {
     expect((await play(text, ...faults, { kill: '$a' })).instruction).toMatch(/^first .*Restart/);
   });
 
+  it('too early is asked to end the faults of the later steps until they are gone', async () => {
+    const kill = { kill: 'follower' };
+    const start = [kill, { ...isolate, as: 'old' }];
+    const text = await draft(...start, isolate, { after: '0ms', heal: 'old' });
+    expect((await play(text, ...start, { restart: 'killed' }, kill)).instruction).toMatch(
+      /^first .*Reconnect/,
+    );
+  });
+
   it('that no step asked for is not accused', async () => {
     const detour = [
       { let: { $a: 'healthy-follower' } },
