@@ -72,7 +72,7 @@ export function dropRepeatedRuns<Item extends { readonly runId: string; readonly
 
 /**
  * Returns the title of each exercise, by id, in the order of the students' pack. Exercises that share a title
- * are told apart by their ids.
+ * are distinguished by their ids.
  */
 export function getExerciseTitles(rows: readonly StudentResultRow[]): Map<string, string> {
   const rank = ({ packPosition }: StudentResultRow): number => packPosition ?? Number.MAX_SAFE_INTEGER;
