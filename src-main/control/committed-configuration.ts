@@ -5,9 +5,10 @@ import type { ObservedClusterState } from './live-state.ts';
 
 export type MembershipTransition = Extract<OperatorInput, { kind: 'change-membership' }>['transition'];
 
-/** Returns the latest configuration that any node knows to be committed. */
+/** Returns the latest configuration that any node knows to be committed, unless its entry is before `fromIndex`. */
 export function findCommittedConfiguration(
   snapshot: Pick<ObservedClusterState, 'state'> | undefined,
+  fromIndex = -1,
 ): Configuration | undefined {
   let newest: { index: number; configuration: Configuration } | undefined;
   for (const { configuration: known } of snapshot?.state.nodes ?? []) {
@@ -19,7 +20,7 @@ export function findCommittedConfiguration(
     const index = known.index ?? -1;
     if (newest === undefined || index > newest.index) newest = { index, configuration: known.configuration };
   }
-  return newest?.configuration;
+  return newest !== undefined && newest.index >= fromIndex ? newest.configuration : undefined;
 }
 
 /** True if the configuration reflects all of the given changes. */

@@ -116,10 +116,12 @@ export class ClusterOperator {
     this.#assertSupported('change-membership');
     const deadline = this.#deadline(order);
     let asked = false;
+    // A change can undo an earlier one, so an older configuration on a lagging node may look like its result.
+    let fromIndex = -1;
     for (;;) {
       const leader = await this.#leader(deadline);
       const { latest } = this.#live;
-      const committed = findCommittedConfiguration(latest);
+      const committed = findCommittedConfiguration(latest, fromIndex);
       if (asked && committed !== undefined && includesMembershipChanges(committed, changes, transition))
         return committed;
       const inForce = this.#live.node(leader)?.configuration;
@@ -143,10 +145,12 @@ export class ClusterOperator {
         continue;
       }
       asked = true;
+      if (hasBehaviour(this.#cluster.simulationVersion, 'ignoresOldConfigurations'))
+        fromIndex = inForce.index ?? -1;
       const command = { kind: 'change-membership', changes, transition } as const;
       if (!(await this.#ask(leader, command, deadline))) continue;
       await this.#until(deadline, `the change on ${leader} is not committed`, (snapshot) => {
-        const now = findCommittedConfiguration(snapshot);
+        const now = findCommittedConfiguration(snapshot, fromIndex);
         if (now !== undefined && includesMembershipChanges(now, changes, transition)) return true;
         return findLeader(snapshot) === leader ? undefined : true;
       });

@@ -29,6 +29,8 @@ const FIRST_VERSIONS = {
   isolatesOnlyLeader: 3,
   /** In an idle cluster, a step whose wait is over continues at once, instead of at the next scheduled task. */
   continuesWhenIdle: 4,
+  /** A step that changes the membership is not finished by a configuration from before that step. */
+  ignoresOldConfigurations: 4,
 } as const satisfies Record<string, ScheduleVersion>;
 
 /** @param version Undefined for a cluster of real processes, which behaves like the current version. */
