@@ -273,9 +273,16 @@ function formatOutage(
     return `${subject} ${isOngoing ? 'has been unable to' : 'could not'} commit writes for ${total}`;
   const losses = [...outages, ...unlisted].filter(({ kind }) => kind === 'leader-lost').length;
   if (losses === 0 && time.ns === 0) return formatUnledMembers(claims, unseen, info);
+  const leader = outages.every(hasKeptLeader) ? 'working leader' : 'leader';
   if (unseen === undefined && known !== undefined)
-    return `${subject} ${isOngoing ? 'has had' : 'had'} no leader for ${total}`;
+    return `${subject} ${isOngoing ? 'has had' : 'had'} no ${leader} for ${total}`;
   return `${subject} lost its leader${losses === 1 ? '' : losses === 2 ? ' twice' : ` ${losses} times`}`;
+}
+
+/** True if the leader lost its quorum, and got it back without an election. */
+function hasKeptLeader({ claims, toNs }: Incident): boolean {
+  const hasLostQuorum = selectClaims(claims, 'leader-lost')[0]?.how === 'lost-quorum';
+  return hasLostQuorum && toNs !== null && selectClaims(claims, 'leader-elected').length === 0;
 }
 
 /** Names the members that had no leader. The others, whose logs may be missing, could have had one. */

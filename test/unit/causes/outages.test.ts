@@ -327,3 +327,9 @@ describe('the measure unavailable', () => {
     expect(unavailable).toBeLessThanOrEqual(most);
   });
 });
+
+it('does not say that there was no leader if the leader only lacked a quorum', async () => {
+  const steps = [{ after: '1s', kill: 'follower' }, { kill: 'follower' }, { after: '1s', restart: 'killed' }];
+  const { summary } = await diagnoseScenario({ cluster: { nodes: 3 }, steps }, 1);
+  expect(summary.headline).toMatch(/^The Raft cluster had no working leader for 1\.\d+ s/);
+});
