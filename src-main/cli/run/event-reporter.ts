@@ -76,6 +76,10 @@ export class EventReporter {
       }
       case 'process-spawned':
         return this.#disturbedNodes.has(event.node) ? `${event.node} was restarted` : undefined;
+      case 'process-exited':
+        return event.reason === 'failed' && this.#disturbedNodes.has(event.node)
+          ? `${event.node} exited with an error`
+          : undefined;
       case 'process-resumed':
         return `${event.node} was resumed`;
       case 'operator': {

@@ -58,3 +58,8 @@ it('prints a fault that arrives during the shutdown, but no leader', async () =>
   await report([{ kill: 'leader' }], reporter);
   expect(lines).toEqual([expect.stringContaining('was killed')]);
 });
+
+it('reports a restart that fails', async () => {
+  await report([{ wipedDisk: 'n2' }, { restart: 'n2', refused: 'allowed' }]);
+  expect(lines.filter((line) => line.includes('n2')).at(-1)).toContain('n2 exited with an error');
+});
