@@ -129,5 +129,5 @@ export const faultNameSchema = z
   )
   .refine(
     (name) => name !== 'all' && !/^[nf]\d+$/.test(name),
-    'this name is reserved; give a fault a name such as "as: cut", and end it with "heal: cut" or "heal: all"',
+    'this name is reserved; give the fault a name such as "cut"',
   );

@@ -26,6 +26,8 @@ import { appliesToSystem, systemRestrictionSchema } from './system-id.ts';
 import { DEFAULT_NEMESIS_WEIGHTS, nemesisSchema } from './nemesis.ts';
 import { stepWorkloadSchema } from './workload.ts';
 
+const isolatedNodeSchema = z.string().regex(/^(n\d+|\$[a-z][a-z0-9-]*)$/, { abort: true });
+
 const newNodeSchema = z.strictObject(
   {
     node: nodeNameSchema.regex(/^n[1-9]$/, {
@@ -104,9 +106,9 @@ const actions = {
   ...optional(FAULT_SCHEMAS),
   resume: createProcessTargetSchema('paused').optional(),
   restart: createProcessTargetSchema('killed').optional(),
-  /** The names of the faults to heal, or `all`. */
+  /** The names of the faults to heal, a node that `isolate` has cut off, or `all`. */
   heal: z
-    .union([z.literal('all'), faultNameSchema, z.array(faultNameSchema).min(1).max(50)], {
+    .union([z.literal('all'), isolatedNodeSchema, faultNameSchema, z.array(faultNameSchema).min(1).max(50)], {
       error: 'expected all, or the names that earlier steps gave to faults (as: cut)',
     })
     .optional(),
@@ -365,6 +367,13 @@ export function changesMembership(fields: { readonly [field: string]: unknown } 
 function canTimeOut(step: Partial<PlainStep>): boolean {
   const waits = changesMembership(step) || (step.leave ?? step.transfer ?? step.wait) !== undefined;
   return waits && getWaitDelay(step) === undefined && (step.refused ?? step.awaited) === undefined;
+}
+
+/** Returns the name by which `heal` ends the step's fault. Without `as`, `isolate: n3` is named after its node. */
+export function getFaultName({ as, isolate }: Partial<PlainStep>): string | undefined {
+  const node =
+    isolate?.kind === 'partition' && 'isolate' in isolate.shape ? isolate.shape.isolate : undefined;
+  return as ?? isolatedNodeSchema.safeParse(node).data;
 }
 
 /** Returns the duration of a step such as `wait: 2s`. */

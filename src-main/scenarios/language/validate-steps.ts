@@ -18,6 +18,7 @@ import {
   getClientCallName,
   MEMBERSHIP_FIELDS,
   changesMembership,
+  getFaultName,
   getStepFault,
   type ScenarioStep,
 } from './step.ts';
@@ -108,7 +109,8 @@ class StepValidator {
       .map((name) => this.#unknown(name))
       .find(Boolean);
     if (unknown !== undefined) return { ...unknown, path: [...path, 'caption'] };
-    if (step.as !== undefined && getStepFault(step) !== undefined) this.#faults.add(step.as);
+    const faultName = getStepFault(step) && getFaultName(step);
+    if (faultName !== undefined) this.#faults.add(faultName);
     if (step.expect !== undefined) return this.#flawOfHere(step.expect, [...path, 'expect']);
     return this.#takeBlocks(step, path);
   }
@@ -190,6 +192,10 @@ class StepValidator {
 
   #unknownFault(name: string | undefined): Flaw | undefined {
     if (name === undefined || name === 'all' || this.#faults.has(name)) return undefined;
+    if (/^(n\d+$|\$)/.test(name))
+      return {
+        message: `"heal: ${name}" ends only an earlier "isolate: ${name}" without "as"; use the fault's name, "restart", "resume" or "heal: all"`,
+      };
     return {
       message: `no earlier step names a fault "${name}" (as: ${name})`,
       word: name,

@@ -18,6 +18,7 @@ import type { NemesisPlan } from '../language/nemesis.ts';
 import {
   getClientCallName,
   changesMembership,
+  getFaultName,
   getStepFault,
   type ScenarioStep,
   type WaitStepSpec,
@@ -196,7 +197,7 @@ export class StepExecutor {
   async act(step: ScenarioStep, since: WaitStartPosition): Promise<void> {
     const fault = getStepFault(step);
     if (fault !== undefined) {
-      const ids = await this.#faults.begin(fault.draft, step.for, step.as);
+      const ids = await this.#faults.begin(fault.draft, step.for, getFaultName(step));
       return this.#play.onFaults?.(step, ids);
     }
     const call = getClientCallName(step);

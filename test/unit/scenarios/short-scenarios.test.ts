@@ -105,3 +105,16 @@ it('ends a wait on time in an idle cluster, and replays an earlier version uncha
   const busy = 'wait: a leader, kill: leader, wait: leader elected, end: run';
   expect((await simulate(busy)).hash).toBe((await simulate(busy, '', { version: 3 })).hash);
 });
+
+it.each(['n3', '$old'])('heals only the isolation of %s by that name', async (node) => {
+  const { events } = await simulate(`let: { $old: n3 }, isolate: n2, isolate: ${node}, heal: ${node}`);
+  expect(events.flatMap((one) => (one.kind === 'fault-ended' ? one.fault : []))).toEqual(['f2']);
+  expect(() => read(`let: { $old: n3 }, kill: ${node}, heal: ${node}`)).toThrow('ends only an earlier');
+});
+
+it.each([
+  'kill: follower, kill: follower, { add: { node: n6, as: voter, start: false }, within: 1s, timesOut: true }',
+  'kill: follower, add: { node: n6 }, wait: 1s, kill: follower, kill: follower, kill: follower',
+])('does not finish a removal without a quorum after %s', async (before) => {
+  await simulate(`wait: 1s, ${before}, { remove: n6, within: 1s, timesOut: true }`);
+});
