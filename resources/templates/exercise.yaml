@@ -19,7 +19,6 @@ tools: [kill, restart]
 objectives:
   - id: kill-1
     text: Kill the leader, and wait for a new one.
-    hints: [Look for the node with the star.]
     moments:
       - { did: { kill: leader }, as: $leader1 }
       - { when: $leader1 is down }

@@ -137,7 +137,9 @@ export interface ExerciseAttempt extends ExerciseSummary {
 }
 
 export type { StepChanges };
-export type StepChange = { add: string; command?: string | undefined } | { remove: true };
+export type StepChange =
+  | { add: string; command?: string | undefined; replacesLast?: boolean | undefined }
+  | { remove: true };
 
 /** The result of `quorum-lab exercise check`. `passed` is a phrase such as `solved in 20 of 20 runs`. */
 export type ExerciseCheck = { passed: string } | { problems: string[] };

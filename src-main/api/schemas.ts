@@ -202,7 +202,11 @@ const methodSchemas = {
   draftExercise: z.union([z.strictObject({ runId }), workshopFile.pick({ text: true })]),
   changeExerciseSteps: workshopFile.pick({ text: true }).extend({
     change: z.union([
-      z.strictObject({ add: z.string().max(100), command: z.string().max(10_000).optional() }),
+      z.strictObject({
+        add: z.string().max(100),
+        command: z.string().max(10_000).optional(),
+        replacesLast: z.boolean().optional(),
+      }),
       z.strictObject({ remove: z.literal(true) }),
     ]),
   }),

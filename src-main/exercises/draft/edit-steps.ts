@@ -8,10 +8,10 @@ import { ORIGIN_COMMENT } from './format-draft.ts';
 
 type Built = ReturnType<typeof buildExercise>;
 
-/** `exercise` and `from` are read from `text`. `to` has one objective more or less than `from`. */
+/** `exercise` and `from` are read from `text`. `to` adds, replaces or removes the last objective. */
 export function editSteps(text: string, exercise: ExerciseFields, from: Draft, to: Draft): string {
   const [before, after] = [buildExercise(from), buildExercise(to)];
-  const at = Math.min(from.objectives.length, to.objectives.length);
+  const at = Math.max(from.objectives.length, to.objectives.length) - 1;
   const [removed, added] = [before.objectives[at], after.objectives[at]];
   const id = (removed ?? added)?.id ?? '';
   const ownTools = exercise.tools.filter(
@@ -34,7 +34,8 @@ export function editSteps(text: string, exercise: ExerciseFields, from: Draft, t
       .flatMap(({ keeps }, place) =>
         exercise.objectives[place]?.keeps ? [] : { path: ['objectives', place, 'keeps'], value: keeps },
       ),
-    { path: removed && hasOnlyThisOffer ? ['offers'] : ['offers', id], value: after.offers?.[id] },
+    ...(removed ? [{ path: hasOnlyThisOffer ? ['offers'] : ['offers', id], value: undefined }] : []),
+    ...(added ? [{ path: ['offers', added.id], value: after.offers?.[added.id] }] : []),
     { path: ['tools'], value: [...new Set([...ownTools, ...newTools])] },
     { path: ['solution'], value: after.solution },
     ...listDecoyEdits(exercise, before, after, removed?.id),
@@ -42,8 +43,8 @@ export function editSteps(text: string, exercise: ExerciseFields, from: Draft, t
     ...exercise.questions.flatMap((question, place) =>
       question.before === id
         ? [
-            { path: ['questions', place, 'final'], value: true },
-            { path: ['questions', place, 'before'], value: undefined },
+            { path: ['questions', place, 'final'], value: added ? undefined : true },
+            { path: ['questions', place, 'before'], value: added?.id },
           ]
         : [],
     ),
@@ -63,7 +64,7 @@ function listDecoyEdits(
     .map((decoy) => ({ ...decoy, unmet: decoy.unmet.filter((id) => id !== removedId) }))
     .filter((decoy) => {
       const isDrafted = DECOY_NAMES.includes(decoy.name) || isAmong(before.decoys ?? [], decoy);
-      if (isDrafted) return isAmong(after.decoys ?? [], decoy);
+      if (isDrafted) return decoy.unmet.length > 0 && isAmong(after.decoys ?? [], decoy);
       const steps = decoy.steps as readonly { offer?: string }[];
       return decoy.unmet.length > 0 && !steps.some(({ offer = '' }) => offer === removedId);
     });

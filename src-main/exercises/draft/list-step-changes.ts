@@ -21,19 +21,27 @@ const FAULT_VERBS = [
 
 export function listStepChanges(exercise: ExerciseFields): StepChanges {
   const draft = readDraft(exercise);
-  if (draft === undefined) return { addable: [], whyNotAdd: NOT_A_DRAFT, whyNotRemove: NOT_A_DRAFT };
+  if (draft === undefined)
+    return { addable: [], replacements: [], whyNotAdd: NOT_A_DRAFT, whyNotRemove: NOT_A_DRAFT };
   const isFull = draft.objectives.length >= OBJECTIVES_MAX;
+  const dependant = describeDependant(exercise);
+  const listAfter = (objectives: Draft['objectives']): StepChanges['addable'] =>
+    listNextSteps(exercise, { ...draft, objectives }).map(({ kind: _, sides: __, ...step }) => step);
   return {
-    addable: isFull ? [] : listNextSteps(exercise, draft).map(({ kind: _, sides: __, ...step }) => step),
+    addable: isFull ? [] : listAfter(draft.objectives),
+    replacements: dependant === null ? listAfter(draft.objectives.slice(0, -1)) : [],
     whyNotAdd: isFull ? `An exercise can have at most ${OBJECTIVES_MAX} steps.` : null,
-    whyNotRemove: explainUnremovable(exercise),
+    whyNotRemove: draft.objectives.length === 1 ? 'An exercise needs at least one step.' : dependant,
   };
 }
 
 export function listNextSteps(exercise: ExerciseFields, draft: Draft): NextStep[] {
   const { objectives, cluster } = draft;
   const { down = [], paused = [], cutOff = [] } = findKeptFaults(objectives) ?? {};
-  const names = nameAliases(exercise, objectives.length);
+  const names = nameAliases(
+    { objectives: exercise.objectives.slice(0, objectives.length) },
+    objectives.length,
+  );
   const count = (kind: DraftActionKind): number => objectives.filter((one) => one.kind === kind).length;
   const voters = cluster.nodes + count('promote') - count('remove');
   const healthy = voters - new Set([...down, ...paused, ...cutOff.flat()]).size;
@@ -78,9 +86,10 @@ export function listNextSteps(exercise: ExerciseFields, draft: Draft): NextStep[
   ];
 }
 
-function explainUnremovable({ objectives, offers, questions, never }: ExerciseFields): string | null {
+/** Says which other part of the file refers to the last step, if any does. */
+function describeDependant({ objectives, offers, questions, never }: ExerciseFields): string | null {
   const last = objectives.at(-1);
-  if (last === undefined || objectives.length === 1) return 'An exercise needs at least one step.';
+  if (last === undefined) return null;
   const earlier = objectives.slice(0, -1).flatMap(({ moments }) => moments.flatMap(({ as = [] }) => as));
   const own = [last.id, ...last.moments.flatMap(({ as = [] }) => as)].filter(
     (name) => !earlier.includes(name),

@@ -37,7 +37,7 @@ export function rehearseLastStep(planned: Draft): Promise<Draft> {
     const last = draft.objectives[at];
     if (last?.effects[moment - 1]?.words === undefined)
       throw new Error(
-        `“${last?.origin}” does not work in every attempt after step ${at}. Choose another step.`,
+        `“${last?.origin}” does not work in every attempt as step ${at + 1}. Choose another step.`,
       );
     return removeObstacle(draft, obstacle);
   });

@@ -1,4 +1,4 @@
-/** Adds a step to the end of a drafted exercise, or removes its last step. */
+/** Adds a step to the end of a drafted exercise, or replaces or removes its last step. */
 import type { StepChange } from '../../api/exercise-types.ts';
 import { buildSolution, getHoldSeconds } from '../../exercises/draft/build-exercise.ts';
 import { getObjectiveId, type Draft, type DraftObjective } from '../../exercises/draft/draft.ts';
@@ -27,13 +27,22 @@ export async function changeExerciseSteps(text: string, change: StepChange): Pro
   const exercise = parseExercise('exercise', text);
   const draft = readDraft(exercise);
   if (draft === undefined) throw new Error(NOT_A_DRAFT);
-  const reason = listStepChanges(exercise)['add' in change ? 'whyNotAdd' : 'whyNotRemove'];
-  if (reason !== null) throw new Error(reason);
-  const changed =
-    'add' in change
-      ? await addStep(exercise, draft, change.add, change.command)
-      : { ...draft, objectives: draft.objectives.slice(0, -1) };
-  return editSteps(text, exercise, draft, changed);
+  const { whyNotAdd, whyNotRemove, replacements } = listStepChanges(exercise);
+  const shorter = { ...draft, objectives: draft.objectives.slice(0, -1) };
+  if ('remove' in change) {
+    if (whyNotRemove !== null) throw new Error(whyNotRemove);
+    return editSteps(text, exercise, draft, shorter);
+  }
+  const { add, command, replacesLast = false } = change;
+  if (replacesLast && replacements.length === 0)
+    throw new Error('Another part of the file depends on the last step. Change it in the file first.');
+  if (!replacesLast && whyNotAdd !== null) throw new Error(whyNotAdd);
+  return editSteps(
+    text,
+    exercise,
+    draft,
+    await addStep(exercise, replacesLast ? shorter : draft, add, command),
+  );
 }
 
 async function addStep(exercise: Exercise, draft: Draft, choice: string, command = ''): Promise<Draft> {

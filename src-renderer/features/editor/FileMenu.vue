@@ -16,7 +16,6 @@ import { getCommandAvailability, runCommand } from '../../commands/registry.ts';
 defineProps<{ name: string }>();
 
 const LABELS = {
-  'editor.pack': 'Make a pack…',
   'editor.undo': 'Undo',
   'editor.redo': 'Redo',
   'editor.duplicate': 'Duplicate',

@@ -88,7 +88,7 @@ const upcoming = computed(() => {
   if (isSolved.value) return [];
   return [
     ...(isPredicting.value ? ['Next, find out on the real cluster.'] : []),
-    'Finally, read why it happened.',
+    'After that, read why it happened.',
   ];
 });
 /** True until the student has tried every final question. The next exercise is offered only after that. */

@@ -218,7 +218,7 @@ async function save(): Promise<void> {
           Offer the solution
           <select v-model="showAfterMinutes" class="field">
             <option v-for="delay in delays" :key="delay" :value="delay">
-              {{ delay === 0 ? 'from the start' : `after ${delay} min` }}
+              {{ delay === 0 ? 'after the hints' : `after the hints and ${delay} min` }}
             </option>
           </select>
         </label>

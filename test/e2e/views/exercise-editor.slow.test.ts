@@ -35,6 +35,10 @@ inAnyWindow('the exercise page', (open) => {
     await expectFile({ title: 'Two leaders: who wins?' });
     const comments = readText().match(/^ *#.*/gm);
 
+    await field('Step 1').click();
+    await click('Replace step 1');
+    await page.getByRole('menuitem', { name: 'Kill a follower' }).click();
+    await see(/Done when a .*follower is killed/, SIMULATION);
     await click('Add a step');
     await takeThemeScreenshots(window, 'exercise-add-step');
     await page.getByRole('menuitem', { name: /^Restart/ }).click();
@@ -45,7 +49,7 @@ inAnyWindow('the exercise page', (open) => {
     await takeThemeScreenshots(window, 'exercise-new-question');
     await page.keyboard.type('How many <b>stars</b>? #1\n1\n2');
     await page.getByRole('radio', { name: 'Choice 2 of question 1 is correct' }).check();
-    await page.getByLabel('When question 1 is asked').selectOption('Asked before step 2');
+    await page.getByLabel('When question 1 is asked').selectOption('Asked before step 2 is shown');
     await click('Add a question');
     await page.keyboard.type('Is the lamp on, or off?\nOff\nOn');
     await field('Step 2').click();
@@ -91,8 +95,7 @@ inAnyWindow('the exercise page', (open) => {
 
     await click('Try as a student');
     await click('Back to the editor');
-    await click('More actions for this file');
-    await page.getByRole('menuitem', { name: 'Make a pack…' }).click();
+    await click('Make a pack…');
     await page.getByRole('checkbox', { name: 'Two leaders', checked: true }).waitFor(WAIT);
   });
 });

@@ -1,4 +1,5 @@
 <script setup lang="ts">
+import { ChevronDown } from '@lucide/vue';
 import { computed, nextTick, onUnmounted, ref, useTemplateRef } from 'vue';
 import { editYaml, type YamlEdit } from '../../../../src-main/api/edit-yaml.ts';
 import type { MethodParams } from '../../../../src-main/api/index.ts';
@@ -110,6 +111,9 @@ onUnmounted(defineCommands(commands.map((command) => ({ ...command, when, group:
           <InlineText :field="words.title" class="w-full" />
         </h2>
         <InlineText :field="words.summary" class="w-full text-t2" placeholder="What will the student do?" />
+        <p class="text-body/6 text-t2">
+          {{ words.setting }} {{ isReadOnly ? '' : 'Click any text of the exercise to change it.' }}
+        </p>
       </PageBlock>
       <template v-for="block in blocks" :key="block.key">
         <QuestionBlock v-if="'question' in block" :question="block.question" :words="words" />
@@ -119,12 +123,22 @@ onUnmounted(defineCommands(commands.map((command) => ({ ...command, when, group:
           :number="block.place + 1"
           :completion="outline?.completions[block.place]"
         >
-          <PageAction
-            v-if="block.step === words.steps.at(-1) && outline?.stepChanges.whyNotRemove === null && !problem"
-            :aria-label="`Remove step ${block.place + 1}`"
-            @click="changeSteps({ remove: true })"
-            >Remove</PageAction
-          >
+          <template v-if="block.step === words.steps.at(-1) && outline && !problem && !isReadOnly">
+            <NextStepMenu
+              v-if="outline.stepChanges.replacements.length > 0"
+              :choices="outline.stepChanges.replacements"
+              :obstacle="null"
+              @add="changeSteps({ ...$event, replacesLast: true })"
+            >
+              <PageAction :aria-label="`Replace step ${block.place + 1}`">Replace</PageAction>
+            </NextStepMenu>
+            <PageAction
+              v-if="outline.stepChanges.whyNotRemove === null"
+              :aria-label="`Remove step ${block.place + 1}`"
+              @click="changeSteps({ remove: true })"
+              >Remove</PageAction
+            >
+          </template>
         </StepBlock>
       </template>
       <div v-if="!isReadOnly" class="mt-2 flex flex-wrap items-center gap-3 pl-8.5 text-body">
@@ -133,7 +147,11 @@ onUnmounted(defineCommands(commands.map((command) => ({ ...command, when, group:
           :choices="outline?.stepChanges.addable ?? []"
           :obstacle="problem ?? outline?.stepChanges.whyNotAdd ?? null"
           @add="focusAddedField(() => changeSteps($event))"
-        />
+        >
+          <button type="button" class="button">
+            Add a step <ChevronDown class="size-3.5" aria-hidden="true" />
+          </button>
+        </NextStepMenu>
         <CommandButton command="editor.add-question">Add a question</CommandButton>
         <span v-if="isChangingSteps" class="text-t2">Simulating the changed steps…</span>
       </div>
@@ -156,6 +174,9 @@ onUnmounted(defineCommands(commands.map((command) => ({ ...command, when, group:
         <h3 class="text-title/7 font-bold">Hints for every step</h3>
         <HintList :hints="words.hints" />
       </PageBlock>
+      <CommandButton v-if="!isReadOnly" command="editor.pack" class="mt-4 text-body"
+        >Make a pack…</CommandButton
+      >
     </div>
   </section>
 </template>

@@ -1,5 +1,4 @@
 <script setup lang="ts">
-import { ChevronDown } from '@lucide/vue';
 import {
   DropdownMenuContent,
   DropdownMenuItem,
@@ -13,10 +12,10 @@ import ModalDialog from '../../../components/ModalDialog.vue';
 
 type Choice = StepChanges['addable'][number];
 
-/** The steps that can follow the last one. A client operation also asks for its command. */
+/** A menu of steps, which the button in the slot opens. A client operation also asks for its command. */
 defineProps<{ choices: readonly Choice[]; obstacle: string | null }>();
 const emit = defineEmits<{ add: [change: { add: string; command?: string }] }>();
-const isOpen = defineModel<boolean>('open', { required: true });
+const isOpen = defineModel<boolean>('open', { default: false });
 const asked = shallowRef<Choice>();
 const command = ref('');
 
@@ -33,9 +32,7 @@ function submit({ id }: Choice): void {
 
 <template>
   <DropdownMenuRoot v-model:open="isOpen">
-    <DropdownMenuTrigger class="button">
-      Add a step <ChevronDown class="size-3.5" aria-hidden="true" />
-    </DropdownMenuTrigger>
+    <DropdownMenuTrigger as-child><slot /></DropdownMenuTrigger>
     <DropdownMenuPortal>
       <DropdownMenuContent
         class="menu max-h-(--reka-dropdown-menu-content-available-height) overflow-y-auto"
@@ -58,7 +55,7 @@ function submit({ id }: Choice): void {
   <ModalDialog
     v-if="asked"
     open
-    title="Add a step"
+    :title="asked.label"
     class="top-[20vh] w-[min(26rem,92vw)]"
     @close="asked = undefined"
   >
@@ -73,7 +70,7 @@ function submit({ id }: Choice): void {
       />
       <div class="flex justify-end gap-2">
         <button type="button" class="button" @click="asked = undefined">Cancel</button>
-        <button type="submit" class="button button-primary" :disabled="command === ''">Add</button>
+        <button type="submit" class="button button-primary" :disabled="command === ''">OK</button>
       </div>
     </form>
   </ModalDialog>

@@ -9,7 +9,7 @@ const page = usePageContext();
   <button
     v-if="!page.isReadOnly"
     type="button"
-    class="link invisible shrink-0 text-sm/6 font-normal group-focus-within:visible group-hover:visible"
+    class="link invisible shrink-0 text-sm/6 font-normal group-focus-within:visible group-hover:visible aria-expanded:visible"
   >
     <slot />
   </button>

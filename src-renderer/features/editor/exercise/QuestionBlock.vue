@@ -20,7 +20,10 @@ const hasFeedback = computed(
 const isEditable = computed(() => !page.isReadOnly && !props.question.isDecidedByRun);
 
 function describePlace(place: number): string {
-  return place === AT_END ? 'Asked at the end' : `Asked before step ${place + 1}`;
+  if (place === props.words.steps.length) return 'Asked after the last step';
+  return place === AT_END
+    ? 'Asked at the end, after the explanation'
+    : `Asked before step ${place + 1} is shown`;
 }
 
 async function move(event: Event): Promise<void> {

@@ -1,6 +1,7 @@
 /** Reads the words of an exercise file for its page. The file need not be valid, because a field can still be empty. */
 import { parse } from 'yaml';
 import type { YamlPath } from '../../../../src-main/api/edit-yaml.ts';
+import { pluralizePlain } from '../../../../src-main/api/index.ts';
 
 export interface TextField {
   readonly path: YamlPath;
@@ -41,6 +42,8 @@ export interface QuestionWords {
 export interface ExerciseWords extends Readonly<
   Record<'title' | 'summary' | 'explain' | 'source' | 'goal', TextField>
 > {
+  /** The size of the cluster and the duration, such as `3 nodes, 5 min.` */
+  readonly setting: string;
   readonly steps: readonly StepWords[];
   readonly questions: readonly QuestionWords[];
   readonly hints: readonly TextField[];
@@ -87,8 +90,7 @@ export function readExerciseWords(text: string): ExerciseWords | undefined {
   function findPlace(path: YamlPath): number {
     if (path[0] === 'quiz' || get(...path, 'final') === true) return AT_END;
     const findStep = (field: string): number => steps.findIndex(({ id }) => id === get(...path, field));
-    const place = Math.max(findStep('before'), findStep('after') + 1);
-    return place < steps.length ? place : AT_END;
+    return Math.max(findStep('before'), findStep('after') + 1);
   }
 
   function readQuestion(path: YamlPath, index: number): QuestionWords {
@@ -113,7 +115,9 @@ export function readExerciseWords(text: string): ExerciseWords | undefined {
     };
   }
 
+  const nodes = get('setup', 'cluster', 'nodes');
   return {
+    setting: `${typeof nodes === 'number' ? `${pluralizePlain(nodes, 'node')}, ` : ''}${getText('minutes')} min.`,
     title: read(['title'], 'Title', { maxLength: 80 }),
     summary: read(['summary'], 'Summary', { isOptional: true }),
     steps,

@@ -14,15 +14,18 @@ import {
 import { recordEvents } from '../exercise-fixtures.ts';
 import { editPageRandomly } from './random-page-edits.ts';
 
-/** Adds one of the offered steps, or removes the last step. Returns the same text if the simulation refuses the step. */
+/** Adds one of the offered steps, or replaces or removes the last step. Returns the same text if the simulation refuses the step. */
 export async function changeRandomStep(text: string, random: () => number): Promise<string> {
   const pick = <T>(items: readonly T[]): T => items[Math.floor(random() * items.length)]!;
-  const { addable, whyNotAdd, whyNotRemove } = listStepChanges(parseExercise('draft.yaml', text));
+  const { addable, replacements, whyNotAdd, whyNotRemove } = listStepChanges(
+    parseExercise('draft.yaml', text),
+  );
   if (whyNotAdd !== null || (whyNotRemove === null && random() < 0.3))
     return changeExerciseSteps(text, { remove: true });
-  const add = random() < 0.3 ? 'call' : pick(addable).id;
+  const replacesLast = random() < 0.3;
+  const add = random() < 0.3 ? 'call' : pick(replacesLast ? replacements : addable).id;
   const command = pick(['put lamp on', 'put "a: b" #1, {x}', 'get lamp', 'delete lamp']);
-  return changeExerciseSteps(text, { add, command }).catch((error: Error) => {
+  return changeExerciseSteps(text, { add, command, replacesLast }).catch((error: Error) => {
     if (!error.message.endsWith('Choose another step.')) throw error;
     return text;
   });

@@ -190,3 +190,20 @@ describe('the steps of an exercise', () => {
     expect(() => parse(lamp.replace('cutOff: [ [ $leader1', 'cutOff: [ [ $leader9'))).toThrow('$leader9');
   });
 });
+
+it('replaces the only step, with its tools, its button and the place of its question', async () => {
+  const choices = [{ say: 'A', right: true }, { say: 'B' }];
+  let text = editYaml(await draft({ kill: 'leader' }), [
+    { path: ['questions', 0], value: { id: 'q', before: 'kill-1', ask: 'Which?', choices } },
+  ]);
+  for (const [add, id, tools, offers] of [
+    ['kill-leader', 'kill-1', ['kill', 'restart'], []],
+    ['call', 'call-1', [], ['call-1']],
+    ['partition-leader', 'partition-1', ['partition', 'heal'], []],
+  ] as const) {
+    text = await changeExerciseSteps(text, { add, command: 'get lamp', replacesLast: true });
+    expect(parse(text)).toMatchObject({ objectives: [{ id }], questions: [{ before: id }], tools });
+    expect(Object.keys(parse(text).offers)).toEqual(offers);
+    expect((await check(text)).problems).toEqual([]);
+  }
+});
