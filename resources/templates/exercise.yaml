@@ -1,12 +1,12 @@
 format: quorum-lab/exercise
 version: 1
 title: New exercise
-minutes: 5
-summary: Kill the leader of a small cluster.
-goal: A majority of the nodes can replace a lost leader.
+minutes: 2
+summary: Break a small cluster, and watch how it reacts.
+goal: A cluster makes progress while a majority of its nodes can communicate.
 misconception: A cluster needs all of its nodes to elect a leader.
-source: Raft §5.2
-explain: Two of three nodes are a majority, so they elected a new leader.
+source: Raft §5
+explain: An election and a write each need a majority, which is two of these three nodes.
 
 # The cluster that the student gets.
 setup:

@@ -71,7 +71,16 @@ export function describeCompletion(exercise: Steps, index: number): string {
     describeFault(fault, names),
   );
   const link = clauses.at(-1)?.includes(' while ') ? 'and' : 'while';
-  return formatList(clauses) + (faults.length === 0 ? '' : ` ${link} ${formatList(faults)}`);
+  return joinClauses(clauses, names) + (faults.length === 0 ? '' : ` ${link} ${formatList(faults)}`);
+}
+
+/** Names a node once if both of two clauses start with it. */
+function joinClauses(clauses: readonly string[], names: Names): string {
+  const [first = '', second = ''] = clauses;
+  const subject = [...names.values()].find((name) => clauses.every((one) => one.startsWith(`${name} `)));
+  return clauses.length === 2 && subject !== undefined
+    ? `${first} and${second.slice(subject.length)}`
+    : formatList(clauses);
 }
 
 /** Names each alias as the objective at `index` sees it: `the old leader`, `the follower from step 2`. */

@@ -42,7 +42,7 @@ inAnyWindow('the exercise page', (open) => {
     await click('Add a step');
     await takeThemeScreenshots(window, 'exercise-add-step');
     await page.getByRole('menuitem', { name: /^Restart/ }).click();
-    await field('Step 2').waitFor(SIMULATION);
+    await see('Done when the follower from step 1 is restarted and has caught up', SIMULATION);
 
     await click('Add a question');
     await see('Question 1 is still empty.');
