@@ -26,7 +26,7 @@ export function listKeys(forms: readonly JsonSchema[], document: Document, { pat
 const DEFINITIONS: readonly (readonly [reference: RegExp, definition: RegExp])[] = [
   [/\.heal$|expect\..*\.during$/, /(steps|parallel|solution|further|do)\.as$/],
   [/\.(offer|did)$/, /^offers$/],
-  [/^(decoys\.unmet|questions\.after|offers\.[^.]+\.during)$/, /^objectives\.id$/],
+  [/^(decoys\.unmet|questions\.(after|before)|offers\.[^.]+\.during)$/, /^objectives\.id$/],
   [/(steps|solution|further)\.answer$/, /^questions\.id$/],
 ];
 
@@ -40,9 +40,12 @@ export function listValues(
   // An example such as "n2 is leader" is offered for the node or number that the user has typed.
   const node = /(?:^| )(n\d+|\$[\w-]+) /.exec(typed)?.[1];
   const count = /(?:^| )(\d+) /.exec(typed)?.[1];
+  const isHealable = (word: string): boolean =>
+    word === 'all' || listNames(document, /(?<!partition)\.isolate$/).includes(word);
   return [
     ...forms
       .flatMap((form) => listWords(form, document))
+      .filter((word) => !/(?<!did)\.heal$/.test(field) || isHealable(word))
       .map((word) => word.replace(/\bn\d\b/, (own) => node ?? own).replace(/\b\d+\b/, (own) => count ?? own)),
     ...DEFINITIONS.flatMap(([reference, definition]) =>
       reference.test(field) ? listNames(document, definition) : [],
