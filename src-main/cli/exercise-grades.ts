@@ -102,7 +102,11 @@ export async function gradeFiles(
   }
   if (json) printJson({ results, answers, ...(ungraded.length > 0 && { ungraded }) });
   else if (csv === undefined) {
-    for (const trace of traces) print(formatGrade(trace.file, trace));
+    for (const trace of traces) {
+      print(formatGrade(trace.file, trace));
+      if (trace.played !== null)
+        print('  A script played this run, so it does not count in a student’s results.');
+    }
     for (const { file, student } of submitted)
       print(
         `${file}: seat ${student.seat}${student.name && `, ${student.name}`}: ${formatSolvedCount(student)}`,

@@ -282,7 +282,7 @@ export class Grader {
     const instruction =
       this.#faults.instruction ??
       describeNextAction(objective.moments, this.#at, this.#exercise, state, named) ??
-      '';
+      (objective.misses.length === 0 ? this.#describeRetry(moment) : '');
     if (EXERCISE_PANEL_ACTIONS.some((action) => action === moment.did))
       return { setback: this.#setback, instruction, status: '', mustRestart: false };
     const miss = objective.misses.find(({ when }) => this.#attempt.holds(when, this.#since));
@@ -312,6 +312,13 @@ export class Grader {
   get #offers(): Exercise['offers'] {
     const objective = this.#exercise.objectives[this.#met.length]?.id;
     return { ...getAvailableButtons(this.#exercise, { isReady: true, objective }), ...this.#exercise.offers };
+  }
+
+  /** Asks for another click if the request that the checkpoint waits for has failed. */
+  #describeRetry({ when }: ExerciseCheckpoint): string {
+    if (when?.kind !== 'offer' || when.standing !== 'acknowledged') return '';
+    const hasFailed = this.#attempt.holds({ ...when, standing: 'failed' }, this.#since);
+    return hasFailed ? `click “${this.#exercise.offers[when.offer]?.label}” again` : '';
   }
 
   #describe(condition: ParsedExerciseCondition | undefined): string {

@@ -3,7 +3,7 @@
  * neither doing nothing nor the deliberately wrong solutions (decoys) may solve it.
  */
 import type { ScenarioEngine } from '../scenarios/evaluate-scenario.ts';
-import { EXERCISE_ACTIONS } from './checkpoints.ts';
+import { EXERCISE_ACTIONS, getActionName } from './checkpoints.ts';
 import { readDraft } from './draft/read-draft.ts';
 import { buildExercise } from './draft/build-exercise.ts';
 import { getButtonSteps } from './exercise-scenario.ts';
@@ -89,7 +89,7 @@ export async function verifyExercise(
   seeds: readonly number[],
   engine: ScenarioEngine = 'simulation',
 ): Promise<ExerciseVerification> {
-  const problems: string[] = [];
+  const problems = listMissingTools(exercise);
   const gradeWith =
     (player: ScriptedAttemptRunner): Grade =>
     (part, seed) =>
@@ -182,6 +182,19 @@ function canStudentDo({ tools, offers }: Exercise, steps: readonly Fields[]): bo
   const allowed = [...tools, ...offered, ...(tools.includes('release') ? ['heal'] : [])];
   return EXERCISE_ACTIONS.every(
     (action) => allowed.includes(action) || !steps.some((step) => action in step),
+  );
+}
+
+/** The solution is not limited to the tools, so it can complete a step that no student can. */
+function listMissingTools(exercise: Exercise): string[] {
+  return exercise.objectives.flatMap(({ moments }, at) =>
+    moments
+      .flatMap((moment) => getActionName(moment) ?? [])
+      .filter((action) => !(action in exercise.offers) && !canStudentDo(exercise, [{ [action]: true }]))
+      .map(
+        (action) =>
+          `Step ${at + 1} needs an action that the student does not have. In the file, add “${action}” to “tools”.`,
+      ),
   );
 }
 

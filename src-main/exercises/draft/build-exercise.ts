@@ -48,8 +48,6 @@ const EARLY_ENDS: Readonly<Record<KeptFault['state'], string>> = {
   paused: 'Resuming too early',
   'cut off': 'Healing too early',
 };
-/** The names of the decoys in drafts, including one that earlier versions wrote. */
-export const DECOY_NAMES: readonly string[] = [WRONG_NODE, ...Object.values(EARLY_ENDS), 'The wrong action'];
 const TITLE_CHARS_MAX = 80;
 const TEXT_CHARS_MAX = 400;
 

@@ -2,7 +2,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { editYaml, type YamlEdit } from '../../text/edit-yaml.ts';
 import type { ExerciseFields } from '../exercise-fields.ts';
-import { buildExercise, DECOY_NAMES } from './build-exercise.ts';
+import { buildExercise } from './build-exercise.ts';
 import type { Draft } from './draft.ts';
 import { ORIGIN_COMMENT } from './format-draft.ts';
 
@@ -51,7 +51,7 @@ export function editSteps(text: string, exercise: ExerciseFields, from: Draft, t
   ]);
 }
 
-/** Replaces the draft's decoys. One of the teacher's own is removed only if it is about the removed step. */
+/** Replaces the draft's decoys. One that the teacher wrote or edited is removed only if it is about the removed step. */
 function listDecoyEdits(
   { decoys }: ExerciseFields,
   before: Built,
@@ -63,11 +63,14 @@ function listDecoyEdits(
   const kept = decoys
     .map((decoy) => ({ ...decoy, unmet: decoy.unmet.filter((id) => id !== removedId) }))
     .filter((decoy) => {
-      const isDrafted = DECOY_NAMES.includes(decoy.name) || isAmong(before.decoys ?? [], decoy);
-      if (isDrafted) return decoy.unmet.length > 0 && isAmong(after.decoys ?? [], decoy);
+      if (isAmong(before.decoys ?? [], decoy))
+        return decoy.unmet.length > 0 && isAmong(after.decoys ?? [], decoy);
       const steps = decoy.steps as readonly { offer?: string }[];
       return decoy.unmet.length > 0 && !steps.some(({ offer = '' }) => offer === removedId);
     });
-  const all = [...kept, ...(after.decoys ?? []).filter((decoy) => !isAmong(kept, decoy))];
+  const added = (after.decoys ?? []).filter(
+    (decoy) => !isAmong(kept, decoy) && !kept.some(({ name }) => name === decoy.name),
+  );
+  const all = [...kept, ...added];
   return [{ path: ['decoys'], value: all.length === 0 ? undefined : all }];
 }

@@ -79,6 +79,9 @@ function findLeaderEffect(
       guard: 'at most 0 leaders elected',
       words: 'the leader stays the same',
     };
+  // An isolated old leader would meet the condition in place of the current one.
+  if (end.nodes.filter(({ role, status }) => role === 'leader' && status === 'running').length > 1)
+    return undefined;
   // With clients, their failing writes show the loss of the majority better.
   return hasWriters
     ? undefined

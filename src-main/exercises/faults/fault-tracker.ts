@@ -7,6 +7,7 @@ import type { TraceEvent } from '../../trace/model/events.ts';
 import { isNodeDown, type NodeState } from '../../trace/model/state/state.ts';
 import type { AttemptState } from '../attempt.ts';
 import { getActionName } from '../checkpoints.ts';
+import { readDraft } from '../draft/read-draft.ts';
 import type { Exercise } from '../exercise-fields.ts';
 import { describeFaultChange } from '../instructions.ts';
 import { includesFault, listKeptFaults, listLastingFaults, type KeptFault } from './kept-faults.ts';
@@ -27,6 +28,8 @@ const ENDINGS = { down: 'restarted', paused: 'resumed', 'cut off': 'reconnected'
 
 export class FaultTracker {
   readonly #objectives: Exercise['objectives'];
+  /** True for a draft, whose `keeps` list every fault. This affects only the instructions. */
+  readonly #keepsAll: boolean;
   readonly #attempt: AttemptState;
   readonly #getPosition: () => Position;
   /** For each objective, what it needs before its action and after it. */
@@ -38,7 +41,9 @@ export class FaultTracker {
   /** The nodes at the start. A partition does not block the links of a node that is added later. */
   #initialNodes: readonly NodeState[] | undefined;
 
-  constructor({ objectives }: Exercise, attempt: AttemptState, getPosition: () => Position) {
+  constructor(exercise: Exercise, attempt: AttemptState, getPosition: () => Position) {
+    const { objectives } = exercise;
+    this.#keepsAll = objectives.some(({ keeps }) => keeps) && readDraft(exercise) !== undefined;
     this.#objectives = objectives.filter(({ bonus }) => !bonus);
     this.#attempt = attempt;
     this.#getPosition = getPosition;
@@ -92,7 +97,9 @@ export class FaultTracker {
     const { missing } = this;
     if (missing !== undefined) return describeFaultChange(this.#resolve(missing), 'start');
     const wanted = this.#listFaults(this.#lastActed);
-    const extra = this.#abandoned.find((fault) => this.#isActive(fault) && !includesFault(wanted, fault));
+    const extra = [...this.#abandoned, ...this.#listPossibleFaults(wanted)].find(
+      (fault) => this.#isActive(fault) && !includesFault(wanted, fault),
+    );
     if (extra !== undefined) return `first ${describeFaultChange(extra, 'end')}`;
     return this.hasEnded === undefined || this.#hasFaultToEnd ? undefined : '';
   }
@@ -146,6 +153,29 @@ export class FaultTracker {
       if (faults.every(remains) && size - impaired.size >= majoritySize(size)) return at;
     }
     return 0;
+  }
+
+  /** Lists the faults that a student can add to single nodes, as by starting the next step too soon. */
+  #listPossibleFaults(wanted: readonly KeptFault[]): KeptFault[] {
+    if (!this.#keepsAll) return [];
+    // A removed node has stopped, but was not killed.
+    const members = this.#attempt.state.nodes.filter(({ status }) =>
+      ['running', 'paused', 'killed'].includes(status),
+    );
+    const connected = members.filter(
+      ({ id }) => !wanted.some(({ state, nodes }) => state === 'cut off' && nodes.includes(id)),
+    );
+    return [
+      ...members.map(({ id, status }): KeptFault => ({
+        state: status === 'paused' ? status : 'down',
+        nodes: [id],
+      })),
+      // Isolating one of the last two nodes cuts off the other too, so the state does not show which one it was.
+      ...(connected.length > 2 ? connected : []).map(({ id }): KeptFault => ({
+        state: 'cut off',
+        nodes: [id],
+      })),
+    ];
   }
 
   #abandon(repeatFrom: number): void {

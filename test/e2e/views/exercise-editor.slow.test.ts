@@ -51,7 +51,9 @@ inAnyWindow('the exercise page', (open) => {
     await page.getByRole('radio', { name: 'Choice 2 of question 1 is correct' }).check();
     await page.getByLabel('When question 1 is asked').selectOption('Asked before step 2 is shown');
     await click('Add a question');
-    await page.keyboard.type('Is the lamp on, or off?\nOff\nOn');
+    await page.keyboard.type('Is the lamp on, or off?\nOff\nOff');
+    await see('Question 2 has the same choice twice.');
+    await field('Choice 2 of question 2').fill('On');
     await field('Step 2').click();
     await click('Add a hint');
     await page.keyboard.type('Look for the cross.');
@@ -80,7 +82,7 @@ inAnyWindow('the exercise page', (open) => {
     const before = readText();
     await field('Step 2').click();
     await click('Remove step 2');
-    await see('earlier results are outdated', SIMULATION);
+    await see('the version that you opened are outdated', SIMULATION);
     await expectFile({ objectives: [{}], questions: [{ final: true }, { final: true }] });
     expect(readText().match(/^ *#.*/gm)).toEqual(comments);
     await click('Show the file');

@@ -27,8 +27,8 @@ const { error, problem, checkResult, areResultsOutdated, isFileShown } = props.e
       </details>
     </div>
     <p v-if="areResultsOutdated" class="text-t2">
-      Your edit starts a new revision, so any earlier results are outdated and are listed separately. Make a
-      new pack for your students, or undo the edit.
+      This is now a different revision, so results for the version that you opened are outdated. They are
+      listed separately. Make a new pack for your students, or undo the edit.
     </p>
   </div>
 </template>

@@ -162,5 +162,8 @@ function describeFieldProblem(words: ExerciseWords | undefined): string | undefi
     if (text === '' && !isOptional) return `${label} is still empty.`;
     if (text.length > maxLength) return `${label} has ${text.length} characters. Shorten it to ${maxLength}.`;
   }
-  return undefined;
+  const repeated = words?.questions.find(
+    ({ choices }) => new Set(choices.map(({ say }) => say.text)).size < choices.length,
+  );
+  return repeated && `${repeated.ask.label} has the same choice twice.`;
 }

@@ -90,6 +90,8 @@ export async function judgeEarlyEnds(exercise: Exercise): Promise<string[]> {
   const problems = (await play(...solution)).wasAccused ? ['An honest student is accused.'] : [];
   for (let at = 1; at < exercise.objectives.length; at++) {
     const [before, after] = [await play(...solve(0, at)), await play(...solve(0, at + 1))];
+    if (before.instruction.startsWith('first'))
+      problems.push(`An honest student must ${before.instruction}.`);
     const ends: object[] = before.halted
       .filter(({ id }) => after.halted.some((node) => node.id === id))
       .map(({ id, status }) => ({ [status === 'paused' ? 'resume' : 'restart']: id }));

@@ -207,3 +207,36 @@ it('replaces the only step, with its tools, its button and the place of its ques
     expect((await check(text)).problems).toEqual([]);
   }
 });
+
+it('asks a student who acts too soon to undo that action first', async () => {
+  const kill = { kill: 'follower' };
+  const text = await draft(kill, kill);
+  const hasty = [kill, { after: '0ms', let: { $a: 'follower' } }, { after: '100ms', kill: '$a' }];
+  expect((await play(text, kill)).instruction).toMatch(/^click .*Kill/);
+  expect((await play(text, ...hasty)).instruction).toMatch(/^first .*Restart/);
+  expect(await play(text, ...hasty, { restart: '$a' }, kill)).toMatchObject({
+    solved: true,
+    wasAccused: false,
+  });
+});
+
+it('asks for a request again after it has failed', async () => {
+  const failed = [isolate, { pause: 'followers' }, put, { after: '60s', resume: 'paused' }];
+  expect((await play(lamp, ...failed)).instruction).toBe('click “Write lamp = off” again');
+  expect((await play(lamp, ...failed, put)).met).toBe(2);
+});
+
+it('fails the check if a step needs a tool that the student lacks', async () => {
+  const { problems } = await check(editYaml(lamp, [{ path: ['tools'], value: ['partition'] }]));
+  expect(problems).toEqual([expect.stringMatching(/^Step 3 needs .*“heal”/)]);
+});
+
+it('keeps a decoy that the teacher has edited', async () => {
+  expect(await remove(lamp.replace('Step 1 is not done', 'My words'))).toContain('My words');
+});
+
+it('does not check that the leader keeps its role while an old leader could stand in for it', async () => {
+  const kills = ['$a', '$b'].flatMap((name) => [{ let: { [name]: 'healthy-follower' } }, { kill: name }]);
+  expect(await draft({ kill: 'follower' }, ...kills)).toContain('keeps its role');
+  expect(await draft(isolate, ...kills)).not.toContain('keeps its role');
+});
