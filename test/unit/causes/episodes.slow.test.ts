@@ -44,5 +44,6 @@ it('generate-episode.ts draws from every fault of the simulation', () => {
     .flatMap((list) => list('n1', new Random(1)))
     .flatMap(Object.keys);
   const others = Object.keys(FAULT_SCHEMAS).filter((name) => !drawn.includes(name));
-  expect(others.sort()).toEqual(['bitRot', 'failingSync', 'fault', 'fullDisk', 'staleDisk']);
+  // `isolate` is a short form of `partition`.
+  expect(others.sort()).toEqual(['bitRot', 'failingSync', 'fault', 'fullDisk', 'isolate', 'staleDisk']);
 });
