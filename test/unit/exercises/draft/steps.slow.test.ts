@@ -235,7 +235,7 @@ it('keeps a decoy that the teacher has edited', async () => {
   expect(await remove(lamp.replace('Step 1 is not done', 'My words'))).toContain('My words');
 });
 
-it('does not check that the leader keeps its role while an old leader could stand in for it', async () => {
+it('does not check that the leader keeps its role while an old leader also has that role', async () => {
   const kills = ['$a', '$b'].flatMap((name) => [{ let: { [name]: 'healthy-follower' } }, { kill: name }]);
   expect(await draft({ kill: 'follower' }, ...kills)).toContain('keeps its role');
   expect(await draft(isolate, ...kills)).not.toContain('keeps its role');
