@@ -110,8 +110,8 @@ export class NodeProcess {
     };
     this.#doors = new InboundFaultFilters(id, {
       ...world,
-      record: (payload, cause) => {
-        this.#recorder.record(payload, 0, cause);
+      record: (payload, cause, atNs) => {
+        this.#recorder.record(payload, 0, cause, atNs);
         // Wake the main loop, so that the recorded event is flushed even if the node is otherwise idle.
         this.#clock.soon();
       },

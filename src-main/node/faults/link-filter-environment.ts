@@ -14,5 +14,6 @@ export interface LinkFilterEnvironment {
   at(atNs: Nanoseconds, task: () => void): void;
   /** Returns a random stream of numbers in [0, 1), determined by the run's seed and `purpose`. */
   random(purpose: string): () => number;
-  record(payload: EventPayload, cause?: EventId): void;
+  /** Records an event at `atNs`, which is the current time by default. */
+  record(payload: EventPayload, cause?: EventId, atNs?: Nanoseconds): void;
 }

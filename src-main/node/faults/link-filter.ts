@@ -236,8 +236,10 @@ export class LinkFaultFilter {
   #hold(envelope: MessageEnvelope, deliver: Deliver, fault: FaultId): void {
     const { from, type, term } = envelope.message;
     const id = messageId(envelope);
-    this.#held.push({ id, fault, envelope, deliver, sinceNs: this.#world.nowNs() });
-    this.#world.record({ kind: 'hold', message: id, from, type, term, fault });
+    // Read the clock once: Step orders the messages by `sinceNs`, and the window by the time of the event.
+    const sinceNs = this.#world.nowNs();
+    this.#held.push({ id, fault, envelope, deliver, sinceNs });
+    this.#world.record({ kind: 'hold', message: id, from, type, term, fault }, undefined, sinceNs);
   }
 
   #end(id: FaultId): void {

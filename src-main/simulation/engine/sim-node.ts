@@ -211,7 +211,7 @@ export class SimNode implements ConnectionTarget {
       nowNs: () => timeline.nowNs,
       at: (atNs, task) => timeline.at(atNs, () => lifetime.run(task)),
       random: (purpose) => streams.of(`door ${purpose}`, of),
-      record: (payload, caused) => recorder.record(payload, 0, caused),
+      record: (payload, caused, atNs) => recorder.record(payload, 0, caused, atNs),
     });
     doors.set(this.#linkFaults);
     const writeTime = (): WriteLatencyRange =>

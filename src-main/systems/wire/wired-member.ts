@@ -104,8 +104,8 @@ export class WiredMember {
     this.#filters = new InboundFaultFilters(id, {
       ...this.#clock,
       random: (purpose) => createSeededRandom(deriveProcessSeed(seed, purpose, incarnation)),
-      record: (payload, cause) => {
-        this.record({ ...payload, via: 'wire' }, cause);
+      record: (payload, cause, atNs) => {
+        this.record({ ...payload, via: 'wire' }, cause, atNs);
         if (payload.kind === 'drop') this.#takeFiltered(payload.message)?.(undefined);
       },
     });

@@ -25,6 +25,10 @@ export class LinkFilterHarness {
   readonly doors: InboundFaultFilters;
   readonly delivered: Arrived[] = [];
   readonly events: (EventPayload & { readonly cause?: string })[] = [];
+  /** The timestamp of the last recorded event. */
+  recordedNs = 0;
+  /** How far each reading advances the clock. A real clock also moves between two readings. */
+  tickNs = 0;
   #nowNs = 0;
   #tasks: Task[] = [];
   #faults: InjectedFault[] = [];
@@ -32,14 +36,18 @@ export class LinkFilterHarness {
   #faultCount = 0;
 
   constructor(seed = 1) {
+    const nowNs = () => (this.#nowNs += this.tickNs);
     this.doors = new InboundFaultFilters('n1', {
-      nowNs: () => this.#nowNs,
+      nowNs,
       at: (atNs, run) => {
         const later = this.#tasks.findIndex((task) => task.atNs > atNs);
         this.#tasks.splice(later === -1 ? this.#tasks.length : later, 0, { atNs, run });
       },
       random: (purpose) => createSeededRandom(deriveProcessSeed(seed, purpose, 0)),
-      record: (payload, cause) => this.events.push(cause === undefined ? payload : { ...payload, cause }),
+      record: (payload, cause, atNs = nowNs()) => {
+        this.recordedNs = atNs;
+        this.events.push(cause === undefined ? payload : { ...payload, cause });
+      },
     });
   }
 

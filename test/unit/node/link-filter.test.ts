@@ -242,6 +242,13 @@ describe('a hold', () => {
     );
   });
 
+  it('records the same time that it reports to step mode', () => {
+    const { bench } = held(0);
+    bench.tickNs = 1000;
+    bench.send();
+    expect(bench.doors.heldSinceNs).toBe(bench.recordedNs);
+  });
+
   it('releases the oldest message first, across all links', () => {
     const { bench, ids } = held(4);
     expect(bench.release('next')).toBe(1);
