@@ -13,8 +13,8 @@ interface GlossaryTextPart {
   readonly entry?: GlossaryEntry;
 }
 
-/** A table row such as `| **committed**, commit | An entry is… |`. */
-const ROW = /^\| \*\*(.+?)\*\*(.*?)\|(.+)\|$/gm;
+/** A table row such as `| **committed**, commit | An entry is… |`. Captures the term, its forms and its definition. */
+export const GLOSSARY_ROW = /^\| \*\*(.+?)\*\*(.*?)\|(.+)\|$/;
 
 /**
  * Reads the first table of the glossary page. The lab's own terms are left out, because most of them, such as
@@ -22,18 +22,20 @@ const ROW = /^\| \*\*(.+?)\*\*(.*?)\|(.+)\|$/gm;
  */
 export function parseGlossary(markdown: string): GlossaryEntry[] {
   const [, consensusTerms = ''] = markdown.split(/^## /m);
-  return [...consensusTerms.matchAll(ROW)].map(([, term = '', forms = '', definition = '']) => ({
-    term,
-    definition: definition
-      .replace(/\[(.+?)\]\(.+?\)/g, '$1')
-      .replace(/[`_]/g, '')
-      .trim(),
-    spellings: `${term}${forms}`
-      .toLowerCase()
-      .split(',')
-      .map((form) => form.trim())
-      .flatMap((form) => [form, `${form.replace(/y$/, 'ie')}s`]),
-  }));
+  return [...consensusTerms.matchAll(new RegExp(GLOSSARY_ROW, 'gm'))].map(
+    ([, term = '', forms = '', definition = '']) => ({
+      term,
+      definition: definition
+        .replace(/\[(.+?)\]\(.+?\)/g, '$1')
+        .replace(/[`_]/g, '')
+        .trim(),
+      spellings: `${term}${forms}`
+        .toLowerCase()
+        .split(',')
+        .map((form) => form.trim())
+        .flatMap((form) => [form, `${form.replace(/y$/, 'ie')}s`]),
+    }),
+  );
 }
 
 /** Splits text at the first use of each term. The longest term wins: "election timeout" before "election". */

@@ -1,24 +1,15 @@
 /** Checks that the commands in the manual's `sh` blocks are valid, and that they run. Slow commands are shortened. */
-import {
-  existsSync,
-  mkdirSync,
-  mkdtempSync,
-  readdirSync,
-  readFileSync,
-  rmSync,
-  writeFileSync,
-} from 'node:fs';
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import Database from 'better-sqlite3';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { loadBuiltInScenario } from '../../src-main/scenarios/scenario.ts';
-import { splitArguments } from '../golden/docs/documents.ts';
+import { listUserDocuments, splitArguments } from '../golden/docs/documents.ts';
 import { withRateLimit } from './harness/scenario-folder.ts';
 import { runCli, root, runCliWith } from './harness/run-cli.ts';
 import { createProgram } from '../../src-main/cli/definitions/create-program.ts';
 
-const DOCS = path.join(root, 'resources/docs');
 /** Text replacements that make the manual's commands faster. */
 const SHORTER: readonly (readonly [long: string, short: string])[] = [
   ['run random', 'run paced-random.yml'],
@@ -31,10 +22,10 @@ const FINDS: readonly string[] = ['simulate --bug commit-old-term --schedules 10
 /** Matches usage lines, which contain upper-case placeholders. */
 const FORM = /\b(?:FILE|TRACE|OUT)\b/;
 
-const pages = readdirSync(DOCS)
-  .filter((page) => page.endsWith('.md'))
-  .flatMap((page) => {
-    const text = readFileSync(path.join(DOCS, page), 'utf8');
+const pages = listUserDocuments()
+  // The README's commands install and start the app.
+  .filter(({ file }) => file !== 'README.md')
+  .flatMap(({ file: page, text }) => {
     const commands = [...text.matchAll(/^```sh\n([^]*?)^```$/gm)]
       .flatMap(([, block = '']) => block.trim().split('\n'))
       .filter((line) => !FORM.test(line));

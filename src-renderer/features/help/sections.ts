@@ -1,5 +1,6 @@
 /** Splits Help pages into sections, each with its heading and plain text. */
 import type { HelpPageSummary } from '../../../src-main/api/index.ts';
+import { GLOSSARY_ROW } from '../../wording/glossary.ts';
 
 export interface HelpSection {
   /** For example `faults#clock-step`, or just the page name for the text before the first heading. */
@@ -13,9 +14,6 @@ export interface HelpSection {
   /** The page's description. Only the text before the first heading has it. */
   readonly description?: string | undefined;
 }
-
-/** Each term of the glossary is a section of its own, so that a search shows its definition. */
-const GLOSSARY_ROW = /^\| \*\*(.+?)\*\*[^|]*\|(.+)/;
 
 /** Converts a heading to its usual Markdown anchor: `Clock step` becomes `clock-step`. */
 export function toHeadingAnchor(title: string): string {
@@ -52,7 +50,8 @@ export function splitIntoSections(
       continue;
     }
     const [, marks = '', heading = ''] = isCode ? [] : (/^(#{1,3})\s+(.+)$/.exec(line) ?? []);
-    const [, term, definition = ''] = (page === 'glossary' && GLOSSARY_ROW.exec(line)) || [];
+    // Each term of the glossary is a section of its own, so that a search shows its definition.
+    const [, term, , definition = ''] = (page === 'glossary' && GLOSSARY_ROW.exec(line)) || [];
     if (term !== undefined) {
       const anchor = toHeadingAnchor(term);
       sections.push({

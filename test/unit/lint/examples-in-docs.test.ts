@@ -1,5 +1,5 @@
 /** Checks that the example files in the manual are valid. */
-import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
@@ -9,8 +9,8 @@ import { readExperiment } from '../../../src-main/experiments/trials/experiment.
 import { parseTour } from '../../../src-main/lab/teaching/tour-file.ts';
 import { readRaftNamesFile } from '../../../src-main/scenarios/raft-names-file.ts';
 import { readScenario } from '../../../src-main/scenarios/scenario.ts';
+import { listUserDocuments } from '../../golden/docs/documents.ts';
 
-const DOCS = path.resolve(import.meta.dirname, '../../../resources/docs');
 const READERS: Readonly<Record<string, (file: string) => unknown>> = {
   'quorum-lab/scenario': readScenario,
   'quorum-lab/experiment': readExperiment,
@@ -21,14 +21,11 @@ const READERS: Readonly<Record<string, (file: string) => unknown>> = {
   'quorum-lab/tour': (file) => parseTour(file, readFileSync(file, 'utf8')),
 };
 
-const examples = readdirSync(DOCS)
-  .filter((page) => page.endsWith('.md'))
-  .flatMap((page) =>
-    [
-      ...readFileSync(path.join(DOCS, page), 'utf8').matchAll(
-        /^```yaml\n((?:#.*\n)?format: (\S+)[^]*?)^```$/gm,
-      ),
-    ].map(([, text = '', format = '']) => ({ page, text, format })),
+const examples = listUserDocuments()
+  .flatMap(({ file: page, text: markdown }) =>
+    [...markdown.matchAll(/^```yaml\n((?:#.*\n)?format: (\S+)[^]*?)^```$/gm)].map(
+      ([, text = '', format = '']) => ({ page, text, format }),
+    ),
   )
   // Skip examples that are explicitly abbreviated.
   .filter(({ text }) => !text.includes(': …'));
