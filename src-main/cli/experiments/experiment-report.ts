@@ -9,14 +9,13 @@ import { summarizeExperiment, type GridPointSummary } from '../../experiments/tr
 import { readSystem } from '../../scenarios/system-setup.ts';
 import { pluralizePlain } from '../../text/words.ts';
 import { print, printJson, printNotice, printWarning } from '../output.ts';
-import { parseFigureFlags, writeFigure, type FigureRequest } from './experiment-figure.ts';
+import { parseFigureFlags, writeFigure } from './experiment-figure.ts';
 import type { ExperimentFlags } from './experiment-flags.ts';
 import { selectGridPoints } from './experiment-selection.ts';
 import type { ExperimentOutcome } from './format-experiment-details.ts';
 import { findTableReference, formatExperiment, type TextRequest } from './format-experiment.ts';
 
 export interface ReportRequest extends TextRequest {
-  readonly figure: FigureRequest | undefined;
   readonly isJson: boolean;
 }
 
@@ -41,7 +40,7 @@ export function parseReportFlags(experiment: ExperimentOutline, flags: Experimen
 export function reportResults(
   name: string,
   saved: ExperimentResultsDatabase,
-  { figure, isJson, ...text }: ReportRequest,
+  { isJson, ...text }: ReportRequest,
   scope: ReportScope,
 ): number {
   const { experiment, counted, changes } = scope;
@@ -52,7 +51,7 @@ export function reportResults(
   const points = summarizeExperiment(experiment, results, reference);
   const outcome = { points, reference };
   printChanges(changes);
-  if (figure) writeFigure(figure, saved, scope);
+  if (text.figure) writeFigure(text.figure, saved, scope);
   if (isJson) printJson({ ...changes, ...inJson(name, experiment, outcome, saved) });
   else print(formatExperiment(experiment, results, outcome, text));
   return points.every(({ trials, violated }) => trials > 0 && violated === 0) ? 0 : 1;

@@ -9,7 +9,7 @@ import {
 import { formatConfidenceInterval } from '../../experiments/model/results.ts';
 import { appendUnit } from '../../text/amounts.ts';
 import { formatList, pluralizePlain } from '../../text/words.ts';
-import { formatAnswer, wrapSentences } from '../format-answer.ts';
+import { formatAnswer } from '../format-answer.ts';
 import { formatTextTable } from '../table.ts';
 import { formatMachineNoise } from './format-experiment-details.ts';
 
@@ -42,9 +42,11 @@ export function formatClaims(reports: readonly ClaimReport[], folder: string, sh
           measured.flatMap(({ warning }) => (warning === null ? [] : `${id}: ${warning}`)),
         ),
       ),
-      "These are common claims, not the vendors' statements. They are judged on the lab's own nodes.",
+      showsDetails
+        ? CLAIMS_SOURCE_NOTICE
+        : "These are common claims, not the vendors' statements. They are judged on the lab's own nodes.",
     ],
-    details: showsDetails ? [wrapSentences([CLAIMS_SOURCE_NOTICE]), ...reports.map(formatDetails)] : [],
+    details: showsDetails ? reports.map(formatDetails) : [],
     next: [
       `Results: ${folder}`,
       ...(showsDetails

@@ -18,6 +18,7 @@ import type { TrialResult } from '../../experiments/trials/trial.ts';
 import { formatInteger, formatPercent } from '../../text/amounts.ts';
 import { pluralize } from '../../text/words.ts';
 import { formatAnswer } from '../format-answer.ts';
+import type { FigureRequest } from './experiment-figure.ts';
 import { formatExperimentDetails, type ExperimentOutcome } from './format-experiment-details.ts';
 import { formatExperimentTable } from './format-experiment-table.ts';
 import { getSortedValuesIncludingTimeouts } from '../../experiments/trials/values.ts';
@@ -26,6 +27,7 @@ export interface TextRequest {
   /** The index of the grid point that `--against` names. */
   readonly against: number | undefined;
   readonly showsDetails: boolean;
+  readonly figure: FigureRequest | undefined;
 }
 
 type StoredTrials = Pick<ResultsFile, 'counted' | 'read' | 'file'>;
@@ -44,7 +46,7 @@ export function formatExperiment(
   experiment: ExperimentOutline,
   results: StoredTrials,
   { points, reference }: ExperimentOutcome,
-  { against, showsDetails }: TextRequest,
+  { against, showsDetails, figure }: TextRequest,
 ): string {
   const {
     chosen,
@@ -82,7 +84,7 @@ export function formatExperiment(
       ...(showsDetails
         ? []
         : [
-            'Add --details for every measure and the tests, or --figure FILE for a chart.',
+            `Add --details for every measure and the tests${figure ? '' : ', or --figure FILE for a chart'}.`,
             'To reuse these trials, also add --out with the folder of the results.',
           ]),
     ],

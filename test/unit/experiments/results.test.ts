@@ -198,6 +198,17 @@ measures: [election]
     expect(printed).toMatch(/^ +5 +8 +[+-][\d.]+ ms \([+-][\d.]+%\) /m);
   });
 
+  it('suggest --figure only if it was not given', () => {
+    const results = ResultsFile.open(file, experiment, { text, versions: {}, machine: {} });
+    const outcome = { points: summarizeExperiment(experiment, results, 0), reference: 0 };
+    const [without, given] = [undefined, { file: 'figure.svg' }].map((figure) =>
+      formatExperiment(experiment, results, outcome, { showsDetails: false, figure }),
+    );
+    results.close();
+    expect(without).toContain('--figure');
+    expect(given).not.toContain('--figure');
+  });
+
   it('have the same conclusion in the terminal and in the window', async () => {
     const { conclusions } = await completeOutcome();
     const results = ResultsFile.open(file, experiment, { text, versions: {}, machine: {} });
