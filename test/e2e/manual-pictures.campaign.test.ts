@@ -248,7 +248,8 @@ inWindow('browser', 'the screenshots of the manual', (open) => {
     await page.getByRole('cell', { name: 'Student 4' }).waitFor();
     await takeBothThemes(page, 'class-results', {
       ...onlyView(page),
-      last: page.getByRole('row', { name: /^Elect a new leader immediately/ }),
+      // Students read the manual too, so the picture ends above the correct answers.
+      last: page.getByText('One tick means solved'),
     });
   });
 
