@@ -23,9 +23,9 @@ const PAGE_WEIGHTS = { guide: 1.6, reference: 1, broad: 0.4 };
 /** The weight of a synonym, relative to the word that the user typed. */
 const SYNONYM_WEIGHT = 0.5;
 
-/** True for a page with a line in the contents. The contents and the licences would match almost every query. */
-export function isSearchable({ description }: HelpPageSummary): boolean {
-  return description !== undefined;
+/** False for the contents and the licences, which would match almost every query. */
+export function isSearchable({ name }: HelpPageSummary): boolean {
+  return name !== 'contents' && name !== 'licences';
 }
 
 export function indexSections(sections: readonly HelpSection[]): HelpIndex {
