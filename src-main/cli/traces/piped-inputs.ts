@@ -5,6 +5,7 @@ import type { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import type { ImportedFile } from '../../formats/files/input-files.ts';
 import { isTraceName } from '../../formats/model/exchange-formats.ts';
+import { closeFileStreams } from '../../formats/files/close-file-streams.ts';
 import { getErrorMessage } from '../../runtime/error-message.ts';
 import { createScratchFolder } from '../../runtime/scratch.ts';
 import type { SizeLimit } from '../../scenarios/text-file.ts';
@@ -112,7 +113,8 @@ async function copyPipe(source: Readable, name: string, copy: string, limit: Siz
     }
   }
   try {
-    await pipeline(readToLimit, createWriteStream(copy));
+    const output = createWriteStream(copy);
+    await pipeline(readToLimit, output).finally(() => closeFileStreams(output));
   } catch (error) {
     throw new UsageError(
       `Cannot copy ${name} to ${path.dirname(copy)}: ${getErrorMessage(error)}. Save the input in a file, and specify that file.`,

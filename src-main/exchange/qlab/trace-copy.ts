@@ -20,6 +20,7 @@ import type { ExportOptions, ExportOutcome, ImportExportProgress } from '../exch
 import { exportTrace } from '../export.ts';
 import { importTrace } from '../import.ts';
 import { keepOnlyRange } from './keep-range.ts';
+import { closeFileStreams } from '../../formats/files/close-file-streams.ts';
 import { ExchangeError, rejectExistingFile, rejectSourceAsOutput } from '../../formats/files/output-file.ts';
 import {
   getCompressedPartPath,
@@ -133,7 +134,9 @@ async function copyRedacted(
 async function compressCopy(part: string): Promise<void> {
   compactTrace(part);
   const compressed = getCompressedPartPath(part);
-  await pipeline(createReadStream(part), createGzip(), createWriteStream(compressed, { flags: 'wx' }));
+  const input = createReadStream(part);
+  const output = createWriteStream(compressed, { flags: 'wx' });
+  await pipeline(input, createGzip(), output).finally(() => closeFileStreams(input, output));
   renameSync(compressed, part);
 }
 

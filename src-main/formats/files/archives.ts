@@ -8,8 +8,9 @@ import path from 'node:path';
 import { pipeline } from 'node:stream/promises';
 import { createGunzip } from 'node:zlib';
 import { Parser as TarParser, type ReadEntry } from 'tar';
-import { getFileNameLowLevel, openPromise as openZip } from 'yauzl';
+import { fromFdPromise as readZip, getFileNameLowLevel } from 'yauzl';
 import { getErrorMessage } from '../../runtime/error-message.ts';
+import { closeFileStreams } from './close-file-streams.ts';
 import type { InputFile } from './input-file.ts';
 import { ExchangeError } from './output-file.ts';
 
@@ -115,9 +116,11 @@ export class ArchiveExtractor {
   }
 
   async #unzip(archive: InputFile): Promise<InputFile[]> {
-    // Names are decoded below, because the library would reject the whole archive for one absolute path.
-    const zip = await openZip(archive.file, { autoClose: false, decodeStrings: false });
+    // The library would close the file in the background, while the caller may already be deleting it.
+    const fd = openSync(archive.file, 'r');
     try {
+      // Names are decoded below, because the library would reject the whole archive for one absolute path.
+      const zip = await readZip(fd, { autoClose: false, decodeStrings: false });
       this.#countEntries(archive.label, zip.entryCount);
       const entries = [];
       for await (const entry of zip.eachEntry()) entries.push(entry);
@@ -136,16 +139,15 @@ export class ArchiveExtractor {
           false,
         );
         const input = this.#describeEntry(archive, name, entry.getLastModDate());
-        await pipeline(
-          await zip.openReadStreamPromise(entry),
-          createWriteStream(input.file, { flags: 'wx' }),
-        );
+        const contents = await zip.openReadStreamPromise(entry);
+        const output = createWriteStream(input.file, { flags: 'wx' });
+        await pipeline(contents, output).finally(() => closeFileStreams(output));
         found.push(input);
         this.#progress((done += entry.uncompressedSize), total);
       }
       return found;
     } finally {
-      zip.close();
+      closeSync(fd);
     }
   }
 
@@ -181,8 +183,8 @@ export class ArchiveExtractor {
       entry.ignore = false;
       onReadEntry(entry);
     });
+    const packed = createReadStream(archive.file, { highWaterMark: 2 ** 20 });
     try {
-      const packed = createReadStream(archive.file, { highWaterMark: 2 ** 20 });
       for await (const chunk of packed as AsyncIterable<Buffer>) {
         parser.write(chunk);
         if (failure !== undefined) break;
@@ -191,6 +193,7 @@ export class ArchiveExtractor {
       parser.end();
     } finally {
       closeEntry();
+      await closeFileStreams(packed);
     }
     if (failure !== undefined) throw new Error(getErrorMessage(failure));
     return found;
@@ -246,10 +249,8 @@ export async function gunzipFile(
       yield chunk;
     }
   }
-  await pipeline(
-    packed,
-    createGunzip({ chunkSize: 2 ** 18 }),
-    counted,
-    createWriteStream(to, { flags: 'wx' }),
+  const output = createWriteStream(to, { flags: 'wx' });
+  await pipeline(packed, createGunzip({ chunkSize: 2 ** 18 }), counted, output).finally(() =>
+    closeFileStreams(packed, output),
   );
 }

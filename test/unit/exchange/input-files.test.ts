@@ -1,7 +1,7 @@
-import { mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import fs, { mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { gzipSync } from 'node:zlib';
-import { afterAll, describe, expect, it } from 'vitest';
+import { afterAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { ENTRIES_MAX, findInputFiles } from '../../../src-main/formats/files/input-files.ts';
 import { ExchangeFolder } from './exchange-helpers.ts';
 import { etcdLog } from '../server-logs/written-logs.ts';
@@ -107,6 +107,31 @@ describe('finding the input files', () => {
     ],
   ])('rejects an archive that %s', async (_what, build, message) => {
     await expect(find({ bundle: build() })).rejects.toThrow(message);
+  });
+});
+
+describe('when an extraction ends', () => {
+  const text = 'x'.repeat(3e6);
+
+  it.each([
+    ['a ZIP file', () => buildZip(LOGS)],
+    ['a ZIP file that is cut short', () => buildZip(LOGS).subarray(0, 60)],
+    ['a ZIP file that holds more than it declares', () => buildZip({ a: text }, 10)],
+    ['a gzip file that is cut short', () => gzipSync(text).subarray(0, 100)],
+    ['a damaged tar file', () => buildTar({ a: text }).fill(1, 0, 100)],
+  ])('no file is still being closed: %s', async (_what, build) => {
+    const { close } = fs;
+    let closed = 0;
+    const opening = vi.spyOn(fs, 'open');
+    const closing = vi.spyOn(fs, 'close').mockImplementation((fd, done) =>
+      close(fd, (error) => {
+        closed++;
+        done(error);
+      }),
+    );
+    onTestFinished(() => [opening, closing].forEach((spy) => spy.mockRestore()));
+    await Promise.allSettled([find({ bundle: build() })]);
+    expect(closed).toBe(opening.mock.calls.length);
   });
 });
 
