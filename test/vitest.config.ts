@@ -6,7 +6,6 @@ import { FILES_AT_ONCE, WINDOWS_AT_ONCE } from './runner/files-at-once.ts';
 import { LongestFirst } from './runner/longest-first.ts';
 import { ALONE } from './runner/named-files.ts';
 import { TEST_SEED } from './support/seed.ts';
-import { IS_UNDER_WINE } from './support/under-wine.ts';
 
 const root = path.resolve(import.meta.dirname, '..');
 /** These files mock modules, so each needs its own module instances. */
@@ -27,18 +26,17 @@ const ofWindow = 'test/unit/window/**/*.test.ts';
  */
 const natively = { experimental: { viteModuleRunner: false, nodeLoader: false } } as const;
 
-/** Wine and coverage both slow the tests down. */
-const unitMsMax = IS_UNDER_WINE || process.argv.includes('--coverage.enabled') ? 120_000 : 20_000;
-const inProcess = { isolate: false, maxWorkers, testTimeout: unitMsMax, hookTimeout: unitMsMax } as const;
-const onProcesses = { ...natively, pool: 'forks', testTimeout: 120_000, hookTimeout: 60_000 } as const;
+/** Ends a test or hook that hangs. It is far above their usual durations, so that a busy machine fails none. */
+const TIMEOUT_MS = 240_000;
+
+const inProcess = { isolate: false, maxWorkers } as const;
+const onProcesses = { ...natively, pool: 'forks' } as const;
 
 const slowInWindows = 'test/e2e/**/*.{slow,campaign}.test.ts';
 const inWindows = {
   ...natively,
   globalSetup: 'test/e2e/setup.ts',
   pool: 'forks',
-  testTimeout: 120_000,
-  hookTimeout: 120_000,
   // A window shows an update a few frames later, which can take a while on a busy machine.
   expect: { poll: { timeout: 10_000, interval: 100 } },
 } as const;
@@ -59,6 +57,8 @@ export default defineConfig({
   plugins: [vue()],
   test: {
     runner: path.join(root, 'test/runner/file-sandbox.ts'),
+    testTimeout: TIMEOUT_MS,
+    hookTimeout: TIMEOUT_MS,
     // With its cache, Vitest would order the files by the results of the previous run.
     cache: false,
     sequence: { sequencer: LongestFirst },
@@ -88,7 +88,7 @@ export default defineConfig({
       { extends: true, test: { name: 'unit-window', include: [ofWindow], exclude: [mocked], ...inProcess } },
       {
         extends: true,
-        test: { name: 'unit-mocked', include: [mocked], maxWorkers, testTimeout: unitMsMax },
+        test: { name: 'unit-mocked', include: [mocked], maxWorkers },
       },
       {
         extends: true,
@@ -169,7 +169,6 @@ export default defineConfig({
           // Benchmarks need what users get: a newly started app, with its animations.
           env: { QUORUM_LAB_FULL_SIZE: '1' },
           testTimeout: 400_000,
-          hookTimeout: 120_000,
         },
       },
     ],

@@ -35,7 +35,7 @@ beforeAll(async () => {
   cutOff = path.join(folder, 'cut-off.qlab');
   crash = await recordedCrash(3);
   await recordAndKill(cutOff);
-}, 90_000);
+});
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
 /** Starts a run, and kills its lab as soon as the first leader is lost or a second one is elected. */

@@ -42,7 +42,7 @@ beforeAll(async () => {
   const plan = { title, protocol, profile: cluster.profile, options, nodes: cluster.nodes, seed: 5 };
   const header = createRunHeader({ ...plan, scenario: SCENARIO });
   await runSimulatedScenario({ scenario, header, options, folder, traceFile: simulated });
-}, 60_000);
+});
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
 for (const kind of sized<WindowKind[]>(['desktop'], ['desktop', 'browser']))

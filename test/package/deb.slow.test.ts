@@ -113,7 +113,7 @@ describe('the Debian package', () => {
       env,
     });
     expect(readdirSync(temporary).filter((name) => name.includes('chromium'))).toEqual([]);
-  }, 60_000);
+  });
 
   it('includes the setuid sandbox helper that old kernels need', () => {
     expect(statSync(path.join(installed, 'usr/lib/quorum-lab/chrome-sandbox')).mode & 0o7777).toBe(0o4755);
@@ -122,7 +122,7 @@ describe('the Debian package', () => {
   it('runs commands without a system installation of Node.js', async () => {
     const { stdout } = await lab('run', 'stale-read', '--json');
     expect(JSON.parse(stdout)).toMatchObject({ ok: true, engine: 'process' });
-  }, 60_000);
+  });
 
   it("shows all licences in the window, including Chromium's", async (context) => {
     const display = await startDisplay();
@@ -139,7 +139,7 @@ describe('the Debian package', () => {
     } finally {
       display.stop();
     }
-  }, 120_000);
+  });
 
   it('has the configured Electron fuses', async () => {
     const program = path.join(installed, 'usr/lib/quorum-lab/quorum-lab-window');

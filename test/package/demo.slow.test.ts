@@ -20,4 +20,4 @@ it('writes an index that links to the replay page of every demo run', async () =
   expect(readdirSync(site).sort()).toEqual([...links, 'index.html'].sort());
   for (const link of links)
     expect(readFileSync(path.join(site, link), 'utf8')).toContain('id="replay-trace"');
-}, 120_000);
+});

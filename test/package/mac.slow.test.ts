@@ -26,7 +26,7 @@ beforeAll(async () => {
   const electron = path.join(folder, 'electron');
   mkdirSync(electron);
   bundle = path.join(await packMacApp(root, staged, folder, {}, macElectron(electron)), 'Quorum Lab.app');
-}, 120_000);
+});
 afterAll(() => {
   if (missing === undefined) rmSync(folder, { recursive: true, force: true });
 });

@@ -48,7 +48,7 @@ beforeAll(async () => {
   const { stdout, stderr } = await run('npm', args, { cwd: empty });
   said = stdout + stderr;
   command = path.join(prefix, 'lib/node_modules/quorum-lab/out/main/cli.js');
-}, 120_000);
+});
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
 describe('the npm package', () => {
@@ -68,18 +68,18 @@ describe('the npm package', () => {
     expect(JSON.parse(stdout)).toMatchObject({ ok: true, engine: 'process' });
     expect((await lab('--help')).stdout).toMatch(/^Usage: quorum-lab /);
     expect((await lab('doctor')).stdout).not.toMatch(/npm (run|start|ci)/);
-  }, 60_000);
+  });
 
   it('ships the logs of the sample incident', async () => {
     expect((await lab('diagnose', 'samples/etcd-slow-disk')).stdout).toMatch(/slow\s+disk/);
-  }, 60_000);
+  });
 
   it('ships the starters and the stages', async () => {
     const file = path.join(folder, 'raft.mjs');
     await lab('starter', 'javascript', file);
     const { stdout } = await lab('test', '--stage', 'echo', '--json', '--bin', process.execPath, file);
     expect(JSON.parse(stdout)).toMatchObject({ ok: true, passed: 1 });
-  }, 60_000);
+  });
 
   it('writes a replay page that opens in a browser', async (context) => {
     const found = findChromium();
@@ -101,7 +101,7 @@ describe('the npm package', () => {
     } finally {
       await browser.close();
     }
-  }, 60_000);
+  });
 
   it('serves the window', async () => {
     const server = spawn(process.execPath, [command, 'serve', '--json'], { cwd: empty, env: environment() });
@@ -122,7 +122,7 @@ describe('the npm package', () => {
       server.kill('SIGTERM');
       await new Promise((resolve) => server.once('exit', resolve));
     }
-  }, 60_000);
+  });
 
   it('reports the required version on an older Node.js, and does nothing else', async () => {
     const earlier =

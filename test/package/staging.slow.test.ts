@@ -48,7 +48,7 @@ it('the npm package is written to a path with spaces', () => {
   const file = packNpm(staged, project);
   expect(path.dirname(file)).toBe(project);
   expect(existsSync(file)).toBe(true);
-}, 60_000);
+});
 
 it.each<[string, RequestListener]>([
   ['drops the connection', (request) => request.socket.destroy()],
@@ -77,5 +77,4 @@ it.each<[string, RequestListener]>([
       /^Could not download electron-v[\d.]+-linux-x64\.zip \(.+\)\. .*QUORUM_LAB_ELECTRON=/,
     );
   },
-  60_000,
 );

@@ -58,7 +58,7 @@ beforeAll(async () => {
   const electron = path.join(folder, 'electron');
   mkdirSync(electron);
   app = await packWindowsApp(root, staged, folder, windowsElectron(electron));
-}, 120_000);
+});
 afterAll(() => {
   if (missing === undefined) rmSync(folder, { recursive: true, force: true });
 });
@@ -77,7 +77,7 @@ describe('the Windows packages', () => {
       expect.arrayContaining(['Quorum Lab.exe', 'quorum-lab.cmd', 'locales/en-US.pak', 'resources/app.asar']),
     );
     expect(expected).not.toHaveProperty(['locales/de.pak']);
-  }, 60_000);
+  });
 
   it('include a portable zip archive', () => {
     unpack(packWindowsZip(app, '1.2.3', folder));

@@ -59,7 +59,7 @@ describe('A node that crashes at a failpoint', () => {
     } finally {
       reaper.close();
     }
-  }, 120_000);
+  });
 });
 
 async function dieAt(point: FailpointName): Promise<void> {

@@ -50,7 +50,7 @@ describe('the leader-crash scenario with all options enabled', () => {
       priorities: { n1: 1 },
     });
     expect(recompute.kinds(trace)).toEqual(expect.arrayContaining(['lease', 'snapshot', 'compact']));
-  }, 60_000);
+  });
 });
 
 describe('a kill from outside the lab', () => {

@@ -30,7 +30,7 @@ describe('the leader-crash scenario on real processes', () => {
     );
     result = JSON.parse(ran.stdout) as ScenarioResult;
     independent = recompute(trace, path.join(disks, 'nodes'));
-  }, 90_000);
+  });
   afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
   it('meets its expectations, loses no writes and has no gaps in its trace', () => {

@@ -169,5 +169,5 @@ expect:
     } finally {
       onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
     }
-  }, 60_000);
+  });
 });

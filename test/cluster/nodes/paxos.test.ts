@@ -57,7 +57,7 @@ describe('a Paxos cluster', () => {
   let ran: ScenarioOutcome;
   beforeAll(async () => {
     ran = await folder.run(folder.write('paxos.yaml', SCENARIO), ['--protocol', 'paxos', '--seed', '7']);
-  }, 90_000);
+  });
   afterAll(() => folder.remove());
 
   it('loses no writes in a power loss, and detects stale and wiped disks', () => {

@@ -46,28 +46,24 @@ describe('an exercise on real processes', () => {
       const { said } = await json<{ events: { id: string }[] }>('trace', 'events', trace, ...around);
       expect(said.events.map(({ id }) => id)).toContain(event);
     }
-  }, 60_000);
+  });
 
   // Runs only in the full test campaign, because the verification of each bundled exercise already covers
   // this case in the simulation.
-  itInCampaign(
-    'is not solved by doing nothing, and every objective gives a reason',
-    async () => {
-      const { code, said } = await json<AttemptGrade>(
-        'exercise',
-        'run',
-        EXERCISE,
-        '--play',
-        'nothing',
-        '--trace',
-        folder.trace('nothing'),
-      );
-      expect(code).toBe(1);
-      expect(said.objectives.map(({ verdict }) => verdict)).toEqual(['not-yet', 'not-yet']);
-      for (const { reason } of said.objectives) expect(reason).toMatch(/^\S.*\.$/);
-    },
-    60_000,
-  );
+  itInCampaign('is not solved by doing nothing, and every objective gives a reason', async () => {
+    const { code, said } = await json<AttemptGrade>(
+      'exercise',
+      'run',
+      EXERCISE,
+      '--play',
+      'nothing',
+      '--trace',
+      folder.trace('nothing'),
+    );
+    expect(code).toBe(1);
+    expect(said.objectives.map(({ verdict }) => verdict)).toEqual(['not-yet', 'not-yet']);
+    for (const { reason } of said.objectives) expect(reason).toMatch(/^\S.*\.$/);
+  });
 });
 
 it('grades a folder of traces and results files into one table that contains no paths', async () => {
@@ -97,7 +93,7 @@ it('grades a folder of traces and results files into one table that contains no 
     `K7QM,'@Ada,${EXERCISE},1.0.0,no,0,2,1,0,0,1,0,0,,${run.said.runId},,no,0,0,${loadBuiltInExercise(EXERCISE).title},,,,`,
   );
   expect(end).toBe('');
-}, 60_000);
+});
 
 it('reports a wrong first answer as solved but not understood, in run and in grade', async () => {
   const trace = folder.trace('missed');
@@ -115,7 +111,7 @@ it('reports a wrong first answer as solved but not understood, in run and in gra
   );
   expect(run).toMatchObject({ code: 0, said: expected });
   expect(await json('exercise', 'grade', trace)).toMatchObject({ code: 0, said: { results: [expected] } });
-}, 60_000);
+});
 
 it('rejects a trace that is not an exercise attempt, and an unknown exercise', async () => {
   const trace = folder.trace('other');
@@ -126,4 +122,4 @@ it('rejects a trace that is not an exercise attempt, and an unknown exercise', a
   const unknown = await callCli('exercise', 'run', 'no-such');
   expect(unknown.code).toBe(2);
   expect(unknown.stderr).toMatch(/Unknown exercise "no-such"\. Available exercises: see-an-election/);
-}, 60_000);
+});

@@ -20,8 +20,6 @@ import { openDatabase } from '../../../src-main/trace/sqlite.ts';
 import { createFaultAction, MS, plainSchedule } from '../../unit/simulation/plain-schedule.ts';
 import { cli } from '../harness/run-cli.ts';
 
-vi.setConfig({ testTimeout: 60_000 });
-
 let folder: string;
 let traceFile: string;
 beforeEach(() => {

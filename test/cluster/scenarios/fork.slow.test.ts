@@ -85,7 +85,7 @@ beforeAll(async () => {
     await reader.query('stateAt', { atNs: aloneNs }),
     await reader.query('stateAt', { atNs: laterNs }),
   ]);
-}, 120_000);
+});
 
 afterAll(() => {
   reaper.close();
@@ -151,7 +151,7 @@ describe('a fork of a run on real processes', () => {
     // The first read returned the value that the original run wrote.
     expect(linearizability.verdict).toBe('linearizable');
     expect(audit.disks.map(({ stateFlaw }) => stateFlaw)).toEqual(disks.map(() => null));
-  }, 90_000);
+  });
 
   it("restores paused nodes and the leader's unreplicated entries, and can be forked again", async () => {
     const forked = await fork(await forkPointAt(traceFile, alone.atNs), path.join(folder, 'alone'));
@@ -194,7 +194,7 @@ describe('a fork of a run on real processes', () => {
     }
     const { forkedFrom } = await withReader(again.traceFile, (reader) => reader.query('info', {}));
     expect(forkedFrom).toMatchObject({ atNs: againNs });
-  }, 90_000);
+  });
 
   it("is rejected with the node and the reason when a node's disk state is unknown", async () => {
     const before = await forkPointAt(traceFile, 1_000);

@@ -10,8 +10,6 @@ import type { TraceInfo } from '../../../src-main/trace/model/queries/queries.ts
 import { openDatabase } from '../../../src-main/trace/sqlite.ts';
 import { TWO_CRASHES } from '../../support/two-crashes.ts';
 
-vi.setConfig({ testTimeout: 60_000, hookTimeout: 60_000 });
-
 const home = mkdtempSync(path.join(tmpdir(), 'quorum-lab-test-'));
 let lab: AppBackend;
 let first: RunId;

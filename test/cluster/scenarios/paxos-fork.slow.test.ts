@@ -94,7 +94,7 @@ describe.each(['paxos', 'basic-paxos'] as const)('a fork of a %s run on real pro
     await Promise.all(cluster.nodes.filter(({ alive }) => alive).map(({ id }) => cluster.kill(id)));
     await run.recorded();
     await run.stop();
-  }, 120_000);
+  });
 
   afterAll(() => run.remove());
 
@@ -178,5 +178,5 @@ describe.each(['paxos', 'basic-paxos'] as const)('a fork of a %s run on real pro
     // The killed node had not been restarted in the first fork at that time, so it is also down in the second
     // fork.
     expect(dead(again.fork.restoration.nodes)).toEqual(dead(forked.restoration.nodes));
-  }, 90_000);
+  });
 });

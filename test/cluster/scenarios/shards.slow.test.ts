@@ -74,7 +74,7 @@ describe('an experiment in shards', () => {
 // Runs only in the full test campaign, because the test above also runs and merges shards.
 if (isFullSize)
   describe('the recipes for many machines', () => {
-    it('run as written in the manual', { timeout: 240_000 }, async (context) => {
+    it('run as written in the manual', async (context) => {
       skipIfMissing(context, missingTools({ parallel: 'parallel' }));
       const page = readFileSync(path.join(root, 'resources/docs/experiments.md'), 'utf8');
       const recipes = [...page.matchAll(/^```bash\n([^]*?)^```$/gm)].map(([, block]) => block).join('');

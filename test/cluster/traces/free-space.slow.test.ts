@@ -130,4 +130,4 @@ it("frees all that the lab wrote, and keeps a user's file at every level", async
   for (const file of notes) rmSync(file);
   expect(await freeAll()).toBe('');
   expect(listEntries()).toEqual([]);
-}, 240_000);
+});

@@ -18,7 +18,7 @@ let reaper: ChildProcessReaper;
 beforeAll(async () => {
   file = await brokenTrace();
   reaper = new ChildProcessReaper();
-}, 120_000);
+});
 afterAll(() => {
   reaper.close();
   rmSync(path.dirname(file), { recursive: true, force: true });

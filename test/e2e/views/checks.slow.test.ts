@@ -19,7 +19,7 @@ let broken: string;
 beforeAll(async () => {
   clean = await simulatedTrace();
   broken = await brokenTrace();
-}, 120_000);
+});
 afterAll(() => {
   for (const trace of [clean, broken]) rmSync(path.dirname(trace), { recursive: true, force: true });
 });

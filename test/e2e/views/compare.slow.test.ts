@@ -23,7 +23,7 @@ beforeAll(async () => {
   // Record the runs sequentially, because two clusters on one machine affect each other's timing.
   files = { a: await recordedCrash(3), b: await recordedCrash(4) };
   traces = { a: openTrace(files.a), b: openTrace(files.b) };
-}, 120_000);
+});
 afterAll(() => {
   for (const trace of Object.values(traces ?? {})) trace.close();
 });

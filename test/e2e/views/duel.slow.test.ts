@@ -73,7 +73,7 @@ inAnyWindow('a recorded duel', (open) => {
       )
       .toBe(1);
     await expect.poll(() => page.getByText(/no leader|elected|leaderless/i).count()).toBe(0);
-  }, 240_000);
+  });
 });
 
 inWindow('browser', 'a live basic Paxos cluster', (open) => {

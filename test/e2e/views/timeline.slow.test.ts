@@ -46,7 +46,7 @@ describe('the Timeline of a saved run (desktop)', () => {
     lab = await launchDesktop({ open: [await recordedCrash(3)] });
     page = lab.page;
     await openTimeline(page);
-  }, 120_000);
+  });
   afterAll(async () => {
     if (findMissingRequirement('desktop')) return;
     const complaints = await lab.problems.all();

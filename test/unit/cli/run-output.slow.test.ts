@@ -39,7 +39,7 @@ beforeAll(async () => {
   writeFileSync(inFolder('crash.yaml'), text);
   crash = await simulate(inFolder('crash.yaml'), 'crash.qlab');
   result = JSON.parse((await simulate(inFolder('crash.yaml'), 'json.qlab', '--json')).stdout);
-}, 60_000);
+});
 
 describe('run', () => {
   const format = (changes: object, details = false): string =>

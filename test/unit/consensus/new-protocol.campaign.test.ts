@@ -103,7 +103,7 @@ describe('a new protocol', () => {
     expect(lacking.map((file) => path.relative(path.join(root, 'src-main'), file)).sort()).toEqual(
       [...RECORDS.map(([file]) => file), ...PRIVATE_RECORDS].map((file) => path.normalize(file)).sort(),
     );
-  }, 60_000);
+  });
 
   it('runs in the simulation once it is registered', () => {
     const events: TraceEvent[] = [];

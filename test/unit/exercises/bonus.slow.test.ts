@@ -63,7 +63,7 @@ describe('a bonus', () => {
       bonus: { runs: 1, met: 1 },
       needless: ['step 1 of the bonus steps ({"transfer":"follower"})'],
     });
-  }, 60_000);
+  });
 
   it('fails verification if those steps do not meet it', async () => {
     const idle = withBonus(undefined, 'further: [{ after: 1s, say: Nothing }]', DECOY);
@@ -72,7 +72,7 @@ describe('a bonus', () => {
     expect(problems[0]).toMatch(
       /^Step 2 is not completed by the solution in 1 of 1 runs.*Next: click a node that is down/,
     );
-  }, 60_000);
+  });
 
   it.each([
     ['comes first', `[${BACK}]`, [FURTHER], /the first objective cannot be a bonus/],

@@ -25,7 +25,6 @@ describe('shipped exercises', () => {
       expect(bonus).toEqual(hasBonus ? { runs: seeds.length, met: seeds.length } : null);
       expect(decoys.length).toBeGreaterThan(0);
     },
-    120_000,
   );
 });
 

@@ -20,7 +20,6 @@ const SAMPLE = [
 describe('a simulated profile', () => {
   it.each(CASES.filter(({ id }) => isFullSize || SAMPLE.includes(id)))(
     'is close to the stored trials of the real system: $id',
-    { timeout: 240_000 },
     async (one) => {
       const stored = readComparisons().find(({ id }) => id === one.id)!;
       expect(stored.realValues).toHaveLength('request' in one ? PLAN_CASE_TRIALS : 30);

@@ -2,7 +2,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import {
   readBuiltInClaims,
   requiresRealProcesses,
@@ -23,8 +23,6 @@ import { runExperimentRequest } from '../../../src-main/experiments/results/run.
 import type { ExperimentTrialResults } from '../../../src-main/experiments/claims/claim-metrics.ts';
 import type { TrialResult } from '../../../src-main/experiments/trials/trial.ts';
 import { schemaInFile, schemaText } from '../../golden/schemas.ts';
-
-vi.setConfig({ testTimeout: 90_000 });
 
 let folder: string;
 beforeAll(() => (folder = mkdtempSync(path.join(tmpdir(), 'quorum-lab-claims-'))));

@@ -57,7 +57,7 @@ beforeAll(async () => {
     for (let number = 1; number <= 8; number++)
       results.add([await runSimulatedTrial(experiment, { point, number })]);
   results.close();
-}, 60_000);
+});
 afterAll(() => rmSync(root, { recursive: true, force: true }));
 
 function ask(sql: string, of = file): Record<string, unknown>[] {
@@ -179,7 +179,7 @@ measures: [election]
     expect(trials?.trials).toEqual([1, 2, 3]);
     openTrace(await queryHandlers.trace(root, { id, point: 0, trial: 2 })).close();
     rmSync(path.join(root, 'beside'), { recursive: true });
-  }, 60_000);
+  });
 
   it('are not compared until all trials have finished', async () => {
     const { points } = await queryHandlers.outcome(root, { id: ID });

@@ -34,7 +34,6 @@ describe('the reproduction of a real outage', () => {
       expect(score.alike, JSON.stringify(score)).toBeGreaterThanOrEqual(seedsMin);
       expect([score.deposed, score.calm]).toEqual([SEEDS.length, SEEDS.length]);
     },
-    60_000,
   );
 
   it.each([

@@ -68,7 +68,7 @@ it('an old trace that is hard-linked to its original is migrated in a separate c
   expect(fileNeedsMigration(own)).toBe(false);
   expect(statSync(own).nlink).toBe(1);
   expect(readFileSync(original).equals(readFileSync(EARLIER))).toBe(true);
-}, 60_000);
+});
 
 it('a trace is replaced and deleted only after its reader has exited', async () => {
   const [first, second] = [path.join(folder, 'first.qlab'), path.join(folder, 'second.qlab')];
@@ -84,4 +84,4 @@ it('a trace is replaced and deleted only after its reader has exited', async () 
   expect(readdirSync(root.trash)).toEqual([runId, `${runId}-1`]);
   const { items } = await new StorageService(root, saved).plan([], {});
   expect(items.map((item) => item.title)).toEqual([title, `${runId}-1`]);
-}, 60_000);
+});

@@ -58,9 +58,6 @@ function walOf(folder: string): Buffer {
   return file.subarray(0, countCommittedWalBytes(file));
 }
 
-/** For tests that write thousands of files, which is slow on Windows. */
-const MANY_FILES = { timeout: 120_000 };
-
 describe('The log on disk', () => {
   it('recovers every durable row after a kill', () => {
     const folder = folderOf();
@@ -206,7 +203,7 @@ describe('The log on disk', () => {
     expect(() => open(killed)).toThrow(DamagedDiskError);
   });
 
-  it('detects a flipped bit anywhere in the write-ahead log', MANY_FILES, () => {
+  it('detects a flipped bit anywhere in the write-ahead log', () => {
     const folder = folderOf();
     const log = open(folder);
     writeSmallLog(log);
@@ -223,28 +220,24 @@ describe('The log on disk', () => {
     expect(undetected).toEqual([]);
   });
 
-  it(
-    'either rejects a database file with a flipped bit or returns exactly what was written',
-    MANY_FILES,
-    () => {
-      const folder = folderOf();
-      const log = open(folder);
-      writeSmallLog(log);
-      log.close();
-      const files = readFolder(folder);
-      const bytes = files.get('log.db') ?? Buffer.alloc(0);
-      const victim = folderOf();
-      const intact = JSON.stringify(finalRows);
-      let refused = 0;
-      for (const at of placesWorthFlipping(bytes)) {
-        writeFolder(victim, new Map(files).set('log.db', flipped(bytes, at, 1 << (at % 8))));
-        const said = rowsOrError(victim);
-        if (said === 'damaged') refused++;
-        else expect(said, `byte ${at}`).toBe(intact);
-      }
-      expect(refused).toBeGreaterThan(100);
-    },
-  );
+  it('either rejects a database file with a flipped bit or returns exactly what was written', () => {
+    const folder = folderOf();
+    const log = open(folder);
+    writeSmallLog(log);
+    log.close();
+    const files = readFolder(folder);
+    const bytes = files.get('log.db') ?? Buffer.alloc(0);
+    const victim = folderOf();
+    const intact = JSON.stringify(finalRows);
+    let refused = 0;
+    for (const at of placesWorthFlipping(bytes)) {
+      writeFolder(victim, new Map(files).set('log.db', flipped(bytes, at, 1 << (at % 8))));
+      const said = rowsOrError(victim);
+      if (said === 'damaged') refused++;
+      else expect(said, `byte ${at}`).toBe(intact);
+    }
+    expect(refused).toBeGreaterThan(100);
+  });
 
   it('reports the file, the row and the remedy if a row does not match its checksum', () => {
     const folder = folderOf();

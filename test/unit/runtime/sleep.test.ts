@@ -153,7 +153,7 @@ describe.skipIf(process.platform !== 'linux')('keeping the machine awake', () =>
     expect(await keepAwake(() => Promise.resolve('done'), 'darwin')).toBe('done');
   });
 
-  it('ends when an experiment is killed', PATIENCE, async () => {
+  it('ends when an experiment is killed', async () => {
     const waitForPid = installTool('systemd-inhibit', 'KDE');
     const env = { ...process.env, TMPDIR: folder, QUORUM_LAB_HOME: folder };
     const lab = spawn(process.execPath, [cli, 'experiment', 'election-latency'], { env, stdio: 'ignore' });

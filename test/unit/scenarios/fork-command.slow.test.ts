@@ -78,18 +78,14 @@ describe('quorum-lab fork', () => {
     });
     expect(readFileSync(second).equals(older)).toBe(false);
     expect(traces()).toEqual(['first.qlab', 'second.qlab']);
-  }, 60_000);
+  });
 
-  it.each(['simulation', 'process'])(
-    'leaves no run behind if the fork is rejected: %s',
-    async (engine) => {
-      const { code, stderr } = await fork('--engine', engine, '--option', 'electionTimeoutMs.min=9000');
-      expect(stderr).toContain('electionTimeoutMs');
-      expect(code).toBe(2);
-      expect(readdirSync(path.join(folder, 'home', 'runs'))).toEqual([]);
-    },
-    60_000,
-  );
+  it.each(['simulation', 'process'])('leaves no run behind if the fork is rejected: %s', async (engine) => {
+    const { code, stderr } = await fork('--engine', engine, '--option', 'electionTimeoutMs.min=9000');
+    expect(stderr).toContain('electionTimeoutMs');
+    expect(code).toBe(2);
+    expect(readdirSync(path.join(folder, 'home', 'runs'))).toEqual([]);
+  });
 
   it('never overwrites the run being forked', async () => {
     const before = readFileSync(first);
@@ -97,7 +93,7 @@ describe('quorum-lab fork', () => {
     expect(stderr).toContain('first.qlab is the run being forked and cannot be overwritten');
     expect(code).toBe(2);
     expect(readFileSync(first).equals(before)).toBe(true);
-  }, 60_000);
+  });
 
   it('leaves no files behind when interrupted', async (context) => {
     if (process.platform === 'win32') context.skip('Windows cannot send SIGINT to a single process');
@@ -118,5 +114,5 @@ describe('quorum-lab fork', () => {
     expect((await closed)[0]).toBe(1);
     expect(said).toContain('The fork was interrupted. Nothing was saved.');
     expect(traces()).toEqual(['first.qlab', 'second.qlab']);
-  }, 60_000);
+  });
 });

@@ -124,7 +124,7 @@ describe('the trace of a simulated scenario', () => {
       .pluck();
     expect(started.get()).toBe('{"version":4}');
     trace.close();
-  }, 60_000);
+  });
 
   it('replays with the old behaviour if version 2 of the simulation recorded it', async () => {
     const traceFile = path.join(folder, 'released.qlab');
@@ -149,7 +149,7 @@ describe('the trace of a simulated scenario', () => {
     const twice = await forkScenario({ ...ask, traceFile: second, fork: fork(0.62 * SECOND), file: third });
     expect(once.sameEvents).toBeGreaterThan(200);
     expect(twice.sameEvents).toBeGreaterThan(once.sameEvents);
-  }, 60_000);
+  });
 });
 
 describe('the manual page on forks', () => {

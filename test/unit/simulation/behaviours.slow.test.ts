@@ -15,11 +15,7 @@ it.each([
     heartbeatsBypassDisk: true,
     overlapPersistence: false,
   },
-] as const)(
-  'random schedules find no violation with %j',
-  (options) => {
-    for (let seed = 1; seed <= SCHEDULES; seed++)
-      expect(runSchedule(generateSchedule(seed, { options })).finding, `seed ${seed}`).toBeUndefined();
-  },
-  60_000,
-);
+] as const)('random schedules find no violation with %j', (options) => {
+  for (let seed = 1; seed <= SCHEDULES; seed++)
+    expect(runSchedule(generateSchedule(seed, { options })).finding, `seed ${seed}`).toBeUndefined();
+});

@@ -105,7 +105,7 @@ describe('the ten example queries in the manual', () => {
     const file = join(folderOfRun, 'run.qlab');
     await TraceRecording.make(file, spoolFolder, sampleHeader(NODES)).close('complete', null);
     long = openDatabase(file, { readonly: true });
-  }, 60_000);
+  });
   afterAll(() => {
     long.close();
     rmSync(folderOfRun, { recursive: true });

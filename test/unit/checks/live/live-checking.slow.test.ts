@@ -143,8 +143,7 @@ describe('Live checking', () => {
     expect(await gone.finish()).toBeUndefined();
     expect(gone.status(0, { stopsAtFinding: false, frozenAt: null })).toBeNull();
     run.close();
-    // This test needs a long timeout: six processes start one after another, which is slow on a busy machine.
-  }, 120_000);
+  });
 
   it('returns unknown if events from a node are missing', async () => {
     const run = begin();

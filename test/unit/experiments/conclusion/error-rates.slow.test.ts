@@ -28,7 +28,7 @@ beforeAll(async () => {
   pools.censored = pools.skewed.map((ms) => (ms > 450 ? { atLeast: 450 } : ms));
   saved.close();
   rmSync(out, { recursive: true });
-}, 120_000);
+});
 
 /** Counts the conclusions that match. The values of the row with x = 1 and y = 0 are multiplied by `factor`. */
 function countConclusions(pool, [xs, ys], pattern, factor = 1) {

@@ -18,7 +18,7 @@ async function runSweep({ measures, values, steps, trials = 6 }) {
   return (stdout + stderr).replaceAll('\n', ' ');
 }
 
-describe('an experiment', { timeout: 60_000 }, () => {
+describe('an experiment', () => {
   it('measures the same window after a fault of size zero', async () => {
     const steps =
       '{ workload: { clients: 1 } }, { pause: all, for: 2s }, { after: 2500ms, delay: { on: all, by: <x> } }';

@@ -15,8 +15,6 @@ import { readSystem } from '../../../../src-main/scenarios/system-setup.ts';
 import { runCliWith } from '../../../cluster/harness/run-cli.ts';
 import { STALLING_SCRAPE } from './scrapes.ts';
 
-const TIMEOUT_MS = 120_000;
-
 let folder: string;
 beforeAll(() => {
   folder = mkdtempSync(path.join(tmpdir(), 'quorum-lab-test-'));
@@ -27,7 +25,7 @@ afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
 const plan = (flags: string) => runCliWith({ cwd: folder }, 'plan', ...flags.split(' '));
 
-describe('quorum-lab plan', { timeout: TIMEOUT_MS }, () => {
+describe('quorum-lab plan', () => {
   it('predicts write latency and failover for each zone of the leader, and saves its experiments', async () => {
     const { code, stdout } = await plan(
       '--zones a=2,b=1,office=0 --rtt a-b=60ms,a-office=10ms,b-office=40ms --clients-in office --fsync 5ms --stall 2s --trials 30 --out saved --json',
@@ -97,7 +95,7 @@ describe('quorum-lab plan', { timeout: TIMEOUT_MS }, () => {
   });
 });
 
-describe('a plan', { timeout: TIMEOUT_MS }, () => {
+describe('a plan', () => {
   const createRequest = (system: PlanRequest['system'], members: number): PlanRequest => ({
     system,
     zones: [{ name: 'a', members }],

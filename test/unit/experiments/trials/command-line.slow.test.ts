@@ -40,7 +40,7 @@ describe('quorum-lab experiment', () => {
     expect(brief.stdout).toMatch(/^150-151 .*█$/m);
     const detailed = await callCli('experiment', 'election-latency', ...few, '--details');
     expect(detailed.stdout).toMatch(/splitVoteRateExpected: predicted[^]*compared with range 150-151/);
-  }, 60_000);
+  });
 
   it.each([
     [['nothing'], 'Unknown experiment "nothing". Available experiments:'],

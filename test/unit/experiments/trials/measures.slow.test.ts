@@ -2,15 +2,13 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { MEASURES_BY_ID } from '../../../../src-main/experiments/measures/measures.ts';
 import { parseExperiment } from '../../../../src-main/experiments/trials/experiment.ts';
 import { recordSimulatedTrial } from '../../../../src-main/experiments/trials/simulated-trial.ts';
 import type { TrialResult } from '../../../../src-main/experiments/trials/trial.ts';
 import { openDatabase } from '../../../../src-main/trace/sqlite.ts';
 import { sqlIn } from '../../../golden/docs/sql.ts';
-
-vi.setConfig({ testTimeout: 60_000, hookTimeout: 60_000 });
 
 const [view = '', ...queries] = sqlIn('measures').split(/\n\n(?=-- )/);
 

@@ -1,12 +1,10 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { parseExperiment } from '../../../../src-main/experiments/trials/experiment.ts';
 import { recordSimulatedTrial } from '../../../../src-main/experiments/trials/simulated-trial.ts';
 import { openDatabase } from '../../../../src-main/trace/sqlite.ts';
-
-vi.setConfig({ testTimeout: 60_000 });
 
 let folder: string;
 beforeAll(() => (folder = mkdtempSync(path.join(tmpdir(), 'quorum-lab-open-loop-'))));

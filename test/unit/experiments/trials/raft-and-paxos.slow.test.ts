@@ -2,14 +2,12 @@
  * Checks the cost of a command in each protocol, as measured by the shipped experiment, against the
  * theoretical counts.
  */
-import { expect, it, vi } from 'vitest';
+import { expect, it } from 'vitest';
 import {
   readExperiment,
   getBuiltInExperimentPath,
 } from '../../../../src-main/experiments/trials/experiment.ts';
 import { runSimulatedTrial } from '../../../../src-main/experiments/trials/simulated-trial.ts';
-
-vi.setConfig({ testTimeout: 60_000 });
 
 const { experiment } = readExperiment(getBuiltInExperimentPath('raft-and-paxos'));
 

@@ -29,9 +29,6 @@ measures: [election, detection, campaign, firstCommit, downtime, splitVotes]
 `;
 const HEAD = { text, versions: {}, machine: {} };
 
-/** Threads start slowly on a busy machine. */
-vi.setConfig({ testTimeout: 90_000 });
-
 let folder: string;
 beforeAll(() => (folder = mkdtempSync(path.join(tmpdir(), 'quorum-lab-trials-'))));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));

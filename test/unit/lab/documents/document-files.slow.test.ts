@@ -31,31 +31,27 @@ beforeEach(() => {
   mkdirSync(inFolder(), { recursive: true });
 });
 
-it.each(DOCUMENT_KINDS)(
-  'every shipped %s is valid, and its duplicate differs only in the title',
-  (kind) => {
-    const names =
-      kind === 'scenario'
-        ? [...listScenarioNames(), ...listScenarioMetadata('stages/').map(({ name }) => name)]
-        : listResourceNames(`${kind}s`);
-    const withoutTitle = (text: string) => text.replace(/^title: .*$/m, '');
-    let commented = 0;
-    for (const name of names) {
-      const { text } = readDocument({ kind, name, isBuiltIn: true });
-      const copy = readDocument({
-        kind,
-        name: createDocument({ kind, text, isCopy: true }).name,
-        isBuiltIn: false,
-      });
-      expect(validateDocument(kind, text).problem, name).toBeNull();
-      expect(validateDocument(kind, copy.text).title, name).toMatch(/ \(copy\)$/);
-      expect(withoutTitle(copy.text), name).toBe(withoutTitle(text));
-      if (/^ *# /m.test(copy.text)) commented++;
-    }
-    expect(commented).toBeGreaterThan(1);
-  },
-  60_000,
-);
+it.each(DOCUMENT_KINDS)('every shipped %s is valid, and its duplicate differs only in the title', (kind) => {
+  const names =
+    kind === 'scenario'
+      ? [...listScenarioNames(), ...listScenarioMetadata('stages/').map(({ name }) => name)]
+      : listResourceNames(`${kind}s`);
+  const withoutTitle = (text: string) => text.replace(/^title: .*$/m, '');
+  let commented = 0;
+  for (const name of names) {
+    const { text } = readDocument({ kind, name, isBuiltIn: true });
+    const copy = readDocument({
+      kind,
+      name: createDocument({ kind, text, isCopy: true }).name,
+      isBuiltIn: false,
+    });
+    expect(validateDocument(kind, text).problem, name).toBeNull();
+    expect(validateDocument(kind, copy.text).title, name).toMatch(/ \(copy\)$/);
+    expect(withoutTitle(copy.text), name).toBe(withoutTitle(text));
+    if (/^ *# /m.test(copy.text)) commented++;
+  }
+  expect(commented).toBeGreaterThan(1);
+});
 
 it('the templates work, and the command line finds them by name', async () => {
   for (const kind of DOCUMENT_KINDS) expect(createDocument({ kind }).name).toBe(`new-${kind}`);
@@ -66,7 +62,7 @@ it('the templates work, and the command line finds them by name', async () => {
   ])
     expect(await callCli(...command.split(' ')), command).toMatchObject({ code: 0 });
   expect((await callCli('scenarios')).stdout).toMatch(/new-scenario +New scenario/);
-}, 120_000);
+});
 
 it('gives every file a name of its own, which is never that of a built-in one', () => {
   for (const file of [

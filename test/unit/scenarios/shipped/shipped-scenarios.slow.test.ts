@@ -26,33 +26,27 @@ describe('shipped scenarios in the simulation', () => {
     simulated.flatMap((one) =>
       listApplicableProtocols(one.scenario).map((protocol) => ({ ...one, protocol })),
     ),
-  )(
-    '$name with $protocol meets its expectations',
-    async ({ name, protocol, text: written }) => {
-      const text = withRateLimit(
-        written
-          .replace('nemesis: { for: 42s }', 'nemesis: { for: 12s }')
-          .replace('groups: 1000', 'groups: 90'),
-      );
-      const scenario = parseScenario(name, text);
-      const { profile, nodes } = scenario.cluster;
-      const { options } = resolveClusterSetup(scenario, { protocol });
-      const header = createRunHeader({
-        title: scenario.title,
-        protocol,
-        profile,
-        options,
-        nodes,
-        seed: 5,
-        scenario: text,
-      });
-      // Each run gets its own folder, so that a run that times out does not fail the next one.
-      const own = path.join(folder, `${name}-${protocol}`);
-      const traceFile = path.join(own, 'run.qlab');
-      const result = await runSimulatedScenario({ scenario, header, options, folder: own, traceFile });
-      expect(listFailures(result)).toEqual([]);
-      expect(result.engine).toBe('simulation');
-    },
-    180_000,
-  );
+  )('$name with $protocol meets its expectations', async ({ name, protocol, text: written }) => {
+    const text = withRateLimit(
+      written.replace('nemesis: { for: 42s }', 'nemesis: { for: 12s }').replace('groups: 1000', 'groups: 90'),
+    );
+    const scenario = parseScenario(name, text);
+    const { profile, nodes } = scenario.cluster;
+    const { options } = resolveClusterSetup(scenario, { protocol });
+    const header = createRunHeader({
+      title: scenario.title,
+      protocol,
+      profile,
+      options,
+      nodes,
+      seed: 5,
+      scenario: text,
+    });
+    // Each run gets its own folder, so that a run that times out does not fail the next one.
+    const own = path.join(folder, `${name}-${protocol}`);
+    const traceFile = path.join(own, 'run.qlab');
+    const result = await runSimulatedScenario({ scenario, header, options, folder: own, traceFile });
+    expect(listFailures(result)).toEqual([]);
+    expect(result.engine).toBe('simulation');
+  });
 });

@@ -36,4 +36,4 @@ it(`leaderless time and its phases match the manual’s SQL in ${RUNS} runs`, as
   }
   // Every way in which a leaderless period can end must occur, or the comparison would pass trivially.
   for (const end of ['commit', 'election', 'quorum']) expect(ends.get(end), end).toBeGreaterThan(RUNS / 40);
-}, 240_000);
+});

@@ -22,7 +22,7 @@ beforeAll(async () => {
   trace = openTrace(duel.file);
   endNs = trace.query('info', {}).durationNs + 1;
   all = trace.query('ballots', { fromNs: 0, toNs: endNs, limit: 500 }).ballots;
-}, 60_000);
+});
 afterAll(() => {
   trace.close();
   rmSync(duel.folder, { recursive: true });

@@ -54,7 +54,7 @@ beforeAll(async () => {
   database.prepare = prepare;
   await askOfPaxos();
   await askOfProposers();
-}, 60_000);
+});
 afterAll(() => {
   trace.close();
   rmSync(folder, { recursive: true });

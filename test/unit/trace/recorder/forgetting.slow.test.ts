@@ -69,7 +69,7 @@ beforeAll(async () => {
   await all.close('complete', 'over');
   windows = openTrace(file);
   whole = openTrace(join(folder, 'whole.qlab'));
-}, 60_000);
+});
 afterAll(() => {
   whole.close();
   windows.close();

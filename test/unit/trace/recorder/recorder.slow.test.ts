@@ -136,7 +136,6 @@ describe('a recording', () => {
       await recording.close('complete', 'over');
       expect(contents(file)).toEqual(expected);
     },
-    60_000,
   );
 
   it.each([
