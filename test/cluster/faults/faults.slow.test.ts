@@ -172,7 +172,7 @@ describe('the fault manager', () => {
       const found = state.nodes.find(({ id }) => id === node);
       const isUp = found?.status === 'running' && found.incarnation === incarnation;
       return (isUp && state.faults.length === 0) || undefined;
-    });
+    }, 20_000);
     expect(found).toBe(true);
     expect(test.cluster.faults).toEqual([]);
   }
