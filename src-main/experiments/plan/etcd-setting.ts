@@ -18,14 +18,20 @@ export function createEtcdSetting(
     case undefined:
       return {
         text: flags.map((flag) => `--${flag}`).join(' '),
-        instructions: 'These are flags of etcd, which ignores them if it has a --config-file.',
+        instructions:
+          'These are flags of etcd, which ignores them if it has a --config-file. For k3s or RKE2, list them under etcd-arg in config.yaml, without the leading dashes.',
       };
     case 'k3s':
-    case 'rke2':
       return {
         text: flags.map((flag) => `--etcd-arg=${flag}`).join(' '),
         instructions:
-          'These are flags of the k3s or RKE2 server. If its config.yaml has etcd-arg, add the values to that list instead.',
+          'These are flags of the k3s server. If its config.yaml has etcd-arg, add the values to that list instead.',
+      };
+    case 'rke2':
+      return {
+        text: ['etcd-arg:', ...flags.map((flag) => `  - ${flag}`)].join('\n'),
+        instructions:
+          'Put this in /etc/rancher/rke2/config.yaml (for k3s, /etc/rancher/k3s/config.yaml). If the server already sets etcd-arg, set the values there instead.',
       };
     case 'kubeadm':
       return {

@@ -24,6 +24,8 @@ export function listWarnings(inputs: PlanInputs, given: Layout): string[] {
     slowFsyncMs,
   };
   const warnings = [...listExceededLimits(request.system, cluster), ...listLayoutWarnings(given)];
+  if (request.system === 'etcd' && !request.timers?.length)
+    warnings.push("k3s and RKE2 do not use etcd's defaults. For them, give your timers: --timers 500ms/5s.");
   if (request.system === 'consul')
     warnings.push(
       'The times are for Consul 1.20 or later. Earlier versions have no PreVote, and Consul 1.7.3 took about 1.5 times as long to fail over.',

@@ -34,7 +34,7 @@ export function createSetting(
 ): PlanSetting {
   const { distribution, preVote } = etcd;
   const setsPreVote = preVote !== undefined;
-  const rollout = describeRollout(system, currentTimers, timers, setsPreVote);
+  const rollout = describeRollout(system, currentTimers, timers, setsPreVote, distribution);
   if (!('multiplier' in timers)) {
     const values = {
       ...(setsPreVote && { 'pre-vote': preVote }),
@@ -55,10 +55,16 @@ function describeRollout(
   current: PlanTimers,
   chosen: PlanTimers,
   changesMore: boolean,
+  distribution: EtcdDistribution | undefined,
 ): string {
   const same = 'All members need the same values.';
   if (isDeepStrictEqual(current, chosen) && !changesMore) return same;
-  const restart = `${same} Restart ${system === 'vault' ? 'and unseal ' : ''}one member at a time, and wait until it has rejoined.`;
+  // Talos cannot restart etcd alone.
+  const action =
+    distribution === 'talos'
+      ? 'Reboot one node'
+      : `Restart ${system === 'vault' ? 'and unseal ' : ''}one member`;
+  const restart = `${same} ${action} at a time, and wait until it has rejoined.`;
   // During the change, a follower's timeout must outlast the heartbeat interval of a leader with the other values.
   const clashes = (leader: PlanTimers, follower: PlanTimers): boolean =>
     3 * getHeartbeatMs(leader) > getTimeoutMs(follower);

@@ -1,5 +1,7 @@
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { resolveInputs } from '../../../../src-main/experiments/plan/inputs.ts';
+import { listWarnings } from '../../../../src-main/experiments/plan/notes.ts';
 import { readPlanRequest, type PlanFlags } from '../../../../src-main/cli/experiments/plan-flags.ts';
 import { computeModelError } from '../../../../src-main/experiments/calibration/model-errors.ts';
 import type { PlanTimers } from '../../../../src-main/experiments/model/plan-request.ts';
@@ -156,4 +158,14 @@ describe('the error of the model', () => {
       'write latency was off by at most 9 ms',
     );
   });
+});
+
+it.each([
+  [{ system: 'etcd' }, true],
+  [{ system: 'etcd', timers: [{ heartbeatMs: 500, electionMs: 5_000 }] }, false],
+  [{ system: 'consul' }, false],
+] as const)('names the timers of k3s and RKE2 only if it assumes those of etcd: %j', (request, isNamed) => {
+  const zones = [{ name: 'a', members: 3 }];
+  const warnings = listWarnings(resolveInputs({ ...request, zones, roundTrips: [] }), zones);
+  expect(warnings.join().includes('--timers 500ms/5s')).toBe(isNamed);
 });
