@@ -1,37 +1,38 @@
 /** Pretends that every change helps in every shipped scenario and stored log, and gives each printed setting to the planner. */
 import { readPlanRequest } from '../../src-main/cli/experiments/plan-flags.ts';
 import { modelInputs } from '../../src-main/cli/experiments/what-if-inputs.ts';
-import { resolveInputs } from '../../src-main/experiments/plan/inputs.ts';
-import { studyLayout } from '../../src-main/experiments/plan/layout-rows.ts';
-import { getTimeoutMs } from '../../src-main/experiments/plan/timers.ts';
+import type { WhatIfSettings } from '../../src-main/experiments/model/what-if.ts';
+import { computePlan } from '../../src-main/experiments/plan/compute-plan.ts';
 import { NoModelError, type IncidentModel } from '../../src-main/experiments/what-if/incident-model.ts';
 import { listScenarioNames } from '../../src-main/scenarios/scenario.ts';
 import { KEPT_RUNS, readRuns, writeLogs } from '../servers/causes/stored-runs.ts';
 import { answer } from '../unit/experiments/what-if/known-trials.ts';
+import { TIMER_CASES, writeTimerCase } from '../unit/experiments/what-if/timer-cases.ts';
 
 const ALL_HELP = { 'pre-vote': 0, 'longer-timeout': 0, 'shorter-timeout': 0, 'more-members': 0 };
 
-/** The planner accepts a setting if its row has no problem, and the planner would not raise it. */
-function isAccepted({ system, delays }: IncidentModel, members: number, timers: string): boolean {
+/** Returns the text that `plan` recommends for a cluster with these timers. */
+async function askPlan(
+  { system, delays }: IncidentModel,
+  { nodes, electionTimeoutMs }: WhatIfSettings,
+  timers: string,
+): Promise<string | undefined> {
+  const breaksMs = delays.breaksMs.map((ms) => ms ?? Infinity).filter((ms) => ms < electionTimeoutMs.max);
+  const stallMs = Math.max(0, ...delays.stallsMs, ...breaksMs);
   const request = readPlanRequest({
     system: system!,
-    zones: [`a=${members}`],
+    zones: [`a=${nodes}`],
     rtt: [`${delays.roundTripMs}ms`],
     timers: [timers],
     trials: '1',
-    ...(delays.slowestSyncMs > 0 && { fsync: [`${delays.slowestSyncMs}ms`] }),
-    ...(delays.stallsMs.length > 0 && { stall: `${Math.max(...delays.stallsMs)}ms` }),
+    fsync: [`${Math.max(delays.slowestSyncMs, 2)}ms`],
+    ...(stallMs > 0 && { stall: `${stallMs}ms` }),
   });
-  const { choice, createRows } = studyLayout(resolveInputs(request), request.zones, 1);
-  const row = createRows(new Map()).find(({ isRequested }) => isRequested)!;
-  return (
-    row.problems.length === 0 &&
-    choice !== undefined &&
-    getTimeoutMs(choice.timers) <= getTimeoutMs(row.timers)
-  );
+  return (await computePlan(request, { threads: 1, trials: 1 }))?.recommendation.setting?.text;
 }
 
-async function checkInput(files: string[]): Promise<boolean[]> {
+/** @param expected The timers that must be printed, or null if none may be. */
+async function checkInput(files: string[], expected?: string | null): Promise<boolean[]> {
   const { model: found } = await modelInputs(files, { format: 'auto' }, {});
   const model = {
     ...found,
@@ -41,16 +42,25 @@ async function checkInput(files: string[]): Promise<boolean[]> {
     violatedRules: [],
   };
   const results = [await answer(model, ALL_HELP), ...(model.famous ? [await answer(model, {}, 'fix')] : [])];
-  return results.flatMap(({ changes, settings }) =>
-    changes.flatMap(({ name, flags }) => {
+  const outcomes: boolean[] = [];
+  for (const { changes, settings } of results)
+    for (const { name, flags } of changes) {
       const [text, heartbeat, timeout, multiplier] =
         /interval=(\d+).*timeout=(\d+)|multiplier = (\d+)/.exec(flags ?? '') ?? [];
-      if (text === undefined) return [];
-      const holds = isAccepted(model, settings.nodes, multiplier ?? `${heartbeat}ms/${timeout}ms`);
+      if (text === undefined) continue;
+      const { min } = settings.electionTimeoutMs;
+      const current = multiplier ? `${min / 1_000}` : `${settings.heartbeatMs}ms/${min}ms`;
+      // An operator who asks the planner before or after the change must get the same setting.
+      const holds =
+        (expected === undefined || flags === expected) &&
+        flags === (await askPlan(model, settings, current)) &&
+        flags === (await askPlan(model, settings, multiplier ?? `${heartbeat}ms/${timeout}ms`));
       console.log(`${holds ? 'ok ' : 'NOT'} ${files[0]} ${name}: ${text}`);
-      return holds;
-    }),
-  );
+      outcomes.push(holds);
+    }
+  if (!expected || outcomes.length > 0) return outcomes;
+  console.log(`NOT ${files[0]}: ${expected} is not printed`);
+  return [false];
 }
 
 export async function checkPlannerAgreement(folder: string): Promise<boolean> {
@@ -59,6 +69,7 @@ export async function checkPlannerAgreement(folder: string): Promise<boolean> {
     ...listScenarioNames().map((name) => [name]),
   ];
   const modelled: boolean[][] = [];
+  for (const one of TIMER_CASES) modelled.push(await checkInput([writeTimerCase(folder, one)], one.flags));
   for (const files of inputs)
     try {
       modelled.push(await checkInput(files));
@@ -67,7 +78,7 @@ export async function checkPlannerAgreement(folder: string): Promise<boolean> {
     }
   const outcomes = modelled.flat();
   console.log(
-    `${modelled.length} of ${inputs.length} inputs have a model. The planner accepts ${outcomes.filter(Boolean).length} of ${outcomes.length} settings.`,
+    `${modelled.length} of ${TIMER_CASES.length + inputs.length} inputs have a model. The planner chooses ${outcomes.filter(Boolean).length} of ${outcomes.length} settings.`,
   );
   return outcomes.length > 0 && outcomes.every(Boolean);
 }

@@ -8,8 +8,8 @@
  *   It needs what the campaign `causes` needs.
  * - `npm run campaign -- verdicts timers [FOLDER]` breaks a real etcd and a real Vault whose timers are not the defaults,
  *   and gives the command all logs, an excerpt and each member's log. With a folder, it reads the runs that it saved there.
- * - `npm run campaign -- verdicts planner` checks that `plan` accepts every setting that the command can print for the
- *   shipped scenarios and the stored logs.
+ * - `npm run campaign -- verdicts planner` checks that `plan` chooses all timers that the command can print for the
+ *   shipped scenarios, the stored logs and `timer-cases.ts`, and that none of those cases lacks its timers.
  *
  * Without arguments, it does all of these. Exits with 1 if a check fails.
  */

@@ -1,6 +1,8 @@
-/** Asks the planner whether it accepts a change, and how to apply it. */
+/** Asks the planner which timers it chooses, whether it accepts a change, and how to apply it. */
+import { isDeepStrictEqual } from 'node:util';
 import { listOverruledOptions } from '../../scenarios/system-setup.ts';
 import { formatMilliseconds } from '../../text/time-format.ts';
+import { formatList } from '../../text/words.ts';
 import type { PlanSetting } from '../model/plan.ts';
 import { PLAN_SYSTEM_NAMES, type PlanTimers } from '../model/plan-request.ts';
 import type { WhatIfSettings } from '../model/what-if.ts';
@@ -53,7 +55,10 @@ export function askPlanner(
 ): PlannedChange | undefined {
   const system = toPlanSystem(model.system);
   if (system === undefined || settings.protocol !== 'raft') return undefined;
-  const { slowestSyncMs, roundTripMs, stallsMs } = model.delays;
+  const { slowestSyncMs, roundTripMs, breaksMs } = model.delays;
+  // A longer break needs a failover, and is no reason to raise the timeout.
+  const brief = breaksMs.flatMap((ms) => (ms && ms < baseline.settings.electionTimeoutMs.max ? ms : []));
+  const stallsMs = [...model.delays.stallsMs, ...brief];
   const current = toPlanTimers(system, baseline.settings);
   // Timers depend only on the longest round trip, so one zone can represent any layout.
   const zones = [{ name: 'a', members: settings.nodes }];
@@ -68,17 +73,27 @@ export function askPlanner(
   return { inputs, delays: getDelays(inputs, zones), timers: toPlanTimers(system, settings) };
 }
 
+/** Returns the planner's choice, unless the current timers are a guess, or a stall or a break rules the choice out. */
+export function chooseTimers(baseline: Variant, model: IncidentModel): PlanTimers | undefined {
+  const planned = askPlanner(baseline, baseline, model);
+  if (!planned?.timers || !isKnown(model, 'electionTimeoutMs')) return undefined;
+  const chosen = searchTimers(planned.inputs, planned.delays, baseline.settings.nodes)?.timers;
+  return chosen && !findIntolerableStall(baseline, getSafeStallMs(chosen), model) ? chosen : undefined;
+}
+
 /** Returns a sentence about a delay in the input that rules out a shorter timeout, whatever the system. */
 export function findIntolerableStall(
-  { settings: before }: Variant,
-  { settings: after }: Variant,
+  baseline: Variant,
+  toleratedMs: number,
   { system, delays }: IncidentModel,
 ): string | undefined {
-  const toleratedMs = getToleratedStallMs(after, system);
+  if (toleratedMs >= getToleratedStallMs(baseline.settings, system)) return undefined;
   const stallMs = [...delays.stallsMs, delays.slowestSyncMs].find((ms) => ms > toleratedMs);
-  return stallMs === undefined || toleratedMs >= getToleratedStallMs(before, system)
-    ? undefined
-    : `A member or its disk stalled for ${formatMilliseconds(stallMs)}. On machines that stall, a shorter timeout causes more elections.`;
+  if (stallMs !== undefined)
+    return `A member or its disk stalled for ${formatMilliseconds(stallMs)}. On machines that stall, a shorter timeout causes more elections.`;
+  const breakMs = delays.breaksMs.find((ms) => ms === null || ms > toleratedMs);
+  if (breakMs === undefined) return undefined;
+  return `${breakMs === null ? 'The logs suggest a break of the network' : `The network broke for ${formatMilliseconds(breakMs)}`}. On such a network, a shorter timeout causes more elections.`;
 }
 
 /** Returns why the planner rejects the change, or undefined if it does not. */
@@ -121,7 +136,7 @@ export function createChangeSetting(
   baseline: Variant,
   variant: Variant,
   model: IncidentModel,
-): PlanSetting | undefined {
+): Partial<PlanSetting> | undefined {
   const { inputs, timers } = askPlanner(baseline, variant, model) ?? {};
   const { distribution, lacksPreVote } = model.logged ?? {};
   const changed = listChangedOptions(baseline, variant);
@@ -131,9 +146,10 @@ export function createChangeSetting(
   const preVote = changed.includes('preVote') ? variant.settings.preVote === true : undefined;
   if (!changesTimers(baseline, variant))
     return createSetting(inputs, inputs.currentTimers, { distribution, preVote });
-  return timers && getHeartbeatMs(timers) === variant.settings.heartbeatMs
+  const isChosen = timers && isDeepStrictEqual(timers, chooseTimers(baseline, model));
+  return isChosen && getHeartbeatMs(timers) === variant.settings.heartbeatMs
     ? createSetting(inputs, timers, { distribution, preVote })
-    : undefined;
+    : { instructions: 'There is no setting to paste, because the planner would not choose these timers.' };
 }
 
 /** For a shorter timeout, returns the conditions on which the planner accepts it. Logs show no round trips. */
@@ -148,32 +164,32 @@ export function listLoweringConditions(baseline: Variant, variant: Variant, mode
   ];
 }
 
-/** For a longer timeout, says which one the planner chooses, if that is also longer than the current one. */
+/** Names the planner's choice, if that moves the timeout in the same direction as the change but to other timers. */
 export function describePlannedTimeout(
   baseline: Variant,
   variant: Variant,
   model: IncidentModel,
 ): string | undefined {
-  const planned = askPlanner(baseline, variant, model);
+  const chosen = chooseTimers(baseline, model);
+  const { timers } = askPlanner(baseline, variant, model) ?? {};
+  if (!chosen || !timers || isDeepStrictEqual(chosen, timers)) return undefined;
   const currentMs = baseline.settings.electionTimeoutMs.min;
-  if (!planned || !isKnown(model, 'electionTimeoutMs') || variant.settings.electionTimeoutMs.min <= currentMs)
-    return undefined;
-  const chosen = searchTimers(planned.inputs, planned.delays, variant.settings.nodes)?.timers;
-  if (chosen === undefined || getTimeoutMs(chosen) <= currentMs) return undefined;
+  if ((getTimeoutMs(chosen) - currentMs) * (getTimeoutMs(timers) - currentMs) <= 0) return undefined;
   const setting =
     'multiplier' in chosen
       ? `a multiplier of ${chosen.multiplier}`
-      : `a timeout of ${formatMilliseconds(chosen.electionMs)}`;
-  return `For such delays, the planner chooses ${setting}. Its aim is to avoid needless and failed elections, even if writes then wait longer.`;
+      : `a timeout of ${formatMilliseconds(chosen.electionMs)} and a heartbeat interval of ${chosen.heartbeatMs} ms`;
+  return `For such delays, the planner chooses ${setting}. Its aim is the shortest timeout that avoids needless and failed elections.`;
 }
 
 /** Returns what to know before a recommended change is applied to a real system. */
 export function listPreconditions(baseline: Variant, variant: Variant, model: IncidentModel): string[] {
   const [before, after] = [baseline.settings, variant.settings];
+  const conditions = listLoweringConditions(baseline, variant, model);
   const addsPreVote = after.preVote && !before.preVote;
   return [
-    listLoweringConditions(baseline, variant, model).length > 0 &&
-      'One incident does not show your slowest syncs and links, and the planner lowers a timeout only if it knows them. Enter them first, under Experiments, “Choose timeouts for my network”, or in the command plan.',
+    conditions.length > 0 &&
+      `One incident does not show your slowest syncs and links. First check that ${formatList(conditions)}.`,
     toPlanSystem(model.system) !== undefined &&
       after.nodes > before.nodes &&
       !isBetterLayout(toPlanZones(variant.draft).zones, toPlanZones(baseline.draft).zones) &&

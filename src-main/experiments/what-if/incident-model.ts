@@ -26,6 +26,8 @@ export interface ObservedDelays {
   readonly roundTripMs: number;
   /** The durations for which a process did not run, or its disk stalled. */
   readonly stallsMs: readonly number[];
+  /** The durations of the breaks of the network. Null for a break in server logs, which do not show its start. */
+  readonly breaksMs: readonly (number | null)[];
 }
 
 /** What only the model of server logs has. A run or a scenario states all its inputs. */

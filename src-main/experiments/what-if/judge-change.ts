@@ -10,6 +10,7 @@ import {
   describePlannedTimeout,
   findIntolerableStall,
   findPlannerObjection,
+  getToleratedStallMs,
   listPreconditions,
 } from './change-advice.ts';
 import { describePrice } from './change-price.ts';
@@ -158,7 +159,9 @@ function findObjection(
 ): Objection | undefined {
   const { model, measure, baseline, bounds } = comparison;
   const { variant } = sample;
-  const harm = findHarm(sample, row, comparison) ?? findIntolerableStall(baseline.variant, variant, model);
+  const toleratedMs = getToleratedStallMs(variant.settings, model.system);
+  const harm =
+    findHarm(sample, row, comparison) ?? findIntolerableStall(baseline.variant, toleratedMs, model);
   if (harm !== undefined) return { text: harm };
   if (changesTimers(baseline.variant, variant)) {
     const laterMs = model.logged?.laterTimeoutMs;

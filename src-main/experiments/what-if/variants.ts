@@ -10,7 +10,9 @@ import { formatInteger } from '../../text/amounts.ts';
 import { pluralize } from '../../text/words.ts';
 import { getProtocolName, isLeaderlessProtocol } from '../../trace/model/protocols/protocols.ts';
 import type { WhatIfResult, WhatIfSettings } from '../model/what-if.ts';
+import { getHeartbeatMs, getTimeoutMs } from '../plan/timers.ts';
 import { VENDOR_LIMITS } from '../plan/vendor-limits.ts';
+import { chooseTimers } from './change-advice.ts';
 import { InvalidChangeError, isKnown, type IncidentModel } from './incident-model.ts';
 import type { StepFault } from './record-step-faults.ts';
 import { resizeCluster, type ResizedCluster } from './resize-cluster.ts';
@@ -83,7 +85,7 @@ export function listVariants(
   const changes: Variant[] = [];
   const skipped: WhatIfResult['skipped'][number][] = [];
   const untried: typeof skipped = [];
-  for (const { change, ...label } of listUsualChanges(baseline.settings, model)) {
+  for (const { change, ...label } of listUsualChanges(baseline, model)) {
     try {
       if (typeof change === 'string') skipped.push({ name: label.name, title: label.title, reason: change });
       else changes.push(applyChange(baseline, label, change, faults));
@@ -126,7 +128,8 @@ export function createVariant(label: Label, cluster: ResizedCluster): Variant {
   return { ...label, ...cluster, settings, options };
 }
 
-function listUsualChanges(settings: WhatIfSettings, model: IncidentModel): UsualChange[] {
+function listUsualChanges(baseline: Variant, model: IncidentModel): UsualChange[] {
+  const { settings } = baseline;
   const turnOn = (name: string, title: string, option: 'preVote' | 'checkQuorum'): UsualChange => ({
     name,
     title,
@@ -146,8 +149,8 @@ function listUsualChanges(settings: WhatIfSettings, model: IncidentModel): Usual
   return [
     turnOn('pre-vote', 'PreVote', 'preVote'),
     turnOn('check-quorum', 'CheckQuorum', 'checkQuorum'),
-    scaleTimeout('Longer', 2, settings, model),
-    scaleTimeout('Shorter', 0.5, settings, model),
+    scaleTimeout('Longer', 2, baseline, model),
+    scaleTimeout('Shorter', 0.5, baseline, model),
     {
       name: 'more-members',
       title,
@@ -158,22 +161,24 @@ function listUsualChanges(settings: WhatIfSettings, model: IncidentModel): Usual
   ];
 }
 
-function scaleTimeout(
-  word: string,
-  factor: number,
-  { electionTimeoutMs: before, heartbeatMs, protocol }: WhatIfSettings,
-  model: IncidentModel,
-): UsualChange {
+/** Tries the planner's timers if they go in the same direction, and are no longer than the scaled timeout. */
+function scaleTimeout(word: string, factor: number, baseline: Variant, model: IncidentModel): UsualChange {
+  const { electionTimeoutMs: before, heartbeatMs, protocol } = baseline.settings;
   const { min: lowest, max: highest, timeoutMs } = MULTIPLIERS;
   const isMultiple = usesMultiplier(model.system) && before.min % timeoutMs === 0;
-  const min = isMultiple
+  const scaled = isMultiple
     ? timeoutMs * Math.min(Math.max(Math.floor((before.min * factor) / timeoutMs), lowest), highest)
     : Math.round(before.min * factor);
+  const chosen = chooseTimers(baseline, model);
+  const isChosen =
+    chosen && getTimeoutMs(chosen) <= scaled && (factor < 1 || getTimeoutMs(chosen) > before.min);
+  const min = isChosen ? getTimeoutMs(chosen) : scaled;
   const scale = (ms: number): number => Math.max(Math.floor((ms * min) / before.min), 1);
   // etcd counts its timeout in whole heartbeats, and needs several of them.
   const isTooSlow =
     factor < 1 && (min < VENDOR_LIMITS.etcdTimeoutHeartbeats.value * heartbeatMs || min % heartbeatMs !== 0);
-  const heartbeat = (isMultiple || isTooSlow) && { heartbeatMs: scale(heartbeatMs) };
+  const interval = isChosen ? getHeartbeatMs(chosen) : (isMultiple || isTooSlow) && scale(heartbeatMs);
+  const heartbeat = interval !== false && interval !== heartbeatMs && { heartbeatMs: interval };
   const obstacle = isLeaderlessProtocol(protocol)
     ? `${getProtocolName(protocol)} has no elections.`
     : min === before.min && `The system offers no timeout ${word.toLowerCase()} than ${formatMs(min)}.`;

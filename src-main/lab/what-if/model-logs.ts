@@ -23,11 +23,12 @@ const AMBIGUOUS_CAUSES = ['network', 'overloaded', 'slow-disk', 'disruptive-memb
 
 export async function modelLogs(
   ask: TraceQueryFunction,
-  { run, incidents, count }: RunIncidents,
+  loaded: RunIncidents,
   incident: Incident | undefined,
   { timers, isBrief }: { readonly timers: string | undefined; readonly isBrief: boolean },
 ): Promise<IncidentModel> {
   if (incident === undefined) throw new NoModelError('The logs show no incident.');
+  const { run, incidents, count } = loaded;
   const profiles = listProfileSummaries();
   const found = await modelIncident(ask, run, incident, profiles, {
     usesNames: true,
@@ -68,7 +69,7 @@ export async function modelLogs(
     isEndless: false,
     isSlowdown: incident.kind === 'slow-syncs' && outages.length === 0,
     violatedRules: [],
-    delays: await loadObservedDelays(ask, run, settings.heartbeatMs),
+    delays: await loadObservedDelays(ask, loaded, settings.heartbeatMs),
     logged: {
       inputs,
       ...evidence,
@@ -76,8 +77,8 @@ export async function modelLogs(
       timers: needsTimers
         ? { form: usesMultiplier(profile) ? 'multiplier' : 'durations', given: timers ?? null }
         : undefined,
-      // Some lines do not show whether k3s or RKE2 wrote them, and both take the same flags.
-      distribution: readEtcdDistribution(options) ?? (isEtcdManaged(options) ? 'k3s' : undefined),
+      // Some lines do not show whether k3s or RKE2 wrote them, and both take the same list.
+      distribution: readEtcdDistribution(options) ?? (isEtcdManaged(options) ? 'rke2' : undefined),
       lacksPreVote: readLoggingSystems(options).some((one) => /^etcd (?:2|3\.[0-3])\./.test(one)),
     },
   };

@@ -60,7 +60,7 @@ export async function modelRun(askById: TraceQueryFunction, request: ModelReques
       timers: request.timers,
       isBrief: !request.change,
     });
-  const delays = await loadObservedDelays(ask, loaded.run);
+  const delays = await loadObservedDelays(ask, loaded);
   return { ...(await modelRecording(askById, info, loaded, chosen, request)), delays };
 }
 

@@ -1,13 +1,16 @@
 import {
   affectsMessages,
   getFaultEffect,
+  haltsNode,
   hasServerClocks,
   isIdleFault,
   type FaultEffect,
   type TraceQueryFunction,
 } from '../../api/index.ts';
 import type { ObservedDelays } from '../../experiments/what-if/incident-model.ts';
-import { loadLogEvidence, type DiagnosedRun } from '../../explain/causes/log-evidence.ts';
+import { loadLogEvidence, type DiagnosedRun, type Warning } from '../../explain/causes/log-evidence.ts';
+import { WINDOW_NS } from '../../explain/causes/time-windows.ts';
+import type { RunIncidents } from '../../explain/summary/load-incidents.ts';
 import type { ServerWarningKind } from '../../trace/model/events.ts';
 import { ROUND_TRIPS } from '../../trace/model/protocols/round-trips.ts';
 
@@ -15,6 +18,7 @@ import { ROUND_TRIPS } from '../../trace/model/protocols/round-trips.ts';
 const Z_P99 = 2.33;
 /** A disk that is slow for no longer than this many of its syncs has stalled. */
 const STALL_SYNCS = 3;
+const BREAK_CAUSES = ['network', 'disruptive-member'];
 
 interface Delay {
   readonly ms: number;
@@ -25,7 +29,7 @@ interface Delay {
 /** Collects the delays of a whole run from its faults, its zones and the warnings in its logs. */
 export async function loadObservedDelays(
   ask: TraceQueryFunction,
-  run: DiagnosedRun,
+  { run, incidents }: RunIncidents,
   heartbeatMs = 0,
 ): Promise<ObservedDelays> {
   const { faults, info } = run;
@@ -57,6 +61,11 @@ export async function loadObservedDelays(
     roundTripsMs.filter((_, to) => nodes.length > 0 && zones[to]?.nodes.length),
   );
   const pauses = faults.filter(({ type }) => type === 'pause');
+  const breaks = effects.filter(({ effect }) => effect.part === 'link' && effect.blocks);
+  const hasLoggedBreak =
+    logs !== undefined &&
+    (incidents.some(({ causes }) => causes.some(({ kind }) => BREAK_CAUSES.includes(kind))) ||
+      logs.warnings(['peer-timeout', 'peer-silent'], -Infinity, Infinity).some((one) => isBreak(one, run)));
   return {
     slowestSyncMs: getLongest(toMs(disks.filter((one) => !stalls.includes(one)))),
     roundTripMs: getLongest(betweenMembers) + 2 * getLongest(toMs(listInjected('link'))),
@@ -66,5 +75,18 @@ export async function loadObservedDelays(
       ...toMs(listLogged('slow-heartbeat')).map((ms) => ms + (logs?.family === 'etcd' ? 2 * heartbeatMs : 0)),
       ...pauses.flatMap(({ fromNs, toNs }) => (toNs === null ? [] : (toNs - fromNs) / 1e6)),
     ],
+    breaksMs: hasLoggedBreak ? [null] : breaks.map(({ forMs }) => forMs).filter(Number.isFinite),
   };
+}
+
+/** A peer that was down or paused says nothing about the network, and neither does a lost gossip probe. */
+function isBreak({ about, worstNs, peer, fromNs, toNs }: Warning, { faults }: DiagnosedRun): boolean {
+  if (about === 'peer-silent' && worstNs === undefined) return false;
+  return !faults.some(
+    (fault) =>
+      haltsNode(fault) &&
+      (peer === undefined || fault.targets.includes(peer)) &&
+      fault.fromNs <= toNs + WINDOW_NS.clockError &&
+      fromNs <= (fault.toNs ?? Infinity) + WINDOW_NS.connectionTimeout,
+  );
 }

@@ -69,6 +69,7 @@ it('puts the conditions into the headline', async () => {
 
 it.each([
   [{ distribution: 'k3s' }, '--etcd-arg=pre-vote=true'],
+  [{ distribution: 'rke2' }, 'etcd-arg:\n  - pre-vote=true'],
   [{ distribution: 'kubeadm' }, '- --pre-vote=true'],
   [{ distribution: 'talos' }, 'pre-vote: "true"'],
   [{ lacksPreVote: true }, null],
@@ -80,13 +81,33 @@ it.each([
   ['etcd', 0, 'shorter-timeout', /below etcd's default/],
   ['nomad', 300, 'longer-timeout', /may elect no leader.*multiplier of 8/],
 ])('follows the planner for %s with fsyncs of %d ms', async (system, slowestSyncMs, name, note) => {
-  const delays = { slowestSyncMs, roundTripMs: 0, stallsMs: [] };
+  const delays = { ...createModel().delays, slowestSyncMs };
   const result = await answer(
     createModel({ system, delays }, writeScenario('{ kill: n1 }', `nodes: 3, profile: ${system}`)),
     { [name]: 600 },
   );
   expect([result.recommended, result.find(name)?.flags]).toEqual([null, null]);
   expect(result.find(name)?.notes.join(' ')).toMatch(note);
+});
+
+it('says to reboot the nodes of Talos', async () => {
+  const { changes } = await answer(fromLogs({}, { distribution: 'talos' }), { 'pre-vote': 0 });
+  expect(changes[0]?.notes.at(-1)).toContain('Reboot one node at a time');
+});
+
+it('states the conditions of a shorter timeout if the headline names another change', async () => {
+  const { find } = await answer(fromLogs({}), { 'more-members': 0, 'shorter-timeout': 700 });
+  expect(find('shorter-timeout')?.notes[0]).toContain('your round trips under 100 ms');
+});
+
+it.each([
+  [1_000, '--heartbeat-interval=100 --election-timeout=1000', /Restart one member/],
+  [1_500, null, /chooses a timeout of 1.00 s.*no setting to paste/],
+  [3_000, null, /^There is no setting to paste/],
+])('prints your own timeout of %d ms only if the planner chooses it', async (min, flags, note) => {
+  const options = { electionTimeoutMs: { min, max: 2 * min } };
+  const { changes } = await answer(createModel({}, SLOW_TIMERS), { custom: 0 }, { options });
+  expect([changes[0]?.flags, changes[0]?.notes.join(' ')]).toEqual([flags, expect.stringMatching(note)]);
 });
 
 it('says that a change prevents the election, unless the cluster elects no leader at all', async () => {

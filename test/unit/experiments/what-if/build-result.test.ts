@@ -39,6 +39,9 @@ it.each([
   { slowestSyncMs: 300 },
   { stallsMs: [850] },
   { stallsMs: [7_000] },
+  { breaksMs: [850] },
+  { breaksMs: [7_000] },
+  { breaksMs: [null] },
 ])('keeps the verdict of a shorter timeout, but does not recommend it with %o', async (seen) => {
   const model = createModel(
     { cause: 'slow-disk', delays: { ...createModel().delays, ...seen } },
@@ -115,7 +118,7 @@ it('offers only the multipliers that the system has', async () => {
     'more-members',
   ]);
   expect((await answer(of('consul'), { 'shorter-timeout': 600 })).changes[0]?.flags).toBe(
-    'performance {\n  raft_multiplier = 2\n}',
+    'performance {\n  raft_multiplier = 1\n}',
   );
 });
 

@@ -31,7 +31,7 @@ export function createModel(
     isEndless: false,
     isSlowdown: false,
     violatedRules: [],
-    delays: { slowestSyncMs: 0, roundTripMs: 0, stallsMs: [] },
+    delays: { slowestSyncMs: 0, roundTripMs: 0, stallsMs: [], breaksMs: [] },
     ...fields,
   };
 }
