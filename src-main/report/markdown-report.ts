@@ -183,10 +183,11 @@ function renderIncident(incident: Incident, { info, closeUps, worst }: ReportDat
 }
 
 function renderRemedy({ title, scope, steps }: Remedy): string[] {
-  const blocks = steps.flatMap(({ text, precondition, command }, index) => [
+  const blocks = steps.flatMap(({ text, precondition, command, links = [] }, index) => [
     `**Step ${index + 1}.** ${escapeMarkdown(text)}`,
-    ...(precondition ? [`**Only if** ${escapeMarkdown(precondition)}`] : []),
+    ...(precondition ? [`**Do this step only if** ${escapeMarkdown(precondition)}`] : []),
     ...(command ? [fence(command)] : []),
+    ...links.map((link) => `${escapeMarkdown(link.title)}: <${link.url}>`),
   ]);
   return fold(`Remedy: ${title}`, [escapeMarkdown(scope), ...blocks]);
 }

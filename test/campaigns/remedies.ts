@@ -1,8 +1,9 @@
 /**
- * Breaks real etcd clusters, and repairs them with the commands that `diagnose --steps` prints for their logs.
+ * Breaks real etcd clusters, and checks that the commands of `diagnose --steps` work and change nothing. It then
+ * repairs each cluster by etcd's procedure, after which the lab must print no steps.
  *
  * `npm run campaign -- remedies [CASE…]` runs the named cases of `test/servers/remedies/cases.ts`, or all of them. It
- * listens on loopback addresses, and needs Linux, `etcd`, `etcdctl` and `openssl`. The logs and the output of each case are
+ * listens on loopback addresses, and needs Linux, `etcd`, `etcdctl` and `zsh`. The logs and the output of each case are
  * kept in `test/.results/remedies`. Exits with 1 if a case fails.
  */
 import { spawnSync } from 'node:child_process';
@@ -22,8 +23,10 @@ const version = versionOf(etcd);
 if (unknown !== undefined) {
   console.error(`Unknown case ${unknown}. Available cases: ${Object.keys(CASES).join(', ')}.`);
   process.exitCode = 2;
-} else if (version === undefined || spawnSync('etcdctl', ['version']).status !== 0) {
-  console.error('Put etcd and etcdctl on the PATH. On Debian, install etcd-server and etcd-client.');
+} else if (version === undefined || spawnSync('zsh', ['-fc', 'etcdctl version']).status !== 0) {
+  console.error(
+    'Put etcd, etcdctl and zsh on the PATH. On Debian, install etcd-server, etcd-client and zsh.',
+  );
   process.exitCode = 2;
 } else {
   console.log(`etcd ${version}`);

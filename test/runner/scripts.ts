@@ -116,7 +116,7 @@ const CAMPAIGNS: Scripts = {
     isSeeded: true,
   },
   remedies: {
-    summary: 'breaks a real etcd, and repairs it with the commands that the lab prints',
+    summary: 'breaks a real etcd, and checks that the commands of each remedy work and change nothing',
     run: ['test/campaigns/remedies.ts'],
   },
   systems: {

@@ -40,7 +40,7 @@ function addDiagnoseCommand(program: LabCommand): void {
     );
   addInputOptions(command)
     .option('--redact', 'leave out hosts, addresses, paths, errors and log lines')
-    .option('--steps', 'also print the steps that repair the cluster; the lab never runs them')
+    .option('--steps', 'also print a short guide to the repair, with commands that only read')
     .option('--scenario <file>', 'also write a scenario that reproduces the worst incident in the lab')
     .option('--incident <n>', 'for --scenario: reproduce the incident with this number instead')
     .option('--force', 'for --scenario: overwrite the file if it exists')

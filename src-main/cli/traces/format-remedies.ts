@@ -1,4 +1,4 @@
-/** Lays out remedies for a terminal. Commands are indented further than text and never wrapped, so they can be pasted. */
+/** Lays out remedies for a terminal. Commands and addresses are never wrapped, so they can be pasted. */
 import type { Remedy, RemedyStep } from '../../explain/remedies/remedy.ts';
 import { wrapText } from './format-diagnosis.ts';
 
@@ -13,18 +13,20 @@ export function offerRemedies(remedies: readonly Remedy[]): string[] {
 }
 
 export function formatRemedies(remedies: readonly Remedy[]): string {
-  if (remedies.length === 0) return 'The lab has no tested remedy for this diagnosis.';
+  if (remedies.length === 0)
+    return 'No steps: the lab has no remedy for this diagnosis, or the logs show that the failure was repaired.';
   return remedies
     .flatMap(({ title, scope, steps }) => [
       [`Remedy: ${title}`, ...wrapText(scope)].join('\n'),
-      ...steps.flatMap(formatStep),
+      ...steps.map(formatStep),
     ])
     .join('\n\n');
 }
 
-function formatStep({ text, precondition, command }: RemedyStep, index: number): string[] {
-  const lines = [text, ...(precondition ? [`Only if ${precondition}`] : [])]
+function formatStep({ text, precondition, command, links = [] }: RemedyStep, index: number): string {
+  const lines = [text, ...(precondition ? [`Do this step only if ${precondition}`] : [])]
     .flatMap((paragraph) => wrapText(paragraph, TEXT_INDENT))
     .map((line, at) => (at === 0 ? `${index + 1}.` : '').padEnd(TEXT_INDENT) + line);
-  return [lines.join('\n'), ...(command ? [command.replace(/^/gm, ' '.repeat(COMMAND_INDENT))] : [])];
+  const unwrapped = [...(command?.split('\n') ?? []), ...links.flatMap(({ title, url }) => [title, url])];
+  return [...lines, ...unwrapped.map((line) => ' '.repeat(COMMAND_INDENT) + line)].join('\n');
 }

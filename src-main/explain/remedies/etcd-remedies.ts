@@ -1,245 +1,139 @@
 /** The remedies for etcd. */
 import type { RemedyId } from '../../api/index.ts';
-import {
-  ADDRESS_GUARD,
-  BASIC_GUARDS,
-  CLUSTER_GUARDS,
-  MEMBER_GUARDS,
-  OWN_WRITES_GUARD,
-  PEERS_GUARD,
-  QUOTA_GUARDS,
-  REPLACEMENT_GUARDS,
-  SPACE_GUARD,
-} from './etcd-guards.ts';
-import { ADDRESS_SETTINGS, JOIN_SETTINGS, SETTINGS_GUARDS } from './etcd-settings-guards.ts';
 import type { Remedy, RemedyStep } from './remedy.ts';
 
-const SELF_MANAGED =
-  'If k3s, RKE2, k0s, Talos or a Kubernetes operator manages etcd, follow its documentation instead. If etcd has user authentication, follow the etcd documentation.';
-const MEMBER_SCOPE = `For one faulty voter among three or more, which systemd, a script or kubeadm starts. Work on its machine, which may not be the one that logged the errors. Without a quorum, see “Disaster recovery” in the etcd documentation, and for another set-up, “Runtime reconfiguration”. ${SELF_MANAGED}`;
+const PAGES = {
+  'Runtime reconfiguration': 'runtime-configuration',
+  'Data Corruption': 'data_corruption',
+  Maintenance: 'maintenance',
+};
 
-const BACKUP_VARIABLE = "BACKUP_DIR=''  # an existing folder with room for twice the data";
-const MEMBER_VARIABLES = [
-  "ENDPOINT=''    # the client URL of one healthy voter",
-  "NAME=''        # the --name of the faulty member",
-  "PEER_URL=''    # the peer URL at which the faulty member should be reached",
-  "STARTED_BY=''  # the name of its systemd unit, or the path of its start script or kubeadm manifest",
-  "DATA_DIR=''    # its --data-dir",
-  "WAL_DIR=''     # its --wal-dir, if it has one",
-  BACKUP_VARIABLE,
-];
-
-const LIST_MEMBERS = 'ctl member list -w table';
-const SHOW_STATUS = 'ctl alarm list\nctl endpoint status --cluster -w table';
-
-function prepare(variables: readonly string[], guards: readonly string[]): RemedyStep[] {
-  return [
-    {
-      effect: 'none',
-      text: 'Run bash, and use that session for every step. Fill in these variables. With TLS, also export ETCDCTL_CACERT, ETCDCTL_CERT and ETCDCTL_KEY.',
-      command: variables.join('\n'),
-    },
-    {
-      effect: 'none',
-      text: 'Paste the safety checks. They change nothing. If a later step prints STOP, do what it says before you continue.',
-      command: [BASIC_GUARDS, CLUSTER_GUARDS, ...guards].join('\n'),
-    },
-  ];
-}
-
-function confirm(sign: string, command: string): RemedyStep {
-  return { effect: 'none', text: `Confirm the cause, without changing anything. ${sign}`, command };
-}
-
-function backUp(guards: string): RemedyStep {
+function linkTo(page: keyof typeof PAGES, section: string): { title: string; url: string } {
   return {
-    effect: 'backup',
-    text: 'Check that the repair is safe, and save a snapshot.',
-    command: `${guards} &&
-  backup=$(mktemp -d "\${BACKUP_DIR:?}/etcd-XXXXXX") &&
-  ctl snapshot save "$backup/snapshot.db" && echo OK`,
+    title: `“${page}”, section “${section}”`,
+    url: `https://etcd.io/docs/v3.5/op-guide/${PAGES[page]}/#${section.toLowerCase().replaceAll(' ', '-')}`,
   };
 }
 
-const STOP: RemedyStep = {
-  effect: 'stop',
-  text: 'Stop etcd on the faulty member, and keep it from restarting. With kubeadm, move the manifest out of its folder, and set STARTED_BY to the new path.',
-  precondition: 'the previous step printed OK.',
-};
+/** etcdctl rejects `--endpoints` if the operator has exported this variable. `:?` prevents a default endpoint. */
+const ETCDCTL = 'ETCDCTL_ENDPOINTS=${ENDPOINT:?} etcdctl';
+const OWN_ETCDCTL = 'ETCDCTL_ENDPOINTS=${OWN_URL:?} etcdctl';
+const LIST_MEMBERS = `${ETCDCTL} member list -w table`;
+const LIST_ALARMS = `${ETCDCTL} alarm list`;
+const SHOW_STATUS = `${ETCDCTL} endpoint status --cluster -w table`;
+const REVISION = "endpoint status -w fields | grep -E 'ClusterID|Revision'";
+const KEYS = "get '' --prefix --keys-only --consistency s --limit 20";
 
-const CHANGE_SETTINGS: RemedyStep = {
-  effect: 'none',
-  text: 'Change the settings that this command prints, in the place that it names: the flags, the environment, the configuration file or the manifest. After editing a unit, run systemctl daemon-reload. Do not start etcd yet.',
-  command: 'show_changes',
-};
+const MANAGED = 'If k3s, RKE2, k0s, Talos or a Kubernetes operator manages etcd, follow its documentation.';
+const MEMBER_SCOPE = `For one faulty voter among three or more. Without a quorum, see etcd’s “Disaster recovery”. ${MANAGED}`;
 
-const START: RemedyStep = {
-  effect: 'start',
-  text: 'Start etcd through STARTED_BY, and run the next step at once. With kubeadm, move the manifest back.',
-  precondition: 'the previous step printed OK.',
-};
-
-const VERIFY: RemedyStep = {
-  effect: 'none',
-  text: 'Check the result. Repeat this step while a member is catching up.',
-  command: 'all_agree && healthy && echo OK',
-};
-
-const VERIFY_REPLACEMENT: RemedyStep = {
-  ...VERIFY,
-  command: 'has_joined && all_agree && has_space && healthy && echo OK',
-};
-
-/**
- * A member that is emptied but keeps its id has forgotten its votes, and panics when it hears from the leader. One
- * that is emptied but keeps its settings may start a second cluster, so the settings change before the data moves.
- */
-function replaceMember(confirmation: RemedyStep, { isForeign = false } = {}): RemedyStep[] {
-  const guards = [
-    'backed_up',
-    'can_start',
-    'is_stopped',
-    isForeign ? 'no_own_writes' : '{ knows_peers || no_own_writes; }',
-    'others_agree',
-    'is_broken',
-  ];
-  return [
-    ...prepare(
-      [...MEMBER_VARIABLES, "OWN_URL=''     # the client URL of the faulty member", 'DISCARD_WRITES=no'],
-      [
-        MEMBER_GUARDS,
-        REPLACEMENT_GUARDS,
-        SPACE_GUARD,
-        OWN_WRITES_GUARD,
-        ...(isForeign ? [] : [PEERS_GUARD]),
-        SETTINGS_GUARDS,
-        JOIN_SETTINGS,
-      ],
-    ),
-    confirmation,
-    backUp('filled OWN_URL && has flock && others_agree && is_broken && knows_setup'),
-    STOP,
-    CHANGE_SETTINGS,
-    {
-      effect: 'membership',
-      text: 'Remove the member if it is listed, and move any data and WAL to the backup folder.',
-      precondition:
-        'the member is stopped and has the new settings, and all other members are healthy. If its data may hold writes from another cluster, this step refuses.',
-      command: `${guards.join(' && ')} &&
-  row=$(rows 1) && { [ -z "$row" ] || ctl member remove "\${row%%,*}"; } &&
-  { [ ! -e "$WAL_DIR" ] || mv "\${WAL_DIR%/}" "$backup/wal"; } &&
-  { [ ! -e "$DATA_DIR/member" ] || mv "$DATA_DIR/member" "$backup/"; } && echo OK`,
-    },
-    {
-      effect: 'membership',
-      text: 'Add the member as a voter with a new id. If etcd answers “unhealthy cluster”, repeat this step after five seconds.',
-      precondition: 'the old data was moved, and all other members are healthy.',
-      command: `backed_up && can_start && is_empty && others_agree &&
-  ctl member add "$NAME" --peer-urls "$PEER_URL" >/dev/null && echo OK`,
-    },
-    START,
-  ];
+function confirm(sign: string, ...commands: string[]): RemedyStep {
+  return {
+    effect: 'none',
+    text: `Set ENDPOINT to a working member’s client URL. Check that the list shows the right cluster. ${sign}`,
+    command: [LIST_MEMBERS, SHOW_STATUS, ...commands].join('\n'),
+  };
 }
+
+/** Reads the faulty member first, so that a write between the two commands cannot make it look ahead. */
+function compareData(...commands: string[]): RemedyStep {
+  return {
+    effect: 'none',
+    text: 'Set OWN_URL to the faulty member’s client URL. Do not continue if its revision is higher, or if the other members lack your keys: it may hold the only copy of the data. If it is down, its revision is unknown, so also read your most recent keys from ENDPOINT.',
+    command: [`${OWN_ETCDCTL} ${REVISION}`, `${ETCDCTL} ${REVISION}`, `${ETCDCTL} ${KEYS}`, ...commands].join(
+      '\n',
+    ),
+  };
+}
+
+const BACK_UP: RemedyStep = {
+  effect: 'backup',
+  text: 'Save a snapshot of a working member. Check that you are on the faulty member’s machine.',
+};
+
+const STILL_FAULTY = 'the member is still faulty, and all other voters are running.';
+const REPLACEMENT = linkTo('Runtime reconfiguration', 'Replace a failed machine');
+
+/** A member that is emptied but keeps its settings may start a second cluster. */
+const REJOIN: RemedyStep = {
+  effect: 'membership',
+  text: 'Follow etcd’s procedure. Stop the member, and move its data and WAL aside; never delete them. Before it starts, set initial-cluster-state to existing, and initial-cluster to the list that is printed when you add the member. Set both where etcd reads them: a configuration file overrides flags and variables.',
+  precondition: STILL_FAULTY,
+  links: [REPLACEMENT],
+};
 
 export const ETCD_REMEDIES: Readonly<Record<RemedyId, Remedy>> = {
   'etcd-full-database': {
     title: 'Free space in the database',
-    scope: `For a database that is full of old revisions. If current keys fill it, the alarm returns: see “Maintenance” in the etcd documentation. ${SELF_MANAGED}`,
+    scope: `For a database that is full of old revisions. If current keys fill it, the alarm will return. ${MANAGED}`,
     steps: [
-      ...prepare(["ENDPOINT=''    # the client URL of one voter", BACKUP_VARIABLE], [QUOTA_GUARDS]),
-      confirm('The alarm is NOSPACE, and a database is near --quota-backend-bytes.', SHOW_STATUS),
-      backUp('is_full && no_learner && all_agree'),
+      confirm('The alarm must be NOSPACE, and a database must be near --quota-backend-bytes.', LIST_ALARMS),
       {
-        effect: 'data',
-        text: 'Delete the old revisions. If etcd answers that the revision has been compacted, continue.',
-        precondition: 'no client needs an old revision. A watcher that is behind must read its keys again.',
-        command: `backed_up && is_full && all_agree &&
-  ctl compact --physical --command-timeout 10m "$(ctl endpoint status -w fields | field Revision)"`,
+        effect: 'backup',
+        text: 'Save a snapshot. Compaction discards history permanently: clients can no longer read older revisions, and a watcher that is behind must read its keys again.',
       },
       {
         effect: 'data',
-        text: 'Defragment the members, and disarm the alarm. Each member in turn serves no requests meanwhile.',
-        precondition: 'the data volume of every member has room for a second copy of the database.',
-        command: `backed_up && is_full && all_agree &&
-  ctl defrag --cluster --command-timeout 10m && is_full && ctl alarm disarm`,
+        text: 'Follow etcd’s procedure to compact, defragment and disarm the alarm. Give each command your endpoint. Defragment every member, one at a time: it serves no requests meanwhile, and needs disk space for a second copy. A running learner cannot be defragmented, and raises the alarm again.',
+        precondition: 'all members are running, and there is no CORRUPT alarm. Disarming clears every alarm.',
+        links: [linkTo('Maintenance', 'Space quota')],
       },
-      {
-        effect: 'none',
-        text: `${VERIFY.text} Every database must now be well below the quota, or the alarm will return.`,
-        command: `ctl endpoint status --cluster -w table\nno_alarm && ${VERIFY.command}`,
-      },
+      { effect: 'none', text: 'Repeat step 1. Expect no alarm, and every database well below the quota.' },
     ],
   },
   'etcd-damaged-data': {
     title: 'Replace the damaged member',
     scope: MEMBER_SCOPE,
     steps: [
-      ...replaceMember(
-        confirm(
-          'Only this member is down, or only its hash differs during a CORRUPT alarm. If its data folder is empty or missing, first check that its volume is mounted.',
-          `${SHOW_STATUS}\nctl endpoint hashkv --cluster`,
-        ),
+      confirm(
+        'Expect one member down, or a CORRUPT alarm and one different hash. If a data folder is empty, first check that its volume is mounted.',
+        LIST_ALARMS,
+        `${ETCDCTL} endpoint hashkv --cluster`,
       ),
+      compareData(),
+      BACK_UP,
       {
-        effect: 'alarm',
-        text: 'Disarm the corruption alarm, if there is one. That also clears a NOSPACE alarm, until a write raises it again. Repeat this step while the member is catching up.',
-        precondition: 'all members have the same data.',
-        command: `backed_up && has_joined && all_agree && alarms=$(ask alarm list) &&
-  { [[ $alarms != *CORRUPT* ]] || ctl alarm disarm; }`,
+        ...REJOIN,
+        text: `${REJOIN.text} Disarm a CORRUPT alarm only when all hashes are equal.`,
+        links: [REPLACEMENT, linkTo('Data Corruption', 'Restoring a corrupted member')],
       },
-      VERIFY_REPLACEMENT,
     ],
   },
   'etcd-removed-member': {
     title: 'Add the removed member again',
     scope: `If the removal was intended, there is nothing to repair. ${MEMBER_SCOPE}`,
     steps: [
-      ...replaceMember(
-        confirm('The list has the former peers of this member, but not the member itself.', LIST_MEMBERS),
-      ),
-      VERIFY_REPLACEMENT,
+      confirm('It must have the former peers of the removed member, but not that member itself.'),
+      compareData(),
+      BACK_UP,
+      { ...REJOIN, links: [linkTo('Runtime reconfiguration', 'Add a new member')] },
     ],
   },
   'etcd-wrong-cluster': {
     title: 'Rejoin the member that is in another cluster',
-    scope: `This member may hold the only copy of the original data, if the others were restarted empty. Continue only if the others have your keys. ${MEMBER_SCOPE}`,
+    scope: MEMBER_SCOPE,
     steps: [
-      ...replaceMember(
-        confirm(
-          'The faulty member has another member list or cluster ID, or does not answer. The first member of a cluster can have the same ID and list only itself. If it lists keys, the other members may lack them: save those that you need now. Keep clients away from it.',
-          `${LIST_MEMBERS}
-ENDPOINT=$OWN_URL ${LIST_MEMBERS}
-ctl endpoint status -w fields | field ClusterID
-ENDPOINT=$OWN_URL ctl endpoint status -w fields | field ClusterID
-ENDPOINT=$OWN_URL ctl get '' --prefix --keys-only --consistency s --limit 20`,
-        ),
-        { isForeign: true },
+      confirm(
+        'Expect a different member list or cluster ID on the faulty member in step 2. Keep clients away from it, and save any keys that only it has: rejoining discards them.',
       ),
-      VERIFY_REPLACEMENT,
+      compareData(`${OWN_ETCDCTL} member list -w table`, `${OWN_ETCDCTL} ${KEYS}`),
+      BACK_UP,
+      REJOIN,
     ],
   },
   'etcd-changed-address': {
     title: 'Update the address of the member',
     scope: MEMBER_SCOPE,
     steps: [
-      ...prepare(MEMBER_VARIABLES, [MEMBER_GUARDS, ADDRESS_GUARD, SETTINGS_GUARDS, ADDRESS_SETTINGS]),
-      confirm(
-        'The listed peer URL of this member has an address that its machine no longer has.',
-        `${LIST_MEMBERS}\nip -brief address`,
-      ),
-      backUp('others_agree && knows_setup && is_intact'),
-      STOP,
-      CHANGE_SETTINGS,
+      confirm('The faulty member’s peer URL must have an address that its machine no longer has.'),
+      compareData(),
+      BACK_UP,
       {
         effect: 'membership',
-        text: 'Change the peer URL in the member list.',
-        precondition:
-          'the new address is permanent, any TLS certificates of the member name it, and all other members are healthy.',
-        command: `backed_up && can_start && others_agree && is_intact &&
-  ctl member update "$(rows 1 | cut -d, -f1)" --peer-urls "$PEER_URL" && echo OK`,
+        text: 'Follow etcd’s procedure, and keep the member’s data and WAL in place. Set its listen and advertise URLs where etcd reads them: a configuration file overrides flags and variables.',
+        precondition: `the new address is permanent, any TLS certificates name it, ${STILL_FAULTY}`,
+        links: [linkTo('Runtime reconfiguration', 'Update advertise peer URLs')],
       },
-      START,
-      VERIFY,
     ],
   },
 };

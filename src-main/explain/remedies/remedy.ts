@@ -1,4 +1,4 @@
-/** The steps with which an operator repairs a cluster. The lab prints them and never runs them. */
+/** A short guide that prepares an operator for the vendor's repair procedure. */
 export interface Remedy {
   readonly title: string;
   /** When the remedy applies, and which page of the vendor covers the other cases. */
@@ -7,11 +7,13 @@ export interface Remedy {
 }
 
 export interface RemedyStep {
-  /** What the step does to the cluster. */
-  readonly effect: 'none' | 'backup' | 'stop' | 'start' | 'data' | 'membership' | 'alarm';
+  /** What the operator does to the cluster in this step. */
+  readonly effect: 'none' | 'backup' | 'data' | 'membership';
   readonly text: string;
-  /** A clause that follows "Only if". */
+  /** A clause that follows "Do this step only if". */
   readonly precondition?: string;
-  /** Lines for bash. Stopping and starting a server have none, because they depend on its supervisor. */
+  /** Lines for bash or zsh. They only read. */
   readonly command?: string;
+  /** The vendor's procedures. A title names the page and its section. */
+  readonly links?: readonly { readonly title: string; readonly url: string }[];
 }

@@ -7,11 +7,12 @@ export function renderRemedy({ title, scope, steps }: Remedy): Markup {
     <p>${scope}</p>
     <ol>
       ${steps.map(
-        ({ text, precondition, command }) =>
+        ({ text, precondition, command, links = [] }) =>
           html`<li>
             <p>${text}</p>
-            ${precondition !== undefined && html`<p><b>Only if</b> ${precondition}</p>`}
+            ${precondition !== undefined && html`<p><b>Do this step only if</b> ${precondition}</p>`}
             ${command !== undefined && html`<pre>${command}</pre>`}
+            ${links.map((link) => html`<p>${link.title}: <a href="${link.url}" rel="noreferrer">${link.url}</a></p>`)}
           </li>`,
       )}
     </ol>

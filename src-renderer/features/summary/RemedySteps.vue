@@ -13,13 +13,15 @@ defineProps<{ remedy: Remedy }>();
     </summary>
     <p class="text-t2">{{ remedy.scope }}</p>
     <ol class="list-decimal pl-6">
-      <li v-for="({ text, precondition, command }, index) in remedy.steps" :key="index" class="my-2">
+      <li v-for="({ text, precondition, command, links }, index) in remedy.steps" :key="index" class="my-2">
         <p>{{ text }}</p>
-        <p v-if="precondition"><b class="font-semibold">Only if</b> {{ precondition }}</p>
+        <p v-if="precondition"><b class="font-semibold">Do this step only if</b> {{ precondition }}</p>
+        <p v-for="{ title, url } in links" :key="url" class="mt-1 select-text">
+          {{ title }}: <a :href="url" target="_blank" rel="noreferrer" class="link inline-block">{{ url }}</a>
+        </p>
         <div v-if="command" class="mt-1 flex items-start gap-1">
           <pre
-            class="mono max-h-36 min-w-0 flex-1 overflow-y-auto rounded bg-s2 px-2.5 py-1.5 text-small whitespace-pre-wrap select-text [font-variant-ligatures:none]"
-            tabindex="0"
+            class="mono min-w-0 flex-1 rounded bg-s2 px-2.5 py-1.5 text-small whitespace-pre-wrap select-text [font-variant-ligatures:none]"
             v-text="command"
           />
           <CopyButton

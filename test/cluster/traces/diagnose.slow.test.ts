@@ -71,7 +71,9 @@ describe('the diagnose command', () => {
     ]);
     expect(JSON.parse(json.stdout)).toMatchObject({ remedies: [ETCD_REMEDIES['etcd-full-database']] });
     for (const output of [text.stdout, ...reports.map((file) => readFileSync(file, 'utf8'))])
-      expect(output).toMatch(/Remedy:[^]*snapshot save[^]*Only if[^]*ctl defrag --cluster/);
+      expect(output).toMatch(
+        /Remedy:[^]*etcdctl alarm list[^]*only if[^]*https:\/\/etcd.io\/\S+#space-quota/,
+      );
   });
 
   it('gives no steps for k3s, also when it redacts', async () => {
@@ -81,7 +83,7 @@ describe('the diagnose command', () => {
       'time="2026-05-01T10:00:00Z" level=info msg="this node has been removed from the cluster"\n',
     );
     const { stdout } = await runCli('diagnose', file, '--steps', '--redact');
-    expect(stdout).toMatch(/RKE2[^]*no tested remedy/);
+    expect(stdout).toMatch(/RKE2[^]*no remedy/);
   });
 
   it('writes a redacted scenario that runs, and overwrites it only on request', async () => {

@@ -13,12 +13,12 @@ const folder = new ExchangeFolder();
 afterAll(() => folder.remove());
 
 inSharedWindow('desktop', 'a remedy', (share) => {
-  it('is folded, and copies the commands of a step', async () => {
+  it('is folded, copies the commands of a step, and links to the procedure', async () => {
     const input = folder.file('logs');
-    writeLogs(input, readRuns(path.join(KEPT_RUNS, 'etcd-3.4-json-quota'))[0]!.logs);
+    writeLogs(input, readRuns(path.join(KEPT_RUNS, 'etcd-3.4-text-damaged-wal'))[0]!.logs);
     const { window } = await share({ open: [(await folder.imported(input)).out] });
     const { page, electron } = window;
-    const { title, steps } = ETCD_REMEDIES['etcd-full-database'];
+    const { title, steps } = ETCD_REMEDIES['etcd-damaged-data'];
     const copy = page.getByRole('button', { name: 'Copy the commands of step 2' });
     await page.getByText(title).waitFor({ timeout: WAIT_MS });
     await expect.poll(() => copy.isVisible()).toBe(false);
@@ -27,6 +27,10 @@ inSharedWindow('desktop', 'a remedy', (share) => {
     await expect
       .poll(() => electron?.evaluate(({ clipboard }) => clipboard.readText()))
       .toBe(steps[1]?.command);
+    const link = page.getByRole('link', { name: 'data_corruption' });
+    await expect.poll(() => link.getAttribute('href')).toBe(steps[3]?.links?.[1]?.url);
+    await expect.poll(() => link.getAttribute('target')).toBe('_blank');
+    await link.scrollIntoViewIfNeeded();
     await expectAccessible(page);
     await takeThemeScreenshots(window, 'remedy');
   });

@@ -1,27 +1,21 @@
-import { mkdirSync, readFileSync, rmSync } from 'node:fs';
+import { readFileSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import { Cluster } from '../cluster.ts';
 import { etcd } from '../etcd.ts';
 import { requestJson, type Member } from '../program.ts';
 import { until } from '../waiting.ts';
-import {
-  createSettings,
-  formatInitialCluster,
-  getPeerUrl,
-  writeCertificate,
-  type EtcdSetup,
-} from './etcd-setup.ts';
-import { writeSettings, type Settings, type WrittenSettings } from './member-settings.ts';
 
-export interface ListedMember {
-  readonly ID: string;
-  readonly peerURLs: readonly string[];
-  readonly isLearner?: boolean;
+export interface EtcdSetup {
+  readonly flags?: readonly string[];
+  readonly hasTwoPeerUrls?: true;
 }
 
-const WRITE_EVERY_MS = 200;
+interface ListedMember {
+  readonly ID: string;
+  readonly name?: string;
+}
 
-/** A real etcd cluster under a load of distinct writes. Its third member is the one to break. */
+/** A real etcd cluster. Its third member is the one to break. */
 export class EtcdFixture {
   readonly cluster: Cluster;
   readonly healthy: Member;
@@ -31,98 +25,39 @@ export class EtcdFixture {
   host: string;
   /** The keys of the acknowledged writes. Each value is `value-` and its key. */
   readonly acknowledged: string[] = [];
-  readonly setup: EtcdSetup;
-  /** The settings of each member's next start, by its name. */
-  readonly #written: Map<string, WrittenSettings>;
-  readonly #changes = new Map<Member, Settings>();
-  #timer: NodeJS.Timeout | undefined;
+  /** Further flags for the next start of the faulty member. A later flag overrides an earlier one. */
+  readonly faultyFlags: string[];
+  readonly #setup: EtcdSetup;
   #count = 0;
 
   static async start(folder: string, setup: EtcdSetup): Promise<EtcdFixture> {
-    mkdirSync(folder, { recursive: true });
-    if (setup.hasTls) writeCertificate(folder);
-    const written = new Map<string, WrittenSettings>();
-    // A cluster starts all its members at once. They run `true` until `found` has written their settings.
-    const args: typeof etcd.args = ({ name }) => written.get(name)?.command ?? ['true'];
-    const cluster = await Cluster.start(
-      { ...etcd, name: 'env', args },
-      folder,
-      true,
-      setup.hasLearner ? 4 : 3,
-    );
-    return new EtcdFixture(cluster, setup, written);
+    const faultyFlags: string[] = [];
+    const args: typeof etcd.args = (member, all) => [
+      ...etcd.args(member, all),
+      `--listen-peer-urls=${listPeerUrls({ ...member, host: '127.0.0.1' }, setup)}`,
+      `--initial-advertise-peer-urls=${listPeerUrls(member, setup)}`,
+      `--initial-cluster=${all.flatMap((one) => listPeerUrls(one, setup).map((url) => `${one.name}=${url}`))}`,
+      ...(setup.flags ?? []),
+      ...(member.name === all[2]?.name ? faultyFlags : []),
+    ];
+    return new EtcdFixture(await Cluster.start({ ...etcd, args }, folder, true), setup, faultyFlags);
   }
 
-  private constructor(cluster: Cluster, setup: EtcdSetup, written: Map<string, WrittenSettings>) {
+  private constructor(cluster: Cluster, setup: EtcdSetup, faultyFlags: string[]) {
     this.cluster = cluster;
-    this.setup = setup;
-    this.#written = written;
+    this.#setup = setup;
+    this.faultyFlags = faultyFlags;
     [this.healthy, this.second, this.faulty] = cluster.members as [Member, Member, Member];
     this.host = this.faulty.host;
   }
 
-  get peerUrl(): string {
-    return getPeerUrl({ ...this.faulty, host: this.host }, this.setup);
-  }
-
-  /** The settings of the faulty member. */
-  get written(): WrittenSettings {
-    return this.#written.get(this.faulty.name)!;
-  }
-
-  get voters(): Member[] {
-    return [this.healthy, this.second, this.faulty];
-  }
-
-  /** Starts the members and the load. */
-  async found(): Promise<void> {
-    const { cluster, faulty, setup } = this;
-    const order = [faulty, ...cluster.members.filter((member) => member !== faulty)];
-    for (const [at, member] of order.entries()) {
-      await cluster.exited(member);
-      const joins = setup.isGrown && at > 0;
-      if (joins) await this.addMember(member, faulty, true);
-      this.configure(member, {
-        ...(setup.isGrown && { 'initial-cluster': formatInitialCluster(order.slice(0, at + 1), setup) }),
-        ...(joins && { 'initial-cluster-state': 'existing' }),
-      });
-      await cluster.startAgain(member);
-      if (joins && this.voters.includes(member)) await this.promoteLearner();
-    }
-    for (const member of setup.isGrown ? order : []) await this.ask(member, 'maintenance/status');
-    this.#timer = setInterval(() => void this.tryWrite(this.healthy), WRITE_EVERY_MS);
-  }
-
-  async addMember(member: Member, through: Member, isLearner: boolean): Promise<void> {
-    const url = getPeerUrl(member, this.setup);
-    await this.#changeMembers(through, 'add', { peerURLs: [url], isLearner }, (listed) =>
-      listed.some(({ peerURLs }) => peerURLs.includes(url)),
-    );
-  }
-
-  async promoteLearner(): Promise<void> {
-    const learner = (await this.listMembers(this.faulty)).find(({ isLearner }) => isLearner);
-    await this.#changeMembers(
-      this.faulty,
-      'promote',
-      { ID: learner?.ID },
-      (listed) => !listed.some(({ isLearner }) => isLearner),
-    );
-  }
-
-  /** Changes settings for the member's next start. See `writeSettings` for `ignored`. */
-  configure(member: Member, changes: Settings, ignored?: Settings): void {
-    this.#changes.set(member, { ...this.#changes.get(member), ...changes });
-    const settings = {
-      ...createSettings(member, this.cluster.members, this.setup),
-      ...this.#changes.get(member),
-    };
-    this.#written.set(member.name, writeSettings(member, this.setup.place ?? 'script', settings, ignored));
+  get peerUrls(): string[] {
+    return listPeerUrls({ ...this.faulty, host: this.host }, this.#setup);
   }
 
   /** Resolves with the key of a write that the member has acknowledged. */
   write(member: Member): Promise<string> {
-    return until(`${member.name} accepts a write`, () => this.tryWrite(member), 20_000);
+    return until(`${member.name} accepts a write`, () => this.#tryWrite(member), 20_000);
   }
 
   async ask<Answer>(member: Member, route: string, body: object = {}): Promise<Partial<Answer>> {
@@ -147,61 +82,37 @@ export class EtcdFixture {
   /** Stops the faulty member, and deletes its data. */
   async wipe(): Promise<void> {
     await this.cluster.stop(this.faulty);
-    rmSync(path.join(this.faulty.folder, 'member'), { recursive: true });
+    rmSync(path.join(this.faulty.folder, 'member'), { recursive: true, force: true });
   }
 
-  /** Throws unless the three voters form one cluster, accept writes, and each has every acknowledged write. */
+  /** Throws unless every member accepts writes and has every acknowledged write. */
   async assertRepaired(): Promise<void> {
-    const { members } = this.cluster;
-    for (const member of this.voters) await this.write(member);
-    const keys = [...this.acknowledged];
-    for (const member of this.voters) {
-      const urls = (await this.listMembers(member)).flatMap(({ peerURLs }) => peerURLs);
-      if (urls.length !== members.length || !urls.includes(this.peerUrl))
-        throw new Error(`${member.name} has a wrong member list`);
-      const range = { key: btoa('k'), range_end: btoa('l') };
-      const { kvs = [] } = await this.ask<{ kvs: { key: string; value: string }[] }>(
-        member,
-        'kv/range',
-        range,
-      );
-      const stored = new Map(kvs.map(({ key, value }) => [atob(key), atob(value)]));
-      const lost = keys.filter((key) => stored.get(key) !== `value-${key}`);
+    for (const member of this.cluster.members) await this.write(member);
+    for (const member of this.cluster.members) {
+      const stored = await this.readKeys(member);
+      const lost = this.acknowledged.filter((key) => stored.get(key) !== `value-${key}`);
       if (lost.length > 0) throw new Error(`${member.name} lacks ${lost.length} of the acknowledged writes`);
     }
-    // A database that is still almost full accepts small writes.
-    const hasRoom = await etcd.write(this.healthy, 'large', 'x'.repeat(1_000_000));
-    // A full learner raises its alarm only after the write was acknowledged.
-    const enough = this.acknowledged.length + (this.setup.hasLearner ? 25 : 0);
-    await until(
-      'the load continues',
-      async () => this.acknowledged.length >= enough || (await this.hasAlarm()) || undefined,
-    );
-    if (!hasRoom || (await this.hasAlarm())) throw new Error('The database is full, or an alarm is active');
   }
 
-  async end(): Promise<void> {
-    clearInterval(this.#timer);
-    await this.cluster.end();
+  async readKeys(member: Member, options: object = {}): Promise<Map<string, string>> {
+    const range = { key: btoa('\0'), range_end: btoa('\0'), ...options };
+    const { kvs = [] } = await this.ask<{ kvs: { key: string; value: string }[] }>(member, 'kv/range', range);
+    return new Map(kvs.map(({ key, value }) => [atob(key), atob(value)]));
   }
 
-  async tryWrite(member: Member): Promise<string | undefined> {
+  async #tryWrite(member: Member): Promise<string | undefined> {
     const key = `k${String(this.#count++).padStart(6, '0')}`;
     if (!(await etcd.write(member, key, `value-${key}`))) return undefined;
     this.acknowledged.push(key);
     return key;
   }
+}
 
-  /** Reads the result from the member list, because a request that timed out may have taken effect. */
-  async #changeMembers(
-    through: Member,
-    action: string,
-    body: object,
-    isDone: (listed: ListedMember[]) => boolean,
-  ): Promise<void> {
-    await until(`etcd accepts member ${action}`, async () => {
-      await requestJson(through, `/v3/cluster/member/${action}`, { method: 'POST', body });
-      return isDone(await this.listMembers(through)) || undefined;
-    });
-  }
+export function getClientUrl({ apiPort }: Member): string {
+  return `http://127.0.0.1:${apiPort}`;
+}
+
+function listPeerUrls({ host, peerPort, gossipPort }: Member, { hasTwoPeerUrls }: EtcdSetup): string[] {
+  return [`http://${host}:${peerPort}`, ...(hasTwoPeerUrls ? [`http://127.0.0.1:${gossipPort}`] : [])];
 }

@@ -1,113 +1,110 @@
-/** Runs one case: breaks a cluster, diagnoses its logs, follows the printed remedy, and judges the result. */
+/** Runs one case: breaks a cluster, pastes the printed commands, repairs the cluster, and pastes them again. */
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
-import { existsSync, rmSync, writeFileSync } from 'node:fs';
+import { appendFileSync, copyFileSync, mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { promisify } from 'node:util';
+import { formatRemedies } from '../../../src-main/cli/traces/format-remedies.ts';
 import { ETCD_REMEDIES } from '../../../src-main/explain/remedies/etcd-remedies.ts';
 import { Cluster } from '../cluster.ts';
 import { etcd } from '../etcd.ts';
-import { requestJson } from '../program.ts';
-import { until } from '../waiting.ts';
+import type { Member } from '../program.ts';
 import type { RemedyCase } from './cases.ts';
-import { EtcdFixture } from './etcd-fixture.ts';
+import { EtcdFixture, getClientUrl } from './etcd-fixture.ts';
 import { fillDatabase } from './faults.ts';
-import { followSteps, STILL_FULL } from './follow-steps.ts';
-import { FAKE_SYSTEMCTL } from './member-settings.ts';
-import { readPrintedSteps } from './printed-steps.ts';
 import { Terminal } from './terminal.ts';
 
 const LAB = path.resolve(import.meta.dirname, '../../../src-main/cli/main.ts');
+/** A command is indented by six spaces, as are the title and the address of a link. */
+const COMMAND_LINES = /^ {6}(?!“|https:).+/gm;
 
-/** Returns the outcome in a few words, or throws. The folder keeps the logs, the diagnosis and the terminal’s output. */
+/** Returns the outcome in a few words, or throws. The folder keeps the logs, the diagnoses and the shells’ output. */
 export async function runCase(remedyCase: RemedyCase, folder: string): Promise<string> {
-  const { remedy, inject, omitsOwnLog, afterDiagnosis, refusal, failure } = remedyCase;
-  const data = path.join(folder, 'data and backups');
-  const fixture = await EtcdFixture.start(data, remedyCase);
-  const terminal = new Terminal(data);
-  const { members } = fixture.cluster;
+  const { remedy, inject, repair, sign = /alpha/, otherCluster, isOnWrongMachine, pastesAll } = remedyCase;
+  const fixtures: EtcdFixture[] = [];
+  const start = async (name: string): Promise<EtcdFixture> => {
+    const started = await EtcdFixture.start(path.join(folder, name), remedyCase);
+    fixtures.push(started);
+    for (let count = 0; count < 20; count++) await started.write(started.faulty);
+    return started;
+  };
   try {
-    await terminal.paste(FAKE_SYSTEMCTL);
-    if (remedyCase.hasTls)
-      await terminal.paste('export ETCDCTL_CACERT=cert.pem ETCDCTL_CERT=cert.pem ETCDCTL_KEY=key.pem');
-    await fixture.found();
-    for (let count = 0; count < 20; count++) await fixture.write(fixture.second);
+    const fixture = await start('cluster');
+    const target = otherCluster ? await start('other') : fixture;
+    if (otherCluster === 'full') await fillDatabase(target);
     const leader = await fixture.cluster.leader();
     const wanted = remedyCase.breaksLeader ? fixture.faulty : fixture.healthy;
     if (leader !== wanted) await etcd.transfer(leader, wanted);
     await inject(fixture);
-    const logs = members
-      .filter((member) => !omitsOwnLog || member !== fixture.faulty)
-      .map((member) => Cluster.logOf(member));
-    const { stdout } = await promisify(execFile)(process.execPath, [LAB, 'diagnose', '--steps', ...logs], {
-      env: { ...process.env, QUORUM_LAB_HOME: path.join(folder, 'home') },
-    });
-    writeFileSync(path.join(folder, 'diagnosis.txt'), stdout);
-    const steps = readPrintedSteps(stdout, ETCD_REMEDIES[remedy].title);
-    if (remedyCase.isRepeated) await followSteps(steps, terminal, fixture, { remedy, inject });
-    const before = await readState(fixture);
-    await afterDiagnosis?.(fixture);
-    const output = await followSteps(steps, terminal, fixture, remedyCase);
-    if (remedyCase.spaceAlarm) {
-      assert.match(output, STILL_FULL);
-      if (remedyCase.spaceAlarm === 'cleared') await fillDatabase(fixture);
-      else assert.doesNotMatch(fixture.readLog(fixture.healthy), /alarm disarmed/);
-      const rest = stdout.slice(stdout.indexOf(`Remedy: ${ETCD_REMEDIES[remedy].title}`));
-      const next = readPrintedSteps(rest, ETCD_REMEDIES['etcd-full-database'].title);
-      await followSteps(next, terminal, fixture, { remedy: 'etcd-full-database', inject });
-    }
-    if (remedyCase.mistake && failure) {
-      await assert.rejects(assertOneCluster(fixture), failure);
-      assert.match(
-        (await terminal.paste(steps.at(-1)!.command)).output,
-        /of its own.\nNext: stop it at once/,
-      );
-      return 'a second cluster acknowledged a write, and the last step reported it';
-    }
-    if (remedyCase.mistake) await assertOneCluster(fixture);
-    if (refusal) {
-      assert.match(output, refusal);
-      assert.deepEqual(await readState(fixture), before);
-      if (!remedyCase.beforeRetry) return 'refused, and nothing changed';
-      await remedyCase.beforeRetry(fixture);
-      await followSteps(steps, terminal, fixture, { remedy, inject });
-    }
-    if (failure) {
-      await assert.rejects(fixture.assertRepaired(), failure);
-      return 'the check failed, as it must';
-    }
+    await fixture.readKeys(fixture.healthy);
+    const printed = await diagnose(fixture, path.join(folder, 'broken'));
+    const steps = printed.slice(printed.indexOf('Remedy: ')).trim();
+    assert.equal(steps, formatRemedies([ETCD_REMEDIES[remedy]]));
+    const all = formatRemedies(Object.values(ETCD_REMEDIES));
+    const commands = [...new Set((pastesAll ? all : steps).match(COMMAND_LINES))];
+    const pasteHarmlessly = async (): Promise<string[]> => {
+      const before = await Promise.all(fixtures.map(readState));
+      const own = isOnWrongMachine ? fixture.second : fixture.faulty;
+      const outputs = await pasteTwice(commands.join('\n'), target.healthy, own);
+      appendFileSync(path.join(folder, 'terminal.txt'), outputs.join('\n'));
+      assert.deepEqual(await Promise.all(fixtures.map(readState)), before);
+      return outputs;
+    };
+    for (const output of await pasteHarmlessly()) assert.match(output, sign);
+    await repair(fixture);
     await fixture.assertRepaired();
-    return `${refusal ? 'refused, then ' : ''}repaired, and every member has all ${fixture.acknowledged.length} writes`;
+    for (const output of await pasteHarmlessly()) assert.doesNotMatch(output, /Error|Failed|bash:|zsh:/);
+    assert.ok(
+      !(await diagnose(fixture, path.join(folder, 'repaired'))).includes('Remedy: '),
+      'Steps follow the repair',
+    );
+    return `${commands.length} commands changed nothing, and no steps follow the repair`;
   } finally {
-    terminal.close();
-    await fixture.end();
-    writeFileSync(path.join(folder, 'terminal.txt'), terminal.transcript);
-    for (const member of members) rmSync(member.folder, { recursive: true, force: true });
-    rmSync(path.join(data, 'key.pem'), { force: true });
+    for (const { cluster } of fixtures) {
+      await cluster.end();
+      for (const member of cluster.members) rmSync(member.folder, { recursive: true, force: true });
+    }
   }
 }
 
-/** Writes to the faulty member if it runs, and throws if the others lack that write. */
-async function assertOneCluster(fixture: EtcdFixture): Promise<void> {
-  const { cluster, faulty, healthy } = fixture;
-  const key = await until('the member exits or accepts a write', () =>
-    cluster.pidOf(faulty) === undefined ? null : fixture.tryWrite(faulty),
-  );
-  if (key !== null && !('kvs' in (await fixture.ask(healthy, 'kv/range', { key: btoa(key) }))))
-    throw new Error('A second cluster acknowledged a write');
+/** Copies the logs into the folder, and returns the output of `diagnose --steps` for them. */
+async function diagnose({ cluster }: EtcdFixture, folder: string): Promise<string> {
+  mkdirSync(folder);
+  for (const member of cluster.members)
+    copyFileSync(Cluster.logOf(member), path.join(folder, `${member.name}.log`));
+  const { stdout } = await promisify(execFile)(process.execPath, [LAB, 'diagnose', '--steps', folder], {
+    env: { ...process.env, QUORUM_LAB_HOME: path.join(folder, '../home') },
+  });
+  writeFileSync(`${folder}.txt`, stdout);
+  return stdout;
 }
 
-/** Reads what a remedy could change, in ways that need no quorum. */
+/** Returns the output of bash and of zsh. */
+function pasteTwice(commands: string, endpoint: Member, own: Member): Promise<string[]> {
+  const outputs = (['bash', 'zsh'] as const).map(async (shell) => {
+    const terminal = new Terminal(shell, own.folder);
+    try {
+      await terminal.paste(`ENDPOINT=${getClientUrl(endpoint)} OWN_URL=${getClientUrl(own)}`);
+      // Many operators have exported an endpoint already.
+      await terminal.paste('export ETCDCTL_ENDPOINTS=$OWN_URL ETCDCTL_COMMAND_TIMEOUT=3s');
+      return await terminal.paste(`${commands}\n${commands}`);
+    } finally {
+      terminal.close();
+    }
+  });
+  return Promise.all(outputs);
+}
+
+/** Reads what a command could change. */
 async function readState(fixture: EtcdFixture): Promise<object> {
   const { healthy, cluster } = fixture;
-  const body = { key: btoa('k'), revision: 2, serializable: true };
-  const { errors = [] } = await fixture.ask<{ errors: string[] }>(healthy, 'maintenance/status');
   return {
+    keys: await fixture.readKeys(healthy),
+    // The hash covers every revision, so a compaction changes it.
+    history: (await fixture.ask<{ hash: number }>(healthy, 'maintenance/hash')).hash,
     members: await fixture.listMembers(),
-    folders: cluster.members.map((member) =>
-      existsSync(fixture.setup.settings?.(member)['wal-dir'] ?? path.join(member.folder, 'member/wal')),
-    ),
-    hasHistory: (await requestJson(healthy, '/v3/kv/range', { method: 'POST', body })) !== undefined,
-    hasAlarm: errors.some((error) => error.includes('alarm')),
+    hasAlarm: await fixture.hasAlarm(),
+    processes: cluster.members.map((member) => cluster.pidOf(member)),
+    files: cluster.members.map((member) => readdirSync(member.folder, { recursive: true }).sort()),
   };
 }

@@ -2,18 +2,15 @@ import { spawn, type ChildProcessByStdio } from 'node:child_process';
 import type { Readable, Writable } from 'node:stream';
 import { until } from '../waiting.ts';
 
-export interface PasteResult {
-  readonly isOk: boolean;
-  readonly output: string;
-}
+const SHELL_FLAGS = { bash: ['--norc', '--noediting'], zsh: ['-f', '+o', 'promptsp', '+o', 'promptcr'] };
 
-/** An interactive bash session, which keeps its variables and survives errors as an operator's terminal does. */
+/** An interactive shell, which keeps its variables and survives errors as an operator's terminal does. */
 export class Terminal {
   transcript = '';
   readonly #shell: ChildProcessByStdio<Writable, Readable, null>;
 
-  constructor(folder: string) {
-    this.#shell = spawn('bash', ['--norc', '--noediting', '-i'], {
+  constructor(shell: keyof typeof SHELL_FLAGS, folder: string) {
+    this.#shell = spawn(shell, [...SHELL_FLAGS[shell], '-i'], {
       cwd: folder,
       // Without a session of its own, an interactive shell would take over the user's terminal.
       detached: true,
@@ -25,16 +22,17 @@ export class Terminal {
     this.#shell.stdin.write('exec 2>&1\n');
   }
 
-  async paste(lines: string): Promise<PasteResult> {
+  /** Resolves with the output. */
+  async paste(lines: string): Promise<string> {
     this.transcript += `${lines}\n`;
     const from = this.transcript.length;
     this.#shell.stdin.write(`${lines}\necho "[status $?]"\n`);
-    const [, output = '', status] = await until(
+    const [, output = ''] = await until(
       'the pasted commands end',
-      () => /^([^]*)\[status (\d+)\]\n/.exec(this.transcript.slice(from)) ?? undefined,
+      () => /^([^]*)\[status \d+\]\n/.exec(this.transcript.slice(from)) ?? undefined,
       180_000,
     );
-    return { isOk: status === '0', output };
+    return output;
   }
 
   close(): void {

@@ -9,75 +9,40 @@ import { CAUSE_KINDS } from '../../../src-main/formats/model/diagnosis.ts';
 import { diagnose } from '../../servers/causes/diagnose.ts';
 import { KEPT_RUNS, readRuns, type Logs } from '../../servers/causes/stored-runs.ts';
 import { CASES } from '../../servers/remedies/cases.ts';
-import { readPrintedSteps } from '../../servers/remedies/printed-steps.ts';
 import { etcd, stamp, start } from '../server-logs/short-logs.ts';
 
-/** Matches a command that moves or deletes files, and any use of etcdctl that is not known to be read-only. */
-const CHANGING =
-  /\b(?:rm|mv) |\b(?:(?:etcd)?ctl|(?<=\()ask) (?!--endpoints|endpoint |get |member list|alarm list|snapshot (?:save|--help)|&&|"\$@")/;
-
 describe.each(Object.entries(ETCD_REMEDIES))('the remedy %s', (id, remedy) => {
-  const { steps } = remedy;
+  const printed = formatRemedies([remedy]);
+  const lines = printed.split('\n').map((line) => line.trim());
 
-  it('has a campaign case that follows every step, and one in which it refuses', () => {
-    const cases = Object.values(CASES).filter((one) => one.remedy === id);
-    expect(cases.some(({ skips, refusal, failure }) => !skips && !refusal && !failure)).toBe(true);
-    expect(cases.some(({ refusal }) => refusal)).toBe(true);
+  it('has a campaign case', () => {
+    expect(Object.values(CASES).map((one) => one.remedy)).toContain(id);
   });
 
-  it('confirms the cause, saves a backup, and ends with a check', () => {
-    const first = steps.findIndex(({ effect }) => effect !== 'none');
-    expect(steps[first - 1]?.text).toMatch(/^Confirm/);
-    expect([steps[first]?.effect, steps.at(-1)?.effect]).toEqual(['backup', 'none']);
+  it('is printed in at most 30 lines, with each command and address on a line of its own', () => {
+    expect(lines.length).toBeLessThanOrEqual(30);
+    expect(printed).toContain('https://etcd.io/docs/');
+    for (const { command, links = [] } of remedy.steps)
+      for (const line of [...(command?.split('\n') ?? []), ...links.map(({ url }) => url)])
+        expect(lines).toContain(line);
   });
 
-  it('states and tests the precondition of every change', () => {
-    for (const { effect, precondition, command } of steps) {
-      if (effect === 'none' || effect === 'backup') expect(command).not.toMatch(CHANGING);
-      else expect(precondition).toBeDefined();
-      if (command === undefined || !CHANGING.test(command)) continue;
-      expect(command).toMatch(/^backed_up && [^]*_agree &&/);
-      expect(command, 'one chain, which a failed guard ends').not.toMatch(/(?<!&&)\n|;(?! })/);
-    }
-  });
-
-  it('checks the settings before it changes the membership', () => {
-    for (const { command } of steps.filter(({ effect }) => effect === 'membership'))
-      expect(command).toMatch(/^backed_up && can_start &&[^]*echo OK$/);
-  });
-
-  it('has the steps to which its checks refer', () => {
-    const texts: Record<string, string> = {
-      1: 'variables',
-      4: 'snapshot',
-      5: 'Stop etcd',
-      6: 'Change the settings',
-    };
-    for (const [, number = ''] of steps[1]!.command!.matchAll(/step (\d+)/g))
-      expect(steps[Number(number) - 1]?.text).toContain(texts[number]);
-  });
-
-  it('is printed with its commands unchanged', () => {
-    const printed = readPrintedSteps(formatRemedies([remedy]), remedy.title);
-    expect(printed.map(({ command }) => command.replace(/^ {6}/gm, ''))).toEqual(
-      steps.map(({ command = '' }) => command),
+  it('gives its warnings before the link to the procedure', () => {
+    const [text] = lines.join(' ').split('https:');
+    expect(text).toMatch(/right cluster.*Save a snapshot/);
+    if (id === 'etcd-full-database') return expect(text).toContain('Compaction discards history');
+    expect(text).toMatch(
+      /revision is higher.*lack your keys.*member’s machine.*configuration file overrides/,
     );
+    if (id !== 'etcd-changed-address')
+      expect(text).toMatch(/never delete.*initial-cluster-state to existing/);
   });
-});
-
-it('tests for own writes before it moves data, and for a full database afterwards', () => {
-  for (const id of ['etcd-damaged-data', 'etcd-removed-member', 'etcd-wrong-cluster'] as const)
-    expect(formatRemedies([ETCD_REMEDIES[id]])).toMatch(
-      /is_stopped && .*no_own_writes[^]* mv [^]*has_space &&/,
-    );
-  expect(ETCD_REMEDIES['etcd-damaged-data'].steps.at(-2)?.command).toContain('!= *CORRUPT* ]] ||');
 });
 
 it('asks for no change in what to check', () => {
   const families = ['etcd', 'hashicorp', 'cockroachdb', 'other'] as const;
   const checks = CAUSE_KINDS.flatMap((kind) => families.map((family) => getNextCheck(kind, family)));
   for (const check of [...checks, ...Object.values(SPECIFIC_CHECKS)]) {
-    expect(check).not.toMatch(CHANGING);
     expect(check).not.toMatch(
       /(?:^|[.,] |then )(?:add|compact|defragment|delete|free|raise|reduce|remove|replace|restart)\b/i,
     );
