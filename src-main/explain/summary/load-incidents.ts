@@ -97,7 +97,7 @@ export async function loadIncidents(ask: TraceQueryFunction): Promise<RunInciden
     incidents.push(await describeIncident(ask, rows, number, run, writes.slowdowns));
   return {
     run,
-    ...addWriteEffects(withholdRemedies(incidents), writes, run),
+    ...addWriteEffects(await withholdRemedies(ask, incidents, run), writes, run),
     gravest: gravest.map(({ number }) => number),
     unlisted: ranked.slice(LISTED_MAX).map(({ rows }) => rows),
     count: all.length,

@@ -1,16 +1,32 @@
-/** Removes the remedies that suit one incident, but are unsafe given the rest of the run. */
-import type { Cause, Incident, RemedyId } from '../../api/index.ts';
+/** Removes the remedies for repaired failures, and those that are unsafe given the rest of the run. */
+import type { Cause, Incident, NodeId, RemedyId, TraceQueryFunction } from '../../api/index.ts';
+import { loadInPages, loadRunEvents } from '../causes/run-events.ts';
+import { isRepaired } from '../remedies/is-repaired.ts';
 import { listRemedies } from '../remedies/list-remedies.ts';
 import { listFailedOutages } from './failed-members.ts';
+import type { RunRows } from './find-incidents.ts';
 
-export function withholdRemedies(incidents: readonly Incident[]): readonly Incident[] {
+export async function withholdRemedies(
+  ask: TraceQueryFunction,
+  incidents: readonly Incident[],
+  run: RunRows,
+): Promise<readonly Incident[]> {
+  if (listRemedies(incidents).length === 0) return incidents;
+  const { warnings } = await loadRunEvents(ask, run);
+  const evidence = { warnings, events: await loadInPages(ask, ['node-started', 'leader']) };
+  return withholdUnsafe(
+    incidents.map((incident) => withhold(incident, (id, node) => isRepaired(id, node, incident, evidence))),
+  );
+}
+
+function withholdUnsafe(incidents: readonly Incident[]): readonly Incident[] {
   const obstacle = findObstacle(incidents);
   if (obstacle !== undefined) {
     const note = `The lab offers no steps to repair a member, because ${obstacle}, and the logs do not show which data to keep. See “Disaster recovery” in the etcd documentation.`;
     return incidents.map((incident) => withhold(incident, repairsMember, note));
   }
   if (!listRemedies(incidents).some(({ id }) => id === 'etcd-wrong-cluster')) return incidents;
-  // That remedy also replaces a removed or damaged member, and first shows the keys that it would lose. It disarms no alarm.
+  // That remedy also replaces a removed or damaged member, and first shows the keys that it would lose. It covers no alarm.
   const hasAlarm = incidents.some(({ causes }) =>
     causes.some(({ warning }) => warning === 'corruption-alarm'),
   );
@@ -27,9 +43,7 @@ function repairsMember(id: RemedyId | undefined): boolean {
 function findObstacle(incidents: readonly Incident[]): string | undefined {
   if (incidents.some(({ causes }) => causes.some(({ warning }) => warning === 'forced-cluster')))
     return 'a new cluster was forced';
-  const unrepaired = incidents
-    .filter(({ recovered }) => recovered !== 'yes')
-    .flatMap(({ causes }) => causes.filter(({ remedy }) => repairsMember(remedy)));
+  const unrepaired = incidents.flatMap(({ causes }) => causes.filter(({ remedy }) => repairsMember(remedy)));
   const faulty = [...unrepaired, ...incidents.flatMap(listFailedOutages)].flatMap(({ node }) => node ?? []);
   return new Set(faulty).size > 1 ? 'several members may be faulty' : undefined;
 }
@@ -37,14 +51,14 @@ function findObstacle(incidents: readonly Incident[]): string | undefined {
 /** @param note Is added to the check of each cause that loses its remedy. */
 function withhold(
   { laterRemedies = [], ...incident }: Incident,
-  isWithheld: (id: RemedyId) => boolean,
+  isWithheld: (id: RemedyId, node: NodeId | null) => boolean,
   note?: string,
 ): Incident {
   const causes = incident.causes.map((cause): Cause => {
     const { remedy, ...rest } = cause;
-    if (remedy === undefined || !isWithheld(remedy)) return cause;
+    if (remedy === undefined || !isWithheld(remedy, cause.node)) return cause;
     return note === undefined ? rest : { ...rest, check: `${rest.check} ${note}` };
   });
-  const kept = laterRemedies.filter((id) => !isWithheld(id));
+  const kept = laterRemedies.filter((id) => !isWithheld(id, null));
   return { ...incident, causes, ...(kept.length > 0 && { laterRemedies: kept }) };
 }

@@ -68,6 +68,56 @@ describe('the remedies', () => {
   });
 });
 
+describe('the remedy of a failure', () => {
+  const rejoins = (second: number, id: Id, leader: Id, term = 2): string =>
+    starts(second, id) + elects(second + 1, id, leader, term);
+  const alarm = (second: number, verb: string, name: string): string =>
+    zap(second, 'warn', `alarm ${verb}`, { alarm: name, from: 'c3' });
+
+  it.each([
+    ['etcd-removed-member', isRemoved(50)],
+    ['etcd-damaged-data', zap(50, 'info', 'received signal; shutting down') + isDamaged(52, 'a1')],
+  ])('%s outlasts the outage, until the former leader rejoins', async (id, a1) => {
+    const others = { b2: elects(51, 'b2', 'b2', 3), c3: elects(51, 'c3', 'b2', 3) };
+    const { incidents, remedies } = await diagnoseAfter({ ...others, a1 });
+    expect([incidents[0]?.recovered, remedies]).toEqual(['yes', [id]]);
+    expect((await diagnoseAfter({ ...others, a1: a1 + rejoins(100, 'a1', 'b2', 3) })).remedies).toEqual([]);
+  });
+
+  it.each([
+    ['is dropped once the member rejoins', { c3: rejoins(100, 'c3', 'a1') }, []],
+    ['stays if the member only starts', { c3: starts(100, 'c3') }, ['etcd-damaged-data']],
+    ['stays if another member rejoins', { b2: rejoins(100, 'b2', 'a1'), c3: '' }, ['etcd-damaged-data']],
+    [
+      'stays if the member fails again',
+      { c3: rejoins(100, 'c3', 'a1') + isDamaged(102, 'c3') },
+      ['etcd-damaged-data'],
+    ],
+    [
+      'gives way to that of a later failure',
+      { c3: rejoins(100, 'c3', 'a1') + isRemoved(300) },
+      ['etcd-removed-member'],
+    ],
+  ])('%s', async (_, later, ids) => {
+    expect((await diagnoseAfter({ ...later, c3: isDamaged(50, 'c3') + later.c3 })).remedies).toEqual(ids);
+  });
+
+  it('stays after a corruption alarm until the member is replaced, and not merely restarted', async () => {
+    const [a1, c3] = [alarm(50, 'raised', 'CORRUPT'), rejoins(100, 'c3', 'a1')];
+    expect((await diagnoseAfter({ a1, c3 })).remedies).toEqual(['etcd-damaged-data']);
+    const removes = zap(90, 'info', 'removed member', { 'removed-remote-peer-id': 'c3' });
+    expect((await diagnoseAfter({ a1: a1 + removes, c3 })).remedies).toEqual([]);
+  });
+
+  it('is dropped once the space alarm is disarmed, unless the alarm returns', async () => {
+    const a1 = alarm(50, 'raised', 'NOSPACE') + alarm(60, 'disarmed', 'NOSPACE');
+    expect((await diagnoseAfter({ a1 })).remedies).toEqual([]);
+    expect((await diagnoseAfter({ a1: a1 + alarm(61, 'raised', 'NOSPACE') })).remedies).toEqual([
+      'etcd-full-database',
+    ]);
+  });
+});
+
 describe('a split cluster', () => {
   const changes = (id: Id): string => starts(100, id, 'c1') + elects(101, id, 'a1', 3);
 
