@@ -20,7 +20,7 @@ import { checkTimers, getHeartbeatMs, getSafeStallMs, getTimeoutMs, type Delays 
 import { listExceededLimits } from '../plan/vendor-limits.ts';
 import { isKnown, type IncidentModel } from './incident-model.ts';
 import { toPlanSystem, toPlanTimers, toPlanZones, usesMultiplier } from './system-settings.ts';
-import type { Variant } from './variants.ts';
+import type { Variant } from './variant.ts';
 
 const TIMERS = ['electionTimeoutMs', 'heartbeatMs'];
 /** The options whose price the lab knows. */

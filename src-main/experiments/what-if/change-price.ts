@@ -10,7 +10,7 @@ import { describeSideEffects, formatChangedMs } from '../plan/timer-advice.ts';
 import { askPlanner, ELECTION_OPTIONS, getToleratedStallMs, listChangedOptions } from './change-advice.ts';
 import { isKnown, type IncidentModel } from './incident-model.ts';
 import { toPlanSystem, toPlanZones } from './system-settings.ts';
-import type { Variant } from './variants.ts';
+import type { Variant } from './variant.ts';
 
 export function describePrice(baseline: Variant, variant: Variant, model: IncidentModel): string {
   const [before, after] = [baseline.settings, variant.settings];

@@ -19,12 +19,12 @@ import { awaitRecovery, prepareDraft } from './prepare-draft.ts';
 import { moveToSystem } from './real-system.ts';
 import { recordStepFaults, sumQuorumLossMs, type StepFault } from './record-step-faults.ts';
 import { readDraft, toYaml, validateDraft } from './scenario-draft.ts';
+import type { Variant } from './variant.ts';
 import {
   createBaseline,
   createVariant,
   listVariants,
   type ClusterChange,
-  type Variant,
   type Variants,
 } from './variants.ts';
 

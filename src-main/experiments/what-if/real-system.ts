@@ -7,7 +7,8 @@ import type { System } from '../../systems/system.ts';
 import { InvalidChangeError, type IncidentModel } from './incident-model.ts';
 import type { StepFault } from './record-step-faults.ts';
 import { validateDraft, type ScenarioDraft } from './scenario-draft.ts';
-import { listVariants, type ClusterChange, type Variant, type Variants } from './variants.ts';
+import type { Variant } from './variant.ts';
+import { listVariants, type ClusterChange, type Variants } from './variants.ts';
 
 /**
  * Like {@link listVariants}, with the options that a real system runs with. A usual change that the lab cannot set

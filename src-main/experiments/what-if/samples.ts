@@ -8,7 +8,7 @@ import { listViolatedRules } from '../trials/rule-checks.ts';
 import type { TrialResult } from '../trials/trial.ts';
 import { getSortedValuesIncludingTimeouts } from '../trials/values.ts';
 import { validateDraft } from './scenario-draft.ts';
-import type { Variant } from './variants.ts';
+import type { Variant } from './variant.ts';
 
 export const MEASURES = {
   unavailable: { id: 'unavailable', title: 'Time in outages', unit: 'ms' },

@@ -1,9 +1,9 @@
 /** Stores the results of a run in a file next to its trace. */
-import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { z } from 'zod';
 import type { ModelInput } from '../../formats/model/reproduction.ts';
 import { writeFileAtomically } from '../../runtime/atomic-write.ts';
+import { tryReadJson } from '../../runtime/try-read-json.ts';
 import type { WhatIfResult } from '../model/what-if.ts';
 import { RUN_FILES } from '../../trace/run-files.ts';
 import type { IncidentModel } from './incident-model.ts';
@@ -104,12 +104,8 @@ function getFile(traceFile: string): string {
 
 /** Returns the results of a run, newest first. A file that cannot be read has none, and they are computed again. */
 export function readWhatIfs(traceFile: string, runId: string): SavedWhatIf[] {
-  try {
-    const stored = fileSchema.parse(JSON.parse(readFileSync(getFile(traceFile), 'utf8')));
-    return stored.runId === runId ? stored.saved : [];
-  } catch {
-    return [];
-  }
+  const stored = tryReadJson(getFile(traceFile), fileSchema);
+  return stored?.runId === runId ? stored.saved : [];
 }
 
 /** Each incident keeps one result of the usual changes, and one of the user's own change. */

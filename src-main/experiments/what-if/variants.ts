@@ -1,6 +1,6 @@
 /** Applies the usual changes, or the user's own, to the scenario of an incident. */
 import { NODES_MAX } from '../../cluster/cluster.ts';
-import type { ProtocolId, ProtocolOptions } from '../../consensus/protocols.ts';
+import type { ProtocolId } from '../../consensus/protocols.ts';
 import { resolveClusterSetup } from '../../scenarios/cluster-setup.ts';
 import { deepMerge } from '../../scenarios/deep-merge.ts';
 import { flattenSteps, type ScenarioStep } from '../../scenarios/language/step.ts';
@@ -24,30 +24,13 @@ import {
   type ScenarioDraft,
 } from './scenario-draft.ts';
 import { MULTIPLIERS, usesMultiplier } from './system-settings.ts';
+import type { Label, Variant } from './variant.ts';
 
 export interface ClusterChange {
   readonly nodes?: number | undefined;
   readonly protocol?: ProtocolId | undefined;
   readonly profile?: string | undefined;
   readonly options?: OptionOverrides | undefined;
-}
-
-interface Label {
-  readonly name: string;
-  readonly title: string;
-  readonly detail: string;
-  /** The change as the subject of a sentence, such as `A longer election timeout`. */
-  readonly subject: string;
-  /** Set if the price does not follow from the settings. */
-  readonly price?: string | undefined;
-}
-
-/** The incident with one setting. */
-export interface Variant extends Label, ResizedCluster {
-  readonly settings: WhatIfSettings;
-  readonly options: ProtocolOptions;
-  /** A sentence about the write latency with more members, if their distance matters. */
-  readonly writePrice?: string;
 }
 
 export interface Variants {

@@ -11,7 +11,7 @@ import { compareSamples, SMALLEST_DIFFERENCE } from './compare-samples.ts';
 import { isKnown, type IncidentModel } from './incident-model.ts';
 import { VERDICT_TEXTS, type Comparison, type Judgement } from './judge-change.ts';
 import { listReadings, toRow } from './samples.ts';
-import type { Variant } from './variants.ts';
+import type { Variant } from './variant.ts';
 
 /** What to do if no setting helps. */
 const REPAIRS: Readonly<Partial<Record<CauseKind, string>>> = {

@@ -6,7 +6,7 @@ import {
   planExperiment,
   type WhatIfRequest,
 } from '../../../../src-main/experiments/what-if/plan-experiment.ts';
-import type { Variant } from '../../../../src-main/experiments/what-if/variants.ts';
+import type { Variant } from '../../../../src-main/experiments/what-if/variant.ts';
 
 /** By the name of the setting. One that is not listed has an outage of 1,500 ms. */
 type Outcomes = Record<string, number | ((trial: TrialResult) => TrialResult)>;
