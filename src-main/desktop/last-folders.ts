@@ -2,10 +2,11 @@
  * Remembers the folders last used in file dialogs across restarts. Since Electron 43, every dialog would
  * otherwise start in Downloads.
  */
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import path from 'node:path';
 import { z } from 'zod';
 import { writeFileAtomically } from '../runtime/atomic-write.ts';
+import { tryReadJson } from '../runtime/try-read-json.ts';
 
 const shape = z.object({
   open: z.string().optional(),
@@ -41,10 +42,6 @@ export class RecentFolderStore {
   }
 
   #read(): z.infer<typeof shape> {
-    try {
-      return shape.parse(JSON.parse(readFileSync(this.#file, 'utf8')));
-    } catch {
-      return {};
-    }
+    return tryReadJson(this.#file, shape) ?? {};
   }
 }

@@ -1,8 +1,8 @@
 /** Saves the window's position and size across restarts, in a file in the data folder. */
-import { readFileSync } from 'node:fs';
 import { z } from 'zod';
 import { writeFileAtomically } from '../runtime/atomic-write.ts';
 import { ignoreFullDisk } from '../runtime/full-disk.ts';
+import { tryReadJson } from '../runtime/try-read-json.ts';
 
 const shape = z.object({
   format: z.literal('quorum-lab-window'),
@@ -26,11 +26,7 @@ type Rectangle = WindowState['bounds'];
  * defaults.
  */
 export function readWindowState(file: string): WindowState | undefined {
-  try {
-    return shape.parse(JSON.parse(readFileSync(file, 'utf8')));
-  } catch {
-    return undefined;
-  }
+  return tryReadJson(file, shape);
 }
 
 export function writeWindowState(file: string, state: Omit<WindowState, 'format' | 'version'>): void {

@@ -1,6 +1,6 @@
 /** Stores the choice of a figure beside the results file, which another process may be writing. */
-import { readFileSync } from 'node:fs';
 import path from 'node:path';
+import { tryReadJson } from '../../runtime/try-read-json.ts';
 import { figureChoiceSchema } from '../model/figure-choice-schema.ts';
 import { writeFileAtomically } from '../../runtime/atomic-write.ts';
 import type { FigureChoice } from '../model/figure-choice.ts';
@@ -10,11 +10,7 @@ const getChoicePath = (resultsFile: string): string =>
 
 /** Returns an empty choice if the file is missing or damaged, so that the results still open. */
 export function readFigureChoice(resultsFile: string): FigureChoice {
-  try {
-    return figureChoiceSchema.parse(JSON.parse(readFileSync(getChoicePath(resultsFile), 'utf8')));
-  } catch {
-    return {};
-  }
+  return tryReadJson(getChoicePath(resultsFile), figureChoiceSchema) ?? {};
 }
 
 /** Throws a user-facing error if the folder is read-only or the disk is full. */

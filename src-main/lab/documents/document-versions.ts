@@ -1,9 +1,10 @@
 /** Stores the earlier versions of each of the user's files. To change them, the caller holds the documents' lock. */
-import { existsSync, readFileSync, renameSync, rmSync } from 'node:fs';
+import { existsSync, renameSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import { z } from 'zod';
 import type { DocumentVersion } from '../../api/document-types.ts';
 import { writeFileAtomically } from '../../runtime/atomic-write.ts';
+import { tryReadJson } from '../../runtime/try-read-json.ts';
 import { getUserDocumentFolder } from '../../runtime/user-documents.ts';
 import type { DocumentKind } from '../../text/file-formats.ts';
 import { pruneVersions } from './prune-versions.ts';
@@ -64,11 +65,7 @@ export function getVersionsFile(kind: DocumentKind, name: string): string {
 
 /** Returns undefined if the file exists but is unreadable. */
 function read(file: string): DocumentVersion[] | undefined {
-  try {
-    return existsSync(file) ? fileSchema.parse(JSON.parse(readFileSync(file, 'utf8'))).versions : [];
-  } catch {
-    return undefined;
-  }
+  return existsSync(file) ? tryReadJson(file, fileSchema)?.versions : [];
 }
 
 /** An unreadable file must neither block a save nor be overwritten. */

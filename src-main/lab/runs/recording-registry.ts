@@ -5,12 +5,13 @@
  * The app restarts a recorder that dies, so a trace counts as abandoned only once the app process is gone
  * too. For a trace outside the data folder, the marker is also the only way to find the spools.
  */
-import { existsSync, mkdirSync, readFileSync, readdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { hostname } from 'node:os';
 import path from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import { z } from 'zod';
 import type { RunId } from '../../api/contract.ts';
+import { tryReadJson } from '../../runtime/try-read-json.ts';
 import { recoverInterruptedTrace, type RecoveryProgress } from '../../trace-tasks/recover-trace.ts';
 import type { ChildProcessReaper } from '../../processes/reaper.ts';
 import {
@@ -269,11 +270,7 @@ export class RecordingRegistry {
   }
 
   #read(file: string): RecordingMarker | undefined {
-    try {
-      return noteSchema.parse(JSON.parse(readFileSync(file, 'utf8')));
-    } catch {
-      return undefined;
-    }
+    return tryReadJson(file, noteSchema);
   }
 }
 

@@ -1,8 +1,9 @@
 /** Stores a scenario's verdict in a file next to its trace, for the UI. */
-import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import type { ScenarioVerdict } from '../../api/contract.ts';
 import { scenarioVerdictSchema } from '../../api/run-summary-schema.ts';
+import { tryReadJson } from '../../runtime/try-read-json.ts';
 import { BUG_DESCRIPTIONS } from '../content/bug-descriptions.ts';
 import type { PlantedBug } from '../../node/planted-bugs.ts';
 import type { ScenarioResult } from '../../scenarios/evaluate-scenario.ts';
@@ -19,13 +20,7 @@ export function saveScenarioVerdict(folder: string, result: ScenarioResult, bug?
 
 /** Reads a run's verdict. Returns undefined if there is none or it cannot be read. */
 export function readScenarioVerdict(folder: string): ScenarioVerdict | undefined {
-  const file = noteIn(folder);
-  if (!existsSync(file)) return undefined;
-  try {
-    return scenarioVerdictSchema.parse(JSON.parse(readFileSync(file, 'utf8')));
-  } catch {
-    return undefined;
-  }
+  return tryReadJson(noteIn(folder), scenarioVerdictSchema);
 }
 
 export function toScenarioVerdict({
