@@ -108,6 +108,11 @@ export const useCursorStore = defineStore('cursor', () => {
     cancelAnimationFrame(frame);
   }
 
+  function pauseAt(ns: Nanoseconds): void {
+    pause();
+    seek(ns);
+  }
+
   /**
    * Sets the playback speed. At a slower speed, the view falls behind a live run; the cluster itself is never
    * slowed.
@@ -221,6 +226,7 @@ export const useCursorStore = defineStore('cursor', () => {
     toEdge,
     play,
     pause,
+    pauseAt,
     setRate,
     replay,
     keepsView: (): boolean => replayed?.keepsView === true,

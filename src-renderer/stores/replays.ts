@@ -27,8 +27,7 @@ export async function replayElection(
   run: ReturnType<typeof useRunStore>,
 ): Promise<void> {
   const leadInNs = Math.max(0, election.firstCandidacyNs - REPLAY_LEAD_IN_NS);
-  cursor.pause();
-  cursor.seek(leadInNs);
+  cursor.pauseAt(leadInNs);
   const [runId, pausedNs] = [run.runId, cursor.atNs];
   const found = await run.query('electionRounds', { election: election.number }).catch(() => null);
   if (run.runId !== runId || cursor.atNs !== pausedNs) return;

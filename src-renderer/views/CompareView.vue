@@ -148,8 +148,7 @@ function show(parting: EventSourceDivergence | undefined): void {
   const leading = compare.shown[compare.active];
   const step = parting[compare.active];
   if (!leading || !step) return;
-  leading.cursor.pause();
-  leading.cursor.seek(step.atNs);
+  leading.cursor.pauseAt(step.atNs);
   const { fromNs, toNs } = leading.timeline.view;
   if (step.atNs < fromNs || step.atNs > toNs) {
     const half = (toNs - fromNs) / 2;

@@ -19,8 +19,7 @@ const selection = useSelectionStore();
 const view = useViewStore();
 
 function follow({ id, invoked }: ExplainedOperation): void {
-  cursor.pause();
-  cursor.seek(invoked);
+  cursor.pauseAt(invoked);
   selection.select('operation', id);
   view.show('timeline');
   void following.follow({ kind: 'operation', id });

@@ -28,8 +28,7 @@ const rows = computed(() => {
 });
 
 function go({ id, atNs }: EvidenceEvent): void {
-  cursor.pause();
-  cursor.seek(atNs);
+  cursor.pauseAt(atNs);
   selection.select('event', id);
 }
 const decimals = computed(() => getDecimalsForRows(rows.value.map(({ atNs }) => atNs)));

@@ -138,8 +138,7 @@ function tone(detail: EventDetail): string {
 }
 
 function go(detail: EventDetail): void {
-  cursor.pause();
-  cursor.seek(detail.event.atNs);
+  cursor.pauseAt(detail.event.atNs);
   selection.select('event', detail.id);
 }
 

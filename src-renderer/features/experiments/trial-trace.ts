@@ -23,8 +23,7 @@ export function useOpenTrialTrace(): (runId: RunId) => Promise<void> {
       leaderless,
       (untilNs) => faults.findLast(({ fromNs }) => fromNs <= untilNs)?.fromNs ?? 0,
     );
-    cursor.pause();
-    cursor.seek(measured?.fromNs ?? faults.at(-1)?.fromNs ?? 0);
+    cursor.pauseAt(measured?.fromNs ?? faults.at(-1)?.fromNs ?? 0);
     const failover = listFailovers({ elections, leaderless, endNs: run.endNs }, run.coverage).find(
       ({ startedNs }) => startedNs === measured?.fromNs,
     );

@@ -90,8 +90,7 @@ export const useFollowedItemStore = defineStore('following', () => {
     // The labels of the lanes and the logs describe the cursor's time, so the cursor comes along.
     if (!cursor.atEdge && cursor.atNs >= first.atNs && viewportContains(timeline.view, cursor.atNs)) return;
     const wasLive = cursor.atEdge || cursor.atNs === leftLiveForNs;
-    cursor.pause();
-    cursor.seek(done.atNs);
+    cursor.pauseAt(done.atNs);
     leftLiveForNs = wasLive ? cursor.atNs : null;
   }
 
@@ -102,8 +101,7 @@ export const useFollowedItemStore = defineStore('following', () => {
     await follow({ kind: 'operation', id }, { keepCursor: true });
     if (!isFollowed({ kind: 'operation', id })) return;
     const endNs = completedNs ?? run.endNs;
-    cursor.pause();
-    cursor.seek(endNs);
+    cursor.pauseAt(endNs);
     timeline.show(invokedNs, Math.max(endNs, invokedNs + 1_000));
   }
 
@@ -210,8 +208,7 @@ export const useFollowedItemStore = defineStore('following', () => {
   }
 
   function goTo(moment: FollowedStep): void {
-    cursor.pause();
-    cursor.seek(moment.atNs);
+    cursor.pauseAt(moment.atNs);
     const isMessage =
       moment.message === moment.event || (followed.value?.kind === 'message' && moment.message);
     if (isMessage && moment.message) selection.select('message', moment.message);
@@ -230,8 +227,7 @@ export const useFollowedItemStore = defineStore('following', () => {
         announcer.announce(towards === 'cause' ? 'No cause was recorded.' : 'No effect was recorded.');
         return;
       }
-      cursor.pause();
-      cursor.seek(detail.event.atNs);
+      cursor.pauseAt(detail.event.atNs);
       if (detail.event.kind === 'send') selection.select('message', detail.id);
       else selection.select('event', detail.id);
       announcer.announce(`${when.value(detail.event.atNs)}: ${detail.text}`);

@@ -100,8 +100,7 @@ export const useIncidentsStore = defineStore('incidents', () => {
 
   /** Pauses at the start of an incident. */
   function goTo({ shownNs }: PlacedIncident): void {
-    cursor.pause();
-    cursor.seek(shownNs);
+    cursor.pauseAt(shownNs);
   }
 
   function step(direction: 'next' | 'previous'): void {

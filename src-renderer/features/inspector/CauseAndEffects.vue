@@ -52,8 +52,7 @@ const hidden = computed(() => everything.value.length - rows.value.length);
 
 function go(detail: EventDetail): void {
   const message = getMessageIdOfEvent(detail);
-  cursor.pause();
-  cursor.seek(detail.event.atNs);
+  cursor.pauseAt(detail.event.atNs);
   if (message) selection.select('message', message);
   else selection.select('event', detail.id);
 }

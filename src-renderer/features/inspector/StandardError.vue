@@ -39,8 +39,7 @@ const { answer, error } = useQueryAtCursor(
 const lines = computed(() => answer.value?.events.toReversed() ?? []);
 
 function go({ id, event }: EventDetail): void {
-  cursor.pause();
-  cursor.seek(event.atNs);
+  cursor.pauseAt(event.atNs);
   selection.select('event', id);
 }
 </script>

@@ -176,10 +176,7 @@ export const useLocationStore = defineStore('place', () => {
       );
     if (place.fromNs !== undefined && place.toNs !== undefined)
       timeline.showExactly(place.fromNs, place.toNs);
-    if (place.atNs !== undefined) {
-      cursor.pause();
-      cursor.seek(place.atNs);
-    }
+    if (place.atNs !== undefined) cursor.pauseAt(place.atNs);
     const item = place.select === undefined ? null : parseSelection(place.select);
     if (item) selection.select(item.kind, renameItem(item, toDisplayNames).id);
     else if (place.atNs !== undefined) selection.clear();

@@ -98,10 +98,7 @@ export function createPlaybackCommands(): CommandDefinition[] {
       group: 'Playback',
       keys: ['Home'],
       when: open,
-      run: () => {
-        cursor.pause();
-        cursor.seek(0);
-      },
+      run: () => cursor.pauseAt(0),
     },
     {
       id: 'playback.end',

@@ -100,8 +100,7 @@ export const useQueryStore = defineStore('query', () => {
     const detail = target.event === null ? null : await run.query('event', { id: target.event });
     const atNs = detail?.event.atNs ?? target.atNs;
     if (atNs === null) throw new Error(`This run has no event ${target.event ?? ''}.`);
-    cursor.pause();
-    cursor.seek(atNs);
+    cursor.pauseAt(atNs);
     timeline.show(Math.max(0, cursor.atNs - CONTEXT_NS), cursor.atNs + CONTEXT_NS, 0);
     if (detail) selection.select('event', detail.id);
     else selection.clear();

@@ -76,8 +76,7 @@ export const useRangesStore = defineStore('ranges', () => {
   }
 
   function seek(atNs: number): void {
-    cursor.pause();
-    cursor.seek(atNs);
+    cursor.pauseAt(atNs);
   }
 
   watch(() => run.runId, cancel, { flush: 'sync' });

@@ -39,8 +39,7 @@ const rows = computed(() =>
 );
 
 function go(row: { id: string; atNs: number }): void {
-  cursor.pause();
-  cursor.seek(row.atNs);
+  cursor.pauseAt(row.atNs);
   selection.select('event', row.id);
 }
 </script>

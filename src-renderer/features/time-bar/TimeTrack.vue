@@ -127,11 +127,6 @@ function findGroup({ x, y }: { x: number; y: number }): MarkGroup | undefined {
     : undefined;
 }
 
-function moveTo(atNs: number): void {
-  cursor.pause();
-  cursor.seek(atNs);
-}
-
 function onPointerDown(event: PointerEvent): void {
   if (event.button !== 0) return;
   emit('grab');
@@ -148,7 +143,7 @@ function onPointerDown(event: PointerEvent): void {
 function onPointerMove(event: PointerEvent): void {
   const { x, y } = locate(event);
   hover.value = { x: Math.min(Math.max(x, 0), widthPx.value), y };
-  if (draggedEndNs.value !== null) moveTo((hover.value.x / widthPx.value) * endNs.value);
+  if (draggedEndNs.value !== null) cursor.pauseAt((hover.value.x / widthPx.value) * endNs.value);
 }
 
 function onRelease(): void {
@@ -159,7 +154,7 @@ function onRelease(): void {
 function stepBy(direction: 1 | -1): void {
   const atNs = cursor.atNs + direction * KEY_SHARE * endNs.value;
   if (run.live && atNs >= run.endNs) cursor.toEdge();
-  else moveTo(atNs);
+  else cursor.pauseAt(atNs);
 }
 
 const KEYS: Readonly<Record<string, () => unknown>> = {

@@ -40,11 +40,6 @@ export const useTimeBarStore = defineStore('time-bar', () => {
       .map((period) => ({ ...period, toNs: Math.min(period.toNs, incidents.knownUntilNs) })),
   );
 
-  function pauseAt(atNs: number): void {
-    cursor.pause();
-    cursor.seek(atNs);
-  }
-
   const marks = computed<TimeMark[]>(() => {
     const info = incidents.loaded?.run.info;
     const unmet = run.summary?.verdict?.firstUnmet;
@@ -68,7 +63,7 @@ export const useTimeBarStore = defineStore('time-bar', () => {
         atNs: finding.atNs,
         text: `Violation of “${getRuleName(finding.rule)}”`,
         go: () => {
-          pauseAt(finding.atNs);
+          cursor.pauseAt(finding.atNs);
           const item = getSelectionForFinding(finding);
           if (item) selection.select(item.kind, item.id);
         },
@@ -77,7 +72,7 @@ export const useTimeBarStore = defineStore('time-bar', () => {
         kind: 'violation',
         atNs,
         text: `Expectation not met: ${text}`,
-        go: () => pauseAt(atNs),
+        go: () => cursor.pauseAt(atNs),
       })),
       ...bookmarks.bookmarks.map((bookmark): TimeMark => ({
         kind: 'bookmark',

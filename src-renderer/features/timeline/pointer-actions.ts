@@ -45,8 +45,7 @@ export function createPlotGestures(
     click(x, y) {
       const hit = hitTest(picture(), x, y);
       clicked = hit;
-      cursor.pause();
-      cursor.seek(hit ? cursorTimeForHit(hit, x, picture()) : picture().axis.timeAt(x));
+      cursor.pauseAt(hit ? cursorTimeForHit(hit, x, picture()) : picture().axis.timeAt(x));
       if (hit?.kind === 'clients') void chooseOperation(hit.atNs);
       else if (hit) choose(hit);
       else selection.clear();

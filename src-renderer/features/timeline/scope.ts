@@ -42,8 +42,7 @@ interface TimelineRunState extends ViewportRunState {
 }
 
 interface TimelineCursorState extends ViewportCursorState {
-  seek(atNs: number): void;
-  pause(): void;
+  pauseAt(atNs: number): void;
 }
 
 interface TimelineSelectionState {

@@ -189,8 +189,7 @@ watch(
 );
 
 function go(row: TableRow): void {
-  cursor.pause();
-  cursor.seek(row.position[0]);
+  cursor.pauseAt(row.position[0]);
   selection.select(row.selects, row.id);
 }
 function move(row: TableRow, by: number): void {

@@ -229,10 +229,10 @@ describe('a label above the lanes', () => {
     drawFaults(context, [{ item: step, row: 0 }], layout, axis, palette, names);
 
     const picture = { layout, axis, faults: [], data: null, names } as unknown as TimelineDrawing;
-    const seek = vi.fn();
+    const pauseAt = vi.fn();
     const select = vi.fn();
     const clear = vi.fn();
-    const scope = { cursor: { pause: () => undefined, seek }, selection: { select, clear } };
+    const scope = { cursor: { pauseAt }, selection: { select, clear } };
     const { click } = createPlotGestures(scope as unknown as TimelineDependencies, () => picture);
     click(180, layout.electionsPx + 5);
     click(550, layout.faultsPx + 5);
@@ -240,7 +240,7 @@ describe('a label above the lanes', () => {
       ['election', '3'],
       ['fault', 'f7'],
     ]);
-    expect(seek.mock.calls).toEqual([[1e8], [5e8]]);
+    expect(pauseAt.mock.calls).toEqual([[1e8], [5e8]]);
     expect(hitTest(picture, 650, layout.electionsPx + 5)).toEqual({ kind: 'interruption', period });
     expect(hitTest(picture, 590, layout.electionsPx + 5)).toBeUndefined();
     expect(clear).not.toHaveBeenCalled();
