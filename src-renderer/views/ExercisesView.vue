@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed, useTemplateRef } from 'vue';
 import CommandButton from '../components/CommandButton.vue';
+import FileInput from '../components/FileInput.vue';
 import LearnPage from '../components/LearnPage.vue';
 import { useCourseStore } from '../features/exercises/course-store.ts';
 import CourseChapters from '../features/exercises/CourseChapters.vue';
@@ -50,11 +51,6 @@ const problems = computed(() =>
 );
 
 const field = useTemplateRef('field');
-function onChosen(): void {
-  const files = [...(field.value?.files ?? [])];
-  if (field.value) field.value.value = '';
-  void library.openFiles(files);
-}
 </script>
 
 <template>
@@ -126,15 +122,12 @@ function onChosen(): void {
       <CourseChapters />
     </template>
     <PackDialog v-if="course.course" />
-    <input
+    <FileInput
       ref="field"
-      type="file"
       multiple
       accept=".yaml,.yml,.json"
-      class="hidden"
       aria-label="Exercise pack or results files"
-      tabindex="-1"
-      @change="onChosen"
+      @choose="library.openFiles($event)"
     />
   </LearnPage>
 </template>

@@ -2,6 +2,7 @@
 import { ArrowLeft } from '@lucide/vue';
 import { computed, onUnmounted, ref, useTemplateRef, watch } from 'vue';
 import { defineCommands } from '../commands/registry.ts';
+import FileInput from '../components/FileInput.vue';
 import ClaimsPage from '../features/experiments/claims/ClaimsPage.vue';
 import ExperimentProgress from '../features/experiments/ExperimentProgress.vue';
 import { useExperimentsStore } from '../features/experiments/experiments-store.ts';
@@ -61,13 +62,6 @@ watch(
 function showLatestPlan(): void {
   plans.page = 'result';
   experiments.show('plan');
-}
-
-function onFile(): void {
-  const file = fileField.value?.files?.[0];
-  if (file) void experiments.addFile(file);
-  // Reset the input so that the same file can be selected again after it has been fixed.
-  if (fileField.value) fileField.value.value = '';
 }
 
 const dispose = defineCommands([
@@ -183,14 +177,11 @@ onUnmounted(dispose);
         </div>
         <QuestionCards />
       </template>
-      <input
+      <FileInput
         ref="fileField"
-        type="file"
         accept=".yaml,.yml"
-        class="hidden"
         aria-label="Experiment file"
-        tabindex="-1"
-        @change="onFile"
+        @choose="experiments.addFile($event[0])"
       />
     </div>
   </div>

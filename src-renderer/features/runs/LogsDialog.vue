@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { DialogClose } from 'reka-ui';
 import { computed, useTemplateRef } from 'vue';
+import FileInput from '../../components/FileInput.vue';
 import ModalDialog from '../../components/ModalDialog.vue';
 import { useLogsDialogStore } from './logs-store.ts';
 import ErrorMessage from '../../components/ErrorMessage.vue';
@@ -10,11 +11,6 @@ const store = useLogsDialogStore();
 const isAdding = computed(() => store.request?.addTo !== undefined);
 const pasted = computed(() => store.request?.pasted);
 const field = useTemplateRef('field');
-
-function onChosen(): void {
-  void store.submit([...(field.value?.files ?? [])]);
-  if (field.value) field.value.value = '';
-}
 </script>
 
 <template>
@@ -73,7 +69,7 @@ function onChosen(): void {
         >
           Choose files…
         </button>
-        <input ref="field" type="file" multiple hidden @change="onChosen" />
+        <FileInput ref="field" multiple @choose="store.submit($event)" />
         <DialogClose class="button">Cancel</DialogClose>
         <button type="submit" class="button button-primary" :disabled="store.text.trim() === ''">
           {{ store.isBusy ? 'Reading…' : isAdding ? 'Add' : 'Diagnose' }}

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed, useTemplateRef } from 'vue';
 import CommandButton from '../../components/CommandButton.vue';
+import FileInput from '../../components/FileInput.vue';
 import { useConnectionStore } from '../../stores/bridge.ts';
 import { useRunsStore } from '../../stores/runs.ts';
 import { useRunLibraryStore } from './library-store.ts';
@@ -21,11 +22,6 @@ const copying = computed(() => {
 const text = computed(() => copying.value ?? (library.busy === 'file' ? 'Opening…' : 'Open…'));
 const field = useTemplateRef('field');
 const hasDialog = computed(() => connection.capabilities?.openDialog.available === true);
-
-function onChosen(): void {
-  void library.openFiles([...(field.value?.files ?? [])]);
-  if (field.value) field.value.value = '';
-}
 </script>
 
 <template>
@@ -43,15 +39,12 @@ function onChosen(): void {
     >
       {{ text }}
     </button>
-    <input
+    <FileInput
       ref="field"
-      type="file"
       multiple
       accept=".qlab,.ndjson,.jsonl,.edn,.json,.log,.txt,.csv,.gz,.tgz,.tar,.zip"
-      class="hidden"
       aria-label="Trace file"
-      tabindex="-1"
-      @change="onChosen"
+      @choose="library.openFiles($event)"
     />
   </template>
 </template>

@@ -7,6 +7,7 @@ import {
   type ProtocolId,
   type ScenarioSummary,
 } from '../../../src-main/api/index.ts';
+import FileInput from '../../components/FileInput.vue';
 import { useBridge, useConnectionStore } from '../../stores/bridge.ts';
 import { useRunsStore } from '../../stores/runs.ts';
 import { formatError, pluralize } from '../../../src-main/explain/wording/format.ts';
@@ -103,12 +104,6 @@ function clearSearch(): void {
   search.value = '';
   protocol.value = null;
 }
-
-function onChosen(): void {
-  const file = field.value?.files?.[0];
-  if (file) void library.openFile(file, how.value);
-  if (field.value) field.value.value = '';
-}
 </script>
 
 <template>
@@ -137,14 +132,11 @@ function onChosen(): void {
         Run a file…
       </button>
       <CommandButton command="editor.new-scenario">New scenario</CommandButton>
-      <input
+      <FileInput
         ref="field"
-        type="file"
         accept=".yaml,.yml"
-        class="hidden"
         aria-label="Scenario file"
-        tabindex="-1"
-        @change="onChosen"
+        @choose="library.openFile($event[0], how)"
       />
     </div>
     <div class="flex flex-wrap items-center gap-x-4 gap-y-1 text-t2">

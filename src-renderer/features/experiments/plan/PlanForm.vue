@@ -5,6 +5,7 @@ import { computed, nextTick, useTemplateRef, watch } from 'vue';
 import { PLAN_LIMITS, PLAN_SYSTEM_NAMES, PLAN_SYSTEMS } from '../../../../src-main/api/index.ts';
 import { formatCount } from '../../../../src-main/explain/wording/format.ts';
 import ChoiceRow from '../../../components/ChoiceRow.vue';
+import FileInput from '../../../components/FileInput.vue';
 import ProgressBar from '../../../components/ProgressBar.vue';
 import { addZone, listZonePairs, removeZone } from './plan-draft.ts';
 import { usePlanStore } from './plan-store.ts';
@@ -46,13 +47,6 @@ async function changeZones(change: () => void): Promise<void> {
   change();
   await nextTick();
   [...(form.value?.querySelectorAll<HTMLElement>('[data-zone-name]') ?? [])].at(-1)?.focus();
-}
-
-function onFile(): void {
-  const file = fileField.value?.files?.[0];
-  if (file) void store.openScrape(file);
-  // Reset the input so that the same file can be selected again.
-  if (fileField.value) fileField.value.value = '';
 }
 </script>
 
@@ -188,13 +182,6 @@ function onFile(): void {
       </template>
       <ErrorMessage v-else-if="problem?.field === null" class="error-text" :text="problem.text" />
     </div>
-    <input
-      ref="fileField"
-      type="file"
-      class="hidden"
-      aria-label="Scrape file"
-      tabindex="-1"
-      @change="onFile"
-    />
+    <FileInput ref="fileField" aria-label="Scrape file" @choose="store.openScrape($event[0])" />
   </form>
 </template>
