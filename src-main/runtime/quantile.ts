@@ -4,6 +4,18 @@ export function sortAscending(values: Iterable<number>): Float64Array {
   return Float64Array.from(values).sort();
 }
 
+/** Finds by binary search how many indexes below `length` pass a test. Those that pass must come first. */
+export function countLeading(length: number, passes: (index: number) => boolean): number {
+  let low = 0;
+  let high = length;
+  while (low < high) {
+    const middle = (low + high) >>> 1;
+    if (passes(middle)) low = middle + 1;
+    else high = middle;
+  }
+  return low;
+}
+
 /**
  * Returns the nearest-rank quantile: the smallest value that at least `share` of the values do not exceed.
  * NaN if there are no values.

@@ -1,5 +1,6 @@
 /** Empirical distribution functions and tests that compare samples. All inputs must be sorted. */
-import { sortAscending } from '../../runtime/quantile.ts';
+import { sortAscending, countLeading } from '../../runtime/quantile.ts';
+import type { CdfCurve } from './cdf.ts';
 import { mean } from './quantiles.ts';
 
 /** The empirical distribution function: returns the fraction of values that are at most `value`. */
@@ -8,20 +9,7 @@ function empiricalCdf(sorted: ArrayLike<number>, value: number): number {
 }
 
 function countUpTo(sorted: ArrayLike<number>, value: number): number {
-  let low = 0;
-  let high = sorted.length;
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if ((sorted[middle] ?? Infinity) <= value) low = middle + 1;
-    else high = middle;
-  }
-  return low;
-}
-
-export interface CdfPoint {
-  readonly value: number;
-  /** The fraction of values that are at most `value`. */
-  readonly share: number;
+  return countLeading(sorted.length, (at) => (sorted[at] ?? Infinity) <= value);
 }
 
 interface KolmogorovSmirnovResult {
@@ -65,7 +53,7 @@ export function computeKolmogorovTailProbability(x: number): number {
  * some quantiles are known. The two are compared only at those quantiles, so the result is a lower bound on
  * the Kolmogorov–Smirnov distance.
  */
-export function computeDistanceToQuantiles(sorted: ArrayLike<number>, known: readonly CdfPoint[]): number {
+export function computeDistanceToQuantiles(sorted: ArrayLike<number>, known: CdfCurve): number {
   return known.reduce(
     (most, { value, share }) => Math.max(most, Math.abs(empiricalCdf(sorted, value) - share)),
     0,
@@ -135,14 +123,7 @@ export function computeChiSquaredTail(x: number, degrees: number): number {
 }
 
 function countBelow(sorted: ArrayLike<number>, value: number): number {
-  let low = 0;
-  let high = sorted.length;
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if ((sorted[middle] ?? Infinity) < value) low = middle + 1;
-    else high = middle;
-  }
-  return low;
+  return countLeading(sorted.length, (at) => (sorted[at] ?? Infinity) < value);
 }
 
 /**

@@ -2,7 +2,7 @@
  * Confidence intervals of quantiles. A trial that timed out has the value Infinity, so it sorts last.
  * A quantile that equals Infinity is treated as unknown.
  */
-import { quantile } from '../../runtime/quantile.ts';
+import { quantile, countLeading } from '../../runtime/quantile.ts';
 import { computeBinomialUpperTail, type Interval } from './binomial.ts';
 
 /**
@@ -28,16 +28,8 @@ export function computeQuantileInterval(
   if (count === 0) return { low: Number.NaN, high: Number.NaN };
   const tail = (1 - confidence) / 2;
   /** Returns the highest rank, counted from one end, that is a bound with enough confidence, or 0 if none is. */
-  const findRank = (shareBeyond: number): number => {
-    let low = 0;
-    let high = count;
-    while (low < high) {
-      const middle = (low + high + 1) >>> 1;
-      if (computeBinomialUpperTail(count, shareBeyond, middle) >= 1 - tail) low = middle;
-      else high = middle - 1;
-    }
-    return low;
-  };
+  const findRank = (shareBeyond: number): number =>
+    countLeading(count, (at) => computeBinomialUpperTail(count, shareBeyond, at + 1) >= 1 - tail);
   return {
     low: sorted[findRank(share) - 1] ?? -Infinity,
     high: sorted[count - findRank(1 - share)] ?? Infinity,

@@ -6,14 +6,14 @@ import { readdirSync } from 'node:fs';
 import path from 'node:path';
 import { z } from 'zod';
 import { getResourceFolder } from '../../runtime/resources.ts';
-import type { CdfPoint } from '../statistics/distributions.ts';
 import { FileError } from '../../scenarios/text-file.ts';
 import { readYamlFile } from '../../scenarios/yaml-file.ts';
 import { suggestOrList } from '../../text/nearest-name.ts';
+import type { CdfCurve } from '../statistics/cdf.ts';
 
 export interface PublishedCurve {
   /** The quantiles between the minimum and the maximum, in ascending order. */
-  readonly quantiles: readonly CdfPoint[];
+  readonly quantiles: CdfCurve;
   readonly min: number;
   readonly max: number;
   readonly mean: number;

@@ -1,5 +1,6 @@
 /** Functions on empirical cumulative distribution functions (CDFs), which the charts call curves. */
 import type { CdfCurve, CurvePoint } from '../../api/index.ts';
+import { countLeading } from '../../runtime/quantile.ts';
 import { getLatencyBucketMidpoint } from '../../trace/model/queries/latency.ts';
 
 /** Builds a CDF from latency histogram buckets, each with the upper bound `toMs`. It steps at their midpoints. */
@@ -14,14 +15,8 @@ export function cdfFromBuckets(classes: readonly { toMs: number; count: number }
 
 /** Returns the fraction of samples that are at most `value`. */
 export function evaluateCdf(curve: CdfCurve, value: number): number {
-  let low = 0;
-  let high = curve.length;
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if ((curve[middle]?.value ?? Infinity) <= value) low = middle + 1;
-    else high = middle;
-  }
-  return curve[low - 1]?.share ?? 0;
+  const count = countLeading(curve.length, (at) => (curve[at]?.value ?? Infinity) <= value);
+  return curve[count - 1]?.share ?? 0;
 }
 
 /** Returns the quantile for the fraction `share`, or null if too many samples timed out to determine it. */

@@ -1,5 +1,6 @@
 /** Divides the keys into ranges, and places the replicas of each range on the nodes. */
 import type { NodeId } from '../../consensus/replica.ts';
+import { countLeading } from '../../runtime/quantile.ts';
 import type { GroupPlan, RaftGroup } from '../../trace/model/groups.ts';
 import { getZoneOfNode, type Zones } from '../../trace/model/zones.ts';
 import type { RandomStream } from '../engine/streams.ts';
@@ -53,13 +54,7 @@ function formatKeyPrefix(group: number): string {
 
 /** Returns the number of the group whose range contains the key. */
 export function findGroupOfKey(groups: readonly RaftGroup[], key: string): number {
-  let [low, high] = [0, groups.length - 1];
-  while (low < high) {
-    const middle = (low + high + 1) >> 1;
-    if ((groups[middle]?.startKey ?? '') <= key) low = middle;
-    else high = middle - 1;
-  }
-  return low;
+  return countLeading(groups.length - 1, (at) => (groups[at + 1]?.startKey ?? '') <= key);
 }
 
 /** Draws a key for the workload. `keys` is rounded up, so that all ranges have the same number of keys. */

@@ -3,6 +3,7 @@
  * This module does no I/O.
  */
 import type { OperationId } from '../../../consensus/replica.ts';
+import { countLeading } from '../../../runtime/quantile.ts';
 import type { Nanoseconds, TraceEvent } from '../events.ts';
 
 export class AcknowledgementTracker {
@@ -75,12 +76,5 @@ export class AcknowledgementTracker {
  * none.
  */
 function firstAbove(ascending: readonly number[], bound: number): number {
-  let low = 0;
-  let high = ascending.length;
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if ((ascending[middle] ?? Infinity) > bound) high = middle;
-    else low = middle + 1;
-  }
-  return low;
+  return countLeading(ascending.length, (at) => (ascending[at] ?? Infinity) <= bound);
 }
