@@ -2,6 +2,7 @@
  * A running cluster and all operator actions on it. Each action is recorded in the trace, with `lab` as the
  * event's source.
  */
+import type { WorkloadSettings } from '../node/client/workload.ts';
 import type { RecordedCommand } from '../trace/model/commands/commands.ts';
 import { randomUUID } from 'node:crypto';
 import {
@@ -24,7 +25,7 @@ import type { InjectedFault, Fault } from '../trace/model/faults/fault.ts';
 import type { BookmarkChange } from '../trace/model/queries/rows.ts';
 import type { ClusterConfig } from './cluster-config.ts';
 import type { HealResult } from '../trace/model/faults/active-faults.ts';
-import { LoadGeneratorUnavailableError, type Workload } from './load-supervisor.ts';
+import { LoadGeneratorUnavailableError } from './load-supervisor.ts';
 import type { ProcessNamesAndPids } from './memory-log.ts';
 import { STOP_GRACE_MS, adminOf, diskOf, type ClusterMember } from '../systems/member.ts';
 import type { System } from '../systems/system.ts';
@@ -95,7 +96,7 @@ export class Cluster implements RunningCluster {
     return Number(readAwakeNs() - this.#run.originNs);
   }
 
-  get workload(): Workload {
+  get workload(): WorkloadSettings {
     return this.#run.load.workload;
   }
 
@@ -313,7 +314,7 @@ export class Cluster implements RunningCluster {
     this.#run.nodes.setOptions(changes, cause);
   }
 
-  setWorkload(workload: Workload): void {
+  setWorkload(workload: WorkloadSettings): void {
     this.#run.load.setWorkload(workload);
   }
 

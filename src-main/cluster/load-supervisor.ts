@@ -3,6 +3,7 @@
  * workload.
  */
 import type { NodeId } from '../consensus/replica.ts';
+import type { WorkloadSettings } from '../node/client/workload.ts';
 import type {
   CallResult,
   ClientCall,
@@ -16,20 +17,6 @@ import type { EventId, EventPayload } from '../trace/model/events.ts';
 import { SupervisedChildProcess, wasKilled } from '../processes/child.ts';
 import type { ChildProcessReaper } from '../processes/reaper.ts';
 import { deriveProcessSeed } from '../node/stream-seed.ts';
-
-export interface Workload {
-  clients: number;
-  /**
-   * The total operations per second. If absent, each client starts its next operation when the last one
-   * completes.
-   */
-  perSecond?: number | undefined;
-  keys: number;
-  valueBytes: number;
-  /** The fraction of operations that are reads, from 0 to 1. */
-  readRatio: number;
-  sendTo?: 'any' | 'leader' | undefined;
-}
 
 /** Thrown if the load generator process is not available to run an operation. */
 export class LoadGeneratorUnavailableError extends Error {}
@@ -53,7 +40,7 @@ export class LoadGeneratorSupervisor {
   #failures = 0;
   #startedMs = 0;
   #givenUp: string | undefined;
-  #workload: Workload = { clients: 0, keys: 1, valueBytes: 16, readRatio: 0 };
+  #workload: WorkloadSettings = { clients: 0, keys: 1, valueBytes: 16, readRatio: 0 };
   #isClockFrozen = false;
   #leader: NodeId | undefined;
   #callCount = 0;
@@ -77,11 +64,11 @@ export class LoadGeneratorSupervisor {
     return this.#child?.pid;
   }
 
-  get workload(): Workload {
+  get workload(): WorkloadSettings {
     return this.#workload;
   }
 
-  setWorkload(workload: Workload): void {
+  setWorkload(workload: WorkloadSettings): void {
     if (this.#ending) return;
     this.#workload = workload;
     this.#child?.send({ kind: 'workload', ...workload });

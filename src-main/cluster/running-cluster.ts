@@ -4,6 +4,7 @@
  */
 import type { AnyProtocolOptionChanges, ProtocolId, ProtocolOptions } from '../consensus/protocols.ts';
 import type { NodeId, OperatorInput } from '../consensus/replica.ts';
+import type { WorkloadSettings } from '../node/client/workload.ts';
 import type {
   CallResult,
   ClientCall,
@@ -16,7 +17,6 @@ import type { EventId, FaultId, Nanoseconds } from '../trace/model/events.ts';
 import type { InjectedFault, Fault } from '../trace/model/faults/fault.ts';
 import type { BookmarkChange } from '../trace/model/queries/rows.ts';
 import type { HealResult } from '../trace/model/faults/active-faults.ts';
-import type { Workload } from './load-supervisor.ts';
 import type { ClusterMember, QueryableNodeState } from '../systems/member.ts';
 import type { System } from '../systems/system.ts';
 import type { ProcessNamesAndPids } from './memory-log.ts';
@@ -80,7 +80,7 @@ export interface ControllableCluster {
   heal(cause?: EventId): Promise<HealResult>;
   /** Changes the options of all nodes, including those that start later. The caller validates the changes. */
   setOptions(changes: AnyProtocolOptionChanges, cause: EventId): void;
-  setWorkload(workload: Workload): void;
+  setWorkload(workload: WorkloadSettings): void;
   call(call: ClientCall, cause: EventId, node?: NodeId): Promise<CallResult>;
 }
 
@@ -91,7 +91,7 @@ export interface RunningCluster extends ControllableCluster {
   /** The loopback port on which each node serves clients. */
   readonly addresses: readonly PeerAddress[];
   readonly runId: string;
-  readonly workload: Workload;
+  readonly workload: WorkloadSettings;
   /** The cluster's processes by name, including the supervisor. */
   readonly processes: ProcessNamesAndPids;
   /** Undefined if the run is not recorded. */

@@ -3,11 +3,11 @@
  * time.
  */
 import { withDefaultReplicationOptions } from '../../consensus/log-options.ts';
+import type { WorkloadSettings } from '../../node/client/workload.ts';
 import { hasBehaviour } from '../../simulation/schedule/version-behaviours.ts';
 import type { RecordedCommand } from '../../trace/model/commands/commands.ts';
 import { createOperatorEvent, RequestRejectedError } from '../../trace/model/commands/rejected-error.ts';
 import type { HealResult } from '../../trace/model/faults/active-faults.ts';
-import type { Workload } from '../../cluster/load-supervisor.ts';
 import {
   getProtocol,
   type AnyProtocolOptionChanges,
@@ -284,7 +284,7 @@ export class SimulatedCluster implements ControllableCluster {
     this.#single.setOptions(changes, cause);
   }
 
-  setWorkload(workload: Workload): void {
+  setWorkload(workload: WorkloadSettings): void {
     this.#load.setWorkload(workload);
   }
 

@@ -1,9 +1,8 @@
 /** The clients of a simulated run. They use the same code as the real load generator, in virtual time. */
-import type { Workload as Shape } from '../../cluster/load-supervisor.ts';
 import type { NodeId } from '../../consensus/replica.ts';
 import { ClientConsole } from '../../node/client/console.ts';
 import type { ClientSession } from '../../node/client/session.ts';
-import { Workload } from '../../node/client/workload.ts';
+import { Workload, type WorkloadSettings } from '../../node/client/workload.ts';
 import type { CallResult, ClientCall } from '../../node/node-messages.ts';
 import { VirtualClientClock } from '../../simulation/engine/client-clock.ts';
 import type { ClientSessionSettings } from '../../simulation/engine/clients.ts';
@@ -49,7 +48,7 @@ export class SimulatedLoadGenerator {
     return this.#session.inFlight;
   }
 
-  setWorkload(shape: Shape): void {
+  setWorkload(shape: WorkloadSettings): void {
     this.#workload.set(shape);
   }
 

@@ -254,10 +254,17 @@ export interface GridPointResults extends TrialChecks {
   readonly labels: Readonly<Record<string, ParameterValue>>;
   /** Absent for the lab's own nodes. */
   readonly system?: TrialSystem;
+  /** The number of trials that produced a value for the primary measure. */
   readonly trials: number;
+  /**
+   * The number of trials that timed out before the primary measure was complete. `censoredAt` is the smallest
+   * value at which a trial timed out.
+   */
   readonly censored: number;
   readonly censoredAt: number | null;
+  /** The number of trials that produced no value for the primary measure. */
   readonly failed: number;
+  /** The reason why the first failed trial failed. */
   readonly failure: string | null;
   readonly figures: Readonly<Record<string, MeasureStatistics>>;
   /** Named rates, such as the fraction of trials with a split vote, and their predicted values. */
@@ -267,6 +274,11 @@ export interface GridPointResults extends TrialChecks {
    * requested relative precision, such as 0.05. Otherwise null.
    */
   readonly medianNotWithin: number | null;
+  /**
+   * The Kolmogorov–Smirnov distance between the measured and the published distribution. If any trial timed
+   * out, only the published quantiles below the earliest timeout are compared. Null if there is no published
+   * distribution.
+   */
   readonly ksDistance: number | null;
   readonly noise: MachineNoiseMetrics | null;
   readonly published: QuantileCurve | null;

@@ -2,7 +2,12 @@
 import { quantile } from '../../runtime/quantile.ts';
 import { MEASURES_BY_ID } from '../measures/measures.ts';
 import { PREDICTED_SPLIT_VOTE_RATE_INFO, TRIALS_MAX } from '../model/results.ts';
-import type { ConfidenceInterval, MeasureStatistics, TrialChecks } from '../model/results.ts';
+import type {
+  ConfidenceInterval,
+  MeasureStatistics,
+  TrialChecks,
+  GridPointResults,
+} from '../model/results.ts';
 import { computeDistanceToQuantiles } from '../statistics/distributions.ts';
 import { mean, computeQuantileInterval } from '../statistics/quantiles.ts';
 import { BaselineGridPointTrials } from './comparison.ts';
@@ -10,7 +15,6 @@ import { predictSplitVoteRate } from './expected-splits.ts';
 import type { Experiment, ExperimentOutline } from './experiment.ts';
 import type { ExperimentGridPoint } from './grid-points.ts';
 import { summarizeNoise, type NoiseSummary } from './noise.ts';
-import type { ParameterLabel } from './parameters.ts';
 import type { PublishedCurve } from './published.ts';
 import type { ResultsFile } from './results-file.ts';
 import { describeUnmet } from './rule-checks.ts';
@@ -18,34 +22,7 @@ import { isMedianConfidenceIntervalNarrow } from './stop-rule.ts';
 import type { TrialResult } from './trial.ts';
 import { findEarliestTrialTimeout, getSortedMeasureValues, summarizeUnanswered } from './values.ts';
 
-export interface GridPointSummary extends TrialChecks {
-  readonly labels: Readonly<Record<string, ParameterLabel>>;
-  /** The number of trials that produced a value for the primary measure. */
-  readonly trials: number;
-  /**
-   * The number of trials that timed out before the primary measure was complete. `censoredAt` is the smallest
-   * value at which a trial timed out.
-   */
-  readonly censored: number;
-  readonly censoredAt: number | null;
-  /** The number of trials that produced no value for the primary measure. */
-  readonly failed: number;
-  /** The reason why the first failed trial failed. */
-  readonly failure: string | null;
-  readonly figures: Readonly<Record<string, MeasureStatistics>>;
-  /** Named rates, such as the fraction of trials with a split vote, and their predicted values. */
-  readonly rates: Readonly<Record<string, number>>;
-  /**
-   * Set if the trial limit was reached before the median was known precisely enough. The value is the
-   * requested relative precision, such as 0.05. Otherwise null.
-   */
-  readonly medianNotWithin: number | null;
-  /**
-   * The Kolmogorov–Smirnov distance between the measured and the published distribution. If any trial timed
-   * out, only the published quantiles below the earliest timeout are compared. Null if there is no published
-   * distribution.
-   */
-  readonly ksDistance: number | null;
+export interface GridPointSummary extends Omit<GridPointResults, 'point' | 'system' | 'published'> {
   readonly noise: NoiseSummary | null;
   readonly traces: readonly string[];
 }

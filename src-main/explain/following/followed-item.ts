@@ -21,6 +21,7 @@ import type {
   LifecycleStage,
   Term,
 } from '../../api/index.ts';
+import { getMessageIdOfEvent } from '../wording/events.ts';
 import { capitalize, formatCount } from '../wording/format.ts';
 import { layOutWaterfall, type Waterfall } from '../writes/waterfall.ts';
 import type { EntryOutcome, StepDisplayStyle } from './entry-outcome.ts';
@@ -253,11 +254,6 @@ export function buildFollowedCausalChain(
   };
 }
 
-function messageIn({ id, event }: EventDetail): MessageId | null {
-  if (event.kind === 'send') return id;
-  return event.kind === 'arrive' || event.kind === 'deliver' || event.kind === 'drop' ? event.message : null;
-}
-
 function toChainStep(detail: EventDetail, words: ProtocolVocabulary): FollowedStep {
   const { event, id, text } = detail;
   return {
@@ -267,7 +263,7 @@ function toChainStep(detail: EventDetail, words: ProtocolVocabulary): FollowedSt
     tone: toneOf(detail),
     text,
     event: id,
-    message: messageIn(detail),
+    message: getMessageIdOfEvent(detail),
   };
 }
 

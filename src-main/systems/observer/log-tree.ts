@@ -2,13 +2,8 @@
  * The Raft logs of a cluster as one tree. Each leadership adds a branch of entries to the log with which its
  * leader was elected. By the Log Matching Property (Raft §5.3), the last entry identifies a whole log.
  */
-import type { Configuration, LogIndex, Term } from '../../consensus/replica.ts';
-import type { SameTermEntryRange } from '../../consensus/status.ts';
-
-export interface IndexedConfiguration {
-  readonly index: LogIndex;
-  readonly configuration: Configuration;
-}
+import type { LogIndex, Term } from '../../consensus/replica.ts';
+import type { SameTermEntryRange, ConfigurationEntry } from '../../consensus/status.ts';
 
 /** The entries that one leader created in one term. */
 export interface Branch {
@@ -20,7 +15,7 @@ export interface Branch {
   /** The highest index whose contents have been recorded. */
   recorded: LogIndex;
   /** The configuration entries, in index order. */
-  readonly configurations: IndexedConfiguration[];
+  readonly configurations: ConfigurationEntry[];
 }
 
 /** A log, identified by its last entry. */
@@ -76,7 +71,7 @@ export function findBranch(log: LogEnd, term: Term): Branch | undefined {
 }
 
 /** Returns the newest configuration entry in a log. */
-export function findConfiguration(log: LogEnd): IndexedConfiguration | undefined {
+export function findConfiguration(log: LogEnd): ConfigurationEntry | undefined {
   for (let end: LogEnd | undefined = log; end !== undefined; end = end.branch.base) {
     const { index: last } = end;
     const found = end.branch.configurations.findLast(({ index }) => index <= last);

@@ -1,16 +1,10 @@
 import { randomUUID } from 'node:crypto';
 import type { Configuration, LogIndex, NodeId, Role, Term } from '../../consensus/replica.ts';
+import type { ConfigurationEntry } from '../../consensus/status.ts';
 import { ServerNode } from '../../server-logs/facts/server-node.ts';
 import type { EventId, EventPayload, EventProvenance, EventSourceKind } from '../../trace/model/events.ts';
 import type { InitialState } from '../wire/external-system.ts';
-import {
-  countCommonEntries,
-  findConfiguration,
-  listTermRanges,
-  prefixOf,
-  type IndexedConfiguration,
-  type LogEnd,
-} from './log-tree.ts';
+import { countCommonEntries, findConfiguration, listTermRanges, prefixOf, type LogEnd } from './log-tree.ts';
 import type { EntryContents } from './observed-message.ts';
 
 export type RecordEvent = (event: EventPayload & EventProvenance, cause?: EventId) => void;
@@ -41,10 +35,10 @@ export class ObservedMember {
   heard = { term: 0, commit: 0, snapshot: 0 };
   /** While it leads: the highest index that each follower has confirmed. */
   readonly match = new Map<NodeId, LogIndex>();
-  readonly #founding: IndexedConfiguration;
+  readonly #founding: ConfigurationEntry;
   readonly #recordsSyncs: boolean;
-  #configuration: IndexedConfiguration;
-  #committedConfiguration: IndexedConfiguration | undefined;
+  #configuration: ConfigurationEntry;
+  #committedConfiguration: ConfigurationEntry | undefined;
 
   /** @param recordsSyncs True if every entry that the member sends or confirms is already on its disk. */
   constructor(

@@ -4,6 +4,7 @@
 import { readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Nanoseconds } from '../model/events.ts';
+import type { TracePosition } from '../reader/rows.ts';
 import { spoolFileName } from '../trace-messages.ts';
 import { SpoolReader, parseSpoolFileName } from '../spool/reader.ts';
 import type { SpooledEvent, SpoolPosition } from '../spool/reader.ts';
@@ -300,15 +301,8 @@ export class SpoolFolder {
   }
 }
 
-interface Position {
-  atNs: Nanoseconds;
-  source: string;
-  incarnation: number;
-  seq: number;
-}
-
 /** Compares events in trace order. */
-export function compareEvents(a: Position, b: Position): number {
+export function compareEvents(a: TracePosition, b: TracePosition): number {
   if (a.atNs !== b.atNs) return a.atNs - b.atNs;
   if (a.source !== b.source) return a.source < b.source ? -1 : 1;
   return a.incarnation - b.incarnation || a.seq - b.seq;

@@ -6,7 +6,7 @@ import type { QueryableTrace } from '../../queryable-trace.ts';
 import { EVENT_COLUMNS, ORDER_BY_TIME, ORDER_BY_TIME_DESC, parseEventRow } from '../../rows.ts';
 import type { EventRow } from '../../rows.ts';
 import { toEventDetail, findEvent } from './event-rows.ts';
-import { NO_CONDITION, buildEventConditions } from './filter.ts';
+import { NO_CONDITION, buildEventConditions, formatPlaceholders } from './filter.ts';
 import type { EventKindCondition, SqlCondition } from './filter.ts';
 import { splitIntoSearchSlices } from '../timeline/slices.ts';
 import { getTraceEndNs } from '../state-at.ts';
@@ -69,9 +69,11 @@ export function queryEvents(trace: QueryableTrace, params: QueryParams<'events'>
 export function buildIndexedEventQueries(filter: EventFilter, wide: boolean): IndexedEventQuery[] {
   const { kinds, sources, term, notable, about } = filter;
   const parts: SqlCondition[] = [];
-  if (sources !== undefined) parts.push({ sql: `source IN (${marks(sources)})`, values: sources });
+  if (sources !== undefined)
+    parts.push({ sql: `source IN (${formatPlaceholders(sources)})`, values: sources });
   if (term !== undefined) parts.push({ sql: 'term = ?', values: [term] });
-  if (about !== undefined) parts.push({ sql: `body ->> '$.about' IN (${marks(about)})`, values: about });
+  if (about !== undefined)
+    parts.push({ sql: `body ->> '$.about' IN (${formatPlaceholders(about)})`, values: about });
   const passing = buildEventConditions(filter, kinds && [...new Set<EventKind>(kinds)], wide);
   if (!isList(passing)) {
     if (passing.sql !== '') parts.push(passing);
@@ -207,8 +209,4 @@ function inOrder(rows: EventRow[], newestFirst: boolean): EventRow[] {
       (a.source === b.source ? a.incarnation - b.incarnation || a.seq - b.seq : a.source < b.source ? -1 : 1),
   );
   return newestFirst ? rows.reverse() : rows;
-}
-
-function marks(values: readonly unknown[]): string {
-  return values.map(() => '?').join(', ');
 }

@@ -37,7 +37,7 @@ export function filtersOnlyByKind({ nodes, types, terms, fates, text }: Timeline
 export function buildMessageConditions({ nodes, types, terms, fates, text }: TimelineFilter): SqlCondition {
   const parts: SqlCondition[] = [];
   if (nodes) {
-    const some = marks(nodes);
+    const some = formatPlaceholders(nodes);
     parts.push({ sql: `(sender IN (${some}) OR receiver IN (${some}))`, values: [...nodes, ...nodes] });
   }
   if (types) parts.push(oneOf('type', types));
@@ -85,7 +85,7 @@ export function buildEventConditions(
 ): EventKindCondition[] | SqlCondition {
   const everywhere: SqlCondition[] = [];
   if (nodes) {
-    const some = marks(nodes);
+    const some = formatPlaceholders(nodes);
     const ofProcess = PROCESS_KINDS.map((kind) => `'${kind}'`).join(', ');
     everywhere.push({
       sql: `(source IN (${some}) OR (kind IN (${ofProcess}) AND body ->> '$.node' IN (${some})))`,
@@ -129,7 +129,7 @@ function ofMessages(kind: EventKind, wanted: TimelineFilter, wide: boolean): Sql
 }
 
 function oneOf(column: string, values: readonly (string | number)[]): SqlCondition {
-  return { sql: `${column} IN (${marks(values)})`, values };
+  return { sql: `${column} IN (${formatPlaceholders(values)})`, values };
 }
 
 function joined(parts: readonly SqlCondition[]): SqlCondition {
@@ -137,6 +137,6 @@ function joined(parts: readonly SqlCondition[]): SqlCondition {
   return { sql: parts.map(({ sql }) => sql).join(' AND '), values: parts.flatMap(({ values }) => values) };
 }
 
-function marks(values: readonly unknown[]): string {
+export function formatPlaceholders(values: readonly unknown[]): string {
   return values.map(() => '?').join(', ');
 }
