@@ -26,7 +26,6 @@ export {
   parseConsoleLine,
   type ConsoleCommand,
 } from '../trace/model/commands/console-line.ts';
-export { parseRecordedCommand } from '../trace/model/commands/parse-recorded-command.ts';
 export { columnsToRows } from '../trace/model/queries/columns.ts';
 export { escapeMarkup } from '../text/escape-markup.ts';
 export { getImportFormat } from '../trace/model/coverage/imported.ts';
@@ -183,5 +182,4 @@ export type {
   WriteLeg,
   WritePart,
   WriteSample,
-  WriteStep,
 } from '../trace/model/writes/write-path.ts';

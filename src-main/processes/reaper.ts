@@ -33,10 +33,6 @@ export class ChildProcessReaper {
     this.#shell.unref();
   }
 
-  get pid(): number | undefined {
-    return this.#shell?.pid;
-  }
-
   /** Watches a process. As in `kill`, a negative pid stands for a whole process group. */
   watch(pid: number): void {
     this.#shell?.stdin?.write(`+ ${pid}\n`);

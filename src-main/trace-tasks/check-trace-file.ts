@@ -12,8 +12,6 @@ import { runChildTask } from '../processes/child-task.ts';
 import type { ProcessLimits } from '../processes/process-watchdog.ts';
 import type { ChildProcessReaper } from '../processes/reaper.ts';
 
-export type { TraceCheckResult } from '../checks/model/verdict.ts';
-
 export interface CheckTraceOptions {
   /** True if the trace is external and must not be trusted. */
   readonly foreign?: boolean;

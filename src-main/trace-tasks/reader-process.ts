@@ -169,10 +169,6 @@ export class TraceReaderProcess {
     }
   }
 
-  get pid(): number {
-    return this.#child.pid;
-  }
-
   get running(): boolean {
     return this.#child.running;
   }

@@ -15,8 +15,6 @@ import { describeRoundDetail, formatRoundResult, sortNodes } from './describe-ro
 import { describeVote, type VoteCell } from './describe-vote.ts';
 import { describeSlowestPart, sumRoundsMs, type RoundsWording } from './slowest-part.ts';
 
-export type { VoteCell };
-
 /** A time outside the rounds, such as the wait before the first one. */
 export interface PhaseRow {
   readonly kind: 'phase';

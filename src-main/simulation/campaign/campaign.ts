@@ -45,15 +45,10 @@ export interface CampaignResult {
 
 const BATCH_SEEDS_MAX = 20;
 
-/**
- * Runs a batch of randomized simulations.
- *
- * @param signal Stops the batch early. The result then covers only the seeds before the first unfinished one.
- */
+/** Runs a batch of randomized simulations. */
 export async function runCampaign(
   plan: CampaignPlan,
   listener: CampaignListener = {},
-  signal?: AbortSignal,
 ): Promise<CampaignResult> {
   const tally = new Tally(plan, performance.now(), listener);
   await runWorkerPool<SeedBatch, SeedBatchResult>({
@@ -61,7 +56,7 @@ export async function runCampaign(
     entry: { folder: import.meta.dirname, bundled: 'simulation' },
     workerData: { request: plan.request } satisfies WorkerStartData,
     threads: Math.min(plan.workers, Math.ceil(plan.schedules / BATCH_SEEDS_MAX)),
-    tasks: batchSeeds(plan, () => tally.isOver || signal?.aborted === true),
+    tasks: batchSeeds(plan, () => tally.isOver),
     onResult: ({ results }) => tally.add(results),
   });
   return tally.result();

@@ -97,11 +97,6 @@ export class SpoolReader {
     return Math.max(0, fstatSync(this.#fd).size - this.#offset);
   }
 
-  /** The offset after the last frame read. */
-  get offset(): number {
-    return this.#offset;
-  }
-
   /**
    * Sets the next expected sequence number, based on where the previous file of this spool ended. If the next
    * frame starts at a higher number, the events in between count as missing.

@@ -33,7 +33,6 @@ export const useChecksStore = defineStore('checks', () => {
       (a, b) => Number(isExcluded(a)) - Number(isExcluded(b)),
     ),
   );
-  const applicableRules = computed(() => rules.value.filter((rule) => !isExcluded(rule)));
   const findings = computed(() => {
     const checked = check.value;
     const listed = listFindings(verdict.value, recorded.value);
@@ -146,7 +145,6 @@ export const useChecksStore = defineStore('checks', () => {
     error,
     live,
     rules,
-    applicableRules,
     findings,
     count,
     violations,

@@ -77,8 +77,6 @@ export interface ProtocolVocabulary {
   readonly toCommit: string;
   /** The name of the last phase of an election. */
   readonly firstCommit: string;
-  /** The name of the event that ends a leaderless period, that is, the next commit. */
-  readonly nextCommit: string;
   /** A short label for a commit, for use where space is tight. */
   readonly commitShort: string;
   readonly noCommit: string;
@@ -155,7 +153,6 @@ export const RAFT_VOCABULARY: ProtocolVocabulary = {
   learned: 'committed',
   toCommit: 'commit',
   firstCommit: 'first commit',
-  nextCommit: 'next commit',
   commitShort: 'commit',
   noCommit: 'no commit',
   nothingToCommit: 'nothing to commit',
@@ -238,7 +235,6 @@ export const PAXOS_VOCABULARY: ProtocolVocabulary = {
   learned: 'learned',
   toCommit: 'get values chosen',
   firstCommit: 'first chosen',
-  nextCommit: 'next value chosen',
   commitShort: 'chosen',
   noCommit: 'nothing chosen',
   nothingToCommit: 'no slot was open',
