@@ -4,6 +4,7 @@ import type { EventKind, EventProvenance } from '../trace/model/events.ts';
 import { SOURCE_LINES_MAX, type SourceLine } from '../trace/model/source-lines.ts';
 import { toCommonClock } from './clocks/clocks.ts';
 import type { ClusterLogSummary } from './servers/cluster-survey.ts';
+import { showsLeading } from './servers/shared-facts.ts';
 import type { MergedLine } from './clocks/merged-logs.ts';
 
 type Cluster = Pick<ClusterLogSummary, 'servers' | 'clocks' | 'members' | 'leaderships'>;
@@ -133,10 +134,12 @@ function findLandmarks({ servers, clocks, members }: Cluster): Landmarks {
         for (const fact of facts) {
           if (fact.kind === 'leader' && fact.former !== undefined)
             leaders.push({ ...line, leader: members.nodeOf(fact.former.member) });
-          const showsLeading: boolean =
-            !hasLed && (fact.kind === 'follower' || (fact.kind === 'status' && fact.isLeader === true));
-          hasLed ||= showsLeading;
-          if (showsLeading || (fact.kind === 'role' && fact.to === 'leader'))
+          if (fact.kind === 'cast' && fact.lease?.votedFor !== undefined)
+            leaders.push({ ...line, leader: members.nodeOf(fact.lease.votedFor) });
+          const isFirstSign: boolean =
+            !hasLed && (showsLeading(fact) || 'hasLostLeadership' in fact || 'ledWithinMs' in fact);
+          hasLed ||= isFirstSign;
+          if (isFirstSign || (fact.kind === 'role' && fact.to === 'leader'))
             leaders.push({ ...line, leader: node });
           else if (fact.kind === 'leader')
             leaders.push({

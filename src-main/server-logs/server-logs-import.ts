@@ -279,6 +279,7 @@ class RunClock implements EventSink {
       const settings = logs
         .flatMap((log) => log.settings.map(({ atUs, ...logged }) => ({ ...logged, atNs: toNs(atUs) })))
         .sort((a, b) => a.atNs - b.atNs);
+      const hadLeaderUs = logs.findLast((log) => log.hadLeaderUs !== undefined)?.hadLeaderUs;
       return {
         node,
         fromNs: toNs(Math.min(...logs.map(({ firstUs }) => firstUs))),
@@ -289,6 +290,7 @@ class RunClock implements EventSink {
         ...(logs.some(({ shared }) => shared.some(({ withinUs }) => withinUs >= SECOND_US / 2)) && {
           hasWholeSeconds: true,
         }),
+        ...(hadLeaderUs !== undefined && { hadLeaderNs: toNs(hadLeaderUs) }),
         ...(settings.length > 0 && { settings }),
       };
     });

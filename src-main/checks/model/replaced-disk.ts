@@ -1,14 +1,16 @@
 import type { StorageId } from '../../consensus/replica.ts';
+import { BOOTSTRAP_TERM } from '../../trace/model/elections/logged-leaderless.ts';
 import type { PayloadOf } from './rule-handlers.ts';
 
 /**
  * True if a node starts on another disk than the one with the id `before`. Server logs have no disk ids, so
- * there a start with no state at all counts as a new disk.
+ * there a start with no state at all, or from a restored snapshot, counts as a new disk.
  */
 export function startsOnAnotherDisk(
-  { storageId, untold, term, lastIndex }: PayloadOf<'node-started'>,
+  { storageId, untold, term, lastIndex, applied }: PayloadOf<'node-started'>,
   before: StorageId | undefined,
 ): boolean {
-  if (untold?.includes('log') === true) return !untold.includes('disk') && term === 0 && lastIndex === 0;
+  if (untold?.includes('log') === true)
+    return !untold.includes('disk') && term <= BOOTSTRAP_TERM && lastIndex === applied;
   return storageId !== undefined && before !== undefined && storageId !== before;
 }

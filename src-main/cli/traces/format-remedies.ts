@@ -14,7 +14,7 @@ export function offerRemedies(remedies: readonly Remedy[]): string[] {
 
 export function formatRemedies(remedies: readonly Remedy[]): string {
   if (remedies.length === 0)
-    return 'No steps: the lab has no remedy for this diagnosis, or the logs show that the failure was repaired.';
+    return 'No steps: the lab has no safe remedy for this diagnosis, or none is needed.';
   return remedies
     .flatMap(({ title, scope, steps }) => [
       [`Remedy: ${title}`, ...wrapText(scope)].join('\n'),

@@ -9,7 +9,7 @@ import { splitOptionsByProtocolSupport } from '../../scenarios/options.ts';
 import { formatInteger } from '../../text/amounts.ts';
 import { pluralize } from '../../text/words.ts';
 import { getProtocolName, isLeaderlessProtocol } from '../../trace/model/protocols/protocols.ts';
-import type { WhatIfResult, WhatIfSettings } from '../model/what-if.ts';
+import type { WhatIfResult } from '../model/what-if.ts';
 import { getHeartbeatMs, getTimeoutMs } from '../plan/timers.ts';
 import { VENDOR_LIMITS } from '../plan/vendor-limits.ts';
 import { chooseTimers } from './change-advice.ts';

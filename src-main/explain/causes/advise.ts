@@ -1,4 +1,4 @@
-/** Chooses the advice for a cause: a check, and then a tested remedy or else a page of the vendor. */
+/** Chooses the advice for a cause: a check, and then a remedy or else a page of the vendor. */
 import { isEtcdManaged, readEtcdDistribution } from '../../api/index.ts';
 import type { Cause, CauseKind, RemedyId, TraceInfo } from '../../api/index.ts';
 import { getNextCheck, SPECIFIC_CHECKS } from './next-checks.ts';
@@ -15,6 +15,7 @@ const REMEDY_OF_KIND: Readonly<Partial<Record<CauseKind, RemedyId>>> = {
 /** The kinds of cause whose repair may change data or the membership. */
 const REPAIRED_KINDS: readonly string[] = [
   ...Object.keys(REMEDY_OF_KIND),
+  'diverged-data',
   'misconfiguration',
   'out-of-space',
 ];

@@ -29,10 +29,16 @@ export function explainDisruption(logs: LogEvidence, loss: LeaderLoss): Suspect[
   const deposition = findDeposition(logs, loss);
   if (!deposition || hasSuccessor(logs, loss, deposition) || hasLostOthers(logs, loss, deposition)) return [];
   const { node, sinceNs, atNs, candidacies } = deposition;
+  // A member that wins at its first attempt may have been asked to take over, in a line that a filter removed.
+  const isFiltered = logs.run.logs?.some((log) => log.node === node && log.mayBeFiltered);
+  if (isFiltered && loss.next?.leader === node && candidacies.length === 1) return [];
   const absence = findAbsence(logs, loss.leader, node, sinceNs, atNs);
-  if (candidacies.length + absence.length === 0 && !isTermUnled(logs, loss, deposition)) return [];
+  const refusals = candidacies.length === 0 ? describeRefusals(logs, loss, deposition) : [];
+  if (candidacies.length + absence.length + refusals.length === 0 && !isTermUnled(logs, loss, deposition))
+    return [];
   const observations = [
     ...describeCandidacies(candidacies, loss.leader),
+    ...refusals,
     ...describeWarnings(absence),
     ...describeStepDown(loss, deposition),
   ];
@@ -104,7 +110,9 @@ function hasLostOthers(
 
 /** True if the next election began only afterwards, or the leader skipped terms and heard of no successor. */
 function isTermUnled(logs: LogEvidence, { leader, next }: LeaderLoss, { atNs }: Deposition): boolean {
-  if (next !== undefined && next.firstCandidacyNs >= atNs - WINDOW_NS.reaction) return true;
+  // A leader whose election is not logged may have won long before it is seen.
+  const hasCandidacy = next !== undefined && next.firstCandidacyNs < next.electedNs;
+  if (hasCandidacy && next.firstCandidacyNs >= atNs - WINDOW_NS.reaction) return true;
   return (
     logs
       .events('term', atNs - WINDOW_NS.hearsSuccessor, atNs, leader)
@@ -117,6 +125,31 @@ function isTermUnled(logs: LogEvidence, { leader, next }: LeaderLoss, { atNs }: 
 export function describeCandidacies(events: readonly TraceEvent[], leader: NodeId): Observation[] {
   const text = `It started ${events.length > 1 ? `${events.length} elections` : 'an election'} while ${leader} was still the leader.`;
   return events[0] ? [{ ...observe(events[0], text), events }] : [];
+}
+
+/**
+ * Describes the refused votes which show that the member campaigned against a working leader, or could not win. A
+ * leader that wakes from a stall also refuses the request of its successor, but steps down at once.
+ */
+function describeRefusals(
+  logs: LogEvidence,
+  { leader, next }: LeaderLoss,
+  { node, sinceNs, atNs }: Deposition,
+): Observation[] {
+  const select = (fromNs: number, toNs: number): EventOf<'refuse'>[] =>
+    logs
+      .events('refuse', fromNs, toNs, leader)
+      .filter(({ peer, what }) => peer === node && what === 'RequestVote');
+  const before = select(sinceNs, atNs - WINDOW_NS.wakes);
+  const after = select(atNs + WINDOW_NS.wakes, next?.electedNs ?? Infinity).filter(
+    ({ reasonCode }) => reasonCode === 'log-behind',
+  );
+  const describe = (events: readonly TraceEvent[], why: string): Observation[] =>
+    events[0] ? [{ ...observe(events[0], `It refused to vote for ${node}, ${why}.`), events }] : [];
+  return [
+    ...describe(before, 'which started an election while there was a leader'),
+    ...describe(after, 'whose log was behind'),
+  ];
 }
 
 function describeStepDown({ stepDown }: LeaderLoss, { message }: Deposition): Observation[] {

@@ -3,8 +3,8 @@ import { selectClaims } from '../../api/index.ts';
 import type { ClaimedIncident } from '../../api/index.ts';
 import { getLoggedOutage } from '../../trace/model/faults/inferred.ts';
 import { blameConfiguration } from './link-causes.ts';
-import type { LogEvidence } from './log-evidence.ts';
-import { blameMembers } from './member-causes.ts';
+import type { LogEvidence, Warning } from './log-evidence.ts';
+import { blameMembers, explainDivergence } from './member-causes.ts';
 import { MEMBER_FAILURES } from './member-failures.ts';
 import { explainExit } from './process-causes.ts';
 import type { Explanation, Suspect } from './suspect.ts';
@@ -15,7 +15,10 @@ export function addMemberFailures(
   incident: ClaimedIncident,
   found: Explanation,
 ): Explanation {
-  const failures = [...explainLastOutages(logs, incident), ...explainClaimedWarnings(logs, incident)];
+  const claimed = listClaimedFailures(logs, incident);
+  const divergence = explainDivergence(logs, claimed);
+  if (divergence) return { suspects: [divergence], lostMajority: null };
+  const failures = [...explainLastOutages(logs, incident), ...blameMembers(claimed)];
   const isSame = (a: Suspect, b: Suspect): boolean => a.kind === b.kind && a.node === b.node;
   const [loss] = selectClaims(incident.claims, 'leader-lost');
   if (loss === undefined) {
@@ -71,9 +74,9 @@ function explainLaterMismatches(logs: LogEvidence, incident: ClaimedIncident): S
   return blameConfiguration(warnings, 'logged');
 }
 
-function explainClaimedWarnings(logs: LogEvidence, { claims }: ClaimedIncident): Suspect[] {
+function listClaimedFailures(logs: LogEvidence, { claims }: ClaimedIncident): Warning[] {
   const warnings = selectClaims(claims, 'warnings')
     .filter(({ about }) => MEMBER_FAILURES.has(about))
     .flatMap(({ about, node, fromNs, toNs }) => logs.warnings([about], fromNs, toNs ?? Infinity, node));
-  return blameMembers([...new Set(warnings)]);
+  return [...new Set(warnings)];
 }

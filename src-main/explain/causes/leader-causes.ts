@@ -151,7 +151,7 @@ function findTransfer(logs: LogEvidence, loss: LeaderLoss): Suspect | undefined 
       lastNs + WINDOW_NS.clockError,
       leader,
     )
-    .find(({ to }) => how === 'transferred' || to === next?.leader);
+    .find(({ to }) => to !== leader && (how === 'transferred' || to === next?.leader));
   if (transfer === undefined) return undefined;
   const isLogged = transfer.via !== 'derived';
   const text = isLogged

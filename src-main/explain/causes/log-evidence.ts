@@ -39,11 +39,11 @@ export async function loadLogEvidence(
   run: DiagnosedRun,
   atNs: Nanoseconds,
 ): Promise<LogEvidence> {
-  return new LogEvidence(
-    run,
-    await loadRunEvents(ask, run),
-    await loadEventsAround(ask, KINDS, atNs, WINDOW_NS.loaded),
-  );
+  return new LogEvidence(run, await loadRunEvents(ask, run), [
+    ...(await loadEventsAround(ask, KINDS, atNs, WINDOW_NS.loaded)),
+    // Refused votes have their own limit, because a member that is cut off causes very many.
+    ...(await loadEventsAround(ask, ['refuse'], atNs, WINDOW_NS.missingMember)),
+  ]);
 }
 
 /** Returns the events that are nearest to a time, in order. */

@@ -1,9 +1,10 @@
 /** Finds in server logs why a member could not start, join or serve. */
 import type { Nanoseconds, NodeId, ServerWarningKind } from '../../api/index.ts';
+import { formatList } from '../wording/format.ts';
 import { describeWarnings } from './describe-warnings.ts';
 import type { LogEvidence, Warning } from './log-evidence.ts';
 import { INCONSISTENCY_KINDS, MEMBER_FAILURES, type MemberFailure } from './member-failures.ts';
-import { SPECIFIC_CHECKS } from './next-checks.ts';
+import { getNextCheck, SPECIFIC_CHECKS } from './next-checks.ts';
 import { singleOut, type Suspect } from './suspect.ts';
 
 /** Returns one cause for each member that logged a failure, and one for data that differs between members. */
@@ -67,6 +68,41 @@ function describeFailure(
     ...(title && { title }),
     ...(check && { check: SPECIFIC_CHECKS[check] }),
     ...(remedy && { remedy }),
+  };
+}
+
+/** Finds a majority that lacks the data. The cause names the member that may still have it, if there is exactly one. */
+export function explainDivergence(logs: LogEvidence, warnings: readonly Warning[]): Suspect | undefined {
+  const starts = warnings.filter(({ about }) => about === 'empty-restart');
+  const ahead = warnings.filter(({ about }) => about === 'follower-ahead');
+  const [first] = [...starts, ...ahead];
+  if (first === undefined) return undefined;
+  const emptied = [...new Set(starts.map(({ source }) => source))].sort();
+  const others = logs.run.info.nodes.filter((node) => !emptied.includes(node));
+  // A member without a log may have been emptied too.
+  const kept =
+    ahead.length > 0
+      ? [...new Set(ahead.flatMap(({ peer }) => peer ?? []))]
+      : others.filter((node) => logs.hasLog(node));
+  // A member with data that wins the first election replicates that data to the others.
+  const winner = logs.run.elections.find(({ electedNs }) => electedNs > first.fromNs)?.leader ?? '';
+  const hasWon = ahead.length === 0 && kept.includes(winner);
+  const holders = hasWon ? [] : kept.length > 0 ? kept : others;
+  const state = hasWon
+    ? `${winner} kept its data and was elected first, so the others may have caught up.`
+    : holders.length > 0 && `${formatList(holders)} may hold the only copy of the data.`;
+  const node = holders.length === 1 ? (holders[0] ?? null) : null;
+  const title = `Empty data folder${emptied.length > 1 ? 's' : ''} on ${formatList(emptied)}`;
+  return {
+    kind: 'diverged-data',
+    warning: first.about,
+    node,
+    certainty: 'logged',
+    ...(starts.length > 0 && {
+      title: holders.length > 0 ? `${title}; keep the data of ${formatList(holders)}` : title,
+    }),
+    ...(state && { check: `${state} ${getNextCheck('diverged-data', logs.family)}` }),
+    observations: describeWarnings(warnings.filter(({ about }) => INCONSISTENCY_KINDS.includes(about))),
   };
 }
 

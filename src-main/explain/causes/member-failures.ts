@@ -39,6 +39,8 @@ export const MEMBER_FAILURES: ReadonlyMap<ServerWarningKind, MemberFailure> = ne
       check: 'missingData',
     },
   ],
+  ['empty-restart', { kind: 'diverged-data', predicate: 'started with an empty data folder' }],
+  ['follower-ahead', { kind: 'diverged-data', predicate: 'was ahead of its leader' }],
   ['corruption-alarm', { kind: 'damaged-data', predicate: 'had damaged data' }],
   ['data-mismatch', { kind: 'damaged-data', predicate: 'had damaged data' }],
   ['address-changed', { kind: 'address-changed', predicate: 'was not at its configured address' }],
@@ -117,5 +119,10 @@ export const MEMBER_FAILURES: ReadonlyMap<ServerWarningKind, MemberFailure> = ne
   ['failed-start', { kind: 'failed-start', predicate: 'failed to start' }],
 ]);
 
-/** The warnings that any member may log about the data of another. */
-export const INCONSISTENCY_KINDS: readonly ServerWarningKind[] = ['data-mismatch', 'corruption-alarm'];
+/** The warnings which show that the members have different data. The member that logs one may not be at fault. */
+export const INCONSISTENCY_KINDS: readonly ServerWarningKind[] = [
+  'data-mismatch',
+  'corruption-alarm',
+  'follower-ahead',
+  'empty-restart',
+];

@@ -49,6 +49,10 @@ const CHECKS: Readonly<Record<CauseKind, Checks>> = {
       'Whether the other members have a quorum, and the age of the last backup. Then the kernel log, for disk errors or a power loss. Keep the data folder.',
     etcd: 'etcdctl endpoint status --cluster, etcdctl alarm list, the last backup, and the kernel log for disk errors. Keep the data folder.',
   },
+  'diverged-data': {
+    other:
+      'Compare the keys and revisions of all members (etcdctl endpoint status --cluster -w json). Where keys are missing, check --data-dir and whether its volume is mounted. Copy every data folder before you change anything, and do not replace a member that is ahead. See “Disaster recovery” in the etcd documentation.',
+  },
   'address-changed': {
     other:
       'The addresses of that machine (ip address), compared with those in its configuration and in the list of Raft peers.',

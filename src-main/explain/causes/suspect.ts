@@ -31,8 +31,8 @@ export interface Suspect extends Pick<
   readonly role?: Cause['role'];
   readonly injected?: Cause['injected'];
   readonly observations: readonly Observation[];
-  /** Replaces the usual title of the kind. */
-  readonly title?: Title;
+  /** Replaces the usual title of the kind. A string already names its members. */
+  readonly title?: Title | string;
   /** Replaces the usual check of the kind. */
   readonly check?: string;
 }
@@ -59,6 +59,7 @@ const TITLES: Readonly<Record<CauseKind, Title>> = {
   misconfiguration: ['Misconfiguration', 'of'],
   'disruptive-member': ['Disruptive election', 'by'],
   'damaged-data': ['Damaged data', 'on'],
+  'diverged-data': ['Data ahead of the leader', 'on'],
   'address-changed': ['Changed address', 'of'],
   'removed-member': ['Removal', 'of'],
   'failed-start': ['Failed start', 'of'],
@@ -100,7 +101,7 @@ export function toCauses(suspects: readonly Suspect[], info: TraceInfo): Cause[]
         ...(isRemoval && { isRemoval }),
         ...(warning && { warning }),
         ...(preventedElectionNs && info.coverage.times !== 'none' ? { preventedElectionNs } : {}),
-        title: node === null ? title[0] : `${title.join(' ')} ${node}`,
+        title: typeof title === 'string' ? title : node === null ? title[0] : `${title.join(' ')} ${node}`,
         evidence: observations
           .slice(0, OBSERVATIONS_MAX)
           .toSorted((a, b) => a.atNs - b.atNs)

@@ -76,9 +76,23 @@ function explainByKind(logs: LogEvidence, incident: ClaimedIncident, trouble: Tr
       );
       if (incident.kind !== 'fault') return explainUnavailability(logs, trouble, logs.tolerated);
       const found = exits.flatMap((exit) => explainExit(logs, exit));
-      return found.length > 0 ? found : explainUnavailability(logs, trouble, 0);
+      return found.length > 0
+        ? found
+        : explainUnavailability(logs, trouble, 0).map((suspect) => doubtOutage(logs, suspect));
     }
   }
+}
+
+/** etcd also probes the old address of a member that has moved. Only a lost link shows that the member is gone. */
+function doubtOutage(logs: LogEvidence, suspect: Suspect): Suspect {
+  const { node, observations } = suspect;
+  const isOnlyProbed =
+    observations.every(({ events }) =>
+      events.every((one) => one.kind === 'complaint' && one.about === 'peer-refused'),
+    ) && !logs.events('link', -Infinity, Infinity).some(({ peer }) => peer === node);
+  if (logs.family !== 'etcd' || node === null || !isOnlyProbed) return suspect;
+  const check = `Whether ${node} is running, and listens on the peer URL in the member list. See its log.`;
+  return { ...createUnknown(check, observations), node, title: ['Unknown: outage or changed address', 'of'] };
 }
 
 function explainSpaceAlarm(logs: LogEvidence, { node, fromNs, toNs }: Trouble): Suspect[] {

@@ -52,6 +52,7 @@ export function toFaults(cause: Cause, context: IncidentContext): CauseFaults {
     return {
       reason: 'The lab has no fault for a misconfiguration, such as a TLS error or a wrong cluster ID.',
     };
+  if (kind === 'diverged-data') return { reason: 'The lab has no model of members whose data differs.' };
   if (node === null) return { reason: 'The logs do not show which member was at fault.' };
   const blamed = { ...cause, node };
   switch (kind) {

@@ -1,15 +1,13 @@
 /** Decides which trouble belongs to an incident that is already known, and which is an incident of its own. */
 
-import { hasServerClocks, isProtocolTrace } from '../../api/index.ts';
 import type { ClaimOf, IncidentClaim, IncidentKind, ServerWarningKind } from '../../api/index.ts';
-import { getPeriodEndedBy } from '../../trace/model/elections/leaderless-periods.ts';
 import type { TimeInterval } from '../../trace/model/time-intervals.ts';
+import { INCONSISTENCY_KINDS } from '../causes/member-failures.ts';
 import { WINDOW_NS } from '../causes/time-windows.ts';
 import { beginsOutage, continuesFailure, isMemberFailure } from './failed-members.ts';
-import { isLastLeaderLost, type IncidentRows, type RunRows } from './find-incidents.ts';
+import type { IncidentRows, RunRows } from './find-incidents.ts';
+import { findLeaderGaps, type Gap } from './leader-gaps.ts';
 import { STARTUP_WARNINGS, type LoadedTroubles, type Trouble } from './load-troubles.ts';
-
-const FAILED_ELECTIONS_MIN = 3;
 
 /** The warnings that any outage of a member, even a graceful one, causes on the others. */
 export const CONSEQUENCES: ReadonlySet<ServerWarningKind> = new Set<ServerWarningKind>([
@@ -35,8 +33,7 @@ export function addTroubles(
   run: RunRows,
 ): IncidentRows[] {
   const { troubles, startupEndNs } = loaded;
-  const start = findLeaderlessStart(troubles, startupEndNs, run);
-  const gaps = [start, findLeaderlessEnd(loaded, start, run)].filter((gap) => gap !== undefined);
+  const gaps = findLeaderGaps(loaded, run);
   const drafts: Draft[] = joinGaps(known, gaps).map((rows) => ({
     ...rows,
     troubles: [...rows.troubles],
@@ -88,12 +85,6 @@ function getKind({ type }: Trouble): IncidentKind {
   return type === 'warnings' || type === 'failed-elections' || type === 'lost-contact' ? 'fault' : type;
 }
 
-function isSignOfNoLeader(trouble: Trouble): boolean {
-  return (
-    trouble.type === 'failed-elections' || (trouble.type === 'warnings' && trouble.about === 'no-leader')
-  );
-}
-
 function isConsequence(trouble: Trouble): boolean {
   return (
     trouble.type === 'failed-elections' ||
@@ -117,7 +108,9 @@ function overlaps(one: TimeInterval, other: TimeInterval, marginNs: number): boo
 function ownsFailure(draft: Draft, failure: ClaimOf<'warnings'>, span: TimeInterval): boolean {
   return (
     continuesFailure(failure, draft) ||
-    (draft.kind === 'no-leader' && overlaps(draft.span, span, WINDOW_NS.consequences))
+    (draft.kind === 'no-leader' &&
+      !INCONSISTENCY_KINDS.includes(failure.about) &&
+      overlaps(draft.span, span, WINDOW_NS.consequences))
   );
 }
 
@@ -157,95 +150,6 @@ function belongsTo(
     (one) => one.type === 'slow-syncs' && overlaps(start, { ...one, toNs: one.toNs ?? Infinity }, 0),
   );
   return slow.length * 2 >= info.nodes.length || trouble.node === period.leader;
-}
-
-/** A time in which no leader is seen although none was lost, with the failed elections and requests that show it. */
-interface Gap {
-  readonly claim: ClaimOf<'leaderless' | 'no-leader-seen'>;
-  readonly signs: readonly Trouble[];
-}
-
-/** Finds a cluster that needed long for its first leader, or never had one. */
-function findLeaderlessStart(
-  troubles: readonly Trouble[],
-  startupEndNs: number,
-  { info, elections }: RunRows,
-): Gap | undefined {
-  const [first] = elections;
-  const electedNs = first?.electedNs;
-  const isComplete = info.coverage.roles === 'full';
-  const all = troubles.filter(
-    (trouble) => isSignOfNoLeader(trouble) && trouble.fromNs < (electedNs ?? Infinity),
-  );
-  if (all[0] === undefined) return undefined;
-  const { fromNs, evidence } = all[0];
-  const signs = isComplete ? all : takeUntilQuiet(all);
-  const lastNs = Math.max(fromNs, ...signs.map((sign) => sign.toNs ?? 0));
-  const hasCeased = !isComplete && (electedNs ?? info.durationNs) - lastNs > WINDOW_NS.consequences;
-  const toNs = hasCeased ? lastNs : (electedNs ?? null);
-  const least = getLeastSigns(fromNs < startupEndNs, toNs !== null, isComplete);
-  // A member's series is split where the start of the cluster ends.
-  const series = Map.groupBy(signs, ({ type, node }) => `${type} ${node}`);
-  const counts = [...series.values()].map((parts) => parts.reduce((sum, { times }) => sum + times, 0));
-  if (counts.every((times) => times < least.times) || (toNs ?? lastNs) - fromNs < least.ns) return undefined;
-  const type = isComplete ? 'leaderless' : 'no-leader-seen';
-  const claim = { type, fromNs, toNs, certainty: 'logged', evidence } as const;
-  // Logs and the trace of a library may begin while there is a leader. A run that the lab recorded starts without one.
-  if (!isComplete || isProtocolTrace(info.coverage)) return { claim, signs };
-  const period = first ? getPeriodEndedBy(first) : { fromNs: 0, toNs: null };
-  return { claim: { ...claim, fromNs: Math.min(period.fromNs, fromNs), toNs: period.toNs }, signs };
-}
-
-/** Once the signs cease, the members may have a leader that their logs do not name. */
-function takeUntilQuiet(all: readonly Trouble[]): Trouble[] {
-  const signs: Trouble[] = [];
-  let lastNs = all[0]?.fromNs ?? 0;
-  for (const sign of all) {
-    if (sign.fromNs - lastNs > WINDOW_NS.consequences) break;
-    signs.push(sign);
-    lastNs = Math.max(lastNs, sign.toNs ?? 0);
-  }
-  return signs;
-}
-
-/** Returns how often and for how long the lack of a leader must show to be more than a normal election. */
-function getLeastSigns(
-  isStarting: boolean,
-  hasEnded: boolean,
-  isComplete: boolean,
-): { times: number; ns: number } {
-  if (isComplete && !hasEnded) return { times: FAILED_ELECTIONS_MIN, ns: 0 };
-  return {
-    times: isStarting || isComplete ? FAILED_ELECTIONS_MIN : 2,
-    ns: isStarting && hasEnded ? WINDOW_NS.startup : WINDOW_NS.electionTimeout,
-  };
-}
-
-/** Finds logs that end while members have no leader, and that do not show what became of the last one. */
-function findLeaderlessEnd(
-  { troubles, startupEndNs, unledSinceNs }: LoadedTroubles,
-  start: Gap | undefined,
-  run: RunRows,
-): Gap | undefined {
-  const { info, logs, elections } = run;
-  const last = elections.at(-1);
-  const afterNs = Math.max(last?.electedNs ?? 0, startupEndNs, start ? (start.claim.toNs ?? Infinity) : 0);
-  const signs = troubles.filter((one) => {
-    const sinceNs = unledSinceNs.get(one.node ?? '') ?? -1;
-    const isSign = isSignOfNoLeader(one) || one.type === 'lost-contact';
-    return isSign && sinceNs >= afterNs && (one.toNs ?? 0) >= sinceNs - WINDOW_NS.sameEvent;
-  });
-  if (signs[0] === undefined || !hasServerClocks(info.coverage) || isLastLeaderLost(run)) return undefined;
-  const fromNs = Math.min(...signs.map(({ node }) => unledSinceNs.get(node ?? '') ?? Infinity));
-  const lastNs = Math.max(...signs.map(({ toNs }) => toNs ?? 0));
-  // The leader's own log would show it if the leader had lost its quorum meanwhile.
-  if (logs?.some(({ node, shows, toNs }) => node === last?.leader && shows !== 'warnings' && toNs > fromNs))
-    return undefined;
-  const toNs = info.durationNs - lastNs > WINDOW_NS.consequences ? lastNs : null;
-  return {
-    claim: { type: 'no-leader-seen', fromNs, toNs, certainty: 'logged', evidence: signs[0].evidence },
-    signs,
-  };
 }
 
 /** Adds an incident for each gap. It takes over the faults that began in the gap or just before it. */

@@ -32,6 +32,7 @@ const NOUNS: Readonly<Record<CauseKind, readonly [one: string, joint: string | n
   misconfiguration: ['a misconfiguration', ' of ', 'a misconfiguration'],
   'disruptive-member': ['a disruptive election', ' by ', 'disruptive members'],
   'damaged-data': ['damaged data', ' on ', 'damaged data'],
+  'diverged-data': ['diverged data', null, 'diverged data'],
   'address-changed': ['a changed address', ' of ', 'changed addresses'],
   'removed-member': ['the removal', ' of ', 'removed members'],
   'failed-start': ['a failed start', ' of ', 'failed starts'],

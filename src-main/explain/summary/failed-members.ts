@@ -15,7 +15,7 @@ export function isMemberFailure(claim: IncidentClaim): boolean {
 /** True if one of the outages began with a line of this fatal error or failure. */
 export function beginsOutage({ about, node, fromNs, toNs }: Warnings, faults: readonly FaultRow[]): boolean {
   // These describe a start, which may also be the only date of the previous crash.
-  if (about === 'own-cluster' || about === 'changed-cluster' || about === 'forced-cluster') return false;
+  if (['own-cluster', 'changed-cluster', 'forced-cluster', 'empty-restart'].includes(about)) return false;
   if (about !== 'fatal' && about !== 'out-of-memory' && !MEMBER_FAILURES.has(about)) return false;
   return faults.some(
     (fault) =>

@@ -154,6 +154,10 @@ function formatSpaceAlarms(listed: readonly Incident[], { info, unlisted }: RunR
 function formatTrouble(incident: Incident, result: RunResult): string {
   const product = findName(result.info);
   const [cause] = incident.causes;
+  if (cause?.kind === 'diverged-data')
+    return cause.warning === 'empty-restart'
+      ? `A majority of the ${product ?? 'cluster'} members restarted with empty data folders${cause.node === null ? '' : `, and ${cause.node} may hold the only copy of the data`}`
+      : `${cause.node ?? 'A member'} was ahead of its leader, and may hold the only copy of the data`;
   if (cause?.warning === 'corruption-alarm')
     return `${formatSubject(result.info)} refused writes${formatBecause([incident], result)}`;
   const failure = cause && incident.faults.length === 0 && formatFailure(cause, { isHedged: true });
@@ -246,6 +250,7 @@ export function selectMainIncidents(incidents: readonly Incident[], info: TraceI
       recovered === 'yes' || (lostLeader !== null && lostLeader === failures[0]?.causes[0]?.node),
   );
   const groups = [
+    faults.filter(({ causes }) => causes[0]?.kind === 'diverged-data'),
     isOver ? failures : [],
     isAlarmWorse ? alarms : outages,
     ...(['crash-loop', 'cannot-catch-up', 'slow-syncs'] as const).map(ofKind),

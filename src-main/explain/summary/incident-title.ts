@@ -51,6 +51,11 @@ export function getIncidentTitle({ kind, claims }: Claimed): IncidentTitle {
       formatFaultsHeading(faults),
       faults.map((fault) => (fault.type === 'node-down' ? fault.node : null)),
     );
+  const emptied = selectClaims(claims, 'warnings').flatMap(({ about, node }) =>
+    about === 'empty-restart' ? node : [],
+  );
+  if (emptied.length > 0)
+    return startWithName(`${formatList([...new Set(emptied)].sort())} restarted without data`, emptied);
   const phrase = formatTroubleHeading(addUpPeers(first, claims), named);
   if (first.type === 'space-alarm' || first.node === null) return startWithWord(phrase);
   return startWithName(

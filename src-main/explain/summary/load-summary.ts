@@ -111,7 +111,7 @@ export async function summarizeIncidents(
     ...run,
     unlisted,
     waits: await listNotableWaits(ask, longestWait, incidents),
-    memberGap: await loadLongestMemberGap(ask, incidents, info),
+    memberGap: await loadLongestMemberGap(ask, incidents, run),
     incidents,
     incidentCount: count,
     claims,

@@ -81,6 +81,8 @@ export interface LoadedTroubles {
   readonly startupEndNs: number;
   /** The members whose own logs end while they have no leader, with the time since when. */
   readonly unledSinceNs: ReadonlyMap<NodeId, number>;
+  /** True if no line shows the first leader as a candidate, so that it may have led long before it is seen. */
+  readonly isFirstElectionUnlogged: boolean;
   /** The time after which there were too many events to search, if any. */
   readonly cutNs: number | undefined;
 }
@@ -142,6 +144,13 @@ export async function loadTroubles(ask: TraceQueryFunction, run: RunRows): Promi
     troubles: troubles.filter((trouble) => !dropped.has(trouble)).sort((a, b) => a.fromNs - b.fromNs),
     startupEndNs,
     unledSinceNs,
+    isFirstElectionUnlogged: roles.some(
+      ({ id, event }) =>
+        id === elections[0]?.event &&
+        event.kind === 'role' &&
+        event.from === 'follower' &&
+        event.via === 'derived',
+    ),
     cutNs: cutsNs.length > 0 ? Math.min(...cutsNs) : undefined,
   };
 }

@@ -1,8 +1,9 @@
 /** Finds how long one member knew no leader, for logs that do not show how long the whole cluster had none. */
 import { hasTimesOfDay } from '../../api/index.ts';
-import type { Incident, NodeId, TraceEvent, TraceInfo, TraceQueryFunction } from '../../api/index.ts';
+import type { Incident, NodeId, TraceEvent, TraceQueryFunction } from '../../api/index.ts';
 import type { TimeInterval } from '../../trace/model/time-intervals.ts';
 import { WINDOW_NS } from '../causes/time-windows.ts';
+import type { RunRows } from './find-incidents.ts';
 import { formatKnownTime, sumLeaderlessTime } from './leaderless-time.ts';
 
 /** From a member's line that it lost its leader to its line that names the next one. */
@@ -16,7 +17,7 @@ const EVENTS_MAX = 200;
 export async function loadLongestMemberGap(
   ask: TraceQueryFunction,
   incidents: readonly Incident[],
-  info: TraceInfo,
+  { info, logs }: RunRows,
 ): Promise<MemberGap | undefined> {
   if (!hasTimesOfDay(info.coverage)) return undefined;
   const gaps: MemberGap[] = [];
@@ -30,7 +31,10 @@ export async function loadLongestMemberGap(
     });
     gaps.push(...listGaps(events.map(({ event }) => event)));
   }
-  return gaps.sort((a, b) => b.toNs - b.fromNs - (a.toNs - a.fromNs))[0];
+  // At level WARN, a member may name its new leader only hours after the election.
+  return gaps
+    .filter(({ node }) => !logs?.some((log) => log.node === node && log.shows === 'warnings'))
+    .sort((a, b) => b.toNs - b.fromNs - (a.toNs - a.fromNs))[0];
 }
 
 /** A restart between the two lines voids the gap, because the member was not there to see a leader. */

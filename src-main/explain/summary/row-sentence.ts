@@ -223,6 +223,8 @@ function describeTroubles(incident: Claimed, { coverage }: TraceInfo): string {
   const ns = (toNs ?? 0) - Math.min(...troubles.map(({ fromNs }) => fromNs));
   if (kind === 'space-alarm')
     return `${heading}, so writes were refused${toNs === null || coverage.times === 'none' ? '' : ` for ${formatDuration(ns)}`}`;
+  // The heading of a mere fault counts only its first trouble.
+  const withinNs = kind === 'fault' && first ? (first.toNs ?? 0) - first.fromNs : ns;
   const isRepeated = first !== undefined && first.times > 1 && (first.type !== 'warnings' || !first.worstNs);
-  return `${heading}${isRepeated && ns >= 1e9 ? ` within ${formatDuration(ns)}` : ''}${quoteFirstError(claims)}`;
+  return `${heading}${isRepeated && withinNs >= 1e9 ? ` within ${formatDuration(withinNs)}` : ''}${quoteFirstError(claims)}`;
 }

@@ -295,6 +295,7 @@ export const EVENT_FIELD_SCHEMAS: { readonly [Kind in EventKind]: FieldsOf<Kind>
           hasWholeSeconds: optional(booleanField),
           mayBeFiltered: optional(booleanField),
           mayBeStarting: optional(booleanField),
+          hadLeaderNs: optional(numberField),
           settings: optional(
             listOf(
               recordOf({

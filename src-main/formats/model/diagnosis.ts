@@ -132,6 +132,7 @@ export const CAUSE_KINDS = [
   'misconfiguration',
   'disruptive-member',
   'damaged-data',
+  'diverged-data',
   'address-changed',
   'removed-member',
   'failed-start',
@@ -194,6 +195,6 @@ export interface Cause {
   readonly evidence: readonly CauseEvidence[];
   /** What to check next. For an unknown cause, the log or metric that would decide. */
   readonly check: string;
-  /** Set if the lab has tested steps that repair this cause on this system. */
+  /** Set if the lab has a guide to repairing this cause on this system. */
   readonly remedy?: RemedyId;
 }

@@ -223,6 +223,9 @@ function castOf([
     granted,
     last: endOf(index, logTerm),
     reason: granted ? `${theirs} is at least as up to date as ${ours}` : refusal,
+    ...(verb === 'ignored' && {
+      lease: { term: Number(term), ...(vote && vote !== '0' && { votedFor: normalizeEtcdId(vote) }) },
+    }),
     ...(isBehind && !granted ? { behind } : undefined),
   };
 }

@@ -16,6 +16,11 @@ import { createPatternFilter } from './pattern-filter.ts';
 type FromFields = (fields: LogFields) => readonly LogFact[];
 type FromText = (parts: readonly string[], message: string) => readonly LogFact[];
 
+/** A leader may still send its pending messages just after it has stepped down. */
+const SENDS_AS_LEADER: LogFact = { kind: 'status', ledWithinMs: 1_000 };
+const LATE_HEARTBEAT = /^(?:leader )?failed to send out heartbeat on time/;
+const BOOTSTRAPPED = /^member ([0-9a-f]+) has already been bootstrapped/;
+
 const IN_FIELDS: ReadonlyMap<string, FromFields> = new Map<string, FromFields>([
   // Each of these lines can mark the start of a process, depending on the etcd version.
   ['Running: ', () => [{ kind: 'begin' }]],
@@ -37,6 +42,10 @@ const IN_FIELDS: ReadonlyMap<string, FromFields> = new Map<string, FromFields>([
   ['restarting local member', identityIn],
   ['updated member', (fields) => memberIn(fields, 'updated-remote-peer-id', 'updated-remote-peer-urls')],
   ['forcing restart member', forcedIn],
+  [
+    'discovery failed',
+    (fields) => selfIn({ 'local-member-id': BOOTSTRAPPED.exec(getStringField(fields, 'error'))?.[1] }),
+  ],
   [
     'added member',
     (fields) => [...selfIn(fields), ...memberIn(fields, 'added-peer-id', 'added-peer-peer-urls')],
@@ -117,6 +126,7 @@ const IN_TEXT: readonly (readonly [RegExp, FromText])[] = [
     /^failed to (?:dial|read|write|heartbeat|post) ([0-9a-f]+) on [\w ]+ \(/,
     ([peer = ''], message) => [linkOf(peer, false, message)],
   ],
+  [BOOTSTRAPPED, ([member]) => selfIn({ 'local-member-id': member })],
   [/^saved snapshot at index (\d+)$/, ([index]) => savedAt(parseCount(index))],
   [/^[0-9a-f]+ finished leadership transfer from \S+ to ([0-9a-f]+)/, ([to = '']) => [transferredTo(to)]],
   [/^received (\w+) signal, shutting down/, ([signal = '']) => [stoppedBy(signal)]],
@@ -126,6 +136,8 @@ const findTextForms = createPatternFilter(IN_TEXT, ([form]) => form);
 export function parseEtcdServerFacts({ message, fields }: LogLine): readonly LogFact[] {
   const entry = IN_FIELDS.get(message);
   if (entry !== undefined) return entry(fields);
+  if (LATE_HEARTBEAT.test(message) || isDroppedHeartbeat(message, fields))
+    return [...selfIn(fields), SENDS_AS_LEADER];
   // At level WARN, only this field names the member that wrote the log.
   if ('msg' in fields) return fields['level'] === 'warn' ? selfIn(fields) : named(findExpectedName(message));
   for (const [form, parse] of findTextForms(message)) {
@@ -133,6 +145,10 @@ export function parseEtcdServerFacts({ message, fields }: LogLine): readonly Log
     if (found !== null) return parse(found.slice(1), message);
   }
   return [];
+}
+
+function isDroppedHeartbeat(message: string, fields: LogFields): boolean {
+  return fields['message-type'] === 'MsgHeartbeat' && message.includes('sending buffer is full');
 }
 
 function selfIn(fields: LogFields): LogFact[] {

@@ -197,9 +197,14 @@ const DAMAGE: readonly WarningForm[] = [
     about: 'corruption-alarm',
   },
   {
-    message:
-      /^(?<error>same compact revision then hashes must match|failed compaction hash check|(?:compact )?revision from follower must be less .*)/,
+    message: /^(?<error>same compact revision then hashes must match|failed compaction hash check)/,
     about: 'data-mismatch',
+    peer: 'follower-peer-id',
+  },
+  {
+    message:
+      /^(?:compact )?revision (?:from follower must be less|\d+ from member (?<peer>[0-9a-f]+), expected at most)/,
+    about: 'follower-ahead',
     peer: 'follower-peer-id',
   },
   {

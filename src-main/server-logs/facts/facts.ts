@@ -71,6 +71,10 @@ export type LogFact =
       readonly kind: 'status';
       readonly term?: Term | undefined;
       readonly isLeader?: true;
+      /** Set if only a leader logs the line, but may still do so for this long after it has stepped down. */
+      readonly ledWithinMs?: number;
+      /** True if the line reports the end of the server's leadership, possibly some time later. */
+      readonly hasLostLeadership?: true;
       readonly outrankedBy?: MemberRef;
       /** The number of votes with which the server won its election. */
       readonly quorum?: number | undefined;
@@ -114,6 +118,10 @@ export type LogFact =
       readonly last?: LastLogPosition | undefined;
       /** Set if the vote was rejected because the candidate's log is behind. */
       readonly behind?: VoteLogComparison;
+      /** Replaces `behind` if the line does not give both positions. */
+      readonly reasonCode?: 'log-behind';
+      /** Set if the voter has a leader. etcd does not name it, but gives the voter's term and its vote in that term. */
+      readonly lease?: { readonly term?: Term; readonly votedFor?: MemberRef };
     }
   /** This member, a candidate, received a vote reply. This includes its own vote. */
   | {
@@ -133,6 +141,8 @@ export type LogFact =
       readonly leader: MemberRef | undefined;
       readonly term: Term | undefined;
       readonly isHearsay?: true;
+      /** True if the member refused a vote because of this leader, so it had recently heard from the leader. */
+      readonly isCurrent?: true;
       /** True if the line may be from etcd 3.2 or earlier, which names any sender of a higher term as leader. */
       readonly mayBeSender?: true;
       /** The leader that it had until now, if the line names one, and the term of that leader. */
@@ -176,6 +186,9 @@ export interface WarningFact {
   /** True if the line has no time. It was logged at some time between the previous line and the next. */
   readonly isUntimed?: true;
 }
+
+/** Added to the lines that only a leader logs. */
+export const IS_LEADER = { kind: 'status', isLeader: true } as const;
 
 /** The warnings that end a process. */
 export const ENDING_WARNINGS: ReadonlySet<ServerWarningKind> = new Set<ServerWarningKind>([

@@ -3,7 +3,7 @@
  * version 1.1 the library logs most values as fields. Older versions put them in the message, which starts
  * with the same words.
  */
-import type { LogFact, MemberRef } from './facts.ts';
+import { IS_LEADER, type LogFact, type MemberRef } from './facts.ts';
 import { MEMBERSHIP_PATTERNS, type MessagePattern } from './hashicorp-members.ts';
 import { parseHclogDuration } from './hashicorp-warnings.ts';
 import { createPatternFilter } from './pattern-filter.ts';
@@ -13,8 +13,9 @@ import { getIntegerField, parseCount, toSignalName, getStringField } from './go-
 
 const NO_LEADER_HEARD = 'it did not hear from a leader in time';
 const NO_QUORUM = 'it did not hear from a quorum before its lease expired';
-/** Added to the lines that only a leader logs. */
-const IS_LEADER: LogFact = { kind: 'status', isLeader: true };
+/** A call that a leader started can fail, and be repeated, until its timeout or its backoff ends. */
+const REPLICATES: LogFact = { kind: 'status', ledWithinMs: 15_000 };
+const LOST_LEADERSHIP: LogFact = { kind: 'status', hasLostLeadership: true };
 /** The signals that make an agent reload its configuration or report its state, or that it ignores. JSON logs give their numbers on Linux. */
 const HARMLESS_SIGNAL = /hangup|SIGHUP|broken pipe|user defined signal|^(?:1|10|12|13)$/i;
 
@@ -143,14 +144,15 @@ const MESSAGE_PATTERNS: readonly MessagePattern[] = [
     },
   ],
   [
-    /^failed to (?:make requestVote RPC(?: to)?|appendEntries to|heartbeat to)(?: (?:\{\w+ (\S+) (\S+)\}|(\S+:\d+))(?:: (.*))?)?$/i,
-    (fields, [id, address, onlyAddress, error]) => {
+    /^failed to (?:(make requestVote RPC)(?: to)?|appendEntries to|heartbeat to)(?: (?:\{\w+ (\S+) (\S+)\}|(\S+:\d+))(?:: (.*))?)?$/i,
+    (fields, [voteRequest, id, address, onlyAddress, error]) => {
       const name = 'target' in fields ? 'target' : 'peer';
       const peer = serverIn(fields, name, id, address);
       const ref = peer.ref || onlyAddress || getStringField(fields, name);
       return ref === ''
         ? []
         : [
+            ...(voteRequest === undefined ? [REPLICATES] : []),
             ...peer.facts,
             {
               kind: 'link',
@@ -189,9 +191,16 @@ const MESSAGE_PATTERNS: readonly MessagePattern[] = [
     ],
   ],
   [
-    /^(?:peer .* has newer term|peer has newer term), stopping replication/i,
-    () => because('another server is in a later term', { isOutranked: true }),
+    /^peer (?:\{\w+ (\S+) (\S+)\} |.* )?has newer term, stopping replication/i,
+    (fields, [id, address]) => [
+      ...serverIn(fields, 'peer', id, address).facts,
+      ...because('another server is in a later term', { isOutranked: true }),
+      LOST_LEADERSHIP,
+    ],
   ],
+  [/^(?:cluster leadership lost|leadership lost, stopping active operation)$/, () => [LOST_LEADERSHIP]],
+  [/^appendEntries (?:to .* )?rejected, sending older logs/i, () => [IS_LEADER]],
+  [/^stepping down from active operation to standby$/, () => [IS_LEADER]],
   [
     /^new leader elected, stepping down$/i,
     () => [
@@ -211,14 +220,14 @@ const MESSAGE_PATTERNS: readonly MessagePattern[] = [
       return [
         { kind: 'other', member: candidate },
         ...leaderNamesIn(fields, 'leader'),
-        ...following(loyalTo),
+        ...following(loyalTo).map((fact) => ({ ...fact, isCurrent: true as const })),
         {
           kind: 'cast',
           pre: pre !== undefined,
           candidate,
           term: undefined,
           granted: false,
-          reason: refusal(why, loyalTo),
+          ...refusal(why, loyalTo),
         },
       ];
     },
@@ -341,9 +350,13 @@ function describeWriteError(error: string): string {
   return about === undefined ? '' : about === 'no-space' ? ' (no space left on device)' : ' (I/O error)';
 }
 
-function refusal(why: string, leader: string): string {
-  if (/leader/i.test(why)) return `it still follows {${leader}}`;
-  return /last/i.test(why) ? 'the candidate’s log is behind' : 'the candidate is not a voter';
+function refusal(
+  why: string,
+  leader: string,
+): Pick<Extract<LogFact, { kind: 'cast' }>, 'reason' | 'reasonCode' | 'lease'> {
+  if (/leader/i.test(why)) return { reason: `it still follows {${leader}}`, lease: {} };
+  if (/last/i.test(why)) return { reason: 'the candidate’s log is behind', reasonCode: 'log-behind' };
+  return { reason: 'the candidate is not a voter' };
 }
 
 function savedAt(index: number | undefined): LogFact[] {

@@ -34,7 +34,12 @@ function renameIn(fact: LogFact, rename: (id: string) => MemberRef): LogFact {
     case 'transfer':
       return { ...fact, to: rename(fact.to) };
     case 'cast':
-      return { ...fact, candidate: rename(fact.candidate), reason: inText(fact.reason) };
+      return {
+        ...fact,
+        candidate: rename(fact.candidate),
+        reason: inText(fact.reason),
+        ...(fact.lease?.votedFor && { lease: { ...fact.lease, votedFor: rename(fact.lease.votedFor) } }),
+      };
     case 'answer':
       return { ...fact, voter: rename(fact.voter) };
     case 'complaint':

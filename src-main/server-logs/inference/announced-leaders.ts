@@ -1,4 +1,4 @@
-/** Adds the leaders that only gossip names, such as Consul's `New leader elected`. Their terms are unknown. */
+/** Adds the leaders that only a refused vote or gossip names, such as Consul's `New leader elected`. Their terms are unknown. */
 import type { NodeId } from '../../consensus/replica.ts';
 import { UNKNOWN_TERM } from '../../formats/etcd-raft/etcd-log.ts';
 import type { ServerFacts } from '../servers/log-survey.ts';
@@ -7,6 +7,8 @@ import type { LeadershipPeriod } from './own-leaderships.ts';
 export interface Announcement {
   readonly leader: NodeId;
   readonly atUs: number;
+  /** Set if the server itself heard from the leader. Unlike gossip, that is recent enough to overrule a filtered log. */
+  readonly isFirstHand?: boolean;
   /** True for another node that may be this leader, known by its id or address. */
   readonly mayBe: (node: NodeId) => boolean;
 }
@@ -21,10 +23,15 @@ export function addAnnouncedLeaders(
 ): LeadershipPeriod[] {
   const periods = known.toSorted((a, b) => a.fromUs - b.fromUs);
   const inOrder = announcements.toSorted((a, b) => a.atUs - b.atUs);
-  for (const [index, { leader, atUs, mayBe }] of inOrder.entries()) {
+  for (const [index, { leader, atUs, mayBe, isFirstHand }] of inOrder.entries()) {
     const isWatched = (node: NodeId): boolean =>
       servers.some(
-        (one) => one.node === node && one.shows !== 'warnings' && one.firstUs <= atUs && atUs <= one.lastUs,
+        (one) =>
+          one.node === node &&
+          one.shows !== 'warnings' &&
+          !(isFirstHand && one.mayBeFiltered) &&
+          one.firstUs <= atUs &&
+          atUs <= one.lastUs,
       );
     if (isWatched(leader) || (inOrder[index + 1]?.atUs ?? Infinity) - atUs < BATCH_US) continue;
     const at = periods.findLastIndex(({ fromUs }) => fromUs <= atUs);

@@ -4,9 +4,11 @@
  */
 import type { NodeId, Term } from '../../consensus/replica.ts';
 import { UNKNOWN_TERM } from '../../formats/etcd-raft/etcd-log.ts';
+import { BOOTSTRAP_TERM } from '../../trace/model/elections/logged-leaderless.ts';
 import { formatUtcTime } from '../../text/utc-time.ts';
 import { findFollowings } from './followings.ts';
 import type { ImportNote } from '../import-notes.ts';
+import { hasEmptyRestart } from '../lifecycle/empty-restarts.ts';
 import type { ServerFacts } from '../servers/log-survey.ts';
 import type { MemberRegistry } from '../servers/member-registry.ts';
 import { findOwnLeaderships } from './own-leaderships.ts';
@@ -34,6 +36,7 @@ export function findContradictions(
   members: MemberRegistry,
 ): Contradiction[] {
   const groups = groupByMentions(servers, members);
+  const wasEmptied = hasEmptyRestart(servers);
   const byTerm = new Map<Term, Claim[]>();
   for (const claim of serverFacts.flatMap((witness) => collectClaims(witness, members))) {
     const known = byTerm.get(claim.term) ?? [];
@@ -47,7 +50,11 @@ export function findContradictions(
       inOrder
         .slice(at + 1)
         .filter((other) => other.leader !== one.leader)
-        .map((other) => ({ one, other, doubt: findDoubt(one, other, serverFacts, groups, members) })),
+        .map((other) => ({
+          one,
+          other,
+          doubt: findDoubt(one, other, serverFacts, groups, members, wasEmptied),
+        })),
     );
     const [first] = conflicts;
     if (first === undefined || conflicts.some(({ doubt }) => doubt === undefined)) return [];
@@ -73,6 +80,7 @@ function findDoubt(
   serverFacts: readonly ServerFacts[],
   groups: ReadonlyMap<NodeId, ReadonlySet<NodeId>>,
   { displayNameOf }: MemberRegistry,
+  wasEmptied: boolean,
 ): string | undefined {
   const assumed = [one, other].find(({ isTermAssumed }) => isTermAssumed);
   if (assumed !== undefined) return `no line states the term of ${displayNameOf(assumed.leader)}`;
@@ -81,16 +89,21 @@ function findDoubt(
     return 'their logs have no member in common and may belong to different clusters';
   const findEmptyStart = ({ timedFacts }: ServerFacts): number | undefined =>
     timedFacts.find(
-      ({ fact, atUs }) => fact.kind === 'start' && fact.term === 0 && atUs > one.atUs && atUs <= other.atUs,
+      ({ fact, atUs }) =>
+        fact.kind === 'start' &&
+        (fact.term ?? Infinity) <= BOOTSTRAP_TERM &&
+        atUs > one.atUs &&
+        atUs <= other.atUs,
     )?.atUs;
-  // A server that keeps its state from one claim to the other shows that the cluster was not recreated.
+  // A server that keeps its state from one claim to the other shows that the cluster was not recreated,
+  // unless most of the others lost theirs.
   const continues = (server: ServerFacts): boolean =>
     server.firstUs <= one.atUs && server.lastUs >= other.atUs && findEmptyStart(server) === undefined;
-  if (serverFacts.some(continues)) return undefined;
+  if (!wasEmptied && serverFacts.some(continues)) return undefined;
   for (const server of serverFacts) {
     const emptyUs = findEmptyStart(server);
     if (emptyUs !== undefined)
-      return `${displayNameOf(server.node)} starts with an empty disk at ${formatUtcTime(emptyUs)}, so the cluster may have been recreated`;
+      return `${displayNameOf(server.node)} starts with an empty disk or a restored snapshot at ${formatUtcTime(emptyUs)}, so the cluster may have been recreated`;
   }
   return other.atUs - one.atUs > UNCOVERED_MAX_US
     ? `no log covers the whole time since ${formatUtcTime(one.atUs)}, in which the cluster may have been recreated`

@@ -1,6 +1,7 @@
 /** Finds the periods in which a server followed a leader, according to its own log. */
 import type { NodeId, Term } from '../../consensus/replica.ts';
-import type { CrossServerFact, TimestampedLogFact, ServerFacts } from '../servers/log-survey.ts';
+import type { ServerFacts } from '../servers/log-survey.ts';
+import type { CrossServerFact, TimestampedLogFact } from '../servers/shared-facts.ts';
 import type { MemberRegistry } from '../servers/member-registry.ts';
 
 export interface Following {
@@ -15,6 +16,8 @@ export interface Following {
   /** True if the period may have started before the first line of the follower's log. */
   readonly isOngoing: boolean;
   readonly untilUs: number | undefined;
+  /** True if the server refused a vote at `namedUs`, because it still heard from this leader. */
+  readonly isCurrent?: boolean;
 }
 
 /** The number of later facts to search for the end of a period. */
@@ -56,9 +59,43 @@ export function findFollowings(
       sinceUs: isLate && isUnchanged ? firstUs : atUs,
       isOngoing: isLate && isUnchanged,
       untilUs: lost?.atUs,
+      isCurrent: fact.isCurrent === true,
     });
   }
   return found.filter(({ leader }) => leader !== node);
+}
+
+/**
+ * Finds the leaders that etcd's refused votes imply. A member that refuses because of its leader's lease logs only its
+ * own vote, which may be for a loser. If a majority voted alike, that candidate is the leader.
+ */
+export function findLeaseFollowings(
+  servers: readonly ServerFacts[],
+  size: number,
+  members: MemberRegistry,
+): Following[] {
+  const refusals = servers.flatMap(({ node, timedFacts }) =>
+    timedFacts.flatMap(({ fact, atUs }) =>
+      fact.kind === 'cast' && fact.lease?.votedFor !== undefined
+        ? { node, leader: members.nodeOf(fact.lease.votedFor), term: fact.lease.term, atUs }
+        : [],
+    ),
+  );
+  refusals.sort((a, b) => a.atUs - b.atUs);
+  return [...Map.groupBy(refusals, ({ leader, term }) => `${leader} ${term}`).values()].flatMap((alike) => {
+    // A candidate votes for itself.
+    if (!alike[0] || new Set(alike.flatMap(({ node, leader }) => [node, leader])).size * 2 <= size) return [];
+    const { leader, term, atUs } = alike[0];
+    return {
+      leader,
+      term,
+      isTermAssumed: false,
+      namedUs: atUs,
+      sinceUs: atUs,
+      isOngoing: true,
+      untilUs: undefined,
+    };
+  });
 }
 
 function isEndOf(next: CrossServerFact): boolean {

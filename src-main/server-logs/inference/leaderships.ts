@@ -2,13 +2,14 @@
  * Determines the leader of each term from all logs. If the leader's own log is missing or has a gap, its
  * leadership is inferred from its followers.
  */
-import type { Term } from '../../consensus/replica.ts';
+import type { NodeId, Term } from '../../consensus/replica.ts';
 import { UNKNOWN_TERM } from '../../formats/etcd-raft/etcd-log.ts';
 import { addAnnouncedLeaders, type Announcement } from './announced-leaders.ts';
-import { findFollowings, type Following } from './followings.ts';
+import { findFollowings, findLeaseFollowings, type Following } from './followings.ts';
 import type { MemberRegistry } from '../servers/member-registry.ts';
 import { findOwnLeaderships, type LeadershipPeriod } from './own-leaderships.ts';
 import type { ServerFacts } from '../servers/log-survey.ts';
+import { showsLeading } from '../servers/shared-facts.ts';
 
 /** The longest time that a follower is expected to need to notice that its leader is gone. */
 const NOTICED_WITHIN_US = 15_000_000;
@@ -16,6 +17,15 @@ const NOTICED_WITHIN_US = 15_000_000;
 /** A leader that wakes from a stall steps down within this time. */
 const WAKES_WITHIN_US = 1_000_000;
 const STALL_MAX_US = 120_000_000;
+
+interface Cluster {
+  readonly members: MemberRegistry;
+  readonly size: number;
+  /** True if servers lost their state and used terms again, so that only time orders the leaderships. */
+  readonly hasRepeatedTerms: boolean;
+  /** False if the two nodes may be one server under two names. */
+  readonly areDifferent: (one: NodeId, other: NodeId) => boolean;
+}
 
 /** True if the servers log their elections without terms, as hashicorp/raft did before version 1. */
 export function areTermsUnlogged(serverFacts: readonly ServerFacts[]): boolean {
@@ -33,20 +43,101 @@ export function areTermsUnlogged(serverFacts: readonly ServerFacts[]): boolean {
 export function findLeadershipPeriods(
   serverFacts: readonly ServerFacts[],
   announcements: readonly Announcement[],
-  members: MemberRegistry,
+  { members, size, hasRepeatedTerms, areDifferent }: Cluster,
 ): LeadershipPeriod[] {
-  const followings = serverFacts.flatMap((server) => findFollowings(server, members));
-  const logged = serverFacts
-    .flatMap((server) => adoptFollowersTerms(findOwnLeaderships(server, members), followings))
-    .filter((period, _at, all) => !mayBeStale(period, all));
-  const inferred = inferFromFollowers(followings, logged).flatMap((period) => {
+  const followings = [
+    ...serverFacts.flatMap((server) => findFollowings(server, members)),
+    ...findLeaseFollowings(serverFacts, size, members),
+  ];
+  const stated = serverFacts.flatMap((server) =>
+    adoptFollowersTerms(findOwnLeaderships(server, members), followings).map((period) =>
+      dateByFollowers(period, server, followings),
+    ),
+  );
+  const isFresh = (period: LeadershipPeriod, _at: number, all: LeadershipPeriod[]): boolean =>
+    !period.isLogged || !mayBeStale(period, all);
+  const logged = addReturns(stated, serverFacts).filter(isFresh);
+  const refusals = followings.filter(({ isCurrent }) => isCurrent).sort((a, b) => a.namedUs - b.namedUs);
+  const inferred = inferFromFollowers(followings, logged).flatMap((found) => {
+    const period = prolong(found, refusals);
     const own = serverFacts.find(({ node }) => node === period.leader);
     return own === undefined ? period : fitToOwnLog(period, own);
   });
-  const inOrder = sortByTerm(addAnnouncedLeaders([...logged, ...inferred], announcements, serverFacts))
+  const known = [...inferred, ...logged].sort((a, b) => a.fromUs - b.fromUs);
+  // `inferFromFollowers` finds only one leader of each term.
+  const named = (hasRepeatedTerms ? followings.filter(({ isOngoing }) => !isOngoing) : refusals)
+    .filter((following) => !namesRecentLeader(following, known, areDifferent))
+    .map(({ leader, namedUs }) => ({
+      leader,
+      atUs: namedUs,
+      isFirstHand: true,
+      mayBe: (node: NodeId) => !areDifferent(leader, node),
+    }));
+  const byTime = addAnnouncedLeaders(known, [...announcements, ...named], serverFacts).filter(isFresh);
+  const inOrder = (hasRepeatedTerms ? byTime : sortByTerm(byTime))
     .filter((period, at, all) => !mayBeSame(period, all[at + 1]))
     .map((period, at, all) => (period.isLogged ? period : between(period, all[at - 1], all[at + 1])));
   return areTermsUnlogged(serverFacts) ? inOrder.map((period, at) => ({ ...period, term: at + 1 })) : inOrder;
+}
+
+/** A healthy leader is silent, so its followers may name it long before its own first line. */
+function dateByFollowers(
+  period: LeadershipPeriod,
+  { timedFacts }: ServerFacts,
+  followings: readonly Following[],
+): LeadershipPeriod {
+  const { leader, term, fromUs, isOngoing } = period;
+  if (!isOngoing || timedFacts.some(({ fact, atUs }) => fact.kind === 'role' && atUs < fromUs)) return period;
+  const earlier = followings.filter(({ namedUs }) => namedUs < fromUs);
+  return earlier.every(
+    (one) => one.leader === leader && (term === UNKNOWN_TERM || (one.term ?? term) === term),
+  )
+    ? { ...period, fromUs: earlier.reduce((us, { sinceUs }) => Math.min(us, sinceUs), fromUs) }
+    : period;
+}
+
+/** At level WARN, a server that leads again after another one shows neither its step-down nor its election. */
+function addReturns(
+  periods: readonly LeadershipPeriod[],
+  servers: readonly ServerFacts[],
+): LeadershipPeriod[] {
+  const all = periods.toSorted((a, b) => a.fromUs - b.fromUs);
+  const signs = servers
+    .filter(({ shows }) => shows === 'warnings')
+    .flatMap(({ node, timedFacts }) =>
+      timedFacts.flatMap(({ fact, atUs }) => (showsLeading(fact) ? { node, atUs } : [])),
+    );
+  for (const { node, atUs } of signs.sort((a, b) => a.atUs - b.atUs)) {
+    const at = all.findLastIndex(({ fromUs }) => fromUs <= atUs);
+    const own = all.findLast(({ leader, fromUs }) => leader === node && fromUs <= atUs);
+    if (own && own !== all[at] && atUs + WAKES_WITHIN_US < (own.toUs ?? Infinity))
+      all.splice(at + 1, 0, { ...own, fromUs: atUs, term: UNKNOWN_TERM, isTermAssumed: true });
+  }
+  return all;
+}
+
+/** A leader that one follower has lost still leads while others refuse votes in its name. */
+function prolong({ toUs, ...period }: LeadershipPeriod, refusals: readonly Following[]): LeadershipPeriod {
+  for (const { leader, namedUs, untilUs } of refusals) {
+    if (namedUs < period.fromUs) continue;
+    if (leader !== period.leader) break;
+    toUs = later(toUs, untilUs);
+  }
+  return { ...period, ...until(toUs) };
+}
+
+/** True if the server may not have noticed yet that the leader that it names is gone. `periods` is in time order. */
+function namesRecentLeader(
+  { leader, namedUs }: Following,
+  periods: readonly LeadershipPeriod[],
+  areDifferent: Cluster['areDifferent'],
+): boolean {
+  return periods.some(
+    (one, at) =>
+      one.fromUs <= namedUs &&
+      namedUs <= Math.min(one.toUs ?? Infinity, periods[at + 1]?.fromUs ?? Infinity) + NOTICED_WITHIN_US &&
+      (one.leader === leader || !areDifferent(one.leader, leader)),
+  );
 }
 
 /** Gives each of a server's leaderships whose term it did not log the term in which a follower named it. */

@@ -1,8 +1,10 @@
 /** Finds the periods in which a server was leader, according to its own log. */
 import type { NodeId, Term } from '../../consensus/replica.ts';
 import { UNKNOWN_TERM } from '../../formats/etcd-raft/etcd-log.ts';
-import type { CrossServerFact, TimestampedLogFact, ServerFacts } from '../servers/log-survey.ts';
+import type { ServerFacts } from '../servers/log-survey.ts';
+import { showsLeading, type CrossServerFact, type TimestampedLogFact } from '../servers/shared-facts.ts';
 import type { MemberRegistry } from '../servers/member-registry.ts';
+import { reportsLostLeadership } from './unlogged-step-downs.ts';
 
 export interface LeadershipPeriod {
   readonly leader: NodeId;
@@ -28,8 +30,8 @@ const CANDIDACY_MAX_US = 30_000_000;
 /** The goroutines of a leader may still log for this long after it has stepped down. */
 const TRAILING_LINES_US = 1_000_000;
 
-function showsLeading(fact: CrossServerFact): boolean {
-  return fact.kind === 'follower' || (fact.kind === 'status' && fact.isLeader === true);
+function namesItself(fact: CrossServerFact, node: NodeId, members: MemberRegistry): boolean {
+  return fact.kind === 'leader' && fact.leader !== undefined && members.nodeOf(fact.leader) === node;
 }
 
 export function findOwnLeaderships(server: ServerFacts, members: MemberRegistry): LeadershipPeriod[] {
@@ -44,14 +46,15 @@ export function findOwnLeaderships(server: ServerFacts, members: MemberRegistry)
   for (const { fact, atUs } of server.timedFacts) {
     if (fact.kind === 'status' && fact.term !== undefined) stated = { term: fact.term, atUs };
     // At level WARN, a leadership shows only in the warnings of a leader, and may end with a follower's warning.
-    if (server.shows === 'warnings' && showsLeading(fact) && atUs - endedUs > TRAILING_LINES_US)
+    const isSign = showsLeading(fact) || namesItself(fact, server.node, members);
+    if (server.shows === 'warnings' && isSign && atUs - endedUs > TRAILING_LINES_US)
       leads ??= {
         ...createPeriod(server.node, 'term' in fact ? fact.term : undefined, atUs),
         isOngoing: true,
       };
     const follows = server.shows === 'warnings' && fact.kind === 'leader' && fact.leader === undefined;
     if (fact.kind !== 'role' && fact.kind !== 'start' && !follows) continue;
-    endedUs = atUs;
+    if (leads !== undefined || !follows) endedUs = atUs;
     const role = fact.kind === 'role' ? fact.to : undefined;
     const term = fact.term ?? (stated && atUs - stated.atUs <= CANDIDACY_MAX_US ? stated.term : undefined);
     stated = role === 'candidate' ? { term: fact.term, atUs } : undefined;
@@ -77,10 +80,15 @@ function findOngoingLeadership(
   const former = [ending, timedFacts[end + 1]]
     .map(getFormerLeader)
     .find((one) => one !== undefined && members.nodeOf(one.member) === node);
-  const isSelf = (fact: CrossServerFact): boolean =>
-    fact.kind === 'leader' && fact.leader !== undefined && members.nodeOf(fact.leader) === node;
-  const signs = before.filter((fact) => showsLeading(fact) || isSelf(fact));
-  if (former === undefined && signs.length === 0) return undefined;
+  const signs = before.filter((fact) => showsLeading(fact) || namesItself(fact, node, members));
+  // Consul, Nomad and Vault report the loss just after the role change.
+  const isLossReported =
+    ending?.fact.kind === 'role' &&
+    ending.fact.to === 'follower' &&
+    timedFacts
+      .slice(end + 1, end + 4)
+      .some(({ fact, atUs }) => reportsLostLeadership(fact) && atUs - ending.atUs <= TRAILING_LINES_US);
+  if (former === undefined && signs.length === 0 && !isLossReported) return undefined;
   const stated = [...signs, ...before.filter(({ kind }) => kind === 'status')]
     .map((fact) => ('term' in fact ? fact.term : undefined))
     .find(Boolean);

@@ -5,7 +5,8 @@
  */
 import type { NodeId, Term } from '../../consensus/replica.ts';
 import type { ClockConstraint } from '../clocks/clock-bounds.ts';
-import type { CrossServerFact, TimestampedLogFact, ServerFacts } from '../servers/log-survey.ts';
+import type { ServerFacts } from '../servers/log-survey.ts';
+import type { CrossServerFact, TimestampedLogFact } from '../servers/shared-facts.ts';
 import type { MemberRegistry } from '../servers/member-registry.ts';
 
 interface ServerTimestamp {

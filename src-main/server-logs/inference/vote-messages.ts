@@ -9,7 +9,10 @@ import type { ServerNode } from '../facts/server-node.ts';
 import type { EventSink } from './event-sink.ts';
 
 type Ask = Extract<LogFact, { kind: 'ask' }>;
-type Cast = Pick<Extract<LogFact, { kind: 'cast' }>, 'pre' | 'term' | 'granted' | 'reason' | 'behind'>;
+type Cast = Pick<
+  Extract<LogFact, { kind: 'cast' }>,
+  'pre' | 'term' | 'granted' | 'reason' | 'reasonCode' | 'behind'
+>;
 type Answer = Pick<Extract<LogFact, { kind: 'answer' }>, 'term' | 'pre' | 'granted'>;
 
 /** The limit on in-flight messages. Beyond it, the oldest are treated as lost. */
@@ -50,23 +53,23 @@ export class VoteMessages {
   cast(
     voter: ServerNode,
     candidate: NodeId,
-    { pre, term, granted, reason, behind }: Cast,
+    { pre, term, granted, reason, behind, reasonCode = behind && 'log-behind' }: Cast,
     via: EventSourceKind,
   ): void {
     const type = pre ? 'PreVote' : 'RequestVote';
     const asked = this.#askedIn(type, candidate, voter.id, term);
-    if (asked === undefined) return;
-    const request = this.#deliver(candidate, voter.id, type, asked, via);
-    if (granted && !pre)
-      for (const event of voter.vote(candidate, asked, reason, via))
-        this.#to.record(voter.id, event, request);
-    const code = behind && ({ reasonCode: 'log-behind', logs: behind } as const);
+    const request = asked === undefined ? undefined : this.#deliver(candidate, voter.id, type, asked, via);
+    const code = { ...(reasonCode && { reasonCode }), ...(behind && { logs: behind }) };
     if (!granted)
       this.#to.record(
         voter.id,
         { kind: 'refuse', what: type, peer: candidate, reason, ...code, via },
         request,
       );
+    if (asked === undefined) return;
+    if (granted && !pre)
+      for (const event of voter.vote(candidate, asked, reason, via))
+        this.#to.record(voter.id, event, request);
     if (!this.#counted.has(createVoteReplyKey(voter.id, candidate, pre ? asked - 1 : asked, pre))) return;
     const body = granted ? { granted } : { granted, reason };
     this.#send(voter.id, candidate, `${type}Reply`, asked, body, 'derived', request);

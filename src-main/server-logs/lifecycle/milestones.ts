@@ -35,6 +35,10 @@ export function isComplete(milestones: readonly Milestone[]): boolean {
   return milestones.length < MILESTONES_MAX;
 }
 
+export function isEmptyStart(milestone: Milestone | undefined): boolean {
+  return milestone?.fact.kind === 'start' && milestone.fact.term === 0;
+}
+
 /** True if an etcd member rejected a message, because its peers know its address under another id. */
 export function isMisaddressed(fact: LogFact): boolean {
   return isMembershipError(fact, 'mismatch member');
@@ -53,7 +57,7 @@ function isMilestone(fact: LogFact): boolean {
   const { kind } = fact;
   if (isMisaddressed(fact) || lacksVote(fact)) return true;
   if (kind === 'complaint')
-    return fact.about === 'cluster-mismatch' || fact.about === 'fatal' || fact.about === 'failed-start';
+    return ['cluster-mismatch', 'fatal', 'failed-start', 'empty-restart'].includes(fact.about);
   if (kind === 'role') return fact.to === 'leader';
   return kind === 'begin' || kind === 'start' || kind === 'stop' || kind === 'identity' || kind === 'members';
 }

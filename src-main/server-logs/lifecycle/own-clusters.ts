@@ -3,7 +3,7 @@
  * peer URLs and the token, so its elections would seem to be those of the cluster that it left. If that cluster
  * grew from this member, even the cluster ID is the same.
  */
-import { isMisaddressed, type Milestone, type Revision } from './milestones.ts';
+import { isEmptyStart, isMisaddressed, type Milestone, type Revision } from './milestones.ts';
 
 /** A part of a server's log in which it has one cluster ID, and keeps its data. */
 interface Stay {
@@ -58,10 +58,6 @@ export function findChangedClusters(servers: readonly (readonly Milestone[])[]):
       ? [{ at: last.start ?? last.first, warning: { kind: 'complaint', about: 'changed-cluster' } }]
       : [];
   });
-}
-
-function isEmptyStart(milestone: Milestone | undefined): boolean {
-  return milestone?.fact.kind === 'start' && milestone.fact.term === 0;
 }
 
 function listStays(milestones: readonly Milestone[]): Stay[] {

@@ -3,6 +3,7 @@ import { hasWarning } from '../facts/facts.ts';
 import type { ServerLog } from '../reading/server-log.ts';
 import type { MemberRegistry } from '../servers/member-registry.ts';
 import type { ServerWithLogs } from '../servers/servers.ts';
+import { findEmptyRestarts } from './empty-restarts.ts';
 import {
   applyRevisions,
   endsForeign,
@@ -28,6 +29,7 @@ export function reviseLifecycles(
   const milestones = servers.map(listMilestones);
   const revisions = [
     ...findChangedClusters(milestones),
+    ...findEmptyRestarts(servers, members),
     ...findOwnClusters(milestones),
     ...milestones.flatMap(findUnlistedServers),
     ...servers.flatMap(({ logs }) => logs.flatMap(findStrayPanics)),

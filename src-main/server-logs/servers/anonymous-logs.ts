@@ -1,5 +1,6 @@
 /** Finds the writers of logs that name only their peers, as excerpts and logs at level WARN often do. */
 import type { MemberRef } from '../facts/facts.ts';
+import { showsLeading } from './shared-facts.ts';
 import type { ServerLogSummary } from './log-survey.ts';
 import { getMemberRefKind, type MemberRegistry } from './member-registry.ts';
 
@@ -96,6 +97,8 @@ export function matchAnonymousLeaders(
     const facts = logs.flatMap(({ shared }) => shared);
     const signUs = facts.find(({ fact }) => fact.kind === 'status' && fact.isLeader)?.atUs ?? Infinity;
     const peers = logs.flatMap((log) => [...log.others, ...log.peers]);
+    const own = findOwnName(facts);
+    if (own !== undefined && !peers.some((peer) => members.isSame(peer, own))) return [[own, server]];
     // The predecessor of a new leader may still be named, so the server must not have been elected just before.
     if (
       facts.some(
@@ -113,6 +116,18 @@ export function matchAnonymousLeaders(
     const first = near.find(({ atUs }) => atUs >= signUs) ?? near.findLast(isCutOff);
     return first && !peers.some((peer) => members.isSame(peer, first.leader)) ? [[first.leader, server]] : [];
   });
+}
+
+/** A leader names itself when it refuses a vote. Returns the name in a refusal just before or after a leader's line. */
+function findOwnName(facts: ServerLogSummary['shared']): MemberRef | undefined {
+  const steps = facts.filter(({ fact }) => fact.kind !== 'cast');
+  for (const [at, { fact, atUs }] of steps.entries()) {
+    const leads = (step: (typeof steps)[number] | undefined): boolean =>
+      step !== undefined && showsLeading(step.fact) && Math.abs(step.atUs - atUs) < NAMED_WITHIN_US;
+    if (fact.kind === 'leader' && fact.isCurrent && (leads(steps[at - 1]) || leads(steps[at + 1])))
+      return fact.leader;
+  }
+  return undefined;
 }
 
 function isCandidateAround(logs: readonly ServerLogSummary[], us: number): boolean {

@@ -26,9 +26,17 @@ import { addUnloggedStepDowns } from '../inference/unlogged-step-downs.ts';
 import { areDifferent, listMembers, type ClusterMembers } from './cluster-members.ts';
 import { MemberRegistry } from './member-registry.ts';
 import { resolvePreVotes } from '../inference/pre-votes.ts';
-import { groupLogsByServer, collectCrossServerFacts, getLogDetail, type ServerWithLogs } from './servers.ts';
+import {
+  groupLogsByServer,
+  collectCrossServerFacts,
+  getLogDetail,
+  mayBeFiltered,
+  type ServerWithLogs,
+} from './servers.ts';
 import { formatCockroachNodeRef } from '../facts/cockroachdb-facts.ts';
 import { addImpliedFacts } from '../inference/filtered-logs.ts';
+import { hasEmptyRestart } from '../lifecycle/empty-restarts.ts';
+import { BOOTSTRAP_TERM } from '../../trace/model/elections/logged-leaderless.ts';
 import type { NodeId } from '../../consensus/replica.ts';
 
 export interface ClusterLogSummary extends ClusterMembers {
@@ -73,9 +81,12 @@ export function scanClusterLogs(
     firstUs: Math.min(...server.logs.map(({ firstUs }) => firstUs)),
     lastUs: Math.max(...server.logs.map(({ lastUs }) => lastUs)),
     shows: getLogDetail(server),
+    mayBeFiltered: mayBeFiltered(server),
     timedFacts: collectCrossServerFacts(server),
   }));
-  refuseRecreated(serverFacts);
+  const resets = serverFacts.map(findReset);
+  // The diagnosis reports etcd members that lost their data as an incident.
+  if (!hasEmptyRestart(servers)) refuseRecreated(resets);
   const { nodes, clusterSize } = listMembers(servers, members);
   const causes = collectCauses(serverFacts, members);
   const orders = deriveClockConstraints(
@@ -103,7 +114,12 @@ export function scanClusterLogs(
       }))
       .filter(({ leader }) => nodes.includes(leader)),
   );
-  const leaderships = findLeadershipPeriods(together, announcements, members);
+  const leaderships = findLeadershipPeriods(together, announcements, {
+    members,
+    size: nodes.length,
+    hasRepeatedTerms: resets.some((reset) => reset?.isTermRepeated),
+    areDifferent: (one, other) => areDifferent(one, other, servers, members),
+  });
   const givenNames = members.giveNames(names);
   return {
     members,
@@ -157,28 +173,31 @@ function surveyServers(serverLogs: readonly ServerLog[]): SurveyedServers {
  * Rejects the logs of a cluster that was wiped and recreated with the same member ids. Its terms start again
  * from the beginning, so a single run would appear to have two leaders in one term.
  */
-function refuseRecreated(serverFacts: readonly ServerFacts[]): void {
-  const restarts = serverFacts.map(emptyRestartOf);
-  const [first] = restarts;
-  if (first === undefined || restarts.includes(undefined)) return;
-  if (!restarts.some((restart) => restart?.isTermRepeated === true)) return;
+function refuseRecreated(resets: readonly (Reset | undefined)[]): void {
+  const [first] = resets;
+  if (!first || !resets.every((reset) => reset?.isEmpty) || !resets.some((reset) => reset?.isTermRepeated))
+    return;
   throw new ExchangeError(
     `The logs cover two clusters, or their lines were reordered: at ${formatUtcTime(first.atUs)} every server starts again in term 0 with an empty log. Import the lines before and after that time separately.`,
   );
 }
 
-/**
- * Finds the first restart at which the server lost its state (it starts in term 0 after having reached a
- * later term). Also reports whether the server then sees a leader in a term that it had reached before.
- */
-function emptyRestartOf({ timedFacts }: ServerFacts): { atUs: number; isTermRepeated: boolean } | undefined {
+/** A start at which a server had lost its terms, because it was emptied or restored from a snapshot. */
+interface Reset {
+  readonly atUs: number;
+  readonly isEmpty: boolean;
+  /** True if the server then sees a leader in a term that it had reached before. */
+  readonly isTermRepeated: boolean;
+}
+
+function findReset({ timedFacts }: ServerFacts): Reset | undefined {
   let reached = 0;
   for (const [at, { fact, atUs }] of timedFacts.entries()) {
-    if (fact.kind === 'start' && fact.term === 0 && reached > 0) {
+    if (fact.kind === 'start' && (fact.term ?? Infinity) <= Math.min(BOOTSTRAP_TERM, reached - 1)) {
       const isTermRepeated = timedFacts
         .slice(at)
         .some(({ fact: later }) => later.kind === 'leader' && (later.term ?? Infinity) <= reached);
-      return { atUs, isTermRepeated };
+      return { atUs, isEmpty: fact.term === 0, isTermRepeated };
     }
     if ('term' in fact) reached = Math.max(reached, fact.term ?? 0);
   }

@@ -13,6 +13,7 @@ import { isStepDown } from '../inference/unlogged-step-downs.ts';
 import { noteMilestone, type Milestone } from '../lifecycle/milestones.ts';
 import { PeerSurvey, type LogPeers } from './log-peers.ts';
 import { getMemberRefKind, type MemberRegistry } from './member-registry.ts';
+import { KEPT_MAX, SharedFacts, type CrossServerFact, type TimestampedLogFact } from './shared-facts.ts';
 import type { NodeId } from '../../consensus/replica.ts';
 import { FilterDetector } from '../inference/filtered-logs.ts';
 
@@ -25,33 +26,16 @@ export interface ServerFacts {
   readonly firstUs: number;
   readonly lastUs: number;
   readonly shows: MemberLog['shows'];
+  readonly mayBeFiltered: boolean;
   readonly timedFacts: readonly TimestampedLogFact<CrossServerFact>[];
 }
 
-/**
- * The limit on election facts per file. A server that starts an election every second takes about a day to
- * reach it.
- */
-const KEPT_MAX = 200_000;
 const SILENCES_MAX = 32;
 const SETTINGS_MAX = 32;
 /** The limit on member references. No real cluster has this many, even counting all aliases. */
 const MEMBERS_MAX = 1_000;
 
 const PASSING_US = 1_000_000;
-
-/** A fact with the timestamp of its line, on its server's clock. */
-export interface TimestampedLogFact<F extends LogFact = LogFact> {
-  readonly fact: F;
-  readonly atUs: number;
-  readonly withinUs: number;
-}
-
-/** The facts that can be matched with another server's log, or that describe another server. */
-export type CrossServerFact = Extract<
-  LogFact,
-  { kind: 'ask' | 'cast' | 'answer' | 'leader' | 'follower' | 'role' | 'start' | 'status' }
->;
 
 /** An interval without log lines. */
 export interface SilentInterval {
@@ -82,6 +66,7 @@ export interface ServerLogSummary extends ServerLog, LogPeers {
   /** References to all members mentioned, including the server itself. */
   readonly met: ReadonlySet<MemberRef>;
   readonly shared: readonly TimestampedLogFact<CrossServerFact>[];
+  readonly hadLeaderUs: SharedFacts['hadLeaderUs'];
   /** The leaders that the server learned of through gossip. */
   readonly announced: readonly { readonly leader: MemberRef; readonly atUs: number }[];
   readonly milestones: readonly Milestone[];
@@ -107,17 +92,6 @@ export interface ServerLogSummary extends ServerLog, LogPeers {
   /** The settings that the server logged, without the lines that only repeat them. */
   readonly settings: readonly (LoggedSettings & { readonly atUs: number })[];
 }
-
-const SHARED: ReadonlySet<LogFact['kind']> = new Set<CrossServerFact['kind']>([
-  'ask',
-  'cast',
-  'answer',
-  'leader',
-  'follower',
-  'role',
-  'start',
-  'status',
-]);
 
 const INFO_KINDS: ReadonlySet<LogFact['kind']> = new Set<LogFact['kind']>([
   'role',
@@ -151,7 +125,7 @@ class Survey {
 
   readonly #others = new Set<MemberRef>();
   readonly #met = new Set<MemberRef>();
-  readonly #shared: TimestampedLogFact<CrossServerFact>[] = [];
+  readonly #shared = new SharedFacts();
   readonly #announced: ServerLogSummary['announced'][number][] = [];
   readonly #peers = new PeerSurvey();
   readonly #milestones: Milestone[] = [];
@@ -204,8 +178,7 @@ class Survey {
       if (fact.kind === 'begin' || fact.kind === 'start') this.#beginsWithStart ??= true;
       else if (showsRunningNode(fact)) this.#beginsWithStart ??= false;
       if (fact.kind === 'role') this.#noteRole(fact, atUs);
-      if (this.#shared.length < KEPT_MAX && isShared(fact) && !this.#isRepeated(fact))
-        this.#shared.push({ fact, atUs, withinUs });
+      this.#shared.take(fact, atUs, withinUs);
     }
   }
 
@@ -232,7 +205,8 @@ class Survey {
       self: this.#self,
       others: this.#others,
       met: this.#met,
-      shared: this.#shared,
+      shared: this.#shared.kept,
+      hadLeaderUs: this.#shared.hadLeaderUs,
       announced: this.#announced,
       milestones: this.#milestones,
       silences: this.#silences,
@@ -244,14 +218,6 @@ class Survey {
       version: this.#version,
       settings: this.#settings,
     };
-  }
-
-  /** A leader that cannot reach a follower shows many times per second that it is leader. */
-  #isRepeated(fact: CrossServerFact): boolean {
-    const last = this.#shared.at(-1)?.fact;
-    return (
-      fact.kind === 'status' && fact.term === undefined && last?.kind === 'status' && last.isLeader === true
-    );
   }
 
   #noteTimestamp(atUs: number, isZoned: boolean): void {
@@ -386,8 +352,4 @@ function resemblesStart(facts: readonly LogFact[]): boolean | undefined {
   if (facts.some(showsRunningNode)) return false;
   const role = facts.find((fact) => fact.kind === 'role');
   return role && role.term === undefined;
-}
-
-function isShared(fact: LogFact): fact is CrossServerFact {
-  return SHARED.has(fact.kind) && !('isHearsay' in fact);
 }

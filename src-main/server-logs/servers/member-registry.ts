@@ -24,6 +24,8 @@ interface MemberIdentity {
 /** The display name of a member that nothing identifies. */
 export const UNNAMED = '(unnamed)';
 
+const UUID = /^[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f-]+$/i;
+
 export class MemberRegistry {
   readonly #known = new Map<MemberRef, MemberIdentity>();
   /** The addresses that more than one id has had, by each id that was not merged with its address. */
@@ -175,13 +177,16 @@ export class MemberRegistry {
   #listNames({ refs, id, givenName, loggedName, label }: MemberIdentity): string[] {
     const byKind = Map.groupBy(refs, getMemberRefKind);
     const [names = [], addresses = []] = [byKind.get('name'), byKind.get('address')];
+    const hosts = addresses.map((address) => getDomainName(address) ?? address);
     const found = [
       givenName,
       loggedName,
       ...names.map(shortOf).filter((name) => name !== label?.name),
       label?.use === 'name' ? label.name : undefined,
+      // An operator finds a machine by its address more easily than by a generated id.
+      ...(UUID.test(id ?? '') ? hosts : []),
       id && this.#formatId(id),
-      ...addresses.map((address) => getDomainName(address) ?? address),
+      ...hosts,
       label?.use === 'last-resort' ? label.name : undefined,
     ].filter((name) => name !== undefined);
     return found.length > 0 ? found : [UNNAMED];
@@ -210,7 +215,7 @@ export function getDomainName(ref: MemberRef): string | undefined {
 export function shortOf(ref: MemberRef): string {
   if (getMemberRefKind(ref) === 'name') return ref.slice(ref.indexOf(' ') + 1);
   if (getDomainName(ref) !== undefined) return ref.slice(0, ref.indexOf('.'));
-  return /^[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f-]+$/i.test(ref) ? ref.slice(0, 8) : ref;
+  return UUID.test(ref) ? ref.slice(0, 8) : ref;
 }
 
 export type MemberRefKind = 'name' | 'address' | 'id';

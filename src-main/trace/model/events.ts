@@ -128,6 +128,10 @@ export type ServerWarningKind =
   | 'missing-data'
   /** The server's data differs from that of `peer`. Either may be the damaged one. */
   | 'data-mismatch'
+  /** The leader found that `peer` has a higher revision than its own. */
+  | 'follower-ahead'
+  /** The server is one of a majority that started again with empty data folders. */
+  | 'empty-restart'
   /** etcd refuses all writes, because the data of a member is damaged. */
   | 'corruption-alarm'
   /** The fatal error of the same line came before the server had finished starting. */
@@ -507,6 +511,8 @@ export interface MemberLog {
   readonly mayBeFiltered?: true;
   /** Set if the log begins like a start, but lacks the line that proves one. */
   readonly mayBeStarting?: true;
+  /** When the member last wrote a line that only a leader writes, or refused a vote because it had a leader. */
+  readonly hadLeaderNs?: Nanoseconds;
   /** The settings that the member logged when it started, in time order. Absent if it logged none. */
   readonly settings?: readonly (LoggedSettings & { readonly atNs: Nanoseconds })[];
 }

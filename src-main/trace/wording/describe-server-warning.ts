@@ -34,6 +34,8 @@ const WORDS: Readonly<Record<ServerWarningKind, readonly [one: string, several: 
   'file-limit': ['too many open files', 'errors of too many open files'],
   'damaged-data': ['damaged data', 'errors about damaged data'],
   'data-mismatch': ['a data mismatch', 'data mismatches'],
+  'follower-ahead': ['a higher revision', 'checks that found a higher revision'],
+  'empty-restart': ['a start with an empty data folder', 'starts with an empty data folder'],
   'corruption-alarm': ['the corruption alarm', 'errors about the corruption alarm'],
   'failed-start': ['a failed start', 'failed starts'],
   'port-in-use': ['a port that is in use', 'errors about a port that is in use'],
@@ -72,6 +74,7 @@ const PEER_WORDS: Partial<Record<ServerWarningKind, string>> = {
   membership: 'about',
   'snapshot-failed': 'to',
   'data-mismatch': 'with',
+  'follower-ahead': 'on',
   'corruption-alarm': 'for',
   'peer-removed': 'of',
 };

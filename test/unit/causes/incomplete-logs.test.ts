@@ -110,7 +110,7 @@ describe('the incidents of server logs, each with its causes', () => {
     [
       'refusals until the end of a short excerpt',
       write([0, 1_000, 2_000].map((ms) => refused(ms, 'e3'))),
-      ['restart e3 likely'],
+      ['unknown'],
     ],
     [
       'refusals that cease, as in a start at level WARN',

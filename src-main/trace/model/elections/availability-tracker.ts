@@ -60,7 +60,7 @@ interface PreCandidacy {
 /** The period during which a node is leader in one term. */
 interface Leadership {
   term: Term;
-  /** The sort key: the term or, if an imported trace gives 0 for an unknown one, the highest term so far. */
+  /** The sort key: the term or, if it is unknown (0) or may be a repeated one, the highest term so far. */
   rank: Term;
   leader: NodeId;
   electedNs: Nanoseconds;
@@ -357,7 +357,10 @@ export class AvailabilityTracker {
     if (event.to === 'leader') {
       // End all leaderships of earlier terms, because a quorum has moved on. Those leaders may not know that
       // yet, and commits that they learn of later must not be credited to them.
-      const rank = term || this.#leaderships.reduce((highest, one) => Math.max(highest, one.rank), 0);
+      const isOrdered = term > 0 && this.#logged?.mayRepeatTerms !== true;
+      const rank = isOrdered
+        ? term
+        : this.#leaderships.reduce((highest, one) => Math.max(highest, one.rank), term);
       for (const leadership of this.#leaderships) leadership.ended ||= leadership.term < term;
       this.#leaderships.push({
         term,
@@ -437,7 +440,11 @@ export class AvailabilityTracker {
     const provenLossNs = proven && proven.fromNs < electedNs ? proven.fromNs : null;
     const lostNs = previous === undefined ? null : (provenLossNs ?? leadership.lostNs);
     const candidacies = this.#candidacies.filter(
-      (one) => one.term > (previous?.term ?? 0) && one.term <= term,
+      (one) =>
+        one.term <= term &&
+        (previous && this.#logged?.mayRepeatTerms
+          ? one.atNs > previous.electedNs
+          : one.term > (previous?.term ?? 0)),
     );
     const firstCandidacyNs = this.#firstCandidacyNs(leadership, lostNs, previous?.term ?? 0, candidacies);
     const startedNs = previous

@@ -16,13 +16,15 @@ import { MemberHistories } from './member-histories.ts';
 /** The kinds of events that matter for leaderless time only if they come from server logs. */
 export const LOGGED_LEADERLESS_EVENT_KINDS: readonly EventKind[] = ['leader', 'vote', 'complaint'];
 
+/** The term of the initial configuration. A server is in no later one after it was emptied, or restored from a snapshot. */
+export const BOOTSTRAP_TERM = 1;
 /** A leader that may have regained its quorum is taken to have kept it, unless it is replaced within this time. */
 const REPLACED_WITHIN_NS = 60e9;
 /** A candidacy this soon after an election began before the candidate could hear from the winner. */
 const RIVAL_WITHIN_NS = 1e9;
 const SETUP_WITHIN_NS = 10e9;
 /** Only a member without peers is elected again this soon after it stepped down. */
-const WINS_ALONE_WITHIN_NS = 50e6;
+const WINS_ALONE_WITHIN_NS = 140e6;
 /** The number of recent losses that a slow sync can still date. A sync is logged when it ends. */
 const RECENT_LOSSES = 16;
 
@@ -58,6 +60,8 @@ interface Loss {
 }
 
 export class LoggedLeaderlessTracker {
+  /** True once a member has started without its earlier terms, which later leaders may then use again. */
+  mayRepeatTerms = false;
   readonly #nodes: readonly NodeId[];
   readonly #isSizeKnown: boolean;
   readonly #members: MemberHistories;
@@ -135,6 +139,8 @@ export class LoggedLeaderlessTracker {
         }
         return;
       case 'node-started':
+        this.mayRepeatTerms ||=
+          isLogged && event.term <= BOOTSTRAP_TERM && (this.#terms.get(source) ?? 0) > BOOTSTRAP_TERM;
         this.#terms.delete(source);
         this.#members.add(source, { state: 'idle' }, atNs);
         if (isLogged) this.#end(source);
@@ -189,7 +195,7 @@ export class LoggedLeaderlessTracker {
     const { source: leader, atNs } = event;
     const term = getKnownTerm(event);
     const before = this.#leadership;
-    if ((term ?? Infinity) < (before?.term ?? 0)) return;
+    if ((term ?? Infinity) < (before?.term ?? 0) && !this.mayRepeatTerms) return;
     if (before !== undefined) {
       const isRecent = atNs - (this.#loss?.doubtNs ?? atNs) <= REPLACED_WITHIN_NS;
       const loss = (isRecent ? this.#loss : undefined) ?? { of: before, fromNs: atNs };
