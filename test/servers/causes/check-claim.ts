@@ -32,6 +32,7 @@ export const SLACK_MS = 1_100;
 export const WRITE_MARGIN_MS = 100;
 const NAMES_LEADER =
   /became leader at term|elected leader|changed leader from|entering leader state|New leader elected/;
+const HAS_LEADER = /since we have a leader|lease is not expired|failed to heartbeat to/;
 const CANDIDACY = /became (pre-)?candidate|entering candidate state/;
 
 const CRASHES: readonly ActionType[] = ['kill', 'limit-memory', 'full-disk', 'damage-log'];
@@ -206,6 +207,9 @@ const CHECKS: { readonly [Type in IncidentClaim['type']]: Check<ClaimOf<Type>> }
       fromMs > time.fromMs + SLACK_MS && toMs < time.toMs - SLACK_MS;
     if (lines.some((line) => isInside(line) && NAMES_LEADER.test(line.text)))
       return 'the logs name a leader in that time';
+    const led = lines.filter((line) => isInside(line) && HAS_LEADER.test(line.text));
+    if (new Set(led.map(({ member }) => member)).size * 2 > history.truth.members.length)
+      return 'a majority logs that it has a leader in that time';
     const hadTrouble =
       isStarting(history, time.fromMs) ||
       findActions(history, time).length > 0 ||

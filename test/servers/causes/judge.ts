@@ -31,11 +31,13 @@ export interface Verdict {
   readonly answers: readonly Answer[];
 }
 
-export function judge(context: Context): Verdict {
+/** @param isCut Whether the view has every member's lines from some time on. */
+export function judge(context: Context, isCut = false): Verdict {
   const { summary } = context.diagnosis;
   const claims = [...summary.claims, ...summary.incidents.flatMap((incident) => incident.claims)];
   const falseClaims = [
     ...checkMembers(context),
+    ...(isCut ? checkOutages(context) : []),
     ...claims.flatMap((claim) => {
       const reason = checkClaim(claim, context);
       return reason === undefined ? [] : `${describeClaim(claim, context)}: ${reason}`;
@@ -83,6 +85,18 @@ function checkMembers({ history, lines, diagnosis: { nodes, summary } }: Context
     .filter(isFalse)
     .slice(0, 1)
     .map((sentence) => `"${sentence}": a member is counted twice`);
+}
+
+/** With every member's log, a member that is cut off from a working leader must not look like an outage. */
+function checkOutages(context: Context): string[] {
+  const { diagnosis, troubles, history } = context;
+  const isTrue = (time: Interval): boolean =>
+    isStarting(history, time.fromMs) ||
+    troubles.some((trouble) => trouble.lost !== undefined && overlaps(trouble, time, SLACK_MS));
+  return diagnosis.summary.incidents
+    .filter((incident) => incident.outage !== null && findLosses(incident, context).length === 0)
+    .filter((incident) => !isTrue(toInterval(incident, context)))
+    .map(({ number, kind }) => `incident ${number} (${kind}): the cluster had a leader then`);
 }
 
 function checkIncident(incident: Incident, context: Context): string[] {

@@ -47,7 +47,7 @@ export async function judgeRun(
     const verdict =
       diagnosis === undefined
         ? { checked: 0, falseClaims: [], answers: unanswered }
-        : judge({ history, troubles, diagnosis, lines });
+        : judge({ history, troubles, diagnosis, lines }, view.cutMs !== undefined);
     const causes = (diagnosis?.summary.incidents ?? [])
       .flatMap((incident) => incident.causes)
       .map(({ kind, node, certainty }) => `${kind} ${node} ${certainty}`)
@@ -73,7 +73,8 @@ export function listFalseClaims(judged: readonly JudgedView[]): string[] {
 export function listRates(judged: readonly JudgedView[]): Rate[] {
   const rate = (what: string, target: number, isWhole: boolean, hasLine: boolean): Rate => {
     const answers = judged
-      .filter(({ view }) => view.files === undefined && (view.name === WHOLE) === isWhole)
+      .filter(({ view }) => view.files === undefined && view.cutMs === undefined)
+      .filter(({ view }) => (view.name === WHOLE) === isWhole)
       .flatMap(({ run, view, answers }) =>
         answers.map((answer) => ({ ...answer, where: `${run}/${view.name}` })),
       )
@@ -88,7 +89,31 @@ export function listRates(judged: readonly JudgedView[]): Rate[] {
     rate('Whole logs, the cause leaves no line: no cause is named', 1, true, false),
     rate('Partial views with the deciding line: the first cause is right', 0.8, false, true),
     rateUnchangedCauses(judged),
+    rateCuts(
+      'at',
+      0.8,
+      judged.filter(({ view }) => view.cutMs === 0),
+    ),
+    // A later cut may leave no trace of the cause.
+    rateCuts(
+      'after',
+      0,
+      judged.filter(({ view }) => view.cutMs),
+    ),
   ];
+}
+
+function rateCuts(when: string, target: number, cuts: readonly JudgedView[]): Rate {
+  return {
+    what: `Logs that begin ${when} the fault: the first cause is right`,
+    target,
+    total: cuts.flatMap(({ answers }) => answers).length,
+    misses: cuts.flatMap(({ run, view, answers }) =>
+      answers
+        .filter(({ isRight }) => !isRight)
+        .map(({ given, expected }) => `${run}/${view.name}: ${given}, for ${expected}`),
+    ),
+  };
 }
 
 function rateUnchangedCauses(judged: readonly JudgedView[]): Rate {

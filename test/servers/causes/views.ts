@@ -12,10 +12,13 @@ export interface View {
   readonly lines: readonly Line[];
   /** The files, if they have more than these lines or another layout. They must give the causes of the whole logs. */
   readonly files?: Logs;
+  /** Set if the view has all lines from this long after the first fault began. */
+  readonly cutMs?: number;
 }
 
 export const WHOLE = 'whole';
 const EXCERPTS = 3;
+const CUTS_MS = [0, 1_000, 2_000, 4_000, 7_000, 10_000, 13_000];
 const FILTERS: Readonly<Record<string, RegExp>> = {
   leader: /leader/i,
   elect: /leader|elect/i,
@@ -63,5 +66,17 @@ export function listViews(history: History, seed: number): View[] {
     { name: 'wrapped', lines, files: wrapLines(lines, Math.floor(between(80, 200))) },
     { name: 'unrelated-errors', lines, files: addUnrelatedErrors(history, random) },
     { name: 'other-programs', lines, files: addOtherPrograms(history) },
+    ...CUTS_MS.map((cutMs) => ({
+      name: `cut-${cutMs / 1_000}s`,
+      lines: cutLines(lines, (actions[0]?.fromMs ?? Infinity) + cutMs),
+      cutMs,
+    })),
   ].filter((candidate) => candidate.lines.length > 0);
+}
+
+/** Drops the beginning of each log. Lines in whole seconds are not in time order, so a filter would leave holes. */
+export function cutLines(lines: readonly Line[], fromMs: number): Line[] {
+  return [...Map.groupBy(lines, ({ member }) => member).values()].flatMap((own) =>
+    own.slice(own.findLastIndex(({ toMs }) => toMs < fromMs) + 1),
+  );
 }

@@ -162,7 +162,9 @@ describe('the judge of diagnoses', () => {
 
   it('fails a rate for `unknown` where a line decides, and for a guess where none does', () => {
     const listMet = (verdict: Verdict): boolean[] =>
-      listRates([{ ...verdict, run: '', view: { name: 'whole', lines: [] }, isRefused: false }]).map(isMet);
+      listRates([{ ...verdict, run: '', view: { name: 'whole', lines: [] }, isRefused: false }])
+        .slice(0, 4)
+        .map(isMet);
     expect(listMet(plant(slowDisk, [lost]))).toEqual([false, true, true, true]);
     expect(listMet(plant(silent, []))).toEqual([true, true, true, true]);
     expect(listMet(plant(silent, [], { causes: [cause('slow-disk', 'alpha')] }))).toEqual([

@@ -12,8 +12,12 @@ describe('the diagnosis of real logs', () => {
   it.each(readRuns(KEPT_RUNS).map((run, at) => [run.name, run, at] as const))(
     'claims nothing false about %s, and finds its cause in the whole logs',
     async (_, run, turn) => {
-      // The first view is the whole. The runs take turns with the others.
-      const judged = await judgeRun(run, SEED, (_, at) => at === 0 || (at + turn) % sized(6, 1) === 0);
+      // The first view is the whole. The runs take turns with the others, except the cut logs.
+      const judged = await judgeRun(
+        run,
+        SEED,
+        ({ cutMs }, at) => at === 0 || cutMs !== undefined || (at + turn) % sized(6, 1) === 0,
+      );
       expect(listFalseClaims(judged)).toEqual([]);
       expect(
         listRates(judged.filter(({ causes }, index) => index === 0 || causes)).flatMap(
