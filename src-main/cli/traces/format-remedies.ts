@@ -14,7 +14,7 @@ export function offerRemedies(remedies: readonly Remedy[]): string[] {
 
 export function formatRemedies(remedies: readonly Remedy[]): string {
   if (remedies.length === 0)
-    return 'No steps: the lab has no safe remedy for this diagnosis, or none is needed.';
+    return 'No steps: the lab prints them only if it has a safe remedy, and the logs show no repair.';
   return remedies
     .flatMap(({ title, scope, steps }) => [
       [`Remedy: ${title}`, ...wrapText(scope)].join('\n'),

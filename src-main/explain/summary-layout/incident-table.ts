@@ -1,8 +1,6 @@
 /** Lays out the table of incidents. */
 import { hasTimesOfDay } from '../../api/index.ts';
 import type { Cause, CauseEvidence, Incident, IncidentSummary, TraceInfo } from '../../api/index.ts';
-import { selectOpenFailures } from '../summary/failed-members.ts';
-import { selectMainIncidents } from '../summary/headline.ts';
 import { formatKnownTime, formatUnseenTime, sumOutageTime } from '../summary/leaderless-time.ts';
 import { formatCount, formatList } from '../wording/format.ts';
 import { listOutages } from './lane-picture.ts';
@@ -83,18 +81,15 @@ function hasOutageTime({ outage, claims }: Incident, info: TraceInfo): boolean {
 
 /**
  * Orders incidents by the time in an outage or with a space alarm, as the headline does. Among equals, a mere
- * fault comes last, and larger slowdowns come first. A failed member comes first if the headline is about it.
+ * fault comes last, and larger slowdowns come first. A possible loss of data precedes them all.
  */
-export function sortWorstFirst(incidents: readonly Incident[], info: TraceInfo): Incident[] {
-  const failure =
-    selectOpenFailures(incidents).length > 0 &&
-    selectOpenFailures(selectMainIncidents(incidents, info).slice(0, 1))[0];
+export function sortWorstFirst(incidents: readonly Incident[], { durationNs }: TraceInfo): Incident[] {
   const rank = (incident: Incident): number => {
-    if (incident === failure) return Infinity;
-    const { kind, atNs, toNs } = incident;
+    const { kind, atNs, toNs, causes } = incident;
+    if (causes[0]?.kind === 'diverged-data') return Infinity;
     const spans = kind === 'space-alarm' ? [{ fromNs: atNs, toNs }] : listOutages(incident);
     return spans.reduce(
-      (sum, span) => sum + (span.toNs ?? info.durationNs) - span.fromNs,
+      (sum, span) => sum + (span.toNs ?? durationNs) - span.fromNs,
       kind === 'fault' ? -1 : 0,
     );
   };

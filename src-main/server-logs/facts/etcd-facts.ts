@@ -223,9 +223,11 @@ function castOf([
     granted,
     last: endOf(index, logTerm),
     reason: granted ? `${theirs} is at least as up to date as ${ours}` : refusal,
-    ...(verb === 'ignored' && {
-      lease: { term: Number(term), ...(vote && vote !== '0' && { votedFor: normalizeEtcdId(vote) }) },
-    }),
+    // A stalled follower keeps the lease of a leader that has stepped down, and that now asks for votes itself.
+    ...(verb === 'ignored' &&
+      vote !== candidate && {
+        lease: { term: Number(term), ...(vote && vote !== '0' && { votedFor: normalizeEtcdId(vote) }) },
+      }),
     ...(isBehind && !granted ? { behind } : undefined),
   };
 }

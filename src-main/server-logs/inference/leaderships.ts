@@ -75,7 +75,7 @@ export function findLeadershipPeriods(
     }));
   const byTime = addAnnouncedLeaders(known, [...announcements, ...named], serverFacts).filter(isFresh);
   const inOrder = (hasRepeatedTerms ? byTime : sortByTerm(byTime))
-    .filter((period, at, all) => !mayBeSame(period, all[at + 1]))
+    .filter((period, at, all) => !mayBeSame(period, all[at + 1], areDifferent))
     .map((period, at, all) => (period.isLogged ? period : between(period, all[at - 1], all[at + 1])));
   return areTermsUnlogged(serverFacts) ? inOrder.map((period, at) => ({ ...period, term: at + 1 })) : inOrder;
 }
@@ -263,8 +263,14 @@ function sortByTerm(periods: readonly LeadershipPeriod[]): LeadershipPeriod[] {
 }
 
 /** True if an inferred leadership may be the one in which its leader's log begins, in an unknown term. */
-function mayBeSame({ leader, isLogged }: LeadershipPeriod, next: LeadershipPeriod | undefined): boolean {
-  return !isLogged && next?.leader === leader && next.isOngoing && next.term === UNKNOWN_TERM;
+function mayBeSame(
+  { leader, isLogged, toUs }: LeadershipPeriod,
+  next: LeadershipPeriod | undefined,
+  areDifferent: Cluster['areDifferent'],
+): boolean {
+  if (isLogged || !next?.isOngoing || next.term !== UNKNOWN_TERM) return false;
+  // A leader that no follower has lost may be the next one under another name.
+  return next.leader === leader || (toUs === undefined && !areDifferent(leader, next.leader));
 }
 
 /** Clamps an inferred leadership so that it does not overlap the neighbouring terms. */

@@ -8,6 +8,8 @@ import type { FactLine, ServerLog } from '../reading/server-log.ts';
 /** A logged role change follows its reason within this time and this number of lines. */
 const FOLLOWS_WITHIN_US = 5_000_000;
 const FOLLOWS_WITHIN_LINES = 1_000;
+/** The calls of a former leadership can still meet a newer term for this long, even after another election. */
+const LATE_REPORT_US = 15_000_000;
 export const BECOMES_FOLLOWER: LogFact = { kind: 'role', to: 'follower', term: undefined };
 const STEPS_DOWN: LogFact = { kind: 'because', reason: 'its log gives no reason', stepsDown: true };
 
@@ -18,13 +20,16 @@ export function addUnloggedStepDowns(log: ServerLog): ServerLog {
 /** A report of a lost leadership can come late. It marks the step-down only if no earlier line has shown that. */
 function* markLostLeaderships(lines: Iterable<FactLine>): Generator<FactLine> {
   let [hasRoles, mayLead, isStopping] = [false, true, false];
+  let steppedDownUs = -Infinity;
   for (const line of lines) {
-    const isLoss: boolean = !hasRoles && mayLead && line.facts.some(reportsLostLeadership);
+    const isLate = line.atUs - steppedDownUs < LATE_REPORT_US;
+    const isLoss: boolean = !hasRoles && mayLead && !isLate && line.facts.some(reportsLostLeadership);
     // Nomad also reports the loss when it shuts down as the leader.
     const facts: readonly LogFact[] = isLoss
       ? [IS_LEADER, ...(isStopping ? [] : [STEPS_DOWN]), ...line.facts]
       : line.facts;
     for (const fact of facts) {
+      if (isStepDown(fact)) steppedDownUs = line.atUs;
       isStopping ||= fact.kind === 'stop';
       hasRoles ||= fact.kind === 'role';
       if (fact.kind === 'because') mayLead = false;

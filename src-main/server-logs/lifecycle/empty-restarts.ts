@@ -67,9 +67,10 @@ function listBootstraps(server: ServerWithLogs): Bootstrap[] {
   });
 }
 
-function countVoters({ server, at }: Bootstrap): number {
+/** Returns the size of the cluster that the member created, which may differ from the one before or after. */
+function countVoters({ server, at, ledUs }: Bootstrap): number {
   return server.logs
-    .flatMap(({ milestones }) => milestones.filter(({ atUs }) => Math.abs(atUs - at.atUs) < SAME_EVENT_US))
+    .flatMap(({ milestones }) => milestones.filter(({ atUs }) => at.atUs <= atUs && atUs <= ledUs))
     .reduce((most, { fact }) => Math.max(most, fact.kind === 'members' ? fact.members.voters.length : 0), 0);
 }
 

@@ -32,7 +32,8 @@ export const SLACK_MS = 1_100;
 export const WRITE_MARGIN_MS = 100;
 const NAMES_LEADER =
   /became leader at term|elected leader|changed leader from|entering leader state|New leader elected/;
-const HAS_LEADER = /since we have a leader|lease is not expired|failed to heartbeat to/;
+/** A lease proves nothing if its holder is the candidate. */
+const HAS_LEADER = /since we have a leader|vote: (\w+)\] ignored \w+ from (?!\1)|failed to heartbeat to/;
 const CANDIDACY = /became (pre-)?candidate|entering candidate state/;
 
 const CRASHES: readonly ActionType[] = ['kill', 'limit-memory', 'full-disk', 'damage-log'];

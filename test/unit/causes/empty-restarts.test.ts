@@ -85,6 +85,16 @@ describe('members that lack the data', () => {
   it.each([
     ['a new cluster', write(BEFORE)],
     [
+      'one member that starts a cluster of its own',
+      write(
+        BEFORE,
+        [[99, 'a1', 'a1 switched to configuration voters=(161 178 195)']],
+        create(100, ['a1']).slice(0, -1),
+        [[100, 'a1', 'a1 switched to configuration voters=(161)']],
+        elect(101, 'a1', 2, ['a1']),
+      ),
+    ],
+    [
       'a new cluster whose first contacts are not logged',
       write(create(99, ['c3']), create(100, TWO), elect(102, 'a1', 2, ALL), meet(110, 'c3', TWO)),
     ],

@@ -75,6 +75,11 @@ describe('a member that campaigns while the others keep their leader', () => {
     expect(leader).toBeUndefined();
   });
 
+  it('is not inferred from leases that the candidate itself once held', async () => {
+    const { outages } = await read({ a: leased('a1', 'c3'), b: leased('b2', 'c3'), c: PRE_VOTES });
+    expect(outages).toHaveLength(1);
+  });
+
   it('is not inferred from one follower that still names a dead leader', async () => {
     const { outages, leader } = await read({ b: log([0.1, refusal()]), c: log(...campaigns(60)) });
     expect(outages).toHaveLength(1);
@@ -126,6 +131,15 @@ describe('a leader whose log begins just before its loss', () => {
         [1.1, LOST],
       ],
     ],
+    [
+      'a second report that follows its next election',
+      [
+        [1, LOST],
+        [3, TIMEOUT],
+        [5, 'appendEntries rejected, sending older logs'],
+        [6, NEWER_TERM],
+      ],
+    ],
     ['the report alone', [[1, LOST]]],
     ['a refusal of its successor as it wakes', [[0.99, refusal()], ...deposed]],
   ])('is lost once, with no member blamed, after %s', async (_, lines) => {
@@ -153,7 +167,9 @@ describe('a leader whose log begins just before its loss', () => {
 
 it('does not count the silence of a log at level WARN as time without a leader', async () => {
   const rejected = 'appendEntries rejected, sending older logs: peer="{Voter c 10.0.0.3:8201}"';
-  const { summary, leader } = await read({ a: log([0, NEWER_TERM], [2, TIMEOUT], [3_600, rejected]) });
+  const { summary, leader } = await read({
+    a: log([0, NEWER_TERM], [2, TIMEOUT], [3_600, rejected]),
+  });
   expect(leader).toBe('a');
   expect(summary.outcome).not.toContain('no leader for');
 });
