@@ -14,7 +14,7 @@ export function offerRemedies(remedies: readonly Remedy[]): string[] {
 
 export function formatRemedies(remedies: readonly Remedy[]): string {
   if (remedies.length === 0)
-    return 'No steps: the lab prints them only if it has a safe remedy, and the logs show no repair.';
+    return 'No steps: the lab has no remedy that is safe here, or the logs show a repair.';
   return remedies
     .flatMap(({ title, scope, steps }) => [
       [`Remedy: ${title}`, ...wrapText(scope)].join('\n'),
