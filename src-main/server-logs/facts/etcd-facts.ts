@@ -5,7 +5,13 @@
  */
 import { parseEtcdServerFacts } from './etcd-server-facts.ts';
 import { readRaftLibraryWarnings } from './etcd-warnings.ts';
-import type { LogFact, LastLogPosition, MemberRef, LoggedMembers } from './facts.ts';
+import {
+  IS_LEADER,
+  type LogFact,
+  type LastLogPosition,
+  type MemberRef,
+  type LoggedMembers,
+} from './facts.ts';
 import type { LogLine } from '../lines/log-line.ts';
 import { parseCount, normalizeEtcdId } from './go-values.ts';
 
@@ -92,7 +98,7 @@ const RAFT_MESSAGES: readonly (readonly [RegExp, FactParser])[] = [
   [
     /^stepped down to follower since quorum is not active/,
     () => [
-      { kind: 'status', isLeader: true },
+      IS_LEADER,
       { kind: 'because', reason: 'it did not hear from a quorum within an election timeout', isAlone: true },
     ],
   ],

@@ -37,8 +37,8 @@ export function areTermsUnlogged(serverFacts: readonly ServerFacts[]): boolean {
 }
 
 /**
- * Returns all leaderships, sorted by term. One with an unknown term is placed by its time. If the servers log
- * no terms, the leaderships are numbered from 1 instead.
+ * Returns all leaderships, sorted by term. One with an unknown term is placed by its time, as all are if terms
+ * repeat. If the servers log no terms, the leaderships are numbered from 1 instead.
  */
 export function findLeadershipPeriods(
   serverFacts: readonly ServerFacts[],

@@ -54,6 +54,7 @@ export function findOwnLeaderships(server: ServerFacts, members: MemberRegistry)
       };
     const follows = server.shows === 'warnings' && fact.kind === 'leader' && fact.leader === undefined;
     if (fact.kind !== 'role' && fact.kind !== 'start' && !follows) continue;
+    // A follower that times out has no trailing lines, and may win at once.
     if (leads !== undefined || !follows) endedUs = atUs;
     const role = fact.kind === 'role' ? fact.to : undefined;
     const term = fact.term ?? (stated && atUs - stated.atUs <= CANDIDACY_MAX_US ? stated.term : undefined);
