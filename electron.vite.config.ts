@@ -8,13 +8,10 @@ import { build, type InlineConfig, type Plugin } from 'vite';
 const root = import.meta.dirname;
 const source = (file: string) => path.join(root, file);
 
-/**
- * Code that runs inside Electron targets Electron 33, for as long as the tests also run on that version
- * instead of only the official binary.
- */
-process.env['ELECTRON_MAJOR_VER'] = '33';
-const NODE = 'node20.18';
-const CHROMIUM = 'chrome130';
+/** The oldest Node.js that the npm package supports. Electron includes a newer one. */
+const NODE = 'node22.14';
+/** The pages also open in users' own browsers, which can be older than Electron's Chromium. */
+const BROWSER = 'chrome130';
 
 /**
  * The entry points of the main process and its child processes. Each is built to a file of this name in
@@ -112,7 +109,7 @@ async function buildReplayScript(name: string, entry: string, config: InlineConf
     // A classic script has no `import.meta`. SQLite uses its URL only to find files that the page embeds.
     define: { 'process.env.NODE_ENV': '"production"', 'import.meta.url': '"about:blank"' },
     build: {
-      target: CHROMIUM,
+      target: BROWSER,
       outDir: source('out/replay'),
       emptyOutDir: false,
       lib: { entry: source(entry), name, formats: ['iife'], fileName: () => `${name}.js`, cssFileName: name },
@@ -234,7 +231,7 @@ export default defineConfig({
     html: { cspNonce: 'NONCE-OF-THIS-LOAD' },
     plugins: [vue(), tailwindcss(), fontLicences(), replayViewer()],
     build: {
-      target: CHROMIUM,
+      target: BROWSER,
       license: { fileName: 'licences.md' },
       minify: true,
       chunkSizeWarningLimit: 2_000,

@@ -31,14 +31,7 @@ async function runTestStages(
   tests: Selection['tests'],
   record: (outcome: Outcome) => void,
 ): Promise<void> {
-  // The quick suite downloads nothing.
-  const needsElectron = suite !== 'quick' && tests.some(({ stage }) => stage === 'e2e');
-  for (const { stage, files } of tests) {
-    // The cluster tests leave enough idle time to prepare Electron.
-    const preparing = needsElectron && stage === 'cluster' ? runTools('runtime') : undefined;
-    record(await runTests(stage, files, suite));
-    if (preparing) record(await preparing);
-  }
+  for (const { stage, files } of tests) record(await runTests(stage, files, suite));
 }
 
 async function run(suite: Suite, { checks, tests }: Selection, policy: SkipPolicy): Promise<number> {

@@ -14,8 +14,7 @@ const MARGIN_INCHES = 0.55;
 /** Prints the HTML to a PDF in a hidden window with scripts disabled. */
 export async function printToPdf(html: string): Promise<Uint8Array> {
   const pages = session.fromPartition(PARTITION);
-  // Chromium before version 131 cannot open a folded section from the style sheet. Text in a report is escaped.
-  serveOnly(pages, html.replaceAll('<details', '<details open'));
+  serveOnly(pages, html);
   const hidden = new BrowserWindow({
     show: false,
     webPreferences: {

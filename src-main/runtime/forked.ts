@@ -26,8 +26,8 @@ export function connectToSupervisor<Message extends { readonly kind: string }>(
   gone: () => void = () => undefined,
 ): SupervisorChannel<Message> {
   // Save the compile cache now. Node.js would save it only on a normal exit, but trace reader processes are
-  // always killed. The call is optional because Electron 33 lacks this API.
-  module.flushCompileCache?.();
+  // always killed.
+  module.flushCompileCache();
   joinAwakeClock();
   const say: SupervisorChannel<Message>['say'] = (message, then) => {
     if (process.connected && process.send !== undefined) process.send(message, () => then?.());

@@ -16,18 +16,12 @@ interface OpenDatabaseOptions {
  * error instead of undefined behaviour. The file's schema may not call functions with side effects, and cell
  * sizes are checked as pages are read.
  *
- * Set `QUORUM_LAB_SQLITE_BINDING` to use a different native binding if the bundled one does not match the
- * runtime.
- *
  * @throws SQLite's own error if the file cannot be opened.
  */
 export function openDatabase(file: string, options: OpenDatabaseOptions = {}): SqliteDatabase {
-  const binding = process.env['QUORUM_LAB_SQLITE_BINDING'];
-  const readonly = options.readonly ?? false;
   const database = new Database(file, {
-    readonly,
+    readonly: options.readonly ?? false,
     timeout: options.lockTimeoutMs ?? 5000,
-    ...(binding ? { nativeBinding: binding } : {}),
   });
   database.pragma('trusted_schema = OFF');
   database.pragma('cell_size_check = ON');

@@ -18,9 +18,7 @@ export default async function setup(project: TestProject): Promise<() => void> {
   await ensureBuilt(root, say);
   const isQuick = project.name === 'e2e-quick';
   const isBenchmark = project.name === 'bench';
-  const runtime = isQuick
-    ? await installedRuntime()
-    : await provisionRuntime(say, isBenchmark ? 'benchmarks' : 'tests');
+  const runtime = isQuick ? await installedRuntime() : await provisionRuntime(say);
 
   // Each test file that runs in parallel gets its own X display, because windows on one display steal the
   // focus from each other. The quick suite has only one window, which can also open on the user's desktop.
@@ -28,7 +26,7 @@ export default async function setup(project: TestProject): Promise<() => void> {
   const hasDesktop = isQuick && checkDisplay(localSystemInfo) === undefined;
   const noDisplay = hasDesktop ? undefined : displays.find((display) => !display.available);
   const electron = runtime.available ? (noDisplay ?? runtime) : runtime;
-  if (electron.available) say(`testing in ${electron.origin}`);
+  if (electron.available) say(`testing in ${electron.executable}`);
 
   const shared = mkdtempSync(path.join(os.tmpdir(), 'quorum-lab-e2e-shared-'));
   project.provide('shared', shared);

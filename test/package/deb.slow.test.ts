@@ -35,7 +35,6 @@ const environment = () => ({
   ...process.env,
   QUORUM_LAB_HOME: path.join(folder, 'data'),
   QUORUM_LAB_CHILDREN: '',
-  QUORUM_LAB_SQLITE_BINDING: '',
 });
 const lab = (...args: string[]) =>
   run(path.join(installed, 'usr/bin/quorum-lab'), args, { cwd: folder, env: environment() });

@@ -6,7 +6,7 @@ import path from 'node:path';
 import type { LocalElectronArchive } from '../../src-main/desktop/packaging/local-electron.ts';
 import { runExternalProgram } from '../../src-main/desktop/packaging/tool.ts';
 
-const VERSION = '33.2.1';
+const VERSION = '41.1.0';
 /**
  * Electron's "fuse wire", the feature switches embedded in its binary: a sentinel, the version, the number of
  * fuses, and the default of each fuse.
@@ -42,9 +42,9 @@ export function windowsElectron(folder: string): LocalElectronArchive {
     'SilentInstall silent',
     'RequestExecutionLevel user',
     `OutFile "${program}"`,
-    'VIProductVersion 33.2.1.0',
+    'VIProductVersion 41.1.0.0',
     'VIAddVersionKey ProductName Electron',
-    'VIAddVersionKey FileVersion 33.2.1',
+    'VIAddVersionKey FileVersion 41.1.0',
     'VIAddVersionKey FileDescription Electron',
     'VIAddVersionKey LegalCopyright GitHub',
     'Section',

@@ -15,7 +15,7 @@ export const root = path.resolve(import.meta.dirname, '../..');
 /** Outside `node_modules`, which `npm ci` deletes. */
 const CACHE = '.cache/checks';
 
-type ToolStage = CheckStage | 'build' | 'runtime';
+type ToolStage = CheckStage | 'build';
 
 /** A script, relative to the checkout, and its arguments. */
 type Command = readonly [script: string, ...args: string[]];
@@ -67,7 +67,6 @@ const COMMANDS: Readonly<Record<ToolStage, () => Command[]>> = {
     ],
   ],
   build: () => [['src-main/desktop/launcher/build.ts', '--if-stale']],
-  runtime: () => [['test/e2e/runtime/prepare.ts']],
 };
 
 /**

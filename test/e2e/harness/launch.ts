@@ -111,7 +111,6 @@ export async function launchDesktop(options: LaunchOptions = {}): Promise<LabWin
     args: ['-r', LISTENER, ...sandboxSwitches(), NO_GRAPHICS_CARD, root, ...(options.open ?? [])],
     env: {
       ...definedEnvironment(),
-      ...runtime.environment,
       ...ownDisplay(),
       QUORUM_LAB_HOME: home,
       QUORUM_LAB_TEST_DRIVER: DRIVER,

@@ -1,5 +1,5 @@
 /**
- * A cache, outside the checkout, for the binaries that tests download or build. It is in `QUORUM_LAB_CACHE`
+ * A cache, outside the checkout, for the binaries that tests download. It is in `QUORUM_LAB_CACHE`
  * if that is set, and otherwise in the user's cache folder.
  */
 import { mkdir, mkdtemp, rename, rm, stat } from 'node:fs/promises';

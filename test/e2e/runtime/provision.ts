@@ -1,6 +1,6 @@
 /**
- * Provides the Electron binary that the end-to-end tests drive: the official binary if it is available,
- * otherwise one extracted from an npm package.
+ * Provides the Electron binary that the end-to-end tests drive: the version that the app ships if it is
+ * available, and otherwise an older one from conda-forge.
  */
 import path from 'node:path';
 import { checkElectronBinary, localSystemInfo } from '../../../src-main/desktop/launcher/startup-checks.ts';
@@ -10,15 +10,15 @@ import {
   type ElectronBinary,
 } from '../../../src-main/desktop/launcher/electron-binary.ts';
 import { getErrorMessage } from '../../../src-main/runtime/error-message.ts';
-import { missingTools, type Missing } from '../../runner/missing.ts';
-import { PACKAGED_ELECTRON_VERSION, providePackagedElectron } from './packaged-electron.ts';
-import { provideSqliteBinding, type Purpose } from './sqlite.ts';
+import type { Missing } from '../../runner/missing.ts';
+import {
+  FALLBACK_ELECTRON_VERSION,
+  findFallbackElectron,
+  provideFallbackElectron,
+} from './fallback-electron.ts';
 
 export interface Electron {
   readonly executable: string;
-  readonly origin: string;
-  /** Environment variables to set for every process that runs in this Electron. */
-  readonly environment: Readonly<Record<string, string>>;
 }
 
 export type TestRuntime =
@@ -29,9 +29,9 @@ const root = path.resolve(import.meta.dirname, '../../..');
 /** The Debian packages of the libraries that Electron links against. */
 const LIBRARIES = ['libgtk-3-0', 'libnss3', 'libasound2', 'libgbm1', 'libxss1'];
 
-async function ifItRuns(electron: Electron): Promise<TestRuntime> {
-  const obstacle = await checkElectronBinary(localSystemInfo, electron.executable);
-  if (obstacle === undefined) return { available: true, ...electron };
+async function ifItRuns(executable: string): Promise<TestRuntime> {
+  const obstacle = await checkElectronBinary(localSystemInfo, executable);
+  if (obstacle === undefined) return { available: true, executable };
   return {
     available: false,
     reason: obstacle.reason,
@@ -39,37 +39,31 @@ async function ifItRuns(electron: Electron): Promise<TestRuntime> {
   };
 }
 
-async function official(binary: ElectronBinary): Promise<TestRuntime> {
-  if (!binary.found) return { available: false, reason: `${binary.reason}; ${binary.remedy}`, packages: [] };
-  return ifItRuns({ executable: binary.executable, origin: 'the official Electron', environment: {} });
+const unavailable = (reason: string): TestRuntime => ({ available: false, reason, packages: [] });
+
+async function ifFound(binary: ElectronBinary): Promise<TestRuntime> {
+  return binary.found ? ifItRuns(binary.executable) : unavailable(`${binary.reason}; ${binary.remedy}`);
 }
 
-/** The Electron that `npm start` would use. Downloads and compiles nothing. */
-export function installedRuntime(): Promise<TestRuntime> {
-  const remedy = 'run "npx install-electron"';
-  return official(findElectron(root) ?? { found: false, reason: 'Electron is not downloaded', remedy });
+/** Returns the Electron that `npm start` would use, or else the fallback if it is in the cache. Downloads nothing. */
+export async function installedRuntime(): Promise<TestRuntime> {
+  const installed = findElectron(root);
+  if (installed !== undefined) return ifFound(installed);
+  const fallback = findFallbackElectron();
+  return fallback
+    ? ifItRuns(fallback)
+    : unavailable('Electron is not downloaded; run "npx install-electron"');
 }
 
-/** Downloads an Electron if none is installed, and compiles SQLite for it if necessary. */
-export async function provisionRuntime(
-  say: (line: string) => void,
-  purpose: Purpose = 'tests',
-): Promise<TestRuntime> {
-  const binary = findElectron(root) ?? (await downloadElectron(root, say));
-  if (binary.found || process.platform !== 'linux' || process.arch !== 'x64') return official(binary);
-  const origin = `Electron ${PACKAGED_ELECTRON_VERSION} from the npm registry`;
-  say(`${binary.reason}; using ${origin} instead`);
-  const missing = missingTools({ python3: 'python3', make: 'make', 'g++': 'g++', unzip: 'unzip' });
-  if (missing !== undefined) return { available: false, ...missing };
-  try {
-    const binding = await provideSqliteBinding(root, purpose, say);
-    const executable = await providePackagedElectron(binding, say);
-    return await ifItRuns({ executable, origin, environment: { QUORUM_LAB_SQLITE_BINDING: binding } });
-  } catch (error) {
-    return {
-      available: false,
-      reason: `${origin} could not be set up: ${getErrorMessage(error)}`,
-      packages: [],
-    };
-  }
+/** Returns the Electron that `npm start` would use, or the fallback if that cannot be downloaded. */
+export async function provisionRuntime(say: (line: string) => void): Promise<TestRuntime> {
+  const installed = findElectron(root);
+  if (installed !== undefined) return ifFound(installed);
+  const binary = await downloadElectron(root, say);
+  if (binary.found || process.platform !== 'linux' || process.arch !== 'x64') return ifFound(binary);
+  const fallback = `Electron ${FALLBACK_ELECTRON_VERSION} from conda-forge`;
+  say(`${binary.reason}; using ${fallback} instead`);
+  return provideFallbackElectron(say).then(ifItRuns, (error: unknown) =>
+    unavailable(`${binary.reason}, and ${fallback} could not be set up: ${getErrorMessage(error)}`),
+  );
 }
