@@ -10,9 +10,9 @@ import { getUiFolder } from '../lab/files/ui-files.ts';
 import type { System } from '../systems/system.ts';
 import { SYSTEMS } from '../systems/systems.ts';
 import { getStraceSupport } from '../systems/wire/strace.ts';
-import { formatMilliseconds } from '../text/time-format.ts';
 import { openDatabase } from '../trace/sqlite.ts';
 import { diagnoseElectron } from './doctor-in-checkout.ts';
+import { diagnoseTimers, judgeSyncTimes } from './doctor-timing.ts';
 import { print, printJson } from './output.ts';
 import { canUseSigstop } from '../processes/can-use-sigstop.ts';
 import type { DiagnosticResult } from './diagnostic-result.ts';
@@ -27,7 +27,6 @@ import { measureDataFolder } from '../lab/storage/disk-usage.ts';
 const NODE_MAJOR_MIN = isSourceCheckout() ? 24 : 22;
 const FREE_BYTES_MIN = 1024 ** 3;
 const SYNCS = 50;
-const SYNC_MS_SLOW = 20;
 
 export async function checkMachine(flags: { json?: boolean }): Promise<number> {
   const findings = await examine();
@@ -51,6 +50,7 @@ async function examine(): Promise<DiagnosticResult[]> {
     disk(),
     await ports(),
     pause(),
+    await diagnoseTimers(),
     window(),
     ...(await Promise.all(SYSTEMS.map(system))).flat(),
     strace(),
@@ -142,14 +142,7 @@ function disk(): DiagnosticResult {
       took.push(performance.now() - from);
     }
     closeSync(file);
-    took.sort((a, b) => a - b);
-    const median = took[Math.floor(SYNCS / 2)] ?? 0;
-    const worst = took.at(-1) ?? 0;
-    return {
-      ...finding,
-      ok: median < SYNC_MS_SLOW,
-      found: `a write with fsync takes ${formatMilliseconds(median)} (median of ${SYNCS}, worst ${formatMilliseconds(worst)})`,
-    };
+    return { ...finding, ...judgeSyncTimes(took, process.platform) };
   } catch (error) {
     return { ...finding, ok: false, found: (error as Error).message };
   } finally {
