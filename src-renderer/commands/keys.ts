@@ -10,7 +10,25 @@ interface KeyPress {
   shiftKey: boolean;
   /** The physical key, such as `KeyD`. */
   code?: string;
+  getModifierState?: (modifier: string) => boolean;
 }
+
+const ASCII_SYMBOL = /^[!-/:-@[-`{-~]$/;
+const NON_LATIN_LETTER = /^(?![\p{Script=Latin}\p{Script=Common}])[\p{L}\p{M}]+$/u;
+/** The symbols of a US keyboard, without and with Shift, on keys that other scripts use for letters. */
+const US_SYMBOLS: Record<string, string> = {
+  Backquote: '`~',
+  Minus: '-_',
+  Equal: '=+',
+  BracketLeft: '[{',
+  BracketRight: ']}',
+  Backslash: '\\|',
+  Semicolon: ';:',
+  Quote: `'"`,
+  Comma: ',<',
+  Period: '.>',
+  Slash: '/?',
+};
 
 /** True if the viewer's keyboard has a Command key. The lab may run on another system. */
 function hasCommandKey(): boolean {
@@ -21,12 +39,35 @@ function hasCommandKey(): boolean {
  * Returns the shortcut name of a key press, or undefined if it cannot be a shortcut. Names are the same on
  * every system: on macOS, `Ctrl` means Command, and Control is left to text editing. Shift is omitted for
  * symbols such as `?`, where it is needed to type the character.
+ *
+ * @param isAssigned Returns true if a command has this shortcut. Stored settings can name the character of a
+ *   layout, as in `Ctrl+Л`, and such a name takes precedence over its translation.
  */
-export function toShortcutName(press: KeyPress): string | undefined {
+export function toShortcutName(press: KeyPress, isAssigned?: (name: string) => boolean): string | undefined {
   if (press.ctrlKey && hasCommandKey()) return undefined;
-  // On some systems Alt changes the typed character, so use the physical key.
-  const letter = press.altKey && !press.ctrlKey ? /^Key([A-Z])$/.exec(press.code ?? '')?.[1] : undefined;
-  const key = letter ?? press.key;
+  const typed = formatKeyPress(press);
+  return typed !== undefined && isAssigned?.(typed) ? typed : formatKeyPress(translateLayout(press));
+}
+
+/** Returns the key press that means the same on a US keyboard. */
+function translateLayout(press: KeyPress): KeyPress {
+  const { key, code = '', ctrlKey, metaKey, altKey, shiftKey } = press;
+  // A Latin letter keeps its meaning wherever the layout puts it, as on AZERTY and Dvorak.
+  if (/^[a-z]$/i.test(key)) return press;
+  const modifiers = { ctrlKey, metaKey, altKey, shiftKey };
+  const letter = /^Key([A-Z])$/.exec(code)?.[1];
+  // On macOS, Option changes the typed character, so use the physical key.
+  if (altKey && !ctrlKey && letter) return { ...modifiers, key: letter };
+  // Many layouts need Option or AltGr to type a symbol such as `[`. Windows reports AltGr as Ctrl and Alt.
+  if (altKey && (ctrlKey || hasCommandKey()) && ASCII_SYMBOL.test(key))
+    return { ...modifiers, key, ctrlKey: false, altKey: false };
+  if (NON_LATIN_LETTER.test(key) && !press.getModifierState?.('AltGraph'))
+    return { ...modifiers, key: letter ?? US_SYMBOLS[code]?.[shiftKey ? 1 : 0] ?? key };
+  return press;
+}
+
+function formatKeyPress(press: KeyPress): string | undefined {
+  const { key } = press;
   if (MODIFIERS.has(key) || key === 'Dead' || key === 'Unidentified') return undefined;
   const isLetter = /^\p{L}$/u.test(key);
   const isCharacter = key.length === 1 && key !== ' ';

@@ -183,6 +183,11 @@ export function findCommandByShortcut(key: string): string | undefined {
   return disabled;
 }
 
+/** True if a command that applies now is bound to `key`. */
+export function isShortcutAssigned(key: string): boolean {
+  return findCommandByShortcut(key) !== undefined;
+}
+
 /**
  * Handles keyboard shortcuts for the whole window, except in text fields and widgets that use the key
  * themselves. Returns a function that removes the listener.
@@ -190,7 +195,7 @@ export function findCommandByShortcut(key: string): string | undefined {
 export function listenForShortcuts(target: Window): () => void {
   const onKey = (event: KeyboardEvent): void => {
     if (event.defaultPrevented || event.isComposing) return;
-    const key = toShortcutName(event);
+    const key = toShortcutName(event, isShortcutAssigned);
     if (!key || isHandledByFocusedElement(event.target, key)) return;
     const id = findCommandByShortcut(key);
     if (!id) return;

@@ -11,7 +11,7 @@ import { Prec, type Extension } from '@codemirror/state';
 import { EditorView, keymap } from '@codemirror/view';
 import { tags } from '@lezer/highlight';
 import { toShortcutName } from '../commands/keys.ts';
-import { findCommandByShortcut, PASTE_KEY, runCommand } from '../commands/registry.ts';
+import { findCommandByShortcut, isShortcutAssigned, PASTE_KEY, runCommand } from '../commands/registry.ts';
 
 // The colours are design tokens, so one theme serves both light and dark.
 const THEME = EditorView.theme({
@@ -36,7 +36,7 @@ const HIGHLIGHTS = HighlightStyle.define([
 
 /** Runs Cancel and the window's Ctrl shortcuts except Paste. The window ignores keys pressed in an editor. */
 function runShortcut(event: KeyboardEvent, view: EditorView): boolean {
-  const key = toShortcutName(event) ?? '';
+  const key = toShortcutName(event, isShortcutAssigned) ?? '';
   const id = findCommandByShortcut(key);
   const isCancel = id === 'query.cancel' && completionStatus(view.state) !== 'active';
   if (id === undefined || key === PASTE_KEY || !(key.startsWith('Ctrl+') || isCancel)) return false;

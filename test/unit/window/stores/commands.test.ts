@@ -12,6 +12,7 @@ import {
   getCommandAvailability,
   defineCommand,
   defineCommands,
+  isShortcutAssigned,
   registeredCommands,
   runCommand,
 } from '../../../../src-renderer/commands/registry.ts';
@@ -83,6 +84,54 @@ describe('key names', () => {
     expect([' ', 'ArrowRight'].map((key) => formatShortcut(press(key) ?? ''))).toEqual(['Space', '→']);
     expect(formatShortcut('Shift+ArrowLeft')).toBe('Shift ←');
     expect(formatShortcut('Ctrl++')).toBe('Ctrl +');
+  });
+});
+
+describe('key names on other keyboard layouts', () => {
+  const ctrl = { ctrlKey: true };
+  const alt = { altKey: true };
+  const shift = { shiftKey: true };
+  const altGr = { getModifierState: (modifier: string) => modifier === 'AltGraph' };
+
+  it.each([
+    ['German', 'MacIntel', '[', 'Digit5', alt, '['],
+    ['German', 'MacIntel', '\\', 'Digit7', { ...alt, ...shift }, '\\'],
+    ['German', 'MacIntel', ']', 'Digit6', { ...alt, metaKey: true }, 'Ctrl+]'],
+    ['German', 'MacIntel', '@', 'KeyL', alt, 'Alt+L'],
+    ['German', 'Win32', '[', 'Digit8', { ...ctrl, ...alt, ...altGr }, '['],
+    ['German', 'Win32', 'ü', 'BracketLeft', {}, 'Ü'],
+    ['German', 'Linux', '[', 'Digit8', altGr, '['],
+    ['German', 'Linux', 'Ω', 'KeyQ', { ...altGr, ...shift }, 'Shift+Ω'],
+    ['Czech', 'Win32', '[', 'KeyF', { ...ctrl, ...alt }, '['],
+    ['Polish', 'Win32', 'ś', 'KeyS', { ...ctrl, ...alt, ...altGr }, 'Ctrl+Alt+Ś'],
+    ['Russian', 'Win32', 'л', 'KeyK', ctrl, 'Ctrl+K'],
+    ['Russian', 'Win32', 'Л', 'KeyK', shift, 'Shift+K'],
+    ['Russian', 'Win32', 'л', 'KeyK', alt, 'Alt+K'],
+    ['Russian', 'Win32', 'х', 'BracketLeft', {}, '['],
+    ['Russian', 'Win32', 'б', 'Comma', ctrl, 'Ctrl+,'],
+    ['Russian', 'Win32', 'Ю', 'Period', shift, '>'],
+    ['Russian', 'Win32', '.', 'Slash', {}, '.'],
+    ['Russian', 'Win32', '?', 'Digit7', shift, '?'],
+    ['Hindi', 'Win32', 'ा', 'KeyE', ctrl, 'Ctrl+E'],
+    ['AZERTY', 'Win32', 'a', 'KeyQ', alt, 'Alt+A'],
+    ['AZERTY', 'Win32', '1', 'Digit1', shift, '1'],
+    ['Dvorak', 'Linux', 'k', 'KeyV', alt, 'Alt+K'],
+    ['Dvorak', 'Linux', ',', 'KeyW', ctrl, 'Ctrl+,'],
+    ['US', 'MacIntel', '˚', 'KeyK', alt, 'Alt+K'],
+    ['US', 'MacIntel', 'ArrowLeft', 'ArrowLeft', alt, 'Alt+ArrowLeft'],
+    ['US', 'Win32', '[', 'BracketLeft', alt, 'Alt+['],
+    ['US', 'Win32', 'k', 'KeyK', { ...ctrl, ...alt }, 'Ctrl+Alt+K'],
+  ])('%s on %s: %s at %s with %j is %s', (...[, platform, key, code, modifiers, name]) => {
+    vi.stubGlobal('navigator', { platform });
+    expect(press(key, { code, ...modifiers })).toBe(name);
+  });
+
+  it('keep the character of the layout if a stored shortcut has it', () => {
+    const event = { key: 'л', code: 'KeyK', ctrlKey: true, metaKey: false, altKey: false, shiftKey: false };
+    disposers.push(defineCommand({ id: 'a', title: 'A', group: 'Window', keys: [], run: vi.fn() }));
+    expect(toShortcutName(event, isShortcutAssigned)).toBe('Ctrl+K');
+    useSettingsStore().keys = { a: ['Ctrl+Л'] };
+    expect(toShortcutName(event, isShortcutAssigned)).toBe('Ctrl+Л');
   });
 });
 
