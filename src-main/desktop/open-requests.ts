@@ -3,6 +3,7 @@
  * after the window exists.
  */
 import path from 'node:path';
+import { fileURLToPath } from 'node:url';
 import { parseLink } from '../api/links.ts';
 import { isTraceName } from '../formats/model/exchange-formats.ts';
 
@@ -22,11 +23,25 @@ export function parseTracesAndLinksToOpen(argv: readonly string[], cwd: string):
   const requests: TraceOrLinkToOpen[] = [];
   for (const argument of argv) {
     if (parseLink(argument)) requests.push({ kind: 'link', link: argument });
-    else if (!argument.startsWith('-') && isTraceName(argument)) {
-      requests.push({ kind: 'trace', file: path.resolve(cwd, argument) });
+    else if (!argument.startsWith('-')) {
+      const file = toFilePath(argument);
+      if (isTraceName(file)) requests.push({ kind: 'trace', file: path.resolve(cwd, file) });
     }
   }
   return requests;
+}
+
+/**
+ * Converts a `file:` URL, which a file manager may pass, to a path. A URL that is malformed or names another
+ * host is returned unchanged, so that the user gets an error about a missing file.
+ */
+function toFilePath(argument: string): string {
+  if (!/^file:\//i.test(argument)) return argument;
+  try {
+    return fileURLToPath(argument);
+  } catch {
+    return argument;
+  }
 }
 
 /** Queues open requests until a handler is set, because they may arrive before the window is ready. */

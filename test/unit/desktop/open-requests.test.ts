@@ -1,4 +1,5 @@
 import path from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import {
   QueueOfTracesAndLinksToOpen,
@@ -27,6 +28,24 @@ describe('a request from the system to open a trace or link', () => {
       { kind: 'trace', file: path.resolve('/d.qlab.gz') },
     ]);
   });
+
+  it.each(['x.qlab', 'a run #2, 100% сбой.qlab.gz'])('is parsed from the file: URL of %s', (name) => {
+    const file = path.resolve('/home/ada', name);
+    const url = pathToFileURL(file).href;
+    for (const prefix of ['file://', 'FILE://', 'file:', 'file://localhost'])
+      expect(parseTracesAndLinksToOpen([url.replace('file://', prefix)], '/elsewhere')).toEqual([
+        { kind: 'trace', file },
+      ]);
+  });
+
+  it.each(['file:///100%.qlab', 'file:///a%2Fb.qlab', 'file://[/a.qlab', 'file:a.qlab', 'a%20b.qlab'])(
+    'treats %s as a path, because it is not a valid file: URL',
+    (argument) => {
+      expect(parseTracesAndLinksToOpen([argument], '/home')).toEqual([
+        { kind: 'trace', file: path.resolve('/home', argument) },
+      ]);
+    },
+  );
 
   it('is ignored for any other kind of link', () => {
     expect(parseTracesAndLinksToOpen(['https://example.org/', 'quorum-lab://elsewhere'], '/')).toEqual([]);
