@@ -1,6 +1,6 @@
 /**
  * The entry point of `npm test`, `npm run test:slow` and `npm run campaign -- full`. Optional arguments select
- * stages or paths. Prints one line per stage, followed by the longest files and the totals.
+ * a size, stages or paths. Prints one line per stage, followed by the longest files and the totals.
  *
  * Exit code 0 means that nothing failed, 1 that a stage failed, and 2 that the arguments select nothing.
  * Tests that this machine cannot run are skipped, unless `QUORUM_LAB_MAY_SKIP` forbids it.
@@ -8,7 +8,8 @@
 import { existsSync, rmSync } from 'node:fs';
 import { longestFileLines, storeDurations, type Durations } from './runner/durations.ts';
 import { FAILURES_FOLDER } from './runner/failures.ts';
-import { select, SelectionError, type Selection, type Suite } from './runner/selection.ts';
+import { planRun, type Plan } from './runner/plan.ts';
+import { SelectionError, suiteOf, VUE_CHECKS, type Suite } from './runner/selection.ts';
 import { root, runTests, runTools } from './runner/stages.ts';
 import {
   closingLines,
@@ -26,30 +27,31 @@ function skipPolicy(): SkipPolicy {
   throw new SelectionError(`QUORUM_LAB_MAY_SKIP is "${given}". Use one of: ${SKIP_POLICIES.join(', ')}.`);
 }
 
-async function runTestStages(
-  suite: Suite,
-  tests: Selection['tests'],
-  record: (outcome: Outcome) => void,
-): Promise<void> {
-  for (const { stage, files } of tests) record(await runTests(stage, files, suite));
-}
-
-async function run(suite: Suite, { checks, tests }: Selection, policy: SkipPolicy): Promise<number> {
+async function run(suite: Suite, { checks, tests, note }: Plan, policy: SkipPolicy): Promise<number> {
   const outcomes: Outcome[] = [];
   const record = (outcome: Outcome): void => {
     outcomes.push(outcome);
+    if (outcome.errors) console.log(outcome.errors);
     console.log(stageLine(outcome, policy));
   };
   const hasFailed = (): boolean => outcomes.some((outcome) => stateOf(outcome, policy) === 'failed');
 
-  if (checks.length > 0) console.log(`Checking ${checks.join(' and ')}…`);
-  const needsBuild = tests.some(({ stage }) => stage !== 'unit' || suite !== 'quick');
-  const tools = needsBuild ? [...checks, 'build' as const] : checks;
+  if (note) console.log(note);
+  if (checks.length > 0) console.log(`Checking ${checks.join(', ')}…`);
+  // The tests do not wait for the slow checks, whose errors are printed last.
+  const vueChecks = checks.filter((stage) => VUE_CHECKS.includes(stage)).map(runTools);
+  const fastChecks = checks.filter((stage) => !VUE_CHECKS.includes(stage));
+  const needsBuild = tests.some(
+    ({ stage, files }) =>
+      suite !== 'quick' || stage !== 'unit' || files.some((file) => suiteOf(file) !== 'quick'),
+  );
+  const tools = needsBuild ? [...fastChecks, 'build' as const] : fastChecks;
   await Promise.all(tools.map((stage) => runTools(stage).then(record)));
   // A campaign can start this script several times, and must keep the failures of every part.
   if (suite !== 'full') rmSync(FAILURES_FOLDER, { recursive: true, force: true });
-  if (!hasFailed()) await runTestStages(suite, tests, record);
+  if (!hasFailed()) for (const { stage, files } of tests) record(await runTests(stage, files, suite));
   else if (tests.length > 0) console.log('No tests were run. Fix the errors above first.');
+  for (const check of vueChecks) record(await check);
 
   const durations: Durations = Object.assign({}, ...outcomes.map(({ tally }) => tally?.durations));
   // The campaign runs the same files at another size.
@@ -57,13 +59,14 @@ async function run(suite: Suite, { checks, tests }: Selection, policy: SkipPolic
   for (const line of longestFileLines(durations)) console.log(line);
   if (hasFailed() && existsSync(FAILURES_FOLDER))
     console.log(`The files of the failed tests are in ${FAILURES_FOLDER}.`);
+  if (note) console.log(note);
   for (const line of closingLines(outcomes, policy, process.getuid?.() === 0)) console.log(line);
   return hasFailed() ? 1 : 0;
 }
 
 const [suite, ...args] = process.argv.slice(2) as [Suite, ...string[]];
 try {
-  process.exitCode = await run(suite, select(root, suite, args), skipPolicy());
+  process.exitCode = await run(suite, planRun(root, suite, args), skipPolicy());
 } catch (error) {
   if (!(error instanceof SelectionError)) throw error;
   console.error(error.message);

@@ -25,7 +25,7 @@ jobs:
       fail-fast: false
       matrix:
         include:
-          - { name: quick suite, script: test }
+          - { name: quick suite, script: test, stages: all }
           - { name: unit and package, script: 'test:slow', stages: unit package }
           - { name: cluster 1, script: 'test:slow', stages: cluster, shard: 1/2 }
           - { name: cluster 2, script: 'test:slow', stages: cluster, shard: 2/2 }
@@ -101,7 +101,7 @@ jobs:
           restore-keys: checks-${{ github.job }}-${{ runner.os }}-${{ runner.arch }}-${{ hashFiles('package-lock.json') }}-
       - run: npm ci
       - run: npx install-electron
-      - run: npm test
+      - run: npm test -- all
       - if: failure()
         uses: actions/upload-artifact@043fb46d1a93c77aae656e7c1c64a875d1fc6a0a # v7.0.1
         with:

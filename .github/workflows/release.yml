@@ -72,7 +72,7 @@ jobs:
           CHROMIUM_EXEC_PATH: none
         run: |
           npx install-electron
-          npm test
+          npm test -- all
 
       - name: Install NSIS to build the Windows installer
         if: runner.os == 'Windows'

@@ -21,7 +21,8 @@ export type ChildKind =
   | 'previewer'
   | 'experimenter';
 
-const SOURCES: Record<ChildKind, string> = {
+/** The source file of each kind of child, relative to this folder. */
+export const CHILD_SOURCES: Record<ChildKind, string> = {
   node: '../node/main.ts',
   load: '../systems/load-main.ts',
   wire: '../systems/wire/main.ts',
@@ -44,12 +45,12 @@ const runsFromSource = import.meta.filename.endsWith('.ts');
 /**
  * Returns the absolute path of the script for a child process. In the desktop build, all such scripts are in
  * one folder. When the app runs from source, `QUORUM_LAB_CHILDREN` can name a build folder to use instead.
- * That speeds up `npm test`, which starts about a thousand child processes, because built scripts start in
+ * That speeds up the tests, which start about a thousand child processes, because built scripts start in
  * half the time.
  */
 export function childEntryPath(kind: ChildKind): string {
   const built = process.env['QUORUM_LAB_CHILDREN'];
   if (runsFromSource && built) return path.join(built, `${kind}.js`);
-  if (runsFromSource) return path.resolve(import.meta.dirname, SOURCES[kind]);
+  if (runsFromSource) return path.resolve(import.meta.dirname, CHILD_SOURCES[kind]);
   return path.join(import.meta.dirname, `${kind}.js`);
 }

@@ -56,9 +56,12 @@ async function installAndBuild(lab: WindowsClone): Promise<void> {
 
 async function runQuickTests(lab: WindowsClone): Promise<void> {
   for (const stage of ['types', 'lint', 'unit', 'cluster']) {
-    const { code, stdout, stderr } = await lab.run('test/run.ts', 'quick', stage);
+    const { code, stdout, stderr } = await lab.run('test/run.ts', 'quick', 'all', stage);
     if (code !== 0) console.log(stdout, stderr);
-    reportCheck(`npm test: ${stdout.split('\n').findLast((line) => line.startsWith(stage))}`, code === 0);
+    reportCheck(
+      `npm test -- all: ${stdout.split('\n').findLast((line) => line.startsWith(stage))}`,
+      code === 0,
+    );
   }
 }
 

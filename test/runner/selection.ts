@@ -1,7 +1,7 @@
-/** Turns the arguments of `npm test` and `npm run test:slow` into the stages and test files to run. */
+/** Turns the names of stages and paths into the checks and test files to run. */
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import path from 'node:path';
-import { findDependents } from './dependents.ts';
+import { DOCUMENTS, findDependents } from './dependents.ts';
 
 /**
  * The test suites. `full` is the test campaign, which runs every test file with all its cases instead of a
@@ -11,10 +11,13 @@ export type Suite = 'quick' | 'slow' | 'full';
 
 /** The stages that run tests. Each is also a folder under `test`. */
 const TEST_STAGES = ['unit', 'cluster', 'package', 'e2e'] as const;
-const CHECK_STAGES = ['types', 'lint'] as const;
+const CHECK_STAGES = ['types', 'lint', 'vue-types', 'vue-lint'] as const;
 
 export type TestStage = (typeof TEST_STAGES)[number];
 export type CheckStage = (typeof CHECK_STAGES)[number];
+
+/** The checks that can read `.vue` files. They are several times slower than the others. */
+export const VUE_CHECKS: readonly CheckStage[] = ['vue-types', 'vue-lint'];
 
 export interface Selection {
   readonly checks: readonly CheckStage[];
@@ -33,10 +36,11 @@ const COMMANDS: Readonly<Record<Suite, string>> = {
 
 /** The tests of these stages run the whole build instead of importing its sources. */
 const RUNS_THE_BUILD = /^test\/(?:e2e|package)\//;
-const IS_CODE = /\.(?:ts|vue|[cm]js|css)$/;
+const IS_SHIPPED = /^(?:src-.*(?<!\.md)$|resources\/)/;
+const IS_CODE = /^(?:src-main|src-renderer|test)\/.*\.(?:ts|vue|[cm]js|css)$/;
 
 /** Returns the smallest suite that includes the file. */
-function suiteOf(file: string): Suite {
+export function suiteOf(file: string): Suite {
   if (file.endsWith('.campaign.test.ts')) return 'full';
   return file.endsWith('.slow.test.ts') ? 'slow' : 'quick';
 }
@@ -44,6 +48,12 @@ function suiteOf(file: string): Suite {
 const isWithin = (file: string, place: string): boolean => file === place || file.startsWith(`${place}/`);
 
 const isTestStage = (argument: string): boolean => TEST_STAGES.some((stage) => stage === argument);
+
+/** `types` and `lint` include their stage for Vue. */
+const checksOf = (argument: string): CheckStage[] =>
+  CHECK_STAGES.filter((stage) => stage === argument || stage === `vue-${argument}`);
+
+const STAGE_LIST = `The stages are ${[...CHECK_STAGES, ...TEST_STAGES].join(', ')}.`;
 
 const withSlashes = (file: string): string => file.replaceAll('\\', '/');
 
@@ -55,29 +65,38 @@ function listFiles(root: string, place: string): string[] {
     .map((entry) => withSlashes(path.relative(root, path.join(entry.parentPath, entry.name))));
 }
 
+function listTestFiles(root: string): string[] {
+  return TEST_STAGES.flatMap((stage) => listFiles(root, `test/${stage}`))
+    .filter((file) => file.endsWith('.test.ts'))
+    .sort();
+}
+
+/** Groups test files by their stage, and omits the stages without files. */
+export function groupByStage(files: readonly string[]): Selection['tests'] {
+  return TEST_STAGES.map((stage) => ({
+    stage,
+    files: files.filter((file) => isWithin(file, `test/${stage}`)),
+  })).filter((group) => group.files.length > 0);
+}
+
 /** Returns the path, relative to the checkout, that a command-line argument names. */
 function placeOf(root: string, argument: string): string {
   if (isTestStage(argument)) return `test/${argument}`;
   const absolute = path.resolve(root, argument);
   const place = withSlashes(path.relative(root, absolute)) || 'test';
   if (existsSync(absolute) && !place.startsWith('..')) return place;
-  const stages = [...CHECK_STAGES, ...TEST_STAGES].join(', ');
-  throw new SelectionError(
-    `"${argument}" is neither a path in the checkout nor a stage. The stages are ${stages}.`,
-  );
+  throw new SelectionError(`"${argument}" is neither a path in the checkout nor a stage. ${STAGE_LIST}`);
 }
 
-/** Returns the test files that a change in `place` can affect. */
-function findAffected(root: string, place: string, all: readonly string[]): readonly string[] {
-  const files = listFiles(root, place);
-  const code = files.filter((file) => IS_CODE.test(file));
-  const isSource = place.startsWith('src-');
+/** Returns those of the test files `all` that a change of `files` can affect. */
+function findAffected(root: string, files: readonly string[], all: readonly string[]): readonly string[] {
   // The graph does not show who reads data or configuration, so any test may depend on them.
-  const isInGraph = isSource ? code.length > 0 : isWithin(place, 'test') && code.length === files.length;
-  if (!isInGraph) return all;
-  const dependents = findDependents(root, code);
-  if (!isSource && dependents.has('test/vitest.config.ts')) return all;
-  return all.filter((file) => dependents.has(file) || (isSource && RUNS_THE_BUILD.test(file)));
+  if (!files.every((file) => IS_CODE.test(file) || DOCUMENTS.test(file))) return all;
+  const testCode = files.filter((file) => isWithin(file, 'test') && IS_CODE.test(file));
+  if (testCode.length > 0 && findDependents(root, testCode).has('test/vitest.config.ts')) return all;
+  const dependents = findDependents(root, files);
+  const changesBuild = files.some((file) => IS_SHIPPED.test(file));
+  return all.filter((file) => dependents.has(file) || (changesBuild && RUNS_THE_BUILD.test(file)));
 }
 
 /** Returns those of an argument's test files that belong to the suite. */
@@ -100,12 +119,10 @@ function keepSuite(suite: Suite, argument: string, found: readonly string[]): st
  * @throws SelectionError if any argument selects nothing
  */
 export function select(root: string, suite: Suite, args: readonly string[]): Selection {
-  const all = TEST_STAGES.flatMap((stage) => listFiles(root, `test/${stage}`))
-    .filter((file) => file.endsWith('.test.ts'))
-    .sort();
+  const all = listTestFiles(root);
   const isWhole = args.length === 0;
-  const checks = CHECK_STAGES.filter((stage) => (isWhole ? suite === 'quick' : args.includes(stage)));
-  const named = (isWhole ? ['test'] : args).filter((argument) => !checks.some((stage) => stage === argument));
+  const checks = isWhole && suite === 'quick' ? CHECK_STAGES : [...new Set(args.flatMap(checksOf))];
+  const named = isWhole ? ['test'] : args.filter((argument) => checksOf(argument).length === 0);
   const testsIn = (argument: string): string[] => {
     const place = placeOf(root, argument);
     return all.filter((file) => isWithin(file, place));
@@ -114,15 +131,35 @@ export function select(root: string, suite: Suite, args: readonly string[]): Sel
   const limits = changed.length > 0 ? named.filter(isTestStage) : [];
   const candidates = limits.length > 0 ? limits.flatMap(testsIn) : all;
   const find = (argument: string): readonly string[] =>
-    changed.includes(argument) ? findAffected(root, placeOf(root, argument), candidates) : testsIn(argument);
+    changed.includes(argument)
+      ? findAffected(root, listFiles(root, placeOf(root, argument)), candidates)
+      : testsIn(argument);
   const wanted = new Set(
     named
       .filter((argument) => !limits.includes(argument))
       .flatMap((argument) => keepSuite(suite, argument, find(argument))),
   );
-  const tests = TEST_STAGES.map((stage) => ({
-    stage,
-    files: [...wanted].filter((file) => isWithin(file, `test/${stage}`)),
-  }));
-  return { checks, tests: tests.filter(({ files }) => files.length > 0) };
+  return { checks, tests: groupByStage([...wanted]) };
+}
+
+/**
+ * Selects every check, and the tests of the quick and slow suites that a change of `files` can affect.
+ *
+ * @param stages Limits the selection to these stages, if there are any.
+ * @throws SelectionError if a stage is unknown
+ */
+export function selectAffected(
+  root: string,
+  files: readonly string[],
+  stages: readonly string[] = [],
+): Selection {
+  const unknown = stages.find((stage) => !isTestStage(stage) && checksOf(stage).length === 0);
+  if (unknown !== undefined) throw new SelectionError(`"${unknown}" is not a stage. ${STAGE_LIST}`);
+  const all = listTestFiles(root).filter((file) => suiteOf(file) !== 'full');
+  const tests = groupByStage(findAffected(root, files, all));
+  if (stages.length === 0) return { checks: CHECK_STAGES, tests };
+  return {
+    checks: [...new Set(stages.flatMap(checksOf))],
+    tests: tests.filter(({ stage }) => stages.includes(stage)),
+  };
 }

@@ -2,11 +2,12 @@
  * The commands of each stage. Every tool runs as a script of the current Node, because Windows cannot spawn
  * `node_modules/.bin/NAME`.
  */
-import { spawn } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
+import { isBuildUpToDate } from '../../src-main/desktop/launcher/build.ts';
+import { runScript, type ScriptResult } from './run-script.ts';
 import type { CheckStage, Suite, TestStage } from './selection.ts';
 import type { Outcome } from './summary.ts';
 import { emptyTally, type Tally } from './tally.ts';
@@ -25,7 +26,19 @@ type Command = readonly [script: string, ...args: string[]];
  * need the JavaScript one.
  */
 const TSC = 'node_modules/typescript-native/bin/tsc';
-const VITEST: Command = ['node_modules/vitest/vitest.mjs', 'run', '--config', 'test/vitest.config.ts'];
+
+/** Returns the command that makes Vitest run or list files of one stage. */
+export function vitestCommand(action: 'run' | 'list', stage: TestStage, files: readonly string[]): Command {
+  return [
+    'node_modules/vitest/vitest.mjs',
+    action,
+    '--config',
+    'test/vitest.config.ts',
+    '--project',
+    `${stage}*`,
+    ...files,
+  ];
+}
 
 /**
  * Returns the ESLint cache path. Each version of the project's own lint rules gets a separate cache, because
@@ -42,6 +55,8 @@ const COMMANDS: Readonly<Record<ToolStage, () => Command[]>> = {
   types: () => [
     [TSC, '-p', '.'],
     [TSC, '-p', 'src-main'],
+  ],
+  'vue-types': () => [
     [
       'node_modules/vue-tsc/bin/vue-tsc.js',
       '-p',
@@ -51,9 +66,8 @@ const COMMANDS: Readonly<Record<ToolStage, () => Command[]>> = {
       `${CACHE}/renderer.tsbuildinfo`,
     ],
   ],
-  lint: () => [
-    ['node_modules/oxfmt/bin/oxfmt', '--check'],
-    ['node_modules/oxlint/bin/oxlint'],
+  lint: () => [['node_modules/oxfmt/bin/oxfmt', '--check'], ['node_modules/oxlint/bin/oxlint']],
+  'vue-lint': () => [
     [
       'node_modules/eslint/bin/eslint.js',
       'src-renderer',
@@ -69,50 +83,38 @@ const COMMANDS: Readonly<Record<ToolStage, () => Command[]>> = {
   build: () => [['src-main/desktop/launcher/build.ts', '--if-stale']],
 };
 
-/**
- * Runs a command and returns its exit code.
- *
- * @param collect Receives the output. By default, the output goes to the terminal.
- */
-function runCommand(
+async function runCommand(
   [script, ...args]: Command,
-  environment: Readonly<Record<string, string>>,
-  collect?: (text: string) => void,
-): Promise<number> {
+  output: 'pipe' | 'inherit',
+  environment: Readonly<Record<string, string>> = {},
+): Promise<ScriptResult> {
   const file = path.join(root, script);
-  if (!existsSync(file)) {
-    console.error(`${script} is missing. Run "npm ci" first.`);
-    return Promise.resolve(1);
-  }
-  return new Promise((resolve, reject) => {
-    const output = collect === undefined ? 'inherit' : 'pipe';
-    const child = spawn(process.execPath, [file, ...args], {
-      cwd: root,
-      stdio: ['ignore', output, output],
-      env: { ...process.env, ...environment },
-    });
-    for (const stream of [child.stdout, child.stderr]) stream?.setEncoding('utf8').on('data', collect!);
-    child.once('error', reject);
-    child.once('close', (code, signal) => {
-      if (signal) console.error(`${script} was killed by ${signal}.`);
-      resolve(code ?? 1);
-    });
-  });
+  if (!existsSync(file))
+    return { exitCode: 1, output: `${script} is missing. Run "npm ci" first.`, cpuSeconds: undefined };
+  return runScript([file, ...args], { cwd: root, env: { ...process.env, ...environment }, output });
 }
 
-const secondsSince = (startMs: number): number => (performance.now() - startMs) / 1000;
+/** Combines the results of the commands of a stage that started at `startMs`. */
+function toOutcome(stage: string, startMs: number, results: readonly ScriptResult[]): Outcome {
+  const failed = results.filter(({ exitCode }) => exitCode !== 0);
+  const times = results.map(({ cpuSeconds }) => cpuSeconds);
+  return {
+    stage,
+    exitCode: failed[0]?.exitCode ?? 0,
+    errors: failed.map(({ output }) => output.trimEnd()).join('\n'),
+    seconds: (performance.now() - startMs) / 1000,
+    cpuSeconds: times.every((time) => time !== undefined)
+      ? times.reduce((sum, time) => sum + time, 0)
+      : undefined,
+  };
+}
 
-/** Runs a stage that has no tests. A command's output is printed only if it fails, so stages can run side by side. */
+/** Runs a stage that has no tests. Its output is captured, so that stages can run side by side. */
 export async function runTools(stage: ToolStage): Promise<Outcome> {
   const startMs = performance.now();
-  let exitCode = 0;
-  for (const command of COMMANDS[stage]()) {
-    let output = '';
-    const code = await runCommand(command, {}, (text) => (output += text));
-    if (code !== 0) console.log(output.trimEnd());
-    exitCode ||= code;
-  }
-  return { stage, exitCode, seconds: secondsSince(startMs) };
+  const results: ScriptResult[] = [];
+  for (const command of COMMANDS[stage]()) results.push(await runCommand(command, 'pipe'));
+  return toOutcome(stage, startMs, results);
 }
 
 /** Runs test files of one stage. All but the quick unit tests need a current build. */
@@ -128,19 +130,23 @@ export async function runTests(
   rmSync(tallyFile, { force: true });
   // The workflow splits a stage among several machines, as in `1/2`.
   const shard = process.env['QUORUM_LAB_SHARD'];
-  const flags = ['--project', `${stage}*`, ...(shard ? [`--shard=${shard}`] : [])];
+  const flags = [...vitestFlags, ...(shard ? [`--shard=${shard}`] : [])];
   const scratch = mkdtempSync(path.join(tmpdir(), 'ql-'));
   const reporters = ['--reporter', 'default', '--reporter', './test/runner/tally.ts'];
-  const exitCode = await runCommand([...VITEST, ...flags, ...vitestFlags, ...reporters, ...files], {
-    QUORUM_LAB_TALLY: tallyFile,
-    QUORUM_LAB_TEST_SCRATCH: scratch,
-    ...(suite === 'full' ? { QUORUM_LAB_FULL_SIZE: '1' } : {}),
-    // Start child processes from the build, which takes half as long as starting them from the sources.
-    ...(stage === 'cluster' || (stage === 'unit' && suite !== 'quick')
-      ? { QUORUM_LAB_CHILDREN: path.join(root, 'out/main') }
-      : {}),
-  });
+  const usesBuild =
+    stage === 'cluster' || (stage === 'unit' && (suite !== 'quick' || (await isBuildUpToDate(root))));
+  const result = await runCommand(
+    [...vitestCommand('run', stage, files), ...flags, ...reporters],
+    'inherit',
+    {
+      QUORUM_LAB_TALLY: tallyFile,
+      QUORUM_LAB_TEST_SCRATCH: scratch,
+      ...(suite === 'full' ? { QUORUM_LAB_FULL_SIZE: '1' } : {}),
+      // Start child processes from the build, which takes half as long as starting them from the sources.
+      ...(usesBuild ? { QUORUM_LAB_CHILDREN: path.join(root, 'out/main') } : {}),
+    },
+  );
   rmSync(scratch, { recursive: true, force: true, maxRetries: 10 });
   const tally = existsSync(tallyFile) ? (JSON.parse(readFileSync(tallyFile, 'utf8')) as Tally) : emptyTally();
-  return { stage, exitCode, seconds: secondsSince(startMs), tally };
+  return { ...toOutcome(stage, startMs, [result]), tally };
 }

@@ -11,7 +11,11 @@ type State = 'passed' | 'partial' | 'skipped' | 'failed';
 export interface Outcome {
   readonly stage: string;
   readonly exitCode: number;
+  /** The captured output of the commands that failed. */
+  readonly errors: string;
   readonly seconds: number;
+  /** Undefined if the system does not report it. */
+  readonly cpuSeconds: number | undefined;
   /** Absent for a stage without tests. */
   readonly tally?: Tally;
 }
@@ -31,8 +35,9 @@ const counts = ({ passed, failed, skipped }: Omit<Tally, 'durations'>): string =
   `${passed} passed, ${failed.length} failed, ${skipped.length} skipped`;
 
 export function stageLine(outcome: Outcome, policy: SkipPolicy): string {
-  const { stage, seconds, tally } = outcome;
-  const line = `${stage.padEnd(8)}${stateOf(outcome, policy).padEnd(8)} ${seconds.toFixed(1)} s`;
+  const { stage, seconds, cpuSeconds, tally } = outcome;
+  const cpu = cpuSeconds === undefined ? '' : ` (CPU ${cpuSeconds.toFixed(1)} s)`;
+  const line = `${stage.padEnd(10)}${stateOf(outcome, policy).padEnd(8)} ${seconds.toFixed(1)} s${cpu}`;
   return tally === undefined ? line : `${line}  ${counts(tally)}`;
 }
 

@@ -67,7 +67,7 @@ describe.each(workflows)('the workflow $name', ({ permissions, jobs, steps, scri
 
 it('the parallel jobs run every stage of the slow suite, with all its shards', () => {
   const { include } = parse(readFileSync(path.join(folder, 'ci.yml'), 'utf8')).jobs.test.strategy.matrix;
-  expect(include.filter(({ script, stages }) => script === 'test' && !stages)).toHaveLength(1);
+  expect(include.filter(({ script, stages }) => script === 'test' && stages === 'all')).toHaveLength(1);
   for (const { stage } of select(root, 'slow', []).tests) {
     const shards = include
       .filter(({ script, stages }) => script === 'test:slow' && stages.split(' ').includes(stage))
@@ -75,6 +75,16 @@ it('the parallel jobs run every stage of the slow suite, with all its shards', (
     expect(shards, stage).not.toEqual([]);
     expect(shards, stage).toEqual(shards.map((_, index) => `${index + 1}/${shards.length}`));
   }
+});
+
+it('the jobs on macOS and Windows run the whole quick suite', () => {
+  const calls = workflows.flatMap(({ name, scripts }) =>
+    (scripts.join('\n').match(/^npm test.*/gm) ?? []).map((call) => [name, call]),
+  );
+  expect(calls).toEqual([
+    ['ci.yml', 'npm test -- all'],
+    ['release.yml', 'npm test -- all'],
+  ]);
 });
 
 it('a release is rejected if the tag does not match the version', (context) => {

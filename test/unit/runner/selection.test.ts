@@ -13,17 +13,18 @@ const root = writeTree({
   'src-main/disk/log.ts': '',
   'src-main/api/types.ts': '',
   'src-main/explain/summary.ts': '',
-  'src-main/processes/child.ts': "fork('../node/main.ts');",
-  'src-main/runtime/worker-pool.ts': '',
+  'src-main/processes/child.ts': "fork(childEntryPath(kind)); const scripts = { node: '../node/main.ts' };",
+  'src-main/cluster/nodes.ts': "import '../processes/child.ts'; new SupervisedChildProcess('node');",
+  'src-main/trials/run.ts': "import '../processes/child.ts'; runChildTask('reader'); runWorkerPool({});",
   'src-main/trials/worker.ts': '',
   'src-renderer/App.vue':
     "<script setup>// …\nimport { type A } from '../src-main/explain/summary.ts';</script>",
   'test/unit/node/host.test.ts': "import './helper.ts';",
   'test/unit/node/many.slow.test.ts': "import '../../../src-main/node/host.ts';",
   'test/unit/node/helper.ts': "import '../../../src-main/node/host.ts';",
-  'test/unit/node-names/names.test.ts': "import '../../../src-main/runtime/worker-pool.ts';",
+  'test/unit/node-names/names.test.ts': "import '../../../src-main/trials/run.ts';",
   'test/unit/window/keys.test.ts': "import App from '../../../src-renderer/App.vue';",
-  'test/cluster/crash.test.ts': "import '../../src-main/processes/child.ts';",
+  'test/cluster/crash.test.ts': "import '../../src-main/cluster/nodes.ts';",
   'test/cluster/soak.campaign.test.ts': '',
   'test/package/deb.slow.test.ts': '',
   'test/e2e/journey.test.ts': '',
@@ -35,14 +36,24 @@ function selected(suite: Suite, ...args: string[]) {
 }
 
 it('puts every test file in exactly one suite, and types and lint in the quick one', () => {
-  expect(selected('quick')).toEqual(['types', 'lint', 'names', 'host', 'keys', 'crash', 'journey']);
+  expect(selected('quick')).toEqual([
+    'types',
+    'lint',
+    'vue-types',
+    'vue-lint',
+    'names',
+    'host',
+    'keys',
+    'crash',
+    'journey',
+  ]);
   expect(selected('slow')).toEqual(['many.slow', 'deb.slow']);
   expect(selected('full')).toHaveLength(8);
 });
 
 it.each([
-  ['quick', ['lint'], ['lint']],
-  ['quick', ['e2e', 'types', 'cluster'], ['types', 'crash', 'journey']],
+  ['quick', ['lint'], ['lint', 'vue-lint']],
+  ['quick', ['e2e', 'types', 'cluster'], ['types', 'vue-types', 'crash', 'journey']],
   ['slow', ['unit'], ['many.slow']],
   ['quick', ['./test/unit/node/'], ['host']],
   ['quick', [path.join(root, 'test/cluster/crash.test.ts'), 'cluster'], ['crash']],
@@ -51,7 +62,7 @@ it.each([
   ['quick', ['src-main/raft'], ['host', 'journey']],
   ['quick', ['src-main/explain'], ['keys', 'journey']],
   ['quick', ['src-main/disk'], ['crash', 'journey']],
-  ['quick', ['src-main/trials'], ['names', 'journey']],
+  ['quick', ['src-main/trials/worker.ts'], ['names', 'journey']],
   ['quick', ['src-main/api'], ['journey']],
   ['quick', ['test/unit/node/helper.ts'], ['host']],
   ['quick', ['resources/crash.yaml'], ['names', 'host', 'keys', 'crash', 'journey']],
@@ -61,11 +72,7 @@ it.each([
 });
 
 it.each([
-  [
-    'quick',
-    'units',
-    '"units" is neither a path in the checkout nor a stage. The stages are types, lint, unit',
-  ],
+  ['quick', 'units', '"units" is neither a path in the checkout nor a stage. The stages are types, lint, '],
   ['quick', 'package', 'has no tests in the quick suite. Run: npm run test:slow -- package'],
   ['slow', 'test/e2e', 'has no tests in the slow suite. Run: npm test -- test/e2e'],
   ['slow', 'test/cluster/soak.campaign.test.ts', 'Run: npm run campaign -- full test/cluster/soak'],

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { closingLines, stateOf } from '../../runner/summary.ts';
+import { closingLines, stageLine, stateOf } from '../../runner/summary.ts';
 import type { Skip } from '../../runner/tally.ts';
 
 const noBrowser = { file: 'test/e2e/a.test.ts', name: 'a', reason: 'no Chromium', packages: ['chromium'] };
@@ -22,6 +22,14 @@ it.each([
   ['failed', outcome(0, []), 'anything'],
 ] as const)('case %#: the stage is %s', (state, given, policy) => {
   expect(stateOf(given, policy)).toBe(state);
+});
+
+it('prints the CPU time of a stage if it is known', () => {
+  const build = { stage: 'build', exitCode: 0, seconds: 12 };
+  expect(stageLine({ ...build, cpuSeconds: 20.04 }, 'nothing')).toBe(
+    'build     passed   12.0 s (CPU 20.0 s)',
+  );
+  expect(stageLine(build, 'nothing')).toBe('build     passed   12.0 s');
 });
 
 it('ends with one line that names the skipped tests and one install command', () => {
