@@ -2,8 +2,9 @@
  * Measures from a trace whether delay, loss, one-way partitions and rate limits behave as configured on real
  * processes.
  */
-import { mkdirSync, rmSync } from 'node:fs';
+import { mkdirSync } from 'node:fs';
 import path from 'node:path';
+import { tryRemoveFolder } from '../runtime/busy-files.ts';
 import { Cluster } from '../cluster/cluster.ts';
 import type { ProtocolOptions } from '../consensus/protocols.ts';
 import type { NodeId } from '../consensus/replica.ts';
@@ -244,7 +245,7 @@ async function runWithFault(folder: string, trial: Trial): Promise<Outcome> {
     return { fault, leader, follower, ...readOutcome(traceFile, fault) };
   } finally {
     await cluster.stop('the measurement failed').catch(() => undefined);
-    rmSync(here, { recursive: true, force: true });
+    tryRemoveFolder(here);
   }
 }
 

@@ -2,7 +2,7 @@
  * Measures the operations per second of a real cluster for increasing numbers of clients, with and without
  * tracing.
  */
-import { mkdirSync, rmSync } from 'node:fs';
+import { mkdirSync } from 'node:fs';
 import path from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import type { ProtocolId, ProtocolOptions } from '../consensus/protocols.ts';
@@ -16,6 +16,7 @@ import { adaptToSystem, readSystem } from '../scenarios/system-setup.ts';
 import type { RunSystem } from '../trace/model/coverage/run-system.ts';
 import { getHeadlessSettings, getOperationTimeoutMs } from '../scenarios/run-scenario.ts';
 import { readAwakeMs } from '../runtime/sleep/awake-clock.ts';
+import { tryRemoveFolder } from '../runtime/busy-files.ts';
 
 interface ThroughputBenchPlan {
   nodes: number;
@@ -169,7 +170,7 @@ async function measureLevel(
     const opsPerSecond = (acknowledged * 1000) / ms;
     return { clients, opsPerSecond, p50Ms, p99Ms, acknowledged, failed, ...closed };
   } finally {
-    rmSync(folder, { recursive: true, force: true });
+    tryRemoveFolder(folder);
   }
 }
 

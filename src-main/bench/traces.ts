@@ -2,10 +2,11 @@
  * Measures how fast a trace is recorded, opened and queried, using a long simulated run, the real recorder
  * and fresh reader processes.
  */
-import { mkdirSync, rmSync, statSync } from 'node:fs';
+import { mkdirSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { ChildProcessReaper } from '../processes/reaper.ts';
 import { quantile, sortAscending } from '../runtime/quantile.ts';
+import { removeFolder } from '../runtime/busy-files.ts';
 import { TraceReaderProcess } from '../trace-tasks/reader-process.ts';
 import { TraceVerifier } from '../trace-tasks/verification.ts';
 import { createSeededRandom } from '../node/random.ts';
@@ -87,7 +88,7 @@ export async function benchmarkTrace(
   writeSpools(plan, spoolFolder);
   onProgress('Recording the trace.');
   const recorded = await record(plan, spoolFolder);
-  rmSync(spoolFolder, { recursive: true });
+  removeFolder(spoolFolder);
   onProgress('Querying the trace.');
   const reaper = new ChildProcessReaper();
   try {

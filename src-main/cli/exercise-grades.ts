@@ -29,8 +29,8 @@ import {
   withWording,
 } from '../exercises/results-file.ts';
 import { readText, JSON_CHARS_MAX } from '../scenarios/text-file.ts';
-import { writeFileAtomically } from '../runtime/atomic-write.ts';
 import { getAppVersion } from '../runtime/version.ts';
+import { saveFinishedText } from '../runtime/finished-work.ts';
 import { addBomIfNeeded, toTerminalSafeCsv } from '../text/csv.ts';
 import { isTraceName } from '../formats/model/exchange-formats.ts';
 import { readDeclaredFormat } from '../text/file-formats.ts';
@@ -97,7 +97,7 @@ export async function gradeFiles(
   const table = csv === undefined ? '' : formatResultsAsCsv(rows, each);
   if (csv === '-') process.stdout.write(toTerminalSafeCsv(table));
   else if (csv !== undefined) {
-    writeFileAtomically(path.resolve(csv), addBomIfNeeded(table));
+    saveFinishedText(path.resolve(csv), addBomIfNeeded(table));
     printProgress(`Wrote the table to ${csv}`);
   }
   if (json) printJson({ results, answers, ...(ungraded.length > 0 && { ungraded }) });

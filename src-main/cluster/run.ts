@@ -3,7 +3,7 @@
  * report. No cluster traffic passes through this process.
  */
 import { randomBytes } from 'node:crypto';
-import { existsSync, mkdirSync, rmSync } from 'node:fs';
+import { existsSync, mkdirSync } from 'node:fs';
 import path from 'node:path';
 import { parseProtocolId } from '../consensus/protocols.ts';
 import type { NodeId } from '../consensus/replica.ts';
@@ -46,6 +46,7 @@ import { readQuorums } from '../trace/model/elections/quorums.ts';
 import { findRunningLeader } from '../trace/model/state/state.ts';
 import { explainFullDisk, type FullDiskError } from '../runtime/full-disk.ts';
 import { readAwakeNs, watchForSleep } from '../runtime/sleep/awake-clock.ts';
+import { tryRemoveFolder } from '../runtime/busy-files.ts';
 import { removeSpools } from '../trace/spool/remove-spools.ts';
 import { NODE_DISK_FOLDERS, RUN_FOLDERS } from '../trace/run-files.ts';
 import { saveProgramFileList } from './program-file-list.ts';
@@ -388,6 +389,6 @@ export class ClusterRun {
 function remover(places: readonly string[]): () => void {
   const made = places.filter((place) => !existsSync(place));
   return () => {
-    for (const place of made) rmSync(place, { recursive: true, force: true });
+    for (const place of made) tryRemoveFolder(place);
   };
 }

@@ -1,9 +1,10 @@
 /**
  * The desktop app's log: JSON lines in the data folder, with one file per day. The last 14 files are kept.
  */
-import { readdirSync, rmSync } from 'node:fs';
+import { readdirSync } from 'node:fs';
 import path from 'node:path';
 import pino, { type Logger } from 'pino';
+import { NO_RETRIES, tryRemoveFile } from '../runtime/busy-files.ts';
 
 const PREFIX = 'desktop-';
 const FILES_MAX = 14;
@@ -14,7 +15,7 @@ export function openLog(folder: string, now = new Date()): Logger {
     .filter((name) => name.startsWith(PREFIX) && name !== today)
     .sort();
   for (const name of kept.slice(0, Math.max(0, kept.length - FILES_MAX + 1)))
-    rmSync(path.join(folder, name), { force: true });
+    tryRemoveFile(path.join(folder, name), NO_RETRIES);
   return pino(
     { base: { pid: process.pid }, timestamp: pino.stdTimeFunctions.isoTime },
     // Write synchronously, because the last line before a crash matters most.

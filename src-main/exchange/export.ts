@@ -3,6 +3,7 @@ import { CSV_BOM } from '../text/csv.ts';
 import { getProtocolName } from '../trace/model/protocols/protocols.ts';
 import { TraceOpenError } from '../trace/reader/trace-open-error.ts';
 import { getErrorMessage } from '../runtime/error-message.ts';
+import { BusyFileError } from '../runtime/busy-files.ts';
 import { TraceConnection } from '../trace/reader/connection.ts';
 import { getDiscardedRangeEndNs } from '../trace/reader/discarded-range.ts';
 import { queryTraceInfo } from '../trace/reader/queries/overview.ts';
@@ -102,6 +103,7 @@ export function exportTrace(
     })();
   } catch (error) {
     if (error instanceof ExchangeError || error instanceof TraceOpenError) throw error;
+    if (error instanceof BusyFileError) throw new ExchangeError(error.message, { cause: error });
     const why = getErrorMessage(error);
     throw new ExchangeError(`Cannot export ${traceFile}: ${why}.`, { cause: error });
   } finally {

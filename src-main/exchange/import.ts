@@ -1,6 +1,7 @@
 /** Creates a trace from a file in another format. */
-import { renameSync, rmSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
+import { tryRemoveFolder } from '../runtime/busy-files.ts';
+import { moveIntoPlace } from '../runtime/finished-work.ts';
 import { importEtcd } from './etcd/etcd-import.ts';
 import { isHistoryFormat, type ImportFormat } from '../formats/model/exchange-formats.ts';
 import { readImportSummary } from '../formats/model/import-summary.ts';
@@ -105,8 +106,8 @@ export async function importTrace(
       notes.push(MISSING_EVENTS_NOTE);
     }
     rejectExistingFile(out, force);
-    renameSync(part, out);
-    rmSync(scratchFolder, { recursive: true, force: true });
+    moveIntoPlace(part, out);
+    tryRemoveFolder(scratchFolder);
     const { header, status, groups } = run;
     notes.push(...(run.notes ?? []));
     const summary = readImportSummary(header.options);

@@ -1,5 +1,5 @@
 /** Writes a report on a trace, in any format. */
-import { mkdirSync, readFileSync, rmSync } from 'node:fs';
+import { mkdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { createPalette } from '../explain/drawing/palette.ts';
 import { reproduceIncident } from '../explain/reproduction/reproduce-incident.ts';
@@ -13,6 +13,7 @@ import { getVocabulary, type TraceInfo } from '../api/index.ts';
 import { BOUNDED_SEARCH_LIMITS } from '../checks/judge/judge.ts';
 import { checkTrace } from '../checks/trace/check-trace.ts';
 import { getErrorMessage } from '../runtime/error-message.ts';
+import { tryRemoveFolder } from '../runtime/busy-files.ts';
 import type {
   ExportOptions,
   ImportExportProgress,
@@ -79,7 +80,7 @@ export async function writeReport(request: ReportRequest, progress: Progress): P
       out === '-' ? writeStandardOutput(write) : writeExportAtomically(out, part, force, write);
     return { ...outcome, bytes };
   } finally {
-    rmSync(folder, { recursive: true, force: true });
+    tryRemoveFolder(folder);
   }
 }
 

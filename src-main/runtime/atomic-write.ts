@@ -1,5 +1,6 @@
-import { chmodSync, mkdirSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { chmodSync, mkdirSync, statSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
+import { renamePath, tryRemoveFile } from './busy-files.ts';
 
 /**
  * Atomically replaces a small file, so that readers see either the old or the new text. If the write fails,
@@ -17,9 +18,9 @@ export function writeFileAtomically(
   try {
     writeFileSync(fresh, text, { mode });
     if (mode !== undefined) restoreMode(fresh, mode);
-    renameSync(fresh, file);
+    renamePath(fresh, file);
   } catch (error) {
-    rmSync(fresh, { force: true });
+    tryRemoveFile(fresh);
     // A failed write has no path, without which a full disk cannot be named.
     (error as NodeJS.ErrnoException).path ??= file;
     throw error;

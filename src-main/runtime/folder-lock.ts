@@ -4,8 +4,9 @@
  * found it abandoned could remove each other's new lock.
  */
 import { randomInt } from 'node:crypto';
-import { mkdirSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, statSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
+import { NO_RETRIES, removeFile, tryRemoveFile } from './busy-files.ts';
 import { getUniqueProcessId, isProcessPossiblyRunning } from './liveness.ts';
 
 const CLAIM_NAME = /^\.lab-lock-(\d[\d.]*)$/;
@@ -21,7 +22,7 @@ const CLAIM_AGE_MS_MAX = 60_000;
 export function lockFolder(folder: string): () => void {
   const id = getUniqueProcessId();
   const claim = path.join(folder, `.lab-lock-${id}`);
-  const release = (): void => rmSync(claim, { force: true });
+  const release = (): void => void tryRemoveFile(claim);
   const deadlineMs = performance.now() + WAIT_MS_MAX;
   mkdirSync(folder, { recursive: true });
   for (;;) {
@@ -43,7 +44,7 @@ function hasOtherClaim(folder: string, ownId: string): boolean {
     try {
       if (isProcessPossiblyRunning(owner))
         return Math.abs(Date.now() - statSync(claim).mtimeMs) < CLAIM_AGE_MS_MAX;
-      rmSync(claim, { force: true });
+      removeFile(claim, NO_RETRIES);
     } catch {
       // The claim has just been released, or its owner is dead.
     }

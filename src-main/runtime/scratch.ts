@@ -10,15 +10,16 @@ import {
   mkdtempSync,
   readdirSync,
   readFileSync,
-  rmSync,
   writeFileSync,
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
+import { NO_RETRIES, removeFolder, tryRemoveFolder } from './busy-files.ts';
 import { isProcessPossiblyRunning, getUniqueProcessId } from './liveness.ts';
 
 export interface ScratchFolder {
   readonly folder: string;
+  /** Never throws. A later process removes a folder that cannot be removed now. */
   remove(): void;
 }
 
@@ -36,7 +37,7 @@ const CLAIM = 'claim.json';
 export function createScratchFolder(what: string, parent = tmpdir()): ScratchFolder {
   if (parent === tmpdir()) {
     const folder = mkdtempSync(path.join(parent, `quorum-lab-${what}-${getUniqueProcessId()}-`));
-    return { folder, remove: () => rmSync(folder, { recursive: true, force: true }) };
+    return { folder, remove: () => tryRemoveFolder(folder) };
   }
   const folder = path.join(
     parent,
@@ -52,10 +53,25 @@ export function createScratchFolder(what: string, parent = tmpdir()): ScratchFol
   return {
     folder,
     remove: () => {
-      rmSync(folder, { recursive: true, force: true });
-      claim.release();
+      if (tryRemoveFolder(folder)) claim.release();
     },
   };
+}
+
+/**
+ * Returns the temporary path for an output file. It is in the same folder so that it can be renamed, and
+ * hidden so that it is not mistaken for the finished file.
+ */
+export function getTemporaryPath(out: string): string {
+  const name = `.${path.basename(out)}.${randomBytes(6).toString('hex')}.part`;
+  return path.join(path.dirname(out), name);
+}
+
+/** True if the file is inside a scratch folder, or its path begins with a result of {@link getTemporaryPath}. */
+export function isTemporaryPath(file: string): boolean {
+  const isTemporary = (name: string): boolean =>
+    name.startsWith('.') && (NAME.test(name.slice(1)) || /\.[0-9a-f]{12}\.part\b/.test(name));
+  return isInScratchFolder(file) || file.split(path.sep).some(isTemporary);
 }
 
 /** True if this is the name of a scratch folder outside the system's temporary folder, and its owner has exited. */
@@ -110,7 +126,7 @@ export function removeAbandonedScratchFiles(): void {
       if (!isOurs(left)) continue;
       const claimed = claimIn(left);
       if (claimed !== undefined) removeBeginningWith(claimed);
-      rmSync(left, { recursive: true, force: true });
+      removeFolder(left, NO_RETRIES);
     } catch {
       // The folder cannot be removed now, or another process has already removed it.
     }
@@ -146,6 +162,5 @@ function removeBeginningWith(beginning: string): void {
   const folder = path.dirname(beginning);
   if (!existsSync(folder)) return;
   for (const name of readdirSync(folder))
-    if (name.startsWith(path.basename(beginning)))
-      rmSync(path.join(folder, name), { recursive: true, force: true });
+    if (name.startsWith(path.basename(beginning))) removeFolder(path.join(folder, name), NO_RETRIES);
 }

@@ -1,13 +1,15 @@
 /**
  * Runs a scenario in the simulation and evaluates the result. The same seed always produces the same trace.
  */
-import { mkdirSync, rmSync } from 'node:fs';
+import { mkdirSync } from 'node:fs';
 import path from 'node:path';
 import type { CheckProgress, TraceCheckResult } from '../checks/model/verdict.ts';
 import { parseProtocolId } from '../consensus/protocols.ts';
 import { auditDisks } from '../checks/disks/audit.ts';
 import { readAckTimesAndElectionTerms } from '../checks/disks/run-activity.ts';
 import { createScratchFolder } from '../runtime/scratch.ts';
+import { tryRemoveFolder } from '../runtime/busy-files.ts';
+import { WorkKeptError } from '../runtime/finished-work.ts';
 import type { MultiGroupSimulation } from '../simulation/groups/multi-group-simulation.ts';
 import { SimulatedEventSpoolWriter } from '../simulation/spools.ts';
 import { storeGroupOverview } from '../trace/group-rows.ts';
@@ -114,11 +116,14 @@ export async function recordSimulatedScenario(run: SimulatedRunOptions): Promise
           ),
       },
     );
-    await recording.close('complete', reason);
+    await recording.close('complete', reason).catch((error: unknown) => {
+      if (opened && error instanceof WorkKeptError) storeGroupOverview(error.keptFile, opened.overview);
+      throw error;
+    });
     if (opened) storeGroupOverview(traceFile, opened.overview);
     return { traceFile, scenario, performed, cluster, totals: opened?.totals };
   } finally {
-    rmSync(spoolFolder, { recursive: true, force: true });
+    tryRemoveFolder(spoolFolder);
   }
 }
 

@@ -2,11 +2,10 @@
  * Exports and imports traces in a separate process, because an external file is untrusted input and could
  * block a thread.
  */
-import { randomBytes } from 'node:crypto';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { ExchangeError, UnrelatedFilesError } from '../formats/files/output-file.ts';
-import { registerFilesForCleanup } from '../runtime/scratch.ts';
+import { registerFilesForCleanup, getTemporaryPath } from '../runtime/scratch.ts';
 import type {
   ExportOptions,
   ExportOutcome,
@@ -68,7 +67,7 @@ export function startExport(
   onProgress: (progress: ImportExportProgress) => void,
   limits?: ImportExportLimits,
 ): ImportExportTask<ExportOutcome> {
-  const part = temporaryPathFor(options.out);
+  const part = getTemporaryPath(options.out);
   return start(
     { kind: 'export', options: { ...options, part } },
     reaper,
@@ -86,7 +85,7 @@ export function startReport(
   limits?: ImportExportLimits,
 ): ImportExportTask<ReportOutcome> {
   const { out } = options;
-  const part = temporaryPathFor(out === null || out === '-' ? path.join(tmpdir(), 'report') : out);
+  const part = getTemporaryPath(out === null || out === '-' ? path.join(tmpdir(), 'report') : out);
   return start(
     { kind: 'report', options: { ...options, part } },
     reaper,
@@ -102,7 +101,7 @@ export function startImport(
   onProgress: (progress: ImportExportProgress) => void,
   limits: ImportExportLimits = IMPORT_LIMITS,
 ): ImportExportTask<ImportOutcome> {
-  const part = temporaryPathFor(options.out);
+  const part = getTemporaryPath(options.out);
   const name = options.name ?? options.file;
   return start(
     { kind: 'import', options: { ...options, part } },
@@ -119,7 +118,7 @@ export async function unpackTraceFile(
   reaper: ChildProcessReaper,
   onProgress: (progress: ImportExportProgress) => void = () => undefined,
 ): Promise<void> {
-  const part = temporaryPathFor(options.out);
+  const part = getTemporaryPath(options.out);
   await start(
     { kind: 'unpack', options: { ...options, part } },
     reaper,
@@ -129,15 +128,6 @@ export async function unpackTraceFile(
   ).outcome.catch((error: unknown) => {
     throw error instanceof ExchangeError ? new TraceOpenError(error.message, { cause: error }) : error;
   });
-}
-
-/**
- * Returns the temporary path for an output file. It is in the same folder so that it can be renamed, and
- * hidden so that it is not mistaken for the finished file.
- */
-function temporaryPathFor(out: string): string {
-  const name = `.${path.basename(out)}.${randomBytes(6).toString('hex')}.part`;
-  return path.join(path.dirname(out), name);
 }
 
 function start<T>(

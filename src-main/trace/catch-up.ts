@@ -3,10 +3,11 @@
  * marker file with its process id is next to the trace. A reader renames the marker, and the recorder removes it
  * once the trace has the events up to that time. A recovery sets the renamed marker, so that readers wait for it too.
  */
-import { existsSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { setTimeout as wait } from 'node:timers/promises';
 import { getProcessIdentityToken, isRecorderAlive } from '../runtime/liveness.ts';
 import { resolveRealPath } from '../runtime/real-path.ts';
+import { renamePath, tryRemoveFile } from '../runtime/busy-files.ts';
 
 const BEHIND = '-behind';
 const WANTED = '-wanted';
@@ -29,9 +30,9 @@ export function isCatchUpRequested(traceFile: string): boolean {
   return existsSync(resolveRealPath(traceFile) + WANTED);
 }
 
-/** Removes the marker, which also ends the wait of any reader. */
-export function markCaughtUp(traceFile: string): void {
-  for (const suffix of CATCH_UP_FILE_SUFFIXES) rmSync(resolveRealPath(traceFile) + suffix, { force: true });
+/** Removes the marker, which also ends the wait of any reader. Returns false if the marker cannot be removed now. */
+export function markCaughtUp(traceFile: string): boolean {
+  return CATCH_UP_FILE_SUFFIXES.every((suffix) => tryRemoveFile(resolveRealPath(traceFile) + suffix));
 }
 
 /** Asks the recorder to catch up, if the trace is behind. */
@@ -39,7 +40,7 @@ export function requestCatchUp(traceFile: string): void {
   const file = resolveRealPath(traceFile);
   if (readMarkedTrace(file, BEHIND) !== file) return;
   try {
-    renameSync(file + BEHIND, file + WANTED);
+    renamePath(file + BEHIND, file + WANTED);
   } catch {
     // Another reader has asked first, or the folder is read-only.
   }

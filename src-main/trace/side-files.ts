@@ -2,14 +2,14 @@
  * The suffixes of the auxiliary files that SQLite keeps next to a trace. If such files are left behind, they
  * would corrupt a new trace with the same name.
  */
-import { rmSync } from 'node:fs';
+import { removeFile } from '../runtime/busy-files.ts';
 import { CATCH_UP_FILE_SUFFIXES } from './catch-up.ts';
 
 export const SQLITE_SIDE_FILE_SUFFIXES = ['-wal', '-shm', '-journal'] as const;
 
 export function removeSideFiles(traceFile: string): void {
   for (const suffix of [...SQLITE_SIDE_FILE_SUFFIXES, ...CATCH_UP_FILE_SUFFIXES])
-    rmSync(traceFile + suffix, { force: true });
+    removeFile(traceFile + suffix);
 }
 
 /**
@@ -18,5 +18,5 @@ export function removeSideFiles(traceFile: string): void {
  */
 export function removeTrace(traceFile: string): void {
   removeSideFiles(traceFile);
-  rmSync(traceFile, { force: true });
+  removeFile(traceFile);
 }

@@ -2,7 +2,7 @@
  * `quorum-lab fork TRACE --at 12.4s`: continues a recorded run from a point in time with different faults or
  * timers.
  */
-import { existsSync, realpathSync, rmSync } from 'node:fs';
+import { existsSync, realpathSync } from 'node:fs';
 import path from 'node:path';
 import { RequestRejectedError } from '../../cluster/cluster.ts';
 import { describePastFailure } from '../../runtime/full-disk.ts';
@@ -46,6 +46,7 @@ import { createBacklogReporter } from './backlog-reporter.ts';
 import { withTraceFile, warnOfMissingEvents } from '../traces/trace-file.ts';
 import { assertPlatformSupportsScenario } from '../../scenarios/cluster-setup.ts';
 import { AwakeTimer } from '../../runtime/sleep/awake-timer.ts';
+import { tryRemoveFolder } from '../../runtime/busy-files.ts';
 import { RUN_FOLDERS } from '../../trace/run-files.ts';
 
 interface ForkFlags {
@@ -323,7 +324,7 @@ async function onProcesses(
     };
   } catch (error) {
     failure = describePastFailure(error);
-    rmSync(path.join(folder, RUN_FOLDERS.nodes), { recursive: true, force: true });
+    tryRemoveFolder(path.join(folder, RUN_FOLDERS.nodes));
     throw error;
   } finally {
     timer?.cancel();

@@ -51,6 +51,7 @@ import {
 } from '../output.ts';
 import { chooseRunLocation } from '../../lab/runs/run-location.ts';
 import { AwakeTimer } from '../../runtime/sleep/awake-timer.ts';
+import { WorkKeptError } from '../../runtime/finished-work.ts';
 
 export interface RunFlags {
   engine?: string;
@@ -231,7 +232,7 @@ export async function runScenarioWithFlags(
     return hint === undefined ? result : { ...result, optionHint: hint };
   } catch (error) {
     failure = describePastFailure(error);
-    if (engine === 'simulation')
+    if (engine === 'simulation' && !(error instanceof WorkKeptError))
       printNotice(`No trace was written. To reproduce the run, repeat the command with --seed ${seed}.`);
     throw error;
   } finally {

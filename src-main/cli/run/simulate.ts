@@ -3,7 +3,7 @@ import { isProtocolId, parseProtocolId, PROTOCOLS } from '../../consensus/protoc
 import { mkdirSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import path from 'node:path';
-import { writeFileAtomically } from '../../runtime/atomic-write.ts';
+import { saveFinishedText } from '../../runtime/finished-work.ts';
 import { createRunHeader } from '../../scenarios/header.ts';
 import { readText, JSON_CHARS_MAX, getTextLimit } from '../../scenarios/text-file.ts';
 import { openDataRoot } from '../../lab/files/data-root.ts';
@@ -184,10 +184,7 @@ async function record(
   });
   const trace = place.traceFile(header.runId, `seed-${seed}-${finding.rule}`);
   await writeSimulatedTrace(schedule, trace, header);
-  writeFileAtomically(
-    trace.replace(/\.qlab$/, '.schedule.json'),
-    `${JSON.stringify(schedule, undefined, 2)}\n`,
-  );
+  saveFinishedText(trace.replace(/\.qlab$/, '.schedule.json'), `${JSON.stringify(schedule, undefined, 2)}\n`);
   return {
     seed,
     rule: finding.rule,

@@ -1,8 +1,9 @@
 /** Writes a text to the file that a flag names. */
 import { existsSync } from 'node:fs';
 import path from 'node:path';
-import { writeFileAtomically } from '../../runtime/atomic-write.ts';
 import { getErrorMessage } from '../../runtime/error-message.ts';
+import { BusyFileError } from '../../runtime/busy-files.ts';
+import { saveFinishedText } from '../../runtime/finished-work.ts';
 import { UsageError } from '../output.ts';
 
 /** Throws {@link UsageError} if the file exists. */
@@ -14,8 +15,9 @@ export function rejectExistingOutput(flag: string, file: string): void {
 /** Throws {@link UsageError} if the file cannot be written. */
 export function writeOutput(flag: string, file: string, text: string): void {
   try {
-    writeFileAtomically(path.resolve(file), text);
+    saveFinishedText(path.resolve(file), text);
   } catch (error) {
+    if (error instanceof BusyFileError) throw new UsageError(`${flag}: ${error.message}`, { cause: error });
     throw new UsageError(
       `${flag}: cannot write ${file} (${getErrorMessage(error)}). Choose a writable folder with free space.`,
       { cause: error },

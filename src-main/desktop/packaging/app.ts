@@ -1,20 +1,12 @@
 /** Packages the staged files with Electron as a desktop app folder for one platform. */
-import {
-  chmodSync,
-  cpSync,
-  existsSync,
-  readFileSync,
-  readdirSync,
-  renameSync,
-  rmSync,
-  writeFileSync,
-} from 'node:fs';
+import { chmodSync, cpSync, existsSync, readFileSync, readdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { flipFuses } from '@electron/fuses';
 import { packager, type Options } from '@electron/packager';
 import { fuses } from '../fuses.ts';
 import { getErrorMessage } from '../../runtime/error-message.ts';
+import { removeFile, removeFolder, renamePath } from '../../runtime/busy-files.ts';
 import { LOCAL_ELECTRON_SYNTAX, type LocalElectronArchive } from './local-electron.ts';
 
 /** The platform-specific packaging settings. */
@@ -108,7 +100,7 @@ export function copySqliteModule(
 ): void {
   const from = path.join(root, SQLITE);
   const to = path.join(staged, SQLITE);
-  rmSync(to, { recursive: true, force: true });
+  removeFolder(to);
   for (const name of ['lib', 'package.json', 'LICENSE'])
     cpSync(path.join(from, name), path.join(to, name), { recursive: true });
   const built = `prebuilds/${form.platform}-${form.arch}.node`;
@@ -117,7 +109,7 @@ export function copySqliteModule(
 
 function dropLocales(folder: string): void {
   if (!existsSync(folder)) return;
-  for (const name of readdirSync(folder)) if (name !== LOCALE) rmSync(path.join(folder, name));
+  for (const name of readdirSync(folder)) if (name !== LOCALE) removeFile(path.join(folder, name));
 }
 
 /**
@@ -125,12 +117,12 @@ function dropLocales(folder: string): void {
  * every platform (see `electron-licences.ts`).
  */
 function keepLicences(folder: string, resources: string): void {
-  renameSync(path.join(folder, 'LICENSE'), path.join(resources, 'LICENSE.electron.txt'));
+  renamePath(path.join(folder, 'LICENSE'), path.join(resources, 'LICENSE.electron.txt'));
   const chromium = path.join(folder, 'LICENSES.chromium.html');
   // The text is repetitive, so compression shrinks it from 9 MB to 1 MB.
   writeFileSync(
     path.join(resources, 'LICENSES.chromium.html.gz'),
     gzipSync(readFileSync(chromium), { level: 9 }),
   );
-  rmSync(chromium);
+  removeFile(chromium);
 }

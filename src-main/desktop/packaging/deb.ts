@@ -3,17 +3,9 @@
  * handlers for traces and links.
  */
 import { execFileSync } from 'node:child_process';
-import {
-  chmodSync,
-  cpSync,
-  mkdirSync,
-  mkdtempSync,
-  readFileSync,
-  rmSync,
-  symlinkSync,
-  writeFileSync,
-} from 'node:fs';
+import { chmodSync, cpSync, mkdirSync, mkdtempSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
+import { tryRemoveFolder } from '../../runtime/busy-files.ts';
 import { runExternalProgram } from './tool.ts';
 
 const APP_FOLDER = 'usr/lib/quorum-lab';
@@ -97,7 +89,7 @@ Description: ${manifest.description}
     runExternalProgram('dpkg-deb', [`-Z${compression}`, '--root-owner-group', '--build', tree, file]);
     return file;
   } finally {
-    rmSync(tree, { recursive: true, force: true });
+    tryRemoveFolder(tree);
   }
 }
 

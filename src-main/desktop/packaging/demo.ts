@@ -3,10 +3,11 @@
  * server. FOLDER defaults to `dist/demo`.
  */
 import { execFileSync } from 'node:child_process';
-import { mkdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { mkdirSync, statSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { readSampleTrace } from '../../lab/content/sample.ts';
 import { createScratchFolder } from '../../runtime/scratch.ts';
+import { removeFile } from '../../runtime/busy-files.ts';
 import { formatSize } from '../../text/amounts.ts';
 import { escapeMarkup } from '../../text/escape-markup.ts';
 
@@ -57,7 +58,7 @@ async function writePage(run: DemoRun, folder: string, scratch: string): Promise
   if (run.scenario === undefined) writeFileSync(trace, await readSampleTrace());
   else simulate(run.scenario, trace);
   const page = path.join(folder, `${run.name}.html`);
-  rmSync(page, { force: true });
+  removeFile(page);
   runLab('report', trace, '--format', 'replay', '--out', page);
   const link = `<a href="${run.name}.html">${escapeMarkup(run.title)}</a>`;
   return `<li>${link} (${formatSize(statSync(page).size)})<p>${escapeMarkup(run.description)}</p></li>`;

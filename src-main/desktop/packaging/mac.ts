@@ -1,7 +1,8 @@
 /** Packages the desktop app for macOS as a bundle in a disk image or a zip archive. */
-import { chmodSync, copyFileSync, cpSync, mkdirSync, rmSync, symlinkSync } from 'node:fs';
+import { chmodSync, copyFileSync, cpSync, mkdirSync, symlinkSync } from 'node:fs';
 import path from 'node:path';
 import type { Options } from '@electron/packager';
+import { removeFolder } from '../../runtime/busy-files.ts';
 import { packApp } from './app.ts';
 import type { LocalElectronArchive } from './local-electron.ts';
 import { runExternalProgram } from './tool.ts';
@@ -79,7 +80,7 @@ export async function packMacApp(
 export function packDmg(folder: string, version: string, destination: string): string {
   const file = path.join(destination, `quorum-lab-${version}-macos-${process.arch}.dmg`);
   const shown = path.join(destination, 'image');
-  rmSync(shown, { recursive: true, force: true });
+  removeFolder(shown);
   mkdirSync(shown);
   cpSync(path.join(folder, BUNDLE), path.join(shown, BUNDLE), { recursive: true, verbatimSymlinks: true });
   symlinkSync('/Applications', path.join(shown, 'Applications'));
@@ -94,7 +95,7 @@ export function packDmg(folder: string, version: string, destination: string): s
     'UDZO',
     file,
   ]);
-  rmSync(shown, { recursive: true });
+  removeFolder(shown);
   return file;
 }
 

@@ -1,6 +1,7 @@
 /** Collects the files to ship in one folder. The CLI and the desktop app use the same build. */
-import { cpSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
+import { removeFolder } from '../../runtime/busy-files.ts';
 
 interface Manifest {
   readonly name: string;
@@ -25,7 +26,7 @@ const LEFT_OUT = new Set(['out/.built-from', 'resources/packaging', 'resources/d
 
 /** Empties `folder` and fills it from a finished build. */
 export function stagePackageFiles(root: string, folder: string): void {
-  rmSync(folder, { recursive: true, force: true });
+  removeFolder(folder);
   mkdirSync(folder, { recursive: true });
   for (const name of ['out', 'resources', 'LICENSE'])
     cpSync(path.join(root, name), path.join(folder, name), {

@@ -2,11 +2,13 @@
  * Exports a trace as a single `.qlab` file that another Quorum Lab can open, including its findings, notes
  * and bookmarks.
  */
-import { createReadStream, createWriteStream, mkdirSync, renameSync, rmSync, statSync } from 'node:fs';
+import { createReadStream, createWriteStream, mkdirSync, statSync } from 'node:fs';
 import { pipeline } from 'node:stream/promises';
 import { createGzip } from 'node:zlib';
 import { getErrorMessage } from '../../runtime/error-message.ts';
 import { getAppVersion } from '../../runtime/version.ts';
+import { BusyFileError, tryRemoveFile, tryRemoveFolder } from '../../runtime/busy-files.ts';
+import { moveIntoPlace } from '../../runtime/finished-work.ts';
 import { compactTrace } from '../../trace/compact.ts';
 import { isCompressedTraceName } from '../../formats/model/exchange-formats.ts';
 import { TraceConnection } from '../../trace/reader/connection.ts';
@@ -58,11 +60,12 @@ export async function copyTrace(
     syncFile(part);
     const { size: bytes } = statSync(part);
     rejectExistingFile(out, force);
-    renameSync(part, out);
+    moveIntoPlace(part, out);
     return { bytes, ...copied };
   } catch (error) {
     removePartialOutput(part);
     if (error instanceof ExchangeError || error instanceof TraceOpenError) throw error;
+    if (error instanceof BusyFileError) throw new ExchangeError(error.message, { cause: error });
     throw new ExchangeError(`Cannot copy ${traceFile} to ${out}: ${getErrorMessage(error)}.`, {
       cause: error,
     });
@@ -103,7 +106,7 @@ async function closeCopy(part: string): Promise<number> {
   try {
     return (await recoverFromSpools(part, spools, STILL_RECORDED)).events;
   } finally {
-    rmSync(spools, { recursive: true, force: true });
+    tryRemoveFolder(spools);
   }
 }
 
@@ -126,7 +129,7 @@ async function copyRedacted(
   const made = { file: text, format: 'ndjson', out: part, part: `${part}.made`, force: false } as const;
   const now = new Date().toISOString();
   const { events } = await importTrace({ ...made, freshId, labVersion: getAppVersion(), now }, progress);
-  rmSync(text);
+  tryRemoveFile(text);
   return { events, ...pickMissingEventsFlag(exported) };
 }
 
@@ -137,7 +140,7 @@ async function compressCopy(part: string): Promise<void> {
   const input = createReadStream(part);
   const output = createWriteStream(compressed, { flags: 'wx' });
   await pipeline(input, createGzip(), output).finally(() => closeFileStreams(input, output));
-  renameSync(compressed, part);
+  moveIntoPlace(compressed, part);
 }
 
 function refuseWindows(traceFile: string, foreign: boolean): void {

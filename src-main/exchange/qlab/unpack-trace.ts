@@ -1,6 +1,7 @@
 /** Turns a compressed trace, which is untrusted, into an ordinary trace file. */
-import { chmodSync, constants, copyFileSync, renameSync, statSync } from 'node:fs';
+import { chmodSync, constants, copyFileSync, statSync } from 'node:fs';
 import { getErrorMessage } from '../../runtime/error-message.ts';
+import { moveIntoPlace } from '../../runtime/finished-work.ts';
 import { expandTrace } from '../../trace/expand.ts';
 import { checkTraceSchema } from '../../trace/reader/check-schema.ts';
 import { createDamagedTraceError, toTraceOpenError } from '../../trace/reader/check-trace-file.ts';
@@ -39,7 +40,7 @@ export async function unpackTrace(
     chmodSync(part, 0o600);
     if (isCompactHeader(header))
       rebuildIndexes(options, (done) => progress({ phase: 'recording', done, total: 0 }));
-    renameSync(part, out);
+    moveIntoPlace(part, out);
   } catch (error) {
     throw toUnpackError(error, name);
   }

@@ -2,11 +2,12 @@
  * Reads and writes claim reports, each of which says whether a statement about Raft or Paxos was confirmed. A
  * report is stored next to the experiment results it was computed from.
  */
-import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import type { ScenarioEngine } from '../../scenarios/evaluate-scenario.ts';
 import type { ClaimReport, ClaimListItem } from '../model/claim.ts';
 import { formatCliCommand } from '../../runtime/command-text.ts';
+import { saveFinishedText } from '../../runtime/finished-work.ts';
 import { parseTrialTracePath } from '../trials/trial.ts';
 import { findClaimChanges } from './claim-changes.ts';
 import { readBuiltInClaims, requiresRealProcesses, type ClaimFile } from './claim-file.ts';
@@ -19,11 +20,9 @@ function fileIn(folder: string, id: string): string {
  * Writes a report atomically. Trace paths are stored relative to the folder, so that the folder can be moved.
  */
 export function writeClaimReport(folder: string, report: ClaimReport): void {
-  mkdirSync(folder, { recursive: true });
   const traces = report.traces.map((trace) => path.relative(folder, trace));
   const file = fileIn(folder, report.id);
-  writeFileSync(`${file}.new`, `${JSON.stringify({ ...report, traces }, undefined, 2)}\n`);
-  renameSync(`${file}.new`, file);
+  saveFinishedText(file, `${JSON.stringify({ ...report, traces }, undefined, 2)}\n`);
 }
 
 /** Returns a claim's report, or undefined if it is missing or unreadable. */

@@ -1,5 +1,5 @@
 /** Handlers for the experiment queries that the UI can send. */
-import { existsSync, renameSync, rmSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import path from 'node:path';
 import { readSystem } from '../../scenarios/system-setup.ts';
 import { listClaimReports } from '../claims/reports.ts';
@@ -27,6 +27,9 @@ import { previewSelection } from './selection.ts';
 import { adaptToStoredTrial, loadExperimentForReplay } from './stored-experiment.ts';
 import { saveFigureChoice } from './stored-figure-choice.ts';
 import { listUserDocuments } from '../../runtime/user-documents.ts';
+import { tryRemoveFile } from '../../runtime/busy-files.ts';
+import { moveIntoPlace } from '../../runtime/finished-work.ts';
+import { getTemporaryPath } from '../../runtime/scratch.ts';
 
 type QueryHandlers = {
   [Q in ResultsQueryName]: (
@@ -175,11 +178,11 @@ async function traceOfTrial(
  * recording the same trial.
  */
 async function recordAgain(experiment: Experiment, key: TrialKey, file: string): Promise<void> {
-  const own = `${file}.${process.pid}`;
+  const own = getTemporaryPath(file);
   try {
     await recordSimulatedTrial(experiment, key, own);
-    renameSync(own, file);
+    moveIntoPlace(own, file);
   } finally {
-    rmSync(own, { force: true });
+    tryRemoveFile(own);
   }
 }

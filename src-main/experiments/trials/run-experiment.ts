@@ -10,6 +10,7 @@ import { selectTracesToKeep } from './outliers.ts';
 import { removeTrace } from '../../trace/side-files.ts';
 import { readAwakeMs } from '../../runtime/sleep/awake-clock.ts';
 import { keepAwake } from '../../runtime/sleep/keep-awake.ts';
+import { ignoreBusyFile } from '../../runtime/busy-files.ts';
 import { runProcessTrial } from './process-trial.ts';
 import type { TrialBatch } from './worker-messages.ts';
 import { isTrialInShard, type Shard } from './shard.ts';
@@ -238,8 +239,10 @@ export function removeUnselectedTraces(
       const isKept = kept.includes(number);
       if (isKept && trace === null) keys.push({ point, number });
       if (isKept || trace === null) continue;
-      removeTrace(path.join(folder, trace));
-      results.setTrace({ point, number }, null);
+      ignoreBusyFile(() => {
+        removeTrace(path.join(folder, trace));
+        results.setTrace({ point, number }, null);
+      });
     }
   }
   return keys;

@@ -2,7 +2,7 @@
  * Extracts untrusted gzip, ZIP and tar archives. Every entry is written to a numbered file in the scratch
  * folder, so its own name never reaches the file system. Links and devices are skipped.
  */
-import { closeSync, createReadStream, createWriteStream, openSync, readSync, rmSync } from 'node:fs';
+import { closeSync, createReadStream, createWriteStream, openSync, readSync } from 'node:fs';
 import { statSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { pipeline } from 'node:stream/promises';
@@ -10,6 +10,7 @@ import { createGunzip } from 'node:zlib';
 import { Parser as TarParser, type ReadEntry } from 'tar';
 import { fromFdPromise as readZip, getFileNameLowLevel } from 'yauzl';
 import { getErrorMessage } from '../../runtime/error-message.ts';
+import { tryRemoveFile } from '../../runtime/busy-files.ts';
 import { closeFileStreams } from './close-file-streams.ts';
 import type { InputFile } from './input-file.ts';
 import { ExchangeError } from './output-file.ts';
@@ -102,7 +103,7 @@ export class ArchiveExtractor {
         { cause: error },
       );
     } finally {
-      if (!isOriginal) rmSync(archive.file, { force: true });
+      if (!isOriginal) tryRemoveFile(archive.file);
     }
   }
 

@@ -1,6 +1,8 @@
 /** Writes export files atomically, so that a partial file never appears under the final name. */
-import { closeSync, existsSync, fsyncSync, openSync, renameSync, rmSync, statSync, writeSync } from 'node:fs';
+import { closeSync, existsSync, fsyncSync, openSync, statSync, writeSync } from 'node:fs';
 import { getErrorMessage } from '../../runtime/error-message.ts';
+import { tryRemoveFile } from '../../runtime/busy-files.ts';
+import { moveIntoPlace } from '../../runtime/finished-work.ts';
 
 /** An import or export request that cannot be fulfilled. The message tells the user what to do. */
 export class ExchangeError extends Error {}
@@ -58,11 +60,11 @@ export function writeExportAtomically<T>(
     const result = work(output);
     output.finish();
     rejectExistingFile(file, force);
-    renameSync(part, file);
+    moveIntoPlace(part, file);
     return result;
   } catch (error) {
     output.abandon();
-    rmSync(part, { force: true });
+    tryRemoveFile(part);
     throw error;
   }
 }

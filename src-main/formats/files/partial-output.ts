@@ -1,5 +1,5 @@
 /** The temporary files of an import or export, and their removal after an interruption. */
-import { rmSync } from 'node:fs';
+import { tryRemoveFile, tryRemoveFolder } from '../../runtime/busy-files.ts';
 import { SQLITE_SIDE_FILE_SUFFIXES } from '../../trace/side-files.ts';
 
 /**
@@ -34,10 +34,10 @@ const SIDES = ['', ...SQLITE_SIDE_FILE_SUFFIXES, '.making', '.making-journal'];
  */
 export function removePartialOutput(part: string): void {
   const text = getRedactedEventsPath(part);
-  rmSync(getImportScratchFolder(part), { recursive: true, force: true });
+  tryRemoveFolder(getImportScratchFolder(part));
   for (const file of [part, `${part}.made`]) {
-    for (const side of SIDES) rmSync(file + side, { force: true });
-    rmSync(getImportSpoolFolder(file), { recursive: true, force: true });
+    for (const side of SIDES) tryRemoveFile(file + side);
+    tryRemoveFolder(getImportSpoolFolder(file));
   }
-  for (const file of [text, `${text}.part`, getCompressedPartPath(part)]) rmSync(file, { force: true });
+  for (const file of [text, `${text}.part`, getCompressedPartPath(part)]) tryRemoveFile(file);
 }

@@ -2,8 +2,9 @@
  * Defines the input that every importer receives, and builds a trace file from the events that an importer
  * produces.
  */
-import { mkdirSync, rmSync } from 'node:fs';
+import { mkdirSync } from 'node:fs';
 import { getErrorMessage } from '../../runtime/error-message.ts';
+import { tryRemoveFolder } from '../../runtime/busy-files.ts';
 import type { GroupChoice } from '../model/exchange-formats.ts';
 import type { GivenName, NameRequest } from '../model/given-names.ts';
 import { storeGroupOverview } from '../../trace/group-rows.ts';
@@ -91,7 +92,7 @@ export async function recordImportedTrace(
     if (run.overview !== undefined) storeGroupOverview(part, run.overview);
     return { run, events: recording.events, gaps: recording.gaps };
   } finally {
-    rmSync(spoolFolder, { recursive: true, force: true });
+    tryRemoveFolder(spoolFolder);
   }
 }
 

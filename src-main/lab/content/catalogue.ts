@@ -2,7 +2,7 @@
  * Caches the list of runs in a small JSON file in the data folder, so that the Home view opens immediately
  * after the app starts.
  */
-import { readFileSync, renameSync, statSync } from 'node:fs';
+import { readFileSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { z } from 'zod';
 import type { RunId, RunSummary } from '../../api/contract.ts';
@@ -10,6 +10,7 @@ import { savedRunSummarySchema } from '../../api/run-summary-schema.ts';
 import { writeFileAtomically } from '../../runtime/atomic-write.ts';
 import { lockFolder } from '../../runtime/folder-lock.ts';
 import { ignoreFullDisk } from '../../runtime/full-disk.ts';
+import { renamePath } from '../../runtime/busy-files.ts';
 
 const RUNS_MAX = 20_000;
 const VERSION = 1;
@@ -190,7 +191,7 @@ export class RunCatalogue {
       return;
     }
     // Keep the unreadable file, because it may contain titles that the user wants to recover.
-    if (runs === undefined) renameSync(this.#file, `${this.#file}.${Date.now()}.unread`);
+    if (runs === undefined) renamePath(this.#file, `${this.#file}.${Date.now()}.unread`);
     this.#runs = new Map(Object.entries(runs ?? {}));
     this.#read = now;
   }

@@ -1,15 +1,6 @@
 /** Reads and writes the files of the editor. No function here destroys text that the window has not seen. */
 import { createHash } from 'node:crypto';
-import {
-  accessSync,
-  constants,
-  existsSync,
-  mkdirSync,
-  readFileSync,
-  realpathSync,
-  renameSync,
-  statSync,
-} from 'node:fs';
+import { accessSync, constants, existsSync, mkdirSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { isScalar, parseDocument, stringify } from 'yaml';
 import type { MethodParams } from '../../api/contract.ts';
@@ -23,6 +14,8 @@ import { DOCUMENT_CHARS_MAX } from '../../api/limits.ts';
 import { writeFileAtomically } from '../../runtime/atomic-write.ts';
 import { getResourceFolder, listResourceNames } from '../../runtime/resources.ts';
 import { chooseUserDocument, findUserDocument, withDocumentsLock } from '../../runtime/user-documents.ts';
+import { renamePath } from '../../runtime/busy-files.ts';
+import { keepTextIfBusy, saveFinishedText } from '../../runtime/finished-work.ts';
 import { loadBuiltInScenario } from '../../scenarios/scenario.ts';
 import { readText } from '../../scenarios/text-file.ts';
 import { removeSchemaComment, type DocumentKind } from '../../text/file-formats.ts';
@@ -81,10 +74,12 @@ export function saveDocument({ kind, name, text, revision }: MethodParams<'saveD
     if (toRevision(before) !== revision) return writeNew(kind, name, text, statSync(file).mode | OWNER_WRITE);
     assertWritable(file);
     const replaced = toLineFeeds(readText(file));
-    if (savedRevisions.get(file) !== revision) addVersion(kind, name, 'first-edit', replaced);
-    else if (replaced.length - text.length >= LARGE_DELETION_CHARS)
-      addVersion(kind, name, 'deletion', replaced);
-    writeFileAtomically(realpathSync(file), written);
+    keepTextIfBusy(written, file, () => {
+      if (savedRevisions.get(file) !== revision) addVersion(kind, name, 'first-edit', replaced);
+      else if (replaced.length - text.length >= LARGE_DELETION_CHARS)
+        addVersion(kind, name, 'deletion', replaced);
+      writeFileAtomically(realpathSync(file), written);
+    });
     savedRevisions.set(file, saved.revision);
     return saved;
   });
@@ -109,11 +104,11 @@ export function renameDocument({ kind, name, to }: MethodParams<'renameDocument'
   return withDocumentsLock(kind, () => {
     const file = locate(kind, name);
     const next = chooseUserDocument(kind, to, (existing) => existing === file);
-    renameSync(file, next.file);
+    renamePath(file, next.file);
     try {
       renameVersions(kind, name, next.name);
     } catch (error) {
-      renameSync(next.file, file);
+      renamePath(next.file, file);
       throw error;
     }
     return { name: next.name };
@@ -125,9 +120,9 @@ export function moveDocumentToTrash({ kind, name }: MethodParams<'deleteDocument
   mkdirSync(trash, { recursive: true });
   withDocumentsLock(kind, () => {
     const stem = path.join(trash, `${kind}-${name}-${Date.now()}`);
-    renameSync(locate(kind, name), `${stem}.yaml`);
+    renamePath(locate(kind, name), `${stem}.yaml`);
     const versions = getVersionsFile(kind, name);
-    if (existsSync(versions)) renameSync(versions, `${stem}.versions.json`);
+    if (existsSync(versions)) renamePath(versions, `${stem}.versions.json`);
   });
 }
 
@@ -146,7 +141,7 @@ function locate(kind: DocumentKind, name: string): string {
 
 function writeNew(kind: DocumentKind, wanted: string, text: string, mode?: number): SavedDocument {
   const { name, file } = chooseUserDocument(kind, wanted);
-  writeFileAtomically(file, text, mode);
+  saveFinishedText(file, text, mode);
   return { name, revision: toRevision(text) };
 }
 

@@ -1,11 +1,12 @@
 /** Stores the earlier versions of each of the user's files. To change them, the caller holds the documents' lock. */
-import { existsSync, renameSync, rmSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import path from 'node:path';
 import { z } from 'zod';
 import type { DocumentVersion } from '../../api/document-types.ts';
 import { writeFileAtomically } from '../../runtime/atomic-write.ts';
 import { tryReadJson } from '../../runtime/try-read-json.ts';
 import { getUserDocumentFolder } from '../../runtime/user-documents.ts';
+import { removeFile, renamePath } from '../../runtime/busy-files.ts';
 import type { DocumentKind } from '../../text/file-formats.ts';
 import { pruneVersions } from './prune-versions.ts';
 
@@ -56,7 +57,7 @@ export function renameVersions(kind: DocumentKind, name: string, newName: string
   const [from, to] = [getVersionsFile(kind, name), getVersionsFile(kind, newName)];
   if (from === to || !existsSync(from)) return;
   write(to, [...readOrSetAside(from), ...readOrSetAside(to)]);
-  rmSync(from, { force: true });
+  removeFile(from);
 }
 
 export function getVersionsFile(kind: DocumentKind, name: string): string {
@@ -71,7 +72,7 @@ function read(file: string): DocumentVersion[] | undefined {
 /** An unreadable file must neither block a save nor be overwritten. */
 function readOrSetAside(file: string): DocumentVersion[] {
   const versions = read(file);
-  if (versions === undefined) renameSync(file, `${file}.${Date.now()}.unread`);
+  if (versions === undefined) renamePath(file, `${file}.${Date.now()}.unread`);
   return versions ?? [];
 }
 

@@ -1,7 +1,9 @@
 /** Opens local and uploaded files. Traces are opened as they are, and other formats are imported. */
-import { createReadStream, existsSync, renameSync } from 'node:fs';
+import { createReadStream, existsSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { createScratchFolder, type ScratchFolder } from '../../runtime/scratch.ts';
+import { renamePath } from '../../runtime/busy-files.ts';
+import { keepFileIfBusy } from '../../runtime/finished-work.ts';
 import type { MemberName, RunId } from '../../api/contract.ts';
 import type { DataRoot } from './data-root.ts';
 import type { SavedRuns } from '../runs/saved-runs.ts';
@@ -264,7 +266,8 @@ export class FileOpener {
   /** Moves an imported run to its final folder, unless that run already exists. */
   #settle(folder: string, runId: RunId): void {
     const own = this.#saved.folderOf(runId);
-    if (!existsSync(own)) renameSync(folder, own);
+    if (!existsSync(own))
+      keepFileIfBusy(join(folder, RUN_FILES.trace), RUN_FILES.trace, () => renamePath(folder, own));
     this.#changed();
   }
 }

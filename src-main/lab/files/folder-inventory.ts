@@ -1,8 +1,9 @@
 /** Separates what the lab wrote into a folder from everything else. Symbolic links are never followed. */
-import { lstat, readdir, rm, rmdir } from 'node:fs/promises';
+import { lstat, readdir } from 'node:fs/promises';
 import path from 'node:path';
 import { readProgramFileList } from '../../cluster/program-file-list.ts';
 import { isAbandonedScratchFolder } from '../../runtime/scratch.ts';
+import { removeEmptyFolder, removeFileAsync } from '../../runtime/busy-files.ts';
 import { NODE_NAME_SOURCE } from '../../trace/model/node-names.ts';
 import { RUN_FILE_PATHS } from '../../trace/run-files.ts';
 
@@ -77,7 +78,7 @@ export async function listInventory(
  * file that has appeared since the inventory survives, and causes an error.
  */
 export async function removeOwnFiles({ files, folders, added }: FolderInventory): Promise<void> {
-  for (const file of files) await rm(file, { force: true });
+  for (const file of files) await removeFileAsync(file);
   for (const folder of folders)
-    if (!added.some((file) => file.startsWith(folder + path.sep))) await rmdir(folder);
+    if (!added.some((file) => file.startsWith(folder + path.sep))) removeEmptyFolder(folder);
 }

@@ -1,9 +1,10 @@
 /** Keeps the logs from which a run was imported in its folder, so that they can be imported again with more logs or other names. */
 import { createHash } from 'node:crypto';
 import { createReadStream, existsSync, readFileSync } from 'node:fs';
-import { cp, link, mkdir, rm, stat, writeFile } from 'node:fs/promises';
+import { cp, link, mkdir, stat, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { z } from 'zod';
+import { tryRemoveFolder } from '../../runtime/busy-files.ts';
 import type { GivenName } from '../../formats/model/given-names.ts';
 import { parseStoredJson } from '../../trace/stored-json.ts';
 import { getKeptLogName, LOG_LIST_FILE, RUN_FOLDERS } from '../../trace/run-files.ts';
@@ -54,7 +55,7 @@ export async function keepLogSources(
     }
     await writeFile(path.join(folder, LOG_LIST_FILE), JSON.stringify({ files: listed, group, names }));
   } catch {
-    await rm(folder, { recursive: true, force: true });
+    tryRemoveFolder(folder);
   }
 }
 

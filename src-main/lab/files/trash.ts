@@ -1,6 +1,7 @@
 /** What the lab moves to the trash folder. Anything else in that folder belongs to the user. */
-import { existsSync, renameSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import path from 'node:path';
+import { renamePath } from '../../runtime/busy-files.ts';
 import { RUN_ID } from '../../api/links.ts';
 import { STAGE_OUTCOMES } from '../../api/stage-types.ts';
 import { listInventory, listRunFolder, type FolderInventory } from './folder-inventory.ts';
@@ -16,8 +17,8 @@ const STAGE_RESULT = new RegExp(
 export function moveRunToTrash(folder: string, trash: string): string {
   const trashed = path.join(trash, path.basename(folder));
   for (let number = 1; existsSync(trashed); number++)
-    if (!existsSync(`${trashed}-${number}`)) renameSync(trashed, `${trashed}-${number}`);
-  renameSync(folder, trashed);
+    if (!existsSync(`${trashed}-${number}`)) renamePath(trashed, `${trashed}-${number}`);
+  renamePath(folder, trashed);
   return trashed;
 }
 

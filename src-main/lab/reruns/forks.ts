@@ -1,8 +1,9 @@
 /** Forks runs: starts a new run from the state that another run had at a given time. */
-import { existsSync, rmSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import type { ForkResponse, ForkRequest, RunId } from '../../api/contract.ts';
 import type { ChildProcessReaper } from '../../processes/reaper.ts';
 import { getErrorMessage } from '../../runtime/error-message.ts';
+import { tryRemoveFolder } from '../../runtime/busy-files.ts';
 import {
   describeReplayedEvents,
   forkSimulatedScenario,
@@ -152,8 +153,7 @@ async function onProcesses(
   } catch (error) {
     // Forking failed. If no trace was written, delete the new run's folder, because the restored disks are of
     // no use without one.
-    if (folder !== undefined && !existsSync(getTraceFilePath(folder)))
-      rmSync(folder, { recursive: true, force: true });
+    if (folder !== undefined && !existsSync(getTraceFilePath(folder))) tryRemoveFolder(folder);
     throw error;
   }
 }

@@ -5,7 +5,7 @@
  * The app restarts a recorder that dies, so a trace counts as abandoned only once the app process is gone
  * too. For a trace outside the data folder, the marker is also the only way to find the spools.
  */
-import { existsSync, mkdirSync, readdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { hostname } from 'node:os';
 import path from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
@@ -25,6 +25,7 @@ import {
 import { removeTrace } from '../../trace/side-files.ts';
 import { restoreTraceBackup } from './replaced-trace.ts';
 import { resolveRealPath } from '../../runtime/real-path.ts';
+import { removeFolder, renamePath, tryRemoveFile, tryRemoveFolder } from '../../runtime/busy-files.ts';
 import { listRunFolder, removeOwnFiles } from '../files/folder-inventory.ts';
 import { RUN_FOLDERS } from '../../trace/run-files.ts';
 
@@ -93,7 +94,7 @@ export class RecordingRegistry {
     mkdirSync(this.#folder, { recursive: true });
     const file = this.#fileOf(run.runId);
     writeNote(file, note);
-    return () => rmSync(file, { force: true });
+    return () => tryRemoveFile(file);
   }
 
   /** Marks a run as started, so that its trace permanently replaces any previous trace with the same name. */
@@ -205,10 +206,10 @@ export class RecordingRegistry {
     } else if (existsSync(path.dirname(note.traceFile))) {
       // The trace was never created, so there is nothing to recover. Delete the run's raw event files
       // (spools).
-      if (note.temporary) rmSync(note.folder, { recursive: true, force: true });
+      if (note.temporary) removeFolder(note.folder);
       else if (path.dirname(note.folder) === path.resolve(runs))
         await removeOwnFiles(await listRunFolder(note.folder));
-      rmSync(file, { force: true });
+      tryRemoveFile(file);
     }
   }
 
@@ -239,8 +240,7 @@ export class RecordingRegistry {
     if (await hasTrace(note))
       await recoverInterruptedTrace(note.traceFile, spools, reaper, progress, note.reason);
     if (existsSync(spools)) return;
-    if (note.temporary) rmSync(note.folder, { recursive: true, force: true });
-    rmSync(file, { force: true });
+    if (!note.temporary || tryRemoveFolder(note.folder)) tryRemoveFile(file);
   }
 
   #change(runId: RunId, change: Partial<RecordingMarker>): void {
@@ -296,7 +296,7 @@ async function whileClaimed(
  */
 function isRenamed(from: string, to: string): boolean {
   try {
-    renameSync(from, to);
+    renamePath(from, to);
     return true;
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === 'ENOENT') return false;
@@ -343,9 +343,9 @@ async function settleOlder(note: RecordingMarker, notify: (text: string) => void
 function writeNote(file: string, note: RecordingMarker): void {
   try {
     writeFileSync(`${file}.new`, JSON.stringify(note));
-    renameSync(`${file}.new`, file);
+    renamePath(`${file}.new`, file);
   } catch (error) {
-    rmSync(`${file}.new`, { force: true });
+    tryRemoveFile(`${file}.new`);
     throw error;
   }
 }

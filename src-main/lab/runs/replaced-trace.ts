@@ -2,7 +2,8 @@
  * Moves an existing trace to a backup path while a new run takes its name, so that it can be restored if the
  * run fails to start. Every step is crash-safe: after a crash, the app can still tell which file is which.
  */
-import { existsSync, renameSync } from 'node:fs';
+import { existsSync } from 'node:fs';
+import { renamePath } from '../../runtime/busy-files.ts';
 import { removeTrace, SQLITE_SIDE_FILE_SUFFIXES } from '../../trace/side-files.ts';
 
 /** Returns an unused backup path for an existing trace, or undefined if there is no trace. */
@@ -20,15 +21,15 @@ export function findBackupPath(traceFile: string): string | undefined {
  */
 export function moveTraceToBackup(traceFile: string, older: string): void {
   for (const side of [...SQLITE_SIDE_FILE_SUFFIXES, ''])
-    if (existsSync(traceFile + side)) renameSync(traceFile + side, older + side);
+    if (existsSync(traceFile + side)) renamePath(traceFile + side, older + side);
 }
 
 /** Restores a trace from its backup path, replacing whatever the new run has written. */
 export function restoreTraceBackup(traceFile: string, older: string): void {
   if (existsSync(older)) {
     removeTrace(traceFile);
-    renameSync(older, traceFile);
+    renamePath(older, traceFile);
   }
   for (const side of SQLITE_SIDE_FILE_SUFFIXES)
-    if (existsSync(older + side)) renameSync(older + side, traceFile + side);
+    if (existsSync(older + side)) renamePath(older + side, traceFile + side);
 }

@@ -1,6 +1,7 @@
 /** Helpers for a run's folder inside the data folder. */
-import { existsSync, mkdirSync, rmSync } from 'node:fs';
+import { existsSync, mkdirSync } from 'node:fs';
 import path from 'node:path';
+import { tryRemoveFolder } from '../../runtime/busy-files.ts';
 import type { RunId } from '../../api/contract.ts';
 import type { RunHeader } from '../../trace/trace-messages.ts';
 import { RUN_FILES, RUN_FOLDERS } from '../../trace/run-files.ts';
@@ -34,7 +35,7 @@ export async function withRunFolder<T>(
       return getTraceFilePath(folder);
     });
   } catch (error) {
-    if (folder !== undefined) rmSync(folder, { recursive: true, force: true });
+    if (folder !== undefined) tryRemoveFolder(folder);
     throw error;
   }
 }

@@ -7,8 +7,6 @@ import {
   openSync,
   readdirSync,
   readSync,
-  rmdirSync,
-  rmSync,
   statSync,
 } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -19,6 +17,7 @@ import { restoreTraceBackup, moveTraceToBackup, findBackupPath } from './replace
 import { removeTrace } from '../../trace/side-files.ts';
 import { getTraceFilePath, hasSpools } from './run-folder.ts';
 import { registerFilesForCleanup, createScratchFolder } from '../../runtime/scratch.ts';
+import { ignoreBusyFile, tryRemoveFolder } from '../../runtime/busy-files.ts';
 import type { ScenarioEngine } from '../../scenarios/evaluate-scenario.ts';
 import { APPLICATION_ID } from '../../trace/schema.ts';
 import { FileError } from '../../scenarios/text-file.ts';
@@ -69,7 +68,7 @@ function simulatedLocation(runId: string, traceFile: string | undefined): RunOut
   const claim = registerFilesForCleanup(folder, getTraceFilePath(folder));
   const started = (): void => claim.release();
   const cleanUp = (): void => {
-    if (!existsSync(getTraceFilePath(folder))) rmSync(folder, { recursive: true, force: true });
+    if (!existsSync(getTraceFilePath(folder))) tryRemoveFolder(folder);
     claim.release();
   };
   return { folder, traceFile: getTraceFilePath(folder), started, cleanUp };
@@ -104,7 +103,9 @@ function recordedLocation(
     traceFile,
     started: () => {
       recorded.started();
-      if (older !== undefined) removeTrace(older);
+      ignoreBusyFile(() => {
+        if (older !== undefined) removeTrace(older);
+      });
       older = undefined;
     },
     cleanUp: (failure) => {
@@ -116,7 +117,7 @@ function recordedLocation(
       recorded.end();
       // If nothing was recorded, the disks alone are not worth keeping.
       const isNoRun = !existsSync(traceFile) && !hasSpools(folder);
-      if (temporary || (kept === 'run' && isNoRun)) rmSync(folder, { recursive: true, force: true });
+      if (temporary || (kept === 'run' && isNoRun)) tryRemoveFolder(folder);
     },
   };
 }
@@ -169,7 +170,7 @@ function requireWritable(folder: string, flag: string): void {
   if (!existsSync(folder))
     throw new FileError(`${flag}: the folder ${folder} does not exist. Choose an existing, writable folder.`);
   try {
-    rmdirSync(mkdtempSync(path.join(folder, '.quorum-lab-')));
+    tryRemoveFolder(mkdtempSync(path.join(folder, '.quorum-lab-')));
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
     throw new FileError(

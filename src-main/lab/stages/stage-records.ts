@@ -2,11 +2,12 @@
  * Stores the results of the stages in the data folder, as `stages/PROGRAM/STAGE.OUTCOME.json`. Each file has the
  * latest run with that outcome and is replaced atomically, so several processes can write without a lock.
  */
-import { existsSync, readdirSync, readFileSync, renameSync, statSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { z } from 'zod';
 import { STAGE_OUTCOMES } from '../../api/stage-types.ts';
-import { writeFileAtomically } from '../../runtime/atomic-write.ts';
+import { renamePath } from '../../runtime/busy-files.ts';
+import { saveFinishedText } from '../../runtime/finished-work.ts';
 import { getProgramIdentity, type ProgramCommand } from '../../systems/program/user-program.ts';
 import { hash } from './program-files.ts';
 
@@ -88,10 +89,7 @@ export class StageRecordStore {
     const file = path.join(this.#folder, getProgramKey(record.program), name);
     if (existsSync(file) && typeof readRecord(file) === 'string')
       moveIfPresent(file, `${file}.${Date.now()}.unread`);
-    writeFileAtomically(
-      file,
-      `${JSON.stringify({ format: FORMAT, version: VERSION, ...record }, null, 2)}\n`,
-    );
+    saveFinishedText(file, `${JSON.stringify({ format: FORMAT, version: VERSION, ...record }, null, 2)}\n`);
   }
 
   /** Moves all results of a program to the folder `trash`. */
@@ -131,7 +129,7 @@ function listNames(folder: string): string[] {
 /** Another process may have moved the file first. */
 function moveIfPresent(from: string, to: string): void {
   try {
-    renameSync(from, to);
+    renamePath(from, to);
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code !== 'ENOENT') throw error;
   }

@@ -2,12 +2,13 @@
  * Manages the current set of exercises (the "course"): either the built-in set or a teacher's exercise pack,
  * which is saved for the next start.
  */
-import { existsSync, rmSync, statSync } from 'node:fs';
+import { existsSync, statSync } from 'node:fs';
 import { parseCourse, readCourse, loadBuiltInCourse, type Course } from '../../exercises/course.ts';
 import type { Exercise } from '../../exercises/exercise-fields.ts';
 import { listUserExercises } from '../../exercises/user-exercises.ts';
 import { listUserDocuments } from '../../runtime/user-documents.ts';
 import { writeFileAtomically } from '../../runtime/atomic-write.ts';
+import { removeFile } from '../../runtime/busy-files.ts';
 
 export class ExercisePackStore {
   readonly #file: string;
@@ -69,7 +70,7 @@ export class ExercisePackStore {
   close(): void {
     this.#pack = undefined;
     this.#problem = null;
-    rmSync(this.#file, { force: true });
+    removeFile(this.#file);
   }
 
   /** The built-in set of exercises. It is cached, because its files do not change while the app runs. */

@@ -3,7 +3,7 @@
  * submit.
  */
 import { randomInt } from 'node:crypto';
-import { existsSync, renameSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import path from 'node:path';
 import type { RunId } from '../../api/contract.ts';
 import type { AttemptGrade, FinalAnswers, GradedRun } from '../../exercises/model/graded.ts';
@@ -11,7 +11,8 @@ import type { StudentSubmission } from '../../exercises/model/results.ts';
 import { listFinalAnswers } from '../../exercises/model/understanding.ts';
 import { parseStudentResults, serializeStudentResults } from '../../exercises/results-file.ts';
 import { getAppVersion } from '../../runtime/version.ts';
-import { writeFileAtomically } from '../../runtime/atomic-write.ts';
+import { renamePath, BusyFileError, ignoreBusyFile } from '../../runtime/busy-files.ts';
+import { saveFinishedText } from '../../runtime/finished-work.ts';
 import { readText, JSON_CHARS_MAX } from '../../scenarios/text-file.ts';
 
 /**
@@ -25,6 +26,8 @@ export class StudentResultsStore {
   readonly #file: string;
   readonly #trash: string;
   #student: StudentSubmission | undefined;
+  /** True if the file lacks the latest results, because it stayed busy. */
+  #isStale = false;
 
   constructor(file: string, trash: string) {
     this.#file = file;
@@ -74,7 +77,10 @@ export class StudentResultsStore {
 
   take(runId: RunId, graded: AttemptGrade): void {
     const before = this.student.attempts.find((attempt) => attempt.runId === runId);
-    if (before !== undefined && gist(before) === gist(graded)) return;
+    if (before !== undefined && gist(before) === gist(graded)) {
+      if (this.#isStale) ignoreBusyFile(() => this.#write(this.student));
+      return;
+    }
     const others = this.student.attempts.filter((attempt) => attempt !== before);
     this.#write({ ...this.student, lab: getAppVersion(), attempts: [...others, { runId, ...graded }] });
   }
@@ -86,7 +92,7 @@ export class StudentResultsStore {
   /** Moves the results to the trash, so that the next student starts from scratch. */
   reset(): void {
     if (existsSync(this.#file))
-      renameSync(this.#file, path.join(this.#trash, `results-${this.student.seat}.json`));
+      renamePath(this.#file, path.join(this.#trash, `results-${this.student.seat}.json`));
     this.#student = undefined;
   }
 
@@ -97,7 +103,7 @@ export class StudentResultsStore {
       } catch {
         // The file was written by a newer version or edited by hand. Keep it under another name and start a
         // new file.
-        renameSync(this.#file, `${this.#file}.${Date.now()}.unread`);
+        renamePath(this.#file, `${this.#file}.${Date.now()}.unread`);
       }
     const seat = Array.from({ length: SEAT_LENGTH }, () => SEAT_LETTERS[randomInt(SEAT_LETTERS.length)]).join(
       '',
@@ -109,7 +115,13 @@ export class StudentResultsStore {
 
   #write(student: StudentSubmission): void {
     this.#student = student;
-    writeFileAtomically(this.#file, serializeStudentResults(student));
+    try {
+      saveFinishedText(this.#file, serializeStudentResults(student));
+      this.#isStale = false;
+    } catch (error) {
+      this.#isStale = error instanceof BusyFileError;
+      throw error;
+    }
   }
 }
 

@@ -2,17 +2,8 @@
  * Stores external traces. Each is copied to a private folder in the data folder before it is opened, so that
  * nothing is written next to the original and later changes to it have no effect.
  */
-import {
-  chmodSync,
-  constants,
-  existsSync,
-  mkdirSync,
-  readdirSync,
-  renameSync,
-  rmSync,
-  statSync,
-} from 'node:fs';
-import { copyFile, link, open, rename, statfs } from 'node:fs/promises';
+import { chmodSync, constants, existsSync, mkdirSync, readdirSync, statSync } from 'node:fs';
+import { copyFile, link, open, statfs } from 'node:fs/promises';
 import path from 'node:path';
 import type { RunId } from '../../api/contract.ts';
 import { createScratchFolder, type ScratchFolder } from '../../runtime/scratch.ts';
@@ -20,6 +11,7 @@ import { checkTraceHeader } from '../../trace/reader/check-trace-file.ts';
 import { isCompressedTrace } from '../../trace/reader/compressed-header.ts';
 import { saveUpload } from '../files/upload.ts';
 import { resolveRealPath } from '../../runtime/real-path.ts';
+import { removeFile, renamePath } from '../../runtime/busy-files.ts';
 import { moveRunToTrash } from '../files/trash.ts';
 import { RUN_FILES, UNFINISHED_TRACE_SUFFIXES } from '../../trace/run-files.ts';
 
@@ -78,7 +70,7 @@ export class ExternalTraceStore {
         }
         const after = await stateOf(original);
         if (before === after || attempt === COPY_TRIES) return;
-        for (const side of ['', ...SIDE_FILES]) rmSync(file + side, { force: true });
+        for (const side of ['', ...SIDE_FILES]) removeFile(file + side);
       }
     });
   }
@@ -99,7 +91,7 @@ export class ExternalTraceStore {
   settle(incoming: StagedTrace, runId: RunId, trash: string): string {
     const place = path.dirname(this.fileOf(runId));
     if (existsSync(place)) moveRunToTrash(place, trash);
-    renameSync(incoming.folder, place);
+    renamePath(incoming.folder, place);
     incoming.remove();
     return this.fileOf(runId);
   }
@@ -125,7 +117,7 @@ export class ExternalTraceStore {
     if (stats.nlink > 1) {
       const fresh = file + UNFINISHED_TRACE_SUFFIXES.copied;
       await copyInParts(file, fresh, () => undefined);
-      await rename(fresh, file);
+      renamePath(fresh, file);
     }
     chmodSync(file, 0o600);
     return file;
@@ -167,7 +159,7 @@ export class ExternalTraceStore {
       chmodSync(to, 0o600);
       return;
     } catch {
-      rmSync(to, { force: true });
+      removeFile(to);
     }
     const { size } = statSync(from);
     if (size > COPIED_BYTES_MAX && how === undefined) {

@@ -1,6 +1,7 @@
 /** Faults applied to a disk while its node is down: flipping a bit, restoring an older copy, or wiping it. */
-import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { removeFolder } from '../../runtime/busy-files.ts';
 import { scanWal, walFrameHeaderBytes, walHeaderBytes } from './wal-scan.ts';
 
 type CorruptibleFile = 'log' | 'wal' | 'state' | 'snapshot';
@@ -48,12 +49,12 @@ export function flipRandomBit(
 }
 
 export function wipeDisk(folder: string): void {
-  rmSync(folder, { recursive: true, force: true });
+  removeFolder(folder);
 }
 
 /** Copies a node's disk, replacing any earlier copy. The node must be down or paused. */
 export function copyDisk(folder: string, copy: string): void {
-  rmSync(copy, { recursive: true, force: true });
+  removeFolder(copy);
   mkdirSync(copy, { recursive: true });
   // The shared-memory files would be stale when the copy is restored, and Windows locks them while the node is up.
   cpSync(folder, copy, { recursive: true, filter: (file) => !file.endsWith('-shm') });

@@ -8,8 +8,9 @@
  * and checkpoints are disabled during the fault. `state.db` is never assumed to be synced, so its WAL may be
  * truncated anywhere.
  */
-import { existsSync, readFileSync, renameSync, rmSync, statSync, truncateSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, statSync, truncateSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { removeFile, renamePath } from '../../runtime/busy-files.ts';
 import { NODE_FILES } from '../../trace/run-files.ts';
 import { countCommittedWalBytes } from './disk-damage.ts';
 
@@ -57,12 +58,12 @@ export function saveSyncedState(folder: string, platter: SyncedDiskState, lost: 
   const unfinished = join(folder, NODE_FILES.unfinishedPowerLoss);
   // Write and rename, so that a kill leaves either the old or the new file intact.
   writeFileSync(unfinished, JSON.stringify({ ...platter, lost } satisfies Note));
-  renameSync(unfinished, note);
+  renamePath(unfinished, note);
 }
 
 /** Deletes the record of what would survive a power loss. Called once all data is synced. */
 export function clearSyncedState(folder: string): void {
-  rmSync(join(folder, NODE_FILES.powerLoss), { force: true });
+  removeFile(join(folder, NODE_FILES.powerLoss));
 }
 
 /**
@@ -86,7 +87,7 @@ export function applyPowerLoss(folder: string, kept: number, witness?: string): 
   const state = join(folder, 'state.db-wal');
   if (existsSync(state)) truncateSync(state, Math.floor(kept * sizeOf(state)));
   // The write-ahead log index is in shared memory, which does not survive a power loss.
-  for (const file of ['log.db-shm', 'state.db-shm']) rmSync(join(folder, file), { force: true });
+  for (const file of ['log.db-shm', 'state.db-shm']) removeFile(join(folder, file));
   clearSyncedState(folder);
   return { bytes, syncedBytes, cutAt };
 }

@@ -10,8 +10,9 @@
  * - 32: u32 zero
  * - 36: u32 CRC32 of the preceding header bytes
  */
-import { closeSync, fstatSync, fsyncSync, openSync, readSync, renameSync, rmSync, writeSync } from 'node:fs';
+import { closeSync, fstatSync, fsyncSync, openSync, readSync, writeSync } from 'node:fs';
 import { crc32 } from 'node:zlib';
+import { renamePath, tryRemoveFile } from '../../runtime/busy-files.ts';
 import type { LogIndex } from '../../consensus/replica.ts';
 import { UNFINISHED_FILE_SUFFIX } from '../../trace/run-files.ts';
 
@@ -42,11 +43,11 @@ export function writeSnapshotFile(file: string, index: LogIndex, parts: readonly
     fsyncSync(fd);
   } catch (error) {
     closeSync(fd);
-    rmSync(unfinished, { force: true });
+    tryRemoveFile(unfinished);
     throw error;
   }
   closeSync(fd);
-  renameSync(unfinished, file);
+  renamePath(unfinished, file);
   return bytes;
 }
 

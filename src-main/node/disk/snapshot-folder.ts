@@ -1,4 +1,4 @@
-import { existsSync, mkdirSync, readdirSync, rmSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import type { LogIndex } from '../../consensus/replica.ts';
 import { getSnapshotName, UNFINISHED_FILE_SUFFIX } from '../../trace/run-files.ts';
@@ -11,6 +11,7 @@ import {
   type FileCorruption,
 } from './snapshot-file.ts';
 import { syncFolder } from '../../runtime/sync-folder.ts';
+import { BusyFileError, NO_RETRIES, tryRemoveFile } from '../../runtime/busy-files.ts';
 
 const namePattern = /^snapshot-(\d+)\.bin$/;
 const snapshotRemedy =
@@ -42,7 +43,7 @@ export class SnapshotFolder {
       const index = Number(namePattern.exec(file)?.[1] ?? NaN);
       if (Number.isSafeInteger(index)) this.#indexes.push(index);
       // A crash interrupted this write, so the snapshot was never reported as saved.
-      else if (file.endsWith(UNFINISHED_FILE_SUFFIX)) rmSync(join(folder, file), { force: true });
+      else if (file.endsWith(UNFINISHED_FILE_SUFFIX)) tryRemoveFile(join(folder, file));
     }
     this.#indexes.sort((left, right) => left - right);
   }
@@ -107,6 +108,12 @@ export class SnapshotFolder {
       syncFolder(this.#folder);
       return bytes;
     } catch (error) {
+      if (error instanceof BusyFileError)
+        throw new BusyFileError(
+          error.problem,
+          error.cause,
+          'Close that program or wait, then restart the node',
+        );
       throw createWriteError(file, error);
     }
   }
@@ -114,7 +121,8 @@ export class SnapshotFolder {
   #removeOld(sending: readonly LogIndex[]): void {
     const needed = new Set([this.#reliedOn(), ...sending]);
     for (const index of selectObsoleteSnapshots(this.#indexes, this.#applied(), (one) => needed.has(one))) {
-      rmSync(this.#fileOf(index), { force: true });
+      // A busy file stays in the list, so the next snapshot removes it.
+      if (!tryRemoveFile(this.#fileOf(index), NO_RETRIES)) continue;
       this.#indexes.splice(this.#indexes.indexOf(index), 1);
       this.#verified.delete(index);
     }

@@ -1,11 +1,11 @@
 /** Forks a simulated run: a child process replays it up to the fork point, then continues in virtual time. */
-import { renameSync } from 'node:fs';
 import path from 'node:path';
 import { runChildTask } from '../../processes/child-task.ts';
 import type { ChildProcessReaper } from '../../processes/reaper.ts';
 import { parseProtocolId, type ProtocolOptions } from '../../consensus/protocols.ts';
 import { createScratchFolder } from '../../runtime/scratch.ts';
 import { formatCliCommand } from '../../runtime/command-text.ts';
+import { moveIntoPlace } from '../../runtime/finished-work.ts';
 import { forkSchedule, type ForkChanges } from '../../simulation/fork/fork-schedule.ts';
 import type { SimulationForkResult } from '../../simulation/fork/fork-request.ts';
 import { ReplayMismatchError } from '../../simulation/fork/same-prefix.ts';
@@ -255,8 +255,7 @@ async function requestFromForker(
     const answer = await runForker({ ...request, file: scratchFile }, reaper, ended, signal, listeners);
     if (answer.kind === 'refused' && answer.isMismatch) throw new ReplayMismatchError(answer.error);
     if (answer.kind === 'refused') return { ...answer, error: answer.error.replaceAll(scratchFile, file) };
-    removeSideFiles(file);
-    renameSync(scratchFile, file);
+    moveIntoPlace(scratchFile, file, removeSideFiles);
     return answer;
   } finally {
     scratch.remove();

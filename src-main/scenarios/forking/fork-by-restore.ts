@@ -1,6 +1,7 @@
 /** Forks a run by starting a new cluster of real processes whose disks are restored from the trace. */
-import { mkdirSync, rmSync } from 'node:fs';
+import { mkdirSync } from 'node:fs';
 import path from 'node:path';
+import { tryRemoveFolder } from '../../runtime/busy-files.ts';
 import type { ChildProcessReaper } from '../../processes/reaper.ts';
 import { restoreDisks, type ForkedRunInitialState } from '../../cluster/restore-disks.ts';
 import { isProtocolId, getProtocol, type ProtocolOptions } from '../../consensus/protocols.ts';
@@ -130,7 +131,7 @@ export async function prepareFork(
       ...(planted === undefined ? {} : { bug: planted }),
     };
   } catch (error) {
-    rmSync(folder, { recursive: true, force: true });
+    tryRemoveFolder(folder);
     throw error;
   }
 }

@@ -1,4 +1,4 @@
-import { existsSync, readFileSync, rmSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { setTimeout as wait } from 'node:timers/promises';
 import { EMPTY_CONFIGURATION } from '../../consensus/configuration.ts';
 import type { StorageId } from '../../consensus/replica.ts';
@@ -13,6 +13,7 @@ import type { MemberAdmin, MemberDisk } from '../member.ts';
 import { SupervisedMember } from '../supervised-member.ts';
 import type { SystemContext } from '../system.ts';
 import { readAwakeMs } from '../../runtime/sleep/awake-clock.ts';
+import { removeFile, removeFolder } from '../../runtime/busy-files.ts';
 import { BlockingPause } from './blocking-pause.ts';
 
 const STOPPED_MS_MAX = 100;
@@ -88,8 +89,8 @@ export class NodeSupervisor extends SupervisedMember {
 
   #resetDisk(storageId: StorageId): void {
     if (this.alive) throw new Error(`The disk of ${this.id} cannot be replaced while the node is up.`);
-    rmSync(this.settings.folder, { recursive: true, force: true });
-    if (this.settings.witness !== undefined) rmSync(this.settings.witness, { force: true });
+    removeFolder(this.settings.folder);
+    if (this.settings.witness !== undefined) removeFile(this.settings.witness);
     this.settings = { ...this.settings, storageId, configuration: EMPTY_CONFIGURATION };
     this.renew();
   }

@@ -60,7 +60,8 @@ export class RecordingDeferral {
 
   /** Ends the wait of any reader. Call it when the trace has all events. */
   end(): void {
-    markCaughtUp(this.#traceFile);
+    // If the marker is busy, the next poll tries again.
+    if (!markCaughtUp(this.#traceFile)) return;
     this.#isMarked = false;
     this.#requestedMs = undefined;
   }

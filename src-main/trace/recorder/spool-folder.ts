@@ -1,7 +1,7 @@
 /**
  * Tails the spool files to which a run's processes write their events, and returns the events in time order.
  */
-import { readdirSync, rmSync } from 'node:fs';
+import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Nanoseconds } from '../model/events.ts';
 import type { TracePosition } from '../reader/rows.ts';
@@ -9,6 +9,7 @@ import { spoolFileName } from '../trace-messages.ts';
 import { SpoolReader, parseSpoolFileName } from '../spool/reader.ts';
 import type { SpooledEvent, SpoolPosition } from '../spool/reader.ts';
 import { readAwakeNs } from '../../runtime/sleep/awake-clock.ts';
+import { NO_RETRIES, tryRemoveFile } from '../../runtime/busy-files.ts';
 
 /** One spool file, with the events that have been read but not yet returned. */
 interface Stream {
@@ -153,13 +154,9 @@ export class SpoolFolder {
     const read = [...this.#ended].filter(([, newestNs]) => newestNs < beforeNs);
     if (read.length > 0) first();
     for (const [file] of read) {
-      try {
-        rmSync(join(this.#folder, file), { force: true });
-        this.#ended.delete(file);
-        this.#removed.add(file);
-      } catch {
-        // Another program has the file open, such as a virus scanner on Windows.
-      }
+      if (!tryRemoveFile(join(this.#folder, file), NO_RETRIES)) continue;
+      this.#ended.delete(file);
+      this.#removed.add(file);
     }
   }
 

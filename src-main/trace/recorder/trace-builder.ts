@@ -5,11 +5,12 @@
  * For a long run, two threads read the spools. One writes the events, which are most of a trace, and their
  * indexes. The other builds the remaining tables in a separate file, from which they are copied at the end.
  */
-import { renameSync, rmSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import path from 'node:path';
 import { Worker } from 'node:worker_threads';
 import { registerFilesForCleanup } from '../../runtime/scratch.ts';
+import { removeFile, tryRemoveFile } from '../../runtime/busy-files.ts';
+import { moveIntoPlace } from '../../runtime/finished-work.ts';
 import type { RunHeader } from '../trace-messages.ts';
 import { createDeferredIndexes, listTableNames } from '../schema.ts';
 import { removeSideFiles } from '../side-files.ts';
@@ -92,7 +93,7 @@ export class TraceBuilder {
     this.#file = file;
     this.#whole = file + UNFINISHED_TRACE_SUFFIXES.built;
     this.#gathered = eventsApart ? file + UNFINISHED_TRACE_SUFFIXES.gathered : this.#whole;
-    for (const name of [this.#whole, this.#gathered]) removeWithJournal(name);
+    for (const name of [this.#whole, this.#gathered].flatMap(withJournal)) removeFile(name);
     this.#claim = registerFilesForCleanup(this.#whole);
     let database: SqliteDatabase | undefined;
     try {
@@ -147,8 +148,7 @@ export class TraceBuilder {
     this.database.close();
     if (this.eventsApart) removeWithJournal(this.#gathered);
     syncFile(this.#whole);
-    removeSideFiles(this.#file);
-    renameSync(this.#whole, this.#file);
+    moveIntoPlace(this.#whole, this.#file, removeSideFiles);
     this.#claim.release();
   }
 
@@ -185,8 +185,12 @@ function isWorthAThread(spoolFolder: string): boolean {
   return availableParallelism() >= 2 && measureSpoolBytes(spoolFolder) >= WORKER_BYTES_MIN;
 }
 
+function withJournal(file: string): string[] {
+  return [file, `${file}-journal`];
+}
+
 function removeWithJournal(file: string): void {
-  for (const name of [file, `${file}-journal`]) rmSync(name, { force: true });
+  for (const name of withJournal(file)) tryRemoveFile(name);
 }
 
 /** Returns the path of the worker script, which is next to this file in both the sources and the build. */

@@ -1,5 +1,6 @@
-import { existsSync, readdirSync, renameSync, rmdirSync, rmSync } from 'node:fs';
+import { existsSync, readdirSync } from 'node:fs';
 import path from 'node:path';
+import { BusyFileError, removeEmptyFolder, removeFile, renamePath } from '../../runtime/busy-files.ts';
 import { parseSpoolFileName } from './reader.ts';
 
 /**
@@ -9,10 +10,12 @@ import { parseSpoolFileName } from './reader.ts';
 export function removeSpools(folder: string): void {
   try {
     for (const name of readdirSync(folder))
-      if (parseSpoolFileName(name.replace(/\.new$/, ''))) rmSync(path.join(folder, name), { force: true });
-    if (readdirSync(folder).length === 0) rmdirSync(folder);
-    else renameSync(folder, `${folder}-kept-${Date.now()}`);
+      if (parseSpoolFileName(name.replace(/\.new$/, ''))) removeFile(path.join(folder, name));
+    if (readdirSync(folder).length === 0) removeEmptyFolder(folder);
+    else renamePath(folder, `${folder}-kept-${Date.now()}`);
   } catch (error) {
+    // The next recovery of the run removes the remaining spools.
+    if (error instanceof BusyFileError) return;
     // Another lab may have recovered the same run.
     if (existsSync(folder)) throw error;
   }

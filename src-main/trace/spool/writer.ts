@@ -2,12 +2,13 @@
  * Records a process's events by appending them to its own spool file, with one synchronous write per batch of
  * events.
  */
-import { closeSync, ftruncateSync, openSync, renameSync, writeSync } from 'node:fs';
+import { closeSync, ftruncateSync, openSync, writeSync } from 'node:fs';
 import { join } from 'node:path';
 import { getErrorMessage } from '../../runtime/error-message.ts';
 import { spoolFileName } from '../trace-messages.ts';
 import type { EventHeader, EventId, EventPayload, Nanoseconds, SourceId } from '../model/events.ts';
 import { readAwakeNs } from '../../runtime/sleep/awake-clock.ts';
+import { NO_RETRIES, renamePath } from '../../runtime/busy-files.ts';
 import { EventBatch } from './event-batch.ts';
 import {
   FRAME_BODY_BYTES_MAX,
@@ -150,7 +151,8 @@ export class SpoolWriter {
 
   /**
    * Starts the next spool file. Readers treat the current file as complete once the next one exists, so the
-   * new file is renamed into place as the last step. If that fails, writing continues in the current file.
+   * new file is renamed into place as the last step. If that fails, writing continues in the current file,
+   * and the next flush tries again.
    */
   #beginPart(): void {
     const { folder, source, incarnation } = this.#options;
@@ -160,7 +162,7 @@ export class SpoolWriter {
     try {
       next = openSync(`${file}.new`, 'w');
       writeSync(next, header);
-      renameSync(`${file}.new`, file);
+      renamePath(`${file}.new`, file, NO_RETRIES);
     } catch {
       if (next !== undefined) closeSync(next);
       return;
