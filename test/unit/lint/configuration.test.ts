@@ -9,7 +9,24 @@ import { writeTree } from '../../support/write-tree.ts';
 const root = path.resolve(import.meta.dirname, '../../..');
 const inVue = (code) => `<script setup lang="ts">\n${code}\n</script>`;
 
+const BARE_CALLS = [
+  ...['rename', 'renameSync', 'rm', 'rmSync', 'rmdir', 'rmdirSync', 'unlink', 'unlinkSync', 'promises'].map(
+    (name) => `import { ${name} } from 'node:fs'; use(${name});`,
+  ),
+  "import { rename as move } from 'node:fs/promises'; use(move);",
+  "import fs from 'node:fs'; use(fs);",
+  "import * as fs from 'node:fs'; use(fs);",
+  "export { renameSync as move } from 'node:fs';",
+  "export * from 'node:fs';",
+  "use(await import('node:fs/promises'));",
+  "use(process.getBuiltinModule('node:fs'));",
+  "use(createRequire(import.meta.url)('fs'));",
+];
+
 const CASES = [
+  ...BARE_CALLS.map((code, at) => [`src-main/lab/bare-${at}.ts`, code, ['no-bare-rename-or-delete']]),
+  ['src-main/lab/read.ts', "import { readFile } from 'node:fs'; runs.rename(readFile);", []],
+  ['src-main/runtime/busy-files.ts', BARE_CALLS[0], []],
   ['src-main/node/up.ts', "import '../lab/lab.ts';", ['layering']],
   ['src-main/node/type.ts', "export type { A } from '../lab/lab.ts';", ['layering']],
   ['src-renderer/components/Up.vue', inVue("import '../shell/a.ts';"), ['layering']],
