@@ -106,7 +106,9 @@ function retry(change: () => void, policy: RetryPolicy): void {
 }
 
 function getWaitMsOrThrow(error: unknown, retries: number, policy: RetryPolicy): number {
-  const { code = '' } = error as NodeJS.ErrnoException;
+  const { code: reported, message } = error as NodeJS.ErrnoException;
+  // In Node 24, rmSync reports EBUSY as an unknown error with an empty code.
+  const code = reported || (/resource busy/i.test(message) ? 'EBUSY' : '');
   if (!policy.isBusy(code)) throw error;
   const waitMs = policy.backoffMs[retries];
   if (waitMs !== undefined) return waitMs;

@@ -72,6 +72,17 @@ it.each([removeFile, removeFileAsync, removeFolder, removeEmptyFolder])('$name r
   expect(refuses).toHaveBeenCalledTimes(2);
 });
 
+it('a deletion is retried if only the message says that the file is busy', () => {
+  const error = Object.assign(new Error(', Unknown error: Device or resource busy'), { code: '' });
+  refuse(
+    vi.fn().mockImplementationOnce(() => {
+      throw error;
+    }),
+  );
+  removeFile(file);
+  expect(waitsMs).toEqual([1]);
+});
+
 function expectImmediateFailure(code, change = () => renamePath(file, target)) {
   expect(change).toThrow(expect.objectContaining({ code }));
   expect(waitsMs).toEqual([]);
