@@ -23,3 +23,7 @@ it('names the shipped Electron version in Limits', () => {
   const [major] = /\d+/.exec(JSON.parse(read('package.json')).devDependencies.electron) ?? [];
   expect(read('resources/docs/limits.md')).toContain(`built with Electron ${major},`);
 });
+
+it('creates the folder for the command before linking it, because a new Mac lacks that folder', () => {
+  expect(read('resources/docs/install.md')).toMatch(/^sudo mkdir -p (\S+)\nsudo ln -s .+ \1\/quorum-lab$/m);
+});
