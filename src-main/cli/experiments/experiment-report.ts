@@ -32,6 +32,7 @@ export function parseReportFlags(experiment: ExperimentOutline, flags: Experimen
     against,
     showsDetails: flags.details === true,
     figure: parseFigureFlags(flags, experiment),
+    hasOutFolder: flags.out !== undefined,
     isJson: flags.json === true,
   };
 }

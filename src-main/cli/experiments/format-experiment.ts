@@ -28,6 +28,8 @@ export interface TextRequest {
   readonly against: number | undefined;
   readonly showsDetails: boolean;
   readonly figure: FigureRequest | undefined;
+  /** True if `--out` was given, so that the same command reuses the trials. */
+  readonly hasOutFolder: boolean;
 }
 
 type StoredTrials = Pick<ResultsFile, 'counted' | 'read' | 'file'>;
@@ -46,7 +48,7 @@ export function formatExperiment(
   experiment: ExperimentOutline,
   results: StoredTrials,
   { points, reference }: ExperimentOutcome,
-  { against, showsDetails, figure }: TextRequest,
+  { against, showsDetails, figure, hasOutFolder }: TextRequest,
 ): string {
   const {
     chosen,
@@ -85,7 +87,9 @@ export function formatExperiment(
         ? []
         : [
             `Add --details for every measure and the tests${figure ? '' : ', or --figure FILE for a chart'}.`,
-            'To reuse these trials, also add --out with the folder of the results.',
+            ...(hasOutFolder
+              ? []
+              : ['To reuse these trials, also add --out with the folder of the results.']),
           ]),
     ],
   });

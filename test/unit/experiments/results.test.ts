@@ -6,6 +6,7 @@ import { cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeF
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { parseReportFlags } from '../../../src-main/cli/experiments/experiment-report.ts';
 import { formatExperiment } from '../../../src-main/cli/experiments/format-experiment.ts';
 import type { ExperimentResults } from '../../../src-main/experiments/model/results.ts';
 import { queryHandlers } from '../../../src-main/experiments/results/query-handlers.ts';
@@ -198,15 +199,18 @@ measures: [election]
     expect(printed).toMatch(/^ +5 +8 +[+-][\d.]+ ms \([+-][\d.]+%\) /m);
   });
 
-  it('suggest --figure only if it was not given', () => {
+  it.each([
+    ['figure', 'figure.svg'],
+    ['out', 'study'],
+  ])('suggest --%s only if it was not given', (flag, value) => {
     const results = ResultsFile.open(file, experiment, { text, versions: {}, machine: {} });
     const outcome = { points: summarizeExperiment(experiment, results, 0), reference: 0 };
-    const [without, given] = [undefined, { file: 'figure.svg' }].map((figure) =>
-      formatExperiment(experiment, results, outcome, { showsDetails: false, figure }),
+    const [without, given] = [{}, { [flag]: value }].map((flags) =>
+      formatExperiment(experiment, results, outcome, parseReportFlags(experiment, flags)),
     );
     results.close();
-    expect(without).toContain('--figure');
-    expect(given).not.toContain('--figure');
+    expect(without).toContain(`--${flag}`);
+    expect(given).not.toContain(`--${flag}`);
   });
 
   it('have the same conclusion in the terminal and in the window', async () => {
