@@ -2,6 +2,9 @@
  * Compares the wait at the end of `quorum-lab run` with that of another built checkout:
  *
  *     QUORUM_LAB_BASELINE=FOLDER npm run bench -- verdict-wait
+ *
+ * Runs alternate between the two checkouts. The test compares the time per event from the last step to the
+ * printed verdict, and the writes per second, for `leader-crash` and for 6 s with 64 clients.
  */
 import { expect, it } from 'vitest';
 import { interpolateMedian } from '../../src-main/runtime/quantile.ts';

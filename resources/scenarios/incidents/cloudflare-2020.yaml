@@ -6,7 +6,8 @@ story: >-
   On 2 November 2020, a switch at Cloudflare failed partly. One of three etcd members could not reach the
   leader, although both reached the third member. Elections repeated, and etcd accepted no writes until the
   switch recovered six minutes later. The database failovers that this triggered degraded the API for 6 hours and
-  33 minutes.
+  33 minutes. Jensen, Howard and Mortier show that etcd, which uses CheckQuorum, keeps its leader while such a
+  link stays down.
 mechanism: >-
   The link between the leader and one follower fails and recovers repeatedly. While the link is down, the
   follower raises its term. When it recovers, the leader sees that term and steps down, even with CheckQuorum.

@@ -6,7 +6,8 @@ story: >-
   CockroachDB 23.1 ran Raft without CheckQuorum. Its developers knew that this left gaps in how it handled
   asymmetric network partitions. In 2023, they turned on CheckQuorum by default, to be more robust against
   partial and asymmetric partitions. Their main concern was a partitioned node that deposes a healthy leader. This
-  entry shows another failure that CheckQuorum handles.
+  entry shows another failure that CheckQuorum handles. CheckQuorum does not help a leaseholder that can
+  receive from the leader but not send to it.
 mechanism: >-
   All messages to the leader are lost, but its heartbeats still arrive. The leader can commit nothing, and no
   follower starts an election.

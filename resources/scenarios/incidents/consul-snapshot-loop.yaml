@@ -5,7 +5,8 @@ date: 2019 and 2021
 story: >-
   A Consul server that falls too far behind receives a snapshot from the leader. An issue of January 2021
   describes how this fails with a large snapshot and many writes: the server needs one snapshot after another,
-  and never catches up.
+  and never catches up. Consul takes a snapshot about every 16,000 entries, and then keeps about 10,000 in its
+  log.
 mechanism: >-
   While the follower restores a snapshot, the leader compacts the entries that follow that snapshot. The
   follower then needs another snapshot.

@@ -5,7 +5,8 @@ date: April 2022
 story: >-
   etcd 3.5.0 to 3.5.2 could store the index of the last applied entry before the data of that entry. If a member
   crashed in between, it skipped the entry after its restart, and its database then differed from the others.
-  Version 3.5.3 fixed the bug in April 2022.
+  Version 3.5.3 fixed the bug in April 2022. The maintainers reproduced it by killing members under high load,
+  and knew of no case in production.
 mechanism: >-
   A member crashes after it has stored its applied index, but before it has stored the data. After the restart
   it never applies that entry. Every log has the write, but one state machine does not.

@@ -5,7 +5,8 @@ date: October 2021
 story: >-
   Roblox was down for 73 hours, from 28 to 31 October 2021. The outage had two causes in Consul: contention in
   a new streaming feature, and leaders that were slow to write their Raft log. This entry shows only the
-  second cause.
+  second cause. BoltDB wrote a 7.8 MB list of free pages for each append of at most 16 kB, and the operators
+  kept the slow servers from staying leader.
 mechanism: >-
   Every write waits for the leader's disk, but in Consul, unlike in etcd, heartbeats do not. The followers see a healthy leader, so they
   never replace it, and every client waits.

@@ -29,6 +29,10 @@ const MOVED: ReadonlyMap<string, string> = new Map(
     compare: 'reading-the-views#comparing-two-runs',
     'compare#run-again-with-another-protocol': 'what-if#in-the-window',
     'compare#what-did-consensus-cost': 'measures#the-cost-table-of-two-runs',
+    'compatibility#findings-warnings-and-what-if-in-older-traces':
+      'compatibility#can-i-open-a-trace-from-an-older-version',
+    'compatibility#outages-in-older-traces': 'compatibility#can-i-open-a-trace-from-an-older-version',
+    'compatibility#versions-of-the-trace-format': 'compatibility#can-i-open-a-trace-from-an-older-version',
     'disk-space': 'troubleshooting#disk-space',
     'disk-space#clusters-without-a-window': 'troubleshooting#the-cluster-stopped-after-i-closed-the-window',
     'disk-space#free-up-space': 'troubleshooting#free-up-space-and-delete-old-runs',
@@ -43,6 +47,7 @@ const MOVED: ReadonlyMap<string, string> = new Map(
     'exchange#send-a-run-to-a-colleague': 'sharing#send-a-run-to-a-colleague',
     'exercise-files#other-fields': 'exercise-files#fields-of-an-exercise',
     exercises: 'getting-started#do-the-exercises',
+    'experiments#claim-files': 'experiments#claims',
     'experiments#results-after-an-upgrade': 'compatibility#results-after-an-upgrade',
     'experiments#run-on-etcd-or-consul': 'experiments#run-on-a-real-system',
     'experiments#set-the-number-of-trials': 'run-an-experiment#set-the-number-of-trials',
@@ -149,11 +154,13 @@ const MOVED: ReadonlyMap<string, string> = new Map(
     'reproduce#the-fault': 'what-if#what-the-model-assumes',
     'run-an-experiment#answer-a-question': 'run-an-experiment#chart-election-latency',
     'scenarios#faults': 'faults#write-a-fault-as-a-step',
+    'server-logs#bursts': 'trace-format#bursts-of-warnings',
     'server-logs#how-the-run-opens': 'server-logs#times-and-faults-in-the-run',
+    'server-logs#kinds-of-warning': 'trace-format#kinds-of-warning',
     'server-warnings': 'server-logs#other-errors-and-warnings',
-    'server-warnings#bursts': 'server-logs#bursts',
+    'server-warnings#bursts': 'trace-format#bursts-of-warnings',
     'server-warnings#kills': 'server-logs#out-of-memory-kills',
-    'server-warnings#kinds': 'server-logs#kinds-of-warning',
+    'server-warnings#kinds': 'trace-format#kinds-of-warning',
     'sharing#publishing-pages': 'sharing#replay-pages',
     'simulation#simulation': 'simulation',
     'simulation#the-nightly-search': 'simulation#search-for-bugs-with-random-faults',
@@ -167,7 +174,7 @@ const MOVED: ReadonlyMap<string, string> = new Map(
     'tours#make-a-tour': 'writing-exercises#make-a-tour',
     'tours#take-a-tour': 'getting-started#take-the-tour',
     'trace-format#ten-queries': 'sql#ten-queries',
-    'trace-format#versions': 'compatibility#versions-of-the-trace-format',
+    'trace-format#versions': 'compatibility#can-i-open-a-trace-from-an-older-version',
     'trace-format#what-is-leaderless-time': 'measures#leaderless-time',
     'what-if#accuracy': 'performance#accuracy-of-what-if',
     workshops: 'teaching',
@@ -194,6 +201,7 @@ const MOVED: ReadonlyMap<string, string> = new Map(
 const FORMER_TITLES: ReadonlyMap<string, string> = new Map([
   ['finding a cause', 'investigating'],
   ['teaching with exercises', 'teaching'],
+  ['well-known incidents', 'incidents'],
 ]);
 
 /** Returns where a page or section is now. A location that has not moved is returned unchanged. */

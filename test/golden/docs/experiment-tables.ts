@@ -52,9 +52,13 @@ function builtInExperiments(): string {
 export const experimentTables: Readonly<Record<string, TableMaker>> = {
   experiments: builtInExperiments,
   'experiment-fields': fields,
+  // This table is in a source folder, so its links need the path to the manual.
   'claim-figures': () =>
     table(
       ['field of a metric', 'meaning'],
-      Object.entries(METRIC_FIELD_DOCS).map(([name, says]) => [code(name), says]),
+      Object.entries(METRIC_FIELD_DOCS).map(([name, says]) => [
+        code(name),
+        says.replace('](', '](../../../resources/docs/'),
+      ]),
     ),
 };

@@ -85,6 +85,9 @@ export const formatTables: Readonly<Record<string, TableMaker>> = {
   'trace-tables': tables(false),
   'trace-densities': tables(true),
   events,
-  'ten-queries': queries('ten-queries'),
+  'ten-queries': () =>
+    queriesIn('ten-queries')
+      .map(({ title }) => `- ${title.replace(/:$/, '')}`)
+      .join('\n'),
   'figure-queries': queries('figures'),
 };

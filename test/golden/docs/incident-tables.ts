@@ -20,14 +20,12 @@ function bullets(items: readonly string[]): string {
   return items.map((item) => `- ${item}`).join('\n');
 }
 
-function sectionOf({ title, story, mechanism, sources, established, model, fix }: IncidentEntry): string {
+function sectionOf({ title, story, mechanism, sources, model, fix }: IncidentEntry): string {
   const cited = sources.map((source) => (source.url ? `[${source.title}](${source.url})` : source.title));
   return [
     `### ${title}`,
     story,
     `**Sources.** ${cited.join('; ')}.`,
-    '**What the sources establish.**',
-    bullets(established),
     `**Our model.** ${mechanism}`,
     bullets(model),
     `**Fix.** ${fix.text}`,

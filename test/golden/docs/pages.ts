@@ -12,7 +12,7 @@ const FOLDER = path.resolve(import.meta.dirname, '../../../resources/docs');
 const GENERATED = /(<!-- generated: (\S+) -->\n)[^]*?(<!-- end -->)/g;
 
 /** Folder overviews that have generated parts, relative to the manual. */
-const OVERVIEWS = ['../../src-main/checks/model/README.md'];
+const OVERVIEWS = ['../../src-main/checks/model/README.md', '../../src-main/experiments/claims/README.md'];
 
 export const pageNames = [...readdirSync(FOLDER).filter((file) => file.endsWith('.md')), ...OVERVIEWS];
 

@@ -31,6 +31,6 @@ export function buildClaimJsonSchema(): object {
     }),
     title: 'Quorum Lab claim',
     description:
-      'A statement about consensus and the experiments that test it. See resources/docs/experiments.md for every field.',
+      'A statement about consensus and the experiments that test it. In a checkout, see src-main/experiments/claims/README.md.',
   };
 }

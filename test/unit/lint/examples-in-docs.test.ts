@@ -4,7 +4,6 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { readCourse } from '../../../src-main/exercises/course.ts';
-import { readClaimFile } from '../../../src-main/experiments/claims/claim-file.ts';
 import { readExperiment } from '../../../src-main/experiments/trials/experiment.ts';
 import { parseTour } from '../../../src-main/lab/teaching/tour-file.ts';
 import { readRaftNamesFile } from '../../../src-main/scenarios/raft-names-file.ts';
@@ -14,7 +13,6 @@ import { listUserDocuments } from '../../golden/docs/documents.ts';
 const READERS: Readonly<Record<string, (file: string) => unknown>> = {
   'quorum-lab/scenario': readScenario,
   'quorum-lab/experiment': readExperiment,
-  'quorum-lab/claim': readClaimFile,
   'quorum-lab/exercise': readCourse,
   'quorum-lab/pack': readCourse,
   'quorum-lab/fields': readRaftNamesFile,

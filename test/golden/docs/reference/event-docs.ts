@@ -164,7 +164,7 @@ export const EVENT_DOCS: Readonly<Record<EventKind, EventDoc>> = {
   link: { by: 'node', says: 'A connection changed state. `inbound` marks a connection that the peer opened' },
   complaint: {
     by: 'node',
-    says: 'An external server logged a warning `times` times within `forNs`. [Kinds of warning](server-logs.md#kinds-of-warning) explains `about` and the other fields',
+    says: 'An external server logged a warning `times` times within `forNs`. [Kinds of warning](trace-format.md#kinds-of-warning) explains `about` and the other fields',
   },
   said: {
     by: 'node',
