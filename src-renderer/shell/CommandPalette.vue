@@ -8,11 +8,11 @@ import {
   ListboxContent,
   ListboxFilter,
   ListboxItem,
-  ListboxRoot,
 } from 'reka-ui';
 import { ref, watch } from 'vue';
 import { formatShortcut } from '../commands/keys.ts';
 import { HAS_LAB } from '../bridge/replay.ts';
+import SearchList from '../components/SearchList.vue';
 import { useGalleryStore } from '../features/gallery/gallery-store.ts';
 import { useHelpStore } from '../features/help/help-store.ts';
 import { useCommandPaletteItems } from '../features/search/palette-items.ts';
@@ -60,12 +60,7 @@ function choose(id: unknown): void {
         data-testid="palette"
       >
         <DialogTitle class="sr-only">Command palette</DialogTitle>
-        <ListboxRoot
-          ref="listbox"
-          :model-value="''"
-          selection-behavior="replace"
-          @update:model-value="choose"
-        >
+        <SearchList @choose="choose">
           <ListboxFilter
             v-model="query"
             auto-focus
@@ -96,7 +91,7 @@ function choose(id: unknown): void {
             </ListboxItem>
             <ListboxItem v-if="rows.length === 0" value="" class="menu-item text-t2">No results.</ListboxItem>
           </ListboxContent>
-        </ListboxRoot>
+        </SearchList>
       </DialogContent>
     </DialogPortal>
   </DialogRoot>

@@ -8,12 +8,12 @@ import {
   ListboxContent,
   ListboxFilter,
   ListboxItem,
-  ListboxRoot,
 } from 'reka-ui';
 import { computed, ref, watch } from 'vue';
 import { formatDuration } from '../../../src-main/api/index.ts';
 import { formatImplementation } from '../../../src-main/explain/wording/systems.ts';
 import { rankMatches } from '../../commands/match.ts';
+import SearchList from '../../components/SearchList.vue';
 import { useRunStore } from '../../stores/run.ts';
 import { useRunsStore } from '../../stores/runs.ts';
 import { pluralize, formatDateTime } from '../../../src-main/explain/wording/format.ts';
@@ -57,7 +57,7 @@ function choose(id: unknown): void {
         <DialogTitle class="truncate px-4 pt-3 text-title font-semibold">
           Compare “{{ title }}” with…
         </DialogTitle>
-        <ListboxRoot :model-value="''" selection-behavior="replace" @update:model-value="choose">
+        <SearchList @choose="choose">
           <ListboxFilter
             v-model="typed"
             auto-focus
@@ -78,7 +78,7 @@ function choose(id: unknown): void {
               >There are no other runs. Open or start another run first.</ListboxItem
             >
           </ListboxContent>
-        </ListboxRoot>
+        </SearchList>
       </DialogContent>
     </DialogPortal>
   </DialogRoot>

@@ -1,12 +1,5 @@
 <script setup lang="ts">
-import {
-  ListboxContent,
-  ListboxFilter,
-  ListboxGroup,
-  ListboxGroupLabel,
-  ListboxItem,
-  ListboxRoot,
-} from 'reka-ui';
+import { ListboxContent, ListboxFilter, ListboxGroup, ListboxGroupLabel, ListboxItem } from 'reka-ui';
 import { computed, nextTick, ref, useTemplateRef, watch } from 'vue';
 import { formatShortcut } from '../../commands/keys.ts';
 import { rankMatches } from '../../commands/match.ts';
@@ -17,6 +10,7 @@ import {
   runCommand,
 } from '../../commands/registry.ts';
 import ModalDialog from '../../components/ModalDialog.vue';
+import SearchList from '../../components/SearchList.vue';
 import { useClusterControlStore } from '../../stores/control.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
 import { formatFaultTargets } from '../../../src-main/explain/wording/targets.ts';
@@ -154,7 +148,7 @@ function setNode(node: string): void {
       </template>
       <template v-else>Choose a fault from the list, or type to search.</template>
     </template>
-    <ListboxRoot v-if="!entry" :model-value="''" selection-behavior="replace" @update:model-value="choose">
+    <SearchList v-if="!entry" @choose="choose">
       <ListboxFilter
         v-model="query"
         auto-focus
@@ -184,7 +178,7 @@ function setNode(node: string): void {
           </ListboxItem>
         </ListboxGroup>
       </ListboxContent>
-    </ListboxRoot>
+    </SearchList>
     <div v-else ref="details" class="grid gap-3">
       <div data-targets>
         <p class="mb-1 text-t2">

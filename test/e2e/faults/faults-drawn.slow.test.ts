@@ -34,7 +34,10 @@ inWindow('desktop', 'faults', (open) => {
     await page.getByTestId('node-fault').waitFor();
 
     await page.keyboard.press('Shift+X');
+    // The first result must stay highlighted when the pointer leaves the list.
+    await page.getByRole('listbox', { name: 'Faults' }).hover();
     await page.getByTestId('inject-dialog').getByRole('textbox').fill('delay');
+    await page.mouse.move(0, 0);
     await takeThemeScreenshots(opened, 'faults-list');
     await page.keyboard.press('Enter');
     await page.getByRole('button', { name: 'All links', exact: true }).click();
