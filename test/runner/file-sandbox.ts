@@ -3,18 +3,19 @@
  * the runs of the user or of another file. After a failed test, it keeps the traces and logs in those folders.
  */
 import { mkdtempSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { TestRunner, type RunnerTask, type RunnerTestSuite } from 'vitest';
 import { getFailureFolder, copyTraces } from './failures.ts';
+
+/** `stages.ts` creates and removes this folder. If Vitest is started directly, the files stay in the system's folder. */
+const SCRATCH = process.env['QUORUM_LAB_TEST_SCRATCH'] || mkdtempSync(path.join(tmpdir(), 'ql-'));
 
 export default class FileSandbox extends TestRunner {
   #folder: string | undefined;
 
   onBeforeCollect(): void {
-    // `stages.ts` creates and removes this folder. It is not set if Vitest is started directly.
-    const scratch = process.env['QUORUM_LAB_TEST_SCRATCH'];
-    if (!scratch) return;
-    const folder = (this.#folder = mkdtempSync(scratch + path.sep));
+    const folder = (this.#folder = mkdtempSync(SCRATCH + path.sep));
     Object.assign(process.env, { TMPDIR: folder, TEMP: folder, QUORUM_LAB_HOME: path.join(folder, 'home') });
   }
 
