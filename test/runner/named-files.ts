@@ -19,6 +19,7 @@ export const LONGEST = [
   'cluster/output-in-docs',
   'cluster/systems/bad-programs',
   'cluster/scenarios/incidents',
+  'cluster/laptop/busy-files',
   'cluster/examples-in-docs',
   'cluster/faults/wiped-disk',
   'cluster/faults/planted-bugs',
