@@ -12,6 +12,7 @@ it('A reader saves its compile cache, although it is killed instead of exiting',
   const folder = mkdtempSync(path.join(tmpdir(), 'compiled-'));
   const reaper = new ChildProcessReaper();
   vi.stubEnv('NODE_COMPILE_CACHE', folder);
+  vi.stubEnv('QUORUM_LAB_CHILDREN', undefined);
   // Vitest disables the cache while it measures coverage.
   vi.stubEnv('NODE_DISABLE_COMPILE_CACHE', undefined);
   onTestFinished(() => {
