@@ -31,7 +31,7 @@ export const INDIRECT_LOADS: Readonly<Record<string, RegExp>> = {
   'test/unit/runner/named-files.test.ts': ALL_FILES,
   'test/unit/scenarios/rejections.test.ts': /^src-main\//,
   'test/unit/trace/recorder/process.slow.test.ts': /^src-main\/trace\/\w+\/main\.ts$/,
-  'test/unit/window/stores/command-keys.test.ts': /^src-renderer\/.*-commands\.ts$/,
+  'test/unit/window/stores/command-keys.test.ts': /^src-renderer\//,
 };
 
 const PROCESSES = 'src-main/processes';

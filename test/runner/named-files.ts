@@ -102,7 +102,6 @@ export const HEAVY = [
   'report/claims',
   'report/incidents',
   'report/untrusted-text',
-  'runner/selection',
   'runtime/sleep',
   'scenarios/language/file-problems',
   'scenarios/language/suggestions',

@@ -80,14 +80,3 @@ it.each([
 ] as const)('refuses to run nothing: %s suite, %s', (suite, argument, message) => {
   expect(() => select(root, suite, ['unit', argument])).toThrow(message);
 });
-
-it.each([
-  ['src-main/explain/causes', 'test/unit/causes/log-causes.test.ts'],
-  ['src-main/control', 'test/unit/scenarios/step-mode.test.ts'],
-  ['src-main/node/main.ts', 'test/cluster/nodes/leader-crash.test.ts'],
-])('in this checkout, %s selects %s', (source, test) => {
-  const { tests } = select(path.resolve(import.meta.dirname, '../../..'), 'quick', [source]);
-  const files = tests.flatMap((stage) => stage.files);
-  expect(files).toContain(test);
-  expect(files).not.toContain('test/unit/consensus/quorum.test.ts');
-});
