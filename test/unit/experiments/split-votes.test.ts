@@ -3,6 +3,7 @@ import {
   computeSplitVoteProbability,
   computeExpectedTermsToElect,
 } from '../../../src-main/experiments/split-votes/closed-form.ts';
+import { countSplitVotes } from '../../../src-main/experiments/split-votes/count-splits.ts';
 import { hasSplitVoteInFirstElection } from '../../../src-main/experiments/split-votes/first-election.ts';
 import { computeClopperPearsonInterval } from '../../../src-main/experiments/statistics/binomial.ts';
 
@@ -30,5 +31,10 @@ describe('the probability of a split vote in the first election', () => {
     const { low, high } = computeClopperPearsonInterval(splits, trials, 0.9999);
     expect(computeSplitVoteProbability(election)).toBeGreaterThan(low);
     expect(computeSplitVoteProbability(election)).toBeLessThan(high);
+  });
+
+  it('matches the counts of the worker threads for every cluster', async () => {
+    const counted = await countSplitVotes(50, 2, () => undefined);
+    expect(counted.map(({ holds }) => holds)).toEqual(Array(6).fill(true));
   });
 });
