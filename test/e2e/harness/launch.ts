@@ -74,10 +74,11 @@ export function launch(kind: WindowKind, options: LaunchOptions = {}): Promise<L
 }
 
 /**
- * Disables the GPU process. Otherwise, on a machine without a GPU, Chromium starts that process and falls
- * back to software rendering when it fails. A page that loads in the meantime occasionally hangs forever.
+ * Keeps Chromium's GPU process from exiting at startup, because the window then occasionally never paints. That
+ * process exits if there is no GPU, and if it cannot load the software GL that Playwright turns on. The fallback
+ * Electron lacks those libraries.
  */
-const NO_GRAPHICS_CARD = '--disable-gpu';
+const NO_GRAPHICS_CARD = ['--disable-gpu', '--disable-software-rasterizer'];
 
 /**
  * On Linux, Chromium's sandbox cannot start as root or without user namespaces. Tests may disable it, but the
@@ -108,7 +109,7 @@ export async function launchDesktop(options: LaunchOptions = {}): Promise<LabWin
   const socket = path.join(process.platform === 'win32' ? '\\\\?\\pipe' : '', socketFolder, 'socket');
   const application = await _electron.launch({
     executablePath: runtime.executable,
-    args: ['-r', LISTENER, ...sandboxSwitches(), NO_GRAPHICS_CARD, root, ...(options.open ?? [])],
+    args: ['-r', LISTENER, ...sandboxSwitches(), ...NO_GRAPHICS_CARD, root, ...(options.open ?? [])],
     env: {
       ...definedEnvironment(),
       ...ownDisplay(),
@@ -174,7 +175,7 @@ export function launchChromium(): Promise<Browser> {
   if (!found.available) throw new Error(found.reason);
   return chromium.launch({
     executablePath: found.executable,
-    args: [...sandboxSwitches(), NO_GRAPHICS_CARD],
+    args: [...sandboxSwitches(), ...NO_GRAPHICS_CARD],
   });
 }
 
