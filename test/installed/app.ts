@@ -97,9 +97,11 @@ export async function quit(machine: Machine, { browser, errors }: OpenedApp): Pr
  * Checks that renderer processes are sandboxed: restricted by seccomp to a few safe system calls, and in
  * their own PID namespace.
  */
-export function checkSandbox(machine: Machine): void {
-  const pages = machine.appProcesses().filter(({ args }) => args.includes('--type=renderer'));
-  const isConfined = ({ pid }: AppProcess) =>
+export async function checkSandbox({ browser }: OpenedApp): Promise<void> {
+  // Ask Chromium, because a renderer can have the same command line as the zygote that forked it.
+  const { processInfo } = await (await browser.newBrowserCDPSession()).send('SystemInfo.getProcessInfo');
+  const pages = processInfo.filter(({ type }) => type === 'renderer').map(({ id }) => id);
+  const isConfined = (pid: number) =>
     /^Seccomp:\s*2$/m.test(readFileSync(`/proc/${pid}/status`, 'utf8')) &&
     /^NSpid:\s*\d+\s+\d+/m.test(readFileSync(`/proc/${pid}/status`, 'utf8'));
   reportCheck("the page is in Chromium's sandbox", pages.length > 0 && pages.every(isConfined));

@@ -28,7 +28,7 @@ export async function checkInstalledApp(machine: Machine): Promise<void> {
     `the window is painted after ${Math.round(opened.paintedMs)} ms`,
     opened.paintedMs < PAINTED_MS_MAX,
   );
-  checkSandbox(machine);
+  await checkSandbox(opened);
   await page.getByRole('heading', { name: /^Run a real cluster/ }).waitFor();
   reportCheck('the window opens on Home', true);
   await startCluster(page);
