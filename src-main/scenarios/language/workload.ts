@@ -3,13 +3,18 @@ import { z } from 'zod';
 import { CLIENTS_MAX, WORKLOAD_FIELDS, workloadRequestSchema } from '../../trace/model/commands/workload.ts';
 
 const IMPLIED_CLIENTS_MIN = 8;
-/** A client has one operation in flight, so it keeps this rate while an operation takes up to 100 ms. */
-const RATE_PER_IMPLIED_CLIENT = 10;
+const OPERATION_MS_MIN = 100;
 
 interface Clients {
   clients: number;
-  /** Set if the file gives a rate but no number of clients. */
+  /** Set if the file gives a rate but no number of clients. `countClients` then allows for the scenario's delays. */
   impliesClients?: true;
+}
+
+/** Returns enough clients for a rate while an operation takes up to `operationMs`, and at least 100 ms. */
+export function countClientsForRate(perSecond: number, operationMs = 0): number {
+  const needed = Math.ceil(perSecond / (1_000 / Math.max(operationMs, OPERATION_MS_MIN)));
+  return Math.min(Math.max(needed, IMPLIED_CLIENTS_MIN), CLIENTS_MAX);
 }
 
 function addClients<T extends { clients?: number | undefined; perSecond?: number | undefined }>({
@@ -17,8 +22,7 @@ function addClients<T extends { clients?: number | undefined; perSecond?: number
   ...rest
 }: T): Clients & Omit<T, 'clients'> {
   if (clients !== undefined || rest.perSecond === undefined) return { clients: clients ?? 0, ...rest };
-  const needed = Math.max(IMPLIED_CLIENTS_MIN, Math.ceil(rest.perSecond / RATE_PER_IMPLIED_CLIENT));
-  return { clients: Math.min(needed, CLIENTS_MAX), ...rest, impliesClients: true };
+  return { clients: countClientsForRate(rest.perSecond), ...rest, impliesClients: true };
 }
 
 export const scenarioWorkloadSchema = z

@@ -23,6 +23,7 @@ import {
   type ScenarioStep,
   type WaitStepSpec,
 } from '../language/step.ts';
+import { countClients } from '../implied-clients.ts';
 import { toOptionChanges } from '../options.ts';
 import type { OptionOverrides } from '../options-schema.ts';
 import { CommandTimeoutError, allowForElection } from '../../control/command-deadline.ts';
@@ -250,7 +251,7 @@ export class StepExecutor {
   /** Changes the workload. Omitted fields default to the scenario's top-level workload. */
   setWorkload(changes: NonNullable<ScenarioStep['workload']>): void {
     const own = this.#play.scenario.workload;
-    const clients = Math.max(changes.clients, changes.impliesClients ? own.clients : 0);
+    const clients = countClients(this.#play.scenario, changes, this.#cluster.simulationVersion);
     const { perSecond = own.perSecond, keys = own.keys } = changes;
     const { valueBytes = own.valueBytes, readRatio = own.readRatio, sendTo = own.sendTo } = changes;
     const rate = perSecond === undefined ? {} : { perSecond };

@@ -13,10 +13,10 @@ export const SCHEDULE_FORMAT = 'quorum-lab-schedule';
  * The versions of the schedule format. A version also selects how the simulation behaves, so that a stored
  * schedule or simulated trace replays exactly. `version-behaviours.ts` lists the differences.
  */
-export const SCHEDULE_VERSIONS = [1, 2, 3, 4] as const;
+export const SCHEDULE_VERSIONS = [1, 2, 3, 4, 5] as const;
 export type ScheduleVersion = (typeof SCHEDULE_VERSIONS)[number];
 /** The version of new schedules and of newly simulated scenarios. */
-export const SCHEDULE_VERSION: ScheduleVersion = 4;
+export const SCHEDULE_VERSION: ScheduleVersion = 5;
 
 /**
  * A node name, or a reference that is resolved when the action runs. `@0` is the leader, or the first node if

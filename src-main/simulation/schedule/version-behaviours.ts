@@ -31,6 +31,8 @@ const FIRST_VERSIONS = {
   continuesWhenIdle: 4,
   /** A step that changes the membership is not finished by a configuration from before that step. */
   ignoresOldConfigurations: 4,
+  /** A rate implies enough clients for the delays that the scenario plans, instead of for operations of 100 ms. */
+  impliesClientsForDelays: 5,
 } as const satisfies Record<string, ScheduleVersion>;
 
 /** @param version Undefined for a cluster of real processes, which behaves like the current version. */
