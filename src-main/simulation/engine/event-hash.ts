@@ -59,10 +59,12 @@ function hashPayload(hash: ContentHash, event: EventPayload): void {
       hashBody(hash, event.type, event.body);
       return;
     case 'run-started':
-      // Version 4 changes few runs. The others keep the hashes that they had in version 3.
+      // Later versions change few runs. The others keep the hashes that they had in version 3.
       hashFields(
         hash,
-        event.simulated?.version === 4 ? { ...event, simulated: { ...event.simulated, version: 3 } } : event,
+        (event.simulated?.version ?? 0) > 3
+          ? { ...event, simulated: { ...event.simulated, version: 3 } }
+          : event,
       );
       return;
     case 'arrive':

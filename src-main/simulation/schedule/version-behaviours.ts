@@ -33,6 +33,12 @@ const FIRST_VERSIONS = {
   ignoresOldConfigurations: 4,
   /** A rate implies enough clients for the delays that the scenario plans, instead of for operations of 100 ms. */
   impliesClientsForDelays: 5,
+  /** A condition counts the events since the previous step acted, instead of since that step began to wait. */
+  countsEventsFromAction: 5,
+  /** `release` skips the messages that a step has already released, and is rejected if it releases too few. */
+  releasesExactCount: 5,
+  /** A read in a mode that the cluster does not allow fails at once, instead of being retried until it times out. */
+  failsUnsupportedReads: 5,
 } as const satisfies Record<string, ScheduleVersion>;
 
 /** @param version Undefined for a cluster of real processes, which behaves like the current version. */
