@@ -12,6 +12,9 @@ type Path = readonly PropertyKey[];
 const DEFAULT_UNION_MESSAGE = 'Invalid input';
 /** A longer description of the valid values goes into the details. */
 const MESSAGE_CHARS_MAX = 110;
+const FILE_FIELDS: ReadonlySet<unknown> = new Set(['format', 'version']);
+/** The keys with which an author may try to select nodes. */
+const NODE_KEY = /^(nodes?|on|n\d+|leader|followers?)$/;
 
 /** Like `safeParse`, but returns the one error that the author should fix first. */
 export function parseOrFindFlaw<T>(
@@ -35,14 +38,35 @@ function attachKnownKeys(issue: z.core.$ZodRawIssue): undefined {
 function chooseFlaw(issues: readonly Issue[], base: Path, root: unknown): FieldFlaw {
   const [first] = issues;
   if (first === undefined) return { path: base, message: 'the value does not have the expected format' };
+  const flaw = describeIssue(first, base, root);
+  const path = [...base, ...first.path];
+  const name = path.at(-1);
+  if (readPath(root, path) !== undefined) return flaw;
   // A mistyped key is reported twice: first as a missing field, and then as an unknown one.
   const parent = first.path.slice(0, -1).join();
   const unknown = issues.find(({ code, path }) => code === 'unrecognized_keys' && path.join() === parent);
-  if (unknown !== undefined && readPath(root, [...base, ...first.path]) === undefined) {
-    const flaw = describeIssue(unknown, base, root);
-    if (flaw.suggestion !== undefined) return flaw;
-  }
-  return describeIssue(first, base, root);
+  const unknownFlaw = unknown && describeIssue(unknown, base, root);
+  if (unknownFlaw?.suggestion !== undefined) return unknownFlaw;
+  // Refinements and the fields that identify a file have their own messages about a missing field.
+  const isRefined = first.code === 'custom' && !flaw.message.endsWith('the value is missing');
+  const isExplained = isRefined || (path.length === 1 && FILE_FIELDS.has(name));
+  return isExplained || typeof name !== 'string' ? flaw : describeMissingField(name, flaw, unknownFlaw);
+}
+
+/**
+ * Names a missing field, because an editor has nothing to mark but its parent.
+ *
+ * @param flaw What the field's own schema says about the missing value.
+ * @param unknown An unknown key beside it, which the author may have written instead.
+ */
+function describeMissingField(name: string, flaw: FieldFlaw, unknown: FieldFlaw | undefined): FieldFlaw {
+  const missing = `the field ${name} is missing`;
+  const expected = flaw.message.endsWith(' is missing') ? undefined : flaw.message;
+  if (unknown === undefined)
+    return { ...flaw, message: expected === undefined ? missing : `${missing}; ${expected}` };
+  const message = `${unknown.message}, and ${missing}`;
+  const details = [expected && `${capitalize(expected)}.`, flaw.details, unknown.details];
+  return { ...unknown, message, label: message, details: details.filter(Boolean).join(' ') };
 }
 
 function describeIssue(issue: Issue, base: Path, root: unknown): FieldFlaw {
@@ -76,6 +100,8 @@ function describeIssue(issue: Issue, base: Path, root: unknown): FieldFlaw {
 }
 
 function describeUnknownKey(path: Path, key: string, known: readonly string[], mapping: unknown): FieldFlaw {
+  if (NODE_KEY.test(key) && path.slice(-2).includes('options'))
+    return { ...describeOptionOfOneNode(key), path: [...path, key] };
   // A mapping is recognised by its keys, because steps and expectations appear at many paths.
   const kind = known.includes('handOver') ? 'step' : known.includes('noFinding') ? 'expectation' : 'field';
   const unused = known.filter((name) => readPath(mapping, [name]) === undefined);
@@ -85,6 +111,13 @@ function describeUnknownKey(path: Path, key: string, known: readonly string[], m
     path: [...path, key],
     isKey: true,
   };
+}
+
+function describeOptionOfOneNode(key: string): Flaw {
+  const message = `options apply to all nodes and cannot have the field "${key}"; to give one node other timeouts, use a clockDrift step`;
+  const details =
+    'For example, "clockDrift: { node: n3, rate: 0.2 }" makes every timeout of n3 five times as long.';
+  return { message, label: message, details, word: key, isKey: true };
 }
 
 function describeWrongValue(issue: Issue, value: unknown): Flaw {
@@ -139,6 +172,17 @@ function chooseBranch(
   if (best === undefined || union.message === DEFAULT_UNION_MESSAGE) return best?.flaw;
   const { flaw } = best;
   const fitsNoBranch = isRecord(value) && best.misfit >= Object.keys(value).length * UNKNOWN_KEY_MISFIT;
+  if (
+    fitsNoBranch &&
+    flaw.isKey === true &&
+    flaw.suggestion === undefined &&
+    union.message.length > MESSAGE_CHARS_MAX
+  )
+    return {
+      ...flaw,
+      ...describeUnknownWord('field', String(flaw.word), []),
+      details: `${capitalize(union.message)}.`,
+    };
   return flaw.path.length === path.length || fitsNoBranch ? undefined : flaw;
 }
 

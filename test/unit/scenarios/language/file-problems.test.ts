@@ -17,6 +17,15 @@ it.each([
   ['partition: { isloate: n1 }', 'isloate', 'Unknown field.', 'isolate'],
   ['partition: { groups: [[n1], [n9]] }', 'n9', 'There is no node n9 in a cluster of 5.', undefined],
   ['fault: { type: puase, node: n1 }', 'puase', 'Unknown value.', 'pause'],
+  ['delay: { on: all, ms: 20 }', 'ms', 'Unknown field "ms", and the field by is missing.', undefined],
+  [
+    'release: { count: 1 }',
+    '{ count: 1 }',
+    'The field on is missing; the target must be leader, follower or a node such as n2.',
+    undefined,
+  ],
+  ['slowDisk: { node: n1, by: 1s }', 'by', 'Unknown field "by", and the field write is missing.', undefined],
+  ['partition: { xyzzy: n1 }', 'xyzzy', 'Unknown field.', undefined],
   ['say:', 'say', 'The field say has no value.', undefined],
   ['after: 1s\n    within: 2s', 'after: 1s', 'A step must have exactly one action.', undefined],
 ])('marks the error in %j', (step, marked, message, suggestion) => {
@@ -34,6 +43,27 @@ it('starts the error with its place, one sentence and the suggestion', () => {
   expect(() => parseScenario('a.yaml', withStep('restrat: all'))).toThrow(
     /^a\.yaml:6:5: unknown step "restrat"\. Did you mean "restart"\?\nAvailable fields: /,
   );
+});
+
+it('names an unknown field and the missing one, in an experiment and on the command line', () => {
+  const text = `format: quorum-lab/experiment
+version: 1
+title: Delay
+scenario: { cluster: { nodes: 3 }, steps: [{ delay: { on: all, ms: <delay> } }] }
+grid: { delay: [5ms] }
+measures: [election]`;
+  expect(findProblem('experiment', text)?.message).toBe('Unknown field "ms", and the field by is missing.');
+  expect(() => parseScenario('a.yaml', withStep('delay: { on: all, ms: 20 }'))).toThrow(
+    /^a\.yaml:6:23: unknown field "ms", and the field by is missing\.\nExpected .*Available fields: on, /,
+  );
+});
+
+it.each([
+  withStep('options: { node: n3, electionTimeoutMs: { min: 5000, max: 10000 } }'),
+  withStep('options: { electionTimeoutMs: { n3: 5000 } }'),
+  withStep('wait: 1s').replace('profile: etcd', 'options: { n3: { heartbeatMs: 50 } }'),
+])('suggests clockDrift for options that name a node (%#)', (text) => {
+  expect(findProblem('scenario', text)?.message).toMatch(/^Options apply to all nodes.* clockDrift step\.$/);
 });
 
 it('reports a mistyped format with the parser that was meant', () => {
