@@ -242,6 +242,13 @@ export type ReplicaReply =
    * later.
    */
   | { readonly kind: 'refused'; readonly id: OperationId; readonly reason: string }
+  /** The protocol or its options do not allow the read's mode on any node, so a retry cannot succeed. */
+  | {
+      readonly kind: 'unsupported';
+      readonly id: OperationId;
+      readonly leader: NodeId | undefined;
+      readonly reason: string;
+    }
   /**
    * The entry was appended, but the node lost leadership before it committed. It may still commit or be
    * discarded.

@@ -1,6 +1,6 @@
 /** Tracks the deadline of an operator request and the last reason why it could not complete. */
 import type { ProtocolOptions } from '../consensus/protocols.ts';
-import type { EventId } from '../trace/model/events.ts';
+import type { EventId, Nanoseconds } from '../trace/model/events.ts';
 import { pause, type ControlClock } from './control-clock.ts';
 
 /** Thrown if a request does not complete in time. The message gives the known reason. */
@@ -11,6 +11,8 @@ export interface CommandContext {
   readonly cause: EventId;
   readonly msMax: number;
   readonly signal?: AbortSignal;
+  /** Called whenever a node accepts the command or a part of it, with the time at which it was sent to that node. */
+  readonly onAccepted?: ((sentNs: Nanoseconds) => void) | undefined;
 }
 
 /** The delay before a command is retried. */

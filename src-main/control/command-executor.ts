@@ -6,6 +6,7 @@ import type { HealResult } from '../trace/model/faults/active-faults.ts';
 import type { ControllableCluster } from '../cluster/running-cluster.ts';
 import type { MembershipChange, NodeId } from '../consensus/replica.ts';
 import type { CallResult, ClientCall } from '../node/node-messages.ts';
+import { hasBehaviour } from '../simulation/schedule/version-behaviours.ts';
 import type { Command, CommandResult } from '../trace/model/commands/commands.ts';
 import { describeFault } from '../trace/wording/describe-fault.ts';
 import type { Fault } from '../trace/model/faults/fault.ts';
@@ -224,6 +225,12 @@ export class CommandExecutor {
       case 'release': {
         const { node, which, how } = command;
         const messages = await this.#cluster.release(node, which, how, cause);
+        const isExact = hasBehaviour(this.#cluster.simulationVersion, 'releasesExactCount');
+        if (isExact && typeof which !== 'string' && messages < which.length)
+          throw new RequestRejectedError(
+            'too-few-held-messages',
+            `Only ${messages} of ${which.length} selected messages were released, because ${node} no longer holds the others.`,
+          );
         const what = `${messages} held ${messages === 1 ? 'message' : 'messages'} to ${node}`;
         return { text: `${how === 'drop' ? 'Dropped' : 'Delivered'} ${what}.` };
       }

@@ -417,6 +417,7 @@ export class ClusterOperator {
   ): Promise<string | undefined> {
     const { cause } = deadline.order;
     const before = this.#live.receipts(cause).length;
+    const sentNs = this.#cluster.nowNs;
     this.#cluster.operate(node, command, cause);
     const heard = await this.#live.until<CommandReceipt>(
       () => this.#live.receipts(cause)[before],
@@ -424,7 +425,9 @@ export class ClusterOperator {
       deadline.order.signal,
     );
     deadline.assertTimeLeft(`${node} has not received the command`);
-    return heard === undefined ? NOT_RECEIVED : heard.refusal;
+    if (heard === undefined) return NOT_RECEIVED;
+    if (heard.refusal === undefined) deadline.order.onAccepted?.(sentNs);
+    return heard.refusal;
   }
 
   async #until<T>(

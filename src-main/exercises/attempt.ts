@@ -140,7 +140,7 @@ export class AttemptState {
       case 'refuses-to-start':
       case 'refused-for-log': {
         const toWhom = condition.kind === 'refuses-to-start' ? whoFailed : whoWasBehind;
-        const nodes = this.#happenings.nodes(condition, since.position, toWhom);
+        const nodes = this.#happenings.nodes(condition, since, toWhom);
         return this.#nodes(condition.node).some((node) => nodes.has(node));
       }
       case 'planted':

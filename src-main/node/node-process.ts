@@ -214,7 +214,10 @@ export class NodeProcess {
 
   /** Delivers or drops messages that a fault is holding back, and returns their number. */
   release(which: HeldMessageSelector, how: HeldMessageAction, cause: EventId): number {
-    return this.#doors.release(which, how, cause);
+    const released = this.#doors.release(which, how, cause);
+    // The lab selects the next messages from the trace as soon as it has the reply.
+    this.#recorder.flush();
+    return released;
   }
 
   /** The arrival time of the oldest message that a fault is holding back, or undefined if there is none. */

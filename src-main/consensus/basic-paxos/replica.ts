@@ -216,7 +216,7 @@ function onPersisted(basic: BasicPaxosState, id: number): void {
 
 function refuseReads(basic: BasicPaxosState, reads: readonly ReadRequest[]): void {
   const reason = 'basic Paxos has no leader to confirm a read: read through the log instead';
-  for (const { id } of reads) basic.out.replies.push({ kind: 'refused', id, reason });
+  for (const { id } of reads) basic.out.replies.push({ kind: 'unsupported', id, leader: undefined, reason });
   recordRejection(basic, 'read', basic.id, reason);
 }
 

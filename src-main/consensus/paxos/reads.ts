@@ -31,8 +31,7 @@ export function handleReads(paxos: PaxosState, reads: readonly ReadRequest[]): v
   for (const mode of ['read-index', 'lease'] as const) {
     const ids = reads.filter((each) => each.mode === mode).map(({ id }) => id);
     if (ids.length === 0) continue;
-    if (mode === 'lease' && paxos.options.reads !== 'lease')
-      refuseReads(paxos, { mode, ids }, 'lease reads require the options reads: lease and checkQuorum');
+    if (mode === 'lease' && paxos.options.reads !== 'lease') refuseLeaseReads(paxos, ids);
     else if (paxos.role === 'leader') processLeaderRead(paxos, { mode, ids });
     else forward(paxos, { mode, ids });
   }
@@ -225,6 +224,13 @@ export function abortPendingReads(paxos: PaxosState): void {
   const ended: ReadBatch[] = [...paxos.pendingReads.splice(0), ...paxos.earlyReads.splice(0)];
   for (const { ids } of paxos.forwardedReads.splice(0)) ended.push({ mode: 'read-index', ids });
   for (const request of ended) refuseReads(paxos, request, getRedirectReason(paxos));
+}
+
+function refuseLeaseReads(paxos: PaxosState, ids: ReadBatch['ids']): void {
+  const reason = 'lease reads require the options reads: lease and checkQuorum';
+  const leader = paxos.leader ?? undefined;
+  for (const id of ids) paxos.out.replies.push({ kind: 'unsupported', id, leader, reason });
+  recordRejection(paxos, 'lease read', paxos.id, reason);
 }
 
 function refuseReads(

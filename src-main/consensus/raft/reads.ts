@@ -32,9 +32,8 @@ export function handleReads(raft: RaftState, reads: readonly ReadRequest[]): voi
   for (const mode of ['read-index', 'lease'] as const) {
     const ids = reads.filter((each) => each.mode === mode).map(({ id }) => id);
     if (ids.length === 0) continue;
-    if (mode === 'lease' && raft.options.reads !== 'lease') {
-      refuseReads(raft, { mode, ids }, 'lease reads require the options reads: lease and checkQuorum');
-    } else if (raft.role === 'leader') processLeaderRead(raft, { mode, ids });
+    if (mode === 'lease' && raft.options.reads !== 'lease') refuseLeaseReads(raft, ids);
+    else if (raft.role === 'leader') processLeaderRead(raft, { mode, ids });
     else forward(raft, { mode, ids });
   }
 }
@@ -195,6 +194,13 @@ export function abortPendingReads(raft: RaftState): void {
   const ended: ReadBatch[] = [...raft.pendingReads.splice(0), ...raft.earlyReads.splice(0)];
   for (const { ids } of raft.forwardedReads.splice(0)) ended.push({ mode: 'read-index', ids });
   for (const request of ended) refuseReads(raft, request, reason);
+}
+
+function refuseLeaseReads(raft: RaftState, ids: ReadBatch['ids']): void {
+  const reason = 'lease reads require the options reads: lease and checkQuorum';
+  const leader = raft.leader ?? undefined;
+  for (const id of ids) raft.out.replies.push({ kind: 'unsupported', id, leader, reason });
+  recordRejection(raft, 'lease read', raft.id, reason);
 }
 
 function refuseReads(raft: RaftState, { mode, ids, asker }: ReadBatch, why: string | TransitionReason): void {

@@ -16,11 +16,13 @@ export class WaitingReads<P extends PackedMessage> {
   readonly #outbox: Outbox<P>;
   readonly #machine: StateMachine;
   readonly #asked = new Map<ReadId, IncomingClientRequest>();
+  readonly #retriesUnsupported: boolean;
   #confirmed: Confirmed[] = [];
 
-  constructor(outbox: Outbox<P>, machine: StateMachine) {
+  constructor(outbox: Outbox<P>, machine: StateMachine, retriesUnsupported: boolean) {
     this.#outbox = outbox;
     this.#machine = machine;
+    this.#retriesUnsupported = retriesUnsupported;
   }
 
   add(request: IncomingClientRequest): void {
@@ -52,19 +54,20 @@ export class WaitingReads<P extends PackedMessage> {
     this.#confirmed = waiting;
   }
 
-  /** Forwards the replica's rejection of a read. */
+  /** Forwards the replica's rejection of a read. The client retries it, unless its mode is unsupported. */
   answerReply(reply: ReplicaReply, step: number, cause: EventId | undefined): void {
     const { id, reason } = reply;
     const request = this.#asked.get(id);
     if (request === undefined) return;
     this.#asked.delete(id);
     const { client, read } = request;
-    const leader = reply.kind === 'redirect' ? (reply.leader ?? null) : null;
+    const outcome = reply.kind === 'unsupported' && !this.#retriesUnsupported ? 'fail' : 'refused';
+    const leader = 'leader' in reply ? (reply.leader ?? null) : null;
     const reasonCode = reply.kind === 'redirect' ? reply.reasonCode : undefined;
     const operation: OperationId = id;
     this.#outbox.stageAnswer(
       client,
-      { operation, outcome: 'refused', value: null, index: null, leader, reason, reasonCode, read },
+      { operation, outcome, value: null, index: null, leader, reason, reasonCode, read },
       step,
       cause,
     );

@@ -2,6 +2,7 @@
 import type { NodeId } from '../../consensus/replica.ts';
 import type { ClientCall } from '../../node/node-messages.ts';
 import type { Command, CommandResult } from '../../trace/model/commands/commands.ts';
+import type { Nanoseconds } from '../../trace/model/events.ts';
 import type { ClientCallName, ClientCallSpec } from '../language/calls.ts';
 import type { ScenarioStep } from '../language/step.ts';
 import type { ExpectationResult } from './expectation-result.ts';
@@ -18,32 +19,47 @@ export type OnExpectation = (
   isUndecided: boolean,
 ) => void;
 
+/** Something that the user should know about a step, but that does not fail the run. */
+export interface StepNotice {
+  readonly about: 'refused-read';
+  readonly node: NodeId;
+  readonly atMs: number;
+  readonly text: string;
+}
+
 const UNANSWERED = { outcome: 'unknown', value: null, error: 'no reply yet', node: null } as const;
 
 export class ClientCallRunner {
+  /** Each distinct reason for which a node refused the mode of a read. */
+  readonly notices: StepNotice[] = [];
   readonly #cast: TargetResolver;
-  readonly #ask: ExecuteCommand;
   readonly #clock: ControlClock;
+  readonly #cluster: { readonly nowNs: Nanoseconds };
   readonly #met: OnExpectation;
   /** The value of each key after the scenario's last acknowledged write to it. */
   readonly #written = new Map<string, string | null>();
   /** The unfinished calls with `awaited: false`, and whether each has an expectation. */
   readonly #inFlight = new Map<Promise<void>, boolean>();
 
-  constructor(cast: TargetResolver, ask: ExecuteCommand, clock: ControlClock, met: OnExpectation) {
+  constructor(
+    cast: TargetResolver,
+    clock: ControlClock,
+    cluster: { readonly nowNs: Nanoseconds },
+    met: OnExpectation,
+  ) {
+    this.#cluster = cluster;
     this.#clock = clock;
     this.#cast = cast;
-    this.#ask = ask;
     this.#met = met;
   }
 
-  async call(field: ClientCallName, step: ScenarioStep): Promise<void> {
+  async call(field: ClientCallName, step: ScenarioStep, ask: ExecuteCommand): Promise<void> {
     const form = step[field];
     if (form === undefined) return;
     const call = { ...callOf(field, step), ...(form.only === true ? { only: true } : {}) };
     const node = form.node === undefined ? undefined : await this.#cast.one(form.node);
     const written = this.#written.get(call.key);
-    const reply = this.#ask(commandOf(call, node)).then(({ operation }) => {
+    const reply = ask(commandOf(call, node)).then(({ operation }) => {
       if (operation !== undefined) this.#note(call, operation);
       return operation;
     });
@@ -74,7 +90,13 @@ export class ClientCallRunner {
     });
   }
 
-  #note(call: ClientCall, { outcome }: Answered): void {
+  #note(call: ClientCall, { outcome, node, error }: Answered): void {
+    // A failure has a node only if that node's answer was final.
+    if (call.call === 'get' && call.read !== undefined && outcome === 'fail' && node !== null) {
+      const text = `A read with "read: ${call.read}" was refused: ${error ?? 'the node gave no reason'}.`;
+      if (!this.notices.some((notice) => notice.text === text))
+        this.notices.push({ about: 'refused-read', node, atMs: this.#cluster.nowNs / 1e6, text });
+    }
     if (outcome !== 'ok' || call.call === 'get') return;
     this.#written.set(call.key, call.call === 'delete' ? null : call.value);
   }

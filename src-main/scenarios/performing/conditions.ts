@@ -1,7 +1,7 @@
 /** Evaluates conditions against the recorded state of a run. */
 import { RequestRejectedError } from '../../trace/model/commands/rejected-error.ts';
 import type { LogIndex, NodeId } from '../../consensus/replica.ts';
-import type { EventId, SourceId, TraceEvent } from '../../trace/model/events.ts';
+import type { EventId, Nanoseconds, SourceId, TraceEvent } from '../../trace/model/events.ts';
 import { countHeldMessages } from '../../trace/model/state/held-messages.ts';
 import type { NodeState } from '../../trace/model/state/state.ts';
 import type { Condition } from '../language/condition.ts';
@@ -25,6 +25,8 @@ import { IncrementalEventFoldCache } from './event-fold-cache.ts';
 export interface WaitStartPosition {
   /** An index into the list of events recorded so far. */
   readonly position: number;
+  /** If set, only later events count. The recording lags, so earlier ones may still arrive after `position`. */
+  readonly afterNs?: Nanoseconds | undefined;
   readonly acknowledged: number;
   /** How many of the acknowledged operations were writes. */
   readonly writes: number;
@@ -107,12 +109,9 @@ export class ConditionEvaluator {
       case 'writes':
         return countAcknowledged(seen.state).writes - since.writes >= condition.atLeast;
       case 'few-elections':
-        return (
-          this.#happenings.fold(condition, since.position, noElections, countElection).count <=
-          condition.atMost
-        );
+        return this.#happenings.fold(condition, since, noElections, countElection).count <= condition.atMost;
       case 'elected-by-timeout':
-        return this.#happenings.fold(condition, since.position, noCandidacies, noteRole).wonByTimeout;
+        return this.#happenings.fold(condition, since, noCandidacies, noteRole).wonByTimeout;
       case 'two-leaders': {
         const terms = nodes.filter(({ role, status }) => role === 'leader' && status === 'running');
         return new Set(terms.map(({ term }) => term)).size >= 2;
@@ -186,8 +185,8 @@ export class ConditionEvaluator {
    * True if an event that matches the condition has occurred since the wait started. The caller resolves
    * `node` again for every call, because a target such as `leader` can refer to different nodes over time.
    */
-  #happened(condition: EventCondition, { position }: WaitStartPosition, node: string | undefined): boolean {
-    const sources = this.#happenings.nodes(condition, position, (event) =>
+  #happened(condition: EventCondition, since: WaitStartPosition, node: string | undefined): boolean {
+    const sources = this.#happenings.nodes(condition, since, (event) =>
       shows(event, condition) ? event.source : undefined,
     );
     return sources.size > 0 && (node === undefined || this.#ids(node).some((id) => sources.has(id)));
@@ -222,7 +221,7 @@ export class ConditionEvaluator {
   #isCaughtUp(
     nodes: readonly NodeState[],
     condition: Extract<Condition, { kind: 'caught-up' }>,
-    { position }: WaitStartPosition,
+    since: WaitStartPosition,
   ): boolean {
     let upTo = findCommitIndex({ state: this.#state });
     if (upTo === undefined) return false;
@@ -231,7 +230,7 @@ export class ConditionEvaluator {
     // leader. It must therefore reach the index that was committed when the wait first saw a leader.
     if (running.some(({ appliedUntold }) => appliedUntold)) {
       const highest = (): LogIndex => Math.max(...running.map(({ commit }) => commit));
-      upTo = this.#happenings.fold(condition, position, highest, () => undefined);
+      upTo = this.#happenings.fold(condition, since, highest, () => undefined);
     }
     const isCaughtUp = (node: NodeState): boolean => getCaughtUpIndex(node) >= upTo;
     return condition.node === 'everybody'

@@ -5,10 +5,13 @@
 import type { NodeId } from '../../consensus/replica.ts';
 import type { ClusterObserver } from '../../control/live-state.ts';
 import type { TraceEvent } from '../../trace/model/events.ts';
+import type { WaitStartPosition } from './conditions.ts';
+
+type FoldStart = Pick<WaitStartPosition, 'position' | 'afterNs'>;
 
 /** The cached result of folding the events between two positions. */
 interface Folded {
-  readonly from: number;
+  readonly from: FoldStart;
   to: number;
   readonly value: unknown;
 }
@@ -22,30 +25,37 @@ export class IncrementalEventFoldCache {
   }
 
   /**
-   * Reduces the events from position `from` onwards to one value: `begin` creates the initial value and
+   * Reduces the events since `from` to one value: `begin` creates the initial value and
    * `take` updates it for each event. The result is cached per condition, so always pass the same two
    * functions for a given condition.
    */
-  fold<T>(condition: object, from: number, begin: () => T, take: (value: T, event: TraceEvent) => void): T {
+  fold<T>(
+    condition: object,
+    from: FoldStart,
+    begin: () => T,
+    take: (value: T, event: TraceEvent) => void,
+  ): T {
     let known = this.#folded.get(condition);
-    if (known?.from !== from) this.#folded.set(condition, (known = { from, to: from, value: begin() }));
+    if (known?.from.position !== from.position || known.from.afterNs !== from.afterNs)
+      this.#folded.set(condition, (known = { from, to: from.position, value: begin() }));
     const value = known.value as T;
     const { position } = this.#recording;
     if (known.to < position) {
-      for (const event of this.#recording.eventsSince(known.to)) take(value, event);
+      for (const event of this.#recording.eventsSince(known.to))
+        if (from.afterNs === undefined || event.atNs > from.afterNs) take(value, event);
       known.to = position;
     }
     return value;
   }
 
   /**
-   * Returns the nodes affected by the matching events from position `from` onwards.
+   * Returns the nodes affected by the matching events since `from`.
    *
    * @param toWhom Returns the node that an event affects, or undefined if the event does not match.
    */
   nodes(
     condition: object,
-    from: number,
+    from: FoldStart,
     toWhom: (event: TraceEvent) => NodeId | undefined,
   ): ReadonlySet<NodeId> {
     return this.fold(

@@ -19,7 +19,9 @@ import type { ReleaseMessagesSpec } from '../language/step.ts';
 import { isZeroFault } from '../language/zero-faults.ts';
 import type { TargetResolver } from './target-resolver.ts';
 import type { FaultNameRegistry } from './fault-names.ts';
-import type { ClusterObserver } from '../../control/live-state.ts';
+import { BEHIND_MS_MAX } from './until-recorded.ts';
+import { getRecordedNs, type ClusterObserver } from '../../control/live-state.ts';
+import { hasBehaviour } from '../../simulation/schedule/version-behaviours.ts';
 import type { ControllableCluster } from '../../cluster/running-cluster.ts';
 import type { ExecuteCommand } from '../../control/command-executor.ts';
 
@@ -29,7 +31,6 @@ export class FaultStepRunner {
   readonly #cast: TargetResolver;
   readonly #names: FaultNameRegistry;
   readonly #random: () => number;
-  readonly #ask: ExecuteCommand;
   /** The time at which each fault with a duration expires. */
   readonly #expiryMs = new Map<FaultId, number>();
 
@@ -39,20 +40,19 @@ export class FaultStepRunner {
     cast: TargetResolver,
     names: FaultNameRegistry,
     random: () => number,
-    ask: ExecuteCommand,
   ) {
     this.#cluster = cluster;
     this.#live = live;
     this.#cast = cast;
     this.#names = names;
     this.#random = random;
-    this.#ask = ask;
   }
 
   async begin(
     draft: UnresolvedFault,
     forMs: number | undefined,
     name: string | undefined,
+    ask: ExecuteCommand,
   ): Promise<FaultId[]> {
     const ids: FaultId[] = [];
     // A fault of size zero resolves its targets too, so all grid points of a sweep draw the same random numbers.
@@ -60,7 +60,7 @@ export class FaultStepRunner {
     const injected = faults.filter((fault) => !isZeroFault(fault, forMs));
     if (injected.length < faults.length) this.#cluster.recordOperator({ kind: 'zero-fault' }, 'scenario');
     for (const fault of injected) {
-      const { fault: id } = await this.#ask(commandOf(fault, forMs));
+      const { fault: id } = await ask(commandOf(fault, forMs));
       if (id === undefined) continue;
       ids.push(id);
       if (forMs !== undefined) this.#expiryMs.set(id, this.#live.clock.nowMs() + forMs);
@@ -76,25 +76,35 @@ export class FaultStepRunner {
   }
 
   /** Heals the named faults, or all faults if `names` includes `all`. */
-  async heal(names: readonly string[]): Promise<void> {
+  async heal(names: readonly string[], ask: ExecuteCommand): Promise<void> {
     if (names.includes('all')) {
-      await this.#ask({ kind: 'heal' }, { requireHealedExcept: 'nobody' });
+      await ask({ kind: 'heal' }, { requireHealedExcept: 'nobody' });
       return;
     }
     for (const name of names)
-      for (const fault of this.#names.acting(name)) await this.#ask({ kind: 'end-fault', fault });
+      for (const fault of this.#names.acting(name)) await ask({ kind: 'end-fault', fault });
   }
 
   /**
    * Delivers, drops or duplicates held messages. Throws {@link RequestRejectedError} if too few matching messages are
    * held.
    */
-  async release({ on, from, messages, count, skip = 0, newest, how }: ReleaseMessagesSpec): Promise<void> {
+  async release(
+    { on, from, messages, count, skip = 0, newest, how }: ReleaseMessagesSpec,
+    ask: ExecuteCommand,
+    signal?: AbortSignal,
+  ): Promise<void> {
     const node = await this.#cast.one(on);
     const sender = from === undefined ? undefined : await this.#cast.one(from);
     if (sender === undefined && messages === undefined && count === undefined && skip === 0) {
-      await this.#ask({ kind: 'release', node, which: 'all', how });
+      await ask({ kind: 'release', node, which: 'all', how });
       return;
+    }
+    const { simulationVersion, nowNs } = this.#cluster;
+    // On real processes, the observed state can still list messages that were released, and lack newly held ones.
+    if (simulationVersion === undefined) {
+      await this.#live.until((seen) => getRecordedNs(seen) >= nowNs || undefined, BEHIND_MS_MAX, signal);
+      if (signal?.aborted === true) return;
     }
     const held = (this.#live.node(node)?.held ?? []).filter(
       (message) =>
@@ -111,18 +121,22 @@ export class FaultStepRunner {
         'too-few-held-messages',
         `Too few matching messages are held for ${node}: found ${which.length}${skip === 0 ? '' : ` after skipping ${skip}`}, need ${count ?? 'at least 1'}.`,
       );
-    await this.#ask({ kind: 'release', node, which, how });
+    // The copies of a duplicated message share an id, and one command releases only one of them.
+    const isSplit =
+      new Set(which).size < which.length && hasBehaviour(simulationVersion, 'releasesExactCount');
+    for (const ids of isSplit ? which.map((id) => [id]) : [which])
+      await ask({ kind: 'release', node, which: ids, how });
   }
 
-  async setStepping(on: boolean): Promise<void> {
-    await this.#ask({ kind: 'stepping', on });
+  async setStepping(on: boolean, ask: ExecuteCommand): Promise<void> {
+    await ask({ kind: 'stepping', on });
   }
 
   /**
    * Delivers `count` held messages one at a time. Before each delivery, waits until some node has a held
    * message. If the system's timers cannot be fired on request, a step with nothing held runs its clocks instead.
    */
-  async step(count: number, msMax: number, signal?: AbortSignal): Promise<void> {
+  async step(count: number, msMax: number, ask: ExecuteCommand, signal?: AbortSignal): Promise<void> {
     const runsClocks = this.#cluster.systemAbilities?.campaign !== undefined;
     for (let done = 0; done < count; done++) {
       await this.#live.until(
@@ -131,7 +145,7 @@ export class FaultStepRunner {
         signal,
       );
       if (signal?.aborted === true) return;
-      await this.#ask({ kind: 'step' });
+      await ask({ kind: 'step' });
     }
   }
 

@@ -1,8 +1,9 @@
 /** Runs a scenario's steps in order on a real or simulated cluster. */
 import { getErrorMessage } from '../../runtime/error-message.ts';
+import { hasBehaviour } from '../../simulation/schedule/version-behaviours.ts';
 import { RequestRejectedError } from '../../trace/model/commands/rejected-error.ts';
 import type { RecordedCommand } from '../../trace/model/commands/commands.ts';
-import type { EventId, FaultId } from '../../trace/model/events.ts';
+import type { EventId, FaultId, Nanoseconds } from '../../trace/model/events.ts';
 import { isLeaderlessProtocol } from '../../trace/model/protocols/protocols.ts';
 import type { StepDelay } from '../language/amounts.ts';
 import { appliesToRun, isWholeRunExpectation, type Expectation } from '../language/expectation.ts';
@@ -17,6 +18,7 @@ import {
   type ScenarioStep,
 } from '../language/step.ts';
 import { appliesToSystem } from '../language/system-id.ts';
+import type { StepNotice } from './client-call-runner.ts';
 import { captureWaitStartPosition, type WaitStartPosition } from './conditions.ts';
 import { areAllNodesConnected, canAllNodesPropose } from './connected.ts';
 import { containsText } from './contains-text.ts';
@@ -32,6 +34,7 @@ import {
   ABORT_REASON_REPLACED_BY_FORK,
   type StepRunConfig,
 } from './step-run-config.ts';
+import { StepAction } from './step-action.ts';
 import { StepExecutor } from './step-executor.ts';
 import { listUnevaluatedExpectations, skipIfUnobservable } from './unevaluated-expectations.ts';
 
@@ -48,6 +51,11 @@ export type Blame = 'program' | 'setup';
 
 /** The minimum pause between iterations of a `repeat` block. */
 const ROUND_MS_MIN = 1;
+
+/** The point from which the conditions in a list of steps count events. Each action moves it forward. */
+interface EventCursor {
+  since: WaitStartPosition;
+}
 
 /** The outcome of running a scenario's steps. */
 export interface StepsOutcome {
@@ -68,6 +76,8 @@ export interface StepsOutcome {
   readonly overMs?: number;
   /** Fault ids, keyed by the name that a step gave the fault. */
   readonly faults: Readonly<Record<string, readonly FaultId[]>>;
+  /** Absent if there are none. */
+  readonly notices?: readonly StepNotice[];
 }
 
 /**
@@ -89,6 +99,8 @@ class StepSequencer {
   readonly #live: ClusterObserver;
   readonly #actor: StepExecutor;
   readonly #random: () => number;
+  /** False in the replay of an older run, whose conditions count from the start of a step or of a list of steps. */
+  readonly #countsFromAction: boolean;
   readonly #met: ExpectationResult[] = [];
   /** The steps and expectations that have been fully evaluated. */
   readonly #evaluated = new Set<object>();
@@ -103,6 +115,7 @@ class StepSequencer {
     this.#play = play;
     this.#cluster = cluster;
     this.#live = live;
+    this.#countsFromAction = hasBehaviour(cluster.simulationVersion, 'countsEventsFromAction');
     this.#random = getScenarioRandomStream(play, 'scenario', 0);
     this.#actor = new StepExecutor(play, cluster, live, this.#random, (...result) => this.#take(...result));
   }
@@ -116,7 +129,7 @@ class StepSequencer {
         this.#actor.setWorkload(scenario.workload);
       }
       this.#begunMs = this.#nowMs;
-      await this.#steps(scenario.steps, '');
+      await this.#steps(scenario.steps, '', { since: captureWaitStartPosition(this.#live) });
       // Wait for client calls that are still in flight, unless the scenario is a scripted attempt at an
       // exercise, which ends with its last step.
       if (!hasScriptedExerciseAttempt(scenario.steps)) await this.#actor.settled();
@@ -141,6 +154,7 @@ class StepSequencer {
       met: [...this.#met, ...left],
       overMs,
       faults: this.#actor.faults,
+      ...(this.#actor.notices.length > 0 && { notices: this.#actor.notices }),
     };
   }
 
@@ -161,17 +175,17 @@ class StepSequencer {
   }
 
   /** Runs a list of steps and returns true if the run should end. */
-  async #steps(steps: readonly ScenarioStep[], within: string): Promise<boolean> {
+  async #steps(steps: readonly ScenarioStep[], within: string, cursor: EventCursor): Promise<boolean> {
     const begunMs = this.#nowMs;
-    let since = captureWaitStartPosition(this.#live);
+    let followsAction = true;
     for (const [at, step] of steps.entries()) {
       if (!appliesToSystem(step, this.#cluster.system?.id)) continue;
       const place = `${within}${at + 1}`;
       let actedMs: number | undefined;
       try {
-        await this.#begin(step, begunMs, since);
+        await this.#begin(step, begunMs, cursor.since);
         if (this.#isOver) return true;
-        if (step.if !== undefined && !(await this.#actor.holdsNow(step.if, since))) {
+        if (step.if !== undefined && !(await this.#actor.holdsNow(step.if, cursor.since))) {
           for (const skipped of flattenSteps([step]).flatMap((one) => [one, ...(one.expect ?? [])]))
             this.#evaluated.add(skipped);
           continue;
@@ -182,11 +196,16 @@ class StepSequencer {
           this.#hasEnded = true;
           return true;
         }
-        // A step's conditions normally count only the events after the step starts. The exceptions are steps
-        // that only observe and steps that start a client call without waiting: they also count the events
-        // since the previous action, because that action may still be taking effect.
-        if (!onlyObserves(step) && !isUnawaitedCall(step)) since = captureWaitStartPosition(this.#live);
-        if (await this.#step(step, place, since)) return true;
+        // After a step that only observes or that starts a client call without waiting, conditions still count the
+        // events since the previous action, because that action may still be taking effect.
+        const acts = !onlyObserves(step) && !isUnawaitedCall(step);
+        const action = new StepAction(this.#live, this.#cluster);
+        const isBlock = (step.repeat ?? step.parallel) !== undefined;
+        if (acts && !this.#countsFromAction) cursor.since = captureWaitStartPosition(this.#live);
+        else if (isBlock && (!followsAction || isDelayed(step))) cursor.since = action.position;
+        if (await this.#step(step, place, cursor, action)) return true;
+        if (acts && !isBlock && this.#countsFromAction) cursor.since = action.position;
+        followsAction = acts;
         this.#stopIfUnmet(step);
         this.#recordCaption(step);
       } catch (error) {
@@ -239,24 +258,30 @@ class StepSequencer {
     return unit === 'ms' ? drawn : drawn * this.#actor.options.heartbeatMs;
   }
 
-  async #step(step: ScenarioStep, place: string, since: WaitStartPosition): Promise<boolean> {
-    if (step.repeat?.soak === true) return this.#soak(step.repeat.steps, place);
-    if (step.repeat !== undefined) return this.#repeat(step.repeat, place);
+  async #step(step: ScenarioStep, place: string, cursor: EventCursor, action: StepAction): Promise<boolean> {
+    const { since } = cursor;
+    if (step.repeat?.soak === true) return this.#soak(step.repeat.steps, place, cursor);
+    if (step.repeat !== undefined) return this.#repeat(step.repeat, place, cursor);
     if (step.parallel !== undefined) {
+      const branches = step.parallel.map((steps) => ({ steps, since }));
       const ended = await Promise.all(
-        step.parallel.map((steps, at) => this.#steps(steps, `${place}.${at + 1}.`)),
+        branches.map((branch, at) => this.#steps(branch.steps, `${place}.${at + 1}.`, branch)),
       );
+      for (const branch of branches)
+        if ((branch.since.afterNs ?? 0) > (cursor.since.afterNs ?? 0) && this.#countsFromAction)
+          cursor.since = branch.since;
       return ended.includes(true);
     }
     if (step.expect !== undefined) {
       const number = Number.parseInt(place, 10);
-      for (const expectation of step.expect) await this.#expect(expectation, { step, number });
+      for (const expectation of step.expect)
+        await this.#expect(expectation, { step, number, afterNs: since.afterNs });
       return false;
     }
     const delay = getWaitDelay(step);
     if (delay !== undefined) await pause(this.#live.clock, this.#pickDelay(delay), this.#play.signal);
-    else if (step.timesOut === true) await this.#expectTimeout(step, since);
-    else await this.#attempt(step, since);
+    else if (step.timesOut === true) await this.#expectTimeout(step, since, action);
+    else await this.#attempt(step, since, action);
     this.#evaluated.add(step);
     return false;
   }
@@ -264,12 +289,15 @@ class StepSequencer {
   /**
    * Evaluates an expectation. If the run stops first, the expectation is left unevaluated instead of failing.
    */
-  async #expect(expectation: Expectation, at?: { step: ScenarioStep; number: number }): Promise<void> {
+  async #expect(
+    expectation: Expectation,
+    at?: { step: ScenarioStep; number: number; afterNs: Nanoseconds | undefined },
+  ): Promise<void> {
     if (this.#isOver || !appliesToRun(expectation, this.#cluster)) return;
     const { system } = this.#cluster;
     const met =
       (system && skipIfUnobservable(expectation, system.coverage)) ??
-      (await this.#actor.expect(expectation, at?.step.within));
+      (await this.#actor.expect(expectation, at?.step.within, at?.afterNs));
     if (this.#isOver) return;
     this.#evaluated.add(expectation);
     this.#take(at === undefined ? met : { ...met, step: at.number }, at?.step);
@@ -284,10 +312,10 @@ class StepSequencer {
   }
 
   /** Runs a step that must time out. Rejects if the run stops first, which also ends the step's wait. */
-  async #expectTimeout(step: ScenarioStep, since: WaitStartPosition): Promise<void> {
+  async #expectTimeout(step: ScenarioStep, since: WaitStartPosition, action: StepAction): Promise<void> {
     let timeout: CommandTimeoutError | undefined;
     try {
-      await this.#attempt(step, since);
+      await this.#attempt(step, since, action);
     } catch (error) {
       if (!(error instanceof CommandTimeoutError)) throw error;
       timeout = error;
@@ -301,10 +329,10 @@ class StepSequencer {
    * Runs a step and records any rejection. A rejection fails the step unless the step's `refused` field
    * permits it.
    */
-  async #attempt(step: ScenarioStep, since: WaitStartPosition): Promise<void> {
+  async #attempt(step: ScenarioStep, since: WaitStartPosition, action: StepAction): Promise<void> {
     let rejection: RequestRejectedError | undefined;
     try {
-      await this.#actor.act(step, since);
+      await this.#actor.act(step, since, action);
     } catch (error) {
       if (!(error instanceof RequestRejectedError)) throw error;
       if (!this.#actor.hasRecorded(error))
@@ -331,11 +359,13 @@ class StepSequencer {
   async #repeat(
     { times = Infinity, for: forMs = Infinity, every, steps }: RepeatBlock,
     place: string,
+    cursor: EventCursor,
   ): Promise<boolean> {
     const endsMs = this.#nowMs + forMs;
+    const nextCursor = this.#trackRounds(cursor);
     for (let round = 1; round <= times && this.#nowMs < endsMs; round++) {
       const begunMs = this.#nowMs;
-      if (await this.#steps(steps, `${place}.${round}.`)) return true;
+      if (await this.#steps(steps, `${place}.${round}.`, nextCursor())) return true;
       if (round === times) break;
       const nextMs = every === undefined ? 0 : every.min + this.#random() * (every.max - every.min);
       const leftMs = Math.min(begunMs + nextMs, endsMs) - this.#nowMs;
@@ -345,14 +375,30 @@ class StepSequencer {
     return false;
   }
 
-  async #soak(steps: readonly ScenarioStep[], place: string): Promise<boolean> {
+  async #soak(steps: readonly ScenarioStep[], place: string, cursor: EventCursor): Promise<boolean> {
     const { forMs } = this.#play;
+    const nextCursor = this.#trackRounds(cursor);
     const rounds = new SoakTestPlanner(steps, forMs === undefined ? undefined : this.#begunMs + forMs);
     for (let round = 1; ; round++) {
       const next = rounds.next(this.#nowMs);
       if (next === undefined) return false;
-      if (await this.#steps(next, `${place}.${round}.`)) return true;
+      if (await this.#steps(next, `${place}.${round}.`, nextCursor())) return true;
     }
+  }
+
+  /**
+   * Returns a function that gives the cursor for each round of a block. After a round without an action, the next
+   * one counts from its own start, because one event would otherwise end the waits of all rounds.
+   */
+  #trackRounds(cursor: EventCursor): () => EventCursor {
+    let previous: WaitStartPosition | undefined;
+    return () => {
+      if (!this.#countsFromAction) return { since: captureWaitStartPosition(this.#live) };
+      if (cursor.since === previous)
+        cursor.since = { ...captureWaitStartPosition(this.#live), afterNs: previous.afterNs };
+      previous = cursor.since;
+      return cursor;
+    };
   }
 
   async #expectAtEnd(): Promise<void> {
@@ -390,6 +436,10 @@ function describeFailure(error: unknown): string {
 
 function onlyObserves({ wait, expect, let: names }: ScenarioStep): boolean {
   return wait !== undefined || expect !== undefined || names !== undefined;
+}
+
+function isDelayed({ at, when, after }: ScenarioStep): boolean {
+  return (at ?? when ?? after) !== undefined;
 }
 
 /** True if the step makes a client call with no `when` condition and does not wait for the reply. */

@@ -4,6 +4,7 @@
  */
 import { getHighestCommitIndex } from '../../trace/model/state/members.ts';
 import type { StablePhaseSpec } from '../language/step.ts';
+import type { StepAction } from './step-action.ts';
 import type { TargetResolver } from './target-resolver.ts';
 import type { ClusterObserver } from '../../control/live-state.ts';
 import type { ControllableCluster } from '../../cluster/running-cluster.ts';
@@ -19,9 +20,11 @@ export async function runStablePhase(
   cluster: ControllableCluster,
   live: ClusterObserver,
   cast: TargetResolver,
+  action: StepAction,
   signal: AbortSignal | undefined,
 ): Promise<void> {
   const nodes = await cast.resolveAll(healthy);
+  action.begin();
   cluster.recordOperator(
     { kind: 'stable-phase', healthy: nodes, boundMs, ...(calmMs === undefined ? {} : { calmMs }) },
     'scenario',

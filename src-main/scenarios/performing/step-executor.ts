@@ -9,7 +9,7 @@ import type {
   RecordedCommand,
   RequestedMembershipChange,
 } from '../../trace/model/commands/commands.ts';
-import type { FaultId } from '../../trace/model/events.ts';
+import type { FaultId, Nanoseconds } from '../../trace/model/events.ts';
 import type { RequestRejectedError } from '../../trace/model/commands/rejected-error.ts';
 import type { ParsedCondition } from '../language/condition.ts';
 import { describeCondition, describeAwaitedCondition } from '../language/describe-condition.ts';
@@ -27,7 +27,7 @@ import { countClients } from '../implied-clients.ts';
 import { toOptionChanges } from '../options.ts';
 import type { OptionOverrides } from '../options-schema.ts';
 import { CommandTimeoutError, allowForElection } from '../../control/command-deadline.ts';
-import { ClientCallRunner, type OnExpectation } from './client-call-runner.ts';
+import { ClientCallRunner, type OnExpectation, type StepNotice } from './client-call-runner.ts';
 import { TargetResolver } from './target-resolver.ts';
 import {
   ConditionEvaluator,
@@ -54,6 +54,7 @@ import {
 } from '../../control/command-executor.ts';
 import { untilRecorded, BEHIND_MS_MAX } from './until-recorded.ts';
 import { runStablePhase } from './stable-phase.ts';
+import type { StepAction } from './step-action.ts';
 import { getScenarioRandomStream, type StepRunConfig } from './step-run-config.ts';
 import type { ControllableCluster } from '../../cluster/running-cluster.ts';
 
@@ -75,6 +76,9 @@ const ON_ONE_NODE = [
   ['restart', 'restart'],
   ['copyDisk', 'copy-disk'],
 ] as const;
+
+/** Executes a command of a step, with the step's time limit. */
+type SendCommand = (command: Command, unrecorded?: CommandParametersOmittedFromTrace) => Promise<void>;
 
 export class StepExecutor {
   readonly conditions: ConditionEvaluator;
@@ -108,8 +112,8 @@ export class StepExecutor {
     this.#operator = new ClusterOperator(cluster, live);
     this.#targets = new TargetResolver(cluster, live, this.#operator, random, signal);
     this.#names = new FaultNameRegistry(cluster);
-    this.#faults = new FaultStepRunner(cluster, live, this.#targets, this.#names, random, this.#ask);
-    this.#caller = new ClientCallRunner(this.#targets, this.#ask, live.clock, met);
+    this.#faults = new FaultStepRunner(cluster, live, this.#targets, this.#names, random);
+    this.#caller = new ClientCallRunner(this.#targets, live.clock, cluster, met);
     this.conditions = new ConditionEvaluator(live, this.#targets, this.#names);
     this.#expectNow = new StepExpectationChecker(live, cluster, this.#targets, this.conditions, signal);
   }
@@ -127,6 +131,10 @@ export class StepExecutor {
   /** The ids of all named faults, keyed by name. */
   get faults(): Readonly<Record<string, readonly FaultId[]>> {
     return this.#names.every;
+  }
+
+  get notices(): readonly StepNotice[] {
+    return this.#caller.notices;
   }
 
   /**
@@ -151,14 +159,18 @@ export class StepExecutor {
     return (await this.#live.until(look, BEHIND_MS_MAX, this.#play.signal)) === true;
   }
 
-  expect(expectation: Expectation, withinMs: number | undefined): Promise<ExpectationResult> {
+  expect(
+    expectation: Expectation,
+    withinMs: number | undefined,
+    afterNs?: Nanoseconds,
+  ): Promise<ExpectationResult> {
     const { options } = this.#cluster;
     // This limit decides verdicts, so it grows only if it could end before any election timer fires.
     const defaultMs =
       options.electionTimeoutMs.max > DEFAULT_EXPECTATION_TIMEOUT_MS
         ? allowForElection(DEFAULT_EXPECTATION_TIMEOUT_MS, options)
         : DEFAULT_EXPECTATION_TIMEOUT_MS;
-    return this.#expectNow.meet(expectation, withinMs ?? defaultMs);
+    return this.#expectNow.meet(expectation, withinMs ?? defaultMs, afterNs);
   }
 
   /**
@@ -169,10 +181,10 @@ export class StepExecutor {
    */
   async waitForCondition(
     condition: ParsedCondition,
-    { position }: WaitStartPosition,
+    { position, afterNs }: WaitStartPosition,
     msMax: number,
   ): Promise<void> {
-    const since = { ...captureWaitStartPosition(this.#live), position };
+    const since = { ...captureWaitStartPosition(this.#live), position, afterNs };
     const { signal } = this.#play;
     const { nowNs } = this.#cluster;
     const lookup = (alias: string): NodeId | undefined => this.#targets.now(alias)[0];
@@ -195,23 +207,27 @@ export class StepExecutor {
   }
 
   /** Executes a step. Rejects with `RequestRejectedError` or `CommandTimeoutError` and a user-facing message. */
-  async act(step: ScenarioStep, since: WaitStartPosition): Promise<void> {
+  async act(step: ScenarioStep, since: WaitStartPosition, action: StepAction): Promise<void> {
+    const ask = this.#createAsk(action);
+    const send: SendCommand = async (command, unrecorded) => {
+      await ask(command, unrecorded, step.within);
+    };
     const fault = getStepFault(step);
     if (fault !== undefined) {
-      const ids = await this.#faults.begin(fault.draft, step.for, getFaultName(step));
+      const ids = await this.#faults.begin(fault.draft, step.for, getFaultName(step), ask);
       return this.#play.onFaults?.(step, ids);
     }
     const call = getClientCallName(step);
-    if (call !== undefined) return this.#caller.call(call, step);
+    if (call !== undefined) return this.#caller.call(call, step, ask);
     if (step.heal !== undefined)
-      return this.#faults.heal(typeof step.heal === 'string' ? [step.heal] : step.heal);
-    if (step.release !== undefined) return this.#faults.release(step.release);
-    if (step.stepping !== undefined) return this.#faults.setStepping(step.stepping === 'on');
+      return this.#faults.heal(typeof step.heal === 'string' ? [step.heal] : step.heal, ask);
+    if (step.release !== undefined) return this.#faults.release(step.release, ask, this.#play.signal);
+    if (step.stepping !== undefined) return this.#faults.setStepping(step.stepping === 'on', ask);
     if (step.step !== undefined)
-      return this.#faults.step(step.step, step.within ?? this.timeoutMs, this.#play.signal);
-    if (step.nemesis !== undefined) return this.#nemesis(step.nemesis);
+      return this.#faults.step(step.step, step.within ?? this.timeoutMs, ask, this.#play.signal);
+    if (step.nemesis !== undefined) return this.#nemesis(step.nemesis, ask);
     if (step.stable !== undefined)
-      return runStablePhase(step.stable, this.#cluster, this.#live, this.#targets, this.#play.signal);
+      return runStablePhase(step.stable, this.#cluster, this.#live, this.#targets, action, this.#play.signal);
     if (step.wait !== undefined) {
       const msMax = step.within ?? this.timeoutMs;
       if ('kind' in step.wait) return this.waitForCondition(step.wait, since, msMax);
@@ -221,30 +237,30 @@ export class StepExecutor {
       return this.waitForCondition({ kind: 'operations', atLeast, sentence }, since, msMax);
     }
     if (step.workload !== undefined) return this.setWorkload(step.workload);
-    if (step.options !== undefined) return this.#setOptions(step.options, step);
+    if (step.options !== undefined) return this.#setOptions(step.options, send);
     if (step.let !== undefined) return this.#targets.bind(step.let);
     if (step.say !== undefined) return this.#note({ kind: 'say', text: step.say });
     if (step.handOver !== undefined) return this.#note({ kind: 'hand-over', ...step.handOver });
     if (step.point !== undefined) return this.#note({ kind: 'point' });
     if (step.answer !== undefined) return this.#note({ kind: 'answer', ...step.answer });
-    if (changesMembership(step)) return this.#changeMembership(step);
-    if (step.leave !== undefined) return this.#do({ kind: 'leave-joint' }, step);
-    if (step.replace !== undefined) return this.#do({ kind: 'replace-node', node: step.replace }, step);
+    if (changesMembership(step)) return this.#changeMembership(step, send);
+    if (step.leave !== undefined) return send({ kind: 'leave-joint' });
+    if (step.replace !== undefined) return send({ kind: 'replace-node', node: step.replace });
     if (step.forceNewCluster !== undefined)
-      return this.#do({ kind: 'force-new-cluster', node: step.forceNewCluster }, step);
-    if (step.transfer !== undefined) return this.#transfer(step.transfer, step);
-    return this.#eachTarget(step);
+      return send({ kind: 'force-new-cluster', node: step.forceNewCluster });
+    if (step.transfer !== undefined) return this.#transfer(step.transfer, send);
+    return this.#eachTarget(step, send);
   }
 
   #note(note: RecordedCommand): void {
     this.#cluster.recordOperator(note, 'scenario');
   }
 
-  async #eachTarget(step: ScenarioStep): Promise<void> {
+  async #eachTarget(step: ScenarioStep, send: SendCommand): Promise<void> {
     for (const [field, kind] of ON_ONE_NODE) {
       const target = step[field];
       if (target === undefined) continue;
-      for (const node of await this.#targets.resolve(target)) await this.#do({ kind, node }, step);
+      for (const node of await this.#targets.resolve(target)) await send({ kind, node });
     }
   }
 
@@ -256,23 +272,23 @@ export class StepExecutor {
     const { valueBytes = own.valueBytes, readRatio = own.readRatio, sendTo = own.sendTo } = changes;
     const rate = perSecond === undefined ? {} : { perSecond };
     const workload = { clients, ...rate, keys, valueBytes, readRatio, ...(sendTo && { sendTo }) };
-    void this.#ask({ kind: 'workload', ...(clients === 0 ? { clients } : workload) }, { workload });
+    void this.#createAsk()({ kind: 'workload', ...(clients === 0 ? { clients } : workload) }, { workload });
   }
 
-  async #setOptions(overrides: OptionOverrides, step: ScenarioStep): Promise<void> {
+  async #setOptions(overrides: OptionOverrides, send: SendCommand): Promise<void> {
     const options = toOptionChanges(overrides);
-    await this.#do({ kind: 'set-options', options }, step);
+    await send({ kind: 'set-options', options });
     this.options = mergeOptionChanges(this.options, options);
   }
 
-  async #nemesis(plan: NemesisPlan): Promise<void> {
+  async #nemesis(plan: NemesisPlan, ask: ExecuteCommand): Promise<void> {
     const { signal } = this.#play;
     const number = ++this.#nemeses;
     const random =
       plan.seed === undefined
         ? getScenarioRandomStream(this.#play, 'nemesis', number)
         : createSeededRandom(deriveProcessSeed(plan.seed, 'nemesis', number));
-    const nemesis = new Nemesis(this.#cluster, this.#live, this.options, this.#ask, signal);
+    const nemesis = new Nemesis(this.#cluster, this.#live, this.options, ask, signal);
     await nemesis.perform(plan, random);
   }
 
@@ -280,7 +296,7 @@ export class StepExecutor {
    * Sends all of a step's membership fields as one atomic change. This differs from other steps that target
    * several nodes, which send one command per node.
    */
-  async #changeMembership(step: ScenarioStep): Promise<void> {
+  async #changeMembership(step: ScenarioStep, send: SendCommand): Promise<void> {
     const { add = [], promote = [], transition = 'auto' } = step;
     const demote = await this.#targets.resolveAll(step.demote ?? []);
     const remove = await this.#targets.resolveAll(step.remove ?? []);
@@ -294,13 +310,13 @@ export class StepExecutor {
     const awaited = step.awaited === false ? { awaited: false as const } : {};
     const down = add.filter(({ start }) => start === false).map(({ node }) => node);
     const more = { ...awaited, ...(down.length > 0 && { unstarted: down }) };
-    await this.#do({ kind: 'change-membership', changes, transition, ...more }, step, { starts });
+    await send({ kind: 'change-membership', changes, transition, ...more }, { starts });
   }
 
-  async #transfer(target: string, step: ScenarioStep): Promise<void> {
+  async #transfer(target: string, send: SendCommand): Promise<void> {
     const to = await this.#targets.one(target);
     if (to === findLeader(this.#live.latest)) return;
-    await this.#do({ kind: 'transfer', node: to }, step);
+    await send({ kind: 'transfer', node: to });
   }
 
   async #waitFor({ leader, caughtUp, compacted }: WaitStepSpec, msMax: number): Promise<void> {
@@ -333,14 +349,17 @@ export class StepExecutor {
     return this.#performer.hasRecorded(refusal);
   }
 
-  async #do(
-    command: Command,
-    step: ScenarioStep,
-    unrecorded?: CommandParametersOmittedFromTrace,
-  ): Promise<void> {
-    await this.#ask(command, unrecorded, step.within);
+  /** @param action The action of the step that issues the commands. */
+  #createAsk(action?: StepAction): ExecuteCommand {
+    return (command, unrecorded = {}, msMax = this.timeoutMs) => {
+      const onAccepted = action?.begin();
+      return this.#performer.execute(command, {
+        origin: 'scenario',
+        unrecorded,
+        msMax,
+        onAccepted,
+        ...this.#ending,
+      });
+    };
   }
-
-  readonly #ask: ExecuteCommand = (command, unrecorded = {}, msMax = this.timeoutMs) =>
-    this.#performer.execute(command, { origin: 'scenario', unrecorded, msMax, ...this.#ending });
 }

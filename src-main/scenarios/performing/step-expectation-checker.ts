@@ -57,7 +57,8 @@ export class StepExpectationChecker {
     this.#signal = signal;
   }
 
-  async meet(expectation: Expectation, withinMs: number): Promise<ExpectationResult> {
+  /** @param afterNs The time of the latest action. A `that` condition counts no earlier event, even if it arrives late. */
+  async meet(expectation: Expectation, withinMs: number, afterNs?: Nanoseconds): Promise<ExpectationResult> {
     const { leader, leaderWithin, noLeader, logsIdentical, log } = expectation;
     const { commitWithin, noLeaderChange, nodeDown, that, configuration } = expectation;
     if (this.#cluster.groupMembers !== undefined && (leader ?? leaderWithin) !== undefined)
@@ -74,7 +75,7 @@ export class StepExpectationChecker {
     if (nodeDown !== undefined) return this.#nodeDown(nodeDown.node, nodeDown.saying, withinMs);
     if (configuration !== undefined) return this.#configuration(configuration, withinMs);
     if (that !== undefined) {
-      const since = captureWaitStartPosition(this.#live);
+      const since = { ...captureWaitStartPosition(this.#live), afterNs };
       const met = await this.#becomesTrue((seen) => this.#conditions.holds(that, since, seen), withinMs);
       return {
         text: describeCondition(that, (alias) => this.#cast.now(alias)[0]),

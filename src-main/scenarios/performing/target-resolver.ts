@@ -70,7 +70,7 @@ export class TargetResolver {
     if (target !== 'leader' && target !== 'follower' && target !== 'random') return this.resolve(target);
     const list = (): NodeId[] =>
       (target === 'random' ? this.up : this.now(target === 'leader' ? target : 'followers')).filter(
-        (node) => !isolated().includes(node),
+        (node) => this.up.includes(node) && !isolated().includes(node),
       );
     if (target === 'leader') await this.#live.until(() => list()[0], this.#leaderMsMax, this.#signal);
     if (target === 'follower') await this.#find('leader');

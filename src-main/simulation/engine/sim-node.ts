@@ -254,7 +254,8 @@ export class SimNode implements ConnectionTarget {
     const network = new VirtualNetwork(this.id, links, isNode, receive);
     const ports = { clock, disk: writer, network, recorder, machine, door: doors, failpoints };
     const countPeers = (): number => this.#world.countPeers?.(this.id) ?? 0;
-    const host = new ReplicaRunner({ replica, countPeers, ...ports });
+    const retriesUnsupportedReads = !hasBehaviour(this.#world.version, 'failsUnsupportedReads');
+    const host = new ReplicaRunner({ replica, countPeers, retriesUnsupportedReads, ...ports });
     recorder.record(createNodeStartedEvent(of, replica, facts, machine.applied, disk), 0);
     return { lifetime, replica, host, clock, writer, recorder, machine, doors };
   }

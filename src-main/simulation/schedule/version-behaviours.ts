@@ -33,9 +33,11 @@ const FIRST_VERSIONS = {
   ignoresOldConfigurations: 4,
   /** A rate implies enough clients for the delays that the scenario plans, instead of for operations of 100 ms. */
   impliesClientsForDelays: 5,
+  /** A run with many groups records the clients' backlog at its end, if there is one. */
+  recordsBacklogOfGroups: 5,
   /** A condition counts the events since the previous step acted, instead of since that step began to wait. */
   countsEventsFromAction: 5,
-  /** `release` skips the messages that a step has already released, and is rejected if it releases too few. */
+  /** `release` releases each copy of a duplicated message that it selects, and is rejected if it releases too few. */
   releasesExactCount: 5,
   /** A read in a mode that the cluster does not allow fails at once, instead of being retried until it times out. */
   failsUnsupportedReads: 5,

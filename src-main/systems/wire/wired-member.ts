@@ -240,7 +240,10 @@ export class WiredMember {
         void this.#updateSyncDelay().then(() => this.#say({ kind: 'faults-set', version: message.version }));
       } else if (message.kind === 'release') {
         const { request, which, how, cause } = message;
-        this.#say({ kind: 'released', request, messages: this.#filters.release(which, how, cause) });
+        const messages = this.#filters.release(which, how, cause);
+        // The lab selects the next messages from the trace as soon as it has the reply.
+        this.#spool.flush();
+        this.#say({ kind: 'released', request, messages });
       } else if (message.kind === 'oldest-held')
         this.#say({
           kind: 'oldest-held',

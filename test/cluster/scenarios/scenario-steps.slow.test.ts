@@ -261,3 +261,35 @@ describe('a run converted to a scenario', () => {
     expect(listFailures(result)).toEqual([]);
   });
 });
+
+describe('on real processes', () => {
+  it('each release delivers another message, and a refused read is explained', async () => {
+    const text = `format: quorum-lab/scenario
+version: 1
+title: Release one message at a time
+cluster:
+  nodes: 3
+  profile: raft-paper
+  awaitLeader: false
+  options: { electionTimeoutMs: { min: 600000, max: 600000 }, heartbeatMs: 100000 }
+steps:
+  - campaign: n1
+  - wait: entry 1 durable everywhere
+  - { after: 500ms, hold: { on: n1>n2, messages: AppendEntries } }
+  - repeat: { times: 6, steps: [{ put: { key: x, value: 1, outcome: ok } }] }
+  - wait: 6 messages held on n2
+  - repeat: { times: 6, steps: [{ release: { on: n2, count: 1, how: drop } }] }
+  - get: { key: x, read: lease, outcome: fail }
+  - end: run
+`;
+    const { result } = await folder.run(folder.write('release.yaml', text), [], 'release');
+    expect(listFailures(result)).toEqual([]);
+    expect(result.notices).toMatchObject([
+      { text: expect.stringContaining('require the options reads: lease') as string },
+    ]);
+    const trace = new Database(folder.trace('release'), { readonly: true });
+    const released = trace.prepare("SELECT count(*) FROM event WHERE kind = 'release'").pluck().get();
+    trace.close();
+    expect(released).toBe(6);
+  });
+});

@@ -155,6 +155,6 @@ describe('a restarted replica', () => {
     const { transitions } = replica.step({ kind: 'operator', command: { kind: 'campaign' } });
     expect(transitions.at(-1)).toMatchObject({ kind: 'refuse', what: 'campaign' });
     const { replies } = replica.step({ kind: 'read', reads: [{ id: 'r1', mode: 'read-index' }] });
-    expect(replies).toMatchObject([{ kind: 'refused', id: 'r1' }]);
+    expect(replies).toMatchObject([{ kind: 'unsupported', id: 'r1' }]);
   });
 });

@@ -262,7 +262,7 @@ describe('dissertation §6.4.1 leases', () => {
     const replica = leaderOf();
     expect(replica.read('lease', 'r1').replies).toMatchObject([
       {
-        kind: 'redirect',
+        kind: 'unsupported',
         id: 'r1',
         reason: 'lease reads require the options reads: lease and checkQuorum',
       },
