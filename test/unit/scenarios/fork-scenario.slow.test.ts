@@ -122,7 +122,7 @@ describe('the trace of a simulated scenario', () => {
     const started = trace
       .prepare("SELECT body ->> '$.simulated' FROM event WHERE kind = 'run-started'")
       .pluck();
-    expect(started.get()).toBe('{"version":4}');
+    expect(started.get()).toBe('{"version":5}');
     trace.close();
   });
 
@@ -148,6 +148,37 @@ describe('the trace of a simulated scenario', () => {
     const third = path.join(folder, 'third.qlab');
     const twice = await forkScenario({ ...ask, traceFile: second, fork: fork(0.62 * SECOND), file: third });
     expect(once.sameEvents).toBeGreaterThan(200);
+    expect(twice.sameEvents).toBeGreaterThan(once.sameEvents);
+  });
+
+  // Version 5 would start more clients, wait for the third leader, and fail the read at once.
+  it('replays with the old behaviour if version 4 of the simulation recorded it', async () => {
+    const traceFile = path.join(folder, 'released.qlab');
+    const packed = path.resolve(import.meta.dirname, '../../golden/traces/v10-simulated.qlab.gz');
+    writeFileSync(traceFile, gunzipSync(readFileSync(packed)));
+    const trace = openDatabase(traceFile, { readonly: true });
+    const scenario = trace.prepare('SELECT scenario FROM run').pluck().get() as string;
+    const endNs = trace
+      .prepare("SELECT at_ns FROM event WHERE kind = 'operator' AND body ->> '$.command.kind' = 'end'")
+      .pluck()
+      .get() as number;
+    const atNs = endNs - 0.01 * SECOND;
+    const events = trace.prepare('SELECT count(*) FROM event WHERE at_ns <= ?').pluck().get(atNs);
+    trace.close();
+    const header = createRunHeader({
+      title: 'Fork',
+      profile: 'raft-paper',
+      options,
+      nodes: 5,
+      seed: 1,
+      scenario,
+    });
+    const ask = { kind: 'fork-scenario', header } as const;
+    const second = path.join(folder, 'second.qlab');
+    const once = await forkScenario({ ...ask, traceFile, fork: fork(atNs), file: second });
+    expect(once.sameEvents).toBe(events);
+    const third = path.join(folder, 'third.qlab');
+    const twice = await forkScenario({ ...ask, traceFile: second, fork: fork(atNs + 1e6), file: third });
     expect(twice.sameEvents).toBeGreaterThan(once.sameEvents);
   });
 });

@@ -14,8 +14,11 @@ it('a stored schedule of version 3, which has a slow disk, produces the same eve
   expect(runSchedule({ ...schedule, version: 2 }).hash).not.toBe('39b9a97c77b551fe');
 });
 
-it('a stored schedule of version 4 runs like version 3, because only scenario steps differ', () => {
-  const schedule = parseSchedule(readFileSync(file.replace('v3-raft', 'v4-raft'), 'utf8'));
-  expect(schedule.version).toBe(4);
-  expect(runSchedule(schedule)).toMatchObject({ hash: '39b9a97c77b551fe', finding: undefined });
-});
+it.each([4, 5])(
+  'a stored schedule of version %i runs like version 3, because no later change affects it',
+  (version) => {
+    const schedule = parseSchedule(readFileSync(file.replace('v3-raft', `v${version}-raft`), 'utf8'));
+    expect(schedule.version).toBe(version);
+    expect(runSchedule(schedule)).toMatchObject({ hash: '39b9a97c77b551fe', finding: undefined });
+  },
+);
