@@ -1,7 +1,7 @@
 /** Evaluates conditions against the recorded state of a run. */
 import { RequestRejectedError } from '../../trace/model/commands/rejected-error.ts';
 import type { LogIndex, NodeId } from '../../consensus/replica.ts';
-import type { EventId, Nanoseconds, SourceId, TraceEvent } from '../../trace/model/events.ts';
+import type { EventId, SourceId, TraceEvent } from '../../trace/model/events.ts';
 import { countHeldMessages } from '../../trace/model/state/held-messages.ts';
 import type { NodeState } from '../../trace/model/state/state.ts';
 import type { Condition } from '../language/condition.ts';
@@ -16,17 +16,13 @@ import {
   type ObservedClusterState,
 } from '../../control/live-state.ts';
 import type { FaultNameRegistry } from './fault-names.ts';
-import { IncrementalEventFoldCache } from './event-fold-cache.ts';
+import { IncrementalEventFoldCache, type FoldStart } from './event-fold-cache.ts';
 
 /**
  * The point in the run at which a wait started. A condition that waits for something to happen counts only
  * the events and acknowledged operations after this point.
  */
-export interface WaitStartPosition {
-  /** An index into the list of events recorded so far. */
-  readonly position: number;
-  /** If set, only later events count. The recording lags, so earlier ones may still arrive after `position`. */
-  readonly afterNs?: Nanoseconds | undefined;
+export interface WaitStartPosition extends FoldStart {
   readonly acknowledged: number;
   /** How many of the acknowledged operations were writes. */
   readonly writes: number;

@@ -4,10 +4,15 @@
  */
 import type { NodeId } from '../../consensus/replica.ts';
 import type { ClusterObserver } from '../../control/live-state.ts';
-import type { TraceEvent } from '../../trace/model/events.ts';
-import type { WaitStartPosition } from './conditions.ts';
+import type { Nanoseconds, TraceEvent } from '../../trace/model/events.ts';
 
-type FoldStart = Pick<WaitStartPosition, 'position' | 'afterNs'>;
+/** The point from which events count. */
+export interface FoldStart {
+  /** An index into the list of events recorded so far. */
+  readonly position: number;
+  /** If set, only later events count. The recording lags, so earlier ones may still arrive after `position`. */
+  readonly afterNs?: Nanoseconds | undefined;
+}
 
 /** The cached result of folding the events between two positions. */
 interface Folded {
