@@ -16,8 +16,8 @@ const LATENCY = ['election-latency', '--only=range=150-300', '--trials=4', '--qu
 /** The medians are those that the releases printed. */
 const ELECTIONS = [{ p50: 1670.101221 }, { p50: 1778.609988 }];
 const RELEASES = [
-  { release: '00fe8b83', throughput: 20.492564002137666, isCorrected: true },
-  { release: 'aa1083f2', throughput: 20.191600734372354, isCorrected: false },
+  { release: '00fe8b83', throughput: 20.492564002137666, omitsOutages: true },
+  { release: 'aa1083f2', throughput: 20.191600734372354, omitsOutages: false },
 ];
 const CHANGED = [
   { kind: 'profile', name: 'nomad' },
@@ -58,9 +58,9 @@ function useDataFolder(release: string): (file: string) => string {
 
 describe.each(RELEASES.flatMap((one) => [false, true].map((isChanged) => ({ ...one, isChanged }))))(
   'the data of $release (built-in files changed: $isChanged)',
-  ({ release, throughput, isCorrected, isChanged }) => {
+  ({ release, throughput, omitsOutages, isChanged }) => {
     const changes = isChanged ? { changed: CHANGED } : {};
-    const corrections = isCorrected ? { corrections: { measures: ['throughput'] } } : {};
+    const corrections = { corrections: { measures: ['throughput'] } };
     const getInstallation = (): typeof current => {
       // The built child processes would read the resources of the checkout.
       if (isChanged) vi.stubEnv('QUORUM_LAB_CHILDREN', '');
@@ -92,7 +92,9 @@ describe.each(RELEASES.flatMap((one) => [false, true].map((isChanged) => ({ ...o
 
       for (const printed of [await merge('throughput'), await print('throughput/merged', THROUGHPUT)]) {
         expect(printed).toMatchObject({ points: [{ p50: throughput }], ...corrections });
-        expect(printed.stderr.includes('warning: The definition of throughput')).toBe(isCorrected);
+        expect(printed.stderr.includes('for throughput, the stored values can leave out an outage')).toBe(
+          omitsOutages,
+        );
       }
       const latency = await print('election-latency/whole', ...LATENCY);
       expect(latency).toMatchObject({ ranges: [{ p50: 172.61936400000002 }] });

@@ -1,6 +1,7 @@
 /** Finds what has changed since a claim was measured. */
 import { readdirSync } from 'node:fs';
 import path from 'node:path';
+import { combineCorrections } from '../model/result-changes.ts';
 import type { ResultChanges } from '../model/results.ts';
 import { findChanges } from '../results/changes.ts';
 import { ExperimentResultsDatabase } from '../results/saved-results.ts';
@@ -14,14 +15,10 @@ export function findClaimChanges(folder: string, id: string): ResultChanges {
   const files = new Map(
     parts.flatMap(({ changed = [] }) => changed.map((one) => [`${one.kind} ${one.name}`, one] as const)),
   );
-  const corrected = parts.flatMap(({ corrections }) => corrections ?? []);
-  const corrections = {
-    measures: [...new Set(corrected.flatMap(({ measures }) => measures))],
-    ranWithoutBug: corrected.some(({ ranWithoutBug }) => ranWithoutBug),
-  };
+  const corrections = combineCorrections(parts.flatMap((part) => part.corrections?.reasons ?? []));
   return {
     ...(files.size > 0 && { changed: [...files.values()] }),
-    ...(corrected.length > 0 && { corrections }),
+    ...(corrections && { corrections }),
   };
 }
 

@@ -17,6 +17,7 @@ import { describeUnmet } from '../trials/rule-checks.ts';
 import { runExperiment, type ExperimentProgress } from '../trials/run-experiment.ts';
 import type { ClaimFile, NamedClaimExperiment, RealSystemPlan } from './claim-file.ts';
 import { computeRealSystemMetrics } from './real-system.ts';
+import { findClaimChanges } from './claim-changes.ts';
 import { evaluateClaim } from './evaluate-claim.ts';
 import { formatRerunCommand, readClaimReport, writeClaimReport } from './reports.ts';
 import type { ExperimentTrialResults } from './claim-metrics.ts';
@@ -185,7 +186,11 @@ export function findOrCreateOutputFolder(root: string, claims: readonly ClaimFil
     .find((folder) => {
       const file = path.join(folder, ASKED);
       const isSame = existsSync(file) && readFileSync(file, 'utf8') === mark;
-      return isSame && claims.some(({ claim }) => readClaimReport(folder, claim.id) === undefined);
+      return (
+        isSame &&
+        claims.some(({ claim }) => readClaimReport(folder, claim.id) === undefined) &&
+        claims.every(({ claim }) => findClaimChanges(folder, claim.id).corrections === undefined)
+      );
     });
   if (left !== undefined) return left;
   const folder = path.join(root, createTimestampedFolderName(known));

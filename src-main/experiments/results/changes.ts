@@ -16,7 +16,8 @@ export function findChanges(
   saved: ExperimentResultsDatabase,
   experiment: string | undefined = findChangedExperiment(saved),
 ): ResultChanges {
-  const { fields, corrections } = saved;
+  const { fields } = saved;
+  const corrections = saved.findCorrections();
   const changed: ChangedFile[] = listChangedProfiles(saved.scenarios, saved.asked?.profiles);
   const scenario = getBuiltInScenarioName(fields);
   if (scenario !== undefined && !hasStoredScenarios(saved, fields, ''))

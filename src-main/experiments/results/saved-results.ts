@@ -6,6 +6,7 @@ import { readYaml } from '../../scenarios/yaml-file.ts';
 import { openOrCopy } from '../../trace/reader/connection.ts';
 import type { SqliteDatabase } from '../../trace/sqlite.ts';
 import type { RunSystem } from '../../trace/model/coverage/run-system.ts';
+import type { Revisions } from '../measures/revisions.ts';
 import { formatSystems, TRIALS_MAX } from '../model/results.ts';
 import type { Corrections, GridPointTrials, ResultsId, ExperimentRunSummary } from '../model/results.ts';
 import { readCorrections } from '../trials/corrections.ts';
@@ -22,6 +23,7 @@ import {
   readTrials,
 } from '../trials/results-tables.ts';
 import type { ParameterLabel } from '../trials/parameters.ts';
+import { readRevisions } from '../trials/stored-revisions.ts';
 import type { TrialResult } from '../trials/trial.ts';
 
 const headSchema = z.object({
@@ -84,8 +86,13 @@ export class ExperimentResultsDatabase {
     return parseLabVersion(this.head.versions);
   }
 
-  get corrections(): Corrections | undefined {
-    return readCorrections(this.#database);
+  get revisions(): Revisions {
+    return readRevisions(this.#database);
+  }
+
+  /** Returns the corrections that can affect the trials, up to today's revisions or the given ones. */
+  findCorrections(target?: Revisions): Corrections | undefined {
+    return readCorrections(this.#database, target);
   }
 
   /** The parameters of every grid point, in order. */

@@ -1,7 +1,7 @@
 /** Reconstructs an experiment from its results file, independently of its source files. */
 import { DEFAULT_BEHAVIOUR_OPTIONS, type BehaviourOptions } from '../../consensus/raft/behaviour-options.ts';
 import { readStoredScenario } from '../../scenarios/scenario.ts';
-import { formatChangedFiles } from '../model/caveats.ts';
+import { formatChangedFiles } from '../model/result-changes.ts';
 import { switchExperimentEngine, type Experiment } from '../trials/experiment.ts';
 import { hashExperimentInputs, listChangedProfiles } from '../trials/fingerprint.ts';
 import { getGridPointSetup, type ExperimentGridPoint } from '../trials/grid-points.ts';

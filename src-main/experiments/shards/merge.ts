@@ -1,9 +1,12 @@
 /** Joins the shards of an experiment into the results that a run in one piece gives. */
 import { copyFileSync, existsSync, mkdirSync } from 'node:fs';
 import path from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
 import { getAppVersion } from '../../runtime/version.ts';
 import { describeEnvironment } from '../../scenarios/header.ts';
 import { removeTrace } from '../../trace/side-files.ts';
+import { CURRENT_REVISIONS, type Revisions } from '../measures/revisions.ts';
+import { formatCorrections } from '../model/result-changes.ts';
 import { ExperimentResultsDatabase } from '../results/saved-results.ts';
 import { findRecordedExperiment } from '../results/stored-experiment.ts';
 import { readStoredOutline } from '../results/stored-outline.ts';
@@ -93,13 +96,26 @@ function assertSameStudy(one: StoredShard, first: StoredShard): void {
     );
 }
 
+/** Shards of different versions can be merged if no correction between those versions affects the older ones. */
 function assertSameCorrections(shards: readonly StoredShard[]): void {
-  const older = shards.find(({ isOutdated }) => isOutdated === true);
-  const newer = shards.find(({ isOutdated }) => isOutdated === false);
-  if (older !== undefined && newer !== undefined)
-    throw new ResultsFileError(
-      `${older.folder} cannot be merged with ${newer.folder}: it ran before a correction of Quorum Lab that changes its values. Run ${formatShard(older.shard)} again in a new folder.`,
-    );
+  const target = findNewestRevisions(shards);
+  const isNewest = ({ revisions }: StoredShard): boolean => isDeepStrictEqual(revisions, target);
+  const newer = shards.find(isNewest);
+  for (const older of shards.filter((shard) => !isNewest(shard))) {
+    const corrections = readShard(older, (saved) => saved.findCorrections(target));
+    if (newer !== undefined && corrections !== undefined)
+      throw new ResultsFileError(
+        `${older.folder} cannot be merged with ${newer.folder}, because Quorum Lab was corrected after its trials ran: ${formatCorrections(corrections)}. Run ${formatShard(older.shard)} again in a new folder.`,
+      );
+  }
+}
+
+/** No number decreases from one version to the next, so the newest revisions have the largest sum. */
+function findNewestRevisions(shards: readonly StoredShard[]): Revisions {
+  const sum = ({ schedule, measures }: Revisions): number =>
+    Object.values(measures).reduce((total, revision) => total + revision, schedule);
+  const all = shards.flatMap(({ revisions }) => revisions ?? []);
+  return all.sort((one, other) => sum(other) - sum(one))[0] ?? CURRENT_REVISIONS;
 }
 
 /**
@@ -107,9 +123,10 @@ function assertSameCorrections(shards: readonly StoredShard[]): void {
  * {@link ResultsFileError} if the folder contains other results.
  */
 export function openMergedResults(
-  { shards: [first] }: ShardSet,
+  { shards }: ShardSet,
   folder: string,
 ): { readonly experiment: ExperimentOutline; readonly results: ResultsFile } {
+  const [first] = shards;
   const { version, fingerprint, asked, shard } = first;
   const [experiment, text] = readShard(
     first,
@@ -121,6 +138,7 @@ export function openMergedResults(
     versions: { ...versions, 'quorum-lab': version },
     machine,
     fingerprint,
+    revisions: findNewestRevisions(shards),
     profiles: asked.profiles,
     builtIn: asked.builtIn,
     mergedShards: shard.count,
@@ -153,7 +171,7 @@ export async function mergeShards({ shards }: ShardSet, run: MergeOptions): Prom
 function findReplayableExperiment(shards: ShardSet['shards']): Experiment | undefined {
   const [first] = shards;
   if (first.engine !== 'simulation' || first.version !== getAppVersion()) return undefined;
-  return shards.some(({ isOutdated }) => isOutdated) ? undefined : readShard(first, findRecordedExperiment);
+  return shards.some(({ corrections }) => corrections) ? undefined : readShard(first, findRecordedExperiment);
 }
 
 /** Adds the trials of one grid point, up to where the stop rule ends them, and returns their number. */

@@ -7,7 +7,7 @@ import { getAppVersion } from '../../runtime/version.ts';
 import { FileError } from '../../scenarios/text-file.ts';
 import type { Experiment } from '../trials/experiment.ts';
 import { hashExperimentInputs } from '../trials/fingerprint.ts';
-import { ResultsFileError } from '../trials/results-file.ts';
+import { assertNoCorrections, ResultsFileError } from '../trials/results-file.ts';
 import { describeSettingsDifference, describeStudyDifference, readStoredResults } from './stored-shard.ts';
 
 export interface SlurmPlan {
@@ -72,6 +72,9 @@ export function submitToSlurm(plan: SlurmPlan): SlurmSubmission {
   const submitted = all.filter((index) => !queued.includes(index) && !complete.includes(index));
   const isMerged = isDone(plan, folder, undefined) && jobs.length === 0;
   if (isMerged) return { complete: all, queued: [], submitted: [], arrayJob: null, mergeJob: null };
+  // The merge would refuse to join outdated shards with the new ones.
+  if (submitted.length > 0)
+    for (const one of all.map(getShardFolder)) assertNoCorrections(one, readStoredResults(one)?.corrections);
 
   const logs = path.join(folder, 'logs').replaceAll('%', '%%');
   const common = [`--comment=${study}`, '--nodes=1', '--ntasks=1', '--open-mode=append'];

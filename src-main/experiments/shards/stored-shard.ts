@@ -4,6 +4,8 @@ import { isDeepStrictEqual } from 'node:util';
 import { z } from 'zod';
 import { getErrorMessage } from '../../runtime/error-message.ts';
 import { openDatabase } from '../../trace/sqlite.ts';
+import type { Revisions } from '../measures/revisions.ts';
+import type { Corrections } from '../model/results.ts';
 import { readCorrections } from '../trials/corrections.ts';
 import {
   assertResultsDatabase,
@@ -14,6 +16,7 @@ import {
 } from '../trials/results-file.ts';
 import { getResultsFilePath } from '../trials/results-location.ts';
 import { parseLabVersion } from '../trials/results-tables.ts';
+import { readRevisions } from '../trials/stored-revisions.ts';
 
 const rowSchema = z.object({
   title: z.string(),
@@ -38,8 +41,9 @@ interface StudyIdentity {
 export interface StoredResults extends StudyIdentity {
   readonly folder: string;
   readonly isFinished: boolean;
-  /** True if a correction affects its trials. Undefined if it has no trials. */
-  readonly isOutdated: boolean | undefined;
+  /** What produced its trials. Undefined if it has none. */
+  readonly revisions: Revisions | undefined;
+  readonly corrections: Corrections | undefined;
   /** Undefined in older files. */
   readonly asked: ExperimentRunSettings | undefined;
 }
@@ -67,7 +71,8 @@ export function readStoredResults(folder: string): StoredResults | undefined {
         fingerprint,
         version: parseLabVersion(row.versions),
         isFinished: row.finished_at !== null,
-        isOutdated: hasTrials ? readCorrections(database) !== undefined : undefined,
+        revisions: hasTrials ? readRevisions(database) : undefined,
+        corrections: readCorrections(database),
         asked: typeof asked === 'string' ? experimentRunSettingsSchema.parse(JSON.parse(asked)) : undefined,
       };
     } finally {

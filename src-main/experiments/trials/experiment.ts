@@ -8,6 +8,7 @@ import { assertPlatformSupportsScenario } from '../../scenarios/cluster-setup.ts
 import type { ScenarioEngine } from '../../scenarios/evaluate-scenario.ts';
 import { getResourceFolder, listResourceNames } from '../../runtime/resources.ts';
 import { findEngineObstacle } from '../../scenarios/planning/engine-obstacle.ts';
+import type { ScheduleVersion } from '../../simulation/schedule/schedule.ts';
 import { getMinSampleSize } from '../statistics/quantiles.ts';
 import { readSystem } from '../../scenarios/system-setup.ts';
 import { GROUPS_NEED_SIMULATION } from '../../scenarios/language/groups.ts';
@@ -27,7 +28,10 @@ export interface ExperimentOutline<Point extends GridPointOutline = GridPointOut
   readonly chosen: readonly number[];
 }
 
-export type Experiment = ExperimentOutline<ExperimentGridPoint>;
+export interface Experiment extends ExperimentOutline<ExperimentGridPoint> {
+  /** Set to record a stored trial with the version of the simulation that ran it. */
+  readonly scheduleVersion?: ScheduleVersion;
+}
 
 /**
  * Returns the schema that parses an experiment and expands its grid.

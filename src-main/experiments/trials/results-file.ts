@@ -5,8 +5,9 @@ import path from 'node:path';
 import { z } from 'zod';
 import { isRecorderAlive, getProcessIdentityToken } from '../../runtime/liveness.ts';
 import { openDatabase, type SqliteDatabase, type SqliteStatement } from '../../trace/sqlite.ts';
-import { formatChangedFiles } from '../model/caveats.ts';
-import { formatSystems } from '../model/results.ts';
+import { CURRENT_REVISIONS, type Revisions } from '../measures/revisions.ts';
+import { formatChangedFiles, formatCorrections } from '../model/result-changes.ts';
+import { formatSystems, type Corrections } from '../model/results.ts';
 import { readCorrections } from './corrections.ts';
 import { findBuiltInExperiment, type Experiment, type ExperimentOutline } from './experiment.ts';
 import { hashExperimentInputs, hashProfiles, listChangedProfiles } from './fingerprint.ts';
@@ -25,7 +26,8 @@ import type { TrialKey, TrialResult } from './trial.ts';
 
 /** The SQLite `application_id` that identifies a results file: `QLex` in ASCII. */
 const APPLICATION_ID = 0x514c6578;
-const VERSION = 1;
+/** Version 2 adds `experiment.revisions`. Earlier releases would ignore it and mix trials, so they must reject the file. */
+const VERSION = 2;
 
 /**
  * The settings needed to resume an experiment: the number of trials per grid point, the indexes of the
@@ -72,6 +74,8 @@ interface ResultsMetadata {
 /** The metadata, and what identifies the inputs of the trials. */
 interface ResultsHead extends ResultsMetadata, Pick<ExperimentRunSettings, 'profiles' | 'builtIn'> {
   readonly fingerprint: string;
+  /** What produces the trials that will be added. */
+  readonly revisions: Revisions;
 }
 
 /** True if the trials of an existing file have the same inputs as those that will be added. */
@@ -82,8 +86,14 @@ export class ResultsFile {
   readonly #database: SqliteDatabase;
   /** Set for a shard. It is stored with each trial, because a shard can be resumed on another machine. */
   readonly #origin: TrialResult['origin'];
+  readonly #revisions: Revisions;
 
-  private constructor(file: string, database: SqliteDatabase, { shard, machine, versions }: ResultsMetadata) {
+  private constructor(
+    file: string,
+    database: SqliteDatabase,
+    { shard, machine, versions, revisions }: ResultsHead,
+  ) {
+    this.#revisions = revisions;
     this.#origin = shard && {
       shard: shard.index,
       machine: JSON.stringify({ host: hostname(), ...machine, versions }),
@@ -100,12 +110,15 @@ export class ResultsFile {
     const head = {
       ...metadata,
       fingerprint: hashExperimentInputs(experiment),
+      revisions: CURRENT_REVISIONS,
       profiles: hashProfiles(experiment),
       builtIn: findBuiltInExperiment(metadata.text),
     };
-    return ResultsFile.#open(file, experiment, head, (database, row) =>
-      isOfExperiment(database, row, experiment),
-    );
+    return ResultsFile.#open(file, experiment, head, (database, row) => {
+      if (!isOfExperiment(database, row, experiment)) return false;
+      assertNoCorrections(file, readCorrections(database));
+      return true;
+    });
   }
 
   /** Like {@link open}, but records the inputs that the shards stored, instead of today's. */
@@ -160,6 +173,7 @@ export class ResultsFile {
     const value = this.#database.prepare('INSERT INTO value VALUES (?, ?, ?, ?, ?)');
     let addOrigin: SqliteStatement | undefined;
     this.#database.transaction(() => {
+      this.#storeRevisions();
       for (const {
         point,
         number,
@@ -247,6 +261,14 @@ export class ResultsFile {
   close(): void {
     this.#database.prepare('UPDATE experiment SET pid = NULL, token = NULL').run();
     this.#database.close();
+  }
+
+  /** Earlier trials get these revisions too, because the file opens only if no correction affects them. */
+  #storeRevisions(): void {
+    const { changes } = this.#database
+      .prepare('UPDATE experiment SET revisions = :text WHERE revisions IS NOT :text')
+      .run({ text: JSON.stringify(this.#revisions) });
+    if (changes > 0) this.#database.pragma(`user_version = ${VERSION}`);
   }
 
   #make(experiment: ExperimentOutline, head: ResultsHead): void {
@@ -355,7 +377,6 @@ function isOfExperiment(
   { fingerprint }: ExperimentRow,
   experiment: Experiment,
 ): boolean {
-  if (readCorrections(database) !== undefined) return false;
   if (fingerprint === hashExperimentInputs(experiment)) return true;
   const texts = readScenarioTexts(database);
   return fingerprint === hashExperimentInputs(experiment, texts) && hasEquivalentScenarios(experiment, texts);
@@ -376,6 +397,14 @@ function describeChange(database: SqliteDatabase, row: ExperimentRow, experiment
     ? listChangedProfiles(texts, readPart(row).profiles)
     : [];
   return changed.length === 0 ? 'its file, its seed or Quorum Lab has changed' : formatChangedFiles(changed);
+}
+
+/** Throws {@link ResultsFileError} if a correction affects the stored trials, so that none may be added. */
+export function assertNoCorrections(place: string, corrections: Corrections | undefined): void {
+  if (corrections !== undefined)
+    throw new ResultsFileError(
+      `${place} contains trials from an earlier version of Quorum Lab, which cannot be mixed with new ones: ${formatCorrections(corrections)}. Choose another folder with --out.`,
+    );
 }
 
 /** Stores the path of a trial's trace. Safe to call while another process is writing the file. */
@@ -405,7 +434,12 @@ export function classifyInterruptedRun(
     if (row.finished_at !== null || isRecorderAlive(row.pid, row.token)) return undefined;
     const { shard, mergedShards } = readPart(row);
     if ((shard ?? mergedShards) !== undefined) return undefined;
-    if (isOfExperiment(database, row, experiment)) return 'same';
+    if (isOfExperiment(database, row, experiment)) {
+      const corrections = readCorrections(database);
+      return corrections
+        ? { change: `Quorum Lab has been corrected: ${formatCorrections(corrections)}` }
+        : 'same';
+    }
     const stored = readPointSystems(database);
     if (experiment.points.some(({ system }, at) => system?.id !== stored[at]?.id)) return undefined;
     return row.title === experiment.title && row.engine === experiment.engine
@@ -459,6 +493,7 @@ function openResultsDatabase(file: string): SqliteDatabase {
     // Older files lack these columns.
     for (const [column, table] of Object.entries({
       asked: 'experiment',
+      revisions: 'experiment',
       safety: 'trial',
       unmet_details: 'trial',
     }))

@@ -24,7 +24,8 @@ export const RESULTS_TABLES = [
     finished_at TEXT,
     pid INTEGER,
     token TEXT,
-    asked TEXT
+    asked TEXT,
+    revisions TEXT
   )`,
   `CREATE TABLE point (
     point INTEGER PRIMARY KEY,

@@ -3,6 +3,7 @@ import type { MeasuredValue } from '../measures/metric-collector.ts';
 import type { SafetyVerdict, ScenarioResult } from '../../scenarios/evaluate-scenario.ts';
 import { appliesToRun, isWholeRunExpectation } from '../../scenarios/language/expectation.ts';
 import type { StepsOutcome } from '../../scenarios/performing/run-steps.ts';
+import type { SimulatedRunOptions } from '../../scenarios/run-simulated.ts';
 import type { Experiment } from './experiment.ts';
 import type { ExperimentGridPoint } from './grid-points.ts';
 import type { MachineTimingNoise } from './noise.ts';
@@ -63,12 +64,22 @@ export function needsEvaluation(point: ExperimentGridPoint): boolean {
 }
 
 /** Returns what a trial with a trace runs, on either engine. */
-export function planTrial(experiment: Experiment, key: TrialKey): ScenarioRunPlan {
+export function planTrial(
+  experiment: Experiment,
+  key: TrialKey,
+): ScenarioRunPlan & Pick<SimulatedRunOptions, 'version'> {
   const setup = getTrialGridPoint(experiment, key);
   const { scenario, text, system, labels } = setup;
   const where = Object.entries(labels).map(([name, label]) => `${name} ${label}`);
   const title = [experiment.title, ...where, `trial ${key.number}`].join(', ').slice(0, 120);
-  return planScenarioRun(scenario, { title, text, seed: getTrialSeed(experiment.seed, key), setup, system });
+  const plan = planScenarioRun(scenario, {
+    title,
+    text,
+    seed: getTrialSeed(experiment.seed, key),
+    setup,
+    system,
+  });
+  return { ...plan, ...(experiment.scheduleVersion && { version: experiment.scheduleVersion }) };
 }
 
 /** Converts the outcome of a run, evaluated or not, to the result of a trial without noise or a kept trace. */

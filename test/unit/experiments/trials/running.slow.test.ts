@@ -6,6 +6,7 @@ import { runTrialPool } from '../../../../src-main/experiments/trials/worker-poo
 import { parseExperiment, readExperiment } from '../../../../src-main/experiments/trials/experiment.ts';
 import { hashExperimentInputs } from '../../../../src-main/experiments/trials/fingerprint.ts';
 import { chooseResultsFolder } from '../../../../src-main/experiments/trials/results-location.ts';
+import { CURRENT_REVISIONS } from '../../../../src-main/experiments/measures/revisions.ts';
 import { ResultsFile } from '../../../../src-main/experiments/trials/results-file.ts';
 import { runExperiment } from '../../../../src-main/experiments/trials/run-experiment.ts';
 import {
@@ -116,10 +117,10 @@ describe('running an experiment', () => {
     const experiment = parseExperiment(file(), text);
     ResultsFile.open(later, experiment, HEAD).close();
     const database = openDatabase(later);
-    database.pragma('user_version = 2');
+    database.pragma('user_version = 3');
     database.close();
     expect(() => ResultsFile.open(later, experiment, HEAD)).toThrow(
-      `${later} was written by a newer version of Quorum Lab (results version 2; this version supports 1). Update Quorum Lab`,
+      `${later} was written by a newer version of Quorum Lab (results version 3; this version supports 2). Update Quorum Lab`,
     );
   });
 });
@@ -131,12 +132,17 @@ it('does not mix trials on in-memory disks with trials on real disks', () => {
   expect(by('simulation', 'memory')).toBe(by('simulation', 'real'));
 });
 
-it('resumes results from the first release, even if a number was typed as 30.0', async () => {
+it('recognizes results from the first release, even if a number was typed as 30.0', async () => {
   const stored = path.resolve('test/golden/results');
   const { experiment: asked, text: typed } = readExperiment(path.join(stored, 'heartbeats.yaml'));
   const out = mkdtempSync(path.join(folder, 'stored-'));
   const file = path.join(out, 'results.db');
   copyFileSync(path.join(stored, 'v1.db'), file);
+  expect(() => ResultsFile.open(file, asked, HEAD)).toThrow('the first releases ran or measured clients');
+  // As if no correction affected these trials.
+  const database = openDatabase(file);
+  database.prepare('UPDATE experiment SET revisions = ?').run(JSON.stringify(CURRENT_REVISIONS));
+  database.close();
   const results = ResultsFile.open(file, asked, { ...HEAD, text: typed });
   try {
     const before = results.read(0, 2);

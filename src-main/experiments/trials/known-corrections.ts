@@ -1,0 +1,218 @@
+/**
+ * Explains each schedule version and each revision of a measure, and says which stored trials it can affect. A number
+ * without an entry affects all trials, with a general reason.
+ */
+import { countClients } from '../../scenarios/implied-clients.ts';
+import {
+  changesMembership,
+  flattenSteps,
+  getClientCallName,
+  listFaultsInStep,
+  type ScenarioStep,
+} from '../../scenarios/language/step.ts';
+import type { Scenario } from '../../scenarios/scenario.ts';
+import {
+  getFaultEffect,
+  slowsWrites,
+  takesNodeDown,
+  type AnyFault,
+} from '../../trace/model/faults/effects.ts';
+import type { MeasureId } from '../measures/definitions.ts';
+import type { MeasureRevisions } from '../measures/revisions.ts';
+import { canCountEventsBeforeAction, canWaitInIdleCluster } from './step-timing.ts';
+
+/** What is known about the stored trials of one grid point. */
+export interface StoredGridPoint {
+  readonly scenario: Scenario;
+  readonly isSimulated: boolean;
+  /** False if a trial has an `unansweredShare` above 0, or none. */
+  readonly answeredEveryWrite: boolean;
+}
+
+export interface KnownCorrection {
+  /** Identifies the correction in JSON. Do not change it. */
+  readonly code: string;
+  /** The schedule version that made the correction, if it changes how trials run. */
+  readonly schedule?: number;
+  /** The revisions that made the correction, if it changes how trials are measured. */
+  readonly measures?: MeasureRevisions;
+  /** What could go wrong in earlier trials, as a clause. */
+  readonly text: string;
+  /** Returns false only if the trials would get the same values today. By default, all trials are affected. */
+  readonly affects?: (point: StoredGridPoint) => boolean;
+}
+
+export const RANGE_MEASURES: readonly MeasureId[] = [
+  'unavailableShare',
+  'affectedRanges',
+  'medianRecovery',
+  'lastRecovery',
+];
+/** The measures that depend on the time at which the leader was lost. */
+export const FAILOVER_MEASURES: readonly MeasureId[] = [
+  'leaderless',
+  'election',
+  'detection',
+  'campaign',
+  'outage',
+  'messagesPerElection',
+  'bytesPerElection',
+  'messagesPerLeaderChange',
+  'bytesPerLeaderChange',
+];
+
+export const KNOWN_CORRECTIONS: readonly KnownCorrection[] = [
+  {
+    code: 'first-releases',
+    schedule: 2,
+    text: 'the first releases ran or measured clients, and faults other than a kill, differently',
+    affects: ({ scenario }) =>
+      listWorkloads(scenario).length > 0 ||
+      hasStep(scenario, getClientCallName) ||
+      hasFault(scenario, ({ type }) => type !== 'kill'),
+  },
+  {
+    code: 'simulated-faults',
+    schedule: 3,
+    text: 'slow or wiped disks, random faults, step mode and invalid options were simulated differently',
+    affects: ({ scenario, isSimulated }) =>
+      isSimulated &&
+      (hasFault(scenario, ({ type }) => type === 'slow-disk' || type === 'wiped-disk') ||
+        hasStep(
+          scenario,
+          ({ nemesis, stepping, options, refused }) => nemesis ?? stepping ?? (options && refused),
+        )),
+  },
+  {
+    code: 'snapshot-transfers',
+    schedule: 3,
+    text: 'a snapshot transfer restarted whenever the leader took a newer snapshot',
+    affects: ({ scenario }) =>
+      (listWorkloads(scenario).length > 0 || hasStep(scenario, ({ snapshot }) => snapshot)) &&
+      (hasFault(scenario, (fault) => !takesNodeDown(fault)) ||
+        hasStep(scenario, (step) => step.restart ?? step.heal ?? step.for ?? step.add ?? step.replace)),
+  },
+  {
+    code: 'idle-waits',
+    schedule: 4,
+    text: 'a step that waited in an idle cluster could continue too late',
+    affects: ({ scenario, isSimulated }) => isSimulated && canWaitInIdleCluster(scenario),
+  },
+  {
+    code: 'membership-steps',
+    schedule: 4,
+    text: 'a membership step could finish before its change was committed',
+    affects: ({ scenario }) =>
+      flattenSteps(scenario.steps).filter(changesMembership).length > 1 ||
+      hasStep(scenario, ({ replace }) => replace) ||
+      hasFault(scenario, ({ type }) => type === 'membership' || type === 'lost-disk'),
+  },
+  {
+    code: 'implied-clients',
+    schedule: 5,
+    text: 'the rate implied too few clients for the delays of the scenario',
+    affects: ({ scenario }) =>
+      listWorkloads(scenario).some(
+        (one) => countClients(scenario, one, 4) !== countClients(scenario, one, 5),
+      ),
+  },
+  {
+    code: 'early-events',
+    schedule: 5,
+    text: 'a wait could count events from before the previous step acted',
+    affects: ({ scenario }) => canCountEventsBeforeAction(scenario),
+  },
+  {
+    code: 'release-count',
+    schedule: 5,
+    text: 'a release step could deliver fewer messages than it named',
+    affects: ({ scenario }) =>
+      hasStep(
+        scenario,
+        ({ release }) => release?.count ?? release?.from ?? release?.messages ?? release?.skip,
+      ),
+  },
+  {
+    code: 'unsupported-reads',
+    schedule: 5,
+    text: 'a read in a mode that the cluster does not allow was retried until it timed out',
+    affects: ({ scenario }) =>
+      scenario.cluster.protocol === 'basic-paxos'
+        ? hasStep(scenario, ({ get }) => get?.read === 'lease' || get?.read === 'read-index')
+        : hasStep(scenario, ({ get }) => get?.read === 'lease') &&
+          (scenario.cluster.options.reads !== 'lease' || hasStep(scenario, ({ options }) => options?.reads)),
+  },
+  {
+    code: 'late-candidates',
+    measures: { splitVotes: 2, termsWithoutLeader: 2 },
+    text: 'a node that became a candidate after the election was counted',
+    affects: ({ scenario }) => hasFault(scenario, (fault) => !takesNodeDown(fault)),
+  },
+  {
+    code: 'omitted-outages',
+    measures: toRevisions(2, ['throughput', ...RANGE_MEASURES]),
+    text: 'the stored values can leave out an outage',
+  },
+  {
+    code: 'deposed-leader',
+    measures: toRevisions(2, FAILOVER_MEASURES),
+    text: 'a leader that was deposed after it lost contact with its quorum counted as lost too late',
+    affects: ({ scenario }) => hasFault(scenario, slowsWrites),
+  },
+  {
+    code: 'outage-detection',
+    measures: { unavailable: 2, ...toRevisions(3, RANGE_MEASURES) },
+    text: 'outages were detected without regard to message filters, overlapping delays and the current voters',
+    affects: ({ scenario }) => hasMessageFilter(scenario) || hasFault(scenario, hasFixedDelay),
+  },
+  {
+    code: 'leader-loss-time',
+    measures: toRevisions(3, FAILOVER_MEASURES),
+    text: 'a slow disk or a fault on unrelated messages could shift the time at which the leader counted as lost',
+    affects: ({ scenario }) =>
+      hasMessageFilter(scenario) || hasFault(scenario, ({ type }) => type === 'slow-disk'),
+  },
+  {
+    code: 'unanswered-writes',
+    measures: toRevisions(2, ['commitLatency', 'commitLatencyP99']),
+    text: 'writes without an answer were left out, instead of counting as the slowest',
+    affects: ({ answeredEveryWrite }) => !answeredEveryWrite,
+  },
+  {
+    code: 'hidden-overload',
+    measures: {
+      throughput: 3,
+      ...toRevisions(2, ['commitLatency', 'commitLatencyP99', 'writeLatency', 'writeLatencyP99']),
+    },
+    text: 'the trials did not record whether the clients sustained their rate, which can hide an overload',
+    affects: ({ scenario }) =>
+      listWorkloads(scenario).some(({ perSecond = scenario.workload.perSecond }) => perSecond !== undefined),
+  },
+];
+
+export function toRevisions(revision: number, measures: readonly MeasureId[]): MeasureRevisions {
+  return Object.fromEntries(measures.map((id) => [id, revision]));
+}
+
+/** Returns the workloads that start clients. */
+function listWorkloads({ workload, steps }: Scenario): NonNullable<ScenarioStep['workload']>[] {
+  const all = [workload, ...flattenSteps(steps).flatMap((step) => step.workload ?? [])];
+  return all.filter(({ clients }) => clients > 0);
+}
+
+/** True if `read` returns something other than undefined or false for a step. */
+function hasStep({ steps }: Scenario, read: (step: ScenarioStep) => unknown): boolean {
+  return flattenSteps(steps).some((step) => (read(step) ?? false) !== false);
+}
+
+function hasFault({ steps }: Scenario, matches: (fault: AnyFault) => boolean): boolean {
+  return flattenSteps(steps).flatMap(listFaultsInStep).some(matches);
+}
+
+function hasMessageFilter(scenario: Scenario): boolean {
+  return hasFault(scenario, (fault) => getFaultEffect(fault).messages !== undefined);
+}
+
+function hasFixedDelay({ type }: AnyFault): boolean {
+  return ['delay', 'reorder', 'slow-disk'].includes(type);
+}

@@ -1,0 +1,77 @@
+/** Tests which corrections can affect the trials of a scenario. */
+import { expect, it } from 'vitest';
+import { CURRENT_REVISIONS, getMeasureRevision } from '../../../src-main/experiments/measures/revisions.ts';
+import {
+  combineCorrections,
+  describeCorrections,
+} from '../../../src-main/experiments/model/result-changes.ts';
+import { listCorrectionReasons } from '../../../src-main/experiments/trials/corrections.ts';
+import { KNOWN_CORRECTIONS } from '../../../src-main/experiments/trials/known-corrections.ts';
+
+/** Returns the reasons for trials that ran with schedule version 3 and the first revision of each measure. */
+function listReasons(steps: string, { fields = '', measures = [] as string[], ...point } = {}) {
+  const text = `{ format: quorum-lab/scenario, version: 1, title: A, cluster: { nodes: 5 }, ${fields} steps: [${steps}] }`;
+  const points = [{ text, isSimulated: true, answeredEveryWrite: true, ...point }];
+  return listCorrectionReasons({ revisions: { schedule: 3, measures: {} }, measures, points });
+}
+
+function listCodes(steps: string, options?: object): string[] {
+  return listReasons(steps, options).map(({ code }) => code);
+}
+
+const [KILL, ELECTED] = ['{ kill: leader }', '{ wait: leader elected }'];
+const DELAY = '{ delay: { on: all, by: 100ms } }';
+
+it.each([
+  [`${KILL}, ${ELECTED}`, []],
+  [`${KILL}, ${ELECTED}, ${KILL}, ${ELECTED}`, []],
+  [`${KILL}, { after: 1s, kill: n2 }, ${ELECTED}`, []],
+  [`${KILL}, ${KILL}, ${ELECTED}`, ['early-events']],
+  [`{ repeat: { times: 2, steps: [${KILL}] } }, ${ELECTED}`, ['early-events']],
+  [`{ repeat: { times: 2, steps: [${KILL}, ${ELECTED}] } }`, []],
+  [`${KILL}, { wait: no leader }`, ['idle-waits']],
+  ['{ kill: follower }, { wait: 1 node is down }', []],
+  ['{ add: { node: n6 } }', []],
+  ['{ add: { node: n6 } }, { remove: n6 }', ['membership-steps']],
+  ['{ hold: { on: all } }, { release: { on: n1 } }', []],
+  ['{ hold: { on: all } }, { release: { on: n1, count: 2 } }', ['release-count']],
+  ['{ get: { key: x, read: lease } }', ['unsupported-reads']],
+  ['{ workload: { perSecond: 100 } }', []],
+  [`${DELAY}, { workload: { perSecond: 100, clients: 10 } }`, []],
+  [`${DELAY}, { workload: { perSecond: 100 } }`, ['implied-clients']],
+])('finds for the steps %s: %j', (steps, codes) => {
+  expect(listCodes(steps)).toEqual(codes);
+});
+
+it('applies only the corrections of steps to real processes', () => {
+  const steps = `${KILL}, { wait: no leader }, ${KILL}, ${ELECTED}`;
+  expect(listCodes(steps, { isSimulated: false })).toEqual(['early-events']);
+});
+
+it('doubts a latency only if a write had no answer or the clients had a rate', () => {
+  const closed = { fields: 'workload: { clients: 1 },', measures: ['commitLatency'] };
+  expect(listCodes(KILL, closed)).toEqual([]);
+  expect(listCodes(KILL, { ...closed, answeredEveryWrite: false })).toEqual(['unanswered-writes']);
+  expect(listCodes(KILL, { ...closed, fields: 'workload: { perSecond: 5 },' })).toEqual(['hidden-overload']);
+});
+
+it('names no specific reason if it cannot read the scenario', () => {
+  expect(new Set(listCodes('{ unknown: step }'))).toEqual(new Set(['other-version']));
+});
+
+it('warns about a figure only if a correction affects its measure', () => {
+  const reasons = listReasons(KILL, { fields: 'workload: { perSecond: 5 },', measures: ['commitLatency'] });
+  const corrections = combineCorrections(reasons);
+  const changes = { ...(corrections && { corrections }) };
+  expect(describeCorrections(changes, 'commitLatency')).toContain('overload');
+  expect(describeCorrections(changes, 'election')).toBeUndefined();
+});
+
+it('explains only numbers that the tables have reached', () => {
+  const early = KNOWN_CORRECTIONS.filter(
+    ({ schedule = 0, measures = {} }) =>
+      schedule > CURRENT_REVISIONS.schedule ||
+      Object.entries(measures).some(([id, revision]) => revision > getMeasureRevision(CURRENT_REVISIONS, id)),
+  );
+  expect(early).toEqual([]);
+});
