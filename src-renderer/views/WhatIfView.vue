@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, useTemplateRef, watch } from 'vue';
 import { replaceUnprintable } from '../../src-main/api/index.ts';
-import { OUTDATED_ANSWER } from '../../src-main/explain/summary-layout/what-if-table.ts';
+import { describeOutdatedAnswer } from '../../src-main/explain/summary-layout/what-if-table.ts';
 import { removeIncidentScope } from '../../src-main/explain/wording/incident-scope.ts';
 import { HAS_LAB } from '../bridge/replay.ts';
 import CommandButton from '../components/CommandButton.vue';
@@ -73,7 +73,7 @@ watch(
           </div>
         </template>
         <div v-else-if="result">
-          <p v-if="result.inputs === undefined" class="text-fault">{{ OUTDATED_ANSWER }}</p>
+          <p v-if="describeOutdatedAnswer(result)" class="text-fault">{{ describeOutdatedAnswer(result) }}</p>
           <p v-for="(sentence, at) in result.summary" :key="at">
             <NamedText :text="HAS_LAB ? removeIncidentScope(sentence) : sentence" :names="result.members" />
           </p>

@@ -4,8 +4,12 @@ import { z } from 'zod';
 import type { ModelInput } from '../../formats/model/reproduction.ts';
 import { writeFileAtomically } from '../../runtime/atomic-write.ts';
 import { tryReadJson } from '../../runtime/try-read-json.ts';
+import { CURRENT_REVISIONS, revisionsSchema } from '../measures/revisions.ts';
+import { combineCorrections } from '../model/result-changes.ts';
 import type { WhatIfResult } from '../model/what-if.ts';
 import { RUN_FILES } from '../../trace/run-files.ts';
+import { listCorrectionReasons } from '../trials/corrections.ts';
+import { LAST_UNSTORED_REVISIONS } from '../trials/stored-revisions.ts';
 import type { IncidentModel } from './incident-model.ts';
 
 export interface SavedWhatIf {
@@ -91,28 +95,49 @@ const scenarioSchema = z.object({
   text: z.string(),
   names: z.record(z.string(), z.string()),
 });
+const savedSchema = z.object({
+  result: resultSchema,
+  scenarios: z.array(scenarioSchema),
+  /** Absent in older answers. */
+  revisions: revisionsSchema.optional(),
+});
 const fileSchema = z.object({
   format: z.literal(HEAD.format),
   version: z.literal(HEAD.version),
   runId: z.string(),
-  saved: z.array(z.object({ result: resultSchema, scenarios: z.array(scenarioSchema) })),
+  saved: z.array(savedSchema),
 });
 
 function getFile(traceFile: string): string {
   return path.join(path.dirname(traceFile), RUN_FILES.whatIf);
 }
 
-/** Returns the results of a run, newest first. A file that cannot be read has none, and they are computed again. */
-export function readWhatIfs(traceFile: string, runId: string): SavedWhatIf[] {
+/** A file that cannot be read has no results, and they are computed again. */
+function readStored(traceFile: string, runId: string): z.infer<typeof savedSchema>[] {
   const stored = tryReadJson(getFile(traceFile), fileSchema);
   return stored?.runId === runId ? stored.saved : [];
+}
+
+/** Returns the results of a run, newest first, each with the corrections that can affect it. */
+export function readWhatIfs(traceFile: string, runId: string): SavedWhatIf[] {
+  return readStored(traceFile, runId).map(({ result, scenarios, revisions = LAST_UNSTORED_REVISIONS }) => {
+    const isSimulated = result.engine === 'simulation';
+    const reasons = listCorrectionReasons({
+      revisions,
+      measures: [result.measure.id === 'write-latency' ? 'commitLatencyP99' : 'unavailable', 'leaderChanges'],
+      points: scenarios.map(({ text }) => ({ text, isSimulated, answeredEveryWrite: false })),
+    });
+    const corrections = combineCorrections(reasons);
+    return { result: { ...result, ...(corrections && { corrections }) }, scenarios };
+  });
 }
 
 /** Each incident keeps one result of the usual changes, and one of the user's own change. */
 export function saveWhatIf(traceFile: string, runId: string, added: SavedWhatIf): void {
   const { incident, isCustom } = added.result;
-  const others = readWhatIfs(traceFile, runId).filter(
+  const others = readStored(traceFile, runId).filter(
     ({ result }) => result.incident !== incident || result.isCustom !== isCustom,
   );
-  writeFileAtomically(getFile(traceFile), JSON.stringify({ ...HEAD, runId, saved: [added, ...others] }));
+  const saved = [{ ...added, revisions: CURRENT_REVISIONS }, ...others];
+  writeFileAtomically(getFile(traceFile), JSON.stringify({ ...HEAD, runId, saved }));
 }

@@ -1,5 +1,6 @@
 /** Lays out the answer to "What would have helped?" as text, for the command and the reports. */
 import type { WhatIfChange, WhatIfResult, WhatIfRow } from '../../api/index.ts';
+import { formatCorrections } from '../../experiments/model/result-changes.ts';
 import { formatMilliseconds } from '../../text/time-format.ts';
 
 interface WhatIfLayout {
@@ -14,8 +15,13 @@ interface WhatIfLayout {
   readonly assumptions: readonly string[];
 }
 
-export const OUTDATED_ANSWER =
-  'An earlier version computed this answer, and did not check its guesses. Compute it again before you use it.';
+/** Returns the warning for a saved answer that today's lab could compute differently, or undefined. */
+export function describeOutdatedAnswer({ inputs, corrections }: WhatIfResult): string | undefined {
+  const start = 'An earlier version computed this answer';
+  const remedy = 'Compute it again before you use it.';
+  if (inputs === undefined) return `${start}, and did not check its guesses. ${remedy}`;
+  return corrections && `${start}, which may be wrong: ${formatCorrections(corrections)}. ${remedy}`;
+}
 
 /** True if a change helps in the model, but must not be recommended. */
 export function isDiscouraged(
@@ -26,7 +32,8 @@ export function isDiscouraged(
 }
 
 export function layoutWhatIf(result: WhatIfResult, showsRanges: boolean = true): WhatIfLayout {
-  const { measure, baseline, changes, skipped, timers, inputs } = result;
+  const { measure, baseline, changes, skipped, timers } = result;
+  const outdated = describeOutdatedAnswer(result);
   const isTime = measure.unit === 'ms';
   const hasRanges = isTime && showsRanges;
   const formatRange = (values: readonly number[]): string =>
@@ -44,7 +51,7 @@ export function layoutWhatIf(result: WhatIfResult, showsRanges: boolean = true):
   return {
     title: `${result.isCustom ? 'Would another setting have helped' : 'What would have helped'}${result.incident === null ? '' : ` in incident ${result.incident}`}?`,
     summary: [
-      ...(inputs === undefined ? [OUTDATED_ANSWER] : []),
+      ...(outdated === undefined ? [] : [outdated]),
       ...(timers?.given === null
         ? [
             `The logs do not state your timers. Give them with --timers ${timers.form === 'multiplier' ? 'MULTIPLIER' : 'HEARTBEAT/TIMEOUT'}.`,

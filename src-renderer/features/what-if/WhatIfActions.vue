@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue';
+import { describeOutdatedAnswer } from '../../../src-main/explain/summary-layout/what-if-table.ts';
 import { HAS_LAB } from '../../bridge/replay.ts';
 import { getCommandAvailability } from '../../commands/registry.ts';
 import CommandButton from '../../components/CommandButton.vue';
@@ -16,7 +17,11 @@ const otherLabel = computed(() => {
   return HAS_LAB || store.usual ? 'Back to the usual changes' : null;
 });
 const isOutdated = computed(
-  () => HAS_LAB && !store.progress && store.result?.isCustom === false && store.result.inputs === undefined,
+  () =>
+    HAS_LAB &&
+    !store.progress &&
+    store.result?.isCustom === false &&
+    describeOutdatedAnswer(store.result) !== undefined,
 );
 
 function showOther(): void {

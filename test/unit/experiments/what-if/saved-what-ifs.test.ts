@@ -1,7 +1,8 @@
-import { copyFileSync, readFileSync } from 'node:fs';
+import { copyFileSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import { readWhatIfs, saveWhatIf } from '../../../../src-main/experiments/what-if/saved-what-ifs.ts';
+import { describeOutdatedAnswer } from '../../../../src-main/explain/summary-layout/what-if-table.ts';
 import { renderWhatIf } from '../../../../src-main/report/html/report-what-if.ts';
 import { parseScenario } from '../../../../src-main/scenarios/scenario.ts';
 import { ExchangeFolder } from '../../exchange/exchange-helpers.ts';
@@ -23,6 +24,26 @@ it('reads version 1 whole, for its own run only, and keeps one result for each q
     'Second',
     saved[0].result.headline,
   ]);
+});
+
+it('marks an answer that a later correction can affect, until it is computed again', () => {
+  const trace = path.join(folder.path, 'run.qlab');
+  const result = { ...saved[0].result, inputs: null };
+  const text = `format: quorum-lab/scenario
+version: 1
+title: Slow links
+cluster: { nodes: 3 }
+workload: { perSecond: 100 }
+steps: [{ delay: { on: all, by: 100ms } }]`;
+  const answer = { result, scenarios: [{ name: 'baseline', text, names: {} }] };
+  const stored = { format: 'quorum-lab/what-if', version: 1, runId, saved: [answer] };
+  const listWarnings = (): unknown[] =>
+    readWhatIfs(trace, runId).map((one) => describeOutdatedAnswer(one.result));
+  writeFileSync(path.join(folder.path, 'what-if.json'), JSON.stringify(stored));
+  saveWhatIf(trace, runId, { ...answer, result: { ...result, isCustom: true } });
+  expect(listWarnings()).toEqual([undefined, expect.stringContaining('too few clients')]);
+  saveWhatIf(trace, runId, answer);
+  expect(listWarnings()).toEqual([undefined, undefined]);
 });
 
 it('keeps the name of a member as text in a report', () => {
