@@ -44,7 +44,7 @@ export const RUN_JSON_FIELD_DOCS: Fields<ScenarioResult> = {
   findings:
     'the findings in time order, each with `rule`, `text`, `atMs`, `events` and [`origin`](checks.md#which-findings-count), and with many groups also `group`',
   notices:
-    'with `--bin` only: remarks that do not fail the run, each with `about`, `node`, `atMs` and `text`',
+    'with `--bin`, or if a read mode was refused: remarks that do not fail the run, each with `about`, `node`, `atMs` and `text`',
   rules:
     'a list of the rules, each with `id`, `verdict` (`holds`, `violated` or `unknown`), `checked`, `violations` and `reason`; the last item is `linearizability`',
   memory:
