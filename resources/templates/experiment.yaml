@@ -6,7 +6,7 @@ description: Kills the leader and measures the failover.
 # The scenario runs once per trial. The grid sets <nodes> and <loss>.
 scenario:
   cluster: { nodes: <nodes>, profile: etcd }
-  workload: { clients: 1, perSecond: 20 }
+  workload: { perSecond: 20 }
   steps:
     - loss: { on: all, share: <loss> }
     - { after: 1s to 2s, kill: leader }

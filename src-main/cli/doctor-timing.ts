@@ -40,7 +40,7 @@ export async function diagnoseTimers(clock = SYSTEM_CLOCK): Promise<DiagnosticRe
     ok: tickMs < TICK_MS_COARSE,
     found: `one tick about every ${Math.max(1, Math.round(tickMs))} ms`,
     remedy:
-      'On real processes, timeouts, heartbeats and injected delays can be up to one tick late, and the measured latency of a workload with a rate (perSecond) includes about half a tick. For precise timing, use --engine simulation.',
+      'On real processes, timeouts, heartbeats and injected delays can be up to one tick late. For precise timing, use --engine simulation.',
   };
 }
 

@@ -12,6 +12,7 @@ import { writeFindings } from '../trace-tasks/trace-writer.ts';
 import type { BallotOutcomeCounts } from '../trace/model/protocols/ballots.ts';
 import type { EventId, FaultId } from '../trace/model/events.ts';
 import { EXTERNAL_FAULT_ORIGIN } from '../trace/model/faults/recorded-fault.ts';
+import type { Backlog } from '../trace/model/load/backlog.ts';
 import type { RunHighlights, TraceInfo, TraceTotals } from '../trace/model/queries/queries.ts';
 import type { TraceQueryFunction } from '../trace/model/queries/query-function.ts';
 import { getLeaderlessTimeMs } from '../trace/model/elections/leaderless-periods.ts';
@@ -100,6 +101,8 @@ export interface ScenarioResult {
   /** The longest time in which clients waited and none got an answer. Null if there was none, or it is unknown. */
   longestDowntime: { atMs: number; ms: number } | null;
   operations: { invoked: number; acknowledged: number; failed: number; unknown: number } & WriteLosses;
+  /** Set if the clients were behind the rate of a workload when it ended. */
+  backlog?: Backlog;
   messages: { sent: number; delivered: number; dropped: number };
   /** The number of violations, including those that were not kept as findings. */
   violations: number;
@@ -155,6 +158,7 @@ interface FinishedScenarioRun {
    * timestamp.
    */
   readonly overMs?: number;
+  readonly notices?: Readonly<NonNullable<ScenarioResult['notices']>>;
   readonly named: Readonly<Record<string, readonly FaultId[]>>;
   /** The verdict of the checks that ran during the run, if any did. */
   readonly verdict?: LiveVerdict | undefined;
@@ -193,11 +197,13 @@ export async function evaluateScenario(
       const checking = run.check
         ? toRunVerdict(run.check)
         : checkFinishedRun(run.traceFile, info, run.verdict, reaper, run.onChecking);
-      const [{ checked, totals, elections, leaderless, faults, unanswered, electionResults }, audited] =
-        await Promise.all([
-          readCheckedTrace(reader, checking, run.onChecked),
-          auditing ?? Promise.resolve(reaper).then(audit),
-        ]);
+      const [
+        { checked, totals, elections, leaderless, faults, unanswered, backlog, electionResults },
+        audited,
+      ] = await Promise.all([
+        readCheckedTrace(reader, checking, run.onChecked),
+        auditing ?? Promise.resolve(reaper).then(audit),
+      ]);
       const { gaps, durationNs, runId } = info;
       const verdict = addDiskFindings(checked, audited, info);
       const unrecorded = verdict.findings.filter(({ isRecorded }) => !isRecorded);
@@ -228,11 +234,14 @@ export async function evaluateScenario(
           run.cluster ? widenToCluster(outcome, run.cluster) : outcome,
         ),
         ...electionResults,
+        ...(backlog && { backlog }),
         ...(info.sleeps && {
           sleeps: info.sleeps.map(({ atNs, forNs }) => ({ atMs: atNs / 1e6, ms: forNs / 1e6 })),
         }),
+        ...(run.notices && { notices: [...run.notices] }),
         ...(isProgram && {
           notices: [
+            ...(run.notices ?? []),
             ...listStageNotices(run.scenario, info.system?.id),
             ...(await readNotices(reader, durationNs)),
           ],
@@ -252,17 +261,19 @@ async function readCheckedTrace(
   checking: RunVerdict | Promise<RunVerdict>,
   onChecked: CheckedTraceListener | undefined,
 ) {
-  const [checked, totals, { elections }, { leaderless }, { faults }, { unanswered }] = await Promise.all([
-    checking,
-    reader.query('totals', {}),
-    reader.query('elections', {}),
-    reader.query('leaderless', {}),
-    reader.query('faults', {}),
-    reader.query('keyMoments', {}),
-  ]);
+  const [checked, totals, { elections }, { leaderless }, { faults }, { unanswered }, { backlog }] =
+    await Promise.all([
+      checking,
+      reader.query('totals', {}),
+      reader.query('elections', {}),
+      reader.query('leaderless', {}),
+      reader.query('faults', {}),
+      reader.query('keyMoments', {}),
+      reader.query('backlog', {}),
+    ]);
   const electionResults = await readElectionResults(reader, elections);
   if (checked.findings.length === 0) await onChecked?.(reader.query.bind(reader), checked);
-  return { checked, totals, elections, leaderless, faults, unanswered, electionResults };
+  return { checked, totals, elections, leaderless, faults, unanswered, backlog, electionResults };
 }
 
 /** Replaces what the trace of the selected group shows by the observations of all groups. */

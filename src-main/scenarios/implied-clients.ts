@@ -34,7 +34,7 @@ export function countClients(
 }
 
 /** Returns a generous estimate of an operation's time, as if all delays of the scenario were active at once. */
-function estimateOperationMs({ cluster, steps }: PlannedRun): number {
+export function estimateOperationMs({ cluster, steps }: PlannedRun): number {
   const all = flattenSteps(steps);
   const sumDelaysMs = (part: DelayedPart): number =>
     all.reduce((sum, step) => sum + getLongestDelayMs(step, part), 0);

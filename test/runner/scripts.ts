@@ -68,6 +68,11 @@ const CAMPAIGNS: Scripts = {
     run: ['test/campaigns/slowdowns.ts'],
     isSeeded: true,
   },
+  loads: {
+    summary: 'compares generated latency experiments with their values as computed by hand',
+    run: ['test/campaigns/loads.ts'],
+    isSeeded: true,
+  },
   elections: {
     summary: "compares the rounds of generated elections with the candidates' own tallies",
     run: ['test/campaigns/elections.ts'],

@@ -1,5 +1,5 @@
 /** Prints the results of `quorum-lab experiment`. */
-import { describeChangedFiles, describeCorrections } from '../../experiments/model/caveats.ts';
+import { describeChangedFiles, describeCorrections } from '../../experiments/model/result-changes.ts';
 import type { ResultChanges } from '../../experiments/model/results.ts';
 import type { ReportScope } from '../../experiments/results/outcome.ts';
 import type { ExperimentResultsDatabase } from '../../experiments/results/saved-results.ts';
@@ -107,7 +107,9 @@ function inJson(
     seed,
     measure: first,
     comparedWith: points.length > 1 ? (all[reference]?.labels ?? null) : null,
-    [rows]: points.map(({ labels, figures, rates, ...rest }, at) => ({
+    [rows]: points.map(({ labels, figures, rates, overload, ...rest }, at) => ({
+      // A grid parameter may be named `overload`, and then keeps its value.
+      overload,
       ...labels,
       // A grid parameter may be named `system`, so this field needs another name.
       ...(systems[at] && { ranOn: systems[at] }),

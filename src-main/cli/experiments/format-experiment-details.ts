@@ -1,4 +1,5 @@
 /** Formats the tables that `--details` adds to the results of an experiment. */
+import { LATENCY_MEASURES } from '../../experiments/measures/latency-measures.ts';
 import { MEASURES_BY_ID } from '../../experiments/measures/measures.ts';
 import { formatUnansweredShare } from '../../experiments/model/caveats.ts';
 import { formatEffectSize } from '../../experiments/model/effect-size.ts';
@@ -8,6 +9,7 @@ import {
   PREDICTED_SPLIT_VOTE_RATE_INFO,
 } from '../../experiments/model/results.ts';
 import type { ConfidenceInterval, MachineNoiseMetrics } from '../../experiments/model/results.ts';
+import { getMeasureSummary } from '../../experiments/results/outcome.ts';
 import type { ExperimentOutline } from '../../experiments/trials/experiment.ts';
 import type { GridPointSummary } from '../../experiments/trials/summary.ts';
 import { formatPercent, formatPValue } from '../../text/amounts.ts';
@@ -40,7 +42,7 @@ export function formatExperimentDetails(
     ...measures.map((id) => resultsTable(experiment, id, points, byPoint)),
     `95% confidence intervals of ${first} (${MEASURES_BY_ID.get(first)?.unit ?? 'count'}):\n${intervals(experiment, points, byPoint)}`,
     ...(points.length > 1 ? [comparisons(experiment, reference, byPoint)] : []),
-    wrapSentences(points.flatMap(describeTimeouts)),
+    wrapSentences(points.flatMap((point) => describeTimeouts(point, first))),
   ];
 }
 
@@ -48,12 +50,16 @@ type ByPoint = (heading: readonly string[], cells: (point: GridPointSummary) => 
 
 /** Formats the statistics of one measure, with its rate. The first measure also has the machine noise. */
 function resultsTable(
-  { measures, quantiles }: ExperimentOutline,
+  experiment: ExperimentOutline,
   id: string,
   points: readonly GridPointSummary[],
   byPoint: ByPoint,
 ): string {
-  const { title = id, unit = 'count', rate, isWriteLatency } = MEASURES_BY_ID.get(id) ?? {};
+  const { measures, quantiles } = experiment;
+  const { title, unit } = getMeasureSummary(id, experiment);
+  const rate = MEASURES_BY_ID.get(id)?.rate;
+  const kind = LATENCY_MEASURES.get(id)?.kind;
+  const hasParts = points.some(({ figures }) => figures[id]?.latencyParts);
   const predicted = PREDICTED_SPLIT_VOTE_RATE_INFO.rate;
   const hasPrediction = id === (measures.includes('splitVotes') ? 'splitVotes' : measures[0]);
   const rates = Object.keys(points[0]?.rates ?? {}).filter(
@@ -61,7 +67,8 @@ function resultsTable(
   );
   const isNoisy = id === measures[0] && points.some(({ noise }) => noise !== null);
   const heading = ['trials', ...quantiles.map((percent) => `p${percent}`), 'max', 'mean', ...rates];
-  if (isWriteLatency) heading.push('unanswered writes');
+  if (hasParts) heading.push('wait for a client', "cluster's answer");
+  if (kind) heading.push(`unanswered ${kind}s`);
   const rows = byPoint([...heading, ...(isNoisy ? ['timer lag', 'CPU steal'] : [])], (point) => {
     const found = point.figures[id];
     return [
@@ -70,7 +77,8 @@ function resultsTable(
       formatNumber(found?.max),
       formatNumber(found?.mean),
       ...rates.map((name) => formatPercentage(point.rates[name])),
-      ...(isWriteLatency ? [formatUnansweredShare(found?.unansweredShare)] : []),
+      ...(hasParts ? [found?.latencyParts?.queuedMs, found?.latencyParts?.answerMs].map(formatNumber) : []),
+      ...(kind ? [formatUnansweredShare(found?.unansweredShare)] : []),
       ...(isNoisy ? [lateness(point.noise), formatPercentage(point.noise?.stolen)] : []),
     ];
   });
@@ -141,11 +149,12 @@ function comparisons({ measures, points }: ExperimentOutline, reference: number,
   ].join('\n');
 }
 
-function describeTimeouts({ labels, censored, censoredAt }: GridPointSummary): string[] {
+function describeTimeouts({ labels, censored, censoredAt }: GridPointSummary, measure: string): string[] {
   const where = Object.values(labels).join(', ') || 'all';
+  const outcome = LATENCY_MEASURES.has(measure) ? 'gave only a lower bound, of' : 'timed out after';
   return censored === 0
     ? []
-    : [`${where}: ${censored} of the trials timed out after ${formatNumber(censoredAt)} ms or more`];
+    : [`${where}: ${censored} of the trials ${outcome} ${formatNumber(censoredAt)} ms or more`];
 }
 
 /** Formats machine noise, such as `timer lag 0.1 ms, CPU steal 0.0%`. */

@@ -1,12 +1,15 @@
 /** Formats the main table of an experiment: the primary measure at each grid point, with a bar for its median. */
-import type { Row } from '../../experiments/conclusion/rows.ts';
+import { isOverloaded, type Row } from '../../experiments/conclusion/rows.ts';
+import { LATENCY_MEASURES } from '../../experiments/measures/latency-measures.ts';
 import { formatMeasureValue, formatMedianDifference } from '../../experiments/model/measure-amounts.ts';
 import {
   formatConfidenceInterval,
   type MeasureStatistics,
   type MeasureTitleAndUnit,
 } from '../../experiments/model/results.ts';
+import { formatExactNumber } from '../../text/amounts.ts';
 import { measureColumns } from '../../text/measure-columns.ts';
+import { formatReachedRate } from '../../trace/wording/describe-load.ts';
 import { COLUMNS } from '../format-answer.ts';
 import { COLUMN_GAP, formatTextTable } from '../table.ts';
 
@@ -40,10 +43,18 @@ export function formatExperimentTable(
       heading: name,
       format: ({ labels }) => String(labels[name]),
     })),
+    ...(rows.some(({ overload }) => overload)
+      ? [{ heading: 'sent per second', format: formatSentRate }]
+      : []),
     {
       heading: unit === '' ? 'median' : `median (${unit})`,
-      format: ({ median, medianAtLeast }) =>
-        median === null && medianAtLeast !== null ? `≥ ${format(Math.floor(medianAtLeast))}` : format(median),
+      format: (row) => {
+        const { median, medianAtLeast } = row;
+        if (isOverloaded(row)) return 'overloaded';
+        return median === null && medianAtLeast !== null
+          ? `≥ ${format(Math.floor(medianAtLeast))}`
+          : format(median);
+      },
     },
     createColumn('95% interval', ({ medianFrom, medianTo }) =>
       formatConfidenceInterval({ from: medianFrom, to: medianTo }, format),
@@ -52,8 +63,16 @@ export function formatExperimentTable(
       .filter((percent) => percent !== 50)
       .map((percent) => createColumn(`p${percent}`, (found) => format(found.quantiles[`p${percent}`]))),
   ];
+  if (rows.some(({ latencyParts }) => latencyParts))
+    columns.push(
+      { heading: 'client wait', format: ({ latencyParts }) => format(latencyParts?.queuedMs) },
+      { heading: 'answer', format: ({ latencyParts }) => format(latencyParts?.answerMs) },
+    );
   if (rows.some(({ timedOut }) => timedOut > 0))
-    columns.push({ heading: 'timed out', format: ({ timedOut }) => format(timedOut) });
+    columns.push({
+      heading: LATENCY_MEASURES.has(measure.id) ? 'lower bounds' : 'timed out',
+      format: ({ timedOut }) => format(timedOut),
+    });
   if (showsDifference)
     columns.push(
       createColumn('difference', ({ comparison }) => comparison && formatMedianDifference(comparison, unit)),
@@ -73,6 +92,13 @@ export function formatExperimentTable(
     ...columns,
     { heading: '', format: ({ median }) => drawBar(width * ((median ?? 0) / largest)) },
   ]);
+}
+
+function formatSentRate({ perSecond, overload, trials }: Row): string {
+  if (overload === undefined || 2 * overload.trials <= trials)
+    return perSecond === undefined ? '-' : formatExactNumber(perSecond);
+  const { backlog } = overload;
+  return `${formatReachedRate(backlog.reachedPerSecond)} of ${formatExactNumber(backlog.perSecond)}`;
 }
 
 /** Draws a bar of this many columns. Only a length of 0 is invisible. */

@@ -5,7 +5,7 @@ import {
   describeRepeatsAfterSleep,
   describeSafety,
   describeSplitRates,
-  describeUnansweredWrites,
+  describeUnanswered,
   describeUnmetExpectations,
 } from '../../experiments/model/caveats.ts';
 import { describeGridPoint } from '../../experiments/model/grid-point-names.ts';
@@ -55,7 +55,7 @@ export function formatExperiment(
     measures: [primary = ''],
     quantiles,
   } = experiment;
-  const measure = getMeasureSummary(primary);
+  const measure = getMeasureSummary(primary, experiment);
   const read = createTrialReader(results, results.counted);
   const rows = points.map(({ labels, figures }, at) => ({
     ...readRow(labels, read(chosen[at] ?? 0), primary),
@@ -63,7 +63,7 @@ export function formatExperiment(
   }));
   const isUnsafe = points.some(({ violated }) => violated > 0);
   const caveats = [
-    describeUnansweredWrites(points, primary, describeGridPoint),
+    describeUnanswered(points, measure, describeGridPoint),
     describeSplitRates(points),
     ...listWarnings(points),
     against !== undefined &&
@@ -76,7 +76,7 @@ export function formatExperiment(
       ...(experiment.measures.includes('lostWrites')
         ? points.flatMap((point, at) => describeLostWrites(point, read(chosen[at] ?? 0)))
         : []),
-      ...writeConclusion(rows, measure, true),
+      ...writeConclusion(rows, measure, true, experiment.engine),
     ],
     table: formatExperimentTable(rows, measure, { quantiles, showsDifference: against !== undefined }),
     caveats: caveats.filter((one) => typeof one === 'string'),
@@ -139,8 +139,7 @@ function listWarnings(points: readonly GridPointSummary[]): string[] {
 function listPointWarnings(point: GridPointSummary): string[] {
   const { failed, failure, noise, medianNotWithin, trials } = point;
   return [
-    failed > 0 &&
-      `${failed} of the trials gave no result: ${failure ?? 'the steps finished, but the measured event did not occur'}`,
+    failed > 0 && failure !== null && `${failed} of the trials gave no result: ${failure}`,
     ...describeUnmetExpectations(point),
     medianNotWithin !== null &&
       `the median is still not accurate to within ${formatPercent(medianNotWithin)} after the maximum of ${trials + failed} trials`,

@@ -11,7 +11,7 @@ import { getVocabulary } from '../../trace/model/protocols/protocols.ts';
 import { formatTextTable } from '../table.ts';
 
 export function formatRunDetails(result: ScenarioResult): string {
-  const { operations, messages, trace, groups } = result;
+  const { operations, backlog, messages, trace, groups } = result;
   return [
     ...(groups === undefined ? [] : [`Range ${groups.selected} only:`]),
     formatTextTable(result.ballots === undefined ? electionRows(result) : ballotRows(result.ballots)),
@@ -20,7 +20,7 @@ export function formatRunDetails(result: ScenarioResult): string {
     ...leaderlessLines(result),
     ...wholeClusterLines(result),
     `rules       ${formatRuleCounts(result)}`,
-    `operations  ${operations.invoked} invoked, ${operations.acknowledged} acknowledged, ${operations.failed} failed, ${operations.unknown} unknown, ${operations.lost ?? 'an unknown number'} lost${operations.underReplicated ? `, ${operations.underReplicated} on fewer disks than a quorum` : ''}`,
+    `operations  ${backlog ? `${backlog.due - backlog.sent} never sent, ` : ''}${operations.invoked} invoked, ${operations.acknowledged} acknowledged, ${operations.failed} failed, ${operations.unknown} unknown, ${operations.lost ?? 'an unknown number'} lost${operations.underReplicated ? `, ${operations.underReplicated} on fewer disks than a quorum` : ''}`,
     `messages    ${messages.sent} sent, ${messages.delivered} delivered, ${messages.dropped} undelivered`,
     `trace       ${trace.file}: ${groups === undefined ? '' : `range ${groups.selected}, `}${pluralizePlain(trace.events, 'event')}, ${pluralizePlain(trace.gaps, 'gap')}, ${trace.complete ? 'complete' : 'incomplete'}`,
   ].join('\n');

@@ -8,6 +8,8 @@ import type { Scenario } from '../../scenarios/scenario.ts';
 import { formatInteger, formatPercent } from '../../text/amounts.ts';
 import { formatDuration, formatTimestamp } from '../../text/time-format.ts';
 import { formatList, pluralize, pluralizePlain } from '../../text/words.ts';
+import { isOverload } from '../../trace/model/load/backlog.ts';
+import { describeBacklog, formatOverloadTitle } from '../../trace/wording/describe-load.ts';
 import { describeSleeps } from '../../trace/wording/describe-sleeps.ts';
 import { COLUMNS, formatAnswer, wrapSentences } from '../format-answer.ts';
 import { escapeToOneLine } from '../output.ts';
@@ -57,11 +59,17 @@ function formatRow(label: string, text: string): string {
 /** Leaves out the sentences that the lines about ranges and findings would repeat. */
 function describeSummary(
   { headline, outcome, alerts }: SummaryOpening,
-  { groups, findings }: ScenarioResult,
+  { groups, findings, backlog, engine }: ScenarioResult,
 ): string[] {
+  const load = backlog && [
+    ...(isOverload(backlog) && headline !== formatOverloadTitle(backlog)
+      ? [`${formatOverloadTitle(backlog)}.`]
+      : []),
+    describeBacklog(backlog, engine === 'simulation'),
+  ];
   return [
     `${headline}.`,
-    ...(groups === undefined ? [outcome] : []),
+    ...(groups === undefined ? [outcome] : (load ?? [])),
     ...(findings.length === 0 ? alerts : []),
   ];
 }

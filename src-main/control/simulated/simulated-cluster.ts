@@ -134,6 +134,7 @@ export class SimulatedCluster implements ControllableCluster {
     this.#load = new SimulatedLoadGenerator(
       this.#simulation,
       { timeoutMs, reads, asksAny: isLeaderlessProtocol(plan.protocol), retries },
+      schedule.version,
       () => events.woken(),
     );
   }
@@ -295,6 +296,7 @@ export class SimulatedCluster implements ControllableCluster {
   /** Ends the run. Clients finish their operations in flight, and then every node stops. */
   stop(reason: string): void {
     this.groups?.end();
+    this.groups?.recordBacklog();
     this.#load.end();
     while (this.#load.inFlight > 0) this.advance();
     for (const node of this.#simulation.nodes.values()) if (node.alive) node.stop();

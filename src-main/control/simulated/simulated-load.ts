@@ -10,6 +10,7 @@ import type { Simulation } from '../../simulation/engine/simulation.ts';
 import { MultiGroupSimulation } from '../../simulation/groups/multi-group-simulation.ts';
 import { drawWorkloadKey } from '../../simulation/groups/placement.ts';
 import { RoutingSession } from '../../simulation/groups/routing-session.ts';
+import { hasBehaviour } from '../../simulation/schedule/version-behaviours.ts';
 import type { EventId } from '../../trace/model/events.ts';
 
 /**
@@ -25,7 +26,12 @@ export class SimulatedLoadGenerator {
   readonly #woken: () => void;
 
   /** @param woken Called when a client operation completes, so that the code waiting for it can continue. */
-  constructor(simulation: Simulation | MultiGroupSimulation, plan: ClientSessionSettings, woken: () => void) {
+  constructor(
+    simulation: Simulation | MultiGroupSimulation,
+    plan: ClientSessionSettings,
+    version: number,
+    woken: () => void,
+  ) {
     const { streams } = simulation;
     const clock = new VirtualClientClock(simulation.timeline);
     const random = streams.of('workload');
@@ -37,7 +43,11 @@ export class SimulatedLoadGenerator {
     const drawKey = isRouted
       ? (keys: number) => drawWorkloadKey(simulation.groups.length, keys, random)
       : undefined;
-    this.#workload = new Workload(this.#session, clock, random, { restMs, drawKey });
+    this.#workload = new Workload(this.#session, clock, random, {
+      restMs,
+      drawKey,
+      readsFromLeader: hasBehaviour(version, 'readsFromLeader'),
+    });
     // A journal has nothing to flush.
     this.#console = new ClientConsole(this.#session, clock, { flush: () => undefined });
     this.#woken = woken;

@@ -1,18 +1,24 @@
 /** Reduces the trials of a grid point to what a conclusion needs. */
 import { quantile } from '../../runtime/quantile.ts';
-import { ENDS_IN_OUTAGE, type GridPointResults } from '../model/results.ts';
+import { isOverload } from '../../trace/model/load/backlog.ts';
+import { explainAbsentValue } from '../measures/explain-absent-value.ts';
+import { LATENCY_MEASURES } from '../measures/latency-measures.ts';
+import { LOAD_VALUES, readBacklog } from '../measures/load-values.ts';
+import { ENDS_IN_OUTAGE, type GridPointResults, type MeasureStatistics } from '../model/results.ts';
 import { readSample, type Sample } from '../trials/comparison.ts';
+import { findOverload, summarizeLatencyParts, type Overload } from '../measures/summarize-load.ts';
 import type { TrialResult } from '../trials/trial.ts';
 import { getSortedValuesIncludingTimeouts } from '../trials/values.ts';
 
 /** One measure at one grid point. */
-export interface Row extends Sample, Pick<GridPointResults, 'labels'> {
+export interface Row
+  extends Sample, Pick<GridPointResults, 'labels'>, Pick<MeasureStatistics, 'latencyParts'> {
   /** Null if the trials that timed out or gave no value leave it unknown. */
   readonly median: number | null;
   /** A lower bound of the median. Null if a trial has no value. */
   readonly medianAtLeast: number | null;
   readonly trials: number;
-  /** The number of trials that ended before this measure, or the primary measure, was complete. */
+  /** The number of trials that ended before this measure, or the primary measure, was complete. Overloads are not counted. */
   readonly timedOut: number;
   /** The number of other trials that gave no value. */
   readonly missing: number;
@@ -20,12 +26,22 @@ export interface Row extends Sample, Pick<GridPointResults, 'labels'> {
   readonly dropped: number;
   /** For the time in outages: the number of trials that ended during one. */
   readonly unrecovered: number;
+  /** The distinct reasons why trials gave no value. A reason is undefined if a step failed, or if it is unknown. */
+  readonly absences: readonly (string | undefined)[];
+  /** The rate of the workload. Undefined for a closed loop, and if the trials did not store it. */
+  readonly perSecond: number | undefined;
+  readonly overload: Overload | undefined;
 }
 
 export type KnownRow = Row & { readonly median: number };
 
 export function hasMedian(row: Row): row is KnownRow {
   return row.median !== null;
+}
+
+/** True if the row has no median because its load was not sustained. */
+export function isOverloaded({ median, overload, timedOut, missing }: Row): boolean {
+  return median === null && overload !== undefined && overload.trials > timedOut + missing;
 }
 
 export function readRow(
@@ -35,9 +51,21 @@ export function readRow(
   primary = measure,
 ): Row {
   const sample = readSample(trials, measure);
+  // A trial whose latency is only a lower bound has still run to its end.
+  const awaited = LATENCY_MEASURES.has(primary) ? [measure] : [measure, primary];
   const finished = trials.filter(({ readings }) =>
-    [measure, primary].every((id) => typeof (readings[id] ?? 0) === 'number'),
+    awaited.every((id) => typeof (readings[id] ?? 0) === 'number'),
   );
+  const overloaded = trials.filter(
+    ({ readings }) =>
+      LATENCY_MEASURES.has(measure) &&
+      typeof (readings[measure] ?? 0) === 'object' &&
+      isOverload(readBacklog(readings)),
+  );
+  const absences = finished
+    .filter(({ readings }) => (readings[measure] ?? null) === null)
+    .map(({ readings, failure }) => (failure === null ? explainAbsentValue(measure, readings) : undefined));
+  const perSecond = trials[0]?.readings[LOAD_VALUES.perSecond];
   const measured = finished.filter(({ readings }) => typeof readings[measure] === 'number').length;
   const median = quantile(sample.values, 0.5);
   const isKnown = Number.isFinite(median) && median <= sample.seenTo && 2 * measured >= trials.length;
@@ -50,11 +78,15 @@ export function readRow(
         ? quantile(getSortedValuesIncludingTimeouts(trials, measure), 0.5)
         : null,
     trials: trials.length,
-    timedOut: trials.length - finished.length,
+    timedOut: trials.length - finished.length - overloaded.length,
     missing: finished.length - measured,
     dropped: trials.filter(({ readings, failure }) => failure && (readings[measure] ?? null) === null).length,
     unrecovered:
       measure === 'unavailable' ? trials.filter(({ readings }) => readings[ENDS_IN_OUTAGE]).length : 0,
+    absences: [...new Set(absences)],
+    perSecond: typeof perSecond === 'number' ? perSecond : undefined,
+    overload: findOverload(trials),
+    ...summarizeLatencyParts(trials, measure),
   };
 }
 

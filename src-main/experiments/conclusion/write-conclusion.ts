@@ -1,21 +1,28 @@
 /** Sums up one measure of an experiment. */
 import { formatInteger } from '../../text/amounts.ts';
 import { formatList, pluralize } from '../../text/words.ts';
+import { LATENCY_MEASURES } from '../measures/latency-measures.ts';
 import { describeGridPoint } from '../model/grid-point-names.ts';
-import type { MeasureTitleAndUnit } from '../model/results.ts';
+import type { MeasureTitleAndUnit, TrialEngine } from '../model/results.ts';
+import { describeOverloads, describeQueues } from './describe-clients.ts';
 import { describeEffects } from './describe-effects.ts';
+import { describePlaces } from './describe-places.ts';
 import { findEffects } from './find-effects.ts';
 import { MeasureWording } from './measure-wording.ts';
-import { hasMedian, type KnownRow, type Row } from './rows.ts';
+import { hasMedian, isOverloaded, type KnownRow, type Row } from './rows.ts';
 
 /** If the medians are further apart than this factor, "no difference" is more likely to mean "too few trials". */
 const SIMILAR_RATIO_MAX = 1.2;
 
-/** Returns the main finding, followed by the smaller effects and the trials that timed out or gave no value. */
+/**
+ * Returns a load that was not sustained, the main finding, the smaller effects, and the trials that timed out or gave
+ * no value.
+ */
 export function writeConclusion(
   all: readonly Row[],
   measure: MeasureTitleAndUnit,
   isComplete: boolean,
+  engine: TrialEngine = 'simulation',
 ): string[] {
   const rows = omitConstantLabels(all);
   const words = new MeasureWording(measure);
@@ -24,7 +31,8 @@ export function writeConclusion(
   const sweeps = isComplete ? findEffects(rows) : [];
   const effects = describeEffects(sweeps, words, unknown.length > 0);
   const omission = describeIncompleteTrials(
-    unknown,
+    unknown.filter((row) => !isOverloaded(row)),
+    measure,
     known.length === 0
       ? ''
       : `, so ${unknown.length > 1 ? 'those are' : 'that configuration is'} not compared`,
@@ -35,17 +43,33 @@ export function writeConclusion(
     isAmongOthers: unknown.length > 0,
   });
   return [
+    ...describeOverloads(rows, engine === 'simulation'),
     // If the other rows are alike, the rows that did not finish are the finding.
     ...(effects.length > 0 ? [...effects, omission] : [`${omission} ${medians}`.trim()]),
     describeIncompleteTrials(
       known.filter(({ timedOut, missing }) => timedOut + missing > 0),
-      describeTreatment(known, words),
+      measure,
+      describeTreatment(known, words, measure),
     ),
+    describeQueues(rows, words),
     describeTrials(
       rows,
       ({ unrecovered }) => unrecovered,
       'ended during an outage, which counts only up to the last step',
     ),
+  ].filter(Boolean);
+}
+
+/** Returns the sentences of the conclusion that are about the lab's own clients. */
+export function writeClientNotes(
+  all: readonly Row[],
+  measure: MeasureTitleAndUnit,
+  engine: TrialEngine,
+): string[] {
+  const rows = omitConstantLabels(all);
+  return [
+    ...describeOverloads(rows, engine === 'simulation'),
+    describeQueues(rows, new MeasureWording(measure)),
   ].filter(Boolean);
 }
 
@@ -83,15 +107,23 @@ function describeMedians(
   return `No difference was found between ${names}: the median ${words.noun} was ${medians}.${doubt}`;
 }
 
-function describeIncompleteTrials(rows: readonly Row[], consequence: string): string {
+function describeIncompleteTrials(
+  rows: readonly Row[],
+  { id }: MeasureTitleAndUnit,
+  consequence: string,
+): string {
+  const kind = LATENCY_MEASURES.get(id)?.kind;
   const outcomes = [
-    rows.some(({ timedOut }) => timedOut > 0) && 'timed out',
+    rows.some(({ timedOut }) => timedOut > 0) &&
+      (kind ? `ended with too many ${kind}s unanswered` : 'timed out'),
     rows.some(({ missing }) => missing > 0) && 'gave no value',
   ];
+  const [reason, ...otherReasons] = new Set(rows.flatMap(({ absences }) => absences));
+  const why = reason && otherReasons.length === 0 ? ` (${reason})` : '';
   return describeTrials(
     rows,
     ({ timedOut, missing }) => timedOut + missing,
-    outcomes.filter(Boolean).join(' or ') + consequence,
+    outcomes.filter(Boolean).join(' or ') + why + consequence,
   );
 }
 
@@ -107,27 +139,15 @@ function describeTrials(all: readonly Row[], count: (row: Row) => number, event:
   )} ${event}.`;
 }
 
-/** Names up to three rows. More are counted, and named by the values that they share. */
-function describePlaces(rows: readonly Row[]): string {
-  if (rows.length <= 3)
-    return formatList(
-      rows
-        .map(describeGridPoint)
-        .map((name) => (rows.length > 1 && name.includes(', ') ? `(${name})` : name)),
-    );
-  const shared = Object.entries(rows[0]?.labels ?? {}).filter(([name, value]) =>
-    rows.every(({ labels }) => labels[name] === value),
-  );
-  return [`${rows.length} configurations`, describeGridPoint({ labels: Object.fromEntries(shared) })]
-    .filter(Boolean)
-    .join(' of ');
-}
-
 /** Says how the incomplete trials of these rows enter their medians. */
-function describeTreatment(rows: readonly KnownRow[], words: MeasureWording): string {
+function describeTreatment(
+  rows: readonly KnownRow[],
+  words: MeasureWording,
+  { id }: MeasureTitleAndUnit,
+): string {
   const treatments = [
     rows.some(({ seenTo }) => seenTo < Infinity) &&
-      `a timeout counts as the ${words.adjectives.highest} value`,
+      `${LATENCY_MEASURES.has(id) ? 'a lower bound' : 'a timeout'} counts as the ${words.adjectives.highest} value`,
     rows.some(({ values, trials }) => values.length < trials) && 'a trial without a value is left out',
   ].filter(Boolean);
   return treatments.length === 0 ? '' : `; ${treatments.join(', and ')}`;

@@ -1,11 +1,7 @@
 /** Selects the data and the default labels of an experiment's figure. */
 import { quantile, sortAscending } from '../../runtime/quantile.ts';
-import {
-  describeChangedFiles,
-  describeCorrections,
-  describeSafety,
-  describeUnansweredWrites,
-} from '../model/caveats.ts';
+import { describeSafety, describeUnanswered } from '../model/caveats.ts';
+import { describeChangedFiles, describeCorrections } from '../model/result-changes.ts';
 import { chooseStatistic } from '../model/figure-choice.ts';
 import type { ExperimentFigureKind, FigureChoice } from '../model/figure-choice.ts';
 import type {
@@ -38,7 +34,7 @@ export function formatSeriesName({ labels }: Labelled, x: string): string {
 interface FigureSource {
   readonly results: Pick<
     ExperimentResults,
-    'title' | 'measures' | 'quantiles' | 'engine' | 'systems' | 'changed' | 'corrections'
+    'title' | 'measures' | 'quantiles' | 'engine' | 'systems' | 'clientNotes' | 'changed' | 'corrections'
   >;
   /** The grid points to draw. */
   readonly points: readonly GridPointResults[];
@@ -79,11 +75,12 @@ export function buildFigure(kind: ExperimentFigureKind, source: FigureSource): F
       reached: reached.at(-1) ?? 0,
     };
   });
-  const { title = measure, unit = '' } = results.measures.find(({ id }) => id === measure) ?? {};
+  const summary = results.measures.find(({ id }) => id === measure);
+  const { title = measure, unit = '', latency } = summary ?? {};
   const quantity = withUnit(title, unit);
   const facts = [
-    describeSamples(samples, results),
-    describeUnansweredWrites(points, measure, formatGridPointTitle),
+    describeSamples(samples, results, latency ? 'Lower bounds' : 'Timed out'),
+    describeUnanswered(points, summary, formatGridPointTitle),
     points.some(({ violated }) => violated > 0) && describeSafety(points),
     describeChangedFiles(results),
     describeCorrections(results, measure),
@@ -99,7 +96,7 @@ export function buildFigure(kind: ExperimentFigureKind, source: FigureSource): F
     ...(plot.kind === 'boxes' ? { yLabel: legendTitle } : { legendTitle }),
     title: results.title,
     isUndivided: others.length === 0,
-    note: [...marks, ...facts].filter(Boolean).join(' '),
+    note: [...(results.clientNotes[measure] ?? []), ...marks, ...facts].filter(Boolean).join(' '),
   };
 }
 
@@ -233,7 +230,11 @@ export function buildCdfPoints(whole: CdfCurve, sampleSize: number | null): Figu
   }));
 }
 
-function describeSamples(samples: readonly Sample[], { engine, systems }: FigureSource['results']): string {
+function describeSamples(
+  samples: readonly Sample[],
+  { engine, systems }: FigureSource['results'],
+  openHeading: string,
+): string {
   if (samples.length === 0) return 'No trials.';
   const sizes = samples.map(({ values }) => values.length);
   const count = [...new Set([Math.min(...sizes), Math.max(...sizes)])].join(' to ');
@@ -247,5 +248,5 @@ function describeSamples(samples: readonly Sample[], { engine, systems }: Figure
   const empty = samples.flatMap(({ point, missing }) => (missing === 0 ? [] : [countTrials(missing, point)]));
   const list = (heading: string, items: string[]): string =>
     items.length > 0 ? ` ${heading}: ${items.join('; ')}.` : '';
-  return `${count} ${trials} each.${list('Timed out', timedOut)}${list('Left out for lack of a value', empty)}`;
+  return `${count} ${trials} each.${list(openHeading, timedOut)}${list('Left out for lack of a value', empty)}`;
 }

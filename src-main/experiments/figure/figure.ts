@@ -22,7 +22,7 @@ export interface FigurePoint {
   readonly high?: number;
   /** A lower bound of a `y` that is unknown because trials timed out. The CSV ignores it. */
   readonly atLeast?: number;
-  /** For a write latency: the fraction of the writes that it leaves out. Only the CSV shows it. */
+  /** For a latency: the fraction of the operations that got no answer. Only the CSV shows it. */
   readonly unansweredShare?: number | null;
 }
 

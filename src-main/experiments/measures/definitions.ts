@@ -23,8 +23,14 @@ const ONE_GROUP_DEFINITIONS = {
   termsWithoutLeader: 'the number of terms in the election that had at least one candidate and no winner',
   leaderChanges:
     'the number of elections after the first, including a transfer and the re-election of the same node in a higher term. 0 is a result, but a trial with a failed step has none. `leaderChangeRate` is the fraction of trials with at least one',
-  commitLatency: 'the median time from when a write was due until its reply, within one trial',
+  commitLatency:
+    "the median time from when a write was due until its reply, within one trial: any wait for a free client, plus the cluster's answer",
   commitLatencyP99: 'the 99th percentile of the time from when a write was due until its reply',
+  writeLatency:
+    'another name for `commitLatency`. With many groups, it is the median time from sending a write until its acknowledgement, over all ranges and the whole trial',
+  writeLatencyP99: 'the 99th percentile of the times that `writeLatency` uses',
+  readLatency: 'the same as `writeLatency`, for reads',
+  readLatencyP99: 'the 99th percentile of the times that `readLatency` uses',
   throughput:
     'acknowledged writes per second of the measured window, including any time in which no write succeeded',
   lostWrites:
@@ -83,9 +89,6 @@ const GROUP_DEFINITIONS = {
     'the length of the longest outage of a range. If a range does not recover, the trial counts as timed out. A trial without an outage has no value',
   clusterMessages:
     'the Raft messages of all groups and the heartbeats between nodes, per second of the whole trial, including the first elections',
-  writeLatency:
-    'the median time from sending a write until its acknowledgement, over all ranges and the whole trial',
-  writeLatencyP99: 'the 99th percentile of the times that `writeLatency` uses',
 } as const;
 
 export const MEASURE_DEFINITIONS = { ...ONE_GROUP_DEFINITIONS, ...GROUP_DEFINITIONS };

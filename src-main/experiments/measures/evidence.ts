@@ -8,7 +8,6 @@ import {
   type MeasureCoverageRequirements,
 } from '../../trace/model/coverage/certainty.ts';
 import { formatAspectList, type Coverage } from '../../trace/model/coverage/coverage.ts';
-import type { UNANSWERED_SHARE } from '../model/results.ts';
 import type { MeasuredValue } from './metric-collector.ts';
 import type { MeasureId, OneGroupMeasureId } from './definitions.ts';
 
@@ -16,7 +15,7 @@ const { leaderless, detection, campaign, firstCommit, downtime, splitVotes, late
   MEASURE_COVERAGE_REQUIREMENTS;
 const { messageCost, byteCost, syncCost, roundTrips, recoveredEntries } = MEASURE_COVERAGE_REQUIREMENTS;
 
-const EVIDENCE: Readonly<Record<OneGroupMeasureId | typeof UNANSWERED_SHARE, MeasureCoverageRequirements>> = {
+const EVIDENCE: Readonly<Record<OneGroupMeasureId, MeasureCoverageRequirements>> = {
   unavailable: { all: ['clients', 'faults'], timed: true },
   leaderless,
   election: detection,
@@ -30,7 +29,10 @@ const EVIDENCE: Readonly<Record<OneGroupMeasureId | typeof UNANSWERED_SHARE, Mea
   leaderChanges: MEASURE_COVERAGE_REQUIREMENTS.elections,
   commitLatency: latency,
   commitLatencyP99: latency,
-  unansweredShare: latency,
+  writeLatency: latency,
+  writeLatencyP99: latency,
+  readLatency: latency,
+  readLatencyP99: latency,
   throughput: { ...latency, exact: ['clients'] },
   lostWrites: { all: ['clients', 'logs', 'commits'] },
   messagesPerCommand: { all: ['messages', 'clients'] },

@@ -10,13 +10,14 @@ import { readQuorums, type QuorumSizes } from '../../trace/model/elections/quoru
 import { readCoverageTable } from '../../trace/coverage-rows.ts';
 import type { SqliteDatabase } from '../../trace/sqlite.ts';
 import type { Scenario } from '../../scenarios/scenario.ts';
-import { ENDS_IN_OUTAGE, UNANSWERED_SHARE } from '../model/results.ts';
+import { ClientMetricsCollector } from './clients.ts';
 import { FailoverMetricsCollector } from './elections.ts';
 import { adjustForMissingTraceData } from './evidence.ts';
 import type { IncrementalMetricCollector, MeasuredValue } from './metric-collector.ts';
 import {
   checkScenarioDisruptsLeader,
   checkScenarioHasOperations,
+  checkScenarioHasReads,
   checkScenarioHasRecovery,
   checkScenarioHasMultipleNodes,
   checkScenarioTakesSnapshots,
@@ -24,7 +25,7 @@ import {
   checkScenarioHasWrites,
 } from './requirements.ts';
 import { readMeasuresFromTrace } from './from-trace.ts';
-import { WriteMetricsCollector } from './writes.ts';
+import { selectStoredValues } from './stored-values.ts';
 import type { MeasureId, OneGroupMeasureId } from './definitions.ts';
 
 interface MeasureDefinition {
@@ -46,8 +47,8 @@ interface MeasureDefinition {
   readonly needsLeader?: true;
   /** Set if a trial with a failed step has no value, because a count of 0 would claim that the steps did no harm. */
   readonly needsAllSteps?: true;
-  /** Set for a latency of acknowledged writes, which is reported with the share of unanswered writes. */
-  readonly isWriteLatency?: true;
+  /** The title in a cluster with many Raft groups, if it differs. */
+  readonly groupTitle?: string;
   /**
    * A class that computes the measure from the events while the trial runs. If absent, the trial is recorded
    * and the measure is computed from its trace with SQL.
@@ -57,8 +58,9 @@ interface MeasureDefinition {
 
 const LEADER_CHANGE = { missing: checkScenarioDisruptsLeader, needsLeader: true } as const;
 const ELECTIONS = { gauge: FailoverMetricsCollector, ...LEADER_CHANGE };
-const WRITES = { gauge: WriteMetricsCollector, missing: checkScenarioHasWrites };
-const WRITE_LATENCY = { unit: 'ms', isWriteLatency: true } as const;
+const WRITES = { gauge: ClientMetricsCollector, missing: checkScenarioHasWrites };
+const WRITE_LATENCY = { ...WRITES, unit: 'ms', allowsGroups: true } as const;
+const READ_LATENCY = { ...WRITE_LATENCY, missing: checkScenarioHasReads } as const;
 
 const needsCommands = (scenario: Scenario): string | undefined =>
   checkScenarioHasMultipleNodes(scenario) ?? checkScenarioHasOperations(scenario);
@@ -108,8 +110,22 @@ const ALL: readonly MeasureDefinition[] = [
     missing: () => undefined,
     needsAllSteps: true,
   },
-  { id: 'commitLatency', title: 'Write latency, median', ...WRITES, ...WRITE_LATENCY },
-  { id: 'commitLatencyP99', title: 'Write latency, 99th percentile', ...WRITES, ...WRITE_LATENCY },
+  { id: 'commitLatency', title: 'Write latency, median', unit: 'ms', ...WRITES },
+  { id: 'commitLatencyP99', title: 'Write latency, 99th percentile', unit: 'ms', ...WRITES },
+  {
+    id: 'writeLatency',
+    title: 'Write latency, median',
+    groupTitle: 'Write latency in all ranges, median',
+    ...WRITE_LATENCY,
+  },
+  {
+    id: 'writeLatencyP99',
+    title: 'Write latency, 99th percentile',
+    groupTitle: 'Write latency in all ranges, 99th percentile',
+    ...WRITE_LATENCY,
+  },
+  { id: 'readLatency', title: 'Read latency, median', ...READ_LATENCY },
+  { id: 'readLatencyP99', title: 'Read latency, 99th percentile', ...READ_LATENCY },
   { id: 'throughput', title: 'Write throughput', unit: 'per second', ...WRITES },
   { id: 'lostWrites', title: 'Acknowledged writes lost', unit: 'count', missing: checkScenarioHasWrites },
   { id: 'messagesPerCommand', title: 'Messages per command', unit: 'count', missing: needsCommands },
@@ -230,7 +246,6 @@ const ALL: readonly MeasureDefinition[] = [
 ];
 
 const OF_GROUPS = { needsGroups: true, missing: () => undefined } as const;
-const OF_GROUP_WRITES = { ...OF_GROUPS, ...WRITE_LATENCY, missing: checkScenarioHasWrites } as const;
 
 const GROUP_MEASURES: readonly MeasureDefinition[] = [
   { id: 'unavailableShare', title: 'Ranges unavailable at once', unit: '%', ...OF_GROUPS },
@@ -238,41 +253,30 @@ const GROUP_MEASURES: readonly MeasureDefinition[] = [
   { id: 'medianRecovery', title: 'Outage of a range, median', unit: 'ms', ...OF_GROUPS },
   { id: 'lastRecovery', title: 'Time until the last range recovers', unit: 'ms', ...OF_GROUPS },
   { id: 'clusterMessages', title: 'Message rate of the whole cluster', unit: 'per second', ...OF_GROUPS },
-  { id: 'writeLatency', title: 'Write latency in all ranges, median', ...OF_GROUP_WRITES },
-  { id: 'writeLatencyP99', title: 'Write latency in all ranges, 99th percentile', ...OF_GROUP_WRITES },
 ];
 
 export const MEASURES_BY_ID: ReadonlyMap<string, MeasureDefinition> = new Map(
   [...ALL, ...GROUP_MEASURES].map((measure) => [measure.id, measure]),
 );
 
+/** True if the measure is defined for the scenario's number of Raft groups. */
+export function fitsGroups(id: string, { cluster }: Scenario): boolean {
+  const { allowsGroups, needsGroups = false } = MEASURES_BY_ID.get(id) ?? {};
+  return allowsGroups ?? needsGroups === (cluster.groups !== undefined);
+}
+
 /** Returns the reason why a scenario cannot produce a measure, or undefined if it can. */
 export function explainMissingMeasure(id: string, scenario: Scenario): string | undefined {
-  const measure = MEASURES_BY_ID.get(id);
-  const hasGroups = scenario.cluster.groups !== undefined;
-  if (measure?.allowsGroups || hasGroups === (measure?.needsGroups === true))
-    return measure?.missing(scenario);
-  return hasGroups
-    ? `it would describe only one of the groups; use ${GROUP_MEASURES.map((one) => one.id).join(', ')}`
+  if (fitsGroups(id, scenario)) return MEASURES_BY_ID.get(id)?.missing(scenario);
+  const ofGroups = [...GROUP_MEASURES, ...ALL.filter(({ allowsGroups }) => allowsGroups)];
+  return scenario.cluster.groups !== undefined
+    ? `it would describe only one of the groups; use ${ofGroups.map((one) => one.id).join(', ')}`
     : 'it needs many Raft groups; add "groups: 100" to the cluster';
 }
 
 /** True if any of these measures requires a recorded trace. */
 export function requiresTrace(ids: readonly string[]): boolean {
   return ids.some((id) => MEASURES_BY_ID.get(id)?.gauge === undefined);
-}
-
-/** Returns the names of the values that a trial stores for these measures. */
-export function listStoredValues(ids: readonly string[]): readonly string[] {
-  return ids.some((id) => MEASURES_BY_ID.get(id)?.isWriteLatency) ? [...ids, UNANSWERED_SHARE] : ids;
-}
-
-/** Adds {@link ENDS_IN_OUTAGE} to the readings if their time in outages is only the part before the trial's end. */
-export function markOpenOutage(
-  readings: Record<string, MeasuredValue>,
-  all: Readonly<Record<string, MeasuredValue>>,
-): Record<string, MeasuredValue> {
-  return readings['unavailable'] && all[ENDS_IN_OUTAGE] ? { ...readings, [ENDS_IN_OUTAGE]: 1 } : readings;
 }
 
 /** Collects the requested measures for one trial. */
@@ -286,10 +290,12 @@ export class MeasureCollector {
 
   /** @param options The protocol options of the trial. */
   constructor(ids: readonly string[], options: object) {
-    this.#ids = listStoredValues(ids);
-    const kinds = new Set(
-      ids.map((id) => MEASURES_BY_ID.get(id)?.gauge).filter((kind) => kind !== undefined),
-    );
+    this.#ids = ids;
+    // A load that was not sustained qualifies every measure, so the clients are always followed.
+    const kinds = new Set([
+      ClientMetricsCollector,
+      ...ids.flatMap((id) => MEASURES_BY_ID.get(id)?.gauge ?? []),
+    ]);
     const quorums = readQuorums(options);
     this.#gauges = [...kinds].map((GaugeOfKind) => new GaugeOfKind(quorums, readHeartbeatNs(options)));
     this.kinds = new Set<EventKind>(['operator', ...this.#gauges.flatMap((gauge) => [...gauge.kinds])]);
@@ -321,12 +327,8 @@ export class MeasureCollector {
     if (failure !== null)
       for (const id of this.#ids) if (MEASURES_BY_ID.get(id)?.needsAllSteps) all[id] = null;
     const coverage = trace === undefined ? FULL_COVERAGE : readCoverageTable(trace);
-    const readings = Object.fromEntries(
-      this.#ids.map((id) => [
-        id,
-        adjustForMissingTraceData(id as OneGroupMeasureId, all[id] ?? null, coverage),
-      ]),
-    );
-    return markOpenOutage(readings, all);
+    for (const id of this.#ids)
+      all[id] = adjustForMissingTraceData(id as OneGroupMeasureId, all[id] ?? null, coverage);
+    return selectStoredValues(this.#ids, all);
   }
 }

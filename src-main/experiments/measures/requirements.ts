@@ -78,12 +78,25 @@ export function checkScenarioHasMultipleNodes({ cluster }: Scenario): string | u
 }
 
 export function checkScenarioHasWrites(scenario: Scenario): string | undefined {
-  const { steps, workload } = scenario;
-  const calls = flattenSteps(steps).some((step) => step.put ?? step.cas ?? step.delete);
+  const calls = flattenSteps(scenario.steps).some((step) => step.put ?? step.cas ?? step.delete);
+  const hasWrites = calls || listReadRatios(scenario).some((ratio) => ratio < 1);
   return (
     checkScenarioHasOperations(scenario) ??
-    (calls || workload.readRatio < 1 ? undefined : 'its clients only read')
+    (hasWrites ? undefined : 'the workload has no writes; for reads, measure readLatency')
   );
+}
+
+export function checkScenarioHasReads(scenario: Scenario): string | undefined {
+  const calls = flattenSteps(scenario.steps).some((step) => step.get);
+  const hasReads = calls || listReadRatios(scenario).some((ratio) => ratio > 0);
+  return (
+    checkScenarioHasOperations(scenario) ??
+    (hasReads ? undefined : 'the workload has no reads; set readRatio, as in { clients: 8, readRatio: 0.5 }')
+  );
+}
+
+function listReadRatios({ steps, workload }: Scenario): number[] {
+  return [workload.readRatio, ...flattenSteps(steps).flatMap((step) => step.workload?.readRatio ?? [])];
 }
 
 /** Returns an error message unless the scenario has a step that lets a failed or lagging node recover. */

@@ -7,6 +7,12 @@ import {
   IS_LOG_CHANGE_OR_WRITE,
   IS_MESSAGE_OF_ELECTION,
 } from '../../trace/reader/queries/costs/cost-sql.ts';
+import { LATENCY_MEASURES } from './latency-measures.ts';
+
+const LATENCY_COLUMNS = Array.from(LATENCY_MEASURES, ([id, { kind, share }]) => {
+  const ranks = `${kind === 'read' ? '' : 'NOT '}is_read AND share >= ${share}`;
+  return `  min(ns) FILTER (WHERE ${ranks} AND NOT is_open) / 1e6 AS ${id}, min(ns) FILTER (WHERE ${ranks}) / 1e6 AS ${id}AtLeast,`;
+}).join('\n');
 
 /**
  * SQL views shared by the queries that compute measures. The views exclude the cluster's shutdown after the
@@ -87,21 +93,29 @@ GROUP BY won.term`,
   `WITH measured AS MATERIALIZED (
   SELECT calm_ns, end_ns, max(calm_ns, (SELECT min(invoked_ns) FROM operation WHERE call <> 'get')) AS from_ns FROM trial_time
 ),
-written AS MATERIALIZED (
-  SELECT o.outcome, ${IS_ANSWERED_WRITE} AS is_answered,
-    o.completed_ns, end_ns, o.invoked_ns - coalesce(e.body ->> '$.waitedNs', 0) AS due_ns
+timed AS MATERIALIZED (
+  SELECT o.call = 'get' AS is_read, o.outcome = 'ok' AND o.completed_ns <= end_ns AS is_acknowledged, ${IS_ANSWERED_WRITE} AS is_answered,
+    o.invoked_ns, o.completed_ns, end_ns, o.invoked_ns - coalesce(e.body ->> '$.waitedNs', 0) AS due_ns
   FROM measured, operation o LEFT JOIN event e ON e.kind = 'invoke' AND e.at_ns = o.invoked_ns AND e.body ->> '$.operation' = o.id
-  WHERE o.call <> 'get' AND o.invoked_ns BETWEEN calm_ns AND end_ns AND due_ns >= calm_ns
+  WHERE o.invoked_ns BETWEEN calm_ns AND end_ns AND due_ns >= calm_ns
 ),
-ranked AS MATERIALIZED (
-  SELECT completed_ns - due_ns AS ns, cume_dist() OVER (ORDER BY completed_ns - due_ns) AS share
-  FROM written WHERE outcome = 'ok' AND completed_ns <= end_ns
+longest AS (
+  SELECT is_read, max(completed_ns - due_ns) AS ns, max(completed_ns - invoked_ns) AS answer_ns FROM timed WHERE is_acknowledged GROUP BY is_read
+),
+counted AS (
+  SELECT is_read, 0 AS is_open, completed_ns - due_ns AS ns FROM timed WHERE is_acknowledged
+  UNION ALL -- an answer during the shutdown is too late if it had already taken longer than every measured one
+  SELECT is_read, 1, max(min(coalesce(completed_ns, end_ns), end_ns) - due_ns, coalesce(ns, 0)) FROM timed LEFT JOIN longest USING (is_read)
+  WHERE NOT is_answered OR (completed_ns > end_ns AND end_ns - invoked_ns > coalesce(answer_ns, 0))
+),
+ranked AS MATERIALIZED ( -- an operation without an answer ranks as the slowest
+  SELECT *, cume_dist() OVER (PARTITION BY is_read ORDER BY is_open, ns) AS share FROM counted
 )
-SELECT min(ns) FILTER (WHERE share >= 0.5) / 1e6 AS commitLatency, min(ns) FILTER (WHERE share >= 0.99) / 1e6 AS commitLatencyP99,
-  count(*) * 1e9 / (SELECT end_ns - from_ns FROM measured WHERE end_ns > from_ns) AS throughput,
-  ( -- an answer during the shutdown is too late if the write had already waited longer than every measured one
-    SELECT avg(NOT is_answered OR (completed_ns > end_ns AND end_ns - due_ns > (SELECT coalesce(max(ns), 0) FROM ranked))) FROM written
-  ) AS unansweredShare
+SELECT
+${LATENCY_COLUMNS}
+  count(*) FILTER (WHERE NOT is_read AND NOT is_open) * 1e9 / (SELECT end_ns - from_ns FROM measured WHERE end_ns > from_ns) AS throughput,
+  total(is_open AND NOT is_read) / (SELECT count(*) FROM timed WHERE NOT is_read) AS unansweredShare,
+  total(is_open AND is_read) / (SELECT count(*) FROM timed WHERE is_read) AS unansweredReadShare
 FROM ranked`,
   `WITH holder AS MATERIALIZED (
   SELECT leader, (

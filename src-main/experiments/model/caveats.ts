@@ -1,7 +1,7 @@
 /** Describes what the statistics of an experiment do not show. The terminal, the window and figures share these texts. */
 import { formatPercent } from '../../text/amounts.ts';
-import { formatList, pluralizePlain } from '../../text/words.ts';
-import type { ChangedFile, GridPointResults, ResultChanges, TrialChecks } from './results.ts';
+import { pluralizePlain } from '../../text/words.ts';
+import type { GridPointResults, MeasureTitleAndUnit, TrialChecks } from './results.ts';
 import { describeGridPoint } from './grid-point-names.ts';
 
 type CountedTrials = TrialChecks & Pick<GridPointResults, 'trials' | 'failed'>;
@@ -39,52 +39,25 @@ export function formatUnansweredShare(share: number | null | undefined): string 
   return share > 0 && share < 0.001 ? '<0.1%' : formatPercent(share);
 }
 
-/** Says how many writes a latency leaves out. Undefined for other measures, and if every write was answered. */
-export function describeUnansweredWrites<Point extends Pick<GridPointResults, 'figures'>>(
+/** Says how many operations of a latency got no answer. Undefined for other measures, and if all were answered. */
+export function describeUnanswered<Point extends Pick<GridPointResults, 'figures'>>(
   points: readonly Point[],
-  measure: string,
+  measure: MeasureTitleAndUnit | undefined,
   formatName: (point: Point) => string,
 ): string | undefined {
-  const shareOf = ({ figures }: Point) => figures[measure]?.unansweredShare;
+  if (measure?.latency === undefined) return undefined;
+  const { of: noun, omitsUnanswered } = measure.latency;
+  const shareOf = ({ figures }: Point) => figures[measure.id]?.unansweredShare;
   const [worst, ...others] = points
-    .filter((point) => shareOf(point) !== undefined && shareOf(point) !== 0)
+    .filter(
+      (point) => point.figures[measure.id]?.trials && shareOf(point) !== undefined && shareOf(point) !== 0,
+    )
     .sort((one, other) => (shareOf(other) ?? 0) - (shareOf(one) ?? 0));
   if (worst === undefined) return undefined;
-  if (shareOf(worst) === null) return 'The latency leaves out an unknown share of unanswered writes.';
-  const share = `${others.length > 0 ? 'up to ' : ''}${formatUnansweredShare(shareOf(worst))}`;
+  if (shareOf(worst) === null) return `The share of ${noun}s that got no answer is unknown.`;
+  const share = `${others.length > 0 ? 'Up to ' : ''}${formatUnansweredShare(shareOf(worst))}`;
   const where = points.length > 1 ? ` (at ${formatName(worst)})` : '';
-  return `The latency leaves out ${share} of the writes${where}, which got no answer.`;
-}
-
-/** Says that these files have changed, as a clause. */
-export function formatChangedFiles(files: readonly ChangedFile[]): string {
-  const parts = [...new Set(files.map(({ kind }) => kind))].map((kind) => {
-    const names = files.filter((file) => file.kind === kind).map(({ name }) => name);
-    return `the ${kind}${names.length > 1 ? 's' : ''} ${formatList(names)}`;
-  });
-  return `${formatList(parts)} ${files.length > 1 ? 'have' : 'has'} changed`;
-}
-
-/** Returns the note for results whose built-in files have changed. Undefined if none has. */
-export function describeChangedFiles({ changed }: ResultChanges): string | undefined {
-  return (
-    changed && `These results show earlier settings: ${formatChangedFiles(changed)} since the trials ran.`
-  );
-}
-
-/**
- * Returns the warning for results that a correction affects. Undefined if none does.
- *
- * @param shown The only measure to warn about. By default, all are named.
- */
-export function describeCorrections({ corrections }: ResultChanges, shown?: string): string | undefined {
-  const measures = corrections?.measures.filter((id) => id === (shown ?? id)) ?? [];
-  const sentences = [
-    measures.length > 0 &&
-      `The definition of ${formatList(measures)} has been corrected since the trials ran: the stored values can leave out an outage.`,
-    corrections?.ranWithoutBug && 'An earlier version ran these trials without their planted bug.',
-  ].filter(Boolean);
-  return sentences.length === 0 ? undefined : `${sentences.join(' ')} Start a new run for correct values.`;
+  return `${share} of the ${noun}s${where} got no answer${omitsUnanswered ? ', and the latency leaves them out' : ''}.`;
 }
 
 const NOTABLE_SPLIT_RATE_GAP = 0.2;

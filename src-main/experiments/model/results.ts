@@ -14,9 +14,12 @@ export const TIMEOUT_COMPARISON_TRIALS = 200;
 
 /**
  * A trial that measures a write latency also stores a value of this name: the fraction of its writes that got no
- * answer, which the latency leaves out.
+ * answer, which the latency ranks as the slowest.
  */
 export const UNANSWERED_SHARE = 'unansweredShare';
+
+/** The same for a read latency. */
+export const UNANSWERED_READ_SHARE = 'unansweredReadShare';
 
 /** A trial that measures `unavailable` stores a 1 under this name if it ends during an outage. */
 export const ENDS_IN_OUTAGE = 'endsInOutage';
@@ -44,6 +47,8 @@ export interface MeasureTitleAndUnit {
   readonly title: string;
   /** One of `ms`, `count`, `bytes`, `per second` and `%`. */
   readonly unit: string;
+  /** For a latency: the operations that it describes, and whether it leaves out those without an answer. */
+  readonly latency?: { readonly of: 'write' | 'read'; readonly omitsUnanswered: boolean };
 }
 
 /** The maximum length, in characters, of an experiment file submitted from the UI. */
@@ -184,8 +189,10 @@ export interface MeasureStatistics {
   readonly intervals: Readonly<Record<string, ConfidenceInterval>>;
   readonly max: number | null;
   readonly mean: number | null;
-  /** Only for a write latency: the mean fraction of a trial's writes that got no answer. Null if it is unknown. */
+  /** Only for a latency: the mean fraction of a trial's writes, or reads, that got no answer. Null if it is unknown. */
   readonly unansweredShare?: number | null;
+  /** Set if the median trial's latency has a material wait for a free client. The two parts add up to that latency. */
+  readonly latencyParts?: { readonly queuedMs: number; readonly answerMs: number };
   /** The 95% confidence interval of the median. */
   readonly medianFrom: number | null;
   readonly medianTo: number | null;
@@ -247,6 +254,18 @@ export interface TrialChecks {
   }[];
 }
 
+/** The load of a grid point at which some trials did not sustain their rate. The numbers are those of the median such trial. */
+export interface GridPointOverload {
+  /** The number of such trials. */
+  readonly trials: number;
+  readonly perSecond: number;
+  readonly reachedPerSecond: number;
+  readonly clients: number;
+  /** The numbers of operations. */
+  readonly due: number;
+  readonly sent: number;
+}
+
 /** The results of the trials at one grid point (parameter combination). */
 export interface GridPointResults extends TrialChecks {
   /** The index of the grid point, starting at 0. */
@@ -266,6 +285,7 @@ export interface GridPointResults extends TrialChecks {
   readonly failed: number;
   /** The reason why the first failed trial failed. */
   readonly failure: string | null;
+  readonly overload?: GridPointOverload;
   readonly figures: Readonly<Record<string, MeasureStatistics>>;
   /** Named rates, such as the fraction of trials with a split vote, and their predicted values. */
   readonly rates: Readonly<Record<string, number>>;
@@ -290,12 +310,22 @@ export interface ChangedFile {
   readonly name: string;
 }
 
+/** One error of an earlier version. */
+export interface CorrectionReason {
+  readonly code: string;
+  /** What could go wrong in the stored trials, as a clause. */
+  readonly text: string;
+  /** The ids of the measures that it affects. Empty if it changes how trials run, which affects all measures. */
+  readonly measures: readonly string[];
+}
+
 /** The errors of an earlier version that affect stored trials. */
 export interface Corrections {
   /** The ids of the measures whose definitions have been corrected. */
   readonly measures: readonly string[];
   /** True if the trials ran without the planted bug of their scenario. */
   readonly ranWithoutBug: boolean;
+  readonly reasons: readonly CorrectionReason[];
 }
 
 /** What has changed since results were stored. A field is absent if it has nothing to report. */
@@ -315,6 +345,8 @@ export interface ExperimentResults extends ExperimentRunSummary, ResultChanges {
   readonly points: readonly GridPointResults[];
   /** What the experiment found, keyed by measure. The first sentence is the main finding. */
   readonly conclusions: Readonly<Record<string, readonly string[]>>;
+  /** The sentences of `conclusions` about the lab's own clients, which a figure must show too. */
+  readonly clientNotes: Readonly<Record<string, readonly string[]>>;
   /** The index of the grid point that the others are compared with. Null if there is only one. */
   readonly reference: number | null;
   readonly published: { readonly title: string; readonly source: string } | null;

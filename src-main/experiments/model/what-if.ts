@@ -1,5 +1,6 @@
 /** The answer to "What would have helped?". The command, the window and the reports only print it. */
 import type { ModelInputs } from '../../formats/model/reproduction.ts';
+import type { Corrections } from './results.ts';
 
 /** `unsafe`: the change broke a rule that held without it. */
 export type WhatIfVerdict = 'helps' | 'same' | 'hurts' | 'unsafe';
@@ -27,6 +28,8 @@ export interface WhatIfRow {
   readonly values: readonly number[];
   /** The median of `values` or, for the unit `runs`, their mean. */
   readonly value: number;
+  /** Set if runs did not sustain their load, so that their write latency is only a lower bound. */
+  readonly isLowerBound?: true | undefined;
   /** `value` for display, such as `10.0 s` or `3 of 40`. */
   readonly valueText: string;
   /** The seed of the median run or, for an unsafe change, of a run that broke a rule. */
@@ -99,6 +102,8 @@ export interface WhatIfResult {
   readonly inputs?: ModelInputs | null | undefined;
   /** Present if the lab needs the user's timers, or was given them. */
   readonly timers?: { readonly form: 'durations' | 'multiplier'; readonly given: string | null } | undefined;
+  /** Set for a saved answer that a later correction of the lab can affect. */
+  readonly corrections?: Corrections;
   /** The names that the sentences use for the members. */
   readonly members: readonly string[];
 }

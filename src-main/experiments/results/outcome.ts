@@ -6,16 +6,18 @@ import type {
   ResultsId,
   ExperimentResults,
 } from '../model/results.ts';
+import { LATENCY_MEASURES } from '../measures/latency-measures.ts';
 import { MEASURES_BY_ID } from '../measures/measures.ts';
 import { BaselineGridPointTrials } from '../trials/comparison.ts';
 import type { ExperimentOutline } from '../trials/experiment.ts';
+import { readScenarioNames } from '../trials/scenario-texts.ts';
 import { createTrialReader, summarizeGridPoint } from '../trials/summary.ts';
 import { findChanges } from './changes.ts';
 import type { ExperimentResultsDatabase } from './saved-results.ts';
 import { readFigureChoice } from './stored-figure-choice.ts';
 import { findPublishedCurveSet, readStoredOutline } from './stored-outline.ts';
 import { findReferencePoint, readRow, type Row } from '../conclusion/rows.ts';
-import { writeConclusion } from '../conclusion/write-conclusion.ts';
+import { writeClientNotes, writeConclusion } from '../conclusion/write-conclusion.ts';
 
 /** The stored trials that a report covers. */
 export interface ReportScope {
@@ -45,7 +47,7 @@ export function computeExperimentResults(
   // Read the state first, because the experiment may finish while its trials are being read.
   const progress = results.summary(id);
   const { experiment, counted, changes } = scope ?? readReportScope(results);
-  const { description, seed, measures, quantiles, points: grid } = experiment;
+  const { description, engine, seed, measures, quantiles, points: grid } = experiment;
   const publishedBy = findPublishedCurveSet(results.fields);
   const read = createTrialReader(results, counted);
   const [primary = ''] = measures;
@@ -71,6 +73,7 @@ export function computeExperimentResults(
     const { system, published = null } = outline;
     return [{ point, ...(system && { system }), ...summary, published }];
   });
+  const summaries = listMeasureSummaries(experiment);
   return {
     ...progress,
     ...changes,
@@ -79,21 +82,38 @@ export function computeExperimentResults(
     quantiles,
     points,
     conclusions: Object.fromEntries(
-      [...rows].map(([measure, some]) => [
-        measure,
-        writeConclusion(some, getMeasureSummary(measure), isComplete),
-      ]),
+      summaries.map((one) => [one.id, writeConclusion(rows.get(one.id) ?? [], one, isComplete, engine)]),
+    ),
+    clientNotes: Object.fromEntries(
+      summaries.map((one) => [one.id, writeClientNotes(rows.get(one.id) ?? [], one, engine)]),
     ),
     reference,
     file: results.file,
     text: results.head.text,
     figureChoice: readFigureChoice(results.file),
-    measures: measures.map(getMeasureSummary),
+    measures: summaries,
     published: publishedBy === undefined ? null : { title: publishedBy.title, source: publishedBy.source },
   };
 }
 
-export function getMeasureSummary(id: string): MeasureTitleAndUnit {
-  const { title, unit } = MEASURES_BY_ID.get(id) ?? { title: id, unit: 'count' };
-  return { id, title, unit };
+export function getMeasureSummary(
+  id: string,
+  { points }: Pick<ExperimentOutline, 'points'>,
+): MeasureTitleAndUnit {
+  const { title = id, groupTitle, unit = 'count' } = MEASURES_BY_ID.get(id) ?? {};
+  const kind = LATENCY_MEASURES.get(id)?.kind;
+  if (kind === undefined) return { id, title, unit };
+  const hasGroups = points.some(({ text }) => readScenarioNames(text).cluster.groups !== undefined);
+  return {
+    id,
+    title: (hasGroups && groupTitle) || title,
+    unit,
+    latency: { of: kind, omitsUnanswered: hasGroups },
+  };
+}
+
+export function listMeasureSummaries(
+  experiment: Pick<ExperimentOutline, 'measures' | 'points'>,
+): MeasureTitleAndUnit[] {
+  return experiment.measures.map((id) => getMeasureSummary(id, experiment));
 }

@@ -9,22 +9,20 @@ import {
   getMaxTrialCount,
   supportsEngine,
   switchExperimentEngine,
-  type Experiment,
 } from '../trials/experiment.ts';
 import { buildTimeoutExperiment } from '../trials/timeout-experiment.ts';
 import { getResultsFilePath } from '../trials/results-location.ts';
 import { storeTracePath } from '../trials/results-file.ts';
-import { recordSimulatedTrial } from '../trials/simulated-trial.ts';
-import { getTrialTracePath, type TrialKey } from '../trials/trial.ts';
+import { getTrialTracePath } from '../trials/trial.ts';
 import { switchExperimentSystem } from '../trials/trial-systems.ts';
 import { findExperimentOrigin } from './find-origin.ts';
 import { getResultsFolder, listResultIds } from './folders.ts';
-import { getMeasureSummary, computeExperimentResults } from './outcome.ts';
+import { listMeasureSummaries, computeExperimentResults } from './outcome.ts';
 import { saveUserExperiment, loadExperimentByName } from './user-experiments.ts';
 import type { ResultsQueryName, ResultsQueries } from './result-messages.ts';
 import { ExperimentResultsDatabase } from './saved-results.ts';
 import { previewSelection } from './selection.ts';
-import { adaptToStoredTrial, loadExperimentForReplay } from './stored-experiment.ts';
+import { planReplay, replayTrial, type TrialReplay } from './replay-trial.ts';
 import { saveFigureChoice } from './stored-figure-choice.ts';
 import { listUserDocuments } from '../../runtime/user-documents.ts';
 import { tryRemoveFile } from '../../runtime/busy-files.ts';
@@ -94,7 +92,7 @@ function summaryOfOwn(root: string, name: string): ExperimentSummary {
 
 function summaryOf(root: string, name: string): ExperimentSummary {
   const { experiment: written } = loadExperimentByName(root, name);
-  const { title, description, engine, measures } = written;
+  const { title, description, engine } = written;
   const [first = null, ...others] = new Set(written.points.map(({ systemId }) => systemId));
   const system = others.length === 0 ? first : null;
   const experiment = system === null ? written : switchExperimentSystem(written, readSystem(undefined).id);
@@ -114,7 +112,7 @@ function summaryOf(root: string, name: string): ExperimentSummary {
       engines: engines.filter((one) => chosen.get(one)?.includes(point)),
     })),
     trials: getMaxTrialCount(experiment),
-    measures: measures.map(getMeasureSummary),
+    measures: listMeasureSummaries(experiment),
     isOwn: false,
     flaw: null,
   };
@@ -164,9 +162,10 @@ async function traceOfTrial(
     );
   const recording =
     recorded.get(file) ??
-    recordAgain(adaptToStoredTrial(withResults(root, id, loadExperimentForReplay), kept), key, file).finally(
-      () => recorded.delete(file),
-    );
+    recordAgain(
+      withResults(root, id, (results) => planReplay(results, kept)),
+      file,
+    ).finally(() => recorded.delete(file));
   recorded.set(file, recording);
   await recording;
   storeTracePath(getResultsFilePath(folder), key, trace);
@@ -177,10 +176,10 @@ async function traceOfTrial(
  * Records a trial under a temporary name and then renames the file, because another Quorum Lab process may be
  * recording the same trial.
  */
-async function recordAgain(experiment: Experiment, key: TrialKey, file: string): Promise<void> {
+async function recordAgain(replay: TrialReplay, file: string): Promise<void> {
   const own = getTemporaryPath(file);
   try {
-    await recordSimulatedTrial(experiment, key, own);
+    await replayTrial(replay, own);
     moveIntoPlace(own, file);
   } finally {
     tryRemoveFile(own);

@@ -8,7 +8,8 @@ import { z } from 'zod';
 import type { ProtocolId, ProtocolOptions } from '../../consensus/protocols.ts';
 import { findEngineObstacle } from '../../scenarios/planning/engine-obstacle.ts';
 import { isLeaderlessProtocol, getProtocolName } from '../../trace/model/protocols/protocols.ts';
-import { explainMissingMeasure, MEASURES_BY_ID } from '../measures/measures.ts';
+import { getOperationKind } from '../measures/latency-measures.ts';
+import { explainMissingMeasure, fitsGroups, MEASURES_BY_ID } from '../measures/measures.ts';
 import { resolveClusterSetup } from '../../scenarios/cluster-setup.ts';
 import { GROUPS_NEED_SIMULATION } from '../../scenarios/language/groups.ts';
 import { deepMerge } from '../../scenarios/deep-merge.ts';
@@ -113,6 +114,7 @@ export function buildGridPoints(
     context.addIssue({ code: 'custom', path: ['grid', idle], message });
   }
   checkLeader(fields, points, context);
+  checkOperations(fields, points, context);
   return points;
 }
 
@@ -131,6 +133,20 @@ function checkLeader(
   if (!points.every(({ protocol }) => isLeaderlessProtocol(protocol))) return;
   const message = `the scenario cannot produce the measure ${first}: ${getProtocolName(point.protocol)} has no leader; use another measure, such as outage`;
   context.addIssue({ code: 'custom', path: ['measures', 0], message });
+}
+
+/** Reports an error if no parameter combination has the writes or the reads that a measure needs. */
+function checkOperations(
+  { measures }: ExperimentFields,
+  points: readonly ExperimentGridPoint[],
+  context: z.RefinementCtx,
+): void {
+  for (const [at, id] of measures.entries()) {
+    const reasons = points.map(({ scenario }) => explainMissingMeasure(id, scenario));
+    if (reasons.length === 0 || reasons.includes(undefined)) continue;
+    const message = `the scenario cannot produce the measure ${id}: ${reasons[0]}`;
+    context.addIssue({ code: 'custom', path: ['measures', at], message });
+  }
 }
 
 /** Returns a scenario's system, and its profile, protocol and options before they are adapted to that system. */
@@ -238,7 +254,8 @@ function scenarioAt(
   const scenario = read.data;
   for (const [at, id] of fields.measures.entries()) {
     const missing = explainMissingMeasure(id, scenario);
-    if (missing === undefined) continue;
+    // A sweep of `readRatio` can have rows without reads or without writes. `checkOperations` judges all rows together.
+    if (missing === undefined || (getOperationKind(id) && fitsGroups(id, scenario))) continue;
     const message = `the scenario cannot produce the measure ${id}: ${missing}${there}`;
     context.addIssue({ code: 'custom', path: ['measures', at], message });
     return undefined;

@@ -143,6 +143,13 @@ export const KNOWN_CORRECTIONS: readonly KnownCorrection[] = [
           (scenario.cluster.options.reads !== 'lease' || hasStep(scenario, ({ options }) => options?.reads)),
   },
   {
+    code: 'reads-from-follower',
+    schedule: 5,
+    text: 'clients that only read stayed with the first node that answered, which could be a follower',
+    affects: ({ scenario }) =>
+      listWorkloads(scenario).some(({ readRatio = scenario.workload.readRatio }) => readRatio === 1),
+  },
+  {
     code: 'late-candidates',
     measures: { splitVotes: 2, termsWithoutLeader: 2 },
     text: 'a node that became a candidate after the election was counted',

@@ -7,11 +7,15 @@ import { readStoredScenario, type Scenario } from '../../scenarios/scenario.ts';
 import { FileError } from '../../scenarios/text-file.ts';
 
 const namesSchema = z.object({
-  cluster: z.object({ profile: z.string().default(DEFAULT_PROFILE), system: z.string().optional() }),
+  cluster: z.object({
+    profile: z.string().default(DEFAULT_PROFILE),
+    system: z.string().optional(),
+    groups: z.unknown().optional(),
+  }),
   bug: z.string().optional(),
 });
 
-/** Returns the profile, system and planted bug that a scenario names, whether or not they still exist. */
+/** Returns the profile, system, groups and planted bug that a scenario names, whether or not they still exist. */
 export function readScenarioNames(text: string): z.infer<typeof namesSchema> {
   return namesSchema.parse(parse(text));
 }

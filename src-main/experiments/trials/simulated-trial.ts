@@ -10,9 +10,9 @@ import type { MultiGroupSimulation } from '../../simulation/groups/multi-group-s
 import { summarizeGroups } from '../../simulation/groups/summarize-groups.ts';
 import type { TraceEvent } from '../../trace/model/events.ts';
 import { openDatabase } from '../../trace/sqlite.ts';
-import { computeGroupMeasures } from '../measures/group-measures.ts';
-import { listStoredValues, markOpenOutage, requiresTrace, MeasureCollector } from '../measures/measures.ts';
-import { UNANSWERED_SHARE } from '../model/results.ts';
+import { computeGroupLatencies, computeGroupMeasures } from '../measures/group-measures.ts';
+import { requiresTrace, MeasureCollector } from '../measures/measures.ts';
+import { selectStoredValues } from '../measures/stored-values.ts';
 import { createInitialNodeIds } from '../../scenarios/language/names.ts';
 import {
   evaluateSimulatedRun,
@@ -86,16 +86,13 @@ function readGroupMeasures(
   groups: MultiGroupSimulation,
   failure: string | null,
 ): TrialResult['readings'] {
-  const writes = groups.groups.flatMap(({ observer }) => observer.calls).filter(({ isWrite }) => isWrite);
-  const unanswered = writes.filter(({ isAnswered }) => !isAnswered);
-  const all = {
-    ...computeGroupMeasures(groups.getOverview(0), summarizeGroups(groups)),
+  const [overview, summary] = [groups.getOverview(0), summarizeGroups(groups)];
+  return selectStoredValues(ids, {
+    ...computeGroupMeasures(overview, summary),
+    ...computeGroupLatencies(groups.operationLog, overview.endNs, summary),
     // A total of 0 would claim that steps which never ran did no harm.
     ...(failure !== null && { unavailable: null }),
-    [UNANSWERED_SHARE]: writes.length === 0 ? null : unanswered.length / writes.length,
-  };
-  const stored = Object.entries(all).filter(([id]) => listStoredValues(ids).includes(id));
-  return markOpenOutage(Object.fromEntries(stored), all);
+  });
 }
 
 function createFeed(collector: MeasureCollector): (event: TraceEvent) => void {

@@ -14,6 +14,7 @@ import { BaselineGridPointTrials } from './comparison.ts';
 import { predictSplitVoteRate } from './expected-splits.ts';
 import type { Experiment, ExperimentOutline } from './experiment.ts';
 import type { ExperimentGridPoint } from './grid-points.ts';
+import { summarizeLatencyParts, summarizeOverload } from '../measures/summarize-load.ts';
 import { summarizeNoise, type NoiseSummary } from './noise.ts';
 import type { PublishedCurve } from './published.ts';
 import type { ResultsFile } from './results-file.ts';
@@ -76,7 +77,10 @@ export function summarizeGridPoint(
   const figures = measures.map((id) => {
     const comparison = against?.compare(trials, id) ?? null;
     const statistics = computeStatistics(getSortedMeasureValues(trials, id), quantiles);
-    return [id, { ...statistics, ...summarizeUnanswered(trials, id), comparison }] as const;
+    return [
+      id,
+      { ...statistics, ...summarizeUnanswered(trials, id), ...summarizeLatencyParts(trials, id), comparison },
+    ] as const;
   });
   const rates = measures.flatMap((id) => {
     const name = MEASURES_BY_ID.get(id)?.rate;
@@ -97,6 +101,7 @@ export function summarizeGridPoint(
     failed: without.length,
     failure: without[0]?.failure ?? without[0]?.unmet.map(describeUnmet)[0] ?? null,
     ...countChecks(trials),
+    ...summarizeOverload(trials),
     figures: Object.fromEntries(figures),
     rates: Object.fromEntries(rates) as Record<string, number>,
     medianNotWithin: isLoose ? rule.medianWithin : null,

@@ -1,6 +1,6 @@
 import { sortAscending } from '../../runtime/quantile.ts';
-import { MEASURES_BY_ID } from '../measures/measures.ts';
-import { UNANSWERED_SHARE, type MeasureStatistics } from '../model/results.ts';
+import { LATENCY_MEASURES, OPERATION_VALUES } from '../measures/latency-measures.ts';
+import type { MeasureStatistics } from '../model/results.ts';
 import { mean } from '../statistics/quantiles.ts';
 import type { TrialResult } from './trial.ts';
 
@@ -34,13 +34,14 @@ export function findEarliestTrialTimeout(trials: readonly TrialResult[], measure
   }, Infinity);
 }
 
-/** Returns the share of unanswered writes that belongs next to a measure, or no field if it is not a write latency. */
+/** Returns the share of unanswered operations that belongs next to a measure, or no field if it is not a latency. */
 export function summarizeUnanswered(
   trials: readonly TrialResult[],
   measure: string,
 ): Pick<MeasureStatistics, 'unansweredShare'> {
-  if (MEASURES_BY_ID.get(measure)?.isWriteLatency !== true) return {};
-  const shares = getSortedValuesIncludingTimeouts(trials, UNANSWERED_SHARE);
+  const kind = LATENCY_MEASURES.get(measure)?.kind;
+  if (kind === undefined) return {};
+  const shares = getSortedValuesIncludingTimeouts(trials, OPERATION_VALUES[kind].unansweredShare);
   return { unansweredShare: shares.length === 0 ? null : mean(shares) };
 }
 

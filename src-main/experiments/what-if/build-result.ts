@@ -10,6 +10,7 @@ import type { TrialResult } from '../trials/trial.ts';
 import type { BoundRuns } from './check-bounds.ts';
 import { checkModel } from './check-model.ts';
 import { compareSamples, getSignificanceLevel, SMALLEST_DIFFERENCE } from './compare-samples.ts';
+import { describeBaselineLoad } from './describe-load.ts';
 import { NoModelError, type IncidentModel } from './incident-model.ts';
 import { formatRuleNames, judgeChange, type Judgement } from './judge-change.ts';
 import type { WhatIfPlan, WhatIfRequest } from './plan-experiment.ts';
@@ -68,6 +69,7 @@ export function buildResult(
   const summary = [
     model.description,
     check.text,
+    ...(measure.id === 'write-latency' ? describeBaselineLoad(baseline) : []),
     ...listCaveats(model, change),
     measure.unit === 'ms' &&
       violated.length > 0 &&

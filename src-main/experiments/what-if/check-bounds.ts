@@ -1,7 +1,7 @@
 /** Decides whether the benefit of a change depends on an input that the logs do not show. */
 import { formatMilliseconds } from '../../text/time-format.ts';
 import { formatList } from '../../text/words.ts';
-import type { WhatIfMeasure } from '../model/what-if.ts';
+import type { WhatIfMeasure, WhatIfRow } from '../model/what-if.ts';
 import { listViolatedRules } from '../trials/rule-checks.ts';
 import { compareRuns } from './compare-runs.ts';
 import { SMALLEST_DIFFERENCE } from './compare-samples.ts';
@@ -41,12 +41,14 @@ export function checkBounds(
     if (describeMissingRuns(baseline, before)?.areTooMany || describeMissingRuns(sample, after)?.areTooMany)
       return fail('too many runs failed');
     const { outcome } = compareRuns(baseline, sample, measure, quorumLossMs);
+    const format = ({ value, isLowerBound }: WhatIfRow): string =>
+      `${isLowerBound ? 'at least ' : ''}${formatMilliseconds(value)}`;
     const smallest = SMALLEST_DIFFERENCE[measure.id];
     return {
       // Bounds with which the incident does not occur cannot be the true values.
       holds: outcome === 'helps' || (before.value < smallest && outcome !== 'hurts'),
       prevents: Math.max(...after.values) < smallest,
-      text: `With all ${name} bounds, the median is ${formatMilliseconds(after.value)} with the change and ${formatMilliseconds(before.value)} without it.`,
+      text: `With all ${name} bounds, the median is ${format(after)} with the change and ${format(before)} without it.`,
     };
   });
   return {

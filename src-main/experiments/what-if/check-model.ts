@@ -33,7 +33,7 @@ export function checkModel(
         text: `The model breaks a rule in ${valueText} runs.`,
       };
     case 'write-latency': {
-      const latency = `In the model, the slowest 1% of the writes take ${valueText} or more.`;
+      const latency = `In the model, the slowest 1% of the writes take ${formatMilliseconds(value)} or more.`;
       // On real servers, the transfer to the first leader counts as an election.
       const elections = median(listReadings(trials, 'leaderChanges')) ?? 0;
       const losesLeader = elections > 0 && (row.unavailableMs.p50 ?? 0) >= SMALLEST_DIFFERENCE.unavailable;

@@ -8,7 +8,8 @@ import { listReadings, toRow, type Sample } from './samples.ts';
 export const PREVENTS_ELECTION = 'Prevents the election';
 
 interface RunComparison {
-  readonly outcome: ReturnType<typeof compareSamples>;
+  /** `overloaded`: lower bounds leave the order of the two latencies open. */
+  readonly outcome: ReturnType<typeof compareSamples> | 'overloaded';
   /** True if the outcome is that of the recovery, which is only a small part of the outage. */
   readonly isMinor: boolean;
   readonly effects: readonly string[];
@@ -21,8 +22,15 @@ export function compareRuns(
   measure: WhatIfMeasure,
   quorumLossMs: number,
 ): RunComparison {
-  const [before, after] = [toRow(baseline, measure).values, toRow(sample, measure).values];
+  const [without, changed] = [toRow(baseline, measure), toRow(sample, measure)];
+  const [before, after] = [without.values, changed.values];
   const whole = compareSamples(before, after, measure.id);
+  if (without.isLowerBound || changed.isLowerBound) {
+    // A lower bound only shows that its own latency is higher than an exact one.
+    const isShown =
+      (whole === 'helps' && !changed.isLowerBound) || (whole === 'hurts' && !without.isLowerBound);
+    return { outcome: isShown ? whole : 'overloaded', isMinor: false, effects: [] };
+  }
   if (measure.unit !== 'ms' || whole === 'helps' || whole === 'hurts')
     return { outcome: whole, isMinor: false, effects: [] };
   const fixedMs = measure.id === 'unavailable' ? Math.min(quorumLossMs, ...before, ...after) : 0;

@@ -17,6 +17,7 @@ import { describePrice } from './change-price.ts';
 import { checkBounds, describeUnknowns, type BoundRuns } from './check-bounds.ts';
 import { compareRuns, describeElections } from './compare-runs.ts';
 import { compareSamples } from './compare-samples.ts';
+import { describeOverload } from './describe-load.ts';
 import { isKnown, type IncidentModel } from './incident-model.ts';
 import { describeMissingRuns, listReadings, toRow, type Sample } from './samples.ts';
 import { ENDS_IN_OUTAGE } from '../model/results.ts';
@@ -49,6 +50,7 @@ export const VERDICT_TEXTS = {
   helps: 'Helps',
   same: 'No difference',
   unclear: 'No clear difference',
+  overloaded: 'Not compared: overloaded',
   hurts: 'Hurts',
   unsafe: 'Unsafe',
 } as const;
@@ -75,6 +77,7 @@ export function judgeChange(sample: Sample, comparison: Comparison): Judgement |
       `${NOT_RECOMMENDED} ${objection.text}`,
     outcome === 'unclear' && 'The runs are too few, or vary too much, to tell whether a typical run differs.',
     isMinor && 'For most of the outage, too few members ran for a quorum. The verdict is about the rest.',
+    row.isLowerBound && !baselineRow.isLowerBound && describeOverload(sample),
     ...listSampleNotes(sample),
     missing?.text,
     describePlannedTimeout(baseline.variant, variant, model),
@@ -83,7 +86,7 @@ export function judgeChange(sample: Sample, comparison: Comparison): Judgement |
   const change: WhatIfChange = {
     ...row,
     typicalSeed: unsafe[0]?.seed ?? row.typicalSeed,
-    verdict: outcome === 'unclear' ? 'same' : outcome,
+    verdict: outcome === 'unclear' || outcome === 'overloaded' ? 'same' : outcome,
     verdictText: VERDICT_TEXTS[outcome],
     effects: [
       ...describeOpenOutages(sample),

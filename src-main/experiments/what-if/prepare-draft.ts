@@ -1,7 +1,9 @@
 /** Prepares the scenario of an incident for many quick runs whose results can be compared. */
 import { resolveClusterSetup } from '../../scenarios/cluster-setup.ts';
+import { estimateOperationMs } from '../../scenarios/implied-clients.ts';
 import { dependsOnLoad } from '../../scenarios/language/depends-on-load.ts';
 import { flattenSteps, listFaultsInStep } from '../../scenarios/language/step.ts';
+import { countClientsForRate } from '../../scenarios/language/workload.ts';
 import { getOperationTimeoutMs } from '../../scenarios/run-scenario.ts';
 import type { Scenario } from '../../scenarios/scenario.ts';
 import { isRecord } from '../../text/records.ts';
@@ -12,7 +14,7 @@ import { mapSteps, readDraft, validateDraft, type ScenarioDraft } from './scenar
 import type { ClusterChange } from './variants.ts';
 
 /** The load that replaces a heavier one. An outage hardly depends on the load, but the cost of a run does. */
-const LIGHT_LOAD = { perSecond: 20, clientsMin: 8 } as const;
+const LIGHT_LOAD = { perSecond: 20 } as const;
 
 /** Removes the final expectations, which describe the incident as it was, and fixes the clients' behaviour. */
 export function prepareDraft(
@@ -25,11 +27,15 @@ export function prepareDraft(
   const scenario = validateDraft({ ...written, cluster });
   const patienceMs = getOperationTimeoutMs(resolveClusterSetup(scenario).options, scenario);
   const draft: ScenarioDraft = { ...written, cluster, patience: `${patienceMs}ms` };
+  // A model of logs has few clients, whose queue must not become part of the latency that is compared.
+  if (model.source === 'logs' && model.isSlowdown)
+    return { draft: { ...draft, workload: { perSecond: scenario.workload.perSecond } }, assumptions };
   if (!canLightenLoad(scenario, model, change)) return { draft, assumptions };
+  const clientsMin = countClientsForRate(LIGHT_LOAD.perSecond, estimateOperationMs(scenario));
   const lighten = <Owner extends Readonly<Record<string, unknown>>>(owner: Owner): Owner => {
     const { workload } = owner;
     if (!isRecord(workload) || !(workload['clients'] ?? workload['perSecond'])) return owner;
-    const clients = workload['clients'] && Math.max(Number(workload['clients']), LIGHT_LOAD.clientsMin);
+    const clients = workload['clients'] && Math.max(Number(workload['clients']), clientsMin);
     return { ...owner, workload: { ...workload, clients, perSecond: LIGHT_LOAD.perSecond } };
   };
   return {

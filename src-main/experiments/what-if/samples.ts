@@ -4,6 +4,7 @@ import { formatMilliseconds } from '../../text/time-format.ts';
 import { UNANSWERED_SHARE } from '../model/results.ts';
 import type { WhatIfMeasure, WhatIfRow } from '../model/what-if.ts';
 import { mean } from '../statistics/quantiles.ts';
+import { findOverload } from '../measures/summarize-load.ts';
 import { listViolatedRules } from '../trials/rule-checks.ts';
 import type { TrialResult } from '../trials/trial.ts';
 import { getSortedValuesIncludingTimeouts } from '../trials/values.ts';
@@ -16,6 +17,9 @@ export const MEASURES = {
   violations: { id: 'violations', title: 'Runs that broke a rule', unit: 'runs' },
   expectations: { id: 'expectations', title: 'Runs with the incident', unit: 'runs' },
 } as const satisfies Record<WhatIfMeasure['id'], WhatIfMeasure>;
+
+/** So few overloaded runs hardly move the median or the ranks. */
+const OVERLOADED_SHARE_MAX = 0.1;
 
 export interface Sample {
   readonly variant: Variant;
@@ -42,6 +46,8 @@ export function toRow({ variant, trials }: Sample, { id, unit }: WhatIfMeasure):
   const outages = listReadings(trials, 'unavailable');
   const getOutageMs = (share: number): number | null =>
     outages.length === 0 ? null : round(quantile(outages, share));
+  const isLowerBound =
+    id === 'write-latency' && (findOverload(trials)?.trials ?? 0) > OVERLOADED_SHARE_MAX * trials.length;
   return {
     name,
     title,
@@ -49,11 +55,12 @@ export function toRow({ variant, trials }: Sample, { id, unit }: WhatIfMeasure):
     unavailableMs: { p50: getOutageMs(0.5), p90: getOutageMs(0.9) },
     values,
     value: unit === 'ms' || values.length === 0 ? middle : mean(values),
+    ...(isLowerBound && { isLowerBound }),
     valueText:
       values.length === 0
         ? 'unknown'
         : unit === 'ms'
-          ? formatMilliseconds(middle)
+          ? `${isLowerBound ? 'at least ' : ''}${formatMilliseconds(middle)}`
           : `${failed} of ${values.length}`,
     typicalSeed: runs.find(({ value }) => value === typical)?.seed ?? 1,
   };
@@ -71,7 +78,7 @@ function readValue(
     case 'unavailable':
       return read('unavailable');
     case 'write-latency':
-      // Unanswered writes have no latency, so a setting that loses them must not look fast.
+      // A refused write has waited only briefly, but a setting that loses writes must not look fast.
       return (read(UNANSWERED_SHARE) ?? 0) > 0.01
         ? Math.max(read('commitLatencyP99') ?? 0, patienceMs)
         : read('commitLatencyP99');

@@ -36,6 +36,7 @@ const rowSchema = z.object({
   unavailableMs: z.object({ p50: z.number().nullable(), p90: z.number().nullable() }),
   values: z.array(z.number()),
   value: z.number(),
+  isLowerBound: z.literal(true).optional(),
   valueText: z.string(),
   typicalSeed: z.int(),
 });

@@ -51,6 +51,8 @@ export function writeHeadline(
     .sort((a, b) => a.change.value - b.change.value);
   if (uncertain)
     return `${uncertain.sample.variant.subject} may have helped, but that depends on ${uncertain.dependsOn}`;
+  if (judgements.some(({ change }) => change.verdictText === VERDICT_TEXTS.overloaded))
+    return 'The load was not sustained, so the lab cannot tell whether a change would have helped';
   if (first?.name !== 'custom') return describeNoBenefit(comparison, judgements, isComplete, conditions);
   if (first.verdict === 'helps') return 'Your change would have helped, but it is not recommended';
   if (keepsLeader(first, comparison))

@@ -74,11 +74,21 @@ export function describeSlowdown(slowdown: Slowdown, run: RunRows, where?: strin
     slowdown;
   const when = formatCircumstances(slowdown, run);
   const rate = `Throughput ${duringPerSecond < beforePerSecond ? 'fell' : 'went'} from ${formatRounded(beforePerSecond)} to ${formatRounded(duringPerSecond)} writes per second`;
-  const latency = `${tail ? 'The slow writes took about' : 'A typical write took'} ${formatMs(tail?.ms ?? duringMs ?? 0)} instead of ${formatMs(beforeMs)}`;
+  const { queuedMs } = slowdown;
+  const subjects = queuedMs
+    ? {
+        typical: 'The cluster answered a typical write in',
+        tail: 'The cluster answered the slow writes in about',
+      }
+    : { typical: 'A typical write took', tail: 'The slow writes took about' };
+  const latency = `${tail ? subjects.tail : subjects.typical} ${formatMs(tail?.ms ?? duringMs ?? 0)} instead of ${formatMs(beforeMs)}`;
   return [
     `${kind === 'throughput' ? rate : latency}${when}.`,
     where,
-    kind !== 'throughput' && duringPerSecond < 0.8 * beforePerSecond && `${rate}.`,
+    // The rate of clients that are all busy does not show what the cluster could do.
+    queuedMs
+      ? `The clients fell behind their rate, and writes waited up to ${formatMs(queuedMs)} for a free client.`
+      : kind !== 'throughput' && duringPerSecond < 0.8 * beforePerSecond && `${rate}.`,
     unacknowledgedShare > 0 && `${formatShare(unacknowledgedShare)} of the writes failed or got no answer.`,
     suspects.length > 0 &&
       `The timing does not show ${suspects.length > 1 ? 'which of these faults' : 'whether that fault'} mattered.`,

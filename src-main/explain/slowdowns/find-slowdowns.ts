@@ -1,6 +1,7 @@
 /** Finds the slowdowns among the periods of a run, and the faults with which each began and ended. */
 import { getFaultEffect, isIdleFault } from '../../api/index.ts';
 import type { FaultRow, Slowdown } from '../../api/index.ts';
+import { isQueueMaterial } from '../../trace/model/load/latency-sample.ts';
 import { getTotalDurationNs, type TimeInterval } from '../../trace/model/time-intervals.ts';
 import type { RunRows } from '../summary/find-incidents.ts';
 import { describeFaultEffect, formatFaultTitle } from '../wording/faults.ts';
@@ -211,6 +212,7 @@ function measureSlowdown(members: readonly Period[], seed: Seed): Omit<Slowdown,
   const periods = kind === 'typical' ? trimNormalEnds(whole, baseline) : members;
   const stats = periods === members ? whole : measureWrites(periods);
   const { share, ms } = selectSlow(stats, baseline.slowMs[seed.kind === 'tail' ? 'tail' : 'typical']);
+  const queuedMs = findLongestQueueMs(periods);
   return {
     kind,
     ...getSpan(periods),
@@ -222,7 +224,15 @@ function measureSlowdown(members: readonly Period[], seed: Seed): Omit<Slowdown,
     duringPerSecond: stats.perSecond,
     unacknowledgedShare: stats.unacknowledgedShare,
     ...(kind === 'tail' && { tail: { share, ms } }),
+    ...(isQueueMaterial(queuedMs, queuedMs + stats.getMs(0.5)) && { queuedMs }),
   };
+}
+
+/** Returns 0 for a queue that only drains. It has an earlier cause, such as an outage. */
+function findLongestQueueMs(periods: readonly Period[]): number {
+  const writes = periods.flatMap((period) => period.writes);
+  const longestNs = writes.reduce((most, { queuedNs }) => Math.max(most, queuedNs), 0);
+  return longestNs > (writes[0]?.queuedNs ?? 0) ? longestNs / 1e6 : 0;
 }
 
 /** Leaves out a long series of normal writes at either end, as when a queue takes time to fill or to drain. */

@@ -7,6 +7,8 @@ import { isActiveAt, type RunRows } from '../summary/find-incidents.ts';
 export interface Write {
   readonly atNs: number;
   readonly ns: number;
+  /** How long it waited for a free client before `atNs`. */
+  readonly queuedNs: number;
   readonly isAnswered: boolean;
   /** The number of writes that this one represents in a sample. */
   readonly weight: number;
@@ -89,7 +91,9 @@ function listWrites(timings: WriteTimings, toNs: number, gapNs: number, endNs: n
     const isAnswered = timings.isAnswered[at] === true;
     const isCutOff = !isAnswered && atNs + ns >= endNs && endNs - atNs < 4 * LONG_WAIT_NS;
     const isOwn = toNs - atNs >= Math.min(ns / 2, LONG_WAIT_NS);
-    if (atNs + ns <= gapNs && !isCutOff) writes.push({ atNs, ns, isAnswered, weight: timings.weight, isOwn });
+    const queuedNs = timings.queuedNs[at] ?? 0;
+    if (atNs + ns <= gapNs && !isCutOff)
+      writes.push({ atNs, ns, queuedNs, isAnswered, weight: timings.weight, isOwn });
   }
   return writes;
 }

@@ -1,12 +1,19 @@
 /** Loads the two lines that open the Writes half of the Latency view, from the same result as Summary. */
-import { formatDuration, hasClientTimes, type TraceQueryFunction } from '../../api/index.ts';
+import {
+  formatDuration,
+  hasClientTimes,
+  type OperationId,
+  type TraceQueryFunction,
+} from '../../api/index.ts';
 import { sumDurationsNs } from '../../trace/model/outages/outage-tracker.ts';
-import { getPercentileMs } from '../../trace/model/queries/latency.ts';
+import { isOverload } from '../../trace/model/load/backlog.ts';
 import type { TimeInterval } from '../../trace/model/time-intervals.ts';
+import { describeBacklog, formatOverloadTitle } from '../../trace/wording/describe-load.ts';
 import { loadIncidents, type RunIncidents } from '../summary/load-incidents.ts';
 import { pluralize } from '../wording/format.ts';
 import { addSlowParts } from './slow-parts.ts';
 import { describeQuietFaults, sortLargestFirst } from './describe-slowdowns.ts';
+import { describeAllWrites, describeSinceLastFault, hasMaterialQueue } from './describe-write-latency.ts';
 
 export interface WritesAnswer {
   readonly headline: string;
@@ -15,9 +22,11 @@ export interface WritesAnswer {
   readonly slowdown: TimeInterval | null;
   /** The slowdowns in which only some writes were slow, each with the quantile of a typical slow write. */
   readonly tails: readonly { readonly fromNs: number; readonly quantile: number }[];
+  /** True if the wait for a free client is a material part of the latency, which the charts leave out. */
+  readonly hasQueue: boolean;
+  /** The write whose two parts the sentence gives, if it gives those of the whole run. */
+  readonly typicalWrite: OperationId | null;
 }
-
-const SAMPLE_MAX = 5_000;
 
 /** @param known The incidents of the run, if they are already loaded. */
 export async function loadWritesAnswer(ask: TraceQueryFunction, known?: RunIncidents): Promise<WritesAnswer> {
@@ -29,19 +38,29 @@ export async function loadWritesAnswer(ask: TraceQueryFunction, known?: RunIncid
       sentence: 'The history has no timestamps.',
       slowdown: null,
       tails: [],
+      hasQueue: false,
+      typicalWrite: null,
     };
   const [largest] = await addSlowParts(ask, sortLargestFirst(slowdowns).slice(0, 1), run);
-  const { title, text } = largest ?? (await describeAllWrites(ask, durationNs));
+  const [latency, { backlog }] = [await ask('writeLatency', {}), await ask('backlog', {})];
+  const { whole, sinceLastFault } = latency;
+  const { title, text } = largest ?? describeAllWrites(whole);
+  const shownNs = largest
+    ? (largest.tail ? largest.beforeMs : (largest.duringMs ?? 0)) * 1e6
+    : (whole.p50?.ns ?? 0);
+  const load = backlog && describeBacklog(backlog, run.info.simulated !== undefined);
+  const overload = backlog && isOverload(backlog) ? formatOverloadTitle(backlog) : undefined;
   const outageNs = sumDurationsNs([...run.periods, ...run.stalls], durationNs);
   const sentences = [
-    text,
+    ...(overload ? [load, `${title}.`, text] : [text, load]),
+    describeSinceLastFault(latency, shownNs, largest === undefined),
     slowdowns.length > 1 && `Summary lists ${pluralize(slowdowns.length - 1, 'smaller slowdown')}.`,
     outageNs > 0 && coverage.times === 'exact' && `Outages lasted ${formatDuration(outageNs)} in total.`,
     // A longer list would push the chart off the screen. Summary has it.
     run.faults.length <= 2 && describeQuietFaults(incidents, run),
   ];
   return {
-    headline: title,
+    headline: overload ?? title,
     sentence: sentences.filter(Boolean).join(' '),
     slowdown: largest ? { fromNs: largest.fromNs, toNs: largest.toNs } : null,
     tails: slowdowns.flatMap(({ fromNs, toNs, durationMs, tail, faults }) => {
@@ -49,29 +68,9 @@ export async function loadWritesAnswer(ask: TraceQueryFunction, known?: RunIncid
       const share = tail?.share ?? (faults.length > 1 ? (durationMs * 1e6) / (toNs - fromNs) : 1);
       return share < 0.99 ? { fromNs, quantile: 1 - share / 2 } : [];
     }),
-  };
-}
-
-async function describeAllWrites(
-  ask: TraceQueryFunction,
-  durationNs: number,
-): Promise<{ title: string; text: string }> {
-  const ranges = [{ fromNs: 0, toNs: durationNs + 1 }];
-  const {
-    tookNs = [],
-    isAnswered = [],
-    weight,
-  } = (await ask('writeTimings', { ranges, limit: SAMPLE_MAX })).timings[0] ?? {};
-  if (tookNs.length === 0) return { title: 'No client was writing', text: '' };
-  const ascendingNs = new Float64Array(tookNs.filter((_, at) => isAnswered[at]).map(Number)).sort();
-  if (ascendingNs.length === 0) return { title: 'No write was acknowledged', text: '' };
-  const format = (share: number): string => formatDuration((getPercentileMs(ascendingNs, share) ?? 0) * 1e6);
-  if (tookNs.length === 1) return { title: `The only write took ${format(1)}`, text: '' };
-  return {
-    title: `A typical write took ${format(0.5)}`,
-    text:
-      weight === 1
-        ? `The slowest acknowledged write took ${format(1)}.`
-        : `The slowest 1% took ${format(0.99)} or more.`,
+    hasQueue: [whole.p50, whole.p99, sinceLastFault?.p50 ?? null, sinceLastFault?.p99 ?? null].some(
+      hasMaterialQueue,
+    ),
+    typicalWrite: (largest === undefined && hasMaterialQueue(whole.p50) && whole.p50?.operation?.id) || null,
   };
 }

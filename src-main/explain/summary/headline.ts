@@ -16,6 +16,7 @@ import type { DescribedSlowdown, Incident, IncidentClaim, TraceInfo } from '../.
 import { summarizeForcedLosses } from '../../checks/model/replicated-log/forced-losses.ts';
 import type { RunVerdict } from '../../checks/model/run-verdict.ts';
 import type { WarningAccount } from '../../formats/model/warning-account.ts';
+import { isOverload, type Backlog } from '../../trace/model/load/backlog.ts';
 import { sumDurationsNs } from '../../trace/model/outages/outage-tracker.ts';
 import type { TimeInterval } from '../../trace/model/time-intervals.ts';
 import { WINDOW_NS } from '../causes/time-windows.ts';
@@ -45,6 +46,7 @@ export interface RunResult extends RunRows {
   /** The notable times in which clients waited and no operation was answered, the most notable first. */
   readonly waits: readonly TimeInterval[];
   readonly memberGap: MemberGap | undefined;
+  readonly backlog: Backlog | null;
   readonly verdict: RunVerdict | null;
   /** The ids of the violated rules. */
   readonly violated: readonly string[];
@@ -78,6 +80,12 @@ export function findMainSlowdown(result: RunResult): DescribedSlowdown | undefin
   return areIncidentsMild(result.incidents, result.info) && formatFailedChecks(result) === undefined
     ? sortLargestFirst(result.slowdowns)[0]
     : undefined;
+}
+
+/** True if a load that was not sustained is the main result. Only a violation or an outage is graver. */
+export function isOverloadMain(result: RunResult): boolean {
+  const { backlog, incidents, info } = result;
+  return isOverload(backlog) && areIncidentsMild(incidents, info) && formatFailedChecks(result) === undefined;
 }
 
 /** True if no incident is graver than a slowdown. */

@@ -1,5 +1,6 @@
 /** Loads the summary of a run. The Summary view and every report show it, so that they agree. */
 import {
+  computeGroupOutages,
   countOutcomes,
   toRunVerdict,
   formatDuration,
@@ -39,7 +40,7 @@ import { claimLastLeader } from './claims.ts';
 import { listNotableWaits, omitSlowWrite, repeatsOutage } from './client-effect.ts';
 import { loadEvidence } from './evidence.ts';
 import type { RunRows } from './find-incidents.ts';
-import { findMainSlowdown, formatHeadline } from './headline.ts';
+import { findMainSlowdown, formatHeadline, isOverloadMain, type RunResult } from './headline.ts';
 import { getIncidentTitle, putExplainedFirst } from './incident-title.ts';
 import { loadIncidents, type RunIncidents } from './load-incidents.ts';
 import {
@@ -52,6 +53,7 @@ import { loadLongestMemberGap } from './member-gap.ts';
 import { describeOutcome, judgeRunRecovery } from './outcome.ts';
 import { widenToAllRanges } from './range-summary.ts';
 import { listUnknowns } from './unknowns.ts';
+import { addBacklog } from './add-backlog.ts';
 import { addFailedRounds } from './add-failed-rounds.ts';
 
 /** The limit on the incidents that get evidence and a close-up. */
@@ -111,6 +113,7 @@ export async function summarizeIncidents(
     ...run,
     unlisted,
     waits: await listNotableWaits(ask, longestWait, incidents),
+    backlog: info.operations > 0 || info.groups ? (await ask('backlog', {})).backlog : null,
     memberGap: await loadLongestMemberGap(ask, incidents, run),
     incidents,
     incidentCount: count,
@@ -154,15 +157,27 @@ export async function summarizeIncidents(
     incidentCount: count,
     incidents,
     slowdowns,
+    ...(result.backlog && { backlog: result.backlog }),
     quietFaults: findings.length > 0 ? '' : describeQuietFaults(incidents, run),
     ...warnings,
     unknowns: [...program.notices, ...cut, ...listUnknowns(info, run.faults, verdict)],
     checks: verdict && { ok: verdict.ok, violations: verdict.violations },
   };
+  return addWholeRun(ask, summary, result);
+}
+
+/** Adds what is true of the whole run, and not of one incident: the other ranges, and the clients' backlog. */
+async function addWholeRun(
+  ask: TraceQueryFunction,
+  summary: IncidentSummary,
+  result: RunResult,
+): Promise<IncidentSummary> {
+  const { info } = result;
   const overview = info.groups && (await ask('groups', {}));
-  return overview && info.groups
-    ? widenToAllRanges(summary, overview, info.groups, result.violated, findMainSlowdown(result))
-    : summary;
+  if (!overview || !info.groups) return addBacklog(summary, info, isOverloadMain(result));
+  const widened = widenToAllRanges(summary, overview, info.groups, result.violated, findMainSlowdown(result));
+  const isCalm = computeGroupOutages(overview).affected === 0 && info.groups.violated.length === 0;
+  return addBacklog(widened, info, isCalm && isOverloadMain(result));
 }
 
 /** Describes the errors of a user's program, and the lab's notices about it. */

@@ -13,6 +13,7 @@ export function describeLeg(leg: WriteLeg): string {
   const inside = step === 'request' ? 'To and inside' : 'Inside';
   const replies = step === 'apply' ? ', and the reply' : '';
   const labels: Record<WritePart, string> = {
+    'client-queue': 'Waiting for a free client',
     'no-leader': 'Waiting for a working leader',
     retry:
       step === 'attempt'

@@ -3,6 +3,7 @@ import type { PartTime, WritePart } from '../../api/index.ts';
 import { formatList } from '../wording/format.ts';
 
 const TITLES: Readonly<Record<WritePart, string>> = {
+  'client-queue': 'Waiting for a free client',
   'no-leader': 'No working leader',
   retry: 'Failed attempts',
   'to-and-from-leader': 'To and from the leader',
@@ -29,6 +30,7 @@ export function describeWait({ part, nodes }: PartTime): string | undefined {
   const isOne = nodes.length === 1;
   const leader = isOne ? `the leader, ${names}` : 'the leader';
   const waits: Record<WritePart, string | undefined> = {
+    'client-queue': 'waiting for a free client',
     'no-leader': 'waiting for a working leader',
     retry: 'waiting for nodes that gave no answer or rejected the request',
     'to-and-from-leader': undefined,

@@ -1,6 +1,7 @@
 /** Lays out the path of one write as a waterfall. */
 import { formatDuration } from '../../api/index.ts';
 import type { OperationLifecycle, ParallelWork, WriteLeg, WritePart } from '../../api/index.ts';
+import { isQueueMaterial } from '../../trace/model/load/latency-sample.ts';
 import { getTotalDurationNs } from '../../trace/model/time-intervals.ts';
 import { sumParts } from '../../trace/model/writes/sum-parts.ts';
 import { describeLeg } from './describe-leg.ts';
@@ -42,14 +43,24 @@ const MINOR_PARTS: readonly WritePart[] = [
 ];
 
 /** Returns null if the operation has no path, as for a read or in Paxos. */
-export function layOutWaterfall({ operation, legs, meanwhile }: OperationLifecycle): Waterfall | null {
-  if (legs.length === 0) return null;
+export function layOutWaterfall(story: OperationLifecycle): Waterfall | null {
+  const { operation, meanwhile } = story;
+  if (story.legs.length === 0) return null;
+  const fromNs = operation.invokedNs - getMaterialQueuedNs(story);
+  const queue: WriteLeg = {
+    step: 'queue',
+    part: 'client-queue',
+    node: null,
+    fromNs,
+    toNs: operation.invokedNs,
+  };
+  const legs = fromNs < queue.toNs ? [queue, ...story.legs] : story.legs;
   const totalNs = getTotalDurationNs(legs);
   // One unit and one precision for all rows let the reader add them.
   const digits = totalNs < 1e7 ? 2 : 1;
   const format = (ns: number): string => `${(ns / 1e6).toFixed(digits)} ms`;
   // Rounding the ends of the rows, and not their lengths, keeps the sum.
-  const round = (atNs: number): number => Number(((atNs - operation.invokedNs) / 1e6).toFixed(digits)) * 1e6;
+  const round = (atNs: number): number => Number(((atNs - fromNs) / 1e6).toFixed(digits)) * 1e6;
   return {
     sentence: describeWrite(operation, legs),
     rows: [
@@ -60,6 +71,14 @@ export function layOutWaterfall({ operation, legs, meanwhile }: OperationLifecyc
       ...meanwhile.map((work) => toParallelRow(work, format)),
     ],
   };
+}
+
+/** Returns how long an operation waited for a free client, or 0 if that is a negligible part of its latency. */
+export function getMaterialQueuedNs({
+  operation: { invokedNs, completedNs },
+  queuedNs,
+}: OperationLifecycle): number {
+  return isQueueMaterial(queuedNs, queuedNs + (completedNs ?? invokedNs) - invokedNs) ? queuedNs : 0;
 }
 
 function joinLegs(legs: readonly WriteLeg[], totalNs: number): Row[] {

@@ -1,4 +1,5 @@
 /** The summary of a run and its incidents, as the window shows it and `quorum-lab report --json` prints it. */
+import type { Backlog } from '../../trace/model/load/backlog.ts';
 import type { NodeId } from '../../consensus/replica.ts';
 import type { MeasureCertainty } from '../../trace/model/coverage/certainty.ts';
 import type { EventId, Nanoseconds } from '../../trace/model/events.ts';
@@ -109,6 +110,8 @@ export interface IncidentSummary extends WarningAccount {
   readonly incidents: readonly Incident[];
   /** In time order. */
   readonly slowdowns: readonly DescribedSlowdown[];
+  /** Set if the clients were behind the rate of a workload when it ended. */
+  readonly backlog?: Backlog;
   /** One line about the faults that showed no effect. Empty if there are none. */
   readonly quietFaults: string;
   /** What the trace cannot show, one point per item. */

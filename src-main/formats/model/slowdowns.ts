@@ -21,6 +21,8 @@ export interface Slowdown extends TimeInterval {
   readonly unacknowledgedShare: number;
   /** For the kind `tail`, the fraction of the writes that were slow, and their median latency. */
   readonly tail?: { readonly share: number; readonly ms: number };
+  /** Set if the clients fell behind their rate: the longest wait for a free client. The latencies leave it out. */
+  readonly queuedMs?: number;
   /** The ids of the faults with which it began or ended. Empty if the trace does not single any out. */
   readonly faults: readonly string[];
   /** If `faults` is empty, the ids of the faults that may have caused it. */

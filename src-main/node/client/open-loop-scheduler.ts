@@ -10,7 +10,7 @@ interface SchedulerClock {
  * Schedules the operations of an open-loop workload at a fixed rate, regardless of earlier responses, like
  * wrk2 (`-R`) and YCSB (`-target`). An idle client takes the most overdue call. If all clients are busy,
  * calls queue up without limit. None is dropped, because the measured latency must include the time that
- * calls spend waiting during a stall.
+ * calls spend waiting during a stall. The lateness of the scheduler's own timer is not part of that time.
  */
 export class OpenLoopScheduler {
   readonly #clock: SchedulerClock;
@@ -19,11 +19,14 @@ export class OpenLoopScheduler {
   readonly #firstNs: Nanoseconds;
   #begun = 0;
   #isWaiting = false;
-  readonly #free: number[] = [];
+  /** The idle clients, each with the time at which it would have become idle if no timer had been late. */
+  readonly #free: { readonly client: number; readonly sinceNs: Nanoseconds }[] = [];
+  /** By how much late timers delayed the start of each client's last call. */
+  readonly #lateNs = new Map<number, Nanoseconds>();
 
   /**
    * @param random Uniform in [0, 1). It sets the offset of the first call within one interval.
-   * @param call Makes an idle client issue a call that has been due for `waitedNs`.
+   * @param call Makes an idle client issue a call that has waited `waitedNs` for a free client.
    */
   constructor(
     perSecond: number,
@@ -39,13 +42,14 @@ export class OpenLoopScheduler {
 
   /** Marks a client as idle and ready for the next call. */
   join(client: number): void {
-    this.#free.push(client);
-    this.#begin(this.#clock.nowNs());
+    const nowNs = this.#clock.nowNs();
+    this.#free.push({ client, sinceNs: nowNs - (this.#lateNs.get(client) ?? 0) });
+    this.#begin(nowNs);
   }
 
   /** Stops scheduling and returns the clients that were idle. */
   end(): readonly number[] {
-    return this.#free.splice(0);
+    return this.#free.splice(0).map(({ client }) => client);
   }
 
   get #dueNs(): Nanoseconds {
@@ -54,9 +58,11 @@ export class OpenLoopScheduler {
 
   #begin(nowNs: Nanoseconds): void {
     while (this.#dueNs <= nowNs) {
-      const client = this.#free.shift();
-      if (client === undefined) return;
-      const waitedNs = nowNs - this.#dueNs;
+      const free = this.#free.shift();
+      if (free === undefined) return;
+      const { client, sinceNs } = free;
+      const waitedNs = Math.max(0, sinceNs - this.#dueNs);
+      this.#lateNs.set(client, nowNs - this.#dueNs - waitedNs);
       this.#begun++;
       this.#call(client, waitedNs);
     }

@@ -27,6 +27,8 @@ interface Invocation extends ClientRequest {
   readonly call: ClientCall;
   /** The node to try first. */
   readonly preferred: NodeId | undefined;
+  /** True if the next operations should go to the leader that the reply to this read names. */
+  readonly followsLeader: boolean;
   readonly invokedMs: Milliseconds;
   readonly done: (operation: ClientOperation, completion: OperationCompletion) => void;
 }
@@ -58,7 +60,7 @@ export interface ClientOperation extends Invocation {
 export function createClientOperation(invocation: Invocation): ClientOperation {
   // Copy field by field. With a spread, V8 would store most properties outside the object itself, where
   // access is slower.
-  const { id, call, data, done, read, preferred, invokedMs, invokeSeq, invokeId } = invocation;
+  const { id, call, data, done, read, preferred, followsLeader, invokedMs, invokeSeq, invokeId } = invocation;
   return {
     id,
     call,
@@ -66,6 +68,7 @@ export function createClientOperation(invocation: Invocation): ClientOperation {
     done,
     read,
     preferred,
+    followsLeader,
     invokedMs,
     invokeSeq,
     invokeId,
@@ -118,7 +121,7 @@ export function getOperationClientId(operation: OperationId): string {
 /**
  * Builds the `invoke` event of an operation.
  *
- * @param waitedNs How long the call was overdue, in an open-loop workload.
+ * @param waitedNs How long the call waited for a free client, in an open-loop workload.
  */
 export function createInvokeEventPayload(
   operation: OperationId,

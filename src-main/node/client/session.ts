@@ -161,7 +161,7 @@ export class ClientSession {
     id: OperationId,
     call: ClientCall,
     done: ClientOperation['done'],
-    options: { node?: NodeId; cause?: EventId; waitedNs?: Nanoseconds } = {},
+    options: { node?: NodeId; cause?: EventId; waitedNs?: Nanoseconds; followsLeader?: true } = {},
   ): void {
     const data = encodeClientCall(call);
     const head = this.#recorder.record(
@@ -176,6 +176,7 @@ export class ClientSession {
       done,
       read: resolveReadMode(call, this.#reads),
       preferred: options.node,
+      followsLeader: options.followsLeader ?? false,
       invokedMs: this.#clock.now(),
       invokeSeq: head.seq,
       invokeId: formatEventId(head),
@@ -277,7 +278,7 @@ export class ClientSession {
         if (operation.attempts === 1) this.#retryTimeout.addSample(tookMs);
         operation.unanswered--;
         operation.ended = true;
-        this.#servedBy(node, operation);
+        this.#servedBy(node, operation, answer.leader);
         this.#complete(operation, {
           outcome,
           value,
@@ -302,8 +303,11 @@ export class ClientSession {
    * log. Followers can serve other kinds of reads, so a reply to such a read is used as a hint only if no
    * leader is known.
    */
-  #servedBy(node: NodeConnection, { read }: ClientOperation): void {
-    if (read === 'log' || (read !== 'stale' && this.#search.leader === undefined)) this.#search.found(node);
+  #servedBy(node: NodeConnection, { read, followsLeader }: ClientOperation, hint: NodeId | null): void {
+    const named = followsLeader && hint !== null ? this.#ring.get(hint) : undefined;
+    if (named?.open === true && !named.silent) this.#search.found(named);
+    else if (read === 'log' || (read !== 'stale' && this.#search.leader === undefined))
+      this.#search.found(node);
   }
 
   /**

@@ -372,7 +372,10 @@ export class ReplicaRunner<P extends PackedMessage = PackedMessage> {
       this.#timer === 'election'
     )
       this.#pendingReset = { deadline, now, cause };
-    for (const transition of effects.transitions) this.#recordTransition(transition, now, step, cause, atNs);
+    for (const transition of effects.transitions) {
+      if (transition.kind === 'leader') this.#reads.leader = transition.leader;
+      this.#recordTransition(transition, now, step, cause, atNs);
+    }
     for (const message of effects.send) this.#outbox.stageMessage(message, step, cause);
     if (effects.persist !== undefined) this.#writes.enqueue(effects.persist, cause);
     for (const message of effects.sendAfterPersist) this.#writes.holdMessage({ message, step, cause });

@@ -1,4 +1,4 @@
-import type { LogIndex, OperationId, ReadId, ReplicaReply } from '../../consensus/replica.ts';
+import type { LogIndex, NodeId, OperationId, ReadId, ReplicaReply } from '../../consensus/replica.ts';
 import type { EventId } from '../../trace/model/events.ts';
 import type { Outbox } from './outbox.ts';
 import type { StateMachine, PackedMessage, IncomingClientRequest } from './ports.ts';
@@ -18,6 +18,8 @@ export class WaitingReads<P extends PackedMessage> {
   readonly #asked = new Map<ReadId, IncomingClientRequest>();
   readonly #retriesUnsupported: boolean;
   #confirmed: Confirmed[] = [];
+  /** The leader that this node knows. A reply names it, because no redirect tells a client that only reads. */
+  leader: NodeId | null = null;
 
   constructor(outbox: Outbox<P>, machine: StateMachine, retriesUnsupported: boolean) {
     this.#outbox = outbox;
@@ -84,7 +86,7 @@ export class WaitingReads<P extends PackedMessage> {
     const outcome = ok ? 'ok' : 'fail';
     this.#outbox.stageAnswer(
       client,
-      { operation, outcome, value, index, leader: null, reason, read },
+      { operation, outcome, value, index, leader: this.leader, reason, read },
       step,
       cause,
     );

@@ -1,6 +1,7 @@
 /** The workload of a scenario or a step, in which a rate implies clients. */
 import { z } from 'zod';
-import { CLIENTS_MAX, WORKLOAD_FIELDS, workloadRequestSchema } from '../../trace/model/commands/workload.ts';
+import { WORKLOAD_FIELDS, workloadRequestSchema } from '../../trace/model/commands/workload.ts';
+import { CLIENTS_MAX } from '../../trace/model/load/clients-max.ts';
 
 const IMPLIED_CLIENTS_MIN = 8;
 const OPERATION_MS_MIN = 100;

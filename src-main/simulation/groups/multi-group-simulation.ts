@@ -5,6 +5,10 @@ import type { NodeId } from '../../consensus/replica.ts';
 import { QUIESCENCE_BUGS } from '../../node/groups/planted-bugs.ts';
 import { deriveProcessSeed } from '../../node/stream-seed.ts';
 import type { RecordedCommand } from '../../trace/model/commands/commands.ts';
+import { createOperatorEvent } from '../../trace/model/commands/rejected-error.ts';
+import { findWorstBacklog } from '../../trace/model/load/find-backlog.ts';
+import { OperationLog } from '../../trace/model/load/operation-log.ts';
+import { hasBehaviour } from '../schedule/version-behaviours.ts';
 import { createMissingNodeError } from '../../trace/model/commands/node-preconditions.ts';
 import { LinkCuts } from '../../trace/model/elections/link-cuts.ts';
 import {
@@ -77,6 +81,9 @@ export class MultiGroupSimulation {
   unavailable: number;
   /** When each fault started and ended. */
   readonly faultTimes = new Map<FaultId, { fromNs: Nanoseconds; toNs: Nanoseconds | null }>();
+  /** The client operations of all groups. */
+  readonly operationLog = new OperationLog();
+  readonly #version: number;
   readonly #settings: MultiGroupSettings;
   readonly #zones: Zones | undefined;
   readonly #journal: EventJournal;
@@ -103,6 +110,7 @@ export class MultiGroupSimulation {
     this.streams = streams;
     this.placements = placements;
     this.unavailable = plan.count;
+    this.#version = version;
     this.#settings = settings;
     this.#zones = zones;
     this.#journal = new EventJournal(timeline, settings.onClusterEvent);
@@ -161,6 +169,8 @@ export class MultiGroupSimulation {
       const { longWaits } = observer.detector;
       observer.take(payload, head);
       this.#longWaits += observer.detector.longWaits - longWaits;
+      if (head.source === 'load' && OperationLog.kinds.has(payload.kind))
+        this.operationLog.feed({ ...head, ...payload });
       onGroupEvent(id, payload, head);
     });
     return { group, observer };
@@ -189,6 +199,7 @@ export class MultiGroupSimulation {
     const id = formatEventId(head);
     const atNs = this.timeline.nowNs;
     const status = NODE_STATUS[payload.kind];
+    if (OperationLog.kinds.has(payload.kind)) this.operationLog.feed({ ...head, ...payload });
     if (payload.kind === 'operator' && (payload.command as RecordedCommand).kind === 'end') this.end();
     if (status !== undefined && 'node' in payload && this.#endNs === undefined)
       this.#nodeChanges.push({ node: payload.node as NodeId, atNs, status });
@@ -208,6 +219,13 @@ export class MultiGroupSimulation {
   end(): void {
     this.#endNs ??= this.timeline.nowNs;
     this.#finalChanges ??= this.#listChanges();
+  }
+
+  /** Records the clients' backlog, which the trace of one group could not show otherwise. Call it after `end`. */
+  recordBacklog(): void {
+    const backlog = findWorstBacklog(this.operationLog, 0, this.#endNs ?? this.timeline.nowNs);
+    if (backlog && hasBehaviour(this.#version, 'recordsBacklogOfGroups'))
+      this.record(createOperatorEvent({ kind: 'backlog', ...backlog }, 'scenario'));
   }
 
   #listChanges(): GroupChange[] {

@@ -41,6 +41,8 @@ const FIRST_VERSIONS = {
   releasesExactCount: 5,
   /** A read in a mode that the cluster does not allow fails at once, instead of being retried until it times out. */
   failsUnsupportedReads: 5,
+  /** Clients that only read go to the leader, instead of staying with the first node that answered. */
+  readsFromLeader: 5,
 } as const satisfies Record<string, ScheduleVersion>;
 
 /** @param version Undefined for a cluster of real processes, which behaves like the current version. */

@@ -29,6 +29,7 @@ const PAST_TENSE = {
   heal: 'healed',
   inject: 'injected',
   kill: 'killed',
+  note: 'noted',
   open: 'opened',
   pause: 'paused',
   promote: 'promoted',
@@ -235,6 +236,11 @@ function runAction(fields: Fields, { entries, committed }: ProtocolVocabulary): 
   switch (fields['kind']) {
     case 'wait':
       return ['start', `waiting until ${text(fields['until'])}`];
+    case 'backlog':
+      return [
+        'note',
+        `that the clients sent ${text(fields['sent'])} of the ${text(fields['due'])} operations that were due`,
+      ];
     case 'zero-fault':
       return ['skip', 'a fault of size zero'];
     case 'end':

@@ -92,7 +92,7 @@ const options = computed((): ChartOptions<'bar'> => {
           footer: ([item]) => {
             const { outliers = [], open = 0 } = props.rows[item?.dataIndex ?? -1] ?? {};
             return [
-              ...(open === 0 ? [] : [`${open} timed out (shown at the right edge)`]),
+              ...(open === 0 ? [] : [`${open} with only a lower bound (shown at the right edge)`]),
               ...(outliers.length === 0 ? [] : [`Outliers: ${outliers.length}. Click one to see its trial`]),
             ];
           },

@@ -61,7 +61,7 @@ const options = computed((): ChartOptions<'scatter'> => {
           title: ([item]) => `trial ${item?.parsed.x ?? ''}`,
           label: ({ datasetIndex, dataIndex }) => {
             const { points = [], isLowerBound } = props.chart.series[datasetIndex] ?? {};
-            return `${isLowerBound ? 'timed out after ' : ''}${formatMeasurement(points[dataIndex]?.y ?? 0)} ${props.unit}`;
+            return `${isLowerBound ? 'at least ' : ''}${formatMeasurement(points[dataIndex]?.y ?? 0)} ${props.unit}`;
           },
           footer: () => 'Click to open the trial, or drag to select',
         },

@@ -13,7 +13,7 @@ const chart = useExperimentFigureStore();
 const colourOf = useGridPointColours();
 const last = computed(() => store.outcome?.quantiles.filter((percent) => percent > 50).at(-1));
 const hasPublished = computed(() => store.points.some(({ ksDistance }) => ksDistance !== null));
-const isLatency = computed(() => store.points[0]?.figures[store.measure]?.unansweredShare !== undefined);
+const isLatency = computed(() => store.measured?.latency !== undefined);
 /** The measured rate to show: that of the selected measure, or else the first. */
 const rate = computed(() => {
   const rates = Object.keys(store.points[0]?.rates ?? {}).filter((name) => name.endsWith('Rate'));
@@ -30,7 +30,10 @@ const rows = computed(() =>
       point: point.point,
       name: formatGridPointName(point),
       colour: colourOf(point.point),
-      median: read(quantiles?.['p50']),
+      median:
+        isLatency.value && point.overload && quantiles?.['p50'] === null
+          ? 'overloaded'
+          : read(quantiles?.['p50']),
       high: read(quantiles?.[`p${last.value}`]),
       share: share === undefined ? '' : formatPercent(share, share < 0.1 ? 1 : 0),
       unanswered: formatUnansweredShare(point.figures[store.measure]?.unansweredShare),

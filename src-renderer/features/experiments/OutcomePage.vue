@@ -3,7 +3,7 @@ import { computed, nextTick, useTemplateRef } from 'vue';
 import {
   describeRepeatsAfterSleep,
   describeSplitRates,
-  describeUnansweredWrites,
+  describeUnanswered,
   describeGridPoint,
   formatMeasureAmount,
 } from '../../../src-main/api/index.ts';
@@ -33,7 +33,7 @@ const conclusion = computed(() => store.outcome?.conclusions[store.measure] ?? [
 const remarks = computed(() =>
   [
     ...conclusion.value.slice(1),
-    describeUnansweredWrites(store.points, store.measure, describeGridPoint),
+    describeUnanswered(store.points, store.measured, describeGridPoint),
     describeSplitRates(store.points),
   ]
     .filter(Boolean)
@@ -52,7 +52,7 @@ const slowest = computed(() => {
   const parts = [
     store.unit === 'ms' ? 'Slowest trial' : 'Trial with the highest value',
     isOfAll ? ': ' : ' among those loaded: ',
-    row.open ? 'timed out at ' : '',
+    row.open ? (store.measured?.latency ? 'at least ' : 'timed out at ') : '',
     formatMeasureAmount(value, store.unit),
     store.points.length > 1 ? ` with ${describeGridPoint(point)}` : '',
     votes > 0 ? `, after ${formatSplitVotes(votes)}` : '',

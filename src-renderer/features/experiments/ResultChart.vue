@@ -82,10 +82,17 @@ const histogram = computed(() => {
     curve: point.published?.quantiles ?? [],
     values: null,
   }));
-  const timedOut = shownPoints.value.some(({ censored }) => censored > 0);
+  const hasOpen = shownPoints.value.some(({ point }) =>
+    store.rowsByPoint.get(point)?.some(({ open }) => open),
+  );
+  const omitted = store.measured?.latency ? 'Lower bounds' : 'Trials that timed out';
+  const notes = [
+    ...(store.outcome?.clientNotes[store.measure] ?? []),
+    ...(hasOpen ? [`${omitted} are in no bin.`] : []),
+  ];
   const caption = {
     title: file.value,
-    caveat: timedOut ? 'Trials that timed out are in no bin.' : undefined,
+    caveat: notes.join(' ') || undefined,
   };
   return {
     ...describeHistogram(caption, withUnit(title.value, store.unit), [...curves, ...published]),
@@ -165,7 +172,9 @@ const table = computed<ChartTable>(() => {
   const names = Object.keys(store.points[0]?.rates ?? {});
   const reference = store.points.find(({ point }) => point === store.reference);
   const hasSystems = store.outcome?.systems !== undefined;
-  const isLatency = store.points[0]?.figures[store.measure]?.unansweredShare !== undefined;
+  const latency = store.measured?.latency;
+  const hasOverload = store.points.some(({ overload }) => overload);
+  const hasParts = store.points.some(({ figures }) => figures[store.measure]?.latencyParts);
   const than = reference === undefined ? '' : formatGridPointName(reference);
   return {
     columns: [
@@ -191,7 +200,15 @@ const table = computed<ChartTable>(() => {
       { name: 'timed out', read: formatCount },
       { name: 'timer delay (ms)' },
       ...(hasSystems ? [{ name: 'ran on' }] : []),
-      ...(isLatency ? [{ name: 'unanswered writes', read: formatUnansweredShare }] : []),
+      ...(latency ? [{ name: `unanswered ${latency.of}s`, read: formatUnansweredShare }] : []),
+      ...(hasOverload ? ['overloaded trials', 'operations due', 'operations sent'] : []).map((name) => ({
+        name,
+        read: formatCount,
+      })),
+      ...(hasParts ? ['waiting for a free client', "cluster's answer"] : []).map((name) => ({
+        name,
+        read: formatMeasureValue,
+      })),
     ],
     rows: store.points.map((point) => {
       const found = point.figures[store.measure];
@@ -212,7 +229,11 @@ const table = computed<ChartTable>(() => {
           point.censored,
           point.noise?.timerLateMsP50 ?? null,
           ...(hasSystems ? [formatSystems([point.system])] : []),
-          ...(isLatency ? [found?.unansweredShare ?? null] : []),
+          ...(latency ? [found?.unansweredShare ?? null] : []),
+          ...(hasOverload
+            ? [point.overload?.trials ?? 0, point.overload?.due ?? null, point.overload?.sent ?? null]
+            : []),
+          ...(hasParts ? [found?.latencyParts?.queuedMs ?? null, found?.latencyParts?.answerMs ?? null] : []),
         ],
         go: () => store.choose(point.point),
       };

@@ -49,12 +49,24 @@ const figures = computed(() => {
       .map((one) => figure(`p${one}`, found?.quantiles[`p${one}`])),
     figure(store.unit === 'ms' ? 'longest' : 'highest', found?.max),
     figure('mean', found?.mean),
+    ...(found?.latencyParts
+      ? [
+          figure('waiting for a free client', found.latencyParts.queuedMs),
+          figure("cluster's answer", found.latencyParts.answerMs),
+        ]
+      : []),
     ...Object.entries(rates).map(([rate, share]) => ({
       name: rateToHeading(rate),
       value: formatPercent(share),
     })),
     ...(point.censored > 0
-      ? [{ name: 'timed out', value: formatCount(point.censored), note: `of ${formatCount(point.trials)}` }]
+      ? [
+          {
+            name: store.openLabel,
+            value: formatCount(point.censored),
+            note: `of ${formatCount(point.trials)}`,
+          },
+        ]
       : []),
   ];
 });

@@ -68,7 +68,10 @@ const trialsChart = computed((): ChartDescription => {
     yLabel: withUnit(store.measureTitle, store.unit),
     note: '',
     series: dots.value.some(({ open }) => open)
-      ? [toSeries('completed', false), toSeries('timed out (lower bound)', true)]
+      ? [
+          toSeries('completed', false),
+          toSeries(store.measured?.latency ? 'lower bound' : 'timed out (lower bound)', true),
+        ]
       : [toSeries('', false)],
     allowsLogScale: true,
   };

@@ -64,6 +64,8 @@ export const useExperimentResultsStore = defineStore('outcome', () => {
   /** Published curves and the requested precision apply only to the first measure. */
   const isFirstMeasure = computed(() => measure.value === outcome.value?.measures[0]?.id);
   const measureTitle = computed(() => measured.value?.title ?? measure.value);
+  /** Names the trials whose value is only a lower bound. */
+  const openLabel = computed(() => (measured.value?.latency ? 'lower bound only' : 'timed out'));
   /** The unit of the selected measure. Empty for a count. */
   const unit = computed(() => {
     const found = measured.value?.unit ?? 'ms';
@@ -221,7 +223,9 @@ export const useExperimentResultsStore = defineStore('outcome', () => {
     error,
     measure,
     reference,
+    measured,
     measureTitle,
+    openLabel,
     isFirstMeasure,
     unit,
     points,

@@ -1,4 +1,9 @@
-import { formatSystems, UNANSWERED_SHARE, type ExperimentResults } from '../../../src-main/api/index.ts';
+import {
+  formatSystems,
+  UNANSWERED_READ_SHARE,
+  UNANSWERED_SHARE,
+  type ExperimentResults,
+} from '../../../src-main/api/index.ts';
 import type { ChartTable } from '../../components/charts/chart-table.ts';
 import type { useBridge } from '../../stores/bridge.ts';
 import { formatCount } from '../../../src-main/explain/wording/format.ts';
@@ -15,10 +20,12 @@ export async function buildTrialsTable(
   outcome: ExperimentResults | null,
 ): Promise<ChartTable> {
   const parameters = Object.keys(outcome?.points[0]?.labels ?? {});
-  const hasLatency = Object.values(outcome?.points[0]?.figures ?? {}).some((one) => UNANSWERED_SHARE in one);
+  const shares = (outcome?.measures ?? []).flatMap(({ latency }) =>
+    latency ? (latency.of === 'read' ? UNANSWERED_READ_SHARE : UNANSWERED_SHARE) : [],
+  );
   const measures = [
     ...(outcome?.measures ?? []),
-    ...(hasLatency ? [{ id: UNANSWERED_SHARE, unit: 'count' }] : []),
+    ...[...new Set(shares)].map((id) => ({ id, unit: 'count' })),
   ];
   const hasSystems = outcome?.systems !== undefined;
   const rows = new Map<string, { cells: (string | number | null)[] }>();

@@ -46,6 +46,7 @@ const {
   () => props.data,
   () => range.value,
   () => props.answer?.tails.find(({ fromNs }) => fromNs === range.value?.fromNs)?.quantile ?? 0.5,
+  () => props.answer?.typicalWrite ?? null,
 );
 const ring = computed(() => {
   const chosen = story.value?.operation;
@@ -60,7 +61,8 @@ const caveat = computed(() => {
   const { hasReads, hasWrites, isPartial } = props.data.kinds;
   const omitted = isPartial ? 'reads, and the time ranges whose events were discarded' : 'reads';
   const subject = hasWrites ? `The chart leaves out ${omitted}.` : 'The chart shows reads.';
-  return [describeMissingTimestamps(run.coverage), hasReads && subject].filter(Boolean).join(' ');
+  const queue = props.answer?.hasQueue && "The charts and details show only the cluster's answer.";
+  return [describeMissingTimestamps(run.coverage), hasReads && subject, queue].filter(Boolean).join(' ');
 });
 const bucketNs = computed(() => {
   const bucket = props.data.buckets[0];

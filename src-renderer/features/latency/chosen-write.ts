@@ -16,11 +16,13 @@ const SETTLING_NS = 3e9;
  *
  * @param range Returns the time range of the typical write: null for the whole run, and undefined while unknown.
  * @param rank Returns the quantile of that write within the range.
+ * @param typicalWrite Returns the typical write of the whole run, if the view's sentence is about a particular one.
  */
 export function useChosenWrite(
   data: () => LatencyData,
   range: () => TimeRange | null | undefined,
   rank: () => number,
+  typicalWrite: () => OperationId | null,
 ): Loader<OperationLifecycle | null> & { choosePoint: (point: ChartPoint) => Promise<void> } {
   const run = useRunStore();
   const place = useWritesPlaceStore();
@@ -36,11 +38,22 @@ export function useChosenWrite(
       if (place.write !== null || range() === undefined) return null;
       // A live run keeps its write until another slowdown starts, or the number of writes has grown tenfold.
       const count = data().latencyBuckets.reduce((sum, { acknowledged }) => sum + acknowledged, 0);
-      return [range()?.fromNs, rank() === 0.5, Math.floor(Math.log10(count)), data().isMixed, run.live];
+      return [
+        range()?.fromNs,
+        rank() === 0.5,
+        Math.floor(Math.log10(count)),
+        data().isMixed,
+        run.live,
+        typicalWrite() === null,
+      ];
     },
     async () => {
       const wanted = range();
-      return (wanted && (await find(wanted, rank()))) ?? find({ fromNs: 0, toNs: data().endNs + 1 }, 0.5);
+      return (
+        (wanted && (await find(wanted, rank()))) ??
+        typicalWrite() ??
+        find({ fromNs: 0, toNs: data().endNs + 1 }, 0.5)
+      );
     },
   );
   const story: Loader<OperationLifecycle | null> = useLoader(

@@ -35,6 +35,8 @@ export function listQueryExamples(trace: TraceHandle): QueryExamples {
     ],
     electionRounds: [{ election: 1 }, { election: 2 }, { election: 'open' }],
     keyMoments: [{}],
+    backlog: [{}],
+    writeLatency: [{}],
     groups: [{}],
     leaderless: [{}],
     outages: [{}],

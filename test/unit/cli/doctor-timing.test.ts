@@ -27,7 +27,7 @@ describe.each([
       weight: 'optional',
       ok,
       found: `one tick about every ${shownMs} ms`,
-      remedy: expect.stringMatching(/heartbeats.+latency.+--engine simulation/),
+      remedy: expect.stringMatching(/heartbeats.+--engine simulation/),
     });
   });
 });

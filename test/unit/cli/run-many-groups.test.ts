@@ -124,6 +124,7 @@ describe('an experiment with many groups', () => {
       100,
     );
     expect((await runSimulatedTrial(experiment, { point: 1, number: 1 })).readings).toEqual({
+      loadPerSecond: 10,
       lastRecovery: groups?.lastRecoveryMs,
       unavailableShare: 100 * (groups?.unavailableShareMax ?? 0),
       writeLatency: groups?.writeLatencyMs?.p50,
@@ -156,7 +157,7 @@ describe('an experiment with many groups', () => {
       lead(1, 130, 'n1'),
     ];
     const overview = { selected: 0, nodes: ['n1'], groups, changes, nodeChanges: [], endNs: 500e6 };
-    expect(computeGroupMeasures(overview, { messages: 40, writeLatencyMs: null })).toEqual({
+    expect(computeGroupMeasures(overview, { messages: 40 })).toEqual({
       unavailable: 400,
       endsInOutage: 1,
       unavailableShare: 75,
@@ -164,8 +165,6 @@ describe('an experiment with many groups', () => {
       medianRecovery: 30,
       lastRecovery: { atLeast: 400 },
       clusterMessages: 80,
-      writeLatency: null,
-      writeLatencyP99: null,
     });
   });
 

@@ -50,7 +50,13 @@ function figureOf(kind: ExperimentFigureKind, rows: Row[], title = 'A study', ch
     total: values.length,
   }));
   const measures = [{ id: 'election', title: 'Election', unit: 'ms' }];
-  const results = { title, measures, quantiles: experiment.quantiles, engine: 'simulation' } as const;
+  const results = {
+    title,
+    measures,
+    quantiles: experiment.quantiles,
+    engine: 'simulation',
+    clientNotes: {},
+  } as const;
   return buildFigure(kind, { results, points, trials, measure: 'election', withPublished: true, choice });
 }
 

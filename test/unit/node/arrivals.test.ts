@@ -6,14 +6,14 @@ const MS = 1e6;
 
 /**
  * Creates an open-loop load of 100 operations per second. `tookMs` returns the latency of an operation, given
- * its start time.
+ * its start time. Timers fire at the next multiple of `tickNs`.
  */
-function load(clients: number, tookMs: (atMs: number) => number) {
+function load(clients: number, tookMs: (atMs: number) => number, tickNs = 1) {
   const timeline = new VirtualTimeline();
   const calls: { readonly atMs: number; readonly waitedMs: number }[] = [];
   const clock = {
     nowNs: () => timeline.nowNs,
-    at: (dueNs: number, task: () => void) => timeline.at(dueNs, task),
+    at: (dueNs: number, task: () => void) => timeline.at(Math.ceil(dueNs / tickNs) * tickNs, task),
   };
   const arrivals = new OpenLoopScheduler(
     100,
@@ -47,6 +47,23 @@ describe('an open-loop scheduler', () => {
     );
     expect(Math.max(...calls.map(({ waitedMs }) => waitedMs))).toBe(80);
     expect(calls.at(-1)).toEqual({ atMs: 125, waitedMs: 0 });
+  });
+
+  it.each([1, 4])('does not count a late timer as a wait, with %d clients', (clients) => {
+    const { calls, runTo } = load(clients, () => 2, 31.25 * MS);
+    runTo(1_000);
+    expect(calls.length).toBeGreaterThan(95);
+    expect(calls.filter(({ waitedMs }) => waitedMs > 0)).toEqual([]);
+  });
+
+  it('counts the same wait for a busy client, whether or not its timer is late', () => {
+    const [exact, coarse] = [1, 15.625 * MS].map((tickNs) => load(1, () => 12, tickNs));
+    for (const one of [exact, coarse]) one?.runTo(200);
+    const waits = (one: typeof exact) => one?.calls.slice(0, 5).map(({ waitedMs }) => waitedMs);
+    expect([waits(exact), waits(coarse)]).toEqual([
+      [0, 2, 4, 6, 8],
+      [0, 2, 4, 6, 8],
+    ]);
   });
 
   it('stops scheduling when it ends, and returns the idle clients', () => {

@@ -91,6 +91,7 @@ function trace(changes: Partial<Record<QueryName, unknown>> = {}): TraceQueryFun
     electionRounds: null,
     keyMoments: { unanswered: null },
     writeTimings: { timings: [] },
+    backlog: { backlog: null },
     clientImpact: { ok: 5, fail: 0, unknown: 1, open: 0, unanswered: null },
     events: { events: [] },
     totals: {

@@ -24,9 +24,9 @@ function follow(steps, { cluster, ...fields } = {}) {
   };
   return queryScenario(scenario, 1, async (ask) => {
     const parts = await ask('latencyParts', { fromNs: 0, toNs: 1e12 });
-    const story = await ask('operationStory', {
-      id: (parts.unacknowledged.writes[0] ?? parts.slowestWrites[0]).id,
-    });
+    const { id } = parts.unacknowledged.writes[0] ?? parts.slowestWrites[0];
+    // These tests are about the cluster's part of the path.
+    const story = { ...(await ask('operationStory', { id })), queuedNs: 0 };
     const { sentence, rows } = layOutWaterfall(story);
     expect(coversWrite(story)).toBe(true);
     expect(coversWrite({ ...story, legs: rows.filter(({ isOnPath }) => isOnPath) })).toBe(true);

@@ -2,6 +2,7 @@
  * The commands that the UI, a scenario or a nemesis can send to a running cluster. Each command is recorded
  * as an `operator` event. `command-schema.ts` describes the commands.
  */
+import type { Backlog } from '../load/backlog.ts';
 import type { AnyProtocolOptionChanges } from '../../../consensus/protocols.ts';
 import type { ChainHash, LogIndex, NodeId, OperationId, ReadMode } from '../../../consensus/replica.ts';
 import type { EventId, FaultId, Nanoseconds } from '../events.ts';
@@ -45,6 +46,8 @@ export type RunAnnotation =
   | { kind: 'zero-fault' }
   /** The run starts shutting down. Later events are excluded from all metrics. */
   | { kind: 'end' }
+  /** The clients of a run with many groups were behind their rate. The trace has the operations of only one group. */
+  | ({ kind: 'backlog' } & Backlog)
   /** From now on the `healthy` nodes stay up and connected, and must commit a new entry within `boundMs`. */
   | { kind: 'stable-phase'; healthy: NodeId[]; rest?: NodeId[]; boundMs?: number; calmMs?: number }
   /** Marks the time at which this run diverges from the run that it was forked from. */

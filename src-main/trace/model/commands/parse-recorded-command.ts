@@ -3,11 +3,13 @@
  * old or external, so a malformed command is treated as unknown.
  */
 import type { ChainHash, LogIndex, NodeId } from '../../../consensus/replica.ts';
+import { BACKLOG_TRENDS, type Backlog } from '../load/backlog.ts';
 import type { ForkPoint } from './commands.ts';
 
 export type ParsedCommand =
   | { readonly kind: 'wait' | 'end' | 'campaign' | 'heal' | 'end-fault' | 'zero-fault' }
   | { readonly kind: 'workload'; readonly clients: number; readonly perSecond?: number }
+  | { readonly kind: 'backlog'; readonly backlog: Backlog }
   | { readonly kind: 'stepping' | 'stop-at-finding'; readonly on: boolean }
   | { readonly kind: 'inject'; readonly fault: unknown; readonly forMs: number | undefined }
   | {
@@ -54,6 +56,10 @@ export function parseRecordedCommand(command: object): ParsedCommand | undefined
       const perSecond = numberIn(fields, 'perSecond');
       return { kind: 'workload', clients, ...(perSecond === undefined ? {} : { perSecond }) };
     }
+    case 'backlog': {
+      const backlog = parseBacklog(fields);
+      return backlog && { kind: 'backlog', backlog };
+    }
     case 'stepping':
     case 'stop-at-finding':
       return { kind: fields['kind'], on: fields['on'] === true };
@@ -95,6 +101,15 @@ export function parseForkPoint(value: unknown): ForkPoint | undefined {
 export function parseCommittedPrefix(value: unknown): CommittedPrefix | null {
   const { index, hash } = fieldsOf(value);
   return typeof index === 'number' && typeof hash === 'number' ? { index, hash } : null;
+}
+
+function parseBacklog(fields: Fields): Backlog | undefined {
+  const trend = BACKLOG_TRENDS.find((known) => known === fields['trend']);
+  const names = ['perSecond', 'clients', 'due', 'sent', 'reachedPerSecond', 'readShare'];
+  const numbers = names.map((name) => [name, numberIn(fields, name)] as const);
+  return trend && numbers.every(([, value]) => value !== undefined)
+    ? ({ trend, ...Object.fromEntries(numbers) } as Backlog)
+    : undefined;
 }
 
 function fieldsOf(value: unknown): Fields {

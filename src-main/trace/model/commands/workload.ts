@@ -1,12 +1,11 @@
 /** The schema of the client workload, shared by scenarios, the UI and traces. */
 import { z } from 'zod';
 import { createRangeErrorOptions } from '../../../text/limit-errors.ts';
+import { CLIENTS_MAX } from '../load/clients-max.ts';
 
 // Disable zod's JIT before any schema is created. Otherwise zod tests whether `eval` is available, which
 // violates the content security policy of the UI, where this module is also loaded.
 z.config({ jitless: true });
-
-export const CLIENTS_MAX = 256;
 
 export const WORKLOAD_FIELDS = {
   /** The number of clients. Each has at most one operation in flight. */

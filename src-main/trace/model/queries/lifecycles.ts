@@ -87,6 +87,8 @@ export interface EntryLifecycle {
 
 export interface OperationLifecycle extends WritePath {
   operation: OperationRow & { expected: string | null; attempts: number | null };
+  /** How long the operation waited for a free client before it was invoked. */
+  queuedNs: number;
   /** The operation's stages, in time order. The stages of its entries are in `entries`. */
   moments: LifecycleStep[];
   /**

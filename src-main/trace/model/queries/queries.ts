@@ -3,6 +3,8 @@
  * CLI see only these types. All times are nanoseconds since the start of the run, and all time ranges are
  * half-open: [fromNs, toNs).
  */
+import type { Backlog } from '../load/backlog.ts';
+import type { Latency } from '../load/latency-sample.ts';
 import type { LogIndex, NodeId, OperationId, Term } from '../../../consensus/replica.ts';
 import type { BallotProgress } from '../protocols/ballot-progress.ts';
 import type { BallotOutcomeCounts, BallotOutcomeBucket, BallotRow } from '../protocols/ballots.ts';
@@ -190,6 +192,19 @@ export interface WriteTimings {
   /** Null for a write that has not completed. */
   tookNs: (Nanoseconds | null)[];
   isAnswered: boolean[];
+  /** How long each write waited for a free client before it was invoked. */
+  queuedNs: Nanoseconds[];
+}
+
+/** The writes that were due in a time range. A percentile is null if none has a latency. */
+export interface WriteLatency {
+  /** The number of writes in the sample. */
+  count: number;
+  isSampled: boolean;
+  p50: Latency | null;
+  p99: Latency | null;
+  /** The slowest acknowledged write. */
+  slowest: Latency | null;
 }
 
 /** Maps each query name to its result. `query-schemas.ts` defines the parameters. */
@@ -257,6 +272,10 @@ interface TraceQueries {
   clientImpact: ClientImpact;
   /** One item per range. A range with more than `limit` operations is sampled. */
   writeTimings: { timings: WriteTimings[] };
+  /** Both ranges end with the last step. `sinceLastFault` is the window of an experiment, or null without a fault. */
+  writeLatency: { whole: WriteLatency; sinceLastFault: WriteLatency | null };
+  /** Null if the clients kept the rate of every workload, or had none. */
+  backlog: { backlog: Backlog | null };
   /** Returns every period in which no leader could commit, in order. */
   leaderless: { leaderless: LeaderlessPeriodRow[] };
   outages: { outages: OutageRow[] };

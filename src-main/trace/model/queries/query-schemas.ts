@@ -113,6 +113,8 @@ export const querySchemas = {
   groups: nothing,
   clientImpact: z.strictObject(span),
   writeTimings: z.strictObject({ ranges: z.array(z.strictObject(span)).max(200), limit: rows }),
+  writeLatency: nothing,
+  backlog: nothing,
   leaderless: nothing,
   outages: nothing,
   ballots: z.strictObject({ ...span, limit: rows, buckets: buckets.optional() }),

@@ -6,6 +6,7 @@ import type { TimeInterval } from '../time-intervals.ts';
 
 /** What a write can wait for, in the usual order. `resources/docs/slow-writes.md` defines each part. */
 export const WRITE_PARTS = [
+  'client-queue',
   'no-leader',
   'retry',
   'to-and-from-leader',
@@ -25,6 +26,8 @@ export type WritePart = (typeof WRITE_PARTS)[number];
 
 /** How far a write has come. Its part says what it waits for there. */
 export type WriteStep =
+  /** The write is due, but all clients are busy. */
+  | 'queue'
   /** A node has the request, and will not complete it. */
   | 'attempt'
   /** A node has rejected the request, and the next one has not read it yet. */

@@ -39,6 +39,8 @@ import { queryAdjacentTimelineItem } from './events/step.ts';
 import { queryTraffic } from './timeline/traffic.ts';
 import { queryTablePage } from './timeline/table-page.ts';
 import { queryElectionRounds } from './election-rounds.ts';
+import { queryBacklog } from './clients/backlog.ts';
+import { queryWriteLatency } from './clients/write-latency.ts';
 import { queryLatencyParts } from './writes/latency-parts.ts';
 
 export const queryHandlers: {
@@ -66,6 +68,8 @@ export const queryHandlers: {
   groups: ({ database }) => readGroupOverview(database),
   clientImpact: queryClientImpact,
   writeTimings: queryWriteTimings,
+  writeLatency: queryWriteLatency,
+  backlog: queryBacklog,
   leaderless: queryLeaderlessPeriods,
   outages: queryOutages,
   faults: queryFaults,

@@ -120,7 +120,7 @@ function readSleeps(trace: QueryableTrace): MachineSleep[] {
 }
 
 /** Reads the settings that the `run-started` event records. */
-function readStartSettings(trace: QueryableTrace): Pick<TraceInfo, 'simulated' | 'zones'> {
+export function readStartSettings(trace: QueryableTrace): Pick<TraceInfo, 'simulated' | 'zones'> {
   const row = trace
     .statement(
       `SELECT body -> '$.simulated' AS simulated, body ->> '$.simulated.forMs' AS forMs, body -> '$.zones' AS zones

@@ -56,8 +56,8 @@ export const STEP_GROUPS: readonly StepGroup[] = [
       choice('Read', 'Reads one value.', 'get: { key: colour }'),
       choice(
         'Change the load',
-        'Sets the number of clients and their rate.',
-        'workload: { clients: 4, perSecond: 20 }',
+        'Sets the rate of operations. The lab starts enough clients for it.',
+        'workload: { perSecond: 20 }',
       ),
     ],
   },

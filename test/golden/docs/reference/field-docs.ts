@@ -28,7 +28,7 @@ export const WORKLOAD_FIELD_DOCS: Readonly<Record<keyof Scenario['workload'], st
   clients:
     'the number of clients; each sends its next request as soon as it gets a reply (after a pause of 2 to 12 ms in the simulation). By default there are none, unless `perSecond` is set',
   perSecond:
-    'the total number of operations scheduled per second, whether or not earlier ones have been answered ([Measures](measures.md)). Without `clients`, it starts one client for every 10 operations per second (8 to 256), unless a step starts a number of `clients` later',
+    'the total number of operations scheduled per second, whether or not earlier ones have been answered ([Measures](measures.md)). Without `clients`, it starts [enough clients for the planned delays](measures.md#how-many-clients-does-a-rate-need), unless a step starts a number of `clients` later',
   keys: 'the number of distinct keys',
   valueBytes: 'the size of each value in bytes',
   readRatio: 'the fraction of operations that are reads, from 0 to 1',

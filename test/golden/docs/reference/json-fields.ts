@@ -36,6 +36,7 @@ export const RUN_JSON_FIELD_DOCS: Fields<ScenarioResult> = {
     'the longest time in which clients waited and got no answer: `atMs` and `ms`. It is null without clients, or with `--keep windows`',
   operations:
     'client operations: `invoked`, `acknowledged`, `failed` and `unknown`. `lost` counts acknowledged writes that were overwritten or are on no disk, and `underReplicated` those on fewer disks than a quorum; each is null if it cannot be determined',
+  backlog: 'present if the clients were [behind their rate](#a-backlog) when a workload ended',
   messages:
     'the number of messages `sent`, `delivered` and `dropped`. `dropped` counts all undelivered messages, including those in flight at the end',
   violations: 'the number of violations, including those that were not kept as findings',

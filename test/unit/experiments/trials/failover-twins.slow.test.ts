@@ -6,7 +6,9 @@ import { copyFileSync } from 'node:fs';
 import { isDeepStrictEqual } from 'node:util';
 import { afterAll, expect, it } from 'vitest';
 import { readMeasuresFromTrace } from '../../../../src-main/experiments/measures/from-trace.ts';
-import { listStoredValues, MEASURES_BY_ID } from '../../../../src-main/experiments/measures/measures.ts';
+import { LATENCY_MEASURES } from '../../../../src-main/experiments/measures/latency-measures.ts';
+import { readBacklog } from '../../../../src-main/experiments/measures/load-values.ts';
+import { MEASURES_BY_ID } from '../../../../src-main/experiments/measures/measures.ts';
 import type { MeasuredValue } from '../../../../src-main/experiments/measures/metric-collector.ts';
 import { parseExperiment } from '../../../../src-main/experiments/trials/experiment.ts';
 import { recordSimulatedTrial } from '../../../../src-main/experiments/trials/simulated-trial.ts';
@@ -21,7 +23,9 @@ import { MEASURE_VIEWS_SQL } from '../../../../src-main/experiments/measures/sql
 const folder = new ExchangeFolder();
 afterAll(() => folder.remove());
 
-const COLLECTED = [...MEASURES_BY_ID.values()].filter(({ gauge }) => gauge).map(({ id }) => id);
+const COLLECTED = [...MEASURES_BY_ID.values()]
+  .filter(({ gauge, id }) => gauge && !id.startsWith('read'))
+  .map(({ id }) => id);
 const END_NS = `SELECT coalesce(min(at_ns), (SELECT duration_ns FROM run)) FROM event
   WHERE kind = 'operator' AND body ->> '$.command.kind' = 'end'`;
 const TIMEOUTS_MS = [
@@ -170,12 +174,18 @@ it(
       const isSettled = isDeepStrictEqual(read(file, readPeriodsUpToEnd), read(upToEnd, readPeriodsUpToEnd));
       for (const trace of isSettled ? [upToEnd, file] : [upToEnd]) {
         const { messagesPerLeaderChange, ...fromSql } = read(trace, (database) =>
-          readMeasuresFromTrace(database, [...listStoredValues(COLLECTED), 'messagesPerLeaderChange']),
+          readMeasuresFromTrace(database, [...COLLECTED, 'unansweredShare', 'messagesPerLeaderChange']),
         );
         // SQL cannot see that a step failed, after which a trial reports no totals.
         if (failure !== null) Object.assign(fromSql, { leaderChanges: null, unavailable: null });
         if (fromSql['unavailable'] && read(trace, endsInOutage)) fromSql['endsInOutage'] = 1;
-        expect(rounded(fromSql), text).toEqual(rounded(readings));
+        // Nor does it judge a backlog, which makes a latency a lower bound.
+        const judged = Object.keys(fromSql).filter(
+          (id) => !(readBacklog(readings) && LATENCY_MEASURES.has(id)),
+        );
+        const select = (values) => rounded(judged.map((id) => [id, values[id]]));
+        expect(select(fromSql), text).toEqual(select(readings));
+        expect(readings['endsInOutage'], text).toBe(fromSql['endsInOutage']);
         expect(rounded(readings), text).toMatchObject(rounded(read(trace, readFromTables)) as object);
         const { changeMessages } = withTrace(trace, (opened) => opened.query('costs', {}));
         expect(changeMessages, text).toBe(messagesPerLeaderChange);

@@ -147,6 +147,8 @@ it('measures the latency of a write from when it was due, which can be long befo
   expect(await measure(300, 'commitLatency', 'commitLatencyP99', 'throughput')).toEqual({
     commitLatency: 10,
     commitLatencyP99: 60,
+    commitLatencyP99Queued: 50,
+    commitLatencyP99Answer: 10,
     throughput: 10,
     unansweredShare: 0,
   });
@@ -162,7 +164,7 @@ it('counts a compare-and-set that did not match as answered, and ignores reads',
   run.at(140).record('load', { ...invoke, operation: 'c1/3', call: 'get' });
   run.at(150).record('load', { ...complete, operation: 'c1/3', outcome: 'ok' });
   expect(await measure(300, 'commitLatency', 'throughput')).toEqual({
-    commitLatency: null,
+    commitLatency: { atLeast: 10 },
     throughput: 0,
     unansweredShare: 0.5,
   });

@@ -78,6 +78,8 @@ function askEverything(): void {
   ask('groups', {});
   ask('clientImpact', { fromNs: 1e9, toNs: 2e9 });
   ask('writeTimings', { ranges: [{ fromNs: 1e9, toNs: 2e9 }], limit: 100 });
+  ask('backlog', {});
+  ask('writeLatency', {});
   ask('faults', {});
   const { durationNs } = queryHandlers.info(trace, {});
   const middle = Math.floor(durationNs / 2);

@@ -13,6 +13,7 @@ import type { QueryableTrace } from '../../queryable-trace.ts';
 import { queryEntryLifecycle, toLifecycleStep } from '../entries/entry-lifecycle.ts';
 import { readWritePath } from '../writes/write-path.ts';
 import { readOperationEvents } from './operation-events.ts';
+import { readQueuedNs } from './queued-time.ts';
 
 /**
  * How long after an unsuccessful operation to search for related events. Clients time out sooner than this.
@@ -54,6 +55,7 @@ export function queryOperationLifecycle(
   const entries = entriesOf(trace, id, events);
   return {
     operation,
+    queuedNs: readQueuedNs(trace, id),
     moments,
     entries,
     missing: missingOf(trace, operation, moments, entries),

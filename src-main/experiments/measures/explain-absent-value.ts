@@ -1,0 +1,55 @@
+/** Says why a trial whose steps all succeeded has no value for a measure. */
+import type { MeasureId } from './definitions.ts';
+import { getOperationKind, OPERATION_VALUES } from './latency-measures.ts';
+import type { MeasuredValue } from './metric-collector.ts';
+
+const REASONS: readonly (readonly [reason: string, ...measures: MeasureId[]])[] = [
+  ['no leader was elected', 'leaderChanges', 'electionRoundTrips'],
+  ['no leader was elected and no operation succeeded', 'unavailable'],
+  ['no leader was lost', 'leaderless', 'outage'],
+  [
+    'no leader was replaced',
+    'election',
+    'detection',
+    'campaign',
+    'splitVotes',
+    'termsWithoutLeader',
+    'electedBehind',
+    'messagesPerElection',
+    'bytesPerElection',
+    'messagesPerLeaderChange',
+    'bytesPerLeaderChange',
+  ],
+  ['no new leader committed an entry', 'firstCommit', 'recoveryRoundTrips'],
+  ['no client was served before and after a change of leader', 'downtime'],
+  ['no write was acknowledged', 'commitRoundTrips', 'toleratedFailures'],
+  ['no command was acknowledged', 'messagesPerCommand', 'bytesPerCommand', 'syncsPerCommand'],
+  [
+    'no entry was committed',
+    'ballotsPerDecision',
+    'messagesPerDecision',
+    'bytesPerDecision',
+    'syncsPerDecision',
+    'logSyncsPerDecision',
+  ],
+  ['no heartbeat was sent', 'messagesPerHeartbeat', 'bytesPerHeartbeat'],
+  ['no node recovered after an entry was committed', 'catchUp'],
+  ['no stale read was answered', 'staleness'],
+  ['no snapshot was saved', 'entriesPerSnapshot'],
+  ['no range had an outage', 'medianRecovery', 'lastRecovery'],
+];
+
+/** Returns a clause that follows "because", or undefined if the reason is unknown. */
+export function explainAbsentValue(
+  measure: string,
+  readings: Readonly<Record<string, MeasuredValue>>,
+): string | undefined {
+  const kind = getOperationKind(measure);
+  if (kind === undefined) return REASONS.find(([, ...ids]) => ids.some((id) => id === measure))?.[0];
+  const names = OPERATION_VALUES[kind];
+  if (readings[names.absent])
+    return `the workload has no ${kind}s; ${kind === 'write' ? 'for reads, measure readLatency' : 'set workload.readRatio'}`;
+  return readings[names.unansweredShare]
+    ? `no ${kind} was acknowledged`
+    : `no ${kind} was sent and answered between the last fault and the last step`;
+}

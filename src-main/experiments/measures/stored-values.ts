@@ -1,0 +1,26 @@
+/** Selects the values that a trial stores: its measures, and the values that qualify them. */
+import { ENDS_IN_OUTAGE } from '../model/results.ts';
+import { getOperationKind, getPartNames, LATENCY_MEASURES, OPERATION_VALUES } from './latency-measures.ts';
+import { LOAD_VALUES, readBacklog } from './load-values.ts';
+import type { MeasuredValue } from './metric-collector.ts';
+
+/** @param all Everything that the trial has measured. */
+export function selectStoredValues(
+  ids: readonly string[],
+  all: Readonly<Record<string, MeasuredValue>>,
+): Record<string, MeasuredValue> {
+  const latencies = [...LATENCY_MEASURES].filter(([id]) => ids.includes(id));
+  const kinds = ids.flatMap((id) => getOperationKind(id) ?? []);
+  // Clients always fall behind during an outage, which is no news in an experiment about something else.
+  const needsLoad = kinds.length > 0 || readBacklog(all)?.trend === 'saturated';
+  const always = [...ids, ...latencies.map(([, { kind }]) => OPERATION_VALUES[kind].unansweredShare)];
+  const ifPresent = [
+    ...latencies.flatMap(([id]) => Object.values(getPartNames(id))),
+    ...kinds.map((kind) => OPERATION_VALUES[kind].absent),
+    ...(needsLoad ? Object.values(LOAD_VALUES) : []),
+    ...(ids.includes('unavailable') && all['unavailable'] && all[ENDS_IN_OUTAGE] ? [ENDS_IN_OUTAGE] : []),
+  ];
+  return Object.fromEntries(
+    [...always, ...ifPresent.filter((name) => name in all)].map((name) => [name, all[name] ?? null]),
+  );
+}

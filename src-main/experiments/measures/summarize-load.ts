@@ -1,0 +1,49 @@
+/** Summarizes what the lab's own clients added to the trials of a grid point. */
+import { getQuantileRank } from '../../runtime/quantile.ts';
+import { isOverload, type Backlog } from '../../trace/model/load/backlog.ts';
+import { isQueueMaterial } from '../../trace/model/load/latency-sample.ts';
+import { getPartNames } from './latency-measures.ts';
+import { readBacklog } from './load-values.ts';
+import type { GridPointResults, MeasureStatistics } from '../model/results.ts';
+import type { MeasuredValue } from './metric-collector.ts';
+
+interface Trial {
+  readonly readings: Readonly<Record<string, MeasuredValue>>;
+}
+
+/** The trials that did not sustain their load, and the backlog of the median one. */
+export interface Overload {
+  readonly trials: number;
+  readonly backlog: Backlog;
+}
+
+export function findOverload(trials: readonly Trial[]): Overload | undefined {
+  const backlogs = trials.flatMap(({ readings }) => readBacklog(readings) ?? []).filter(isOverload);
+  const backlog = selectMedian(backlogs, ({ sent, due }) => sent / due);
+  return backlog && { trials: backlogs.length, backlog };
+}
+
+export function summarizeOverload(trials: readonly Trial[]): Pick<GridPointResults, 'overload'> {
+  const found = findOverload(trials);
+  if (found === undefined) return {};
+  const { perSecond, reachedPerSecond, clients, due, sent } = found.backlog;
+  return { overload: { trials: found.trials, perSecond, reachedPerSecond, clients, due, sent } };
+}
+
+export function summarizeLatencyParts(
+  trials: readonly Trial[],
+  measure: string,
+): Pick<MeasureStatistics, 'latencyParts'> {
+  const measured = trials.flatMap(({ readings }) => {
+    const reading = readings[measure] ?? null;
+    return reading === null ? [] : { readings, ms: typeof reading === 'number' ? reading : reading.atLeast };
+  });
+  const { queued, answer } = getPartNames(measure);
+  const readings = selectMedian(measured, ({ ms }) => ms)?.readings ?? {};
+  const [queuedMs, answerMs] = [Number(readings[queued]), Number(readings[answer])];
+  return isQueueMaterial(queuedMs, queuedMs + answerMs) ? { latencyParts: { queuedMs, answerMs } } : {};
+}
+
+function selectMedian<T>(items: readonly T[], read: (item: T) => number): T | undefined {
+  return items.toSorted((a, b) => read(a) - read(b))[getQuantileRank(0.5, items.length) - 1];
+}

@@ -1,0 +1,26 @@
+export const BACKLOG_TRENDS = ['draining', 'saturated', 'blocked'] as const;
+
+/** The queue of a workload whose clients were still behind their rate when it ended. */
+export interface Backlog {
+  readonly trend: (typeof BACKLOG_TRENDS)[number];
+  readonly perSecond: number;
+  readonly clients: number;
+  /** The numbers of operations, since the workload began. */
+  readonly due: number;
+  readonly sent: number;
+  /** The rate at which the clients sent operations while all of them were busy. */
+  readonly reachedPerSecond: number;
+  /** The fraction of the sent operations that were reads. */
+  readonly readShare: number;
+}
+
+export function isOverload(backlog: Backlog | null | undefined): boolean {
+  return backlog?.trend === 'saturated' || backlog?.trend === 'blocked';
+}
+
+/** Returns the backlog that matters most: an overload before a draining queue, and then the longest queue. */
+export function selectWorstBacklog(backlogs: readonly (Backlog | undefined)[]): Backlog | undefined {
+  return backlogs
+    .filter((backlog) => backlog !== undefined)
+    .sort((a, b) => Number(isOverload(b)) - Number(isOverload(a)) || b.due - b.sent - (a.due - a.sent))[0];
+}

@@ -1,0 +1,125 @@
+import { describe, expect, it } from 'vitest';
+import { OpenLoopScheduler } from '../../../../src-main/node/client/open-loop-scheduler.ts';
+import { VirtualTimeline } from '../../../../src-main/simulation/engine/timeline.ts';
+import { findBacklog } from '../../../../src-main/trace/model/load/find-backlog.ts';
+import { LatencySample } from '../../../../src-main/trace/model/load/latency-sample.ts';
+import { adviseOnOverload, describeBacklog } from '../../../../src-main/trace/wording/describe-load.ts';
+
+const MS = 1e6;
+
+/** Runs the lab's scheduler against a server whose answer to an operation sent at `atMs` takes `answerMs(atMs)`. */
+function runLoad(clients, perSecond, forMs, answerMs) {
+  const timeline = new VirtualTimeline();
+  const operations = [];
+  const clock = { nowNs: () => timeline.nowNs, at: (atNs, task) => timeline.at(atNs, task) };
+  const scheduler = new OpenLoopScheduler(
+    perSecond,
+    () => 0.5,
+    clock,
+    (client, queuedNs) => {
+      const invokedNs = timeline.nowNs;
+      const endedNs = invokedNs + Math.round(answerMs(invokedNs / MS) * MS);
+      operations.push({ ...createOperation(0, 0), invokedNs, queuedNs, endedNs });
+      timeline.at(endedNs, () => scheduler.join(client));
+    },
+  );
+  for (let client = 1; client <= clients; client++) scheduler.join(client);
+  while (timeline.next(forMs * MS));
+  const period = { fromNs: 0, toNs: forMs * MS, clients, perSecond };
+  const backlog = findBacklog(period, operations, 0);
+  return { backlog, median: new LatencySample(operations, period).getPercentile(0.5, backlog) };
+}
+
+function createOperation(atMs, tookMs, isAnswered = true) {
+  const times = { invokedNs: atMs * MS, queuedNs: null, endedNs: (atMs + tookMs) * MS };
+  return { id: `c1/${atMs}`, isRead: false, ...times, isAnswered, isAcknowledged: isAnswered };
+}
+
+/** Answers in 2 ms, but not between the two times. */
+const stalling = (fromMs, toMs) => (atMs) => (fromMs <= atMs && atMs < toMs ? toMs - atMs : 2);
+
+describe('the backlog of a workload', () => {
+  it('is absent if the clients keep up, even with most operations in flight at the end', () => {
+    expect(runLoad(256, 100, 3_000, () => 2_000)).toMatchObject({
+      backlog: undefined,
+      median: { ns: 2_000 * MS },
+    });
+    expect(runLoad(8, 50, 20_000, () => 160).backlog).toBeUndefined();
+  });
+
+  it('counts the operations that were due and sent', () => {
+    const { backlog, median } = runLoad(8, 50, 20_000, () => 301);
+    expect(backlog).toMatchObject({ trend: 'saturated', due: 1_000, sent: 535 });
+    expect(backlog.reachedPerSecond).toBeCloseTo(8 / 0.301, 0);
+    expect(median.isLowerBound).toBe(true);
+    expect(median.ns - median.operation.queuedNs).toBe(301 * MS);
+    expect(describeBacklog(backlog, true)).toBe(
+      '465 of 1,000 operations were due but never sent. All 8 clients were busy, and sent 535, at 26 per second. Set workload.clients to 32. If the rate does not rise, the cluster is the limit.',
+    );
+  });
+
+  it('is an overload if the queue grows, although every operation was sent', () => {
+    const { backlog } = runLoad(1, 1, 20_000, () => 1_010);
+    expect(backlog).toMatchObject({ trend: 'saturated', due: 20, sent: 20 });
+    expect(describeBacklog(backlog, true)).toMatch(
+      /^20 operations were due and sent, but the clients never caught up/,
+    );
+  });
+
+  it('is an overload if the clients have no capacity to spare for an old queue', () => {
+    const { backlog } = runLoad(3, 20, 7_000, (atMs) => (atMs < 200 ? 700 : 149.5));
+    expect(backlog.trend).toBe('saturated');
+  });
+
+  it('is absent after an outage whose queue has drained', () => {
+    const { backlog, median } = runLoad(8, 50, 25_000, stalling(0, 15_000));
+    expect(backlog).toBeUndefined();
+    expect(median.isLowerBound).toBe(false);
+    expect(median.ns / MS).toBeCloseTo(2_650, -2);
+  });
+
+  it('is no overload while it drains, but its unsent operations leave the median open', () => {
+    const { backlog, median } = runLoad(8, 50, 8_000, (atMs) => (atMs < 5_000 ? 5_000 - atMs : 100));
+    expect(backlog.trend).toBe('draining');
+    expect(median.isLowerBound).toBe(true);
+  });
+
+  it('is blocked if the run ends during an outage', () => {
+    const { backlog } = runLoad(8, 50, 10_000, stalling(6_000, 60_000));
+    expect(backlog).toMatchObject({ trend: 'blocked', due: 500, sent: 308 });
+    expect(adviseOnOverload(backlog, true)).toMatch(/^Let the workload run until the cluster answers again/);
+  });
+
+  it('ignores a short stall at the end, and a stall like one that drained before', () => {
+    expect(runLoad(1, 20, 5_000, stalling(4_700, 5_200)).backlog).toBeUndefined();
+    const periodic = (atMs) => (atMs % 5_000 >= 3_000 ? 5_000 - (atMs % 5_000) : 2);
+    expect(runLoad(1, 20, 14_500, periodic).backlog.trend).toBe('draining');
+  });
+
+  it('says if the lab cannot generate the load, and names the machine on real processes', () => {
+    expect(adviseOnOverload(runLoad(256, 1_500, 3_000, () => 301).backlog, true)).toMatch(
+      /^The lab cannot generate this load: at this latency it needs at least 4\d\d clients/,
+    );
+    expect(adviseOnOverload(runLoad(8, 50, 5_000, () => 301).backlog, false)).toContain('or this machine');
+  });
+});
+
+describe('an operation without an answer', () => {
+  const answered = [10, 20, 30, 40].map((tookMs, at) => createOperation(100 * at, tookMs));
+  const getPercentile = (unanswered, share) =>
+    new LatencySample([...answered, ...unanswered], { fromNs: 0, toNs: 10_000 * MS }).getPercentile(share);
+
+  it('ranks as the slowest, even if it was refused at once', () => {
+    const refused = [createOperation(500, 1, false), createOperation(600, 1, false)];
+    expect(getPercentile([], 0.5)).toMatchObject({ ns: 20 * MS, isLowerBound: false });
+    expect(getPercentile(refused, 0.5)).toMatchObject({ ns: 30 * MS, isLowerBound: false });
+    expect(getPercentile(refused, 0.99)).toEqual({ ns: 40 * MS, isLowerBound: true });
+  });
+
+  it('gives its wait as a lower bound', () => {
+    expect(getPercentile([createOperation(500, 5_000, false)], 0.99)).toEqual({
+      ns: 5_000 * MS,
+      isLowerBound: true,
+    });
+  });
+});
