@@ -43,9 +43,7 @@ export function formatExperimentTable(
       heading: name,
       format: ({ labels }) => String(labels[name]),
     })),
-    ...(rows.some(({ overload }) => overload)
-      ? [{ heading: 'sent per second', format: formatSentRate }]
-      : []),
+    ...(rows.some(({ backlog }) => backlog) ? [{ heading: 'sent per second', format: formatSentRate }] : []),
     {
       heading: unit === '' ? 'median' : `median (${unit})`,
       format: (row) => {
@@ -94,11 +92,12 @@ export function formatExperimentTable(
   ]);
 }
 
-function formatSentRate({ perSecond, overload, trials }: Row): string {
-  if (overload === undefined || 2 * overload.trials <= trials)
-    return perSecond === undefined ? '-' : formatExactNumber(perSecond);
-  const { backlog } = overload;
-  return `${formatReachedRate(backlog.reachedPerSecond)} of ${formatExactNumber(backlog.perSecond)}`;
+/** Saturated clients show the rate that they can reach. Otherwise the rate is the mean over the workload. */
+function formatSentRate({ perSecond, backlog }: Row): string {
+  if (backlog === undefined) return perSecond === undefined ? '-' : formatExactNumber(perSecond);
+  const { trend, reachedPerSecond, sent, due } = backlog;
+  const rate = trend === 'saturated' ? reachedPerSecond : (backlog.perSecond * sent) / due;
+  return `${formatReachedRate(rate)} of ${formatExactNumber(backlog.perSecond)}`;
 }
 
 /** Draws a bar of this many columns. Only a length of 0 is invisible. */

@@ -1,12 +1,17 @@
 /** Reduces the trials of a grid point to what a conclusion needs. */
 import { quantile } from '../../runtime/quantile.ts';
-import { isOverload } from '../../trace/model/load/backlog.ts';
+import { isOverload, type Backlog } from '../../trace/model/load/backlog.ts';
 import { explainAbsentValue } from '../measures/explain-absent-value.ts';
 import { LATENCY_MEASURES } from '../measures/latency-measures.ts';
 import { LOAD_VALUES, readBacklog } from '../measures/load-values.ts';
 import { ENDS_IN_OUTAGE, type GridPointResults, type MeasureStatistics } from '../model/results.ts';
 import { readSample, type Sample } from '../trials/comparison.ts';
-import { findOverload, summarizeLatencyParts, type Overload } from '../measures/summarize-load.ts';
+import {
+  findOverload,
+  findTypicalBacklog,
+  summarizeLatencyParts,
+  type Overload,
+} from '../measures/summarize-load.ts';
 import type { TrialResult } from '../trials/trial.ts';
 import { getSortedValuesIncludingTimeouts } from '../trials/values.ts';
 
@@ -31,6 +36,8 @@ export interface Row
   /** The rate of the workload. Undefined for a closed loop, and if the trials did not store it. */
   readonly perSecond: number | undefined;
   readonly overload: Overload | undefined;
+  /** That of the median trial. */
+  readonly backlog: Backlog | undefined;
 }
 
 export type KnownRow = Row & { readonly median: number };
@@ -86,6 +93,7 @@ export function readRow(
     absences: [...new Set(absences)],
     perSecond: typeof perSecond === 'number' ? perSecond : undefined,
     overload: findOverload(trials),
+    backlog: findTypicalBacklog(trials),
     ...summarizeLatencyParts(trials, measure),
   };
 }

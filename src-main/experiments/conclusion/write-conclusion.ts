@@ -4,7 +4,7 @@ import { formatList, pluralize } from '../../text/words.ts';
 import { LATENCY_MEASURES } from '../measures/latency-measures.ts';
 import { describeGridPoint } from '../model/grid-point-names.ts';
 import type { MeasureTitleAndUnit, TrialEngine } from '../model/results.ts';
-import { describeOverloads, describeQueues } from './describe-clients.ts';
+import { describeOverloads, describeQueues, describeUndrainedQueues } from './describe-clients.ts';
 import { describeEffects } from './describe-effects.ts';
 import { describePlaces } from './describe-places.ts';
 import { findEffects } from './find-effects.ts';
@@ -52,6 +52,7 @@ export function writeConclusion(
       describeTreatment(known, words, measure),
     ),
     describeQueues(rows, words),
+    describeUndrainedQueues(rows),
     describeTrials(
       rows,
       ({ unrecovered }) => unrecovered,
@@ -70,6 +71,7 @@ export function writeClientNotes(
   return [
     ...describeOverloads(rows, engine === 'simulation'),
     describeQueues(rows, new MeasureWording(measure)),
+    describeUndrainedQueues(rows),
   ].filter(Boolean);
 }
 
@@ -115,7 +117,7 @@ function describeIncompleteTrials(
   const kind = LATENCY_MEASURES.get(id)?.kind;
   const outcomes = [
     rows.some(({ timedOut }) => timedOut > 0) &&
-      (kind ? `ended with too many ${kind}s unanswered` : 'timed out'),
+      (kind ? `ended with too many ${kind}s unanswered or unsent` : 'timed out'),
     rows.some(({ missing }) => missing > 0) && 'gave no value',
   ];
   const [reason, ...otherReasons] = new Set(rows.flatMap(({ absences }) => absences));

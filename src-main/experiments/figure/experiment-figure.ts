@@ -4,12 +4,7 @@ import { describeSafety, describeUnanswered } from '../model/caveats.ts';
 import { describeChangedFiles, describeCorrections } from '../model/result-changes.ts';
 import { chooseStatistic } from '../model/figure-choice.ts';
 import type { ExperimentFigureKind, FigureChoice } from '../model/figure-choice.ts';
-import type {
-  ExperimentResults,
-  GridPointResults,
-  GridPointTrials,
-  MeasureStatistics,
-} from '../model/results.ts';
+import type { ExperimentResults, GridPointResults, GridPointTrials } from '../model/results.ts';
 import { cdfFromValues, computeConfidenceBandEdge, downsampleCurve } from '../statistics/cdf.ts';
 import type { CdfCurve } from '../statistics/cdf.ts';
 import { chooseParameterScale, chooseStatisticScale, chooseValueScale } from './axis.ts';
@@ -117,7 +112,7 @@ function plotDistributions(
     ...(kind === 'boxes' && cutOff !== undefined && { cutOff, reached }),
     name: formatGridPointTitle(point),
     points: (kind === 'boxes' ? buildBox(values) : buildCdf(values, hasBands)).map((one) =>
-      addUnansweredShare(one, point.figures[measure]),
+      addCaveats(one, point, measure),
     ),
     published: ((withPublished && point.published?.quantiles) || [])
       .filter(({ share }) => kind !== 'boxes' || BOX_SHARES.slice(1, -1).includes(share))
@@ -193,7 +188,7 @@ function buildParameterSeries(
     if (values.length === 0 || found === undefined) continue;
     const name = formatSeriesName(point, parameter.name);
     const x = parameter.positions.get(String(point.labels[parameter.name])) ?? NaN;
-    const plotted = addUnansweredShare({ x, ...readStatistic(statistic, found, sample) }, found);
+    const plotted = addCaveats({ x, ...readStatistic(statistic, found, sample) }, point, measure);
     byName.set(name, [...(byName.get(name) ?? []), plotted]);
   }
   return [...byName].map(([name, points]) => ({
@@ -202,9 +197,17 @@ function buildParameterSeries(
   }));
 }
 
-function addUnansweredShare(point: FigurePoint, statistics: MeasureStatistics | undefined): FigurePoint {
-  const unansweredShare = statistics?.unansweredShare;
-  return unansweredShare === undefined ? point : { ...point, unansweredShare };
+function addCaveats(
+  point: FigurePoint,
+  { figures, overload }: GridPointResults,
+  measure: string,
+): FigurePoint {
+  const unansweredShare = figures[measure]?.unansweredShare;
+  return {
+    ...point,
+    ...(unansweredShare !== undefined && { unansweredShare }),
+    ...(overload && { overloadedTrials: overload.trials }),
+  };
 }
 
 function buildBox(values: Float64Array): FigurePoint[] {

@@ -24,6 +24,8 @@ export interface FigurePoint {
   readonly atLeast?: number;
   /** For a latency: the fraction of the operations that got no answer. Only the CSV shows it. */
   readonly unansweredShare?: number | null;
+  /** The number of trials that did not sustain their load, if there are any. Only the CSV shows it. */
+  readonly overloadedTrials?: number;
 }
 
 export interface FigureSeries {
@@ -79,14 +81,16 @@ export function withUnit(label: string, unit: string): string {
 export function renderFigureCsv({ kind, xLabel, yLabel, series, categories = [] }: Figure): string {
   const hasBounds = series.some(({ points }) => points.some(({ low }) => low !== undefined));
   const hasShares = series.some(({ points }) => points.some((point) => 'unansweredShare' in point));
+  const hasOverloads = series.some(({ points }) => points.some(({ overloadedTrials }) => overloadedTrials));
   const toCell = (value = NaN): number | null => (Number.isFinite(value) ? value : null);
   const rowsOf = (name: string, points: readonly FigurePoint[]) =>
-    points.map(({ x, y, low, high, unansweredShare = null }) => [
+    points.map(({ x, y, low, high, unansweredShare = null, overloadedTrials = 0 }) => [
       name,
       kind !== 'bars' && categories.length > 0 ? (categories[x] ?? null) : toCell(x),
       kind === 'bars' ? (categories[y] ?? null) : toCell(y),
       ...(hasBounds ? [toCell(low), toCell(high)] : []),
       ...(hasShares ? [unansweredShare] : []),
+      ...(hasOverloads ? [overloadedTrials] : []),
     ]);
   const rows = series.flatMap(({ name, points, published = [] }) => [
     ...rowsOf(name, points),
@@ -95,6 +99,7 @@ export function renderFigureCsv({ kind, xLabel, yLabel, series, categories = [] 
   const bounds = hasBounds ? ['95% lower bound', '95% upper bound'] : [];
   const header = ['Series', xLabel, kind === 'boxes' ? 'Quantile' : yLabel, ...bounds].map(toCsvHeader);
   if (hasShares) header.push('Share of unanswered writes');
+  if (hasOverloads) header.push('Overloaded trials');
   const skipped = series.length === 1 && series[0]?.name === '' ? 1 : 0;
   return addBomIfNeeded([header, ...rows].map((row) => formatCsvRow(row.slice(skipped))).join(''));
 }

@@ -23,6 +23,12 @@ export function findOverload(trials: readonly Trial[]): Overload | undefined {
   return backlog && { trials: backlogs.length, backlog };
 }
 
+/** Returns the backlog of the median trial, whatever its trend. Undefined if most trials have none. */
+export function findTypicalBacklog(trials: readonly Trial[]): Backlog | undefined {
+  const backlogs = trials.map(({ readings }) => ({ backlog: readBacklog(readings) }));
+  return selectMedian(backlogs, ({ backlog }) => (backlog ? backlog.sent / backlog.due : 2))?.backlog;
+}
+
 export function summarizeOverload(trials: readonly Trial[]): Pick<GridPointResults, 'overload'> {
   const found = findOverload(trials);
   if (found === undefined) return {};

@@ -36,13 +36,14 @@ export function formatOverloadTitle(backlog: Backlog): string {
 
 /** Says how many operations were due and sent, and why. */
 export function describeUnsent(backlog: Backlog): string {
-  const { trend, clients, sent, reachedPerSecond } = backlog;
+  const { trend, clients, due, sent, reachedPerSecond } = backlog;
   const unsent = formatUnsent(backlog);
   const who = clients === 1 ? 'The only client was' : `All ${clients} clients were`;
   if (trend === 'draining') return `${unsent}, because the workload ended before the clients had caught up.`;
+  const counts = due === sent ? `${unsent}.` : `${unsent}. Only ${pluralize(sent, 'was', 'were')} sent.`;
   return trend === 'saturated'
-    ? `${unsent}. ${who} busy, and sent ${formatInteger(sent)}, at ${formatReachedRate(reachedPerSecond)} per second.`
-    : `${unsent}. ${who} still waiting for the cluster at the end, and had sent ${formatInteger(sent)}.`;
+    ? `${counts} ${who} busy, and reached ${formatReachedRate(reachedPerSecond)} per second.`
+    : `${counts} ${who} still waiting for the cluster at the end.`;
 }
 
 /** Says what to change. The time in the queue does not show whether the clients or the cluster are the limit. */

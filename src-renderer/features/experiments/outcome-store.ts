@@ -201,14 +201,14 @@ export const useExperimentResultsStore = defineStore('outcome', () => {
     focused.value = rising[rising.length >> 1]?.point ?? null;
   }
 
-  /** Opens a trial's trace at the time when its leader was lost. */
+  /** Opens a trial's trace on what the selected measure describes. */
   async function openTrial(point: number, trial: number): Promise<void> {
     const resultsId = experiments.openId;
     if (resultsId === null || opening.value !== null) return;
     opening.value = trial;
     try {
       const { runId } = await bridge.call('openTrial', { resultsId, point, trial });
-      await showTrace(runId);
+      await showTrace(runId, measured.value?.latency !== undefined);
     } catch (cause) {
       error.value = formatError(cause);
       announcer.announceError(error.value);

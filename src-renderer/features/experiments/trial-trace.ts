@@ -2,19 +2,21 @@ import { findFailoverPeriod, type RunId } from '../../../src-main/api/index.ts';
 import { listFailovers } from '../../../src-main/explain/elections/failovers.ts';
 import { useCursorStore } from '../../stores/cursor.ts';
 import { useFailoverPlaceStore } from '../../stores/place/failover-place.ts';
+import { useWritesPlaceStore } from '../../stores/place/writes-place.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useViewStore } from '../../stores/view.ts';
 
 /**
  * Returns a function that opens a trial's trace on the rounds of the failover that the trial measures, or else on
- * the Timeline. The cursor is placed at the loss of the leader or, if none was lost, at the start of the last fault.
+ * the Timeline. For a latency, it opens Writes. The cursor is placed at the loss of the leader or, if none was lost, at the start of the last fault.
  */
-export function useOpenTrialTrace(): (runId: RunId) => Promise<void> {
+export function useOpenTrialTrace(): (runId: RunId, isLatency?: boolean) => Promise<void> {
   const run = useRunStore();
   const cursor = useCursorStore();
   const place = useFailoverPlaceStore();
   const view = useViewStore();
-  return async (runId) => {
+  const writes = useWritesPlaceStore();
+  return async (runId, isLatency) => {
     await run.open(runId);
     const { elections } = await run.query('elections', {});
     const { leaderless } = await run.query('leaderless', {});
@@ -27,7 +29,8 @@ export function useOpenTrialTrace(): (runId: RunId) => Promise<void> {
     const failover = listFailovers({ elections, leaderless, endNs: run.endNs }, run.coverage).find(
       ({ startedNs }) => startedNs === measured?.fromNs,
     );
-    if (failover) place.show(failover);
+    if (isLatency) writes.showWrite(null);
+    else if (failover) place.show(failover);
     else view.show('timeline');
   };
 }

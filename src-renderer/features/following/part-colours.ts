@@ -2,7 +2,7 @@ import type { WritePart } from '../../../src-main/api/index.ts';
 
 /** The CSS colour of each part of a write. Disks are purple, messages blue, work in a node green, and stalls red. */
 export const WRITE_PART_COLOURS: Readonly<Record<WritePart, string>> = {
-  'client-queue': 'var(--t2)',
+  'client-queue': 'color-mix(in srgb, var(--fault) 40%, var(--term-5))',
   'no-leader': 'var(--fault)',
   retry: 'color-mix(in srgb, var(--fault) 60%, var(--t1))',
   'to-and-from-leader': 'var(--term-5)',

@@ -22,6 +22,7 @@ export const useWritesPlaceStore = defineStore('writes-place', () => {
     return Number(from) < Number(to) ? { fromNs: Number(from), toNs: Number(to) } : null;
   });
 
+  /** Opens the Writes half with this write, or with a typical one. */
   function open(id: OperationId | null): void {
     half.value = 'writes';
     write.value = id;
@@ -35,5 +36,5 @@ export const useWritesPlaceStore = defineStore('writes-place', () => {
     open(null);
   }
 
-  return { range, write, showRange, showWrite: (id: OperationId) => open(id) };
+  return { range, write, showRange, showWrite: open };
 });

@@ -43,7 +43,7 @@ describe('the effect of a fault', () => {
     };
     const { summary } = await diagnoseScenario(scenario, 1);
     expect(summary.headline).toBe('Writes were 150 times slower for 10.0 s');
-    expect(summary.outcome).toContain('from 20 to 13 writes per second');
+    expect(summary.outcome).toContain('The clients fell behind their rate');
     expect(summary.slowdowns).toMatchObject([
       { beforeMs: expect.closeTo(2, 0), duringMs: expect.closeTo(301, 0), part: 'in-transit' },
     ]);

@@ -5,6 +5,10 @@ import { getDueNs, type OperationLog, type RatePeriod, type TimedOperation } fro
 
 /** A queue that has lasted this long is not jitter. */
 const LASTING_NS = 1e9;
+/** Clients that exceed their rate by less than this share do not catch up in any useful time. */
+const GAIN_MIN = 0.02;
+/** A smaller fall from the longest wait can be jitter. */
+const PEAK_SHARE_MAX = 0.9;
 
 /** Returns the worst backlog among the workloads that were running between `fromNs` and `endNs`. */
 export function findWorstBacklog(
@@ -66,15 +70,26 @@ function getLastingNs({ fromNs, toNs }: RatePeriod): Nanoseconds {
   return Math.min(LASTING_NS, (toNs - fromNs) / 2);
 }
 
-/** True if the queue shrinks fast enough to be gone after as much time again as it has lasted. */
 function isDraining(queued: readonly TimedOperation[], clients: number, busyNs: Nanoseconds): boolean {
-  const size = clients * Math.max(1, Math.floor(queued.length / 4 / clients));
+  const quarter = measureTrend(queued, clients * Math.max(1, Math.floor(queued.length / 4 / clients)));
+  if (quarter.gain > GAIN_MIN || quarter.gain * busyNs > quarter.waitNs) return true;
+  // A queue that began to drain only just now still has its long rise in those blocks.
+  const round = measureTrend(queued, clients);
+  const peakNs = queued.reduce((most, { queuedNs }) => Math.max(most, queuedNs ?? 0), 0);
+  return round.gain > GAIN_MIN && round.waitNs < PEAK_SHARE_MAX * peakNs;
+}
+
+/** Compares the last `size` operations with those before. `gain` is the fall of their mean wait per unit of time. */
+function measureTrend(
+  queued: readonly TimedOperation[],
+  size: number,
+): { waitNs: Nanoseconds; gain: number } {
   const [earlier, later] = [queued.slice(-2 * size, -size), queued.slice(-size)];
   const getMean = (block: readonly TimedOperation[], field: 'queuedNs' | 'invokedNs'): Nanoseconds =>
     block.reduce((sum, one) => sum + (one[field] ?? 0), 0) / size;
-  const gainedNs = getMean(earlier, 'queuedNs') - getMean(later, 'queuedNs');
+  const waitNs = getMean(later, 'queuedNs');
   const elapsedNs = getMean(later, 'invokedNs') - getMean(earlier, 'invokedNs');
-  return gainedNs * busyNs > getMean(later, 'queuedNs') * elapsedNs;
+  return { waitNs, gain: (getMean(earlier, 'queuedNs') - waitNs) / elapsedNs };
 }
 
 /** True if the time since the last answer is much longer than that answer took. */

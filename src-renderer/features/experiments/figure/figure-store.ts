@@ -55,14 +55,15 @@ export const useExperimentFigureStore = defineStore('experiment-figure', () => {
   /** The configurations that have a curve in a CDF or a histogram. */
   const shownPoints = computed(() => store.points.filter(({ point }) => store.hueOf(point) !== null));
   /** The figure on screen. Undefined for a histogram. */
-  const figure = computed(() => (form.value === 'histogram' ? undefined : build(form.value)));
+  const figure = computed(() => (form.value === 'histogram' ? undefined : build(form.value, true)));
 
-  function build(kind: ExperimentFigureKind): Figure | undefined {
+  /** @param isOnScreen True to leave out the notes about the clients, which the page shows above the figure. */
+  function build(kind: ExperimentFigureKind, isOnScreen = false): Figure | undefined {
     const { outcome: results, trials } = store;
     if (results === null) return undefined;
     const points = kind === 'cdf' ? shownPoints.value : store.points;
     return buildFigure(kind, {
-      results,
+      results: isOnScreen ? { ...results, clientNotes: {} } : results,
       points,
       trials,
       measure: measure.value,

@@ -54,7 +54,7 @@ export const FAULT_DOCS: Readonly<Record<FaultType, FaultDoc>> = {
     promised: 'Safety is preserved. The node still replies, but never times out and sends no heartbeats.',
   },
   'slow-disk': {
-    does: 'Adds the given delay to every sync. A write has one sync, or [several](performance.md#syncs) in the profiles of Consul, Nomad and Vault.',
+    does: 'Adds the given delay to every sync. A write has one sync, or [several](performance.md#syncs) in the profiles of Consul, Nomad and Vault. On a busy disk it also waits for the syncs of other writes, and takes two to four times as long.',
     promised:
       'Safety is preserved. One slow follower has no effect on latency, but a slow leader delays every write.',
   },

@@ -108,7 +108,7 @@ export const STEP_DOCS: Readonly<
   step: { examples: ['step: 3'], says: 'in step-by-step mode, delivers this many messages, oldest first' },
   workload: {
     examples: ['workload: { clients: 20 }', 'workload: { perSecond: 100 }'],
-    says: 'changes the number of clients or their rate; the fields are the same as in the top-level `workload`',
+    says: 'changes the number of clients or their rate; the fields are the same as in the top-level `workload`. A rate without `clients` starts more clients if it needs them',
   },
   options: {
     examples: ['options: { heartbeatMs: 50 }'],

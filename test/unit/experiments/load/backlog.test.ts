@@ -54,7 +54,7 @@ describe('the backlog of a workload', () => {
     expect(median.isLowerBound).toBe(true);
     expect(median.ns - median.operation.queuedNs).toBe(301 * MS);
     expect(describeBacklog(backlog, true)).toBe(
-      '465 of 1,000 operations were due but never sent. All 8 clients were busy, and sent 535, at 26 per second. Set workload.clients to 32. If the rate does not rise, the cluster is the limit.',
+      '465 of 1,000 operations were due but never sent. Only 535 were sent. All 8 clients were busy, and reached 26 per second. Set workload.clients to 32. If the rate does not rise, the cluster is the limit.',
     );
   });
 
@@ -82,6 +82,13 @@ describe('the backlog of a workload', () => {
     const { backlog, median } = runLoad(8, 50, 8_000, (atMs) => (atMs < 5_000 ? 5_000 - atMs : 100));
     expect(backlog.trend).toBe('draining');
     expect(median.isLowerBound).toBe(true);
+  });
+
+  it.each([
+    ['slowly', 90, 2_000, (atMs) => (atMs < 100 ? 900 : 102)],
+    ['only since a moment ago', 200, 5_100, (atMs) => (atMs < 5_000 ? 101 : 2)],
+  ])('is no overload if it drains %s', (_, perSecond, forMs, answerMs) => {
+    expect(runLoad(10, perSecond, forMs, answerMs).backlog.trend).toBe('draining');
   });
 
   it('is blocked if the run ends during an outage', () => {

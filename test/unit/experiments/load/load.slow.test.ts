@@ -98,6 +98,7 @@ describe('a sweep of the distance', () => {
     expect(rows[3].latencyParts.answerMs).toBeCloseTo(301, -1);
     expect(rows[3].measures.throughput.p50).toBeCloseTo(26, 0);
     expect(readFileSync(figure, 'utf8')).toContain('was not sustained');
+    expect(readFileSync(figure.replace('.svg', '.csv'), 'utf8')).toMatch(/Overloaded trials\s[^]*,2\s*$/);
   });
 });
 
@@ -114,6 +115,22 @@ it.each(['2s', '6s'])('finds the capacity of a cluster in trials of %s', async (
   expect(text).toMatch(
     /^A load of 450 writes per second was sustained, and 600 was not\. The highest rate reached was 4[678]\d\./,
   );
+});
+
+it.each([
+  ['100000', '32 clients were not clearly faster than 8, so the number of clients is not the limit.'],
+  ['100000000', 'The load was sustained with c = 32.'],
+])('takes its advice from a sweep of the clients, at %s bytes per second', async (bytes, advice) => {
+  const { text } = await runExperiment({
+    scenario: {
+      cluster,
+      workload: { perSecond: 200, valueBytes: 1_000, clients: '<c>' },
+      steps: [delay('25ms'), { rate: { on: 'all', bytesPerSecond: Number(bytes) } }, end('3s')],
+    },
+    grid: { c: [8, 32] },
+    measures: ['throughput'],
+  });
+  expect(text).toContain(advice);
 });
 
 it('keeps the latency of an outage whose backlog drains', async () => {

@@ -125,7 +125,7 @@ scenario:
 });
 
 it('shows an outage in the throughput and beside a latency, and adds no trials to older throughputs', async () => {
-  const body = `measures: [commitLatencyP99, throughput]
+  const body = `measures: [commitLatency, commitLatencyP99, throughput]
 scenario:
   cluster: { nodes: 3, profile: etcd }
   workload: { clients: 40, perSecond: 10 }
@@ -135,6 +135,8 @@ scenario:
   // About 110 of 210 writes succeed in 21 s.
   expect(stdout).toMatch(/throughput.*\n.*\n +2 +5\.[0-2] /);
   expect(stdout).toMatch(/unanswered writes\n.* 4[7-9]\.\d%/);
+  // The p99 falls on an unanswered write.
+  expect(stdout).toMatch(/commitLatencyP99.*\n.*\n +2 +- /);
   expect(stdout.replaceAll('\n', ' ')).toContain('The trials were not checked for safety.');
   expect(readFileSync(inFolder('outage.csv'), 'utf8')).toMatch(/unanswered writes\r\n.*,0\.4[7-9]/);
   expect(readFileSync(inFolder('outage.svg'), 'utf8')).toMatch(/4[7-9]\.\d%/);
