@@ -1,6 +1,7 @@
 /**
  * Runs generated experiments with delays, zones, slow disks and rates. Each row must be within 10% of its latency as
- * computed by hand, or be marked as overloaded, and no row that keeps up may be marked.
+ * computed by hand, or be marked as overloaded, and no row that keeps up may be marked. Rows whose clients only just
+ * keep up are counted apart if the result shows their queue as its own part.
  *
  * `npm run campaign -- loads [COUNT]` runs COUNT experiments, 100 by default.
  */

@@ -15,7 +15,13 @@ interface GeneratedRow {
 
 export interface JudgedRow {
   readonly name: string;
-  readonly verdict: 'within 10%' | 'marked' | 'wrong value' | 'marked, but keeps up' | 'not marked';
+  readonly verdict:
+    | 'within 10%'
+    | 'marked'
+    | 'queue shown apart'
+    | 'wrong value'
+    | 'marked, but keeps up'
+    | 'not marked';
   readonly detail: string;
 }
 
@@ -106,10 +112,13 @@ export async function judgeGeneratedLoad(seed: number): Promise<JudgedRow[]> {
     for (let number = 1; number <= TRIALS; number++)
       trials.push(await runSimulatedTrial(experiment, { point, number }));
     const row = readRow({}, trials, 'writeLatency');
-    const isClose = Math.abs((row.median ?? NaN) / latencyMs - 1) <= 0.1;
+    const isClose = (ms: number | null | undefined): boolean => Math.abs((ms ?? NaN) / latencyMs - 1) <= 0.1;
     // The computed latency is itself only accurate to a few percent.
     const marked = headroom > 1.03 ? 'marked, but keeps up' : 'marked';
-    const unmarked = headroom < 0.97 ? 'not marked' : isClose ? 'within 10%' : 'wrong value';
+    // Clients that only just keep up have a real queue, which the computed latency leaves out.
+    const isExplained = headroom < 1.15 && isClose(row.latencyParts?.answerMs);
+    const value = isClose(row.median) ? 'within 10%' : isExplained ? 'queue shown apart' : 'wrong value';
+    const unmarked = headroom < 0.97 ? 'not marked' : value;
     judged.push({
       name,
       verdict: row.overload ? marked : unmarked,
@@ -120,5 +129,5 @@ export async function judgeGeneratedLoad(seed: number): Promise<JudgedRow[]> {
 }
 
 export function isRight({ verdict }: JudgedRow): boolean {
-  return verdict === 'within 10%' || verdict === 'marked';
+  return ['within 10%', 'marked', 'queue shown apart'].includes(verdict);
 }

@@ -26,7 +26,7 @@ function runStudy(body: string, out: string, ...flags: string[]) {
 
 function convertToOlderResults(out: string): void {
   const database = openDatabase(inFolder(`${out}/results.db`));
-  database.exec('ALTER TABLE trial DROP COLUMN safety');
+  database.exec('ALTER TABLE trial DROP COLUMN safety; ALTER TABLE experiment DROP COLUMN revisions');
   database.close();
 }
 
