@@ -38,7 +38,7 @@ export function formatOverloadTitle(backlog: Backlog): string {
 export function describeUnsent(backlog: Backlog): string {
   const { trend, clients, due, sent, reachedPerSecond } = backlog;
   const unsent = formatUnsent(backlog);
-  const who = clients === 1 ? 'The only client was' : `All ${clients} clients were`;
+  const who = ['The only client was', 'Both clients were'][clients - 1] ?? `All ${clients} clients were`;
   if (trend === 'draining') return `${unsent}, because the workload ended before the clients had caught up.`;
   const counts = due === sent ? `${unsent}.` : `${unsent}. Only ${pluralize(sent, 'was', 'were')} sent.`;
   return trend === 'saturated'
@@ -55,7 +55,7 @@ export function adviseOnOverload(
     return 'Let the workload run until the cluster answers again. If the cluster is only slow, raise workload.clients.';
   const needed = Math.ceil((clients * perSecond) / reachedPerSecond);
   if (needed > CLIENTS_MAX || clients === CLIENTS_MAX)
-    return `The lab cannot generate this load: at this latency it needs at least ${formatInteger(Math.max(needed, clients + 1))} clients, and the limit is ${CLIENTS_MAX}. Lower workload.perSecond.`;
+    return `The lab cannot generate this load: at this latency it needs at least ${formatInteger(Math.max(needed, clients + 1))} clients, and the limit is ${CLIENTS_MAX}. The cluster may be at its own limit too. Lower workload.perSecond.`;
   const suggested = Math.min(2 ** Math.ceil(Math.log2(1.5 * needed)), CLIENTS_MAX);
   return `Set workload.clients to ${suggested}. If the rate does not rise, the cluster ${isSimulated ? '' : 'or this machine '}is the limit.`;
 }
