@@ -7,7 +7,7 @@ export type MeasureRevisions = Readonly<Partial<Record<MeasureId, number>>>;
 
 /**
  * The revision of each measure. A measure that is not listed has revision 1. Add 1 whenever the same run would get
- * another value. An entry in `trials/known-corrections.ts` can then give the reason, and exempt unaffected trials.
+ * another value. An entry in `corrections/known-corrections.ts` can then give the reason, and exempt unaffected trials.
  */
 const MEASURE_REVISIONS: MeasureRevisions = {
   unavailable: 2,

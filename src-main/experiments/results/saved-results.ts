@@ -9,7 +9,7 @@ import type { RunSystem } from '../../trace/model/coverage/run-system.ts';
 import type { Revisions } from '../measures/revisions.ts';
 import { formatSystems, TRIALS_MAX } from '../model/results.ts';
 import type { Corrections, GridPointTrials, ResultsId, ExperimentRunSummary } from '../model/results.ts';
-import { readCorrections } from '../trials/corrections.ts';
+import { readCorrections } from '../corrections/corrections.ts';
 import { experimentFieldsSchema, type ExperimentFields } from '../trials/experiment-fields.ts';
 import {
   experimentRunSettingsSchema,
@@ -23,7 +23,7 @@ import {
   readTrials,
 } from '../trials/results-tables.ts';
 import type { ParameterLabel } from '../trials/parameters.ts';
-import { readRevisions } from '../trials/stored-revisions.ts';
+import { readRevisions } from '../corrections/stored-revisions.ts';
 import type { TrialResult } from '../trials/trial.ts';
 
 const headSchema = z.object({

@@ -6,7 +6,7 @@ import { getErrorMessage } from '../../runtime/error-message.ts';
 import { openDatabase } from '../../trace/sqlite.ts';
 import type { Revisions } from '../measures/revisions.ts';
 import type { Corrections } from '../model/results.ts';
-import { readCorrections } from '../trials/corrections.ts';
+import { readCorrections } from '../corrections/corrections.ts';
 import {
   assertResultsDatabase,
   experimentRunSettingsSchema,
@@ -16,7 +16,7 @@ import {
 } from '../trials/results-file.ts';
 import { getResultsFilePath } from '../trials/results-location.ts';
 import { parseLabVersion } from '../trials/results-tables.ts';
-import { readRevisions } from '../trials/stored-revisions.ts';
+import { readRevisions } from '../corrections/stored-revisions.ts';
 
 const rowSchema = z.object({
   title: z.string(),

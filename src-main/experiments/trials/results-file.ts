@@ -8,7 +8,7 @@ import { openDatabase, type SqliteDatabase, type SqliteStatement } from '../../t
 import { CURRENT_REVISIONS, type Revisions } from '../measures/revisions.ts';
 import { formatChangedFiles, formatCorrections } from '../model/result-changes.ts';
 import { formatSystems, type Corrections } from '../model/results.ts';
-import { readCorrections } from './corrections.ts';
+import { readCorrections } from '../corrections/corrections.ts';
 import { findBuiltInExperiment, type Experiment, type ExperimentOutline } from './experiment.ts';
 import { hashExperimentInputs, hashProfiles, listChangedProfiles } from './fingerprint.ts';
 import {

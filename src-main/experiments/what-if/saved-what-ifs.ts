@@ -8,8 +8,8 @@ import { CURRENT_REVISIONS, revisionsSchema } from '../measures/revisions.ts';
 import { combineCorrections } from '../model/result-changes.ts';
 import type { WhatIfResult } from '../model/what-if.ts';
 import { RUN_FILES } from '../../trace/run-files.ts';
-import { listCorrectionReasons } from '../trials/corrections.ts';
-import { LAST_UNSTORED_REVISIONS } from '../trials/stored-revisions.ts';
+import { listCorrectionReasons } from '../corrections/corrections.ts';
+import { LAST_UNSTORED_REVISIONS } from '../corrections/stored-revisions.ts';
 import type { IncidentModel } from './incident-model.ts';
 
 export interface SavedWhatIf {

@@ -5,8 +5,8 @@ import {
   combineCorrections,
   describeCorrections,
 } from '../../../src-main/experiments/model/result-changes.ts';
-import { listCorrectionReasons } from '../../../src-main/experiments/trials/corrections.ts';
-import { KNOWN_CORRECTIONS } from '../../../src-main/experiments/trials/known-corrections.ts';
+import { listCorrectionReasons } from '../../../src-main/experiments/corrections/corrections.ts';
+import { KNOWN_CORRECTIONS } from '../../../src-main/experiments/corrections/known-corrections.ts';
 
 /** Returns the reasons for trials that ran with schedule version 3 and the first revision of each measure. */
 function listReasons(steps: string, { fields = '', measures = [] as string[], ...point } = {}) {

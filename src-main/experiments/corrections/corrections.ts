@@ -7,8 +7,8 @@ import { CURRENT_REVISIONS, getMeasureRevision, type Revisions } from '../measur
 import { combineCorrections } from '../model/result-changes.ts';
 import { UNANSWERED_SHARE, type CorrectionReason, type Corrections } from '../model/results.ts';
 import { KNOWN_CORRECTIONS, type KnownCorrection, type StoredGridPoint } from './known-corrections.ts';
-import { hasColumn } from './results-tables.ts';
-import { readScenarioNames } from './scenario-texts.ts';
+import { hasColumn } from '../trials/results-tables.ts';
+import { readScenarioNames } from '../trials/scenario-texts.ts';
 import { readRevisions } from './stored-revisions.ts';
 
 /** Describes trials that ran with one set of revisions. */

@@ -2,7 +2,7 @@
 import type { SqliteDatabase } from '../../trace/sqlite.ts';
 import { CURRENT_REVISIONS, revisionsSchema, type Revisions } from '../measures/revisions.ts';
 import { FAILOVER_MEASURES, RANGE_MEASURES, toRevisions } from './known-corrections.ts';
-import { hasColumn } from './results-tables.ts';
+import { hasColumn } from '../trials/results-tables.ts';
 
 /** The revisions of the release that added the hashes of the profiles. */
 const WITH_PROFILES: Revisions = { schedule: 3, measures: { splitVotes: 2, termsWithoutLeader: 2 } };
