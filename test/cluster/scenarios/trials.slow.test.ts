@@ -61,8 +61,9 @@ it('Trials on real processes record machine noise, keep their traces, and resume
       expect(failure).toBeNull();
       expect(readings['election']).toBeGreaterThan(0);
       // Operations that were scheduled while there was no leader had to wait for the next leader, so the
-      // election shows in the p99 latency.
-      expect(readings['commitLatencyP99']).toBeGreaterThan(Number(readings['election']) / 2);
+      // election shows in the p99 latency. That is a lower bound if the trial ends before their queue has drained.
+      const p99 = readings['commitLatencyP99'];
+      expect(typeof p99 === 'object' ? p99?.atLeast : p99).toBeGreaterThan(Number(readings['election']) / 2);
       expect(noise?.timerLateMsP50).toBeGreaterThanOrEqual(0);
       expect(existsSync(path.join(folder, trace ?? ''))).toBe(true);
     }
