@@ -18,7 +18,7 @@ export async function compareWithLatencyView(
   ask: TraceQueryFunction,
   comparisons: Comparisons,
 ): Promise<void> {
-  const { whole, sinceLastFault } = await ask('writeLatency', {});
+  const { whole, sinceLastFault, backlog: ofView } = await ask('writeLatency', {});
   const { p50, p99, isSampled, slowest } = sinceLastFault ?? whole;
   const toValue = (one: Latency | null) =>
     one && (one.isLowerBound ? { atLeast: one.ns / 1e6 } : one.ns / 1e6);
@@ -29,6 +29,7 @@ export async function compareWithLatencyView(
   const { headline, sentence } = await loadWritesAnswer(ask);
   const text = `${headline}. ${sentence}`;
   if (backlog) comparisons.equal('backlog of trial, query', backlog, (await ask('backlog', {})).backlog);
+  if (backlog) comparisons.equal('backlog of trial, view', backlog, ofView);
   if (isOverload(backlog))
     comparisons.assert('the view opens with the overload', /not sustained$/.test(headline), text);
   if (median === null || median === undefined || slowest === null) return;

@@ -42,8 +42,8 @@ export async function loadWritesAnswer(ask: TraceQueryFunction, known?: RunIncid
       typicalWrite: null,
     };
   const [largest] = await addSlowParts(ask, sortLargestFirst(slowdowns).slice(0, 1), run);
-  const [latency, { backlog }] = [await ask('writeLatency', {}), await ask('backlog', {})];
-  const { whole, sinceLastFault } = latency;
+  const latency = await ask('writeLatency', {});
+  const { whole, sinceLastFault, backlog } = latency;
   const { title, text } = largest ?? describeAllWrites(whole);
   const shownNs = largest
     ? (largest.tail ? largest.beforeMs : (largest.duringMs ?? 0)) * 1e6

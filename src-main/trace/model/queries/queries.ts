@@ -273,7 +273,12 @@ interface TraceQueries {
   /** One item per range. A range with more than `limit` operations is sampled. */
   writeTimings: { timings: WriteTimings[] };
   /** Both ranges end with the last step. `sinceLastFault` is the window of an experiment, or null without a fault. */
-  writeLatency: { whole: WriteLatency; sinceLastFault: WriteLatency | null };
+  writeLatency: {
+    whole: WriteLatency;
+    sinceLastFault: WriteLatency | null;
+    /** The result of the `backlog` query, which this query has to compute anyway. */
+    backlog: Backlog | null;
+  };
   /** Null if the clients kept the rate of every workload, or had none. */
   backlog: { backlog: Backlog | null };
   /** Returns every period in which no leader could commit, in order. */

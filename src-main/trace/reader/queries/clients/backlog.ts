@@ -22,7 +22,7 @@ export interface ClientHistory {
 const COMMANDS_MAX = 10_000;
 
 export function queryBacklog(trace: QueryableTrace): { backlog: Backlog | null } {
-  return { backlog: readBacklog(trace, readClientHistory(trace), 0) ?? null };
+  return { backlog: readBacklogs(trace, readClientHistory(trace)).whole ?? null };
 }
 
 export function readClientHistory(trace: QueryableTrace): ClientHistory {
@@ -58,21 +58,25 @@ export function readClientHistory(trace: QueryableTrace): ClientHistory {
   };
 }
 
-/** Returns the worst backlog among the workloads that were still running at `fromNs`, or began later. */
-export function readBacklog(
+/** Returns the worst backlog of all workloads, and of those that had not ended when the last fault began. */
+export function readBacklogs(
   trace: QueryableTrace,
-  history: ClientHistory,
-  fromNs: Nanoseconds,
-): Backlog | undefined {
-  if (history.periods.length === 0) return undefined;
-  if (trace.statement('SELECT 1 FROM group_run').get() !== undefined) return history.recordedBacklog;
+  { periods, lastFaultNs, recordedBacklog }: ClientHistory,
+): { whole?: Backlog | undefined; sinceLastFault?: Backlog | undefined } {
+  if (periods.length === 0) return {};
+  if (trace.statement('SELECT 1 FROM group_run').get() !== undefined)
+    return { whole: recordedBacklog, sinceLastFault: recordedBacklog };
   const keptFromNs = getDiscardedRangeEndNs(trace.database);
-  const backlogs = history.periods
-    .filter(({ toNs }) => toNs > Math.max(fromNs, keptFromNs))
-    .map((period) =>
-      readPeriod(trace, { ...period, fromNs: Math.max(period.fromNs, keptFromNs) }, history.lastFaultNs),
-    );
-  return selectWorstBacklog(backlogs);
+  const kept = periods.filter(({ toNs }) => toNs > keptFromNs);
+  const backlogs = kept.map((period) =>
+    readPeriod(trace, { ...period, fromNs: Math.max(period.fromNs, keptFromNs) }, lastFaultNs),
+  );
+  return {
+    whole: selectWorstBacklog(backlogs),
+    sinceLastFault: selectWorstBacklog(
+      kept.map(({ toNs }, at) => (toNs > lastFaultNs ? backlogs[at] : undefined)),
+    ),
+  };
 }
 
 function readPeriod(
