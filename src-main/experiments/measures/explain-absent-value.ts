@@ -39,7 +39,7 @@ const REASONS: readonly (readonly [reason: string, ...measures: MeasureId[]])[] 
   ['no range had an outage', 'medianRecovery', 'lastRecovery'],
 ];
 
-/** Returns a clause that follows "because", or undefined if the reason is unknown. */
+/** Returns the reason as a clause, or undefined if it is unknown. */
 export function explainAbsentValue(
   measure: string,
   readings: Readonly<Record<string, MeasuredValue>>,

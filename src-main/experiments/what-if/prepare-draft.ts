@@ -14,7 +14,7 @@ import { mapSteps, readDraft, validateDraft, type ScenarioDraft } from './scenar
 import type { ClusterChange } from './variants.ts';
 
 /** The load that replaces a heavier one. An outage hardly depends on the load, but the cost of a run does. */
-const LIGHT_LOAD = { perSecond: 20 } as const;
+const LIGHT_LOAD_PER_SECOND = 20;
 
 /** Removes the final expectations, which describe the incident as it was, and fixes the clients' behaviour. */
 export function prepareDraft(
@@ -31,18 +31,18 @@ export function prepareDraft(
   if (model.source === 'logs' && model.isSlowdown)
     return { draft: { ...draft, workload: { perSecond: scenario.workload.perSecond } }, assumptions };
   if (!canLightenLoad(scenario, model, change)) return { draft, assumptions };
-  const clientsMin = countClientsForRate(LIGHT_LOAD.perSecond, estimateOperationMs(scenario));
+  const clientsMin = countClientsForRate(LIGHT_LOAD_PER_SECOND, estimateOperationMs(scenario));
   const lighten = <Owner extends Readonly<Record<string, unknown>>>(owner: Owner): Owner => {
     const { workload } = owner;
     if (!isRecord(workload) || !(workload['clients'] ?? workload['perSecond'])) return owner;
     const clients = workload['clients'] && Math.max(Number(workload['clients']), clientsMin);
-    return { ...owner, workload: { ...workload, clients, perSecond: LIGHT_LOAD.perSecond } };
+    return { ...owner, workload: { ...workload, clients, perSecond: LIGHT_LOAD_PER_SECOND } };
   };
   return {
     draft: { ...lighten(draft), steps: mapSteps(draft.steps, lighten) },
     assumptions: [
       ...assumptions,
-      `Clients send ${LIGHT_LOAD.perSecond} operations per second in place of the original load.`,
+      `Clients send ${LIGHT_LOAD_PER_SECOND} operations per second in place of the original load.`,
     ],
   };
 }
@@ -65,7 +65,7 @@ function canLightenLoad(
     rates.some(Number.isFinite) && flattenSteps(steps).flatMap(listFaultsInStep).some(slowsWrites);
   const mayViolate = bug !== undefined || violatedRules.length > 0 || setsOtherOptions(change);
   return (
-    rates.some((rate) => rate > LIGHT_LOAD.perSecond) &&
+    rates.some((rate) => rate > LIGHT_LOAD_PER_SECOND) &&
     ![{ options: cluster.options }, ...steps].some(dependsOnLoad) &&
     !mayOverload &&
     !mayViolate
@@ -82,7 +82,7 @@ export function awaitRecovery(draft: ScenarioDraft, withinMs: number): ScenarioD
   const addsClient = clients === 0 && (cluster.zones === undefined || cluster.zones.clients !== undefined);
   const recovery = { expect: [{ commitWithin: `${withinMs}ms` }] };
   const last = addsClient
-    ? [{ ...timing, workload: { clients: 1, perSecond: LIGHT_LOAD.perSecond } }, recovery]
+    ? [{ ...timing, workload: { clients: 1, perSecond: LIGHT_LOAD_PER_SECOND } }, recovery]
     : [{ ...timing, ...recovery }];
   return { ...draft, steps: [...draft.steps.slice(0, -1), ...last, { end }] };
 }
