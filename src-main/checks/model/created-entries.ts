@@ -67,6 +67,13 @@ export class CreatedEntryStore {
     return creation?.entries[index - creation.first];
   }
 
+  /** True if any batch put the operation at this index and term. A faulty leader can create two different entries there. */
+  wasCreatedAt(operation: OperationId, index: LogIndex, term: Term): boolean {
+    return (
+      this.#byTerm.get(term)?.some(({ first, entries }) => entries[index - first]?.id === operation) ?? false
+    );
+  }
+
   #take(event: PayloadOf<'append' | 'accept' | 'revealed' | 'inherited'>, at: EventHeader): void {
     const { first, last, term, entries } = event;
     if (entries === undefined) return;

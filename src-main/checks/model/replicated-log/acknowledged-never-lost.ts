@@ -190,6 +190,10 @@ export class NoLostWritesRule implements InvariantRule {
     }
     const id = creation.entries[index - creation.first]?.id;
     if (id === operation) return true;
+    if (created.wasCreatedAt(operation, index, term)) {
+      this.#watch.markUnknown(this.id, `${words.named(term)} has two values for ${words.entry} ${index}`);
+      return false;
+    }
     const actual = id === undefined ? `an internal ${words.value}` : `operation ${id}`;
     const sentence = `${prefix}, but ${actual} from ${words.named(term)} was ${words.committed} there`;
     this.#report(sentence, at, [creation.by, sequence.committedBy(index)]);
