@@ -69,7 +69,7 @@ committed AS MATERIALIZED (
   SELECT a.*, iif(previous_leader IS NULL,
     min(first_candidacy_ns, coalesce((SELECT at_ns FROM majority_up), first_candidacy_ns)),
     coalesce(lost_ns, first_candidacy_ns)
-  ) AS started_ns, (
+  ) AS own_start_ns, (
     SELECT c.at_ns FROM event c INDEXED BY event_by_kind
     WHERE c.kind = 'commit' AND c.at_ns BETWEEN a.elected_ns AND a.until_ns AND c.source = a.leader AND c.incarnation = a.incarnation
       AND c.seq > a.seq AND (c.at_ns < a.until_ns OR (c.at_ns = a.left_ns AND c.seq < a.left_seq)) ORDER BY c.at_ns LIMIT 1
@@ -79,11 +79,19 @@ committed AS MATERIALIZED (
     ORDER BY p.at_ns, p.seq LIMIT 1
   ), 0) OR coalesce((SELECT writes > 0 FROM client w WHERE w.at_ns < a.elected_ns ORDER BY w.at_ns DESC, w.pos DESC LIMIT 1), 0) AS had_to_commit
   FROM asked a
+),
+failover AS MATERIALIZED ( -- after a leader that was lost before its first commit, the same failover continues
+  SELECT *, first_value(own_start_ns) OVER same AS started_ns, first_value(first_candidacy_ns) OVER same AS noticed_ns FROM (
+    SELECT *, sum(NOT continues) OVER (ORDER BY number) AS failover FROM (
+      SELECT *, number > 2 AND lag(had_to_commit AND first_commit_ns IS NULL) OVER by_number AND lag(elected_ns) OVER by_number <= elected_ns AS continues
+      FROM committed WINDOW by_number AS (ORDER BY number)
+    )
+  ) WINDOW same AS (PARTITION BY failover ORDER BY number)
 )
-SELECT number, term, leader, previous_leader, iif(previous_leader IS NULL, NULL, lost_ns) AS lost_ns, started_ns, first_candidacy_ns,
+SELECT number, term, leader, previous_leader, iif(previous_leader IS NULL, NULL, lost_ns) AS lost_ns, started_ns, noticed_ns AS first_candidacy_ns,
   elected_ns, first_commit_ns,
-  (max(started_ns, first_candidacy_ns) - started_ns) / 1e6 AS detection_ms,
-  (elected_ns - max(started_ns, first_candidacy_ns)) / 1e6 AS campaign_ms,
+  (max(started_ns, noticed_ns) - started_ns) / 1e6 AS detection_ms,
+  (elected_ns - max(started_ns, noticed_ns)) / 1e6 AS campaign_ms,
   iif(had_to_commit, (first_commit_ns - elected_ns) / 1e6, NULL) AS first_commit_ms,
   CASE WHEN (SELECT max(at_ns) FROM acknowledged) > coalesce(first_commit_ns, elected_ns) THEN (
     SELECT max(a.waited_ns) / 1e6 FROM acknowledged a
@@ -92,5 +100,10 @@ SELECT number, term, leader, previous_leader, iif(previous_leader IS NULL, NULL,
   ) END AS downtime_ms,
   (SELECT count(DISTINCT c.term) FROM candidacy c JOIN candidacy rival ON rival.term = c.term AND rival.node <> c.node
     WHERE c.term > previous_term AND c.term < e.term AND max(c.at_ns, rival.at_ns) <= e.elected_ns) AS split_votes,
-  leader || '/' || incarnation || '/' || seq AS event, had_to_commit AND first_commit_ns IS NULL AND until_ns = 9e15 AS is_to_commit
-FROM committed e ORDER BY number;
+  leader || '/' || incarnation || '/' || seq AS event,
+  CASE WHEN had_to_commit AND first_commit_ns IS NULL AND number = (SELECT max(number) FROM failover) THEN CASE
+    WHEN until_ns = 9e15 THEN 'awaiting commit'
+    WHEN EXISTS (SELECT 1 FROM loss WHERE back_pos IS NULL) THEN 'failed'
+    WHEN until_ns - elected_ns > (SELECT options ->> '$.heartbeatMs' FROM run) * 1e6 THEN 'awaiting commit' -- unless the run ended at once
+  END END AS unfinished
+FROM failover e ORDER BY number;

@@ -40,22 +40,23 @@ idle AS MATERIALIZED ( -- the run ended, and that leader had heard from a quorum
 period AS (
   SELECT from_ns, iif(had_to_commit, coalesce(committed_ns, iif(next_ns IS NULL, NULL, back_ns)), back_ns) AS to_ns, leader,
     CASE WHEN had_to_commit AND committed_ns IS NOT NULL THEN 'commit' WHEN had_to_commit AND next_ns IS NULL THEN NULL ELSE 'quorum' END AS ended_by,
-    NULL AS election
+    NULL AS election, 0 AS has_failed
   FROM regained WHERE pos NOT IN idle
   UNION ALL
-  SELECT from_ns, back_ns, leader, 'quorum', NULL FROM regained WHERE pos IN idle
+  SELECT from_ns, back_ns, leader, 'quorum', NULL, 0 FROM regained WHERE pos IN idle
   UNION ALL
-  SELECT from_ns, NULL, iif(elections = 0, leader, NULL), NULL, NULL FROM since WHERE back_pos IS NULL
+  SELECT from_ns, NULL, iif(elections = 0, leader, NULL), NULL, NULL, 0 FROM since WHERE back_pos IS NULL
   UNION ALL
-  SELECT started_ns, iif(is_to_commit, NULL, iif(first_commit_ms IS NULL, elected_ns, first_commit_ns)),
-    first_value(previous_leader) OVER (PARTITION BY started_ns ORDER BY number),
-    iif(is_to_commit, NULL, iif(first_commit_ms IS NULL, 'election', 'commit')), number
+  SELECT started_ns, iif(unfinished IS NOT NULL, NULL, iif(first_commit_ms IS NULL, elected_ns, first_commit_ns)),
+    previous_leader,
+    iif(unfinished IS NOT NULL, NULL, iif(first_commit_ms IS NULL, 'election', 'commit')), number, unfinished = 'failed'
   FROM elected WHERE number > 1
 ),
 ranked AS ( -- keep the last of several periods with the same start; a loss before a new leader's first commit belongs to its election
   SELECT *, row_number() OVER (PARTITION BY from_ns ORDER BY election DESC NULLS FIRST) AS place,
+    first_value(leader) OVER (PARTITION BY from_ns ORDER BY election NULLS LAST) AS lost_leader,
     max(iif(election IS NULL, NULL, coalesce(to_ns, 9e15))) OVER (ORDER BY from_ns GROUPS BETWEEN UNBOUNDED PRECEDING AND 1 PRECEDING) AS election_to_ns
   FROM period
 )
-SELECT from_ns, to_ns, leader, ended_by, election FROM ranked
+SELECT from_ns, to_ns, lost_leader AS leader, ended_by, iif(has_failed, NULL, election) AS election FROM ranked
 WHERE place = 1 AND (election IS NOT NULL OR coalesce(election_to_ns, 0) <= from_ns) ORDER BY from_ns;

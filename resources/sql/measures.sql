@@ -4,16 +4,19 @@ CREATE TEMP VIEW trial_time AS SELECT
   coalesce(max(at_ns) FILTER (WHERE kind = 'fault-started' OR body ->> '$.command.kind' = 'zero-fault'), 0) AS calm_ns
 FROM event WHERE kind IN ('operator', 'fault-started');
 CREATE TEMP VIEW trial AS SELECT * FROM event WHERE at_ns <= (SELECT end_ns FROM trial_time);
-CREATE TEMP VIEW loss AS SELECT from_ns AS lost_ns, iif(to_ns <= end_ns, to_ns, NULL) AS to_ns, number
+CREATE TEMP VIEW loss AS SELECT from_ns AS lost_ns, iif(to_ns <= end_ns, to_ns, NULL) AS to_ns, number, first_number
 FROM trial_time JOIN leaderless ON from_ns <= end_ns LEFT JOIN (
-  SELECT started_ns, max(number) AS number FROM election, trial_time WHERE number > 1 AND elected_ns <= end_ns GROUP BY started_ns
+  SELECT started_ns, max(election.number) AS number, min(election.number) AS first_number FROM election, trial_time
+  WHERE number > 1 AND elected_ns <= end_ns GROUP BY started_ns
 ) ON started_ns = from_ns;
 CREATE TEMP VIEW decisive AS SELECT * FROM loss, (
   SELECT coalesce(max(at_ns), 0) AS fault_ns FROM trial WHERE kind = 'fault-started' AND at_ns <= (SELECT max(lost_ns) FROM loss)
 )
 WHERE lost_ns >= fault_ns ORDER BY lost_ns LIMIT 1;
-CREATE TEMP VIEW replacing AS SELECT e.*, (SELECT term FROM election p WHERE p.number = e.number - 1) AS previous_term
-FROM election e JOIN decisive USING (number);
+CREATE TEMP VIEW replacing AS SELECT e.number, e.term, e.leader, e.elected_ns, e.first_commit_ns,
+  e.detection_ms, e.campaign_ms, e.first_commit_ms, e.downtime_ms, earliest.lost_ns, previous.term AS previous_term
+FROM decisive JOIN election e USING (number) JOIN election earliest ON earliest.number = first_number
+JOIN election previous ON previous.number = first_number - 1;
 CREATE TEMP VIEW led AS SELECT protocol <> 'basic-paxos' AS is_led FROM run;
 CREATE TEMP VIEW caused AS SELECT source, incarnation, seq, at_ns, kind,
   substr(cause, 1, instr(cause, '/') - 1) AS by_source,
@@ -76,6 +79,7 @@ won AS MATERIALIZED ( -- while there is no winner, all terms since the last lead
 )
 SELECT count(c.term) AS termsWithoutLeader, count(c.term) FILTER (WHERE c.split_ns <= won.elected_ns) AS splitVotes
 FROM won LEFT JOIN contested c ON c.term > won.earlier AND c.term < won.term AND c.first_ns <= won.elected_ns
+  AND c.term NOT IN (SELECT term FROM election, trial_time WHERE elected_ns <= end_ns)
 GROUP BY won.term;
 
 -- commitLatency, commitLatencyP99, writeLatency, writeLatencyP99, readLatency, readLatencyP99, throughput

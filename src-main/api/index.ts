@@ -19,6 +19,7 @@ export type { TraceQueryFunction } from '../trace/model/queries/query-function.t
 export type * from '../trace/model/queries/timeline-rows.ts';
 export type * from '../trace/model/queries/rows.ts';
 export type * from '../trace/model/rounds/election-rounds.ts';
+export { getMeasuredEndNs } from '../trace/model/outages/outage-tracker.ts';
 export { getLeaderlessTimeMs } from '../trace/model/elections/leaderless-periods.ts';
 export * from '../trace/model/state/state.ts';
 export {
@@ -130,7 +131,12 @@ export * from '../trace/model/faults/links.ts';
 export * from '../trace/model/faults/regions.ts';
 export * from '../trace/model/faults/failpoint-names.ts';
 export { canCommit } from '../trace/model/elections/can-commit.ts';
-export { findFailoverPeriod } from '../trace/model/elections/availability-tracker.ts';
+export {
+  findFailoverPeriod,
+  findOpenPeriod,
+  isFirstElection,
+  listElectionsOfPeriod,
+} from '../trace/model/elections/find-failover.ts';
 export * from '../trace/model/faults/effects.ts';
 export { explainMissingFault, getAbilities, type Ability } from '../trace/model/coverage/abilities.ts';
 export { findFaultConflict } from '../trace/model/faults/conflicts.ts';

@@ -39,6 +39,7 @@ export function renderMarkdownReport(data: ReportData<string>): string {
   const blocks = [
     `# ${escapeMarkdown(summary.headline)}`,
     escapeMarkdown(summary.outcome),
+    ...(summary.caveats.length > 0 ? [escapeMarkdown(summary.caveats.join(' '))] : []),
     ...(info.isMissingEvents ? [`> **${MISSING_EVENTS_NOTE}**`] : []),
     ...summary.alerts.map((text) => `> **${escapeMarkdown(text)}**`),
     ...(warnings.isProminent ? renderWarnings(warnings) : []),

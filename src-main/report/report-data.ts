@@ -2,6 +2,8 @@
 import { toShownInfo } from '../trace/model/coverage/shown-info.ts';
 import { computeAlignedTimeBuckets } from '../explain/drawing/ticks.ts';
 import { listFailovers, SLOWEST_BARS, sortSlowestFirst } from '../explain/elections/failovers.ts';
+import { markTransfers } from '../explain/elections/mark-transfers.ts';
+import { loadRunRows } from '../explain/summary/load-run-rows.ts';
 import { loadFailovers, type LoadedFailover } from '../explain/elections/load-failovers.ts';
 import { chooseOpenRow, sortWorstFirst } from '../explain/summary-layout/incident-table.ts';
 import { loadCloseUp, loadLanePicture, type LanePicture } from '../explain/summary-layout/lane-picture.ts';
@@ -108,10 +110,11 @@ export async function gatherReportData<Picture>(
     filter: { kinds: ['process-exited' as const] },
   };
   const buckets = computeAlignedTimeBuckets(all, Math.max(info.durationNs / BUCKETS, BUCKET_NS_MIN));
-  const { elections } = await ask('elections', {});
-  const { leaderless } = await ask('leaderless', {});
-  const failovers = sortSlowestFirst(
-    listFailovers({ elections, leaderless, endNs: info.durationNs }, info.coverage),
+  const run = await loadRunRows(ask);
+  const failovers = await markTransfers(
+    ask,
+    sortSlowestFirst(listFailovers(run)).slice(0, SLOWEST_BARS),
+    run,
   );
   return {
     ...options,
@@ -122,9 +125,9 @@ export async function gatherReportData<Picture>(
     picture: await loadLanePicture(ask, info, worstFirst),
     closeUps,
     moments: sections.has('moments') ? await gatherBookmarks(context, info) : [],
-    elections,
-    failovers: sections.has('elections') ? await loadFailovers(ask, failovers.slice(0, SLOWEST_BARS)) : [],
-    faults: (await ask('faults', {})).faults,
+    elections: run.elections,
+    failovers: sections.has('elections') ? await loadFailovers(ask, failovers, run) : [],
+    faults: run.faults,
     exits: info.coverage.faults === 'none' ? (await ask('events', exits)).events : [],
     figures: await ask('figures', {}),
     totals: await ask('totals', {}),

@@ -1,5 +1,6 @@
 /** Reaches the verdict on a run that has just ended, from its trace and its disks. */
 import type { LiveVerdict } from '../checks/live/live-check-messages.ts';
+import { describeWritesOnNoDisk, NO_LOST_WRITES } from '../checks/model/count-lost-writes.ts';
 import {
   addRecordedFindings,
   createDiskFinding,
@@ -16,7 +17,6 @@ import {
 import type { CheckProgress } from '../checks/model/verdict.ts';
 import type { AckTimesAndElectionTerms, DiskAuditResult } from '../checks/disks/audit-messages.ts';
 import type { ChildProcessReaper } from '../processes/reaper.ts';
-import { pluralizePlain } from '../text/words.ts';
 import { checkTraceFile } from '../trace-tasks/check-trace-file.ts';
 import type { TraceInfo } from '../trace/model/queries/queries.ts';
 import type { FindingRow } from '../trace/model/queries/rows.ts';
@@ -25,8 +25,6 @@ import type { FindingRow } from '../trace/model/queries/rows.ts';
 export type RunAudit = AckTimesAndElectionTerms & Partial<DiskAuditResult>;
 
 type RunFacts = Pick<TraceInfo, 'durationNs' | 'coverage' | 'system' | 'gaps'>;
-
-const NO_LOST_WRITES = 'acknowledged-never-lost';
 
 /**
  * Checks the trace as `quorum-lab check` does. A run that its live checks passed is not checked again, because
@@ -56,7 +54,7 @@ export function addDiskFindings({ rules }: RunVerdict, audit: Partial<RunAudit>,
   const gone = listWritesOnNoDisk(audit);
   const isKnown = rules.some(({ id, verdict }) => id === NO_LOST_WRITES && verdict === 'violated');
   if (gone[0] !== undefined && !isKnown) {
-    const text = `At the end of the run, no disk holds ${pluralizePlain(gone.length, 'acknowledged write')}, starting with operation ${gone[0].operation}.`;
+    const text = describeWritesOnNoDisk(gone.length, gone[0].operation);
     rows.push(createDiskFinding(NO_LOST_WRITES, durationNs, text));
   }
   const findings = rows.map((row) => ({ ...toRecordedFinding(row), isRecorded: false }));

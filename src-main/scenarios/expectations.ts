@@ -5,6 +5,7 @@ import type { ProcessMemory } from '../cluster/memory-log.ts';
 import type { BallotOutcomeCounts } from '../trace/model/protocols/ballots.ts';
 import type { FaultId, Nanoseconds } from '../trace/model/events.ts';
 import { formatShortSize, formatExactNumber } from '../text/amounts.ts';
+import { isFirstElection } from '../trace/model/elections/find-failover.ts';
 import type { ElectionRow, FaultRow, LeaderlessPeriodRow } from '../trace/model/queries/rows.ts';
 import { formatMeasurement, formatPercent } from '../text/amounts.ts';
 import { pluralizePlain } from '../text/words.ts';
@@ -200,7 +201,7 @@ function checkMemory(bytesMax: number, memory: readonly ProcessMemory[]): Expect
  */
 function checkLeaderChanges(bounds: CountBounds, outcome: FinishedRunObservations): ExpectationResult {
   const isCounted = createDuringTest(bounds.during, outcome);
-  const changes = outcome.elections.slice(1).filter(({ electedNs }) => isCounted(electedNs));
+  const changes = outcome.elections.filter((one) => !isFirstElection(one) && isCounted(one.electedNs));
   return checkBounds(['leader change', 'leader changes'], changes.length, bounds);
 }
 

@@ -73,6 +73,9 @@ onUnmounted(() => {
               </button>
             </span>
           </div>
+          <p v-if="store.summary.caveats.length > 0" class="text-t2" data-testid="summary-caveats">
+            <NamedText :text="store.summary.caveats.join(' ')" />
+          </p>
           <p v-if="store.isPartial" class="text-t3" data-testid="summary-partial">
             This summary covers the first {{ formatDuration(store.info.durationNs) }}.
             {{ run.live ? 'It is updated while the run continues.' : 'Reading the rest of the run…' }}

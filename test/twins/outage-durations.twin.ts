@@ -1,9 +1,8 @@
-/** The headline and the length of each outage, as `run`, Summary, Latency, the Timeline, the Inspector and Compare give them. */
+/** The length of each outage, as Summary, Latency, the Timeline, the Inspector and Compare give them. */
 import { formatDuration } from '../../src-main/api/index.ts';
-import { toRunVerdict } from '../../src-main/checks/model/run-verdict.ts';
 import { checkTrace } from '../../src-main/checks/trace/check-trace.ts';
 import { formatFailoverTime, listFailovers } from '../../src-main/explain/elections/failovers.ts';
-import { loadSummary, loadSummaryOpening } from '../../src-main/explain/summary/load-summary.ts';
+import { loadSummary } from '../../src-main/explain/summary/load-summary.ts';
 import {
   formatElectionBreakdown,
   formatElectionHeadline,
@@ -22,9 +21,6 @@ export const outageDurations: Twin = {
     const ask: TraceQueryFunction = (name, params) => Promise.resolve(trace.query(name, params));
     const check = await checkTrace(traceFile);
     const summary = await loadSummary(ask, check);
-    const opening = await loadSummaryOpening(ask, toRunVerdict(check));
-    for (const part of ['headline', 'outcome', 'alerts'] as const)
-      comparisons.equal(`${part}: Summary, run`, summary[part], opening[part]);
 
     const rows = {
       ...trace.query('elections', {}),
@@ -34,7 +30,7 @@ export const outageDurations: Twin = {
     const claims = summary.incidents
       .flatMap((incident) => incident.claims)
       .filter((claim) => claim.type === 'leaderless');
-    for (const failover of listFailovers({ ...rows, endNs: info.durationNs }, info.coverage)) {
+    for (const failover of listFailovers({ ...rows, periods: rows.leaderless, info })) {
       const { election, startedNs, isFirst, certainty } = failover;
       if (election === null || isFirst || certainty !== 'exact') continue;
       const toNs = claims.find(({ fromNs }) => fromNs === startedNs)?.toNs;
@@ -51,7 +47,7 @@ export const outageDurations: Twin = {
         );
     }
 
-    const total = /(?:no leader|commit writes) for .*/.exec(summary.headline)?.[0];
+    const total = /(?:no (?:working )?leader|commit writes) for .*/.exec(summary.headline)?.[0];
     // A long wait for the first leader can be the headline, but is no outage.
     if (total === undefined || summary.incidents.some(({ kind }) => kind === 'no-leader')) return;
     const side = { ...rows, info, figures: trace.query('figures', {}), unanswered: null, costs: null };

@@ -1,9 +1,15 @@
 /** Prints the faults and the new leaders of a run as they happen. */
+import {
+  capitalizeClause,
+  describeInjection,
+  describePendingFault,
+} from '../../explain/wording/fault-phrases.ts';
 import { formatFaultTitle } from '../../explain/wording/faults.ts';
 import type { ScenarioRunOptions } from '../../scenarios/run-scenario.ts';
 import { formatTimestamp } from '../../text/time-format.ts';
 import { parseRecordedCommand } from '../../trace/model/commands/parse-recorded-command.ts';
 import type { EventOf, FaultId, TraceEvent } from '../../trace/model/events.ts';
+import { getFaultEffect } from '../../trace/model/faults/effects.ts';
 import { getVocabulary } from '../../trace/model/protocols/protocols.ts';
 import { describeEvent } from '../../trace/wording/describe.ts';
 import { escapeToOneLine, printProgress, showStatus } from '../output.ts';
@@ -72,7 +78,7 @@ export class EventReporter {
         return this.#describeStart(event);
       case 'fault-ended': {
         const title = this.#titles.get(event.fault);
-        return this.#titles.delete(event.fault) ? `The fault “${title}” ended` : undefined;
+        return this.#titles.delete(event.fault) ? `“${title}” ended` : undefined;
       }
       case 'process-spawned':
         return this.#disturbedNodes.has(event.node) ? `${event.node} was restarted` : undefined;
@@ -98,9 +104,10 @@ export class EventReporter {
     for (const target of event.targets) this.#disturbedNodes.add(target);
     const verb = NODE_FAULT_VERBS[event.type];
     if (verb !== undefined) return `${event.targets.join(', ')} ${verb}`;
-    const title = formatFaultTitle({ ...event, targets: [...event.targets] });
-    this.#titles.set(event.fault, title);
-    return `The fault “${title}” started`;
+    const fault = { ...event, targets: [...event.targets] };
+    this.#titles.set(event.fault, formatFaultTitle(fault));
+    if (getFaultEffect(fault).exits === 'at-write') return describePendingFault(fault);
+    return capitalizeClause(describeInjection(fault), [fault]);
   }
 
   #print(kind: keyof typeof LINES_MAX, text: string, atNs: number | undefined): void {

@@ -1,8 +1,9 @@
 /** Formats the result of a scenario run for the terminal. */
 import { describeFindingOrigin } from '../../explain/findings/describe-findings.ts';
 import { splitByRule } from '../../explain/findings/finding-groups.ts';
-import type { SummaryOpening } from '../../explain/summary/load-summary.ts';
+import type { RunAccount } from '../../explain/summary/opening/load-run-account.ts';
 import type { ScenarioResult } from '../../scenarios/evaluate-scenario.ts';
+import { flattenSteps, getClientCallName } from '../../scenarios/language/step.ts';
 import { isSkipped } from '../../scenarios/performing/expectation-result.ts';
 import type { Scenario } from '../../scenarios/scenario.ts';
 import { formatInteger, formatPercent } from '../../text/amounts.ts';
@@ -15,10 +16,11 @@ import { COLUMNS, formatAnswer, wrapSentences } from '../format-answer.ts';
 import { escapeToOneLine } from '../output.ts';
 import { wrapWithPrefix } from '../wrap-lines.ts';
 import { NODE_FAULT_VERBS } from './event-reporter.ts';
+import { listCallRows } from './format-calls.ts';
 import { formatMemoryTable, formatRunDetails } from './format-run-details.ts';
 
 interface ResultOptions {
-  readonly summary?: SummaryOpening | undefined;
+  readonly summary?: RunAccount | undefined;
   readonly details?: boolean;
   readonly memory?: boolean;
 }
@@ -29,7 +31,9 @@ export function formatScenarioResult(
   { summary, details = false, memory = false }: ResultOptions = {},
 ): string {
   const sentences = [...(summary ? describeSummary(summary, result) : []), ...describeRanges(result)];
-  const notices = listNoticeTexts(result).filter((text) => !sentences.some((one) => one.includes(text)));
+  const caveats = summary ? listCaveats(summary, result) : [];
+  const measured = summary ? measuredLines(summary, scenario, listNoticeTexts(result), details) : [];
+  const notices = listNoticeTexts(result).filter((text) => !caveats.some((one) => one.includes(text)));
   return formatAnswer({
     sentences,
     table: [
@@ -39,10 +43,12 @@ export function formatScenarioResult(
       // The hint is not wrapped, because it has a setting to copy.
       ...(result.optionHint === undefined ? [] : [`  hint     ${result.optionHint}`]),
       ...findingLines(result),
+      ...measured,
       ...notices.map((text) => formatRow('notice', text)),
     ].join('\n'),
     caveats: [
-      ...describeOperations(result),
+      ...caveats,
+      ...describeOperations(result, summary?.lostWrites ?? null),
       ...describeNodesDown(result),
       ...describeUnknowns(result),
       ...describeBug(scenario, result),
@@ -58,23 +64,48 @@ function formatRow(label: string, text: string): string {
 
 /** Leaves out the sentences that the lines about ranges and findings would repeat. */
 function describeSummary(
-  { headline, outcome, alerts }: SummaryOpening,
-  { groups, findings, backlog, engine }: ScenarioResult,
+  { headline, outcome, alerts }: RunAccount,
+  { groups, findings }: ScenarioResult,
 ): string[] {
-  const load = backlog && [
-    ...(isOverload(backlog) && headline !== formatOverloadTitle(backlog)
-      ? [`${formatOverloadTitle(backlog)}.`]
-      : []),
-    describeBacklog(backlog, engine === 'simulation'),
-  ];
   return [
     `${headline}.`,
-    ...(groups === undefined ? [outcome] : (load ?? [])),
+    ...(groups === undefined ? [outcome] : []),
     ...(findings.length === 0 ? alerts : []),
   ];
 }
 
-function describeOperations({ operations }: ScenarioResult): string[] {
+/** With many ranges, the summary's other caveats repeat the lines about ranges. */
+function listCaveats(
+  { headline, caveats }: RunAccount,
+  { groups, backlog, engine }: ScenarioResult,
+): string[] {
+  if (groups === undefined) return caveats.length === 0 ? [] : [caveats.join(' ')];
+  if (backlog === undefined) return [];
+  const title = formatOverloadTitle(backlog);
+  return [
+    ...(isOverload(backlog) && headline !== title ? [`${title}.`] : []),
+    describeBacklog(backlog, engine === 'simulation'),
+  ];
+}
+
+/** Lists what the faults did to writes and elections, and how the calls of the steps ended. */
+function measuredLines(
+  { election, writes, calls }: RunAccount,
+  { steps }: Scenario,
+  notices: readonly string[],
+  details: boolean,
+): string[] {
+  const hasCalls = flattenSteps(steps).some((step) => getClientCallName(step) !== undefined);
+  const rows: [string, string][] = [
+    ['election', election],
+    ['writes', writes],
+    ...(hasCalls ? listCallRows(calls, notices, details) : []),
+  ];
+  return rows.filter(([, text]) => text !== '').map(([label, text]) => formatRow(label, text));
+}
+
+/** @param stated The number of lost writes that the headline gives. */
+function describeOperations({ operations }: ScenarioResult, stated: number | null): string[] {
   const { invoked, acknowledged, lost, underReplicated } = operations;
   const writes = (count: number): string =>
     pluralize(count, 'acknowledged write was', 'acknowledged writes were');
@@ -82,7 +113,7 @@ function describeOperations({ operations }: ScenarioResult): string[] {
     ...(acknowledged < invoked
       ? [`${formatInteger(acknowledged)} of ${pluralize(invoked, 'client operation')} succeeded.`]
       : []),
-    ...(lost ? [`${writes(lost)} lost.`] : []),
+    ...(lost && lost !== stated ? [`${writes(lost)} lost.`] : []),
     ...(lost === null && acknowledged > 0
       ? ['The run does not show whether acknowledged writes were lost.']
       : []),

@@ -3,7 +3,7 @@
  * verdict.
  */
 import { existsSync } from 'node:fs';
-import type { SummaryOpening } from '../../explain/summary/load-summary.ts';
+import type { RunAccount } from '../../explain/summary/opening/load-run-account.ts';
 import { getErrorMessage } from '../../runtime/error-message.ts';
 import type { CheckedTraceListener } from '../../scenarios/evaluate-scenario.ts';
 import { formatCliCommand } from '../../runtime/command-text.ts';
@@ -39,11 +39,13 @@ export async function runScenarioCommand(
     getTextLimit(YAML_CHARS_MAX),
   );
   // This large import happens before the run, so that it does not delay the verdict.
-  const summaries = flags.json ? undefined : await import('../../explain/summary/load-summary.ts');
-  let summary: SummaryOpening | undefined;
+  const summaries = flags.json
+    ? undefined
+    : await import('../../explain/summary/opening/load-run-account.ts');
+  let summary: RunAccount | undefined;
   const summarize: CheckedTraceListener = async (ask, verdict) => {
     try {
-      summary = await summaries?.loadSummaryOpening(ask, verdict);
+      summary = await summaries?.loadRunAccount(ask, verdict);
     } catch (error) {
       summary = undefined;
       // The verdict does not depend on the summary, and must still be printed.
@@ -64,8 +66,10 @@ export async function runScenarioCommand(
     );
     const incident = findIncidentEntry(name);
     if (incident !== undefined) print(`\n${formatIncident(incident)}`);
-    const offer = flags.details ? '' : '--details adds the measured values and the counts. ';
-    printProgress(`\n${offer}To view the trace:\n${formatCliCommand(`serve "${result.trace.file}"`)}`);
+    const offer = flags.details ? '' : '--details adds the measured values and the counts.\n';
+    printProgress(
+      `\n${offer}"diagnose" lists every incident. To view the trace:\n${formatCliCommand(`serve "${result.trace.file}"`)}`,
+    );
   }
   return result.ok ? 0 : 1;
 }

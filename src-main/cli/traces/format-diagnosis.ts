@@ -17,6 +17,7 @@ import {
 import type { Incident, IncidentSummary } from '../../formats/model/incidents.ts';
 import { formatInteger } from '../../text/amounts.ts';
 import { pluralize, shortenMiddle } from '../../text/words.ts';
+import { hasServerClocks } from '../../trace/model/coverage/coverage.ts';
 import type { TraceInfo } from '../../trace/model/queries/queries.ts';
 import { escapeToOneLine } from '../output.ts';
 import { wrapLines } from '../wrap-lines.ts';
@@ -48,7 +49,7 @@ export function formatDiagnosis(
   notes: readonly string[],
 ): string {
   const summary = toDisplayNames(diagnosis, new Map(Object.entries(diagnosis.displayNames ?? {})));
-  const { headline, outcome, incidents, incidentCount, checks } = summary;
+  const { headline, outcome, caveats, incidents, incidentCount, checks } = summary;
   const worstFirst = sortWorstFirst(incidents, info).filter(({ isQuiet }) => !isQuiet);
   const violations = checks?.violations ?? 0;
   const closing = [
@@ -59,7 +60,11 @@ export function formatDiagnosis(
     ...describeOtherRangeProblems(info.groups),
     ...notes,
   ].flatMap((note) => wrapLines(note, COLUMNS, NOTE_LINES_MAX));
-  const blocks = [[headline, outcome].flatMap((text) => wrapLines(text, COLUMNS, OPENING_LINES_MAX))];
+  const blocks = [
+    [headline, outcome, caveats.join(' ')]
+      .filter(Boolean)
+      .flatMap((text) => wrapLines(text, COLUMNS, OPENING_LINES_MAX)),
+  ];
   const { isProminent } = layoutWarningTable(summary, info);
   const least = isProminent ? WARNINGS_MIN : 1;
   if (worstFirst.length > 0) {
@@ -69,7 +74,9 @@ export function formatDiagnosis(
       info,
     );
     blocks.push(lines);
-    closing.push('--json has every cause with its log lines.');
+    closing.push(
+      `--json has every cause with its ${hasServerClocks(info.coverage) ? 'log lines' : 'events'}.`,
+    );
     // Incidents with the same cause have much the same evidence.
     const explained = new Set<string>();
     for (const incident of shown) {
@@ -178,7 +185,7 @@ function formatTable(
 function formatDetails(incident: Incident): string[] {
   const { number, why } = incident;
   const causes = listCauses(incident);
-  if (why.isRepetition && causes.every(({ injected }) => injected.length > 0)) return [];
+  if ((why.isInjected || why.isRepetition) && causes.every(({ injected }) => injected.length > 0)) return [];
   const indent = (text: string): string[] =>
     wrapLines(text, COLUMNS - 3, ADVICE_LINES_MAX).map((line) => ` ${COLUMN_GAP}${line}`);
   const evidence = causes
@@ -198,7 +205,7 @@ function formatDetails(incident: Incident): string[] {
       PARAGRAPH_LINES_MAX,
     ),
     ...formatColumns(evidence, [1, 24, MEMBERS_COLUMNS_MAX, Infinity]),
-    ...(causes.some(({ role }) => role !== 'began') ? indent(roles.join(' ')) : []),
+    ...(!why.isInjected && causes.some(({ role }) => role !== 'began') ? indent(roles.join(' ')) : []),
     ...advised.toReversed().flatMap(({ check }) => indent(`What to check: ${check}`)),
   ];
 }

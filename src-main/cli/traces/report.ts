@@ -80,7 +80,7 @@ export async function report(trace: string, flags: ReportFlags): Promise<void> {
   else if (out !== '-')
     print(
       [
-        ...[summary.headline, summary.outcome, ...summary.alerts].map(escapeToOneLine),
+        ...[summary.headline, summary.outcome, ...summary.caveats, ...summary.alerts].map(escapeToOneLine),
         `Wrote ${out} (${formatSize(outcome.bytes)}).`,
       ].join('\n'),
     );

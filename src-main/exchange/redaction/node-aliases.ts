@@ -3,7 +3,8 @@ import type { NodeId } from '../../consensus/replica.ts';
 import { isNode } from '../../trace/model/events.ts';
 import { getImportFormat } from '../../trace/model/coverage/imported.ts';
 import type { TraceConnection } from '../../trace/reader/connection.ts';
-import { queryFaults, queryTraceInfo } from '../../trace/reader/queries/overview.ts';
+import { queryFaults } from '../../trace/reader/queries/faults.ts';
+import { queryTraceInfo } from '../../trace/reader/queries/overview.ts';
 
 const GENERATED_NODE = /^n\d{1,4}$/;
 /** Matches the words that show that a preceding "a" is the name of a node, and not the article. */

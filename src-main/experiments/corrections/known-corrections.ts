@@ -42,6 +42,9 @@ export interface KnownCorrection {
   readonly affects?: (point: StoredGridPoint) => boolean;
 }
 
+/** With a shorter election timeout, a rival can depose a healthy leader before its first commit. */
+const SHORT_TIMEOUT_MS = 100;
+
 export const RANGE_MEASURES: readonly MeasureId[] = [
   'unavailableShare',
   'affectedRanges',
@@ -195,6 +198,31 @@ export const KNOWN_CORRECTIONS: readonly KnownCorrection[] = [
     affects: ({ scenario }) =>
       listWorkloads(scenario).some(({ perSecond = scenario.workload.perSecond }) => perSecond !== undefined),
   },
+  {
+    code: 'slow-commits',
+    measures: { unavailable: 3, ...toRevisions(4, RANGE_MEASURES) },
+    text: 'a pause that injected delays explain could count as a stall',
+    affects: ({ scenario }) =>
+      hasFault(scenario, (fault) => hasFixedDelay(fault) && slowsWrites(fault)) ||
+      hasStep(scenario, ({ nemesis }) => nemesis),
+  },
+  {
+    code: 'uncommitted-leaders',
+    measures: {
+      unavailable: 3,
+      ...toRevisions(4, [...FAILOVER_MEASURES, ...RANGE_MEASURES]),
+      ...toRevisions(3, ['splitVotes', 'termsWithoutLeader']),
+      ...toRevisions(2, [
+        'firstCommit',
+        'downtime',
+        'electedBehind',
+        'electionRoundTrips',
+        'recoveryRoundTrips',
+      ]),
+    },
+    text: 'a failover could end with a leader that never committed',
+    affects: ({ scenario }) => canLoseNewLeader(scenario),
+  },
 ];
 
 export function toRevisions(revision: number, measures: readonly MeasureId[]): MeasureRevisions {
@@ -212,8 +240,28 @@ function hasStep({ steps }: Scenario, read: (step: ScenarioStep) => unknown): bo
   return flattenSteps(steps).some((step) => (read(step) ?? false) !== false);
 }
 
-function hasFault({ steps }: Scenario, matches: (fault: AnyFault) => boolean): boolean {
-  return flattenSteps(steps).flatMap(listFaultsInStep).some(matches);
+function listFaults({ steps }: Scenario): AnyFault[] {
+  return flattenSteps(steps).flatMap(listFaultsInStep);
+}
+
+function hasFault(scenario: Scenario, matches: (fault: AnyFault) => boolean): boolean {
+  return listFaults(scenario).some(matches);
+}
+
+/** False if at most one fault takes nodes down, in a cluster whose next leader commits long before any timer runs out. */
+function canLoseNewLeader(scenario: Scenario): boolean {
+  const { zones, options } = scenario.cluster;
+  const faults = listFaults(scenario).filter((fault) => {
+    const { part, messages } = getFaultEffect(fault);
+    return part !== 'apply' && !messages?.every((type) => type.startsWith('InstallSnapshot'));
+  });
+  return (
+    faults.length > 1 ||
+    !faults.every(takesNodeDown) ||
+    zones !== undefined ||
+    (options.electionTimeoutMs?.min ?? Infinity) < SHORT_TIMEOUT_MS ||
+    hasStep(scenario, (step) => step.options ?? step.nemesis ?? step.repeat ?? step.parallel)
+  );
 }
 
 function hasMessageFilter(scenario: Scenario): boolean {

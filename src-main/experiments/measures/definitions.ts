@@ -8,7 +8,7 @@ const ONE_GROUP_DEFINITIONS = {
   leaderless:
     'the time from when a leader could last commit until the next commit by any node. If a new leader ends this outage, it is a failover',
   election:
-    'the time from when a leader could last commit until a new leader is elected; equal to `detection` plus `campaign`. A failover also includes `firstCommit`',
+    'the time from when a leader could last commit until a new leader is elected; equal to `detection` plus `campaign`. If new leaders were lost before they committed, the last election counts. A failover also includes `firstCommit`',
   detection:
     'the time from the loss of the leader until the first node becomes a candidate or, with PreVote, starts the pre-vote that leads to a candidacy',
   campaign: 'the time from the first candidacy until a leader is elected',

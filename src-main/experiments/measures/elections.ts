@@ -3,15 +3,12 @@
  * trace.
  */
 import type { NodeId, Term } from '../../consensus/replica.ts';
-import { FULL_COVERAGE } from '../../trace/model/coverage/coverage.ts';
 import {
   ELECTION_EVENT_KINDS,
   AvailabilityTracker,
-  findElectionOfPeriod,
-  findFailoverPeriod,
 } from '../../trace/model/elections/availability-tracker.ts';
 import type { Nanoseconds, TraceEvent } from '../../trace/model/events.ts';
-import type { QuorumSizes } from '../../trace/model/elections/quorums.ts';
+import { findFailoverPeriod, listElectionsOfPeriod } from '../../trace/model/elections/find-failover.ts';
 import { sumDurationsNs } from '../../trace/model/outages/outage-tracker.ts';
 import type { ElectionRow } from '../../trace/model/queries/rows.ts';
 import type { IncrementalMetricCollector, MeasuredValue } from './metric-collector.ts';
@@ -36,8 +33,8 @@ export class FailoverMetricsCollector implements IncrementalMetricCollector {
   readonly #won = new Set<Term>();
   readonly #faultsNs: Nanoseconds[] = [];
 
-  constructor(quorums: QuorumSizes, heartbeatNs?: Nanoseconds) {
-    this.#detector = new AvailabilityTracker(undefined, quorums, FULL_COVERAGE, heartbeatNs);
+  constructor(options: object) {
+    this.#detector = new AvailabilityTracker(options);
   }
 
   feed(event: TraceEvent): void {
@@ -80,15 +77,18 @@ export class FailoverMetricsCollector implements IncrementalMetricCollector {
     const lasted = { atLeast: (endNs - fromNs) / 1e6 };
     const leaderless = toNs === null ? lasted : (toNs - fromNs) / 1e6;
     const rows = this.#detector.elections();
-    const row = findElectionOfPeriod(period, rows);
+    const own = listElectionsOfPeriod(period, rows);
+    const row = own.at(-1);
+    const lostTerm = rows.at(own[0] ? own[0].number - 2 : -1)?.term ?? 0;
     const waitedMs = this.#detector.waitedMs(endNs);
     const downtime = row?.downtimeMs ?? (toNs === null && waitedMs > 0 ? { atLeast: waitedMs } : null);
     if (row !== undefined) {
-      const contested = this.#contested(rows[row.number - 2]?.term ?? 0, row.term, row.electedNs);
-      return { leaderless, downtime, ...partsOf(row), ...contested, splitVotes: row.splitVotes };
+      const contested = this.#contested(lostTerm, row.term, row.electedNs);
+      const splitVotes = own.reduce((sum, election) => sum + election.splitVotes, 0);
+      return { leaderless, downtime, ...partsOf(row), ...contested, splitVotes };
     }
     if (toNs !== null) return { ...NOTHING, leaderless };
-    const contested = this.#contested(rows.at(-1)?.term ?? 0, Infinity, Infinity);
+    const contested = this.#contested(lostTerm, Infinity, Infinity);
     return { ...NOTHING, leaderless, election: lasted, downtime, ...contested };
   }
 

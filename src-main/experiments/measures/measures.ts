@@ -5,8 +5,6 @@
 import { parseRecordedCommand } from '../../trace/model/commands/parse-recorded-command.ts';
 import { FULL_COVERAGE } from '../../trace/model/coverage/coverage.ts';
 import type { EventKind, Nanoseconds, TraceEvent } from '../../trace/model/events.ts';
-import { readHeartbeatNs } from '../../trace/model/state/pending-entries.ts';
-import { readQuorums, type QuorumSizes } from '../../trace/model/elections/quorums.ts';
 import { readCoverageTable } from '../../trace/coverage-rows.ts';
 import type { SqliteDatabase } from '../../trace/sqlite.ts';
 import type { Scenario } from '../../scenarios/scenario.ts';
@@ -53,7 +51,7 @@ interface MeasureDefinition {
    * A class that computes the measure from the events while the trial runs. If absent, the trial is recorded
    * and the measure is computed from its trace with SQL.
    */
-  readonly gauge?: new (quorums: QuorumSizes, heartbeatNs: Nanoseconds) => IncrementalMetricCollector;
+  readonly gauge?: new (options: object) => IncrementalMetricCollector;
 }
 
 const LEADER_CHANGE = { missing: checkScenarioDisruptsLeader, needsLeader: true } as const;
@@ -296,8 +294,7 @@ export class MeasureCollector {
       ClientMetricsCollector,
       ...ids.flatMap((id) => MEASURES_BY_ID.get(id)?.gauge ?? []),
     ]);
-    const quorums = readQuorums(options);
-    this.#gauges = [...kinds].map((GaugeOfKind) => new GaugeOfKind(quorums, readHeartbeatNs(options)));
+    this.#gauges = [...kinds].map((GaugeOfKind) => new GaugeOfKind(options));
     this.kinds = new Set<EventKind>(['operator', ...this.#gauges.flatMap((gauge) => [...gauge.kinds])]);
   }
 

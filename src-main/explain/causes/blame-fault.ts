@@ -1,7 +1,7 @@
 /** Names a recorded fault as a cause. */
 import { getFaultEffect, parseLinkName } from '../../api/index.ts';
 import type { FaultRow, NodeId, TraceEvent } from '../../api/index.ts';
-import { formatFaultTitle } from '../wording/faults.ts';
+import { capitalizeClause, describeInjection, describePendingFault } from '../wording/fault-phrases.ts';
 import { SPECIFIC_CHECKS } from './next-checks.ts';
 import { singleOut, type Suspect } from './suspect.ts';
 
@@ -14,9 +14,10 @@ function listTargetNodes({ targets }: FaultRow): NodeId[][] {
 }
 
 export function blameFault(fault: RecordedFault, certainty: 'logged' | 'likely'): Suspect {
-  const { cause: kind, title } = getFaultEffect(fault);
+  const { cause: kind, title, exits } = getFaultEffect(fault);
   const node = kind === 'unknown' ? null : singleOut(listTargetNodes(fault));
   const isCrash = fault.type === 'crash';
+  const clause = exits === 'at-write' ? describePendingFault(fault) : describeInjection(fault);
   return {
     kind,
     node,
@@ -31,7 +32,8 @@ export function blameFault(fault: RecordedFault, certainty: 'logged' | 'likely')
       {
         nodes: node === null ? [] : [node],
         atNs: fault.fromNs,
-        text: isCrash ? 'Its process ended unexpectedly.' : `The fault “${formatFaultTitle(fault)}” started.`,
+        text: isCrash ? 'Its process ended unexpectedly.' : `${capitalizeClause(clause, [fault])}.`,
+        ...(!isCrash && { isInjection: true }),
         events: [fault.started],
       },
     ],

@@ -2,7 +2,7 @@
 import type { ClusterState, TraceEvent } from '../../api/index.ts';
 import type { LossClaim } from './leader-loss.ts';
 import { AFTERMATH_TIMEOUTS, findImpairedTarget, type PhaseContext, type Onset } from './obstacles.ts';
-import type { Voters } from './quorum-model.ts';
+import type { Voters } from '../../trace/model/faults/quorum-model.ts';
 import { observe, type Suspect } from './suspect.ts';
 import { WINDOW_NS } from './time-windows.ts';
 

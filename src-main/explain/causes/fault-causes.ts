@@ -34,13 +34,13 @@ import {
   type Prolongation,
 } from './obstacles.ts';
 import { getVoters, listImpairments, listPhases, narrowToEffect } from './outage-phases.ts';
-import { QuorumModel } from './quorum-model.ts';
+import { QuorumModel } from '../../trace/model/faults/quorum-model.ts';
+import { explainLongElection } from './round-causes.ts';
 import { getSystemFamily } from './system-family.ts';
 import { readRunTimers, loadOptionsAt } from './run-timers.ts';
 import { findSmallestSet, type Obstacle } from './smallest-set.ts';
 import type { Explanation, Observation, Suspect } from './suspect.ts';
 import { WINDOW_NS } from './time-windows.ts';
-import { createUnknown } from './unknown-cause.ts';
 
 const KINDS: EventKind[] = ['role', 'transfer', 'process-exited', 'operator', 'configuration'];
 const NO_EXPLANATION: Explanation = { suspects: [], lostMajority: null };
@@ -86,12 +86,11 @@ export async function explainRecordedOutage(
         fault,
         obstacles.filter((obstacle) => !obstacle.isCausedBy(others)),
         blamed,
+        run,
       ),
     ];
   };
-  const isUnexplained = phases.some(
-    (phase, index) => !phase.isStall && isTooLong(phase, byPhase[index] ?? []),
-  );
+  const unexplained = phases.find((phase, index) => !phase.isStall && isTooLong(phase, byPhase[index] ?? []));
   // A voter that never started matters only if no quorum was left.
   const needed = first.model.election()(blamed, 'usualNs') === Infinity ? unstarted : [];
   return {
@@ -99,7 +98,9 @@ export async function explainRecordedOutage(
       ...(needed.length > 0 ? needed : suspects),
       ...began.toReversed().flatMap(blame),
       ...blamed.filter((impairment) => !began.includes(impairment)).flatMap(blame),
-      ...(isUnexplained && run.info.coverage.faults === 'full' ? [UNEXPLAINED_LENGTH] : []),
+      ...(unexplained && run.info.coverage.faults === 'full'
+        ? [await explainLongElection(ask, unexplained, run)]
+        : []),
     ],
     lostMajority:
       needed.length + suspects.length === 0 ? findLostMajority(blamed, first.impairments, first.model) : null,
@@ -128,13 +129,6 @@ function observeEqualDelays(
     },
   ];
 }
-
-const UNEXPLAINED_LENGTH: Suspect = {
-  ...createUnknown(
-    'Why the elections failed, on the Timeline. No fault kept a quorum from electing a leader for that long.',
-  ),
-  role: 'prolonged',
-};
 
 function findStart(
   phase: PhaseContext,
@@ -187,19 +181,26 @@ function blameProlonging(
   fault: RecordedFault,
   obstacles: readonly (Obstacle | Prolongation)[],
   blamed: readonly Impairment[],
+  { elections }: DiagnosedRun,
 ): Suspect {
   const preventing = obstacles.filter(
     (obstacle) => 'preventsElection' in obstacle && obstacle.preventsElection,
   );
   // A fault that is not named, such as a brief pause, may be what blocked the election for exactly that long.
   const isOwnLength = preventing.every((one) => one.isBlockedBy(blamed) || !one.isBlockedBy(one.active));
+  // A fault that only slowed the nodes may have let leaders be elected, and kept them from committing.
+  const hasElection = preventing.some(({ fromNs, toNs }) =>
+    elections.some(
+      ({ electedNs, firstCommitNs }) => firstCommitNs === null && fromNs < electedNs && electedNs <= toNs,
+    ),
+  );
   return {
     ...blameFault(
       fault,
       obstacles.some((obstacle) => obstacle.isCertain && obstacle.isBlockedBy(blamed)) ? 'logged' : 'likely',
     ),
     role: 'prolonged',
-    preventedElectionNs: isOwnLength ? getTotalDurationNs(preventing) : 0,
+    preventedElectionNs: isOwnLength && !hasElection ? getTotalDurationNs(preventing) : 0,
   };
 }
 

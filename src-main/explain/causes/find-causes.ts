@@ -106,7 +106,10 @@ async function explain(
   const sleep = explainBySleep(incident, run);
   if (start && !sleep) return recorded;
   const prolonged = recorded.suspects.filter(({ kind, role }) => role === 'prolonged' && kind !== 'unknown');
-  return { suspects: [sleep ?? explainWithoutFault(run), ...prolonged], lostMajority: null };
+  // No leader was lost before the first election, so the failed rounds began that incident.
+  const rounds = incident.kind === 'no-leader' && prolonged.find(({ kind }) => kind === 'failed-rounds');
+  const began: Suspect = rounds ? { ...rounds, role: 'began' } : (sleep ?? explainWithoutFault(run));
+  return { suspects: [began, ...prolonged.filter((one) => one !== rounds)], lostMajority: null };
 }
 
 /** Returns the events behind an incident's claims. They are all that an unknown cause may have to show. */

@@ -1,18 +1,14 @@
 /** Turns a fault into what it delays, by how much, and from when until when. */
 import { affectsMessages, getFaultEffect } from '../../api/index.ts';
-import type { FaultEffect, FaultRow, Nanoseconds } from '../../api/index.ts';
+import type { FaultRow } from '../../api/index.ts';
 import { ENDLESS_NS, type DelayEstimate, type RunTimers } from '../../trace/model/faults/delay-estimates.ts';
-import type { DelayedPart } from '../../trace/model/faults/effect-table.ts';
+import type { Delay } from '../../trace/model/faults/quorum-model.ts';
 import type { TimeInterval } from '../../trace/model/time-intervals.ts';
 import { ROUND_TRIPS } from '../../trace/model/protocols/round-trips.ts';
 
 /** The effect of a fault, in the interval in which it has that effect. */
-export interface Impairment extends TimeInterval, Pick<FaultEffect, 'messages'> {
+export interface Impairment extends TimeInterval, Delay {
   readonly fault: FaultRow;
-  readonly part: DelayedPart;
-  /** Infinity if the fault blocks the part outright. */
-  readonly usualNs: Nanoseconds;
-  readonly worstNs: Nanoseconds;
 }
 
 /** The percentiles of the usual and the worst delay, as standard normal values. */

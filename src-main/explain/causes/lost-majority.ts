@@ -1,11 +1,13 @@
 /** Recognises an outage whose only cause is that too many nodes were down. */
 import type { LostMajority, NodeId } from '../../api/index.ts';
 import { compareNodeIds } from '../../trace/model/state/reducer.ts';
+import { listStruckTogether } from '../wording/fault-phrases.ts';
 import { isNodeDown, type Impairment } from './impairments.ts';
-import type { QuorumModel } from './quorum-model.ts';
+import type { QuorumModel } from '../../trace/model/faults/quorum-model.ts';
 
 /**
- * Returns null unless all the blamed faults took nodes down, and together left no quorum.
+ * Returns null unless all the blamed faults took nodes down, and together left no quorum. It also names the nodes
+ * that went down together with those.
  *
  * @param all The impairments during the outage, including those that made no difference.
  */
@@ -18,14 +20,21 @@ export function findLostMajority(
     model.members.filter((node) => impairments.some(({ fault }) => fault.targets.includes(node)));
   const fromNs = Math.max(...blamed.map((impairment) => impairment.fromNs));
   const toNs = Math.min(...blamed.map((impairment) => impairment.toNs));
-  const nodes = listNodes(blamed).sort(compareNodeIds);
-  if (nodes.length < 2 || toNs <= fromNs || !blamed.every(isNodeDown)) return null;
+  if (listNodes(blamed).length < 2 || toNs <= fromNs || !blamed.every(isNodeDown)) return null;
   if (model.election()(blamed, 'usualNs') < Infinity) return null;
   const down = all.filter((other) => isNodeDown(other) && other.fromNs < toNs && other.toNs > fromNs);
+  const together = blamed.flatMap(({ fault }) =>
+    listStruckTogether(
+      fault,
+      down.map((other) => other.fault),
+    ),
+  );
+  const named = down.filter(({ fault }) => together.includes(fault));
+  const nodes = listNodes(named).sort(compareNodeIds);
   return {
     nodes,
     voters: model.members.length,
-    paused: listNodes(blamed.filter(({ fault }) => fault.type === 'pause')).length,
+    paused: listNodes(named.filter(({ fault }) => fault.type === 'pause')).length,
     hasMore: listNodes(down).length > nodes.length,
   };
 }

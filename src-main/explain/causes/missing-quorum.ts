@@ -7,7 +7,7 @@ import type { LogEvidence } from './log-evidence.ts';
 import { findLostMajority } from './lost-majority.ts';
 import { getVoters, listImpairments, listPhases, type OutagePhase } from './outage-phases.ts';
 import { explainClosedLink, explainFailure, explainOutage } from './process-causes.ts';
-import { QuorumModel } from './quorum-model.ts';
+import { QuorumModel } from '../../trace/model/faults/quorum-model.ts';
 import { readRunTimers } from './run-timers.ts';
 import { findObstacle, findSmallestSet, splitAtChanges, type Obstacle } from './smallest-set.ts';
 import type { Explanation, Suspect } from './suspect.ts';

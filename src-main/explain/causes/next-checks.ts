@@ -73,6 +73,10 @@ const CHECKS: Readonly<Record<CauseKind, Checks>> = {
     other:
       'vault status on that server. Then the audit log and the host journal, for who sealed or stopped it. With auto-unseal, its access to the key service.',
   },
+  'failed-rounds': {
+    other:
+      'Whether the range of the election timeout is wide enough, and well above a round trip plus a sync.',
+  },
   unknown: { other: 'The logs of the servers and the journals of their hosts at that time.' },
 };
 

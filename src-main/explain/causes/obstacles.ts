@@ -5,7 +5,7 @@ import type { TimeInterval } from '../../trace/model/time-intervals.ts';
 import type { RunTimers } from '../../trace/model/faults/delay-estimates.ts';
 import { isNodeDown, type Impairment } from './impairments.ts';
 import type { OutagePhase } from './outage-phases.ts';
-import { QuorumModel, type DelayFunction, type Estimate } from './quorum-model.ts';
+import { QuorumModel, type DelayFunction, type Estimate } from '../../trace/model/faults/quorum-model.ts';
 import { findObstacle, splitAtChanges, type DelayTest, type Obstacle } from './smallest-set.ts';
 import { WINDOW_NS } from './time-windows.ts';
 

@@ -1,5 +1,5 @@
 /** Loads the phases of an outage, and the faults that were in effect around them. */
-import { getFaultEffect, haltsNode, selectClaims } from '../../api/index.ts';
+import { getFaultEffect, getMeasuredEndNs, haltsNode, selectClaims } from '../../api/index.ts';
 import type {
   ClaimedIncident,
   ClusterState,
@@ -14,10 +14,10 @@ import type { TimeInterval } from '../../trace/model/time-intervals.ts';
 import type { RunTimers } from '../../trace/model/faults/delay-estimates.ts';
 import { toImpairment, type Impairment } from './impairments.ts';
 import type { DiagnosedRun } from './log-evidence.ts';
-import type { Voters } from './quorum-model.ts';
+import type { Voters } from '../../trace/model/faults/quorum-model.ts';
 import { WINDOW_NS } from './time-windows.ts';
 
-/** One leaderless period or one stall. */
+/** One stall, or the part of a leaderless period from the loss of one leader to that of the next. */
 export interface OutagePhase extends TimeInterval {
   readonly isStall: boolean;
   /** True if it lasts until the end of the trace. */
@@ -35,12 +35,20 @@ const FAULTS_MAX = 64;
 
 /** Returns the first phase and the longest of the others, in time order. */
 export function listPhases({ claims }: ClaimedIncident, { info, elections }: DiagnosedRun): OutagePhase[] {
-  const [first, ...others] = selectClaims(claims, 'leaderless', 'writes-stalled').map((claim) => ({
-    fromNs: claim.fromNs,
-    toNs: claim.toNs ?? Math.max(info.durationNs, claim.fromNs + 1),
-    isOpen: claim.toNs === null,
-    isStall: claim.type === 'writes-stalled',
-  }));
+  // The loss of a leader that never committed has causes of its own. Only its successor's row dates that loss.
+  const lossesNs = selectClaims(claims, 'leader-elected')
+    .filter(({ uncommitted }) => uncommitted)
+    .map(({ atNs }) => Math.max(elections.find(({ electedNs }) => electedNs > atNs)?.lostNs ?? 0, atNs + 1));
+  const [first, ...others] = selectClaims(claims, 'leaderless', 'writes-stalled').flatMap((claim) => {
+    const toNs = claim.toNs ?? Math.max(getMeasuredEndNs(info), claim.fromNs + 1);
+    const starts = [claim.fromNs, ...lossesNs.filter((ns) => claim.fromNs < ns && ns < toNs)];
+    return starts.map((fromNs, at) => ({
+      fromNs,
+      toNs: starts[at + 1] ?? toNs,
+      isOpen: claim.toNs === null && at === starts.length - 1,
+      isStall: claim.type === 'writes-stalled',
+    }));
+  });
   // Logs may show the loss of a leader without proving any time without one.
   const lostNs = selectClaims(claims, 'leader-lost')[0]?.atNs;
   const start =

@@ -20,12 +20,13 @@ export interface Observation {
   /** Set if `atNs` is only a bound. */
   readonly bound?: 'before' | 'after';
   readonly text: string;
+  readonly isInjection?: true;
   readonly events: readonly TraceEvent[];
 }
 
 export interface Suspect extends Pick<
   Cause,
-  'kind' | 'node' | 'certainty' | 'preventedElectionNs' | 'isRemoval' | 'warning' | 'remedy'
+  'kind' | 'node' | 'certainty' | 'preventedElectionNs' | 'isRemoval' | 'isSplitVote' | 'warning' | 'remedy'
 > {
   /** By default, `began`. */
   readonly role?: Cause['role'];
@@ -64,6 +65,7 @@ const TITLES: Readonly<Record<CauseKind, Title>> = {
   'removed-member': ['Removal', 'of'],
   'failed-start': ['Failed start', 'of'],
   sealed: ['Sealed Vault', 'on'],
+  'failed-rounds': ['Failed election rounds', ''],
   unknown: ['Unknown', ''],
 };
 
@@ -88,6 +90,7 @@ export function toCauses(suspects: readonly Suspect[], info: TraceInfo): Cause[]
         injected = [],
         preventedElectionNs,
         isRemoval,
+        isSplitVote,
         warning,
         observations,
         title = TITLES[kind],
@@ -99,13 +102,14 @@ export function toCauses(suspects: readonly Suspect[], info: TraceInfo): Cause[]
         role,
         injected,
         ...(isRemoval && { isRemoval }),
+        ...(isSplitVote && { isSplitVote }),
         ...(warning && { warning }),
         ...(preventedElectionNs && info.coverage.times !== 'none' ? { preventedElectionNs } : {}),
         title: typeof title === 'string' ? title : node === null ? title[0] : `${title.join(' ')} ${node}`,
         evidence: observations
           .slice(0, OBSERVATIONS_MAX)
           .toSorted((a, b) => a.atNs - b.atNs)
-          .map(({ nodes, atNs, bound, text, events }) => ({
+          .map(({ nodes, atNs, bound, text, isInjection, events }) => ({
             nodes,
             atNs: Math.max(atNs, 0),
             time:
@@ -113,6 +117,7 @@ export function toCauses(suspects: readonly Suspect[], info: TraceInfo): Cause[]
                 ? 'unknown'
                 : `${atNs < 0 ? 'before' : (bound ?? '')} ${formatRunTime(info, Math.max(atNs, 0), getBoundRounding(atNs < 0 ? 'before' : bound))}`.trim(),
             text,
+            ...(isInjection && { isInjection }),
             events: events.slice(0, EVENTS_MAX).map(formatEventId),
             sourceLines: listSourceLines(events),
           })),

@@ -1,5 +1,5 @@
 /** Helpers for elections and faults, which the Timeline draws as horizontal bars above the nodes' rows. */
-import { isInferredFault, RAFT_VOCABULARY } from '../../api/index.ts';
+import { RAFT_VOCABULARY } from '../../api/index.ts';
 import type { ElectionRow, FaultRow, LeaderlessPeriodRow, ProtocolVocabulary } from '../../api/index.ts';
 import { formatLabelledElectionTerm } from '../wording/election-times.ts';
 
@@ -15,24 +15,6 @@ const INSTANT_NS_MAX = 50e6;
 /** Returns true if a fault has no visible duration: a clock step, or any very short fault. */
 export function isInstantFault({ type, fromNs, toNs }: FaultRow): boolean {
   return type === 'clock-step' || (toNs !== null && toNs - fromNs < INSTANT_NS_MAX);
-}
-
-/**
- * Starts each inferred stall of a leader with the leaderless period that it caused, as Summary does. The import
- * records a stall only when a peer notices it, whereas the period starts when the late heartbeats were due.
- */
-export function backdateStalls(
-  faults: readonly FaultRow[],
-  periods: readonly LeaderlessPeriodRow[],
-): FaultRow[] {
-  return faults.map((fault) => {
-    if (fault.type !== 'pause' || !isInferredFault(fault)) return fault;
-    const period = periods.findLast(({ fromNs }) => fromNs <= fault.fromNs);
-    if (!period || period.leader !== fault.targets[0] || (period.toNs ?? Infinity) < fault.fromNs)
-      return fault;
-    const hasOtherCause = faults.some(({ fromNs }) => period.fromNs <= fromNs && fromNs < fault.fromNs);
-    return hasOtherCause ? fault : { ...fault, fromNs: period.fromNs };
-  });
 }
 
 /**

@@ -8,6 +8,7 @@ import type { LoadedFailover } from './load-failovers.ts';
 
 /** The share of a failover that counts as nearly all of it. */
 const NEARLY_ALL = 0.9;
+const TRANSFER = 'leadership transfer';
 
 /** Returns a headline such as `Four failovers took 1.58 s to 3.91 s`. */
 export function formatFailoverHeadline(
@@ -16,22 +17,24 @@ export function formatFailoverHeadline(
   isLive: boolean,
 ): string {
   const failovers = sortSlowestFirst(all);
-  const won = failovers.filter(({ election }) => election !== null);
+  const won = failovers.filter(isWonFailover);
+  const transfers = failovers.filter(({ isTransfer }) => isTransfer);
   const open = all.find(({ election }) => election === null);
   if (open?.isFirst) return isLive ? 'No leader has been elected yet' : 'No leader was elected';
   if (failovers.length === 0) {
     if (coverage.roles !== 'full') return 'No failover is recorded';
     return isLive ? 'No failover yet' : 'This run had no failover';
   }
-  if (open === undefined) return capitalize(describeDurations(won));
-  const unfinished = isLive ? 'has no winner yet' : 'had no winner';
+  if (open === undefined)
+    return capitalize(won.length > 0 ? describeDurations(won) : describeDurations(transfers, TRANSFER));
+  const unfinished = isLive ? 'has not ended yet' : 'had not ended';
   if (won.length > 0) return `${capitalize(describeDurations(won))}, and another ${unfinished}`;
   if (isLive || open.certainty === 'unknown') return `One failover ${unfinished}`;
   return `One failover ${unfinished} after ${formatMilliseconds(open.ms, 'down')}`;
 }
 
-function describeDurations(slowestFirst: readonly Failover[]): string {
-  const subject = spellCount(slowestFirst.length, 'failover');
+function describeDurations(slowestFirst: readonly Failover[], noun = 'failover'): string {
+  const subject = spellCount(slowestFirst.length, noun);
   const [slowest, fastest] = [slowestFirst[0], slowestFirst.at(-1)];
   if (!slowest || !fastest || slowest.certainty === 'unknown') return `${subject} took an unknown time`;
   const [least, most] = [formatFailoverTime(fastest), formatFailoverTime(slowest)];
@@ -56,10 +59,15 @@ export function formatFailoverSubline(
   const failovers = all.filter(({ isFirst }) => !isFirst);
   const starts = new Set(all.map(({ startedNs }) => startedNs));
   const others = leaderless.filter(({ fromNs, toNs }) => toNs !== fromNs && !starts.has(fromNs)).length;
+  const transfers = sortSlowestFirst(failovers.filter(({ isTransfer }) => isTransfer));
   const subline = [
     failovers.length > ALL_BARS_MAX
       ? describeMedian(failovers)
       : describeRoundCounts(loaded.filter(isWonFailover)),
+    transfers.length > 0 &&
+      (transfers.length < failovers.length
+        ? `${capitalize(describeDurations(transfers, TRANSFER))}.`
+        : 'No leader was lost unexpectedly.'),
     others > 0 &&
       `No election is recorded for ${spellCount(others, failovers.length > 0 ? 'other period' : 'period')} without a working leader.`,
     isLive &&
@@ -69,14 +77,15 @@ export function formatFailoverSubline(
   ]
     .filter(Boolean)
     .join(' ');
-  return subline || 'A failover lasts from the loss of a leader until a new leader is working.';
+  return subline || 'A failover lasts from the loss of a leader until a new leader has committed.';
 }
 
-const isWonFailover = ({ isFirst, election }: Failover): boolean => !isFirst && election !== null;
+const isWonFailover = ({ isFirst, isTransfer, election }: Failover): boolean =>
+  !isFirst && !isTransfer && election !== null;
 
 function describeMedian(failovers: readonly Failover[]): string {
   const won = failovers.filter(isWonFailover);
-  if (won.some(({ certainty }) => certainty === 'unknown')) return '';
+  if (won.length === 0 || won.some(({ certainty }) => certainty === 'unknown')) return '';
   const certainty = won.every((one) => one.certainty === 'exact') ? 'exact' : 'at-least';
   return `The median is ${formatFailoverTime({ ms: interpolateMedian(won.map(({ ms }) => ms)) ?? 0, certainty })}.`;
 }

@@ -1,37 +1,29 @@
 /** Lists the failovers of a run, and chooses those that a chart shows. */
 import {
+  findOpenPeriod,
   formatMilliseconds,
   formatWithCertainty,
   getLeaderlessTimeMs,
   getMeasureCertainty,
+  getMeasuredEndNs,
   getRounding,
   hasServerClocks,
+  isFirstElection,
 } from '../../api/index.ts';
-import type {
-  Coverage,
-  ElectionRow,
-  Incident,
-  LeaderlessPeriodRow,
-  MeasureCertainty,
-  Nanoseconds,
-} from '../../api/index.ts';
+import type { ElectionRow, Incident, MeasureCertainty, Nanoseconds } from '../../api/index.ts';
 import type { RunRows } from '../summary/find-incidents.ts';
 
 export interface Failover {
   /** Identifies the failover, both before and after a node wins it. */
   readonly startedNs: Nanoseconds;
-  /** The last of its elections, or null if no node has won. */
+  /** The last of its elections, or null if no leader has ended it. */
   readonly election: ElectionRow | null;
   /** True for the first election of a run. It replaces no leader, so it does not count as a failover. */
   readonly isFirst: boolean;
+  /** Set by `markTransfers` if the leader handed its leadership over, as an operator or a graceful shutdown asks it to. */
+  readonly isTransfer?: true;
   readonly ms: number;
   readonly certainty: MeasureCertainty;
-}
-
-interface RunElections {
-  readonly elections: readonly ElectionRow[];
-  readonly leaderless: readonly LeaderlessPeriodRow[];
-  readonly endNs: Nanoseconds;
 }
 
 /** With more failovers than this, only the slowest get a bar, because each bar reads its election's messages. */
@@ -39,27 +31,30 @@ export const ALL_BARS_MAX = 8;
 export const SLOWEST_BARS = 5;
 
 /** Returns the first election and every failover, in time order. */
-export function listFailovers(
-  { elections, leaderless, endNs }: RunElections,
-  coverage: Coverage,
-): Failover[] {
-  const last = leaderless.at(-1);
-  const open = last?.toNs === null ? last : undefined;
+export function listFailovers({
+  info,
+  elections,
+  periods,
+}: Pick<RunRows, 'info' | 'elections' | 'periods'>): Failover[] {
+  const { coverage, lastStepNs = Infinity } = info;
   const byStart = new Map<Nanoseconds, Failover>();
   function add(startedNs: Nanoseconds, election: ElectionRow | null, isFirst: boolean): void {
-    const ms = election ? getLeaderlessTimeMs(election) : Math.max(0, endNs - startedNs) / 1e6;
+    const ms = election
+      ? getLeaderlessTimeMs(election)
+      : Math.max(0, getMeasuredEndNs(info) - startedNs) / 1e6;
     const covered = getMeasureCertainty('leaderless', coverage, ms);
-    const isOver = election !== null && startedNs !== open?.fromNs;
     byStart.set(startedNs, {
       startedNs,
       election,
       isFirst: byStart.get(startedNs)?.isFirst ?? isFirst,
       ms,
-      certainty: covered === 'exact' && !isOver ? 'at-least' : covered,
+      certainty: covered === 'exact' && election === null ? 'at-least' : covered,
     });
   }
-  for (const row of elections) add(row.startedNs, row, row.number === 1 && row.previousLeader === null);
-  if (open?.election === null) add(open.fromNs, null, false);
+  for (const row of elections)
+    if (isFirstElection(row) || row.startedNs <= lastStepNs) add(row.startedNs, row, isFirstElection(row));
+  const open = findOpenPeriod(periods);
+  if (open) add(open.fromNs, null, false);
   // A trace that lacks some roles cannot show that there never was a leader.
   if (byStart.size === 0 && coverage.roles === 'full' && !hasServerClocks(coverage)) add(0, null, true);
   return [...byStart.values()];
@@ -73,11 +68,12 @@ export function sortSlowestFirst(all: readonly Failover[]): Failover[] {
 /** Returns the slowest failover of an incident, if it had any. */
 export function findFailoverOfIncident(
   { atNs, toNs, leaderless }: Incident,
-  { info, elections, periods }: RunRows,
+  run: RunRows,
 ): Failover | undefined {
   if (leaderless === null) return undefined;
-  const all = listFailovers({ elections, leaderless: periods, endNs: info.durationNs }, info.coverage);
-  return sortSlowestFirst(all).find(({ startedNs }) => startedNs >= atNs && startedNs <= (toNs ?? Infinity));
+  return sortSlowestFirst(listFailovers(run)).find(
+    ({ startedNs }) => startedNs >= atNs && startedNs <= (toNs ?? Infinity),
+  );
 }
 
 /** Returns the failovers that get a bar, in time order. The selected one and an open one always do. */

@@ -2,6 +2,7 @@
 import type { ElectionRounds, TraceQueryFunction } from '../../api/index.ts';
 import type { RunRows } from '../summary/find-incidents.ts';
 import type { Failover } from './failovers.ts';
+import { HEARD_SHARE_MIN } from './slowest-part.ts';
 import { createLossLoader, type LossDescription } from './load-loss.ts';
 
 export interface LoadedFailover extends Failover {
@@ -31,10 +32,17 @@ export function loadFailovers(
   );
 }
 
-function isWaitATimeout({ rounds: [first], wasAsleep, quorumGaps }: ElectionRounds): boolean {
+function isWaitATimeout({
+  rounds: [first],
+  wasAsleep,
+  quorumGaps,
+  heardMs = 0,
+  waitMs,
+}: ElectionRounds): boolean {
   return (
     first?.candidacies[0]?.trigger === 'timeout' &&
     !wasAsleep &&
+    heardMs <= HEARD_SHARE_MIN * waitMs &&
     quorumGaps.every(({ fromNs }) => fromNs >= first.fromNs)
   );
 }

@@ -14,8 +14,8 @@ import { WINDOW_NS } from '../causes/time-windows.ts';
 import { hedge } from '../summary/fault-sentences.ts';
 import { findTriggers, type RunRows } from '../summary/find-incidents.ts';
 import { formatLossVerb } from '../summary/incident-title.ts';
-import { loadRunRows } from '../summary/load-incidents.ts';
-import { claimLoss, findWonElection } from '../summary/loss-claim.ts';
+import { loadRunRows } from '../summary/load-run-rows.ts';
+import { claimLoss, findSuccession, findWonElection } from '../summary/loss-claim.ts';
 
 export interface LossDescription {
   /** A clause without a full stop, such as `n2 was killed`. */
@@ -70,7 +70,7 @@ async function findHigherTermSender(
   if (id === undefined || (how !== 'deposed' && how !== 'stepped-down')) return undefined;
   const stepDown = (await ask('event', { id }))?.event;
   if (stepDown?.kind !== 'role' || stepDown.from !== 'leader') return undefined;
-  const next = run.elections.find(({ number }) => number === period.election);
+  const next = findSuccession(period, run);
   if (next && stepDown.atNs > next.electedNs) return undefined;
   if (hasServerClocks(run.info.coverage)) return findLoggedSender(ask, node, stepDown.atNs);
   if (stepDown.cause === undefined) return undefined;

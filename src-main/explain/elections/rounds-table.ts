@@ -13,7 +13,8 @@ import { findLeadingCandidacy } from '../../trace/model/rounds/group-rounds.ts';
 import { formatCount, pluralize } from '../wording/format.ts';
 import { describeRoundDetail, formatRoundResult, sortNodes } from './describe-round.ts';
 import { describeVote, type VoteCell } from './describe-vote.ts';
-import { describeSlowestPart, sumRoundsMs, type RoundsWording } from './slowest-part.ts';
+import { sumRoundsMs } from './describe-failed-rounds.ts';
+import { describeSlowestPart, type RoundsWording } from './slowest-part.ts';
 
 /** A time outside the rounds, such as the wait before the first one. */
 export interface PhaseRow {

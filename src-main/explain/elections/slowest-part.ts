@@ -1,11 +1,12 @@
 /** Names what cost the most time in an election. */
-import { formatMeasure, formatMilliseconds, getMeasureCertainty } from '../../api/index.ts';
+import { formatMeasure, formatMilliseconds, getFaultEffect, getMeasureCertainty } from '../../api/index.ts';
 import type { Coverage, ElectionRound, ElectionRounds, NodeId, ProtocolVocabulary } from '../../api/index.ts';
-import { spellCount } from '../../text/words.ts';
-import { findLeadingCandidacy } from '../../trace/model/rounds/group-rounds.ts';
+import { findLeadingCandidacy, isFutile } from '../../trace/model/rounds/group-rounds.ts';
 import { isEnough } from '../../trace/model/rounds/judge-candidacies.ts';
 import { capitalize, formatList } from '../wording/format.ts';
-import { describeOutcome, sortNodes } from './describe-round.ts';
+import { formatFaultNoun, mergeAlikeFaults } from '../wording/fault-phrases.ts';
+import { describeFailedRounds, isFailedRound, NOTABLE_SHARE, sumRoundsMs } from './describe-failed-rounds.ts';
+import { sortNodes } from './describe-round.ts';
 import {
   findUncoveredIntervals,
   getTotalDurationNs,
@@ -17,16 +18,12 @@ export interface RoundsWording {
   readonly coverage: Coverage;
 }
 
-/** Failed rounds are named after the largest part if they took at least this share of the election. */
-const NOTABLE_SHARE = 0.1;
-
-export function sumRoundsMs(rounds: readonly ElectionRound[]): number {
-  return rounds.reduce((sum, { ms }) => sum + ms, 0);
-}
+/** Heartbeats are named if they lasted for more than this share of the wait for the first round. */
+export const HEARD_SHARE_MIN = 1 / 3;
 
 /** A share of an election's time with one explanation. */
 export interface ElectionPart {
-  readonly kind: 'failures' | 'timeout' | 'wait' | 'voting' | 'commit' | 'no-quorum';
+  readonly kind: 'failures' | 'heartbeats' | 'timeout' | 'wait' | 'voting' | 'commit' | 'no-quorum';
   readonly ms: number;
   /** A clause that gives the time and the explanation. */
   readonly text: string;
@@ -38,12 +35,26 @@ export function describeSlowestPart(explained: ElectionRounds, wording: RoundsWo
   if (missing === 'not-recorded') return describePhases(explained, wording);
   if (wording.coverage.times === 'none')
     return 'The trace has no timestamps, so it shows only the order of the rounds';
+  const delays = formatMaterialDelays(explained);
   const parts = listNotableParts(explained, wording);
   const hasList = parts.length > 2 || parts[0]?.kind === 'failures';
   const text = parts.map((part) => part.text).join(hasList ? '; ' : ', and ') || 'no time has passed';
   if (missing)
     return `In the first ${formatMilliseconds(ms - unknownMs - (election?.firstCommitMs ?? 0))}, ${text}`;
-  return election ? capitalize(text) : `No node has won; ${text}`;
+  const sentence = delays === '' ? text : `with ${delays}, ${text}`;
+  const hasWinner = explained.rounds.some(({ outcome }) => outcome === 'no-commit');
+  return election || hasWinner ? capitalize(sentence) : `No node has won; ${sentence}`;
+}
+
+/** Names the injected delays that are long enough to matter in a round. Empty if there are none. */
+function formatMaterialDelays({ delays = [], rounds, ms }: ElectionRounds): string {
+  const leastMs = (NOTABLE_SHARE * ms) / Math.max(rounds.length, 1);
+  const material = mergeAlikeFaults(delays).filter(
+    (fault) => (getFaultEffect(fault).delayNs(0) ?? 0) / 1e6 >= leastMs,
+  );
+  return material.length > 2
+    ? `${material.length} injected delays`
+    : formatList(material.map(formatFaultNoun));
 }
 
 /** Returns the largest part, followed by the others that a reader needs. */
@@ -54,9 +65,10 @@ export function listNotableParts(explained: ElectionRounds, wording: RoundsWordi
     .sort((a, b) => b.ms - a.ms);
   if (!largest) return [];
   const totalMs = explained.ms - explained.unknownMs;
+  const hasWinner = explained.rounds.some(({ outcome }) => outcome === 'no-commit');
   const isNotable = ({ kind, ms }: ElectionPart): boolean =>
     kind === 'failures' || kind === 'no-quorum'
-      ? ms > totalMs * NOTABLE_SHARE
+      ? ms > totalMs * NOTABLE_SHARE || (kind === 'failures' && hasWinner)
       : ms > totalMs / 4 && largest.ms < totalMs / 2;
   return [largest, ...others.filter(isNotable)];
 }
@@ -70,36 +82,61 @@ function listParts(explained: ElectionRounds, { words, coverage }: RoundsWording
     .slice(idle)
     .map((round) => ({ ...round, ms: measureOutsideMs(round, gaps) }))
     .filter(({ ms }) => ms > 0);
-  const isVoting = ({ outcome }: ElectionRound): boolean => outcome === 'won' || outcome === 'pending';
-  const [failed, voting] = [rounds.filter((round) => !isVoting(round)), rounds.filter(isVoting)];
+  const [failed, voting] = [rounds.filter(isFailedRound), rounds.filter((round) => !isFailedRound(round))];
   const first = all[idle];
-  const waitMs = measureOutsideMs(
-    { fromNs: startedNs, toNs: first?.fromNs ?? startedNs + Math.round(explained.waitMs * 1e6) },
-    gaps,
-  );
+  const waitedNs = first?.fromNs ?? startedNs + Math.round(explained.waitMs * 1e6);
+  const heardNs = findLastHeardNs(explained, waitedNs);
+  const heardMs = measureOutsideMs({ fromNs: startedNs, toNs: heardNs }, gaps);
+  const waitMs = measureOutsideMs({ fromNs: heardNs, toNs: waitedNs }, gaps);
   const wait = formatMeasure('detection', coverage, waitMs, formatMilliseconds);
   const where = idle > 0 ? ' that could win' : '';
   const timeout = idle > 0 ? `the election timeout of ${first?.candidacies[0]?.node}` : 'an election timeout';
-  const commitMs = election?.firstCommitMs ?? 0;
+  const electedNs = election?.electedNs ?? 0;
+  const committedNs = electedNs + Math.round((election?.firstCommitMs ?? 0) * 1e6);
+  const commitMs = measureOutsideMs({ fromNs: electedNs, toNs: committedNs }, gaps);
   const gapMs = getTotalDurationNs(gaps) / 1e6;
   const absent = sortNodes(gaps.flatMap(({ nodes }) => nodes));
+  const votingMs = sumRoundsMs(voting);
+  const exchanges: ElectionPart[] =
+    commitMs > 0 && formatMaterialDelays(explained) !== ''
+      ? // The delay explains both.
+        [
+          {
+            kind: 'voting',
+            ms: votingMs + commitMs,
+            text: `the ${words.votes} and the ${words.firstCommit} took ${formatMilliseconds(votingMs + commitMs)}`,
+          },
+        ]
+      : [
+          { kind: 'voting', ms: votingMs, text: describeVoting(voting, words) },
+          { kind: 'commit', ms: commitMs, text: describeCommit(commitMs, explained, words) },
+        ];
   return [
-    { kind: 'failures', ms: sumRoundsMs(failed), text: describeFailures(failed, words) },
+    { kind: 'failures', ms: sumRoundsMs(failed), text: describeFailedRounds(failed, words) },
+    {
+      kind: 'heartbeats',
+      ms: heardMs,
+      text: `the old leader’s heartbeats kept resetting the election timers for ${formatMilliseconds(heardMs)}`,
+    },
     first?.candidacies[0]?.trigger === 'timeout' && !explained.wasAsleep
       ? { kind: 'timeout', ms: waitMs, text: `waiting for ${timeout} took ${wait}` }
       : { kind: 'wait', ms: waitMs, text: `no node${where} ${words.stood} for ${wait}` },
-    { kind: 'voting', ms: sumRoundsMs(voting), text: describeVoting(voting, words) },
-    {
-      kind: 'commit',
-      ms: commitMs,
-      text: `the new leader took ${formatMilliseconds(commitMs)} to ${words.toCommit}${(explained.untilFirstEntryMs ?? 0) > commitMs / 2 ? `, mostly before it ${words.created} its first ${words.value}` : ''}`,
-    },
+    ...exchanges,
     {
       kind: 'no-quorum',
       ms: gapMs,
-      text: `too few ${words.voters} were running for ${formatMilliseconds(gapMs)} (down or paused: ${formatList(absent)})`,
+      text:
+        absent.length > 0
+          ? `there was no quorum for ${formatMilliseconds(gapMs)} (down or paused: ${formatList(absent)})`
+          : `the new leader was cut off from its quorum for ${formatMilliseconds(gapMs)}`,
     },
   ];
+}
+
+/** Returns the start of the failover if only messages in flight arrived after it, which is not worth a mention. */
+function findLastHeardNs({ startedNs, heardMs = 0 }: ElectionRounds, waitedNs: number): number {
+  const heardNs = Math.min(startedNs + Math.round(heardMs * 1e6), waitedNs);
+  return heardNs - startedNs > HEARD_SHARE_MIN * (waitedNs - startedNs) ? heardNs : startedNs;
 }
 
 /** Returns the times without a running quorum, unless they are short, or failed rounds already show most of them. */
@@ -141,9 +178,7 @@ function describePhases(
  * voted were still waiting for their first timeout. Such rounds delayed nothing.
  */
 function countIdleRounds(rounds: readonly ElectionRound[], totalMs: number): number {
-  const count = rounds.findIndex(
-    ({ outcome, pre }) => outcome !== 'no-quorum' && !(pre && outcome === 'refused'),
-  );
+  const count = rounds.findIndex((round) => !isFutile(round));
   const first = rounds[count];
   // A small correction is not worth numbers that differ from the table's.
   if (!first || sumRoundsMs(rounds.slice(0, count)) <= totalMs * NOTABLE_SHARE) return 0;
@@ -176,6 +211,16 @@ function separateEarlyLoser(round: ElectionRound): ElectionRound[] {
   ];
 }
 
+function describeCommit(
+  ms: number,
+  { untilFirstEntryMs = 0 }: ElectionRounds,
+  words: ProtocolVocabulary,
+): string {
+  const idle =
+    untilFirstEntryMs > ms / 2 ? `, mostly before it ${words.created} its first ${words.value}` : '';
+  return `the new leader took ${formatMilliseconds(ms)} to ${words.toCommit}${idle}`;
+}
+
 function describeVoting(rounds: readonly ElectionRound[], words: ProtocolVocabulary): string {
   const ms = sumRoundsMs(rounds);
   const text = `collecting the ${rounds.some(({ pre }) => pre) ? 'pre-votes and votes' : words.votes} took ${formatMilliseconds(ms)}`;
@@ -188,20 +233,4 @@ function describeVoting(rounds: readonly ElectionRound[], words: ProtocolVocabul
   const mostMs = ms / 2 + Math.max(0, transitMs + nodesMs - ms);
   if (transitMs > mostMs) return `${text}, mostly while messages were in transit or waiting to be read`;
   return nodesMs > mostMs ? `${text}, mostly for the nodes to store and send them` : text;
-}
-
-function describeFailures(rounds: readonly ElectionRound[], words: ProtocolVocabulary): string {
-  const totalMs = sumRoundsMs(rounds);
-  const start = `${spellCount(rounds.length, 'failed round')} added ${formatMilliseconds(totalMs)}`;
-  const kinds = [...Map.groupBy(rounds, ({ outcome }) => outcome).values()];
-  if (kinds.length === 1 || rounds.length === 2)
-    return `${start}: ${kinds.map((kind) => describeOutcome(kind, words)).join(', and then ')}`;
-  const largest = kinds
-    .sort((a, b) => sumRoundsMs(b) - sumRoundsMs(a))
-    .filter((kind, at) => at === 0 || (at === 1 && sumRoundsMs(kind) > totalMs * NOTABLE_SHARE));
-  if (largest.length === 1) return `${start}, mostly because ${describeOutcome(largest.flat(), words)}`;
-  const reasons = largest.map(
-    (kind) => `${formatMilliseconds(sumRoundsMs(kind))} because ${describeOutcome(kind, words)}`,
-  );
-  return `${start}: ${reasons.join(', and ')}`;
 }

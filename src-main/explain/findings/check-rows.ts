@@ -17,7 +17,9 @@ import {
   isDiskFinding,
   toRunVerdict,
 } from '../../api/index.ts';
+import { countLostWrites, NO_LOST_WRITES } from '../../checks/model/count-lost-writes.ts';
 import { getSymptomRank, orderFindings } from '../../checks/model/finding-order.ts';
+import { formatLostWrites } from './describe-harm.ts';
 import { listCountNotes } from './describe-findings.ts';
 import type { SelectedItem } from '../following/selected-item.ts';
 import { getRuleName, RULE_OUTCOMES, RULE_IDS } from '../wording/verdicts.ts';
@@ -53,11 +55,16 @@ export function buildRuleStatusRows(
   const known: readonly RuleStatusRow[] =
     live?.rules.map((rule) => ({ ...rule, reason: rule.reason ?? null })) ?? verdict?.rules ?? [];
   const staleness = check?.staleness ?? null;
-  const rows = known.map((rule) =>
-    rule.id === 'stale-reads' && staleness !== null
+  const lost = live === null && verdict !== null ? countLostWrites(verdict.rules) : null;
+  const rows = known.map((rule) => {
+    if (rule.id === NO_LOST_WRITES && lost !== null) {
+      const note = rule.violations > lost ? ' One lost write can violate the rule more than once.' : '';
+      return { ...rule, measured: `${formatLostWrites(lost)}.${note}` };
+    }
+    return rule.id === 'stale-reads' && staleness !== null
       ? { ...rule, measured: describeStaleness(staleness, getVocabulary(check?.protocol ?? 'raft')) }
-      : rule,
-  );
+      : rule;
+  });
   const outcome = (rule: RuleStatusRow): number => RULE_OUTCOMES.indexOf(getRuleOutcome(rule));
   const rank = ({ id, verdict }: RuleStatusRow): number => (verdict === 'violated' ? getSymptomRank(id) : 0);
   return rows.toSorted(

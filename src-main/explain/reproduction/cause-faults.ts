@@ -48,6 +48,8 @@ const OUTAGE_TYPES = new Map<string, PlannedFault['type']>([
 export function toFaults(cause: Cause, context: IncidentContext): CauseFaults {
   const { kind, node } = cause;
   if (kind === 'unknown') return { reason: 'The cause is unknown, so the lab has no fault to inject.' };
+  if (kind === 'failed-rounds')
+    return { reason: 'Election rounds fail by chance, so the lab has no fault to inject.' };
   if (kind === 'misconfiguration')
     return {
       reason: 'The lab has no fault for a misconfiguration, such as a TLS error or a wrong cluster ID.',

@@ -1,5 +1,5 @@
 /** Gives every fault and incident of a run its effect on writes. */
-import { hasClientTimes } from '../../api/index.ts';
+import { blocksLink, haltsNode, hasClientTimes } from '../../api/index.ts';
 import type {
   DescribedSlowdown,
   Incident,
@@ -9,9 +9,16 @@ import type {
   WriteEffect,
 } from '../../api/index.ts';
 import type { Span } from '../../formats/model/lane-picture.ts';
+import { readRunTimers } from '../causes/run-timers.ts';
 import { WINDOW_NS } from '../causes/time-windows.ts';
 import type { RunRows } from '../summary/find-incidents.ts';
-import { compareWrites, FEW_WRITES_MIN, measureWrites, WRITES_MIN } from './compare-writes.ts';
+import {
+  compareWrites,
+  FEW_WRITES_MIN,
+  hasHigherMedian,
+  measureWrites,
+  WRITES_MIN,
+} from './compare-writes.ts';
 import {
   describeEffectInRow,
   describeSlowdown,
@@ -68,7 +75,7 @@ export function addWriteEffects(
       slowdownRank: own[0] ? ranked.indexOf(own[0]) + 1 : null,
       isQuiet: own.length === 0 && isQuiet(incident),
       row: { ...incident.row, writes: describeEffectInRow(incident, own, run) },
-      why: summarizeCauses({ ...incident, causes: selectEffectiveCauses(incident) }),
+      why: summarizeCauses({ ...incident, causes: selectEffectiveCauses(incident) }, run),
     };
   });
   return { incidents, slowdowns };
@@ -101,6 +108,7 @@ function unknown(reason: UnknownEffectReason): WriteEffect {
 function judgeFault(fault: Fault, measured: Measured): WriteEffect {
   const { run, outages, slowdowns } = measured;
   if (outages.some((outage) => hasCaused(fault, outage))) return { kind: 'outage' };
+  if (outages.some((outage) => hasEnded(fault, outage, run))) return { kind: 'ended-outage' };
   if (!hasWriteTimes(run)) return unknown('not-recorded');
   const own = slowdowns.filter(({ faults }) => faults.includes(fault.id));
   if (own.length > 0)
@@ -122,6 +130,18 @@ function hasCaused({ id, targets }: Fault, { causes, faults }: Incident): boolea
   );
 }
 
+/** True if the fault silenced a leader that had been unable to commit for longer than any election timeout. */
+function hasEnded({ id, fromNs }: Fault, { atNs, toNs, lostLeader }: Incident, run: RunRows): boolean {
+  const won = run.elections.find(({ electedNs }) => electedNs > fromNs);
+  if (won === undefined || toNs === null || won.electedNs > toNs || won.previousLeader !== lostLeader)
+    return false;
+  if (fromNs - atNs <= readRunTimers(run.info).maxNs || won.firstCandidacyNs < fromNs) return false;
+  const silences = (fault: RunRows['faults'][number]): boolean =>
+    (haltsNode(fault) && fault.targets.includes(lostLeader ?? '')) ||
+    (blocksLink(fault) && fault.targets.some((link) => link.startsWith(`${lostLeader}>`)));
+  return run.faults.find((fault) => (fault.toNs ?? Infinity) > fromNs && silences(fault))?.id === id;
+}
+
 /** Judges a fault by the times in which it was active outside all slowdowns and outages. */
 function judgeUnblamedFault(fault: Fault, { run, outages, periods, slowdowns }: Measured): WriteEffect {
   const free = periods.filter(
@@ -131,9 +151,10 @@ function judgeUnblamedFault(fault: Fault, { run, outages, periods, slowdowns }: 
     baseline?.periods.some((one) => overlaps(one, fault) || (run.info.zones && one.leader !== leader))
       ? undefined
       : baseline;
-  const results = [...Map.groupBy(free, getBaseline)].flatMap(([baseline, alike]) =>
-    baseline ? compareWrites(measureWrites(alike.map((one) => omitAftermath(one, slowdowns))), baseline) : [],
-  );
+  const compared = [...Map.groupBy(free, getBaseline)].flatMap(([baseline, alike]) => {
+    const stats = baseline && measureWrites(alike.map((one) => omitAftermath(one, slowdowns)));
+    return stats ? { stats, baseline, result: compareWrites(stats, baseline) } : [];
+  });
   // The end of a fault can cause an outage too, as when a member returns with a higher term.
   const reach = { fromNs: fault.fromNs, toNs: (fault.toNs ?? Infinity) + WINDOW_NS.faultShows };
   const isSuspect = outages.some(
@@ -144,7 +165,16 @@ function judgeUnblamedFault(fault: Fault, { run, outages, periods, slowdowns }: 
       ),
   );
   if (isSuspect) return unknown('outage-suspect');
-  if (results.some((result) => result !== 'same' && result !== 'few-writes')) return unknown('inconclusive');
+  const worse = compared.find(({ result }) => result !== 'same' && result !== 'few-writes');
+  if (worse) {
+    const { stats, baseline } = worse;
+    const medians = { beforeMs: baseline.getMs(0.5), duringMs: stats.getMs(0.5) };
+    return {
+      kind: 'unknown',
+      reason: 'inconclusive',
+      ...(hasHigherMedian(stats, baseline, 0) && { medians }),
+    };
+  }
   const isAloneOnly = slowdowns.some((slowdown) => overlaps(slowdown, fault));
   // A fault can start to matter when the load or the members change, and then no time is comparable.
   const slowMs = Math.min(...free.map((one) => getBaseline(one)?.slowMs.typical ?? Infinity));
@@ -154,7 +184,7 @@ function judgeUnblamedFault(fault: Fault, { run, outages, periods, slowdowns }: 
     )
   )
     return unknown('no-baseline');
-  if (results.includes('same')) return { kind: 'none', isAloneOnly };
+  if (compared.some(({ result }) => result === 'same')) return { kind: 'none', isAloneOnly };
   if (free.some((one) => !getBaseline(one) && one.stats.count >= WRITES_MIN)) return unknown('no-baseline');
   if (isAloneOnly || [...run.periods, ...run.stalls].some((one) => overlaps(one, fault)))
     return unknown('overlap');

@@ -1,5 +1,6 @@
 /** Decides whether the writes of some periods were worse than those of a baseline. */
-import type { Slowdown } from '../../api/index.ts';
+import { getFaultEffect, type Slowdown } from '../../api/index.ts';
+import { STALL_NS_MIN } from '../../trace/model/outages/normal-latency.ts';
 import { getPercentileMs } from '../../trace/model/queries/latency.ts';
 import { getTotalDurationNs } from '../../trace/model/time-intervals.ts';
 import type { Period, Write } from './load-periods.ts';
@@ -9,10 +10,13 @@ export const [WRITES_MIN, FEW_WRITES_MIN] = [20, 3];
 const DRASTIC = { factor: 5, addedMs: 25 };
 /** A lasting change shows in most of this many equal slices of the time. A hiccup or a backlog does not. */
 const SLICES = 5;
+/** In a shorter time, a few hiccups can hold up a client for most of it. */
+const BLOCKED_NS_MIN = 2e9;
 /** Real processes share their machine with other work, so they need a larger change. */
 const LIMITS = {
   simulated: {
     addedMs: 5,
+    clearAddedMs: 0.5,
     tailAddedMs: 10,
     tailShare: 0.002,
     tailSlices: 3,
@@ -22,6 +26,7 @@ const LIMITS = {
   },
   real: {
     addedMs: 10,
+    clearAddedMs: 10,
     tailAddedMs: 40,
     tailShare: 0.05,
     tailSlices: 4,
@@ -50,6 +55,8 @@ export interface Baseline extends WriteStats {
   readonly limits: (typeof LIMITS)['real'];
   /** The latencies above which the median, and a single write, are slow. */
   readonly slowMs: Readonly<Record<'typical' | 'tail', number>>;
+  /** Set if `slowMs.typical` was lowered to fit a small change. Some normal writes then exceed it. */
+  readonly isFitted?: true;
 }
 
 export type Comparison = Slowdown['kind'] | 'same' | 'few-writes' | 'inconclusive';
@@ -114,11 +121,11 @@ export function selectSlow(
   aboveMs: number,
 ): { writes: Write[]; share: number; ms: number } {
   const writes = own.filter(({ ns, isAnswered }) => isAnswered && ns > aboveMs * 1e6);
-  return {
-    writes,
-    share: writes.length / (count || 1),
-    ms: getPercentileMs(sortLatencies(writes), 0.5) ?? NaN,
-  };
+  return { writes, share: writes.length / (count || 1), ms: getMedianMs(writes) };
+}
+
+export function getMedianMs(writes: readonly Write[]): number {
+  return getPercentileMs(sortLatencies(writes), 0.5) ?? NaN;
 }
 
 export function compareWrites(during: WriteStats, before: Baseline): Comparison {
@@ -126,8 +133,10 @@ export function compareWrites(during: WriteStats, before: Baseline): Comparison 
   if (isDrasticallySlower(during, before)) return 'typical';
   // A backlog is a higher load, under which writes are slower without any fault.
   const isBacklog = during.perSecond > 1.5 * getTargetRate(during);
-  if (isEnough && during.getMs(0.5) >= before.slowMs.typical) return isBacklog ? 'inconclusive' : 'typical';
-  if (isEnough && hasSlowTail(during, before)) return 'tail';
+  const isTypical = during.getMs(0.5) >= before.slowMs.typical || isClearlySlower(during, before);
+  if (isEnough && isTypical) return isBacklog ? 'inconclusive' : 'typical';
+  if (isEnough && (hasSlowTail(during, before) || listBlockedWrites(during, before).length > 0))
+    return 'tail';
   if (before.count >= WRITES_MIN && hasFewerWrites(during, before)) return 'throughput';
   if (!isEnough) return 'few-writes';
   return isSomewhatWorse(during, before) ? 'inconclusive' : 'same';
@@ -137,7 +146,49 @@ export function isDrasticallySlower(during: WriteStats, before: Baseline): boole
   const usualMs = before.getMs(0.8);
   const addedMs = during.count < WRITES_MIN ? before.limits.hiccupMs : DRASTIC.addedMs;
   const { writes, share } = selectSlow(during, Math.max(DRASTIC.factor * usualMs, usualMs + addedMs));
-  return writes.length >= FEW_WRITES_MIN && share >= 2 / 3;
+  // A long injected delay leaves time for only one or two writes.
+  const isDelayed = during.periods.some(({ faults }) =>
+    faults.some((fault) => getFaultEffect(fault).delayNs(0) !== undefined),
+  );
+  const isEnough =
+    writes.length >= FEW_WRITES_MIN || (isDelayed && writes.some(({ ns }) => ns > STALL_NS_MIN));
+  return isEnough && share >= 2 / 3;
+}
+
+/** True if the latencies of the two times hardly overlap, however small their difference is. */
+function isClearlySlower(during: WriteStats, before: Baseline): boolean {
+  return during.getMs(0.2) > before.getMs(0.8) && hasHigherMedian(during, before, before.limits.clearAddedMs);
+}
+
+export function hasHigherMedian(during: WriteStats, before: Baseline, addedMs: number): boolean {
+  const usual = before.getMs(0.5);
+  return during.getMs(0.5) >= Math.max(before.limits.doubtFactor * usual, usual + addedMs);
+}
+
+/** For a small but clear change, returns a baseline whose limit lies between the two distributions. */
+export function fitBaseline(during: WriteStats, before: Baseline): Baseline {
+  if (during.getMs(0.5) >= before.slowMs.typical || !isClearlySlower(during, before)) return before;
+  const typical = (before.getMs(0.8) + during.getMs(0.2)) / 2;
+  return { ...before, slowMs: { ...before.slowMs, typical }, isFitted: true };
+}
+
+/**
+ * Returns the slow writes of the clients that spent most of the time in them, and did not before. The slower such a client
+ * is, the fewer writes it sends, so their share of all writes says little.
+ */
+export function listBlockedWrites(during: WriteStats, before: Baseline): Write[] {
+  const groupBlocked = ({ periods }: WriteStats): Write[][] => {
+    const slow = periods
+      .flatMap(({ slowest }) => slowest)
+      .filter(({ ns, isAnswered, isOwn }) => isAnswered && isOwn && ns > before.slowMs.tail * 1e6);
+    const leastNs = Math.max(getTotalDurationNs(periods), BLOCKED_NS_MIN) / 2;
+    return [...Map.groupBy(slow, ({ client }) => client).values()].filter(
+      (own) => own.length >= FEW_WRITES_MIN && own.reduce((sum, { ns }) => sum + ns, 0) >= leastNs,
+    );
+  };
+  const blocked = groupBlocked(during);
+  const usual = blocked.length === 0 ? [] : groupBlocked(before).map(([write]) => write?.client);
+  return blocked.flat().filter(({ client }) => !usual.includes(client));
 }
 
 /** Returns how many of the writes began in each slice of the periods. */
@@ -187,10 +238,10 @@ function hasFewerWrites(during: WriteStats, before: Baseline): boolean {
 
 /** True for a change that is too small or too brief to report, but that makes "no effect" doubtful. */
 function isSomewhatWorse(during: WriteStats, before: Baseline): boolean {
-  const { addedMs, hiccupMs, rateShare, doubtFactor } = before.limits;
+  const { addedMs, hiccupMs, rateShare } = before.limits;
   const [median, usual] = [during.getMs(0.5), before.getMs(0.5)];
   return (
-    median >= Math.max(doubtFactor * usual, usual + addedMs) ||
+    hasHigherMedian(during, before, addedMs) ||
     median >= Math.max(2 * usual, usual + addedMs / 2) ||
     during.getMs(0.9) >= before.slowMs.tail ||
     selectSlow(during, 2 * before.getMs(0.99) + hiccupMs).share > 0 ||
@@ -224,7 +275,7 @@ export function isEquallySlow(
       return false;
   }
   // Slow writes come in bursts, so a short period can have none by chance.
-  if (found.share < known.share / 4)
+  if (found.share < known.share / (before.isFitted ? 2 : 4))
     return known.share * next.count >= (known.share > 0.9 ? FEW_WRITES_MIN : WRITES_MIN / 2)
       ? false
       : undefined;

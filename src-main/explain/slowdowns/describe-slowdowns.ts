@@ -1,17 +1,20 @@
 /** Puts slowdowns and the effects of faults into words. */
-import { formatDuration, getFaultEffect } from '../../api/index.ts';
+import { formatDuration } from '../../api/index.ts';
 import type {
   DescribedSlowdown,
   FaultRow,
   Incident,
   Slowdown,
   UnknownEffectReason,
+  WriteEffect,
 } from '../../api/index.ts';
 import { formatRunTime } from '../drawing/ruler.ts';
 import type { RunRows } from '../summary/find-incidents.ts';
+import { describeInjection, mergeAlikeFaults } from '../wording/fault-phrases.ts';
 import { describeFaultEffect, formatFaultTitle } from '../wording/faults.ts';
 import { formatList, pluralize } from '../wording/format.ts';
 
+const SEVERE_MS = 500;
 const NAMED_MAX = 3;
 const QUIET_NAMED_MAX = 6;
 const UNKNOWN_EFFECTS: Readonly<Record<UnknownEffectReason, string>> = {
@@ -55,6 +58,11 @@ export function sortLargestFirst<T extends Slowdown>(slowdowns: readonly T[]): T
   return slowdowns.toSorted((a, b) => weigh(b) - weigh(a));
 }
 
+/** True if a typical write took half a second or more. Clients that fall behind their rate are then only a symptom. */
+export function isSevere({ duringMs }: Slowdown): boolean {
+  return (duringMs ?? 0) >= SEVERE_MS;
+}
+
 export function formatSlowdownTitle(slowdown: Slowdown): string {
   const { kind, tail, beforeMs, duringMs, beforePerSecond, duringPerSecond, unacknowledgedShare } = slowdown;
   const length = `for ${formatMs(slowdown.durationMs)}`;
@@ -63,18 +71,28 @@ export function formatSlowdownTitle(slowdown: Slowdown): string {
     return duringPerSecond > beforePerSecond / 2 && unacknowledgedShare > 0
       ? `${formatShare(unacknowledgedShare)} of writes were not acknowledged ${length}`
       : `Write throughput fell by ${formatShare(1 - duringPerSecond / beforePerSecond)} ${length}`;
-  const subject = tail ? `${formatShare(tail.share)} of writes` : 'Writes';
-  const factor = beforeMs > 0 ? `${formatRounded((tail?.ms ?? duringMs) / beforeMs)} times ` : '';
-  return `${subject} were ${factor}slower ${length}`;
+  return `${formatSlowWrites(slowdown)} were ${formatFactor((tail?.ms ?? duringMs) / beforeMs)}slower ${length}`;
 }
 
-/** @param where The sentence about where the writes waited, if that is known. */
-export function describeSlowdown(slowdown: Slowdown, run: RunRows, where?: string): string {
-  const { kind, tail, beforeMs, duringMs, beforePerSecond, duringPerSecond, unacknowledgedShare, suspects } =
-    slowdown;
-  const when = formatCircumstances(slowdown, run);
-  const rate = `Throughput ${duringPerSecond < beforePerSecond ? 'fell' : 'went'} from ${formatRounded(beforePerSecond)} to ${formatRounded(duringPerSecond)} writes per second`;
-  const { queuedMs } = slowdown;
+function formatSlowWrites({ tail, through, blockedClients: clients }: Slowdown): string {
+  if (through !== undefined) return `Writes through ${through}`;
+  if (clients) return `The writes of ${clients.count} of ${clients.of} clients`;
+  return tail ? `${formatShare(tail.share)} of writes` : 'Writes';
+}
+
+/** Returns `12% ` or `28 times `, and nothing if the writes took no measurable time before. */
+function formatFactor(factor: number): string {
+  if (!Number.isFinite(factor)) return '';
+  return factor < 1.5 ? `${Math.round(100 * (factor - 1))}% ` : `${formatRounded(factor)} times `;
+}
+
+function formatRateChange({ beforePerSecond, duringPerSecond }: Slowdown): string {
+  return `Throughput ${duringPerSecond < beforePerSecond ? 'fell' : 'went'} from ${formatRounded(beforePerSecond)} to ${formatRounded(duringPerSecond)} writes per second`;
+}
+
+/** Returns the clause that compares the slowdown with the usual writes, and names its faults. */
+export function formatSlowdownComparison(slowdown: Slowdown, run: RunRows): string {
+  const { kind, tail, beforeMs, duringMs, queuedMs } = slowdown;
   const subjects = queuedMs
     ? {
         typical: 'The cluster answered a typical write in',
@@ -82,36 +100,39 @@ export function describeSlowdown(slowdown: Slowdown, run: RunRows, where?: strin
       }
     : { typical: 'A typical write took', tail: 'The slow writes took about' };
   const latency = `${tail ? subjects.tail : subjects.typical} ${formatMs(tail?.ms ?? duringMs ?? 0)} instead of ${formatMs(beforeMs)}`;
+  return `${kind === 'throughput' ? formatRateChange(slowdown) : latency}${formatCircumstances(slowdown, run)}`;
+}
+
+/** Returns the sentences without which the comparison would understate the harm, or overstate what is known. */
+export function listSlowdownCaveats({ queuedMs, unacknowledgedShare, suspects }: Slowdown): string[] {
   return [
-    `${kind === 'throughput' ? rate : latency}${when}.`,
-    where,
-    // The rate of clients that are all busy does not show what the cluster could do.
-    queuedMs
-      ? `The clients fell behind their rate, and writes waited up to ${formatMs(queuedMs)} for a free client.`
-      : kind !== 'throughput' && duringPerSecond < 0.8 * beforePerSecond && `${rate}.`,
+    queuedMs !== undefined &&
+      `The clients fell behind their rate, and writes waited up to ${formatMs(queuedMs)} for a free client.`,
     unacknowledgedShare > 0 && `${formatShare(unacknowledgedShare)} of the writes failed or got no answer.`,
     suspects.length > 0 &&
       `The timing does not show ${suspects.length > 1 ? 'which of these faults' : 'whether that fault'} mattered.`,
+  ].filter((sentence) => sentence !== false);
+}
+
+/** @param where The sentence about where the writes waited, if that is known. */
+export function describeSlowdown(slowdown: Slowdown, run: RunRows, where?: string): string {
+  const { kind, beforePerSecond, duringPerSecond, queuedMs, through, blockedClients: clients } = slowdown;
+  // The rate of clients that are all busy does not show what the cluster could do.
+  const hasRateFallen = !queuedMs && kind !== 'throughput' && duringPerSecond < 0.8 * beforePerSecond;
+  return [
+    `${formatSlowdownComparison(slowdown, run)}.`,
+    where,
+    through !== undefined && clients && `They held up ${clients.count} of ${clients.of} clients.`,
+    hasRateFallen && `${formatRateChange(slowdown)}.`,
+    ...listSlowdownCaveats(slowdown),
   ]
     .filter(Boolean)
     .join(' ');
 }
 
-/** Faults that differ only in their targets share one title. */
 function formatFaults(faults: readonly FaultRow[]): string {
-  const titles = [...Map.groupBy(faults, (fault) => describeFaultEffect(fault)).values()].flatMap((alike) => {
-    const [first] = alike;
-    if (first === undefined || getFaultEffect(first).part === 'link')
-      return alike.map((fault) => formatFaultTitle(fault));
-    return formatFaultTitle({
-      ...first,
-      targets: [...new Set(alike.flatMap(({ targets }) => targets))].sort(),
-    });
-  });
-  return formatSome(
-    [...new Set(titles)].map((title) => `“${title}”`),
-    NAMED_MAX,
-  );
+  const titles = new Set(mergeAlikeFaults(faults).map((fault) => `“${formatFaultTitle(fault)}”`));
+  return formatSome([...titles], NAMED_MAX);
 }
 
 function formatCircumstances({ faults, suspects, leader, fromNs, toNs }: Slowdown, run: RunRows): string {
@@ -137,6 +158,18 @@ export function describeEffectInRow(
   own: readonly DescribedSlowdown[],
   run: RunRows,
 ): string {
+  const ending = run.faults.find(({ id }) =>
+    faults.some((one) => one.id === id && one.effect.kind === 'ended-outage'),
+  );
+  const ended = ending && `The outage ended only after ${describeInjection(ending)}.`;
+  return [ended, describeWritesInRow({ kind, faults }, own, run)].filter(Boolean).join(' ');
+}
+
+function describeWritesInRow(
+  { kind, faults }: Pick<Incident, 'kind' | 'faults'>,
+  own: readonly DescribedSlowdown[],
+  run: RunRows,
+): string {
   const [largest] = sortLargestFirst(own);
   if (largest) {
     const blamed = run.faults.filter(({ id }) => largest.faults.includes(id));
@@ -150,7 +183,12 @@ export function describeEffectInRow(
   if (effects.some((effect) => effect.kind === 'outage')) return 'It contributed to an outage.';
   if (effects.every((effect) => effect.kind === 'none')) return 'Writes were not measurably slower.';
   const unknown = effects.find((effect) => effect.kind === 'unknown');
-  return unknown ? UNKNOWN_EFFECTS[unknown.reason] : 'It contributed to a slowdown.';
+  return unknown ? describeUnknownEffect(unknown) : 'It contributed to a slowdown.';
+}
+
+function describeUnknownEffect({ reason, medians }: WriteEffect & { kind: 'unknown' }): string {
+  if (medians === undefined) return UNKNOWN_EFFECTS[reason];
+  return `Effect unclear: a typical write took ${formatMs(medians.duringMs)} instead of ${formatMs(medians.beforeMs)}, which may have other reasons.`;
 }
 
 /** Adds the incident's largest slowdowns to its sentences about the clients. */
@@ -173,30 +211,38 @@ export function addSlowdownsToEffect(
 }
 
 /** Returns the one line that names the faults without an effect, and all others that have no row. */
-export function describeQuietFaults(incidents: readonly Incident[], run: RunRows): string {
-  const titles = new Map(run.faults.map((fault) => [fault.id, formatFaultTitle(fault)]));
-  const quiet = incidents.flatMap(({ isQuiet, kind, faults, number }) =>
-    faults
-      .filter(
-        ({ effect }) =>
-          isQuiet ||
-          (faults.length > 1 &&
-            (effect.kind === 'none' ||
-              (kind === 'fault' && effect.kind === 'unknown' && effect.reason === 'overlap'))),
-      )
-      .map(({ id, effect }) => ({ effect, name: `${titles.get(id)} (incident ${number})` })),
-  );
-  const groups = Map.groupBy(quiet, ({ effect }) => {
-    if (effect.kind !== 'none') return 'Effect hidden by a slowdown or an outage';
-    return `No measured effect on writes${effect.isAloneOnly ? ' by itself' : ''}`;
+export function describeQuietFaults(
+  incidents: readonly Incident[],
+  run: RunRows,
+  { isNumbered = true } = {},
+): string {
+  const rows = new Map(run.faults.map((fault) => [fault.id, fault]));
+  const quiet = incidents.flatMap((incident) => {
+    const labelled = Map.groupBy(selectQuietFaults(incident), ({ effect }) => {
+      if (effect.kind !== 'none') return 'Effect hidden by a slowdown or an outage';
+      return `No measured effect on writes${effect.isAloneOnly ? ' by itself' : ''}`;
+    });
+    const number = isNumbered ? ` (incident ${incident.number})` : '';
+    return [...labelled].flatMap(([label, faults]) =>
+      mergeAlikeFaults(faults.flatMap(({ id }) => rows.get(id) ?? [])).map((fault) => ({
+        label,
+        name: `${formatFaultTitle(fault)}${number}`,
+      })),
+    );
   });
-  return [...groups]
+  return [...Map.groupBy(quiet, ({ label }) => label)]
     .map(
       ([label, alike]) =>
-        `${label}: ${formatSome(
-          alike.map(({ name }) => name),
-          QUIET_NAMED_MAX,
-        )}.`,
+        `${label}: ${formatSome([...new Set(alike.map(({ name }) => name))], QUIET_NAMED_MAX)}.`,
     )
     .join(' ');
+}
+
+function selectQuietFaults({ isQuiet, kind, faults }: Incident): Incident['faults'] {
+  if (isQuiet || faults.length < 2) return isQuiet ? faults : [];
+  return faults.filter(
+    ({ effect }) =>
+      effect.kind === 'none' ||
+      (kind === 'fault' && effect.kind === 'unknown' && effect.reason === 'overlap'),
+  );
 }

@@ -1,12 +1,11 @@
 /** Finds the slowdowns among the periods of a run, and the faults with which each began and ended. */
 import { getFaultEffect, isIdleFault } from '../../api/index.ts';
 import type { FaultRow, Slowdown } from '../../api/index.ts';
-import { isQueueMaterial } from '../../trace/model/load/latency-sample.ts';
-import { getTotalDurationNs, type TimeInterval } from '../../trace/model/time-intervals.ts';
 import type { RunRows } from '../summary/find-incidents.ts';
 import { describeFaultEffect, formatFaultTitle } from '../wording/faults.ts';
 import {
   compareWrites,
+  fitBaseline,
   isDrasticallySlower,
   isEquallySlow,
   isSlow,
@@ -16,6 +15,7 @@ import {
   WRITES_MIN,
 } from './compare-writes.ts';
 import type { Baseline, WriteStats } from './compare-writes.ts';
+import { getSpan, measureSlowdown } from './measure-slowdown.ts';
 import type { Period } from './load-periods.ts';
 import type { ComparedPeriod } from './add-baselines.ts';
 
@@ -36,40 +36,70 @@ interface Side {
   readonly beyond: ComparedPeriod | undefined;
 }
 
-/** Returns the slowdowns in time order. They do not overlap. */
+/** The periods of a run, and those of them that already belong to a slowdown. */
+interface Search {
+  readonly run: RunRows;
+  readonly periods: readonly ComparedPeriod[];
+  readonly taken: Set<ComparedPeriod>;
+}
+
+/** Returns the slowdowns in time order. They do not overlap, because each pass skips what an earlier one has taken. */
 export function findSlowdowns(periods: readonly ComparedPeriod[], run: RunRows): Slowdown[] {
-  const taken = new Set<ComparedPeriod>();
-  const slowdowns: Slowdown[] = [];
-  // Other faults can cut the time of one fault into periods that are each too short to judge.
-  const pooled = run.faults
+  const search = { run, periods, taken: new Set<ComparedPeriod>() };
+  return [...findInSinglePeriods(search), ...findRepeated(search), ...findInWholeFaults(search)].sort(
+    (a, b) => a.fromNs - b.fromNs,
+  );
+}
+
+/** Starts from the periods that are slow by themselves. The largest is the best sample, so it goes first. */
+function findInSinglePeriods(search: Search): Slowdown[] {
+  const seeds = search.periods.flatMap((period) => toSeed([period], search.run) ?? []);
+  return growSeeds(
+    seeds.sort((a, b) => rankByClarity(a) - rankByClarity(b) || b.stats.count - a.stats.count),
+    search,
+  );
+}
+
+/**
+ * Pools the periods of each fault, because other faults can cut its time into periods that are each too short to judge.
+ * The shortest fault is the closest fit, so it goes first.
+ */
+function findInWholeFaults(search: Search): Slowdown[] {
+  const { run, periods, taken } = search;
+  const seeds = run.faults
     .map((fault) => periods.filter(({ faults }) => faults.includes(fault)))
-    .filter((some) => some.length > 1 && some[0]?.setup === some.at(-1)?.setup && !isNormalAlone(some));
-  for (const groups of [periods.map((period) => [period]), pooled]) {
-    if (groups === pooled) slowdowns.push(...findRepeated(periods, taken, run));
-    const isFree = (some: readonly ComparedPeriod[]): boolean => !some.some((one) => taken.has(one));
-    const seeds = groups.filter(isFree).flatMap((some) => toSeed(some, run) ?? []);
-    // The largest period is the best sample. The shortest fault is the closest fit.
-    const order = groups === pooled ? 1 : -1;
-    seeds.sort(
-      (a, b) =>
-        SLOWDOWN_KINDS.indexOf(a.kind) - SLOWDOWN_KINDS.indexOf(b.kind) ||
-        order * (a.stats.count - b.stats.count),
+    .filter((some) => some.length > 1 && some[0]?.setup === some.at(-1)?.setup)
+    .filter((some) => !some.some((one) => taken.has(one)) && !isNormalAlone(some))
+    .flatMap((some) => toSeed(some, run) ?? []);
+  return growSeeds(
+    seeds.sort((a, b) => rankByClarity(a) - rankByClarity(b) || a.stats.count - b.stats.count),
+    search,
+  );
+}
+
+/** A small change comes last, so that it cannot absorb a larger one beside it. */
+function rankByClarity({ kind, baseline }: Seed): number {
+  return baseline.isFitted ? SLOWDOWN_KINDS.length : SLOWDOWN_KINDS.indexOf(kind);
+}
+
+/** Extends each seed over its equally slow neighbours, in the given order, and takes those periods. */
+function growSeeds(seeds: readonly Seed[], { run, periods, taken }: Search): Slowdown[] {
+  const slowdowns: Slowdown[] = [];
+  for (const seed of seeds) {
+    if (seed.periods.some((one) => taken.has(one))) continue;
+    const { fromNs, toNs } = getSpan(seed.periods);
+    const earlier = periods.filter((one) => one.toNs <= fromNs).reverse();
+    const later = periods.filter((one) => one.fromNs >= toNs);
+    const { members, ...blame } = attribute(
+      seed,
+      extend(seed, earlier, taken),
+      extend(seed, later, taken),
+      run,
     );
-    for (const seed of seeds) {
-      if (!isFree(seed.periods)) continue;
-      const { fromNs, toNs } = getSpan(seed.periods);
-      const left = extend(seed, periods.filter((one) => one.toNs <= fromNs).reverse(), taken);
-      const right = extend(
-        seed,
-        periods.filter((one) => one.fromNs >= toNs),
-        taken,
-      );
-      const { members, ...blame } = attribute(seed, left, right, run);
-      for (const member of members) taken.add(member);
-      slowdowns.push({ ...measureSlowdown(members, seed), ...blame });
-    }
+    for (const member of members) taken.add(member);
+    slowdowns.push({ ...measureSlowdown(members, seed.kind, seed.baseline), ...blame });
   }
-  return slowdowns.sort((a, b) => a.fromNs - b.fromNs);
+  return slowdowns;
 }
 
 /** True if the slow writes during a fault are confined to the times in which further faults were active. */
@@ -83,12 +113,8 @@ function isNormalAlone(periods: readonly ComparedPeriod[]): boolean {
   );
 }
 
-/** Finds the slowdowns of faults that recur, and are each too short to judge. Adds their periods to `taken`. */
-function findRepeated(
-  periods: readonly ComparedPeriod[],
-  taken: Set<ComparedPeriod>,
-  run: RunRows,
-): Slowdown[] {
+/** Finds the slowdowns of faults that recur, and are each too short to judge. */
+function findRepeated({ run, periods, taken }: Search): Slowdown[] {
   const series = [...Map.groupBy(run.faults, (fault) => formatFaultTitle(fault)).values()];
   return series
     .filter(({ length }) => length > 1)
@@ -111,15 +137,11 @@ function findRepeated(
       const ids = rivals.flat().map(({ id }) => id);
       const isClear = new Set(rivals.flat().map(describeFaultEffect)).size === 1;
       return {
-        ...measureSlowdown(seed.periods, seed),
+        ...measureSlowdown(seed.periods, seed.kind, seed.baseline),
         faults: isClear ? ids : [],
         suspects: isClear ? [] : ids,
       };
     });
-}
-
-function getSpan(periods: readonly Period[]): TimeInterval {
-  return { fromNs: periods[0]?.fromNs ?? 0, toNs: periods.at(-1)?.toNs ?? 0 };
 }
 
 function toSeed(periods: readonly ComparedPeriod[], run: RunRows): Seed | undefined {
@@ -132,7 +154,8 @@ function toSeed(periods: readonly ComparedPeriod[], run: RunRows): Seed | undefi
   const isCredible =
     first.faults.some((fault) => mayAffectWrites(fault, run)) ||
     (kind === 'typical' && (run.info.simulated || isDrasticallySlower(stats, baseline)));
-  return isCredible ? { periods, stats, baseline, kind } : undefined;
+  if (!isCredible) return undefined;
+  return { periods, stats, kind, baseline: kind === 'typical' ? fitBaseline(stats, baseline) : baseline };
 }
 
 function mayAffectWrites(fault: FaultRow, { unsentMessages }: RunRows): boolean {
@@ -202,53 +225,4 @@ function attribute(
     suspects: isBlamed ? [] : ids,
     ...(leader !== undefined && { leader }),
   };
-}
-
-function measureSlowdown(members: readonly Period[], seed: Seed): Omit<Slowdown, 'faults' | 'suspects'> {
-  const { baseline } = seed;
-  const whole = measureWrites(members);
-  const isTail = seed.kind === 'typical' && whole.getMs(0.5) < baseline.slowMs.typical;
-  const kind = isTail ? 'tail' : seed.kind;
-  const periods = kind === 'typical' ? trimNormalEnds(whole, baseline) : members;
-  const stats = periods === members ? whole : measureWrites(periods);
-  const { share, ms } = selectSlow(stats, baseline.slowMs[seed.kind === 'tail' ? 'tail' : 'typical']);
-  const queuedMs = findLongestQueueMs(periods);
-  return {
-    kind,
-    ...getSpan(periods),
-    durationMs: getTotalDurationNs(periods) / 1e6,
-    baseline: getSpan(baseline.periods),
-    beforeMs: baseline.getMs(0.5),
-    duringMs: stats.perSecond > 0 ? stats.getMs(0.5) : null,
-    beforePerSecond: baseline.perSecond,
-    duringPerSecond: stats.perSecond,
-    unacknowledgedShare: stats.unacknowledgedShare,
-    ...(kind === 'tail' && { tail: { share, ms } }),
-    ...(isQueueMaterial(queuedMs, queuedMs + stats.getMs(0.5)) && { queuedMs }),
-  };
-}
-
-/** Returns 0 for a queue that only drains. It has an earlier cause, such as an outage. */
-function findLongestQueueMs(periods: readonly Period[]): number {
-  const writes = periods.flatMap((period) => period.writes);
-  const longestNs = writes.reduce((most, { queuedNs }) => Math.max(most, queuedNs), 0);
-  return longestNs > (writes[0]?.queuedNs ?? 0) ? longestNs / 1e6 : 0;
-}
-
-/** Leaves out a long series of normal writes at either end, as when a queue takes time to fill or to drain. */
-function trimNormalEnds({ periods, own }: WriteStats, { slowMs }: Baseline): readonly Period[] {
-  const isWorse = own.map(({ ns, isAnswered }) => !isAnswered || ns >= slowMs.typical * 1e6);
-  const [first, last] = [isWorse.indexOf(true), isWorse.lastIndexOf(true)];
-  const least = Math.max(WRITES_MIN, own.length / 10);
-  const fromNs = (first >= least && own[first]?.atNs) || 0;
-  const toNs = (own.length - last > least && own[last + 1]?.atNs) || Infinity;
-  if (fromNs === 0 && toNs === Infinity) return periods;
-  return periods
-    .filter((one) => one.toNs > fromNs && one.fromNs < toNs)
-    .map((one) => ({
-      ...one,
-      fromNs: Math.max(one.fromNs, fromNs),
-      toNs: Math.min(one.toNs, toNs),
-      writes: one.writes.filter(({ atNs }) => fromNs <= atNs && atNs < toNs),
-    }));
 }

@@ -10,6 +10,9 @@ export interface Write {
   /** How long it waited for a free client before `atNs`. */
   readonly queuedNs: number;
   readonly isAnswered: boolean;
+  readonly client: string | null;
+  /** The member that answered it. */
+  readonly node: string | null;
   /** The number of writes that this one represents in a sample. */
   readonly weight: number;
   /** False if it spent most of its time in later periods, so that it is no evidence about its own. */
@@ -29,6 +32,8 @@ export interface Period extends TimeInterval {
   readonly faults: readonly FaultRow[];
   /** The writes that were invoked in it, in that order, except those that ran into an outage. */
   readonly writes: readonly Write[];
+  /** The slowest writes. Unlike `writes`, these are never a sample. */
+  readonly slowest: readonly Write[];
 }
 
 /** About this many operations are read per period, and fewer in a run with very many periods. */
@@ -74,12 +79,15 @@ export async function loadPeriods(ask: TraceQueryFunction, run: RunRows): Promis
     );
   return ranges.map((range, at) => {
     const gapNs = gaps.find(({ fromNs }) => fromNs >= range.toNs)?.fromNs ?? Infinity;
+    const list = (some?: WriteTimings): Write[] => (some ? listWrites(some, range.toNs, gapNs, endNs) : []);
+    const [writes, slowest] = [list(timings[at]), timings[at]?.slowest];
     return {
       ...range,
       setup: setups.findLast(({ fromNs }) => fromNs <= range.fromNs) ?? setups[0],
       leader: elections.findLast(({ electedNs }) => electedNs <= range.fromNs)?.leader,
       faults: faults.filter((fault) => isActiveAt(fault, range.fromNs)),
-      writes: timings[at] ? listWrites(timings[at], range.toNs, gapNs, endNs) : [],
+      writes,
+      slowest: slowest ? list(slowest) : writes,
     };
   });
 }
@@ -92,8 +100,9 @@ function listWrites(timings: WriteTimings, toNs: number, gapNs: number, endNs: n
     const isCutOff = !isAnswered && atNs + ns >= endNs && endNs - atNs < 4 * LONG_WAIT_NS;
     const isOwn = toNs - atNs >= Math.min(ns / 2, LONG_WAIT_NS);
     const queuedNs = timings.queuedNs[at] ?? 0;
+    const [client = null, node = null] = [timings.clients[at], timings.nodes[at]];
     if (atNs + ns <= gapNs && !isCutOff)
-      writes.push({ atNs, ns, queuedNs, isAnswered, weight: timings.weight, isOwn });
+      writes.push({ atNs, ns, queuedNs, isAnswered, client, node, weight: timings.weight, isOwn });
   }
   return writes;
 }

@@ -1,6 +1,7 @@
 /** Loads the two lines that open the Writes half of the Latency view, from the same result as Summary. */
 import {
   formatDuration,
+  getMeasuredEndNs,
   hasClientTimes,
   type OperationId,
   type TraceQueryFunction,
@@ -12,7 +13,7 @@ import { describeBacklog, formatOverloadTitle } from '../../trace/wording/descri
 import { loadIncidents, type RunIncidents } from '../summary/load-incidents.ts';
 import { pluralize } from '../wording/format.ts';
 import { addSlowParts } from './slow-parts.ts';
-import { describeQuietFaults, sortLargestFirst } from './describe-slowdowns.ts';
+import { describeQuietFaults, isSevere, sortLargestFirst } from './describe-slowdowns.ts';
 import { describeAllWrites, describeSinceLastFault, hasMaterialQueue } from './describe-write-latency.ts';
 
 export interface WritesAnswer {
@@ -31,7 +32,7 @@ export interface WritesAnswer {
 /** @param known The incidents of the run, if they are already loaded. */
 export async function loadWritesAnswer(ask: TraceQueryFunction, known?: RunIncidents): Promise<WritesAnswer> {
   const { run, incidents, slowdowns } = known ?? (await loadIncidents(ask));
-  const { coverage, durationNs } = run.info;
+  const { coverage } = run.info;
   if (!hasClientTimes(coverage))
     return {
       headline: 'The latency of writes is unknown',
@@ -50,9 +51,10 @@ export async function loadWritesAnswer(ask: TraceQueryFunction, known?: RunIncid
     : (whole.p50?.ns ?? 0);
   const load = backlog && describeBacklog(backlog, run.info.simulated !== undefined);
   const overload = backlog && isOverload(backlog) ? formatOverloadTitle(backlog) : undefined;
-  const outageNs = sumDurationsNs([...run.periods, ...run.stalls], durationNs);
+  const isOverloadMain = overload !== undefined && !slowdowns.some(isSevere);
+  const outageNs = sumDurationsNs([...run.periods, ...run.stalls], getMeasuredEndNs(run.info));
   const sentences = [
-    ...(overload ? [load, `${title}.`, text] : [text, load]),
+    ...(isOverloadMain ? [load, `${title}.`, text] : [text, overload && `${overload}.`, load]),
     describeSinceLastFault(latency, shownNs, largest === undefined),
     slowdowns.length > 1 && `Summary lists ${pluralize(slowdowns.length - 1, 'smaller slowdown')}.`,
     outageNs > 0 && coverage.times === 'exact' && `Outages lasted ${formatDuration(outageNs)} in total.`,
@@ -60,7 +62,7 @@ export async function loadWritesAnswer(ask: TraceQueryFunction, known?: RunIncid
     run.faults.length <= 2 && describeQuietFaults(incidents, run),
   ];
   return {
-    headline: overload ?? title,
+    headline: isOverloadMain ? overload : title,
     sentence: sentences.filter(Boolean).join(' '),
     slowdown: largest ? { fromNs: largest.fromNs, toNs: largest.toNs } : null,
     tails: slowdowns.flatMap(({ fromNs, toNs, durationMs, tail, faults }) => {

@@ -1,11 +1,18 @@
 /** Finds where the writes of the largest slowdowns waited, and which of their suspects fit that. */
-import { getFaultEffect } from '../../api/index.ts';
-import type { DescribedSlowdown, Slowdown, TraceQueryFunction, WritePart } from '../../api/index.ts';
+import { formatDuration, getFaultEffect } from '../../api/index.ts';
+import type {
+  DescribedSlowdown,
+  Slowdown,
+  PartTime,
+  TraceQueryFunction,
+  WritePart,
+} from '../../api/index.ts';
 import type { RunRows } from '../summary/find-incidents.ts';
-import { explainIncrease } from '../writes/dominant-part.ts';
+import { DOMINANT_SHARE, explainIncrease, listIncreases, sumNs } from '../writes/dominant-part.ts';
 import { describeSlowdown, sortLargestFirst } from './describe-slowdowns.ts';
 import type { DelayedPart } from '../../trace/model/faults/effect-table.ts';
 import { describeFaultEffect } from '../wording/faults.ts';
+import { formatList } from '../wording/format.ts';
 
 /** Each slowdown reads the paths of dozens of writes, so a large run explains fewer. */
 const [EXPLAINED_MAX, LARGE_RUN_EXPLAINED_MAX] = [10, 3];
@@ -22,6 +29,22 @@ const DELAYED_PARTS: Partial<Record<WritePart, DelayedPart>> = {
   apply: 'apply',
 };
 
+const WAITS: Partial<Record<DelayedPart, string>> = {
+  link: 'in transit',
+  disk: 'waiting for disks',
+  apply: 'waiting to be applied',
+};
+/** If no part dominates, those with at least this share of the added time are named together. */
+const NOTABLE_SHARE = 0.15;
+
+/** Where the writes of a slowdown spent their added time. */
+interface SlowParts {
+  /** Set if one part dominates. */
+  readonly part?: WritePart;
+  readonly delayed: readonly DelayedPart[];
+  readonly sentence: string;
+}
+
 export async function addSlowParts(
   ask: TraceQueryFunction,
   slowdowns: readonly DescribedSlowdown[],
@@ -33,7 +56,12 @@ export async function addSlowParts(
     const found = largest.includes(slowdown) && (await loadPart(ask, slowdown));
     explained.push(
       found
-        ? { ...slowdown, part: found.part, text: describeSlowdown(slowdown, run, found.sentence) }
+        ? {
+            ...slowdown,
+            ...(found.part && { part: found.part }),
+            where: found.sentence,
+            text: describeSlowdown(slowdown, run, found.sentence),
+          }
         : slowdown,
     );
   }
@@ -52,13 +80,14 @@ export async function narrowSuspects(
   const narrowed: Slowdown[] = [];
   for (const slowdown of slowdowns) {
     const found = open.includes(slowdown) && (await loadPart(ask, slowdown));
-    const delayed = found && DELAYED_PARTS[found.part];
-    const fitting = run.faults.filter((fault) => {
-      const { part, blocks } = getFaultEffect(fault);
-      return delayed && part === delayed && !blocks && slowdown.suspects.includes(fault.id);
-    });
-    const isClear = new Set(fitting.map(describeFaultEffect)).size === 1;
-    narrowed.push(isClear ? { ...slowdown, faults: fitting.map(({ id }) => id), suspects: [] } : slowdown);
+    const suspects = run.faults.filter((fault) => slowdown.suspects.includes(fault.id));
+    const byPart = (found ? found.delayed : []).map((delayed) =>
+      suspects.filter((fault) => getFaultEffect(fault).part === delayed && !getFaultEffect(fault).blocks),
+    );
+    const isClear =
+      byPart.length > 0 && byPart.every((some) => new Set(some.map(describeFaultEffect)).size === 1);
+    const faults = suspects.filter((fault) => byPart.flat().includes(fault)).map(({ id }) => id);
+    narrowed.push(isClear ? { ...slowdown, faults, suspects: [] } : slowdown);
   }
   return narrowed;
 }
@@ -68,10 +97,7 @@ function selectLargest<T extends Slowdown>(slowdowns: readonly T[], { info }: Ru
   return sortLargestFirst(slowdowns.filter(({ kind }) => kind !== 'throughput')).slice(0, count);
 }
 
-async function loadPart(
-  ask: TraceQueryFunction,
-  slowdown: Slowdown,
-): Promise<ReturnType<typeof explainIncrease>> {
+async function loadPart(ask: TraceQueryFunction, slowdown: Slowdown): Promise<SlowParts | null> {
   const { fromNs, toNs, baseline, beforePerSecond, duringPerSecond, durationMs, duringMs, tail } = slowdown;
   const sample = (duringPerSecond * durationMs) / 1e3 > WRITES_MAX ? SMALL_SAMPLE : SAMPLE;
   const { typical: fast } = await ask('latencyParts', {
@@ -83,6 +109,25 @@ async function loadPart(
   // A sample can miss the slow writes.
   if (!fast || !slow || slow.meanNs / 1e6 < (tail?.ms ?? duringMs ?? 0) / 2) return null;
   const found = explainIncrease(fast, slow, tail ? "slowest writes' added time" : undefined);
+  if (found === null) return splitIncrease(listIncreases(fast, slow));
   // The sample can include writes that ran into an outage, which the slowdown does not count.
-  return found?.part === 'no-leader' ? null : found;
+  if (found.part === 'no-leader') return null;
+  const delayed = DELAYED_PARTS[found.part];
+  return { ...found, delayed: delayed ? [delayed] : [] };
+}
+
+/** Returns null unless links, disks and applying together explain most of the added time. */
+function splitIncrease(increases: readonly PartTime[]): SlowParts | null {
+  const totalNs = sumNs(increases);
+  const notable = [...Map.groupBy(increases, ({ part }) => DELAYED_PARTS[part])]
+    .flatMap(([delayed, parts]) => (delayed ? { delayed, ns: sumNs(parts) } : []))
+    .filter(({ ns }) => ns >= NOTABLE_SHARE * totalNs)
+    .sort((a, b) => b.ns - a.ns);
+  if (notable.length < 2 || notable.reduce((sum, { ns }) => sum + ns, 0) < DOMINANT_SHARE * totalNs)
+    return null;
+  const waits = notable.map(({ delayed, ns }) => `${formatDuration(ns)} ${WAITS[delayed]}`);
+  return {
+    delayed: notable.map(({ delayed }) => delayed),
+    sentence: `It spent an extra ${formatList(waits)}.`,
+  };
 }

@@ -1,7 +1,8 @@
 /** Lays out the table of incidents. */
-import { hasTimesOfDay } from '../../api/index.ts';
+import { getMeasuredEndNs, hasTimesOfDay } from '../../api/index.ts';
 import type { Cause, CauseEvidence, Incident, IncidentSummary, TraceInfo } from '../../api/index.ts';
 import { formatKnownTime, formatUnseenTime, sumOutageTime } from '../summary/leaderless-time.ts';
+import { hadLeaderDuring } from '../summary/describe-claims.ts';
 import { formatCount, formatList } from '../wording/format.ts';
 import { listOutages } from './lane-picture.ts';
 
@@ -63,12 +64,15 @@ export function layoutIncidentTable(
 
 export function getColumnHeadings(
   incidents: readonly Incident[],
-  { coverage }: TraceInfo,
+  info: TraceInfo,
 ): Record<IncidentColumn, string> {
-  const hasStall = incidents.some(({ claims }) => claims.some(({ type }) => type === 'writes-stalled'));
+  const hadLeader = incidents.some(
+    (incident) =>
+      hadLeaderDuring(incident, info) || incident.claims.some(({ type }) => type === 'writes-stalled'),
+  );
   return {
-    when: hasTimesOfDay(coverage) ? 'When (UTC)' : 'When',
-    outage: hasStall ? 'Outage' : 'No leader',
+    when: hasTimesOfDay(info.coverage) ? 'When (UTC)' : 'When',
+    outage: hadLeader ? 'Outage' : 'No leader',
     what: 'What happened',
     why: 'Why',
   };
@@ -83,13 +87,15 @@ function hasOutageTime({ outage, claims }: Incident, info: TraceInfo): boolean {
  * Orders incidents by the time in an outage or with a space alarm, as the headline does. Among equals, a mere
  * fault comes last, and larger slowdowns come first. A possible loss of data precedes them all.
  */
-export function sortWorstFirst(incidents: readonly Incident[], { durationNs }: TraceInfo): Incident[] {
+export function sortWorstFirst(incidents: readonly Incident[], info: TraceInfo): Incident[] {
   const rank = (incident: Incident): number => {
     const { kind, atNs, toNs, causes } = incident;
+    const hasLostData = incident.faults.some(({ effect }) => effect.kind === 'lost-writes');
     if (causes[0]?.kind === 'diverged-data') return Infinity;
+    if (hasLostData && incident.outage !== null) return Infinity;
     const spans = kind === 'space-alarm' ? [{ fromNs: atNs, toNs }] : listOutages(incident);
     return spans.reduce(
-      (sum, span) => sum + (span.toNs ?? durationNs) - span.fromNs,
+      (sum, span) => sum + (span.toNs ?? getMeasuredEndNs(info)) - span.fromNs,
       kind === 'fault' ? -1 : 0,
     );
   };
@@ -104,9 +110,14 @@ export function chooseOpenRow([worst]: readonly Incident[]): number | undefined 
 }
 
 export function formatCell({ row, why }: Incident, column: IncidentColumn): string {
-  if (column === 'why') return formatCause(why);
+  if (column === 'why') return formatCause(getShownWhy(why));
   if (column === 'what') return `${row.what} ${row.writes}`.trim();
   return row[column] || '–';
+}
+
+/** Returns the cause for the column _Why_, which does not repeat an injected fault that the row has named. */
+export function getShownWhy(why: Incident['why']): Incident['why'] {
+  return why.isInjected && why.isRepetition ? { ...why, title: '' } : why;
 }
 
 const ROLE_LABELS: Readonly<Record<Cause['role'], string>> = {
@@ -117,23 +128,28 @@ const ROLE_LABELS: Readonly<Record<Cause['role'], string>> = {
 
 /**
  * Returns the causes of an incident, each with a label for its role. Advice is given only once, after the last cause
- * to which it applies, and not for a fault that the user injected.
+ * to which it applies, and not for a fault that the user injected. The row names such a fault, so it is listed only if it
+ * has further evidence.
  */
 export function listCauses(incident: Incident): (Cause & { readonly label: string })[] {
   const causes = joinLostMajority(incident);
-  return causes.map((cause, index) => {
+  const listed = causes.map((cause, index) => {
     const isLast = causes.findLastIndex(({ check }) => check === cause.check) === index;
     return {
       ...cause,
-      evidence: isInRow(cause, incident) ? [] : cause.evidence,
+      evidence: cause.evidence.filter(({ isInjection }) => !isInjection || !isInRow(cause, incident)),
       label: index === 0 ? 'Cause' : ROLE_LABELS[cause.role],
       check: isLast && cause.injected.length === 0 ? cause.check : '',
     };
   });
+  return listed.filter(
+    ({ evidence, kind }) => !incident.why.isInjected || (evidence.length > 0 && kind !== 'transfer'),
+  );
 }
 
-/** True if the row already names the injected fault and its start, which is the only evidence. */
+/** True if the row already names the injected fault. */
 function isInRow({ injected, evidence }: Cause, { why, atNs, faults }: Incident): boolean {
+  if (why.isInjected) return true;
   const isInjected = faults.some(
     ({ id, type, inferred }) => injected.includes(id) && !inferred && type !== 'crash',
   );
@@ -186,13 +202,15 @@ function joinAlike(evidence: readonly CauseEvidence[], down: readonly string[]):
   });
 }
 
-export function formatCause(cause: Pick<Cause, 'title' | 'certainty'>): string {
+type Certainty = Pick<Incident['why'], 'certainty' | 'isInjected'>;
+
+export function formatCause(cause: Certainty & Pick<Cause, 'title'>): string {
   return `${cause.title} ${formatCertainty(cause)}`.trim();
 }
 
-/** Returns a text such as `(likely)`, or nothing for an unknown cause. */
-export function formatCertainty({ certainty }: Pick<Cause, 'certainty'>): string {
-  return certainty === 'unknown' ? '' : `(${certainty})`;
+/** Returns a text such as `(likely)`, or nothing for an unknown or an injected cause. */
+export function formatCertainty({ certainty, isInjected }: Certainty): string {
+  return certainty === 'unknown' || isInjected ? '' : `(${certainty})`;
 }
 
 /** Shortens the time of a piece of evidence, because the heading above it names the time zone. */

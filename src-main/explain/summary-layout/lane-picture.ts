@@ -79,9 +79,10 @@ function listFaultMarks({ faults }: Incident): LaneMark[] {
   return faults
     .filter(({ type, inferred }) => !inferred && !PROCESS_FAULTS.has(type))
     .flatMap(({ type, targets, fromNs, toNs, effect }) =>
-      (effect.kind === 'slower-writes' || effect.kind === 'fewer-writes' ? listLanes(targets) : targets).map(
-        (node) => ({ node, text: type.replaceAll('-', ' '), fromNs, toNs }),
-      ),
+      (effect.kind === 'none' || effect.kind === 'unknown' || type === 'partition'
+        ? targets
+        : listLanes(targets)
+      ).map((node) => ({ node, text: type.replaceAll('-', ' '), fromNs, toNs })),
     );
 }
 

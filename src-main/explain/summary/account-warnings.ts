@@ -7,7 +7,7 @@ import type { LoggedMessage, LogLevel, WarningSpan } from '../../trace/model/log
 import type { TimeInterval } from '../../trace/model/time-intervals.ts';
 import { WINDOW_NS } from '../causes/time-windows.ts';
 import { CONSEQUENCES } from './add-troubles.ts';
-import { isPlanned } from './headline.ts';
+import { isPlanned } from './opening/headline.ts';
 import type { RunIncidents } from './load-incidents.ts';
 import { STARTUP_WARNINGS } from './load-troubles.ts';
 import { WHOLE_RUN } from './log-coverage.ts';

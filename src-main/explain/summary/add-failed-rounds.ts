@@ -1,4 +1,4 @@
-/** Adds to an incident's row what the failed rounds of its election cost. */
+/** Adds to an incident's row what held its election up: failed rounds, or the heartbeats of the old leader. */
 import { getVocabulary, selectClaims } from '../../api/index.ts';
 import type { Incident, TraceQueryFunction } from '../../api/index.ts';
 import { listNotableParts } from '../elections/slowest-part.ts';
@@ -18,8 +18,12 @@ export async function addFailedRounds(
   const rounds = longest && (await ask('electionRounds', { election: longest.election?.number ?? 'open' }));
   if (!rounds || rounds.missing) return incident;
   const parts = listNotableParts(rounds, { words: getVocabulary(protocol, coverage), coverage });
-  const text = parts.find(({ kind }) => kind === 'failures')?.text;
-  if (text === undefined) return incident;
+  const text = parts.find(({ kind }) => kind === 'failures' || kind === 'heartbeats')?.text;
+  // The row already counts the leaders that could not commit.
+  const hasUncommitted = selectClaims(incident.claims, 'leader-elected').some(
+    ({ uncommitted }) => uncommitted,
+  );
+  if (text === undefined || hasUncommitted) return incident;
   const hasOthers = selectClaims(incident.claims, 'leaderless').length > 1;
   const what = `${incident.row.what} ${hasOthers ? `In the longest election, ${text}` : capitalize(text)}.`;
   return { ...incident, row: { ...incident.row, what } };

@@ -1,8 +1,9 @@
 /** Puts the causes of incidents into words: the "because" of the headline, and the "Why" of a row. */
-import { formatDuration, selectClaims } from '../../api/index.ts';
+import { formatDuration, haltsNode, hasServerClocks, selectClaims } from '../../api/index.ts';
 import type {
   Cause,
   CauseKind,
+  FaultRow,
   Incident,
   LostMajority,
   NodeId,
@@ -10,7 +11,12 @@ import type {
   TraceInfo,
 } from '../../api/index.ts';
 import { WINDOW_NS } from '../causes/time-windows.ts';
-import { formatFaultTitle } from '../wording/faults.ts';
+import {
+  describeInjection,
+  formatFaultNoun,
+  listStruckTogether,
+  mergeAlikeFaults,
+} from '../wording/fault-phrases.ts';
 import { capitalize, formatList, pluralize } from '../wording/format.ts';
 import { formatFailure } from './failed-members.ts';
 import { formatFaultsHeading } from './fault-sentences.ts';
@@ -24,7 +30,7 @@ const NOUNS: Readonly<Record<CauseKind, readonly [one: string, joint: string | n
   'slow-disk': ['a slow disk', ' on ', 'slow disks'],
   overloaded: ['an overload or stall', ' of ', 'overloaded or stalled members'],
   network: ['a network fault', ' at ', 'a network fault'],
-  restart: ['an outage', ' of ', 'node outages'],
+  restart: ['the loss', ' of ', 'the loss of nodes'],
   'out-of-memory': ['a lack of memory', ' on ', 'a lack of memory'],
   'out-of-space': ['a lack of space', ' on ', 'a lack of space'],
   clock: ['a wrong clock', ' on ', 'wrong clocks'],
@@ -37,17 +43,22 @@ const NOUNS: Readonly<Record<CauseKind, readonly [one: string, joint: string | n
   'removed-member': ['the removal', ' of ', 'removed members'],
   'failed-start': ['a failed start', ' of ', 'failed starts'],
   sealed: ['the sealing', ' of ', 'sealed servers'],
+  'failed-rounds': ['failed election rounds', null, 'failed election rounds'],
   unknown: ['an unknown cause', null, 'an unknown cause'],
 };
 const PARTITION_NOUNS = ['a partition', ' of ', 'a partition'] as const;
 const REMOVAL_NOUNS = ['the removal', ' of ', 'removals of the leader'] as const;
 const PAUSE_NOUNS = ['a pause', ' of ', 'pauses'] as const;
+const KILL_NOUNS = ['the kill', ' of ', 'killed nodes'] as const;
+const SPLIT_VOTE_NOUNS = ['split votes', null, 'split votes'] as const;
 
 const ERROR_PHRASES: Readonly<Partial<Record<ServerWarningKind, string>>> = {
   'cluster-mismatch': 'a cluster ID mismatch',
   certificate: 'a certificate error',
 };
 const TITLES_MAX = 2;
+/** A fault with a longer name, such as one that lists many links, is named by its kind. */
+const NOUN_LENGTH_MAX = 50;
 
 /** Returns the causes that all had a part, without those that are only alternatives. */
 function selectJoint({ causes }: Explained): Cause[] {
@@ -60,20 +71,43 @@ function formatLostMajority({ nodes, voters, paused, hasMore }: LostMajority): s
 }
 
 /** Sums up the causes of an incident for its row. */
-export function summarizeCauses(incident: Explained): Incident['why'] {
+export function summarizeCauses(incident: Explained, run: RunRows): Incident['why'] {
   const { lostMajority } = incident;
   const causes = selectJoint(incident);
   const isLogged = causes.every(({ certainty }) => certainty === 'logged');
   const isUnknown = causes.every(({ kind }) => kind === 'unknown');
   const titles = causes.map(({ title }) => title);
   const more = titles.length - TITLES_MAX;
-  return {
+  const why: Incident['why'] = {
     title: lostMajority
       ? `${capitalize(formatLostMajority(lostMajority))}: ${formatList(lostMajority.nodes)}`
       : [...titles.slice(0, TITLES_MAX), ...(more > 0 ? [pluralize(more, 'more cause')] : [])].join(' + '),
     certainty: isLogged ? 'logged' : isUnknown ? 'unknown' : 'likely',
     isRepetition: isSelfExplanatory(incident),
   };
+  const isRequested = ({ injected, kind }: Cause): boolean =>
+    injected.length > 0 || kind === 'failed-rounds' || (kind === 'transfer' && why.isRepetition);
+  if (hasServerClocks(run.info.coverage) || !causes.every(isRequested)) return why;
+  if (lostMajority || why.isRepetition) return { ...why, isInjected: true };
+  const title = formatUnnamedCauses(incident, run);
+  return { ...why, ...(title === '' ? { isRepetition: true } : { title }), isInjected: true };
+}
+
+/** Names the injected causes that the sentence of the row does not. Empty if it names them all. */
+function formatUnnamedCauses(incident: Explained, run: RunRows): string {
+  const [loss] = selectClaims(incident.claims, 'leader-lost');
+  const isNamed = (cause: Cause): boolean =>
+    incident.kind === 'fault' ||
+    (loss?.how === 'went-down' && cause.node === loss.node && isProcessCause(cause));
+  const began = incident.causes.filter((cause) => cause.role === 'began' && !isNamed(cause));
+  const prolonged = incident.kind === 'fault' ? [] : selectProlonging(incident.causes, run);
+  const clauses = [began, prolonged].flatMap((causes) => {
+    const hedge = causes.some(({ certainty }) => certainty !== 'logged') ? 'probably ' : '';
+    return causes.length === 0
+      ? []
+      : `${hedge}${causes === prolonged ? 'prolonged by ' : ''}${formatNouns(causes, run)}`;
+  });
+  return capitalize(clauses.join(', and '));
 }
 
 /** True if the sentence about what happened names the only cause, such as the crash of the leader. */
@@ -102,17 +136,17 @@ export function formatBecause(incidents: readonly Incident[], run: RunRows, subj
   return typeof reason === 'string' ? reason : '';
 }
 
-/** Returns a sentence for a reason that is both uncertain and partial, which is too much for a headline. */
+/** Returns a clause for a reason that is both uncertain and partial, which is too much for a headline. */
 export function describeLikelyMainCause(incidents: readonly Incident[], run: RunRows): string | false {
   const reason = explainIncidents(incidents, run);
-  return typeof reason !== 'string' && reason.sentence;
+  return typeof reason !== 'string' && reason.clause;
 }
 
 function explainIncidents(
   incidents: readonly Incident[],
   run: RunRows,
   subject?: NodeId,
-): string | { sentence: string } {
+): string | { clause: string } {
   const main = selectDominant(incidents, run.info);
   const causes = main.flatMap(selectJoint).filter(({ kind }) => kind !== 'unknown');
   const isAll = main.length === incidents.length;
@@ -121,10 +155,14 @@ function explainIncidents(
   if (weigh(main, run.info) * 2 <= weigh(incidents, run.info)) return ', for several reasons';
   // A transfer that is part of a seal is not named, so it adds no doubt.
   const isSealed = causes.some(({ kind }) => kind === 'sealed');
-  const isLikely = causes.some(
-    ({ kind, certainty }) => certainty !== 'logged' && !(isSealed && kind === 'transfer'),
-  );
   const [only, other] = main;
+  // `formatReason` qualifies an injected fault that only prolonged the outage, so that a kill is not in doubt.
+  const isLikely = causes.some(
+    (cause) =>
+      cause.certainty !== 'logged' &&
+      !(isSealed && cause.kind === 'transfer') &&
+      !(other === undefined && cause.role === 'prolonged' && listInjected([cause], run).length > 0),
+  );
   // A known cause that only prolonged the outage is not its reason.
   if (
     isAll &&
@@ -136,7 +174,7 @@ function explainIncidents(
   const because = `because ${only && !other ? formatReason(only, run, subject) : `of ${formatKinds(causes, run)}`}`;
   if (isAll) return `, ${isLikely ? 'probably ' : ''}${because}`;
   return isLikely
-    ? { sentence: `Most of the time in outages was probably ${because}.` }
+    ? { clause: `the main cause was probably ${formatKinds(causes, run)}` }
     : `, mostly ${because}`;
 }
 
@@ -163,15 +201,33 @@ function formatReason(incident: Incident, run: RunRows, subject: NodeId | undefi
   const { lostMajority, causes } = incident;
   if (lostMajority) return `${formatLostMajority(lostMajority)} (${formatList(lostMajority.nodes)})`;
   const began = causes.filter(({ role }) => role === 'began');
-  const prolonged = causes.filter(({ role }) => role === 'prolonged');
+  const prolonged = selectProlonging(causes, run);
   const start =
     formatSpecificStart(incident, began, run, subject) ?? `of ${formatNouns(began, run, subject)}`;
   if (prolonged.length === 0) return start;
+  const injected = listInjected(prolonged, run);
+  const isEstimate = injected.length > 0 && prolonged.some(({ certainty }) => certainty !== 'logged');
+  const wasActive = ({ fromNs }: FaultRow): boolean => fromNs <= incident.atNs + WINDOW_NS.simultaneous;
+  const isSetting = prolonged.every((cause) => cause.injected.length > 0) && injected.every(wasActive);
+  const [setting, more] = mergeAlikeFaults(injected);
+  if (isEstimate && isSetting && setting && !more && !haltsNode(setting))
+    return `${start} while ${describeInjection(setting, run.info.nodes)}`;
   // Causes that acted one after another have no common duration.
   const [ns, otherNs] = new Set(prolonged.map(({ preventedElectionNs = 0 }) => preventedElectionNs));
   const effect =
     ns && otherNs === undefined ? `prevented an election for ${formatDuration(ns)}` : 'prolonged the outage';
-  return `${start}, and ${formatNouns(prolonged, run)} then ${effect}`;
+  return `${start}, and ${formatNouns(prolonged, run)} then ${isEstimate ? 'probably ' : ''}${effect}`;
+}
+
+/** Returns the causes that prolonged an outage, without the faults that are named together with one that began it. */
+function selectProlonging(causes: readonly Cause[], run: RunRows): Cause[] {
+  const named = listInjected(
+    causes.filter(({ role }) => role === 'began'),
+    run,
+  );
+  return causes.filter(
+    ({ role, injected }) => role === 'prolonged' && !named.some(({ id }) => injected.includes(id)),
+  );
 }
 
 /** Returns a clause such as `n1 was killed`, if the claims say more about the only cause than its kind does. */
@@ -188,6 +244,8 @@ function formatSpecificStart(
   const down = selectClaims(claims, 'node-down').filter(
     ({ node, timing }) => timing === 'trigger' && node === (cause.node ?? node),
   );
+  const injection = describeInjectedStart(cause, run);
+  if (injection !== undefined) return injection;
   const fault = run.faults.find(({ id }) => cause.injected.includes(id));
   const isSame = fault === undefined || down.some(({ evidence }) => evidence.includes(fault.event));
   // The sentence already says `probably`.
@@ -195,44 +253,81 @@ function formatSpecificStart(
     return formatFaultsHeading(down.map((claim) => ({ ...claim, certainty: 'logged' })));
   if (cause.kind === 'restart' && fault?.type === 'kill')
     return `${formatList(fault.targets)} ${fault.targets.length === 1 ? 'was' : 'were'} killed`;
-  if (cause.kind === 'restart' && fault) return `of the fault “${formatFaultTitle(fault)}”`;
+  if (cause.kind === 'restart' && fault) return `of ${formatFaultNoun(fault)}`;
   const [error] = selectClaims(claims, 'warnings').flatMap(({ about }) => ERROR_PHRASES[about] ?? []);
   return cause.kind === 'misconfiguration' && error ? `of ${error}` : undefined;
+}
+
+/** Returns a clause for a fault that struck at one instant. A noun reads better for one that lasted, such as a delay. */
+function describeInjectedStart(cause: Cause, run: RunRows): string | undefined {
+  const [fault, other] = mergeAlikeFaults(listInjected([cause], run));
+  if (fault === undefined || other !== undefined) return undefined;
+  const isSudden = haltsNode(fault) || fault.type === 'partition' || cause.kind === 'clock';
+  return isSudden ? describeInjection(fault, run.info.nodes) : undefined;
+}
+
+/** Returns the faults that the lab injected for these causes, and those that struck together with them. */
+function listInjected(causes: readonly Cause[], { faults, info }: RunRows): FaultRow[] {
+  if (hasServerClocks(info.coverage)) return [];
+  const own = faults.filter(({ id }) => causes.some(({ injected }) => injected.includes(id)));
+  return [...new Set(own.flatMap((fault) => listStruckTogether(fault, faults)))];
+}
+
+/** True for an injected fault that says more by its own name than by the kind of its cause. */
+function hasOwnNoun(fault: FaultRow): boolean {
+  const hasPlainKind = ['partition', 'pause', 'kill', 'stop'].includes(fault.type);
+  return !hasPlainKind && formatFaultNoun(fault).length <= NOUN_LENGTH_MAX;
 }
 
 /** Groups causes by their nouns, each with its members. */
 function groupByNoun(
   causes: readonly Cause[],
-  { faults }: RunRows,
+  run: RunRows,
 ): [(typeof NOUNS)[CauseKind], (NodeId | null)[]][] {
-  const groups = Map.groupBy(causes, ({ kind, injected, isRemoval }) => {
+  const { faults } = run;
+  const listMembers = (cause: Cause): (NodeId | null)[] => [
+    cause.node,
+    ...(cause.kind === 'network' ? [] : listInjected([cause], run).flatMap(({ targets }) => targets)),
+  ];
+  const groups = Map.groupBy(causes, ({ kind, injected, isRemoval, isSplitVote }) => {
     if (isRemoval) return REMOVAL_NOUNS;
+    if (isSplitVote) return SPLIT_VOTE_NOUNS;
     const [type, other] = new Set(
       faults.filter(({ id }) => injected.includes(id)).map((fault) => fault.type),
     );
     if (other === undefined && type === 'partition') return PARTITION_NOUNS;
+    if (other === undefined && type === 'kill') return KILL_NOUNS;
     return other === undefined && type === 'pause' ? PAUSE_NOUNS : NOUNS[kind];
   });
-  return [...groups].map(([nouns, alike]) => [nouns, [...new Set(alike.map(({ node }) => node))]]);
+  return [...groups].map(([nouns, alike]) => [nouns, [...new Set(alike.flatMap(listMembers))]]);
+}
+
+/** Names injected faults by what they did, unless there are too many. `others` are the remaining causes. */
+function nameInjected(causes: readonly Cause[], run: RunRows): { nouns: string[]; others: readonly Cause[] } {
+  const own = causes.filter((cause) => listInjected([cause], run).some(hasOwnNoun));
+  const nouns = [...new Set(mergeAlikeFaults(listInjected(own, run)).map(formatFaultNoun))];
+  if (nouns.length > TITLES_MAX) return { nouns: [], others: causes };
+  return { nouns, others: causes.filter((cause) => !own.includes(cause)) };
 }
 
 /** Returns a phrase such as `a slow disk on n2 and n3, and a partition`. */
 function formatNouns(causes: readonly Cause[], run: RunRows, subject?: NodeId): string {
-  const phrases = groupByNoun(causes, run).map(([[one, joint, any], members]) => {
+  const { nouns, others } = nameInjected(causes, run);
+  const phrases = groupByNoun(others, run).map(([[one, joint, any], members]) => {
     const nodes = members.filter((node) => node !== null).sort();
     if (nodes.length < members.length) return any;
     return joint === null || nodes.every((node) => node === subject)
       ? one
       : `${one}${joint}${formatList(nodes)}`;
   });
-  return formatList(phrases);
+  return formatList([...phrases, ...nouns]);
 }
 
 /** Names the kinds of cause that several incidents share, and the member if it was always the same. */
 function formatKinds(causes: readonly Cause[], run: RunRows): string {
-  return formatList(
-    groupByNoun(causes, run).map(([[one, joint, any], [node, other]]) =>
-      node && joint && other === undefined ? `${one}${joint}${node}` : any,
-    ),
+  const { nouns, others } = nameInjected(causes, run);
+  const kinds = groupByNoun(others, run).map(([[one, joint, any], [node, other]]) =>
+    node && joint && other === undefined ? `${one}${joint}${node}` : any,
   );
+  return formatList([...kinds, ...nouns]);
 }

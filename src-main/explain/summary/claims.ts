@@ -1,9 +1,12 @@
 /** Derives the claims about an incident from the trace. The sentences are printed from these claims alone. */
 import {
   createLeaderLossQuery,
+  getFaultEffect,
+  getMeasuredEndNs,
   getVocabulary,
   hasServerClocks,
   isInferredFault,
+  listElectionsOfPeriod,
   selectClaims,
 } from '../../api/index.ts';
 import type {
@@ -18,6 +21,7 @@ import type {
   TraceQueryFunction,
 } from '../../api/index.ts';
 import { getLoggedOutage } from '../../trace/model/faults/inferred.ts';
+import { findExit } from './find-exit.ts';
 import { WINDOW_NS } from '../causes/time-windows.ts';
 import { formatFaultTitle } from '../wording/faults.ts';
 import {
@@ -32,6 +36,8 @@ import { claimLoss, EVIDENCE_MAX, findWonElection, getCertainty, getOutage, isUn
 /** The limit on the elections of one incident whose events are loaded. */
 const ELECTIONS_MAX = 4;
 const PROCESS_EVENTS_MAX = 200;
+/** The limit on the faults of one incident for which the lab looks up whether they took effect. */
+const ARMED_FAULTS_MAX = 16;
 
 export async function claimIncident(
   ask: TraceQueryFunction,
@@ -125,13 +131,25 @@ async function claimFaults(
     ...((getOutage(fault) === 'stalled' || isUntold(fault, 'time')) && { beganEarlier: true }),
     ...(hasServerClocks(run.info.coverage) && !hasLoggedEnd(fault) && { endedEarlier: true }),
   });
+  const pending = await listPendingFaults(ask, faults);
   const claim = (fault: FaultRow, timing: FaultTiming): IncidentClaim[] => {
-    const { fromNs, toNs, type, targets, event } = fault;
+    const { fromNs, toNs, type, targets, parameters, event } = fault;
+    const isPending = pending.includes(fault) && { isPending: true as const };
     const certainty = isInferredFault(fault) ? 'likely' : 'logged';
     const base = { fromNs, toNs, timing, certainty, evidence: [event] } as const;
     const how = timing === 'earlier' ? undefined : (getLoggedOutage(fault) ?? getOutage(fault));
     return how === undefined
-      ? [{ type: 'fault-active', faultType: type, title: formatFaultTitle(fault), ...base }]
+      ? [
+          {
+            type: 'fault-active',
+            faultType: type,
+            title: formatFaultTitle(fault),
+            targets,
+            parameters,
+            ...isPending,
+            ...base,
+          },
+        ]
       : targets.map((node) => ({
           type: 'node-down',
           node,
@@ -162,6 +180,17 @@ async function claimFaults(
     ...earlier.flatMap((fault) => claim(fault, 'earlier')),
     ...faults.flatMap((fault) => claim(fault, triggers.includes(fault) ? 'trigger' : 'meanwhile')),
   ];
+}
+
+/** Returns the faults that take their node down at a write, and whose node did not go down. */
+async function listPendingFaults(ask: TraceQueryFunction, faults: readonly FaultRow[]): Promise<FaultRow[]> {
+  const armed = faults.filter(
+    (fault) => getFaultEffect(fault).exits === 'at-write' && fault.targets.length > 0,
+  );
+  const pending: FaultRow[] = [];
+  for (const fault of armed.slice(0, ARMED_FAULTS_MAX))
+    if ((await findExit(ask, fault)) === undefined) pending.push(fault);
+  return pending;
 }
 
 async function loadProcessEvents(
@@ -205,6 +234,19 @@ function isLoggedAt(loss: ClaimOf<'leader-lost'> | undefined, atNs: number): boo
   return loss?.certainty === 'logged' && isSameTime(loss.reportedNs ?? Infinity, atNs);
 }
 
+/** An open period names the election of a leader that is still to commit. Server logs show no commits. */
+function findEndingElection({ election, toNs }: LeaderlessPeriodRow, run: RunRows): ElectionRow | undefined {
+  const hasEnded = toNs !== null || hasServerClocks(run.info.coverage);
+  return hasEnded ? run.elections.find(({ number }) => number === election) : undefined;
+}
+
+/** Returns the elections of a period whose winners committed nothing. The shutdown is not part of an open period. */
+function listUncommitted(period: LeaderlessPeriodRow, { elections, info }: RunRows): ElectionRow[] {
+  const all = hasServerClocks(info.coverage) ? [] : listElectionsOfPeriod(period, elections);
+  if (period.toNs === null) return all.filter(({ electedNs }) => electedNs <= getMeasuredEndNs(info));
+  return all.filter(({ number }) => number !== period.election);
+}
+
 /** Claims the time without a leader, and the elections that ended it. */
 async function claimPeriods(
   ask: TraceQueryFunction,
@@ -214,7 +256,10 @@ async function claimPeriods(
 ): Promise<IncidentClaim[]> {
   const { info, elections } = run;
   const isFromLogs = hasServerClocks(info.coverage);
-  const claimElection = async (election: ElectionRow, isLoaded: boolean): Promise<IncidentClaim> => {
+  const claimElection = async (
+    election: ElectionRow,
+    isLoaded: boolean,
+  ): Promise<ClaimOf<'leader-elected'>> => {
     const { leader: node, electedNs, term, event: id } = election;
     const event = isFromLogs && isLoaded ? (await ask('event', { id }))?.event : undefined;
     const certainty = isFromLogs && event === undefined ? 'likely' : getCertainty(event);
@@ -238,7 +283,7 @@ async function claimPeriods(
   const claims: IncidentClaim[] = [];
   for (const [at, period] of periods.entries()) {
     const { fromNs, toNs } = period;
-    const next = elections.find(({ number }) => number === period.election);
+    const next = findEndingElection(period, run);
     const elected = next && (await claimElection(next, periods.length - at <= ELECTIONS_MAX));
     const start = listStartEvidence(period, at === 0 ? loss : undefined, run);
     const evidence = [...new Set([...start, ...(elected?.evidence ?? [])])];
@@ -247,6 +292,8 @@ async function claimPeriods(
       claims.push({ type: 'leaderless', fromNs, toNs, certainty: isLogged ? 'logged' : 'likely', evidence });
     if (period.endedBy === 'unknown' && toNs !== null)
       claims.push({ type: 'no-leader-seen', fromNs: toNs, toNs: null, certainty: 'logged', evidence });
+    for (const election of listUncommitted(period, run))
+      claims.push({ ...(await claimElection(election, false)), uncommitted: true });
     if (elected) claims.push(elected);
   }
   return claims;

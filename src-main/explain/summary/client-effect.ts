@@ -1,5 +1,5 @@
 /** Describes the effect of an incident on the clients. */
-import { formatDuration, getVocabulary, hasClientTimes } from '../../api/index.ts';
+import { formatDuration, getMeasuredEndNs, getVocabulary, hasClientTimes } from '../../api/index.ts';
 import type { Incident, ClientImpact, Slowdown, TraceInfo, TraceQueryFunction } from '../../api/index.ts';
 import { showsStalls } from '../../trace/model/coverage/coverage.ts';
 import { sumDurationsNs } from '../../trace/model/outages/outage-tracker.ts';
@@ -90,7 +90,7 @@ function sumOutagesDuring({ fromNs, toNs }: TimeInterval, { info, periods, stall
   const outages = [...periods, ...stalls].filter(
     (one) => one.fromNs < toNs && (one.toNs ?? Infinity) > fromNs,
   );
-  return sumDurationsNs(outages, info.durationNs);
+  return sumDurationsNs(outages, getMeasuredEndNs(info));
 }
 
 /** True if the wait only repeats the length of the outages during it. Server logs give no exact length to repeat. */

@@ -9,8 +9,9 @@ import {
 } from '../../api/index.ts';
 import type { ClaimOf, Incident, IncidentClaim, TraceInfo } from '../../api/index.ts';
 import { formatRunTime } from '../drawing/ruler.ts';
+import { describeUncommittedLeaders } from '../elections/describe-failed-rounds.ts';
 import { describeLeaderlessTime } from '../wording/election-times.ts';
-import { formatList } from '../wording/format.ts';
+import { capitalize, formatList } from '../wording/format.ts';
 import {
   describeFaultDurations,
   describeFaultEnds,
@@ -28,7 +29,7 @@ import {
   type TroubleClaim,
 } from './incident-title.ts';
 import { formatKnownTime, formatUnseenTime, sumLeaderlessTime, sumOutageTime } from './leaderless-time.ts';
-import { describeCourse } from './row-sentence.ts';
+import { countUncommittedLeaders, describeCourse } from './row-sentence.ts';
 
 const EARLIER_FAULTS_MAX = 3;
 const TROUBLES_MAX = 4;
@@ -94,6 +95,15 @@ export function endsWithRelapse({ claims, toNs }: Pick<Incident, 'claims' | 'toN
   return toNs !== null && selectClaims(claims, 'leaderless').length > 1;
 }
 
+/** True if a node had the leader's role during the outage: the old one throughout, or one that could not commit. */
+export function hadLeaderDuring({ claims, toNs, kind }: Incident, { coverage }: TraceInfo): boolean {
+  // Server logs may just lack the election.
+  if (hasServerClocks(coverage)) return false;
+  const elected = selectClaims(claims, 'leader-elected');
+  const isKept = kind === 'leader-lost' && toNs !== null && elected.length === 0;
+  return isKept || elected.some(({ uncommitted }) => uncommitted);
+}
+
 export function isAboutLeader({ kind }: Pick<Incident, 'kind'>): boolean {
   return kind === 'leader-lost' || kind === 'no-leader';
 }
@@ -147,11 +157,7 @@ function describeEarlierFaults(active: readonly ClaimOf<'fault-active'>[]): stri
   const names = active.slice(-EARLIER_FAULTS_MAX).map(({ title }) => `“${title}”`);
   if (active.length > names.length) names.push(`${active.length - names.length} more`);
   if (names.length === 0) return [];
-  return [
-    active.length === 1
-      ? `The fault ${formatList(names)} was already active.`
-      : `The faults ${formatList(names)} were already active.`,
-  ];
+  return [`${formatList(names)} ${active.length === 1 ? 'was' : 'were'} already active.`];
 }
 
 /** Describes how the outage, or the trouble, ended. */
@@ -168,9 +174,12 @@ function describeRecovery(incident: Claimed, info: TraceInfo): string[] {
     return selectFaults(claims, 'meanwhile').length > 0 ? [] : [`This was last logged at ${time}.`];
   const gap = selectClaims(claims, 'leaderless', 'no-leader-seen').at(-1);
   const elections = selectClaims(claims, 'leader-elected');
-  const last = elections.findLast(({ atNs }) => atNs >= (gap?.fromNs ?? 0));
-  const brief = elections.length - (last ? 1 : 0);
+  const last = elections.findLast(({ atNs, uncommitted }) => !uncommitted && atNs >= (gap?.fromNs ?? 0));
+  const uncommitted = countUncommittedLeaders(claims);
+  const brief = elections.length - uncommitted - (last ? 1 : 0);
   return [
+    uncommitted > 0 &&
+      `${capitalize(describeUncommittedLeaders(uncommitted, getVocabulary(info.protocol, info.coverage)))}.`,
     brief > 0 &&
       `${brief === 1 ? 'One election' : `${brief} elections`} produced a leader that worked for less than a second.`,
     last !== undefined && describeElection(last, info),

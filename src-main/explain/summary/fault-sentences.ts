@@ -2,6 +2,7 @@
 import {
   formatDuration,
   formatEstimatedDuration,
+  haltsNode,
   hasClientTimes,
   hasServerClocks,
   isInferredFault,
@@ -9,10 +10,18 @@ import {
   type Rounding,
 } from '../../api/index.ts';
 import type { IncidentClaim, ClaimOf, FaultRow, TraceInfo } from '../../api/index.ts';
+import { compareNodeIds } from '../../trace/model/state/reducer.ts';
 import { WINDOW_NS } from '../causes/time-windows.ts';
 import { formatRunTime } from '../drawing/ruler.ts';
 import { getBoundRounding } from '../wording/time.ts';
-import { formatList, pluralize } from '../wording/format.ts';
+import {
+  capitalizeClause,
+  describeInjection,
+  describePendingFault,
+  mergeAlikeFaults,
+} from '../wording/fault-phrases.ts';
+import { formatFaultTitle, type FaultSummary } from '../wording/faults.ts';
+import { capitalize, formatList, pluralize } from '../wording/format.ts';
 
 export type FaultClaim = ClaimOf<'node-down' | 'fault-active'>;
 
@@ -39,7 +48,7 @@ const OUTAGE_WORDS: Readonly<Record<ClaimOf<'node-down'>['how'], OutageWords>> =
 /** An incident describes at most this many kinds of fault. */
 const GROUPS_MAX = 4;
 
-/** Faults that one sentence describes: the same outage of several nodes at one time, or a single fault. */
+/** Faults that one sentence describes: the same fault on several nodes at one time, or a single fault. */
 interface FaultGroup {
   readonly first: FaultClaim;
   readonly nodes: string[];
@@ -47,17 +56,57 @@ interface FaultGroup {
   isSpread: boolean;
 }
 
+function toFault({ faultType: type, targets, parameters }: ClaimOf<'fault-active'>): FaultSummary {
+  return { type, targets, parameters };
+}
+
+function isAlike(one: FaultClaim, other: FaultClaim): boolean {
+  if (one.certainty !== other.certainty) return false;
+  if (one.type === 'node-down')
+    return other.type === 'node-down' && one.how === other.how && one.error === other.error;
+  if (other.type === 'node-down' || one.isPending !== other.isPending) return false;
+  return mergeAlikeFaults([toFault(one), toFault(other)]).length === 1;
+}
+
+/** Returns the fault that stands for a group of claims of the type `fault-active`. */
+function mergeGroup(first: ClaimOf<'fault-active'>, nodes: readonly string[]): FaultSummary {
+  return { ...toFault(first), targets: [...new Set(nodes)] };
+}
+
+/** Returns a clause such as `n1 and n2 lost power`. */
+function describeStart(group: FaultGroup): string {
+  const { first, nodes } = group;
+  if (first.type === 'node-down') return formatStart(group);
+  const fault = mergeGroup(first, nodes);
+  return first.isPending ? describePendingFault(fault) : describeInjection(fault);
+}
+
+/** Says what the faults did, in one clause for each group. */
+export function describeFaultGroups(faults: readonly FaultClaim[]): string[] {
+  return groupFaults(faults, 'fromNs').map((group, at) =>
+    at === 0 ? capitalizeClause(describeStart(group), [{ targets: group.nodes }]) : describeStart(group),
+  );
+}
+
+/** Says what took a node down, and names the nodes that the same fault struck with it. Undefined if a plain verb will do. */
+export function describeJointOutage(node: string, faults: readonly FaultClaim[]): string | undefined {
+  const group = groupFaults(faults, 'fromNs').find(
+    ({ first, nodes }) =>
+      nodes.includes(node) && (first.type === 'node-down' || (!first.isPending && haltsNode(toFault(first)))),
+  );
+  if (group === undefined || (group.first.type === 'node-down' && group.nodes.length === 1)) return undefined;
+  return capitalizeClause(describeStart({ ...group, nodes: group.nodes.toSorted(compareNodeIds) }), [
+    { targets: group.nodes },
+  ]);
+}
+
 function groupFaults(faults: readonly FaultClaim[], time: 'fromNs' | 'toNs'): FaultGroup[] {
   const groups: FaultGroup[] = [];
   for (const fault of faults) {
-    const nodes = fault.type === 'node-down' ? [fault.node] : [];
+    const nodes = fault.type === 'node-down' ? [fault.node] : [...fault.targets];
     const same = groups.find(
       ({ first }) =>
-        fault.type === 'node-down' &&
-        first.type === 'node-down' &&
-        first.how === fault.how &&
-        first.certainty === fault.certainty &&
-        first.error === fault.error &&
+        isAlike(first, fault) &&
         Math.abs((first[time] ?? -WINDOW_NS.simultaneous) - (fault[time] ?? -WINDOW_NS.simultaneous)) <
           WINDOW_NS.simultaneous,
     );
@@ -89,7 +138,9 @@ export function hedge(verb: string, { certainty }: Pick<FaultClaim, 'certainty'>
 function formatStart({ first, nodes }: FaultGroup): string {
   return first.type === 'node-down'
     ? conjugate(hedge(OUTAGE_WORDS[first.how].began, first), nodes)
-    : first.title;
+    : nodes.length === first.targets.length
+      ? first.title
+      : formatFaultTitle(mergeGroup(first, nodes));
 }
 
 /** A member's last failed start stands for the outages before it. */
@@ -140,7 +191,10 @@ export function describeFaultStarts(faults: readonly FaultClaim[], info: TraceIn
       info,
       findStartBound(first) ?? (isSpread ? 'at about' : 'at'),
     );
-    if (first.type === 'fault-active') return `The fault “${first.title}” started${when}.`;
+    if (first.type === 'fault-active')
+      return when === ''
+        ? `${capitalizeClause(describeStart(group), [first])}.`
+        : `${capitalize(when.trim())}, ${describeStart(group)}.`;
     return `${formatStart(group)}${when}${quoteError(first.error)}.`;
   });
 }
@@ -151,10 +205,11 @@ export function quoteError(error: string | undefined, introduction = ': '): stri
 }
 
 export function describeFaultEnds(faults: readonly FaultClaim[], info: TraceInfo): string[] {
-  return describeGroups(groupFaults(faults, 'toNs'), ({ first, nodes, isSpread }) => {
+  return describeGroups(groupFaults(faults, 'toNs'), (group) => {
+    const { first, nodes, isSpread } = group;
     const when = formatWhen(first, first.toNs ?? 0, info, isSpread ? 'at about' : 'at');
     if (first.type === 'fault-active')
-      return `The fault “${first.title}” ${first.toNs === null ? 'was still active at the end of the run' : `ended${when}`}.`;
+      return `“${formatStart(group)}” ${first.toNs === null ? 'was still active at the end of the run' : `ended${when}`}.`;
     const { state, ended } = OUTAGE_WORDS[first.how];
     if (first.toNs !== null && first.endedEarlier)
       return `${conjugate('% running again', nodes)}${formatWhen(first, first.toNs, info, 'by')}.`;

@@ -65,7 +65,7 @@ export async function describeIncident(
     kind,
     claims,
     causes,
-    why: summarizeCauses(incident),
+    why: summarizeCauses(incident, run),
     lostMajority,
     ...(laterRemedies && { laterRemedies }),
     recovered: mayRecur(incident, run) ? 'unknown' : judgeRecovery(incident, seen.clients, run),

@@ -1,5 +1,5 @@
 /** Adds up and formats the time that claims put without a leader or without commits. */
-import { formatDuration, getMeasureCertainty, selectClaims } from '../../api/index.ts';
+import { formatDuration, getMeasuredEndNs, getMeasureCertainty, selectClaims } from '../../api/index.ts';
 import type { IncidentClaim, MeasureCertainty, TraceInfo } from '../../api/index.ts';
 import { sumDurationsNs } from '../../trace/model/outages/outage-tracker.ts';
 import { WINDOW_NS } from '../causes/time-windows.ts';
@@ -13,16 +13,16 @@ interface LeaderlessTime {
 }
 
 export function sumLeaderlessTime(claims: readonly IncidentClaim[], info: TraceInfo): LeaderlessTime {
-  const ns = sumDurationsNs(selectClaims(claims, 'leaderless'), info.durationNs);
+  const ns = sumDurationsNs(selectClaims(claims, 'leaderless'), getMeasuredEndNs(info));
   const unseen = info.coverage.times === 'none' ? [] : selectClaims(claims, 'no-leader-seen');
   const certainty = getMeasureCertainty('leaderless', info.coverage, ns / 1e6);
-  return { ns, certainty, unseenNs: sumDurationsNs(unseen, info.durationNs) };
+  return { ns, certainty, unseenNs: sumDurationsNs(unseen, getMeasuredEndNs(info)) };
 }
 
 /** Like `sumLeaderlessTime`, but includes the time in which writes stalled. */
 export function sumOutageTime(claims: readonly IncidentClaim[], info: TraceInfo): LeaderlessTime {
   const time = sumLeaderlessTime(claims, info);
-  const stalledNs = sumDurationsNs(selectClaims(claims, 'writes-stalled'), info.durationNs);
+  const stalledNs = sumDurationsNs(selectClaims(claims, 'writes-stalled'), getMeasuredEndNs(info));
   // Only the lab's own clients show a stall, and their times are exact.
   return stalledNs === 0 ? time : { ...time, ns: time.ns + stalledNs, certainty: 'exact' };
 }

@@ -1,24 +1,14 @@
 /** Loads the incidents of a run. The time bar shows them, and the summary is built from them. */
-import { getFaultEffect, hasServerClocks, toShownInfo } from '../../api/index.ts';
-import type {
-  DescribedSlowdown,
-  FaultRow,
-  Incident,
-  IncidentKind,
-  LeaderlessPeriodRow,
-  TraceInfo,
-  TraceQueryFunction,
-} from '../../api/index.ts';
-import { nameLostLeaders } from '../../trace/model/elections/leaderless-periods.ts';
+import { getMeasuredEndNs } from '../../api/index.ts';
+import type { DescribedSlowdown, Incident, IncidentKind, TraceQueryFunction } from '../../api/index.ts';
 import { sumDurationsNs } from '../../trace/model/outages/outage-tracker.ts';
 import { addWriteEffects, loadSlowdowns } from '../slowdowns/add-write-effects.ts';
 import { addTroubles } from './add-troubles.ts';
-import { reviseLastPeriod } from './claims.ts';
 import { isOutage } from './describe-claims.ts';
 import { findIncidents, type RunRows, type IncidentRows } from './find-incidents.ts';
 import { describeIncident } from './incident.ts';
 import { loadTroubles } from './load-troubles.ts';
-import { loadMemberLogs } from './log-coverage.ts';
+import { loadRunRows } from './load-run-rows.ts';
 import { joinClusterStops } from './join-cluster-stops.ts';
 import { withholdRemedies } from './withhold-remedies.ts';
 
@@ -53,22 +43,6 @@ const KIND_RANKS: Readonly<Record<IncidentKind, number>> = {
   fault: 0,
 };
 
-export async function loadRunRows(ask: TraceQueryFunction): Promise<RunRows> {
-  const info = toShownInfo(await ask('info', {}));
-  const rows = {
-    info,
-    logs: await loadMemberLogs(ask, info),
-    // A live run grows between queries. The periods are read first, because they refer to elections and faults.
-    periods: (await ask('leaderless', {})).leaderless.filter((period) => !isEmpty(period, info)),
-    stalls: (await ask('outages', {})).outages.filter(({ kind }) => kind === 'stall'),
-    elections: (await ask('elections', {})).elections,
-    faults: await loadFaults(ask, info),
-  };
-  // Earlier versions stored the leader before a period's last election.
-  const periods = nameLostLeaders(rows.periods, rows.elections);
-  return reviseLastPeriod(ask, { ...rows, periods, unsentMessages: await loadUnsentMessages(ask, rows) });
-}
-
 export async function loadIncidents(ask: TraceQueryFunction): Promise<RunIncidents> {
   const run = await loadRunRows(ask);
   const { info } = run;
@@ -82,7 +56,7 @@ export async function loadIncidents(ask: TraceQueryFunction): Promise<RunInciden
     .map((rows, index) => ({
       rows,
       number: index + 1,
-      ns: sumDurationsNs([...rows.periods, ...rows.stalls], info.durationNs),
+      ns: sumDurationsNs([...rows.periods, ...rows.stalls], getMeasuredEndNs(info)),
       slowingCount: rows.faults.filter(({ id }) => slowing.has(id)).length,
     }))
     .sort(
@@ -104,38 +78,4 @@ export async function loadIncidents(ask: TraceQueryFunction): Promise<RunInciden
     startupEndNs: troubles.startupEndNs,
     cutNs: troubles.cutNs,
   };
-}
-
-/** A nemesis may leave the restart of a server to its supervisor, so that only the server's log ends the fault. */
-async function loadFaults(ask: TraceQueryFunction, { coverage }: TraceInfo): Promise<FaultRow[]> {
-  const { faults } = await ask('faults', {});
-  if (!hasServerClocks(coverage) || coverage.alignment !== undefined) return faults;
-  const open = faults.filter(
-    ({ type, targets, toNs }) => type === 'kill' && targets.length === 1 && toNs === null,
-  );
-  const restarts = new Map<FaultRow, number | undefined>();
-  for (const fault of open.slice(0, LISTED_MAX)) {
-    const range = { fromNs: fault.fromNs + 1, toNs: Number.MAX_SAFE_INTEGER, limit: 1 };
-    const { events } = await ask('events', {
-      ...range,
-      filter: { kinds: ['node-started'], sources: fault.targets },
-    });
-    restarts.set(fault, events[0]?.event.atNs);
-  }
-  return faults.map((fault) => ({ ...fault, toNs: restarts.get(fault) ?? fault.toNs }));
-}
-
-/** A quorum that is lost and regained in the same instant is no outage. Logs and imports may only lack the times. */
-function isEmpty({ fromNs, toNs, election }: LeaderlessPeriodRow, { coverage }: TraceInfo): boolean {
-  return toNs === fromNs && election === null && coverage.times === 'exact';
-}
-
-async function loadUnsentMessages(
-  ask: TraceQueryFunction,
-  { info, faults }: Pick<RunRows, 'info' | 'faults'>,
-): Promise<string[]> {
-  const types = new Set(faults.flatMap((fault) => getFaultEffect(fault).messages ?? []));
-  if (types.size === 0 || info.coverage.messages !== 'full' || info.forgotten.length > 0) return [];
-  for (const { type } of (await ask('figures', {})).messages) types.delete(type);
-  return [...types];
 }

@@ -4,6 +4,7 @@ import {
   countOutcomes,
   toRunVerdict,
   formatDuration,
+  getMeasuredEndNs,
   formatUtcTimestamp,
   getMeasureCertainty,
   formatSystem,
@@ -40,7 +41,8 @@ import { claimLastLeader } from './claims.ts';
 import { listNotableWaits, omitSlowWrite, repeatsOutage } from './client-effect.ts';
 import { loadEvidence } from './evidence.ts';
 import type { RunRows } from './find-incidents.ts';
-import { findMainSlowdown, formatHeadline, isOverloadMain, type RunResult } from './headline.ts';
+import { findMainSlowdown, formatHeadline, isOverloadMain } from './opening/headline.ts';
+import type { RunResult } from './opening/run-result.ts';
 import { getIncidentTitle, putExplainedFirst } from './incident-title.ts';
 import { loadIncidents, type RunIncidents } from './load-incidents.ts';
 import {
@@ -50,10 +52,12 @@ import {
   listProducts,
 } from './log-coverage.ts';
 import { loadLongestMemberGap } from './member-gap.ts';
-import { describeOutcome, judgeRunRecovery } from './outcome.ts';
-import { widenToAllRanges } from './range-summary.ts';
+import { describeOutcome } from './opening/outcome.ts';
+import { judgeRunRecovery } from './opening/recovery.ts';
+import { addDataLoss, findDataLoss } from './find-data-loss.ts';
+import { widenToAllRanges } from './opening/range-summary.ts';
 import { listUnknowns } from './unknowns.ts';
-import { addBacklog } from './add-backlog.ts';
+import { addBacklog } from './opening/add-backlog.ts';
 import { addFailedRounds } from './add-failed-rounds.ts';
 
 /** The limit on the incidents that get evidence and a close-up. */
@@ -66,16 +70,6 @@ export async function loadSummary(
   check: TraceCheckResult | null,
 ): Promise<IncidentSummary> {
   return summarizeIncidents(ask, await loadIncidents(ask), check && toRunVerdict(check));
-}
-
-export type SummaryOpening = Pick<IncidentSummary, 'headline' | 'outcome' | 'alerts'>;
-
-/** Loads the first sentences of the summary, which need no evidence for any incident. */
-export async function loadSummaryOpening(
-  ask: TraceQueryFunction,
-  verdict: RunVerdict,
-): Promise<SummaryOpening> {
-  return summarizeIncidents(ask, { ...(await loadIncidents(ask)), gravest: [] }, verdict);
 }
 
 /** Adds the evidence, the verdict and the sentences about the whole run to its incidents. */
@@ -92,8 +86,11 @@ export async function summarizeIncidents(
   const findings = listFindings(verdict, (await ask('findings', {})).findings);
   // A fault that slowed no write may still have caused a violation, so it then keeps its row.
   const shown = findings.length > 0 ? listed.map((one) => ({ ...one, isQuiet: false })) : listed;
+  const dataLoss = await findDataLoss(ask, run, verdict, findings);
   const incidents: Incident[] = [];
-  for (const incident of shown.map((one) => addSlowdownsToEffect(one, slowdowns, info)))
+  for (const incident of shown.map((one) =>
+    addDataLoss(addSlowdownsToEffect(one, slowdowns, info), dataLoss),
+  ))
     incidents.push(
       detailed.has(incident.number)
         ? {
@@ -120,6 +117,7 @@ export async function summarizeIncidents(
     claims,
     verdict,
     violated: [...new Set(findings.map(({ rule }) => rule))],
+    dataLoss,
     programErrors: program.errors,
     warnings,
   };
@@ -139,12 +137,13 @@ export async function summarizeIncidents(
   const outcome = describeOutcome(result, coverage);
   const summary: IncidentSummary = {
     headline: formatHeadline(result),
-    outcome: [...outcome, ...describeSleeps(info.sleeps)].join(' '),
+    ...outcome,
+    lostWrites: dataLoss?.writes ?? null,
     alerts: [...program.mistakes, ...(findings.length > 0 ? verdictSentences : [])],
     recovered: judgeRunRecovery(result),
     claims,
     summary: isLoggingSystemUnknown(info)
-      ? outcome
+      ? [outcome.outcome]
       : [
           describeRun(run),
           ...describeSleeps(info.sleeps),
@@ -244,7 +243,7 @@ function describeIncidents(
     sentences.push(
       `The longest time without a working leader was in incident ${worst.number}: ${name(worst)}.`,
     );
-  const leaderlessNs = sumDurationsNs(periods, info.durationNs);
+  const leaderlessNs = sumDurationsNs(periods, getMeasuredEndNs(info));
   if (periods.length === 0) {
     if (info.elections > 0 && coverage.roles === 'full') sentences.push('No leader was lost.');
   } else if (getMeasureCertainty('leaderless', coverage, leaderlessNs / 1e6) !== 'unknown')
@@ -252,7 +251,9 @@ function describeIncidents(
       `In total, the cluster spent ${describeLeaderlessTime(leaderlessNs / 1e6, coverage)} (one that has a quorum), not counting the first election.`,
     );
   if (stalls.length > 0)
-    sentences.push(`Writes stalled for ${formatDuration(sumDurationsNs(stalls, info.durationNs))} in total.`);
+    sentences.push(
+      `Writes stalled for ${formatDuration(sumDurationsNs(stalls, getMeasuredEndNs(info)))} in total.`,
+    );
   if (count > incidents.length) sentences.push(`Only the ${incidents.length} gravest incidents are listed.`);
   return sentences;
 }

@@ -1,5 +1,10 @@
 /** Derives the claim about how a leader was lost. */
-import { createLeaderLossQuery, hasServerClocks, isInferredFault } from '../../api/index.ts';
+import {
+  createLeaderLossQuery,
+  hasServerClocks,
+  isInferredFault,
+  listElectionsOfPeriod,
+} from '../../api/index.ts';
 import type {
   ClaimCertainty,
   ClaimOf,
@@ -54,7 +59,7 @@ export async function claimLoss(
   const { leader: node, fromNs: atNs } = period;
   if (node === null) return undefined;
   const won = findWonElection(period, run);
-  const next = run.elections.find(({ number }) => number === period.election);
+  const next = findSuccession(period, run);
   const events = won ? await loadLeaderEvents(ask, period, won, run) : [];
   const { loss: found, event } = findLeaderLoss(node, won?.term, events, next);
   // In a filtered log, the first role of a restarted process looks like a step-down.
@@ -81,6 +86,15 @@ export async function claimLoss(
     (await claimFailedTransfer(ask, facts)) ??
     claimSilentLoss(facts)
   );
+}
+
+/** Returns the election that replaced the lost leader. In a recorded run, it is the first of the period. */
+export function findSuccession(
+  period: LeaderlessPeriodRow,
+  { info, elections }: RunRows,
+): ElectionRow | undefined {
+  const [first] = hasServerClocks(info.coverage) ? [] : listElectionsOfPeriod(period, elections);
+  return first ?? elections.find(({ number }) => number === period.election);
 }
 
 /** Leaves out the events of other interruptions, from which this leader recovered. */

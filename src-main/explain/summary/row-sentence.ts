@@ -1,10 +1,20 @@
 /** Prints the sentence of an incident's row, for the whole incident or as it applies at one time. */
-import { formatDuration, hasServerClocks, selectClaims } from '../../api/index.ts';
+import {
+  formatDuration,
+  getMeasuredEndNs,
+  getVocabulary,
+  hasServerClocks,
+  takesNodeDown,
+  selectClaims,
+} from '../../api/index.ts';
 import type { ClaimOf, Incident, IncidentClaim, TraceInfo } from '../../api/index.ts';
 import { sumDurationsNs } from '../../trace/model/outages/outage-tracker.ts';
 import type { TimeInterval } from '../../trace/model/time-intervals.ts';
-import { formatList, pluralize } from '../wording/format.ts';
+import { describeUncommittedLeaders } from '../elections/describe-failed-rounds.ts';
+import { capitalize, formatList, pluralize } from '../wording/format.ts';
 import {
+  describeFaultGroups,
+  describeJointOutage,
   formatFaultLength,
   formatFaultsHeading,
   hedge,
@@ -22,7 +32,10 @@ import {
   type Claimed,
 } from './incident-title.ts';
 import { formatKnownTime, sumOutageTime } from './leaderless-time.ts';
+import { WINDOW_NS } from '../causes/time-windows.ts';
 import { selectClusterStop } from '../causes/cluster-stop.ts';
+
+const CLAUSES_MAX = 2;
 
 /**
  * Returns the sentence of an incident's row as it applies at `atNs`. Before the incident is over, the sentence
@@ -60,6 +73,8 @@ function describeLossAt(
   const elected = selectClaims(claims, 'leader-elected').findLast(
     ({ atNs }) => soFar.fromNs <= atNs && atNs <= soFar.toNs,
   );
+  if (elected?.uncommitted)
+    return `${describeLostLeader(loss, claims)}. ${elected.node} was elected, but has not ${getVocabulary(info.protocol, info.coverage).committed} anything.`;
   if (elected) return `${describeSuccession(loss, elected, claims)}.`;
   if (loss.how === 'transferred')
     return `${loss.node} is ${hedge('transferring', loss)} leadership to ${loss.successor}.`;
@@ -81,6 +96,12 @@ function describeStop(loss: ClaimOf<'leader-lost'>, claims: readonly IncidentCla
 function describeLostLeader(loss: ClaimOf<'leader-lost'>, claims: readonly IncidentClaim[]): string {
   const loop = selectClaims(claims, 'crash-loop').find(({ node }) => node === loss.node);
   if (loss.how === 'went-down' && loop) return formatTroubleHeading(loop);
+  const injected = selectFaults(claims, 'trigger', 'meanwhile').filter(
+    (fault) => Math.abs(fault.fromNs - loss.atNs) <= WINDOW_NS.faultApplied || fault.timing === 'trigger',
+  );
+  const joint =
+    loss.how === 'went-down' && loss.reportedNs === undefined && describeJointOutage(loss.node, injected);
+  if (joint) return joint;
   return `${loss.node} ${(loss.how === 'went-down' && describeStop(loss, claims)) || formatLossVerb(loss)}`;
 }
 
@@ -115,13 +136,18 @@ function describeClusterStop(claims: readonly IncidentClaim[], info: TraceInfo):
 }
 
 function describeFailover({ claims, toNs }: Claimed, loss: LossClaim, info: TraceInfo): string {
-  const elected = selectClaims(claims, 'leader-elected').at(-1);
+  const elected = listSuccessors(claims).at(-1);
   const isOpen =
     toNs === null && !selectClaims(claims, 'writes-stalled').some((stall) => stall.toNs === null);
   if (!isOpen || loss.how === 'transferred' || (loss.how === 'replaced' && elected))
     return describeSuccession(loss, elected, claims);
   const end = hasServerClocks(info.coverage) ? 'the logs show no new leader' : 'no leader took over';
   return `${describeLostLeader(loss, claims)}, and ${end}`;
+}
+
+/** Returns the elections that ended a leaderless period. */
+function listSuccessors(claims: readonly IncidentClaim[]): ClaimOf<'leader-elected'>[] {
+  return selectClaims(claims, 'leader-elected').filter(({ uncommitted }) => !uncommitted);
 }
 
 function describeSuccession(
@@ -141,11 +167,24 @@ function describeSuccession(
     : `${lost}, and ${elected.node} took over`;
 }
 
-/** Describes what added to a plain failover: leaders that were lost again at once, and stalls. */
+/** Describes what added to a plain failover: leaders that could not commit or were lost again at once, and stalls. */
 function describeSetbacks(claims: readonly IncidentClaim[], info: TraceInfo): string[] {
-  const [first, ...later] = selectClaims(claims, 'leader-elected');
+  const count = countUncommittedLeaders(claims);
+  const words = getVocabulary(info.protocol, info.coverage);
+  return [
+    ...(count > 0 ? [capitalize(describeUncommittedLeaders(count, words))] : []),
+    ...describeRelapses(claims, info),
+  ];
+}
+
+export function countUncommittedLeaders(claims: readonly IncidentClaim[]): number {
+  return selectClaims(claims, 'leader-elected').length - listSuccessors(claims).length;
+}
+
+function describeRelapses(claims: readonly IncidentClaim[], info: TraceInfo): string[] {
+  const [first, ...later] = listSuccessors(claims);
   const last = later.at(-1);
-  const stalledNs = sumDurationsNs(selectClaims(claims, 'writes-stalled'), info.durationNs);
+  const stalledNs = sumDurationsNs(selectClaims(claims, 'writes-stalled'), getMeasuredEndNs(info));
   if (stalledNs > 0) return [`Writes also stalled for ${formatDuration(stalledNs)}`];
   if (first === undefined || last === undefined || info.coverage.times === 'none') return [];
   const elections = later.length === 1 ? 'A second election' : `${later.length} more elections`;
@@ -201,10 +240,7 @@ function describeFaults(incident: Claimed, first: FaultClaim, others: number, in
   const { heading } = getIncidentTitle(incident);
   const hasEnded = others === 0 && first.toNs !== null;
   const length = hasEnded && isTimed(first, info) ? formatFaultLength(first, formatDuration) : undefined;
-  if (first.type === 'fault-active') {
-    const more = others > 0 ? ` and ${pluralize(others, 'more fault')}` : '';
-    return `The fault “${first.title}”${more} ${length ? `was active ${length}` : 'started'}`;
-  }
+  if (first.type === 'fault-active') return describeInjections(incident, first, info);
   // The row has the time of the first outage, which may be long before the failed start.
   const [kept] = keepLastAttempts(selectFaults(incident.claims, 'trigger', 'meanwhile'));
   if (kept !== undefined && kept !== first && first.how !== 'failed-start')
@@ -213,6 +249,23 @@ function describeFaults(incident: Claimed, first: FaultClaim, others: number, in
   const isDown = first.how !== 'paused' && first.how !== 'stalled' && first.how !== 'seal';
   const suffix = isDown ? ` (down ${length})` : ` ${length}`;
   return `${what}${length ? suffix : ''}${quoteFirstError(incident.claims)}`;
+}
+
+function describeInjections({ claims }: Claimed, first: ClaimOf<'fault-active'>, info: TraceInfo): string {
+  const faults = selectFaults(claims, 'trigger', 'meanwhile');
+  const clauses = describeFaultGroups(faults);
+  const more = clauses.length - CLAUSES_MAX;
+  const text = [
+    ...clauses.slice(0, CLAUSES_MAX),
+    ...(more > 0 ? [`the lab injected ${pluralize(more, 'more fault')}`] : []),
+  ].join(', and ');
+  const endsTogether = faults.every(
+    ({ toNs }) => Math.abs((toNs ?? Infinity) - (first.toNs ?? 0)) < WINDOW_NS.simultaneous,
+  );
+  // These faults strike once. They only end when the node is healed.
+  const isMomentary = first.faultType === 'clock-step' || takesNodeDown({ type: first.faultType });
+  if (!endsTogether || isMomentary || !isTimed(first, info)) return text;
+  return `${text}${clauses.length > 1 ? ',' : ''} ${formatFaultLength(first, formatDuration)}`;
 }
 
 function describeTroubles(incident: Claimed, { coverage }: TraceInfo): string {

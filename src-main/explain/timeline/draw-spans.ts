@@ -9,6 +9,7 @@ import type { FaultWithDisplayRow } from '../drawing/spans.ts';
 import { isInstantFault } from '../drawing/spans.ts';
 import { measureTextWidth } from '../drawing/text-width.ts';
 import type { SlotBallotSummary } from '../wording/ballots.ts';
+import { listStruckTogether, mergeAlikeFaults } from '../wording/fault-phrases.ts';
 import { formatFaultTitle } from '../wording/faults.ts';
 import type { TimelineLayout } from './layout.ts';
 import { FAULT_ROWS_MAX, SPAN_BAR_HEIGHT_PX, SPAN_ROW_HEIGHT_PX } from './layout.ts';
@@ -67,9 +68,14 @@ export function drawFaults(
     const nextPx = next ? axis.x(next.item.fromNs) : Infinity;
     const limit = Math.min(nextPx, instant ? layout.plotPx : right);
     if (limit - start <= 12) continue;
+    // Faults that began together can share the last row, and then also their title.
+    const sameRow = faults
+      .filter((other) => rowOf(other.row, layout) === shownRow)
+      .map((other) => other.item);
+    const [merged = item] = mergeAlikeFaults(listStruckTogether(item, sameRow));
     const toPx = drawSpanLabel(
       context,
-      formatFaultTitle(item),
+      formatFaultTitle(merged),
       start,
       y,
       limit,

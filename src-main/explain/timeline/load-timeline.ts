@@ -21,7 +21,7 @@ import type {
   TraceQueryFunction,
 } from '../../api/index.ts';
 import { columnsToRows } from '../../api/index.ts';
-import { backdateStalls, endedWithoutElection } from '../drawing/spans.ts';
+import { endedWithoutElection } from '../drawing/spans.ts';
 import { computeAlignedTimeBuckets } from '../drawing/ticks.ts';
 import type { Viewport } from '../drawing/viewport.ts';
 import { groupBallotsBySlot, type SlotBallotSummary } from '../wording/ballots.ts';
@@ -141,7 +141,7 @@ export async function loadWholeRunAnnotations(query: TraceQueryFunction): Promis
   return {
     elections: elections.elections,
     interruptions: leaderless.leaderless.filter(endedWithoutElection),
-    faults: backdateStalls(faults.faults, leaderless.leaderless),
+    faults: faults.faults,
     findings: findings.findings,
     ...labEvents,
   };

@@ -114,7 +114,7 @@ function getFaultExpiry(fault: Pick<ActiveFault, 'startedNs' | 'parameters'>): N
   return typeof forMs === 'number' ? fault.startedNs + forMs * 1e6 : null;
 }
 
-type FaultSummary = Pick<FaultRow, 'type' | 'targets' | 'parameters'>;
+export type FaultSummary = Pick<FaultRow, 'type' | 'targets' | 'parameters'>;
 
 /**
  * Returns a fault's title, including its targets: `kill n1`, `delay 200 ± 40 ms on n1 → n2`,
@@ -140,6 +140,16 @@ export function describeFaultEffect({ type, parameters }: Pick<FaultSummary, 'ty
   const words = together(getFaultName({ type, parameters }), measure(type, of));
   const messages = of.names('messages');
   return messages.length === 0 ? words : `${words} of ${formatMessageTypes(messages)}`;
+}
+
+/** Returns the size of a fault, such as `20%` or `200 ms`. Empty if it has none. */
+export function formatFaultSize({ type, parameters }: Pick<FaultSummary, 'type' | 'parameters'>): string {
+  return measure(type, new Parameters(parameters));
+}
+
+/** Returns `messages` or, for a fault that is limited to some types, a phrase such as `RequestVote messages`. */
+export function formatAffectedMessages({ parameters }: Pick<FaultSummary, 'parameters'>): string {
+  return together(formatMessageTypes(new Parameters(parameters).names('messages')), 'messages');
 }
 
 function measure(type: string, of: Parameters): string {

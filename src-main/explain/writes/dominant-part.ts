@@ -16,7 +16,7 @@ export interface DominantPart {
   readonly wait: string;
 }
 
-const DOMINANT_SHARE = 0.8;
+export const DOMINANT_SHARE = 0.8;
 const FOLLOWER_PARTS: readonly WritePart[] = ['follower', 'follower-disk', 'forwarder'];
 
 export function findDominantPart(parts: readonly PartTime[]): DominantPart | undefined {
@@ -43,15 +43,20 @@ export function findDominantPart(parts: readonly PartTime[]): DominantPart | und
     : { part: found.part, ns: found.ns, share: found.ns / totalNs, wait: found.wait };
 }
 
+/** Returns the time that `slow` lost against `fast` in each part. */
+export function listIncreases(fast: WriteSample, slow: WriteSample): PartTime[] {
+  return slow.parts
+    .map((one) => ({ ...one, ns: one.ns - sumNs(fast.parts.filter(({ part }) => part === one.part)) }))
+    .filter(({ ns }) => ns > 0);
+}
+
 /** Names the part in which `slow` lost its time against `fast`. Returns null if no part dominates. */
 export function explainIncrease(
   fast: WriteSample,
   slow: WriteSample,
   subject = 'added time',
 ): { part: WritePart; sentence: string } | null {
-  const increases = slow.parts
-    .map((one) => ({ ...one, ns: one.ns - sumNs(fast.parts.filter(({ part }) => part === one.part)) }))
-    .filter(({ ns }) => ns > 0)
+  const increases = listIncreases(fast, slow)
     // Followers take turns in completing the quorum, so a sample does not show which of them were slow.
     .map((one) => (FOLLOWER_PARTS.includes(one.part) ? { ...one, nodes: [] } : one));
   const found = slow.meanNs > fast.meanNs ? findDominantPart(increases) : undefined;
@@ -70,6 +75,6 @@ export function describeSlowestWrites({ typical, slowest }: LatencyParts): strin
   return [times, explainIncrease(typical, slowest)?.sentence].filter(Boolean).join(' ');
 }
 
-function sumNs(parts: readonly PartTime[]): number {
+export function sumNs(parts: readonly PartTime[]): number {
   return parts.reduce((all, { ns }) => all + ns, 0);
 }

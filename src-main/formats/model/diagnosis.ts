@@ -35,6 +35,8 @@ type ClaimedFact =
       readonly term: Term | null;
       /** Set if an operator forced the node to form a new cluster. */
       readonly forced?: true;
+      /** Set if the node committed nothing as the leader, so that the failover continued. */
+      readonly uncommitted?: true;
     }
   /** The node became leader at `atNs`, and the trace shows neither its loss nor a later leader. */
   | { readonly type: 'last-leader'; readonly node: NodeId; readonly atNs: Nanoseconds }
@@ -63,6 +65,10 @@ type ClaimedFact =
       readonly type: 'fault-active';
       readonly faultType: string;
       readonly title: string;
+      readonly targets: FaultRow['targets'];
+      readonly parameters: FaultRow['parameters'];
+      /** Set if the fault waited for a write that never came, so that it had no effect. */
+      readonly isPending?: true;
       readonly timing: FaultTiming;
     } & During)
   | ({
@@ -137,6 +143,7 @@ export const CAUSE_KINDS = [
   'removed-member',
   'failed-start',
   'sealed',
+  'failed-rounds',
   'unknown',
 ] as const;
 export type CauseKind = (typeof CAUSE_KINDS)[number];
@@ -148,6 +155,8 @@ export interface CauseEvidence {
   readonly atNs: Nanoseconds;
   readonly time: string;
   readonly text: string;
+  /** Set if this is only the start of an injected fault. */
+  readonly isInjection?: true;
   readonly events: readonly EventId[];
   readonly sourceLines: readonly SourceLine[];
 }
@@ -182,6 +191,8 @@ export interface Cause {
   /** For a cause that prolonged an outage, how long it kept every member from being elected. */
   readonly preventedElectionNs?: Nanoseconds;
   readonly kind: CauseKind;
+  /** Set for a cause of the kind `failed-rounds` if split votes took most of their time. */
+  readonly isSplitVote?: true;
   /** Set for a cause of the kind `transfer` if the leader gave way because it was removed from the voters. */
   readonly isRemoval?: true;
   /** For a member that cannot start, join or serve, the kind of server warning that says why. */

@@ -46,8 +46,14 @@ export interface Incident {
   readonly claims: readonly IncidentClaim[];
   /** What began it, and then what prolonged it. Never empty. */
   readonly causes: readonly Cause[];
-  /** All causes in a few words. `isRepetition` is true if `row.what` already says as much. */
-  readonly why: Pick<Cause, 'title' | 'certainty'> & { readonly isRepetition: boolean };
+  /**
+   * All causes in a few words. `isRepetition` is true if `row.what` already says as much.
+   * `isInjected` is set if the lab did it all on request, so that the title needs no evidence and no certainty.
+   */
+  readonly why: Pick<Cause, 'title' | 'certainty'> & {
+    readonly isRepetition: boolean;
+    readonly isInjected?: true;
+  };
   readonly lostMajority: LostMajority | null;
   /** The remedies for members that failed after the outage had ended, and so are not among its causes. */
   readonly laterRemedies?: readonly RemedyId[];
@@ -95,8 +101,12 @@ export interface Incident {
 export interface IncidentSummary extends WarningAccount {
   /** The result without a full stop, such as `etcd had no leader for 8.2 s, mostly because of a slow disk`. */
   readonly headline: string;
-  /** The sentences below the headline: how many incidents, when, and how the run ended. */
+  /** The one sentence below the headline. It usually says how the run ended. */
   readonly outcome: string;
+  /** The sentences that limit or qualify the headline and the outcome, such as those about missing logs. */
+  readonly caveats: readonly string[];
+  /** The number of acknowledged writes that were lost. Null unless a check has counted at least one. */
+  readonly lostWrites: number | null;
   /** The sentences of `summary` that report rule violations and the errors of a user's program. */
   readonly alerts: readonly string[];
   /** Whether the cluster recovered from its incidents. Null if it had none. */

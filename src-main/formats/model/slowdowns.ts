@@ -21,6 +21,10 @@ export interface Slowdown extends TimeInterval {
   readonly unacknowledgedShare: number;
   /** For the kind `tail`, the fraction of the writes that were slow, and their median latency. */
   readonly tail?: { readonly share: number; readonly ms: number };
+  /** For the kind `tail`, the member through which the slow writes went, if the other members were fast. */
+  readonly through?: NodeId;
+  /** For the kind `tail`, how many of the clients spent most of the time waiting for slow writes. */
+  readonly blockedClients?: { readonly count: number; readonly of: number };
   /** Set if the clients fell behind their rate: the longest wait for a free client. The latencies leave it out. */
   readonly queuedMs?: number;
   /** The ids of the faults with which it began or ended. Empty if the trace does not single any out. */
@@ -40,6 +44,8 @@ export interface DescribedSlowdown extends Slowdown {
   readonly text: string;
   /** Where the writes spent most of the added time, if the trace shows that. */
   readonly part?: WritePart;
+  /** The sentence of `text` that says where the added time was spent. */
+  readonly where?: string;
 }
 
 export type UnknownEffectReason =
@@ -52,9 +58,17 @@ export type UnknownEffectReason =
   | 'slowdown-suspect'
   | 'inconclusive';
 
+interface Medians {
+  readonly beforeMs: number;
+  readonly duringMs: number;
+}
+
 /** The gravest thing that a fault did to writes. */
 export type WriteEffect =
-  | { readonly kind: 'outage' | 'slower-writes' | 'fewer-writes' }
+  | { readonly kind: 'lost-writes' | 'outage' | 'slower-writes' | 'fewer-writes' }
+  /** The fault removed a leader that could not commit, and that no other node was about to replace. */
+  | { readonly kind: 'ended-outage' }
   /** With `isAloneOnly`, the fault was also active during a slowdown, to which it may have contributed. */
   | { readonly kind: 'none'; readonly isAloneOnly: boolean }
-  | { readonly kind: 'unknown'; readonly reason: UnknownEffectReason };
+  /** `medians` is set if the median latency rose, but not clearly enough for a slowdown. */
+  | { readonly kind: 'unknown'; readonly reason: UnknownEffectReason; readonly medians?: Medians };

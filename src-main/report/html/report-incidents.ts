@@ -9,6 +9,7 @@ import {
   formatCause,
   formatCell,
   formatCertainty,
+  getShownWhy,
   layoutIncidentTable,
   listCauses,
   type IncidentColumn,
@@ -36,6 +37,7 @@ export function renderOpening(data: ReportData): Markup {
       <p class="muted">${info.title}</p>
       <h1>${summary.headline}</h1>
       <p class="lead">${summary.outcome}</p>
+      ${summary.caveats.length > 0 && html`<p class="muted">${summary.caveats.join(' ')}</p>`}
       ${info.isMissingEvents === true && html`<p class="alert">${MISSING_EVENTS_NOTE}</p>`}
       ${summary.alerts.length > 0 && html`<p class="alert">${summary.alerts.join(' ')} ${link}</p>`}
     </header>
@@ -90,7 +92,9 @@ function renderIncidents(data: ReportData): Markup | false {
 function renderCell(incident: Incident, column: IncidentColumn, { info }: ReportData): Markup {
   const { why } = incident;
   if (column === 'why')
-    return html`<span><b>${why.title}</b> <span class="muted">${formatCertainty(why)}</span></span>`;
+    return html`<span
+      ><b>${getShownWhy(why).title}</b> <span class="muted">${formatCertainty(why)}</span></span
+    >`;
   const text = formatCell(incident, column);
   // A heading puts the incident into the outline of a PDF.
   if (column === 'what') return html`<h2>${emphasizeShortNames(text, info.nodes)}</h2>`;

@@ -21,7 +21,10 @@ export function renderRoundsSection({ failovers, info }: ReportData): Markup | f
       { words, coverage },
       loss?.sentence,
     );
-    return html`<h3>Failover at ${formatRunTime(info, startedNs)}: ${formatFailoverTime(failover)}</h3>
+    return html`<h3>
+        ${failover.isTransfer ? 'Leadership transfer' : 'Failover'} at ${formatRunTime(info, startedNs)}:
+        ${formatFailoverTime(failover)}
+      </h3>
       ${renderTable({
         caption: `${sentence}.`,
         headings: [capitalize(words.term), 'Candidate', ...voters, resultHeading, '#Time'],

@@ -44,10 +44,10 @@ export class GroupObserver {
   /** @param onChange Called when `leader` or `isAsleep` has changed. */
   constructor(
     checked: ProtocolSettings | undefined,
-    heartbeatNs: Nanoseconds,
+    options: object,
     onChange: (leaderBefore: NodeId | null) => void,
   ) {
-    this.detector = new AvailabilityTracker(undefined, undefined, undefined, heartbeatNs);
+    this.detector = new AvailabilityTracker(options);
     this.checker = checked && new IncrementalRunChecker(checked);
     this.#onChange = onChange;
   }

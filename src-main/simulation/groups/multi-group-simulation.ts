@@ -154,16 +154,12 @@ export class MultiGroupSimulation {
     const { id } = placement;
     const { isChecked, onGroupEvent } = this.#settings;
     const facts = isChecked ? ({ protocol: 'raft', ...this.options } as const) : undefined;
-    const observer: GroupObserver = new GroupObserver(
-      facts,
-      this.options.heartbeatMs * 1e6,
-      (leaderBefore) => {
-        const { leader, isAsleep } = observer;
-        this.unavailable += Number(leader === null) - Number(leaderBefore === null);
-        if (this.#endNs === undefined)
-          this.#changes.push({ group: id, atNs: this.timeline.nowNs, leader, isAsleep });
-      },
-    );
+    const observer: GroupObserver = new GroupObserver(facts, this.options, (leaderBefore) => {
+      const { leader, isAsleep } = observer;
+      this.unavailable += Number(leader === null) - Number(leaderBefore === null);
+      if (this.#endNs === undefined)
+        this.#changes.push({ group: id, atNs: this.timeline.nowNs, leader, isAsleep });
+    });
     const streams = new RandomStreams(deriveProcessSeed(seed, 'group', id));
     const group = new SimGroup(placement, shared, streams, (payload, head) => {
       const { longWaits } = observer.detector;

@@ -8,8 +8,6 @@ import type { EventKind, Nanoseconds, TraceEvent } from '../model/events.ts';
 import { AvailabilityTracker, getElectionEventKinds } from '../model/elections/availability-tracker.ts';
 import { STEADY_STATE_EVENT_KINDS } from '../model/elections/leaderless.ts';
 import type { StoredElectionRows } from '../model/elections/availability-tracker.ts';
-import { readHeartbeatNs } from '../model/state/pending-entries.ts';
-import { readQuorums, type QuorumSizes } from '../model/elections/quorums.ts';
 import type { ElectionRow, LeaderlessPeriodRow, OutageRow } from '../model/queries/rows.ts';
 import { getDiscardedRangeEndNs } from '../reader/discarded-range.ts';
 import { readElections, readEventsOfKinds, readLeaderlessPeriods, readOutages } from '../reader/rows.ts';
@@ -28,10 +26,9 @@ const COLUMNS =
 const CHANGING_ROWS = 8;
 
 export class ElectionTableWriter {
-  readonly #quorums: QuorumSizes;
+  readonly #options: object;
   readonly #coverage: Coverage;
   readonly #kinds: ReadonlySet<EventKind>;
-  readonly #heartbeatNs: Nanoseconds;
   #detector = new AvailabilityTracker();
   #last: TraceEvent | undefined;
   /** The time of the earliest event that arrived out of order. */
@@ -60,9 +57,7 @@ export class ElectionTableWriter {
    */
   constructor(database: SqliteDatabase, { deferDetection = false }: { deferDetection?: boolean } = {}) {
     this.#database = database;
-    const options = readRunOptions(database);
-    this.#quorums = readQuorums(options);
-    this.#heartbeatNs = readHeartbeatNs(options);
+    this.#options = readRunOptions(database);
     this.#coverage = readCoverageTable(database);
     this.#kinds = getElectionEventKinds(this.#coverage);
     const marks = COLUMNS.replaceAll(/\w+/g, '?');
@@ -208,12 +203,7 @@ export class ElectionTableWriter {
   }
 
   #recompute(events: Iterable<TraceEvent> = readEventsOfKinds(this.#database, this.#kinds)): void {
-    this.#detector = new AvailabilityTracker(
-      this.#readStoredRows(),
-      this.#quorums,
-      this.#coverage,
-      this.#heartbeatNs,
-    );
+    this.#detector = new AvailabilityTracker(this.#options, this.#readStoredRows(), this.#coverage);
     for (const event of events) {
       this.#detector.feed(event);
       this.#last = event;

@@ -1,6 +1,6 @@
 /** Explains how a leader was lost, from the events of that leader. This module does no I/O. */
 import type { Rounding } from '../../text/time-format.ts';
-import type { LeaderLoss, Outage } from '../model/elections/leader-loss.ts';
+import type { LeaderLoss, DownReason } from '../model/elections/leader-loss.ts';
 import type { EventKind, Nanoseconds } from '../model/events.ts';
 import type { QueryParams } from '../model/queries/queries.ts';
 import type { ElectionRow } from '../model/queries/rows.ts';
@@ -10,7 +10,7 @@ const EVENTS_MAX = 20;
 const KINDS: EventKind[] = ['role', 'process-exited', 'process-paused', 'transfer'];
 
 /** What happened to a process, as a phrase that follows its name. */
-export const EXIT_VERBS: Readonly<Record<Outage, string>> = {
+export const EXIT_VERBS: Readonly<Record<DownReason, string>> = {
   killed: 'was killed',
   stopped: 'stopped',
   crashed: 'crashed',

@@ -36,14 +36,18 @@ export function formatOverloadTitle(backlog: Backlog): string {
 
 /** Says how many operations were due and sent, and why. */
 export function describeUnsent(backlog: Backlog): string {
-  const { trend, clients, due, sent, reachedPerSecond } = backlog;
+  const { trend, due, sent } = backlog;
   const unsent = formatUnsent(backlog);
-  const who = ['The only client was', 'Both clients were'][clients - 1] ?? `All ${clients} clients were`;
   if (trend === 'draining') return `${unsent}, because the workload ended before the clients had caught up.`;
   const counts = due === sent ? `${unsent}.` : `${unsent}. Only ${pluralize(sent, 'was', 'were')} sent.`;
+  return `${counts} ${describeBusyClients(backlog)}`;
+}
+
+export function describeBusyClients({ trend, clients, reachedPerSecond }: Backlog): string {
+  const who = ['The only client was', 'Both clients were'][clients - 1] ?? `All ${clients} clients were`;
   return trend === 'saturated'
-    ? `${counts} ${who} busy, and reached ${formatReachedRate(reachedPerSecond)} per second.`
-    : `${counts} ${who} still waiting for the cluster at the end.`;
+    ? `${who} busy, and reached ${formatReachedRate(reachedPerSecond)} per second.`
+    : `${who} still waiting for the cluster at the end.`;
 }
 
 /** Says what to change. The time in the queue does not show whether the clients or the cluster are the limit. */

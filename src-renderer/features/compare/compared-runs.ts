@@ -18,6 +18,7 @@ import type {
   RunId,
   TraceInfo,
 } from '../../../src-main/api/index.ts';
+import { loadRunRows } from '../../../src-main/explain/summary/load-run-rows.ts';
 import {
   findDivergence,
   getImportFormat,
@@ -87,13 +88,11 @@ export function useComparedRuns(
   let searchGeneration = 0;
 
   async function loadRun(runId: RunId): Promise<ComparedRunData> {
-    const [info, elections, leaderless, { outages }, faults, bookmarks, figures, { unanswered }] =
+    const [info, { elections, periods, faults }, { outages }, bookmarks, figures, { unanswered }] =
       await Promise.all([
         queryTrace(bridge, runId, 'info', {}),
-        queryTrace(bridge, runId, 'elections', {}),
-        queryTrace(bridge, runId, 'leaderless', {}),
+        loadRunRows((name, params) => queryTrace(bridge, runId, name, params)),
         queryTrace(bridge, runId, 'outages', {}),
-        queryTrace(bridge, runId, 'faults', {}),
         queryTrace(bridge, runId, 'bookmarks', {}),
         queryTrace(bridge, runId, 'figures', {}),
         queryTrace(bridge, runId, 'keyMoments', {}),
@@ -102,10 +101,10 @@ export function useComparedRuns(
     const loaded = {
       runId,
       info,
-      elections: elections.elections,
-      leaderless: leaderless.leaderless,
+      elections,
+      leaderless: periods,
       outages,
-      faults: faults.faults,
+      faults,
       bookmarks: bookmarks.bookmarks,
       figures,
       unanswered,

@@ -4,6 +4,7 @@ import {
   COST_MEASURES,
   formatMeasurement,
   getLeaderlessTimeMs,
+  getMeasuredEndNs,
   getVocabulary,
   interpolateMedian,
 } from '../../../src-main/api/index.ts';
@@ -189,7 +190,9 @@ export function buildMetricsTable(a: RunMetricsInput, b: RunMetricsInput): Metri
 /** An outage without an end lasts until the end of the run, unless the trace may only lack its end. */
 function listOutagesMs({ outages, info }: RunMetricsInput): number[] {
   const isExact = getMeasureCertainty('leaderless', info.coverage) === 'exact';
-  return outages.map(({ fromNs, toNs }) => ((toNs ?? (isExact ? info.durationNs : fromNs)) - fromNs) / 1e6);
+  return outages.map(
+    ({ fromNs, toNs }) => ((toNs ?? (isExact ? getMeasuredEndNs(info) : fromNs)) - fromNs) / 1e6,
+  );
 }
 
 /** Counts the elections that replaced or re-elected a leader. A run's first election usually does neither. */

@@ -1,5 +1,6 @@
 import { findFailoverPeriod, type RunId } from '../../../src-main/api/index.ts';
 import { listFailovers } from '../../../src-main/explain/elections/failovers.ts';
+import { loadRunRows } from '../../../src-main/explain/summary/load-run-rows.ts';
 import { useCursorStore } from '../../stores/cursor.ts';
 import { useFailoverPlaceStore } from '../../stores/place/failover-place.ts';
 import { useWritesPlaceStore } from '../../stores/place/writes-place.ts';
@@ -18,17 +19,14 @@ export function useOpenTrialTrace(): (runId: RunId, isLatency?: boolean) => Prom
   const writes = useWritesPlaceStore();
   return async (runId, isLatency) => {
     await run.open(runId);
-    const { elections } = await run.query('elections', {});
-    const { leaderless } = await run.query('leaderless', {});
-    const { faults } = await run.query('faults', {});
+    const rows = await loadRunRows(run.query);
+    const { periods, faults } = rows;
     const measured = findFailoverPeriod(
-      leaderless,
+      periods,
       (untilNs) => faults.findLast(({ fromNs }) => fromNs <= untilNs)?.fromNs ?? 0,
     );
     cursor.pauseAt(measured?.fromNs ?? faults.at(-1)?.fromNs ?? 0);
-    const failover = listFailovers({ elections, leaderless, endNs: run.endNs }, run.coverage).find(
-      ({ startedNs }) => startedNs === measured?.fromNs,
-    );
+    const failover = listFailovers(rows).find(({ startedNs }) => startedNs === measured?.fromNs);
     if (isLatency) writes.showWrite(null);
     else if (failover) place.show(failover);
     else view.show('timeline');

@@ -3,12 +3,11 @@ import { computed } from 'vue';
 import { formatDuration } from '../../../src-main/api/index.ts';
 import FactList from '../../components/FactList.vue';
 import InspectorSection from '../../components/InspectorSection.vue';
-import { backdateStalls, findFault } from '../../../src-main/explain/drawing/spans.ts';
+import { findFault } from '../../../src-main/explain/drawing/spans.ts';
 import { useTimestampFormatter } from '../../stores/run-clock.ts';
 import { useTraceQuery } from '../../stores/trace-query.ts';
 import { useClusterControlStore } from '../../stores/control.ts';
 import { useThrottledClusterStateStore } from '../../stores/displayed.ts';
-import { useElectionsAndFaultsStore } from '../../stores/history.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useTimelineStore } from '../../stores/timeline.ts';
 import { useViewStore } from '../../stores/view.ts';
@@ -32,15 +31,12 @@ const timeline = useTimelineStore();
 const control = useClusterControlStore();
 const displayed = useThrottledClusterStateStore();
 const faults = useFaultsStore();
-const history = useElectionsAndFaultsStore();
 const { answer, error } = useTraceQuery(
   'faults',
   () => ({}),
   () => run.snapshot?.state.faults.length,
 );
-const fault = computed(
-  () => findFault(backdateStalls(answer.value?.faults ?? [], history.leaderless), props.id) ?? null,
-);
+const fault = computed(() => findFault(answer.value?.faults ?? [], props.id) ?? null);
 const { answer: chain } = useTraceQuery('chain', () =>
   fault.value ? { id: fault.value.event, limit: CHAIN_ROWS } : null,
 );

@@ -9,6 +9,8 @@ import type {
   QueryResult,
 } from '../../../src-main/api/index.ts';
 import { listFailovers, type Failover } from '../../../src-main/explain/elections/failovers.ts';
+import { markTransfers } from '../../../src-main/explain/elections/mark-transfers.ts';
+import { loadRunRows } from '../../../src-main/explain/summary/load-run-rows.ts';
 import { useLoader } from '../../stores/loader.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { LIVE_INTERVAL_FACTOR } from './paced-loader.ts';
@@ -50,11 +52,8 @@ export function useLatencyData(): { data: ShallowRef<LatencyData | null>; error:
   async function load(): Promise<LatencyData> {
     const endNs = Math.ceil(run.endNs);
     const buckets = chooseRunBuckets(endNs);
-    // A live run grows between queries. The periods are read first, because they refer to elections.
-    const [leaderless, elections, faults, kinds, operations, whole, latencies, totals] = await Promise.all([
-      run.query('leaderless', {}),
-      run.query('elections', {}),
-      run.query('faults', {}),
+    const [rows, kinds, operations, whole, latencies, totals] = await Promise.all([
+      loadRunRows(run.query),
       run.query('operationKinds', {}),
       run.query('operationBuckets', buckets.chart),
       run.query('operationBuckets', buckets.whole),
@@ -69,11 +68,11 @@ export function useLatencyData(): { data: ShallowRef<LatencyData | null>; error:
     scanMs = performance.now() - startedMs;
     return {
       endNs,
-      elections: elections.elections,
-      leaderless: leaderless.leaderless,
-      failovers: listFailovers({ ...elections, ...leaderless, endNs }, run.coverage),
+      elections: rows.elections,
+      leaderless: rows.periods,
+      failovers: await markTransfers(run.query, listFailovers(rows), rows),
       ballots: totals?.ballots ?? null,
-      faults: faults.faults,
+      faults: rows.faults,
       buckets: operations.buckets,
       kinds,
       isMixed,

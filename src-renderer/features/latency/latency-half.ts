@@ -1,5 +1,5 @@
 import { computed, ref, watch, type WritableComputedRef } from 'vue';
-import { areIncidentsMild } from '../../../src-main/explain/summary/headline.ts';
+import { areIncidentsMild } from '../../../src-main/explain/summary/opening/headline.ts';
 import { useFailoverPlaceStore } from '../../stores/place/failover-place.ts';
 import { usePageParam } from '../../stores/place/page-params.ts';
 import { useRunStore } from '../../stores/run.ts';

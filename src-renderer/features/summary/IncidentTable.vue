@@ -4,6 +4,7 @@ import type { Incident, IncidentSummary, TraceInfo } from '../../../src-main/api
 import {
   formatCell,
   formatCertainty,
+  getShownWhy,
   layoutIncidentTable,
 } from '../../../src-main/explain/summary-layout/incident-table.ts';
 import { sortLargestFirst } from '../../../src-main/explain/slowdowns/describe-slowdowns.ts';
@@ -51,7 +52,7 @@ function showWrites({ number }: Incident): void {
         <span v-for="{ name, heading } in table.columns" :key="name" :class="LOOKS[name]">
           <span class="sr-only">{{ heading }}: </span>
           <span v-if="name === 'why'" data-testid="cell">
-            <b class="font-semibold">{{ incident.why.title }}</b>
+            <b class="font-semibold">{{ getShownWhy(incident.why).title }}</b>
             <span class="text-t2">{{ ` ${formatCertainty(incident.why)}` }}</span>
           </span>
           <span v-else data-testid="cell"><NamedText :text="formatCell(incident, name)" /></span>

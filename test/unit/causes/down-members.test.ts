@@ -24,7 +24,7 @@ describe('the members that are blamed for a lost quorum', () => {
       'unknown',
     ],
     ['are three of five', '161 178 195 212 229', CLOSED, [...BOTH, 'unknown'], 'unknown'],
-    ['are one of two voters', '161 178) learners=(195', CLOSED, ['restart b2 likely'], 'outage of b2'],
+    ['are one of two voters', '161 178) learners=(195', CLOSED, ['restart b2 likely'], 'the loss of b2'],
   ])('%s', async (_, voters, lines, causes, headline) => {
     const ada =
       etcd(

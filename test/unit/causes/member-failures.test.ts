@@ -223,6 +223,6 @@ describe('the diagnosis of one member', () => {
   });
 
   it('says that etcd 3.6 may not log an alarm', async () => {
-    expect((await diagnose({ ada: RUNNING }))?.summary.outcome).toContain('etcdctl alarm list');
+    expect((await diagnose({ ada: RUNNING }))?.summary.caveats.join()).toContain('etcdctl alarm list');
   });
 });

@@ -22,6 +22,11 @@ function toScenario(cluster: object, steps: object[], seconds = 6, clients = 4) 
   };
 }
 
+/** Returns the outages for clients that wait for slow commits. */
+async function listOutagesOfPatientClients(...scenario: Parameters<typeof toScenario>) {
+  return (await diagnoseScenario({ ...toScenario(...scenario), patience: '10s' }, 1)).outages;
+}
+
 async function run(...scenario: Parameters<typeof toScenario>) {
   const { summary, outages } = await diagnoseScenario(toScenario(...scenario), 1);
   const incident = summary.incidents.findLast(({ outage }) => outage !== null)!;
@@ -43,7 +48,7 @@ describe('an outage', () => {
     ['a stalled state machine', {}, { slowApply: 'n1' }, 'Stalled state machine on n1'],
   ])('includes %s, although the leader stays', async (_, cluster, step, cause) => {
     const { headline, recovered, outages, incident, causes } = await run(cluster, [step], 3);
-    expect(headline).toMatch(/could not commit writes for [34]\.\d+ s/);
+    expect(headline).toMatch(/could not commit writes for 2\.9\d s/);
     expect([recovered, incident.kind, causes]).toEqual(['no', 'writes-stalled', [`${cause}, began, likely`]]);
     expect(outages).toMatchObject([{ kind: 'stall', toNs: null }]);
   });
@@ -82,7 +87,7 @@ describe('an outage', () => {
     const scenario = { ...toScenario(cluster, [{ pause: 'n1' }], 9), patience: '7s' };
     const { summary } = await diagnoseScenario(scenario, 1);
     expect(summary.outcome).toMatch(
-      /Clients waited 7\.\d+ s, although that outage lasted only (1\.\d+ s|9\d\d ms)/,
+      /clients waited 7\.\d+ s, although that outage lasted only (1\.\d+ s|9\d\d ms)/,
     );
     expect(summary.headline).toMatch(/^Clients waited 7\.\d+ s, and the Raft cluster had no leader for /);
   });
@@ -98,7 +103,7 @@ describe('an outage', () => {
   });
 
   it('is not over just because the last slow write was answered', async () => {
-    const scenario = toScenario({ profile: 'nomad' }, [{ slowDisk: { node: 'n1', write: '900ms' } }], 4, 1);
+    const scenario = toScenario({}, [{ cpuStall: { node: 'n1', busy: '700ms', every: '800ms' } }], 4, 1);
     expect((await diagnoseScenario({ ...scenario, patience: '10s' }, 1)).summary.recovered).toBe('unknown');
   });
 
@@ -133,19 +138,26 @@ describe('an outage', () => {
 
   it.each<[string, object[], number]>([
     [
-      'evenly slow links beside a harmless fault',
+      'slow links and disks beside a harmless fault',
       [{ delay: { on: 'all', by: '200ms' } }, { slowDisk: { node: 'all', write: '200ms' } }, { kill: 'n3' }],
       1,
     ],
     ['an idle cluster with a hung disk', [hang('n1')], 0],
-    ['evenly slow disks', [{ slowDisk: { node: 'all', write: '700ms' } }], 4],
+    ['slow disks', [{ slowDisk: { node: 'all', write: '700ms' } }], 4],
     [
       'a client that waits for a paused follower',
       [{ pause: 'n2' }, { put: { key: 'x', value: '1', node: 'n2', only: true, outcome: 'unknown' } }],
       0,
     ],
   ])('is not claimed for %s', async (_, steps, clients) => {
-    expect((await run({ profile: 'nomad' }, steps, 5, clients)).outages).toEqual([]);
+    const scenario = toScenario({ profile: 'nomad' }, steps, 5, clients);
+    const patience = clients > 0 ? '10s' : '1s';
+    expect((await diagnoseScenario({ ...scenario, patience }, 1)).outages).toEqual([]);
+  });
+
+  it('is claimed for slow disks once the clients time out', async () => {
+    const { outages } = await run({ profile: 'nomad' }, [{ slowDisk: { node: 'all', write: '700ms' } }], 5);
+    expect(outages).toMatchObject([{ kind: 'stall', toNs: null }]);
   });
 });
 
@@ -159,20 +171,19 @@ describe('equal runs', () => {
   });
 
   it.each([
-    [4, [{ remove: 'n4' }, slow], false],
-    [3, [{ kill: 'n3' }, slow], false],
-    [3, [{ delay: { on: 'all', by: '300ms', messages: 'AppendEntries' } }], false],
-    [3, [{ reorder: { on: 'all', by: '200ms', share: '100%' } }], false],
+    [4, [{ remove: 'n4' }, slow]],
+    [3, [{ kill: 'n3' }, slow]],
+    [3, [{ delay: { on: 'all', by: '300ms', messages: 'AppendEntries' } }]],
+    [3, [{ reorder: { on: 'all', by: '200ms', share: '100%' } }]],
     [
       2,
       [
         { add: { node: 'n3', as: 'voter' } },
         ...['n1', 'n2'].map((node) => ({ slowDisk: { node, write: '300ms' } })),
       ],
-      true,
     ],
-  ])('are evenly slow only if the running voters are: %i nodes, %j', async (nodes, steps, hasStall) => {
-    expect((await run({ nodes }, steps, 2)).outages.length > 0).toBe(hasStall);
+  ])('are slow and not down, whichever voters are slow: %i nodes, %j', async (nodes, steps) => {
+    expect(await listOutagesOfPatientClients({ nodes }, steps, 2)).toEqual([]);
   });
 
   it.each([{ kill: 'n2' }, { loss: { on: 'all', share: '100%', messages: 'RequestVote' } }])(
@@ -232,9 +243,9 @@ describe('the causes of an outage', () => {
     ],
     [
       [{ kill: 'n2' }, { after: '1s', remove: ['n3'], awaited: false }],
-      /a misconfiguration and an outage of n2$/,
+      /a misconfiguration and the kill of n2$/,
     ],
-    [[{ slowApply: 'n1' }, { after: '2s', kill: 'n1' }], /because of an overload or stall of n1$/],
+    [[{ slowApply: 'n1' }, { after: '2s', kill: 'n1' }], /because of a stalled state machine on n1$/],
   ])('name the commands and faults of %j in their order', async (steps, headline) => {
     expect((await run({}, steps, 4)).headline).toMatch(headline);
   });
@@ -254,7 +265,9 @@ describe('the causes of an outage', () => {
       { cluster: { nodes: 5, profile: 'workshop' }, workload, steps },
       1,
     );
-    expect(summary.headline).toMatch(/ s, probably because .* a slow disk on n4 then prolonged the outage$/);
+    expect(summary.headline).toMatch(
+      / s, because n1 and n5 were killed while syncs on n4 were delayed by 1,000 ms$/,
+    );
   });
 
   it('say that the time is the sum of separate outages', async () => {
@@ -296,7 +309,8 @@ describe('the causes of an outage', () => {
     const { causes, incident } = await run({ nodes: 5 }, steps, 4);
     expect(causes).toEqual([cause]);
     expect(incident.title).not.toMatch(/n5|more/);
-    expect(listShownCauses(incident).map(({ check }) => check)).toEqual(['']);
+    // The row names the injected fault, so it is not listed again.
+    expect(listShownCauses(incident)).toEqual([]);
   });
 });
 

@@ -31,6 +31,7 @@ function format(incidents: object[], more: object = {}, notes: string[] = []): s
     quietFaults: '',
     headline: 'No leader for 6 s',
     outcome: 'It recovered.',
+    caveats: [],
     checks: null,
     ...more,
   };

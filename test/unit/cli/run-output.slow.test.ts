@@ -49,7 +49,9 @@ describe('run', () => {
     expectToFit(crash);
     expect(crash.stderr).toMatch(/n\d was killed\./);
     expect(crash.stdout).toMatch(/^The Raft cluster had no leader for \d+ ms, because n\d was killed\./);
-    expect(crash.stdout.replace('2,000 ms', '').match(/\d ms/g)).toHaveLength(1);
+    const [result, writes] = crash.stdout.replace('2,000 ms', '').split('  writes   ');
+    expect(result.match(/\d ms/g)).toHaveLength(1);
+    expect(writes).toMatch(/^A typical write took/);
   });
 
   it('prints a measured value if it is unmet or with --details', () => {

@@ -55,6 +55,14 @@ it('doubts a latency only if a write had no answer or the clients had a rate', (
   expect(listCodes(KILL, { ...closed, fields: 'workload: { perSecond: 5 },' })).toEqual(['hidden-overload']);
 });
 
+it.each([
+  [`${KILL}, ${ELECTED}`, []],
+  [`${KILL}, ${ELECTED}, ${KILL}`, ['uncommitted-leaders']],
+  [DELAY, ['outage-detection', 'slow-commits', 'uncommitted-leaders']],
+])('doubts the outages of the steps %s: %j', (steps, codes) => {
+  expect(listCodes(steps, { measures: ['unavailable'] })).toEqual(codes);
+});
+
 it('names no specific reason if it cannot read the scenario', () => {
   expect(new Set(listCodes('{ unknown: step }'))).toEqual(new Set(['other-version']));
 });

@@ -415,9 +415,10 @@ describe('the claims about server logs', () => {
 
   it('say which logs are missing, and do not take the end of a log for the end of the outage', async () => {
     const story = [...HEALTHY, ...losesQuorum(20_000)].filter(([, name]) => name !== 'eve');
-    const { outcome, recovered, claims } = await summarize(await importLogs(story));
+    const { outcome, caveats, recovered, claims } = await summarize(await importLogs(story));
     expect([recovered, claims]).toEqual(['unknown', []]);
-    expect(outcome).toMatch(/unknown whether.*ada and bob/);
+    expect(outcome).toContain('unknown whether');
+    expect(caveats.join()).toContain('ada and bob');
   });
 });
 

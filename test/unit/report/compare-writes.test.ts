@@ -12,11 +12,12 @@ function measure(count: number, getMs: (at: number) => number | null) {
     atNs: (at * 5e9) / count,
     ns: (getMs(at) ?? 1_000) * 1e6,
     isAnswered: getMs(at) !== null,
+    client: `c${at % 4}`,
     weight: 1,
     isOwn: true,
   }));
   const setup = { fromNs: 0, workload: { clients: 4, perSecond: 40 } };
-  return measureWrites([{ fromNs: 0, toNs: 5e9, setup, faults: [], writes }]);
+  return measureWrites([{ fromNs: 0, toNs: 5e9, setup, faults: [], writes, slowest: writes }]);
 }
 
 it.each([

@@ -5,7 +5,7 @@ import { afterAll, describe, expect, it } from 'vitest';
 import { FULL_COVERAGE } from '../../../src-main/trace/model/coverage/coverage.ts';
 import { formatDuration, formatTimestamp } from '../../../src-main/text/time-format.ts';
 import { findIncidents } from '../../../src-main/explain/summary/find-incidents.ts';
-import { formatHeadline } from '../../../src-main/explain/summary/headline.ts';
+import { formatHeadline } from '../../../src-main/explain/summary/opening/headline.ts';
 import { ExchangeFolder, withTrace } from '../exchange/exchange-helpers.ts';
 import { etcdLog } from '../server-logs/written-logs.ts';
 import { report, simulate } from './report-helpers.ts';
@@ -109,9 +109,11 @@ describe('the incidents of a lab run', () => {
     ]);
     expect(headline).toMatch(/no leader.*partition/);
     const info = withTrace(file, (trace) => trace.query('info', {}));
-    expect(incidents[0].leaderless).toEqual({ ms: info.durationNs / 1e6, certainty: 'exact' });
+    expect(incidents[0].leaderless).toEqual({ ms: 2_000, certainty: 'exact' });
     const result = { info, incidents, incidentCount: 1, claims: [], verdict: null, programErrors: 0 };
-    expect(formatHeadline({ ...result, violated: ['linearizability'] })).toMatch(/violated .Linearizability/);
+    expect(formatHeadline({ ...result, violated: ['linearizability'] })).toMatch(
+      /^Clients got results .*“Linearizability”/,
+    );
   });
 
   it('give a late first leader the same numbers as its election', async () => {
@@ -136,7 +138,7 @@ describe('the incidents of a lab run', () => {
     [
       'after many failed elections',
       { after: '2s' },
-      [{ kind: 'unknown' }, { kind: 'network', role: 'prolonged' }],
+      [{ kind: 'failed-rounds' }, { kind: 'network', role: 'prolonged' }],
     ],
   ])('judge a partition that begins %s', async (_, delay, causes) => {
     // With equal timeouts, every election is a split vote.
@@ -147,7 +149,7 @@ describe('the incidents of a lab run', () => {
       steps: [{ wait: 'n1 is candidate' }, { ...delay, ...cut }, end],
     });
     const { incidents } = await report(folder, file);
-    expect(incidents).toMatchObject([{ kind: 'no-leader', causes }]);
+    expect(incidents.map((one) => [one.kind, one.causes])).toMatchObject([['no-leader', causes]]);
   });
 
   it('are absent from a calm run, as are the sections that would be empty', async () => {

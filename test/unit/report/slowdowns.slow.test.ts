@@ -43,7 +43,7 @@ describe('the effect of a fault', () => {
     };
     const { summary } = await diagnoseScenario(scenario, 1);
     expect(summary.headline).toBe('Writes were 150 times slower for 10.0 s');
-    expect(summary.outcome).toContain('The clients fell behind their rate');
+    expect(summary.caveats.join()).toContain('The clients fell behind their rate');
     expect(summary.slowdowns).toMatchObject([
       { beforeMs: expect.closeTo(2, 0), duringMs: expect.closeTo(301, 0), part: 'in-transit' },
     ]);
@@ -174,7 +174,7 @@ describe('the effect of a fault', () => {
       [],
     ],
     ['a short fault', [{ after, ...slowDisk('$a'), for: '200ms' }], ['few-writes'], []],
-    ['a small delay', [{ after, delay: { on: 'all', by: '2ms' } }], ['inconclusive'], []],
+    ['a small delay', [{ after, delay: { on: 'all', by: '2ms' } }], ['slower-writes'], ['typical 3 s']],
     ['only reads', [{ workload: { ...workload, readRatio: 1 } }, { after, ...DELAY }], ['no-writes'], []],
   ])('is judged with %s', async (_, steps, effects, slowdowns) => {
     const { summary } = await diagnoseScenario(compose(steps), 1);

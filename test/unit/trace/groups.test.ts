@@ -149,7 +149,9 @@ describe('a clean range', () => {
     // The stored trace is of version 8, which did not record the stalls of the other ranges.
     expect(summary.outcome).toContain('Run its scenario again');
     expect(summary.headline).toMatch(/^At least 1 of 6 ranges was unavailable.* 5\.78 s/);
-    expect(summary.outcome).toContain('no violation in any range. The details below are about range 2');
+    expect(summary.caveats.join(' ')).toContain(
+      'no violation in any range. The details below are about range 2',
+    );
   });
 });
 

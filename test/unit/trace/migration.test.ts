@@ -265,6 +265,21 @@ describe('a trace whose leader stalled on its disk', () => {
   );
 });
 
+it.each(['v10-slow-disk.qlab.gz', 'v11.qlab.gz'])(
+  '%s has no stall for its slow disk, and one failover for leaders that never committed',
+  async (name) => {
+    const out = join(folder, 'unpacked.qlab');
+    await unpackTrace({ file: join(GOLDEN, name), name, out, part: `${out}.part` }, () => undefined);
+    const trace = openTrace(out);
+    const startsNs = trace.query('elections', {}).elections.map(({ startedNs }) => startedNs);
+    expect(trace.query('outages', {}).outages).toEqual([
+      { kind: 'leaderless', fromNs: 6_285_148_398, toNs: null },
+    ]);
+    expect(startsNs.slice(1)).toEqual(Array(4).fill(6_285_148_398));
+    trace.close();
+  },
+);
+
 describe('a trace of version 5', () => {
   it('whose leader was paused in the nanosecond of its election gets the right leaderless time, and keeps its events', () => {
     copyFileSync(join(GOLDEN, 'v5.qlab'), file);

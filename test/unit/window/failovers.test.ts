@@ -40,7 +40,7 @@ const won = (second: number, ms: number): ElectionRow =>
   election({ number: second, startedNs: second * 1e9, detectionMs: ms, campaignMs: 0, firstCommitMs: 0 });
 const OPEN: LeaderlessPeriodRow = { leader: 'n1', fromNs: 8e9, toNs: null, endedBy: null, election: null };
 const list = (elections: ElectionRow[], leaderless: LeaderlessPeriodRow[] = [], coverage = FULL_COVERAGE) =>
-  listFailovers({ elections, leaderless, endNs: 10e9 }, coverage);
+  listFailovers({ elections, periods: leaderless, info: { coverage, durationNs: 10e9 } as never });
 
 describe('the headline', () => {
   it.each<[string, ElectionRow[], LeaderlessPeriodRow[]?, Coverage?]>([
@@ -50,9 +50,9 @@ describe('the headline', () => {
     ['Two failovers took 200 ms to 1.50 s', [FIRST, won(2, 1_500), won(5, 200)]],
     ['Two failovers took 200 ms each', [FIRST, won(2, 200), won(5, 200)]],
     ['One failover took 900 ms', [FIRST, won(2, 200), won(2, 900)]],
-    ['One failover took at least 200 ms', [FIRST, won(8, 200)], [{ ...OPEN, election: 8 }]],
-    ['One failover had no winner after 2.00 s', [FIRST], [OPEN]],
-    ['One failover took 200 ms, and another had no winner', [FIRST, won(2, 200)], [OPEN]],
+    ['One failover had not ended after 2.00 s', [FIRST, won(8, 200)], [{ ...OPEN, election: 8 }]],
+    ['One failover had not ended after 2.00 s', [FIRST], [OPEN]],
+    ['One failover took 200 ms, and another had not ended', [FIRST, won(2, 200)], [OPEN]],
     ['The slowest of two failovers took at least 1.99 s', [FIRST, won(2, 0), won(5, 1_999)], [], LOGS],
     ['One failover took an unknown time', [FIRST, won(2, 200)], [], { ...LOGS, times: 'none' }],
   ])('is "%s"', (headline, elections, periods = [], coverage = FULL_COVERAGE) => {
@@ -64,7 +64,7 @@ describe('the headline', () => {
       [list([]), list([FIRST]), list([FIRST], [OPEN])].map((all) =>
         formatFailoverHeadline(all, FULL_COVERAGE, true),
       ),
-    ).toEqual(['No leader has been elected yet', 'No failover yet', 'One failover has no winner yet']);
+    ).toEqual(['No leader has been elected yet', 'No failover yet', 'One failover has not ended yet']);
   });
 });
 
@@ -109,7 +109,7 @@ describe('in a simulated run', () => {
     onTestFinished(() => trace.close());
     const ask: TraceQueryFunction = (name, params) => Promise.resolve(trace.query(name, params));
     const { run, incidents } = await loadIncidents(ask);
-    const all = listFailovers({ ...run, leaderless: run.periods, endNs: run.info.durationNs }, FULL_COVERAGE);
+    const all = listFailovers(run);
     const loaded = await loadFailovers(ask, chooseBars(all, undefined));
     return {
       loaded,

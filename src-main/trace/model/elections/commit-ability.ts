@@ -26,6 +26,12 @@ export const COMMIT_ABILITY_EVENT_KINDS = [
   'fault-lifted',
 ] as const satisfies readonly EventKind[];
 
+/** The voters of a leader, and those of them that are down or paused. */
+export interface QuorumMembers {
+  readonly voters: Pick<Configuration, 'voters' | 'outgoing'>;
+  readonly absent: readonly NodeId[];
+}
+
 interface Member {
   isUp: boolean;
   isPaused: boolean;
@@ -88,10 +94,14 @@ export class CommitAbilityTracker {
     return formsQuorum(this.#getVoters(leader), this.#quorum, (node) => node === leader || isIncluded(node));
   }
 
-  /** Returns the leader's voters that are up. Without a leader, all nodes vote. */
-  listLiveVoters(leader: NodeId | undefined): NodeId[] {
-    const { voters, outgoing } = this.#getVoters(leader);
-    return [...new Set([...voters, ...outgoing])].filter((node) => this.#members.get(node)?.isUp);
+  /** Without a leader, all nodes vote. */
+  getMembers(leader: NodeId | undefined): QuorumMembers {
+    const voters = this.#getVoters(leader);
+    const absent = [...voters.voters, ...voters.outgoing].filter((node) => {
+      const member = this.#members.get(node);
+      return member === undefined || !member.isUp || member.isPaused;
+    });
+    return { voters, absent };
   }
 
   #getVoters(leader: NodeId = ''): Pick<Configuration, 'voters' | 'outgoing'> {

@@ -4,7 +4,7 @@ import type { ExitReason, Nanoseconds, TraceEvent } from '../events.ts';
 import type { ElectionRow } from '../queries/rows.ts';
 
 /** How a process ceased to work. `stalled` is a pause that was inferred from logs. */
-export type Outage = ExitReason | 'paused' | 'stalled';
+export type DownReason = ExitReason | 'paused' | 'stalled';
 
 export interface LeaderLoss {
   readonly node: NodeId;
@@ -27,7 +27,7 @@ export interface LeaderLoss {
   /** The time of the leader's own event that shows the loss. It can be later than the loss itself. */
   readonly reportedNs?: Nanoseconds;
   /** For `went-down`, if it is known. */
-  readonly outage?: Outage;
+  readonly outage?: DownReason;
   /** For `transferred`. */
   readonly successor?: NodeId;
   /** The reason or error that the event gives. It is only quoted, because redaction may remove it. */

@@ -3,6 +3,7 @@
  * no I/O.
  */
 import type { Nanoseconds } from '../events.ts';
+import { isFirstElection } from './find-failover.ts';
 import type { LeaderlessTimeTracker } from './leaderless.ts';
 import type { ElectionRow, LeaderlessPeriodRow } from '../queries/rows.ts';
 
@@ -20,6 +21,12 @@ export function getLeaderlessTimeMs({
 
 /** The leaderless time that no election has ended. */
 type UnelectedTime = Pick<LeaderlessTimeTracker, 'interruptions' | 'sinceNs' | 'lost'>;
+
+/**
+ * Whether the latest election has ended its leaderless period. If not, its winner can still commit, or was lost
+ * before it had committed.
+ */
+export type LastElectionState = 'over' | 'awaiting-commit' | 'failed';
 
 const STILL_OPEN = { toNs: null, endedBy: null } as const satisfies Partial<LeaderlessPeriodRow>;
 
@@ -45,19 +52,17 @@ export class LeaderlessPeriods {
   /**
    * Returns the leaderless periods in order; the last one may still be open. The time before the first leader
    * does not count. The same array is returned until something changes.
-   *
-   * @param isCommitPending True if the latest leader is expected to commit but has not done so yet.
    */
   rows(
     elections: readonly ElectionRow[],
     clock: UnelectedTime,
-    isCommitPending: boolean,
+    state: LastElectionState,
   ): LeaderlessPeriodRow[] {
     const { interruptions, sinceNs } = clock;
-    const madeOf = [elections, interruptions.length, sinceNs, isCommitPending];
+    const madeOf = [elections, interruptions.length, sinceNs, state];
     if (madeOf.some((part, at) => part !== this.#madeOf[at])) {
       this.#madeOf = madeOf;
-      this.#rows = this.#join(elections, clock, isCommitPending);
+      this.#rows = this.#join(elections, clock, state);
     }
     return this.#rows;
   }
@@ -65,11 +70,12 @@ export class LeaderlessPeriods {
   #join(
     elections: readonly ElectionRow[],
     { interruptions, sinceNs, lost }: UnelectedTime,
-    isCommitPending: boolean,
+    state: LastElectionState,
   ): LeaderlessPeriodRow[] {
-    const ended = nameLostLeaders(elections.slice(1).map(getPeriodEndedBy), elections);
+    const ended = elections.filter((election) => !isFirstElection(election)).map(getPeriodEndedBy);
     const last = ended.at(-1);
-    if (isCommitPending && last !== undefined) Object.assign(last, STILL_OPEN);
+    if (state !== 'over' && last !== undefined)
+      Object.assign(last, STILL_OPEN, state === 'failed' && { election: null });
     const knownNs = this.#stored.at(-1)?.toNs ?? 0;
     const others: LeaderlessPeriodRow[] = interruptions
       .filter(({ fromNs, toNs }) => fromNs >= knownNs && (toNs ?? Infinity) >= this.#beforeNs)
@@ -81,9 +87,10 @@ export class LeaderlessPeriods {
       !ended.some((one) => one.fromNs < fromNs && fromNs < (one.toNs ?? Infinity));
     const rows = [...this.#stored, ...ended, ...others.filter(isApart)];
     // If a new leader could not commit either, the period continues, so keep only the last row for each start
-    // time.
-    const byStart = new Map(rows.map((row) => [row.fromNs, row]));
-    return [...byStart.values()].sort((a, b) => a.fromNs - b.fromNs);
+    // time. The first row names the leader that was lost.
+    return [...Map.groupBy(rows, ({ fromNs }) => fromNs).values()]
+      .flatMap((alike) => alike.slice(-1).map((row) => ({ ...row, leader: alike[0]?.leader ?? row.leader })))
+      .sort((a, b) => a.fromNs - b.fromNs);
   }
 }
 
@@ -92,16 +99,4 @@ export function getPeriodEndedBy(election: ElectionRow): LeaderlessPeriodRow {
   const { number, previousLeader: leader, startedNs: fromNs, firstCommitMs } = election;
   const toNs = fromNs + Math.round(getLeaderlessTimeMs(election) * 1e6);
   return { leader, fromNs, toNs, endedBy: firstCommitMs === null ? 'election' : 'commit', election: number };
-}
-
-/** If a period had several elections, its lost leader is the one before the first of them. */
-export function nameLostLeaders(
-  periods: readonly LeaderlessPeriodRow[],
-  elections: readonly ElectionRow[],
-): LeaderlessPeriodRow[] {
-  const byStart = Map.groupBy(elections.slice(1), ({ startedNs }) => startedNs);
-  return periods.map((period) => {
-    const [first, second] = byStart.get(period.fromNs) ?? [];
-    return first && second && period.election !== null ? { ...period, leader: first.previousLeader } : period;
-  });
 }

@@ -5,7 +5,7 @@
  * module does no I/O.
  */
 import type { LogIndex, NodeId, OperationId } from '../../../consensus/replica.ts';
-import { COMMIT_ABILITY_EVENT_KINDS, CommitAbilityTracker } from './commit-ability.ts';
+import { COMMIT_ABILITY_EVENT_KINDS, CommitAbilityTracker, type QuorumMembers } from './commit-ability.ts';
 import type { EventKind, FaultId, Nanoseconds, TraceEvent } from '../events.ts';
 import { PendingEntryTracker } from '../state/pending-entries.ts';
 import type { LeaderlessPeriodRow } from '../queries/rows.ts';
@@ -110,8 +110,8 @@ export class LeaderlessTimeTracker {
     return this.#ability.hasAnyQuorum;
   }
 
-  listLiveVoters(leader: NodeId | undefined): NodeId[] {
-    return this.#ability.listLiveVoters(leader);
+  getMembers(leader: NodeId | undefined): QuorumMembers {
+    return this.#ability.getMembers(leader);
   }
 
   /** When the latest leader last heard from a quorum, if it has. */

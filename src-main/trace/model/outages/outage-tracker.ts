@@ -1,5 +1,6 @@
 /** Lists the outages of a group: its leaderless periods and its stalls. This module does no I/O. */
 import type { Nanoseconds } from '../events.ts';
+import type { TraceInfo } from '../queries/queries.ts';
 import type { LeaderlessPeriodRow, OutageRow } from '../queries/rows.ts';
 import { findUncoveredIntervals, type TimeInterval } from '../time-intervals.ts';
 import type { WriteWait, WriteWaitTracker } from './write-waits.ts';
@@ -13,6 +14,14 @@ export function sumDurationsNs(
   endNs: Nanoseconds,
 ): Nanoseconds {
   return intervals.reduce((sum, { fromNs, toNs }) => sum + Math.max((toNs ?? endNs) - fromNs, 0), 0);
+}
+
+/** Returns the time until which an outage that never ended is measured. The shutdown does not count, as in a trial. */
+export function getMeasuredEndNs({
+  lastStepNs,
+  durationNs,
+}: Pick<TraceInfo, 'lastStepNs' | 'durationNs'>): Nanoseconds {
+  return lastStepNs ?? durationNs;
 }
 
 export class OutageTracker {
@@ -41,7 +50,7 @@ export class OutageTracker {
     );
     const covered = leaderless.map(toInterval);
     const stalls = [...ended, ...(current ? [current] : [])].flatMap((wait) =>
-      this.#findStalls(wait, covered, Math.max(limitNs, wait.allowanceNs)),
+      this.#findStalls(wait, covered, limitNs + wait.allowanceNs),
     );
     this.#rows = removeOverlaps([...leaderless, ...this.#resumeStored(covered), ...stalls]);
     return this.#rows;

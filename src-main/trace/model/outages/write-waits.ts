@@ -11,7 +11,9 @@ import {
 } from '../events.ts';
 import { affectsMessages, getFaultEffect } from '../faults/effects.ts';
 import { ROUND_TRIPS } from '../protocols/round-trips.ts';
-import { NormalLatency, STALL_NS_MIN, type ActiveEffect } from './normal-latency.ts';
+import { readHeartbeatNs } from '../state/pending-entries.ts';
+import { DelayAllowance, type ActiveEffect } from './delay-allowance.ts';
+import { NormalLatency, STALL_NS_MIN } from './normal-latency.ts';
 
 export interface WriteWait {
   readonly fromNs: Nanoseconds;
@@ -19,7 +21,7 @@ export interface WriteWait {
   readonly toNs: Nanoseconds | null;
   /** The part of the interval in which a write was in flight. Clients give up, and try again later. */
   readonly waitedNs: Nanoseconds;
-  /** The longest wait that evenly slow disks or links explain at that time. */
+  /** The part of the wait that injected delays explain. It is 0 if a client timed out. */
   readonly allowanceNs: Nanoseconds;
 }
 
@@ -46,6 +48,7 @@ export class WriteWaitTracker {
   resumedNs: Nanoseconds = Infinity;
   readonly #leadership: LeaderlessTimeTracker;
   readonly #contactWithinNs: Nanoseconds;
+  readonly #allowance: DelayAllowance;
   /** The writes in flight, with their start times. */
   readonly #writes = new Map<OperationId, Nanoseconds>();
   readonly #faults = new Map<FaultId, ActiveEffect>();
@@ -69,8 +72,10 @@ export class WriteWaitTracker {
   #probe: { readonly index: LogIndex; readonly atNs: Nanoseconds } | undefined;
 
   /** @param leadership Must receive each event before this tracker does. */
-  constructor(leadership: LeaderlessTimeTracker, heartbeatNs: Nanoseconds) {
+  constructor(leadership: LeaderlessTimeTracker, options: object) {
+    const heartbeatNs = readHeartbeatNs(options);
     this.#leadership = leadership;
+    this.#allowance = new DelayAllowance(options);
     this.#contactWithinNs = heartbeatNs === Infinity ? 0 : CONTACT_WITHIN_HEARTBEATS * heartbeatNs;
   }
 
@@ -86,9 +91,9 @@ export class WriteWaitTracker {
   /** The wait that has not ended, if it is longer than `STALL_NS_MIN`. */
   get current(): WriteWait | undefined {
     if (this.#wait === undefined || this.#wait.waitedNs <= STALL_NS_MIN) return undefined;
-    const { fromNs, waitedNs, allowanceNs, isConfirmed } = this.#wait;
+    const { fromNs, waitedNs, allowanceNs, isConfirmed, hasTimedOut } = this.#wait;
     const counts = isConfirmed || this.#nowNs - fromNs > this.#contactWithinNs;
-    return counts ? { fromNs, toNs: null, waitedNs, allowanceNs } : undefined;
+    return counts ? { fromNs, toNs: null, waitedNs, allowanceNs: hasTimedOut ? 0 : allowanceNs } : undefined;
   }
 
   advanceTo(nowNs: Nanoseconds): void {
@@ -118,10 +123,23 @@ export class WriteWaitTracker {
   #updateAllowance(): void {
     const messages = ROUND_TRIPS[this.#leader === undefined ? 'proposal' : 'entry'].flat();
     const faults = [...this.#faults.values()].filter((fault) => affectsMessages(fault, messages));
-    const voters =
-      faults.length === 0 || this.#lacksQuorum ? [] : this.#leadership.listLiveVoters(this.#leader);
-    this.normal.setFaults(faults, voters, this.#nowNs);
-    if (this.#wait) this.#wait.allowanceNs = Math.max(this.#wait.allowanceNs, this.normal.allowanceNs);
+    this.normal.setFaulty(faults.length > 0, this.#nowNs);
+    this.#allowance.update(faults, this.#leader, this.#leadership.getMembers(this.#leader), this.#nowNs);
+    this.#extendAllowance();
+  }
+
+  #extendAllowance(): void {
+    const wait = this.#wait;
+    if (wait) wait.allowanceNs = Math.max(wait.allowanceNs, this.#allowance.getNs(this.#nowNs));
+  }
+
+  #endByCommit(atNs: Nanoseconds): void {
+    this.resumedNs = Math.min(this.resumedNs, atNs);
+    if (this.current !== undefined && !this.#wait?.hasTimedOut) {
+      this.#allowance.noteSlowCommit();
+      this.#extendAllowance();
+    }
+    this.#end();
   }
 
   /** A user's program may need no quorum, so this applies only to the lab's own nodes. */
@@ -218,12 +236,11 @@ export class WriteWaitTracker {
     // A compare-and-set that found another value has failed, but the cluster did commit it.
     const isMismatch = outcome === 'fail' && (index !== undefined || error === CAS_MISMATCH_ERROR);
     if (outcome !== 'ok' && !isMismatch) return;
-    this.resumedNs = Math.min(this.resumedNs, atNs);
     if (this.hasStarted) this.normal.add(invokedNs, atNs);
     this.#phase = 'running';
     // The other writes that were in flight at this answer may still be waiting for the same hung leader.
     const received = wait?.received;
-    this.#end();
+    this.#endByCommit(atNs);
     if (received !== undefined || (this.#leader === undefined && this.#writes.size > 0))
       this.#begin(received);
   }
@@ -237,16 +254,24 @@ export class WriteWaitTracker {
       this.normal.add(this.#probe.atNs, atNs);
       this.#probe = undefined;
     }
-    if (this.#hasPendingEntry() && this.#isFutile(event)) return;
-    this.resumedNs = Math.min(this.resumedNs, atNs);
-    this.#end();
+    if (!this.#hasPendingEntry() || !this.#isFutile(event)) this.#endByCommit(atNs);
+    else this.#renewAllowance();
+  }
+
+  /** A write can queue behind several batches of retries. The delays explain the pause before each of them. */
+  #renewAllowance(): void {
+    const wait = this.#wait;
+    if (wait === undefined || wait.hasTimedOut) return;
+    this.#allowance.noteSlowCommit();
+    const ns = this.#allowance.getNs(this.#nowNs);
+    if (ns > 0 && wait.waitedNs <= Math.max(wait.allowanceNs, ns)) wait.allowanceNs = wait.waitedNs + ns;
   }
 
   /** True for entries that no client waits for: retries, and the late writes of a stall whose clients have given up. */
   #isFutile(event: EventOf<'commit' | 'apply'>): boolean {
     const isRepeated = event.kind === 'apply' && (event.skipped?.length ?? 0) > event.to - event.from;
-    const { hasTimedOut = false, waitedNs = 0, allowanceNs = 0 } = this.#wait ?? {};
-    return isRepeated || (hasTimedOut && waitedNs > Math.max(this.normal.limitNs, allowanceNs));
+    const { hasTimedOut = false, waitedNs = 0 } = this.#wait ?? {};
+    return isRepeated || (hasTimedOut && waitedNs > this.normal.limitNs);
   }
 
   #endFault({ fault }: EventOf<'fault-ended'>): void {
@@ -295,7 +320,7 @@ export class WriteWaitTracker {
 
   #begin(received?: OperationId): void {
     if (!this.hasStarted) return;
-    this.#wait ??= { fromNs: this.#nowNs, waitedNs: 0, allowanceNs: this.normal.allowanceNs };
+    this.#wait ??= { fromNs: this.#nowNs, waitedNs: 0, allowanceNs: this.#allowance.getNs(this.#nowNs) };
     if (received !== undefined) this.#wait.received = received;
   }
 

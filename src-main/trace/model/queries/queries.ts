@@ -82,6 +82,8 @@ export interface TraceInfo extends MissingEventsFlag {
   /** The wall-clock start time of the run, in ISO 8601 format. */
   startedAt: string;
   durationNs: Nanoseconds;
+  /** When the scenario or the user ended the run. The shutdown, in which clients still get answers, follows. */
+  lastStepNs?: Nanoseconds;
   events: number;
   messages: number;
   operations: number;
@@ -194,6 +196,11 @@ export interface WriteTimings {
   isAnswered: boolean[];
   /** How long each write waited for a free client before it was invoked. */
   queuedNs: Nanoseconds[];
+  clients: (string | null)[];
+  /** The member that answered each write. */
+  nodes: (NodeId | null)[];
+  /** Set for a sample: the slowest writes that also ended in the range. A sample can miss the few of a blocked client. */
+  slowest?: WriteTimings;
 }
 
 /** The writes that were due in a time range. A percentile is null if none has a latency. */
@@ -295,7 +302,7 @@ interface TraceQueries {
   findings: { findings: FindingRow[] };
   /**
    * Returns the operations in a time range. If `allOrNone` is true and there are more than `limit`, no rows
-   * are returned.
+   * are returned. `client` selects those of one client.
    */
   operations: { operations: OperationRow[]; total: number };
   /**

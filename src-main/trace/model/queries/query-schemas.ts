@@ -120,7 +120,12 @@ export const querySchemas = {
   ballots: z.strictObject({ ...span, limit: rows, buckets: buckets.optional() }),
   faults: nothing,
   findings: nothing,
-  operations: z.strictObject({ ...span, limit: rows, allOrNone: z.boolean().optional() }),
+  operations: z.strictObject({
+    ...span,
+    limit: rows,
+    allOrNone: z.boolean().optional(),
+    client: z.string().max(200).optional(),
+  }),
   operationBuckets: z.strictObject({ ...span, buckets, writesOnly: z.boolean().optional() }),
   operationKinds: nothing,
   operationAtQuantile: z.strictObject({

@@ -2,7 +2,7 @@
 import type { VoteLogComparison } from '../../../consensus/reasons.ts';
 import type { NodeId, Term } from '../../../consensus/replica.ts';
 import type { MessageId, Nanoseconds } from '../events.ts';
-import type { ElectionRow } from '../queries/rows.ts';
+import type { ElectionRow, FaultRow } from '../queries/rows.ts';
 import type { TimeInterval } from '../time-intervals.ts';
 
 export type VoteStatus =
@@ -110,26 +110,33 @@ export interface ElectionRound {
   readonly candidacies: readonly Candidacy[];
 }
 
-/** A time in which too few voters were running. No round shows it if no node was left to start one. */
+/**
+ * A time in which too few voters were running, or in which the winner could not reach a quorum for its first commit. No
+ * round shows it if no node was left to start one.
+ */
 export interface QuorumGap extends TimeInterval {
-  /** The voters that were down or paused in it. */
+  /** The voters that were down or paused in it. Empty if enough were running, but links were cut. */
   readonly nodes: readonly NodeId[];
 }
 
 /** `waitMs`, the rounds, `unknownMs` and the election's `firstCommitMs` add up to `ms`. */
 export interface ElectionRounds {
-  /** Null if no node has won yet. */
+  /** Null if no leader has ended the failover yet. */
   readonly election: ElectionRow | null;
   readonly previousLeader: NodeId | null;
   readonly startedNs: Nanoseconds;
-  /** The duration of the failover or, if no node has won, the time until the end of the trace. */
+  /** The duration of the failover or, if it has not ended, the time until the end of the run. */
   readonly ms: number;
   /** The time before the first round. */
   readonly waitMs: number;
+  /** The part of the wait in which the first candidate still heard from the lost leader, which reset its timer. */
+  readonly heardMs?: number;
+  /** The faults that delayed links or disks when the failover ended. */
+  readonly delays?: readonly Pick<FaultRow, 'type' | 'targets' | 'parameters'>[];
   /** Set if followers were asleep at the start, so that their election timers were not running. */
   readonly wasAsleep?: true;
   readonly rounds: readonly ElectionRound[];
-  /** They overlap the wait and the rounds. Empty if the trace does not record every fault. */
+  /** They overlap the wait, the rounds and the first commit. Empty if the trace does not record every fault. */
   readonly quorumGaps: readonly QuorumGap[];
   /** The part of the campaign that follows the listed rounds. In a run from server logs, it is the whole campaign. */
   readonly unknownMs: number;

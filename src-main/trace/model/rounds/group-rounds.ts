@@ -26,6 +26,11 @@ export function findLeadingCandidacy(candidacies: readonly Candidacy[]): Candida
   return candidacies.reduce((best, one) => (compare(one, best) < 0 ? one : best));
 }
 
+/** True for a round that leaves the timers of a quorum running: that of a cut-off minority, or a refused PreVote. */
+export function isFutile({ outcome, pre }: ElectionRound): boolean {
+  return outcome === 'no-quorum' || (pre === true && outcome === 'refused');
+}
+
 /**
  * Returns the rounds in order. They cover the time from the first round to the end of the interval.
  *

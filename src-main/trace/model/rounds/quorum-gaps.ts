@@ -1,4 +1,6 @@
 /** Finds the times in which too few voters were running for any election. This module does no I/O. */
+import type { NodeId } from '../../../consensus/replica.ts';
+import { canCommit } from '../elections/can-commit.ts';
 import { formsQuorum } from '../elections/quorums.ts';
 import type { ClusterState } from '../state/state.ts';
 import type { TimeInterval } from '../time-intervals.ts';
@@ -23,15 +25,39 @@ export class QuorumGapTracker {
       .filter(({ voters }) => voters.length > 0);
     const known =
       configurations.length > 0 ? configurations : [{ voters: nodes.map(({ id }) => id), outgoing: [] }];
+    const hasQuorum = known.some((configuration) => formsQuorum(configuration, this.#quorum, isRunning));
+    const members = known.flatMap(({ voters, outgoing }) => [...voters, ...outgoing]);
+    this.#record(atNs, hasQuorum ? undefined : members.filter((node) => !isRunning(node)));
+  }
+
+  /**
+   * Replaces `observe` once a leader is elected.
+   *
+   * @param quorum The number of voters that must store an entry; 0 means a majority.
+   */
+  observeLeader({ nodes, faults, atNs }: ClusterState, leader: NodeId, quorum: number): void {
+    const running = nodes.filter(({ status }) => status === 'running').map(({ id }) => id);
+    const cluster = {
+      termIfRunning: (node: NodeId) => (running.includes(node) ? 0 : undefined),
+      configuration: nodes.find(({ id }) => id === leader)?.configuration?.configuration,
+      nodes: nodes.map(({ id }) => id),
+      quorum,
+    };
+    if (canCommit(leader, { ...cluster, faults })) this.#record(atNs, undefined);
+    else if (canCommit(leader, { ...cluster, faults: [] })) this.#record(atNs, []);
+    else
+      this.#record(
+        atNs,
+        cluster.nodes.filter((node) => !running.includes(node)),
+      );
+  }
+
+  /** @param absent Undefined if there is a quorum. */
+  #record(atNs: number, absent: readonly NodeId[] | undefined): void {
     const open = this.#gaps.at(-1)?.toNs === Infinity ? this.#gaps.at(-1) : undefined;
-    if (known.some((configuration) => formsQuorum(configuration, this.#quorum, isRunning))) {
+    if (absent === undefined) {
       if (open) open.toNs = atNs;
-      return;
-    }
-    const absent = known
-      .flatMap(({ voters, outgoing }) => [...voters, ...outgoing])
-      .filter((node) => !isRunning(node));
-    if (open) open.nodes = [...new Set([...open.nodes, ...absent])];
+    } else if (open) open.nodes = [...new Set([...open.nodes, ...absent])];
     else this.#gaps.push({ fromNs: atNs, toNs: Infinity, nodes: [...new Set(absent)] });
   }
 

@@ -2,7 +2,7 @@
 import type { NodeId } from '../../../consensus/replica.ts';
 import type { Nanoseconds } from '../events.ts';
 import { getTotalDurationNs, type TimeInterval } from '../time-intervals.ts';
-import { splitLeg, type Claim } from './path-builder.ts';
+import { splitLeg, type LegPart } from './path-builder.ts';
 import type { WriteLeg, WritePart } from './write-path.ts';
 
 interface NodeInterval extends TimeInterval {
@@ -47,7 +47,7 @@ export function applyInterruptions(
   legs: readonly WriteLeg[],
   { pauses, leaderless, stalls }: Interruptions,
 ): WriteLeg[] {
-  const claim = (leg: WriteLeg, part: WritePart, intervals: readonly Claim[]): WriteLeg[] =>
+  const mark = (leg: WriteLeg, part: WritePart, intervals: readonly LegPart[]): WriteLeg[] =>
     splitLeg(
       leg,
       intervals
@@ -62,17 +62,17 @@ export function applyInterruptions(
   const possible = stalledNsMax >= ns * STALLED_SHARE_MIN ? active : [];
   return legs
     .flatMap((leg) =>
-      claim(
+      mark(
         leg,
         'paused',
         pauses.filter((pause) => waitsFor(leg, pause)),
       ),
     )
     .flatMap((leg) =>
-      IDLE_PARTS.includes(leg.part) && leg.step !== 'reply' ? claim(leg, 'no-leader', leaderless) : leg,
+      IDLE_PARTS.includes(leg.part) && leg.step !== 'reply' ? mark(leg, 'no-leader', leaderless) : leg,
     )
     .flatMap((leg) =>
-      claim(
+      mark(
         leg,
         'cpu-stall',
         possible.filter((stall) => mayBeStalled(leg, stall)),

@@ -5,7 +5,7 @@ import type { TimeInterval } from '../time-intervals.ts';
 import type { WriteLeg, WritePart, WriteStep } from './write-path.ts';
 
 /** An interval, and the fields that it replaces in a leg that it overlaps. */
-export type Claim = TimeInterval & Partial<WriteLeg>;
+export type LegPart = TimeInterval & Partial<WriteLeg>;
 
 export class PathBuilder {
   readonly #legs: WriteLeg[] = [];
@@ -23,12 +23,12 @@ export class PathBuilder {
     step: WriteStep,
     part: WritePart,
     node: NodeId | null,
-    { claims = [], peer }: { claims?: readonly Claim[]; peer?: NodeId } = {},
+    { parts = [], peer }: { parts?: readonly LegPart[]; peer?: NodeId } = {},
   ): void {
     const toNs = Math.min(untilNs, this.#endNs);
     if (!(toNs > this.#atNs)) return;
     this.#legs.push(
-      ...splitLeg({ step, part, node, fromNs: this.#atNs, toNs, ...(peer && { peer }) }, claims),
+      ...splitLeg({ step, part, node, fromNs: this.#atNs, toNs, ...(peer && { peer }) }, parts),
     );
     this.#atNs = toNs;
   }
@@ -44,15 +44,15 @@ export class PathBuilder {
   }
 }
 
-/** Splits a leg at the claims that overlap it. Where claims overlap each other, the earlier one wins. */
-export function splitLeg(leg: WriteLeg, claims: readonly Claim[]): WriteLeg[] {
+/** Splits a leg at the parts that overlap it. Where parts overlap each other, the earlier one wins. */
+export function splitLeg(leg: WriteLeg, parts: readonly LegPart[]): WriteLeg[] {
   const legs: WriteLeg[] = [];
   let atNs = leg.fromNs;
-  for (const claim of claims.toSorted((a, b) => a.fromNs - b.fromNs)) {
-    const [fromNs, toNs] = [Math.max(atNs, claim.fromNs), Math.min(leg.toNs, claim.toNs)];
+  for (const part of parts.toSorted((a, b) => a.fromNs - b.fromNs)) {
+    const [fromNs, toNs] = [Math.max(atNs, part.fromNs), Math.min(leg.toNs, part.toNs)];
     if (!(toNs > fromNs)) continue;
     if (fromNs > atNs) legs.push({ ...leg, fromNs: atNs, toNs: fromNs });
-    legs.push({ ...leg, ...claim, fromNs, toNs });
+    legs.push({ ...leg, ...part, fromNs, toNs });
     atNs = toNs;
   }
   return atNs < leg.toNs ? [...legs, { ...leg, fromNs: atNs }] : legs;

@@ -1,8 +1,11 @@
 /** Implements the `electionRounds` query. It reads only the events of one election. */
 import { hasServerClocks } from '../../model/coverage/coverage.ts';
+import { findOpenPeriod } from '../../model/elections/find-failover.ts';
 import { getLeaderlessTimeMs } from '../../model/elections/leaderless-periods.ts';
 import { readQuorums } from '../../model/elections/quorums.ts';
 import { isNode, type EventKind, type Nanoseconds, type TraceEvent } from '../../model/events.ts';
+import { getFaultEffect, slowsWrites } from '../../model/faults/effects.ts';
+import { ROUND_TRIPS } from '../../model/protocols/round-trips.ts';
 import { getVocabulary } from '../../model/protocols/protocols.ts';
 import type { QueryParams } from '../../model/queries/queries.ts';
 import type { ElectionRow } from '../../model/queries/rows.ts';
@@ -11,15 +14,16 @@ import {
   AttemptTracker,
   recordsDecisions,
 } from '../../model/rounds/attempt-tracker.ts';
-import type { ElectionRounds } from '../../model/rounds/election-rounds.ts';
-import { groupRounds } from '../../model/rounds/group-rounds.ts';
+import type { ElectionRound, ElectionRounds } from '../../model/rounds/election-rounds.ts';
+import { groupRounds, isFutile } from '../../model/rounds/group-rounds.ts';
 import { judgeCandidacies } from '../../model/rounds/judge-candidacies.ts';
+import { reduceClusterState } from '../../model/state/reducer.ts';
 import type { ClusterState } from '../../model/state/state.ts';
 import type { TimeInterval } from '../../model/time-intervals.ts';
 import { readRunOptions } from '../../run-row.ts';
 import type { QueryableTrace } from '../queryable-trace.ts';
 import { EVENT_COLUMNS, ORDER_BY_TIME, parseEventRow, readElections, type EventRow } from '../rows.ts';
-import { queryLeaderlessPeriods } from './overview.ts';
+import { queryLeaderlessPeriods, readLastStepNs } from './outages.ts';
 import { getClusterStateAt, getTraceEndNs } from './state-at.ts';
 import { queryMessage } from './timeline/messages.ts';
 import { buildEventSelectionSql, overlapsDiscardedRange } from './timeline/time-slots.ts';
@@ -64,7 +68,7 @@ export function queryElectionRounds(
   const { startedNs: fromNs, previousLeader } = start;
   const untilWonMs = election
     ? election.detectionMs + election.campaignMs
-    : (getTraceEndNs(trace) - fromNs) / 1e6;
+    : ((readLastStepNs(trace) ?? getTraceEndNs(trace)) - fromNs) / 1e6;
   const toNs = fromNs + Math.round(untilWonMs * 1e6);
   const failover = {
     election,
@@ -82,6 +86,7 @@ export function queryElectionRounds(
     ...failover,
     waitMs: ((found.rounds[0]?.fromNs ?? untilNs) - fromNs) / 1e6,
     ...found,
+    ...measureHeard(trace, fromNs, found.rounds),
     ...(election && measureFirstEntry(trace, election)),
     unknownMs: (toNs - untilNs) / 1e6,
     ...(untilNs < toNs && { missing: 'too-many' }),
@@ -100,12 +105,33 @@ function measureFirstEntry(
   return atNs === null ? {} : { untilFirstEntryMs: (atNs - electedNs) / 1e6 };
 }
 
+/** A leader that cannot commit may still send heartbeats, and its followers then have no reason to replace it. */
+function measureHeard(
+  trace: QueryableTrace,
+  startedNs: Nanoseconds,
+  rounds: readonly ElectionRound[],
+): Pick<ElectionRounds, 'heardMs'> {
+  const first = (rounds.find((round) => !isFutile(round)) ?? rounds[0])?.candidacies[0];
+  if (first?.trigger === 'transfer' || first?.trigger === 'operator') return {};
+  const [heartbeats] = ROUND_TRIPS.contact;
+  const heardNs =
+    first &&
+    (trace
+      .statement(
+        `SELECT at_ns ${buildEventSelectionSql(['deliver'])}
+        AND source = ? AND body ->> '$.type' IN (${heartbeats.map((type) => `'${type}'`).join(', ')})
+        ORDER BY at_ns DESC LIMIT 1`,
+      )
+      .pluck()
+      .get(startedNs, first.startedNs, first.node) as Nanoseconds | undefined);
+  return heardNs === undefined ? {} : { heardMs: (heardNs - startedNs) / 1e6 };
+}
+
 function findOpenElection(
   trace: QueryableTrace,
 ): Pick<ElectionRow, 'startedNs' | 'previousLeader'> | undefined {
-  const period = queryLeaderlessPeriods(trace).leaderless.at(-1);
-  if (period?.toNs === null && period.election === null)
-    return { startedNs: period.fromNs, previousLeader: period.leader };
+  const period = findOpenPeriod(queryLeaderlessPeriods(trace).leaderless);
+  if (period) return { startedNs: period.fromNs, previousLeader: period.leader };
   const { roles, messages } = trace.coverage;
   const showsLeaders = getVocabulary(trace.protocol).isLed && roles !== 'none' && messages === 'full';
   const hasHadLeader = readElections(trace.database, 1).length > 0;
@@ -117,7 +143,9 @@ function readRounds(
   trace: QueryableTrace,
   election: ElectionRow | null,
   { fromNs, toNs }: TimeInterval,
-): (Pick<ElectionRounds, 'rounds' | 'quorumGaps' | 'wasAsleep'> & { untilNs: Nanoseconds }) | undefined {
+):
+  | (Pick<ElectionRounds, 'rounds' | 'quorumGaps' | 'wasAsleep' | 'delays'> & { untilNs: Nanoseconds })
+  | undefined {
   const { coverage } = trace;
   // Server logs mention some votes, but not which messages were lost or late.
   if (
@@ -132,7 +160,7 @@ function readRounds(
   const wasAsleep = state.nodes.some(
     ({ role, asleepSinceNs }) => role !== 'leader' && asleepSinceNs !== undefined,
   );
-  const quorum = readQuorums(readRunOptions(trace.database)).prepare;
+  const { prepare: quorum, accept } = readQuorums(readRunOptions(trace.database));
   const gaps = new QuorumGapTracker(quorum);
   gaps.observe(state);
   const tracker = new AttemptTracker(state, {
@@ -160,9 +188,22 @@ function readRounds(
       node === election?.leader && term === election.term && !isPre && end?.how === 'won',
   );
   if (isWon && !winner) return undefined;
+  const rounds = groupRounds(judgeCandidacies(tracker, winner, coverage), winner, { fromNs, toNs: untilNs });
+  const delays = state.faults
+    .filter((fault) => slowsWrites(fault) && getFaultEffect(fault).delayNs(0) !== undefined)
+    .map(({ type, targets, parameters }) => ({ type, targets, parameters }));
+  const committedNs = untilNs + (isWon ? Math.round((election.firstCommitMs ?? 0) * 1e6) : 0);
+  if (isWon && committedNs > toNs) {
+    gaps.observeLeader(state, election.leader, accept);
+    for (const event of readEvents(trace, STATE_KINDS, toNs + 1, committedNs + 1)) {
+      reduceClusterState(state, event);
+      gaps.observeLeader(state, election.leader, accept);
+    }
+  }
   return {
-    rounds: groupRounds(judgeCandidacies(tracker, winner, coverage), winner, { fromNs, toNs: untilNs }),
-    quorumGaps: coverage.faults === 'full' ? gaps.list({ fromNs, toNs: untilNs }) : [],
+    rounds,
+    quorumGaps: coverage.faults === 'full' ? gaps.list({ fromNs, toNs: committedNs }) : [],
+    ...(delays.length > 0 && { delays }),
     ...(wasAsleep && { wasAsleep }),
     untilNs,
   };

@@ -5,19 +5,14 @@ import { parseForkPoint } from '../../model/commands/parse-recorded-command.ts';
 import type { EventId } from '../../model/events.ts';
 import { isLeaderlessProtocol } from '../../model/protocols/protocols.ts';
 import type { ForkSourceRun, MachineSleep, TraceInfo, TraceTotals } from '../../model/queries/queries.ts';
-import type {
-  ElectionRow,
-  FaultRow,
-  FindingRow,
-  LeaderlessPeriodRow,
-  OutageRow,
-} from '../../model/queries/rows.ts';
+import type { ElectionRow, FindingRow } from '../../model/queries/rows.ts';
 import type { TimeInterval } from '../../model/time-intervals.ts';
 import { COARSE_SLOT_WIDTHS_NS, MESSAGE_DELAY_THRESHOLDS_NS, SCHEMA_VERSION } from '../../schema.ts';
 import type { QueryableTrace } from '../queryable-trace.ts';
 import { buildOversizedValueCondition } from '../value-size.ts';
-import { readElections, readLeaderlessPeriods, readOutages } from '../rows.ts';
+import { readElections } from '../rows.ts';
 import { readTraceStatus } from '../status.ts';
+import { readLastStepNs } from './outages.ts';
 import { countBallots } from './paxos/ballots.ts';
 import { readAllNodes } from './state-at.ts';
 import { isUserProgram, readRunSystem } from '../../model/coverage/run-system.ts';
@@ -26,7 +21,6 @@ import { isZones } from '../../model/zones.ts';
 const FINDINGS_MAX = 1_000;
 const DISCARDED_RANGES_MAX = 1_000;
 const SLEEPS_MAX = 10_000;
-const FAULTS_MAX = 10_000;
 const ELECTIONS_MAX = 100_000;
 
 interface RunRow {
@@ -54,6 +48,7 @@ export function queryTraceInfo(trace: QueryableTrace): TraceInfo {
   const system = readRunSystem(versions);
   const sleeps = readSleeps(trace);
   const groups = readGroupTally(trace.database);
+  const lastStepNs = readLastStepNs(trace);
   return {
     runId: row.run_id,
     title: row.title,
@@ -68,6 +63,7 @@ export function queryTraceInfo(trace: QueryableTrace): TraceInfo {
     seed: row.seed,
     startedAt: row.started_at,
     durationNs: row.duration_ns,
+    ...(lastStepNs !== undefined && { lastStepNs }),
     events: row.events,
     messages: row.messages,
     operations: row.operations,
@@ -202,34 +198,6 @@ function openMessages(trace: QueryableTrace): number {
 
 export function queryElections({ database }: QueryableTrace): { elections: ElectionRow[] } {
   return { elections: readElections(database, ELECTIONS_MAX) };
-}
-
-export function queryLeaderlessPeriods({ database }: QueryableTrace): { leaderless: LeaderlessPeriodRow[] } {
-  return { leaderless: readLeaderlessPeriods(database, ELECTIONS_MAX) };
-}
-
-export function queryOutages({ database }: QueryableTrace): { outages: OutageRow[] } {
-  return { outages: readOutages(database, ELECTIONS_MAX) };
-}
-
-export function queryFaults(trace: QueryableTrace): { faults: FaultRow[] } {
-  const rows = trace
-    .statement(
-      `SELECT id, type, targets, parameters, from_ns AS fromNs, to_ns AS toNs, event,
-        applied_ns AS appliedNs, lifted_ns AS liftedNs FROM fault
-      WHERE event IS NOT NULL ORDER BY from_ns, key LIMIT ?`,
-    )
-    .all(FAULTS_MAX) as (Omit<FaultRow, 'targets' | 'parameters'> & {
-    targets: string;
-    parameters: string;
-  })[];
-  return {
-    faults: rows.map((row) => ({
-      ...row,
-      targets: JSON.parse(row.targets) as string[],
-      parameters: JSON.parse(row.parameters) as object,
-    })),
-  };
 }
 
 export function queryFindings(trace: QueryableTrace): { findings: FindingRow[] } {

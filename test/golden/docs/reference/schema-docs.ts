@@ -143,7 +143,7 @@ export const TABLE_DOCS: Readonly<Record<string, TableDoc>> = {
       lost_ns:
         'the last time a leader could commit; null for the first election, and if a leader could commit throughout',
       started_ns:
-        'when the leaderless time began: `lost_ns` if it is set, and otherwise `first_candidacy_ns`. For the first election of a run, it is the time at which a majority of the voters (in Paxos, `quorums.prepare` of them) were running, if that was earlier. The voters are those of the first configuration that a node reported, or else all nodes of the run; a joint configuration needs a majority of each half',
+        'when the leaderless time began: `lost_ns` if it is set, and otherwise `first_candidacy_ns`. If the previous leader had something to commit and committed nothing, it is the start of that leader’s election. For the first election of a run, it is the time at which a majority of the voters (in Paxos, `quorums.prepare` of them) were running, if that was earlier. The voters are those of the first configuration that a node reported, or else all nodes of the run; a joint configuration needs a majority of each half',
       first_candidacy_ns:
         'the first time after `lost_ns` that a node became a candidate, counting from its pre-vote if that led to the candidacy. If there is no such time, a candidate itself deposed the leader, and this is the first candidacy for a term higher than the previous leader’s',
       elected_ns: 'when the node became leader',
@@ -153,7 +153,7 @@ export const TABLE_DOCS: Readonly<Record<string, TableDoc>> = {
         'the time from `started_ns` to the first candidacy; 0 if that candidacy is what deposed the previous leader',
       campaign_ms: 'the time from the first candidacy until the leader was elected',
       first_commit_ms:
-        'the time from the election to the first commit; null if there was nothing to commit, in which case the leaderless time ends with the election',
+        'the time from the election to the first commit; null if the leader committed nothing. The leaderless time then ends with the election only if there was nothing to commit',
       downtime_ms:
         'the client downtime: the longest gap between two consecutive acknowledgements (`complete` with `ok`) that overlaps the leaderless time of this election. Only time during which an operation was in flight counts. Null unless operations were acknowledged both before and after the election',
       split_votes:
@@ -176,10 +176,9 @@ export const TABLE_DOCS: Readonly<Record<string, TableDoc>> = {
     columns: {
       from_ns: '',
       to_ns: 'null while the period is still open',
-      leader:
-        'the leader that was lost; null if a later leader was elected during the period and could not commit either',
+      leader: 'the leader whose loss began the period; null if it is unknown',
       ended_by:
-        'how the period ended: a leader committed (`commit`), a leader was elected (`election`), or the same leader regained its quorum (`quorum`). The last two values occur only if there was nothing to commit, or if the leader was lost again before it committed. In a run from server logs, `unknown` means that no later leader is seen, but one may have worked after `to_ns`',
+        'how the period ended: a leader committed (`commit`), a leader was elected (`election`), or the same leader regained its quorum (`quorum`). The last two values occur only if there was nothing to commit, if the trace shows no commits, or if the run ended before the leader could commit. In a run from server logs, `unknown` means that no later leader is seen, but one may have worked after `to_ns`',
       election: 'the number of the election that ended the period; null if there was none',
     },
   },

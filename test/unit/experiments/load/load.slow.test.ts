@@ -192,8 +192,8 @@ describe('one run', () => {
       steps: [{ after: '1s', kill: 'followers' }, end('5s')],
     });
     expect(diagnosis.headline).toContain('leader');
-    expect(diagnosis.outcome).toMatch(
-      /^The load of 50 writes per second was not sustained\. 24\d of 300 operations/,
+    expect(diagnosis.caveats[0]).toMatch(
+      /^The load of 50 writes per second was not sustained: 24\d of 300 operations/,
     );
   });
 

@@ -58,8 +58,8 @@ it('marks a repeated kill where the trace has it, and no step after a failed one
 });
 
 it('names a kill in plain words', async () => {
-  const { headline } = await previewScenario(loadBuiltInScenario('figure-7').text, 1, createFolder());
-  expect(headline).toMatch(/because n4 was killed$/);
+  const { headline } = await previewScenario(loadBuiltInScenario('leader-crash').text, 1, createFolder());
+  expect(headline).toMatch(/because n\d was killed$/);
 });
 
 it.each([

@@ -132,7 +132,7 @@ describe('an election', () => {
       kills(210, 'n4'),
     ];
     const periods = (accept: number): number[] =>
-      fed(new AvailabilityTracker(undefined, { prepare: 3, accept }), ...lost)
+      fed(new AvailabilityTracker({ quorums: { prepare: 3, accept } }), ...lost)
         .leaderless()
         .map(({ fromNs }) => fromNs / 1e6);
     expect([periods(2), periods(3), periods(0)]).toEqual([[], [210], [210]]);
@@ -190,7 +190,7 @@ describe('an election', () => {
 
   it('counts a term without a leader only if it began before the election was won', () => {
     const collector = fed(
-      new FailoverMetricsCollector({ prepare: 0, accept: 0 }),
+      new FailoverMetricsCollector({}),
       ...first,
       [200, 'lab', { kind: 'fault-started', fault: 'f1', type: 'kill', targets: ['n1'], parameters: {} }],
       dies(200, 'n1'),
@@ -311,14 +311,14 @@ describe('a leaderless period in a run whose old events are discarded', () => {
       'load',
       { kind: 'invoke', operation: 'c1/1', client: 'c1', call: 'put', key: 'k', value: 'v' },
     ];
-    const detector = new AvailabilityTracker({ elections: [], leaderless: [], beforeNs: 5_000e6 });
+    const detector = new AvailabilityTracker({}, { elections: [], leaderless: [], beforeNs: 5_000e6 });
     fed(detector, ...up, write, forgotten(140, 5_000), paused(6_000), resumed(6_060));
     expect(detector.leaderless()).toEqual([pause(6_000, 6_060)]);
   });
 
   it('ends even if it started in the discarded range', () => {
     const known = [pause(200, 260), pause(4_000, null)];
-    const detector = new AvailabilityTracker({ elections: [], leaderless: known, beforeNs: 5_000e6 });
+    const detector = new AvailabilityTracker({}, { elections: [], leaderless: known, beforeNs: 5_000e6 });
     const before = [paused(200), resumed(260), paused(4_000)];
     fed(detector, ...up, forgotten(140, 5_000), ...before);
     expect(detector.leaderless()).toEqual(known);
@@ -433,14 +433,14 @@ describe('a leader with an entry that it never commits', () => {
     ],
     ['when it is killed', 2_000, [creates(1_000, 2), kills(2_000, 'n1')]],
   ])('is lost %s', (_, lostMs, happenings) => {
-    const detector = new AvailabilityTracker(undefined, undefined, undefined, 100e6);
+    const detector = new AvailabilityTracker({ heartbeatMs: 100 });
     fed(detector, ...up, ...happenings, campaigns(2_300, 'n2', 2), wins(2_310, 'n2', 2));
     expect(detector.elections()[1]).toMatchObject({ lostNs: lostMs * 1e6, detectionMs: 2_300 - lostMs });
     expect(detector.leaderless()).toMatchObject([{ leader: 'n1', fromNs: lostMs * 1e6, election: 2 }]);
   });
 
   it('is lost from the start of its stall if the followers depose it', () => {
-    const detector = new AvailabilityTracker(undefined, undefined, undefined, 100e6);
+    const detector = new AvailabilityTracker({ heartbeatMs: 100 });
     const votes: Happening = [2_301, 'n3', { kind: 'term', from: 1, to: 2, reason: '' }];
     fed(detector, ...up, creates(1_000, 2), campaigns(2_300, 'n2', 2), votes, wins(2_310, 'n2', 2));
     expect(detector.elections()[1]).toMatchObject({ lostNs: 1_000e6, detectionMs: 1_300 });

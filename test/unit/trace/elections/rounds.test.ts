@@ -115,13 +115,13 @@ it('does not blame a timer or a split vote for the time in which all nodes were 
   ];
   for (const start of [[{ kill: 'n1' }], PLANTED_ROUNDS.split.slice(0, 5)])
     expect((await explain(plantElection([...start, ...outage]))).sentence).toMatch(
-      /^Too few voters were running for 20\.\d s \(down or paused: n1, n2 and n3\)$/,
+      /^There was no quorum for 20\.\d s \(down or paused: n1, n2 and n3\)$/,
     );
 });
 
 it.each([
   [{ delay: { on: 'all', by: '300ms', messages: 'RequestVote' } }, 'mostly while messages were in transit'],
-  [{ slowDisk: { node: 'all', write: '300ms' } }, 'mostly for the nodes to store and send them'],
+  [{ slowDisk: { node: 'all', write: '300ms' } }, 'With slow disks on n1, n2 and n3, the votes'],
 ])('says where the time of a slow winning round went (%#)', async (fault, reason) => {
   const { sentence } = await explain(
     plantElection([fault, { kill: 'n1' }, { campaign: 'n2' }, ...N2_WINS.slice(1)]),
@@ -137,7 +137,8 @@ it('folds the repeated PreVotes of an election that no node has won', async () =
   expect(election).toBeNull();
   expect(rows).toMatchObject([
     { kind: 'phase' },
-    { isPreVote: true, outcome: 'no-quorum', folded: { length: rounds.length } },
+    { isPreVote: true, outcome: 'no-quorum', folded: { length: rounds.length - 1 } },
+    { isPreVote: true, outcome: 'pending' },
   ]);
   expect(sentence).toMatch(/^No node has won; \d+ failed rounds added .* \(n\d was down; n\d was paused\)$/);
 });

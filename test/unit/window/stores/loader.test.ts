@@ -1,6 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { effectScope, reactive } from 'vue';
 import type { EffectScope } from 'vue';
+import { FULL_COVERAGE } from '../../../../src-main/api/index.ts';
 import { useExercisesStore } from '../../../../src-renderer/features/exercises/exercises-store.ts';
 import { useLatencyData } from '../../../../src-renderer/features/latency/latency-data.ts';
 import { useLoader, type LoaderOptions } from '../../../../src-renderer/stores/loader.ts';
@@ -113,14 +114,16 @@ it('loads the Latency view for a run that was opened while the previous one was 
   lab.onQuery('operationBuckets', () => ({ buckets: [] }));
   lab.onQuery('operationKinds', () => ({ hasReads: false, hasWrites: true, isPartial: false }));
   lab.onQuery('latencies', () => slow.promise);
+  lab.onQuery('events', () => ({ events: [], total: 0 }));
+  lab.onQuery('info', () => ({ coverage: FULL_COVERAGE, durationNs: 3e9, nodes: [] }));
   await useRunStore().open(RUN);
-  const { data } = scope.run(useLatencyData)!;
+  const { data, error } = scope.run(useLatencyData)!;
   await pass(0);
   await useRunStore().open(OTHER_RUN);
   await pass(0);
   slow.resolve({ classes: [] });
   await pass(1_000);
-  expect(data.value?.endNs).toBe(3e9);
+  expect([error.value, data.value?.endNs]).toEqual([null, 3e9]);
 });
 
 it('keeps a live exercise attempt after a failed poll, and polls again', async () => {

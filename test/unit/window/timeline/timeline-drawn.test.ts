@@ -25,7 +25,7 @@ import { drawLaneBars, drawLaneLabels } from '../../../../src-main/explain/timel
 import { drawArrows } from '../../../../src-main/explain/timeline/draw-messages.ts';
 import { drawCursor } from '../../../../src-main/explain/timeline/draw-overlay.ts';
 import { drawRuler } from '../../../../src-main/explain/timeline/draw-ruler.ts';
-import { backdateStalls } from '../../../../src-main/explain/drawing/spans.ts';
+import { backdateStalls } from '../../../../src-main/trace/reader/queries/faults.ts';
 import { drawFaultShading, drawFaults } from '../../../../src-main/explain/timeline/draw-spans.ts';
 import type { PositionedLabel } from '../../../../src-main/explain/timeline/draw-spans.ts';
 import { drawLogActivity } from '../../../../src-main/explain/timeline/draw-log-activity.ts';

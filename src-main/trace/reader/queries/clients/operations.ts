@@ -48,11 +48,13 @@ export function queryOperations(
   params: QueryParams<'operations'>,
 ): QueryResult<'operations'> {
   const { fromNs: from, toNs: to } = params;
-  const window = { from, to, until: to + maxOperationNs(trace) };
+  const window = { from, to, until: to + maxOperationNs(trace), client: params.client ?? null };
   const limit = Math.min(params.limit, ROWS_MAX);
+  const ofClient = params.client === undefined ? '' : 'AND client = @client';
+  const [completed, neverCompleted] = [`${COMPLETED} ${ofClient}`, `${NEVER_COMPLETED} ${ofClient}`];
   const count = (): number =>
     trace
-      .statement(`SELECT (SELECT count(*) ${COMPLETED}) + (SELECT count(*) ${NEVER_COMPLETED})`)
+      .statement(`SELECT (SELECT count(*) ${completed}) + (SELECT count(*) ${neverCompleted})`)
       .pluck()
       .get(window) as number;
   if (params.allOrNone) {
@@ -61,7 +63,7 @@ export function queryOperations(
   }
   const rows = trace
     .statement(
-      `SELECT ${OPERATION_COLUMNS} ${COMPLETED} UNION ALL SELECT ${OPERATION_COLUMNS} ${NEVER_COMPLETED} ORDER BY invokedNs LIMIT @limit`,
+      `SELECT ${OPERATION_COLUMNS} ${completed} UNION ALL SELECT ${OPERATION_COLUMNS} ${neverCompleted} ORDER BY invokedNs LIMIT @limit`,
     )
     .all({ ...window, limit }) as OperationRow[];
   return { operations: rows, total: rows.length < limit ? rows.length : count() };

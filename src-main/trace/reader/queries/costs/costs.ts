@@ -3,7 +3,7 @@
  * same metrics, but this implementation scales to traces of any length.
  */
 import { getMeasureCertainty, COST_MEASURES } from '../../../model/coverage/certainty.ts';
-import { findElectionOfPeriod, findFailoverPeriod } from '../../../model/elections/availability-tracker.ts';
+import { findFailoverPeriod, listElectionsOfPeriod } from '../../../model/elections/find-failover.ts';
 import type { Nanoseconds } from '../../../model/events.ts';
 import type { PaxosSlotRange } from '../../../model/protocols/ballot-progress.ts';
 import type { ConsensusCosts } from '../../../model/queries/run-metrics.ts';
@@ -42,7 +42,8 @@ function recordedCosts(trace: QueryableTrace): ConsensusCosts {
   const elections = readElections(trace.database, ELECTIONS_MAX).filter(
     ({ electedNs }) => electedNs <= endNs,
   );
-  const election = findFailover(trace, endNs, elections);
+  const failover = listFailoverElections(trace, endNs, elections);
+  const [first, election] = [failover[0], failover.at(-1)];
   const downtimeMs = election?.downtimeMs ?? null;
   if (!isWhole(trace)) return { ...UNKNOWN, downtimeMs };
   const taken = recovered(trace, elections);
@@ -52,7 +53,7 @@ function recordedCosts(trace: QueryableTrace): ConsensusCosts {
     ...UNKNOWN,
     ...perCommandCosts(trace, endNs, isLed, taken.noOps),
     downtimeMs,
-    ...(election === undefined ? {} : leaderChangeCosts(trace, endNs, election)),
+    ...(first && election && leaderChangeCosts(trace, endNs, first, election)),
     ...(isLed ? taken : computeBasicPaxosCosts(trace, endNs)),
   };
 }
@@ -103,12 +104,11 @@ function perCommandCosts(
   };
 }
 
-/** Finds the election that completed the failover. */
-function findFailover(
+function listFailoverElections(
   trace: QueryableTrace,
   endNs: Nanoseconds,
   elections: readonly ElectionRow[],
-): ElectionRow | undefined {
+): ElectionRow[] {
   const lost = readLeaderlessPeriods(trace.database, ELECTIONS_MAX).filter(({ fromNs }) => fromNs <= endNs);
   const lastFault = trace
     .statement(
@@ -116,7 +116,7 @@ function findFailover(
     )
     .pluck();
   const period = findFailoverPeriod(lost, (untilNs) => lastFault.get(untilNs) as Nanoseconds);
-  return period && findElectionOfPeriod(period, elections);
+  return period ? listElectionsOfPeriod(period, elections) : [];
 }
 
 /**
@@ -126,7 +126,8 @@ function findFailover(
 function leaderChangeCosts(
   trace: QueryableTrace,
   endNs: Nanoseconds,
-  { number, leader, term, lostNs, electedNs }: ElectionRow,
+  { number, lostNs }: ElectionRow,
+  { leader, term, electedNs }: ElectionRow,
 ): Pick<ConsensusCosts, 'changeMessages' | 'changeBytes'> {
   return trace
     .statement(

@@ -7,7 +7,7 @@ import {
   type Nanoseconds,
   type TraceEvent,
 } from '../../../model/events.ts';
-import type { Claim, PathBuilder } from '../../../model/writes/path-builder.ts';
+import type { LegPart, PathBuilder } from '../../../model/writes/path-builder.ts';
 import type { CompletedWrite } from '../../../model/writes/write-path.ts';
 import type { QueryableTrace } from '../../queryable-trace.ts';
 import { EVENT_COLUMNS, parseEventRow, type EventRow } from '../../rows.ts';
@@ -114,7 +114,7 @@ function addCommit(
   const quorum = { entry, atNs: commitNs, durableNs };
   // Even if its followers form a quorum, the leader applies only entries that are on its own disk.
   if (durableNs !== undefined && durableNs > (reply?.deliveredNs ?? 0)) {
-    path.add(durableNs, 'store', 'leader', leader, { claims: syncs });
+    path.add(durableNs, 'store', 'leader', leader, { parts: syncs });
     path.add(commitNs, 'commit', 'leader', leader);
     return { ...quorum, decider: leader };
   }
@@ -127,8 +127,8 @@ function addCommit(
       const appended = findNodeEvent(trace, { ...span, node }, 'append', holds, [index]);
       return appended && carriers.findLast(({ deliveredNs }) => deliveredNs <= appended.atNs);
     },
-    claimQueue: (carrier) => claimQueue(trace, carrier.id, { ...span, node }, syncs),
-    claimStore: ({ deliveredNs }, { sentNs }) =>
+    splitQueue: (carrier) => splitQueue(trace, carrier.id, { ...span, node }, syncs),
+    splitStore: ({ deliveredNs }, { sentNs }) =>
       readSyncs(trace, { node, fromNs: deliveredNs, toNs: sentNs + 1 }, 'follower-disk', index),
   });
   path.add(commitNs, 'commit', 'leader', leader);
@@ -156,23 +156,23 @@ function addApply(
   const syncs = readSyncs(trace, { node, fromNs, toNs: untilNs + 1 }, 'leader-disk', lastIndex);
   // The client may have stopped waiting before those writes had ended.
   if (!answer && !syncs.some(({ sync }) => sync === 'this')) return;
-  const claims = syncs
+  const parts = syncs
     .filter(({ sync }) => sync !== 'later')
-    .map((claim): Claim => ({ ...claim, sync: 'later' }));
-  path.add(untilNs, 'apply', 'apply', node, { claims });
+    .map((sync): LegPart => ({ ...sync, sync: 'later' }));
+  path.add(untilNs, 'apply', 'apply', node, { parts });
 }
 
 /**
  * Returns the syncs that held back a message to a follower. If flow control made it wait for a reply, these are the
  * syncs that held back that reply and its request.
  */
-function claimQueue(
+function splitQueue(
   trace: QueryableTrace,
   id: EventId,
   follower: NodeSpan,
-  leaderSyncs: readonly Claim[],
+  leaderSyncs: readonly LegPart[],
   depth = 0,
-): Claim[] {
+): LegPart[] {
   const input = findLastInput(trace, id);
   if (input === undefined || input.atNs <= follower.fromNs || depth === ROUND_TRIPS_MAX) return [];
   if (input.kind === 'persist-completed') {
@@ -183,9 +183,9 @@ function claimQueue(
   const sync = findLastInput(trace, input.message);
   const request = findEvent(trace, findEvent(trace, input.message)?.event.cause ?? '')?.event;
   return [
-    ...(sync?.kind === 'persist-completed' ? [toClaim(sync, 'follower-disk', 'earlier')] : []),
+    ...(sync?.kind === 'persist-completed' ? [toLegPart(sync, 'follower-disk', 'earlier')] : []),
     ...(request?.kind === 'deliver'
-      ? claimQueue(trace, request.message, follower, leaderSyncs, depth + 1)
+      ? splitQueue(trace, request.message, follower, leaderSyncs, depth + 1)
       : []),
   ];
 }
@@ -202,18 +202,18 @@ function findLastInput(trace: QueryableTrace, id: EventId): TraceEvent | undefin
 }
 
 /** Returns the syncs that ended in a time range. */
-function readSyncs(trace: QueryableTrace, span: NodeSpan, part: DiskPart, index: LogIndex): Claim[] {
+function readSyncs(trace: QueryableTrace, span: NodeSpan, part: DiskPart, index: LogIndex): LegPart[] {
   const syncs = readNodeEvents(trace, span, 'persist-completed');
   const own = syncs.findIndex(({ lastIndex }) => lastIndex >= index);
   return syncs.map((sync, at) =>
-    toClaim(sync, part, at === own ? 'this' : own === -1 || at < own ? 'earlier' : 'later'),
+    toLegPart(sync, part, at === own ? 'this' : own === -1 || at < own ? 'earlier' : 'later'),
   );
 }
 
-function toClaim(
+function toLegPart(
   { source, atNs, tookNs }: EventOf<'persist-completed'>,
   part: DiskPart,
-  sync: NonNullable<Claim['sync']>,
-): Claim {
+  sync: NonNullable<LegPart['sync']>,
+): LegPart {
   return { part, node: source, sync, fromNs: atNs - tookNs, toNs: atNs };
 }

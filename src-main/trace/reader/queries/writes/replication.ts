@@ -2,7 +2,7 @@
 import type { LogIndex, NodeId, OperationId, Term } from '../../../../consensus/replica.ts';
 import type { Nanoseconds, TraceEvent } from '../../../model/events.ts';
 import type { TimeInterval } from '../../../model/time-intervals.ts';
-import type { Claim, PathBuilder } from '../../../model/writes/path-builder.ts';
+import type { LegPart, PathBuilder } from '../../../model/writes/path-builder.ts';
 import type { QueryableTrace } from '../../queryable-trace.ts';
 
 /** The log entry of a write, from its creation until the client had its answer. */
@@ -90,9 +90,9 @@ export interface RoundTripEvidence {
   /** Chooses the message from which the follower took the entry, among those delivered before its reply. */
   chooseCarrier(carriers: readonly Hop[], reply: Hop): Hop | undefined;
   /** Returns the disk syncs for which the leader's first message waited. */
-  claimQueue?(carrier: Hop): Claim[];
+  splitQueue?(carrier: Hop): LegPart[];
   /** Returns the disk syncs for which the follower's reply waited. */
-  claimStore?(carrier: Hop, reply: Hop): Claim[];
+  splitStore?(carrier: Hop, reply: Hop): LegPart[];
 }
 
 /** Adds the legs from the creation of an entry to the delivery of a follower's acknowledgement. */
@@ -113,12 +113,12 @@ export function addRoundTrip(
   if (first && carrier) {
     path.add(first.sentNs, 'replicate', 'send-queue', follower, {
       peer: leader,
-      claims: evidence.claimQueue?.(first) ?? [],
+      parts: evidence.splitQueue?.(first) ?? [],
     });
     path.add(carrier.sentNs, 'resend', 'send-queue', follower, { peer: leader });
     path.add(carrier.deliveredNs, 'replicate', 'in-transit', follower);
     path.add(reply.sentNs, 'store', 'follower', follower, {
-      claims: evidence.claimStore?.(carrier, reply) ?? [],
+      parts: evidence.splitStore?.(carrier, reply) ?? [],
     });
   } else path.addUnknown(reply.sentNs);
   path.add(acknowledgement.sentNs, 'resend', 'send-queue', leader, { peer: follower });

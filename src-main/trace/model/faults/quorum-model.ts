@@ -1,21 +1,33 @@
 /** Estimates how long a cluster needs for a commit or an election under a set of faults. */
-import { affectsMessages, formatLinkName, formsQuorum, readQuorums } from '../../api/index.ts';
-import type { Configuration, Nanoseconds, NodeId } from '../../api/index.ts';
-import { ROUND_TRIPS, type RoundTrip } from '../../trace/model/protocols/round-trips.ts';
-import type { Impairment } from './impairments.ts';
+import type { Configuration, NodeId } from '../../../consensus/replica.ts';
+import { formsQuorum, readQuorums } from '../elections/quorums.ts';
+import type { Nanoseconds } from '../events.ts';
+import { ROUND_TRIPS, type RoundTrip } from '../protocols/round-trips.ts';
+import type { DelayedPart } from './effect-table.ts';
+import { affectsMessages, type FaultEffect } from './effects.ts';
+import { formatLinkName } from './links.ts';
+
+/** What a fault delays, and by how much. */
+export interface Delay extends Pick<FaultEffect, 'messages'> {
+  readonly fault: { readonly targets: readonly string[] };
+  readonly part: DelayedPart;
+  /** Infinity if the fault blocks the part outright. */
+  readonly usualNs: Nanoseconds;
+  readonly worstNs: Nanoseconds;
+}
 
 export type Voters = Pick<Configuration, 'voters' | 'outgoing'>;
-/** Which of an impairment's two delays is used. */
+/** Which of the two estimates of a delay is used. */
 export type Estimate = 'usualNs' | 'worstNs';
-/** Returns the delay that some impairments cause together. */
-export type DelayFunction = (impairments: readonly Impairment[], estimate: Estimate) => Nanoseconds;
+/** Returns the total that some delays add up to. */
+export type DelayFunction = (delays: readonly Delay[], estimate: Estimate) => Nanoseconds;
 
 /** One round trip from a node to a quorum, with everything that can delay it. */
 interface Round {
   readonly quorum: 'prepare' | 'accept';
   readonly messages: RoundTrip;
-  readonly ownParts: readonly Impairment['part'][];
-  readonly peerParts: readonly Impairment['part'][];
+  readonly ownParts: readonly DelayedPart[];
+  readonly peerParts: readonly DelayedPart[];
   /** The option that says how many syncs each node makes. */
   readonly syncs: 'syncsPerAppend' | 'syncsPerVote';
 }
@@ -98,15 +110,21 @@ export class QuorumModel {
 
   /** How long the leader seems silent to one follower. A follower's disk does not delay what it receives. */
   silence(leader: NodeId, follower: NodeId): DelayFunction {
-    return (impairments, estimate) =>
-      sum(impairments, estimate, isOnNode(follower, ['process', 'early-timers'])) +
-      sum(impairments, estimate, isOnLink(leader, follower, HEARTBEATS));
+    return (delays, estimate) =>
+      sum(delays, estimate, isOnNode(follower, ['process', 'early-timers'])) +
+      sum(delays, estimate, isOnLink(leader, follower, HEARTBEATS));
   }
 
   /** How long a candidate needs to store its own term or ballot. */
   candidacy(node: NodeId): DelayFunction {
-    return (impairments, estimate) =>
-      sum(impairments, estimate, isOnNode(node, ['disk']), this.#countSyncs('syncsPerVote'));
+    return (delays, estimate) =>
+      sum(delays, estimate, isOnNode(node, ['disk']), this.#countSyncs('syncsPerVote'));
+  }
+
+  /** How long a node needs to store entries. */
+  append(node: NodeId): DelayFunction {
+    return (delays, estimate) =>
+      sum(delays, estimate, isOnNode(node, ['disk']), this.#countSyncs('syncsPerAppend'));
   }
 
   #countSyncs(option: Round['syncs']): number {
@@ -120,42 +138,36 @@ export class QuorumModel {
 
   #fastestMember(rounds: readonly Round[]): DelayFunction {
     const getDelays = this.members.map((node) => rounds.map((round) => this.#roundTrip(round, node)));
-    return (impairments, estimate) =>
-      Math.min(...getDelays.map((own) => Math.max(...own.map((get) => get(impairments, estimate)))));
+    return (delays, estimate) =>
+      Math.min(...getDelays.map((own) => Math.max(...own.map((get) => get(delays, estimate)))));
   }
 
   #roundTrip({ quorum, messages, ownParts, peerParts, syncs }: Round, node: NodeId): DelayFunction {
     const [requests, replies] = messages;
     const size = readQuorums(this.#options)[quorum];
     const syncCount = this.#countSyncs(syncs);
-    return (impairments, estimate) => {
+    return (delays, estimate) => {
       if (this.#absent.includes(node)) return Infinity;
       const getPeerNs = (peer: NodeId): Nanoseconds =>
         this.#absent.includes(peer)
           ? Infinity
-          : sum(impairments, estimate, isOnNode(peer, peerParts), syncCount) +
-            sum(impairments, estimate, isOnLink(node, peer, requests)) +
-            sum(impairments, estimate, isOnLink(peer, node, replies));
-      const delays = new Map(this.members.map((peer) => [peer, peer === node ? 0 : getPeerNs(peer)]));
-      const quorumNs = [...delays.values()]
+          : sum(delays, estimate, isOnNode(peer, peerParts), syncCount) +
+            sum(delays, estimate, isOnLink(node, peer, requests)) +
+            sum(delays, estimate, isOnLink(peer, node, replies));
+      const byPeer = new Map(this.members.map((peer) => [peer, peer === node ? 0 : getPeerNs(peer)]));
+      const quorumNs = [...byPeer.values()]
         .sort((a, b) => a - b)
-        .find((ns) => formsQuorum(this.#voters, size, (peer) => (delays.get(peer) ?? Infinity) <= ns));
-      return sum(impairments, estimate, isOnNode(node, ownParts), syncCount) + (quorumNs ?? 0);
+        .find((ns) => formsQuorum(this.#voters, size, (peer) => (byPeer.get(peer) ?? Infinity) <= ns));
+      return sum(delays, estimate, isOnNode(node, ownParts), syncCount) + (quorumNs ?? 0);
     };
   }
 }
 
-type Filter = (impairment: Impairment) => boolean;
+type Filter = (delay: Delay) => boolean;
 
-function sum(
-  impairments: readonly Impairment[],
-  estimate: Estimate,
-  applies: Filter,
-  syncs = 1,
-): Nanoseconds {
-  return impairments.reduce(
-    (ns, impairment) =>
-      applies(impairment) ? ns + impairment[estimate] * (impairment.part === 'disk' ? syncs : 1) : ns,
+function sum(delays: readonly Delay[], estimate: Estimate, applies: Filter, syncs = 1): Nanoseconds {
+  return delays.reduce(
+    (ns, delay) => (applies(delay) ? ns + delay[estimate] * (delay.part === 'disk' ? syncs : 1) : ns),
     0,
   );
 }

@@ -1,4 +1,4 @@
-/** Migrates a trace from version 9, whose outages ignored the message filters of faults, and changes of the voters. */
+/** Migrates a trace from version 9 or 10. These have the current tables, but found elections and outages by older rules. */
 import { markElectionsOutdated } from '../coverage-rows.ts';
 import { replaceGroupChanges } from '../group-rows.ts';
 import { markOutages } from '../model/group-outages.ts';
@@ -32,7 +32,7 @@ END`;
  *
  * @throws If the computation fails although the trace is not damaged.
  */
-export function migrateFromVersion9(database: SqliteDatabase): void {
+export function migrateFromVersion10(database: SqliteDatabase): void {
   try {
     // An incomplete fault would not fail the computation, but would be taken for a harmless one.
     if (hasRow(database, 'event', `kind = 'fault-started' AND (${IS_INCOMPLETE_EVENT})`))
@@ -57,7 +57,7 @@ function correctSelectedRange(database: SqliteDatabase): void {
   }
   if (overview === null) return;
   const { selected, changes, countsStalls, endNs } = overview;
-  // Version 9 marked its outages as changes without a leader, and those may have been wrong.
+  // These versions marked their outages as changes without a leader, and those may have been wrong.
   const kept = changes.filter(({ group, leader }) => !countsStalls || group !== selected || leader !== null);
   const outages = new Map([[selected, readOutages(database, GROUP_CHANGES_MAX)]]);
   replaceGroupChanges(database, markOutages(kept, outages, endNs));

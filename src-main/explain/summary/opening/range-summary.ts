@@ -1,5 +1,5 @@
 /** Turns the summary of one range into the summary of a run with many ranges. */
-import { computeGroupOutages } from '../../api/index.ts';
+import { computeGroupOutages } from '../../../api/index.ts';
 import type {
   DescribedSlowdown,
   GroupOutages,
@@ -7,15 +7,17 @@ import type {
   GroupTally,
   IncidentSummary,
   Recovered,
-} from '../../api/index.ts';
+} from '../../../api/index.ts';
 import {
   describeOtherRangeProblems,
   describeOtherRanges,
   describeOutages,
   formatOutageHeadline,
   formatViolationHeadline,
-} from '../ranges/describe-ranges.ts';
-import { formatList, pluralize } from '../wording/format.ts';
+} from '../../ranges/describe-ranges.ts';
+import { listSlowdownCaveats } from '../../slowdowns/describe-slowdowns.ts';
+import { formatList, pluralize } from '../../wording/format.ts';
+import { toOutcome } from './outcome.ts';
 
 /**
  * Opens the summary with the result of all ranges, so that a calm range is never taken for a calm run. The
@@ -43,19 +45,17 @@ export function widenToAllRanges(
     ? summary.headline
     : (formatViolationHeadline(tally) ?? ofSlowdown ?? ofOutages);
   const scope = `range ${selected}, which has replicas on ${formatList(groups[selected]?.members ?? [])}`;
-  const isOpenAtEnd = outages.outages.some(({ group, toNs }) => group === selected && toNs === null);
   const isClean = summary.checks?.ok === true && violated.length === 0;
   return {
     ...summary,
     headline,
-    outcome: [
-      ...(slowdown && headline === ofSlowdown ? [slowdown.text] : []),
+    ...toOutcome([
+      ...(slowdown && headline === ofSlowdown ? [summary.outcome, ...listSlowdownCaveats(slowdown)] : []),
       ...(headline === ofOutages ? [] : [`${ofOutages}.`]),
       ...describeOutages(outages),
       ...(isClean ? ['The checks found no violation in any range.'] : []),
       `The details below are about ${scope}.`,
-      ...(isOpenAtEnd ? ['They include the time in which clients still waited after the last step.'] : []),
-    ].join(' '),
+    ]),
     alerts: [
       ...summary.alerts.map((text) => `Range ${selected}: ${text}`),
       ...describeOtherRangeProblems(tally),

@@ -1,6 +1,7 @@
 /** Prints the result of a run in one line, from its claims, its causes and its verdict. */
 import {
   formatDuration,
+  getMeasuredEndNs,
   formatSystem,
   getNamedSystem,
   getProtocolName,
@@ -11,48 +12,25 @@ import {
   LINEARIZABILITY_CHECK_ID,
   selectClaims,
   isLoggingSystemUnknown,
-} from '../../api/index.ts';
-import type { DescribedSlowdown, Incident, IncidentClaim, TraceInfo } from '../../api/index.ts';
-import { summarizeForcedLosses } from '../../checks/model/replicated-log/forced-losses.ts';
-import type { RunVerdict } from '../../checks/model/run-verdict.ts';
-import type { WarningAccount } from '../../formats/model/warning-account.ts';
-import { isOverload, type Backlog } from '../../trace/model/load/backlog.ts';
-import { sumDurationsNs } from '../../trace/model/outages/outage-tracker.ts';
-import type { TimeInterval } from '../../trace/model/time-intervals.ts';
-import { WINDOW_NS } from '../causes/time-windows.ts';
-import { sortLargestFirst } from '../slowdowns/describe-slowdowns.ts';
-import { formatList, pluralize } from '../wording/format.ts';
-import { getRuleName } from '../wording/verdicts.ts';
-import { describeLikelyMainCause, formatBecause } from './cause-sentences.ts';
-import { findLongWait } from './client-effect.ts';
-import { isOutage } from './describe-claims.ts';
-import { formatFailure, selectOpenFailures } from './failed-members.ts';
-import type { IncidentRows, RunRows } from './find-incidents.ts';
-import { getIncidentTitle, putExplainedFirst } from './incident-title.ts';
-import { formatKnownTime, formatUnseenTime, sumOutageTime } from './leaderless-time.ts';
-import { listProducts } from './log-coverage.ts';
-import type { MemberGap } from './member-gap.ts';
-import { formatLevelCounts, formatMemberErrors, formatReservation } from './unexplained-warnings.ts';
-import { selectClusterStop } from '../causes/cluster-stop.ts';
-
-/** Everything from which the headline and the outcome are printed. */
-export interface RunResult extends RunRows {
-  /** The listed incidents, which may be fewer than `incidentCount`. */
-  readonly incidents: readonly Incident[];
-  readonly unlisted: readonly IncidentRows[];
-  readonly incidentCount: number;
-  readonly slowdowns: readonly DescribedSlowdown[];
-  readonly claims: readonly IncidentClaim[];
-  /** The notable times in which clients waited and no operation was answered, the most notable first. */
-  readonly waits: readonly TimeInterval[];
-  readonly memberGap: MemberGap | undefined;
-  readonly backlog: Backlog | null;
-  readonly verdict: RunVerdict | null;
-  /** The ids of the violated rules. */
-  readonly violated: readonly string[];
-  readonly programErrors: number;
-  readonly warnings: WarningAccount;
-}
+} from '../../../api/index.ts';
+import type { DescribedSlowdown, Incident, IncidentClaim, TraceInfo } from '../../../api/index.ts';
+import { isOverload } from '../../../trace/model/load/backlog.ts';
+import { sumDurationsNs } from '../../../trace/model/outages/outage-tracker.ts';
+import { WINDOW_NS } from '../../causes/time-windows.ts';
+import { isSevere, sortLargestFirst } from '../../slowdowns/describe-slowdowns.ts';
+import { formatList, pluralize } from '../../wording/format.ts';
+import { describeLikelyMainCause, formatBecause } from '../cause-sentences.ts';
+import { findLongWait } from '../client-effect.ts';
+import { hadLeaderDuring, isOutage } from '../describe-claims.ts';
+import { formatFailure, selectOpenFailures } from '../failed-members.ts';
+import type { IncidentRows } from '../find-incidents.ts';
+import type { RunResult } from './run-result.ts';
+import { getIncidentTitle, putExplainedFirst } from '../incident-title.ts';
+import { formatKnownTime, formatUnseenTime, sumOutageTime } from '../leaderless-time.ts';
+import { listProducts } from '../log-coverage.ts';
+import { formatLevelCounts, formatMemberErrors, formatReservation } from '../unexplained-warnings.ts';
+import { formatViolations } from './violation-sentences.ts';
+import { selectClusterStop } from '../../causes/cluster-stop.ts';
 
 export function formatHeadline(result: RunResult): string {
   const isUnjudged = result.info.isMissingEvents === true && !result.incidents.some(isOutage);
@@ -62,17 +40,13 @@ export function formatHeadline(result: RunResult): string {
   );
 }
 
-function formatFailedChecks({ info, verdict, violated, programErrors }: RunResult): string | undefined {
-  // Writes that only the operator's choice lost are not the protocol's failure.
-  const forced = verdict?.findings.map(summarizeForcedLosses) ?? [];
-  if (forced[0] !== undefined && !forced.includes(undefined))
-    return forced.length === 1 ? forced[0] : 'Forcing new clusters lost acknowledged writes';
-  if (violated.length > 0) {
-    const rules = violated.slice(0, 2).map((rule) => `“${getRuleName(rule)}”`);
-    const more = violated.length - rules.length;
-    return `${formatSubject(info)} violated ${formatList([...rules, ...(more > 0 ? [pluralize(more, 'more rule')] : [])])}`;
-  }
-  return programErrors > 0 ? `${formatSubject(info)} made ${pluralize(programErrors, 'error')}` : undefined;
+function formatFailedChecks(result: RunResult): string | undefined {
+  const { info, programErrors, violated } = result;
+  const errors =
+    programErrors > 0 ? `${formatSubject(info)} made ${pluralize(programErrors, 'error')}` : undefined;
+  return (
+    (violated.every((rule) => rule === 'well-behaved') && errors) || (formatViolations(result) ?? errors)
+  );
 }
 
 /** Returns the largest slowdown, unless the run has something graver to report. */
@@ -82,9 +56,10 @@ export function findMainSlowdown(result: RunResult): DescribedSlowdown | undefin
     : undefined;
 }
 
-/** True if a load that was not sustained is the main result. Only a violation or an outage is graver. */
+/** True if a load that was not sustained is the main result. Only a violation, an outage or a severe slowdown is graver. */
 export function isOverloadMain(result: RunResult): boolean {
-  const { backlog, incidents, info } = result;
+  const { backlog, incidents, info, slowdowns } = result;
+  if (slowdowns.some(isSevere)) return false;
   return isOverload(backlog) && areIncidentsMild(incidents, info) && formatFailedChecks(result) === undefined;
 }
 
@@ -121,7 +96,7 @@ function formatIncidents(result: RunResult): string {
   return formatTrouble(first, result);
 }
 
-/** Returns the sentence with the cause that a headline about outages leaves out, if it does. */
+/** Returns the clause with the cause that a headline about outages leaves out, if it does. */
 export function describeOmittedCause(result: RunResult): string | false {
   const main = selectMainIncidents(result.incidents, result.info);
   const isAboutOutages = main.some(isOutage) && formatFailedChecks(result) === undefined;
@@ -149,7 +124,8 @@ function addPlannedOutages(
 function putClientsFirst(outage: string, result: RunResult): string {
   const { waits, periods, stalls, info } = result;
   const wait = findLongWait(waits, result);
-  if (!wait?.outageNs || wait.ns <= sumDurationsNs([...periods, ...stalls], info.durationNs)) return outage;
+  if (!wait?.outageNs || wait.ns <= sumDurationsNs([...periods, ...stalls], getMeasuredEndNs(info)))
+    return outage;
   return `Clients waited ${formatDuration(wait.ns)}, and ${outage.replace(/^(?:The|Range) /, (word) => word.toLowerCase())}`;
 }
 
@@ -231,8 +207,11 @@ function findProduct(info: TraceInfo): string | undefined {
 }
 
 /** True for a graceful stop or a transfer that left the cluster working, as far as the trace shows. */
-export function isPlanned({ kind, claims, faults, toNs }: Incident, info: TraceInfo): boolean {
-  if (faults.some(({ type }) => type !== 'stop')) return false;
+export function isPlanned({ kind, claims, faults, toNs, causes }: Incident, info: TraceInfo): boolean {
+  // An injected fault that only happened to be new, such as the delays of a wide-area network, spoils no transfer.
+  const isPlainTransfer =
+    !hasServerClocks(info.coverage) && causes.every((cause) => cause.kind === 'transfer');
+  if (!isPlainTransfer && faults.some(({ type }) => type !== 'stop')) return false;
   if (selectClaims(claims, 'node-down').some(({ how }) => how === 'removal' || how === 'seal')) return false;
   if (kind !== 'leader-lost') return kind === 'fault' && faults.length > 0;
   if (selectClusterStop(claims, info).length > 0) return faults.every((stop) => stop.toNs === null);
@@ -286,16 +265,14 @@ function formatOutage(
     return `${subject} ${isOngoing ? 'has been unable to' : 'could not'} commit writes for ${total}`;
   const losses = [...outages, ...unlisted].filter(({ kind }) => kind === 'leader-lost').length;
   if (losses === 0 && time.ns === 0) return formatUnledMembers(claims, unseen, info);
-  const leader = outages.every(hasKeptLeader) ? 'working leader' : 'leader';
+  // A leader that has lost its quorum still has its role.
+  const isCutOff =
+    !hasServerClocks(info.coverage) &&
+    selectClaims(claims, 'leader-lost').some(({ how }) => how === 'lost-quorum');
+  const leader = isCutOff || outages.some((one) => hadLeaderDuring(one, info)) ? 'working leader' : 'leader';
   if (unseen === undefined && known !== undefined)
     return `${subject} ${isOngoing ? 'has had' : 'had'} no ${leader} for ${total}`;
   return `${subject} lost its leader${losses === 1 ? '' : losses === 2 ? ' twice' : ` ${losses} times`}`;
-}
-
-/** True if the leader lost its quorum, and got it back without an election. */
-function hasKeptLeader({ claims, toNs }: Incident): boolean {
-  const hasLostQuorum = selectClaims(claims, 'leader-lost')[0]?.how === 'lost-quorum';
-  return hasLostQuorum && toNs !== null && selectClaims(claims, 'leader-elected').length === 0;
 }
 
 /** Names the members that had no leader. The others, whose logs may be missing, could have had one. */
@@ -324,7 +301,7 @@ function formatPlanned({ info, incidents, unlisted, faults: all }: RunResult): s
     ({ faults }) => faults.length === 0 || faults.some(({ type }) => type !== 'stop'),
   );
   const restarts = stops.filter(({ toNs }) => toNs !== null).length;
-  const transfers = incidents.filter(({ faults }) => faults.length === 0).length;
+  const transfers = incidents.filter(({ faults }) => faults.every(({ type }) => type !== 'stop')).length;
 
   const parts = [
     restarts > 0 && count(restarts, 'graceful restart'),

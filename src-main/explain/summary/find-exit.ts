@@ -1,0 +1,18 @@
+/** Finds when a fault took its node down. */
+import type { FaultRow, TraceEvent, TraceQueryFunction } from '../../api/index.ts';
+import { WINDOW_NS } from '../causes/time-windows.ts';
+
+/** Returns the end of the node's process during the fault. A graceful shutdown at the end of the run does not count. */
+export async function findExit(
+  ask: TraceQueryFunction,
+  { targets, fromNs, toNs }: FaultRow,
+): Promise<TraceEvent | undefined> {
+  const range = {
+    fromNs,
+    toNs: toNs === null ? Number.MAX_SAFE_INTEGER : toNs + WINDOW_NS.faultApplied,
+    limit: 1,
+  };
+  const { events } = await ask('events', { ...range, filter: { kinds: ['process-exited'], nodes: targets } });
+  const exit = events[0]?.event;
+  return exit?.kind === 'process-exited' && exit.reason !== 'stopped' ? exit : undefined;
+}

@@ -1,0 +1,119 @@
+/** Loads what `quorum-lab run` says about a run: the opening of its summary, and the gist of Latency. */
+import { getVocabulary, hasClientTimes } from '../../../api/index.ts';
+import type {
+  Incident,
+  IncidentSummary,
+  OperationRow,
+  RunVerdict,
+  TraceQueryFunction,
+  WriteEffect,
+} from '../../../api/index.ts';
+import { formatRunTime } from '../../drawing/ruler.ts';
+import { formatFailoverTime, listFailovers, sortSlowestFirst } from '../../elections/failovers.ts';
+import { describeSlowestPart, listNotableParts } from '../../elections/slowest-part.ts';
+import {
+  describeQuietFaults,
+  formatSlowdownComparison,
+  listSlowdownCaveats,
+  sortLargestFirst,
+} from '../../slowdowns/describe-slowdowns.ts';
+import { describeAllWrites } from '../../slowdowns/describe-write-latency.ts';
+import type { RunRows } from '../find-incidents.ts';
+import { loadIncidents } from '../load-incidents.ts';
+import { summarizeIncidents } from '../load-summary.ts';
+import { readRunTimers } from '../../causes/run-timers.ts';
+
+export interface RunAccount extends Pick<
+  IncidentSummary,
+  'headline' | 'outcome' | 'caveats' | 'alerts' | 'lostWrites'
+> {
+  /** What the faults did to writes, beyond what the opening says. It may be empty. */
+  readonly writes: string;
+  /** Why the slowest election was slow. Empty if it needed no more than an election timeout. */
+  readonly election: string;
+  /** The first operations of the scenario's own steps, and the number of all. */
+  readonly calls: { readonly operations: readonly OperationRow[]; readonly total: number };
+}
+
+const CALLS_MAX = 200;
+/** The name of the client that performs the steps. */
+const STEP_CLIENT = 'console';
+
+export async function loadRunAccount(ask: TraceQueryFunction, verdict: RunVerdict): Promise<RunAccount> {
+  const loaded = await loadIncidents(ask);
+  const { run } = loaded;
+  // These sentences need no evidence for any incident.
+  const summary = await summarizeIncidents(ask, { ...loaded, gravest: [] }, verdict);
+  const whole = { fromNs: 0, toNs: run.info.durationNs + 1 };
+  return {
+    ...summary,
+    writes: run.info.groups ? '' : await describeWrites(ask, summary, run),
+    election: run.info.groups ? '' : await describeSlowElection(ask, summary, run),
+    calls: await ask('operations', { ...whole, limit: CALLS_MAX, client: STEP_CLIENT }),
+  };
+}
+
+async function describeWrites(
+  ask: TraceQueryFunction,
+  summary: IncidentSummary,
+  run: RunRows,
+): Promise<string> {
+  const { incidents, quietFaults, alerts } = summary;
+  const rowWith = (test: (effect: WriteEffect) => boolean): Incident['row'] | undefined =>
+    incidents.find(({ faults }) => faults.some(({ effect }) => test(effect)))?.row;
+  const unclear = rowWith((effect) => effect.kind === 'unknown' && effect.reason === 'inconclusive');
+  // If no fault had an effect, the outcome has said so.
+  const hasOtherEffects = quietFaults !== '' && incidents.some(({ isQuiet }) => !isQuiet);
+  return [
+    alerts.length === 0 && (await describeLatency(ask, summary, run)),
+    rowWith(({ kind }) => kind === 'ended-outage')?.writes,
+    unclear && `${unclear.what} ${unclear.writes}`,
+    hasOtherEffects && describeQuietFaults(incidents, run, { isNumbered: false }),
+  ]
+    .filter(Boolean)
+    .join(' ');
+}
+
+/** Describes the largest slowdown, as far as the opening has not, or else all writes of a run with faults. */
+async function describeLatency(
+  ask: TraceQueryFunction,
+  summary: IncidentSummary,
+  run: RunRows,
+): Promise<string> {
+  const [largest] = sortLargestFirst(summary.slowdowns);
+  if (largest?.title === summary.headline) return '';
+  if (largest)
+    return [
+      `${largest.title}.`,
+      `${formatSlowdownComparison(largest, run)}.`,
+      ...listSlowdownCaveats(largest),
+    ].join(' ');
+  if (run.faults.length === 0 || !hasClientTimes(run.info.coverage)) return '';
+  const { whole } = await ask('writeLatency', {});
+  const { title, text } = describeAllWrites(whole);
+  return whole.count > 1 && whole.p50 ? `${title}. ${text}` : '';
+}
+
+async function describeSlowElection(
+  ask: TraceQueryFunction,
+  { incidents }: IncidentSummary,
+  run: RunRows,
+): Promise<string> {
+  const { protocol, coverage } = run.info;
+  const wording = { words: getVocabulary(protocol, coverage), coverage };
+  if (!wording.words.isLed) return '';
+  const all = listFailovers(run);
+  const [slowest] =
+    incidents.some(({ kind }) => kind === 'no-leader') && all.length === 1 ? all : sortSlowestFirst(all);
+  const rounds = slowest && (await ask('electionRounds', { election: slowest.election?.number ?? 'open' }));
+  if (!rounds || rounds.missing === 'not-recorded') return '';
+  const hasSetback = listNotableParts(rounds, wording).some(
+    ({ kind }) => kind === 'failures' || kind === 'no-quorum',
+  );
+  if (!hasSetback && rounds.ms * 1e6 <= readRunTimers(run.info).maxNs) return '';
+  const which =
+    all.length > 2
+      ? `The slowest failover, at ${formatRunTime(run.info, slowest.startedNs)}, took ${formatFailoverTime(slowest)}. `
+      : '';
+  return `${which}${describeSlowestPart(rounds, wording)}.`;
+}

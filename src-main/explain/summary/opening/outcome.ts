@@ -1,0 +1,180 @@
+/** Prints the one sentence below the headline, and the caveats that follow it. */
+import {
+  describeUncheckedOperations,
+  formatDuration,
+  getMeasuredEndNs,
+  getVocabulary,
+  hasServerClocks,
+  isClientHistory,
+  selectClaims,
+} from '../../../api/index.ts';
+import type { DescribedSlowdown, Incident, IncidentSummary } from '../../../api/index.ts';
+import { sumDurationsNs } from '../../../trace/model/outages/outage-tracker.ts';
+import { describeSleeps } from '../../../trace/wording/describe-sleeps.ts';
+import { WINDOW_NS } from '../../causes/time-windows.ts';
+import { formatRunTime } from '../../drawing/ruler.ts';
+import { describeUncommittedLeaders } from '../../elections/describe-failed-rounds.ts';
+import {
+  formatSlowdownComparison,
+  listSlowdownCaveats,
+  sortLargestFirst,
+} from '../../slowdowns/describe-slowdowns.ts';
+import { capitalizeClause } from '../../wording/fault-phrases.ts';
+import { pluralize } from '../../wording/format.ts';
+import { findLongWait } from '../client-effect.ts';
+import { endsWithStall, isOutage } from '../describe-claims.ts';
+import { describeOmittedCause, findMainSlowdown, isPlanned } from './headline.ts';
+import type { RunResult } from './run-result.ts';
+import { describeLoggedOutcome } from './logged-outcome.ts';
+import { findUnresolved, stopsWrites } from './recovery.ts';
+import { countUncommittedLeaders } from '../row-sentence.ts';
+import { describeViolationEffect } from './violation-sentences.ts';
+
+export type Outcome = Pick<IncidentSummary, 'outcome' | 'caveats'>;
+
+/** The first sentence is the outcome, and the others are its caveats. */
+export function toOutcome([outcome = '', ...caveats]: readonly string[]): Outcome {
+  return { outcome, caveats };
+}
+
+/** @param coverage The sentences about missing logs and lines. */
+export function describeOutcome(result: RunResult, coverage: readonly string[]): Outcome {
+  const { info, verdict } = result;
+  const sleeps = describeSleeps(info.sleeps);
+  if (info.isMissingEvents)
+    return toOutcome([
+      `The trace shows ${pluralize(result.incidentCount, 'incident')}, but not how the run ended.`,
+      ...sleeps,
+    ]);
+  if (hasServerClocks(info.coverage)) return toOutcome(describeLoggedOutcome(result, coverage));
+  const slowdown = findMainSlowdown(result);
+  const unchecked = verdict?.ok === true && describeUncheckedOperations(verdict);
+  return toOutcome([
+    `${capitalizeClause(slowdown ? describeSlowWrites(slowdown, result) : describeRun(result), [{ targets: info.nodes }])}.`,
+    ...(slowdown ? listSlowdownCaveats(slowdown) : []),
+    ...coverage,
+    ...(unchecked ? [`The checks found no violation, but ${unchecked}.`] : []),
+    ...sleeps,
+  ]);
+}
+
+function describeSlowWrites(slowdown: DescribedSlowdown, run: RunResult): string {
+  const comparison = formatSlowdownComparison(slowdown, run);
+  return slowdown.where
+    ? `${comparison}, and ${uncapitalize(slowdown.where.replace(/\.$/, ''))}`
+    : comparison;
+}
+
+function uncapitalize(sentence: string): string {
+  return sentence.charAt(0).toLowerCase() + sentence.slice(1);
+}
+
+/** Joins how the run ended and the most important thing that the headline leaves out. */
+function describeRun(result: RunResult): string {
+  if (result.violated.length > 0) return describeAfterViolation(result);
+  const end = describeRecovery(result) ?? describeHarmlessRun(result);
+  const harm = describeFurtherHarm(result);
+  if (harm) return end ? `${end}; ${harm}` : harm;
+  const last = describeChecks(result) ?? describeLastLeader(result);
+  return (
+    [end, last].filter(Boolean).join(', and ') || `the run had ${pluralize(result.incidentCount, 'incident')}`
+  );
+}
+
+function describeAfterViolation(result: RunResult): string {
+  const { info, periods, stalls, dataLoss, incidents, claims } = result;
+  const effect = describeViolationEffect(result);
+  const open = findUnresolved({ incidents, claims });
+  if (dataLoss) {
+    const lost = dataLoss.writes === 1 ? 'the lost write' : 'the lost writes';
+    const end = open ? describeOpenOutage(open, result) : `the cluster continued without ${lost}`;
+    return effect ? `${effect}, and ${end}` : end;
+  }
+  const outageNs =
+    info.coverage.times === 'exact' ? sumDurationsNs([...periods, ...stalls], getMeasuredEndNs(info)) : 0;
+  const end = open
+    ? describeOpenOutage(open, result)
+    : outageNs >= WINDOW_NS.clientDowntime && `the cluster was unavailable for ${formatDuration(outageNs)}`;
+  return [effect, end].filter(Boolean).join(', but ') || 'the findings show the events that led to it';
+}
+
+/** Returns undefined if nothing stopped writes. */
+function describeRecovery(result: RunResult): string | undefined {
+  const { info, incidents, claims, elections } = result;
+  const open = findUnresolved({ incidents, claims });
+  if (open) return describeOpenOutage(open, result);
+  if (!incidents.some((one) => stopsWrites(one) && !isPlanned(one, info))) return undefined;
+  const last = elections.at(-1);
+  const endsAtElection =
+    info.status !== 'recording' && last?.firstCommitNs === null && info.durationNs - last.electedNs < 1e6;
+  return endsAtElection
+    ? `the run ended as soon as ${last.leader} had been elected`
+    : 'the cluster recovered';
+}
+
+function describeOpenOutage(open: Incident, { info }: RunResult): string {
+  if (open.recovered === 'no') return 'the cluster had not recovered by the end of the run';
+  if (info.status === 'recording') return 'the cluster has not recovered yet';
+  const unknown = 'so it is unknown whether the cluster recovered';
+  if (open.toNs !== null) {
+    const what = endsWithStall(open) ? 'the last stall ended' : 'the last leader took over';
+    const leftNs = getMeasuredEndNs(info) - open.toNs;
+    return `${what} only ${leftNs > 0 ? `${formatDuration(leftNs)} before the end of the run` : 'after the last step'}, ${unknown}`;
+  }
+  if (isPlanned(open, info)) return 'the run ends with the shutdown';
+  return `${endsWithStall(open) ? 'writes stalled until the end of the trace' : 'no leader is seen before the run ends'}, ${unknown}`;
+}
+
+/** Says what the faults did in a run without an outage. */
+function describeHarmlessRun({ info, incidents, incidentCount, slowdowns }: RunResult): string | undefined {
+  if (incidentCount === 0 && isClientHistory(info.coverage))
+    return `it has ${pluralize(info.operations, 'operation')} and records no fault`;
+  if (incidentCount === 0)
+    return info.coverage.faults === 'full' ? 'no fault was injected' : 'faults are not recorded';
+  const effects = incidents.flatMap(({ faults }) => faults.map(({ effect }) => effect));
+  if (effects.length === 0 || slowdowns.length > 0 || incidents.some(isOutage)) return undefined;
+  const subject = effects.length === 1 ? 'the fault' : 'the faults';
+  if (incidentCount === incidents.length && effects.every(({ kind }) => kind === 'none'))
+    return `${subject} had no measured effect on writes`;
+  const reasons = new Set(effects.flatMap((effect) => (effect.kind === 'unknown' ? effect.reason : [])));
+  if (effects.every(({ kind }) => kind === 'unknown') && reasons.size === 1 && reasons.has('no-writes'))
+    return `no client was writing during ${subject}`;
+  if (reasons.has('no-baseline')) return `the run has no time without ${subject} to compare its writes with`;
+  return `the effect of ${subject} on writes is ${reasons.has('inconclusive') ? 'unclear' : 'unknown'}`;
+}
+
+/** Returns the gravest of what the headline leaves out. */
+function describeFurtherHarm(result: RunResult): string | undefined {
+  const { info, incidents, slowdowns } = result;
+  const uncommitted = countUncommittedLeaders(incidents.flatMap(({ claims }) => claims));
+  const [slowdown] = sortLargestFirst(slowdowns);
+  return (
+    [
+      describeLongWait(result),
+      describeOmittedCause(result),
+      uncommitted > 0 && describeUncommittedLeaders(uncommitted, getVocabulary(info.protocol, info.coverage)),
+      slowdown && `at another time, ${uncapitalize(slowdown.title)}`,
+    ].find(Boolean) || undefined
+  );
+}
+
+/** Gives both times if clients waited for much longer than the cluster was unable to commit. */
+function describeLongWait(result: RunResult): string | undefined {
+  const wait = findLongWait(result.waits, result);
+  if (wait === undefined) return undefined;
+  const waited = `clients waited ${formatDuration(wait.ns)}`;
+  return wait.outageNs === 0
+    ? `${waited} from ${formatRunTime(result.info, wait.fromNs)}, which does not count as an outage`
+    : `${waited}, although that outage lasted only ${formatDuration(wait.outageNs)}`;
+}
+
+function describeChecks({ verdict }: RunResult): string | undefined {
+  return verdict?.ok === true && !describeUncheckedOperations(verdict)
+    ? 'the checks found no violation'
+    : undefined;
+}
+
+function describeLastLeader({ info, claims }: RunResult): string | undefined {
+  const node = selectClaims(claims, 'last-leader')[0]?.node;
+  return node && `${node} ${info.status === 'recording' ? 'is the leader now' : 'was the leader at the end'}`;
+}

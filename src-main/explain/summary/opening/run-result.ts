@@ -1,0 +1,28 @@
+/** The facts from which the headline and the outcome are printed. */
+import type { DescribedSlowdown, Incident, IncidentClaim } from '../../../api/index.ts';
+import type { RunVerdict } from '../../../checks/model/run-verdict.ts';
+import type { WarningAccount } from '../../../formats/model/warning-account.ts';
+import type { Backlog } from '../../../trace/model/load/backlog.ts';
+import type { TimeInterval } from '../../../trace/model/time-intervals.ts';
+import type { DataLoss } from '../find-data-loss.ts';
+import type { IncidentRows, RunRows } from '../find-incidents.ts';
+import type { MemberGap } from '../member-gap.ts';
+
+export interface RunResult extends RunRows {
+  /** The listed incidents, which may be fewer than `incidentCount`. */
+  readonly incidents: readonly Incident[];
+  readonly unlisted: readonly IncidentRows[];
+  readonly incidentCount: number;
+  readonly slowdowns: readonly DescribedSlowdown[];
+  readonly claims: readonly IncidentClaim[];
+  /** The notable times in which clients waited and no operation was answered, the most notable first. */
+  readonly waits: readonly TimeInterval[];
+  readonly memberGap: MemberGap | undefined;
+  readonly backlog: Backlog | null;
+  readonly verdict: RunVerdict | null;
+  /** The ids of the violated rules. */
+  readonly violated: readonly string[];
+  readonly dataLoss: DataLoss | undefined;
+  readonly programErrors: number;
+  readonly warnings: WarningAccount;
+}

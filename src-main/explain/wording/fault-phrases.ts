@@ -1,0 +1,155 @@
+/** Says in plain words what injected faults did. `faults.ts` has their short titles. */
+import { getFaultEffect, type FaultRow, type NodeId } from '../../api/index.ts';
+import { spellNumber } from '../../text/words.ts';
+import type { FaultType } from '../../trace/model/faults/fault.ts';
+import { compareNodeIds } from '../../trace/model/state/reducer.ts';
+import { WINDOW_NS } from '../causes/time-windows.ts';
+import {
+  describeFaultEffect,
+  formatAffectedMessages,
+  formatFaultSize,
+  formatFaultTitle,
+  type FaultSummary,
+} from './faults.ts';
+import { capitalize, formatList } from './format.ts';
+import { formatFaultTargets } from './targets.ts';
+
+interface Words {
+  /** The nodes or the links. */
+  readonly who: string;
+  readonly was: string;
+  /** The plural ending for what each node has one of. */
+  readonly s: string;
+  readonly size: string;
+  readonly messages: string;
+}
+
+const CLAUSES: Readonly<Partial<Record<FaultType, (words: Words) => string>>> = {
+  partition: describePartition,
+  delay: ({ who, size, messages }) => `${messages} on ${who} were delayed by ${size}`,
+  loss: ({ who, size, messages }) => `${size} of the ${messages} on ${who} were lost`,
+  duplicate: ({ who, size, messages }) => `${size} of the ${messages} on ${who} were duplicated`,
+  corrupt: ({ who, size, messages }) => `${size} of the ${messages} on ${who} were corrupted`,
+  reorder: ({ who, messages }) => `${messages} on ${who} were reordered`,
+  replay: ({ who, messages }) => `old ${messages} on ${who} were delivered again`,
+  rate: ({ who, size }) => `the bandwidth on ${who} was limited to ${size}`,
+  clog: ({ who, messages }) => `${messages} on ${who} were held back`,
+  hold: ({ who, messages }) => `${messages} on ${who} were held back`,
+  reset: ({ who, size }) => `the connections on ${who} were reset ${size}`,
+  'half-open': ({ who }) => `the connections on ${who} were half-open`,
+  slice: ({ who }) => `messages on ${who} arrived in small pieces`,
+  'slow-close': ({ who }) => `the connections on ${who} closed late`,
+  kill: ({ who, was, size }) => `${who} ${was} killed ${size}`,
+  stop: ({ who, was }) => `${who} ${was} stopped`,
+  pause: ({ who, was }) => `${who} ${was} paused`,
+  'cpu-stall': ({ who, s, size }) => `the CPU${s} of ${who} stalled ${size}`,
+  'slow-apply': ({ who }) => `${who} applied no entries`,
+  'clock-step': ({ who, s, size }) => `the clock${s} of ${who} jumped by ${size}`,
+  'clock-strobe': ({ who, s }) => `the clock${s} of ${who} jumped back and forth`,
+  'clock-drift': ({ who, s, size }) => `the clock${s} of ${who} ran at ${size} normal speed`,
+  'clock-freeze': ({ who, s, was }) => `the clock${s} of ${who} ${was} frozen`,
+  'slow-disk': ({ who, size }) => `syncs on ${who} were delayed by ${size}`,
+  'slow-restore': ({ who, size }) => `snapshot restores on ${who} were delayed by ${size}`,
+  'failing-sync': ({ who }) => `a sync failed on ${who}`,
+  'full-disk': ({ who, s, was }) => `the disk${s} of ${who} ${was} full`,
+  'lying-disk': ({ who, s }) => `the disk${s} of ${who} ignored syncs`,
+  'power-loss': ({ who }) => `${who} lost power`,
+  'bit-rot': ({ who, s, was }) => `the disk${s} of ${who} ${was} corrupted`,
+  'stale-disk': ({ who, s, was }) => `the disk${s} of ${who} ${was} restored from an old copy`,
+  'wiped-disk': ({ who, s, was }) => `the disk${s} of ${who} ${was} wiped`,
+};
+
+const NOUNS: Readonly<Partial<Record<FaultType, string>>> = {
+  'power-loss': 'a power loss',
+  'slow-apply': 'a stalled state machine',
+  'cpu-stall': 'CPU stalls',
+  'full-disk': 'a full disk',
+  'failing-sync': 'a failed sync',
+};
+
+/** The clauses of these types give the size, so they need one. A nemesis of another tool records none. */
+const SIZED: readonly string[] = [
+  'delay',
+  'loss',
+  'duplicate',
+  'corrupt',
+  'rate',
+  'slow-disk',
+  'clock-step',
+  'clock-drift',
+];
+
+function describePartition({ who, size, messages }: Words): string {
+  const isolated = /^(.+) isolated$/.exec(size)?.[1]?.split(' ');
+  if (messages !== 'messages') return `${messages} on ${who} were blocked`;
+  if (isolated) return `${formatList(isolated)} ${isolated.length === 1 ? 'was' : 'were'} isolated`;
+  return size === ''
+    ? `messages on ${who} were blocked`
+    : `the network was partitioned (${size.replace(/^groups /, '')})`;
+}
+
+/**
+ * Returns a clause such as `n1 and n2 lost power`.
+ *
+ * @param members The nodes of the run. If a fault struck all of them, the clause says so.
+ */
+export function describeInjection(fault: FaultSummary, members: readonly NodeId[] = []): string {
+  const { type, targets } = fault;
+  const size = formatFaultSize(fault);
+  const isOnLinks = targets.some((target) => target.includes('>'));
+  const fitsTargets = targets.length > 0 && isOnLinks === (getFaultEffect(fault).cause === 'network');
+  const isSizeKnown = size !== '' || !SIZED.includes(type);
+  const describe = Object.hasOwn(CLAUSES, type) && fitsTargets && isSizeKnown && CLAUSES[type as FaultType];
+  if (!describe) return describePendingFault(fault);
+  const isOne = targets.length === 1;
+  const isAll = members.length > 2 && members.every((node) => targets.includes(node));
+  const nodes = isAll ? `all ${spellNumber(members.length)} nodes` : formatList(targets);
+  const who = isOnLinks ? formatFaultTargets(targets) : nodes;
+  const words = { who, was: isOne ? 'was' : 'were', s: isOne ? '' : 's', size };
+  return describe({ ...words, messages: formatAffectedMessages(fault) }).trim();
+}
+
+/** Returns the clause for a fault that has had no effect yet, such as a power loss that waits for the next write. */
+export function describePendingFault(fault: FaultSummary): string {
+  return `“${formatFaultTitle(fault)}” was injected`;
+}
+
+/** Capitalizes a clause about faults, unless it begins with the name of a node. */
+export function capitalizeClause(clause: string, faults: readonly Pick<FaultSummary, 'targets'>[]): string {
+  const [word = ''] = clause.split(/[ ,]/);
+  const isName = faults.some(({ targets }) => targets.some((target) => target.split('>').includes(word)));
+  return isName ? clause : capitalize(clause);
+}
+
+/** Returns a noun phrase such as `a delay of 600 ms on all links`. */
+export function formatFaultNoun(fault: FaultSummary): string {
+  const { type, targets, parameters } = fault;
+  const size = 'messages' in parameters ? '' : formatFaultSize(fault);
+  const where = formatFaultTargets(targets);
+  if (type === 'slow-disk')
+    return `${targets.length === 1 ? 'a slow disk' : 'slow disks'} on ${formatList(targets)}`;
+  if (Object.hasOwn(NOUNS, type)) return `${NOUNS[type as FaultType]} on ${formatList(targets)}`;
+  if (type === 'delay' && size !== '') return `a delay of ${size} on ${where}`;
+  return type === 'loss' && size !== '' ? `${size} message loss on ${where}` : `“${formatFaultTitle(fault)}”`;
+}
+
+/** Joins the faults on nodes that differ only in their targets. */
+export function mergeAlikeFaults<T extends FaultSummary>(faults: readonly T[]): T[] {
+  return [...Map.groupBy(faults, (fault) => describeFaultEffect(fault)).values()].flatMap((alike) => {
+    const [first] = alike;
+    if (first === undefined || getFaultEffect(first).cause === 'network') return alike;
+    return { ...first, targets: [...new Set(alike.flatMap(({ targets }) => targets))].sort(compareNodeIds) };
+  });
+}
+
+/** Returns the fault, and those that did the same to other nodes at the same time. */
+export function listStruckTogether<T extends FaultSummary & Pick<FaultRow, 'fromNs'>>(
+  fault: T,
+  all: readonly T[],
+): T[] {
+  if (getFaultEffect(fault).cause === 'network') return [fault];
+  const effect = describeFaultEffect(fault);
+  const isAlike = (other: T): boolean =>
+    Math.abs(other.fromNs - fault.fromNs) < WINDOW_NS.simultaneous && describeFaultEffect(other) === effect;
+  return [fault, ...all.filter((other) => other !== fault && isAlike(other))];
+}
