@@ -1,8 +1,8 @@
 /**
- * `npm run campaign -- twins [RUN…] [--simulated N] [--groups N] [--real N] [--imported N] [--first-seed N] [--only TWIN]`:
+ * `npm run campaign -- twins [RUN…] [--simulated N] [--groups N] [--real N] [--imported N] [--shipped] [--first-seed N] [--only TWIN]`:
  * compares every twin on generated runs, and prints each difference with the command that reproduces it. By default
  * there are 100 simulated runs, 30 with many groups, 10 real runs and 20 imports of logs. Every fifth real run uses etcd, if it is
- * installed. A RUN, such as `simulation:7`, replaces these. The files of a run with differences are kept. Exits with
+ * installed. `--shipped` adds every shipped scenario that simulates one group. A RUN, such as `simulation:7`, replaces these. The files of a run with differences are kept. Exits with
  * 1 if there is any difference.
  */
 import { parseArgs } from 'node:util';
@@ -10,6 +10,7 @@ import { getSystem } from '../../src-main/systems/systems.ts';
 import { TEST_SEED } from '../support/seed.ts';
 import { compareTwins } from '../twins/compare-twins.ts';
 import { RUN_KINDS, type RunId, type RunKind } from '../twins/generate-run.ts';
+import { listSimulatedScenarios } from '../twins/generate-scenario.ts';
 import { TWINS } from '../twins/twins.ts';
 
 const { values, positionals } = parseArgs({
@@ -20,6 +21,7 @@ const { values, positionals } = parseArgs({
     real: { type: 'string', default: '10' },
     imported: { type: 'string', default: '20' },
     'first-seed': { type: 'string', default: String(TEST_SEED) },
+    shipped: { type: 'boolean' },
     only: { type: 'string', multiple: true },
   },
 });
@@ -36,11 +38,11 @@ function readNumber(flag: 'simulated' | 'groups' | 'real' | 'imported' | 'first-
 }
 
 function parseRunId(text: string): RunId {
-  const [, name, seed] = /^(\w+):(\d+)$/.exec(text) ?? [];
+  const [, name, seed, scenario] = /^(\w+):(\d+)(?::(.+))?$/.exec(text) ?? [];
   const kind = RUN_KINDS.find((one) => one === name);
   if (kind === undefined)
     exitWithUsageError(`"${text}" is not a run. Use KIND:SEED, with ${RUN_KINDS.join(', ')}.`);
-  return { kind, seed: Number(seed) };
+  return { kind, seed: Number(seed), scenario };
 }
 
 async function listRuns(): Promise<RunId[]> {
@@ -55,6 +57,11 @@ async function listRuns(): Promise<RunId[]> {
   return [
     ...list(readNumber('imported'), () => 'logs'),
     ...list(readNumber('simulated'), () => 'simulation'),
+    ...(values.shipped ? listSimulatedScenarios() : []).map((scenario) => ({
+      kind: 'simulation' as const,
+      seed: readNumber('first-seed'),
+      scenario,
+    })),
     ...list(readNumber('groups'), () => 'groups'),
     ...list(readNumber('real'), (seed) => (hasEtcd && seed % 5 === 2 ? 'etcd' : 'process')),
   ];
@@ -73,7 +80,7 @@ if (runs.length === 0) exitWithUsageError('Nothing to run: all counts are 0.');
 const totals = new Map(twins.map(({ name }) => [name, { runs: 0, comparisons: 0, ms: 0 }]));
 let differences = 0;
 for (const id of runs) {
-  const name = `${id.kind}:${id.seed}`;
+  const name = [id.kind, id.seed, ...(id.scenario ? [id.scenario] : [])].join(':');
   const startedMs = performance.now();
   try {
     const compared = await compareTwins(id, twins, true);

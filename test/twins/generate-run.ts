@@ -6,7 +6,7 @@ import type { ScenarioResult } from '../../src-main/scenarios/evaluate-scenario.
 import { createRunHeader } from '../../src-main/scenarios/header.ts';
 import { runScenario, type ScenarioRunOptions } from '../../src-main/scenarios/run-scenario.ts';
 import { runSimulatedScenario } from '../../src-main/scenarios/run-simulated.ts';
-import { parseScenario } from '../../src-main/scenarios/scenario.ts';
+import { loadBuiltInScenario, parseScenario } from '../../src-main/scenarios/scenario.ts';
 import { findRunSystem } from '../../src-main/scenarios/system-setup.ts';
 import type { LiveSnapshot } from '../../src-main/trace/model/state/live-snapshot.ts';
 import type { TraceInfo } from '../../src-main/trace/model/queries/queries.ts';
@@ -28,6 +28,8 @@ export type RunKind = (typeof RUN_KINDS)[number];
 export interface RunId {
   readonly kind: RunKind;
   readonly seed: number;
+  /** The name of a shipped scenario, which replaces the generated one. */
+  readonly scenario?: string;
 }
 
 interface Recording {
@@ -78,9 +80,13 @@ const OWN_GENERATORS: Partial<Record<RunKind, (seed: number) => string>> = {
   groups: generateGroupScenario,
 };
 
-async function record({ kind, seed }: RunId, files: ExchangeFolder): Promise<Recording> {
+async function record({ kind, seed, scenario: name }: RunId, files: ExchangeFolder): Promise<Recording> {
   const generate = OWN_GENERATORS[kind];
-  const shipped = generate ? undefined : pickBugScenario(seed);
+  const shipped = name
+    ? { text: loadBuiltInScenario(name).text, protocol: undefined }
+    : generate
+      ? undefined
+      : pickBugScenario(seed);
   const text = shipped?.text ?? (generate ?? generateScenario)(seed);
   const scenario = parseScenario(files.write('yaml', text), text);
   const { system, protocol, profile, options } = resolveClusterSetup(scenario, {

@@ -2,7 +2,13 @@
 import { stringify } from 'yaml';
 import { PROTOCOLS, type ProtocolId } from '../../src-main/consensus/protocols.ts';
 import { listApplicableProtocols } from '../../src-main/scenarios/cluster-setup.ts';
-import { listPlantedBugScenarios, loadBuiltInScenario } from '../../src-main/scenarios/scenario.ts';
+import {
+  listBuiltInScenarios,
+  listIncidentScenarios,
+  listPlantedBugScenarios,
+  listStages,
+  loadBuiltInScenario,
+} from '../../src-main/scenarios/scenario.ts';
 import { listSimulatedBugs } from '../../src-main/simulation/schedule/bias.ts';
 import { Random } from './random.ts';
 
@@ -65,6 +71,20 @@ export function pickBugScenario(seed: number): { text: string; protocol: Protoco
   const protocol = random.pick(listApplicableProtocols(scenario));
   const variant = loadBuiltInScenario(name, protocol);
   return variant.scenario.engines.includes('simulation') ? { text: variant.text, protocol } : undefined;
+}
+
+/** Returns the names of the shipped scenarios that simulate one group. */
+export function listSimulatedScenarios(): string[] {
+  return [
+    ...listBuiltInScenarios(),
+    ...listPlantedBugScenarios(),
+    ...listIncidentScenarios(),
+    ...listStages().map((stage) => ({ ...stage, name: `stages/${stage.name}` })),
+  ]
+    .filter(
+      ({ scenario: { engines, cluster } }) => engines.includes('simulation') && cluster.groups === undefined,
+    )
+    .map(({ name }) => name);
 }
 
 /** Returns the text of a scenario for etcd. Its leader is killed once, so that there is a second election. */

@@ -1,0 +1,158 @@
+/**
+ * The outages, the lost writes and the slowdowns of a run, as `run --json`, the text of `run`, `diagnose --json`, Latency,
+ * the report and the measures of an experiment give them.
+ */
+import { formatDuration, getMeasuredEndNs, selectClaims } from '../../src-main/api/index.ts';
+import type { IncidentSummary, TraceQueryFunction } from '../../src-main/api/index.ts';
+import { toRunVerdict } from '../../src-main/checks/model/run-verdict.ts';
+import { checkTrace } from '../../src-main/checks/trace/check-trace.ts';
+import { MeasureCollector } from '../../src-main/experiments/measures/measures.ts';
+import { listFailovers, sortSlowestFirst } from '../../src-main/explain/elections/failovers.ts';
+import { loadFailovers } from '../../src-main/explain/elections/load-failovers.ts';
+import { sortLargestFirst } from '../../src-main/explain/slowdowns/describe-slowdowns.ts';
+import { loadWritesAnswer } from '../../src-main/explain/slowdowns/load-writes-answer.ts';
+import { loadRunAccount } from '../../src-main/explain/summary/opening/load-run-account.ts';
+import { loadRunRows } from '../../src-main/explain/summary/load-run-rows.ts';
+import { loadSummary } from '../../src-main/explain/summary/load-summary.ts';
+import { gatherReportData } from '../../src-main/report/report-data.ts';
+import { readEventsOfKinds } from '../../src-main/trace/reader/rows.ts';
+import { openDatabase } from '../../src-main/trace/sqlite.ts';
+import type { GeneratedRun } from './generate-run.ts';
+import type { Comparisons, Twin } from './twin.ts';
+
+/** Sums of the same times differ by rounding errors. */
+const round = (ms: number): number => Math.round(ms * 1e3) / 1e3;
+
+function measure({ traceFile, info }: GeneratedRun) {
+  // The SQL creates temporary views, which must not appear on the connection that the twins share.
+  const database = openDatabase(traceFile, { readonly: true });
+  try {
+    const collector = new MeasureCollector(['unavailable', 'leaderless', 'lostWrites'], info.options);
+    for (const event of readEventsOfKinds(database, collector.kinds)) collector.feed(event);
+    return collector.read(database);
+  } finally {
+    database.close();
+  }
+}
+
+function listOutages({ incidents }: IncidentSummary) {
+  const claims = incidents.filter(({ kind }) => kind !== 'no-leader').flatMap((incident) => incident.claims);
+  return selectClaims(claims, 'leaderless', 'writes-stalled');
+}
+
+/** A trial ends with the last step, so it has only a lower bound for an outage that ends during the shutdown. */
+function compareWithTrial(run: GeneratedRun, summary: IncidentSummary, comparisons: Comparisons): void {
+  const endNs = getMeasuredEndNs(run.info);
+  const { unavailable, leaderless, lostWrites } = measure(run);
+  const outages = listOutages(summary).map(({ type, fromNs, toNs }) => ({
+    type,
+    ms: (Math.min(toNs ?? endNs, endNs) - fromNs) / 1e6,
+  }));
+  if (typeof unavailable === 'number') {
+    const totalMs = outages.reduce((sum, { ms }) => sum + ms, 0);
+    comparisons.equal('time in outages: experiment, diagnose', round(unavailable), round(totalMs));
+  }
+  const measuredMs = typeof leaderless === 'number' ? leaderless : leaderless?.atLeast;
+  // The period of a trial that ends with an election also has the nanosecond until its last step.
+  if (measuredMs)
+    comparisons.assert(
+      'leaderless: experiment, diagnose',
+      outages.some(({ type, ms }) => type === 'leaderless' && Math.abs(ms - measuredMs) < 1e-3),
+      { measuredMs, outages },
+    );
+  // The measure also counts the writes that a new leader lacks and is about to overwrite. Those are not lost yet.
+  const isAboutToOverwrite =
+    summary.alerts.length > 0 && run.trace.query('elections', {}).elections.at(-1)?.firstCommitNs === null;
+  const lost = summary.lostWrites ?? 0;
+  if (typeof lostWrites === 'number')
+    comparisons.assert(
+      'lost writes: experiment, diagnose',
+      isAboutToOverwrite ? lostWrites >= lost : lostWrites === lost,
+      [lostWrites, lost],
+    );
+}
+
+export const oneAccount: Twin = {
+  name: 'one-account',
+  appliesTo: ({ kind }) => kind === 'simulation',
+  async compare(run, comparisons) {
+    const { trace, traceFile, info } = run;
+    const result = run.result!;
+    const ask: TraceQueryFunction = (name, params) => Promise.resolve(trace.query(name, params));
+    const check = await checkTrace(traceFile);
+    const summary = await loadSummary(ask, check);
+    const account = await loadRunAccount(ask, toRunVerdict(check));
+    for (const part of ['headline', 'outcome', 'caveats', 'alerts'] as const)
+      comparisons.equal(`${part}: diagnose, run`, summary[part], account[part]);
+    comparisons.assert('the outcome is one sentence', !/[.!?] [A-Zn]/.test(summary.outcome), summary.outcome);
+
+    comparisons.equal(
+      'lost writes: run --json, diagnose',
+      result.operations.lost ?? 0,
+      summary.lostWrites ?? 0,
+    );
+    if (summary.lostWrites !== null)
+      comparisons.assert(
+        'the headline has the lost writes',
+        summary.headline.includes(`${summary.lostWrites.toLocaleString('en')} acknowledged write`),
+        summary.headline,
+      );
+
+    const [largest] = sortLargestFirst(summary.slowdowns);
+    const writes = await loadWritesAnswer(ask);
+    comparisons.equal(
+      'slowdown: Latency, diagnose',
+      writes.slowdown,
+      largest ? { fromNs: largest.fromNs, toNs: largest.toNs } : null,
+    );
+    if (largest) {
+      const latencyText = `${writes.headline} ${writes.sentence}`;
+      comparisons.assert('slowdown: the title in Latency', latencyText.includes(largest.title), latencyText);
+      const runText = [account.headline, ...account.caveats, account.writes].join(' ');
+      comparisons.assert(
+        'slowdown: the title in run',
+        summary.alerts.length > 0 || runText.includes(largest.title),
+        runText,
+      );
+    }
+
+    // A run with very many incidents lists only the gravest.
+    if (summary.incidents.length < summary.incidentCount) return;
+    const periods = selectClaims(listOutages(summary), 'leaderless');
+    comparisons.equal(
+      'periods: run --json, diagnose',
+      result.leaderless.map(({ atMs, ms }) => [atMs, ms]),
+      periods.map(({ fromNs, toNs }) => [fromNs / 1e6, toNs === null ? null : (toNs - fromNs) / 1e6]),
+    );
+    const rows = await loadRunRows(ask);
+    const failovers = await loadFailovers(ask, sortSlowestFirst(listFailovers(rows)), rows);
+    const getMs = (atNs: number): number | undefined => {
+      const period = periods.find(({ fromNs }) => fromNs === atNs);
+      return period && round(((period.toNs ?? getMeasuredEndNs(info)) - atNs) / 1e6);
+    };
+    for (const { startedNs, ms } of failovers)
+      comparisons.equal(`failover at ${startedNs}: Latency, diagnose`, round(ms), getMs(startedNs));
+    const withElection = result.leaderless.filter(({ term, ms }) => term !== null || ms === null);
+    comparisons.equal('failovers: Latency, run --json', failovers.length, withElection.length);
+
+    const context = { ask, summary, checked: { check }, madeAt: '', paint: () => Promise.resolve('') };
+    const report = await gatherReportData(context, {
+      sections: new Set(['elections']),
+      redacted: false,
+      whatIfs: [],
+    });
+    for (const { startedNs, ms } of report.failovers)
+      comparisons.equal(`failover at ${startedNs}: report, diagnose`, round(ms), getMs(startedNs));
+    const total = /Outages lasted (.+?) in total/.exec(writes.sentence)?.[1];
+    const totalMs = summary.incidents.reduce(
+      (sum, { kind, outage }) => sum + (kind === 'no-leader' ? 0 : (outage?.ms ?? 0)),
+      0,
+    );
+    comparisons.equal(
+      'time in outages: Latency, diagnose',
+      total,
+      totalMs > 0 ? formatDuration(Math.round(totalMs * 1e6)) : undefined,
+    );
+    compareWithTrial(run, summary, comparisons);
+  },
+};
