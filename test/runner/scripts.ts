@@ -63,6 +63,11 @@ const CAMPAIGNS: Scripts = {
     run: ['test/campaigns/outages.ts'],
     isSeeded: true,
   },
+  'slow-pairs': {
+    summary: 'expects that one more slow disk or link never gives a milder verdict',
+    run: ['test/campaigns/slow-pairs.ts'],
+    isSeeded: true,
+  },
   slowdowns: {
     summary: 'expects no slowdown from harmless faults, and the right one from a delay among decoys',
     run: ['test/campaigns/slowdowns.ts'],
