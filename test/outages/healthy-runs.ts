@@ -26,7 +26,7 @@ function getSlowestDiskMs({ profile, protocol }: (typeof CLUSTERS)[number]): num
   return profile === 'etcd' ? 300 : 900;
 }
 
-/** Returns the headline if the run has an outage. */
+/** Returns the headline if the run has an outage, although no client timed out. */
 export async function findFalseOutage(seed: number): Promise<string | undefined> {
   const random = new Random(seed);
   const cluster = CLUSTERS[seed % CLUSTERS.length]!;
@@ -44,7 +44,7 @@ export async function findFalseOutage(seed: number): Promise<string | undefined>
     { add: { node: 'n4', as: 'voter' } },
     { kill: 'follower' },
   ]);
-  const { summary, outages, overview } = await diagnoseScenario(
+  const { summary, outages, overview, operations } = await diagnoseScenario(
     {
       cluster: { ...cluster, nodes: 3, ...(seed % 3 === 1 && { zones }) },
       // Competing proposers of basic Paxos can livelock, which is a true outage.
@@ -61,5 +61,5 @@ export async function findFalseOutage(seed: number): Promise<string | undefined>
     seed,
   );
   const count = outages.length + (overview ? computeGroupOutages(overview).outages.length : 0);
-  return count > 0 ? summary.headline : undefined;
+  return count > 0 && operations.unknown === 0 ? summary.headline : undefined;
 }

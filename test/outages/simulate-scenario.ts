@@ -45,5 +45,6 @@ export function diagnoseScenario(fields: object, seed: number) {
     outages: (await ask('outages', {})).outages,
     faults: (await ask('faults', {})).faults,
     overview: await ask('groups', {}),
+    operations: (await ask('totals', {})).operations,
   }));
 }

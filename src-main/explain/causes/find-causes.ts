@@ -13,6 +13,7 @@ import { addMissingQuorum, completeLostQuorum } from './missing-quorum.ts';
 import { getDisruptionCheck, getNextCheck } from './next-checks.ts';
 import { findPreVote, loadOptionsAt } from './run-timers.ts';
 import { getSystemFamily } from './system-family.ts';
+import { formatList } from '../wording/format.ts';
 import { toCauses, type Observation, type Suspect, type Explanation } from './suspect.ts';
 import { WINDOW_NS } from './time-windows.ts';
 import { explainTrouble } from './trouble-causes.ts';
@@ -21,6 +22,7 @@ import { explainClusterStop } from './cluster-stop.ts';
 
 /** The limit on the faults that are named for an incident that is no outage. The latest are kept. */
 const FAULTS_MAX = 24;
+const FORGETTING_FAULTS: readonly string[] = ['lying-disk', 'stale-disk'];
 const CLAIMED_EVENTS_MAX = 3;
 
 /**
@@ -108,7 +110,9 @@ async function explain(
   const prolonged = recorded.suspects.filter(({ kind, role }) => role === 'prolonged' && kind !== 'unknown');
   // No leader was lost before the first election, so the failed rounds began that incident.
   const rounds = incident.kind === 'no-leader' && prolonged.find(({ kind }) => kind === 'failed-rounds');
-  const began: Suspect = rounds ? { ...rounds, role: 'began' } : (sleep ?? explainWithoutFault(run));
+  const began: Suspect = rounds
+    ? { ...rounds, role: 'began' }
+    : (sleep ?? explainWithoutFault(incident, run));
   return { suspects: [began, ...prolonged.filter((one) => one !== rounds)], lostMajority: null };
 }
 
@@ -181,10 +185,18 @@ function explainBySleep({ claims }: ClaimedIncident, { info }: DiagnosedRun): Su
   };
 }
 
-function explainWithoutFault({ info }: DiagnosedRun): Suspect {
+function explainWithoutFault({ atNs }: ClaimedIncident, { info, faults }: DiagnosedRun): Suspect {
+  if (info.coverage.faults !== 'full')
+    return createUnknown(
+      'This run does not record every fault. Check the logs of the servers and the journals of their hosts.',
+    );
+  const forgetful = faults.filter(({ type, fromNs }) => FORGETTING_FAULTS.includes(type) && fromNs < atNs);
+  const nodes = [...new Set(forgetful.flatMap(({ targets }) => targets))];
+  if (nodes.length > 0)
+    return createUnknown(
+      `Whether ${formatList(nodes)} had caught up. A node that has lost entries which it had confirmed may not be sent them again until the leader changes.`,
+    );
   return createUnknown(
-    info.coverage.faults === 'full'
-      ? 'No injected fault explains it. Check the load of the machine, and whether the election timeout is much longer than a heartbeat interval plus a sync.'
-      : 'This run does not record every fault. Check the logs of the servers and the journals of their hosts.',
+    `No injected fault explains it. Check ${info.simulated ? '' : 'the load of the machine, and '}whether the election timeout is much longer than a heartbeat interval plus a sync.`,
   );
 }

@@ -109,6 +109,8 @@ function judgeFault(fault: Fault, measured: Measured): WriteEffect {
   const { run, outages, slowdowns } = measured;
   if (outages.some((outage) => hasCaused(fault, outage))) return { kind: 'outage' };
   if (outages.some((outage) => hasEnded(fault, outage, run))) return { kind: 'ended-outage' };
+  // Another fault may explain the whole outage, but the loss of the leader was not harmless.
+  if (outages.some((outage) => hasRemovedLeader(fault, outage, run))) return unknown('outage-suspect');
   if (!hasWriteTimes(run)) return unknown('not-recorded');
   const own = slowdowns.filter(({ faults }) => faults.includes(fault.id));
   if (own.length > 0)
@@ -128,6 +130,15 @@ function hasCaused({ id, targets }: Fault, { causes, faults }: Incident): boolea
           targets.includes(node) &&
           faults.some((one) => one.id === id))),
   );
+}
+
+function hasRemovedLeader(
+  { id, fromNs, targets }: Fault,
+  { atNs, lostLeader }: Incident,
+  run: RunRows,
+): boolean {
+  if (fromNs !== atNs || lostLeader === null || !targets.includes(lostLeader)) return false;
+  return run.faults.some((fault) => fault.id === id && haltsNode(fault) && fault.type !== 'stop');
 }
 
 /** True if the fault silenced a leader that had been unable to commit for longer than any election timeout. */

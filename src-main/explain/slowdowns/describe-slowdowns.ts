@@ -1,5 +1,5 @@
 /** Puts slowdowns and the effects of faults into words. */
-import { formatDuration } from '../../api/index.ts';
+import { blocksLink, formatDuration, getFaultEffect, haltsNode } from '../../api/index.ts';
 import type {
   DescribedSlowdown,
   FaultRow,
@@ -8,6 +8,7 @@ import type {
   UnknownEffectReason,
   WriteEffect,
 } from '../../api/index.ts';
+import { slowsWrites } from '../../trace/model/faults/effects.ts';
 import { formatRunTime } from '../drawing/ruler.ts';
 import type { RunRows } from '../summary/find-incidents.ts';
 import { describeInjection, mergeAlikeFaults } from '../wording/fault-phrases.ts';
@@ -23,8 +24,8 @@ const UNKNOWN_EFFECTS: Readonly<Record<UnknownEffectReason, string>> = {
   'few-writes': 'Effect unknown: too few writes to judge.',
   'no-baseline': 'Effect unknown: the run has no comparable time without it.',
   overlap: 'Effect unknown: it overlapped another incident.',
-  'outage-suspect': 'It may have contributed to an outage.',
-  'slowdown-suspect': 'It may have contributed to a slowdown.',
+  'outage-suspect': 'This may have contributed to an outage.',
+  'slowdown-suspect': 'This may have contributed to a slowdown.',
   inconclusive: 'Effect unclear: writes were worse, but not enough to count as a slowdown.',
 };
 
@@ -137,16 +138,21 @@ function formatFaults(faults: readonly FaultRow[]): string {
 
 function formatCircumstances({ faults, suspects, leader, fromNs, toNs }: Slowdown, run: RunRows): string {
   const active = run.faults.filter(({ id }) => faults.includes(id) || suspects.includes(id));
-  // A second slow follower matters only because of the first.
+  // A second slow follower, or the loss of a fast one, matters only because of the first.
   const effects = active.map(describeFaultEffect);
+  const isBlocking = active.some((fault) => haltsNode(fault) || blocksLink(fault));
+  const isDelay = (fault: FaultRow): boolean =>
+    slowsWrites(fault) && getFaultEffect(fault).delayNs(0) !== undefined && !run.info.zones;
   const earlier = run.faults.filter(
     (fault) =>
       !active.includes(fault) &&
       fault.fromNs < fromNs &&
       (fault.toNs ?? Infinity) > (fromNs + toNs) / 2 &&
-      effects.includes(describeFaultEffect(fault)),
+      (effects.includes(describeFaultEffect(fault)) || (isBlocking && isDelay(fault))),
   );
   const during = active.length > 0 ? ` during ${formatFaults([...earlier, ...active])}` : '';
+  if (leader !== undefined && suspects.length > NAMED_MAX)
+    return ` after ${leader} became the leader, while ${suspects.length} faults were active`;
   if (leader !== undefined) return `${during}${during && ','} after ${leader} became the leader`;
   const ended = run.faults.filter((fault) => fault.toNs === fromNs);
   return during || (ended.length > 0 ? ` after ${formatFaults(ended)} ended` : '');
@@ -180,10 +186,10 @@ function describeWritesInRow(
   }
   const effects = faults.map(({ effect }) => effect);
   if (kind !== 'fault' || effects.length === 0) return '';
-  if (effects.some((effect) => effect.kind === 'outage')) return 'It contributed to an outage.';
+  if (effects.some((effect) => effect.kind === 'outage')) return 'This contributed to an outage.';
   if (effects.every((effect) => effect.kind === 'none')) return 'Writes were not measurably slower.';
   const unknown = effects.find((effect) => effect.kind === 'unknown');
-  return unknown ? describeUnknownEffect(unknown) : 'It contributed to a slowdown.';
+  return unknown ? describeUnknownEffect(unknown) : 'This contributed to a slowdown.';
 }
 
 function describeUnknownEffect({ reason, medians }: WriteEffect & { kind: 'unknown' }): string {

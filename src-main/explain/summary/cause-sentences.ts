@@ -18,6 +18,7 @@ import {
   mergeAlikeFaults,
 } from '../wording/fault-phrases.ts';
 import { capitalize, formatList, pluralize } from '../wording/format.ts';
+import { formatFaultTargets } from '../wording/targets.ts';
 import { formatFailure } from './failed-members.ts';
 import { formatFaultsHeading } from './fault-sentences.ts';
 import type { RunRows } from './find-incidents.ts';
@@ -57,8 +58,6 @@ const ERROR_PHRASES: Readonly<Partial<Record<ServerWarningKind, string>>> = {
   certificate: 'a certificate error',
 };
 const TITLES_MAX = 2;
-/** A fault with a longer name, such as one that lists many links, is named by its kind. */
-const NOUN_LENGTH_MAX = 50;
 
 /** Returns the causes that all had a part, without those that are only alternatives. */
 function selectJoint({ causes }: Explained): Cause[] {
@@ -199,7 +198,7 @@ function selectDominant(incidents: readonly Incident[], info: TraceInfo): Incide
 /** Returns what follows `because` for one incident. */
 function formatReason(incident: Incident, run: RunRows, subject: NodeId | undefined): string {
   const { lostMajority, causes } = incident;
-  if (lostMajority) return `${formatLostMajority(lostMajority)} (${formatList(lostMajority.nodes)})`;
+  if (lostMajority) return formatMajorityReason(lostMajority, listInjected(causes, run), run);
   const began = causes.filter(({ role }) => role === 'began');
   const prolonged = selectProlonging(causes, run);
   const start =
@@ -217,6 +216,14 @@ function formatReason(incident: Incident, run: RunRows, subject: NodeId | undefi
   const effect =
     ns && otherNs === undefined ? `prevented an election for ${formatDuration(ns)}` : 'prolonged the outage';
   return `${start}, and ${formatNouns(prolonged, run)} then ${isEstimate ? 'probably ' : ''}${effect}`;
+}
+
+/** Says how the nodes went down, unless they were just killed, stopped or paused. */
+function formatMajorityReason(lost: LostMajority, injected: readonly FaultRow[], { info }: RunRows): string {
+  const [fault, other] = mergeAlikeFaults(injected);
+  return fault && !other && hasOwnNoun(fault) && fault.targets.length === lost.nodes.length
+    ? `${formatLostMajority(lost)} after ${describeInjection(fault, info.nodes)}`
+    : `${formatLostMajority(lost)} (${formatList(lost.nodes)})`;
 }
 
 /** Returns the causes that prolonged an outage, without the faults that are named together with one that began it. */
@@ -274,9 +281,10 @@ function listInjected(causes: readonly Cause[], { faults, info }: RunRows): Faul
 }
 
 /** True for an injected fault that says more by its own name than by the kind of its cause. */
-function hasOwnNoun(fault: FaultRow): boolean {
-  const hasPlainKind = ['partition', 'pause', 'kill', 'stop'].includes(fault.type);
-  return !hasPlainKind && formatFaultNoun(fault).length <= NOUN_LENGTH_MAX;
+function hasOwnNoun({ type, targets, parameters }: FaultRow): boolean {
+  // A list of links and of message types is too long for a headline.
+  const isLong = 'messages' in parameters && formatFaultTargets(targets).includes(',');
+  return !['partition', 'pause', 'kill', 'stop'].includes(type) && !isLong;
 }
 
 /** Groups causes by their nouns, each with its members. */

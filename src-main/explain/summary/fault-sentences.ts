@@ -81,6 +81,12 @@ function describeStart(group: FaultGroup): string {
   return first.isPending ? describePendingFault(fault) : describeInjection(fault);
 }
 
+/** Returns a clause about the first faults that never took effect, if there are any. */
+export function describePendingFaults(claims: readonly IncidentClaim[]): string | undefined {
+  const pending = selectClaims(claims, 'fault-active').filter(({ isPending }) => isPending);
+  return groupFaults(pending, 'fromNs').map(describeStart)[0];
+}
+
 /** Says what the faults did, in one clause for each group. */
 export function describeFaultGroups(faults: readonly FaultClaim[]): string[] {
   return groupFaults(faults, 'fromNs').map((group, at) =>

@@ -94,6 +94,6 @@ export function addDataLoss(incident: Incident, loss: DataLoss | undefined): Inc
       effect: `${text} ${effect}`,
     };
   }
-  const text = 'A later power loss therefore destroyed committed entries.';
+  const text = 'A later power loss destroyed committed entries.';
   return { ...incident, faults, row: { ...row, writes: text }, effect: `${effect} ${text}` };
 }

@@ -161,7 +161,9 @@ function groupOutages(
       others.push(...take((fault) => isLateEnd(fault, phase, phases[index + 1]?.fromNs)));
     let draft = drafts.at(-1);
     const workedNs = fromNs - (phases[index - 1]?.toNs ?? fromNs);
-    if (draft === undefined || !continuesOutage(draft, workedNs, triggers, coverage)) {
+    // A stall under a new fault is not part of a change of leader that no fault had caused.
+    const isOwnStall = !isPeriod && workedNs > 0 && draft?.faults.length === 0 && others.length > 0;
+    if (draft === undefined || isOwnStall || !continuesOutage(draft, workedNs, triggers, coverage)) {
       draft = { periods: [], stalls: [], triggers: [], faults: [] };
       drafts.push(draft);
     }

@@ -68,7 +68,10 @@ export async function describeIncident(
     why: summarizeCauses(incident, run),
     lostMajority,
     ...(laterRemedies && { laterRemedies }),
-    recovered: mayRecur(incident, run) ? 'unknown' : judgeRecovery(incident, seen.clients, run),
+    recovered:
+      mayRecur(incident, run) || endsInShutdown(incident, run)
+        ? 'unknown'
+        : judgeRecovery(incident, seen.clients, run),
     row: { when, noLeader, outage, what, writes: '' },
     isQuiet: false,
     slowdownRank: null,
@@ -178,6 +181,12 @@ function formatRowTime(atNs: number, rounding: Rounding, info: TraceInfo): strin
   const time = dropTimeUnit(text);
   const dayNs = rounding === 'up' ? scale.zeroNs + roundToStep(atNs - scale.zeroNs, 1e9, 'up') : atNs;
   return scale.writeDay(0) === scale.writeDay(info.durationNs) ? time : `${scale.writeDay(dayNs)} ${time}`;
+}
+
+/** A leader that was elected only after the last step shows no recovery, because the shutdown lifts faults and stops the load. */
+function endsInShutdown({ kind, toNs, claims }: ClaimedIncident, { info }: RunRows): boolean {
+  const electedNs = selectClaims(claims, 'leader-elected').at(-1)?.atNs ?? 0;
+  return kind === 'leader-lost' && toNs !== null && electedNs > (info.lastStepNs ?? Infinity);
 }
 
 /** One commit just before the trace ends is no recovery while the fault behind a recurring outage is still active. */

@@ -86,9 +86,7 @@ describe('an outage', () => {
     const cluster = { options: { clientSessions: false } };
     const scenario = { ...toScenario(cluster, [{ pause: 'n1' }], 9), patience: '7s' };
     const { summary } = await diagnoseScenario(scenario, 1);
-    expect(summary.outcome).toMatch(
-      /clients waited 7\.\d+ s, although that outage lasted only (1\.\d+ s|9\d\d ms)/,
-    );
+    expect(summary.outcome).toBe('The cluster recovered, and n3 was the leader at the end.');
     expect(summary.headline).toMatch(/^Clients waited 7\.\d+ s, and the Raft cluster had no leader for /);
   });
 

@@ -70,13 +70,16 @@ export function areIncidentsMild(incidents: readonly Incident[], info: TraceInfo
   return isMild && selectOpenFailures(incidents).length === 0;
 }
 
+/** True for a run that shows no leaders and no stall. Faults are its purpose, and the verdict is its result. */
+export function isVerdictMain({ info, stalls }: RunResult): boolean {
+  return info.coverage.clients !== 'none' && !hasKnownLeaders(info) && stalls.length === 0;
+}
+
 function formatIncidents(result: RunResult): string {
-  const { info, incidents, unlisted, stalls } = result;
+  const { info, incidents, unlisted } = result;
   const slowdown = findMainSlowdown(result);
   if (slowdown) return slowdown.title;
-  // Faults are the purpose of such a run, and the verdict is its result.
-  if (info.coverage.clients !== 'none' && !hasKnownLeaders(info) && stalls.length === 0)
-    return formatVerdict(result);
+  if (isVerdictMain(result)) return formatVerdict(result);
   const main = selectMainIncidents(incidents, info);
   const [first] = main;
   if (first === undefined)
@@ -120,13 +123,18 @@ function addPlannedOutages(
     : main;
 }
 
-/** Opens with the clients' wait if it was longer than all outages together, which would understate the harm. */
-function putClientsFirst(outage: string, result: RunResult): string {
+/** Returns the clients' wait if it was longer than all outages together, which would understate the harm. */
+export function findLeadingWaitNs(result: RunResult): number | undefined {
   const { waits, periods, stalls, info } = result;
   const wait = findLongWait(waits, result);
-  if (!wait?.outageNs || wait.ns <= sumDurationsNs([...periods, ...stalls], getMeasuredEndNs(info)))
-    return outage;
-  return `Clients waited ${formatDuration(wait.ns)}, and ${outage.replace(/^(?:The|Range) /, (word) => word.toLowerCase())}`;
+  const totalNs = sumDurationsNs([...periods, ...stalls], getMeasuredEndNs(info));
+  return wait?.outageNs && wait.ns > totalNs ? wait.ns : undefined;
+}
+
+function putClientsFirst(outage: string, result: RunResult): string {
+  const waitNs = findLeadingWaitNs(result);
+  if (waitNs === undefined) return outage;
+  return `Clients waited ${formatDuration(waitNs)}, and ${outage.replace(/^(?:The|Range) /, (word) => word.toLowerCase())}`;
 }
 
 function formatSpaceAlarms(listed: readonly Incident[], { info, unlisted }: RunResult): string {
@@ -253,14 +261,15 @@ function formatOutage(
   { info, incidents, unlisted, stalls }: RunResult,
 ): string {
   const subject = formatSubject(info);
-  const claims = [...incidents.flatMap((incident) => incident.claims), ...listUndescribedClaims(unlisted)];
+  // A planned transfer of a few milliseconds does not make one outage into two, or make it longer than its row says.
+  const blamed = addPlannedOutages(outages, { incidents });
+  const counted = hasServerClocks(info.coverage) ? incidents : blamed;
+  const claims = [...counted.flatMap((incident) => incident.claims), ...listUndescribedClaims(unlisted)];
   const time = sumOutageTime(claims, info);
   const [unseen, known] = [formatUnseenTime(time), formatKnownTime(time)];
   const isOngoing = info.status === 'recording' && outages.at(-1)?.toNs === null;
-  const separate = [...incidents, ...unlisted].filter(isOutage).length;
-  // A planned transfer of a few milliseconds does not make one outage into two.
-  const isSum = addPlannedOutages(outages, { incidents }).length > 1;
-  const total = `${known}${isSum ? ` across ${pluralize(separate, 'outage')}` : ''}`;
+  const separate = [...counted, ...unlisted].filter(isOutage).length;
+  const total = `${known}${blamed.length > 1 ? ` across ${pluralize(separate, 'outage')}` : ''}`;
   if (stalls.length > 0)
     return `${subject} ${isOngoing ? 'has been unable to' : 'could not'} commit writes for ${total}`;
   const losses = [...outages, ...unlisted].filter(({ kind }) => kind === 'leader-lost').length;

@@ -91,7 +91,9 @@ async function describeLatency(
   if (run.faults.length === 0 || !hasClientTimes(run.info.coverage)) return '';
   const { whole } = await ask('writeLatency', {});
   const { title, text } = describeAllWrites(whole);
-  return whole.count > 1 && whole.p50 ? `${title}. ${text}` : '';
+  // The writes that were answered say nothing about a run that ends in an outage.
+  const isTypical = whole.count > 1 && whole.p50?.isLowerBound === false && summary.recovered !== 'no';
+  return isTypical ? `${title}. ${text}` : '';
 }
 
 async function describeSlowElection(

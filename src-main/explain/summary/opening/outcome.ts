@@ -23,9 +23,17 @@ import { capitalizeClause } from '../../wording/fault-phrases.ts';
 import { pluralize } from '../../wording/format.ts';
 import { findLongWait } from '../client-effect.ts';
 import { endsWithStall, isOutage } from '../describe-claims.ts';
-import { describeOmittedCause, findMainSlowdown, isPlanned } from './headline.ts';
+import {
+  describeOmittedCause,
+  findLeadingWaitNs,
+  findMainSlowdown,
+  isPlanned,
+  isVerdictMain,
+  selectMainIncidents,
+} from './headline.ts';
 import type { RunResult } from './run-result.ts';
 import { describeLoggedOutcome } from './logged-outcome.ts';
+import { describePendingFaults } from '../fault-sentences.ts';
 import { findUnresolved, stopsWrites } from './recovery.ts';
 import { countUncommittedLeaders } from '../row-sentence.ts';
 import { describeViolationEffect } from './violation-sentences.ts';
@@ -75,7 +83,7 @@ function describeRun(result: RunResult): string {
   const end = describeRecovery(result) ?? describeHarmlessRun(result);
   const harm = describeFurtherHarm(result);
   if (harm) return end ? `${end}; ${harm}` : harm;
-  const last = describeChecks(result) ?? describeLastLeader(result);
+  const last = isVerdictMain(result) ? undefined : (describeChecks(result) ?? describeLastLeader(result));
   return (
     [end, last].filter(Boolean).join(', and ') || `the run had ${pluralize(result.incidentCount, 'incident')}`
   );
@@ -119,7 +127,8 @@ function describeOpenOutage(open: Incident, { info }: RunResult): string {
   if (open.toNs !== null) {
     const what = endsWithStall(open) ? 'the last stall ended' : 'the last leader took over';
     const leftNs = getMeasuredEndNs(info) - open.toNs;
-    return `${what} only ${leftNs > 0 ? `${formatDuration(leftNs)} before the end of the run` : 'after the last step'}, ${unknown}`;
+    if (leftNs <= 0) return `the outage lasted until the last step, ${unknown}`;
+    return `${what} only ${formatDuration(leftNs)} before the end of the run, ${unknown}`;
   }
   if (isPlanned(open, info)) return 'the run ends with the shutdown';
   return `${endsWithStall(open) ? 'writes stalled until the end of the trace' : 'no leader is seen before the run ends'}, ${unknown}`;
@@ -132,7 +141,7 @@ function describeHarmlessRun({ info, incidents, incidentCount, slowdowns }: RunR
   if (incidentCount === 0)
     return info.coverage.faults === 'full' ? 'no fault was injected' : 'faults are not recorded';
   const effects = incidents.flatMap(({ faults }) => faults.map(({ effect }) => effect));
-  if (effects.length === 0 || slowdowns.length > 0 || incidents.some(isOutage)) return undefined;
+  if (effects.length === 0 || slowdowns.length > 0) return undefined;
   const subject = effects.length === 1 ? 'the fault' : 'the faults';
   if (incidentCount === incidents.length && effects.every(({ kind }) => kind === 'none'))
     return `${subject} had no measured effect on writes`;
@@ -152,7 +161,9 @@ function describeFurtherHarm(result: RunResult): string | undefined {
     [
       describeLongWait(result),
       describeOmittedCause(result),
-      uncommitted > 0 && describeUncommittedLeaders(uncommitted, getVocabulary(info.protocol, info.coverage)),
+      uncommitted > 0 &&
+        `before that, ${describeUncommittedLeaders(uncommitted, getVocabulary(info.protocol, info.coverage))}`,
+      describePendingFaults(incidents.flatMap(({ claims }) => claims)),
       slowdown && `at another time, ${uncapitalize(slowdown.title)}`,
     ].find(Boolean) || undefined
   );
@@ -161,7 +172,10 @@ function describeFurtherHarm(result: RunResult): string | undefined {
 /** Gives both times if clients waited for much longer than the cluster was unable to commit. */
 function describeLongWait(result: RunResult): string | undefined {
   const wait = findLongWait(result.waits, result);
-  if (wait === undefined) return undefined;
+  const isInHeadline =
+    findLeadingWaitNs(result) !== undefined &&
+    selectMainIncidents(result.incidents, result.info).some(isOutage);
+  if (wait === undefined || isInHeadline) return undefined;
   const waited = `clients waited ${formatDuration(wait.ns)}`;
   return wait.outageNs === 0
     ? `${waited} from ${formatRunTime(result.info, wait.fromNs)}, which does not count as an outage`

@@ -1,7 +1,7 @@
 /** Judges whether a run recovered from its incidents. */
 import { selectClaims, type Incident, type Recovered } from '../../../api/index.ts';
 import { WINDOW_NS } from '../../causes/time-windows.ts';
-import { endsWithRelapse, endsWithStall, isOutage } from '../describe-claims.ts';
+import { endsWithStall, isOutage } from '../describe-claims.ts';
 import { selectOpenFailures } from '../failed-members.ts';
 import type { RunResult } from './run-result.ts';
 
@@ -15,9 +15,10 @@ export function findUnresolved({
   claims,
 }: Pick<RunResult, 'incidents' | 'claims'>): Incident | undefined {
   const last = incidents.findLast(isOutage);
-  // A leader ends a time without one, but not a stall or a series of lost leaders.
+  // A leader ends a time without one, but not a stall, or a failover that has ended too late to show a recovery.
   const isLed = selectClaims(claims, 'last-leader').length > 0;
-  const outage = isLed && !(last && (endsWithStall(last) || endsWithRelapse(last))) ? undefined : last;
+  const isDoubtful = last && (endsWithStall(last) || (last.kind === 'leader-lost' && last.toNs !== null));
+  const outage = isLed && !isDoubtful ? undefined : last;
   return incidents.findLast(
     (one) => (one === outage || one.kind === 'space-alarm') && one.recovered !== 'yes',
   );

@@ -30,7 +30,7 @@ export function formatViolations({ info, verdict, violated, dataLoss }: RunResul
   if (dataLoss) return `${formatLostWrites(dataLoss.writes)}${where}${formatLossCause(dataLoss, info.nodes)}`;
   const rule = findGravestRule(violated);
   if (rule === undefined) return undefined;
-  return `${describeHarm(rule) ?? 'A rule was violated'} (“${getRuleName(rule)}”${where})`;
+  return `${describeHarm(rule) ?? 'A rule was violated'} (rule “${getRuleName(rule)}”${where})`;
 }
 
 function formatLossCause({ faults }: DataLoss, members: readonly string[]): string {

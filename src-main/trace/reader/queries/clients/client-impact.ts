@@ -5,8 +5,11 @@ import type { ClientImpact, QueryParams, RunHighlights } from '../../../model/qu
 import type { TimeInterval } from '../../../model/time-intervals.ts';
 import type { QueryableTrace } from '../../queryable-trace.ts';
 import { buildValueArraySql, readColumns } from '../columns.ts';
+import { readLastStepNs } from '../outages.ts';
 import { countOutcomesInRange, maxOperationNs } from './operations.ts';
 
+/** Clients that retry after a shorter pause are still waiting. */
+const IDLE_NS = 1e9;
 const WHOLE_RUN: TimeInterval = { fromNs: 0, toNs: Number.MAX_SAFE_INTEGER };
 /** A compare-and-set that found another value has failed, but the cluster did answer it. */
 const IS_ANSWERED = `(outcome = 'ok' OR (outcome = 'fail' AND (log_index IS NOT NULL OR error IS '${CAS_MISMATCH_ERROR}')))`;
@@ -34,6 +37,7 @@ export function queryClientImpact(trace: QueryableTrace, range: QueryParams<'cli
  * Finds the longest period in which clients were waiting and got no reply, among those that overlap
  * `range`. Only operations that completed within `completions` are read. They are scanned from last
  * to first, so that at each reply the invocation times of the operations still pending are already known.
+ * A wait also ends if the clients give up and stay idle, and with the last step of the run.
  * The wait for the first reply of a run is the cluster's start-up, unless a fault began before it ended.
  */
 export function findLongestUnanswered(
@@ -48,16 +52,17 @@ export function findLongestUnanswered(
     [completions.fromNs, completions.toNs],
   ) as [number[], (number | null)[], number[]];
   let longest: { readonly fromNs: Nanoseconds; readonly toNs: Nanoseconds } | null = null;
-  let toNs = completed.at(-1) ?? 0;
+  const lastStepNs = readLastStepNs(trace) ?? Infinity;
+  let toNs = Math.min(completed.at(-1) ?? 0, lastStepNs);
   let waitingSinceNs = Infinity;
   for (let at = completed.length - 1; at >= 0; at--) {
     const completedNs = completed[at] ?? 0;
-    if (answered[at] === 1) {
+    if (answered[at] === 1 || waitingSinceNs - completedNs > IDLE_NS) {
       const fromNs = Math.max(completedNs, waitingSinceNs);
       const overlaps = fromNs < range.toNs && toNs > range.fromNs;
       if (overlaps && toNs - fromNs > (longest === null ? 0 : longest.toNs - longest.fromNs))
         longest = { fromNs, toNs };
-      toNs = completedNs;
+      toNs = Math.min(completedNs, lastStepNs);
     }
     waitingSinceNs = Math.min(waitingSinceNs, completedNs - (tookNs[at] ?? -Infinity));
   }
@@ -65,7 +70,7 @@ export function findLongestUnanswered(
   const isFirstWait = completions.fromNs === 0 && waitingSinceNs < range.toNs && toNs > range.fromNs;
   const counts = answered.includes(1)
     ? isFirstWait && isLongest && hasFaultBefore(trace, toNs)
-    : completed.length > 0;
+    : completed.length > 0 && isLongest;
   const period = counts ? { fromNs: waitingSinceNs, toNs } : longest;
   return period && { ...period, operation: answeredAt(trace, period.toNs) };
 }
