@@ -6,7 +6,6 @@ import {
   listBuiltInScenarios,
   listIncidentScenarios,
   listPlantedBugScenarios,
-  listStages,
   loadBuiltInScenario,
 } from '../../src-main/scenarios/scenario.ts';
 import { listSimulatedBugs } from '../../src-main/simulation/schedule/bias.ts';
@@ -75,12 +74,7 @@ export function pickBugScenario(seed: number): { text: string; protocol: Protoco
 
 /** Returns the names of the shipped scenarios that simulate one group. */
 export function listSimulatedScenarios(): string[] {
-  return [
-    ...listBuiltInScenarios(),
-    ...listPlantedBugScenarios(),
-    ...listIncidentScenarios(),
-    ...listStages().map((stage) => ({ ...stage, name: `stages/${stage.name}` })),
-  ]
+  return [...listBuiltInScenarios(), ...listPlantedBugScenarios(), ...listIncidentScenarios()]
     .filter(
       ({ scenario: { engines, cluster } }) => engines.includes('simulation') && cluster.groups === undefined,
     )

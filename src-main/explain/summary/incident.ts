@@ -183,10 +183,11 @@ function formatRowTime(atNs: number, rounding: Rounding, info: TraceInfo): strin
   return scale.writeDay(0) === scale.writeDay(info.durationNs) ? time : `${scale.writeDay(dayNs)} ${time}`;
 }
 
-/** A leader that was elected only after the last step shows no recovery, because the shutdown lifts faults and stops the load. */
-function endsInShutdown({ kind, toNs, claims }: ClaimedIncident, { info }: RunRows): boolean {
-  const electedNs = selectClaims(claims, 'leader-elected').at(-1)?.atNs ?? 0;
-  return kind === 'leader-lost' && toNs !== null && electedNs > (info.lastStepNs ?? Infinity);
+/** A leader that was elected after the last step may have had nothing to commit only because the clients had stopped. */
+function endsInShutdown({ kind, toNs }: ClaimedIncident, { info, elections }: RunRows): boolean {
+  const last = elections.at(-1);
+  const isLate = last?.firstCommitNs === null && last.electedNs > (info.lastStepNs ?? Infinity);
+  return kind === 'leader-lost' && isLate && toNs !== null && toNs >= last.electedNs;
 }
 
 /** One commit just before the trace ends is no recovery while the fault behind a recurring outage is still active. */

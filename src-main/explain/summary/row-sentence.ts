@@ -141,7 +141,8 @@ function describeFailover({ claims, toNs }: Claimed, loss: LossClaim, info: Trac
     toNs === null && !selectClaims(claims, 'writes-stalled').some((stall) => stall.toNs === null);
   if (!isOpen || loss.how === 'transferred' || (loss.how === 'replaced' && elected))
     return describeSuccession(loss, elected, claims);
-  const end = hasServerClocks(info.coverage) ? 'the logs show no new leader' : 'no leader took over';
+  const leader = countUncommittedLeaders(claims) > 0 ? 'working leader' : 'leader';
+  const end = hasServerClocks(info.coverage) ? 'the logs show no new leader' : `no ${leader} took over`;
   return `${describeLostLeader(loss, claims)}, and ${end}`;
 }
 

@@ -47,14 +47,14 @@ inWindow('browser', 'the elections of a run', (open) => {
       await page.keyboard.press('Escape');
     }
     await goTo(page, 'Latency');
-    await page.getByRole('heading', { name: /another has no winner yet/ }).waitFor(WAIT);
+    await page.getByRole('heading', { name: /another has not ended yet/ }).waitFor(WAIT);
     const before = await bars.last().innerText();
     await expect.poll(() => bars.last().innerText()).not.toBe(before);
     await rounds.getByRole('button', { expanded: false }).first().click(WAIT);
     await expect.poll(() => rounds.getByRole('row').count()).toBeGreaterThan(5);
 
     await button('Stop run').click();
-    await page.getByRole('heading', { name: /another had no winner/ }).waitFor(WAIT);
+    await page.getByRole('heading', { name: /another had not ended/ }).waitFor(WAIT);
     await bars.filter({ hasText: `${leader} was killed` }).press('Enter');
     await rounds.getByText(/^Won/).waitFor();
     await expect.poll(() => inspector.count()).toBe(0);

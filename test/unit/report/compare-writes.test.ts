@@ -7,12 +7,16 @@ import {
 } from '../../../src-main/explain/slowdowns/compare-writes.ts';
 
 /** Returns evenly spaced writes over 5 s, with a target of 40 per second. A null latency is a write without an answer. */
-function measure(count: number, getMs: (at: number) => number | null) {
+function measure(
+  count: number,
+  getMs: (at: number) => number | null,
+  getClient = (at: number) => `c${at % 4}`,
+) {
   const writes = Array.from({ length: count }, (_, at) => ({
     atNs: (at * 5e9) / count,
     ns: (getMs(at) ?? 1_000) * 1e6,
     isAnswered: getMs(at) !== null,
-    client: `c${at % 4}`,
+    client: getClient(at),
     weight: 1,
     isOwn: true,
   }));
@@ -47,4 +51,14 @@ it.each([
   const slowdown = measure(200, (at) => (at % 5 === 0 ? 20 : 100));
   const before = measure(200, () => 20);
   expect(isEquallySlow(measure(200, getMs), slowdown, 'typical', toBaseline(before, false))).toBe(expected);
+});
+
+it('counts two blocked clients, although they send only 3% of the writes', () => {
+  const during = measure(
+    200,
+    (at) => (at % 33 === 0 ? 1_200 : 4),
+    (at) => (at % 33 === 0 ? `slow${at % 2}` : 'fast'),
+  );
+  const before = measure(200, () => 4);
+  expect(compareWrites(during, toBaseline(before, false))).toBe('tail');
 });
