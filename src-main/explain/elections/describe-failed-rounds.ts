@@ -25,7 +25,8 @@ export function describeFailedRounds(rounds: readonly ElectionRound[], words: Pr
   const start = `${spellCount(rounds.length, 'failed round')} added ${formatMilliseconds(totalMs)}`;
   const leaders = rounds.filter(({ outcome }) => outcome === 'no-commit').length;
   // These are named however short their rounds were, because the user has seen them become leaders.
-  if (leaders > 0 && rounds.length > 2) return `${start}: ${describeUncommittedLeaders(leaders, words)}`;
+  if (leaders > 0 && rounds.length > 2)
+    return `${start}${leaders < rounds.length ? ', and' : ':'} ${describeUncommittedLeaders(leaders, words)}`;
   const kinds = [...Map.groupBy(rounds, ({ outcome }) => outcome).values()];
   if (kinds.length === 1 || rounds.length === 2)
     return `${start}: ${kinds.map((kind) => describeOutcome(kind, words)).join(', and then ')}`;
