@@ -14,12 +14,7 @@ import { compareNodeIds } from '../../trace/model/state/reducer.ts';
 import { WINDOW_NS } from '../causes/time-windows.ts';
 import { formatRunTime } from '../drawing/ruler.ts';
 import { getBoundRounding } from '../wording/time.ts';
-import {
-  capitalizeClause,
-  describeInjection,
-  describePendingFault,
-  mergeAlikeFaults,
-} from '../wording/fault-phrases.ts';
+import { capitalizeClause, describeInjection, mergeAlikeFaults } from '../wording/fault-phrases.ts';
 import { formatFaultTitle, type FaultSummary } from '../wording/faults.ts';
 import { capitalize, formatList, pluralize } from '../wording/format.ts';
 
@@ -78,7 +73,9 @@ function describeStart(group: FaultGroup): string {
   const { first, nodes } = group;
   if (first.type === 'node-down') return formatStart(group);
   const fault = mergeGroup(first, nodes);
-  return first.isPending ? describePendingFault(fault) : describeInjection(fault);
+  return first.isPending
+    ? `“${formatFaultTitle(fault)}” did not take effect, because it waits for a write to the disk`
+    : describeInjection(fault);
 }
 
 /** Returns a clause about the first faults that never took effect, if there are any. */

@@ -100,7 +100,7 @@ export function describeInjection(fault: FaultSummary, members: readonly NodeId[
   const fitsTargets = targets.length > 0 && isOnLinks === (getFaultEffect(fault).cause === 'network');
   const isSizeKnown = size !== '' || !SIZED.includes(type);
   const describe = Object.hasOwn(CLAUSES, type) && fitsTargets && isSizeKnown && CLAUSES[type as FaultType];
-  if (!describe) return `“${formatFaultTitle(fault)}” was injected`;
+  if (!describe) return describePendingFault(fault);
   const isOne = targets.length === 1;
   const isAll = members.length > 2 && members.every((node) => targets.includes(node));
   const nodes = isAll ? `all ${spellNumber(members.length)} nodes` : formatList(targets);
@@ -111,7 +111,7 @@ export function describeInjection(fault: FaultSummary, members: readonly NodeId[
 
 /** Returns the clause for a fault that has had no effect yet, such as a power loss that waits for the next write. */
 export function describePendingFault(fault: FaultSummary): string {
-  return `“${formatFaultTitle(fault)}” did not take effect, because it waits for a write to the disk`;
+  return `“${formatFaultTitle(fault)}” was injected`;
 }
 
 /** Capitalizes a clause about faults, unless it begins with the name of a node. */

@@ -16,7 +16,7 @@ async function run(scenario: string | object, seed = 1, ...flags: string[]) {
   const [file, trace] = ['yaml', 'qlab'].map((ending) => folder.file(`${++count}.${ending}`));
   if (typeof scenario === 'object') writeFileSync(file, formatScenario(scenario));
   const name = typeof scenario === 'string' ? scenario : file;
-  const { stdout } = await callCli(
+  const { stdout, stderr } = await callCli(
     'run',
     name,
     '--engine=simulation',
@@ -27,7 +27,7 @@ async function run(scenario: string | object, seed = 1, ...flags: string[]) {
   );
   const diagnosis = JSON.parse((await callCli('diagnose', trace, '--json')).stdout);
   const screen = (await callCli('diagnose', trace)).stdout;
-  return { ...diagnosis, printed: stdout.replaceAll(/\s+/g, ' '), screen };
+  return { ...diagnosis, printed: stdout.replaceAll(/\s+/g, ' '), screen, stderr };
 }
 
 async function measure(scenario: object, measures: string[]) {
@@ -44,13 +44,14 @@ const listEffects = ({ incidents }) =>
 
 describe('the worst harm', () => {
   it('is the number of lost writes, with all nodes that lost power', async () => {
-    const { headline, outcome, lostWrites, printed } = await run('power-loss-lying-disk', 3);
+    const { headline, outcome, lostWrites, printed, stderr } = await run('power-loss-lying-disk', 3);
     expect([headline, lostWrites]).toEqual([
       '300 acknowledged writes were lost when all three nodes lost power',
       300,
     ]);
     expect(outcome).toBe('Their disks ignored syncs, and the cluster continued without the lost writes.');
     expect(printed).toContain(`${headline}. ${outcome}`);
+    expect(stderr).not.toContain('did not take effect');
   });
 
   it.each([

@@ -148,7 +148,8 @@ function describeHarmlessRun({ info, incidents, incidentCount, slowdowns }: RunR
   const reasons = new Set(effects.flatMap((effect) => (effect.kind === 'unknown' ? effect.reason : [])));
   if (effects.every(({ kind }) => kind === 'unknown') && reasons.size === 1 && reasons.has('no-writes'))
     return `no client was writing during ${subject}`;
-  if (reasons.has('no-baseline')) return `the run has no time without ${subject} to compare its writes with`;
+  if (reasons.has('no-baseline'))
+    return `the effect of ${subject} on writes is unknown, because no normal time is comparable`;
   return `the effect of ${subject} on writes is ${reasons.has('inconclusive') ? 'unclear' : 'unknown'}`;
 }
 
