@@ -83,7 +83,9 @@ committed AS MATERIALIZED (
 failover AS MATERIALIZED ( -- after a leader that was lost before its first commit, the same failover continues
   SELECT *, first_value(own_start_ns) OVER same AS started_ns, first_value(first_candidacy_ns) OVER same AS noticed_ns FROM (
     SELECT *, sum(NOT continues) OVER (ORDER BY number) AS failover FROM (
-      SELECT *, number > 2 AND lag(had_to_commit AND first_commit_ns IS NULL) OVER by_number AND lag(elected_ns) OVER by_number <= elected_ns AS continues
+      SELECT *, number > 2 AND lag(first_commit_ns IS NULL) OVER by_number
+        AND (lag(had_to_commit) OVER by_number OR lag(elected_ns) OVER by_number > elected_ns)
+        AND lag(max(own_start_ns, first_candidacy_ns)) OVER by_number <= elected_ns AS continues
       FROM committed WINDOW by_number AS (ORDER BY number)
     )
   ) WINDOW same AS (PARTITION BY failover ORDER BY number)

@@ -223,6 +223,17 @@ export const KNOWN_CORRECTIONS: readonly KnownCorrection[] = [
     text: 'a failover could end with a leader that never committed',
     affects: ({ scenario }) => canLoseNewLeader(scenario),
   },
+  {
+    code: 'compacted-losses',
+    measures: { lostWrites: 2 },
+    text: 'an overwritten write no longer counted as lost once the log had been compacted',
+    affects: ({ scenario }) =>
+      scenario.bug !== undefined ||
+      hasFault(scenario, ({ type }) =>
+        ['lying-disk', 'stale-disk', 'wiped-disk', 'bit-rot'].includes(type),
+      ) ||
+      hasStep(scenario, ({ nemesis, forceNewCluster }) => nemesis ?? forceNewCluster),
+  },
 ];
 
 export function toRevisions(revision: number, measures: readonly MeasureId[]): MeasureRevisions {

@@ -183,11 +183,11 @@ function formatRowTime(atNs: number, rounding: Rounding, info: TraceInfo): strin
   return scale.writeDay(0) === scale.writeDay(info.durationNs) ? time : `${scale.writeDay(dayNs)} ${time}`;
 }
 
-/** A leader that was elected after the last step may have had nothing to commit only because the clients had stopped. */
-function endsInShutdown({ kind, toNs }: ClaimedIncident, { info, elections }: RunRows): boolean {
-  const last = elections.at(-1);
-  const isLate = last?.firstCommitNs === null && last.electedNs > (info.lastStepNs ?? Infinity);
-  return kind === 'leader-lost' && isLate && toNs !== null && toNs >= last.electedNs;
+/** True if the outage ended after the last step, and without a commit. The shutdown stops the clients and lifts faults. */
+function endsInShutdown({ kind, toNs }: ClaimedIncident, { info, periods }: RunRows): boolean {
+  const last = periods.at(-1);
+  if (kind !== 'leader-lost' || toNs === null || last?.toNs !== toNs) return false;
+  return last.endedBy !== 'commit' && toNs > (info.lastStepNs ?? Infinity);
 }
 
 /** One commit just before the trace ends is no recovery while the fault behind a recurring outage is still active. */

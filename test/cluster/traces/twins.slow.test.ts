@@ -8,6 +8,9 @@ import { TWINS } from '../../twins/twins.ts';
 const RUNS: readonly (RunId & { readonly is: RegExp })[] = [
   { kind: 'simulation', seed: 15, is: /^raft with stale-read, .* ([2-9]\d|\d{3,}) violations$/ },
   { kind: 'simulation', seed: 4, is: /^paxos, .* 0 violations$/ },
+  // The lost writes are compacted, and a leader with a lower ballot is elected late.
+  { kind: 'simulation', seed: 731_041, is: /^paxos with gap-applied-over, .* 8 lost writes/ },
+  { kind: 'simulation', seed: 731_122, is: /^paxos, .* 0 violations$/ },
   { kind: 'simulation', seed: 2, is: /^basic-paxos, .* 0 violations$/ },
   { kind: 'groups', seed: 3, is: / \d+ lost writes/ },
   { kind: 'groups', seed: 21, is: / \d+ lost writes/ },

@@ -3,6 +3,7 @@ import { writeFileSync } from 'node:fs';
 import { afterAll, describe, expect, it } from 'vitest';
 import { parseExperiment } from '../../../src-main/experiments/trials/experiment.ts';
 import { runSimulatedTrial } from '../../../src-main/experiments/trials/simulated-trial.ts';
+import { compareSlowPair } from '../../outages/compare-slow-pairs.ts';
 import { formatScenario } from '../../outages/simulate-scenario.ts';
 import { callCli } from '../../support/call-cli.ts';
 import { ExchangeFolder } from '../exchange/exchange-helpers.ts';
@@ -224,4 +225,11 @@ describe('the calls of a scenario', () => {
       /because of slow disks on n1, n2 and n3$/,
     );
   });
+});
+
+it.each([
+  [742_064, 'a few clients time out in one run only by chance'],
+  [245, 'a write queues behind several batches of retries'],
+])('one more slow disk or link is not milder (seed %i), although %s', async (seed) => {
+  expect((await compareSlowPair(seed)).errors).toEqual([]);
 });

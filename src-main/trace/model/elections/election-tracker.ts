@@ -323,9 +323,10 @@ export class ElectionTracker {
         at > 1 &&
         this.#showsCommits() &&
         previous !== undefined &&
-        hadToCommit(previous) &&
         previousRow?.firstCommitNs === null &&
-        previous.electedNs <= leadership.electedNs;
+        // In Paxos, late promises can elect a leader after one with a higher ballot, and it can commit nothing.
+        (hadToCommit(previous) || previous.electedNs > leadership.electedNs) &&
+        Math.max(previousRow.startedNs, previousRow.firstCandidacyNs) <= leadership.electedNs;
       rows.push(
         known === undefined
           ? this.#row(at + 1, leadership, previous, isSameFailover ? previousRow : undefined)

@@ -21,12 +21,14 @@ export interface WriteWait {
   readonly toNs: Nanoseconds | null;
   /** The part of the interval in which a write was in flight. Clients give up, and try again later. */
   readonly waitedNs: Nanoseconds;
-  /** The part of the wait that injected delays explain. It is 0 if a client timed out. */
+  /** The part of the wait that injected delays explain. It is 0 if the wait outlasted a client's patience. */
   readonly allowanceNs: Nanoseconds;
 }
 
 /** The wait that has not ended. */
 interface OpenWait {
+  /** When the wait was opened. `fromNs` can move later. */
+  readonly begunNs: Nanoseconds;
   fromNs: Nanoseconds;
   waitedNs: Nanoseconds;
   allowanceNs: Nanoseconds;
@@ -38,6 +40,8 @@ interface OpenWait {
   isCounting?: boolean;
   /** True if a client has given up on a write. */
   hasTimedOut?: true;
+  /** True if that write began in this wait, so that nothing was answered for as long as clients wait. */
+  hasStarved?: true;
 }
 
 export class WriteWaitTracker {
@@ -91,9 +95,9 @@ export class WriteWaitTracker {
   /** The wait that has not ended, if it is longer than `STALL_NS_MIN`. */
   get current(): WriteWait | undefined {
     if (this.#wait === undefined || this.#wait.waitedNs <= STALL_NS_MIN) return undefined;
-    const { fromNs, waitedNs, allowanceNs, isConfirmed, hasTimedOut } = this.#wait;
+    const { fromNs, waitedNs, allowanceNs, isConfirmed, hasStarved } = this.#wait;
     const counts = isConfirmed || this.#nowNs - fromNs > this.#contactWithinNs;
-    return counts ? { fromNs, toNs: null, waitedNs, allowanceNs: hasTimedOut ? 0 : allowanceNs } : undefined;
+    return counts ? { fromNs, toNs: null, waitedNs, allowanceNs: hasStarved ? 0 : allowanceNs } : undefined;
   }
 
   advanceTo(nowNs: Nanoseconds): void {
@@ -135,7 +139,7 @@ export class WriteWaitTracker {
 
   #endByCommit(atNs: Nanoseconds): void {
     this.resumedNs = Math.min(this.resumedNs, atNs);
-    if (this.current !== undefined && !this.#wait?.hasTimedOut) {
+    if (this.current !== undefined && !this.#wait?.hasStarved) {
       this.#allowance.noteSlowCommit();
       this.#extendAllowance();
     }
@@ -232,7 +236,10 @@ export class WriteWaitTracker {
     this.#writes.delete(operation);
     const wait = this.#wait;
     if (wait?.received === operation) wait.received = undefined;
-    if (wait && outcome === 'unknown') wait.hasTimedOut = true;
+    if (wait && outcome === 'unknown') {
+      wait.hasTimedOut = true;
+      if (invokedNs >= wait.begunNs) wait.hasStarved = true;
+    }
     // A compare-and-set that found another value has failed, but the cluster did commit it.
     const isMismatch = outcome === 'fail' && (index !== undefined || error === CAS_MISMATCH_ERROR);
     if (outcome !== 'ok' && !isMismatch) return;
@@ -261,7 +268,7 @@ export class WriteWaitTracker {
   /** A write can queue behind several batches of retries. The delays explain the pause before each of them. */
   #renewAllowance(): void {
     const wait = this.#wait;
-    if (wait === undefined || wait.hasTimedOut) return;
+    if (wait === undefined || wait.hasStarved) return;
     this.#allowance.noteSlowCommit();
     const ns = this.#allowance.getNs(this.#nowNs);
     if (ns > 0 && wait.waitedNs <= Math.max(wait.allowanceNs, ns)) wait.allowanceNs = wait.waitedNs + ns;
@@ -320,7 +327,12 @@ export class WriteWaitTracker {
 
   #begin(received?: OperationId): void {
     if (!this.hasStarted) return;
-    this.#wait ??= { fromNs: this.#nowNs, waitedNs: 0, allowanceNs: this.#allowance.getNs(this.#nowNs) };
+    this.#wait ??= {
+      begunNs: this.#nowNs,
+      fromNs: this.#nowNs,
+      waitedNs: 0,
+      allowanceNs: this.#allowance.getNs(this.#nowNs),
+    };
     if (received !== undefined) this.#wait.received = received;
   }
 
