@@ -63,9 +63,9 @@ const CAMPAIGNS: Scripts = {
     run: ['test/campaigns/outages.ts'],
     isSeeded: true,
   },
-  'slow-pairs': {
+  pairs: {
     summary: 'expects that one more slow disk or link never gives a milder verdict',
-    run: ['test/campaigns/slow-pairs.ts'],
+    run: ['test/campaigns/pairs.ts'],
     isSeeded: true,
   },
   slowdowns: {

@@ -60,14 +60,15 @@ function compareWithTrial(run: GeneratedRun, summary: IncidentSummary, compariso
       outages.some(({ type, ms }) => type === 'leaderless' && Math.abs(ms - measuredMs) < 1e-3),
       { measuredMs, outages },
     );
-  // The measure also counts the writes that a new leader lacks and is about to overwrite. Those are not lost yet.
+  // The measure also counts the writes that the last leader lacks and other nodes still have. Those are not lost yet.
+  const isOnlyLacking = summary.headline.startsWith('A node lacked an acknowledged write');
   const isAboutToOverwrite =
     summary.alerts.length > 0 && run.trace.query('elections', {}).elections.at(-1)?.firstCommitNs === null;
   const lost = summary.lostWrites ?? 0;
   if (typeof lostWrites === 'number')
     comparisons.assert(
       'lost writes: experiment, diagnose',
-      isAboutToOverwrite ? lostWrites >= lost : lostWrites === lost,
+      isAboutToOverwrite || isOnlyLacking ? lostWrites >= lost : lostWrites === lost,
       [lostWrites, lost],
     );
 }

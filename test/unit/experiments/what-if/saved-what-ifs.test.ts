@@ -15,7 +15,10 @@ afterAll(() => folder.remove());
 it('reads version 1 whole, for its own run only, and keeps one result for each question', () => {
   const trace = path.join(folder.path, 'run.qlab');
   copyFileSync(SAMPLE, path.join(folder.path, 'what-if.json'));
-  expect(readWhatIfs(trace, runId)).toEqual(saved);
+  const corrections = expect.objectContaining({ measures: ['unavailable'] });
+  expect(readWhatIfs(trace, runId)).toEqual(
+    saved.map((one) => ({ ...one, result: { ...one.result, corrections } })),
+  );
   expect(parseScenario('saved', saved[0].scenarios[0].text).cluster.nodes).toBe(3);
   expect(readWhatIfs(trace, 'another run')).toEqual([]);
   for (const headline of ['First', 'Second'])

@@ -1,7 +1,7 @@
 /**
  * Expects that one more slow disk or link never gives a milder verdict, and that a hung disk is an outage.
  *
- * `npm run campaign -- slow-pairs [COUNT]` checks COUNT pairs, 200 by default.
+ * `npm run campaign -- pairs [COUNT]` checks COUNT pairs, 200 by default.
  */
 import { compareSlowPair } from '../outages/compare-slow-pairs.ts';
 import { TEST_SEED } from '../support/seed.ts';
