@@ -230,7 +230,9 @@ inOneWindow('desktop', 'exporting and importing a trace', (look) => {
     // The answer needs no click, and the details of the import stay folded.
     const headline = page.getByRole('heading', { name: /^etcd .*leader/ });
     await headline.waitFor({ timeout: WAIT_MS });
-    await expect.poll(() => page.getByRole('main').innerText()).toMatch(/^etcd .*leader.*\n+[^.]*\bada\b/m);
+    await expect
+      .poll(() => page.getByTestId('summary-caveats').innerText())
+      .toMatch(/^The main cause was probably the loss of ada\..* logs of ada and bob/);
     const file = page.getByText(/^ada\.log: etcd 3\.5\.9/);
     await expect.poll(() => file.isVisible()).toBe(false);
     await page.getByText('How these logs were read').click();

@@ -77,7 +77,7 @@ export function formatFailoverSubline(
   ]
     .filter(Boolean)
     .join(' ');
-  return subline || 'A failover lasts from the loss of a leader until a new leader has committed.';
+  return subline || 'A failover lasts from the loss of a leader until a new leader can serve writes.';
 }
 
 const isWonFailover = ({ isFirst, isTransfer, election }: Failover): boolean =>

@@ -60,7 +60,7 @@ inOneWindow('browser', 'slow writes', (look) => {
 
     await page.keyboard.press('Control+k');
     await page.keyboard.type('slowest');
-    await page.getByRole('option', { name: /slowest acknowledged write/ }).click();
+    await page.getByRole('option', { name: /show the slowest acknowledged write/ }).click();
     await button('Typical against slowest writes').click();
     const slowest = page.getByRole('group', { name: 'Slowest acknowledged writes' }).getByRole('button');
     await expect.poll(() => slowest.first().getAttribute('aria-pressed')).toBe('true');
