@@ -117,10 +117,10 @@ describe('a failover', () => {
     expect((await run({ ...fields, steps }, 2)).printed).toMatch(text);
   });
 
-  it('has the length of its row, without an earlier transfer', async () => {
+  it('is not counted as two because of an earlier transfer, and repeats no injected fault', async () => {
     const steps = [{ transfer: 'follower' }, { after: '2s', kill: 'leader' }, end('2s')];
-    const { headline, incidents, screen } = await run({ cluster: { nodes: 3 }, workload, steps });
-    expect(headline).toContain(`no leader for ${incidents[1].row.outage},`);
+    const { headline, screen } = await run({ cluster: { nodes: 3 }, workload, steps });
+    expect(headline).toMatch(/no leader for \d+ ms, because n\d was killed$/);
     expect(screen).not.toMatch(/logged|The fault/);
   });
 

@@ -261,15 +261,14 @@ function formatOutage(
   { info, incidents, unlisted, stalls }: RunResult,
 ): string {
   const subject = formatSubject(info);
-  // A planned transfer of a few milliseconds does not make one outage into two, or make it longer than its row says.
-  const blamed = addPlannedOutages(outages, { incidents });
-  const counted = hasServerClocks(info.coverage) ? incidents : blamed;
-  const claims = [...counted.flatMap((incident) => incident.claims), ...listUndescribedClaims(unlisted)];
+  const claims = [...incidents.flatMap((incident) => incident.claims), ...listUndescribedClaims(unlisted)];
   const time = sumOutageTime(claims, info);
   const [unseen, known] = [formatUnseenTime(time), formatKnownTime(time)];
   const isOngoing = info.status === 'recording' && outages.at(-1)?.toNs === null;
-  const separate = [...counted, ...unlisted].filter(isOutage).length;
-  const total = `${known}${blamed.length > 1 ? ` across ${pluralize(separate, 'outage')}` : ''}`;
+  const separate = [...incidents, ...unlisted].filter(isOutage).length;
+  // A planned transfer of a few milliseconds does not make one outage into two.
+  const isSum = addPlannedOutages(outages, { incidents }).length > 1;
+  const total = `${known}${isSum ? ` across ${pluralize(separate, 'outage')}` : ''}`;
   if (stalls.length > 0)
     return `${subject} ${isOngoing ? 'has been unable to' : 'could not'} commit writes for ${total}`;
   const losses = [...outages, ...unlisted].filter(({ kind }) => kind === 'leader-lost').length;
