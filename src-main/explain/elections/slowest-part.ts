@@ -42,8 +42,11 @@ export function describeSlowestPart(explained: ElectionRounds, wording: RoundsWo
   if (missing)
     return `In the first ${formatMilliseconds(ms - unknownMs - (election?.firstCommitMs ?? 0))}, ${text}`;
   const sentence = delays === '' ? text : `with ${delays}, ${text}`;
-  const hasWinner = explained.rounds.some(({ outcome }) => outcome === 'no-commit');
-  return election || hasWinner ? capitalize(sentence) : `No node has won; ${sentence}`;
+  return election || hasUncommittedLeader(explained) ? capitalize(sentence) : `No node has won; ${sentence}`;
+}
+
+function hasUncommittedLeader({ rounds }: ElectionRounds): boolean {
+  return rounds.some(({ outcome }) => outcome === 'no-commit');
 }
 
 /** Names the injected delays that are long enough to matter in a round. Empty if there are none. */
@@ -65,10 +68,9 @@ export function listNotableParts(explained: ElectionRounds, wording: RoundsWordi
     .sort((a, b) => b.ms - a.ms);
   if (!largest) return [];
   const totalMs = explained.ms - explained.unknownMs;
-  const hasWinner = explained.rounds.some(({ outcome }) => outcome === 'no-commit');
   const isNotable = ({ kind, ms }: ElectionPart): boolean =>
     kind === 'failures' || kind === 'no-quorum'
-      ? ms > totalMs * NOTABLE_SHARE || (kind === 'failures' && hasWinner)
+      ? ms > totalMs * NOTABLE_SHARE || (kind === 'failures' && hasUncommittedLeader(explained))
       : ms > totalMs / 4 && largest.ms < totalMs / 2;
   return [largest, ...others.filter(isNotable)];
 }

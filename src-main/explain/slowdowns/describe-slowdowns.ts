@@ -1,5 +1,5 @@
 /** Puts slowdowns and the effects of faults into words. */
-import { blocksLink, formatDuration, getFaultEffect, haltsNode } from '../../api/index.ts';
+import { blocksLink, formatDuration, haltsNode } from '../../api/index.ts';
 import type {
   DescribedSlowdown,
   FaultRow,
@@ -8,7 +8,7 @@ import type {
   UnknownEffectReason,
   WriteEffect,
 } from '../../api/index.ts';
-import { slowsWrites } from '../../trace/model/faults/effects.ts';
+import { delaysWrites } from '../../trace/model/faults/effects.ts';
 import { formatRunTime } from '../drawing/ruler.ts';
 import type { RunRows } from '../summary/find-incidents.ts';
 import { describeInjection, mergeAlikeFaults } from '../wording/fault-phrases.ts';
@@ -141,14 +141,13 @@ function formatCircumstances({ faults, suspects, leader, fromNs, toNs }: Slowdow
   // A second slow follower, or the loss of a fast one, matters only because of the first.
   const effects = active.map(describeFaultEffect);
   const isBlocking = active.some((fault) => haltsNode(fault) || blocksLink(fault));
-  const isDelay = (fault: FaultRow): boolean =>
-    slowsWrites(fault) && getFaultEffect(fault).delayNs(0) !== undefined && !run.info.zones;
   const earlier = run.faults.filter(
     (fault) =>
       !active.includes(fault) &&
       fault.fromNs < fromNs &&
       (fault.toNs ?? Infinity) > (fromNs + toNs) / 2 &&
-      (effects.includes(describeFaultEffect(fault)) || (isBlocking && isDelay(fault))),
+      (effects.includes(describeFaultEffect(fault)) ||
+        (isBlocking && !run.info.zones && delaysWrites(fault))),
   );
   const during = active.length > 0 ? ` during ${formatFaults([...earlier, ...active])}` : '';
   if (leader !== undefined && suspects.length > NAMED_MAX)

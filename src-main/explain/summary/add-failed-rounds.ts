@@ -4,6 +4,7 @@ import type { Incident, TraceQueryFunction } from '../../api/index.ts';
 import { listNotableParts } from '../elections/slowest-part.ts';
 import { capitalize } from '../wording/format.ts';
 import type { RunRows } from './find-incidents.ts';
+import { countUncommittedLeaders } from './row-sentence.ts';
 import { findFailoverOfIncident } from '../elections/failovers.ts';
 
 /** If the incident has several failovers, the sentence is about the longest. */
@@ -12,6 +13,8 @@ export async function addFailedRounds(
   incident: Incident,
   run: RunRows,
 ): Promise<Incident> {
+  // The row already counts the leaders that could not commit.
+  if (countUncommittedLeaders(incident.claims) > 0) return incident;
   const { coverage, protocol } = run.info;
   if (coverage.messages === 'none' || incident.kind !== 'leader-lost') return incident;
   const longest = findFailoverOfIncident(incident, run);
@@ -19,11 +22,7 @@ export async function addFailedRounds(
   if (!rounds || rounds.missing) return incident;
   const parts = listNotableParts(rounds, { words: getVocabulary(protocol, coverage), coverage });
   const text = parts.find(({ kind }) => kind === 'failures' || kind === 'heartbeats')?.text;
-  // The row already counts the leaders that could not commit.
-  const hasUncommitted = selectClaims(incident.claims, 'leader-elected').some(
-    ({ uncommitted }) => uncommitted,
-  );
-  if (text === undefined || hasUncommitted) return incident;
+  if (text === undefined) return incident;
   const hasOthers = selectClaims(incident.claims, 'leaderless').length > 1;
   const what = `${incident.row.what} ${hasOthers ? `In the longest election, ${text}` : capitalize(text)}.`;
   return { ...incident, row: { ...incident.row, what } };

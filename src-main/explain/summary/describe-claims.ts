@@ -99,9 +99,9 @@ export function endsWithRelapse({ claims, toNs }: Pick<Incident, 'claims' | 'toN
 export function hadLeaderDuring({ claims, toNs, kind }: Incident, { coverage }: TraceInfo): boolean {
   // Server logs may just lack the election.
   if (hasServerClocks(coverage)) return false;
-  const elected = selectClaims(claims, 'leader-elected');
-  const isKept = kind === 'leader-lost' && toNs !== null && elected.length === 0;
-  return isKept || elected.some(({ uncommitted }) => uncommitted);
+  const isKept =
+    kind === 'leader-lost' && toNs !== null && selectClaims(claims, 'leader-elected').length === 0;
+  return isKept || countUncommittedLeaders(claims) > 0;
 }
 
 export function isAboutLeader({ kind }: Pick<Incident, 'kind'>): boolean {

@@ -91,3 +91,8 @@ export function slowsWrites(fault: AnyFault): boolean {
   const isOnPath = ['process', 'disk', 'apply', 'link'].includes(effect.part ?? '');
   return isOnPath && !effect.blocks && affectsMessages(effect, ROUND_TRIPS.proposal.flat());
 }
+
+/** True if the fault slows writes by a delay whose length is known. */
+export function delaysWrites(fault: AnyFault): boolean {
+  return slowsWrites(fault) && getFaultEffect(fault).delayNs(0) !== undefined;
+}

@@ -4,7 +4,7 @@ import { findOpenPeriod } from '../../model/elections/find-failover.ts';
 import { getLeaderlessTimeMs } from '../../model/elections/leaderless-periods.ts';
 import { readQuorums } from '../../model/elections/quorums.ts';
 import { isNode, type EventKind, type Nanoseconds, type TraceEvent } from '../../model/events.ts';
-import { getFaultEffect, slowsWrites } from '../../model/faults/effects.ts';
+import { delaysWrites } from '../../model/faults/effects.ts';
 import { ROUND_TRIPS } from '../../model/protocols/round-trips.ts';
 import { getVocabulary } from '../../model/protocols/protocols.ts';
 import type { QueryParams } from '../../model/queries/queries.ts';
@@ -190,7 +190,7 @@ function readRounds(
   if (isWon && !winner) return undefined;
   const rounds = groupRounds(judgeCandidacies(tracker, winner, coverage), winner, { fromNs, toNs: untilNs });
   const delays = state.faults
-    .filter((fault) => slowsWrites(fault) && getFaultEffect(fault).delayNs(0) !== undefined)
+    .filter(delaysWrites)
     .map(({ type, targets, parameters }) => ({ type, targets, parameters }));
   const committedNs = untilNs + (isWon ? Math.round((election.firstCommitMs ?? 0) * 1e6) : 0);
   if (isWon && committedNs > toNs) {
