@@ -73,7 +73,9 @@ describe('a forced new cluster', () => {
     expect(lost).toBeGreaterThan(0);
     const diagnosis = await callCli('diagnose', folder.trace('real'));
     expect(diagnosis.stdout).toContain(`Forcing n1 to form a new cluster lost ${lost} acknowledged write`);
-    expect(diagnosis.stdout).toContain('an operator forced');
+    // The table wraps its cells at places that depend on the timing of the run.
+    const json = await callCli('diagnose', folder.trace('real'), '--json');
+    expect(json.stdout).toContain('an operator forced n1 to form a new cluster');
     const file = `${folder.path}/real.ndjson`;
     await callCli('trace', 'export', folder.trace('real'), '--format', 'ndjson', '--out', file);
     await callCli('trace', 'import', file, '--out', folder.trace('copy'));
