@@ -76,7 +76,7 @@ export interface WriteLosses {
 export function countWriteLosses(
   audit: Partial<RunAudit>,
   { rules }: RunVerdict,
-  info: RunFacts,
+  info: Pick<RunFacts, 'coverage' | 'gaps'>,
 ): WriteLosses {
   const rule = rules.find(({ id }) => id === NO_LOST_WRITES);
   if (audit.isWhole === true && audit.lost !== undefined) {

@@ -7,6 +7,8 @@ import type { CheckProgress, TraceCheckResult } from '../checks/model/verdict.ts
 import { parseProtocolId } from '../consensus/protocols.ts';
 import { auditDisks } from '../checks/disks/audit.ts';
 import { readAckTimesAndElectionTerms } from '../checks/disks/run-activity.ts';
+import { toRunVerdict } from '../checks/model/run-verdict.ts';
+import { checkTrace } from '../checks/trace/check-trace.ts';
 import { createScratchFolder } from '../runtime/scratch.ts';
 import { tryRemoveFolder } from '../runtime/busy-files.ts';
 import { WorkKeptError } from '../runtime/finished-work.ts';
@@ -18,6 +20,7 @@ import type { GroupOverview } from '../trace/model/groups.ts';
 import type { TraceBuildProgress } from '../trace/recorder/trace-builder.ts';
 import { TraceRecording } from '../trace/recorder/recording.ts';
 import { RUN_FOLDERS } from '../trace/run-files.ts';
+import { countWriteLosses, type WriteLosses } from './check-finished-run.ts';
 import { addViolations, checkGroups, chooseGroupToOpen } from './check-groups.ts';
 import { sumGroupTotals, type GroupTotals } from './group-totals.ts';
 import { createInitialNodeIds } from './language/names.ts';
@@ -178,6 +181,12 @@ async function openGroup(
     else if (!isInterrupted()) throw new Error(`The run could not be repeated to record range ${group}.`);
   }
   return { pass, overview, totals: sumGroupTotals(simulation, overview, checks) };
+}
+
+/** Counts the lost writes of a run with one group as its evaluation does, but without starting any process. */
+export async function countSimulatedLosses({ traceFile, cluster }: SimulatedTrace): Promise<WriteLosses> {
+  const check = await checkTrace(traceFile);
+  return countWriteLosses(auditDisks(traceFile, cluster.readDisks()), toRunVerdict(check), check);
 }
 
 export function evaluateSimulatedRun(

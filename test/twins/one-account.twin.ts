@@ -15,6 +15,7 @@ import { loadRunAccount } from '../../src-main/explain/summary/opening/load-run-
 import { loadRunRows } from '../../src-main/explain/summary/load-run-rows.ts';
 import { loadSummary } from '../../src-main/explain/summary/load-summary.ts';
 import { gatherReportData } from '../../src-main/report/report-data.ts';
+import { countSimulatedLosses, withSimulatedTrace } from '../../src-main/scenarios/run-simulated.ts';
 import { readEventsOfKinds } from '../../src-main/trace/reader/rows.ts';
 import { openDatabase } from '../../src-main/trace/sqlite.ts';
 import type { GeneratedRun } from './generate-run.ts';
@@ -27,7 +28,7 @@ function measure({ traceFile, info }: GeneratedRun) {
   // The SQL creates temporary views, which must not appear on the connection that the twins share.
   const database = openDatabase(traceFile, { readonly: true });
   try {
-    const collector = new MeasureCollector(['unavailable', 'leaderless', 'lostWrites'], info.options);
+    const collector = new MeasureCollector(['unavailable', 'leaderless'], info.options);
     for (const event of readEventsOfKinds(database, collector.kinds)) collector.feed(event);
     return collector.read(database);
   } finally {
@@ -43,7 +44,7 @@ function listOutages({ incidents }: IncidentSummary) {
 /** A trial ends with the last step, so it has only a lower bound for an outage that ends during the shutdown. */
 function compareWithTrial(run: GeneratedRun, summary: IncidentSummary, comparisons: Comparisons): void {
   const endNs = getMeasuredEndNs(run.info);
-  const { unavailable, leaderless, lostWrites } = measure(run);
+  const { unavailable, leaderless } = measure(run);
   const outages = listOutages(summary).map(({ type, fromNs, toNs }) => ({
     type,
     ms: (Math.min(toNs ?? endNs, endNs) - fromNs) / 1e6,
@@ -59,17 +60,6 @@ function compareWithTrial(run: GeneratedRun, summary: IncidentSummary, compariso
       'leaderless: experiment, diagnose',
       outages.some(({ type, ms }) => type === 'leaderless' && Math.abs(ms - measuredMs) < 1e-3),
       { measuredMs, outages },
-    );
-  // The measure also counts the writes that the last leader lacks and other nodes still have. Those are not lost yet.
-  const isOnlyLacking = summary.headline.startsWith('A node lacked an acknowledged write');
-  const isAboutToOverwrite =
-    summary.alerts.length > 0 && run.trace.query('elections', {}).elections.at(-1)?.firstCommitNs === null;
-  const lost = summary.lostWrites ?? 0;
-  if (typeof lostWrites === 'number')
-    comparisons.assert(
-      'lost writes: experiment, diagnose',
-      isAboutToOverwrite || isOnlyLacking ? lostWrites >= lost : lostWrites === lost,
-      [lostWrites, lost],
     );
 }
 
@@ -92,6 +82,8 @@ export const oneAccount: Twin = {
       result.operations.lost ?? 0,
       summary.lostWrites ?? 0,
     );
+    const { lost } = await withSimulatedTrace(run.plan!, countSimulatedLosses);
+    comparisons.equal('lost writes: experiment, run --json', lost, result.operations.lost);
     if (summary.lostWrites !== null)
       comparisons.assert(
         'the headline has the lost writes',

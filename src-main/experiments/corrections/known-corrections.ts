@@ -224,9 +224,9 @@ export const KNOWN_CORRECTIONS: readonly KnownCorrection[] = [
     affects: ({ scenario }) => canLoseNewLeader(scenario),
   },
   {
-    code: 'compacted-losses',
+    code: 'miscounted-losses',
     measures: { lostWrites: 2 },
-    text: 'an overwritten write no longer counted as lost once the log had been compacted',
+    text: 'lost writes were counted in the log of the last leader only',
     affects: ({ scenario }) =>
       scenario.bug !== undefined ||
       hasFault(scenario, ({ type }) =>

@@ -34,7 +34,7 @@ const ONE_GROUP_DEFINITIONS = {
   throughput:
     'acknowledged writes per second of the measured window, including any time in which no write succeeded',
   lostWrites:
-    "the number of acknowledged writes that are in neither the last leader's log nor its snapshot. Basic Paxos has no leader, so the server with the highest commit index is checked instead",
+    'the number of acknowledged writes that were overwritten, or that no disk holds at the end. It is the number that `run` and Summary give',
   messagesPerCommand: 'the number of messages between servers, including replies',
   bytesPerCommand: 'the total size of the messages that `messagesPerCommand` counts',
   syncsPerCommand:

@@ -48,8 +48,8 @@ interface MeasureDefinition {
   /** The title in a cluster with many Raft groups, if it differs. */
   readonly groupTitle?: string;
   /**
-   * A class that computes the measure from the events while the trial runs. If absent, the trial is recorded
-   * and the measure is computed from its trace with SQL.
+   * A class that computes the measure from the events while the trial runs. If absent, the trial is recorded,
+   * and the measure is computed from its trace with SQL or, for `lostWrites`, by the checks.
    */
   readonly gauge?: new (options: object) => IncrementalMetricCollector;
 }
@@ -315,9 +315,14 @@ export class MeasureCollector {
    *
    * @param trace The trial's trace. Without it, measures that are computed with SQL are null.
    * @param failure Why a step of the trial failed, or null if none did.
+   * @param lostWrites The count of the checks, or null if it is unknown.
    */
-  read(trace?: SqliteDatabase, failure: string | null = null): Record<string, MeasuredValue> {
-    const all: Record<string, MeasuredValue> = {};
+  read(
+    trace?: SqliteDatabase,
+    failure: string | null = null,
+    lostWrites: number | null = null,
+  ): Record<string, MeasuredValue> {
+    const all: Record<string, MeasuredValue> = { lostWrites };
     for (const gauge of this.#gauges) Object.assign(all, gauge.read(this.#endNs));
     const remaining = this.#ids.filter((id) => !(id in all));
     if (trace !== undefined) Object.assign(all, readMeasuresFromTrace(trace, remaining));

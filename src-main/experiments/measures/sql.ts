@@ -121,32 +121,6 @@ ${LATENCY_COLUMNS}
   total(is_open AND NOT is_read) / (SELECT count(*) FROM timed WHERE NOT is_read) AS unansweredShare,
   total(is_open AND is_read) / (SELECT count(*) FROM timed WHERE is_read) AS unansweredReadShare
 FROM ranked`,
-  `WITH holder AS MATERIALIZED (
-  SELECT leader, (
-    SELECT coalesce(max(iif(kind = 'compact', body ->> '$.to', body ->> '$.index')), 0) FROM event
-    WHERE source = leader AND (kind = 'compact' OR (kind = 'snapshot' AND body ->> '$.stage' = 'installed'))
-  ) AS compacted
-  FROM (SELECT coalesce(
-    (SELECT leader FROM election ORDER BY number DESC LIMIT 1),
-    (SELECT source FROM event WHERE kind = 'commit' ORDER BY body ->> '$.to' DESC LIMIT 1)
-  ) AS leader)
-),
-written AS (
-  SELECT o.id, o.log_index, a.term FROM event a, json_each(a.body, '$.entries') created
-  JOIN operation o ON o.id = created.value ->> '$.id' AND o.log_index = (a.body ->> '$.first') + created.key
-  WHERE a.kind IN ('append', 'accept') AND o.call <> 'get' AND o.outcome = 'ok'
-),
-held AS MATERIALIZED (SELECT term, min(first) AS first, max(last) AS last FROM entry, holder WHERE node = leader GROUP BY term)
-SELECT count(*) AS lostWrites FROM (
-  SELECT max(CASE WHEN log_index > compacted THEN coalesce((
-    SELECT e.last >= log_index AND e.term = w.term FROM entry e INDEXED BY entry_open
-    WHERE e.node = leader AND e.first <= log_index AND e.to_ns IS NULL ORDER BY e.first DESC LIMIT 1
-  ), 0) WHEN EXISTS (SELECT 1 FROM held h WHERE h.term > w.term AND log_index BETWEEN h.first AND h.last) THEN coalesce((
-    SELECT e.term = w.term OR e.to_ns NOT IN (SELECT at_ns FROM event WHERE kind = 'compact' AND source = leader) FROM entry e
-    WHERE e.node = leader AND log_index BETWEEN e.first AND e.last ORDER BY e.key DESC LIMIT 1 -- the entry that went into the snapshot
-  ), 1) ELSE 1 END) AS is_kept
-  FROM written w, holder GROUP BY w.id
-) WHERE NOT is_kept`,
   `WITH done AS (
   SELECT nullif(count(*), 0) + (
     SELECT count(*) FROM trial, json_each(body, '$.entries') created WHERE kind IN ('append', 'accept') AND created.value ->> '$.data' = ''

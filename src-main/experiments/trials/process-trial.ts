@@ -6,7 +6,15 @@ import { removeTrace } from '../../trace/side-files.ts';
 import { openDatabase } from '../../trace/sqlite.ts';
 import { readEventsOfKinds } from '../../trace/reader/rows.ts';
 import { MeasureCollector } from '../measures/measures.ts';
-import { recordScenario, runScenario } from '../../scenarios/run-scenario.ts';
+import { MemoryUsageTracker } from '../../cluster/memory-log.ts';
+import type { ScenarioResult } from '../../scenarios/evaluate-scenario.ts';
+import type { StepsOutcome } from '../../scenarios/performing/run-steps.ts';
+import {
+  evaluateProcessRun,
+  recordScenario,
+  runScenario,
+  type ScenarioRunOptions,
+} from '../../scenarios/run-scenario.ts';
 import type { Experiment } from './experiment.ts';
 import { NOISE_EVENT_KINDS, MachineNoiseMeter } from './noise.ts';
 import {
@@ -81,6 +89,7 @@ async function attemptTrial(
       new MeasureCollector(experiment.measures, run.options),
       noise,
       outcome.failure,
+      experiment.measures.includes('lostWrites') ? await countLostWrites(run, outcome) : null,
     );
     return {
       ...toTrialResult(experiment, key, outcome, readings),
@@ -95,11 +104,26 @@ async function attemptTrial(
   }
 }
 
+/** The evaluation is only read for its count, so that measuring lost writes adds no expectation to the trial. */
+async function countLostWrites(
+  run: ScenarioRunOptions,
+  outcome: StepsOutcome | ScenarioResult,
+): Promise<number | null> {
+  if ('operations' in outcome) return outcome.operations.lost;
+  const memory = new MemoryUsageTracker(() => []);
+  try {
+    return (await evaluateProcessRun(run, outcome, undefined, memory)).operations.lost;
+  } finally {
+    memory.end();
+  }
+}
+
 function measure(
   traceFile: string,
   readings: MeasureCollector,
   noise: MachineNoiseMeter,
   failure: string | null,
+  lostWrites: number | null,
 ): TrialResult['readings'] {
   const database = openDatabase(traceFile, { readonly: true });
   try {
@@ -108,7 +132,7 @@ function measure(
       noise.feed(event);
       if (readings.kinds.has(event.kind)) readings.feed(event);
     }
-    return readings.read(database, failure);
+    return readings.read(database, failure, lostWrites);
   } finally {
     database.close();
   }

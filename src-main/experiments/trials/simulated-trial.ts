@@ -15,6 +15,7 @@ import { requiresTrace, MeasureCollector } from '../measures/measures.ts';
 import { selectStoredValues } from '../measures/stored-values.ts';
 import { createInitialNodeIds } from '../../scenarios/language/names.ts';
 import {
+  countSimulatedLosses,
   evaluateSimulatedRun,
   withSimulatedTrace,
   type SimulatedTrace,
@@ -70,9 +71,12 @@ export async function recordSimulatedTrial(
     const { groups } = run.cluster;
     if (groups)
       return toTrialResult(experiment, key, outcome, readGroupMeasures(measures, groups, outcome.failure));
+    let lost: number | null = null;
+    if (measures.includes('lostWrites'))
+      ({ lost } = 'operations' in outcome ? outcome.operations : await countSimulatedLosses(run));
     const trace = openDatabase(run.traceFile, { readonly: true });
     try {
-      return toTrialResult(experiment, key, outcome, collector.read(trace, outcome.failure));
+      return toTrialResult(experiment, key, outcome, collector.read(trace, outcome.failure, lost));
     } finally {
       trace.close();
     }

@@ -106,6 +106,20 @@ scenario:
   expect([safety, bug]).toEqual(['holds', 'applied-not-atomic']);
 });
 
+it.for([
+  ['after a restart', '{ after: 100ms, heal: all }, { after: 1s, end: run }'],
+  ['while the node is still down', '{ end: run }'],
+])('counts lost writes %s, and adds no expectation for that', async ([, ending]) => {
+  const experiment = parse(`measures: [lostWrites]
+scenario:
+  cluster: { nodes: 1, profile: raft-paper, options: { clientSessions: false } }
+  steps: [{ lyingDisk: all }, { put: { key: x, value: a } }, { put: { key: y, value: b } }, { powerLoss: { node: all, kept: 0 } },
+    { put: { key: z, value: c, outcome: unknown } }, ${ending}]`);
+  const expected = { readings: { lostWrites: 2 }, unmet: [], safety: 'unchecked' };
+  expect(await runSimulatedTrial(experiment, FIRST)).toMatchObject(expected);
+  expect(await runProcessTrial(experiment, FIRST, folder, undefined)).toMatchObject(expected);
+});
+
 it('checks a trial with many groups, and counts its unanswered writes', async () => {
   const trial = await runSimulatedTrial(
     parse(`measures: [writeLatency]

@@ -57,38 +57,14 @@ function install(ms: number, node: string, index: number): void {
   run.record(node, { kind: 'restore', index, bytes: 9 });
 }
 
-describe('acknowledged writes', () => {
-  it('are lost when the last leader lacks them', async () => {
-    elect(10, 'n1', 1);
-    for (const index of [1, 2, 3])
-      replicate(run.at(10 + 10 * index), 'n1', index < 3 ? ['n2'] : [], 1, index);
-    kill(60, 'n1', 'f1');
-    elect(200, 'n2', 2);
-    replicate(run.at(210), 'n2', ['n3'], 2, 4);
-    expect(await measure(300, 'lostWrites')).toEqual({ lostWrites: 1 });
-  });
-
-  it('are lost in Paxos if the last leader, or else the node with the most chosen slots, has a different value', async () => {
-    const write = { client: 'c1', call: 'put', key: 'k', value: 'v' } as const;
-    run.at(20).record('load', { kind: 'invoke', operation: 'c1/1', ...write });
-    const slot = { first: 1, last: 1, hash: 1 } as const;
-    const entries = [{ id: 'c1/1', data: '{}' }];
-    run.record('n1', { kind: 'accept', ...slot, term: 101, ballot: 101, entries });
-    run.at(30).record('load', { kind: 'complete', operation: 'c1/1', outcome: 'ok', index: 1, attempts: 1 });
-    run.at(40).record('n2', { kind: 'accept', ...slot, term: 202, ballot: 202, entries: [{ data: '' }] });
-    run.record('n2', { kind: 'commit', from: 0, to: 1, hash: 1 });
-    expect(await measure(100, 'lostWrites')).toEqual({ lostWrites: 1 });
-  });
-
-  it('are not lost if the last leader received them in a snapshot', async () => {
-    elect(10, 'n1', 1);
-    for (const index of [1, 2, 3]) replicate(run.at(10 + 10 * index), 'n1', ['n2'], 1, index);
-    install(50, 'n3', 3);
-    replicate(run.at(60), 'n1', ['n3'], 1, 4);
-    kill(70, 'n1', 'f1');
-    elect(200, 'n3', 2);
-    expect(await measure(300, 'lostWrites', 'logGaps')).toEqual({ lostWrites: 0, logGaps: 0 });
-  });
+it('counts no log gap when a node receives entries in a snapshot', async () => {
+  elect(10, 'n1', 1);
+  for (const index of [1, 2, 3]) replicate(run.at(10 + 10 * index), 'n1', ['n2'], 1, index);
+  install(50, 'n3', 3);
+  replicate(run.at(60), 'n1', ['n3'], 1, 4);
+  kill(70, 'n1', 'f1');
+  elect(200, 'n3', 2);
+  expect(await measure(300, 'logGaps')).toEqual({ logGaps: 0 });
 });
 
 it('counts a log gap when an entry is appended without its predecessor', async () => {

@@ -57,7 +57,7 @@ beforeAll(async () => {
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
 describe('the SQL of the measures', () => {
-  it('covers every measure, with SQL that agrees with the gauges', () => {
+  it('covers every measure that the checks do not count, with SQL that agrees with the gauges', () => {
     const told = new Set<string>();
     for (const { result, trace } of trials) {
       expect(result).toMatchObject({ failure: null, unmet: [] });
@@ -77,7 +77,7 @@ describe('the SQL of the measures', () => {
       }
       database.close();
     }
-    expect([...told].sort()).toEqual([...ONE_GROUP].sort());
+    expect([...told].sort()).toEqual(ONE_GROUP.filter((id) => id !== 'lostWrites').sort());
   });
 
   it('has SQL that reads each event only a few times', () => {
