@@ -10,6 +10,7 @@ import {
   listFaultsInStep,
   type ScenarioStep,
 } from '../../scenarios/language/step.ts';
+import { readProfile } from '../../scenarios/profile.ts';
 import type { Scenario } from '../../scenarios/scenario.ts';
 import {
   getFaultEffect,
@@ -229,6 +230,8 @@ export const KNOWN_CORRECTIONS: readonly KnownCorrection[] = [
     text: 'lost writes were counted in the log of the last leader only',
     affects: ({ scenario }) =>
       scenario.bug !== undefined ||
+      // A new Paxos leader may lack chosen values until it has recovered them.
+      readProfile(scenario.cluster.profile, scenario.cluster.protocol).protocol !== 'raft' ||
       hasFault(scenario, ({ type }) =>
         ['lying-disk', 'stale-disk', 'wiped-disk', 'bit-rot'].includes(type),
       ) ||

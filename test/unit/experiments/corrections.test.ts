@@ -9,8 +9,8 @@ import { listCorrectionReasons } from '../../../src-main/experiments/corrections
 import { KNOWN_CORRECTIONS } from '../../../src-main/experiments/corrections/known-corrections.ts';
 
 /** Returns the reasons for trials that ran with schedule version 3 and the first revision of each measure. */
-function listReasons(steps: string, { fields = '', measures = [] as string[], ...point } = {}) {
-  const text = `{ format: quorum-lab/scenario, version: 1, title: A, cluster: { nodes: 5 }, ${fields} steps: [${steps}] }`;
+function listReasons(steps: string, { cluster = '', fields = '', measures = [] as string[], ...point } = {}) {
+  const text = `{ format: quorum-lab/scenario, version: 1, title: A, cluster: { ${cluster} nodes: 5 }, ${fields} steps: [${steps}] }`;
   const points = [{ text, isSimulated: true, answeredEveryWrite: true, ...point }];
   return listCorrectionReasons({ revisions: { schedule: 3, measures: {} }, measures, points });
 }
@@ -61,6 +61,13 @@ it.each([
   [DELAY, ['outage-detection', 'slow-commits', 'uncommitted-leaders']],
 ])('doubts the outages of the steps %s: %j', (steps, codes) => {
   expect(listCodes(steps, { measures: ['unavailable'] })).toEqual(codes);
+});
+
+it('doubts lost writes only if a node can lack an acknowledged write as the leader', () => {
+  const measures = ['lostWrites'];
+  expect(listCodes(KILL, { measures })).toEqual([]);
+  expect(listCodes(KILL, { measures, cluster: 'protocol: paxos,' })).toEqual(['miscounted-losses']);
+  expect(listCodes('{ lyingDisk: all }', { measures })).toEqual(['miscounted-losses']);
 });
 
 it('names no specific reason if it cannot read the scenario', () => {
