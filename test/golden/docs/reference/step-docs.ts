@@ -79,7 +79,7 @@ export const STEP_MODIFIER_DOCS: Readonly<Record<Qualifier, FieldDoc>> = {
 };
 
 const CALL =
-  'sends one client operation. With `node: n2`, the client tries n2 first; add `only: true` to try no other node. `outcome` states the expected result (`ok`, `fail`, `unknown` or `not ok`). `awaited: false` continues without waiting for the reply, and `patience: 1s` waits at most that long';
+  'sends one client operation. With `node: n2`, the client tries n2 first; add `only: true` to try no other node. `outcome` states the expected result (`ok`, `fail`, `unknown` or `not ok`). `awaited: false` continues without waiting for the reply, and `patience: 1s` waits at most that long. In both cases, the client keeps trying, so `run` may report a later success';
 
 /**
  * The documentation of each step action, keyed by field name. A null value means that the field is documented
