@@ -126,15 +126,15 @@ export function evaluateProcessRun(
   }: Pick<ScenarioRunOptions, 'onChecked' | 'scenario' | 'header' | 'traceFile' | 'folder'> &
     Partial<Pick<RecordedRun, 'written'>>,
   { faults: named, ...performed }: StepsOutcome,
-  verdict: ClusterRunResult['verdict'],
-  memory: MemoryUsageTracker,
+  verdict?: ClusterRunResult['verdict'],
+  memory?: MemoryUsageTracker,
   auditing: (pid: number | undefined) => void = () => undefined,
 ): Promise<ScenarioResult> {
   const judged = { scenario, traceFile, engine: 'process', named, ...performed, verdict } as const;
   const system = getSystem(header.system?.id);
   const options = { times: scenario.expect.some(needsAckTimes), spawned: auditing, after: written };
   return evaluateScenario(
-    { ...judged, onChecked, written, memory: () => memory.end() },
+    { ...judged, onChecked, written, memory: () => memory?.end() ?? [] },
     (reaper) =>
       system.audit?.({ traceFile, folder }, reaper, options) ?? readRunActivity(traceFile, reaper, options),
   );

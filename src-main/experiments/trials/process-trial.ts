@@ -6,15 +6,7 @@ import { removeTrace } from '../../trace/side-files.ts';
 import { openDatabase } from '../../trace/sqlite.ts';
 import { readEventsOfKinds } from '../../trace/reader/rows.ts';
 import { MeasureCollector } from '../measures/measures.ts';
-import { MemoryUsageTracker } from '../../cluster/memory-log.ts';
-import type { ScenarioResult } from '../../scenarios/evaluate-scenario.ts';
-import type { StepsOutcome } from '../../scenarios/performing/run-steps.ts';
-import {
-  evaluateProcessRun,
-  recordScenario,
-  runScenario,
-  type ScenarioRunOptions,
-} from '../../scenarios/run-scenario.ts';
+import { evaluateProcessRun, recordScenario, runScenario } from '../../scenarios/run-scenario.ts';
 import type { Experiment } from './experiment.ts';
 import { NOISE_EVENT_KINDS, MachineNoiseMeter } from './noise.ts';
 import {
@@ -84,12 +76,16 @@ async function attemptTrial(
       throw new Error(
         `Trial ${key.number} cannot be measured, because its trace is incomplete. ${outcome.failure ?? ''}`,
       );
+    // An evaluation for this count does not replace the outcome, because it would add expectations to the trial.
+    let lost: number | null = null;
+    if (experiment.measures.includes('lostWrites'))
+      ({ lost } = ('operations' in outcome ? outcome : await evaluateProcessRun(run, outcome)).operations);
     const readings = measure(
       traceFile,
       new MeasureCollector(experiment.measures, run.options),
       noise,
       outcome.failure,
-      experiment.measures.includes('lostWrites') ? await countLostWrites(run, outcome) : null,
+      lost,
     );
     return {
       ...toTrialResult(experiment, key, outcome, readings),
@@ -101,20 +97,6 @@ async function attemptTrial(
     throw error;
   } finally {
     disks.remove();
-  }
-}
-
-/** The evaluation is only read for its count, so that measuring lost writes adds no expectation to the trial. */
-async function countLostWrites(
-  run: ScenarioRunOptions,
-  outcome: StepsOutcome | ScenarioResult,
-): Promise<number | null> {
-  if ('operations' in outcome) return outcome.operations.lost;
-  const memory = new MemoryUsageTracker(() => []);
-  try {
-    return (await evaluateProcessRun(run, outcome, undefined, memory)).operations.lost;
-  } finally {
-    memory.end();
   }
 }
 

@@ -2,7 +2,6 @@
 import path from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { Cluster } from '../../../src-main/cluster/cluster.ts';
-import { MemoryUsageTracker } from '../../../src-main/cluster/memory-log.ts';
 import { AwaitableClusterState, findLeader } from '../../../src-main/control/live-state.ts';
 import { resolveClusterSetup } from '../../../src-main/scenarios/cluster-setup.ts';
 import type { ScenarioResult } from '../../../src-main/scenarios/evaluate-scenario.ts';
@@ -89,7 +88,7 @@ export async function runWipedDiskReturns(
     for (const { key, value } of writes) if ((await read(key)) !== value) missing++;
     const { verdict } = await cluster.stop('the keys were read');
     return {
-      result: await evaluateProcessRun(run, performed, verdict, new MemoryUsageTracker(() => [])),
+      result: await evaluateProcessRun(run, performed, verdict),
       missing,
     };
   } finally {
