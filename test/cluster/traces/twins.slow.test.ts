@@ -8,10 +8,11 @@ import { TWINS } from '../../twins/twins.ts';
 const RUNS: readonly (RunId & { readonly is: RegExp })[] = [
   { kind: 'simulation', seed: 15, is: /^raft with stale-read, .* ([2-9]\d|\d{3,}) violations$/ },
   { kind: 'simulation', seed: 4, is: /^paxos, .* 0 violations$/ },
-  // The lost writes are compacted, and a leader with a lower ballot is elected late.
+  // The lost writes are compacted.
   { kind: 'simulation', seed: 731_041, is: /^paxos with gap-applied-over, .* 8 lost writes/ },
   // The last leader keeps a write that the other nodes have overwritten.
   { kind: 'simulation', seed: 771_139, is: /^paxos with learns-by-index, .* 1 lost write/ },
+  // A leader with a lower ballot is elected late.
   { kind: 'simulation', seed: 731_122, is: /^paxos, .* 0 violations$/ },
   { kind: 'simulation', seed: 2, is: /^basic-paxos, .* 0 violations$/ },
   { kind: 'groups', seed: 3, is: / \d+ lost writes/ },
