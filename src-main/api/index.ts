@@ -101,6 +101,7 @@ export * from '../experiments/model/caveats.ts';
 export * from '../experiments/model/result-changes.ts';
 export * from '../experiments/model/grid-point-names.ts';
 export * from '../experiments/model/measure-amounts.ts';
+export * from '../experiments/model/real-run.ts';
 export * from '../experiments/model/results.ts';
 export { keepPlanScrapeLines } from '../experiments/model/scrape-lines.ts';
 export type * from '../experiments/model/plan.ts';
@@ -113,6 +114,19 @@ export * from '../experiments/figure/experiment-figure.ts';
 export * from '../experiments/figure/figure-files.ts';
 export * from '../experiments/figure/figure.ts';
 export * from '../experiments/figure/grid-parameters.ts';
+export * from '../experiments/figure/place-labels.ts';
+export { formatSeriesName } from '../experiments/figure/plot-statistic.ts';
+export {
+  drawMarker,
+  drawSwatch,
+  getSeriesDashes,
+  listMarkerShares,
+  SWATCH_WIDTH,
+} from '../experiments/figure/series-marks.ts';
+export { isNumericParameter } from '../experiments/questions/parse-values.ts';
+export * from '../experiments/questions/question.ts';
+export * from '../experiments/questions/question-pairs.ts';
+export * from '../experiments/questions/write-question-file.ts';
 export * from '../experiments/model/figure-choice.ts';
 export * from '../experiments/statistics/cdf.ts';
 export { interpolateMedian } from '../runtime/quantile.ts';
@@ -154,7 +168,7 @@ export {
   getVocabulary,
 } from '../trace/model/protocols/protocols.ts';
 export { formatFieldValue } from '../trace/wording/format-field-value.ts';
-export { capitalize, RAFT_VOCABULARY } from '../trace/model/protocols/protocol-vocabulary.ts';
+export { RAFT_VOCABULARY } from '../trace/model/protocols/protocol-vocabulary.ts';
 export type { ProtocolVocabulary } from '../trace/model/protocols/protocol-vocabulary.ts';
 export type { ProtocolId } from '../consensus/protocols.ts';
 export type { MessageType } from '../trace/model/protocols/protocols.ts';

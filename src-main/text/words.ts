@@ -35,3 +35,8 @@ export function stripWorkloadValuePadding(text: string): string {
 export function shortenMiddle(text: string, length: number): string {
   return text.length <= length ? text : `${text.slice(0, length / 2)}…${text.slice(1 - length / 2)}`;
 }
+
+/** Converts the first letter to upper case. */
+export function capitalize(word: string): string {
+  return word.charAt(0).toUpperCase() + word.slice(1);
+}

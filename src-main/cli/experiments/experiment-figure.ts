@@ -11,8 +11,9 @@ import { renderFigurePdf, renderFigureSvg } from '../../experiments/figure/figur
 import { buildFigure } from '../../experiments/figure/experiment-figure.ts';
 import { renderFigureCsv } from '../../experiments/figure/figure.ts';
 import {
+  allowsThroughputAxis,
   chooseFigureKind,
-  chooseXParameter,
+  chooseXAxis,
   listGridParameters,
 } from '../../experiments/figure/grid-parameters.ts';
 import {
@@ -23,6 +24,7 @@ import {
   EXPERIMENT_FIGURE_KINDS,
   listFigureStatistics,
   LOG_SCALE_REFUSAL,
+  THROUGHPUT_AXIS,
   type AxisScale,
   type FigureChoice,
 } from '../../experiments/model/figure-choice.ts';
@@ -96,7 +98,10 @@ function parseScale(flag: string, given: string | undefined): FigureRequest['xSc
 const toSavedScale = (scale: AxisScale | 'auto'): AxisScale | undefined =>
   scale === 'auto' ? undefined : scale;
 
-function parseChange(flags: FigureFlags, { points, chosen, quantiles }: FigureOutline): FigureChoice {
+function parseChange(
+  flags: FigureFlags,
+  { points, chosen, quantiles, measures }: FigureOutline,
+): FigureChoice {
   const { figureChart, figureX: x, figureStatistic: statistic } = flags;
   const yScale = parseScale('--figure-y-scale', flags.figureYScale);
   const needsParameter = (x ?? statistic ?? yScale) !== undefined;
@@ -106,14 +111,25 @@ function parseChange(flags: FigureFlags, { points, chosen, quantiles }: FigureOu
     throw new UsageError(
       `--figure-chart ${chart} shows whole distributions along the x axis. Remove --figure-x, --figure-statistic and --figure-y-scale.`,
     );
-  const names = listGridParameters(points.filter((_, at) => chosen.includes(at))).map(({ name }) => name);
+  const shown = points.filter((_, at) => chosen.includes(at));
+  const names = listGridParameters(shown).map(({ name }) => name);
   if (chart === 'parameter' && names.length === 0)
     throw new UsageError(
       'This figure needs a parameter for its x axis, but none varies. Select at least two configurations of the grid.',
     );
+  const isThroughputMeasured = x === THROUGHPUT_AXIS && !names.includes(x);
+  if (
+    isThroughputMeasured &&
+    !allowsThroughputAxis(shown, measures, flags.figureMeasure ?? measures[0] ?? '')
+  )
+    throw new UsageError(
+      measures.includes(x)
+        ? '--figure-x throughput needs another measure on the y axis. Choose one with --figure-measure.'
+        : '--figure-x throughput needs that measure. Add throughput to the measures of the experiment.',
+    );
   return {
     chart,
-    ...(x !== undefined && { x: parseChoiceFlag('--figure-x', names, x) }),
+    ...(x !== undefined && { x: isThroughputMeasured ? x : parseChoiceFlag('--figure-x', names, x) }),
     ...(statistic !== undefined && {
       statistic: parseChoiceFlag(
         '--figure-statistic',
@@ -137,7 +153,8 @@ export function writeFigure(
   const trials = points.map(({ point }) => saved.trials(point, scope.counted[point] ?? null, [measure]));
   const changed = changeFigureChoice(results.figureChoice, change);
   const kind = chooseFigureKind(points, changed);
-  const x = kind === 'parameter' ? chooseXParameter(points, changed)?.name : undefined;
+  const measures = results.measures.map(({ id }) => id);
+  const x = kind === 'parameter' ? chooseXAxis(points, measures, measure, changed) : undefined;
   const xField = x === undefined ? 'measureScale' : 'parameterScale';
   const choice = { ...changed, ...(xScale && { x: x ?? changed.x, [xField]: toSavedScale(xScale) }) };
   const figure = buildFigure(kind, {

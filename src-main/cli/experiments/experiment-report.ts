@@ -1,19 +1,35 @@
 /** Prints the results of `quorum-lab experiment`. */
+import { ConclusionBuilder } from '../../experiments/conclusion/conclusion-builder.ts';
 import { describeChangedFiles, describeCorrections } from '../../experiments/model/result-changes.ts';
 import type { ResultChanges } from '../../experiments/model/results.ts';
-import type { ReportScope } from '../../experiments/results/outcome.ts';
+import {
+  getMeasureSummary,
+  listMeasureSummaries,
+  type ReportScope,
+} from '../../experiments/results/outcome.ts';
 import type { ExperimentResultsDatabase } from '../../experiments/results/saved-results.ts';
 import type { ExperimentOutline } from '../../experiments/trials/experiment.ts';
 import { formatShard, type Shard } from '../../experiments/trials/shard.ts';
-import { summarizeExperiment, type GridPointSummary } from '../../experiments/trials/summary.ts';
+import {
+  createTrialReader,
+  summarizeExperiment,
+  type GridPointSummary,
+} from '../../experiments/trials/summary.ts';
+import { quoteForShell } from '../../runtime/command-text.ts';
 import { readSystem } from '../../scenarios/system-setup.ts';
 import { pluralizePlain } from '../../text/words.ts';
 import { print, printJson, printNotice, printWarning } from '../output.ts';
 import { parseFigureFlags, writeFigure } from './experiment-figure.ts';
 import type { ExperimentFlags } from './experiment-flags.ts';
 import { selectGridPoints } from './experiment-selection.ts';
+import type { ExperimentSource } from './experiment-source.ts';
 import type { ExperimentOutcome } from './format-experiment-details.ts';
-import { findTableReference, formatExperiment, type TextRequest } from './format-experiment.ts';
+import {
+  findTableReference,
+  formatExperiment,
+  type PrimaryConclusion,
+  type TextRequest,
+} from './format-experiment.ts';
 
 export interface ReportRequest extends TextRequest {
   readonly isJson: boolean;
@@ -26,15 +42,32 @@ interface CompletedShard {
   readonly changes?: ResultChanges;
 }
 
-export function parseReportFlags(experiment: ExperimentOutline, flags: ExperimentFlags): ReportRequest {
+/** @param source Undefined for merged shards. */
+export function parseReportFlags(
+  experiment: ExperimentOutline,
+  flags: ExperimentFlags,
+  source?: ExperimentSource,
+): ReportRequest {
   const against = flags.against && selectGridPoints(experiment, '--against', flags.against).chosen[0];
   return {
     against,
     showsDetails: flags.details === true,
     figure: parseFigureFlags(flags, experiment),
     hasOutFolder: flags.out !== undefined,
+    selection: source && listSelectionArguments(source, flags),
     isJson: flags.json === true,
   };
+}
+
+function listSelectionArguments(
+  { given }: ExperimentSource,
+  { timeouts, only = [] }: ExperimentFlags,
+): string[] {
+  return [
+    given,
+    ...(timeouts === undefined ? [] : ['--timeouts', timeouts]),
+    ...only.flatMap((filter) => ['--only', filter]),
+  ].map(quoteForShell);
 }
 
 /** Prints the statistics of a complete experiment and returns the exit code. */
@@ -53,9 +86,23 @@ export function reportResults(
   const outcome = { points, reference };
   printChanges(changes);
   if (text.figure) writeFigure(text.figure, saved, scope);
-  if (isJson) printJson({ ...changes, ...inJson(name, experiment, outcome, saved) });
-  else print(formatExperiment(experiment, results, outcome, text));
+  const conclusion = concludePrimary(experiment, createTrialReader(results, counted));
+  const { sentences, limits } = conclusion;
+  if (isJson)
+    printJson({ ...changes, conclusion: sentences, limits, ...inJson(name, experiment, outcome, saved) });
+  else print(formatExperiment(experiment, results, outcome, conclusion, text));
   return points.every(({ trials, violated }) => trials > 0 && violated === 0) ? 0 : 1;
+}
+
+function concludePrimary(
+  experiment: ExperimentOutline,
+  read: ReturnType<typeof createTrialReader>,
+): PrimaryConclusion {
+  const builder = new ConclusionBuilder(experiment, listMeasureSummaries(experiment));
+  for (const [at, point] of experiment.points.entries())
+    if (experiment.chosen.includes(at)) builder.add(point, read(at));
+  const primary = getMeasureSummary(experiment.measures[0] ?? '', experiment);
+  return { ...builder.conclude(primary, true), rows: builder.listRows(primary) };
 }
 
 /** Says that a shard is complete and returns the exit code. */
@@ -124,6 +171,6 @@ function inJson(
 
 function flat(figures: GridPointSummary['figures'][string] | undefined): object {
   if (figures === undefined) return {};
-  const { quantiles, ...rest } = figures;
+  const { quantiles, median: _, ...rest } = figures;
   return { ...quantiles, ...rest };
 }

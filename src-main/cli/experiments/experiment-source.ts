@@ -13,6 +13,8 @@ import { UsageError } from '../output.ts';
 export interface ExperimentSource {
   /** The file name without its ending. */
   readonly name: string;
+  /** The name or path, as it was typed. */
+  readonly given: string;
   readonly file: string;
   readonly text: string;
   /** The name of the built-in experiment that the text comes from, if any. */
@@ -29,14 +31,14 @@ export function readExperimentSource(
     const own = isName ? findUserDocument('experiment', given) : path.resolve(given);
     const file = own ?? getBuiltInExperimentPath(given);
     const builtIn = own === undefined ? given : undefined;
-    return { name: path.basename(file, '.yaml'), file, text: readText(file), builtIn };
+    return { name: path.basename(file, '.yaml'), given, file, text: readText(file), builtIn };
   }
   if (given !== TEMPLATE_EXPERIMENT_NAME)
     throw new UsageError(
       `--timeouts applies only to ${TEMPLATE_EXPERIMENT_NAME}. Other experiments set their options in their files.`,
     );
   const { file, text } = buildTimeoutExperiment(rangesIn(timeouts));
-  return { name: path.basename(file, '.yaml'), file, text, builtIn: given };
+  return { name: path.basename(file, '.yaml'), given, file, text, builtIn: given };
 }
 
 function rangesIn(list: string): ElectionTimeoutRange[] {

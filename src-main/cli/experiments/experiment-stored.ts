@@ -39,7 +39,7 @@ export function reportStoredResults(
     if (!ranAsRequested(experiment, fields, flags)) return undefined;
     const counted = countStoredTrials(saved, experiment, shard);
     if (counted === undefined) return undefined;
-    const request = parseReportFlags(experiment, flags);
+    const request = parseReportFlags(experiment, flags, source);
     const changes = findChanges(
       saved,
       isBuiltIn && !isStoredExperiment(saved, current) ? source.builtIn : undefined,

@@ -112,7 +112,7 @@ async function prepare(
   const omissions = omitted.map(
     (one) => `The results leave out p${one}, which needs at least ${getMinSampleSize(one / 100)} trials.`,
   );
-  return { asked, text, notes: [...notes, ...omissions], request: parseReportFlags(asked, flags) };
+  return { asked, text, notes: [...notes, ...omissions], request: parseReportFlags(asked, flags, source) };
 }
 
 /** Runs the missing trials, prints the results and returns the exit code. */

@@ -1,6 +1,6 @@
 /** Formats the results of an experiment for the terminal: the conclusion, one table and the caveats. */
-import { findReferencePoint, readRow } from '../../experiments/conclusion/rows.ts';
-import { writeConclusion } from '../../experiments/conclusion/write-conclusion.ts';
+import type { MeasureConclusion } from '../../experiments/conclusion/conclusion-builder.ts';
+import { findReferencePoint, type Row } from '../../experiments/conclusion/rows.ts';
 import {
   describeRepeatsAfterSleep,
   describeSafety,
@@ -9,12 +9,14 @@ import {
   describeUnmetExpectations,
 } from '../../experiments/model/caveats.ts';
 import { describeGridPoint } from '../../experiments/model/grid-point-names.ts';
+import { formatRealRunSize } from '../../experiments/model/real-run.ts';
 import { formatSystems } from '../../experiments/model/results.ts';
 import { getMeasureSummary } from '../../experiments/results/outcome.ts';
 import type { ExperimentOutline } from '../../experiments/trials/experiment.ts';
 import type { ResultsFile } from '../../experiments/trials/results-file.ts';
 import { createTrialReader, type GridPointSummary } from '../../experiments/trials/summary.ts';
 import type { TrialResult } from '../../experiments/trials/trial.ts';
+import { formatCliCommand } from '../../runtime/command-text.ts';
 import { formatInteger, formatPercent } from '../../text/amounts.ts';
 import { pluralize } from '../../text/words.ts';
 import { formatAnswer } from '../format-answer.ts';
@@ -30,6 +32,13 @@ export interface TextRequest {
   readonly figure: FigureRequest | undefined;
   /** True if `--out` was given, so that the same command reuses the trials. */
   readonly hasOutFolder: boolean;
+  /** The arguments that select the experiment and its configurations. Undefined for merged shards. */
+  readonly selection: readonly string[] | undefined;
+}
+
+/** The conclusion about the primary measure, and its row for each grid point. */
+export interface PrimaryConclusion extends MeasureConclusion {
+  readonly rows: readonly Row[];
 }
 
 type StoredTrials = Pick<ResultsFile, 'counted' | 'read' | 'file'>;
@@ -48,7 +57,8 @@ export function formatExperiment(
   experiment: ExperimentOutline,
   results: StoredTrials,
   { points, reference }: ExperimentOutcome,
-  { against, showsDetails, figure, hasOutFolder }: TextRequest,
+  conclusion: PrimaryConclusion,
+  { against, showsDetails, figure, hasOutFolder, selection }: TextRequest,
 ): string {
   const {
     chosen,
@@ -57,10 +67,7 @@ export function formatExperiment(
   } = experiment;
   const measure = getMeasureSummary(primary, experiment);
   const read = createTrialReader(results, results.counted);
-  const rows = points.map(({ labels, figures }, at) => ({
-    ...readRow(labels, read(chosen[at] ?? 0), primary),
-    statistics: figures[primary],
-  }));
+  const rows = conclusion.rows.map((row, at) => ({ ...row, statistics: points[at]?.figures[primary] }));
   const isUnsafe = points.some(({ violated }) => violated > 0);
   const caveats = [
     describeUnanswered(points, measure, describeGridPoint),
@@ -76,12 +83,14 @@ export function formatExperiment(
       ...(experiment.measures.includes('lostWrites')
         ? points.flatMap((point, at) => describeLostWrites(point, read(chosen[at] ?? 0)))
         : []),
-      ...writeConclusion(rows, measure, true, experiment.engine),
+      ...conclusion.sentences,
+      ...conclusion.limits.map(({ text }) => text),
     ],
     table: formatExperimentTable(rows, measure, { quantiles, showsDifference: against !== undefined }),
     caveats: caveats.filter((one) => typeof one === 'string'),
     details: showsDetails ? formatExperimentDetails(experiment, { points, reference }) : [],
     next: [
+      ...offerRealRun(conclusion, selection),
       `Results: ${results.file}`,
       ...(showsDetails
         ? []
@@ -93,6 +102,17 @@ export function formatExperiment(
           ]),
     ],
   });
+}
+
+function offerRealRun({ realRun }: MeasureConclusion, selection: TextRequest['selection']): string[] {
+  if (!realRun?.checksLimit) return [];
+  const { system, trials } = realRun;
+  const where = system === undefined ? '--engine process' : `--system ${system}`;
+  const flags = `${where} --trials ${trials} --quantiles 50`;
+  const purpose = `To check this on ${system === undefined ? 'real processes' : `a real ${system}`} (${formatRealRunSize(realRun)})`;
+  return selection === undefined
+    ? [`${purpose}, run the experiment with ${flags}.`]
+    : [`${purpose}:`, formatCliCommand(`experiment ${selection.join(' ')} ${flags}`)];
 }
 
 function describeLostWrites(point: GridPointSummary, trials: readonly TrialResult[]): string[] {

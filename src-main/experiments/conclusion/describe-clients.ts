@@ -1,17 +1,16 @@
 /** Says what the lab's own clients added to an experiment: a load that they did not sustain, and their queue. */
-import { formatExactNumber, formatInteger } from '../../text/amounts.ts';
+import { formatInteger } from '../../text/amounts.ts';
 import { pluralize } from '../../text/words.ts';
 import {
   adviseOnOverload,
   describeUnsent,
   formatLatencyParts,
-  formatLoad,
   formatOverloadTitle,
-  formatReachedRate,
 } from '../../trace/wording/describe-load.ts';
 import { mean } from '../statistics/quantiles.ts';
 import type { Overload } from '../measures/summarize-load.ts';
 import { describePlaces } from './describe-places.ts';
+import { describeRateSweeps, findRateSweeps, type RateSweep } from './describe-rate-sweeps.ts';
 import type { MeasureWording } from './measure-wording.ts';
 import type { Row } from './rows.ts';
 
@@ -20,19 +19,52 @@ type OverloadedRow = Row & { readonly overload: Overload };
 /** If twice as many clients raise the rate by less than this factor, they were not the limit. */
 const SIMILAR_RATE_MAX = 1.2;
 
-/** Returns the finding with the numbers of its worst row, and then the advice. Empty if every trial kept up. */
-export function describeOverloads(all: readonly Row[], isSimulated: boolean): string[] {
+/** The clients are not the limit if, at the latency of a sustained load, they could send this many times the rate. */
+const SPARE_CLIENTS_FACTOR = 2;
+
+/**
+ * Returns the finding, the numbers of its worst row, and then the advice. Empty if every trial kept up.
+ *
+ * @param latency Set if the medians of the rows are median latencies.
+ */
+export function describeOverloads(
+  all: readonly Row[],
+  isSimulated: boolean,
+  latency?: MeasureWording,
+): string[] {
   const rows = all.filter((row): row is OverloadedRow => row.overload !== undefined);
   const getSentShare = ({ overload: { backlog } }: OverloadedRow): number => backlog.sent / backlog.due;
   const [worst] = rows.toSorted((a, b) => getSentShare(a) - getSentShare(b));
   if (worst === undefined) return [];
   const { backlog } = worst.overload;
+  const sweeps = findRateSweeps(all);
+  if (latency && sweeps.length > 0 && sweeps.every(hasSpareClients))
+    return describeRateSweeps(
+      sweeps,
+      latency,
+      `The cluster ${isSimulated ? '' : 'or this machine '}is the limit.`,
+    );
+  const findings = sweeps.length > 0 ? describeRateSweeps(sweeps, latency) : [describeRows(rows, worst)];
   const where = rows.length > 1 ? `trial with ${describePlaces([worst])}` : 'trial';
   const subject = worst.overload.trials < worst.trials ? `In such a ${where}` : `In a typical ${where}`;
   return [
-    `${describeRateSweep(all, rows) ?? describeRows(rows, worst)} ${subject}, ${describeUnsent(backlog)}`,
+    ...findings,
+    `${subject}, ${describeUnsent(backlog)}`,
     describeMoreClients(all, worst) ?? adviseOnOverload(backlog, isSimulated),
   ];
+}
+
+/** If such clients are all busy, the latency has risen with their number, so more of them would only raise it further. */
+function hasSpareClients({ sustained, overloaded }: RateSweep): boolean {
+  const backlog = overloaded?.overload?.backlog;
+  if (backlog === undefined) return true;
+  const possiblePerSecond = (1_000 * backlog.clients) / (sustained?.median ?? Infinity);
+  const isOneKind = backlog.readShare === 0 || backlog.readShare === 1;
+  return (
+    backlog.trend === 'saturated' &&
+    isOneKind &&
+    possiblePerSecond >= SPARE_CLIENTS_FACTOR * backlog.perSecond
+  );
 }
 
 /** Answers from the grid whether more clients help, if it has a row that differs only by having more. */
@@ -77,19 +109,6 @@ function describeRows(rows: readonly OverloadedRow[], worst: OverloadedRow): str
   return `${parts.filter(Boolean).join(' ')}.`;
 }
 
-/** Names the limit if the rate is the only parameter, and every lower rate was sustained. */
-function describeRateSweep(all: readonly Row[], rows: readonly OverloadedRow[]): string | undefined {
-  const rates = all.flatMap(({ perSecond }) => perSecond ?? []);
-  const sustained = Math.max(...all.flatMap(({ overload, perSecond = 0 }) => (overload ? [] : perSecond)));
-  const [lowest] = rows.toSorted((a, b) => a.overload.backlog.perSecond - b.overload.backlog.perSecond);
-  const isSweep = new Set(rates).size === all.length && Object.keys(all[0]?.labels ?? {}).length === 1;
-  if (!isSweep || lowest === undefined || rows.length === all.length) return undefined;
-  const { backlog, trials } = lowest.overload;
-  if (backlog.perSecond < sustained || trials < lowest.trials) return undefined;
-  const reached = Math.max(sustained, ...rows.map(({ overload }) => overload.backlog.reachedPerSecond));
-  return `A load of ${formatLoad({ ...backlog, perSecond: sustained })} was sustained, and ${formatExactNumber(backlog.perSecond)} was not. The highest rate reached was ${formatReachedRate(reached)}.`;
-}
-
 /** Counts the unsent operations of the row whose draining queue was longest at the end. Empty if there is none. */
 export function describeUndrainedQueues(all: readonly Row[]): string {
   const rows = all.flatMap((row) =>
@@ -102,7 +121,11 @@ export function describeUndrainedQueues(all: readonly Row[]): string {
 
 /** Gives the two parts of the latency with the longest queue. Empty if no queue is material. */
 export function describeQueues(all: readonly Row[], words: MeasureWording): string {
-  const rows = all.flatMap((row) => (row.latencyParts ? { ...row, ...row.latencyParts } : []));
+  // A sweep of the rate expects its highest rates to queue, and has already said so.
+  const expected = findRateSweeps(all).flatMap(({ rows }) => rows.filter(({ overload }) => overload));
+  const rows = all.flatMap((row) =>
+    row.latencyParts && !expected.includes(row) ? { ...row, ...row.latencyParts } : [],
+  );
   const [worst, ...others] = rows.sort((a, b) => b.queuedMs - a.queuedMs);
   if (worst === undefined) return '';
   const place = describePlaces([worst]);

@@ -1,12 +1,14 @@
 /** Puts the effects of a grid's parameters into sentences. */
 import { formatList } from '../../text/words.ts';
+import { SIMULATION_LIMITS } from '../../trace/wording/simulation-limits.ts';
+import type { AppliedLimit } from '../limits/find-limits.ts';
 import { describeGridPoint } from '../model/grid-point-names.ts';
 import { mean } from '../statistics/quantiles.ts';
-import { exceeds, type Effect, type Sweep } from './find-effects.ts';
+import { exceeds, isNotable, type Effect, type Sweep } from './find-effects.ts';
 import type { MeasureWording } from './measure-wording.ts';
 import type { KnownRow, Row } from './rows.ts';
 
-type AffectedSweep = Sweep & { readonly effect: Effect };
+export type AffectedSweep = Sweep & { readonly effect: Effect };
 
 /** A longer list of names is replaced by their number. */
 const NAMES_MAX = 3;
@@ -14,7 +16,8 @@ const NAMES_MAX = 3;
 const TIE_RATIO_MAX = 1.02;
 
 /**
- * Describes the largest effect of each parameter, starting with the strongest. Empty if no sweep has an effect.
+ * Returns one sentence for each parameter, starting with the strongest effect. Empty if no sentence would say more
+ * than that no difference was found.
  *
  * @param isPartial True if the grid has rows without a median.
  */
@@ -22,20 +25,72 @@ export function describeEffects(
   sweeps: readonly Sweep[],
   words: MeasureWording,
   isPartial: boolean,
+  limits: readonly AppliedLimit[],
 ): string[] {
-  const affected = sweeps
-    .filter((sweep): sweep is AffectedSweep => sweep.effect !== null)
-    .sort((one, other) => getSize(other.effect) - getSize(one.effect));
-  if (affected.length === 0) return [];
-  return [...new Set([...affected, ...sweeps].map(({ parameter }) => parameter))].map((parameter, at) => {
-    const largest = affected.find((sweep) => sweep.parameter === parameter);
+  const affected = sortBySize(sweeps);
+  const findLimit = (parameter: string) => limits.find(({ parameters }) => parameters.includes(parameter));
+  const limited = sweeps.filter(({ parameter }) => findLimit(parameter));
+  if (affected.length === 0 && (limited.length === 0 || sweeps.every(({ trialsNeeded }) => trialsNeeded)))
+    return [];
+  const notable = affected.filter(({ effect }) => isNotable(effect));
+  const parameters = new Set(
+    [...notable, ...limited, ...affected, ...sweeps].map(({ parameter }) => parameter),
+  );
+  return [...parameters].map((parameter, at) => {
+    const own = sweeps.filter((sweep) => sweep.parameter === parameter);
+    const largest = [...notable, ...affected].find((sweep) => sweep.parameter === parameter);
+    const limit = findLimit(parameter);
+    if (own.every(({ trialsNeeded }) => trialsNeeded))
+      return `Too few trials ran to find an effect of ${parameter}.`;
+    if (limit && !(largest && isNotable(largest.effect)))
+      return describeHiddenEffect(own, words, limit, at === 0);
     if (largest === undefined)
       return `No effect of ${parameter} was found${isPartial ? ' where the medians are known' : ''}.`;
-    const others = sweeps.filter((sweep) => sweep.parameter === parameter && sweep !== largest);
     const fixed = describeGridPoint({ labels: largest.fixed });
-    const effect = describeEffect(largest, words, at === 0 ? `median ${words.noun}` : 'median');
-    return `${fixed === '' ? 'The' : `For ${fixed}, the`} ${effect}${describeOtherSweeps(largest, others)}.`;
+    const subject = at === 0 ? `median ${words.noun}` : 'median';
+    const others = own.filter((sweep) => sweep !== largest);
+    const effect = isNotable(largest.effect)
+      ? describeEffect(largest, words, subject) + describeOtherSweeps(largest, others)
+      : describeSmallEffect(largest, words, subject);
+    return `${fixed === '' ? 'The' : `For ${fixed}, the`} ${effect}.`;
   });
+}
+
+/** Returns the sweeps that have an effect, starting with the largest. */
+export function sortBySize<One extends Sweep>(sweeps: readonly One[]): (One & AffectedSweep)[] {
+  return sweeps
+    .filter((sweep): sweep is One & AffectedSweep => sweep.effect !== null)
+    .sort((one, other) => getSize(other.effect) - getSize(one.effect));
+}
+
+/** The absence of an effect says nothing about real clusters if the simulation leaves out its cause. */
+function describeHiddenEffect(
+  sweeps: readonly Sweep[],
+  words: MeasureWording,
+  { id }: AppliedLimit,
+  withMedians: boolean,
+): string {
+  const parameter = sweeps[0]?.parameter;
+  const { subject } = SIMULATION_LIMITS[id];
+  const medians = sweeps.map(({ rows }) => rows.map(({ median }) => median));
+  const quoted = withMedians ? ` (median ${words.formatRange(medians.flat())})` : '';
+  if (medians.every((some) => new Set(some).size === 1))
+    return `The simulation leaves out ${subject}, so it cannot tell how the ${words.noun} depends on ${parameter}${quoted}.`;
+  const size = sweeps.some(({ effect }) => effect !== null) ? 'little' : 'no clear';
+  return `Without ${subject}, which the simulation leaves out, ${parameter} had ${size} effect on the ${words.noun}${quoted}${sweeps.some(({ isPartial }) => isPartial) ? ' where its median is known' : ''}.`;
+}
+
+function describeSmallEffect(
+  { parameter, effect: { low, high } }: AffectedSweep,
+  words: MeasureWording,
+  subject: string,
+): string {
+  const quote = (row: KnownRow): string => `${words.format(row.median)} with ${nameRow(row, parameter)}`;
+  const medians =
+    words.format(low.median) === words.format(high.median)
+      ? `about ${words.format(low.median)}`
+      : `${quote(low)}, and ${quote(high)}`;
+  return `${subject} hardly changed with ${parameter}: it was ${medians}`;
 }
 
 /** Returns a number that orders effects by the ratio of their medians. */
@@ -43,7 +98,12 @@ function getSize({ kind, low, high }: Effect): number {
   return kind === 'tendency' ? 0 : 1 - low.median / high.median;
 }
 
-function describeEffect(sweep: AffectedSweep, words: MeasureWording, subject: string): string {
+/** Returns a clause without its article, such as `median time rose with x, from …`. */
+export function describeEffect(
+  sweep: AffectedSweep,
+  words: MeasureWording,
+  subject = `median ${words.noun}`,
+): string {
   const {
     parameter,
     rows,

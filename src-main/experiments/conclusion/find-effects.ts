@@ -1,21 +1,23 @@
 /** Tests which parameters of a grid affect a measure. */
 import { listGridParameters } from '../figure/grid-parameters.ts';
+import { groupIntoSweeps, type GridSweep } from '../model/grid-sweeps.ts';
 import { runKruskalWallisTest, runMannWhitneyTest } from '../statistics/distributions.ts';
+import { mean } from '../statistics/quantiles.ts';
 import { alignTimeouts } from '../trials/comparison.ts';
 import { hasMedian, type KnownRow, type Row } from './rows.ts';
 
 const SIGNIFICANCE_LEVEL = 0.05;
 
-/** The rows that differ in only one parameter. */
-export interface Sweep {
-  readonly parameter: string;
-  /** The values of the other parameters. */
-  readonly fixed: Row['labels'];
-  readonly rows: readonly KnownRow[];
+/** The ratio below which a difference is too small to be the finding, however significant it is. */
+const NOTABLE_RATIO_MIN = 1.05;
+
+export interface Sweep extends GridSweep<KnownRow> {
   /** True if rows without a median were left out. They may hide an effect. */
   readonly isPartial: boolean;
   /** Null if chance can explain the differences between the rows. */
   readonly effect: Effect | null;
+  /** If no values whatever could have shown an effect in so few trials, the number per row that could. */
+  readonly trialsNeeded: number | undefined;
 }
 
 export interface Effect {
@@ -29,21 +31,45 @@ export interface Effect {
   readonly high: KnownRow;
 }
 
-/** Returns every sweep that has at least two rows with a median, with its effect. */
-export function findEffects(rows: readonly Row[]): Sweep[] {
-  const sweeps = Object.keys(rows[0]?.labels ?? {}).flatMap((parameter) => {
-    const getFixed = ({ labels: { [parameter]: _, ...fixed } }: Row): Row['labels'] => fixed;
-    const groups = Map.groupBy(rows, (row) => JSON.stringify(getFixed(row)));
-    return [...groups.values()].flatMap((all) => {
-      const known = all.filter(hasMedian);
-      return known[1] === undefined
-        ? []
-        : [{ parameter, fixed: getFixed(known[1]), rows: known, isPartial: known.length < all.length }];
-    });
+/**
+ * Returns every sweep that has at least two rows with a median, with its effect.
+ *
+ * @param totalLevel The probability of finding any effect if there is none.
+ */
+export function findEffects(all: readonly Row[], totalLevel = SIGNIFICANCE_LEVEL): Sweep[] {
+  const sweeps = groupIntoSweeps(all).flatMap((sweep) => {
+    const rows = sweep.rows.filter(hasMedian);
+    return rows.length < 2 ? [] : { ...sweep, rows, isPartial: rows.length < sweep.rows.length };
   });
   // Simulated sweeps share their seeds. Bonferroni's correction holds for dependent tests too.
-  const level = SIGNIFICANCE_LEVEL / sweeps.length;
-  return sweeps.map((sweep) => ({ ...sweep, effect: findEffect(sweep.rows, level) }));
+  const level = totalLevel / sweeps.length;
+  return sweeps.map((sweep) => {
+    const effect = findEffect(sweep.rows, level);
+    return { ...sweep, effect, trialsNeeded: effect ? undefined : countNeededTrials(sweep.rows, level) };
+  });
+}
+
+/** True if an effect is large enough to be the finding. */
+export function isNotable({ kind, low, high }: Effect): boolean {
+  const [lower = 0, higher = 0] = [low, high].map((row) =>
+    kind === 'tendency' ? mean(row.values) : row.median,
+  );
+  return higher >= NOTABLE_RATIO_MIN * lower && higher > 0;
+}
+
+/** Finds the fewest trials at which rows that do not overlap would show an effect. Undefined if these rows have enough. */
+function countNeededTrials(rows: readonly KnownRow[], level: number): number | undefined {
+  const most = Math.max(...rows.map(({ trials }) => trials));
+  for (let trials = 1; ; trials++) {
+    const apart = rows.map((row, at) => ({
+      ...row,
+      values: Float64Array.from({ length: trials }, (_, trial) => at * trials + trial),
+      median: at,
+      seenTo: Infinity,
+      dropped: 0,
+    }));
+    if (findEffect(apart, level) !== null) return trials > most ? trials : undefined;
+  }
 }
 
 /**

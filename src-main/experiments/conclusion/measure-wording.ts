@@ -33,6 +33,12 @@ export class MeasureWording {
     return formatMeasureAmount(value, this.#unit);
   }
 
+  /** Formats the lowest and the highest of some values, or one value if they look the same. */
+  formatRange(values: readonly number[]): string {
+    const ends = [Math.min(...values), Math.max(...values)].map((value) => this.format(value));
+    return [...new Set(ends)].join(' to ').replace(' per second to ', ' to ');
+  }
+
   /**
    * Compares two values as they are shown, so that a reader can check the result: `45% longer` with the link `than`,
    * or `2.1 times as long` with the link `as`.

@@ -1,6 +1,7 @@
 /** Reduces the trials of a grid point to what a conclusion needs. */
 import { quantile } from '../../runtime/quantile.ts';
 import { isOverload, type Backlog } from '../../trace/model/load/backlog.ts';
+import { DEPOSED_LEADERS, FAILOVER_TIMES } from '../measures/elections.ts';
 import { explainAbsentValue } from '../measures/explain-absent-value.ts';
 import { LATENCY_MEASURES } from '../measures/latency-measures.ts';
 import { LOAD_VALUES, readBacklog } from '../measures/load-values.ts';
@@ -18,6 +19,7 @@ import { getSortedValuesIncludingTimeouts } from '../trials/values.ts';
 /** One measure at one grid point. */
 export interface Row
   extends Sample, Pick<GridPointResults, 'labels'>, Pick<MeasureStatistics, 'latencyParts'> {
+  readonly measure: string;
   /** Null if the trials that timed out or gave no value leave it unknown. */
   readonly median: number | null;
   /** A lower bound of the median. Null if a trial has no value. */
@@ -31,6 +33,8 @@ export interface Row
   readonly dropped: number;
   /** For the time in outages: the number of trials that ended during one. */
   readonly unrecovered: number;
+  /** For the time of a failover: the number of trials in which a healthy leader was also deposed. */
+  readonly deposed: number;
   /** The distinct reasons why trials gave no value. A reason is undefined if a step failed, or if it is unknown. */
   readonly absences: readonly (string | undefined)[];
   /** The rate of the workload. Undefined for a closed loop, and if the trials did not store it. */
@@ -79,6 +83,7 @@ export function readRow(
   return {
     ...sample,
     labels,
+    measure,
     median: isKnown ? median : null,
     medianAtLeast:
       sample.values.length === trials.length && trials.length > 0
@@ -90,6 +95,9 @@ export function readRow(
     dropped: trials.filter(({ readings, failure }) => failure && (readings[measure] ?? null) === null).length,
     unrecovered:
       measure === 'unavailable' ? trials.filter(({ readings }) => readings[ENDS_IN_OUTAGE]).length : 0,
+    deposed: FAILOVER_TIMES.has(measure)
+      ? trials.filter(({ readings }) => readings[DEPOSED_LEADERS]).length
+      : 0,
     absences: [...new Set(absences)],
     perSecond: typeof perSecond === 'number' ? perSecond : undefined,
     overload: findOverload(trials),

@@ -1,35 +1,52 @@
 /** Sums up one measure of an experiment. */
 import { formatInteger } from '../../text/amounts.ts';
 import { formatList, pluralize } from '../../text/words.ts';
+import type { AppliedLimit } from '../limits/find-limits.ts';
 import { LATENCY_MEASURES } from '../measures/latency-measures.ts';
 import { describeGridPoint } from '../model/grid-point-names.ts';
 import type { MeasureTitleAndUnit, TrialEngine } from '../model/results.ts';
 import { describeOverloads, describeQueues, describeUndrainedQueues } from './describe-clients.ts';
+import {
+  describeDeposedLeaders,
+  describeOtherMeasure,
+  describeTail,
+  type MeasuredRows,
+} from './describe-disagreements.ts';
 import { describeEffects } from './describe-effects.ts';
 import { describePlaces } from './describe-places.ts';
-import { findEffects } from './find-effects.ts';
+import { describeRateSweeps, findRateSweeps } from './describe-rate-sweeps.ts';
+import { findEffects, type Sweep } from './find-effects.ts';
 import { MeasureWording } from './measure-wording.ts';
 import { hasMedian, isOverloaded, type KnownRow, type Row } from './rows.ts';
 
 /** If the medians are further apart than this factor, "no difference" is more likely to mean "too few trials". */
 const SIMILAR_RATIO_MAX = 1.2;
 
+interface ConclusionContext {
+  readonly engine?: TrialEngine;
+  readonly limits?: readonly AppliedLimit[];
+  /** If the grid varies the election timeout: the index of the fastest row among those with the shortest one. */
+  readonly shortestTimeout?: number | undefined;
+  /** The other measures, which are mentioned if they disagree. */
+  readonly others?: readonly MeasuredRows[];
+}
+
 /**
- * Returns a load that was not sustained, the main finding, the smaller effects, and the trials that timed out or gave
- * no value.
+ * Returns a load that was not sustained, the main finding, what qualifies it, the smaller effects, and the trials that
+ * timed out or gave no value.
  */
 export function writeConclusion(
   all: readonly Row[],
   measure: MeasureTitleAndUnit,
   isComplete: boolean,
-  engine: TrialEngine = 'simulation',
+  { engine = 'simulation', limits = [], others = [], shortestTimeout }: ConclusionContext = {},
 ): string[] {
   const rows = omitConstantLabels(all);
   const words = new MeasureWording(measure);
   const known = rows.filter(hasMedian);
   const unknown = rows.filter((row) => !hasMedian(row));
   const sweeps = isComplete ? findEffects(rows) : [];
-  const effects = describeEffects(sweeps, words, unknown.length > 0);
+  const [effect, ...effects] = describeEffects(sweeps, words, unknown.length > 0, limits);
   const omission = describeIncompleteTrials(
     unknown.filter((row) => !isOverloaded(row)),
     measure,
@@ -37,15 +54,24 @@ export function writeConclusion(
       ? ''
       : `, so ${unknown.length > 1 ? 'those are' : 'that configuration is'} not compared`,
   );
-  const medians = describeMedians(known, words, {
-    isComplete,
-    isTested: sweeps.length > 0,
-    isAmongOthers: unknown.length > 0,
-  });
+  const overloads = describeOverloads(rows, engine === 'simulation', toLatencyWording(measure));
+  const finding =
+    effect ?? describeMedians(known, words, sweeps, { isComplete, isAmongOthers: unknown.length > 0 });
+  const stated = limits.length > 0 && overloads.length === 0 ? attributeToSimulation(finding) : finding;
+  const otherRows = others.map((other) => ({ ...other, rows: omitConstantLabels(other.rows) }));
+  const rates = findRateSweeps(rows);
+  // The sentences about a sweep of the rate already give the latency of each series.
+  const isTold = overloads.length > 0 && rates.length > 0 && toLatencyWording(measure) !== undefined;
   return [
-    ...describeOverloads(rows, engine === 'simulation'),
+    ...overloads,
     // If the other rows are alike, the rows that did not finish are the finding.
-    ...(effects.length > 0 ? [...effects, omission] : [`${omission} ${medians}`.trim()]),
+    [effect === undefined ? omission : '', isTold ? '' : stated].join(' ').trim(),
+    describeDeposedLeaders(known, shortestTimeout === undefined ? undefined : rows[shortestTimeout]),
+    describeTail(sweeps, words),
+    isComplete ? describeOtherMeasure({ measure, rows }, sweeps, otherRows) : '',
+    ...(isTold ? [] : effects),
+    ...(overloads.length === 0 && isComplete ? describeRateSweeps(rates) : []),
+    effect === undefined ? '' : omission,
     describeIncompleteTrials(
       known.filter(({ timedOut, missing }) => timedOut + missing > 0),
       measure,
@@ -69,7 +95,7 @@ export function writeClientNotes(
 ): string[] {
   const rows = omitConstantLabels(all);
   return [
-    ...describeOverloads(rows, engine === 'simulation'),
+    ...describeOverloads(rows, engine === 'simulation', toLatencyWording(measure)),
     describeQueues(rows, new MeasureWording(measure)),
     describeUndrainedQueues(rows),
   ].filter(Boolean);
@@ -84,10 +110,23 @@ function omitConstantLabels(rows: readonly Row[]): Row[] {
   }));
 }
 
+/** Returns undefined unless the measure is a median latency. */
+function toLatencyWording(measure: MeasureTitleAndUnit): MeasureWording | undefined {
+  return LATENCY_MEASURES.get(measure.id)?.share === 0.5 ? new MeasureWording(measure) : undefined;
+}
+
+/** Marks a finding as one about the model, unless it already begins with a reservation. */
+function attributeToSimulation(finding: string): string {
+  return /^(?:The simulation|Without|Too few)/.test(finding)
+    ? finding
+    : `In the simulation, ${finding.replace(/^./, (first) => first.toLowerCase())}`;
+}
+
 function describeMedians(
   rows: readonly KnownRow[],
   words: MeasureWording,
-  { isComplete, isTested, isAmongOthers }: { isComplete: boolean; isTested: boolean; isAmongOthers: boolean },
+  sweeps: readonly Sweep[],
+  { isComplete, isAmongOthers }: { isComplete: boolean; isAmongOthers: boolean },
 ): string {
   const rising = rows.toSorted((one, other) => one.median - other.median);
   const [low, high] = [rising[0], rising.at(-1)];
@@ -96,12 +135,16 @@ function describeMedians(
   const quote = (row: KnownRow): string =>
     [words.format(row.median), describeGridPoint(row)].filter(Boolean).join(' with ');
   if (low === high) return `${subject} was ${quote(low)}.`;
-  if (!isTested) return `${subject} ranged from ${quote(low)} to ${quote(high)}.`;
+  const range = `ranged from ${quote(low)} to ${quote(high)}`;
+  if (sweeps.length === 0) return `${subject} ${range}.`;
+  const needed = Math.min(...sweeps.map(({ trialsNeeded = 0 }) => trialsNeeded));
+  if (needed > 0)
+    return `Too few trials ran to find any difference, which needs at least ${needed} per configuration. ${subject} ${range}.`;
   const names =
     rows.length === 2
       ? formatList(rows.map(describeGridPoint))
       : `the ${isAmongOthers ? 'other ' : ''}${rows.length} configurations`;
-  const medians = [...new Set([low, high].map(({ median }) => words.format(median)))].join(' to ');
+  const medians = words.formatRange([low.median, high.median]);
   const doubt =
     high.median > SIMILAR_RATIO_MAX * low.median
       ? ' There are too few results to distinguish that spread from chance.'

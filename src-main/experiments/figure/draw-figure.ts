@@ -12,6 +12,8 @@ import { BAR_PITCH, drawBarRow, drawBarSwatch, drawStacks, groupBars, stackSerie
 import { measureFigureText, wrapText } from './drawing.ts';
 import type { Drawing, PathMark, Position, TextMark } from './drawing.ts';
 import type { Figure } from './figure.ts';
+import { labelLines, labelLowerBounds } from './line-labels.ts';
+import type { LabelBox } from './place-labels.ts';
 import {
   drawAxisBreak,
   drawBox,
@@ -25,6 +27,7 @@ import {
   drawRectangle,
   drawStatistics,
   drawSwatch,
+  getSeriesDashes,
   SWATCH_WIDTH,
 } from './series-marks.ts';
 import type { FigurePalette, Pen, Plot } from './series-marks.ts';
@@ -41,6 +44,8 @@ export interface FigureLayout {
   readonly style: FigureStyle;
   /** Default: colours for white paper. */
   readonly palette?: FigurePalette;
+  /** For a parameter: names the lines beside them instead of in a legend, if every name finds a clear place. */
+  readonly labelsLines?: boolean;
 }
 
 const PAPER: FigurePalette = {
@@ -50,9 +55,8 @@ const PAPER: FigurePalette = {
   faint: '#808080',
   series: ['#0b4f9e', '#c8500a', '#0a7a55', '#8e2f8a', '#222222', '#8a6d00'],
 };
-const DASHES = [[], [4, 2], [1, 1.5], [5, 1.5, 1, 1.5], [8, 2], [2.5, 2.5], [4, 1.5, 1, 1.5, 1, 1.5]];
-/** The number of different markers. Further series need dashes even in colour. */
-const MARKERS_MAX = 10;
+/** More series than this need dashes even in colour, because their colours and small markers look alike. */
+const SOLID_SERIES_MAX = 3;
 const SIZE = { title: 9, label: 8, small: 7.5, note: 7 };
 const LINE = 9.5;
 const MARGIN = 3;
@@ -68,6 +72,19 @@ interface Sheet {
 }
 
 export function drawFigure(figure: Figure, layout: FigureLayout): Drawing {
+  const { kind, series, categories } = figure;
+  if (layout.labelsLines && kind === 'parameter' && series.length > 1 && categories === undefined) {
+    const { drawing, plot, area } = layOutFigure({ ...figure, isUndivided: true }, layout);
+    const labels = labelLines(series, plot, area, SIZE.small);
+    if (labels) return { ...drawing, texts: [...drawing.texts, ...labels] };
+  }
+  return layOutFigure(figure, layout).drawing;
+}
+
+function layOutFigure(
+  figure: Figure,
+  layout: FigureLayout,
+): { drawing: Drawing; plot: Plot; area: LabelBox } {
   const { kind, series, categories = [] } = figure;
   const { width, style, palette = PAPER } = layout;
   const sheet: Sheet = { paths: [], texts: [] };
@@ -77,7 +94,7 @@ export function drawFigure(figure: Figure, layout: FigureLayout): Drawing {
     index,
     palette,
     stroke: (style === 'colour' && palette.series[index % palette.series.length]) || palette.ink,
-    dashes: ((style === 'dashes' || index >= MARKERS_MAX) && DASHES[index % DASHES.length]) || [],
+    dashes: style === 'dashes' || series.length > SOLID_SERIES_MAX ? getSeriesDashes(index) : [],
   });
 
   const inner = width - 2 * MARGIN;
@@ -166,7 +183,9 @@ export function drawFigure(figure: Figure, layout: FigureLayout): Drawing {
   });
   // A figure can have more marks than a call can have arguments.
   for (const path of drawSeries(figure, plot, penOf)) sheet.paths.push(path);
-  return { title: figure.title, width, height: Math.ceil(bottom + below), ...sheet };
+  const area = { left, top, width: right - left, height: bottom - top };
+  sheet.texts.push(...labelLowerBounds(series, plot, area, SIZE.small));
+  return { drawing: { title: figure.title, width, height: Math.ceil(bottom + below), ...sheet }, plot, area };
 }
 
 function drawBreak(
@@ -177,9 +196,14 @@ function drawBreak(
   return breakAt === undefined ? [] : drawAxisBreak(place(breakAt), palette);
 }
 
-function chooseParameterAxes({ categories, scales, xExtent }: Figure, xs: number[], ys: number[]) {
+function chooseParameterAxes(
+  { categories, scales, xExtent, isXMeasured }: Figure,
+  xs: number[],
+  ys: number[],
+) {
+  const chooseAxis = isXMeasured ? chooseValueAxis : chooseParameterAxis;
   return {
-    xAxis: categories ? createCategoryAxis(categories) : chooseParameterAxis(xExtent ?? xs, scales?.x),
+    xAxis: categories ? createCategoryAxis(categories) : chooseAxis(xExtent ?? xs, scales?.x),
     yAxis: chooseValueAxis(ys, scales?.y),
   };
 }
@@ -221,7 +245,7 @@ function chooseAxes(figure: Figure): { xAxis: Axis; yAxis: Axis } {
 
 /** Draws the series of a figure that has no rows. */
 function drawSeries(
-  { kind, series, categories }: Figure,
+  { kind, series, categories, isXMeasured }: Figure,
   plot: Plot,
   penOf: (index: number) => Pen,
 ): PathMark[] {
@@ -230,7 +254,7 @@ function drawSeries(
   switch (kind) {
     case 'parameter':
       return drawEach((one, _, pen, count) => {
-        const shift = (pen.index - (count - 1) / 2) * Math.min(SHIFT, (4 * SHIFT) / count);
+        const shift = isXMeasured ? 0 : (pen.index - (count - 1) / 2) * Math.min(SHIFT, (4 * SHIFT) / count);
         return drawStatistics(
           one,
           { ...plot, x: (value) => plot.x(value) + shift },

@@ -2,16 +2,22 @@
 import { quantile, sortAscending } from '../../runtime/quantile.ts';
 import { describeSafety, describeUnanswered } from '../model/caveats.ts';
 import { describeChangedFiles, describeCorrections } from '../model/result-changes.ts';
-import { chooseStatistic } from '../model/figure-choice.ts';
-import type { ExperimentFigureKind, FigureChoice } from '../model/figure-choice.ts';
-import type { ExperimentResults, GridPointResults, GridPointTrials } from '../model/results.ts';
+import type { ExperimentFigureKind } from '../model/figure-choice.ts';
+import type { GridPointResults } from '../model/results.ts';
 import { cdfFromValues, computeConfidenceBandEdge, downsampleCurve } from '../statistics/cdf.ts';
 import type { CdfCurve } from '../statistics/cdf.ts';
-import { chooseParameterScale, chooseStatisticScale, chooseValueScale } from './axis.ts';
+import { chooseValueScale } from './axis.ts';
 import { withUnit } from './figure.ts';
-import type { Figure, FigurePoint, FigureSeries } from './figure.ts';
-import { chooseXParameter, type GridParameter } from './grid-parameters.ts';
-import { describeStatisticMarks, readStatistic, type MeasureSample } from './statistic-point.ts';
+import type { Figure, FigurePoint } from './figure.ts';
+import {
+  addCaveats,
+  labelParameters,
+  type FigurePlot,
+  type FigureSource,
+  type Sample,
+} from './figure-source.ts';
+import { chooseXParameter } from './grid-parameters.ts';
+import { plotStatistic } from './plot-statistic.ts';
 import { describeGridPoint, formatGridPointTitle } from '../model/grid-point-names.ts';
 import { pluralize } from '../../text/words.ts';
 
@@ -20,37 +26,7 @@ export const CONFIDENCE_BANDS_MAX = 3;
 
 type Labelled = Pick<GridPointResults, 'labels'>;
 
-/** Returns the name of the series that a grid point belongs to, if the parameter `x` is on the x axis. */
-export function formatSeriesName({ labels }: Labelled, x: string): string {
-  const { [x]: _, ...others } = labels;
-  return formatGridPointTitle({ labels: others });
-}
-
-interface FigureSource {
-  readonly results: Pick<
-    ExperimentResults,
-    'title' | 'measures' | 'quantiles' | 'engine' | 'systems' | 'clientNotes' | 'changed' | 'corrections'
-  >;
-  /** The grid points to draw. */
-  readonly points: readonly GridPointResults[];
-  /** The trials, loaded with `measure` as their first measure. */
-  readonly trials: readonly GridPointTrials[];
-  readonly measure: string;
-  readonly withPublished: boolean;
-  readonly choice: FigureChoice;
-}
-
-interface Sample extends MeasureSample {
-  readonly point: GridPointResults;
-  /** The number of trials without a value. */
-  readonly missing: number;
-  readonly cutOff: number | undefined;
-  readonly reached: number;
-}
-
 const BOX_SHARES = [0, 0.25, 0.5, 0.75, 1];
-const labelParameters = (names: readonly string[]): string =>
-  names.join(' · ').replace(/^./, (first) => first.toUpperCase());
 
 export function buildFigure(kind: ExperimentFigureKind, source: FigureSource): Figure {
   const { results, points, trials, measure, choice } = source;
@@ -73,6 +49,7 @@ export function buildFigure(kind: ExperimentFigureKind, source: FigureSource): F
   const summary = results.measures.find(({ id }) => id === measure);
   const { title = measure, unit = '', latency } = summary ?? {};
   const quantity = withUnit(title, unit);
+  const limits = (results.limits[measure] ?? []).map(({ text }) => text);
   const facts = [
     describeSamples(samples, results, latency ? 'Lower bounds' : 'Timed out'),
     describeUnanswered(points, summary, formatGridPointTitle),
@@ -91,12 +68,9 @@ export function buildFigure(kind: ExperimentFigureKind, source: FigureSource): F
     ...(plot.kind === 'boxes' ? { yLabel: legendTitle } : { legendTitle }),
     title: results.title,
     isUndivided: others.length === 0,
-    note: [...(results.clientNotes[measure] ?? []), ...marks, ...facts].filter(Boolean).join(' '),
+    note: [...(results.clientNotes[measure] ?? []), ...limits, ...marks, ...facts].filter(Boolean).join(' '),
   };
 }
-
-/** `marks` are the sentences of the note that explain the marks and the axes. */
-type FigurePlot = Omit<Figure, 'title' | 'note'> & { readonly marks: readonly (string | false)[] };
 
 function plotDistributions(
   samples: readonly Sample[],
@@ -136,77 +110,6 @@ function plotDistributions(
       series.some(({ published }) => published.length > 0) &&
         `Grey lines: published ${kind === 'boxes' ? 'quartiles' : 'curves'}.`,
     ],
-  };
-}
-
-function plotStatistic(
-  samples: readonly Sample[],
-  parameter: GridParameter,
-  quantity: string,
-  { results, measure, choice }: FigureSource,
-): FigurePlot {
-  const statistic = chooseStatistic(results.quantiles, choice);
-  const series = buildParameterSeries(samples, parameter, measure, statistic);
-  const points = series.flatMap((one) => one.points);
-  const xs = [...parameter.positions.values()];
-  const scales = {
-    x:
-      !parameter.isNumeric || xs.some((x) => x < 0)
-        ? 'linear'
-        : (choice.parameterScale ?? chooseParameterScale(xs)),
-    y: choice.measureScale ?? chooseStatisticScale(points.map(({ y, atLeast = y }) => atLeast)),
-  };
-  const hasBreak =
-    (scales.x === 'log' && xs.includes(0)) ||
-    (scales.y === 'log' && points.some(({ y, low, atLeast }) => [y, low, atLeast].includes(0)));
-  return {
-    kind: 'parameter',
-    xLabel: withUnit(labelParameters([parameter.name]), parameter.unit),
-    yLabel: statistic === 'median' ? quantity : `${quantity}, ${statistic}`,
-    series,
-    scales,
-    xExtent: xs,
-    ...(!parameter.isNumeric && { categories: [...parameter.positions.keys()] }),
-    marks: [
-      ...describeStatisticMarks(statistic, points),
-      series.length > 1 && 'Series are shifted sideways.',
-      hasBreak && 'A break separates 0 from the log scale.',
-    ],
-  };
-}
-
-function buildParameterSeries(
-  samples: readonly Sample[],
-  parameter: GridParameter,
-  measure: string,
-  statistic: string,
-): FigureSeries[] {
-  const byName = new Map<string, FigurePoint[]>();
-  for (const sample of samples) {
-    const { point, values } = sample;
-    const found = point.figures[measure];
-    if (values.length === 0 || found === undefined) continue;
-    const name = formatSeriesName(point, parameter.name);
-    const x = parameter.positions.get(String(point.labels[parameter.name])) ?? NaN;
-    const plotted = addCaveats({ x, ...readStatistic(statistic, found, sample) }, point, measure);
-    byName.set(name, [...(byName.get(name) ?? []), plotted]);
-  }
-  return [...byName].map(([name, points]) => ({
-    name,
-    points: points.sort((one, other) => one.x - other.x),
-  }));
-}
-
-function addCaveats(
-  point: FigurePoint,
-  { figures, overload }: GridPointResults,
-  measure: string,
-): FigurePoint {
-  const unansweredShare = figures[measure]?.unansweredShare;
-  return {
-    ...point,
-    ...(unansweredShare !== undefined && { unansweredShare }),
-    ...(overload && { overloadedTrials: overload.trials }),
   };
 }
 

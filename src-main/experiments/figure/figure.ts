@@ -26,10 +26,14 @@ export interface FigurePoint {
   readonly unansweredShare?: number | null;
   /** The number of trials that did not sustain their load, if there are any. Only the CSV shows it. */
   readonly overloadedTrials?: number;
+  /** Explains a lower bound, to which a dashed line then leads. The CSV ignores it. */
+  readonly remark?: string;
 }
 
 export interface FigureSeries {
   readonly name: string;
+  /** The text beside the line, if the name alone is not clear without the legend's title. */
+  readonly caption?: string;
   /**
    * In a CDF or a box, `x` is a value and `y` is its cumulative fraction. A box has five points. In a
    * histogram, `y` is the height of the bin that starts at `x`.
@@ -64,6 +68,8 @@ export interface Figure {
   readonly allowsLogScale?: boolean;
   /** For lines, dots and a parameter: values that the x axis must include, such as the start and the end of a run. */
   readonly xExtent?: readonly number[];
+  /** For a parameter: the x values were measured, so they get neither ticks of their own nor a sideways shift. */
+  readonly isXMeasured?: boolean;
   /** For lines and dots: a label and ticks that replace those of the x axis, such as times of day. The CSV ignores it. */
   readonly xScale?: { readonly label: string; readonly ticks: Axis['ticks'] };
   /** Ranges of the x axis to shade, such as faults. */

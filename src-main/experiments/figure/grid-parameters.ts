@@ -1,6 +1,6 @@
 /** Reads the parameters of a grid as x axes, and chooses the chart for a grid. */
 import { parseDuration } from '../../text/parse-duration.ts';
-import type { ExperimentFigureKind, FigureChoice } from '../model/figure-choice.ts';
+import { THROUGHPUT_AXIS, type ExperimentFigureKind, type FigureChoice } from '../model/figure-choice.ts';
 import type { GridPointResults } from '../model/results.ts';
 
 /** The maximum number of curves that can be distinguished in one chart. */
@@ -45,6 +45,33 @@ export function chooseXParameter(
 ): GridParameter | undefined {
   const parameters = listGridParameters(points);
   return parameters.find(({ name }) => name === x) ?? parameters[0];
+}
+
+/** True if the throughput can be on the x axis of a chart of this measure. */
+export function allowsThroughputAxis(
+  points: readonly Labelled[],
+  measures: readonly string[],
+  measure: string,
+): boolean {
+  const parameters = listGridParameters(points).map(({ name }) => name);
+  return (
+    measures.includes(THROUGHPUT_AXIS) &&
+    measure !== THROUGHPUT_AXIS &&
+    parameters.length > 0 &&
+    !parameters.includes(THROUGHPUT_AXIS)
+  );
+}
+
+/** Returns the name of what is on the x axis: a parameter, or the throughput. */
+export function chooseXAxis(
+  points: readonly Labelled[],
+  measures: readonly string[],
+  measure: string,
+  choice: FigureChoice,
+): string | undefined {
+  return choice.x === THROUGHPUT_AXIS && allowsThroughputAxis(points, measures, measure)
+    ? THROUGHPUT_AXIS
+    : chooseXParameter(points, choice)?.name;
 }
 
 /** Returns the chosen kind of figure, or else one that can show all of these grid points readably. */

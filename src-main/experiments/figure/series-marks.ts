@@ -19,6 +19,9 @@ export interface Pen {
   readonly palette: FigurePalette;
 }
 
+/** The part of a pen that lines and markers need. */
+type LinePen = Omit<Pen, 'palette'> & { readonly palette: Pick<FigurePalette, 'ground'> };
+
 /** Converts values to positions. */
 export interface Plot {
   x(value: number): number;
@@ -36,8 +39,19 @@ const MARKERS = [
 /** The size of a dot, relative to a marker. */
 const DOT_SCALE = 0.45;
 
+const DASHES = [[], [4, 2], [1, 1.5], [5, 1.5, 1, 1.5], [8, 2], [2.5, 2.5], [4, 1.5, 1, 1.5, 1, 1.5]];
+
+/** Returns the dash pattern of a series, in line widths. The first series is solid. */
+export function getSeriesDashes(index: number): readonly number[] {
+  return DASHES[index % DASHES.length] ?? [];
+}
+
 /** Markers alternate between filled and hollow, so ten series have ten different markers. */
-export function drawMarker([x, y]: Position, { index, stroke, palette }: Pen, scale = 1): PathMark {
+export function drawMarker(
+  [x, y]: Position,
+  { index, stroke, palette }: Omit<LinePen, 'dashes'>,
+  scale = 1,
+): PathMark {
   const [corners, size, turn] = MARKERS[index % MARKERS.length] ?? MARKERS[0];
   const radius = size * scale;
   const points = Array.from({ length: corners }, (_, at): Position => {
@@ -73,7 +87,7 @@ export function drawRectangle(x1: number, y1: number, x2: number, y2: number, fi
 
 export const SWATCH_WIDTH = 24;
 
-export function drawSwatch([x, y]: Position, pen: Pen): PathMark[] {
+export function drawSwatch([x, y]: Position, pen: LinePen): PathMark[] {
   const line = drawLine(x, y, x + SWATCH_WIDTH, y, pen.stroke, 1);
   return [{ ...line, dashes: pen.dashes }, drawMarker([x + SWATCH_WIDTH / 2, y], pen)];
 }
@@ -102,8 +116,11 @@ export function drawStatistics(
 ): PathMark[] {
   const runs = splitAtUnknown(points, plot);
   const bars: PathMark[] = [];
-  for (const { x: value, y, low = y, high = y, atLeast } of points) {
+  for (const [at, { x: value, y, low = y, high = y, atLeast, remark }] of points.entries()) {
     const x = plot.x(value);
+    const before = points[at - 1];
+    if (atLeast !== undefined && remark !== undefined && isConnected && before && Number.isFinite(before.y))
+      bars.push({ ...drawCurve([toPosition(before, plot), [x, plot.y(atLeast)]], pen), dashes: [2, 2] });
     if (atLeast !== undefined) bars.push(...drawLowerBound([x, plot.y(atLeast)], pen));
     if (!Number.isFinite(y) || low === high) continue;
     bars.push(drawLine(x, plot.y(low), x, plot.y(high), pen.stroke));
@@ -158,7 +175,7 @@ export function drawCdfBackground(
 }
 
 /** Returns three fractions at which to mark a curve. They differ among `count` series, so markers do not overlap. */
-function listMarkerShares({ index }: Pen, count: number): number[] {
+export function listMarkerShares({ index }: Pick<Pen, 'index'>, count: number): number[] {
   return [0, 1, 2].map((third) => (third + (index + 0.5) / count) / 3);
 }
 

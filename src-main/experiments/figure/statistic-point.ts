@@ -15,15 +15,14 @@ export interface MeasureSample {
 export function readStatistic(
   statistic: string,
   found: MeasureStatistics,
-  { values, lowerBounds }: MeasureSample,
+  { lowerBounds }: MeasureSample,
 ): Omit<FigurePoint, 'x'> {
   const orBound = (y: number | null, atLeast: number) =>
     y !== null && y < Infinity ? { y } : { y: Infinity, ...(Number.isFinite(atLeast) && { atLeast }) };
   if (statistic === 'mean') return orBound(found.mean, mean(lowerBounds));
   if (statistic === 'max') return orBound(found.max, quantile(lowerBounds, 1));
   const percent = statistic === 'median' ? 50 : Number(statistic.slice(1));
-  // The median is available even if the experiment does not list it among its quantiles.
-  const { [`p${percent}`]: y = quantile(values, 0.5) } = found.quantiles;
+  const { [`p${percent}`]: y = found.median } = found.quantiles;
   const { from, to } = found.intervals[`p${percent}`] ?? { from: found.medianFrom, to: found.medianTo };
   return {
     ...orBound(y, quantile(lowerBounds, percent / 100)),

@@ -10,9 +10,24 @@ import {
 import type { Nanoseconds, TraceEvent } from '../../trace/model/events.ts';
 import { findFailoverPeriod, listElectionsOfPeriod } from '../../trace/model/elections/find-failover.ts';
 import { sumDurationsNs } from '../../trace/model/outages/outage-tracker.ts';
-import type { ElectionRow } from '../../trace/model/queries/rows.ts';
+import type { ElectionRow, LeaderlessPeriodRow } from '../../trace/model/queries/rows.ts';
 import type { IncrementalMetricCollector, MeasuredValue } from './metric-collector.ts';
 import { ENDS_IN_OUTAGE } from '../model/results.ts';
+
+/** The measures of how long one failover took. */
+export const FAILOVER_TIMES: ReadonlySet<string> = new Set([
+  'leaderless',
+  'election',
+  'detection',
+  'downtime',
+  'outage',
+]);
+
+/**
+ * A trial with such a measure stores under this name how often a timeout deposed a leader that was up and connected,
+ * outside the failover that it measured. It stores no 0.
+ */
+export const DEPOSED_LEADERS = 'deposedLeaders';
 
 const NOTHING = {
   leaderless: null,
@@ -32,13 +47,18 @@ export class FailoverMetricsCollector implements IncrementalMetricCollector {
   readonly #candidates = new Map<Term, { readonly firstNs: Nanoseconds; readonly nodes: Set<NodeId> }>();
   readonly #won = new Set<Term>();
   readonly #faultsNs: Nanoseconds[] = [];
+  readonly #depositionsNs: Nanoseconds[] = [];
+  /** True if the latest election was started by a timer, and not by a command. */
+  #isByTimeout = false;
 
   constructor(options: object) {
     this.#detector = new AvailabilityTracker(options);
   }
 
   feed(event: TraceEvent): void {
+    const { leader } = this.#detector;
     this.#detector.feed(event);
+    this.#noteDeposition(event, leader);
     if (event.kind === 'fault-started') this.#faultsNs.push(event.atNs);
     if (event.kind !== 'role') return;
     const { source, term } = event;
@@ -50,16 +70,32 @@ export class FailoverMetricsCollector implements IncrementalMetricCollector {
     else candidates.nodes.add(source);
   }
 
-  read(
-    endNs: Nanoseconds,
-  ): Record<keyof typeof NOTHING | 'leaderChanges' | 'unavailable' | typeof ENDS_IN_OUTAGE, MeasuredValue> {
+  /** @param leader The leader that no fault blocked before the event. */
+  #noteDeposition(event: TraceEvent, leader: NodeId | null): void {
+    if (event.kind !== 'role' && event.kind !== 'term') return;
+    const isFirstStep =
+      event.kind === 'role' &&
+      (event.to === 'pre-candidate' || (event.to === 'candidate' && event.from !== 'pre-candidate'));
+    if (isFirstStep) this.#isByTimeout = event.reasonCode === 'election-timeout';
+    if (leader !== null && this.#detector.leader !== leader && this.#isByTimeout)
+      this.#depositionsNs.push(event.atNs);
+  }
+
+  read(endNs: Nanoseconds): Record<string, MeasuredValue> {
+    const period = findFailoverPeriod(
+      this.#detector.leaderless(),
+      (untilNs) => this.#faultsNs.findLast((atNs) => atNs <= untilNs) ?? 0,
+    );
+    const { fromNs = Infinity, toNs = null } = period ?? {};
     const outages = this.#detector.outages(endNs);
     const elections = this.#detector.elections().length;
     return {
-      ...this.#readFailover(endNs),
+      ...(period === undefined ? NOTHING : this.#readFailover(period, endNs)),
+      [DEPOSED_LEADERS]: this.#depositionsNs.filter((atNs) => atNs < fromNs || atNs > (toNs ?? Infinity))
+        .length,
       leaderChanges: elections === 0 ? null : elections - 1,
       unavailable: this.#detector.hasStarted ? sumDurationsNs(outages, endNs) / 1e6 : null,
-      [ENDS_IN_OUTAGE]: Number(outages.some(({ toNs }) => toNs === null)),
+      [ENDS_IN_OUTAGE]: Number(outages.some((outage) => outage.toNs === null)),
     };
   }
 
@@ -67,12 +103,10 @@ export class FailoverMetricsCollector implements IncrementalMetricCollector {
    * Returns the duration of the last leaderless period caused by a fault, and of each phase of the election
    * in it. A duration that was incomplete when the trial ended is reported as a lower bound.
    */
-  #readFailover(endNs: Nanoseconds): Record<keyof typeof NOTHING, MeasuredValue> {
-    const period = findFailoverPeriod(
-      this.#detector.leaderless(),
-      (untilNs) => this.#faultsNs.findLast((atNs) => atNs <= untilNs) ?? 0,
-    );
-    if (period === undefined) return NOTHING;
+  #readFailover(
+    period: LeaderlessPeriodRow,
+    endNs: Nanoseconds,
+  ): Record<keyof typeof NOTHING, MeasuredValue> {
     const { fromNs, toNs } = period;
     const lasted = { atLeast: (endNs - fromNs) / 1e6 };
     const leaderless = toNs === null ? lasted : (toNs - fromNs) / 1e6;

@@ -1,5 +1,6 @@
 /** Selects the values that a trial stores: its measures, and the values that qualify them. */
 import { ENDS_IN_OUTAGE } from '../model/results.ts';
+import { DEPOSED_LEADERS, FAILOVER_TIMES } from './elections.ts';
 import { getOperationKind, getPartNames, LATENCY_MEASURES, OPERATION_VALUES } from './latency-measures.ts';
 import { LOAD_VALUES, readBacklog } from './load-values.ts';
 import type { MeasuredValue } from './metric-collector.ts';
@@ -19,6 +20,7 @@ export function selectStoredValues(
     ...kinds.map((kind) => OPERATION_VALUES[kind].absent),
     ...(needsLoad ? Object.values(LOAD_VALUES) : []),
     ...(ids.includes('unavailable') && all['unavailable'] && all[ENDS_IN_OUTAGE] ? [ENDS_IN_OUTAGE] : []),
+    ...(ids.some((id) => FAILOVER_TIMES.has(id)) && all[DEPOSED_LEADERS] ? [DEPOSED_LEADERS] : []),
   ];
   return Object.fromEntries(
     [...always, ...ifPresent.filter((name) => name in all)].map((name) => [name, all[name] ?? null]),

@@ -9,11 +9,14 @@ export type AxisScale = (typeof AXIS_SCALES)[number];
 export const LOG_SCALE_REFUSAL =
   'The x axis stays linear, because not all of its values are positive numbers.';
 
+/** As the `x` of a choice: the measured throughput, unless the grid has a parameter of this name. */
+export const THROUGHPUT_AXIS = 'throughput';
+
 /** A field that is absent, or that does not fit the results, gets a default that suits the data. */
 export interface FigureChoice {
   readonly measure?: string | undefined;
   readonly chart?: ExperimentFigureKind | undefined;
-  /** The grid parameter on the x axis. */
+  /** The grid parameter on the x axis, or {@link THROUGHPUT_AXIS}. */
   readonly x?: string | undefined;
   /** One of {@link listFigureStatistics}. */
   readonly statistic?: string | undefined;

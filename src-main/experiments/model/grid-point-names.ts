@@ -15,7 +15,7 @@ export function formatGridPointTitle({ labels }: Labelled): string {
 /** The parameters whose values, such as `etcd`, are clear without the parameter's name. */
 const SELF_EXPLANATORY: ReadonlySet<string> = new Set(['system', 'protocol', 'profile']);
 /** A value and its parameter that read well without an equals sign. */
-const READS_AS_AMOUNT = /^(?:(?!1 )\d+ (?:nodes|servers|clients|groups)|[\d.]+% loss)$/;
+const READS_AS_AMOUNT = /^(?:(?!1 )\d+ (?:nodes|servers|clients|groups|bytes)|[\d.]+% loss)$/;
 
 /** Names a grid point within a sentence: `the range 150–300 ms`, `etcd`, `raft (5 nodes, delay = 2ms)`. */
 export function describeGridPoint({ labels }: Labelled): string {
@@ -24,6 +24,8 @@ export function describeGridPoint({ labels }: Labelled): string {
   for (const [name, value] of Object.entries(labels)) {
     const title = formatGridPointTitle({ labels: { [name]: value } });
     if (name === 'range') words.push(`the range ${title}`);
+    else if (title === 'on' || title === 'off')
+      assignments.push(`${name.replace('preVote', 'PreVote')} ${title}`);
     else if (READS_AS_AMOUNT.test(`${title} ${name}`)) assignments.push(`${title} ${name}`);
     else if (!SELF_EXPLANATORY.has(name) || /^\d/.test(title)) assignments.push(`${name} = ${title}`);
     else words.push(title.includes(',') ? `"${title}"` : title);

@@ -3,6 +3,7 @@
  * results.
  */
 import type { FigureChoice } from './figure-choice.ts';
+import type { RealRun } from './real-run.ts';
 
 /** The experiment's name and start time, such as `election-latency/2026-03-01T09-12-44`. */
 export type ResultsId = string;
@@ -193,6 +194,8 @@ export interface MeasureStatistics {
   readonly unansweredShare?: number | null;
   /** Set if the median trial's latency has a material wait for a free client. The two parts add up to that latency. */
   readonly latencyParts?: { readonly queuedMs: number; readonly answerMs: number };
+  /** Present even if the quantiles do not include p50. */
+  readonly median: number | null;
   /** The 95% confidence interval of the median. */
   readonly medianFrom: number | null;
   readonly medianTo: number | null;
@@ -334,6 +337,12 @@ export interface ResultChanges {
   readonly corrections?: Corrections;
 }
 
+/** Something that the simulation leaves out, and that a result depends on. */
+export interface StatedLimit {
+  readonly id: string;
+  readonly text: string;
+}
+
 export interface ExperimentResults extends ExperimentRunSummary, ResultChanges {
   readonly description: string;
   readonly seed: number;
@@ -347,6 +356,10 @@ export interface ExperimentResults extends ExperimentRunSummary, ResultChanges {
   readonly conclusions: Readonly<Record<string, readonly string[]>>;
   /** The sentences of `conclusions` about the lab's own clients, which a figure must show too. */
   readonly clientNotes: Readonly<Record<string, readonly string[]>>;
+  /** Keyed by measure. */
+  readonly limits: Readonly<Record<string, readonly StatedLimit[]>>;
+  /** How to check each measure on real processes. Null if that is impossible, or if the trials were not simulated. */
+  readonly realRuns: Readonly<Record<string, RealRun | null>>;
   /** The index of the grid point that the others are compared with. Null if there is only one. */
   readonly reference: number | null;
   readonly published: { readonly title: string; readonly source: string } | null;

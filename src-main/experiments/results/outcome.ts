@@ -16,8 +16,8 @@ import { findChanges } from './changes.ts';
 import type { ExperimentResultsDatabase } from './saved-results.ts';
 import { readFigureChoice } from './stored-figure-choice.ts';
 import { findPublishedCurveSet, readStoredOutline } from './stored-outline.ts';
-import { findReferencePoint, readRow, type Row } from '../conclusion/rows.ts';
-import { writeClientNotes, writeConclusion } from '../conclusion/write-conclusion.ts';
+import { ConclusionBuilder, type MeasureConclusion } from '../conclusion/conclusion-builder.ts';
+import { findReferencePoint } from '../conclusion/rows.ts';
 
 /** The stored trials that a report covers. */
 export interface ReportScope {
@@ -47,7 +47,7 @@ export function computeExperimentResults(
   // Read the state first, because the experiment may finish while its trials are being read.
   const progress = results.summary(id);
   const { experiment, counted, changes } = scope ?? readReportScope(results);
-  const { description, engine, seed, measures, quantiles, points: grid } = experiment;
+  const { description, seed, measures, quantiles, points: grid } = experiment;
   const publishedBy = findPublishedCurveSet(results.fields);
   const read = createTrialReader(results, counted);
   const [primary = ''] = measures;
@@ -59,11 +59,12 @@ export function computeExperimentResults(
   // Compare only complete results. Repeating a significance test as trials arrive produces false positives.
   const against =
     reference === null || !isComplete ? null : new BaselineGridPointTrials(read(reference), measures);
-  const rows = new Map<string, Row[]>(measures.map((measure) => [measure, []]));
+  const summaries = listMeasureSummaries(experiment);
+  const builder = new ConclusionBuilder(experiment, summaries);
   const points = grid.flatMap((outline, point): GridPointResults[] => {
     const trials = read(point);
     if (trials.length === 0) return [];
-    for (const [measure, some] of rows) some.push(readRow(outline.labels, trials, measure, primary));
+    if (scope === undefined || experiment.chosen.includes(point)) builder.add(outline, trials);
     const { traces: _traces, ...summary } = summarizeGridPoint(
       experiment,
       outline,
@@ -73,7 +74,9 @@ export function computeExperimentResults(
     const { system, published = null } = outline;
     return [{ point, ...(system && { system }), ...summary, published }];
   });
-  const summaries = listMeasureSummaries(experiment);
+  const concluded = summaries.map((one) => [one.id, builder.conclude(one, isComplete)] as const);
+  const byMeasure = <Key extends keyof MeasureConclusion>(key: Key): Record<string, MeasureConclusion[Key]> =>
+    Object.fromEntries(concluded.map(([measure, conclusion]) => [measure, conclusion[key]]));
   return {
     ...progress,
     ...changes,
@@ -81,12 +84,10 @@ export function computeExperimentResults(
     seed,
     quantiles,
     points,
-    conclusions: Object.fromEntries(
-      summaries.map((one) => [one.id, writeConclusion(rows.get(one.id) ?? [], one, isComplete, engine)]),
-    ),
-    clientNotes: Object.fromEntries(
-      summaries.map((one) => [one.id, writeClientNotes(rows.get(one.id) ?? [], one, engine)]),
-    ),
+    conclusions: byMeasure('sentences'),
+    clientNotes: byMeasure('clientNotes'),
+    limits: byMeasure('limits'),
+    realRuns: byMeasure('realRun'),
     reference,
     file: results.file,
     text: results.head.text,

@@ -183,12 +183,18 @@ function chooseFor<Point extends GridPointOutline>(
   experiment: ExperimentOutline<Point>,
 ): ExperimentOutline<Point> {
   if (engine === 'simulation') return experiment;
-  const isLeftOut = ({ labels }: Point): boolean =>
-    Object.entries(experiment.onlySimulated).some(([name, values]) =>
-      values.some((value) => value === labels[name]),
-    );
-  const chosen = experiment.chosen.filter((at) => !isLeftOut(pointAt(experiment, at)));
+  const chosen = experiment.chosen.filter((at) => !isOnlySimulated(experiment, pointAt(experiment, at)));
   return { ...experiment, chosen };
+}
+
+/** True if the file leaves this grid point out on real processes. */
+export function isOnlySimulated(
+  { onlySimulated }: Pick<ExperimentOutline, 'onlySimulated'>,
+  { labels }: Pick<GridPointOutline, 'labels'>,
+): boolean {
+  return Object.entries(onlySimulated).some(([name, values]) =>
+    values.some((value) => value === labels[name]),
+  );
 }
 
 function pointAt<Point extends GridPointOutline>({ points }: ExperimentOutline<Point>, at: number): Point {

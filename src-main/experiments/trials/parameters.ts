@@ -87,7 +87,8 @@ export const SINGLE_PLACEHOLDER_PATTERN = new RegExp(`^${PLACEHOLDER.source}$`);
 
 /**
  * Substitutes parameter values for placeholders. A string that is only a placeholder becomes the value
- * itself, of any type. A placeholder inside a longer string is interpolated.
+ * itself, of any type. A placeholder inside a longer string is interpolated. In the scenario's title and
+ * description, angle brackets that name no parameter stay text.
  */
 export class PlaceholderResolver {
   readonly #values: Readonly<Record<string, unknown>>;
@@ -110,8 +111,10 @@ export class PlaceholderResolver {
 
   #text(text: string, path: readonly (string | number)[]): unknown {
     const [whole] = text.matchAll(PLACEHOLDER);
-    if (whole?.[0] === text) return resolveForPath(this.#valueOf(whole[1] ?? '', path), path);
-    return text.replace(PLACEHOLDER, (_, name: string) => {
+    const isProse = path.length === 1 && (path[0] === 'title' || path[0] === 'description');
+    if (whole?.[0] === text && !isProse) return resolveForPath(this.#valueOf(whole[1] ?? '', path), path);
+    return text.replace(PLACEHOLDER, (placeholder, name: string) => {
+      if (isProse && !Object.hasOwn(this.#values, name.split('.')[0] ?? '')) return placeholder;
       const value = this.#valueOf(name, path);
       return value instanceof ScalarWithSource ? value.text : String(value);
     });

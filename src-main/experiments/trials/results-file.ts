@@ -168,7 +168,7 @@ export class ResultsFile {
   /** Adds trial results in a single transaction. */
   add(results: readonly TrialResult[]): void {
     const trial = this.#database.prepare(
-      'INSERT INTO trial (point, trial, seed, failure, unmet, noise, trace, safety, unmet_details) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)',
+      'INSERT INTO trial (point, trial, seed, failure, unmet, noise, trace, safety, unmet_details, simulated_ms) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)',
     );
     const value = this.#database.prepare('INSERT INTO value VALUES (?, ?, ?, ?, ?)');
     let addOrigin: SqliteStatement | undefined;
@@ -184,6 +184,7 @@ export class ResultsFile {
         noise,
         trace,
         safety = null,
+        simulatedMs = null,
         origin = this.#origin,
       } of results) {
         if (origin !== undefined) {
@@ -193,7 +194,7 @@ export class ResultsFile {
         const noiseText = noise === null ? null : JSON.stringify(noise);
         const sentences = JSON.stringify(unmet.map(describeUnmet));
         const details = JSON.stringify(unmet, ['text', 'measured', 'step', 'rule']);
-        trial.run(point, number, seed, failure, sentences, noiseText, trace, safety, details);
+        trial.run(point, number, seed, failure, sentences, noiseText, trace, safety, details, simulatedMs);
         for (const [measure, reading] of Object.entries(readings)) {
           const isOpen = typeof reading === 'object' && reading !== null;
           value.run(point, number, measure, isOpen ? reading.atLeast : reading, isOpen ? 1 : 0);
@@ -491,14 +492,15 @@ function openResultsDatabase(file: string): SqliteDatabase {
     if (!isNew) assertResultsDatabase(database);
     database.pragma('journal_mode = WAL');
     // Older files lack these columns.
-    for (const [column, table] of Object.entries({
-      asked: 'experiment',
-      revisions: 'experiment',
-      safety: 'trial',
-      unmet_details: 'trial',
-    }))
+    for (const [table, column, type] of [
+      ['experiment', 'asked', 'TEXT'],
+      ['experiment', 'revisions', 'TEXT'],
+      ['trial', 'safety', 'TEXT'],
+      ['trial', 'unmet_details', 'TEXT'],
+      ['trial', 'simulated_ms', 'REAL'],
+    ] as const)
       if (!isNew && !hasColumn(database, table, column))
-        database.exec(`ALTER TABLE ${table} ADD COLUMN ${column} TEXT`);
+        database.exec(`ALTER TABLE ${table} ADD COLUMN ${column} ${type}`);
     return database;
   } catch (error) {
     database?.close();

@@ -45,6 +45,7 @@ export const RESULTS_TABLES = [
     trace TEXT,
     safety TEXT,
     unmet_details TEXT,
+    simulated_ms REAL,
     PRIMARY KEY (point, trial)
   ) WITHOUT ROWID`,
   `CREATE TABLE value (
@@ -84,19 +85,32 @@ export function readTrials(database: SqliteDatabase, point: number, count: numbe
   const rows = database
     .prepare('SELECT * FROM trial WHERE point = ? AND trial <= ? ORDER BY trial')
     .all(point, count) as TrialRow[];
-  return rows.map(({ trial, seed, failure, unmet, unmet_details: details, noise, trace, safety }) => ({
-    point,
-    number: trial,
-    seed,
-    failure,
-    trace,
-    ...(safety && { safety }),
-    readings: readings.get(trial) ?? {},
-    unmet: details
-      ? (JSON.parse(details) as UnmetExpectation[])
-      : (JSON.parse(unmet) as string[]).map(parseLegacyUnmet),
-    noise: noise === null ? null : (JSON.parse(noise) as MachineTimingNoise),
-  }));
+  return rows.map(
+    ({
+      trial,
+      seed,
+      failure,
+      unmet,
+      unmet_details: details,
+      noise,
+      trace,
+      safety,
+      simulated_ms: simulatedMs,
+    }) => ({
+      point,
+      number: trial,
+      seed,
+      failure,
+      trace,
+      ...(safety && { safety }),
+      ...(typeof simulatedMs === 'number' && { simulatedMs }),
+      readings: readings.get(trial) ?? {},
+      unmet: details
+        ? (JSON.parse(details) as UnmetExpectation[])
+        : (JSON.parse(unmet) as string[]).map(parseLegacyUnmet),
+      noise: noise === null ? null : (JSON.parse(noise) as MachineTimingNoise),
+    }),
+  );
 }
 
 /** Splits a sentence of a trial without `unmet_details` at the first colon outside quotation marks. */
@@ -139,5 +153,6 @@ interface TrialRow {
   trace: string | null;
   /** Older files lack these columns. */
   unmet_details?: string | null;
+  simulated_ms?: number | null;
   safety?: TrialResult['safety'] | null;
 }

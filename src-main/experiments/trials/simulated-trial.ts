@@ -82,7 +82,11 @@ export async function recordSimulatedTrial(
     }
   };
   if (traceFile !== undefined) mkdirSync(path.dirname(traceFile), { recursive: true });
-  return withSimulatedTrace({ ...planTrial(experiment, key), onEvent }, measure, { traceFile, scratch });
+  return withSimulatedTrace(
+    { ...planTrial(experiment, key), onEvent },
+    async (run) => ({ ...(await measure(run)), simulatedMs: run.performed.overMs }),
+    { traceFile, scratch },
+  );
 }
 
 function readGroupMeasures(
@@ -125,7 +129,7 @@ async function performTrial(experiment: Experiment, key: TrialKey): Promise<Tria
   const readings = groups
     ? readGroupMeasures(experiment.measures, groups, performed.failure)
     : collector.read(undefined, performed.failure);
-  const result = toTrialResult(experiment, key, performed, readings);
+  const result = { ...toTrialResult(experiment, key, performed, readings), simulatedMs: performed.overMs };
   if (checker === undefined) return result;
   checker.finish();
   return addRuleVerdicts(

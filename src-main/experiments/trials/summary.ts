@@ -152,6 +152,7 @@ function computeStatistics(
     intervals: ofEach((percent) => intervalOf(values, percent)),
     max: known(quantile(values, 1)),
     mean: known(mean(values)),
+    median: known(quantile(values, 0.5)),
     medianFrom: median.from,
     medianTo: median.to,
   };

@@ -28,6 +28,8 @@ export interface TrialResult extends TrialKey {
   readonly safety?: SafetyVerdict | 'unchecked';
   /** Machine noise during the trial. Null in virtual time. */
   readonly noise: MachineTimingNoise | null;
+  /** How long the steps of a simulated trial took in virtual time. Absent in older results. */
+  readonly simulatedMs?: number | undefined;
   /** The path of the trace, relative to the results folder. Null if none was kept. */
   readonly trace: string | null;
   /** The index of the shard that ran the trial, and its machine as JSON. Set only while merging shards. */

@@ -58,6 +58,7 @@ import { addDataLoss, findDataLoss } from './find-data-loss.ts';
 import { widenToAllRanges } from './opening/range-summary.ts';
 import { listUnknowns } from './unknowns.ts';
 import { addBacklog } from './opening/add-backlog.ts';
+import { listSimulationCaveats } from './opening/simulation-caveats.ts';
 import { addFailedRounds } from './add-failed-rounds.ts';
 
 /** The limit on the incidents that get evidence and a close-up. */
@@ -138,6 +139,7 @@ export async function summarizeIncidents(
   const summary: IncidentSummary = {
     headline: formatHeadline(result),
     ...outcome,
+    caveats: [...outcome.caveats, ...listSimulationCaveats(result)],
     lostWrites: dataLoss?.writes ?? null,
     alerts: [...program.mistakes, ...(findings.length > 0 ? verdictSentences : [])],
     recovered: judgeRunRecovery(result),

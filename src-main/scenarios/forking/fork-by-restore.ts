@@ -9,7 +9,7 @@ import { listPlantedBugs, type PlantedBug } from '../../node/planted-bugs.ts';
 import { SYSTEMS } from '../../systems/systems.ts';
 import { getNamedSystem } from '../../trace/model/coverage/run-system.ts';
 import { describeForkedRange } from '../../trace/wording/describe-forked-range.ts';
-import { capitalize } from '../../trace/model/protocols/protocol-vocabulary.ts';
+import { capitalize } from '../../text/words.ts';
 import { getVocabulary } from '../../trace/model/protocols/protocols.ts';
 import type { TraceInfo } from '../../trace/model/queries/queries.ts';
 import type { WorkloadRequest } from '../../trace/model/commands/workload.ts';

@@ -1,7 +1,7 @@
 /** Words an error in a file, once for the command line and once for the editor. */
 import { getErrorMessage } from '../../runtime/error-message.ts';
 import type { FileProblem } from '../../text/file-problem.ts';
-import { capitalize } from '../../trace/model/protocols/protocol-vocabulary.ts';
+import { capitalize } from '../../text/words.ts';
 import { FileError } from '../text-file.ts';
 import type { FieldFlaw, Flaw } from './flaw.ts';
 import { clipToLine, type TextRange } from './locate-flaw.ts';

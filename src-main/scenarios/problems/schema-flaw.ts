@@ -2,7 +2,7 @@
 import { z } from 'zod';
 import { describeViolatedSchemaLimit } from '../../text/limit-errors.ts';
 import { isRecord } from '../../text/records.ts';
-import { capitalize } from '../../trace/model/protocols/protocol-vocabulary.ts';
+import { capitalize } from '../../text/words.ts';
 import { describeUnknownWord, type FieldFlaw, type Flaw } from './flaw.ts';
 
 type Issue = z.core.$ZodIssue & { readonly knownKeys?: readonly string[] };

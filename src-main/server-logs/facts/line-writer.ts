@@ -1,5 +1,5 @@
 /** Finds the program that wrote a line from its format, caller or component, whatever its message is. */
-import { capitalize } from '../../trace/model/protocols/protocol-vocabulary.ts';
+import { capitalize } from '../../text/words.ts';
 import type { LogLine } from '../lines/log-line.ts';
 import { getStringField } from './go-values.ts';
 import type { LogSourceSystem } from './log-system.ts';

@@ -1,7 +1,8 @@
 /** Describes operator commands and annotations as sentences. This module does no I/O. */
 import type { TraceEvent } from '../model/events.ts';
 import { describeRecordedFault } from './describe-fault.ts';
-import { capitalize, type ProtocolVocabulary } from '../model/protocols/protocol-vocabulary.ts';
+import type { ProtocolVocabulary } from '../model/protocols/protocol-vocabulary.ts';
+import { capitalize } from '../../text/words.ts';
 import { formatTimestamp } from '../../text/time-format.ts';
 import { parseRecordedCommand } from '../model/commands/parse-recorded-command.ts';
 import { formatFieldValue } from './format-field-value.ts';

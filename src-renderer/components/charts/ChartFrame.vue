@@ -19,6 +19,7 @@ import { downloadTable } from './download-table.ts';
 import ChartSql from './ChartSql.vue';
 import ChartDataTable from './ChartDataTable.vue';
 import FigureDialog from './FigureDialog.vue';
+import LegendSwatch from './LegendSwatch.vue';
 
 /**
  * Wraps a chart with its title, legend and export menu. With `asTable`, it shows the data table instead of
@@ -54,7 +55,6 @@ const figureOpen = ref(false);
 /** The figures as they were when their dialog was last opened. */
 const exported = shallowRef<Figure[]>([]);
 const stem = computed(() => `${toFileStem(props.file)}-${toFileStem(props.title)}`);
-const isLine = ({ form }: LegendEntry): boolean => form === 'line' || form === 'dashed';
 
 const menuButton = useTemplateRef<{ $el: HTMLElement }>('menuButton');
 /** A dialog would return the focus to the menu item that opened it, which no longer exists. */
@@ -123,22 +123,7 @@ async function saveRaw(): Promise<void> {
       <div v-if="!asTable && legend?.length" class="flex flex-wrap gap-x-4 py-1">
         <span v-if="legendTitle" class="text-t2">{{ legendTitle }}:</span>
         <span v-for="one in legend" :key="one.name" class="whitespace-nowrap text-t2"
-          ><i
-            class="mr-1.5 inline-block"
-            :class="
-              isLine(one)
-                ? 'w-3.5 border-t-2 align-middle'
-                : one.form === 'mark'
-                  ? 'h-3 w-px align-middle'
-                  : 'size-2 rounded-xs'
-            "
-            :style="
-              isLine(one)
-                ? { borderColor: one.colour, borderStyle: one.form === 'dashed' ? 'dashed' : 'solid' }
-                : { background: one.colour, opacity: one.form === 'band' ? 0.4 : 1 }
-            "
-          ></i
-          >{{ one.name }}</span
+          ><LegendSwatch :entry="one" class="mr-1.5" />{{ one.name }}</span
         >
       </div>
       <ChartDataTable v-if="asTable" class="min-h-0 flex-1" :label="title" :table="table" />

@@ -1,16 +1,23 @@
 <script setup lang="ts">
-import type { ChartDataset, ChartOptions } from 'chart.js';
+import type { Chart, ChartDataset, ChartOptions } from 'chart.js';
 import { computed } from 'vue';
-import { formatMilliseconds, type FigurePoint } from '../../../src-main/api/index.ts';
+import { formatMilliseconds, getSeriesDashes, type FigurePoint } from '../../../src-main/api/index.ts';
 import type { ChartDescription, ChartSeries } from '../../../src-main/explain/charts/chart-description.ts';
 import { formatMeasurement } from '../../../src-main/explain/wording/format.ts';
 import { createAxis, createValueAxis } from './axes.ts';
 import ChartCanvas from './ChartCanvas.vue';
 import { useChartStyle } from './chart-style.ts';
-import { drawCurveLabels } from './curve-labels.ts';
+import { drawCurveLabels, drawCurveMarkers } from './curve-labels.ts';
 
 /** Overlaid CDFs or histograms. With `isLabelled`, each measured curve has its name written beside it. */
-const props = defineProps<{ label: string; chart: ChartDescription; unit: string; isLabelled: boolean }>();
+const props = defineProps<{
+  label: string;
+  chart: ChartDescription;
+  unit: string;
+  isLabelled: boolean;
+  /** Gives each series the dashes and markers that it has in a figure. Published curves are then thin, not dashed. */
+  hasPens?: boolean;
+}>();
 /** `series` is the index of the clicked series, and `value` is the value at the clicked position. */
 const emit = defineEmits<{ choose: [series: number, value: number] }>();
 
@@ -44,8 +51,10 @@ function toPlaces(points: readonly FigurePoint[], key: 'y' | 'low' | 'high'): { 
   return places.map(({ x }, at) => ({ x, y: places[Math.min(at, places.length - 2)]?.y ?? 0 }));
 }
 
-function toCurve({ label, colour, points, isInterpolated }: ChartSeries): ChartDataset<'line'> {
+function toCurve({ label, colour, points, isInterpolated }: ChartSeries, at: number): ChartDataset<'line'> {
   const { scale } = look.value;
+  const [ownDashes, publishedDashes] = props.hasPens ? [getSeriesDashes(at), []] : [[], [1.5, 1.5]];
+  const publishedWidth = props.hasPens ? 0.6 : 1.25;
   return {
     label,
     data: toPlaces(points, 'y'),
@@ -53,8 +62,8 @@ function toCurve({ label, colour, points, isInterpolated }: ChartSeries): ChartD
     backgroundColor: isCdf.value ? colour : `${colour}26`,
     fill: !isCdf.value,
     stepped: isInterpolated || points.length > STEPS_MAX ? false : 'before',
-    borderWidth: (isInterpolated ? 1.25 : 1.75) * scale,
-    borderDash: isInterpolated ? [3 * scale, 3 * scale] : [],
+    borderWidth: (isInterpolated ? publishedWidth : 1.75) * scale,
+    borderDash: (isInterpolated ? publishedDashes : ownDashes).map((length) => 2 * scale * length),
     pointRadius: 0,
     pointHitRadius: 6,
   };
@@ -75,6 +84,11 @@ function toBand({ colour, points }: ChartSeries): ChartDataset<'line'>[] {
   }));
 }
 const data = computed(() => ({ datasets: [...curves.value.map(toCurve), ...curves.value.flatMap(toBand)] }));
+
+function drawInFront(drawn: Chart): void {
+  if (props.hasPens) drawCurveMarkers(drawn, props.chart.series.length, look.value);
+  drawCurveLabels(drawn, curveNames.value, look.value);
+}
 
 /** Returns the centre of the histogram bin that starts at a point, or that the last point ends. */
 function getBinCentre(curve: number, point: number): number {
@@ -122,11 +136,5 @@ const options = computed((): ChartOptions<'line'> => ({
 </script>
 
 <template>
-  <ChartCanvas
-    type="line"
-    :label="label"
-    :data="data"
-    :options="options"
-    :in-front="(drawn) => drawCurveLabels(drawn, curveNames, look)"
-  />
+  <ChartCanvas type="line" :label="label" :data="data" :options="options" :in-front="drawInFront" />
 </template>

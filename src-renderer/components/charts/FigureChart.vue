@@ -23,6 +23,7 @@ const drawing = computed(() => {
       width: width.value * scale,
       height: height.value * scale,
       style: 'colour',
+      labelsLines: true,
       palette: { ink: t1, ground: s0, grid: line, faint: t3, series },
     },
   );

@@ -16,7 +16,9 @@ export interface LegendEntry {
   readonly name: string;
   readonly colour: string;
   /** The style of the swatch. A `mark` is a vertical line. Default: a filled square. */
-  readonly form?: 'line' | 'dashed' | 'band' | 'mark';
+  readonly form?: 'line' | 'dashed' | 'faint' | 'band' | 'mark';
+  /** For a line: the index of the series whose dashes and marker it has. */
+  readonly pen?: number;
 }
 
 /** Returns the legend of a chart. As in its figure, a series without a name is left out. */

@@ -1,126 +1,15 @@
-/**
- * Draws labels directly on curves, so that readers do not have to match colours against a legend. A curve
- * gets no label if every position could be mistaken for another curve's.
- */
+/** Draws the names and the markers of a chart's curves. */
 import type { Chart, ChartDataset } from 'chart.js';
+import {
+  drawMarker,
+  listMarkerShares,
+  placeCurveLabels,
+  type PixelPoint,
+  type DrawnCurve,
+} from '../../../src-main/api/index.ts';
 import type { ChartStyle } from './chart-style.ts';
 
-interface Point {
-  readonly x: number;
-  readonly y: number;
-}
-
-interface Size {
-  readonly width: number;
-  readonly height: number;
-}
-
-export interface Box extends Size {
-  readonly left: number;
-  readonly top: number;
-}
-
-interface DrawnCurve {
-  /** The corners of the line, in pixels. A point that is not finite is a gap. */
-  readonly points: readonly Point[];
-  /** Curves of one colour belong together, such as a measured curve and its published one. */
-  readonly colour: string;
-  /** The size of the curve's label, or null if it has none. */
-  readonly label: Size | null;
-}
-
-/** The distance in pixels between the samples of a curve. */
-const STEP_PX = 3;
-/** The positions at which to try a label, as fractions of the curve's length. The earlier of two equals wins. */
-const PLACES = [1, 0.5, 0.6, 0.4, 0.7, 0.3, 0.8, 0.2, 0.9, 0.1, 0.55, 0.45, 0.35, 0.25, 0.15];
-const GAP_PX = 7;
-/** A curve of another colour must be at least this far from a label. */
-const CLEARANCE_MIN_PX = 2.5 * GAP_PX;
-/** More clearance than this does not make a label any clearer. */
-const CLEARANCE_ENOUGH_PX = 6 * GAP_PX;
-
-function sampleCurve(points: readonly Point[]): Point[] {
-  const samples: Point[] = [];
-  for (const [at, point] of points.entries()) {
-    if (!Number.isFinite(point.x + point.y)) continue;
-    const next = points[at + 1] ?? point;
-    const [dx, dy] = [next.x - point.x || 0, next.y - point.y || 0];
-    const steps = Math.min(1_000, Math.ceil(Math.hypot(dx, dy) / STEP_PX)) || 1;
-    for (let step = 0; step < steps; step++) {
-      const sample = { x: point.x + (dx * step) / steps, y: point.y + (dy * step) / steps };
-      const last = samples.at(-1);
-      if (!last || Math.hypot(sample.x - last.x, sample.y - last.y) >= STEP_PX / 2) samples.push(sample);
-    }
-  }
-  return samples;
-}
-
-function measureDistance({ left, top, width, height }: Box, samples: readonly Point[]): number {
-  let least = Infinity;
-  for (const { x, y } of samples) {
-    const [dx, dy] = [Math.max(left - x, 0, x - left - width), Math.max(top - y, 0, y - top - height)];
-    least = Math.min(least, dx * dx + dy * dy);
-  }
-  return Math.sqrt(least);
-}
-
-function overlaps(one: Box, other: Box): boolean {
-  return (
-    one.left < other.left + other.width &&
-    other.left < one.left + one.width &&
-    one.top < other.top + other.height &&
-    other.top < one.top + one.height
-  );
-}
-
-function contains(plot: Box, { left, top, width, height }: Box): boolean {
-  return (
-    left >= plot.left &&
-    top >= plot.top &&
-    left + width <= plot.left + plot.width &&
-    top + height <= plot.top + plot.height
-  );
-}
-
-function listPositions(samples: readonly Point[], size: Size): Box[] {
-  return PLACES.flatMap((place) => {
-    const point = samples[Math.round(place * (samples.length - 1))];
-    if (point === undefined) return [];
-    const [before, after] = [point.x - size.width - GAP_PX, point.x + GAP_PX];
-    return [
-      { left: after, top: point.y - size.height / 2 },
-      { left: before, top: point.y - size.height - GAP_PX / 2 },
-      { left: after, top: point.y + GAP_PX / 2 },
-      { left: before, top: point.y + GAP_PX },
-    ].map((corner) => ({ ...corner, ...size }));
-  });
-}
-
-/**
- * Returns the position of each curve's label, or null if it has none. A label is inside the plot, covers no
- * curve or other label, and is much closer to its own curve than to any curve of another colour.
- */
-export function placeCurveLabels(curves: readonly DrawnCurve[], plot: Box): (Box | null)[] {
-  const sampled = curves.map((curve) => ({ ...curve, samples: sampleCurve(curve.points) }));
-  const placed: (Box | null)[] = [];
-  for (const { samples, colour, label } of sampled) {
-    const own = sampled.flatMap((other) => (other.colour === colour ? other.samples : []));
-    const others = sampled.flatMap((other) => (other.colour === colour ? [] : other.samples));
-    let best: Box | null = null;
-    let bestClearance = CLEARANCE_MIN_PX;
-    for (const box of label === null ? [] : listPositions(samples, label)) {
-      if (!contains(plot, box) || placed.some((other) => other !== null && overlaps(box, other))) continue;
-      if (measureDistance(box, own) < STEP_PX) continue;
-      const clearance = measureDistance(box, others);
-      if (clearance > bestClearance) [best, bestClearance] = [box, clearance];
-      if (clearance >= CLEARANCE_ENOUGH_PX) break;
-    }
-    placed.push(best);
-  }
-  return placed;
-}
-
-function readCorners(chart: Chart, at: number): Point[] {
+function readCorners(chart: Chart, at: number): PixelPoint[] {
   const { stepped } = chart.data.datasets[at] as ChartDataset<'line'>;
   const points = chart.getDatasetMeta(at).data.map((element) => {
     const { x, y, skip } = element as typeof element & { skip?: boolean };
@@ -129,6 +18,31 @@ function readCorners(chart: Chart, at: number): Point[] {
   return stepped
     ? points.flatMap((point, index) => [{ x: point.x, y: (points[index - 1] ?? point).y }, point])
     : points;
+}
+
+/** The size of a figure's point on screen, in pixels. */
+const MARKER_SCALE = 1.7;
+
+/** Puts three markers on each of the first `count` datasets, at heights that differ among them. */
+export function drawCurveMarkers(chart: Chart, count: number, { colour, scale }: ChartStyle): void {
+  const { ctx, chartArea: plot } = chart;
+  ctx.lineWidth = 1.25 * scale;
+  for (const [index, { borderColor }] of chart.data.datasets.slice(0, count).entries()) {
+    const corners = chart.getDatasetMeta(index).data;
+    const top = corners.reduce((least, { y }) => Math.min(least, y), plot.bottom);
+    const pen = { index, stroke: borderColor as string, palette: { ground: colour.s0 } };
+    for (const share of listMarkerShares(pen, count)) {
+      const corner = corners.find(({ y }) => y <= plot.bottom - share * (plot.bottom - top));
+      if (corner === undefined) continue;
+      const { points, fill = '' } = drawMarker([corner.x, corner.y], pen, MARKER_SCALE * scale);
+      ctx.beginPath();
+      for (const [x, y] of points) ctx.lineTo(x, y);
+      ctx.closePath();
+      [ctx.fillStyle, ctx.strokeStyle] = [fill, pen.stroke];
+      ctx.fill();
+      ctx.stroke();
+    }
+  }
 }
 
 /** Labels the first datasets of a chart. `names` has null for a dataset without a label. */

@@ -56,6 +56,7 @@ function figureOf(kind: ExperimentFigureKind, rows: Row[], title = 'A study', ch
     quantiles: experiment.quantiles,
     engine: 'simulation',
     clientNotes: {},
+    limits: {},
   } as const;
   return buildFigure(kind, { results, points, trials, measure: 'election', withPublished: true, choice });
 }

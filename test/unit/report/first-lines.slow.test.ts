@@ -38,6 +38,27 @@ async function measure(scenario: object, measures: string[]) {
 }
 
 const workload = { clients: 4, perSecond: 40 };
+
+describe('a simulated run with the profile of etcd', () => {
+  const slowFollower = [{ after: '1s', slowDisk: { node: 'follower', write: '200ms' }, for: '2s' }];
+  const stopAfter = (...steps) => [{ after: '1s', let: { $old: 'leader' } }, ...steps, { stop: '$old' }];
+
+  it.each([
+    ['a slow follower', 'etcd', {}, slowFollower, 'always call the leader'],
+    ['a stopped leader', 'etcd', {}, stopAfter(), 'first transfers its leadership'],
+    ['clients that call the leader', 'etcd', { sendTo: 'leader' }, slowFollower, undefined],
+    ['a stop after a transfer', 'etcd', {}, stopAfter({ transfer: 'follower' }), undefined],
+    ['another profile', 'raft-paper', {}, [...slowFollower, ...stopAfter()], undefined],
+  ])('with %s names a limit only if it applies', async (_, profile, route, steps, limit) => {
+    const { caveats, printed } = await run({
+      cluster: { nodes: 3, profile },
+      workload: { ...workload, ...route },
+      steps,
+    });
+    for (const text of [caveats.join(' '), printed])
+      expect(/always call the leader|first transfers its leadership/.exec(text)?.[0]).toBe(limit);
+  });
+});
 const end = (after: string) => ({ after, end: 'run' });
 const etcd = { nodes: 3, profile: 'etcd' };
 const listEffects = ({ incidents }) =>

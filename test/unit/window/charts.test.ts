@@ -6,7 +6,7 @@ import {
   createSelectionFromCorners,
 } from '../../../src-renderer/components/charts/brush.ts';
 import type { PlotBounds } from '../../../src-renderer/components/charts/brush.ts';
-import { placeCurveLabels, type Box } from '../../../src-renderer/components/charts/curve-labels.ts';
+import { placeCurveLabels, type LabelBox as Box } from '../../../src-main/experiments/figure/place-labels.ts';
 import { tableToCsv } from '../../../src-renderer/components/charts/chart-table.ts';
 import {
   cdfToHistogramBins,

@@ -320,8 +320,3 @@ function parseNumberRange(text: string, max: number): Term[] | null {
   if (to < from || to - from >= max) return null;
   return Array.from({ length: to - from + 1 }, (_, at) => from + at);
 }
-
-/** Converts the first letter to upper case. */
-export function capitalize(word: string): string {
-  return word.charAt(0).toUpperCase() + word.slice(1);
-}

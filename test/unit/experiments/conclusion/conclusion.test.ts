@@ -98,7 +98,54 @@ describe('the conclusion', () => {
         [{ profile: 'a' }, [1, 2]],
         [{ profile: 'b' }, [100, 200]],
       ]),
-    ).toContain('too few results');
+    ).toBe(
+      'Too few trials ran to find any difference, which needs at least 4 per configuration. The median time ranged from 1.00 ms with a to 100 ms with b.',
+    );
+  });
+
+  it('finds the difference with the number of trials that it asked for', () => {
+    expect(
+      conclude([
+        [{ profile: 'a' }, [1, 2, 3, 4]],
+        [{ profile: 'b' }, [100, 200, 300, 400]],
+      ]),
+    ).toMatch(/^The median time was 100 times as long with b/);
+  });
+
+  it('does not call a change of 0.6% a trend', () => {
+    const rows = [3_220, 3_210, 3_200].map((median, x) => [{ x }, repeat(6, median)]);
+    expect(conclude(rows)).toBe(
+      'The median time hardly changed with x: it was 3.20 s with x = 2, and 3.22 s with x = 0.',
+    );
+  });
+
+  it.each([
+    ['reverses', 100, 120, 'The slowest trials show the opposite: p90 was 400 ms with a'],
+    ['dwarfs', 120, 100, 'The slowest trials differ much more: p90 was 400 ms with a'],
+  ])('mentions a tail that %s the result of the medians', (_, slowTailed, even, text) => {
+    const times = (median) => repeat(5, around(median)).flat();
+    const rows = [
+      [{ profile: 'a' }, [...times(slowTailed), ...repeat(20, 400)]],
+      [{ profile: 'b' }, times(even)],
+    ];
+    expect(conclude(rows)).toMatch(/^The median time was \d+% longer/);
+    expect(conclude(rows)).toContain(text);
+    expect(conclude([[rows[0][0], times(slowTailed)], rows[1]])).not.toContain('slowest');
+  });
+
+  it.each([
+    [[100, 100], [100, 300], 'Another measure does differ: the median cost was 3 times as long with b'],
+    [
+      [100, 200],
+      [300, 100],
+      'Another measure shows the opposite: the median cost was 3 times as long with a',
+    ],
+    [[100, 200], [100, 300], undefined],
+    [[100, 200], [100, 100], undefined],
+  ])('with the times %o, mentions the costs %o only if they disagree', (times, costs, text) => {
+    const toRows = ([a, b]) => sweep({ a, b });
+    const [, second] = conclude(toRows(times), { other: toRows(costs) }).split(/(?<=\.) (?=[A-Z])/);
+    expect(second?.slice(0, text?.length)).toBe(text);
   });
 
   it('tests nothing until the experiment is complete', () => {

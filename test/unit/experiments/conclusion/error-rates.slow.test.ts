@@ -9,6 +9,8 @@ import { Random } from '../../../twins/random.ts';
 import { conclude } from './conclude.ts';
 
 const [POOL_TRIALS, DRAWS, TRIALS] = [400, 1_000, 40];
+/** No difference, and no sentence about the tail or the second measure. */
+const NO_CLAIM = /^No difference was found(?!.*(?:slowest trials|Another measure))/;
 const pools = {};
 
 beforeAll(async () => {
@@ -40,7 +42,8 @@ function countConclusions(pool, [xs, ys], pattern, factor = 1) {
       at === 1 && factor !== 1 ? values.map((ms) => factor * ms) : values,
     ];
   };
-  const conclusions = Array.from({ length: DRAWS }, () => conclude(Array.from({ length: xs * ys }, drawRow)));
+  const drawGrid = () => Array.from({ length: xs * ys }, drawRow);
+  const conclusions = Array.from({ length: DRAWS }, () => conclude(drawGrid(), { other: drawGrid() }));
   return conclusions.filter((text) => pattern.test(text)).length;
 }
 
@@ -50,7 +53,7 @@ describe.each([
   [5, 2],
 ])('a grid of %i by %i rows', (...grid) => {
   it.each(['usual', 'skewed', 'tied', 'censored'])('of equal %s values rarely shows an effect', (pool) => {
-    expect(DRAWS - countConclusions(pool, grid, /^No difference was found/)).toBeLessThanOrEqual(65);
+    expect(DRAWS - countConclusions(pool, grid, NO_CLAIM)).toBeLessThanOrEqual(65);
   });
 
   it.each(['usual', 'skewed'])('of %s values shows the row that was doubled', (pool) => {

@@ -23,7 +23,7 @@ describe('an experiment', () => {
     const steps =
       '{ workload: { clients: 1 } }, { pause: all, for: 2s }, { after: 2500ms, delay: { on: all, by: <x> } }';
     expect(await runSweep({ measures: 'throughput', values: '0, 1ms', steps })).toMatch(
-      /^The median write throughput was .* high(er)? with x = 0 /,
+      /^In the simulation, the median write throughput was .* high(er)? with x = 0 /,
     );
   });
 

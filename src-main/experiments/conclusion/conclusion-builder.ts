@@ -1,0 +1,83 @@
+/** Collects the trials of an experiment, and returns what each measure shows. The terminal and the window both use it. */
+import { SIMULATION_LIMITS } from '../../trace/wording/simulation-limits.ts';
+import { findLimits, type LimitedPoint } from '../limits/find-limits.ts';
+import { planRealRun, type TimedPoint } from '../limits/plan-real-run.ts';
+import { readScenarioFacts } from '../limits/scenario-facts.ts';
+import { FAILOVER_TIMES } from '../measures/elections.ts';
+import type { RealRun } from '../model/real-run.ts';
+import type { MeasureTitleAndUnit, StatedLimit } from '../model/results.ts';
+import { mean } from '../statistics/quantiles.ts';
+import { isOnlySimulated, type ExperimentOutline } from '../trials/experiment.ts';
+import type { GridPointOutline } from '../trials/grid-points.ts';
+import type { TrialResult } from '../trials/trial.ts';
+import { readRow, type Row } from './rows.ts';
+import { writeClientNotes, writeConclusion } from './write-conclusion.ts';
+
+export interface MeasureConclusion {
+  /** The first one is the main finding. */
+  readonly sentences: readonly string[];
+  readonly clientNotes: readonly string[];
+  readonly limits: readonly StatedLimit[];
+  readonly realRun: RealRun | null;
+}
+
+interface ConcludedPoint extends TimedPoint, Pick<Row, 'labels'> {
+  readonly rows: ReadonlyMap<string, Row>;
+}
+
+export class ConclusionBuilder {
+  readonly #experiment: ExperimentOutline;
+  readonly #measures: readonly MeasureTitleAndUnit[];
+  readonly #points: ConcludedPoint[] = [];
+
+  /** @param measures The first one is the primary measure. */
+  constructor(experiment: ExperimentOutline, measures: readonly MeasureTitleAndUnit[]) {
+    this.#experiment = experiment;
+    this.#measures = measures;
+  }
+
+  add({ labels, text }: GridPointOutline, trials: readonly TrialResult[]): void {
+    const primary = this.#measures[0]?.id;
+    this.#points.push({
+      labels,
+      facts: readScenarioFacts(text),
+      trials: trials.length,
+      simulatedMs: mean(trials.flatMap(({ simulatedMs }) => simulatedMs ?? [])),
+      rows: new Map(this.#measures.map(({ id }) => [id, readRow(labels, trials, id, primary)])),
+    });
+  }
+
+  /** Returns one row for each grid point, in the order in which they were added. */
+  listRows({ id }: MeasureTitleAndUnit): Row[] {
+    return this.#points.flatMap(({ rows }) => rows.get(id) ?? []);
+  }
+
+  conclude(measure: MeasureTitleAndUnit, isComplete: boolean): MeasureConclusion {
+    const { engine } = this.#experiment;
+    const [primary, ...secondary] = this.#measures;
+    const rows = this.listRows(measure);
+    const points = this.#points.map((point, at) => ({ ...point, median: rows[at]?.median ?? null }));
+    const limits = engine === 'simulation' ? findLimits(points, measure) : [];
+    const others = measure.id === primary?.id ? secondary : [];
+    const real = points.filter((point) => !isOnlySimulated(this.#experiment, point));
+    return {
+      sentences: writeConclusion(rows, measure, isComplete, {
+        engine,
+        limits,
+        shortestTimeout: FAILOVER_TIMES.has(measure.id) ? findShortestTimeout(points) : undefined,
+        others: others.map((other) => ({ measure: other, rows: this.listRows(other) })),
+      }),
+      clientNotes: writeClientNotes(rows, measure, engine),
+      limits: limits.map(({ id }) => ({ id, text: SIMULATION_LIMITS[id].text })),
+      realRun: engine === 'simulation' && isComplete ? planRealRun(real, limits) : null,
+    };
+  }
+}
+
+function findShortestTimeout(points: readonly LimitedPoint[]): number | undefined {
+  const timeouts = new Set(points.flatMap(({ facts }) => facts.timeoutMs ?? []));
+  const [fastest] = points
+    .filter(({ facts }) => facts.timeoutMs === Math.min(...timeouts))
+    .sort((one, other) => (one.median ?? Number.MAX_VALUE) - (other.median ?? Number.MAX_VALUE));
+  return timeouts.size > 1 && fastest ? points.indexOf(fastest) : undefined;
+}
