@@ -4,49 +4,62 @@ import { computed, onUnmounted, ref, useTemplateRef, watch } from 'vue';
 import { defineCommands } from '../commands/registry.ts';
 import FileInput from '../components/FileInput.vue';
 import ClaimsPage from '../features/experiments/claims/ClaimsPage.vue';
+import { useExperimentResultsStore } from '../features/experiments/outcome-store.ts';
+import { useDocumentsStore } from '../stores/documents.ts';
 import ExperimentProgress from '../features/experiments/ExperimentProgress.vue';
 import { useExperimentsStore } from '../features/experiments/experiments-store.ts';
 import OutcomePage from '../features/experiments/OutcomePage.vue';
-import OwnExperiments from '../features/experiments/OwnExperiments.vue';
 import { usePlanStore } from '../features/experiments/plan/plan-store.ts';
-import QuestionCards from '../features/experiments/QuestionCards.vue';
-import { QUESTIONS } from '../features/experiments/questions.ts';
+import OwnFiles from '../features/experiments/question/OwnFiles.vue';
+import { useQuestionStore } from '../features/experiments/question/question-store.ts';
+import QuestionForm from '../features/experiments/question/QuestionForm.vue';
+import { STUDIES } from '../features/experiments/question/studies.ts';
+import StudyCards from '../features/experiments/question/StudyCards.vue';
 import ResultsTable from '../features/experiments/ResultsTable.vue';
 import RunExperimentForm from '../features/experiments/RunExperimentForm.vue';
 import EditExperiment from '../features/experiments/setup/EditExperiment.vue';
 import ErrorMessage from '../components/ErrorMessage.vue';
 
-/** The Experiments view: questions that many trials can answer, the user's own experiments, and results. */
+/** The Experiments view: a question to fill in, ready-made studies, the user's files, and results. */
 const experiments = useExperimentsStore();
 onUnmounted(experiments.look());
 const plans = usePlanStore();
+const documents = useDocumentsStore();
+const form = useQuestionStore();
+const results = useExperimentResultsStore();
 const heading = useTemplateRef('heading');
 const scroller = useTemplateRef('scroller');
 const fileField = useTemplateRef('fileField');
 const asTable = ref(false);
 
 const TITLES: Readonly<Record<string, string>> = {
-  own: 'Your own experiments',
   results: 'Earlier results',
   claims: 'Tested claims',
 };
 const isOpen = computed(() => experiments.openId !== null);
-const isStart = computed(() => !isOpen.value && experiments.page === 'questions');
 const summary = computed(() => experiments.byId.get(experiments.openId ?? ''));
-const question = computed(() => QUESTIONS.find(({ id }) => id === experiments.page));
-const questionExperiment = computed(() =>
-  experiments.experiments.find(({ name }) => name === question.value?.preset?.name),
+const study = computed(() => STUDIES.find(({ id }) => id === experiments.page));
+/** The experiment whose options the page shows: that of a study, or one of the user's files. */
+const experiment = computed(() =>
+  experiments.page === 'own'
+    ? experiments.chosen
+    : experiments.experiments.find(({ name }) => name === study.value?.preset?.name),
 );
-const title = computed(() =>
-  isOpen.value
-    ? (summary.value?.title ?? 'Results')
-    : (question.value?.text ?? TITLES[experiments.page] ?? 'Experiments'),
-);
+const pageTitle = computed(() => study.value?.text ?? experiment.value?.title ?? TITLES[experiments.page]);
+const isAnswer = computed(() => isOpen.value && experiments.page === 'answer');
+const hasForm = computed(() => isAnswer.value || (!isOpen.value && pageTitle.value === undefined));
+const title = computed(() => {
+  if (hasForm.value) return 'Experiments';
+  return isOpen.value ? (summary.value?.title ?? 'Results') : pageTitle.value;
+});
+/** True if the form no longer asks the question that the open results answer. */
+const isOutdated = computed(() => results.outcome !== null && results.outcome.text !== form.file?.text);
 const source = computed(() => {
   if (summary.value === undefined) return '';
   const { systems, engine } = summary.value;
   return engine === 'simulation' ? 'Simulation' : `Measured on ${systems ?? 'real processes'}`;
 });
+const failure = computed(() => experiments.fileError ?? experiments.error);
 const running = computed(() => experiments.byId.get(experiments.running?.id ?? ''));
 
 // The button that changed the page is gone, so the keyboard continues from the new heading.
@@ -109,7 +122,7 @@ onUnmounted(dispose);
   >
     <div class="@container mx-auto max-w-[70rem]">
       <button
-        v-if="!isStart"
+        v-if="!hasForm"
         type="button"
         class="link mb-2 inline-flex items-center gap-1"
         @click="experiments.show(isOpen ? experiments.page : 'questions')"
@@ -117,16 +130,39 @@ onUnmounted(dispose);
         <ArrowLeft class="size-3.5" aria-hidden="true" />
         Back
       </button>
-      <header class="flex flex-wrap items-center gap-x-5 gap-y-1" :class="isStart ? 'mt-6 mb-2' : 'mb-2'">
+      <header class="mb-2 flex min-h-7 flex-wrap items-center gap-x-5 gap-y-1">
         <h1
           ref="heading"
           class="mr-auto min-w-0 font-bold tracking-tight wrap-anywhere !outline-none"
-          :class="isStart ? 'text-[2rem] leading-10' : 'text-[1.5rem] leading-8'"
+          :class="hasForm ? 'text-title' : 'text-[1.5rem] leading-8'"
           tabindex="-1"
         >
           {{ title }}
         </h1>
-        <template v-if="isStart">
+        <template v-if="experiments.openId !== null">
+          <span class="text-t2">{{ source }}</span>
+          <ExperimentProgress :id="experiments.openId" />
+          <EditExperiment v-if="!isAnswer" :id="experiments.openId" />
+        </template>
+        <template v-else-if="hasForm && running">
+          <button type="button" class="link font-semibold" @click="experiments.openId = running.id">
+            {{ running.title }}
+          </button>
+          <ExperimentProgress :id="running.id" />
+        </template>
+        <p v-else-if="hasForm && experiments.starting" class="text-t2" role="status">Starting the trials…</p>
+        <button
+          v-else-if="experiment"
+          type="button"
+          class="button"
+          @click="documents.open({ kind: 'experiment', name: experiment.name, isBuiltIn: !experiment.isOwn })"
+        >
+          {{ experiment.isOwn ? 'Edit' : 'Show the file' }}
+        </button>
+        <button v-if="isAnswer" type="button" class="link" @click="experiments.show('questions')">
+          Ready-made
+        </button>
+        <template v-if="hasForm">
           <button
             v-for="(text, page) in TITLES"
             :key="page"
@@ -137,15 +173,20 @@ onUnmounted(dispose);
             {{ text }}
           </button>
         </template>
-        <template v-else-if="experiments.openId !== null">
-          <span class="text-t2">{{ source }}</span>
-          <ExperimentProgress :id="experiments.openId" />
-          <EditExperiment :id="experiments.openId" />
-        </template>
       </header>
-      <ErrorMessage v-if="experiments.error" class="error-text mb-3" :text="experiments.error" />
+      <ErrorMessage v-if="failure" class="error-text mb-3" :text="failure" />
+      <QuestionForm v-if="hasForm" class="mb-3" />
+      <p v-if="isAnswer && isOutdated" class="text-t2">
+        This answers an earlier question: <span class="font-semibold">{{ summary?.title }}</span>
+        {{ results.outcome?.description }}
+      </p>
 
-      <OutcomePage v-if="experiments.openId !== null" :key="experiments.openId" :as-table="asTable" />
+      <OutcomePage
+        v-if="experiments.openId !== null"
+        :key="experiments.openId"
+        :as-table="asTable"
+        :is-answer="isAnswer"
+      />
       <template v-else-if="experiments.page === 'results'">
         <button v-if="plans.latest" type="button" class="link mb-3" @click="showLatestPlan">
           Latest timeout advice
@@ -153,30 +194,18 @@ onUnmounted(dispose);
         <ResultsTable />
       </template>
       <ClaimsPage v-else-if="experiments.page === 'claims'" />
-      <OwnExperiments v-else-if="experiments.page === 'own'" />
-      <component :is="question.page" v-else-if="question?.page" />
-      <template v-else-if="question?.preset">
-        <RunExperimentForm
-          v-if="questionExperiment"
-          :experiment="questionExperiment"
-          :preset="question.preset"
-        />
+      <component :is="study.page" v-else-if="study?.page" />
+      <template v-else-if="hasForm">
+        <h2 id="studies" class="mt-6 mb-4 font-semibold text-t2">Ready-made studies</h2>
+        <StudyCards />
+        <OwnFiles class="mt-8 border-t border-line pt-4" />
       </template>
-      <template v-else>
-        <p class="text-[0.9375rem] leading-6 text-t2">
-          Choose a question. The lab simulates many trials and shows what it measured.
-        </p>
-        <div class="flex min-h-12 flex-wrap items-center gap-x-3">
-          <template v-if="running">
-            <button type="button" class="link font-semibold" @click="experiments.openId = running.id">
-              {{ running.title }}
-            </button>
-            <ExperimentProgress :id="running.id" />
-          </template>
-          <p v-else-if="experiments.starting" class="text-t2" role="status">Starting the trials…</p>
-        </div>
-        <QuestionCards />
-      </template>
+      <ErrorMessage v-else-if="experiment?.flaw" class="error-text" :text="experiment.flaw" />
+      <RunExperimentForm
+        v-else-if="experiment"
+        :experiment="experiment"
+        v-bind="study && { preset: study.preset }"
+      />
       <FileInput
         ref="fileField"
         accept=".yaml,.yml"

@@ -42,7 +42,7 @@ inWindow('desktop', 'an experiment', (open) => {
       .poll(() => page.getByTestId('conclusion').innerText())
       .toMatch(/^The median .* with the range 12–24 ms \(/);
     await button('Open this trial').waitFor();
-    await expectControls(page, 18);
+    await expectControls(page, 19);
     for (const section of ['Statistics', 'Trials']) await button(section).press('Enter');
     const points = page.getByRole('region', { name: 'Configurations' }).getByRole('row');
     await expect.poll(() => points.count()).toBe(POINTS + 1);
@@ -159,8 +159,8 @@ inAnyWindow('a custom experiment file', (open, kind) => {
     await page
       .getByLabel('Experiment file')
       .setInputFiles({ name: 'My study.yaml', mimeType: 'application/yaml', buffer: Buffer.from(OWN) });
-    const chosen = page.getByLabel('Experiment', { exact: true });
-    await expect.poll(() => chosen.inputValue(), { timeout: WAIT_MS }).toBe('my-study');
+    const chosen = page.getByRole('heading', { name: 'My own study' });
+    await chosen.waitFor({ timeout: WAIT_MS });
     await expect.poll(() => page.getByLabel('Trials per configuration').inputValue()).toBe('6');
     await expect.poll(() => page.getByRole('alert').count()).toBe(0);
     if (kind === 'desktop') await expectAccessible(page);
@@ -178,8 +178,9 @@ inAnyWindow('a custom experiment file', (open, kind) => {
     await page.reload();
     await page.getByText('12 trials', { exact: true }).waitFor({ timeout: WAIT_MS });
     await page.goBack();
-    await chosen.getByText('My own study').waitFor({ state: 'attached' });
+    await page.getByLabel('Trials per configuration').waitFor();
     await page.getByRole('button', { name: 'Back', exact: true }).click();
+    await page.getByRole('region', { name: 'Your experiment files' }).getByText('my-study').waitFor();
     await page.getByRole('button', { name: 'Earlier results' }).click();
     await page.getByRole('region', { name: 'Results' }).getByText('My own study').waitFor();
   });
@@ -191,7 +192,6 @@ inAnyWindow('a new experiment', (open) => {
     const { page } = window;
     const button = (name: string) => page.getByRole('button', { name, exact: true });
     await page.keyboard.press('Shift+M');
-    await button('Your own experiments').click();
     await button('New experiment').click();
     const editor = page.locator('.cm-content');
     await editor.locator('.cm-line', { hasText: '10%' }).click();
@@ -227,6 +227,6 @@ inAnyWindow('a new experiment', (open) => {
     await button('Experiments').click();
     await button('Edit').waitFor();
     await button('Experiments').click();
-    await button('Your own experiments').waitFor();
+    await button('New experiment').waitFor();
   });
 });

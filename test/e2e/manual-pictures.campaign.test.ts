@@ -218,6 +218,15 @@ inWindow('browser', 'the screenshots of the manual', (open) => {
     await takeBothThemes(page, 'ranges', withoutRail(page));
   });
 
+  it('show a question and its answer', { timeout: COMPUTE_MS }, async () => {
+    const { page } = await open({ size: { ...SIZE, height: 780 } });
+    await goTo(page, 'Experiments');
+    await page.getByRole('form', { name: 'Ask a question' }).getByRole('button', { name: 'Run' }).click();
+    const last = page.getByRole('button', { name: 'Run on real processes' });
+    await last.waitFor({ timeout: COMPUTE_MS });
+    await takeBothThemes(page, 'question', { ...onlyView(page), last });
+  });
+
   it('show the result of an experiment', { timeout: COMPUTE_MS }, async () => {
     const { page } = await open({ size: { ...SIZE, height: 900 } });
     await goTo(page, 'Experiments');

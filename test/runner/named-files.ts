@@ -131,7 +131,7 @@ export const HEAVY = [
   'window/editor/completion',
   'window/editor/exercise-page',
   'window/failovers',
-  'window/questions',
+  'window/studies',
   'window/time-bar/incidents',
   'window/timeline/table-rows',
   'writes/write-path',

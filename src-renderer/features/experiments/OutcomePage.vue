@@ -17,12 +17,17 @@ import { useExperimentResultsStore } from './outcome-store.ts';
 import ResultChart from './ResultChart.vue';
 import ResultSection from './ResultSection.vue';
 import ResultStatistics from './ResultStatistics.vue';
+import RealRunButton from './setup/RealRunButton.vue';
 import ResultSetup from './setup/ResultSetup.vue';
 import TrialsPanes from './TrialsPanes.vue';
 import ErrorMessage from '../../components/ErrorMessage.vue';
 
 /** The results of an experiment: one sentence, one chart and the slowest trial. The rest opens on request. */
-defineProps<{ asTable: boolean }>();
+defineProps<{
+  asTable: boolean;
+  /** True if the question form is above it, which has the page's main button and takes room from the chart. */
+  isAnswer: boolean;
+}>();
 const store = useExperimentResultsStore();
 const showsStatistics = usePanel('experiment.statistics');
 const showsTrials = usePanel('experiment.trials');
@@ -39,6 +44,8 @@ const remarks = computed(() =>
     .filter(Boolean)
     .join(' '),
 );
+const limits = computed(() => store.outcome?.limits[store.measure]?.map(({ text }) => text).join(' '));
+const realRun = computed(() => store.outcome?.realRuns[store.measure]);
 const noise = computed(() => store.points.find((point) => point.noise?.warning)?.noise?.warning);
 const repeats = computed(() =>
   describeRepeatsAfterSleep(
@@ -75,14 +82,29 @@ async function showTrial(point: number, value: number): Promise<void> {
     {{ store.outcome.state === 'running' ? 'The first trials are running.' : 'No trial has finished.' }}
   </p>
   <template v-else-if="store.outcome">
-    <p class="min-h-12 max-w-4xl text-[0.9375rem] leading-6" data-testid="conclusion">{{ conclusion[0] }}</p>
-    <p v-if="remarks" class="mb-1 max-w-4xl text-t2">{{ remarks }}</p>
+    <h2
+      class="mb-1 min-h-7 font-semibold tracking-tight"
+      :class="isAnswer ? 'text-[1.1875rem] leading-7' : 'text-[0.9375rem] leading-6'"
+      data-testid="conclusion"
+    >
+      {{ conclusion[0] }}
+    </h2>
+    <p v-if="remarks" class="mb-1 text-t2" data-testid="remarks">{{ remarks }}</p>
     <ExpectationsNote />
     <FailureNote />
     <ChangesNote :changes="store.outcome" />
     <p v-if="noise" class="mt-2 border-l-2 border-fault pl-3" role="status">Warning: {{ noise }}.</p>
     <p v-if="repeats" class="mt-2 text-t2">{{ repeats }}</p>
-    <ResultChart class="mt-2 h-[clamp(24rem,100vh-20.5rem,38rem)]" :as-table="asTable" @choose="showTrial" />
+    <ResultChart
+      :class="isAnswer ? 'h-[clamp(20rem,100vh-24.5rem,34rem)]' : 'h-[clamp(24rem,100vh-21.5rem,38rem)]'"
+      :as-table="asTable"
+      :is-main="!isAnswer"
+      @choose="showTrial"
+    />
+    <div v-if="limits" class="mb-1 flex flex-wrap items-center justify-end gap-x-6 gap-y-1">
+      <p class="flex-1 basis-80" data-testid="limits">{{ limits }}</p>
+      <RealRunButton v-if="realRun" :run="realRun" />
+    </div>
     <div class="mb-2 flex flex-wrap items-center gap-x-3">
       <p v-if="slowest" data-testid="slowest-trial">{{ slowest.text }}</p>
       <button
@@ -97,6 +119,7 @@ async function showTrial(point: number, value: number): Promise<void> {
       <CommandButton command="experiments.table" hide-key class="button-bare ml-auto text-t2">
         {{ asTable ? 'Show as charts' : 'Show as tables' }}
       </CommandButton>
+      <RealRunButton v-if="realRun && !limits" :run="realRun" />
     </div>
     <ResultSection
       v-model="showsStatistics"

@@ -34,7 +34,7 @@ import { formatGridPointName, nameColumn } from './grid-points.ts';
 import { buildBoxPlotSql, buildDistributionsSql, RESULTS_FILE } from './results-sql.ts';
 
 /** The main chart of an experiment: the distributions of its configurations, and any published curves. */
-defineProps<{ asTable: boolean }>();
+defineProps<{ asTable: boolean; isMain: boolean }>();
 /** The user has clicked near `value` on the curve or box of a configuration. */
 const emit = defineEmits<{ choose: [point: number, value: number] }>();
 const store = useExperimentResultsStore();
@@ -47,7 +47,7 @@ const { form, figure, shownPoints, showsPublished } = storeToRefs(chart);
 const forms = computed(
   () =>
     [
-      ...(chart.parameter ? [{ value: 'parameter', label: `By ${chart.parameter.name}` } as const] : []),
+      ...(chart.parameter ? [{ value: 'parameter', label: `By ${chart.xAxis}` } as const] : []),
       { value: 'cdf', label: 'CDF' },
       { value: 'histogram', label: 'Histogram' },
       { value: 'boxes', label: 'Box plots' },
@@ -88,6 +88,7 @@ const histogram = computed(() => {
   const omitted = store.measured?.latency ? 'Lower bounds' : 'Trials that timed out';
   const notes = [
     ...(store.outcome?.clientNotes[store.measure] ?? []),
+    ...(store.outcome?.limits[store.measure] ?? []).map(({ text }) => text),
     ...(hasOpen ? [`${omitted} are in no bin.`] : []),
   ];
   const caption = {
@@ -121,8 +122,8 @@ const legend = computed((): LegendEntry[] => {
   const isPublished = series.some(({ published = [] }) => published.length > 0);
   const hasBands = series.some(({ points }) => points[0]?.low !== undefined);
   return [
-    ...series.map(({ label: name, colour }): LegendEntry => ({ name, colour, form: 'line' })),
-    ...(isPublished ? [{ name: 'published', colour: t2, form: 'dashed' } as const] : []),
+    ...series.map(({ label: name, colour }, pen): LegendEntry => ({ name, colour, form: 'line', pen })),
+    ...(isPublished ? [{ name: 'published', colour: t2, form: 'faint' } as const] : []),
     ...(hasBands ? [{ name: '95% confidence', colour: t2, form: 'band' } as const] : []),
   ];
 });
@@ -262,7 +263,7 @@ function chooseBox(at: number, outlier: number | null): void {
 
 <template>
   <ChartFrame
-    is-main
+    :is-main="isMain"
     :about="about"
     :title="title"
     :legend="legend"
@@ -314,6 +315,7 @@ function chooseBox(at: number, outlier: number | null): void {
       :label="`${title}: distributions for ${pluralize(shownPoints.length, 'configuration')}. The table view lists the values.`"
       :chart="distribution"
       is-labelled
+      has-pens
       :unit="store.unit"
       @choose="chooseValue"
     />

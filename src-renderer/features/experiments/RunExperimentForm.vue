@@ -84,7 +84,8 @@ const problem = computed(() => {
 const canRun = computed(() => (problem.value ?? refusal.value ?? experiments.obstacle) === null);
 
 function run(): void {
-  if (canRun.value) void experiments.start({ ...selection.value, trials: trials.value });
+  if (canRun.value)
+    void experiments.start({ ...selection.value, trials: trials.value }, props.preset?.figure);
 }
 </script>
 

@@ -2,7 +2,11 @@ import { defineStore } from 'pinia';
 import { computed, ref, shallowRef } from 'vue';
 import { EXPERIMENT_FILE_CHARS_MAX } from '../../../src-main/api/index.ts';
 import type {
+  ExperimentResults,
   ExperimentSummary,
+  FigureChoice,
+  QuestionFile,
+  RealRun,
   ResultsId,
   ExperimentRunSummary,
   RunningExperiment,
@@ -26,6 +30,8 @@ import { usePageParam } from '../../stores/place/page-params.ts';
  */
 const FILE_BYTES_MAX = EXPERIMENT_FILE_CHARS_MAX;
 
+type StartRequest = MethodParams<'startExperiment'>;
+
 /** Holds the available experiments, their past results and the running experiment. */
 export const useExperimentsStore = makeStoreAppWide(
   defineStore('experiments', () => {
@@ -48,7 +54,10 @@ export const useExperimentsStore = makeStoreAppWide(
     });
     /** The id of the experiment results that are open, or null while `page` is shown. */
     const openId = usePageParam('experiments', 'results', null);
-    /** `questions`, `results`, `own` or the id of a question. Closing the open results returns to this page. */
+    /**
+     * `questions`, `results`, `claims`, `own` or the id of a study. Closing the open results returns to this page. On the
+     * page `answer`, the open results are shown below the question form.
+     */
     const page = usePageParam('experiments', 'page', 'questions');
     const own = computed(() => experiments.value.filter(({ isOwn }) => isOwn));
     const chosenName = usePageParam('experiments', 'experiment', '');
@@ -102,77 +111,110 @@ export const useExperimentsStore = makeStoreAppWide(
     function show(next: string): void {
       page.value = next;
       openId.value = null;
-    }
-    function choose(name: string): void {
-      chosenName.value = name;
       fileError.value = null;
+    }
+    /** Shows the options of one of the user's experiments. */
+    function showOwn(name: string): void {
+      chosenName.value = name;
+      show('own');
     }
 
     /** Adds a dropped or opened file to the user's experiments and selects it. */
     async function addFile(file: BrowserFile): Promise<void> {
       view.show('experiments');
-      show('own');
-      fileError.value = null;
       try {
         if (file.size > FILE_BYTES_MAX)
           throw new Error(
             `${file.name}: an experiment file must not be larger than ${FILE_BYTES_MAX / 1024} KiB.`,
           );
         const text = await readTextFile(file);
-        const { experiment } = await bridge.call('addExperiment', { file: file.name, text });
-        experiments.value = [...without(experiment.name), experiment];
-        chosenName.value = experiment.name;
+        const experiment = await add(file.name, text);
+        showOwn(experiment.name);
         announcer.announce(`“${experiment.title}” is ready to run.`);
       } catch (cause) {
+        show('questions');
         fileError.value = formatError(cause);
         announcer.announceError(fileError.value);
       }
     }
-    function without(name: string): ExperimentSummary[] {
-      return experiments.value.filter((one) => one.name !== name);
+    async function add(file: string, text: string): Promise<ExperimentSummary> {
+      return list((await bridge.call('addExperiment', { file, text })).experiment);
+    }
+    function list(experiment: ExperimentSummary): ExperimentSummary {
+      experiments.value = [...experiments.value.filter(({ name }) => name !== experiment.name), experiment];
+      return experiment;
+    }
+    /** Adds a generated file to the user's experiments. Returns undefined if that fails. */
+    async function storeFile({ file, text }: QuestionFile): Promise<ExperimentSummary | undefined> {
+      let stored: ExperimentSummary | undefined;
+      await attempt(async () => (stored = await add(file, text)));
+      return stored;
     }
 
-    async function start(request: MethodParams<'startExperiment'>): Promise<void> {
+    /** Runs an action that starts an experiment. No other can be started meanwhile. */
+    async function whileStarting(action: () => Promise<unknown>): Promise<void> {
       starting.value = true;
-      await attempt(async () => {
-        openId.value = (await bridge.call('startExperiment', request)).resultsId;
-      });
+      await attempt(action);
       starting.value = false;
     }
+    /** Starts an experiment and opens its results, on `figure` if that is given. */
+    async function begin(request: StartRequest, figure?: FigureChoice, isAnswer = false): Promise<void> {
+      const { resultsId } = await bridge.call('startExperiment', request);
+      if (figure) await bridge.call('saveFigureChoice', { resultsId, choice: { ...figure } });
+      if (isAnswer) page.value = 'answer';
+      else if (page.value === 'answer') page.value = 'questions';
+      openId.value = resultsId;
+    }
+    const start = (request: StartRequest, figure?: FigureChoice): Promise<void> =>
+      whileStarting(() => begin(request, figure));
+    /** Stores the file of a question, runs it in the simulation, and shows its results below the form. */
+    const startQuestion = ({ file, text, figure }: QuestionFile): Promise<void> =>
+      whileStarting(async () => {
+        const { name, trials } = await add(file, text);
+        await begin({ name, engine: 'simulation', trials }, figure, true);
+      });
+    /** Runs the file of simulated results again. If that file has changed, the text that ran is stored as a new one. */
+    const repeatOnProcesses = (
+      results: ExperimentResults,
+      run: RealRun,
+      figure: FigureChoice,
+    ): Promise<void> =>
+      whileStarting(async () => {
+        const { origin } = await bridge.call('experimentOrigin', { resultsId: results.id });
+        const { name } =
+          origin?.isChanged === false ? origin : await add(`${results.title}.yaml`, results.text);
+        const points = results.points.map(({ point }) => point);
+        const selection = {
+          name,
+          engine: 'process',
+          points,
+          ...(run.system && { system: run.system }),
+        } as const;
+        const { unobservable } = await bridge.call('previewExperiment', selection);
+        await begin(
+          { ...selection, without: [...unobservable], trials: run.trials },
+          figure,
+          page.value === 'answer',
+        );
+      });
     /** Runs a built-in experiment in the simulation. */
-    async function startPreset(preset: ExperimentPreset): Promise<void> {
-      starting.value = true;
-      if (!isListed) await load();
-      const grid = experiments.value.find(({ name }) => name === preset.name)?.grid;
-      if (grid)
-        await start({
-          name: preset.name,
-          engine: 'simulation',
-          trials: preset.trials,
-          points: listPresetPoints(grid, preset),
-        });
-      starting.value = false;
-    }
-    /**
-     * Generates an experiment that compares the given election timeout ranges, adds it to the user's
-     * experiments and runs it.
-     */
-    async function compareTimeouts(ranges: ElectionTimeoutRange[]): Promise<void> {
-      starting.value = true;
-      await attempt(async () => {
-        const { experiment } = await bridge.call('compareTimeouts', { ranges });
-        experiments.value = [...without(experiment.name), experiment];
-        chosenName.value = experiment.name;
-        await start({ name: experiment.name, engine: 'simulation', trials: experiment.trials });
+    const startPreset = (preset: ExperimentPreset): Promise<void> =>
+      whileStarting(async () => {
+        if (!isListed) await load();
+        const { name, trials, figure } = preset;
+        const grid = experiments.value.find((one) => one.name === name)?.grid;
+        if (grid)
+          await begin({ name, engine: 'simulation', trials, points: listPresetPoints(grid, preset) }, figure);
       });
-      starting.value = false;
-    }
+    /** Generates an experiment that compares election timeout ranges, adds it to the user's experiments and runs it. */
+    const compareTimeouts = (ranges: ElectionTimeoutRange[]): Promise<void> =>
+      whileStarting(async () => {
+        const { name, trials } = list((await bridge.call('compareTimeouts', { ranges })).experiment);
+        await begin({ name, engine: 'simulation', trials });
+      });
     /** Tests the claims with these ids, or all claims if the list is empty. */
-    async function measureClaims(claims: string[]): Promise<void> {
-      starting.value = true;
-      await attempt(() => bridge.call('measureClaims', { claims }));
-      starting.value = false;
-    }
+    const measureClaims = (claims: string[]): Promise<void> =>
+      whileStarting(() => bridge.call('measureClaims', { claims }));
     const resume = (resultsId: ResultsId): Promise<boolean> =>
       attempt(() => bridge.call('resumeExperiment', { resultsId }));
     const stop = (): Promise<boolean> => attempt(() => bridge.call('stopExperiment', {}));
@@ -194,9 +236,12 @@ export const useExperimentsStore = makeStoreAppWide(
       look,
       load,
       show,
-      choose,
+      showOwn,
       addFile,
+      storeFile,
       start,
+      startQuestion,
+      repeatOnProcesses,
       startPreset,
       compareTimeouts,
       measureClaims,

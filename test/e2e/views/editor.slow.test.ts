@@ -114,7 +114,6 @@ inAnyWindow('the editor', (open) => {
     await page.getByRole('button', { name: 'Stop run' }).waitFor({ ...WAIT, state: 'detached' });
 
     await goTo(page, 'Experiments');
-    await click('Your own experiments');
     await click('New experiment');
     await page.getByLabel('Trials per configuration').click(WAIT);
     await page.getByLabel('Trials per configuration').fill('10');

@@ -29,7 +29,6 @@ inAnyWindow('a load that is not sustained', (open) => {
     const { page } = window;
     const button = (name: string) => page.getByRole('button', { name, exact: true });
     await goTo(page, 'Experiments');
-    await button('Your own experiments').click();
     await button('New experiment').click();
     await page.locator('.cm-content').click();
     await page.keyboard.press('ControlOrMeta+a');
@@ -40,9 +39,10 @@ inAnyWindow('a load that is not sustained', (open) => {
 
     await expect
       .poll(() => page.getByTestId('conclusion').innerText())
-      .toMatch(
-        /^The load of 20 writes per second was not sustained with delay = 50ms\. .*31 of 60 operations/,
-      );
+      .toBe('The load of 20 writes per second was not sustained with delay = 50ms.');
+    await expect
+      .poll(() => page.getByTestId('remarks').innerText())
+      .toMatch(/^In a typical trial, 31 of 60 operations/);
     await page.getByRole('paragraph').filter({ hasText: PARTS }).waitFor();
     await expect
       .poll(() => page.getByTestId('slowest-trial').innerText())

@@ -1,10 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import {
-  listFigureStatistics,
-  listGridParameters,
-  LOG_SCALE_REFUSAL,
-} from '../../../../src-main/api/index.ts';
+import { listFigureStatistics, LOG_SCALE_REFUSAL } from '../../../../src-main/api/index.ts';
 import type { AxisScale } from '../../../../src-main/api/index.ts';
 import { useExperimentResultsStore } from '../outcome-store.ts';
 import { useExperimentFigureStore } from './figure-store.ts';
@@ -14,7 +10,7 @@ const store = useExperimentResultsStore();
 const chart = useExperimentFigureStore();
 const parameter = computed(() => (chart.form === 'parameter' ? chart.parameter : undefined));
 const x = computed({
-  get: () => parameter.value?.name,
+  get: () => chart.xAxis,
   set: (name) => chart.change({ x: name }),
 });
 const statistic = computed({
@@ -41,11 +37,11 @@ const isYLog = computed({
     <div v-if="chart.figure" class="flex items-center gap-2" role="group" aria-label="X axis">
       X axis
       <select v-if="parameter" v-model="x" class="field" aria-label="Parameter">
-        <option v-for="{ name } in listGridParameters(store.points)" :key="name" :value="name">
+        <option v-for="name in chart.xAxes" :key="name" :value="name">
           {{ name }}
         </option>
       </select>
-      <template v-if="parameter?.isNumeric !== false">
+      <template v-if="chart.figure.categories === undefined">
         <label class="flex cursor-pointer items-center gap-1.5"
           ><input v-model="isXLog" type="checkbox" /> Log scale</label
         >

@@ -1,10 +1,14 @@
 import { defineStore } from 'pinia';
 import { computed, ref, shallowRef, watch } from 'vue';
 import {
+  allowsThroughputAxis,
+  listGridParameters,
+  THROUGHPUT_AXIS,
   buildFigure,
   changeFigureChoice,
   chooseFigureKind,
   chooseStatistic,
+  chooseXAxis,
   chooseXParameter,
 } from '../../../../src-main/api/index.ts';
 import type { ExperimentFigureKind, Figure, FigureChoice } from '../../../../src-main/api/index.ts';
@@ -51,19 +55,26 @@ export const useExperimentFigureStore = defineStore('experiment-figure', () => {
     },
   });
   const parameter = computed(() => chooseXParameter(store.points, choice.value));
+  const measureIds = computed(() => store.outcome?.measures.map(({ id }) => id) ?? []);
+  /** The name of the parameter, or of the throughput if that is on the x axis instead. */
+  const xAxis = computed(() => chooseXAxis(store.points, measureIds.value, measure.value, choice.value));
+  const xAxes = computed(() => [
+    ...listGridParameters(store.points).map(({ name }) => name),
+    ...(allowsThroughputAxis(store.points, measureIds.value, measure.value) ? [THROUGHPUT_AXIS] : []),
+  ]);
   const statistic = computed(() => chooseStatistic(store.outcome?.quantiles ?? [], choice.value));
   /** The configurations that have a curve in a CDF or a histogram. */
   const shownPoints = computed(() => store.points.filter(({ point }) => store.hueOf(point) !== null));
   /** The figure on screen. Undefined for a histogram. */
   const figure = computed(() => (form.value === 'histogram' ? undefined : build(form.value, true)));
 
-  /** @param isOnScreen True to leave out the notes about the clients, which the page shows above the figure. */
+  /** @param isOnScreen True to leave out the notes about the clients and the limits, which the page shows itself. */
   function build(kind: ExperimentFigureKind, isOnScreen = false): Figure | undefined {
     const { outcome: results, trials } = store;
     if (results === null) return undefined;
     const points = kind === 'cdf' ? shownPoints.value : store.points;
     return buildFigure(kind, {
-      results: isOnScreen ? { ...results, clientNotes: {} } : results,
+      results: isOnScreen ? { ...results, clientNotes: {}, limits: {} } : results,
       points,
       trials,
       measure: measure.value,
@@ -87,6 +98,8 @@ export const useExperimentFigureStore = defineStore('experiment-figure', () => {
     measure,
     form,
     parameter,
+    xAxis,
+    xAxes,
     statistic,
     shownPoints,
     showsPublished,

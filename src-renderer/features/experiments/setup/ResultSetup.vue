@@ -10,7 +10,7 @@ defineProps<{ results: ExperimentResults }>();
     <p v-if="results.description">{{ results.description }}</p>
     <p>Metrics: {{ results.measures.map(({ title }) => title).join('; ') }}.</p>
     <p v-if="results.published">
-      Dashed curves: {{ results.published.title }}. {{ results.published.source }}.
+      Published curves: {{ results.published.title }}. {{ results.published.source }}.
     </p>
     <p>The results are saved in <span class="mono wrap-anywhere">{{ results.file }}</span></p>
     <p>This file ran, with the system, the configurations and the number of trials shown above:</p>

@@ -3,11 +3,11 @@ import { getMinSampleSize } from '../../../src-main/experiments/statistics/quant
 import { loadExperimentByName } from '../../../src-main/experiments/results/user-experiments.ts';
 import { listBuiltInExperiments } from '../../../src-main/experiments/trials/experiment.ts';
 import { listPresetPoints } from '../../../src-renderer/features/experiments/presets.ts';
-import { QUESTIONS } from '../../../src-renderer/features/experiments/questions.ts';
+import { STUDIES } from '../../../src-renderer/features/experiments/question/studies.ts';
 
-const presets = QUESTIONS.flatMap(({ preset }) => preset ?? []);
+const presets = STUDIES.flatMap(({ preset }) => preset ?? []);
 
-it('has a question for every built-in experiment', () => {
+it('has a card for every built-in experiment', () => {
   expect(presets.map(({ name }) => name).sort()).toEqual([...listBuiltInExperiments()].sort());
 });
 

@@ -1,13 +1,13 @@
-/** The questions that the Experiments view opens on. Each entry is one card. */
-import { Gauge, GitCompareArrows, Network, Server, Timer, Vote } from '@lucide/vue';
+/** The ready-made studies of the Experiments view. Each entry is one card. */
+import { Gauge, GitCompareArrows, Network, Server, Timer, TrendingUp, Vote } from '@lucide/vue';
 import type { Component } from 'vue';
-import { TIMEOUT_COMPARISON_TRIALS } from '../../../src-main/api/index.ts';
-import CompareTimeouts from './CompareTimeouts.vue';
-import PlanPage from './plan/PlanPage.vue';
-import type { ExperimentPreset } from './presets.ts';
+import { THROUGHPUT_AXIS, TIMEOUT_COMPARISON_TRIALS } from '../../../../src-main/api/index.ts';
+import CompareTimeouts from '../CompareTimeouts.vue';
+import PlanPage from '../plan/PlanPage.vue';
+import type { ExperimentPreset } from '../presets.ts';
 
-interface QuestionCard {
-  /** The name of the question's page. */
+interface StudyCard {
+  /** The name of the study's page. */
   readonly id: string;
   readonly icon: Component;
   readonly text: string;
@@ -17,14 +17,14 @@ interface QuestionCard {
   readonly takes: string;
 }
 
-/** A question is answered by a built-in experiment, or it has its own page, which `button` opens. */
-type Question = QuestionCard &
+/** A study runs a built-in experiment, or it has its own page, which `button` opens. */
+type Study = StudyCard &
   (
     | { readonly preset: ExperimentPreset; readonly page?: undefined }
     | { readonly preset?: undefined; readonly page: Component; readonly button: string }
   );
 
-export const QUESTIONS: readonly Question[] = [
+export const STUDIES: readonly Study[] = [
   {
     id: 'election-latency',
     icon: Vote,
@@ -77,6 +77,14 @@ export const QUESTIONS: readonly Question[] = [
     measures: 'Messages, bytes and round trips per command, and the cost of a failover, on 3 to 9 nodes.',
     takes: 'About a minute',
     preset: { name: 'raft-and-paxos', trials: 10 },
+  },
+  {
+    id: 'latency-and-load',
+    icon: TrendingUp,
+    text: 'How much load can a cluster sustain?',
+    measures: 'Write latency against throughput on three distant nodes, with and without pipelining.',
+    takes: 'About 15 seconds',
+    preset: { name: 'latency-and-load', trials: 10, figure: { x: THROUGHPUT_AXIS } },
   },
   {
     id: 'coordinated-omission',
