@@ -78,6 +78,10 @@ const CAMPAIGNS: Scripts = {
     run: ['test/campaigns/loads.ts'],
     isSeeded: true,
   },
+  questions: {
+    summary: 'compares the answers of the question form with real processes, or measures their CPU time',
+    run: ['test/campaigns/questions.ts'],
+  },
   elections: {
     summary: "compares the rounds of generated elections with the candidates' own tallies",
     run: ['test/campaigns/elections.ts'],

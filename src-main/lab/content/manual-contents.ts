@@ -66,6 +66,7 @@ const PARTS: Readonly<Record<string, readonly Chapter[]>> = {
   'Run experiments': [
     {
       'run-an-experiment': 'Measure and chart election latency over many trials, and export the results.',
+      questions: 'How a latency or a failover changes with a parameter, without writing a file.',
       experiments: 'The fields of an experiment, its statistics, and studies on many machines.',
       measures: 'The definitions of downtime, outages, election latency and the other metrics.',
       performance: 'How fast the lab is, and how well its answers match real systems.',

@@ -15,6 +15,7 @@ import { incidentTables } from './incident-tables.ts';
 import { languageTables } from './language-tables.ts';
 import { measureTables } from './measure-tables.ts';
 import { optionTables } from './option-tables.ts';
+import { questionTables } from './question-tables.ts';
 
 export type TableMaker = () => string;
 
@@ -33,4 +34,5 @@ export const TABLES: Readonly<Record<string, TableMaker>> = {
   ...languageTables,
   ...measureTables,
   ...optionTables,
+  ...questionTables,
 };

@@ -18,7 +18,7 @@ export const FAULT_DOCS: Readonly<Record<FaultType, FaultDoc>> = {
   stop: {
     does: 'Shuts the process down gracefully: it finishes its current work, closes its storage and exits.',
     promised:
-      'The same as for a kill. A leader does not transfer leadership automatically, so transfer it first.',
+      'The same as for a kill. A leader does not transfer leadership automatically, so transfer it first. Only a real etcd does that itself.',
   },
   pause: {
     does: 'Sends SIGSTOP. The process freezes with all its state. Its clock keeps running, and the operating system buffers incoming data. On [Windows](limits.md#windows), the node blocks itself instead.',
@@ -56,7 +56,7 @@ export const FAULT_DOCS: Readonly<Record<FaultType, FaultDoc>> = {
   'slow-disk': {
     does: 'Adds the given delay to every sync. A write has one sync, or [several](performance.md#syncs) in the profiles of Consul, Nomad and Vault. On a busy disk it also waits for the syncs of other writes, and takes two to four times as long.',
     promised:
-      'Safety is preserved. One slow follower has no effect on latency, but a slow leader delays every write.',
+      'Safety is preserved. A slow leader delays every write. One slow follower delays only the clients that call it, as those of a real etcd may.',
   },
   'slow-restore': {
     does: 'Restoring a snapshot from another node takes longer by the given time, as if the snapshot were large. Until then, the node acknowledges neither the snapshot nor later entries. A restore that has begun keeps its delay.',

@@ -1,0 +1,57 @@
+/** Generates the tables of the question form's pairs, of the simulation's limits, and of its comparison with real processes. */
+import { formatMeasureAmount } from '../../../src-main/experiments/model/measure-amounts.ts';
+import { listQuestionParameters } from '../../../src-main/experiments/questions/question-pairs.ts';
+import { QUESTION_MEASURES, QUESTION_PARAMETERS } from '../../../src-main/experiments/questions/question.ts';
+import { SIMULATION_LIMITS } from '../../../src-main/trace/wording/simulation-limits.ts';
+import { agrees, readComparisons } from '../../questions/comparisons.ts';
+import { code, table } from './markdown.ts';
+
+const SHOWN_IF = {
+  'cpu-time':
+    'A time or the throughput is measured against the load. A latency or the throughput is measured against the number of nodes, against an option without any delay or fault, or at 2,000 operations per second or more.',
+  bytes:
+    'The size of the values varies, or a latency or the throughput is measured with values of 16 KiB or more.',
+  'client-pause':
+    'The throughput is measured without a rate, and the pause is at least a tenth of the clients’ time.',
+  'leader-clients':
+    'The clients are measured with the profile of etcd, Consul or Nomad, with zones or a fault on some of the nodes, and without `sendTo: leader`.',
+  'graceful-stop': 'The profile is `etcd`, and a step may stop the leader.',
+  'uncompared-profile': 'A time or the throughput is measured with one of these profiles.',
+};
+
+function formatComparison(comparison) {
+  const { parameter, measure, unit, values, simulated, real, realTrials, limits } = comparison;
+  const formatChange = (medians) =>
+    medians.map((median) => formatMeasureAmount(median, unit === 'count' ? '' : unit)).join(' to ');
+  return [
+    `${QUESTION_PARAMETERS[parameter]}: ${values.replace(', ', ' to ')}`,
+    QUESTION_MEASURES[measure],
+    formatChange(simulated),
+    `${formatChange(real)} (${realTrials} trials each)`,
+    agrees(comparison) ? 'yes' : 'no',
+    limits.map((id) => SIMULATION_LIMITS[id].subject).join(', ') || 'none',
+  ];
+}
+
+export const questionTables = {
+  'question-pairs': () =>
+    table(
+      ['measure', 'parameters'],
+      Object.entries(QUESTION_MEASURES).map(([measure, name]) => [
+        name,
+        listQuestionParameters(measure)
+          .map((parameter) => QUESTION_PARAMETERS[parameter])
+          .join(', '),
+      ]),
+    ),
+  'simulation-limits': () =>
+    table(
+      ['id', 'limit', 'an experiment shows it if'],
+      Object.entries(SIMULATION_LIMITS).map(([id, { text }]) => [code(id), text, SHOWN_IF[id]]),
+    ),
+  'question-comparisons': () =>
+    table(
+      ['parameter', 'measure', 'simulated median', 'real median', 'agree', 'limit shown'],
+      readComparisons().map(formatComparison),
+    ),
+};

@@ -1,0 +1,168 @@
+/** Runs ordinary experiments whose first answer used to mislead. */
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+import { afterAll, describe, expect, it } from 'vitest';
+import { queryHandlers } from '../../../../src-main/experiments/results/query-handlers.ts';
+import { callCli } from '../../../support/call-cli.ts';
+
+const folder = mkdtempSync(path.join(tmpdir(), 'answers-'));
+afterAll(() => rmSync(folder, { recursive: true }));
+let count = 0;
+
+/** Returns the sentences of the terminal, after checking that the window has the same. */
+async function answer(fields, ...flags) {
+  const id = `study/${++count}`;
+  const file = path.join(folder, `${count}.yaml`);
+  const head = {
+    format: 'quorum-lab/experiment',
+    version: 1,
+    title: 'T',
+    trials: 4,
+    quantiles: [50],
+    traces: 'none',
+  };
+  writeFileSync(file, JSON.stringify({ ...head, ...fields }));
+  const command = ['experiment', file, '--out', path.join(folder, id)];
+  const { stdout } = await callCli(...command, ...flags);
+  const { conclusion, limits, title } = JSON.parse((await callCli(...command, '--json')).stdout);
+  const window = await queryHandlers.outcome(folder, { id });
+  const [measure] = fields.measures;
+  expect([window.conclusions[measure], window.limits[measure]]).toEqual([conclusion, limits]);
+  const printed = stdout.replace(/\s+/g, ' ');
+  expect(printed).toContain([...conclusion, ...limits.map(({ text }) => text)].join(' '));
+  return { conclusion, title, printed, limits: limits.map((limit) => limit.id) };
+}
+
+const writeFor = (after, workload, nodes = 3) => ({
+  cluster: { nodes },
+  workload,
+  steps: [{ after, end: 'run' }],
+});
+const crash = (cluster, ...steps) => ({
+  cluster,
+  steps: [...steps, { wait: 'leader elected' }, { end: 'run' }],
+});
+
+describe('a simulated answer', () => {
+  it('claims nothing about the size of values, in the terminal or in a figure', async () => {
+    const figure = path.join(folder, 'bytes.svg');
+    const scenario = writeFor('100ms', { clients: 2, valueBytes: '<size>' });
+    const fields = { scenario, grid: { size: [16, 65_536] }, measures: ['commitLatency'] };
+    const { conclusion, printed } = await answer(fields, '--figure', figure);
+    expect(conclusion[0]).toMatch(/^The simulation leaves out the cost of bytes, so it cannot tell/);
+    expect(printed).toMatch(
+      /about \d+ seconds\): .* experiment .* --engine process --trials 4 --quantiles 50/,
+    );
+    expect(readFileSync(figure, 'utf8')).toContain('no time for bytes');
+  });
+
+  it('blames the model for a throughput that ignores the size of the cluster', async () => {
+    const scenario = writeFor('300ms', { clients: 8 }, '<nodes>');
+    const { conclusion, limits } = await answer({
+      scenario,
+      grid: { nodes: [3, 5, 9] },
+      measures: ['throughput'],
+    });
+    expect(conclusion[0]).toMatch(
+      /^Without CPU time, which the simulation leaves out, nodes had (little|no clear) /,
+    );
+    expect(limits).toEqual(['cpu-time', 'client-pause']);
+  });
+
+  it('says that a real etcd leader transfers its leadership before it stops', async () => {
+    const scenario = crash({ nodes: 3, profile: 'etcd' }, { after: '1s', stop: 'leader' });
+    const { conclusion, printed } = await answer({
+      title: 'When <leader> stops',
+      scenario,
+      measures: ['election'],
+    });
+    expect(conclusion[0]).toMatch(/^In the simulation, the median time to elect a new leader was/);
+    expect(printed).toMatch(/"transfer: follower".*"When <leader> stops" ran.* --system etcd /);
+  });
+
+  it('mentions the tail of the writes under packet loss', async () => {
+    const { conclusion, limits } = await answer({
+      scenario: {
+        cluster: { nodes: 3, profile: 'etcd' },
+        workload: { clients: 4, perSecond: 50 },
+        steps: [{ loss: { on: 'all', share: '<loss>' } }, { after: '2s', end: 'run' }],
+      },
+      grid: { loss: ['0%', '20%'] },
+      trials: 8,
+      measures: ['commitLatency', 'commitLatencyP99'],
+    });
+    expect(conclusion[1]).toMatch(/^The tail .* p99 write latency was \d+ times as long with 20% loss/);
+    expect(limits).toEqual([]);
+  });
+});
+
+describe('the fastest election timeout', () => {
+  const compareTimeouts = (...faults) => {
+    const options = { electionTimeoutMs: '<t>', heartbeatMs: 10 };
+    return answer({
+      scenario: crash({ nodes: 3, options }, ...faults, { after: '2s', kill: 'leader' }),
+      grid: { t: { short: { min: 20, max: 40 }, long: { min: 300, max: 600 } } },
+      measures: ['election'],
+    });
+  };
+
+  it('is not the best if it deposes healthy leaders', async () => {
+    const { conclusion } = await compareTimeouts({ loss: { on: 'all', share: '20%' } });
+    expect(conclusion[1]).toBe(
+      'The fastest setting is not the best, because it deposed a healthy leader in 4 of 4 trials with t = short.',
+    );
+  });
+
+  it('is not blamed for a transfer, a commanded election or an earlier crash', async () => {
+    const steps = [{ transfer: 'follower' }, { after: '100ms', campaign: 'follower' }];
+    const { conclusion } = await compareTimeouts(...steps, { after: '100ms', kill: 'leader', for: '1s' });
+    expect(conclusion[1]).toMatch(/^The shortest timeout need not be the best/);
+  });
+});
+
+describe('a sweep of the rate', () => {
+  const sweep = (workload, ...flags) =>
+    answer(
+      {
+        scenario: {
+          cluster: {
+            nodes: 3,
+            profile: 'etcd',
+            options: { maxInflightMessages: 1, maxEntriesPerMessage: 2 },
+          },
+          steps: [{ delay: { on: 'all', by: '10ms' } }, { workload }, { after: '2s', end: 'run' }],
+        },
+        grid: { rate: [150, 20, 80] },
+        trials: 2,
+        measures: ['writeLatency', 'throughput'],
+      },
+      ...flags,
+    );
+
+  it('is drawn against the throughput, which ends at two entries per round trip and sync', async () => {
+    const figure = path.join(folder, 'load.svg');
+    const { conclusion } = await sweep(
+      { perSecond: '<rate>' },
+      '--figure',
+      figure,
+      '--figure-x',
+      'throughput',
+    );
+    expect(conclusion[0]).toBe('A load of 80 writes per second was sustained, and 150 was not.');
+    expect(readFileSync(figure, 'utf8')).toMatch(/Acknowledged writes per second.*overloaded: 9\d of 150/s);
+    const [, ...rows] = readFileSync(figure.replace('.svg', '.csv'), 'utf8').trim().split(/\r?\n/);
+    const points = rows.map((row) => row.split(',').slice(1, 3));
+    expect(points.map(([x, y]) => [Math.round(x / 10), y !== ''])).toEqual([
+      [2, true],
+      [8, true],
+      [expect.toBeOneOf([9, 10]), false],
+    ]);
+  });
+
+  it('is not called sustained because many clients hide the queue', async () => {
+    const { printed } = await sweep({ perSecond: '<rate>', clients: 256 });
+    expect(printed).toContain('The cluster may have been falling behind at 150 per second');
+    expect(printed).not.toContain('was sustained');
+  });
+});

@@ -1,0 +1,101 @@
+import { describe, expect, it } from 'vitest';
+import { parseValues } from '../../../../src-main/experiments/questions/parse-values.ts';
+import { createQuestion, QUESTION_PAIRS } from '../../../../src-main/experiments/questions/question-pairs.ts';
+import {
+  QUESTION_MEASURES,
+  QUESTION_PARAMETERS,
+} from '../../../../src-main/experiments/questions/question.ts';
+import { writeQuestionFile } from '../../../../src-main/experiments/questions/write-question-file.ts';
+import { loadExperimentByName } from '../../../../src-main/experiments/results/user-experiments.ts';
+import { parseExperiment } from '../../../../src-main/experiments/trials/experiment.ts';
+import { agrees, CASES, listProblems, readComparisons } from '../../../questions/comparisons.ts';
+
+const toExperiment = (question) => parseExperiment('question.yaml', writeQuestionFile(question).text, null);
+
+it('offers at least 25 pairs, which cover every measure and parameter', () => {
+  const parameters = Object.values(QUESTION_PAIRS).flatMap(Object.keys);
+  expect(parameters.length).toBeGreaterThanOrEqual(25);
+  expect(new Set(parameters)).toEqual(new Set(Object.keys(QUESTION_PARAMETERS)));
+  expect(Object.keys(QUESTION_PAIRS)).toEqual(Object.keys(QUESTION_MEASURES));
+});
+
+describe('typed values', () => {
+  it.each([
+    ['delay', '1, 5, 20 ms', [1, 5, 20]],
+    ['delay', '20ms,1ms;5 ms', [1, 5, 20]],
+    ['delay', '0.5, 1 and 2 s', [500, 1_000, 2_000]],
+    ['delay', '500 ms, 1 s, 3', [3, 500, 1_000]],
+    ['delay', '1 5 20', [1, 5, 20]],
+    ['load', '50,150,300', [50, 150, 300]],
+    ['load', '500, 1,000, 10,000 per second', [500, 1_000, 10_000]],
+    ['loss', '０％,\u00a02.5 %, 0', [0, 2.5]],
+    ['bytes', '16 bytes, 64 KiB', [16, 65_536]],
+    ['timeout', '150–300, 150 to 155, 50 ms', [50, 150, 150]],
+  ])('of %s, such as "%s", are read', (parameter, text, values) => {
+    expect(parseValues(parameter, text).map(({ from }) => from)).toEqual(values);
+  });
+
+  it.each([
+    ['delay', '', 'Enter 2 to 12 different values'],
+    ['delay', '5, 5 ms', 'Enter 2 to 12 different values'],
+    ['delay', '1, 2 years', '"2 years" is not a valid value'],
+    ['delay', '1, -2', '"-2" is not a valid value'],
+    ['delay', '1-2, 3', '"1-2" is not a valid value'],
+    ['delay', '1, 2 constructor', 'is not a valid value'],
+    ['delay', '0,5, 1,5', 'Write decimals with a point'],
+    ['load', '500,1,000', 'Write thousands without a comma'],
+    ['nodes', '3, 11', 'Enter whole numbers from 1 to 9 nodes'],
+    ['loss', '0, 101', 'Enter values from 0 to 100%'],
+    ['timeout', '300-150, 50', 'must begin with its minimum'],
+  ])('of %s, such as "%s", are refused with the reason', (parameter, text, message) => {
+    expect(() => parseValues(parameter, text)).toThrow(message);
+  });
+});
+
+describe('the file of a question', () => {
+  it('runs the same trials as the built-in experiment about load', () => {
+    const listSetups = ({ points }) =>
+      points.map(({ labels, scenario }) => [labels, { ...scenario, title: '' }]);
+    expect(listSetups(toExperiment(createQuestion('writeLatency', 'load', 'pipelining')))).toEqual(
+      listSetups(loadExperimentByName('unused', 'latency-and-load').experiment),
+    );
+  });
+
+  it('has the changed setup, and says so', () => {
+    const setup = { nodes: 7, roundTripMs: 3, profile: 'etcd', trials: 12 };
+    const question = { ...createQuestion('election', 'timeout'), values: '150-155, 300', setup };
+    const { points, trials, description } = toExperiment(question);
+    expect(points.map(({ labels, options }) => [labels.range, options.electionTimeoutMs.max])).toEqual([
+      ['150-155', 155],
+      ['300-600', 600],
+    ]);
+    expect([trials, points[0].scenario.cluster.nodes, points[0].profile]).toEqual([12, 7, 'etcd']);
+    expect(description).toMatch(
+      /^Seven nodes, 3 ms apart .* etcd's other defaults and a heartbeat every 75 ms\./,
+    );
+  });
+
+  it.each([
+    [{ nodes: 2 }, 'Fewer than three nodes'],
+    [{ trials: Number.NaN }, 'The number of trials must be a whole number from 2'],
+    [{ roundTripMs: -1 }, 'The round trip must be from 0 to 10,000 ms'],
+  ])('is not written with the setup %o', (change, message) => {
+    const question = createQuestion('failover', 'delay');
+    expect(() => writeQuestionFile({ ...question, setup: { ...question.setup, ...change } })).toThrow(
+      message,
+    );
+  });
+});
+
+describe('the published comparison with real processes', () => {
+  it('has every parameter, and each row agrees or shows a limit', () => {
+    expect(readComparisons()).toMatchObject(CASES);
+    expect(CASES.map(({ parameter }) => parameter)).toEqual(Object.keys(QUESTION_PARAMETERS));
+    expect(listProblems(readComparisons())).toEqual([]);
+  });
+
+  it('does not accept another direction, or a change of three times the size', () => {
+    const verdicts = [12, 0, 40, 25].map((median) => agrees({ simulated: [10, 20], real: [10, median] }));
+    expect(verdicts).toEqual([false, false, false, true]);
+  });
+});
