@@ -1,20 +1,11 @@
 /** Prints the results of `quorum-lab experiment`. */
-import { ConclusionBuilder } from '../../experiments/conclusion/conclusion-builder.ts';
 import { describeChangedFiles, describeCorrections } from '../../experiments/model/result-changes.ts';
 import type { ResultChanges } from '../../experiments/model/results.ts';
-import {
-  getMeasureSummary,
-  listMeasureSummaries,
-  type ReportScope,
-} from '../../experiments/results/outcome.ts';
+import type { ReportScope } from '../../experiments/results/outcome.ts';
 import type { ExperimentResultsDatabase } from '../../experiments/results/saved-results.ts';
 import type { ExperimentOutline } from '../../experiments/trials/experiment.ts';
 import { formatShard, type Shard } from '../../experiments/trials/shard.ts';
-import {
-  createTrialReader,
-  summarizeExperiment,
-  type GridPointSummary,
-} from '../../experiments/trials/summary.ts';
+import { summarizeExperiment, type GridPointSummary } from '../../experiments/trials/summary.ts';
 import { quoteForShell } from '../../runtime/command-text.ts';
 import { readSystem } from '../../scenarios/system-setup.ts';
 import { pluralizePlain } from '../../text/words.ts';
@@ -27,7 +18,7 @@ import type { ExperimentOutcome } from './format-experiment-details.ts';
 import {
   findTableReference,
   formatExperiment,
-  type PrimaryConclusion,
+  concludePrimary,
   type TextRequest,
 } from './format-experiment.ts';
 
@@ -86,23 +77,11 @@ export function reportResults(
   const outcome = { points, reference };
   printChanges(changes);
   if (text.figure) writeFigure(text.figure, saved, scope);
-  const conclusion = concludePrimary(experiment, createTrialReader(results, counted));
-  const { sentences, limits } = conclusion;
-  if (isJson)
+  if (isJson) {
+    const { sentences, limits } = concludePrimary(experiment, results);
     printJson({ ...changes, conclusion: sentences, limits, ...inJson(name, experiment, outcome, saved) });
-  else print(formatExperiment(experiment, results, outcome, conclusion, text));
+  } else print(formatExperiment(experiment, results, outcome, text));
   return points.every(({ trials, violated }) => trials > 0 && violated === 0) ? 0 : 1;
-}
-
-function concludePrimary(
-  experiment: ExperimentOutline,
-  read: ReturnType<typeof createTrialReader>,
-): PrimaryConclusion {
-  const builder = new ConclusionBuilder(experiment, listMeasureSummaries(experiment));
-  for (const [at, point] of experiment.points.entries())
-    if (experiment.chosen.includes(at)) builder.add(point, read(at));
-  const primary = getMeasureSummary(experiment.measures[0] ?? '', experiment);
-  return { ...builder.conclude(primary, true), rows: builder.listRows(primary) };
 }
 
 /** Says that a shard is complete and returns the exit code. */

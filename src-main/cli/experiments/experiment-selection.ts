@@ -3,6 +3,7 @@ import { TRIALS_MAX } from '../../experiments/model/results.ts';
 import {
   filterGridPoints,
   getMaxTrialCount,
+  hasDefaultQuantiles,
   listSupportedQuantiles,
   validateTrialCount,
   type ExperimentOutline,
@@ -25,7 +26,8 @@ export function applySelectionFlags<Point extends GridPointOutline>(
     ...(quantiles === undefined ? {} : { quantiles: readQuantiles(quantiles) }),
   };
   const supported = listSupportedQuantiles(getMaxTrialCount(asked), asked);
-  if (isBuiltIn && quantiles === undefined && supported.length > 0) return { ...asked, quantiles: supported };
+  const isOptional = quantiles === undefined && (isBuiltIn || hasDefaultQuantiles(asked));
+  if (isOptional && supported.length > 0) return { ...asked, quantiles: supported };
   const flaw = validateTrialCount(getMaxTrialCount(asked), asked);
   if (flaw !== undefined) throw new UsageError(`--trials: ${flaw} with --quantiles.`);
   return asked;

@@ -1,5 +1,8 @@
 /** Formats the results of an experiment for the terminal: the conclusion, one table and the caveats. */
-import type { MeasureConclusion } from '../../experiments/conclusion/conclusion-builder.ts';
+import {
+  ConclusionBuilder,
+  type MeasureConclusion,
+} from '../../experiments/conclusion/conclusion-builder.ts';
 import { findReferencePoint, type Row } from '../../experiments/conclusion/rows.ts';
 import {
   describeRepeatsAfterSleep,
@@ -11,7 +14,7 @@ import {
 import { describeGridPoint } from '../../experiments/model/grid-point-names.ts';
 import { formatRealRunSize } from '../../experiments/model/real-run.ts';
 import { formatSystems } from '../../experiments/model/results.ts';
-import { getMeasureSummary } from '../../experiments/results/outcome.ts';
+import { getMeasureSummary, listMeasureSummaries } from '../../experiments/results/outcome.ts';
 import type { ExperimentOutline } from '../../experiments/trials/experiment.ts';
 import type { ResultsFile } from '../../experiments/trials/results-file.ts';
 import { createTrialReader, type GridPointSummary } from '../../experiments/trials/summary.ts';
@@ -37,7 +40,7 @@ export interface TextRequest {
 }
 
 /** The conclusion about the primary measure, and its row for each grid point. */
-export interface PrimaryConclusion extends MeasureConclusion {
+interface PrimaryConclusion extends MeasureConclusion {
   readonly rows: readonly Row[];
 }
 
@@ -53,11 +56,19 @@ export function findTableReference(
   return findReferencePoint(candidates, createTrialReader(results, results.counted), primary);
 }
 
+export function concludePrimary(experiment: ExperimentOutline, results: StoredTrials): PrimaryConclusion {
+  const read = createTrialReader(results, results.counted);
+  const builder = new ConclusionBuilder(experiment, listMeasureSummaries(experiment));
+  for (const [at, point] of experiment.points.entries())
+    if (experiment.chosen.includes(at)) builder.add(point, read(at));
+  const primary = getMeasureSummary(experiment.measures[0] ?? '', experiment);
+  return { ...builder.conclude(primary, true), rows: builder.listRows(primary) };
+}
+
 export function formatExperiment(
   experiment: ExperimentOutline,
   results: StoredTrials,
   { points, reference }: ExperimentOutcome,
-  conclusion: PrimaryConclusion,
   { against, showsDetails, figure, hasOutFolder, selection }: TextRequest,
 ): string {
   const {
@@ -67,6 +78,7 @@ export function formatExperiment(
   } = experiment;
   const measure = getMeasureSummary(primary, experiment);
   const read = createTrialReader(results, results.counted);
+  const conclusion = concludePrimary(experiment, results);
   const rows = conclusion.rows.map((row, at) => ({ ...row, statistics: points[at]?.figures[primary] }));
   const isUnsafe = points.some(({ violated }) => violated > 0);
   const caveats = [

@@ -56,8 +56,14 @@ export class ConclusionBuilder {
     const { engine } = this.#experiment;
     const [primary, ...secondary] = this.#measures;
     const rows = this.listRows(measure);
-    const points = this.#points.map((point, at) => ({ ...point, median: rows[at]?.median ?? null }));
-    const limits = engine === 'simulation' ? findLimits(points, measure) : [];
+    const points = this.#points.map((point, at) => ({
+      ...point,
+      median: rows[at]?.median ?? null,
+      isOverloaded: rows[at]?.overload !== undefined,
+    }));
+    const limits = findLimits(points, measure).filter(
+      ({ id }) => engine === 'simulation' || SIMULATION_LIMITS[id].isOfLab,
+    );
     const others = measure.id === primary?.id ? secondary : [];
     const real = points.filter((point) => !isOnlySimulated(this.#experiment, point));
     return {

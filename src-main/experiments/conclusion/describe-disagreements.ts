@@ -93,24 +93,26 @@ function hasLongerTail(one: Row, other: Row, level: number): boolean {
   });
 }
 
-/** Describes the largest effect on another measure that the primary measure reverses, lacks or understates. */
-export function describeOtherMeasure(
+/** For each parameter, describes the largest effect on another measure that the primary one reverses, lacks or understates. */
+export function describeOtherMeasures(
   primary: MeasuredRows,
   sweeps: readonly Sweep[],
   others: readonly MeasuredRows[],
-): string {
+): string[] {
   const hasEffect = sweeps.some(({ effect }) => effect !== null);
   const level = (hasEffect ? LEVELS.withEffect : LEVELS.alone) / others.length;
   const candidates = others.flatMap(({ measure, rows }) =>
     findEffects(rows, level).map((sweep) => ({ ...sweep, measure })),
   );
+  const sentences = new Map<string, string>();
   for (const sweep of sortBySize(candidates)) {
-    const lead = compareWithPrimary(sweep, primary);
+    const lead = sentences.has(sweep.parameter) ? undefined : compareWithPrimary(sweep, primary);
     if (lead === undefined) continue;
     const fixed = describeGridPoint({ labels: sweep.fixed });
-    return `${lead}: ${fixed && `for ${fixed}, `}the ${describeEffect(sweep, new MeasureWording(sweep.measure))}.`;
+    const effect = describeEffect(sweep, new MeasureWording(sweep.measure));
+    sentences.set(sweep.parameter, `${lead}: ${fixed && `for ${fixed}, `}the ${effect}.`);
   }
-  return '';
+  return [...sentences.values()];
 }
 
 /** Returns the opening words of the sentence, or undefined if the primary measure shows the same. */
@@ -122,23 +124,29 @@ function compareWithPrimary(
   // The throughput follows a rate that the grid sets.
   const isSet = measure.id === 'throughput' && effect.high.perSecond !== effect.low.perSecond;
   if (!(ratio >= RATIO_MIN) || isSet) return undefined;
-  const [low, high] = [effect.low, effect.high].map(({ labels }) =>
-    primary.rows.filter(hasMedian).find((row) => JSON.stringify(row.labels) === JSON.stringify(labels)),
+  const pair = [effect.low, effect.high].flatMap(
+    ({ labels }) => primary.rows.find((row) => JSON.stringify(row.labels) === JSON.stringify(labels)) ?? [],
   );
-  if (low === undefined || high === undefined) return undefined;
+  const [low, high] = pair.filter(hasMedian);
+  if (low === undefined || high === undefined)
+    return pair.some(({ missing, trials }) => 2 * missing > trials)
+      ? 'Another measure has values'
+      : undefined;
   const isInverse =
     new MeasureWording(measure).isHigherBetter !== new MeasureWording(primary.measure).isHigherBetter;
   const alike: Effect = isInverse
     ? { kind: 'difference', low: high, high: low }
     : { kind: 'difference', low, high };
   const reversed: Effect = { ...alike, low: alike.high, high: alike.low };
+  // More of a count is not always worse, so only times and rates can contradict each other.
+  const isComparable = [measure, primary.measure].every(({ unit }) => unit === 'ms' || unit === 'per second');
   if (isNotable(reversed) && exceeds(reversed.high, reversed.low))
-    return 'Another measure shows the opposite';
+    return isComparable ? 'Another measure shows the opposite' : 'Another measure moved the other way';
   const [own, other] = [primary.measure, measure].map(({ id }) => LATENCY_MEASURES.get(id));
   const isTail = own !== undefined && other?.kind === own.kind && other.share > own.share;
   if (isTail && ratio >= (DWARFING_FACTOR * high.median) / low.median)
     return isNotable(alike) ? 'The tail differs much more' : 'The tail does differ';
-  return isNotable(alike) ? undefined : 'Another measure does differ';
+  return isNotable(alike) ? undefined : 'Another measure changed where this one did not';
 }
 
 /**

@@ -45,7 +45,7 @@ export function describeEffects(
     if (limit && !(largest && isNotable(largest.effect)))
       return describeHiddenEffect(own, words, limit, at === 0);
     if (largest === undefined)
-      return `No effect of ${parameter} was found${isPartial ? ' where the medians are known' : ''}.`;
+      return `No effect of ${parameter} on the median was found${isPartial ? ' where it is known' : ''}.`;
     const fixed = describeGridPoint({ labels: largest.fixed });
     const subject = at === 0 ? `median ${words.noun}` : 'median';
     const others = own.filter((sweep) => sweep !== largest);
@@ -71,13 +71,14 @@ function describeHiddenEffect(
   withMedians: boolean,
 ): string {
   const parameter = sweeps[0]?.parameter;
-  const { subject } = SIMULATION_LIMITS[id];
+  const { subject, isOfLab } = SIMULATION_LIMITS[id];
+  const model = isOfLab ? 'lab' : 'simulation';
   const medians = sweeps.map(({ rows }) => rows.map(({ median }) => median));
   const quoted = withMedians ? ` (median ${words.formatRange(medians.flat())})` : '';
   if (medians.every((some) => new Set(some).size === 1))
-    return `The simulation leaves out ${subject}, so it cannot tell how the ${words.noun} depends on ${parameter}${quoted}.`;
+    return `The ${model} leaves out ${subject}, so it cannot tell how the ${words.noun} depends on ${parameter}${quoted}.`;
   const size = sweeps.some(({ effect }) => effect !== null) ? 'little' : 'no clear';
-  return `Without ${subject}, which the simulation leaves out, ${parameter} had ${size} effect on the ${words.noun}${quoted}${sweeps.some(({ isPartial }) => isPartial) ? ' where its median is known' : ''}.`;
+  return `Without ${subject}, which the ${model} leaves out, ${parameter} had ${size} effect on the ${words.noun}${quoted}${sweeps.some(({ isPartial }) => isPartial) ? ' where its median is known' : ''}.`;
 }
 
 function describeSmallEffect(
@@ -169,7 +170,13 @@ function describeOtherSweeps(
       const [one, other] = [higher, lower].map(({ labels }) =>
         rows.find((row) => row.labels[parameter] === labels[parameter]),
       );
-      return effect !== null && one !== undefined && other !== undefined && exceeds(one, other);
+      return (
+        effect !== null &&
+        isNotable(effect) &&
+        one !== undefined &&
+        other !== undefined &&
+        exceeds(one, other)
+      );
     });
   const name = (sweeps: readonly Sweep[]): string => {
     const [first = '', ...more] = Object.keys(sweeps[0]?.fixed ?? {});
@@ -181,7 +188,7 @@ function describeOtherSweeps(
         );
   };
   const [same, reversed] = [listOrdered(high, low), listOrdered(low, high)];
-  const unaffected = others.filter(({ effect, isPartial }) => effect === null && !isPartial);
+  const unaffected = others.filter(({ effect, isPartial }) => !(effect && isNotable(effect)) && !isPartial);
   if (reversed.length > 0) return `; the direction was reversed for ${name(reversed)}`;
   if (unaffected.length > 0) return `; this effect was not clear for ${name(unaffected)}`;
   return same.length > 0 ? `; the direction was the same for ${name(same)}` : '';

@@ -31,6 +31,8 @@ export interface Row
   readonly missing: number;
   /** The number of trials that have no value because a step failed. They may have been the slowest. */
   readonly dropped: number;
+  /** The number of trials that have a value although a step failed. */
+  readonly cutShort: number;
   /** For the time in outages: the number of trials that ended during one. */
   readonly unrecovered: number;
   /** For the time of a failover: the number of trials in which a healthy leader was also deposed. */
@@ -93,6 +95,8 @@ export function readRow(
     timedOut: trials.length - finished.length - overloaded.length,
     missing: finished.length - measured,
     dropped: trials.filter(({ readings, failure }) => failure && (readings[measure] ?? null) === null).length,
+    cutShort: finished.filter(({ readings, failure }) => failure && typeof readings[measure] === 'number')
+      .length,
     unrecovered:
       measure === 'unavailable' ? trials.filter(({ readings }) => readings[ENDS_IN_OUTAGE]).length : 0,
     deposed: FAILOVER_TIMES.has(measure)

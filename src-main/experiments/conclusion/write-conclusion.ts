@@ -1,6 +1,7 @@
 /** Sums up one measure of an experiment. */
 import { formatInteger } from '../../text/amounts.ts';
 import { formatList, pluralize } from '../../text/words.ts';
+import { SIMULATION_LIMITS } from '../../trace/wording/simulation-limits.ts';
 import type { AppliedLimit } from '../limits/find-limits.ts';
 import { LATENCY_MEASURES } from '../measures/latency-measures.ts';
 import { describeGridPoint } from '../model/grid-point-names.ts';
@@ -8,7 +9,7 @@ import type { MeasureTitleAndUnit, TrialEngine } from '../model/results.ts';
 import { describeOverloads, describeQueues, describeUndrainedQueues } from './describe-clients.ts';
 import {
   describeDeposedLeaders,
-  describeOtherMeasure,
+  describeOtherMeasures,
   describeTail,
   type MeasuredRows,
 } from './describe-disagreements.ts';
@@ -57,7 +58,8 @@ export function writeConclusion(
   const overloads = describeOverloads(rows, engine === 'simulation', toLatencyWording(measure));
   const finding =
     effect ?? describeMedians(known, words, sweeps, { isComplete, isAmongOthers: unknown.length > 0 });
-  const stated = limits.length > 0 && overloads.length === 0 ? attributeToSimulation(finding) : finding;
+  const isOfModel = limits.some(({ id }) => !SIMULATION_LIMITS[id].isOfLab);
+  const stated = isOfModel && overloads.length === 0 ? attributeToSimulation(finding) : finding;
   const otherRows = others.map((other) => ({ ...other, rows: omitConstantLabels(other.rows) }));
   const rates = findRateSweeps(rows);
   // The sentences about a sweep of the rate already give the latency of each series.
@@ -68,7 +70,7 @@ export function writeConclusion(
     [effect === undefined ? omission : '', isTold ? '' : stated].join(' ').trim(),
     describeDeposedLeaders(known, shortestTimeout === undefined ? undefined : rows[shortestTimeout]),
     describeTail(sweeps, words),
-    isComplete ? describeOtherMeasure({ measure, rows }, sweeps, otherRows) : '',
+    ...(isComplete ? describeOtherMeasures({ measure, rows }, sweeps, otherRows) : []),
     ...(isTold ? [] : effects),
     ...(overloads.length === 0 && isComplete ? describeRateSweeps(rates) : []),
     effect === undefined ? '' : omission,
@@ -76,6 +78,11 @@ export function writeConclusion(
       known.filter(({ timedOut, missing }) => timedOut + missing > 0),
       measure,
       describeTreatment(known, words, measure),
+    ),
+    describeTrials(
+      known,
+      ({ cutShort }) => cutShort,
+      'ended early because a step failed, so their values may be incomplete',
     ),
     describeQueues(rows, words),
     describeUndrainedQueues(rows),
@@ -117,7 +124,7 @@ function toLatencyWording(measure: MeasureTitleAndUnit): MeasureWording | undefi
 
 /** Marks a finding as one about the model, unless it already begins with a reservation. */
 function attributeToSimulation(finding: string): string {
-  return /^(?:The simulation|Without|Too few)/.test(finding)
+  return /^(?:The simulation|The lab|Without|Too few)/.test(finding)
     ? finding
     : `In the simulation, ${finding.replace(/^./, (first) => first.toLowerCase())}`;
 }

@@ -1,4 +1,4 @@
-/** Finds the limits of the simulation that one measure of an experiment depends on. */
+/** Finds the limits that one measure of an experiment depends on. */
 import { profileHasLimit, type SimulationLimitId } from '../../trace/wording/simulation-limits.ts';
 import { getOperationKind } from '../measures/latency-measures.ts';
 import { groupIntoSweeps } from '../model/grid-sweeps.ts';
@@ -9,6 +9,7 @@ export interface LimitedPoint extends Pick<GridPointResults, 'labels'> {
   readonly facts: ScenarioFacts;
   /** The median of the measure. */
   readonly median: number | null;
+  readonly isOverloaded: boolean;
 }
 
 export interface AppliedLimit {
@@ -30,7 +31,22 @@ const CALM_FIELDS: ReadonlySet<string> = new Set(['at', 'after', 'wait', 'worklo
 const NODE_FAULTS = ['kill', 'stop', 'pause', 'isolate', 'partition', 'slowDisk', 'slowApply', 'cpuStall'];
 const LINK_FAULTS = ['delay', 'loss', 'rate', 'clog'];
 
+/** If several limits can hide an effect, the conclusion names the first. */
 const RULES: Readonly<Record<SimulationLimitId, Rule>> = {
+  'separate-links': (points, measure) =>
+    isOfOperations(measure) && hasStep(points, 'rate')
+      ? ifAny(listVaried(points, [({ cluster }) => cluster['nodes']]))
+      : undefined,
+  'intact-majority': (points, measure) =>
+    isTimed(measure) && hasStep(points, 'nemesis')
+      ? ifAny(listVaried(points, [({ cluster }) => cluster['nodes']]))
+      : undefined,
+  'quick-retries': (points, { id }) =>
+    (id === 'downtime' || id === 'outage') && points.some(({ facts }) => facts.patience !== undefined)
+      ? listVaried(points, [({ patience }) => patience])
+      : undefined,
+  'later-writes': (points, { id }) =>
+    id === 'catchUp' && points.some(({ facts }) => Object.keys(facts.workload).length > 0) ? [] : undefined,
   'cpu-time': (points, measure) => {
     if (!isTimed(measure)) return undefined;
     const load = listVaried(points, [
@@ -50,10 +66,14 @@ const RULES: Readonly<Record<SimulationLimitId, Rule>> = {
     ]);
     return ifAny([...load, ...work]);
   },
+  'even-arrivals': (points, { latency }) => {
+    const isSweep = listVaried(points, [({ workload }) => workload['perSecond']]).length > 0;
+    return latency && isSweep && points.some(({ isOverloaded }) => isOverloaded) ? [] : undefined;
+  },
   bytes: (points, measure) => {
     const sizes = listVaried(points, [({ workload }) => workload['valueBytes'] ?? 'default']);
     const isLarge = points.some(({ facts }) => Number(facts.workload['valueBytes']) >= LARGE_VALUE_BYTES);
-    if (isLarge && isOfOperations(measure)) return sizes;
+    if (isLarge && isOfOperations(measure) && !hasStep(points, 'rate')) return sizes;
     return isTimed(measure) ? ifAny(sizes) : undefined;
   },
   'client-pause': (points, { id }) => {
@@ -92,6 +112,10 @@ function isOfOperations({ id }: MeasureTitleAndUnit): boolean {
 /** True if the measure depends on how long the nodes take, unlike a count of messages. */
 function isTimed({ id, unit }: MeasureTitleAndUnit): boolean {
   return unit === 'ms' || id === 'throughput' || id === 'leaderChanges';
+}
+
+function hasStep(points: readonly LimitedPoint[], action: string): boolean {
+  return points.some(({ facts }) => facts.steps.some((step) => action in step));
 }
 
 function ifAny(parameters: string[]): string[] | undefined {

@@ -13,6 +13,7 @@ export interface ScenarioFacts {
   readonly steps: readonly Fields[];
   /** The minimum of the last election timeout that the scenario itself sets, if any. */
   readonly timeoutMs: number | undefined;
+  readonly patience: unknown;
   readonly canRunOnProcesses: boolean;
 }
 
@@ -33,6 +34,7 @@ export function readScenarioFacts(text: string): ScenarioFacts {
     workload: Object.fromEntries(workload),
     steps,
     timeoutMs: timeouts.findLast((min) => typeof min === 'number'),
+    patience: scenario['patience'],
     canRunOnProcesses:
       cluster['groups'] === undefined && (!Array.isArray(engines) || engines.includes('process')),
   };

@@ -24,9 +24,9 @@ const QUANTITIES: Readonly<Partial<Record<QuestionParameter, Quantity>>> = {
   fsync: { units: TIME, min: 0, max: 10_000 },
   load: { units: { 'per second': 1, '/s': 1 }, min: 1, max: 20_000, isWhole: true },
   bytes: {
-    units: { bytes: 1, b: 1, kib: 1_024, kb: 1_000, mib: 2 ** 20, mb: 1e6 },
-    min: 16,
-    max: 2 ** 20,
+    units: { bytes: 1, byte: 1, b: 1, kib: 1_024, kb: 1_000, mib: 2 ** 20, mb: 1e6 },
+    min: 1,
+    max: 65_536,
     isWhole: true,
   },
   timeout: { units: TIME, min: 10, max: 10_000 },

@@ -12,6 +12,8 @@ export const measureNameSchema = z.enum(
   `the measure must be one of ${[...MEASURES_BY_ID.keys()].join(', ')}`,
 );
 
+export const DEFAULT_QUANTILES: readonly number[] = [10, 50, 90, 99];
+
 const trialsForm = z.union(
   [
     z.int().min(1, 'must be at least 1').max(TRIALS_MAX),
@@ -104,7 +106,7 @@ export const experimentFieldsSchema = z.strictObject({
     .array(z.number().gt(0, 'must be greater than 0').lt(100, 'must be less than 100'))
     .min(1)
     .max(20)
-    .default([10, 50, 90, 99]),
+    .default([...DEFAULT_QUANTILES]),
   traces: z.enum(['all', 'none', 'outliers'], 'expected all, none or outliers').default('outliers'),
   /**
    * Where the nodes store their data when running as real processes. `memory` removes real disk latency from

@@ -14,7 +14,7 @@ import { readSystem } from '../../scenarios/system-setup.ts';
 import { GROUPS_NEED_SIMULATION } from '../../scenarios/language/groups.ts';
 import { FileError, readText } from '../../scenarios/text-file.ts';
 import { readYaml, readYamlFile } from '../../scenarios/yaml-file.ts';
-import { experimentFieldsSchema, type ExperimentFields } from './experiment-fields.ts';
+import { DEFAULT_QUANTILES, experimentFieldsSchema, type ExperimentFields } from './experiment-fields.ts';
 import { buildGridPoints, type ExperimentGridPoint, type GridPointOutline } from './grid-points.ts';
 import { suggestOrList, suggestName } from '../../text/nearest-name.ts';
 
@@ -126,8 +126,16 @@ export function getMinTrialCount({ trials, quantiles }: Pick<Experiment, 'trials
   return Math.max(trials.atLeast, ...quantiles.map((percent) => getMinSampleSize(percent / 100)));
 }
 
+/** The results leave out those of the default quantiles that need more trials, because nobody asked for them. */
+export function hasDefaultQuantiles({ quantiles }: Pick<Experiment, 'quantiles'>): boolean {
+  return quantiles.join() === DEFAULT_QUANTILES.join();
+}
+
 function checkQuantiles(fields: ExperimentFields, context: z.RefinementCtx): void {
-  const message = validateTrialCount(getMaxTrialCount(fields), fields);
+  const message = validateTrialCount(
+    getMaxTrialCount(fields),
+    hasDefaultQuantiles(fields) ? { quantiles: [50] } : fields,
+  );
   if (message !== undefined) context.addIssue({ code: 'custom', path: ['trials'], message });
 }
 

@@ -1,4 +1,4 @@
-/** What the simulation leaves out. Experiments, the summaries of runs and the manual print this table. */
+/** What the simulation leaves out, and what trials leave out on real processes too. Experiments, the summaries of runs and the manual print this table. */
 
 export type SimulationLimitId =
   | 'cpu-time'
@@ -6,7 +6,12 @@ export type SimulationLimitId =
   | 'client-pause'
   | 'leader-clients'
   | 'graceful-stop'
-  | 'uncompared-profile';
+  | 'uncompared-profile'
+  | 'separate-links'
+  | 'even-arrivals'
+  | 'intact-majority'
+  | 'quick-retries'
+  | 'later-writes';
 
 interface SimulationLimit {
   /** Completes "The simulation leaves out …". */
@@ -14,6 +19,8 @@ interface SimulationLimit {
   readonly text: string;
   /** What does not have this limit: the lab's nodes as real processes, or the system that the profile imitates. */
   readonly checkedOn: 'processes' | 'system' | null;
+  /** Set if the lab's steps, clients or measures have this limit on both engines. */
+  readonly isOfLab?: true;
   /** The profiles that have this limit, without their suffix `-documented`. By default, all. */
   readonly profiles?: readonly string[];
 }
@@ -51,6 +58,36 @@ export const SIMULATION_LIMITS: Readonly<Record<SimulationLimitId, SimulationLim
     text: 'The profiles of CockroachDB, TiKV, InfluxDB and Vault imitate only timers and Raft options, and were never compared with those systems.',
     checkedOn: null,
     profiles: ['cockroachdb', 'tikv', 'influxdb', 'vault'],
+  },
+  'separate-links': {
+    subject: 'a network card that all links of a node share',
+    text: 'A rate limit applies to each link separately. The links of a real leader share one network card, so more followers would lower its rate.',
+    checkedOn: null,
+    isOfLab: true,
+  },
+  'even-arrivals': {
+    subject: 'random arrivals',
+    text: 'Operations are due at even intervals, and random arrivals would raise the latency before the limit.',
+    checkedOn: null,
+    isOfLab: true,
+  },
+  'intact-majority': {
+    subject: 'random faults that remove a quorum',
+    text: 'Random faults always leave a majority intact. These trials show the cost of failovers, and cannot tell which cluster tolerates more failures.',
+    checkedOn: null,
+    isOfLab: true,
+  },
+  'quick-retries': {
+    subject: 'clients that wait for one node',
+    text: "The lab's clients try another node as soon as a reply is overdue, so their patience is not a retry timeout. The pause after an operation that gave up does not count as waiting.",
+    checkedOn: null,
+    isOfLab: true,
+  },
+  'later-writes': {
+    subject: 'writes during a catch-up',
+    text: 'The catch-up time covers only the entries that were committed before the recovery. While writes continue, a node needs longer to reach the leader.',
+    checkedOn: null,
+    isOfLab: true,
   },
 };
 

@@ -17,6 +17,13 @@ const SHOWN_IF = {
     'The clients are measured with the profile of etcd, Consul or Nomad, with zones or a fault on some of the nodes, and without `sendTo: leader`.',
   'graceful-stop': 'The profile is `etcd`, and a step may stop the leader.',
   'uncompared-profile': 'A time or the throughput is measured with one of these profiles.',
+  'separate-links':
+    'A latency or the throughput is measured against the number of nodes, with the fault `rate`.',
+  'even-arrivals': 'A latency is measured against the rate, and one rate was not sustained.',
+  'intact-majority':
+    'A time or the throughput is measured against the number of nodes, with a `nemesis` step.',
+  'quick-retries': '`downtime` or `outage` is measured, and the scenario sets `patience`.',
+  'later-writes': '`catchUp` is measured with a workload.',
 };
 
 function formatComparison(comparison) {

@@ -23,7 +23,7 @@ export const EXPERIMENT_FIELD_DOCS: Readonly<
   engine: '`simulation` or `process`.',
   seed: 'The seed of the first trial. Later trials use consecutive seeds, and all configurations use the same seeds.',
   quantiles:
-    'The quantiles to report, in percent. For example, 90 gives the smallest value that 90% of the trials do not exceed.',
+    'The quantiles to report, in percent. For example, 90 gives the smallest value that 90% of the trials do not exceed. Of the default quantiles, those that need more trials are left out.',
   disks:
     'With `memory`, real nodes keep their logs in memory, which suits experiments that inject their own delays. This needs `/dev/shm`, which only Linux has. On other systems the logs stay on the real disk, whose latency affects the results.',
   traces:

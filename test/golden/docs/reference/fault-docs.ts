@@ -116,7 +116,7 @@ export const FAULT_DOCS: Readonly<Record<FaultType, FaultDoc>> = {
       'An old AppendEntries never truncates newer entries (unless the bug [append-truncates-match](planted-bugs.md#append-truncates-match) is planted).',
   },
   rate: {
-    does: 'Limits the link to the given number of bytes per second. Excess messages are queued in order, and are all delivered when the fault ends.',
+    does: 'Limits each link separately to the given number of bytes per second. Excess messages are queued in order, and are all delivered when the fault ends.',
     promised:
       'Safety is preserved. Heartbeats queue behind entries, so under heavy writes the followers may time out and replace the leader.',
   },

@@ -34,7 +34,10 @@ describe('the conclusion', () => {
   });
 
   it.each([
-    [{ 1: 100, 2: 200, 3: 400 }, 'the direction was the same for b. No effect of profile was found.'],
+    [
+      { 1: 100, 2: 200, 3: 400 },
+      'the direction was the same for b. No effect of profile on the median was found.',
+    ],
     [{ 1: 300, 2: 200, 3: 150 }, 'the direction was reversed for b.'],
     [{ 1: 200, 2: 200, 3: 200 }, 'this effect was not clear for b.'],
   ])('says whether a trend also holds for %o', (medians, text) => {
@@ -134,7 +137,11 @@ describe('the conclusion', () => {
   });
 
   it.each([
-    [[100, 100], [100, 300], 'Another measure does differ: the median cost was 3 times as long with b'],
+    [
+      [100, 100],
+      [100, 300],
+      'Another measure changed where this one did not: the median cost was 3 times as long with b',
+    ],
     [
       [100, 200],
       [300, 100],
@@ -146,6 +153,23 @@ describe('the conclusion', () => {
     const toRows = ([a, b]) => sweep({ a, b });
     const [, second] = conclude(toRows(times), { other: toRows(costs) }).split(/(?<=\.) (?=[A-Z])/);
     expect(second?.slice(0, text?.length)).toBe(text);
+  });
+
+  it('mentions another measure for each parameter that changes it', () => {
+    const toGrid = (worst) => [
+      ...sweep({ 1: 100, 2: 100 }, { profile: 'a' }),
+      ...sweep({ 1: 100, 2: worst }, { profile: 'b' }),
+    ];
+    const conclusion = conclude(toGrid(100), { other: toGrid(600) });
+    expect(conclusion).toContain('for b, the median cost was 6 times as long with x = 2');
+    expect(conclusion).toContain('for x = 2, the median cost was 6 times as long with b');
+  });
+
+  it('offers another measure if the first one has no value', () => {
+    const rows = [[{ profile: 'a' }, repeat(21, null)], ...sweep({ b: 100 })];
+    expect(conclude(rows, { other: sweep({ a: 10, b: 100 }) })).toContain(
+      'Another measure has values: the median cost',
+    );
   });
 
   it('tests nothing until the experiment is complete', () => {

@@ -19,7 +19,6 @@ async function answer(fields, ...flags) {
     version: 1,
     title: 'T',
     trials: 4,
-    quantiles: [50],
     traces: 'none',
   };
   writeFileSync(file, JSON.stringify({ ...head, ...fields }));
@@ -142,7 +141,7 @@ describe('a sweep of the rate', () => {
 
   it('is drawn against the throughput, which ends at two entries per round trip and sync', async () => {
     const figure = path.join(folder, 'load.svg');
-    const { conclusion } = await sweep(
+    const { conclusion, limits } = await sweep(
       { perSecond: '<rate>' },
       '--figure',
       figure,
@@ -150,6 +149,7 @@ describe('a sweep of the rate', () => {
       'throughput',
     );
     expect(conclusion[0]).toBe('A load of 80 writes per second was sustained, and 150 was not.');
+    expect(limits).toEqual(['cpu-time', 'even-arrivals']);
     expect(readFileSync(figure, 'utf8')).toMatch(/Acknowledged writes per second.*overloaded: 9\d of 150/s);
     const [, ...rows] = readFileSync(figure.replace('.svg', '.csv'), 'utf8').trim().split(/\r?\n/);
     const points = rows.map((row) => row.split(',').slice(1, 3));

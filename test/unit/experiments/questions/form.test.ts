@@ -61,6 +61,21 @@ describe('the file of a question', () => {
     );
   });
 
+  it.each([
+    ['nodes', '1, 9'],
+    ['delay', '0, 0.001, 5 s'],
+    ['loss', '0, 0.001, 100'],
+    ['fsync', '0 ms, 10 s'],
+    ['load', '1, 20000'],
+    ['bytes', '1, 65536'],
+    ['timeout', '10, 10000'],
+  ])('is valid at the limits of %s', (parameter, values) => {
+    const measure = parameter === 'timeout' ? 'failover' : 'writeLatency';
+    expect(toExperiment({ ...createQuestion(measure, parameter), values }).points).toHaveLength(
+      values.split(',').length,
+    );
+  });
+
   it('has the changed setup, and says so', () => {
     const setup = { nodes: 7, roundTripMs: 3, profile: 'etcd', trials: 12 };
     const question = { ...createQuestion('election', 'timeout'), values: '150-155, 300', setup };

@@ -52,6 +52,16 @@ it.each([
   ['election', `${ETCD}, steps: [{ transfer: n1 }, { stop: X }]`, ['n1'], ['graceful-stop']],
   ['election', `${ETCD}, steps: [{ transfer: follower }, { stop: X }]`, ['$old'], []],
   ['election', 'steps: [{ stop: X }]', ['leader'], []],
+  ['unavailable', 'cluster: { nodes: X }, steps: [{ nemesis: { for: 9s } }]', [3, 4], ['intact-majority']],
+  ['unavailable', 'steps: [{ nemesis: { for: X } }]', ['1s', '9s'], []],
+  ['downtime', 'patience: X', ['50ms', '1s'], ['quick-retries']],
+  ['catchUp', `${RATE}, steps: [{ kill: X }]`, ['follower'], ['later-writes']],
+  [
+    'throughput',
+    `cluster: { nodes: X }, ${RATE}, steps: [{ rate: { on: all } }]`,
+    [3, 5],
+    ['separate-links', 'cpu-time'],
+  ],
   ['election', 'cluster: { profile: X }', ['etcd', 'tikv-documented'], ['uncompared-profile']],
 ])('%s in "%s" for %o has the limits %o', (measure, scenario, values, ids) => {
   const limits = findLimits(toPoints(scenario, values), getMeasureSummary(measure, { points: [] }));

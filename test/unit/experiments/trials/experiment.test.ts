@@ -69,7 +69,7 @@ describe('an experiment', () => {
     const documented = rule('trials: { atLeast: 30, atMost: 1000, medianWithin: 0.05 }');
     expect(getMinTrialCount(documented)).toBe(100);
     expect(getMinTrialCount({ ...documented, quantiles: [50, 90] })).toBe(30);
-    expect(() => rule('trials: { atMost: 60, medianWithin: 0.05 }')).toThrow(
+    expect(() => rule('trials: { atMost: 60, medianWithin: 0.05 }', 'quantiles: [50, 99]')).toThrow(
       '60 trials are too few for the quantile p99',
     );
   });
@@ -183,7 +183,7 @@ describe('an experiment', () => {
     ],
     [
       'too few trials for a quantile',
-      lines('grid: { nodes: [3] }', 'measures: [election]\ntrials: 50'),
+      lines('grid: { nodes: [3] }', 'measures: [election]\ntrials: 50\nquantiles: [99]'),
       '11:9',
       '50 trials are too few for the quantile p99, which needs at least 100',
     ],
