@@ -157,7 +157,7 @@ inAnyWindow('a custom experiment file', (open, kind) => {
       .waitFor();
 
     await page
-      .getByLabel('Experiment file')
+      .getByLabel('Experiment file', { exact: true })
       .setInputFiles({ name: 'My study.yaml', mimeType: 'application/yaml', buffer: Buffer.from(OWN) });
     const chosen = page.getByRole('heading', { name: 'My own study' });
     await chosen.waitFor({ timeout: WAIT_MS });
@@ -227,6 +227,6 @@ inAnyWindow('a new experiment', (open) => {
     await button('Experiments').click();
     await button('Edit').waitFor();
     await button('Experiments').click();
-    await button('New experiment').waitFor();
+    await page.getByRole('form', { name: 'Ask a question' }).waitFor();
   });
 });

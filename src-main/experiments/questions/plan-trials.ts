@@ -3,7 +3,14 @@ import { capitalize, formatList, spellCount } from '../../text/words.ts';
 import { getSharedHeartbeatMs } from '../model/results.ts';
 import { parseValues } from './parse-values.ts';
 import { hasCondition } from './question-pairs.ts';
-import { isAboutLeaders, QUESTION_PROFILES, varies, type Question, type QuestionSetup } from './question.ts';
+import {
+  isAboutLeaders,
+  QUESTION_PROFILES,
+  QUESTION_SERIES,
+  varies,
+  type Question,
+  type QuestionSetup,
+} from './question.ts';
 
 /** All fields are YAML, except `description`. */
 export interface TrialPlan {
@@ -60,7 +67,8 @@ function getProfile(question: Question): QuestionSetup['profile'] {
 function describeCluster(question: Question, options: readonly Part[]): string {
   const { nodes, roundTripMs, profile } = question.setup;
   const size = varies(question, 'nodes') ? 'all nodes' : spellCount(nodes, 'node');
-  const distance = varies(question, 'delay') ? '' : `, ${roundTripMs} ms apart (round trip),`;
+  const distance =
+    varies(question, 'delay') || size === 'one node' ? '' : `, ${roundTripMs} ms apart (round trip),`;
   const isTimed = varies(question, 'timeout');
   const [timers, defaults] = isTimed
     ? [[], ["etcd's other defaults"]]
@@ -101,18 +109,36 @@ export function getTimeoutParameter({ values }: Question): 'range' | 'timeout' {
   return parseValues('timeout', values).some(({ to }) => to !== undefined) ? 'range' : 'timeout';
 }
 
+/** Returns the number of nodes in the question's smallest cluster. */
+export function getSmallestSize({ parameter, series, values, setup }: Question): number {
+  const sizes = parameter === 'nodes' ? values : series === 'nodes' && QUESTION_SERIES.nodes.values;
+  return sizes === false ? setup.nodes : (parseValues('nodes', sizes)[0]?.from ?? 0);
+}
+
 function listFaults(question: Question): Part[] {
+  // A cluster of one node has no links, and rejects their faults.
+  const hasSingleNode = getSmallestSize(question) === 1;
+  const onLinks = planLinkFaults(question).map((part) => ({
+    ...part,
+    yaml: (part.yaml ?? []).map((step) => (hasSingleNode ? `{ ${step}, refused: allowed }` : step)),
+  }));
+  if (!varies(question, 'fsync') || hasCondition(question, 'leader-disk')) return onLinks;
+  return [
+    ...onLinks,
+    {
+      yaml: ['slowDisk: { node: all, write: <fsync> }'],
+      text: 'This time is added to every sync of every node.',
+    },
+  ];
+}
+
+function planLinkFaults(question: Question): Part[] {
   const parts = [planDelay(question)];
   const loss = varies(question, 'loss') ? '<loss>' : hasCondition(question, 'lossy') && BACKGROUND_LOSS;
   if (loss)
     parts.push({
       yaml: [`loss: { on: all, share: ${loss} }`],
       text: `${loss === BACKGROUND_LOSS ? `${loss} of the messages between nodes are` : 'This share of the messages between nodes is'} lost, and TCP does not resend them.`,
-    });
-  if (varies(question, 'fsync') && !hasCondition(question, 'leader-disk'))
-    parts.push({
-      yaml: ['slowDisk: { node: all, write: <fsync> }'],
-      text: 'This time is added to every sync of every node.',
     });
   return parts;
 }

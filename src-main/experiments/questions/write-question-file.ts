@@ -4,14 +4,14 @@ import { THROUGHPUT_AXIS, type FigureChoice } from '../model/figure-choice.ts';
 import { TRIALS_MAX } from '../model/results.ts';
 import { getMinSampleSize } from '../statistics/quantiles.ts';
 import { isNumericParameter, parseValues } from './parse-values.ts';
-import { getTimeoutParameter, planTrials } from './plan-trials.ts';
+import { getSmallestSize, getTimeoutParameter, planTrials } from './plan-trials.ts';
 import {
   formatQuestion,
+  isAboutLeaders,
   QUESTION_MEASURES,
   QUESTION_PARAMETERS,
   QUESTION_SERIES,
   QuestionError,
-  varies,
   type Question,
   type QuestionParameter,
 } from './question.ts';
@@ -84,7 +84,7 @@ export function writeQuestionFile(question: Question): QuestionFile {
 }
 
 function validateSetup(question: Question): void {
-  const { measure, parameter, values, setup } = question;
+  const { setup } = question;
   for (const [field, { name, min, max }] of Object.entries(QUESTION_SETUP_LIMITS)) {
     const value = setup[field as keyof typeof QUESTION_SETUP_LIMITS];
     const isWhole = field !== 'roundTripMs';
@@ -93,11 +93,9 @@ function validateSetup(question: Question): void {
         `${name} must be ${isWhole ? 'a whole number ' : ''}from ${min} to ${formatExactNumber(max)}${isWhole ? '' : ' ms'}.`,
       );
   }
-  const sizes = parameter === 'nodes' ? parseValues('nodes', values).map(({ from }) => from) : [setup.nodes];
-  const needsSuccessor = measure === 'election' || measure === 'failover';
-  if (needsSuccessor && Math.min(...sizes) < 3 && (parameter === 'nodes' || !varies(question, 'nodes')))
+  if (isAboutLeaders(question.measure) && getSmallestSize(question) < 3)
     throw new QuestionError(
-      'Fewer than three nodes have no quorum after the leader is killed. Enter at least 3 nodes.',
+      'Fewer than three nodes cannot replace a leader that fails. Enter at least 3 nodes.',
     );
 }
 

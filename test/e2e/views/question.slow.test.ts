@@ -38,7 +38,7 @@ inAnyWindow('a question', (open) => {
     await checkAllSizes(window, 'question');
 
     await form.getByLabel('Varied parameter').selectOption('value size');
-    await page.getByText(/^This answers an earlier question: .*with load/).waitFor();
+    await page.getByText(/This answers an earlier question:.*with load/).waitFor();
     await values.fill('16, 1024');
     await button('Change').click();
     await form.getByLabel('Nodes').fill('1');

@@ -47,3 +47,9 @@ describe.each(PAIRS)('%s against %s', (measure, parameter) => {
     expect(last.median !== null).toBe(!isOverloaded(last));
   });
 });
+
+it('compares a single node, which has no links, with a cluster', async () => {
+  const experiment = toExperiment({ ...createQuestion('writeLatency', 'nodes'), values: '1, 3' });
+  const [alone, together] = [await runPoint(experiment, 0, 1), await runPoint(experiment, 1, 1)];
+  expect(together.median - alone.median).toBeCloseTo(20, -0.5);
+});
