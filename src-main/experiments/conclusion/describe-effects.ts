@@ -78,7 +78,7 @@ function describeHiddenEffect(
   if (medians.every((some) => new Set(some).size === 1))
     return `The ${model} leaves out ${subject}, so it cannot tell how the ${words.noun} depends on ${parameter}${quoted}.`;
   const size = sweeps.some(({ effect }) => effect !== null) ? 'little' : 'no clear';
-  return `Without ${subject}, which the ${model} leaves out, ${parameter} had ${size} effect on the ${words.noun}${quoted}${sweeps.some(({ isPartial }) => isPartial) ? ' where its median is known' : ''}.`;
+  return `The ${model} leaves out ${subject}, and shows ${size} effect of ${parameter} on the ${words.noun}${quoted}${sweeps.some(({ isPartial }) => isPartial) ? ' where its median is known' : ''}.`;
 }
 
 function describeSmallEffect(

@@ -124,7 +124,7 @@ function toLatencyWording(measure: MeasureTitleAndUnit): MeasureWording | undefi
 
 /** Marks a finding as one about the model, unless it already begins with a reservation. */
 function attributeToSimulation(finding: string): string {
-  return /^(?:The simulation|The lab|Without|Too few)/.test(finding)
+  return /^(?:The simulation|The lab|Too few)/.test(finding)
     ? finding
     : `In the simulation, ${finding.replace(/^./, (first) => first.toLowerCase())}`;
 }

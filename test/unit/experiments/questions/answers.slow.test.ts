@@ -64,7 +64,7 @@ describe('a simulated answer', () => {
       measures: ['throughput'],
     });
     expect(conclusion[0]).toMatch(
-      /^Without CPU time, which the simulation leaves out, nodes had (little|no clear) /,
+      /^The simulation leaves out CPU time, and shows (little|no clear) effect of nodes /,
     );
     expect(limits).toEqual(['cpu-time', 'client-pause']);
   });
