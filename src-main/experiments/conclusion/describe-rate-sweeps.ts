@@ -34,7 +34,10 @@ export function findRateSweeps(all: readonly Row[]): RateSweep[] {
   const divided = sweeps.filter(isOfRates).flatMap((sweep) => {
     const rows = sweep.rows.toSorted((one, other) => getRate(one) - getRate(other));
     const count = rows.filter(({ overload, backlog }) => !overload && !backlog).length;
-    const isClear = rows.slice(count).every(({ overload, trials }) => overload?.trials === trials);
+    // Clients also keep their rate if every operation fails.
+    const isClear =
+      rows.slice(0, count).every(({ median }) => median !== null && median > 0) &&
+      rows.slice(count).every(({ overload, trials }) => overload?.trials === trials);
     const strained = rows.slice(0, count).find((row) => isStrained(row, rows[0] ?? row));
     const sustained = rows[(strained ? rows.indexOf(strained) : count) - 1];
     return isClear ? { ...sweep, rows, sustained, strained, overloaded: rows[count] } : [];

@@ -59,19 +59,19 @@ export function writeConclusion(
   const finding =
     effect ?? describeMedians(known, words, sweeps, { isComplete, isAmongOthers: unknown.length > 0 });
   const isOfModel = limits.some(({ id }) => !SIMULATION_LIMITS[id].isOfLab);
-  const stated = isOfModel && overloads.length === 0 ? attributeToSimulation(finding) : finding;
+  const stated = isOfModel ? attributeToSimulation(finding) : finding;
   const otherRows = others.map((other) => ({ ...other, rows: omitConstantLabels(other.rows) }));
   const rates = findRateSweeps(rows);
   // The sentences about a sweep of the rate already give the latency of each series.
-  const isTold = overloads.length > 0 && rates.length > 0 && toLatencyWording(measure) !== undefined;
+  const hasLatencies = overloads.length > 0 && rates.length > 0 && toLatencyWording(measure) !== undefined;
   return [
     ...overloads,
     // If the other rows are alike, the rows that did not finish are the finding.
-    [effect === undefined ? omission : '', isTold ? '' : stated].join(' ').trim(),
+    [effect === undefined ? omission : '', hasLatencies ? '' : stated].join(' ').trim(),
     describeDeposedLeaders(known, shortestTimeout === undefined ? undefined : rows[shortestTimeout]),
     describeTail(sweeps, words),
     ...(isComplete ? describeOtherMeasures({ measure, rows }, sweeps, otherRows) : []),
-    ...(isTold ? [] : effects),
+    ...(hasLatencies ? [] : effects),
     ...(overloads.length === 0 && isComplete ? describeRateSweeps(rates) : []),
     effect === undefined ? '' : omission,
     describeIncompleteTrials(

@@ -47,7 +47,7 @@ const AFTER_A_CRASH = {
   // With a round trip above the shortest election timeout, a leader hardly ever commits.
   delay: { values: '1, 10, 25, 50 ms' },
   loss: { values: '0, 5, 10, 20, 30%' },
-  fsync: SYNCS,
+  fsync: { values: '0, 5, 20, 50 ms' },
   timeout: TIMEOUTS,
   preVote: SWITCH,
   protocol: PROTOCOLS,
@@ -57,7 +57,7 @@ export const QUESTION_PAIRS: Readonly<
   Record<QuestionMeasure, Partial<Record<QuestionParameter, QuestionPair>>>
 > = {
   election: AFTER_A_CRASH,
-  failover: AFTER_A_CRASH,
+  failover: { ...AFTER_A_CRASH, timeout: { ...TIMEOUTS, values: '50, 100, 150, 300 ms' } },
   leaderChanges: {
     nodes: { ...NODES, conditions: ['lossy'] },
     delay: { values: '10, 50, 100, 150 ms', conditions: ['jitter'] },
@@ -95,7 +95,7 @@ export const QUESTION_PAIRS: Readonly<
     loss: LOSSES,
     fsync: { values: '0, 5, 20, 50 ms' },
     load: LOADS,
-    bytes: { values: '16, 1024, 8192 bytes' },
+    bytes: { values: '16, 256, 2048 bytes' },
     pipelining: { ...SWITCH, conditions: ['small-messages'] },
     protocol: PROTOCOLS,
   },

@@ -119,7 +119,7 @@ async function showTrial(point: number, value: number): Promise<void> {
       <CommandButton command="experiments.table" hide-key class="button-bare ml-auto text-t2">
         {{ asTable ? 'Show as charts' : 'Show as tables' }}
       </CommandButton>
-      <RealRunButton v-if="realRun && !limits" :run="realRun" />
+      <RealRunButton v-if="realRun && !limits" class="ml-auto" :run="realRun" />
     </div>
     <ResultSection
       v-model="showsStatistics"

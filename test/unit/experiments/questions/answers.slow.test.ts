@@ -160,6 +160,25 @@ describe('a sweep of the rate', () => {
     ]);
   });
 
+  it.each(['throughput', 'writeLatency'])(
+    'is not called sustained by its %s if every write fails',
+    async (measure) => {
+      const steps = [
+        { kill: 'followers' },
+        { workload: { perSecond: '<rate>', clients: 32 } },
+        { after: '2s', end: 'run' },
+      ];
+      const scenario = { cluster: { nodes: 3 }, patience: '200ms', steps };
+      const { printed } = await answer({
+        scenario,
+        grid: { rate: [10, 20] },
+        trials: 2,
+        measures: [measure],
+      });
+      expect(printed).not.toMatch(/rate was sustained/);
+    },
+  );
+
   it('is not called sustained because many clients hide the queue', async () => {
     const { printed } = await sweep({ perSecond: '<rate>', clients: 256 });
     expect(printed).toContain('The cluster may have been falling behind at 150 per second');
