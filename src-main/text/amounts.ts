@@ -35,6 +35,12 @@ export function formatExactNumber(value: number): string {
   return String(value).replace(/\d+/, (whole) => formatInteger(Number(whole)));
 }
 
+/** Rounds down, so that a rate that was nearly reached does not look reached. */
+export function formatReachedRate(perSecond: number): string {
+  const scale = perSecond < 10 ? 100 : 1;
+  return formatExactNumber(Math.floor(perSecond * scale) / scale);
+}
+
 /** Formats a fraction as a percentage: `3.1%`. */
 export function formatPercent(share: number, decimals = 1): string {
   return `${(share * 100).toFixed(decimals)}%`;

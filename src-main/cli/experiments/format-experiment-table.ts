@@ -7,9 +7,8 @@ import {
   type MeasureStatistics,
   type MeasureTitleAndUnit,
 } from '../../experiments/model/results.ts';
-import { formatExactNumber } from '../../text/amounts.ts';
+import { formatExactNumber, formatReachedRate } from '../../text/amounts.ts';
 import { measureColumns } from '../../text/measure-columns.ts';
-import { formatReachedRate } from '../../trace/wording/describe-load.ts';
 import { COLUMNS } from '../format-answer.ts';
 import { COLUMN_GAP, formatTextTable } from '../table.ts';
 

@@ -82,8 +82,9 @@ export class ConclusionBuilder {
 
 function findShortestTimeout(points: readonly LimitedPoint[]): number | undefined {
   const timeouts = new Set(points.flatMap(({ facts }) => facts.timeoutMs ?? []));
+  const shortestMs = Math.min(...timeouts);
   const [fastest] = points
-    .filter(({ facts }) => facts.timeoutMs === Math.min(...timeouts))
+    .filter(({ facts }) => facts.timeoutMs === shortestMs)
     .sort((one, other) => (one.median ?? Number.MAX_VALUE) - (other.median ?? Number.MAX_VALUE));
   return timeouts.size > 1 && fastest ? points.indexOf(fastest) : undefined;
 }

@@ -1,7 +1,7 @@
 /** Says which rate was sustained, if a parameter of the grid sets the rate. */
-import { formatExactNumber } from '../../text/amounts.ts';
+import { formatExactNumber, formatReachedRate } from '../../text/amounts.ts';
 import { capitalize } from '../../text/words.ts';
-import { formatLoad, formatReachedRate } from '../../trace/wording/describe-load.ts';
+import { formatLoad } from '../../trace/wording/describe-load.ts';
 import { describeGridPoint } from '../model/grid-point-names.ts';
 import { groupIntoSweeps, type GridSweep } from '../model/grid-sweeps.ts';
 import type { MeasureWording } from './measure-wording.ts';

@@ -1,4 +1,5 @@
 /** What the plots of an experiment are made from. */
+import { capitalize } from '../../text/words.ts';
 import type { FigureChoice } from '../model/figure-choice.ts';
 import type { ExperimentResults, GridPointResults, GridPointTrials } from '../model/results.ts';
 import type { Figure, FigurePoint } from './figure.ts';
@@ -38,7 +39,7 @@ export interface Sample extends MeasureSample {
 export type FigurePlot = Omit<Figure, 'title' | 'note'> & { readonly marks: readonly (string | false)[] };
 
 export function labelParameters(names: readonly string[]): string {
-  return names.join(' · ').replace(/^./, (first) => first.toUpperCase());
+  return capitalize(names.join(' · '));
 }
 
 export function addCaveats(

@@ -1,5 +1,5 @@
 /** Plots a statistic of a measure against a parameter, or against the throughput that the parameter led to. */
-import { formatExactNumber, formatInteger } from '../../text/amounts.ts';
+import { formatExactNumber, formatReachedRate } from '../../text/amounts.ts';
 import { chooseStatistic, THROUGHPUT_AXIS } from '../model/figure-choice.ts';
 import { describeGridPoint, formatGridPointTitle } from '../model/grid-point-names.ts';
 import type { GridPointResults } from '../model/results.ts';
@@ -81,8 +81,9 @@ function buildSeries(
     if (values.length === 0 || found === undefined || x === null) return [];
     const plotted = { x, ...readStatistic(statistic, found, sample) };
     const { overload } = point;
-    const reached = formatInteger(Math.floor(overload?.reachedPerSecond ?? 0));
-    const remark = overload && `overloaded: ${reached} of ${formatExactNumber(overload.perSecond)}`;
+    const remark =
+      overload &&
+      `overloaded: ${formatReachedRate(overload.reachedPerSecond)} of ${formatExactNumber(overload.perSecond)}`;
     return [
       addCaveats({ ...plotted, ...(remark && plotted.atLeast !== undefined && { remark }) }, point, measure),
     ];

@@ -126,7 +126,7 @@ export function getMinTrialCount({ trials, quantiles }: Pick<Experiment, 'trials
   return Math.max(trials.atLeast, ...quantiles.map((percent) => getMinSampleSize(percent / 100)));
 }
 
-/** The results leave out those of the default quantiles that need more trials, because nobody asked for them. */
+/** True if the quantiles are the default ones. The results then leave out those that need more trials. */
 export function hasDefaultQuantiles({ quantiles }: Pick<Experiment, 'quantiles'>): boolean {
   return quantiles.join() === DEFAULT_QUANTILES.join();
 }

@@ -1,5 +1,5 @@
 /** The sentences about a load that was not sustained, and about the parts of a latency. Runs and experiments share them. */
-import { formatExactNumber, formatInteger } from '../../text/amounts.ts';
+import { formatExactNumber, formatInteger, formatReachedRate } from '../../text/amounts.ts';
 import { formatMilliseconds } from '../../text/time-format.ts';
 import { pluralize } from '../../text/words.ts';
 import { isOverload, type Backlog } from '../model/load/backlog.ts';
@@ -14,12 +14,6 @@ export function getOperationNoun({ readShare }: Pick<Backlog, 'readShare'>): str
 /** Formats a requested rate, such as `50 writes per second`. */
 export function formatLoad(load: Pick<Backlog, 'perSecond' | 'readShare'>): string {
   return `${formatExactNumber(load.perSecond)} ${getOperationNoun(load)}${load.perSecond === 1 ? '' : 's'} per second`;
-}
-
-/** Rounds down, so that a rate that was nearly reached does not look reached. */
-export function formatReachedRate(perSecond: number): string {
-  const scale = perSecond < 10 ? 100 : 1;
-  return formatExactNumber(Math.floor(perSecond * scale) / scale);
 }
 
 /** Returns a clause, such as `465 of 1,000 operations were due but never sent`. */
