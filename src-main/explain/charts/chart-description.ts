@@ -8,6 +8,8 @@ export interface ChartSeries extends FigureSeries {
   readonly colour: string;
   /** The same values in other intervals or bins. The window and the report draw these instead of `points`. */
   readonly screenPoints?: readonly FigurePoint[];
+  /** The measured points, if `points` also has some that only shape the line. The arrow keys stop at these. */
+  readonly measuredPoints?: readonly FigurePoint[];
   /** True if the values are only lower bounds, because their trials timed out. */
   readonly isLowerBound?: boolean;
 }

@@ -122,10 +122,13 @@ export function describeLatencyChart(
   annotations: ChartAnnotations,
   { curve }: DesignTokens,
 ): TimeChartDescription {
-  const series = [
-    { name: 'p50', label: 'p50', colour: curve(1), points: toPoints(p50) },
-    { name: 'p99', label: 'p99', colour: curve(2), points: toPoints(p99) },
-  ];
+  const series = Object.entries({ p50, p99 }).map(([name, points], at) => ({
+    name,
+    label: name,
+    colour: curve(at + 1),
+    points: toPoints(points),
+    measuredPoints: toPoints(points.filter(({ isExtension }) => !isExtension)),
+  }));
   return { ...describeTimeChart(caption, 'Latency (ms)', series, annotations), allowsLogScale: true };
 }
 

@@ -11,6 +11,8 @@ export interface TimeSeriesPoint {
   readonly x: number;
   /** The value, or null for a gap in the line. */
   readonly y: number | null;
+  /** True if the point only extends the next one back to the start of its operation. */
+  readonly isExtension?: boolean;
 }
 
 interface ThroughputInterval {
@@ -72,8 +74,8 @@ export function buildOperationSeries(buckets: readonly OperationBucket[], endNs:
     intervals.map(({ fromNs, perSecond }) => [Math.floor(fromNs / intervalNs), perSecond]),
   );
   return {
-    p50: latencyLine(served, 'p50Ms', breakNs, endNs),
-    p99: latencyLine(served, 'p99Ms', breakNs, endNs),
+    p50: latencyLine(recorded, 'p50Ms', breakNs, endNs),
+    p99: latencyLine(recorded, 'p99Ms', breakNs, endNs),
     perSecond: recorded.flatMap((bucket) => {
       const y = rates.get(Math.floor(bucket.fromNs / intervalNs));
       return y === undefined ? [] : [{ x: middleOf(bucket, endNs), y }];
@@ -96,19 +98,30 @@ function middleOf({ fromNs, toNs }: OperationBucket, endNs: number): number {
 
 /**
  * Builds the line for one latency percentile. Under a light load many buckets are empty, so the line
- * continues across them and is interrupted only by a gap longer than `breakNs`.
+ * continues across them and is interrupted only by an idle time longer than `breakNs`.
+ *
+ * Few operations end while they are very slow. The value of a slow operation therefore also covers the empty
+ * buckets during which it was in flight.
  */
 function latencyLine(
-  served: readonly OperationBucket[],
+  buckets: readonly OperationBucket[],
   percentile: 'p50Ms' | 'p99Ms',
   breakNs: number,
   endNs: number,
 ): TimeSeriesPoint[] {
+  const served = buckets.filter(({ acknowledged }) => acknowledged > 0);
   return served.flatMap((bucket, at) => {
     const point = { x: middleOf(bucket, endNs), y: bucket[percentile] };
-    const before = served[at - 1];
-    const isBreak = before !== undefined && bucket.fromNs - before.toNs >= breakNs;
-    return isBreak ? [{ x: (before.toNs + bucket.fromNs) / 2e9, y: null }, point] : [point];
+    const emptyFromNs = served[at - 1]?.toNs ?? buckets[0]?.fromNs ?? 0;
+    const latencyNs = (point.y ?? 0) * 1e6;
+    const isSlow = latencyNs > bucket.toNs - bucket.fromNs;
+    const fromNs = isSlow ? Math.max(emptyFromNs, point.x * SECOND_NS - latencyNs) : bucket.fromNs;
+    const isBreak = at > 0 && fromNs - emptyFromNs >= breakNs;
+    return [
+      ...(isBreak ? [{ x: (emptyFromNs + fromNs) / 2 / SECOND_NS, y: null }] : []),
+      ...(fromNs < bucket.fromNs ? [{ x: fromNs / SECOND_NS, y: point.y, isExtension: true }] : []),
+      point,
+    ];
   });
 }
 

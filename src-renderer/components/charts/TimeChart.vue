@@ -191,7 +191,10 @@ function onKey(event: KeyboardEvent): void {
   event.preventDefault();
   event.stopPropagation();
   const line = Math.min(Math.max(position.line + step.lines, 0), props.chart.series.length - 1);
-  choose(stepAlongLine(allPoints.value, { line, x: position.x }, step.points * (event.shiftKey ? 10 : 1)));
+  const stops = listChartPoints(
+    props.chart.series.map(({ points, measuredPoints }) => ({ points: measuredPoints ?? points })),
+  );
+  choose(stepAlongLine(stops, { line, x: position.x }, step.points * (event.shiftKey ? 10 : 1)));
 }
 </script>
 

@@ -70,7 +70,9 @@ export function useChosenWrite(
 
   /** Shows the write that gave a point of the p50 or p99 line its value. */
   async function choosePoint({ line, x }: ChartPoint): Promise<void> {
-    const bucket = data().latencyBuckets.find(({ toNs }) => toNs > x * 1e9);
+    const bucket = data().latencyBuckets.find(
+      ({ toNs, acknowledged }) => acknowledged > 0 && toNs > Math.round(x * 1e9),
+    );
     try {
       const id = bucket && (await find(bucket, line === 0 ? 0.5 : 0.99));
       if (id) place.write = id;

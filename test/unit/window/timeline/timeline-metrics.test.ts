@@ -69,6 +69,28 @@ describe('operations over time', () => {
     expect(p99.filter(({ y }) => y !== null)).toHaveLength(102);
   });
 
+  it('draw slow operations across the time in which they were in flight, and not across idle time', () => {
+    const counts = Array.from({ length: 120 }, (_, at) => Number(at < 20 || [44, 68, 110].includes(at)));
+    const slowed = buckets(counts).map((bucket, at) =>
+      at >= 20 && bucket.acknowledged > 0 ? { ...bucket, p50Ms: 1_200, p99Ms: 1_200 } : bucket,
+    );
+    const marks = { elections: [], faults: [], endNs: 6e9 };
+    const chart = describeLatencyChart({ title: '' }, buildOperationSeries(slowed, 6e9), marks, LIGHT_TOKENS);
+    for (const { points, measuredPoints = [] } of chart.series) {
+      expect(points.slice(19).map(({ x, y }) => `${x.toFixed(3)} ${y}`)).toEqual([
+        expect.stringMatching(/^0\.975 \d$/),
+        '1.025 1200',
+        '2.225 1200',
+        '2.250 1200',
+        '3.425 1200',
+        expect.stringMatching(/ NaN$/),
+        '4.325 1200',
+        '5.525 1200',
+      ]);
+      expect(measuredPoints.filter(({ y }) => y === 1_200)).toHaveLength(3);
+    }
+  });
+
   it('draw an isolated bucket as a dot, in the report too', () => {
     const sparse = buckets([1, 1, 1, 0, 0, 0, 0, 0, 1]);
     const series = buildOperationSeries(sparse, 410e6);
