@@ -15,8 +15,10 @@ export interface WaterfallRow {
   readonly toNs: number;
   /** The text beside the bar, such as "61.2 ms, not needed". */
   readonly text: string;
-  /** False for work that ran meanwhile and did not delay the write. It is drawn in grey, and can end after the write. */
+  /** False for work that ran meanwhile and did not delay the write. It can end after the write. */
   readonly isOnPath: boolean;
+  /** False if the entry was committed without this row, which is then drawn in grey. */
+  readonly isNeeded: boolean;
 }
 
 export interface Waterfall {
@@ -68,7 +70,9 @@ export function layOutWaterfall(story: OperationLifecycle): Waterfall | null {
         ...row,
         text: format(round(row.toNs) - round(row.fromNs)),
       })),
-      ...meanwhile.map((work) => toParallelRow(work, format)),
+      ...meanwhile
+        .map((work) => toParallelRow(work, format))
+        .sort((a, b) => Number(b.isNeeded) - Number(a.isNeeded)),
     ],
   };
 }
@@ -87,7 +91,7 @@ function joinLegs(legs: readonly WriteLeg[], totalNs: number): Row[] {
   const rows = joinRows(
     legs.map((leg): Row => {
       const label = isEndingShort && ending.includes(leg) ? 'Apply and reply' : describeLeg(leg);
-      return { label, part: leg.part, fromNs: leg.fromNs, toNs: leg.toNs, isOnPath: true };
+      return { label, part: leg.part, fromNs: leg.fromNs, toNs: leg.toNs, isOnPath: true, isNeeded: true };
     }),
   );
   return joinRows(
@@ -110,18 +114,27 @@ function joinRows(rows: readonly Row[], isNegligible?: (row: Row) => boolean): R
 }
 
 function toParallelRow(
-  { node, part, fromNs, toNs, outcome }: ParallelWork,
+  { node, part, fromNs, toNs, outcome, isPartial }: ParallelWork,
   format: (ns: number) => string,
 ): WaterfallRow {
   const took = format(toNs - fromNs);
-  const text = { early: took, late: `${took}, not needed`, unfinished: 'no reply yet, not needed' }[outcome];
+  const absence = isPartial ? `${outcome} for ${took}` : outcome;
+  const text = {
+    early: took,
+    late: `${took}, not needed`,
+    unfinished: 'no reply yet, not needed',
+    down: absence,
+    paused: absence,
+  }[outcome];
+  const isNeeded = outcome === 'early';
   return {
-    label: `Meanwhile: ${node}${part === 'leader-disk' ? "'s disk" : ''}`,
+    label: `${isNeeded ? 'Also in the quorum' : 'Meanwhile'}: ${node}${part === 'leader-disk' ? "'s disk" : ''}`,
     part,
     fromNs,
     toNs,
     text,
     isOnPath: false,
+    isNeeded,
   };
 }
 

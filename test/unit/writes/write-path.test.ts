@@ -51,7 +51,7 @@ it('follows the follower that completed the quorum, and sets the others aside', 
     'n1 early',
     'n2 early',
     'n4 late',
-    'n5 unfinished',
+    'n5 down',
   ]);
 });
 

@@ -63,8 +63,13 @@ export interface WriteLeg extends TimeInterval {
 export interface ParallelWork extends TimeInterval {
   readonly node: NodeId;
   readonly part: 'leader-disk' | 'follower';
-  /** `early`: it counted towards the quorum. `late`: it ended after the commit. `unfinished`: its end was not found. */
-  readonly outcome: 'early' | 'late' | 'unfinished';
+  /**
+   * `early`: it counted towards the quorum. `late`: it ended after the commit. `unfinished`: its end was not found.
+   * `down`, `paused`: the node did not count, and was in that state for this interval of the wait for the quorum.
+   */
+  readonly outcome: 'early' | 'late' | 'unfinished' | 'down' | 'paused';
+  /** True if the node was down or paused for only a part of the wait for the quorum. */
+  readonly isPartial?: boolean;
 }
 
 /** A write whose client has an answer, or has stopped waiting. */

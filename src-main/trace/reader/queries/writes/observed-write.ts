@@ -81,7 +81,8 @@ function addQuorum(trace: QueryableTrace, path: PathBuilder, entry: WriteEntry):
       return carriers.find(({ deliveredNs }) => deliveredNs > (rejection?.sentNs ?? 0)) ?? carriers.at(-1);
     },
   });
-  return { entry, atNs, decider: reply.sender };
+  const counted = replies.slice(0, replies.indexOf(reply) + 1).map(({ sender }) => sender);
+  return { entry, atNs, decider: reply.sender, counted };
 }
 
 /** Adds the way back through the member that forwarded the request: the reply to its RPC, or else the commit index. */

@@ -1,6 +1,7 @@
 /** Describes the quorum of a write, and the work that it did not wait for. */
 import type { Configuration, NodeId } from '../../../../consensus/replica.ts';
 import type { Nanoseconds } from '../../../model/events.ts';
+import type { TimeInterval } from '../../../model/time-intervals.ts';
 import type { ParallelWork } from '../../../model/writes/write-path.ts';
 import type { QueryableTrace } from '../../queryable-trace.ts';
 import { readInitialNodes } from '../state-at.ts';
@@ -15,6 +16,8 @@ export interface WriteQuorum {
   readonly atNs: Nanoseconds;
   /** The node that the write waited for: a follower, or the leader itself. */
   readonly decider: NodeId;
+  /** The followers whose replies the leader had read by then. */
+  readonly counted: readonly NodeId[];
   /** When the leader had synced the entry, if the trace shows it. */
   readonly durableNs?: Nanoseconds | undefined;
 }
@@ -41,7 +44,7 @@ export function readLeaderConfiguration(
 
 export function listParallelWork(
   trace: QueryableTrace,
-  { entry, atNs, decider, durableNs }: WriteQuorum,
+  { entry, atNs, decider, counted, durableNs }: WriteQuorum,
 ): ParallelWork[] {
   const { leader, fromNs } = entry;
   const { voters, outgoing } = readLeaderConfiguration(trace, entry);
@@ -49,9 +52,32 @@ export function listParallelWork(
   return [...new Set([leader, ...voters, ...outgoing])].flatMap((node): ParallelWork[] => {
     if (node === decider || (node === leader && durableNs === undefined)) return [];
     const toNs = node === leader ? durableNs : replies.find(({ sender }) => sender === node)?.deliveredNs;
-    const outcome = toNs === undefined ? 'unfinished' : toNs <= atNs ? 'early' : 'late';
-    return [
-      { node, part: node === leader ? 'leader-disk' : 'follower', fromNs, toNs: toNs ?? entry.toNs, outcome },
-    ];
+    const part = node === leader ? 'leader-disk' : 'follower';
+    if (toNs !== undefined && (node === leader ? toNs <= atNs : counted.includes(node)))
+      return [{ node, part, fromNs, toNs, outcome: 'early' }];
+    const outcome = toNs === undefined ? 'unfinished' : 'late';
+    const absence = findAbsence(trace, node, { fromNs, toNs: atNs });
+    return [{ node, part, ...(absence ?? { fromNs, toNs: toNs ?? entry.toNs, outcome }) }];
   });
+}
+
+/** Returns the first part of a time range in which a node was down or, if there is none, paused. */
+function findAbsence(
+  trace: QueryableTrace,
+  node: NodeId,
+  { fromNs, toNs }: TimeInterval,
+): Omit<ParallelWork, 'node' | 'part'> | undefined {
+  const spans = trace
+    .statement(
+      `SELECT iif(status = 'paused', 'paused', 'down') AS outcome, max(from_ns, @fromNs) AS fromNs,
+      min(coalesce(to_ns, @toNs), @toNs) AS toNs FROM lane WHERE node = @node AND status <> 'running'
+      AND from_ns < @toNs AND coalesce(to_ns, @toNs) > @fromNs ORDER BY outcome, from_ns`,
+    )
+    .all({ node, fromNs, toNs }) as (TimeInterval & { outcome: 'down' | 'paused' })[];
+  const [first] = spans;
+  if (first === undefined) return undefined;
+  // A node that was killed and is starting again has several spans.
+  let endNs = first.toNs;
+  for (const span of spans) if (span.outcome === first.outcome && span.fromNs === endNs) endNs = span.toNs;
+  return { ...first, toNs: endNs, isPartial: first.fromNs > fromNs || endNs < toNs };
 }

@@ -13,7 +13,13 @@ import type { QueryableTrace } from '../../queryable-trace.ts';
 import { EVENT_COLUMNS, parseEventRow, type EventRow } from '../../rows.ts';
 import { findNodeEvent, readNodeEvents, type NodeSpan } from '../events/node-events.ts';
 import type { WriteQuorum } from './quorum.ts';
-import { addRoundTrip, findAcknowledgements, findWriteEntry, type WriteEntry } from './replication.ts';
+import {
+  addRoundTrip,
+  findAcknowledgements,
+  findWriteEntry,
+  type Acknowledgement,
+  type WriteEntry,
+} from './replication.ts';
 import { findEvent } from '../events/event-rows.ts';
 
 type DiskPart = 'leader-disk' | 'follower-disk';
@@ -36,33 +42,46 @@ export function followRecordedWrite(
     : events;
   const entry = findWriteEntry(before, write.id, write.completedNs);
   const endNs = answer?.atNs ?? write.completedNs;
-  const commitNs = entry && findCommitNs(trace, entry, endNs);
+  const commit = entry && findCommit(trace, entry, endNs);
   // Without an answer, the path follows the entry only if that was committed.
-  const next = answer || commitNs !== undefined ? (entry?.created ?? answer) : undefined;
+  const next = answer || commit ? (entry?.created ?? answer) : undefined;
   const request =
     next &&
     events
       .slice(0, events.indexOf(next))
       .findLast(({ kind, source }) => kind === 'request' && source === next.source);
   addAttempts(path, write, events, request);
-  const quorum = entry && commitNs !== undefined ? addCommit(trace, path, entry, commitNs, endNs) : undefined;
+  const quorum = entry && commit && addCommit(trace, path, entry, commit, endNs);
   if (quorum) addApply(trace, path, quorum, answer);
   path.addUnknown(endNs);
   path.add(Infinity, 'reply', 'to-and-from-leader', null);
   return quorum;
 }
 
-/** Returns when the leader committed its entry, unless its term had ended by then. */
-function findCommitNs(
+/** Returns the leader's commit of its entry, unless its term had ended by then. */
+function findCommit(
   trace: QueryableTrace,
   { leader, index, fromNs }: WriteEntry,
   endNs: Nanoseconds,
-): Nanoseconds | undefined {
+): TraceEvent | undefined {
   const span = { node: leader, fromNs, toNs: endNs + 1 };
   const commit = findNodeEvent(trace, span, 'commit', "body ->> '$.to' >= ?", [index]);
   return commit && !findNodeEvent(trace, { ...span, toNs: commit.atNs + 1 }, 'term', '1', [])
-    ? commit.atNs
+    ? commit
     : undefined;
+}
+
+/** Returns the acknowledgements that the leader read before its commit, in that order. */
+function findCountedReplies(trace: QueryableTrace, entry: WriteEntry, commit: TraceEvent): Acknowledgement[] {
+  const { source: node, atNs, seq } = commit;
+  const replies = findAcknowledgements(trace, { ...entry, toNs: atNs });
+  // A simulated node reads all waiting messages at the same time, and can commit between two of them.
+  const simultaneous = readNodeEvents(trace, { node, fromNs: atNs, toNs: atNs + 1 }, 'deliver')
+    .filter((delivery) => delivery.seq < seq)
+    .flatMap(({ message }) =>
+      replies.filter(({ id, deliveredNs }) => id === message && deliveredNs === atNs),
+    );
+  return [...replies.filter(({ deliveredNs }) => deliveredNs < atNs), ...simultaneous];
 }
 
 /** Adds the legs up to the request that succeeded or, without one, up to the end of the write. */
@@ -99,19 +118,19 @@ function addCommit(
   trace: QueryableTrace,
   path: PathBuilder,
   entry: WriteEntry,
-  commitNs: Nanoseconds,
+  commit: TraceEvent,
   endNs: Nanoseconds,
 ): WriteQuorum | undefined {
   const { leader, index, fromNs } = entry;
+  const commitNs = commit.atNs;
   path.add(fromNs, 'append', 'leader', leader);
   const span = { node: leader, fromNs, toNs: endNs + 1 };
   const syncs = readSyncs(trace, span, 'leader-disk', index);
   const durableNs = syncs.find(({ sync }) => sync === 'this')?.toNs;
   // The leader commits as soon as it has a quorum, so the last reply before that completed it, in any configuration.
-  const reply = findAcknowledgements(trace, { ...entry, toNs: commitNs }).findLast(
-    ({ deliveredNs }) => deliveredNs <= commitNs,
-  );
-  const quorum = { entry, atNs: commitNs, durableNs };
+  const replies = findCountedReplies(trace, entry, commit);
+  const reply = replies.at(-1);
+  const quorum = { entry, atNs: commitNs, durableNs, counted: replies.map(({ sender }) => sender) };
   // Even if its followers form a quorum, the leader applies only entries that are on its own disk.
   if (durableNs !== undefined && durableNs > (reply?.deliveredNs ?? 0)) {
     path.add(durableNs, 'store', 'leader', leader, { parts: syncs });
