@@ -3,7 +3,7 @@
  * two header lines: the regular expression that parses the events, and the delimiter between executions,
  * which is left empty.
  */
-import { describeEvent } from '../../trace/wording/describe.ts';
+import { createEventDescriber } from '../../trace/wording/describe.ts';
 import type { EventKind } from '../../trace/model/events.ts';
 import { formatEventId } from '../../trace/model/events.ts';
 import { getVocabulary } from '../../trace/model/protocols/protocols.ts';
@@ -29,10 +29,11 @@ export function writeShiViz(from: TraceSource, output: ExportOutput): void {
   output.write(`${SHIVIZ_EXPRESSION}\n\n`);
   const { protocol } = from.header;
   const { entries } = getVocabulary(protocol);
+  const describe = createEventDescriber(protocol);
   for (const event of from.events()) {
     if (LEFT_OUT.has(event.kind)) continue;
     const clock = JSON.stringify(Object.fromEntries(clocks.next(event)));
-    const description = describeEvent(event, protocol).replaceAll(/[\r\n]+/g, ' ');
+    const description = describe(event).replaceAll(/[\r\n]+/g, ' ');
     const carried = event.kind === 'send' ? formatMessageLogIndexes(event.body) : undefined;
     const about = carried === undefined ? '' : `, ${entries} ${carried}`;
     output.write(

@@ -4,7 +4,7 @@
  */
 import type { Nanoseconds, TraceEvent } from '../model/events.ts';
 import { formatEventId } from '../model/events.ts';
-import { describeEvent } from '../wording/describe.ts';
+import { createEventDescriber } from '../wording/describe.ts';
 import { summarizeOperations } from '../model/queries/latency.ts';
 import { NOTABLE_EVENT_KINDS, isNotable } from '../model/notable.ts';
 import type { LiveSnapshot } from '../model/state/live-snapshot.ts';
@@ -43,7 +43,7 @@ interface Bucket {
 }
 
 export class LiveActivityTracker implements RecordingListener {
-  readonly #protocol: string;
+  readonly #describe: (event: TraceEvent) => string;
   /** The number of messages delivered on each directed link, per 100 ms time bucket. */
   readonly #links = new Map<string, { from: string; to: string; slots: Map<number, number> }>();
   readonly #traffic = new LiveTraffic();
@@ -59,7 +59,7 @@ export class LiveActivityTracker implements RecordingListener {
    * @param protocol The consensus protocol, which determines the wording of event descriptions.
    */
   constructor(protocol: string) {
-    this.#protocol = protocol;
+    this.#describe = createEventDescriber(protocol);
   }
 
   event(event: TraceEvent): void {
@@ -188,8 +188,11 @@ export class LiveActivityTracker implements RecordingListener {
   }
 
   #note(event: TraceEvent): void {
-    if (!isNotable(event) || isEcho(event, this.#notable)) return;
-    this.#notable.push({ id: formatEventId(event), event, text: describeEvent(event, this.#protocol) });
+    if (!isNotable(event)) return;
+    // The start of a fault can be an echo, and its end still needs its name.
+    const text = this.#describe(event);
+    if (isEcho(event, this.#notable)) return;
+    this.#notable.push({ id: formatEventId(event), event, text });
     const same = FREQUENT_KINDS.includes(event.kind)
       ? this.#notable.filter((one) => one.event.kind === event.kind)
       : [];

@@ -1,11 +1,12 @@
 /** Turns events into one-sentence descriptions for users. This module does no I/O. */
+import { isRecord } from '../../text/records.ts';
 import { replaceUnprintable } from '../../text/text-decoding.ts';
 import { pluralizePlain, stripWorkloadValuePadding } from '../../text/words.ts';
 import { describeOperatorEvent } from './describe-command.ts';
 import { describeServerWarning } from './describe-server-warning.ts';
 import { describeMembershipEvent, addThousandsSeparators } from './describe-membership.ts';
 import { describePaxosEvent } from './describe-paxos.ts';
-import { splitEventId, type TraceEvent } from '../model/events.ts';
+import { splitEventId, type EventOf, type TraceEvent } from '../model/events.ts';
 import { describeErrorCode } from '../model/program-errors.ts';
 import { describeMembers, NO_MEMBERS_TEXT } from '../model/state/members.ts';
 import type { ProtocolVocabulary } from '../model/protocols/protocol-vocabulary.ts';
@@ -16,12 +17,15 @@ import { describeRecordedFault } from './describe-fault.ts';
 import { countOutcomes } from '../model/coverage/rule-outcome.ts';
 import { formatDuration, formatMilliseconds } from '../../text/time-format.ts';
 
+type FaultLookup = (id: string) => EventOf<'fault-started'> | undefined;
+
 /**
  * Describes an event in one sentence.
  *
  * @param protocol The protocol id from the trace header.
+ * @param findFault Returns the start of a fault, for the events that have only its id.
  */
-export function describeEvent(event: TraceEvent, protocol: string): string {
+export function describeEvent(event: TraceEvent, protocol: string, findFault?: FaultLookup): string {
   const words = getVocabulary(protocol);
   const text =
     (hasBallots(protocol) ? describePaxosEvent(event, words) : undefined) ??
@@ -29,8 +33,27 @@ export function describeEvent(event: TraceEvent, protocol: string): string {
     describeMembershipEvent(event, words) ??
     describeNode(event, words) ??
     describeEnvironment(event, words);
-  const noted = text + describeTermOrigin(event);
+  const fault = getReferencedFault(event);
+  const started = fault === undefined ? undefined : findFault?.(fault);
+  const noted = text + describeTermOrigin(event) + (started ? `: ${describeStartedFault(started)}` : '');
   return event.via === 'derived' && event.kind !== 'notice' ? `${noted} (inferred)` : noted;
+}
+
+/** Returns a function that describes the events of a run, which it must receive in order. */
+export function createEventDescriber(protocol: string): (event: TraceEvent) => string {
+  const faults = new Map<string, EventOf<'fault-started'>>();
+  return (event) => {
+    if (event.kind === 'fault-started') faults.set(event.fault, event);
+    return describeEvent(event, protocol, (id) => faults.get(id));
+  };
+}
+
+function getReferencedFault(event: TraceEvent): string | undefined {
+  if (event.kind === 'fault-ended' || event.kind === 'fault-applied' || event.kind === 'fault-lifted')
+    return event.fault;
+  if (event.kind !== 'operator' || !isRecord(event.command)) return undefined;
+  const { kind, fault } = event.command;
+  return kind === 'end-fault' && typeof fault === 'string' ? fault : undefined;
 }
 
 /** Names a message with its term. A forwarded or unrecognised message on the wire has none. */

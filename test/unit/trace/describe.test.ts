@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { describeEvent } from '../../../src-main/trace/wording/describe.ts';
+import { createEventDescriber, describeEvent } from '../../../src-main/trace/wording/describe.ts';
 import type { EventPayload, TraceEvent } from '../../../src-main/trace/model/events.ts';
 
 const cases: [source: string, payload: EventPayload, sentence: string][] = [
@@ -108,4 +108,31 @@ describe('describeEvent', () => {
     const event = { source, incarnation: 1, seq: 1, atNs: 0, step: 0, ...payload } as TraceEvent;
     expect(describeEvent(event, 'raft')).toBe(sentence);
   });
+});
+
+it.each([
+  [{ kind: 'fault-applied' }, 'Fault f2 takes effect at n2'],
+  [{ kind: 'fault-lifted' }, 'Fault f2 is lifted at n2'],
+  [{ kind: 'fault-ended' }, 'Fault f2 ends'],
+  [
+    { kind: 'operator', command: { kind: 'end-fault', fault: 'f2' }, origin: 'window' },
+    'You healed fault f2',
+  ],
+])('names the fault to which %j refers', (fields, text) => {
+  const head = {
+    source: fields.kind === 'operator' ? 'lab' : 'n2',
+    incarnation: 1,
+    seq: 1,
+    atNs: 0,
+    fault: 'f2',
+  };
+  const describeNext = createEventDescriber('raft');
+  describeNext({
+    ...head,
+    kind: 'fault-started',
+    type: 'loss',
+    targets: ['n1>n2'],
+    parameters: { share: 0.1 },
+  });
+  expect(describeNext({ ...head, ...fields })).toBe(`${text}: loss of 10% on n1>n2`);
 });
