@@ -6,14 +6,16 @@ import type { Pen, Plot } from './series-marks.ts';
 
 /** The distance between the bars of one row. */
 export const BAR_PITCH = 6;
-/** The fraction of white in the fill of a bar. The three shades differ in greyscale. */
-const TINTS = [0.42, 0.72, 0.96];
+/** The fraction of white in the fill of a bar. The five shades differ in greyscale. */
+const TINTS = [0.42, 0.72, 0.96, 0, 0.21];
 const STACK_WIDTH_MAX = 18;
 
 function drawBar(x1: number, y1: number, x2: number, y2: number, { index, stroke }: Pen): PathMark {
   const tint = TINTS[index % TINTS.length] ?? 0;
   const fill = stroke.replace(/[\da-f]{2}/gi, (hex) =>
-    Math.round(Number.parseInt(hex, 16) * (1 - tint) + 255 * tint).toString(16),
+    Math.round(Number.parseInt(hex, 16) * (1 - tint) + 255 * tint)
+      .toString(16)
+      .padStart(2, '0'),
   );
   return { ...drawRectangle(x1, y1, x2, y2, fill), stroke, width: 0.4 };
 }

@@ -52,12 +52,11 @@ export function describeFailoverBar(
   };
 }
 
-function listSegments({ rounds, waitedForTimeout }: LoadedFailover, words: ProtocolVocabulary): BarSegment[] {
+function listSegments({ rounds }: LoadedFailover, words: ProtocolVocabulary): BarSegment[] {
   if (rounds === null) return [];
-  const wait = rounds.missing === 'not-recorded' ? 'detection' : 'waiting';
   const each = rounds.rounds.filter(({ ms }) => ms > 0).map((round) => toSegment(round, words));
   return [
-    { part: 'detection', label: waitedForTimeout ? 'waiting for a timeout' : wait, ms: rounds.waitMs },
+    { part: 'detection', label: 'detection', ms: rounds.waitMs },
     ...(each.length > ROUND_SEGMENTS_MAX ? mergeByPart(each) : each),
     { part: 'campaign', label: 'campaign', ms: rounds.unknownMs },
     { part: 'commit', label: words.firstCommit, ms: rounds.election?.firstCommitMs ?? 0 },
@@ -85,13 +84,14 @@ function mergeByPart(rounds: readonly BarSegment[]): BarSegment[] {
   });
 }
 
-/** Returns the bars as a figure. A figure has no room for each bar's duration, so its note qualifies them. */
+/** Returns the bars as a figure. A figure has no room for the text of each bar, so its note has the causes and bounds. */
 export function describeFailoverChart(
   { title, note }: { readonly title: string; readonly note: string },
   bars: readonly FailoverBar[],
   words: ProtocolVocabulary,
   { colour }: DesignTokens,
 ): ChartDescription {
+  const causes = bars.map(({ start, label }) => `${start}: ${label}.`);
   const bounds = bars
     .filter(({ isExact }) => !isExact)
     .map(({ start, time }) => `Duration at ${start}: ${time}.`);
@@ -100,7 +100,7 @@ export function describeFailoverChart(
     title,
     xLabel: 'Start of the election',
     yLabel: 'Duration (ms)',
-    note: [note, ...bounds].join(' ').trim(),
+    note: [note, ...causes, ...bounds].join(' ').trim(),
     categories: bars.map(({ start }) => start),
     series: PARTS.flatMap((part) => {
       const name = part === 'commit' ? words.firstCommit : part;
