@@ -335,7 +335,7 @@ function downtimeRow(runA: RunMetricsInput, runB: RunMetricsInput): MetricRow {
   const [a, b] = [runA, runB].map(({ info, unanswered }) => getLongestDowntimeMs(info, unanswered));
   const valueOf = (ms: typeof a): number | null => (typeof ms === 'number' ? ms : null);
   const certaintyOf = (ms: typeof a): MeasureCertainty => (ms === 'unknown' ? ms : 'exact');
-  const row = { name: 'clients waited, longest', a: valueOf(a), b: valueOf(b), unit: 'ms' } as const;
+  const row = { name: 'longest gap between answers', a: valueOf(a), b: valueOf(b), unit: 'ms' } as const;
   return a === 'unknown' || b === 'unknown'
     ? { ...row, certainty: { a: certaintyOf(a), b: certaintyOf(b) } }
     : row;

@@ -20,7 +20,7 @@ const RESULTS: Readonly<Record<string, string>> = {
   [ELECTIONS_SINCE_FAULT]: 'Elections since the fault',
   acknowledged: 'Acknowledged operations',
   'acknowledged, p50': 'Median latency',
-  'clients waited, longest': 'Clients waited up to',
+  'longest gap between answers': 'Longest gap between answers',
   'snapshots installed': 'Snapshots installed',
   findings: 'Violations found',
 };
@@ -54,7 +54,7 @@ function isExplainedByOutages(row: MetricRow, longest: MetricRow): boolean {
   if (!longest.a && !longest.b) return row.name === 'time in outages';
   // Clients with a fixed rate catch up after an outage, so similar counts would suggest that it cost nothing.
   if (row.name === 'acknowledged') return !isNotable(row);
-  if (row.name !== 'clients waited, longest' || longest.certainty !== undefined) return false;
+  if (row.name !== 'longest gap between answers' || longest.certainty !== undefined) return false;
   return (['a', 'b'] as const).every(
     (side) => row[side] === null || isWaitLikeOutage(row[side], longest[side] ?? 0),
   );

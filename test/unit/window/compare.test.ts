@@ -198,7 +198,7 @@ describe('the table of metrics', () => {
     const unanswered = { fromNs: 1e9, toNs: 2.498e9, operation: null };
     const a = { ...run([election(1, { downtimeMs: 400 })]), unanswered };
     const windowsOnly = { ...a, info: { ...a.info, forgotten: [{ fromNs: 0, toNs: 1e9 }] } };
-    expect(rows(a, windowsOnly, /./)['clients waited, longest']).toMatchObject({
+    expect(rows(a, windowsOnly, /./)['longest gap between answers']).toMatchObject({
       a: 1_498,
       b: null,
       certainty: { a: 'exact', b: 'unknown' },
@@ -232,7 +232,7 @@ describe('the table of metrics', () => {
       return selectResults(buildMetricsTable(crashed, calm)).map(({ label, a, b }) => `${label}: ${a}, ${b}`);
     };
     expect(compare(336e6)).toEqual(['Time in outages: 291 ms, 0 ms', 'New elections: 0, 0']);
-    expect(compare(3e9).at(-1)).toBe('Clients waited up to: 3.00 s, –');
+    expect(compare(3e9).at(-1)).toBe('Longest gap between answers: 3.00 s, –');
   });
 
   it('tells a re-election from a new leader, and does not lead with an election of the setup', () => {
