@@ -59,7 +59,7 @@ const dispose = defineCommands([
     keys: ['Shift+Y'],
     needsLab: true,
     run: () => {
-      showsDistribution.value = true;
+      if (half.value === 'writes') showsDistribution.value = true;
       return overlay.open();
     },
   },

@@ -15,7 +15,7 @@ const props = defineProps<{
   chart: ChartDescription;
   unit: string;
   isLabelled: boolean;
-  /** Gives each series the dashes and markers that it has in a figure. Published curves are then thin, not dashed. */
+  /** Gives each series the dashes and markers that it has in a figure. Published curves are always thin. */
   hasPens?: boolean;
 }>();
 /** `series` is the index of the clicked series, and `value` is the value at the clicked position. */
@@ -53,8 +53,7 @@ function toPlaces(points: readonly FigurePoint[], key: 'y' | 'low' | 'high'): { 
 
 function toCurve({ label, colour, points, isInterpolated }: ChartSeries, at: number): ChartDataset<'line'> {
   const { scale } = look.value;
-  const [ownDashes, publishedDashes] = props.hasPens ? [getSeriesDashes(at), []] : [[], [1.5, 1.5]];
-  const publishedWidth = props.hasPens ? 0.6 : 1.25;
+  const dashes = props.hasPens && at < props.chart.series.length ? getSeriesDashes(at) : [];
   return {
     label,
     data: toPlaces(points, 'y'),
@@ -62,8 +61,8 @@ function toCurve({ label, colour, points, isInterpolated }: ChartSeries, at: num
     backgroundColor: isCdf.value ? colour : `${colour}26`,
     fill: !isCdf.value,
     stepped: isInterpolated || points.length > STEPS_MAX ? false : 'before',
-    borderWidth: (isInterpolated ? publishedWidth : 1.75) * scale,
-    borderDash: (isInterpolated ? publishedDashes : ownDashes).map((length) => 2 * scale * length),
+    borderWidth: (isInterpolated ? 0.6 : 1.75) * scale,
+    borderDash: dashes.map((length) => 2 * scale * length),
     pointRadius: 0,
     pointHitRadius: 6,
   };

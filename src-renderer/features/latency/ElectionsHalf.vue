@@ -15,7 +15,6 @@ import ChartFrame from '../../components/charts/ChartFrame.vue';
 import CommandButton from '../../components/CommandButton.vue';
 import ErrorMessage from '../../components/ErrorMessage.vue';
 import { useAppearanceStore } from '../../stores/appearance.ts';
-import { usePanel } from '../../stores/panels.ts';
 import { useFailoverPlaceStore } from '../../stores/place/failover-place.ts';
 import { useTimestampFormatter } from '../../stores/run-clock.ts';
 import { useRunStore } from '../../stores/run.ts';
@@ -28,6 +27,7 @@ import FailoverBars from './FailoverBars.vue';
 import type { LatencyData } from './latency-data.ts';
 import { useShowPeriod } from './latency-samples.ts';
 import LatencyDistribution from './LatencyDistribution.vue';
+import { useOverlaidCurvesStore } from './overlay-store.ts';
 import RoundsTable from './RoundsTable.vue';
 import { ELECTIONS_SQL } from './trace-sql.ts';
 
@@ -40,7 +40,7 @@ const timeline = useTimelineStore();
 const place = useFailoverPlaceStore();
 const when = useTimestampFormatter();
 const showPeriod = useShowPeriod();
-const showsDistribution = usePanel('latency.distribution');
+const overlay = useOverlaidCurvesStore();
 const { selected, shown, loaded, error } = useFailoverData(() => props.data);
 
 const count = computed(() => props.data.failovers.filter(({ isFirst }) => !isFirst).length);
@@ -175,6 +175,7 @@ onUnmounted(
       </div>
       <RoundsTable :key="shown.startedNs" :table="table" @choose="selectMessage" />
     </section>
-    <LatencyDistribution v-if="!hasMany" v-bind="props" v-model:open="showsDistribution" half="elections" />
+    <!-- A few failovers have no meaningful distribution, but the user can ask to compare them with one. -->
+    <LatencyDistribution v-if="!hasMany && overlay.count > 0" v-bind="props" half="elections" class="h-80" />
   </template>
 </template>

@@ -38,6 +38,9 @@ const run = useRunStore();
 const place = useLocationStore();
 const show = useShowLatencySample(() => props.data);
 
+/** The confidence band of a smaller sample would fill the chart. */
+const BAND_VALUES_MIN = 9;
+
 const form = usePageParam('latency', 'form', 'cdf', ['cdf', 'histogram']);
 const wanted = usePageParam('latency', 'metric', null);
 /** The metrics of this half that the run has values for. */
@@ -69,8 +72,11 @@ const charts = computed(() => {
     (includesDetection ? describeDetectionBound(run.coverage) : undefined);
   const caption = { title: props.file, caveat };
   const quantity = withUnit(getMetricLabel(subject.value, run.words), 'ms');
+  const hasBands =
+    series.value.length <= CONFIDENCE_BANDS_MAX &&
+    series.value.every(({ values }) => values === null || values >= BAND_VALUES_MIN);
   return {
-    cdf: describeCdfChart(caption, quantity, series.value, series.value.length <= CONFIDENCE_BANDS_MAX),
+    cdf: describeCdfChart(caption, quantity, series.value, hasBands),
     histogram: describeHistogram(caption, quantity, series.value),
   };
 });
@@ -137,6 +143,7 @@ async function choose(at: number, ms: number): Promise<void> {
       :label="`Distribution of “${getMetricLabel(subject, run.words)}”: ${pluralize(series.length, 'curve')}. The values are available as a table.`"
       :chart="charts[form]"
       :is-labelled="series.length > 1"
+      :has-pens="series.length > 1"
       unit="ms"
       @choose="choose"
     />

@@ -87,8 +87,7 @@ inOneWindow('desktop', 'a Paxos run', (look) => {
 
     await go(page, { view: 'latency', at });
     await page.getByRole('region', { name: 'Rounds' }).waitFor();
-    await page.getByRole('button', { name: 'Distribution', exact: true }).click();
-    await expectNoRaftTerms(page, page.getByLabel('Metric'));
+    await expectNoRaftTerms(page, page.getByTestId('failover'));
     await page.getByRole('radio', { name: 'Writes' }).click();
     await expectNoRaftTerms(page, page.getByText('p99 latency'));
     await go(page, { view: 'checks', at });
