@@ -36,6 +36,8 @@ export interface CommandDefinition {
    * or a string that explains why it is disabled.
    */
   when?: () => boolean | string;
+  /** True if the command acts on the selected node. Its shortcut first selects a node that has the focus. */
+  actsOnNode?: boolean;
   /** Whether a replay page leaves the command out. By default, this depends on the command's group. */
   needsLab?: boolean;
   /** A short label that lists the command in the run's "More" menu while it applies. */
@@ -186,6 +188,12 @@ export function findCommandByShortcut(key: string): string | undefined {
 /** True if a command that applies now is bound to `key`. */
 export function isShortcutAssigned(key: string): boolean {
   return findCommandByShortcut(key) !== undefined;
+}
+
+/** Returns true if a key press is the shortcut of a command that acts on the selected node. */
+export function isNodeShortcut(event: KeyboardEvent): boolean {
+  const key = toShortcutName(event, isShortcutAssigned);
+  return commands.get((key && findCommandByShortcut(key)) ?? '')?.actsOnNode === true;
 }
 
 /**

@@ -1,9 +1,9 @@
 <script setup lang="ts">
 import { useElementSize } from '@vueuse/core';
-import { computed, onUnmounted, ref, shallowRef, useTemplateRef } from 'vue';
+import { computed, onUnmounted, ref, shallowRef, useTemplateRef, watch } from 'vue';
 import type { LinkName, NodeState } from '../../../src-main/api/index.ts';
 import { createPalette } from '../../../src-main/explain/drawing/palette.ts';
-import { defineCommand } from '../../commands/registry.ts';
+import { defineCommand, isNodeShortcut } from '../../commands/registry.ts';
 import { useAnnouncer } from '../../stores/announcer.ts';
 import { formatNodeZone } from '../../../src-main/explain/wording/zones.ts';
 import { useAppearanceStore } from '../../stores/appearance.ts';
@@ -110,8 +110,20 @@ function onArrow(event: KeyboardEvent, node: string): void {
   const next = ids.value.at((ids.value.indexOf(node) + step) % ids.value.length);
   if (next === undefined) return;
   selection.select('node', next);
-  room.value?.querySelector<HTMLElement>(`[data-node="${CSS.escape(next)}"]`)?.focus();
 }
+/** Runs before the window's shortcuts, so that they act on the node that has the focus. */
+function onNodeKey(event: KeyboardEvent, node: string): void {
+  if (selection.nodeId !== node && isNodeShortcut(event)) selection.select('node', node);
+}
+// The focus follows the selection among the nodes, so the two never name different targets for a shortcut.
+watch(
+  () => selection.nodeId,
+  (node) => {
+    if (node !== null && document.activeElement?.matches('button[data-node]'))
+      room.value?.querySelector<HTMLElement>(`[data-node="${CSS.escape(node)}"]`)?.focus();
+  },
+  { flush: 'sync' },
+);
 function selectNextLink(node: string, step: number): void {
   const own = scene.value.links.filter(({ from }) => from === node);
   const at = own.findIndex(({ name }) => selection.links.includes(name));
@@ -188,6 +200,7 @@ onUnmounted(
           :beside="faults.dragged?.over?.kind === 'apart' && faults.dragged.over.with === model.node.id"
           @click="onNode(model.node.id)"
           @pointerdown="drag.press($event, model.node.id)"
+          @keydown="onNodeKey($event, model.node.id)"
           @keydown.left="onArrow($event, model.node.id)"
           @keydown.right="onArrow($event, model.node.id)"
           @keydown.up="onArrow($event, model.node.id)"

@@ -25,6 +25,7 @@ export function createSelectedNodeCommand(
     title,
     group: 'Cluster',
     keys: key === undefined ? [] : [key],
+    actsOnNode: true,
     when: () => {
       if (control.ready !== true) return control.ready;
       const node = selected();

@@ -30,6 +30,7 @@ export function createFaultCommands(): CommandDefinition[] {
     run: action,
   });
   /** Lists a command in the run's menu, and hides it for a saved run. */
+  const onNode = (definition: CommandDefinition): CommandDefinition => ({ ...definition, actsOnNode: true });
   const inMenu = (menu: string, definition: CommandDefinition): CommandDefinition => ({
     ...definition,
     menu,
@@ -57,30 +58,34 @@ export function createFaultCommands(): CommandDefinition[] {
       () => (faults.partitionOpen = true),
       () => control.lacks('partition'),
     ),
-    command(
-      'fault.isolate',
-      'Isolate the selected node',
-      ['Shift+I'],
-      () => selection.nodeId && faults.isolate(selection.nodeId),
-      () => {
-        const node = selection.nodeId;
-        if (!node) return 'select a node first (keys 1 to 9).';
-        if (faults.nodes.length < 2) return `${node} is the only node.`;
-        return faults.groups.some((group) => group.length === 1 && group[0] === node)
-          ? `${node} is already isolated.`
-          : control.lacks('partition');
-      },
+    onNode(
+      command(
+        'fault.isolate',
+        'Isolate the selected node',
+        ['Shift+I'],
+        () => selection.nodeId && faults.isolate(selection.nodeId),
+        () => {
+          const node = selection.nodeId;
+          if (!node) return 'select a node first (keys 1 to 9).';
+          if (faults.nodes.length < 2) return `${node} is the only node.`;
+          return faults.groups.some((group) => group.length === 1 && group[0] === node)
+            ? `${node} is already isolated.`
+            : control.lacks('partition');
+        },
+      ),
     ),
-    command(
-      'fault.reconnect',
-      'Reconnect the selected node',
-      [],
-      () => selection.nodeId && faults.reconnect(selection.nodeId),
-      () => {
-        const node = selection.nodeId;
-        if (!node) return 'select a node first (keys 1 to 9).';
-        return faults.isSeparated(node) ? null : `${node} is not cut off from the other nodes.`;
-      },
+    onNode(
+      command(
+        'fault.reconnect',
+        'Reconnect the selected node',
+        [],
+        () => selection.nodeId && faults.reconnect(selection.nodeId),
+        () => {
+          const node = selection.nodeId;
+          if (!node) return 'select a node first (keys 1 to 9).';
+          return faults.isSeparated(node) ? null : `${node} is not cut off from the other nodes.`;
+        },
+      ),
     ),
     {
       ...inMenu(

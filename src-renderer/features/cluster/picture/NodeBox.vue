@@ -42,9 +42,10 @@ const tooltip = computed(() => {
 <template>
   <button
     type="button"
-    class="absolute cursor-pointer rounded-[0.625rem]"
+    class="absolute cursor-pointer rounded-[0.625rem] focus-visible:outline-offset-7 focus-visible:outline-t1 focus-visible:outline-dotted"
     :class="[
-      selected && 'outline-2 outline-offset-3 outline-accent outline-solid',
+      selected &&
+        'before:pointer-events-none before:absolute before:-inset-1.25 before:rounded-[0.9375rem] before:border-2 before:border-accent',
       beside && 'outline-2 outline-offset-4 outline-fault outline-dashed',
     ]"
     :title="tooltip"
