@@ -1,25 +1,39 @@
 <script setup lang="ts">
-import { computed } from 'vue';
+import { computed, watchEffect } from 'vue';
 import { formatShortcut } from '../commands/keys.ts';
 import { getCommandShortcut, runCommand } from '../commands/registry.ts';
+import { useChecksStore } from '../features/checks/checks-store.ts';
 import { useRunStore } from '../stores/run.ts';
 import { useViewStore, VIEW_TITLES, type ViewName } from '../stores/view.ts';
 import { availableViews } from '../views/available.ts';
 
-/** The views that the open run supports. A view without a tab, such as Checks, gets one while it is shown. */
+/**
+ * The views that the open run supports. Any other view gets a tab at the end when it is first shown, and Checks
+ * also at the first violation. Such a tab stays until another run is opened.
+ */
 const run = useRunStore();
 const view = useViewStore();
+const checks = useChecksStore();
 
 const TABS: readonly ViewName[] = ['summary', 'ranges', 'cluster', 'timeline', 'latency', 'what-if', 'query'];
 
 function isSupported(name: ViewName): boolean {
   if (name === 'ranges') return run.info?.groups !== undefined;
-  if (name === 'latency') return run.hasClients || !run.hasServerClocks;
   return name !== 'cluster' || run.info === null || run.live || run.nodes.length > 0;
 }
 
+watchEffect(() => {
+  if (view.isGuided || view.lessonTabs !== null || !view.needsRun) return;
+  const { runId, names } = view.addedTabs;
+  const kept = runId === run.runId ? names : [];
+  const wanted: ViewName[] = checks.violations > 0 ? ['checks', view.name] : [view.name];
+  const all = [...new Set([...kept, ...wanted.filter((name) => !TABS.includes(name))])];
+  if (runId !== run.runId || all.length > kept.length) view.addedTabs = { runId: run.runId, names: all };
+});
+
 const tabs = computed(() => {
-  const offered = (view.isGuided ? [] : (view.lessonTabs ?? TABS.filter(isSupported))).filter((name) =>
+  const usual = [...TABS.filter(isSupported), ...view.addedTabs.names];
+  const offered = (view.isGuided ? [] : (view.lessonTabs ?? usual)).filter((name) =>
     availableViews.has(name),
   );
   return (offered.includes(view.name) ? offered : [...offered, view.name]).map((name) => {

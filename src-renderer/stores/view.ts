@@ -79,6 +79,8 @@ export const useViewStore = defineStore('view', () => {
   const guidesClients = ref(false);
   /** The only tabs to offer while an exercise is open, or null for all tabs that the run supports. */
   const lessonTabs = ref<readonly ViewName[] | null>(null);
+  /** The tabs that a run has got in addition to the usual ones, in the order in which they appeared. */
+  const addedTabs = ref<{ runId: string | null; names: readonly ViewName[] }>({ runId: null, names: [] });
   /** The place in Help that was last requested with `showHelp`. */
   const helpAt = ref<HelpLocation | null>(null);
   /** Incremented whenever a view is requested, even if that view is already shown. */
@@ -116,6 +118,7 @@ export const useViewStore = defineStore('view', () => {
     isGuided,
     guidesClients,
     lessonTabs,
+    addedTabs,
     helpAt,
     choices,
     needsRun,
