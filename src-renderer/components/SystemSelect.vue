@@ -4,7 +4,7 @@ import { useRunsStore } from '../stores/runs.ts';
 import { formatSystemChoice } from '../../src-main/explain/wording/systems.ts';
 import ProgramField from './ProgramField.vue';
 
-/** The form field for choosing a system. A system that is not installed is disabled, with its remedy below. */
+/** The form field for choosing a system. If the chosen one is not installed, the field says how to add it. */
 const props = defineProps<{
   /** Leaves out the user's own program, which experiments cannot run. */
   withoutProgram?: boolean;
@@ -14,7 +14,6 @@ const runs = useRunsStore();
 const about = useId();
 const systems = computed(() => runs.systems.filter((it) => !(props.withoutProgram && it.needsProgram)));
 const chosen = computed(() => runs.systems.find((system) => system.id === id.value));
-const missing = computed(() => systems.value.filter((system) => system.missing !== undefined));
 </script>
 
 <template>
@@ -23,7 +22,7 @@ const missing = computed(() => systems.value.filter((system) => system.missing !
       <span class="text-t2">System</span>
       <select v-model="id" class="field" :aria-describedby="about">
         <option v-if="runs.systems.length === 0" :value="id">Looking for systems…</option>
-        <option v-for="it in systems" :key="it.id" :value="it.id" :disabled="it.missing !== undefined">
+        <option v-for="it in systems" :key="it.id" :value="it.id">
           {{ formatSystemChoice(it) }}
         </option>
       </select>
@@ -33,12 +32,7 @@ const missing = computed(() => systems.value.filter((system) => system.missing !
       <p v-if="chosen?.version">
         Starts the {{ chosen.name }} that is installed on this machine. {{ chosen.notes.join(' ') }}
       </p>
-      <details v-for="it in missing" :key="it.id" :open="it.id === id">
-        <summary class="cursor-pointer">
-          How to add {{ it.needsProgram ? 'your own program' : it.name }}
-        </summary>
-        <p class="select-text">{{ it.missing }}</p>
-      </details>
+      <p v-if="chosen?.missing" class="select-text">{{ chosen.missing }}</p>
     </div>
   </div>
 </template>

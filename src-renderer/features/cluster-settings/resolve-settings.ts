@@ -51,7 +51,7 @@ interface ResolvedSettings {
   readonly changed: { readonly options?: ClusterOptions };
   /** All options that the form shows. */
   readonly shown: ClusterOptions;
-  readonly problem: { readonly field: 'nodes' | 'timers'; readonly text: string } | null;
+  readonly problem: { readonly field: 'nodes' | 'system' | 'timers'; readonly text: string } | null;
 }
 
 export function createSettingsDraft(original: OriginalCluster): SettingsDraft {
@@ -91,7 +91,10 @@ export function resolveSettings(
     settable,
     changed: Object.keys(options).length === 0 ? {} : { options },
     shown: toOptions(values, settable),
-    problem: validateSize(draft.nodes) ?? (hasNewTimers ? validateTimers(values, protocol) : null),
+    problem:
+      validateSize(draft.nodes) ??
+      validateSystem(system) ??
+      (hasNewTimers ? validateTimers(values, protocol) : null),
   };
 }
 
@@ -138,6 +141,14 @@ function validateSize(nodes: number): ResolvedSettings['problem'] {
   const { min, max } = NODE_LIMITS;
   if (Number.isInteger(nodes) && nodes >= min && nodes <= max) return null;
   return { field: 'nodes', text: `The number of nodes must be between ${min} and ${max}.` };
+}
+
+function validateSystem(system: SystemSummary | undefined): ResolvedSettings['problem'] {
+  if (system?.missing === undefined) return null;
+  return {
+    field: 'system',
+    text: `${system.name} is not available. Add it as described above, or choose another system.`,
+  };
 }
 
 function validateTimers(

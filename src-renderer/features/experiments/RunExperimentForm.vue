@@ -63,8 +63,9 @@ const selection = computed(() => ({
   ...(system.value !== null && system.value !== props.experiment.system && { system: system.value }),
   ...(without.value.length > 0 && { without: [...without.value] }),
 }));
+const isMissing = computed(() => runs.systems.some(({ id, missing }) => id === system.value && missing));
 const preview = useExperimentPreview(() =>
-  system.value === OWN_SYSTEM_ID || points.value.length === 0 ? null : selection.value,
+  system.value === OWN_SYSTEM_ID || isMissing.value || points.value.length === 0 ? null : selection.value,
 );
 const refusal = computed(() => preview.value?.refusal ?? null);
 /** The form already shows the version and the notes of the selected system. */
@@ -76,6 +77,7 @@ const omittable = computed(() =>
   without.value.length > 0 ? without.value : (preview.value?.unobservable ?? []),
 );
 const problem = computed(() => {
+  if (isMissing.value) return 'Choose a system that is installed.';
   if (grid.value.length > 0 && points.value.length === 0) return 'Choose at least one configuration.';
   if (trials.value > TRIALS_MAX) return `The limit is ${formatCount(TRIALS_MAX)} trials.`;
   return Number.isInteger(trials.value) && trials.value >= 2 ? null : 'Enter at least 2 trials.';
