@@ -10,6 +10,7 @@ import {
   DropdownMenuTrigger,
 } from 'reka-ui';
 import { computed } from 'vue';
+import { HAS_LAB } from '../bridge/replay.ts';
 import { formatShortcut } from '../commands/keys.ts';
 import {
   getCommandAvailability,
@@ -18,6 +19,7 @@ import {
   runCommand,
   type CommandGroup,
 } from '../commands/registry.ts';
+import { useRunsStore } from '../stores/runs.ts';
 import { useViewStore } from '../stores/view.ts';
 import RunFacts from './RunFacts.vue';
 
@@ -36,6 +38,8 @@ const LESSON_SECTIONS: typeof SECTIONS = [
 ];
 
 const view = useViewStore();
+// Whether a run can become a scenario or an exercise depends on the lab's profiles.
+if (HAS_LAB) useRunsStore().ensureChoices();
 const commands = computed(() =>
   menuCommands.value.filter(
     ({ id, group }) => view.lessonTabs === null || group !== 'Run' || id.startsWith('exercise.'),

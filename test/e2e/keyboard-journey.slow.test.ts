@@ -4,6 +4,7 @@ import { runCli } from '../cluster/harness/run-cli.ts';
 import { writeTree } from '../support/write-tree.ts';
 import { expectAccessible } from './harness/accessible.ts';
 import { inAnyWindow } from './harness/every-window.ts';
+import { chooseInRunMenu } from './harness/navigation.ts';
 import { ACTIONS_MAX, leaderAfter, Person, WAIT_MS } from './harness/person.ts';
 import { takeScreenshot } from './harness/pictures.ts';
 
@@ -48,12 +49,10 @@ inAnyWindow('the main workflow', (open) => {
     expect(leaders.slice(-2)).toContain(`n${first.number}`);
 
     // Drafting is CPU-bound, so only the test's own timeout limits it.
-    const click = (name: string) => page.getByRole('button', { name, exact: true }).click({ timeout: 0 });
     const see = (text: string) =>
       page.getByRole('region', { name: 'Exercise' }).getByText(text).waitFor({ timeout: 0 });
     await page.goBack();
-    await page.getByRole('button', { name: /^Share/ }).click({ timeout: WAIT_MS });
-    await click('Make an exercise');
+    await chooseInRunMenu(page, 'Make an exercise');
     await see('Kill the leader. Check that a new leader is elected');
   });
 });

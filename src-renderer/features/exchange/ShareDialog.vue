@@ -13,7 +13,6 @@ import { useLocationStore } from '../places/location-store.ts';
 import ComparedRunChoice from './ComparedRunChoice.vue';
 import { useImportExportStore } from './exchange-store.ts';
 import ReportOptions from './ReportOptions.vue';
-import ReuseRun from './ReuseRun.vue';
 import ShareChoice from './ShareChoice.vue';
 import ErrorMessage from '../../components/ErrorMessage.vue';
 
@@ -163,12 +162,6 @@ async function copyRunLink(): Promise<void> {
           </span>
         </label>
       </div>
-      <ReuseRun
-        v-if="exchange.target"
-        :run-id="exchange.target.runId"
-        class="px-2.5"
-        @opened="exchange.close()"
-      />
       <div class="sticky -bottom-4 -mx-4 -mb-4 grid gap-2 bg-s1 px-4 pt-1 pb-4">
         <ErrorMessage v-if="exchange.error" class="error-text" :text="exchange.error" />
         <div v-else-if="exchange.done" class="flex items-center gap-3 border-l-2 border-ok pl-3">

@@ -30,6 +30,7 @@ export function createShareCommands(): CommandDefinition[] {
     {
       id: 'run.save-as-scenario',
       title: 'Save as scenario',
+      menu: 'Save as scenario',
       group: 'Run',
       keys: [],
       when: () => (run.runId === null || reuse.canSaveAsScenario(run.info)) && hasRun(),
@@ -38,6 +39,7 @@ export function createShareCommands(): CommandDefinition[] {
     {
       id: 'run.make-exercise',
       title: 'Make an exercise from the run',
+      menu: 'Make an exercise',
       group: 'Run',
       keys: [],
       when: () => (run.runId === null || reuse.canMakeExercise(run.info)) && hasRun(),
