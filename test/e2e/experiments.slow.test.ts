@@ -89,8 +89,8 @@ inWindow('desktop', 'an experiment', (open) => {
     await expect.poll(() => page.url(), { timeout: WAIT_MS }).toMatch(/view=latency.*select=election/);
     await page.getByRole('region', { name: 'Rounds' }).getByText(/^Won/).waitFor();
 
-    await button('Distribution').press('Enter');
-    await page.getByLabel('Metric', { exact: true }).selectOption('election');
+    // One failover has no distribution until a curve is overlaid.
+    await expect.poll(() => page.getByLabel('Metric', { exact: true }).count()).toBe(0);
     await page.keyboard.press('Shift+Y');
     await page.getByRole('button', { name: '150-300 ms' }).press('Enter');
     await page.getByRole('button', { name: 'Done' }).press('Enter');

@@ -16,6 +16,7 @@ import CommandButton from '../../components/CommandButton.vue';
 import ErrorMessage from '../../components/ErrorMessage.vue';
 import { useAppearanceStore } from '../../stores/appearance.ts';
 import { useFailoverPlaceStore } from '../../stores/place/failover-place.ts';
+import { usePageParam } from '../../stores/place/page-params.ts';
 import { useTimestampFormatter } from '../../stores/run-clock.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
@@ -41,6 +42,7 @@ const place = useFailoverPlaceStore();
 const when = useTimestampFormatter();
 const showPeriod = useShowPeriod();
 const overlay = useOverlaidCurvesStore();
+const metric = usePageParam('latency', 'metric', null);
 const { selected, shown, loaded, error } = useFailoverData(() => props.data);
 
 const count = computed(() => props.data.failovers.filter(({ isFirst }) => !isFirst).length);
@@ -175,7 +177,12 @@ onUnmounted(
       </div>
       <RoundsTable :key="shown.startedNs" :table="table" @choose="selectMessage" />
     </section>
-    <!-- A few failovers have no meaningful distribution, but the user can ask to compare them with one. -->
-    <LatencyDistribution v-if="!hasMany && overlay.count > 0" v-bind="props" half="elections" class="h-80" />
+    <!-- A few failovers have no meaningful distribution, unless an overlay or a link asks for it. -->
+    <LatencyDistribution
+      v-if="!hasMany && (overlay.count > 0 || metric !== null)"
+      v-bind="props"
+      half="elections"
+      class="h-80"
+    />
   </template>
 </template>

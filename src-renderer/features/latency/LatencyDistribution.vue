@@ -20,6 +20,7 @@ import { describeDetectionBound, describeMissingTimestamps } from './caveats.ts'
 import type { LatencyData } from './latency-data.ts';
 import type { LatencyHalf } from './latency-half.ts';
 import { findPeriodWithClosestDuration, useShowLatencySample } from './latency-samples.ts';
+import { useOverlaidCurvesStore } from './overlay-store.ts';
 import { measureDistribution, useRunLatencyCurves } from './run-distributions.ts';
 import { buildDistributionSql } from './trace-sql.ts';
 import { usePageParam } from '../../stores/place/page-params.ts';
@@ -35,6 +36,7 @@ const props = defineProps<{
 /** Bind this for a chart that opens on request. */
 const isOpen = defineModel<boolean | undefined>('open', { default: undefined });
 const run = useRunStore();
+const overlay = useOverlaidCurvesStore();
 const place = useLocationStore();
 const show = useShowLatencySample(() => props.data);
 
@@ -57,8 +59,13 @@ const subjects = computed(() =>
     );
   }),
 );
+/** Published curves exist for only one metric. */
+const overlaidMetric = computed(() => (overlay.curves.length > 0 ? 'election' : null));
 const subject = computed<DistributionMetric>({
-  get: () => subjects.value.find((one) => one === wanted.value) ?? subjects.value[0] ?? 'operation',
+  get: () =>
+    subjects.value.find((one) => one === (wanted.value ?? overlaidMetric.value)) ??
+    subjects.value[0] ??
+    'operation',
   set: (next) => (wanted.value = next),
 });
 const series = useRunLatencyCurves(

@@ -87,7 +87,8 @@ inOneWindow('desktop', 'a Paxos run', (look) => {
 
     await go(page, { view: 'latency', at });
     await page.getByRole('region', { name: 'Rounds' }).waitFor();
-    await expectNoRaftTerms(page, page.getByTestId('failover'));
+    await go(page, { view: 'latency', at, metric: 'leaderless' });
+    await expectNoRaftTerms(page, page.getByLabel('Metric'));
     await page.getByRole('radio', { name: 'Writes' }).click();
     await expectNoRaftTerms(page, page.getByText('p99 latency'));
     await go(page, { view: 'checks', at });
