@@ -87,16 +87,10 @@ export const FAULT_CATALOGUE: readonly FaultCatalogueEntry[] = [
     'Shuts the node down gracefully, after it has written its pending data.',
   ),
   ofProcess('pause', 'Pause', 'Alt+Z', 'Suspends the process with its state intact, as SIGSTOP does.'),
-  ofProcess(
-    'cpu-stall',
-    'Stall the CPU',
-    'Alt+B',
-    'Periodically blocks the node’s thread with a busy loop.',
-    {
-      fields: [number('busyMs', 'busy for', 'ms', 200), number('everyMs', 'every', 'ms', 1_000)],
-    },
-  ),
-  ofProcess('slow-apply', 'Stop applying', 'Alt+A', 'The state machine stops applying new entries.'),
+  ofProcess('cpu-stall', 'CPU stall', 'Alt+B', 'Periodically blocks the node’s thread with a busy loop.', {
+    fields: [number('busyMs', 'busy for', 'ms', 200), number('everyMs', 'every', 'ms', 1_000)],
+  }),
+  ofProcess('slow-apply', 'Slow apply', 'Alt+A', 'The state machine stops applying new entries.'),
 
   ofClock('clock-step', 'Step', 'Alt+Shift+J', 'The clock jumps forwards or backwards.', {
     fields: [number('byMs', 'jump by', 'ms', 5_000)],
@@ -109,7 +103,7 @@ export const FAULT_CATALOGUE: readonly FaultCatalogueEntry[] = [
   }),
   ofClock('clock-freeze', 'Freeze', 'Alt+Shift+F', 'The clock stops.'),
 
-  ofDisk('slow-disk', 'Slow writes', 'Alt+Shift+W', 'Every write takes longer.', {
+  ofDisk('slow-disk', 'Slow disk', 'Alt+Shift+W', 'Every sync takes longer.', {
     fields: [
       { kind: 'distribution', name: 'write', label: 'extra delay', value: { kind: 'fixed', ms: 100 } },
     ],
@@ -123,21 +117,21 @@ export const FAULT_CATALOGUE: readonly FaultCatalogueEntry[] = [
       fields: [number('byMs', 'extra delay', 'ms', 3_000)],
     },
   ),
-  ofDisk('failing-sync', 'Fail an fsync', 'Alt+Shift+S', 'An fsync fails, and the process exits.', {
+  ofDisk('failing-sync', 'Failing sync', 'Alt+Shift+S', 'An fsync fails, and the process exits.', {
     fields: [{ ...nth, label: 'which fsync fails (1 = the next one)' }],
   }),
-  ofDisk('full-disk', 'Fill the disk', 'Alt+Shift+U', 'Limits how many more bytes the node can write.', {
+  ofDisk('full-disk', 'Full disk', 'Alt+Shift+U', 'Limits how many more bytes the node can write.', {
     fields: [number('bytesLeft', 'bytes left', '', 0)],
   }),
   ofDisk(
     'lying-disk',
-    'Lie about fsync',
+    'Lying disk',
     'Alt+Shift+Y',
     'The disk reports data as synced when it is not, so a power loss destroys it.',
   ),
   ofDisk(
     'power-loss',
-    'Lose power',
+    'Power loss',
     'Alt+Shift+P',
     'The node dies after a write and loses data that was not synced.',
     {
@@ -147,38 +141,32 @@ export const FAULT_CATALOGUE: readonly FaultCatalogueEntry[] = [
       ],
     },
   ),
-  ofDisk(
-    'bit-rot',
-    'Flip a bit',
-    'Alt+Shift+R',
-    'Kills the node and flips a bit in its log while it is down.',
-    {
-      fields: [
-        {
-          kind: 'choice',
-          name: 'file',
-          label: 'in',
-          none: 'its log',
-          choices: ['log', 'wal', 'state', 'snapshot'],
-        },
-        {
-          kind: 'number',
-          name: 'seed',
-          label: 'seed that selects the bit',
-          unit: '',
-          value: null,
-          optional: true,
-        },
-      ],
-    },
-  ),
+  ofDisk('bit-rot', 'Bit rot', 'Alt+Shift+R', 'Kills the node and flips a bit in its log while it is down.', {
+    fields: [
+      {
+        kind: 'choice',
+        name: 'file',
+        label: 'in',
+        none: 'its log',
+        choices: ['log', 'wal', 'state', 'snapshot'],
+      },
+      {
+        kind: 'number',
+        name: 'seed',
+        label: 'seed that selects the bit',
+        unit: '',
+        value: null,
+        optional: true,
+      },
+    ],
+  }),
   ofDisk(
     'stale-disk',
-    'Restore an old copy',
+    'Stale disk',
     'Alt+Shift+C',
     'Kills the node. It restarts from the last backup of its disk.',
   ),
-  ofDisk('wiped-disk', 'Wipe the disk', 'Alt+Shift+E', 'Kills the node. It restarts with an empty disk.'),
+  ofDisk('wiped-disk', 'Wiped disk', 'Alt+Shift+E', 'Kills the node. It restarts with an empty disk.'),
 
   ofMessages('partition', 'Cut', 'Alt+C', 'Blocks all messages.'),
   ofMessages('delay', 'Delay', 'Alt+D', 'Messages arrive late.', {
@@ -192,7 +180,7 @@ export const FAULT_CATALOGUE: readonly FaultCatalogueEntry[] = [
     ],
     byType: true,
   }),
-  ofMessages('loss', 'Drop', 'Alt+L', 'Some messages never arrive.', {
+  ofMessages('loss', 'Loss', 'Alt+L', 'Some messages never arrive.', {
     fields: [share('fraction of messages', 0.2)],
     byType: true,
   }),
@@ -270,6 +258,7 @@ export function getFaultScope({ group }: Pick<FaultCatalogueEntry, 'group'>): Fa
  */
 const FULL_TITLES: Partial<Record<FaultType, string>> = {
   partition: 'Cut links',
+  loss: 'Message loss',
   rate: 'Limit the rate of links',
   clog: 'Clog links',
   'half-open': 'Leave connections half-open',
@@ -316,14 +305,17 @@ const SYNONYMS: Partial<Record<FaultType, string>> = {
   kill: 'crash',
   pause: 'freeze hang suspend GC',
   partition: 'network split isolate disconnect blackhole',
-  'full-disk': 'ENOSPC out of space',
-  'bit-rot': 'corruption',
+  'full-disk': 'fill ENOSPC out of space',
+  'bit-rot': 'flip corruption',
+  'failing-sync': 'fsync',
+  'lying-disk': 'lie fsync',
+  'stale-disk': 'restore old copy backup',
   corrupt: 'packet corruption',
-  loss: 'network packet loss',
+  loss: 'drop messages network packet loss',
   delay: 'network latency jitter lag slow',
   duplicate: 'packet duplication',
   rate: 'bandwidth throttle',
-  'slow-disk': 'fsync latency',
+  'slow-disk': 'slow writes fsync latency',
   'clock-step': 'skew',
   'clock-drift': 'skew',
 };

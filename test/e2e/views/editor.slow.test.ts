@@ -52,7 +52,7 @@ inAnyWindow('the editor', (open) => {
     await click('Add a step');
     await page.getByRole('menuitem', { name: 'Disk' }).click();
     await takeThemeScreenshots(window, 'editor-add-step');
-    await page.getByRole('menuitem', { name: /^Wipe the disk/ }).click();
+    await page.getByRole('menuitem', { name: /^Wiped disk/ }).click();
     await line('wipedDisk').waitFor(WAIT);
     await page.keyboard.type('\n- wai');
     await page.getByRole('option', { name: 'wait', exact: true }).click(WAIT);

@@ -55,6 +55,14 @@ describe('the fault catalogue', () => {
   });
   it('gives each fault a unique title', () => {
     expect(new Set(FAULT_CATALOGUE.map(getFullFaultTitle)).size).toBe(FAULT_CATALOGUE.length);
+  });
+
+  it('has the names that the faults have once they are injected', () => {
+    // A partition of single links is offered as "Cut", because "Partition…" splits the nodes into groups.
+    for (const fault of FAULT_CATALOGUE.filter(({ type }) => type !== 'partition'))
+      expect(getFullFaultTitle(fault).toLowerCase().split(/[ -]/)).toEqual(
+        expect.arrayContaining(fault.type === 'slow-close' ? ['close'] : fault.type.split('-')),
+      );
     expect(FAULT_GROUPS.every((group) => FAULT_CATALOGUE.some((one) => one.group === group))).toBe(true);
   });
   it('reports an invalid parameter with the message from the schema', () => {
