@@ -50,9 +50,10 @@ async function figuresOf(page: Page, title: string): Promise<string[]> {
     .getByRole('row')
     .filter({ has: page.getByRole('button', { name: `Open ${title}`, exact: true }) });
   await row.waitFor({ timeout: WAIT_MS });
-  const cells = await row.getByRole('cell').allTextContents();
-  // Omit the file size, which depends on how the file was written.
-  return cells.slice(1, 8).map((cell) => cell.trim());
+  const cells = (await row.getByRole('cell').allTextContents()).map((cell) => cell.trim());
+  const size = await row.getByRole('cell').nth(3).getAttribute('title');
+  // Omit the result and the last opening, which the lab notes outside the trace.
+  return [cells[1], cells[3], cells[4], size ?? ''];
 }
 
 /** Stubs the system's save dialog so that it returns `file`. */
@@ -206,7 +207,7 @@ inOneWindow('desktop', 'exporting and importing a trace', (look) => {
     await openAllRuns(page);
     await expect
       .poll(async () => (await figuresOf(page, TITLE)).join(' '))
-      .toMatch(new RegExp(`complete .* ${events.toLocaleString('en')}`));
+      .toMatch(new RegExp(`Raft .* ${events.toLocaleString('en')} events`));
     const before = await figuresOf(page, TITLE);
     await page.getByRole('button', { name: `More actions for ${TITLE}` }).click();
     await page.getByRole('menuitem', { name: 'Delete…' }).click();

@@ -28,7 +28,7 @@ const wanted = usePageParam('home', 'search', '');
         class="field w-48"
         placeholder="Find a run"
         aria-label="Find a run"
-        title="Search by name, system, protocol, profile or status"
+        title="Search by name, result, system, protocol, profile or status"
         @keydown.escape="wanted = ''"
       />
       <CommandButton command="storage.free">Free up space…</CommandButton>

@@ -1,25 +1,24 @@
 <script setup lang="ts">
 import { DropdownMenuItem } from 'reka-ui';
 import { computed, nextTick, ref } from 'vue';
-import { formatDuration, isLeaderlessProtocol, getProtocolName } from '../../../src-main/api/index.ts';
+import { formatDuration, getProtocolName } from '../../../src-main/api/index.ts';
 import type { RunSummary } from '../../../src-main/api/index.ts';
 import { useEffectiveWindowWidth } from '../../components/window-width.ts';
 import { useThrottledClusterStateStore } from '../../stores/displayed.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useRunsStore } from '../../stores/runs.ts';
-import { bytes, formatCount, formatDateTime } from '../../../src-main/explain/wording/format.ts';
+import { formatDateTime, pluralize } from '../../../src-main/explain/wording/format.ts';
 import { formatImplementation, formatProfile } from '../../../src-main/explain/wording/systems.ts';
-import { describeTraceVerification } from '../../wording/verification.ts';
 import { useCompareStore } from '../compare/compare-store.ts';
-import RunOutcome from '../ending/RunOutcome.vue';
 import ForkOrigin from '../fork/ForkOrigin.vue';
 import DeleteRunDialog from './DeleteRunDialog.vue';
 import { useRunLibraryStore } from './library-store.ts';
 import { assignNumbersToDuplicateTitles } from './duplicate-titles.ts';
-import { formatLastUse, sortByLastUse } from './recent-runs.ts';
+import { describeResult, formatLastUse, sortByLastUse } from './recent-runs.ts';
 import RunMenu from './RunMenu.vue';
+import RunOutcome from './RunOutcome.vue';
 
-/** The search text. Every word must appear in a run's name, system, protocol, profile or status. */
+/** The search text. Every word must appear in a run's name, result, system, protocol, profile or status. */
 const props = defineProps<{ wanted: string }>();
 const runs = useRunsStore();
 const run = useRunStore();
@@ -31,7 +30,7 @@ const found = computed(() => {
   return sortByLastUse(runs.runs).filter((summary) => {
     const { title, protocol, profile, status } = summary;
     const text =
-      `${title} ${getProtocolName(protocol)} ${formatImplementation(summary)} ${profile} ${STATUS[status].text}`.toLowerCase();
+      `${title} ${getProtocolName(protocol)} ${formatImplementation(summary)} ${profile} ${status === 'refused' ? 'rejected' : status} ${describeResult(summary)}`.toLowerCase();
     return words.every((word) => text.includes(word));
   });
 });
@@ -47,8 +46,6 @@ const rows = computed(() => {
           ...summary,
           durationNs: live.atNs,
           events: live.events,
-          elections: live.elections.at(-1)?.number ?? 0,
-          fileBytes: live.fileBytes,
         }
       : summary,
   );
@@ -57,19 +54,14 @@ const numbers = computed(() => assignNumbersToDuplicateTitles(runs.runs));
 const deleting = ref<RunSummary | null>(null);
 const renaming = ref<string | null>(null);
 const draft = ref('');
-/** The width of the app window determines which of the less important columns are shown. */
+/** The width of the app window determines whether the last column is shown. */
 const room = useEffectiveWindowWidth();
 const narrow = computed(() => room.value < 1000);
-const medium = computed(() => room.value >= 1100);
-const wide = computed(() => room.value >= 1360);
 
-const STATUS: Record<RunSummary['status'], { text: string; tone: string }> = {
-  live: { text: 'live', tone: 'text-ok' },
-  complete: { text: 'complete', tone: 'text-t2' },
-  recording: { text: 'recording', tone: 'text-t1' },
-  truncated: { text: 'truncated', tone: 'text-fault' },
-  refused: { text: 'rejected', tone: 'text-fault' },
-};
+function describeSize(summary: RunSummary): string {
+  const nodes = pluralize(summary.groups?.nodes ?? summary.nodes, 'node');
+  return `${nodes}, ${formatDuration(summary.durationNs)}, ${pluralize(summary.events, 'event')}. Profile: ${formatProfile(summary)}`;
+}
 
 async function rename(summary: RunSummary): Promise<void> {
   renaming.value = summary.runId;
@@ -109,17 +101,11 @@ function move(event: KeyboardEvent, by: 1 | -1): void {
         <tr>
           <th scope="col" class="w-7"><span class="sr-only">Compare</span></th>
           <th scope="col">Name</th>
+          <th scope="col">Result</th>
           <th scope="col">
             {{ runs.runs.some(({ system }) => system) ? 'Protocol or system' : 'Protocol' }}
           </th>
-          <th scope="col">Status</th>
           <th scope="col">Started</th>
-          <th v-if="!narrow" scope="col" class="text-right">Duration</th>
-          <th v-if="medium" scope="col" class="text-right">Nodes</th>
-          <th v-if="wide" scope="col">Profile</th>
-          <th v-if="medium" scope="col" class="text-right">Events</th>
-          <th v-if="medium" scope="col" class="text-right">Elections</th>
-          <th v-if="wide" scope="col" class="text-right">Size</th>
           <th v-if="!narrow" scope="col" class="text-right">Opened</th>
           <th scope="col"><span class="sr-only">More</span></th>
         </tr>
@@ -146,7 +132,7 @@ function move(event: KeyboardEvent, by: 1 | -1): void {
               @change="compare.choose(summary.runId, ($event.target as HTMLInputElement).checked)"
             />
           </td>
-          <td class="max-w-0 w-1/3 min-w-40">
+          <td class="w-1/4 max-w-0 min-w-40">
             <input
               v-if="renaming === summary.runId"
               :id="`rename-${summary.runId}`"
@@ -183,39 +169,17 @@ function move(event: KeyboardEvent, by: 1 | -1): void {
                 >({{ numbers.get(summary.runId) }})</span
               >
             </div>
-            <RunOutcome :summary="summary" />
             <ForkOrigin v-if="summary.forkedFrom" :from="summary.forkedFrom" />
           </td>
-          <template v-if="summary.status === 'refused'">
-            <td></td>
-            <td class="text-fault">{{ STATUS[summary.status].text }}</td>
-            <td :colspan="(narrow ? 1 : 3) + (medium ? 3 : 0) + (wide ? 2 : 0)" class="py-1 text-t2">
-              {{ summary.error }}
-            </td>
-          </template>
+          <td v-if="summary.status === 'refused'" :colspan="narrow ? 3 : 4" class="py-1 text-t2">
+            <span class="text-fault">Rejected:</span> {{ summary.error }}
+          </td>
           <template v-else>
-            <td class="whitespace-nowrap">{{ formatImplementation(summary) }}</td>
-            <td :class="STATUS[summary.status].tone" :title="summary.error ?? undefined">
-              {{ STATUS[summary.status].text }}
-              <span
-                v-if="summary.verification?.state && summary.verification.state !== 'sound'"
-                class="block tabular-nums"
-                :class="describeTraceVerification(summary.verification).tone"
-                :title="describeTraceVerification(summary.verification).title"
-                >{{ describeTraceVerification(summary.verification).text }}</span
-              >
+            <td class="w-1/2 max-w-0 py-1"><RunOutcome :summary="summary" /></td>
+            <td class="whitespace-nowrap" :title="describeSize(summary)">
+              {{ formatImplementation(summary) }}
             </td>
             <td class="mono whitespace-nowrap text-t2">{{ formatDateTime(summary.startedAt) }}</td>
-            <td v-if="!narrow" class="mono text-right whitespace-nowrap">
-              {{ formatDuration(summary.durationNs) }}
-            </td>
-            <td v-if="medium" class="mono text-right">{{ summary.groups?.nodes ?? summary.nodes }}</td>
-            <td v-if="wide" class="whitespace-nowrap text-t2">{{ formatProfile(summary) }}</td>
-            <td v-if="medium" class="mono text-right">{{ formatCount(summary.events) }}</td>
-            <td v-if="medium" class="mono text-right">
-              {{ isLeaderlessProtocol(summary.protocol) ? '–' : formatCount(summary.elections) }}
-            </td>
-            <td v-if="wide" class="mono text-right whitespace-nowrap">{{ bytes(summary.fileBytes) }}</td>
             <td v-if="!narrow" class="text-right whitespace-nowrap text-t2">
               {{ summary.openedAt && formatLastUse(summary, new Date()) }}
             </td>
