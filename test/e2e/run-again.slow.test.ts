@@ -95,7 +95,13 @@ for (const kind of sized<WindowKind[]>(['desktop'], ['desktop', 'browser']))
       await openAllScenarios(page);
       const list = page.getByRole('region', { name: 'All scenarios' });
       const groups = () => list.getByRole('heading', { level: 2 }).allTextContents();
-      await list.getByRole('button', { name: /^Disks/ }).click();
+      const bugs = list.getByRole('list', { name: 'Planted bugs' });
+      const showBugs = list.getByRole('button', { name: /^Show \d+ planted bugs/ });
+      await showBugs.waitFor();
+      await expect.poll(() => bugs.count()).toBe(0);
+      await showBugs.click();
+      await bugs.waitFor();
+      await list.getByRole('combobox', { name: 'Group of scenarios' }).selectOption('Disks');
       await expect.poll(groups).toEqual(['Disks']);
       await expectAccessible(page);
       await list.getByRole('searchbox').fill('LIVELOCK proposer');

@@ -16,7 +16,7 @@ import { useRunLibraryStore } from './library-store.ts';
 import LibraryError from './LibraryError.vue';
 import ProgramField from '../../components/ProgramField.vue';
 import RunningNote from './RunningNote.vue';
-import { findScenarioGroups, splitFirstSentence } from './scenario-search.ts';
+import { findScenarioGroups, PLANTED_BUGS, splitFirstSentence } from './scenario-search.ts';
 import CommandButton from '../../components/CommandButton.vue';
 import { useDocumentsStore } from '../../stores/documents.ts';
 import ErrorMessage from '../../components/ErrorMessage.vue';
@@ -64,10 +64,15 @@ const listed = computed(() =>
     .filter(({ name }) => showsUnsupported.value || unsupported.value[name] === undefined),
 );
 const found = computed(() => findScenarioGroups(listed.value, search.value, protocol.value));
-const groups = computed(() => {
-  const chosen = found.value.filter(({ name }) => name === chosenGroup.value);
-  return chosen.length > 0 ? chosen : found.value;
+/** A chosen group is ignored while the search matches none of its scenarios. */
+const shownGroup = computed({
+  get: () => found.value.find(({ name }) => name === chosenGroup.value)?.name ?? null,
+  set: (name) => (chosenGroup.value = name),
 });
+const groups = computed(() => found.value.filter(({ name }) => name === (shownGroup.value ?? name)));
+/** The planted bugs are a large share of all scenarios, so they are listed only on request. */
+const isFolded = (group: string): boolean =>
+  group === PLANTED_BUGS && shownGroup.value === null && search.value.trim() === '';
 const stopsAtFinding = ref(false);
 const noFreezing = computed(() => connection.capabilities?.systemAbilities?.[systemId.value ?? '']?.stepping);
 const needsProgram = computed(() => runs.systems.find(({ id }) => id === systemId.value)?.needsProgram);
@@ -118,6 +123,10 @@ function clearSearch(): void {
         aria-label="Find a scenario"
         @keydown.escape="search = ''"
       />
+      <select v-model="shownGroup" class="field" aria-label="Group of scenarios">
+        <option :value="null">All groups</option>
+        <option v-for="{ name } in found" :key="name" :value="name">{{ name }}</option>
+      </select>
       <select v-model="protocol" class="field" aria-label="Filter scenarios">
         <option :value="null">All protocols</option>
         <option v-for="id in PROTOCOL_IDS" :key="id" :value="id">{{ PROTOCOL_INFO[id].name }}</option>
@@ -177,18 +186,6 @@ function clearSearch(): void {
     <ErrorMessage v-if="listError" class="error-text mt-2" :text="listError" />
     <LibraryError class="mt-2" />
     <RunningNote class="mt-2" />
-    <div class="mt-2 flex flex-wrap gap-1" role="group" aria-label="Show one group of scenarios">
-      <button
-        v-for="{ name, scenarios } in found"
-        :key="name"
-        type="button"
-        class="chip"
-        :aria-pressed="name === chosenGroup"
-        @click="chosenGroup = name === chosenGroup ? null : name"
-      >
-        {{ name }} <span class="text-t2">{{ scenarios.length }}</span>
-      </button>
-    </div>
     <p v-if="found.length === 0 && runs.scenarios.length > 0" class="flex items-center gap-3 py-4 text-t2">
       No scenario matches your search.
       <button type="button" class="button" @click="clearSearch">Show all scenarios</button>
@@ -209,7 +206,10 @@ function clearSearch(): void {
         <h2 class="font-semibold">{{ name }}</h2>
         <p class="text-t2">{{ about }}</p>
       </div>
-      <ul class="grid gap-x-8 @3xl:grid-cols-2" :aria-label="name">
+      <button v-if="isFolded(name)" type="button" class="link" @click="shownGroup = name">
+        Show {{ pluralize(scenarios.length, 'planted bug') }}
+      </button>
+      <ul v-else class="grid gap-x-8 @3xl:grid-cols-2" :aria-label="name">
         <li
           v-for="scenario in scenarios"
           :key="scenario.name"

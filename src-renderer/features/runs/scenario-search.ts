@@ -1,5 +1,7 @@
 import { PROTOCOL_INFO, type ProtocolId, type ScenarioSummary } from '../../../src-main/api/index.ts';
 
+export const PLANTED_BUGS = 'Planted bugs';
+
 /** The groups of scenarios from the simplest to the most advanced, each with what its scenarios show. */
 const GROUPS: Readonly<Record<string, string>> = {
   'My scenarios': 'The files in your data folder.',
@@ -14,7 +16,7 @@ const GROUPS: Readonly<Record<string, string>> = {
   Random: 'Many faults at once, chosen at random.',
   Incidents: 'Well-known outages and bugs, each with its fix.',
   'Real systems': 'Failures of production systems that are installed on this machine.',
-  'Planted bugs': 'The nodes contain a deliberate mistake, and the checks find it.',
+  [PLANTED_BUGS]: 'The nodes contain a deliberate mistake, and the checks find it.',
 };
 
 interface ScenarioGroup {
