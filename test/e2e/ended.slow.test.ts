@@ -93,6 +93,8 @@ inAnyWindow('a finished run', (open) => {
     await page.getByRole('button', { name: 'Play backwards' }).click();
     await expectCursor(0);
 
+    // A run with a violation has the tab Checks in every view.
+    await goTo(page, 'Checks');
     await openAllRuns(page);
     await page.getByRole('row', { name: /A leader cut off.*Violation/ }).waitFor({ timeout: WAIT_MS });
     await takeScreenshot(window, 'ended-home');

@@ -11,11 +11,13 @@ import type {
 import { delaysWrites } from '../../trace/model/faults/effects.ts';
 import { formatRunTime } from '../drawing/ruler.ts';
 import type { RunRows } from '../summary/find-incidents.ts';
-import { describeInjection, mergeAlikeFaults } from '../wording/fault-phrases.ts';
-import { describeFaultEffect, formatFaultTitle } from '../wording/faults.ts';
+import { capitalizeClause, describeInjection, mergeAlikeFaults } from '../wording/fault-phrases.ts';
+import { describeFaultEffect, formatFaultTitle, type FaultSummary } from '../wording/faults.ts';
 import { formatList, pluralize } from '../wording/format.ts';
 
 const SEVERE_MS = 500;
+const PAST = { is: 'was', are: 'were', fell: 'fell' };
+const PRESENT = { is: 'is', are: 'are', fell: 'has fallen' };
 const NAMED_MAX = 3;
 const QUIET_NAMED_MAX = 6;
 const UNKNOWN_EFFECTS: Readonly<Record<UnknownEffectReason, string>> = {
@@ -65,14 +67,36 @@ export function isSevere({ duringMs }: Slowdown): boolean {
 }
 
 export function formatSlowdownTitle(slowdown: Slowdown): string {
+  return `${formatSlowdownEffect(slowdown, PAST)} for ${formatMs(slowdown.durationMs)}`;
+}
+
+/**
+ * Describes a time within a slowdown, such as `Syncs on n1 and n2 were delayed by 30 ms. Writes are 4 times slower.`
+ *
+ * @param active The faults at that time. Those of the blamed type are named, because they may slow writes only together.
+ */
+export function describeOngoingSlowdown(
+  slowdown: Slowdown,
+  active: readonly (FaultSummary & { readonly id: string })[],
+): string {
+  const types = active.filter(({ id }) => slowdown.faults.includes(id)).map(({ type }) => type);
+  const named = mergeAlikeFaults(active.filter(({ type }) => types.includes(type)));
+  const clauses = formatSome(
+    named.map((fault) => describeInjection(fault)),
+    NAMED_MAX,
+  );
+  const effect = `${formatSlowdownEffect(slowdown, PRESENT)}.`;
+  return named.length === 0 ? effect : `${capitalizeClause(clauses, named)}. ${effect}`;
+}
+
+function formatSlowdownEffect(slowdown: Slowdown, { is, are, fell }: typeof PAST): string {
   const { kind, tail, beforeMs, duringMs, beforePerSecond, duringPerSecond, unacknowledgedShare } = slowdown;
-  const length = `for ${formatMs(slowdown.durationMs)}`;
-  if (duringMs === null) return `No new write was acknowledged ${length}`;
+  if (duringMs === null) return `No new write ${is} acknowledged`;
   if (kind === 'throughput')
     return duringPerSecond > beforePerSecond / 2 && unacknowledgedShare > 0
-      ? `${formatShare(unacknowledgedShare)} of writes were not acknowledged ${length}`
-      : `Write throughput fell by ${formatShare(1 - duringPerSecond / beforePerSecond)} ${length}`;
-  return `${formatSlowWrites(slowdown)} were ${formatFactor((tail?.ms ?? duringMs) / beforeMs)}slower ${length}`;
+      ? `${formatShare(unacknowledgedShare)} of writes ${are} not acknowledged`
+      : `Write throughput ${fell} by ${formatShare(1 - duringPerSecond / beforePerSecond)}`;
+  return `${formatSlowWrites(slowdown)} ${are} ${formatFactor((tail?.ms ?? duringMs) / beforeMs)}slower`;
 }
 
 function formatSlowWrites({ tail, through, blockedClients: clients }: Slowdown): string {

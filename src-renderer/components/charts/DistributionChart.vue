@@ -15,7 +15,7 @@ const props = defineProps<{
   chart: ChartDescription;
   unit: string;
   isLabelled: boolean;
-  /** Gives each series the dashes and markers that it has in a figure. Published curves are always thin. */
+  /** Gives each series the dashes and markers that it has in a figure. A published curve that belongs to a series is thin. */
   hasPens?: boolean;
 }>();
 /** `series` is the index of the clicked series, and `value` is the value at the clicked position. */
@@ -53,7 +53,8 @@ function toPlaces(points: readonly FigurePoint[], key: 'y' | 'low' | 'high'): { 
 
 function toCurve({ label, colour, points, isInterpolated }: ChartSeries, at: number): ChartDataset<'line'> {
   const { scale } = look.value;
-  const dashes = props.hasPens && at < props.chart.series.length ? getSeriesDashes(at) : [];
+  const isSeries = at < props.chart.series.length;
+  const dashes = props.hasPens && isSeries ? getSeriesDashes(at) : [];
   return {
     label,
     data: toPlaces(points, 'y'),
@@ -61,7 +62,7 @@ function toCurve({ label, colour, points, isInterpolated }: ChartSeries, at: num
     backgroundColor: isCdf.value ? colour : `${colour}26`,
     fill: !isCdf.value,
     stepped: isInterpolated || points.length > STEPS_MAX ? false : 'before',
-    borderWidth: (isInterpolated ? 0.6 : 1.75) * scale,
+    borderWidth: (isSeries ? 1.75 : 0.6) * scale,
     borderDash: dashes.map((length) => 2 * scale * length),
     pointRadius: 0,
     pointHitRadius: 6,

@@ -25,9 +25,7 @@ export interface LegendEntry {
 export function listLegendEntries({ kind, series }: ChartDescription): LegendEntry[] {
   return series
     .filter(({ name }) => name !== '')
-    .map(({ label: name, colour, isInterpolated }) =>
-      kind === 'stacks' ? { name, colour } : { name, colour, form: isInterpolated ? 'dashed' : 'line' },
-    );
+    .map(({ label: name, colour }, pen) => (kind === 'stacks' ? { name, colour } : { name, colour, pen }));
 }
 
 export function useChartStyle(): ComputedRef<ChartStyle> {

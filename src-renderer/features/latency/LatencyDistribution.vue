@@ -126,7 +126,7 @@ async function choose(at: number, ms: number): Promise<void> {
     :class="isOpen && 'h-80'"
     title="Distribution"
     :about="isOpen === false ? 'CDF or histogram' : ''"
-    :legend="listLegendEntries(charts.cdf)"
+    :legend="listLegendEntries(charts[form])"
     :table="table"
     :as-table="asTable"
     :sql="buildDistributionSql(subject)"

@@ -10,7 +10,7 @@ import type { LatencyData } from './latency-data.ts';
 import { useShowLatencySample, useShowLeaderlessPeriod, useShowPeriod } from './latency-samples.ts';
 import { listLeaderlessFigures } from './leaderless-figures.ts';
 import { getLongestDowntimeMs } from './longest-downtime.ts';
-import { usePacedLoader } from './paced-loader.ts';
+import { usePacedLoader } from '../../stores/paced-loader.ts';
 
 /**
  * The key metrics of a run, as far as it has them. Each duration links to the operation, election or period

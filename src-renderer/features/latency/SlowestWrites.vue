@@ -11,7 +11,7 @@ import { useTimestampFormatter } from '../../stores/run-clock.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { WRITE_PART_COLOURS } from '../following/part-colours.ts';
 import { formatOperationEnd, formatOperationLabel } from './operation-label.ts';
-import { usePacedLoader } from './paced-loader.ts';
+import { usePacedLoader } from '../../stores/paced-loader.ts';
 
 /** Compares the parts of typical and slow writes, and lists the slowest and the unacknowledged writes. */
 const props = defineProps<{

@@ -13,7 +13,7 @@ import { markTransfers } from '../../../src-main/explain/elections/mark-transfer
 import { loadRunRows } from '../../../src-main/explain/summary/load-run-rows.ts';
 import { useLoader } from '../../stores/loader.ts';
 import { useRunStore } from '../../stores/run.ts';
-import { LIVE_INTERVAL_FACTOR } from './paced-loader.ts';
+import { LIVE_INTERVAL_FACTOR } from '../../stores/paced-loader.ts';
 import { chooseRunBuckets } from './run-buckets.ts';
 
 /** All the data that the Latency view shows, loaded from the trace in one pass. */

@@ -6,7 +6,7 @@ import type { Loader } from '../../stores/loader.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useIncidentsStore } from '../incidents/incidents-store.ts';
 import { hasOperations, type LatencyData } from './latency-data.ts';
-import { usePacedLoader } from './paced-loader.ts';
+import { usePacedLoader } from '../../stores/paced-loader.ts';
 
 const LIVE_INTERVAL_MS = 4_000;
 

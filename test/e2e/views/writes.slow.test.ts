@@ -5,7 +5,7 @@ import { simulate } from '../../unit/report/report-helpers.ts';
 import { expectAccessible } from '../harness/accessible.ts';
 import { actOnNode } from '../harness/cluster-view.ts';
 import { startCluster } from '../harness/home.ts';
-import { goTo } from '../harness/navigation.ts';
+import { chooseInRunMenu, goTo } from '../harness/navigation.ts';
 import { checkAllSizes } from '../harness/pictures.ts';
 import { inOneWindow } from '../harness/shared-window.ts';
 
@@ -73,6 +73,21 @@ inOneWindow('browser', 'slow writes', (look) => {
       .getByTestId('current-load')
       .getByText(/slowest \d\d/)
       .waitFor();
+    await expect
+      .poll(() => page.getByTestId('cluster-sentence').innerText())
+      .toMatch(
+        /^Syncs on n\d and n\d were delayed by 40 ms\. Writes are [\d.]+ times slower\. Show the writes$/,
+      );
+
+    // A tab that was added for a view stays where it is.
+    const tabs = () =>
+      page.getByRole('navigation', { name: 'Views of the run' }).getByRole('button').allInnerTexts();
+    const usual = await tabs();
+    await chooseInRunMenu(page, /^Checks/);
+    await goTo(page, 'Cluster');
+    await button('Show the writes').click();
+    await page.getByRole('heading', { name: /times slower/ }).waitFor();
+    await expect.poll(tabs).toEqual([...usual, 'Checks']);
   });
 
   it('are shown in a live run, with no old latency once the quorum is lost', async () => {
@@ -86,10 +101,19 @@ inOneWindow('browser', 'slow writes', (look) => {
     await goTo(page, 'Cluster');
     const load = page.getByTestId('current-load');
     await load.getByText(/\d per second/).waitFor(WAIT);
-    for (const node of ['n1', 'n2', 'n3']) {
-      await actOnNode(page, node, 'Kill');
-      await page.keyboard.press('Escape');
-    }
+    // A shortcut acts on the node that has the focus, unless another node was selected since.
+    const box = (node: string) => page.locator(`button[data-node="${node}"]`);
+    const listKilled = () =>
+      page
+        .locator('button[data-status="killed"]')
+        .evaluateAll((all) => all.map((one) => one.getAttribute('data-node')));
+    await box('n1').press('k');
+    await expect.poll(listKilled, WAIT).toEqual(['n1']);
+    for (const key of ['2', 'k']) await page.keyboard.press(key);
+    await expect.poll(listKilled, WAIT).toEqual(['n1', 'n2']);
+    await page.keyboard.press('Escape');
+    await actOnNode(page, 'n3', 'Kill');
+    await page.keyboard.press('Escape');
     await expect.poll(() => load.innerText(), WAIT).toMatch(/^\D*none acknowledged$/);
     await page.getByRole('button', { name: 'Stop run' }).click();
     await page.getByText('Saved', { exact: true }).waitFor(WAIT);

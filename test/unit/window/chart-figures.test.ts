@@ -35,6 +35,23 @@ function queryFigure(kind: 'bar' | 'line', rows: (string | number | null)[][], i
 }
 
 describe('the figure of a chart', () => {
+  it('gives the five parts of a failover greys that are easy to tell apart', () => {
+    const series = ['a', 'b', 'c', 'd', 'e'].map((name) => ({ name, points: [{ x: 0, y: 1 }] }));
+    const { paths } = draw({
+      kind: 'stacks',
+      title: '',
+      xLabel: '',
+      yLabel: '',
+      note: '',
+      categories: ['1 s'],
+      series,
+    });
+    const fills = new Set(paths.filter(({ fill, stroke }) => fill && stroke).map(({ fill }) => fill));
+    const greys = [...fills].map((fill) => Number.parseInt(fill.slice(1, 3), 16)).sort((a, b) => a - b);
+    expect([...fills]).toEqual(new Array(5).fill(expect.stringMatching(/^#(..)\1\1$/)));
+    for (const [at, grey] of greys.slice(1).entries()) expect(grey - greys[at]).toBeGreaterThan(40);
+  });
+
   it('shows the times of server logs in UTC, with the date at midnight, and keeps seconds in the CSV', () => {
     const scale = createWallClockScale('2026-05-01T23:59:58.000Z');
     const figure = latencyFigure([1, 2, 3, 4, 5], { ...NO_MARKS, scale });

@@ -134,7 +134,8 @@ describe('in a simulated run', () => {
     );
     expect(linked).toEqual(bars.map(({ startedNs }) => startedNs));
     const chart = describeFailoverChart({ title: '', note: '' }, bars, RAFT_VOCABULARY, LIGHT_TOKENS);
-    expect(chart.note).toMatch(/^Duration at \d+: at least [^:]*$/);
+    expect(chart.note).toMatch(/^(\d+: n\d[^:]* killed\. ){3}Duration at \d+: at least [^:]*$/);
+    expect(chart.series[0]?.name).toBe(bars[0]?.segments[0]?.label);
     const failed = chart.series.find(({ name }) => name === 'failed rounds');
     expect(failed?.points.map(({ y }) => y > 0)).toEqual([false, false, true]);
   });

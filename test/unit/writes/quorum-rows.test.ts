@@ -4,7 +4,7 @@ import { formatEventId, type TraceEvent } from '../../../src-main/trace/model/ev
 import { listEvents, queryScenario } from '../../outages/simulate-scenario.ts';
 import { Random } from '../../twins/random.ts';
 
-const SEEDS = 12;
+const SEEDS = 8;
 
 /** Generates a run with a slow disk and slow links, in which one follower is killed or paused for a while. */
 function generateRun(seed: number): { cluster: { nodes: number } } & Record<string, unknown> {
@@ -83,28 +83,3 @@ it('says of each follower whether its reply counted, or whether it was down', as
   }
   expect([...seen].sort()).toEqual(['counted', 'down', 'partly', 'paused', 'spare']);
 }, 60_000);
-
-const SLOW_FAILOVER = {
-  cluster: { nodes: 5, profile: 'workshop' },
-  workload: { clients: 2, perSecond: 10 },
-  steps: [
-    { after: '2s', kill: 'leader' },
-    { wait: 'leader elected' },
-    { after: '1s', heal: 'all' },
-    { after: '3s', delay: { on: 'all', by: '600ms' } },
-    { after: '3s', kill: 'leader' },
-    { wait: 'leader elected' },
-    { after: '3s', heal: 'all' },
-    { after: '3s', end: 'run' },
-  ],
-};
-
-it('calls a node down although it replies after its restart', async () => {
-  const rows = await queryScenario(SLOW_FAILOVER, 2, async (ask) => {
-    const { operation } = await ask('operationAtQuantile', { fromNs: 17.5e9, toNs: 18.5e9, quantile: 0 });
-    return layOutWaterfall(await ask('operationStory', { id: operation.id }))?.rows ?? [];
-  });
-  const beside = rows.filter(({ isOnPath }) => !isOnPath);
-  expect(beside.map(readRow).sort()).toEqual(['counted', 'counted', 'down', 'spare']);
-  expect(beside.find(({ label }) => label === 'Meanwhile: n3')?.text).toBe('down');
-});

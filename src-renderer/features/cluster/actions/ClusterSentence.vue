@@ -1,7 +1,8 @@
 <script setup lang="ts">
 import { computed } from 'vue';
 import { selectClaims } from '../../../../src-main/api/index.ts';
-import type { ElectionRow } from '../../../../src-main/api/index.ts';
+import type { ElectionRow, Slowdown } from '../../../../src-main/api/index.ts';
+import { describeOngoingSlowdown } from '../../../../src-main/explain/slowdowns/describe-slowdowns.ts';
 import { isAboutLeader, isOutage } from '../../../../src-main/explain/summary/describe-claims.ts';
 import { findCompetingProposers } from '../../../../src-main/explain/wording/ballots.ts';
 import { describeClusterState } from '../../../../src-main/explain/wording/cluster-state.ts';
@@ -12,14 +13,17 @@ import { useClusterControlStore } from '../../../stores/control.ts';
 import { useCursorStore } from '../../../stores/cursor.ts';
 import { useThrottledClusterStateStore } from '../../../stores/displayed.ts';
 import { useElectionsAndFaultsStore } from '../../../stores/history.ts';
+import { useWritesPlaceStore } from '../../../stores/place/writes-place.ts';
 import { replayElection } from '../../../stores/replays.ts';
 import { useRunStore } from '../../../stores/run.ts';
 import { useSelectionStore } from '../../../stores/selection.ts';
+import { useViewStore } from '../../../stores/view.ts';
 import { useChecksStore } from '../../checks/checks-store.ts';
 import { useFaultsStore } from '../../faults/faults-store.ts';
 import { useHeldMessagesStore } from '../../faults/held-store.ts';
 import { useIncidentsStore } from '../../incidents/incidents-store.ts';
 import NamedText from '../../../components/NamedText.vue';
+import { useCurrentSlowdown } from './current-slowdown.ts';
 
 /** Says what has just happened at the cursor, or else what state the cluster is in, and links to the next step. */
 interface Statement {
@@ -37,6 +41,9 @@ const selection = useSelectionStore();
 const checks = useChecksStore();
 const faults = useFaultsStore();
 const held = useHeldMessagesStore();
+const view = useViewStore();
+const writes = useWritesPlaceStore();
+const slowdown = useCurrentSlowdown();
 
 const isFrozen = computed(() => faults.frozen || held.isAwaitingMessage);
 const linkTo = (label: string, command: string): Statement['links'][number] => ({
@@ -68,7 +75,10 @@ function describeContest(): Statement | null {
 /** Returns the election that ends the current incident, or else the one that the current leader won. */
 function findElection(): ElectionRow | null {
   const { current } = incidents;
-  if (current === null || !isAboutLeader(current)) return history.interruption ? null : history.latest;
+  // The first election has nothing to do with a later fault.
+  const isUnrelated = history.latest?.number === 1 && (current !== null || displayed.faults.length > 0);
+  if (current === null || !isAboutLeader(current))
+    return history.interruption || isUnrelated ? null : history.latest;
   const won = selectClaims(current.claims, 'leader-elected');
   const claim = won.find(({ atNs }) => atNs === history.latest?.electedNs) ?? won.at(-1);
   return history.elections.find(({ electedNs }) => electedNs === claim?.atNs) ?? null;
@@ -82,6 +92,11 @@ function listElectionLinks(): Statement['links'] {
     selection.select('election', String(election.number));
   };
   return [{ label: 'Replay the election', run: replay }];
+}
+
+function listSlowdownLinks(slow: Slowdown): Statement['links'] {
+  const isOffered = !view.isGuided && (view.lessonTabs?.includes('latency') ?? true);
+  return isOffered ? [{ label: 'Show the writes', run: () => writes.showRange(slow) }] : [];
 }
 
 const statement = computed<Statement>(() => {
@@ -103,6 +118,8 @@ const statement = computed<Statement>(() => {
     };
   const contest = describeContest();
   if (contest) return contest;
+  const slow = isInterrupted ? undefined : slowdown.value;
+  if (slow) return { text: describeOngoingSlowdown(slow, displayed.faults), links: listSlowdownLinks(slow) };
   // An incident that is no outage leaves open whether the cluster works.
   const { current, sentence } = incidents;
   const state = current && isOutage(current) ? null : describeClusterState(displayed, run.info);

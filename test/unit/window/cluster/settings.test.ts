@@ -61,3 +61,13 @@ it.each<[Partial<SettingsDraft>, unknown]>([
 ])('validates %j', (changes, problem) => {
   expect(resolve(changes).problem?.text).toEqual(problem);
 });
+
+it('refuses a system that is not installed, but only once it is chosen', () => {
+  const choices = {
+    systems: [{ id: 'consul', name: 'Consul', notes: [], missing: 'Install Consul.' }],
+    profiles: [],
+  };
+  const draft = createSettingsDraft({ nodes: 3, protocol: 'raft', profile: 'workshop', options: {} });
+  expect(resolveSettings(draft, choices).problem).toBeNull();
+  expect(resolveSettings({ ...draft, system: 'consul' }, choices).problem).toMatchObject({ field: 'system' });
+});

@@ -1,5 +1,5 @@
-import { useLoader, type Loader } from '../../stores/loader.ts';
-import { useRunStore } from '../../stores/run.ts';
+import { useLoader, type Loader } from './loader.ts';
+import { useRunStore } from './run.ts';
 
 /** In a live run, the time between two costly loads is at least this multiple of their duration. */
 export const LIVE_INTERVAL_FACTOR = 10;

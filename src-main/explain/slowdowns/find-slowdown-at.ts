@@ -1,0 +1,21 @@
+import type { ActiveFault, Nanoseconds, Slowdown } from '../../api/index.ts';
+
+/**
+ * Returns the slowdown at one time. The slowdown of a recurring fault does not apply between its occurrences.
+ *
+ * @param recentNs In a live run, a slowdown that was measured until this time or later continues while its faults do.
+ */
+export function findSlowdownAt(
+  slowdowns: readonly Slowdown[],
+  { atNs, faults }: { readonly atNs: Nanoseconds; readonly faults: readonly Pick<ActiveFault, 'id'>[] },
+  recentNs: Nanoseconds = Infinity,
+): Slowdown | undefined {
+  const slowdown = slowdowns.findLast(({ fromNs }) => fromNs <= atNs);
+  if (slowdown === undefined) return undefined;
+  const isFaultActive = faults.some(({ id }) => [...slowdown.faults, ...slowdown.suspects].includes(id));
+  const isCurrent =
+    atNs < slowdown.toNs
+      ? isFaultActive || slowdown.faults.length <= 1
+      : isFaultActive && slowdown.toNs >= recentNs;
+  return isCurrent ? slowdown : undefined;
+}
