@@ -90,6 +90,7 @@ inOneWindow('desktop', 'a Paxos run', (look) => {
     await go(page, { view: 'latency', at, metric: 'leaderless' });
     await expectNoRaftTerms(page, page.getByLabel('Metric'));
     await page.getByRole('radio', { name: 'Writes' }).click();
+    await page.getByRole('button', { name: 'Distribution', exact: true }).click();
     await expectNoRaftTerms(page, page.getByText('p99 latency'));
     await go(page, { view: 'checks', at });
     const judged = page.locator('[data-rule="election-safety"]', { hasText: 'holds' });
