@@ -29,7 +29,6 @@ export interface ViewportRunState {
   readonly runId: string | null;
   readonly endNs: number;
   readonly live: boolean;
-  readonly hasServerClocks?: boolean;
 }
 
 export interface ViewportCursorState {
@@ -56,15 +55,11 @@ export interface ViewportController {
   fit(): void;
   followLive(): void;
   show(fromNs: number, toNs: number, margin?: number): void;
-  /**
-   * Sets the initial viewport, once per run. It shows the live position of a live run, the whole of a short
-   * recording or of server logs, or the time around the cursor in a long recording.
-   */
+  /** Sets the initial viewport, once per run: the whole run, or the present if the cursor follows a live run. */
   place(): void;
   /**
-   * Call this when the timeline becomes visible. The first call sets the initial viewport, unless a time
-   * range was already chosen. Later calls keep the previous range if it still contains the cursor, or if it
-   * was requested while the timeline was hidden.
+   * Call this when the timeline becomes visible. It shows the initial viewport, unless the user has chosen a
+   * range. That range stays if it still contains the cursor, or if it was requested while the timeline was hidden.
    */
   appear(): void;
   /** Call this when the timeline is hidden. */
@@ -92,8 +87,8 @@ export function createViewportController(
   let followSpanNs = LIVE_SPAN_NS;
   /** The id of the run whose initial viewport has been set. */
   let placedFor: string | null = null;
-  /** The id of the run whose viewport the user has seen or chosen. */
-  let knownFor: string | null = null;
+  /** True while the viewport has a position or a zoom level that the user asked for. */
+  let isChosen = false;
   let isOnScreen = false;
   /** True if a range was requested while the timeline was hidden. */
   let isAwaited = false;
@@ -104,7 +99,7 @@ export function createViewportController(
   }
 
   function look(next: Viewport): void {
-    knownFor = run.runId;
+    isChosen = true;
     isAwaited = false;
     follow.value = 'none';
     view.value = clampViewport(next, getLimitNs());
@@ -121,7 +116,7 @@ export function createViewportController(
   }
 
   function fit(): void {
-    knownFor = run.runId;
+    isChosen = false;
     view.value = fitViewportToRun(run.endNs);
     follow.value = run.live ? 'whole' : 'none';
   }
@@ -130,8 +125,8 @@ export function createViewportController(
     if (!run.live) return;
     cursor.toEdge();
     if (follow.value !== 'edge') {
-      followSpanNs =
-        follow.value === 'whole' ? LIVE_SPAN_NS : Math.min(getViewportDurationNs(view.value), LIVE_SPAN_NS);
+      followSpanNs = Math.min(isChosen ? getViewportDurationNs(view.value) : Infinity, LIVE_SPAN_NS);
+      isChosen = followSpanNs < LIVE_SPAN_NS;
     }
     follow.value = 'edge';
     view.value = viewAt(run.endNs);
@@ -146,20 +141,12 @@ export function createViewportController(
   function place(): void {
     if (!run.runId || placedFor === run.runId || run.endNs <= 0) return;
     placedFor = run.runId;
-    view.value = fitViewportToRun(run.endNs);
-    follow.value = 'none';
-    if (run.live && cursor.atEdge) {
-      followSpanNs = LIVE_SPAN_NS;
-      follow.value = 'edge';
-      view.value = viewAt(run.endNs);
-    } else if (run.live || (run.endNs > 4 * LIVE_SPAN_NS && run.hasServerClocks !== true)) {
-      view.value = scrollTimeIntoView(
-        clampViewport({ fromNs: 0, toNs: LIVE_SPAN_NS }, run.endNs),
-        cursor.atNs,
-        true,
-        run.endNs,
-      );
-    }
+    showInitialView();
+  }
+
+  function showInitialView(): void {
+    fit();
+    if (run.live && cursor.atEdge) followLive();
   }
 
   function leave(): void {
@@ -168,13 +155,9 @@ export function createViewportController(
 
   function appear(): void {
     isOnScreen = true;
-    if (knownFor === run.runId) {
-      comeBack();
-      return;
-    }
-    knownFor = run.runId;
-    placedFor = null;
     place();
+    if (isChosen || follow.value !== 'none') comeBack();
+    else showInitialView();
   }
 
   function comeBack(): void {
@@ -211,12 +194,16 @@ export function createViewportController(
       else if (follow.value === 'edge') follow.value = 'none';
     },
   );
+  // The last events arrive after the cluster has stopped, so the end of a finished run can still change.
   watch(
-    () => run.live,
-    (live) => {
-      // Stop following the live position when the run ends. Keep the `whole` mode, because the last events
-      // arrive after the cluster has stopped and the view must grow to include them.
-      if (!live && follow.value === 'edge') follow.value = 'none';
+    () => (run.live ? null : run.endNs),
+    (endNs) => {
+      if (endNs === null) return;
+      if (!isChosen) fit();
+      else {
+        follow.value = 'none';
+        view.value = clampViewport(view.value, getLimitNs());
+      }
     },
   );
 

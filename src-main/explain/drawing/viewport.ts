@@ -4,8 +4,7 @@
  */
 
 /**
- * A half-open time range in nanoseconds since the start of the run. The bounds may be fractional after
- * zooming.
+ * A time range in nanoseconds since the start of the run. The bounds may be fractional after zooming.
  */
 export interface Viewport {
   readonly fromNs: number;
@@ -14,8 +13,6 @@ export interface Viewport {
 
 /** The shortest time range that the view can show, at maximum zoom: one microsecond. */
 export const MIN_VIEWPORT_DURATION_NS = 1_000;
-/** How far the view may extend past the end of the recording, as a fraction of its width. */
-const PAST_END = 0.1;
 /**
  * The shortest duration that is displayed for a whole run, so that an almost empty run still gets a time
  * axis.
@@ -34,9 +31,9 @@ export function xToTime(view: Viewport, widthPx: number, x: number): number {
   return view.fromNs + (x / widthPx) * getViewportDurationNs(view);
 }
 
-/** Returns a viewport that shows the whole run, with a small margin after its end. */
+/** Returns a viewport that shows the whole run, and no time after its end. */
 export function fitViewportToRun(endNs: number): Viewport {
-  return { fromNs: 0, toNs: Math.max(endNs * 1.02, RUN_NS_MIN) };
+  return { fromNs: 0, toNs: Math.max(endNs, RUN_NS_MIN) };
 }
 
 /** Moves a viewport so that it lies within the run, keeping its width if possible. */
@@ -47,11 +44,11 @@ export function clampViewport(view: Viewport, endNs: number): Viewport {
     getViewportDurationNs(whole),
   );
   const center = (view.fromNs + view.toNs) / 2;
-  const edge = Math.max(whole.toNs, endNs + span * PAST_END);
   // If the viewport's width had to be clamped, keep its centre fixed. If it extends past either end of the
   // run, move it back inside.
   const wanted = span === getViewportDurationNs(view) ? view.fromNs : center - span / 2;
-  const fromNs = Math.min(Math.max(wanted, 0), Math.max(0, edge - span));
+  if (wanted + span >= whole.toNs) return { fromNs: whole.toNs - span, toNs: whole.toNs };
+  const fromNs = Math.max(wanted, 0);
   return { fromNs, toNs: fromNs + span };
 }
 
@@ -117,8 +114,9 @@ export function scrollToLive(view: Viewport, edgeNs: number): Viewport {
   return { fromNs: toNs - span, toNs };
 }
 
+/** Both edges count, because the cursor often rests at the end of the run. */
 export function viewportContains(view: Viewport, atNs: number): boolean {
-  return atNs >= view.fromNs && atNs < view.toNs;
+  return atNs >= view.fromNs && atNs <= view.toNs;
 }
 
 /** The distance that {@link resizeViewport} keeps between a time and the right edge. */

@@ -68,7 +68,15 @@ describe('the viewport', () => {
     expect(panViewport(view, -5 * SECOND, RUN)).toEqual({ fromNs: 0, toNs: SECOND });
     const late = panViewport(view, 100 * SECOND, RUN);
     expect(getViewportDurationNs(late)).toBe(SECOND);
-    expect(late.fromNs).toBeLessThan(RUN);
+    expect(late.toNs).toBe(RUN);
+  });
+
+  it('shows no time after the end, however it is zoomed or framed', () => {
+    expect(fitViewportToRun(RUN)).toEqual({ fromNs: 0, toNs: RUN });
+    expect(fitViewportToTimeRange(RUN - SECOND, RUN, 0.5, RUN).toNs).toBe(RUN);
+    const last = { fromNs: RUN - SECOND, toNs: RUN };
+    expect(zoomViewport(last, last.fromNs, 1.7, RUN).toNs).toBe(RUN);
+    expect(scrollTimeIntoView({ fromNs: 0, toNs: SECOND }, RUN, true, RUN)).toEqual(last);
   });
 
   it('frames a time range with a margin on both sides', () => {
@@ -157,19 +165,53 @@ describe('the initial view of a run', () => {
   it('keeps a zoom level that the user set in the meantime, and contains the cursor', async () => {
     const { view } = await ended(({ look }) => look({ fromNs: 0.1 * SECOND, toNs: 0.2 * SECOND }));
     expect(getViewportDurationNs(view.value)).toBeCloseTo(0.1 * SECOND, -3);
-    expect(view.value.toNs).toBeGreaterThan(20 * SECOND);
+    expect(view.value.toNs).toBe(20 * SECOND);
+  });
+
+  it('shows all of a long recording, wherever the cursor is', () => {
+    const run = reactive({ runId: 'a', endNs: 3_600 * SECOND, live: false });
+    const cursor = reactive({ atNs: 900 * SECOND, atEdge: false, playing: false, toEdge: () => undefined });
+    const viewpoint = effectScope().run(() => createViewportController(run, cursor));
+    viewpoint?.appear();
+    expect(viewpoint?.view.value).toEqual({ fromNs: 0, toNs: 3_600 * SECOND });
+  });
+
+  it('grows to the whole run when a run that was followed live stops, and with its last events', async () => {
+    const run = reactive({ runId: 'a', endNs: 60 * SECOND, live: true });
+    const cursor = reactive({ atNs: run.endNs, atEdge: true, playing: false, toEdge: () => undefined });
+    const viewpoint = effectScope().run(() => createViewportController(run, cursor));
+    viewpoint?.appear();
+    expect(viewpoint?.view.value.fromNs).toBeGreaterThan(49 * SECOND);
+    run.live = false;
+    cursor.atEdge = false;
+    await nextTick();
+    expect(viewpoint?.view.value).toEqual({ fromNs: 0, toNs: 60 * SECOND });
+    run.endNs = 61 * SECOND;
+    await nextTick();
+    expect(viewpoint?.view.value).toEqual({ fromNs: 0, toNs: 61 * SECOND });
+  });
+
+  it('keeps the zoom at which the user followed a live run, and ends with the run', async () => {
+    const run = reactive({ runId: 'a', endNs: 60 * SECOND, live: true });
+    const cursor = reactive({ atNs: run.endNs, atEdge: true, playing: false, toEdge: () => undefined });
+    const viewpoint = effectScope().run(() => createViewportController(run, cursor));
+    viewpoint?.look({ fromNs: SECOND, toNs: 3 * SECOND });
+    viewpoint?.followLive();
+    run.live = false;
+    await nextTick();
+    expect(viewpoint?.view.value).toEqual({ fromNs: 58 * SECOND, toNs: 60 * SECOND });
   });
 });
 
 describe('the view when the Timeline is shown again', () => {
-  it('is the one that the user chose, even if that is the whole run', () => {
+  it('is the one that the user chose, until another run is opened', () => {
     const run = reactive({ runId: 'a', endNs: 200 * SECOND, live: false });
     const cursor = reactive({ atNs: 0, atEdge: false, playing: false, toEdge: () => undefined });
     const viewpoint = effectScope().run(() => createViewportController(run, cursor));
+    viewpoint?.look({ fromNs: 0, toNs: SECOND });
     viewpoint?.appear();
-    expect(viewpoint && getViewportDurationNs(viewpoint.view.value)).toBeLessThan(20 * SECOND);
+    expect(viewpoint?.view.value).toEqual({ fromNs: 0, toNs: SECOND });
     run.runId = 'b';
-    viewpoint?.fit();
     viewpoint?.appear();
     expect(viewpoint?.view.value).toEqual(fitViewportToRun(200 * SECOND));
   });
