@@ -38,6 +38,7 @@ import type {
   LinkTrafficCounts,
   OperationBucket,
   EventDensityBucket,
+  SlowSync,
   TimelineMarker,
 } from './timeline-rows.ts';
 import type { RunSystem } from '../coverage/run-system.ts';
@@ -341,6 +342,11 @@ interface TraceQueries {
    * aggregates.
    */
   marks: { marks: TimelineMarker[] };
+  /**
+   * Returns the slow syncs that were recorded from `fromNs` until just before `nextNs`. One query reads a limited
+   * number of syncs, so repeat it from `nextNs` until that is after the end of the trace.
+   */
+  slowSyncs: { syncs: SlowSync[]; nextNs: Nanoseconds };
   density: { buckets: EventDensityBucket[]; endNs: Nanoseconds };
   /**
    * Returns the history of the log entry at `index`, or null if no node ever held an entry there. If `term`

@@ -81,6 +81,18 @@ export type TimelineMarkerKind =
   | 'mistake'
   | 'notice';
 
+/** A slow fsync, or a burst of them that a server logged. */
+export interface SlowSync {
+  node: NodeId;
+  fromNs: Nanoseconds;
+  toNs: Nanoseconds;
+  /** The event that records its duration. */
+  id: EventId;
+  count: number;
+  /** Null if the server logged no duration. */
+  longestNs: Nanoseconds | null;
+}
+
 export interface TimelineMarker {
   node: NodeId;
   kind: TimelineMarkerKind;

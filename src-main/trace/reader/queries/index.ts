@@ -19,6 +19,7 @@ import { queryRunMetrics } from './run-metrics.ts';
 import { queryRunHighlights } from './run-highlights.ts';
 import { queryTimelineLanes } from './timeline/lanes.ts';
 import { queryLogs } from './timeline/logs.ts';
+import { querySlowSyncs } from './timeline/slow-syncs.ts';
 import { queryTimelineMarkers } from './timeline/marks.ts';
 import { queryMessage, queryMessages } from './timeline/messages.ts';
 import { queryLatencies, queryOperationAtQuantile, queryOperationByLatency } from './clients/latencies.ts';
@@ -76,6 +77,7 @@ export const queryHandlers: {
   operationTaking: queryOperationByLatency,
   commits: queryCommits,
   marks: queryTimelineMarkers,
+  slowSyncs: querySlowSyncs,
   density: queryEventDensity,
   entryStory: queryEntryLifecycle,
   operationStory: queryOperationLifecycle,
