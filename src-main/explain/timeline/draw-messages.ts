@@ -71,8 +71,8 @@ export function drawArrows(
   // Draw faint arrows first, so that important ones are on top.
   const order = [...batches.values()].sort((a, b) => a.look.alpha - b.look.alpha);
   for (const { look, arrows: members } of order) {
-    const crowded = Math.min(1, Math.sqrt(CROWD / Math.max(members.length, 1)));
-    strokeBatch(context, members, { ...look, alpha: Math.max(look.alpha * crowded, 0.16) * share });
+    const crowded = Math.min(1, CROWD / members.length);
+    strokeBatch(context, members, { ...look, alpha: Math.max(look.alpha * crowded, 0.08) * share });
   }
   context.strokeStyle = palette.fault;
   context.lineWidth = 1.5;

@@ -29,7 +29,11 @@ export interface MessageHeatMap {
 }
 
 const LEVELS = 5;
-const ALPHA: readonly number[] = [0, 0.14, 0.22, 0.32, 0.44, 0.6];
+/** The opacity of each level. Routine traffic stays pale, so that roles, faults and elections stand out. */
+const ALPHA: Readonly<Record<'routine' | 'elections', readonly number[]>> = {
+  routine: [0, 0.07, 0.085, 0.1, 0.12, 0.15],
+  elections: [0, 0.14, 0.22, 0.32, 0.44, 0.6],
+};
 const CLASSES: readonly MessageClass[] = ['heartbeats', 'entries', 'elections'];
 
 /**
@@ -110,20 +114,19 @@ export function drawMessageHeatMap(
   const rows = getClearedSharedPixelBuffer(Math.ceil(layout.plotPx * ratio), 2 * gaps);
   const originPx = axis.x(haze.fromNs) * ratio;
   const columnPx = axis.x(haze.fromNs + haze.columnNs) * ratio - originPx;
-  const apartPx = columnPx > 3 * ratio ? Math.round(ratio) : 0;
   const endPx = layout.plotPx * ratio;
   let drawn = 0;
   for (const { class: of, level, columns, gaps: below } of haze.groups) {
     const colour = parseColour(colourOf(of, palette)) ?? GREY;
     const isLost = of === 'lost';
-    const alpha = isLost ? 0.9 : (ALPHA[level] ?? 1);
+    const alpha = isLost ? 0.9 : (ALPHA[of === 'elections' ? of : 'routine'][level] ?? 1);
     const leastPx = isLost ? Math.round(2 * ratio) : 1;
     for (let cell = 0; cell < columns.length; cell++) {
       const left = originPx + (columns[cell] ?? 0) * columnPx;
       if (left + columnPx < 0) continue;
       if (left > endPx) break;
       const x = Math.round(left);
-      const width = Math.max(Math.round(left + columnPx) - x - apartPx, leastPx);
+      const width = Math.max(Math.round(left + columnPx) - x, leastPx);
       rows.blend((below[cell] ?? 0) + (isLost ? gaps : 0), x, x + width, colour, alpha);
       drawn++;
     }
