@@ -8,7 +8,7 @@ import { toRunVerdict } from '../checks/model/run-verdict.ts';
 import { summarizeIncidents } from '../explain/summary/load-summary.ts';
 import { sortWorstFirst } from '../explain/summary-layout/incident-table.ts';
 import { loadLanePicture } from '../explain/summary-layout/lane-picture.ts';
-import { renderTimelineImage } from '../explain/timeline/timeline-image.ts';
+import { loadTimelineImageRun, renderTimelineImage } from '../explain/timeline/timeline-image.ts';
 import { getVocabulary, type TraceInfo } from '../api/index.ts';
 import { BOUNDED_SEARCH_LIMITS } from '../checks/judge/judge.ts';
 import { checkTrace } from '../checks/trace/check-trace.ts';
@@ -167,8 +167,9 @@ async function render(
       return { text: renderMarkdownReport(data), ...outcome };
     }
     const palette = createPalette(LIGHT_TOKENS, getVocabulary(info.protocol, info.coverage), info.coverage);
+    const drawn = await loadTimelineImageRun(ask, info, summary.incidents);
     const data = await gatherReportData(
-      { ...context, paint: (view) => renderTimelineImage(ask, palette, view, info) },
+      { ...context, paint: (view) => renderTimelineImage(ask, palette, view, drawn) },
       options,
     );
     return { text: renderReportPage(data), ...outcome };

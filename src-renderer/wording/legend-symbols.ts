@@ -134,6 +134,22 @@ export function getLaneLegendSymbols(
   ];
 }
 
+export const SLOW_SYNC_SYMBOL: LegendSymbol = {
+  word: 'slow sync',
+  means: 'an fsync of 20 ms or more, or one that a server logged as slow, from its start to its end',
+  tone: 'stroke-fault stroke-5',
+  path: 'M0 6h12',
+};
+
+/** The symbol that only a run from server logs can have. */
+export const LOG_CAUSE_SYMBOL: LegendSymbol = {
+  word: 'inferred cause',
+  means:
+    'a cause that was diagnosed from the server logs; its label says whether it is logged or only likely',
+  tone: 'stroke-fault [stroke-dasharray:2_1.5]',
+  path: 'M1 3h10v6H1z',
+};
+
 /** The lane symbol that only a run with many ranges can have. */
 export const SLEEP_SYMBOL: LegendSymbol = {
   word: 'sleep',

@@ -1,6 +1,6 @@
 /** Tests replay pages in a real browser, opened from `file://`. */
 import { readFileSync, writeFileSync } from 'node:fs';
-import { pathToFileURL } from 'node:url';
+import { fileURLToPath, pathToFileURL } from 'node:url';
 import type { Browser, Page } from 'playwright';
 import { afterAll, afterEach, beforeEach, describe, expect, it, beforeAll } from 'vitest';
 import type { ReplayHost } from '../../src-main/api/index.ts';
@@ -26,6 +26,7 @@ import { openReplayPage, writeReplayPage, type OpenReplayPage } from './harness/
 
 const MB = 1e6;
 const VIEWS = ['Cluster', 'Timeline', 'Latency', 'Checks', 'Summary'];
+const SAMPLE_LOGS = fileURLToPath(new URL('../../resources/samples/etcd-slow-disk', import.meta.url));
 const MARKUP = '</script></title><img src=x id=injected><!--';
 
 const folder = new ExchangeFolder();
@@ -96,6 +97,21 @@ async function importedTrace(edit = (log: string): string => log): Promise<strin
 const withoutFileSize = (json: string): string => json.replace(/"fileBytes":\d+/, '');
 
 describe('a replay page', () => {
+  it('shows the cause of server logs on the Timeline, in its table and in the Cluster view', async () => {
+    const cause = 'Slow disk on alpha (inferred, likely)';
+    const { out } = await folder.imported(SAMPLE_LOGS);
+    const page = await open(out);
+    await page.getByRole('button', { name: 'Show on the Timeline' }).click();
+    const stage = page.getByRole('img', { name: /^Timeline/ });
+    await expect.poll(() => stage.getAttribute('aria-description')).toContain(cause);
+    await chooseInViewMenu(page, 'Table');
+    await page.getByRole('row').getByText(`Evidence for: ${cause}`).first().waitFor();
+    await goTo(page, 'Cluster');
+    await expect
+      .poll(() => page.locator('[data-node="alpha"]').getByTestId('log-cause').allTextContents())
+      .toEqual(['Slow disk (inferred, likely)']);
+  });
+
   it.each([
     ['Raft', () => sample],
     ['Paxos', () => protocolTrace('paxos')],

@@ -3,12 +3,6 @@ import { RAFT_VOCABULARY } from '../../api/index.ts';
 import type { ElectionRow, FaultRow, LeaderlessPeriodRow, ProtocolVocabulary } from '../../api/index.ts';
 import { formatLabelledElectionTerm } from '../wording/election-times.ts';
 
-/** A fault and the row that it is drawn in. */
-export interface FaultWithDisplayRow {
-  readonly item: FaultRow;
-  readonly row: number;
-}
-
 /** A fault shorter than this looks instantaneous on a scale of seconds. */
 const INSTANT_NS_MAX = 50e6;
 

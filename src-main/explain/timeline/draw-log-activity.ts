@@ -11,7 +11,7 @@ import type { LogActivity } from './log-activity.ts';
 import { toPixelRanges } from './log-activity.ts';
 import { getClearedSharedPixelBuffer } from './pixel-rows.ts';
 
-const STRIP_PX = 4;
+const STRIP_PX = 2;
 /** The opacity with which the log activity band shows entries that are appended but not yet committed. */
 const APPENDED_ALPHA = 0.45;
 

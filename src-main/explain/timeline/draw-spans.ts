@@ -2,17 +2,19 @@
  * Draws faults and rule violations above the nodes' rows of the Timeline. The exported drawing functions
  * return the number of shapes they drew.
  */
-import type { ElectionRow, EventDetail, FaultRow, FindingRow, LeaderlessPeriodRow } from '../../api/index.ts';
+import type { ElectionRow, EventDetail, FindingRow, LeaderlessPeriodRow } from '../../api/index.ts';
+import { singleOut } from '../causes/suspect.ts';
 import type { TimelineAxis } from '../drawing/axis.ts';
 import type { Palette } from '../drawing/palette.ts';
-import type { FaultWithDisplayRow } from '../drawing/spans.ts';
 import { isInstantFault } from '../drawing/spans.ts';
 import { measureTextWidth } from '../drawing/text-width.ts';
 import type { SlotBallotSummary } from '../wording/ballots.ts';
 import { listStruckTogether, mergeAlikeFaults } from '../wording/fault-phrases.ts';
 import { formatFaultTitle } from '../wording/faults.ts';
+import type { FaultBar, FaultLaneItem } from './faults/fault-rows.ts';
+import { formatLogCause } from './faults/log-causes.ts';
 import type { TimelineLayout } from './layout.ts';
-import { FAULT_ROWS_MAX, SPAN_BAR_HEIGHT_PX, SPAN_ROW_HEIGHT_PX } from './layout.ts';
+import { SPAN_BAR_HEIGHT_PX, SPAN_ROW_HEIGHT_PX } from './layout.ts';
 
 /**
  * The position of a label that may extend beyond its item. Clicking the label counts as clicking the item.
@@ -22,7 +24,7 @@ export interface PositionedLabel {
     | { readonly kind: 'election'; readonly election: ElectionRow }
     | { readonly kind: 'interruption'; readonly period: LeaderlessPeriodRow }
     | { readonly kind: 'contest'; readonly contest: SlotBallotSummary }
-    | { readonly kind: 'fault'; readonly fault: FaultRow };
+    | FaultLaneItem;
   readonly fromPx: number;
   readonly toPx: number;
   readonly topPx: number;
@@ -37,62 +39,95 @@ export const SPAN_SPACING_PX_MIN = 1.5;
 
 export function drawFaults(
   context: CanvasRenderingContext2D,
-  faults: readonly FaultWithDisplayRow[],
+  bars: readonly FaultBar[],
   layout: TimelineLayout,
   axis: TimelineAxis,
   palette: Palette,
   names: PositionedLabel[] = [],
 ): number {
   let drawn = 0;
-  const lastX = new Map<number, number>();
   context.textBaseline = 'middle';
-  for (const [position, { item, row }] of faults.entries()) {
-    const left = axis.x(item.fromNs);
-    // A fault that is still active extends to the edge of the plot.
-    const right = Math.min(item.toNs === null ? Infinity : axis.x(item.toNs), layout.plotPx);
-    if (right < 0 || left > layout.plotPx) continue;
-    const shownRow = rowOf(row, layout);
-    if (right - left <= 2 && left < (lastX.get(shownRow) ?? -Infinity) + SPAN_SPACING_PX_MIN) continue;
-    lastX.set(shownRow, left);
-    const y = layout.faultsPx + shownRow * SPAN_ROW_HEIGHT_PX;
-    context.fillStyle = palette.fault;
-    const instant = isInstantFault(item) && right - left < MARK_PX;
-    if (instant) drawInstant(context, left, y + SPAN_BAR_HEIGHT_PX / 2);
-    else drawBand(context, left, right, y);
-    drawn += 2;
-    const start = instant ? left + MARK_PX : Math.max(left, 0) + LABEL_INSET_PX;
-    const next = faults.slice(position + 1).find((other) => rowOf(other.row, layout) === shownRow);
-    // A fault's title goes inside its bar or, for an instantaneous fault, next to its marker. The title must
-    // end before the next fault in the same row starts. That can be before this fault ends, if there are too
-    // few rows to separate them.
-    const nextPx = next ? axis.x(next.item.fromNs) : Infinity;
-    const limit = Math.min(nextPx, instant ? layout.plotPx : right);
-    if (limit - start <= 12) continue;
-    // Faults that began together can share the last row, and then also their title.
-    const sameRow = faults
-      .filter((other) => rowOf(other.row, layout) === shownRow)
-      .map((other) => other.item);
-    const [merged = item] = mergeAlikeFaults(listStruckTogether(item, sameRow));
-    const toPx = drawSpanLabel(
-      context,
-      formatFaultTitle(merged),
-      start,
-      y,
-      limit,
-      palette.fault,
-      palette.sans(12),
-    );
-    if (toPx === 0) continue;
-    drawn++;
-    names.push({ hit: { kind: 'fault', fault: item }, fromPx: left, toPx, topPx: y });
+  for (const [row, inRow] of Map.groupBy(bars, (bar) => bar.row)) {
+    const y = layout.faultsPx + row * SPAN_ROW_HEIGHT_PX;
+    let lastX = -Infinity;
+    /** The end of the bars and labels that have been drawn in this row. */
+    let freePx = 0;
+    for (const [position, bar] of inRow.entries()) {
+      const { item } = bar;
+      const left = axis.x(bar.fromNs);
+      // A fault that is still active extends to the edge of the plot.
+      const right = Math.min(bar.toNs === null ? Infinity : axis.x(bar.toNs), layout.plotPx);
+      if (right < 0 || left > layout.plotPx) continue;
+      if (right - left <= 2 && left < lastX + SPAN_SPACING_PX_MIN) continue;
+      const isRepeat = left < lastX + SPAN_SPACING_PX_MIN;
+      lastX = left;
+      context.fillStyle = palette.fault;
+      const instant = item.kind === 'fault' && isInstantFault(item.fault) && right - left < MARK_PX;
+      if (instant) drawInstant(context, left, y + SPAN_BAR_HEIGHT_PX / 2);
+      else if (item.kind === 'fault') drawBand(context, left, right, y);
+      else drawDashedBand(context, left, right, y, palette);
+      drawn += 2;
+      const beforePx = freePx;
+      freePx = Math.max(freePx, right);
+      if (isRepeat) continue;
+      // Bars that begin together share a label. It must end before the next bar in the row starts.
+      let next = position + 1;
+      const startOf = (at: number): number => {
+        const other = inRow[at];
+        return other ? axis.x(other.fromNs) : Infinity;
+      };
+      while (startOf(next) < left + SPAN_SPACING_PX_MIN) next++;
+      const limit = Math.min(startOf(next), layout.plotPx);
+      if (limit - left <= 2 * MARK_PX && left - beforePx <= 2 * MARK_PX) continue;
+      const text = formatBarTitle(item, inRow.slice(position, next));
+      const width = measureTextWidth(context, palette.sans(12), text) + 4;
+      const inside = Math.max(left, 0) + LABEL_INSET_PX;
+      const after = instant ? left + MARK_PX : right + LABEL_INSET_PX;
+      const before = left - MARK_PX - width;
+      const x = [
+        !instant && inside + width <= Math.min(right, limit) && inside,
+        after + width <= limit && after,
+        !instant && inside + width <= limit && inside,
+        // Only the last bar has its label before it, and not so close to an earlier bar that it could be that one's.
+        limit === layout.plotPx && before >= beforePx + 2 * MARK_PX && before,
+      ].find((one) => one !== false);
+      if (x === undefined) continue;
+      const toPx = drawSpanLabel(context, text, x, y, Infinity, palette.fault, palette.sans(12));
+      freePx = Math.max(freePx, toPx);
+      drawn++;
+      names.push({ hit: item, fromPx: Math.min(left, x), toPx, topPx: y });
+    }
   }
   return drawn;
 }
 
+/** @param together The bars that begin at the same position. Alike faults among them add their nodes to the title. */
+function formatBarTitle(item: FaultLaneItem, together: readonly FaultBar[]): string {
+  if (item.kind === 'cause') return formatLogCause(item.cause);
+  const faults = together.flatMap(({ parts }) => parts);
+  return formatFaultTitle(mergeAlikeFaults(listStruckTogether(item.fault, faults))[0] ?? item.fault);
+}
+
 const MARK_PX = 10;
 
-function rowOf(row: number, layout: TimelineLayout): number {
-  return Math.min(row, FAULT_ROWS_MAX - 1, layout.faultRows - 1);
+/** Draws a cause from server logs. The dashed outline tells it from a recorded fault. */
+function drawDashedBand(
+  context: CanvasRenderingContext2D,
+  left: number,
+  right: number,
+  y: number,
+  palette: Palette,
+): void {
+  const x = Math.max(left, -4);
+  const width = Math.max(right - x, 4);
+  context.globalAlpha = 0.08;
+  context.fillRect(x, y, width, SPAN_BAR_HEIGHT_PX);
+  context.globalAlpha = 1;
+  context.strokeStyle = palette.fault;
+  context.lineWidth = 1;
+  context.setLineDash([3, 2]);
+  context.strokeRect(x + 0.5, y + 0.5, width - 1, SPAN_BAR_HEIGHT_PX - 1);
+  context.setLineDash([]);
 }
 
 function drawBand(context: CanvasRenderingContext2D, left: number, right: number, y: number): void {
@@ -147,13 +182,13 @@ export function drawRejectedUserCommands(
 export const REJECTED_MARKER_RADIUS_PX = 5;
 
 /**
- * Tints the rows of the nodes that faults act on, so that cause and effect appear together. A node fault
- * tints the node's whole row. A link fault tints the top edge of the receiver's row, because link faults take
- * effect at the receiver.
+ * Tints the rows of the nodes that faults and diagnosed causes act on, so that cause and effect appear together.
+ * A node fault tints the node's whole row, and so does a fault on several links of one node. Any other link fault
+ * tints the top edge of the receiver's row, because link faults take effect at the receiver.
  */
 export function drawFaultShading(
   context: CanvasRenderingContext2D,
-  faults: readonly FaultRow[],
+  bars: readonly FaultBar[],
   layout: TimelineLayout,
   axis: TimelineAxis,
   edgeNs: number,
@@ -161,16 +196,22 @@ export function drawFaultShading(
 ): number {
   let drawn = 0;
   context.fillStyle = palette.fault;
-  for (const fault of faults) {
-    const own = new Set(fault.targets);
-    const inbound = new Set(fault.targets.flatMap((target) => target.split('>')[1] ?? []));
+  for (const { item, fromNs, toNs } of bars) {
+    // In causal order, the lanes are shifted against the ruler.
+    if (axis.arrangement === 'time' && (axis.x(fromNs) > layout.plotPx || axis.x(toNs ?? edgeNs) < 0))
+      continue;
+    const targets = item.kind === 'fault' ? item.fault.targets : [item.cause.node ?? ''];
+    const links = targets.filter((target) => target.includes('>')).map((link) => link.split('>'));
+    const shared = singleOut(links);
+    const own = new Set(shared === null ? targets : [shared]);
+    const inbound = new Set(shared === null ? links.map(([, receiver]) => receiver) : []);
     for (const lane of layout.lanes) {
       const whole = own.has(lane.node);
       if (!whole && !inbound.has(lane.node)) continue;
-      const left = Math.max(axis.x(fault.fromNs, lane.node), 0);
-      const right = Math.min(axis.x(fault.toNs ?? edgeNs, lane.node), layout.plotPx);
+      const left = Math.max(axis.x(fromNs, lane.node), 0);
+      const right = Math.min(axis.x(toNs ?? edgeNs, lane.node), layout.plotPx);
       if (right < 0 || left > layout.plotPx) continue;
-      context.globalAlpha = whole ? 0.06 : 0.3;
+      context.globalAlpha = whole ? 0.12 : 0.6;
       const heightPx = whole ? lane.pitchPx - 2 : LINK_SHADE_PX;
       context.fillRect(left, lane.topPx + 1, Math.max(right - left, 1), heightPx);
       drawn++;

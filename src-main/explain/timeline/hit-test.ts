@@ -13,9 +13,10 @@ import { findArrowAtPosition } from './arrows.ts';
 import { findBallotAtPosition, type MergedBallots } from './ballots.ts';
 import { layoutOperations } from './clients.ts';
 import { REJECTED_MARKER_RADIUS_PX, type PositionedLabel } from './draw-spans.ts';
+import type { SyncSpan } from './faults/slow-syncs.ts';
 import { findMarkerAtPosition } from './lane-marks.ts';
 import type { PositionedMarker } from './lane-marks.ts';
-import { FAULT_ROWS_MAX, SPAN_ROW_HEIGHT_PX, findLaneAtY } from './layout.ts';
+import { SPAN_ROW_HEIGHT_PX, findLaneAtY } from './layout.ts';
 import type { TimelineData } from './load-timeline.ts';
 import type { TimelineDrawing } from './paint.ts';
 import { findSegmentAtTime } from './segments.ts';
@@ -27,6 +28,7 @@ export type TimelineHitTestResult =
   | { readonly kind: 'ballots'; readonly run: MergedBallots }
   | { readonly kind: 'refused'; readonly detail: EventDetail }
   | { readonly kind: 'mark'; readonly placed: PositionedMarker }
+  | { readonly kind: 'sync'; readonly span: SyncSpan }
   | { readonly kind: 'segment'; readonly segment: LaneSegment }
   | { readonly kind: 'finding'; readonly finding: FindingRow }
   | { readonly kind: 'operation'; readonly operation: OperationRow }
@@ -36,7 +38,7 @@ export type TimelineHitTestResult =
 /** The parts of the Timeline's layout and data that hit testing needs. */
 export type HitTestInput = Pick<
   TimelineDrawing,
-  'layout' | 'axis' | 'arrows' | 'marks' | 'ballots' | 'faults' | 'names'
+  'layout' | 'axis' | 'arrows' | 'marks' | 'ballots' | 'faults' | 'syncs' | 'names'
 > & {
   readonly data: Pick<
     TimelineData,
@@ -82,11 +84,9 @@ export function hitTest(scene: HitTestInput, x: number, y: number): TimelineHitT
     if (refused) return { kind: 'refused', detail: refused };
     const wanted = Math.floor((y - layout.faultsPx) / SPAN_ROW_HEIGHT_PX);
     const found = scene.faults.findLast(
-      ({ item, row }) =>
-        Math.min(row, FAULT_ROWS_MAX - 1, layout.faultRows - 1) === wanted &&
-        within(item.fromNs, item.toNs ?? Infinity),
+      ({ fromNs, toNs, row }) => row === wanted && within(fromNs, toNs ?? Infinity),
     );
-    return found ? { kind: 'fault', fault: found.item } : nameAt(scene, x, y);
+    return found?.item ?? nameAt(scene, x, y);
   }
   if (y >= layout.clients.topPx && layout.clients.heightPx > 0) {
     const operation = data?.operations ? hitOperation(scene, data.operations, x, y) : undefined;
@@ -94,6 +94,10 @@ export function hitTest(scene: HitTestInput, x: number, y: number): TimelineHitT
   }
   const placed = findMarkerAtPosition(scene.marks, x, y);
   if (placed) return { kind: 'mark', placed };
+  const span = scene.syncs.find(
+    (one) => x >= one.x && x <= one.x + one.width && y >= one.y && y <= one.y + one.height,
+  );
+  if (span) return { kind: 'sync', span };
   const lane = findLaneAtY(layout, y);
   const isOnBar = lane !== undefined && Math.abs(y - lane.centerPx) <= lane.leaderPx / 2 + 2;
   const ballot = isOnBar ? findBallotAtPosition(scene.ballots, lane.node, x) : undefined;

@@ -17,6 +17,7 @@ import type {
   OperationBucket,
   OperationRow,
   QueryResult,
+  SlowSync,
   TimelineFilter,
   TraceQueryFunction,
 } from '../../api/index.ts';
@@ -95,6 +96,8 @@ export interface TimelineData extends WholeRunAnnotations {
   /** The log slots that the ballots competed for, each with a summary of its ballots. */
   readonly contests: readonly SlotBallotSummary[];
   readonly logs: LogActivity;
+  /** The slow syncs of the whole run. `loadSlowSyncs` loads them separately, so that the rest is drawn sooner. */
+  readonly slowSyncs?: readonly SlowSync[];
 }
 
 interface TimelineRequest {

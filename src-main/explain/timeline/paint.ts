@@ -7,7 +7,6 @@ import type { TimelineAxis } from '../drawing/axis.ts';
 import { createTimeAxis } from '../drawing/axis.ts';
 import type { Palette } from '../drawing/palette.ts';
 import type { TimeScale } from '../drawing/ruler.ts';
-import type { FaultWithDisplayRow } from '../drawing/spans.ts';
 import { chooseTicks } from '../drawing/ticks.ts';
 import type { Viewport } from '../drawing/viewport.ts';
 import type { FollowedItem } from '../following/followed-item.ts';
@@ -29,6 +28,8 @@ import type { PositionedTick } from './draw-ruler.ts';
 import { drawRuler, layoutTicks } from './draw-ruler.ts';
 import { drawFaultShading, drawFaults, drawFindings, drawRejectedUserCommands } from './draw-spans.ts';
 import type { PositionedLabel } from './draw-spans.ts';
+import type { FaultBar } from './faults/fault-rows.ts';
+import { drawSlowSyncs, layoutSlowSyncs, type SyncSpan } from './faults/slow-syncs.ts';
 import { drawLeases, drawLogActivity } from './draw-log-activity.ts';
 import { drawMessageHeatMap } from './message-heat-map.ts';
 import type { PositionedMarker } from './lane-marks.ts';
@@ -54,7 +55,8 @@ export interface TimelineDrawing {
   readonly arrows: readonly MessageArrow[];
   readonly marks: readonly PositionedMarker[];
   readonly ballots: BallotLayout;
-  readonly faults: readonly FaultWithDisplayRow[];
+  readonly faults: readonly FaultBar[];
+  readonly syncs: readonly SyncSpan[];
   /** The followed entry or operation, which is highlighted. */
   readonly followed?: FollowedItem | null;
   /** The operations per second of a full-height client bar. By default, the tallest bar has the full height. */
@@ -92,7 +94,7 @@ interface TimelineDrawingInput {
    */
   readonly clocks: LogicalClocks | null;
   readonly cursorNs: number;
-  readonly faults: readonly FaultWithDisplayRow[];
+  readonly faults: readonly FaultBar[];
 }
 
 export function layoutTimelineDrawing(given: TimelineDrawingInput): TimelineDrawing {
@@ -113,6 +115,7 @@ export function layoutTimelineDrawing(given: TimelineDrawingInput): TimelineDraw
     marks: layoutLaneMarkers(data?.marks ?? [], layout, axis),
     ballots: data ? layoutBallots(data, layout, axis, edgeNs) : EMPTY_BALLOT_LAYOUT,
     faults,
+    syncs: layoutSlowSyncs(data?.slowSyncs ?? [], layout, axis),
   };
 }
 
@@ -150,13 +153,14 @@ export function paintTimeline(
   let primitives = drawRuler(context, layout, picture.ticks, palette);
   const isContended = picture.ballots !== EMPTY_BALLOT_LAYOUT;
   if (data) {
-    primitives += drawFaultShading(context, data.faults, layout, axis, edgeNs, palette);
+    primitives += drawFaultShading(context, picture.faults, layout, axis, edgeNs, palette);
     if (data.haze && axis.arrangement === 'time')
       primitives += drawMessageHeatMap(context, data.haze, layout, axis, palette);
     if (layout.hasLogActivity) primitives += drawLogActivity(context, data.logs, layout, axis, palette);
     primitives += drawLaneBars(context, bars, palette);
     primitives += drawLeases(context, data.leases, layout, axis, edgeNs, palette);
     primitives += drawArrows(context, picture.arrows, palette, isContended ? BEHIND_BALLOTS : 1);
+    primitives += drawSlowSyncs(context, picture.syncs, layout.plotPx, palette);
     primitives += drawBallots(context, picture.ballots, palette);
     if (!picture.followed) primitives += drawLaneLabels(context, bars, palette);
     primitives += drawPreemptions(context, picture.ballots, palette);

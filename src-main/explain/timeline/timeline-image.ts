@@ -1,13 +1,15 @@
 /** Draws a time range of the Timeline as an SVG image, in the window or outside it. */
-import type { TraceInfo, TraceQueryFunction } from '../../api/index.ts';
+import type { Incident, SlowSync, TraceInfo, TraceQueryFunction } from '../../api/index.ts';
 import type { Palette } from '../drawing/palette.ts';
 import { formatRunTime, formatTimeAtZoom, getDefaultTimeScale } from '../drawing/ruler.ts';
-import { assignSpansToRows } from '../drawing/spans.ts';
 import { drawSvgImage } from '../drawing/svg-image.ts';
 import type { Viewport } from '../drawing/viewport.ts';
 import { clampViewport, getViewportDurationNs } from '../drawing/viewport.ts';
 import { buildGutterLabels, drawGutter } from './draw-gutter.ts';
 import { drawCursor } from './draw-overlay.ts';
+import { arrangeFaultBars, countFaultRows } from './faults/fault-rows.ts';
+import { loadLogCauses, type LogCause } from './faults/log-causes.ts';
+import { loadSlowSyncs } from './faults/slow-syncs.ts';
 import { layoutTimeline, ROW_LABEL_WIDTH_PX } from './layout.ts';
 import { loadTimelineData, loadWholeRunAnnotations } from './load-timeline.ts';
 import { layoutTimelineDrawing, paintTimeline } from './paint.ts';
@@ -31,29 +33,43 @@ export interface TimelineImageRange extends Viewport {
   readonly cursorNs?: number;
 }
 
+/** What all images of a run have in common, and takes long to load. */
+export interface TimelineImageRun {
+  readonly info: TraceInfo;
+  readonly causes: readonly LogCause[];
+  readonly slowSyncs: readonly SlowSync[];
+}
+
+export async function loadTimelineImageRun(
+  ask: TraceQueryFunction,
+  info: TraceInfo,
+  incidents: readonly Incident[],
+): Promise<TimelineImageRun> {
+  const { syncs } = await loadSlowSyncs(ask, info.durationNs);
+  return { info, causes: await loadLogCauses(ask, info, incidents), slowSyncs: syncs };
+}
+
 export async function renderTimelineImage(
   ask: TraceQueryFunction,
   palette: Palette,
   { fromNs, toNs, cursorNs }: TimelineImageRange,
-  info: TraceInfo,
+  { info, causes, slowSyncs }: TimelineImageRun,
 ): Promise<TimelineImage> {
   const { nodes, durationNs: edgeNs } = info;
   const view = clampViewport({ fromNs, toNs }, edgeNs);
   const scale = getDefaultTimeScale(info);
   const plotPx = WIDTH_PX - ROW_LABEL_WIDTH_PX;
   const request = { view, plotPx, nodes, edgeNs, heartbeats: false, isLed: palette.words.isLed };
-  const data = await loadTimelineData(ask, await loadWholeRunAnnotations(ask), request);
+  const data = { ...(await loadTimelineData(ask, await loadWholeRunAnnotations(ask), request)), slowSyncs };
   const state = cursorNs === undefined ? null : await ask('stateAt', { atNs: cursorNs });
-  const faults = assignSpansToRows(
-    data.faults.filter((fault) => fault.fromNs <= view.toNs && (fault.toNs ?? Infinity) >= view.fromNs),
-    (fault) => fault.fromNs,
-    (fault) => fault.toNs ?? Infinity,
-  );
+  const isVisible = (span: { fromNs: number; toNs: number | null }): boolean =>
+    span.fromNs <= view.toNs && (span.toNs ?? Infinity) >= view.fromNs;
+  const faults = arrangeFaultBars(data.faults.filter(isVisible), causes.filter(isVisible));
   const layout = layoutTimeline({
     widthPx: WIDTH_PX,
     heightPx: ABOVE_LANES_PX + nodes.length * LANE_PX + (info.coverage.clients === 'none' ? 0 : CLIENTS_PX),
     nodes,
-    faultRows: faults.reduce((rows, { row }) => Math.max(rows, row + 1), 1),
+    faultRows: countFaultRows(faults),
     coverage: palette.coverage,
   });
   const picture = layoutTimelineDrawing({

@@ -28,6 +28,7 @@ import {
 } from '../../../src-main/explain/wording/nodes.ts';
 import { formatNodeZone } from '../../../src-main/explain/wording/zones.ts';
 import { usePartitionSidesStore } from '../faults/sides-store.ts';
+import ClusterWideCauses from './ClusterWideCauses.vue';
 import { useNodeModels } from './node-models.ts';
 import { collectLinkFaults } from './topology/links.ts';
 
@@ -71,6 +72,7 @@ const links = computed(() => {
 
 <template>
   <div class="h-full overflow-auto px-3 py-2" tabindex="0" role="region" aria-label="The cluster as tables">
+    <ClusterWideCauses class="mb-2" />
     <table class="table-plain">
       <caption class="sr-only">
         Nodes
@@ -96,7 +98,7 @@ const links = computed(() => {
       </thead>
       <tbody>
         <tr
-          v-for="{ node, timer, votes, log } in models"
+          v-for="{ node, timer, votes, log, causes } in models"
           :key="node.id"
           :class="selection.nodeId === node.id && 'bg-s2'"
         >
@@ -113,6 +115,7 @@ const links = computed(() => {
           <td>
             {{ getRoleOrStatusLabel(node, run.words)
             }}<template v-if="sides.cutOff.has(node.id)">, {{ CANNOT_COMMIT_LABEL }}</template>
+            <span v-for="cause in causes" :key="cause" class="block text-fault">{{ cause }}</span>
           </td>
           <td v-if="!run.isProgram">{{ describeMembership(node) }}</td>
           <td class="mono text-right">{{ run.words.number(node.term) }}</td>

@@ -15,6 +15,7 @@ import { useRunStore } from '../../stores/run.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
 import { useViewStore } from '../../stores/view.ts';
 import { useFaultsStore } from '../faults/faults-store.ts';
+import ClusterWideCauses from './ClusterWideCauses.vue';
 import { useNodeModels, useTimerLead } from './node-models.ts';
 import ClusterLegend from './picture/ClusterLegend.vue';
 import HeldMessageButtons from './picture/HeldMessageButtons.vue';
@@ -176,6 +177,7 @@ onUnmounted(
       @pointerleave="hovered = []"
     >
       <TopologyCanvas :scene="scene" :focus="focus" />
+      <ClusterWideCauses class="pointer-events-none absolute inset-x-4 top-1" />
       <div role="group" aria-label="Cluster nodes">
         <NodeBox
           v-for="(model, at) in models"

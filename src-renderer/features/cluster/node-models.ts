@@ -1,9 +1,11 @@
 import { useDocumentVisibility, useIntervalFn } from '@vueuse/core';
 import { computed, ref, watch, type ComputedRef, type Ref } from 'vue';
+import { selectCausesAt, type LogCause } from '../../../src-main/explain/timeline/faults/log-causes.ts';
 import { useAppearanceStore } from '../../stores/appearance.ts';
 import { useCursorStore } from '../../stores/cursor.ts';
 import { useThrottledClusterStateStore } from '../../stores/displayed.ts';
 import { useRunStore } from '../../stores/run.ts';
+import { useLogCausesStore } from '../incidents/log-causes-store.ts';
 import { buildNodeModels, isTimerOff, type NodeModel } from './topology/node-model.ts';
 
 const TICK_MS = 40;
@@ -15,17 +17,33 @@ function useStateTime(): ComputedRef<number> {
   return computed(() => (cursor.atEdge ? displayed.atNs : (displayed.state?.atNs ?? 0)));
 }
 
+/** Returns the causes from server logs that apply at the cursor. The array changes only if they do. */
+export function useCausesAtCursor(): ComputedRef<readonly LogCause[]> {
+  const diagnosis = useLogCausesStore();
+  const cursor = useCursorStore();
+  return computed((before) => {
+    const now = selectCausesAt(diagnosis.causes, cursor.atNs);
+    return before?.length === now.length && now.every((cause, at) => cause === before[at]) ? before : now;
+  });
+}
+
 /** Returns the models of the displayed nodes. */
 export function useNodeModels(): ComputedRef<NodeModel[]> {
   const displayed = useThrottledClusterStateStore();
   const run = useRunStore();
   const atNs = useStateTime();
+  const causes = useCausesAtCursor();
   return computed(() =>
-    buildNodeModels({ nodes: displayed.nodes, faults: displayed.faults }, atNs.value, {
-      words: run.words,
-      coverage: run.coverage,
-      options: run.info?.options ?? {},
-    }),
+    buildNodeModels(
+      { nodes: displayed.nodes, faults: displayed.faults },
+      atNs.value,
+      {
+        words: run.words,
+        coverage: run.coverage,
+        options: run.info?.options ?? {},
+      },
+      causes.value,
+    ),
   );
 }
 

@@ -4,6 +4,10 @@ import type { ClusterState } from '../../../src-main/api/index.ts';
 import { createPalette } from '../../../src-main/explain/drawing/palette.ts';
 import { drawSvgImage } from '../../../src-main/explain/drawing/svg-image.ts';
 import type { ColourName, DesignTokens } from '../../../src-main/explain/drawing/tokens.ts';
+import {
+  listCausesWithoutNode,
+  type LogCause,
+} from '../../../src-main/explain/timeline/faults/log-causes.ts';
 import NodePicture from '../cluster/picture/NodePicture.vue';
 import { drawTopology, LABELLED_RATE_MAX, selectVisibleFlights } from '../cluster/topology/draw.ts';
 import { hasOneServingNode, locateClient } from '../cluster/topology/draw-client.ts';
@@ -17,6 +21,8 @@ const CAPTION_PX = 28;
 
 interface ClusterImageContent {
   readonly state: ClusterState;
+  /** The causes from server logs that apply at the time of the state. */
+  readonly causes: readonly LogCause[];
   readonly traffic: TrafficFrame;
   /** The playback speed of an animation's frame, or null for a still image. */
   readonly rate: number | null;
@@ -27,7 +33,7 @@ interface ClusterImageContent {
 }
 
 export function renderClusterImage(
-  { state, traffic, rate, hasClient, caption, nodeCount }: ClusterImageContent,
+  { state, causes, traffic, rate, hasClient, caption, nodeCount }: ClusterImageContent,
   run: RunTraits,
   tokens: DesignTokens,
 ): string {
@@ -44,7 +50,7 @@ export function renderClusterImage(
   const flights = selectVisibleFlights(scene, traffic.flights, rate === null ? 'paused' : 'playing');
   const isLabelled = rate === null || rate < LABELLED_RATE_MAX;
   const client = hasClient ? locateClient(nodes, traffic.operation, undefined, hasOneServingNode(run)) : null;
-  const models = buildNodeModels(state, state.atNs, run);
+  const models = buildNodeModels(state, state.atNs, run, causes);
   const corners = centres.map(({ x, y }) => ({ x: x - box.width / 2, y: y - box.height / 2 }));
 
   const background = drawSvgImage(size.width, size.height + CAPTION_PX, (context) => {
@@ -55,8 +61,12 @@ export function renderClusterImage(
     context.textBaseline = 'middle';
     context.font = palette.sans(12);
     context.fillStyle = palette.fault;
-    for (const [at, { x, y }] of centres.entries())
-      context.fillText(models[at]?.faults ?? '', x, y + box.height / 2 + 12);
+    for (const [at, { x, y }] of centres.entries()) {
+      const lines = [models[at]?.faults ?? '', ...(models[at]?.causes ?? [])].filter(Boolean);
+      for (const [row, line] of lines.entries())
+        context.fillText(line, x, y + box.height / 2 + 12 + 15 * row);
+    }
+    context.fillText(listCausesWithoutNode(causes).join(' · '), size.width / 2, 12);
     context.font = palette.sans(14);
     context.fillStyle = palette.t2;
     context.fillText(caption, size.width / 2, size.height + CAPTION_PX / 3);

@@ -20,7 +20,14 @@ import {
   loadTrafficChunk,
 } from '../cluster/picture/recorded-traffic.ts';
 import { getAnimatedTraffic, type TrafficFrame, type TrafficPlan } from '../cluster/topology/traffic.ts';
-import { renderTimelineImage } from '../../../src-main/explain/timeline/timeline-image.ts';
+import { selectCausesAt } from '../../../src-main/explain/timeline/faults/log-causes.ts';
+import {
+  loadTimelineImageRun,
+  renderTimelineImage,
+  type TimelineImageRun,
+} from '../../../src-main/explain/timeline/timeline-image.ts';
+import { useIncidentsStore } from '../incidents/incidents-store.ts';
+import { useLogCausesStore } from '../incidents/log-causes-store.ts';
 import { renderClusterImage } from './cluster-image.ts';
 import { parseTimeRange, planFrames, type AnimationFrame } from './plan-frames.ts';
 
@@ -35,6 +42,8 @@ const DEFAULT_RANGE_NS = 5e9;
 /** The state of the Export image dialog, and the export itself. */
 export const useImageExportStore = defineStore('images', () => {
   const run = useRunStore();
+  const incidents = useIncidentsStore();
+  const diagnosis = useLogCausesStore();
   const cursor = useCursorStore();
   const timeline = useTimelineStore();
   const history = useElectionsAndFaultsStore();
@@ -98,9 +107,11 @@ export const useImageExportStore = defineStore('images', () => {
     const traits = { words: run.words, coverage: run.coverage, options: info.options };
     if (subject.value === 'timeline') {
       const palette = createPalette(tokens, run.words, run.coverage);
+      let drawn: TimelineImageRun | undefined;
       return async ({ atNs }) => {
+        drawn ??= await loadTimelineImageRun(run.query, info, incidents.loaded?.incidents ?? []);
         const shown = atNs >= range.fromNs && atNs <= range.toNs ? { ...range, cursorNs: atNs } : range;
-        return (await renderTimelineImage(run.query, palette, shown, info)).svg;
+        return (await renderTimelineImage(run.query, palette, shown, drawn)).svg;
       };
     }
     let loaded: { key: string; plan: TrafficPlan } | undefined;
@@ -118,7 +129,8 @@ export const useImageExportStore = defineStore('images', () => {
         .join(' · ');
       const state = await run.query('stateAt', { atNs });
       const hasClient = canDrawClient(run) && state.operations.invoked > 0;
-      const content = { state, traffic, rate: isAnimated ? rate : null, hasClient, caption };
+      const causes = selectCausesAt(diagnosis.causes, atNs);
+      const content = { state, causes, traffic, rate: isAnimated ? rate : null, hasClient, caption };
       return renderClusterImage({ ...content, nodeCount: info.nodes.length }, traits, tokens);
     };
   }

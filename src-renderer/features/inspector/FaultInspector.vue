@@ -11,6 +11,7 @@ import { useThrottledClusterStateStore } from '../../stores/displayed.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useTimelineStore } from '../../stores/timeline.ts';
 import { useViewStore } from '../../stores/view.ts';
+import { listStruckTogether } from '../../../src-main/explain/wording/fault-phrases.ts';
 import { formatFaultTitle, listFaultParameters } from '../../../src-main/explain/wording/faults.ts';
 import { formatFaultTargets } from '../../../src-main/explain/wording/targets.ts';
 import AboutFault from '../faults/AboutFault.vue';
@@ -47,8 +48,13 @@ const acts = computed(
 const facts = computed(() => {
   const row = fault.value;
   if (!row) return [];
+  // The Timeline draws these faults as one bar.
+  const others = listStruckTogether(row, answer.value?.faults ?? []).slice(1);
   return [
     { name: 'targets', value: formatFaultTargets(row.targets) },
+    ...(others.length > 0
+      ? [{ name: 'also on', value: formatFaultTargets(others.flatMap(({ targets }) => targets)) }]
+      : []),
     { name: 'from', value: when.value(row.fromNs) },
     { name: 'until', value: row.toNs === null ? 'still active' : when.value(row.toNs) },
     ...(row.toNs === null ? [] : [{ name: 'duration', value: formatDuration(row.toNs - row.fromNs) }]),

@@ -6,8 +6,10 @@ import { useRunStore } from '../../stores/run.ts';
 import {
   BALLOT_SYMBOLS,
   getLaneLegendSymbols,
+  LOG_CAUSE_SYMBOL,
   PROGRAM_SYMBOLS,
   SLEEP_SYMBOL,
+  SLOW_SYNC_SYMBOL,
   TIMELINE_SYMBOLS,
 } from '../../wording/legend-symbols.ts';
 
@@ -20,6 +22,8 @@ const forms = computed(() =>
   [
     ...(run.words.isLed ? [] : BALLOT_SYMBOLS),
     ...TIMELINE_SYMBOLS,
+    ...(run.hasServerClocks ? [LOG_CAUSE_SYMBOL] : []),
+    ...(run.hasServerClocks || run.coverage.syncs === 'full' ? [SLOW_SYNC_SYMBOL] : []),
     ...(run.isProgram ? PROGRAM_SYMBOLS : getLaneLegendSymbols(run.words)),
     ...(run.info?.groups ? [SLEEP_SYMBOL] : []),
   ].filter(

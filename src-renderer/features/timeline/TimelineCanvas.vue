@@ -4,7 +4,6 @@ import { formatDuration, hasTimesOfDay } from '../../../src-main/api/index.ts';
 import { useDrawingScale, useCanvasRedraw, useCanvasSize } from '../../components/surface.ts';
 import { createPalette } from '../../../src-main/explain/drawing/palette.ts';
 import { createTimeScale, formatTimeAtZoom } from '../../../src-main/explain/drawing/ruler.ts';
-import { assignSpansToRows } from '../../../src-main/explain/drawing/spans.ts';
 import {
   getViewportDurationNs,
   resizeViewport,
@@ -26,6 +25,8 @@ import {
   drawRangeSelection,
 } from '../../../src-main/explain/timeline/draw-overlay.ts';
 import type { PositionedLabel } from '../../../src-main/explain/timeline/draw-spans.ts';
+import { arrangeFaultBars, countFaultRows } from '../../../src-main/explain/timeline/faults/fault-rows.ts';
+import { formatLogCause } from '../../../src-main/explain/timeline/faults/log-causes.ts';
 import { hitTest } from '../../../src-main/explain/timeline/hit-test.ts';
 import { layoutTimeline } from '../../../src-main/explain/timeline/layout.ts';
 import type { TimelineData } from '../../../src-main/explain/timeline/load-timeline.ts';
@@ -55,7 +56,7 @@ const emit = defineEmits<{ plotWidth: [px: number]; minHeight: [cssPx: number] }
 const DESCRIPTION_MS = 150;
 
 const scope = useTimelineDependencies();
-const { run, cursor, selection, timeline, moment, following } = scope;
+const { run, cursor, selection, timeline, moment, diagnosis, following } = scope;
 const bookmarks = useBookmarksStore();
 const appearance = useAppearanceStore();
 
@@ -69,18 +70,12 @@ const scale = useDrawingScale();
 const palette = computed(() => createPalette(appearance.tokens, run.words, run.coverage));
 
 const faultRows = computed(() => props.data?.faults ?? []);
-const faults = computed(() =>
-  assignSpansToRows(
-    faultRows.value,
-    (fault) => fault.fromNs,
-    (fault) => fault.toNs ?? Infinity,
-  ),
-);
+const faults = computed(() => arrangeFaultBars(faultRows.value, diagnosis.causes));
 /**
  * The number of rows that the faults need. It is a separate computed value, so that the layout is recomputed
  * only when this number changes.
  */
-const faultRowCount = computed(() => faults.value.reduce((rows, { row }) => Math.max(rows, row + 1), 1));
+const faultRowCount = computed(() => countFaultRows(faults.value));
 const layout = computed(() =>
   layoutTimeline({
     ...visible.value,
@@ -312,9 +307,13 @@ const summary = useThrottledRef(() => {
   const how = clocks.value ? ' in causal order' : '';
   return `Timeline${how} from ${write(fromNs)} to ${write(toNs)}, ${run.nodes.length} lanes. Press T for a table view.`;
 }, DESCRIPTION_MS);
-const messageDescription = computed(() =>
-  props.data ? describeMessagesForScreenReader(props.data, run.words) : undefined,
-);
+const description = computed(() => {
+  if (!props.data) return undefined;
+  const { fromNs, toNs } = timeline.view;
+  const causes = diagnosis.causes.filter((cause) => cause.fromNs <= toNs && cause.toNs >= fromNs);
+  const titles = [...new Set(causes.map(formatLogCause))].map((title) => `${title}.`);
+  return [...titles, describeMessagesForScreenReader(props.data, run.words)].join(' ');
+});
 </script>
 
 <template>
@@ -325,7 +324,7 @@ const messageDescription = computed(() =>
         role="img"
         tabindex="0"
         :aria-label="summary"
-        :aria-description="messageDescription"
+        :aria-description="description"
         :data-followed="following.followed?.messages.size"
         class="relative touch-none select-none focus-visible:-outline-offset-2"
         :class="
@@ -351,7 +350,9 @@ const messageDescription = computed(() =>
           :style="tipPlace"
         >
           <div class="font-semibold">{{ tip.title }}</div>
-          <div v-for="line in tip.lines" :key="line" class="mono text-t2">{{ line }}</div>
+          <div v-for="line in tip.lines" :key="line" :class="['text-t2', !tip.isProse && 'mono']">
+            {{ line }}
+          </div>
         </div>
       </div>
       <BookmarkFlags

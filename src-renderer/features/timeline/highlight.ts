@@ -11,7 +11,7 @@ import {
 import { getBallotBounds } from '../../../src-main/explain/timeline/ballots.ts';
 import type { TimelineHitTestResult } from '../../../src-main/explain/timeline/hit-test.ts';
 import { drawLaneMarker } from '../../../src-main/explain/timeline/lane-marks.ts';
-import { FAULT_ROWS_MAX, SPAN_ROW_HEIGHT_PX } from '../../../src-main/explain/timeline/layout.ts';
+import { SPAN_ROW_HEIGHT_PX } from '../../../src-main/explain/timeline/layout.ts';
 import type { TimelineDrawing } from '../../../src-main/explain/timeline/paint.ts';
 
 /** Finds the selected item among the things drawn on the Timeline. Returns undefined if it is not drawn. */
@@ -27,7 +27,11 @@ export function findSelectedTimelineItem(
   }
   if (item.kind === 'event') {
     const placed = picture.marks.find(({ mark: { id } }) => id === item.id);
-    return placed && { kind: 'mark', placed };
+    if (placed) return { kind: 'mark', placed };
+    const span = picture.syncs.find(({ sync }) => sync.id === item.id);
+    if (span) return { kind: 'sync', span };
+    return picture.faults.find((bar) => bar.item.kind === 'cause' && bar.item.cause.events.includes(item.id))
+      ?.item;
   }
   if (item.kind === 'election') {
     const election = findElection(data.elections, item.id);
@@ -37,10 +41,7 @@ export function findSelectedTimelineItem(
     const ballot = data.ballots.find((row) => String(row.ballot) === item.id);
     return ballot && { kind: 'ballot', ballot };
   }
-  if (item.kind === 'fault') {
-    const fault = findFault(data.faults, item.id);
-    return fault && { kind: 'fault', fault };
-  }
+  if (item.kind === 'fault') return picture.faults.find(({ parts }) => findFault(parts, item.id))?.item;
   if (item.kind === 'operation') {
     const operation = data.operations?.find(({ id }) => id === item.id);
     return operation && { kind: 'operation', operation };
@@ -84,11 +85,18 @@ export function drawHighlight(
   } else if (hit.kind === 'ballot') {
     const placed = picture.ballots.single.find(({ row }) => row.ballot === hit.ballot.ballot);
     if (placed) drawBoxHighlight(context, getBallotBounds(placed), selected, palette);
-  } else if (hit.kind === 'fault') {
-    const row = picture.faults.find(({ item }) => item === hit.fault)?.row ?? 0;
-    const y = layout.faultsPx + Math.min(row, FAULT_ROWS_MAX - 1, layout.faultRows - 1) * SPAN_ROW_HEIGHT_PX;
-    const box = getTimeSpanBounds(axis, hit.fault.fromNs, hit.fault.toNs ?? Infinity, y);
-    drawBoxHighlight(context, box, selected, palette);
+  } else if (hit.kind === 'fault' || hit.kind === 'cause') {
+    const bar = picture.faults.find(({ item }) => item === hit);
+    if (!bar) return;
+    const y = layout.faultsPx + bar.row * SPAN_ROW_HEIGHT_PX;
+    drawBoxHighlight(
+      context,
+      getTimeSpanBounds(axis, bar.fromNs, bar.toNs ?? Infinity, y),
+      selected,
+      palette,
+    );
+  } else if (hit.kind === 'sync') {
+    drawBoxHighlight(context, hit.span, selected, palette);
   } else if (hit.kind === 'operation') {
     const placed = layoutOperations(picture.data?.operations ?? [], layout, axis);
     const box = placed.find(({ row }) => row.id === hit.operation.id);

@@ -85,6 +85,10 @@ export function createPlotGestures(
     else if (hit.kind === 'contest') {
       if (hit.contest.chosen) selection.select('ballot', String(hit.contest.chosen.ballot));
     } else if (hit.kind === 'fault') selection.select('fault', hit.fault.id);
+    else if (hit.kind === 'cause') {
+      const [evidence] = hit.cause.events;
+      if (evidence !== undefined) selection.select('event', evidence);
+    } else if (hit.kind === 'sync') selection.select('event', hit.span.sync.id);
     else if (hit.kind === 'refused') selection.select('event', hit.detail.id);
     else if (hit.kind === 'mark') selection.select('event', hit.placed.mark.id);
     else if (hit.kind === 'finding' && hit.finding.event !== null)
@@ -126,6 +130,10 @@ function cursorTimeForHit(hit: TimelineHitTestResult, x: number, { axis }: Timel
       return axis.timeAt(x, hit.ballot.proposer);
     case 'fault':
       return momentIn(hit.fault.fromNs, hit.fault.toNs);
+    case 'cause':
+      return momentIn(hit.cause.fromNs, hit.cause.toNs);
+    case 'sync':
+      return axis.timeAt(x, hit.span.sync.node);
     default:
       return axis.timeAt(x);
   }
@@ -149,6 +157,12 @@ function timeRangeOf(
       return { fromNs: hit.period.fromNs, toNs: hit.period.toNs ?? endNs, margin: 0.3 };
     case 'fault':
       return { fromNs: hit.fault.fromNs, toNs: hit.fault.toNs ?? endNs, margin: 0.3 };
+    case 'cause': {
+      const { fromNs, toNs } = hit.cause;
+      return toNs > fromNs ? { fromNs, toNs, margin: 0.3 } : undefined;
+    }
+    case 'sync':
+      return { fromNs: hit.span.sync.fromNs, toNs: hit.span.sync.toNs, margin: 0.3 };
     case 'contest':
       return { fromNs: hit.contest.fromNs, toNs: hit.contest.toNs ?? endNs, margin: 0.1 };
     case 'ballot':

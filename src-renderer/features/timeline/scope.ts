@@ -30,7 +30,9 @@ import type {
   ViewportRunState,
 } from '../../stores/viewport-controller.ts';
 import type { FollowedItem } from '../../../src-main/explain/following/followed-item.ts';
+import type { LogCause } from '../../../src-main/explain/timeline/faults/log-causes.ts';
 import { useFollowedItemStore } from '../following/following-store.ts';
+import { useLogCausesStore } from '../incidents/log-causes-store.ts';
 
 interface TimelineRunState extends ViewportRunState {
   readonly nodes: readonly NodeId[];
@@ -78,6 +80,7 @@ export interface TimelineDependencies {
   readonly timeline: TimelineViewState;
   /** The node states and the number of active clients at the cursor. */
   readonly moment: { readonly nodes: readonly NodeState[]; readonly clients: number };
+  readonly diagnosis: { readonly causes: readonly LogCause[] };
   readonly following: { readonly followed: FollowedItem | null };
   readonly filter: { readonly filter: TimelineFilter; readonly active: boolean };
 }
@@ -132,6 +135,7 @@ function windowScope(): TimelineDependencies {
         return clusterState.state?.clients ?? 0;
       },
     },
+    diagnosis: useLogCausesStore(),
     following: useFollowedItemStore(),
     filter: useTimelineFilterStore(),
   };

@@ -1,7 +1,9 @@
 import { useDocumentVisibility } from '@vueuse/core';
-import { ref, shallowRef, watch } from 'vue';
-import type { Ref, ShallowRef } from 'vue';
+import { computed, ref, shallowRef, watch } from 'vue';
+import type { ComputedRef, Ref } from 'vue';
+import type { SlowSync } from '../../../src-main/api/index.ts';
 import type { Viewport } from '../../../src-main/explain/drawing/viewport.ts';
+import { loadSlowSyncs, NO_SLOW_SYNCS } from '../../../src-main/explain/timeline/faults/slow-syncs.ts';
 import { useLoader } from '../../stores/loader.ts';
 import {
   findBestCachedRange,
@@ -41,7 +43,7 @@ export function useTimelineData(
   scope: TimelineDependencies,
   plotPx: Ref<number>,
 ): {
-  data: ShallowRef<TimelineData | null>;
+  data: ComputedRef<TimelineData | null>;
   error: Ref<string | null>;
 } {
   const { run, timeline, filter } = scope;
@@ -142,5 +144,25 @@ export function useTimelineData(
     showsOutdated: true,
     onAnswer: receive,
   });
-  return { data, error };
+  const slowSyncs = useSlowSyncs(run, () => data.value?.loaded.edgeNs ?? null);
+  return {
+    data: computed(() => data.value && { ...data.value, slowSyncs: slowSyncs.syncs.value }),
+    error: computed(() => error.value ?? slowSyncs.error.value),
+  };
+}
+
+/**
+ * Loads the slow syncs until `getEndNs`, which is null until the rest of the data has loaded. In a live run, only the
+ * new events are searched, and all of them once more when it has ended.
+ */
+function useSlowSyncs(
+  run: TimelineDependencies['run'],
+  getEndNs: () => number | null,
+): { syncs: ComputedRef<readonly SlowSync[]>; error: Ref<string | null> } {
+  const { answer, error } = useLoader(
+    getEndNs,
+    (endNs): ReturnType<typeof loadSlowSyncs> => loadSlowSyncs(run.query, endNs, answer.value ?? undefined),
+    { source: () => run.runId && `${run.runId} ${run.live}`, showsOutdated: true },
+  );
+  return { syncs: computed(() => (answer.value ?? NO_SLOW_SYNCS).syncs), error };
 }

@@ -24,13 +24,19 @@ import { pluralize } from '../../../src-main/explain/wording/format.ts';
 import { getRuleName } from '../../../src-main/explain/wording/verdicts.ts';
 import type { TimelineHitTestResult } from '../../../src-main/explain/timeline/hit-test.ts';
 import { describeDeliveryStatus } from '../../../src-main/explain/timeline/arrows.ts';
+import { formatLogCause } from '../../../src-main/explain/timeline/faults/log-causes.ts';
+import { listSyncLabels } from '../../../src-main/explain/timeline/faults/slow-syncs.ts';
 import { LANE_MARKER_LABELS } from '../../../src-main/explain/timeline/lane-marks.ts';
 import { describeSegment } from '../../../src-main/explain/timeline/segments.ts';
 
 interface TooltipText {
   readonly title: string;
   readonly lines: readonly string[];
+  /** True if the lines are sentences instead of values. */
+  readonly isProse?: true;
 }
+
+const EVIDENCE_MAX = 3;
 
 /** Returns the tooltip for an item, or null if it has none. `write` formats timestamps as the ruler does. */
 export function buildTooltipText(
@@ -94,6 +100,26 @@ export function buildTooltipText(
       return {
         title: formatFaultTitle(fault),
         lines: [`from ${write(fault.fromNs)}`, length, ...formatFaultParameterLines(fault.parameters)],
+      };
+    }
+    case 'cause': {
+      const { fromNs, toNs, evidence } = hit.cause;
+      const when =
+        toNs > fromNs ? `from ${write(fromNs)} for ${formatDuration(toNs - fromNs)}` : `at ${write(fromNs)}`;
+      return {
+        title: replaceUnprintable(formatLogCause(hit.cause)),
+        lines: [
+          `Diagnosed from the logs, ${when}.`,
+          ...evidence.slice(0, EVIDENCE_MAX).map(replaceUnprintable),
+        ],
+        isProse: true,
+      };
+    }
+    case 'sync': {
+      const { sync } = hit.span;
+      return {
+        title: `${sync.node}: ${listSyncLabels(sync)[0]}`,
+        lines: [`from ${write(sync.fromNs)}`, `until ${write(sync.toNs)}`],
       };
     }
     case 'refused': {

@@ -12,7 +12,10 @@ import { runScenario } from '../../../src-main/scenarios/run-scenario.ts';
 import { ProcessGroup } from '../../../src-main/systems/wire/process-group.ts';
 import { openTrace } from '../../../src-main/trace/reader/open.ts';
 import { createPalette } from '../../../src-main/explain/drawing/palette.ts';
-import { renderTimelineImage } from '../../../src-main/explain/timeline/timeline-image.ts';
+import {
+  loadTimelineImageRun,
+  renderTimelineImage,
+} from '../../../src-main/explain/timeline/timeline-image.ts';
 import { addSystems } from '../../support/add-systems.ts';
 import gossip from '../gossip/system.ts';
 import { listMemberPids, planRun, readAbout } from '../gossip/run.ts';
@@ -90,7 +93,12 @@ expect:
 
       const ask: TraceQueryFunction = (name, params) => Promise.resolve(trace.query(name, params));
       const palette = createPalette(LIGHT_TOKENS, getVocabulary(info.protocol, info.coverage), info.coverage);
-      const { svg } = await renderTimelineImage(ask, palette, whole, info);
+      const { svg } = await renderTimelineImage(
+        ask,
+        palette,
+        whole,
+        await loadTimelineImageRun(ask, info, []),
+      );
       for (const node of info.nodes) expect(svg).toContain(`>${node}<`);
     } finally {
       trace.close();

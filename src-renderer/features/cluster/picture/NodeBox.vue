@@ -4,6 +4,7 @@ import type { Palette } from '../../../../src-main/explain/drawing/palette.ts';
 import { describeElectionTimer } from '../../../../src-main/explain/wording/nodes.ts';
 import type { TopologyLayout } from '../topology/layout.ts';
 import type { NodeModel } from '../topology/node-model.ts';
+import CauseLabel from './CauseLabel.vue';
 import { explainLog, TIMER_EXPLANATION } from './legend-marks.ts';
 import NodePicture from './NodePicture.vue';
 
@@ -77,12 +78,18 @@ const tooltip = computed(() => {
       >{{ value }}</span
     >
     <span
-      v-if="model.faults"
-      class="absolute top-full left-1/2 mt-1 max-w-48 -translate-x-1/2 truncate rounded-full border border-fault bg-s0 px-2 text-small text-fault"
-      :title="model.faults"
+      v-if="model.faults || model.causes.length > 0"
+      class="absolute top-full left-1/2 mt-1 flex -translate-x-1/2 flex-col items-center gap-0.5"
       aria-hidden="true"
-      data-testid="node-fault"
-      >{{ model.faults }}</span
     >
+      <span
+        v-if="model.faults"
+        class="max-w-48 truncate rounded-full border border-fault bg-s0 px-2 text-small text-fault"
+        :title="model.faults"
+        data-testid="node-fault"
+        >{{ model.faults }}</span
+      >
+      <CauseLabel v-for="cause in model.causes" :key="cause" :text="cause" />
+    </span>
   </button>
 </template>

@@ -1,4 +1,5 @@
 /** The marks of the Cluster view other than the role icons, for its legend and tooltips. */
+import { hasServerClocks } from '../../../../src-main/api/index.ts';
 import type { Coverage, NodeState, ProtocolVocabulary } from '../../../../src-main/api/index.ts';
 import { formatCount } from '../../../../src-main/explain/wording/format.ts';
 
@@ -50,12 +51,19 @@ export function getClusterMarks(words: ProtocolVocabulary, coverage: Coverage): 
       look: 'fill-none stroke-t2 [stroke-dasharray:3_2]',
     },
   ];
+  const cause: ClusterMark = {
+    word: 'inferred cause',
+    means: 'diagnosed from the server logs. Its label says whether it is logged or only likely',
+    path: 'M5 4.5h6a3.5 3.5 0 0 1 0 7H5a3.5 3.5 0 0 1 0-7z',
+    look: 'fill-none stroke-fault [stroke-dasharray:3_2]',
+  };
   return [
     [
       'In a node',
       [
         ...(words.isLed && coverage.timers !== 'none' ? [timer] : []),
         ...(coverage.logs === 'none' ? [] : log),
+        ...(hasServerClocks(coverage) ? [cause] : []),
       ],
     ],
     [

@@ -14,6 +14,10 @@ import type {
   NodeState,
   ProtocolVocabulary,
 } from '../../../../src-main/api/index.ts';
+import {
+  formatLogCauseAtNode,
+  type LogCause,
+} from '../../../../src-main/explain/timeline/faults/log-causes.ts';
 import { describeFaultEffect } from '../../../../src-main/explain/wording/faults.ts';
 import { pluralize } from '../../../../src-main/explain/wording/format.ts';
 import {
@@ -67,6 +71,8 @@ export interface NodeModel {
   readonly log: readonly LogCell[] | null;
   /** The active faults on the node, other than those that its status already shows. */
   readonly faults: string;
+  /** The causes on this node that were diagnosed from server logs, with their certainty. */
+  readonly causes: readonly string[];
   /** The text for screen readers. */
   readonly description: string;
 }
@@ -81,10 +87,12 @@ const LOG_CELLS_MAX = 6;
 const TIMER_OFF_NS = 300e9;
 const SHOWN_AS_STATUS: ReadonlySet<string> = new Set(['pause', 'stop', 'crash']);
 
+/** @param causes The diagnosed causes that apply at this time. */
 export function buildNodeModels(
   { nodes, faults }: Pick<ClusterState, 'nodes' | 'faults'>,
   atNs: number,
   run: RunTraits,
+  causes: readonly LogCause[] = [],
 ): NodeModel[] {
   const { words, coverage, options } = run;
   const configuration = getClusterConfiguration(nodes);
@@ -108,6 +116,9 @@ export function buildNodeModels(
       .filter(({ type }) => !(type === 'kill' && isNodeDown(node)) && !(type === 'clock-freeze' && isFrozen))
       .map(describeFaultEffect)
       .join(' · ');
+    const diagnosed = [
+      ...new Set(causes.filter((cause) => cause.node === node.id).map(formatLogCauseAtNode)),
+    ];
     const label = getNodeAriaLabel(node, highestIndex, atNs, membership, words);
     const timer = isOutside ? null : readElectionTimer(node, faults, atNs);
     const detail = getNodeDetailLine(node, highestIndex, atNs, words);
@@ -122,7 +133,12 @@ export function buildNodeModels(
       note: isCutOff
         ? CANNOT_COMMIT_LABEL
         : (tally ?? getNote(node, highestIndex, detail, membership, isOutside, words)),
-      summary: [describeNodeStatus(node, atNs, words), membership, isUp && (waiting ?? votes?.text ?? detail)]
+      summary: [
+        describeNodeStatus(node, atNs, words),
+        membership,
+        isUp && (waiting ?? votes?.text ?? detail),
+        ...diagnosed,
+      ]
         .filter(Boolean)
         .join(' · '),
       node,
@@ -132,11 +148,19 @@ export function buildNodeModels(
       isCutOff,
       votes,
       faults: own,
+      causes: diagnosed,
       word: [isCutOff ? CANNOT_COMMIT_LABEL : getRoleOrStatusLabel(node, words), membership]
         .filter(Boolean)
         .join(' · '),
       log: node.logUntold === true || coverage.logs === 'none' ? null : readLogTail(node),
-      description: [label, votes && `needs ${votes.quorum}`, isCutOff && CANNOT_COMMIT_LABEL, waiting, own]
+      description: [
+        label,
+        votes && `needs ${votes.quorum}`,
+        isCutOff && CANNOT_COMMIT_LABEL,
+        waiting,
+        own,
+        ...diagnosed,
+      ]
         .filter(Boolean)
         .join(', '),
     };

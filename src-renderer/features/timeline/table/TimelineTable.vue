@@ -16,6 +16,8 @@ import { useRunStore } from '../../../stores/run.ts';
 import { useSelectionStore } from '../../../stores/selection.ts';
 import { useTimelineFilterStore } from '../../../stores/timeline-filter.ts';
 import { useTimelineStore } from '../../../stores/timeline.ts';
+import { formatLogCause } from '../../../../src-main/explain/timeline/faults/log-causes.ts';
+import { useLogCausesStore } from '../../incidents/log-causes-store.ts';
 import { useThrottledRef } from '../throttled-ref.ts';
 import { EVENT_GROUPS } from './event-groups.ts';
 import { PAGE_ROWS, useRowWindow } from './row-window.ts';
@@ -28,6 +30,7 @@ const cursor = useCursorStore();
 const selection = useSelectionStore();
 const timeline = useTimelineStore();
 const timelineFilter = useTimelineFilterStore();
+const diagnosis = useLogCausesStore();
 const scroller = useTemplateRef('scroller');
 const body = useTemplateRef('body');
 
@@ -64,6 +67,13 @@ const { loaded, isLoading, error, open, extend, covers } = useRowWindow(async (s
   return { rows: all.filter((row) => matchesFilter(row, filter.value)), next };
 });
 const rows = computed(() => loaded.value?.rows ?? []);
+/** The diagnosed causes, by the events that are their evidence. */
+const causesByEvent = computed(() =>
+  Map.groupBy(
+    diagnosis.causes.flatMap((cause) => cause.events.map((id) => ({ id, title: formatLogCause(cause) }))),
+    ({ id }) => id,
+  ),
+);
 const isComplete = computed(() => loaded.value?.earlier === null && loaded.value.later === null);
 const decimals = computed(() => getDecimalsForRows(rows.value.map(({ position }) => position[0])));
 const status = computed(() => {
@@ -258,6 +268,9 @@ function onKeydown(event: KeyboardEvent, row: TableRow): void {
             <td class="mono whitespace-nowrap text-t2">{{ row.kind }}</td>
             <td class="wrap-anywhere">
               <span :class="row.kind === 'said' && 'line-clamp-3'">{{ row.text }}</span>
+              <span v-for="({ title }, at) in causesByEvent.get(row.id)" :key="at" class="block text-fault"
+                >Evidence for: {{ title }}</span
+              >
             </td>
           </tr>
         </tbody>

@@ -29,6 +29,7 @@ import { backdateStalls } from '../../../../src-main/trace/reader/queries/faults
 import { drawFaultShading, drawFaults } from '../../../../src-main/explain/timeline/draw-spans.ts';
 import type { PositionedLabel } from '../../../../src-main/explain/timeline/draw-spans.ts';
 import { drawLogActivity } from '../../../../src-main/explain/timeline/draw-log-activity.ts';
+import { arrangeFaultBars } from '../../../../src-main/explain/timeline/faults/fault-rows.ts';
 import { hitTest } from '../../../../src-main/explain/timeline/hit-test.ts';
 import { SPAN_BAR_HEIGHT_PX, layoutTimeline } from '../../../../src-main/explain/timeline/layout.ts';
 import type { TimelineDrawing } from '../../../../src-main/explain/timeline/paint.ts';
@@ -169,7 +170,7 @@ describe('the strip under a lane', () => {
     expect(ends(drawnIn(1, isFilled))).toEqual([100, 299, 200]);
     expect(ends(drawnIn(1, isPale))).toEqual([80, 99, 20]);
     const tops = drawn.filter(({ call }) => call === 'drawImage').map(({ args }) => args[6]);
-    expect(tops).toEqual(layout.lanes.map(({ stripPx }) => stripPx - 2));
+    expect(tops).toEqual(layout.lanes.map(({ stripPx }) => stripPx - 1));
   });
 });
 
@@ -178,7 +179,7 @@ describe('a fault', () => {
 
   it('is a labelled band above the lanes that spans its duration', () => {
     const { context, drawn } = recordedCanvas();
-    drawFaults(context, [{ item: cut, row: 0 }], layout, axis, palette);
+    drawFaults(context, arrangeFaultBars([cut], []), layout, axis, palette);
     const [band] = drawn.filter(({ call }) => call === 'fillRect');
     expect(band).toMatchObject({
       fillStyle: colour.fault,
@@ -200,9 +201,44 @@ describe('a fault', () => {
     expect(start([stall, fault({ type: 'crash', targets: ['n2'], fromNs: 1e8 })])).toBe(2e8);
   });
 
+  function drawTitles(faults: FaultRow[]): unknown[] {
+    const { context, drawn } = recordedCanvas();
+    drawFaults(context, arrangeFaultBars(faults, []), layout, axis, palette);
+    return drawn.filter(({ call }) => call === 'fillText').map(({ args }) => args[0]);
+  }
+  const onEach = (given: Partial<FaultRow>, stepNs = 0): FaultRow[] =>
+    ['n1', 'n2', 'n3'].map((node, at) =>
+      fault({ ...given, id: `f${node}`, targets: [node], toNs: (given.toNs ?? 0) + at * stepNs }),
+    );
+
+  it('is one bar that names all its nodes, if it hit them together', () => {
+    const faults = onEach({ type: 'power-loss', fromNs: 5e8, toNs: 5e8 + 1e5 });
+    expect(drawTitles(faults)).toEqual(['power loss n1, n2, n3']);
+    expect(arrangeFaultBars(faults, []).map(({ parts }) => parts)).toEqual([faults]);
+  });
+
+  it('keeps a bar for each node if they end at different times, and names all that share the last row', () => {
+    const kills = onEach({ fromNs: 5e8, toNs: 6e8 }, 1e8);
+    expect(drawTitles(kills)).toEqual(['kill n1', 'kill n2', 'kill n3']);
+    const long = onEach({ type: 'pause', toNs: 8e8 }, 1e8);
+    expect(drawTitles([...long, ...kills]).at(-1)).toBe('kill n1, n2, n3');
+  });
+
+  it('has its title beside it if it is too narrow, even at the end of the run', () => {
+    expect(drawTitles([{ ...cut, toNs: 2.6e8, type: 'lying-disk' }])).toEqual(['lying disk n1']);
+    expect(drawTitles([{ ...cut, fromNs: 9.9e8, toNs: null }])).toEqual(['pause n1']);
+  });
+
+  it('tints the whole lane of an isolated node, and no other', () => {
+    const isolated = { ...cut, type: 'partition', targets: ['n1>n2', 'n2>n1', 'n1>n3', 'n3>n1'] };
+    const { context, drawn } = recordedCanvas();
+    drawFaultShading(context, arrangeFaultBars([isolated], []), layout, axis, 1e9, palette);
+    expect(drawn.map(({ args }) => args)).toEqual([[200, lane.topPx + 1, 500, lane.pitchPx - 2]]);
+  });
+
   it('tints only the lane of its node', () => {
     const { context, drawn } = recordedCanvas();
-    expect(drawFaultShading(context, [cut], layout, axis, 1e9, palette)).toBe(1);
+    expect(drawFaultShading(context, arrangeFaultBars([cut], []), layout, axis, 1e9, palette)).toBe(1);
     expect(drawn.find(({ call }) => call === 'fillRect')).toMatchObject({
       fillStyle: colour.fault,
       args: [200, lane.topPx + 1, 500, lane.pitchPx - 2],
@@ -226,7 +262,7 @@ describe('a label above the lanes', () => {
     const { context } = recordedCanvas();
     drawElections(context, data, layout, axis, palette, names);
     drawQuorumLossPeriods(context, data, layout, axis, palette, names);
-    drawFaults(context, [{ item: step, row: 0 }], layout, axis, palette, names);
+    drawFaults(context, arrangeFaultBars([step], []), layout, axis, palette, names);
 
     const picture = { layout, axis, faults: [], data: null, names } as unknown as TimelineDrawing;
     const pauseAt = vi.fn();

@@ -13,6 +13,7 @@ import {
   getMessageStyle,
 } from '../../../../src-main/explain/timeline/arrows.ts';
 import { findDowntimePeriods } from '../../../../src-main/explain/timeline/clients.ts';
+import { arrangeFaultBars } from '../../../../src-main/explain/timeline/faults/fault-rows.ts';
 import { hitTest } from '../../../../src-main/explain/timeline/hit-test.ts';
 import type { HitTestInput } from '../../../../src-main/explain/timeline/hit-test.ts';
 import { layoutLaneMarkers } from '../../../../src-main/explain/timeline/lane-marks.ts';
@@ -155,7 +156,8 @@ describe('hit testing', () => {
     axis,
     arrows: layOutMessageArrows([message({ sentNs: 1e8, deliveredNs: 1e8 })], layout, axis),
     marks: layoutLaneMarkers([laneMark({ node: 'n4', atNs: 25e7 })], layout, axis),
-    faults: [{ item: fault({ fromNs: 5e8 }), row: 0 }],
+    faults: arrangeFaultBars([fault({ fromNs: 5e8 })], []),
+    syncs: [],
     ballots: EMPTY_BALLOT_LAYOUT,
     data: {
       segments: [segment({ node: 'n4', fromNs: 0, toNs: 5e8, term: 7 })],
