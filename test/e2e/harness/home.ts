@@ -41,5 +41,6 @@ export async function openRun(page: Page, title: string): Promise<void> {
 /** Starts the bundled scenario with this title. */
 export async function runScenario(page: Page, title: string): Promise<void> {
   await openAllScenarios(page);
+  await page.getByRole('searchbox', { name: 'Find a scenario' }).fill(title);
   await page.getByRole('button', { name: `Run ${title}`, exact: true }).click({ timeout: WAIT_MS });
 }
