@@ -12,6 +12,7 @@ import type {
   QueryResult,
   QueryName,
   QueryParams,
+  SlowSync,
   TimelineFilter,
 } from '../../../src-main/api/index.ts';
 import type { TimelineOrder } from '../../../src-main/explain/drawing/axis.ts';
@@ -33,6 +34,7 @@ import type { FollowedItem } from '../../../src-main/explain/following/followed-
 import type { LogCause } from '../../../src-main/explain/timeline/faults/log-causes.ts';
 import { useFollowedItemStore } from '../following/following-store.ts';
 import { useLogCausesStore } from '../incidents/log-causes-store.ts';
+import { useSlowSyncsStore } from './slow-syncs-store.ts';
 
 interface TimelineRunState extends ViewportRunState {
   readonly nodes: readonly NodeId[];
@@ -81,6 +83,11 @@ export interface TimelineDependencies {
   /** The node states and the number of active clients at the cursor. */
   readonly moment: { readonly nodes: readonly NodeState[]; readonly clients: number };
   readonly diagnosis: { readonly causes: readonly LogCause[] };
+  readonly slowSyncs: {
+    readonly syncs: readonly SlowSync[];
+    readonly error: string | null;
+    loadUntil(endNs: number): void;
+  };
   readonly following: { readonly followed: FollowedItem | null };
   readonly filter: { readonly filter: TimelineFilter; readonly active: boolean };
 }
@@ -136,6 +143,7 @@ function windowScope(): TimelineDependencies {
       },
     },
     diagnosis: useLogCausesStore(),
+    slowSyncs: useSlowSyncsStore(),
     following: useFollowedItemStore(),
     filter: useTimelineFilterStore(),
   };

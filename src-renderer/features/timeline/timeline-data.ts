@@ -1,9 +1,7 @@
 import { useDocumentVisibility } from '@vueuse/core';
 import { computed, ref, shallowRef, watch } from 'vue';
 import type { ComputedRef, Ref } from 'vue';
-import type { SlowSync } from '../../../src-main/api/index.ts';
 import type { Viewport } from '../../../src-main/explain/drawing/viewport.ts';
-import { loadSlowSyncs, NO_SLOW_SYNCS } from '../../../src-main/explain/timeline/faults/slow-syncs.ts';
 import { useLoader } from '../../stores/loader.ts';
 import {
   findBestCachedRange,
@@ -46,7 +44,7 @@ export function useTimelineData(
   data: ComputedRef<TimelineData | null>;
   error: Ref<string | null>;
 } {
-  const { run, timeline, filter } = scope;
+  const { run, timeline, filter, slowSyncs } = scope;
   const visibility = useDocumentVisibility();
   const data = shallowRef<TimelineData | null>(null);
   let cache: TimelineData[] = [];
@@ -90,6 +88,8 @@ export function useTimelineData(
     // arrived. Skip the move if the user has moved the view in the meantime.
     if (timeline.follow !== 'none' && timeline.view === response.shownView) timeline.view = response.view;
     keep(response.loaded);
+    // Slow syncs take longer to find, and must not delay the first paint.
+    slowSyncs.loadUntil(response.edgeNs);
   }
 
   /**
@@ -144,25 +144,8 @@ export function useTimelineData(
     showsOutdated: true,
     onAnswer: receive,
   });
-  const slowSyncs = useSlowSyncs(run, () => data.value?.loaded.edgeNs ?? null);
   return {
-    data: computed(() => data.value && { ...data.value, slowSyncs: slowSyncs.syncs.value }),
-    error: computed(() => error.value ?? slowSyncs.error.value),
+    data: computed(() => data.value && { ...data.value, slowSyncs: slowSyncs.syncs }),
+    error: computed(() => error.value ?? slowSyncs.error),
   };
-}
-
-/**
- * Loads the slow syncs until `getEndNs`, which is null until the rest of the data has loaded. In a live run, only the
- * new events are searched, and all of them once more when it has ended.
- */
-function useSlowSyncs(
-  run: TimelineDependencies['run'],
-  getEndNs: () => number | null,
-): { syncs: ComputedRef<readonly SlowSync[]>; error: Ref<string | null> } {
-  const { answer, error } = useLoader(
-    getEndNs,
-    (endNs): ReturnType<typeof loadSlowSyncs> => loadSlowSyncs(run.query, endNs, answer.value ?? undefined),
-    { source: () => run.runId && `${run.runId} ${run.live}`, showsOutdated: true },
-  );
-  return { syncs: computed(() => (answer.value ?? NO_SLOW_SYNCS).syncs), error };
 }
