@@ -3,8 +3,8 @@ import { ConfigProvider } from 'reka-ui';
 import { computed, nextTick, onUnmounted, useTemplateRef, watch } from 'vue';
 import { HAS_LAB } from './bridge/replay.ts';
 import { defineCommands, listenForShortcuts } from './commands/registry.ts';
-import { createBookmarkCommands } from './features/bookmarks/bookmark-commands.ts';
-import BookmarkDialog from './features/bookmarks/BookmarkDialog.vue';
+import { createNoteCommands } from './features/notes/note-commands.ts';
+import NoteDialog from './features/notes/NoteDialog.vue';
 import { createClusterCommands } from './features/cluster/cluster-commands.ts';
 import { createMembershipCommands } from './features/cluster/member-commands.ts';
 import { createStartComparisonCommands } from './features/compare/compare-commands.ts';
@@ -88,7 +88,7 @@ const disposers = [
   defineCommands(createPlaybackCommands()),
   defineCommands(createFollowCommands()),
   defineCommands(createLatencyCommands()),
-  defineCommands(createBookmarkCommands()),
+  defineCommands(createNoteCommands()),
   defineCommands(createDeepLinkCommands()),
   defineCommands(createClusterCommands()),
   defineCommands(createMembershipCommands()),
@@ -164,7 +164,7 @@ onUnmounted(() => {
     <MemberNamesDialog />
     <FreeSpaceDialog v-if="HAS_LAB" />
     <FollowPrompt />
-    <BookmarkDialog />
+    <NoteDialog />
     <LinkPrompt />
     <DropArea v-if="HAS_LAB" />
     <ShareDialog />

@@ -33,6 +33,8 @@ export { getImportFormat } from '../trace/model/coverage/imported.ts';
 export * from '../formats/model/import-summary.ts';
 export type * from '../formats/model/incidents.ts';
 export type * from '../formats/model/slowdowns.ts';
+export type * from '../formats/model/story.ts';
+export { getNoteText, NOTE_LENGTH_MAX, toStoredText } from '../trace/model/note-text.ts';
 export type * from '../formats/model/reproduction.ts';
 export * from '../formats/model/diagnosis.ts';
 export * from '../trace/model/server-warnings.ts';

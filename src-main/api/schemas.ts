@@ -13,6 +13,7 @@ import { EXPORT_FORMATS, EXPORT_TABLES } from '../formats/model/exchange-formats
 import { GIVEN_NAME_LENGTH_MAX } from '../formats/model/given-names.ts';
 import { PROTOCOL_IDS } from '../trace/model/protocols/protocols.ts';
 import { id, nothing, ns, querySchemas, span, type QueryName } from '../trace/model/queries/query-schemas.ts';
+import { NOTE_LENGTH_MAX } from '../trace/model/note-text.ts';
 import { SQL_LIMITS } from '../trace/model/queries/sql.ts';
 import { REPORT_FORMATS, REPORT_SECTION_NAMES } from '../formats/model/report-formats.ts';
 import {
@@ -76,10 +77,10 @@ const query = z
     return z.NEVER;
   });
 
-const bookmarkId = z.uuid('the bookmark id must be a UUID');
+const bookmarkId = z.uuid('the id of a note must be a UUID');
 const bookmarkFields = {
-  title: z.string().trim().min(1, 'a bookmark needs a title').max(120),
-  note: z.string().max(4_000),
+  title: z.string().trim().min(1, 'a note needs a title').max(120),
+  note: z.string().max(NOTE_LENGTH_MAX),
 };
 
 const resultsId = z

@@ -126,7 +126,7 @@ export class RecorderSupervisor {
     this.#events.record({ kind: 'process-spawned', node: 'recorder', pid: child.pid, of: incarnation });
     void child.exited.then((exit) => {
       for (const { reject } of this.#marking.values())
-        reject(new Error('The recorder exited before it saved the bookmark. Try again.'));
+        reject(new Error('The recorder exited before it saved the note. Try again.'));
       this.#marking.clear();
       const error = this.#lastError ?? exit.lastWords;
       this.#events.record({

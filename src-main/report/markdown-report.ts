@@ -6,6 +6,8 @@ import {
   type WarningRow,
   type WarningTable,
 } from '../explain/summary-layout/warning-table.ts';
+import { formatOtherFaults } from '../explain/story/other-faults.ts';
+import { isPictureEmpty } from '../explain/summary-layout/draw-lane-picture.ts';
 import { layoutWhatIf } from '../explain/summary-layout/what-if-table.ts';
 import { listRemedies } from '../explain/remedies/list-remedies.ts';
 import type { Remedy } from '../explain/remedies/remedy.ts';
@@ -13,12 +15,8 @@ import { getDecimalsForRows } from '../explain/wording/time.ts';
 import { listFindingNotes } from '../explain/findings/check-rows.ts';
 import { getRuleName } from '../explain/wording/verdicts.ts';
 import { describeImportedFiles, formatPassedChecksHeading } from '../explain/summary-layout/appendix.ts';
-import {
-  formatCause,
-  formatCell,
-  layoutIncidentTable,
-  listCauses,
-} from '../explain/summary-layout/incident-table.ts';
+import { formatCause, listCauses } from '../explain/summary-layout/cause-list.ts';
+import { findIncident, formatCell, layoutEffectTable } from '../explain/summary-layout/effect-table.ts';
 import { getRuleOutcome, readImportSummary, replaceUnprintable, MISSING_EVENTS_NOTE } from '../api/index.ts';
 import {
   describeOmittedFindings,
@@ -26,7 +24,7 @@ import {
   listDistinctRepeats,
 } from '../explain/findings/finding-groups.ts';
 import { describeFindingOrigin } from '../explain/findings/describe-findings.ts';
-import type { Incident, TraceInfo, WhatIfResult } from '../api/index.ts';
+import type { Effect, Incident, TraceInfo, UserNote, WhatIfResult } from '../api/index.ts';
 import type { SourceLine } from '../trace/model/source-lines.ts';
 import { describeReportOrigin, type ReportData } from './report-data.ts';
 import type { ReportFinding } from './report-findings.ts';
@@ -43,11 +41,13 @@ export function renderMarkdownReport(data: ReportData<string>): string {
     ...(info.isMissingEvents ? [`> **${MISSING_EVENTS_NOTE}**`] : []),
     ...summary.alerts.map((text) => `> **${escapeMarkdown(text)}**`),
     ...(warnings.isProminent ? renderWarnings(warnings) : []),
-    ...(picture.segments.length + picture.incidents.length > 0
-      ? [fence(`${renderTextTimeline(picture, info)}\n\n${TEXT_TIMELINE_LEGEND}`)]
-      : []),
-    ...renderIncidents(data),
-    ...(summary.quietFaults === '' ? [] : [escapeMarkdown(summary.quietFaults)]),
+    ...(isPictureEmpty(picture)
+      ? []
+      : [fence(`${renderTextTimeline(picture, info)}\n\n${TEXT_TIMELINE_LEGEND}`)]),
+    ...renderEffectTable(data),
+    ...data.notes.map(renderNote),
+    ...summary.effects.flatMap((effect) => renderEffect(effect, data)),
+    ...(summary.otherFaults.length > 0 ? [escapeMarkdown(formatOtherFaults(summary.otherFaults))] : []),
     ...listRemedies(summary.incidents).flatMap(renderRemedy),
     ...(warnings.isProminent ? [] : renderWarnings(warnings)),
     ...(data.whatIfs ?? []).flatMap(renderWhatIf),
@@ -61,16 +61,6 @@ export function renderMarkdownReport(data: ReportData<string>): string {
     ...foldList('What could not be known', summary.unknowns),
     ...foldList('How these logs were read', imported ? describeImportedFiles(imported) : []),
     ...foldList('About this run', [`Title: ${info.title}`, ...summary.summary]),
-    ...section(
-      'Bookmarks',
-      data.moments.flatMap(({ bookmark: { atNs, title, note } }) => [
-        `### ${escapeMarkdown(`${title} (${formatRunTime(info, atNs)})`)}`,
-        ...note
-          .split('\n')
-          .filter((line) => line.trim() !== '')
-          .map(escapeMarkdown),
-      ]),
-    ),
     '---',
     describeReportOrigin(data),
   ];
@@ -96,19 +86,29 @@ function foldList(title: string, items: readonly string[]): string[] {
   return fold(title, items.length > 0 ? [list(items)] : []);
 }
 
-function renderIncidents(data: ReportData): string[] {
-  const { rows: incidents, columns, caption } = layoutIncidentTable(data.summary, data.info);
-  if (incidents.length === 0) return [];
-  const headings = ['No.', ...columns.map(({ heading }) => heading)];
-  const rows = incidents.map((incident) => [
-    String(incident.number),
-    ...columns.map(({ name }) => escapeMarkdown(formatCell(incident, name))),
-  ]);
-  return [
-    ...(caption === '' ? [] : [escapeMarkdown(caption)]),
-    table(headings, rows),
-    ...incidents.flatMap((incident) => renderIncident(incident, data)),
-  ];
+function renderEffectTable({ summary, info }: ReportData): string[] {
+  if (summary.effects.length === 0) return [];
+  const { columns, caption } = layoutEffectTable(summary, info);
+  const rows = summary.effects.map((effect) =>
+    columns.map(({ name }) => escapeMarkdown(formatCell(effect, name, summary))),
+  );
+  const headings = columns.map(({ heading }) => heading);
+  return [...(caption === '' ? [] : [escapeMarkdown(caption)]), table(headings, rows)];
+}
+
+/** Two spaces at the end of a line are a line break. */
+function renderNote({ time, text }: UserNote): string {
+  const lines = [`**Note at ${escapeMarkdown(time)}**`, ...text.split('\n').map(escapeMarkdown)];
+  return lines.map((line) => `> ${line}`).join('  \n');
+}
+
+function renderEffect(effect: Effect, data: ReportData): string[] {
+  const { when, label, rank } = effect;
+  const incident = findIncident(effect, data.summary);
+  const slowdown = data.summary.slowdowns[effect.slowdown ?? -1];
+  const blocks = slowdown ? [escapeMarkdown(slowdown.text)] : incident ? renderIncident(incident, data) : [];
+  const position = data.summary.effects.indexOf(effect) + 1;
+  return fold([when || `Row ${position}`, label].filter(Boolean).join(': '), blocks, rank === 1);
 }
 
 function table(headings: readonly string[], rows: readonly (readonly string[])[]): string {
@@ -155,7 +155,7 @@ function quote(lines: readonly SourceLine[]): string[] {
   return texts.size > 0 ? [fence([...texts].join('\n'))] : [];
 }
 
-function renderIncident(incident: Incident, { info, closeUps, worst }: ReportData): string[] {
+function renderIncident(incident: Incident, { info, closeUps }: ReportData): string[] {
   const { number, causes, cause, recovery, clients, effect, evidence } = incident;
   const labelled = (name: string, text: string): string[] =>
     text === '' ? [] : [`**${name}:** ${escapeMarkdown(text)}`];
@@ -164,7 +164,7 @@ function renderIncident(incident: Incident, { info, closeUps, worst }: ReportDat
   const lines = [...causes.flatMap((one) => one.evidence), ...evidence].flatMap(
     ({ sourceLines }) => sourceLines,
   );
-  const blocks = [
+  return [
     ...listCauses(incident).flatMap((one) => [
       ...labelled(one.label, formatCause(one)),
       ...timed(one.evidence.map(({ time, nodes, text }) => `${[time, ...nodes].join(', ')}: ${text}`)),
@@ -180,7 +180,6 @@ function renderIncident(incident: Incident, { info, closeUps, worst }: ReportDat
     ]),
     ...fold('Log lines', quote(lines)),
   ];
-  return fold(`Incident ${number}`, blocks, number === worst);
 }
 
 function renderRemedy({ title, scope, steps }: Remedy): string[] {

@@ -5,9 +5,9 @@ import { listFailovers, SLOWEST_BARS, sortSlowestFirst } from '../explain/electi
 import { markTransfers } from '../explain/elections/mark-transfers.ts';
 import { loadRunRows } from '../explain/summary/load-run-rows.ts';
 import { loadFailovers, type LoadedFailover } from '../explain/elections/load-failovers.ts';
-import { chooseOpenRow, sortWorstFirst } from '../explain/summary-layout/incident-table.ts';
-import { loadCloseUp, loadLanePicture, type LanePicture } from '../explain/summary-layout/lane-picture.ts';
-import { isImportNote } from '../explain/summary/unknowns.ts';
+import { sortWorstFirst } from '../explain/summary-layout/sort-worst-first.ts';
+import { loadCloseUp, loadSummaryPicture, type LanePicture } from '../explain/summary-layout/lane-picture.ts';
+import { isUserNote, loadUserNotes } from '../explain/story/notes.ts';
 import type { TimelineImageRange } from '../explain/timeline/timeline-image.ts';
 import type {
   BookmarkRow,
@@ -22,6 +22,7 @@ import type {
   RunVerdict,
   TraceInfo,
   TraceTotals,
+  UserNote,
   WhatIfResult,
 } from '../api/index.ts';
 import { toRunVerdict } from '../checks/model/run-verdict.ts';
@@ -51,11 +52,11 @@ export interface ReportData<Picture = unknown> extends ReportOptions {
   /** When the report was created, in ISO 8601 format. */
   readonly madeAt: string;
   readonly summary: IncidentSummary;
-  /** The number of the incident that is open at first. */
-  readonly worst: number | undefined;
   readonly picture: LanePicture;
   /** The pictures of the incidents that are too short to read in `picture`, by the number of the incident. */
   readonly closeUps: ReadonlyMap<number, LanePicture>;
+  /** Empty if the notes were not requested. */
+  readonly notes: readonly UserNote[];
   readonly moments: readonly ReportBookmark<Picture>[];
   readonly elections: readonly ElectionRow[];
   /** The slowest failovers, slowest first. Empty if the Elections section was not requested. */
@@ -121,9 +122,9 @@ export async function gatherReportData<Picture>(
     info,
     madeAt,
     summary,
-    worst: chooseOpenRow(worstFirst),
-    picture: await loadLanePicture(ask, info, worstFirst),
+    picture: await loadSummaryPicture(ask, info, summary),
     closeUps,
+    notes: sections.has('moments') ? await loadUserNotes(ask, info) : [],
     moments: sections.has('moments') ? await gatherBookmarks(context, info) : [],
     elections: run.elections,
     failovers: sections.has('elections') ? await loadFailovers(ask, failovers, run) : [],
@@ -145,8 +146,7 @@ async function gatherBookmarks<Picture>(
   const moments: ReportBookmark<Picture>[] = [];
   for (const bookmark of (await ask('bookmarks', {})).bookmarks) {
     const { atNs } = bookmark;
-    // The summary already lists the notes of an import.
-    if (isImportNote(bookmark, info)) continue;
+    if (!isUserNote(bookmark, info)) continue;
     moments.push({
       bookmark,
       event: bookmark.event === null ? null : await ask('event', { id: bookmark.event }),

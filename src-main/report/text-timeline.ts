@@ -27,17 +27,9 @@ export function renderTextTimeline(picture: LanePicture, info: TraceInfo): strin
     }
     return row.join('');
   };
-  let numbers = ' '.repeat(COLUMNS);
-  for (const incident of picture.incidents) {
-    const text = String(incident.number);
-    const at = Math.min(firstColumn(incident), COLUMNS - text.length);
-    if (numbers.slice(Math.max(at - 1, 0), at + text.length + 1).trim() === '')
-      numbers = numbers.slice(0, at) + text + numbers.slice(at + text.length);
-  }
   const optional = (name: string, row: string): [string, string][] =>
     row.trim() === '' ? [] : [[name, row]];
   const rows = [
-    ...optional('incident', numbers),
     ...optional(
       'outage',
       draw(picture.outages, () => '!'),
@@ -58,6 +50,13 @@ export function renderTextTimeline(picture: LanePicture, info: TraceInfo): strin
         ),
       ),
     ]),
+    ...optional(
+      'links',
+      draw(
+        picture.marks.filter((mark) => mark.node === null),
+        () => '^',
+      ),
+    ),
   ];
   const width = Math.max(0, ...rows.map(([name]) => measureColumns(name)));
   const start = formatRunTime(info, fromNs);

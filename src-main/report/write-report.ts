@@ -6,7 +6,8 @@ import { reproduceIncident } from '../explain/reproduction/reproduce-incident.ts
 import { loadIncidents } from '../explain/summary/load-incidents.ts';
 import { toRunVerdict } from '../checks/model/run-verdict.ts';
 import { summarizeIncidents } from '../explain/summary/load-summary.ts';
-import { sortWorstFirst } from '../explain/summary-layout/incident-table.ts';
+import { loadUserNotes } from '../explain/story/notes.ts';
+import { sortWorstFirst } from '../explain/summary-layout/sort-worst-first.ts';
 import { loadLanePicture } from '../explain/summary-layout/lane-picture.ts';
 import { loadTimelineImageRun, renderTimelineImage } from '../explain/timeline/timeline-image.ts';
 import { getVocabulary, type TraceInfo } from '../api/index.ts';
@@ -137,7 +138,7 @@ async function render(
     const outcome = {
       events: info.events,
       ...pickMissingEventsFlag(info),
-      summary: { ...toNodeIds(summary, names), displayNames },
+      summary: { ...toNodeIds(summary, names), userNotes: await loadUserNotes(ask, info), displayNames },
     };
     // The results name members, and number the incidents of the whole run.
     const saved = redact || range !== undefined ? [] : readWhatIfs(request.traceFile, original.runId);

@@ -16,7 +16,7 @@ export function writeBookmark(
   change: BookmarkChange,
   reaper: ChildProcessReaper,
 ): Promise<void> {
-  return write({ kind: 'bookmark', traceFile, runId, change }, 'The bookmark was', reaper);
+  return write({ kind: 'bookmark', traceFile, runId, change }, 'The note was', reaper);
 }
 
 /** Writes findings to a saved trace, skipping those that it already has. */

@@ -17,7 +17,7 @@ export function applyBookmarkChange(database: SqliteDatabase, change: BookmarkCh
     const { id, atNs, event, title, note, fromNs, toNs, createdAt } = change.bookmark;
     const count = database.prepare('SELECT count(*) FROM bookmark').pluck().get() as number;
     if (count >= BOOKMARKS_MAX)
-      throw new Error(`A trace can have at most ${BOOKMARKS_MAX} bookmarks. Remove one first.`);
+      throw new Error(`A trace can have at most ${BOOKMARKS_MAX} notes. Remove one first.`);
     database
       .prepare(
         `INSERT INTO bookmark (id, at_ns, event, title, note, from_ns, to_ns, created_at)
@@ -33,5 +33,5 @@ export function applyBookmarkChange(database: SqliteDatabase, change: BookmarkCh
           .run(change.title, change.note, change.id)
       : database.prepare('DELETE FROM bookmark WHERE id = ?').run(change.id);
   if (changes === 0)
-    throw new Error('This bookmark is no longer in the trace; another window may have removed it.');
+    throw new Error('This note is no longer in the trace; another window may have removed it.');
 }

@@ -9,7 +9,7 @@ import { runCommand } from '../commands/registry.ts';
 import CommandButton from '../components/CommandButton.vue';
 import { useChecksStore } from '../features/checks/checks-store.ts';
 import VerdictNote from '../features/ending/VerdictNote.vue';
-import IncidentTable from '../features/summary/IncidentTable.vue';
+import EffectTable from '../features/summary/EffectTable.vue';
 import LanePicture from '../features/summary/LanePicture.vue';
 import NamedText from '../components/NamedText.vue';
 import OtherWarnings from '../features/summary/OtherWarnings.vue';
@@ -55,7 +55,7 @@ onUnmounted(() => {
     tabindex="0"
   >
     <div
-      class="mx-auto grid max-w-240 grid-cols-1 gap-3 px-7.5 py-5 wrap-anywhere break-keep select-text"
+      class="mx-auto grid max-w-285 grid-cols-1 gap-3 px-7.5 py-5 wrap-anywhere break-keep select-text"
       data-testid="summary"
     >
       <ErrorMessage v-if="store.error" :text="store.error" />
@@ -99,7 +99,7 @@ onUnmounted(() => {
         </div>
         <OtherWarnings v-if="warnings?.isProminent" :table="warnings" />
         <LanePicture :picture="store.picture" :info="store.info" />
-        <IncidentTable :summary="store.summary" :info="store.info" />
+        <EffectTable :summary="store.summary" :info="store.info" />
         <OtherWarnings v-if="warnings && !warnings.isProminent" :table="warnings" />
         <SummaryAppendix :summary="store.summary" :info="store.info" />
       </template>

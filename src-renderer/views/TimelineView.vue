@@ -3,7 +3,7 @@ import { computed, onUnmounted, ref, watch } from 'vue';
 import { defineCommands } from '../commands/registry.ts';
 import SplitHandle from '../components/SplitHandle.vue';
 import WorkPane from '../components/WorkPane.vue';
-import { useBookmarksStore } from '../features/bookmarks/bookmarks-store.ts';
+import { useNotesStore } from '../features/notes/notes-store.ts';
 import { useChecksStore } from '../features/checks/checks-store.ts';
 import { useFollowedItemStore } from '../features/following/following-store.ts';
 import { createImageCommands } from '../features/images/image-commands.ts';
@@ -38,7 +38,7 @@ onUnmounted(timeline.leave);
 const filter = useTimelineFilterStore();
 const checks = useChecksStore();
 const following = useFollowedItemStore();
-const bookmarks = useBookmarksStore();
+const notes = useNotesStore();
 const plotPx = ref(0);
 const { data: asked, error } = useTimelineData(useTimelineDependencies(), plotPx);
 /**
@@ -90,7 +90,7 @@ onUnmounted(dispose);
 </script>
 
 <template>
-  <WorkPane inspector-label="Inspector" :is-wanted="following.target !== null || bookmarks.isListed">
+  <WorkPane inspector-label="Inspector" :is-wanted="following.target !== null || notes.isListed">
     <template #toolbar>
       <TimelineToolbar :passing="passing" />
     </template>

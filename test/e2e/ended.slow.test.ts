@@ -36,8 +36,9 @@ inAnyWindow('a finished run', (open) => {
     await expectCursor(lostSeconds);
     await expect
       .poll(() => slider.getAttribute('aria-valuetext'))
-      .toMatch(/No working leader\. Incident 1: n\d lost its quorum/);
-    await expect.poll(() => page.getByTestId('incident-mark').allTextContents()).toEqual(['1', '2']);
+      .toMatch(/No working leader\. Failover, .+: n\d was isolated/);
+    // The later kill of a follower has no effect, and so no mark.
+    await expect.poll(() => page.getByTestId('effect-mark').count()).toBe(1);
     await expect
       .poll(() => page.getByRole('region', { name: 'Time bar' }).getByRole('button').count())
       .toBe(4);
@@ -47,13 +48,13 @@ inAnyWindow('a finished run', (open) => {
     await expect.poll(() => page.evaluate(() => innerWidth)).toBe(1024);
     await takeScreenshot(window, 'ended-small');
 
-    await page.getByTestId('incident-mark').last().click();
-    await expectCursor(2.6);
-    await expect
-      .poll(() => page.getByTestId('time-tooltip').textContent())
-      .toMatch(/Incident 2: n\d was killed/);
     await page.getByTestId('violation-mark').click();
     await expectCursor(1.2);
+    await page.getByTestId('effect-mark').click();
+    await expectCursor(lostSeconds);
+    await expect
+      .poll(() => page.getByTestId('time-tooltip').textContent())
+      .toMatch(/Failover, .+: n\d was isolated/);
 
     const { x, y, width, height } = (await slider.boundingBox())!;
     await page.mouse.move(x + width / 2, y + height / 2);
@@ -70,9 +71,8 @@ inAnyWindow('a finished run', (open) => {
       ['Home', 0],
       ['ArrowRight', 0.04],
       ['PageUp', lostSeconds],
-      ['PageUp', 2.6],
       ['End', 4],
-      ['PageDown', 2.6],
+      ['PageDown', lostSeconds],
     ] as const) {
       await page.keyboard.press(key);
       await expectCursor(seconds, 3);
@@ -88,7 +88,7 @@ inAnyWindow('a finished run', (open) => {
     await page.mouse.move(x, y + height - 8);
     await page.mouse.up();
     await expect.poll(async () => (await frame.boundingBox())!.x - x).toBeLessThan(4);
-    await expectCursor(2.6);
+    await expectCursor(lostSeconds, 3);
 
     await page.getByRole('button', { name: 'Play backwards' }).click();
     await expectCursor(0);

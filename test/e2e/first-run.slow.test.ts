@@ -78,7 +78,7 @@ inAnyWindow('the first launch', (open) => {
     await expect.poll(() => panel(page).count()).toBe(0);
   });
 
-  it('plays bookmarks as a tour, and exports a tour that a student opens with its trace', async () => {
+  it('plays notes as a tour, and exports a tour that a student opens with its trace', async () => {
     const teacher = await open();
     const { page } = teacher;
     await startSampleTour(page);
@@ -89,7 +89,7 @@ inAnyWindow('the first launch', (open) => {
     const tour = path.join(folder, 'tour.yaml');
     const trace = path.join(folder, 'run.qlab');
     await page.keyboard.press('Control+K');
-    await page.keyboard.type('Export the bookmarks as a tour');
+    await page.keyboard.type('Export the notes as a tour');
     await saveDownload(teacher, () => page.keyboard.press('Enter'), tour);
     writeFileSync(
       tour,

@@ -157,7 +157,7 @@ describe('a replay page', () => {
     await page.getByRole('button', { name: 'Zoom in' }).waitFor();
 
     const needsLab =
-      /fork|compare|export the run|report|overlay|add bookmark|rename|what if|go to home|exercise|kill/i;
+      /fork|compare|export the run|report|overlay|add a note|rename|what if|go to home|exercise|kill/i;
     for (const view of VIEWS) {
       await show(page, view);
       await page.keyboard.press('Control+K');
@@ -169,7 +169,7 @@ describe('a replay page', () => {
       await page.keyboard.press('Escape');
       await page.getByTestId('palette').waitFor({ state: 'detached' });
       const buttons = page.getByRole('button', {
-        name: /^(fork|compare|export the run|report|overlay|add bookmark|share|what (if|would))/i,
+        name: /^(fork|compare|export the run|report|overlay|add a note|share|what (if|would))/i,
       });
       await expect.poll(() => buttons.allTextContents(), { message: view }).toEqual([]);
     }
@@ -206,10 +206,11 @@ describe('a replay page', () => {
 
     const page = await open(file);
     await expect.poll(() => page.title()).toBe(`${MARKUP} · Quorum Lab`);
+    await page.getByTestId('summary').getByText(`note ${MARKUP}`).waitFor();
     await page.goto(`${page.url().split('?')[0]}?view=timeline&select=operation:${operation!.id}`);
     await page.getByRole('heading', { name: MARKUP, exact: true }).waitFor();
-    await chooseInViewMenu(page, 'Bookmarks');
-    await page.getByText(`note ${MARKUP}`).waitFor();
+    await page.getByTestId('note-flag').click();
+    await page.getByTestId('note').getByText(`note ${MARKUP}`).waitFor();
     await page.locator('main').getByText(MARKUP.slice(0, 20)).filter({ hasText: /put/i }).first().waitFor();
     await expect.poll(() => page.locator('#injected').count()).toBe(0);
   });

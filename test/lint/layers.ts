@@ -117,13 +117,15 @@ const windowGroups: readonly (readonly string[])[] = [
     'features/faults',
     'features/fork',
     'features/playback',
-    'features/bookmarks',
+    'features/notes',
     'features/exchange',
     'features/ending',
   ],
   // A link can point to a finding.
   ['features/places'],
-  ['features/checks', 'features/incidents', 'features/cluster-settings'],
+  // Lost writes are found by the checks.
+  ['features/incidents'],
+  ['features/checks', 'features/cluster-settings'],
   ['features/following'],
   ['components'],
   ['commands'],

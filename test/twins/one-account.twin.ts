@@ -3,7 +3,7 @@
  * the report and the measures of an experiment give them.
  */
 import { formatDuration, getMeasuredEndNs, selectClaims } from '../../src-main/api/index.ts';
-import type { IncidentSummary, TraceQueryFunction } from '../../src-main/api/index.ts';
+import type { FaultRow, IncidentSummary, TraceQueryFunction } from '../../src-main/api/index.ts';
 import { toRunVerdict } from '../../src-main/checks/model/run-verdict.ts';
 import { checkTrace } from '../../src-main/checks/trace/check-trace.ts';
 import { MeasureCollector } from '../../src-main/experiments/measures/measures.ts';
@@ -16,6 +16,7 @@ import { loadRunRows } from '../../src-main/explain/summary/load-run-rows.ts';
 import { loadSummary } from '../../src-main/explain/summary/load-summary.ts';
 import { gatherReportData } from '../../src-main/report/report-data.ts';
 import { countSimulatedLosses, withSimulatedTrace } from '../../src-main/scenarios/run-simulated.ts';
+import { spellNumber } from '../../src-main/text/words.ts';
 import { readEventsOfKinds } from '../../src-main/trace/reader/rows.ts';
 import { openDatabase } from '../../src-main/trace/sqlite.ts';
 import type { GeneratedRun } from './generate-run.ts';
@@ -61,6 +62,57 @@ function compareWithTrial(run: GeneratedRun, summary: IncidentSummary, compariso
       outages.some(({ type, ms }) => type === 'leaderless' && Math.abs(ms - measuredMs) < 1e-3),
       { measuredMs, outages },
     );
+}
+
+/** The headline counts the rows and names the gravest, and each fault is either in a row or in the line below them. */
+function compareWithRows(
+  summary: IncidentSummary,
+  faults: readonly FaultRow[],
+  comparisons: Comparisons,
+): void {
+  const { headline, effects, otherFaults, incidents } = summary;
+  const gravest = effects.find(({ rank }) => rank === 1);
+  const outages = effects.filter(({ kind }) => kind === 'outage');
+  const series = /longe(?:r|st) of (\S+) outages lasted (?:at least )?([^,]+)/.exec(headline);
+  const time = series?.[2] ?? /(?:leader|writes) for ([^,]+)/.exec(headline)?.[1];
+  if (time !== undefined && gravest?.kind === 'outage')
+    comparisons.assert('the headline has the time of its row', gravest.label.endsWith(time), [
+      headline,
+      gravest,
+    ]);
+  if (series) {
+    const counts = [outages, outages.filter(({ label }) => !label.startsWith('Transfer'))];
+    const isCounted = counts.some(({ length }) => spellNumber(length) === series[1]);
+    comparisons.assert('the headline counts the rows', isCounted, [headline, outages]);
+  }
+  comparisons.equal(
+    'the gravest row is about lost data',
+    gravest?.kind === 'lost-data',
+    summary.lostWrites !== null,
+  );
+  comparisons.equal(
+    'slowdowns: rows, diagnose',
+    effects.filter(({ kind }) => kind === 'slowdown').length,
+    summary.slowdowns.length,
+  );
+  const inRows = new Set(effects.flatMap((effect) => effect.faults));
+  const inLine = new Set(otherFaults.flatMap((group) => group.faults.map(({ incident }) => incident)));
+  comparisons.equal(
+    'the incidents in the line of other faults',
+    [...inLine].sort((a, b) => a - b),
+    incidents.filter((one) => one.faults.some(({ id }) => !inRows.has(id))).map(({ number }) => number),
+  );
+  const isUnlisted = otherFaults.some(({ label }) => label.includes('not listed'));
+  comparisons.assert('every fault with an effect is in a row', !isUnlisted, otherFaults);
+  for (const { faults: own, what } of outages) {
+    const down = faults.filter(({ id, type }) => own.includes(id) && (type === 'kill' || type === 'pause'));
+    const isNamed = down.every(({ targets }) => targets.every((node) => what.includes(node)));
+    comparisons.assert(
+      'a row names the nodes that went down',
+      isNamed || /more fault|all \w+ nodes/.test(what),
+      [what, down],
+    );
+  }
 }
 
 export const oneAccount: Twin = {
@@ -111,6 +163,7 @@ export const oneAccount: Twin = {
 
     // A run with very many incidents lists only the gravest.
     if (summary.incidents.length < summary.incidentCount) return;
+    compareWithRows(summary, (await ask('faults', {})).faults, comparisons);
     const periods = selectClaims(listOutages(summary), 'leaderless');
     comparisons.equal(
       'periods: run --json, diagnose',

@@ -45,7 +45,7 @@ export function addTraceCommand(program: LabCommand): void {
     .manual('scenarios')
     .loads(async () => (await import('../traces/trace-to-yaml.ts')).saveScenario);
   addYamlCommand(trace, 'tour')
-    .summary('Write a guided tour with one step for each bookmark')
+    .summary('Write a guided tour with one step for each note')
     .manual('writing-exercises')
     .loads(async () => (await import('../traces/trace-to-yaml.ts')).saveTour);
 }

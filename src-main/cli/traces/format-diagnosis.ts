@@ -1,12 +1,7 @@
 /** Lays out a diagnosis on one screen of a terminal. Names and errors come from logs, and are untrusted. */
-import {
-  dropTimeZone,
-  formatCause,
-  formatCell,
-  sortWorstFirst,
-  getColumnHeadings,
-  listCauses,
-} from '../../explain/summary-layout/incident-table.ts';
+import { dropTimeZone, formatCause, listCauses } from '../../explain/summary-layout/cause-list.ts';
+import { findShownCause, formatCell, getColumnHeadings } from '../../explain/summary-layout/effect-table.ts';
+import { formatOtherFaults } from '../../explain/story/other-faults.ts';
 import { describeOtherRangeProblems } from '../../explain/ranges/describe-ranges.ts';
 import {
   layoutWarningTable,
@@ -15,8 +10,9 @@ import {
   type WarningRow,
 } from '../../explain/summary-layout/warning-table.ts';
 import type { Incident, IncidentSummary } from '../../formats/model/incidents.ts';
+import type { Effect, UserNote } from '../../formats/model/story.ts';
 import { formatInteger } from '../../text/amounts.ts';
-import { pluralize, shortenMiddle } from '../../text/words.ts';
+import { formatList, pluralize, shortenMiddle } from '../../text/words.ts';
 import { hasServerClocks } from '../../trace/model/coverage/coverage.ts';
 import type { TraceInfo } from '../../trace/model/queries/queries.ts';
 import { escapeToOneLine } from '../output.ts';
@@ -41,6 +37,7 @@ const TEXT_COLUMNS_MIN = 20;
 /** The numbers of messages under "Other errors and warnings". Fewer are listed if every cause is known. */
 const [WARNINGS_MIN, WARNINGS_BESIDE_CAUSES, WARNINGS_MAX] = [3, 6, 12];
 const MESSAGE_LENGTH_MAX = 300;
+const USER_NOTES_MAX = 20;
 
 /** @param notes Closing sentences, such as those about the parts of the input that were not used. */
 export function formatDiagnosis(
@@ -49,11 +46,10 @@ export function formatDiagnosis(
   notes: readonly string[],
 ): string {
   const summary = toDisplayNames(diagnosis, new Map(Object.entries(diagnosis.displayNames ?? {})));
-  const { headline, outcome, caveats, incidents, incidentCount, checks } = summary;
-  const worstFirst = sortWorstFirst(incidents, info).filter(({ isQuiet }) => !isQuiet);
+  const { headline, outcome, caveats, incidents, effects, otherFaults, checks } = summary;
   const violations = checks?.violations ?? 0;
   const closing = [
-    ...(summary.quietFaults === '' ? [] : [summary.quietFaults]),
+    ...(otherFaults.length > 0 ? [formatOtherFaults(otherFaults, { isNumbered: true })] : []),
     ...(violations > 0
       ? [`The checks found ${pluralize(violations, 'violation')}. "check" lists them.`]
       : []),
@@ -67,19 +63,17 @@ export function formatDiagnosis(
   ];
   const { isProminent } = layoutWarningTable(summary, info);
   const least = isProminent ? WARNINGS_MIN : 1;
-  if (worstFirst.length > 0) {
-    const { lines, shown } = formatTable(
-      worstFirst,
-      incidentCount - incidents.length + worstFirst.length,
-      info,
-    );
+  if (effects.length > 0) {
+    const { lines, shown } = formatTable(summary, info);
     blocks.push(lines);
     closing.push(
       `--json has every cause with its ${hasServerClocks(info.coverage) ? 'log lines' : 'events'}.`,
     );
     // Incidents with the same cause have much the same evidence.
     const explained = new Set<string>();
-    for (const incident of shown) {
+    for (const incident of shown.flatMap((effect) =>
+      incidents.filter(({ number }) => number === effect.incident),
+    )) {
       const { title } = incident.why;
       const details = formatDetails(incident);
       const used = countLines([
@@ -94,10 +88,26 @@ export function formatDiagnosis(
     }
   } else if (summary.otherWarnings.length > 0) closing.push('--json has every message with sample lines.');
   blocks.push(...fitWarnings(summary, info, LINES - countLines([...blocks, closing]) - 1));
+  // The users' own words are not cut to fit the screen.
+  blocks.splice(effects.length > 0 ? 2 : 1, 0, formatUserNotes(summary.userNotes ?? []));
   return [...blocks, closing]
     .filter(({ length }) => length > 0)
     .map((lines) => lines.join('\n'))
     .join('\n\n');
+}
+
+function formatUserNotes(notes: readonly UserNote[]): string[] {
+  const more = notes.length - USER_NOTES_MAX;
+  return [
+    ...notes.slice(0, USER_NOTES_MAX).flatMap(({ time, text }) => [
+      `Note at ${time}:`,
+      ...text
+        .split('\n')
+        .flatMap((line) => (line.trim() === '' ? '' : wrapLines(line, COLUMNS - 3, Infinity)))
+        .map((line) => ` ${COLUMN_GAP}${line}`.trimEnd()),
+    ]),
+    ...(more > 0 ? [`--json has ${pluralize(more, 'more note')}.`] : []),
+  ];
 }
 
 /** Fills the given number of lines: with unexplained messages first, then their examples, then the evidence. */
@@ -151,34 +161,38 @@ export function wrapText(text: string, indent = 0): string[] {
   return wrapLines(text, COLUMNS - indent, OPENING_LINES_MAX);
 }
 
-/** Lists as many of the worst incidents as fit, in time order. */
-function formatTable(
-  worstFirst: readonly Incident[],
-  count: number,
-  info: TraceInfo,
-): { lines: string[]; shown: Incident[] } {
-  for (let length = Math.min(worstFirst.length, TABLE_LINES_MAX); ; length--) {
-    const shown = worstFirst.slice(0, length);
-    const { when, outage, what, why } = getColumnHeadings(shown, info);
-    const hasOutage = shown.some((incident) => incident.outage !== null);
-    const hasWhy = shown.some((incident) => !incident.why.isRepetition);
-    const rows = shown
-      .toSorted((a, b) => a.number - b.number)
-      .map((one) => [
-        `${one.number}`,
-        one.row.when,
-        one.row.outage,
-        formatCell(one, 'what'),
-        hasWhy ? formatCell(one, 'why') : '',
-      ]);
+/** Lists as many of the gravest effects as fit, in time order. `shown` has the gravest first. */
+function formatTable(summary: IncidentSummary, info: TraceInfo): { lines: string[]; shown: Effect[] } {
+  const { effects, incidents, incidentCount } = summary;
+  const { when, label, what, why } = getColumnHeadings(info);
+  for (let length = Math.min(effects.length, TABLE_LINES_MAX); ; length--) {
+    const shown = effects.filter(({ rank }) => rank <= length);
+    const hasLabel = shown.some((effect) => effect.label !== '');
+    const hasWhy = shown
+      .flatMap((effect) => findShownCause(effect, summary) ?? [])
+      .some((one) => !one.isRepetition);
+    const rows = shown.map((one) => [
+      `${one.incident ?? ''}`,
+      formatCell(one, 'when', summary),
+      one.label,
+      `${one.what}${formatIncluded(one)}`,
+      hasWhy ? formatCell(one, 'why', summary) : '',
+    ]);
     const lines = formatColumns(
-      [['#', when, hasOutage ? outage : '', what, hasWhy ? why : ''], ...rows],
-      [6, 20, 20, Infinity, WHY_COLUMNS_MAX],
+      [['#', when, hasLabel ? label : '', what, hasWhy ? why : ''], ...rows],
+      [6, 20, 26, Infinity, WHY_COLUMNS_MAX],
     );
-    if (count > length)
-      lines.push(`${pluralize(count - length, 'other incident is', 'other incidents are')} not listed.`);
-    if (lines.length <= TABLE_LINES_MAX || length === 1) return { lines, shown };
+    const others = effects.length - length + incidentCount - incidents.length;
+    if (others > 0)
+      lines.push(`${pluralize(others, 'other incident is', 'other incidents are')} not listed.`);
+    if (lines.length <= TABLE_LINES_MAX || length === 1)
+      return { lines, shown: shown.sort((a, b) => a.rank - b.rank) };
   }
+}
+
+function formatIncluded({ included }: Effect): string {
+  if (included.length === 0) return '';
+  return ` (With ${included.length === 1 ? 'incident' : 'incidents'} ${formatList(included.map(String))}.)`;
 }
 
 /** Returns nothing for an injected fault whose row already says everything. */

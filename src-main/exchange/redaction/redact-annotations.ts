@@ -4,6 +4,7 @@ import type { AnnotationRow } from '../../formats/importing/import-job.ts';
 import { readEtcdDistribution } from '../../formats/model/import-summary.ts';
 import { splitImportNote } from '../../server-logs/import-notes.ts';
 import type { GroupOverview } from '../../trace/model/groups.ts';
+import { REDACTED_NOTE_TITLE } from '../../trace/model/note-text.ts';
 
 /**
  * The rules whose findings mention only nodes, terms, log entries and operations. The findings of all other
@@ -91,7 +92,7 @@ export function redactBookmark(row: AnnotationRow, options: object, redaction: R
   return {
     ...withRedactedEvent(row, redaction),
     ...(text === undefined
-      ? { title: 'Redacted bookmark', note: '' }
+      ? { title: REDACTED_NOTE_TITLE, note: '' }
       : splitImportNote(redaction.sentence(text))),
   };
 }

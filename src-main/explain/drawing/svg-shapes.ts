@@ -4,7 +4,7 @@ type Attributes = Readonly<Record<string, string | number>>;
 
 /** An SVG element. Colours that are CSS variables follow the theme of the page. */
 export interface SvgShape {
-  readonly tag: 'line' | 'rect' | 'circle' | 'text';
+  readonly tag: 'line' | 'rect' | 'circle' | 'path' | 'text';
   readonly attributes: Attributes;
   readonly text?: string;
 }

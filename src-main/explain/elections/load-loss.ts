@@ -2,13 +2,11 @@
 import { getVocabulary, hasServerClocks } from '../../api/index.ts';
 import type {
   ClaimOf,
-  FaultRow,
   LeaderlessPeriodRow,
   Nanoseconds,
   NodeId,
   TraceQueryFunction,
 } from '../../api/index.ts';
-import { listLinksBetween } from '../../trace/model/faults/links.ts';
 import { loadEventsAround } from '../causes/log-evidence.ts';
 import { WINDOW_NS } from '../causes/time-windows.ts';
 import { hedge } from '../summary/fault-sentences.ts';
@@ -16,6 +14,7 @@ import { findTriggers, type RunRows } from '../summary/find-incidents.ts';
 import { formatLossVerb } from '../summary/incident-title.ts';
 import { loadRunRows } from '../summary/load-run-rows.ts';
 import { claimLoss, findSuccession, findWonElection } from '../summary/loss-claim.ts';
+import { isolatesNode } from '../wording/fault-phrases.ts';
 
 export interface LossDescription {
   /** A clause without a full stop, such as `n2 was killed`. */
@@ -42,7 +41,8 @@ export function createLossLoader(
     const loss = await claimLoss(ask, period, triggers, run);
     if (loss === undefined) return null;
     const { node, how, successor } = loss;
-    const isCutOff = how === 'lost-quorum' && triggers.some((fault) => isolates(fault, node, run.info.nodes));
+    const isCutOff =
+      how === 'lost-quorum' && triggers.some((fault) => isolatesNode(fault, node, run.info.nodes));
     const label = `${node} ${isCutOff ? hedge('was isolated', loss) : formatLossVerb(loss)}`;
     const sender = await findHigherTermSender(ask, loss, period, run);
     const why =
@@ -53,11 +53,6 @@ export function createLossLoader(
     const effect = how === 'deposed' ? `${hedge('deposed', loss)} ${node}` : label;
     return { label, sentence: `${sender} had a higher ${term}, and ${effect}.` };
   };
-}
-
-function isolates({ type, targets }: FaultRow, node: NodeId, nodes: readonly NodeId[]): boolean {
-  const links = [...listLinksBetween([node], nodes), ...listLinksBetween(nodes, [node])];
-  return type === 'partition' && links.every((link) => targets.includes(link));
 }
 
 /** Returns the node whose message made the leader step down before it had a successor, if the trace shows it. */

@@ -29,6 +29,7 @@ import { addBaselines, type ComparedPeriod } from './add-baselines.ts';
 import { findSlowdowns } from './find-slowdowns.ts';
 import { loadPeriods } from './load-periods.ts';
 import { summarizeCauses } from '../summary/cause-sentences.ts';
+import { isOnlyInjected } from '../summary/incident.ts';
 import { narrowSuspects } from './slow-parts.ts';
 
 type Fault = Incident['faults'][number];
@@ -226,16 +227,8 @@ function findIncident(
   );
 }
 
-/** A crash or a server's warning deserves a row even if the clients did not notice it. */
-function isQuiet({ kind, faults, causes }: Incident): boolean {
-  const isUnnoticed = ({ type, inferred, effect }: Fault): boolean =>
-    !inferred &&
-    type !== 'crash' &&
-    (effect.kind === 'none' || (effect.kind === 'unknown' && effect.reason === 'overlap'));
-  return (
-    kind === 'fault' &&
-    faults.length > 0 &&
-    faults.every(isUnnoticed) &&
-    causes.every(({ warning }) => warning === undefined)
-  );
+function isQuiet(incident: Incident): boolean {
+  const isUnnoticed = ({ effect }: Fault): boolean =>
+    effect.kind === 'none' || (effect.kind === 'unknown' && effect.reason === 'overlap');
+  return isOnlyInjected(incident) && incident.faults.every(isUnnoticed);
 }

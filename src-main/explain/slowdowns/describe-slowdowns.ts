@@ -19,7 +19,6 @@ const SEVERE_MS = 500;
 const PAST = { is: 'was', are: 'were', fell: 'fell' };
 const PRESENT = { is: 'is', are: 'are', fell: 'has fallen' };
 const NAMED_MAX = 3;
-const QUIET_NAMED_MAX = 6;
 const UNKNOWN_EFFECTS: Readonly<Record<UnknownEffectReason, string>> = {
   'not-recorded': '',
   'no-writes': 'Effect unknown: no client was writing.',
@@ -67,7 +66,7 @@ export function isSevere({ duringMs }: Slowdown): boolean {
 }
 
 export function formatSlowdownTitle(slowdown: Slowdown): string {
-  return `${formatSlowdownEffect(slowdown, PAST)} for ${formatMs(slowdown.durationMs)}`;
+  return `${formatSlowdownEffect(slowdown)} for ${formatMs(slowdown.durationMs)}`;
 }
 
 /**
@@ -89,7 +88,8 @@ export function describeOngoingSlowdown(
   return named.length === 0 ? effect : `${capitalizeClause(clauses, named)}. ${effect}`;
 }
 
-function formatSlowdownEffect(slowdown: Slowdown, { is, are, fell }: typeof PAST): string {
+/** Returns the title without the length. */
+export function formatSlowdownEffect(slowdown: Slowdown, { is, are, fell }: typeof PAST = PAST): string {
   const { kind, tail, beforeMs, duringMs, beforePerSecond, duringPerSecond, unacknowledgedShare } = slowdown;
   if (duringMs === null) return `No new write ${is} acknowledged`;
   if (kind === 'throughput')
@@ -160,7 +160,8 @@ function formatFaults(faults: readonly FaultRow[]): string {
   return formatSome([...titles], NAMED_MAX);
 }
 
-function formatCircumstances({ faults, suspects, leader, fromNs, toNs }: Slowdown, run: RunRows): string {
+/** Returns the faults that caused a slowdown or may have, after the earlier ones without which they would not matter. */
+export function listSlowdownFaults({ faults, suspects, fromNs, toNs }: Slowdown, run: RunRows): FaultRow[] {
   const active = run.faults.filter(({ id }) => faults.includes(id) || suspects.includes(id));
   // A second slow follower, or the loss of a fast one, matters only because of the first.
   const effects = active.map(describeFaultEffect);
@@ -173,7 +174,13 @@ function formatCircumstances({ faults, suspects, leader, fromNs, toNs }: Slowdow
       (effects.includes(describeFaultEffect(fault)) ||
         (isBlocking && !run.info.zones && delaysWrites(fault))),
   );
-  const during = active.length > 0 ? ` during ${formatFaults([...earlier, ...active])}` : '';
+  return [...earlier, ...active];
+}
+
+function formatCircumstances(slowdown: Slowdown, run: RunRows): string {
+  const { suspects, leader, fromNs } = slowdown;
+  const faults = listSlowdownFaults(slowdown, run);
+  const during = faults.length > 0 ? ` during ${formatFaults(faults)}` : '';
   if (leader !== undefined && suspects.length > NAMED_MAX)
     return ` after ${leader} became the leader, while ${suspects.length} faults were active`;
   if (leader !== undefined) return `${during}${during && ','} after ${leader} became the leader`;
@@ -187,11 +194,17 @@ export function describeEffectInRow(
   own: readonly DescribedSlowdown[],
   run: RunRows,
 ): string {
+  return [describeOutageEnding({ faults }, run), describeWritesInRow({ kind, faults }, own, run)]
+    .filter(Boolean)
+    .join(' ');
+}
+
+/** Returns a sentence about the fault that ended an outage, if the incident has one. */
+export function describeOutageEnding({ faults }: Pick<Incident, 'faults'>, run: RunRows): string | undefined {
   const ending = run.faults.find(({ id }) =>
     faults.some((one) => one.id === id && one.effect.kind === 'ended-outage'),
   );
-  const ended = ending && `The outage ended only after ${describeInjection(ending)}.`;
-  return [ended, describeWritesInRow({ kind, faults }, own, run)].filter(Boolean).join(' ');
+  return ending && `The outage ended only after ${describeInjection(ending)}.`;
 }
 
 function describeWritesInRow(
@@ -237,41 +250,4 @@ export function addSlowdownsToEffect(
     ...incident,
     effect: (isOnlyEffect ? [...texts, incident.effect] : [incident.effect, ...texts]).join(' '),
   };
-}
-
-/** Returns the one line that names the faults without an effect, and all others that have no row. */
-export function describeQuietFaults(
-  incidents: readonly Incident[],
-  run: RunRows,
-  { isNumbered = true } = {},
-): string {
-  const rows = new Map(run.faults.map((fault) => [fault.id, fault]));
-  const quiet = incidents.flatMap((incident) => {
-    const labelled = Map.groupBy(selectQuietFaults(incident), ({ effect }) => {
-      if (effect.kind !== 'none') return 'Effect hidden by a slowdown or an outage';
-      return `No measured effect on writes${effect.isAloneOnly ? ' by itself' : ''}`;
-    });
-    const number = isNumbered ? ` (incident ${incident.number})` : '';
-    return [...labelled].flatMap(([label, faults]) =>
-      mergeAlikeFaults(faults.flatMap(({ id }) => rows.get(id) ?? [])).map((fault) => ({
-        label,
-        name: `${formatFaultTitle(fault)}${number}`,
-      })),
-    );
-  });
-  return [...Map.groupBy(quiet, ({ label }) => label)]
-    .map(
-      ([label, alike]) =>
-        `${label}: ${formatSome([...new Set(alike.map(({ name }) => name))], QUIET_NAMED_MAX)}.`,
-    )
-    .join(' ');
-}
-
-function selectQuietFaults({ isQuiet, kind, faults }: Incident): Incident['faults'] {
-  if (isQuiet || faults.length < 2) return isQuiet ? faults : [];
-  return faults.filter(
-    ({ effect }) =>
-      effect.kind === 'none' ||
-      (kind === 'fault' && effect.kind === 'unknown' && effect.reason === 'overlap'),
-  );
 }

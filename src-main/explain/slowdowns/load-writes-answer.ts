@@ -13,7 +13,8 @@ import { describeBacklog, formatOverloadTitle } from '../../trace/wording/descri
 import { loadIncidents, type RunIncidents } from '../summary/load-incidents.ts';
 import { pluralize } from '../wording/format.ts';
 import { addSlowParts } from './slow-parts.ts';
-import { describeQuietFaults, isSevere, sortLargestFirst } from './describe-slowdowns.ts';
+import { describeQuietFaults } from '../story/other-faults.ts';
+import { isSevere, sortLargestFirst } from './describe-slowdowns.ts';
 import { describeAllWrites, describeSinceLastFault, hasMaterialQueue } from './describe-write-latency.ts';
 
 export interface WritesAnswer {
@@ -59,7 +60,7 @@ export async function loadWritesAnswer(ask: TraceQueryFunction, known?: RunIncid
     slowdowns.length > 1 && `Summary lists ${pluralize(slowdowns.length - 1, 'smaller slowdown')}.`,
     outageNs > 0 && coverage.times === 'exact' && `Outages lasted ${formatDuration(outageNs)} in total.`,
     // A longer list would push the chart off the screen. Summary has it.
-    run.faults.length <= 2 && describeQuietFaults(incidents, run),
+    run.faults.length <= 2 && describeQuietFaults(incidents, run, { isNumbered: false }),
   ];
   return {
     headline: isOverloadMain ? overload : title,

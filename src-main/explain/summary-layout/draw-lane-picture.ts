@@ -1,12 +1,15 @@
 /** Draws the picture of a summary as SVG shapes, for the window and the HTML report. */
+import { getMeasuredEndNs } from '../../api/index.ts';
 import type { LaneSegment, TraceInfo } from '../../api/index.ts';
 import type { Palette } from '../drawing/palette.ts';
 import { formatRunTime, getDefaultTimeScale } from '../drawing/ruler.ts';
 import { estimateTextWidth } from '../drawing/svg-image.ts';
-import { BOLD, CENTRED, label, MONO, shape, verticalLine, type SvgShape } from '../drawing/svg-shapes.ts';
+import { BOLD, label, MONO, shape, verticalLine, type SvgShape } from '../drawing/svg-shapes.ts';
 import { chooseTicks } from '../drawing/ticks.ts';
 import { getLaneSegmentStyle } from '../timeline/segments.ts';
-import type { LaneMark, LanePicture, Span } from './lane-picture.ts';
+import { drawLane, dropHidden, measure, WIDTH_PX_MIN, type Extent } from './draw-lane.ts';
+import type { LanePicture, Span } from './lane-picture.ts';
+import { drawWritesCurve, WRITES_CURVE_PX } from './writes-curve.ts';
 import { fitName } from '../wording/member-names.ts';
 
 interface LaneDrawing {
@@ -17,28 +20,17 @@ interface LaneDrawing {
   readonly text: string;
 }
 
-/** The horizontal position of a span. */
-interface Extent {
-  readonly x: number;
-  readonly width: number;
-}
-
-const NUMBERS_PX = 20;
-const LANE_PX = 40;
-const BAND_PX = 20;
+const EFFECTS_PX = 6;
+const LANE_PX = 27;
 const RULER_PX = 22;
-/** Shorter spans are widened to this, so that an outage of seconds can be seen in a run of days. */
-const WIDTH_PX_MIN = 3;
 /** More narrow outages than this are thin lines, so that they do not look like one long outage. */
 const WIDE_LINES_MAX = 20;
 /** The share of the width that the names may take. */
 const NAMES_SHARE_MAX = 0.42;
-/** Marks that are closer than this share one label. */
-const MARK_GAP_PX = 90;
 /** The room for the band of a leader that was elected just before the end. */
 const LATE_LEADER_PX = 56;
-
-const measure = (text: string): number => estimateTextWidth(text, '12px');
+/** The name of the lane for faults on links that single out no member. */
+const LINKS_LANE = 'links';
 
 /**
  * Returns null if there is nothing to draw, as for a client history without faults.
@@ -51,12 +43,14 @@ export function drawLanePicture(
   widthPx: number,
   highlights: readonly Span[] = [],
 ): LaneDrawing | null {
-  const { range, nodes, incidents, outages } = picture;
-  if (picture.segments.length + incidents.length === 0) return null;
-  const names = nodes.map((node) =>
-    fitName(node, nodes, (text) => measure(text) <= widthPx * NAMES_SHARE_MAX),
+  const { range, nodes, effects, outages, writes } = picture;
+  if (isPictureEmpty(picture)) return null;
+  const lanes = [...nodes, ...(picture.marks.some(({ node }) => node === null) ? [null] : [])];
+  const names = lanes.map((node) =>
+    node === null ? LINKS_LANE : fitName(node, nodes, (text) => measure(text) <= widthPx * NAMES_SHARE_MAX),
   );
-  const left = Math.max(0, ...names.map(measure)) + 16;
+  const left =
+    Math.max(estimateTextWidth(writes?.maxText ?? '', '12px monospace'), ...names.map(measure)) + 16;
   const late = findLateLeader(picture, info, widthPx - left);
   const right = widthPx - (late ? LATE_LEADER_PX : 0);
   const toX = (ns: number): number =>
@@ -66,18 +60,16 @@ export function drawLanePicture(
     const width = Math.max((span === late ? widthPx : toX(toNs ?? range.toNs)) - toX(fromNs), WIDTH_PX_MIN);
     return { x: round(Math.min(toX(fromNs), widthPx - width)), width: round(width) };
   };
-  const top = incidents.length > 0 ? NUMBERS_PX : 0;
-  const bottom = top + Math.max(nodes.length, 0.5) * LANE_PX;
+  const top = (writes ? WRITES_CURVE_PX : 0) + EFFECTS_PX;
+  const bottom = top + Math.max(lanes.length, 0.5) * LANE_PX;
   const shaded = outages.map(place);
-  const lanes = nodes.flatMap((node, at) => {
-    const y = top + at * LANE_PX + 4 + BAND_PX / 2;
+  const drawnLanes = lanes.flatMap((node, at) => {
+    const y = top + (at + 0.5) * LANE_PX;
     const marks = picture.marks.filter((mark) => mark.node === node);
     const segments = picture.segments.filter((one) => one.node === node);
     return [
-      label(names[at] ?? '', 0, y + 4, 't1', BOLD),
-      ...drawSegments(segments, place, y, palette),
-      ...fadeIdleLeader(segments, shaded, place, y),
-      ...drawMarks(marks, place, y + BAND_PX / 2 + 3, left, widthPx),
+      node === null ? label(LINKS_LANE, 0, y + 4, 't2') : label(names[at] ?? '', 0, y + 4, 't1', BOLD),
+      ...drawLane({ segments, marks }, { place, y, left, right: widthPx, outages: shaded, palette }),
     ];
   });
   const ticks =
@@ -88,7 +80,8 @@ export function drawLanePicture(
     heightPx: bottom + RULER_PX,
     shapes: [
       ...drawOutages(shaded, top, bottom),
-      ...lanes,
+      ...(writes ? drawWritesCurve(writes, toX) : []),
+      ...drawnLanes,
       ...dropHidden(highlights.map(place)).map(({ x, width }) =>
         shape('rect', {
           x: x + 1,
@@ -102,7 +95,9 @@ export function drawLanePicture(
           'data-highlight': '',
         }),
       ),
-      ...drawNumbers(incidents, place, widthPx),
+      ...dropHidden(effects.map(place)).map((extent) =>
+        shape('rect', { ...extent, y: top - 3, height: 3, fill: 'var(--fault)', 'data-effect': '' }),
+      ),
       ...ticks.flatMap(({ atNs, label: text }) => {
         const x = round(toX(atNs));
         const fits = x + 4 + estimateTextWidth(text, '12px monospace') <= widthPx;
@@ -111,8 +106,12 @@ export function drawLanePicture(
           : [];
       }),
     ],
-    text: `One lane per member${info.coverage.times === 'none' ? '' : ` from ${time(range.fromNs)} to ${time(range.toNs)}`}, which shows when it led and when it was down. The time in which no working leader is seen is shaded, and the incidents are numbered as in their list.`,
+    text: `One lane per member${info.coverage.times === 'none' ? '' : ` from ${time(range.fromNs)} to ${time(range.toNs)}`}, which shows when it led, when it was down, and its faults. The time in which no working leader is seen is shaded.${writes ? ` Above the lanes: ${writes.title}, up to ${writes.maxText}.` : ''}`,
   };
+}
+
+export function isPictureEmpty({ segments, marks, effects, outages }: LanePicture): boolean {
+  return segments.length + marks.length + effects.length + outages.length === 0;
 }
 
 /**
@@ -126,7 +125,8 @@ function findLateLeader(
 ): LaneSegment | undefined {
   const sinceNs = range.toNs - ((range.toNs - range.fromNs) * LATE_LEADER_PX) / plotPx;
   const recoveredNs = Math.max(...outages.map(({ toNs }) => toNs ?? Infinity));
-  if (range.toNs < info.durationNs || recoveredNs < sinceNs || recoveredNs > range.toNs) return undefined;
+  if (range.toNs < getMeasuredEndNs(info) || recoveredNs < sinceNs || recoveredNs > range.toNs)
+    return undefined;
   return segments.find(
     (segment) =>
       getLaneSegmentStyle(segment) === 'leader' &&
@@ -149,126 +149,6 @@ function drawOutages(extents: readonly Extent[], top: number, bottom: number): S
       opacity: isNarrow(extent) ? 0.7 : extent.width < 4 * WIDTH_PX_MIN ? 0.35 : 0.15,
     }),
   );
-}
-
-function drawSegments(
-  segments: readonly LaneSegment[],
-  place: (span: Span) => Extent,
-  y: number,
-  palette: Palette,
-): SvgShape[] {
-  const ofStyle = (...styles: string[]): (Extent & { segment: LaneSegment })[] =>
-    dropHidden(
-      segments
-        .filter((one) => styles.includes(getLaneSegmentStyle(one)))
-        .map((segment) => ({ ...place(segment), segment })),
-    );
-  const write = (text: string, { x, width }: Extent, colour: string, more = {}): SvgShape[] =>
-    measure(text) + 10 <= width ? [label(text, x + 7, y + 4, colour, more)] : [];
-  const box = ({ x, width }: Extent, height: number): Record<string, number> => ({
-    x,
-    width,
-    y: y - height / 2,
-    height,
-  });
-  return [
-    ...ofStyle('follower', 'learner', 'proposer', 'candidate', 'pre-candidate').map((extent) =>
-      shape('rect', { ...box(extent, 3), fill: 'var(--line)' }),
-    ),
-    ...ofStyle('leader').flatMap((extent) => {
-      const { fill, ink } = palette.term(extent.segment.term).solid;
-      return [
-        shape('rect', { ...box(extent, BAND_PX), rx: extent.width > 8 ? 3 : 0, fill }),
-        ...write(palette.words.roles.leader, extent, 'on-term', { ...BOLD, fill: ink }),
-      ];
-    }),
-    ...ofStyle('dead', 'paused').flatMap((extent) => [
-      shape('rect', {
-        ...box(extent, BAND_PX - 4),
-        fill: 'none',
-        stroke: 'var(--down)',
-        'stroke-dasharray': '3 2',
-      }),
-      ...write(extent.segment.status === 'paused' ? palette.words.paused : 'down', extent, 't2'),
-    ]),
-  ];
-}
-
-/** Fades a leader's band during an outage, in which the node kept its role but did not work as a leader. */
-function fadeIdleLeader(
-  segments: readonly LaneSegment[],
-  outages: readonly Extent[],
-  place: (span: Span) => Extent,
-  y: number,
-): SvgShape[] {
-  const wide = outages.filter(({ width }) => width > WIDTH_PX_MIN);
-  const bands = dropHidden(segments.filter((one) => getLaneSegmentStyle(one) === 'leader').map(place));
-  return bands.flatMap((band) =>
-    wide.flatMap((outage) => {
-      const x = Math.max(band.x, outage.x);
-      const width = round(Math.min(band.x + band.width, outage.x + outage.width) - x);
-      const box = { x, width, y: y - BAND_PX / 2, height: BAND_PX };
-      return width > WIDTH_PX_MIN ? [shape('rect', { ...box, fill: 'var(--s1)', opacity: 0.6 })] : [];
-    }),
-  );
-}
-
-/** Draws the marks of one lane, and labels each group of them on a side that has room. */
-function drawMarks(
-  marks: readonly LaneMark[],
-  place: (span: Span) => Extent,
-  y: number,
-  left: number,
-  right: number,
-): SvgShape[] {
-  const placed = marks.map((mark) => ({ ...place(mark), text: mark.text }));
-  const groups: { from: number; to: number; texts: Set<string> }[] = [];
-  for (const { x, width, text } of placed) {
-    const last = groups.at(-1);
-    if (last === undefined || x - last.to > MARK_GAP_PX)
-      groups.push({ from: x, to: x + width, texts: new Set([text]) });
-    else [last.to, last.texts] = [Math.max(last.to, x + width), last.texts.add(text)];
-  }
-  let free = left;
-  const labels = groups.flatMap(({ from, to, texts }, at) => {
-    const text = [...[...texts].slice(0, 2), ...(texts.size > 2 ? ['…'] : [])].join(', ');
-    const room = measure(text) + 10;
-    const fitsLeft = from - room >= free;
-    const fitsRight = !fitsLeft && to + room <= (groups[at + 1]?.from ?? right);
-    free = fitsRight ? to + room : to;
-    if (fitsLeft) return label(text, from - 6, y + 9, 'fault', { 'text-anchor': 'end' });
-    return fitsRight ? label(text, to + 6, y + 9, 'fault') : [];
-  });
-  return [
-    ...dropHidden(placed).map(({ x, width }) =>
-      shape('rect', { x, width, y: y + 2, height: 6, fill: 'var(--fault)' }),
-    ),
-    ...labels,
-  ];
-}
-
-/** Draws a bar over each incident, and its number at the start, unless that would cover an earlier number. */
-function drawNumbers(
-  incidents: LanePicture['incidents'],
-  place: (span: Span) => Extent,
-  right: number,
-): SvgShape[] {
-  const taken: { centre: number; half: number }[] = [];
-  return incidents.flatMap((incident) => {
-    const { x, width } = place(incident);
-    const bar = shape('rect', { x, width, y: NUMBERS_PX - 3, height: 3, fill: 'var(--fault)' });
-    const text = String(incident.number);
-    const half = measure(text) / 2 + 3;
-    const centre = round(Math.min(x + Math.min(width / 2, half), right - half));
-    if (taken.some((other) => Math.abs(other.centre - centre) < other.half + half)) return [bar];
-    taken.push({ centre, half });
-    return [bar, label(text, centre, NUMBERS_PX - 7, 'fault', { ...BOLD, ...CENTRED })];
-  });
-}
-
-/** Keeps one of the extents that cover the same pixels. */
-function dropHidden<T extends Extent>(extents: readonly T[]): T[] {
-  return [...new Map(extents.map((one) => [`${Math.round(one.x)} ${Math.round(one.width)}`, one])).values()];
 }
 
 function round(px: number): number {

@@ -1,16 +1,24 @@
 /** Loads the data of a summary's picture, which has one lane per member. */
-import { getWarningInterval, hasServerClocks, selectClaims } from '../../api/index.ts';
-import type { Incident, LaneSegment, TraceInfo, TraceQueryFunction } from '../../api/index.ts';
+import { getMeasuredEndNs, getWarningInterval, hasServerClocks } from '../../api/index.ts';
+import type {
+  FaultRow,
+  Incident,
+  IncidentSummary,
+  LaneSegment,
+  TraceInfo,
+  TraceQueryFunction,
+} from '../../api/index.ts';
 import type { Viewport } from '../drawing/viewport.ts';
 import { getCloseUpRange } from '../summary/close-up.ts';
 import type { LaneMark, LanePicture, Span } from '../../formats/model/lane-picture.ts';
+import { listFaultMarks, nameDownSegment } from './fault-marks.ts';
+import { listOutages, sortWorstFirst } from './sort-worst-first.ts';
+import { loadWritesCurve } from './writes-curve.ts';
 
 export type { LaneMark, LanePicture, Span };
 
 /** Each event of the evidence takes one query. */
 const EVENTS_MAX = 300;
-/** The lanes already show these faults. */
-const PROCESS_FAULTS = new Set(['kill', 'crash', 'stop', 'pause']);
 /** An incident that is shorter than this fraction of the run is too narrow to read in the picture of the run. */
 const READABLE_SHARE = 1 / 50;
 /** A close-up that magnifies less than this only repeats the picture of the run. */
@@ -18,8 +26,25 @@ const ZOOM_MIN = 10;
 /** A shorter segment lies between two events of one step, such as a new term and the change of role. */
 const SEGMENT_NS_MIN = 1_000;
 
+/** Loads the picture of the whole run, without the shutdown with which the lab ends it. */
+export async function loadSummaryPicture(
+  ask: TraceQueryFunction,
+  info: TraceInfo,
+  { incidents, effects, slowdowns }: IncidentSummary,
+): Promise<LanePicture> {
+  const toNs = Math.max(getMeasuredEndNs(info), ...effects.map((one) => one.toNs ?? one.atNs));
+  const picture = await loadLanePicture(ask, info, sortWorstFirst(incidents, info), { fromNs: 0, toNs });
+  const slowdown = slowdowns[effects.find(({ rank }) => rank === 1)?.slowdown ?? -1];
+  const writes = slowdown && (await loadWritesCurve(ask, slowdown, picture.range));
+  return {
+    ...picture,
+    effects: effects.map((one) => ({ fromNs: one.atNs, toNs: one.toNs })),
+    ...(writes && { writes }),
+  };
+}
+
 /**
- * @param incidents The most important first, because not all evidence and numbers may fit.
+ * @param incidents The most important first, because not all evidence may fit.
  * @param view By default, the whole run.
  */
 export async function loadLanePicture(
@@ -33,7 +58,11 @@ export async function loadLanePicture(
   const range = { fromNs, toNs: Math.ceil(Math.max(Math.min(view.toNs, durationNs), fromNs + 1)) };
   const isVisible = (span: Span): boolean => span.fromNs <= range.toNs && (span.toNs ?? Infinity) >= fromNs;
   const shown = incidents.filter(({ atNs, toNs }) => isVisible({ fromNs: atNs, toNs }));
-  const marks = incidents.flatMap(listFaultMarks);
+  const { faults } = await ask('faults', {});
+  const segments = await loadSegments(ask, info, range, faults);
+  const marks = faults
+    .filter(isVisible)
+    .flatMap((fault) => listFaultMarks(fault, nodes, segments.length > 0));
   const ids = new Set(
     shown.flatMap(({ causes }) => causes.flatMap(({ evidence }) => evidence.flatMap(({ events }) => events))),
   );
@@ -49,11 +78,9 @@ export async function loadLanePicture(
   return {
     range,
     nodes,
-    segments: await loadSegments(ask, info, range),
+    segments: segments.map((one) => nameDownSegment(one, faults)),
     marks: marks.filter(isVisible).sort((a, b) => a.fromNs - b.fromNs),
-    incidents: shown
-      .filter(({ isQuiet }) => !isQuiet)
-      .map(({ number, atNs, toNs }) => ({ number, fromNs: atNs, toNs })),
+    effects: [],
     outages: shown.flatMap(listOutages).filter(isVisible),
   };
 }
@@ -63,8 +90,9 @@ async function loadSegments(
   ask: TraceQueryFunction,
   info: TraceInfo,
   range: Viewport,
+  faults: readonly FaultRow[],
 ): Promise<LaneSegment[]> {
-  const stops = (await ask('faults', {})).faults.filter(({ type }) => type === 'stop');
+  const stops = faults.filter(({ type }) => type === 'stop');
   const isShutdown = ({ node, status, fromNs, toNs }: LaneSegment): boolean =>
     status === 'stopped' &&
     !hasServerClocks(info.coverage) &&
@@ -73,30 +101,6 @@ async function loadSegments(
   const isTransient = ({ status, fromNs, toNs }: LaneSegment): boolean =>
     status === 'running' && (toNs ?? Infinity) - fromNs < SEGMENT_NS_MIN;
   return (await ask('lanes', range)).segments.filter((one) => !isShutdown(one) && !isTransient(one));
-}
-
-function listFaultMarks({ faults }: Incident): LaneMark[] {
-  return faults
-    .filter(({ type, inferred }) => !inferred && !PROCESS_FAULTS.has(type))
-    .flatMap(({ type, targets, fromNs, toNs, effect }) =>
-      (effect.kind === 'none' || effect.kind === 'unknown' || type === 'partition'
-        ? targets
-        : listLanes(targets)
-      ).map((node) => ({ node, text: type.replaceAll('-', ' '), fromNs, toNs })),
-    );
-}
-
-/** Links have no lane, so their fault is drawn on the nodes that all of them share, or else on all their ends. */
-function listLanes(targets: readonly string[]): string[] {
-  const ends = targets.map((target) => target.split('>'));
-  const nodes = [...new Set(ends.flat())];
-  const shared = nodes.filter((node) => ends.every((pair) => pair.includes(node)));
-  return shared.length > 0 ? shared : nodes;
-}
-
-/** Returns the times in which an incident claims that there was no leader, or that writes stalled. */
-export function listOutages({ claims }: Incident): Span[] {
-  return selectClaims(claims, 'leaderless', 'no-leader-seen', 'writes-stalled');
 }
 
 /** Loads the picture of one incident. Returns null if the picture of the whole run shows it well enough. */

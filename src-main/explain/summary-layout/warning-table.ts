@@ -7,7 +7,7 @@ import type { SourceLine } from '../../trace/model/source-lines.ts';
 import { formatRunTime } from '../drawing/ruler.ts';
 import { isError } from '../summary/unexplained-warnings.ts';
 import { formatCount, pluralize } from '../wording/format.ts';
-import { dropTimeZone } from './incident-table.ts';
+import { dropTimeZone } from './cause-list.ts';
 
 export const OTHER_WARNINGS_TITLE = 'Other errors and warnings';
 

@@ -24,6 +24,6 @@ export async function addFailedRounds(
   const text = parts.find(({ kind }) => kind === 'failures' || kind === 'heartbeats')?.text;
   if (text === undefined) return incident;
   const hasOthers = selectClaims(incident.claims, 'leaderless').length > 1;
-  const what = `${incident.row.what} ${hasOthers ? `In the longest election, ${text}` : capitalize(text)}.`;
-  return { ...incident, row: { ...incident.row, what } };
+  const election = `${hasOthers ? `In the longest election, ${text}` : capitalize(text)}.`;
+  return { ...incident, row: { ...incident.row, what: `${incident.row.what} ${election}`, election } };
 }

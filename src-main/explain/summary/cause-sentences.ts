@@ -64,7 +64,7 @@ function selectJoint({ causes }: Explained): Cause[] {
   return causes.filter(({ role }) => role !== 'alternative');
 }
 
-function formatLostMajority({ nodes, voters, paused, hasMore }: LostMajority): string {
+export function formatLostMajority({ nodes, voters, paused, hasMore }: LostMajority): string {
   const state = paused === 0 ? 'down' : paused === nodes.length ? 'paused' : 'down or paused';
   return `${hasMore ? 'at least ' : ''}${nodes.length} of ${voters} nodes were ${state}`;
 }
@@ -274,7 +274,7 @@ function describeInjectedStart(cause: Cause, run: RunRows): string | undefined {
 }
 
 /** Returns the faults that the lab injected for these causes, and those that struck together with them. */
-function listInjected(causes: readonly Cause[], { faults, info }: RunRows): FaultRow[] {
+export function listInjected(causes: readonly Cause[], { faults, info }: RunRows): FaultRow[] {
   if (hasServerClocks(info.coverage)) return [];
   const own = faults.filter(({ id }) => causes.some(({ injected }) => injected.includes(id)));
   return [...new Set(own.flatMap((fault) => listStruckTogether(fault, faults)))];

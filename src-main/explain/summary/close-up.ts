@@ -12,10 +12,23 @@ const STRETCH_MAX = 4;
 
 export function getCloseUpRange(incident: Incident, info: TraceInfo): Viewport {
   const { atNs } = incident;
-  const leastNs = hasServerClocks(info.coverage) ? LOGS_MARGIN_NS_MIN : MARGIN_NS_MIN;
   const endNs = incident.toNs ?? info.durationNs;
   const aftermathNs = getAftermathEndNs(incident, info);
-  const toNs = aftermathNs - atNs <= STRETCH_MAX * Math.max(endNs - atNs, leastNs) ? aftermathNs : endNs;
-  const marginNs = Math.max((toNs - atNs) / 4, leastNs);
+  const toNs =
+    aftermathNs - atNs <= STRETCH_MAX * Math.max(endNs - atNs, getLeastMarginNs(info)) ? aftermathNs : endNs;
+  return widenForCloseUp({ atNs, toNs }, info);
+}
+
+function getLeastMarginNs({ coverage }: TraceInfo): number {
+  return hasServerClocks(coverage) ? LOGS_MARGIN_NS_MIN : MARGIN_NS_MIN;
+}
+
+/** Adds a margin on both sides. */
+export function widenForCloseUp(
+  { atNs, toNs: endNs }: Pick<Incident, 'atNs' | 'toNs'>,
+  info: TraceInfo,
+): Viewport {
+  const toNs = endNs ?? info.durationNs;
+  const marginNs = Math.max((toNs - atNs) / 4, getLeastMarginNs(info));
   return { fromNs: Math.max(atNs - marginNs, 0), toNs: Math.min(toNs + marginNs, info.durationNs) };
 }

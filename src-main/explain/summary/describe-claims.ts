@@ -36,7 +36,7 @@ const TROUBLES_MAX = 4;
 
 /** The texts of an incident. `what`, `noLeader` and `outage` are for its row. */
 type IncidentTexts = Pick<Incident, 'title' | 'duration' | 'cause' | 'recovery'> &
-  Omit<Incident['row'], 'when' | 'writes'>;
+  Omit<Incident['row'], 'when' | 'writes' | 'election'>;
 
 export function describeClaims(incident: Claimed, info: TraceInfo): IncidentTexts {
   const { claims, toNs } = incident;

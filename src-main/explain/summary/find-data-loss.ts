@@ -10,6 +10,8 @@ import { isActiveAt, type RunRows } from './find-incidents.ts';
 export interface DataLoss {
   /** Null until a check has counted them. */
   readonly writes: number | null;
+  /** The first finding about a lost write. */
+  readonly finding: Pick<FindingListItem, 'atNs' | 'text'>;
   /** The faults by which nodes lost committed entries. Empty if the trace does not show that they explain the loss. */
   readonly faults: readonly FaultRow[];
   /** The lying disks on which those faults struck. */
@@ -40,6 +42,7 @@ export async function findDataLoss(
   const faults = (isCorrect || isMajority) && first.forcedLoss === undefined ? destructive : [];
   return {
     writes,
+    finding: first,
     faults,
     lyingDisks: [...new Set(faults.flatMap((fault) => findLyingDisk(fault, run) ?? []))],
   };

@@ -114,6 +114,16 @@ function isInjected({ kind, faults }: ClaimedIncident): boolean {
   return kind === 'fault' && faults.length > 0 && !faults.some(isInferredFault);
 }
 
+/** True if the incident consists of injected faults alone. A crash or a server's warning is more than that. */
+export function isOnlyInjected({ kind, faults, causes }: Incident): boolean {
+  return (
+    kind === 'fault' &&
+    faults.length > 0 &&
+    faults.every(({ type, inferred }) => !inferred && type !== 'crash') &&
+    causes.every(({ warning }) => warning === undefined)
+  );
+}
+
 function describeStart(
   incident: ClaimedIncident,
   info: TraceInfo,
@@ -174,7 +184,7 @@ async function loadClientEffect(
 }
 
 /** Formats a time of day to the second, with its date if the run spans several days, or a time in the run. */
-function formatRowTime(atNs: number, rounding: Rounding, info: TraceInfo): string {
+export function formatRowTime(atNs: number, rounding: Rounding, info: TraceInfo): string {
   const scale = getDefaultTimeScale(info);
   const text = formatRunTime(info, atNs, rounding);
   if (scale.writeDay === undefined) return text;

@@ -35,8 +35,11 @@ import { getRuleName } from '../wording/verdicts.ts';
 import { listFindingNotes, listFindings, type FindingListItem } from '../findings/check-rows.ts';
 import { describeSleeps } from '../../trace/wording/describe-sleeps.ts';
 import { addSlowParts } from '../slowdowns/slow-parts.ts';
-import { addSlowdownsToEffect, describeQuietFaults } from '../slowdowns/describe-slowdowns.ts';
+import { addSlowdownsToEffect } from '../slowdowns/describe-slowdowns.ts';
+import { buildStory } from '../story/build-story.ts';
+import { describeQuietFaults } from '../story/other-faults.ts';
 import { accountForWarnings } from './account-warnings.ts';
+import { isOutage } from './describe-claims.ts';
 import { claimLastLeader } from './claims.ts';
 import { listNotableWaits, omitSlowWrite, repeatsOutage } from './client-effect.ts';
 import { loadEvidence } from './evidence.ts';
@@ -85,7 +88,7 @@ export async function summarizeIncidents(
   const detailed = new Set(gravest.slice(0, DETAILED_MAX));
   const slowdowns = await addSlowParts(ask, loaded.slowdowns, run);
   const findings = listFindings(verdict, (await ask('findings', {})).findings);
-  // A fault that slowed no write may still have caused a violation, so it then keeps its row.
+  // A fault that slowed no write may still have caused a violation, so it is then not called quiet.
   const shown = findings.length > 0 ? listed.map((one) => ({ ...one, isQuiet: false })) : listed;
   const dataLoss = await findDataLoss(ask, run, verdict, findings);
   const incidents: Incident[] = [];
@@ -136,6 +139,7 @@ export async function summarizeIncidents(
     ...cut,
   ];
   const outcome = describeOutcome(result, coverage);
+  const story = buildStory({ run, incidents, slowdowns, dataLoss, isViolated: findings.length > 0 });
   const summary: IncidentSummary = {
     headline: formatHeadline(result),
     ...outcome,
@@ -149,7 +153,7 @@ export async function summarizeIncidents(
       : [
           describeRun(run),
           ...describeSleeps(info.sleeps),
-          ...describeIncidents(incidents, count, run),
+          ...describeIncidents(result),
           ...coverage,
           ...(await describeClients(ask, info, repeatsOutage(longestWait, run) ? null : longestWait)),
           ...program.mistakes,
@@ -157,6 +161,7 @@ export async function summarizeIncidents(
         ],
     incidentCount: count,
     incidents,
+    ...story,
     slowdowns,
     ...(result.backlog && { backlog: result.backlog }),
     quietFaults: findings.length > 0 ? '' : describeQuietFaults(incidents, run),
@@ -220,11 +225,28 @@ function describeRun({ info, logs }: RunRows): string {
   return `This run was reconstructed from the ${formatList(listProducts(info)) || 'server'} logs of a ${cluster}${span}${from}.`;
 }
 
-function describeIncidents(
-  incidents: readonly Incident[],
-  count: number,
-  { info, periods, stalls }: RunRows,
-): string[] {
+/** Counts what the rows of a recorded run count. For server logs, each incident has a row. */
+function countIncidents({ info, incidents, incidentCount: count, unlisted, slowdowns }: RunResult): string {
+  const has = `It ${info.coverage.faults === 'full' ? 'had' : 'shows'}`;
+  if (!hasServerClocks(info.coverage)) {
+    const counts = {
+      fault: info.faults,
+      outage: [...incidents, ...unlisted].filter(isOutage).length,
+      slowdown: slowdowns.length,
+    };
+    const parts = Object.entries(counts).flatMap(([noun, n]) => (n > 0 ? pluralize(n, noun) : []));
+    if (parts.length > 0) return `${has} ${formatList(parts)}.`;
+  }
+  const names = count <= NAMED_MAX ? `: ${incidents.map(nameIncident).join('; ')}` : '';
+  return `${has} ${pluralize(count, 'incident')}${names}.`;
+}
+
+function nameIncident(incident: Incident): string {
+  return `${getIncidentTitle(putExplainedFirst(incident)).phrase}${incident.isTimed ? ` (${incident.time})` : ''}`;
+}
+
+function describeIncidents(result: RunResult): string[] {
+  const { info, incidents, incidentCount: count, periods, stalls } = result;
   const { coverage } = info;
   if (count === 0) {
     if (isClientHistory(coverage)) return ['It shows no fault.'];
@@ -236,15 +258,10 @@ function describeIncidents(
         : 'It records no incident, which does not rule one out.',
     ];
   }
-  const name = (incident: Incident): string =>
-    `${getIncidentTitle(putExplainedFirst(incident)).phrase}${incident.isTimed ? ` (${incident.time})` : ''}`;
-  const has = `It ${coverage.faults === 'full' ? 'had' : 'shows'} ${pluralize(count, 'incident')}`;
-  const sentences = [count <= NAMED_MAX ? `${has}: ${incidents.map(name).join('; ')}.` : `${has}.`];
+  const sentences = [countIncidents(result)];
   const [worst] = incidents.toSorted((a, b) => (b.leaderless?.ms ?? 0) - (a.leaderless?.ms ?? 0));
   if (count > NAMED_MAX && worst?.leaderless?.ms)
-    sentences.push(
-      `The longest time without a working leader was in incident ${worst.number}: ${name(worst)}.`,
-    );
+    sentences.push(`The longest time without a working leader began when ${nameIncident(worst)}.`);
   const leaderlessNs = sumDurationsNs(periods, getMeasuredEndNs(info));
   if (periods.length === 0) {
     if (info.elections > 0 && coverage.roles === 'full') sentences.push('No leader was lost.');

@@ -105,20 +105,29 @@ function describeLostLeader(loss: ClaimOf<'leader-lost'>, claims: readonly Incid
   return `${loss.node} ${(loss.how === 'went-down' && describeStop(loss, claims)) || formatLossVerb(loss)}`;
 }
 
+/** What the faults of an outage add to its first clause. */
+interface Start {
+  /** Replaces the clause about the lost leader. */
+  readonly lost?: string;
+  /** Such as ` while n1 was down`. */
+  readonly circumstances?: string;
+}
+
 /** Returns the text of an incident's row, without its last full stop. */
-export function describeCourse(incident: Claimed, info: TraceInfo): string {
+export function describeCourse(incident: Claimed, info: TraceInfo, start: Start = {}): string {
+  const { circumstances = '' } = start;
   const { kind, claims } = incident;
   const [loss] = selectClaims(claims, 'leader-lost');
   const stop = describeClusterStop(claims, info);
   if (stop !== undefined) return [stop, ...describeFailedStarts(claims)].join('. ');
   if (loss)
     return [
-      describeFailover(incident, loss, info),
+      describeFailover(incident, loss, info, start),
       ...describeSetbacks(claims, info),
       ...describeFailedStarts(claims),
     ].join('. ');
-  if (kind === 'writes-stalled') return describeStalls(claims);
-  if (kind === 'no-leader') return describeFailedElections(claims);
+  if (kind === 'writes-stalled') return describeStalls(claims, circumstances);
+  if (kind === 'no-leader') return describeFailedElections(claims, circumstances);
   const [fault, ...others] = selectFaults(claims, 'trigger', 'meanwhile');
   return kind === 'fault' && fault
     ? describeFaults(incident, fault, others.length, info)
@@ -135,15 +144,15 @@ function describeClusterStop(claims: readonly IncidentClaim[], info: TraceInfo):
   return `${formatList(stops.map(({ node }) => node))} were ${verb} together${elected ? `, and ${elected.node} was elected` : ''}`;
 }
 
-function describeFailover({ claims, toNs }: Claimed, loss: LossClaim, info: TraceInfo): string {
+function describeFailover({ claims, toNs }: Claimed, loss: LossClaim, info: TraceInfo, start: Start): string {
   const elected = listSuccessors(claims).at(-1);
   const isOpen =
     toNs === null && !selectClaims(claims, 'writes-stalled').some((stall) => stall.toNs === null);
   if (!isOpen || loss.how === 'transferred' || (loss.how === 'replaced' && elected))
-    return describeSuccession(loss, elected, claims);
+    return describeSuccession(loss, elected, claims, start);
   const leader = countUncommittedLeaders(claims) > 0 ? 'working leader' : 'leader';
   const end = hasServerClocks(info.coverage) ? 'the logs show no new leader' : `no ${leader} took over`;
-  return `${describeLostLeader(loss, claims)}, and ${end}`;
+  return `${start.lost ?? describeLostLeader(loss, claims)}${start.circumstances ?? ''}, and ${end}`;
 }
 
 /** Returns the elections that ended a leaderless period. */
@@ -155,16 +164,20 @@ function describeSuccession(
   loss: LossClaim,
   elected: ClaimOf<'leader-elected'> | undefined,
   claims: readonly IncidentClaim[],
+  { lost: clause = describeLostLeader(loss, claims), circumstances = '' }: Start = {},
 ): string {
   const stop = describeStop(loss, claims);
   if (loss.how === 'transferred')
-    return `${loss.node} ${hedge('transferred leadership', loss)} to ${loss.successor}${stop ? ` and ${stop}` : ''}`;
-  const lost = describeLostLeader(loss, claims);
-  if (!elected) return `${lost} for a while, and remained the leader`;
+    return `${loss.node} ${hedge('transferred leadership', loss)} to ${loss.successor}${stop ? ` and ${stop}` : ''}${circumstances}`;
+  const lost = `${clause}${circumstances}`;
+  const isSubject =
+    !circumstances && clause.startsWith(`${loss.node} `) && !clause.startsWith(`${loss.node} and `);
+  const subject = isSubject ? '' : `${loss.node} `;
+  if (!elected) return `${lost}${circumstances ? '' : ' for a while'}, and ${subject}remained the leader`;
   if (elected.forced) return `${lost}, and an operator forced ${elected.node} to form a new cluster`;
-  if (elected.node === loss.node) return `${lost}, and was elected again`;
+  if (elected.node === loss.node) return `${lost}, and ${subject}was elected again`;
   return loss.how === 'replaced'
-    ? `${elected.node} replaced ${loss.node} as leader`
+    ? `${elected.node} replaced ${loss.node} as leader${circumstances}`
     : `${lost}, and ${elected.node} took over`;
 }
 
@@ -197,10 +210,10 @@ function describeFailedStarts(claims: readonly IncidentClaim[]): string[] {
   return failed.slice(-1).map(({ node, error }) => `${node} failed to start${quoteError(error)}`);
 }
 
-function describeStalls(claims: readonly IncidentClaim[]): string {
+function describeStalls(claims: readonly IncidentClaim[], circumstances: string): string {
   const stalls = selectClaims(claims, 'writes-stalled');
   const node = stalls[0]?.node;
-  return `Writes stalled${stalls.length > 1 ? ` ${stalls.length} times` : ''}${node ? `, although ${node} remained the leader` : ''}`;
+  return `Writes stalled${stalls.length > 1 ? ` ${stalls.length} times` : ''}${circumstances}${node ? `, although ${node} remained the leader` : ''}`;
 }
 
 function findError(claims: readonly IncidentClaim[]): string | undefined {
@@ -216,13 +229,13 @@ function quoteFirstError(claims: readonly IncidentClaim[]): string {
   );
 }
 
-function describeFailedElections(claims: readonly IncidentClaim[]): string {
+function describeFailedElections(claims: readonly IncidentClaim[], circumstances: string): string {
   const troubles = selectClaims(claims, ...TROUBLE_TYPES);
   // That a request found no leader is the least that an error can say.
   const specific = troubles.filter((claim) => claim.type !== 'warnings' || claim.about !== 'no-leader');
   const error = quoteError(findError([...specific, ...troubles]), '. The error was ');
   const elected = selectClaims(claims, 'leader-elected').at(-1);
-  return `${describeSignOfNoLeader(claims)}${elected ? ` before ${elected.node} won` : ''}${error}`;
+  return `${describeSignOfNoLeader(claims)}${circumstances}${elected ? `${circumstances && ','} before ${elected.node} won` : ''}${error}`;
 }
 
 function describeSignOfNoLeader(claims: readonly IncidentClaim[]): string {

@@ -2,6 +2,7 @@
 import { getFaultEffect, type FaultRow, type NodeId } from '../../api/index.ts';
 import { spellNumber } from '../../text/words.ts';
 import type { FaultType } from '../../trace/model/faults/fault.ts';
+import { formatIsolation, listLinksBetween } from '../../trace/model/faults/links.ts';
 import { compareNodeIds } from '../../trace/model/state/reducer.ts';
 import { WINDOW_NS } from '../causes/time-windows.ts';
 import {
@@ -9,6 +10,7 @@ import {
   formatAffectedMessages,
   formatFaultSize,
   formatFaultTitle,
+  isWanDelay,
   type FaultSummary,
 } from './faults.ts';
 import { capitalize, formatList } from './format.ts';
@@ -106,6 +108,7 @@ export function describeInjection(fault: FaultSummary, members: readonly NodeId[
   const nodes = isAll ? `all ${spellNumber(members.length)} nodes` : formatList(targets);
   const who = isOnLinks ? formatFaultTargets(targets) : nodes;
   const words = { who, was: isOne ? 'was' : 'were', s: isOne ? '' : 's', size };
+  if (isWanDelay(fault)) return `messages on ${who} had the delay from ${size}`;
   return describe({ ...words, messages: formatAffectedMessages(fault) }).trim();
 }
 
@@ -152,4 +155,13 @@ export function listStruckTogether<T extends FaultSummary & Pick<FaultRow, 'from
   const isAlike = (other: T): boolean =>
     Math.abs(other.fromNs - fault.fromNs) < WINDOW_NS.simultaneous && describeFaultEffect(other) === effect;
   return [fault, ...all.filter((other) => other !== fault && isAlike(other))];
+}
+
+/** True if the fault cuts every link from and to the node. Nodes that are not members at that time have no links. */
+export function isolatesNode(fault: FaultSummary, node: NodeId, nodes: readonly NodeId[]): boolean {
+  if (fault.type !== 'partition') return false;
+  const links = [...listLinksBetween([node], nodes), ...listLinksBetween(nodes, [node])];
+  return (
+    links.every((link) => fault.targets.includes(link)) || formatFaultSize(fault) === formatIsolation([node])
+  );
 }

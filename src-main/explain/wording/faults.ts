@@ -147,6 +147,11 @@ export function formatFaultSize({ type, parameters }: Pick<FaultSummary, 'type' 
   return measure(type, new Parameters(parameters));
 }
 
+/** True for the usual delay between two regions, whose size is a phrase such as `virginia to tokyo`. */
+export function isWanDelay({ type, parameters }: Pick<FaultSummary, 'type' | 'parameters'>): boolean {
+  return type === 'delay' && (parameters as { delay?: { kind?: unknown } | null }).delay?.kind === 'wan';
+}
+
 /** Returns `messages` or, for a fault that is limited to some types, a phrase such as `RequestVote messages`. */
 export function formatAffectedMessages({ parameters }: Pick<FaultSummary, 'parameters'>): string {
   return together(formatMessageTypes(new Parameters(parameters).names('messages')), 'messages');

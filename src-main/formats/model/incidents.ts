@@ -7,6 +7,7 @@ import type { FaultRow } from '../../trace/model/queries/rows.ts';
 import type { SourceLine } from '../../trace/model/source-lines.ts';
 import type { Cause, IncidentClaim, IncidentKind, LostMajority, RemedyId } from './diagnosis.ts';
 import type { DescribedSlowdown, WriteEffect } from './slowdowns.ts';
+import type { Story, UserNote } from './story.ts';
 import type { WarningAccount } from './warning-account.ts';
 
 export interface IncidentEvidence {
@@ -33,6 +34,8 @@ interface IncidentRow {
   readonly outage: string;
   /** One sentence, such as `n1 stalled, and n2 took over.` */
   readonly what: string;
+  /** The last sentence of `what`, if it says what held the election up. */
+  readonly election?: string;
   /** The sentence that follows `what`, such as `Writes were 28 times slower for 12.0 s.` It may be empty. */
   readonly writes: string;
 }
@@ -59,7 +62,7 @@ export interface Incident {
   readonly laterRemedies?: readonly RemedyId[];
   readonly recovered: Recovered;
   readonly row: IncidentRow;
-  /** True for injected faults that showed no effect. They are named in `quietFaults`, and have no row. */
+  /** True for injected faults that showed no effect. They are named in `quietFaults`. */
   readonly isQuiet: boolean;
   /** The rank of its largest slowdown among those of the run, starting at 1. Null if it has none. */
   readonly slowdownRank: number | null;
@@ -98,7 +101,7 @@ export interface Incident {
   readonly evidence: readonly IncidentEvidence[];
 }
 
-export interface IncidentSummary extends WarningAccount {
+export interface IncidentSummary extends WarningAccount, Story {
   /** The result without a full stop, such as `etcd had no leader for 8.2 s, mostly because of a slow disk`. */
   readonly headline: string;
   /** The one sentence below the headline. It usually says how the run ended. */
@@ -126,6 +129,8 @@ export interface IncidentSummary extends WarningAccount {
   readonly quietFaults: string;
   /** What the trace cannot show, one point per item. */
   readonly unknowns: readonly string[];
+  /** In JSON output and a diagnosis, the notes that users left, in time order. */
+  readonly userNotes?: readonly UserNote[];
   /** In JSON output, the name that the sentences use for each node id. */
   readonly displayNames?: Readonly<Record<NodeId, string>>;
   /** The verdict as `quorum-lab check` gives it. Null if the trace has not been checked. */

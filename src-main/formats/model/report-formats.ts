@@ -7,7 +7,7 @@ export type ReportFormat = (typeof REPORT_FORMATS)[number];
 
 /** The optional sections that follow the summary and the incidents. */
 export const REPORT_SECTIONS = [
-  { name: 'moments', title: 'Bookmarks' },
+  { name: 'moments', title: 'Notes' },
   { name: 'elections', title: 'Elections' },
   { name: 'figures', title: 'Operations and messages' },
   { name: 'latency', title: 'Latency over time' },

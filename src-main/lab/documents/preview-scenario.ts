@@ -4,8 +4,7 @@ import { isNode, parseDocument } from 'yaml';
 import type { PreviewedStep, ScenarioPreview } from '../../api/document-types.ts';
 import { BOUNDED_SEARCH_LIMITS } from '../../checks/judge/judge.ts';
 import { checkTrace } from '../../checks/trace/check-trace.ts';
-import { sortWorstFirst } from '../../explain/summary-layout/incident-table.ts';
-import { loadLanePicture } from '../../explain/summary-layout/lane-picture.ts';
+import { loadSummaryPicture } from '../../explain/summary-layout/lane-picture.ts';
 import { loadSummary } from '../../explain/summary/load-summary.ts';
 import { formatCount } from '../../explain/wording/format.ts';
 import { findRestartHint } from '../../scenarios/forking/restart-hint.ts';
@@ -58,11 +57,11 @@ export async function previewScenario(
   const lastCheck = violations === 0 ? check : await checkTrace(traceFile, { limits: BOUNDED_SEARCH_LIMITS });
   return withTraceQueries(traceFile, { foreign: false }, async (ask) => {
     const info = await ask('info', {});
-    const { headline, incidents } = await loadSummary(ask, lastCheck);
+    const summary = await loadSummary(ask, lastCheck);
     return {
-      headline,
+      headline: summary.headline,
       info,
-      picture: await loadLanePicture(ask, info, sortWorstFirst(incidents, info)),
+      picture: await loadSummaryPicture(ask, info, summary),
       failure,
       ...(optionHint && { optionHint }),
       expectations: expectations.map((one) => ({

@@ -7,13 +7,13 @@ import { TOUR_NODE_PARTS, TOUR_VIEWS, type Tour, type TourHighlight, type TourPa
 import { parseDuration } from '../../text/parse-duration.ts';
 import { FileError } from '../../scenarios/text-file.ts';
 import { readStoredYaml } from '../../scenarios/yaml-file.ts';
+import { getTextBelowTitle } from '../../trace/model/note-text.ts';
 import type { TraceQueryFunction } from '../../trace/model/queries/query-function.ts';
 
 const STEPS_MAX = 100;
 const PARTS = [...TOUR_NODE_PARTS, 'legend'] as const;
 const TIME = 'write a time with a unit, such as 2.5s or 250ms';
-const RUN_ID_ADVICE =
-  'name the run by its id, and not by a file. A tour exported from bookmarks contains the id';
+const RUN_ID_ADVICE = 'name the run by its id, and not by a file. A tour exported from notes contains the id';
 const TARGET = `highlight a node (n1), a part of a node (n1.log), or one of ${PARTS.join(', ')}`;
 
 const time = z.string(TIME).refine((text) => Number.isSafeInteger(toNs(text)), TIME);
@@ -116,16 +116,14 @@ export function parseTour(file: string, text: string): Tour {
 export async function createTourFromBookmarks(ask: TraceQueryFunction, title?: string): Promise<string> {
   const [info, { bookmarks }] = await Promise.all([ask('info', {}), ask('bookmarks', {})]);
   if (bookmarks.length === 0)
-    throw new Error(
-      'This trace has no bookmarks. Open it in the window, and press N to add one for each step.',
-    );
+    throw new Error('This trace has no notes. Open it in the window, and press N to add one for each step.');
   if (bookmarks.length > STEPS_MAX)
     throw new Error(
-      `This trace has ${bookmarks.length} bookmarks, but a tour has at most ${STEPS_MAX} steps. Remove some bookmarks.`,
+      `This trace has ${bookmarks.length} notes, but a tour has at most ${STEPS_MAX} steps. Remove some notes.`,
     );
   const steps = bookmarks.map(({ title, note, atNs, fromNs, toNs, event }) => ({
     title,
-    text: note,
+    text: getTextBelowTitle({ title, note }),
     view: 'timeline',
     at: formatTourTime(atNs),
     ...(fromNs !== null &&
@@ -135,6 +133,6 @@ export async function createTourFromBookmarks(ask: TraceQueryFunction, title?: s
   }));
   const tour = { format: 'quorum-lab/tour', version: 1, title: title ?? info.title, run: info.runId, steps };
   const text = `# To add highlights and slow motion, see "Tour files" in Help.\n${stringify(tour)}`;
-  parseTour('the tour of these bookmarks', text);
+  parseTour('the tour of these notes', text);
   return text;
 }

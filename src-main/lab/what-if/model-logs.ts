@@ -9,7 +9,7 @@ import { NoModelError, type IncidentModel } from '../../experiments/what-if/inci
 import { toPlanSystem, usesMultiplier } from '../../experiments/what-if/system-settings.ts';
 import type { Timers } from '../../explain/reproduction/cluster-settings.ts';
 import { modelIncident } from '../../explain/reproduction/reproduce-incident.ts';
-import { formatCause } from '../../explain/summary-layout/incident-table.ts';
+import { formatCause } from '../../explain/summary-layout/cause-list.ts';
 import type { RunIncidents } from '../../explain/summary/load-incidents.ts';
 import { formatMilliseconds } from '../../text/time-format.ts';
 import { listProfileSummaries } from '../content/bundled-resources.ts';

@@ -8,7 +8,7 @@ import { NoModelError, type IncidentModel } from '../../experiments/what-if/inci
 import { formatRuleNames } from '../../experiments/what-if/judge-change.ts';
 import { setsOtherOptions } from '../../experiments/what-if/prepare-draft.ts';
 import type { ClusterChange } from '../../experiments/what-if/variants.ts';
-import { sortWorstFirst } from '../../explain/summary-layout/incident-table.ts';
+import { sortWorstFirst } from '../../explain/summary-layout/sort-worst-first.ts';
 import { loadIncidents, type RunIncidents } from '../../explain/summary/load-incidents.ts';
 import { composeIncidentScenario } from '../../scenarios/incidents/compose-scenario.ts';
 import { listIncidentEntries, type IncidentEntry } from '../../scenarios/incidents/incident-entry.ts';
@@ -122,7 +122,7 @@ async function modelRecording(
   const hint = slow ? ` Only outages are compared; for slow writes, choose incident ${slow.number}.` : '';
   const scope = only
     ? describeIncidentScope(only.number, count)
-    : ` The model includes ${pluralize(others, 'other incident')}.${hint}`;
+    : ` The model includes the rest of the run.${hint}`;
   const what =
     worst && violatedRules.length === 0
       ? `${describeIncident(worst)}${others > 0 ? scope : ''}`

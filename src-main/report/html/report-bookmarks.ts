@@ -1,7 +1,4 @@
-/**
- * The Bookmarks section of a report: each bookmark's note, the Timeline around it, and the state of every
- * node.
- */
+/** The section of a report that shows the Timeline around each note, and the state of every node. */
 import { getVocabulary } from '../../api/index.ts';
 import type { NodeState, ProtocolVocabulary } from '../../api/index.ts';
 import { formatRunTime } from '../../explain/drawing/ruler.ts';
@@ -13,14 +10,15 @@ import { html } from './markup.ts';
 import type { Markup } from './markup.ts';
 import type { ReportData, ReportBookmark } from '../report-data.ts';
 import { renderImageFigure } from './report-picture.ts';
-import { renderHeadingCells, renderRunLink, renderNumberCells } from './report-table.ts';
+import { renderFold, renderHeadingCells, renderRunLink, renderNumberCells } from './report-table.ts';
 
 export function renderBookmarksSection(data: ReportData<TimelineImage>): Markup | false {
   if (data.moments.length === 0) return false;
-  return html`<section aria-labelledby="moments">
-    <h2 id="moments">Bookmarks</h2>
-    ${data.moments.map((moment, at) => renderBookmark(moment, at + 1, data))}
-  </section>`;
+  return renderFold(
+    'moments',
+    'The cluster at each note',
+    html`${data.moments.map((moment, at) => renderBookmark(moment, at + 1, data))}`,
+  );
 }
 
 function renderBookmark(
@@ -37,7 +35,6 @@ function renderBookmark(
       <span class="when mono">${when}</span
       >${renderRunLink(data, bookmark.atNs, bookmark.event === null ? undefined : `event:${bookmark.event}`)}
     </header>
-    ${bookmark.note !== '' && html`<p class="note"><span>${bookmark.note}</span></p>`}
     ${event !== null && html`<p><span class="muted">Event:</span> ${event.text}</p>`}
     ${renderImageFigure(picture)}
     <div class="scroll states">

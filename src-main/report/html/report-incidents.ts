@@ -1,19 +1,25 @@
-/** The opening of a report: the result, the picture, and one row per incident. */
-import type { Cause, CauseEvidence, Incident } from '../../api/index.ts';
-import { getVocabulary, MISSING_EVENTS_NOTE } from '../../api/index.ts';
+/** The opening of a report: the result, the picture, and one row for each effect. */
+import type { Cause, CauseEvidence, Effect, Incident, UserNote } from '../../api/index.ts';
+import { getVocabulary, pluralize, MISSING_EVENTS_NOTE } from '../../api/index.ts';
 import { createPalette } from '../../explain/drawing/palette.ts';
 import { listRemedies } from '../../explain/remedies/list-remedies.ts';
+import { placeNotes, type StoryRow } from '../../explain/story/notes.ts';
+import { formatOtherFaults } from '../../explain/story/other-faults.ts';
 import { drawLanePicture } from '../../explain/summary-layout/draw-lane-picture.ts';
 import {
   dropTimeZone,
   formatCause,
-  formatCell,
   formatCertainty,
-  getShownWhy,
-  layoutIncidentTable,
   listCauses,
-  type IncidentColumn,
-} from '../../explain/summary-layout/incident-table.ts';
+} from '../../explain/summary-layout/cause-list.ts';
+import {
+  findIncident,
+  findShownCause,
+  formatCell,
+  layoutEffectTable,
+  selectUnfoldedRows,
+  type EffectColumn,
+} from '../../explain/summary-layout/effect-table.ts';
 import type { LanePicture } from '../../explain/summary-layout/lane-picture.ts';
 import { layoutWarningTable } from '../../explain/summary-layout/warning-table.ts';
 import { isMemberName, splitAtNames } from '../../explain/wording/member-names.ts';
@@ -42,8 +48,8 @@ export function renderOpening(data: ReportData): Markup {
       ${summary.alerts.length > 0 && html`<p class="alert">${summary.alerts.join(' ')} ${link}</p>`}
     </header>
     ${warnings.isProminent && renderWarnings(warnings)} ${renderLanePicture(data.picture, data, PICTURE_PX)}
-    ${renderIncidents(data)}
-    ${summary.quietFaults !== '' && html`<p class="muted">${summary.quietFaults}</p>`}
+    ${renderEffects(data)}
+    ${summary.otherFaults.length > 0 && html`<p class="muted">${formatOtherFaults(summary.otherFaults)}</p>`}
     ${listRemedies(summary.incidents).map(renderRemedy)} ${!warnings.isProminent && renderWarnings(warnings)}`;
 }
 
@@ -60,43 +66,60 @@ function renderLanePicture(picture: LanePicture, { info }: ReportData, width: nu
   );
 }
 
-function renderIncidents(data: ReportData): Markup | false {
-  const { rows, columns, template, caption } = layoutIncidentTable(data.summary, data.info);
+function renderEffects(data: ReportData): Markup | false {
+  const { summary, info } = data;
+  const rows = placeNotes(summary.effects, data.notes);
   if (rows.length === 0) return false;
+  const { columns, template, caption } = layoutEffectTable(summary, info);
+  const shown = selectUnfoldedRows(rows);
+  const folded = rows.filter((row) => !shown.includes(row));
+  const render = (row: StoryRow<UserNote>): Markup =>
+    html`<div class="effect">
+      ${row.effect !== null && renderEffect(row.effect, columns, data)}${row.notes.map(renderNote)}
+    </div>`;
   return html`<section class="incidents" aria-label="Incidents" style="--columns:${template}">
     ${caption !== '' && html`<p>${caption}</p>`}
-    <div class="row headings" aria-hidden="true">
-      <span></span>${columns.map(({ heading }) => html`<span>${heading}</span>`)}
-    </div>
-    ${rows.map(
-      (incident) =>
-        html`<details
-          id="incident-${incident.number}"
-          ${incident.number === data.worst && new Markup(' open')}
-        >
-          <summary class="row">
-            <b class="place">${incident.number}</b>
-            ${columns.map(({ name }) => renderCell(incident, name, data))}
-          </summary>
-          <div
-            class="opened"
-            style="--time:${measureTimes(incident.causes.flatMap(({ evidence }) => evidence))}"
-          >
-            ${renderIncident(incident, data)}
-          </div>
-        </details>`,
-    )}
+    ${
+      summary.effects.length > 0 &&
+      html`<div class="row headings" aria-hidden="true">
+        <span></span>${columns.map(({ heading }) => html`<span>${heading}</span>`)}
+      </div>`
+    }
+    ${shown.map(render)}
+    ${
+      folded.length > 0 &&
+      html`<details class="fold">
+        <summary>${pluralize(folded.length, 'less serious incident')}</summary>
+        ${folded.map(render)}
+      </details>`
+    }
   </section>`;
 }
 
-function renderCell(incident: Incident, column: IncidentColumn, { info }: ReportData): Markup {
-  const { why } = incident;
-  if (column === 'why')
-    return html`<span
-      ><b>${getShownWhy(why).title}</b> <span class="muted">${formatCertainty(why)}</span></span
-    >`;
-  const text = formatCell(incident, column);
-  // A heading puts the incident into the outline of a PDF.
+function renderNote({ time, text }: UserNote): Markup {
+  return html`<p class="note"><span class="muted">Note at ${time}</span><span>${text}</span></p>`;
+}
+
+function renderEffect(effect: Effect, columns: readonly { name: EffectColumn }[], data: ReportData): Markup {
+  const incident = findIncident(effect, data.summary);
+  const slowdown = data.summary.slowdowns[effect.slowdown ?? -1];
+  const evidence = incident?.causes.flatMap((cause) => cause.evidence) ?? [];
+  return html`<details id="incident-${effect.id}" ${effect.rank === 1 && new Markup(' open')}>
+    <summary class="row">
+      <span class="place"></span>${columns.map(({ name }) => renderCell(effect, name, data))}
+    </summary>
+    <div class="opened" style="--time:${measureTimes(evidence)}">
+      ${slowdown ? html`<p>${slowdown.text}</p>` : incident !== undefined && renderIncident(incident, data)}
+      <p>${renderRunLink(data, effect.atNs, undefined, 'Show on the Timeline')}</p>
+    </div>
+  </details>`;
+}
+
+function renderCell(effect: Effect, column: EffectColumn, { info, summary }: ReportData): Markup {
+  const why = column === 'why' ? findShownCause(effect, summary) : undefined;
+  if (why) return html`<span><b>${why.title}</b> <span class="muted">${formatCertainty(why)}</span></span>`;
+  const text = formatCell(effect, column, summary);
+  // A heading puts the row into the outline of a PDF.
   if (column === 'what') return html`<h2>${emphasizeShortNames(text, info.nodes)}</h2>`;
   return column === 'when' ? html`<span class="mono">${text}</span>` : html`<b>${text}</b>`;
 }
@@ -111,7 +134,7 @@ function emphasizeShortNames(text: string, nodes: readonly string[]): Markup[] {
 }
 
 function renderIncident(incident: Incident, data: ReportData): Markup {
-  const { number, atNs, cause, recovery, clients, effect, evidence } = incident;
+  const { number, cause, recovery, clients, effect, evidence } = incident;
   const closeUp = data.closeUps.get(number);
   const causes = listCauses(incident);
   return html`${causes.map(
@@ -124,8 +147,7 @@ function renderIncident(incident: Incident, data: ReportData): Markup {
       <summary>Sequence of events</summary>
       <p>${cause} ${recovery}</p>
       ${evidence.map((one) => html`${renderEvidence(one.time, one.text, one.sourceLines)}${one.omitted !== undefined && renderEvidence('…', one.omitted, [])}`)}
-    </details>
-    <p>${renderRunLink(data, atNs, undefined, 'Show on the Timeline')}</p>`;
+    </details>`;
 }
 
 /** Returns the CSS width of a column of times. Each row is laid out alone, so the width cannot come from the content. */

@@ -25,7 +25,7 @@ li{overflow-wrap:anywhere}
 summary{cursor:pointer}
 .lanes{display:block;width:100%;min-width:34rem;margin:.5rem 0}
 .incidents{margin:.75rem 0 1.25rem;font-size:.93em;overflow-wrap:anywhere}
-.incidents>details,.headings{border-bottom:1px solid var(--line)}
+.effect,.headings{border-bottom:1px solid var(--line)}
 .row{display:grid;grid-template-columns:var(--columns);gap:1rem;align-items:baseline;padding:.5rem 0}
 summary.row:hover{background:var(--s2)}
 .row h2{margin:0;padding:0;border:0;font:inherit}
@@ -35,8 +35,7 @@ summary.row:hover{background:var(--s2)}
 .logged>.fold{border:0}
 .logged svg{display:block;width:10rem;border-bottom:1px solid var(--line);fill:var(--t2)}
 .headings{color:var(--t2)}
-.place{color:var(--fault);white-space:nowrap}
-.place::before{content:'▸'/'';display:inline-block;width:.9em;color:var(--t3)}
+.place::before{content:'▸'/'';color:var(--fault)}
 [open]>summary>.place::before{content:'▾'/''}
 .opened{margin:0 0 .6rem 1.75rem;padding-left:.9rem;border-left:2px solid var(--line)}
 .opened summary:not(.observed){padding:.15rem 0;color:var(--t2)}
@@ -82,8 +81,8 @@ td.number{white-space:nowrap}
 .moment{margin:0 0 2.25rem}
 .moment header{display:flex;gap:.9rem;align-items:baseline;flex-wrap:wrap}
 .moment .when{color:var(--t2)}
-.note{margin:.5rem 0;padding:.1rem 0 .1rem .9rem;border-left:3px solid var(--line)}
-.note span{white-space:pre-wrap}
+.note{margin:.5rem 0 .6rem 1.75rem;padding:.1rem 0 .1rem .9rem;border-left:3px solid var(--accent)}
+.note span{display:block;white-space:pre-wrap}
 figure{margin:.75rem 0}
 figure img,figure svg{display:block;max-width:100%;height:auto;border:1px solid var(--line);border-radius:4px}
 .chart svg{width:100%}

@@ -8,5 +8,5 @@ import { updateSavedTrace } from './write-trace.ts';
  * @throws With a message that names the file and says what to do.
  */
 export function writeBookmark(file: string, runId: string, change: BookmarkChange): void {
-  updateSavedTrace(file, runId, 'bookmarks', (database) => applyBookmarkChange(database, change));
+  updateSavedTrace(file, runId, 'notes', (database) => applyBookmarkChange(database, change));
 }

@@ -19,7 +19,7 @@ import type { SqliteDatabase } from '../sqlite.ts';
 export function updateSavedTrace(
   file: string,
   runId: string,
-  what: 'bookmarks' | 'findings',
+  what: 'notes' | 'findings',
   change: (database: SqliteDatabase) => void,
 ): void {
   let database: SqliteDatabase | undefined;
@@ -49,9 +49,9 @@ function checkRun(database: SqliteDatabase, file: string, runId: string): void {
     recorder_token: string | null;
   };
   if (run.run_id !== runId)
-    throw new Error(`${file} now contains a different run. Open it again before you add bookmarks.`);
+    throw new Error(`${file} now contains a different run. Open it again before you add notes.`);
   if (run.status === 'recording' && isRecorderAlive(run.recorder_pid, run.recorder_token))
-    throw new Error(`${file} is being recorded by another process. Add bookmarks after the run has ended.`);
+    throw new Error(`${file} is being recorded by another process. Add notes after the run has ended.`);
 }
 
 function readOnly(file: string, what: string, options?: ErrorOptions): Error {

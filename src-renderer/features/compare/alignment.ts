@@ -63,7 +63,7 @@ export function listAlignmentChoices({
         `start of the election of ${row.leader}, ${words.named(row.term)}`,
       ),
     ),
-    ...bookmarks.map((row) => choice(`bookmark:${row.id}`, row.atNs, `bookmark “${row.title}”`)),
+    ...bookmarks.map((row) => choice(`bookmark:${row.id}`, row.atNs, `note “${row.title}”`)),
   ];
 }
 

@@ -1,6 +1,6 @@
 import { watch } from 'vue';
 import { computeGroupOutages, type LaneSegment } from '../../../src-main/api/index.ts';
-import { sortWorstFirst } from '../../../src-main/explain/summary-layout/incident-table.ts';
+import { sortWorstFirst } from '../../../src-main/explain/summary-layout/sort-worst-first.ts';
 import { useCursorStore } from '../../stores/cursor.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useTraceQuery } from '../../stores/trace-query.ts';

@@ -7,7 +7,7 @@ import { useBridge, useConnectionStore } from '../../stores/bridge.ts';
 import { useComparisonRunStore } from '../../stores/other-run.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useViewStore } from '../../stores/view.ts';
-import { WHOLE_RUN } from '../../stores/what-if-place.ts';
+import { WHOLE_RUN } from '../../stores/place/what-if-place.ts';
 import { useCompareStore } from '../compare/compare-store.ts';
 import { useLocationStore } from '../places/location-store.ts';
 import { useTourStore } from '../tour/tour-store.ts';

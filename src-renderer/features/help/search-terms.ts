@@ -15,6 +15,7 @@ const SYNONYMS: readonly (readonly string[])[] = [
   'node member server replica',
   'folder directory dir location path',
   'send share',
+  'note bookmark comment annotate',
   'colleague someone teammate team coworker',
   'own custom',
   'set change configure adjust',

@@ -3,6 +3,8 @@ import { defineStore } from 'pinia';
 import { computed, shallowRef, watch } from 'vue';
 import type { LiveSnapshot, TraceQueryFunction } from '../../../src-main/api/index.ts';
 import { replaceUnprintable } from '../../../src-main/api/index.ts';
+import { buildStory } from '../../../src-main/explain/story/build-story.ts';
+import { findDataLoss } from '../../../src-main/explain/summary/find-data-loss.ts';
 import { describeIncidentAt } from '../../../src-main/explain/summary/row-sentence.ts';
 import { loadIncidents } from '../../../src-main/explain/summary/load-incidents.ts';
 import { useAnnouncer } from '../../stores/announcer.ts';
@@ -10,7 +12,8 @@ import { useCursorStore } from '../../stores/cursor.ts';
 import { useLoader } from '../../stores/loader.ts';
 import { useTimestampFormatter } from '../../stores/run-clock.ts';
 import { useRunStore } from '../../stores/run.ts';
-import { placeIncidents, type PlacedIncident } from './place-incidents.ts';
+import { useChecksStore } from '../checks/checks-store.ts';
+import { placeEffects, placeIncidents, type PlacedEffect, type PlacedIncident } from './place-incidents.ts';
 
 /**
  * In a live run, loads start at least this far apart. They may follow each other at that pace until they have taken
@@ -25,6 +28,7 @@ const WHOLE_RUN = { fromNs: 0, toNs: Number.MAX_SAFE_INTEGER };
 export const useIncidentsStore = defineStore('incidents', () => {
   const run = useRunStore();
   const cursor = useCursorStore();
+  const checks = useChecksStore();
   const announcer = useAnnouncer();
   const when = useTimestampFormatter();
   const visibility = useDocumentVisibility();
@@ -85,27 +89,40 @@ export const useIncidentsStore = defineStore('incidents', () => {
     const { incidents: all = [], segments = [] } = loaded.value ?? {};
     return placeIncidents(all, segments);
   });
+  const lossSources = computed(() => [loaded.value, checks.verdict, checks.findings.length]);
+  const { answer: dataLoss } = useLoader(
+    () => (loaded.value && checks.findings.length > 0 ? {} : null),
+    async () => loaded.value && findDataLoss(bindQuery(), loaded.value.run, checks.verdict, checks.findings),
+    { again: () => lossSources.value, minIntervalMs: () => getIntervalMs(), showsOutdated: true },
+  );
+  /** The rows of the Summary view. */
+  const effects = computed<readonly PlacedEffect[]>(() => {
+    if (loaded.value === null) return [];
+    const isViolated = checks.findings.length > 0;
+    const story = buildStory({ ...loaded.value, dataLoss: dataLoss.value ?? undefined, isViolated });
+    return placeEffects(story.effects, incidents.value);
+  });
   /** The latest incident that began at or before the cursor. */
   const current = computed(() => {
     const latest = incidents.value.findLast(({ atNs }) => atNs <= cursor.atNs) ?? null;
     // An incident that was still in progress may have ended with a change that is not loaded yet.
     return latest?.toNs === null && cursor.atNs >= knownUntilNs.value ? null : latest;
   });
-  const next = computed(() => incidents.value.find(({ shownNs }) => shownNs > cursor.atNs) ?? null);
+  const next = computed(() => effects.value.find(({ shownNs }) => shownNs > cursor.atNs) ?? null);
   /** Describes `current` as far as it has happened at the cursor. */
   const sentence = computed(() => {
     const [incident, info] = [current.value, loaded.value?.run.info];
     return incident && info ? replaceUnprintable(describeIncidentAt(incident, cursor.atNs, info)) : null;
   });
 
-  /** Pauses at the start of an incident. */
-  function goTo({ shownNs }: PlacedIncident): void {
+  /** Pauses at the start of an effect. */
+  function goTo({ shownNs }: PlacedEffect): void {
     cursor.pauseAt(shownNs);
   }
 
   function step(direction: 'next' | 'previous'): void {
     const found =
-      direction === 'next' ? next.value : incidents.value.findLast(({ shownNs }) => shownNs < cursor.atNs);
+      direction === 'next' ? next.value : effects.value.findLast(({ shownNs }) => shownNs < cursor.atNs);
     if (found) goTo(found);
     else
       announcer.announce(
@@ -113,7 +130,20 @@ export const useIncidentsStore = defineStore('incidents', () => {
       );
   }
 
-  return { loaded, knownUntilNs, error, incidents, current, next, sentence, bindQuery, reload, goTo, step };
+  return {
+    loaded,
+    knownUntilNs,
+    error,
+    incidents,
+    effects,
+    current,
+    next,
+    sentence,
+    bindQuery,
+    reload,
+    goTo,
+    step,
+  };
 });
 
 /** Returns a text that changes whenever a leader, an outage, a fault or the status of a node does. */

@@ -1,10 +1,12 @@
 import { selectClaims } from '../../../src-main/api/index.ts';
-import type { Incident, LaneSegment, Nanoseconds } from '../../../src-main/api/index.ts';
+import type { Effect, Incident, LaneSegment, Nanoseconds } from '../../../src-main/api/index.ts';
 
 export interface PlacedIncident extends Incident {
   /** Where the cursor goes to show the incident. */
   readonly shownNs: Nanoseconds;
 }
+
+export type PlacedEffect = Effect & Pick<PlacedIncident, 'shownNs'>;
 
 /** A process that is killed or paused is seen to be down within this time. */
 const DOWN_WITHIN_NS = 1e9;
@@ -33,5 +35,16 @@ export function placeIncidents(
       ({ outage }) => outage === 'stalled',
     )?.reportedNs;
     return { ...incident, shownNs: Math.max(atNs, stalledNs ?? 0, ...exitsNs) };
+  });
+}
+
+/** An effect that began with its incident is shown at the same time as that incident. */
+export function placeEffects(
+  effects: readonly Effect[],
+  incidents: readonly PlacedIncident[],
+): PlacedEffect[] {
+  return effects.map((effect) => {
+    const own = incidents.find(({ number, atNs }) => number === effect.incident && atNs === effect.atNs);
+    return { ...effect, shownNs: own?.shownNs ?? effect.atNs };
   });
 }

@@ -3,8 +3,8 @@ import { computed } from 'vue';
 import { useRunStore } from '../../stores/run.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
 import { useTimelineFilterStore } from '../../stores/timeline-filter.ts';
-import { useBookmarksStore } from '../bookmarks/bookmarks-store.ts';
-import BookmarksPanel from '../bookmarks/BookmarksPanel.vue';
+import { useNotesStore } from '../notes/notes-store.ts';
+import NotesPanel from '../notes/NotesPanel.vue';
 import SelectedFinding from '../checks/SelectedFinding.vue';
 import FollowedStory from '../following/FollowedStory.vue';
 import { useFollowedItemStore } from '../following/following-store.ts';
@@ -28,16 +28,14 @@ const node = computed(() => {
   return run.displayNames.get(source) ?? run.nodes.find((id) => id === source);
 });
 const following = useFollowedItemStore();
-const bookmarks = useBookmarksStore();
+const notes = useNotesStore();
 /** Without a selection, the nodes are shown only if the panel would otherwise be empty. */
-const showsNodes = computed(
-  () => selection.item !== null || (following.target === null && !bookmarks.isListed),
-);
+const showsNodes = computed(() => selection.item !== null || (following.target === null && !notes.isListed));
 </script>
 
 <template>
   <FollowedStory />
-  <BookmarksPanel />
+  <NotesPanel />
   <SelectedFinding />
   <MessageInspector v-if="selection.item?.kind === 'message'" :id="selection.item.id" />
   <ElectionInspector

@@ -17,7 +17,7 @@ import { formatSelection, parseSelection, useSelectionStore } from '../../stores
 import { useTimelineFilterStore } from '../../stores/timeline-filter.ts';
 import { useTimelineStore } from '../../stores/timeline.ts';
 import { isViewName, useViewStore } from '../../stores/view.ts';
-import { useWhatIfPlaceStore } from '../../stores/what-if-place.ts';
+import { useWhatIfPlaceStore } from '../../stores/place/what-if-place.ts';
 import { useShowFirstFinding } from '../checks/finding-on-timeline.ts';
 import { formatFollowTarget, parseFollowTarget } from '../../../src-main/explain/following/follow-target.ts';
 import { useFollowedItemStore } from '../following/following-store.ts';

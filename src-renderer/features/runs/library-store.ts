@@ -235,7 +235,7 @@ export const useRunLibraryStore = defineStore('library', () => {
     return startTour(() => bridge.call('openBundledTour', {}));
   }
 
-  /** Plays the bookmarks of the bundled sample run as a tour, from the first one that has a time range. */
+  /** Plays the notes of the bundled sample run as a tour, from the first one that has a time range. */
   function openSample(): Promise<void> {
     return startTour(
       async () =>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { ref } from 'vue';
 import type { CauseEvidence } from '../../../src-main/api/index.ts';
-import { dropTimeZone } from '../../../src-main/explain/summary-layout/incident-table.ts';
+import { dropTimeZone } from '../../../src-main/explain/summary-layout/cause-list.ts';
 import NamedText from '../../components/NamedText.vue';
 import QuotedLines from './QuotedLines.vue';
 

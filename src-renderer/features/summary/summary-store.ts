@@ -1,7 +1,7 @@
 import { useDocumentVisibility, useIntervalFn } from '@vueuse/core';
 import { defineStore } from 'pinia';
 import { computed, ref, watch } from 'vue';
-import type { EventId, Incident, IncidentSummary, TraceInfo } from '../../../src-main/api/index.ts';
+import type { Effect, EventId, IncidentSummary, TraceInfo } from '../../../src-main/api/index.ts';
 import { useCursorStore } from '../../stores/cursor.ts';
 import { useLoader } from '../../stores/loader.ts';
 import { useRunStore } from '../../stores/run.ts';
@@ -10,10 +10,14 @@ import { useTimelineStore } from '../../stores/timeline.ts';
 import { useViewStore } from '../../stores/view.ts';
 import { useChecksStore } from '../checks/checks-store.ts';
 import { useIncidentsStore } from '../incidents/incidents-store.ts';
-import { getCloseUpRange } from '../../../src-main/explain/summary/close-up.ts';
+import type { Viewport } from '../../../src-main/explain/drawing/viewport.ts';
+import { getCloseUpRange, widenForCloseUp } from '../../../src-main/explain/summary/close-up.ts';
 import { summarizeIncidents } from '../../../src-main/explain/summary/load-summary.ts';
-import { chooseOpenRow, sortWorstFirst } from '../../../src-main/explain/summary-layout/incident-table.ts';
-import { loadLanePicture, type LanePicture } from '../../../src-main/explain/summary-layout/lane-picture.ts';
+import { findIncident } from '../../../src-main/explain/summary-layout/effect-table.ts';
+import {
+  loadSummaryPicture,
+  type LanePicture,
+} from '../../../src-main/explain/summary-layout/lane-picture.ts';
 import { usePageParam } from '../../stores/place/page-params.ts';
 
 const LIVE_REFRESH_MS = 5_000;
@@ -35,7 +39,6 @@ export const useSummaryStore = defineStore('summary', () => {
     summary: IncidentSummary;
     info: TraceInfo;
     picture: LanePicture;
-    worst: number | undefined;
   } | null> {
     const { loaded } = incidents;
     if (loaded === null) return null;
@@ -43,9 +46,7 @@ export const useSummaryStore = defineStore('summary', () => {
     // A live run grows while its summary is loaded. The picture must not show more than the sentences cover.
     const { info } = loaded.run;
     const summary = await summarizeIncidents(ask, loaded, checks.verdict);
-    const worstFirst = sortWorstFirst(summary.incidents, info);
-    const picture = await loadLanePicture(ask, info, worstFirst);
-    return { summary, info, picture, worst: chooseOpenRow(worstFirst) };
+    return { summary, info, picture: await loadSummaryPicture(ask, info, summary) };
   }
   const isWanted = computed(() => isShown.value && visibility.value !== 'hidden');
   const sources = computed(() => [incidents.loaded, checks.check]);
@@ -77,22 +78,31 @@ export const useSummaryStore = defineStore('summary', () => {
   );
   const picture = computed(() => answer.value?.picture ?? null);
 
-  /** The numbers of the incidents that the user has left open, such as `1-3`, or null until they open or close one. */
+  /** The ids of the rows that the user has left open, such as `1-3`, or null until they open or close one. */
   const chosen = usePageParam('summary', 'open', null);
-  const opened = computed(
-    () => new Set(chosen.value?.split('-').map(Number).filter(Boolean) ?? [answer.value?.worst ?? 0]),
-  );
 
-  function toggle({ number }: Incident): void {
-    const numbers = new Set(opened.value);
-    if (!numbers.delete(number)) numbers.add(number);
-    chosen.value = [...numbers].join('-') || 'none';
+  /** A link may have the number of an incident that is part of the row. */
+  function isOpen({ id, included, rank }: Effect): boolean {
+    return chosen.value?.split('-').some((one) => one === id || included.includes(Number(one))) ?? rank === 1;
   }
 
-  /** Shows an incident on the Timeline, with the cursor at its start or at the given time and event. */
-  function show(incident: Incident, atNs = incident.atNs, event?: EventId): void {
-    if (info.value === null) return;
-    const { fromNs, toNs } = getCloseUpRange(incident, info.value);
+  function toggle(effect: Effect): void {
+    const open = (summary.value?.effects ?? []).filter((one) => isOpen(one) !== (one.id === effect.id));
+    chosen.value = open.map(({ id }) => id).join('-') || 'none';
+  }
+
+  /** Returns the time range that shows an effect. */
+  function getRange(effect: Effect): Viewport | undefined {
+    if (!answer.value) return undefined;
+    const incident = effect.slowdown === undefined && findIncident(effect, answer.value.summary);
+    return incident
+      ? getCloseUpRange(incident, answer.value.info)
+      : widenForCloseUp(effect, answer.value.info);
+  }
+
+  /** Shows an effect on the Timeline, with the cursor at its start or at the given time and event. */
+  function show(effect: Effect, atNs = effect.atNs, event?: EventId): void {
+    const { fromNs = atNs, toNs = atNs } = getRange(effect) ?? {};
     cursor.pause();
     timeline.show(Math.min(fromNs, atNs), Math.max(toNs, atNs), 0.02);
     cursor.seek(atNs);
@@ -101,5 +111,5 @@ export const useSummaryStore = defineStore('summary', () => {
     views.show('timeline');
   }
 
-  return { summary, info, picture, opened, isPartial, error, isShown, toggle, show };
+  return { summary, info, picture, isPartial, error, isShown, isOpen, toggle, getRange, show };
 });

@@ -38,7 +38,7 @@ function goToIncident(direction: 'next' | 'previous'): void {
     <template v-if="run.info">
       <PlaybackButtons ref="buttons" />
       <!-- After a drag the focus is on Play, so that the arrow keys still step through events. -->
-      <TimeTrack class="min-w-0 flex-1" @grab="buttons?.focus()" @step="activate" />
+      <TimeTrack @grab="buttons?.focus()" @step="activate" />
       <TimeReadout />
     </template>
   </section>

@@ -44,7 +44,7 @@ const rows = computed<readonly Pick<TimeMark, 'atNs' | 'time' | 'text'>[]>(() =>
   >
     <template v-for="({ atNs, time, text }, at) in rows" :key="at">
       <span class="mono text-t2">{{ time ?? when(atNs) }}</span>
-      <span class="wrap-anywhere">{{ text }}</span>
+      <span class="line-clamp-6 wrap-anywhere whitespace-pre-line">{{ text }}</span>
     </template>
     <span v-if="marks && marks.length > MARKS_MAX" class="col-span-2 text-t2">
       and {{ formatCount(marks.length - MARKS_MAX) }} more. Click again for the next one.

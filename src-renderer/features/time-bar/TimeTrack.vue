@@ -1,6 +1,7 @@
 <script setup lang="ts">
-import { Bookmark } from '@lucide/vue';
+import { Flag } from '@lucide/vue';
 import { computed, ref, useTemplateRef } from 'vue';
+import { replaceUnprintable } from '../../../src-main/api/index.ts';
 import { createPalette } from '../../../src-main/explain/drawing/palette.ts';
 import { getDefaultTimeScale } from '../../../src-main/explain/drawing/ruler.ts';
 import { chooseTicks } from '../../../src-main/explain/drawing/ticks.ts';
@@ -13,9 +14,10 @@ import { useTimestampFormatter } from '../../stores/run-clock.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useViewStore } from '../../stores/view.ts';
 import { useIncidentsStore } from '../incidents/incidents-store.ts';
+import NoteMenu from '../notes/NoteMenu.vue';
 import { describeBandState, findBandPeriod } from './band.ts';
 import { BAND_TOP_PX, drawTimeBar, findCoveredPeriod } from './draw-time-bar.ts';
-import { chooseMark, groupMarks, type MarkGroup } from './marks.ts';
+import { chooseMark, findGroupAt, groupMarks, selectDrawnMarks, type MarkGroup } from './marks.ts';
 import { toThroughputLine } from './throughput.ts';
 import { useTimeBarStore } from './time-bar-store.ts';
 import TimeHandle from './TimeHandle.vue';
@@ -55,6 +57,7 @@ const draggedEndNs = ref<number | null>(null);
 const endNs = computed(() => draggedEndNs.value ?? bar.endNs);
 const widthPx = computed(() => Math.max(size.value.widthPx, 1));
 const groups = computed(() => groupMarks(bar.marks, widthPx.value / endNs.value));
+const drawn = computed(() => selectDrawnMarks(bar.marks, widthPx.value / endNs.value));
 const covered = computed(() => findCoveredPeriod(bar.band, displayed.atNs, widthPx.value / endNs.value));
 const palette = computed(() => createPalette(appearance.tokens, run.words));
 const throughput = computed(() =>
@@ -69,13 +72,13 @@ const throughput = computed(() =>
 useCanvasRedraw(
   useTemplateRef<HTMLCanvasElement>('canvas'),
   size,
-  () => [endNs.value, bar.band, covered.value, incidents.incidents, throughput.value, palette.value],
+  () => [endNs.value, bar.band, covered.value, incidents.effects, throughput.value, palette.value],
   (context) =>
     drawTimeBar(context, widthPx.value, {
       endNs: endNs.value,
       band: bar.band,
       covered: covered.value,
-      incidents: incidents.incidents,
+      effects: incidents.effects,
       throughput: throughput.value,
       ticks:
         run.coverage.times === 'none' || run.endNs === 0
@@ -92,14 +95,12 @@ useCanvasRedraw(
 const valueText = computed(() => {
   const { atNs } = displayed;
   const period = findBandPeriod(bar.band, atNs);
-  const incident = incidents.incidents.findLast((one) => one.atNs <= atNs && atNs <= (one.toNs ?? Infinity));
+  const effect = incidents.effects.findLast((one) => one.atNs <= atNs && atNs <= (one.toNs ?? Infinity));
   return [
     // A value that keeps changing would be read aloud without end.
     cursor.atEdge ? 'Live.' : `${when.value(atNs)}.`,
     period && `${describeBandState(period, run.words)}.`,
-    incident &&
-      atNs < incidents.knownUntilNs &&
-      bar.marks.find(({ number }) => number === incident.number)?.text,
+    effect && atNs < incidents.knownUntilNs && replaceUnprintable(bar.describeEffect(effect)),
   ]
     .filter(Boolean)
     .join(' ');
@@ -113,7 +114,7 @@ const hoveredGroup = computed(() =>
 /** The track's position. It is read once per drag, because reading it forces a layout. */
 let origin: DOMRect | undefined;
 
-function locate({ clientX, clientY }: PointerEvent): { x: number; y: number } {
+function locate({ clientX, clientY }: MouseEvent): { x: number; y: number } {
   if (draggedEndNs.value === null) origin = track.value?.getBoundingClientRect();
   return {
     x: (clientX - (origin?.left ?? 0)) / scale.value,
@@ -122,9 +123,13 @@ function locate({ clientX, clientY }: PointerEvent): { x: number; y: number } {
 }
 
 function findGroup({ x, y }: { x: number; y: number }): MarkGroup | undefined {
-  return y < BAND_TOP_PX - 2
-    ? groups.value.find((one) => Math.abs(one.x - x) <= one.widthPx / 2 + 1)
-    : undefined;
+  return y < BAND_TOP_PX - 2 ? findGroupAt(groups.value, x, widthPx.value / endNs.value) : undefined;
+}
+
+/** A note on a mark belongs to that mark's row. */
+function getTimeAt(event: MouseEvent): number {
+  const place = locate(event);
+  return findGroup(place)?.marks[0]?.atNs ?? (place.x / widthPx.value) * endNs.value;
 }
 
 function onPointerDown(event: PointerEvent): void {
@@ -176,60 +181,61 @@ function onKeydown(event: KeyboardEvent): void {
   action();
 }
 
+const TRIANGLE = 'top-4 h-2 w-2.5 -translate-x-1/2 [clip-path:polygon(0_0,100%_0,50%_100%)]';
 const LOOKS = {
-  incident: 'bg-fault text-on-term',
-  'quiet-incident': 'bg-s3 text-t2',
-  violation: 'bg-violation text-on-term',
-  bookmark: 'text-accent',
+  effect: `${TRIANGLE} bg-fault`,
+  trouble: `${TRIANGLE} bg-t3`,
+  violation:
+    'top-px size-3.5 -translate-x-1/2 rounded-full bg-violation text-center text-small leading-3.5 font-bold text-on-term',
+  note: 'top-px -translate-x-0.5 text-accent',
 };
 </script>
 
 <template>
-  <div
-    ref="track"
-    role="slider"
-    tabindex="0"
-    aria-label="Time"
-    aria-valuemin="0"
-    :aria-valuemax="endNs / 1e9"
-    :aria-valuenow="Math.min(displayed.atNs, endNs) / 1e9"
-    :aria-valuetext="valueText"
-    aria-description="Page Up goes to the next incident, and Page Down to the previous one."
-    class="group/track relative cursor-pointer touch-none outline-none select-none"
-    @mousedown.prevent
-    @pointerdown="onPointerDown"
-    @pointermove="onPointerMove"
-    @pointerleave="hover = null"
-    @lostpointercapture="onRelease"
-    @keydown="onKeydown"
-  >
-    <canvas ref="canvas" class="absolute size-full" />
-    <VisibleRange
-      v-if="view.name === 'timeline' || view.name === 'compare'"
-      :end-ns="endNs"
-      :width-px="widthPx * scale"
-    />
-    <TimeHandle :end-ns="endNs" :width-px="widthPx * scale" />
-    <span
-      v-for="({ kind, label, x, widthPx: badgePx }, at) in groups"
-      :key="at"
-      class="absolute top-1 left-0 flex h-4.5 items-center justify-center rounded-full text-small font-semibold whitespace-nowrap"
-      :class="LOOKS[kind]"
-      :style="{
-        transform: `translateX(${Math.round((Math.min(x, widthPx) - badgePx / 2) * scale)}px)`,
-        width: `${badgePx * scale}px`,
-      }"
-      :data-testid="`${kind}-mark`"
+  <NoteMenu :get-time-at="getTimeAt">
+    <div
+      ref="track"
+      role="slider"
+      tabindex="0"
+      aria-label="Time"
+      aria-valuemin="0"
+      :aria-valuemax="endNs / 1e9"
+      :aria-valuenow="Math.min(displayed.atNs, endNs) / 1e9"
+      :aria-valuetext="valueText"
+      aria-description="Page Up goes to the next incident, and Page Down to the previous one."
+      class="group/track relative min-w-0 flex-1 cursor-pointer touch-none outline-none select-none"
+      @mousedown.prevent
+      @pointerdown="onPointerDown"
+      @pointermove="onPointerMove"
+      @pointerleave="hover = null"
+      @lostpointercapture="onRelease"
+      @keydown="onKeydown"
     >
-      <Bookmark v-if="kind === 'bookmark'" class="size-3.5" fill="currentColor" :stroke-width="1" />
-      <template v-else>{{ label }}</template>
-    </span>
-    <TimeTooltip
-      v-if="hover && draggedEndNs === null"
-      :share="(hoveredGroup?.x ?? hover.x) / widthPx"
-      :end-ns="endNs"
-      :marks="hoveredGroup?.marks"
-      :throughput="throughput"
-    />
-  </div>
+      <canvas ref="canvas" class="absolute size-full" />
+      <VisibleRange
+        v-if="view.name === 'timeline' || view.name === 'compare'"
+        :end-ns="endNs"
+        :width-px="widthPx * scale"
+      />
+      <TimeHandle :end-ns="endNs" :width-px="widthPx * scale" />
+      <span
+        v-for="({ kind, atNs }, at) in drawn"
+        :key="at"
+        class="absolute"
+        :class="LOOKS[kind]"
+        :style="{ left: `${Math.round(Math.min(atNs / endNs, 1) * widthPx * scale)}px` }"
+        :data-testid="`${kind}-mark`"
+      >
+        <Flag v-if="kind === 'note'" class="size-3.5" fill="currentColor" />
+        <template v-else-if="kind === 'violation'">!</template>
+      </span>
+      <TimeTooltip
+        v-if="hover && draggedEndNs === null"
+        :share="(hoveredGroup?.x ?? hover.x) / widthPx"
+        :end-ns="endNs"
+        :marks="hoveredGroup?.marks"
+        :throughput="throughput"
+      />
+    </div>
+  </NoteMenu>
 </template>

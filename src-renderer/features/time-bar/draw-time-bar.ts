@@ -1,8 +1,7 @@
 /** Draws the time bar without its handle and marks. All sizes are in logical pixels. */
-import type { Incident } from '../../../src-main/api/index.ts';
+import type { Effect } from '../../../src-main/api/index.ts';
 import type { Palette } from '../../../src-main/explain/drawing/palette.ts';
 import type { Tick } from '../../../src-main/explain/drawing/ticks.ts';
-import { isOutage } from '../../../src-main/explain/summary/describe-claims.ts';
 import { findBandPeriod, type BandPeriod } from './band.ts';
 import type { ThroughputPoint } from './throughput.ts';
 
@@ -11,7 +10,7 @@ interface TimeBarDrawing {
   readonly band: readonly BandPeriod[];
   /** The period whose name the handle would hide. See {@link findCoveredPeriod}. */
   readonly covered?: BandPeriod | undefined;
-  readonly incidents: readonly Incident[];
+  readonly effects: readonly Effect[];
   readonly throughput: readonly ThroughputPoint[];
   readonly ticks: readonly Tick[];
   readonly palette: Palette;
@@ -64,10 +63,11 @@ export function drawTimeBar(
     context.fillRect(widthPx - LAST_LEADER_PX_MIN, BAND_TOP_PX, LAST_LEADER_PX_MIN, BAND_PX);
   }
   context.restore();
-  // The band does not show how long the other incidents last.
-  context.fillStyle = palette.fault;
-  for (const { atNs, toNs } of drawing.incidents.filter((one) => !isOutage(one) && !one.isQuiet))
-    context.fillRect(toX(atNs), BAND_TOP_PX - 3, toX(toNs ?? endNs) - toX(atNs), 1.5);
+  // The band shows only the times without a leader or without commits.
+  for (const { kind, atNs, toNs } of drawing.effects) {
+    context.fillStyle = kind === 'trouble' ? palette.t3 : palette.fault;
+    context.fillRect(toX(atNs), BAND_TOP_PX - 2, toX(toNs ?? endNs) - toX(atNs), 1.5);
+  }
   context.font = palette.mono(12);
   context.fillStyle = palette.t3;
   for (const { atNs, label } of drawing.ticks) {

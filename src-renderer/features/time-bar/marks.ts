@@ -1,65 +1,52 @@
 /** Places the marks above the band of the time bar. */
 
-/** In the order of importance. */
-const KINDS = ['violation', 'incident', 'quiet-incident', 'bookmark'] as const;
-
 export interface TimeMark {
-  readonly kind: (typeof KINDS)[number];
+  /** An `effect` is a row of Summary, and `trouble` is such a row whose effect on clients is unknown. */
+  readonly kind: 'violation' | 'effect' | 'trouble' | 'note';
   readonly atNs: number;
-  /** The number of an incident. */
-  readonly number?: number;
   /** The time as the Summary view writes it, which may be a bound. By default, `atNs` is formatted. */
-  readonly time?: string;
+  readonly time?: string | undefined;
   readonly text: string;
   /** Moves the cursor to the mark. */
   readonly go: () => void;
 }
 
-/** Marks that are too close to draw apart. The group looks like its most important mark. */
+/** Marks that are too close to point at one by one. */
 export interface MarkGroup {
-  readonly kind: TimeMark['kind'];
-  /** The numbers of its incidents, such as `3` or `3–7`, and `!` for a violation. */
-  readonly label: string;
-  /** The centre and width of the badge, in logical pixels. */
+  /** The position of the first mark, in logical pixels. */
   readonly x: number;
-  readonly widthPx: number;
   /** In time order. */
   readonly marks: readonly TimeMark[];
 }
 
-const BADGE_PX = 18;
-const DIGIT_PX = 7.5;
+/** The width within which a mark reacts to the pointer. */
+export const MARK_PX = 16;
 
-/**
- * Groups marks so that no badges overlap. A group is centred on its first mark, where a click goes.
- *
- * @param marks In time order.
- */
+/** @param marks In time order. */
 export function groupMarks(marks: readonly TimeMark[], pxPerNs: number): MarkGroup[] {
-  const groups: MarkGroup[] = [];
+  const groups: { x: number; marks: TimeMark[] }[] = [];
   for (const mark of marks) {
-    let group = createGroup([mark], pxPerNs);
-    for (let last = groups.at(-1); last && overlaps(last, group); last = groups.at(-1)) {
-      group = createGroup([...last.marks, ...group.marks], pxPerNs);
-      groups.pop();
-    }
-    groups.push(group);
+    const [x, last] = [mark.atNs * pxPerNs, groups.at(-1)];
+    if (last && x - last.x <= MARK_PX) last.marks.push(mark);
+    else groups.push({ x, marks: [mark] });
   }
   return groups;
 }
 
-function overlaps(left: MarkGroup, right: MarkGroup): boolean {
-  return right.x - left.x < (left.widthPx + right.widthPx) / 2 + 1;
+/** Returns the group that has the nearest mark, if that is within reach. */
+export function findGroupAt(groups: readonly MarkGroup[], x: number, pxPerNs: number): MarkGroup | undefined {
+  const measure = ({ marks }: MarkGroup): number =>
+    Math.min(...marks.map(({ atNs }) => Math.abs(atNs * pxPerNs - x)));
+  const [nearest] = groups.toSorted((a, b) => measure(a) - measure(b));
+  return nearest && measure(nearest) <= MARK_PX * 0.75 ? nearest : undefined;
 }
 
-function createGroup(marks: readonly TimeMark[], pxPerNs: number): MarkGroup {
-  const first = marks.find(({ number }) => number !== undefined)?.number;
-  const last = marks.findLast(({ number }) => number !== undefined)?.number;
-  const kind = KINDS.find((one) => marks.some((mark) => mark.kind === one)) ?? 'bookmark';
-  const numbers = first === last ? String(first ?? '') : `${first}–${last}`;
-  const label = kind === 'violation' ? `${numbers} !`.trim() : numbers;
-  const widthPx = Math.max(BADGE_PX, label.length * DIGIT_PX + 6);
-  return { kind, label, x: (marks[0]?.atNs ?? 0) * pxPerNs, widthPx, marks };
+/** Returns the marks to draw: each effect, so that they can be counted, and one of each group of the other kinds. */
+export function selectDrawnMarks(marks: readonly TimeMark[], pxPerNs: number): TimeMark[] {
+  const ofKind = (kind: TimeMark['kind']): TimeMark[] => marks.filter((mark) => mark.kind === kind);
+  const firstOfGroups = (kind: TimeMark['kind']): TimeMark[] =>
+    groupMarks(ofKind(kind), pxPerNs).flatMap((group) => group.marks.slice(0, 1));
+  return [...ofKind('trouble'), ...ofKind('effect'), ...firstOfGroups('violation'), ...firstOfGroups('note')];
 }
 
 /** Returns the mark that a click on a group goes to. Repeated clicks visit all its marks in turn. */

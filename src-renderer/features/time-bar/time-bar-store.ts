@@ -1,6 +1,6 @@
 import { defineStore } from 'pinia';
 import { computed } from 'vue';
-import { replaceUnprintable } from '../../../src-main/api/index.ts';
+import { getNoteText, replaceUnprintable, type Effect } from '../../../src-main/api/index.ts';
 import { describeIncidentAt } from '../../../src-main/explain/summary/row-sentence.ts';
 import { getRuleName } from '../../../src-main/explain/wording/verdicts.ts';
 import { getSelectionForFinding } from '../../../src-main/explain/findings/check-rows.ts';
@@ -8,7 +8,7 @@ import { useCursorStore } from '../../stores/cursor.ts';
 import { useThrottledClusterStateStore } from '../../stores/displayed.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
-import { useBookmarksStore } from '../bookmarks/bookmarks-store.ts';
+import { useNotesStore } from '../notes/notes-store.ts';
 import { useChecksStore } from '../checks/checks-store.ts';
 import { useIncidentsStore } from '../incidents/incidents-store.ts';
 import { buildBand } from './band.ts';
@@ -23,7 +23,7 @@ export const useTimeBarStore = defineStore('time-bar', () => {
   const selection = useSelectionStore();
   const incidents = useIncidentsStore();
   const checks = useChecksStore();
-  const bookmarks = useBookmarksStore();
+  const notes = useNotesStore();
 
   /** The right end of the bar. In a live run it advances only a few times per second, to save redraws. */
   const endNs = computed(() => {
@@ -40,24 +40,23 @@ export const useTimeBarStore = defineStore('time-bar', () => {
       .map((period) => ({ ...period, toNs: Math.min(period.toNs, incidents.knownUntilNs) })),
   );
 
-  const marks = computed<TimeMark[]>(() => {
+  /** The words of the effect's row. Those of an outage in progress do not anticipate its end. */
+  function describeEffect({ incident: number, toNs, label, what }: Effect): string {
     const info = incidents.loaded?.run.info;
+    const open = run.live && toNs === null && incidents.incidents.find((one) => one.number === number);
+    return info && open ? describeIncidentAt(open, Infinity, info) : [label, what].filter(Boolean).join(': ');
+  }
+
+  const marks = computed<TimeMark[]>(() => {
     const unmet = run.summary?.verdict?.firstUnmet;
     const all: TimeMark[] = [
-      ...incidents.incidents.map((incident): TimeMark => {
-        const { shownNs, number, row, toNs } = incident;
-        // In a saved run, the row is the last word on an incident that never ended.
-        const text =
-          info && (run.live || toNs !== null) ? describeIncidentAt(incident, Infinity, info) : row.what;
-        return {
-          kind: incident.isQuiet ? 'quiet-incident' : 'incident',
-          atNs: shownNs,
-          time: row.when,
-          number,
-          text: `Incident ${number}: ${text}`,
-          go: () => incidents.goTo(incident),
-        };
-      }),
+      ...incidents.effects.map((effect): TimeMark => ({
+        kind: effect.kind === 'trouble' ? 'trouble' : 'effect',
+        atNs: effect.shownNs,
+        time: effect.when || undefined,
+        text: describeEffect(effect),
+        go: () => incidents.goTo(effect),
+      })),
       ...checks.findings.map((finding): TimeMark => ({
         kind: 'violation',
         atNs: finding.atNs,
@@ -74,11 +73,11 @@ export const useTimeBarStore = defineStore('time-bar', () => {
         text: `Expectation not met: ${text}`,
         go: () => cursor.pauseAt(atNs),
       })),
-      ...bookmarks.bookmarks.map((bookmark): TimeMark => ({
-        kind: 'bookmark',
-        atNs: bookmark.atNs,
-        text: `Bookmark: ${bookmark.title}`,
-        go: () => bookmarks.goTo(bookmark),
+      ...notes.notes.map((note): TimeMark => ({
+        kind: 'note',
+        atNs: note.atNs,
+        text: `Note: ${getNoteText(note)}`,
+        go: () => notes.goTo(note),
       })),
     ];
     return all
@@ -90,5 +89,5 @@ export const useTimeBarStore = defineStore('time-bar', () => {
       .sort((a, b) => a.atNs - b.atNs);
   });
 
-  return { endNs, band, marks, throughput: useThroughput() };
+  return { endNs, band, marks, describeEffect, throughput: useThroughput() };
 });

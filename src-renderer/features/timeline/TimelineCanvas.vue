@@ -11,8 +11,8 @@ import {
 } from '../../../src-main/explain/drawing/viewport.ts';
 import type { Viewport } from '../../../src-main/explain/drawing/viewport.ts';
 import { useAppearanceStore } from '../../stores/appearance.ts';
-import { useBookmarksStore } from '../bookmarks/bookmarks-store.ts';
-import BookmarkFlags from '../bookmarks/BookmarkFlags.vue';
+import NoteFlags from '../notes/NoteFlags.vue';
+import NoteMenu from '../notes/NoteMenu.vue';
 import { isFrameLogEnabled, recordDrawnFrame } from './frame-log.ts';
 import HiddenRows from './HiddenRows.vue';
 import { drawHighlight, findSelectedTimelineItem } from './highlight.ts';
@@ -45,7 +45,7 @@ import { buildTooltipText } from './tooltip.ts';
  */
 const props = defineProps<{
   data: TimelineData | null;
-  /** Allows lower rows, for a view with two timelines. */
+  /** Allows lower rows, and leaves the notes out, for a view with two timelines. */
   isCompact?: boolean;
   /** The operations per second of a full-height client bar, if the scale is shared with another timeline. */
   fullBarRate?: number;
@@ -57,7 +57,6 @@ const DESCRIPTION_MS = 150;
 
 const scope = useTimelineDependencies();
 const { run, cursor, selection, timeline, moment, diagnosis, following } = scope;
-const bookmarks = useBookmarksStore();
 const appearance = useAppearanceStore();
 
 const frame = ref<HTMLElement | null>(null);
@@ -298,6 +297,12 @@ useCanvasRedraw(
   },
 );
 
+function getTimeAt({ clientX }: MouseEvent): number {
+  const x =
+    (clientX - (stage.value?.getBoundingClientRect().left ?? 0)) / scale.value - layout.value.gutterPx;
+  return picture.value.axis.timeAt(Math.max(x, 0));
+}
+
 const viewed = (): Viewport => timeline.view;
 
 /** The accessible name of the drawing. */
@@ -319,44 +324,46 @@ const description = computed(() => {
 <template>
   <div class="relative h-full bg-s0">
     <div ref="frame" class="relative h-full overflow-x-hidden overflow-y-auto">
-      <div
-        ref="stage"
-        role="img"
-        tabindex="0"
-        :aria-label="summary"
-        :aria-description="description"
-        :data-followed="following.followed?.messages.size"
-        class="relative touch-none select-none focus-visible:-outline-offset-2"
-        :class="
-          dragging
-            ? 'cursor-grabbing'
-            : hovered && hovered.kind !== 'clients'
-              ? 'cursor-pointer'
-              : 'cursor-default'
-        "
-        :style="{ height: `${size.heightPx * scale}px` }"
-      >
-        <canvas ref="sceneCanvas" class="absolute inset-0 h-full w-full" />
-        <canvas ref="overlayCanvas" class="absolute inset-0 h-full w-full" />
-        <canvas
-          ref="gutterCanvas"
-          class="absolute top-0 left-0 h-full"
-          :style="{ width: `${layout.gutterPx * scale}px` }"
-        />
+      <NoteMenu :get-time-at="getTimeAt" :is-disabled="isCompact">
         <div
-          v-if="tip"
-          data-testid="pointer-tip"
-          class="pointer-events-none absolute z-20 max-w-80 rounded border border-line bg-s1 px-2.5 py-1.5 shadow-lg"
-          :style="tipPlace"
+          ref="stage"
+          role="img"
+          tabindex="0"
+          :aria-label="summary"
+          :aria-description="description"
+          :data-followed="following.followed?.messages.size"
+          class="relative touch-none select-none focus-visible:-outline-offset-2"
+          :class="
+            dragging
+              ? 'cursor-grabbing'
+              : hovered && hovered.kind !== 'clients'
+                ? 'cursor-pointer'
+                : 'cursor-default'
+          "
+          :style="{ height: `${size.heightPx * scale}px` }"
         >
-          <div class="font-semibold">{{ tip.title }}</div>
-          <div v-for="line in tip.lines" :key="line" :class="['text-t2', !tip.isProse && 'mono']">
-            {{ line }}
+          <canvas ref="sceneCanvas" class="absolute inset-0 h-full w-full" />
+          <canvas ref="overlayCanvas" class="absolute inset-0 h-full w-full" />
+          <canvas
+            ref="gutterCanvas"
+            class="absolute top-0 left-0 h-full"
+            :style="{ width: `${layout.gutterPx * scale}px` }"
+          />
+          <div
+            v-if="tip"
+            data-testid="pointer-tip"
+            class="pointer-events-none absolute z-20 max-w-80 rounded border border-line bg-s1 px-2.5 py-1.5 shadow-lg"
+            :style="tipPlace"
+          >
+            <div class="font-semibold">{{ tip.title }}</div>
+            <div v-for="line in tip.lines" :key="line" :class="['text-t2', !tip.isProse && 'mono']">
+              {{ line }}
+            </div>
           </div>
         </div>
-      </div>
-      <BookmarkFlags
-        v-if="!clocks && bookmarks.isListed"
+      </NoteMenu>
+      <NoteFlags
+        v-if="!clocks && !isCompact"
         :range="viewed"
         :left-px="layout.gutterPx * scale"
         :width-px="layout.plotPx * scale"

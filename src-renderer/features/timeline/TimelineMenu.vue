@@ -14,12 +14,12 @@ import { formatShortcut } from '../../commands/keys.ts';
 import { getCommandShortcut, getCommandAvailability, runCommand } from '../../commands/registry.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useTimelineStore } from '../../stores/timeline.ts';
-import { useBookmarksStore } from '../bookmarks/bookmarks-store.ts';
+import { useNotesStore } from '../notes/notes-store.ts';
 
 /** The "View" menu of the Timeline: its panels, its display options and its less common commands. */
 const run = useRunStore();
 const timeline = useTimelineStore();
-const bookmarks = useBookmarksStore();
+const notes = useNotesStore();
 
 interface Item {
   readonly id: string;
@@ -34,7 +34,7 @@ const groups = computed(() => {
     [
       { id: 'timeline.legend', label: 'Legend', isOn: timeline.showsLegend },
       { id: 'timeline.table', label: 'Table', isOn: timeline.asTable },
-      { id: 'bookmark.list', label: 'Bookmarks', isOn: bookmarks.isListed },
+      { id: 'bookmark.list', label: 'List of notes', isOn: notes.isListed },
       { id: 'timeline.heartbeats', label: 'Heartbeats', isOn: timeline.heartbeats },
       { id: 'timeline.standard-error', label: 'Standard error', isOn: timeline.standardError },
       { id: 'timeline.causal', label: 'Causal order', isOn: timeline.arrangement === 'causal' },
@@ -48,7 +48,7 @@ const groups = computed(() => {
       { id: 'timeline.frame', label: 'Zoom to selection' },
       { id: 'follow.entry', label: entry === 'entry' ? 'Follow a log entry…' : `Follow a ${entry}…` },
       { id: 'follow.operation', label: 'Follow a client operation…' },
-      { id: 'bookmark.add', label: 'Add bookmark…' },
+      { id: 'bookmark.add', label: 'Add a note…' },
     ],
   ];
   return all

@@ -3,7 +3,7 @@ import type { CommandDefinition } from '../../commands/registry.ts';
 import { useBridge } from '../../stores/bridge.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useViewStore } from '../../stores/view.ts';
-import { useBookmarksStore } from '../bookmarks/bookmarks-store.ts';
+import { useNotesStore } from '../notes/notes-store.ts';
 import { useTourStore } from './tour-store.ts';
 
 function inGroup(commands: Omit<CommandDefinition, 'group'>[]): CommandDefinition[] {
@@ -46,31 +46,30 @@ export function createTourStepCommands(): CommandDefinition[] {
   ]);
 }
 
-/** Returns the commands that make a tour from bookmarks. */
+/** Returns the commands that make a tour from notes. */
 export function createTourCommands(): CommandDefinition[] {
   const bridge = useBridge();
   const run = useRunStore();
-  const bookmarks = useBookmarksStore();
+  const notes = useNotesStore();
   const tour = useTourStore();
-  const hasBookmarks = (): boolean | string =>
-    run.runId !== null &&
-    (bookmarks.bookmarks.length > 0 || 'this run has no bookmarks yet. Press N to add one.');
+  const hasNotes = (): boolean | string =>
+    run.runId !== null && (notes.bookmarks.length > 0 || 'this run has no notes yet. Press N to add one.');
   const writeTour = (): Promise<{ file: string; text: string }> =>
     bridge.call('tourOfRun', { runId: run.runId ?? '' });
 
   return inGroup([
     {
       id: 'tour.bookmarks',
-      title: 'Play the bookmarks as a tour',
+      title: 'Play the notes as a tour',
       keys: [],
-      when: hasBookmarks,
+      when: hasNotes,
       run: async () => tour.start(await bridge.call('openTour', await writeTour())),
     },
     {
       id: 'tour.export',
-      title: 'Export the bookmarks as a tour',
+      title: 'Export the notes as a tour',
       keys: [],
-      when: hasBookmarks,
+      when: hasNotes,
       run: async () => {
         const { file, text } = await writeTour();
         downloadFile(file, new Blob([text], { type: 'application/yaml' }));

@@ -6,7 +6,7 @@ import { useCursorStore } from '../../stores/cursor.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
 import { useViewStore } from '../../stores/view.ts';
-import { useBookmarksStore } from '../bookmarks/bookmarks-store.ts';
+import { useNotesStore } from '../notes/notes-store.ts';
 import { useLocationStore } from '../places/location-store.ts';
 import { usePageParam } from '../../stores/place/page-params.ts';
 import { useSessionState } from '../../stores/place/session-state.ts';
@@ -27,7 +27,7 @@ export const useTourStore = defineStore('tour', () => {
   const view = useViewStore();
   const cursor = useCursorStore();
   const selection = useSelectionStore();
-  const bookmarks = useBookmarksStore();
+  const notes = useNotesStore();
   const place = useLocationStore();
   /** The tour that was started last. It is kept after it is closed, so that Back can return to it. */
   const latest = useSessionState<{ tour: Tour; extras: TourExtras | null } | null>('tour', null);
@@ -70,7 +70,7 @@ export const useTourStore = defineStore('tour', () => {
 
     const { atNs, play, range, event, title } = wanted;
     selection.clear();
-    bookmarks.goTo(
+    notes.goTo(
       { atNs, event, title, fromNs: range?.fromNs ?? null, toNs: range?.toNs ?? null },
       'screen-readers',
     );

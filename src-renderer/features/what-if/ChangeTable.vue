@@ -3,7 +3,7 @@ import { computed } from 'vue';
 import { replaceUnprintable } from '../../../src-main/api/index.ts';
 import type { WhatIfChange, WhatIfResult, WhatIfVerdict } from '../../../src-main/api/index.ts';
 import { isDiscouraged } from '../../../src-main/explain/summary-layout/what-if-table.ts';
-import { useWhatIfPlaceStore } from '../../stores/what-if-place.ts';
+import { useWhatIfPlaceStore } from '../../stores/place/what-if-place.ts';
 import ChangeDetails from './ChangeDetails.vue';
 import RunDots from './RunDots.vue';
 import { useWhatIfStore } from './what-if-store.ts';

@@ -3,7 +3,7 @@ import { computed } from 'vue';
 import { replaceUnprintable } from '../../../src-main/api/index.ts';
 import { HAS_LAB } from '../../bridge/replay.ts';
 import { useRunStore } from '../../stores/run.ts';
-import { useWhatIfPlaceStore, WHOLE_RUN } from '../../stores/what-if-place.ts';
+import { useWhatIfPlaceStore, WHOLE_RUN } from '../../stores/place/what-if-place.ts';
 import { useIncidentsStore } from '../incidents/incidents-store.ts';
 import { useWhatIfStore } from './what-if-store.ts';
 
@@ -14,12 +14,16 @@ const place = useWhatIfPlaceStore();
 const store = useWhatIfStore();
 const chosen = computed({ get: () => store.incident, set: (number) => place.choose(number) });
 const choices = computed(() => {
-  const listed = (incidents.loaded?.incidents ?? []).map(({ number, row, why }) => ({
-    number,
-    label: replaceUnprintable([number, row.when, why.title].filter(Boolean).join(' · ')),
-  }));
+  const { effects } = incidents;
+  // An incident without a row in Summary is listed only if a link or a saved result is about it.
+  const listed = incidents.incidents.flatMap(({ number, row, why }) => {
+    const effect = effects.find(({ incident }) => incident === number);
+    if (!effect && number !== store.incident && !store.savedIncidents.includes(number)) return [];
+    const parts = [effect?.when ?? row.when, effect?.label, why.title].filter(Boolean);
+    return { number, label: replaceUnprintable(`${parts.join(' · ')} (incident ${number})`) };
+  });
   const all = run.hasServerClocks ? listed : [{ number: WHOLE_RUN, label: 'The whole run' }, ...listed];
-  if (HAS_LAB) return listed.length > 1 ? all : [];
+  if (HAS_LAB) return incidents.incidents.length > 1 ? all : [];
   return all.filter(({ number }) => store.savedIncidents.includes(number));
 });
 </script>

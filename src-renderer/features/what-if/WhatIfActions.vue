@@ -4,7 +4,7 @@ import { describeOutdatedAnswer } from '../../../src-main/explain/summary-layout
 import { HAS_LAB } from '../../bridge/replay.ts';
 import { getCommandAvailability } from '../../commands/registry.ts';
 import CommandButton from '../../components/CommandButton.vue';
-import { useWhatIfPlaceStore } from '../../stores/what-if-place.ts';
+import { useWhatIfPlaceStore } from '../../stores/place/what-if-place.ts';
 import { useWhatIfStore } from './what-if-store.ts';
 
 /** The buttons below the answer, which try something else. */

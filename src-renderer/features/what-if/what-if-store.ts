@@ -1,14 +1,14 @@
 import { defineStore } from 'pinia';
 import { computed, ref, shallowRef, watch, watchEffect } from 'vue';
 import type { StreamParams, WhatIfProgress, WhatIfResult } from '../../../src-main/api/index.ts';
-import { sortWorstFirst } from '../../../src-main/explain/summary-layout/incident-table.ts';
+import { sortWorstFirst } from '../../../src-main/explain/summary-layout/sort-worst-first.ts';
 import { HAS_LAB } from '../../bridge/replay.ts';
 import { useAnnouncer } from '../../stores/announcer.ts';
 import { useBridge } from '../../stores/bridge.ts';
 import { useLoader } from '../../stores/loader.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useViewStore } from '../../stores/view.ts';
-import { useWhatIfPlaceStore, WHOLE_RUN } from '../../stores/what-if-place.ts';
+import { useWhatIfPlaceStore, WHOLE_RUN } from '../../stores/place/what-if-place.ts';
 import { useIncidentsStore } from '../incidents/incidents-store.ts';
 import { useLocationStore } from '../places/location-store.ts';
 

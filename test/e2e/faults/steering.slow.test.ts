@@ -15,7 +15,7 @@ const button = (page: Page, name: string | RegExp) => page.getByRole('button', {
 
 /** Waits for the trace to load, then steps from the start to the first election. */
 async function toElection(page: Page): Promise<void> {
-  await page.getByTestId('incident-mark').first().waitFor();
+  await page.getByTestId('effect-mark').first().waitFor();
   await page.keyboard.press('Home');
   await expect.poll(() => readCursorSeconds(page)).toBe(0);
   await page.keyboard.press('E');

@@ -6,7 +6,8 @@ import { expectAccessible } from '../harness/accessible.ts';
 import { enterInConsole } from '../harness/cluster-view.ts';
 import { inWindow } from '../harness/every-window.ts';
 import type { LabWindow } from '../harness/launch.ts';
-import { goTo, showLogs } from '../harness/navigation.ts';
+import { chooseInViewMenu, goTo, showLogs } from '../harness/navigation.ts';
+import { writeNote } from '../harness/notes.ts';
 import { simulatedTrace } from '../harness/simulated-trace.ts';
 import { takeScreenshot } from '../harness/pictures.ts';
 import { inOneWindow } from '../harness/shared-window.ts';
@@ -336,44 +337,46 @@ inOneWindow('desktop', 'investigating a recorded run', (look) => {
     await expect.poll(() => cursorOf(page)).toBe(0);
   });
 
-  it('adds, steps between, edits and removes bookmarks, and keeps them after a reload', async () => {
+  it('adds, steps between, edits and removes notes, and keeps them after a reload', async () => {
     const window = await look(trace);
     const page = await onTimeline(window);
     await page.keyboard.press('Home');
     await page.keyboard.press('g');
     await expect.poll(() => cursorOf(page)).toBeCloseTo(0.8, 3);
     await page.keyboard.press('n');
-    await page.getByRole('textbox', { name: 'Title' }).fill('The leader is isolated');
-    await page.getByRole('textbox', { name: 'Note' }).fill('It keeps accepting writes.');
-    await takeScreenshot(window, 'bookmark-dialog');
-    await page.keyboard.press('Control+Enter');
-    const panel = page.getByRole('list', { name: 'Bookmarks' });
-    await panel.getByText('It keeps accepting writes.').waitFor();
-    await expect.poll(() => page.getByTestId('bookmark-flag').count()).toBe(1);
+    await writeNote(page, 'The leader is isolated\nIt keeps accepting writes.');
+    const flags = page.getByTestId('note-flag');
+    await flags.getByText('It keeps accepting writes.').waitFor();
+    const canvas = page.getByRole('img', { name: /^Timeline/ });
+    const { width } = (await canvas.boundingBox())!;
+    await canvas.click({ button: 'right', position: { x: width - 20, y: 200 } });
+    await page.getByRole('menuitem', { name: /^Add a note at / }).click();
+    await takeScreenshot(window, 'note-dialog');
+    await writeNote(page, 'Over');
     await page.keyboard.press('End');
-    await page.keyboard.press('n');
-    await page.getByRole('textbox', { name: 'Title' }).fill('Over');
-    await page.keyboard.press('Enter');
-    await panel.getByText('Over').waitFor();
-    await page.keyboard.press('Shift+V');
+    for (const _ of ['Over', 'The leader is isolated']) await page.keyboard.press('Shift+V');
     await expect.poll(() => cursorOf(page)).toBeCloseTo(0.8, 3);
-    await panel.getByRole('button', { name: 'Edit “Over”' }).click();
-    await page.getByRole('textbox', { name: 'Title' }).fill('The end');
-    await page.keyboard.press('Enter');
+    await flags.getByText('Over').click();
+    await page.getByTestId('note').getByRole('button', { name: 'Edit' }).click();
+    await writeNote(page, 'The end');
+    await flags.getByText('The end').waitFor();
+    await chooseInViewMenu(page, 'List of notes');
+    const panel = page.getByRole('list', { name: 'Notes' });
     await panel.getByText('The end').waitFor();
-    await takeScreenshot(window, 'timeline-bookmarks');
+    await takeScreenshot(window, 'timeline-notes');
     await expectAccessible(page);
 
     await page.reload();
     await panel.getByText('The end').waitFor();
     await page.keyboard.press('Home');
-    await panel.getByText('The leader is isolated').click();
+    await panel
+      .getByRole('button', { name: /^Note at / })
+      .first()
+      .click();
     await expect.poll(() => cursorOf(page)).toBeCloseTo(0.8, 3);
-    for (const [title, left] of [
-      ['The end', 1],
-      ['The leader is isolated', 0],
-    ] as const) {
-      await panel.getByRole('button', { name: `Remove “${title}”` }).click();
+    for (const left of [1, 0]) {
+      await panel.getByRole('button', { name: 'Remove', exact: true }).first().click();
+      await panel.getByRole('button', { name: 'Remove this note' }).click();
       await expect.poll(() => panel.getByRole('listitem').count()).toBe(left);
     }
   });
@@ -431,7 +434,7 @@ inOneWindow('desktop', 'investigating a recorded run', (look) => {
 });
 
 inWindow('desktop', 'a live run', (open) => {
-  it('lets the user follow a console operation, and keeps a bookmark that is added during the run', async () => {
+  it('lets the user follow a console operation, and keeps a note that is added during the run', async () => {
     const window = await open();
     const { page } = window;
     await page.getByRole('button', { name: 'Start a cluster' }).click();
@@ -455,13 +458,12 @@ inWindow('desktop', 'a live run', (open) => {
         .filter({ hasText: `${node} applied` })
         .waitFor({ timeout: 10_000 });
     await page.keyboard.press('n');
-    await page.getByRole('textbox', { name: 'Title' }).fill('The lamp is on');
-    await page.keyboard.press('Enter');
-    await page.getByRole('list', { name: 'Bookmarks' }).getByText('The lamp is on').waitFor();
+    await writeNote(page, 'The lamp is on');
+    await page.getByTestId('note-flag').getByText('The lamp is on').waitFor();
     await page.getByRole('button', { name: /^Stop( run)?$/ }).click();
     await page.getByText('Saved', { exact: true }).waitFor({ timeout: 20_000 });
     await page.reload();
-    await page.getByRole('list', { name: 'Bookmarks' }).getByText('The lamp is on').waitFor();
+    await page.getByTestId('note-flag').getByText('The lamp is on').waitFor();
     await page
       .getByTestId('followed')
       .getByText(/^Operation /)

@@ -1,4 +1,4 @@
-/** Tests creating a report on a recorded run with two bookmarks, saving it, and opening it as a page. */
+/** Tests creating a report on a recorded run with two notes, saving it, and opening it as a page. */
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
@@ -8,6 +8,7 @@ import { NO_PDF_IN_BROWSER } from '../../../src-main/lab/host.ts';
 import { expectAccessible } from '../harness/accessible.ts';
 import { inWindow } from '../harness/every-window.ts';
 import type { LabWindow } from '../harness/launch.ts';
+import { writeNote } from '../harness/notes.ts';
 import { recordedCrash } from '../harness/recorded-crash.ts';
 import { inOneWindow } from '../harness/shared-window.ts';
 import { takeScreenshot, takePageScreenshot } from '../harness/pictures.ts';
@@ -29,11 +30,7 @@ async function mark(page: Page, step: string, title: string, note: string): Prom
   await page.keyboard.press(step);
   await expect.poll(() => page.getByTestId('cursor').textContent(), { timeout: WAIT_MS }).not.toBe(before);
   await page.keyboard.press('N');
-  const dialog = page.getByRole('dialog', { name: 'Add bookmark' });
-  await dialog.getByLabel('Title').fill(title);
-  await dialog.getByLabel('Note').fill(note);
-  await page.keyboard.press('Control+Enter');
-  await dialog.waitFor({ state: 'detached', timeout: WAIT_MS });
+  await writeNote(page, `${title}\n${note}`);
 }
 
 async function openWithTwoMarks(window: LabWindow): Promise<Page> {
@@ -94,7 +91,7 @@ inOneWindow('desktop', 'a report', (look) => {
     expect(bytes.subarray(-8).toString('latin1')).toContain('%%EOF');
     const { pages, titles } = structureOf(bytes);
     expect(pages).toBeGreaterThanOrEqual(2);
-    // The PDF outline lists the headings, which include the incidents and the bookmark titles.
+    // The PDF outline lists the headings, which include the incidents and the first lines of the notes.
     expect(titles).toContainEqual(expect.stringMatching(/^n\d\b.*\.$/));
     expect(titles).toContain('1. Kill & silence');
     // This heading is inside a folded section.
@@ -137,7 +134,7 @@ inWindow('browser', 'a report', (open) => {
     await shown.goto(`file://${file}`);
     await expect.poll(() => shown.title()).toBe('Leader crash – report');
     const pictures = shown.locator('figure img');
-    // Each bookmark has an image that the browser can decode.
+    // Each note has an image that the browser can decode.
     await expect
       .poll(() =>
         pictures.evaluateAll((images: HTMLImageElement[]) => images.map((image) => image.naturalWidth)),
@@ -150,7 +147,9 @@ inWindow('browser', 'a report', (open) => {
     await takePageScreenshot(shown, 'report-page');
     const opening = await shown.locator('h1, .lead').allTextContents();
     const cells = await shown.locator('summary.row > :not(.place)').allInnerTexts();
-    const worst = await shown.locator('.incidents > [open] .place').textContent();
+    const worst = await shown.locator('.effect > [open] .mono').first().textContent();
+    const notes = await shown.locator('.note > :last-child').allTextContents();
+    expect(notes).toEqual([`Kill & silence\n${NOTE}`, 'A new leader\nElected.']);
     const settings = shown.getByText('Replica options');
     await expect.poll(() => settings.isVisible()).toBe(false);
     await shown.close();
@@ -161,11 +160,12 @@ inWindow('browser', 'a report', (open) => {
     await expect
       .poll(async () => (await summary.getByTestId('cell').allInnerTexts()).map((text) => text.trim()))
       .toEqual(cells);
+    await expect.poll(() => summary.getByTestId('note-text').allTextContents()).toEqual(notes);
     await summary.getByRole('img').first().waitFor();
     await expectAccessible(page);
     await takeScreenshot(window, 'summary');
 
-    const row = summary.getByRole('button', { name: new RegExp(`^${worst} `) }).first();
+    const row = summary.getByTestId('effect').filter({ hasText: worst });
     const show = summary.getByRole('button', { name: 'Show on the Timeline' });
     const when = await row.getByTestId('cell').first().textContent();
     await row.press('Enter');

@@ -1,7 +1,7 @@
 /** Checks etcd members that start without their data, and the member that still has it. */
 import { afterAll, describe, expect, it } from 'vitest';
 import { listRemedies } from '../../../src-main/explain/remedies/list-remedies.ts';
-import { sortWorstFirst } from '../../../src-main/explain/summary-layout/incident-table.ts';
+import { sortWorstFirst } from '../../../src-main/explain/summary-layout/sort-worst-first.ts';
 import { diagnose } from '../../servers/causes/diagnose.ts';
 import { ExchangeFolder } from '../exchange/exchange-helpers.ts';
 import { importLogs, start } from '../server-logs/short-logs.ts';

@@ -2,7 +2,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
-import { listCauses as listShownCauses } from '../../../src-main/explain/summary-layout/incident-table.ts';
+import { listCauses as listShownCauses } from '../../../src-main/explain/summary-layout/cause-list.ts';
 import { ExchangeFolder } from '../exchange/exchange-helpers.ts';
 import { report } from '../report/report-helpers.ts';
 import { candidate, follower, hclog, importLogs, leader, stamp, vault } from '../server-logs/short-logs.ts';

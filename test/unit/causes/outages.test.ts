@@ -1,6 +1,6 @@
 /** Simulates slow and overlapping faults, and checks the outage and the causes that the summary reports. */
 import { describe, expect, it } from 'vitest';
-import { listCauses as listShownCauses } from '../../../src-main/explain/summary-layout/incident-table.ts';
+import { listCauses as listShownCauses } from '../../../src-main/explain/summary-layout/cause-list.ts';
 import { parseExperiment } from '../../../src-main/experiments/trials/experiment.ts';
 import { requiresTrace } from '../../../src-main/experiments/measures/measures.ts';
 import { runSimulatedTrial } from '../../../src-main/experiments/trials/simulated-trial.ts';
@@ -201,7 +201,7 @@ describe('equal runs', () => {
 
   it.each([
     ['0ms', /never lost its leader/],
-    ['100us', /mostly because .*transfer/],
+    ['100us', /^The longer of two outages .* because of a leadership transfer/],
   ])('do not blame the time of a transfer on pauses that overlap by %s', async (after, headline) => {
     const steps = [
       { transfer: 'n2' },
@@ -268,10 +268,11 @@ describe('the causes of an outage', () => {
     );
   });
 
-  it('say that the time is the sum of separate outages', async () => {
+  it('name the longest of separate outages, and add them up', async () => {
     const steps = [{ kill: 'leader' }, { after: '2s', kill: 'leader' }, { after: '1s', end: 'run' }];
     const { summary } = await diagnoseScenario({ cluster: { nodes: 5, profile: 'raft-paper' }, steps }, 1);
-    expect(summary.headline).toContain(' across 2 outages, ');
+    expect(summary.headline).toMatch(/^The longer of two outages lasted \d+ ms, because n\d was killed$/);
+    expect(summary.outcome).toMatch(/^They add up to \d+ ms; /);
   });
 
   it('include what prevented an election', async () => {

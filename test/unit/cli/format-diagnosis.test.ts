@@ -9,10 +9,7 @@ function incident(number: number, node: string, text = 'One sync of its log took
   return {
     number,
     kind: 'leader-lost',
-    claims: [{ type: 'leaderless', fromNs: 0, toNs: number === 77 ? 9_000 : number }],
-    faults: [],
-    slowdownRank: null,
-    row: { writes: '', when: '05:46:19', outage: '6.0 s', what: `${node} stalled, and b took over.` },
+    what: `${node} stalled, and b took over.`,
     why: cause,
     causes: [{ ...cause, role: 'began', injected: [], evidence }],
   };
@@ -28,7 +25,16 @@ function format(incidents: object[], more: object = {}, notes: string[] = []): s
   };
   const summary = {
     ...lists,
-    quietFaults: '',
+    otherFaults: [],
+    effects: incidents.map(({ number, what }) => ({
+      kind: 'outage',
+      rank: number === 77 ? 1 : number < 77 && incidents.length > 77 ? number + 1 : number,
+      incident: number,
+      included: [],
+      when: '05:46:19',
+      label: 'Failover, 6.0 s',
+      what,
+    })),
     headline: 'No leader for 6 s',
     outcome: 'It recovered.',
     caveats: [],
@@ -44,8 +50,8 @@ describe('the screen of a diagnosis', () => {
       'No leader for 6 s',
       'It recovered.',
       '',
-      '#  When (UTC)  No leader  What happened                Why',
-      '1  05:46:19    6.0 s      a stalled, and b took over.  Slow disk on a (likely)',
+      '#  When (UTC)  Effect           What happened                Why',
+      '1  05:46:19    Failover, 6.0 s  a stalled, and b took over.  Slow disk on a (likely)',
       '',
       'Incident 1: Slow disk on a (likely)',
       '   05:46:19.000  a  One sync of its log took 6.9 s.',
@@ -66,6 +72,21 @@ describe('the screen of a diagnosis', () => {
     expect(lines.find((line) => line.startsWith('Incident'))).toMatch(/^Incident 77: /);
     const rows = lines.filter((line) => /^\d+ +05:46:19/.test(line));
     expect(lines).toContain(`${200 - rows.length} other incidents are not listed.`);
+  });
+
+  it('prints a note whole and as text, after the table', () => {
+    const userNotes = [
+      { time: '1.00 s', text: `First <b>line</b> 🔥\u001b[2J\n\n${'word '.repeat(400)}end` },
+    ];
+    const lines = format([incident(1, 'a')], { userNotes }).split('\n');
+    expect(lines.slice(5, 9)).toEqual([
+      '',
+      'Note at 1.00 s:',
+      String.raw`   First <b>line</b> 🔥\u001b[2J`,
+      '',
+    ]);
+    expect(lines.join(' ').match(/word/g)).toHaveLength(400);
+    expect(Math.max(...lines.map((line) => line.length))).toBeLessThanOrEqual(100);
   });
 
   it('shows the control characters and line breaks of a log as text', () => {

@@ -89,7 +89,7 @@ it('A tour made from bookmarks keeps their text and exact times', async () => {
       { title: 'null', atNs: 10_000_000_001, event: 'n1/1/7', range: { fromNs: 10e9, toNs: 20e9 } },
     ],
   );
-  await expect(createTourFromBookmarks(withBookmarks([]))).rejects.toThrow('This trace has no bookmarks');
+  await expect(createTourFromBookmarks(withBookmarks([]))).rejects.toThrow('This trace has no notes');
 });
 
 it('The JSON Schema for tours is up to date', async () => {

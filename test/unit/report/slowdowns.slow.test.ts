@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { IncidentSummary } from '../../../src-main/api/index.ts';
 import { loadWritesAnswer } from '../../../src-main/explain/slowdowns/load-writes-answer.ts';
-import { layoutIncidentTable } from '../../../src-main/explain/summary-layout/incident-table.ts';
 import { loadLanePicture } from '../../../src-main/explain/summary-layout/lane-picture.ts';
 import { loadSummary } from '../../../src-main/explain/summary/load-summary.ts';
 import { judgeSlowdowns } from '../../outages/judge-slowdowns.ts';

@@ -206,12 +206,12 @@ describe('the report page', () => {
     expect(text.startsWith('<!doctype html>')).toBe(true);
   });
 
-  it('shows bookmarks in order, each with its note, image, node states and link', async () => {
+  it('shows notes in order, each with its text, image, node states and link', async () => {
     const text = await page({
       bookmarks: { bookmarks: [bookmark(1.25e9, 'First', 'two\n  lines'), bookmark(2e9, 'Second')] },
     });
     expect(text.indexOf('1. First')).toBeLessThan(text.indexOf('2. Second'));
-    expect(text).toContain('<span>two\n  lines</span>');
+    expect(text).toContain('<span>First\ntwo\n  lines</span>');
     expect(text.split(PIXEL).length - 1).toBe(2);
     expect(text).toContain(`href="quorum-lab://run/${RUN}/timeline?at=1250000000`);
     expect(text).toMatch(/nodes[^<]*\b1\.25 s/i);

@@ -14,12 +14,13 @@ import {
   isLoggingSystemUnknown,
 } from '../../../api/index.ts';
 import type { DescribedSlowdown, Incident, IncidentClaim, TraceInfo } from '../../../api/index.ts';
+import { spellCount } from '../../../text/words.ts';
 import { isOverload } from '../../../trace/model/load/backlog.ts';
 import { sumDurationsNs } from '../../../trace/model/outages/outage-tracker.ts';
 import { WINDOW_NS } from '../../causes/time-windows.ts';
 import { isSevere, sortLargestFirst } from '../../slowdowns/describe-slowdowns.ts';
 import { formatList, pluralize } from '../../wording/format.ts';
-import { describeLikelyMainCause, formatBecause } from '../cause-sentences.ts';
+import { describeLikelyMainCause, formatBecause, formatLostMajority } from '../cause-sentences.ts';
 import { findLongWait } from '../client-effect.ts';
 import { hadLeaderDuring, isOutage } from '../describe-claims.ts';
 import { formatFailure, selectOpenFailures } from '../failed-members.ts';
@@ -86,6 +87,8 @@ function formatIncidents(result: RunResult): string {
     return incidents.length > 0
       ? formatPlanned(result) + formatReservation(result.warnings)
       : formatCalm(result);
+  const series = findOutageSeries(result);
+  if (series) return putClientsFirst(formatLongestOutage(series, result), result);
   if (isOutage(first)) {
     // Only the listed incidents were diagnosed.
     const because = formatBecause(addPlannedOutages(main, result), result);
@@ -99,8 +102,44 @@ function formatIncidents(result: RunResult): string {
   return formatTrouble(first, result);
 }
 
+/** Several outages whose lengths are known exactly. */
+interface OutageSeries {
+  readonly longest: Incident;
+  readonly count: number;
+  readonly totalNs: number;
+}
+
+/** Returns the outages of a recorded run, if it has several and the headline is about them. */
+export function findOutageSeries(result: RunResult): OutageSeries | undefined {
+  const { info, incidents, unlisted } = result;
+  const main = selectMainIncidents(incidents, info);
+  const counted = main.some(isOutage) ? addPlannedOutages(main, result) : [];
+  const isExact = counted.every(({ outage }) => outage?.certainty === 'exact');
+  if (counted.length < 2 || !isExact || hasServerClocks(info.coverage) || formatFailedChecks(result))
+    return undefined;
+  const rest = unlisted.filter(isOutage);
+  const claims = [...counted.flatMap((incident) => incident.claims), ...listUndescribedClaims(rest)];
+  return {
+    longest: counted.reduce((a, b) => ((b.outage?.ms ?? 0) > (a.outage?.ms ?? 0) ? b : a)),
+    count: counted.length + rest.length,
+    totalNs: sumOutageTime(claims, info).ns,
+  };
+}
+
+function formatLongestOutage({ longest, count: n }: OutageSeries, result: RunResult): string {
+  const { info } = result;
+  const open = info.status === 'recording' ? 'has lasted' : 'lasted at least';
+  const length = `${longest.toNs === null ? open : 'lasted'} ${formatDuration(sumOutageTime(longest.claims, info).ns)}`;
+  // The row names the nodes that were down.
+  const because = longest.lostMajority
+    ? `, because ${formatLostMajority(longest.lostMajority)}`
+    : formatBecause([longest], result);
+  return `The ${n === 2 ? 'longer' : 'longest'} of ${spellCount(n, 'outage')} ${length}${because}`;
+}
+
 /** Returns the clause with the cause that a headline about outages leaves out, if it does. */
 export function describeOmittedCause(result: RunResult): string | false {
+  if (findOutageSeries(result)) return false;
   const main = selectMainIncidents(result.incidents, result.info);
   const isAboutOutages = main.some(isOutage) && formatFailedChecks(result) === undefined;
   return (
@@ -110,8 +149,8 @@ export function describeOmittedCause(result: RunResult): string | false {
   );
 }
 
-/** The total includes planned transfers, so they are among its reasons if they took most of it. */
-function addPlannedOutages(
+/** Planned transfers count as outages only if they took most of the time. */
+export function addPlannedOutages(
   main: readonly Incident[],
   { incidents }: Pick<RunResult, 'incidents'>,
 ): readonly Incident[] {
@@ -261,13 +300,14 @@ function formatOutage(
   { info, incidents, unlisted, stalls }: RunResult,
 ): string {
   const subject = formatSubject(info);
-  const claims = [...incidents.flatMap((incident) => incident.claims), ...listUndescribedClaims(unlisted)];
+  // The time of a single outage is that of its row, without the milliseconds of planned transfers.
+  const isSum = addPlannedOutages(outages, { incidents }).length > 1;
+  const summed = isSum || hasServerClocks(info.coverage) ? incidents : outages;
+  const claims = [...summed.flatMap((incident) => incident.claims), ...listUndescribedClaims(unlisted)];
   const time = sumOutageTime(claims, info);
   const [unseen, known] = [formatUnseenTime(time), formatKnownTime(time)];
   const isOngoing = info.status === 'recording' && outages.at(-1)?.toNs === null;
   const separate = [...incidents, ...unlisted].filter(isOutage).length;
-  // A planned transfer of a few milliseconds does not make one outage into two.
-  const isSum = addPlannedOutages(outages, { incidents }).length > 1;
   const total = `${known}${isSum ? ` across ${pluralize(separate, 'outage')}` : ''}`;
   if (stalls.length > 0)
     return `${subject} ${isOngoing ? 'has been unable to' : 'could not'} commit writes for ${total}`;

@@ -12,12 +12,12 @@ import { formatRunTime } from '../../drawing/ruler.ts';
 import { formatFailoverTime, listFailovers, sortSlowestFirst } from '../../elections/failovers.ts';
 import { describeSlowestPart, listNotableParts } from '../../elections/slowest-part.ts';
 import {
-  describeQuietFaults,
   formatSlowdownComparison,
   listSlowdownCaveats,
   sortLargestFirst,
 } from '../../slowdowns/describe-slowdowns.ts';
 import { describeAllWrites } from '../../slowdowns/describe-write-latency.ts';
+import { describeQuietFaults } from '../../story/other-faults.ts';
 import type { RunRows } from '../find-incidents.ts';
 import { loadIncidents } from '../load-incidents.ts';
 import { summarizeIncidents } from '../load-summary.ts';

@@ -27,6 +27,7 @@ import {
   describeOmittedCause,
   findLeadingWaitNs,
   findMainSlowdown,
+  findOutageSeries,
   isPlanned,
   isVerdictMain,
   selectMainIncidents,
@@ -82,11 +83,16 @@ function describeRun(result: RunResult): string {
   if (result.violated.length > 0) return describeAfterViolation(result);
   const end = describeRecovery(result) ?? describeHarmlessRun(result);
   const harm = describeFurtherHarm(result);
-  if (harm) return end ? `${end}; ${harm}` : harm;
+  const series = findOutageSeries(result);
+  const total = series && `they add up to ${formatDuration(series.totalNs)}`;
+  const join = (...parts: (string | undefined)[][]): string =>
+    parts
+      .map((clauses) => clauses.filter(Boolean).join(', and '))
+      .filter(Boolean)
+      .join('; ');
+  if (harm) return join([total, end], [harm]);
   const last = isVerdictMain(result) ? undefined : (describeChecks(result) ?? describeLastLeader(result));
-  return (
-    [end, last].filter(Boolean).join(', and ') || `the run had ${pluralize(result.incidentCount, 'incident')}`
-  );
+  return join([total], [end, last]) || `the run had ${pluralize(result.incidentCount, 'incident')}`;
 }
 
 function describeAfterViolation(result: RunResult): string {

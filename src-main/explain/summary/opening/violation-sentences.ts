@@ -59,7 +59,7 @@ export function describeViolationEffect({
     : undefined;
 }
 
-function describeLyingDisks({ faults, lyingDisks }: DataLoss): string | undefined {
+export function describeLyingDisks({ faults, lyingDisks }: DataLoss): string | undefined {
   const [merged] = mergeAlikeFaults(lyingDisks);
   if (merged === undefined) return undefined;
   const isEach = faults.every(({ targets }) => targets.every((node) => merged.targets.includes(node)));

@@ -193,13 +193,13 @@ export const TABLE_DOCS: Readonly<Record<string, TableDoc>> = {
     },
   },
   bookmark: {
-    says: 'One row per bookmark.',
+    says: 'One row per note.',
     columns: {
       id: 'UUIDv7',
       at_ns: '',
-      event: 'the event that was selected when the bookmark was saved',
-      title: '',
-      note: '',
+      event: 'the event that was selected when the note was saved',
+      title: 'the first line of the note, or its first words; earlier versions stored a separate title',
+      note: 'the text',
       from_ns: 'the start of the time range that was visible; `to_ns` is its end',
       to_ns: '',
       created_at: 'ISO 8601',

@@ -10,7 +10,7 @@ import { useTypicalRunsStore } from '../../../../src-renderer/features/what-if/t
 import { useWhatIfStore } from '../../../../src-renderer/features/what-if/what-if-store.ts';
 import { useRunStore } from '../../../../src-renderer/stores/run.ts';
 import { useViewStore } from '../../../../src-renderer/stores/view.ts';
-import { useWhatIfPlaceStore } from '../../../../src-renderer/stores/what-if-place.ts';
+import { useWhatIfPlaceStore } from '../../../../src-renderer/stores/place/what-if-place.ts';
 import { openWindow, OTHER_RUN, RUN, settle, summary } from '../fake-lab.ts';
 
 const USUAL = {

@@ -91,9 +91,32 @@ describe('a finished run', () => {
       formatDuration(firstCommitNs! - lostNs!),
     ]);
     expect(useTimeBarStore().marks.map(({ text }) => text)).toEqual([
-      expect.stringMatching(/^Incident 1: .*transferred/),
-      `Incident 2: ${incidents.sentence}`,
+      expect.stringMatching(/^Transfer, .*transferred/),
+      `Failover, ${formatDuration(firstCommitNs! - lostNs!)}: ${previousLeader} was killed, and ${leader} took over.`,
     ]);
+  });
+
+  it('marks the rows of Summary, and no fault that is part of one', async () => {
+    serve(
+      await record(
+        { after: '300ms', kill: 'follower' },
+        { after: '1s', kill: 'leader' },
+        { after: '1s', heal: 'all' },
+      ),
+    );
+    const store = useSummaryStore();
+    store.isShown = true;
+    await open();
+    const { effects, incidents } = store.summary;
+    expect([incidents.length, effects.length]).toEqual([2, 1]);
+    expect(useTimeBarStore().marks.map(({ text }) => text)).toEqual([
+      `${effects[0].label}: ${effects[0].what}`,
+    ]);
+    // A link of an earlier version names the incident of the first kill.
+    await useLocationStore().go({ runId: RUN, view: 'summary', params: { open: '1' } });
+    expect(store.isOpen(effects[0])).toBe(true);
+    store.toggle(effects[0]);
+    expect(store.isOpen(effects[0])).toBe(false);
   });
 
   it('opens where the cluster came up if no leader was lost, and no fault began later', async () => {

@@ -1,39 +1,42 @@
 /** Tests the marks and the throughput line of the time bar. */
 import { describe, expect, it } from 'vitest';
-import { chooseMark, groupMarks, type TimeMark } from '../../../../src-renderer/features/time-bar/marks.ts';
+import {
+  chooseMark,
+  findGroupAt,
+  groupMarks,
+  selectDrawnMarks,
+  type TimeMark,
+} from '../../../../src-renderer/features/time-bar/marks.ts';
 import { toThroughputLine } from '../../../../src-renderer/features/time-bar/throughput.ts';
 import { drawTimeBar, findCoveredPeriod } from '../../../../src-renderer/features/time-bar/draw-time-bar.ts';
 import { recordedCanvas } from '../timeline/recorded-canvas.ts';
 
-const mark = (kind: TimeMark['kind'], atNs: number, number?: number): TimeMark => ({
+const mark = (kind: TimeMark['kind'], atNs: number): TimeMark => ({
   kind,
   atNs,
   text: '',
   go: () => undefined,
-  ...(number && { number }),
 });
 
 describe('marks', () => {
-  const marks = [
-    mark('incident', 10, 1),
-    mark('bookmark', 100),
-    mark('incident', 105, 2),
-    mark('incident', 110, 3),
-  ];
+  const marks = [mark('effect', 10), mark('note', 100), mark('effect', 105), mark('effect', 110)];
 
-  it('merge where they would overlap, and a violation stays visible', () => {
-    const describeGroups = (all: TimeMark[]) =>
-      groupMarks(all, 1).map(({ kind, label }) => `${kind} ${label}`);
-    expect(describeGroups(marks)).toEqual(['incident 1', 'incident 2–3']);
-    expect(describeGroups([...marks, mark('violation', 112)])).toEqual(['incident 1', 'violation 2–3 !']);
+  it('are drawn for every effect, and neither an effect nor a violation hides a note', () => {
+    const all = [...marks, mark('violation', 111), mark('violation', 112), mark('note', 113)];
+    expect(selectDrawnMarks(all, 1).map(({ kind, atNs }) => `${kind} ${atNs}`)).toEqual([
+      'effect 10',
+      'effect 105',
+      'effect 110',
+      'violation 111',
+      'note 100',
+    ]);
   });
 
-  it('never overlap and are never dropped, however many there are', () => {
-    const many = Array.from({ length: 200 }, (_, at) => mark('incident', at ** 1.3, at + 1));
+  it('can all be pointed at, however many there are', () => {
+    const many = Array.from({ length: 200 }, (_, at) => mark('effect', at ** 1.3));
     const groups = groupMarks(many, 1);
-    expect(groups.flatMap((group) => group.marks)).toEqual(many);
-    for (const [at, { x, widthPx }] of groups.slice(1).entries())
-      expect(x - widthPx / 2).toBeGreaterThan(groups[at]!.x + groups[at]!.widthPx / 2);
+    for (const one of many) expect(findGroupAt(groups, one.atNs, 1)?.marks).toContain(one);
+    expect(findGroupAt(groupMarks(marks, 1), 50, 1)).toBeUndefined();
   });
 
   it('of one group are visited in turn by repeated clicks', () => {
@@ -64,7 +67,7 @@ it('names a leader once in each term', () => {
     toNs: at + 1,
   }));
   const palette = { term: () => ({ solid: {} }), sans: String, mono: String } as never;
-  drawTimeBar(context, 800, { endNs: 4, band, incidents: [], throughput: [], ticks: [], palette });
+  drawTimeBar(context, 800, { endNs: 4, band, effects: [], throughput: [], ticks: [], palette });
   expect(drawn.filter(({ call }) => call === 'fillText').map(({ args }) => args[0])).toEqual([
     'n3',
     'n1',
@@ -81,6 +84,6 @@ it.each([
   const band = [{ kind: 'leader' as const, node: 'n1', term: 2, fromNs: 100, toNs: Infinity }];
   const palette = { term: () => ({ solid: {} }), sans: String, mono: String } as never;
   const covered = findCoveredPeriod(band, cursorNs, 1);
-  drawTimeBar(context, 800, { endNs: 800, band, covered, incidents: [], throughput: [], ticks: [], palette });
+  drawTimeBar(context, 800, { endNs: 800, band, covered, effects: [], throughput: [], ticks: [], palette });
   expect(drawn.find(({ call }) => call === 'fillText')?.args[1]).toBe(x);
 });

@@ -1,6 +1,9 @@
 import { defineStore } from 'pinia';
 import { computed, ref, shallowRef, watch } from 'vue';
+import { getNoteText, NOTE_LENGTH_MAX, toStoredText } from '../../../src-main/api/index.ts';
 import type { BookmarkRow, Nanoseconds } from '../../../src-main/api/index.ts';
+import type { Viewport } from '../../../src-main/explain/drawing/viewport.ts';
+import { isUserNote } from '../../../src-main/explain/story/notes.ts';
 import { useAnnouncer } from '../../stores/announcer.ts';
 import { useBridge } from '../../stores/bridge.ts';
 import { useCursorStore } from '../../stores/cursor.ts';
@@ -10,19 +13,20 @@ import { useRunStore } from '../../stores/run.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
 import { useTimelineStore } from '../../stores/timeline.ts';
 import { useActionWithError } from '../../stores/attempt.ts';
-import { formatError } from '../../../src-main/explain/wording/format.ts';
+import { formatCount, formatError } from '../../../src-main/explain/wording/format.ts';
 
-/** A new or edited bookmark that has not been saved to the trace yet. */
-interface BookmarkDraft {
-  /** The id of the bookmark being edited, or null for a new one. */
+/** A new or edited note that has not been saved to the trace yet. */
+interface NoteDraft {
+  /** The id of the note being edited, or null for a new one. */
   id: string | null;
   atNs: Nanoseconds;
-  title: string;
-  note: string;
+  text: string;
+  /** The time range to save with a new note, if it is not the visible one. */
+  range?: Viewport | undefined;
 }
 
-/** The bookmarks of the open run, which are stored in its trace file. */
-export const useBookmarksStore = defineStore('bookmarks', () => {
+/** The notes of the open run, which are stored in its trace file. */
+export const useNotesStore = defineStore('notes', () => {
   const bridge = useBridge();
   const when = useTimestampFormatter();
   const run = useRunStore();
@@ -30,13 +34,18 @@ export const useBookmarksStore = defineStore('bookmarks', () => {
   const selection = useSelectionStore();
   const timeline = useTimelineStore();
   const announcer = useAnnouncer();
+  /** Everything that is stored, including what an import added. */
   const bookmarks = shallowRef<BookmarkRow[]>([]);
-  const draft = ref<BookmarkDraft | null>(null);
-  /** `error` holds the last failure of a bookmark action, including a failure to load the bookmarks. */
+  /** The notes that are part of the run's story. */
+  const notes = computed(() =>
+    bookmarks.value.filter((one) => run.info !== null && isUserNote(one, run.info)),
+  );
+  const draft = ref<NoteDraft | null>(null);
+  /** `error` holds the last failure to load or change the notes. */
   const { error, attempt } = useActionWithError();
   const busy = ref(false);
   const isListOpen = usePanel('bookmarks');
-  /** True while the inspector lists the bookmarks. A run without bookmarks has no list. */
+  /** True while the inspector lists the notes. A run without notes has no list. */
   const isListed = computed({
     get: () => isListOpen.value && bookmarks.value.length > 0,
     set: (isOpen) => (isListOpen.value = isOpen),
@@ -53,15 +62,15 @@ export const useBookmarksStore = defineStore('bookmarks', () => {
     }
   }
 
-  /** Starts a new bookmark at the cursor. */
-  function begin(): void {
+  /** Starts a new note, by default at the cursor. */
+  function begin(atNs: Nanoseconds = cursor.atNs, range?: Viewport): void {
     cursor.pause();
     error.value = null;
-    draft.value = { id: null, atNs: Math.round(cursor.atNs), title: '', note: '' };
+    draft.value = { id: null, atNs: Math.round(atNs), text: '', range };
   }
-  function edit({ id, atNs, title, note }: BookmarkRow): void {
+  function edit(note: BookmarkRow): void {
     error.value = null;
-    draft.value = { id, atNs, title, note };
+    draft.value = { id: note.id, atNs: note.atNs, text: getNoteText(note) };
   }
   function discard(): void {
     draft.value = null;
@@ -72,35 +81,48 @@ export const useBookmarksStore = defineStore('bookmarks', () => {
     const runId = run.runId;
     const given = draft.value;
     if (!runId || !given || busy.value) return;
-    const title = given.title.trim() || `At ${when.value(given.atNs)}`;
-    const note = given.note.trim();
+    const text = toStoredText(given.text.trim() || (given.id === null ? `At ${when.value(given.atNs)}` : ''));
+    error.value = findProblem(text.note);
+    if (error.value !== null) return;
     const done = await change(() =>
       given.id === null
-        ? bridge.call('addBookmark', { runId, bookmark: { ...madeAt(given.atNs), title, note } })
-        : bridge.call('changeBookmark', { runId, id: given.id, title, note }),
+        ? bridge.call('addBookmark', { runId, bookmark: { ...getPlace(given), ...text } })
+        : bridge.call('changeBookmark', { runId, id: given.id, ...text }),
     );
     if (!done) return;
     draft.value = null;
-    isListed.value = true;
-    announcer.announce(`Saved bookmark “${title}” at ${when.value(given.atNs)}.`);
+    announcer.announce(`Saved the note at ${when.value(given.atNs)}.`);
   }
 
-  function madeAt(atNs: Nanoseconds): { atNs: number; event?: string; fromNs: number; toNs: number } {
-    const item = selection.item;
-    const event = item?.kind === 'event' || item?.kind === 'message' ? item.id : undefined;
+  function findProblem({ length }: string): string | null {
+    if (length === 0) return 'The note is empty. To delete it, click Cancel, and then Remove.';
+    return length > NOTE_LENGTH_MAX
+      ? `The note has ${formatCount(length)} characters, but the limit is ${formatCount(NOTE_LENGTH_MAX)}. Shorten it, or split it into two notes.`
+      : null;
+  }
+
+  /** The selection and the visible range belong to a note only if they are from its time. */
+  function getPlace({ atNs, range = timeline.view }: NoteDraft): {
+    atNs: number;
+    event?: string;
+    fromNs?: number;
+    toNs?: number;
+  } {
+    const item = atNs === Math.round(cursor.atNs) ? selection.item : null;
+    const [fromNs, toNs] = [Math.max(0, Math.floor(range.fromNs)), Math.max(0, Math.ceil(range.toNs))];
     return {
       atNs,
-      ...(event === undefined ? {} : { event }),
-      fromNs: Math.max(0, Math.floor(timeline.view.fromNs)),
-      toNs: Math.max(0, Math.ceil(timeline.view.toNs)),
+      ...((item?.kind === 'event' || item?.kind === 'message') && { event: item.id }),
+      ...(fromNs <= atNs && atNs <= toNs && { fromNs, toNs }),
     };
   }
 
-  async function remove(bookmark: BookmarkRow): Promise<void> {
+  /** Returns false if the note could not be removed. */
+  async function remove({ id, atNs }: BookmarkRow): Promise<boolean> {
     const runId = run.runId;
-    if (!runId) return;
-    const done = await change(() => bridge.call('removeBookmark', { runId, id: bookmark.id }));
-    if (done) announcer.announce(`Removed bookmark “${bookmark.title}”.`);
+    const done = runId !== null && (await change(() => bridge.call('removeBookmark', { runId, id })));
+    if (done) announcer.announce(`Removed the note at ${when.value(atNs)}.`);
+    return done;
   }
 
   async function change(work: () => Promise<unknown>): Promise<boolean> {
@@ -113,7 +135,7 @@ export const useBookmarksStore = defineStore('bookmarks', () => {
     return done;
   }
 
-  /** Goes to a bookmark, restoring the cursor, the selected event and the visible time range. */
+  /** Goes to a note, restoring the cursor, the selected event and the visible time range. */
   function goTo(
     bookmark: Pick<BookmarkRow, 'atNs' | 'fromNs' | 'toNs' | 'event' | 'title'>,
     audience?: 'screen-readers',
@@ -146,7 +168,7 @@ export const useBookmarksStore = defineStore('bookmarks', () => {
     if (found) goTo(found);
     else
       announcer.announce(
-        `There is no bookmark ${direction === 'next' ? 'after' : 'before'} ${when.value(atNs)}.`,
+        `There is no note ${direction === 'next' ? 'after' : 'before'} ${when.value(atNs)}.`,
       );
   }
 
@@ -164,5 +186,20 @@ export const useBookmarksStore = defineStore('bookmarks', () => {
     () => void load(),
     { immediate: true },
   );
-  return { isListed, bookmarks, draft, error, busy, load, begin, edit, discard, save, remove, goTo, step };
+  return {
+    isListed,
+    bookmarks,
+    notes,
+    draft,
+    error,
+    busy,
+    load,
+    begin,
+    edit,
+    discard,
+    save,
+    remove,
+    goTo,
+    step,
+  };
 });

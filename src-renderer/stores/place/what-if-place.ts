@@ -1,7 +1,7 @@
 import { defineStore } from 'pinia';
 import { ref, watch } from 'vue';
-import { useRunStore } from './run.ts';
-import { useViewStore } from './view.ts';
+import { useRunStore } from '../run.ts';
+import { useViewStore } from '../view.ts';
 
 /** The incident number that selects the whole run. */
 export const WHOLE_RUN = 0;

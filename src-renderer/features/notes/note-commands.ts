@@ -2,54 +2,54 @@ import { HAS_LAB } from '../../bridge/replay.ts';
 import type { CommandDefinition } from '../../commands/registry.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useViewStore } from '../../stores/view.ts';
-import { useBookmarksStore } from './bookmarks-store.ts';
+import { useNotesStore } from './notes-store.ts';
 
-/** Returns the commands that add bookmarks to the open run and navigate between them. */
-export function createBookmarkCommands(): CommandDefinition[] {
+/** Returns the commands that add notes to the open run and navigate between them. */
+export function createNoteCommands(): CommandDefinition[] {
   const run = useRunStore();
   const view = useViewStore();
-  const bookmarks = useBookmarksStore();
+  const notes = useNotesStore();
   const open = (): boolean => run.runId !== null && run.info !== null;
   const some = (): boolean | string =>
-    open() &&
-    (bookmarks.bookmarks.length > 0 || (HAS_LAB && 'this run has no bookmarks yet. Press N to add one.'));
+    open() && (notes.bookmarks.length > 0 || (HAS_LAB && 'this run has no notes yet. Press N to add one.'));
 
   return [
     {
       id: 'bookmark.add',
-      title: 'Add bookmark',
+      title: 'Add a note',
+      menu: 'Add a note…',
       group: 'Follow',
       keys: ['N'],
       needsLab: true,
       when: open,
-      run: () => bookmarks.begin(),
+      run: () => notes.begin(),
     },
     {
       id: 'bookmark.list',
-      title: 'Show or hide the bookmarks',
+      title: 'Show or hide the list of notes',
       group: 'Follow',
       keys: [],
       when: some,
       run: () => {
-        bookmarks.isListed = !bookmarks.isListed || view.name !== 'timeline';
+        notes.isListed = !notes.isListed || view.name !== 'timeline';
         view.show('timeline');
       },
     },
     {
       id: 'bookmark.next',
-      title: 'Go to next bookmark',
+      title: 'Go to next note',
       group: 'Follow',
       keys: ['V'],
       when: some,
-      run: () => bookmarks.step('next'),
+      run: () => notes.step('next'),
     },
     {
       id: 'bookmark.previous',
-      title: 'Go to previous bookmark',
+      title: 'Go to previous note',
       group: 'Follow',
       keys: ['Shift+V'],
       when: some,
-      run: () => bookmarks.step('previous'),
+      run: () => notes.step('previous'),
     },
   ];
 }

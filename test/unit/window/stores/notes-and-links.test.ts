@@ -1,7 +1,8 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { BookmarkRow } from '../../../../src-main/api/index.ts';
 import { formatLink, parseLink } from '../../../../src-main/api/links.ts';
-import { useBookmarksStore } from '../../../../src-renderer/features/bookmarks/bookmarks-store.ts';
+import { useNotesStore } from '../../../../src-renderer/features/notes/notes-store.ts';
+import { placeFlags } from '../../../../src-renderer/features/notes/place-flags.ts';
 import { useLocationStore } from '../../../../src-renderer/features/places/location-store.ts';
 import { useSteppingStore } from '../../../../src-renderer/features/playback/stepping-store.ts';
 import { useAnnouncer } from '../../../../src-renderer/stores/announcer.ts';
@@ -31,7 +32,7 @@ afterEach(() => {
 async function openSaved(): Promise<void> {
   await useRunStore().open(RUN);
   useTimelineStore();
-  useBookmarksStore();
+  useNotesStore();
   await settle();
 }
 
@@ -49,7 +50,7 @@ function row(number: number, changes: Partial<BookmarkRow> = {}): BookmarkRow {
   };
 }
 
-describe('bookmarks', () => {
+describe('notes', () => {
   it('store the cursor, the selection and the visible range, and are listed once saved', async () => {
     await openSaved();
     useCursorStore().seek(2e9);
@@ -59,9 +60,9 @@ describe('bookmarks', () => {
       kept.push({ ...row(2), ...bookmark });
       return row(2);
     });
-    const bookmarks = useBookmarksStore();
+    const bookmarks = useNotesStore();
     bookmarks.begin();
-    if (bookmarks.draft) Object.assign(bookmarks.draft, { title: ' Split vote ', note: 'n2 and n3' });
+    bookmarks.draft.text = ' Split vote\nn2 and n3';
     await bookmarks.save();
     expect(lab.calls.find(({ method }) => method === 'addBookmark')?.params).toEqual({
       runId: RUN,
@@ -71,7 +72,7 @@ describe('bookmarks', () => {
         fromNs: 1e9,
         toNs: 3e9,
         title: 'Split vote',
-        note: 'n2 and n3',
+        note: 'Split vote\nn2 and n3',
       },
     });
     expect(bookmarks.bookmarks.map(({ title }) => title)).toEqual(['Split vote']);
@@ -83,11 +84,46 @@ describe('bookmarks', () => {
     lab.on('addBookmark', () => {
       throw new Error('The file cannot be written.');
     });
-    const bookmarks = useBookmarksStore();
+    const bookmarks = useNotesStore();
     bookmarks.begin();
     await bookmarks.save();
     expect(bookmarks.error).toBe('The file cannot be written.');
     expect(bookmarks.draft).not.toBeNull();
+  });
+
+  it('refuse a text over the limit, and keep all of it in the draft', async () => {
+    await openSaved();
+    const notes = useNotesStore();
+    notes.begin();
+    notes.draft.text = 'x'.repeat(4_001);
+    await notes.save();
+    expect([notes.error, notes.draft.text.length]).toEqual([expect.stringMatching(/4,001 .* 4,000/), 4_001]);
+  });
+
+  it('at another time than the cursor store neither the selection nor a range without that time', async () => {
+    await openSaved();
+    useCursorStore().seek(2e9);
+    useSelectionStore().select('message', 'n1/1/3');
+    useTimelineStore().showExactly(1e9, 3e9);
+    lab.on('addBookmark', () => row(4));
+    const notes = useNotesStore();
+    notes.begin(4e9);
+    notes.draft.text = 'Later';
+    await notes.save();
+    const { bookmark } = lab.calls.find(({ method }) => method === 'addBookmark').params;
+    expect(bookmark).toEqual({ atNs: 4e9, title: 'Later', note: 'Later' });
+  });
+
+  it('have flags whose texts do not overlap or leave the Timeline', () => {
+    const notes = [0, 1, 30, 55, 99].map((atNs) => ({ atNs }));
+    const flags = placeFlags(notes, { fromNs: 0, toNs: 100 }, 1_000);
+    expect(flags.flatMap((flag) => flag.notes)).toEqual(notes);
+    expect(Math.min(...flags.map(({ roomPx }) => roomPx))).toBeGreaterThan(200);
+    const edges = flags.flatMap(({ x, roomPx, isLeftward }) =>
+      isLeftward ? [x - roomPx, x] : [x, x + roomPx],
+    );
+    expect([0, ...edges, 1_000]).toEqual([0, ...edges, 1_000].toSorted((a, b) => a - b));
+    expect(placeFlags(notes.slice(-1), { fromNs: 0, toNs: 100 }, 1_000)[0].roomPx).toBeGreaterThan(300);
   });
 
   it('can be edited and removed', async () => {
@@ -101,11 +137,11 @@ describe('bookmarks', () => {
       kept = [];
       return {};
     });
-    const bookmarks = useBookmarksStore();
+    const bookmarks = useNotesStore();
     bookmarks.edit(row(1));
-    if (bookmarks.draft) bookmarks.draft.note = 'more';
+    bookmarks.draft.text += '\nmore';
     await bookmarks.save();
-    expect(bookmarks.bookmarks).toEqual([row(1, { note: 'more' })]);
+    expect(bookmarks.bookmarks).toEqual([row(1, { note: 'Mark 1\nmore' })]);
     await bookmarks.remove(row(1));
     expect(bookmarks.bookmarks).toEqual([]);
   });
@@ -114,7 +150,7 @@ describe('bookmarks', () => {
     kept = [row(1), row(4, { event: 'n1/1/3', fromNs: 3.5e9, toNs: 4.5e9 })];
     lab.onQuery('event', () => ({ id: 'n1/1/3', event: { kind: 'send' }, text: 'n1 sends' }));
     await openSaved();
-    const bookmarks = useBookmarksStore();
+    const bookmarks = useNotesStore();
     useCursorStore().seek(2e9);
     bookmarks.step('next');
     await settle();
@@ -124,7 +160,7 @@ describe('bookmarks', () => {
     bookmarks.step('previous');
     expect(useCursorStore().atNs).toBe(1e9);
     bookmarks.step('previous');
-    expect(useAnnouncer().text).toMatch(/bookmark.*before 1\.00 s/);
+    expect(useAnnouncer().text).toMatch(/note.*before 1\.00 s/);
   });
 });
 

@@ -1,0 +1,183 @@
+/** Says what happened in an effect, together with the injected faults that caused it. */
+import { formatDuration, haltsNode, selectClaims } from '../../api/index.ts';
+import type { DescribedSlowdown, FaultRow, Incident } from '../../api/index.ts';
+import { compareNodeIds } from '../../trace/model/state/reducer.ts';
+import { WINDOW_NS } from '../causes/time-windows.ts';
+import { describeOutageEnding, formatSlowdownEffect } from '../slowdowns/describe-slowdowns.ts';
+import { listInjected } from '../summary/cause-sentences.ts';
+import type { DataLoss } from '../summary/find-data-loss.ts';
+import type { RunRows } from '../summary/find-incidents.ts';
+import { describeLyingDisks } from '../summary/opening/violation-sentences.ts';
+import { describeCourse } from '../summary/row-sentence.ts';
+import {
+  capitalizeClause,
+  describeInjection,
+  isolatesNode,
+  mergeAlikeFaults,
+} from '../wording/fault-phrases.ts';
+import { formatList, pluralize } from '../wording/format.ts';
+
+const CLAUSES_MAX = 3;
+
+/** Returns the injected faults that began or prolonged an outage, in time order. */
+export function listOutageFaults(incident: Incident, run: RunRows): FaultRow[] {
+  const causes = incident.causes.filter(({ role }) => role !== 'alternative');
+  const ids = new Set([
+    ...listInjected(causes, run).map(({ id }) => id),
+    ...incident.faults.flatMap(({ id, effect }) =>
+      effect.kind === 'outage' || effect.kind === 'ended-outage' ? id : [],
+    ),
+  ]);
+  // The sentence names what took the leader down, even if other faults explain the whole outage.
+  return run.faults.filter((fault) => ids.has(fault.id) || hasTakenLeaderDown(fault, incident));
+}
+
+function hasTakenLeaderDown(fault: FaultRow, { claims, faults }: Incident): boolean {
+  const [loss] = selectClaims(claims, 'leader-lost');
+  if (loss?.how !== 'went-down' || !haltsNode(fault) || !faults.some(({ id }) => id === fault.id))
+    return false;
+  return fault.targets.includes(loss.node) && fault.fromNs <= loss.atNs + WINDOW_NS.faultApplied;
+}
+
+/** @param faults The result of `listOutageFaults`. */
+export function describeOutage(incident: Incident, faults: readonly FaultRow[], run: RunRows): string {
+  const { atNs, claims, causes } = incident;
+  const [loss] = selectClaims(claims, 'leader-lost');
+  const startNs = loss?.atNs ?? selectClaims(claims, 'writes-stalled')[0]?.fromNs ?? atNs;
+  const ending = incident.faults.find(({ effect }) => effect.kind === 'ended-outage');
+  const named = listNamedWithLeader(incident, faults);
+  const unnamed = faults.filter((fault) => !named.includes(fault) && fault.id !== ending?.id);
+  const select = (timing: Timing): FaultRow[] =>
+    unnamed.filter((fault) => getTiming(fault, startNs, run) === timing);
+  const [ended, earlier, triggers, later] = [
+    select('ended'),
+    select('earlier'),
+    select('trigger'),
+    select('later'),
+  ];
+  const [only, other] = triggers;
+  const isIsolated =
+    loss?.how === 'lost-quorum' &&
+    only &&
+    !other &&
+    !('messages' in only.parameters) &&
+    isolatesNode(only, loss.node, run.info.nodes);
+  const circumstances = [
+    !isIsolated &&
+      triggers.length > 0 &&
+      ` ${loss?.how === 'went-down' ? 'and' : 'when'} ${describeFaults(triggers, run)}`,
+    earlier.length > 0 && ` while ${describeFaults(earlier, run, 'state')}`,
+    ended.length > 0 && ` after ${describeFaults(ended, run)}`,
+  ].filter(Boolean);
+  const isCertain = causes.every(
+    ({ injected, certainty }) => certainty === 'logged' || !later.some(({ id }) => injected.includes(id)),
+  );
+  const course = describeCourse(incident, run.info, {
+    ...(isIsolated && { lost: `${loss.node} was isolated` }),
+    circumstances: circumstances.join(''),
+  });
+  return [
+    `${course}.`,
+    later.length > 0 &&
+      `Meanwhile, ${describeFaults(later, run)}, which ${isCertain ? '' : 'probably '}prolonged the outage.`,
+    describeReturnOfQuorum(incident, faults) ?? incident.row.election,
+    describeOutageEnding(incident, run),
+  ]
+    .filter(Boolean)
+    .join(' ');
+}
+
+type Timing = 'ended' | 'earlier' | 'trigger' | 'later';
+
+/** Compares the time of a fault with the start of an outage. */
+function getTiming({ fromNs, toNs }: FaultRow, startNs: number, { info }: RunRows): Timing {
+  // Real faults of one step are applied one after another.
+  const togetherNs = info.simulated ? 0 : WINDOW_NS.faultApplied;
+  if (fromNs > startNs + togetherNs) return 'later';
+  if ((toNs ?? Infinity) <= startNs) return 'ended';
+  return fromNs >= startNs - togetherNs ? 'trigger' : 'earlier';
+}
+
+/** Returns the faults that the clause about a leader that went down names: its own, and the same on other nodes. */
+function listNamedWithLeader(incident: Incident, faults: readonly FaultRow[]): FaultRow[] {
+  const own = faults.filter((fault) => hasTakenLeaderDown(fault, incident));
+  const isJoint = (fault: FaultRow, one: FaultRow): boolean =>
+    Math.abs(fault.fromNs - one.fromNs) <= WINDOW_NS.faultApplied &&
+    mergeAlikeFaults([fault, one]).length === 1;
+  return faults.filter((fault) => own.some((one) => isJoint(fault, one)));
+}
+
+/** Says which restarts gave a cluster its quorum back. Undefined unless exactly the given nodes were down. */
+function describeReturnOfQuorum(
+  { lostMajority, toNs }: Incident,
+  faults: readonly FaultRow[],
+): string | undefined {
+  if (lostMajority === null || lostMajority.hasMore || toNs === null) return undefined;
+  const { nodes, voters } = lostMajority;
+  const down = faults.filter((fault) => haltsNode(fault) && nodes.some((one) => fault.targets.includes(one)));
+  const endsNs = down.flatMap(({ targets, toNs: endNs }) => targets.map(() => endNs ?? Infinity));
+  const needed = nodes.length - Math.floor((voters - 1) / 2);
+  const returnNs = endsNs.sort((a, b) => a - b)[needed - 1] ?? Infinity;
+  if (endsNs.length !== nodes.length || returnNs > toNs) return undefined;
+  const back = down.filter((fault) => (fault.toNs ?? Infinity) <= returnNs + WINDOW_NS.faultApplied);
+  const clauses = groupByState(back).map(({ who, was, isPaused }) =>
+    isPaused ? `${who} resumed` : `${who} ${was} restarted`,
+  );
+  return `There was no quorum until ${formatList(clauses)}.`;
+}
+
+function groupByState(halts: readonly FaultRow[]): { who: string; was: string; isPaused: boolean }[] {
+  return [...Map.groupBy(halts, ({ type }) => type === 'pause')].map(([isPaused, alike]) => {
+    const nodes = [...new Set(alike.flatMap(({ targets }) => targets))].sort(compareNodeIds);
+    return { who: formatList(nodes), was: nodes.length === 1 ? 'was' : 'were', isPaused };
+  });
+}
+
+/** Returns a clause about what the faults did or, with `state`, about what they had left behind. */
+function describeFaults(faults: readonly FaultRow[], { info }: RunRows, tense?: 'state'): string {
+  const halts = faults.filter((fault) => tense === 'state' && haltsNode(fault) && fault.targets.length > 0);
+  const others = mergeAlikeFaults(faults.filter((fault) => !halts.includes(fault)));
+  const clauses = [
+    ...groupByState(halts).map(({ who, was, isPaused }) => `${who} ${was} ${isPaused ? 'paused' : 'down'}`),
+    ...new Set(others.map((fault) => describeInjection(fault, info.nodes))),
+  ];
+  const more = clauses.length - CLAUSES_MAX;
+  return formatList([
+    ...clauses.slice(0, CLAUSES_MAX),
+    ...(more > 0 ? [`${pluralize(more, 'more fault was', 'more faults were')} active`] : []),
+  ]);
+}
+
+/** @param faults The faults that caused the slowdown, or that may have. */
+export function describeSlowWrites(
+  slowdown: DescribedSlowdown,
+  faults: readonly FaultRow[],
+  run: RunRows,
+): string {
+  const { leader, suspects, fromNs } = slowdown;
+  const ended = run.faults.filter(({ toNs }) => toNs === fromNs);
+  const isVague = suspects.length > CLAUSES_MAX;
+  const circumstances = [
+    leader !== undefined && `after ${leader} became the leader`,
+    faults.length > 0 &&
+      `while ${isVague ? `${faults.length} faults were active` : describeFaults(faults, run, 'state')}`,
+    faults.length === 0 && leader === undefined && ended.length > 0 && 'after a fault was healed',
+    suspects.length > 0 && !isVague && 'possibly for another reason',
+  ].filter(Boolean);
+  const title = formatSlowdownEffect(slowdown);
+  return `${title} ${circumstances.join(', ') || 'for an unknown reason'}.`;
+}
+
+/** @param outage The outage that the same faults caused, if there was one. */
+export function describeDataLoss(loss: DataLoss, outage: Incident | undefined, run: RunRows): string {
+  const { faults, lyingDisks, finding } = loss;
+  if (faults.length === 0) return finding.text;
+  const disks = lyingDisks.length > 0 ? ` while ${describeLyingDisks(loss)}` : '';
+  const ms = outage?.outage?.ms;
+  return [
+    `${capitalizeClause(describeFaults(faults, run), faults)}${disks}, which destroyed committed entries.`,
+    ms && `The outage lasted ${outage.toNs === null ? 'at least ' : ''}${formatDuration(ms * 1e6)}.`,
+  ]
+    .filter(Boolean)
+    .join(' ');
+}

@@ -1,0 +1,29 @@
+import { getMeasuredEndNs, selectClaims } from '../../api/index.ts';
+import type { Incident, TraceInfo } from '../../api/index.ts';
+import type { Span } from '../../formats/model/lane-picture.ts';
+
+/**
+ * Orders incidents by the time in an outage or with a space alarm, as the headline does. Among equals, a mere
+ * fault comes last, and larger slowdowns come first. A possible loss of data precedes them all.
+ */
+export function sortWorstFirst(incidents: readonly Incident[], info: TraceInfo): Incident[] {
+  const rank = (incident: Incident): number => {
+    const { kind, atNs, toNs, causes } = incident;
+    const hasLostData = incident.faults.some(({ effect }) => effect.kind === 'lost-writes');
+    if (causes[0]?.kind === 'diverged-data') return Infinity;
+    if (hasLostData && incident.outage !== null) return Infinity;
+    const spans = kind === 'space-alarm' ? [{ fromNs: atNs, toNs }] : listOutages(incident);
+    return spans.reduce(
+      (sum, span) => sum + (span.toNs ?? getMeasuredEndNs(info)) - span.fromNs,
+      kind === 'fault' ? -1 : 0,
+    );
+  };
+  const rankEffect = ({ slowdownRank, isQuiet }: Incident): number =>
+    slowdownRank === null ? -Number(isQuiet) : 1 / slowdownRank;
+  return incidents.toSorted((a, b) => rank(b) - rank(a) || rankEffect(b) - rankEffect(a));
+}
+
+/** Returns the times in which an incident claims that there was no leader, or that writes stalled. */
+export function listOutages({ claims }: Incident): Span[] {
+  return selectClaims(claims, 'leaderless', 'no-leader-seen', 'writes-stalled');
+}
