@@ -160,7 +160,7 @@ export function paintTimeline(
     primitives += drawLaneBars(context, bars, palette);
     primitives += drawLeases(context, data.leases, layout, axis, edgeNs, palette);
     primitives += drawArrows(context, picture.arrows, palette, isContended ? BEHIND_BALLOTS : 1);
-    primitives += drawSlowSyncs(context, picture.syncs, layout.plotPx, palette);
+    primitives += drawSlowSyncs(context, picture.syncs, picture.marks, layout.plotPx, palette);
     primitives += drawBallots(context, picture.ballots, palette);
     if (!picture.followed) primitives += drawLaneLabels(context, bars, palette);
     primitives += drawPreemptions(context, picture.ballots, palette);

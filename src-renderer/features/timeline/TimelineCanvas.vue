@@ -285,6 +285,8 @@ useCanvasRedraw(
     const atNs = cursorNs.value;
     const lane =
       selection.item?.kind === 'event' &&
+      // The cursor can be anywhere in the span of such an event, so the span is marked instead.
+      !['sync', 'cause'].includes(selected.value?.kind ?? '') &&
       plan.lanes.find(({ node }) => selection.item?.id.startsWith(`${node}/`));
     if (lane) drawSelectedEventMarker(context, lane, axis.x(atNs, lane.node), palette.value);
     drawCursor(context, plan, axis, { atNs, text: cursorText.value, ticks }, palette.value);

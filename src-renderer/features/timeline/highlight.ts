@@ -30,7 +30,7 @@ export function findSelectedTimelineItem(
     if (placed) return { kind: 'mark', placed };
     const span = picture.syncs.find(({ sync }) => sync.id === item.id);
     if (span) return { kind: 'sync', span };
-    return picture.faults.find((bar) => bar.item.kind === 'cause' && bar.item.cause.events.includes(item.id))
+    return picture.faults.find((bar) => bar.item.kind === 'cause' && bar.item.cause.events[0] === item.id)
       ?.item;
   }
   if (item.kind === 'election') {

@@ -249,7 +249,7 @@ describe('the Timeline of a saved run (desktop)', () => {
 });
 
 inWindow('desktop', 'the Timeline of a live run', (open) => {
-  it('follows live until the user pans, then stays in place until End is pressed', async () => {
+  it('follows live until the user pans, then stays in place until End is pressed, and ends with the run', async () => {
     const live = await open();
     const { page } = live;
     await page.getByRole('button', { name: 'Start a cluster' }).click();
@@ -277,5 +277,13 @@ inWindow('desktop', 'the Timeline of a live run', (open) => {
     expect(new Set(moved).size, `${await edge()} frames`).toBeLessThanOrEqual(1);
     await page.keyboard.press('End');
     await expect.poll(lastTo, { timeout: WAIT_MS }).toBeGreaterThan(stood.toNs);
+    await page.getByRole('button', { name: 'Stop run' }).click();
+    await page.getByText('Saved', { exact: true }).waitFor({ timeout: WAIT_MS });
+    await openTimeline(page);
+    await page.keyboard.press('D');
+    await page.keyboard.press('D');
+    await expect
+      .poll(async () => (await lastTo()) / 1e9 - (await endS()), { timeout: WAIT_MS })
+      .toBeCloseTo(0, 2);
   });
 });

@@ -5,6 +5,7 @@ import type { TimelineAxis } from '../../drawing/axis.ts';
 import type { Palette } from '../../drawing/palette.ts';
 import { measureTextWidth } from '../../drawing/text-width.ts';
 import { pluralize } from '../../wording/format.ts';
+import type { PositionedMarker } from '../lane-marks.ts';
 import type { TimelineLayout } from '../layout.ts';
 
 /** The slow syncs that were recorded before `nextNs`, ordered by start time. */
@@ -108,10 +109,15 @@ export function listSyncLabels({ count, longestNs }: SlowSync): string[] {
   return [`${name}, ${duration}`, duration];
 }
 
-/** Draws the spans with the longest label that fits, or else a duration beside them. Returns the number of shapes. */
+/**
+ * Draws the spans with the longest label that fits, or else a duration beside them. Returns the number of shapes.
+ *
+ * @param marks The lane markers, which would cover a label.
+ */
 export function drawSlowSyncs(
   context: CanvasRenderingContext2D,
   spans: readonly SyncSpan[],
+  marks: readonly PositionedMarker[],
   plotPx: number,
   palette: Palette,
 ): number {
@@ -125,11 +131,14 @@ export function drawSlowSyncs(
     const next = spans[at + 1];
     const roomAfter = (next?.y === y ? next.x : plotPx) - x - width;
     if (height < HEIGHT_PX.max || Math.max(width, roomAfter) < LABEL_PX_MIN) continue;
+    const marksPx = marks.filter((mark) => mark.y === y + height / 2).map((mark) => mark.x);
+    const fits = (text: string, left: number, room: number): boolean =>
+      measure(text) <= room && !marksPx.some((px) => px > left && px < left + measure(text));
     const labels = listSyncLabels(sync);
-    const inside = labels.find((text) => measure(text) <= width);
+    const inside = labels.find((text) => fits(text, x, width));
     const label = inside ?? labels.at(-1) ?? '';
     if (inside === undefined) {
-      if (measure(label) > roomAfter) continue;
+      if (!fits(label, x + width, roomAfter)) continue;
       context.fillStyle = palette.s0;
       context.fillRect(x + width - 1, y, measure(label), height);
     }

@@ -8,6 +8,7 @@ import {
   layoutSlowSyncs,
   loadSlowSyncs,
 } from '../../../../src-main/explain/timeline/faults/slow-syncs.ts';
+import { layoutLaneMarkers } from '../../../../src-main/explain/timeline/lane-marks.ts';
 import { layoutTimeline } from '../../../../src-main/explain/timeline/layout.ts';
 import { writeSimulatedTrace } from '../../../../src-main/simulation/write-trace.ts';
 import { TraceConnection } from '../../../../src-main/trace/reader/connection.ts';
@@ -17,6 +18,7 @@ import { createFaultAction, MS, plainSchedule, writer } from '../../simulation/p
 import { sampleHeader } from '../../trace/sample-run.ts';
 import { colour } from '../plain-colours.ts';
 import { recordedCanvas } from './recorded-canvas.ts';
+import { laneMark } from './timeline-rows.ts';
 
 const folder = new ExchangeFolder();
 const END_NS = 3_000 * MS;
@@ -71,15 +73,18 @@ it('finds the same syncs in small pages, and while a run grows', async () => {
 const palette = createPalette({ colour, term: () => '#305070', curve: () => '#305070', rem: 16 });
 const layout = layoutTimeline({ widthPx: 1_124, heightPx: 600, nodes: ['n1', 'n2'], faultRows: 1 });
 
+const axis = createTimeAxis({ fromNs: 0, toNs: 1e9 }, layout.plotPx);
+const marks = layoutLaneMarkers([laneMark({ atNs: 650 * MS })], layout, axis);
+
 /** Draws syncs of n1, given as their start and duration. One pixel is one millisecond. */
 function draw(...timesMs: [number, number][]): { spans: number[][]; labels: unknown[] } {
   const syncs = timesMs.map(([fromMs, tookMs], at): SlowSync => {
     const [fromNs, longestNs] = [fromMs * MS, tookMs * MS];
     return { node: 'n1', id: `n1/1/${at}`, fromNs, toNs: fromNs + longestNs, count: 1, longestNs };
   });
-  const spans = layoutSlowSyncs(syncs, layout, createTimeAxis({ fromNs: 0, toNs: 1e9 }, layout.plotPx));
+  const spans = layoutSlowSyncs(syncs, layout, axis);
   const { context, drawn } = recordedCanvas();
-  drawSlowSyncs(context, spans, layout.plotPx, palette);
+  drawSlowSyncs(context, spans, marks, layout.plotPx, palette);
   return {
     spans: spans.map(({ x, width }) => [Math.round(x), Math.round(width)]),
     labels: drawn.filter(({ call }) => call === 'fillText').map(({ args }) => args[0]),
@@ -90,6 +95,10 @@ it('draws a sync across its duration, even if it ends after the view', () => {
   expect(draw([100, 300])).toEqual({ spans: [[100, 300]], labels: ['slow sync, 300 ms'] });
   expect(draw([800, 4_000])).toEqual({ spans: [[800, 202]], labels: ['slow sync, 4.00 s'] });
   expect(draw([100, 25])).toEqual({ spans: [[100, 25]], labels: ['25.0 ms'] });
+});
+
+it('writes no duration where a marker would cover it', () => {
+  expect(draw([600, 25])).toEqual({ spans: [[600, 25]], labels: [] });
 });
 
 it('joins narrow syncs that follow each other, and draws no dots', () => {
