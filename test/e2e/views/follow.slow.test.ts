@@ -354,7 +354,7 @@ inOneWindow('desktop', 'investigating a recorded run', (look) => {
     await takeScreenshot(window, 'note-dialog');
     await writeNote(page, 'Over');
     await page.keyboard.press('End');
-    for (const _ of ['Over', 'The leader is isolated']) await page.keyboard.press('Shift+V');
+    for (let step = 0; step < 2; step++) await page.keyboard.press('Shift+V');
     await expect.poll(() => cursorOf(page)).toBeCloseTo(0.8, 3);
     await flags.getByText('Over').click();
     await page.getByTestId('note').getByRole('button', { name: 'Edit' }).click();

@@ -148,8 +148,8 @@ inWindow('browser', 'a report', (open) => {
     const opening = await shown.locator('h1, .lead').allTextContents();
     const cells = await shown.locator('summary.row > :not(.place)').allInnerTexts();
     const worst = await shown.locator('.effect > [open] .mono').first().textContent();
-    const notes = await shown.locator('.note > :last-child').allTextContents();
-    expect(notes).toEqual([`Kill & silence\n${NOTE}`, 'A new leader\nElected.']);
+    const notes = [`Kill & silence\n${NOTE}`, 'A new leader\nElected.'];
+    await expect.poll(() => shown.locator('.note > :last-child').allTextContents()).toEqual(notes);
     const settings = shown.getByText('Replica options');
     await expect.poll(() => settings.isVisible()).toBe(false);
     await shown.close();
