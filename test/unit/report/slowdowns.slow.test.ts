@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { IncidentSummary } from '../../../src-main/api/index.ts';
 import { loadWritesAnswer } from '../../../src-main/explain/slowdowns/load-writes-answer.ts';
-import { loadLanePicture } from '../../../src-main/explain/summary-layout/lane-picture.ts';
 import { loadSummary } from '../../../src-main/explain/summary/load-summary.ts';
 import { judgeSlowdowns } from '../../outages/judge-slowdowns.ts';
 import { diagnoseScenario, queryScenario } from '../../outages/simulate-scenario.ts';
@@ -49,13 +48,13 @@ describe('the effect of a fault', () => {
     expect(JSON.stringify(summary)).not.toMatch(/clients waited/i);
   });
 
-  it('gives a row and a number only to the second of two slow disks', async () => {
+  it('gives two slow disks one row, which begins with the second', async () => {
     const steps = [
       { after: '6s', ...slowDisk('$a') },
       { after: '3s', ...slowDisk('$b') },
     ];
     await queryScenario(compose(steps, 'tikv'), 1, async (ask) => {
-      const [summary, info] = [await loadSummary(ask, null), await ask('info', {})];
+      const summary = await loadSummary(ask, null);
       expect(summary.headline).toBe('Writes were 29 times slower for 3.00 s');
       expect(summary.slowdowns).toMatchObject([{ duringMs: expect.closeTo(55, 0), part: 'follower-disk' }]);
       expect(summary.outcome).toContain('during “slow disk 40 ms on n1, n2”');
@@ -63,8 +62,8 @@ describe('the effect of a fault', () => {
       expect(summary.quietFaults).toBe(
         'No measured effect on writes by itself: slow disk 40 ms on n1 (incident 1).',
       );
-      expect(layoutIncidentTable(summary, info).rows).toMatchObject([{ number: 2 }]);
-      expect((await loadLanePicture(ask, info, summary.incidents)).incidents).toMatchObject([{ number: 2 }]);
+      expect(summary.effects).toMatchObject([{ incident: 2, included: [1], faults: ['f1', 'f2'] }]);
+      expect(summary.otherFaults).toEqual([]);
       expect((await loadWritesAnswer(ask)).headline).toBe(summary.headline);
     });
   });
