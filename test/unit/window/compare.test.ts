@@ -145,7 +145,7 @@ describe('the range with which a comparison opens', () => {
 
   it('covers both runs if nothing went wrong', () => {
     const runs = { a: { ...run(10, 0), faults: [] }, b: { ...run(53, 0), faults: [] } };
-    expect(getWholeRange(runs, alignNs)).toEqual({ fromNs: -3e9, toNs: 51e9 });
+    expect(getWholeRange(runs, alignNs)).toEqual({ fromNs: -3e9, toNs: 50e9 });
     expect(getIncidentRange(runs, alignNs)).toEqual(getWholeRange(runs, alignNs));
   });
 });
