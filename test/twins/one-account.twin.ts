@@ -81,7 +81,7 @@ function compareWithRows(
       gravest,
     ]);
   if (series) {
-    const counts = [outages, outages.filter(({ label }) => !label.startsWith('Transfer'))];
+    const counts = [outages, effects.filter(({ kind }) => kind === 'outage' || kind === 'transfer')];
     const isCounted = counts.some(({ length }) => spellNumber(length) === series[1]);
     comparisons.assert('the headline counts the rows', isCounted, [headline, outages]);
   }

@@ -7,6 +7,8 @@ export interface SvgShape {
   readonly tag: 'line' | 'rect' | 'circle' | 'path' | 'text';
   readonly attributes: Attributes;
   readonly text?: string;
+  /** Shown when the pointer rests on the shape. */
+  readonly title?: string;
 }
 
 export const BOLD = { 'font-weight': 600 };

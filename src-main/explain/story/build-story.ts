@@ -8,7 +8,12 @@ import type { DataLoss } from '../summary/find-data-loss.ts';
 import type { RunRows } from '../summary/find-incidents.ts';
 import { formatRowTime, isOnlyInjected } from '../summary/incident.ts';
 import { formatKnownTime, formatUnseenTime, sumOutageTime } from '../summary/leaderless-time.ts';
-import { addPlannedOutages, areIncidentsMild, selectMainIncidents } from '../summary/opening/headline.ts';
+import {
+  addPlannedOutages,
+  areIncidentsMild,
+  isPlanned,
+  selectMainIncidents,
+} from '../summary/opening/headline.ts';
 import { pluralize } from '../wording/format.ts';
 import {
   describeDataLoss,
@@ -82,8 +87,10 @@ function listDrafts({ run, incidents, slowdowns, dataLoss, isViolated }: StoryFa
 function draftIncident(incident: Incident, run: RunRows): Draft {
   const { number, kind, atNs, toNs, isTimed, row, faults, slowdownRank } = incident;
   const isSlow = slowdownRank !== null;
+  const isTransfer = selectClaims(incident.claims, 'leader-lost')[0]?.how === 'transferred';
+  const outage = isTransfer && isPlanned(incident, run.info) ? 'transfer' : 'outage';
   return {
-    kind: isOutage(incident) || kind === 'space-alarm' ? 'outage' : isSlow ? 'slowdown' : 'trouble',
+    kind: isOutage(incident) || kind === 'space-alarm' ? outage : isSlow ? 'slowdown' : 'trouble',
     incident: number,
     faults: faults.map(({ id }) => id),
     atNs,

@@ -72,15 +72,16 @@ export function describeOutage(incident: Incident, faults: readonly FaultRow[], 
   const isCertain = causes.every(
     ({ injected, certainty }) => certainty === 'logged' || !later.some(({ id }) => injected.includes(id)),
   );
+  const quorum = describeReturnOfQuorum(incident, faults);
   const course = describeCourse(incident, run.info, {
     ...(isIsolated && { lost: `${loss.node} was isolated` }),
-    circumstances: circumstances.join(''),
+    circumstances: `${circumstances.join('')}${quorum ? `. ${quorum}` : ''}`,
   });
   return [
     `${course}.`,
     later.length > 0 &&
       `Meanwhile, ${describeFaults(later, run)}, which ${isCertain ? '' : 'probably '}prolonged the outage.`,
-    describeReturnOfQuorum(incident, faults) ?? incident.row.election,
+    !quorum && incident.row.election,
     describeOutageEnding(incident, run),
   ]
     .filter(Boolean)
@@ -107,7 +108,7 @@ function listNamedWithLeader(incident: Incident, faults: readonly FaultRow[]): F
   return faults.filter((fault) => own.some((one) => isJoint(fault, one)));
 }
 
-/** Says which restarts gave a cluster its quorum back. Undefined unless exactly the given nodes were down. */
+/** Returns a clause about the restarts that gave a cluster its quorum back. Undefined unless exactly the given nodes were down. */
 function describeReturnOfQuorum(
   { lostMajority, toNs }: Incident,
   faults: readonly FaultRow[],
@@ -123,7 +124,7 @@ function describeReturnOfQuorum(
   const clauses = groupByState(back).map(({ who, was, isPaused }) =>
     isPaused ? `${who} resumed` : `${who} ${was} restarted`,
   );
-  return `There was no quorum until ${formatList(clauses)}.`;
+  return `There was no quorum until ${formatList(clauses)}`;
 }
 
 function groupByState(halts: readonly FaultRow[]): { who: string; was: string; isPaused: boolean }[] {
@@ -165,7 +166,14 @@ export function describeSlowWrites(
     suspects.length > 0 && !isVague && 'possibly for another reason',
   ].filter(Boolean);
   const title = formatSlowdownEffect(slowdown);
-  return `${title} ${circumstances.join(', ') || 'for an unknown reason'}.`;
+  const within = [...run.periods, ...run.stalls].filter(
+    (one) => fromNs < one.fromNs && (one.toNs ?? Infinity) < slowdown.toNs,
+  );
+  const excluded =
+    within.length > 0
+      ? ` The length does not include the outage${within.length > 1 ? 's' : ''} in between.`
+      : '';
+  return `${title} ${circumstances.join(', ') || 'for an unknown reason'}.${excluded}`;
 }
 
 /** @param outage The outage that the same faults caused, if there was one. */

@@ -13,7 +13,7 @@ const UNKNOWN_LABELS: Readonly<Record<UnknownEffectReason, string>> = {
   'no-writes': 'Effect unknown, because no client was writing',
   'few-writes': 'Effect unknown, because there were too few writes',
   'no-baseline': 'Effect unknown, because the run has no comparable time',
-  overlap: 'Effect hidden by a slowdown or an outage',
+  overlap: 'Effect unknown, because it overlapped a slowdown or an outage',
   'outage-suspect': 'May have contributed to an outage',
   'slowdown-suspect': 'May have contributed to a slowdown',
   inconclusive: 'Writes were worse, but not enough to count as a slowdown',

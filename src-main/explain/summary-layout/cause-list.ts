@@ -1,5 +1,6 @@
 /** Lays out the causes of an incident and their evidence. */
-import type { Cause, CauseEvidence, Incident } from '../../api/index.ts';
+import { selectClaims } from '../../api/index.ts';
+import type { Cause, CauseEvidence, EventId, Incident } from '../../api/index.ts';
 import { formatList } from '../wording/format.ts';
 
 const ROLE_LABELS: Readonly<Record<Cause['role'], string>> = {
@@ -27,6 +28,16 @@ export function listCauses(incident: Incident): (Cause & { readonly label: strin
   return listed.filter(
     ({ evidence, kind }) => !incident.why.isInjected || (evidence.length > 0 && kind !== 'transfer'),
   );
+}
+
+/** Returns the events that show how long a cause lasted. A slow disk includes the syncs that followed the outage. */
+export function listCauseEvents({ kind, node, evidence }: Cause, { claims }: Incident): EventId[] {
+  const syncs = selectClaims(claims, 'slow-syncs').filter(
+    (claim) => kind === 'slow-disk' && claim.node === node,
+  );
+  return [
+    ...new Set([...evidence.flatMap(({ events }) => events), ...syncs.flatMap((claim) => claim.evidence)]),
+  ];
 }
 
 /** True if the row already names the injected fault. */

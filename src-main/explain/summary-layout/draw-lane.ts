@@ -117,15 +117,18 @@ function drawFault(fault: FaultBox, leaders: readonly Extent[], y: number): SvgS
     return [shape('rect', { ...box, fill: 'none', stroke: 'var(--down)', 'stroke-dasharray': '3 2' })];
   return [
     shape('rect', { ...box, fill: 'var(--s1)' }),
-    shape('rect', {
-      ...box,
-      fill: 'var(--fault)',
-      'fill-opacity': isNarrow ? 0.7 : 0.1,
-      stroke: 'var(--fault)',
-      'stroke-opacity': isNarrow ? 0 : 0.7,
-      'stroke-width': 0.75,
-      'data-fault': fault.text,
-    }),
+    {
+      ...shape('rect', {
+        ...box,
+        fill: 'var(--fault)',
+        'fill-opacity': isNarrow ? 0.7 : 0.1,
+        stroke: 'var(--fault)',
+        'stroke-opacity': isNarrow ? 0 : 0.7,
+        'stroke-width': 0.75,
+        'data-fault': fault.text,
+      }),
+      title: fault.text,
+    },
   ];
 }
 

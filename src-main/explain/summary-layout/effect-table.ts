@@ -2,7 +2,7 @@
 import { hasTimesOfDay } from '../../api/index.ts';
 import type { Effect, Incident, IncidentSummary, TraceInfo } from '../../api/index.ts';
 import type { StoryRow } from '../story/notes.ts';
-import { formatCount } from '../wording/format.ts';
+import { formatCount, formatList, pluralize } from '../wording/format.ts';
 import { formatCause } from './cause-list.ts';
 
 export type EffectColumn = 'when' | 'label' | 'what' | 'why';
@@ -20,11 +20,31 @@ type Summary = Pick<IncidentSummary, 'effects' | 'incidents' | 'incidentCount'>;
 /** A longer table is folded, so that the row of the headline is on the first screen. */
 const UNFOLDED_MAX = 6;
 const GRAVEST_SHOWN = 4;
+const EFFECT_NOUNS: Readonly<Record<Effect['kind'], string>> = {
+  'lost-data': 'data loss',
+  outage: 'outage',
+  transfer: 'transfer',
+  slowdown: 'slowdown',
+  trouble: 'other incident',
+};
 
-/** Returns the rows that a folded table shows: the gravest effects, and all notes. */
+/** Returns the rows that a folded table shows: the gravest effects, the largest slowdown, and all notes. */
 export function selectUnfoldedRows<Note>(rows: readonly StoryRow<Note>[]): readonly StoryRow<Note>[] {
   if (rows.filter(({ effect }) => effect !== null).length <= UNFOLDED_MAX) return rows;
-  return rows.filter(({ effect, notes }) => notes.length > 0 || (effect?.rank ?? 0) <= GRAVEST_SHOWN);
+  // The sentence below the headline can name the largest slowdown.
+  const slowdownRank = Math.min(
+    ...rows.flatMap(({ effect }) => (effect?.kind === 'slowdown' ? effect.rank : [])),
+  );
+  return rows.filter(
+    ({ effect, notes }) =>
+      notes.length > 0 || (effect?.rank ?? 0) <= GRAVEST_SHOWN || effect?.rank === slowdownRank,
+  );
+}
+
+/** Returns a text such as `6 outages and 1 slowdown`, so that the rows can be compared with the headline. */
+export function countEffects(effects: readonly Effect[]): string {
+  const nouns = effects.map(({ kind }) => EFFECT_NOUNS[kind]);
+  return formatList([...Map.groupBy(nouns, String)].map(([noun, { length }]) => pluralize(length, noun)));
 }
 
 export function findIncident(

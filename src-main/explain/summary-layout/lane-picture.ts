@@ -11,6 +11,7 @@ import type {
 import type { Viewport } from '../drawing/viewport.ts';
 import { getCloseUpRange } from '../summary/close-up.ts';
 import type { LaneMark, LanePicture, Span } from '../../formats/model/lane-picture.ts';
+import { listCauseEvents } from './cause-list.ts';
 import { listFaultMarks, nameDownSegment } from './fault-marks.ts';
 import { listOutages, sortWorstFirst } from './sort-worst-first.ts';
 import { loadWritesCurve } from './writes-curve.ts';
@@ -64,7 +65,7 @@ export async function loadLanePicture(
     .filter(isVisible)
     .flatMap((fault) => listFaultMarks(fault, nodes, segments.length > 0));
   const ids = new Set(
-    shown.flatMap(({ causes }) => causes.flatMap(({ evidence }) => evidence.flatMap(({ events }) => events))),
+    shown.flatMap((incident) => incident.causes.flatMap((cause) => listCauseEvents(cause, incident))),
   );
   for (const id of [...ids].slice(0, EVENTS_MAX)) {
     const event = (await ask('event', { id }))?.event;

@@ -1,8 +1,8 @@
 /** The story of a run: one row for each effect, the faults that have no row, and the notes that users left. */
 import type { FaultId, Nanoseconds } from '../../trace/model/events.ts';
 
-/** `trouble` is anything else that deserves a row, such as a crash or the warnings of a server. */
-export type EffectKind = 'lost-data' | 'outage' | 'slowdown' | 'trouble';
+/** A `transfer` is planned and brief. `trouble` is anything else that deserves a row, such as a crash or the warnings of a server. */
+export type EffectKind = 'lost-data' | 'outage' | 'transfer' | 'slowdown' | 'trouble';
 
 /** One effect on the cluster or its clients, with the faults that caused it. */
 export interface Effect {

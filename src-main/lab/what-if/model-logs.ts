@@ -50,7 +50,9 @@ export async function modelLogs(
   const outages = included.flatMap(({ outage }) => outage?.ms ?? []);
   const later = included
     .slice(1)
-    .map(({ number }) => ` The same fault caused incident ${number}, which is included.`);
+    .map(
+      ({ number, row }) => ` The same fault caused incident ${number}, at ${row.when}, which is included.`,
+    );
   const scope = count > included.length ? describeIncidentScope(incident.number, count) : '';
   return {
     source: 'logs',

@@ -119,7 +119,9 @@ async function modelRecording(
   const ms = sumDurationsNs(outages, info.durationNs) / 1e6;
   const prefersWritten = isScenario || violatedRules.length > 0;
   const slow = slowdowns.find(({ outage }) => outage === null);
-  const hint = slow ? ` Only outages are compared; for slow writes, choose incident ${slow.number}.` : '';
+  const hint = slow
+    ? ` Only outages are compared; for slow writes, choose incident ${slow.number}, at ${slow.row.when}.`
+    : '';
   const scope = only
     ? describeIncidentScope(only.number, count)
     : ` The model includes the rest of the run.${hint}`;

@@ -12,7 +12,7 @@ export function renderImageFigure({ svg, widthPx, heightPx, text }: TimelineImag
   </figure>`;
 }
 
-export function renderShape({ tag, attributes, text = '' }: SvgShape): Markup {
+export function renderShape({ tag, attributes, text = '', title }: SvgShape): Markup {
   const written = Object.entries(attributes).map(([name, value]) => html` ${name}="${value}"`);
-  return html`<${tag}${written}>${text}</${tag}>`;
+  return html`<${tag}${written}>${text}${title !== undefined && html`<title>${title}</title>`}</${tag}>`;
 }

@@ -29,12 +29,12 @@ async function remove(): Promise<void> {
         {{ notes.notes.includes(note) ? 'Note' : 'Added by the lab' }} at {{ when(note.atNs) }}
       </button>
       <template v-if="HAS_LAB">
-        <button type="button" class="link" @click="isConfirming ? remove() : notes.edit(note)">
-          {{ isConfirming ? 'Remove this note' : 'Edit' }}
+        <span v-if="isConfirming" class="text-t1">Remove this note?</span>
+        <button v-else type="button" class="link" @click="notes.edit(note)">Edit</button>
+        <button type="button" class="link" @click="isConfirming ? remove() : (isConfirming = true)">
+          Remove
         </button>
-        <button type="button" class="link" @click="isConfirming = !isConfirming">
-          {{ isConfirming ? 'Cancel' : 'Remove' }}
-        </button>
+        <button v-if="isConfirming" type="button" class="link" @click="isConfirming = false">Cancel</button>
       </template>
     </div>
     <p class="wrap-anywhere whitespace-pre-wrap" data-testid="note-text">{{ text }}</p>

@@ -9,6 +9,11 @@ import { useNotesStore } from './notes-store.ts';
 const notes = useNotesStore();
 const when = useTimestampFormatter();
 const draft = computed(() => notes.draft);
+
+/** A stray click must not discard what the user has typed. */
+function keepText(event: Event): void {
+  if (draft.value?.text) event.preventDefault();
+}
 </script>
 
 <template>
@@ -17,6 +22,7 @@ const draft = computed(() => notes.draft);
     :title="draft?.id === null ? 'Add a note' : 'Edit the note'"
     class="top-[16vh] w-[min(34rem,92vw)]"
     @close="notes.discard()"
+    @interact-outside="keepText"
   >
     <template #description>
       At <span class="mono">{{ draft ? when(draft.atNs) : '' }}</span>. The note appears on Summary, and in

@@ -18,7 +18,7 @@ export function createNoteCommands(): CommandDefinition[] {
       id: 'bookmark.add',
       title: 'Add a note',
       menu: 'Add a note…',
-      group: 'Follow',
+      group: 'Run',
       keys: ['N'],
       needsLab: true,
       when: open,
@@ -27,7 +27,7 @@ export function createNoteCommands(): CommandDefinition[] {
     {
       id: 'bookmark.list',
       title: 'Show or hide the list of notes',
-      group: 'Follow',
+      group: 'Run',
       keys: [],
       when: some,
       run: () => {
@@ -38,7 +38,7 @@ export function createNoteCommands(): CommandDefinition[] {
     {
       id: 'bookmark.next',
       title: 'Go to next note',
-      group: 'Follow',
+      group: 'Run',
       keys: ['V'],
       when: some,
       run: () => notes.step('next'),
@@ -46,7 +46,7 @@ export function createNoteCommands(): CommandDefinition[] {
     {
       id: 'bookmark.previous',
       title: 'Go to previous note',
-      group: 'Follow',
+      group: 'Run',
       keys: ['Shift+V'],
       when: some,
       run: () => notes.step('previous'),

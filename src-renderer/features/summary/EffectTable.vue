@@ -6,12 +6,13 @@ import { placeNotes } from '../../../src-main/explain/story/notes.ts';
 import { formatOtherFaults } from '../../../src-main/explain/story/other-faults.ts';
 import { formatCertainty } from '../../../src-main/explain/summary-layout/cause-list.ts';
 import {
+  countEffects,
   findShownCause,
   formatCell,
   layoutEffectTable,
   selectUnfoldedRows,
 } from '../../../src-main/explain/summary-layout/effect-table.ts';
-import { formatCount } from '../../../src-main/explain/wording/format.ts';
+import { layoutWarningTable } from '../../../src-main/explain/summary-layout/warning-table.ts';
 import NamedText from '../../components/NamedText.vue';
 import { useViewStore } from '../../stores/view.ts';
 import NoteCard from '../notes/NoteCard.vue';
@@ -45,9 +46,12 @@ function showNote(note: BookmarkRow): void {
   views.show('timeline');
 }
 
-// In a small window, the row of the headline can begin below the first screen.
+// In a small window, the row of the headline can begin below the first screen. Unexplained warnings come first.
 const section = useTemplateRef('section');
-onMounted(() => section.value?.querySelector('[aria-expanded=true]')?.scrollIntoView({ block: 'nearest' }));
+onMounted(() => {
+  if (layoutWarningTable(props.summary, props.info).isProminent) return;
+  section.value?.querySelector('[aria-expanded=true]')?.scrollIntoView({ block: 'nearest' });
+});
 </script>
 
 <template>
@@ -108,7 +112,7 @@ onMounted(() => section.value?.querySelector('[aria-expanded=true]')?.scrollInto
     <p v-if="shown.length < rows.length" class="pt-2 text-t2">
       These are the most serious.
       <button type="button" class="link" @click="isUnfolded = true">
-        Show all {{ formatCount(summary.effects.length) }}
+        Show all {{ countEffects(summary.effects) }}
       </button>
     </p>
   </section>

@@ -33,11 +33,12 @@ const drawing = computed(() => {
     >
       <component
         :is="tag"
-        v-for="({ tag, attributes, text }, at) in drawing.shapes"
+        v-for="({ tag, attributes, text, title }, at) in drawing.shapes"
         :key="at"
         v-bind="attributes"
       >
-        {{ text }}
+        <title v-if="title">{{ title }}</title>
+        <template v-else>{{ text }}</template>
       </component>
     </svg>
   </div>

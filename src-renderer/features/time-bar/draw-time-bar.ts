@@ -65,7 +65,7 @@ export function drawTimeBar(
   context.restore();
   // The band shows only the times without a leader or without commits.
   for (const { kind, atNs, toNs } of drawing.effects) {
-    context.fillStyle = kind === 'trouble' ? palette.t3 : palette.fault;
+    context.fillStyle = kind === 'trouble' || kind === 'transfer' ? palette.t3 : palette.fault;
     context.fillRect(toX(atNs), BAND_TOP_PX - 2, toX(toNs ?? endNs) - toX(atNs), 1.5);
   }
   context.font = palette.mono(12);
@@ -132,13 +132,13 @@ function drawOutages(
   let drawnX = -1;
   for (const { kind, fromNs, toNs } of band) {
     const [left, right] = [toX(fromNs), toX(toNs)];
-    if (kind === 'leader' || right - drawnX < 1) continue;
-    const width = Math.max(right - left, kind === 'starting' ? 0 : OUTAGE_PX_MIN);
+    if (kind === 'leader' || kind === 'starting' || right - drawnX < 1) continue;
+    const width = Math.max(right - left, OUTAGE_PX_MIN);
     drawnX = left + width;
     context.fillStyle = palette.s1;
     context.fillRect(left, BAND_TOP_PX, width, BAND_PX);
     context.fillStyle = palette.fault;
-    context.globalAlpha = width <= 2 * OUTAGE_PX_MIN && kind !== 'starting' ? 1 : 0.28;
+    context.globalAlpha = width <= 2 * OUTAGE_PX_MIN ? 1 : 0.28;
     if (kind !== 'no-leader-seen') context.fillRect(left, BAND_TOP_PX, width, BAND_PX);
     else for (let x = 0; x < width; x += 5) context.fillRect(left + x, BAND_TOP_PX, 2, BAND_PX);
     context.globalAlpha = 1;

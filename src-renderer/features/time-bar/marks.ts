@@ -1,7 +1,7 @@
 /** Places the marks above the band of the time bar. */
 
 export interface TimeMark {
-  /** An `effect` is a row of Summary, and `trouble` is such a row whose effect on clients is unknown. */
+  /** An `effect` is a row of Summary, and `trouble` is such a row without known harm to clients. */
   readonly kind: 'violation' | 'effect' | 'trouble' | 'note';
   readonly atNs: number;
   /** The time as the Summary view writes it, which may be a bound. By default, `atNs` is formatted. */

@@ -51,7 +51,7 @@ export const useTimeBarStore = defineStore('time-bar', () => {
     const unmet = run.summary?.verdict?.firstUnmet;
     const all: TimeMark[] = [
       ...incidents.effects.map((effect): TimeMark => ({
-        kind: effect.kind === 'trouble' ? 'trouble' : 'effect',
+        kind: effect.kind === 'trouble' || effect.kind === 'transfer' ? 'trouble' : 'effect',
         atNs: effect.shownNs,
         time: effect.when || undefined,
         text: describeEffect(effect),

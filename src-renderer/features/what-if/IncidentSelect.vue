@@ -20,7 +20,7 @@ const choices = computed(() => {
     const effect = effects.find(({ incident }) => incident === number);
     if (!effect && number !== store.incident && !store.savedIncidents.includes(number)) return [];
     const parts = [effect?.when ?? row.when, effect?.label, why.title].filter(Boolean);
-    return { number, label: replaceUnprintable(`${parts.join(' · ')} (incident ${number})`) };
+    return { number, label: replaceUnprintable(parts.join(' · ')) };
   });
   const all = run.hasServerClocks ? listed : [{ number: WHOLE_RUN, label: 'The whole run' }, ...listed];
   if (HAS_LAB) return incidents.incidents.length > 1 ? all : [];
@@ -32,7 +32,7 @@ const choices = computed(() => {
   <label v-if="choices.length > 1" class="flex items-center gap-2">
     <span class="shrink-0 text-t2">Incident</span>
     <select v-model="chosen" class="field min-w-0">
-      <option v-for="{ number, label } in choices" :key="label" :value="number">{{ label }}</option>
+      <option v-for="{ number, label } in choices" :key="number" :value="number">{{ label }}</option>
     </select>
   </label>
 </template>

@@ -376,7 +376,8 @@ inOneWindow('desktop', 'investigating a recorded run', (look) => {
     await expect.poll(() => cursorOf(page)).toBeCloseTo(0.8, 3);
     for (const left of [1, 0]) {
       await panel.getByRole('button', { name: 'Remove', exact: true }).first().click();
-      await panel.getByRole('button', { name: 'Remove this note' }).click();
+      await panel.getByText('Remove this note?').waitFor();
+      await panel.getByRole('button', { name: 'Remove', exact: true }).first().click();
       await expect.poll(() => panel.getByRole('listitem').count()).toBe(left);
     }
   });

@@ -44,6 +44,10 @@ inWindow('browser', 'a post-mortem', (open) => {
     await expect.poll(() => rows.last().getAttribute('aria-expanded')).toBe('true');
 
     await page.getByRole('button', { name: 'Add a note' }).click();
+    const field = page.getByRole('textbox', { name: 'Note' });
+    await field.fill('Half a thought');
+    await page.mouse.click(5, 690);
+    await expect.poll(() => field.inputValue()).toBe('Half a thought');
     await writeNote(page, NOTE);
     await expect.poll(() => page.getByTestId('note-text').textContent()).toBe(NOTE);
     await page.getByRole('slider', { name: 'Time' }).click({ button: 'right', position: { x: 8, y: 34 } });
@@ -53,10 +57,12 @@ inWindow('browser', 'a post-mortem', (open) => {
     await expectAccessible(page);
     await takeThemeScreenshots(window, 'story');
     const mistake = page.getByTestId('note').filter({ hasText: 'A mistake' });
+    // A double click only asks.
+    await mistake.getByRole('button', { name: 'Remove', exact: true }).dblclick();
+    await mistake.getByText('Remove this note?').waitFor();
     await mistake.getByRole('button', { name: 'Remove', exact: true }).click();
-    await mistake.getByRole('button', { name: 'Remove this note' }).click();
     await expect.poll(() => page.getByTestId('note-mark').count()).toBe(1);
-    await page.getByRole('button', { name: 'Show all 9' }).click();
+    await page.getByRole('button', { name: 'Show all 9 outages' }).click();
     await expect.poll(() => rows.count()).toBe(9);
 
     await page.getByRole('button', { name: 'Share', exact: true }).click();

@@ -272,7 +272,7 @@ describe('the causes of an outage', () => {
     const steps = [{ kill: 'leader' }, { after: '2s', kill: 'leader' }, { after: '1s', end: 'run' }];
     const { summary } = await diagnoseScenario({ cluster: { nodes: 5, profile: 'raft-paper' }, steps }, 1);
     expect(summary.headline).toMatch(/^The longer of two outages lasted \d+ ms, because n\d was killed$/);
-    expect(summary.outcome).toMatch(/^They add up to \d+ ms; /);
+    expect(summary.outcome).toMatch(/^The outages add up to \d+ ms; /);
   });
 
   it('include what prevented an election', async () => {

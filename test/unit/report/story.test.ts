@@ -16,7 +16,7 @@ async function tell(steps: object[], more: object = {}) {
   const file = await simulate(folder, { workload, steps: [...steps, { after: '2s', end: 'run' }], ...more });
   const { faults } = withTrace(file, (trace) => trace.query('faults', {}));
   const summary = await report(folder, file);
-  const rows = summary.effects.filter(({ label }) => !label.startsWith('Transfer'));
+  const rows = summary.effects.filter(({ kind }) => kind !== 'transfer');
   return { ...summary, rows, targets: faults.map(({ targets }) => targets[0]), faults };
 }
 
@@ -39,14 +39,14 @@ describe('the story of a recorded run', () => {
     const lengths = incidents.flatMap(({ outage }) => outage?.ms ?? []);
     const [short, long] = lengths.map((ms) => formatDuration(ms * 1e6));
     expect(headline).toBe(`The longer of two outages lasted ${long}, because 3 of 5 nodes were down`);
-    expect(outcome).toContain(`They add up to ${formatDuration((lengths[0] + lengths[1]) * 1e6)};`);
+    expect(outcome).toContain(`The outages add up to ${formatDuration((lengths[0] + lengths[1]) * 1e6)};`);
     expect(rows).toMatchObject([
       { rank: 2, incident: 1, included: [], label: `Failover, ${short}` },
       { rank: 1, incident: 5, included: [3, 4], label: `Failover, ${long}` },
     ]);
     expect(rows[0].what).toMatch(new RegExp(`^${first} was killed, and n\\d took over\\.`));
     expect(rows[1].what).toContain(
-      `${leader} was killed while ${[a, b].sort().join(' and ')} were down, and `,
+      `${leader} was killed while ${[a, b].sort().join(' and ')} were down. There was no quorum until `,
     );
     expect(formatOtherFaults(otherFaults)).toBe(`No measured effect on writes: slow disk 20 ms on ${slow}.`);
     expect(text).toContain('<details id="incident-5"  open');
@@ -66,7 +66,7 @@ describe('the story of a recorded run', () => {
       { cluster: five },
     );
     expect(rows.map(({ what }) => /There was no quorum.*/.exec(what)?.[0])).toEqual([
-      'There was no quorum until n5 was restarted.',
+      expect.stringMatching(/^There was no quorum until n5 was restarted, and n\d took over\.$/),
     ]);
   });
 
@@ -83,11 +83,11 @@ describe('the story of a recorded run', () => {
     [[{ isolate: 'n1' }], /^n1 was isolated, and n[23] took over\./],
     [
       [{ kill: 'n2' }, { kill: 'n3' }, { after: '1s', heal: 'all' }],
-      /^n1 lost its quorum when n2 and n3 were killed, and /,
+      /^n1 lost its quorum when n2 and n3 were killed\. There was no quorum until n2 and n3 were restarted, and /,
     ],
     [
       [{ kill: 'all' }, { after: '1s', heal: 'all' }],
-      /^n1, n2 and n3 were killed, and n\d (took over|was elected again)\./,
+      /^n1, n2 and n3 were killed\. There was no quorum until n1, n2 and n3 were restarted, and n\d (took over|was elected again)\./,
     ],
   ])('says in the row what %j did', async (steps, expected) => {
     const { rows, otherFaults, text } = await tell([...lead('n1'), ...steps]);
@@ -117,6 +117,17 @@ describe('the story of a recorded run', () => {
       ['outage', 1],
     ]);
     expect(withOutage.text).not.toContain('writes-curve');
+  });
+
+  it('says that the length of a slowdown leaves out an outage within it', async () => {
+    const { rows } = await tell([
+      { after: '2s', delay: { on: 'all', by: '10ms' } },
+      { after: '2s', kill: 'leader' },
+      { after: '2s', heal: 'all' },
+    ]);
+    expect(
+      rows.map(({ what }) => what.endsWith('The length does not include the outage in between.')),
+    ).toEqual([true, false]);
   });
 
   it('has one row for lost data, with the lying disks and the power loss', async () => {

@@ -250,6 +250,8 @@ describe('the table of effects', () => {
     }));
     expect(selectUnfoldedRows(rows).map(({ effect }) => effect.rank)).toEqual([97, 4, 3, 2, 1]);
     expect(selectUnfoldedRows(rows.slice(0, 6))).toHaveLength(6);
+    for (const at of [10, 20]) rows[at].effect.kind = 'slowdown';
+    expect(selectUnfoldedRows(rows).map(({ effect }) => effect.rank)).toEqual([97, 80, 4, 3, 2, 1]);
   });
 
   it('says if some incidents are not listed', () => {

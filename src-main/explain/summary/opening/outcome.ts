@@ -84,7 +84,7 @@ function describeRun(result: RunResult): string {
   const end = describeRecovery(result) ?? describeHarmlessRun(result);
   const harm = describeFurtherHarm(result);
   const series = findOutageSeries(result);
-  const total = series && `they add up to ${formatDuration(series.totalNs)}`;
+  const total = series && `the outages add up to ${formatDuration(series.totalNs)}`;
   const join = (...parts: (string | undefined)[][]): string =>
     parts
       .map((clauses) => clauses.filter(Boolean).join(', and '))
@@ -171,7 +171,7 @@ function describeFurtherHarm(result: RunResult): string | undefined {
       uncommitted > 0 &&
         `before that, ${describeUncommittedLeaders(uncommitted, getVocabulary(info.protocol, info.coverage))}`,
       describePendingFaults(incidents.flatMap(({ claims }) => claims)),
-      slowdown && `at another time, ${uncapitalize(slowdown.title)}`,
+      slowdown && `in addition, ${uncapitalize(slowdown.title)}`,
     ].find(Boolean) || undefined
   );
 }

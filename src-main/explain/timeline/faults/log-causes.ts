@@ -2,6 +2,7 @@
 import { getFaultEffect, getWarningInterval, hasServerClocks } from '../../../api/index.ts';
 import type { Cause, EventId, Incident, TraceInfo, TraceQueryFunction } from '../../../api/index.ts';
 import type { Span } from '../../../formats/model/lane-picture.ts';
+import { listCauseEvents } from '../../summary-layout/cause-list.ts';
 
 /** A cause that no recorded fault stands for. It lasts as long as its evidence in the logs. */
 export interface LogCause extends Pick<Cause, 'node' | 'title' | 'certainty' | 'role'> {
@@ -41,7 +42,7 @@ export async function loadLogCauses(
 
 async function placeCause(ask: TraceQueryFunction, cause: Cause, incident: Incident): Promise<LogCause> {
   const { node, title, certainty, role, evidence } = cause;
-  const events = [...new Set(evidence.flatMap((one) => one.events))];
+  const events = listCauseEvents(cause, incident);
   const timesNs = evidence.map(({ atNs }) => atNs);
   for (const detail of await Promise.all(events.map((id) => ask('event', { id })))) {
     if (detail?.event.kind !== 'complaint') continue;

@@ -50,12 +50,12 @@ async function show(name: string) {
   }
 }
 
-it('draws a slow disk for as long as its sync took, with its certainty and evidence', async () => {
+it('draws a slow disk for as long as its two syncs took, with its certainty and evidence', async () => {
   const { causes, svg, labels } = await show('etcd-3.4-json-slow-disk-leader');
   const [cause] = causes;
   if (!cause) throw new Error('there is no cause');
   expect(causes).toHaveLength(1);
-  expect((cause.toNs - cause.fromNs) / 1e9).toBeCloseTo(4.01, 2);
+  expect((cause.toNs - cause.fromNs) / 1e9).toBeCloseTo(8.01, 2);
   expect(svg).toContain('>Slow disk on alpha (inferred, likely)<');
   expect(svg).toContain('>slow sync, 4.01 s<');
   expect(labels).toEqual(['alpha: Slow disk (inferred, likely)']);
