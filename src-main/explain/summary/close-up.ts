@@ -1,5 +1,5 @@
 /** Chooses the time range that shows an incident. */
-import { hasServerClocks } from '../../api/index.ts';
+import { hasServerClocks, selectClaims } from '../../api/index.ts';
 import type { Incident, TraceInfo } from '../../api/index.ts';
 import type { Viewport } from '../drawing/viewport.ts';
 import { getAftermathEndNs } from './evidence.ts';
@@ -9,13 +9,19 @@ const MARGIN_NS_MIN = 5e6;
 const LOGS_MARGIN_NS_MIN = 2e9;
 /** The close-up of a lost leader includes the end of its faults, if that makes it at most this many times longer. */
 const STRETCH_MAX = 4;
+/** The same for slow syncs, which are logged only when they end. */
+const SYNCS_STRETCH_MAX = 8;
 
 export function getCloseUpRange(incident: Incident, info: TraceInfo): Viewport {
   const { atNs } = incident;
   const endNs = incident.toNs ?? info.durationNs;
+  const unitNs = Math.max(endNs - atNs, getLeastMarginNs(info));
   const aftermathNs = getAftermathEndNs(incident, info);
-  const toNs =
-    aftermathNs - atNs <= STRETCH_MAX * Math.max(endNs - atNs, getLeastMarginNs(info)) ? aftermathNs : endNs;
+  const syncsNs = selectClaims(incident.claims, 'slow-syncs').flatMap((claim) => claim.toNs ?? []);
+  const toNs = Math.max(
+    aftermathNs - atNs <= STRETCH_MAX * unitNs ? aftermathNs : endNs,
+    ...syncsNs.filter((ns) => ns - atNs <= SYNCS_STRETCH_MAX * unitNs),
+  );
   return widenForCloseUp({ atNs, toNs }, info);
 }
 

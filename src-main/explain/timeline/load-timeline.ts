@@ -96,7 +96,7 @@ export interface TimelineData extends WholeRunAnnotations {
   /** The log slots that the ballots competed for, each with a summary of its ballots. */
   readonly contests: readonly SlotBallotSummary[];
   readonly logs: LogActivity;
-  /** The slow syncs of the whole run. `loadSlowSyncs` loads them separately, so that the rest is drawn sooner. */
+  /** The slow syncs that have been found. `loadSlowSyncs` loads them separately, so that the rest is drawn sooner. */
   readonly slowSyncs?: readonly SlowSync[];
 }
 

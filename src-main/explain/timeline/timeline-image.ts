@@ -45,7 +45,7 @@ export async function loadTimelineImageRun(
   info: TraceInfo,
   incidents: readonly Incident[],
 ): Promise<TimelineImageRun> {
-  const { syncs } = await loadSlowSyncs(ask, info.durationNs);
+  const { syncs } = await loadSlowSyncs(ask, [{ fromNs: 0, toNs: info.durationNs }]);
   return { info, causes: await loadLogCauses(ask, info, incidents), slowSyncs: syncs };
 }
 

@@ -6,6 +6,7 @@ import { inject, provide } from 'vue';
 import type { InjectionKey } from 'vue';
 import type {
   Coverage,
+  FaultRow,
   NodeId,
   NodeState,
   ProtocolVocabulary,
@@ -86,7 +87,7 @@ export interface TimelineDependencies {
   readonly slowSyncs: {
     readonly syncs: readonly SlowSync[];
     readonly error: string | null;
-    loadUntil(endNs: number): void;
+    load(range: Viewport, faults: readonly FaultRow[]): void;
   };
   readonly following: { readonly followed: FollowedItem | null };
   readonly filter: { readonly filter: TimelineFilter; readonly active: boolean };

@@ -1,6 +1,12 @@
 import { defineStore } from 'pinia';
 import { computed, shallowRef } from 'vue';
-import { loadSlowSyncs, NO_SLOW_SYNCS } from '../../../src-main/explain/timeline/faults/slow-syncs.ts';
+import type { FaultRow } from '../../../src-main/api/index.ts';
+import type { Viewport } from '../../../src-main/explain/drawing/viewport.ts';
+import {
+  chooseSyncRanges,
+  loadSlowSyncs,
+  NO_SLOW_SYNCS,
+} from '../../../src-main/explain/timeline/faults/slow-syncs.ts';
 import { useLoader } from '../../stores/loader.ts';
 import { useRunStore } from '../../stores/run.ts';
 
@@ -10,16 +16,16 @@ import { useRunStore } from '../../stores/run.ts';
  */
 export const useSlowSyncsStore = defineStore('slow-syncs', () => {
   const run = useRunStore();
-  const wanted = shallowRef<{ runId: string | null; endNs: number } | null>(null);
+  const wanted = shallowRef<{ runId: string | null; ranges: readonly Viewport[] } | null>(null);
   const { answer, error } = useLoader(
-    () => (wanted.value?.runId === run.runId ? wanted.value.endNs : null),
-    (endNs): ReturnType<typeof loadSlowSyncs> => loadSlowSyncs(run.query, endNs, answer.value ?? undefined),
+    () => (wanted.value?.runId === run.runId ? wanted.value.ranges : null),
+    (ranges): ReturnType<typeof loadSlowSyncs> => loadSlowSyncs(run.query, ranges, answer.value ?? undefined),
     { source: () => run.runId && `${run.runId} ${run.live}`, showsOutdated: true },
   );
 
-  function loadUntil(endNs: number): void {
-    wanted.value = { runId: run.runId, endNs };
+  function load(range: Viewport, faults: readonly FaultRow[]): void {
+    if (run.info) wanted.value = { runId: run.runId, ranges: chooseSyncRanges(range, faults, run.info) };
   }
 
-  return { syncs: computed(() => (answer.value ?? NO_SLOW_SYNCS).syncs), error, loadUntil };
+  return { syncs: computed(() => (answer.value ?? NO_SLOW_SYNCS).syncs), error, load };
 });

@@ -89,7 +89,11 @@ export function useTimelineData(
     if (timeline.follow !== 'none' && timeline.view === response.shownView) timeline.view = response.view;
     keep(response.loaded);
     // Slow syncs take longer to find, and must not delay the first paint.
-    slowSyncs.loadUntil(response.edgeNs);
+    const { loaded, faults } = response.loaded;
+    slowSyncs.load(
+      { fromNs: loaded.window.fromNs, toNs: Math.min(loaded.window.toNs, response.edgeNs) },
+      faults,
+    );
   }
 
   /**

@@ -49,7 +49,7 @@ export function listQueryExamples(trace: TraceHandle): QueryExamples {
     lanes: ranges,
     clientImpact: ranges,
     writeTimings: [10, 1_000].map((limit) => ({ ranges, limit })),
-    slowSyncs: [{ fromNs: 0 }],
+    slowSyncs: [{ fromNs: 0, toNs: 1e10 }],
     operationTaking: [{ fromNs: 0, toNs: 1e10 }],
     tablePage: TABLE_NAMES.flatMap((table) =>
       times.map((atNs, at) => ({ table, start: getPositionAt(atNs), isBackward: at % 2 === 1, limit: 20 })),

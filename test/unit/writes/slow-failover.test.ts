@@ -52,11 +52,13 @@ it('says that writes are slow only while they are', async () => {
   const { slowdowns, run } = await queryScenario(SLOW_FAILOVER, 2, loadIncidents);
   const describeAt = (atNs: number, recentNs?: number, measured = slowdowns): string | undefined => {
     const faults = run.faults.filter(({ fromNs, toNs }) => fromNs <= atNs && atNs < (toNs ?? Infinity));
-    const slowdown = findSlowdownAt(measured, { atNs, faults }, recentNs);
+    const slowdown = findSlowdownAt(measured, run.periods, { atNs, faults }, recentNs);
     return slowdown && describeOngoingSlowdown(slowdown, faults);
   };
   const slow = 'Messages on all links were delayed by 600 ms. Writes are 600 times slower.';
   expect([8e9, 11e9, 20e9].map((atNs) => describeAt(atNs))).toEqual([undefined, slow, undefined]);
+  // The slowdown continues after the failover, which is an outage.
+  expect([14e9, 18e9].map((atNs) => describeAt(atNs))).toEqual([undefined, slow]);
   // In a live run, the last measurement is a little behind the cursor.
   const soFar = slowdowns.map((one) => ({ ...one, toNs: 11e9 }));
   expect([10e9, 11.5e9].map((recentNs) => describeAt(12e9, recentNs, soFar))).toEqual([slow, undefined]);

@@ -1,6 +1,11 @@
 /** Loads, lays out and draws slow syncs, as spans below each node's role bar. */
-import { formatDuration } from '../../../api/index.ts';
-import type { SlowSync, TraceQueryFunction } from '../../../api/index.ts';
+import { formatDuration, getFaultEffect, hasServerClocks } from '../../../api/index.ts';
+import type { FaultRow, SlowSync, TraceInfo, TraceQueryFunction } from '../../../api/index.ts';
+import {
+  addInterval,
+  findUncoveredIntervals,
+  type TimeInterval,
+} from '../../../trace/model/time-intervals.ts';
 import type { TimelineAxis } from '../../drawing/axis.ts';
 import type { Palette } from '../../drawing/palette.ts';
 import { measureTextWidth } from '../../drawing/text-width.ts';
@@ -8,35 +13,62 @@ import { pluralize } from '../../wording/format.ts';
 import type { PositionedMarker } from '../lane-marks.ts';
 import type { TimelineLayout } from '../layout.ts';
 
-/** The slow syncs that were recorded before `nextNs`, ordered by start time. */
 export interface LoadedSlowSyncs {
+  /** Ordered by start time. */
   readonly syncs: readonly SlowSync[];
-  readonly nextNs: number;
+  readonly searched: readonly TimeInterval[];
 }
 
-export const NO_SLOW_SYNCS: LoadedSlowSyncs = { syncs: [], nextNs: 0 };
+export const NO_SLOW_SYNCS: LoadedSlowSyncs = { syncs: [], searched: [] };
 /** The events of a live run can be recorded out of order, so a search that continues repeats this much time. */
 const LATE_NS = 1e9;
+/** The search reads every sync. With this many events, it takes about as long as the rest of the Timeline's data. */
+const SEARCHED_EVENTS_MAX = 300_000;
+/** The z-score of a delay that almost no sync exceeds. */
+const LONG_DELAY_Z = 3;
 
-/** Continues `earlier` until `endNs`. The array of syncs stays the same object if none is added. */
+/** Returns the whole range or, if that has too many events, only the times of its disk faults. */
+export function chooseSyncRanges(
+  range: TimeInterval,
+  faults: readonly FaultRow[],
+  { events, durationNs, coverage }: Pick<TraceInfo, 'events' | 'durationNs' | 'coverage'>,
+): TimeInterval[] {
+  const share = (Math.min(range.toNs, durationNs) - Math.max(range.fromNs, 0)) / Math.max(durationNs, 1);
+  // Server logs have only the slow syncs.
+  if (events * share <= SEARCHED_EVENTS_MAX || hasServerClocks(coverage)) return [range];
+  return faults.flatMap((fault) => {
+    const { cause, delayNs } = getFaultEffect(fault);
+    // The last sync ends after its fault.
+    const endNs = (fault.toNs ?? Infinity) + 2 * (delayNs(LONG_DELAY_Z) ?? LATE_NS);
+    const part = { fromNs: Math.max(fault.fromNs, range.fromNs), toNs: Math.min(endNs, range.toNs) };
+    return cause === 'slow-disk' ? part : [];
+  });
+}
+
+/** Adds the slow syncs that ended in the ranges. The array of syncs stays the same object if none is added. */
 export async function loadSlowSyncs(
   ask: TraceQueryFunction,
-  endNs: number,
+  ranges: readonly TimeInterval[],
   earlier = NO_SLOW_SYNCS,
 ): Promise<LoadedSlowSyncs> {
-  const pages: SlowSync[][] = [];
-  let nextNs = Math.max(earlier.nextNs - LATE_NS, 0);
-  while (nextNs <= endNs) {
-    const page = await ask('slowSyncs', { fromNs: nextNs });
-    // The file of a live run can be behind its end.
-    if (page.nextNs <= nextNs) break;
-    pages.push(page.syncs);
-    nextNs = page.nextNs;
-  }
-  const known = new Set(earlier.syncs.map(({ id }) => id));
-  const added = pages.flat().filter(({ id }) => !known.has(id));
-  if (added.length === 0) return { syncs: earlier.syncs, nextNs };
-  return { syncs: [...earlier.syncs, ...added].sort((a, b) => a.fromNs - b.fromNs), nextNs };
+  const found = new Map(earlier.syncs.map((sync) => [sync.id, sync]));
+  let { searched } = earlier;
+  for (const range of ranges)
+    for (const gap of findUncoveredIntervals(searched, range)) {
+      const repeatedNs = earlier.searched.at(-1)?.toNs === gap.fromNs ? LATE_NS : 0;
+      const [fromNs, toNs] = [Math.max(Math.floor(gap.fromNs - repeatedNs), 0), Math.ceil(gap.toNs) + 1];
+      let nextNs = fromNs;
+      while (nextNs < toNs) {
+        const page = await ask('slowSyncs', { fromNs: nextNs, toNs });
+        // The file of a live run can be behind its end.
+        if (page.nextNs <= nextNs) break;
+        for (const sync of page.syncs) found.set(sync.id, sync);
+        nextNs = page.nextNs;
+      }
+      searched = addInterval(searched, { fromNs, toNs: nextNs });
+    }
+  if (found.size === earlier.syncs.length) return { syncs: earlier.syncs, searched };
+  return { syncs: [...found.values()].sort((a, b) => a.fromNs - b.fromNs), searched };
 }
 
 /** One slow sync, or several that are too close to tell apart. `sync.id` is the longest of them. */

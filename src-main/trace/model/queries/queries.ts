@@ -344,7 +344,7 @@ interface TraceQueries {
   marks: { marks: TimelineMarker[] };
   /**
    * Returns the slow syncs that were recorded from `fromNs` until just before `nextNs`. One query reads a limited
-   * number of syncs, so repeat it from `nextNs` until that is after the end of the trace.
+   * number of syncs, so repeat it from `nextNs` until that is `toNs`, or after the end of the trace.
    */
   slowSyncs: { syncs: SlowSync[]; nextNs: Nanoseconds };
   density: { buckets: EventDensityBucket[]; endNs: Nanoseconds };

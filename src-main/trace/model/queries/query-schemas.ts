@@ -142,7 +142,7 @@ export const querySchemas = {
     /** Applies only to lines of standard error. */
     filter: timelineFilter.optional(),
   }),
-  slowSyncs: z.strictObject({ fromNs: ns }),
+  slowSyncs: z.strictObject({ fromNs: ns, toNs: ns }),
   density: z.strictObject({ ...span, buckets }),
   entryStory: z.strictObject({ index: z.number().int().min(1), term: term.optional() }),
   ballot: z.strictObject({

@@ -36,11 +36,12 @@ export function useCurrentSlowdown(): ComputedRef<Slowdown | undefined> {
 
   return computed(() => {
     const { periods = [], stalls = [] } = incidents.loaded?.run ?? {};
-    // A slowdown can continue on both sides of an outage.
-    const { atNs } = displayed;
-    if ([...periods, ...stalls].some(({ fromNs, toNs }) => fromNs <= atNs && atNs < (toNs ?? Infinity)))
-      return undefined;
     const slowdowns = (isMeasuring.value ? measured.value : null) ?? incidents.loaded?.slowdowns ?? [];
-    return findSlowdownAt(slowdowns, displayed, run.live ? run.endNs - 3 * LIVE_INTERVAL_MS * 1e6 : Infinity);
+    return findSlowdownAt(
+      slowdowns,
+      [...periods, ...stalls],
+      displayed,
+      run.live ? run.endNs - 3 * LIVE_INTERVAL_MS * 1e6 : Infinity,
+    );
   });
 }

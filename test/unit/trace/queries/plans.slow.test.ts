@@ -81,7 +81,7 @@ function askEverything(): void {
   ask('backlog', {});
   ask('writeLatency', {});
   ask('faults', {});
-  ask('slowSyncs', { fromNs: 0 });
+  ask('slowSyncs', { fromNs: 0, toNs: 1e12 });
   const { durationNs } = queryHandlers.info(trace, {});
   const middle = Math.floor(durationNs / 2);
   for (const [fromNs, toNs] of [

@@ -4,6 +4,7 @@ import type { SlowSync, TraceQueryFunction } from '../../../../src-main/api/inde
 import { createTimeAxis } from '../../../../src-main/explain/drawing/axis.ts';
 import { createPalette } from '../../../../src-main/explain/drawing/palette.ts';
 import {
+  chooseSyncRanges,
   drawSlowSyncs,
   layoutSlowSyncs,
   loadSlowSyncs,
@@ -11,6 +12,7 @@ import {
 import { layoutLaneMarkers } from '../../../../src-main/explain/timeline/lane-marks.ts';
 import { layoutTimeline } from '../../../../src-main/explain/timeline/layout.ts';
 import { writeSimulatedTrace } from '../../../../src-main/simulation/write-trace.ts';
+import { FULL_COVERAGE } from '../../../../src-main/trace/model/coverage/coverage.ts';
 import { TraceConnection } from '../../../../src-main/trace/reader/connection.ts';
 import { querySlowSyncs } from '../../../../src-main/trace/reader/queries/timeline/slow-syncs.ts';
 import { ExchangeFolder } from '../../exchange/exchange-helpers.ts';
@@ -44,11 +46,12 @@ afterAll(() => {
   folder.remove();
 });
 
+const until = (toNs: number) => [{ fromNs: 0, toNs }];
 const askInPagesOf = (syncsMax: number): TraceQueryFunction =>
   (async (_, params) => querySlowSyncs(trace, params, syncsMax)) as TraceQueryFunction;
 
 it('finds the syncs of a slow disk, each with its duration, and no others', async () => {
-  const { syncs } = await loadSlowSyncs(askInPagesOf(1e6), END_NS);
+  const { syncs } = await loadSlowSyncs(askInPagesOf(1e6), until(END_NS));
   expect(syncs.length).toBeGreaterThanOrEqual(4);
   for (const { node, fromNs, toNs, longestNs } of syncs) {
     expect(node).toBe('n2');
@@ -59,15 +62,33 @@ it('finds the syncs of a slow disk, each with its duration, and no others', asyn
   }
 });
 
+it('searches a range with very many events only during its disk faults, and finds their syncs', async () => {
+  const faults = [
+    { type: 'kill', parameters: {}, fromNs: 0, toNs: null },
+    {
+      type: 'slow-disk',
+      parameters: { write: { kind: 'fixed', ms: 200 } },
+      fromNs: 1_000 * MS,
+      toNs: 2_000 * MS,
+    },
+  ];
+  const info = { events: 1e6, durationNs: 10 * END_NS, coverage: FULL_COVERAGE };
+  const ranges = chooseSyncRanges(until(info.durationNs)[0], faults, info);
+  expect(ranges).toEqual([{ fromNs: 1_000 * MS, toNs: 2_400 * MS }]);
+  expect(chooseSyncRanges(until(END_NS)[0], faults, info)).toEqual(until(END_NS));
+  const ask = askInPagesOf(1e6);
+  expect((await loadSlowSyncs(ask, ranges)).syncs).toEqual((await loadSlowSyncs(ask, until(END_NS))).syncs);
+});
+
 it('finds the same syncs in small pages, and while a run grows', async () => {
-  const { syncs } = await loadSlowSyncs(askInPagesOf(1e6), END_NS);
+  const { syncs } = await loadSlowSyncs(askInPagesOf(1e6), until(END_NS));
   const ask = askInPagesOf(3);
-  expect((await loadSlowSyncs(ask, END_NS)).syncs).toEqual(syncs);
-  const half = await loadSlowSyncs(ask, 1_500 * MS);
+  expect((await loadSlowSyncs(ask, until(END_NS))).syncs).toEqual(syncs);
+  const half = await loadSlowSyncs(ask, until(1_500 * MS));
   expect(half.syncs.length).toBeLessThan(syncs.length);
-  const all = await loadSlowSyncs(ask, END_NS, half);
+  const all = await loadSlowSyncs(ask, until(END_NS), half);
   expect(all.syncs).toEqual(syncs);
-  expect((await loadSlowSyncs(ask, 2 * END_NS, all)).syncs).toBe(all.syncs);
+  expect((await loadSlowSyncs(ask, until(2 * END_NS), all)).syncs).toBe(all.syncs);
 });
 
 const palette = createPalette({ colour, term: () => '#305070', curve: () => '#305070', rem: 16 });

@@ -19,10 +19,10 @@ const WARNINGS = buildEventSelectionSql(['complaint']);
 /** Implements the `slowSyncs` query. It reads about `syncsMax` syncs. */
 export function querySlowSyncs(
   trace: QueryableTrace,
-  { fromNs }: QueryParams<'slowSyncs'>,
+  { fromNs, toNs }: QueryParams<'slowSyncs'>,
   syncsMax = SYNCS_MAX,
 ): QueryResult<'slowSyncs'> {
-  const endNs = Math.max(getTraceEndNs(trace) + 1, fromNs);
+  const endNs = Math.max(Math.min(getTraceEndNs(trace) + 1, toNs), fromNs);
   const lastNs = trace
     .statement(`SELECT at_ns ${SYNCS} ORDER BY at_ns LIMIT 1 OFFSET ?`)
     .pluck()
