@@ -75,7 +75,7 @@ function renderEffects(data: ReportData): Markup | false {
   const folded = rows.filter((row) => !shown.includes(row));
   const render = (row: StoryRow<UserNote>): Markup =>
     html`<div class="effect">
-      ${row.effect !== null && renderEffect(row.effect, columns, data)}${row.notes.map(renderNote)}
+      ${row.effect === null ? row.notes.map(renderNote) : renderEffect(row.effect, row.notes, columns, data)}
     </div>`;
   return html`<section class="incidents" aria-label="Incidents" style="--columns:${template}">
     ${caption !== '' && html`<p>${caption}</p>`}
@@ -97,16 +97,23 @@ function renderEffects(data: ReportData): Markup | false {
 }
 
 function renderNote({ time, text }: UserNote): Markup {
-  return html`<p class="note"><span class="muted">Note at ${time}</span><span>${text}</span></p>`;
+  return html`<span class="note"><span class="muted">Note at ${time}</span><span>${text}</span></span>`;
 }
 
-function renderEffect(effect: Effect, columns: readonly { name: EffectColumn }[], data: ReportData): Markup {
+/** The notes are part of the row, so that they precede its evidence and are shown while it is closed. */
+function renderEffect(
+  effect: Effect,
+  notes: readonly UserNote[],
+  columns: readonly { name: EffectColumn }[],
+  data: ReportData,
+): Markup {
   const incident = findIncident(effect, data.summary);
   const slowdown = data.summary.slowdowns[effect.slowdown ?? -1];
   const evidence = incident?.causes.flatMap((cause) => cause.evidence) ?? [];
   return html`<details id="incident-${effect.id}" ${effect.rank === 1 && new Markup(' open')}>
     <summary class="row">
-      <span class="place"></span>${columns.map(({ name }) => renderCell(effect, name, data))}
+      <span class="place"></span
+      >${columns.map(({ name }) => renderCell(effect, name, data))}${notes.map(renderNote)}
     </summary>
     <div class="opened" style="--time:${measureTimes(evidence)}">
       ${slowdown ? html`<p>${slowdown.text}</p>` : incident !== undefined && renderIncident(incident, data)}

@@ -26,7 +26,7 @@ summary{cursor:pointer}
 .lanes{display:block;width:100%;min-width:34rem;margin:.5rem 0}
 .incidents{margin:.75rem 0 1.25rem;font-size:.93em;overflow-wrap:anywhere}
 .effect,.headings{border-bottom:1px solid var(--line)}
-.row{display:grid;grid-template-columns:var(--columns);gap:1rem;align-items:baseline;padding:.5rem 0}
+.row{display:grid;grid-template-columns:var(--columns);gap:.4rem 1rem;align-items:baseline;padding:.5rem 0}
 summary.row:hover{background:var(--s2)}
 .row h2{margin:0;padding:0;border:0;font:inherit}
 .incidents .mono{font-size:.92em}
@@ -81,7 +81,8 @@ td.number{white-space:nowrap}
 .moment{margin:0 0 2.25rem}
 .moment header{display:flex;gap:.9rem;align-items:baseline;flex-wrap:wrap}
 .moment .when{color:var(--t2)}
-.note{margin:.5rem 0 .6rem 1.75rem;padding:.1rem 0 .1rem .9rem;border-left:3px solid var(--accent)}
+.note{display:block;grid-column:2/-1;flex-basis:100%;padding:.1rem 0 .1rem .9rem;border-left:3px solid var(--accent)}
+.effect>.note{margin:.5rem 0 .5rem 1.5rem}
 .note span{display:block;white-space:pre-wrap}
 figure{margin:.75rem 0}
 figure img,figure svg{display:block;max-width:100%;height:auto;border:1px solid var(--line);border-radius:4px}

@@ -146,7 +146,7 @@ inWindow('browser', 'a report', (open) => {
     await expectAccessible(shown);
     await takePageScreenshot(shown, 'report-page');
     const opening = await shown.locator('h1, .lead').allTextContents();
-    const cells = await shown.locator('summary.row > :not(.place)').allInnerTexts();
+    const cells = await shown.locator('summary.row > :not(.place, .note)').allInnerTexts();
     const worst = await shown.locator('.effect > [open] .mono').first().textContent();
     const notes = [`Kill & silence\n${NOTE}`, 'A new leader\nElected.'];
     await expect.poll(() => shown.locator('.note > :last-child').allTextContents()).toEqual(notes);

@@ -100,10 +100,10 @@ describe('a note of 2,000 characters with markup, line breaks and emoji', () => 
     for (const copy of [file, ...copies]) expect(await readNotes(copy)).toEqual([TEXT]);
   });
 
-  it('follows its row in an HTML report, as text', async () => {
+  it('is in its row in an HTML report, as text', async () => {
     const { text } = await report(folder, file);
     const [, escaped] =
-      /<\/details><p class="note"><span class="muted">Note at [^<]+<\/span><span>([^<]*)</.exec(text);
+      /<\/h2><span class="note"><span class="muted">Note at [^<]+<\/span><span>([^<]*)</.exec(text);
     const entities = { lt: '<', gt: '>', quot: '"', amp: '&' };
     expect(escaped.replace(/&(\w+);/g, (_, name) => entities[name])).toBe(TEXT);
     expect(text).not.toContain('<script');
