@@ -67,11 +67,13 @@ export function buildStory(facts: StoryFacts): Story {
 function listDrafts({ run, incidents, slowdowns, dataLoss, isViolated }: StoryFacts): Draft[] {
   const loss = dataLoss ? [draftDataLoss(dataLoss, incidents, run)] : [];
   const others = incidents.filter(({ number }) => number !== loss[0]?.incident);
+  const slow = slowdowns.map((slowdown, index) => draftSlowdown(slowdown, index, run));
   // Logs do not show that trouble was harmless, so each of their incidents keeps its row.
   if (hasServerClocks(run.info.coverage))
     return [
       ...loss,
       ...others.filter(({ isQuiet }) => isViolated || !isQuiet).map((one) => draftIncident(one, run)),
+      ...slow.filter(({ incident }) => incident === null),
     ];
   const troubles = others.filter(
     (one) => !isOutage(one) && !isOnlyInjected(one) && one.slowdownRank === null,
@@ -79,7 +81,7 @@ function listDrafts({ run, incidents, slowdowns, dataLoss, isViolated }: StoryFa
   return [
     ...loss,
     ...others.filter(isOutage).map((incident) => draftOutage(incident, run)),
-    ...slowdowns.map((slowdown, index) => draftSlowdown(slowdown, index, run)),
+    ...slow,
     ...troubles.map((incident) => draftIncident(incident, run)),
   ];
 }
@@ -153,7 +155,11 @@ function draftDataLoss(loss: DataLoss, incidents: readonly Incident[], run: RunR
   return {
     kind: 'lost-data',
     incident: incident?.number ?? null,
-    faults: toIds([...loss.faults, ...loss.lyingDisks]),
+    faults: [
+      ...new Set(
+        toIds([...loss.faults, ...loss.lyingDisks, ...(outage ? listOutageFaults(outage, run) : [])]),
+      ),
+    ],
     atNs,
     toNs: outage ? outage.toNs : atNs,
     when: run.info.coverage.times === 'none' ? '' : formatRowTime(atNs, 'nearest', run.info),

@@ -72,7 +72,8 @@ export function describeOutage(incident: Incident, faults: readonly FaultRow[], 
   const isCertain = causes.every(
     ({ injected, certainty }) => certainty === 'logged' || !later.some(({ id }) => injected.includes(id)),
   );
-  const quorum = describeReturnOfQuorum(incident, faults);
+  // The clause would hide that the cluster had a quorum until a later fault.
+  const quorum = later.length === 0 && describeReturnOfQuorum(incident, faults);
   const course = describeCourse(incident, run.info, {
     ...(isIsolated && { lost: `${loss.node} was isolated` }),
     circumstances: `${circumstances.join('')}${quorum ? `. ${quorum}` : ''}`,
@@ -103,7 +104,7 @@ function getTiming({ fromNs, toNs }: FaultRow, startNs: number, { info }: RunRow
 function listNamedWithLeader(incident: Incident, faults: readonly FaultRow[]): FaultRow[] {
   const own = faults.filter((fault) => hasTakenLeaderDown(fault, incident));
   const isJoint = (fault: FaultRow, one: FaultRow): boolean =>
-    Math.abs(fault.fromNs - one.fromNs) <= WINDOW_NS.faultApplied &&
+    Math.abs(fault.fromNs - one.fromNs) < WINDOW_NS.simultaneous &&
     mergeAlikeFaults([fault, one]).length === 1;
   return faults.filter((fault) => own.some((one) => isJoint(fault, one)));
 }
@@ -182,9 +183,14 @@ export function describeDataLoss(loss: DataLoss, outage: Incident | undefined, r
   if (faults.length === 0) return finding.text;
   const disks = lyingDisks.length > 0 ? ` while ${describeLyingDisks(loss)}` : '';
   const ms = outage?.outage?.ms;
+  const others = outage
+    ? listOutageFaults(outage, run).filter(({ id }) => faults.every((one) => one.id !== id))
+    : [];
+  const meanwhile = others.length > 0 ? `, and meanwhile ${describeFaults(others, run, 'state')}` : '';
   return [
     `${capitalizeClause(describeFaults(faults, run), faults)}${disks}, which destroyed committed entries.`,
-    ms && `The outage lasted ${outage.toNs === null ? 'at least ' : ''}${formatDuration(ms * 1e6)}.`,
+    ms &&
+      `The outage lasted ${outage.toNs === null ? 'at least ' : ''}${formatDuration(ms * 1e6)}${meanwhile}.`,
   ]
     .filter(Boolean)
     .join(' ');

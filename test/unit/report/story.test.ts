@@ -70,6 +70,20 @@ describe('the story of a recorded run', () => {
     ]);
   });
 
+  it('tells a quorum that was lost during a failover as a later fault', async () => {
+    const { rows } = await tell([
+      ...lead('n1'),
+      { kill: 'n1' },
+      { after: '80ms', kill: 'n2' },
+      { after: '2s', heal: 'all' },
+    ]);
+    expect(rows.map(({ what }) => what)).toEqual([
+      expect.stringMatching(
+        /^n1 was killed, and .*\. Meanwhile, n2 was killed, which prolonged the outage\./,
+      ),
+    ]);
+  });
+
   it('does not blame a dead follower for the failover of a cluster that kept its quorum', async () => {
     const steps = [...lead('n1'), { kill: 'n5' }, { after: '2s', kill: 'n1' }];
     const { rows, otherFaults, headline } = await tell(steps, { cluster: five });
