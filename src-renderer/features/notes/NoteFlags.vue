@@ -35,7 +35,6 @@ const flags = computed(() =>
       class="absolute z-10 flex h-3.5 cursor-pointer items-center gap-1 text-small leading-none text-accent hover:underline"
       :class="isLeftward && '-translate-x-full flex-row-reverse'"
       :style="{ left: `${leftPx + x}px`, top: `${topPx}px`, maxWidth: `${roomPx}px` }"
-      :aria-label="`Note at ${when(first.atNs)}: ${replaceUnprintable(first.title)}`"
       data-testid="note-flag"
       @pointerdown.stop
     >
@@ -46,6 +45,7 @@ const flags = computed(() =>
         aria-hidden="true"
       />
       <span v-if="others.length > 0" class="shrink-0 font-semibold">{{ others.length + 1 }}</span>
+      <span class="sr-only">{{ others.length > 0 ? 'notes from' : 'Note at' }} {{ when(first.atNs) }}: </span>
       <span class="truncate py-0.5">{{ replaceUnprintable(getNoteText(first)) }}</span>
     </PopoverTrigger>
     <PopoverPortal>
