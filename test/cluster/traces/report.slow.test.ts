@@ -39,7 +39,7 @@ describe('the report command', () => {
     expect(written).toMatchObject({ format: 'markdown', out, incidents: [{ faults: [{ type: 'kill' }] }] });
     expect(readFileSync(out, 'utf8').split('\n')[0]).toBe(`# ${written.headline}`);
     const [{ row, effect }] = written.incidents;
-    expect(readFileSync(out, 'utf8')).toContain(`| 1 | ${row.when} | ${row.noLeader} | ${row.what} |`);
+    expect(readFileSync(out, 'utf8')).toContain(`| ${row.when} | Failover, ${row.noLeader} | ${row.what} |`);
     const compressed = await folder.copied(trace, { compressed: true });
     expect(JSON.parse((await callCli('report', compressed, '--json')).stdout)).toMatchObject({
       out: null,
