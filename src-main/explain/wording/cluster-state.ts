@@ -22,11 +22,13 @@ export function formatQuorumSize(nodes: readonly NodeState[], quorum: number): s
   return halves.map((half) => resolveQuorumSize(half.length, quorum)).join(' and ');
 }
 
+type Cluster = { readonly nodes: readonly NodeState[]; readonly faults: readonly ActiveFault[] };
+type ClusterInfo = Pick<TraceInfo, 'protocol' | 'coverage' | 'options' | 'system'>;
+
 /** Says who leads, or why no node does. */
-export function describeClusterState(
-  { nodes, faults }: { readonly nodes: readonly NodeState[]; readonly faults: readonly ActiveFault[] },
-  { protocol, coverage, options, system }: Pick<TraceInfo, 'protocol' | 'coverage' | 'options' | 'system'>,
-): string {
+export function describeClusterState(cluster: Cluster, info: ClusterInfo): string {
+  const { nodes } = cluster;
+  const { protocol, coverage, options, system } = info;
   if (nodes.every(({ status }) => status === 'absent')) return 'No node has started yet.';
   const words = getVocabulary(protocol, coverage);
   const leader = findRunningLeader(nodes);
@@ -36,32 +38,65 @@ export function describeClusterState(
   // Members whose logs are missing may be running, and one of them may lead.
   if (hasServerClocks(coverage)) return leads ?? 'The logs show no leader at this time.';
 
-  const running = new Set(nodes.filter(({ status }) => status === 'running').map(({ id }) => id));
+  const idle = describeStartOrEnd(cluster, info) ?? describeMissingQuorum(cluster, info);
+  if (idle !== null) return idle;
+  if (isOpaqueCluster(coverage)) {
+    const running = selectRunning(nodes).size;
+    return `${running} of ${pluralize(nodes.length, 'node')} ${running === 1 ? 'is' : 'are'} running. The lab cannot see which one leads.`;
+  }
   const quorums = readQuorums(options);
-  const configuration = getClusterConfiguration(nodes)?.configuration;
-  const voters = configuration ? listVoters(configuration) : nodes.map(({ id }) => id);
-  const hasQuorum = configuration
-    ? formsQuorum(configuration, quorums.accept, (id) => running.has(id))
-    : running.size >= resolveQuorumSize(nodes.length, quorums.accept);
-  // The nodes of a real system are killed at the end of a run.
-  const stopped = system ? 'stopped' : 'shut down gracefully';
-  if (nodes.every(({ status }) => status === 'stopped')) return `All nodes were ${stopped}.`;
-  // A node stops without a `stop` fault only at the end of a run.
-  const stoppedByFault = new Set(faults.flatMap(({ type, targets }) => (type === 'stop' ? targets : [])));
-  if (!hasQuorum && nodes.some(({ id, status }) => status === 'stopped' && !stoppedByFault.has(id)))
-    return `The run has ended. The remaining nodes were ${stopped}.`;
-  if (!hasQuorum && faults.length === 0 && nodes.some(({ status }) => status === 'starting'))
-    return 'The nodes are starting.';
-
-  const up = voters.filter((id) => running.has(id)).length;
-  const count = `${up} of ${pluralize(voters.length, words.voter, words.voters)} ${up === 1 ? 'is' : 'are'} running`;
-  if (isOpaqueCluster(coverage))
-    return `${running.size} of ${pluralize(nodes.length, 'node')} ${running.size === 1 ? 'is' : 'are'} running. The lab cannot see which one leads.`;
-  const quorum = formatQuorumSize(nodes, quorums.accept);
-  if (!hasQuorum) return `Only ${count}. A quorum needs ${quorum}, so nothing can be ${words.committed}.`;
-  if (!words.isLed) return `${count}. Any node may propose, and a value is chosen once ${quorum} accept it.`;
+  const count = describeRunningVoters(nodes, info);
+  if (!words.isLed)
+    return `${count}. Any node may propose, and a value is chosen once ${formatQuorumSize(nodes, quorums.accept)} accept it.`;
   return (
     leads ??
     `There is no leader. ${count}, and electing one takes ${formatQuorumSize(nodes, quorums.prepare)} ${words.votes}.`
   );
+}
+
+/** Says that too few nodes are running to commit. Returns null if enough are, or if the trace cannot show it. */
+export function describeMissingQuorum(cluster: Cluster, info: ClusterInfo): string | null {
+  const { nodes } = cluster;
+  const { protocol, coverage, options } = info;
+  if (hasServerClocks(coverage) || isOpaqueCluster(coverage)) return null;
+  if (isQuorumRunning(nodes, info) || describeStartOrEnd(cluster, info) !== null) return null;
+  const quorum = formatQuorumSize(nodes, readQuorums(options).accept);
+  return `Only ${describeRunningVoters(nodes, info)}. A quorum needs ${quorum}, so nothing can be ${getVocabulary(protocol, coverage).committed}.`;
+}
+
+/** Returns a sentence if the nodes are not running only because the run is starting or has ended. */
+function describeStartOrEnd({ nodes, faults }: Cluster, info: ClusterInfo): string | null {
+  // The nodes of a real system are killed at the end of a run.
+  const stopped = info.system ? 'stopped' : 'shut down gracefully';
+  if (nodes.every(({ status }) => status === 'stopped')) return `All nodes were ${stopped}.`;
+  if (isQuorumRunning(nodes, info)) return null;
+  // A node stops without a `stop` fault only at the end of a run.
+  const stoppedByFault = new Set(faults.flatMap(({ type, targets }) => (type === 'stop' ? targets : [])));
+  if (nodes.some(({ id, status }) => status === 'stopped' && !stoppedByFault.has(id)))
+    return `The run has ended. The remaining nodes were ${stopped}.`;
+  const isStarting = faults.length === 0 && nodes.some(({ status }) => status === 'starting');
+  return isStarting ? 'The nodes are starting.' : null;
+}
+
+function selectRunning(nodes: readonly NodeState[]): Set<string> {
+  return new Set(nodes.filter(({ status }) => status === 'running').map(({ id }) => id));
+}
+
+function isQuorumRunning(nodes: readonly NodeState[], { options }: ClusterInfo): boolean {
+  const running = selectRunning(nodes);
+  const { accept } = readQuorums(options);
+  const configuration = getClusterConfiguration(nodes)?.configuration;
+  return configuration
+    ? formsQuorum(configuration, accept, (id) => running.has(id))
+    : running.size >= resolveQuorumSize(nodes.length, accept);
+}
+
+/** Returns a clause such as `2 of 3 voters are running`. */
+function describeRunningVoters(nodes: readonly NodeState[], { protocol, coverage }: ClusterInfo): string {
+  const words = getVocabulary(protocol, coverage);
+  const running = selectRunning(nodes);
+  const configuration = getClusterConfiguration(nodes)?.configuration;
+  const voters = configuration ? listVoters(configuration) : nodes.map(({ id }) => id);
+  const up = voters.filter((id) => running.has(id)).length;
+  return `${up} of ${pluralize(voters.length, words.voter, words.voters)} ${up === 1 ? 'is' : 'are'} running`;
 }

@@ -24,7 +24,12 @@ const hasReads = computed(() => kinds.value?.hasReads ?? (displayed.state?.ackno
 </script>
 
 <template>
-  <div v-if="load && isUnderLoad" class="text-t2 tabular-nums" data-testid="current-load">
+  <div
+    v-if="load && isUnderLoad"
+    class="text-t2 tabular-nums"
+    title="In the second before the displayed time"
+    data-testid="current-load"
+  >
     <p>
       <b class="text-large font-semibold text-t1">{{
         load.latency ? formatMilliseconds(load.latency.typicalMs) : '—'

@@ -5,7 +5,10 @@ import type { ElectionRow, Slowdown } from '../../../../src-main/api/index.ts';
 import { describeOngoingSlowdown } from '../../../../src-main/explain/slowdowns/describe-slowdowns.ts';
 import { isAboutLeader, isOutage } from '../../../../src-main/explain/summary/describe-claims.ts';
 import { findCompetingProposers } from '../../../../src-main/explain/wording/ballots.ts';
-import { describeClusterState } from '../../../../src-main/explain/wording/cluster-state.ts';
+import {
+  describeClusterState,
+  describeMissingQuorum,
+} from '../../../../src-main/explain/wording/cluster-state.ts';
 import { formatList } from '../../../../src-main/explain/wording/format.ts';
 import { getRuleName } from '../../../../src-main/explain/wording/verdicts.ts';
 import { runCommand } from '../../../commands/registry.ts';
@@ -122,7 +125,8 @@ const statement = computed<Statement>(() => {
   if (slow) return { text: describeOngoingSlowdown(slow, displayed.faults), links: listSlowdownLinks(slow) };
   // An incident that is no outage leaves open whether the cluster works.
   const { current, sentence } = incidents;
-  const state = current && isOutage(current) ? null : describeClusterState(displayed, run.info);
+  const describeState = current && isOutage(current) ? describeMissingQuorum : describeClusterState;
+  const state = describeState(displayed, run.info);
   return { text: [sentence, state].filter((part) => part !== null).join(' '), links: listElectionLinks() };
 });
 </script>

@@ -2,7 +2,10 @@
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { FULL_COVERAGE, stripWorkloadValuePadding } from '../../../../src-main/api/index.ts';
 import type { ActiveFault, NodeState } from '../../../../src-main/api/index.ts';
-import { describeClusterState } from '../../../../src-main/explain/wording/cluster-state.ts';
+import {
+  describeClusterState,
+  describeMissingQuorum,
+} from '../../../../src-main/explain/wording/cluster-state.ts';
 import { defineCommands, restrictCommands } from '../../../../src-renderer/commands/registry.ts';
 import { listNodeActions } from '../../../../src-renderer/features/cluster/actions/node-actions.ts';
 import { createClusterCommands } from '../../../../src-renderer/features/cluster/cluster-commands.ts';
@@ -127,6 +130,19 @@ describe('the sentence about the state of a cluster', () => {
     expect(say(both('stopped'), {}, [fault('stop', ['n2', 'n3'])])).toMatch(/^Only 1 of 3/);
     expect(say(both('stopped'))).toMatch(/^The run has ended/);
     expect(say(both('starting'))).toBe('The nodes are starting.');
+  });
+
+  it('adds a missing quorum to an outage, but not the start or the end of a run, and not for server logs', () => {
+    const add = (status: NodeState['status'], coverage = FULL_COVERAGE) =>
+      describeMissingQuorum(
+        { nodes: [node('n1'), node('n2', { status }), node('n3', { status })], faults: [] },
+        { protocol: 'raft', coverage, options: {} },
+      );
+    expect(add('killed')).toBe(
+      'Only 1 of 3 voters is running. A quorum needs 2, so nothing can be committed.',
+    );
+    expect([add('running'), add('starting'), add('stopped')]).toEqual([null, null, null]);
+    expect(add('killed', { ...FULL_COVERAGE, times: 'approximate' })).toBeNull();
   });
 
   it('speaks of no leader in basic Paxos', () => {
