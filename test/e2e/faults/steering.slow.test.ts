@@ -41,6 +41,7 @@ inOneWindow('browser', 'Space', (look) => {
 
   it('starts playback after the user steps or changes the speed with the mouse', async () => {
     const { page } = await look(trace);
+    await toElection(page);
     for (const steer of [
       () => button(page, 'Next incident').click(),
       async () => {
