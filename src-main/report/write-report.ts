@@ -9,7 +9,13 @@ import { summarizeIncidents } from '../explain/summary/load-summary.ts';
 import { loadUserNotes } from '../explain/story/notes.ts';
 import { sortWorstFirst } from '../explain/summary-layout/sort-worst-first.ts';
 import { loadLanePicture } from '../explain/summary-layout/lane-picture.ts';
-import { loadTimelineImageRun, renderTimelineImage } from '../explain/timeline/timeline-image.ts';
+import {
+  loadTimelineImageRun,
+  renderTimelineImage,
+  type TimelineImage,
+  type TimelineImageRange,
+  type TimelineImageRun,
+} from '../explain/timeline/timeline-image.ts';
 import { getVocabulary, type TraceInfo } from '../api/index.ts';
 import { BOUNDED_SEARCH_LIMITS } from '../checks/judge/judge.ts';
 import { checkTrace } from '../checks/trace/check-trace.ts';
@@ -168,11 +174,13 @@ async function render(
       return { text: renderMarkdownReport(data), ...outcome };
     }
     const palette = createPalette(LIGHT_TOKENS, getVocabulary(info.protocol, info.coverage), info.coverage);
-    const drawn = await loadTimelineImageRun(ask, info, summary.incidents);
-    const data = await gatherReportData(
-      { ...context, paint: (view) => renderTimelineImage(ask, palette, view, drawn) },
-      options,
-    );
+    // Loading this reads every sync, and only notes and violations have a picture of the Timeline.
+    let drawn: TimelineImageRun | undefined;
+    const paint = async (view: TimelineImageRange): Promise<TimelineImage> => {
+      drawn ??= await loadTimelineImageRun(ask, info, summary.incidents);
+      return renderTimelineImage(ask, palette, view, drawn);
+    };
+    const data = await gatherReportData({ ...context, paint }, options);
     return { text: renderReportPage(data), ...outcome };
   });
 }
