@@ -16,7 +16,12 @@ import { listFindingNotes } from '../explain/findings/check-rows.ts';
 import { getRuleName } from '../explain/wording/verdicts.ts';
 import { describeImportedFiles, formatPassedChecksHeading } from '../explain/summary-layout/appendix.ts';
 import { formatCause, listCauses } from '../explain/summary-layout/cause-list.ts';
-import { findIncident, formatCell, layoutEffectTable } from '../explain/summary-layout/effect-table.ts';
+import {
+  findIncident,
+  findSlowdown,
+  formatCell,
+  layoutEffectTable,
+} from '../explain/summary-layout/effect-table.ts';
 import { getRuleOutcome, readImportSummary, replaceUnprintable, MISSING_EVENTS_NOTE } from '../api/index.ts';
 import {
   describeOmittedFindings,
@@ -105,7 +110,7 @@ function renderNote({ time, text }: UserNote): string {
 function renderEffect(effect: Effect, data: ReportData): string[] {
   const { when, label, rank } = effect;
   const incident = findIncident(effect, data.summary);
-  const slowdown = data.summary.slowdowns[effect.slowdown ?? -1];
+  const slowdown = findSlowdown(effect, data.summary);
   const blocks = slowdown ? [escapeMarkdown(slowdown.text)] : incident ? renderIncident(incident, data) : [];
   const position = data.summary.effects.indexOf(effect) + 1;
   return fold([when || `Row ${position}`, label].filter(Boolean).join(': '), blocks, rank === 1);

@@ -1,6 +1,11 @@
 /** Lays out a diagnosis on one screen of a terminal. Names and errors come from logs, and are untrusted. */
 import { dropTimeZone, formatCause, listCauses } from '../../explain/summary-layout/cause-list.ts';
-import { findShownCause, formatCell, getColumnHeadings } from '../../explain/summary-layout/effect-table.ts';
+import {
+  findIncident,
+  findShownCause,
+  formatCell,
+  getColumnHeadings,
+} from '../../explain/summary-layout/effect-table.ts';
 import { formatOtherFaults } from '../../explain/story/other-faults.ts';
 import { describeOtherRangeProblems } from '../../explain/ranges/describe-ranges.ts';
 import {
@@ -46,7 +51,7 @@ export function formatDiagnosis(
   notes: readonly string[],
 ): string {
   const summary = toDisplayNames(diagnosis, new Map(Object.entries(diagnosis.displayNames ?? {})));
-  const { headline, outcome, caveats, incidents, effects, otherFaults, checks } = summary;
+  const { headline, outcome, caveats, effects, otherFaults, checks } = summary;
   const violations = checks?.violations ?? 0;
   const closing = [
     ...(otherFaults.length > 0 ? [formatOtherFaults(otherFaults, { isNumbered: true })] : []),
@@ -71,9 +76,7 @@ export function formatDiagnosis(
     );
     // Incidents with the same cause have much the same evidence.
     const explained = new Set<string>();
-    for (const incident of shown.flatMap((effect) =>
-      incidents.filter(({ number }) => number === effect.incident),
-    )) {
+    for (const incident of shown.flatMap((effect) => findIncident(effect, summary) ?? [])) {
       const { title } = incident.why;
       const details = formatDetails(incident);
       const used = countLines([

@@ -2,6 +2,12 @@
 import { RAFT_VOCABULARY } from '../../api/index.ts';
 import type { ElectionRow, FaultRow, LeaderlessPeriodRow, ProtocolVocabulary } from '../../api/index.ts';
 import { formatLabelledElectionTerm } from '../wording/election-times.ts';
+import type { Span } from '../../formats/model/lane-picture.ts';
+
+/** True if two time ranges overlap or share an end, so that a range of no length also counts. */
+export function spansTouch(a: Span, b: Span): boolean {
+  return a.fromNs <= (b.toNs ?? Infinity) && b.fromNs <= (a.toNs ?? Infinity);
+}
 
 /** A fault shorter than this looks instantaneous on a scale of seconds. */
 const INSTANT_NS_MAX = 50e6;

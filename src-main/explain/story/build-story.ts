@@ -22,6 +22,7 @@ import {
   listOutageFaults,
 } from './effect-sentences.ts';
 import { groupOtherFaults } from './other-faults.ts';
+import { listSuccessors } from '../summary/row-sentence.ts';
 
 export interface StoryFacts {
   readonly run: RunRows;
@@ -125,7 +126,7 @@ function formatOutageLabel(incident: Incident, { info }: RunRows): string {
 function nameOutage({ kind, claims, toNs }: Incident): string {
   if (kind === 'writes-stalled') return 'Stalled writes';
   if (kind === 'no-leader') return 'No leader';
-  const count = selectClaims(claims, 'leader-elected').filter(({ uncommitted }) => !uncommitted).length;
+  const count = listSuccessors(claims).length;
   if (count === 0 || toNs === null || claims.some(({ type }) => type === 'writes-stalled')) return 'Outage';
   if (count > 1) return `${count} failovers`;
   return selectClaims(claims, 'leader-lost')[0]?.how === 'transferred' ? 'Transfer' : 'Failover';

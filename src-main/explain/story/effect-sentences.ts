@@ -57,11 +57,7 @@ export function describeOutage(incident: Incident, faults: readonly FaultRow[], 
   ];
   const [only, other] = triggers;
   const isIsolated =
-    loss?.how === 'lost-quorum' &&
-    only &&
-    !other &&
-    !('messages' in only.parameters) &&
-    isolatesNode(only, loss.node, run.info.nodes);
+    loss?.how === 'lost-quorum' && only && !other && isolatesNode(only, loss.node, run.info.nodes);
   const circumstances = [
     !isIsolated &&
       triggers.length > 0 &&

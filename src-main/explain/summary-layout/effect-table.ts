@@ -1,6 +1,6 @@
 /** Lays out the table that has one row for each effect. */
 import { hasTimesOfDay } from '../../api/index.ts';
-import type { Effect, Incident, IncidentSummary, TraceInfo } from '../../api/index.ts';
+import type { DescribedSlowdown, Effect, Incident, IncidentSummary, TraceInfo } from '../../api/index.ts';
 import type { StoryRow } from '../story/notes.ts';
 import { formatCount, formatList, pluralize } from '../wording/format.ts';
 import { formatCause } from './cause-list.ts';
@@ -54,6 +54,13 @@ export function findIncident(
   return incidents.find(({ number }) => number === incident);
 }
 
+export function findSlowdown(
+  { slowdown }: Effect,
+  { slowdowns }: Pick<IncidentSummary, 'slowdowns'>,
+): DescribedSlowdown | undefined {
+  return slowdown === undefined ? undefined : slowdowns[slowdown];
+}
+
 /** Returns the cause for the column _Why_. The sentence of a row already names injected faults. */
 export function findShownCause(
   effect: Effect,
@@ -72,12 +79,7 @@ export function getColumnHeadings({ coverage }: TraceInfo): Record<EffectColumn,
   };
 }
 
-/** @param times The times of further rows, which the first column must have room for. */
-export function layoutEffectTable(
-  summary: Summary,
-  info: TraceInfo,
-  times: readonly string[] = [],
-): EffectTable {
+export function layoutEffectTable(summary: Summary, info: TraceInfo): EffectTable {
   const { effects, incidents, incidentCount } = summary;
   const causes = effects.map((effect) => findShownCause(effect, summary));
   const isObvious = causes.every((why) => why === undefined || why.isRepetition);
@@ -86,7 +88,7 @@ export function layoutEffectTable(
   const hasWhy = !shared && !isObvious;
   const headings = getColumnHeadings(info);
   const texts = {
-    when: [...effects.map(({ when }) => when), ...times],
+    when: effects.map(({ when }) => when),
     label: effects.map(({ label }) => label),
   };
   const known = (['when', 'label'] as const).filter((name) => texts[name].some(Boolean));

@@ -31,10 +31,7 @@ export function listFaultMarks(fault: FaultRow, nodes: readonly NodeId[], hasSeg
   const text = `${formatLabel(fault)} ${size}`.trim();
   return listLanes(fault, nodes).map((node) => ({
     node,
-    text:
-      node !== null && isolatesNode(fault, node, nodes) && !('messages' in fault.parameters)
-        ? 'isolated'
-        : text,
+    text: node !== null && isolatesNode(fault, node, nodes) ? 'isolated' : text,
     fromNs,
     toNs,
   }));

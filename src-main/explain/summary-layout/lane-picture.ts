@@ -15,6 +15,7 @@ import { listCauseEvents } from './cause-list.ts';
 import { listFaultMarks, nameDownSegment } from './fault-marks.ts';
 import { listOutages, sortWorstFirst } from './sort-worst-first.ts';
 import { loadWritesCurve } from './writes-curve.ts';
+import { spansTouch } from '../drawing/spans.ts';
 
 export type { LaneMark, LanePicture, Span };
 
@@ -57,7 +58,7 @@ export async function loadLanePicture(
   const { nodes, durationNs } = info;
   const fromNs = Math.floor(Math.max(view.fromNs, 0));
   const range = { fromNs, toNs: Math.ceil(Math.max(Math.min(view.toNs, durationNs), fromNs + 1)) };
-  const isVisible = (span: Span): boolean => span.fromNs <= range.toNs && (span.toNs ?? Infinity) >= fromNs;
+  const isVisible = (span: Span): boolean => spansTouch(span, range);
   const shown = incidents.filter(({ atNs, toNs }) => isVisible({ fromNs: atNs, toNs }));
   const { faults } = await ask('faults', {});
   const segments = await loadSegments(ask, info, range, faults);

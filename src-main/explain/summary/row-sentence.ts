@@ -156,7 +156,7 @@ function describeFailover({ claims, toNs }: Claimed, loss: LossClaim, info: Trac
 }
 
 /** Returns the elections that ended a leaderless period. */
-function listSuccessors(claims: readonly IncidentClaim[]): ClaimOf<'leader-elected'>[] {
+export function listSuccessors(claims: readonly IncidentClaim[]): ClaimOf<'leader-elected'>[] {
   return selectClaims(claims, 'leader-elected').filter(({ uncommitted }) => !uncommitted);
 }
 

@@ -58,8 +58,8 @@ export function drawFaults(
       // A fault that is still active extends to the edge of the plot.
       const right = Math.min(bar.toNs === null ? Infinity : axis.x(bar.toNs), layout.plotPx);
       if (right < 0 || left > layout.plotPx) continue;
-      if (right - left <= 2 && left < lastX + SPAN_SPACING_PX_MIN) continue;
       const isRepeat = left < lastX + SPAN_SPACING_PX_MIN;
+      if (isRepeat && right - left <= 2) continue;
       lastX = left;
       context.fillStyle = palette.fault;
       const instant = item.kind === 'fault' && isInstantFault(item.fault) && right - left < MARK_PX;

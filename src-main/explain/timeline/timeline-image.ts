@@ -13,6 +13,8 @@ import { loadSlowSyncs } from './faults/slow-syncs.ts';
 import { layoutTimeline, ROW_LABEL_WIDTH_PX } from './layout.ts';
 import { loadTimelineData, loadWholeRunAnnotations } from './load-timeline.ts';
 import { layoutTimelineDrawing, paintTimeline } from './paint.ts';
+import type { Span } from '../../formats/model/lane-picture.ts';
+import { spansTouch } from '../drawing/spans.ts';
 
 const WIDTH_PX = 896;
 const LANE_PX = 62;
@@ -62,8 +64,7 @@ export async function renderTimelineImage(
   const request = { view, plotPx, nodes, edgeNs, heartbeats: false, isLed: palette.words.isLed };
   const data = { ...(await loadTimelineData(ask, await loadWholeRunAnnotations(ask), request)), slowSyncs };
   const state = cursorNs === undefined ? null : await ask('stateAt', { atNs: cursorNs });
-  const isVisible = (span: { fromNs: number; toNs: number | null }): boolean =>
-    span.fromNs <= view.toNs && (span.toNs ?? Infinity) >= view.fromNs;
+  const isVisible = (span: Span): boolean => spansTouch(span, view);
   const faults = arrangeFaultBars(data.faults.filter(isVisible), causes.filter(isVisible));
   const layout = layoutTimeline({
     widthPx: WIDTH_PX,

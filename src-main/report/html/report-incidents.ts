@@ -15,6 +15,7 @@ import {
 import {
   findIncident,
   findShownCause,
+  findSlowdown,
   formatCell,
   layoutEffectTable,
   selectUnfoldedRows,
@@ -108,7 +109,7 @@ function renderEffect(
   data: ReportData,
 ): Markup {
   const incident = findIncident(effect, data.summary);
-  const slowdown = data.summary.slowdowns[effect.slowdown ?? -1];
+  const slowdown = findSlowdown(effect, data.summary);
   const evidence = incident?.causes.flatMap((cause) => cause.evidence) ?? [];
   return html`<details id="incident-${effect.id}" ${effect.rank === 1 && new Markup(' open')}>
     <summary class="row">

@@ -2,7 +2,7 @@
 import { computed } from 'vue';
 import type { Effect, IncidentSummary, TraceInfo } from '../../../src-main/api/index.ts';
 import { findFailoverOfIncident } from '../../../src-main/explain/elections/failovers.ts';
-import { findIncident } from '../../../src-main/explain/summary-layout/effect-table.ts';
+import { findIncident, findSlowdown } from '../../../src-main/explain/summary-layout/effect-table.ts';
 import { HAS_LAB } from '../../bridge/replay.ts';
 import NamedText from '../../components/NamedText.vue';
 import { useFailoverPlaceStore } from '../../stores/place/failover-place.ts';
@@ -22,7 +22,7 @@ const whatIf = useWhatIfPlaceStore();
 const incidents = useIncidentsStore();
 const failoverPlace = useFailoverPlaceStore();
 const writesPlace = useWritesPlaceStore();
-const slowdown = computed(() => props.summary.slowdowns[props.effect.slowdown ?? -1]);
+const slowdown = computed(() => findSlowdown(props.effect, props.summary));
 const incident = computed(() => findIncident(props.effect, props.summary));
 /** A slowdown that followed a failover shares its incident, but not its election or its evidence. */
 const own = computed(() => (slowdown.value && incident.value?.outage !== null ? undefined : incident.value));

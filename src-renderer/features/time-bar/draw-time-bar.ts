@@ -4,6 +4,7 @@ import type { Palette } from '../../../src-main/explain/drawing/palette.ts';
 import type { Tick } from '../../../src-main/explain/drawing/ticks.ts';
 import { findBandPeriod, type BandPeriod } from './band.ts';
 import type { ThroughputPoint } from './throughput.ts';
+import { getMarkKind } from './marks.ts';
 
 interface TimeBarDrawing {
   readonly endNs: number;
@@ -64,8 +65,9 @@ export function drawTimeBar(
   }
   context.restore();
   // The band shows only the times without a leader or without commits.
-  for (const { kind, atNs, toNs } of drawing.effects) {
-    context.fillStyle = kind === 'trouble' || kind === 'transfer' ? palette.t3 : palette.fault;
+  for (const effect of drawing.effects) {
+    const { atNs, toNs } = effect;
+    context.fillStyle = getMarkKind(effect) === 'trouble' ? palette.t3 : palette.fault;
     context.fillRect(toX(atNs), BAND_TOP_PX - 2, toX(toNs ?? endNs) - toX(atNs), 1.5);
   }
   context.font = palette.mono(12);

@@ -1,4 +1,5 @@
 /** Places the marks above the band of the time bar. */
+import type { Effect } from '../../../src-main/api/index.ts';
 
 export interface TimeMark {
   /** An `effect` is a row of Summary, and `trouble` is such a row without known harm to clients. */
@@ -17,6 +18,10 @@ export interface MarkGroup {
   readonly x: number;
   /** In time order. */
   readonly marks: readonly TimeMark[];
+}
+
+export function getMarkKind({ kind }: Effect): 'effect' | 'trouble' {
+  return kind === 'trouble' || kind === 'transfer' ? 'trouble' : 'effect';
 }
 
 /** The width within which a mark reacts to the pointer. */

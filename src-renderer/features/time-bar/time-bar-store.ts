@@ -12,7 +12,7 @@ import { useNotesStore } from '../notes/notes-store.ts';
 import { useChecksStore } from '../checks/checks-store.ts';
 import { useIncidentsStore } from '../incidents/incidents-store.ts';
 import { buildBand } from './band.ts';
-import type { TimeMark } from './marks.ts';
+import { getMarkKind, type TimeMark } from './marks.ts';
 import { useThroughput } from './throughput.ts';
 
 /** What the time bar shows of the open run. */
@@ -51,7 +51,7 @@ export const useTimeBarStore = defineStore('time-bar', () => {
     const unmet = run.summary?.verdict?.firstUnmet;
     const all: TimeMark[] = [
       ...incidents.effects.map((effect): TimeMark => ({
-        kind: effect.kind === 'trouble' || effect.kind === 'transfer' ? 'trouble' : 'effect',
+        kind: getMarkKind(effect),
         atNs: effect.shownNs,
         time: effect.when || undefined,
         text: describeEffect(effect),

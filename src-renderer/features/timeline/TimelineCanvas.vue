@@ -37,6 +37,7 @@ import { useTimelineDependencies } from './scope.ts';
 import { useThrottledRef } from './throttled-ref.ts';
 import { describeMessagesForScreenReader } from './omitted-messages.ts';
 import { buildTooltipText } from './tooltip.ts';
+import { spansTouch } from '../../../src-main/explain/drawing/spans.ts';
 
 /**
  * Draws the Timeline on three canvases, so that each is redrawn only when needed. The main canvas changes
@@ -316,8 +317,7 @@ const summary = useThrottledRef(() => {
 }, DESCRIPTION_MS);
 const description = computed(() => {
   if (!props.data) return undefined;
-  const { fromNs, toNs } = timeline.view;
-  const causes = diagnosis.causes.filter((cause) => cause.fromNs <= toNs && cause.toNs >= fromNs);
+  const causes = diagnosis.causes.filter((cause) => spansTouch(cause, timeline.view));
   const titles = [...new Set(causes.map(formatLogCause))].map((title) => `${title}.`);
   return [...titles, describeMessagesForScreenReader(props.data, run.words)].join(' ');
 });

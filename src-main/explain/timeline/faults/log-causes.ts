@@ -3,6 +3,7 @@ import { getFaultEffect, getWarningInterval, hasServerClocks } from '../../../ap
 import type { Cause, EventId, Incident, TraceInfo, TraceQueryFunction } from '../../../api/index.ts';
 import type { Span } from '../../../formats/model/lane-picture.ts';
 import { listCauseEvents } from '../../summary-layout/cause-list.ts';
+import { spansTouch } from '../../drawing/spans.ts';
 
 /** A cause that no recorded fault stands for. It lasts as long as its evidence in the logs. */
 export interface LogCause extends Pick<Cause, 'node' | 'title' | 'certainty' | 'role'> {
@@ -32,7 +33,7 @@ export async function loadLogCauses(
         (fault) =>
           fault.targets.some((target) => target === cause.node) &&
           getFaultEffect(fault).cause === cause.kind &&
-          overlaps(fault, placed),
+          spansTouch(fault, placed),
       );
       if (!isFault) causes.push(placed);
     }
@@ -65,17 +66,13 @@ async function placeCause(ask: TraceQueryFunction, cause: Cause, incident: Incid
   };
 }
 
-function overlaps(a: Span, b: Span): boolean {
-  return a.fromNs <= (b.toNs ?? Infinity) && b.fromNs <= (a.toNs ?? Infinity);
-}
-
 /** One long fault can explain several incidents. It is still one cause. */
 function mergeRepeatedCauses(causes: readonly LogCause[]): LogCause[] {
   const merged: LogCause[] = [];
   for (const cause of causes.toSorted((a, b) => a.fromNs - b.fromNs)) {
     const at = merged.findLastIndex((one) => formatLogCause(one) === formatLogCause(cause));
     const earlier = merged[at];
-    if (earlier === undefined || !overlaps(earlier, cause)) merged.push(cause);
+    if (earlier === undefined || !spansTouch(earlier, cause)) merged.push(cause);
     else
       merged[at] = {
         ...earlier,
@@ -91,7 +88,7 @@ function mergeRepeatedCauses(causes: readonly LogCause[]): LogCause[] {
 /** Returns the causes whose evidence, or an incident that they explain, covers a time. */
 export function selectCausesAt(causes: readonly LogCause[], atNs: number): LogCause[] {
   const now = { fromNs: atNs, toNs: atNs };
-  return causes.filter((cause) => [cause, ...cause.incidents].some((span) => overlaps(span, now)));
+  return causes.filter((cause) => [cause, ...cause.incidents].some((span) => spansTouch(span, now)));
 }
 
 /** Returns a title with its certainty, such as `Slow disk on alpha (inferred, likely)`. */
