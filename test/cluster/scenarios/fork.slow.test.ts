@@ -171,7 +171,7 @@ describe('a fork of a run on real processes', () => {
         `${leader} was the leader of term ${first?.term}. Leadership is not stored on disk`,
       );
       expect(forked.restoration.notRestored.join('\n')).toMatch(
-        /client operations were in flight\. No client is waiting/,
+        /client (operation was|operations were) in flight\. No client is waiting/,
       );
       for (const id of paused) await forked.cluster.resume(id);
       const next = await forked.leader();
