@@ -60,6 +60,7 @@ const pureParts: Readonly<Record<string, readonly string[]>> = {
   checks: ['checks/model'],
   experiments: ['experiments/figure', 'experiments/statistics', 'experiments/model', 'experiments/questions'],
   exercises: ['exercises/model'],
+  scenarios: ['scenarios/given-logs'],
   runtime: ['runtime/error-message.ts', 'runtime/quantile.ts'],
   consensus: ['consensus/members.ts', 'consensus/unsupported-commands.ts'],
 };
@@ -98,7 +99,7 @@ const windowGroups: readonly (readonly string[])[] = [
   // Search is above all other features, because it searches their contents.
   ['features/search'],
   ['features/editor'],
-  ['features/home', 'features/what-if'],
+  ['features/home', 'features/what-if', 'features/given-logs'],
   ['features/runs', 'features/gallery', 'features/time-bar', 'features/storage'],
   ['features/compare', 'features/summary', 'features/images', 'features/tour'],
   [
@@ -154,6 +155,7 @@ const belowApi = [
   main('experiments/figure'),
   main('experiments/questions'),
   main('exercises/model'),
+  main('scenarios/given-logs'),
   main('runtime/error-message.ts'),
   main('runtime/quantile.ts'),
   main('consensus'),
@@ -223,6 +225,12 @@ export const layers: readonly Layer[] = [
     packages: [],
   },
   { path: main('exercises/model'), mayImport: [main('trace/model'), main('text')], packages: ['zod'] },
+  {
+    path: main('scenarios/given-logs'),
+    mayImport: [main('text'), main('consensus')],
+    typesOnlyFrom: [main('consensus')],
+    packages: [],
+  },
   {
     path: main('explain'),
     mayImport: [main('api'), ...belowApi],

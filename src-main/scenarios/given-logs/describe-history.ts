@@ -1,0 +1,99 @@
+/** Puts the verdict on given logs, and each term of their history, into words. */
+import { formatInteger } from '../../text/amounts.ts';
+import { formatList } from '../../text/words.ts';
+import { STATES_MAX, type HistoryTerm, type HistoryVerdict } from './find-history.ts';
+import { startsWith, toNodeId } from './given-logs.ts';
+import { HIDDEN_TERMS_MAX } from './history-search.ts';
+
+export interface VerdictText {
+  readonly title: string;
+  /** Whole sentences. Empty if the logs are possible. */
+  readonly reason: string;
+}
+
+export function describeVerdict(found: HistoryVerdict): VerdictText {
+  switch (found.verdict) {
+    case 'possible':
+      return { title: 'These logs are possible', reason: '' };
+    case 'impossible':
+      return { title: 'These logs are impossible', reason: found.reason };
+    case 'not-found': {
+      const obstacle =
+        found.unelectedTerm === undefined
+          ? 'No order of elections leaves the nodes with exactly these logs.'
+          : `No majority could have elected the leader of term ${found.unelectedTerm}.`;
+      return {
+        title: 'No history was found',
+        reason: `${obstacle} The search allows up to ${HIDDEN_TERMS_MAX} further leaders whose entries are in none of the logs, so this is not a proof.`,
+      };
+    }
+    case 'undecided':
+      return {
+        title: 'These logs are undecided',
+        reason: `The search stopped at its limit of ${formatInteger(STATES_MAX)} states, so they may or may not be possible. Try fewer logs or fewer different terms.`,
+      };
+  }
+}
+
+/** Returns whole sentences that do not name the term. */
+export function describeHistoryTerm(history: readonly HistoryTerm[], at: number): string {
+  const current = history[at];
+  if (current === undefined) return '';
+  const { leader, voters, before, after } = current;
+  const votes = `the ${voters.length === 1 ? 'vote' : 'votes'} of ${formatNodes(voters)}`;
+  const isUnanimous = voters.length === before.length - 1;
+  const isAgain = history[at - 1]?.leader === leader;
+  const election = isAgain ? 'restarts and leads again' : isUnanimous ? 'leads' : `wins with ${votes}`;
+  const overwritten = [...before.keys()].filter((node) => !startsWith(after[node] ?? [], before[node] ?? []));
+  return [
+    `${toNodeId(leader)} ${election}.`,
+    ...describeDeliveries(current),
+    ...(overwritten.length > 0 ? [`This overwrites older entries on ${formatNodes(overwritten)}.`] : []),
+  ].join(' ');
+}
+
+/** Says what the history adds to the given logs, and what it does not prove. */
+export function describeHistoryLimits(history: readonly HistoryTerm[]): string {
+  const last = history.at(-1);
+  if (last === undefined) return '';
+  const isHidden = !last.after.some((log) => log.includes(last.term));
+  return [
+    history.length < last.term && 'The terms that are not listed had no winner.',
+    isHidden && `The cluster ends in term ${last.term}, although no entry has that term.`,
+    'Another history could commit other entries, so this one does not show which of them are committed.',
+  ]
+    .filter(Boolean)
+    .join(' ');
+}
+
+function describeDeliveries({ leader, before, after }: HistoryTerm): string[] {
+  const getLength = (node: number): number => after[node]?.length ?? 0;
+  const created = getLength(leader) - (before[leader]?.length ?? 0);
+  const receivers = [...after.keys()].filter(
+    (node) => node !== leader && after[node]?.join() !== before[node]?.join(),
+  );
+  const byLength = Map.groupBy(
+    receivers.toSorted((a, b) => getLength(b) - getLength(a)),
+    getLength,
+  );
+  const complete = byLength.get(getLength(leader)) ?? [];
+  const partial = [...byLength].flatMap(([length, nodes]) =>
+    nodes === complete
+      ? []
+      : `${formatNodes(nodes)} ${nodes.length === 1 ? 'receives' : 'receive'} its log only up to index ${length}.`,
+  );
+  const reached = complete.length === after.length - 1 ? 'every node' : formatNodes(complete);
+  const entries = created === 1 ? 'entry' : `${created} entries`;
+  if (created === 0)
+    return [
+      `It appends nothing${complete.length > 0 ? `, and copies its log to ${reached}` : ''}.`,
+      ...partial,
+    ];
+  if (after.length === 1 || (complete.length === 0 && partial.length > 0))
+    return [`It appends ${created === 1 ? 'one entry' : entries}.`, ...partial];
+  return [`Its ${entries} ${created === 1 ? 'reaches' : 'reach'} ${reached || 'no other node'}.`, ...partial];
+}
+
+function formatNodes(nodes: readonly number[]): string {
+  return formatList(nodes.map(toNodeId));
+}
