@@ -273,6 +273,8 @@ interface ApiMethods {
   startRun: StartedRun;
   /** Starts a listed scenario as a live run. One that needs the simulation is simulated to its end instead. */
   startScenario: StartedRun;
+  /** Starts a cluster that builds the logs, and then keeps running. Rejects if no history is found. */
+  startGivenLogs: StartedRun;
   /** Repeats the simulation behind the editor's preview, and saves it as a run. */
   openPreview: StartedRun;
   /** The progress of the scenario that is being simulated to its end, or null if there is none. */

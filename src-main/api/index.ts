@@ -206,3 +206,17 @@ export type {
   WritePart,
   WriteSample,
 } from '../trace/model/writes/write-path.ts';
+export { hasGivenLogs } from '../trace/model/state/given-logs-state.ts';
+export type * from '../trace/model/state/given-logs-state.ts';
+export {
+  describeHistoryLimits,
+  describeHistoryTerm,
+  describeVerdict,
+} from '../scenarios/given-logs/describe-history.ts';
+export {
+  searchHistory,
+  type HistoryTerm,
+  type HistoryVerdict,
+} from '../scenarios/given-logs/find-history.ts';
+export { toNodeId, type BrokenRule, type GivenLogs } from '../scenarios/given-logs/given-logs.ts';
+export { parsePastedLogs, type PastedLogs } from '../scenarios/given-logs/parse-pasted-logs.ts';

@@ -3,6 +3,7 @@
  * this is the only place where API input is checked. `contract.ts` describes each method and its result.
  */
 import { z } from 'zod';
+import { GIVEN_ENTRIES_MAX, GIVEN_LOGS_MAX, GIVEN_TERM_MAX } from '../scenarios/given-logs/given-logs.ts';
 import {
   EXPERIMENT_FILE_CHARS_MAX,
   ELECTION_TIMEOUT_LIMITS_MS,
@@ -214,6 +215,14 @@ const methodSchemas = {
   startScenario: z.strictObject({
     name: documentName,
     ...scenarioRun,
+  }),
+  startGivenLogs: z.strictObject({
+    logs: z
+      .array(z.array(z.int().min(1).max(GIVEN_TERM_MAX)).max(GIVEN_ENTRIES_MAX).readonly())
+      .min(1)
+      .max(GIVEN_LOGS_MAX)
+      .readonly(),
+    ...recording,
   }),
   openPreview: z.strictObject({ text: documentText, seed: seed.unwrap() }),
   scenarioProgress: nothing,

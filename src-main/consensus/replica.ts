@@ -214,6 +214,8 @@ export type OperatorInput =
   | { readonly kind: 'snapshot' }
   /** Makes a follower forget its leader, so that it can vote for another candidate immediately. */
   | { readonly kind: 'forget-leader' }
+  /** Makes a leader append entries that have no command, to build given logs. */
+  | { readonly kind: 'append-no-ops'; readonly count: number }
   /** Makes the node the only voter of a new cluster, in a term that no member has used. */
   | { readonly kind: 'force-new-cluster'; readonly term: Term }
   /** Changes protocol options at runtime. Omitted options keep their values. */

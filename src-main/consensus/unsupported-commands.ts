@@ -8,6 +8,7 @@ export const PAXOS_UNSUPPORTED_COMMANDS = {
   'change-membership': FIXED,
   'leave-joint': FIXED,
   'force-new-cluster': FIXED,
+  'append-no-ops': 'only Raft can start from given logs',
   'transfer-leadership':
     'Paxos has no leadership transfer: any node that starts a ballot can win, even if its log is behind',
 } as const satisfies Partial<Record<OperatorInput['kind'], string>>;

@@ -21,7 +21,7 @@ const PAUSE_MS = 100;
 /** A failover takes one election timeout, and each failed election another. */
 const ELECTION_TIMEOUTS_PER_WAIT = 3;
 /** The largest valid timeout. Scenarios and exercises use it to turn the election timer off. */
-const TIMER_OFF_MS = 600_000;
+export const TIMER_OFF_MS = 600_000;
 
 /** Returns a default time limit of at least `usualMs` that leaves the cluster time to elect a leader. */
 export function allowForElection(

@@ -279,6 +279,11 @@ export class ClusterOperator {
     await this.#sendOrThrow(node, { kind: 'campaign' }, order);
   }
 
+  /** Makes the leader append entries that have no command. Rejects if the node is not the leader. */
+  async appendNoOps(node: NodeId, count: number, order: CommandContext): Promise<void> {
+    await this.#sendOrThrow(node, { kind: 'append-no-ops', count }, order);
+  }
+
   /** Makes the node forget its leader. Rejects with the node's reason if it cannot. */
   async forgetLeader(node: NodeId, order: CommandContext): Promise<void> {
     await this.#sendOrThrow(node, { kind: 'forget-leader' }, order);

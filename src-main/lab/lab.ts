@@ -34,6 +34,7 @@ import {
   toTraceLimits,
   planExercise,
   planUserScenario,
+  planGivenLogs,
   planPreview,
   planRun,
   planScenario,
@@ -254,6 +255,7 @@ class DesktopLab implements AppBackend {
       importUserDocument('scenario', file, text);
       return this.#start(plan);
     },
+    startGivenLogs: async ({ logs, ...asked }) => this.#start(await planGivenLogs(logs, asked)),
     openPreview: async ({ text, seed }) => ({
       runId: await this.#reruns.simulateWithProgress(planPreview(text, seed)),
     }),

@@ -7,6 +7,7 @@ import {
   findStepUnsupportedBySystem,
   findUnobservableWait,
 } from './language/unsupported-features.ts';
+import { findGivenLogsConflict, type ResolvedCluster } from './language/given-logs-field.ts';
 import { GROUPS_NEED_RAFT, GROUPS_NEED_SIMULATION } from './language/groups.ts';
 import { blankSkippedSteps, flattenSteps } from './language/step.ts';
 import { splitOptionsByProtocolSupport } from './options.ts';
@@ -60,9 +61,16 @@ export function resolveClusterSetup(scenario: Scenario, overrides: SetupOverride
     throw new CannotRunError(scenario.title, `run on ${system.name}: ${GROUPS_NEED_SIMULATION}.`);
   const profile = overrides.profile ?? system.profile ?? cluster.profile;
   const { protocol, options: requested, leftOut } = resolveOptions(scenario, profile, overrides.protocol);
+  assertCanBuildLogs(scenario, { system: system.id, protocol, options: requested });
   const options = adaptToSystem(system, protocol, requested, cluster.nodes);
   const overruled = listOverruledOptions(Object.keys(cluster.options), requested, options);
   return { system, protocol, profile, options, leftOut: [...leftOut, ...overruled] };
+}
+
+/** Throws {@link CannotRunError} if the scenario has `logs`, and a flag has chosen a setting that they exclude. */
+export function assertCanBuildLogs(scenario: Scenario, cluster: ResolvedCluster): void {
+  const conflict = findGivenLogsConflict(scenario, cluster);
+  if (conflict !== undefined) throw new CannotRunError(scenario.title, `run: ${conflict.message}.`);
 }
 
 function resolveOptions(

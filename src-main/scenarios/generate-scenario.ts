@@ -14,6 +14,7 @@ import type { TraceInfo } from '../trace/model/queries/queries.ts';
 import { RoleSelector, type Step } from './role-selector.ts';
 import { findPartitionGroups, RunStateTracker, TRACKED_EVENT_KINDS } from './run-state-tracker.ts';
 import { getAbilities, type Abilities } from '../trace/model/coverage/abilities.ts';
+import { toLogsField } from './language/given-logs-field.ts';
 import { createInitialNodeIds } from './language/names.ts';
 import { toZonesSection } from './language/zones.ts';
 
@@ -26,7 +27,10 @@ export const REQUIRED_EVENT_KINDS = [
 ] as const;
 
 export interface RecordedRunInput {
-  readonly info: Pick<TraceInfo, 'title' | 'nodes' | 'profile' | 'durationNs' | 'seed' | 'zones'>;
+  readonly info: Pick<
+    TraceInfo,
+    'title' | 'nodes' | 'profile' | 'durationNs' | 'seed' | 'zones' | 'givenLogs'
+  >;
   /** The protocol of the recorded run. Set only if it differs from the protocol of the run's profile. */
   readonly protocol?: string;
   /** The system to run, unless it is the lab's own nodes. */
@@ -37,7 +41,7 @@ export interface RecordedRunInput {
   readonly bug?: string;
   /** True to give the leadership back to a leader that survived a fault, because other settings may depose it. */
   readonly restoresLeader?: boolean;
-  /** The events of the {@link REQUIRED_EVENT_KINDS}, in time order. */
+  /** The events of the {@link REQUIRED_EVENT_KINDS}, in time order, without the history of given logs. */
   readonly events: readonly TraceEvent[];
 }
 
@@ -63,14 +67,16 @@ export function generateScenarioFromRun(run: RecordedRunInput): string {
     title: `${info.title} again`.slice(0, 120),
     description: `Generated from the commands and faults of the run "${info.title}" (seed ${info.seed}).`,
     cluster: {
-      nodes: generator.initialNodes.length,
+      ...(info.givenLogs
+        ? { logs: toLogsField(info.givenLogs.logs) }
+        : { nodes: generator.initialNodes.length }),
       ...(info.nodes.includes('n0') && { firstNode: 'n0' }),
       ...(system === undefined ? {} : { system: system.id }),
       profile: info.profile,
       ...(protocol === undefined ? {} : { protocol }),
       ...(Object.keys(options).length === 0 ? {} : { options }),
       ...(info.zones && { zones: toZonesSection(info.zones, generator.allMembers) }),
-      ...(generator.beginsWithLeader ? {} : { awaitLeader: false }),
+      ...(generator.beginsWithLeader || info.givenLogs ? {} : { awaitLeader: false }),
     },
     ...(bug === undefined ? {} : { bug }),
     steps: [...steps, { at: formatSeconds(endNs), end: 'run' }],

@@ -23,6 +23,7 @@ import {
   NODE_LIMITS,
   validateGroupFields,
 } from './language/groups.ts';
+import { addImpliedByLogs, findGivenLogsConflict, givenLogsSchema } from './language/given-logs-field.ts';
 import { createInitialNodeIds, firstNodeSchema } from './language/names.ts';
 import { validateSteps } from './language/validate-steps.ts';
 import { expectationSchema } from './language/expectation.ts';
@@ -74,38 +75,43 @@ export const scenarioSchema = z
           .default('lin-kv'),
       })
       .optional(),
-    cluster: z.strictObject(
-      {
-        nodes: z
-          .number('expected a number of nodes, as in "nodes: 5"')
-          .int()
-          .min(NODES_MIN, NODE_LIMITS)
-          .max(GROUP_NODES_MAX, NODE_LIMITS),
-        ...GROUP_FIELDS,
-        /** Defaults to n1. Only a user's program can have a node n0. */
-        firstNode: firstNodeSchema.optional(),
-        profile: z
-          .string()
-          .superRefine(requireKnownWord('profile', listProfileNames))
-          .default(DEFAULT_PROFILE),
-        /** The system to run unless another is requested. Defaults to the lab's own nodes. */
-        system: systemIdSchema.optional(),
-        /** Defaults to the profile's protocol. Profile options that this protocol lacks are ignored. */
-        protocol: z.enum(protocolIds, `the protocol must be ${protocolIds.join(' or ')}`).optional(),
-        options: optionsSchema.default({}),
-        zones: zonesSchema.optional(),
-        /**
-         * If false, the steps start as soon as all nodes are up and connected, so that a step can choose the
-         * first leader.
-         */
-        awaitLeader: z.boolean('expected true or false').default(true),
-      },
-      {
-        error: ({ code }) =>
-          code === 'invalid_type'
-            ? 'the cluster needs a number of nodes, as in "cluster: { nodes: 5 }"'
-            : undefined,
-      },
+    cluster: z.preprocess(
+      addImpliedByLogs,
+      z.strictObject(
+        {
+          nodes: z
+            .number('expected a number of nodes, as in "nodes: 5"')
+            .int()
+            .min(NODES_MIN, NODE_LIMITS)
+            .max(GROUP_NODES_MAX, NODE_LIMITS),
+          /** The logs that the nodes have when the steps begin. It implies `nodes`, `awaitLeader` and some options. */
+          logs: givenLogsSchema.optional(),
+          ...GROUP_FIELDS,
+          /** Defaults to n1. Only a user's program can have a node n0. */
+          firstNode: firstNodeSchema.optional(),
+          profile: z
+            .string()
+            .superRefine(requireKnownWord('profile', listProfileNames))
+            .default(DEFAULT_PROFILE),
+          /** The system to run unless another is requested. Defaults to the lab's own nodes. */
+          system: systemIdSchema.optional(),
+          /** Defaults to the profile's protocol. Profile options that this protocol lacks are ignored. */
+          protocol: z.enum(protocolIds, `the protocol must be ${protocolIds.join(' or ')}`).optional(),
+          options: optionsSchema.default({}),
+          zones: zonesSchema.optional(),
+          /**
+           * If false, the steps start as soon as all nodes are up and connected, so that a step can choose the
+           * first leader.
+           */
+          awaitLeader: z.boolean('expected true or false').default(true),
+        },
+        {
+          error: ({ code }) =>
+            code === 'invalid_type'
+              ? 'the cluster needs a number of nodes, as in "cluster: { nodes: 5 }"'
+              : undefined,
+        },
+      ),
     ),
     /**
      * The engines that can run the scenario. The simulation cannot corrupt disks or kill a node at a specific
@@ -120,7 +126,8 @@ export const scenarioSchema = z
     workload: scenarioWorkloadSchema.default({ clients: 0, keys: 100, valueBytes: 128, readRatio: 0 }),
     /** How long a client waits for a reply. Defaults to a multiple of the maximum election timeout. */
     patience: durationSchema.optional(),
-    steps: z.array(stepSchema).min(1).max(1_000),
+    /** Only a scenario with `logs` can do without steps. */
+    steps: z.array(stepSchema).max(1_000).default([]),
     expect: z
       .array(expectationSchema, 'expect must be a list; start each expectation with a dash')
       .default([]),
@@ -137,6 +144,11 @@ export const scenarioSchema = z
     // A field with an error has not been converted to its parsed form, and only the first error is reported.
     if (context.issues.length > 0) return;
     const { nodes, firstNode, system } = scenario.cluster;
+    if (scenario.steps.length === 0 && scenario.cluster.logs === undefined)
+      return reportFlaw(context, {
+        path: ['steps'],
+        message: 'the scenario needs at least one step under "steps"',
+      });
     const groupsFlaw = findGroupsProblem(scenario);
     if (groupsFlaw !== undefined) reportFlaw(context, groupsFlaw);
     if (firstNode === 'n0' && system !== 'program')
@@ -220,11 +232,13 @@ function checkProtocol(
   const report = (path: PropertyKey[], message: string): void => {
     context.addIssue({ code: 'custom', path, message });
   };
-  const flaw = findOptionsProblem(
-    protocol,
-    applyOptionOverrides(profile.options, options),
-    countMembers(cluster),
+  const resolved = applyOptionOverrides(profile.options, options);
+  const conflict = findGivenLogsConflict(
+    { cluster, bug },
+    { system: cluster.system, protocol, options: resolved },
   );
+  if (conflict !== undefined) return reportFlaw(context, conflict);
+  const flaw = findOptionsProblem(protocol, resolved, countMembers(cluster));
   if (flaw !== undefined) return report(['cluster', 'options', flaw.option], flaw.text);
   const bugProblem = explainUnsupportedBug(protocol, { cluster, bug });
   if (bugProblem !== undefined) return report(['bug'], bugProblem);

@@ -1,4 +1,6 @@
 /** Reads write acknowledgements and elections from a run's trace. */
+import { getResultsStartNs } from '../../trace/model/given-logs-start.ts';
+import { readGivenLogsStart } from '../../trace/reader/queries/given-logs.ts';
 import type { Term } from '../../consensus/replica.ts';
 import { readCoverageTable } from '../../trace/coverage-rows.ts';
 import type { Nanoseconds } from '../../trace/model/events.ts';
@@ -66,7 +68,7 @@ function areWritesReadBack(trace: SqliteDatabase): boolean {
 function contestedTerms(trace: SqliteDatabase): Term[] {
   const terms = trace.prepare(
     `SELECT DISTINCT CAST(body ->> '$.term' AS INTEGER) AS term FROM event
-     WHERE kind = 'role' AND body ->> '$.to' IN ('candidate', 'leader') ORDER BY term`,
+     WHERE kind = 'role' AND body ->> '$.to' IN ('candidate', 'leader') AND at_ns >= ? ORDER BY term`,
   );
-  return terms.pluck().all() as Term[];
+  return terms.pluck().all(getResultsStartNs(readGivenLogsStart(trace))) as Term[];
 }

@@ -42,6 +42,7 @@ export class EventReporter {
   /** The titles of the active faults, other than those in {@link NODE_FAULT_VERBS}. */
   readonly #titles = new Map<FaultId, string>();
   readonly #disturbedNodes = new Set<string>();
+  #isBuildingLogs = false;
   #isOver = false;
   #isStopping = false;
 
@@ -59,7 +60,12 @@ export class EventReporter {
   };
 
   report(event: TraceEvent): void {
-    if (this.#isOver) return;
+    const command = event.kind === 'operator' ? parseRecordedCommand(event.command) : undefined;
+    if (command?.kind === 'build-logs' || command?.kind === 'logs-built')
+      this.#isBuildingLogs = command.kind === 'build-logs';
+    if (this.#isBuildingLogs && command?.kind === 'say')
+      printProgress(`${' '.repeat(TIME_COLUMNS)}  ${command.text}`);
+    if (this.#isOver || this.#isBuildingLogs) return;
     if (event.kind === 'role') return this.#reportRole(event);
     const text = this.#describeFault(event);
     if (text !== undefined) this.#print('faults', text, event.atNs);

@@ -4,6 +4,7 @@ import { changeOptions } from './change-options.ts';
 import { campaign } from './election.ts';
 import { forceNewCluster } from './force-new-cluster.ts';
 import { changeMembership, handleLeaveJointCommand } from './membership.ts';
+import { appendNoOp, sendPendingEntries } from './replication.ts';
 import { changeLeader } from './roles.ts';
 import { handleSnapshotCommand } from './snapshot.ts';
 import { recordRejection, describeKnownLeader, type RaftState } from './state.ts';
@@ -29,6 +30,9 @@ export function handleOperatorCommand(raft: RaftState, command: OperatorInput): 
       return;
     case 'forget-leader':
       forgetLeader(raft);
+      return;
+    case 'append-no-ops':
+      appendNoOps(raft, command.count);
       return;
     case 'force-new-cluster':
       forceNewCluster(raft, command.term);
@@ -71,4 +75,13 @@ function forgetLeader(raft: RaftState): void {
   }
   raft.leaderHeardAt = -Infinity;
   changeLeader(raft, null);
+}
+
+function appendNoOps(raft: RaftState, count: number): void {
+  if (raft.role !== 'leader') {
+    recordRejection(raft, 'append-no-ops', raft.id, `${raft.id} is not the leader`);
+    return;
+  }
+  for (let appended = 0; appended < count; appended++) appendNoOp(raft, raft.log.lastIndex + 1);
+  for (const progress of raft.progress.values()) sendPendingEntries(raft, progress);
 }

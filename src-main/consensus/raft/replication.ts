@@ -69,7 +69,7 @@ function resetLeaderState(raft: RaftState): void {
   raft.transfer = null;
 }
 
-function appendNoOp(raft: RaftState, index: LogIndex): void {
+export function appendNoOp(raft: RaftState, index: LogIndex): void {
   appendEntry(raft, { index, term: raft.term, kind: 'no-op', data: '' });
   recordAppendedEntries(raft, index, [{ data: '' }]);
 }

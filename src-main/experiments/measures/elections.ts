@@ -4,9 +4,10 @@
  */
 import type { NodeId, Term } from '../../consensus/replica.ts';
 import {
-  ELECTION_EVENT_KINDS,
   AvailabilityTracker,
+  getElectionEventKinds,
 } from '../../trace/model/elections/availability-tracker.ts';
+import { FULL_COVERAGE } from '../../trace/model/coverage/coverage.ts';
 import type { Nanoseconds, TraceEvent } from '../../trace/model/events.ts';
 import { findFailoverPeriod, listElectionsOfPeriod } from '../../trace/model/elections/find-failover.ts';
 import { sumDurationsNs } from '../../trace/model/outages/outage-tracker.ts';
@@ -41,7 +42,7 @@ const NOTHING = {
 } as const satisfies Record<string, MeasuredValue>;
 
 export class FailoverMetricsCollector implements IncrementalMetricCollector {
-  readonly kinds = ELECTION_EVENT_KINDS;
+  readonly kinds = getElectionEventKinds(FULL_COVERAGE);
   readonly #detector: AvailabilityTracker;
   /** The nodes that were candidates in each term, and when the first of them became one. */
   readonly #candidates = new Map<Term, { readonly firstNs: Nanoseconds; readonly nodes: Set<NodeId> }>();

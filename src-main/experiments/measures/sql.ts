@@ -15,14 +15,18 @@ const LATENCY_COLUMNS = Array.from(LATENCY_MEASURES, ([id, { kind, share }]) => 
 }).join('\n');
 
 /**
- * SQL views shared by the queries that compute measures. The views exclude the cluster's shutdown after the
- * scenario's last step.
+ * SQL views shared by the queries that compute measures. The views exclude the history that builds given logs, and
+ * the cluster's shutdown after the scenario's last step.
  */
 export const MEASURE_VIEWS_SQL = `CREATE TEMP VIEW trial_time AS SELECT
+  coalesce(min(at_ns) FILTER (WHERE body ->> '$.command.kind' = 'logs-built'), 0) AS begin_ns,
   coalesce(min(at_ns) FILTER (WHERE kind = 'operator' AND body ->> '$.command.kind' = 'end'), (SELECT duration_ns FROM run)) AS end_ns,
-  coalesce(max(at_ns) FILTER (WHERE kind = 'fault-started' OR body ->> '$.command.kind' = 'zero-fault'), 0) AS calm_ns
+  coalesce(max(at_ns) FILTER (WHERE kind = 'fault-started' OR body ->> '$.command.kind' IN ('zero-fault', 'logs-built')), 0) AS calm_ns
 FROM event WHERE kind IN ('operator', 'fault-started');
-CREATE TEMP VIEW trial AS SELECT * FROM event WHERE at_ns <= (SELECT end_ns FROM trial_time);
+CREATE TEMP VIEW trial AS SELECT * FROM event WHERE at_ns BETWEEN (SELECT begin_ns FROM trial_time) AND (SELECT end_ns FROM trial_time);
+CREATE TEMP VIEW decided AS SELECT nullif(max(body ->> '$.to') - (
+  SELECT coalesce(max(body ->> '$.to'), 0) FROM event WHERE kind = 'commit' AND at_ns < (SELECT begin_ns FROM trial_time)
+), 0) AS decisions FROM trial WHERE kind = 'commit';
 CREATE TEMP VIEW loss AS SELECT from_ns AS lost_ns, iif(to_ns <= end_ns, to_ns, NULL) AS to_ns, number, first_number
 FROM trial_time JOIN leaderless ON from_ns <= end_ns LEFT JOIN (
   SELECT started_ns, max(election.number) AS number, min(election.number) AS first_number FROM election, trial_time
@@ -129,7 +133,7 @@ FROM ranked`,
 ),
 sent AS (
   SELECT count(*) AS messages, sum(bytes) AS bytes FROM message, led, trial_time
-  WHERE sent_ns <= end_ns AND (rank = 1 OR (rank = 0 AND NOT is_led))
+  WHERE sent_ns BETWEEN begin_ns AND end_ns AND (rank = 1 OR (rank = 0 AND NOT is_led))
 ),
 saved AS (
   SELECT count(*) AS syncs FROM led, (
@@ -142,8 +146,8 @@ SELECT 1.0 * messages / commands AS messagesPerCommand, 1.0 * bytes / commands A
 FROM done, sent, saved`,
   `SELECT 1.0 * (
   count(DISTINCT term) FILTER (WHERE kind = 'role' AND body ->> '$.to' = 'candidate') + count(*) FILTER (WHERE kind = 'ballot' AND body ->> '$.stage' = 'begun')
-) / max(body ->> '$.to') FILTER (WHERE kind = 'commit') AS ballotsPerDecision
-FROM trial WHERE kind IN ('role', 'ballot', 'commit')`,
+) / (SELECT decisions FROM decided) AS ballotsPerDecision
+FROM trial WHERE kind IN ('role', 'ballot')`,
   `SELECT count(DISTINCT proposed.source) AS proposers FROM trial proposed, json_each(proposed.body, '$.entries') created
 JOIN operation o ON o.id = created.value ->> '$.id' AND o.log_index = (proposed.body ->> '$.first') + created.key
 WHERE proposed.kind IN ('append', 'accept') AND o.outcome = 'ok'`,
@@ -180,11 +184,11 @@ FROM held`,
   1.0 * count(*) FILTER (WHERE rank = 1) / committed AS messagesPerDecision,
   1.0 * sum(bytes) FILTER (WHERE rank = 1) / committed AS bytesPerDecision
 FROM message, trial_time, (
-  SELECT nullif(count(*) FILTER (WHERE kind = 'timer-fired' AND body ->> '$.timer' = 'heartbeat'), 0) AS beats,
-    max(body ->> '$.to') FILTER (WHERE kind = 'commit') AS committed
-  FROM trial WHERE kind IN ('timer-fired', 'commit')
+  SELECT nullif(count(*) FILTER (WHERE body ->> '$.timer' = 'heartbeat'), 0) AS beats,
+    (SELECT decisions FROM decided) AS committed
+  FROM trial WHERE kind = 'timer-fired'
 )
-WHERE sent_ns <= end_ns`,
+WHERE sent_ns BETWEEN begin_ns AND end_ns`,
   `SELECT count(m.id) AS messagesPerElection, sum(m.bytes) AS bytesPerElection
 FROM replacing e
 LEFT JOIN message m ON m.sent_ns BETWEEN e.lost_ns AND (SELECT end_ns FROM trial_time) AND ${IS_MESSAGE_OF_ELECTION}
@@ -255,11 +259,9 @@ outdated AS (
   ) AS since_ns FROM seen
 )
 SELECT max(max(0, at_ns - coalesce(since_ns, at_ns))) / 1e6 AS staleness FROM outdated WHERE kind = 'answer'`,
-  `SELECT 1.0 * count(*) FILTER (WHERE kind = 'persist-completed') / max(body ->> '$.to') FILTER (WHERE kind = 'commit') AS syncsPerDecision
-FROM trial WHERE kind IN ('persist-completed', 'commit')`,
-  `SELECT 1.0 * count(*) FILTER (WHERE kind = 'persist-begun' AND earlier <> 'persist-begun') / (
-  SELECT max(body ->> '$.to') FROM trial WHERE kind = 'commit'
-) AS logSyncsPerDecision
+  `SELECT 1.0 * count(*) / (SELECT decisions FROM decided) AS syncsPerDecision
+FROM trial WHERE kind = 'persist-completed'`,
+  `SELECT 1.0 * count(*) FILTER (WHERE kind = 'persist-begun' AND earlier <> 'persist-begun') / (SELECT decisions FROM decided) AS logSyncsPerDecision
 FROM (
   SELECT kind, lag(kind) OVER (PARTITION BY source ORDER BY incarnation, seq) AS earlier FROM trial
   WHERE ${IS_LOG_CHANGE_OR_WRITE}

@@ -8,6 +8,7 @@ import type {
   TraceInfo,
   TraceQueryFunction,
 } from '../../api/index.ts';
+import { omitHistoryFaults } from '../../trace/model/given-logs-start.ts';
 import type { Viewport } from '../drawing/viewport.ts';
 import { getCloseUpRange } from '../summary/close-up.ts';
 import type { LaneMark, LanePicture, Span } from '../../formats/model/lane-picture.ts';
@@ -28,14 +29,15 @@ const ZOOM_MIN = 10;
 /** A shorter segment lies between two events of one step, such as a new term and the change of role. */
 const SEGMENT_NS_MIN = 1_000;
 
-/** Loads the picture of the whole run, without the shutdown with which the lab ends it. */
+/** Loads the picture of the whole run, without the history of given logs and the shutdown with which the lab ends it. */
 export async function loadSummaryPicture(
   ask: TraceQueryFunction,
   info: TraceInfo,
   { incidents, effects, slowdowns }: IncidentSummary,
 ): Promise<LanePicture> {
   const toNs = Math.max(getMeasuredEndNs(info), ...effects.map((one) => one.toNs ?? one.atNs));
-  const picture = await loadLanePicture(ask, info, sortWorstFirst(incidents, info), { fromNs: 0, toNs });
+  const fromNs = info.givenLogs?.builtNs ?? 0;
+  const picture = await loadLanePicture(ask, info, sortWorstFirst(incidents, info), { fromNs, toNs });
   const slowdown = slowdowns[effects.find(({ rank }) => rank === 1)?.slowdown ?? -1];
   const writes = slowdown && (await loadWritesCurve(ask, slowdown, picture.range));
   return {
@@ -62,7 +64,7 @@ export async function loadLanePicture(
   const shown = incidents.filter(({ atNs, toNs }) => isVisible({ fromNs: atNs, toNs }));
   const { faults } = await ask('faults', {});
   const segments = await loadSegments(ask, info, range, faults);
-  const marks = faults
+  const marks = omitHistoryFaults(faults, info.givenLogs)
     .filter(isVisible)
     .flatMap((fault) => listFaultMarks(fault, nodes, segments.length > 0));
   const ids = new Set(

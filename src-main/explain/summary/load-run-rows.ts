@@ -1,5 +1,6 @@
 /** Loads the rows from which Summary, Latency, Compare and reports describe the outages of a run. */
 import { getFaultEffect, toShownInfo, type TraceQueryFunction } from '../../api/index.ts';
+import { omitHistoryFaults } from '../../trace/model/given-logs-start.ts';
 import { reviseLastPeriod } from './claims.ts';
 import type { RunRows } from './find-incidents.ts';
 import { loadMemberLogs } from './log-coverage.ts';
@@ -13,7 +14,7 @@ export async function loadRunRows(ask: TraceQueryFunction): Promise<RunRows> {
     periods: (await ask('leaderless', {})).leaderless,
     stalls: (await ask('outages', {})).outages.filter(({ kind }) => kind === 'stall'),
     elections: (await ask('elections', {})).elections,
-    faults: (await ask('faults', {})).faults,
+    faults: omitHistoryFaults((await ask('faults', {})).faults, info.givenLogs),
   };
   return reviseLastPeriod(ask, { ...rows, unsentMessages: await loadUnsentMessages(ask, rows) });
 }

@@ -128,7 +128,7 @@ export async function loadTroubles(ask: TraceQueryFunction, run: RunRows): Promi
     ...findWarningRuns(warnings, startupEndNs),
     ...findSpaceAlarms(warnings),
     ...contacts,
-    ...findFailedElections(roles, startupEndNs),
+    ...findFailedElections(info.givenLogs ? roles.filter(isTimeout) : roles, startupEndNs),
   ];
   const kinds = [
     ...Map.groupBy(troubles, (trouble) =>
@@ -153,6 +153,11 @@ export async function loadTroubles(ask: TraceQueryFunction, run: RunRows): Promi
     ),
     cutNs: cutsNs.length > 0 ? Math.min(...cutsNs) : undefined,
   };
+}
+
+/** With given logs, elections fail on purpose, both in their history and when the user tries a candidate. */
+function isTimeout({ event }: LoadedEvent): boolean {
+  return event.kind === 'role' && event.reasonCode === 'election-timeout';
 }
 
 /** Returns the time until which the members may still have been starting, which is 0 if they were not. */

@@ -30,6 +30,10 @@ const PARTS: Readonly<Record<string, readonly Chapter[]>> = {
       'planted-bugs': 'Deliberate protocol bugs, and the scenarios that expose them.',
       incidents: 'Scenarios that reproduce published outages, with their fixes.',
     },
+    {
+      'given-logs':
+        'Check whether the logs of an exam question are possible, and find out who can be elected.',
+    },
     { teaching: 'Choose exercises for a workshop, hand them out and grade your students.' },
     {
       'writing-exercises': 'Create your own exercise or tour from a run.',

@@ -1,6 +1,7 @@
 /** Converts the commands of a recorded run to a scenario. */
 import { isProtocolId, type ProtocolId, type ProtocolOptions } from '../../consensus/protocols.ts';
 import { DEFAULT_BEHAVIOUR_OPTIONS } from '../../consensus/raft/behaviour-options.ts';
+import { GIVEN_LOGS_OPTIONS } from '../../scenarios/language/given-logs-field.ts';
 import { splitOptionsByProtocolSupport, omitDefaultOptions } from '../../scenarios/options.ts';
 import { listProfileNames, readProfile } from '../../scenarios/profile.ts';
 import {
@@ -10,6 +11,7 @@ import {
 } from '../../scenarios/generate-scenario.ts';
 import { readSystem } from '../../scenarios/system-setup.ts';
 import type { System } from '../../systems/system.ts';
+import { parseRecordedCommand } from '../../trace/model/commands/parse-recorded-command.ts';
 import type { EventKind, TraceEvent } from '../../trace/model/events.ts';
 import { formatEventId } from '../../trace/model/events.ts';
 import type { TraceQueryFunction } from '../../trace/model/queries/query-function.ts';
@@ -59,7 +61,10 @@ export async function createShortScenario(ask: TraceQueryFunction, title?: strin
   return `# Long idle times were shortened, by ${formatDuration(durationNs - short.durationNs)} in total.\n${text}`;
 }
 
-/** Reads what a scenario needs from a trace. `timeoutMs` is the run's longest election timeout. */
+/**
+ * Reads what a scenario needs from a trace. `timeoutMs` is the run's longest election timeout or, if given logs have
+ * stopped the timers, that of its profile.
+ */
 export async function readRecordedRun(
   ask: TraceQueryFunction,
   title?: string,
@@ -80,15 +85,25 @@ export async function readRecordedRun(
     Object.entries(known).filter(([name]) => system.settableOptions?.includes(name) !== false),
   );
   const { electionTimeoutMs = profile.options.electionTimeoutMs } = info.options as Partial<ProtocolOptions>;
+  const events = await loadScenarioEvents(ask);
+  const { givenLogs } = info;
   return {
-    timeoutMs: electionTimeoutMs.max,
+    timeoutMs: givenLogs ? profile.options.electionTimeoutMs.max : electionTimeoutMs.max,
     ...(bug === undefined ? {} : { bug }),
     info: title === undefined ? info : { ...info, title },
-    options: omitDefaultOptions(options, profile.options),
+    options: omitDefaultOptions(options, { ...profile.options, ...(givenLogs && GIVEN_LOGS_OPTIONS) }),
     ...(profile.protocol === readProfile(info.profile).protocol ? {} : { protocol: profile.protocol }),
     ...(system.adaptOptions === undefined ? {} : { system }),
-    events: await loadScenarioEvents(ask),
+    events: givenLogs ? omitHistory(events) : events,
   };
+}
+
+/** A scenario builds given logs by itself. The command that ends their history stays, because steps count from it. */
+function omitHistory(events: readonly TraceEvent[]): TraceEvent[] {
+  const builtAt = events.findIndex(
+    (event) => event.kind === 'operator' && parseRecordedCommand(event.command)?.kind === 'logs-built',
+  );
+  return events.filter(({ kind }, at) => kind === 'run-started' || (builtAt >= 0 && at >= builtAt));
 }
 
 /** Builds a scenario file name from a title, using lower-case letters, digits and hyphens. */

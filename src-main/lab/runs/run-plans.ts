@@ -9,11 +9,15 @@ import {
   describeIgnoredOptions,
   type ClusterSetup,
 } from '../../scenarios/cluster-setup.ts';
+import type { GivenLogs } from '../../scenarios/given-logs/given-logs.ts';
+import { toLogsField } from '../../scenarios/language/given-logs-field.ts';
+import { parseOrFindFlaw } from '../../scenarios/problems/schema-flaw.ts';
+import { capitalize, pluralize } from '../../text/words.ts';
 import { generateRandomSeed, createRunHeader } from '../../scenarios/header.ts';
 import { findEngineObstacle } from '../../scenarios/planning/engine-obstacle.ts';
 import { planScenarioRun } from '../../scenarios/planning/plan-scenario-run.ts';
 import { readProfile, resolveProfileOptions } from '../../scenarios/profile.ts';
-import { readScenarioText, type Scenario } from '../../scenarios/scenario.ts';
+import { readScenarioText, scenarioSchema, type Scenario } from '../../scenarios/scenario.ts';
 import {
   adaptProgramToStage,
   adaptToSystem,
@@ -37,6 +41,9 @@ export type RunPlan = Omit<LiveRunPlan, 'folder'> & {
   /** Sentences about what differs from the request, such as ignored options. Absent if nothing does. */
   readonly leftOut?: string;
 };
+
+/** Longer logs are not listed in the title of their run. */
+const LISTED_CHARS_MAX = 40;
 
 /** Converts a requested trace size limit to the plan's `limits` field. */
 export function toTraceLimits({ traceBytesMax }: RecordingLimitOptions): Pick<RunPlan, 'limits'> {
@@ -133,6 +140,19 @@ export async function planUserScenario(
 ): Promise<RunPlan> {
   const { scenario, text } = readScenarioText(file, given);
   return planOf(scenario, asked, program, text, file);
+}
+
+/** Plans a run that builds the logs and then leaves the cluster to the user. */
+export async function planGivenLogs(logs: GivenLogs, asked: RecordingLimitOptions): Promise<RunPlan> {
+  const listed = logs.map((log) => log.join(' ') || '–').join(' / ');
+  const title =
+    listed.length > LISTED_CHARS_MAX
+      ? `Given logs of ${pluralize(logs.length, 'node')}`
+      : `Given logs: ${listed}`;
+  const file = { format: 'quorum-lab/scenario', version: 1, title, cluster: { logs: toLogsField(logs) } };
+  const read = parseOrFindFlaw(scenarioSchema, file);
+  if (read.flaw !== undefined) throw new Error(`${capitalize(read.flaw.message)}.`);
+  return planOf({ ...read.data, steps: [] }, asked);
 }
 
 /** Plans the simulated run that the editor previews. */

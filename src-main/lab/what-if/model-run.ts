@@ -35,6 +35,8 @@ export interface ModelRequest {
   readonly isScenario?: boolean;
 }
 
+export const GIVEN_LOGS_REASON =
+  'This run starts from given logs with its timers stopped, so there are no other settings to compare.';
 export const MANY_GROUPS_REASON =
   'A cluster with many Raft groups takes too long to simulate with every change. Write an experiment with the measure unavailable instead.';
 export const OWN_PROGRAM_REASON = 'The lab cannot simulate your own program, or change its settings.';
@@ -69,6 +71,7 @@ function findObstacle(info: TraceInfo): string | undefined {
   if (getImportFormat(info.options) !== undefined)
     return 'This import does not show the cluster’s settings and faults. Use the logs of its servers.';
   if (info.groups !== undefined) return MANY_GROUPS_REASON;
+  if (info.givenLogs !== undefined) return GIVEN_LOGS_REASON;
   if (isUserProgram(info.system)) return OWN_PROGRAM_REASON;
   if (info.profile === 'simulation')
     return 'This run follows a random schedule, whose faults cannot be repeated with other settings.';

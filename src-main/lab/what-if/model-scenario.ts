@@ -12,7 +12,13 @@ import { evaluateSimulatedRun, withSimulatedTrace } from '../../scenarios/run-si
 import type { ScenarioWithText } from '../../scenarios/scenario.ts';
 import { readSystem } from '../../scenarios/system-setup.ts';
 import { withTraceQueries } from '../../trace/reader/open.ts';
-import { MANY_GROUPS_REASON, modelRun, OWN_PROGRAM_REASON, type ModelRequest } from './model-run.ts';
+import {
+  GIVEN_LOGS_REASON,
+  MANY_GROUPS_REASON,
+  modelRun,
+  OWN_PROGRAM_REASON,
+  type ModelRequest,
+} from './model-run.ts';
 
 /**
  * Runs a scenario once on the lab's nodes to find its incidents, and returns their model.
@@ -29,6 +35,7 @@ export async function modelScenario(
   const system = readSystem(cluster.system);
   const isSimulated = canSimulate(scenario);
   if (cluster.groups !== undefined) throw new NoModelError(MANY_GROUPS_REASON);
+  if (cluster.logs !== undefined) throw new NoModelError(GIVEN_LOGS_REASON);
   if (system.needsProgram) throw new NoModelError(OWN_PROGRAM_REASON);
   if (!isSimulated && !mayUseProcesses) throw new NoModelError(NEEDS_PROCESSES_REASON);
   const plan = planScenarioRun(scenario, { text, seed: 1 });

@@ -5,8 +5,10 @@ import { RequestRejectedError } from '../../trace/model/commands/rejected-error.
 import type { RecordedCommand } from '../../trace/model/commands/commands.ts';
 import type { EventId, FaultId, Nanoseconds } from '../../trace/model/events.ts';
 import { isLeaderlessProtocol } from '../../trace/model/protocols/protocols.ts';
+import type { GivenLogs } from '../given-logs/given-logs.ts';
 import type { StepDelay } from '../language/amounts.ts';
 import { appliesToRun, isWholeRunExpectation, type Expectation } from '../language/expectation.ts';
+import { toGivenLogs } from '../language/given-logs-field.ts';
 import { replaceAliases } from '../language/names.ts';
 import {
   leavesClusterRunning,
@@ -23,6 +25,7 @@ import { captureWaitStartPosition, type WaitStartPosition } from './conditions.t
 import { areAllNodesConnected, canAllNodesPropose } from './connected.ts';
 import { containsText } from './contains-text.ts';
 import { describeStep } from './describe-step.ts';
+import { GivenLogsBuilder } from './given-logs-builder.ts';
 import { hasLeader, type ClusterObserver } from '../../control/live-state.ts';
 import type { ExpectationResult } from './expectation-result.ts';
 import { SoakTestPlanner } from './soak.ts';
@@ -124,7 +127,10 @@ class StepSequencer {
     const { scenario } = this.#play;
     let failure: string | null = null;
     try {
-      if (this.#play.isAlreadyRunning !== true) await this.#awaitStart();
+      if (this.#play.isAlreadyRunning !== true) {
+        await this.#awaitStart();
+        if (scenario.cluster.logs !== undefined) await this.#buildLogs(toGivenLogs(scenario.cluster.logs));
+      }
       if (!this.#isOver && scenario.workload.clients > 0) {
         this.#actor.setWorkload(scenario.workload);
       }
@@ -172,6 +178,19 @@ class StepSequencer {
     const isLed = !isLeaderlessProtocol(this.#cluster.protocol);
     const missing = awaitLeader && isLed ? 'No leader was elected' : 'Not all nodes started';
     throw new ScenarioFailedError(`${missing} within ${this.#actor.timeoutMs / 1000} s of the start.`);
+  }
+
+  async #buildLogs(logs: GivenLogs): Promise<void> {
+    const { signal } = this.#play;
+    const limits = { msMax: this.#actor.timeoutMs, ...(signal && { signal }) };
+    try {
+      if (!this.#isOver) await new GivenLogsBuilder(this.#cluster, this.#live, limits).build(logs);
+    } catch (error) {
+      if (this.#isOver) return;
+      throw new ScenarioFailedError(`The given logs could not be built. ${getErrorMessage(error)}`, {
+        cause: error,
+      });
+    }
   }
 
   /** Runs a list of steps and returns true if the run should end. */

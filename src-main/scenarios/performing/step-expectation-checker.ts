@@ -4,6 +4,7 @@ import { isMember } from '../../consensus/members.ts';
 import type { NodeId, Term } from '../../consensus/replica.ts';
 import type { Nanoseconds } from '../../trace/model/events.ts';
 import { describeMembers } from '../../trace/model/state/members.ts';
+import { listLogTerms } from '../../trace/model/state/given-logs-state.ts';
 import type { NodeState } from '../../trace/model/state/state.ts';
 import { formatMeasurement, formatExactNumber } from '../../text/amounts.ts';
 import { pluralizePlain } from '../../text/words.ts';
@@ -159,10 +160,7 @@ export class StepExpectationChecker {
 
   async #log(target: string, terms: readonly number[], withinMs: number): Promise<ExpectationResult> {
     const id = await this.#cast.one(target);
-    const termsOf = (node: NodeState | undefined): string =>
-      (node?.log ?? [])
-        .flatMap(({ first, last, term }) => Array.from({ length: last - first + 1 }, () => term))
-        .join(' ');
+    const termsOf = (node: NodeState | undefined): string => (node ? listLogTerms(node).join(' ') : '');
     const wanted = terms.join(' ');
     const met = await this.#becomesTrue(
       ({ state }) => termsOf(state.nodes.find((node) => node.id === id)) === wanted,

@@ -1,4 +1,4 @@
-import { resolveClusterSetup, type ClusterSetup } from '../cluster-setup.ts';
+import { assertCanBuildLogs, resolveClusterSetup, type ClusterSetup } from '../cluster-setup.ts';
 import { createRunHeader, type RunHeaderInput } from '../header.ts';
 import type { ScenarioRunOptions } from '../run-scenario.ts';
 import type { Scenario } from '../scenario.ts';
@@ -18,6 +18,7 @@ interface ScenarioRunChoices extends Pick<RunHeaderInput, 'seed' | 'system' | 'p
 /** Plans a run whose header records the same nodes, options and bug that the cluster starts with. */
 export function planScenarioRun(scenario: Scenario, choices: ScenarioRunChoices): ScenarioRunPlan {
   const { text, title = scenario.title, setup = resolveClusterSetup(scenario), seed, system } = choices;
+  assertCanBuildLogs(scenario, { ...setup, system: system?.id });
   const { nodes, firstNode } = scenario.cluster;
   const run = {
     options: setup.options,

@@ -49,6 +49,7 @@ export const OPERATOR_REQUEST_KINDS: readonly string[] = [
   'leave-joint',
   'snapshot',
   'forget-leader',
+  'append-no-ops',
   'force-new-cluster',
 ] satisfies OperatorInput['kind'][];
 

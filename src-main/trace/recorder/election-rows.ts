@@ -5,7 +5,11 @@ import { correctOlderImport } from '../migrate/older-imports.ts';
 import { hasServerClocks, type Coverage } from '../model/coverage/coverage.ts';
 import { repairOlderEvents } from '../migrate/older-events.ts';
 import type { EventKind, Nanoseconds, TraceEvent } from '../model/events.ts';
-import { AvailabilityTracker, getElectionEventKinds } from '../model/elections/availability-tracker.ts';
+import {
+  AvailabilityTracker,
+  getElectionEventKinds,
+  isUnrelatedCommand,
+} from '../model/elections/availability-tracker.ts';
 import { STEADY_STATE_EVENT_KINDS } from '../model/elections/leaderless.ts';
 import type { StoredElectionRows } from '../model/elections/availability-tracker.ts';
 import type { ElectionRow, LeaderlessPeriodRow, OutageRow } from '../model/queries/rows.ts';
@@ -91,7 +95,7 @@ export class ElectionTableWriter {
 
   feed(event: TraceEvent): void {
     this.#nowNs = Math.max(this.#nowNs, event.atNs);
-    if (!this.#kinds.has(event.kind)) return;
+    if (!this.#kinds.has(event.kind) || isUnrelatedCommand(event)) return;
     if (this.#last !== undefined && compareEvents(event, this.#last) < 0)
       this.#lateNs = Math.min(this.#lateNs, event.atNs);
     else this.#last = event;
@@ -206,7 +210,7 @@ export class ElectionTableWriter {
     this.#detector = new AvailabilityTracker(this.#options, this.#readStoredRows(), this.#coverage);
     for (const event of events) {
       this.#detector.feed(event);
-      this.#last = event;
+      if (!isUnrelatedCommand(event)) this.#last = event;
     }
     this.#lateNs = Infinity;
   }

@@ -103,7 +103,7 @@ function toAction(command: object, words: ProtocolVocabulary): Action {
 }
 
 function nodeAction(
-  { kind, node, to, options }: Fields,
+  { kind, node, to, options, count }: Fields,
   { isLed, contest }: ProtocolVocabulary,
 ): Action | undefined {
   switch (kind) {
@@ -125,6 +125,8 @@ function nodeAction(
       return ['ask', `${text(node)} to save a snapshot`];
     case 'forget-leader':
       return ['ask', `${text(node)} to forget its leader`];
+    case 'append-no-ops':
+      return ['ask', `${text(node)} to append ${count === 1 ? 'an entry' : `${text(count)} entries`}`];
     case 'set-options':
       return ['change', `the options of ${text(node ?? 'all nodes')}: ${formatFieldValue(options)}`];
     default:
@@ -244,6 +246,10 @@ function runAction(fields: Fields, { entries, committed }: ProtocolVocabulary): 
       ];
     case 'zero-fault':
       return ['skip', 'a fault of size zero'];
+    case 'build-logs':
+      return ['start', 'a history that builds the given logs'];
+    case 'logs-built':
+      return ['end', 'the history that builds the given logs'];
     case 'end':
       return ['end', 'the run'];
     case 'stable-phase':

@@ -62,6 +62,11 @@ export function toJsonSchema(schema: z.ZodType): object {
         delete jsonSchema.anyOf;
         Object.assign(jsonSchema, details);
       }
+      // `logs` implies the number of nodes.
+      if (jsonSchema.properties?.['logs'] && jsonSchema.required?.includes('nodes')) {
+        delete jsonSchema.required;
+        jsonSchema.anyOf = [{ required: ['nodes'] }, { required: ['logs'] }];
+      }
       if (path.at(-1) === 'system') jsonSchema.examples = SYSTEMS.map(({ id }) => id);
       if (path.at(-1) === 'profile') jsonSchema['enum'] = listProfileNames();
     },

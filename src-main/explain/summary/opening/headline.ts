@@ -372,9 +372,18 @@ function formatCalm(result: RunResult): string {
   if (hasServerClocks(coverage)) return formatCalmLogs(result);
   if (!hasKnownLeaders(info)) return formatVerdict(result);
   if (coverage.roles !== 'full') return `${subject}: no incident is recorded`;
+  if (info.givenLogs) return formatGivenLogsResult(result, info.givenLogs.builtNs !== null);
   if (elections === 0)
     return `${subject} ${status === 'recording' ? 'has not elected a leader yet' : 'elected no leader'}`;
   return `${subject} ${status === 'recording' ? 'has kept its leader so far' : 'kept its leader throughout'}`;
+}
+
+function formatGivenLogsResult({ info, elections: [election] }: RunResult, areBuilt: boolean): string {
+  const isLive = info.status === 'recording';
+  if (!areBuilt)
+    return isLive ? 'The given logs are being built' : 'The run ended before the given logs were built';
+  if (election) return `From the given logs, ${election.leader} was elected in term ${election.term}`;
+  return `The nodes have the given logs, and ${isLive ? 'no node has been elected yet' : 'no node was elected'}`;
 }
 
 function formatCalmLogs({ info, warnings }: RunResult): string {

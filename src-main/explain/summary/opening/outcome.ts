@@ -62,9 +62,18 @@ export function describeOutcome(result: RunResult, coverage: readonly string[]):
     `${capitalizeClause(slowdown ? describeSlowWrites(slowdown, result) : describeRun(result), [{ targets: info.nodes }])}.`,
     ...(slowdown ? listSlowdownCaveats(slowdown) : []),
     ...coverage,
+    ...describeGivenLogs(info),
     ...(unchecked ? [`The checks found no violation, but ${unchecked}.`] : []),
     ...sleeps,
   ]);
+}
+
+function describeGivenLogs({ givenLogs }: RunResult['info']): string[] {
+  const builtNs = givenLogs?.builtNs ?? null;
+  if (builtNs === null) return [];
+  return [
+    `A history built the given logs in the first ${formatDuration(builtNs)}. Only the safety checks cover that time.`,
+  ];
 }
 
 function describeSlowWrites(slowdown: DescribedSlowdown, run: RunResult): string {

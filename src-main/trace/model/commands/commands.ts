@@ -4,7 +4,7 @@
  */
 import type { Backlog } from '../load/backlog.ts';
 import type { AnyProtocolOptionChanges } from '../../../consensus/protocols.ts';
-import type { ChainHash, LogIndex, NodeId, OperationId, ReadMode } from '../../../consensus/replica.ts';
+import type { ChainHash, LogIndex, NodeId, OperationId, ReadMode, Term } from '../../../consensus/replica.ts';
 import type { EventId, FaultId, Nanoseconds } from '../events.ts';
 import type { SentCommand } from './command-schema.ts';
 
@@ -35,6 +35,9 @@ export type Command =
   /** Changes the timers and options of every node. */
   | { kind: 'set-options'; options: AnyProtocolOptionChanges };
 
+/** Only the history of given logs makes a leader append entries without a client. */
+type AppendCommand = { kind: 'append-no-ops'; node: NodeId; count: number };
+
 /** An annotation that is recorded as an `operator` event but does not affect the cluster. */
 export type RunAnnotation =
   /**
@@ -44,6 +47,9 @@ export type RunAnnotation =
   | { kind: 'wait'; until: string }
   /** A step left out a fault of size zero. The measured window of a trial starts here, as it would with the fault. */
   | { kind: 'zero-fault' }
+  /** Marks the start and the end of the history that builds given logs. */
+  | { kind: 'build-logs'; logs: readonly (readonly Term[])[] }
+  | { kind: 'logs-built' }
   /** The run starts shutting down. Later events are excluded from all metrics. */
   | { kind: 'end' }
   /** The clients of a run with many groups were behind their rate. The trace has the operations of only one group. */
@@ -80,7 +86,7 @@ export type RunAnnotation =
   /** Input that could not be parsed as a command, possibly truncated. */
   | { kind: 'unreadable'; text: string };
 
-export type RecordedCommand = Command | RunAnnotation;
+export type RecordedCommand = Command | AppendCommand | RunAnnotation;
 
 /** Identifies the run from which a fork was made, and the time in that run at which it was forked. */
 export interface ForkPoint {

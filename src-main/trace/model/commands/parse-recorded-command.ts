@@ -2,12 +2,14 @@
  * Parses the few kinds of recorded commands whose contents are needed to analyse a trace. The trace may be
  * old or external, so a malformed command is treated as unknown.
  */
-import type { ChainHash, LogIndex, NodeId } from '../../../consensus/replica.ts';
+import type { ChainHash, LogIndex, NodeId, Term } from '../../../consensus/replica.ts';
 import { BACKLOG_TRENDS, type Backlog } from '../load/backlog.ts';
 import type { ForkPoint } from './commands.ts';
 
 export type ParsedCommand =
-  | { readonly kind: 'wait' | 'end' | 'campaign' | 'heal' | 'end-fault' | 'zero-fault' }
+  | { readonly kind: 'wait' | 'end' | 'campaign' | 'heal' | 'end-fault' | 'zero-fault' | 'logs-built' }
+  | { readonly kind: 'build-logs'; readonly logs: readonly (readonly Term[])[] }
+  | { readonly kind: 'say'; readonly text: string }
   | { readonly kind: 'workload'; readonly clients: number; readonly perSecond?: number }
   | { readonly kind: 'backlog'; readonly backlog: Backlog }
   | { readonly kind: 'stepping' | 'stop-at-finding'; readonly on: boolean }
@@ -49,7 +51,17 @@ export function parseRecordedCommand(command: object): ParsedCommand | undefined
     case 'heal':
     case 'end-fault':
     case 'zero-fault':
+    case 'logs-built':
       return { kind: fields['kind'] };
+    case 'build-logs': {
+      const { logs } = fields;
+      const isLog = (log: unknown): boolean => Array.isArray(log) && log.every(Number.isSafeInteger);
+      return Array.isArray(logs) && logs.every(isLog)
+        ? { kind: 'build-logs', logs: logs as Term[][] }
+        : undefined;
+    }
+    case 'say':
+      return typeof fields['text'] === 'string' ? { kind: 'say', text: fields['text'] } : undefined;
     case 'workload': {
       const clients = numberIn(fields, 'clients');
       if (clients === undefined) return undefined;

@@ -1,7 +1,8 @@
 /** Feeds the trackers of elections, leaderless periods and outages, and combines their results. This module does no I/O. */
 import type { NodeId } from '../../../consensus/replica.ts';
 import { FULL_COVERAGE, hasServerClocks, showsStalls, type Coverage } from '../coverage/coverage.ts';
-import type { EventKind, Nanoseconds, TraceEvent } from '../events.ts';
+import { parseRecordedCommand } from '../commands/parse-recorded-command.ts';
+import type { EventKind, EventOf, Nanoseconds, TraceEvent } from '../events.ts';
 import { affectsMessages, getFaultEffect } from '../faults/effects.ts';
 import { OutageTracker } from '../outages/outage-tracker.ts';
 import { WriteWaitTracker } from '../outages/write-waits.ts';
@@ -23,9 +24,25 @@ export const ELECTION_EVENT_KINDS: ReadonlySet<EventKind> = new Set<EventKind>([
 
 /** Returns the kinds of events that the availability tracker needs for a trace. */
 export function getElectionEventKinds(coverage: Coverage): ReadonlySet<EventKind> {
-  if (!hasServerClocks(coverage)) return ELECTION_EVENT_KINDS;
-  return new Set([...ELECTION_EVENT_KINDS, ...LOGGED_LEADERLESS_EVENT_KINDS]);
+  const more = hasServerClocks(coverage) ? LOGGED_LEADERLESS_EVENT_KINDS : (['operator'] as const);
+  return new Set([...ELECTION_EVENT_KINDS, ...more]);
 }
+
+/** True for a command other than the start or the end of the history that builds given logs. */
+export function isUnrelatedCommand(event: TraceEvent): boolean {
+  if (event.kind !== 'operator') return false;
+  const kind = parseRecordedCommand(event.command)?.kind;
+  return kind !== 'build-logs' && kind !== 'logs-built';
+}
+
+/** While given logs are built, the trackers learn only which nodes are up. */
+const MEMBER_EVENT_KINDS: ReadonlySet<EventKind> = new Set<EventKind>([
+  'run-started',
+  'node-started',
+  'node-stopped',
+  'process-exited',
+  'configuration',
+]);
 
 /** In a run from a history and server logs, true for the history's events. Faults from logs have `via`. */
 function isFromHistory(event: TraceEvent): boolean {
@@ -62,6 +79,7 @@ export class AvailabilityTracker {
   readonly #periods: LeaderlessPeriods;
   readonly #waits: WriteWaitTracker;
   readonly #outages: OutageTracker;
+  #isBuildingLogs = false;
 
   /** @param options The options with which the run started. They may come from an untrusted trace. */
   constructor(
@@ -95,11 +113,22 @@ export class AvailabilityTracker {
   }
 
   feed(event: TraceEvent): void {
+    if (event.kind === 'operator') return this.#noteCommand(event);
+    if (this.#isBuildingLogs && !MEMBER_EVENT_KINDS.has(event.kind)) return;
     if (this.#coverage.alignment !== undefined && isFromHistory(event)) return;
     if (this.#isUnrelatedFault(event)) return;
     const { isAwaited, sinceNs: lostNs } = this.#leaderless;
     this.#measureLeaderless(event);
     this.#elections.feed(event, lostNs, isAwaited);
+  }
+
+  /** The first election after the history of given logs is the first of the run. */
+  #noteCommand({ command, atNs }: EventOf<'operator'>): void {
+    const kind = parseRecordedCommand(command)?.kind;
+    if (kind === 'build-logs') this.#isBuildingLogs = true;
+    if (kind !== 'logs-built') return;
+    this.#isBuildingLogs = false;
+    this.#elections.startAt(atNs);
   }
 
   /** A fault on messages that neither commits nor heartbeats need must not date, excuse or end an outage. */

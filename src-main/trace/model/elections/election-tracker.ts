@@ -173,6 +173,11 @@ export class ElectionTracker {
     this.#rows = undefined;
   }
 
+  /** Measures the first election from this time, instead of from the start of the nodes. */
+  startAt(atNs: Nanoseconds): void {
+    this.#quorumUpNs = atNs;
+  }
+
   /** Returns the elections in term order. The same array is returned until something changes. */
   rows(): ElectionRow[] {
     this.#rows ??= this.#compute();

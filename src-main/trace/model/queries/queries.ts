@@ -13,6 +13,7 @@ import type { QueryName } from './query-schemas.ts';
 import type { ComparedEvent } from './run-outline.ts';
 import type { Coverage } from '../coverage/coverage.ts';
 import type { EventId, Nanoseconds, SimulatedScenarioSettings, TraceEvent } from '../events.ts';
+import type { GivenLogsStart } from '../given-logs-start.ts';
 import type { GroupOverview, GroupTally } from '../groups.ts';
 import type { ConsensusCosts, RunMetrics } from './run-metrics.ts';
 import type { NodeLogsSlice } from './log-window.ts';
@@ -85,6 +86,8 @@ export interface TraceInfo extends MissingEventsFlag {
   durationNs: Nanoseconds;
   /** When the scenario or the user ended the run. The shutdown, in which clients still get answers, follows. */
   lastStepNs?: Nanoseconds;
+  /** Present if the run started from given logs. `elections` and `faults` then leave out their history. */
+  givenLogs?: GivenLogsStart;
   events: number;
   messages: number;
   operations: number;

@@ -4,6 +4,7 @@
  * This module does no I/O.
  */
 import { parseRecordedCommand } from '../commands/parse-recorded-command.ts';
+import { reduceGivenLogs } from './given-logs-state.ts';
 import { isVoter } from '../../../consensus/members.ts';
 import type { NodeId, Role, Term } from '../../../consensus/replica.ts';
 import {
@@ -112,6 +113,10 @@ export function upgradeStoredState(stored: ClusterState): ClusterState {
 /** Applies `event` to `state` in place and returns the state. Unknown nodes are added to it. */
 export function reduceClusterState(state: ClusterState, event: TraceEvent): ClusterState {
   if (event.atNs > state.atNs) state.atNs = event.atNs;
+  if (state.givenLogs !== undefined || event.kind === 'operator') {
+    const givenLogs = reduceGivenLogs(state.givenLogs, event, state.nodes);
+    if (givenLogs !== undefined) state.givenLogs = givenLogs;
+  }
   switch (event.kind) {
     case 'run-started':
       for (const id of event.nodes) nodeOrNew(state, id);

@@ -14,6 +14,7 @@ import type {
   Term,
 } from '../../../consensus/replica.ts';
 import type { FaultId, MessageId, Nanoseconds } from '../events.ts';
+import type { GivenLogsState } from './given-logs-state.ts';
 
 export type NodeStatus = 'absent' | 'starting' | 'running' | 'paused' | 'killed' | 'stopped' | 'failed';
 
@@ -208,6 +209,8 @@ export interface ClusterState {
    * loop), and in states stored by earlier versions.
    */
   perSecond?: number;
+  /** Present in a run that starts from given logs. */
+  givenLogs?: GivenLogsState;
 }
 
 /** Returns the running leader with the highest term, if any. */

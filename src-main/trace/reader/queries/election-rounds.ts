@@ -23,6 +23,8 @@ import type { TimeInterval } from '../../model/time-intervals.ts';
 import { readRunOptions } from '../../run-row.ts';
 import type { QueryableTrace } from '../queryable-trace.ts';
 import { EVENT_COLUMNS, ORDER_BY_TIME, parseEventRow, readElections, type EventRow } from '../rows.ts';
+import { getResultsStartNs } from '../../model/given-logs-start.ts';
+import { readGivenLogsStart } from './given-logs.ts';
 import { queryLeaderlessPeriods, readLastStepNs } from './outages.ts';
 import { getClusterStateAt, getTraceEndNs } from './state-at.ts';
 import { queryMessage } from './timeline/messages.ts';
@@ -135,7 +137,10 @@ function findOpenElection(
   const { roles, messages } = trace.coverage;
   const showsLeaders = getVocabulary(trace.protocol).isLed && roles !== 'none' && messages === 'full';
   const hasHadLeader = readElections(trace.database, 1).length > 0;
-  return showsLeaders && !hasHadLeader ? { startedNs: 0, previousLeader: null } : undefined;
+  const startedNs = Math.max(0, getResultsStartNs(readGivenLogsStart(trace.database)));
+  return showsLeaders && !hasHadLeader && startedNs < Infinity
+    ? { startedNs, previousLeader: null }
+    : undefined;
 }
 
 /** Returns the rounds and the time up to which they were read, or undefined if the trace does not show them. */

@@ -12,6 +12,8 @@ import type { QueryableTrace } from '../queryable-trace.ts';
 import { buildOversizedValueCondition } from '../value-size.ts';
 import { readElections } from '../rows.ts';
 import { readTraceStatus } from '../status.ts';
+import { getResultsStartNs } from '../../model/given-logs-start.ts';
+import { readGivenLogsStart } from './given-logs.ts';
 import { readLastStepNs } from './outages.ts';
 import { countBallots } from './paxos/ballots.ts';
 import { readAllNodes } from './state-at.ts';
@@ -49,6 +51,7 @@ export function queryTraceInfo(trace: QueryableTrace): TraceInfo {
   const sleeps = readSleeps(trace);
   const groups = readGroupTally(trace.database);
   const lastStepNs = readLastStepNs(trace);
+  const givenLogs = readGivenLogsStart(trace.database);
   return {
     runId: row.run_id,
     title: row.title,
@@ -64,11 +67,12 @@ export function queryTraceInfo(trace: QueryableTrace): TraceInfo {
     startedAt: row.started_at,
     durationNs: row.duration_ns,
     ...(lastStepNs !== undefined && { lastStepNs }),
+    ...(givenLogs && { givenLogs }),
     events: row.events,
     messages: row.messages,
     operations: row.operations,
     elections: count(trace, 'SELECT count(*) FROM election'),
-    faults: count(trace, 'SELECT count(*) FROM fault'),
+    faults: count(trace, 'SELECT count(*) FROM fault WHERE from_ns >= ?', getResultsStartNs(givenLogs)),
     gaps: row.gaps,
     findings: count(trace, 'SELECT count(*) FROM finding'),
     fileBytes: trace.readFileBytes(),
@@ -217,6 +221,9 @@ function eventsIn(detail: string | null, event: EventId | null): EventId[] {
   return ids.length > 0 ? ids : event === null ? [] : [event];
 }
 
-function count(trace: QueryableTrace, sql: string): number {
-  return trace.statement(sql).pluck().get() as number;
+function count(trace: QueryableTrace, sql: string, ...values: number[]): number {
+  return trace
+    .statement(sql)
+    .pluck()
+    .get(...values) as number;
 }

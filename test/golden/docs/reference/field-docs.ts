@@ -7,6 +7,7 @@ import type { NemesisPlan } from '../../../../src-main/scenarios/language/nemesi
 
 export const CLUSTER_FIELD_DOCS: Readonly<Record<keyof Scenario['cluster'], string>> = {
   nodes: 'the number of nodes, from 1 to 9, or up to 50 with `groups`',
+  logs: 'the [logs that the nodes start with](given-logs.md#in-a-scenario-or-an-exercise), such as `{ n1: [1, 1, 2], n2: [1], n3: [] }`. It replaces `nodes`',
   groups:
     'the number of [Raft groups](many-groups.md), one for each key range, up to 1,000. If absent, all nodes form one group',
   replicas: 'with `groups`: the number of nodes that hold each range; 3 by default',
@@ -21,7 +22,7 @@ export const CLUSTER_FIELD_DOCS: Readonly<Record<keyof Scenario['cluster'], stri
   zones: 'the [zones](#zones) of the nodes and the clients, and the round-trip times between them',
   firstNode: 'the name of the first node: `n1` by default, or `n0` with `system: program`',
   awaitLeader:
-    'if `false`, the steps start as soon as all nodes are up and connected, without waiting for a leader. A `campaign` step can then choose the first leader, provided that the election timeouts are too long for any other node to start an election. The scenarios for Figures 7 and 8 of the Raft paper work this way',
+    'if `false`, the steps start as soon as all nodes are up and connected, without waiting for a leader. A `campaign` step can then choose the first leader, provided that the election timeouts are too long for any other node to start an election. The scenario for Figure 8 of the Raft paper works this way',
 };
 
 export const WORKLOAD_FIELD_DOCS: Readonly<Record<keyof Scenario['workload'], string>> = {
@@ -49,7 +50,7 @@ export const SCENARIO_FIELD_DOCS: Readonly<
     'makes the scenario a [stage for your own program](stages.md): the `hint` and the `section` of the paper to show if it fails, and the `workload` (`lin-kv` or `echo`). The program then runs without services',
   patience:
     'how long a client waits for a reply before the outcome becomes unknown; defaults to five times the maximum election timeout, limited to between 2 s and 20 s',
-  steps: 'the steps to run; their timing starts when there is a leader',
+  steps: 'the steps to run; their timing starts when there is a leader, or when the given `logs` are built',
   expect: 'the expectations to check after the last step',
 };
 

@@ -1,0 +1,93 @@
+/** Says who votes for a candidate in a run with given logs, and why. */
+import { listVoters, resolveQuorumSize } from '../../api/index.ts';
+import type { ClusterState, NodeId, NodeState, RefusedVote, TrialElection } from '../../api/index.ts';
+import { formatList } from '../wording/format.ts';
+
+export interface VoteGroup {
+  readonly tone: 'granted' | 'refused' | 'quiet';
+  readonly text: string;
+}
+
+/** Returns the sentence of the Cluster view, or undefined if the run has no given logs or a fault is the news. */
+export function describeGivenLogsState({ givenLogs, nodes, faults }: ClusterState): string | undefined {
+  if (givenLogs === undefined || nodes.some(({ status }) => status === 'stopped')) return undefined;
+  const { builtNs, caption, election } = givenLogs;
+  if (builtNs === null) return `Building the given logs. ${caption ?? ''}`.trim();
+  if (election === undefined) {
+    const term = Math.max(...nodes.map((node) => node.term));
+    return `The nodes have the given logs${term > 0 ? `, and are in term ${term}` : ''}. There is no leader.`;
+  }
+  const own = nodes.find(({ id }) => id === election.candidate);
+  const isCurrent = own?.status === 'running' && own.role !== 'follower';
+  const hasLaterFault = election.isWon && faults.some(({ startedNs }) => startedNs > election.startedNs);
+  return isCurrent && !hasLaterFault ? describeResult(election, nodes) : undefined;
+}
+
+function describeResult(election: TrialElection, nodes: readonly NodeState[]): string {
+  const { candidate, term, isWon, granted, refused, usesGivenLogs } = election;
+  const voters = listElectionVoters(election, nodes).length;
+  const needed = resolveQuorumSize(voters, 0);
+  const votes = `${granted.length + 1} of ${voters} ${voters === 1 ? 'vote' : 'votes'}, including its own`;
+  const result = isWon
+    ? `${candidate} wins term ${term} with ${votes}.`
+    : voters - refused.length < needed
+      ? `${candidate} loses the election of term ${term}: it has ${votes}, and needs ${needed}.`
+      : `${candidate} has not won term ${term}: it has ${votes}, and needs ${needed}.`;
+  return usesGivenLogs ? result : `${result} The logs were no longer the given ones.`;
+}
+
+function listElectionVoters({ candidate }: TrialElection, nodes: readonly NodeState[]): readonly NodeId[] {
+  const configuration = nodes.find(({ id }) => id === candidate)?.configuration?.configuration;
+  return configuration ? listVoters(configuration) : nodes.map(({ id }) => id);
+}
+
+/** Returns one sentence for each group of voters that answered alike. */
+export function describeVotes(election: TrialElection, nodes: readonly NodeState[]): VoteGroup[] {
+  const { candidate, granted, refused } = election;
+  const answered = [candidate, ...granted, ...refused.map(({ voter }) => voter)];
+  const silent = listElectionVoters(election, nodes).filter((voter) => !answered.includes(voter));
+  const isRunning = (voter: NodeId): boolean =>
+    nodes.some(({ id, status }) => id === voter && status === 'running');
+  const say = (
+    tone: VoteGroup['tone'],
+    voters: readonly NodeId[],
+    one: string,
+    several: string,
+  ): VoteGroup[] =>
+    voters.length === 0
+      ? []
+      : [{ tone, text: `${formatList(voters.toSorted())} ${voters.length === 1 ? one : several}.` }];
+  const upToDate = `for ${candidate}, whose log is at least as up to date`;
+  return [
+    ...say('granted', granted, `votes ${upToDate}`, `vote ${upToDate}`),
+    ...[
+      ...Map.groupBy(
+        refused.toSorted((a, b) => a.voter.localeCompare(b.voter)),
+        (one) => explainRefusal(one, candidate),
+      ),
+    ].flatMap(([why, alike]) =>
+      say(
+        'refused',
+        alike.map(({ voter }) => voter),
+        `refuses: ${why}`,
+        `refuse: ${why}`,
+      ),
+    ),
+    ...say('quiet', silent.filter(isRunning), 'has not answered', 'have not answered'),
+    ...say(
+      'quiet',
+      silent.filter((voter) => !isRunning(voter)),
+      'is not running',
+      'are not running',
+    ),
+  ];
+}
+
+function explainRefusal({ reason, logs }: RefusedVote, candidate: NodeId): string {
+  if (logs === undefined) return reason;
+  const { candidate: own, voter } = logs;
+  if (own.index === 0) return `the log of ${candidate} is empty`;
+  return own.term < voter.term
+    ? `the log of ${candidate} ends in an older term (${own.term}, not ${voter.term})`
+    : `the log of ${candidate} ends in the same term, but is shorter (index ${own.index}, not ${voter.index})`;
+}

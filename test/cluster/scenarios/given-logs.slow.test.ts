@@ -1,0 +1,56 @@
+/** Builds given logs on real processes. */
+import { afterAll, expect, it } from 'vitest';
+import { sized } from '../../support/full-size.ts';
+import {
+  keyOf,
+  listElectable,
+  logsOf,
+  samplePossibleCases,
+} from '../../unit/scenarios/given-logs/raft-model.ts';
+import { expectLogs, scenarioOf } from '../../unit/scenarios/given-logs/scenario-text.ts';
+import { runCli } from '../harness/run-cli.ts';
+import { ScenarioFolder } from '../harness/scenario-folder.ts';
+
+const folder = new ScenarioFolder();
+afterAll(() => folder.remove());
+
+// The scenario figure-7 is among those that `scenarios.slow.test.ts` runs.
+const CASES = [logsOf('1 / 2 / 1 1 3'), ...samplePossibleCases(sized(3, 4), sized(2, 10))];
+
+it.each(CASES.map((logs, at) => ({ logs, at, key: keyOf(logs) })))(
+  'the logs $key are built, and a node wins only if the election restriction allows it',
+  async ({ logs, at }) => {
+    const winners = listElectable(logs);
+    const losers = [...logs.keys()].filter((node) => !winners.includes(node));
+    // A lost election changes no log, so one run can try all losers before a winner.
+    for (const winner of sized(winners.slice(-1), winners)) {
+      const steps = [
+        expectLogs(logs),
+        ...losers.flatMap((node) => [
+          { campaign: `n${node + 1}` },
+          ...logs.map((_, other) => ({ wait: `n${other + 1} has reached the term of n${node + 1}` })),
+        ]),
+        expectLogs(logs),
+        { campaign: `n${winner + 1}` },
+        { wait: `n${winner + 1} is leader` },
+        { end: 'run' },
+      ];
+      const file = folder.write('logs.yaml', scenarioOf(logs, steps, { expect: [{ noFinding: true }] }));
+      const { result } = await folder.run(file, [], `run-${at}-${winner}`);
+      expect(result).toMatchObject({ failure: null, ok: true, leaderless: [] });
+      expect(result.elections.map(({ leader }) => leader)).toEqual([`n${winner + 1}`]);
+      const { rounds } = result.elections[0]!;
+      expect(rounds.map(({ candidates }) => candidates)).toEqual(
+        [...losers, winner].map((node) => [`n${node + 1}`]),
+      );
+    }
+  },
+);
+
+it('logs without a history end with exit code 2, the reason and the line', async () => {
+  const { code, stderr } = await runCli('run', folder.write('bad.yaml', scenarioOf(logsOf('1 / 2 / 3'))));
+  expect(code).toBe(2);
+  expect(stderr).toMatch(
+    /bad\.yaml:1:\d+: no history was found: no majority could have elected the leader of term 3/,
+  );
+});
