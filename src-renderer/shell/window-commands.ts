@@ -14,6 +14,7 @@ import { availableViews } from '../views/available.ts';
 const PLACES: [ViewName, string[]][] = [
   ['home', ['Shift+H']],
   ['exercises', ['Shift+K']],
+  ['given-logs', []],
   ['incidents', []],
   ['stages', []],
   ['summary', ['Alt+Shift+I']],
@@ -30,6 +31,7 @@ const PLACES: [ViewName, string[]][] = [
 /** Words by which the palette also finds a view. */
 const CONTENTS: Partial<Record<ViewName, string>> = {
   exercises: ': tour and exercises',
+  'given-logs': ': exam questions',
   incidents: ': outages and their fixes',
   stages: ': the stages',
   'what-if': ': what would have helped',

@@ -37,6 +37,7 @@ export const useClusterControlStore = defineStore('control', () => {
     if (connection.state === 'lost') return 'the connection to the lab is lost.';
     if (!run.live) return 'this is a saved run, so its cluster is no longer running.';
     if (stopping.value) return 'the run is being stopped.';
+    if (run.snapshot?.state.givenLogs?.builtNs === null) return 'the given logs are still being built.';
     if (!cursor.atEdge)
       return `you are looking at the run as it was ${formatDuration(cursor.behindNs)} ago. Press End to follow live.`;
     return true;

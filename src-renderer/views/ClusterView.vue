@@ -17,10 +17,12 @@ import TopologyPane from '../features/cluster/TopologyPane.vue';
 import { useExercisesStore } from '../features/exercises/exercises-store.ts';
 import HeldPanel from '../features/faults/HeldPanel.vue';
 import PartitionTray from '../features/faults/PartitionTray.vue';
+import TrialElectionPanel from '../features/given-logs/TrialElectionPanel.vue';
 import { createImageCommands } from '../features/images/image-commands.ts';
 import SelectionInspector from '../features/inspector/SelectionInspector.vue';
 import LogsMatrix from '../features/timeline/LogsMatrix.vue';
 import { useClusterState } from '../stores/cluster-state.ts';
+import { useThrottledClusterStateStore } from '../stores/displayed.ts';
 import { useRunStore } from '../stores/run.ts';
 import { useSelectionStore } from '../stores/selection.ts';
 import { useViewStore } from '../stores/view.ts';
@@ -44,6 +46,8 @@ const hasTopRow = computed(
     !exercises.isPreparing &&
     (hasSentence.value || !TOOLBAR_COMMANDS.every((id) => isCommandHidden(id))),
 );
+const displayed = useThrottledClusterStateStore();
+const givenLogs = computed(() => displayed.state?.givenLogs);
 const selection = useSelectionStore();
 const selected = computed(() => (selection.nodeId === null ? null : cluster.node(selection.nodeId)));
 const hasLatencies = computed(() => run.hasClients && run.coverage.times !== 'none');
@@ -86,7 +90,19 @@ onUnmounted(defineCommands([...createPanelCommands(), ...createImageCommands('cl
         </div>
       </div>
       <LoadReadout v-if="hasLatencies && panels.table" class="flex items-baseline gap-3 px-4 py-1" />
-      <div v-if="panels.logs && !run.isOpaque" class="h-44 shrink-0 border-t border-line"><LogsMatrix /></div>
+      <div
+        v-if="panels.logs && !run.isOpaque"
+        class="flex shrink-0 divide-x divide-line border-t border-line"
+        :class="givenLogs && displayed.nodes.length > 5 ? 'h-60' : 'h-44'"
+      >
+        <div class="min-w-0 flex-1"><LogsMatrix /></div>
+        <TrialElectionPanel
+          v-if="givenLogs && hasSentence"
+          class="w-84 shrink-0"
+          :given="givenLogs"
+          :nodes="displayed.nodes"
+        />
+      </div>
       <OperationsStrip v-if="panels.operations && run.hasClients" />
       <HeldPanel v-if="!view.isGuided" class="border-t border-line" />
       <div

@@ -104,6 +104,15 @@ inWindow('browser', 'the screenshots of the manual', (open) => {
     return page;
   }
 
+  it('show given logs', async () => {
+    const { page } = await open({ size: { ...SIZE, height: 480 } });
+    await click(page, 'Learn');
+    await click(page, 'Start from given logs');
+    await page.getByRole('textbox').fill('5 6 7\n5 8\n5 8');
+    await page.getByRole('button', { name: 'Start this cluster' }).waitFor({ timeout: WAIT_MS });
+    await takeBothThemes(page, 'given-logs', onlyView(page));
+  });
+
   it('show Home and the editor', async () => {
     const { page } = await open({ size: SIZE });
     await page.getByRole('group', { name: 'First steps' }).waitFor({ timeout: WAIT_MS });

@@ -3,6 +3,7 @@ import { defineStore } from 'pinia';
 import { computed, ref, watch } from 'vue';
 import { readIntendedFormat, MAX_EXERCISE_FILE_CHARS } from '../../../src-main/api/index.ts';
 import type {
+  GivenLogs,
   NewRunRequest,
   RunId,
   ScenarioRunRequest,
@@ -32,6 +33,7 @@ const YAML = /\.ya?ml$/i;
 type RunLibraryAction =
   | 'start'
   | 'scenario'
+  | 'given-logs'
   | 'open'
   | 'file'
   | 'sample'
@@ -140,6 +142,17 @@ export const useRunLibraryStore = defineStore('library', () => {
     );
     await openStarted(answer, 'cluster');
     return answer !== undefined;
+  }
+
+  /** True if the open run is live and has given logs. New logs replace such a run without asking. */
+  const isGivenLogsRunning = computed(() => run.live && run.snapshot?.state.givenLogs !== undefined);
+
+  async function startGivenLogs(logs: GivenLogs): Promise<void> {
+    const started = await attempt('given-logs', async () => {
+      if (isGivenLogsRunning.value && run.runId !== null) await bridge.call('stopRun', { runId: run.runId });
+      return bridge.call('startGivenLogs', { logs: logs.map((log) => [...log]), ...settings.recording });
+    });
+    await openStarted(started, 'cluster');
   }
 
   /** Saves the run that the editor previews, and opens it. */
@@ -287,6 +300,8 @@ export const useRunLibraryStore = defineStore('library', () => {
     stop,
     startScenario,
     startOwnScenario,
+    isGivenLogsRunning,
+    startGivenLogs,
     openPreview,
     cancelScenario,
     openDialog,

@@ -2,6 +2,7 @@
 import { computed } from 'vue';
 import { selectClaims } from '../../../../src-main/api/index.ts';
 import type { ElectionRow, Slowdown } from '../../../../src-main/api/index.ts';
+import { describeGivenLogsState } from '../../../../src-main/explain/elections/describe-trial-election.ts';
 import { describeOngoingSlowdown } from '../../../../src-main/explain/slowdowns/describe-slowdowns.ts';
 import { isAboutLeader, isOutage } from '../../../../src-main/explain/summary/describe-claims.ts';
 import { findCompetingProposers } from '../../../../src-main/explain/wording/ballots.ts';
@@ -112,6 +113,9 @@ const statement = computed<Statement>(() => {
     };
   if (cursor.caption !== undefined) return { text: cursor.caption, links: listElectionLinks() };
   if (isFrozen.value) return describeFreeze();
+  const given = displayed.state && describeGivenLogsState(displayed.state);
+  if (given)
+    return { text: given, links: displayed.state?.givenLogs?.election?.isWon ? listElectionLinks() : [] };
   // The user may just have delivered enough messages for a commit, so do not claim that none was possible.
   const isInterrupted = history.interruption !== null && (history.interruption.toNs ?? Infinity) > atNs;
   if (isInterrupted && displayed.faults.some(({ type }) => type === 'hold'))

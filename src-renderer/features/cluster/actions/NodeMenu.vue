@@ -2,6 +2,7 @@
 import { computed } from 'vue';
 import type { NodeState } from '../../../../src-main/api/index.ts';
 import { getCommandAvailability, getCommandShortcut, runCommand } from '../../../commands/registry.ts';
+import { useClusterState } from '../../../stores/cluster-state.ts';
 import { useExercisesStore } from '../../exercises/exercises-store.ts';
 import { FAULT_CATALOGUE } from '../../faults/catalogue.ts';
 import { useFaultsStore } from '../../faults/faults-store.ts';
@@ -10,6 +11,7 @@ import { listNodeActions } from './node-actions.ts';
 
 /** The menu of the selected node. */
 const props = defineProps<{ node: NodeState }>();
+const cluster = useClusterState();
 const faults = useFaultsStore();
 const exercises = useExercisesStore();
 
@@ -25,6 +27,7 @@ const actions = computed<ActionMenuItem[]>(() => [
   ...listNodeActions(props.node, {
     isSeparated: faults.isSeparated(props.node.id),
     isExercise: exercises.isOpen,
+    hasGivenLogs: cluster.state?.givenLogs !== undefined,
   }).map(({ command, label }) => ({
     label,
     shortcut: getCommandShortcut(command),

@@ -32,16 +32,20 @@ function listUsualActions(node: Pick<NodeState, 'status' | 'role'>, isSeparated:
 
 /**
  * Returns the commands for the selected node that can run now. An exercise allows few commands, so its menu also
- * lists those that are otherwise under "More faults".
+ * lists those that are otherwise under "More faults". With given logs, only "Time out" starts an election.
  */
 export function listNodeActions(
   node: Pick<NodeState, 'status' | 'role'>,
-  { isSeparated, isExercise }: { isSeparated: boolean; isExercise: boolean },
+  {
+    isSeparated,
+    isExercise,
+    hasGivenLogs = false,
+  }: { isSeparated: boolean; isExercise: boolean; hasGivenLogs?: boolean },
 ): NodeAction[] {
   const usual = listUsualActions(node, isSeparated);
   const others = NODE_OPERATIONS.filter(
     ({ command }) =>
-      isExercise &&
+      (isExercise || (hasGivenLogs && command === 'cluster.campaign')) &&
       !usual.some((action) => action.command === command) &&
       // Beside Kill, restarting a running node would only distract.
       (command !== 'cluster.restart' || isCommandHidden('cluster.kill')),

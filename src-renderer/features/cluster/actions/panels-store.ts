@@ -8,14 +8,17 @@ import { useExercisesStore } from '../../exercises/exercises-store.ts';
 export type ClusterPanelName = 'console' | 'logs' | 'operations' | 'events' | 'table';
 
 /**
- * The optional panels of the Cluster view. An exercise or a tour starts with only the panels that it asks for,
+ * The optional panels of the Cluster view. An exercise, a tour or a run with given logs starts with only the panels that it asks for,
  * and does not change what the settings remember.
  */
 export const useClusterPanelsStore = defineStore('cluster-panels', () => {
   const run = useRunStore();
   const view = useViewStore();
   const exercises = useExercisesStore();
-  const isLesson = computed(() => view.isGuided || exercises.attempt !== null || exercises.isPreparing);
+  const hasGivenLogs = computed(() => (run.snapshot?.state.givenLogs ?? run.info?.givenLogs) !== undefined);
+  const isLesson = computed(
+    () => view.isGuided || exercises.attempt !== null || exercises.isPreparing || hasGivenLogs.value,
+  );
   const chosenInLesson = ref<Partial<Record<ClusterPanelName, boolean>>>({});
   watch(
     () => run.runId,
@@ -24,7 +27,7 @@ export const useClusterPanelsStore = defineStore('cluster-panels', () => {
 
   function isWantedByLesson(name: ClusterPanelName): boolean {
     if (name === 'operations') return view.guidesClients;
-    return name === 'logs' && exercises.attempt?.logs === true;
+    return name === 'logs' && (exercises.attempt?.logs === true || hasGivenLogs.value);
   }
 
   function panel(name: ClusterPanelName): WritableComputedRef<boolean> {

@@ -1,0 +1,47 @@
+/** Answers an exam question in the window: whether logs are possible, and which node can be elected. */
+import { expect, it } from 'vitest';
+import { expectAccessible } from '../harness/accessible.ts';
+import { inWindow } from '../harness/every-window.ts';
+import { checkAllSizes } from '../harness/pictures.ts';
+
+const WAIT = { timeout: 60_000 };
+
+inWindow('desktop', 'Start from given logs', (open) => {
+  it('answers while the user types, shows the votes for each candidate, and starts again', async () => {
+    const window = await open({});
+    const { page } = window;
+    const click = (name: string) => page.getByRole('button', { name, exact: true }).click(WAIT);
+    const heading = (name: string) => page.getByRole('heading', { name }).waitFor(WAIT);
+    const sentence = () => page.getByTestId('cluster-sentence').innerText();
+    await click('Learn');
+    await click('Start from given logs');
+    const box = page.getByRole('textbox', { name: 'One log per line' });
+    for (const [text, answer] of [
+      ['1 3 2', 'These logs are impossible'],
+      ['1 x', 'These logs cannot be read'],
+      ['1\n2\n3', 'No history was found'],
+      ['1\n1 5\n1 5\n1 7\n1 8\n3\n3', 'These logs are undecided'],
+    ] as const) {
+      await box.fill(text);
+      await heading(answer);
+      expect(await page.getByRole('button', { name: 'Start this cluster' }).count()).toBe(0);
+    }
+    await box.fill('S1: [5, 6, 7]\nS2:\t5\t8\nS3: 5, 8');
+    await heading('These logs are possible');
+    await page.getByRole('row', { name: 'Term 8 n2 wins with the vote of n3.' }).waitFor();
+    await expectAccessible(page);
+    await checkAllSizes(window, 'given-logs');
+
+    await click('Start this cluster');
+    await click('Time out n1');
+    await expect.poll(sentence, WAIT).toMatch(/^n1 loses the election of term 9: it has 1 of 3 votes/);
+    await page.getByText('n2 and n3 refuse: the log of n1 ends in an older term (7, not 8).').waitFor(WAIT);
+    await expectAccessible(page);
+    await click('Time out n2');
+    await expect.poll(sentence, WAIT).toMatch(/^n2 wins term 10 with 3 of 3 votes/);
+    await click('Start again from the given logs');
+    await expect.poll(sentence, WAIT).toMatch(/^The nodes have the given logs, and are in term 8\./);
+    await click('Summary');
+    await heading('The nodes have the given logs, and no node has been elected yet');
+  });
+});
