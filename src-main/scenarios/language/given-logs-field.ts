@@ -15,7 +15,6 @@ import {
   type LogTerms,
 } from '../given-logs/given-logs.ts';
 import { reportFlaw, type FieldFlaw } from '../problems/flaw.ts';
-import type { Scenario } from '../scenario.ts';
 
 type LogsField = Readonly<Record<string, LogTerms>>;
 
@@ -81,6 +80,17 @@ export function addImpliedByLogs(cluster: unknown): unknown {
   };
 }
 
+interface WrittenScenario {
+  readonly cluster: {
+    readonly nodes: number;
+    readonly logs?: LogsField | undefined;
+    readonly groups?: unknown;
+    readonly zones?: unknown;
+    readonly awaitLeader: boolean;
+  };
+  readonly bug?: string | undefined;
+}
+
 /** What a run uses, which flags can make different from its file. */
 export interface ResolvedCluster {
   readonly system: string | undefined;
@@ -90,7 +100,7 @@ export interface ResolvedCluster {
 
 /** Returns the first setting with which the given logs of a scenario cannot be built. */
 export function findGivenLogsConflict(
-  { cluster, bug }: Pick<Scenario, 'cluster' | 'bug'>,
+  { cluster, bug }: WrittenScenario,
   { system = 'lab', protocol, options }: ResolvedCluster,
 ): FieldFlaw | undefined {
   if (cluster.logs === undefined) return undefined;

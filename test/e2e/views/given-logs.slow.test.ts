@@ -24,7 +24,7 @@ inWindow('desktop', 'Start from given logs', (open) => {
     ] as const) {
       await box.fill(text);
       await heading(answer);
-      expect(await page.getByRole('button', { name: 'Start this cluster' }).count()).toBe(0);
+      await expect.poll(() => page.getByRole('button', { name: 'Start this cluster' }).count()).toBe(0);
     }
     await box.fill('S1: [5, 6, 7]\nS2:\t5\t8\nS3: 5, 8');
     await heading('These logs are possible');
