@@ -105,6 +105,7 @@ export const MISTAKES = {
   'match-index-from-own-log': { stage: 'late', says: /^committed-by-majority/ },
   'counts-old-replies': { stage: 'second-term', says: /earlier term/ },
   'commits-old-term': { stage: 'figure-8', says: /Figure 8/ },
+  'checks-term-of-last-entry': { stage: 'old-entry', says: /^committed-by-majority.*Figure 8/ },
   'drops-uncommitted-entries': { stage: 'inherits', says: /^leader-append-only/ },
   // §8, Client interaction
   'checks-cas-early': { stage: 'replicates', says: /^linearizability.*cas/ },

@@ -309,7 +309,8 @@ function advanceCommitIndex(): void {
   if (has('waits-for-all')) copies = peers.length + 1;
   const own = has('does-not-count-itself') ? 0 : lastIndex();
   const stored = Math.min([own, ...matchIndex.values()].sort((a, b) => b - a)[copies - 1] ?? 0, lastIndex());
-  if (termAt(stored) === term || has('commits-old-term')) commitUpTo(stored);
+  const checked = has('checks-term-of-last-entry') ? lastIndex() : stored;
+  if (termAt(checked) === term || has('commits-old-term')) commitUpTo(stored);
 }
 
 // The follower

@@ -10,9 +10,12 @@ const node = writeRaftNode(folder.path);
 afterAll(() => folder.remove());
 
 describe('the stages for programs', () => {
-  it.each(['one-vote', 'conflicts', 'remembers'])('lets a correct Raft pass the stage %s', async (stage) => {
-    expect(await runStageTrial({ stage }, node, folder.trace(stage))).toMatchObject({ said: 'passed' });
-  });
+  it.each(['one-vote', 'conflicts', 'remembers', 'old-entry'])(
+    'lets a correct Raft pass the stage %s',
+    async (stage) => {
+      expect(await runStageTrial({ stage }, node, folder.trace(stage))).toMatchObject({ said: 'passed' });
+    },
+  );
 
   it('lets a correct Raft pass the stage storm without SIGSTOP, and says that it drew no pauses', async () => {
     vi.stubEnv('QUORUM_LAB_NO_SIGSTOP', '1');
@@ -24,6 +27,7 @@ describe('the stages for programs', () => {
   it.each([
     'no-prev-term-check',
     'commits-old-term',
+    'checks-term-of-last-entry',
     'answers-before-commit',
     'fails-pending-writes',
   ] as const)('names the mistake %s', async (mistake) => {
