@@ -174,17 +174,10 @@ function checkVoterDisk(raft: RaftState, { disk }: RequestVoteBody): string | un
  * then compares election priorities as tikv/raft-rs does.
  */
 function checkCandidateLog(raft: RaftState, body: RequestVoteBody): string | TransitionReason | undefined {
+  const refusal = raft.rules.checkElectionRestriction(raft, body);
+  if (refusal !== undefined) return refusal;
   const { lastLogIndex, lastLogTerm, priority = 0 } = body;
   const { lastIndex, lastTerm } = raft.log;
-  if (lastLogTerm < lastTerm || (lastLogTerm === lastTerm && lastLogIndex < lastIndex))
-    return {
-      reason: `the candidate's log ends at ${formatLogPosition(lastLogIndex, lastLogTerm)}, behind the voter's at ${formatLogPosition(lastIndex, lastTerm)}`,
-      reasonCode: 'log-behind',
-      logs: {
-        candidate: { index: lastLogIndex, term: lastLogTerm },
-        voter: { index: lastIndex, term: lastTerm },
-      },
-    };
   const own = raft.options.priorities[raft.id] ?? 0;
   if (priority < own && lastLogTerm === lastTerm && lastLogIndex === lastIndex && mayVote(raft))
     return `the candidate's priority ${priority} is lower than the voter's priority ${own}`;

@@ -70,6 +70,16 @@ const MUTATIONS = {
   'ack-before-durable': { sendAppendReply: (raft, message) => raft.out.send.push(message) },
   /** A node votes even after its disk was replaced (rethinkdb #5289). */
   'wiped-node-rejoins': { isOwnDisk: () => true },
+  /**
+   * A voter compares only the lengths of the logs (§5.4.1). Its refusal has no `log-behind` code, because the
+   * shorter log may be the more up-to-date one.
+   */
+  'longest-log-wins': {
+    checkElectionRestriction: ({ log }, { lastLogIndex }) =>
+      lastLogIndex < log.lastIndex
+        ? `the candidate's log ends at index ${lastLogIndex}, and the voter's at index ${log.lastIndex}`
+        : undefined,
+  },
 } satisfies Record<string, Partial<RaftDecisionLogic>>;
 
 export type RaftBug = keyof typeof MUTATIONS;

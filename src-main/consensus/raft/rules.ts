@@ -3,13 +3,16 @@
  * instead of deciding inline, so a planted bug can replace one rule without adding any bug-specific code to
  * the replica.
  */
+import type { TransitionReason } from '../reasons.ts';
 import type { Entry, LogIndex } from '../replica.ts';
-import type { AppendEntries } from './messages.ts';
+import { formatLogPosition } from './log.ts';
+import type { AppendEntries, RequestVoteBody } from './messages.ts';
 import { sendReply, type RaftState, type RaftDecisionLogic } from './state.ts';
 
 export const BUG_FREE_RAFT_DECISION_LOGIC: RaftDecisionLogic = {
   // Entries from earlier terms commit only together with an entry from the leader's term (§5.4.2, Figure 8).
   mayCommit: (raft, index) => raft.log.termAt(index) === raft.term,
+  checkElectionRestriction,
   // The term and vote must be on stable storage before the reply is sent (Figure 2).
   sendVoteReply: sendReply,
   sendAppendReply: sendReply,
@@ -34,6 +37,22 @@ export const BUG_FREE_RAFT_DECISION_LOGIC: RaftDecisionLogic = {
   readNeedsRound: () => true,
   isOwnDisk: (disk, known) => known === undefined || disk === undefined || known === disk,
 };
+
+/**
+ * Rejects a candidate whose log is less up to date than the voter's. The terms of the last entries decide, and
+ * the lengths of the logs only break a tie (§5.4.1).
+ */
+function checkElectionRestriction(raft: RaftState, request: RequestVoteBody): TransitionReason | undefined {
+  const candidate = { index: request.lastLogIndex, term: request.lastLogTerm };
+  const voter = { index: raft.log.lastIndex, term: raft.log.lastTerm };
+  if (candidate.term > voter.term) return undefined;
+  if (candidate.term === voter.term && candidate.index >= voter.index) return undefined;
+  return {
+    reason: `the candidate's log ends at ${formatLogPosition(candidate.index, candidate.term)}, behind the voter's at ${formatLogPosition(voter.index, voter.term)}`,
+    reasonCode: 'log-behind',
+    logs: { candidate, voter },
+  };
+}
 
 /**
  * Returns the position of the first entry in the message that is not already in the log (Figure 2,

@@ -27,6 +27,7 @@ import type {
   AppendEntries,
   AppendEntriesReply,
   PreVote,
+  RequestVoteBody,
   RequestVoteReply,
 } from './messages.ts';
 import type { RaftOptions } from './options.ts';
@@ -263,6 +264,8 @@ export function sendReply(raft: RaftState, message: RaftMessage): void {
 export interface RaftDecisionLogic {
   /** True if entry `index`, which a quorum has stored, may be committed by counting replicas. */
   mayCommit(raft: RaftState, index: LogIndex): boolean;
+  /** Returns the reason why the candidate's log does not qualify for a vote or pre-vote, or undefined if it does. */
+  checkElectionRestriction(raft: RaftState, request: RequestVoteBody): string | TransitionReason | undefined;
   sendVoteReply(raft: RaftState, message: RequestVoteReply): void;
   sendAppendReply(raft: RaftState, message: AppendEntriesReply): void;
   /** Called when a candidate hears from the leader of its own term. */

@@ -65,6 +65,10 @@ export const BUG_DESCRIPTIONS: Readonly<Record<PlantedBug, BugDescription>> = {
     mistake:
       'When a node learns that some slots are chosen, it assumes that the values it holds in those slots are the chosen ones, without checking their ballot.',
   },
+  'longest-log-wins': {
+    mistake:
+      'A voter compares only the lengths of the logs, and ignores the terms of their last entries (§5.4.1 of the Raft paper).',
+  },
   'no-check-quorum': {
     mistake:
       'Followers vote for any candidate at any time, and leaders without a majority do not step down, even though CheckQuorum is on.',

@@ -165,6 +165,7 @@ const RAFT_BIASES: Readonly<Record<BugOf<'raft'>, ScheduleBias>> = {
     weights: { wipe: 4 },
     pattern: generateWipedVoterFaults,
   },
+  'longest-log-wins': { options: BARE, weights: { partition: 6 } },
   'retry-applies-twice': { environment: { clientLinks: LOSSY } },
 };
 

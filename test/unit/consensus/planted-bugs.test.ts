@@ -35,6 +35,7 @@ const PLANTED: Readonly<Record<string, Planted>> = {
       'stale-read': 'readNeedsRound',
       'ack-before-durable': 'sendAppendReply',
       'wiped-node-rejoins': 'isOwnDisk',
+      'longest-log-wins': 'checkElectionRestriction',
     },
   },
   paxos: {

@@ -48,6 +48,7 @@ describe('a planted bug', () => {
     ['retry-applies-twice', 'exactly-once'],
     ['ack-before-durable', 'committed-is-durable'],
     ['wiped-node-rejoins', 'leader-completeness'],
+    ['longest-log-wins', 'leader-completeness'],
     ['stale-read', 'lease-and-read-index'],
     ['change-without-own-commit', 'configuration'],
     ['vote-not-durable', 'vote-durability'],

@@ -171,6 +171,22 @@ const SYMPTOMS: readonly Symptom[] = [
       return voteReplyIn(wiped.requestVote('n2', 1, 0, 0)).granted;
     },
   },
+  {
+    bug: 'longest-log-wins',
+    rule: '§5.4.1 a longer log with an older last term gets no vote',
+    sound: false,
+    broken: true,
+    see: (setup) =>
+      voteReplyIn(new SingleReplica({ ...setup, terms: [1, 2] }).requestVote('n2', 3, 3, 1)).granted,
+  },
+  {
+    bug: 'longest-log-wins',
+    rule: '§5.4.1 a shorter log with a newer last term gets the vote',
+    sound: true,
+    broken: false,
+    see: (setup) =>
+      voteReplyIn(new SingleReplica({ ...setup, terms: [1, 1, 1] }).requestVote('n2', 3, 2, 2)).granted,
+  },
 ];
 
 describe.each(SYMPTOMS)('$bug', ({ bug, rule, sound, broken, see }) => {
