@@ -90,3 +90,10 @@ it('links to a source wherever a bug or an incident is attributed to a real syst
   );
   expect(listIncidentEntries().filter(({ sources }) => !sources.some(({ url }) => url))).toEqual([]);
 });
+
+it('quotes a line that Raft has where the manual shows how to change a rule', () => {
+  const page = readFileSync(path.join(getResourceFolder(), 'docs/extending.md'), 'utf8');
+  const rules = readFileSync(path.join(getResourceFolder(), '../src-main/consensus/raft/rules.ts'), 'utf8');
+  const [, removed] = /```diff\n *-(.+)/.exec(page) ?? [];
+  expect(rules.split('\n')).toContain(removed);
+});
