@@ -194,7 +194,10 @@ function grantVote(raft: RaftState, message: RequestVote): void {
     raft.votedFor = message.from;
     raft.metaChanged = true;
     const { lastLogIndex, lastLogTerm } = message.body;
-    const reason = `the candidate's log (${formatLogPosition(lastLogIndex, lastLogTerm)}) is at least as up to date as the voter's (${formatLogPosition(raft.log.lastIndex, raft.log.lastTerm)})`;
+    // Only a broken election restriction accepts a log that ends in an older term.
+    const quality =
+      lastLogTerm < raft.log.lastTerm && lastLogIndex >= raft.log.lastIndex ? 'long' : 'up to date';
+    const reason = `the candidate's log (${formatLogPosition(lastLogIndex, lastLogTerm)}) is at least as ${quality} as the voter's (${formatLogPosition(raft.log.lastIndex, raft.log.lastTerm)})`;
     raft.out.transitions.push({ kind: 'vote', term: raft.term, candidate: message.from, reason });
   }
   resetElectionTimer(raft);

@@ -12,7 +12,12 @@ export type ReceiverState = Pick<
 >;
 
 /** Describes the effect of delivering a message, as a sentence without a full stop: `n2 would vote for n1`. */
-export function predictDeliveryEffect(message: MessageDetail, to: ReceiverState, protocol = 'raft'): string {
+export function predictDeliveryEffect(
+  message: MessageDetail,
+  to: ReceiverState,
+  protocol = 'raft',
+  bug?: string,
+): string {
   const words = getVocabulary(protocol);
   const { from, term, type, body } = message;
   const node = to.id;
@@ -21,7 +26,7 @@ export function predictDeliveryEffect(message: MessageDetail, to: ReceiverState,
   const slots = formatPositions(getMessageEntryRanges(message), words.entry, words.entries);
   switch (type) {
     case 'RequestVote':
-      return isLate ? describeStaleRejection(to, protocol) : predictVote(message, to);
+      return isLate ? describeStaleRejection(to, protocol) : predictVote(message, to, bug);
     case 'PreVote':
       return `${node} would say whether it would vote for ${from}`;
     case 'RequestVoteReply':
@@ -79,7 +84,11 @@ function describeStaleRejection({ id, term }: ReceiverState, protocol: string): 
   return `${id} would reject it: it ${hasBallots(protocol) ? 'has promised' : 'is already in'} ${getVocabulary(protocol).named(term)}`;
 }
 
-function predictVote({ from, term, body }: MessageDetail, to: ReceiverState): string {
+function predictVote(
+  { from, term, body }: MessageDetail,
+  to: ReceiverState,
+  bug: string | undefined,
+): string {
   if (term === to.term && to.votedFor !== null && to.votedFor !== from)
     return `${to.id} would deny its vote: it has already voted for ${to.votedFor}`;
   const own = { term: lastTerm(to), index: to.lastIndex };
@@ -87,6 +96,10 @@ function predictVote({ from, term, body }: MessageDetail, to: ReceiverState): st
     term: readNumberField(body, 'lastLogTerm') ?? 0,
     index: readNumberField(body, 'lastLogIndex') ?? 0,
   };
+  if (bug === 'longest-log-wins')
+    return others.index < own.index
+      ? `${to.id} would deny its vote: its log is longer than ${from}’s`
+      : `${to.id} would vote for ${from}`;
   if (others.term < own.term || (others.term === own.term && others.index < own.index))
     return `${to.id} would deny its vote: its log is more up to date than ${from}’s`;
   return `${to.id} would vote for ${from}`;

@@ -189,7 +189,7 @@ function explainRequestVote(message: MessageDetail, effects: readonly EventDetai
     if (event.kind === 'vote' && event.candidate === from && event.term === term) {
       return {
         title: 'Why it was granted',
-        text: `${to} had not voted for another node in term ${term}, and the candidate's log is at least as up to date as its own (${event.reason}). ${event.via === undefined ? `${to} wrote the vote to disk` : `Raft requires ${to} to write the vote to disk`} before replying.`,
+        text: `${to} had not voted for another node in term ${term}, and it judged the candidate's log to be at least as up to date as its own (${event.reason}). ${event.via === undefined ? `${to} wrote the vote to disk` : `Raft requires ${to} to write the vote to disk`} before replying.`,
         sections: ['5.2', '5.4.1'],
       };
     }

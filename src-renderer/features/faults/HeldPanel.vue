@@ -70,7 +70,8 @@ function waited({ messages: [message] }: HeldMessageRow): string {
 function effectOf({ messages: [message], detail }: HeldMessageRow): string {
   const to = displayed.nodes.find(({ id }) => id === message?.to);
   if (detail === undefined || to === undefined) return message?.type ?? '';
-  return predictDeliveryEffect(detail, to, run.protocol);
+  const { bug }: { bug?: string } = run.info?.options ?? {};
+  return predictDeliveryEffect(detail, to, run.protocol, bug);
 }
 function kindOf({ messages, isFolded }: HeldMessageRow): string {
   const [message] = messages;
