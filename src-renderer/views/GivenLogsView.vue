@@ -70,6 +70,10 @@ const isBlocked = computed(() => library.running !== null && !library.isGivenLog
             :pasted="read"
             :marked="found?.verdict === 'impossible' ? found.entries : []"
           />
+          <p v-if="read?.note" class="mt-1 text-t2">{{ read.note }}</p>
+          <p v-else-if="read?.doubt && found && found.verdict !== 'possible'" class="mt-1 text-t2">
+            {{ read.doubt }}
+          </p>
         </div>
         <template v-if="read && found?.verdict === 'possible'">
           <RunningNote v-if="isBlocked" />

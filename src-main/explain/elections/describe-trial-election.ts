@@ -1,7 +1,7 @@
 /** Says who votes for a candidate in a run with given logs, and why. */
 import { listVoters, resolveQuorumSize } from '../../api/index.ts';
 import type { ClusterState, NodeId, NodeState, RefusedVote, TrialElection } from '../../api/index.ts';
-import { formatList } from '../wording/format.ts';
+import { formatList, pluralize } from '../wording/format.ts';
 
 export interface VoteGroup {
   readonly tone: 'granted' | 'refused' | 'quiet';
@@ -27,12 +27,14 @@ function describeResult(election: TrialElection, nodes: readonly NodeState[]): s
   const { candidate, term, isWon, granted, refused, usesGivenLogs } = election;
   const voters = listElectionVoters(election, nodes).length;
   const needed = resolveQuorumSize(voters, 0);
-  const votes = `${granted.length + 1} of ${voters} ${voters === 1 ? 'vote' : 'votes'}, including its own`;
-  const result = isWon
-    ? `${candidate} wins term ${term} with ${votes}.`
-    : voters - refused.length < needed
-      ? `${candidate} loses the election of term ${term}: it has ${votes}, and needs ${needed}.`
-      : `${candidate} has not won term ${term}: it has ${votes}, and needs ${needed}.`;
+  const absent = listSilentVoters(election, nodes).filter((voter) => !isRunning(voter, nodes));
+  const verdict = isWon
+    ? `wins term ${term}`
+    : voters - refused.length - absent.length < needed
+      ? `loses the election of term ${term}`
+      : `has not won term ${term} yet`;
+  const votes = granted.length === 0 ? 'only its own vote' : `${granted.length + 1} votes, including its own`;
+  const result = `${candidate} ${verdict}. It needs ${pluralize(needed, 'vote')}, and gets ${votes}.`;
   return usesGivenLogs ? result : `${result} The logs were no longer the given ones.`;
 }
 
@@ -41,13 +43,19 @@ function listElectionVoters({ candidate }: TrialElection, nodes: readonly NodeSt
   return configuration ? listVoters(configuration) : nodes.map(({ id }) => id);
 }
 
+function listSilentVoters(election: TrialElection, nodes: readonly NodeState[]): NodeId[] {
+  const answered = [election.candidate, ...election.granted, ...election.refused.map(({ voter }) => voter)];
+  return listElectionVoters(election, nodes).filter((voter) => !answered.includes(voter));
+}
+
+function isRunning(node: NodeId, nodes: readonly NodeState[]): boolean {
+  return nodes.some(({ id, status }) => id === node && status === 'running');
+}
+
 /** Returns one sentence for each group of voters that answered alike. */
 export function describeVotes(election: TrialElection, nodes: readonly NodeState[]): VoteGroup[] {
   const { candidate, granted, refused } = election;
-  const answered = [candidate, ...granted, ...refused.map(({ voter }) => voter)];
-  const silent = listElectionVoters(election, nodes).filter((voter) => !answered.includes(voter));
-  const isRunning = (voter: NodeId): boolean =>
-    nodes.some(({ id, status }) => id === voter && status === 'running');
+  const silent = Map.groupBy(listSilentVoters(election, nodes), (voter) => isRunning(voter, nodes));
   const say = (
     tone: VoteGroup['tone'],
     voters: readonly NodeId[],
@@ -73,13 +81,8 @@ export function describeVotes(election: TrialElection, nodes: readonly NodeState
         `refuse: ${why}`,
       ),
     ),
-    ...say('quiet', silent.filter(isRunning), 'has not answered', 'have not answered'),
-    ...say(
-      'quiet',
-      silent.filter((voter) => !isRunning(voter)),
-      'is not running',
-      'are not running',
-    ),
+    ...say('quiet', silent.get(true) ?? [], 'has not answered', 'have not answered'),
+    ...say('quiet', silent.get(false) ?? [], 'is not running', 'are not running'),
   ];
 }
 

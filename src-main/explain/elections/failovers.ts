@@ -56,7 +56,8 @@ export function listFailovers({
   const open = findOpenPeriod(periods);
   if (open) add(open.fromNs, null, false);
   // A trace that lacks some roles cannot show that there never was a leader.
-  if (byStart.size === 0 && coverage.roles === 'full' && !hasServerClocks(coverage)) add(0, null, true);
+  if (byStart.size === 0 && coverage.roles === 'full' && !hasServerClocks(coverage))
+    add(info.givenLogs?.builtNs ?? 0, null, true);
   return [...byStart.values()];
 }
 

@@ -35,6 +35,8 @@ export function describeSlowestPart(explained: ElectionRounds, wording: RoundsWo
   if (missing === 'not-recorded') return describePhases(explained, wording);
   if (wording.coverage.times === 'none')
     return 'The trace has no timestamps, so it shows only the order of the rounds';
+  if (isPacedByRequests(explained))
+    return `${election ? 'Each' : 'No node has won; each'} round was started on request, so most of this time is the wait for those requests`;
   const delays = formatMaterialDelays(explained);
   const parts = listNotableParts(explained, wording);
   const hasList = parts.length > 2 || parts[0]?.kind === 'failures';
@@ -43,6 +45,18 @@ export function describeSlowestPart(explained: ElectionRounds, wording: RoundsWo
     return `In the first ${formatMilliseconds(ms - unknownMs - (election?.firstCommitMs ?? 0))}, ${text}`;
   const sentence = delays === '' ? text : `with ${delays}, ${text}`;
   return election || hasUncommittedLeader(explained) ? capitalize(sentence) : `No node has won; ${sentence}`;
+}
+
+/** The time until a user or a step starts the next election is not the cost of the round that failed. */
+function isPacedByRequests({ rounds, waitMs, ms }: ElectionRounds): boolean {
+  const isRequested = rounds.every(({ candidacies }) =>
+    candidacies.every(({ trigger }) => trigger === 'operator'),
+  );
+  const idleMs = rounds.reduce(
+    (sum, { toNs, settledNs }) => sum + Math.max(0, toNs - settledNs) / 1e6,
+    waitMs,
+  );
+  return isRequested && rounds.some(({ outcome }) => outcome === 'log-behind') && idleMs > ms / 2;
 }
 
 function hasUncommittedLeader({ rounds }: ElectionRounds): boolean {

@@ -144,7 +144,7 @@ export async function planUserScenario(
 
 /** Plans a run that builds the logs and then leaves the cluster to the user. */
 export async function planGivenLogs(logs: GivenLogs, asked: RecordingLimitOptions): Promise<RunPlan> {
-  const listed = logs.map((log) => log.join(' ') || '–').join(' / ');
+  const listed = logs.map((log) => log.join(',') || '–').join(' / ');
   const title =
     listed.length > LISTED_CHARS_MAX
       ? `Given logs of ${pluralize(logs.length, 'node')}`

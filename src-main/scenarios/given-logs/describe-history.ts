@@ -60,7 +60,8 @@ export function describeHistoryLimits(history: readonly HistoryTerm[]): string {
   return [
     history.length < last.term && 'The terms that are not listed had no winner.',
     isHidden && `The cluster ends in term ${last.term}, although no entry has that term.`,
-    'Another history could commit other entries, so this one does not show which of them are committed.',
+    `Finally, ${toNodeId(last.leader)} restarts, so that there is no leader.`,
+    'Which entries are committed depends on the history, and other histories may be possible.',
   ]
     .filter(Boolean)
     .join(' ');
@@ -80,7 +81,7 @@ function describeDeliveries({ leader, before, after }: HistoryTerm): string[] {
   const partial = [...byLength].flatMap(([length, nodes]) =>
     nodes === complete
       ? []
-      : `${formatNodes(nodes)} ${nodes.length === 1 ? 'receives' : 'receive'} its log only up to index ${length}.`,
+      : `${formatNodes(nodes)} ${nodes.length === 1 ? 'receives' : 'receive'} the log of ${toNodeId(leader)} only up to index ${length}.`,
   );
   const reached = complete.length === after.length - 1 ? 'every node' : formatNodes(complete);
   const entries = created === 1 ? 'entry' : `${created} entries`;

@@ -13,6 +13,10 @@ export interface PastedLogs {
   readonly logs: GivenLogs;
   /** The name that the text gives to each log, or an empty string. */
   readonly names: readonly string[];
+  /** Says which line was not read as a log. */
+  readonly note?: string;
+  /** Names a line that may have been misread. It matters only if the logs have no history. */
+  readonly doubt?: string;
 }
 
 interface Row {
@@ -24,6 +28,8 @@ interface Row {
 export const PASTED_CHARS_MAX = 10_000;
 const NAME_CHARS_MAX = 20;
 const SEPARATORS = /[\s,;|()[\]{}<>"'`]+/;
+const INDEX_NAME = /^(?:(?:log|entry)[ _]?)?(?:index(?:es)?|indices|idx|slot|position)$/i;
+const COLUMN_NAME = /^(?:server|node|peer|replica|log|entry)s?(?:[ /]+(?:id|index))?$/i;
 /** Stands for an empty log, or for an empty cell of a table. */
 const NO_ENTRY = /^(?:\p{Pd}+|[_.∅]+|empty|none)$/iu;
 
@@ -33,11 +39,13 @@ export function parsePastedLogs(text: string): PastedLogs | { readonly problem: 
     return {
       problem: `The text is too long. It can have up to ${GIVEN_LOGS_MAX} logs of ${GIVEN_ENTRIES_MAX} entries.`,
     };
-  const rows = text
+  const lines = text
     .normalize('NFKC')
     .replaceAll(/\p{Cf}/gu, '')
     .split(/\r\n|[\n\r]/)
     .flatMap((line, at) => readLine(line, at + 1));
+  const heads = lines.filter((row) => isRowOfIndexes(row, lines));
+  const rows = lines.filter((row) => !heads.includes(row));
   if (rows.length > GIVEN_LOGS_MAX)
     return { problem: `There are ${rows.length} logs, but a cluster has at most ${GIVEN_LOGS_MAX} nodes.` };
   for (const row of rows) {
@@ -50,7 +58,38 @@ export function parsePastedLogs(text: string): PastedLogs | { readonly problem: 
   return {
     logs: ordered.map(({ words }): LogTerms => words.map(Number)),
     names: ordered.map(({ name }) => shortenMiddle(name, NAME_CHARS_MAX)),
+    ...describeHead(heads[0], rows),
   };
+}
+
+/** The head of a table has a name such as `Index`, or counts up and lacks the name that each log has. */
+function isRowOfIndexes(row: Row, all: readonly Row[]): boolean {
+  if (INDEX_NAME.test(row.name)) return true;
+  const isUnlike =
+    row.name === '' ? all.slice(1).every(({ name }) => name !== '') : COLUMN_NAME.test(row.name);
+  return row === all[0] && isUnlike && mayBeIndexes(all);
+}
+
+function mayBeIndexes([first, ...others]: readonly Row[]): boolean {
+  const words = first?.words ?? [];
+  return (
+    words.length > 1 &&
+    others.length > 0 &&
+    words.every((word, at) => Number(word) === Number(words[0]) + at) &&
+    others.every((row) => row.words.length <= words.length)
+  );
+}
+
+function describeHead(head: Row | undefined, rows: readonly Row[]): Pick<PastedLogs, 'note' | 'doubt'> {
+  if (head === undefined)
+    return mayBeIndexes(rows) && rows[0]?.name === ''
+      ? {
+          doubt: `Line ${rows[0].line} was read as a log. If it holds the indexes of the entries, delete it.`,
+        }
+      : {};
+  const first = Number(head.words[0]);
+  const shift = first > 1 ? ` The entries before index ${first} are left out, so that index is now 1.` : '';
+  return { note: `Line ${head.line} was read as the indexes of the entries.${shift}` };
 }
 
 function readLine(text: string, line: number): Row[] {
@@ -63,9 +102,7 @@ function readLine(text: string, line: number): Row[] {
   // One line can hold several lists, as in `{ n1: [1, 1], n2: [1] }`. But `[1][1][2]` is one log.
   const lists = plain.match(/[^[\]]*\[[^[\]]*\]/g) ?? [];
   const isSeveral = lists.slice(1).some((list) => !/^\s*\[\s*\d+\s*\]$/.test(list));
-  return (isSeveral ? lists : [plain])
-    .map((part) => ({ line, ...splitName(part) }))
-    .filter(({ name }) => !/^(?:log[ _]?)?(?:index(?:es)?|indices|idx|slot)$/i.test(name));
+  return (isSeveral ? lists : [plain]).map((part) => ({ line, ...splitName(part) }));
 }
 
 function splitName(text: string): Omit<Row, 'line'> {

@@ -34,11 +34,13 @@ inWindow('desktop', 'Start from given logs', (open) => {
 
     await click('Start this cluster');
     await click('Time out n1');
-    await expect.poll(sentence, WAIT).toMatch(/^n1 loses the election of term 9: it has 1 of 3 votes/);
+    await expect
+      .poll(sentence, WAIT)
+      .toMatch(/^n1 loses the election of term 9\. It needs 2 votes, and gets only its own/);
     await page.getByText('n2 and n3 refuse: the log of n1 ends in an older term (7, not 8).').waitFor(WAIT);
     await expectAccessible(page);
     await click('Time out n2');
-    await expect.poll(sentence, WAIT).toMatch(/^n2 wins term 10 with 3 of 3 votes/);
+    await expect.poll(sentence, WAIT).toMatch(/^n2 wins term 10\. It needs 2 votes, and gets 3 votes/);
     await click('Start again from the given logs');
     await expect.poll(sentence, WAIT).toMatch(/^The nodes have the given logs, and are in term 8\./);
     await click('Summary');

@@ -97,6 +97,7 @@ function formatIncidents(result: RunResult): string {
     return `${putClientsFirst(formatOutage(main, result), result)}${because}${scope}`;
   }
   if (first.kind === 'space-alarm') return formatSpaceAlarms(main, result);
+  if (first.kind === 'fault' && info.givenLogs) return formatGivenLogsResult(result);
   if (first.kind === 'fault' && info.coverage.roles === 'full' && info.elections > 0)
     return `${formatSubject(info)} never lost its leader, despite ${count(info.faults, 'fault')}`;
   return formatTrouble(first, result);
@@ -372,15 +373,15 @@ function formatCalm(result: RunResult): string {
   if (hasServerClocks(coverage)) return formatCalmLogs(result);
   if (!hasKnownLeaders(info)) return formatVerdict(result);
   if (coverage.roles !== 'full') return `${subject}: no incident is recorded`;
-  if (info.givenLogs) return formatGivenLogsResult(result, info.givenLogs.builtNs !== null);
+  if (info.givenLogs) return formatGivenLogsResult(result);
   if (elections === 0)
     return `${subject} ${status === 'recording' ? 'has not elected a leader yet' : 'elected no leader'}`;
   return `${subject} ${status === 'recording' ? 'has kept its leader so far' : 'kept its leader throughout'}`;
 }
 
-function formatGivenLogsResult({ info, elections: [election] }: RunResult, areBuilt: boolean): string {
+function formatGivenLogsResult({ info, elections: [election] }: RunResult): string {
   const isLive = info.status === 'recording';
-  if (!areBuilt)
+  if (info.givenLogs?.builtNs === null)
     return isLive ? 'The given logs are being built' : 'The run ended before the given logs were built';
   if (election) return `From the given logs, ${election.leader} was elected in term ${election.term}`;
   return `The nodes have the given logs, and ${isLive ? 'no node has been elected yet' : 'no node was elected'}`;

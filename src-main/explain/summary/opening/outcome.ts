@@ -72,7 +72,7 @@ function describeGivenLogs({ givenLogs }: RunResult['info']): string[] {
   const builtNs = givenLogs?.builtNs ?? null;
   if (builtNs === null) return [];
   return [
-    `A history built the given logs in the first ${formatDuration(builtNs)}. Only the safety checks cover that time.`,
+    `The lab took ${formatDuration(builtNs)} to build the given logs. Its faults and elections in that time are not counted, and the wait for the next leader is no outage.`,
   ];
 }
 

@@ -4,6 +4,8 @@ import {
   describeGivenLogsState,
   describeVotes,
 } from '../../../../src-main/explain/elections/describe-trial-election.ts';
+import { FULL_COVERAGE, getVocabulary } from '../../../../src-main/api/index.ts';
+import { describeSlowestPart } from '../../../../src-main/explain/elections/slowest-part.ts';
 import { loadSummary } from '../../../../src-main/explain/summary/load-summary.ts';
 import { MeasureCollector } from '../../../../src-main/experiments/measures/measures.ts';
 import { createShortScenario } from '../../../../src-main/lab/reruns/recorded-scenario.ts';
@@ -117,13 +119,17 @@ describe('given logs in the simulation', () => {
 
   it('show who votes for a candidate, and why', async () => {
     const { last } = await simulate(FIGURE_7, [{ kill: 'n1' }, { campaign: 'n2' }]);
-    expect(describeGivenLogsState(last)).toBe('n2 wins term 8 with 4 of 7 votes, including its own.');
+    expect(describeGivenLogsState(last)).toBe(
+      'n2 wins term 8. It needs 4 votes, and gets 4 votes, including its own.',
+    );
     expect(describeVotes(last.givenLogs!.election!, last.nodes).map(({ text }) => text)).toEqual([
       'n3, n6 and n7 vote for n2, whose log is at least as up to date.',
       'n4 refuses: the log of n2 ends in the same term, but is shorter (index 9, not 11).',
       'n5 refuses: the log of n2 ends in an older term (6, not 7).',
       'n1 is not running.',
     ]);
+    const alone = await simulate(logsOf('4 6 / 4 6 / 4 5 5'), [{ kill: 'n1' }, { campaign: 'n3' }]);
+    expect(describeGivenLogsState(alone.last)).toMatch(/^n3 loses the election of term 7\./);
     const again = await simulate(FIGURE_7, [{ campaign: 'n2' }, { after: '1s', campaign: 'n3' }]);
     expect(describeGivenLogsState(again.last)).toMatch(
       /^n3 wins .* The logs were no longer the given ones\.$/,
@@ -145,6 +151,10 @@ describe('the results of a run with given logs', () => {
       ...(await withTraceQueries(recorded.traceFile, { foreign: false }, async (ask) => ({
         info: await ask('info', {}),
         summary: await loadSummary(ask, null),
+        slowest: await ask('electionRounds', { election: 1 }).then(
+          (rounds) =>
+            rounds && describeSlowestPart(rounds, { words: getVocabulary('raft'), coverage: FULL_COVERAGE }),
+        ),
         repeated: await createShortScenario(ask),
       }))),
     }));
@@ -199,6 +209,14 @@ describe('the results of a run with given logs', () => {
     expect(info.faults).toBe(2);
     expect(result.leaderless).toMatchObject([{ leader: 'n2', ms: null }]);
     expect(summary.recovered).toBe('no');
+  });
+
+  it('blame neither a harmless fault nor a lost election for the wait between requests', async () => {
+    const { summary, slowest } = await record(scenarioOf(EXAMPLE, [...STEPS, { kill: 'n1' }]));
+    expect(summary.headline).toBe('From the given logs, n2 was elected in term 10');
+    expect(slowest).toBe(
+      'Each round was started on request, so most of this time is the wait for those requests',
+    );
   });
 
   it('leave the history out of the measures of an experiment', async () => {

@@ -10,6 +10,8 @@ it.each([
   '[3]\n[3, 3, 4]\n[3][3][15]',
   'S1:\t3\t\t\nS2:\t3\t3\t4\nS3:\t3\t3\t15',
   'index\t1\t2\t3\nS1\t3\nS2\t3\t3\t4\nS3\t3\t3\t15',
+  '\t1\t2\t3\nS1\t3\nS2\t3\t3\t4\nS3\t3\t3\t15',
+  '| Server | 1 | 2 | 3 |\n| A | 3 | | |\n| B | 3 | 3 | 4 |\n| C | 3 | 3 | 15 |',
   '(a) 3\n(b) 3 3 4\nc) 3 3 15',
   'Server 1 3\nServer 2: 3 3 4\nnode 3 = (3; 3; 15)',
   '1: 3\n2. 3 3 4\n3) 3 3 15',
@@ -23,6 +25,19 @@ it.each([
   '```\n3\n3 3 4\n3 3 15\n```',
 ])('reads %j', (text) => {
   expect(parsePastedLogs(text)).toMatchObject({ logs: LOGS });
+});
+
+it('says how it has read a first line that counts up', () => {
+  expect(parsePastedLogs('  10 11 12\nS1: 3\nS2: 3 3 4')).toMatchObject({
+    logs: [[3], [3, 3, 4]],
+    note: 'Line 1 was read as the indexes of the entries. The entries before index 10 are left out, so that index is now 1.',
+  });
+  const logs = [[1, 2], [1]];
+  expect(parsePastedLogs('1 2\n1')).toMatchObject({
+    logs,
+    doubt: expect.stringContaining('Line 1 was read as a log'),
+  });
+  expect(parsePastedLogs('leader: 1 2\nS2: 1')).toEqual({ logs, names: ['leader', 'S2'] });
 });
 
 it('keeps names, and reads empty logs', () => {

@@ -27,9 +27,9 @@ describe('the history of given logs', () => {
         "1: n1 leads. Its 3 entries reach every node.",
         "2: n7 leads. Its 3 entries reach no other node.",
         "3: n7 restarts and leads again. Its 5 entries reach no other node.",
-        "4: n6 wins with the votes of n1, n2, n3, n4 and n5. It appends 4 entries. n1, n2, n4 and n5 receive its log only up to index 5. n3 receives its log only up to index 4.",
+        "4: n6 wins with the votes of n1, n2, n3, n4 and n5. It appends 4 entries. n1, n2, n4 and n5 receive the log of n6 only up to index 5. n3 receives the log of n6 only up to index 4.",
         "5: n1 wins with the votes of n2, n3, n4, n5 and n7. Its 2 entries reach n2, n4 and n5.",
-        "6: n4 leads. It appends 4 entries. n1 and n5 receive its log only up to index 10. n2 receives its log only up to index 9.",
+        "6: n4 leads. It appends 4 entries. n1 and n5 receive the log of n4 only up to index 10. n2 receives the log of n4 only up to index 9.",
         "7: n5 wins with the votes of n1, n2, n3, n6 and n7. Its 2 entries reach no other node.",
       ]
     `);
@@ -51,7 +51,7 @@ describe('the history of given logs', () => {
       [
         "1: n3 leads. Its 2 entries reach no other node.",
         "2: n2 wins with the vote of n1. Its entry reaches no other node.",
-        "3: n3 wins with the vote of n1. It appends one entry. n1 receives its log only up to index 1.",
+        "3: n3 wins with the vote of n1. It appends one entry. n1 receives the log of n3 only up to index 1.",
       ]
     `);
   });
@@ -60,7 +60,7 @@ describe('the history of given logs', () => {
     const logs = logsOf('1 1 / 1 1 / 1 2');
     expect(describeAll(logs)).toMatchInlineSnapshot(`
       [
-        "1: n1 leads. It appends 2 entries. n2 and n3 receive its log only up to index 1.",
+        "1: n1 leads. It appends 2 entries. n2 and n3 receive the log of n1 only up to index 1.",
         "2: n3 wins with the vote of n2. Its entry reaches no other node.",
         "3: n1 wins with the vote of n2. It appends nothing, and copies its log to n2.",
       ]
