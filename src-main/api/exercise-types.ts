@@ -139,7 +139,8 @@ export interface ExerciseAttempt extends ExerciseSummary {
 export type { StepChanges };
 export type StepChange =
   | { add: string; command?: string | undefined; replacesLast?: boolean | undefined }
-  | { remove: true };
+  /** `remove` is the id of the step's objective. */
+  | { remove: string };
 
 /** The result of `quorum-lab exercise check`. `passed` is a phrase such as `solved in 20 of 20 runs`. */
 export type ExerciseCheck = { passed: string } | { problems: string[] };

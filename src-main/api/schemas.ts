@@ -209,7 +209,7 @@ const methodSchemas = {
         command: z.string().max(10_000).optional(),
         replacesLast: z.boolean().optional(),
       }),
-      z.strictObject({ remove: z.literal(true) }),
+      z.strictObject({ remove: z.string().max(100) }),
     ]),
   }),
   startScenario: z.strictObject({

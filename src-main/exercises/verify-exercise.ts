@@ -6,6 +6,8 @@ import type { ScenarioEngine } from '../scenarios/evaluate-scenario.ts';
 import { EXERCISE_ACTIONS, getActionName } from './checkpoints.ts';
 import { readDraft } from './draft/read-draft.ts';
 import { buildExercise } from './draft/build-exercise.ts';
+import type { Draft } from './draft/draft.ts';
+import { listImpossibleSteps } from './draft/remove-step.ts';
 import { getButtonSteps } from './exercise-scenario.ts';
 import { ACTION_LABELS } from './instructions.ts';
 import type { Exercise } from './exercise-fields.ts';
@@ -89,7 +91,8 @@ export async function verifyExercise(
   seeds: readonly number[],
   engine: ScenarioEngine = 'simulation',
 ): Promise<ExerciseVerification> {
-  const problems = listMissingTools(exercise);
+  const draft = readDraft(exercise);
+  const problems = [...listMissingTools(exercise), ...(draft ? listImpossibleSteps(draft) : [])];
   const gradeWith =
     (player: ScriptedAttemptRunner): Grade =>
     (part, seed) =>
@@ -130,7 +133,7 @@ export async function verifyExercise(
       );
     decoys.push({ name, ok: wrongly.length === 0 && failure === null, met });
   }
-  if (lacksDecoy(exercise))
+  if (lacksDecoy(exercise, draft))
     problems.push('No step is tested with a mistake. In the file, add a common one under “decoys”.');
   const further = getBonusScript(exercise);
   const bonuses = further === undefined ? [] : await playAll(further, seeds, grade);
@@ -199,8 +202,7 @@ function listMissingTools(exercise: Exercise): string[] {
 }
 
 /** A draft needs no decoy if its tools allow no mistake, as when it has only buttons. */
-function lacksDecoy(exercise: Exercise): boolean {
-  const draft = readDraft(exercise);
+function lacksDecoy(exercise: Exercise, draft: Draft | undefined): boolean {
   return exercise.decoys.length === 0 && (draft === undefined || buildExercise(draft).decoys !== undefined);
 }
 

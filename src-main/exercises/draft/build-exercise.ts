@@ -42,6 +42,7 @@ const REMEDIES: Readonly<Partial<Record<DraftActionKind, ExerciseAction>>> = {
   pause: 'resume',
   partition: 'heal',
 };
+export const REPLACEMENT_WORDS = ', in place of the current partition';
 const WRONG_NODE = 'The wrong node';
 const EARLY_ENDS: Readonly<Record<KeptFault['state'], string>> = {
   down: 'Restarting too early',
@@ -54,8 +55,8 @@ const TEXT_CHARS_MAX = 400;
 export function buildExercise(draft: Draft) {
   const { title, cluster, workload, objectives } = draft;
   const tools = objectives.flatMap(({ kind }) => [kind, REMEDIES[kind]]);
-  const offers = objectives.flatMap(({ kind, offer }, at) =>
-    offer ? [{ label: offer.label, do: offer.do, during: getObjectiveId(kind, at) }] : [],
+  const offers = objectives.flatMap(({ offer, ...objective }) =>
+    offer ? [{ label: offer.label, do: offer.do, during: getObjectiveId(objective) }] : [],
   );
   const decoys = [...buildWrongNodeDecoy(draft), ...buildEarlyEndDecoys(draft)];
   return {
@@ -76,9 +77,9 @@ export function buildExercise(draft: Draft) {
     tools: EXERCISE_ACTIONS.filter((tool) => tools.includes(tool)),
     ...(offers.length > 0 && { offers: Object.fromEntries(offers.map((offer) => [offer.during, offer])) }),
     objectives: objectives.map((objective, at) => ({
-      id: getObjectiveId(objective.kind, at),
+      id: getObjectiveId(objective),
       text: describeObjective(objective),
-      moments: buildMoments(objective, at, getHoldSeconds(draft)),
+      moments: buildMoments(objective, getHoldSeconds(draft)),
       keeps: findKeptFaults(objectives, at + 1),
     })),
     solution: buildSolution(draft, getHoldSeconds(draft)),
@@ -97,14 +98,14 @@ function describeObjective({ kind, sides, offer, effects, isReplacement }: Draft
     kind === 'partition' ? describeSides(nodes) : (offer?.words ?? describeTargets(nodes.flat())),
   );
   const clauses = effects.flatMap(({ words }) => words ?? []);
-  return `${action}${isReplacement ? ', in place of the current partition' : ''}.${clauses.length === 0 ? '' : ` Check that ${formatList(clauses)}.`}`.slice(
+  return `${action}${isReplacement ? REPLACEMENT_WORDS : ''}.${clauses.length === 0 ? '' : ` Check that ${formatList(clauses)}.`}`.slice(
     0,
     TEXT_CHARS_MAX,
   );
 }
 
 /** The first moment is the action, and each of the others is one effect. */
-function buildMoments(objective: DraftObjective, index: number, holdSeconds: number): Fields[] {
+function buildMoments(objective: DraftObjective, holdSeconds: number): Fields[] {
   const nodes = objective.sides.flat();
   const names = nodes.map(({ name }, at) => (name.startsWith('$') ? name : `$other${at + 1}`));
   const guard = objective.effects.find((effect) => effect.guard)?.guard;
@@ -112,7 +113,7 @@ function buildMoments(objective: DraftObjective, index: number, holdSeconds: num
     as: names.length === 1 ? names[0] : names,
   };
   return [
-    { did: objective.offer ? getObjectiveId(objective.kind, index) : buildDid(objective), ...as },
+    { did: objective.offer ? getObjectiveId(objective) : buildDid(objective), ...as },
     ...objective.effects.map(({ condition, lasts, words }) => ({
       ...(lasts === undefined ? { when: condition } : { [lasts]: condition, for: `${holdSeconds}s` }),
       ...(guard !== undefined && words !== undefined && { while: guard }),
@@ -143,7 +144,7 @@ export function buildSolution(draft: Draft, pauseSeconds: number): Fields[] {
     // A step cannot wait for a button's reply, so the solution allows time for it.
     const [first, ...rest] =
       kind === 'call'
-        ? [{ offer: getObjectiveId(kind, at) }]
+        ? [{ offer: getObjectiveId(objective) }]
         : [
             ...(roles.length === 0 ? [] : [{ let: Object.fromEntries(roles) }]),
             buildAction(objective, draft, name, partitions),
@@ -167,7 +168,8 @@ function buildAction(
 ): Fields {
   const groups = sides.map((side) => side.map((node) => node.name));
   const [node, ...others] = groups.flat();
-  if (kind === 'heal') return { heal: 'all' };
+  // A reconnection has no partition to name if the teacher has removed that step.
+  if (kind === 'heal' || (kind === 'reconnect' && active.length === 0)) return { heal: 'all' };
   const heals = active.map((heal) => ({ heal }));
   if (kind === 'reconnect') return heals.length > 1 ? { parallel: [heals] } : { heal: active[0] };
   if (kind === 'add') return { add: { node: addedId } };
@@ -206,7 +208,7 @@ function buildEarlyEndDecoys(draft: Draft): Decoy[] {
       const end = { down: { restart: node }, paused: { resume: node }, 'cut off': { heal: 'all' } }[state];
       const earlier = objectives.slice(0, at);
       if (kind === 'call') {
-        const click = { after: '1s', offer: getObjectiveId(kind, at) };
+        const click = { after: '1s', offer: getObjectiveId(objective) };
         return [{ state, at, isCall: true, steps: [...buildStepsUntil(draft, earlier, end), click] }];
       }
       const takesTime = effects.some(({ lasts, condition }) => lasts ?? condition === 'leader elected');
@@ -234,7 +236,7 @@ function buildStepsUntil(draft: Draft, objectives: Draft['objectives'], mistake:
 function buildDecoy(name: string, draft: Draft, at: number, steps: readonly Fields[]): Decoy {
   return {
     name,
-    unmet: draft.objectives.slice(at, at + 1).map(({ kind }) => getObjectiveId(kind, at)),
+    unmet: draft.objectives.slice(at, at + 1).map(getObjectiveId),
     steps: [...steps, { after: `${3 * getHoldSeconds(draft)}s`, say: `Step ${at + 1} is not done` }],
   };
 }

@@ -26,6 +26,8 @@ export interface DraftEffect {
 
 export interface DraftObjective {
   readonly kind: DraftActionKind;
+  /** The number in the objective's id and aliases. It stays the same if an earlier objective is removed. */
+  readonly number: number;
   /** The minority sides of a partition. Any other action has one side with its node, or none. */
   readonly sides: readonly (readonly DraftNode[])[];
   readonly effects: readonly DraftEffect[];
@@ -52,9 +54,14 @@ export interface Draft {
   readonly notes: readonly string[];
 }
 
-/** Returns the id of the objective at index `at`, which is also the name of its button. */
-export function getObjectiveId(kind: DraftActionKind, at: number): string {
-  return `${kind}-${at + 1}`;
+/** Returns the id of an objective, which is also the name of its button. */
+export function getObjectiveId({ kind, number }: Pick<DraftObjective, 'kind' | 'number'>): string {
+  return `${kind}-${number}`;
+}
+
+/** Returns the number for an objective that is appended. */
+export function getNextNumber({ objectives }: Draft): number {
+  return Math.max(0, ...objectives.map(({ number }) => number)) + 1;
 }
 
 /** Thrown if a run or scenario cannot become an exercise. */

@@ -5,7 +5,7 @@ import { OBJECTIVES_MAX, type ExerciseFields } from '../exercise-fields.ts';
 import { getExerciseProtocol } from '../exercise-scenario.ts';
 import { isLeaderlessProtocol } from '../../trace/model/protocols/protocols.ts';
 import type { StepChanges } from '../model/step-changes.ts';
-import type { Draft, DraftActionKind, DraftObjective, Role } from './draft.ts';
+import { getNextNumber, type Draft, type DraftActionKind, type DraftObjective, type Role } from './draft.ts';
 import { findKeptFaults } from './find-kept-faults.ts';
 import { readDraft } from './read-draft.ts';
 
@@ -24,14 +24,14 @@ export function listStepChanges(exercise: ExerciseFields): StepChanges {
   if (draft === undefined)
     return { addable: [], replacements: [], whyNotAdd: NOT_A_DRAFT, whyNotRemove: NOT_A_DRAFT };
   const isFull = draft.objectives.length >= OBJECTIVES_MAX;
-  const dependant = describeDependant(exercise);
+  const dependant = describeDependant(exercise, draft.objectives.length - 1);
   const listAfter = (objectives: Draft['objectives']): StepChanges['addable'] =>
     listNextSteps(exercise, { ...draft, objectives }).map(({ kind: _, sides: __, ...step }) => step);
   return {
     addable: isFull ? [] : listAfter(draft.objectives),
     replacements: dependant === null ? listAfter(draft.objectives.slice(0, -1)) : [],
     whyNotAdd: isFull ? `An exercise can have at most ${OBJECTIVES_MAX} steps.` : null,
-    whyNotRemove: draft.objectives.length === 1 ? 'An exercise needs at least one step.' : dependant,
+    whyNotRemove: draft.objectives.length === 1 ? 'An exercise needs at least one step.' : null,
   };
 }
 
@@ -56,7 +56,7 @@ export function listNextSteps(exercise: ExerciseFields, draft: Draft): NextStep[
       id: `${kind}-${noun}`,
       label,
       kind,
-      sides: [[{ name: `$${noun}${objectives.length + 1}`, role }]],
+      sides: [[{ name: `$${noun}${getNextNumber(draft)}`, role }]],
     };
   };
   const onKnown = (kind: DraftActionKind, verb: string, name: string): NextStep => {
@@ -86,12 +86,15 @@ export function listNextSteps(exercise: ExerciseFields, draft: Draft): NextStep[
   ];
 }
 
-/** Says which other part of the file refers to the last step, if any does. */
-function describeDependant({ objectives, offers, questions, never }: ExerciseFields): string | null {
-  const last = objectives.at(-1);
-  if (last === undefined) return null;
-  const earlier = objectives.slice(0, -1).flatMap(({ moments }) => moments.flatMap(({ as = [] }) => as));
-  const own = [last.id, ...last.moments.flatMap(({ as = [] }) => as)].filter(
+/** Says which part of the file, other than a step, refers to the step at index `at`, if any does. */
+export function describeDependant(
+  { objectives, offers, questions, never }: ExerciseFields,
+  at: number,
+): string | null {
+  const step = objectives[at];
+  if (step === undefined) return null;
+  const earlier = objectives.slice(0, at).flatMap(({ moments }) => moments.flatMap(({ as = [] }) => as));
+  const own = [step.id, ...step.moments.flatMap(({ as = [] }) => as)].filter(
     (name) => !earlier.includes(name),
   );
   const references = {
@@ -99,7 +102,7 @@ function describeDependant({ objectives, offers, questions, never }: ExerciseFie
       after,
       ...choices.flatMap((choice) => [choice.when?.sentence, choice.while?.sentence]),
     ]),
-    'A button': Object.entries(offers).flatMap(([name, { during }]) => (name === last.id ? [] : during)),
+    'A button': Object.entries(offers).flatMap(([name, { during }]) => (name === step.id ? [] : during)),
     'A condition under “never”': never.map(({ sentence }) => sentence),
   };
   const [user] =
@@ -109,7 +112,5 @@ function describeDependant({ objectives, offers, questions, never }: ExerciseFie
         .split(' ')
         .some((word) => own.includes(word)),
     ) ?? [];
-  return user === undefined
-    ? null
-    : `${user} depends on step ${objectives.length}. Change it in the file first.`;
+  return user === undefined ? null : `${user} depends on step ${at + 1}. Change it in the file first.`;
 }

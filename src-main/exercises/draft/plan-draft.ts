@@ -53,10 +53,15 @@ export async function planDraft(source: DraftSource): Promise<Draft> {
   );
   for (const [at, action] of kept.entries()) {
     const { kind, origin, offer, isReplacement } = action;
-    const sides = nameNodes(action, at + 1, known);
-    const effects = await observeEffects(run, action, sides[0]?.[0]?.name ?? getObjectiveId(kind, at));
+    const number = at + 1;
+    const sides = nameNodes(action, number, known);
+    const effects = await observeEffects(
+      run,
+      action,
+      sides[0]?.[0]?.name ?? getObjectiveId({ kind, number }),
+    );
     const addedId = kind === 'add' || kind === 'promote' ? action.sides[0]?.[0] : undefined;
-    objectives.push({ kind, origin, offer, sides, effects, addedId, isReplacement });
+    objectives.push({ kind, number, origin, offer, sides, effects, addedId, isReplacement });
   }
   const excess = actions
     .filter((action) => !kept.includes(action))

@@ -32,13 +32,15 @@ export function readDraft(exercise: ExerciseFields): Draft | undefined {
   const starts = solution.flatMap(({ after }, at) => (after === undefined ? [] : [at]));
   const objectives = exercise.objectives.flatMap(
     ({ id, moments: [action, ...effects] }, at): DraftObjective[] => {
-      const kind = DRAFT_ACTION_KINDS.find((one) => getObjectiveId(one, at) === id);
+      const number = Number(id.split('-').at(-1));
+      const kind = DRAFT_ACTION_KINDS.find((one) => getObjectiveId({ kind: one, number }) === id);
       if (kind === undefined || action?.did === undefined) return [];
       const steps = solution.slice(starts[at], starts[at + 1]);
       const offer = exercise.offers[id];
       return [
         {
           kind,
+          number,
           origin: `Step ${at + 1}`,
           sides: kind === 'reconnect' ? [] : readSides(action),
           effects: effects.map(readEffect),

@@ -1,4 +1,4 @@
-/** The steps that can be added to the end of an exercise, and whether its last step can be removed. */
+/** The steps that can be added to the end of an exercise, and whether a step can be removed. */
 export interface StepChanges {
   /** A step with a `placeholder` needs a client command, of which the placeholder is an example. */
   addable: { id: string; label: string; placeholder?: string }[];

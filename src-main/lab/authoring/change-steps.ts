@@ -1,13 +1,24 @@
-/** Adds a step to the end of a drafted exercise, or replaces or removes its last step. */
+/** Adds a step to the end of a drafted exercise, replaces its last step, or removes any step. */
 import type { StepChange } from '../../api/exercise-types.ts';
 import { buildSolution, getHoldSeconds } from '../../exercises/draft/build-exercise.ts';
-import { getObjectiveId, type Draft, type DraftObjective } from '../../exercises/draft/draft.ts';
+import {
+  getNextNumber,
+  getObjectiveId,
+  type Draft,
+  type DraftObjective,
+} from '../../exercises/draft/draft.ts';
 import { editSteps } from '../../exercises/draft/edit-steps.ts';
 import { buildOffer } from '../../exercises/draft/list-run-actions.ts';
-import { listNextSteps, listStepChanges, NOT_A_DRAFT } from '../../exercises/draft/list-step-changes.ts';
+import {
+  describeDependant,
+  listNextSteps,
+  listStepChanges,
+  NOT_A_DRAFT,
+} from '../../exercises/draft/list-step-changes.ts';
 import { findLastEffects } from '../../exercises/draft/plan-draft.ts';
 import { readDraft } from '../../exercises/draft/read-draft.ts';
 import { rehearseLastStep } from '../../exercises/draft/rehearse-draft.ts';
+import { removeStep } from '../../exercises/draft/remove-step.ts';
 import type { Exercise } from '../../exercises/exercise-fields.ts';
 import { buildAttemptScenario } from '../../exercises/exercise-scenario.ts';
 import { parseExercise } from '../../exercises/exercise.ts';
@@ -24,25 +35,39 @@ const OBSERVED_TIMEOUTS = 4;
 
 /** Returns the new text of the exercise. Rejects with a user-facing message. */
 export async function changeExerciseSteps(text: string, change: StepChange): Promise<string> {
-  const exercise = parseExercise('exercise', text);
-  const draft = readDraft(exercise);
-  if (draft === undefined) throw new Error(NOT_A_DRAFT);
-  const { whyNotAdd, whyNotRemove, replacements } = listStepChanges(exercise);
-  const shorter = { ...draft, objectives: draft.objectives.slice(0, -1) };
-  if ('remove' in change) {
-    if (whyNotRemove !== null) throw new Error(whyNotRemove);
-    return editSteps(text, exercise, draft, shorter);
-  }
+  if ('remove' in change) return removeStepFromText(text, change.remove);
+  const { exercise, draft } = parseDraft(text);
+  const { whyNotAdd, replacements } = listStepChanges(exercise);
   const { add, command, replacesLast = false } = change;
   if (replacesLast && replacements.length === 0)
     throw new Error('Another part of the file depends on the last step. Change it in the file first.');
   if (!replacesLast && whyNotAdd !== null) throw new Error(whyNotAdd);
-  return editSteps(
-    text,
-    exercise,
-    draft,
-    await addStep(exercise, replacesLast ? shorter : draft, add, command),
+  const at = draft.objectives.length - (replacesLast ? 1 : 0);
+  const earlier = { ...draft, objectives: draft.objectives.slice(0, at) };
+  return editSteps(text, exercise, draft, await addStep(exercise, earlier, add, command), at);
+}
+
+function parseDraft(text: string): { exercise: Exercise; draft: Draft } {
+  const exercise = parseExercise('exercise', text);
+  const draft = readDraft(exercise);
+  if (draft === undefined) throw new Error(NOT_A_DRAFT);
+  return { exercise, draft };
+}
+
+function removeStepFromText(text: string, id: string): string {
+  const { exercise, draft } = parseDraft(text);
+  const at = draft.objectives.map(getObjectiveId).indexOf(id);
+  const step = draft.objectives[at];
+  if (step === undefined) throw new Error(`The exercise has no step with the id ${id}.`);
+  const obstacle = listStepChanges(exercise).whyNotRemove ?? describeDependant(exercise, at);
+  if (obstacle !== null) throw new Error(obstacle);
+  // A solution that promotes a node without adding it is not a valid file, so the promotion goes too.
+  const promotion = draft.objectives.find(
+    ({ kind, addedId }) => kind === 'promote' && addedId === step.addedId,
   );
+  return step.kind === 'add' && promotion !== undefined
+    ? removeStepFromText(removeStepFromText(text, getObjectiveId(promotion)), id)
+    : editSteps(text, exercise, draft, removeStep(draft, at), at);
 }
 
 async function addStep(exercise: Exercise, draft: Draft, choice: string, command = ''): Promise<Draft> {
@@ -50,11 +75,12 @@ async function addStep(exercise: Exercise, draft: Draft, choice: string, command
   const step = listNextSteps(exercise, draft).find(({ id }) => id === choice);
   if (step === undefined) throw new Error(`That step cannot follow step ${at}. Choose another one.`);
   const { kind, sides, label: origin } = step;
-  const id = getObjectiveId(kind, at);
+  const number = getNextNumber(draft);
+  const id = getObjectiveId({ kind, number });
   const offer = kind === 'call' ? parseOffer(command) : undefined;
   const withEffects = (effects: DraftObjective['effects']): Draft => ({
     ...draft,
-    objectives: [...draft.objectives, { kind, sides, origin, offer, effects }],
+    objectives: [...draft.objectives, { kind, number, sides, origin, offer, effects }],
   });
   const seconds = getHoldSeconds(draft);
   const scenario = buildAttemptScenario(

@@ -80,6 +80,13 @@ inAnyWindow('the exercise page', (open) => {
     await checkAllSizes(window, 'exercise-editor');
 
     const before = readText();
+    await field('Step 1').click();
+    await click('Remove step 1');
+    await expectFile({ objectives: [{ id: 'restart-2', hints: ['Look for the cross.'] }] });
+    await see('Step 1 restarts a node that is not down', SIMULATION);
+    await field('Title').press('Control+z');
+    await expect.poll(readText, WAIT).toBe(before);
+
     await field('Step 2').click();
     await click('Remove step 2');
     await see('the version that you opened are outdated', SIMULATION);

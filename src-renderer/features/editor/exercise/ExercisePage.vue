@@ -123,9 +123,9 @@ onUnmounted(defineCommands(commands.map((command) => ({ ...command, when, group:
           :number="block.place + 1"
           :completion="outline?.completions[block.place]"
         >
-          <template v-if="block.step === words.steps.at(-1) && outline && !problem && !isReadOnly">
+          <template v-if="outline && !problem && !isReadOnly">
             <NextStepMenu
-              v-if="outline.stepChanges.replacements.length > 0"
+              v-if="block.step === words.steps.at(-1) && outline.stepChanges.replacements.length > 0"
               :choices="outline.stepChanges.replacements"
               :obstacle="null"
               @add="changeSteps({ ...$event, replacesLast: true })"
@@ -135,7 +135,7 @@ onUnmounted(defineCommands(commands.map((command) => ({ ...command, when, group:
             <PageAction
               v-if="outline.stepChanges.whyNotRemove === null"
               :aria-label="`Remove step ${block.place + 1}`"
-              @click="changeSteps({ remove: true })"
+              @click="changeSteps({ remove: block.step.id })"
               >Remove</PageAction
             >
           </template>

@@ -17,11 +17,10 @@ import { editPageRandomly } from './random-page-edits.ts';
 /** Adds one of the offered steps, or replaces or removes the last step. Returns the same text if the simulation refuses the step. */
 export async function changeRandomStep(text: string, random: () => number): Promise<string> {
   const pick = <T>(items: readonly T[]): T => items[Math.floor(random() * items.length)]!;
-  const { addable, replacements, whyNotAdd, whyNotRemove } = listStepChanges(
-    parseExercise('draft.yaml', text),
-  );
+  const exercise = parseExercise('draft.yaml', text);
+  const { addable, replacements, whyNotAdd, whyNotRemove } = listStepChanges(exercise);
   if (whyNotAdd !== null || (whyNotRemove === null && random() < 0.3))
-    return changeExerciseSteps(text, { remove: true });
+    return changeExerciseSteps(text, { remove: exercise.objectives.at(-1)!.id });
   const replacesLast = random() < 0.3;
   const add = random() < 0.3 ? 'call' : pick(replacesLast ? replacements : addable).id;
   const command = pick(['put lamp on', 'put "a: b" #1, {x}', 'get lamp', 'delete lamp']);

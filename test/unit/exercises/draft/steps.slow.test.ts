@@ -15,7 +15,8 @@ const slowly = (steps: object[]) => steps.map((step) => ({ after: '9s', ...step 
 const parse = (text: string) => parseExercise('draft.yaml', text);
 const play = (text: string, ...steps: object[]) => playStudent(parse(text), slowly([...steps, { say: '.' }]));
 const check = (text: string) => checkExercise({ ...parse(text), minutes: 1 }, [1, 2]);
-const remove = (text: string) => changeExerciseSteps(text, { remove: true });
+const remove = (text: string, at = -1) =>
+  changeExerciseSteps(text, { remove: parse(text).objectives.at(at)!.id });
 
 async function draft(...steps: object[]): Promise<string> {
   const scenario = createScenario(slowly(steps));
