@@ -8,6 +8,13 @@ export const ONE_RIGHT_CHOICE = 'exactly one choice must have "right: true"';
 
 const line = z.string().trim().min(1).max(400);
 
+const NUMBER_WORDS = 'none|zero|one|two|three|four|five|six|seven|eight|nine|ten|eleven|twelve|all';
+/** A number with a few words around it: `3`, `Two`, `150 ms`, `About one range in nine`, `None of them`. */
+const QUANTITY = new RegExp(
+  String.raw`^(?:(?:about|only|exactly|at least|at most|more than|less than|fewer than) )?(?:${NUMBER_WORDS}|-?\d[\d.,]* ?(?:%|[µm]?s)?)(?: [\p{L}\d]+){0,3}\.?$`,
+  'iu',
+);
+
 export const quizSchema = z.strictObject({
   ask: line,
   choices: z
@@ -53,11 +60,15 @@ export function getRightChoice({ choices }: Pick<ChoiceQuestion, 'choices'>): nu
 }
 
 /**
- * Returns the choices in the order in which one student sees them.
+ * Returns the choices in the order in which one student sees them. If all are numbers, that is the order of the file.
  *
  * @param key Identifies the seat and the question. The same key always gives the same order.
  */
-export function shuffleChoices<Choice>(choices: readonly Choice[], key: string): Choice[] {
+export function shuffleChoices<Choice extends { readonly say: string }>(
+  choices: readonly Choice[],
+  key: string,
+): Choice[] {
+  if (choices.every(({ say }) => QUANTITY.test(say))) return [...choices];
   return choices
     .map((choice, at) => ({ choice, rank: createHash('sha256').update(`${key}/${at}`).digest('hex') }))
     .sort((a, b) => (a.rank < b.rank ? -1 : 1))

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { listBuiltInExercises, loadBuiltInExercise } from '../../../src-main/exercises/exercise.ts';
 import { Grader } from '../../../src-main/exercises/grader.ts';
 import { buildStudentResultRows } from '../../../src-main/exercises/model/result-rows.ts';
-import { getRightChoice, listFinalQuestions } from '../../../src-main/exercises/quiz.ts';
+import { getRightChoice, listFinalQuestions, shuffleChoices } from '../../../src-main/exercises/quiz.ts';
 import { showQuestion } from '../../../src-main/lab/teaching/exercise-questions.ts';
 import { buildExercise, objectiveYaml, playSteps, recordEvents } from './exercise-fixtures.ts';
 
@@ -60,12 +60,47 @@ it('explains only the choices that the student has tried', () => {
   expect(explained).toEqual(['Not C']);
 });
 
+it.each([
+  ['1 | 2 | 3 | 1,000', true],
+  ['None | one | Two nodes | All of them', true],
+  ['150 ms | 1.5s | At least 10 s | 50%', true],
+  ['One | Two | It depends', false],
+  ['n1 | n2 | n3', false],
+  ['One node wins, and the other steps down | Two nodes win | Three nodes win', false],
+])('the choices %s keep their order: %s', (list, isKept) => {
+  const choices = list.split(' | ').map((say) => ({ say }));
+  const orders = [...'ABCDEFGH'].map((seat) => shuffleChoices(choices, seat));
+  expect(orders.every((order) => order.every((choice, at) => choice === choices[at]))).toBe(isKept);
+});
+
 describe('the built-in exercises', () => {
   const all = listBuiltInExercises();
   const seats = Array.from({ length: 100 }, (_, at) => (at * 7_919 + 50_000).toString(36).toUpperCase());
 
-  it.each(all)('$id shows no choice in one position on more than half of 100 seats', (one) => {
+  const WITH_NUMBERS = [
+    'votes-by-hand/answers',
+    'worth-of-a-majority/how-many',
+    'one-more-node/deaths',
+    'one-range-of-many/regions',
+    'one-range-of-many/quiz',
+  ];
+
+  it('keep the order of choices that are numbers, and of no others', () => {
+    const ordered = all.flatMap((one) =>
+      [...one.questions, ...listFinalQuestions(one)]
+        .filter((question) =>
+          seats.every((seat) =>
+            showQuestion(one, question, seat, []).choices.every(({ number }, at) => number === at + 1),
+          ),
+        )
+        .map(({ id }) => `${one.id}/${id}`),
+    );
+    expect(ordered).toEqual(WITH_NUMBERS);
+  });
+
+  it.each(all)('$id shows no other choice in one position on more than half of 100 seats', (one) => {
     for (const question of [one.questions[0]!, listFinalQuestions(one)[0]!]) {
+      if (WITH_NUMBERS.includes(`${one.id}/${question.id}`)) continue;
       const counts = new Map<string, number>();
       for (const seat of seats)
         for (const [at, { number }] of showQuestion(one, question, seat, []).choices.entries())
