@@ -333,6 +333,8 @@ interface ApiMethods {
    * possible.
    */
   pressOffer: object;
+  /** Ends the faults that keep the current step of an exercise from completing, if there are any. */
+  undoExerciseFault: object;
   /**
    * Forks a run at a point in time, stopping it first if it is live. Forking a run on real processes starts a
    * live cluster. Forking a simulated run produces a finished trace.

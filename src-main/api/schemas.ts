@@ -271,6 +271,7 @@ const methodSchemas = {
     ]),
   }),
   pressOffer: z.strictObject({ runId, offer: exercise }),
+  undoExerciseFault: z.strictObject({ runId }),
   startOwnScenario: z.strictObject({ ...scenarioFile, ...scenarioRun }),
   /** Omitted settings keep their original values. */
   forkRun: z.strictObject({

@@ -16,7 +16,8 @@ import { AttemptState } from './attempt.ts';
 import { ClientProgress } from './client-progress.ts';
 import { describeWrongPick, FirstRuleBreakingEventFinder } from './faulty-event.ts';
 import type { Exercise } from './exercise-fields.ts';
-import { FaultTracker } from './faults/fault-tracker.ts';
+import { FaultTracker, type Position } from './faults/fault-tracker.ts';
+import { MistakeTracker } from './faults/mistake-tracker.ts';
 import { HelpUsageTracker } from './help.ts';
 import {
   EXERCISE_PANEL_ACTIONS,
@@ -27,12 +28,16 @@ import {
 import type { AttemptGrade, GradedObjective, ExerciseButtonResult, StepGuidance } from './model/graded.ts';
 import { QuestionTracker } from './questions.ts';
 import { QuizTracker } from './quiz.ts';
-import { describeNextAction } from './instructions.ts';
+import { describeNextAction, describeWayBack } from './instructions.ts';
 import { describeClusterStatus, describeExerciseCondition, describeWait } from './reasons.ts';
 import { getAvailableButtons } from './allowed-commands.ts';
 
 type Operator = Extract<TraceEvent, { kind: 'operator' }>;
 type Fields = Readonly<Record<string, unknown>>;
+
+type Advice = Pick<StepGuidance, 'setback' | 'instruction' | 'status' | 'mustRestart' | 'wayBack'>;
+
+const NO_ADVICE: Advice = { setback: '', instruction: '', status: '', mustRestart: false, wayBack: null };
 
 interface LastDone {
   readonly command: string;
@@ -49,6 +54,7 @@ export class Grader {
   readonly #exercise: Exercise;
   readonly #attempt: AttemptState;
   readonly #faults: FaultTracker;
+  readonly #mistakes: MistakeTracker;
   readonly #questions: QuestionTracker;
   readonly #quiz: QuizTracker;
   readonly #help = new HelpUsageTracker();
@@ -95,7 +101,9 @@ export class Grader {
   constructor(exercise: Exercise) {
     this.#exercise = exercise;
     this.#attempt = new AttemptState(exercise);
-    this.#faults = new FaultTracker(exercise, this.#attempt, () => [this.#met.length, this.#at]);
+    const getPosition = (): Position => [this.#met.length, this.#at];
+    this.#faults = new FaultTracker(exercise, this.#attempt, getPosition);
+    this.#mistakes = new MistakeTracker(exercise, this.#attempt, getPosition);
     this.#quiz = new QuizTracker(exercise);
     this.#culprit = new FirstRuleBreakingEventFinder(exercise);
     this.#questions = new QuestionTracker(exercise, () => this.#met.length);
@@ -120,6 +128,7 @@ export class Grader {
     this.#attempt.take(event, offers);
     if (event.kind === 'gap' && this.#handedOver !== undefined) this.#isIncomplete = true;
     this.#culprit.take(event);
+    this.#mistakes.take(event);
     if (this.#exercise.setup?.workload !== undefined) this.#clients.take(event);
     const inPanel = event.kind === 'operator' ? this.#onOperator(event) : undefined;
     if (this.#handedOver === undefined || !this.#isOpen) return;
@@ -143,6 +152,7 @@ export class Grader {
       this.untimely ??= label;
     if (event.kind === 'operator' && this.#lastDone?.command === JSON.stringify(event.command))
       this.#lastDone.again++;
+    if (done !== undefined) this.#mistakes.takeAction(done, event.atNs);
     this.#advance(event, done);
   }
 
@@ -210,7 +220,10 @@ export class Grader {
     const isMisled = this.#picks > 0 && did === 'point';
     const advice = this.#advice;
     return {
-      wait: isWaiting && !advice.mustRestart ? { totalMs, endNs: from.atNs + totalMs * 1e6 } : null,
+      wait:
+        isWaiting && !advice.mustRestart && advice.wayBack === null
+          ? { totalMs, endNs: from.atNs + totalMs * 1e6 }
+          : null,
       ...advice,
       status: advice.status && joinSentences(this.#clients.describe(this.#nowNs), advice.status),
       offer: typeof did === 'string' && did in this.#exercise.offers ? did : null,
@@ -268,30 +281,32 @@ export class Grader {
     return this.#failed?.reason;
   }
 
-  get #advice(): Pick<StepGuidance, 'setback' | 'instruction' | 'status' | 'mustRestart'> {
+  get #advice(): Advice {
     const objective = this.#exercise.objectives[this.#met.length];
     const moment = this.#moment;
     if (this.#obstacle !== undefined || objective === undefined || moment === undefined)
       return {
+        ...NO_ADVICE,
         setback: this.#obstacle ?? '',
-        instruction: '',
-        status: '',
         mustRestart: this.#obstacle !== undefined && this.#handedOver !== undefined,
       };
     const { state, named } = this.#attempt;
+    const repeated = this.#mistakes.findActionToRepeat(this.#nowNs, this.#since);
     const instruction =
       this.#faults.instruction ??
       describeNextAction(objective.moments, this.#at, this.#exercise, state, named) ??
+      (repeated && describeNextAction([repeated], 0, this.#exercise, state, named)) ??
       (objective.misses.length === 0 ? this.#describeRetry(moment) : '');
     if (EXERCISE_PANEL_ACTIONS.some((action) => action === moment.did))
-      return { setback: this.#setback, instruction, status: '', mustRestart: false };
+      return { ...NO_ADVICE, setback: this.#setback, instruction };
     const miss = objective.misses.find(({ when }) => this.#attempt.holds(when, this.#since));
-    if (miss?.isFinal === true) return { setback: miss.say, instruction: '', status: '', mustRestart: true };
-    const status = joinSentences(
-      describeWait(moment, this.#exercise, named),
-      miss?.say ?? describeClusterStatus(state, this.#exercise),
-    );
-    return { setback: this.#setback, instruction, status, mustRestart: false };
+    if (miss?.isFinal === true) return { ...NO_ADVICE, setback: miss.say, mustRestart: true };
+    const clusterStatus = miss?.say ?? describeClusterStatus(state, this.#exercise);
+    const mistake = this.#mistakes.findMistake(this.#nowNs, this.#since);
+    if (mistake !== undefined)
+      return { ...mistake, instruction: describeWayBack(mistake), status: clusterStatus };
+    const status = joinSentences(describeWait(moment, this.#exercise, named), clusterStatus);
+    return { ...NO_ADVICE, setback: this.#setback, instruction, status };
   }
 
   /**

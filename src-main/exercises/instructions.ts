@@ -3,7 +3,7 @@ import { describeNodeTarget } from '../scenarios/language/describe-condition.ts'
 import { isHealthyTarget } from '../scenarios/language/names.ts';
 import { formatList } from '../text/words.ts';
 import { countHeldMessages } from '../trace/model/state/held-messages.ts';
-import { isNodeDown, type ClusterState } from '../trace/model/state/state.ts';
+import { findRunningLeader, isNodeDown, type ClusterState } from '../trace/model/state/state.ts';
 import {
   getActionName,
   listActionTargets,
@@ -13,6 +13,7 @@ import {
 } from './checkpoints.ts';
 import type { Exercise } from './exercise-fields.ts';
 import type { KeptFault } from './faults/kept-faults.ts';
+import type { StepGuidance } from './model/graded.ts';
 
 /** The label of the control for each action. */
 export const ACTION_LABELS: Readonly<Record<ExerciseAction, string>> = {
@@ -66,7 +67,7 @@ interface SolutionStep {
 }
 
 /** True if the solution isolates a node. Any other partition, such as one cut link, needs the dialog. */
-function isSolvedByIsolating({ solution }: Exercise): boolean {
+export function isSolvedByIsolating({ solution }: Exercise): boolean {
   const steps = solution as readonly SolutionStep[];
   return steps.some(({ isolate, partition }) => (isolate ?? partition?.isolate) !== undefined);
 }
@@ -117,10 +118,20 @@ export function describeSides(sides: readonly (readonly string[])[], named?: Ali
     : `${sides.length} separate groups: ${described.join('; ')}`;
 }
 
+/** A leader that is cut off keeps its star, so the star may not identify the current leader. */
+function describeLeader(nodes: ClusterState['nodes']): string {
+  const stars = nodes.filter((node) => node.role === 'leader' && !isNodeDown(node));
+  const leader = findRunningLeader(nodes);
+  return stars.length > 1 && leader !== undefined
+    ? `the newest leader (${leader.id})`
+    : 'the leader (the node with the star)';
+}
+
 function describeRequiredAction(
   did: NonNullable<ExerciseCheckpoint['did']>,
   alias: ExerciseCheckpoint['as'],
   exercise: Exercise,
+  { nodes }: Pick<ClusterState, 'nodes'>,
   named?: Aliases,
 ): string {
   if (typeof did === 'string') {
@@ -136,8 +147,7 @@ function describeRequiredAction(
     (targets.length > 1 || targets[0]?.startsWith('$') || replacesPartition(exercise, alias))
   )
     return `click “Partition…” above the picture, and cut off ${describeSides(target, named)}`;
-  const node =
-    targets[0] === 'leader' ? 'the leader (the node with the star)' : describeTargets(targets, named);
+  const node = targets[0] === 'leader' ? describeLeader(nodes) : describeTargets(targets, named);
   if (Array.isArray(target)) return `click ${node}, then choose “${ACTION_LABELS.partition}”`;
   return describeAction(exercise, action as ExerciseAction, node);
 }
@@ -221,7 +231,7 @@ export function describeNextAction(
   if (change !== undefined) return change;
   if (!(String(did) in exercise.offers) && hasNothingToEnd({ did }, state, named))
     return 'repeat the fault that this step ends, because it is no longer active';
-  if (did !== undefined) return describeRequiredAction(did, as, exercise, named);
+  if (did !== undefined) return describeRequiredAction(did, as, exercise, state, named);
   if (forMs !== undefined) return undefined;
   // One checkpoint stands for any number of deliveries.
   if (previous === 'release' && state.nodes.some((node) => countHeldMessages(node) > 0))
@@ -230,4 +240,13 @@ export function describeNextAction(
   if (moments.every((moment) => moment.did === undefined) && exercise.tools.length > 0)
     return exercise.tools.map((tool) => describeAction(exercise, tool)).join('; or ');
   return undefined;
+}
+
+/** Says how to recover from a fault that keeps the step from completing. */
+export function describeWayBack({
+  wayBack,
+  mustRestart,
+}: Pick<StepGuidance, 'wayBack' | 'mustRestart'>): string {
+  if (wayBack !== 'restart') return 'click “Undo the fault”';
+  return `${mustRestart ? '' : 'click “Partition…” above the picture to change the partition, or '}click “Start again”`;
 }

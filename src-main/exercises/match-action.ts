@@ -40,16 +40,21 @@ export function matchAction(
   return matchSides(wanted, links, attempt);
 }
 
+/** Returns the sides that the links cut off from the majority, or undefined if they do not split the cluster. */
+export function findSeparateSides(links: readonly string[], { state }: Attempt): NodeId[][] | undefined {
+  // A bridge has two sides too, but leaves a node connected to both.
+  const ends = listEndpoints(links);
+  const hasBridge = state.nodes.some(({ id, status }) => status === 'running' && !ends.includes(id));
+  return hasBridge ? undefined : findMinoritySides(links);
+}
+
 function matchSides(
   wanted: readonly (readonly string[])[],
   links: readonly string[],
   attempt: Attempt,
 ): NodeId[] | undefined {
-  const sides = findMinoritySides(links);
-  // A bridge has two sides too, but leaves a node connected to both.
-  const ends = listEndpoints(links);
-  const hasBridge = attempt.state.nodes.some(({ id, status }) => status === 'running' && !ends.includes(id));
-  if (sides === undefined || hasBridge) return undefined;
+  const sides = findSeparateSides(links, attempt);
+  if (sides === undefined) return undefined;
   return pairUp(wanted, sides, (targets, side) =>
     pairUp(targets, side, (target, node) => (isTarget(node, target, attempt) ? [node] : undefined)),
   );

@@ -313,6 +313,10 @@ class DesktopLab implements AppBackend {
       await this.#exercises.press(runId, offer);
       return {};
     },
+    undoExerciseFault: async ({ runId }) => {
+      await this.#exercises.undoFault(runId);
+      return {};
+    },
     forkRun: async (asked) => {
       await this.#exercises.assertFound(asked.runId);
       return forkRun(this.#runs, this.#reaper, asked);

@@ -88,6 +88,20 @@ inAnyWindow('an exercise', (open) => {
     await page.getByText('This red frame is a sign for the teacher').waitFor();
     await expect.poll(() => page.title()).toBe('Teacher needed · Quorum Lab');
     await press(page, 'Stop signalling');
+
+    // A wrong target is explained, and one click undoes it.
+    await page.locator('button[data-role=follower][data-status=running]').first().click();
+    await chooseAction(page, 'Kill');
+    await panel(page)
+      .getByText('(a follower), but this step asks you to kill the leader.')
+      .waitFor({ timeout: WAIT_MS });
+    await expectFewControls(page);
+    await expectAccessible(page);
+    await takeThemeScreenshots(window, 'exercise-wrong-target');
+    await press(page, 'Undo the fault');
+    await expectInstruction(page, 'Click the leader (the node with the star), then choose Kill.');
+    await page.locator(`button${NODES.down}`).waitFor({ state: 'detached', timeout: WAIT_MS });
+
     await clickNode(page, 'leader');
     await expectFewControls(page);
     await chooseAction(page, 'Kill');

@@ -13,7 +13,7 @@ import { describeFaultChange } from '../instructions.ts';
 import { includesFault, listKeptFaults, listLastingFaults, type KeptFault } from './kept-faults.ts';
 
 /** The indexes of the current objective and of its next checkpoint. */
-type Position = readonly [objective: number, moment: number];
+export type Position = readonly [objective: number, moment: number];
 
 interface Needs {
   readonly required: readonly KeptFault[];

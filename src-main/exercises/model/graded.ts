@@ -1,6 +1,7 @@
 /** The grade of an exercise attempt. Its schema validates the results files that students submit. */
 import { z } from 'zod';
 import type { DeepReadonly } from '../../text/records.ts';
+import type { SentCommand } from '../../trace/model/commands/commands.ts';
 import type { Nanoseconds } from '../../trace/model/events.ts';
 
 /** The maximum length of an exercise's `questions`. */
@@ -141,6 +142,11 @@ export interface StepGuidance {
   readonly setback: string;
   /** True if the attempt cannot be solved any more, so the student must start again. */
   readonly mustRestart: boolean;
+  /**
+   * How to recover from a fault that keeps the step from completing: the commands that undo it, or `restart` if ending
+   * the fault would not restore the cluster. Null if there is no such fault.
+   */
+  readonly wayBack: readonly SentCommand[] | 'restart' | null;
   /** What to click next, without a capital or a full stop. Empty if the student only has to wait. */
   readonly instruction: string;
   /** What the step is waiting for, and the state of the cluster. May be empty. */

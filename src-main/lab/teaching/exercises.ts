@@ -56,6 +56,10 @@ interface LiveAttempt {
   readonly answered: Set<string>;
   /** The pending read of the trace. Reads are serialized. */
   readingOn: Promise<void>;
+  /** The time up to which the trace has been graded. */
+  gradedToNs: number;
+  /** The time at which the student last undid a fault. */
+  undoneNs: number;
 }
 
 export class ExerciseService {
@@ -261,6 +265,20 @@ export class ExerciseService {
     pressed.catch(() => undefined);
   }
 
+  /** Ends the faults that the guidance blames. The student needs no tool for that. */
+  async undoFault(runId: RunId): Promise<void> {
+    const { live, attempting } = this.#ofRun(runId);
+    const { wayBack } = attempting.reading.guidance;
+    // A second click must do nothing, because restarting a running node kills it first.
+    if (wayBack === null || wayBack === 'restart' || attempting.undoneNs > attempting.gradedToNs) return;
+    attempting.undoneNs = Infinity;
+    try {
+      for (const command of wayBack) await live.execute(command, 'window');
+    } finally {
+      attempting.undoneNs = live.nowNs;
+    }
+  }
+
   /**
    * Returns the reason why the run's exercise forbids a command, or undefined if it is allowed or there is no
    * exercise.
@@ -277,6 +295,7 @@ export class ExerciseService {
     const toNs = Math.max(0, (live.latest?.reachedNs ?? 0) - SETTLED_NS);
     attempting.readingOn = attempting.readingOn.catch(() => undefined).then(() => reading.readTo(toNs));
     await attempting.readingOn;
+    attempting.gradedToNs = toNs;
     const { graded } = reading;
     if (graded.beganNs !== null) this.#results.take(live.header.runId, withWording(graded, exercise));
     return this.#toAttempt(live.header.runId, exercise, reading, live.nowNs, toNs);
@@ -296,7 +315,14 @@ export class ExerciseService {
     const known = this.#live.get(live);
     if (known !== undefined) return known;
     const reading = new IncrementalGrader(exercise, this.#runs.queryFunctionFor(header.runId));
-    const attempting = { exercise, reading, answered: new Set<string>(), readingOn: Promise.resolve() };
+    const attempting = {
+      exercise,
+      reading,
+      answered: new Set<string>(),
+      readingOn: Promise.resolve(),
+      gradedToNs: 0,
+      undoneNs: 0,
+    };
     this.#live.set(live, attempting);
     return attempting;
   }

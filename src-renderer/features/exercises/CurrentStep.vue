@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed, useTemplateRef, watch } from 'vue';
 import type { GradedObjective } from '../../../src-main/api/index.ts';
+import CommandButton from '../../components/CommandButton.vue';
 import GlossaryText from '../../components/GlossaryText.vue';
 import { useRunStore } from '../../stores/run.ts';
 import ExerciseOffers from './ExerciseOffers.vue';
@@ -53,7 +54,13 @@ watch(
       </template>
       <div class="grid gap-3" aria-live="polite">
         <p v-if="guidance.setback" class="border-l-2 border-fault pl-2 text-fault">{{ guidance.setback }}</p>
-        <p v-if="instruction.length > 0" class="text-t2" data-testid="instruction">
+        <CommandButton
+          v-if="exercises.canUndoFault"
+          command="exercise.undo-fault"
+          class="button-primary justify-self-start text-body"
+          >Undo the fault</CommandButton
+        >
+        <p v-else-if="instruction.length > 0" class="text-t2" data-testid="instruction">
           <span
             v-for="(part, place) in instruction"
             :key="place"

@@ -179,7 +179,11 @@ watch(isSolved, (is) => is && run.live && selection.item?.kind === 'node' && sel
           v-if="!isPredicting"
           command="exercise.restart"
           class="ml-auto"
-          :class="run.live && !attempt.guidance.mustRestart ? 'button-bare text-t2' : 'button-primary'"
+          :class="
+            run.live && !attempt.guidance.mustRestart && attempt.guidance.wayBack !== 'restart'
+              ? 'button-bare text-t2'
+              : 'button-primary'
+          "
         >
           {{ exercises.starting ? 'Preparing…' : 'Start again' }}
         </CommandButton>

@@ -27,6 +27,12 @@ export function createExerciseCommands(): CommandDefinition[] {
       run: begin(true),
     },
     {
+      id: 'exercise.undo-fault',
+      title: 'Undo the fault that blocks this step of the exercise',
+      when: () => exercises.canUndoFault,
+      run: () => exercises.undoFault(),
+    },
+    {
       id: 'exercise.restart',
       title: 'Start the exercise again',
       menu: 'Start again',

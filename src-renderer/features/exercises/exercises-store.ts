@@ -103,6 +103,7 @@ export const useExercisesStore = defineStore('exercises', () => {
     return open.every((one) => one.isPrediction && isPending(one)) ? undefined : open[0];
   });
   const asks = computed(() => question.value !== undefined);
+  const canUndoFault = computed(() => isOpen.value && Array.isArray(attempt.value?.guidance.wayBack));
   /** The first final question that the student can answer and has not tried. */
   const dueFinalQuestion = computed(() =>
     attempt.value?.finalQuestions.find(
@@ -186,6 +187,11 @@ export const useExercisesStore = defineStore('exercises', () => {
   async function press(offer: string): Promise<void> {
     const { runId } = run;
     if (runId !== null) await tried(() => bridge.call('pressOffer', { runId, offer }));
+  }
+
+  async function undoFault(): Promise<void> {
+    const { runId } = run;
+    if (runId !== null) await tried(() => bridge.call('undoExerciseFault', { runId }));
   }
 
   /** Replays in slow motion the part of the run in which the objectives were met. */
@@ -287,6 +293,7 @@ export const useExercisesStore = defineStore('exercises', () => {
     graded,
     question,
     asks,
+    canUndoFault,
     dueFinalQuestion,
     solvedPage,
     isOpen,
@@ -305,6 +312,7 @@ export const useExercisesStore = defineStore('exercises', () => {
     note,
     answer,
     press,
+    undoFault,
     seeSlowly,
   };
 });

@@ -20,7 +20,7 @@ describe('an objective', () => {
     const graded = await playSteps(killed, { kill: 'follower' }, { after: '2s', say: 'Nothing' });
     expect(verdictsOf(graded)).toEqual(['not-yet']);
     expect(reasonOf(graded)).toMatch(
-      /^Next: click the leader \(the node with the star\), then choose “Kill”\. Currently n\d is the leader in term 1; n\d is down\.$/,
+      /^You killed n\d \(a follower\), but this step asks you to kill the leader\. Next: click “Undo the fault”\. Currently n\d is the leader in term 1; n\d is down\.$/,
     );
   });
 
