@@ -21,8 +21,7 @@ setup:
       termStartNoOp: false
       clientSessions: false
   patience: 10m
-  # Builds the logs of Figure 7 of the Raft paper, with the same steps as the figure-7 scenario. n2 to n7 are
-  # (a) to (f).
+  # Builds the logs of Figure 7 of the Raft paper. n2 to n7 are (a) to (f).
   steps:
     # Term 1: three entries that reach every node.
     - campaign: n1

@@ -49,6 +49,22 @@ const EARLY_ENDS: Readonly<Record<KeptFault['state'], string>> = {
   paused: 'Resuming too early',
   'cut off': 'Healing too early',
 };
+const FAULT_TEXTS = {
+  summary: 'Break a cluster step by step, and watch how it reacts.',
+  goal: 'A cluster makes progress while a majority of its nodes can communicate.',
+  misconception: 'Every fault has the same effect, whichever node it hits.',
+  source: 'The glossary in Help',
+  explain:
+    'An election and a write each need a majority. After each step, count the nodes that can still reach each other.',
+};
+const GIVEN_LOGS_TEXTS: typeof FAULT_TEXTS = {
+  summary: 'Compare the logs of the nodes, and find out which node can be elected.',
+  goal: 'Voters compare the term of the last entry first, and the length of the log second.',
+  misconception: 'The longest log wins.',
+  source: 'Raft §5.4.1',
+  explain:
+    'A node votes only for a candidate whose log is at least as up to date as its own, and a candidate needs a majority.',
+};
 const TITLE_CHARS_MAX = 80;
 const TEXT_CHARS_MAX = 400;
 
@@ -64,12 +80,7 @@ export function buildExercise(draft: Draft) {
     version: 1,
     title: title.slice(0, TITLE_CHARS_MAX),
     minutes: 2 + Math.floor(objectives.length / 3),
-    summary: 'Break a cluster step by step, and watch how it reacts.',
-    goal: 'A cluster makes progress while a majority of its nodes can communicate.',
-    misconception: 'Every fault has the same effect, whichever node it hits.',
-    source: 'The glossary in Help',
-    explain:
-      'An election and a write each need a majority. After each step, count the nodes that can still reach each other.',
+    ...(cluster.logs ? GIVEN_LOGS_TEXTS : FAULT_TEXTS),
     hints: [
       'If a step does not finish, undo any fault that the steps did not ask for, or click “Start again”.',
     ],
@@ -188,7 +199,8 @@ function buildWrongNodeDecoy(draft: Draft): Decoy[] {
   const objective = draft.objectives[at];
   const targets = objective?.sides.flat().map(toTarget).join() ?? '';
   const isTooSmall = draft.cluster.nodes < (objective?.kind === 'partition' ? 3 : 2);
-  if (objective === undefined || isTooSmall || targets.includes('healthy-node')) return [];
+  if (objective === undefined || isTooSmall || targets.includes('healthy-node') || draft.cluster.logs)
+    return [];
   const { kind } = objective;
   const wrong = targets === 'healthy-follower' ? 'leader' : 'follower';
   const mistake = { [kind]: kind === 'partition' ? { isolate: wrong } : wrong };

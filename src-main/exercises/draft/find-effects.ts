@@ -16,6 +16,8 @@ export interface Aftermath {
   readonly isLong: boolean;
   /** True if clients were writing. */
   readonly hasWriters: boolean;
+  /** True if the cluster has given logs, so that a lost election does not depend on the timing. */
+  readonly hasGivenLogs: boolean;
 }
 
 const CONFIRMATIONS: Readonly<Partial<Record<DraftActionKind, (node: string) => string>>> = {
@@ -54,10 +56,12 @@ function findReply({ after }: RunAction, name: string, { start, end, isLong }: A
 function findLeaderEffect(
   { kind, sides, before, after }: RunAction,
   name: string,
-  { end, elected, isLong, hasWriters }: Aftermath,
+  { end, elected, isLong, hasWriters, hasGivenLogs }: Aftermath,
 ): DraftEffect | undefined {
   const hasElection = elected !== undefined;
   const leader = elected ?? findRunningLeader(end.nodes)?.id;
+  if (kind === 'campaign' && hasGivenLogs && leader !== sides[0]?.[0])
+    return { condition: `${name} is leader`, lasts: 'none', words: 'it does not become the leader' };
   if (kind === 'transfer' || kind === 'campaign')
     return leader === sides[0]?.[0]
       ? { condition: `${name} is leader`, words: 'it becomes the leader' }

@@ -44,6 +44,8 @@ const NOT_ACTIONS: ReadonlySet<string> = new Set<RunAnnotation['kind'] | 'stop-a
   'wait',
   'zero-fault',
   'backlog',
+  'build-logs',
+  'logs-built',
   'end',
   'stable-phase',
   'fork',
@@ -70,8 +72,9 @@ const LABEL_CHARS_MAX = 40;
 export function listRunActions(
   events: readonly TraceEvent[],
   protocol: string,
+  hasGivenLogs = false,
 ): { actions: RunAction[]; notes: string[] } {
-  return new ActionList(events, protocol);
+  return new ActionList(events, protocol, hasGivenLogs);
 }
 
 /** Returns the button that sends a client command. */
@@ -102,12 +105,14 @@ class ActionList {
   readonly #members = new Map<NodeId, 'voter' | 'learner'>();
   /** The nodes that have exited and were not restarted, also because of a fault that is left out. */
   readonly #exited = new Set<NodeId>();
+  readonly #hasGivenLogs: boolean;
   #firstLeaderNs = Infinity;
   #hasWorkload = false;
   #now: Pick<RunAction, 'atNs' | 'origin'> = { atNs: 0, origin: '' };
 
-  constructor(events: readonly TraceEvent[], protocol: string) {
+  constructor(events: readonly TraceEvent[], protocol: string, hasGivenLogs: boolean) {
     this.#protocol = protocol;
+    this.#hasGivenLogs = hasGivenLogs;
     this.#commands = listAcceptedCommands(events).filter(
       ({ command }) => !NOT_ACTIONS.has((command as RecordedCommand).kind),
     );
@@ -163,7 +168,8 @@ class ActionList {
         });
       case 'transfer':
       case 'campaign':
-        if (this.#onlyChoosesLeader(event)) return this.#leaveOut('the exercise works with any leader');
+        if (!this.#hasGivenLogs && this.#onlyChoosesLeader(event))
+          return this.#leaveOut('the exercise works with any leader');
         return this.#add(command.kind, [[command.node]]);
       case 'put':
       case 'get':

@@ -70,12 +70,7 @@ export function listNextSteps(exercise: ExerciseFields, draft: Draft): NextStep[
   };
   const plain = (kind: DraftActionKind, label: string): NextStep => ({ id: kind, label, kind, sides: [] });
   const isHalted = down.length + paused.length > 0;
-  return [
-    { ...plain('call', 'Write or read a key'), placeholder: 'put lamp on' },
-    ...down.map((name) => onKnown('restart', 'Restart', name)),
-    ...paused.map((name) => onKnown('resume', 'Resume', name)),
-    ...(isHalted && cutOff.length > 0 ? [plain('reconnect', 'Heal the partition')] : []),
-    ...(healthy < voters ? [plain('heal', 'Heal all faults')] : []),
+  const listStepsByRole = (): NextStep[] => [
     // Isolate must leave a side of at least two nodes, or it would cut off both sides.
     ...FAULT_VERBS.filter(([kind]) => kind !== 'partition' || (voters > 2 && healthy > 1)).flatMap(
       ([kind, verb]) => roles.slice(0, Math.max(0, healthy)).map((role) => onRole(kind, verb, role)),
@@ -83,6 +78,18 @@ export function listNextSteps(exercise: ExerciseFields, draft: Draft): NextStep[
     ...(hasLeader && healthy > 1 && protocol === 'raft'
       ? [onRole('transfer', 'Transfer the leadership to', 'healthy-follower')]
       : []),
+  ];
+  const listStepsById = (): NextStep[] =>
+    Object.keys(cluster.logs ?? {})
+      .filter((id) => ![...down, ...paused].includes(id))
+      .flatMap((id) => [onKnown('campaign', 'Start an election on', id), onKnown('kill', 'Kill', id)]);
+  return [
+    { ...plain('call', 'Write or read a key'), placeholder: 'put lamp on' },
+    ...down.map((name) => onKnown('restart', 'Restart', name)),
+    ...paused.map((name) => onKnown('resume', 'Resume', name)),
+    ...(isHalted && cutOff.length > 0 ? [plain('reconnect', 'Heal the partition')] : []),
+    ...(healthy < voters ? [plain('heal', 'Heal all faults')] : []),
+    ...(cluster.logs ? listStepsById() : listStepsByRole()),
   ];
 }
 

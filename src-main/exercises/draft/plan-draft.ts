@@ -39,7 +39,7 @@ export async function planDraft(source: DraftSource): Promise<Draft> {
   if (actions.length === 0)
     throw new DraftError(
       [
-        'there is no action for a student to repeat. Kill, pause or isolate a node first.',
+        `there is no action for a student to repeat. ${cluster.logs ? 'Time out' : 'Kill, pause or isolate'} a node first.`,
         ...notes.slice(0, 3),
       ].join(' '),
     );
@@ -54,7 +54,9 @@ export async function planDraft(source: DraftSource): Promise<Draft> {
   for (const [at, action] of kept.entries()) {
     const { kind, origin, offer, isReplacement } = action;
     const number = at + 1;
-    const sides = nameNodes(action, number, known);
+    const sides = cluster.logs
+      ? action.sides.map((side) => side.map((id) => ({ name: id, words: id })))
+      : nameNodes(action, number, known);
     const effects = await observeEffects(
       run,
       action,
@@ -88,6 +90,7 @@ function readActions(source: DraftSource) {
   const { actions, notes } = listRunActions(
     events.filter(({ atNs }) => atNs <= endNs),
     source.protocol,
+    source.cluster.logs !== undefined,
   );
   return {
     ...source,
@@ -99,7 +102,7 @@ function readActions(source: DraftSource) {
 }
 
 async function observeEffects(
-  { actions, endNs, workloads, events, timeoutMs, stateAt }: ReturnType<typeof readActions>,
+  { actions, endNs, workloads, events, timeoutMs, stateAt, cluster }: ReturnType<typeof readActions>,
   action: RunAction,
   name: string,
 ): Promise<DraftEffect[]> {
@@ -119,6 +122,7 @@ async function observeEffects(
       (one) => one.kind === 'role' && one.to === 'leader' && one.atNs > fromNs && one.atNs <= nextNs,
     )?.source,
     isLong: nextNs - fromNs >= timeoutMs * 1e6,
+    hasGivenLogs: cluster.logs !== undefined,
     hasWriters: clients > 0 && readRatio < 1,
   });
 }

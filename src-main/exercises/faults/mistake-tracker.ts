@@ -1,4 +1,4 @@
-/** Tracks the student's kills, pauses and partitions, and finds those that keep the current step from completing. */
+/** Tracks the student's kills, pauses, partitions and elections, and finds those that keep the current step from completing. */
 import { isDeepStrictEqual } from 'node:util';
 import type { NodeId } from '../../consensus/replica.ts';
 import { resolveClusterSetup } from '../../scenarios/cluster-setup.ts';
@@ -49,6 +49,9 @@ export class MistakeTracker {
   #changedNs: Nanoseconds = 0;
   /** For each objective, the leader just before the student's first action in it. */
   readonly #firstLeaders = new Map<number, NodeId | undefined>();
+  /** With given logs: an election that the step did not ask for, and the logs before it. */
+  #strayElection: { readonly node: NodeId; readonly logs: string } | undefined;
+  #strayWinner: NodeId | undefined;
   #initialOptions: object | undefined;
   readonly #changedOptions = {};
 
@@ -60,6 +63,7 @@ export class MistakeTracker {
 
   /** Processes every event, including those of the setup. */
   take(event: TraceEvent): void {
+    this.#noteStrayWinner();
     if (event.kind === 'operator') {
       const command = event.command as RecordedCommand;
       if (command.kind === 'set-options') Object.assign(this.#changedOptions, command.options);
@@ -79,6 +83,7 @@ export class MistakeTracker {
     const [objective, at] = position;
     if (!this.#firstLeaders.has(objective)) this.#firstLeaders.set(objective, this.#attempt.leader);
     if (action.act !== undefined) this.#changedNs = atNs;
+    if (action.act === 'campaign') this.#noteElection(action, at);
     if (!FAULT_ACTIONS.includes(action.act) || action.offer !== undefined) return;
     // Repeating an active fault, as in a double click, changes nothing.
     if (this.#findUndo({ action }) !== undefined) return;
@@ -97,6 +102,12 @@ export class MistakeTracker {
 
   /** Returns the mistake that keeps the current step from completing, if there is one. */
   findMistake(nowNs: Nanoseconds, since: WaitStartPosition): Mistake | undefined {
+    if (this.#strayWinner !== undefined)
+      return {
+        setback: `No step asked for an election on ${this.#strayWinner}, which has won and changed the logs.`,
+        wayBack: 'restart',
+        mustRestart: true,
+      };
     const active = this.#faults.filter((fault) => this.#findUndo(fault) !== undefined);
     if (active.length === 0 || nowNs < this.#changedNs + SETTLE_NS) return undefined;
     const position = this.#getPosition();
@@ -140,6 +151,27 @@ export class MistakeTracker {
     return when && 'node' in when && typeof action?.as === 'string' && when.node === action.as
       ? { did: { [name ?? '']: action.as } }
       : action;
+  }
+
+  #noteElection(action: PerformedAction, at: number): void {
+    const [node] = action.nodes;
+    if (this.#attempt.state.givenLogs === undefined || node === undefined) return;
+    // The step may still be checking the result of its own election.
+    const { did } = this.#moments[at]?.did ? this.#moments[at] : (this.#findLastAction(at) ?? {});
+    const isStray = typeof did === 'object' && matchAction(did, action, this.#attempt) === undefined;
+    this.#strayElection = isStray ? { node, logs: this.#logs } : undefined;
+  }
+
+  /** Nothing can bring the earlier logs back, and who can be elected depends on them. */
+  #noteStrayWinner(): void {
+    const stray = this.#strayElection;
+    const election = this.#attempt.state.givenLogs?.election;
+    if (stray && election?.candidate === stray.node && election.isWon && stray.logs !== this.#logs)
+      this.#strayWinner ??= stray.node;
+  }
+
+  get #logs(): string {
+    return JSON.stringify(this.#attempt.state.nodes.map(({ log }) => log));
   }
 
   get #moments(): readonly ExerciseCheckpoint[] {

@@ -30,7 +30,7 @@ export async function readDraftSource(ask: TraceQueryFunction, title?: string): 
   const { system, awaitLeader: _, ...cluster } = scenario.cluster;
   return {
     title: run.info.title,
-    cluster,
+    cluster: info.givenLogs ? { ...cluster, nodes: info.givenLogs.logs.length } : cluster,
     timeoutMs: run.timeoutMs,
     protocol: info.protocol,
     durationNs: info.durationNs,

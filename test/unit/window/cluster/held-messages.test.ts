@@ -77,6 +77,20 @@ describe('the predicted effect of a held message', () => {
     expect(predictDeliveryEffect(message(type, body), { ...receiver, ...changed })).toEqual(words);
   });
 
+  it('follows the planted bug in which the longest log wins', () => {
+    const predict = (lastLogIndex: number, lastLogTerm: number): string =>
+      predictDeliveryEffect(
+        message('RequestVote', { lastLogIndex, lastLogTerm }),
+        receiver,
+        'raft',
+        'longest-log-wins',
+      );
+    expect([predict(9, 1), predict(2, 3)]).toEqual([
+      reporting(['n2', 'n1'], /would vote/),
+      reporting(['n2', 'n1'], /deny.*longer/),
+    ]);
+  });
+
   it.each(['paxos', 'basic-paxos'])('uses the vocabulary of %s', (protocol) => {
     const to = { ...receiver, term: 302 };
     const said = (type: string, body: object, term: number): string =>
