@@ -5,6 +5,7 @@
 import { existsSync, realpathSync } from 'node:fs';
 import path from 'node:path';
 import { RequestRejectedError } from '../../cluster/cluster.ts';
+import { TIMER_OFF_MS } from '../../control/command-deadline.ts';
 import { describePastFailure } from '../../runtime/full-disk.ts';
 import { pluralizePlain } from '../../text/words.ts';
 import { TraceReaderProcess } from '../../trace-tasks/reader-process.ts';
@@ -334,14 +335,16 @@ async function onProcesses(
 }
 
 /** Returns the default scenario: the clients continue their workload and nothing else happens. */
-function defaultScenario({ header, fork }: PreparedFork, forNs: number | undefined): Scenario {
-  const { workload, nodes } = fork.restoration;
+function defaultScenario({ header, fork, options }: PreparedFork, forNs: number | undefined): Scenario {
+  const { workload, nodes, leader } = fork.restoration;
   const idle = parseScenario(
     'fork',
     createWorkloadOnlyScenario(header.title, workload, forNs === undefined ? FOR_MS : forNs / 1e6),
   );
-  // Without a majority no leader is elected, so waiting for one would only time out.
-  const awaitLeader = nodes.filter(({ status }) => status === 'running').length > nodes.length / 2;
+  // Without a majority, or without a node that starts an election, waiting for a leader would only time out.
+  const hasCandidate = leader !== null || options.electionTimeoutMs.min < TIMER_OFF_MS;
+  const awaitLeader =
+    hasCandidate && nodes.filter(({ status }) => status === 'running').length > nodes.length / 2;
   return { ...idle, cluster: { ...idle.cluster, awaitLeader } };
 }
 

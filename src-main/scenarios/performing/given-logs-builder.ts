@@ -52,8 +52,8 @@ export class GivenLogsBuilder {
   async build(logs: GivenLogs): Promise<void> {
     const found = findHistory(logs);
     if (found.verdict !== 'possible') throw new Error(describeVerdict(found).reason);
-    if (this.#live.latest?.state.nodes.some(({ term }) => term > 0))
-      throw new Error('They need a new cluster, but this one has already had an election.');
+    // A fork keeps the logs of its original run, whatever its scenario says.
+    if (this.#live.latest?.state.nodes.some(({ term }) => term > 0)) return;
     this.#cluster.recordOperator({ kind: 'build-logs', logs }, ORIGIN);
     for (const [at, term] of found.history.entries()) {
       const text = `Term ${term.term}: ${describeHistoryTerm(found.history, at)}`;

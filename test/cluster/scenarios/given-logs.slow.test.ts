@@ -47,6 +47,24 @@ it.each(CASES.map((logs, at) => ({ logs, at, key: keyOf(logs) })))(
   },
 );
 
+it('a fork of given logs does not wait for a leader that no timer would elect', async () => {
+  const file = folder.write('idle.yaml', scenarioOf(logsOf('1 / 1 / 1 2')));
+  await folder.run(file, [], 'idle');
+  const { stdout } = await runCli('trace', 'info', folder.trace('idle'), '--json');
+  const at = `${Math.ceil(JSON.parse(stdout).givenLogs.builtNs / 1e6)}ms`;
+  const forked = await runCli(
+    'fork',
+    folder.trace('idle'),
+    '--at',
+    at,
+    '--for',
+    '1s',
+    '--trace',
+    folder.trace('fork'),
+  );
+  expect(forked).toMatchObject({ code: 0, stdout: expect.stringContaining('There was no leader') });
+});
+
 it('logs without a history end with exit code 2, the reason and the line', async () => {
   const { code, stderr } = await runCli('run', folder.write('bad.yaml', scenarioOf(logsOf('1 / 2 / 3'))));
   expect(code).toBe(2);
