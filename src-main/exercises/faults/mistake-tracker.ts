@@ -117,7 +117,8 @@ export class MistakeTracker {
     const wrongTarget = wrong.at(-1)?.wrongTarget;
     if (wrongTarget !== undefined) return this.#toMistake(wrongTarget, wrong);
     // An objective that misses a deadline starts over, but the fault that was too weak for it is still active.
-    const awaited = latest.some(({ isWanted }) => isWanted) ? at + 1 : at;
+    const hasDeadline = this.#moments[at + 1]?.within !== undefined;
+    const awaited = hasDeadline && latest.some(({ isWanted }) => isWanted) ? at + 1 : at;
     const condition = this.#findAwaited(awaited, since);
     if (condition === undefined) return undefined;
     const excess = explainExcessFaults(condition, this.#describeSituation());
