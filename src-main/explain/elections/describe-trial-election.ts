@@ -33,7 +33,7 @@ function describeResult(election: TrialElection, nodes: readonly NodeState[]): s
     : voters - refused.length - absent.length < needed
       ? `loses the election of term ${term}`
       : `has not won term ${term} yet`;
-  const votes = granted.length === 0 ? 'only its own vote' : `${granted.length + 1} votes, including its own`;
+  const votes = granted.length === 0 ? 'only its own' : `${granted.length + 1}, including its own`;
   const result = `${candidate} ${verdict}. It needs ${pluralize(needed, 'vote')}, and gets ${votes}.`;
   return usesGivenLogs ? result : `${result} The logs were no longer the given ones.`;
 }

@@ -6,9 +6,10 @@ import { formatCount } from '../../../src-main/explain/wording/format.ts';
 /**
  * Returns the first log index to display so that the newest entries fit within `count` columns, followed by
  * some empty columns. The result changes in steps of `count / 4`, so that the cells do not shift with every
- * appended entry.
+ * appended entry. Logs that fit are shown whole.
  */
 export function getPageStartForLogTail(lastIndex: LogIndex, count: number): LogIndex {
+  if (lastIndex <= count) return 1;
   const step = Math.max(1, Math.floor(count / 4));
   const room = Math.max(2, Math.floor(count / 4));
   const wanted = lastIndex + room - count + 1;

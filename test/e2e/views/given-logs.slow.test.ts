@@ -40,7 +40,7 @@ inWindow('desktop', 'Start from given logs', (open) => {
     await page.getByText('n2 and n3 refuse: the log of n1 ends in an older term (7, not 8).').waitFor(WAIT);
     await expectAccessible(page);
     await click('Time out n2');
-    await expect.poll(sentence, WAIT).toMatch(/^n2 wins term 10\. It needs 2 votes, and gets 3 votes/);
+    await expect.poll(sentence, WAIT).toMatch(/^n2 wins term 10\. It needs 2 votes, and gets 3,/);
     await click('Start again from the given logs');
     await expect.poll(sentence, WAIT).toMatch(/^The nodes have the given logs, and are in term 8\./);
     await click('Summary');

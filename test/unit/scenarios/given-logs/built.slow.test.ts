@@ -120,7 +120,7 @@ describe('given logs in the simulation', () => {
   it('show who votes for a candidate, and why', async () => {
     const { last } = await simulate(FIGURE_7, [{ kill: 'n1' }, { campaign: 'n2' }]);
     expect(describeGivenLogsState(last)).toBe(
-      'n2 wins term 8. It needs 4 votes, and gets 4 votes, including its own.',
+      'n2 wins term 8. It needs 4 votes, and gets 4, including its own.',
     );
     expect(describeVotes(last.givenLogs!.election!, last.nodes).map(({ text }) => text)).toEqual([
       'n3, n6 and n7 vote for n2, whose log is at least as up to date.',

@@ -314,6 +314,7 @@ describe('the strip of a log', () => {
 describe('the visible range of the logs', () => {
   it('shows the tail with space after it, and stays in place while a few entries are appended', () => {
     expect(getPageStartForLogTail(3, 20)).toBe(1);
+    expect(getPageStartForLogTail(12, 13)).toBe(1);
     const first = getPageStartForLogTail(1_353, 20);
     expect(1_353).toBeLessThan(first + 20);
     expect(1_353 - first).toBeGreaterThan(8);
