@@ -6,7 +6,7 @@ import { isEnough } from '../../trace/model/rounds/judge-candidacies.ts';
 import { capitalize, formatList } from '../wording/format.ts';
 import { formatFaultNoun, mergeAlikeFaults } from '../wording/fault-phrases.ts';
 import { describeFailedRounds, isFailedRound, NOTABLE_SHARE, sumRoundsMs } from './describe-failed-rounds.ts';
-import { sortNodes } from './describe-round.ts';
+import { describeOutcome, sortNodes } from './describe-round.ts';
 import {
   findUncoveredIntervals,
   getTotalDurationNs,
@@ -35,8 +35,6 @@ export function describeSlowestPart(explained: ElectionRounds, wording: RoundsWo
   if (missing === 'not-recorded') return describePhases(explained, wording);
   if (wording.coverage.times === 'none')
     return 'The trace has no timestamps, so it shows only the order of the rounds';
-  if (isPacedByRequests(explained))
-    return `${election ? 'Each' : 'No node has won; each'} round was started on request, so most of this time is the wait for those requests`;
   const delays = formatMaterialDelays(explained);
   const parts = listNotableParts(explained, wording);
   const hasList = parts.length > 2 || parts[0]?.kind === 'failures';
@@ -48,15 +46,17 @@ export function describeSlowestPart(explained: ElectionRounds, wording: RoundsWo
 }
 
 /** The time until a user or a step starts the next election is not the cost of the round that failed. */
-function isPacedByRequests({ rounds, waitMs, ms }: ElectionRounds): boolean {
+function isPacedByRequests({ rounds }: ElectionRounds, failed: readonly ElectionRound[]): boolean {
   const isRequested = rounds.every(({ candidacies }) =>
     candidacies.every(({ trigger }) => trigger === 'operator'),
   );
-  const idleMs = rounds.reduce(
-    (sum, { toNs, settledNs }) => sum + Math.max(0, toNs - settledNs) / 1e6,
-    waitMs,
+  const idleMs = failed.reduce((sum, { toNs, settledNs }) => sum + (toNs - settledNs) / 1e6, 0);
+  return (
+    failed.length > 0 &&
+    isRequested &&
+    failed.every(({ outcome }) => outcome === 'log-behind') &&
+    idleMs > sumRoundsMs(failed) / 2
   );
-  return isRequested && rounds.some(({ outcome }) => outcome === 'log-behind') && idleMs > ms / 2;
 }
 
 function hasUncommittedLeader({ rounds }: ElectionRounds): boolean {
@@ -128,7 +128,13 @@ function listParts(explained: ElectionRounds, { words, coverage }: RoundsWording
           { kind: 'commit', ms: commitMs, text: describeCommit(commitMs, explained, words) },
         ];
   return [
-    { kind: 'failures', ms: sumRoundsMs(failed), text: describeFailedRounds(failed, words) },
+    {
+      kind: 'failures',
+      ms: sumRoundsMs(failed),
+      text: isPacedByRequests(explained, failed)
+        ? `waiting for the next request for an election took ${formatMilliseconds(sumRoundsMs(failed))}, after ${failed.length === 1 ? 'a round' : 'rounds'} in which ${describeOutcome(failed, words)}`
+        : describeFailedRounds(failed, words),
+    },
     {
       kind: 'heartbeats',
       ms: heardMs,

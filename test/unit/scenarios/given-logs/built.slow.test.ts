@@ -214,8 +214,8 @@ describe('the results of a run with given logs', () => {
   it('blame neither a harmless fault nor a lost election for the wait between requests', async () => {
     const { summary, slowest } = await record(scenarioOf(EXAMPLE, [...STEPS, { kill: 'n1' }]));
     expect(summary.headline).toBe('From the given logs, n2 was elected in term 10');
-    expect(slowest).toBe(
-      'Each round was started on request, so most of this time is the wait for those requests',
+    expect(slowest).toMatch(
+      /^Waiting for the next request for an election took 1\.00 s, after a round in which n1's log was behind$/,
     );
   });
 
