@@ -19,8 +19,8 @@ import type { ReleaseMessagesSpec } from '../language/step.ts';
 import { isZeroFault } from '../language/zero-faults.ts';
 import type { TargetResolver } from './target-resolver.ts';
 import type { FaultNameRegistry } from './fault-names.ts';
-import { BEHIND_MS_MAX } from './until-recorded.ts';
-import { getRecordedNs, type ClusterObserver } from '../../control/live-state.ts';
+import { untilCaughtUp } from './until-recorded.ts';
+import type { ClusterObserver } from '../../control/live-state.ts';
 import { hasBehaviour } from '../../simulation/schedule/version-behaviours.ts';
 import type { ControllableCluster } from '../../cluster/running-cluster.ts';
 import type { ExecuteCommand } from '../../control/command-executor.ts';
@@ -100,10 +100,10 @@ export class FaultStepRunner {
       await ask({ kind: 'release', node, which: 'all', how });
       return;
     }
-    const { simulationVersion, nowNs } = this.#cluster;
+    const { simulationVersion } = this.#cluster;
     // On real processes, the observed state can still list messages that were released, and lack newly held ones.
     if (simulationVersion === undefined) {
-      await this.#live.until((seen) => getRecordedNs(seen) >= nowNs || undefined, BEHIND_MS_MAX, signal);
+      await untilCaughtUp(this.#live, this.#cluster, signal);
       if (signal?.aborted === true) return;
     }
     const held = (this.#live.node(node)?.held ?? []).filter(

@@ -4,7 +4,7 @@ import type { ControllableCluster } from '../../cluster/running-cluster.ts';
 import { CommandTimeoutError, type CommandContext } from '../../control/command-deadline.ts';
 import { CommandExecutor } from '../../control/command-executor.ts';
 import { pause } from '../../control/control-clock.ts';
-import { getRecordedNs, type ClusterObserver, type ObservedClusterState } from '../../control/live-state.ts';
+import type { ClusterObserver, ObservedClusterState } from '../../control/live-state.ts';
 import { ClusterOperator } from '../../control/operator.ts';
 import type { Command, CommandResult } from '../../trace/model/commands/commands.ts';
 import type { FaultId, MessageId } from '../../trace/model/events.ts';
@@ -15,7 +15,7 @@ import { describeHistoryTerm, describeVerdict } from '../given-logs/describe-his
 import { findHistory, type HistoryTerm } from '../given-logs/find-history.ts';
 import { toNodeId, type GivenLogs, type LogTerms } from '../given-logs/given-logs.ts';
 import { isConnectedToAllRunningNodes } from './connected.ts';
-import { untilRecorded } from './until-recorded.ts';
+import { untilCaughtUp, untilRecorded } from './until-recorded.ts';
 
 const ORIGIN = 'scenario';
 /** With these options, each AppendEntries has at most one entry, and only a reply causes the next one. */
@@ -161,16 +161,19 @@ export class GivenLogsBuilder {
     } while (this.#limits.signal?.aborted !== true);
   }
 
-  async #awaitHeld(receiver: NodeId, sender: NodeId): Promise<MessageId | undefined> {
+  async #awaitHeld(receiver: NodeId, sender: NodeId): Promise<MessageId> {
     const find = (): MessageId | undefined =>
       this.#live.node(receiver)?.held.find(({ from }) => from === sender)?.id;
     await this.#until(`a message from ${sender} is held for ${receiver}`, () => find() !== undefined);
     await this.#catchUp();
-    return find();
+    const message = find();
+    if (message === undefined)
+      throw new Error(`The message from ${sender} is no longer held for ${receiver}.`);
+    return message;
   }
 
-  async #release(node: NodeId, message: MessageId | undefined): Promise<void> {
-    await this.#execute({ kind: 'release', node, which: message ? [message] : 'next', how: 'deliver' });
+  async #release(node: NodeId, message: MessageId): Promise<void> {
+    await this.#execute({ kind: 'release', node, which: [message], how: 'deliver' });
     await this.#catchUp();
   }
 
@@ -230,9 +233,9 @@ export class GivenLogsBuilder {
 
   /** On real processes, the observed state lags behind the cluster. */
   async #catchUp(): Promise<void> {
-    const { simulationVersion, nowNs } = this.#cluster;
-    if (simulationVersion === undefined)
-      await this.#until('the current state is recorded', (seen) => getRecordedNs(seen) >= nowNs);
+    if (this.#cluster.simulationVersion !== undefined) return;
+    if (await untilCaughtUp(this.#live, this.#cluster, this.#limits.signal)) return;
+    throw new CommandTimeoutError('The recording did not catch up with the cluster.');
   }
 
   async #until(what: string, holds: (seen: ObservedClusterState) => boolean): Promise<void> {

@@ -24,3 +24,14 @@ export async function untilRecorded(
     holds(seen) || (getRecordedNs(seen) >= deadlineNs ? false : undefined);
   return (await live.until(look, BEHIND_MS_MAX, signal)) === true;
 }
+
+/** Waits until the observed state includes every event up to now. Resolves with false if the recorder does not catch up. */
+export async function untilCaughtUp(
+  live: Pick<ClusterObserver, 'until'>,
+  { nowNs }: { readonly nowNs: Nanoseconds },
+  signal?: AbortSignal,
+): Promise<boolean> {
+  return (
+    (await live.until((seen) => getRecordedNs(seen) >= nowNs || undefined, BEHIND_MS_MAX, signal)) === true
+  );
+}
