@@ -1,9 +1,9 @@
 /** Reads write acknowledgements and elections from a run's trace. */
-import { getResultsStartNs } from '../../trace/model/given-logs-start.ts';
-import { readGivenLogsStart } from '../../trace/reader/queries/given-logs.ts';
 import type { Term } from '../../consensus/replica.ts';
 import { readCoverageTable } from '../../trace/coverage-rows.ts';
 import type { Nanoseconds } from '../../trace/model/events.ts';
+import { getResultsStartNs } from '../../trace/model/given-logs-start.ts';
+import { readRunBounds } from '../../trace/reader/queries/run-bounds.ts';
 import { getDiscardedRangeEndNs } from '../../trace/reader/discarded-range.ts';
 import { IS_ANSWERED_WRITE } from '../../trace/reader/queries/costs/cost-sql.ts';
 import { openDatabase, type SqliteDatabase } from '../../trace/sqlite.ts';
@@ -70,5 +70,5 @@ function contestedTerms(trace: SqliteDatabase): Term[] {
     `SELECT DISTINCT CAST(body ->> '$.term' AS INTEGER) AS term FROM event
      WHERE kind = 'role' AND body ->> '$.to' IN ('candidate', 'leader') AND at_ns >= ? ORDER BY term`,
   );
-  return terms.pluck().all(getResultsStartNs(readGivenLogsStart(trace))) as Term[];
+  return terms.pluck().all(getResultsStartNs(readRunBounds(trace).givenLogs)) as Term[];
 }

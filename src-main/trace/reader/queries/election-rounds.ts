@@ -24,8 +24,8 @@ import { readRunOptions } from '../../run-row.ts';
 import type { QueryableTrace } from '../queryable-trace.ts';
 import { EVENT_COLUMNS, ORDER_BY_TIME, parseEventRow, readElections, type EventRow } from '../rows.ts';
 import { getResultsStartNs } from '../../model/given-logs-start.ts';
-import { readGivenLogsStart } from './given-logs.ts';
-import { queryLeaderlessPeriods, readLastStepNs } from './outages.ts';
+import { queryLeaderlessPeriods } from './outages.ts';
+import { readRunBounds } from './run-bounds.ts';
 import { getClusterStateAt, getTraceEndNs } from './state-at.ts';
 import { queryMessage } from './timeline/messages.ts';
 import { buildEventSelectionSql, overlapsDiscardedRange } from './timeline/time-slots.ts';
@@ -70,7 +70,7 @@ export function queryElectionRounds(
   const { startedNs: fromNs, previousLeader } = start;
   const untilWonMs = election
     ? election.detectionMs + election.campaignMs
-    : ((readLastStepNs(trace) ?? getTraceEndNs(trace)) - fromNs) / 1e6;
+    : ((readRunBounds(trace.database).lastStepNs ?? getTraceEndNs(trace)) - fromNs) / 1e6;
   const toNs = fromNs + Math.round(untilWonMs * 1e6);
   const failover = {
     election,
@@ -137,7 +137,7 @@ function findOpenElection(
   const { roles, messages } = trace.coverage;
   const showsLeaders = getVocabulary(trace.protocol).isLed && roles !== 'none' && messages === 'full';
   const hasHadLeader = readElections(trace.database, 1).length > 0;
-  const startedNs = Math.max(0, getResultsStartNs(readGivenLogsStart(trace.database)));
+  const startedNs = Math.max(0, getResultsStartNs(readRunBounds(trace.database).givenLogs));
   return showsLeaders && !hasHadLeader && startedNs < Infinity
     ? { startedNs, previousLeader: null }
     : undefined;

@@ -3,21 +3,9 @@ import type { Nanoseconds } from '../../model/events.ts';
 import type { LeaderlessPeriodRow, OutageRow } from '../../model/queries/rows.ts';
 import type { QueryableTrace } from '../queryable-trace.ts';
 import { readLeaderlessPeriods, readOutages } from '../rows.ts';
-import { buildOversizedValueCondition } from '../value-size.ts';
+import { readRunBounds } from './run-bounds.ts';
 
 const ROWS_MAX = 100_000;
-
-/** Returns when the scenario or the user ended the run, if the trace records that. The shutdown follows. */
-export function readLastStepNs(trace: QueryableTrace): Nanoseconds | undefined {
-  return trace
-    .statement(
-      `SELECT at_ns FROM event INDEXED BY event_by_kind
-      WHERE kind = 'operator' AND NOT ${buildOversizedValueCondition('body')} AND json_valid(body)
-        AND body ->> '$.command.kind' = 'end' ORDER BY at_ns LIMIT 1`,
-    )
-    .pluck()
-    .get() as Nanoseconds | undefined;
-}
 
 export function queryLeaderlessPeriods(trace: QueryableTrace): { leaderless: LeaderlessPeriodRow[] } {
   // A quorum that is lost and regained in the same instant is no outage. Logs and imports may only lack the times.
@@ -32,6 +20,6 @@ export function queryOutages(trace: QueryableTrace): { outages: OutageRow[] } {
 }
 
 function omitShutdown<T extends { readonly fromNs: Nanoseconds }>(trace: QueryableTrace, rows: T[]): T[] {
-  const lastStepNs = rows.length === 0 ? undefined : readLastStepNs(trace);
+  const lastStepNs = rows.length === 0 ? undefined : readRunBounds(trace.database).lastStepNs;
   return lastStepNs === undefined ? rows : rows.filter(({ fromNs }) => fromNs <= lastStepNs);
 }

@@ -13,8 +13,7 @@ import { buildOversizedValueCondition } from '../value-size.ts';
 import { readElections } from '../rows.ts';
 import { readTraceStatus } from '../status.ts';
 import { getResultsStartNs } from '../../model/given-logs-start.ts';
-import { readGivenLogsStart } from './given-logs.ts';
-import { readLastStepNs } from './outages.ts';
+import { readRunBounds } from './run-bounds.ts';
 import { countBallots } from './paxos/ballots.ts';
 import { readAllNodes } from './state-at.ts';
 import { isUserProgram, readRunSystem } from '../../model/coverage/run-system.ts';
@@ -50,8 +49,7 @@ export function queryTraceInfo(trace: QueryableTrace): TraceInfo {
   const system = readRunSystem(versions);
   const sleeps = readSleeps(trace);
   const groups = readGroupTally(trace.database);
-  const lastStepNs = readLastStepNs(trace);
-  const givenLogs = readGivenLogsStart(trace.database);
+  const bounds = readRunBounds(trace.database);
   return {
     runId: row.run_id,
     title: row.title,
@@ -66,13 +64,16 @@ export function queryTraceInfo(trace: QueryableTrace): TraceInfo {
     seed: row.seed,
     startedAt: row.started_at,
     durationNs: row.duration_ns,
-    ...(lastStepNs !== undefined && { lastStepNs }),
-    ...(givenLogs && { givenLogs }),
+    ...bounds,
     events: row.events,
     messages: row.messages,
     operations: row.operations,
     elections: count(trace, 'SELECT count(*) FROM election'),
-    faults: count(trace, 'SELECT count(*) FROM fault WHERE from_ns >= ?', getResultsStartNs(givenLogs)),
+    faults: count(
+      trace,
+      'SELECT count(*) FROM fault WHERE from_ns >= ?',
+      getResultsStartNs(bounds.givenLogs),
+    ),
     gaps: row.gaps,
     findings: count(trace, 'SELECT count(*) FROM finding'),
     fileBytes: trace.readFileBytes(),

@@ -6,7 +6,7 @@ import type { LeaderlessPeriodRow } from '../../model/queries/rows.ts';
 import { getDiscardedRangeEndNs } from '../discarded-range.ts';
 import type { QueryableTrace } from '../queryable-trace.ts';
 import { findLongestUnanswered } from './clients/client-impact.ts';
-import { readGivenLogsStart } from './given-logs.ts';
+import { readRunBounds } from './run-bounds.ts';
 
 export function queryRunHighlights(trace: QueryableTrace): RunHighlights {
   const firstFinding = trace
@@ -52,7 +52,7 @@ function firstLoss(trace: QueryableTrace): Pick<RunHighlights, 'leaderLost' | 'r
 function whenUp(trace: QueryableTrace): Nanoseconds {
   const electedNs = trace.statement('SELECT elected_ns FROM election ORDER BY number LIMIT 1').pluck().get();
   if (typeof electedNs === 'number') return electedNs;
-  const builtNs = readGivenLogsStart(trace.database)?.builtNs;
+  const builtNs = readRunBounds(trace.database).givenLogs?.builtNs;
   if (typeof builtNs === 'number') return builtNs;
   const startedNs = trace
     .statement(

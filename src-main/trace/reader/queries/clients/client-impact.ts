@@ -5,7 +5,7 @@ import type { ClientImpact, QueryParams, RunHighlights } from '../../../model/qu
 import type { TimeInterval } from '../../../model/time-intervals.ts';
 import type { QueryableTrace } from '../../queryable-trace.ts';
 import { buildValueArraySql, readColumns } from '../columns.ts';
-import { readLastStepNs } from '../outages.ts';
+import { readRunBounds } from '../run-bounds.ts';
 import { countOutcomesInRange, maxOperationNs } from './operations.ts';
 
 /** Clients that retry after a shorter pause are still waiting. */
@@ -52,7 +52,7 @@ export function findLongestUnanswered(
     [completions.fromNs, completions.toNs],
   ) as [number[], (number | null)[], number[]];
   let longest: { readonly fromNs: Nanoseconds; readonly toNs: Nanoseconds } | null = null;
-  const lastStepNs = readLastStepNs(trace) ?? Infinity;
+  const lastStepNs = readRunBounds(trace.database).lastStepNs ?? Infinity;
   let toNs = Math.min(completed.at(-1) ?? 0, lastStepNs);
   let waitingSinceNs = Infinity;
   for (let at = completed.length - 1; at >= 0; at--) {
