@@ -10,6 +10,7 @@ import { formatTimestamp } from '../../text/time-format.ts';
 import { parseRecordedCommand } from '../../trace/model/commands/parse-recorded-command.ts';
 import type { EventOf, FaultId, TraceEvent } from '../../trace/model/events.ts';
 import { getFaultEffect } from '../../trace/model/faults/effects.ts';
+import { getHistoryBoundary } from '../../trace/model/given-logs-start.ts';
 import { getVocabulary } from '../../trace/model/protocols/protocols.ts';
 import { describeEvent } from '../../trace/wording/describe.ts';
 import { escapeToOneLine, printProgress, showStatus } from '../output.ts';
@@ -60,12 +61,10 @@ export class EventReporter {
   };
 
   report(event: TraceEvent): void {
-    const command = event.kind === 'operator' ? parseRecordedCommand(event.command) : undefined;
-    if (command?.kind === 'build-logs' || command?.kind === 'logs-built')
-      this.#isBuildingLogs = command.kind === 'build-logs';
-    if (this.#isBuildingLogs && command?.kind === 'say')
-      printProgress(`${' '.repeat(TIME_COLUMNS)}  ${command.text}`);
-    if (this.#isOver || this.#isBuildingLogs) return;
+    const boundary = getHistoryBoundary(event);
+    if (boundary !== undefined) this.#isBuildingLogs = boundary === 'start';
+    if (this.#isBuildingLogs) return reportHistoryTerm(event);
+    if (this.#isOver) return;
     if (event.kind === 'role') return this.#reportRole(event);
     const text = this.#describeFault(event);
     if (text !== undefined) this.#print('faults', text, event.atNs);
@@ -127,4 +126,10 @@ export class EventReporter {
     if (excess === 1) printProgress(format(`The trace has the later ${kind}, which are not listed here`));
     showStatus(line);
   }
+}
+
+/** Prints the caption of a term in the history of given logs, instead of the faults and leaders that build it. */
+function reportHistoryTerm(event: TraceEvent): void {
+  const command = event.kind === 'operator' ? parseRecordedCommand(event.command) : undefined;
+  if (command?.kind === 'say') printProgress(`${' '.repeat(TIME_COLUMNS)}  ${escapeToOneLine(command.text)}`);
 }

@@ -11,9 +11,9 @@ import {
 } from '../../scenarios/generate-scenario.ts';
 import { readSystem } from '../../scenarios/system-setup.ts';
 import type { System } from '../../systems/system.ts';
-import { parseRecordedCommand } from '../../trace/model/commands/parse-recorded-command.ts';
 import type { EventKind, TraceEvent } from '../../trace/model/events.ts';
 import { formatEventId } from '../../trace/model/events.ts';
+import { getHistoryBoundary } from '../../trace/model/given-logs-start.ts';
 import type { TraceQueryFunction } from '../../trace/model/queries/query-function.ts';
 import { formatDuration } from '../../text/time-format.ts';
 import { findScenarioObstacle, getScenarioOfRanges } from '../../trace/wording/scenario-obstacle.ts';
@@ -100,9 +100,7 @@ export async function readRecordedRun(
 
 /** A scenario builds given logs by itself. The command that ends their history stays, because steps count from it. */
 function omitHistory(events: readonly TraceEvent[]): TraceEvent[] {
-  const builtAt = events.findIndex(
-    (event) => event.kind === 'operator' && parseRecordedCommand(event.command)?.kind === 'logs-built',
-  );
+  const builtAt = events.findIndex((event) => getHistoryBoundary(event) === 'end');
   return events.filter(({ kind }, at) => kind === 'run-started' || (builtAt >= 0 && at >= builtAt));
 }
 

@@ -3,13 +3,20 @@
  * the safety checks cover all of it.
  */
 import type { Term } from '../../consensus/replica.ts';
-import type { Nanoseconds } from './events.ts';
+import { parseRecordedCommand } from './commands/parse-recorded-command.ts';
+import type { Nanoseconds, TraceEvent } from './events.ts';
 
 export interface GivenLogsStart {
   /** The term of each entry, for each node from n1. */
   readonly logs: readonly (readonly Term[])[];
   /** Null until the history has ended. */
   readonly builtNs: Nanoseconds | null;
+}
+
+/** Returns whether an event marks the start or the end of the history, or undefined if it marks neither. */
+export function getHistoryBoundary(event: TraceEvent): 'start' | 'end' | undefined {
+  const kind = event.kind === 'operator' ? parseRecordedCommand(event.command)?.kind : undefined;
+  return kind === 'build-logs' ? 'start' : kind === 'logs-built' ? 'end' : undefined;
 }
 
 /** Returns the time from which faults and elections are results of the run. It is Infinity until the history has ended. */

@@ -1,9 +1,9 @@
 /** Feeds the trackers of elections, leaderless periods and outages, and combines their results. This module does no I/O. */
 import type { NodeId } from '../../../consensus/replica.ts';
 import { FULL_COVERAGE, hasServerClocks, showsStalls, type Coverage } from '../coverage/coverage.ts';
-import { parseRecordedCommand } from '../commands/parse-recorded-command.ts';
-import type { EventKind, EventOf, Nanoseconds, TraceEvent } from '../events.ts';
+import type { EventKind, Nanoseconds, TraceEvent } from '../events.ts';
 import { affectsMessages, getFaultEffect } from '../faults/effects.ts';
+import { getHistoryBoundary } from '../given-logs-start.ts';
 import { OutageTracker } from '../outages/outage-tracker.ts';
 import { WriteWaitTracker } from '../outages/write-waits.ts';
 import { ROUND_TRIPS } from '../protocols/round-trips.ts';
@@ -30,9 +30,7 @@ export function getElectionEventKinds(coverage: Coverage): ReadonlySet<EventKind
 
 /** True for a command other than the start or the end of the history that builds given logs. */
 export function isUnrelatedCommand(event: TraceEvent): boolean {
-  if (event.kind !== 'operator') return false;
-  const kind = parseRecordedCommand(event.command)?.kind;
-  return kind !== 'build-logs' && kind !== 'logs-built';
+  return event.kind === 'operator' && getHistoryBoundary(event) === undefined;
 }
 
 /** While given logs are built, the trackers learn only which nodes are up. */
@@ -123,12 +121,10 @@ export class AvailabilityTracker {
   }
 
   /** The first election after the history of given logs is the first of the run. */
-  #noteCommand({ command, atNs }: EventOf<'operator'>): void {
-    const kind = parseRecordedCommand(command)?.kind;
-    if (kind === 'build-logs') this.#isBuildingLogs = true;
-    if (kind !== 'logs-built') return;
-    this.#isBuildingLogs = false;
-    this.#elections.startAt(atNs);
+  #noteCommand(event: TraceEvent): void {
+    const boundary = getHistoryBoundary(event);
+    if (boundary !== undefined) this.#isBuildingLogs = boundary === 'start';
+    if (boundary === 'end') this.#elections.startAt(event.atNs);
   }
 
   /** A fault on messages that neither commits nor heartbeats need must not date, excuse or end an outage. */

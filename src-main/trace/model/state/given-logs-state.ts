@@ -1,7 +1,7 @@
 /** Follows a run with given logs: the history that builds them, and then the votes of the latest candidate. */
 import type { VoteLogComparison } from '../../../consensus/reasons.ts';
 import type { LogIndex, NodeId, Term } from '../../../consensus/replica.ts';
-import { parseRecordedCommand } from '../commands/parse-recorded-command.ts';
+import type { ParsedCommand } from '../commands/parse-recorded-command.ts';
 import type { Nanoseconds, TraceEvent } from '../events.ts';
 import type { GivenLogsStart } from '../given-logs-start.ts';
 
@@ -50,17 +50,25 @@ export function hasGivenLogs(nodes: readonly LoggedNode[], { logs }: GivenLogsSt
   );
 }
 
-/** Returns the same object if the event changes nothing. */
-export function reduceGivenLogs(
+/** Follows the history that builds the logs. Returns `state` itself if the command is not a part of it. */
+export function reduceHistory(
   state: GivenLogsState | undefined,
+  command: ParsedCommand,
+  atNs: Nanoseconds,
+): GivenLogsState | undefined {
+  if (command.kind === 'build-logs') return { logs: command.logs, builtNs: null };
+  if (state?.builtNs !== null) return state;
+  if (command.kind === 'logs-built') return { logs: state.logs, builtNs: atNs };
+  return command.kind === 'say' ? { ...state, caption: command.text } : state;
+}
+
+/** Follows the latest election after the history. Returns `state` itself if the event changes nothing. */
+export function reduceTrialElection(
+  state: GivenLogsState,
   event: TraceEvent,
   nodes: readonly LoggedNode[],
-): GivenLogsState | undefined {
-  const command = event.kind === 'operator' ? parseRecordedCommand(event.command) : undefined;
-  if (command?.kind === 'build-logs') return { logs: command.logs, builtNs: null };
-  if (state === undefined) return undefined;
-  if (command?.kind === 'logs-built') return { logs: state.logs, builtNs: event.atNs };
-  if (state.builtNs === null) return command?.kind === 'say' ? { ...state, caption: command.text } : state;
+): GivenLogsState {
+  if (state.builtNs === null) return state;
   if (event.kind === 'role' && event.to === 'candidate' && event.term >= (state.election?.term ?? 0)) {
     const { source: candidate, term, atNs: startedNs } = event;
     const votes = { isWon: false, granted: [], refused: [] };

@@ -4,7 +4,7 @@
  * This module does no I/O.
  */
 import { parseRecordedCommand } from '../commands/parse-recorded-command.ts';
-import { reduceGivenLogs } from './given-logs-state.ts';
+import { reduceHistory, reduceTrialElection } from './given-logs-state.ts';
 import { isVoter } from '../../../consensus/members.ts';
 import type { NodeId, Role, Term } from '../../../consensus/replica.ts';
 import {
@@ -113,10 +113,8 @@ export function upgradeStoredState(stored: ClusterState): ClusterState {
 /** Applies `event` to `state` in place and returns the state. Unknown nodes are added to it. */
 export function reduceClusterState(state: ClusterState, event: TraceEvent): ClusterState {
   if (event.atNs > state.atNs) state.atNs = event.atNs;
-  if (state.givenLogs !== undefined || event.kind === 'operator') {
-    const givenLogs = reduceGivenLogs(state.givenLogs, event, state.nodes);
-    if (givenLogs !== undefined) state.givenLogs = givenLogs;
-  }
+  if (state.givenLogs !== undefined)
+    state.givenLogs = reduceTrialElection(state.givenLogs, event, state.nodes);
   switch (event.kind) {
     case 'run-started':
       for (const id of event.nodes) nodeOrNew(state, id);
@@ -225,6 +223,8 @@ function absentNode(id: NodeId): NodeState {
 function reduceOperator(state: ClusterState, event: Extract<TraceEvent, { kind: 'operator' }>): void {
   if (event.refused !== undefined) return;
   const command = parseRecordedCommand(event.command);
+  const givenLogs = command && reduceHistory(state.givenLogs, command, event.atNs);
+  if (givenLogs !== undefined) state.givenLogs = givenLogs;
   if (command?.kind !== 'workload') return;
   state.clients = command.clients;
   if (command.clients > 0 && command.perSecond !== undefined) state.perSecond = command.perSecond;
