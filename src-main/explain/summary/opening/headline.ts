@@ -25,6 +25,7 @@ import { findLongWait } from '../client-effect.ts';
 import { hadLeaderDuring, isOutage } from '../describe-claims.ts';
 import { formatFailure, selectOpenFailures } from '../failed-members.ts';
 import type { IncidentRows } from '../find-incidents.ts';
+import { formatGivenLogsResult } from './given-logs.ts';
 import type { RunResult } from './run-result.ts';
 import { getIncidentTitle, putExplainedFirst } from '../incident-title.ts';
 import { formatKnownTime, formatUnseenTime, sumOutageTime } from '../leaderless-time.ts';
@@ -377,14 +378,6 @@ function formatCalm(result: RunResult): string {
   if (elections === 0)
     return `${subject} ${status === 'recording' ? 'has not elected a leader yet' : 'elected no leader'}`;
   return `${subject} ${status === 'recording' ? 'has kept its leader so far' : 'kept its leader throughout'}`;
-}
-
-function formatGivenLogsResult({ info, elections: [election] }: RunResult): string {
-  const isLive = info.status === 'recording';
-  if (info.givenLogs?.builtNs === null)
-    return isLive ? 'The given logs are being built' : 'The run ended before the given logs were built';
-  if (election) return `From the given logs, ${election.leader} was elected in term ${election.term}`;
-  return `The nodes have the given logs, and ${isLive ? 'no node has been elected yet' : 'no node was elected'}`;
 }
 
 function formatCalmLogs({ info, warnings }: RunResult): string {

@@ -32,6 +32,7 @@ import {
   isVerdictMain,
   selectMainIncidents,
 } from './headline.ts';
+import { describeGivenLogs } from './given-logs.ts';
 import type { RunResult } from './run-result.ts';
 import { describeLoggedOutcome } from './logged-outcome.ts';
 import { describePendingFaults } from '../fault-sentences.ts';
@@ -66,14 +67,6 @@ export function describeOutcome(result: RunResult, coverage: readonly string[]):
     ...(unchecked ? [`The checks found no violation, but ${unchecked}.`] : []),
     ...sleeps,
   ]);
-}
-
-function describeGivenLogs({ givenLogs }: RunResult['info']): string[] {
-  const builtNs = givenLogs?.builtNs ?? null;
-  if (builtNs === null) return [];
-  return [
-    `The lab took ${formatDuration(builtNs)} to build the given logs. Its faults and elections in that time are not counted, and the wait for the next leader is no outage.`,
-  ];
 }
 
 function describeSlowWrites(slowdown: DescribedSlowdown, run: RunResult): string {
