@@ -1,4 +1,4 @@
-/** Tells the student how a kill, a pause or a partition differs from the one that the step asks for. */
+/** Explains how a kill, a pause or a partition differs from the one that the step asks for. */
 import type { NodeId } from '../../consensus/replica.ts';
 import { formatList } from '../../text/words.ts';
 import type { AttemptState } from '../attempt.ts';

@@ -21,6 +21,7 @@ import {
   type Situation,
 } from './explain-blocked-wait.ts';
 import type { Position } from './fault-tracker.ts';
+import { StrayElectionTracker } from './stray-election-tracker.ts';
 
 interface StudentFault {
   readonly action: PerformedAction;
@@ -44,14 +45,12 @@ export class MistakeTracker {
   readonly #exercise: Exercise;
   readonly #attempt: AttemptState;
   readonly #getPosition: () => Position;
+  readonly #elections: StrayElectionTracker;
   /** Oldest first. */
   #faults: StudentFault[] = [];
   #changedNs: Nanoseconds = 0;
   /** For each objective, the leader just before the student's first action in it. */
   readonly #firstLeaders = new Map<number, NodeId | undefined>();
-  /** With given logs: an election that the step did not ask for, and the logs before it. */
-  #strayElection: { readonly node: NodeId; readonly logs: string } | undefined;
-  #strayWinner: NodeId | undefined;
   #initialOptions: object | undefined;
   readonly #changedOptions = {};
 
@@ -59,11 +58,12 @@ export class MistakeTracker {
     this.#exercise = exercise;
     this.#attempt = attempt;
     this.#getPosition = getPosition;
+    this.#elections = new StrayElectionTracker(attempt);
   }
 
   /** Processes every event, including those of the setup. */
   take(event: TraceEvent): void {
-    this.#noteStrayWinner();
+    this.#elections.update();
     if (event.kind === 'operator') {
       const command = event.command as RecordedCommand;
       if (command.kind === 'set-options') Object.assign(this.#changedOptions, command.options);
@@ -83,7 +83,8 @@ export class MistakeTracker {
     const [objective, at] = position;
     if (!this.#firstLeaders.has(objective)) this.#firstLeaders.set(objective, this.#attempt.leader);
     if (action.act !== undefined) this.#changedNs = atNs;
-    if (action.act === 'campaign') this.#noteElection(action, at);
+    // The step may still be checking the result of its own election.
+    if (action.act === 'campaign') this.#elections.takeElection(action, this.#findLastAction(at + 1)?.did);
     if (!FAULT_ACTIONS.includes(action.act) || action.offer !== undefined) return;
     // Repeating an active fault, as in a double click, changes nothing.
     if (this.#findUndo({ action }) !== undefined) return;
@@ -102,9 +103,10 @@ export class MistakeTracker {
 
   /** Returns the mistake that keeps the current step from completing, if there is one. */
   findMistake(nowNs: Nanoseconds, since: WaitStartPosition): Mistake | undefined {
-    if (this.#strayWinner !== undefined)
+    const { winner } = this.#elections;
+    if (winner !== undefined)
       return {
-        setback: `No step asked for an election on ${this.#strayWinner}, which has won and changed the logs.`,
+        setback: `No step asked for an election on ${winner}, which has won and changed the logs.`,
         wayBack: 'restart',
         mustRestart: true,
       };
@@ -152,27 +154,6 @@ export class MistakeTracker {
     return when && 'node' in when && typeof action?.as === 'string' && when.node === action.as
       ? { did: { [name ?? '']: action.as } }
       : action;
-  }
-
-  #noteElection(action: PerformedAction, at: number): void {
-    const [node] = action.nodes;
-    if (this.#attempt.state.givenLogs === undefined || node === undefined) return;
-    // The step may still be checking the result of its own election.
-    const { did } = this.#moments[at]?.did ? this.#moments[at] : (this.#findLastAction(at) ?? {});
-    const isStray = typeof did === 'object' && matchAction(did, action, this.#attempt) === undefined;
-    this.#strayElection = isStray ? { node, logs: this.#logs } : undefined;
-  }
-
-  /** Nothing can bring the earlier logs back, and who can be elected depends on them. */
-  #noteStrayWinner(): void {
-    const stray = this.#strayElection;
-    const election = this.#attempt.state.givenLogs?.election;
-    if (stray && election?.candidate === stray.node && election.isWon && stray.logs !== this.#logs)
-      this.#strayWinner ??= stray.node;
-  }
-
-  get #logs(): string {
-    return JSON.stringify(this.#attempt.state.nodes.map(({ log }) => log));
   }
 
   get #moments(): readonly ExerciseCheckpoint[] {
