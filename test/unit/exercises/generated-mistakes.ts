@@ -1,4 +1,4 @@
-/** Replaces each kill, pause and partition of a solution with other targets, and judges what the student is told. */
+/** Replaces each kill, pause and partition of a solution with other targets, and checks the guidance that the student gets. */
 import type { Exercise } from '../../../src-main/exercises/exercise-fields.ts';
 import { getSolutionWithBonusSteps } from '../../../src-main/exercises/exercise.ts';
 import { Grader } from '../../../src-main/exercises/grader.ts';

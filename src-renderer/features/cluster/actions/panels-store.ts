@@ -8,8 +8,8 @@ import { useExercisesStore } from '../../exercises/exercises-store.ts';
 export type ClusterPanelName = 'console' | 'logs' | 'operations' | 'events' | 'table';
 
 /**
- * The optional panels of the Cluster view. An exercise, a tour or a run with given logs starts with only the panels that it asks for,
- * and does not change what the settings remember.
+ * The optional panels of the Cluster view. An exercise, a tour or a run with given logs starts with only the
+ * panels that it asks for, and does not change what the settings remember.
  */
 export const useClusterPanelsStore = defineStore('cluster-panels', () => {
   const run = useRunStore();
