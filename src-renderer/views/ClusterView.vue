@@ -93,12 +93,12 @@ onUnmounted(defineCommands([...createPanelCommands(), ...createImageCommands('cl
       <div
         v-if="panels.logs && !run.isOpaque"
         class="flex shrink-0 divide-x divide-line border-t border-line"
-        :class="givenLogs && displayed.nodes.length > 5 ? 'h-60' : 'h-44'"
+        :class="givenLogs ? (displayed.nodes.length > 5 ? 'h-60' : 'h-50') : 'h-44'"
       >
         <div class="min-w-0 flex-1"><LogsMatrix /></div>
         <TrialElectionPanel
           v-if="givenLogs && hasSentence"
-          class="w-84 shrink-0"
+          class="w-[clamp(21rem,100%_-_44rem,30rem)] shrink-0"
           :given="givenLogs"
           :nodes="displayed.nodes"
         />

@@ -50,7 +50,7 @@ function timeOut(node: string): void {
       <p v-if="control.ready === true">Time out a node to see who votes for it, and why.</p>
       <p class="text-t2">The commit indexes follow from one possible history. Another one could differ.</p>
     </template>
-    <p v-if="hasChanged" class="text-t2">
+    <p v-if="hasChanged" class="sticky -bottom-2 -mb-2 bg-s0 pb-2 text-t2">
       The logs have changed.
       <button
         v-if="HAS_LAB"
