@@ -16,6 +16,6 @@ export function describeGivenLogs({ givenLogs }: RunResult['info']): string[] {
   const builtNs = givenLogs?.builtNs ?? null;
   if (builtNs === null) return [];
   return [
-    `The lab took ${formatDuration(builtNs)} to build the given logs. Its faults and elections in that time are not counted, and the wait for the next leader is no outage.`,
+    `The lab took ${formatDuration(builtNs)} to build the given logs. Its faults and elections in that time are not counted, and the wait for the first leader after that is not an outage.`,
   ];
 }
