@@ -6,12 +6,16 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { resolveBasicPaxosOptions } from '../../../../src-main/consensus/basic-paxos/options.ts';
 import { resolvePaxosOptions } from '../../../../src-main/consensus/paxos/options.ts';
 import { readMeasuresFromTrace } from '../../../../src-main/experiments/measures/from-trace.ts';
+import { planScenarioRun } from '../../../../src-main/scenarios/planning/plan-scenario-run.ts';
+import { withSimulatedTrace } from '../../../../src-main/scenarios/run-simulated.ts';
+import { parseScenario } from '../../../../src-main/scenarios/scenario.ts';
 import type { Schedule } from '../../../../src-main/simulation/schedule/schedule.ts';
 import { writeSimulatedTrace } from '../../../../src-main/simulation/write-trace.ts';
 import type { ConsensusCosts } from '../../../../src-main/trace/model/queries/run-metrics.ts';
 import { openTrace } from '../../../../src-main/trace/reader/open.ts';
 import { TraceRecording } from '../../../../src-main/trace/recorder/recording.ts';
 import { openDatabase } from '../../../../src-main/trace/sqlite.ts';
+import { scenarioOf } from '../../scenarios/given-logs/scenario-text.ts';
 import {
   eventsOf,
   createFaultAction,
@@ -247,5 +251,33 @@ describe('The costs of a run', () => {
       UPDATE run SET duration_ns = 160001000`);
     database.close();
     expect(costsIn(file).syncs).toBeCloseTo(1.5, 2);
+  });
+});
+
+describe('The cost of consensus after given logs', () => {
+  const LOG = [1, 1, 2, 3];
+  const ELECTION = [{ campaign: 'n2' }, { wait: 'n2 is leader' }, { after: '1s', say: 'Elected' }];
+  const WRITES = [1, 2, 3].map((value) => ({ after: '100ms', put: { key: 'x', value, outcome: 'ok' } }));
+
+  function record(steps: readonly object[]) {
+    const text = scenarioOf([LOG, LOG, LOG], [...steps, { after: '1s', end: 'run' }]);
+    const plan = planScenarioRun(parseScenario('t.yaml', text), { seed: 1, text });
+    return withSimulatedTrace(plan, async ({ traceFile }) => {
+      const trace = openDatabase(traceFile, { readonly: true });
+      const measured = readMeasuresFromTrace(trace, Object.values(MEASURED));
+      trace.close();
+      return { costs: costsIn(traceFile), measured };
+    });
+  }
+
+  it('leaves out their history, as the measures of experiments do', async () => {
+    const { costs, measured } = await record([...ELECTION, ...WRITES]);
+    expect(costs).toMatchObject({ messages: 4, roundTrips: 1, syncs: 3, noOps: 0 });
+    for (const [cost, measure] of Object.entries(MEASURED))
+      expect(costs[cost as keyof ConsensusCosts], measure).toBe(measured[measure]);
+  });
+
+  it('is unknown if only the history committed entries', async () => {
+    expect((await record(ELECTION)).costs).toMatchObject({ messages: null, bytes: null, syncs: null });
   });
 });

@@ -21,6 +21,7 @@ export type CommandCounter = (fromNs: Nanoseconds, toNs: Nanoseconds) => number;
  */
 export function countCommands(
   trace: QueryableTrace,
+  startNs: Nanoseconds,
   endNs: Nanoseconds,
   noOps: number,
 ): { readonly commands: number; readonly done: CommandCounter } {
@@ -28,7 +29,7 @@ export function countCommands(
     .statement(`SELECT 1 FROM event INDEXED BY event_by_kind WHERE kind = 'invoke' LIMIT 1`)
     .get();
   const done = hasClients === undefined ? entriesOf(trace) : acknowledged(trace);
-  const all = done(0, endNs + 1);
+  const all = done(startNs, endNs + 1);
   return { commands: hasClients === undefined || all === 0 ? all : all + noOps, done };
 }
 

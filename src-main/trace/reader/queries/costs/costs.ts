@@ -5,6 +5,7 @@
 import { getMeasureCertainty, COST_MEASURES } from '../../../model/coverage/certainty.ts';
 import { findFailoverPeriod, listElectionsOfPeriod } from '../../../model/elections/find-failover.ts';
 import type { Nanoseconds } from '../../../model/events.ts';
+import { getResultsStartNs } from '../../../model/given-logs-start.ts';
 import type { PaxosSlotRange } from '../../../model/protocols/ballot-progress.ts';
 import type { ConsensusCosts } from '../../../model/queries/run-metrics.ts';
 import { isLeaderlessProtocol } from '../../../model/protocols/protocols.ts';
@@ -19,6 +20,8 @@ import { CATCH_UP_TYPES, IS_MESSAGE_OF_ELECTION } from './cost-sql.ts';
 import { computeMedianRoundTrips } from './round-trips.ts';
 import { estimateFsyncsPerCommand } from './syncs.ts';
 import { findSlotsRecoveredByNewLeader } from '../paxos/recovered-slots.ts';
+import { readRunBounds } from '../run-bounds.ts';
+import { getTraceEndNs } from '../state-at.ts';
 
 const ELECTIONS_MAX = 100_000;
 const SPANS = [...MESSAGE_DELAY_THRESHOLDS_NS, Infinity].map((_, span) => span).join(', ');
@@ -32,13 +35,9 @@ export function queryConsensusCosts(trace: QueryableTrace): ConsensusCosts {
 }
 
 function recordedCosts(trace: QueryableTrace): ConsensusCosts {
-  const endNs = trace
-    .statement(
-      `SELECT coalesce(min(at_ns), (SELECT duration_ns FROM run)) FROM event INDEXED BY event_by_kind
-      WHERE kind = 'operator' AND body ->> '$.command.kind' = 'end'`,
-    )
-    .pluck()
-    .get() as Nanoseconds;
+  const { givenLogs, lastStepNs } = readRunBounds(trace.database);
+  const startNs = Math.max(0, getResultsStartNs(givenLogs));
+  const endNs = lastStepNs ?? getTraceEndNs(trace);
   const elections = readElections(trace.database, ELECTIONS_MAX).filter(
     ({ electedNs }) => electedNs <= endNs,
   );
@@ -51,7 +50,7 @@ function recordedCosts(trace: QueryableTrace): ConsensusCosts {
   const isLed = !isLeaderlessProtocol(protocol);
   return {
     ...UNKNOWN,
-    ...perCommandCosts(trace, endNs, isLed, taken.noOps),
+    ...perCommandCosts(trace, startNs, endNs, isLed, taken.noOps),
     downtimeMs,
     ...(first && election && leaderChangeCosts(trace, endNs, first, election)),
     ...(isLed ? taken : computeBasicPaxosCosts(trace, endNs)),
@@ -79,28 +78,29 @@ function isWhole(trace: QueryableTrace): boolean {
 
 function perCommandCosts(
   trace: QueryableTrace,
+  startNs: Nanoseconds,
   endNs: Nanoseconds,
   isLed: boolean,
   noOps: number,
 ): Partial<Pick<ConsensusCosts, 'messages' | 'bytes' | 'roundTrips' | 'syncs'>> {
-  const { commands, done } = countCommands(trace, endNs, noOps);
+  const { commands, done } = countCommands(trace, startNs, endNs, noOps);
   if (commands <= 0) return {};
   const { messages, bytes } = trace
     .statement(
       `SELECT count(*) AS messages, coalesce(sum(bytes), 0) AS bytes FROM message
-      WHERE +rank IN (${MESSAGE_PRIORITY_ENTRIES}, ?) AND sent_ns <= ?`,
+      WHERE +rank IN (${MESSAGE_PRIORITY_ENTRIES}, ?) AND +sent_ns >= ? AND sent_ns <= ?`,
     )
     // In basic Paxos each command needs its own Prepare phase, so Prepare and Promise messages count too.
-    .get(isLed ? MESSAGE_PRIORITY_ENTRIES : MESSAGE_PRIORITY_ELECTION, endNs) as {
+    .get(isLed ? MESSAGE_PRIORITY_ENTRIES : MESSAGE_PRIORITY_ELECTION, startNs, endNs) as {
     messages: number;
     bytes: number;
   };
-  const syncs = estimateFsyncsPerCommand(trace, endNs, done, isLed);
+  const syncs = estimateFsyncsPerCommand(trace, startNs, endNs, done, isLed);
   return {
     messages: messages / commands,
     bytes: bytes / commands,
     roundTrips: computeMedianRoundTrips(trace, endNs),
-    syncs: syncs === null ? null : (syncs * done(0, endNs + 1)) / commands,
+    syncs: syncs === null ? null : (syncs * done(startNs, endNs + 1)) / commands,
   };
 }
 

@@ -25,6 +25,7 @@ interface Interval {
  */
 export function estimateFsyncsPerCommand(
   trace: QueryableTrace,
+  startNs: Nanoseconds,
   endNs: Nanoseconds,
   commandsDone: CommandCounter,
   isLed: boolean,
@@ -41,7 +42,7 @@ export function estimateFsyncsPerCommand(
     .pluck();
   let syncs = 0;
   let done = 0;
-  for (const { fromNs, toNs } of sampleIntervals(trace, endNs)) {
+  for (const { fromNs, toNs } of sampleIntervals(trace, startNs, endNs)) {
     syncs += writes.get(fromNs, toNs) as number;
     done += commandsDone(fromNs, toNs);
   }
@@ -52,14 +53,15 @@ export function estimateFsyncsPerCommand(
  * Returns the time intervals to sample. Adjacent intervals are merged, because a boundary could separate a
  * disk write from the event that it stores.
  */
-function sampleIntervals(trace: QueryableTrace, endNs: Nanoseconds): Interval[] {
+function sampleIntervals(trace: QueryableTrace, startNs: Nanoseconds, endNs: Nanoseconds): Interval[] {
   const beyond = trace
     .statement(
       `SELECT at_ns FROM event INDEXED BY event_by_kind WHERE kind = 'persist-begun' AND at_ns >= ? AND at_ns < ?
       ORDER BY at_ns LIMIT 1 OFFSET ${WRITES_PER_INTERVAL}`,
     )
     .pluck();
-  const borderNs = (at: number): Nanoseconds => Math.floor(((endNs + 1) * at) / SAMPLE_INTERVALS);
+  const borderNs = (at: number): Nanoseconds =>
+    startNs + Math.floor(((endNs + 1 - startNs) * at) / SAMPLE_INTERVALS);
   const intervals: Interval[] = [];
   for (let at = 0; at < SAMPLE_INTERVALS; at++) {
     const [fromNs, nextNs] = [borderNs(at), borderNs(at + 1)];
