@@ -57,6 +57,7 @@ export const useCursorStore = defineStore('cursor', () => {
   /** The current replay, whether playing or paused, and the speed to restore after it. */
   let replayed: (TimeRangeReplay & { readonly rateBefore: number }) | null = null;
   const parts = shallowRef<readonly ReplayPart[]>([]);
+  const keepsView = ref(false);
   /** True if the user chose a speed during the current replay. It replaces the speeds of the parts. */
   let isRateChosen = false;
   const caption = computed(() => parts.value.findLast(({ fromNs }) => fromNs <= atNs.value)?.caption);
@@ -131,6 +132,7 @@ export const useCursorStore = defineStore('cursor', () => {
     replayed = { ...range, rateBefore: rate.value };
     rate.value = range.rate;
     parts.value = range.parts ?? [];
+    keepsView.value = range.keepsView === true;
     isRateChosen = false;
     play();
   }
@@ -139,6 +141,7 @@ export const useCursorStore = defineStore('cursor', () => {
     if (replayed) rate.value = replayed.rateBefore;
     replayed = null;
     parts.value = [];
+    keepsView.value = false;
   }
 
   function resetSpeed(): void {
@@ -221,6 +224,7 @@ export const useCursorStore = defineStore('cursor', () => {
     playing,
     direction,
     caption,
+    keepsView,
     seek,
     suggest,
     toEdge,
@@ -229,6 +233,5 @@ export const useCursorStore = defineStore('cursor', () => {
     pauseAt,
     setRate,
     replay,
-    keepsView: (): boolean => replayed?.keepsView === true,
   };
 });

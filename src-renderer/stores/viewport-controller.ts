@@ -33,7 +33,7 @@ export interface ViewportRunState {
 
 export interface ViewportCursorState {
   /** True during a replay that must not scroll the view. */
-  keepsView?(): boolean;
+  readonly keepsView?: boolean;
   readonly atNs: number;
   readonly atEdge: boolean;
   readonly playing: boolean;
@@ -175,7 +175,7 @@ export function createViewportController(
     () => cursor.atNs,
     (atNs, before) => {
       if (cursor.atEdge || follow.value === 'whole') return;
-      if (cursor.keepsView?.() && viewportContains(view.value, atNs)) return;
+      if (cursor.keepsView && viewportContains(view.value, atNs)) return;
       // Scroll to the cursor if it jumped. Also do so when playback starts from the live position, because
       // the view may still be at the last drawn position.
       if (!cursor.playing || follow.value === 'edge')

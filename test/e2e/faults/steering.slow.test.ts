@@ -1,8 +1,11 @@
-/** Tests what the Space key does after a button has moved the playback cursor. */
+/** Tests where the focus is, and so what the Space key does, after the playback cursor has moved. */
 import { rm } from 'node:fs/promises';
 import path from 'node:path';
 import type { Page } from 'playwright';
 import { afterAll, beforeAll, expect, it } from 'vitest';
+import { startCluster } from '../harness/home.ts';
+import { waitForIdle, withoutIdleWait } from '../harness/idle.ts';
+import { goTo } from '../harness/navigation.ts';
 import { simulatedTrace } from '../harness/simulated-trace.ts';
 import { inOneWindow } from '../harness/shared-window.ts';
 import { readCursorSeconds } from '../harness/time-bar.ts';
@@ -12,6 +15,8 @@ beforeAll(async () => (trace = await simulatedTrace()));
 afterAll(() => rm(path.dirname(trace), { recursive: true, force: true }));
 
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true });
+const readFocus = (page: Page) =>
+  page.evaluate(() => document.activeElement?.ariaLabel ?? document.activeElement?.textContent?.trim());
 
 /** Waits for the trace to load, then steps from the start to the first election. */
 async function toElection(page: Page): Promise<void> {
@@ -51,9 +56,7 @@ inOneWindow('browser', 'Space', (look) => {
       },
     ]) {
       await steer();
-      await expect
-        .poll(() => button(page, 'Play').evaluate((it) => it === document.activeElement))
-        .toBe(true);
+      await expect.poll(() => readFocus(page)).toBe('Play');
       await page.keyboard.press('Space');
       await button(page, 'Pause the view').waitFor();
       await page.keyboard.press('Space');
@@ -72,5 +75,42 @@ inOneWindow('browser', 'Space', (look) => {
       moments.add(await readCursorSeconds(page));
     }
     await expect.poll(() => button(page, 'Play').count()).toBe(1);
+  });
+
+  it('pauses playback after the user clicks a tab', async () => {
+    const { page } = await look(trace);
+    await toElection(page);
+    // At this speed, playback cannot reach the end of the trace during the test.
+    await button(page, /^Speed/).click();
+    await page.getByRole('menuitem', { name: 'shown 200× slower' }).click();
+    await button(page, 'Play').click();
+    await goTo(page, 'Cluster');
+    await expect.poll(() => readFocus(page)).toBe('Pause the view');
+    await page.keyboard.press('Space');
+    await button(page, 'Play').waitFor();
+  });
+
+  it('stays with a clicked button when a run that has ended places its cursor', async () => {
+    const { page } = await look();
+    await startCluster(page);
+    await page.locator('button[data-role="leader"]').waitFor();
+    // The cursor is placed once this query is answered, so hold it until after the click.
+    const release = await page.evaluateHandle(() => {
+      const { send } = WebSocket.prototype;
+      const { promise, resolve } = Promise.withResolvers();
+      WebSocket.prototype.send = function (data) {
+        if (String(data).includes('keyMoments')) void promise.then(() => send.call(this, data));
+        else send.call(this, data);
+      };
+      return resolve;
+    });
+    await withoutIdleWait(page, async () => {
+      await button(page, 'Stop run').click();
+      await button(page, 'Stop run').waitFor({ state: 'detached' });
+      await goTo(page, 'Latency');
+    });
+    await release.evaluate((resolve) => resolve(undefined));
+    await waitForIdle(page);
+    await expect.poll(() => readFocus(page)).toBe('Latency');
   });
 });
