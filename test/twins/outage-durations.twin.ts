@@ -1,7 +1,8 @@
-/** The length of each outage, as Summary, Latency, the Timeline, the Inspector and Compare give them. */
-import { formatDuration } from '../../src-main/api/index.ts';
+/** The length of each outage and their total, as Summary, Latency, the Timeline, the Inspector and Compare give them. */
+import { formatDuration, type EffectKind, type IncidentSummary } from '../../src-main/api/index.ts';
 import { checkTrace } from '../../src-main/checks/trace/check-trace.ts';
 import { formatFailoverTime, listFailovers } from '../../src-main/explain/elections/failovers.ts';
+import { loadWritesAnswer } from '../../src-main/explain/slowdowns/load-writes-answer.ts';
 import { loadSummary } from '../../src-main/explain/summary/load-summary.ts';
 import {
   formatElectionBreakdown,
@@ -10,9 +11,9 @@ import {
 import type { TraceQueryFunction } from '../../src-main/trace/model/queries/query-function.ts';
 import { buildMetricsTable } from '../../src-renderer/features/compare/metrics-table.ts';
 import { selectResults } from '../../src-renderer/features/compare/outcome.ts';
-import type { Twin } from './twin.ts';
+import type { Comparisons, Twin } from './twin.ts';
 
-const readDuration = (text = ''): string | undefined => /[\d.]+ [mµ]?s\b/.exec(text)?.[0];
+const readDuration = (text = ''): string | undefined => /[\d.]+ [mµn]?s\b/.exec(text)?.[0];
 
 export const outageDurations: Twin = {
   name: 'outage-durations',
@@ -47,11 +48,44 @@ export const outageDurations: Twin = {
         );
     }
 
-    const total = /(?:no (?:working )?leader|commit writes) for .*/.exec(summary.headline)?.[0];
-    // A long wait for the first leader can be the headline, but is no outage.
-    if (total === undefined || summary.incidents.some(({ kind }) => kind === 'no-leader')) return;
     const side = { ...rows, info, figures: trace.query('figures', {}), unanswered: null, costs: null };
-    const [first] = selectResults(buildMetricsTable(side, side));
-    comparisons.equal('time in outages: Summary, Compare', readDuration(total), readDuration(first?.a));
+    const results = selectResults(buildMetricsTable(side, side));
+    // Neither view gives a time for a run without outages.
+    const none = formatDuration(0);
+    const total = readDuration(results.find(({ label }) => label === 'Time in outages')?.a ?? none);
+    const { sentence } = await loadWritesAnswer(ask);
+    comparisons.equal(
+      'time in outages: Latency, Compare',
+      readDuration(/Outages .*/.exec(sentence)?.[0] ?? none),
+      total,
+    );
+    compareWithSummary(summary, total, comparisons);
   },
 };
+
+/** @param total The time in outages as Compare gives it, which includes planned transfers. */
+function compareWithSummary(
+  { headline, outcome, effects, incidents, incidentCount }: IncidentSummary,
+  total: string | undefined,
+  comparisons: Comparisons,
+): void {
+  // A long wait for the first leader has a row, but is no part of the time in outages.
+  if (incidents.length < incidentCount || incidents.some(({ kind }) => kind === 'no-leader')) return;
+  const sumRows = (...kinds: EffectKind[]): string => {
+    const times = effects
+      .filter(({ kind }) => kinds.includes(kind))
+      .flatMap(({ incident }) => incidents.find(({ number }) => number === incident)?.outage?.ms ?? []);
+    return formatDuration(Math.round(times.reduce((sum, ms) => sum + ms, 0) * 1e6));
+  };
+  comparisons.equal(
+    'time in outages: the rows of Summary, Compare',
+    sumRows('outage', 'transfer', 'lost-data'),
+    total,
+  );
+  const sum = /add up to .*|for [^,]* across /.exec(`${headline}, ${outcome}`)?.[0];
+  if (sum) comparisons.equal('time in outages: the first lines, Compare', readDuration(sum), total);
+  // This headline is about one outage, so it leaves out the rows of planned transfers.
+  const single = /(?:no (?:working )?leader|commit writes) for .*/.exec(headline)?.[0];
+  if (single && !sum)
+    comparisons.equal('the outage: the headline, its row', readDuration(single), sumRows('outage'));
+}

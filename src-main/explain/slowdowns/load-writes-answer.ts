@@ -3,6 +3,7 @@ import {
   formatDuration,
   getMeasuredEndNs,
   hasClientTimes,
+  type Incident,
   type OperationId,
   type TraceQueryFunction,
 } from '../../api/index.ts';
@@ -10,7 +11,10 @@ import { sumDurationsNs } from '../../trace/model/outages/outage-tracker.ts';
 import { isOverload } from '../../trace/model/load/backlog.ts';
 import type { TimeInterval } from '../../trace/model/time-intervals.ts';
 import { describeBacklog, formatOverloadTitle } from '../../trace/wording/describe-load.ts';
+import { isOutage } from '../summary/describe-claims.ts';
+import type { RunRows } from '../summary/find-incidents.ts';
 import { loadIncidents, type RunIncidents } from '../summary/load-incidents.ts';
+import { isPlanned } from '../summary/opening/headline.ts';
 import { pluralize } from '../wording/format.ts';
 import { addSlowParts } from './slow-parts.ts';
 import { describeQuietFaults } from '../story/other-faults.ts';
@@ -53,12 +57,11 @@ export async function loadWritesAnswer(ask: TraceQueryFunction, known?: RunIncid
   const load = backlog && describeBacklog(backlog, run.info.simulated !== undefined);
   const overload = backlog && isOverload(backlog) ? formatOverloadTitle(backlog) : undefined;
   const isOverloadMain = overload !== undefined && !slowdowns.some(isSevere);
-  const outageNs = sumDurationsNs([...run.periods, ...run.stalls], getMeasuredEndNs(run.info));
   const sentences = [
     ...(isOverloadMain ? [load, `${title}.`, text] : [text, overload && `${overload}.`, load]),
     describeSinceLastFault(latency, shownNs, largest === undefined),
     slowdowns.length > 1 && `Summary lists ${pluralize(slowdowns.length - 1, 'smaller slowdown')}.`,
-    outageNs > 0 && coverage.times === 'exact' && `Outages lasted ${formatDuration(outageNs)} in total.`,
+    describeOutageTime(run, incidents),
     // A longer list would push the chart off the screen. Summary has it.
     run.faults.length <= 2 && describeQuietFaults(incidents, run, { isNumbered: false }),
   ];
@@ -76,4 +79,17 @@ export async function loadWritesAnswer(ask: TraceQueryFunction, known?: RunIncid
     ),
     typicalWrite: (largest === undefined && hasMaterialQueue(whole.p50) && whole.p50?.operation?.id) || null,
   };
+}
+
+/** Gives the total time in outages. Unlike Summary's headline, it includes transfers and never the first election. */
+function describeOutageTime(
+  { periods, stalls, info }: RunRows,
+  incidents: readonly Incident[],
+): string | false {
+  const ns = sumDurationsNs([...periods, ...stalls], getMeasuredEndNs(info));
+  if (ns === 0 || info.coverage.times !== 'exact') return false;
+  const hasTransfers = incidents.some((one) => isOutage(one) && isPlanned(one, info));
+  const isStartSlow = incidents.some(({ kind }) => kind === 'no-leader');
+  const subject = `Outages${hasTransfers ? ' and planned transfers' : ''}${isStartSlow ? ' after the first election' : ''}`;
+  return `${subject} lasted ${formatDuration(ns)} in total.`;
 }

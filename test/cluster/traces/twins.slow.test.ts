@@ -14,6 +14,9 @@ const RUNS: readonly (RunId & { readonly is: RegExp })[] = [
   { kind: 'simulation', seed: 771_139, is: /^paxos with learns-by-index, .* 1 lost write/ },
   // A leader with a lower ballot is elected late.
   { kind: 'simulation', seed: 731_122, is: /^paxos, .* 0 violations$/ },
+  // A planned transfer beside one outage, and beside several.
+  { kind: 'simulation', seed: 144, is: /^raft, .* 0 violations$/ },
+  { kind: 'simulation', seed: 30, is: /^raft, .* 0 violations$/ },
   { kind: 'simulation', seed: 2, is: /^basic-paxos, .* 0 violations$/ },
   { kind: 'groups', seed: 3, is: / \d+ lost writes/ },
   { kind: 'groups', seed: 21, is: / \d+ lost writes/ },

@@ -1,7 +1,9 @@
 /** Tests the rows of a summary on simulated runs whose faults, and therefore whose causes, are known. */
 import { afterAll, describe, expect, it } from 'vitest';
 import { formatDuration } from '../../../src-main/api/index.ts';
+import { loadWritesAnswer } from '../../../src-main/explain/slowdowns/load-writes-answer.ts';
 import { formatOtherFaults } from '../../../src-main/explain/story/other-faults.ts';
+import { openTrace } from '../../../src-main/trace/reader/open.ts';
 import { ExchangeFolder, withTrace } from '../exchange/exchange-helpers.ts';
 import { report, simulate } from './report-helpers.ts';
 
@@ -11,13 +13,29 @@ afterAll(() => folder.remove());
 const workload = { clients: 2, perSecond: 40 };
 const five = { nodes: 5, profile: 'raft-paper' };
 const lead = (node: string) => [{ transfer: node }, { wait: '500ms' }];
+const killLeader = [
+  { after: '2s', kill: 'leader' },
+  { after: '1s', heal: 'all' },
+];
 
 async function tell(steps: object[], more: object = {}) {
   const file = await simulate(folder, { workload, steps: [...steps, { after: '2s', end: 'run' }], ...more });
   const { faults } = withTrace(file, (trace) => trace.query('faults', {}));
   const summary = await report(folder, file);
   const rows = summary.effects.filter(({ kind }) => kind !== 'transfer');
-  return { ...summary, rows, targets: faults.map(({ targets }) => targets[0]), faults };
+  return { ...summary, file, rows, targets: faults.map(({ targets }) => targets[0]), faults };
+}
+
+/** Returns the sentence of the Latency view, and the sum of the trace's table of outages. */
+async function readLatency(file: string) {
+  const trace = openTrace(file);
+  try {
+    const { sentence } = await loadWritesAnswer((name, params) => Promise.resolve(trace.query(name, params)));
+    const ns = trace.query('outages', {}).outages.reduce((sum, { fromNs, toNs }) => sum + toNs - fromNs, 0);
+    return { sentence, total: formatDuration(ns) };
+  } finally {
+    trace.close();
+  }
 }
 
 describe('the story of a recorded run', () => {
@@ -51,6 +69,36 @@ describe('the story of a recorded run', () => {
     expect(formatOtherFaults(otherFaults)).toBe(`No measured effect on writes: slow disk 20 ms on ${slow}.`);
     expect(text).toContain('<details id="incident-5"  open');
     expect(text).not.toMatch(/\d incidents|ncident \d/);
+  });
+
+  it('includes a planned transfer in the total, as Latency does, but does not count it as an outage', async () => {
+    const { headline, outcome, effects, file } = await tell([
+      { after: '2s', transfer: 'follower' },
+      ...killLeader,
+      ...killLeader,
+    ]);
+    expect(effects.map(({ kind }) => kind)).toEqual(['transfer', 'outage', 'outage']);
+    const { total, sentence } = await readLatency(file);
+    expect(headline).toMatch(/^The longer of two outages /);
+    expect(outcome).toContain(`The outages and planned transfers add up to ${total};`);
+    expect(sentence).toContain(`Outages and planned transfers lasted ${total} in total.`);
+  });
+
+  it('has a row for a long wait for the first leader, which the total in Latency leaves out', async () => {
+    const { rows, file } = await tell(
+      [
+        { kill: 'n2' },
+        { kill: 'n3' },
+        { after: '20s', heal: 'all' },
+        { wait: 'leader elected' },
+        ...killLeader,
+      ],
+      { cluster: { nodes: 3, profile: 'raft-paper', awaitLeader: false } },
+    );
+    expect(rows.map(({ label }) => label.split(',')[0])).toEqual(['No leader', 'Failover']);
+    const { total, sentence } = await readLatency(file);
+    expect(rows[1].label).toBe(`Failover, ${total}`);
+    expect(sentence).toContain(`Outages after the first election lasted ${total} in total.`);
   });
 
   it('names the restart that brought the quorum back, and not a later one', async () => {

@@ -108,7 +108,10 @@ function formatIncidents(result: RunResult): string {
 interface OutageSeries {
   readonly longest: Incident;
   readonly count: number;
+  /** The time in all outages, as every view gives it. It includes planned transfers. */
   readonly totalNs: number;
+  /** True if `count` leaves out planned transfers. */
+  readonly omitsTransfers: boolean;
 }
 
 /** Returns the outages of a recorded run, if it has several and the headline is about them. */
@@ -119,12 +122,13 @@ export function findOutageSeries(result: RunResult): OutageSeries | undefined {
   const isExact = counted.every(({ outage }) => outage?.certainty === 'exact');
   if (counted.length < 2 || !isExact || hasServerClocks(info.coverage) || formatFailedChecks(result))
     return undefined;
-  const rest = unlisted.filter(isOutage);
-  const claims = [...counted.flatMap((incident) => incident.claims), ...listUndescribedClaims(rest)];
+  const [listed, rest] = [incidents.filter(isOutage), unlisted.filter(isOutage)];
+  const claims = [...listed.flatMap((incident) => incident.claims), ...listUndescribedClaims(rest)];
   return {
     longest: counted.reduce((a, b) => ((b.outage?.ms ?? 0) > (a.outage?.ms ?? 0) ? b : a)),
     count: counted.length + rest.length,
     totalNs: sumOutageTime(claims, info).ns,
+    omitsTransfers: counted.length < listed.length,
   };
 }
 

@@ -86,7 +86,9 @@ function describeRun(result: RunResult): string {
   const end = describeRecovery(result) ?? describeHarmlessRun(result);
   const harm = describeFurtherHarm(result);
   const series = findOutageSeries(result);
-  const total = series && `the outages add up to ${formatDuration(series.totalNs)}`;
+  const total =
+    series &&
+    `the outages ${series.omitsTransfers ? 'and planned transfers ' : ''}add up to ${formatDuration(series.totalNs)}`;
   const join = (...parts: (string | undefined)[][]): string =>
     parts
       .map((clauses) => clauses.filter(Boolean).join(', and '))
