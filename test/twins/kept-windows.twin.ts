@@ -1,4 +1,5 @@
 /** A trace that keeps only time windows, as with `--keep windows`, against the whole trace. */
+import { isDiskFinding } from '../../src-main/checks/model/recorded-findings.ts';
 import type { TraceEvent } from '../../src-main/trace/model/events.ts';
 import { findUncoveredIntervals } from '../../src-main/trace/model/time-intervals.ts';
 import type { TraceHandle } from '../../src-main/trace/reader/open.ts';
@@ -14,15 +15,22 @@ import { readVerdicts } from './check-once.ts';
 const WINDOWS = { beforeMs: 100, afterMs: 100, newestMs: 300, windowsMsMax: 500, spoolPartBytes: 2 ** 24 };
 /** How far the end of a range can move where its events were discarded: half of the narrowest time slot. */
 const ROUNDED_NS = 500_000;
+/** A range of less than four time slots is read from the events, even if they were discarded. */
+const RANGE_NS_MIN = 4_000_000;
 
 /** Returns the event in which the lab records the verdicts at the end of such a run. */
-function createVerdictEvent({ result, info }: GeneratedRun, events: readonly TraceEvent[]): TraceEvent {
+function createVerdictEvent(
+  { result, info, trace }: GeneratedRun,
+  events: readonly TraceEvent[],
+): TraceEvent {
+  // The lab compares the disks only after it has recorded the verdicts.
+  const ofDisks = trace.query('findings', {}).findings.filter(isDiskFinding);
   const { source, incarnation, seq, step } = events.findLast((event) => event.source === 'lab')!;
   const rules = result!.rules.map(({ id, verdict, checked, violations }) => ({
     rule: id,
     verdict,
     checked,
-    violations,
+    violations: violations - ofDisks.filter(({ rule }) => rule === id).length,
   }));
   return { source, incarnation, seq: seq + 1, step, atNs: info.durationNs, kind: 'verdict', keys: 0, rules };
 }
@@ -76,6 +84,7 @@ export const keptWindows: Twin = {
       );
       const random = new Random(run.seed);
       for (const { fromNs, toNs } of random.ranges(durationNs, 4)) {
+        if (toNs - fromNs < RANGE_NS_MIN) continue;
         const count = (trace: TraceHandle, widerNs: number): number =>
           trace.query('density', { fromNs: fromNs - widerNs, toNs: toNs + widerNs, buckets: 1 }).buckets[0]
             ?.messages ?? 0;

@@ -222,8 +222,9 @@ export class ElectionTracker {
     }
     this.#acknowledged.forget(neededNs);
     if (newest === undefined) return;
-    const { term } = newest;
-    this.#candidacies = this.#candidacies.filter((one) => one.term > term);
+    const { term, electedNs } = newest;
+    // A lagging node can be the first to notice the loss of this leader, and campaign in an old term.
+    this.#candidacies = this.#candidacies.filter((one) => one.term > term || one.atNs > electedNs);
     this.#preCandidacies = this.#preCandidacies.filter((one) => one.term > term);
   }
 
