@@ -4,6 +4,7 @@ import type { TraceEvent } from '../../src-main/trace/model/events.ts';
 import { findUncoveredIntervals } from '../../src-main/trace/model/time-intervals.ts';
 import type { TraceHandle } from '../../src-main/trace/reader/open.ts';
 import { readAllEvents } from '../../src-main/trace/reader/rows.ts';
+import { DENSITY_SLOT_WIDTHS_NS, getRetainedSlotWidthNs } from '../../src-main/trace/schema.ts';
 import { withTrace } from '../unit/exchange/exchange-helpers.ts';
 import type { GeneratedRun } from './generate-run.ts';
 import { Random } from './random.ts';
@@ -13,10 +14,6 @@ import type { Twin } from './twin.ts';
 import { readVerdicts } from './check-once.ts';
 
 const WINDOWS = { beforeMs: 100, afterMs: 100, newestMs: 300, windowsMsMax: 500, spoolPartBytes: 2 ** 24 };
-/** How far the end of a range can move where its events were discarded: half of the narrowest time slot. */
-const ROUNDED_NS = 500_000;
-/** A range of less than four time slots is read from the events, even if they were discarded. */
-const RANGE_NS_MIN = 4_000_000;
 
 /** Returns the event in which the lab records the verdicts at the end of such a run. */
 function createVerdictEvent(
@@ -83,15 +80,18 @@ export const keptWindows: Twin = {
         askAboutWholeRun(windows, durationNs),
       );
       const random = new Random(run.seed);
+      const slotNs = getRetainedSlotWidthNs(durationNs) || DENSITY_SLOT_WIDTHS_NS[0]!;
       for (const { fromNs, toNs } of random.ranges(durationNs, 4)) {
-        if (toNs - fromNs < RANGE_NS_MIN) continue;
+        // A range of less than four time slots is read from the events, even if they were discarded.
+        if (toNs - fromNs < 4 * slotNs) continue;
         const count = (trace: TraceHandle, widerNs: number): number =>
           trace.query('density', { fromNs: fromNs - widerNs, toNs: toNs + widerNs, buckets: 1 }).buckets[0]
             ?.messages ?? 0;
+        // Where its events were discarded, the end of a range can move by half a time slot.
         const counts = [
-          count(run.trace, -ROUNDED_NS),
+          count(run.trace, -slotNs / 2),
           count(windows, 0),
-          count(run.trace, ROUNDED_NS),
+          count(run.trace, slotNs / 2),
         ] as const;
         const isBetween = counts[0] <= counts[1] && counts[1] <= counts[2];
         comparisons.assert(
