@@ -1,18 +1,17 @@
 /** Loads the two lines that open the Writes half of the Latency view, from the same result as Summary. */
 import {
   formatDuration,
-  getMeasuredEndNs,
   hasClientTimes,
   type Incident,
   type OperationId,
   type TraceQueryFunction,
 } from '../../api/index.ts';
-import { sumDurationsNs } from '../../trace/model/outages/outage-tracker.ts';
 import { isOverload } from '../../trace/model/load/backlog.ts';
 import type { TimeInterval } from '../../trace/model/time-intervals.ts';
 import { describeBacklog, formatOverloadTitle } from '../../trace/wording/describe-load.ts';
 import { isOutage } from '../summary/describe-claims.ts';
 import type { RunRows } from '../summary/find-incidents.ts';
+import { sumOutageRowsNs } from '../summary/leaderless-time.ts';
 import { loadIncidents, type RunIncidents } from '../summary/load-incidents.ts';
 import { isPlanned } from '../summary/opening/headline.ts';
 import { pluralize } from '../wording/format.ts';
@@ -81,12 +80,10 @@ export async function loadWritesAnswer(ask: TraceQueryFunction, known?: RunIncid
   };
 }
 
-/** Gives the total time in outages. Unlike Summary's headline, it includes transfers and never the first election. */
-function describeOutageTime(
-  { periods, stalls, info }: RunRows,
-  incidents: readonly Incident[],
-): string | false {
-  const ns = sumDurationsNs([...periods, ...stalls], getMeasuredEndNs(info));
+/** Gives the total time in outages, and says how it differs from the time in Summary's headline. */
+function describeOutageTime(run: RunRows, incidents: readonly Incident[]): string | false {
+  const { info } = run;
+  const ns = sumOutageRowsNs(run, info);
   if (ns === 0 || info.coverage.times !== 'exact') return false;
   const hasTransfers = incidents.some((one) => isOutage(one) && isPlanned(one, info));
   const isStartSlow = incidents.some(({ kind }) => kind === 'no-leader');

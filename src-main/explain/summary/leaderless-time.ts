@@ -1,8 +1,9 @@
-/** Adds up and formats the time that claims put without a leader or without commits. */
+/** Adds up and formats the time without a leader or without commits. */
 import { formatDuration, getMeasuredEndNs, getMeasureCertainty, selectClaims } from '../../api/index.ts';
 import type { IncidentClaim, MeasureCertainty, TraceInfo } from '../../api/index.ts';
 import { sumDurationsNs } from '../../trace/model/outages/outage-tracker.ts';
 import { WINDOW_NS } from '../causes/time-windows.ts';
+import type { RunRows } from './find-incidents.ts';
 
 interface LeaderlessTime {
   /** The time in which no leader could commit. */
@@ -10,6 +11,14 @@ interface LeaderlessTime {
   readonly certainty: MeasureCertainty;
   /** The further time in which the trace merely shows no leader. */
   readonly unseenNs: number;
+}
+
+/** Returns the time in the outages of a run or an incident. It includes transfers, but not the first election. */
+export function sumOutageRowsNs(
+  { periods, stalls }: Pick<RunRows, 'periods' | 'stalls'>,
+  info: TraceInfo,
+): number {
+  return sumDurationsNs([...periods, ...stalls], getMeasuredEndNs(info));
 }
 
 export function sumLeaderlessTime(claims: readonly IncidentClaim[], info: TraceInfo): LeaderlessTime {

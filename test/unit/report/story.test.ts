@@ -3,7 +3,7 @@ import { afterAll, describe, expect, it } from 'vitest';
 import { formatDuration } from '../../../src-main/api/index.ts';
 import { loadWritesAnswer } from '../../../src-main/explain/slowdowns/load-writes-answer.ts';
 import { formatOtherFaults } from '../../../src-main/explain/story/other-faults.ts';
-import { openTrace } from '../../../src-main/trace/reader/open.ts';
+import { withTraceQueries } from '../../../src-main/trace/reader/open.ts';
 import { ExchangeFolder, withTrace } from '../exchange/exchange-helpers.ts';
 import { report, simulate } from './report-helpers.ts';
 
@@ -27,15 +27,12 @@ async function tell(steps: object[], more: object = {}) {
 }
 
 /** Returns the sentence of the Latency view, and the sum of the trace's table of outages. */
-async function readLatency(file: string) {
-  const trace = openTrace(file);
-  try {
-    const { sentence } = await loadWritesAnswer((name, params) => Promise.resolve(trace.query(name, params)));
-    const ns = trace.query('outages', {}).outages.reduce((sum, { fromNs, toNs }) => sum + toNs - fromNs, 0);
-    return { sentence, total: formatDuration(ns) };
-  } finally {
-    trace.close();
-  }
+function readLatency(file: string) {
+  return withTraceQueries(file, { foreign: false }, async (ask) => {
+    const { outages } = await ask('outages', {});
+    const ns = outages.reduce((sum, { fromNs, toNs }) => sum + toNs - fromNs, 0);
+    return { sentence: (await loadWritesAnswer(ask)).sentence, total: formatDuration(ns) };
+  });
 }
 
 describe('the story of a recorded run', () => {

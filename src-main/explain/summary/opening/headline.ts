@@ -1,7 +1,6 @@
 /** Prints the result of a run in one line, from its claims, its causes and its verdict. */
 import {
   formatDuration,
-  getMeasuredEndNs,
   formatSystem,
   getNamedSystem,
   getProtocolName,
@@ -28,7 +27,7 @@ import type { IncidentRows } from '../find-incidents.ts';
 import { formatGivenLogsResult } from './given-logs.ts';
 import type { RunResult } from './run-result.ts';
 import { getIncidentTitle, putExplainedFirst } from '../incident-title.ts';
-import { formatKnownTime, formatUnseenTime, sumOutageTime } from '../leaderless-time.ts';
+import { formatKnownTime, formatUnseenTime, sumOutageRowsNs, sumOutageTime } from '../leaderless-time.ts';
 import { listProducts } from '../log-coverage.ts';
 import { formatLevelCounts, formatMemberErrors, formatReservation } from '../unexplained-warnings.ts';
 import { formatViolations } from './violation-sentences.ts';
@@ -108,7 +107,7 @@ function formatIncidents(result: RunResult): string {
 interface OutageSeries {
   readonly longest: Incident;
   readonly count: number;
-  /** The time in all outages, as every view gives it. It includes planned transfers. */
+  /** The time in all outages, including planned transfers and a long wait for the first leader. */
   readonly totalNs: number;
   /** True if `count` leaves out planned transfers. */
   readonly omitsTransfers: boolean;
@@ -170,10 +169,8 @@ export function addPlannedOutages(
 
 /** Returns the clients' wait if it was longer than all outages together, which would understate the harm. */
 export function findLeadingWaitNs(result: RunResult): number | undefined {
-  const { waits, periods, stalls, info } = result;
-  const wait = findLongWait(waits, result);
-  const totalNs = sumDurationsNs([...periods, ...stalls], getMeasuredEndNs(info));
-  return wait?.outageNs && wait.ns > totalNs ? wait.ns : undefined;
+  const wait = findLongWait(result.waits, result);
+  return wait?.outageNs && wait.ns > sumOutageRowsNs(result, result.info) ? wait.ns : undefined;
 }
 
 function putClientsFirst(outage: string, result: RunResult): string {

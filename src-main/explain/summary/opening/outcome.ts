@@ -9,7 +9,6 @@ import {
   selectClaims,
 } from '../../../api/index.ts';
 import type { DescribedSlowdown, Incident, IncidentSummary } from '../../../api/index.ts';
-import { sumDurationsNs } from '../../../trace/model/outages/outage-tracker.ts';
 import { describeSleeps } from '../../../trace/wording/describe-sleeps.ts';
 import { WINDOW_NS } from '../../causes/time-windows.ts';
 import { formatRunTime } from '../../drawing/ruler.ts';
@@ -36,6 +35,7 @@ import { describeGivenLogs } from './given-logs.ts';
 import type { RunResult } from './run-result.ts';
 import { describeLoggedOutcome } from './logged-outcome.ts';
 import { describePendingFaults } from '../fault-sentences.ts';
+import { sumOutageRowsNs } from '../leaderless-time.ts';
 import { findUnresolved, stopsWrites } from './recovery.ts';
 import { countUncommittedLeaders } from '../row-sentence.ts';
 import { describeViolationEffect } from './violation-sentences.ts';
@@ -100,7 +100,7 @@ function describeRun(result: RunResult): string {
 }
 
 function describeAfterViolation(result: RunResult): string {
-  const { info, periods, stalls, dataLoss, incidents, claims } = result;
+  const { info, dataLoss, incidents, claims } = result;
   const effect = describeViolationEffect(result);
   const open = findUnresolved({ incidents, claims });
   if (dataLoss) {
@@ -108,8 +108,7 @@ function describeAfterViolation(result: RunResult): string {
     const end = open ? describeOpenOutage(open, result) : `the cluster continued without ${lost}`;
     return effect ? `${effect}, and ${end}` : end;
   }
-  const outageNs =
-    info.coverage.times === 'exact' ? sumDurationsNs([...periods, ...stalls], getMeasuredEndNs(info)) : 0;
+  const outageNs = info.coverage.times === 'exact' ? sumOutageRowsNs(result, info) : 0;
   const end = open
     ? describeOpenOutage(open, result)
     : outageNs >= WINDOW_NS.clientDowntime && `the cluster was unavailable for ${formatDuration(outageNs)}`;
