@@ -2,6 +2,7 @@
 import { afterAll, expect, it } from 'vitest';
 import { sized } from '../../support/full-size.ts';
 import {
+  FIGURE_7,
   keyOf,
   listElectable,
   logsOf,
@@ -14,8 +15,7 @@ import { ScenarioFolder } from '../harness/scenario-folder.ts';
 const folder = new ScenarioFolder();
 afterAll(() => folder.remove());
 
-// The scenario figure-7 is among those that `scenarios.slow.test.ts` runs.
-const CASES = [logsOf('1 / 2 / 1 1 3'), ...samplePossibleCases(sized(3, 4), sized(2, 10))];
+const CASES = [logsOf('1 / 2 / 1 1 3'), FIGURE_7, ...samplePossibleCases(sized(3, 4), sized(2, 10))];
 
 it.each(CASES.map((logs, at) => ({ logs, at, key: keyOf(logs) })))(
   'the logs $key are built, and a node wins only if the election restriction allows it',
