@@ -9,7 +9,7 @@ import { canSimulate } from '../../scenarios/planning/engine-obstacle.ts';
 import { planScenarioRun } from '../../scenarios/planning/plan-scenario-run.ts';
 import { runScenario, type ScenarioResult } from '../../scenarios/run-scenario.ts';
 import { evaluateSimulatedRun, withSimulatedTrace } from '../../scenarios/run-simulated.ts';
-import type { ScenarioWithText } from '../../scenarios/scenario.ts';
+import type { Scenario, ScenarioWithText } from '../../scenarios/scenario.ts';
 import { readSystem } from '../../scenarios/system-setup.ts';
 import { withTraceQueries } from '../../trace/reader/open.ts';
 import {
@@ -31,13 +31,8 @@ export async function modelScenario(
   request: ModelRequest,
   mayUseProcesses: boolean,
 ): Promise<IncidentModel> {
-  const { cluster } = scenario;
-  const system = readSystem(cluster.system);
-  const isSimulated = canSimulate(scenario);
-  if (cluster.groups !== undefined) throw new NoModelError(MANY_GROUPS_REASON);
-  if (cluster.logs !== undefined) throw new NoModelError(GIVEN_LOGS_REASON);
-  if (system.needsProgram) throw new NoModelError(OWN_PROGRAM_REASON);
-  if (!isSimulated && !mayUseProcesses) throw new NoModelError(NEEDS_PROCESSES_REASON);
+  const obstacle = findScenarioObstacle(scenario, mayUseProcesses);
+  if (obstacle !== undefined) throw new NoModelError(obstacle);
   const plan = planScenarioRun(scenario, { text, seed: 1 });
   const model = (file: string, { failure }: ScenarioResult): Promise<IncidentModel> => {
     if (failure !== null) throw new NoModelError(`The scenario fails as it is. ${failure}`);
@@ -45,7 +40,7 @@ export async function modelScenario(
       modelRun(ask, { ...request, isScenario: true }),
     );
   };
-  if (isSimulated)
+  if (canSimulate(scenario))
     return withSimulatedTrace(plan, async (run) => model(run.traceFile, await evaluateSimulatedRun(run)));
   const { folder, remove } = createScratchFolder('what-if');
   try {
@@ -54,4 +49,13 @@ export async function modelScenario(
   } finally {
     remove();
   }
+}
+
+/** Returns the reason why What if has no answer for a scenario, if that is known without running it. */
+export function findScenarioObstacle(scenario: Scenario, mayUseProcesses: boolean): string | undefined {
+  const { cluster } = scenario;
+  if (cluster.groups !== undefined) return MANY_GROUPS_REASON;
+  if (cluster.logs !== undefined) return GIVEN_LOGS_REASON;
+  if (readSystem(cluster.system).needsProgram) return OWN_PROGRAM_REASON;
+  return canSimulate(scenario) || mayUseProcesses ? undefined : NEEDS_PROCESSES_REASON;
 }
