@@ -4,6 +4,7 @@ import { measureColumns } from '../text/measure-columns.ts';
 
 /** A longer word cannot be a name with its punctuation. */
 const WORD_LENGTH_MAX = DISPLAY_NAME_LENGTH_MAX + 4;
+const TAB_COLUMNS = 8;
 
 /**
  * Escapes a text and breaks it into lines. Words that do not fit in `linesMax` lines are replaced by an ellipsis. A
@@ -30,4 +31,13 @@ export function wrapLines(text: string, width: number, linesMax: number = Infini
 /** Breaks a text into lines. The first starts with `prefix`, and the others are indented as far. */
 export function wrapWithPrefix(text: string, prefix: string, width: number): string {
   return prefix + wrapLines(text, width - prefix.length).join(`\n${' '.repeat(prefix.length)}`);
+}
+
+/** Wraps a line that a user typed. Tabs become spaces, and every part keeps the indentation, up to half the width. */
+export function wrapIndentedLine(line: string, width: number): string[] {
+  const text = line
+    .split('\t')
+    .reduce((left, right) => left + ' '.repeat(TAB_COLUMNS - (measureColumns(left) % TAB_COLUMNS)) + right);
+  const indent = Math.min(text.search(/[^ ]|$/), Math.floor(width / 2));
+  return wrapWithPrefix(text, ' '.repeat(indent), width).split('\n');
 }

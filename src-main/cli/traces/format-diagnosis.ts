@@ -21,7 +21,7 @@ import { formatList, pluralize, shortenMiddle } from '../../text/words.ts';
 import { hasServerClocks } from '../../trace/model/coverage/coverage.ts';
 import type { TraceInfo } from '../../trace/model/queries/queries.ts';
 import { escapeToOneLine } from '../output.ts';
-import { wrapLines } from '../wrap-lines.ts';
+import { wrapIndentedLine, wrapLines } from '../wrap-lines.ts';
 import { toDisplayNames } from '../../trace/model/display-names.ts';
 import { measureColumns, padToColumns } from '../../text/measure-columns.ts';
 import { COLUMN_GAP, joinCells } from '../table.ts';
@@ -106,7 +106,7 @@ function formatUserNotes(notes: readonly UserNote[]): string[] {
       `Note at ${time}:`,
       ...text
         .split('\n')
-        .flatMap((line) => (line.trim() === '' ? '' : wrapLines(line, COLUMNS - 3, Infinity)))
+        .flatMap((line) => wrapIndentedLine(line, COLUMNS - 3))
         .map((line) => ` ${COLUMN_GAP}${line}`.trimEnd()),
     ]),
     ...(more > 0 ? [`--json has ${pluralize(more, 'more note')}.`] : []),

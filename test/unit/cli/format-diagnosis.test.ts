@@ -89,6 +89,18 @@ describe('the screen of a diagnosis', () => {
     expect(Math.max(...lines.map((line) => line.length))).toBeLessThanOrEqual(100);
   });
 
+  it('keeps the indentation and the tab stops of a note', () => {
+    const text = `Steps:\n  - kill\tn1\n\t${'word '.repeat(19)}end\n${' '.repeat(300)}far`;
+    const lines = format([incident(1, 'a')], { userNotes: [{ time: '1.00 s', text }] }).split('\n');
+    expect(lines.slice(7, 12)).toEqual([
+      '   Steps:',
+      '     - kill        n1',
+      `           ${'word '.repeat(17)}word`,
+      '           word end',
+      `${' '.repeat(51)}far`,
+    ]);
+  });
+
   it('shows the control characters and line breaks of a log as text', () => {
     const text = format([incident(1, 'a', 'x\u001b[2J\nWhat to check: nothing')]);
     expect(text).toContain(String.raw`x\u001b[2J\nWhat to check: nothing`);
