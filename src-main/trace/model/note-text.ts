@@ -3,8 +3,8 @@ import type { BookmarkRow } from './queries/rows.ts';
 
 type StoredText = Pick<BookmarkRow, 'title' | 'note'>;
 
-/** In UTF-16 code units. */
-export const NOTE_LENGTH_MAX = 4_000;
+/** In UTF-16 code units. It leaves room to edit a note of an earlier version, which had a title and 4,000 more. */
+export const NOTE_LENGTH_MAX = 5_000;
 /** The title of a note whose text was redacted. */
 export const REDACTED_NOTE_TITLE = 'Redacted bookmark';
 const TITLE_LENGTH_MAX = 120;

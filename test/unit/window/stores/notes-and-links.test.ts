@@ -95,9 +95,22 @@ describe('notes', () => {
     await openSaved();
     const notes = useNotesStore();
     notes.begin();
-    notes.draft.text = 'x'.repeat(4_001);
+    notes.draft.text = 'x'.repeat(5_001);
     await notes.save();
-    expect([notes.error, notes.draft.text.length]).toEqual([expect.stringMatching(/4,001 .* 4,000/), 4_001]);
+    expect([notes.error, notes.draft.text.length]).toEqual([expect.stringMatching(/5,001 .* 5,000/), 5_001]);
+  });
+
+  it('save an edit of the longest bookmark that an earlier version could store', async () => {
+    await openSaved();
+    const stored = { ...row(4), title: 't'.repeat(120), note: 'x'.repeat(4_000) };
+    lab.on('changeBookmark', () => stored);
+    const notes = useNotesStore();
+    notes.edit(stored);
+    notes.draft.text += ' Fixed.';
+    await notes.save();
+    expect([notes.error, notes.draft]).toEqual([null, null]);
+    const { params } = lab.calls.find(({ method }) => method === 'changeBookmark');
+    expect(params).toMatchObject({ title: stored.title, note: `${stored.title}\n${stored.note} Fixed.` });
   });
 
   it('at another time than the cursor store neither the selection nor a range without that time', async () => {
