@@ -8,6 +8,7 @@ import {
   IS_MESSAGE_OF_ELECTION,
 } from '../../trace/reader/queries/costs/cost-sql.ts';
 import { LATENCY_MEASURES } from './latency-measures.ts';
+import { LOST_WRITES_SQL } from './lost-writes-sql.ts';
 
 const LATENCY_COLUMNS = Array.from(LATENCY_MEASURES, ([id, { kind, share }]) => {
   const ranks = `${kind === 'read' ? '' : 'NOT '}is_read AND share >= ${share}`;
@@ -51,7 +52,7 @@ FROM event;`;
  * The queries that compute the measures. Each result column is named after a measure id. A matching
  * `…AtLeast` column gives a lower bound for a duration that was incomplete when the trial ended. Single-row
  * tables that are joined with many rows are MATERIALIZED, because SQLite would otherwise recompute them for
- * each row.
+ * each row. Users' scripts read the results by position, so add a new query at the end.
  */
 export const MEASURE_QUERIES: readonly string[] = [
   `SELECT (SELECT total(min(coalesce(to_ns, end_ns), end_ns) - from_ns) / 1e6 FROM outage WHERE from_ns < end_ns) AS unavailable FROM trial_time
@@ -125,6 +126,7 @@ ${LATENCY_COLUMNS}
   total(is_open AND NOT is_read) / (SELECT count(*) FROM timed WHERE NOT is_read) AS unansweredShare,
   total(is_open AND is_read) / (SELECT count(*) FROM timed WHERE is_read) AS unansweredReadShare
 FROM ranked`,
+  LOST_WRITES_SQL,
   `WITH done AS (
   SELECT nullif(count(*), 0) + (
     SELECT count(*) FROM trial, json_each(body, '$.entries') created WHERE kind IN ('append', 'accept') AND created.value ->> '$.data' = ''

@@ -77,7 +77,7 @@ describe('the SQL of the measures', () => {
       }
       database.close();
     }
-    expect([...told].sort()).toEqual(ONE_GROUP.filter((id) => id !== 'lostWrites').sort());
+    expect([...told].sort()).toEqual([...ONE_GROUP].sort());
   });
 
   it('has SQL that reads each event only a few times', () => {
