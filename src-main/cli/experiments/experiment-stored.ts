@@ -2,12 +2,14 @@
 import path from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { describesStoredTrials, findChanges, isStoredExperiment } from '../../experiments/results/changes.ts';
-import { ExperimentResultsDatabase } from '../../experiments/results/saved-results.ts';
+import {
+  openStoredResults,
+  type ExperimentResultsDatabase,
+} from '../../experiments/results/saved-results.ts';
 import { buildOutline, readStoredOutline } from '../../experiments/results/stored-outline.ts';
 import { getMaxTrialCount, type ExperimentOutline } from '../../experiments/trials/experiment.ts';
 import { experimentFieldsSchema, type ExperimentFields } from '../../experiments/trials/experiment-fields.ts';
 import { expandGrid } from '../../experiments/trials/parameters.ts';
-import { getResultsFilePath } from '../../experiments/trials/results-location.ts';
 import { countRequiredTrials } from '../../experiments/trials/run-experiment.ts';
 import { readScenarioNames } from '../../experiments/trials/scenario-texts.ts';
 import { isTrialInShard, type Shard } from '../../experiments/trials/shard.ts';
@@ -25,11 +27,10 @@ export function reportStoredResults(
   shard: Shard | undefined,
   flags: ExperimentFlags,
 ): number | undefined {
-  const saved = flags.out === undefined ? undefined : openIfReadable(path.resolve(flags.out));
+  const saved = flags.out === undefined ? undefined : openStoredResults(path.resolve(flags.out));
   if (saved === undefined) return undefined;
   try {
-    if (saved.summary('').state === 'running' || !isDeepStrictEqual(saved.asked?.shard, shard))
-      return undefined;
+    if (!isDeepStrictEqual(saved.asked?.shard, shard)) return undefined;
     const current = readYaml(source.file, source.text, experimentFieldsSchema).value;
     const isBuiltIn = isOfBuiltIn(saved, source, current, flags);
     if (!isBuiltIn && !describesStoredTrials(saved, current, path.dirname(source.file))) return undefined;
@@ -52,15 +53,6 @@ export function reportStoredResults(
     return reportShard(source.name, { shard, trials, file: saved.file, changes }, flags);
   } finally {
     saved.close();
-  }
-}
-
-function openIfReadable(folder: string): ExperimentResultsDatabase | undefined {
-  try {
-    return new ExperimentResultsDatabase(getResultsFilePath(folder));
-  } catch {
-    // The caller reports why the experiment could not run.
-    return undefined;
   }
 }
 

@@ -1,8 +1,10 @@
 /** `quorum-lab what-if`: says which setting would have helped in an incident. */
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { mkdirSync } from 'node:fs';
 import path from 'node:path';
 import { NODES_MAX, NODES_MIN } from '../../cluster/cluster.ts';
+import { describeCorrections } from '../../experiments/model/result-changes.ts';
 import { ResultsFileError } from '../../experiments/trials/results-file.ts';
+import { writeAnswer } from '../../experiments/what-if/answer-folder.ts';
 import { computeWhatIf } from '../../experiments/what-if/compute-what-if.ts';
 import { InvalidChangeError, NoModelError } from '../../experiments/what-if/incident-model.ts';
 import type { ClusterChange } from '../../experiments/what-if/variants.ts';
@@ -21,6 +23,7 @@ import {
   printProgress,
   UsageError,
   printNotice,
+  printWarning,
 } from '../output.ts';
 import { parseProtocolFlag, readOptionFlags } from '../run/option-flag.ts';
 import type { InputFlags } from '../traces/import-files.ts';
@@ -74,13 +77,22 @@ async function answer(inputs: readonly string[], flags: WhatIfFlags): Promise<nu
       printNotice(`Interrupted.${flags.out === undefined ? '' : ' Run the same command again to resume.'}`);
       return 1;
     }
-    if (system === undefined) save?.(saved);
-    const result = { ...saved.result, summary: [...saved.result.summary, ...notes] };
-    const head = { format: 'quorum-lab/what-if-answer', version: 1 };
-    writeFileSync(path.join(folder, 'answer.json'), JSON.stringify({ ...head, ...result }, null, 2));
+    // A stored answer already has the notes.
+    const result = { ...saved.result, summary: [...new Set([...saved.result.summary, ...notes])] };
+    const warning = describeCorrections(result);
+    if (warning === undefined) {
+      if (system === undefined) save?.(saved);
+      writeAnswer(folder, result);
+    }
     if (flags.json) printJson(result);
     else print(formatWhatIf(result, flags.details === true));
-    if (flags.out !== undefined)
+    if (warning !== undefined) {
+      // The text of the answer has this warning already.
+      if (flags.json) printWarning(warning);
+      printNotice(
+        `These are the stored results in ${folder}. For a new run, choose another folder with --out.`,
+      );
+    } else if (flags.out !== undefined)
       printProgress(`Saved the experiment, its trials and the answer in ${folder}.`);
     return 0;
   } finally {

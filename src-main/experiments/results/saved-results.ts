@@ -16,6 +16,7 @@ import {
   assertResultsDatabase,
   type ExperimentRunSettings,
 } from '../trials/results-file.ts';
+import { getResultsFilePath } from '../trials/results-location.ts';
 import {
   parseLabVersion,
   readPointSystems,
@@ -189,4 +190,18 @@ export class ExperimentResultsDatabase {
     this.#database.close();
     this.#copy?.remove();
   }
+}
+
+/** Opens the results in a folder. Returns undefined if they cannot be read, or if a lab is still writing them. */
+export function openStoredResults(folder: string): ExperimentResultsDatabase | undefined {
+  let saved: ExperimentResultsDatabase;
+  try {
+    saved = new ExperimentResultsDatabase(getResultsFilePath(folder));
+  } catch {
+    // The caller reports why it could not use the folder.
+    return undefined;
+  }
+  if (saved.summary('').state !== 'running') return saved;
+  saved.close();
+  return undefined;
 }

@@ -7,8 +7,8 @@ import type { ProtocolOptions } from '../../consensus/protocols.ts';
 import { DEFAULT_BEHAVIOUR_OPTIONS, isDefaultBehaviour } from '../../consensus/raft/behaviour-options.ts';
 import { listProfileNames, readProfile } from '../../scenarios/profile.ts';
 import type { ChangedFile } from '../model/results.ts';
-import type { Experiment } from './experiment.ts';
-import { readScenarioNames } from './scenario-texts.ts';
+import type { Experiment, ExperimentOutline } from './experiment.ts';
+import { areEquivalentScenarios, readScenarioNames } from './scenario-texts.ts';
 
 /**
  * The order in which the first release serialized the options. Do not change it: the hashes stored in saved
@@ -58,6 +58,27 @@ export function hashExperimentInputs(
     ...(checkRules && { checkRules }),
   };
   return hashJson(inputs);
+}
+
+/**
+ * True if saved results are of this experiment, even if an earlier version formatted its numbers differently.
+ *
+ * @param texts The saved scenario texts.
+ */
+export function hasSameInputs(
+  experiment: Experiment,
+  fingerprint: string,
+  texts: readonly string[],
+): boolean {
+  if (fingerprint === hashExperimentInputs(experiment)) return true;
+  return fingerprint === hashExperimentInputs(experiment, texts) && hasEquivalentScenarios(experiment, texts);
+}
+
+export function hasEquivalentScenarios({ points }: ExperimentOutline, texts: readonly string[]): boolean {
+  return areEquivalentScenarios(
+    points.map(({ text }) => text),
+    texts,
+  );
 }
 
 /** Returns a hash of the options of each profile that the experiment uses, by the profile's name. */

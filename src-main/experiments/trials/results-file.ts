@@ -10,7 +10,13 @@ import { formatChangedFiles, formatCorrections } from '../model/result-changes.t
 import { formatSystems, type Corrections } from '../model/results.ts';
 import { readCorrections } from '../corrections/corrections.ts';
 import { findBuiltInExperiment, type Experiment, type ExperimentOutline } from './experiment.ts';
-import { hashExperimentInputs, hashProfiles, listChangedProfiles } from './fingerprint.ts';
+import {
+  hasEquivalentScenarios,
+  hashExperimentInputs,
+  hashProfiles,
+  hasSameInputs,
+  listChangedProfiles,
+} from './fingerprint.ts';
 import {
   hasColumn,
   ORIGIN_TABLE,
@@ -20,7 +26,6 @@ import {
   RESULTS_TABLES,
 } from './results-tables.ts';
 import { describeUnmet } from './rule-checks.ts';
-import { areEquivalentScenarios } from './scenario-texts.ts';
 import { formatShard, SHARDS_MAX, type Shard } from './shard.ts';
 import type { TrialKey, TrialResult } from './trial.ts';
 
@@ -130,7 +135,7 @@ export class ResultsFile {
     file: string,
     experiment: ExperimentOutline,
     head: ResultsHead,
-    hasSameInputs: InputsCheck,
+    checkInputs: InputsCheck,
   ): ResultsFile {
     mkdirSync(path.dirname(file), { recursive: true });
     const database = openResultsDatabase(file);
@@ -140,7 +145,7 @@ export class ResultsFile {
       database
         .transaction(() => {
           if (isEmptyDatabase(database)) results.#make(experiment, head);
-          else results.#assertUsable(experiment, head, hasSameInputs);
+          else results.#assertUsable(experiment, head, checkInputs);
           results.#takeOver(experiment, head);
         })
         .immediate();
@@ -303,9 +308,9 @@ export class ResultsFile {
     })();
   }
 
-  #assertUsable(experiment: ExperimentOutline, head: ResultsMetadata, hasSameInputs: InputsCheck): void {
+  #assertUsable(experiment: ExperimentOutline, head: ResultsMetadata, checkInputs: InputsCheck): void {
     const row = this.#database.prepare('SELECT * FROM experiment').get() as ExperimentRow;
-    if (!hasSameInputs(this.#database, row)) {
+    if (!checkInputs(this.#database, row)) {
       const same = row.title === experiment.title && row.engine === experiment.engine;
       const before = formatSystems(readPointSystems(this.#database));
       const now = formatSystems(experiment.points.map(({ system }) => system));
@@ -369,25 +374,8 @@ function readPart({ asked }: ExperimentRow): Partial<ExperimentRunSettings> {
   return JSON.parse(asked ?? '{}') as Partial<ExperimentRunSettings>;
 }
 
-/**
- * True if the file contains trials of this experiment, even if an earlier version formatted its numbers
- * differently.
- */
-function isOfExperiment(
-  database: SqliteDatabase,
-  { fingerprint }: ExperimentRow,
-  experiment: Experiment,
-): boolean {
-  if (fingerprint === hashExperimentInputs(experiment)) return true;
-  const texts = readScenarioTexts(database);
-  return fingerprint === hashExperimentInputs(experiment, texts) && hasEquivalentScenarios(experiment, texts);
-}
-
-function hasEquivalentScenarios({ points }: ExperimentOutline, texts: readonly string[]): boolean {
-  return areEquivalentScenarios(
-    points.map(({ text }) => text),
-    texts,
-  );
+function isOfExperiment(database: SqliteDatabase, row: ExperimentRow, experiment: Experiment): boolean {
+  return hasSameInputs(experiment, row.fingerprint, readScenarioTexts(database));
 }
 
 /** Says why saved results no longer match their experiment, and names the changed profiles if there are any. */

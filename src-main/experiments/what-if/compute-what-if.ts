@@ -2,12 +2,13 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import path from 'node:path';
 import { describeEnvironment } from '../../scenarios/header.ts';
+import { combineCorrections } from '../model/result-changes.ts';
 import { getMaxTrialCount } from '../trials/experiment.ts';
-import { ResultsFile } from '../trials/results-file.ts';
+import { ResultsFile, ResultsFileError } from '../trials/results-file.ts';
 import { getResultsFilePath } from '../trials/results-location.ts';
 import { runExperiment, type ExperimentRunOptions } from '../trials/run-experiment.ts';
 import { prepareExperiment, switchExperimentSystem } from '../trials/trial-systems.ts';
-import type { TrialResult } from '../trials/trial.ts';
+import { readEarlierAnswer, readStoredTrials, type PlannedTrials } from './answer-folder.ts';
 import { buildResult } from './build-result.ts';
 import { addWritePrice } from './change-price.ts';
 import type { BoundRuns } from './check-bounds.ts';
@@ -19,69 +20,110 @@ import { toPlanSystem } from './system-settings.ts';
 type RunOptions = Pick<ExperimentRunOptions, 'folder' | 'signal' | 'progress'>;
 
 /**
- * Runs the experiment in `folder`, and resolves to the answer, or to undefined if it was stopped.
+ * Runs the experiment in `folder`, and resolves to the answer, or to undefined if it was stopped. If an earlier version
+ * finished the folder and a correction affects it, no trial runs, and the answer has `corrections`.
  *
- * @throws NoModelError, InvalidChangeError, or FileError if the requested system cannot run the model.
+ * @throws NoModelError, InvalidChangeError, ResultsFileError, or FileError if the requested system cannot run the model.
  */
 export async function computeWhatIf(asked: WhatIfRequest, run: RunOptions): Promise<SavedWhatIf | undefined> {
   const { system = null, model } = asked;
   const request = { ...asked, model: { ...model, system: toPlanSystem(system) ?? model.system } };
-  const main = await runTrials(request, run, 0);
+  const plan = await preparePlan(request, run.signal);
+  try {
+    return await judgePlan(request, plan, run);
+  } catch (error) {
+    const result = error instanceof ResultsFileError && readEarlierAnswer(run.folder, request, plan);
+    if (!result) throw error;
+    return { result, scenarios: [] };
+  }
+}
+
+async function judgePlan(
+  request: WhatIfRequest,
+  unpriced: WhatIfPlan,
+  run: RunOptions,
+): Promise<SavedWhatIf | undefined> {
+  const main = await collectTrials(unpriced, run, 0);
   if (main === undefined) return undefined;
-  const { baseline, changes } = main.plan;
+  const { baseline, changes } = unpriced;
+  const { model } = request;
   const plan = {
-    ...main.plan,
-    changes: await Promise.all(changes.map((one) => addWritePrice(baseline, one, request.model))),
+    ...unpriced,
+    changes: await Promise.all(changes.map((one) => addWritePrice(baseline, one, model))),
   };
   const provisional = buildResult(request, plan, main.trials);
   const only = provisional.changes
     .filter((one) => one.verdict === 'helps' && one.isWithinLimits)
     .map(({ name }) => name);
   const bounds: BoundRuns[] = [];
+  const reasons = [...main.reasons];
   let finished = main.trials.flat().length;
   for (const { name, text } of provisional.recommended === null ? [] : (model.logged?.bounds ?? [])) {
-    const bound = await runTrials(
-      { ...request, only, model: { ...request.model, scenarios: [{ text, assumptions: [] }] } },
-      { ...run, folder: path.join(run.folder, `${name}-bounds`) },
-      finished,
-    );
+    const boundModel = { ...model, scenarios: [{ text, assumptions: [] }] };
+    const boundPlan = await preparePlan({ ...request, only, model: boundModel }, run.signal);
+    const folder = path.join(run.folder, `${name}-bounds`);
+    const bound =
+      reasons.length === 0
+        ? await collectTrials(boundPlan, { ...run, folder }, finished)
+        : requireStoredTrials(folder, boundPlan);
     if (bound === undefined) return undefined;
     finished += bound.trials.flat().length;
+    reasons.push(...bound.reasons);
     bounds.push({
       name,
-      baseline: { variant: bound.plan.baseline, trials: bound.trials[0] ?? [] },
-      changes: bound.plan.changes.map((variant, at) => ({ variant, trials: bound.trials[at + 1] ?? [] })),
-      quorumLossMs: bound.plan.quorumLossMs,
+      baseline: { variant: boundPlan.baseline, trials: bound.trials[0] ?? [] },
+      changes: boundPlan.changes.map((variant, at) => ({ variant, trials: bound.trials[at + 1] ?? [] })),
+      quorumLossMs: boundPlan.quorumLossMs,
     });
   }
+  const corrections = combineCorrections(reasons);
   return {
-    result: buildResult(request, plan, main.trials, bounds),
+    result: { ...buildResult(request, plan, main.trials, bounds), ...(corrections && { corrections }) },
     scenarios: [baseline, ...changes].map(({ name, draft, names }) => ({ name, text: toYaml(draft), names })),
   };
 }
 
-/** @param finished The trials of earlier experiments, which the progress includes. */
-async function runTrials(
-  request: WhatIfRequest,
-  run: RunOptions,
-  finished: number,
-): Promise<{ plan: WhatIfPlan; trials: TrialResult[][] } | undefined> {
+async function preparePlan(request: WhatIfRequest, signal: AbortSignal | undefined): Promise<WhatIfPlan> {
   const { system = null } = request;
-  const plan = await planExperiment(request, run.signal);
+  const plan = await planExperiment(request, signal);
   const written = system === null ? plan.experiment : switchExperimentSystem(plan.experiment, system);
   const { experiment } = await prepareExperiment(written, request.change !== 'fix');
-  const head = { text: plan.text, ...describeEnvironment() };
+  return { ...plan, experiment };
+}
+
+/**
+ * Runs the missing trials, and resolves to all trials, or to undefined if it was stopped.
+ *
+ * @param finished The trials of earlier experiments, which the progress includes.
+ */
+async function collectTrials(
+  { experiment, text }: WhatIfPlan,
+  run: RunOptions,
+  finished: number,
+): Promise<PlannedTrials | undefined> {
+  const stored = readStoredTrials(run.folder, experiment);
+  if (stored !== undefined && stored.reasons.length > 0) return stored;
   const progress: RunOptions['progress'] = (at) =>
     run.progress?.({ ...at, done: finished + at.done, wanted: finished + at.wanted });
   mkdirSync(run.folder, { recursive: true });
+  const head = { text, ...describeEnvironment() };
   const results = ResultsFile.open(getResultsFilePath(run.folder), experiment, head);
   try {
-    writeFileSync(path.join(run.folder, 'what-if.yaml'), plan.text);
+    writeFileSync(path.join(run.folder, 'what-if.yaml'), text);
     if (!(await runExperiment({ ...run, progress, experiment, results, threads: availableParallelism() })))
       return undefined;
     const trials = experiment.points.map((_, at) => results.read(at, getMaxTrialCount(experiment)));
-    return { plan: { ...plan, experiment }, trials };
+    return { trials, reasons: [] };
   } finally {
     results.close();
   }
+}
+
+/** One answer must not rest on trials from before and after a correction. */
+function requireStoredTrials(folder: string, { experiment }: WhatIfPlan): PlannedTrials {
+  const stored = readStoredTrials(folder, experiment);
+  if (stored !== undefined) return stored;
+  throw new ResultsFileError(
+    `${path.dirname(folder)} contains trials from an earlier version of Quorum Lab, but not those at the bounds of the model. Choose another folder with --out.`,
+  );
 }

@@ -40,7 +40,7 @@ const rowSchema = z.object({
   valueText: z.string(),
   typicalSeed: z.int(),
 });
-const resultSchema = z.object({
+export const whatIfResultSchema = z.object({
   incident: z.int().nullable(),
   famous: z.string().nullable(),
   isCustom: z.boolean(),
@@ -97,7 +97,7 @@ const scenarioSchema = z.object({
   names: z.record(z.string(), z.string()),
 });
 const savedSchema = z.object({
-  result: resultSchema,
+  result: whatIfResultSchema,
   scenarios: z.array(scenarioSchema),
   /** Absent in older answers. */
   revisions: revisionsSchema.optional(),

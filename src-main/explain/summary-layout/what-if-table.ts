@@ -19,8 +19,10 @@ interface WhatIfLayout {
 export function describeOutdatedAnswer({ inputs, corrections }: WhatIfResult): string | undefined {
   const start = 'An earlier version computed this answer';
   const remedy = 'Compute it again before you use it.';
-  if (inputs === undefined) return `${start}, and did not check its guesses. ${remedy}`;
-  return corrections && `${start}, which may be wrong: ${formatCorrections(corrections)}. ${remedy}`;
+  const doubt = corrections && `may be wrong: ${formatCorrections(corrections)}`;
+  if (inputs === undefined)
+    return `${start}, and did not check its guesses. ${doubt ? `The answer ${doubt}. ` : ''}${remedy}`;
+  return doubt && `${start}, which ${doubt}. ${remedy}`;
 }
 
 /** True if a change helps in the model, but must not be recommended. */
