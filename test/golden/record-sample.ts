@@ -1,15 +1,15 @@
 /** Records the runs in `resources/samples` on real processes, and packs them for shipping. */
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { homedir, hostname, tmpdir, type } from 'node:os';
+import { tmpdir } from 'node:os';
 import path from 'node:path';
 import {
   compressSampleTrace,
   getSamplesFolder,
   listPackedSamples,
 } from '../../src-main/lab/content/sample.ts';
-import { listTableNames } from '../../src-main/trace/schema.ts';
 import { openDatabase, type SqliteDatabase } from '../../src-main/trace/sqlite.ts';
+import { forgetThisMachine } from './forget-machine.ts';
 
 const root = path.resolve(import.meta.dirname, '../..');
 const PACKED_BYTES_MAX = 400_000;
@@ -46,8 +46,6 @@ export function packSample<T>(
     const runId = database.prepare('SELECT run_id FROM run').pluck().get() as string;
     const story = prepare(database);
     forgetThisMachine(database);
-    requireNothingOfThisMachine(database);
-    database.exec('VACUUM');
     database.close();
     const packed = compressSampleTrace(readFileSync(trace));
     if (packed.length > PACKED_BYTES_MAX) throw new Error(`The sample is too large: ${packed.length} bytes.`);
@@ -73,21 +71,4 @@ function record(args: readonly string[], home: string): void {
   });
   if (status !== 0)
     throw new Error('The command failed, or the run did not meet its scenario’s expectations.');
-}
-
-/** Removes the details of this machine from the trace, because the sample is distributed to all users. */
-function forgetThisMachine(database: SqliteDatabase): void {
-  const cores = database.prepare("SELECT json_extract(machine, '$.cores') FROM run").pluck().get();
-  const machine = JSON.stringify({ os: type(), cpu: 'unknown', cores });
-  database.prepare('UPDATE run SET machine = ?').run(machine);
-}
-
-function requireNothingOfThisMachine(database: SqliteDatabase): void {
-  const ours = [hostname(), homedir(), tmpdir(), root].map((word) => word.replaceAll(/\W/g, '\\$&'));
-  const named = new RegExp(`(?<![\\w-])(${ours.join('|')})(?![\\w-])`);
-  for (const table of listTableNames())
-    for (const row of database.prepare(`SELECT * FROM ${table}`).iterate()) {
-      const text = JSON.stringify(row);
-      if (named.test(text)) throw new Error(`The sample names this machine in its table ${table}: ${text}`);
-    }
 }

@@ -177,6 +177,10 @@ const REWRITES: Scripts = {
   sample: { summary: 'records the sample run again, on real processes', run: ['test/golden/sample.ts'] },
   incident: { summary: 'imports the sample incident again', run: ['test/golden/sample-incident.ts'] },
   tour: { summary: 'records the runs of the tour again, on real processes', run: ['test/golden/tour.ts'] },
+  twins: {
+    summary: 'records the real runs that the twins read in the slow suite again; needs etcd',
+    run: ['test/twins/record-stored-runs.ts'],
+  },
   calibration: {
     summary: 'simulates the calibration cases again, and keeps the stored real trials',
     run: ['test/campaigns/calibration.ts', '--simulation-only'],

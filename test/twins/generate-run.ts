@@ -20,6 +20,7 @@ import {
   generateScenario,
   pickBugScenario,
 } from './generate-scenario.ts';
+import { loadStoredRun } from './stored-runs.ts';
 
 /** The lab's nodes in the simulation (with one Raft group or many) or on real processes, real etcd servers, or imported server logs. */
 export const RUN_KINDS = ['simulation', 'groups', 'process', 'etcd', 'logs'] as const;
@@ -30,16 +31,18 @@ export interface RunId {
   readonly seed: number;
   /** The name of a shipped scenario, which replaces the generated one. */
   readonly scenario?: string;
+  /** Set to read the stored recording of a real run, instead of starting a cluster. */
+  readonly isStored?: true;
 }
 
-interface Recording {
+export interface Recording {
   readonly traceFile: string;
   /** How the run was started. Its `folder` keeps the disks and logs of real members. Absent for imported logs. */
   readonly plan?: ScenarioRunOptions;
   /** What `quorum-lab run` prints. Absent for imported logs. */
   readonly result?: ScenarioResult;
-  /** What the window was sent while the run was live. Empty unless the members were real. */
-  readonly snapshots: readonly LiveSnapshot[];
+  /** The last snapshot that the window was sent while the run was live. Absent unless the members were real. */
+  readonly lastSnapshot?: LiveSnapshot;
 }
 
 export interface GeneratedRun extends RunId, Recording {
@@ -60,7 +63,11 @@ export async function withGeneratedRun<T>(
   const files = new ExchangeFolder();
   let result: T | undefined;
   try {
-    const recording = id.kind === 'logs' ? await importLogs(id.seed, files) : await record(id, files);
+    const recording = id.isStored
+      ? loadStoredRun(id, files.path)
+      : id.kind === 'logs'
+        ? await importLogs(id.seed, files)
+        : await record(id, files);
     const trace = openTrace(recording.traceFile);
     const database = openDatabase(recording.traceFile, { readonly: true });
     try {
@@ -106,17 +113,17 @@ async function record({ kind, seed, scenario: name }: RunId, files: ExchangeFold
   });
   const [folder, traceFile] = [path.join(files.path, 'run'), path.join(files.path, 'run.qlab')];
   const plan = { scenario, header, options, bug, folder, traceFile };
-  const snapshots: LiveSnapshot[] = [];
+  let lastSnapshot: LiveSnapshot | undefined;
   const result =
     kind === 'simulation' || kind === 'groups'
       ? await runSimulatedScenario(plan)
-      : await runScenario({ ...plan, onSnapshot: (snapshot) => snapshots.push(snapshot) });
-  return { traceFile, plan, result, snapshots };
+      : await runScenario({ ...plan, onSnapshot: (snapshot) => (lastSnapshot = snapshot) });
+  return { traceFile, plan, result, lastSnapshot };
 }
 
 async function importLogs(seed: number, files: ExchangeFolder): Promise<Recording> {
   const folder = path.join(files.path, 'logs');
   mkdirSync(folder);
   for (const [name, text] of generateLogs(seed)) writeFileSync(path.join(folder, `${name}.log`), text);
-  return { traceFile: (await files.imported(folder, 'server-logs')).out, snapshots: [] };
+  return { traceFile: (await files.imported(folder, 'server-logs')).out };
 }

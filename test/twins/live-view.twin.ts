@@ -67,7 +67,7 @@ export const liveView: Twin = {
     compareTables('the original and a live recording', run.traceFile, file, tables, comparisons);
 
     // Real processes write their events late, so only the past of a real snapshot is final.
-    const last = run.snapshots.at(-1);
+    const last = run.lastSnapshot;
     if (last !== undefined) compareOperations(last.operations, last.reachedNs - 1e9, run.trace, comparisons);
   },
 };

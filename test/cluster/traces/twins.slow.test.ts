@@ -1,8 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import { missingTools, skipIfMissing } from '../../runner/missing.ts';
+import { sized } from '../../support/full-size.ts';
 import { compareTwins } from '../../twins/compare-twins.ts';
 import type { RunId } from '../../twins/generate-run.ts';
+import { STORED_RUNS } from '../../twins/stored-runs.ts';
 import { TWINS } from '../../twins/twins.ts';
+
+const REAL_RUN = /^raft, .* 0 violations/;
 
 /** A sample of the runs of `npm run campaign -- twins`, each with the description that it is here for. */
 const RUNS: readonly (RunId & { readonly is: RegExp })[] = [
@@ -22,10 +26,30 @@ const RUNS: readonly (RunId & { readonly is: RegExp })[] = [
   { kind: 'simulation', seed: 2, is: /^basic-paxos, .* 0 violations$/ },
   { kind: 'groups', seed: 3, is: / \d+ lost writes/ },
   { kind: 'groups', seed: 21, is: / \d+ lost writes/ },
-  { kind: 'process', seed: 6, is: /^raft, .* 0 violations/ },
-  { kind: 'etcd', seed: 2, is: /^raft, .* 0 violations/ },
   { kind: 'logs', seed: 1, is: /^raft, / },
+  // No seed fixes the timing of real processes, so only the campaign records these runs again.
+  ...sized([], STORED_RUNS).map((run) => ({ ...run, is: REAL_RUN })),
 ];
+
+const FOR_REAL_RUNS = [
+  'copies',
+  'foreign-formats',
+  'kept-windows',
+  'linearizability',
+  'live-view',
+  'outage-durations',
+  'query-schemas',
+  'state-caches',
+  'time-slots',
+  'totals',
+  'verdicts',
+  'write-measures',
+];
+/** The twins that must make comparisons on each stored run. */
+const APPLYING = {
+  process: [...FOR_REAL_RUNS, 'election-rounds', 'election-tables', 'migration'],
+  etcd: [...FOR_REAL_RUNS, 'etcd-logs'],
+};
 
 describe('two routes to one answer', () => {
   it.for(RUNS)('agree on $kind:$seed', async (run, context) => {
@@ -33,5 +57,13 @@ describe('two routes to one answer', () => {
     const { differences, description } = await compareTwins(run, TWINS);
     expect(differences).toEqual([]);
     expect(description).toMatch(run.is);
+  });
+
+  it.for(STORED_RUNS)('agree on the stored recording of $kind:$seed', async (run) => {
+    const { differences, description, twins } = await compareTwins({ ...run, isStored: true }, TWINS);
+    expect(differences, 'test/twins/README.md says when to record the run again').toEqual([]);
+    expect(description).toMatch(REAL_RUN);
+    const compared = twins.filter(({ comparisons }) => comparisons > 0).map(({ name }) => name);
+    expect(compared).toEqual(expect.arrayContaining(APPLYING[run.kind]));
   });
 });
