@@ -3,12 +3,13 @@
  * a size, stages or paths. Prints one line per stage, followed by the longest files and the totals.
  *
  * Exit code 0 means that nothing failed, 1 that a stage failed, and 2 that the arguments select nothing.
- * Tests that this machine cannot run are skipped, unless `QUORUM_LAB_MAY_SKIP` forbids it.
+ * Tests that this machine cannot run are skipped, unless `QUORUM_LAB_MAY_SKIP` forbids it. `.ci/run` sets
+ * `QUORUM_LAB_RESULTS` to a file, through which the summary also covers its earlier commands.
  */
 import { existsSync, rmSync } from 'node:fs';
-import { longestFileLines, storeDurations, type Durations } from './runner/durations.ts';
+import { collectDurations, longestFileLines, storeDurations } from './runner/durations.ts';
 import { FAILURES_FOLDER } from './runner/failures.ts';
-import { planRun, type Plan } from './runner/plan.ts';
+import { planRun } from './runner/plan.ts';
 import { SelectionError, suiteOf, VUE_CHECKS, type Suite } from './runner/selection.ts';
 import { root, runTests, runTools } from './runner/stages.ts';
 import {
@@ -19,6 +20,7 @@ import {
   type Outcome,
   type SkipPolicy,
 } from './runner/summary.ts';
+import { addToWholeRun } from './runner/whole-run.ts';
 
 function skipPolicy(): SkipPolicy {
   const given = process.env['QUORUM_LAB_MAY_SKIP'] || 'anything';
@@ -27,7 +29,8 @@ function skipPolicy(): SkipPolicy {
   throw new SelectionError(`QUORUM_LAB_MAY_SKIP is "${given}". Use one of: ${SKIP_POLICIES.join(', ')}.`);
 }
 
-async function run(suite: Suite, { checks, tests, note }: Plan, policy: SkipPolicy): Promise<number> {
+async function run(suite: Suite, args: readonly string[], policy: SkipPolicy): Promise<number> {
+  const { checks, tests, note } = planRun(root, suite, args);
   const outcomes: Outcome[] = [];
   const record = (outcome: Outcome): void => {
     outcomes.push(outcome);
@@ -53,10 +56,14 @@ async function run(suite: Suite, { checks, tests, note }: Plan, policy: SkipPoli
   else if (tests.length > 0) console.log('No tests were run. Fix the errors above first.');
   for (const check of vueChecks) record(await check);
 
-  const durations: Durations = Object.assign({}, ...outcomes.map(({ tally }) => tally?.durations));
+  const durations = collectDurations(outcomes);
   // The campaign runs the same files at another size.
   if (suite !== 'full') storeDurations(durations);
-  for (const line of longestFileLines(durations)) console.log(line);
+  const resultsFile = process.env['QUORUM_LAB_RESULTS'];
+  const times = resultsFile
+    ? addToWholeRun(resultsFile, { name: [`${suite} suite`, ...args].join(', '), outcomes }, policy)
+    : longestFileLines(durations);
+  for (const line of times) console.log(line);
   if (hasFailed() && existsSync(FAILURES_FOLDER))
     console.log(`The files of the failed tests are in ${FAILURES_FOLDER}.`);
   if (note) console.log(note);
@@ -66,7 +73,7 @@ async function run(suite: Suite, { checks, tests, note }: Plan, policy: SkipPoli
 
 const [suite, ...args] = process.argv.slice(2) as [Suite, ...string[]];
 try {
-  process.exitCode = await run(suite, planRun(root, suite, args), skipPolicy());
+  process.exitCode = await run(suite, args, skipPolicy());
 } catch (error) {
   if (!(error instanceof SelectionError)) throw error;
   console.error(error.message);

@@ -1,6 +1,7 @@
 /** Stores how long each test file took in its latest run, and lists the longest files. */
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
+import type { Outcome } from './summary.ts';
 
 /** Maps the path of a test file, relative to the checkout, to seconds of wall-clock time. */
 export type Durations = Record<string, number>;
@@ -10,6 +11,9 @@ const LISTED_FILES = 10;
 
 const longestFirst = (durations: Durations): [file: string, seconds: number][] =>
   Object.entries(durations).sort(([, a], [, b]) => b - a);
+
+export const collectDurations = (outcomes: readonly Outcome[]): Durations =>
+  Object.assign({}, ...outcomes.map(({ tally }) => tally?.durations));
 
 function readDurations(file: string): Durations {
   return existsSync(file) ? (JSON.parse(readFileSync(file, 'utf8')) as Durations) : {};

@@ -11,10 +11,10 @@ const read = (file) => readFileSync(path.join(root, file), 'utf8');
 const folder = writeTree({
   '.ci/run': read('.ci/run'),
   '.ci/setup': '#!/bin/sh',
-  npm: '#!/bin/sh\necho "$@"',
+  npm: '#!/bin/sh\necho "$@"\necho "$@" >> "$QUORUM_LAB_RESULTS"\ncp "$QUORUM_LAB_RESULTS" results',
 });
 
-/** Runs a copy of `.ci/run` with an npm that only prints its arguments. */
+/** Runs a copy of `.ci/run` with an npm that prints its arguments, and adds them to the file for results. */
 function listNpmCalls() {
   for (const script of ['.ci/setup', 'npm']) chmodSync(path.join(folder, script), 0o755);
   const env = { PATH: `${folder}:${process.env.PATH}` };
@@ -49,3 +49,8 @@ it.skipIf(process.platform === 'win32')(
     expect(plans.flatMap(({ tests }) => tests.flatMap(listVitestFiles)).sort()).toEqual(expected.sort());
   },
 );
+
+it.skipIf(process.platform === 'win32')('gives all its commands one new file for their results', () => {
+  const calls = listNpmCalls();
+  expect(readFileSync(path.join(folder, 'results'), 'utf8').trim().split('\n')).toEqual(calls);
+});
