@@ -28,6 +28,7 @@ export const INDIRECT_LOADS: Readonly<Record<string, RegExp>> = {
   'test/unit/lint/portability.test.ts': /^test\//,
   'test/unit/runner/ci-run.slow.test.ts': /\.test\.ts$/,
   'test/unit/runner/dependents.slow.test.ts': /^src-main\//,
+  'test/unit/runner/features.test.ts': ALL_FILES,
   'test/unit/runner/named-files.test.ts': ALL_FILES,
   'test/unit/scenarios/rejections.test.ts': /^src-main\//,
   'test/unit/trace/recorder/process.slow.test.ts': /^src-main\/trace\/\w+\/main\.ts$/,

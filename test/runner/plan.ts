@@ -3,8 +3,10 @@ import { findMainBranch, listChangedFiles } from './changed-files.ts';
 import { isInShortCheck } from './named-files.ts';
 import {
   groupByStage,
+  limitToStages,
+  listAffected,
+  narrowToFeatures,
   select,
-  selectAffected,
   SelectionError,
   VUE_CHECKS,
   type Selection,
@@ -18,6 +20,9 @@ export interface Plan extends Selection {
 
 const countFiles = ({ tests }: Selection): number => tests.flatMap(({ files }) => files).length;
 
+const countByStage = ({ tests }: Selection): string =>
+  tests.map(({ stage, files }) => `${files.length} ${stage}`).join(', ');
+
 /** Divides the quick suite into the short check of a plain `npm test`, and the rest. */
 function divide({ checks, tests }: Selection): Record<'short' | 'rest', Selection> {
   const part = (isShort: boolean): Selection => ({
@@ -29,27 +34,46 @@ function divide({ checks, tests }: Selection): Record<'short' | 'rest', Selectio
   return { short: part(true), rest: part(false) };
 }
 
-/** Plans `npm test -- changed [--since COMMIT] [STAGE…]`. */
-function planChanged(root: string, args: readonly string[]): Plan {
+/** Says which slow tests `changed` leaves out, and how to run them with the same arguments. */
+function describeLeftOut(leftOut: Selection, args: readonly string[]): string[] {
+  if (countFiles(leftOut) === 0) return [];
+  return [
+    `This leaves out the slow test files of other features that the changes can affect: ${countByStage(leftOut)}.`,
+    `To include them, run: ${['npm test -- affected', ...args].join(' ')}`,
+  ];
+}
+
+/** Plans `npm test -- changed [--since COMMIT] [STAGE…]`, or the same with `affected`. */
+function planChanged(root: string, size: 'changed' | 'affected', args: readonly string[]): Plan {
   const words = args.flatMap((word) => (word.startsWith('--since=') ? word.split('=') : word));
   const at = words.indexOf('--since');
   const since = at === -1 ? findMainBranch(root) : (words.splice(at, 2)[1] ?? '');
-  const remedy = 'Name an earlier commit, as in: npm test -- changed --since HEAD~1';
+  const remedy = `Name an earlier commit, as in: npm test -- ${size} --since HEAD~1`;
   const changed = listChangedFiles(root, since);
   if (changed === undefined)
     throw new SelectionError(`git cannot list the changes since "${since}". ${remedy}`);
   if (changed.length === 0) throw new SelectionError(`No file has changed since ${since}. ${remedy}`);
-  const selection = selectAffected(root, changed, words);
+  const affected = listAffected(root, changed);
+  const selected = size === 'changed' ? narrowToFeatures(root, changed, affected) : affected;
+  const selection = limitToStages(selected, words);
+  const leftOut = limitToStages(
+    affected.filter((file) => !selected.includes(file)),
+    words,
+  );
   const total = countFiles(select(root, 'quick', [])) + countFiles(select(root, 'slow', []));
   const limit = words.length > 0 ? `, limited to ${words.join(' and ')}` : '';
+  const counts = countByStage(selection);
   return {
     ...selection,
-    note: `The changes since ${since} select ${countFiles(selection)} of ${total} test files${limit}.`,
+    note: [
+      `The changes since ${since} select ${countFiles(selection)} of ${total} test files${limit}${counts && `: ${counts}`}.`,
+      ...describeLeftOut(leftOut, args),
+    ].join('\n'),
   };
 }
 
 /**
- * Plans a run. For the quick suite, the first argument may be a size: `changed`, `all` or `rest`. Without any
+ * Plans a run. For the quick suite, the first argument may be a size: `changed`, `affected`, `all` or `rest`. Without any
  * argument, the size is the short check.
  *
  * @throws SelectionError if the arguments select nothing
@@ -71,7 +95,8 @@ export function planRun(root: string, suite: Suite, args: readonly string[]): Pl
     case 'all':
       return { ...select(root, suite, others), note: 'This leaves out the slow suite: npm run test:slow' };
     case 'changed':
-      return planChanged(root, others);
+    case 'affected':
+      return planChanged(root, size, others);
     default:
       return select(root, suite, args);
   }

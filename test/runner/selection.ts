@@ -1,7 +1,10 @@
 /** Turns the names of stages and paths into the checks and test files to run. */
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import path from 'node:path';
+import { importsOf } from '../lint/graph.ts';
 import { DOCUMENTS, findDependents } from './dependents.ts';
+import { findFeatures, isTestOfFeature } from './features.ts';
+import { SMOKE_TESTS } from './named-files.ts';
 
 /**
  * The test suites. `full` is the test campaign, which runs every test file with all its cases instead of a
@@ -46,6 +49,8 @@ export function suiteOf(file: string): Suite {
 }
 
 const isWithin = (file: string, place: string): boolean => file === place || file.startsWith(`${place}/`);
+
+const isTestCode = (file: string): boolean => isWithin(file, 'test') && IS_CODE.test(file);
 
 const isTestStage = (argument: string): boolean => TEST_STAGES.some((stage) => stage === argument);
 
@@ -92,7 +97,7 @@ function placeOf(root: string, argument: string): string {
 function findAffected(root: string, files: readonly string[], all: readonly string[]): readonly string[] {
   // The graph does not show who reads data or configuration, so any test may depend on them.
   if (!files.every((file) => IS_CODE.test(file) || DOCUMENTS.test(file))) return all;
-  const testCode = files.filter((file) => isWithin(file, 'test') && IS_CODE.test(file));
+  const testCode = files.filter(isTestCode);
   if (testCode.length > 0 && findDependents(root, testCode).has('test/vitest.config.ts')) return all;
   const dependents = findDependents(root, files);
   const changesBuild = files.some((file) => IS_SHIPPED.test(file));
@@ -143,20 +148,43 @@ export function select(root: string, suite: Suite, args: readonly string[]): Sel
 }
 
 /**
- * Selects every check, and the tests of the quick and slow suites that a change of `files` can affect.
+ * Narrows the tests that a change of `files` affects. It keeps the quick tests, and each slow test that belongs to a
+ * changed feature, imports a changed file itself, or has changed test code. It adds the smoke tests.
+ */
+export function narrowToFeatures(
+  root: string,
+  files: readonly string[],
+  affected: readonly string[],
+): string[] {
+  const features = [...new Set(files.filter((file) => !isTestCode(file)).flatMap(findFeatures))];
+  const withChangedCode = findDependents(root, files.filter(isTestCode));
+  const isKept = (test: string): boolean =>
+    suiteOf(test) === 'quick' ||
+    features.some((feature) => isTestOfFeature(test, feature)) ||
+    importsOf(root, test).some(({ target = '', typeOnly }) => !typeOnly && files.includes(target)) ||
+    withChangedCode.has(test);
+  return [...new Set([...affected.filter(isKept), ...SMOKE_TESTS])];
+}
+
+/** Lists the tests of the quick and slow suites that a change of `files` can affect. */
+export function listAffected(root: string, files: readonly string[]): readonly string[] {
+  return findAffected(
+    root,
+    files,
+    listTestFiles(root).filter((file) => suiteOf(file) !== 'full'),
+  );
+}
+
+/**
+ * Selects every check and the given test files.
  *
  * @param stages Limits the selection to these stages, if there are any.
  * @throws SelectionError if a stage is unknown
  */
-export function selectAffected(
-  root: string,
-  files: readonly string[],
-  stages: readonly string[] = [],
-): Selection {
+export function limitToStages(files: readonly string[], stages: readonly string[]): Selection {
   const unknown = stages.find((stage) => !isTestStage(stage) && checksOf(stage).length === 0);
   if (unknown !== undefined) throw new SelectionError(`"${unknown}" is not a stage. ${STAGE_LIST}`);
-  const all = listTestFiles(root).filter((file) => suiteOf(file) !== 'full');
-  const tests = groupByStage(findAffected(root, files, all));
+  const tests = groupByStage(files);
   if (stages.length === 0) return { checks: CHECK_STAGES, tests };
   return {
     checks: [...new Set(stages.flatMap(checksOf))],

@@ -1,4 +1,4 @@
-/** `npm test -- changed` in a real git repository. */
+/** `npm test -- changed` and `npm test -- affected` in a real git repository. */
 import { execFileSync } from 'node:child_process';
 import { appendFileSync, cpSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -30,9 +30,10 @@ const SETTINGS = ['user.name=test', 'user.email=test@example.com', 'commit.gpgsi
 let root;
 const git = (...args) => execFileSync('git', [...SETTINGS, ...args], { cwd: root, stdio: 'pipe' });
 const edit = (file) => appendFileSync(path.join(root, file), '\n');
-const plan = (...args) => planRun(root, 'quick', ['changed', ...args]);
-const selected = (...args) =>
-  plan(...args).tests.flatMap(({ files }) => files.map((file) => path.basename(file, '.test.ts')));
+const plan = (...args) => planRun(root, 'quick', ['affected', ...args]);
+const listNames = ({ tests }) =>
+  tests.flatMap(({ files }) => files.map((file) => path.basename(file, '.test.ts')));
+const selected = (...args) => listNames(plan(...args));
 
 function commit(file) {
   edit(file);
@@ -77,7 +78,9 @@ it('counts the commits of a branch, but not the later commits of main', () => {
 it('counts the commits on main that are not pushed', () => {
   git('update-ref', 'refs/remotes/origin/main', 'HEAD');
   commit('src-main/raft.ts');
-  expect(plan().note).toBe('The changes since origin/main select 4 of 6 test files.');
+  expect(plan().note).toBe(
+    'The changes since origin/main select 4 of 6 test files: 1 unit, 1 cluster, 1 package, 1 e2e.',
+  );
 });
 
 it('accepts another commit, and stages as a limit', () => {
@@ -85,6 +88,18 @@ it('accepts another commit, and stages as a limit', () => {
   expect(selected('--since=HEAD~1')).toEqual(OF_RAFT);
   expect(selected('cluster', '--since', 'HEAD~1')).toEqual(['raft.slow']);
   expect(() => plan('--since', 'HEAD~1', 'units')).toThrow('"units" is not a stage.');
+});
+
+it('says what "changed" leaves out, and gives the command that runs it', () => {
+  commit('src-main/raft.ts');
+  const args = ['--since', 'HEAD~1', 'unit', 'package'];
+  const changed = planRun(root, 'quick', ['changed', ...args]);
+  expect(listNames(changed)).toEqual(['raft']);
+  expect(changed.note.split('\n').slice(1)).toEqual([
+    'This leaves out the slow test files of other features that the changes can affect: 1 package.',
+    'To include them, run: npm test -- affected --since HEAD~1 unit package',
+  ]);
+  expect(selected(...args)).toEqual(['raft', 'deb.slow']);
 });
 
 it('does not pass when there is nothing to compare', () => {
