@@ -49,7 +49,8 @@ export const FEATURES: Readonly<Record<string, Feature>> = {
   scenarios: {
     files: 'src-main/scenarios src-main/cli/run resources/scenarios resources/profiles',
     tests: `unit/scenarios unit/cli/run-output cluster/bad-input cluster/scenarios/scenario-steps
-      cluster/scenarios/scenario-verdict cluster/scenarios/scenarios cluster/scenarios/zones`,
+      cluster/scenarios/scenario-verdict cluster/scenarios/scenarios cluster/scenarios/zones
+      cluster/crashes/interrupted`,
   },
   'planted bugs': {
     files: 'src-main/node/planted-bugs.ts resources/scenarios/bugs',
@@ -63,7 +64,7 @@ export const FEATURES: Readonly<Record<string, Feature>> = {
   },
   'given logs': {
     files: `src-main/scenarios/given-logs src-renderer/features/given-logs
-      src-renderer/views/GivenLogsView.vue`,
+      src-renderer/views/GivenLogsView.vue src-main/scenarios/performing/given-logs-builder.ts`,
     tests: 'cluster/scenarios/given-logs e2e/views/given-logs',
   },
   'gallery of incidents': {
@@ -82,7 +83,7 @@ export const FEATURES: Readonly<Record<string, Feature>> = {
   },
   'stored data': {
     files: `src-main/trace/migrate src-main/lab/runs src-main/lab/storage test/golden/releases
-      test/golden/traces`,
+      test/golden/traces src-main/experiments/results`,
     tests: 'cluster/released-data unit/lab/sample unit/exercises/draft/released-drafts',
   },
   'external traces': {
@@ -119,7 +120,7 @@ export const FEATURES: Readonly<Record<string, Feature>> = {
       src-renderer/features/summary src-renderer/features/ending src-renderer/features/incidents
       src-renderer/views/SummaryView.vue test/outages/rare-causes`,
     tests: `unit/causes unit/known-causes unit/report cluster/traces/diagnose e2e/ended e2e/exchange
-      e2e/views/remedy e2e/views/story`,
+      e2e/views/remedy e2e/views/story e2e/views/elections`,
   },
   elections: {
     files: `src-main/explain/elections src-main/trace/model/elections src-main/trace/model/rounds
@@ -135,7 +136,7 @@ export const FEATURES: Readonly<Record<string, Feature>> = {
     files: `src-main/explain/charts src-renderer/features/latency src-renderer/components/charts
       src-renderer/views/LatencyView.vue src-main/trace/model/load src-main/trace/wording/describe-load.ts`,
     tests: `unit/window/latency unit/window/leaderless unit/window/mixed-workload e2e/views/elections
-      e2e/views/overload e2e/views/paxos-words e2e/views/writes`,
+      e2e/views/overload e2e/views/paxos-words e2e/views/writes e2e/experiments`,
   },
   ranges: {
     files: `src-main/explain/ranges src-main/node/groups src-main/simulation/groups
@@ -158,11 +159,11 @@ export const FEATURES: Readonly<Record<string, Feature>> = {
   'experiments in the window': {
     files: `src-main/experiments/figure src-main/experiments/plan src-main/experiments/questions
       src-main/explain/plan src-renderer/features/experiments src-renderer/views/ExperimentsView.vue`,
-    tests: 'e2e/experiments e2e/views/overload e2e/views/plan e2e/views/question',
+    tests: 'e2e/experiments e2e/views/overload e2e/views/plan e2e/views/question e2e/views/editor',
   },
   'What if': {
     files: `src-main/experiments/what-if src-main/lab/what-if src-renderer/features/what-if
-      src-renderer/views/WhatIfView.vue`,
+      src-renderer/views/WhatIfView.vue src-main/explain/reproduction`,
     tests: 'cluster/traces/what-if e2e/run-again e2e/views/what-if',
   },
   exercises: {
