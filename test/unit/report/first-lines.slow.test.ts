@@ -6,7 +6,7 @@ import { runSimulatedTrial } from '../../../src-main/experiments/trials/simulate
 import { compareSlowPair } from '../../outages/compare-slow-pairs.ts';
 import { formatScenario } from '../../outages/simulate-scenario.ts';
 import { callCli } from '../../support/call-cli.ts';
-import { ExchangeFolder } from '../exchange/exchange-helpers.ts';
+import { ExchangeFolder, withTrace } from '../exchange/exchange-helpers.ts';
 
 const folder = new ExchangeFolder();
 afterAll(() => folder.remove());
@@ -28,7 +28,7 @@ async function run(scenario: string | object, seed = 1, ...flags: string[]) {
   );
   const diagnosis = JSON.parse((await callCli('diagnose', trace, '--json')).stdout);
   const screen = (await callCli('diagnose', trace)).stdout;
-  return { ...diagnosis, printed: stdout.replaceAll(/\s+/g, ' '), screen, stderr };
+  return { ...diagnosis, printed: stdout.replaceAll(/\s+/g, ' '), screen, stderr, trace };
 }
 
 async function measure(scenario: object, measures: string[]) {
@@ -157,7 +157,12 @@ describe('a failover', () => {
       workload: { clients: 16, perSecond: 40, valueBytes: 8 },
       steps,
     };
-    expect((await run({ ...scenario, patience: '250ms' }, 913_094)).recovered).toBe('unknown');
+    const { recovered, trace } = await run({ ...scenario, patience: '250ms' }, 913_094);
+    const { lastStepNs } = withTrace(trace, (opened) => opened.query('info', {}));
+    const [, ...successors] = withTrace(trace, (opened) => opened.query('elections', {}).elections);
+    expect(successors).toMatchObject([{ firstCommitNs: null }]);
+    expect(successors[0].electedNs).toBeGreaterThan(lastStepNs);
+    expect(recovered).toBe('unknown');
   });
 
   it('does not exist if a partition is healed at once', async () => {

@@ -24,7 +24,7 @@ import { colour } from '../plain-colours.ts';
 const folder = new ExchangeFolder();
 afterAll(() => folder.remove());
 
-/** Returns what the views show. The Cluster view is at the start of the last incident. */
+/** Returns what the views show. `labels` has those of the Cluster view at the start of each incident. */
 async function show(name: string) {
   const { out } = await importLogs(folder, { ...readRuns(path.join(KEPT_RUNS, name))[0]?.logs });
   const trace = openTrace(out);
@@ -40,10 +40,11 @@ async function show(name: string) {
       info.coverage,
     );
     const { svg } = await renderTimelineImage(ask, palette, { fromNs: 0, toNs: info.durationNs }, drawn);
-    const atNs = incidents.at(-1)?.atNs ?? 0;
-    const state = await ask('stateAt', { atNs });
-    const models = buildNodeModels(state, atNs, { ...info, words }, selectCausesAt(drawn.causes, atNs));
-    const labels = models.flatMap(({ node, causes }) => causes.map((cause) => `${node.id}: ${cause}`));
+    const labels = incidents.map(({ atNs }) => {
+      const state = trace.query('stateAt', { atNs });
+      const models = buildNodeModels(state, atNs, { ...info, words }, selectCausesAt(drawn.causes, atNs));
+      return models.flatMap(({ node, causes }) => causes.map((cause) => `${node.id}: ${cause}`));
+    });
     return { causes: drawn.causes, svg, labels };
   } finally {
     trace.close();
@@ -58,7 +59,7 @@ it('draws a slow disk for as long as its two syncs took, with its certainty and 
   expect((cause.toNs - cause.fromNs) / 1e9).toBeCloseTo(8.01, 2);
   expect(svg).toContain('>Slow disk on alpha (inferred, likely)<');
   expect(svg).toContain('>slow sync, 4.01 s<');
-  expect(labels).toEqual(['alpha: Slow disk (inferred, likely)']);
+  expect(labels).toEqual([['alpha: Slow disk (inferred, likely)']]);
   expect(buildTooltipText({ kind: 'cause', cause }, [])?.lines).toContain(
     'alpha: One write to its disk took 4.01 s.',
   );
@@ -75,7 +76,7 @@ it.for([
   const { svg, labels } = await show(name);
   expect(svg).toContain(`>${title}<`);
   expect(svg).toMatch(/>crash (alpha|beta)/);
-  expect(labels).toEqual([label]);
+  expect(labels).toEqual([[label]]);
 });
 
 it.for(['nomad-1.11-json-kill-leader', 'etcd-3.5-json-pause-leader'])(
@@ -88,13 +89,14 @@ it.for(['nomad-1.11-json-kill-leader', 'etcd-3.5-json-pause-leader'])(
 );
 
 it('draws a cause of two incidents once, and shows it in the Cluster view during both', async () => {
-  const { causes, labels } = await show('etcd-3.4-text-partition-leader');
+  const { causes, svg, labels } = await show('etcd-3.4-text-partition-leader');
   expect(causes.map(formatLogCause)).toEqual([
     'Network fault at beta (inferred, likely)',
     'Disruptive election by beta (inferred, likely)',
   ]);
+  expect(svg.match(/>Network fault at beta/g)).toHaveLength(1);
   expect(labels).toEqual([
-    'beta: Network fault (inferred, likely)',
-    'beta: Disruptive election (inferred, likely)',
+    ['beta: Network fault (inferred, likely)'],
+    ['beta: Network fault (inferred, likely)', 'beta: Disruptive election (inferred, likely)'],
   ]);
 });
