@@ -1,7 +1,9 @@
 /** Follows a forced new cluster through the commands: its verdict, the diagnosis, an export and a fork. */
 import { afterAll, describe, expect, it } from 'vitest';
+import { loadIncidents } from '../../../src-main/explain/summary/load-incidents.ts';
 import type { ScenarioResult } from '../../../src-main/scenarios/evaluate-scenario.ts';
 import { readForcedChanges } from '../../../src-main/trace/forced-changes.ts';
+import { withTraceQueries } from '../../../src-main/trace/reader/open.ts';
 import { readEventsOfKinds } from '../../../src-main/trace/reader/rows.ts';
 import { openDatabase } from '../../../src-main/trace/sqlite.ts';
 import { callCli } from '../../support/call-cli.ts';
@@ -17,6 +19,8 @@ afterAll(() => folder.remove());
 
 const options = { snapshotEveryEntries: 10, snapshotKeepEntries: 2 };
 const SIMULATED = ['--engine', 'simulation'];
+
+const unwrap = (text: string): string => text.replaceAll(/\s+/g, ' ');
 
 /** Runs a recovery, and checks its verdict against the logs. Returns the number of lost writes. */
 async function runAndCompare(name: string, recovery: Recovery, flags: string[]): Promise<number> {
@@ -39,6 +43,14 @@ async function runAndCompare(name: string, recovery: Recovery, flags: string[]):
 
 function listBrokenRules({ rules }: ScenarioResult): string[] {
   return rules.filter(({ verdict }) => verdict !== 'holds').map(({ id }) => id);
+}
+
+/** Exports the trace of a run as text, imports it again, and checks the copy. */
+async function checkExportedCopy(name: string, ...flags: string[]) {
+  const [file, copy] = [`${folder.path}/${name}.ndjson`, folder.trace(`${name}-copy`)];
+  await callCli('trace', 'export', folder.trace(name), '--format', 'ndjson', '--out', file);
+  await callCli('trace', 'import', file, '--out', copy);
+  return callCli('check', copy, ...flags);
 }
 
 describe('a forced new cluster', () => {
@@ -68,21 +80,36 @@ describe('a forced new cluster', () => {
     expect([code, JSON.parse(stdout)]).toMatchObject([0, { nodes: 1, findings: [] }]);
   });
 
+  it('is named as the cause of the lost writes, in the diagnosis and in an exported copy', async () => {
+    const lost = await runAndCompare('simulated', { survivor: 'n1', options }, SIMULATED);
+    const writes = `${lost} acknowledged writes`;
+    const diagnosis = await callCli('diagnose', folder.trace('simulated'));
+    expect(diagnosis.stdout.split('\n')[0]).toBe(`Forcing n1 to form a new cluster lost ${writes}`);
+    expect(unwrap(diagnosis.stdout)).toContain(
+      'n3, n4 and n5 were killed, and an operator forced n1 to form a new cluster.',
+    );
+    const { code, stdout } = await checkExportedCopy('simulated');
+    expect([code, unwrap(stdout)]).toEqual([
+      1,
+      expect.stringContaining(
+        `The operator forced n1 to form a new cluster, and that choice lost ${writes}: `,
+      ),
+    ]);
+  });
+
   it('reports the lost writes on real processes, and in an exported copy', async () => {
     const lost = await runAndCompare('real', { survivor: 'n1', options }, []);
     expect(lost).toBeGreaterThan(0);
-    const diagnosis = await callCli('diagnose', folder.trace('real'));
-    expect(diagnosis.stdout).toContain(`Forcing n1 to form a new cluster lost ${lost} acknowledged write`);
-    // The table wraps its cells at places that depend on the timing of the run.
-    const json = await callCli('diagnose', folder.trace('real'), '--json');
-    expect(json.stdout).toContain('an operator forced n1 to form a new cluster');
-    const file = `${folder.path}/real.ndjson`;
-    await callCli('trace', 'export', folder.trace('real'), '--format', 'ndjson', '--out', file);
-    await callCli('trace', 'import', file, '--out', folder.trace('copy'));
-    const { code, stdout } = await callCli('check', folder.trace('copy'));
-    expect([code, stdout.replace(/\s+/g, ' ')]).toEqual([
-      1,
-      expect.stringContaining(`that choice lost ${lost} `),
+    const diagnosis = await callCli('diagnose', folder.trace('real'), '--json');
+    expect(JSON.parse(diagnosis.stdout)).toMatchObject({ lostWrites: lost });
+    const { incidents } = await withTraceQueries(folder.trace('real'), { foreign: false }, loadIncidents);
+    expect(incidents.flatMap(({ claims }) => claims)).toContainEqual(
+      expect.objectContaining({ type: 'leader-elected', node: 'n1', forced: true }),
+    );
+    const { code, stdout } = await checkExportedCopy('real', '--json');
+    expect(code).toBe(1);
+    expect(JSON.parse(stdout).rules.flatMap(({ findings }) => findings)).toMatchObject([
+      { forcedLoss: { node: 'n1', writes: lost, isLowerBound: false } },
     ]);
   });
 });
