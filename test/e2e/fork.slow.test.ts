@@ -43,6 +43,11 @@ inWindow('desktop', 'forking a run', (open) => {
     const { page } = window;
     await page.getByRole('button', { name: 'Start a cluster' }).click();
     await expect.poll(() => leader(page).count(), { timeout: WAIT_MS }).toBe(1);
+    // Until the first commit, the fork would have no entries to compare.
+    const cluster = new FaultWindow(window);
+    await cluster.until('an entry is committed', async () => {
+      return (await cluster.state()).nodes.find(({ commit }) => commit > 0);
+    });
     const label = (await leader(page).getAttribute('aria-description')) ?? '';
     const dead = label.startsWith('n1') ? '2' : '1';
     await page.keyboard.press(dead);

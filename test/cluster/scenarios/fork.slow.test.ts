@@ -5,11 +5,12 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { checkTrace } from '../../../src-main/checks/trace/check-trace.ts';
 import { auditDisks } from '../../../src-main/systems/own-nodes/audit.ts';
 import { prepareFork } from '../../../src-main/scenarios/forking/fork-by-restore.ts';
 import type { ClusterState } from '../../../src-main/trace/model/state/state.ts';
+import { ExchangeFolder } from '../../unit/exchange/exchange-helpers.ts';
 import { startCluster, type TestCluster } from '../harness/test-cluster.ts';
 import { fork, forkPointAt, withReader, reaper } from '../harness/test-fork.ts';
 
@@ -170,9 +171,8 @@ describe('a fork of a run on real processes', () => {
       expect(forked.restoration.notRestored.join('\n')).toContain(
         `${leader} was the leader of term ${first?.term}. Leadership is not stored on disk`,
       );
-      expect(forked.restoration.notRestored.join('\n')).toMatch(
-        /client (operation was|operations were) in flight\. No client is waiting/,
-      );
+      const { invoked, acknowledged, failed, unknown } = alone.operations;
+      expect(invoked, 'operations are in flight').toBeGreaterThan(acknowledged + failed + unknown);
       for (const id of paused) await forked.cluster.resume(id);
       const next = await forked.leader();
       const last = first?.lastIndex ?? 0;
@@ -197,11 +197,14 @@ describe('a fork of a run on real processes', () => {
   });
 
   it("is rejected with the node and the reason when a node's disk state is unknown", async () => {
-    const before = await forkPointAt(traceFile, 1_000);
+    const traces = new ExchangeFolder();
+    onTestFinished(() => traces.remove());
+    const stored = await traces.unpacked(path.resolve(import.meta.dirname, '../../golden/traces/v6.qlab.gz'));
+    const before = await forkPointAt(stored, 1_000);
     await expect(prepareFork(before, {}, () => path.join(folder, 'none'), reaper)).rejects.toThrow(
-      /^n\d cannot be restored at 0\.000 s: it did not start until \d\.\d{3} s\. Fork the run at that time or later\.$/,
+      /^n1 cannot be restored at 0\.000 s: it did not start until 1\.375 s\. Fork the run at that time or later\.$/,
     );
-    const after = await forkPointAt(traceFile, 1e15);
+    const after = await forkPointAt(stored, 1e15);
     await expect(prepareFork(after, {}, () => path.join(folder, 'none'), reaper)).rejects.toThrow(
       'Cannot fork at',
     );
