@@ -88,3 +88,16 @@ it('fails a step that times out, unless it has timesOut', async () => {
   expect((await simulateSteps(`${wait}, refused: allowed`)).failure).not.toBeNull();
   expect((await simulateSteps(`${wait}, timesOut: true`)).failure).toBeNull();
 });
+
+it.each([
+  ['without a leader', ['kill: n1'], 'no leader is known'],
+  ['without a quorum', ['put: { key: a, value: 1 }', 'kill: followers'], 'the change on n1 is not committed'],
+  [
+    'before the first commit',
+    ['kill: followers'],
+    'n1 has not received the command (n1 rejected the command: the leader has not yet committed an entry in term 1)',
+  ],
+])('says why a membership change timed out %s', async (_, steps, reason) => {
+  const { failure } = await simulateSteps(...steps, 'remove: n2, within: 1s');
+  expect(failure?.split(' failed: ')[1]).toBe(`Timed out after 1 s: ${reason}.`);
+});
