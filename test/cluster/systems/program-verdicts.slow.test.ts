@@ -1,7 +1,7 @@
 import path from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import { checkTrace } from '../../../src-main/checks/trace/check-trace.ts';
-import { ExchangeFolder } from '../../unit/exchange/exchange-helpers.ts';
+import { ExchangeFolder, withTrace } from '../../unit/exchange/exchange-helpers.ts';
 import { listFailures, ScenarioFolder } from '../harness/scenario-folder.ts';
 
 const folder = new ScenarioFolder();
@@ -52,8 +52,11 @@ it('gives a program that saves nothing the same verdicts live, saved, exported a
   const result = await run('forgetful', 'saves-nothing');
   expect(result.operations.lost).toBeNull();
   expect(result.findings.find(({ rule }) => rule === 'linearizability')?.text).toMatch(/n\d answered “/);
-  expect(result.findings.map(({ text }) => text).join('\n')).toMatch(/restarted in between, .* kept nothing/);
   const trace = folder.trace('forgetful');
+  const notices = { fromNs: 0, toNs: 1e15, limit: 100, filter: { kinds: ['notice' as const] } };
+  const { events } = withTrace(trace, (opened) => opened.query('events', notices));
+  const emptyNodes = events.flatMap(({ event }) => (event.about === 'kept-nothing' ? [event.source] : []));
+  expect(emptyNodes.sort()).toEqual(['n1', 'n2', 'n3']);
   const imported = await exchange.imported(exchange.exportedFile(trace, 'ndjson', { redact: true }));
   for (const file of [trace, imported.out, await exchange.copied(trace, { redact: true })])
     expect(await listVerdicts(file)).toEqual(result.rules.map(({ id, verdict }) => `${id} ${verdict}`));

@@ -223,7 +223,9 @@ describe('a history that is not linearizable', () => {
         run.start(node, true);
         lead(run, 'n2', 2);
       });
-    expect(afterRestartOf('n2')).toMatch(/n2 restarted in between, .* n2 kept nothing in its data folder\.$/);
+    expect(afterRestartOf('n2')).toMatch(
+      / n2 restarted in between, so it may not have saved its log before it answered, or not have applied the log again \(Raft Figure 2\)\. n2 kept nothing in its data folder\.$/,
+    );
     expect(afterRestartOf('n0')).toMatch(/before it answers \(Raft §5\.3 and §8\)\.$/);
   });
 
