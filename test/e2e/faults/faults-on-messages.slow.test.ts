@@ -1,6 +1,7 @@
 /** Injects each message fault from the window, by mouse or keyboard, and checks its effect. */
 import type { Locator } from 'playwright';
 import { expect, it } from 'vitest';
+import { predictDeliveryEffect } from '../../../src-main/explain/wording/held-message.ts';
 import type { MessageRow } from '../../../src-main/trace/model/queries/rows.ts';
 import { itInCampaign } from '../../support/full-size.ts';
 import type { FaultWindow } from '../harness/fault-window.ts';
@@ -160,16 +161,17 @@ inCluster('message faults', (whole) => {
     await held.getByText(/^\d+ heartbeats/).waitFor({ timeout: 15_000 });
     await page.getByRole('button', { name: 'Expand heartbeats' }).click();
     await expect.poll(() => held.count(), { timeout: 15_000 }).toBeGreaterThan(3);
-    // Accept either predicted effect, because a follower that receives no heartbeats soon starts an election
-    // and is then in a later term.
-    const effect = new RegExp(
-      `^${a} would (learn that ${leader} is the leader|reject it: it is already in term)`,
-    );
-    await held.first().getByText(effect).waitFor();
     const ids = await held.evaluateAll((rows) =>
       rows.map((row) => (row as HTMLElement).dataset['held'] ?? ''),
     );
     const [first = '', second = '', third = '', fourth = ''] = ids;
+    // The effect follows the receiver's state, which changes: without heartbeats, it soon starts an election.
+    const message = await window.query('message', { id: first });
+    await window.until('the first message shows what its delivery would do', async () => {
+      const receiver = (await window.state()).nodes.find(({ id }) => id === a);
+      const effect = held.first().getByText(predictDeliveryEffect(message, receiver), { exact: true });
+      return (await effect.isVisible()) || undefined;
+    });
     const act = (id: string, word: string) =>
       page
         .locator(`[data-held="${id}"]`)

@@ -70,7 +70,8 @@ describe('the predicted effect of a held message', () => {
     ['AppendEntries', carrying(5, 5, 3), {}, reporting(['n2', '5'], /replace/i)],
     ['AppendEntries', carrying(5, 6, 2), {}, reporting(['n2', '5', '6'], /already/i)],
     ['AppendEntries', carrying(9, 9, 3), {}, reporting(['n2', '7'], /reject/i)],
-    ['AppendEntries', heartbeat, {}, reporting(['n2', 'n1'], /leader/i)],
+    ['AppendEntries', heartbeat, {}, 'n2 would learn that n1 is the leader'],
+    ['AppendEntries', heartbeat, { term: 4 }, 'n2 would reject it: it is already in term 4'],
     ['AppendEntries', { ...heartbeat, leaderCommit: 9 }, {}, reporting(['n2', '6'], /commit/i)],
     ['AppendEntriesReply', { success: true, matchIndex: 9 }, {}, reporting(['n2', 'n1', '9'], /match/i)],
   ])('is described for %s %j', (type, body, changed, words) => {
