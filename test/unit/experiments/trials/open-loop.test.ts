@@ -3,7 +3,10 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { parseExperiment } from '../../../../src-main/experiments/trials/experiment.ts';
-import { recordSimulatedTrial } from '../../../../src-main/experiments/trials/simulated-trial.ts';
+import {
+  recordSimulatedTrial,
+  runSimulatedTrial,
+} from '../../../../src-main/experiments/trials/simulated-trial.ts';
 import { openDatabase } from '../../../../src-main/trace/sqlite.ts';
 
 let folder: string;
@@ -46,6 +49,23 @@ describe('a simulated workload', () => {
     expect(open?.['commitLatency']).toBeLessThan(50);
     expect(open?.['throughput']).toBeGreaterThan(390);
     expect(open?.['throughput']).toBeLessThan(410);
+  });
+
+  it('has only a lower bound for its p99 latency if the trial ends before its queue has drained', async () => {
+    const experiment = parse(
+      'scenario:',
+      `  ${cluster}`,
+      '  workload: { clients: 4, perSecond: 200 }',
+      '  steps: [{ after: 100ms, pause: leader, for: 400ms }, { after: <end>, end: run }]',
+      'grid: { end: [410ms, 600ms] }',
+      'measures: [commitLatencyP99]',
+    );
+    const measure = async (point: number) =>
+      (await runSimulatedTrial(experiment, { point, number: 1 })).readings['commitLatencyP99'];
+    expect([await measure(0), await measure(1)]).toEqual([
+      { atLeast: expect.closeTo(397, 0) },
+      expect.closeTo(392, 0),
+    ]);
   });
 
   it('can switch between an open and a closed loop, and can be stopped', async () => {
