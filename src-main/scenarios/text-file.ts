@@ -1,5 +1,6 @@
 /** Reads a user's text file in any supported encoding. */
 import { closeSync, openSync, readFileSync, readSync, statSync } from 'node:fs';
+import path from 'node:path';
 import { TextDecodingError, decodeTextFile } from '../text/text-decoding.ts';
 
 /** An error in a user's file. The message gives the file, line and column, and says what was expected. */
@@ -23,8 +24,34 @@ export function getTextLimit(charsMax: number): SizeLimit {
   return { bytesMax: 3 * (charsMax + 1), message: `the file is too large (the limit is ${charsMax} bytes)` };
 }
 
+let pinnedTexts: Map<string, string> | undefined;
+
+/**
+ * Runs an action during which {@link readText} on this thread ignores changes to files. It returns the text in `texts`
+ * if there is one, and otherwise reads the file and adds it.
+ *
+ * @param texts The text of each file, by its absolute path.
+ */
+export async function withPinnedTexts<Result>(
+  texts: Map<string, string>,
+  action: () => Promise<Result>,
+): Promise<Result> {
+  pinnedTexts = texts;
+  try {
+    return await action();
+  } finally {
+    pinnedTexts = undefined;
+  }
+}
+
 /** Returns the contents of a text file or pipe. Throws {@link FileError} if it cannot be read, is too long or is not text. */
 export function readText(file: string, charsMax = YAML_CHARS_MAX): string {
+  const text = pinnedTexts?.get(path.resolve(file)) ?? readCurrentText(file, charsMax);
+  pinnedTexts?.set(path.resolve(file), text);
+  return text;
+}
+
+function readCurrentText(file: string, charsMax: number): string {
   const { bytesMax, message } = getTextLimit(charsMax);
   try {
     const bytes = readAtMost(file, bytesMax);

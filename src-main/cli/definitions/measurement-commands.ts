@@ -1,4 +1,5 @@
 /** Defines the commands that measure many runs. */
+import { Option } from 'commander';
 import { PLAN_SYSTEMS } from '../../experiments/model/plan-request.ts';
 import { formatList } from '../../text/words.ts';
 import { PLAN_TRIALS, PROTOCOL_IDS, BENCHMARKS } from './constants.ts';
@@ -55,6 +56,7 @@ function addExperimentCommand(program: LabCommand): void {
     .option('--shard <i/n>', 'run only part I of N, such as 3/8, and write it to the folder given by --out')
     .option('--submit <scheduler>', 'submit the missing shards and a merge job to a scheduler: slurm')
     .option('--shards <n>', 'with --submit: the number of shards')
+    .addOption(new Option('--from-submission', 'used only by the jobs that --submit starts').hideHelp())
     .details('every measure, the confidence intervals and the statistical tests')
     .json()
     .examples(

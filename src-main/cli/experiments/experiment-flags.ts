@@ -15,6 +15,7 @@ export interface ExperimentFlags extends FigureFlags {
   shard?: string;
   submit?: string;
   shards?: string;
+  fromSubmission?: boolean;
   details?: boolean;
   json?: boolean;
 }

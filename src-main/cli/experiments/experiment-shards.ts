@@ -1,11 +1,13 @@
 /** The parts of `quorum-lab experiment` for studies on many machines: `--shard`, `merge` and `--submit`. */
 import path from 'node:path';
-import type { ShardSet } from '../../experiments/shards/merge.ts';
-import { hashStudy, submitToSlurm } from '../../experiments/shards/slurm.ts';
+import type { ShardGaps } from '../../experiments/shards/merge.ts';
+import { submitToSlurm } from '../../experiments/shards/slurm.ts';
+import { hashStudy } from '../../experiments/shards/submission.ts';
 import type { Experiment } from '../../experiments/trials/experiment.ts';
 import { getResultsFilePath } from '../../experiments/trials/results-location.ts';
 import { formatShard, SHARDS_MAX, type Shard } from '../../experiments/trials/shard.ts';
 import type { ExperimentFlags } from './experiment-flags.ts';
+import type { ExperimentSource } from './experiment-source.ts';
 import { parseChoiceFlag, parseIntegerFlag, print, printJson, UsageError, printNotice } from '../output.ts';
 import { openDataRootOrFileError } from '../../lab/runs/run-location.ts';
 
@@ -47,28 +49,29 @@ export function readShardFlag(flags: ExperimentFlags): Shard | undefined {
 
 /** Names the shards that a merge still needs, and returns true if there are any. */
 export function reportMissingShards(
-  { shards, missing, incomplete, empty }: ShardSet,
-  isJson: boolean,
+  { count, missing, incomplete }: ShardGaps,
+  { json, fromSubmission }: ExperimentFlags,
 ): boolean {
-  const { count } = shards[0].shard;
-  for (const folder of empty) printNotice(`There are no results in ${folder}.`);
   if (missing.length === 0 && incomplete.length === 0) return false;
   for (const index of missing) printNotice(`Missing: ${formatShard({ index, count })}`);
   for (const { shard, folder } of incomplete) printNotice(`Incomplete: ${formatShard(shard)} in ${folder}`);
-  printNotice('Nothing was merged. Run or resume these shards, then merge again.');
-  if (isJson) printJson({ shards: count, missing, incomplete: incomplete.map(({ shard }) => shard.index) });
+  const remedy = fromSubmission
+    ? 'Submit again with the same command, which runs only these shards.'
+    : 'Run or resume these shards, then merge again.';
+  printNotice(`Nothing was merged. ${remedy}`);
+  if (json) printJson({ shards: count, missing, incomplete: incomplete.map(({ shard }) => shard.index) });
   return true;
 }
 
 /**
  * Submits the experiment's missing shards to a scheduler.
  *
- * @param source The name of a built-in experiment, or the absolute path of a file.
+ * @param files The text of each file that was read to load the experiment, by its absolute path.
  */
 export function submitExperiment(
-  source: string,
-  title: string,
+  source: ExperimentSource,
   experiment: Experiment,
+  files: ReadonlyMap<string, string>,
   flags: ExperimentFlags,
 ): void {
   if (flags.submit === undefined || flags.shards === undefined)
@@ -77,17 +80,24 @@ export function submitExperiment(
   const shards = parseIntegerFlag('--shards', flags.shards, 1, SHARDS_MAX);
   const folder = path.resolve(
     flags.out ??
-      path.join(openDataRootOrFileError().experiments, title, `slurm-${hashStudy(experiment, shards)}`),
+      path.join(openDataRootOrFileError().experiments, source.name, `slurm-${hashStudy(experiment, shards)}`),
   );
   const toArguments = (names: readonly FlagName[]): string[] =>
     names.flatMap((name) => [flags[name] ?? []].flat().map((value) => `--${name}=${value}`));
   const submission = submitToSlurm({
     experiment,
+    files,
     shards,
     folder,
     threads: parseIntegerFlag('--workers', flags.workers ?? '1', 1, 256),
-    command: [process.execPath, ...process.execArgv, process.argv[1] ?? '', 'experiment'],
-    shardArguments: [source, ...toArguments(TRIAL_FLAGS)],
+    command: [
+      process.execPath,
+      ...process.execArgv,
+      process.argv[1] ?? '',
+      'experiment',
+      '--from-submission',
+    ],
+    shardArguments: [source.builtIn ?? source.file, ...toArguments(TRIAL_FLAGS)],
     mergeArguments: toArguments(REPORT_FLAGS),
   });
   const [results, logs] = [getResultsFilePath(folder), path.join(folder, 'logs')];

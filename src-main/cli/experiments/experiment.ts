@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import path from 'node:path';
 import { describeEnvironment } from '../../scenarios/header.ts';
-import { FileError } from '../../scenarios/text-file.ts';
+import { FileError, withPinnedTexts } from '../../scenarios/text-file.ts';
 import { readYaml } from '../../scenarios/yaml-file.ts';
 import { readReportScope } from '../../experiments/results/outcome.ts';
 import { ExperimentResultsDatabase } from '../../experiments/results/saved-results.ts';
@@ -20,6 +20,7 @@ import {
 } from '../../experiments/trials/results-location.ts';
 import { ResultsFile, ResultsFileError } from '../../experiments/trials/results-file.ts';
 import { findShards, mergeShards, openMergedResults } from '../../experiments/shards/merge.ts';
+import { findSubmissionGaps, type Submission } from '../../experiments/shards/submission.ts';
 import type { Shard } from '../../experiments/trials/shard.ts';
 import { runExperiment, runShard } from '../../experiments/trials/run-experiment.ts';
 import { prepareExperiment, switchExperimentSystem } from '../../experiments/trials/trial-systems.ts';
@@ -32,6 +33,7 @@ import {
   submitExperiment,
   TRIAL_FLAGS,
 } from './experiment-shards.ts';
+import { assertAsSubmitted, chooseDiskFolder, readSubmission } from './experiment-job.ts';
 import { FIGURE_FLAGS } from './experiment-figure.ts';
 import { parseReportFlags, reportResults, reportShard, type ReportRequest } from './experiment-report.ts';
 import { applySelectionFlags } from './experiment-selection.ts';
@@ -53,15 +55,23 @@ export async function runExperimentCommand(
     throw new UsageError(
       `Unexpected argument "${folders[0]}": too many arguments. Only merge takes folders.`,
     );
+  const submission = flags.fromSubmission ? await readSubmission() : undefined;
+  const start = (): Promise<number> =>
+    folders.length > 0 ? merge(folders, flags, submission) : experiment(name, flags, submission);
   try {
-    return await (folders.length > 0 ? merge(folders, flags) : experiment(name, flags));
+    return await (submission ? withPinnedTexts(new Map(submission.files), start) : start());
   } catch (error) {
     throw error instanceof ResultsFileError ? new UsageError(error.message, { cause: error }) : error;
   }
 }
 
-async function experiment(name: string, flags: ExperimentFlags): Promise<number> {
-  const isName = /^[a-z0-9-]+$/.test(name) && !existsSync(name);
+async function experiment(
+  name: string,
+  flags: ExperimentFlags,
+  submission: Submission | undefined,
+): Promise<number> {
+  // A job gets a file as an absolute path, and its output folder may have the name of the experiment.
+  const isName = /^[a-z0-9-]+$/.test(name) && (submission !== undefined || !existsSync(name));
   if (isName && name === 'merge')
     throw new UsageError('merge needs the folders of the shards, such as merge shards/* --out merged.');
   if (isName && name === 'claims') {
@@ -70,17 +80,22 @@ async function experiment(name: string, flags: ExperimentFlags): Promise<number>
     return runClaimsCommand(flags);
   }
   const shard = readShardFlag(flags);
-  const source = readExperimentSource(name, isName, flags.timeouts);
+  const readSource = (): ExperimentSource => readExperimentSource(name, isName, flags.timeouts);
   const threads = readThreads(flags);
   if ((flags.shard ?? flags.submit) !== undefined)
     refuseFlags(flags, FIGURE_FLAGS, 'Shards have no figure, but merge can draw one.');
   if ((flags.submit ?? flags.shards) !== undefined) {
-    const { asked } = await prepare(source, flags);
-    submitExperiment(isName ? name : source.file, source.name, asked, flags);
+    const files = new Map<string, string>();
+    await withPinnedTexts(files, async () => {
+      const source = readSource();
+      const { asked } = await prepare(source, flags);
+      submitExperiment(source, asked, files, flags);
+    });
     return 0;
   }
+  const source = readSource();
   try {
-    return await run(source, shard, threads, flags);
+    return await run(source, shard, threads, flags, submission);
   } catch (error) {
     const isRefusal = error instanceof FileError || error instanceof ResultsFileError;
     const code = isRefusal ? reportStoredResults(source, shard, flags) : undefined;
@@ -121,9 +136,12 @@ async function run(
   shard: Shard | undefined,
   threads: number,
   flags: ExperimentFlags,
+  submission: Submission | undefined,
 ): Promise<number> {
   const { name } = source;
   const { asked, text, notes, request } = await prepare(source, flags);
+  if (submission !== undefined) assertAsSubmitted(asked, submission);
+  const diskFolder = submission && chooseDiskFolder(asked);
   const { folder, leftBehind }: ResultsLocation =
     flags.out === undefined
       ? chooseResultsFolder(path.join(openDataRootOrFileError().experiments, name), asked)
@@ -139,7 +157,14 @@ async function run(
   });
   for (const note of notes) printNotice(note);
   try {
-    const plan = { experiment: asked, results, folder, threads, progress: createProgressReporter() };
+    const plan = {
+      experiment: asked,
+      results,
+      folder,
+      diskFolder,
+      threads,
+      progress: createProgressReporter(),
+    };
     if (shard === undefined) {
       const isWhole = await runInterruptibly((signal) => runExperiment({ ...plan, signal }));
       return isWhole ? report(name, asked, results, request) : reportInterruption(results);
@@ -152,12 +177,18 @@ async function run(
   }
 }
 
-async function merge(folders: readonly string[], flags: ExperimentFlags): Promise<number> {
+async function merge(
+  folders: readonly string[],
+  flags: ExperimentFlags,
+  submission: Submission | undefined,
+): Promise<number> {
   refuseFlags(flags, [...TRIAL_FLAGS, ...SHARD_FLAGS], 'merge takes its settings from the shards.');
   if (flags.out === undefined) throw new UsageError('merge needs --out, the folder for the merged results.');
   const [folder, threads] = [path.resolve(flags.out), readThreads(flags)];
+  if (submission && reportMissingShards(findSubmissionGaps(submission, folders), flags)) return 1;
   const found = findShards(folders.map((one) => path.resolve(one)));
-  if (reportMissingShards(found, flags.json === true)) return 1;
+  for (const one of found.empty) printNotice(`There are no results in ${one}.`);
+  if (reportMissingShards(found, flags)) return 1;
   const { experiment: asked, results } = openMergedResults(found, folder);
   try {
     const request = parseReportFlags(asked, flags);

@@ -35,13 +35,19 @@ interface StoredShard extends StoredResults {
   readonly shard: Shard;
 }
 
-export interface ShardSet {
-  /** The shards that were found, in order. */
-  readonly shards: readonly [StoredShard, ...StoredShard[]];
+/** The shards that a merge still needs. */
+export interface ShardGaps {
+  /** The number of shards in the whole study. */
+  readonly count: number;
   /** The indexes of the shards that none of the folders contains. */
   readonly missing: readonly number[];
   /** The shards that were interrupted or are still running. */
-  readonly incomplete: readonly StoredShard[];
+  readonly incomplete: readonly Pick<StoredShard, 'shard' | 'folder'>[];
+}
+
+export interface ShardSet extends ShardGaps {
+  /** The shards that were found, in order. */
+  readonly shards: readonly [StoredShard, ...StoredShard[]];
   /** The folders that contain no results. */
   readonly empty: readonly string[];
 }
@@ -77,6 +83,7 @@ export function findShards(folders: readonly string[]): ShardSet {
   const present = new Set(found.map(({ shard }) => shard.index));
   return {
     shards: [first, ...others],
+    count: first.shard.count,
     missing: Array.from({ length: first.shard.count }, (_, at) => at + 1).filter((at) => !present.has(at)),
     incomplete: found.filter(({ isFinished }) => !isFinished),
     empty,

@@ -1,6 +1,5 @@
 /** Submits the missing shards of an experiment to Slurm as a job array, followed by a job that merges them. */
 import { spawnSync } from 'node:child_process';
-import { createHash } from 'node:crypto';
 import { mkdirSync, realpathSync } from 'node:fs';
 import path from 'node:path';
 import { getAppVersion } from '../../runtime/version.ts';
@@ -8,16 +7,25 @@ import { FileError } from '../../scenarios/text-file.ts';
 import type { Experiment } from '../trials/experiment.ts';
 import { hashExperimentInputs } from '../trials/fingerprint.ts';
 import { assertNoCorrections, ResultsFileError } from '../trials/results-file.ts';
-import { describeSettingsDifference, describeStudyDifference, readStoredResults } from './stored-shard.ts';
+import { describeStudyDifference, isFinishedWith, readStoredResults } from './stored-shard.ts';
+import { createSubmission, hashBriefly, type Submission } from './submission.ts';
+
+/**
+ * The variables that the script of a job sets, because `SBATCH_EXPORT=NONE` passes none. They make Electron run as
+ * Node.js, find the runtime's libraries and the programs of other systems, and configure the lab.
+ */
+const JOB_VARIABLES = /^(?:ELECTRON_RUN_AS_NODE|NODE_OPTIONS|LD_LIBRARY_PATH|PATH|QUORUM_LAB_\w+)$/;
 
 export interface SlurmPlan {
   readonly experiment: Experiment;
+  /** The text of each file that was read to load the experiment, by its absolute path. */
+  readonly files: ReadonlyMap<string, string>;
   readonly shards: number;
   /** The absolute path of the folder for the merged results, the shards and the logs. */
   readonly folder: string;
   /** The number of CPUs for each job. A shard on real processes gets a whole machine instead. */
   readonly threads: number;
-  /** The command line that starts `quorum-lab experiment` on a compute node. */
+  /** The command line that starts `quorum-lab experiment` on a compute node. It gets the {@link Submission} as its input. */
   readonly command: readonly string[];
   /** The arguments that select the experiment and its settings. */
   readonly shardArguments: readonly string[];
@@ -35,24 +43,19 @@ export interface SlurmSubmission {
   readonly mergeJob: string | null;
 }
 
-/** Returns a short hash of everything that the jobs of one study must agree on. */
-export function hashStudy(experiment: Experiment, shards: number): string {
-  const { trials, chosen, quantiles } = experiment;
-  return hash([getAppVersion(), hashExperimentInputs(experiment), trials, chosen, quantiles, shards]);
-}
-
 /**
  * Submits the shards that are neither complete nor in the queue. Throws {@link ResultsFileError} if the folder
  * belongs to another study, and a plain error with Slurm's message if Slurm refuses a job.
  */
 export function submitToSlurm(plan: SlurmPlan): SlurmSubmission {
-  const { experiment, shards, folder, threads, command } = plan;
+  const { experiment, files, shards, folder, threads, command } = plan;
   // Slurm drops backslashes from the path of a log, and then expands no placeholders in it.
   if (folder.includes('\\'))
     throw new ResultsFileError(`Slurm cannot write logs to ${folder}. Choose a folder without a backslash.`);
   mkdirSync(path.join(folder, 'logs'), { recursive: true });
-  const name = `quorum-lab-${hash(realpathSync(folder))}`;
-  const study = hashStudy(experiment, shards);
+  const name = `quorum-lab-${hashBriefly(realpathSync(folder))}`;
+  const submission = createSubmission(experiment, shards, files);
+  const { study } = submission;
   // Read the queue before the folders, so that a shard that finishes in between is not submitted again.
   const jobs = readQueue([name, `${name}-merge`]);
   const other = jobs.find(({ comment }) => comment !== study);
@@ -92,6 +95,7 @@ export function submitToSlurm(plan: SlurmPlan): SlurmSubmission {
             experiment.engine === 'process' ? '--exclusive' : cpus,
           ],
           `${quote([...start, ...plan.shardArguments])} --shard="$SLURM_ARRAY_TASK_ID/${shards}" --out=${quote([shardsFolder])}/"$SLURM_ARRAY_TASK_ID"`,
+          submission,
         );
   if (arrayJob === null && queuedMerge !== undefined)
     return { complete, queued, submitted, arrayJob, mergeJob: queuedMerge };
@@ -102,6 +106,7 @@ export function submitToSlurm(plan: SlurmPlan): SlurmSubmission {
   const mergeJob = submit(
     [`--job-name=${name}-merge`, `--dependency=${dependency}`, `--output=${logs}/merge.log`, ...common, cpus],
     quote([...start, 'merge', ...all.map(getShardFolder), `--out=${folder}`, ...plan.mergeArguments]),
+    submission,
   );
   return { complete, queued, submitted, arrayJob, mergeJob };
 }
@@ -122,9 +127,7 @@ function isDone({ experiment, shards }: SlurmPlan, folder: string, index: number
     throw new ResultsFileError(
       `The results in ${folder} have ${difference}. Choose another folder with --out.`,
     );
-  return (
-    stored.isFinished && asked !== undefined && describeSettingsDifference(asked, experiment) === undefined
-  );
+  return isFinishedWith(stored, experiment);
 }
 
 interface QueuedJob {
@@ -149,8 +152,13 @@ function readQueue(names: readonly string[]): QueuedJob[] {
 }
 
 /** Submits a shell command and returns the id of the job. */
-function submit(options: readonly string[], command: string): string {
-  const output = runSlurmCommand('sbatch', ['--parsable', ...options], `#!/bin/sh\nexec ${command}\n`);
+function submit(options: readonly string[], command: string, submission: Submission): string {
+  const exports = Object.entries(process.env)
+    .filter(([name]) => JOB_VARIABLES.test(name))
+    .map(([name, value = '']) => `export ${name}=${quote([value])}`);
+  // Slurm keeps its own copy of the script, so nothing can change the submission while the job waits.
+  const script = ['#!/bin/sh', ...exports, `exec ${command} <<'END'`, JSON.stringify(submission), 'END\n'];
+  const output = runSlurmCommand('sbatch', ['--parsable', ...options], script.join('\n'));
   const id = /^\d+(?=;|$)/m.exec(output)?.[0];
   if (id === undefined) throw new Error(`sbatch printed no job id: ${output.trim()}`);
   return id;
@@ -177,8 +185,4 @@ function runSlurmCommand(program: string, args: readonly string[], input = ''): 
 /** Quotes words for a POSIX shell. */
 function quote(words: readonly string[]): string {
   return words.map((word) => `'${word.replaceAll("'", String.raw`'\''`)}'`).join(' ');
-}
-
-function hash(value: unknown): string {
-  return createHash('sha256').update(JSON.stringify(value)).digest('hex').slice(0, 12);
 }

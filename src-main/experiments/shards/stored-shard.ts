@@ -99,11 +99,18 @@ export function describeStudyDifference(one: StudyIdentity, other: StudyIdentity
   return undefined;
 }
 
+/** The settings that decide which trials a study runs and reports. */
+type StudySettings = Pick<ExperimentRunSettings, 'trials' | 'quantiles'> & {
+  readonly chosen: readonly number[];
+};
+
+/** True if the results are complete, and were last run with these settings. */
+export function isFinishedWith({ isFinished, asked }: StoredResults, settings: StudySettings): boolean {
+  return isFinished && asked !== undefined && describeSettingsDifference(asked, settings) === undefined;
+}
+
 /** Describes how the first settings differ from the second, or returns undefined if they are the same. */
-export function describeSettingsDifference(
-  one: Pick<ExperimentRunSettings, 'trials' | 'quantiles'> & { readonly chosen: readonly number[] },
-  other: typeof one,
-): string | undefined {
+export function describeSettingsDifference(one: StudySettings, other: StudySettings): string | undefined {
   if (!isDeepStrictEqual(one.chosen, other.chosen)) return 'another selection of grid points (--only)';
   if (!isDeepStrictEqual(one.trials, other.trials))
     return `another number of trials (${JSON.stringify(one.trials)}, not ${JSON.stringify(other.trials)})`;

@@ -25,15 +25,18 @@ const ATTEMPTS_MAX = 3;
  * Runs a trial, keeping its trace in `folder` and deleting the nodes' disks. Rejects if the cluster cannot
  * start or recording fails. A trial that a sleep interrupts is repeated with the same seed, because a machine that
  * has just woken up is busy, and the timers of other systems may have expired.
+ *
+ * @param diskFolder The folder in which the nodes' disks are created.
  */
 export async function runProcessTrial(
   experiment: Experiment,
   key: TrialKey,
   folder: string,
   signal: AbortSignal | undefined,
+  diskFolder: string = folder,
 ): Promise<TrialResult> {
   for (let repeats = 0; repeats < ATTEMPTS_MAX; repeats++) {
-    const result = await attemptTrial(experiment, key, folder, signal, repeats);
+    const result = await attemptTrial(experiment, key, folder, diskFolder, signal, repeats);
     if (result !== undefined) return result;
     removeTrace(path.join(folder, getTrialTracePath(key)));
     signal?.throwIfAborted();
@@ -48,6 +51,7 @@ async function attemptTrial(
   experiment: Experiment,
   key: TrialKey,
   folder: string,
+  diskFolder: string,
   signal: AbortSignal | undefined,
   repeatsAfterSleep: number,
 ): Promise<TrialResult | undefined> {
@@ -57,7 +61,10 @@ async function attemptTrial(
   const traceFile = path.join(folder, trace);
   mkdirSync(path.dirname(traceFile), { recursive: true });
   removeTrace(traceFile);
-  const disks = createScratchFolder('disks', experiment.disks === 'memory' ? memoryFolder(folder) : folder);
+  const disks = createScratchFolder(
+    'disks',
+    experiment.disks === 'memory' ? memoryFolder(diskFolder) : diskFolder,
+  );
   const noise = new MachineNoiseMeter();
   try {
     const run = {

@@ -22,6 +22,8 @@ export interface ExperimentRunOptions<Study extends ExperimentOutline = Experime
   readonly results: ResultsFile;
   /** The results folder, which also holds the traces. */
   readonly folder: string;
+  /** The folder for the disks of nodes on real processes. Defaults to the results folder. */
+  readonly diskFolder?: string | undefined;
   /**
    * The number of simulated trials to run in parallel. Trials on real processes run one at a time, because
    * they would disturb each other's timers.
@@ -152,7 +154,7 @@ async function runTrials(
   missing: readonly TrialKey[],
   all: number,
 ): Promise<void> {
-  const { experiment, results, folder, threads, signal, progress } = run;
+  const { experiment, results, folder, diskFolder, threads, signal, progress } = run;
   const begunMs = readAwakeMs();
   let done = 0;
   const reportProgress = (count: number): void => {
@@ -170,12 +172,14 @@ async function runTrials(
     return;
   }
   for (const key of missing) {
-    const result = await runProcessTrial(experiment, key, folder, signal).catch((error: unknown) => {
-      // Ctrl-C is also delivered to the node processes and kills any that are still starting, so errors after
-      // an abort are expected and ignored.
-      if (signal?.aborted !== true) throw error;
-      return undefined;
-    });
+    const result = await runProcessTrial(experiment, key, folder, signal, diskFolder).catch(
+      (error: unknown) => {
+        // Ctrl-C is also delivered to the node processes and kills any that are still starting, so errors after
+        // an abort are expected and ignored.
+        if (signal?.aborted !== true) throw error;
+        return undefined;
+      },
+    );
     // Discard an interrupted trial.
     if (result === undefined || signal?.aborted === true) {
       removeTrace(path.join(folder, getTrialTracePath(key)));

@@ -7,10 +7,10 @@ import {
   rmSync,
   writeFileSync,
 } from 'node:fs';
-import { execFileSync } from 'node:child_process';
 import { hostname, tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { findLocalDiskFolder } from '../../../src-main/experiments/shards/local-disk.ts';
 import { findShards, mergeShards, openMergedResults } from '../../../src-main/experiments/shards/merge.ts';
 import { submitToSlurm, type SlurmPlan } from '../../../src-main/experiments/shards/slurm.ts';
 import { parseExperiment, type Experiment } from '../../../src-main/experiments/trials/experiment.ts';
@@ -19,6 +19,7 @@ import { isTrialInShard } from '../../../src-main/experiments/trials/shard.ts';
 import { getTrialTracePath } from '../../../src-main/experiments/trials/trial.ts';
 import { describeEnvironment } from '../../../src-main/scenarios/header.ts';
 import { openDatabase } from '../../../src-main/trace/sqlite.ts';
+import { FakeSlurm } from '../../support/fake-slurm.ts';
 
 const TEXT = `format: quorum-lab/experiment
 version: 1
@@ -152,37 +153,18 @@ describe('resuming a shard', () => {
   });
 });
 
-// Shell scripts play the commands of Slurm.
 describe.skipIf(process.platform === 'win32')('submitting to Slurm', () => {
   let plan: SlurmPlan;
-  const read = (name: string): string => readFileSync(path.join(root, name), 'utf8');
-  const optionsOf = (job: number): string[] => read(`options-${job}`).trimEnd().split('\n');
-  const optionOf = (job: number, name: string): string | undefined =>
-    optionsOf(job)
-      .find((option) => option.startsWith(`--${name}=`))
-      ?.slice(name.length + 3);
-  const install = (name: string, script: string): void =>
-    writeFileSync(path.join(root, name), `#!/bin/sh\ncd "$(dirname "$0")"\n${script}\n`, { mode: 0o755 });
-  const enqueue = (...jobs: [job: number, task: string][]): void =>
-    writeFileSync(
-      path.join(root, 'queue'),
-      jobs
-        .map(([job, task]) => `${optionOf(job, 'job-name')}|${job}|${task}|${optionOf(job, 'comment')}\n`)
-        .join(''),
-    );
+  let slurm: FakeSlurm;
   const finishShard = (index: number, isFinished = true): string =>
     writeShard(index, { count: 3, isFinished, folder: path.join(plan.folder, 'shards', String(index)) });
 
   beforeEach(() => {
-    install(
-      'sbatch',
-      `echo >> jobs; id=$(grep -c '' jobs); printf '%s\\n' "$@" > options-$id; cat > script-$id; echo "$id;cluster"`,
-    );
-    install('squeue', 'cat queue');
-    enqueue();
+    slurm = new FakeSlurm(root);
     vi.stubEnv('PATH', `${root}${path.delimiter}${process.env['PATH']}`);
     plan = {
       experiment: parse(),
+      files: new Map(),
       shards: 3,
       threads: 1,
       folder: path.join(root, `it's "$HOME" 100%j`),
@@ -192,38 +174,57 @@ describe.skipIf(process.platform === 'win32')('submitting to Slurm', () => {
     };
   });
 
-  it('submits an array on whole machines and a dependent merge, with paths unchanged', () => {
+  it('submits an array on whole machines and a dependent merge, with paths unchanged', async () => {
     expect(submitToSlurm(plan)).toMatchObject({ submitted: [1, 2, 3], arrayJob: '1', mergeJob: '2' });
-    expect(optionsOf(1)).toEqual(expect.arrayContaining(['--array=1,2,3', '--exclusive']));
-    expect(optionOf(1, 'output')).toContain('100%%j/logs/shard-%a.log');
-    expect(optionOf(2, 'dependency')).toBe('afterany:1,singleton');
-    const run = (job: number): string[] =>
-      execFileSync('sh', [path.join(root, `script-${job}`)], {
-        env: { ...process.env, SLURM_ARRAY_TASK_ID: '2' },
-        encoding: 'utf8',
-      })
-        .trimEnd()
-        .split('\n');
+    expect(slurm.readOptions(1)).toEqual(expect.arrayContaining(['--array=1,2,3', '--exclusive']));
+    expect(slurm.readOption(1, 'output')).toContain('100%%j/logs/shard-%a.log');
+    expect(slurm.readOption(2, 'dependency')).toBe('afterany:1,singleton');
+    const run = async (job: number): Promise<string[]> =>
+      (await slurm.run(job, 2)).stdout.trimEnd().split('\n');
     const shards = [1, 2, 3].map((index) => `${plan.folder}/shards/${index}`);
-    expect(run(1)).toEqual(['--workers=1', 'my $file.yaml', '--shard=2/3', `--out=${shards[1]}`]);
-    expect(run(2)).toEqual(['--workers=1', 'merge', ...shards, `--out=${plan.folder}`]);
+    expect(await run(1)).toEqual(['--workers=1', 'my $file.yaml', '--shard=2/3', `--out=${shards[1]}`]);
+    expect(await run(2)).toEqual(['--workers=1', 'merge', ...shards, `--out=${plan.folder}`]);
+  });
+
+  it('gives each job the variables that it needs, and no others', async () => {
+    const needed = {
+      ELECTRON_RUN_AS_NODE: '1',
+      LD_LIBRARY_PATH: '/opt/lib',
+      NODE_OPTIONS: '--max-old-space-size=8000',
+      PATH: process.env['PATH'],
+      QUORUM_LAB_CONSUL: `/opt/it's "$HOME"/consul`,
+    };
+    for (const [name, value] of Object.entries({ ...needed, TMPDIR: root, API_TOKEN: 'secret' }))
+      vi.stubEnv(name, value);
+    submitToSlurm({ ...plan, command: [process.execPath, '-p', 'JSON.stringify(process.env)', '--'] });
+    for (const job of [1, 2]) {
+      const variables = JSON.parse((await slurm.run(job, 1)).stdout) as NodeJS.ProcessEnv;
+      expect(variables).toMatchObject(needed);
+      expect([variables['TMPDIR'], variables['API_TOKEN']]).toEqual([undefined, undefined]);
+    }
+  });
+
+  it('gives each job the submitted files unchanged', async () => {
+    const files = new Map([['/a.yaml', "title: $HOME `id` \\ it's\r\nEND\n"]]);
+    submitToSlurm({ ...plan, files, command: ['sh', '-c', 'cat', 'sh'] });
+    expect(JSON.parse((await slurm.run(1, 1)).stdout)).toMatchObject({ files: [...files] });
   });
 
   it('shares machines in the simulation', () => {
     submitToSlurm({ ...plan, experiment: parse(TEXT.replace('process', 'simulation')), threads: 4 });
-    expect(optionsOf(1)).not.toContain('--exclusive');
-    expect(optionOf(1, 'cpus-per-task')).toBe('4');
+    expect(slurm.readOptions(1)).not.toContain('--exclusive');
+    expect(slurm.readOption(1, 'cpus-per-task')).toBe('4');
   });
 
   it('submits again only what is neither complete nor queued', async () => {
     submitToSlurm(plan);
-    enqueue([1, '1'], [1, '2'], [1, '3'], [2, 'N/A']);
+    slurm.setQueue([1, '1'], [1, '2'], [1, '3'], [2, 'N/A']);
     expect(submitToSlurm(plan)).toMatchObject({ queued: [1, 2, 3], arrayJob: null, mergeJob: '2' });
     expect(() => submitToSlurm({ ...plan, shards: 4 })).toThrow('with other settings');
 
     finishShard(1);
     finishShard(2, false);
-    enqueue([1, '3'], [2, 'N/A']);
+    slurm.setQueue([1, '3'], [2, 'N/A']);
     expect(submitToSlurm(plan)).toEqual({
       complete: [1],
       queued: [3],
@@ -231,10 +232,10 @@ describe.skipIf(process.platform === 'win32')('submitting to Slurm', () => {
       arrayJob: '3',
       mergeJob: '4',
     });
-    expect(optionOf(3, 'array')).toBe('2');
-    expect(optionOf(4, 'dependency')).toBe('afterany:1,afterany:3,singleton');
+    expect(slurm.readOption(3, 'array')).toBe('2');
+    expect(slurm.readOption(4, 'dependency')).toBe('afterany:1,afterany:3,singleton');
 
-    enqueue();
+    slurm.setQueue();
     const folders = [1, 2, 3].map((index) => finishShard(index));
     expect(submitToSlurm(plan)).toMatchObject({ arrayJob: null, mergeJob: '5' });
     await merge(folders, plan.folder);
@@ -244,9 +245,14 @@ describe.skipIf(process.platform === 'win32')('submitting to Slurm', () => {
   });
 
   it('reports why sbatch refused a job', () => {
-    install('sbatch', 'cat > /dev/null; echo invalid partition >&2; exit 1');
+    slurm.install('sbatch', 'cat > /dev/null; echo invalid partition >&2; exit 1');
     expect(() => submitToSlurm(plan)).toThrow('sbatch failed: invalid partition');
   });
+});
+
+it.skipIf(process.platform !== 'linux')('a local disk is neither in memory nor missing', () => {
+  expect(findLocalDiskFolder(['/dev/shm', path.join(root, 'absent'), '/var/tmp'])).toBe('/var/tmp');
+  expect(findLocalDiskFolder(['/dev/shm'])).toBeUndefined();
 });
 
 describe('the shards that a released version stored', () => {
