@@ -1,6 +1,7 @@
 /** Builds and extracts the Debian package, and checks its layout, its command and its Electron fuses. */
 import { execFile } from 'node:child_process';
 import {
+  cpSync,
   existsSync,
   mkdirSync,
   mkdtempSync,
@@ -9,6 +10,7 @@ import {
   realpathSync,
   rmSync,
   statSync,
+  writeFileSync,
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
@@ -70,6 +72,19 @@ afterAll(() => {
 });
 
 describe('the Debian package', () => {
+  it('of a prerelease has a tilde in its version, but not in its file name', async () => {
+    const checkout = path.join(folder, 'prerelease');
+    const app = path.join(checkout, 'app');
+    mkdirSync(app, { recursive: true });
+    writeFileSync(path.join(app, 'chrome-sandbox'), '');
+    for (const name of ['LICENSE', 'resources'])
+      cpSync(path.join(root, name), path.join(checkout, name), { recursive: true });
+    writeFileSync(path.join(checkout, 'package.json'), '{ "version": "1.0.0-rc.1", "description": "A lab" }');
+    const file = packDeb(checkout, app, checkout, 'zstd');
+    expect(path.basename(file)).toMatch(/^quorum-lab_1\.0\.0-rc\.1_\w+\.deb$/);
+    expect((await run('dpkg-deb', ['--field', file, 'Version'])).stdout).toBe('1.0.0~rc.1\n');
+  });
+
   it('contains a menu entry, icons and the MIME type for traces, and declares its installed size', () => {
     const entry = readFileSync(path.join(installed, 'usr/share/applications/quorum-lab.desktop'), 'utf8');
     expect(entry).toContain('Exec=/usr/lib/quorum-lab/quorum-lab-window %U');

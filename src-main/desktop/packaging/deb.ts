@@ -85,7 +85,8 @@ Description: ${manifest.description}
     runExternalProgram('chmod', ['-R', 'u=rwX,go=rX,g-s', tree]);
     // Without user namespaces, Chromium's sandbox needs its helper to be setuid.
     chmodSync(path.join(tree, APP_FOLDER, 'chrome-sandbox'), 0o4755);
-    const file = path.join(destination, `quorum-lab_${version}_${arch}.deb`);
+    // The file name has no tilde, because GitHub would rename the file, and `SHA256SUMS` would no longer list it.
+    const file = path.join(destination, `quorum-lab_${manifest.version}_${arch}.deb`);
     runExternalProgram('dpkg-deb', [`-Z${compression}`, '--root-owner-group', '--build', tree, file]);
     return file;
   } finally {
