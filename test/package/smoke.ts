@@ -10,6 +10,7 @@ import { existsSync, mkdirSync, mkdtempSync, readdirSync, realpathSync, rmSync }
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
+import { runHdiutil } from '../../src-main/desktop/packaging/mac.ts';
 import { startDisplay } from '../e2e/harness/display.ts';
 import { openWindow, readLicences, runLeaderCrash } from './installed.ts';
 
@@ -43,7 +44,7 @@ const onWindows = (app: string): Installed => ({
 });
 
 /** Installation functions, by file name suffix. */
-const WAYS: Readonly<Record<string, (file: string) => Installed>> = {
+const WAYS: Readonly<Record<string, (file: string) => Installed | Promise<Installed>>> = {
   '.deb': (file) => {
     asRoot('apt-get', 'install', '--yes', '--quiet', file);
     return {
@@ -93,12 +94,12 @@ const WAYS: Readonly<Record<string, (file: string) => Installed>> = {
       );
     return process.platform === 'darwin' ? onMac(unpacked()) : onWindows(unpacked());
   },
-  '.dmg': (file) => {
+  '.dmg': async (file) => {
     const image = path.join(folder, 'image');
-    run('hdiutil', 'attach', '-nobrowse', '-mountpoint', image, file);
+    await runHdiutil(['attach', '-nobrowse', '-mountpoint', image, file]);
     const bundle = path.join(folder, 'Quorum Lab.app');
     run('ditto', path.join(image, 'Quorum Lab.app'), bundle);
-    run('hdiutil', 'detach', image);
+    await runHdiutil(['detach', image]);
     return onMac(bundle);
   },
 };
@@ -116,7 +117,7 @@ async function main([file, ...switches]: readonly string[]): Promise<void> {
     QUORUM_LAB_HOME: home,
     ...(display.name === '' ? {} : { DISPLAY: display.name, WAYLAND_DISPLAY: '' }),
   };
-  const installed = way(path.resolve(file));
+  const installed = await way(path.resolve(file));
   try {
     await runLeaderCrash(installed.command, environment);
     console.log('ok  leader-crash passed');

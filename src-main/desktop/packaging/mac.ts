@@ -1,8 +1,10 @@
 /** Packages the desktop app for macOS as a bundle in a disk image or a zip archive. */
 import { chmodSync, copyFileSync, cpSync, mkdirSync, symlinkSync } from 'node:fs';
 import path from 'node:path';
+import { setTimeout as wait } from 'node:timers/promises';
 import type { Options } from '@electron/packager';
 import { removeFolder } from '../../runtime/busy-files.ts';
+import { getErrorMessage } from '../../runtime/error-message.ts';
 import { packApp } from './app.ts';
 import type { LocalElectronArchive } from './local-electron.ts';
 import { runExternalProgram } from './tool.ts';
@@ -10,6 +12,7 @@ import { runExternalProgram } from './tool.ts';
 const BUNDLE = 'Quorum Lab.app';
 const RESOURCES = `${BUNDLE}/Contents/Resources`;
 const TRACE_TYPE = 'com.quorum-lab.trace';
+const HDIUTIL_BACKOFF_MS: readonly number[] = [1_000, 2_000, 4_000, 8_000, 15_000, 30_000];
 
 /** Declares the trace file type and registers this app to open it. */
 const documents = {
@@ -77,26 +80,35 @@ export async function packMacApp(
 }
 
 /** Builds a disk image from which the user drags the app to the Applications folder. */
-export function packDmg(folder: string, version: string, destination: string): string {
+export async function packDmg(folder: string, version: string, destination: string): Promise<string> {
   const file = path.join(destination, `quorum-lab-${version}-macos-${process.arch}.dmg`);
   const shown = path.join(destination, 'image');
   removeFolder(shown);
   mkdirSync(shown);
   cpSync(path.join(folder, BUNDLE), path.join(shown, BUNDLE), { recursive: true, verbatimSymlinks: true });
   symlinkSync('/Applications', path.join(shown, 'Applications'));
-  runExternalProgram('hdiutil', [
-    'create',
-    '-volname',
-    'Quorum Lab',
-    '-srcfolder',
-    shown,
-    '-ov',
-    '-format',
-    'UDZO',
-    file,
-  ]);
+  await runHdiutil(['create', '-volname', 'Quorum Lab', '-srcfolder', shown, '-ov', '-format', 'UDZO', file]);
   removeFolder(shown);
   return file;
+}
+
+/**
+ * Runs `hdiutil`, and retries while it reports "Resource busy", which happens at random on GitHub's runners.
+ *
+ * @param backoffMs The wait before each retry.
+ */
+export async function runHdiutil(
+  args: readonly string[],
+  backoffMs: readonly number[] = HDIUTIL_BACKOFF_MS,
+): Promise<void> {
+  for (const waitMs of backoffMs)
+    try {
+      return runExternalProgram('hdiutil', args);
+    } catch (error) {
+      if (!getErrorMessage(error).includes('Resource busy')) throw error;
+      await wait(waitMs);
+    }
+  runExternalProgram('hdiutil', args);
 }
 
 /** Builds a zip archive with `ditto`, which preserves the links and attributes that the signature covers. */
