@@ -1,5 +1,5 @@
 # Publishing a draft release also publishes the npm package. This workflow is a trusted publisher on npm, so
-# it needs no token.
+# it needs no token. The first version must be published by hand: see resources/packaging/README.md.
 name: Publish
 
 on:
@@ -27,4 +27,7 @@ jobs:
           GH_REPO: ${{ github.repository }}
         run: |
           gh release download "$GITHUB_REF_NAME" --pattern 'quorum-lab-*.tgz'
-          npm publish ./quorum-lab-*.tgz --access public --ignore-scripts
+          options=(--access public --ignore-scripts)
+          # npm refuses a prerelease without a tag.
+          if [[ $GITHUB_REF_NAME == *-* ]]; then options+=(--tag next); fi
+          npm publish ./quorum-lab-*.tgz "${options[@]}"

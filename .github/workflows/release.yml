@@ -1,10 +1,11 @@
 # A tag creates a draft release. Each platform builds, installs and opens its own packages. A maintainer then
-# reviews the draft and publishes it.
+# reviews the draft and publishes it. A run that is started by hand is a rehearsal, and creates no draft.
 name: Release
 
 on:
   push:
     tags: ['v*']
+  workflow_dispatch:
 
 permissions:
   contents: read
@@ -26,6 +27,7 @@ jobs:
         with:
           persist-credentials: false
       - name: Reject a tag that does not match the version in package.json
+        if: github.event_name == 'push'
         run: |
           version=$(node -p 'require("./package.json").version')
           if [ "$GITHUB_REF_NAME" != "v$version" ]; then
@@ -108,6 +110,7 @@ jobs:
           APPLE_API_ISSUER: ${{ runner.os == 'macOS' && secrets.APPLE_API_ISSUER || '' }}
           WINDOWS_CERTIFICATE: ${{ runner.os == 'Windows' && secrets.WINDOWS_CERTIFICATE || '' }}
           WINDOWS_CERTIFICATE_PASSWORD: ${{ runner.os == 'Windows' && secrets.WINDOWS_CERTIFICATE_PASSWORD || '' }}
+          WINDOWS_SIGN_WITH_PARAMS: ${{ runner.os == 'Windows' && secrets.WINDOWS_SIGN_WITH_PARAMS || '' }}
         run: |
           if [ -n "$APPLE_API_KEY_TEXT" ]; then
             export APPLE_API_KEY="$RUNNER_TEMP/key.p8"
@@ -160,11 +163,16 @@ jobs:
           pattern: packages-*
           path: packages
           merge-multiple: true
+      - name: Compute the checksums
+        working-directory: packages
+        run: sha256sum quorum-lab* | tee SHA256SUMS
       - name: Draft the release
+        if: github.event_name == 'push'
+        working-directory: packages
         env:
           GH_TOKEN: ${{ github.token }}
           GH_REPO: ${{ github.repository }}
         run: |
-          cd packages
-          sha256sum quorum-lab* | tee SHA256SUMS
-          gh release create "$GITHUB_REF_NAME" --draft --verify-tag --generate-notes --title "$GITHUB_REF_NAME" quorum-lab* SHA256SUMS
+          options=(--draft --verify-tag --generate-notes --title "$GITHUB_REF_NAME")
+          if [[ $GITHUB_REF_NAME == *-* ]]; then options+=(--prerelease); fi
+          gh release create "$GITHUB_REF_NAME" "${options[@]}" quorum-lab* SHA256SUMS

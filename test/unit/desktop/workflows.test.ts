@@ -1,6 +1,6 @@
 /**
  * Static checks of the GitHub workflows. They are needed because the workflows cannot run locally, and the
- * release workflow runs only when a tag is pushed.
+ * release workflow runs rarely.
  */
 import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync, readdirSync } from 'node:fs';
@@ -19,6 +19,8 @@ const manifest = JSON.parse(readFileSync(path.join(root, 'package.json'), 'utf8'
 
 const Step = z.object({
   name: z.string().optional(),
+  if: z.string().optional(),
+  env: z.record(z.string(), z.unknown()).optional(),
   run: z.string().optional(),
   uses: z.string().optional(),
 });
@@ -27,13 +29,19 @@ const Job = z.object({
   uses: z.string().optional(),
   steps: z.array(Step).default([]),
 });
-const Workflow = z.object({ permissions: z.record(z.string(), z.string()), jobs: z.record(z.string(), Job) });
+const Workflow = z.object({
+  on: z.record(z.string(), z.unknown()),
+  permissions: z.record(z.string(), z.string()),
+  jobs: z.record(z.string(), Job),
+});
 
 const workflows = readdirSync(folder).map((name) => {
-  const { permissions, jobs } = Workflow.parse(parse(readFileSync(path.join(folder, name), 'utf8')));
+  const { on, permissions, jobs } = Workflow.parse(parse(readFileSync(path.join(folder, name), 'utf8')));
   const steps = Object.values(jobs).flatMap((job) => job.steps);
-  return { name, permissions, jobs, steps, scripts: steps.flatMap(({ run }) => run ?? []) };
+  return { name, on, permissions, jobs, steps, scripts: steps.flatMap(({ run }) => run ?? []) };
 });
+
+const release = workflows.find(({ name }) => name === 'release.yml');
 
 describe.each(workflows)('the workflow $name', ({ permissions, jobs, steps, scripts }) => {
   it('has syntactically valid scripts with no interpolated expressions', (context) => {
@@ -89,7 +97,6 @@ it('the jobs on macOS and Windows run the whole quick suite', () => {
 
 it('a release is rejected if the tag does not match the version', (context) => {
   if (process.platform === 'win32') context.skip('Windows has no bash of its own');
-  const release = workflows.find(({ name }) => name === 'release.yml');
   const script = release?.steps.find(({ name }) => name?.startsWith('Reject a tag'))?.run ?? 'exit 9';
   const statusWith = (tag: string) =>
     spawnSync('bash', ['-e'], {
@@ -99,4 +106,31 @@ it('a release is rejected if the tag does not match the version', (context) => {
     }).status;
   expect(statusWith(`v${manifest.version}`)).toBe(0);
   expect(statusWith(`v${manifest.version}.1`)).toBe(1);
+});
+
+it('a release that is started by hand needs no tag and publishes nothing', () => {
+  expect(release?.on).toHaveProperty('workflow_dispatch');
+  const steps = release?.steps.filter(({ run = '' }) => /GITHUB_REF_NAME|\bgh |npm publish/.test(run));
+  expect(new Set(steps?.map((step) => step.if))).toEqual(new Set(["github.event_name == 'push'"]));
+});
+
+it('a release can be signed for Windows with a key in hardware', () => {
+  const build = release?.steps.find(({ run }) => run?.includes('npm run package'));
+  expect(build?.env?.['WINDOWS_SIGN_WITH_PARAMS']).toContain('secrets.WINDOWS_SIGN_WITH_PARAMS');
+});
+
+it.skipIf(process.platform === 'win32').each([
+  ['gh release create', '--prerelease'],
+  ['npm publish', '--tag next'],
+])('%s gets %s only for a prerelease', (command, option) => {
+  const script = workflows.flatMap(({ scripts }) => scripts).find((one) => one.includes(command));
+  const printCalls = (tag: string): string =>
+    spawnSync('bash', ['-e'], {
+      input: `gh() { echo gh "$@"; }; npm() { echo npm "$@"; }\n${script}`,
+      env: { ...process.env, GITHUB_REF_NAME: tag },
+      encoding: 'utf8',
+    }).stdout;
+  expect(printCalls('v1.0.0-rc.1')).toContain(option);
+  expect(printCalls('v1.0.0')).toContain(command);
+  expect(printCalls('v1.0.0')).not.toContain(option);
 });
