@@ -10,7 +10,7 @@ export async function readSubmission(): Promise<Submission> {
   return parseSubmission(await text(process.stdin));
 }
 
-/** Throws {@link UsageError} if the job would measure something else. A submission contains no programs. */
+/** Throws {@link UsageError} if the job would measure something else, because a program has changed. */
 export function assertAsSubmitted(experiment: Experiment, { study, shards }: Submission): void {
   if (hashStudy(experiment, shards) !== study)
     throw new UsageError(

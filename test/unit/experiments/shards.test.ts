@@ -204,8 +204,8 @@ describe.skipIf(process.platform === 'win32')('submitting to Slurm', () => {
     }
   });
 
-  it('gives each job the submitted files unchanged', async () => {
-    const files = new Map([['/a.yaml', "title: $HOME `id` \\ it's\r\nEND\n"]]);
+  it('gives each job the submitted files unchanged, even if they do not fit in a pipe', async () => {
+    const files = new Map([['/a.yaml', "title: $HOME `id` \\ it's\r\nEND\n".repeat(5_000)]]);
     submitToSlurm({ ...plan, files, command: ['sh', '-c', 'cat', 'sh'] });
     expect(JSON.parse((await slurm.run(1, 1)).stdout)).toMatchObject({ files: [...files] });
   });
