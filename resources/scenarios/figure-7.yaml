@@ -36,7 +36,7 @@ steps:
   - repeat:
       times: 3
       steps:
-        - put: { key: f, value: 2, node: n7, awaited: false }
+        - put: { key: f, value: 2, node: n7, only: true, awaited: false }
   - wait: entry 6 durable on n7
   - kill: n7
   - after: 100ms
@@ -47,7 +47,7 @@ steps:
   - repeat:
       times: 5
       steps:
-        - put: { key: f, value: 3, node: n7, awaited: false }
+        - put: { key: f, value: 3, node: n7, only: true, awaited: false }
   - wait: entry 11 durable on n7
   - kill: n7
 
@@ -67,7 +67,7 @@ steps:
   - repeat:
       times: 2
       steps:
-        - put: { key: e, value: 4, node: n6, awaited: false }
+        - put: { key: e, value: 4, node: n6, only: true, awaited: false }
   - wait: entry 7 durable on n6
   - kill: n6
 
@@ -89,12 +89,12 @@ steps:
   - wait: entry 9 durable on n2
   - wait: entry 9 durable on n5
   - kill: n2
-  - put: { key: k, value: 6, node: n4, awaited: false }
+  - put: { key: k, value: 6, node: n4, only: true, awaited: false }
   - wait: entry 10 durable on n1
   - wait: entry 10 durable on n5
   - loss: { on: from n4, messages: AppendEntries, share: 100% }
     as: mute-c
-  - put: { key: l, value: 6, node: n4, awaited: false }
+  - put: { key: l, value: 6, node: n4, only: true, awaited: false }
   - wait: entry 11 durable on n4
   - kill: n4
 
@@ -107,8 +107,8 @@ steps:
   - wait: n3 is connected
   - campaign: n5
   - wait: n5 is leader
-  - put: { key: m, value: 7, node: n5, awaited: false }
-  - put: { key: m, value: 7, node: n5, awaited: false }
+  - put: { key: m, value: 7, node: n5, only: true, awaited: false }
+  - put: { key: m, value: 7, node: n5, only: true, awaited: false }
   - wait: entry 12 durable on n5
   - kill: n5
 
