@@ -37,6 +37,7 @@ const FOR_REAL_RUNS = [
   'kept-windows',
   'linearizability',
   'live-view',
+  'lost-writes',
   'outage-durations',
   'query-schemas',
   'state-caches',
