@@ -50,7 +50,7 @@ export const FEATURES: Readonly<Record<string, Feature>> = {
     files: 'src-main/scenarios src-main/cli/run resources/scenarios resources/profiles',
     tests: `unit/scenarios unit/cli/run-output cluster/bad-input cluster/scenarios/scenario-steps
       cluster/scenarios/scenario-verdict cluster/scenarios/scenarios cluster/scenarios/zones
-      cluster/crashes/interrupted`,
+      cluster/crashes/interrupted unit/released/scenarios unit/released/figure-7`,
   },
   'planted bugs': {
     files: 'src-main/node/planted-bugs.ts resources/scenarios/bugs',
@@ -84,7 +84,7 @@ export const FEATURES: Readonly<Record<string, Feature>> = {
   'stored data': {
     files: `src-main/trace/migrate src-main/lab/runs src-main/lab/storage test/golden/releases
       test/golden/traces src-main/experiments/results`,
-    tests: 'cluster/released-data unit/lab/sample unit/exercises/draft/released-drafts',
+    tests: 'cluster/released-data unit/lab/sample unit/exercises/draft/released-drafts unit/released',
   },
   'external traces': {
     files: 'src-main/trace-tasks src-main/lab/traces',
@@ -153,8 +153,8 @@ export const FEATURES: Readonly<Record<string, Feature>> = {
   },
   experiments: {
     files: 'src-main/experiments src-main/cli/experiments resources/experiments test/golden/results',
-    tests: `unit/experiments cluster/scenarios/shards cluster/scenarios/trials cluster/systems/etcd-claim
-      e2e/experiments`,
+    tests: `unit/experiments cluster/scenarios/shards cluster/scenarios/slurm-jobs cluster/scenarios/trials
+      cluster/systems/etcd-claim e2e/experiments unit/released/finished-folders`,
   },
   'experiments in the window': {
     files: `src-main/experiments/figure src-main/experiments/plan src-main/experiments/questions

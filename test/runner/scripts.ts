@@ -189,6 +189,10 @@ const REWRITES: Scripts = {
     summary: 'regenerates the transcripts in test/golden; review the diff',
     run: ['test/golden/rewrite.ts'],
   },
+  release: {
+    summary: 'stores what this commit accepts and writes, so that later versions are tested against it',
+    run: ['test/released/add-release.ts'],
+  },
   schedule: {
     summary: 'prints a FILE.schedule.json as a transcript, and changes no file',
     run: ['test/golden/replay.ts'],
