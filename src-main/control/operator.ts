@@ -429,7 +429,7 @@ export class ClusterOperator {
       Math.min(RECEIPT_TIMEOUT_MS, deadline.leftMs),
       deadline.order.signal,
     );
-    deadline.assertTimeLeft(`${node} has not received the command`);
+    deadline.assertTimeLeft(`${node} has not accepted the command`);
     if (heard === undefined) return NOT_RECEIVED;
     if (heard.refusal === undefined) deadline.order.onAccepted?.(sentNs);
     return heard.refusal;

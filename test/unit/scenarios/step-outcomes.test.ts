@@ -95,7 +95,7 @@ it.each([
   [
     'before the first commit',
     ['kill: followers'],
-    'n1 has not received the command (n1 rejected the command: the leader has not yet committed an entry in term 1)',
+    'n1 has not accepted the command (n1 rejected the command: the leader has not yet committed an entry in term 1)',
   ],
 ])('says why a membership change timed out %s', async (_, steps, reason) => {
   const { failure } = await simulateSteps(...steps, 'remove: n2, within: 1s');
