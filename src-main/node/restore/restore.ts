@@ -122,10 +122,11 @@ function assertStateKnown(
       )
       .pluck()
       .get(id) as number | null;
+    // The time is rounded up, so that a fork at the printed time succeeds.
     const when =
       startedNs === null
         ? 'and it never did'
-        : `until ${formatTimestamp(startedNs, 3)}. Fork the run at that time or later`;
+        : `until ${formatTimestamp(Math.ceil(startedNs / 1e6) * 1e6, 3)}. Fork the run at that time or later`;
     throw new NotRestorableError(
       `${id} cannot be restored at ${formatTimestamp(atNs, 3)}: it ${startedNs === null ? 'had not started,' : 'did not start'} ${when}.`,
     );

@@ -35,3 +35,11 @@ it('counts the client operations that were in flight', async () => {
     ],
   ]);
 });
+
+it('names a time at which the nodes have started, if the fork is too early', async () => {
+  const traceFile = await simulate(folder, { steps: [{ after: '10ms', end: 'run' }] });
+  const restoreAt = (atNs: number) =>
+    restoreDisksFromTrace({ kind: 'restore', traceFile, atNs, folder: folder.file('disks') });
+  expect(() => restoreAt(0)).toThrow('at 0.000 s: it did not start until 0.001 s. Fork the run at that time');
+  expect(() => restoreAt(1e6)).not.toThrow();
+});
