@@ -27,7 +27,7 @@ inAnyWindow('the main workflow', (open) => {
     await person.press('Shift+E');
     await expect
       .poll(() => page.getByRole('status').textContent(), { timeout: WAIT_MS })
-      .toMatch(/^\d.*n\d.* term \d|n\d is elected/);
+      .toMatch(/^\d.*n\d.* term \d/);
     expect(person.actions).toBeLessThanOrEqual(ACTIONS_MAX);
     await takeScreenshot(window, 'journey-end');
 
