@@ -3,6 +3,7 @@
  * committed it, and any conflicting commits.
  */
 import type { LogIndex, Term } from '../../consensus/replica.ts';
+import type { SameTermEntryRange } from '../../consensus/status.ts';
 import type { NodeStateTracker } from './known-nodes.ts';
 import type { EventRef } from './finding.ts';
 import type { EventHeader } from '../../trace/model/events.ts';
@@ -10,14 +11,14 @@ import { toEventRef } from './finding.ts';
 import { LogTermRanges, UNKNOWN_TERM, findFirstTermMismatch } from './log-runs.ts';
 import type { PayloadOf, RuleHandlers } from './rule-handlers.ts';
 
-/** Two different entries committed at one index. */
+/** A commit of other entries than were committed before. `index` is the first at which they differ. */
 interface CommitConflict {
   readonly index: LogIndex;
   /** The term of the entry that was committed first. `otherTerm` is the term of the conflicting entry. */
   readonly term: Term;
   readonly otherTerm: Term;
-  /** The commit index after the conflicting commit. */
-  readonly to: LogIndex;
+  /** All conflicting entries of the commit. In Paxos, the slots between and after them can agree. */
+  readonly ranges: readonly SameTermEntryRange[];
   readonly other: EventRef;
 }
 
@@ -68,6 +69,15 @@ export class CommittedSequence {
     return this.#terms.termAt(index);
   }
 
+  /** Returns the first commit of another entry at this index, with the term of that entry. */
+  findConflictAt(index: LogIndex): { readonly term: Term; readonly by: EventRef } | undefined {
+    for (const { ranges, other } of this.conflicts) {
+      const range = ranges.find(({ first, last }) => first <= index && index <= last);
+      if (range !== undefined) return { term: range.term, by: other };
+    }
+    return undefined;
+  }
+
   /** Returns the event that first committed the entry. */
   committedBy(index: LogIndex): EventRef | undefined {
     if (index <= this.#forgottenTo) return undefined;
@@ -97,8 +107,10 @@ export class CommittedSequence {
     if (by !== undefined) this.#extensions.push({ to: index, by });
     this.#forgottenTo = Math.min(this.#forgottenTo, index);
     for (const skipped of this.skipped) if (skipped > index) this.skipped.delete(skipped);
-    for (const [at, conflict] of this.conflicts.entries())
-      this.conflicts[at] = { ...conflict, to: Math.min(conflict.to, index) };
+    for (const [at, conflict] of this.conflicts.entries()) {
+      const ranges = conflict.ranges.map((range) => ({ ...range, last: Math.min(range.last, index) }));
+      this.conflicts[at] = { ...conflict, ranges };
+    }
   }
 
   #commit(event: PayloadOf<'commit'>, at: EventHeader): void {
@@ -116,8 +128,14 @@ export class CommittedSequence {
   #compare(at: EventHeader, log: LogTermRanges, from: LogIndex, to: LogIndex): void {
     const index = findFirstTermMismatch(this.#terms, log, from, to);
     if (index === undefined) return;
+    const ranges: SameTermEntryRange[] = [];
+    for (let first: LogIndex | undefined = index; first !== undefined;) {
+      const last = Math.min(this.#terms.runEndAt(first), log.runEndAt(first), to);
+      ranges.push({ first, last, term: log.termAt(first) });
+      first = findFirstTermMismatch(this.#terms, log, last + 1, to);
+    }
     const term = this.#terms.termAt(index);
-    this.conflicts.push({ index, term, otherTerm: log.termAt(index), to, other: toEventRef(at) });
+    this.conflicts.push({ index, term, otherTerm: log.termAt(index), ranges, other: toEventRef(at) });
   }
 
   #extend(event: PayloadOf<'commit'>, at: EventHeader, log: LogTermRanges, first: LogIndex): void {

@@ -228,16 +228,30 @@ export const KNOWN_CORRECTIONS: readonly KnownCorrection[] = [
     code: 'miscounted-losses',
     measures: { lostWrites: 2 },
     text: 'lost writes were counted in the log of the last leader only',
+    // A new Paxos leader may lack chosen values until it has recovered them.
+    affects: ({ scenario }) => canLoseCommittedEntries(scenario) || isPaxos(scenario),
+  },
+  {
+    code: 'overcounted-losses',
+    measures: { lostWrites: 3 },
+    text: 'a write could count as lost because nodes disagreed about an earlier entry',
+    // In a correct Raft, logs that differ at one index also differ at all later ones.
     affects: ({ scenario }) =>
-      scenario.bug !== undefined ||
-      // A new Paxos leader may lack chosen values until it has recovered them.
-      readProfile(scenario.cluster.profile, scenario.cluster.protocol).protocol !== 'raft' ||
-      hasFault(scenario, ({ type }) =>
-        ['lying-disk', 'stale-disk', 'wiped-disk', 'bit-rot'].includes(type),
-      ) ||
-      hasStep(scenario, ({ nemesis, forceNewCluster }) => nemesis ?? forceNewCluster),
+      scenario.bug !== undefined || (isPaxos(scenario) && canLoseCommittedEntries(scenario)),
   },
 ];
+
+function isPaxos({ cluster }: Scenario): boolean {
+  return readProfile(cluster.profile, cluster.protocol).protocol !== 'raft';
+}
+
+function canLoseCommittedEntries(scenario: Scenario): boolean {
+  return (
+    scenario.bug !== undefined ||
+    hasFault(scenario, ({ type }) => ['lying-disk', 'stale-disk', 'wiped-disk', 'bit-rot'].includes(type)) ||
+    hasStep(scenario, ({ nemesis, forceNewCluster }) => nemesis ?? forceNewCluster)
+  );
+}
 
 export function toRevisions(revision: number, measures: readonly MeasureId[]): MeasureRevisions {
   return Object.fromEntries(measures.map((id) => [id, revision]));

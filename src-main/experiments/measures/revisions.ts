@@ -30,7 +30,7 @@ const MEASURE_REVISIONS: MeasureRevisions = {
   commitLatency: 2,
   commitLatencyP99: 2,
   throughput: 3,
-  lostWrites: 2,
+  lostWrites: 3,
   unavailableShare: 4,
   affectedRanges: 4,
   medianRecovery: 4,

@@ -16,6 +16,8 @@ const RUNS: readonly (RunId & { readonly is: RegExp })[] = [
   { kind: 'simulation', seed: 731_041, is: /^paxos with gap-applied-over, .* 8 lost writes/ },
   // The last leader keeps a write that the other nodes have overwritten.
   { kind: 'simulation', seed: 771_139, is: /^paxos with learns-by-index, .* 1 lost write/ },
+  // One commit has two conflicting slots, and then 13 that agree.
+  { kind: 'simulation', seed: 5_371, is: /^paxos with learns-by-index, .* 4 lost writes/ },
   // A leader with a lower ballot is elected late.
   { kind: 'simulation', seed: 731_122, is: /^paxos, .* 0 violations$/ },
   // A planned transfer beside one outage, and beside several.

@@ -157,6 +157,21 @@ const acknowledged = (index: number): EventPayload => ({
   attempts: 1,
 });
 
+describe('No lost writes', () => {
+  it.each([
+    [1, []],
+    [2, ['Operation y was acknowledged at slot 2, but n3 learned a different value there']],
+  ])('judges a write in slot 2 by that slot alone, if nodes disagree about slot %i', (slot, expected) => {
+    const history = new PaxosHistory().accept('n1', 1, 202, 202, 'x').accept('n1', 2, 202, 202, 'y');
+    history.commit('n1', 2).record('load', acknowledged(2));
+    for (const at of [1, 2]) history.accept('n3', at, at === slot ? 103 : 202);
+    history.commit('n3', 2);
+    expect(texts(history, 'acknowledged-never-lost')).toEqual(
+      expected.map((text) => expect.stringContaining(text)),
+    );
+  });
+});
+
 describe('a rule shared by all protocols', () => {
   it.each([
     [

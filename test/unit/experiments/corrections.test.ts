@@ -68,6 +68,10 @@ it('doubts lost writes only if a node can lack an acknowledged write as the lead
   expect(listCodes(KILL, { measures })).toEqual([]);
   expect(listCodes(KILL, { measures, cluster: 'protocol: paxos,' })).toEqual(['miscounted-losses']);
   expect(listCodes('{ lyingDisk: all }', { measures })).toEqual(['miscounted-losses']);
+  expect(listCodes('{ lyingDisk: all }', { measures, cluster: 'protocol: paxos,' })).toEqual([
+    'miscounted-losses',
+    'overcounted-losses',
+  ]);
 });
 
 it('names no specific reason if it cannot read the scenario', () => {

@@ -172,10 +172,10 @@ export class NoLostWritesRule implements InvariantRule {
       }
       return;
     }
-    const other = sequence.conflicts.find((conflict) => conflict.index <= index && index <= conflict.to);
+    const other = sequence.findConflictAt(index);
     if (other !== undefined) {
-      const sentence = `${prefix}, but ${other.other.source} ${words.learned} a different ${words.value} there, from ${words.named(other.otherTerm)} instead of ${words.named(term)}`;
-      this.#report(sentence, at, [sequence.committedBy(index), other.other]);
+      const sentence = `${prefix}, but ${other.by.source} ${words.learned} a different ${words.value} there, from ${words.named(other.term)} instead of ${words.named(term)}`;
+      this.#report(sentence, at, [sequence.committedBy(index), other.by]);
     } else if (found || this.#isCommittedAt(acknowledged, term, prefix))
       this.#requireHeld(acknowledged, term, prefix);
   }
