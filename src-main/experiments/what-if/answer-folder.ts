@@ -1,7 +1,6 @@
 /** Writes the answer to the folder of `what-if --out`, and reads a folder to which this version cannot add trials. */
 import { writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { isDeepStrictEqual } from 'node:util';
 import { tryReadJson } from '../../runtime/try-read-json.ts';
 import { CURRENT_REVISIONS } from '../measures/revisions.ts';
 import { combineCorrections } from '../model/result-changes.ts';
@@ -58,12 +57,15 @@ export function readEarlierAnswer(
   return withStoredResults(folder, (saved) => {
     const { head, scenarios, systems } = saved;
     const { experiment } = plan;
+    const reasons = saved.findCorrections()?.reasons ?? [];
+    // Without such a change in the lab, other scenarios mean that the input has changed.
     const isEarlier =
-      !isDeepStrictEqual(saved.revisions, CURRENT_REVISIONS) ||
+      reasons.length > 0 ||
+      saved.revisions.schedule !== CURRENT_REVISIONS.schedule ||
       listChangedProfiles(scenarios, saved.asked?.profiles).length > 0;
     if (!isEarlier || head.title !== experiment.title || systems[0]?.id !== experiment.points[0]?.system?.id)
       return undefined;
-    const corrections = combineCorrections([OTHER_MODEL, ...(saved.findCorrections()?.reasons ?? [])]);
+    const corrections = combineCorrections([OTHER_MODEL, ...reasons]);
     return { ...answer, ...(corrections && { corrections }) };
   });
 }

@@ -1,5 +1,5 @@
 /** Repeats the commands with `--out` on the folders that they finished in each release. */
-import { cpSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { cpSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
@@ -53,6 +53,24 @@ describe.each(['what-if', 'what-if-change'] as const)('%s', (name) => {
     expect(stderr.includes(WARNING)).toBe(answer.corrections !== undefined);
     if (answer.corrections !== undefined) expect(readJson(out, 'answer.json')).toEqual(stored);
   });
+});
+
+it('what-if refuses its own folder after an edit of the scenario', async () => {
+  const [file, out] = [path.join(folder, 'crash.yaml'), path.join(folder, 'edited')];
+  const ask = (after: string) => {
+    const steps = [{ after, kill: 'leader' }, { wait: 'leader elected' }, { end: 'run' }];
+    const scenario = {
+      format: 'quorum-lab/scenario',
+      version: 1,
+      title: 'Crash',
+      cluster: { nodes: 3 },
+      steps,
+    };
+    writeFileSync(file, JSON.stringify(scenario));
+    return callCli('what-if', file, '--nodes=5', '--trials=2', '--out', out);
+  };
+  expect((await ask('1s')).code).toBe(0);
+  expect(await ask('2s')).toMatchObject({ code: 2, stdout: '' });
 });
 
 describe('what-if on a folder from before a correction', () => {
