@@ -139,7 +139,7 @@ describe('API validation of bookmarks', () => {
     });
     const refused = [
       { ...bookmark, title: '  ' },
-      { ...bookmark, note: 'x'.repeat(4_001) },
+      { ...bookmark, note: 'x'.repeat(5_001) },
       { ...bookmark, atNs: -1 },
       { ...bookmark, path: '/etc' },
     ];
