@@ -3,7 +3,7 @@ import path from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { describesStoredTrials, findChanges, isStoredExperiment } from '../../experiments/results/changes.ts';
 import {
-  openStoredResults,
+  withStoredResults,
   type ExperimentResultsDatabase,
 } from '../../experiments/results/saved-results.ts';
 import { buildOutline, readStoredOutline } from '../../experiments/results/stored-outline.ts';
@@ -27,9 +27,8 @@ export function reportStoredResults(
   shard: Shard | undefined,
   flags: ExperimentFlags,
 ): number | undefined {
-  const saved = flags.out === undefined ? undefined : openStoredResults(path.resolve(flags.out));
-  if (saved === undefined) return undefined;
-  try {
+  if (flags.out === undefined) return undefined;
+  return withStoredResults(path.resolve(flags.out), (saved) => {
     if (!isDeepStrictEqual(saved.asked?.shard, shard)) return undefined;
     const current = readYaml(source.file, source.text, experimentFieldsSchema).value;
     const isBuiltIn = isOfBuiltIn(saved, source, current, flags);
@@ -51,9 +50,7 @@ export function reportStoredResults(
       return reportResults(source.name, saved, request, { experiment, counted, changes });
     const trials = counted.reduce((sum, count) => sum + count, 0);
     return reportShard(source.name, { shard, trials, file: saved.file, changes }, flags);
-  } finally {
-    saved.close();
-  }
+  });
 }
 
 /** True if the results come from any version of the built-in experiment that the command names. */

@@ -192,8 +192,11 @@ export class ExperimentResultsDatabase {
   }
 }
 
-/** Opens the results in a folder. Returns undefined if they cannot be read, or if a lab is still writing them. */
-export function openStoredResults(folder: string): ExperimentResultsDatabase | undefined {
+/** Passes the results in a folder to `read`. Returns undefined if they cannot be opened, or a lab is still writing them. */
+export function withStoredResults<Value>(
+  folder: string,
+  read: (saved: ExperimentResultsDatabase) => Value | undefined,
+): Value | undefined {
   let saved: ExperimentResultsDatabase;
   try {
     saved = new ExperimentResultsDatabase(getResultsFilePath(folder));
@@ -201,7 +204,9 @@ export function openStoredResults(folder: string): ExperimentResultsDatabase | u
     // The caller reports why it could not use the folder.
     return undefined;
   }
-  if (saved.summary('').state !== 'running') return saved;
-  saved.close();
-  return undefined;
+  try {
+    return saved.summary('').state === 'running' ? undefined : read(saved);
+  } finally {
+    saved.close();
+  }
 }

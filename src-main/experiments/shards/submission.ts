@@ -1,10 +1,9 @@
 /** What a scheduler's job knows about the command that submitted it. */
-import { createHash } from 'node:crypto';
 import { z } from 'zod';
 import { getAppVersion } from '../../runtime/version.ts';
 import { FileError } from '../../scenarios/text-file.ts';
 import type { Experiment } from '../trials/experiment.ts';
-import { hashExperimentInputs } from '../trials/fingerprint.ts';
+import { hashExperimentInputs, hashJson } from '../trials/fingerprint.ts';
 import { experimentRunSettingsSchema } from '../trials/results-file.ts';
 import type { ShardGaps } from './merge.ts';
 import { isFinishedWith, readStoredResults } from './stored-shard.ts';
@@ -74,5 +73,5 @@ export function findSubmissionGaps(
 
 /** Returns 12 hexadecimal digits, for the name of a job or a folder. */
 export function hashBriefly(value: unknown): string {
-  return createHash('sha256').update(JSON.stringify(value)).digest('hex').slice(0, 12);
+  return hashJson(value).slice(0, 12);
 }

@@ -114,7 +114,7 @@ function setsBehaviour(options: ProtocolOptions): boolean {
   return Object.keys(inOrder(options)).some((name) => Object.hasOwn(DEFAULT_BEHAVIOUR_OPTIONS, name));
 }
 
-function hashJson(value: unknown): string {
+export function hashJson(value: unknown): string {
   return createHash('sha256').update(JSON.stringify(value)).digest('hex');
 }
 

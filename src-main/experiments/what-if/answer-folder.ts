@@ -6,7 +6,7 @@ import { CURRENT_REVISIONS } from '../measures/revisions.ts';
 import { combineCorrections } from '../model/result-changes.ts';
 import type { CorrectionReason } from '../model/results.ts';
 import type { WhatIfResult } from '../model/what-if.ts';
-import { openStoredResults, type ExperimentResultsDatabase } from '../results/saved-results.ts';
+import { withStoredResults } from '../results/saved-results.ts';
 import { getMaxTrialCount, type Experiment } from '../trials/experiment.ts';
 import { hasSameInputs, listChangedProfiles } from '../trials/fingerprint.ts';
 import type { TrialResult } from '../trials/trial.ts';
@@ -82,16 +82,4 @@ function answersRequest(answer: WhatIfResult, { change }: WhatIfRequest, plan: W
     answer.engine === experiment.engine &&
     answer.trials === getMaxTrialCount(experiment)
   );
-}
-
-function withStoredResults<Value>(
-  folder: string,
-  read: (saved: ExperimentResultsDatabase) => Value | undefined,
-): Value | undefined {
-  const saved = openStoredResults(folder);
-  try {
-    return saved && read(saved);
-  } finally {
-    saved?.close();
-  }
 }
