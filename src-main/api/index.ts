@@ -20,6 +20,7 @@ export type * from '../trace/model/queries/timeline-rows.ts';
 export type * from '../trace/model/queries/rows.ts';
 export type * from '../trace/model/rounds/election-rounds.ts';
 export { getMeasuredEndNs } from '../trace/model/outages/outage-tracker.ts';
+export * from '../trace/model/outages/join-outages.ts';
 export { getLeaderlessTimeMs } from '../trace/model/elections/leaderless-periods.ts';
 export * from '../trace/model/state/state.ts';
 export {
