@@ -15,10 +15,10 @@ SELECT source AS node, CAST((body ->> '$.term') + 1 AS INTEGER) AS term, at_ns,
 FROM change c WHERE kind = 'role' AND body ->> '$.to' = 'pre-candidate' AND body ->> '$.from' <> 'pre-candidate';
 CREATE INDEX temp.pre_candidacy_by_term ON pre_candidacy (term);
 
--- Each acknowledgement, and how long operations were in flight from then until the next one.
+-- Each answer, and how long operations were in flight from then until the next one.
 CREATE TEMP TABLE acknowledged AS
 SELECT at_ns, lead(at_ns) OVER later AS next_ns, lead(waited_ns) OVER later - waited_ns AS waited_ns
-FROM client WHERE is_acknowledged WINDOW later AS (ORDER BY pos);
+FROM client WHERE is_acknowledged OR is_mismatch WINDOW later AS (ORDER BY pos);
 CREATE INDEX temp.acknowledged_by_time ON acknowledged (at_ns);
 
 CREATE TEMP TABLE elected AS
@@ -77,7 +77,15 @@ committed AS MATERIALIZED (
     SELECT p.step = (SELECT step FROM event e WHERE (e.source, e.incarnation, e.seq) = (a.leader, a.incarnation, a.seq)) FROM proposal p
     WHERE p.source = a.leader AND p.at_ns BETWEEN a.elected_ns AND a.until_ns AND p.seq > a.seq AND coalesce(p.ballot, a.term) = a.term
     ORDER BY p.at_ns, p.seq LIMIT 1
-  ), 0) OR coalesce((SELECT writes > 0 FROM client w WHERE w.at_ns < a.elected_ns ORDER BY w.at_ns DESC, w.pos DESC LIMIT 1), 0) AS had_to_commit
+  ), 0) OR coalesce((SELECT writes > 0 FROM client w WHERE w.at_ns < a.elected_ns ORDER BY w.at_ns DESC, w.pos DESC LIMIT 1), 0) AND NOT (
+    -- A write was waiting, but none reached this leader within a heartbeat interval.
+    (SELECT leader FROM able WHERE pos = a.pos) IS a.leader AND a.elected_ns + (SELECT ns FROM idle_after) < min(a.until_ns, coalesce((
+      SELECT min(p.at_ns) FROM proposal p WHERE p.source = a.leader AND p.at_ns >= a.elected_ns AND p.seq > a.seq AND coalesce(p.ballot, a.term) = a.term
+    ), (SELECT duration_ns FROM run)), coalesce((
+      SELECT min(c.at_ns) FROM event c INDEXED BY event_by_kind
+      WHERE c.kind = 'commit' AND c.at_ns BETWEEN a.elected_ns AND a.elected_ns + (SELECT ns FROM idle_after) AND c.source = a.leader AND c.seq > a.seq
+    ), 9e15))
+  ) AS had_to_commit
   FROM asked a
 ),
 failover AS MATERIALIZED ( -- after a leader that was lost before its first commit, the same failover continues

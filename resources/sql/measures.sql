@@ -45,10 +45,10 @@ FROM decisive JOIN trial_time LEFT JOIN replacing USING (number);
 
 -- firstCommit, downtime
 WITH served AS MATERIALIZED (
-  SELECT end_ns, (SELECT coalesce(max(completed_ns), 0) FROM operation WHERE outcome = 'ok' AND completed_ns <= end_ns) AS served_ns
+  SELECT end_ns, (SELECT coalesce(max(completed_ns), 0) FROM operation WHERE (outcome = 'ok' OR (outcome = 'fail' AND (log_index IS NOT NULL OR error IS 'compared unequal'))) AND completed_ns <= end_ns) AS served_ns
   FROM trial_time
 ),
-in_flight AS ( -- since the last acknowledgement
+in_flight AS ( -- since the last answer
   SELECT max(invoked_ns, served_ns) AS from_ns, min(coalesce(completed_ns, end_ns), end_ns) AS to_ns FROM served, operation
   WHERE invoked_ns <= end_ns AND coalesce(completed_ns, end_ns) > served_ns
 ),
@@ -91,7 +91,7 @@ WITH measured AS MATERIALIZED (
   SELECT calm_ns, end_ns, max(calm_ns, (SELECT min(invoked_ns) FROM operation WHERE call <> 'get')) AS from_ns FROM trial_time
 ),
 timed AS MATERIALIZED (
-  SELECT o.call = 'get' AS is_read, o.outcome = 'ok' AND o.completed_ns <= end_ns AS is_acknowledged, (outcome = 'ok' OR (outcome = 'fail' AND call = 'cas' AND log_index IS NOT NULL)) AS is_answered,
+  SELECT o.call = 'get' AS is_read, o.outcome = 'ok' AND o.completed_ns <= end_ns AS is_acknowledged, (outcome = 'ok' OR (outcome = 'fail' AND (log_index IS NOT NULL OR error IS 'compared unequal'))) AS is_answered,
     o.invoked_ns, o.completed_ns, end_ns, o.invoked_ns - coalesce(e.body ->> '$.waitedNs', 0) AS due_ns
   FROM measured, operation o LEFT JOIN event e ON e.kind = 'invoke' AND e.at_ns = o.invoked_ns AND e.body ->> '$.operation' = o.id
   WHERE o.invoked_ns BETWEEN calm_ns AND end_ns AND due_ns >= calm_ns

@@ -119,6 +119,11 @@ SELECT source, at_ns, seq, step, body ->> '$.last' AS last, body ->> '$.ballot' 
 WHERE kind = 'accept' OR (kind = 'append' AND body ->> '$.entries' IS NOT NULL);
 CREATE INDEX temp.proposal_by_source ON proposal (source, at_ns, seq);
 
+-- For the lab's own nodes, a waiting write counts as the leader's work only if it reaches the leader within this time.
+CREATE TEMP TABLE idle_after AS SELECT iif(
+  EXISTS (SELECT 1 FROM change WHERE kind = 'role' AND body ->> '$.via' IS NOT NULL), 9e15, coalesce((options ->> '$.heartbeatMs') * 1e6, 9e15)
+) AS ns FROM run;
+
 -- When a leader was lost, which one it was, when a leader could commit again, and when one was lost next.
 CREATE TEMP TABLE loss AS
 WITH switch AS (
@@ -212,17 +217,20 @@ WHERE (SELECT (c.at_ns, c.seq) < (left_ns, left_seq) FROM office WHERE leader = 
 CREATE INDEX temp.late_by_loss ON late (pos, at_ns);
 
 -- After each invocation or completion: how many writes are in flight, and for how long any operation has been in flight so far.
+-- A mismatch is a compare-and-set that found another value.
 CREATE TEMP TABLE invoked (operation TEXT PRIMARY KEY, is_write INTEGER);
 INSERT OR IGNORE INTO invoked SELECT body ->> '$.operation', body ->> '$.call' <> 'get' FROM event WHERE kind = 'invoke';
 CREATE TEMP TABLE client AS
 WITH step AS (
-  SELECT at_ns, seq, incarnation, body ->> '$.outcome' = 'ok' AS is_acknowledged, iif(kind = 'invoke', 1, -1) * (is_write IS NOT NULL) AS step, is_write
+  SELECT at_ns, seq, incarnation, iif(kind = 'invoke', 1, -1) * (is_write IS NOT NULL) AS step, is_write,
+    body ->> '$.outcome' = 'ok' AS is_acknowledged,
+    body ->> '$.outcome' = 'fail' AND (body ->> '$.index' IS NOT NULL OR body ->> '$.error' = 'compared unequal') AS is_mismatch
   FROM event LEFT JOIN invoked ON operation = body ->> '$.operation' WHERE kind IN ('invoke', 'complete')
 ),
 counted AS (
-  SELECT at_ns, is_acknowledged, row_number() OVER so_far AS pos, total(step * is_write) OVER so_far AS writes,
+  SELECT at_ns, is_acknowledged, is_mismatch, row_number() OVER so_far AS pos, total(step * is_write) OVER so_far AS writes,
     iif(sum(step) OVER so_far - step > 0, at_ns - lag(at_ns) OVER so_far, 0) AS waited_ns
   FROM step WINDOW so_far AS (ORDER BY at_ns, incarnation, seq)
 )
-SELECT pos, at_ns, is_acknowledged, writes, sum(waited_ns) OVER (ORDER BY pos) AS waited_ns FROM counted;
+SELECT pos, at_ns, is_acknowledged, is_mismatch, writes, sum(waited_ns) OVER (ORDER BY pos) AS waited_ns FROM counted;
 CREATE INDEX temp.client_by_time ON client (at_ns, pos);

@@ -453,7 +453,7 @@ function result(
     ...(totals.ballots === undefined ? {} : { ballots: totals.ballots }),
     longestDowntime: unanswered && {
       atMs: unanswered.fromNs / 1e6,
-      ms: (unanswered.toNs - unanswered.fromNs) / 1e6,
+      ms: unanswered.waitedNs / 1e6,
     },
     operations: { ...(run.cluster ?? totals).operations, ...losses },
     messages: (run.cluster ?? totals).messages,

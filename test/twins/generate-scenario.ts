@@ -16,13 +16,14 @@ const PROTOCOL_IDS = Object.keys(PROTOCOLS) as ProtocolId[];
 /**
  * Returns the text of a scenario for the lab's own nodes. Consecutive seeds cycle through the protocols, and every
  * odd seed plants a bug. A seed that ends in 5 starts with more stale reads than a check keeps as findings, if its
- * protocol has a leader.
+ * protocol has a leader. With a seed that ends in 8, two clients poll a lock instead of running a workload.
  */
 export function generateScenario(seed: number): string {
   const random = new Random(seed);
   const protocol = PROTOCOL_IDS[seed % PROTOCOL_IDS.length] as ProtocolId;
   const hasLeader = protocol !== 'basic-paxos';
   const readsStale = hasLeader && seed % 10 === 5;
+  const pollsLock = seed % 10 === 8;
   const bug = readsStale
     ? 'stale-read'
     : seed % 2 === 1
@@ -37,6 +38,7 @@ export function generateScenario(seed: number): string {
   };
   return writeScenario(random, {
     bug,
+    ...(pollsLock && { workload: { clients: 0 } }),
     // Without a leader, every operation needs both phases, which takes several times as many events.
     perSecond: hasLeader ? undefined : 15,
     cluster: {
@@ -50,7 +52,7 @@ export function generateScenario(seed: number): string {
       ...(readsStale ? generateStaleReads(random) : []),
       // A duplicated message is rare among the nemesis's faults, and is easily counted twice.
       { duplicate: { on: 'all', share: '20%' }, for: `${random.integer(200, 400)}ms` },
-      generateNemesis(random),
+      pollsLock ? generateLockPolls(random) : generateNemesis(random),
     ],
   });
 }
@@ -145,6 +147,18 @@ function generateStaleReads(random: Random): object[] {
   ];
 }
 
+/** Nearly every compare-and-set finds another value. */
+function generateLockPolls(random: Random): object {
+  const poll = (to: string) => ({
+    repeat: {
+      times: 40,
+      steps: [{ after: `${random.integer(20, 90)}ms`, cas: { key: 'lock', from: 'free', to } }],
+    },
+  });
+  const write = (value: string) => ({ put: { key: 'lock', value } });
+  return { parallel: [[generateNemesis(random)], [write('free'), poll('a'), write('free')], [poll('b')]] };
+}
+
 function generateNemesis(random: Random): object {
   const [every, lasting] = [
     { min: '150ms', max: '600ms' },
@@ -155,7 +169,10 @@ function generateNemesis(random: Random): object {
 
 function writeScenario(
   random: Random,
-  { perSecond, ...parts }: { bug?: string; perSecond?: number; cluster: object; steps: object[] },
+  {
+    perSecond,
+    ...parts
+  }: { bug?: string; workload?: object; perSecond?: number; cluster: object; steps: object[] },
 ): string {
   const workload = {
     clients: random.integer(2, 4),

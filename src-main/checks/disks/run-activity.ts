@@ -5,7 +5,7 @@ import type { Nanoseconds } from '../../trace/model/events.ts';
 import { getResultsStartNs } from '../../trace/model/given-logs-start.ts';
 import { readRunBounds } from '../../trace/reader/queries/run-bounds.ts';
 import { getDiscardedRangeEndNs } from '../../trace/reader/discarded-range.ts';
-import { IS_ANSWERED_WRITE } from '../../trace/reader/queries/costs/cost-sql.ts';
+import { IS_ANSWERED } from '../../trace/model/state/answers.ts';
 import { openDatabase, type SqliteDatabase } from '../../trace/sqlite.ts';
 import type { AckTimesAndElectionTerms, WriteTimes } from './audit-messages.ts';
 
@@ -42,7 +42,7 @@ function acknowledgedNs(trace: SqliteDatabase): Nanoseconds[] {
 function readWrites(trace: SqliteDatabase): WriteTimes[] {
   const writes = trace.prepare(
     `SELECT invoked_ns AS fromNs, coalesce(completed_ns, invoked_ns) AS toNs,
-       ${IS_ANSWERED_WRITE} AS answered
+       ${IS_ANSWERED} AS answered
      FROM operation WHERE call IN ('put', 'delete', 'cas') AND invoked_ns IS NOT NULL`,
   );
   const rows = writes.all() as { fromNs: Nanoseconds; toNs: Nanoseconds; answered: number }[];

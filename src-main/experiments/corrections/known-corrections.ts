@@ -239,7 +239,44 @@ export const KNOWN_CORRECTIONS: readonly KnownCorrection[] = [
     affects: ({ scenario }) =>
       scenario.bug !== undefined || (isPaxos(scenario) && canLoseCommittedEntries(scenario)),
   },
+  {
+    code: 'waiting-writes',
+    measures: { unavailable: 4, leaderless: 5, firstCommit: 3, downtime: 3 },
+    text: 'a write that waited at a node without a quorum could count as an outage',
+    affects: ({ scenario }) => canStrandWrite(scenario),
+  },
+  {
+    code: 'idle-leaders',
+    measures: {
+      ...toRevisions(5, FAILOVER_MEASURES),
+      ...toRevisions(4, ['splitVotes', 'termsWithoutLeader']),
+      electedBehind: 3,
+    },
+    text: 'a failover could continue past a leader that had nothing to propose',
+    affects: ({ scenario }) => canStrandWrite(scenario) && canLoseNewLeader(scenario),
+  },
+  {
+    code: 'compare-and-set-waits',
+    measures: { downtime: 3 },
+    text: 'a compare-and-set that found another value did not count as an answer',
+    affects: ({ scenario }) => hasStep(scenario, ({ cas }) => cas),
+  },
+  {
+    code: 'compare-and-set-latency',
+    measures: toRevisions(3, ['commitLatency', 'commitLatencyP99', 'writeLatency', 'writeLatencyP99']),
+    text: 'on another system, a compare-and-set that found another value counted as the slowest write',
+    affects: ({ scenario, isSimulated, answeredEveryWrite }) =>
+      !isSimulated && !answeredEveryWrite && hasStep(scenario, ({ cas }) => cas),
+  },
 ];
+
+/** In Raft, a new leader has its no-op to commit, and a client soon finds a leader unless it may ask only one node. */
+function canStrandWrite(scenario: Scenario): boolean {
+  const hasClients = listWorkloads(scenario).length > 0 || hasStep(scenario, getClientCallName);
+  return isPaxos(scenario) || scenario.cluster.options.termStartNoOp === false
+    ? hasClients
+    : hasStep(scenario, (step) => (step.put ?? step.delete ?? step.cas)?.only);
+}
 
 function isPaxos({ cluster }: Scenario): boolean {
   return readProfile(cluster.profile, cluster.protocol).protocol !== 'raft';

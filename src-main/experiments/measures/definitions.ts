@@ -15,7 +15,7 @@ const ONE_GROUP_DEFINITIONS = {
   firstCommit:
     "the time from the new leader's election until its commit index first advances, if there is anything to commit",
   downtime:
-    'the longest wait between two acknowledgements around the election, counting only time in which an operation was in flight',
+    'the longest wait between two answers around the election, counting only time in which an operation was in flight',
   outage:
     'the time from the loss of the leader (in basic Paxos, from the last fault) until an operation that started afterwards is acknowledged. Despite its id, this is not the length of an outage',
   splitVotes:

@@ -1,9 +1,9 @@
 /** The SQL that defines the measures, using the trace's tables and the views below. */
+import { IS_ANSWERED } from '../../trace/model/state/answers.ts';
 import {
   CATCH_UP_TYPES,
   CHAIN_START_KINDS,
   IS_ACKNOWLEDGED_WRITE,
-  IS_ANSWERED_WRITE,
   IS_LOG_CHANGE_OR_WRITE,
   IS_MESSAGE_OF_ELECTION,
 } from '../../trace/reader/queries/costs/cost-sql.ts';
@@ -63,10 +63,10 @@ WHERE EXISTS (SELECT 1 FROM election WHERE elected_ns <= end_ns) OR EXISTS (SELE
   iif(to_ns IS NULL, (end_ns - decisive.lost_ns) / 1e6, NULL) AS electionAtLeast
 FROM decisive JOIN trial_time LEFT JOIN replacing USING (number)`,
   `WITH served AS MATERIALIZED (
-  SELECT end_ns, (SELECT coalesce(max(completed_ns), 0) FROM operation WHERE outcome = 'ok' AND completed_ns <= end_ns) AS served_ns
+  SELECT end_ns, (SELECT coalesce(max(completed_ns), 0) FROM operation WHERE ${IS_ANSWERED} AND completed_ns <= end_ns) AS served_ns
   FROM trial_time
 ),
-in_flight AS ( -- since the last acknowledgement
+in_flight AS ( -- since the last answer
   SELECT max(invoked_ns, served_ns) AS from_ns, min(coalesce(completed_ns, end_ns), end_ns) AS to_ns FROM served, operation
   WHERE invoked_ns <= end_ns AND coalesce(completed_ns, end_ns) > served_ns
 ),
@@ -103,7 +103,7 @@ GROUP BY won.term`,
   SELECT calm_ns, end_ns, max(calm_ns, (SELECT min(invoked_ns) FROM operation WHERE call <> 'get')) AS from_ns FROM trial_time
 ),
 timed AS MATERIALIZED (
-  SELECT o.call = 'get' AS is_read, o.outcome = 'ok' AND o.completed_ns <= end_ns AS is_acknowledged, ${IS_ANSWERED_WRITE} AS is_answered,
+  SELECT o.call = 'get' AS is_read, o.outcome = 'ok' AND o.completed_ns <= end_ns AS is_acknowledged, ${IS_ANSWERED} AS is_answered,
     o.invoked_ns, o.completed_ns, end_ns, o.invoked_ns - coalesce(e.body ->> '$.waitedNs', 0) AS due_ns
   FROM measured, operation o LEFT JOIN event e ON e.kind = 'invoke' AND e.at_ns = o.invoked_ns AND e.body ->> '$.operation' = o.id
   WHERE o.invoked_ns BETWEEN calm_ns AND end_ns AND due_ns >= calm_ns

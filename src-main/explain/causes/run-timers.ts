@@ -1,29 +1,18 @@
 /** Reads the timers and the election settings of a run, from its options or its logs. */
 import type { TraceQueryFunction, Nanoseconds, TraceInfo } from '../../api/index.ts';
 import { isRecord } from '../../api/index.ts';
-import { readHeartbeatNs } from '../../trace/model/state/pending-entries.ts';
-import type { RunTimers } from '../../trace/model/faults/delay-estimates.ts';
+import { readTimers, type RunTimers } from '../../trace/model/faults/delay-estimates.ts';
 import type { EventOf, LoggedSettings } from '../../trace/model/events.ts';
 import type { LogEvidence } from './log-evidence.ts';
-import { SECOND, WINDOW_NS } from './time-windows.ts';
+import { SECOND } from './time-windows.ts';
 
 /** The limit on the commands that are searched for changes of the options. Scenarios make them first. */
 const CHANGES_MAX = 200;
 
-/** The defaults are those of etcd. A trace's options are untrusted. */
 export function readRunTimers({ options, groups }: Pick<TraceInfo, 'options' | 'groups'>): RunTimers {
-  const range = (options as { electionTimeoutMs?: { min?: unknown; max?: unknown } | null })
-    .electionTimeoutMs;
-  const toNs = (ms: unknown): number | undefined => (typeof ms === 'number' && ms > 0 ? ms * 1e6 : undefined);
-  const maxNs = toNs(range?.max) ?? WINDOW_NS.electionTimeout;
-  const minNs = toNs(range?.min) ?? maxNs / 2;
-  const heartbeatNs = readHeartbeatNs(options);
-  return {
-    heartbeatNs: heartbeatNs === Infinity ? minNs / 10 : heartbeatNs,
-    minNs,
-    // A follower of a sleeping range can start its election a second after it wakes, however short its timeout is.
-    maxNs: groups === undefined ? maxNs : Math.max(maxNs, SECOND),
-  };
+  const timers = readTimers(options);
+  // A follower of a sleeping range can start its election a second after it wakes, however short its timeout is.
+  return groups === undefined ? timers : { ...timers, maxNs: Math.max(timers.maxNs, SECOND) };
 }
 
 /** Returns the run's options with the changes that its scenario or a fork had made by that time. */

@@ -1,4 +1,5 @@
 /** The time windows of the rules in `explain/summary` and `explain/causes`, each with its reason. */
+import { DEFAULT_ELECTION_TIMEOUT_NS } from '../../trace/model/faults/delay-estimates.ts';
 
 export const SECOND = 1e9;
 const MILLISECOND = 1e6;
@@ -29,8 +30,7 @@ export const WINDOW_NS = {
   loaded: 60 * SECOND,
 
   // Elections.
-  /** The longest election timeout of etcd, which is assumed if a run does not state its own. */
-  electionTimeout: 2 * SECOND,
+  electionTimeout: DEFAULT_ELECTION_TIMEOUT_NS,
   /** An election that began earlier than this before a loss is not part of it. */
   election: 5 * SECOND,
   /** The followers of a lost leader start their elections within this time. It is Consul's longest timeout. */

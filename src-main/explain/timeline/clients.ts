@@ -1,85 +1,9 @@
-/**
- * The data for the Timeline's clients row: acknowledged operations, and the periods in which none was
- * acknowledged.
- */
-import type { ElectionRow, OperationBucket, OperationRow } from '../../api/index.ts';
-import { formatDuration, formatMilliseconds, getLeaderlessTimeMs } from '../../api/index.ts';
+/** Lays out the Timeline's clients row: the bars of acknowledged operations, and single operations. */
+import type { OperationBucket, OperationRow } from '../../api/index.ts';
 import { quantile, sortAscending } from '../../runtime/quantile.ts';
 import type { TimelineAxis } from '../drawing/axis.ts';
-import { getElectionEndNs, assignSpansToRows } from '../drawing/spans.ts';
-import { isWaitLikeOutage } from '../wording/client-wait.ts';
+import { assignSpansToRows } from '../drawing/spans.ts';
 import type { TimelineLayout } from './layout.ts';
-
-/** A period in which clients were active but no operation was acknowledged. */
-export interface DowntimePeriod {
-  readonly fromNs: number;
-  readonly toNs: number;
-  readonly text: string;
-}
-
-/**
- * Periods without an acknowledged operation that are shorter than this are normal. They are not shown as
- * downtime unless they contain an election.
- */
-const SILENCE_NS_MIN = 150_000_000;
-const SILENT_BUCKETS_MIN = 3;
-
-/**
- * Drops the buckets at the start of a silence in which no client was waiting, as when the workload is off.
- * `next` is the bucket that ends the silence. Its slowest operation shows since when a client has waited.
- */
-function trimIdleBuckets(
-  silent: readonly OperationBucket[],
-  next: OperationBucket | undefined,
-): readonly OperationBucket[] {
-  const waitingSinceNs = next === undefined ? Infinity : next.fromNs - (next.maxMs ?? 0) * 1e6;
-  const firstActive = silent.find(({ invoked, failed, unknown }) => invoked + failed + unknown > 0);
-  // An operation that gives up before any other is invoked has been waiting since before the silence.
-  if (firstActive && firstActive.failed + firstActive.unknown > 0) return silent;
-  const fromNs = Math.min(waitingSinceNs, firstActive?.fromNs ?? Infinity);
-  return silent.filter(({ toNs }) => toNs > fromNs);
-}
-
-/**
- * Finds consecutive time buckets in which operations were pending or invoked but none was acknowledged. If
- * such a period overlaps an election, its label has the exact wait, if that differs much from the failover.
- * Otherwise the duration is only as precise as the buckets, and the label says "about".
- */
-export function findDowntimePeriods(
-  buckets: readonly OperationBucket[],
-  elections: readonly ElectionRow[],
-): DowntimePeriod[] {
-  const periods: DowntimePeriod[] = [];
-  let served = false;
-  let start = 0;
-  const close = (end: number): void => {
-    const silent = served ? trimIdleBuckets(buckets.slice(start, end), buckets[end]) : [];
-    const [first, last] = [silent[0], silent.at(-1)];
-    if (!first || !last || silent.length < SILENT_BUCKETS_MIN) return;
-    const election = elections.findLast(
-      (row) => row.startedNs < last.toNs && getElectionEndNs(row) > first.fromNs && row.downtimeMs !== null,
-    );
-    if (!election && last.toNs - first.fromNs < SILENCE_NS_MIN) return;
-    const text = labelWait(last.toNs - first.fromNs, election);
-    periods.push({ fromNs: first.fromNs, toNs: last.toNs, text });
-  };
-  for (const [position, bucket] of buckets.entries()) {
-    if (bucket.acknowledged === 0) continue;
-    close(position);
-    served = true;
-    start = position + 1;
-  }
-  close(buckets.length);
-  return periods;
-}
-
-function labelWait(bucketsNs: number, election: ElectionRow | undefined): string {
-  if (election === undefined || election.downtimeMs === null)
-    return `clients waited about ${formatDuration(bucketsNs)}`;
-  return isWaitLikeOutage(election.downtimeMs, getLeaderlessTimeMs(election))
-    ? 'clients waited'
-    : `clients waited ${formatMilliseconds(election.downtimeMs)}`;
-}
 
 /**
  * Returns the value that corresponds to a full-height bar: the most operations acknowledged in any bucket,

@@ -6,7 +6,7 @@ import type { OperationBucket, OperationRow } from '../../api/index.ts';
 import type { TimelineAxis } from '../drawing/axis.ts';
 import type { Palette } from '../drawing/palette.ts';
 import { measureTextWidth } from '../drawing/text-width.ts';
-import type { DowntimePeriod } from './clients.ts';
+import type { ClientWait } from './load-client-waits.ts';
 import { getMaxAcknowledgedPerBucket, layoutOperations } from './clients.ts';
 import type { TimelineLayout } from './layout.ts';
 
@@ -15,7 +15,7 @@ export function drawClientOperationsRow(
   context: CanvasRenderingContext2D,
   given: {
     readonly buckets: readonly OperationBucket[];
-    readonly silences: readonly DowntimePeriod[];
+    readonly silences: readonly ClientWait[];
     /** The individual operations, or null if there are too many to tell apart. */
     readonly operations: readonly OperationRow[] | null;
     readonly fullBarRate?: number | undefined;
@@ -35,7 +35,7 @@ export function drawClientOperationsRow(
 
 function drawSilences(
   context: CanvasRenderingContext2D,
-  periods: readonly DowntimePeriod[],
+  periods: readonly ClientWait[],
   layout: TimelineLayout,
   axis: TimelineAxis,
   palette: Palette,
@@ -103,7 +103,7 @@ function drawOperations(
 
 function writeSilences(
   context: CanvasRenderingContext2D,
-  periods: readonly DowntimePeriod[],
+  periods: readonly ClientWait[],
   layout: TimelineLayout,
   axis: TimelineAxis,
   palette: Palette,

@@ -30,8 +30,7 @@ import { getViewportDurationNs } from '../drawing/viewport.ts';
 import { computeMedianTransitNs } from './arrows.ts';
 import type { LoadedRange } from './loaded-ranges.ts';
 import { getBucketDurationNs, getMaxMessageArrows, getTimeRangeToLoad } from './loaded-ranges.ts';
-import type { DowntimePeriod } from './clients.ts';
-import { findDowntimePeriods } from './clients.ts';
+import { loadClientWaits, type ClientWait } from './load-client-waits.ts';
 import type { MessageHeatMap } from './message-heat-map.ts';
 import { buildMessageHeatMap } from './message-heat-map.ts';
 import type { LogActivity } from './log-activity.ts';
@@ -82,8 +81,8 @@ export interface TimelineData extends WholeRunAnnotations {
   /** The numbers of messages that match the filter, or null if no filter is active. */
   readonly passing: FilterMatchCounts | null;
   readonly buckets: readonly OperationBucket[];
-  /** The periods in which clients waited and no operation was acknowledged. */
-  readonly silences: readonly DowntimePeriod[];
+  /** The periods in which clients waited without an answer. */
+  readonly silences: readonly ClientWait[];
   /** The individual client operations, or null if there are too many. */
   readonly operations: readonly OperationRow[] | null;
   readonly marks: readonly TimelineMarker[];
@@ -186,7 +185,10 @@ export async function loadTimelineData(
   const [lanes, traffic, clients, commits, marks, ballots, operations] = await Promise.all([
     query('lanes', window),
     loadMessages(query, request, columns),
-    query('operationBuckets', bars),
+    query('operationBuckets', bars).then(async ({ buckets }) => ({
+      buckets,
+      waits: await loadClientWaits(query, buckets, facts.elections),
+    })),
     query('commits', columns),
     query('marks', { ...bars, ...(request.filter && { filter: request.filter }) }),
     request.isLed ? NO_BALLOTS : query('ballots', { ...bars, limit: BALLOTS_MAX }),
@@ -205,7 +207,7 @@ export async function loadTimelineData(
     passing: traffic.passing,
     haze: traffic.haze.length > 0 ? buildMessageHeatMap(traffic, nodes, columns) : null,
     buckets: clients.buckets,
-    silences: findDowntimePeriods(clients.buckets, facts.elections),
+    silences: clients.waits,
     operations: operations && operations.total <= OPERATIONS_MAX ? operations.operations : null,
     marks: marks.marks,
     ballots: ballots.ballots,

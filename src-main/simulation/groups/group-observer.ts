@@ -13,6 +13,7 @@ import {
   type MessageId,
   type Nanoseconds,
 } from '../../trace/model/events.ts';
+import { isAnswer } from '../../trace/model/state/answers.ts';
 
 /** A write or a read, as its client saw it. */
 export interface ObservedCall extends WriteTimes {
@@ -81,14 +82,19 @@ export class GroupObserver {
     if (ELECTION_EVENT_KINDS.has(payload.kind)) this.#followLeader(payload, head);
   }
 
-  #complete(
-    { operation: id, outcome, index }: Extract<EventPayload, { kind: 'complete' }>,
-    toNs: Nanoseconds,
-  ): void {
+  #complete(result: Extract<EventPayload, { kind: 'complete' }>, toNs: Nanoseconds): void {
+    const { operation: id, outcome, index = null } = result;
     const { fromNs = toNs, call } = this.#open.get(id) ?? {};
     this.#open.delete(id);
-    const isAnswered = outcome === 'ok' || (outcome === 'fail' && call === 'cas' && index !== undefined);
-    this.calls.push({ id, isWrite: call !== 'get', outcome, index: index ?? null, fromNs, toNs, isAnswered });
+    this.calls.push({
+      id,
+      isWrite: call !== 'get',
+      outcome,
+      index,
+      fromNs,
+      toNs,
+      isAnswered: isAnswer(result),
+    });
   }
 
   #followLeader(payload: EventPayload, head: EventHeader): void {

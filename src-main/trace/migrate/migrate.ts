@@ -8,7 +8,7 @@ import { SCHEMA_V4, migrateFromVersion4 } from './from-4.ts';
 import { SCHEMA_V5, migrateFromVersion5 } from './from-5.ts';
 import { SCHEMA_V7, migrateFromVersion7 } from './from-7.ts';
 import { SCHEMA_V8, migrateFromVersion8 } from './from-8.ts';
-import { migrateFromVersion10 } from './from-10.ts';
+import { migrateFromVersion11 } from './from-11.ts';
 import { SCHEMA_V1 } from './version-1.ts';
 
 /** The schema of each version. A file's statements must match exactly. */
@@ -23,6 +23,7 @@ const VERSIONS: ReadonlyMap<number, readonly string[]> = new Map([
   [8, SCHEMA_V8],
   [9, SCHEMA_STATEMENTS],
   [10, SCHEMA_STATEMENTS],
+  [11, SCHEMA_STATEMENTS],
   [SCHEMA_VERSION, SCHEMA_STATEMENTS],
 ]);
 
@@ -36,8 +37,9 @@ const MIGRATIONS: ReadonlyMap<number, { step: (database: SqliteDatabase) => void
   [6, { step: migrateFromVersion7, to: 8 }],
   [7, { step: migrateFromVersion7, to: 8 }],
   [8, { step: migrateFromVersion8, to: 9 }],
-  [9, { step: migrateFromVersion10, to: 11 }],
-  [10, { step: migrateFromVersion10, to: 11 }],
+  [9, { step: migrateFromVersion11, to: 12 }],
+  [10, { step: migrateFromVersion11, to: 12 }],
+  [11, { step: migrateFromVersion11, to: 12 }],
 ]);
 
 /** Maps each table and index name of a version to its statement. Returns undefined for an unknown version. */

@@ -10,5 +10,5 @@ export function getLongestDowntimeMs(
   unanswered: RunHighlights['unanswered'],
 ): number | 'unknown' | null {
   if (forgotten.length > 0 || getMeasureCertainty('latency', coverage) === 'unknown') return 'unknown';
-  return unanswered && (unanswered.toNs - unanswered.fromNs) / 1e6;
+  return unanswered && unanswered.waitedNs / 1e6;
 }

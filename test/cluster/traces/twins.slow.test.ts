@@ -25,6 +25,8 @@ const RUNS: readonly (RunId & { readonly is: RegExp })[] = [
   { kind: 'simulation', seed: 30, is: /^raft, .* 0 violations$/ },
   // A node that lost its term starts the failover, in the term of the lost leader.
   { kind: 'simulation', seed: 1, scenario: 'power-loss-lying-disk', is: /^raft, .* 300 lost writes/ },
+  // Compare-and-sets fail around the failovers.
+  { kind: 'simulation', seed: 18, is: /^raft, .* 0 violations$/ },
   { kind: 'simulation', seed: 2, is: /^basic-paxos, .* 0 violations$/ },
   { kind: 'groups', seed: 3, is: / \d+ lost writes/ },
   { kind: 'groups', seed: 21, is: / \d+ lost writes/ },

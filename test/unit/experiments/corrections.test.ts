@@ -74,6 +74,28 @@ it('doubts lost writes only if a node can lack an acknowledged write as the lead
   ]);
 });
 
+it('doubts the times of released Raft trials only if they have a compare-and-set', () => {
+  const released = { unavailable: 3, leaderless: 4, election: 4, downtime: 2, commitLatency: 2 };
+  const listFor = (protocol: string, steps: string, measure: string): string[] => {
+    const text = `{ format: quorum-lab/scenario, version: 1, title: A, cluster: { nodes: 5, protocol: ${protocol} }, steps: [${steps}] }`;
+    const points = [{ text, isSimulated: true, answeredEveryWrite: true }];
+    const revisions = { schedule: 5, measures: released };
+    return listCorrectionReasons({ revisions, measures: [measure], points }).map(({ code }) => code);
+  };
+  const [load, cas] = ['{ workload: { clients: 2 } }', '{ cas: { key: a, from: b, to: c } }'];
+  for (const measure of Object.keys(released)) {
+    expect(listFor('raft', `${load}, ${KILL}, ${DELAY}`, measure)).toEqual([]);
+    expect(listFor('paxos', KILL, measure)).toEqual([]);
+    expect(listFor('raft', `${cas}, ${KILL}`, measure)).toEqual(
+      measure === 'downtime' ? ['compare-and-set-waits'] : [],
+    );
+  }
+  expect(listFor('basic-paxos', `${load}, { isolate: n1 }`, 'unavailable')).toEqual(['waiting-writes']);
+  expect(listFor('paxos', `${load}, ${KILL}`, 'leaderless')).toEqual(['waiting-writes']);
+  expect(listFor('paxos', `${load}, ${KILL}`, 'election')).toEqual([]);
+  expect(listFor('paxos', `${load}, ${KILL}, ${KILL}`, 'election')).toEqual(['idle-leaders']);
+});
+
 it('names no specific reason if it cannot read the scenario', () => {
   expect(new Set(listCodes('{ unknown: step }'))).toEqual(new Set(['other-version']));
 });

@@ -280,6 +280,27 @@ it.each(['v10-slow-disk.qlab.gz', 'v11.qlab.gz'])(
   },
 );
 
+it.each([
+  ['v11-idle-leader.qlab.gz', [{ kind: 'leaderless', fromNs: 101_728_926, toNs: 235_798_980 }], [null, null]],
+  ['v12.qlab.gz', [{ kind: 'leaderless', fromNs: 101_728_926, toNs: 235_798_980 }], [null, null]],
+  ['v11-cut-off-proposer.qlab.gz', [], []],
+  [
+    'v11-compare-and-set.qlab.gz',
+    [{ kind: 'leaderless', fromNs: 223_586_364, toNs: 439_513_165 }],
+    [null, 224.308283],
+  ],
+])(
+  '%s counts only the waits of the cluster as outages, and every answer to a client',
+  async (name, outages, waitsMs) => {
+    const out = join(folder, 'unpacked.qlab');
+    await unpackTrace({ file: join(GOLDEN, name), name, out, part: `${out}.part` }, () => undefined);
+    const trace = openTrace(out);
+    expect(trace.query('outages', {}).outages).toEqual(outages);
+    expect(trace.query('elections', {}).elections.map(({ downtimeMs }) => downtimeMs)).toEqual(waitsMs);
+    trace.close();
+  },
+);
+
 describe('a trace of version 5', () => {
   it('whose leader was paused in the nanosecond of its election gets the right leaderless time, and keeps its events', () => {
     copyFileSync(join(GOLDEN, 'v5.qlab'), file);

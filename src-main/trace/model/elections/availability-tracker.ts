@@ -89,7 +89,7 @@ export class AvailabilityTracker {
     this.#coverage = coverage;
     this.#heartbeatNs = readHeartbeatNs(options);
     this.#leaderless = new LeaderlessTimeTracker(quorums.accept, this.#heartbeatNs);
-    this.#elections = new ElectionTracker(elections, quorums, coverage);
+    this.#elections = new ElectionTracker(elections, quorums, coverage, this.#heartbeatNs);
     this.#periods = new LeaderlessPeriods(leaderless, beforeNs);
     this.#waits = new WriteWaitTracker(this.#leaderless, options);
     this.#outages = new OutageTracker(this.#waits, outages, beforeNs);
@@ -117,7 +117,7 @@ export class AvailabilityTracker {
     if (this.#isUnrelatedFault(event)) return;
     const { isAwaited, sinceNs: lostNs } = this.#leaderless;
     this.#measureLeaderless(event);
-    this.#elections.feed(event, lostNs, isAwaited);
+    this.#elections.feed(event, { lostNs, isAwaited, canCommit: this.leader === event.source });
   }
 
   /** The first election after the history of given logs is the first of the run. */
@@ -157,7 +157,7 @@ export class AvailabilityTracker {
   }
 
   /**
-   * Returns how long operations have been in flight between the latest acknowledgement and `nowNs`. This is a
+   * Returns how long operations have been in flight between the latest answer and `nowNs`. This is a
    * lower bound for downtime that has not ended.
    */
   waitedMs(nowNs: Nanoseconds): number {

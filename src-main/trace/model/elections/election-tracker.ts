@@ -7,7 +7,7 @@ import type { Coverage } from '../coverage/coverage.ts';
 import { formatEventId } from '../events.ts';
 import type { EventHeader, EventId, Nanoseconds, TraceEvent } from '../events.ts';
 import type { ElectionRow } from '../queries/rows.ts';
-import { AcknowledgementTracker } from '../state/acknowledgements.ts';
+import { AnswerTracker, isAnswer } from '../state/answers.ts';
 import { STEADY_STATE_EVENT_KINDS } from './leaderless.ts';
 import type { LoggedLeaderlessTracker } from './logged-leaderless.ts';
 import { formsQuorum, resolveQuorumSize, type QuorumSizes } from './quorums.ts';
@@ -38,7 +38,7 @@ interface Leadership {
   event: EventId;
   /** The last time at which an earlier leader was able to commit, before this leader was elected. */
   lostNs: Nanoseconds | null;
-  /** True if a client was waiting for a write when the leader was elected. */
+  /** True if a client was waiting for a write when the leader was elected, unless the leader then stayed idle. */
   isAwaited: boolean;
   /** The replica step (the handling of one input) in which the leader was elected. */
   step: number;
@@ -50,6 +50,16 @@ interface Leadership {
   firstCommitNs: Nanoseconds | null;
   /** True once the leader has stepped down or exited. Later commits do not belong to this leadership. */
   ended: boolean;
+}
+
+/** What the availability tracker knows about the cluster when an event happens. */
+interface ClusterFacts {
+  /** The start of the leaderless period that was open before the event, if one was. */
+  readonly lostNs: Nanoseconds | null;
+  /** True if a client was waiting for a write before the event. */
+  readonly isAwaited: boolean;
+  /** True if the source of the event is the leader that can commit after it. */
+  readonly canCommit: boolean;
 }
 
 /** The latest leader, if it had something to commit and has committed nothing. */
@@ -92,7 +102,7 @@ export class ElectionTracker {
   readonly #quorums: QuorumSizes;
   readonly #coverage: Coverage;
   readonly #votes = new Map<string, NodeId[]>();
-  readonly #acknowledged = new AcknowledgementTracker();
+  readonly #answers = new AnswerTracker();
   /** Finalized elections, which are not recomputed. */
   readonly #finalized: Map<Term, ElectionRow>;
   /**
@@ -110,19 +120,28 @@ export class ElectionTracker {
   #nodeCount = 0;
   #quorumUpNs: Nanoseconds | null = null;
   #rows: ElectionRow[] | undefined;
+  readonly #heartbeatNs: Nanoseconds;
+  /** A new leader that can commit, while it is unknown whether a waiting write will reach it. */
+  #awaited: Leadership | undefined;
 
-  /** @param stored The elections that were already computed. */
-  constructor(stored: readonly ElectionRow[], quorums: QuorumSizes, coverage: Coverage) {
+  /**
+   * @param stored The elections that were already computed.
+   * @param heartbeatNs A waiting write counts as a new leader's work only if it reaches the leader within this time.
+   */
+  constructor(
+    stored: readonly ElectionRow[],
+    quorums: QuorumSizes,
+    coverage: Coverage,
+    heartbeatNs: Nanoseconds,
+  ) {
+    this.#heartbeatNs = heartbeatNs;
     this.#finalized = new Map(stored.map((row) => [row.term, row]));
     this.#quorums = quorums;
     this.#coverage = coverage;
   }
 
-  /**
-   * @param lostNs The start of the leaderless period that was open before the event, if one was.
-   * @param isAwaited True if a client was waiting for a write before the event.
-   */
-  feed(event: TraceEvent, lostNs: Nanoseconds | null, isAwaited: boolean): void {
+  feed(event: TraceEvent, facts: ClusterFacts): void {
+    this.#excuseIdleLeader(event.atNs);
     if (this.logged !== undefined && !STEADY_STATE_EVENT_KINDS.has(event.kind)) this.#rows = undefined;
     switch (event.kind) {
       case 'append':
@@ -136,16 +155,16 @@ export class ElectionTracker {
       case 'invoke':
       case 'complete':
       case 'forgotten':
-        this.#acknowledged.feed(event);
-        // This acknowledgement may end the downtime of the latest election, so invalidate the cached rows.
-        if (event.kind === 'complete' && event.outcome === 'ok' && this.#rows?.at(-1)?.downtimeMs === null)
+        this.#answers.feed(event);
+        // This answer may end the downtime of the latest election, so invalidate the cached rows.
+        if (event.kind === 'complete' && isAnswer(event) && this.#rows?.at(-1)?.downtimeMs === null)
           this.#rows = undefined;
         return;
       case 'commit':
         this.#commit(event.source, event.atNs);
         return;
       case 'role':
-        this.#role(event, lostNs, isAwaited);
+        this.#role(event, facts);
         break;
       case 'tally':
         if (!event.granted || event.pre === true) return;
@@ -197,9 +216,9 @@ export class ElectionTracker {
     return this.logged === undefined && this.#coverage.commits !== 'none';
   }
 
-  /** Returns how long operations have been in flight between the latest acknowledgement and `nowNs`. */
+  /** Returns how long operations have been in flight between the latest answer and `nowNs`. */
   getWaitedNs(nowNs: Nanoseconds): Nanoseconds {
-    return this.#acknowledged.waitedSinceLastNs(nowNs);
+    return this.#answers.waitedSinceLastNs(nowNs);
   }
 
   /**
@@ -208,7 +227,7 @@ export class ElectionTracker {
    * @param openNs The start of the leaderless period that is still open, from which its downtime is measured.
    */
   forget(beforeNs: Nanoseconds, openNs: Nanoseconds = Infinity): void {
-    const { lastNs } = this.#acknowledged;
+    const { lastNs } = this.#answers;
     let neededNs = Math.min(beforeNs, openNs);
     let newest: ElectionRow | undefined;
     for (const row of this.rows()) {
@@ -220,7 +239,7 @@ export class ElectionTracker {
       this.#finalized.set(row.term, row);
       newest = row;
     }
-    this.#acknowledged.forget(neededNs);
+    this.#answers.forget(neededNs);
     if (newest === undefined) return;
     const { term, electedNs } = newest;
     // A lagging node can be the first to notice the loss of this leader, and campaign in an old term.
@@ -239,7 +258,7 @@ export class ElectionTracker {
     );
   }
 
-  #role(event: Extract<TraceEvent, { kind: 'role' }>, lostNs: Nanoseconds | null, isAwaited: boolean): void {
+  #role(event: Extract<TraceEvent, { kind: 'role' }>, { lostNs, isAwaited, canCommit }: ClusterFacts): void {
     const { source: node, term, atNs } = event;
     if (event.to === 'pre-candidate') {
       // A repeated pre-vote for the same term extends the current period.
@@ -273,7 +292,20 @@ export class ElectionTracker {
         firstCommitNs: null,
         ended: this.#leaderships.some((leadership) => leadership.term > term),
       });
+      // Other systems may hold a write for long before they show its entry.
+      if (isAwaited && canCommit && event.via === undefined) this.#awaited = this.#leaderships.at(-1);
     } else this.#endLeadership(node);
+  }
+
+  /** A leader that no write reaches has nothing to commit, because the clients are waiting at other nodes. */
+  #excuseIdleLeader(nowNs: Nanoseconds): void {
+    const leadership = this.#awaited;
+    if (leadership === undefined || nowNs - leadership.electedNs <= this.#heartbeatNs) return;
+    this.#awaited = undefined;
+    if (leadership.ended || leadership.beganWithEntry !== null || leadership.firstCommitNs !== null) return;
+    leadership.isAwaited = false;
+    leadership.beganWithEntry = false;
+    this.#rows = undefined;
   }
 
   #leavePreCandidacy(node: NodeId, atNs: Nanoseconds): void {
@@ -391,7 +423,7 @@ export class ElectionTracker {
       campaignMs: (endedNs - noticedNs) / 1e6,
       firstCommitMs:
         firstCommitNs === null || hadNothingToCommit(leadership) ? null : (firstCommitNs - electedNs) / 1e6,
-      downtimeMs: this.#acknowledged.longestWaitMs(startedNs, firstCommitNs ?? electedNs),
+      downtimeMs: this.#answers.longestWaitMs(startedNs, firstCommitNs ?? electedNs),
       splitVotes: splitTerms.size,
       candidates: [...new Set(inTime.map((one) => one.node))],
       voters: [...voters].sort(),

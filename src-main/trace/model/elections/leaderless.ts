@@ -71,6 +71,8 @@ export class LeaderlessTimeTracker {
   #isReleased = false;
   /** True if the nodes record their own entries. A waiting write without an entry has then not reached the leader. */
   #seesEveryEntry = false;
+  /** True if the latest leader is one of the lab's own nodes, even if it has created no entry. */
+  #isOwnLeader = false;
   readonly #contacts: QuorumContactTracker;
   readonly #entries: PendingEntryTracker;
   /** The writes that clients are waiting for, with their start times, oldest first. */
@@ -144,6 +146,7 @@ export class LeaderlessTimeTracker {
   }
 
   feed(event: TraceEvent): void {
+    this.#excuseIdleLeader(event.atNs);
     this.#contacts.feed(event);
     switch (event.kind) {
       case 'apply':
@@ -191,7 +194,7 @@ export class LeaderlessTimeTracker {
     if (RELEASING.has(event.kind)) this.#isReleased = true;
     if (event.kind === 'fault-started') this.#noteFault(event);
     if (event.kind === 'fault-ended') this.#stalledDisks.delete(event.fault);
-    if (event.kind === 'role' && event.to === 'leader') this.#elect(event.source);
+    if (event.kind === 'role' && event.to === 'leader') this.#elect(event);
     if (now === before) return;
     if (now === null) {
       this.#lose(before, this.#findLossNs(before, event));
@@ -248,7 +251,8 @@ export class LeaderlessTimeTracker {
    * Handles the election of a leader. The next commit counts as the end of this election, even if the
    * previous leader makes that commit.
    */
-  #elect(leader: NodeId): void {
+  #elect({ source: leader, via }: TraceEvent): void {
+    this.#isOwnLeader = via === undefined;
     if (this.#regainedNs !== null) this.#interrupted(this.#regainedNs, 'quorum');
     this.#lost = null;
     this.#regainedNs = null;
@@ -258,6 +262,13 @@ export class LeaderlessTimeTracker {
   #regain(leader: NodeId, atNs: Nanoseconds): void {
     if (this.#entries.hasPending(leader) || this.isAwaited) this.#regainedNs = atNs;
     else this.#interrupted(atNs, 'quorum');
+  }
+
+  /** Ends the period of a leader that has its quorum again, if no write has reached it within a heartbeat interval. */
+  #excuseIdleLeader(nowNs: Nanoseconds): void {
+    const regainedNs = this.#regainedNs;
+    if (regainedNs === null || nowNs - regainedNs <= this.#heartbeatNs) return;
+    if (this.#isOwnLeader && !this.hasPendingEntry) this.#interrupted(regainedNs, 'quorum');
   }
 
   /**

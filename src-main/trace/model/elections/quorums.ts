@@ -14,6 +14,11 @@ export function readQuorums(options: object): QuorumSizes {
   return { prepare: countOr0(quorums?.prepare), accept: countOr0(quorums?.accept) };
 }
 
+/** True for the options of either Paxos variant, because only those have quorum sizes. */
+export function arePaxosOptions(options: object): boolean {
+  return 'quorums' in options;
+}
+
 function countOr0(value: unknown): number {
   return typeof value === 'number' && Number.isSafeInteger(value) && value > 0 ? value : 0;
 }

@@ -1,5 +1,6 @@
 /** Estimates the delays of faults whose effect depends on the timers or on the load. */
 import type { Nanoseconds } from '../events.ts';
+import { readHeartbeatNs } from '../state/pending-entries.ts';
 
 export interface RunTimers {
   readonly heartbeatNs: Nanoseconds;
@@ -27,6 +28,20 @@ export const ENDLESS_NS = 3_600e9;
 const NEGLIGIBLE_PROBABILITY = 0.01;
 /** The bytes that queue on a link with a rate limit: a few messages, and a large batch. */
 const [USUAL_QUEUE_BYTES, WORST_QUEUE_BYTES] = [1_000, 100_000];
+
+/** The longest election timeout of etcd, for a run that does not state its own. */
+export const DEFAULT_ELECTION_TIMEOUT_NS = 2e9;
+
+/** Reads the timers from a run's options, which are untrusted. */
+export function readTimers(options: object): RunTimers {
+  const range = (options as { electionTimeoutMs?: { min?: unknown; max?: unknown } | null })
+    .electionTimeoutMs;
+  const toNs = (ms: unknown): number | undefined => (typeof ms === 'number' && ms > 0 ? ms * 1e6 : undefined);
+  const maxNs = toNs(range?.max) ?? DEFAULT_ELECTION_TIMEOUT_NS;
+  const minNs = toNs(range?.min) ?? maxNs / 2;
+  const heartbeatNs = readHeartbeatNs(options);
+  return { heartbeatNs: heartbeatNs === Infinity ? minNs / 10 : heartbeatNs, minNs, maxNs };
+}
 
 /** The first stall begins after one interval, and the last one runs to its end. */
 export function estimateCpuStalls(busyNs: Nanoseconds, everyNs: Nanoseconds): DelayEstimator {

@@ -55,6 +55,7 @@ const ELECTION: Round = {
 };
 /** With CheckQuorum, a follower votes only once its own clock shows that the leader is gone. */
 const STICKY_ELECTION: Round = { ...ELECTION, peerParts: ELECTION.ownParts };
+const PROPOSAL: readonly Round[] = [{ ...ELECTION, ownParts: [] }, WRITE];
 
 export class QuorumModel {
   readonly members: readonly NodeId[];
@@ -105,7 +106,12 @@ export class QuorumModel {
 
   /** The delay until any member answers a write, in a cluster without a known leader. */
   proposal(): DelayFunction {
-    return this.#fastestMember([{ ...ELECTION, ownParts: [] }, WRITE]);
+    return this.#fastestMember(PROPOSAL);
+  }
+
+  /** The delay until one member of such a cluster answers a write. */
+  proposalAt(node: NodeId): DelayFunction {
+    return this.#slowestRound(PROPOSAL, node);
   }
 
   /** How long the leader seems silent to one follower. A follower's disk does not delay what it receives. */
@@ -137,9 +143,13 @@ export class QuorumModel {
   }
 
   #fastestMember(rounds: readonly Round[]): DelayFunction {
-    const getDelays = this.members.map((node) => rounds.map((round) => this.#roundTrip(round, node)));
-    return (delays, estimate) =>
-      Math.min(...getDelays.map((own) => Math.max(...own.map((get) => get(delays, estimate)))));
+    const getDelays = this.members.map((node) => this.#slowestRound(rounds, node));
+    return (delays, estimate) => Math.min(...getDelays.map((get) => get(delays, estimate)));
+  }
+
+  #slowestRound(rounds: readonly Round[], node: NodeId): DelayFunction {
+    const getDelays = rounds.map((round) => this.#roundTrip(round, node));
+    return (delays, estimate) => Math.max(...getDelays.map((get) => get(delays, estimate)));
   }
 
   #roundTrip({ quorum, messages, ownParts, peerParts, syncs }: Round, node: NodeId): DelayFunction {

@@ -2,6 +2,7 @@
 import type { OperationId } from '../../../consensus/replica.ts';
 import { parseRecordedCommand } from '../commands/parse-recorded-command.ts';
 import type { EventKind, Nanoseconds, TraceEvent } from '../events.ts';
+import { isAnswer } from '../state/answers.ts';
 import type { TimeInterval } from '../time-intervals.ts';
 
 export interface TimedOperation {
@@ -38,7 +39,7 @@ export class OperationLog {
   readonly operations: TimedOperation[] = [];
   /** When the last fault began, or 0. An experiment measures the operations that were due from then on. */
   lastFaultNs: Nanoseconds = 0;
-  readonly #inFlight = new Map<OperationId, { operation: TimedOperation; isCompareAndSet: boolean }>();
+  readonly #inFlight = new Map<OperationId, TimedOperation>();
   /** Each change of the workload. `rate` is absent while no operations are scheduled. */
   readonly #changes: { atNs: Nanoseconds; rate: Omit<RatePeriod, keyof TimeInterval> | undefined }[] = [];
   #rate: Omit<RatePeriod, keyof TimeInterval> | undefined;
@@ -59,16 +60,14 @@ export class OperationLog {
         isAcknowledged: false,
       };
       this.operations.push(operation);
-      this.#inFlight.set(operation.id, { operation, isCompareAndSet: event.call === 'cas' });
+      this.#inFlight.set(operation.id, operation);
     } else if (event.kind === 'complete') {
-      const { operation, isCompareAndSet } = this.#inFlight.get(event.operation) ?? {};
+      const operation = this.#inFlight.get(event.operation);
       if (operation === undefined) return;
       this.#inFlight.delete(operation.id);
       operation.endedNs = event.atNs;
       operation.isAcknowledged = event.outcome === 'ok';
-      operation.isAnswered =
-        operation.isAcknowledged ||
-        (isCompareAndSet === true && event.outcome === 'fail' && event.index !== undefined);
+      operation.isAnswered = isAnswer(event);
     }
   }
 

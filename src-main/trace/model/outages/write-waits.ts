@@ -2,18 +2,15 @@
 import type { LogIndex, NodeId, OperationId } from '../../../consensus/replica.ts';
 import { STEADY_STATE_EVENT_KINDS, type LeaderlessTimeTracker } from '../elections/leaderless.ts';
 import { CONTACT_WITHIN_HEARTBEATS } from '../elections/quorum-contacts.ts';
-import {
-  CAS_MISMATCH_ERROR,
-  type EventOf,
-  type FaultId,
-  type Nanoseconds,
-  type TraceEvent,
-} from '../events.ts';
+import { arePaxosOptions } from '../elections/quorums.ts';
+import type { EventOf, FaultId, Nanoseconds, TraceEvent } from '../events.ts';
 import { affectsMessages, getFaultEffect } from '../faults/effects.ts';
 import { ROUND_TRIPS } from '../protocols/round-trips.ts';
+import { isAnswer } from '../state/answers.ts';
 import { readHeartbeatNs } from '../state/pending-entries.ts';
 import { DelayAllowance, type ActiveEffect } from './delay-allowance.ts';
 import { NormalLatency, STALL_NS_MIN } from './normal-latency.ts';
+import { WaitingProposers } from './waiting-proposers.ts';
 
 export interface WriteWait {
   readonly fromNs: Nanoseconds;
@@ -56,6 +53,8 @@ export class WriteWaitTracker {
   /** The writes in flight, with their start times. */
   readonly #writes = new Map<OperationId, Nanoseconds>();
   readonly #faults = new Map<FaultId, ActiveEffect>();
+  /** Set in a Paxos run until a leader is elected, which in basic Paxos never happens. */
+  #proposers: WaitingProposers | undefined;
   #phase: 'starting' | 'running' | 'stopping' = 'starting';
   /** The latest node that was elected, whether or not it can commit. */
   #leader: NodeId | undefined;
@@ -80,6 +79,7 @@ export class WriteWaitTracker {
     const heartbeatNs = readHeartbeatNs(options);
     this.#leadership = leadership;
     this.#allowance = new DelayAllowance(options);
+    if (arePaxosOptions(options)) this.#proposers = new WaitingProposers(options);
     this.#contactWithinNs = heartbeatNs === Infinity ? 0 : CONTACT_WITHIN_HEARTBEATS * heartbeatNs;
   }
 
@@ -112,15 +112,28 @@ export class WriteWaitTracker {
     if (this.hasStarted && this.#isShutdown(event)) this.#phase = 'stopping';
     this.#update(event);
     if (!STEADY_STATE_EVENT_KINDS.has(event.kind)) {
+      this.#updateProposers();
       this.#checkQuorum();
       this.#updateAllowance();
     }
     const isStuck = this.#lacksQuorum || this.#hasPendingEntry();
-    if (isStuck) this.#begin();
+    if (isStuck || (this.#proposers && this.#hasWaitingWrite())) this.#begin();
     const wait = this.#wait;
     if (wait === undefined) return;
     if (!wait.isConfirmed && this.#isWaitForCluster()) this.#confirm(wait);
-    wait.isCounting = isStuck || this.#writes.size > 0;
+    wait.isCounting = isStuck || this.#hasWaitingWrite();
+  }
+
+  #hasWaitingWrite(): boolean {
+    return this.#proposers?.hasClusterWait(this.#writes.keys()) ?? this.#writes.size > 0;
+  }
+
+  /** A wait ends when another node can commit, and the writes remain only at nodes that are cut off. */
+  #updateProposers(): void {
+    if (this.#proposers === undefined) return;
+    const wasWaiting = this.#hasWaitingWrite();
+    this.#proposers.update([...this.#faults.values()], this.#leadership.getMembers(undefined));
+    if (wasWaiting && !this.#hasWaitingWrite()) this.#end();
   }
 
   /** The allowance depends on the faults, on the voters and on which of them are up. */
@@ -150,7 +163,7 @@ export class WriteWaitTracker {
   #checkQuorum(): void {
     const lacked = this.#lacksQuorum;
     this.#lacksQuorum = this.#leader === undefined && this.#recordsApply && !this.#leadership.hasAnyQuorum;
-    if (lacked && !this.#lacksQuorum && this.#writes.size === 0) this.#end();
+    if (lacked && !this.#lacksQuorum && !this.#hasWaitingWrite()) this.#end();
   }
 
   /** The lab stops the clients first, and then lifts the faults. What is committed after that is no recovery. */
@@ -176,7 +189,7 @@ export class WriteWaitTracker {
         if (event.call !== 'get') this.#invoke(event);
         break;
       case 'request':
-        if (isLeaders) this.#receive(event);
+        if (this.#writes.has(event.operation)) this.#receive(event, isLeaders);
         break;
       case 'complete':
         this.#complete(event);
@@ -216,6 +229,7 @@ export class WriteWaitTracker {
   #elect(leader: NodeId): void {
     this.#phase = 'running';
     this.#leader = leader;
+    this.#proposers = undefined;
     this.#committed = 0;
     this.#probe = undefined;
     if (this.#wait) this.#wait.received = undefined;
@@ -223,32 +237,33 @@ export class WriteWaitTracker {
 
   #invoke({ operation, atNs }: EventOf<'invoke'>): void {
     this.#writes.set(operation, atNs);
-    this.#begin();
+    if (this.#hasWaitingWrite()) this.#begin();
   }
 
-  #receive({ operation }: EventOf<'request'>): void {
-    if (this.#writes.has(operation)) this.#begin(operation);
+  #receive({ operation, source }: EventOf<'request'>, isAtLeader: boolean): void {
+    this.#proposers?.receive(operation, source);
+    if (isAtLeader) this.#begin(operation);
   }
 
-  #complete({ operation, outcome, index, error, atNs }: EventOf<'complete'>): void {
+  #complete(event: EventOf<'complete'>): void {
+    const { operation, outcome, atNs } = event;
     const invokedNs = this.#writes.get(operation);
     if (invokedNs === undefined) return;
     this.#writes.delete(operation);
+    this.#proposers?.complete(operation);
     const wait = this.#wait;
     if (wait?.received === operation) wait.received = undefined;
     if (wait && outcome === 'unknown') {
       wait.hasTimedOut = true;
       if (invokedNs >= wait.begunNs) wait.hasStarved = true;
     }
-    // A compare-and-set that found another value has failed, but the cluster did commit it.
-    const isMismatch = outcome === 'fail' && (index !== undefined || error === CAS_MISMATCH_ERROR);
-    if (outcome !== 'ok' && !isMismatch) return;
+    if (!isAnswer(event)) return;
     if (this.hasStarted) this.normal.add(invokedNs, atNs);
     this.#phase = 'running';
     // The other writes that were in flight at this answer may still be waiting for the same hung leader.
     const received = wait?.received;
     this.#endByCommit(atNs);
-    if (received !== undefined || (this.#leader === undefined && this.#writes.size > 0))
+    if (received !== undefined || (this.#leader === undefined && this.#hasWaitingWrite()))
       this.#begin(received);
   }
 

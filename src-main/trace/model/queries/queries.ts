@@ -179,6 +179,8 @@ export interface RunHighlights {
   unanswered: {
     fromNs: Nanoseconds;
     toNs: Nanoseconds;
+    /** The length of the wait: the part of the period in which an operation was in flight. */
+    waitedNs: Nanoseconds;
     /** The operation whose reply ended the period, or null if it has not ended. */
     operation: OperationId | null;
   } | null;

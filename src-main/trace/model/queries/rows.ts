@@ -88,8 +88,8 @@ export interface ElectionRow {
    */
   firstCommitMs: number | null;
   /**
-   * The longest interval without an acknowledged client operation that overlaps the election. Null unless
-   * operations were acknowledged both before and after it.
+   * The clients' longest wait between two answers (see `isAnswer`) that overlaps the election. Null unless
+   * operations were answered both before and after it.
    */
   downtimeMs: number | null;
   /** The number of terms in this election that had two or more candidates and no winner. */
@@ -124,7 +124,7 @@ export interface LeaderlessPeriodRow {
   election: number | null;
 }
 
-/** A time in which the cluster could not commit. Outages do not overlap, but one can begin where another ends. */
+/** A time in which the cluster could not commit. Rows do not overlap. `joinOutages` joins those that touch. */
 export interface OutageRow {
   /** `leaderless`: no leader could commit. `stall`: writes waited for much longer than normal, and none was committed. */
   kind: 'leaderless' | 'stall';

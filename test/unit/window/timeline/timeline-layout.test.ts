@@ -12,7 +12,6 @@ import {
   layOutMessageArrows,
   getMessageStyle,
 } from '../../../../src-main/explain/timeline/arrows.ts';
-import { findDowntimePeriods } from '../../../../src-main/explain/timeline/clients.ts';
 import { arrangeFaultBars } from '../../../../src-main/explain/timeline/faults/fault-rows.ts';
 import { hitTest } from '../../../../src-main/explain/timeline/hit-test.ts';
 import type { HitTestInput } from '../../../../src-main/explain/timeline/hit-test.ts';
@@ -251,39 +250,6 @@ describe('spans', () => {
       ([, to]) => to,
     ).map(({ row }) => row);
     expect(rows).toEqual([0, 1, 1, 0]);
-  });
-});
-
-describe("the clients' row", () => {
-  it('labels a period without replies with its length only if that differs much from the failover', () => {
-    const row = election({ startedNs: 200e6, electedNs: 500e6, firstCommitNs: 510e6 });
-    const [period] = findDowntimePeriods(buckets([5, 6, 5, 0, 0, 0, 0, 0, 0, 0, 0, 6, 5]), [row]);
-    expect(period).toEqual({ fromNs: 150e6, toNs: 550e6, text: 'clients waited' });
-    const [long] = findDowntimePeriods(buckets([5, 0, 0, 0, 0, 0, 5]), [{ ...row, downtimeMs: 7_000 }]);
-    expect(long?.text).toBe('clients waited 7.00 s');
-  });
-
-  it('says "about" if the length is only known from the buckets', () => {
-    const [period] = findDowntimePeriods(buckets([5, 0, 0, 0, 0, 5]), []);
-    expect(period?.text).toEqual(reporting(['200 ms'], /about/i));
-  });
-
-  it('shows no downtime while the workload is off, but does while a request is pending', () => {
-    const paused = buckets([5, 0, 0, 0, 0, 0, 0, 0, 0, 5], 0);
-    const change = (at: number, fields: object) =>
-      paused.map((one, index) => (index === at ? { ...one, ...fields } : one));
-    expect(findDowntimePeriods(paused, [])).toEqual([]);
-    expect(findDowntimePeriods(change(8, { invoked: 1 }), [])).toEqual([]);
-    expect(findDowntimePeriods(change(4, { invoked: 1 }), [])).toMatchObject([
-      { fromNs: 200e6, toNs: 450e6 },
-    ]);
-    for (const pending of [change(9, { maxMs: 460 }), change(8, { unknown: 1 })])
-      expect(findDowntimePeriods(pending, [])).toMatchObject([{ fromNs: 50e6, toNs: 450e6 }]);
-  });
-
-  it('ignores periods without requests, and the time before the first reply', () => {
-    expect(findDowntimePeriods(buckets([5, 0, 0, 0, 0, 0], 0), [])).toEqual([]);
-    expect(findDowntimePeriods(buckets([0, 0, 0, 0, 5]), [])).toEqual([]);
   });
 });
 

@@ -1,18 +1,19 @@
 /** Measures what clients experienced: how long they waited, and how their operations ended. */
 import type { OperationId } from '../../../../consensus/replica.ts';
-import { CAS_MISMATCH_ERROR, type Nanoseconds } from '../../../model/events.ts';
+import type { Nanoseconds } from '../../../model/events.ts';
 import type { ClientImpact, QueryParams, RunHighlights } from '../../../model/queries/queries.ts';
+import { IS_ANSWERED } from '../../../model/state/answers.ts';
 import type { TimeInterval } from '../../../model/time-intervals.ts';
 import type { QueryableTrace } from '../../queryable-trace.ts';
 import { buildValueArraySql, readColumns } from '../columns.ts';
 import { readRunBounds } from '../run-bounds.ts';
 import { countOutcomesInRange, maxOperationNs } from './operations.ts';
 
-/** Clients that retry after a shorter pause are still waiting. */
+type Wait = Omit<NonNullable<RunHighlights['unanswered']>, 'operation'>;
+
+/** If clients retry after a shorter pause, the same wait continues. The pause does not add to its length. */
 const IDLE_NS = 1e9;
 const WHOLE_RUN: TimeInterval = { fromNs: 0, toNs: Number.MAX_SAFE_INTEGER };
-/** A compare-and-set that found another value has failed, but the cluster did answer it. */
-const IS_ANSWERED = `(outcome = 'ok' OR (outcome = 'fail' AND (log_index IS NOT NULL OR error IS '${CAS_MISMATCH_ERROR}')))`;
 /** SQLite short-circuits only conditions. As a plain value, this would read every row besides its index entry. */
 export const ANSWERED_FLAG = `CASE WHEN ${IS_ANSWERED} THEN 1 ELSE 0 END`;
 const ANSWERS = `SELECT completed_ns FROM operation INDEXED BY operation_by_completion WHERE ${IS_ANSWERED}`;
@@ -51,27 +52,29 @@ export function findLongestUnanswered(
     'FROM operation INDEXED BY operation_by_completion WHERE completed_ns BETWEEN ? AND ?',
     [completions.fromNs, completions.toNs],
   ) as [number[], (number | null)[], number[]];
-  let longest: { readonly fromNs: Nanoseconds; readonly toNs: Nanoseconds } | null = null;
+  let longest: Wait | null = null;
   const lastStepNs = readRunBounds(trace.database).lastStepNs ?? Infinity;
   let toNs = Math.min(completed.at(-1) ?? 0, lastStepNs);
   let waitingSinceNs = Infinity;
+  let idleNs = 0;
+  const toWait = (fromNs: Nanoseconds): Wait => ({ fromNs, toNs, waitedNs: toNs - fromNs - idleNs });
+  const isLongest = ({ waitedNs }: Wait): boolean => waitedNs > (longest?.waitedNs ?? 0);
+  const overlaps = (wait: Wait): boolean => wait.fromNs < range.toNs && wait.toNs > range.fromNs;
   for (let at = completed.length - 1; at >= 0; at--) {
     const completedNs = completed[at] ?? 0;
     if (answered[at] === 1 || waitingSinceNs - completedNs > IDLE_NS) {
-      const fromNs = Math.max(completedNs, waitingSinceNs);
-      const overlaps = fromNs < range.toNs && toNs > range.fromNs;
-      if (overlaps && toNs - fromNs > (longest === null ? 0 : longest.toNs - longest.fromNs))
-        longest = { fromNs, toNs };
+      const wait = toWait(Math.max(completedNs, waitingSinceNs));
+      if (isLongest(wait) && overlaps(wait)) longest = wait;
       toNs = Math.min(completedNs, lastStepNs);
-    }
+      idleNs = 0;
+    } else idleNs += Math.max(Math.min(waitingSinceNs, toNs) - completedNs, 0);
     waitingSinceNs = Math.min(waitingSinceNs, completedNs - (tookNs[at] ?? -Infinity));
   }
-  const isLongest = toNs - waitingSinceNs > (longest === null ? 0 : longest.toNs - longest.fromNs);
-  const isFirstWait = completions.fromNs === 0 && waitingSinceNs < range.toNs && toNs > range.fromNs;
+  const first = toWait(waitingSinceNs);
   const counts = answered.includes(1)
-    ? isFirstWait && isLongest && hasFaultBefore(trace, toNs)
-    : completed.length > 0 && isLongest;
-  const period = counts ? { fromNs: waitingSinceNs, toNs } : longest;
+    ? completions.fromNs === 0 && overlaps(first) && hasFaultBefore(trace, toNs)
+    : overlaps(first);
+  const period = counts && isLongest(first) ? first : longest;
   return period && { ...period, operation: answeredAt(trace, period.toNs) };
 }
 

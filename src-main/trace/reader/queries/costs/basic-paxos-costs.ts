@@ -5,8 +5,9 @@
  */
 import type { Nanoseconds } from '../../../model/events.ts';
 import type { ConsensusCosts } from '../../../model/queries/run-metrics.ts';
-import type { TimeInterval } from '../../../model/time-intervals.ts';
+import { IS_ANSWERED } from '../../../model/state/answers.ts';
 import type { QueryableTrace } from '../../queryable-trace.ts';
+import { queryClientImpact } from '../clients/client-impact.ts';
 
 export function computeBasicPaxosCosts(
   trace: QueryableTrace,
@@ -15,11 +16,7 @@ export function computeBasicPaxosCosts(
   return { downtimeMs: downtime(trace, endNs), slotsRecovered: adopted(trace, endNs), noOps: 0 };
 }
 
-/**
- * Returns the client downtime after the last fault, in milliseconds. The measurement ends when an operation
- * invoked after the fault is first acknowledged, and includes only the time during which some operation was
- * in flight.
- */
+/** Returns the clients' longest wait between the last fault and the first answer to a later operation, in milliseconds. */
 function downtime(trace: QueryableTrace, endNs: Nanoseconds): number | null {
   const faultNs = trace
     .statement(
@@ -31,24 +28,13 @@ function downtime(trace: QueryableTrace, endNs: Nanoseconds): number | null {
   const servedNs = trace
     .statement(
       `SELECT min(completed_ns) FROM operation INDEXED BY operation_by_completion
-      WHERE completed_ns >= @faultNs AND completed_ns <= @endNs AND outcome = 'ok' AND invoked_ns >= @faultNs`,
+      WHERE completed_ns >= @faultNs AND completed_ns <= @endNs AND ${IS_ANSWERED} AND invoked_ns >= @faultNs`,
     )
     .pluck()
     .get({ faultNs, endNs }) as Nanoseconds | null;
   if (servedNs === null) return null;
-  const inFlight = trace
-    .statement(
-      `SELECT invoked_ns AS fromNs, min(completed_ns, @servedNs) AS toNs FROM operation INDEXED BY operation_by_completion
-      WHERE completed_ns >= @faultNs AND invoked_ns < @servedNs ORDER BY invoked_ns`,
-    )
-    .all({ faultNs, servedNs }) as TimeInterval[];
-  let waitedNs = 0;
-  let countedToNs = faultNs;
-  for (const { fromNs, toNs } of inFlight) {
-    waitedNs += Math.max(0, toNs - Math.max(fromNs, countedToNs));
-    countedToNs = Math.max(countedToNs, toNs);
-  }
-  return waitedNs / 1e6;
+  const { unanswered } = queryClientImpact(trace, { fromNs: faultNs, toNs: servedNs });
+  return unanswered && unanswered.waitedNs / 1e6;
 }
 
 /** Counts the slots in which a node re-proposed another node's value. */

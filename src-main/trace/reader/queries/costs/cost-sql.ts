@@ -5,9 +5,6 @@ export const IS_LOG_CHANGE_OR_WRITE =
   "kind IN ('append', 'accept', 'choose', 'truncate', 'snapshot', 'compact', 'persist-begun')";
 /** Selects the `answer` or `complete` events of successful operations that went through the log. */
 export const IS_ACKNOWLEDGED_WRITE = "body ->> '$.outcome' = 'ok' AND body ->> '$.read' IS NULL";
-/** Selects the writes in `operation` that got a result. A compare-and-set that did not match is one of them. */
-export const IS_ANSWERED_WRITE =
-  "(outcome = 'ok' OR (outcome = 'fail' AND call = 'cas' AND log_index IS NOT NULL))";
 /**
  * Selects the messages `m` that belong to the election `e`, among those sent since `e.lost_ns`. A reply that
  * carries no later term than `e.previous_term` is a late reply from the previous election, unless it refuses

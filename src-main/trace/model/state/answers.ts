@@ -1,15 +1,24 @@
-/**
- * Records when client operations were acknowledged, and how long clients waited between acknowledgements.
- * This module does no I/O.
- */
+/** Defines an answer to a client, and records how long clients waited between answers. This module does no I/O. */
 import type { OperationId } from '../../../consensus/replica.ts';
 import { countLeading } from '../../../runtime/quantile.ts';
-import type { Nanoseconds, TraceEvent } from '../events.ts';
+import { CAS_MISMATCH_ERROR, type EventOf, type Nanoseconds, type TraceEvent } from '../events.ts';
 
-export class AcknowledgementTracker {
+/** True if the cluster performed the operation. A compare-and-set that found another value has failed, but is an answer. */
+export function isAnswer({
+  outcome,
+  index,
+  error,
+}: Pick<EventOf<'complete'>, 'outcome' | 'index' | 'error'>): boolean {
+  return outcome === 'ok' || (outcome === 'fail' && (index !== undefined || error === CAS_MISMATCH_ERROR));
+}
+
+/** `isAnswer` as a condition on a row of the table `operation`. */
+export const IS_ANSWERED = `(outcome = 'ok' OR (outcome = 'fail' AND (log_index IS NOT NULL OR error IS '${CAS_MISMATCH_ERROR}')))`;
+
+export class AnswerTracker {
   #atNs: Nanoseconds[] = [];
   /**
-   * For each acknowledgement, how long clients had been waiting since the previous one. Only time with an
+   * For each answer, how long clients had been waiting since the previous one. Only time with an
    * operation in flight counts.
    */
   #waitedNs: Nanoseconds[] = [];
@@ -17,7 +26,7 @@ export class AcknowledgementTracker {
   #countedToNs: Nanoseconds = 0;
   #waitedSinceLastNs: Nanoseconds = 0;
 
-  /** The time of the latest acknowledgement, or 0 if there is none. */
+  /** The time of the latest answer, or 0 if there is none. */
   get lastNs(): Nanoseconds {
     return this.#atNs.at(-1) ?? 0;
   }
@@ -32,20 +41,20 @@ export class AcknowledgementTracker {
     else if (event.kind === 'invoke') this.#inFlight.add(event.operation);
     else {
       this.#inFlight.delete(event.operation);
-      if (event.outcome !== 'ok') return;
+      if (!isAnswer(event)) return;
       this.#atNs.push(event.atNs);
       this.#waitedNs.push(this.#waitedSinceLastNs);
       this.#waitedSinceLastNs = 0;
     }
   }
 
-  /** Returns how long operations have been in flight between the latest acknowledgement and `nowNs`. */
+  /** Returns how long operations have been in flight between the latest answer and `nowNs`. */
   waitedSinceLastNs(nowNs: Nanoseconds): Nanoseconds {
     return this.#waitedSinceLastNs + (this.#inFlight.size > 0 ? Math.max(0, nowNs - this.#countedToNs) : 0);
   }
 
   /**
-   * Discards acknowledgements before `beforeNs`, except the last one, so that a wait that spans `beforeNs`
+   * Discards answers before `beforeNs`, except the last one, so that a wait that spans `beforeNs`
    * can still be measured.
    */
   forget(beforeNs: Nanoseconds): void {
@@ -55,8 +64,8 @@ export class AcknowledgementTracker {
   }
 
   /**
-   * Returns the longest wait between two consecutive acknowledgements whose interval overlaps [startedNs,
-   * endNs]. Only time with an operation in flight counts. Returns null unless operations were acknowledged
+   * Returns the longest wait between two consecutive answers whose interval overlaps [startedNs,
+   * endNs]. Only time with an operation in flight counts. Returns null unless operations were answered
    * both before and after that range.
    */
   longestWaitMs(startedNs: Nanoseconds, endNs: Nanoseconds): number | null {

@@ -1,4 +1,4 @@
-/** Migrates a trace from version 9 or 10. These have the current tables, but found elections and outages by older rules. */
+/** Migrates a trace from version 9, 10 or 11. These have the current tables, but found elections and outages by older rules. */
 import { markElectionsOutdated } from '../coverage-rows.ts';
 import { replaceGroupChanges } from '../group-rows.ts';
 import { markOutages } from '../model/group-outages.ts';
@@ -32,7 +32,7 @@ END`;
  *
  * @throws If the computation fails although the trace is not damaged.
  */
-export function migrateFromVersion10(database: SqliteDatabase): void {
+export function migrateFromVersion11(database: SqliteDatabase): void {
   try {
     // An incomplete fault would not fail the computation, but would be taken for a harmless one.
     if (hasRow(database, 'event', `kind = 'fault-started' AND (${IS_INCOMPLETE_EVENT})`))
