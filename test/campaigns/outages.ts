@@ -1,12 +1,13 @@
 /**
- * `npm run campaign -- outages [--episodes N] [--kind KIND] [--healthy N] [--first-seed N]`: checks outages and their
- * causes on N generated runs of each kind (see `test/outages`). It prints each mistake with its scenario, and exits
+ * `npm run campaign -- outages [--episodes N] [--kind KIND] [--healthy N] [--scripted N] [--first-seed N]`: checks
+ * outages and their causes on N generated runs of each kind (see `test/outages`). It prints each mistake with its scenario, and exits
  * with 1 if a rate is below its target.
  */
 import { parseArgs } from 'node:util';
 import { EPISODE_KINDS, generateEpisode, toScenario } from '../outages/generate-episode.ts';
 import { findFalseOutage } from '../outages/healthy-runs.ts';
 import { judgeEpisode, type Judgement } from '../outages/judge-episode.ts';
+import { judgeScriptedWrites, type ScriptJudgement } from '../outages/scripted-writes.ts';
 import { formatScenario } from '../outages/simulate-scenario.ts';
 import { TEST_SEED } from '../support/seed.ts';
 
@@ -18,11 +19,18 @@ const TARGETS = [
   ['ranges', 'the overview of the ranges agrees with the trace', 1],
 ] as const;
 
+const SCRIPT_TARGETS = [
+  ['unknownCause', 'every outage has a known cause'],
+  ['falseOutage', 'no write succeeds in an outage'],
+  ['missedOutage', 'a write succeeds outside the outages'],
+] as const;
+
 const { values } = parseArgs({
   options: {
     episodes: { type: 'string', default: '200' },
     kind: { type: 'string' },
     healthy: { type: 'string', default: '50' },
+    scripted: { type: 'string', default: '100' },
     'first-seed': { type: 'string', default: String(TEST_SEED) },
   },
 });
@@ -66,3 +74,18 @@ for (const seed of listSeeds(values.healthy)) {
   if (headlines.at(-1)) console.log(`healthy seed ${seed}: ${headlines.at(-1)}`);
 }
 report('a healthy run has no outage', headlines, 1);
+const scripts: ScriptJudgement[] = [];
+for (const seed of listSeeds(values.scripted)) {
+  const judgement = await judgeScriptedWrites(seed);
+  scripts.push(judgement);
+  const mistakes = SCRIPT_TARGETS.flatMap(([name]) => judgement[name] ?? []);
+  if (mistakes.length > 0)
+    console.log(`scripted seed ${seed}: ${mistakes.join('; ')}\n  ${judgement.scenario}`);
+}
+console.log(`scripted: ${scripts.filter(({ outages }) => outages > 0).length} runs had an outage.`);
+for (const [name, what] of SCRIPT_TARGETS)
+  report(
+    what,
+    scripts.map((judgement) => judgement[name]),
+    1,
+  );

@@ -1,6 +1,6 @@
 /** Names a recorded fault as a cause. */
-import { getFaultEffect, parseLinkName } from '../../api/index.ts';
-import type { FaultRow, NodeId, TraceEvent } from '../../api/index.ts';
+import { getFaultEffect, isInferredFault, parseLinkName } from '../../api/index.ts';
+import type { FaultRow, NodeId, TraceEvent, TraceQueryFunction } from '../../api/index.ts';
 import { capitalizeClause, describeInjection, describePendingFault } from '../wording/fault-phrases.ts';
 import { SPECIFIC_CHECKS } from './next-checks.ts';
 import { singleOut, type Suspect } from './suspect.ts';
@@ -8,14 +8,16 @@ import { singleOut, type Suspect } from './suspect.ts';
 /** A fault with the event that started it. */
 export type RecordedFault = FaultRow & { readonly started: TraceEvent };
 
-/** Returns the members that each target names: one for a node, two for a link. */
-function listTargetNodes({ targets }: FaultRow): NodeId[][] {
-  return targets.map((target) => (target.includes('>') ? Object.values(parseLinkName(target)) : [target]));
+/** Returns the one node that is the target of a fault, or an end of all its links. */
+export function findFaultyNode({ targets }: FaultRow): NodeId | null {
+  return singleOut(
+    targets.map((target) => (target.includes('>') ? Object.values(parseLinkName(target)) : [target])),
+  );
 }
 
 export function blameFault(fault: RecordedFault, certainty: 'logged' | 'likely'): Suspect {
   const { cause: kind, title, exits } = getFaultEffect(fault);
-  const node = kind === 'unknown' ? null : singleOut(listTargetNodes(fault));
+  const node = kind === 'unknown' ? null : findFaultyNode(fault);
   const isCrash = fault.type === 'crash';
   const clause = exits === 'at-write' ? describePendingFault(fault) : describeInjection(fault);
   return {
@@ -38,4 +40,13 @@ export function blameFault(fault: RecordedFault, certainty: 'logged' | 'likely')
       },
     ],
   };
+}
+
+/** Returns undefined for a node outage that an import read or inferred from server logs. */
+export async function loadRecordedFault(
+  ask: TraceQueryFunction,
+  row: FaultRow,
+): Promise<RecordedFault | undefined> {
+  const started = isInferredFault(row) ? undefined : (await ask('event', { id: row.event }))?.event;
+  return started !== undefined && started.via === undefined ? { ...row, started } : undefined;
 }

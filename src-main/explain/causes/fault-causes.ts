@@ -4,9 +4,10 @@ import {
   hasServerClocks,
   isIdleFault,
   isInferredFault,
+  isLeaderlessProtocol,
   selectClaims,
 } from '../../api/index.ts';
-import type { ClaimedIncident, EventKind, FaultRow, TraceQueryFunction } from '../../api/index.ts';
+import type { ClaimedIncident, EventKind, TraceQueryFunction } from '../../api/index.ts';
 import { getTotalDurationNs, type TimeInterval } from '../../trace/model/time-intervals.ts';
 import { formatList } from '../wording/format.ts';
 import type { RunTimers } from '../../trace/model/faults/delay-estimates.ts';
@@ -19,7 +20,8 @@ import {
   explainMembershipChange,
 } from './command-causes.ts';
 import { describeCandidacies } from './disruption-causes.ts';
-import { blameFault, type RecordedFault } from './blame-fault.ts';
+import { blameFault, loadRecordedFault, type RecordedFault } from './blame-fault.ts';
+import { blameForgottenEntries } from './forgotten-entries.ts';
 import type { Impairment } from './impairments.ts';
 import type { LossClaim } from './leader-loss.ts';
 import { loadEventsAround, type DiagnosedRun } from './log-evidence.ts';
@@ -35,7 +37,7 @@ import {
 } from './obstacles.ts';
 import { getVoters, listImpairments, listPhases, narrowToEffect } from './outage-phases.ts';
 import { QuorumModel } from '../../trace/model/faults/quorum-model.ts';
-import { explainLongElection } from './round-causes.ts';
+import { explainLongElection, explainPreemptions } from './round-causes.ts';
 import { getSystemFamily } from './system-family.ts';
 import { readRunTimers, loadOptionsAt } from './run-timers.ts';
 import { findSmallestSet, type Obstacle } from './smallest-set.ts';
@@ -63,11 +65,10 @@ export async function explainRecordedOutage(
   if (first === undefined || (faults.size === 0 && hasServerClocks(run.info.coverage))) return NO_EXPLANATION;
   const byPhase = phases.map(findProlongations);
   const prolongations = byPhase.flat();
-  const { suspects, onset } = findStart(
-    first,
-    selectClaims(incident.claims, 'leader-lost')[0],
-    prolongations,
-  );
+  const start = findStart(first, selectClaims(incident.claims, 'leader-lost')[0], prolongations);
+  const { onset } = start;
+  const isUnexplainedStall = first.isStall && start.suspects.length === 0 && onset === undefined;
+  const suspects = isUnexplainedStall ? await explainStall(ask, first, run) : start.suspects;
   const obstacles = [onset ?? [], findLaterOnsets(phases), prolongations].flat();
   const blamed = findSmallestSet(obstacles).sort((a, b) => a.fromNs - b.fromNs);
   const began = onset ? findSmallestSet([onset], blamed) : [];
@@ -99,12 +100,30 @@ export async function explainRecordedOutage(
       ...began.toReversed().flatMap(blame),
       ...blamed.filter((impairment) => !began.includes(impairment)).flatMap(blame),
       ...(unexplained && run.info.coverage.faults === 'full'
-        ? [await explainLongElection(ask, unexplained, run)]
+        ? await explainLongPhase(ask, unexplained, run)
         : []),
     ],
     lostMajority:
       needed.length + suspects.length === 0 ? findLostMajority(blamed, first.impairments, first.model) : null,
   };
+}
+
+/** Explains a stall that no active fault explains. */
+function explainStall(ask: TraceQueryFunction, phase: PhaseContext, run: DiagnosedRun): Promise<Suspect[]> {
+  return isLeaderlessProtocol(run.info.protocol)
+    ? explainPreemptions(ask, phase)
+    : blameForgottenEntries(ask, phase, run);
+}
+
+/** Explains why the time without a working leader outlasted its faults. */
+async function explainLongPhase(
+  ask: TraceQueryFunction,
+  phase: PhaseContext,
+  run: DiagnosedRun,
+): Promise<Suspect[]> {
+  const forgotten = await blameForgottenEntries(ask, phase, run);
+  if (forgotten.length === 0) return [await explainLongElection(ask, phase, run)];
+  return forgotten.map((suspect) => ({ ...suspect, role: 'prolonged' }));
 }
 
 /** The smallest set leaves out members that were as slow as the blamed one, which must not seem to be the only one. */
@@ -253,13 +272,4 @@ async function loadImpairments(
     if (fault) found.set(await narrowToEffect(ask, impairment), fault);
   }
   return found;
-}
-
-/** Returns undefined for a node outage that an import read or inferred from server logs. */
-export async function loadRecordedFault(
-  ask: TraceQueryFunction,
-  row: FaultRow,
-): Promise<RecordedFault | undefined> {
-  const started = isInferredFault(row) ? undefined : (await ask('event', { id: row.event }))?.event;
-  return started !== undefined && started.via === undefined ? { ...row, started } : undefined;
 }

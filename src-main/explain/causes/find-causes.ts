@@ -1,19 +1,20 @@
 /** Finds the causes of an incident, in the faults that a run recorded or else in its server logs. */
-import { getWarningInterval, hasServerClocks, selectClaims } from '../../api/index.ts';
+import { getWarningInterval, hasServerClocks, isLeaderlessProtocol, selectClaims } from '../../api/index.ts';
 import type { Cause, ClaimedIncident, Incident, TraceQueryFunction } from '../../api/index.ts';
+import { hasBallots } from '../../trace/model/protocols/protocols.ts';
 import { isNode } from '../../trace/model/events.ts';
 import { findLateDisruption } from './disruption-causes.ts';
-import { explainRecordedOutage, loadRecordedFault } from './fault-causes.ts';
-import { blameFault } from './blame-fault.ts';
+import { explainRecordedOutage } from './fault-causes.ts';
+import { blameFault, loadRecordedFault } from './blame-fault.ts';
 import { addMemberFailures } from './incident-failures.ts';
 import { explainLeaderLoss } from './leader-causes.ts';
 import { toLeaderLoss } from './leader-loss.ts';
 import { loadLogEvidence, type DiagnosedRun, type LogEvidence } from './log-evidence.ts';
 import { addMissingQuorum, completeLostQuorum } from './missing-quorum.ts';
-import { getDisruptionCheck, getNextCheck } from './next-checks.ts';
+import { getDisruptionCheck, getNextCheck, SPECIFIC_CHECKS } from './next-checks.ts';
+import { explainRivalCandidate } from './round-causes.ts';
 import { findPreVote, loadOptionsAt } from './run-timers.ts';
 import { getSystemFamily } from './system-family.ts';
-import { formatList } from '../wording/format.ts';
 import { toCauses, type Observation, type Suspect, type Explanation } from './suspect.ts';
 import { WINDOW_NS } from './time-windows.ts';
 import { explainTrouble } from './trouble-causes.ts';
@@ -22,7 +23,6 @@ import { explainClusterStop } from './cluster-stop.ts';
 
 /** The limit on the faults that are named for an incident that is no outage. The latest are kept. */
 const FAULTS_MAX = 24;
-const FORGETTING_FAULTS: readonly string[] = ['lying-disk', 'stale-disk'];
 const CLAIMED_EVENTS_MAX = 3;
 
 /**
@@ -60,8 +60,9 @@ async function addPreVoteCheck(
   const replaceCheck = (old: string | undefined, check: string): Cause[] =>
     causes.map((cause) => (cause.check === old ? { ...cause, check } : cause));
   if (causes.some(({ kind }) => kind === 'disruptive-member')) {
-    const preVote = await loadPreVote(ask, incident, run);
     const question = getNextCheck('disruptive-member', getSystemFamily(run.info));
+    if (hasBallots(run.info.protocol)) return replaceCheck(question, SPECIFIC_CHECKS.disruptiveProposer);
+    const preVote = await loadPreVote(ask, incident, run);
     return preVote ? replaceCheck(question, getDisruptionCheck(preVote)) : causes;
   }
   const late = hasServerClocks(run.info.coverage) && (await findLateDisruption(ask, incident, run));
@@ -112,7 +113,7 @@ async function explain(
   const rounds = incident.kind === 'no-leader' && prolonged.find(({ kind }) => kind === 'failed-rounds');
   const began: Suspect = rounds
     ? { ...rounds, role: 'began' }
-    : (sleep ?? explainWithoutFault(incident, run));
+    : (sleep ?? (await explainRivalCandidate(ask, incident, run)) ?? explainWithoutFault(run));
   return { suspects: [began, ...prolonged.filter((one) => one !== rounds)], lostMajority: null };
 }
 
@@ -185,18 +186,15 @@ function explainBySleep({ claims }: ClaimedIncident, { info }: DiagnosedRun): Su
   };
 }
 
-function explainWithoutFault({ atNs }: ClaimedIncident, { info, faults }: DiagnosedRun): Suspect {
+function explainWithoutFault({ info }: DiagnosedRun): Suspect {
   if (info.coverage.faults !== 'full')
     return createUnknown(
       'This run does not record every fault. Check the logs of the servers and the journals of their hosts.',
     );
-  const forgetful = faults.filter(({ type, fromNs }) => FORGETTING_FAULTS.includes(type) && fromNs < atNs);
-  const nodes = [...new Set(forgetful.flatMap(({ targets }) => targets))];
-  if (nodes.length > 0)
-    return createUnknown(
-      `Whether ${formatList(nodes)} had caught up. A node that has lost entries which it had confirmed may not be sent them again until the leader changes.`,
-    );
+  const check = isLeaderlessProtocol(info.protocol)
+    ? 'the ballots of the proposer at which the write waited'
+    : 'whether the election timeout is much longer than a heartbeat interval plus a sync';
   return createUnknown(
-    `No injected fault explains it. Check ${info.simulated ? '' : 'the load of the machine, and '}whether the election timeout is much longer than a heartbeat interval plus a sync.`,
+    `No injected fault explains it. Check ${info.simulated ? '' : 'the load of the machine, and '}${check}.`,
   );
 }

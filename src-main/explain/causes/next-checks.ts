@@ -92,6 +92,8 @@ export function getDisruptionCheck({ isOn, reason }: { isOn: boolean; reason: st
 
 /** The checks of causes that are more specific than their kind. */
 export const SPECIFIC_CHECKS = {
+  disruptiveProposer:
+    'The link and the disk of that node. Its ballot rose while it could not hear the leader.',
   clusterStop: 'Nothing, if the stop was planned. Otherwise, what stopped several members at once.',
   onlyMember: 'Who stopped the server. A cluster of one member is unavailable during every restart.',
   crash:

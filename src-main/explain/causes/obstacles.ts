@@ -147,6 +147,8 @@ function findSlowCandidate(phase: PhaseContext): Onset | undefined {
 /** A fault had just ended, and the timers that it had let run down expired, or a follower still had to catch up. */
 function findAftermath(phase: PhaseContext): Obstacle | undefined {
   const { leader, fromNs, impairments, model, timers } = phase;
+  // Without a leader, no timer outlasts a fault, and a node that runs again can accept values at once.
+  if (leader === null && phase.isStall) return undefined;
   const test = toTest(phase, leader === null ? model.proposal() : model.heartbeat(leader), 'worstNs');
   return splitAtChanges(impairments, { fromNs: fromNs - AFTERMATH_TIMEOUTS * timers.maxNs, toNs: fromNs + 1 })
     .map((interval) => findObstacle(impairments, interval, test))

@@ -4,6 +4,7 @@ import { FAULT_SCHEMAS } from '../../../src-main/scenarios/language/faults.ts';
 import { generateEpisode, listDecoys, listSevereFaults, toScenario } from '../../outages/generate-episode.ts';
 import { findFalseOutage } from '../../outages/healthy-runs.ts';
 import { judgeEpisode } from '../../outages/judge-episode.ts';
+import { judgeScriptedWrites } from '../../outages/scripted-writes.ts';
 import { diagnoseScenario } from '../../outages/simulate-scenario.ts';
 import { Random } from '../../twins/random.ts';
 
@@ -19,6 +20,14 @@ it.each([
 it.each([2, 4, 8])('healthy run %i has no outage', async (seed) => {
   expect(await findFalseOutage(seed)).toBeUndefined();
 });
+
+it.each([1, 2, 4, 5, 931_174, 931_215, 931_599])(
+  'the outages of run %i with writes by hand are right, and have causes',
+  async (seed) => {
+    const { unknownCause, falseOutage, missedOutage } = await judgeScriptedWrites(seed);
+    expect([unknownCause, falseOutage, missedOutage].filter(Boolean)).toEqual([]);
+  },
+);
 
 it('the judge rejects a wrong cause, a missing outage and a false recovery', async () => {
   const faults = [
