@@ -64,7 +64,7 @@ function compareWithTrial(run: GeneratedRun, summary: IncidentSummary, compariso
     );
 }
 
-/** The headline counts the rows and names the gravest, and each fault is either in a row or in the line below them. */
+/** The headline counts the outages of the rows and names the gravest, and each fault is either in a row or in the line below them. */
 function compareWithRows(
   summary: IncidentSummary,
   faults: readonly FaultRow[],
@@ -74,16 +74,28 @@ function compareWithRows(
   const gravest = effects.find(({ rank }) => rank === 1);
   const outages = effects.filter(({ kind }) => kind === 'outage');
   const series = /longe(?:r|st) of (\S+) outages lasted (?:at least )?([^,]+)/.exec(headline);
-  const time = series?.[2] ?? /(?:leader|writes) for ([^,]+)/.exec(headline)?.[1];
+  const time = series?.[2] ?? /(?:leader|writes) for (?:at least )?([^,]+)/.exec(headline)?.[1];
   if (time !== undefined && gravest?.kind === 'outage')
-    comparisons.assert('the headline has the time of its row', gravest.label.endsWith(time), [
-      headline,
-      gravest,
-    ]);
+    comparisons.assert(
+      'the headline has the time of its row',
+      [gravest.label, `${gravest.what}.`].some((text) => text.endsWith(time) || text.includes(` ${time}.`)),
+      [headline, gravest],
+    );
   if (series) {
     const counts = [outages, effects.filter(({ kind }) => kind === 'outage' || kind === 'transfer')];
-    const isCounted = counts.some(({ length }) => spellNumber(length) === series[1]);
-    comparisons.assert('the headline counts the rows', isCounted, [headline, outages]);
+    const countOutages = ({ incident }: (typeof effects)[number]): number => {
+      const { claims } = incidents.find(({ number }) => number === incident)!;
+      const spans = selectClaims(claims, 'leaderless', 'writes-stalled').filter(
+        ({ fromNs, toNs }) => fromNs !== toNs,
+      );
+      return spans.filter(
+        ({ fromNs }) => !spans.some((one) => one.fromNs < fromNs && fromNs <= (one.toNs ?? Infinity)),
+      ).length;
+    };
+    const isCounted = counts.some(
+      (rows) => spellNumber(rows.reduce((sum, row) => sum + countOutages(row), 0)) === series[1],
+    );
+    comparisons.assert('the headline counts the outages of the rows', isCounted, [headline, outages]);
   }
   comparisons.equal(
     'the gravest row is about lost data',
@@ -194,10 +206,16 @@ export const oneAccount: Twin = {
       (sum, { kind, outage }) => sum + (kind === 'no-leader' ? 0 : (outage?.ms ?? 0)),
       0,
     );
+    const totalNs = Math.round(totalMs * 1e6);
+    const isOpen = listOutages(summary).some(({ toNs }) => toNs === null);
     comparisons.equal(
       'time in outages: Latency, diagnose',
       total,
-      totalMs > 0 ? formatDuration(Math.round(totalMs * 1e6)) : undefined,
+      totalMs > 0
+        ? isOpen
+          ? `at least ${formatDuration(totalNs, 'down')}`
+          : formatDuration(totalNs)
+        : undefined,
     );
     compareWithTrial(run, summary, comparisons);
   },

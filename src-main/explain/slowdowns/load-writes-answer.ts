@@ -1,17 +1,11 @@
 /** Loads the two lines that open the Writes half of the Latency view, from the same result as Summary. */
-import {
-  formatDuration,
-  hasClientTimes,
-  type Incident,
-  type OperationId,
-  type TraceQueryFunction,
-} from '../../api/index.ts';
+import { hasClientTimes, type Incident, type OperationId, type TraceQueryFunction } from '../../api/index.ts';
 import { isOverload } from '../../trace/model/load/backlog.ts';
 import type { TimeInterval } from '../../trace/model/time-intervals.ts';
 import { describeBacklog, formatOverloadTitle } from '../../trace/wording/describe-load.ts';
 import { isOutage } from '../summary/describe-claims.ts';
 import type { RunRows } from '../summary/find-incidents.ts';
-import { sumOutageRowsNs } from '../summary/leaderless-time.ts';
+import { formatTotalTime, listRowOutages, sumOutageRowsNs } from '../summary/leaderless-time.ts';
 import { loadIncidents, type RunIncidents } from '../summary/load-incidents.ts';
 import { isPlanned } from '../summary/opening/headline.ts';
 import { pluralize } from '../wording/format.ts';
@@ -88,5 +82,5 @@ function describeOutageTime(run: RunRows, incidents: readonly Incident[]): strin
   const hasTransfers = incidents.some((one) => isOutage(one) && isPlanned(one, info));
   const isStartSlow = incidents.some(({ kind }) => kind === 'no-leader');
   const subject = `Outages${hasTransfers ? ' and planned transfers' : ''}${isStartSlow ? ' after the first election' : ''}`;
-  return `${subject} lasted ${formatDuration(ns)} in total.`;
+  return `${subject} lasted ${formatTotalTime(listRowOutages(run, info), info)} in total.`;
 }

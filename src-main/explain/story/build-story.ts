@@ -1,13 +1,26 @@
 /** Turns the incidents and the slowdowns of a run into one row for each effect. */
 import { formatDuration, hasServerClocks, selectClaims } from '../../api/index.ts';
-import type { DescribedSlowdown, Effect, FaultRow, Incident, IncidentKind, Story } from '../../api/index.ts';
+import type {
+  DescribedSlowdown,
+  Effect,
+  FaultRow,
+  Incident,
+  IncidentKind,
+  Story,
+  TraceInfo,
+} from '../../api/index.ts';
 import { listSlowdownFaults, sortLargestFirst } from '../slowdowns/describe-slowdowns.ts';
 import { sortWorstFirst } from '../summary-layout/sort-worst-first.ts';
 import { isOutage } from '../summary/describe-claims.ts';
 import type { DataLoss } from '../summary/find-data-loss.ts';
 import type { RunRows } from '../summary/find-incidents.ts';
 import { formatRowTime, isOnlyInjected } from '../summary/incident.ts';
-import { formatKnownTime, formatUnseenTime, sumOutageTime } from '../summary/leaderless-time.ts';
+import {
+  formatClaimedTime,
+  formatUnseenTime,
+  listClaimedOutages,
+  sumOutageTime,
+} from '../summary/leaderless-time.ts';
 import {
   addPlannedOutages,
   areIncidentsMild,
@@ -119,15 +132,18 @@ function formatOutageLabel(incident: Incident, { info }: RunRows): string {
   const time = sumOutageTime(incident.claims, info);
   const unseen = formatUnseenTime(time);
   if (unseen !== undefined) return `No leader seen, ${unseen}`;
-  return [nameOutage(incident), formatKnownTime(time)].filter(Boolean).join(', ');
+  return [nameOutage(incident, info), formatClaimedTime(incident.claims, info)].filter(Boolean).join(', ');
 }
 
 /** Counts failovers as the Latency view does: one for each leader that was lost and replaced. */
-function nameOutage({ kind, claims, toNs }: Incident): string {
+function nameOutage({ kind, claims, toNs }: Incident, info: TraceInfo): string {
   if (kind === 'writes-stalled') return 'Stalled writes';
   if (kind === 'no-leader') return 'No leader';
   const count = listSuccessors(claims).length;
-  if (count === 0 || toNs === null || claims.some(({ type }) => type === 'writes-stalled')) return 'Outage';
+  const outages = listClaimedOutages(claims, info).length;
+  const hasOther =
+    toNs === null || (count > 0 && count < outages) || claims.some(({ type }) => type === 'writes-stalled');
+  if (count === 0 || hasOther) return outages > 1 ? `${outages} outages` : 'Outage';
   if (count > 1) return `${count} failovers`;
   return selectClaims(claims, 'leader-lost')[0]?.how === 'transferred' ? 'Transfer' : 'Failover';
 }
@@ -176,7 +192,7 @@ function toIds(faults: readonly FaultRow[]): string[] {
 /** Puts first what the headline is about: lost data, or else the worst of its incidents, or else the largest slowdown. */
 function sortGravestFirst(drafts: readonly Draft[], { run, incidents, slowdowns }: StoryFacts): Draft[] {
   const gravest = areIncidentsMild(incidents, run.info) ? [] : selectMainIncidents(incidents, run.info);
-  const main = gravest.some(isOutage) ? addPlannedOutages(gravest, { incidents }) : gravest;
+  const main = gravest.some(isOutage) ? addPlannedOutages(gravest, { incidents, info: run.info }) : gravest;
   const worstFirst = sortWorstFirst(incidents, run.info);
   const largestFirst = sortLargestFirst(slowdowns);
   const score = ({ kind, incident, slowdown }: Draft): [group: number, place: number] => {

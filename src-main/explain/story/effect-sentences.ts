@@ -1,5 +1,5 @@
 /** Says what happened in an effect, together with the injected faults that caused it. */
-import { formatDuration, haltsNode, selectClaims } from '../../api/index.ts';
+import { haltsNode, selectClaims } from '../../api/index.ts';
 import type { DescribedSlowdown, FaultRow, Incident } from '../../api/index.ts';
 import { compareNodeIds } from '../../trace/model/state/reducer.ts';
 import { WINDOW_NS } from '../causes/time-windows.ts';
@@ -7,6 +7,7 @@ import { describeOutageEnding, formatSlowdownEffect } from '../slowdowns/describ
 import { listInjected } from '../summary/cause-sentences.ts';
 import type { DataLoss } from '../summary/find-data-loss.ts';
 import type { RunRows } from '../summary/find-incidents.ts';
+import { formatClaimedTime } from '../summary/leaderless-time.ts';
 import { describeLyingDisks } from '../summary/opening/violation-sentences.ts';
 import { describeCourse } from '../summary/row-sentence.ts';
 import {
@@ -178,15 +179,14 @@ export function describeDataLoss(loss: DataLoss, outage: Incident | undefined, r
   const { faults, lyingDisks, finding } = loss;
   if (faults.length === 0) return finding.text;
   const disks = lyingDisks.length > 0 ? ` while ${describeLyingDisks(loss)}` : '';
-  const ms = outage?.outage?.ms;
+  const time = outage?.outage?.ms && formatClaimedTime(outage.claims, run.info);
   const others = outage
     ? listOutageFaults(outage, run).filter(({ id }) => faults.every((one) => one.id !== id))
     : [];
   const meanwhile = others.length > 0 ? `, and meanwhile ${describeFaults(others, run, 'state')}` : '';
   return [
     `${capitalizeClause(describeFaults(faults, run), faults)}${disks}, which destroyed committed entries.`,
-    ms &&
-      `The outage lasted ${outage.toNs === null ? 'at least ' : ''}${formatDuration(ms * 1e6)}${meanwhile}.`,
+    time && `The cluster could not commit for ${time}${meanwhile}.`,
   ]
     .filter(Boolean)
     .join(' ');

@@ -1,4 +1,10 @@
-import { getMeasuredEndNs, selectClaims } from '../../api/index.ts';
+import {
+  findLongestOutage,
+  getMeasuredEndNs,
+  hasServerClocks,
+  joinOutages,
+  selectClaims,
+} from '../../api/index.ts';
 import type { Incident, TraceInfo } from '../../api/index.ts';
 import type { Span } from '../../formats/model/lane-picture.ts';
 
@@ -13,10 +19,12 @@ export function sortWorstFirst(incidents: readonly Incident[], info: TraceInfo):
     if (causes[0]?.kind === 'diverged-data') return Infinity;
     if (hasLostData && incident.outage !== null) return Infinity;
     const spans = kind === 'space-alarm' ? [{ fromNs: atNs, toNs }] : listOutages(incident);
-    return spans.reduce(
-      (sum, span) => sum + (span.toNs ?? getMeasuredEndNs(info)) - span.fromNs,
-      kind === 'fault' ? -1 : 0,
-    );
+    const outages = joinOutages(spans, getMeasuredEndNs(info));
+    // The headline of server logs gives the total, and that of a recorded run the longest outage.
+    const ns = hasServerClocks(info.coverage)
+      ? outages.reduce((sum, { durationNs }) => sum + durationNs, 0)
+      : (findLongestOutage(outages)?.durationNs ?? 0);
+    return kind === 'fault' ? ns - 1 : ns;
   };
   const rankEffect = ({ slowdownRank, isQuiet }: Incident): number =>
     slowdownRank === null ? -Number(isQuiet) : 1 / slowdownRank;

@@ -1,5 +1,11 @@
 /** Puts the causes of incidents into words: the "because" of the headline, and the "Why" of a row. */
-import { formatDuration, haltsNode, hasServerClocks, selectClaims } from '../../api/index.ts';
+import {
+  formatDuration,
+  haltsNode,
+  hasServerClocks,
+  isLeaderlessProtocol,
+  selectClaims,
+} from '../../api/index.ts';
 import type {
   Cause,
   CauseKind,
@@ -52,6 +58,7 @@ const REMOVAL_NOUNS = ['the removal', ' of ', 'removals of the leader'] as const
 const PAUSE_NOUNS = ['a pause', ' of ', 'pauses'] as const;
 const KILL_NOUNS = ['the kill', ' of ', 'killed nodes'] as const;
 const SPLIT_VOTE_NOUNS = ['split votes', null, 'split votes'] as const;
+const PREEMPTION_NOUNS = ['competing proposers', null, 'competing proposers'] as const;
 
 const ERROR_PHRASES: Readonly<Partial<Record<ServerWarningKind, string>>> = {
   'cluster-mismatch': 'a cluster ID mismatch',
@@ -300,6 +307,7 @@ function groupByNoun(
   const groups = Map.groupBy(causes, ({ kind, injected, isRemoval, isSplitVote }) => {
     if (isRemoval) return REMOVAL_NOUNS;
     if (isSplitVote) return SPLIT_VOTE_NOUNS;
+    if (kind === 'failed-rounds' && isLeaderlessProtocol(run.info.protocol)) return PREEMPTION_NOUNS;
     const [type, other] = new Set(
       faults.filter(({ id }) => injected.includes(id)).map((fault) => fault.type),
     );

@@ -1,13 +1,14 @@
 /** Describes the effect of an incident on the clients. */
 import { formatDuration, getMeasuredEndNs, getVocabulary, hasClientTimes } from '../../api/index.ts';
-import type { Incident, ClientImpact, Slowdown, TraceInfo, TraceQueryFunction } from '../../api/index.ts';
+import type { ClientImpact, Slowdown, TraceInfo, TraceQueryFunction } from '../../api/index.ts';
 import { showsStalls } from '../../trace/model/coverage/coverage.ts';
 import { sumDurationsNs } from '../../trace/model/outages/outage-tracker.ts';
-import { getTotalDurationNs, type TimeInterval } from '../../trace/model/time-intervals.ts';
+import { getTotalDurationNs } from '../../trace/model/time-intervals.ts';
 import { WINDOW_NS } from '../causes/time-windows.ts';
 import { isWaitLikeOutage } from '../wording/client-wait.ts';
 import { formatCount, formatList, pluralize } from '../wording/format.ts';
 import type { RunRows } from './find-incidents.ts';
+import { listOutagesDuring } from './leaderless-time.ts';
 
 const OPERATIONS_MAX = 1_000;
 const ETCD_TIMEOUT = /^etcdserver: request timed out/;
@@ -48,56 +49,11 @@ export function explainWaitByOutage({ unanswered }: ClientImpact, { periods, sta
   return `An outage, which is a separate incident, accounts for ${formatDuration(getTotalDurationNs(overlaps))} of that wait. `;
 }
 
-/** Returns the longest wait around an outage that has ended, and then the longest wait of the run. */
-export async function listNotableWaits(
-  ask: TraceQueryFunction,
-  longest: ClientImpact['unanswered'],
-  incidents: readonly Incident[],
-): Promise<TimeInterval[]> {
-  const getExcessMs = ({ clients, outage }: Incident): number =>
-    (clients?.longestWaitMs ?? 0) - (outage?.ms ?? 0);
-  const outages = incidents.filter(({ outage, clients }) => outage !== null && clients !== null);
-  const [worst] = outages.sort((a, b) => getExcessMs(b) - getExcessMs(a));
-  const around = worst?.toNs
-    ? (await ask('clientImpact', { fromNs: worst.atNs, toNs: worst.toNs + 1 })).unanswered
-    : null;
-  // After the last step, the lab waits for stuck requests and sends no others, so a last wait says little.
-  const isLast = longest?.operation === null && worst !== undefined;
-  return [around, isLast ? null : longest].filter((wait) => wait !== null);
-}
-
-/** Returns the first of the waits that was much longer than the outages during it, which lasted for `outageNs`. */
-export function findLongWait(
-  waits: readonly TimeInterval[],
-  run: RunRows,
-): { readonly fromNs: number; readonly ns: number; readonly outageNs: number } | undefined {
-  const { protocol, coverage } = run.info;
-  if (!showsStalls(coverage)) return undefined;
-  const startupEndNs =
-    run.elections[0]?.electedNs ?? (getVocabulary(protocol, coverage).isLed ? Infinity : 0);
-  return waits
-    .filter(({ fromNs }) => fromNs >= startupEndNs)
-    .map((wait) => ({
-      fromNs: wait.fromNs,
-      ns: wait.toNs - wait.fromNs,
-      outageNs: sumOutagesDuring(wait, run),
-    }))
-    .find(({ ns, outageNs }) => ns - outageNs >= Math.max(WINDOW_NS.clientRetry, outageNs / 4));
-}
-
-/** Returns the total length of the outages that overlap a wait. */
-function sumOutagesDuring({ fromNs, toNs }: TimeInterval, { info, periods, stalls }: RunRows): number {
-  const outages = [...periods, ...stalls].filter(
-    (one) => one.fromNs < toNs && (one.toNs ?? Infinity) > fromNs,
-  );
-  return sumDurationsNs(outages, getMeasuredEndNs(info));
-}
-
 /** True if the wait only repeats the length of the outages during it. Server logs give no exact length to repeat. */
 export function repeatsOutage(wait: ClientImpact['unanswered'], run: RunRows): boolean {
   if (wait === null || !showsStalls(run.info.coverage)) return false;
-  const outageNs = sumOutagesDuring(wait, run);
-  return outageNs > 0 && isWaitLikeOutage((wait.toNs - wait.fromNs) / 1e6, outageNs / 1e6);
+  const outageNs = sumDurationsNs(listOutagesDuring(wait, run), getMeasuredEndNs(run.info));
+  return outageNs > 0 && isWaitLikeOutage(wait.waitedNs / 1e6, outageNs / 1e6);
 }
 
 /** Returns null for a wait that is only the usual latency during a slowdown. It would read as one short pause. */
@@ -109,12 +65,12 @@ export function omitSlowWrite(
     wait !== null &&
     wait.fromNs < toNs &&
     fromNs < wait.toNs &&
-    wait.toNs - wait.fromNs <= 2e6 * (tail?.ms ?? duringMs ?? 0);
+    wait.waitedNs <= 2e6 * (tail?.ms ?? duringMs ?? 0);
   return slowdowns.some(isUsual) ? null : wait;
 }
 
 export function getWaitNs({ unanswered }: ClientImpact): number {
-  return unanswered === null ? 0 : unanswered.toNs - unanswered.fromNs;
+  return unanswered?.waitedNs ?? 0;
 }
 
 /** @param isLengthShown True if the incident already shows about the same time as the length of its outage. */
@@ -130,7 +86,7 @@ export function describeClientImpact(
   const waitNs = getWaitNs(impact);
   const waited = isLengthShown
     ? 'Clients waited during the outage. '
-    : `Clients waited ${formatDuration(waitNs)} with no operation acknowledged. ${whyLong}`;
+    : `Clients waited ${formatDuration(waitNs)} without an answer. ${whyLong}`;
   const wait = hasClientTimes(coverage) && waitNs >= WINDOW_NS.clientDowntime ? waited : '';
   if (ok === total)
     return `${wait}${total === 1 ? 'The one operation' : total === 2 ? 'Both operations' : `All ${formatCount(total)} operations`} in flight during the incident succeeded${wait ? ' in the end' : ''}.`;

@@ -28,7 +28,7 @@ import {
   type Claimed,
   type TroubleClaim,
 } from './incident-title.ts';
-import { formatKnownTime, formatUnseenTime, sumLeaderlessTime, sumOutageTime } from './leaderless-time.ts';
+import { formatClaimedTime, formatUnseenTime, sumLeaderlessTime } from './leaderless-time.ts';
 import { countUncommittedLeaders, describeCourse } from './row-sentence.ts';
 
 const EARLIER_FAULTS_MAX = 3;
@@ -47,13 +47,15 @@ export function describeClaims(incident: Claimed, info: TraceInfo): IncidentText
   const unseen = formatUnseenTime(time);
   const troubles = selectClaims(claims, ...TROUBLE_TYPES);
   const stalls = selectClaims(claims, 'writes-stalled');
-  const noLeader = unseen ? `none seen for ${unseen}` : (formatKnownTime(time) ?? 'unknown');
-  const stalled = stalls.length > 0 ? formatKnownTime(sumOutageTime(claims, info)) : undefined;
+  const known = formatClaimedTime(selectClaims(claims, 'leaderless'), info);
+  const noLeader = unseen ? `none seen for ${unseen}` : (known ?? 'unknown');
+  const stalled = stalls.length > 0 ? formatClaimedTime(claims, info) : undefined;
+  const leaderless = known
+    ? `${known} without a working leader`
+    : describeLeaderlessTime(time.ns / 1e6, info.coverage);
   const durations = [
     ...(stalled ? [`${stalled} unable to commit`] : []),
-    ...(hasGap
-      ? [unseen ? `no leader seen for ${unseen}` : describeLeaderlessTime(time.ns / 1e6, info.coverage)]
-      : []),
+    ...(hasGap ? [unseen ? `no leader seen for ${unseen}` : leaderless] : []),
     ...describeFaultDurations(hasGap ? selectFaults(claims, 'trigger') : faults, info),
   ];
   return {

@@ -183,14 +183,15 @@ function hasJustSlowed(fault: FaultRow, atNs: Nanoseconds, withinNs: Nanoseconds
   return isActiveAt(fault, atNs) && atNs - fault.fromNs <= withinNs && !canBlockLeader(fault);
 }
 
-/** A new fault begins a new outage, unless writes were already stalled under the leader that it removes. */
+/** A new fault begins a new incident, unless the cluster was still unable to commit. */
 function continuesOutage(
   draft: OutageDraft,
   workedNs: Nanoseconds,
   triggers: readonly FaultRow[],
   coverage: Coverage,
 ): boolean {
-  if (triggers.length > 0) return workedNs === 0 && draft.periods.length === 0;
+  if (triggers.length > 0)
+    return workedNs === 0 && (draft.periods.length === 0 || !hasServerClocks(coverage));
   return !hasRecovered(draft, workedNs, coverage);
 }
 

@@ -106,8 +106,9 @@ async function diagnose(
   return { ...(isSame ? claimed : await claimIncident(ask, { ...rows, triggers }, run)), ...found };
 }
 
-function toMeasure({ ns, certainty }: ReturnType<typeof sumOutageTime>): Incident['outage'] {
-  return { ms: certainty === 'unknown' ? null : ns / 1e6, certainty };
+function toMeasure({ ns, certainty, isOpen }: ReturnType<typeof sumOutageTime>): Incident['outage'] {
+  if (certainty === 'unknown') return { ms: null, certainty };
+  return { ms: ns / 1e6, certainty: isOpen ? 'at-least' : certainty };
 }
 
 function isInjected({ kind, faults }: ClaimedIncident): boolean {

@@ -1,11 +1,12 @@
 /** Loads the incidents of a run. The time bar shows them, and the summary is built from them. */
+import { findLongestOutage } from '../../api/index.ts';
 import type { DescribedSlowdown, Incident, IncidentKind, TraceQueryFunction } from '../../api/index.ts';
 import { addWriteEffects, loadSlowdowns } from '../slowdowns/add-write-effects.ts';
 import { addTroubles } from './add-troubles.ts';
 import { isOutage } from './describe-claims.ts';
 import { findIncidents, type RunRows, type IncidentRows } from './find-incidents.ts';
 import { describeIncident } from './incident.ts';
-import { sumOutageRowsNs } from './leaderless-time.ts';
+import { listRowOutages } from './leaderless-time.ts';
 import { loadTroubles } from './load-troubles.ts';
 import { loadRunRows } from './load-run-rows.ts';
 import { joinClusterStops } from './join-cluster-stops.ts';
@@ -55,7 +56,7 @@ export async function loadIncidents(ask: TraceQueryFunction): Promise<RunInciden
     .map((rows, index) => ({
       rows,
       number: index + 1,
-      ns: sumOutageRowsNs(rows, info),
+      ns: findLongestOutage(listRowOutages(rows, info))?.durationNs ?? 0,
       slowingCount: rows.faults.filter(({ id }) => slowing.has(id)).length,
     }))
     .sort(

@@ -29,7 +29,7 @@ import type {
   TraceQueryFunction,
 } from '../../api/index.ts';
 import { formatRunTime } from '../drawing/ruler.ts';
-import { describeLeaderlessTime } from '../wording/election-times.ts';
+import { sortWorstFirst } from '../summary-layout/sort-worst-first.ts';
 import { formatCount, formatList, pluralize } from '../wording/format.ts';
 import { getRuleName } from '../wording/verdicts.ts';
 import { listFindingNotes, listFindings, type FindingListItem } from '../findings/check-rows.ts';
@@ -41,7 +41,10 @@ import { describeQuietFaults } from '../story/other-faults.ts';
 import { accountForWarnings } from './account-warnings.ts';
 import { isOutage } from './describe-claims.ts';
 import { claimLastLeader } from './claims.ts';
-import { listNotableWaits, omitSlowWrite, repeatsOutage } from './client-effect.ts';
+import { omitSlowWrite, repeatsOutage } from './client-effect.ts';
+import { formatTotalTime } from './leaderless-time.ts';
+import { loadLongWait } from './long-waits.ts';
+import { diagnoseLongestOutage } from './longest-outage.ts';
 import { loadEvidence } from './evidence.ts';
 import type { RunRows } from './find-incidents.ts';
 import { findMainSlowdown, formatHeadline, isOverloadMain } from './opening/headline.ts';
@@ -113,7 +116,8 @@ export async function summarizeIncidents(
     slowdowns,
     ...run,
     unlisted,
-    waits: await listNotableWaits(ask, longestWait, incidents),
+    longestOutage: await diagnoseLongestOutage(ask, incidents, run),
+    longWait: await loadLongWait(ask, longestWait, incidents, run),
     backlog: info.operations > 0 || info.groups ? (await ask('backlog', {})).backlog : null,
     memberGap: await loadLongestMemberGap(ask, incidents, run),
     incidents,
@@ -259,20 +263,17 @@ function describeIncidents(result: RunResult): string[] {
     ];
   }
   const sentences = [countIncidents(result)];
-  const [worst] = incidents.toSorted((a, b) => (b.leaderless?.ms ?? 0) - (a.leaderless?.ms ?? 0));
-  if (count > NAMED_MAX && worst?.leaderless?.ms)
-    sentences.push(`The longest time without a working leader began when ${nameIncident(worst)}.`);
+  const [worst] = sortWorstFirst(incidents.filter(isOutage), info);
+  if (count > NAMED_MAX && worst?.outage?.ms)
+    sentences.push(`The worst outage began when ${nameIncident(worst)}.`);
   const leaderlessNs = sumDurationsNs(periods, getMeasuredEndNs(info));
   if (periods.length === 0) {
     if (info.elections > 0 && coverage.roles === 'full') sentences.push('No leader was lost.');
   } else if (getMeasureCertainty('leaderless', coverage, leaderlessNs / 1e6) !== 'unknown')
     sentences.push(
-      `In total, the cluster spent ${describeLeaderlessTime(leaderlessNs / 1e6, coverage)} (one that has a quorum), not counting the first election.`,
+      `In total, the cluster spent ${formatTotalTime(periods, info)} without a working leader (one that has a quorum), not counting the first election.`,
     );
-  if (stalls.length > 0)
-    sentences.push(
-      `Writes stalled for ${formatDuration(sumDurationsNs(stalls, getMeasuredEndNs(info)))} in total.`,
-    );
+  if (stalls.length > 0) sentences.push(`Writes stalled for ${formatTotalTime(stalls, info)} in total.`);
   if (count > incidents.length) sentences.push(`Only the ${incidents.length} gravest incidents are listed.`);
   return sentences;
 }
@@ -286,10 +287,10 @@ async function describeClients(
     return ['This run does not record clients, so the effect on them is unknown.'];
   const { invoked, acknowledged } = (await ask('totals', {})).operations;
   if (invoked === 0) return [];
-  const waitNs = unanswered === null ? 0 : unanswered.toNs - unanswered.fromNs;
+  const waitNs = unanswered?.waitedNs ?? 0;
   const wait =
     waitNs >= WINDOW_NS.clientDowntime
-      ? `, and clients waited up to ${formatDuration(waitNs)} with no operation acknowledged`
+      ? `, and clients waited up to ${formatDuration(waitNs)} without an answer`
       : '';
   return [`${formatCount(acknowledged)} of ${pluralize(invoked, 'client operation')} succeeded${wait}.`];
 }

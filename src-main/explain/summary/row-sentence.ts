@@ -1,14 +1,14 @@
 /** Prints the sentence of an incident's row, for the whole incident or as it applies at one time. */
 import {
+  findLongestOutage,
   formatDuration,
-  getMeasuredEndNs,
   getVocabulary,
   hasServerClocks,
   takesNodeDown,
   selectClaims,
 } from '../../api/index.ts';
-import type { ClaimOf, Incident, IncidentClaim, TraceInfo } from '../../api/index.ts';
-import { sumDurationsNs } from '../../trace/model/outages/outage-tracker.ts';
+import { spellCount } from '../../text/words.ts';
+import type { ClaimOf, Incident, IncidentClaim, Outage, TraceInfo } from '../../api/index.ts';
 import type { TimeInterval } from '../../trace/model/time-intervals.ts';
 import { describeUncommittedLeaders } from '../elections/describe-failed-rounds.ts';
 import { capitalize, formatList, pluralize } from '../wording/format.ts';
@@ -31,7 +31,7 @@ import {
   TROUBLE_TYPES,
   type Claimed,
 } from './incident-title.ts';
-import { formatKnownTime, sumOutageTime } from './leaderless-time.ts';
+import { formatKnownTime, formatTotalTime, listClaimedOutages, sumOutageTime } from './leaderless-time.ts';
 import { WINDOW_NS } from '../causes/time-windows.ts';
 import { selectClusterStop } from '../causes/cluster-stop.ts';
 
@@ -58,7 +58,8 @@ function describeFinishedFailover({ claims }: Claimed, loss: LossClaim, info: Tr
   const time = formatKnownTime(sumOutageTime(claims, info));
   const elected = selectClaims(claims, 'leader-elected').at(-1);
   const hasStall = claims.some(({ type }) => type === 'writes-stalled');
-  if (!elected || !time || hasStall || loss.how === 'transferred' || loss.how === 'replaced')
+  const isSum = listClaimedOutages(claims, info).length > 1;
+  if (!elected || !time || hasStall || isSum || loss.how === 'transferred' || loss.how === 'replaced')
     return undefined;
   return `${describeSuccession(loss, elected, claims)} after ${time}.`;
 }
@@ -126,7 +127,8 @@ export function describeCourse(incident: Claimed, info: TraceInfo, start: Start 
       ...describeSetbacks(claims, info),
       ...describeFailedStarts(claims),
     ].join('. ');
-  if (kind === 'writes-stalled') return describeStalls(claims, circumstances);
+  if (kind === 'writes-stalled')
+    return [describeStalls(claims, circumstances), ...describeSeveralOutages(claims, info)].join('. ');
   if (kind === 'no-leader') return describeFailedElections(claims, circumstances);
   const [fault, ...others] = selectFaults(claims, 'trigger', 'meanwhile');
   return kind === 'fault' && fault
@@ -196,13 +198,32 @@ export function countUncommittedLeaders(claims: readonly IncidentClaim[]): numbe
 }
 
 function describeRelapses(claims: readonly IncidentClaim[], info: TraceInfo): string[] {
+  const several = describeSeveralOutages(claims, info);
+  if (several.length > 0) return several;
+  const stalls = selectClaims(claims, 'writes-stalled');
+  if (stalls.length > 0) return [`Writes stalled for ${formatTotalTime(stalls, info)} of that time`];
   const [first, ...later] = listSuccessors(claims);
   const last = later.at(-1);
-  const stalledNs = sumDurationsNs(selectClaims(claims, 'writes-stalled'), getMeasuredEndNs(info));
-  if (stalledNs > 0) return [`Writes also stalled for ${formatDuration(stalledNs)}`];
   if (first === undefined || last === undefined || info.coverage.times === 'none') return [];
-  const elections = later.length === 1 ? 'A second election' : `${later.length} more elections`;
-  return [`${elections} added ${formatDuration(last.atNs - first.atNs)}`];
+  const delay = formatDuration(last.atNs - first.atNs);
+  return [
+    later.length === 1
+      ? `A second election followed ${delay} later`
+      : `${later.length} more elections followed within ${delay}`,
+  ];
+}
+
+/** Gives the longest outage of an incident that has several. Server logs show too little of each. */
+function describeSeveralOutages(claims: readonly IncidentClaim[], info: TraceInfo): string[] {
+  const outages = hasServerClocks(info.coverage) ? [] : listClaimedOutages(claims, info);
+  const longest = findLongestOutage(outages);
+  return longest && outages.length > 1 ? [describeLongestOutage(longest, outages.length, info)] : [];
+}
+
+/** Returns a sentence without its full stop, such as `The longer of two outages lasted 1.11 s`. */
+export function describeLongestOutage(longest: Outage, count: number, info: TraceInfo): string {
+  const verb = longest.toNs === null && info.status === 'recording' ? 'has lasted' : 'lasted';
+  return `The ${count === 2 ? 'longer' : 'longest'} of ${spellCount(count, 'outage')} ${verb} ${formatTotalTime([longest], info)}`;
 }
 
 function describeFailedStarts(claims: readonly IncidentClaim[]): string[] {

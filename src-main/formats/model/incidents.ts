@@ -81,7 +81,7 @@ export interface Incident {
   readonly recovery: string;
   readonly effect: string;
   readonly lostLeader: NodeId | null;
-  /** Null if no leader was lost. `ms` is null if the time is unknown. */
+  /** The sum of the incident's times without a leader, or null if no leader was lost. `ms` is null if it is unknown. */
   readonly leaderless: { readonly ms: number | null; readonly certainty: MeasureCertainty } | null;
   /** Like `leaderless`, but including the time in which writes stalled. Null if the incident is no outage. */
   readonly outage: Incident['leaderless'];

@@ -28,9 +28,8 @@ export function listLeaderlessFigures(
     name = `no leader at ${when(period.fromNs)}`,
     ns = lengthOf(period),
   ): LeaderlessFigure[] => {
-    const covered = getMeasureCertainty('leaderless', coverage, ns / 1e6);
-    const certainty = covered === 'exact' && period.toNs === null ? 'at-least' : covered;
-    const value = formatKnownTime({ ns, certainty, unseenNs: 0 });
+    const certainty = getMeasureCertainty('leaderless', coverage, ns / 1e6);
+    const value = formatKnownTime({ ns, certainty, isOpen: period.toNs === null, unseenNs: 0 });
     return value === undefined ? [] : [{ name, value, period }];
   };
   const ended = periods.filter(({ toNs }) => toNs !== null);

@@ -48,7 +48,7 @@ describe('an outage', () => {
     ['a stalled state machine', {}, { slowApply: 'n1' }, 'Stalled state machine on n1'],
   ])('includes %s, although the leader stays', async (_, cluster, step, cause) => {
     const { headline, recovered, outages, incident, causes } = await run(cluster, [step], 3);
-    expect(headline).toMatch(/could not commit writes for 2\.9\d s/);
+    expect(headline).toMatch(/could not commit writes for at least 2\.9\d s/);
     expect([recovered, incident.kind, causes]).toEqual(['no', 'writes-stalled', [`${cause}, began, likely`]]);
     expect(outages).toMatchObject([{ kind: 'stall', toNs: null }]);
   });

@@ -109,7 +109,7 @@ describe('the incidents of a lab run', () => {
     ]);
     expect(headline).toMatch(/no leader.*partition/);
     const info = withTrace(file, (trace) => trace.query('info', {}));
-    expect(incidents[0].leaderless).toEqual({ ms: 2_000, certainty: 'exact' });
+    expect(incidents[0].leaderless).toEqual({ ms: 2_000, certainty: 'at-least' });
     const result = { info, incidents, incidentCount: 1, claims: [], verdict: null, programErrors: 0 };
     expect(formatHeadline({ ...result, violated: ['linearizability'] })).toMatch(
       /^Clients got results .*“Linearizability”/,

@@ -1,5 +1,6 @@
 /** Prints the result of a run in one line, from its claims, its causes and its verdict. */
 import {
+  findLongestOutage,
   formatDuration,
   formatSystem,
   getNamedSystem,
@@ -12,23 +13,30 @@ import {
   selectClaims,
   isLoggingSystemUnknown,
 } from '../../../api/index.ts';
-import type { DescribedSlowdown, Incident, IncidentClaim, TraceInfo } from '../../../api/index.ts';
-import { spellCount } from '../../../text/words.ts';
+import type { DescribedSlowdown, Incident, IncidentClaim, Outage, TraceInfo } from '../../../api/index.ts';
 import { isOverload } from '../../../trace/model/load/backlog.ts';
 import { sumDurationsNs } from '../../../trace/model/outages/outage-tracker.ts';
 import { WINDOW_NS } from '../../causes/time-windows.ts';
 import { isSevere, sortLargestFirst } from '../../slowdowns/describe-slowdowns.ts';
 import { formatList, pluralize } from '../../wording/format.ts';
 import { describeLikelyMainCause, formatBecause, formatLostMajority } from '../cause-sentences.ts';
-import { findLongWait } from '../client-effect.ts';
 import { hadLeaderDuring, isOutage } from '../describe-claims.ts';
 import { formatFailure, selectOpenFailures } from '../failed-members.ts';
 import type { IncidentRows } from '../find-incidents.ts';
 import { formatGivenLogsResult } from './given-logs.ts';
 import type { RunResult } from './run-result.ts';
 import { getIncidentTitle, putExplainedFirst } from '../incident-title.ts';
-import { formatKnownTime, formatUnseenTime, sumOutageRowsNs, sumOutageTime } from '../leaderless-time.ts';
+import {
+  formatClaimedTime,
+  formatKnownTime,
+  formatTotalTime,
+  formatUnseenTime,
+  listClaimedOutages,
+  sumOutageRowsNs,
+  sumOutageTime,
+} from '../leaderless-time.ts';
 import { listProducts } from '../log-coverage.ts';
+import { describeLongestOutage } from '../row-sentence.ts';
 import { formatLevelCounts, formatMemberErrors, formatReservation } from '../unexplained-warnings.ts';
 import { formatViolations } from './violation-sentences.ts';
 import { selectClusterStop } from '../../causes/cluster-stop.ts';
@@ -105,10 +113,12 @@ function formatIncidents(result: RunResult): string {
 
 /** Several outages whose lengths are known exactly. */
 interface OutageSeries {
-  readonly longest: Incident;
+  readonly longest: Outage;
+  /** The incident whose causes explain the longest outage. */
+  readonly incident: Incident;
   readonly count: number;
   /** The time in all outages, including planned transfers and a long wait for the first leader. */
-  readonly totalNs: number;
+  readonly total: string;
   /** True if `count` leaves out planned transfers. */
   readonly omitsTransfers: boolean;
 }
@@ -118,28 +128,35 @@ export function findOutageSeries(result: RunResult): OutageSeries | undefined {
   const { info, incidents, unlisted } = result;
   const main = selectMainIncidents(incidents, info);
   const counted = main.some(isOutage) ? addPlannedOutages(main, result) : [];
-  const isExact = counted.every(({ outage }) => outage?.certainty === 'exact');
-  if (counted.length < 2 || !isExact || hasServerClocks(info.coverage) || formatFailedChecks(result))
-    return undefined;
-  const [listed, rest] = [incidents.filter(isOutage), unlisted.filter(isOutage)];
-  const claims = [...listed.flatMap((incident) => incident.claims), ...listUndescribedClaims(rest)];
+  if (!counted.every((one) => isMeasured(one, info)) || formatFailedChecks(result)) return undefined;
+  const listOutages = (some: readonly Incident[]): Outage[] =>
+    some.flatMap(({ claims }) => listClaimedOutages(claims, info));
+  const listed = incidents.filter(isOutage);
+  const rest = listClaimedOutages(listUndescribedClaims(unlisted.filter(isOutage)), info);
+  const longest = findLongestOutage(listOutages(counted));
+  const incident = counted.find((one) => listOutages([one]).some(({ fromNs }) => fromNs === longest?.fromNs));
+  const number = listOutages(counted).length + rest.length;
+  if (longest === undefined || incident === undefined || number < 2) return undefined;
   return {
-    longest: counted.reduce((a, b) => ((b.outage?.ms ?? 0) > (a.outage?.ms ?? 0) ? b : a)),
-    count: counted.length + rest.length,
-    totalNs: sumOutageTime(claims, info).ns,
+    longest,
+    incident: result.longestOutage?.number === incident.number ? result.longestOutage : incident,
+    count: number,
+    total: formatTotalTime([...listOutages(listed), ...rest], info),
     omitsTransfers: counted.length < listed.length,
   };
 }
 
-function formatLongestOutage({ longest, count: n }: OutageSeries, result: RunResult): string {
-  const { info } = result;
-  const open = info.status === 'recording' ? 'has lasted' : 'lasted at least';
-  const length = `${longest.toNs === null ? open : 'lasted'} ${formatDuration(sumOutageTime(longest.claims, info).ns)}`;
+/** True if the trace has the exact times of the incident's outages. */
+function isMeasured({ claims }: Incident, info: TraceInfo): boolean {
+  return !hasServerClocks(info.coverage) && sumOutageTime(claims, info).certainty === 'exact';
+}
+
+function formatLongestOutage({ longest, incident, count: n }: OutageSeries, result: RunResult): string {
   // The row names the nodes that were down.
-  const because = longest.lostMajority
-    ? `, because ${formatLostMajority(longest.lostMajority)}`
-    : formatBecause([longest], result);
-  return `The ${n === 2 ? 'longer' : 'longest'} of ${spellCount(n, 'outage')} ${length}${because}`;
+  const because = incident.lostMajority
+    ? `, because ${formatLostMajority(incident.lostMajority)}`
+    : formatBecause([incident], result);
+  return `${describeLongestOutage(longest, n, result.info)}${because}`;
 }
 
 /** Returns the clause with the cause that a headline about outages leaves out, if it does. */
@@ -154,23 +171,24 @@ export function describeOmittedCause(result: RunResult): string | false {
   );
 }
 
-/** Planned transfers count as outages only if they took most of the time. */
+/** Planned transfers count as outages only if they took most of the time, or one of them was the longest. */
 export function addPlannedOutages(
   main: readonly Incident[],
-  { incidents }: Pick<RunResult, 'incidents'>,
+  { incidents, info }: Pick<RunResult, 'incidents' | 'info'>,
 ): readonly Incident[] {
   const all = incidents.filter(isOutage);
   const sumMs = (some: readonly Incident[]): number =>
     some.reduce((ms, { outage }) => ms + (outage?.ms ?? 0), 0);
-  return main.every(({ outage }) => outage?.certainty === 'exact') && sumMs(all) > 2 * sumMs(main)
-    ? all
-    : main;
+  const getLongestNs = (some: readonly Incident[]): number =>
+    findLongestOutage(some.flatMap(({ claims }) => listClaimedOutages(claims, info)))?.durationNs ?? 0;
+  const doTransfersMatter = sumMs(all) > 2 * sumMs(main) || getLongestNs(all) > getLongestNs(main);
+  return doTransfersMatter && main.every((one) => isMeasured(one, info)) ? all : main;
 }
 
 /** Returns the clients' wait if it was longer than all outages together, which would understate the harm. */
 export function findLeadingWaitNs(result: RunResult): number | undefined {
-  const wait = findLongWait(result.waits, result);
-  return wait?.outageNs && wait.ns > sumOutageRowsNs(result, result.info) ? wait.ns : undefined;
+  const { waitedNs = 0, outageNs = 0 } = result.longWait ?? {};
+  return outageNs > 0 && waitedNs > sumOutageRowsNs(result, result.info) ? waitedNs : undefined;
 }
 
 function putClientsFirst(outage: string, result: RunResult): string {
@@ -304,14 +322,16 @@ function formatOutage(
 ): string {
   const subject = formatSubject(info);
   // The time of a single outage is that of its row, without the milliseconds of planned transfers.
-  const isSum = addPlannedOutages(outages, { incidents }).length > 1;
+  const isSum = addPlannedOutages(outages, { incidents, info }).length > 1;
   const summed = isSum || hasServerClocks(info.coverage) ? incidents : outages;
   const claims = [...summed.flatMap((incident) => incident.claims), ...listUndescribedClaims(unlisted)];
   const time = sumOutageTime(claims, info);
   const [unseen, known] = [formatUnseenTime(time), formatKnownTime(time)];
   const isOngoing = info.status === 'recording' && outages.at(-1)?.toNs === null;
   const separate = [...incidents, ...unlisted].filter(isOutage).length;
-  const total = `${known}${isSum ? ` across ${pluralize(separate, 'outage')}` : ''}`;
+  const total = isSum
+    ? `${known} in total, across ${pluralize(separate, 'outage')}`
+    : formatClaimedTime(claims, info);
   if (stalls.length > 0)
     return `${subject} ${isOngoing ? 'has been unable to' : 'could not'} commit writes for ${total}`;
   const losses = [...outages, ...unlisted].filter(({ kind }) => kind === 'leader-lost').length;

@@ -18,9 +18,8 @@ import {
   listSlowdownCaveats,
   sortLargestFirst,
 } from '../../slowdowns/describe-slowdowns.ts';
-import { capitalizeClause } from '../../wording/fault-phrases.ts';
+import { capitalizeClause, describeInjection } from '../../wording/fault-phrases.ts';
 import { pluralize } from '../../wording/format.ts';
-import { findLongWait } from '../client-effect.ts';
 import { endsWithStall, isOutage } from '../describe-claims.ts';
 import {
   describeOmittedCause,
@@ -35,7 +34,7 @@ import { describeGivenLogs } from './given-logs.ts';
 import type { RunResult } from './run-result.ts';
 import { describeLoggedOutcome } from './logged-outcome.ts';
 import { describePendingFaults } from '../fault-sentences.ts';
-import { sumOutageRowsNs } from '../leaderless-time.ts';
+import { formatTotalTime, listRowOutages, sumOutageRowsNs } from '../leaderless-time.ts';
 import { findUnresolved, stopsWrites } from './recovery.ts';
 import { countUncommittedLeaders } from '../row-sentence.ts';
 import { describeViolationEffect } from './violation-sentences.ts';
@@ -87,8 +86,7 @@ function describeRun(result: RunResult): string {
   const harm = describeFurtherHarm(result);
   const series = findOutageSeries(result);
   const total =
-    series &&
-    `the outages ${series.omitsTransfers ? 'and planned transfers ' : ''}add up to ${formatDuration(series.totalNs)}`;
+    series && `the outages ${series.omitsTransfers ? 'and planned transfers ' : ''}add up to ${series.total}`;
   const join = (...parts: (string | undefined)[][]): string =>
     parts
       .map((clauses) => clauses.filter(Boolean).join(', and '))
@@ -111,8 +109,14 @@ function describeAfterViolation(result: RunResult): string {
   const outageNs = info.coverage.times === 'exact' ? sumOutageRowsNs(result, info) : 0;
   const end = open
     ? describeOpenOutage(open, result)
-    : outageNs >= WINDOW_NS.clientDowntime && `the cluster was unavailable for ${formatDuration(outageNs)}`;
+    : outageNs >= WINDOW_NS.clientDowntime && describeOutageTime(result);
   return [effect, end].filter(Boolean).join(', but ') || 'the findings show the events that led to it';
+}
+
+function describeOutageTime(result: RunResult): string {
+  const outages = listRowOutages(result, result.info);
+  const time = formatTotalTime(outages, result.info);
+  return outages.length === 1 ? `the cluster had an outage of ${time}` : `the outages add up to ${time}`;
 }
 
 /** Returns undefined if nothing stopped writes. */
@@ -181,15 +185,18 @@ function describeFurtherHarm(result: RunResult): string | undefined {
 
 /** Gives both times if clients waited for much longer than the cluster was unable to commit. */
 function describeLongWait(result: RunResult): string | undefined {
-  const wait = findLongWait(result.waits, result);
+  const { longWait: wait, info } = result;
   const isInHeadline =
     findLeadingWaitNs(result) !== undefined &&
     selectMainIncidents(result.incidents, result.info).some(isOutage);
   if (wait === undefined || isInHeadline) return undefined;
-  const waited = `clients waited ${formatDuration(wait.ns)}`;
-  return wait.outageNs === 0
-    ? `${waited} from ${formatRunTime(result.info, wait.fromNs)}, which does not count as an outage`
-    : `${waited}, although that outage lasted only ${formatDuration(wait.outageNs)}`;
+  const waited = `clients waited ${formatDuration(wait.waitedNs)}`;
+  if (wait.outages.length > 0)
+    return `${waited}, although ${wait.outages.length === 1 ? 'that outage lasted' : 'the outages in that time add up to'} only ${formatDuration(wait.outageNs)}`;
+  const since = `${waited} from ${formatRunTime(info, wait.fromNs)}`;
+  return wait.cutOffBy
+    ? `${since} because ${describeInjection(wait.cutOffBy)}, but the other nodes had no outage`
+    : `${since}, which does not count as an outage`;
 }
 
 function describeChecks({ verdict }: RunResult): string | undefined {

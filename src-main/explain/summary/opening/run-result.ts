@@ -3,9 +3,9 @@ import type { DescribedSlowdown, Incident, IncidentClaim } from '../../../api/in
 import type { RunVerdict } from '../../../checks/model/run-verdict.ts';
 import type { WarningAccount } from '../../../formats/model/warning-account.ts';
 import type { Backlog } from '../../../trace/model/load/backlog.ts';
-import type { TimeInterval } from '../../../trace/model/time-intervals.ts';
 import type { DataLoss } from '../find-data-loss.ts';
 import type { IncidentRows, RunRows } from '../find-incidents.ts';
+import type { LongWait } from '../long-waits.ts';
 import type { MemberGap } from '../member-gap.ts';
 
 export interface RunResult extends RunRows {
@@ -15,8 +15,9 @@ export interface RunResult extends RunRows {
   readonly incidentCount: number;
   readonly slowdowns: readonly DescribedSlowdown[];
   readonly claims: readonly IncidentClaim[];
-  /** The notable times in which clients waited and no operation was answered, the most notable first. */
-  readonly waits: readonly TimeInterval[];
+  /** The longest outage with its own causes, if its incident holds several. */
+  readonly longestOutage: Incident | undefined;
+  readonly longWait: LongWait | undefined;
   readonly memberGap: MemberGap | undefined;
   readonly backlog: Backlog | null;
   readonly verdict: RunVerdict | null;

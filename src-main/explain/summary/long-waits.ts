@@ -1,0 +1,87 @@
+/** Finds the times in which clients waited for much longer than the cluster was unable to commit. */
+import { getFaultEffect, getVocabulary } from '../../api/index.ts';
+import type { ClientImpact, FaultRow, Incident, Outage, TraceQueryFunction } from '../../api/index.ts';
+import { showsStalls } from '../../trace/model/coverage/coverage.ts';
+import { WINDOW_NS } from '../causes/time-windows.ts';
+import { isActiveAt, type RunRows } from './find-incidents.ts';
+import { listOutagesDuring } from './leaderless-time.ts';
+import { findFaultyNode } from '../causes/blame-fault.ts';
+
+type Wait = NonNullable<ClientImpact['unanswered']>;
+
+export interface LongWait extends Wait {
+  /** The outages during the wait, and their total length. */
+  readonly outages: readonly Outage[];
+  readonly outageNs: number;
+  /** The fault that cut off the one node at which the clients waited, if there was no outage. */
+  readonly cutOffBy?: FaultRow | undefined;
+}
+
+const OPERATIONS_MAX = 8;
+
+/** Judges the longest wait around an outage that has ended, and then the longest wait of the run. */
+export async function loadLongWait(
+  ask: TraceQueryFunction,
+  longest: Wait | null,
+  incidents: readonly Incident[],
+  run: RunRows,
+): Promise<LongWait | undefined> {
+  const { protocol, coverage } = run.info;
+  if (!showsStalls(coverage)) return undefined;
+  const startupEndNs =
+    run.elections[0]?.electedNs ?? (getVocabulary(protocol, coverage).isLed ? Infinity : 0);
+  const wait = (await listNotableWaits(ask, longest, incidents))
+    .filter(({ fromNs }) => fromNs >= startupEndNs)
+    .map((one): LongWait => {
+      const outages = listOutagesDuring(one, run);
+      return { ...one, outages, outageNs: outages.reduce((sum, { durationNs }) => sum + durationNs, 0) };
+    })
+    .find(({ waitedNs, outageNs }) => waitedNs - outageNs >= Math.max(WINDOW_NS.clientRetry, outageNs / 4));
+  return wait?.outageNs === 0 ? { ...wait, cutOffBy: await findCutOffFault(ask, wait, run) } : wait;
+}
+
+async function listNotableWaits(
+  ask: TraceQueryFunction,
+  longest: Wait | null,
+  incidents: readonly Incident[],
+): Promise<Wait[]> {
+  const getExcessMs = ({ clients, outage }: Incident): number =>
+    (clients?.longestWaitMs ?? 0) - (outage?.ms ?? 0);
+  const outages = incidents.filter(({ outage, clients }) => outage !== null && clients !== null);
+  const [worst] = outages.sort((a, b) => getExcessMs(b) - getExcessMs(a));
+  const around = worst?.toNs
+    ? (await ask('clientImpact', { fromNs: worst.atNs, toNs: worst.toNs + 1 })).unanswered
+    : null;
+  // After the last step, the lab waits for stuck requests and sends no others, so a last wait says little.
+  const isLast = longest?.operation === null && worst !== undefined;
+  return [around, isLast ? null : longest].filter((wait) => wait !== null);
+}
+
+/** Returns a fault that blocked one node throughout the wait, if only that node received the operations that waited. */
+async function findCutOffFault(
+  ask: TraceQueryFunction,
+  { fromNs, toNs }: Wait,
+  { faults }: RunRows,
+): Promise<FaultRow | undefined> {
+  const { operations } = await ask('operations', {
+    fromNs: fromNs + 1,
+    toNs,
+    limit: OPERATIONS_MAX,
+    allOrNone: true,
+  });
+  const receivers = new Set<string>();
+  for (const { id, invokedNs } of operations) {
+    const filter = { kinds: ['request' as const], text: id };
+    const { events } = await ask('events', { fromNs: invokedNs, toNs, limit: OPERATIONS_MAX, filter });
+    for (const { event } of events)
+      if (event.kind === 'request' && event.operation === id) receivers.add(event.source);
+  }
+  const [node, other] = receivers;
+  if (node === undefined || other !== undefined) return undefined;
+  return faults.find(
+    (fault) =>
+      getFaultEffect(fault).blocks &&
+      isActiveAt(fault, (fromNs + toNs) / 2) &&
+      findFaultyNode(fault) === node,
+  );
+}
