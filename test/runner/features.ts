@@ -48,7 +48,7 @@ export const FEATURES: Readonly<Record<string, Feature>> = {
   },
   scenarios: {
     files: 'src-main/scenarios src-main/cli/run resources/scenarios resources/profiles',
-    tests: `unit/scenarios unit/cli/run-output cluster/bad-input cluster/scenarios/scenario-steps
+    tests: `unit/scenarios unit/cli/run-output unit/report/opening-lines cluster/bad-input cluster/scenarios/scenario-steps
       cluster/scenarios/scenario-verdict cluster/scenarios/scenarios cluster/scenarios/zones
       cluster/crashes/interrupted unit/released/scenarios unit/released/figure-7`,
   },

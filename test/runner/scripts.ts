@@ -189,6 +189,11 @@ const REWRITES: Scripts = {
     summary: 'regenerates the transcripts in test/golden; review the diff',
     run: ['test/golden/rewrite.ts'],
   },
+  openings: {
+    summary: 'regenerates the opening lines of the shipped scenarios; review the diff',
+    run: ['test/run.ts', 'slow', 'test/unit/report/opening-lines.slow.test.ts'],
+    env: { QUORUM_LAB_REWRITE: 'openings' },
+  },
   release: {
     summary: 'stores what this commit accepts and writes, so that later versions are tested against it',
     run: ['test/released/add-release.ts'],
