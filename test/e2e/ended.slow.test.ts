@@ -3,7 +3,6 @@ import { rmSync } from 'node:fs';
 import path from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { openTrace } from '../../src-main/trace/reader/open.ts';
-import type { RunHighlights } from '../../src-main/trace/model/queries/queries.ts';
 import { expectAccessible } from './harness/accessible.ts';
 import { inAnyWindow } from './harness/every-window.ts';
 import { openAllRuns } from './harness/home.ts';
@@ -15,11 +14,11 @@ import { readCursorSeconds, timeSlider } from './harness/time-bar.ts';
 const WAIT_MS = 30_000;
 
 let file: string;
-let moments: RunHighlights;
+let lostSeconds: number;
 beforeAll(async () => {
   file = await simulatedTrace();
   const trace = openTrace(file);
-  moments = trace.query('keyMoments', {});
+  lostSeconds = (trace.query('leaderless', {}).leaderless[0]?.fromNs ?? NaN) / 1e9;
   trace.close();
 });
 afterAll(() => rmSync(path.dirname(file), { recursive: true, force: true }));
@@ -31,7 +30,6 @@ inAnyWindow('a finished run', (open) => {
     const slider = timeSlider(page);
     const expectCursor = (seconds: number, digits = 6) =>
       expect.poll(() => readCursorSeconds(page), { timeout: WAIT_MS }).toBeCloseTo(seconds, digits);
-    const lostSeconds = (moments.leaderLost?.atNs ?? NaN) / 1e9;
 
     await expectCursor(lostSeconds);
     await expect

@@ -164,8 +164,6 @@ export class FakeLab implements BackendConnection {
     this.onQuery('leaderless', () => ({ leaderless: [] }));
     this.onQuery('outages', () => ({ outages: [] }));
     this.onQuery('keyMoments', () => ({
-      leaderLost: null,
-      recovered: null,
       unanswered: null,
       firstFinding: null,
       upNs: 0,

@@ -158,20 +158,9 @@ export interface TraceTotals {
 }
 
 /**
- * The key events of a run, such as the first loss of a leader. A field is null if that event never happened.
+ * The key events of a run, such as its first violation. A field is null if that event never happened.
  */
 export interface RunHighlights {
-  /** The first loss of a leader, and the resulting election. Always null in basic Paxos. */
-  leaderLost: { atNs: Nanoseconds; leader: NodeId | null; election: number | null } | null;
-  /**
-   * How the leaderless period after `leaderLost` ended (see {@link LeaderlessPeriodRow}). `elected` is the new
-   * leader, if an election ended it.
-   */
-  recovered: {
-    atNs: Nanoseconds;
-    by: 'commit' | 'election' | 'quorum';
-    elected: NodeId | null;
-  } | null;
   /**
    * The longest period in which a client was waiting and no client got a reply. Startup, before the first
    * reply, is excluded.

@@ -1,8 +1,7 @@
-/** Finds the highlights of a run, such as the first loss of a leader and the first rule violation. */
+/** Finds the highlights of a run, such as the longest wait of its clients and the first rule violation. */
 import { hasClientTimes } from '../../model/coverage/coverage.ts';
 import type { Nanoseconds } from '../../model/events.ts';
 import type { RunHighlights } from '../../model/queries/queries.ts';
-import type { LeaderlessPeriodRow } from '../../model/queries/rows.ts';
 import { getDiscardedRangeEndNs } from '../discarded-range.ts';
 import type { QueryableTrace } from '../queryable-trace.ts';
 import { findLongestUnanswered } from './clients/client-impact.ts';
@@ -14,38 +13,9 @@ export function queryRunHighlights(trace: QueryableTrace): RunHighlights {
     .get() as RunHighlights['firstFinding'] | undefined;
   const isDowntimeKnown = hasClientTimes(trace.coverage) && getDiscardedRangeEndNs(trace.database) === 0;
   return {
-    ...firstLoss(trace),
     unanswered: isDowntimeKnown ? findLongestUnanswered(trace) : null,
     firstFinding: firstFinding ?? null,
     upNs: whenUp(trace),
-  };
-}
-
-function firstLoss(trace: QueryableTrace): Pick<RunHighlights, 'leaderLost' | 'recovered'> {
-  const row = trace
-    .statement(
-      `SELECT from_ns AS fromNs, to_ns AS toNs, leader, ended_by AS endedBy, election,
-        (SELECT leader FROM election WHERE number = leaderless.election) AS elected,
-        (SELECT elected_ns FROM election WHERE number = leaderless.election) AS electedNs
-      FROM leaderless ORDER BY from_ns LIMIT 1`,
-    )
-    .get() as
-    | {
-        fromNs: Nanoseconds;
-        toNs: Nanoseconds | null;
-        leader: string | null;
-        endedBy: LeaderlessPeriodRow['endedBy'];
-        election: number | null;
-        elected: string | null;
-        electedNs: Nanoseconds | null;
-      }
-    | undefined;
-  if (row === undefined) return { leaderLost: null, recovered: null };
-  const { fromNs, toNs, leader, endedBy, election, elected, electedNs } = row;
-  const hasRecovered = toNs !== null && endedBy !== null && endedBy !== 'unknown';
-  return {
-    leaderLost: { atNs: fromNs, leader, election },
-    recovered: hasRecovered ? { atNs: Math.max(toNs, electedNs ?? 0), by: endedBy, elected } : null,
   };
 }
 

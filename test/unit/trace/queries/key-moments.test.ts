@@ -49,24 +49,17 @@ function operations(...rows: [invokedMs: number, completedMs: number, outcome: s
 }
 
 describe('the key moments', () => {
-  it('include the loss of the leader and the recovery, matching the leaderless periods', () => {
+  it('count the cluster as up once it has its first leader', () => {
     const trace = openTrace(file);
-    const [first] = trace.query('leaderless', {}).leaderless;
     const [election] = trace.query('elections', {}).elections;
     trace.close();
-    expect(first).toMatchObject({ leader: 'n1', endedBy: 'election' });
-    expect(ask()).toMatchObject({
-      leaderLost: { atNs: first?.fromNs, leader: 'n1' },
-      recovered: { atNs: first?.toNs, by: 'election', elected: 'n2' },
-      firstFinding: null,
-      upNs: election?.electedNs,
-    });
+    expect(ask()).toMatchObject({ firstFinding: null, upNs: election?.electedNs });
   });
 
   it('are null if nothing happened, and the cluster counts as up once its nodes have started', () => {
     change('DELETE FROM leaderless', 'DELETE FROM election', 'DELETE FROM operation');
     const { upNs, ...others } = ask();
-    expect(others).toEqual({ leaderLost: null, recovered: null, unanswered: null, firstFinding: null });
+    expect(others).toEqual({ unanswered: null, firstFinding: null });
     expect(upNs).toBeGreaterThan(0);
   });
 
