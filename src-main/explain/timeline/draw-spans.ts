@@ -42,6 +42,7 @@ export function drawFaults(
   bars: readonly FaultBar[],
   layout: TimelineLayout,
   axis: TimelineAxis,
+  edgeNs: number,
   palette: Palette,
   names: PositionedLabel[] = [],
 ): number {
@@ -55,8 +56,8 @@ export function drawFaults(
     for (const [position, bar] of inRow.entries()) {
       const { item } = bar;
       const left = axis.x(bar.fromNs);
-      // A fault that is still active extends to the edge of the plot.
-      const right = Math.min(bar.toNs === null ? Infinity : axis.x(bar.toNs), layout.plotPx);
+      // A fault that is still active extends to the end of the run.
+      const right = Math.min(axis.x(bar.toNs ?? Math.max(edgeNs, bar.fromNs)), layout.plotPx);
       if (right < 0 || left > layout.plotPx) continue;
       const isRepeat = left < lastX + SPAN_SPACING_PX_MIN;
       if (isRepeat && right - left <= 2) continue;

@@ -38,7 +38,7 @@ export type TimelineHitTestResult =
 /** The parts of the Timeline's layout and data that hit testing needs. */
 export type HitTestInput = Pick<
   TimelineDrawing,
-  'layout' | 'axis' | 'arrows' | 'marks' | 'ballots' | 'faults' | 'syncs' | 'names'
+  'layout' | 'axis' | 'arrows' | 'marks' | 'ballots' | 'faults' | 'edgeNs' | 'syncs' | 'names'
 > & {
   readonly data: Pick<
     TimelineData,
@@ -84,7 +84,7 @@ export function hitTest(scene: HitTestInput, x: number, y: number): TimelineHitT
     if (refused) return { kind: 'refused', detail: refused };
     const wanted = Math.floor((y - layout.faultsPx) / SPAN_ROW_HEIGHT_PX);
     const found = scene.faults.findLast(
-      ({ fromNs, toNs, row }) => row === wanted && within(fromNs, toNs ?? Infinity),
+      ({ fromNs, toNs, row }) => row === wanted && within(fromNs, toNs ?? Math.max(scene.edgeNs, fromNs)),
     );
     return found?.item ?? nameAt(scene, x, y);
   }

@@ -169,7 +169,7 @@ export function paintTimeline(
     primitives += drawElections(context, data, layout, axis, palette, names);
     primitives += drawQuorumLossPeriods(context, data, layout, axis, palette, names);
     primitives += drawPaxosSlotsRow(context, data.contests, layout, axis, edgeNs, palette, names);
-    primitives += drawFaults(context, picture.faults, layout, axis, palette, names);
+    primitives += drawFaults(context, picture.faults, layout, axis, edgeNs, palette, names);
     primitives += drawRejectedUserCommands(context, data.refused, layout, axis, palette);
     primitives += drawSleeps(context, data.sleeps, layout, axis, palette);
     primitives += drawFindings(context, data.findings, layout, axis, palette);

@@ -179,7 +179,7 @@ describe('a fault', () => {
 
   it('is a labelled band above the lanes that spans its duration', () => {
     const { context, drawn } = recordedCanvas();
-    drawFaults(context, arrangeFaultBars([cut], []), layout, axis, palette);
+    drawFaults(context, arrangeFaultBars([cut], []), layout, axis, Infinity, palette);
     const [band] = drawn.filter(({ call }) => call === 'fillRect');
     expect(band).toMatchObject({
       fillStyle: colour.fault,
@@ -187,6 +187,12 @@ describe('a fault', () => {
     });
     expect(band?.globalAlpha).toBeLessThan(0.5);
     expect(String(drawn.find(({ call }) => call === 'fillText')?.args[0])).toMatch(/n1/);
+  });
+
+  it('ends with the run if it was never healed', () => {
+    const { context, drawn } = recordedCanvas();
+    drawFaults(context, arrangeFaultBars([{ ...cut, toNs: null }], []), layout, axis, 6e8, palette);
+    expect(drawn.find(({ call }) => call === 'fillRect')?.args[2]).toBe(400);
   });
 
   it('starts earlier only if it is the inferred stall that began a leaderless period', () => {
@@ -203,7 +209,7 @@ describe('a fault', () => {
 
   function drawTitles(faults: FaultRow[]): unknown[] {
     const { context, drawn } = recordedCanvas();
-    drawFaults(context, arrangeFaultBars(faults, []), layout, axis, palette);
+    drawFaults(context, arrangeFaultBars(faults, []), layout, axis, Infinity, palette);
     return drawn.filter(({ call }) => call === 'fillText').map(({ args }) => args[0]);
   }
   const onEach = (given: Partial<FaultRow>, stepNs = 0): FaultRow[] =>
@@ -262,7 +268,7 @@ describe('a label above the lanes', () => {
     const { context } = recordedCanvas();
     drawElections(context, data, layout, axis, palette, names);
     drawQuorumLossPeriods(context, data, layout, axis, palette, names);
-    drawFaults(context, arrangeFaultBars([step], []), layout, axis, palette, names);
+    drawFaults(context, arrangeFaultBars([step], []), layout, axis, Infinity, palette, names);
 
     const picture = { layout, axis, faults: [], data: null, names } as unknown as TimelineDrawing;
     const pauseAt = vi.fn();

@@ -156,6 +156,7 @@ describe('hit testing', () => {
     arrows: layOutMessageArrows([message({ sentNs: 1e8, deliveredNs: 1e8 })], layout, axis),
     marks: layoutLaneMarkers([laneMark({ node: 'n4', atNs: 25e7 })], layout, axis),
     faults: arrangeFaultBars([fault({ fromNs: 5e8 })], []),
+    edgeNs: 1e9,
     syncs: [],
     ballots: EMPTY_BALLOT_LAYOUT,
     data: {
