@@ -37,7 +37,7 @@ export interface ConsensusCosts {
   syncs: number | null;
   /** The median number of round trips between servers per write. */
   roundTrips: number | null;
-  /** The client downtime around the election that replaced a leader lost to a fault. */
+  /** How long clients waited when a leader that was lost to a fault was replaced. Null if none was waiting then. */
   downtimeMs: number | null;
   /**
    * The number of messages in the election that replaced the lost leader: votes or promises, plus any

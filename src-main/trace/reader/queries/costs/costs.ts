@@ -5,6 +5,7 @@
 import { getMeasureCertainty, COST_MEASURES } from '../../../model/coverage/certainty.ts';
 import { findFailoverPeriod, listElectionsOfPeriod } from '../../../model/elections/find-failover.ts';
 import type { Nanoseconds } from '../../../model/events.ts';
+import { limitWaitToFailover } from '../../../model/failover-wait.ts';
 import { getResultsStartNs } from '../../../model/given-logs-start.ts';
 import type { PaxosSlotRange } from '../../../model/protocols/ballot-progress.ts';
 import type { ConsensusCosts } from '../../../model/queries/run-metrics.ts';
@@ -14,6 +15,7 @@ import { MESSAGE_DELAY_THRESHOLDS_NS } from '../../../schema.ts';
 import { MESSAGE_PRIORITY_ELECTION, MESSAGE_PRIORITY_ENTRIES } from '../../../recorder/message-facts.ts';
 import type { QueryableTrace } from '../../queryable-trace.ts';
 import { readElections, readLeaderlessPeriods } from '../../rows.ts';
+import { queryClientImpact } from '../clients/client-impact.ts';
 import { countCommands } from './command-count.ts';
 import { computeBasicPaxosCosts } from './basic-paxos-costs.ts';
 import { CATCH_UP_TYPES, IS_MESSAGE_OF_ELECTION } from './cost-sql.ts';
@@ -43,15 +45,14 @@ function recordedCosts(trace: QueryableTrace): ConsensusCosts {
   );
   const failover = listFailoverElections(trace, endNs, elections);
   const [first, election] = [failover[0], failover.at(-1)];
-  const downtimeMs = election?.downtimeMs ?? null;
-  if (!isWhole(trace)) return { ...UNKNOWN, downtimeMs };
+  if (!isWhole(trace)) return { ...UNKNOWN, downtimeMs: election?.downtimeMs ?? null };
   const taken = recovered(trace, elections);
   const protocol = trace.statement('SELECT protocol FROM run').pluck().get() as string;
   const isLed = !isLeaderlessProtocol(protocol);
   return {
     ...UNKNOWN,
     ...perCommandCosts(trace, startNs, endNs, isLed, taken.noOps),
-    downtimeMs,
+    downtimeMs: election ? measureWait(trace, endNs, election) : null,
     ...(first && election && leaderChangeCosts(trace, endNs, first, election)),
     ...(isLed ? taken : computeBasicPaxosCosts(trace, endNs)),
   };
@@ -102,6 +103,12 @@ function perCommandCosts(
     roundTrips: computeMedianRoundTrips(trace, endNs),
     syncs: syncs === null ? null : (syncs * done(startNs, endNs + 1)) / commands,
   };
+}
+
+function measureWait(trace: QueryableTrace, endNs: Nanoseconds, election: ElectionRow): number | null {
+  const { downtimeMs, startedNs, firstCommitMs, electedNs } = election;
+  const failover = { fromNs: startedNs, toNs: electedNs + Math.round((firstCommitMs ?? 0) * 1e6) + 1 };
+  return limitWaitToFailover(downtimeMs, queryClientImpact(trace, failover).unanswered, endNs);
 }
 
 function listFailoverElections(
