@@ -9,6 +9,7 @@ import { createClusterCommands } from './features/cluster/cluster-commands.ts';
 import { createMembershipCommands } from './features/cluster/member-commands.ts';
 import { createStartComparisonCommands } from './features/compare/compare-commands.ts';
 import CompareDialog from './features/compare/CompareDialog.vue';
+import SingleRunDialog from './features/what-if/SingleRunDialog.vue';
 import ExercisePanel from './features/exercises/ExercisePanel.vue';
 import TeacherSign from './features/exercises/TeacherSign.vue';
 import ImportBars from './features/exchange/ImportBars.vue';
@@ -159,6 +160,7 @@ onUnmounted(() => {
     <CommandHistoryDialog />
     <ImageDialog />
     <CompareDialog />
+    <SingleRunDialog v-if="HAS_LAB" />
     <ForkDialog />
     <LogsDialog />
     <MemberNamesDialog />

@@ -11,6 +11,7 @@ import { formatEventId } from '../trace/model/events.ts';
 import type { Fault } from '../trace/model/faults/fault.ts';
 import { isLeaderlessProtocol } from '../trace/model/protocols/protocols.ts';
 import type { TraceInfo } from '../trace/model/queries/queries.ts';
+import { describeGeneratedScenario } from '../trace/wording/generated-scenario.ts';
 import { RoleSelector, type Step } from './role-selector.ts';
 import { findPartitionGroups, RunStateTracker, TRACKED_EVENT_KINDS } from './run-state-tracker.ts';
 import { getAbilities, type Abilities } from '../trace/model/coverage/abilities.ts';
@@ -65,7 +66,7 @@ export function generateScenarioFromRun(run: RecordedRunInput): string {
     format: 'quorum-lab/scenario',
     version: 1,
     title: `${info.title} again`.slice(0, 120),
-    description: `Generated from the commands and faults of the run "${info.title}" (seed ${info.seed}).`,
+    description: describeGeneratedScenario(info),
     cluster: {
       ...(info.givenLogs
         ? { logs: toLogsField(info.givenLogs.logs) }

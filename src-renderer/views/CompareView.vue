@@ -52,7 +52,7 @@ const inspector = useTemplateRef('inspector');
 const ids = computed<Record<ComparisonSide, RunId> | null>(() =>
   run.runId && other.runId ? { a: run.runId, b: other.runId } : null,
 );
-const { both, error, costs, untold, divergence, unlike, searched } = useComparedRuns(
+const { both, verdicts, error, costs, untold, divergence, unlike, searched } = useComparedRuns(
   () => ids.value,
   compare,
 );
@@ -183,13 +183,18 @@ onUnmounted(dispose);
     <CommandButton command="run.compare" class="button-primary">Choose the other run…</CommandButton>
   </div>
   <div v-else class="flex h-full flex-col">
-    <CompareOutcome v-if="both" :a="both.a" :b="both.b" class="shrink-0 border-b border-line bg-s1 px-4 py-1">
+    <CompareOutcome
+      v-if="both"
+      :runs="both"
+      :verdicts="verdicts"
+      class="shrink-0 border-b border-line bg-s1 px-4 py-1"
+    >
       <ComparedFix v-if="gallery.compared" :incident="gallery.compared" />
       <template v-if="typicalRuns.canGoBack" #link
         ><button type="button" class="link" @click="typicalRuns.goBack">Back to What if</button></template
       >
       <template #actions>
-        <div class="flex shrink-0 items-center gap-1 pb-1">
+        <div class="flex shrink-0 items-center gap-1">
           <CommandButton command="compare.zoom-out" label="Zoom out" hide-key class="button-bare">
             <Minus class="size-4" />
           </CommandButton>
@@ -203,6 +208,7 @@ onUnmounted(dispose);
             <Focus class="size-4" />
           </CommandButton>
           <button
+            v-if="!unlike"
             type="button"
             class="chip"
             :aria-expanded="compare.showsDifference"
@@ -237,12 +243,11 @@ onUnmounted(dispose);
           {{ warning }}
         </p>
         <DivergenceBar
-          v-if="compare.showsDifference"
+          v-if="compare.showsDifference && !unlike"
           :divergence="divergence"
           :searched="searched"
           :ready="both !== null"
           :gaps="gaps"
-          :unlike="unlike"
         />
         <CompareSide
           side="a"

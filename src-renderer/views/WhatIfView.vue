@@ -11,7 +11,6 @@ import ChangeTable from '../features/what-if/ChangeTable.vue';
 import IncidentSelect from '../features/what-if/IncidentSelect.vue';
 import MethodDetails from '../features/what-if/MethodDetails.vue';
 import OwnChangeDialog from '../features/what-if/OwnChangeDialog.vue';
-import SingleRunDialog from '../features/what-if/SingleRunDialog.vue';
 import TimersField from '../features/what-if/TimersField.vue';
 import { useWhatIfStore } from '../features/what-if/what-if-store.ts';
 import WhatIfActions from '../features/what-if/WhatIfActions.vue';
@@ -92,6 +91,5 @@ watch(
       <MethodDetails v-if="result" :result="result" />
     </div>
     <OwnChangeDialog />
-    <SingleRunDialog />
   </div>
 </template>

@@ -61,8 +61,6 @@ for (const kind of sized<WindowKind[]>(['desktop'], ['desktop', 'browser']))
       await page.getByRole('button', { name: 'Metrics' }).click({ timeout: WAIT_MS });
       const figures = page.getByTestId('figures');
       await figures.waitFor({ timeout: WAIT_MS });
-      await page.getByRole('button', { name: 'First difference' }).click();
-      await page.getByText(/protocols.*Raft.*Paxos/).waitFor({ timeout: WAIT_MS });
       const cost = figures.locator('tbody').first();
       await expect
         .poll(() => cost.innerText(), { timeout: WAIT_MS })
@@ -70,6 +68,30 @@ for (const kind of sized<WindowKind[]>(['desktop'], ['desktop', 'browser']))
       await expect.poll(() => cost.innerText()).toMatch(/^Cost\s+messages per command/);
       await expectAccessible(page);
       await checkAllSizes(window, 'again-compare');
+    });
+
+    it('offers the same steps with the other protocol in Compare, and opens with a sentence', async () => {
+      const { window } = await share();
+      const { page } = window;
+      await page.keyboard.press('Shift+D');
+      await expect.poll(() => page.getByRole('option', { name: /^The same steps/ }).count()).toBe(1);
+      await expectAccessible(page);
+      await takeThemeScreenshots(window, 'compare-offer');
+      const before = page.url();
+      await page.getByRole('option', { name: /^The same steps with Paxos/ }).click();
+      const dialog = page.getByRole('dialog', { name: 'Run once' });
+      await dialog.getByText(/Paxos.*preVote/).waitFor({ timeout: WAIT_MS });
+      // The What if view would start its simulations.
+      expect(new URL(page.url()).searchParams.get('view')).toBe('compare');
+      await dialog.getByRole('button', { name: 'Run and compare' }).click();
+      const getOther = (url: string): string | null => new URL(url).searchParams.get('with');
+      await expect.poll(() => getOther(page.url()), { timeout: WAIT_MS }).not.toBe(getOther(before));
+
+      await expect
+        .poll(() => page.getByTestId('comparison').textContent(), { timeout: WAIT_MS })
+        .toMatch(/outage lasted \d+ ms in A and \d+ ms in B \(\d+ writes in/);
+      await page.getByText('Single runs also differ by chance.').waitFor();
+      expect(await page.getByRole('button', { name: 'First difference' }).count()).toBe(0);
     });
 
     if (kind === 'browser') return;
@@ -116,7 +138,7 @@ for (const kind of sized<WindowKind[]>(['desktop'], ['desktop', 'browser']))
       const rows = page.getByRole('button', { name: /^Open (The leader crashes|3 Paxos nodes)/ });
       await expect.poll(() => rows.count()).toBe(1);
       await page.getByRole('searchbox', { name: 'Find a run' }).fill('paxos');
-      await expect.poll(() => rows.count()).toBe(2);
+      await expect.poll(() => rows.count()).toBe(3);
       await takeThemeScreenshots(window, 'again-home');
       await page.getByRole('button', { name: /^More actions for 3 Paxos nodes/ }).press('Enter');
       await page.getByRole('menuitem', { name: 'What if' }).press('Enter');
@@ -132,7 +154,6 @@ for (const kind of sized<WindowKind[]>(['desktop'], ['desktop', 'browser']))
       await offer.waitFor({ timeout: WAIT_MS });
       await takeScreenshot(window, 'again-offer');
       await offer.click();
-      await page.getByRole('button', { name: 'First difference' }).click({ timeout: WAIT_MS });
-      await page.getByText(/protocols.*Paxos.*Raft/).waitFor({ timeout: WAIT_MS });
+      await page.getByTestId('comparison').waitFor({ timeout: WAIT_MS });
     });
   });

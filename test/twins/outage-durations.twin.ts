@@ -1,6 +1,8 @@
 /** The length of each outage and their total, as Summary, Latency, the Timeline, the Inspector and Compare give them. */
 import { formatDuration, type EffectKind, type IncidentSummary } from '../../src-main/api/index.ts';
 import { checkTrace } from '../../src-main/checks/trace/check-trace.ts';
+import { loadComparedRun } from '../../src-main/explain/comparison/load-compared-run.ts';
+import { measureOutages } from '../../src-main/explain/comparison/measure-outages.ts';
 import { formatFailoverTime, listFailovers } from '../../src-main/explain/elections/failovers.ts';
 import { loadWritesAnswer } from '../../src-main/explain/slowdowns/load-writes-answer.ts';
 import { loadSummary } from '../../src-main/explain/summary/load-summary.ts';
@@ -9,8 +11,7 @@ import {
   formatElectionHeadline,
 } from '../../src-main/explain/wording/election-times.ts';
 import type { TraceQueryFunction } from '../../src-main/trace/model/queries/query-function.ts';
-import { buildMetricsTable } from '../../src-renderer/features/compare/metrics-table.ts';
-import { selectResults } from '../../src-renderer/features/compare/outcome.ts';
+import { getTotalDurationNs } from '../../src-main/trace/model/time-intervals.ts';
 import type { Comparisons, Twin } from './twin.ts';
 
 const readDuration = (text = ''): string | undefined => /[\d.]+ [mµn]?s\b/.exec(text)?.[0];
@@ -48,11 +49,10 @@ export const outageDurations: Twin = {
         );
     }
 
-    const side = { ...rows, info, figures: trace.query('figures', {}), unanswered: null, costs: null };
-    const results = selectResults(buildMetricsTable(side, side));
-    // Neither view gives a time for a run without outages.
+    const compared = await loadComparedRun(ask);
+    const total = formatDuration(measureOutages(compared).sum.ns + getTotalDurationNs(compared.setup));
+    // Latency gives no time for a run without outages.
     const none = formatDuration(0);
-    const total = readDuration(results.find(({ label }) => label === 'Time in outages')?.a ?? none);
     const { sentence } = await loadWritesAnswer(ask);
     comparisons.equal(
       'time in outages: Latency, Compare',
@@ -63,7 +63,7 @@ export const outageDurations: Twin = {
   },
 };
 
-/** @param total The time in outages as Compare gives it, which includes planned transfers. */
+/** @param total The time in outages as Compare gives it, plus its setup. It includes planned transfers. */
 function compareWithSummary(
   { headline, outcome, effects, incidents, incidentCount }: IncidentSummary,
   total: string | undefined,

@@ -25,11 +25,11 @@ export function getMetricLabel(
 }
 
 /**
- * Returns the length in milliseconds of each completed period without a leader, whether it ended with an
- * election or with the old leader recovering.
+ * Returns the length in milliseconds of each period without a leader. A period that never ended counts until `endNs`,
+ * so its length is a lower bound.
  */
-export function listLeaderlessDurationsMs(periods: readonly LeaderlessPeriodRow[]): number[] {
-  return periods.flatMap(({ fromNs, toNs }) => (toNs === null ? [] : [(toNs - fromNs) / 1e6]));
+export function listLeaderlessDurationsMs(periods: readonly LeaderlessPeriodRow[], endNs: number): number[] {
+  return periods.map(({ fromNs, toNs }) => Math.max((toNs ?? endNs) - fromNs, 0) / 1e6);
 }
 
 /**

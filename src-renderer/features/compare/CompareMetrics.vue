@@ -4,21 +4,21 @@ import type { RunDivergence, EventSourceDivergence, ConsensusCosts } from '../..
 import { formatRunTime } from '../../../src-main/explain/drawing/ruler.ts';
 import InspectorSection from '../../components/InspectorSection.vue';
 import { pluralize } from '../../../src-main/explain/wording/format.ts';
-import type { RunMetricsInput } from './metrics-table.ts';
+import type { RunMetricsInput } from '../../../src-main/explain/comparison/metrics-table.ts';
 import {
   formatDifference,
   buildMetricsTable,
   formatRatio,
   formatMetricRowLabel,
   formatRunMetricValue,
-} from './metrics-table.ts';
+} from '../../../src-main/explain/comparison/metrics-table.ts';
 
 /** Shows the metrics of both runs side by side, and the first difference on each node. */
 const props = defineProps<{
   a: Omit<RunMetricsInput, 'costs'>;
   b: Omit<RunMetricsInput, 'costs'>;
   costs: Record<'a' | 'b', ConsensusCosts | null>;
-  /** Messages that explain why cost metrics are missing. */
+  /** Messages that explain why cost metrics or a check are missing. */
   untold: readonly string[];
   divergence: RunDivergence | null;
 }>();
@@ -37,7 +37,6 @@ const moment = (parting: EventSourceDivergence, side: 'a' | 'b'): string => {
     <p v-for="sentence in untold" :key="sentence" class="mb-2 wrap-anywhere text-fault" role="alert">
       {{ sentence }}
     </p>
-    <p class="mb-2 text-t3">These are single runs, so part of each difference is random variation.</p>
     <table class="table-plain [&_td]:!px-1 [&_th]:!px-1" data-testid="figures">
       <thead>
         <tr>

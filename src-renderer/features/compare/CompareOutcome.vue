@@ -1,28 +1,53 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import { buildMetricsTable, type RunMetricsInput } from './metrics-table.ts';
-import { describeChangedSettings, selectResults } from './outcome.ts';
+import type { RunVerdict } from '../../../src-main/api/index.ts';
+import { compareClients } from '../../../src-main/explain/comparison/compare-clients.ts';
+import {
+  describeComparison,
+  listComparisonNotes,
+} from '../../../src-main/explain/comparison/describe-comparison.ts';
+import type { ComparedRunResults } from '../../../src-main/explain/comparison/load-compared-run.ts';
+import { describeChangedSettings, selectResults } from '../../../src-main/explain/comparison/main-results.ts';
+import { buildMetricsTable } from '../../../src-main/explain/comparison/metrics-table.ts';
+import type { ComparisonSide } from './linked-sides.ts';
 
-/** The answer of a comparison: what was changed, and the main results of both runs. The default slot replaces the former. */
-const props = defineProps<{ a: Omit<RunMetricsInput, 'costs'>; b: Omit<RunMetricsInput, 'costs'> }>();
-const changed = computed(() => describeChangedSettings(props.a.info, props.b.info));
+/**
+ * The answer of a comparison: what differed for clients, what was changed, and the main results of both runs. The
+ * default slot replaces the changed settings.
+ */
+const props = defineProps<{
+  runs: Record<ComparisonSide, ComparedRunResults>;
+  verdicts: Record<ComparisonSide, RunVerdict | null>;
+}>();
+const sentence = computed(() => {
+  const { runs, verdicts } = props;
+  return describeComparison(
+    compareClients({ ...runs.a, verdict: verdicts.a }, { ...runs.b, verdict: verdicts.b }),
+  );
+});
+const notes = computed(() => listComparisonNotes(props.runs.a, props.runs.b).join(' '));
+const changed = computed(() => describeChangedSettings(props.runs.a.info, props.runs.b.info));
 const results = computed(() =>
-  selectResults(buildMetricsTable({ ...props.a, costs: null }, { ...props.b, costs: null })),
+  selectResults(buildMetricsTable({ ...props.runs.a, costs: null }, { ...props.runs.b, costs: null })),
 );
 </script>
 
 <template>
-  <section class="grid min-w-0 grid-cols-1 gap-0.5" aria-label="Main results">
-    <slot>
-      <p v-if="changed || $slots['link']" class="wrap-anywhere">{{ changed }} <slot name="link" /></p>
-    </slot>
-    <div class="flex items-end gap-3">
-      <dl class="flex min-w-0 flex-1 flex-wrap gap-x-5 gap-y-1">
-        <div v-for="{ label, a: inA, b: inB, isNotable } in results" :key="label">
-          <dt class="text-small text-t2">{{ label }}</dt>
-          <dd class="text-title whitespace-nowrap tabular-nums" :class="isNotable ? 'font-bold' : 'text-t2'">
-            <span class="text-small font-normal text-t2">A</span> {{ inA }}
-            <span class="ml-1.5 text-small font-normal text-t2">B</span> {{ inB }}
+  <section class="grid min-w-0 grid-cols-1" aria-label="Main results">
+    <p class="wrap-anywhere select-text">
+      <b class="mr-1 text-title font-semibold" data-testid="comparison">{{ sentence }}</b>
+      <span class="text-t2 [@media(height>=45rem)]:block"
+        >{{ ` ${$slots['default'] ? '' : (changed ?? '')} ${notes} ` }}<slot name="link"
+      /></span>
+    </p>
+    <slot />
+    <div class="flex items-center gap-3">
+      <dl class="flex min-w-0 flex-1 flex-wrap gap-x-5">
+        <div v-for="{ label, a, b, isNotable } in results" :key="label" class="flex items-baseline gap-2">
+          <dt class="text-t2">{{ label }}</dt>
+          <dd class="whitespace-nowrap tabular-nums" :class="isNotable && 'font-bold'">
+            <span class="text-small font-normal text-t2">A</span> {{ a }}
+            <span class="ml-1 text-small font-normal text-t2">B</span> {{ b }}
           </dd>
         </div>
       </dl>

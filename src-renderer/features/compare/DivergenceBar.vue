@@ -13,12 +13,9 @@ const props = defineProps<{
   /** True once both runs have loaded. */
   ready: boolean;
   gaps: boolean;
-  /** Why the runs cannot be compared event by event, or null if they can. */
-  unlike: string | null;
 }>();
 const compare = useCompareStore();
 const words = computed(() => {
-  if (props.unlike !== null) return props.unlike;
   if (props.searched !== null)
     return `Searching for the first difference: ${formatCount(props.searched)} identical events so far.`;
   if (props.divergence) return describeEventSourceDivergence(props.divergence.first, { a: 'A', b: 'B' });
@@ -33,11 +30,9 @@ const words = computed(() => {
         >First difference ({{ divergence.first.source }}):
       </span>
       <span>{{ words }}</span>
-      <span v-if="gaps && !unlike" class="text-fault">
-        One run has gaps. Missing events count as differences.</span
-      >
+      <span v-if="gaps" class="text-fault"> One run has gaps. Missing events count as differences.</span>
     </p>
-    <label v-if="!unlike" class="flex min-w-0 items-center gap-1.5 text-t2">
+    <label class="flex min-w-0 items-center gap-1.5 text-t2">
       Differences in
       <select
         v-model="compare.scope"
@@ -48,7 +43,7 @@ const words = computed(() => {
         <option value="elections">elections and faults</option>
       </select>
     </label>
-    <label v-if="!unlike" class="flex min-w-0 items-center gap-1.5 text-t2">
+    <label class="flex min-w-0 items-center gap-1.5 text-t2">
       from
       <select
         v-model="compare.whole"

@@ -5,6 +5,7 @@ import { useRunsStore } from '../../stores/runs.ts';
 import type { useTimelineStore } from '../../stores/timeline.ts';
 import { useViewStore } from '../../stores/view.ts';
 import { useCompareStore } from './compare-store.ts';
+import { listOtherProtocols } from './other-protocols.ts';
 
 /** Returns the command that starts a comparison, which is available in every view. */
 export function createStartComparisonCommands(): CommandDefinition[] {
@@ -26,7 +27,7 @@ export function createStartComparisonCommands(): CommandDefinition[] {
         if (twoChosen()) return true;
         if (view.name === 'home' && compare.chosen.length === 1) return 'select a second run.';
         if (!run.runId) return 'open a run first, or select two runs in All runs.';
-        return runs.runs.length > 1
+        return runs.runs.length > 1 || listOtherProtocols(run.info).length > 0
           ? true
           : 'there is no other run to compare with. Open or start another run first.';
       },

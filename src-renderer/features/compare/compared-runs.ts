@@ -5,52 +5,42 @@
 import type { ComputedRef, ShallowRef, Ref } from 'vue';
 import { computed, onScopeDispose, ref, shallowRef, watch } from 'vue';
 import type {
-  BallotOutcomeCounts,
-  BookmarkRow,
   RunDivergence,
-  ElectionRow,
-  FaultRow,
-  LeaderlessPeriodRow,
-  OutageRow,
   ConsensusCosts,
-  RunHighlights,
-  RunMetrics,
   RunId,
-  TraceInfo,
+  RunVerdict,
+  TraceQueryFunction,
 } from '../../../src-main/api/index.ts';
+import {
+  loadComparedRun,
+  type ComparedRunResults,
+} from '../../../src-main/explain/comparison/load-compared-run.ts';
 import { loadRunRows } from '../../../src-main/explain/summary/load-run-rows.ts';
 import {
   findDivergence,
-  getImportFormat,
-  isLeaderlessProtocol,
   queryTrace,
   readDisplayNames,
   toDisplayNames,
   toNodeIds,
+  toRunVerdict,
 } from '../../../src-main/api/index.ts';
+import { useRunsStore } from '../../stores/runs.ts';
 import { useBridge } from '../../stores/bridge.ts';
 import { formatError } from '../../../src-main/explain/wording/format.ts';
-import { listAlignmentChoices } from './alignment.ts';
+import { listAlignmentChoices, type AlignmentChoice } from './alignment.ts';
 import type { useCompareStore } from './compare-store.ts';
 import type { ComparisonSide } from './linked-sides.ts';
 import { explainIncomparableEvents } from './setup-warning.ts';
 
-interface ComparedRunData {
+interface ComparedRunData extends ComparedRunResults {
   readonly runId: RunId;
-  readonly info: TraceInfo;
-  readonly elections: readonly ElectionRow[];
-  readonly leaderless: readonly LeaderlessPeriodRow[];
-  readonly outages: readonly OutageRow[];
-  readonly faults: readonly FaultRow[];
-  readonly bookmarks: readonly BookmarkRow[];
-  readonly figures: RunMetrics;
-  readonly unanswered: RunHighlights['unanswered'];
-  readonly snapshotsInstalled: number | null;
-  readonly ballots: readonly BallotOutcomeCounts[] | undefined;
+  readonly choices: readonly AlignmentChoice[];
 }
 
 interface ComparedRuns {
   readonly both: ShallowRef<Record<ComparisonSide, ComparedRunData> | null>;
+  /** The result of checking each run. Null while the check runs, if it failed, and for a live run. */
+  readonly verdicts: ShallowRef<Record<ComparisonSide, RunVerdict | null>>;
   /** The error message if a query on either run failed. */
   readonly error: Ref<string | null>;
   /**
@@ -58,7 +48,7 @@ interface ComparedRuns {
    * are unavailable.
    */
   readonly costs: ShallowRef<Record<ComparisonSide, ConsensusCosts | null>>;
-  /** Messages that explain why a run's cost metrics are unavailable. */
+  /** Messages that explain why a run's cost metrics or check are unavailable. */
   readonly untold: Ref<readonly string[]>;
   readonly divergence: ShallowRef<RunDivergence | null>;
   /** Why the two runs cannot be compared event by event, or null if they can. */
@@ -75,6 +65,8 @@ export function useComparedRuns(
   compare: ReturnType<typeof useCompareStore>,
 ): ComparedRuns {
   const bridge = useBridge();
+  const runs = useRunsStore();
+  const verdicts: ComparedRuns['verdicts'] = shallowRef({ a: null, b: null });
   const both: ComparedRuns['both'] = shallowRef(null);
   const error = ref<string | null>(null);
   const divergence: ComparedRuns['divergence'] = shallowRef(null);
@@ -88,39 +80,13 @@ export function useComparedRuns(
   let searchGeneration = 0;
 
   async function loadRun(runId: RunId): Promise<ComparedRunData> {
-    const [info, { elections, periods, faults }, { outages }, bookmarks, figures, { unanswered }] =
-      await Promise.all([
-        queryTrace(bridge, runId, 'info', {}),
-        loadRunRows((name, params) => queryTrace(bridge, runId, name, params)),
-        queryTrace(bridge, runId, 'outages', {}),
-        queryTrace(bridge, runId, 'bookmarks', {}),
-        queryTrace(bridge, runId, 'figures', {}),
-        queryTrace(bridge, runId, 'keyMoments', {}),
-      ]);
-    const totals = isLeaderlessProtocol(info.protocol) ? await queryTrace(bridge, runId, 'totals', {}) : null;
-    const loaded = {
-      runId,
-      info,
-      elections,
-      leaderless: periods,
-      outages,
-      faults,
-      bookmarks: bookmarks.bookmarks,
-      figures,
-      unanswered,
-      ballots: totals?.ballots,
-      snapshotsInstalled: await countInstalledSnapshots(runId, info),
-    };
-    return toDisplayNames(loaded, readDisplayNames(info.options));
-  }
-
-  /** Returns null unless the trace has every event of the lab's own nodes. */
-  async function countInstalledSnapshots(runId: RunId, info: TraceInfo): Promise<number | null> {
-    const isOwn = info.system === undefined && getImportFormat(info.options) === undefined;
-    if (!isOwn || info.gaps > 0 || info.forgotten.length > 0) return null;
-    const whole = { fromNs: 0, toNs: info.durationNs + 1, buckets: 1 };
-    const { marks } = await queryTrace(bridge, runId, 'marks', whole);
-    return marks.reduce((sum, { kind, count }) => sum + (kind === 'snapshot-installed' ? count : 0), 0);
+    const query: TraceQueryFunction = (name, params) => queryTrace(bridge, runId, name, params);
+    const [rows, { bookmarks }] = await Promise.all([loadRunRows(query), query('bookmarks', {})]);
+    const names = readDisplayNames(rows.info.options);
+    // The runs can also be aligned at an election of the setup, which the results leave out.
+    const { info, elections, faults } = rows;
+    const choices = listAlignmentChoices(toDisplayNames({ info, elections, faults, bookmarks }, names));
+    return { ...toDisplayNames(await loadComparedRun(query, rows), names), runId, choices };
   }
 
   async function ask(): Promise<void> {
@@ -135,7 +101,7 @@ export function useComparedRuns(
     try {
       const [a, b] = await Promise.all([loadRun(ids.a), loadRun(ids.b)]);
       if (number !== loadGeneration) return;
-      compare.choices = { a: listAlignmentChoices(a), b: listAlignmentChoices(b) };
+      compare.choices = { a: a.choices, b: b.choices };
       both.value = { a, b };
       void loadCosts(number, ids);
     } catch (cause) {
@@ -159,14 +125,14 @@ export function useComparedRuns(
     const [a, b] = await Promise.all([of('a'), of('b')]);
     if (number !== loadGeneration) return;
     costs.value = { a, b };
-    untold.value = problems.sort();
+    untold.value = [...untold.value, ...problems.sort()];
   }
 
   async function search(): Promise<void> {
     const number = ++searchGeneration;
-    const runs = both.value;
+    const loaded = both.value;
     divergence.value = null;
-    const isSearched = runs !== null && unlike.value === null && compare.showsDifference;
+    const isSearched = loaded !== null && unlike.value === null && compare.showsDifference;
     searched.value = isSearched ? 0 : null;
     if (!isSearched) return;
     const { alignNs, whole, scope } = compare;
@@ -176,14 +142,14 @@ export function useComparedRuns(
       ask: (params: Parameters<typeof queryTrace<'outline'>>[3]) =>
         queryTrace(
           bridge,
-          runs[side].runId,
+          loaded[side].runId,
           'outline',
-          toNodeIds(params, readDisplayNames(runs[side].info.options)),
+          toNodeIds(params, readDisplayNames(loaded[side].info.options)),
         ),
     });
     try {
       const found = await findDivergence(compared('a'), compared('b'), {
-        sources: [...new Set([...runs.a.info.nodes, ...runs.b.info.nodes, 'lab'])],
+        sources: [...new Set([...loaded.a.info.nodes, ...loaded.b.info.nodes, 'lab'])],
         scope,
         onProgress: (same) => {
           if (number === searchGeneration) searched.value = same;
@@ -201,7 +167,8 @@ export function useComparedRuns(
   watch(
     () => {
       const ids = runIds();
-      return ids && `${ids.a} ${ids.b}`;
+      // A live run is loaded again when it has ended.
+      return ids && [ids.a, ids.b].map((id) => `${id} ${runs.byId.get(id)?.status === 'live'}`).join();
     },
     ask,
     { immediate: true },
@@ -210,9 +177,24 @@ export function useComparedRuns(
     [both, () => compare.showsDifference, () => compare.scope, () => compare.whole, () => compare.alignNs],
     search,
   );
+  watch(both, (loaded, _, onCleanup) => {
+    verdicts.value = { a: null, b: null };
+    for (const side of ['a', 'b'] as const) {
+      if (loaded === null || loaded[side].info.status === 'recording') continue;
+      onCleanup(
+        bridge.subscribe(
+          'checkRun',
+          { runId: loaded[side].runId },
+          ({ check }) => check && (verdicts.value = { ...verdicts.value, [side]: toRunVerdict(check) }),
+          (reason) =>
+            (untold.value = [...untold.value, `Could not check run ${side.toUpperCase()}: ${reason}`]),
+        ),
+      );
+    }
+  });
   onScopeDispose(() => {
     loadGeneration++;
     searchGeneration++;
   });
-  return { both, error, costs, untold, divergence, unlike, searched };
+  return { both, verdicts, error, costs, untold, divergence, unlike, searched };
 }

@@ -1,6 +1,11 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import { CONFIDENCE_BANDS_MAX, getMeasureCertainty, withUnit } from '../../../src-main/api/index.ts';
+import {
+  CONFIDENCE_BANDS_MAX,
+  formatMilliseconds,
+  getMeasureCertainty,
+  withUnit,
+} from '../../../src-main/api/index.ts';
 import { describeCdfChart, describeHistogram } from '../../../src-main/explain/charts/describe-charts.ts';
 import { listLegendEntries } from '../../components/charts/chart-style.ts';
 import type { ChartTable } from '../../components/charts/chart-table.ts';
@@ -77,16 +82,25 @@ const charts = computed(() => {
   const caveat =
     describeMissingTimestamps(run.coverage) ??
     (includesDetection ? describeDetectionBound(run.coverage) : undefined);
-  const caption = { title: props.file, caveat };
+  const bounds = series.value.flatMap(({ name, boundMs }) =>
+    boundMs === undefined
+      ? []
+      : `The last outage of ${series.value.length > 1 ? `“${name}”` : name} never ended, so ${formatMilliseconds(boundMs, 'down')} is a lower bound.`,
+  );
+  const caption = { title: props.file, caveat: [caveat ?? [], bounds].flat().join(' ') };
   const quantity = withUnit(getMetricLabel(subject.value, run.words), 'ms');
   const hasBands =
     series.value.length <= CONFIDENCE_BANDS_MAX &&
     series.value.every(({ values }) => values === null || values >= BAND_VALUES_MIN);
   return {
+    bounds,
     cdf: describeCdfChart(caption, quantity, series.value, hasBands),
     histogram: describeHistogram(caption, quantity, series.value),
   };
 });
+function markBound(ms: number | null, boundMs = Infinity): number | string | null {
+  return ms === null || ms < boundMs ? ms : `≥ ${Math.floor(ms)}`;
+}
 const table = computed<ChartTable>(() => ({
   columns: [
     { name: 'curve' },
@@ -95,8 +109,8 @@ const table = computed<ChartTable>(() => ({
     { name: 'p99 ms' },
     { name: 'distance', read: (share) => share.toFixed(2) },
   ],
-  rows: series.value.map(({ name, values, p50, p99, distance }, at) => ({
-    cells: [name, values, p50, p99, distance],
+  rows: series.value.map(({ name, values, p50, p99, boundMs, distance }, at) => ({
+    cells: [name, values, markBound(p50, boundMs), markBound(p99, boundMs), distance],
     ...(at === 0 && p99 !== null ? { go: () => choose(0, p99) } : {}),
   })),
 }));
@@ -125,11 +139,11 @@ async function choose(at: number, ms: number): Promise<void> {
     v-model:open="isOpen"
     :class="isOpen && 'h-80'"
     title="Distribution"
-    :about="isOpen === false ? 'CDF or histogram' : ''"
+    :about="isOpen === false ? 'CDF or histogram' : charts.bounds.join(' ')"
     :legend="listLegendEntries(charts[form])"
     :table="table"
     :as-table="asTable"
-    :sql="buildDistributionSql(subject)"
+    :sql="buildDistributionSql(subject, data.measuredEndNs)"
     :sql-of="sqlOf"
     :file="`${file} ${subject}`"
     :figures="() => [charts[form], charts[form === 'cdf' ? 'histogram' : 'cdf']]"

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue';
 import { formatMeasure, formatMilliseconds } from '../../../src-main/api/index.ts';
+import { getLongestDowntimeMs } from '../../../src-main/explain/charts/longest-downtime.ts';
 import MetricStrip from '../../components/MetricStrip.vue';
 import { useRunStore } from '../../stores/run.ts';
 import { useTimestampFormatter } from '../../stores/run-clock.ts';
@@ -9,7 +10,6 @@ import { describeDetectionBound } from './caveats.ts';
 import type { LatencyData } from './latency-data.ts';
 import { useShowLatencySample, useShowLeaderlessPeriod, useShowPeriod } from './latency-samples.ts';
 import { listLeaderlessFigures } from './leaderless-figures.ts';
-import { getLongestDowntimeMs } from './longest-downtime.ts';
 import { usePacedLoader } from '../../stores/paced-loader.ts';
 
 /**
@@ -64,7 +64,7 @@ const figures = computed(() => [
   ...clients.value,
   ...listLeaderlessFigures(props.data.leaderless, {
     coverage: run.coverage,
-    endNs: props.data.endNs,
+    endNs: props.data.measuredEndNs,
     when: when.value,
   }).map(({ period, ...figure }) => ({ ...figure, go: () => showLeaderless(period) })),
 ]);

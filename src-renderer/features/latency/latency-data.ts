@@ -8,6 +8,7 @@ import type {
   OperationBucket,
   QueryResult,
 } from '../../../src-main/api/index.ts';
+import { getMeasuredEndNs } from '../../../src-main/api/index.ts';
 import { listFailovers, type Failover } from '../../../src-main/explain/elections/failovers.ts';
 import { markTransfers } from '../../../src-main/explain/elections/mark-transfers.ts';
 import { loadRunRows } from '../../../src-main/explain/summary/load-run-rows.ts';
@@ -19,6 +20,8 @@ import { chooseRunBuckets } from './run-buckets.ts';
 /** All the data that the Latency view shows, loaded from the trace in one pass. */
 export interface LatencyData {
   readonly endNs: number;
+  /** The time until which an outage that never ended is measured. */
+  readonly measuredEndNs: number;
   readonly elections: readonly ElectionRow[];
   readonly leaderless: readonly LeaderlessPeriodRow[];
   readonly failovers: readonly Failover[];
@@ -68,6 +71,7 @@ export function useLatencyData(): { data: ShallowRef<LatencyData | null>; error:
     scanMs = performance.now() - startedMs;
     return {
       endNs,
+      measuredEndNs: getMeasuredEndNs(rows.info),
       elections: rows.elections,
       leaderless: rows.periods,
       failovers: await markTransfers(run.query, listFailovers(rows), rows),

@@ -30,11 +30,10 @@ function findElectionByDuration(
 
 /** Returns the leaderless period whose length is closest to `ms`. */
 function findLeaderlessByDuration(
-  leaderless: readonly LeaderlessPeriodRow[],
+  { leaderless, measuredEndNs }: Pick<LatencyData, 'leaderless' | 'measuredEndNs'>,
   ms: number,
 ): LeaderlessPeriodRow | undefined {
-  const over = leaderless.filter(({ toNs }) => toNs !== null);
-  return over[findNearestIndex(listLeaderlessDurationsMs(over), ms)];
+  return leaderless[findNearestIndex(listLeaderlessDurationsMs(leaderless, measuredEndNs), ms)];
 }
 
 /**
@@ -43,18 +42,18 @@ function findLeaderlessByDuration(
  * the open run.
  */
 export function findPeriodWithClosestDuration(
-  { elections, leaderless }: Pick<LatencyData, 'elections' | 'leaderless'>,
+  run: Pick<LatencyData, 'elections' | 'leaderless' | 'measuredEndNs'>,
   subject: DistributionMetric,
   ms: number,
 ): { readonly atNs: number; readonly select?: string } | undefined {
   if (subject === 'operation') return undefined;
   if (subject === 'leaderless') {
-    const period = findLeaderlessByDuration(leaderless, ms);
+    const period = findLeaderlessByDuration(run, ms);
     if (period === undefined) return undefined;
     const { fromNs: atNs, election } = period;
     return election === null ? { atNs } : { atNs, select: `election:${election}` };
   }
-  const election = findElectionByDuration(elections, subject, ms);
+  const election = findElectionByDuration(run.elections, subject, ms);
   return election && { atNs: election.startedNs, select: `election:${election.number}` };
 }
 
@@ -113,7 +112,8 @@ export function useShowLatencySample(
       return;
     }
     if (subject === 'leaderless') {
-      const period = findLeaderlessByDuration(data()?.leaderless ?? [], ms);
+      const loaded = data();
+      const period = loaded && findLeaderlessByDuration(loaded, ms);
       if (period) showLeaderlessPeriod(period);
       return;
     }

@@ -34,14 +34,15 @@ export function listLeaderlessFigures(
   };
   const ended = periods.filter(({ toNs }) => toNs !== null);
   if (ended.length <= LISTED_MAX) return periods.flatMap((period) => describe(period));
+  const scope = ended.length < periods.length ? ' that ended' : '';
   const middleNs = interpolateMedian(ended.map(lengthOf)) ?? 0;
   const longest = ended.reduce((most, period) => (lengthOf(period) > lengthOf(most) ? period : most));
   const middle =
     ended.toSorted((a, b) => lengthOf(b) - lengthOf(a)).find((period) => lengthOf(period) <= middleNs) ??
     longest;
   return [
-    ...describe(middle, `no leader, median of ${formatCount(ended.length)}`, middleNs),
-    ...describe(longest, 'no leader, longest'),
+    ...describe(middle, `no leader, median of ${formatCount(ended.length)}${scope}`, middleNs),
+    ...describe(longest, `no leader, longest${scope}`),
     ...periods.filter(({ toNs }) => toNs === null).flatMap((period) => describe(period)),
   ];
 }

@@ -1,7 +1,7 @@
 import { defineStore } from 'pinia';
 import { computed, ref, watch } from 'vue';
 import type { PublishedLatencyCurves, RunId } from '../../../src-main/api/index.ts';
-import { queryTrace } from '../../../src-main/api/index.ts';
+import { getMeasuredEndNs, queryTrace } from '../../../src-main/api/index.ts';
 import { useBridge } from '../../stores/bridge.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { formatError } from '../../../src-main/explain/wording/format.ts';
@@ -10,7 +10,10 @@ import { chooseRunBuckets } from './run-buckets.ts';
 import { useSessionState } from '../../stores/place/session-state.ts';
 
 /** The latency data of another run that is overlaid on the open run. */
-export interface OverlaidRun extends Pick<LatencyData, 'elections' | 'leaderless' | 'classes' | 'whole'> {
+export interface OverlaidRun extends Pick<
+  LatencyData,
+  'elections' | 'leaderless' | 'measuredEndNs' | 'classes' | 'whole'
+> {
   readonly runId: RunId;
   readonly title: string;
 }
@@ -43,19 +46,27 @@ export const useOverlaidCurvesStore = defineStore('overlay', () => {
       return;
     }
     try {
-      const { durationNs } = await queryTrace(bridge, runId, 'info', {});
+      const info = await queryTrace(bridge, runId, 'info', {});
       const [{ elections }, { leaderless }, { classes }, { buckets }] = await Promise.all([
         queryTrace(bridge, runId, 'elections', {}),
         queryTrace(bridge, runId, 'leaderless', {}),
         queryTrace(bridge, runId, 'latencies', {}),
-        queryTrace(bridge, runId, 'operationBuckets', chooseRunBuckets(Math.ceil(durationNs)).whole),
+        queryTrace(bridge, runId, 'operationBuckets', chooseRunBuckets(Math.ceil(info.durationNs)).whole),
       ]);
       error.value = null;
       // Avoid adding the run twice if the user clicked it again while it was loading.
       if (runs.value.some((other) => other.runId === runId)) return;
       runs.value = [
         ...runs.value,
-        { runId, title, elections, leaderless, classes, whole: buckets[0] ?? null },
+        {
+          runId,
+          title,
+          elections,
+          leaderless,
+          measuredEndNs: getMeasuredEndNs(info),
+          classes,
+          whole: buckets[0] ?? null,
+        },
       ];
     } catch (cause) {
       error.value = formatError(cause);

@@ -29,21 +29,23 @@ interface RunLatencyCurve {
   readonly values: number | null;
   readonly p50: number | null;
   readonly p99: number | null;
+  /** The length so far of an outage that never ended. Values from this one upwards are lower bounds. */
+  readonly boundMs?: number | undefined;
   /** The Kolmogorov–Smirnov distance from the open run's curve. Null for the open run itself. */
   readonly distance: number | null;
 }
 
-type Measured = Pick<LatencyData, 'elections' | 'leaderless' | 'classes' | 'whole'>;
+type Measured = Pick<LatencyData, 'elections' | 'leaderless' | 'measuredEndNs' | 'classes' | 'whole'>;
 
 function valuesOf(
-  { elections, leaderless }: Measured,
+  { elections, leaderless, measuredEndNs }: Measured,
   subject: Exclude<DistributionMetric, 'operation'>,
 ): number[] {
-  if (subject === 'leaderless') return listLeaderlessDurationsMs(leaderless);
+  if (subject === 'leaderless') return listLeaderlessDurationsMs(leaderless, measuredEndNs);
   return elections.flatMap((row) => getElectionMetric(row, subject) ?? []);
 }
 
-type Distribution = Pick<RunLatencyCurve, 'curve' | 'values' | 'p50' | 'p99'>;
+type Distribution = Pick<RunLatencyCurve, 'curve' | 'values' | 'p50' | 'p99' | 'boundMs'>;
 
 function describeCurve(curve: CdfCurve, values: number | null): Distribution {
   return { curve, values, p50: getQuantileFromCdf(curve, 0.5), p99: getQuantileFromCdf(curve, 0.99) };
@@ -59,7 +61,11 @@ export function measureDistribution(of: Measured, subject: DistributionMetric): 
       p99: of.whole?.p99Ms ?? null,
     };
   const values = valuesOf(of, subject);
-  return describeCurve(cdfFromValues(values), values.length);
+  const isOpen = subject === 'leaderless' && of.leaderless.at(-1)?.toNs === null;
+  return {
+    ...describeCurve(cdfFromValues(values), values.length),
+    ...(isOpen && { boundMs: values.at(-1) }),
+  };
 }
 
 /** Computes the distribution of the open run, followed by those of the overlays. */

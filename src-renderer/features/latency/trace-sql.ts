@@ -21,14 +21,16 @@ const PARTS: Readonly<Record<ElectionMetric, string>> = {
 };
 
 /** Returns an SQL query that lists each value of a metric together with its cumulative fraction (the CDF). */
-export function buildDistributionSql(subject: DistributionMetric): string {
+export function buildDistributionSql(subject: DistributionMetric, endNs: number): string {
   if (subject === 'operation')
     return `SELECT (completed_ns - invoked_ns) / 1e6 AS ms,
   cume_dist() OVER (ORDER BY completed_ns - invoked_ns) AS share
 FROM operation WHERE outcome = 'ok' ORDER BY ms`;
   if (subject === 'leaderless')
-    return `SELECT (to_ns - from_ns) / 1e6 AS ms, cume_dist() OVER (ORDER BY to_ns - from_ns) AS share
-FROM leaderless WHERE to_ns IS NOT NULL ORDER BY ms`;
+    return `SELECT ms, cume_dist() OVER (ORDER BY ms) AS share, is_lower_bound FROM (
+  SELECT (coalesce(to_ns, ${endNs}) - from_ns) / 1e6 AS ms, to_ns IS NULL AS is_lower_bound
+  FROM leaderless WHERE from_ns <= ${endNs}
+) ORDER BY ms`;
   const part = PARTS[subject];
   return `SELECT number, ${part} AS ms, cume_dist() OVER (ORDER BY ${part}) AS share
 FROM election WHERE previous_leader IS NOT NULL AND ${part} IS NOT NULL ORDER BY ms`;

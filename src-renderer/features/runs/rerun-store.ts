@@ -1,7 +1,7 @@
 import { defineStore } from 'pinia';
 import { computed, ref, shallowRef, watch } from 'vue';
 import { OWN_SYSTEM_ID } from '../../../src-main/api/index.ts';
-import type { RerunRequest, RerunPlan, RunId } from '../../../src-main/api/index.ts';
+import type { ProtocolId, RerunRequest, RerunPlan, RunId } from '../../../src-main/api/index.ts';
 import { useAnnouncer } from '../../stores/announcer.ts';
 import { useBridge } from '../../stores/bridge.ts';
 import { useCursorStore } from '../../stores/cursor.ts';
@@ -67,15 +67,16 @@ export const useRerunStore = defineStore('again', () => {
   const offered = shallowRef<Pair | null>(null);
   let planGeneration = 0;
 
-  /** Opens the dialog with the settings of the open run. */
-  function begin(): void {
+  /** Opens the dialog with the settings of the open run, and with another protocol if one is given. */
+  function begin(otherProtocol?: ProtocolId): void {
     if (!run.runId || !run.info) return;
     runs.ensureChoices();
     const { protocol, profile, options } = run.info;
     const system = run.system?.id ?? OWN_SYSTEM_ID;
+    const cluster = createSettingsDraft({ system, protocol, profile, options });
     draft.value = {
       runId: run.runId,
-      cluster: createSettingsDraft({ system, protocol, profile, options }),
+      cluster: { ...cluster, protocol: otherProtocol ?? cluster.protocol },
       seed: '',
     };
   }

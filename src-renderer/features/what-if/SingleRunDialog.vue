@@ -1,8 +1,10 @@
 <script setup lang="ts">
-import { computed, onUnmounted } from 'vue';
+import { computed, watch } from 'vue';
 import { pluralize } from '../../../src-main/explain/wording/format.ts';
 import ModalDialog from '../../components/ModalDialog.vue';
+import { useRunStore } from '../../stores/run.ts';
 import { useRunsStore } from '../../stores/runs.ts';
+import { useViewStore } from '../../stores/view.ts';
 import ClusterSettings from '../cluster-settings/ClusterSettings.vue';
 import { useRerunStore } from '../runs/rerun-store.ts';
 import { useWhatIfStore } from './what-if-store.ts';
@@ -10,6 +12,8 @@ import ErrorMessage from '../../components/ErrorMessage.vue';
 
 /** The settings of a single rerun, which may also use another system or seed. */
 const again = useRerunStore();
+const run = useRunStore();
+const view = useViewStore();
 const runs = useRunsStore();
 const whatIf = useWhatIfStore();
 const draft = computed(() => again.draft);
@@ -29,7 +33,7 @@ function start(): void {
   whatIf.cancel();
   void again.start();
 }
-onUnmounted(again.close);
+watch([() => run.runId, () => view.name], again.close);
 </script>
 
 <template>

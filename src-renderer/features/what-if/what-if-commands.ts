@@ -48,7 +48,7 @@ export function createWhatIfCommands(): CommandDefinition[] {
         run.info !== null &&
         getImportFormat(run.info.options) === undefined &&
         reachable(),
-      run: again.begin,
+      run: () => again.begin(),
     },
     {
       id: 'what-if.watch',

@@ -344,7 +344,7 @@ describe('the SQL shown with a chart of a run', () => {
         longest_ms: maxMs,
       })),
     );
-    const took = ask(buildDistributionSql('operation'), trace);
+    const took = ask(buildDistributionSql('operation', 0), trace);
     expect(classes.reduce((sum, { count }) => sum + count, 0)).toBe(took.length);
     // The upper bound of a histogram bucket is at most 4.5% higher than any value in the bucket.
     const longestMs = Number(took.at(-1)?.['ms']);
@@ -352,7 +352,7 @@ describe('the SQL shown with a chart of a run', () => {
     expect(longestMs).toBeGreaterThan(largest / 1.045);
     expect(((operation?.completedNs ?? 0) - (operation?.invokedNs ?? 0)) / 1e6).toBeCloseTo(longestMs, 9);
     for (const part of ['election', 'detection', 'campaign', 'firstCommit', 'downtime'] as const)
-      expect(ask(buildDistributionSql(part), trace)).toHaveLength(
+      expect(ask(buildDistributionSql(part, Number.MAX_SAFE_INTEGER), trace)).toHaveLength(
         elections.filter(({ previousLeader }) => previousLeader !== null).length,
       );
   });

@@ -22,7 +22,7 @@ it('selects fewer than 20 cluster, window and package files for the first change
 });
 
 it.each([
-  ['src-renderer/features/compare/metrics-table.ts', 'e2e/views/compare'],
+  ['src-renderer/features/compare/alignment.ts', 'e2e/views/compare'],
   ['src-renderer/views/QueryView.vue', 'e2e/views/query'],
   ['resources/sql/measures.sql', 'cluster/traces/sql'],
   ['test/twins/stored/etcd-2/run.json.br', 'cluster/traces/twins'],

@@ -26,9 +26,9 @@ import {
   formatRatio,
   formatMetricRowLabel,
   formatRunMetricValue,
-} from '../../../src-renderer/features/compare/metrics-table.ts';
-import type { MetricRow, RunMetricsInput } from '../../../src-renderer/features/compare/metrics-table.ts';
-import { describeChangedSettings, selectResults } from '../../../src-renderer/features/compare/outcome.ts';
+} from '../../../src-main/explain/comparison/metrics-table.ts';
+import type { MetricRow, RunMetricsInput } from '../../../src-main/explain/comparison/metrics-table.ts';
+import { describeChangedSettings, selectResults } from '../../../src-main/explain/comparison/main-results.ts';
 import { getIncidentRange, getWholeRange } from '../../../src-renderer/features/compare/opening-range.ts';
 import { syncComparedTimelines } from '../../../src-renderer/features/compare/linked-sides.ts';
 import type { ComparisonSide } from '../../../src-renderer/features/compare/linked-sides.ts';
@@ -168,6 +168,8 @@ describe('the table of metrics', () => {
     } as unknown as RunMetricsInput['info'],
     elections,
     leaderless,
+    setup: [],
+    faults: [],
     outages: [],
     figures: { termMax: 3, messages: [], operations: [], ...figures },
     unanswered: null,
@@ -231,7 +233,7 @@ describe('the table of metrics', () => {
       const crashed = { ...calm, outages, unanswered: { fromNs: 0, toNs: waitNs, operation: null } };
       return selectResults(buildMetricsTable(crashed, calm)).map(({ label, a, b }) => `${label}: ${a}, ${b}`);
     };
-    expect(compare(336e6)).toEqual(['Time in outages: 291 ms, 0 ms', 'New elections: 0, 0']);
+    expect(compare(336e6)).toEqual(['Longest outage: 291 ms, 0 ms', 'New elections: 0, 0']);
     expect(compare(3e9).at(-1)).toBe('Longest gap between answers: 3.00 s, –');
   });
 
@@ -267,7 +269,9 @@ describe('the table of metrics', () => {
   it('shows the leaderless time of each run, with and without an election', () => {
     const period = { leader: 'n1', fromNs: 1e9, toNs: 1.8e9, endedBy: 'commit', election: null } as const;
     const found = rows(run([], {}, [period, { ...period, fromNs: 3e9, toNs: null }]), run([]), /^Elections$/);
-    expect(found['median outage without a leader']).toMatchObject({ a: 800, b: null });
+    const certainty = { a: 'at-least', b: 'exact' };
+    expect(found['median outage without a leader']).toMatchObject({ a: 900, b: null, certainty });
+    expect(found['longest outage without a leader']).toMatchObject({ a: 1_000, b: null, certainty });
     const one = run([election(1, { detectionMs: 150, campaignMs: 10, firstCommitMs: 5 })]);
     expect(rows(one, one, /^Election 1/)['total']).toMatchObject({ a: 165 });
   });

@@ -51,12 +51,15 @@ it.each([1, 2, 3])(
     const { classes } = trace.query('latencies', {});
     trace.close();
     const database = openDatabase(file, { readonly: true });
-    const rows = database.prepare(buildDistributionSql('operation')).all() as { ms: number; share: number }[];
+    const rows = database.prepare(buildDistributionSql('operation', 0)).all() as {
+      ms: number;
+      share: number;
+    }[];
     database.close();
     const exact = (share: number): number => rows.find((row) => row.share >= share - 1e-9)?.ms ?? NaN;
 
     const { curve, ...table } = measureDistribution(
-      { elections: [], leaderless: [], classes, whole },
+      { elections: [], leaderless: [], measuredEndNs: 0, classes, whole },
       'operation',
     );
     expect(rows.length).toBeGreaterThanOrEqual(150);

@@ -34,8 +34,8 @@ describe('the leaderless times of a run', () => {
 
   it('are summarized if there are many, without the period that has not ended', () => {
     expect(describePeriods([300, 900, 100, 200, null])).toEqual([
-      'no leader, median of 4: 250 ms',
-      'no leader, longest: 900 ms',
+      'no leader, median of 4 that ended: 250 ms',
+      'no leader, longest that ended: 900 ms',
       'no leader at 50.0 s: at least 10.0 s',
     ]);
   });

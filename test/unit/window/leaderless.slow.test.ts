@@ -17,7 +17,7 @@ import { openTrace } from '../../../src-main/trace/reader/open.ts';
 import { readEventsOfKinds } from '../../../src-main/trace/reader/rows.ts';
 import { openDatabase } from '../../../src-main/trace/sqlite.ts';
 import { listLeaderlessDurationsMs } from '../../../src-main/explain/charts/distribution-metrics.ts';
-import { buildMetricsTable } from '../../../src-renderer/features/compare/metrics-table.ts';
+import { buildMetricsTable } from '../../../src-main/explain/comparison/metrics-table.ts';
 import { describeElection } from '../../../src-renderer/stores/elections.ts';
 import {
   formatElectionBreakdown,
@@ -101,8 +101,18 @@ function agreed({ result, measured, info, elections, leaderless, figures }: Run)
   if (period === undefined) throw new Error('no leader was lost');
   const ms = result.leaderless[0]?.ms ?? NaN;
   expect(measured['leaderless']).toBeCloseTo(ms, 6);
-  expect(listLeaderlessDurationsMs([period])[0]).toBeCloseTo(ms, 6);
-  const side = { info, elections, leaderless: [period], outages: [], figures, unanswered: null, costs: null };
+  expect(listLeaderlessDurationsMs([period], Infinity)[0]).toBeCloseTo(ms, 6);
+  const side = {
+    info,
+    elections,
+    leaderless: [period],
+    outages: [],
+    setup: [],
+    faults: [],
+    figures,
+    unanswered: null,
+    costs: null,
+  };
   const compared = buildMetricsTable(side, side).flatMap(({ rows }) => rows);
   expect(compared.find(({ name }) => name === 'median outage without a leader')?.a).toBeCloseTo(ms, 6);
   const election = elections.find(({ number }) => number === period.election);

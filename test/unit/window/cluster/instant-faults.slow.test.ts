@@ -107,7 +107,7 @@ it.each(Array.from({ length: sized(6, 200) }, (_, at) => at + 1))(
     const faultNs = trace.query('faults', {}).faults.findLast(({ fromNs }) => fromNs <= lastLossNs)!.fromNs;
     expect(measured).toBe(lengthsMs[leaderless.findIndex(({ fromNs }) => fromNs >= faultNs)]);
     for (const [at, period] of leaderless.entries()) {
-      expect(listLeaderlessDurationsMs([period])[0]).toBeCloseTo(lengthsMs[at]!, 6);
+      expect(listLeaderlessDurationsMs([period], Infinity)[0]).toBeCloseTo(lengthsMs[at]!, 6);
       const able = (atNs: number) => {
         const { nodes, faults } = trace.query('stateAt', { atNs });
         const cutOff = findLeadersWithoutQuorum(nodes, faults, 0);

@@ -15,7 +15,7 @@ import { LIGHT_TOKENS } from '../../../../src-main/report/light-tokens.ts';
 import { buckets, election, fault } from './timeline-rows.ts';
 
 describe('the election metrics of a run', () => {
-  it('use the leaderless periods that have ended', () => {
+  it('count a leaderless period that never ended until the end of the run', () => {
     const period = (ms: number | null): LeaderlessPeriodRow => ({
       leader: 'n1',
       fromNs: 1e9,
@@ -23,7 +23,9 @@ describe('the election metrics of a run', () => {
       endedBy: ms === null ? null : 'commit',
       election: null,
     });
-    expect(listLeaderlessDurationsMs([115, 215, 910, null].map(period))).toEqual([115, 215, 910]);
+    expect(listLeaderlessDurationsMs([115, 215, 910, null].map(period), 21e9)).toEqual([
+      115, 215, 910, 20_000,
+    ]);
   });
 
   it('are null, not zero, if there was no election', () => {
@@ -132,7 +134,7 @@ describe('a value in a distribution', () => {
     const elections = [election({ number: 2, startedNs: 5e9 })];
     const ended = { leader: 'n1', fromNs: 5e9, toNs: 5.4e9, endedBy: 'commit', election: 2 } as const;
     const quiet = { leader: 'n2', fromNs: 9e9, toNs: 9.06e9, endedBy: 'quorum', election: null } as const;
-    const run = { elections, leaderless: [ended, quiet] };
+    const run = { elections, leaderless: [ended, quiet], measuredEndNs: 10e9 };
     expect(findPeriodWithClosestDuration(run, 'leaderless', 390)).toEqual({
       atNs: 5e9,
       select: 'election:2',

@@ -1,5 +1,5 @@
-import { getMeasureCertainty } from '../../../src-main/api/index.ts';
-import type { RunHighlights, TraceInfo } from '../../../src-main/api/index.ts';
+import { getMeasureCertainty } from '../../api/index.ts';
+import type { RunHighlights, TraceInfo } from '../../api/index.ts';
 
 /**
  * Returns the longest client downtime of a whole run, whether or not there was an election. Returns null if no

@@ -1,6 +1,8 @@
-/** Selects what the Compare view shows first: the settings that differ, and the results that clients notice. */
-import { formatMilliseconds, getImportFormat, type TraceInfo } from '../../../src-main/api/index.ts';
-import { isWaitLikeOutage } from '../../../src-main/explain/wording/client-wait.ts';
+/** Selects what a comparison shows beside its sentence: the settings that differ, and the results that clients notice. */
+import { formatMilliseconds, getImportFormat, type TraceInfo } from '../../api/index.ts';
+import { WRITES_MIN } from '../slowdowns/compare-writes.ts';
+import { isWaitLikeOutage } from '../wording/client-wait.ts';
+import { NOTABLE_RATIO } from './compare-clients.ts';
 import { formatRunMetricValue, type MetricGroup, type MetricRow } from './metrics-table.ts';
 
 /** One result of both runs, formatted with its unit. */
@@ -15,16 +17,16 @@ interface ComparedResult {
 const ELECTIONS_SINCE_FAULT = 'new elections since the first fault';
 /** The label of each result, by the name of its row in the table of metrics. */
 const RESULTS: Readonly<Record<string, string>> = {
-  'time in outages': 'Time in outages',
+  'longest outage': 'Longest outage',
+  'sum of outages': 'Sum of outages',
   'new elections': 'New elections',
   [ELECTIONS_SINCE_FAULT]: 'Elections since the fault',
   acknowledged: 'Acknowledged operations',
-  'acknowledged, p50': 'Median latency',
   'longest gap between answers': 'Longest gap between answers',
   'snapshots installed': 'Snapshots installed',
   findings: 'Violations found',
 };
-const NOTABLE_RATIO = 1.5;
+const CLIENT_RESULTS = ['acknowledged', 'longest gap between answers'];
 const SIMILAR_DURATION_RATIO = 1.25;
 /** More changed settings than this are only counted. */
 const SETTINGS_MAX = 4;
@@ -37,27 +39,33 @@ export function selectResults(table: readonly MetricGroup[]): ComparedResult[] {
     const row = rows.find((one) => one.name === name);
     if (!row || (row.a === null && row.b === null)) return [];
     if (longest && isExplainedByOutages(row, longest)) return [];
-    // An election that only sets up the scenario is not a result.
+    // An election before the first fault says nothing about that fault.
     if (name === 'new elections' && rows.some((one) => one.name === ELECTIONS_SINCE_FAULT)) return [];
     // A trace without findings may never have been checked, so two zeros must not look like a verdict.
     if (name === 'findings' && !row.a && !row.b) return [];
     // A longer run acknowledges more operations, even if its outage is the reason why it is longer.
     if (name === 'acknowledged' && !haveSimilarDurations(rows)) return [];
-    // Similar medians prove little, because a run that stalls completes few of its slow operations.
-    if (name === 'acknowledged, p50' && !isNotable(row)) return [];
+    // A few operations say nothing about how many a cluster serves, or how fast.
+    if (CLIENT_RESULTS.includes(name) && hasFewOperations(rows)) return [];
     return [{ label, a: formatWithUnit(row, 'a'), b: formatWithUnit(row, 'b'), isNotable: isNotable(row) }];
   });
 }
 
 /** True if a result adds nothing to the longest outage of each run, or would seem to contradict it. */
 function isExplainedByOutages(row: MetricRow, longest: MetricRow): boolean {
-  if (!longest.a && !longest.b) return row.name === 'time in outages';
+  if (row.name === 'sum of outages') return row.a === longest.a && row.b === longest.b;
+  if (!longest.a && !longest.b) return row.name === 'longest outage';
   // Clients with a fixed rate catch up after an outage, so similar counts would suggest that it cost nothing.
   if (row.name === 'acknowledged') return !isNotable(row);
-  if (row.name !== 'longest gap between answers' || longest.certainty !== undefined) return false;
+  if (row.name !== 'longest gap between answers') return false;
   return (['a', 'b'] as const).every(
-    (side) => row[side] === null || isWaitLikeOutage(row[side], longest[side] ?? 0),
+    (side) => row[side] === null || (longest[side] !== null && isWaitLikeOutage(row[side], longest[side])),
   );
+}
+
+function hasFewOperations(rows: readonly MetricRow[]): boolean {
+  const { a, b } = rows.find(({ name }) => name === 'acknowledged') ?? {};
+  return Math.max(a ?? 0, b ?? 0) < WRITES_MIN;
 }
 
 function haveSimilarDurations(rows: readonly MetricRow[]): boolean {

@@ -7,39 +7,24 @@ import {
   getMeasuredEndNs,
   getVocabulary,
   interpolateMedian,
-} from '../../../src-main/api/index.ts';
+} from '../../api/index.ts';
 import type {
-  BallotOutcomeCounts,
   MeasureCertainty,
   ElectionRow,
-  FaultRow,
-  LeaderlessPeriodRow,
   OperationMetrics,
-  OutageRow,
   ProtocolVocabulary,
   ConsensusCosts,
-  RunHighlights,
-  RunMetrics,
   RunMetricName,
-  TraceInfo,
-} from '../../../src-main/api/index.ts';
-import { listLeaderlessDurationsMs } from '../../../src-main/explain/charts/distribution-metrics.ts';
-import { formatLabelledElectionTerm } from '../../../src-main/explain/wording/election-times.ts';
-import { formatCount } from '../../../src-main/explain/wording/format.ts';
-import { getLongestDowntimeMs } from '../latency/longest-downtime.ts';
+} from '../../api/index.ts';
+import { getTotalDurationNs } from '../../trace/model/time-intervals.ts';
+import { listLeaderlessDurationsMs } from '../charts/distribution-metrics.ts';
+import { getLongestDowntimeMs } from '../charts/longest-downtime.ts';
+import { formatLabelledElectionTerm } from '../wording/election-times.ts';
+import { formatCount } from '../wording/format.ts';
+import { ELECTIONS_SHOWN, type ComparedRunResults } from './load-compared-run.ts';
+import { measureOutages, type OutageTime } from './measure-outages.ts';
 
-export interface RunMetricsInput {
-  readonly info: TraceInfo;
-  readonly elections: readonly ElectionRow[];
-  readonly leaderless: readonly LeaderlessPeriodRow[];
-  readonly outages: readonly OutageRow[];
-  readonly faults?: readonly FaultRow[];
-  readonly figures: RunMetrics;
-  readonly unanswered: RunHighlights['unanswered'];
-  /** The ballot counts. Only present for basic Paxos. */
-  readonly ballots?: readonly BallotOutcomeCounts[] | undefined;
-  /** The number of snapshots that nodes installed from a peer, if it is known. */
-  readonly snapshotsInstalled?: number | null;
+export interface RunMetricsInput extends Omit<ComparedRunResults, 'writes' | 'findings'> {
   /** Null until the cost metrics have loaded. */
   readonly costs: ConsensusCosts | null;
 }
@@ -61,9 +46,6 @@ export interface MetricGroup {
   readonly title: string;
   readonly rows: readonly MetricRow[];
 }
-
-/** The maximum number of elections listed individually, since a run may have thousands. */
-const ELECTIONS_SHOWN = 12;
 
 /** Marks each value of a row as a lower bound or as unknown, according to what its trace records. */
 type Qualify = (measure: RunMetricName, row: MetricRow) => MetricRow;
@@ -93,6 +75,8 @@ export function buildMetricsTable(a: RunMetricsInput, b: RunMetricsInput): Metri
     const plain = { name, a: of(a), b: of(b), unit };
     return measure === undefined ? plain : qualify(measure, plain);
   };
+  const timeRow = (name: string, of: (run: RunMetricsInput) => OutageTime | null): MetricRow =>
+    toTimeRow(name, of(a), of(b));
   const [inA, inB] = [getVocabulary(a.info.protocol), getVocabulary(b.info.protocol)];
   const led = [inA, inB].filter(({ isLed }) => isLed);
   const splitVotes = [...new Set(led.map((words) => words.splitVotes))].join(' or ');
@@ -112,8 +96,11 @@ export function buildMetricsTable(a: RunMetricsInput, b: RunMetricsInput): Metri
         // runs use terms or both use ballots.
         ...(inA === inB ? [qualify('highestTerm', termRow(a, b, inA))] : []),
         row('faults', ({ info }) => info.faults, 'count', 'faults'),
-        row('time in outages', (run) => sum(listOutagesMs(run)), 'ms', 'leaderless'),
-        row('longest outage', (run) => maximum(listOutagesMs(run)), 'ms', 'leaderless'),
+        timeRow('longest outage', (run) => measureOutages(run).longest),
+        timeRow('sum of outages', (run) => measureOutages(run).sum),
+        ...(a.setup.length + b.setup.length > 0
+          ? [row('leader setup, not counted', ({ setup }) => getTotalDurationNs(setup) / 1e6, 'ms')]
+          : []),
         ...(a.snapshotsInstalled || b.snapshotsInstalled
           ? [row('snapshots installed', ({ snapshotsInstalled }) => snapshotsInstalled ?? null)]
           : []),
@@ -156,18 +143,8 @@ export function buildMetricsTable(a: RunMetricsInput, b: RunMetricsInput): Metri
                 'count',
                 'splitVotes',
               ),
-              row(
-                'median outage without a leader',
-                ({ leaderless }) => interpolateMedian(listLeaderlessDurationsMs(leaderless)),
-                'ms',
-                'leaderless',
-              ),
-              row(
-                'longest outage without a leader',
-                ({ leaderless }) => maximum(listLeaderlessDurationsMs(leaderless)),
-                'ms',
-                'leaderless',
-              ),
+              timeRow('median outage without a leader', (run) => measureLeaderless(run, interpolateMedian)),
+              timeRow('longest outage without a leader', (run) => measureLeaderless(run, maximum)),
               row('median detection', medianPhase('detectionMs'), 'ms', 'detection'),
               row('median campaign', medianPhase('campaignMs'), 'ms', 'campaign'),
               row('median first commit', medianPhase('firstCommitMs'), 'ms', 'firstCommit'),
@@ -180,19 +157,32 @@ export function buildMetricsTable(a: RunMetricsInput, b: RunMetricsInput): Metri
       title: 'Operations',
       rows: [
         ...operationRows(a, b).map((one) => qualify(one.unit === 'ms' ? 'latency' : 'operations', one)),
-        downtimeRow(a, b),
+        timeRow('longest gap between answers', measureLongestWait),
       ],
     },
     { title: 'Messages sent', rows: messageRows(a, b).map((one) => qualify('messages', one)) },
   ];
 }
 
-/** An outage without an end lasts until the end of the run, unless the trace may only lack its end. */
-function listOutagesMs({ outages, info }: RunMetricsInput): number[] {
-  const isExact = getMeasureCertainty('leaderless', info.coverage) === 'exact';
-  return outages.map(
-    ({ fromNs, toNs }) => ((toNs ?? (isExact ? getMeasuredEndNs(info) : fromNs)) - fromNs) / 1e6,
+function toTimeRow(name: string, a: OutageTime | null, b: OutageTime | null): MetricRow {
+  const toMs = (time: OutageTime | null): number | null =>
+    time === null || time.certainty === 'unknown' ? null : time.ns / 1e6;
+  const certainty = { a: a?.certainty ?? 'exact', b: b?.certainty ?? 'exact' };
+  const isExact = certainty.a === 'exact' && certainty.b === 'exact';
+  return { name, a: toMs(a), b: toMs(b), unit: 'ms', ...(isExact ? {} : { certainty }) };
+}
+
+/** Returns a statistic of the periods without a leader, or null if there are none. An open period can make it a bound. */
+function measureLeaderless(
+  { leaderless, info }: RunMetricsInput,
+  statistic: (values: number[]) => number | null,
+): OutageTime | null {
+  const [ms = null, mostMs] = [getMeasuredEndNs(info), Infinity].map((endNs) =>
+    statistic(listLeaderlessDurationsMs(leaderless, endNs)),
   );
+  const recorded = getMeasureCertainty('leaderless', info.coverage, ms ?? 0);
+  if (ms === null) return recorded === 'exact' ? null : { ns: 0, certainty: 'unknown' };
+  return { ns: ms * 1e6, certainty: recorded === 'exact' && mostMs !== ms ? 'at-least' : recorded };
 }
 
 /** Counts the elections that replaced or re-elected a leader. A run's first election usually does neither. */
@@ -207,17 +197,17 @@ function countReplacedLeaders({ elections }: RunMetricsInput): number {
 }
 
 function countElectionsSinceFault(run: RunMetricsInput): number {
-  const faultNs = run.faults?.[0]?.fromNs ?? 0;
+  const faultNs = run.faults[0]?.fromNs ?? 0;
   return countNewElections({
     ...run,
     elections: run.elections.filter(({ electedNs }) => electedNs >= faultNs),
   });
 }
 
-/** True if both runs have faults, and one had a new election before them, for example to set up its first leader. */
+/** True if both runs have faults, and one had a new election before them. */
 function hasElectionsBeforeFaults(...runs: RunMetricsInput[]): boolean {
   return (
-    runs.every(({ faults = [] }) => faults.length > 0) &&
+    runs.every(({ faults }) => faults.length > 0) &&
     runs.some((run) => countElectionsSinceFault(run) < countNewElections(run))
   );
 }
@@ -331,14 +321,13 @@ function operationRows(a: RunMetricsInput, b: RunMetricsInput): MetricRow[] {
   });
 }
 
-function downtimeRow(runA: RunMetricsInput, runB: RunMetricsInput): MetricRow {
-  const [a, b] = [runA, runB].map(({ info, unanswered }) => getLongestDowntimeMs(info, unanswered));
-  const valueOf = (ms: typeof a): number | null => (typeof ms === 'number' ? ms : null);
-  const certaintyOf = (ms: typeof a): MeasureCertainty => (ms === 'unknown' ? ms : 'exact');
-  const row = { name: 'longest gap between answers', a: valueOf(a), b: valueOf(b), unit: 'ms' } as const;
-  return a === 'unknown' || b === 'unknown'
-    ? { ...row, certainty: { a: certaintyOf(a), b: certaintyOf(b) } }
-    : row;
+/** A wait that no answer ended before the end of the run is a lower bound. */
+function measureLongestWait({ info, unanswered }: RunMetricsInput): OutageTime | null {
+  const ms = getLongestDowntimeMs(info, unanswered);
+  if (ms === 'unknown') return { ns: 0, certainty: ms };
+  if (ms === null || unanswered === null) return null;
+  const isOpen = unanswered.operation === null && unanswered.toNs >= getMeasuredEndNs(info);
+  return { ns: unanswered.toNs - unanswered.fromNs, certainty: isOpen ? 'at-least' : 'exact' };
 }
 
 function messageRows(a: RunMetricsInput, b: RunMetricsInput): MetricRow[] {

@@ -1,0 +1,53 @@
+/** Measures the outages of one compared run. */
+import {
+  findLongestOutage,
+  getMeasureCertainty,
+  getMeasuredEndNs,
+  isLeaderlessProtocol,
+  joinOutages,
+} from '../../api/index.ts';
+import type { MeasureCertainty, OutageRow, TraceInfo } from '../../api/index.ts';
+
+export interface OutageTime {
+  /** 0 if there was no outage. It means nothing if `certainty` is `unknown`. */
+  readonly ns: number;
+  readonly certainty: MeasureCertainty;
+}
+
+export interface MeasuredOutages {
+  readonly count: number;
+  readonly longest: OutageTime;
+  readonly sum: OutageTime;
+  /** The length so far of the last outage, if it never ended. */
+  readonly open: OutageTime | null;
+}
+
+interface RunWithOutages {
+  readonly info: TraceInfo;
+  readonly outages: readonly OutageRow[];
+}
+
+/** An outage that never ended makes the longest outage and the sum lower bounds. */
+export function measureOutages(run: RunWithOutages): MeasuredOutages {
+  const outages = joinOutages(run.outages, getMeasuredEndNs(run.info));
+  const open = outages.find(({ toNs }) => toNs === null);
+  const qualify = (ns: number): OutageTime => {
+    const certainty = getRecordedCertainty(run, ns);
+    return { ns, certainty: certainty === 'exact' && open ? 'at-least' : certainty };
+  };
+  return {
+    count: outages.length,
+    longest: qualify(findLongestOutage(outages)?.durationNs ?? 0),
+    sum: qualify(outages.reduce((ns, { durationNs }) => ns + durationNs, 0)),
+    open: open ? qualify(open.durationNs) : null,
+  };
+}
+
+function getRecordedCertainty({ info, outages }: RunWithOutages, ns: number): MeasureCertainty {
+  // Only the lab's own clients show a stall, and their times are exact.
+  if (outages.some(({ kind }) => kind === 'stall')) return 'exact';
+  // Without a leader to lose, only a waiting write shows an outage.
+  if (isLeaderlessProtocol(info.protocol) && info.operations === 0) return 'unknown';
+  if (info.isMissingEvents && outages.length === 0) return 'unknown';
+  return getMeasureCertainty('leaderless', info.coverage, ns / 1e6);
+}
