@@ -8,7 +8,7 @@ import NoteDialog from './features/notes/NoteDialog.vue';
 import { createClusterCommands } from './features/cluster/cluster-commands.ts';
 import { createMembershipCommands } from './features/cluster/member-commands.ts';
 import { createStartComparisonCommands } from './features/compare/compare-commands.ts';
-import CompareDialog from './features/compare/CompareDialog.vue';
+import CompareDialog from './features/runs/CompareDialog.vue';
 import SingleRunDialog from './features/what-if/SingleRunDialog.vue';
 import ExercisePanel from './features/exercises/ExercisePanel.vue';
 import TeacherSign from './features/exercises/TeacherSign.vue';

@@ -82,7 +82,7 @@ for (const kind of sized<WindowKind[]>(['desktop'], ['desktop', 'browser']))
       const dialog = page.getByRole('dialog', { name: 'Run once' });
       await dialog.getByText(/Paxos.*preVote/).waitFor({ timeout: WAIT_MS });
       // The What if view would start its simulations.
-      expect(new URL(page.url()).searchParams.get('view')).toBe('compare');
+      await expect.poll(() => page.url()).toContain('view=compare');
       await dialog.getByRole('button', { name: 'Run and compare' }).click();
       const getOther = (url: string): string | null => new URL(url).searchParams.get('with');
       await expect.poll(() => getOther(page.url()), { timeout: WAIT_MS }).not.toBe(getOther(before));
@@ -91,7 +91,7 @@ for (const kind of sized<WindowKind[]>(['desktop'], ['desktop', 'browser']))
         .poll(() => page.getByTestId('comparison').textContent(), { timeout: WAIT_MS })
         .toMatch(/outage lasted \d+ ms in A and \d+ ms in B \(\d+ writes in/);
       await page.getByText('Single runs also differ by chance.').waitFor();
-      expect(await page.getByRole('button', { name: 'First difference' }).count()).toBe(0);
+      await expect.poll(() => page.getByRole('button', { name: 'First difference' }).count()).toBe(0);
     });
 
     if (kind === 'browser') return;

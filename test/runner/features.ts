@@ -255,7 +255,7 @@ export const FEATURES: Readonly<Record<string, Feature>> = {
   },
   Compare: {
     files: `src-renderer/features/compare src-renderer/stores/other-run.ts
-      src-renderer/views/CompareView.vue src-main/explain/comparison`,
+      src-renderer/views/CompareView.vue src-renderer/features/runs/CompareDialog.vue src-main/explain/comparison`,
     tests: 'e2e/run-again e2e/views/compare',
   },
   images: {

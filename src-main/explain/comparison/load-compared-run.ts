@@ -141,7 +141,9 @@ async function loadLongestWait(
 async function loadWrites(ask: TraceQueryFunction, info: TraceInfo): Promise<ComparedWrites | null> {
   if (getMeasureCertainty('operations', info.coverage) !== 'exact' || info.forgotten.length > 0) return null;
   if (info.operations === 0) return { sent: 0, acknowledged: 0, unacknowledged: 0, p50: null, p99: null };
-  const whole = { fromNs: 0, toNs: Math.ceil(info.durationNs) + 1, buckets: 1, writesOnly: true };
+  // Telling writes from reads takes a scan of all operations.
+  const { hasReads: writesOnly } = await ask('operationKinds', {});
+  const whole = { fromNs: 0, toNs: Math.ceil(info.durationNs) + 1, buckets: 1, writesOnly };
   const { buckets } = await ask('operationBuckets', whole);
   const { invoked = 0, acknowledged = 0, failed = 0, unknown = 0 } = buckets[0] ?? {};
   const isTimed = getMeasureCertainty('latency', info.coverage) === 'exact';

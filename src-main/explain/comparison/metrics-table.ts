@@ -83,9 +83,7 @@ export function buildMetricsTable(a: RunMetricsInput, b: RunMetricsInput): Metri
   return [
     {
       title: 'Cost',
-      rows: COSTS.map(([name, of, unit]) =>
-        row(name, ({ costs }) => costs?.[of] ?? null, unit, COST_MEASURES[of]),
-      ),
+      rows: COSTS.map(([name, of, unit]) => row(name, (run) => getCost(run, of), unit, COST_MEASURES[of])),
     },
     {
       title: 'Run',
@@ -241,6 +239,14 @@ function medianPhase(what: 'detectionMs' | 'campaignMs' | 'firstCommitMs') {
         return election.previousLeader === null || ms === null ? [] : [ms];
       }),
     );
+}
+
+const FAILOVER_COSTS: readonly (keyof ConsensusCosts)[] = ['downtimeMs', 'changeMessages', 'changeBytes'];
+
+/** If only the setup changed the leader, the query measures that change, which was no failover. */
+function getCost({ costs, setup, leaderless }: RunMetricsInput, name: keyof ConsensusCosts): number | null {
+  const isOfSetup = FAILOVER_COSTS.includes(name) && setup.length > 0 && leaderless.length === 0;
+  return isOfSetup ? null : (costs?.[name] ?? null);
 }
 
 /** The cost metrics: label, key in `ConsensusCosts`, and unit. */

@@ -112,6 +112,11 @@ describe('the outages of a compared run', () => {
     expect(prepared.stored.outages).toHaveLength(1);
     expect(prepared).toMatchObject({ outages: [], leaderless: [], elections: { length: 1 } });
     expect(listComparisonNotes(calm, prepared)[0]).toMatch(/^Setting up the leader took .* in B,/);
+    const [costs] = buildMetricsTable(calm, prepared);
+    expect(costs?.rows.find(({ name }) => name === 'clients waited at the failover')?.b).toBeNull();
+    const cluster = { nodes: 3, protocol: 'paxos' };
+    const paxos = await simulate([{ campaign: node, refused: 'allowed' }, END], { ...LOAD, cluster });
+    expect(paxos).toMatchObject({ outages: [], setup: { length: 1 } });
     const planned = await simulate([{ after: '1s', transfer: node }, END], LOAD);
     expect(planned).toMatchObject({ outages: { length: 1 }, setup: [] });
   });

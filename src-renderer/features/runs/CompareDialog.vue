@@ -18,9 +18,9 @@ import { useClusterControlStore } from '../../stores/control.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useRunsStore } from '../../stores/runs.ts';
 import { pluralize, formatDateTime } from '../../../src-main/explain/wording/format.ts';
-import { useRerunStore } from '../runs/rerun-store.ts';
-import { useCompareStore } from './compare-store.ts';
-import { listOtherProtocols } from './other-protocols.ts';
+import { useRerunStore } from './rerun-store.ts';
+import { useCompareStore } from '../compare/compare-store.ts';
+import { listOtherProtocols } from '../compare/other-protocols.ts';
 
 /** The dialog for choosing a run to compare with the open run, or for repeating it with another protocol. */
 const compare = useCompareStore();
