@@ -170,8 +170,9 @@ export class MemberOutageTracker {
     }
     const { signal, atUs } = process.stopping;
     const shutdownNs = Math.max(0, Math.round((this.nowUs - atUs) * 1_000));
-    // An excerpt may end before the shutdown does.
-    const bound = restartsUs === undefined && ({ untold: ['delay'] } as const);
+    // An excerpt may end before the shutdown does, and a filter may have removed its last lines.
+    const bound =
+      (restartsUs === undefined || this.#filtered.has(node.id)) && ({ untold: ['delay'] } as const);
     this.#exit(node, { reason: 'stopped', signal, shutdownNs, via: 'log', ...bound });
   }
 
@@ -223,14 +224,16 @@ export class MemberOutageTracker {
    * @param wasInUse False for a probe or a new connection, which may fail long after the exit.
    */
   connectionFailed(node: ServerNode, error: string, wasInUse: boolean): void {
+    const { incarnation = 1, startedUs = 0, hasMoved } = this.#processes.get(node) ?? {};
+    // A process that has just restarted may not be listening yet, and the connections to its predecessor still fail.
+    const isRestarting = incarnation > 1 && this.nowUs - startedUs < SKEW_US;
+    // A filter may have removed the later lines of that process, so its silence proves nothing.
+    if (isRestarting && this.#filtered.has(node.id)) return;
     const isPrompt = wasInUse && !TIMED_OUT.test(error);
     this.lost(node, isPrompt);
     if (!CONNECTION_CLOSED.test(error)) return;
     const closedUs = this.#noteClosed(node);
-    if (this.#silent.get(node) !== 'end') return;
-    const { incarnation = 1, startedUs = 0, hasMoved } = this.#processes.get(node) ?? {};
-    // A process that has just restarted may not be listening yet.
-    if (hasMoved || (incarnation > 1 && this.nowUs - startedUs < SKEW_US)) return;
+    if (this.#silent.get(node) !== 'end' || hasMoved || isRestarting) return;
     const refusedUs = this.#contacts.findNextUs(node.id, 'refused', this.nowUs - SKEW_US);
     if (refusedUs - this.nowUs > REFUSED_WITHIN_US || this.#isHeardBefore(node, Infinity)) return;
     // If its connections had closed shortly before, it may have gone down then, although it has logged since.

@@ -17,6 +17,9 @@ const MAY_START_LINE = new RegExp(`^(?:${LEVEL_START})|${CONTAINER_PREFIX.source
 /** Matches a row that has only a wrapper, so that the server's line starts in the next one. */
 const WRAPPER_END = /(?:\d\]:| \|| std(?:out|err) F|^\S+Z) *$/;
 const TIME_END = /\d:\d\d[\d.:Z+-]*"? *$/;
+/** These match the two parts of a field whose id or address was broken. Half an id would look like another member. */
+const ID_FIELD_END = /\w=[\da-f.:-]*$/;
+const REST_OF_ID = /^[\da-f.:-]+(?: [\w-]+=|$)/;
 const STACK_TRACE = /^(?:goroutine \d+ |\t\S+:\d+)/;
 const WIDTH_MAX = 500;
 const ROWS_MAX = 400;
@@ -37,7 +40,10 @@ export function detectWrapWidth(head: readonly string[]): number | undefined {
   const isProven =
     exact.length > Math.max(1, starts.filter(({ row }) => row.length === width).length / 2) ||
     exact.some(
-      ({ row, next = '' }) => next.length === width || (hasUnclosedQuote(row) && hasUnclosedQuote(next)),
+      ({ row, next = '' }) =>
+        next.length === width ||
+        (hasUnclosedQuote(row) && hasUnclosedQuote(next)) ||
+        (ID_FIELD_END.test(row) && REST_OF_ID.test(next)),
     ) ||
     broken.length > Math.max(2, WORD_WRAPPED_SHARE_MIN * starts.length);
   return isProven ? width : undefined;
