@@ -214,7 +214,8 @@ function formatDetails(incident: Incident): string[] {
   const uninjected = incident.causes.filter(({ injected }) => injected.length === 0);
   // An unknown start does not hide the advice for a failure that the logs state.
   const advised = uninjected.slice(0, uninjected[0]?.kind === 'unknown' ? 2 : 1);
-  const isUnknown = why.certainty === 'unknown' && causes[0]?.node === null;
+  const isUnknown =
+    why.certainty === 'unknown' && causes[0]?.node === null && !incident.causes[0]?.withoutQuorum;
   return [
     ...wrapLines(
       `Incident ${number}: ${isUnknown ? 'cause unknown' : formatCause(why)}`,

@@ -12,6 +12,7 @@ interface Details {
   readonly took: string | undefined;
   readonly peers: string;
   readonly noRoute: boolean;
+  readonly isReceiver: boolean;
   /** The quoted error after a colon, or an empty string. */
   readonly error: string;
 }
@@ -50,8 +51,10 @@ const SENTENCES: Partial<Record<ServerWarningKind, (details: Details) => string>
   'own-cluster': () => 'It started a new cluster, and elected itself as the only member',
   'unlisted-server': () => 'It started no election, because its configuration does not list it as a voter',
   'not-unsealed': () => 'It started, and logged no unseal for at least a minute',
-  'snapshot-failed': ({ times, error }) =>
-    `${times === 1 ? 'A snapshot transfer' : `${formatCount(times)} snapshot transfers`} failed${error}`,
+  'snapshot-failed': ({ times, peers, isReceiver, error }) => {
+    const snapshots = times === 1 ? 'a snapshot' : `${formatCount(times)} snapshots`;
+    return `It failed to ${isReceiver ? `install ${snapshots}` : `transfer ${snapshots} to ${peers}`}${error}`;
+  },
 };
 
 const ERROR_LENGTH_MAX = 160;
@@ -59,7 +62,10 @@ const REDACTED = /^#[0-9a-f]+$/;
 
 /** Returns one observation for each member and kind of warning. Members that say the same share one. */
 export function describeWarnings(warnings: readonly Warning[]): Observation[] {
-  const byWriter = Map.groupBy(warnings, ({ source, about }) => `${source} ${about}`);
+  const byWriter = Map.groupBy(
+    warnings,
+    ({ source, about, isReceiver }) => `${source} ${about} ${isReceiver}`,
+  );
   const byText = Map.groupBy(byWriter.values(), describe);
   return [...byText].map(([text, groups]) => {
     const events = groups.flat();
@@ -82,6 +88,7 @@ function describe(group: readonly Warning[]): string {
       times,
       took: worstNs === 0 ? undefined : `${times > 1 ? 'up to ' : ''}${formatDuration(worstNs)}`,
       noRoute: group.every(({ noRoute }) => noRoute),
+      isReceiver: group.every(({ isReceiver }) => isReceiver),
       peers: formatList(peers) || UNNAMED_PEER,
       error: quoteError(group.find(({ error }) => error !== undefined)?.error),
     }) ?? 'It logged a warning'

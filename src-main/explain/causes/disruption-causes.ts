@@ -142,7 +142,7 @@ function describeRefusals(
       .filter(({ peer, what }) => peer === node && what === 'RequestVote');
   const before = select(sinceNs, atNs - WINDOW_NS.wakes);
   const after = select(atNs + WINDOW_NS.wakes, next?.electedNs ?? Infinity).filter(
-    ({ reasonCode }) => reasonCode === 'log-behind',
+    ({ reasonCode, logs }) => reasonCode === 'log-behind' || logs !== undefined,
   );
   const describe = (events: readonly TraceEvent[], why: string): Observation[] =>
     events[0] ? [{ ...observe(events[0], `It refused to vote for ${node}, ${why}.`), events }] : [];

@@ -3,6 +3,7 @@ import { getWarningInterval, hasServerClocks, isLeaderlessProtocol, selectClaims
 import type { Cause, ClaimedIncident, Incident, TraceQueryFunction } from '../../api/index.ts';
 import { hasBallots } from '../../trace/model/protocols/protocols.ts';
 import { isNode } from '../../trace/model/events.ts';
+import { doubtIsolation } from './doubt-isolation.ts';
 import { findLateDisruption } from './disruption-causes.ts';
 import { explainRecordedOutage } from './fault-causes.ts';
 import { blameFault, loadRecordedFault } from './blame-fault.ts';
@@ -100,7 +101,7 @@ async function explain(
     const logs = await loadLogEvidence(ask, run, claim?.atNs ?? incident.atNs);
     const stop = explainClusterStop(logs, incident);
     if (stop) return addMemberFailures(logs, incident, stop);
-    const began = explainByLogs(logs, incident);
+    const began = doubtIsolation(logs, incident, explainByLogs(logs, incident));
     // What the servers logged outranks a fault whose effect is only estimated.
     if (start && began[0]?.kind === 'unknown') return recorded;
     const found = await addMissingQuorum(ask, logs, incident, began);

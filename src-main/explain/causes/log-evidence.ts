@@ -30,6 +30,11 @@ export interface DiagnosedRun {
 /** A burst of warnings with the interval that it covers. */
 export type Warning = ServerWarning & { readonly fromNs: Nanoseconds; readonly toNs: Nanoseconds };
 
+/** Returns the member that a failed snapshot transfer was for, or null if the sender's line names no known member. */
+export function getSnapshotReceiver({ source, peer, isReceiver }: ServerWarning): NodeId | null {
+  return isReceiver ? source : (peer ?? null);
+}
+
 /** The limit on the events that are loaded on each side of the start of an incident. */
 const EVENTS_MAX = 400;
 const KINDS: EventKind[] = ['role', 'term', 'leader', 'transfer', 'link', 'node-started', 'process-paused'];

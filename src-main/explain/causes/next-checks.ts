@@ -73,6 +73,10 @@ const CHECKS: Readonly<Record<CauseKind, Checks>> = {
     other:
       'vault status on that server. Then the audit log and the host journal, for who sealed or stopped it. With auto-unseal, its access to the key service.',
   },
+  'failed-restore': {
+    other:
+      'The quoted error. Then the version of that member, and the permissions and free space of its data folder.',
+  },
   'failed-rounds': {
     other:
       'Whether the range of the election timeout is wide enough, and well above a round trip plus a sync.',
@@ -105,6 +109,8 @@ export const SPECIFIC_CHECKS = {
   quota: 'etcdctl alarm list, the database size of each member, and whether automatic compaction is on.',
   certificate: 'The validity and the names of the peer certificates, and the clocks of the members.',
   snapshotLoop: 'Also whether the leader compacts its log faster than that member installs a snapshot.',
+  snapshotVersion:
+    'The version and edition of that member. It does not know a type of record in the snapshot, so it probably runs an older version than the server that wrote the snapshot.',
   port: 'Which process listens on that port (ss -ltnp). It may be an earlier instance of this server.',
   files: 'The limit on open files of that process (/proc/PID/limits), and the number of client connections.',
   lowSpace:

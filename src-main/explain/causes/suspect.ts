@@ -26,7 +26,15 @@ export interface Observation {
 
 export interface Suspect extends Pick<
   Cause,
-  'kind' | 'node' | 'certainty' | 'preventedElectionNs' | 'isRemoval' | 'isSplitVote' | 'warning' | 'remedy'
+  | 'kind'
+  | 'node'
+  | 'certainty'
+  | 'preventedElectionNs'
+  | 'isRemoval'
+  | 'isSplitVote'
+  | 'withoutQuorum'
+  | 'warning'
+  | 'remedy'
 > {
   /** By default, `began`. */
   readonly role?: Cause['role'];
@@ -65,6 +73,7 @@ const TITLES: Readonly<Record<CauseKind, Title>> = {
   'removed-member': ['Removal', 'of'],
   'failed-start': ['Failed start', 'of'],
   sealed: ['Sealed Vault', 'on'],
+  'failed-restore': ['Failed snapshot restore', 'on'],
   'failed-rounds': ['Failed election rounds', ''],
   unknown: ['Unknown', ''],
 };
@@ -91,6 +100,7 @@ export function toCauses(suspects: readonly Suspect[], info: TraceInfo): Cause[]
         preventedElectionNs,
         isRemoval,
         isSplitVote,
+        withoutQuorum,
         warning,
         observations,
         title = TITLES[kind],
@@ -103,6 +113,7 @@ export function toCauses(suspects: readonly Suspect[], info: TraceInfo): Cause[]
         injected,
         ...(isRemoval && { isRemoval }),
         ...(isSplitVote && { isSplitVote }),
+        ...(withoutQuorum && { withoutQuorum }),
         ...(warning && { warning }),
         ...(preventedElectionNs && info.coverage.times !== 'none' ? { preventedElectionNs } : {}),
         title: typeof title === 'string' ? title : node === null ? title[0] : `${title.join(' ')} ${node}`,

@@ -75,6 +75,8 @@ export const WINDOW_NS = {
   firstProbe: 35 * SECOND,
   /** etcd needs about 5 s to time out a stream, and hashicorp/raft 10 s to time out a call. */
   connectionTimeout: 12 * SECOND,
+  /** A machine that goes off does not accept connections again within this time. */
+  reboot: 15 * SECOND,
   /** The two ends of a broken link time out within this time of each other. */
   mutualTimeout: SECOND,
 

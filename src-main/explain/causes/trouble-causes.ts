@@ -11,7 +11,7 @@ import {
   selectLinkWarnings,
   UNREACHABLE_KINDS,
 } from './link-causes.ts';
-import type { LogEvidence, Warning } from './log-evidence.ts';
+import { getSnapshotReceiver, type LogEvidence, type Warning } from './log-evidence.ts';
 import {
   explainExit,
   explainFailure,
@@ -53,8 +53,10 @@ export function explainTrouble(logs: LogEvidence, incident: ClaimedIncident): Su
   const clues = logs.warnings([...UNREACHABLE_KINDS, 'peer-refused', 'snapshot-failed'], fromNs, toNs);
   const check = askForMore(logs, node === null ? logs.run.info.nodes : [node], fromNs);
   const shown = node === null ? clues : selectLinkWarnings(clues, node);
-  if (incident.kind === 'cannot-catch-up')
-    return [createUnknown(`${check} ${SPECIFIC_CHECKS.snapshotLoop}`, describeWarnings(shown))];
+  if (incident.kind === 'cannot-catch-up') {
+    const own = shown.filter((one) => one.about !== 'snapshot-failed' || getSnapshotReceiver(one) === node);
+    return [createUnknown(`${check} ${SPECIFIC_CHECKS.snapshotLoop}`, describeWarnings(own))];
+  }
   const timeouts = shown.filter(({ about }) => about === 'peer-timeout');
   return [narrowToUnreachable(logs, createUnknown(check, describeWarnings(shown)), timeouts)];
 }
@@ -69,7 +71,7 @@ function explainByKind(logs: LogEvidence, incident: ClaimedIncident, trouble: Tr
     case 'crash-loop':
       return node === null ? [] : explainCrashLoop(logs, node, trouble);
     case 'cannot-catch-up':
-      return node === null ? [] : explainLag(logs, node, trouble);
+      return node === null ? explainFailedRestore(logs, trouble) : explainLag(logs, node, trouble);
     default: {
       const exits = incident.faults.flatMap(({ targets, fromNs: downNs, toNs: upNs }) =>
         logs.exits(targets[0] ?? '', downNs - WINDOW_NS.clockError, upNs ?? Infinity).slice(0, 1),
@@ -132,14 +134,33 @@ function explainCrashLoop(logs: LogEvidence, node: NodeId, { fromNs, toNs }: Tro
   return exits.flatMap((exit) => explainExit(logs, exit)).sort((a, b) => rank(b) - rank(a));
 }
 
-function explainLag(logs: LogEvidence, node: NodeId, { fromNs, toNs }: Trouble): Suspect[] {
+function explainLag(logs: LogEvidence, node: NodeId, trouble: Trouble): Suspect[] {
+  const { fromNs, toNs } = trouble;
   const failure = explainFailure(logs, node, fromNs, toNs, false);
   return [
-    ...(failure ? [failure] : []),
+    // A failure such as a full disk says why the restore failed.
+    ...(failure ? [failure] : explainFailedRestore(logs, trouble)),
     ...explainOutage(logs, node, fromNs),
     ...blameConfiguration(selectLinkWarnings(logs.warnings(MISMATCH_KINDS, fromNs, toNs), node), 'likely'),
     ...blameDisks(logs.warnings(['slow-disk'], fromNs, toNs, node), 'likely'),
     ...blameNetwork(findBrokenLinks(logs, node, fromNs, toNs)),
+  ];
+}
+
+function explainFailedRestore(logs: LogEvidence, { node, fromNs, toNs }: Trouble): Suspect[] {
+  const failures = logs
+    .warnings(['snapshot-failed'], fromNs, toNs)
+    .filter((one) => getSnapshotReceiver(one) === node);
+  if (failures.every(({ restore }) => restore === undefined)) return [];
+  const hasUnknownType = failures.some(({ restore }) => restore === 'unknown-type');
+  return [
+    {
+      kind: 'failed-restore',
+      node,
+      certainty: 'logged',
+      ...(hasUnknownType && { check: SPECIFIC_CHECKS.snapshotVersion }),
+      observations: describeWarnings(failures),
+    },
   ];
 }
 

@@ -46,7 +46,13 @@ const OUTAGE_TYPES = new Map<string, PlannedFault['type']>([
 ]);
 
 export function toFaults(cause: Cause, context: IncidentContext): CauseFaults {
-  const { kind, node } = cause;
+  const { kind, node, withoutQuorum } = cause;
+  if (withoutQuorum !== undefined)
+    return {
+      reason: `${withoutQuorum} had no quorum, and the logs do not show whether the other members were down or it was cut off. Check whether they are running, and add their logs.`,
+    };
+  if (kind === 'failed-restore')
+    return { reason: 'The lab has no fault for a snapshot that cannot be restored.' };
   if (kind === 'unknown') return { reason: 'The cause is unknown, so the lab has no fault to inject.' };
   if (kind === 'failed-rounds')
     return { reason: 'Election rounds fail by chance, so the lab has no fault to inject.' };

@@ -50,6 +50,7 @@ const NOUNS: Readonly<Record<CauseKind, readonly [one: string, joint: string | n
   'removed-member': ['the removal', ' of ', 'removed members'],
   'failed-start': ['a failed start', ' of ', 'failed starts'],
   sealed: ['the sealing', ' of ', 'sealed servers'],
+  'failed-restore': ['a failed snapshot restore', ' on ', 'failed snapshot restores'],
   'failed-rounds': ['failed election rounds', null, 'failed election rounds'],
   unknown: ['an unknown cause', null, 'an unknown cause'],
 };
@@ -156,6 +157,9 @@ function explainIncidents(
   const main = selectDominant(incidents, run.info);
   const causes = main.flatMap(selectJoint).filter(({ kind }) => kind !== 'unknown');
   const isAll = main.length === incidents.length;
+  const lacksQuorum = ({ kind, causes: [first] }: Incident): boolean =>
+    kind !== 'fault' && first?.withoutQuorum !== undefined;
+  if (causes.length === 0 && isAll && main.every(lacksQuorum)) return ', for lack of a quorum';
   if (causes.length === 0 && !isAll) return ', mostly for unknown reasons';
   if (causes.length === 0) return `, for ${incidents.length > 1 ? 'unknown reasons' : 'an unknown reason'}`;
   if (weigh(main, run.info) * 2 <= weigh(incidents, run.info)) return ', for several reasons';

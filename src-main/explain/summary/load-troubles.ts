@@ -8,6 +8,7 @@ import type {
   ServerWarningKind,
   TraceQueryFunction,
 } from '../../api/index.ts';
+import { getSnapshotReceiver } from '../causes/log-evidence.ts';
 import { MEMBER_FAILURES } from '../causes/member-failures.ts';
 import { WINDOW_NS } from '../causes/time-windows.ts';
 import type { RunRows } from './find-incidents.ts';
@@ -19,14 +20,12 @@ export type Trouble = ClaimOf<
 
 /** What a run of warnings needs to count as trouble. Less than that also occurs while a healthy cluster starts. */
 interface Threshold {
-  readonly times?: number;
   readonly forNs?: number;
   readonly worstNs?: number;
 }
 
 const THRESHOLDS: Readonly<Partial<Record<ServerWarningKind, Threshold>>> = {
   'slow-disk': {},
-  'snapshot-failed': { times: 2 },
   'no-space': {},
   'disk-error': {},
   'out-of-memory': {},
@@ -53,6 +52,9 @@ export const STARTUP_WARNINGS: ReadonlySet<ServerWarningKind> = new Set<ServerWa
   'membership',
   'no-leader',
 ]);
+
+/** A leader repeats a snapshot transfer that has failed, so one failure is no trouble. */
+const FAILED_TRANSFERS_MIN = 2;
 
 const STARTS_MAX = 50;
 const RECORDED_ROLES_MAX = 5_000;
@@ -126,6 +128,7 @@ export async function loadTroubles(ask: TraceQueryFunction, run: RunRows): Promi
   );
   const troubles = [
     ...findWarningRuns(warnings, startupEndNs),
+    ...findLaggingMembers(warnings),
     ...findSpaceAlarms(warnings),
     ...contacts,
     ...findFailedElections(info.givenLogs ? roles.filter(isTimeout) : roles, startupEndNs),
@@ -198,22 +201,31 @@ function outlastsStart(warnings: readonly (ServerWarning & Sign)[], durationNs: 
 }
 
 function findWarningRuns(warnings: readonly (ServerWarning & Sign)[], startupEndNs: number): Trouble[] {
-  // Both ends of a failed snapshot transfer report it.
   const getKey = ({ about, source, peer, fromNs }: ServerWarning & Sign): string =>
-    about === 'snapshot-failed'
-      ? `${about} ${peer ?? source}`
-      : `${about} ${source} ${peer} ${STARTUP_WARNINGS.has(about) && fromNs > startupEndNs}`;
+    `${about} ${source} ${peer} ${STARTUP_WARNINGS.has(about) && fromNs > startupEndNs}`;
   return splitIntoRuns(warnings, getKey).flatMap((signs): Trouble[] => {
     const [{ about, source, peer }] = signs;
     const threshold = THRESHOLDS[about];
     const sum = addUp(signs);
-    const { times = 0, forNs = 0, worstNs = 0 } = threshold ?? {};
-    if (!threshold || sum.times < times || sum.toNs - sum.fromNs < forNs || (sum.worstNs ?? 0) < worstNs)
-      return [];
+    const { forNs = 0, worstNs = 0 } = threshold ?? {};
+    if (!threshold || sum.toNs - sum.fromNs < forNs || (sum.worstNs ?? 0) < worstNs) return [];
     if (about === 'slow-disk') return [{ type: 'slow-syncs', node: source, ...sum }];
-    if (about === 'snapshot-failed')
-      return [{ type: 'cannot-catch-up', node: peer ?? source, ...sum, certainty: 'likely' }];
     return [{ type: 'warnings', node: source, about, ...(peer === undefined ? {} : { peer }), ...sum }];
+  });
+}
+
+/** Finds the members to which snapshot transfers kept failing. */
+function findLaggingMembers(warnings: readonly (ServerWarning & Sign)[]): Trouble[] {
+  const failures = warnings.filter(({ about }) => about === 'snapshot-failed');
+  return splitIntoRuns(failures, (one) => `${getSnapshotReceiver(one)}`).flatMap((signs): Trouble[] => {
+    const sum = addUp(signs);
+    // Both ends of a failed transfer report it.
+    const received = signs.reduce((count, one) => count + (one.isReceiver ? one.times : 0), 0);
+    const times = Math.max(received, sum.times - received);
+    const node = getSnapshotReceiver(signs[0]);
+    return times < FAILED_TRANSFERS_MIN
+      ? []
+      : [{ type: 'cannot-catch-up', node, ...sum, times, certainty: 'likely' }];
   });
 }
 

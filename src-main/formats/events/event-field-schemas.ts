@@ -245,6 +245,8 @@ export const EVENT_FIELD_SCHEMAS: { readonly [Kind in EventKind]: FieldsOf<Kind>
     agoNs: optional(numberField),
     coversNs: optional(numberField),
     noRoute: optional(booleanField),
+    isReceiver: optional(booleanField),
+    restore: optional(oneOf('failed', 'unknown-type')),
     ends: optional(oneOf('process', 'leadership')),
     peer: optional(sourceField),
     error: optional(diagnosticField),

@@ -143,6 +143,7 @@ export const CAUSE_KINDS = [
   'removed-member',
   'failed-start',
   'sealed',
+  'failed-restore',
   'failed-rounds',
   'unknown',
 ] as const;
@@ -195,6 +196,8 @@ export interface Cause {
   readonly isSplitVote?: true;
   /** Set for a cause of the kind `transfer` if the leader gave way because it was removed from the voters. */
   readonly isRemoval?: true;
+  /** For an `unknown` cause, the member that had no quorum: either its peers were down, or it was cut off from them. */
+  readonly withoutQuorum?: NodeId;
   /** For a member that cannot start, join or serve, the kind of server warning that says why. */
   readonly warning?: ServerWarningKind;
   /** The member at fault, or null if the evidence does not single one out. */

@@ -1,5 +1,6 @@
 /** Classifies the error texts of operating systems and of Go's network libraries. All systems quote the same ones. */
 import type { ServerWarningKind } from '../../trace/model/events.ts';
+import type { WarningFact } from './facts.ts';
 
 /** Returns the warning that an error text proves, or undefined if it proves none. */
 export type ErrorClassifier = (error: string) => ServerWarningKind | undefined;
@@ -77,6 +78,15 @@ export const classifyExitError = createClassifier([
     'version-mismatch',
   ],
 ]);
+
+/**
+ * Classifies the line about a failed snapshot transfer, if its receiver was at fault. A hashicorp/raft leader quotes the
+ * error of its follower, so the lines of both have these words.
+ */
+export function classifyRestoreError(line: string): WarningFact['restore'] {
+  if (!/failed to (?:restore|create|finalize) snapshot/i.test(line)) return undefined;
+  return /unrecognized (?:msg|message|snapshot) type/i.test(line) ? 'unknown-type' : 'failed';
+}
 
 /** The first pattern that matches decides. */
 function createClassifier(

@@ -211,11 +211,12 @@ function castOf([
   const isBehind =
     Number(logTerm) < Number(ownTerm) || (logTerm === ownTerm && Number(index) < Number(ownIndex));
   const granted = verb === 'cast';
-  const refusal = isBehind
-    ? `${theirs} is behind ${ours}`
-    : verb === 'ignored'
+  const refusal =
+    verb === 'ignored'
       ? 'it still has a leader'
-      : describeRefusal(normalizeEtcdId(vote));
+      : isBehind
+        ? `${theirs} is behind ${ours}`
+        : describeRefusal(normalizeEtcdId(vote));
   const behind = {
     candidate: { index: Number(index), term: Number(logTerm) },
     voter: { index: Number(ownIndex), term: Number(ownTerm) },
@@ -234,6 +235,7 @@ function castOf([
       vote !== candidate && {
         lease: { term: Number(term), ...(vote && vote !== '0' && { votedFor: normalizeEtcdId(vote) }) },
       }),
+    ...(verb === 'ignored' && { reasonCode: 'ignored' }),
     ...(isBehind && !granted ? { behind } : undefined),
   };
 }

@@ -118,6 +118,11 @@ const IN_TEXT: readonly (readonly [RegExp, FromText])[] = [
   ],
   [/^published \{Name:(\S+) ClientURLs:/, ([name]) => named(name)],
   [/^peer ([0-9a-f]+) became active$/, ([peer = '']) => [linkOf(peer, true, 'the peer is responding')]],
+  // A new connection replaces the old one. At level WARN, no other line shows that a peer is back.
+  [
+    /^closed an existing TCP streaming connection with peer ([0-9a-f]+) /,
+    ([peer = '']) => [{ ...linkOf(peer, true, 'the peer is responding'), isWarning: true }],
+  ],
   [
     /^peer ([0-9a-f]+) became inactive/,
     ([peer = '']) => [linkOf(peer, false, 'a message could not be sent')],
@@ -204,7 +209,7 @@ function memberIn(fields: LogFields, id: string, urls: string): LogFact[] {
   return member === '' ? [] : [{ kind: 'alias', refs: [normalizeEtcdId(member), ...urlsIn(fields, urls)] }];
 }
 
-function linkOf(peer: string, isUp: boolean, reason: string): LogFact {
+function linkOf(peer: string, isUp: boolean, reason: string): Extract<LogFact, { kind: 'link' }> {
   return { kind: 'link', peer: normalizeEtcdId(peer), isUp, reason };
 }
 

@@ -96,7 +96,7 @@ const STRUCTURED: readonly WarningForm[] = [
     about: 'membership',
   },
   { message: /^failed to send database snapshot/, about: 'snapshot-failed', peer: 'remote-peer-id' },
-  { message: /^failed to save incoming database snapshot/, about: 'snapshot-failed' },
+  { message: /^failed to save incoming database snapshot/, about: 'snapshot-failed', isReceiver: true },
 ];
 
 const TEXT: readonly WarningForm[] = [

@@ -116,10 +116,10 @@ export type LogFact =
       readonly reason: string;
       /** The last entry of the candidate, if the line gives it. */
       readonly last?: LastLogPosition | undefined;
-      /** Set if the vote was rejected because the candidate's log is behind. */
+      /** Set if the vote was not granted, and the candidate's log is behind. */
       readonly behind?: VoteLogComparison;
-      /** Replaces `behind` if the line does not give both positions. */
-      readonly reasonCode?: 'log-behind';
+      /** By default, `log-behind` if `behind` is set. */
+      readonly reasonCode?: 'log-behind' | 'ignored';
       /** Set if the voter has a leader. etcd does not name it, but gives the voter's term and its vote in that term. */
       readonly lease?: { readonly term?: Term; readonly votedFor?: MemberRef };
     }
@@ -151,7 +151,14 @@ export type LogFact =
   /** This leader is replicating entries to `follower`. */
   | { readonly kind: 'follower'; readonly follower: MemberRef }
   | { readonly kind: 'members'; readonly members: LoggedMembers }
-  | { readonly kind: 'link'; readonly peer: MemberRef; readonly isUp: boolean; readonly reason: string }
+  | {
+      readonly kind: 'link';
+      readonly peer: MemberRef;
+      readonly isUp: boolean;
+      readonly reason: string;
+      /** Set if a link that is up is reported at level WARN. It usually takes level INFO. */
+      readonly isWarning?: true;
+    }
   | {
       readonly kind: 'snapshot';
       readonly stage: 'saved' | 'sending' | 'sent' | 'installed';
@@ -179,6 +186,10 @@ export interface WarningFact {
   readonly mayBeOutsider?: true;
   /** For `peer-timeout`: there was no route to the peer. */
   readonly noRoute?: true;
+  /** For `snapshot-failed`: the writer was receiving the snapshot, and not sending it. */
+  readonly isReceiver?: true;
+  /** For `snapshot-failed`: the receiver could not store or restore the snapshot, or did not know a type in it. */
+  readonly restore?: 'failed' | 'unknown-type';
   /** The error, as the server worded it. */
   readonly error?: string;
   /** Set if the same line reports the end of the process or of a leadership. */

@@ -163,6 +163,11 @@ const MESSAGE_PATTERNS: readonly MessagePattern[] = [
           ];
     },
   ],
+  // These may be the only lines that link the id of a lagging peer to its address.
+  [
+    /^(?:failed to send snapshot to|installSnapshot (?:rejected )?to)(?: \{\w+ (\S+) (\S+)\})?/i,
+    (fields, [id, address]) => serverIn(fields, 'peer', id, address).facts,
+  ],
   [
     /^failed to contact quorum of nodes, stepping down$/i,
     () => [IS_LEADER, ...because(NO_QUORUM, { isAlone: true })],

@@ -48,14 +48,17 @@ const LIBRARY: readonly WarningForm[] = [
     peer: 'peer',
   },
   // A leader logs `failed to install snapshot` with the snapshot's id, and then the line above for the same failure.
+  // A server that fails to restore its own snapshot at its start logs an id too.
   {
-    message: /^failed to install snapshot(?=: )/,
+    message: /^failed to (?:install|restore) snapshot(?=: )/,
     when: (fields) => !('id' in fields),
     about: 'snapshot-failed',
+    isReceiver: true,
   },
   {
     message: /^failed to (?:(?:copy|finalize|receive whole) snapshot|create snapshot to install)/,
     about: 'snapshot-failed',
+    isReceiver: true,
   },
   {
     message: /^(?<error>(?:no known peers|not part of stable configuration), aborting election)/,

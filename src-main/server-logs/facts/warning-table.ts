@@ -2,7 +2,7 @@
 import { shortenMiddle } from '../../text/words.ts';
 import type { ServerWarningKind } from '../../trace/model/events.ts';
 import type { LogFields, LogLine } from '../lines/log-line.ts';
-import { NO_ROUTE, type ErrorClassifier } from './error-texts.ts';
+import { classifyRestoreError, NO_ROUTE, type ErrorClassifier } from './error-texts.ts';
 import type { MemberRef, WarningFact } from './facts.ts';
 import { getStringField, parseGoDuration, toMemberNameRef } from './go-values.ts';
 import { createPatternFilter } from './pattern-filter.ts';
@@ -25,6 +25,8 @@ export interface WarningForm {
   readonly when?: (fields: LogFields) => boolean;
   /** See {@link WarningFact.mayBeOutsider}. */
   readonly mayBeOutsider?: true;
+  /** See {@link WarningFact.isReceiver}. */
+  readonly isReceiver?: true;
   /** True if programs that are not Raft servers, such as client agents, log this line too. */
   readonly isCommon?: true;
 }
@@ -96,12 +98,15 @@ function toFact(
   const tookMs = toMilliseconds(groups['took'] ?? fields[form.took ?? '']);
   const name = groups['name'];
   const peer = name ? toMemberNameRef(name) : toMemberRef(groups['peer'] ?? fields[form.peer ?? '']);
+  const restore = about === 'snapshot-failed' && classifyRestoreError(input);
   return {
     kind: 'complaint',
     about,
     ...(tookMs !== undefined && { tookMs }),
     ...(peer !== '' && { peer, ...(form.mayBeOutsider && { mayBeOutsider: true }) }),
     ...(about === 'peer-timeout' && NO_ROUTE.test(error) && { noRoute: true }),
+    ...(form.isReceiver && { isReceiver: true }),
+    ...(restore && { restore }),
     ...(error !== '' && { error: shortenError(error) }),
   };
 }

@@ -53,7 +53,8 @@ interface Burst {
   readonly eventsBefore: number;
   readonly about: ServerWarningKind;
   readonly peer: NodeId | undefined;
-  readonly noRoute: boolean;
+  /** Warnings share a burst only if these are the same. */
+  readonly details: Pick<WarningFact, 'noRoute' | 'isReceiver' | 'restore'>;
   readonly error: string | undefined;
   /** The number of bursts before this one in its series. */
   readonly position: number;
@@ -83,12 +84,12 @@ export class WarningBursts {
   }
 
   add(node: NodeId, warning: WarningFact, atUs: number, line: SourceLine): void {
-    const { about, tookMs, noRoute = false, error } = warning;
+    const { about, tookMs, noRoute, isReceiver, restore, error } = warning;
     const peer = this.#findMember(warning.peer);
     // A failure to reach a machine outside the cluster says nothing about the cluster.
     const isAboutLink = about.startsWith('peer-') || about === 'snapshot-failed';
     if (isAboutLink && (peer ?? node) === node && warning.mayBeOutsider) return;
-    const key = `${node} ${about} ${peer} ${noRoute}`;
+    const key = `${node} ${about} ${peer} ${noRoute} ${isReceiver} ${restore}`;
     const open = this.#open.get(key);
     if (open !== undefined && about === 'slow-disk' && !continuesSyncs(open, atUs, tookMs ?? 0)) {
       this.#open.delete(key);
@@ -99,7 +100,11 @@ export class WarningBursts {
       eventsBefore: this.#to.count(),
       about,
       peer: peer === node ? undefined : peer,
-      noRoute,
+      details: {
+        ...(noRoute && { noRoute }),
+        ...(isReceiver && { isReceiver }),
+        ...(restore && { restore }),
+      },
       error,
       position: findPosition(this.#previous.get(key), atUs),
       sinceUs: atUs,
@@ -160,7 +165,7 @@ function findEndUs({ about, ends, position, sinceUs, lastUs }: Burst): number {
 }
 
 function toEvent(burst: Burst): ServerEvent {
-  const { about, peer, noRoute, error, sinceUs, coveredFromUs, lastUs, times, worstMs, sourceLines } = burst;
+  const { about, peer, details, error, sinceUs, coveredFromUs, lastUs, times, worstMs, sourceLines } = burst;
   const toNs = (us: number): number => Math.round(us * 1_000);
   return {
     kind: 'complaint',
@@ -171,7 +176,7 @@ function toEvent(burst: Burst): ServerEvent {
     agoNs: toNs(sinceUs - lastUs),
     coversNs: toNs(lastUs - coveredFromUs),
     ...(peer !== undefined && { peer }),
-    ...(noRoute && { noRoute }),
+    ...details,
     ...(burst.ends && { ends: burst.ends }),
     ...(error !== undefined && { error }),
     via: 'log',

@@ -8,6 +8,8 @@ import { getMemberRefKind, type MemberRegistry } from './member-registry.ts';
 const SERVERS_MIN = 3;
 /** A follower names a leader that has lost contact with it within its heartbeat timeout. */
 const NAMED_WITHIN_US = 15_000_000;
+/** Both ends log a failed snapshot transfer within this time, even if their timestamps have whole seconds. */
+const SAME_TRANSFER_US = 1_000_000;
 
 /**
  * Matches anonymous servers with the members that the logs mention. A server is not one of the peers that it names.
@@ -115,6 +117,30 @@ export function matchAnonymousLeaders(
       isCandidateAround(servers.get(witness) ?? [], signUs);
     const first = near.find(({ atUs }) => atUs >= signUs) ?? near.findLast(isCutOff);
     return first && !peers.some((peer) => members.isSame(peer, first.leader)) ? [[first.leader, server]] : [];
+  });
+}
+
+/**
+ * Matches a server that repeatedly failed to install a snapshot with the only peer to which a transfer failed each time.
+ *
+ * @returns Pairs of references to one server.
+ */
+export function matchSnapshotReceivers(
+  servers: ReadonlyMap<MemberRef, readonly ServerLogSummary[]>,
+  members: MemberRegistry,
+): [MemberRef, MemberRef][] {
+  const all = [...servers.values()].flat().flatMap(({ failedTransfers }) => failedTransfers);
+  return [...servers].flatMap(([server, logs]): [MemberRef, MemberRef][] => {
+    if (members.refsOf(server).some((ref) => getMemberRefKind(ref) !== 'name')) return [];
+    const own = logs
+      .flatMap(({ failedTransfers }) => failedTransfers)
+      .filter(({ peer }) => peer === undefined);
+    const [first, ...rest] = all.flatMap(({ peer, atUs }) =>
+      peer !== undefined && own.some((one) => Math.abs(one.atUs - atUs) <= SAME_TRANSFER_US) ? peer : [],
+    );
+    const isOnly =
+      first !== undefined && rest.length > 0 && rest.every((peer) => members.isSame(peer, first));
+    return isOnly ? [[first, server]] : [];
   });
 }
 

@@ -1,5 +1,5 @@
 /** Collects what one log says about its server's peers: who they are, how many, and when they answered. */
-import type { LogFact, MemberRef } from '../facts/facts.ts';
+import type { LogFact, MemberRef, WarningFact } from '../facts/facts.ts';
 
 /** A server received a message from a peer, or the peer's machine refused a connection. */
 export interface PeerContact {
@@ -8,10 +8,18 @@ export interface PeerContact {
   readonly atUs: number;
 }
 
+/** A snapshot transfer failed. `peer` is its receiver, or undefined if the server itself was. */
+interface FailedTransfer {
+  readonly peer: MemberRef | undefined;
+  readonly atUs: number;
+}
+
 export interface LogPeers {
   /** The peers that are named in lines about connections, and in warnings. */
   readonly peers: ReadonlySet<MemberRef>;
   readonly contacts: readonly PeerContact[];
+  /** The first of them. */
+  readonly failedTransfers: readonly FailedTransfer[];
   /** True if the server logged a whole round of vote requests, and so named every voter. */
   readonly hasAskedAll: boolean;
   /** The largest number of votes that an election needed, or 0 if no line gives it. */
@@ -22,6 +30,7 @@ export interface LogPeers {
 
 const PEERS_MAX = 1_000;
 const CONTACTS_MAX = 100_000;
+const FAILED_TRANSFERS_MAX = 200;
 /** A refusal that repeats the previous one within this time is not kept. */
 const REPEATED_WITHIN_US = 1_000_000;
 /** A follower gives up on a dead leader within two election timeouts. The rest is a margin. */
@@ -32,6 +41,7 @@ export class PeerSurvey {
   readonly found = {
     peers: new Set<MemberRef>(),
     contacts: [] as PeerContact[],
+    failedTransfers: [] as FailedTransfer[],
     hasAskedAll: false,
     quorum: 0,
     hasClusterMismatch: false,
@@ -53,6 +63,7 @@ export class PeerSurvey {
         break;
       case 'complaint':
         this.found.hasClusterMismatch ||= fact.about === 'cluster-mismatch';
+        if (fact.about === 'snapshot-failed') this.#noteFailedTransfer(fact, atUs);
         if (fact.peer === undefined || fact.mayBeOutsider === true) break;
         this.#notePeer(fact.peer);
         if (fact.about === 'peer-refused') this.#noteRefusal(fact.peer, atUs);
@@ -111,6 +122,12 @@ export class PeerSurvey {
     this.found.contacts = this.found.contacts.filter(
       (one) => one.peer !== peer || one.outcome !== 'refused' || one.atUs < sinceUs,
     );
+  }
+
+  #noteFailedTransfer({ peer, isReceiver }: WarningFact, atUs: number): void {
+    const { failedTransfers } = this.found;
+    if ((isReceiver || peer !== undefined) && failedTransfers.length < FAILED_TRANSFERS_MAX)
+      failedTransfers.push({ peer, atUs });
   }
 
   #notePeer(peer: MemberRef): void {

@@ -339,7 +339,7 @@ function getSilenceDurationUs({ fromUs, toUs }: SilentInterval): number {
 /** True for the facts that no system logs at level WARN. */
 function isLoggedAtInfo(fact: LogFact): boolean {
   if (fact.kind === 'leader') return fact.term !== undefined || fact.isHearsay === true;
-  return fact.kind === 'link' ? fact.isUp : INFO_KINDS.has(fact.kind);
+  return fact.kind === 'link' ? fact.isUp && !fact.isWarning : INFO_KINDS.has(fact.kind);
 }
 
 /** False for the facts that a process may log before it starts its Raft node. */

@@ -3,7 +3,12 @@ import { posix } from 'node:path';
 import type { NodeId } from '../../consensus/replica.ts';
 import { compareNodeIds } from '../../trace/model/state/reducer.ts';
 import type { MemberRef } from '../facts/facts.ts';
-import { matchAnonymousLeaders, matchAnonymousServers, matchHostsByAddress } from './anonymous-logs.ts';
+import {
+  matchAnonymousLeaders,
+  matchAnonymousServers,
+  matchHostsByAddress,
+  matchSnapshotReceivers,
+} from './anonymous-logs.ts';
 import { nameLogs, toLogLabel } from './log-names.ts';
 import type { ServerLogSummary } from './log-survey.ts';
 import { getDomainName, getMemberRefKind, type MemberRegistry, shortOf } from './member-registry.ts';
@@ -82,7 +87,13 @@ export function groupLogsByServer(
     const ref = [...byRef.keys()].find((known) => members.isSame(known, own)) ?? own;
     byRef.set(ref, [...(byRef.get(ref) ?? []), log]);
   }
-  for (const match of [matchNamesInLabels, matchHostsByAddress, matchAnonymousLeaders, matchAnonymousServers])
+  for (const match of [
+    matchNamesInLabels,
+    matchHostsByAddress,
+    matchAnonymousLeaders,
+    matchSnapshotReceivers,
+    matchAnonymousServers,
+  ])
     for (const [member, server] of match(byRef, members))
       if (![...byRef.keys()].some((other) => members.isSame(other, member))) members.join([server, member]);
   return [...byRef]

@@ -418,6 +418,10 @@ type NodeEvent =
       readonly peer?: NodeId;
       /** For `peer-timeout`: there was no route to the peer. Unlike a timeout, a paused process cannot cause this. */
       readonly noRoute?: boolean;
+      /** For `snapshot-failed`: the server was receiving the snapshot. Otherwise it was sending it, to `peer` if known. */
+      readonly isReceiver?: boolean;
+      /** For `snapshot-failed`: the receiver could not store or restore the snapshot, or did not know a type in it. */
+      readonly restore?: 'failed' | 'unknown-type';
       /** Set if a line of the burst also reports the end of the process or of a leadership. */
       readonly ends?: 'process' | 'leadership';
       /** The error of the first warning, as the server worded it. */
