@@ -1,5 +1,10 @@
 /** Explains an outage that no fault held up by its failed election rounds or its competing candidates or proposers. */
-import { selectClaims, type ClaimedIncident, type TraceQueryFunction } from '../../api/index.ts';
+import {
+  hasServerClocks,
+  selectClaims,
+  type ClaimedIncident,
+  type TraceQueryFunction,
+} from '../../api/index.ts';
 import { isFailedRound, sumRoundsMs } from '../elections/describe-failed-rounds.ts';
 import { pluralize } from '../wording/format.ts';
 import type { DiagnosedRun } from './log-evidence.ts';
@@ -24,8 +29,10 @@ const PREEMPTIONS_MAX = 1_000;
 export async function explainLongElection(
   ask: TraceQueryFunction,
   { fromNs, toNs, isOpen }: OutagePhase,
-  { elections }: DiagnosedRun,
+  { elections, info }: DiagnosedRun,
 ): Promise<Suspect> {
+  // Server logs may lack whole rounds, so theirs do not show where the time went.
+  if (hasServerClocks(info.coverage)) return UNEXPLAINED_LENGTH;
   const election = isOpen
     ? 'open'
     : elections.findLast(({ electedNs }) => fromNs < electedNs && electedNs <= toNs)?.number;

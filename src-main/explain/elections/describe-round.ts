@@ -1,8 +1,15 @@
 /** Puts the outcome of a round into words. */
-import { formatDuration } from '../../api/index.ts';
-import type { Candidacy, ElectionRound, NodeId, ProtocolVocabulary, Vote } from '../../api/index.ts';
+import { formatDuration, hasServerClocks } from '../../api/index.ts';
+import type {
+  Candidacy,
+  Coverage,
+  ElectionRound,
+  NodeId,
+  ProtocolVocabulary,
+  Vote,
+} from '../../api/index.ts';
 import { findLeadingCandidacy } from '../../trace/model/rounds/group-rounds.ts';
-import { hasStatus, isCutOff } from '../../trace/model/rounds/judge-candidacies.ts';
+import { hasStatus, isCutOff, isEnough } from '../../trace/model/rounds/judge-candidacies.ts';
 import { compareNodeIds } from '../../trace/model/state/reducer.ts';
 import { capitalize, formatList, pluralize } from '../wording/format.ts';
 
@@ -21,7 +28,7 @@ export function describeOutcome(rounds: readonly ElectionRound[], words: Protoco
   const [first] = rounds as [ElectionRound];
   switch (first.outcome) {
     case 'won':
-      return `${names} ${first.pre ? 'passed' : 'won'} with ${formatVoteCount(first, words)}`;
+      return `${names} ${first.pre ? 'passed' : 'won'}${leading.some(hasUnknownCount) ? '' : ` with ${formatVoteCount(first, words)}`}`;
     case 'no-commit':
       return `${names} won, but did not ${words.toCommit}`;
     case 'split':
@@ -82,12 +89,19 @@ function countGranted({ votes }: Candidacy, among?: readonly NodeId[]): number {
   return votes.filter(({ status, voter }) => status === 'granted' && (among?.includes(voter) ?? true)).length;
 }
 
+/** A winner stops counting at its quorum. Any other candidate may have received the votes that are unknown. */
+function hasUnknownCount(candidacy: Candidacy): boolean {
+  const isCounted = candidacy.outcome === 'won' && isEnough(candidacy, hasStatus('granted'));
+  return !isCounted && candidacy.votes.some(hasStatus('unknown'));
+}
+
 /** Returns `3 votes` or, in a joint configuration, `3 votes (2 new, 2 old)`. */
 function formatVoteCount({ candidacies, pre }: ElectionRound, words: ProtocolVocabulary): string {
   const candidacy = findLeadingCandidacy(candidacies);
   const [incoming, outgoing] = candidacy.quorums.map(({ voters }) => countGranted(candidacy, voters));
   const halves = outgoing === undefined ? '' : ` (${incoming} new, ${outgoing} old)`;
-  return `${pluralize(countGranted(candidacy), pre ? 'pre-vote' : words.vote)}${halves}`;
+  const bound = hasUnknownCount(candidacy) ? 'at least ' : '';
+  return `${bound}${pluralize(countGranted(candidacy), pre ? 'pre-vote' : words.vote)}${halves}`;
 }
 
 /** Returns a few words such as `Split vote, 2 to 2` or `Won with 3 votes`. */
@@ -95,31 +109,36 @@ export function formatRoundResult(round: ElectionRound, words: ProtocolVocabular
   const { outcome, candidacies, pre } = round;
   const count = formatVoteCount(round, words);
   if (outcome === 'split') return `Split vote, ${candidacies.map((one) => countGranted(one)).join(' to ')}`;
-  const of = candidacies.length > 1 ? ` for ${findLeadingCandidacy(candidacies).node}` : '';
+  const leading = findLeadingCandidacy(candidacies);
+  const of = candidacies.length > 1 ? ` for ${leading.node}` : '';
+  if (outcome === 'won' && hasUnknownCount(leading)) return pre ? 'Passed' : `Won by ${leading.node}`;
   if (outcome === 'won' || outcome === 'no-commit') return `${pre ? 'Passed' : 'Won'} with ${count}${of}`;
-  return `${count}${of}${outcome === 'pending' ? ' so far' : ''}`;
+  return `${capitalize(count)}${of}${outcome === 'pending' ? ' so far' : ''}`;
 }
 
 /** Returns a sentence that supports a round's result, or an empty string. */
 export function describeRoundDetail(
   round: ElectionRound,
   words: ProtocolVocabulary,
-  hasTimes: boolean,
+  coverage: Coverage,
 ): string {
   const { outcome, candidacies } = round;
   const leading = findLeadingCandidacy(candidacies);
   const startsNs = candidacies.map(({ startedNs }) => startedNs);
   const spreadNs = Math.max(...startsNs) - Math.min(...startsNs);
+  const quoted = leading.votes.find((vote) => hasStatus('refused', 'ignored')(vote) && !vote.reasonCode);
+  const quote = quoted?.reason && `${quoted.voter}: “${words.reason(quoted.reason)}”`;
   if (outcome === 'split' || outcome === 'won') {
-    if (candidacies.length === 1 || !hasTimes) return '';
+    // The clocks of different servers cannot time the starts.
+    if (hasServerClocks(coverage)) return quote ?? '';
+    if (candidacies.length === 1 || coverage.times === 'none') return '';
     return spreadNs === 0
       ? 'The candidates started at the same time.'
       : `The candidates started ${formatDuration(spreadNs)} apart.`;
   }
   if (outcome === 'pending') return '';
   if (outcome === 'no-quorum') return `No quorum: ${describeUnavailable(leading.votes)}.`;
-  const quoted = leading.votes.find((vote) => hasStatus('refused', 'ignored')(vote) && !vote.reasonCode);
-  if (outcome === 'refused' && quoted?.reason) return `${quoted.voter}: “${words.reason(quoted.reason)}”`;
+  if (outcome === 'refused' && quote) return quote;
   const clause = (outcome === 'log-behind' && compareLogs(leading)) || describeOutcome([round], words);
   return `${clause.startsWith(leading.node) ? clause : capitalize(clause)}.`;
 }

@@ -34,7 +34,7 @@ function describeRefusal({ voter, reasonCode, votedFor }: Vote, words: ProtocolV
 }
 
 function listTexts(
-  { voter, reason, reasonCode }: Vote,
+  { voter, reason, reasonCode, votedFor }: Vote,
   candidate: NodeId,
   { vote }: ProtocolVocabulary,
 ): Record<Exclude<VoteStatus, 'refused'>, Texts> {
@@ -63,6 +63,17 @@ function listTexts(
       `${candidate} had not yet written its own ${vote} to disk, so it sent no request`,
     ],
     pending: ['waiting', `${candidate} is waiting for the ${vote} of ${voter}`],
-    unknown: ['unknown', `The trace does not show what became of a request to ${voter}`],
+    unknown:
+      votedFor === undefined
+        ? ['unknown', `The trace does not show what became of a request to ${voter}`]
+        : votedFor === candidate
+          ? [
+              'voted',
+              `${voter} granted its ${vote}, and the trace does not show that ${candidate} counted it`,
+            ]
+          : [
+              `voted ${votedFor}`,
+              `${voter} gave its ${vote} to ${votedFor}, and the trace shows no answer to ${candidate}`,
+            ],
   };
 }

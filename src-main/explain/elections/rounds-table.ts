@@ -1,9 +1,10 @@
 /** Lays out an election as a table with one row per candidate and one column per voter. */
-import { formatMeasure, formatMilliseconds } from '../../api/index.ts';
+import { formatCampaign, formatMeasure, formatMilliseconds, hasServerClocks } from '../../api/index.ts';
 import type {
   Candidacy,
   ElectionRound,
   ElectionRounds,
+  ElectionRow,
   Nanoseconds,
   NodeId,
   RoundOutcome,
@@ -66,7 +67,8 @@ export function layOutRounds(explained: ElectionRounds, wording: RoundsWording, 
   const { words, coverage } = wording;
   const candidacies = rounds.flatMap((round) => round.candidacies);
   const voters = sortNodes(candidacies.flatMap(({ votes }) => votes.map(({ voter }) => voter)));
-  const needs = new Set(candidacies.map((candidacy) => formatNeeded(candidacy, wording)));
+  // If the cluster may have further members, the size of its quorum is unknown.
+  const needs = new Set(coverage.clusterSize ? [] : candidacies.map((one) => formatNeeded(one, wording)));
   const phase = (measure: RunMetricName, fromNs: Nanoseconds, ms: number | null, text: string): PhaseRow => ({
     kind: 'phase',
     fromNs,
@@ -74,8 +76,8 @@ export function layOutRounds(explained: ElectionRounds, wording: RoundsWording, 
     time: ms === null ? '' : formatMeasure(measure, coverage, ms, formatMilliseconds),
   });
   const toRow = (round: ElectionRound): RoundRow => {
-    const row = toRoundRow(round, voters, wording);
-    return needs.size === 1
+    const row = toRoundRow(round, voters, election, wording);
+    return needs.size <= 1
       ? row
       : {
           ...row,
@@ -96,14 +98,12 @@ export function layOutRounds(explained: ElectionRounds, wording: RoundsWording, 
       ? `Campaign: ${election.leader} won ${words.named(election.term)}.`
       : 'No winner is recorded.';
     const why = missing === 'too-many' ? ' The later rounds are too many to list.' : '';
-    rows.push(
-      phase(
-        'campaign',
-        rounds.at(-1)?.toNs ?? startedNs + Math.round(waitMs * 1e6),
-        unknownMs,
-        `${won}${why}`,
-      ),
-    );
+    rows.push({
+      kind: 'phase',
+      fromNs: rounds.at(-1)?.toNs ?? startedNs + Math.round(waitMs * 1e6),
+      text: `${won}${why}`,
+      time: formatCampaign(unknownMs, election, coverage),
+    });
   }
   if (election && coverage.commits !== 'none') {
     const { leader, electedNs, firstCommitNs, firstCommitMs } = election;
@@ -131,7 +131,7 @@ function formatNeeded({ quorums: [incoming, outgoing] }: Candidacy, { words }: R
 
 function describeStart(
   { rounds, startedNs, missing, election }: ElectionRounds,
-  { words }: RoundsWording,
+  { words, coverage }: RoundsWording,
 ): string {
   const [round] = rounds;
   if (!round && missing) return election ? `Detection: the time until a node ${words.stood}.` : '';
@@ -140,6 +140,7 @@ function describeStart(
     round.candidacies.find((one) => one.startedNs === round.fromNs) ??
     findLeadingCandidacy(round.candidacies);
   const { node, trigger } = first;
+  if (hasServerClocks(coverage)) return `${node} is the first candidate in the logs.`;
   if (trigger === 'transfer') return `The leader asked ${node} to take over.`;
   if (trigger === 'operator') return `${node} was asked to start an election.`;
   if (first.startedNs < startedNs) return `${node} had already ${words.stood}.`;
@@ -151,8 +152,10 @@ function describeStart(
 function toRoundRow(
   round: ElectionRound,
   voters: readonly NodeId[],
+  election: ElectionRow | null,
   { words, coverage }: RoundsWording,
 ): RoundRow {
+  const isFromLogs = hasServerClocks(coverage);
   return {
     kind: 'round',
     fromNs: round.fromNs,
@@ -167,11 +170,11 @@ function toRoundRow(
       }),
     })),
     result: formatRoundResult(round, words),
-    detail: describeRoundDetail(round, words, coverage.times !== 'none'),
+    detail: describeRoundDetail(round, words, coverage),
     time:
-      round.ms === 0 && (round.pre || round.outcome !== 'won')
+      !isFromLogs && round.ms === 0 && (round.pre || round.outcome !== 'won')
         ? 'in parallel'
-        : formatMeasure('campaign', coverage, round.ms, formatMilliseconds),
+        : formatCampaign(round.ms, election, coverage),
     folded: [],
   };
 }
@@ -209,13 +212,16 @@ const FOLDED_NOUNS: Partial<Record<ElectionRound['outcome'], string>> = {
 function toFoldedRow(
   rounds: readonly ElectionRound[],
   toRow: (round: ElectionRound) => RoundRow,
-  { words }: RoundsWording,
+  { words, coverage }: RoundsWording,
 ): RoundRow {
   const [{ outcome, fromNs }] = rounds as [ElectionRound];
   const ms = sumRoundsMs(rounds);
   const alike = rounds.filter((round) => round.outcome === outcome && (round.ms > 0 || ms === 0));
   const parallel = rounds.filter((round) => ms > 0 && round.ms === 0).length;
-  const others = parallel > 0 ? `, and ${formatCount(parallel)} in parallel` : '';
+  const others =
+    parallel > 0
+      ? `, and ${formatCount(parallel)} ${hasServerClocks(coverage) ? 'more' : 'in parallel'}`
+      : '';
   const longest = alike.reduce((most, round) => (round.ms > most.ms ? round : most));
   const terms = rounds.map(({ term }) => term);
   return {

@@ -1,5 +1,12 @@
 /** Names what cost the most time in an election. */
-import { formatMeasure, formatMilliseconds, getFaultEffect, getMeasureCertainty } from '../../api/index.ts';
+import {
+  formatCampaign,
+  formatMeasure,
+  formatMilliseconds,
+  getFaultEffect,
+  getMeasureCertainty,
+  hasServerClocks,
+} from '../../api/index.ts';
 import type { Coverage, ElectionRound, ElectionRounds, NodeId, ProtocolVocabulary } from '../../api/index.ts';
 import { findLeadingCandidacy, isFutile } from '../../trace/model/rounds/group-rounds.ts';
 import { isEnough } from '../../trace/model/rounds/judge-candidacies.ts';
@@ -35,6 +42,8 @@ export function describeSlowestPart(explained: ElectionRounds, wording: RoundsWo
   if (missing === 'not-recorded') return describePhases(explained, wording);
   if (wording.coverage.times === 'none')
     return 'The trace has no timestamps, so it shows only the order of the rounds';
+  // Server logs may lack whole rounds, so they show only how long the phases took.
+  if (hasServerClocks(wording.coverage)) return describePhases(explained, wording);
   const delays = formatMaterialDelays(explained);
   const parts = listNotableParts(explained, wording);
   const hasList = parts.length > 2 || parts[0]?.kind === 'failures';
@@ -180,19 +189,24 @@ function measureOutsideMs(interval: TimeInterval, others: readonly TimeInterval[
   return getTotalDurationNs(findUncoveredIntervals(others, interval)) / 1e6;
 }
 
-function describePhases(
-  { election, waitMs, unknownMs }: ElectionRounds,
-  { coverage }: RoundsWording,
-): string {
-  const phases = (
-    [
-      ['detection', waitMs],
-      ['campaign', unknownMs],
-    ] as const
-  )
-    .filter(([name, ms]) => election && getMeasureCertainty(name, coverage, ms) !== 'unknown')
-    .map(([name, ms]) => `the ${name} took ${formatMeasure(name, coverage, ms, formatMilliseconds)}`);
-  return capitalize([phases.join(' and '), 'the rounds are not recorded'].filter(Boolean).join('; '));
+function describePhases({ election, missing }: ElectionRounds, { coverage }: RoundsWording): string {
+  const phases: string[] = [];
+  if (election && getMeasureCertainty('detection', coverage, election.detectionMs) !== 'unknown')
+    phases.push(
+      `the detection took ${formatMeasure('detection', coverage, election.detectionMs, formatMilliseconds)}`,
+    );
+  if (election && getMeasureCertainty('campaign', coverage, election.campaignMs) !== 'unknown')
+    phases.push(`the campaign took ${formatCampaign(election.campaignMs, election, coverage)}`);
+  if (missing === 'not-recorded') {
+    const lack = hasServerClocks(coverage)
+      ? 'the logs do not show the rounds'
+      : 'the rounds are not recorded';
+    return capitalize([phases.join(' and '), lack].filter(Boolean).join('; '));
+  }
+  return capitalize(
+    phases.join(' and ') ||
+      (election ? 'the logs show votes, but not how long the election took' : 'the logs show no winner'),
+  );
 }
 
 /**

@@ -1,5 +1,5 @@
 /** Adds to an incident's row what held its election up: failed rounds, or the heartbeats of the old leader. */
-import { getVocabulary, selectClaims } from '../../api/index.ts';
+import { getVocabulary, hasServerClocks, selectClaims } from '../../api/index.ts';
 import type { Incident, TraceQueryFunction } from '../../api/index.ts';
 import { listNotableParts } from '../elections/slowest-part.ts';
 import { capitalize } from '../wording/format.ts';
@@ -16,7 +16,8 @@ export async function addFailedRounds(
   // The row already counts the leaders that could not commit.
   if (countUncommittedLeaders(incident.claims) > 0) return incident;
   const { coverage, protocol } = run.info;
-  if (coverage.messages === 'none' || incident.kind !== 'leader-lost') return incident;
+  if (coverage.messages === 'none' || hasServerClocks(coverage) || incident.kind !== 'leader-lost')
+    return incident;
   const longest = findFailoverOfIncident(incident, run);
   const rounds = longest && (await ask('electionRounds', { election: longest.election?.number ?? 'open' }));
   if (!rounds || rounds.missing) return incident;

@@ -7,6 +7,7 @@ import {
   getMeasureCertainty,
   formatMilliseconds,
   getLeaderlessTimeMs,
+  formatCampaign,
   formatMeasure,
   hasClientTimes,
   hasServerClocks,
@@ -83,7 +84,7 @@ export function renderElectionsSection(data: ReportData): Markup | false {
 function electionTimes(row: ElectionRow, words: ProtocolVocabulary, coverage: Coverage): string[] {
   return [
     msText('detection', coverage, row.detectionMs),
-    msText('campaign', coverage, row.campaignMs),
+    formatCampaign(row.campaignMs, row, coverage),
     formatTimeToFirstCommit(row, formatMilliseconds(row.firstCommitMs ?? 0), words, coverage),
     msText('leaderless', coverage, getLeaderlessTimeMs(row)),
     msText('downtime', coverage, row.downtimeMs),

@@ -6,6 +6,7 @@ import {
   formatMilliseconds,
   type Rounding,
   hasBallots,
+  formatCampaign,
   formatMeasure,
   formatWithCertainty,
 } from '../../../src-main/api/index.ts';
@@ -85,7 +86,7 @@ function listPhases(row: ElectionRow): LabelledValue[] {
     rounding === 'nearest' ? text : formatMilliseconds(value, rounding);
   return [
     { name: 'detection', value: formatMeasure('detection', coverage, row.detectionMs, phase(detection)) },
-    { name: 'campaign', value: formatMeasure('campaign', coverage, row.campaignMs, phase(campaign)) },
+    { name: 'campaign', value: formatCampaign(row.campaignMs, row, coverage, phase(campaign)) },
     { name: words.firstCommit, value: formatTimeToFirstCommit(row, commit, words, coverage) },
   ];
 }

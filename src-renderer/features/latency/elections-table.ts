@@ -3,6 +3,7 @@ import {
   formatWithCertainty,
   getLeaderlessTimeMs,
   getMeasureCertainty,
+  isLoggedCampaignExact,
 } from '../../../src-main/api/index.ts';
 import type {
   Coverage,
@@ -54,7 +55,7 @@ export function buildElectionsTable(
         row.electedNs / 1e9,
         cell('leaderless', getLeaderlessTimeMs(row)),
         cell('detection', row.detectionMs),
-        cell('campaign', row.campaignMs),
+        isLoggedCampaignExact(row, coverage) ? Math.round(row.campaignMs) : cell('campaign', row.campaignMs),
         cell('firstCommit', row.firstCommitMs),
         cell('downtime', row.downtimeMs),
         cell('splitVotes', row.splitVotes, formatCount),

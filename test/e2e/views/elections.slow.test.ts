@@ -5,10 +5,10 @@ import { expect, it } from 'vitest';
 import { expectAccessible } from '../harness/accessible.ts';
 import { actOnNode } from '../harness/cluster-view.ts';
 import { saveDownload } from '../harness/downloads.ts';
-import { inWindow } from '../harness/every-window.ts';
+import { inEveryWindow, inWindow } from '../harness/every-window.ts';
 import { startCluster } from '../harness/home.ts';
 import { goTo } from '../harness/navigation.ts';
-import { checkAllSizes } from '../harness/pictures.ts';
+import { checkAllSizes, takeThemeScreenshots } from '../harness/pictures.ts';
 
 const WAIT = { timeout: 40_000 };
 
@@ -80,5 +80,22 @@ inWindow('browser', 'the elections of a run', (open) => {
     await goTo(page, 'Summary');
     await button('Show the election').click();
     await rounds.getByText(/was killed/).waitFor();
+  });
+});
+
+inEveryWindow('the election in the sample of server logs', (open) => {
+  it('shows the votes that the servers logged', async () => {
+    const window = await open();
+    const { page } = window;
+    await page.getByRole('button', { name: 'Sample', exact: true }).click(WAIT);
+    await page.getByRole('button', { name: 'Show the election', exact: true }).click(WAIT);
+    const round = page.getByRole('region', { name: 'Rounds' }).getByRole('row', { name: /Won with 2 votes/ });
+    await round.waitFor(WAIT);
+    await takeThemeScreenshots(window, 'logged-rounds');
+    await round.getByRole('button', { name: /^ignored: alpha/ }).click();
+    await page
+      .getByRole('complementary', { name: 'Inspector' })
+      .getByRole('heading', { name: 'RequestVote' })
+      .waitFor();
   });
 });

@@ -1,5 +1,5 @@
 /** Loads what `quorum-lab run` says about a run: the opening of its summary, and the gist of Latency. */
-import { getVocabulary, hasClientTimes } from '../../../api/index.ts';
+import { getVocabulary, hasClientTimes, hasServerClocks } from '../../../api/index.ts';
 import type {
   Incident,
   IncidentSummary,
@@ -103,7 +103,7 @@ async function describeSlowElection(
 ): Promise<string> {
   const { protocol, coverage } = run.info;
   const wording = { words: getVocabulary(protocol, coverage), coverage };
-  if (!wording.words.isLed) return '';
+  if (!wording.words.isLed || hasServerClocks(coverage)) return '';
   const all = listFailovers(run);
   const [slowest] =
     incidents.some(({ kind }) => kind === 'no-leader') && all.length === 1 ? all : sortSlowestFirst(all);

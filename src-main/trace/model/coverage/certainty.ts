@@ -2,7 +2,7 @@
  * Defines which kinds of information (such as votes or faults) a trace must record for each metric. From
  * that, it determines whether a metric's value is exact, a lower bound or unknown. This module does no I/O.
  */
-import type { Rounding } from '../../../text/time-format.ts';
+import { formatMilliseconds, type Rounding } from '../../../text/time-format.ts';
 import { hasClientTimes, hasServerClocks, type CoverageAspect, type Coverage } from './coverage.ts';
 import type { ConsensusCosts } from '../queries/run-metrics.ts';
 import type { ElectionRow } from '../queries/rows.ts';
@@ -127,6 +127,37 @@ export function isDetectionTimeKnown(
   coverage: Coverage,
 ): boolean {
   return getMeasureCertainty('detection', coverage, detectionMs) !== 'unknown';
+}
+
+/**
+ * True if the campaign in server logs is exact, although such a campaign is usually a lower bound. Both of its ends must
+ * be lines of the winner's log, whose timestamps have milliseconds. Timestamps in whole seconds give no such duration.
+ */
+export function isLoggedCampaignExact(row: ElectionRow, coverage: Coverage): boolean {
+  const { leader, candidates, firstCandidacyNs, electedNs, campaignMs } = row;
+  const wholeMs = Math.round(campaignMs);
+  // The events of one log line are a few nanoseconds apart.
+  const isWhole = (ms: number): boolean => Math.abs(ms - wholeMs) < 0.000_5;
+  return (
+    coverage.times === 'approximate' &&
+    candidates.join() === leader &&
+    isWhole(campaignMs) &&
+    isWhole((electedNs - firstCandidacyNs) / 1e6) &&
+    wholeMs % 1_000 !== 0
+  );
+}
+
+/** Formats the campaign of an election, or a part of it. */
+export function formatCampaign(
+  ms: number,
+  row: ElectionRow | null,
+  coverage: Coverage,
+  format: (ms: number, rounding: Rounding) => string = formatMilliseconds,
+): string {
+  if (row === null || !isLoggedCampaignExact(row, coverage))
+    return formatMeasure('campaign', coverage, ms, format);
+  const wholeMs = Math.round(ms);
+  return wholeMs === 0 ? 'under 1 ms' : wholeMs < 1_000 ? `${wholeMs} ms` : formatMilliseconds(wholeMs);
 }
 
 /** Returns how a value must be rounded so that `at least` stays true. */

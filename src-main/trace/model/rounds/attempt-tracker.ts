@@ -1,7 +1,7 @@
 /** Follows each candidate's requests and their replies through the events of an election. This module does no I/O. */
 import type { VoteLogComparison } from '../../../consensus/reasons.ts';
 import type { NodeId, Term } from '../../../consensus/replica.ts';
-import type { Coverage } from '../coverage/coverage.ts';
+import { hasServerClocks, type Coverage } from '../coverage/coverage.ts';
 import { resolveQuorumSize } from '../elections/quorums.ts';
 import { formatEventId } from '../events.ts';
 import type { EventId, EventOf, MessageId, Nanoseconds, TraceEvent } from '../events.ts';
@@ -37,6 +37,8 @@ export interface Exchange {
   /** The voter's term when it received the request. */
   voterTerm?: Term;
   refusal?: Pick<Vote, 'reasonCode' | 'reason' | 'votedFor' | 'logs'>;
+  /** Set if the voter logged that it sent no reply. */
+  isIgnored?: true;
   /** The grant that counted. For a PreVote, it can be the answer to an earlier attempt. */
   counted?: MessageDetail;
 }
@@ -270,11 +272,11 @@ export class AttemptTracker {
   #deliver(event: EventOf<'deliver'>): void {
     const { source, from, type, term, message, atNs } = event;
     if (type === 'TimeoutNow') this.#transfers.set(source, term);
-    const exchange = this.#exchanges.get(message);
+    const exchange = this.#exchanges.get(message) ?? this.#matchLoggedRequest(event);
     if (exchange) this.#touch(exchange.attempt, atNs);
     if (REQUESTS.includes(type)) {
       if (!exchange) return;
-      this.#exchanges.set(formatEventId(event), exchange);
+      this.#exchanges.set(message, exchange).set(formatEventId(event), exchange);
       exchange.voterTerm ??= this.#findNode(source)?.term ?? 0;
       if (!exchange.attempt.end) exchange.isInTime = true;
       return;
@@ -297,7 +299,8 @@ export class AttemptTracker {
     const logs = recorded ?? this.#compareLogs(exchange);
     const facts = { reason, ...(logs && { logs }) };
     const hasVoted = voter.term === term && votedFor !== null && votedFor !== node;
-    if (reasonCode === 'log-behind') exchange.refusal = { reasonCode, ...facts };
+    if (reasonCode === 'ignored') [exchange.refusal, exchange.isIgnored] = [facts, true];
+    else if (reasonCode === 'log-behind') exchange.refusal = { reasonCode, ...facts };
     else if (voter.term > term || (hasVoted && isPre))
       exchange.refusal = { reasonCode: 'higher-term', ...facts };
     else exchange.refusal = hasVoted ? { reasonCode: 'voted-for-rival', votedFor, ...facts } : facts;
@@ -317,8 +320,18 @@ export class AttemptTracker {
     return attempt?.exchanges.get(from);
   }
 
+  /** Finds the exchange for a request that only the voter logged. */
+  #matchLoggedRequest({ source, from, type, term }: EventOf<'deliver'>): Exchange | undefined {
+    if (!hasServerClocks(this.#source.coverage) || !REQUESTS.includes(type)) return undefined;
+    return this.attempts
+      .findLast((one) => one.node === from && one.term === term && one.isPre === (type === 'PreVote'))
+      ?.exchanges.get(source);
+  }
+
   /** Returns the ends of both logs if the voter's is known to be newer (Raft §5.4.1). */
   #compareLogs({ request, voter }: Exchange): VoteLogComparison | undefined {
+    // Server logs do not show how a Raft log changes.
+    if (hasServerClocks(this.#source.coverage)) return undefined;
     const { lastLogIndex: index, lastLogTerm: term } = (request?.body ?? {}) as Record<string, unknown>;
     const own = this.#findNode(voter)?.log.at(-1);
     if (!own || typeof index !== 'number' || typeof term !== 'number' || (term <= 0 && index > 0))

@@ -138,7 +138,7 @@ export interface ElectionRounds {
   readonly rounds: readonly ElectionRound[];
   /** They overlap the wait, the rounds and the first commit. Empty if the trace does not record every fault. */
   readonly quorumGaps: readonly QuorumGap[];
-  /** The part of the campaign that follows the listed rounds. In a run from server logs, it is the whole campaign. */
+  /** The part of the campaign that follows the listed rounds. If none is recorded, it is the whole campaign. */
   readonly unknownMs: number;
   /** The part of `firstCommitMs` in which the leader had no entry to commit. Absent if that is unknown. */
   readonly untilFirstEntryMs?: number;

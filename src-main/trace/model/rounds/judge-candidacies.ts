@@ -1,5 +1,5 @@
 /** Determines why each candidacy won or failed. This module does no I/O. */
-import type { Coverage } from '../coverage/coverage.ts';
+import { hasServerClocks, type Coverage } from '../coverage/coverage.ts';
 import type { Attempt, AttemptTracker } from './attempt-tracker.ts';
 import type { Candidacy, RoundOutcome, Vote, VoteStatus } from './election-rounds.ts';
 import { readVote } from './read-vote.ts';
@@ -53,10 +53,14 @@ export function judgeCandidacies(
   });
   const decided = new Set(
     polls
-      .filter(({ attempt, poll }) => !attempt.isPre && isChosenByVoters(poll))
+      .filter(({ attempt, poll }) => !attempt.isPre && (attempt.end?.how === 'won' || isChosenByVoters(poll)))
       .map(({ attempt }) => attempt.term),
   );
   return polls.map(({ attempt, poll }) => {
+    if (hasServerClocks(coverage)) {
+      const outcome = judgeLogged(attempt, poll, decided.has(attempt.term), coverage);
+      return { attempt, candidacy: { ...poll, outcome } };
+    }
     if (attempt.end?.how !== 'won')
       return {
         attempt,
@@ -65,6 +69,19 @@ export function judgeCandidacies(
     const outcome = attempt.isPre || attempt === winner ? 'won' : 'no-commit';
     return { attempt, candidacy: { ...poll, outcome, ...measureLastVote(attempt) } };
   });
+}
+
+/** Server logs explain a failure only by the refusals in them, and only if they show all voters. */
+function judgeLogged(
+  attempt: Attempt,
+  poll: Poll,
+  isDecided: boolean,
+  { clusterSize }: Coverage,
+): RoundOutcome {
+  if (attempt.end?.how === 'won') return 'won';
+  const obstacle = findObstacle(attempt, poll, isDecided);
+  if (obstacle === 'unknown' && isDecided && !attempt.isPre && !isChosenByVoters(poll)) return 'preempted';
+  return clusterSize === undefined && obstacle !== 'unused-quorum' ? obstacle : 'unknown';
 }
 
 /**

@@ -1,6 +1,6 @@
 /** Determines what became of one request for a vote. This module does no I/O. */
 import type { NodeId } from '../../../consensus/replica.ts';
-import type { Coverage } from '../coverage/coverage.ts';
+import { hasServerClocks, type Coverage } from '../coverage/coverage.ts';
 import type { MessageRow } from '../queries/rows.ts';
 import { recordsDecisions, type Exchange } from './attempt-tracker.ts';
 import type { Vote } from './election-rounds.ts';
@@ -11,6 +11,7 @@ type Answer = Omit<Vote, 'voter'>;
 export function readVote(exchange: Exchange, votedFor: NodeId | undefined, coverage: Coverage): Vote {
   const { attempt, voter, counted, request, reply, isInTime } = exchange;
   if (counted) return { voter, status: 'granted', message: counted.id };
+  if (hasServerClocks(coverage)) return { voter, ...readLoggedVote(exchange, votedFor) };
   const isUnsent = recordsDecisions(coverage) && !attempt.hasSent && attempt.end?.how !== 'won';
   const unsent = { voter, status: attempt.end ? 'not-sent' : 'pending' } as const;
   if (voter === attempt.node) return isUnsent && !attempt.isPre ? unsent : { voter, status: 'granted' };
@@ -18,6 +19,18 @@ export function readVote(exchange: Exchange, votedFor: NodeId | undefined, cover
   const message = (reply ?? request)?.id;
   const answer = isInTime ? readAnswer(exchange, votedFor, coverage) : readUndelivered(exchange, coverage);
   return { voter, ...answer, ...(message && { message }) };
+}
+
+/** Server logs show what a voter decided, but not whether a message was lost or late, or never sent. */
+function readLoggedVote(exchange: Exchange, votedFor: NodeId | undefined): Answer {
+  const { attempt, voter, refusal, request, reply, voterTerm } = exchange;
+  if (voter === attempt.node) return { status: 'granted' };
+  const id = (reply ?? request)?.id;
+  const message = id && { message: id };
+  if (refusal) return { status: exchange.isIgnored ? 'ignored' : 'refused', ...refusal, ...message };
+  // A delivery is known only from the voter's decision, so a request that was not refused was granted.
+  const chosen = voterTerm !== undefined ? attempt.node : attempt.isPre ? undefined : votedFor;
+  return { status: 'unknown', ...(chosen && { votedFor: chosen }), ...message };
 }
 
 function readAnswer(exchange: Exchange, votedFor: NodeId | undefined, coverage: Coverage): Answer {

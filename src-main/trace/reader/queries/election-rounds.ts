@@ -152,16 +152,13 @@ function readRounds(
   | (Pick<ElectionRounds, 'rounds' | 'quorumGaps' | 'wasAsleep' | 'delays'> & { untilNs: Nanoseconds })
   | undefined {
   const { coverage } = trace;
-  // Server logs mention some votes, but not which messages were lost or late.
-  if (
-    coverage.messages === 'none' ||
-    hasServerClocks(coverage) ||
-    overlapsDiscardedRange(trace, { fromNs, toNs })
-  )
-    return undefined;
+  if (coverage.messages === 'none' || overlapsDiscardedRange(trace, { fromNs, toNs })) return undefined;
+  const isFromLogs = hasServerClocks(coverage);
+  // In server logs, the time that provably had no leader can end before the first line that shows the winner.
+  const lastNs = isFromLogs && election ? election.electedNs : toNs;
   const state = getStateBeforeCandidacies(trace, Math.min(fromNs, toNs));
-  const events = readEvents(trace, KINDS, state.atNs + 1, toNs + 1);
-  if (events.some(({ kind }) => kind === 'gap')) return undefined;
+  const events = readEvents(trace, KINDS, state.atNs + 1, lastNs + 1);
+  if (events.some(({ kind }) => kind === 'gap') || (isFromLogs && !showsVotes(events))) return undefined;
   const wasAsleep = state.nodes.some(
     ({ role, asleepSinceNs }) => role !== 'leader' && asleepSinceNs !== undefined,
   );
@@ -184,8 +181,11 @@ function readRounds(
     gaps.observe(state);
   }
   const isWon = election !== null && untilNs === toNs;
-  tracker.finish(isWon ? toNs : null);
-  if (isWon && !recordsDecisions(coverage))
+  tracker.finish(isWon ? lastNs : null);
+  if (isWon && isFromLogs)
+    for (const event of readEvents(trace, ['deliver', 'refuse'], lastNs + 1, lastNs + LATE_REPLY_NS))
+      tracker.feed(event);
+  else if (isWon && !recordsDecisions(coverage))
     for (const event of readEvents(trace, ['send'], toNs + 1, toNs + LATE_REPLY_NS))
       if (event.kind === 'send') tracker.feedReply(event);
   const winner = tracker.attempts.findLast(
@@ -212,6 +212,14 @@ function readRounds(
     ...(wasAsleep && { wasAsleep }),
     untilNs,
   };
+}
+
+/** True if server logs show a request for a vote or an answer to one, and the term of every candidacy. */
+function showsVotes(events: readonly TraceEvent[]): boolean {
+  return (
+    events.some(({ kind }) => kind === 'send' || kind === 'deliver') &&
+    !events.some((event) => event.kind === 'role' && event.to.endsWith('candidate') && event.termAssumed)
+  );
 }
 
 /** Returns the state just before `atNs` or, if nodes were candidates then, before the first of them started. */
