@@ -30,6 +30,7 @@ import { findSlowdowns } from './find-slowdowns.ts';
 import { loadPeriods } from './load-periods.ts';
 import { summarizeCauses } from '../summary/cause-sentences.ts';
 import { isOnlyInjected } from '../summary/incident.ts';
+import { listLeaderDownFaults } from '../summary/leader-down.ts';
 import { narrowSuspects } from './slow-parts.ts';
 
 type Fault = Incident['faults'][number];
@@ -42,6 +43,8 @@ interface MeasuredWrites {
 interface Measured extends MeasuredWrites {
   readonly run: RunRows;
   readonly outages: readonly Incident[];
+  /** The ids of the faults that took a leader down. */
+  readonly leaderDownIds: ReadonlySet<string>;
 }
 
 export async function loadSlowdowns(ask: TraceQueryFunction, run: RunRows): Promise<MeasuredWrites> {
@@ -57,7 +60,9 @@ export function addWriteEffects(
   writes: MeasuredWrites,
   run: RunRows,
 ): { incidents: Incident[]; slowdowns: DescribedSlowdown[] } {
-  const measured = { ...writes, run, outages: listed.filter(({ outage }) => outage !== null) };
+  const outages = listed.filter(({ outage }) => outage !== null);
+  const leaderDown = outages.flatMap((outage) => listLeaderDownFaults(outage, run.faults));
+  const measured = { ...writes, run, outages, leaderDownIds: new Set(leaderDown.map(({ id }) => id)) };
   const judged = listed.map((incident) => ({
     ...incident,
     faults: incident.faults.map((fault) => ({ ...fault, effect: judgeFault(fault, measured) })),
@@ -111,7 +116,7 @@ function judgeFault(fault: Fault, measured: Measured): WriteEffect {
   if (outages.some((outage) => hasCaused(fault, outage))) return { kind: 'outage' };
   if (outages.some((outage) => hasEnded(fault, outage, run))) return { kind: 'ended-outage' };
   // Another fault may explain the whole outage, but the loss of the leader was not harmless.
-  if (outages.some((outage) => hasRemovedLeader(fault, outage, run))) return unknown('outage-suspect');
+  if (measured.leaderDownIds.has(fault.id)) return unknown('outage-suspect');
   if (!hasWriteTimes(run)) return unknown('not-recorded');
   const own = slowdowns.filter(({ faults }) => faults.includes(fault.id));
   if (own.length > 0)
@@ -131,15 +136,6 @@ function hasCaused({ id, targets }: Fault, { causes, faults }: Incident): boolea
           targets.includes(node) &&
           faults.some((one) => one.id === id))),
   );
-}
-
-function hasRemovedLeader(
-  { id, fromNs, targets }: Fault,
-  { atNs, lostLeader }: Incident,
-  run: RunRows,
-): boolean {
-  if (fromNs !== atNs || lostLeader === null || !targets.includes(lostLeader)) return false;
-  return run.faults.some((fault) => fault.id === id && haltsNode(fault) && fault.type !== 'stop');
 }
 
 /** True if the fault silenced a leader that had been unable to commit for longer than any election timeout. */

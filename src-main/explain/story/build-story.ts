@@ -108,7 +108,8 @@ function draftIncident(incident: Incident, run: RunRows): Draft {
   return {
     kind: isOutage(incident) || kind === 'space-alarm' ? outage : isSlow ? 'slowdown' : 'trouble',
     incident: number,
-    faults: faults.map(({ id }) => id),
+    // A harmless fault that merely began during an outage is listed with the other faults.
+    faults: faults.filter(({ effect }) => !isOutage(incident) || effect.kind !== 'none').map(({ id }) => id),
     atNs,
     toNs,
     when: isTimed ? row.when : '',

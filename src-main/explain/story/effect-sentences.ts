@@ -8,6 +8,7 @@ import { listInjected } from '../summary/cause-sentences.ts';
 import type { DataLoss } from '../summary/find-data-loss.ts';
 import type { RunRows } from '../summary/find-incidents.ts';
 import { formatClaimedTime } from '../summary/leaderless-time.ts';
+import { listLeaderDownFaults } from '../summary/leader-down.ts';
 import { describeLyingDisks } from '../summary/opening/violation-sentences.ts';
 import { describeCourse } from '../summary/row-sentence.ts';
 import {
@@ -28,16 +29,10 @@ export function listOutageFaults(incident: Incident, run: RunRows): FaultRow[] {
     ...incident.faults.flatMap(({ id, effect }) =>
       effect.kind === 'outage' || effect.kind === 'ended-outage' ? id : [],
     ),
+    // The sentence names what took the leader down, even if other faults explain the whole outage.
+    ...listLeaderDownFaults(incident, run.faults).map(({ id }) => id),
   ]);
-  // The sentence names what took the leader down, even if other faults explain the whole outage.
-  return run.faults.filter((fault) => ids.has(fault.id) || hasTakenLeaderDown(fault, incident));
-}
-
-function hasTakenLeaderDown(fault: FaultRow, { claims, faults }: Incident): boolean {
-  const [loss] = selectClaims(claims, 'leader-lost');
-  if (loss?.how !== 'went-down' || !haltsNode(fault) || !faults.some(({ id }) => id === fault.id))
-    return false;
-  return fault.targets.includes(loss.node) && fault.fromNs <= loss.atNs + WINDOW_NS.faultApplied;
+  return run.faults.filter(({ id }) => ids.has(id));
 }
 
 /** @param faults The result of `listOutageFaults`. */
@@ -99,7 +94,7 @@ function getTiming({ fromNs, toNs }: FaultRow, startNs: number, { info }: RunRow
 
 /** Returns the faults that the clause about a leader that went down names: its own, and the same on other nodes. */
 function listNamedWithLeader(incident: Incident, faults: readonly FaultRow[]): FaultRow[] {
-  const own = faults.filter((fault) => hasTakenLeaderDown(fault, incident));
+  const own = listLeaderDownFaults(incident, faults);
   const isJoint = (fault: FaultRow, one: FaultRow): boolean =>
     Math.abs(fault.fromNs - one.fromNs) < WINDOW_NS.simultaneous &&
     mergeAlikeFaults([fault, one]).length === 1;

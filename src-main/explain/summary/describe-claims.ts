@@ -8,6 +8,7 @@ import {
   selectClaims,
 } from '../../api/index.ts';
 import type { ClaimOf, Incident, IncidentClaim, TraceInfo } from '../../api/index.ts';
+import { WINDOW_NS } from '../causes/time-windows.ts';
 import { formatRunTime } from '../drawing/ruler.ts';
 import { describeUncommittedLeaders } from '../elections/describe-failed-rounds.ts';
 import { describeLeaderlessTime } from '../wording/election-times.ts';
@@ -19,7 +20,6 @@ import {
   hedge,
   quoteError,
   selectFaults,
-  type FaultClaim,
 } from './fault-sentences.ts';
 import {
   formatTroubleHeading,
@@ -30,6 +30,7 @@ import {
 } from './incident-title.ts';
 import { formatClaimedTime, formatUnseenTime, sumLeaderlessTime } from './leaderless-time.ts';
 import { countUncommittedLeaders, describeCourse } from './row-sentence.ts';
+import { toSequenceOfEvents, type TimedSentence } from './sequence-of-events.ts';
 
 const EARLIER_FAULTS_MAX = 3;
 const TROUBLES_MAX = 4;
@@ -67,20 +68,21 @@ export function describeClaims(incident: Claimed, info: TraceInfo): IncidentText
       durations.join('; ') ||
       (troubles.length > 0 && info.coverage.times !== 'none' && formatTroubleDuration(incident, troubles)) ||
       'unknown',
-    cause: [
-      ...describeLoss(claims, info),
-      ...stalls.slice(0, 1).map(({ fromNs }) => `Writes stalled at ${formatRunTime(info, fromNs)}.`),
-      ...troubles.slice(0, TROUBLES_MAX).map((claim) => describeTrouble(claim, info)),
-      ...describeFaultStarts(selectFaults(claims, 'meanwhile'), info),
-    ].join(' '),
-    recovery: [
-      ...describeFaultEnds(endedFirst, info),
-      ...describeRecovery(incident, info),
-      ...describeFaultEnds(
-        faults.filter((fault) => !endedFirst.includes(fault)),
-        info,
-      ),
-    ].join(' '),
+    ...toSequenceOfEvents(
+      [
+        ...describeLossAndFaults(claims, info),
+        ...stalls
+          .slice(0, 1)
+          .map(({ fromNs }) => ({ atNs: fromNs, text: `Writes stalled at ${formatRunTime(info, fromNs)}.` })),
+        ...troubles
+          .slice(0, TROUBLES_MAX)
+          .map((claim) => ({ atNs: claim.fromNs, text: describeTrouble(claim, info) })),
+      ],
+      [
+        ...describeFaultEnds([endedFirst, faults.filter((fault) => !endedFirst.includes(fault))], info),
+        ...describeRecovery(incident, info),
+      ],
+    ),
   };
 }
 
@@ -127,31 +129,36 @@ function formatTroubleDuration({ toNs }: Claimed, troubles: readonly TroubleClai
     : `reported over ${formatDuration(ns)}`;
 }
 
-function describeLoss(claims: readonly IncidentClaim[], info: TraceInfo): string[] {
+/** Describes the loss of the leader and the starts of the faults. A fault that is that loss gets one sentence. */
+function describeLossAndFaults(claims: readonly IncidentClaim[], info: TraceInfo): TimedSentence[] {
   const [loss] = selectClaims(claims, 'leader-lost');
   const triggers = selectFaults(claims, 'trigger');
-  if (!loss) return describeFaultStarts(triggers, info);
-  const own = formatLeaderLoss(loss, loss.certainty === 'likely', (atNs, rounding) =>
-    formatRunTime(info, atNs, rounding),
-  );
-  if (loss.how === 'went-down' && loss.reportedNs === undefined) return describeFaultStarts(triggers, info);
-  if (loss.how === 'went-down' || loss.how === 'transferred') {
-    const isTold = (fault: FaultClaim): boolean =>
-      loss.how === 'went-down' && fault.type === 'node-down' && fault.node === loss.node;
-    return [
-      own,
-      ...describeFaultStarts(
-        triggers.filter((fault) => !isTold(fault)),
-        info,
-      ),
-    ];
+  const faults = [triggers, selectFaults(claims, 'meanwhile')];
+  if (!loss || (loss.how === 'went-down' && loss.reportedNs === undefined))
+    return describeFaultStarts(faults, info);
+  const own = {
+    atNs: loss.reportedNs ?? loss.atNs,
+    text: formatLeaderLoss(loss, loss.certainty === 'likely', (atNs, rounding) =>
+      formatRunTime(info, atNs, rounding),
+    ),
+  };
+  if (loss.how === 'transferred') return [own, ...describeFaultStarts(faults, info)];
+  if (loss.how === 'went-down') {
+    const exit = selectClaims(faults.flat(), 'node-down').find(({ node }) => node === loss.node);
+    const isSame = exit && (exit.timing === 'trigger' || exit.fromNs <= own.atNs + WINDOW_NS.faultApplied);
+    const others = faults.map((list) => list.filter((fault) => !isSame || fault !== exit));
+    return [own, ...describeFaultStarts(others, info)];
   }
   const isByFaults = loss.how === 'lost-quorum' && loss.reportedNs === undefined && triggers.length > 0;
-  return [
-    ...describeFaultStarts(triggers, info),
-    isByFaults ? `This ${hedge('left', loss)} the leader, ${loss.node}, without a quorum.` : own,
-    ...describeEarlierFaults(selectClaims(selectFaults(claims, 'earlier'), 'fault-active')),
-  ];
+  const { atNs, text } = isByFaults
+    ? {
+        atNs: Math.max(...triggers.map(({ fromNs }) => fromNs)),
+        text: `This ${hedge('left', loss)} the leader, ${loss.node}, without a quorum.`,
+      }
+    : own;
+  const earlier = describeEarlierFaults(selectClaims(selectFaults(claims, 'earlier'), 'fault-active'));
+  // Of simultaneous faults, the triggers come last, because the next sentence refers to them.
+  return [...describeFaultStarts(faults.toReversed(), info), { atNs, text: [text, ...earlier].join(' ') }];
 }
 
 /** Names the faults that were already active, without claiming that they caused the loss. */
@@ -163,30 +170,38 @@ function describeEarlierFaults(active: readonly ClaimOf<'fault-active'>[]): stri
 }
 
 /** Describes how the outage, or the trouble, ended. */
-function describeRecovery(incident: Claimed, info: TraceInfo): string[] {
+function describeRecovery(incident: Claimed, info: TraceInfo): TimedSentence[] {
   const { kind, claims, toNs } = incident;
   const time = formatRunTime(info, toNs ?? 0);
-  if (kind === 'space-alarm')
-    return [
+  const endNs = toNs ?? Infinity;
+  if (kind === 'space-alarm') {
+    const text =
       toNs === null
         ? 'The logs do not show that the alarm was disarmed.'
-        : `The alarm was disarmed at ${time}.`,
-    ];
+        : `The alarm was disarmed at ${time}.`;
+    return [{ atNs: endNs, text }];
+  }
   if (!isOutage(incident))
-    return selectFaults(claims, 'meanwhile').length > 0 ? [] : [`This was last logged at ${time}.`];
+    return selectFaults(claims, 'meanwhile').length > 0
+      ? []
+      : [{ atNs: endNs, text: `This was last logged at ${time}.` }];
   const gap = selectClaims(claims, 'leaderless', 'no-leader-seen').at(-1);
   const elections = selectClaims(claims, 'leader-elected');
   const last = elections.findLast(({ atNs, uncommitted }) => !uncommitted && atNs >= (gap?.fromNs ?? 0));
   const uncommitted = countUncommittedLeaders(claims);
   const brief = elections.length - uncommitted - (last ? 1 : 0);
-  return [
+  const untilElected = [
     uncommitted > 0 &&
       `${capitalize(describeUncommittedLeaders(uncommitted, getVocabulary(info.protocol, info.coverage)))}.`,
     brief > 0 &&
       `${brief === 1 ? 'One election' : `${brief} elections`} produced a leader that worked for less than a second.`,
     last !== undefined && describeElection(last, info),
-    describeOutageEnd(incident, last !== undefined, info),
   ].filter((sentence) => sentence !== false);
+  const end = describeOutageEnd(incident, last !== undefined, info);
+  return [
+    ...untilElected.map((text) => ({ atNs: (last ?? elections.at(-1))?.atNs ?? endNs, text })),
+    ...(end === false ? [] : [{ atNs: endNs, text: end }]),
+  ];
 }
 
 function describeElection(

@@ -17,6 +17,7 @@ import { getBoundRounding } from '../wording/time.ts';
 import { capitalizeClause, describeInjection, mergeAlikeFaults } from '../wording/fault-phrases.ts';
 import { formatFaultTitle, type FaultSummary } from '../wording/faults.ts';
 import { capitalize, formatList, pluralize } from '../wording/format.ts';
+import type { TimedSentence } from './sequence-of-events.ts';
 
 export type FaultClaim = ClaimOf<'node-down' | 'fault-active'>;
 
@@ -121,12 +122,20 @@ function groupFaults(faults: readonly FaultClaim[], time: 'fromNs' | 'toNs'): Fa
   return groups;
 }
 
-function describeGroups(groups: readonly FaultGroup[], describe: (group: FaultGroup) => string): string[] {
-  const more = groups.length - GROUPS_MAX;
-  return [
-    ...groups.slice(0, GROUPS_MAX).map(describe),
-    ...(more > 0 ? [`${pluralize(more, 'more fault is', 'more faults are')} not described here.`] : []),
-  ];
+/** Describes the first groups of each list, and counts the others. */
+function describeGroups(
+  lists: readonly (readonly FaultClaim[])[],
+  time: 'fromNs' | 'toNs',
+  describe: (group: FaultGroup) => string,
+): TimedSentence[] {
+  const grouped = lists.map((faults) => groupFaults(faults, time));
+  const sentences = grouped
+    .flatMap((groups) => groups.slice(0, GROUPS_MAX))
+    .map((group) => ({ atNs: group.first[time] ?? Infinity, text: describe(group) }));
+  const more = grouped.flat().length - sentences.length;
+  if (more === 0) return sentences;
+  const text = `The ${time === 'fromNs' ? 'start' : 'end'} of ${pluralize(more, 'more fault')} is not described here.`;
+  return [...sentences, { atNs: Math.max(...sentences.map(({ atNs }) => atNs)), text }];
 }
 
 function conjugate(phrase: string, nodes: readonly string[]): string {
@@ -185,8 +194,12 @@ export function findStartBound(fault: FaultClaim | undefined): 'before' | 'after
   return fault?.type === 'node-down' && fault.beganLater ? 'after' : undefined;
 }
 
-export function describeFaultStarts(faults: readonly FaultClaim[], info: TraceInfo): string[] {
-  return describeGroups(groupFaults(faults, 'fromNs'), (group) => {
+/** @param lists Each has its own limit on the number of sentences. */
+export function describeFaultStarts(
+  lists: readonly (readonly FaultClaim[])[],
+  info: TraceInfo,
+): TimedSentence[] {
+  return describeGroups(lists, 'fromNs', (group) => {
     const { first, isSpread } = group;
     const when = formatWhen(
       first,
@@ -207,8 +220,12 @@ export function quoteError(error: string | undefined, introduction = ': '): stri
   return error ? `${introduction}“${error.replace(/\.$/, '')}”` : '';
 }
 
-export function describeFaultEnds(faults: readonly FaultClaim[], info: TraceInfo): string[] {
-  return describeGroups(groupFaults(faults, 'toNs'), (group) => {
+/** @param lists Each has its own limit on the number of sentences. */
+export function describeFaultEnds(
+  lists: readonly (readonly FaultClaim[])[],
+  info: TraceInfo,
+): TimedSentence[] {
+  return describeGroups(lists, 'toNs', (group) => {
     const { first, nodes, isSpread } = group;
     const when = formatWhen(first, first.toNs ?? 0, info, isSpread ? 'at about' : 'at');
     if (first.type === 'fault-active')

@@ -14,6 +14,7 @@ import { sumDurationsNs } from '../../trace/model/outages/outage-tracker.ts';
 import type { DiagnosedRun } from '../causes/log-evidence.ts';
 import { WINDOW_NS } from '../causes/time-windows.ts';
 import { ROUND_TRIPS } from '../../trace/model/protocols/round-trips.ts';
+import { haltsLeader, hasTakenLeaderDown } from './leader-down.ts';
 
 /** The rows of a run in which its incidents are found. */
 export interface RunRows extends DiagnosedRun {
@@ -157,7 +158,7 @@ function groupOutages(
         (fromNs < fault.fromNs && fault.fromNs < (toNs ?? Infinity) - WINDOW_NS.faultApplied) ||
         hasJustSlowed(fault, fromNs, slowedWithinNs),
     );
-    if (isPeriod && hasServerClocks(coverage) && !triggers.some((fault) => hasTakenDown(fault, phase)))
+    if (isPeriod && hasServerClocks(coverage) && !triggers.some((fault) => hasTakenLeaderDown(fault, phase)))
       others.push(...take((fault) => isLateEnd(fault, phase, phases[index + 1]?.fromNs)));
     let draft = drafts.at(-1);
     const workedNs = fromNs - (phases[index - 1]?.toNs ?? fromNs);
@@ -202,15 +203,10 @@ function hasRecovered({ periods, stalls }: OutageDraft, workedNs: Nanoseconds, c
   return workedNs >= Math.min(WINDOW_NS.stable, lastedNs);
 }
 
-/** True if the fault is an outage of the leader that the period lost. */
-export function hasTakenDown(fault: FaultRow, { leader }: LeaderlessPeriodRow): boolean {
-  return leader !== null && haltsNode(fault) && fault.targets.includes(leader);
-}
-
 /** True if the lost leader's process ended soon after the loss, as it does after a transfer at shutdown. */
-function isLateEnd(fault: FaultRow, period: LeaderlessPeriodRow, nextNs = Infinity): boolean {
-  const untilNs = Math.min(period.fromNs + WINDOW_NS.exitAfterLoss, nextNs - WINDOW_NS.faultNoticed);
-  return hasTakenDown(fault, period) && period.fromNs <= fault.fromNs && fault.fromNs < untilNs;
+function isLateEnd(fault: FaultRow, { leader, fromNs }: LeaderlessPeriodRow, nextNs = Infinity): boolean {
+  const untilNs = Math.min(fromNs + WINDOW_NS.exitAfterLoss, nextNs - WINDOW_NS.faultNoticed);
+  return haltsLeader(fault, leader) && fromNs <= fault.fromNs && fault.fromNs < untilNs;
 }
 
 /** Returns each series of crashes in which one server crashed again soon after it had started. */

@@ -44,6 +44,7 @@ import { isStillDown, isUnsealed, listFailedOutages, listSeparatedMembers } from
 import { findStartBound, isTimed, selectFaults } from './fault-sentences.ts';
 import type { IncidentRows, RunRows } from './find-incidents.ts';
 import { putExplainedFirst } from './incident-title.ts';
+import { hasTakenLeaderDown } from './leader-down.ts';
 import { sumLeaderlessTime, sumOutageTime } from './leaderless-time.ts';
 
 /** Returns the incident without its evidence, and without the effects that `addWriteEffects` measures. */
@@ -101,7 +102,11 @@ async function diagnose(
   const claimed = await claimIncident(ask, rows, run);
   const found = await findCauses(ask, claimed, run);
   const blamed = found.causes.flatMap(({ injected }) => injected);
-  const triggers = rows.triggers.filter(({ id, type }) => type === 'crash' || blamed.includes(id));
+  const [period] = rows.periods;
+  const triggers = rows.triggers.filter(
+    (fault) =>
+      fault.type === 'crash' || blamed.includes(fault.id) || (period && hasTakenLeaderDown(fault, period)),
+  );
   const isSame = blamed.length === 0 || triggers.length === rows.triggers.length;
   return { ...(isSame ? claimed : await claimIncident(ask, { ...rows, triggers }, run)), ...found };
 }

@@ -21,7 +21,8 @@ import { formatEventId } from '../../trace/model/events.ts';
 import type { LoggedOutage } from '../../trace/model/faults/inferred.ts';
 import { WINDOW_NS } from '../causes/time-windows.ts';
 import { isInferredStall } from './fault-sentences.ts';
-import { hasTakenDown, type RunRows } from './find-incidents.ts';
+import type { RunRows } from './find-incidents.ts';
+import { hasTakenLeaderDown } from './leader-down.ts';
 
 export const EVIDENCE_MAX = 8;
 
@@ -122,13 +123,13 @@ function citeFaults(faults: readonly FaultRow[]): Pick<IncidentClaim, 'certainty
 /** The leader transferred its leadership, and was not killed before it could finish. */
 function claimTransfer({ reported, triggers, period, isRecorded }: LossFacts): LossClaim | undefined {
   const wasKilled =
-    isRecorded && triggers.some((fault) => hasTakenDown(fault, period) && fault.type !== 'stop');
+    isRecorded && triggers.some((fault) => hasTakenLeaderDown(fault, period) && fault.type !== 'stop');
   return reported.how === 'transferred' && !wasKilled ? reported : undefined;
 }
 
 /** A fault took the leader down. If that fault was read from the logs, the leader's own event says more. */
 function claimOwnFault({ reported, triggers, period, isRecorded, base }: LossFacts): LossClaim | undefined {
-  const own = triggers.filter((fault) => hasTakenDown(fault, period));
+  const own = triggers.filter((fault) => hasTakenLeaderDown(fault, period));
   const [first] = own;
   if (first === undefined) return undefined;
   const isFromLogs =
