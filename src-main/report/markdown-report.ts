@@ -41,7 +41,7 @@ export function renderMarkdownReport(data: ReportData<string>): string {
   const warnings = layoutWarningTable(summary, info);
   const blocks = [
     `# ${escapeMarkdown(summary.headline)}`,
-    escapeMarkdown(summary.outcome),
+    escapeMarkdown([summary.outcome, ...summary.facts].join(' ')),
     ...(summary.caveats.length > 0 ? [escapeMarkdown(summary.caveats.join(' '))] : []),
     ...(info.isMissingEvents ? [`> **${MISSING_EVENTS_NOTE}**`] : []),
     ...summary.alerts.map((text) => `> **${escapeMarkdown(text)}**`),

@@ -13,7 +13,8 @@ import type { BallotOutcomeCounts } from '../trace/model/protocols/ballots.ts';
 import type { EventId, FaultId } from '../trace/model/events.ts';
 import { EXTERNAL_FAULT_ORIGIN } from '../trace/model/faults/recorded-fault.ts';
 import type { Backlog } from '../trace/model/load/backlog.ts';
-import type { RunHighlights, TraceInfo, TraceTotals } from '../trace/model/queries/queries.ts';
+import type { RunHighlights, TraceInfo, TraceTotals, WriteLatency } from '../trace/model/queries/queries.ts';
+import type { CatchUp } from '../trace/model/queries/run-metrics.ts';
 import type { TraceQueryFunction } from '../trace/model/queries/query-function.ts';
 import { getLeaderlessTimeMs } from '../trace/model/elections/leaderless-periods.ts';
 import type { ElectionRow, FaultRow, LeaderlessPeriodRow } from '../trace/model/queries/rows.ts';
@@ -63,7 +64,7 @@ export interface ScenarioResult {
   /** The verdict on `noFinding` and `acknowledgedWritesLost`. Absent if the scenario expects neither. */
   safety?: SafetyVerdict;
   /**
-   * Set for a run with many Raft groups. The elections, `leaderless`, `downUnasked`, `longestDowntime` and `trace`
+   * Set for a run with many Raft groups. The elections, `leaderless`, `downUnasked`, `catchUps`, `longestDowntime` and `trace`
    * then describe only the selected group, and all other fields the whole cluster.
    */
   groups?: GroupsResult;
@@ -79,6 +80,8 @@ export interface ScenarioResult {
      */
     leaderlessMs: number;
     downtimeMs: number | null;
+    /** The vote or promise requests and their replies. Null if the trace lacks some of them. */
+    messages: number | null;
   })[];
   /** The election that no node had won at the end of the run. Absent if there was none. */
   openElection?: RoundsResult & { atMs: number; ms: number };
@@ -101,6 +104,10 @@ export interface ScenarioResult {
   /** The longest time in which clients waited and none got an answer. Null if there was none, or it is unknown. */
   longestDowntime: { atMs: number; ms: number } | null;
   operations: { invoked: number; acknowledged: number; failed: number; unknown: number } & WriteLosses;
+  /** The latency of all writes. Absent if no write was acknowledged, and with many Raft groups. */
+  writeLatencyMs?: { p50: number; p99: number; isLowerBound: boolean };
+  /** The restarted nodes that had missed entries. Absent if there were none, or if that is unknown. */
+  catchUps?: CatchUp[];
   /** Set if the clients were behind the rate of a workload when it ended. */
   backlog?: Backlog;
   messages: { sent: number; delivered: number; dropped: number };
@@ -198,7 +205,7 @@ export async function evaluateScenario(
         ? toRunVerdict(run.check)
         : checkFinishedRun(run.traceFile, info, run.verdict, reaper, run.onChecking);
       const [
-        { checked, totals, elections, leaderless, faults, unanswered, backlog, electionResults },
+        { checked, totals, elections, leaderless, faults, unanswered, latency, catchUps, electionResults },
         audited,
       ] = await Promise.all([
         readCheckedTrace(reader, checking, run.onChecked),
@@ -234,7 +241,10 @@ export async function evaluateScenario(
           run.cluster ? widenToCluster(outcome, run.cluster) : outcome,
         ),
         ...electionResults,
-        ...(backlog && { backlog }),
+        ...(!info.groups && toWriteLatencyResult(latency.whole)),
+        // After a violation, the entries that a node missed may no longer exist.
+        ...(catchUps.length > 0 && verdict.violations === 0 && { catchUps }),
+        ...(latency.backlog && { backlog: latency.backlog }),
         ...(info.sleeps && {
           sleeps: info.sleeps.map(({ atNs, forNs }) => ({ atMs: atNs / 1e6, ms: forNs / 1e6 })),
         }),
@@ -261,7 +271,7 @@ async function readCheckedTrace(
   checking: RunVerdict | Promise<RunVerdict>,
   onChecked: CheckedTraceListener | undefined,
 ) {
-  const [checked, totals, { elections }, { leaderless }, { faults }, { unanswered }, { backlog }] =
+  const [checked, totals, { elections }, { leaderless }, { faults }, { unanswered }, latency, { catchUps }] =
     await Promise.all([
       checking,
       reader.query('totals', {}),
@@ -269,11 +279,18 @@ async function readCheckedTrace(
       reader.query('leaderless', {}),
       reader.query('faults', {}),
       reader.query('keyMoments', {}),
-      reader.query('backlog', {}),
+      reader.query('writeLatency', {}),
+      reader.query('catchUps', {}),
     ]);
   const electionResults = await readElectionResults(reader, elections);
   if (checked.findings.length === 0) await onChecked?.(reader.query.bind(reader), checked);
-  return { checked, totals, elections, leaderless, faults, unanswered, backlog, electionResults };
+  return { checked, totals, elections, leaderless, faults, unanswered, latency, catchUps, electionResults };
+}
+
+function toWriteLatencyResult({ p50, p99 }: WriteLatency): Pick<ScenarioResult, 'writeLatencyMs'> {
+  if (p50 === null || p99 === null) return {};
+  const isLowerBound = p50.isLowerBound || p99.isLowerBound;
+  return { writeLatencyMs: { p50: p50.ns / 1e6, p99: p99.ns / 1e6, isLowerBound } };
 }
 
 /** Replaces what the trace of the selected group shows by the observations of all groups. */
@@ -390,7 +407,8 @@ async function readElectionResults(
     const parts = { detectionMs, campaignMs, firstCommitMs, leaderlessMs: getLeaderlessTimeMs(row) };
     const rounds = await reader.query('electionRounds', { election: number });
     if (rounds === null) throw new Error(`Election ${number} is missing from the trace`);
-    elections.push({ term, leader, ...parts, downtimeMs, ...toRoundsResult(rounds) });
+    const { messages } = await reader.query('electionMessages', { election: number });
+    elections.push({ term, leader, ...parts, downtimeMs, messages, ...toRoundsResult(rounds) });
   }
   const open = await reader.query('electionRounds', { election: 'open' });
   return {

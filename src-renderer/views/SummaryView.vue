@@ -65,7 +65,9 @@ onUnmounted(() => {
             {{ replaceUnprintable(store.summary.headline) }}
           </h1>
           <div class="text-[0.9375rem] leading-5.5 text-t2">
-            <p class="mr-1.5 inline"><NamedText :text="store.summary.outcome" /></p>
+            <p class="mr-1.5 inline">
+              <NamedText :text="[store.summary.outcome, ...store.summary.facts].join(' ')" />
+            </p>
             <span v-if="HAS_LAB && run.hasServerClocks" class="inline-flex gap-3">
               <button type="button" class="link" @click="runCommand('run.add-logs')">Add logs…</button>
               <button type="button" class="link" @click="runCommand('run.name-members')">

@@ -137,7 +137,7 @@ export const oneAccount: Twin = {
     const check = await checkTrace(traceFile);
     const summary = await loadSummary(ask, check);
     const account = await loadRunAccount(ask, toRunVerdict(check));
-    for (const part of ['headline', 'outcome', 'caveats', 'alerts'] as const)
+    for (const part of ['headline', 'outcome', 'facts', 'caveats', 'alerts'] as const)
       comparisons.equal(`${part}: diagnose, run`, summary[part], account[part]);
     comparisons.assert('the outcome is one sentence', !/[.!?] [A-Zn]/.test(summary.outcome), summary.outcome);
 

@@ -49,6 +49,12 @@ import { assertPlatformSupportsScenario } from '../../scenarios/cluster-setup.ts
 import { AwakeTimer } from '../../runtime/sleep/awake-timer.ts';
 import { tryRemoveFolder } from '../../runtime/busy-files.ts';
 import { RUN_FOLDERS } from '../../trace/run-files.ts';
+import { toRunVerdict } from '../../checks/model/run-verdict.ts';
+import { loadRunAccount } from '../../explain/summary/opening/load-run-account.ts';
+import { checkTraceFile } from '../../trace-tasks/check-trace-file.ts';
+import { wrapSentences } from '../format-answer.ts';
+import { listOpeningSentences, type OpenedResult } from './format-opening.ts';
+import { trySummarize } from './try-summarize.ts';
 
 interface ForkFlags {
   at: string;
@@ -62,7 +68,7 @@ interface ForkFlags {
 }
 
 /** The printed result of a fork. */
-interface Report {
+interface Report extends OpenedResult {
   readonly ok: boolean;
   readonly engine: 'process' | 'simulation';
   readonly runId: string;
@@ -77,6 +83,7 @@ interface Report {
    * replay failed.
    */
   readonly replayMismatch?: string;
+  readonly findings: readonly { readonly rule: string; readonly text: string }[];
   readonly [field: string]: unknown;
 }
 
@@ -98,7 +105,7 @@ export async function fork(file: string, flags: ForkFlags): Promise<number> {
       return replay === undefined ? onProcesses(moment, asked) : ofSimulated(moment, replay, asked);
     });
     if (flags.json) printJson(report);
-    else print(describe(report));
+    else print([...(await describeOpening(report, reaper)), describe(report)].join('\n\n'));
     return report.ok ? 0 : 1;
   } catch (error) {
     if (error instanceof ForkRejectedError || error instanceof RequestRejectedError)
@@ -359,8 +366,30 @@ function durationNs(flag: string, text: string): number {
   return Math.round(ms * 1e6);
 }
 
-function describe({ engine, runId, trace, forkedFrom, same, notRestored, ...rest }: Report): string {
-  const findings = (rest['findings'] ?? []) as readonly { rule: string; text: string }[];
+/** Returns the sentences with which `run` opens, as one paragraph. Empty if the trace cannot be summarized. */
+async function describeOpening(report: Report, reaper: ChildProcessReaper): Promise<string[]> {
+  const account = await trySummarize(async () => {
+    const verdict = toRunVerdict(await checkTraceFile(report.trace, reaper));
+    const reader = await TraceReaderProcess.open(report.trace, reaper);
+    try {
+      return await loadRunAccount(reader.query.bind(reader), verdict);
+    } finally {
+      await reader.close();
+    }
+  });
+  return account ? [wrapSentences([...listOpeningSentences(account, report), ...account.caveats])] : [];
+}
+
+function describe({
+  engine,
+  runId,
+  trace,
+  forkedFrom,
+  same,
+  notRestored,
+  findings,
+  ...rest
+}: Report): string {
   const unmet = ((rest['expectations'] ?? []) as readonly ExpectationResult[]).filter(({ met }) => !met);
   return [
     `Run ${runId}, forked from "${forkedFrom.title}" at ${formatTimestamp(forkedFrom.atNs, 3)}, ${engine === 'process' ? 'on real processes' : 'in the simulation'}`,

@@ -58,12 +58,13 @@ function electionRows({ protocol, elections }: ScenarioResult): (string | number
   const words = getVocabulary(protocol);
   const parts = ['detection', 'campaign', words.firstCommit, 'total', 'clients waited'];
   return [
-    [words.term, 'leader', ...parts.map((part) => `${part} ms`)],
+    [words.term, 'leader', ...parts.map((part) => `${part} ms`), 'messages'],
     ...elections.map((election) => [
       toTermTableCell(words, election.term),
       election.leader,
       ...[election.detectionMs, election.campaignMs, election.firstCommitMs, election.leaderlessMs].map(inMs),
       inMs(election.downtimeMs),
+      election.messages ?? '-',
     ]),
   ];
 }

@@ -17,6 +17,7 @@ import { escapeToOneLine } from '../output.ts';
 import { wrapWithPrefix } from '../wrap-lines.ts';
 import { NODE_FAULT_VERBS } from './event-reporter.ts';
 import { listCallRows } from './format-calls.ts';
+import { listOpeningSentences } from './format-opening.ts';
 import { formatMemoryTable, formatRunDetails } from './format-run-details.ts';
 
 interface ResultOptions {
@@ -30,7 +31,7 @@ export function formatScenarioResult(
   result: ScenarioResult,
   { summary, details = false, memory = false }: ResultOptions = {},
 ): string {
-  const sentences = [...(summary ? describeSummary(summary, result) : []), ...describeRanges(result)];
+  const sentences = [...(summary ? listOpeningSentences(summary, result) : []), ...describeRanges(result)];
   const caveats = summary ? listCaveats(summary, result) : [];
   const measured = summary ? measuredLines(summary, scenario, listNoticeTexts(result), details) : [];
   const notices = listNoticeTexts(result).filter((text) => !caveats.some((one) => one.includes(text)));
@@ -60,18 +61,6 @@ export function formatScenarioResult(
 
 function formatRow(label: string, text: string): string {
   return wrapWithPrefix(text, `  ${label.padEnd(9)}`, COLUMNS);
-}
-
-/** Leaves out the sentences that the lines about ranges and findings would repeat. */
-function describeSummary(
-  { headline, outcome, alerts }: RunAccount,
-  { groups, findings }: ScenarioResult,
-): string[] {
-  return [
-    `${headline}.`,
-    ...(groups === undefined ? [outcome] : []),
-    ...(findings.length === 0 ? alerts : []),
-  ];
 }
 
 /** With many ranges, the summary's other caveats repeat the lines about ranges. */

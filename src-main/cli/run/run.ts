@@ -4,7 +4,6 @@
  */
 import { existsSync } from 'node:fs';
 import type { RunAccount } from '../../explain/summary/opening/load-run-account.ts';
-import { getErrorMessage } from '../../runtime/error-message.ts';
 import type { CheckedTraceListener } from '../../scenarios/evaluate-scenario.ts';
 import { formatCliCommand } from '../../runtime/command-text.ts';
 import { findIncidentEntry } from '../../scenarios/incidents/incident-entry.ts';
@@ -13,10 +12,11 @@ import { replacePlantedBug } from '../../scenarios/with-bug.ts';
 import { formatIncident } from './format-incident.ts';
 import { formatScenarioResult } from './format-scenario-result.ts';
 import { parseBugFlag } from './option-flag.ts';
-import { print, printJson, printProgress, UsageError, printError, printWarning } from '../output.ts';
+import { print, printJson, printProgress, UsageError, printError } from '../output.ts';
 import { readProgramFlags, type ProgramFlags } from '../programs/program-flags.ts';
 import type { RunFlags } from './plan-requested-run.ts';
 import { runScenarioWithFlags } from './scenario-run.ts';
+import { trySummarize } from './try-summarize.ts';
 import { VERDICT_LABELS } from '../verdict-colours.ts';
 import { withInputFile } from '../traces/piped-inputs.ts';
 import { loadScenarioByName } from '../../scenarios/user-scenarios.ts';
@@ -45,13 +45,7 @@ export async function runScenarioCommand(
     : await import('../../explain/summary/opening/load-run-account.ts');
   let summary: RunAccount | undefined;
   const summarize: CheckedTraceListener = async (ask, verdict) => {
-    try {
-      summary = await summaries?.loadRunAccount(ask, verdict);
-    } catch (error) {
-      summary = undefined;
-      // The verdict does not depend on the summary, and must still be printed.
-      printWarning(`The run could not be summarized: ${getErrorMessage(error)}`);
-    }
+    summary = await trySummarize(() => summaries?.loadRunAccount(ask, verdict));
   };
   const result = await runScenarioWithFlags({ ...source, name }, flags, program, summarize);
   if (result.failure !== null) printError(result.failure);

@@ -51,7 +51,7 @@ export function formatDiagnosis(
   notes: readonly string[],
 ): string {
   const summary = toDisplayNames(diagnosis, new Map(Object.entries(diagnosis.displayNames ?? {})));
-  const { headline, outcome, caveats, effects, otherFaults, checks } = summary;
+  const { headline, outcome, facts, caveats, effects, otherFaults, checks } = summary;
   const violations = checks?.violations ?? 0;
   const closing = [
     ...(otherFaults.length > 0 ? [formatOtherFaults(otherFaults, { isNumbered: true })] : []),
@@ -62,7 +62,7 @@ export function formatDiagnosis(
     ...notes,
   ].flatMap((note) => wrapLines(note, COLUMNS, NOTE_LINES_MAX));
   const blocks = [
-    [headline, outcome, caveats.join(' ')]
+    [headline, outcome, facts.join(' '), caveats.join(' ')]
       .filter(Boolean)
       .flatMap((text) => wrapLines(text, COLUMNS, OPENING_LINES_MAX)),
   ];

@@ -3,9 +3,11 @@ import { IS_ANSWERED } from '../../trace/model/state/answers.ts';
 import {
   CATCH_UP_TYPES,
   CHAIN_START_KINDS,
+  HAS_APPLIED_ENTRY,
   IS_ACKNOWLEDGED_WRITE,
   IS_LOG_CHANGE_OR_WRITE,
   IS_MESSAGE_OF_ELECTION,
+  IS_RESTART,
 } from '../../trace/reader/queries/costs/cost-sql.ts';
 import { LATENCY_MEASURES } from './latency-measures.ts';
 import { LOST_WRITES_SQL } from './lost-writes-sql.ts';
@@ -239,12 +241,12 @@ SELECT max((SELECT count(*) FROM down WHERE from_ns <= since_ns AND to_ns >= com
 FROM first_write WHERE completed_ns IS NOT NULL`,
   `WITH back AS (
   SELECT max(at_ns) AS at_ns FROM trial
-  WHERE kind = 'fault-ended' OR (kind = 'process-spawned' AND body ->> '$.of' > 1) OR kind = 'process-resumed'
+  WHERE kind = 'fault-ended' OR ${IS_RESTART} OR kind = 'process-resumed'
 ),
 goal AS MATERIALIZED (SELECT back.at_ns, (SELECT max(body ->> '$.to') FROM trial c WHERE kind = 'commit' AND c.at_ns <= back.at_ns) AS entry FROM back),
 there AS MATERIALIZED (
   SELECT source, min(t.at_ns) AS at_ns FROM trial t, goal
-  WHERE (kind = 'apply' AND body ->> '$.to' >= entry) OR (kind = 'restore' AND body ->> '$.index' >= entry) GROUP BY source
+  WHERE ${HAS_APPLIED_ENTRY} GROUP BY source
 )
 SELECT iif(count(there.at_ns) = count(*), max(0, max(there.at_ns) - goal.at_ns) / 1e6, NULL) AS catchUp,
   (end_ns - goal.at_ns) / 1e6 AS catchUpAtLeast

@@ -59,6 +59,8 @@ import {
 } from './log-coverage.ts';
 import { loadLongestMemberGap } from './member-gap.ts';
 import { describeOutcome } from './opening/outcome.ts';
+import { loadFirstLeaderWait } from './opening/first-leader.ts';
+import { loadFacts } from './opening/load-facts.ts';
 import { judgeRunRecovery } from './opening/recovery.ts';
 import { addDataLoss, findDataLoss } from './find-data-loss.ts';
 import { widenToAllRanges } from './opening/range-summary.ts';
@@ -120,6 +122,7 @@ export async function summarizeIncidents(
     longWait: await loadLongWait(ask, longestWait, incidents, run),
     backlog: info.operations > 0 || info.groups ? (await ask('backlog', {})).backlog : null,
     memberGap: await loadLongestMemberGap(ask, incidents, run),
+    firstLeader: info.groups ? undefined : await loadFirstLeaderWait(ask, run, incidents),
     incidents,
     incidentCount: count,
     claims,
@@ -147,6 +150,7 @@ export async function summarizeIncidents(
   const summary: IncidentSummary = {
     headline: formatHeadline(result),
     ...outcome,
+    ...(await loadFacts(ask, result)),
     caveats: [...outcome.caveats, ...listSimulationCaveats(result)],
     lostWrites: dataLoss?.writes ?? null,
     alerts: [...program.mistakes, ...(findings.length > 0 ? verdictSentences : [])],

@@ -4,6 +4,7 @@ import type { NodeId } from '../../consensus/replica.ts';
 import type { MeasureCertainty } from '../../trace/model/coverage/certainty.ts';
 import type { EventId, Nanoseconds } from '../../trace/model/events.ts';
 import type { FaultRow } from '../../trace/model/queries/rows.ts';
+import type { CatchUp } from '../../trace/model/queries/run-metrics.ts';
 import type { SourceLine } from '../../trace/model/source-lines.ts';
 import type { Cause, IncidentClaim, IncidentKind, LostMajority, RemedyId } from './diagnosis.ts';
 import type { DescribedSlowdown, WriteEffect } from './slowdowns.ts';
@@ -106,6 +107,13 @@ export interface IncidentSummary extends WarningAccount, Story {
   readonly headline: string;
   /** The one sentence below the headline. It usually says how the run ended. */
   readonly outcome: string;
+  /** The short sentences that follow the outcome. They put the next three fields into words. */
+  readonly facts: readonly string[];
+  /** Null unless a round of the first election failed. A wait that is an incident of its own is not repeated here. */
+  readonly firstLeaderWaitMs: number | null;
+  readonly catchUps: readonly CatchUp[];
+  /** True if the checks prove that no acknowledged write was lost. False does not mean that one was. */
+  readonly noWriteLost: boolean;
   /** The sentences that limit or qualify the headline and the outcome, such as those about missing logs. */
   readonly caveats: readonly string[];
   /** The number of acknowledged writes that were lost. Null unless a check has counted at least one. */

@@ -43,7 +43,7 @@ export function renderOpening(data: ReportData): Markup {
   return html`<header>
       <p class="muted">${info.title}</p>
       <h1>${summary.headline}</h1>
-      <p class="lead">${summary.outcome}</p>
+      <p class="lead">${[summary.outcome, ...summary.facts].join(' ')}</p>
       ${summary.caveats.length > 0 && html`<p class="muted">${summary.caveats.join(' ')}</p>`}
       ${info.isMissingEvents === true && html`<p class="alert">${MISSING_EVENTS_NOTE}</p>`}
       ${summary.alerts.length > 0 && html`<p class="alert">${summary.alerts.join(' ')} ${link}</p>`}

@@ -34,6 +34,8 @@ export function listQueryExamples(trace: TraceHandle): QueryExamples {
       { fromNs: 0, toNs: 1e12, sample: 20 },
     ],
     electionRounds: [{ election: 1 }, { election: 2 }, { election: 'open' }],
+    electionMessages: [{ election: 1 }, { election: 2 }],
+    catchUps: [{}],
     keyMoments: [{}],
     backlog: [{}],
     writeLatency: [{}],

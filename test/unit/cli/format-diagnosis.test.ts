@@ -37,6 +37,7 @@ function format(incidents: object[], more: object = {}, notes: string[] = []): s
     })),
     headline: 'No leader for 6 s',
     outcome: 'It recovered.',
+    facts: [],
     caveats: [],
     checks: null,
     ...more,

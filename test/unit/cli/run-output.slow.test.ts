@@ -74,6 +74,37 @@ describe('run', () => {
     expect(format(changes)).toContain(warning);
   });
 
+  it('gives the latency of a run without faults, and says that no write was lost', async () => {
+    const steps = [{ after: '1s', end: 'run' }];
+    writeFileSync(
+      inFolder('calm.yaml'),
+      formatScenario({ cluster: { nodes: 3 }, workload: { clients: 2, perSecond: 50 }, steps }),
+    );
+    const { stdout } = await simulate(inFolder('calm.yaml'), 'calm.qlab');
+    const { writeLatencyMs } = JSON.parse(
+      (await simulate(inFolder('calm.yaml'), 'calm.qlab', '--json')).stdout,
+    );
+    expect(stdout).toContain(`A typical write took ${writeLatencyMs.p50.toFixed(2)} ms.`);
+    expect(stdout).toContain('No acknowledged write was lost.');
+  });
+
+  it('gives the messages of each election with --details', () => {
+    expect(result.elections.map(({ messages }) => messages)).toEqual([4, 3]);
+    expect(format({}, true)).toMatch(/ messages\n.* 4\n.* 3\n/);
+  });
+
+  it('opens with the same lines as a fork that changes nothing', async () => {
+    const forked = await callCli(
+      'fork',
+      inFolder('crash.qlab'),
+      '--at',
+      '500ms',
+      '--trace',
+      inFolder('fork.qlab'),
+    );
+    expect(forked.stdout.split('\n\n')[0]).toBe(crash.stdout.split('\n\n')[0]);
+  });
+
   it('prints an expected finding once', async () => {
     const { stdout } = await simulate('bugs/stale-read', 'bug.qlab', '--details');
     expect(stdout.match(/Read console\/4/g)).toHaveLength(1);

@@ -163,6 +163,7 @@ export class FakeLab implements BackendConnection {
     this.onQuery('elections', () => ({ elections: [] }));
     this.onQuery('leaderless', () => ({ leaderless: [] }));
     this.onQuery('outages', () => ({ outages: [] }));
+    this.onQuery('catchUps', () => ({ catchUps: [] }));
     this.onQuery('keyMoments', () => ({
       unanswered: null,
       firstFinding: null,

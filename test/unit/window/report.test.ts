@@ -92,6 +92,7 @@ function trace(changes: Partial<Record<QueryName, unknown>> = {}): TraceQueryFun
     keyMoments: { unanswered: null },
     writeTimings: { timings: [] },
     backlog: { backlog: null },
+    catchUps: { catchUps: [] },
     clientImpact: { ok: 5, fail: 0, unknown: 1, open: 0, unanswered: null },
     events: { events: [] },
     totals: {

@@ -84,11 +84,20 @@ export function isVerdictMain({ info, stalls }: RunResult): boolean {
   return info.coverage.clients !== 'none' && !hasKnownLeaders(info) && stalls.length === 0;
 }
 
+/** True if faults were active while rounds of the first election failed, and the run has nothing graver to report. */
+export function isFirstLeaderMain(result: RunResult): boolean {
+  const { firstLeader, incidents, info, slowdowns } = result;
+  if (!firstLeader?.isAfterFault || info.givenLogs || info.isMissingEvents || slowdowns.length > 0)
+    return false;
+  return areIncidentsMild(incidents, info) && formatFailedChecks(result) === undefined;
+}
+
 function formatIncidents(result: RunResult): string {
   const { info, incidents, unlisted } = result;
   const slowdown = findMainSlowdown(result);
   if (slowdown) return slowdown.title;
   if (isVerdictMain(result)) return formatVerdict(result);
+  if (isFirstLeaderMain(result)) return `${formatSubject(info)} ${result.firstLeader?.predicate}`;
   const main = selectMainIncidents(incidents, info);
   const [first] = main;
   if (first === undefined)

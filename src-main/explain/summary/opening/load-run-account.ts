@@ -25,7 +25,7 @@ import { readRunTimers } from '../../causes/run-timers.ts';
 
 export interface RunAccount extends Pick<
   IncidentSummary,
-  'headline' | 'outcome' | 'caveats' | 'alerts' | 'lostWrites'
+  'headline' | 'outcome' | 'facts' | 'caveats' | 'alerts' | 'lostWrites'
 > {
   /** What the faults did to writes, beyond what the opening says. It may be empty. */
   readonly writes: string;
@@ -74,7 +74,7 @@ async function describeWrites(
     .join(' ');
 }
 
-/** Describes the largest slowdown, as far as the opening has not, or else all writes of a run with faults. */
+/** Describes the largest slowdown, as far as the opening has not, or else all writes. */
 async function describeLatency(
   ask: TraceQueryFunction,
   summary: IncidentSummary,
@@ -88,7 +88,7 @@ async function describeLatency(
       `${formatSlowdownComparison(largest, run)}.`,
       ...listSlowdownCaveats(largest),
     ].join(' ');
-  if (run.faults.length === 0 || !hasClientTimes(run.info.coverage)) return '';
+  if (!hasClientTimes(run.info.coverage)) return '';
   const { whole } = await ask('writeLatency', {});
   const { title, text } = describeAllWrites(whole);
   // The writes that were answered say nothing about a run that ends in an outage.

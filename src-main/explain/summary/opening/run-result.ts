@@ -7,6 +7,7 @@ import type { DataLoss } from '../find-data-loss.ts';
 import type { IncidentRows, RunRows } from '../find-incidents.ts';
 import type { LongWait } from '../long-waits.ts';
 import type { MemberGap } from '../member-gap.ts';
+import type { FirstLeaderWait } from './first-leader.ts';
 
 export interface RunResult extends RunRows {
   /** The listed incidents, which may be fewer than `incidentCount`. */
@@ -19,6 +20,7 @@ export interface RunResult extends RunRows {
   readonly longestOutage: Incident | undefined;
   readonly longWait: LongWait | undefined;
   readonly memberGap: MemberGap | undefined;
+  readonly firstLeader: FirstLeaderWait | undefined;
   readonly backlog: Backlog | null;
   readonly verdict: RunVerdict | null;
   /** The ids of the violated rules. */

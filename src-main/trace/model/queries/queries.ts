@@ -15,7 +15,7 @@ import type { Coverage } from '../coverage/coverage.ts';
 import type { EventId, Nanoseconds, SimulatedScenarioSettings, TraceEvent } from '../events.ts';
 import type { GivenLogsStart } from '../given-logs-start.ts';
 import type { GroupOverview, GroupTally } from '../groups.ts';
-import type { ConsensusCosts, RunMetrics } from './run-metrics.ts';
+import type { CatchUp, ConsensusCosts, RunMetrics } from './run-metrics.ts';
 import type { NodeLogsSlice } from './log-window.ts';
 import type {
   BookmarkRow,
@@ -266,6 +266,10 @@ interface TraceQueries {
   elections: { elections: ElectionRow[] };
   /** Returns the rounds of the election with this number, or of the one that no node has won yet, if there is one. */
   electionRounds: ElectionRounds | null;
+  /** Returns the number of messages of the election with this number, or null if the trace lacks some of them. */
+  electionMessages: { messages: number | null };
+  /** Lists the restarted nodes that had missed entries. Empty if the trace does not show when nodes apply entries. */
+  catchUps: { catchUps: CatchUp[] };
   /** Returns where the time of writes went. With `sample`, the whole result describes only about that many operations. */
   latencyParts: LatencyParts;
   keyMoments: RunHighlights;

@@ -109,6 +109,8 @@ export const querySchemas = {
   elections: nothing,
   latencyParts: z.strictObject({ ...span, sample: z.number().int().min(1).optional() }),
   electionRounds: z.strictObject({ election: z.union([z.number().int().min(1), z.literal('open')]) }),
+  electionMessages: z.strictObject({ election: z.number().int().min(1) }),
+  catchUps: nothing,
   keyMoments: nothing,
   groups: nothing,
   clientImpact: z.strictObject(span),

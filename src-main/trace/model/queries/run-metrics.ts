@@ -50,3 +50,15 @@ export interface ConsensusCosts {
   /** The number of no-op entries, which no client requested. */
   noOps: number | null;
 }
+
+/** How long a node took, after its last restart, to apply every entry that was committed by then. */
+export interface CatchUp {
+  readonly node: string;
+  /** The time of that restart. */
+  readonly atMs: number;
+  /** How often the node was restarted in the run. */
+  readonly restarts: number;
+  readonly outcome: 'caught-up' | 'behind' | 'went-down';
+  /** From the restart until the node had caught up, the run ended (`behind`), or the node went down again. */
+  readonly ms: number;
+}

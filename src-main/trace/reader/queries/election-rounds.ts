@@ -35,8 +35,8 @@ import { QuorumGapTracker } from '../../model/rounds/quorum-gaps.ts';
 /** The limits on the events that are read for one election, and on the candidacies that are listed. */
 const EVENTS_MAX = 200_000;
 const CANDIDACIES_MAX = 2_000;
-/** A reply of another system that is sent within this time after the election is late, and not missing. */
-const LATE_REPLY_NS = 1e9;
+/** A reply that is sent within this time after the election is late, and not missing. */
+export const LATE_REPLY_NS = 1e9;
 
 /** The events that change a voter's status, term, log, configuration or links. */
 const STATE_KINDS: readonly EventKind[] = [

@@ -10,6 +10,8 @@ import { queryStateChanges } from './events/changes.ts';
 import { queryClientImpact } from './clients/client-impact.ts';
 import { queryWriteTimings } from './clients/write-timings.ts';
 import { queryCommits } from './timeline/commits.ts';
+import { queryCatchUps } from './costs/catch-ups.ts';
+import { queryElectionMessages } from './costs/election-messages.ts';
 import { queryConsensusCosts } from './costs/costs.ts';
 import { querySignificantEvents } from './events/outline.ts';
 import { queryEventDensity } from './timeline/density.ts';
@@ -59,6 +61,8 @@ export const queryHandlers: {
   elections: queryElections,
   latencyParts: queryLatencyParts,
   electionRounds: queryElectionRounds,
+  electionMessages: queryElectionMessages,
+  catchUps: queryCatchUps,
   keyMoments: queryRunHighlights,
   groups: ({ database }) => readGroupOverview(database),
   clientImpact: queryClientImpact,

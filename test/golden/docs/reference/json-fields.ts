@@ -23,7 +23,7 @@ export const RUN_JSON_FIELD_DOCS: Fields<ScenarioResult> = {
   expectations:
     'a list of the expectations, each with `text`, `met` and `measured`. An item also has `judged: false` if it could not be evaluated, `atMs` if it failed at a known time, and `step` if a step declared it',
   elections:
-    'a list of the elections, each with its phases, `leaderlessMs`, `downtimeMs` and [rounds](#election-rounds)',
+    'a list of the elections, each with its phases, `leaderlessMs`, `downtimeMs`, `messages` (as the measure `messagesPerElection` counts them, or null) and [rounds](#election-rounds)',
   openElection: 'the election that no node had won at the end, with its rounds; absent if there was none',
   leaderless:
     'every period in which no leader could commit, with or without an election: `atMs`, `leader`, `ms`, `endedBy`, `term`',
@@ -34,6 +34,9 @@ export const RUN_JSON_FIELD_DOCS: Fields<ScenarioResult> = {
     'basic Paxos only: for each `node`, the number of ballots `chosen` and the number `outbid` (preempted)',
   longestDowntime:
     'the longest time in which clients waited and got no answer: `atMs` and `ms`. It is null without clients, or with `--keep windows`',
+  writeLatencyMs:
+    'the latency of all writes: `p50`, `p99` and `isLowerBound`; absent if no write was acknowledged, and with many groups',
+  catchUps: 'the [catch-up](#catch-up) of restarted nodes; absent if there was none',
   operations:
     'client operations: `invoked`, `acknowledged`, `failed` and `unknown`. `lost` counts acknowledged writes that were overwritten or are on no disk, and `underReplicated` those on fewer disks than a quorum; each is null if it cannot be determined',
   backlog: 'present if the clients were [behind their rate](#a-backlog) when a workload ended',

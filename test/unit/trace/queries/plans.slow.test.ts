@@ -74,6 +74,8 @@ function askEverything(): void {
   ask('latencyParts', { fromNs: 0, toNs: 1e12, sample: 200 });
   ask('electionRounds', { election: 1 });
   ask('electionRounds', { election: 'open' });
+  ask('electionMessages', { election: 2 });
+  ask('catchUps', {});
   ask('keyMoments', {});
   ask('groups', {});
   ask('clientImpact', { fromNs: 1e9, toNs: 2e9 });

@@ -16,6 +16,11 @@ export const IS_MESSAGE_OF_ELECTION = `(m.rank = 0 AND m.term <= e.term AND (
       AND (asked.sender, asked.receiver) = (m.receiver, m.sender) AND asked.delivered_ns <= m.sent_ns
   ))
 ))`;
+/** Selects the events with which a process is started again. */
+export const IS_RESTART = "(kind = 'process-spawned' AND body ->> '$.of' > 1)";
+/** Selects the events after which a node's state machine includes the index `entry`. */
+export const HAS_APPLIED_ENTRY =
+  "(kind = 'apply' AND body ->> '$.to' >= entry) OR (kind = 'restore' AND body ->> '$.index' >= entry)";
 /** The types of the messages that bring a new leader up to date. */
 export const CATCH_UP_TYPES = "('Learn', 'Chosen', 'InstallSnapshot', 'InstallSnapshotReply')";
 /** The kinds of events at which a causal chain starts. Their own causes are unrelated to the chain. */

@@ -11,14 +11,14 @@ import type { PaxosSlotRange } from '../../../model/protocols/ballot-progress.ts
 import type { ConsensusCosts } from '../../../model/queries/run-metrics.ts';
 import { isLeaderlessProtocol } from '../../../model/protocols/protocols.ts';
 import type { ElectionRow } from '../../../model/queries/rows.ts';
-import { MESSAGE_DELAY_THRESHOLDS_NS } from '../../../schema.ts';
 import { MESSAGE_PRIORITY_ELECTION, MESSAGE_PRIORITY_ENTRIES } from '../../../recorder/message-facts.ts';
 import type { QueryableTrace } from '../../queryable-trace.ts';
 import { readElections, readLeaderlessPeriods } from '../../rows.ts';
 import { queryClientImpact } from '../clients/client-impact.ts';
 import { countCommands } from './command-count.ts';
 import { computeBasicPaxosCosts } from './basic-paxos-costs.ts';
-import { CATCH_UP_TYPES, IS_MESSAGE_OF_ELECTION } from './cost-sql.ts';
+import { CATCH_UP_TYPES } from './cost-sql.ts';
+import { countElectionMessages, SPANS } from './election-messages.ts';
 import { computeMedianRoundTrips } from './round-trips.ts';
 import { estimateFsyncsPerCommand } from './syncs.ts';
 import { findSlotsRecoveredByNewLeader } from '../paxos/recovered-slots.ts';
@@ -26,7 +26,6 @@ import { readRunBounds } from '../run-bounds.ts';
 import { getTraceEndNs } from '../state-at.ts';
 
 const ELECTIONS_MAX = 100_000;
-const SPANS = [...MESSAGE_DELAY_THRESHOLDS_NS, Infinity].map((_, span) => span).join(', ');
 
 /** Implements the `costs` query. A cost is null if the trace does not record the data for it. */
 export function queryConsensusCosts(trace: QueryableTrace): ConsensusCosts {
@@ -43,8 +42,7 @@ function recordedCosts(trace: QueryableTrace): ConsensusCosts {
   const elections = readElections(trace.database, ELECTIONS_MAX).filter(
     ({ electedNs }) => electedNs <= endNs,
   );
-  const failover = listFailoverElections(trace, endNs, elections);
-  const [first, election] = [failover[0], failover.at(-1)];
+  const election = listFailoverElections(trace, endNs, elections).at(-1);
   if (!isWhole(trace)) return { ...UNKNOWN, downtimeMs: election?.downtimeMs ?? null };
   const taken = recovered(trace, elections);
   const protocol = trace.statement('SELECT protocol FROM run').pluck().get() as string;
@@ -53,7 +51,7 @@ function recordedCosts(trace: QueryableTrace): ConsensusCosts {
     ...UNKNOWN,
     ...perCommandCosts(trace, startNs, endNs, isLed, taken.noOps),
     downtimeMs: election ? measureWait(trace, endNs, election) : null,
-    ...(first && election && leaderChangeCosts(trace, endNs, first, election)),
+    ...(election && leaderChangeCosts(trace, endNs, election)),
     ...(isLed ? taken : computeBasicPaxosCosts(trace, endNs)),
   };
 }
@@ -133,26 +131,18 @@ function listFailoverElections(
 function leaderChangeCosts(
   trace: QueryableTrace,
   endNs: Nanoseconds,
-  { number, lostNs }: ElectionRow,
-  { leader, term, electedNs }: ElectionRow,
+  election: ElectionRow,
 ): Pick<ConsensusCosts, 'changeMessages' | 'changeBytes'> {
-  return trace
+  const { leader, startedNs, electedNs } = election;
+  const votes = countElectionMessages(trace, election, endNs);
+  const catchUp = trace
     .statement(
-      `SELECT count(*) AS changeMessages, coalesce(sum(bytes), 0) AS changeBytes FROM (
-        SELECT bytes FROM (
-          SELECT @term AS term, @lostNs AS lost_ns, term AS previous_term FROM election WHERE number = @number - 1
-        ) e CROSS JOIN message m INDEXED BY message_by_rank
-        WHERE span IN (${SPANS}) AND sent_ns >= @lostNs AND sent_ns <= @endNs AND ${IS_MESSAGE_OF_ELECTION}
-        UNION ALL
-        SELECT bytes FROM message INDEXED BY message_by_rank
-        WHERE rank = ${MESSAGE_PRIORITY_ENTRIES} AND span IN (${SPANS}) AND sent_ns >= @lostNs AND sent_ns <= @electedNs
-          AND type IN ${CATCH_UP_TYPES} AND @leader IN (sender, receiver)
-      )`,
+      `SELECT count(*) AS messages, coalesce(sum(bytes), 0) AS bytes FROM message INDEXED BY message_by_rank
+      WHERE rank = ${MESSAGE_PRIORITY_ENTRIES} AND span IN (${SPANS}) AND sent_ns >= @startedNs AND sent_ns <= @electedNs
+        AND type IN ${CATCH_UP_TYPES} AND @leader IN (sender, receiver)`,
     )
-    .get({ lostNs: lostNs ?? 0, endNs, number, term, leader, electedNs }) as Pick<
-    ConsensusCosts,
-    'changeMessages' | 'changeBytes'
-  >;
+    .get({ startedNs, leader, electedNs }) as typeof votes;
+  return { changeMessages: votes.messages + catchUp.messages, changeBytes: votes.bytes + catchUp.bytes };
 }
 
 /** Counts the slots that new leaders re-proposed or filled with no-ops. */
