@@ -18,7 +18,7 @@ CREATE TEMP VIEW decisive AS SELECT * FROM loss, (
 )
 WHERE lost_ns >= fault_ns ORDER BY lost_ns LIMIT 1;
 CREATE TEMP VIEW replacing AS SELECT e.number, e.term, e.leader, e.elected_ns, e.first_commit_ns,
-  e.detection_ms, e.campaign_ms, e.first_commit_ms, e.downtime_ms, earliest.lost_ns, previous.term AS previous_term
+  e.detection_ms, e.campaign_ms, e.first_commit_ms, e.downtime_ms, min(coalesce(earliest.lost_ns, earliest.started_ns), earliest.first_candidacy_ns) AS lost_ns, previous.term AS previous_term
 FROM decisive JOIN election e USING (number) JOIN election earliest ON earliest.number = first_number
 JOIN election previous ON previous.number = first_number - 1;
 CREATE TEMP VIEW led AS SELECT protocol <> 'basic-paxos' AS is_led FROM run;

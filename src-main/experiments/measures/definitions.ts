@@ -51,7 +51,7 @@ const ONE_GROUP_DEFINITIONS = {
   messagesPerDecision: 'the number of replication messages other than heartbeats',
   bytesPerDecision: 'the total size of the messages that `messagesPerDecision` counts',
   messagesPerElection:
-    'the number of vote or promise requests and their replies, from the loss of the leader up to the term of the next leader, including terms with split votes and replies that are sent after that leader has won',
+    'the number of vote or promise requests and their replies, from the loss of the leader (or the candidacy that deposed it) up to the term of the next leader, including terms with split votes and replies that are sent after that leader has won',
   bytesPerElection: 'the total size of the messages that `messagesPerElection` counts',
   messagesPerLeaderChange:
     'the number of election messages, plus the messages that the next leader needed to catch up. Paxos may need many catch-up messages, because a lagging node can win',

@@ -55,7 +55,12 @@ describe('a restarted node', () => {
   });
 
   it('is not said to be behind entries that were lost', async () => {
-    const steps = [{ lyingDisk: 'all' }, { after: '1s', powerLoss: { node: 'all', kept: 0 } }, { after: '2s', heal: 'all' }, end];
+    const steps = [
+      { lyingDisk: 'all' },
+      { after: '1s', powerLoss: { node: 'all', kept: 0 } },
+      { after: '2s', heal: 'all' },
+      end,
+    ];
     const { lostWrites, facts } = await summarize({}, steps);
     expect(lostWrites).toBeGreaterThan(0);
     expect(facts).toEqual([]);
@@ -80,6 +85,12 @@ it.for(['raft', 'paxos'])(
     expect([messages, measures['messagesPerElection']]).toEqual([7, 7]);
   },
 );
+
+it('counts the messages of an election that deposes a working leader', async () => {
+  const steps = [{ campaign: 'n1' }, { after: '100ms', campaign: 'n2' }, end];
+  const { messages, measures } = await summarize({ awaitLeader: false }, steps, {});
+  expect([messages, measures['messagesPerElection']]).toEqual([4, 4]);
+});
 
 it('does not say that no write was lost if the run ends in an outage', async () => {
   const steps = [{ after: '300ms', kill: 'n1' }, { kill: 'n2' }, { after: '2s', end: 'run' }];

@@ -20,7 +20,7 @@ export interface FirstLeaderWait {
   readonly predicate: string;
 }
 
-/** Returns undefined if no round failed, or if the wait was so long that it is an incident of its own. */
+/** Returns undefined if no round failed, or if the wait is an incident of its own. */
 export async function loadFirstLeaderWait(
   ask: TraceQueryFunction,
   run: RunRows,

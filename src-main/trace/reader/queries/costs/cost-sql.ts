@@ -16,6 +16,9 @@ export const IS_MESSAGE_OF_ELECTION = `(m.rank = 0 AND m.term <= e.term AND (
       AND (asked.sender, asked.receiver) = (m.receiver, m.sender) AND asked.delivered_ns <= m.sent_ns
   ))
 ))`;
+/** The time from which the messages of the election `earliest` count. A candidacy can precede the loss that it causes. */
+export const ELECTION_START_NS =
+  'min(coalesce(earliest.lost_ns, earliest.started_ns), earliest.first_candidacy_ns)';
 /** Selects the events with which a process is started again. */
 export const IS_RESTART = "(kind = 'process-spawned' AND body ->> '$.of' > 1)";
 /** Selects the events after which a node's state machine includes the index `entry`. */

@@ -18,7 +18,7 @@ import { queryClientImpact } from '../clients/client-impact.ts';
 import { countCommands } from './command-count.ts';
 import { computeBasicPaxosCosts } from './basic-paxos-costs.ts';
 import { CATCH_UP_TYPES } from './cost-sql.ts';
-import { countElectionMessages, SPANS } from './election-messages.ts';
+import { COUNTED_ELECTION, countElectionMessages, SPANS } from './election-messages.ts';
 import { computeMedianRoundTrips } from './round-trips.ts';
 import { estimateFsyncsPerCommand } from './syncs.ts';
 import { findSlotsRecoveredByNewLeader } from '../paxos/recovered-slots.ts';
@@ -133,15 +133,16 @@ function leaderChangeCosts(
   endNs: Nanoseconds,
   election: ElectionRow,
 ): Pick<ConsensusCosts, 'changeMessages' | 'changeBytes'> {
-  const { leader, startedNs, electedNs } = election;
+  const { number, term, leader, startedNs, electedNs } = election;
   const votes = countElectionMessages(trace, election, endNs);
   const catchUp = trace
     .statement(
-      `SELECT count(*) AS messages, coalesce(sum(bytes), 0) AS bytes FROM message INDEXED BY message_by_rank
-      WHERE rank = ${MESSAGE_PRIORITY_ENTRIES} AND span IN (${SPANS}) AND sent_ns >= @startedNs AND sent_ns <= @electedNs
+      `SELECT count(*) AS messages, coalesce(sum(bytes), 0) AS bytes
+      FROM ${COUNTED_ELECTION} e CROSS JOIN message INDEXED BY message_by_rank
+      WHERE rank = ${MESSAGE_PRIORITY_ENTRIES} AND span IN (${SPANS}) AND sent_ns >= e.lost_ns AND sent_ns <= @electedNs
         AND type IN ${CATCH_UP_TYPES} AND @leader IN (sender, receiver)`,
     )
-    .get({ startedNs, leader, electedNs }) as typeof votes;
+    .get({ number, term, startedNs, leader, electedNs }) as typeof votes;
   return { changeMessages: votes.messages + catchUp.messages, changeBytes: votes.bytes + catchUp.bytes };
 }
 

@@ -11,10 +11,17 @@ import { LATE_REPLY_NS } from '../election-rounds.ts';
 import { readRunBounds } from '../run-bounds.ts';
 import { getTraceEndNs } from '../state-at.ts';
 import { overlapsDiscardedRange } from '../timeline/time-slots.ts';
-import { IS_MESSAGE_OF_ELECTION } from './cost-sql.ts';
+import { ELECTION_START_NS, IS_MESSAGE_OF_ELECTION } from './cost-sql.ts';
 
 /** Every value of `message.span`. Listing them lets SQLite use the index `message_by_rank` for a time range. */
 export const SPANS = [...MESSAGE_DELAY_THRESHOLDS_NS, Infinity].map((_, span) => span).join(', ');
+
+/** The row `e` for `IS_MESSAGE_OF_ELECTION`. It starts with the earliest election of the same failover. */
+export const COUNTED_ELECTION = `(
+  SELECT @term AS term, ${ELECTION_START_NS} AS lost_ns,
+    coalesce((SELECT term FROM election WHERE number = earliest.number - 1), 0) AS previous_term
+  FROM election earliest WHERE started_ns = @startedNs AND number >= min(@number, 2) ORDER BY number LIMIT 1
+)`;
 
 /** Implements the `electionMessages` query. */
 export function queryElectionMessages(
@@ -42,17 +49,14 @@ function getLastMessageNs(election: ElectionRow, next: ElectionRow | undefined):
 /** Counts from the loss of the last working leader, so the count includes leaders that could not commit. */
 export function countElectionMessages(
   trace: QueryableTrace,
-  { term, startedNs }: ElectionRow,
+  { number, term, startedNs }: ElectionRow,
   toNs: Nanoseconds,
 ): { messages: number; bytes: number } {
   return trace
     .statement(
-      `SELECT count(*) AS messages, coalesce(sum(bytes), 0) AS bytes FROM (
-        SELECT @term AS term, @startedNs AS lost_ns, coalesce((
-          SELECT term FROM election WHERE started_ns < @startedNs ORDER BY number DESC LIMIT 1
-        ), 0) AS previous_term
-      ) e CROSS JOIN message m INDEXED BY message_by_rank
-      WHERE span IN (${SPANS}) AND sent_ns >= @startedNs AND sent_ns <= @toNs AND ${IS_MESSAGE_OF_ELECTION}`,
+      `SELECT count(*) AS messages, coalesce(sum(bytes), 0) AS bytes
+      FROM ${COUNTED_ELECTION} e CROSS JOIN message m INDEXED BY message_by_rank
+      WHERE span IN (${SPANS}) AND sent_ns >= e.lost_ns AND sent_ns <= @toNs AND ${IS_MESSAGE_OF_ELECTION}`,
     )
-    .get({ term, startedNs, toNs }) as { messages: number; bytes: number };
+    .get({ number, term, startedNs, toNs }) as { messages: number; bytes: number };
 }
