@@ -122,7 +122,7 @@ export async function summarizeIncidents(
     longWait: await loadLongWait(ask, longestWait, incidents, run),
     backlog: info.operations > 0 || info.groups ? (await ask('backlog', {})).backlog : null,
     memberGap: await loadLongestMemberGap(ask, incidents, run),
-    firstLeader: info.groups ? undefined : await loadFirstLeaderWait(ask, run, incidents),
+    firstLeader: await loadFirstLeaderWait(ask, run, incidents),
     incidents,
     incidentCount: count,
     claims,

@@ -26,10 +26,11 @@ export async function loadFirstLeaderWait(
   run: RunRows,
   incidents: readonly Incident[],
 ): Promise<FirstLeaderWait | undefined> {
-  const { coverage, protocol } = run.info;
+  const { coverage, protocol, groups } = run.info;
   const words = getVocabulary(protocol, coverage);
+  if (groups || !words.isLed) return undefined;
   // Logs and the trace of a library may begin while there is a leader.
-  if (!words.isLed || hasServerClocks(coverage) || isProtocolTrace(coverage)) return undefined;
+  if (hasServerClocks(coverage) || isProtocolTrace(coverage)) return undefined;
   const [first] = listFailovers(run);
   if (!first?.isFirst || !first.election || incidents.some(({ kind }) => kind === 'no-leader'))
     return undefined;
