@@ -256,6 +256,20 @@ export const KNOWN_CORRECTIONS: readonly KnownCorrection[] = [
     affects: ({ scenario }) => canStrandWrite(scenario) && canLoseNewLeader(scenario),
   },
   {
+    code: 'deposing-votes',
+    measures: toRevisions(6, [
+      'messagesPerElection',
+      'bytesPerElection',
+      'messagesPerLeaderChange',
+      'bytesPerLeaderChange',
+    ]),
+    text: 'the vote requests of a candidate that deposed a working leader were not counted',
+    affects: ({ scenario }) =>
+      canLoseNewLeader(scenario) ||
+      !hasFault(scenario, ({ type }) => type === 'kill') ||
+      hasStep(scenario, (step) => step.transfer ?? step.restart ?? step.for),
+  },
+  {
     code: 'compare-and-set-waits',
     measures: { downtime: 3 },
     text: 'a compare-and-set that found another value did not count as an answer',
