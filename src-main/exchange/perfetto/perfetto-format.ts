@@ -21,7 +21,7 @@ import { createInitialClusterState, reduceClusterState } from '../../trace/model
 import { getAppliedIndex } from '../../trace/model/state/state.ts';
 import type { NodeState } from '../../trace/model/state/state.ts';
 import { formatMilliseconds } from '../../text/time-format.ts';
-import { queryElections } from '../../trace/reader/queries/overview.ts';
+import { queryElections } from '../../trace/reader/queries/elections.ts';
 import { formatMessageLogIndexes } from '../../formats/importing/carried-entries.ts';
 import type { TraceSource } from '../trace-source.ts';
 import type { ExportOutput } from '../../formats/files/output-file.ts';

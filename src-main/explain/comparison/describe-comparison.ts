@@ -119,8 +119,12 @@ function describeAvailability({ name, hadNoLeader, outages: { count, longest, op
   return `the longest of ${spellCount(count, 'outage')} in ${name} lasted ${formatTime(longest)}`;
 }
 
+function formatIfKnown({ ns, certainty, isOpen = false }: OutageTime): string | undefined {
+  return formatKnownTime({ ns, certainty: isOpen ? 'exact' : certainty, isOpen, unseenNs: 0 });
+}
+
 function formatLength(time: OutageTime): string {
-  return `of ${formatKnownTime({ ...time, unseenNs: 0 }) ?? 'unknown length'}`;
+  return `of ${formatIfKnown(time) ?? 'unknown length'}`;
 }
 
 /** Empty if neither run shows an outage. */
@@ -133,7 +137,7 @@ function describeOutages(sides: Sides): string {
 }
 
 function formatTime(time: OutageTime): string {
-  return formatKnownTime({ ...time, unseenNs: 0 }) ?? 'an unknown time';
+  return formatIfKnown(time) ?? 'an unknown time';
 }
 
 function describeMedians(sides: Sides): string {

@@ -19,15 +19,10 @@ import type {
   TraceQueryFunction,
   WriteLatency,
 } from '../../api/index.ts';
-import { limitWaitToFailover } from '../../trace/model/failover-wait.ts';
 import type { TimeInterval } from '../../trace/model/time-intervals.ts';
-import { getElectionEndNs } from '../drawing/spans.ts';
 import type { RunRows } from '../summary/find-incidents.ts';
 import { loadRunRows } from '../summary/load-run-rows.ts';
 import { findSetupTimes, omitSetup } from './find-setup.ts';
-
-/** The maximum number of elections listed individually, since a run may have thousands. */
-export const ELECTIONS_SHOWN = 12;
 
 export interface ComparedWrites extends Pick<WriteLatency, 'p50' | 'p99'> {
   readonly sent: number;
@@ -67,20 +62,18 @@ export async function loadComparedRun(ask: TraceQueryFunction, known?: RunRows):
   ];
   const setup = await findSetupTimes(ask, run, joinOutages(rows, getMeasuredEndNs(info)));
   const outages = omitSetup(rows, setup);
-  const ownElections = run.elections.filter(
+  const elections = run.elections.filter(
     ({ electedNs, previousLeader }) =>
       previousLeader === null || !setup.some(({ fromNs, toNs }) => fromNs <= electedNs && electedNs <= toNs),
   );
-  const [figures, elections, unanswered, writes, { findings }, totals, snapshotsInstalled] =
-    await Promise.all([
-      ask('figures', {}),
-      limitElectionWaits(ask, ownElections, info),
-      loadLongestWait(ask, setup, outages),
-      loadWrites(ask, info),
-      ask('findings', {}),
-      isLeaderlessProtocol(info.protocol) ? ask('totals', {}) : null,
-      countInstalledSnapshots(ask, info),
-    ]);
+  const [figures, unanswered, writes, { findings }, totals, snapshotsInstalled] = await Promise.all([
+    ask('figures', {}),
+    loadLongestWait(ask, setup, outages),
+    loadWrites(ask, info),
+    ask('findings', {}),
+    isLeaderlessProtocol(info.protocol) ? ask('totals', {}) : null,
+    countInstalledSnapshots(ask, info),
+  ]);
   return {
     info,
     setup,
@@ -97,21 +90,6 @@ export async function loadComparedRun(ask: TraceQueryFunction, known?: RunRows):
   };
 }
 
-function limitElectionWaits(
-  ask: TraceQueryFunction,
-  elections: readonly ElectionRow[],
-  info: TraceInfo,
-): Promise<ElectionRow[]> {
-  return Promise.all(
-    elections.map(async (row, at) => {
-      if (row.downtimeMs === null || at >= ELECTIONS_SHOWN || info.forgotten.length > 0) return row;
-      const failover = { fromNs: row.startedNs, toNs: getElectionEndNs(row) + 1 };
-      const { unanswered } = await ask('clientImpact', failover);
-      return { ...row, downtimeMs: limitWaitToFailover(row.downtimeMs, unanswered, getMeasuredEndNs(info)) };
-    }),
-  );
-}
-
 type Wait = RunHighlights['unanswered'];
 
 /** Returns the longest wait of the clients, other than one that only the setup explains. */
@@ -122,7 +100,7 @@ async function loadLongestWait(
 ): Promise<Wait> {
   const overlaps = (one: TimeInterval, other: Pick<OutageRow, 'fromNs' | 'toNs'>): boolean =>
     one.fromNs < (other.toNs ?? Infinity) && other.fromNs < one.toNs;
-  const lengthOf = (wait: Wait): number => (wait ? wait.toNs - wait.fromNs : 0);
+  const lengthOf = (wait: Wait): number => wait?.waitedNs ?? 0;
 
   async function skipSetup(wait: Wait, range: TimeInterval): Promise<Wait> {
     if (wait === null || !overlaps(wait, range)) return null;

@@ -12,6 +12,8 @@ export interface OutageTime {
   /** 0 if there was no outage. It means nothing if `certainty` is `unknown`. */
   readonly ns: number;
   readonly certainty: MeasureCertainty;
+  /** True if the time is a lower bound only because an outage has not ended. */
+  readonly isOpen?: boolean;
 }
 
 export interface MeasuredOutages {
@@ -33,7 +35,7 @@ export function measureOutages(run: RunWithOutages): MeasuredOutages {
   const open = outages.find(({ toNs }) => toNs === null);
   const qualify = (ns: number): OutageTime => {
     const certainty = getRecordedCertainty(run, ns);
-    return { ns, certainty: certainty === 'exact' && open ? 'at-least' : certainty };
+    return certainty === 'exact' && open ? { ns, certainty: 'at-least', isOpen: true } : { ns, certainty };
   };
   return {
     count: outages.length,

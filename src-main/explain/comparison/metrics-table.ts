@@ -21,7 +21,7 @@ import { listLeaderlessDurationsMs } from '../charts/distribution-metrics.ts';
 import { getLongestDowntimeMs } from '../charts/longest-downtime.ts';
 import { formatLabelledElectionTerm } from '../wording/election-times.ts';
 import { formatCount } from '../wording/format.ts';
-import { ELECTIONS_SHOWN, type ComparedRunResults } from './load-compared-run.ts';
+import type { ComparedRunResults } from './load-compared-run.ts';
 import { measureOutages, type OutageTime } from './measure-outages.ts';
 
 export interface RunMetricsInput extends Omit<ComparedRunResults, 'writes' | 'findings'> {
@@ -46,6 +46,9 @@ export interface MetricGroup {
   readonly title: string;
   readonly rows: readonly MetricRow[];
 }
+
+/** The maximum number of elections listed individually, since a run may have thousands. */
+const ELECTIONS_SHOWN = 12;
 
 /** Marks each value of a row as a lower bound or as unknown, according to what its trace records. */
 type Qualify = (measure: RunMetricName, row: MetricRow) => MetricRow;
@@ -333,7 +336,7 @@ function measureLongestWait({ info, unanswered }: RunMetricsInput): OutageTime |
   if (ms === 'unknown') return { ns: 0, certainty: ms };
   if (ms === null || unanswered === null) return null;
   const isOpen = unanswered.operation === null && unanswered.toNs >= getMeasuredEndNs(info);
-  return { ns: unanswered.toNs - unanswered.fromNs, certainty: isOpen ? 'at-least' : 'exact' };
+  return { ns: unanswered.waitedNs, certainty: isOpen ? 'at-least' : 'exact' };
 }
 
 function messageRows(a: RunMetricsInput, b: RunMetricsInput): MetricRow[] {

@@ -28,7 +28,8 @@ import { queryLatencies, queryOperationAtQuantile, queryOperationByLatency } fro
 import { queryOperationBuckets, queryOperations } from './clients/operations.ts';
 import { queryOperationKinds } from './clients/operation-kinds.ts';
 import { queryOperationLifecycle } from './clients/operation-lifecycle.ts';
-import { queryElections, queryFindings, queryTraceInfo, queryTotals } from './overview.ts';
+import { queryElections } from './elections.ts';
+import { queryFindings, queryTraceInfo, queryTotals } from './overview.ts';
 import { queryFaults } from './faults.ts';
 import { queryLeaderlessPeriods, queryOutages } from './outages.ts';
 import { getClusterStateAt } from './state-at.ts';

@@ -5,12 +5,11 @@ import { parseForkPoint } from '../../model/commands/parse-recorded-command.ts';
 import type { EventId } from '../../model/events.ts';
 import { isLeaderlessProtocol } from '../../model/protocols/protocols.ts';
 import type { ForkSourceRun, MachineSleep, TraceInfo, TraceTotals } from '../../model/queries/queries.ts';
-import type { ElectionRow, FindingRow } from '../../model/queries/rows.ts';
+import type { FindingRow } from '../../model/queries/rows.ts';
 import type { TimeInterval } from '../../model/time-intervals.ts';
 import { COARSE_SLOT_WIDTHS_NS, MESSAGE_DELAY_THRESHOLDS_NS, SCHEMA_VERSION } from '../../schema.ts';
 import type { QueryableTrace } from '../queryable-trace.ts';
 import { buildOversizedValueCondition } from '../value-size.ts';
-import { readElections } from '../rows.ts';
 import { readTraceStatus } from '../status.ts';
 import { getResultsStartNs } from '../../model/given-logs-start.ts';
 import { readRunBounds } from './run-bounds.ts';
@@ -22,7 +21,6 @@ import { isZones } from '../../model/zones.ts';
 const FINDINGS_MAX = 1_000;
 const DISCARDED_RANGES_MAX = 1_000;
 const SLEEPS_MAX = 10_000;
-const ELECTIONS_MAX = 100_000;
 
 interface RunRow {
   run_id: string;
@@ -199,10 +197,6 @@ function openMessages(trace: QueryableTrace): number {
     )
     .pluck()
     .get(MESSAGE_DELAY_THRESHOLDS_NS.length) as number;
-}
-
-export function queryElections({ database }: QueryableTrace): { elections: ElectionRow[] } {
-  return { elections: readElections(database, ELECTIONS_MAX) };
 }
 
 export function queryFindings(trace: QueryableTrace): { findings: FindingRow[] } {

@@ -5,7 +5,6 @@
 import { getMeasureCertainty, COST_MEASURES } from '../../../model/coverage/certainty.ts';
 import { findFailoverPeriod, listElectionsOfPeriod } from '../../../model/elections/find-failover.ts';
 import type { Nanoseconds } from '../../../model/events.ts';
-import { limitWaitToFailover } from '../../../model/failover-wait.ts';
 import { getResultsStartNs } from '../../../model/given-logs-start.ts';
 import type { PaxosSlotRange } from '../../../model/protocols/ballot-progress.ts';
 import type { ConsensusCosts } from '../../../model/queries/run-metrics.ts';
@@ -13,8 +12,8 @@ import { isLeaderlessProtocol } from '../../../model/protocols/protocols.ts';
 import type { ElectionRow } from '../../../model/queries/rows.ts';
 import { MESSAGE_PRIORITY_ELECTION, MESSAGE_PRIORITY_ENTRIES } from '../../../recorder/message-facts.ts';
 import type { QueryableTrace } from '../../queryable-trace.ts';
-import { readElections, readLeaderlessPeriods } from '../../rows.ts';
-import { queryClientImpact } from '../clients/client-impact.ts';
+import { readLeaderlessPeriods } from '../../rows.ts';
+import { ELECTIONS_MAX, queryElections } from '../elections.ts';
 import { countCommands } from './command-count.ts';
 import { computeBasicPaxosCosts } from './basic-paxos-costs.ts';
 import { CATCH_UP_TYPES } from './cost-sql.ts';
@@ -24,8 +23,6 @@ import { estimateFsyncsPerCommand } from './syncs.ts';
 import { findSlotsRecoveredByNewLeader } from '../paxos/recovered-slots.ts';
 import { readRunBounds } from '../run-bounds.ts';
 import { getTraceEndNs } from '../state-at.ts';
-
-const ELECTIONS_MAX = 100_000;
 
 /** Implements the `costs` query. A cost is null if the trace does not record the data for it. */
 export function queryConsensusCosts(trace: QueryableTrace): ConsensusCosts {
@@ -39,18 +36,17 @@ function recordedCosts(trace: QueryableTrace): ConsensusCosts {
   const { givenLogs, lastStepNs } = readRunBounds(trace.database);
   const startNs = Math.max(0, getResultsStartNs(givenLogs));
   const endNs = lastStepNs ?? getTraceEndNs(trace);
-  const elections = readElections(trace.database, ELECTIONS_MAX).filter(
-    ({ electedNs }) => electedNs <= endNs,
-  );
+  const elections = queryElections(trace).elections.filter(({ electedNs }) => electedNs <= endNs);
   const election = listFailoverElections(trace, endNs, elections).at(-1);
-  if (!isWhole(trace)) return { ...UNKNOWN, downtimeMs: election?.downtimeMs ?? null };
+  const downtimeMs = election?.downtimeMs ?? null;
+  if (!isWhole(trace)) return { ...UNKNOWN, downtimeMs };
   const taken = recovered(trace, elections);
   const protocol = trace.statement('SELECT protocol FROM run').pluck().get() as string;
   const isLed = !isLeaderlessProtocol(protocol);
   return {
     ...UNKNOWN,
     ...perCommandCosts(trace, startNs, endNs, isLed, taken.noOps),
-    downtimeMs: election ? measureWait(trace, endNs, election) : null,
+    downtimeMs,
     ...(election && leaderChangeCosts(trace, endNs, election)),
     ...(isLed ? taken : computeBasicPaxosCosts(trace, endNs)),
   };
@@ -101,12 +97,6 @@ function perCommandCosts(
     roundTrips: computeMedianRoundTrips(trace, endNs),
     syncs: syncs === null ? null : (syncs * done(startNs, endNs + 1)) / commands,
   };
-}
-
-function measureWait(trace: QueryableTrace, endNs: Nanoseconds, election: ElectionRow): number | null {
-  const { downtimeMs, startedNs, firstCommitMs, electedNs } = election;
-  const failover = { fromNs: startedNs, toNs: electedNs + Math.round((firstCommitMs ?? 0) * 1e6) + 1 };
-  return limitWaitToFailover(downtimeMs, queryClientImpact(trace, failover).unanswered, endNs);
 }
 
 function listFailoverElections(
