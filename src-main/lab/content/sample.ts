@@ -72,7 +72,7 @@ export class BundledSampleRun {
     return opening;
   }
 
-  /** Installs the run with this id if it is one of the bundled recordings. `earlier-incident` ships only for users' tours of it. */
+  /** Installs the run with this id if it is one of the bundled recordings. The `earlier-incident` files ship only for users' tours of them. */
   async provide(runId: RunId): Promise<void> {
     const found = listPackedSamples(this.#folder).find((sample) => sample.runId === runId);
     if (found) await this.open(found.name);

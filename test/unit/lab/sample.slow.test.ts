@@ -130,8 +130,11 @@ it('The sample incident has the same events as a new import of its logs', async 
   expect(readEvents(shipped), 'run `npm run rewrite -- incident`').toBe(readEvents(out));
 });
 
-it('A tour of the sample incident of an earlier release still finds its run', async () => {
-  const runId = '01a2b7b6-ee18-7740-af37-be037d8aa41d';
+it.each([
+  '01a2b7b6-ee18-7740-af37-be037d8aa41d',
+  '01a2d253-8eea-7740-9305-cc36e808d813',
+  '01a2d530-0e2a-7529-8cbc-07cb209f0aff',
+])('A tour of the sample incident of an earlier release still finds its run: %s', async (runId) => {
   await new BundledSampleRun(saved).provide(runId);
   expect(saved.has(runId)).toBe(true);
 });
