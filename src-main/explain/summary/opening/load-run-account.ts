@@ -1,5 +1,5 @@
 /** Loads what `quorum-lab run` says about a run: the opening of its summary, and the gist of Latency. */
-import { getVocabulary, hasClientTimes, hasServerClocks } from '../../../api/index.ts';
+import { getVocabulary, hasClientTimes, hasServerClocks, selectClaims } from '../../../api/index.ts';
 import type {
   Incident,
   IncidentSummary,
@@ -18,6 +18,7 @@ import {
 } from '../../slowdowns/describe-slowdowns.ts';
 import { describeAllWrites } from '../../slowdowns/describe-write-latency.ts';
 import { describeQuietFaults } from '../../story/other-faults.ts';
+import { isOutage } from '../describe-claims.ts';
 import type { RunRows } from '../find-incidents.ts';
 import { loadIncidents } from '../load-incidents.ts';
 import { summarizeIncidents } from '../load-summary.ts';
@@ -109,6 +110,9 @@ async function describeSlowElection(
     incidents.some(({ kind }) => kind === 'no-leader') && all.length === 1 ? all : sortSlowestFirst(all);
   const rounds = slowest && (await ask('electionRounds', { election: slowest.election?.number ?? 'open' }));
   if (!rounds || rounds.missing === 'not-recorded') return '';
+  // A leader that lost its quorum keeps its role, so no election is due.
+  const [loss] = selectClaims(incidents.findLast(isOutage)?.claims ?? [], 'leader-lost');
+  if (slowest.election === null && rounds.rounds.length === 0 && loss?.how === 'lost-quorum') return '';
   const hasSetback = listNotableParts(rounds, wording).some(
     ({ kind }) => kind === 'failures' || kind === 'no-quorum',
   );
