@@ -1,4 +1,5 @@
 /** Explains a Paxos message and its effect, citing the relevant section of Paxos Made Simple. */
+import { isRejectionByPeer } from '../../trace/model/rejections.ts';
 import type { EventDetail, MessageDetail, ProtocolVocabulary } from '../../api/index.ts';
 import { bytes as size, formatCount } from './format.ts';
 import { readBooleanField, readNumberField, readStringField } from './message-fields.ts';
@@ -97,7 +98,7 @@ export function explainPaxosMessage(
 ): MessageExplanation {
   const { to } = message;
   const refusal = effects.find(({ event }) => event.source === to && event.kind === 'refuse');
-  if (refusal?.event.kind === 'refuse')
+  if (refusal?.event.kind === 'refuse' && !isRejectionByPeer(refusal.event, message.type))
     return {
       title: 'Why it was rejected',
       text: `${to} rejected it: ${words.reason(refusal.event.reason)}.`,

@@ -6,7 +6,8 @@ import { describeOperatorEvent } from './describe-command.ts';
 import { describeServerWarning } from './describe-server-warning.ts';
 import { describeMembershipEvent, addThousandsSeparators } from './describe-membership.ts';
 import { describePaxosEvent } from './describe-paxos.ts';
-import { splitEventId, type EventOf, type TraceEvent } from '../model/events.ts';
+import { formatEventId, splitEventId, type EventId, type EventOf, type TraceEvent } from '../model/events.ts';
+import { isRejectionByPeer } from '../model/rejections.ts';
 import { describeErrorCode } from '../model/program-errors.ts';
 import { describeMembers, NO_MEMBERS_TEXT } from '../model/state/members.ts';
 import type { ProtocolVocabulary } from '../model/protocols/protocol-vocabulary.ts';
@@ -17,24 +18,31 @@ import { describeRecordedFault } from './describe-fault.ts';
 import { countOutcomes } from '../model/coverage/rule-outcome.ts';
 import { formatDuration, formatMilliseconds } from '../../text/time-format.ts';
 
-type FaultLookup = (id: string) => EventOf<'fault-started'> | undefined;
+/** Finds the earlier events that a description depends on. */
+interface EventLookup {
+  /** Returns the start of a fault, for the events that have only its id. */
+  findFault(id: string): EventOf<'fault-started'> | undefined;
+  /** Returns the cause of a `refuse` event. Only a delivery is needed. */
+  findCause(id: EventId): TraceEvent | undefined;
+}
 
 /**
  * Describes an event in one sentence.
  *
  * @param protocol The protocol id from the trace header.
- * @param findFault Returns the start of a fault, for the events that have only its id.
+ * @param lookup Required to describe a `refuse` event correctly.
  */
-export function describeEvent(event: TraceEvent, protocol: string, findFault?: FaultLookup): string {
+export function describeEvent(event: TraceEvent, protocol: string, lookup?: EventLookup): string {
   const words = getVocabulary(protocol);
   const text =
+    describeRejectionByPeer(event, words, lookup) ??
     (hasBallots(protocol) ? describePaxosEvent(event, words) : undefined) ??
     describeReplica(event) ??
     describeMembershipEvent(event, words) ??
     describeNode(event, words) ??
     describeEnvironment(event, words);
   const fault = getReferencedFault(event);
-  const started = fault === undefined ? undefined : findFault?.(fault);
+  const started = fault === undefined ? undefined : lookup?.findFault(fault);
   const noted = text + describeTermOrigin(event) + (started ? `: ${describeStartedFault(started)}` : '');
   return event.via === 'derived' && event.kind !== 'notice' ? `${noted} (inferred)` : noted;
 }
@@ -42,10 +50,27 @@ export function describeEvent(event: TraceEvent, protocol: string, findFault?: F
 /** Returns a function that describes the events of a run, which it must receive in order. */
 export function createEventDescriber(protocol: string): (event: TraceEvent) => string {
   const faults = new Map<string, EventOf<'fault-started'>>();
+  const lastDeliveries = new Map<string, TraceEvent>();
+  const lookup: EventLookup = {
+    findFault: (id) => faults.get(id),
+    findCause: (id) => [...lastDeliveries.values()].find((event) => formatEventId(event) === id),
+  };
   return (event) => {
     if (event.kind === 'fault-started') faults.set(event.fault, event);
-    return describeEvent(event, protocol, (id) => faults.get(id));
+    if (event.kind === 'deliver') lastDeliveries.set(event.source, event);
+    return describeEvent(event, protocol, lookup);
   };
+}
+
+function describeRejectionByPeer(
+  event: TraceEvent,
+  words: ProtocolVocabulary,
+  lookup: EventLookup | undefined,
+): string | undefined {
+  if (event.kind !== 'refuse' || event.cause === undefined) return undefined;
+  const cause = lookup?.findCause(event.cause);
+  if (cause?.kind !== 'deliver' || !isRejectionByPeer(event, cause.type)) return undefined;
+  return `${event.source} learns that ${event.peer} rejected its ${event.what}: ${words.reason(event.reason)}`;
 }
 
 function getReferencedFault(event: TraceEvent): string | undefined {

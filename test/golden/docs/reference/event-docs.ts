@@ -132,7 +132,7 @@ export const EVENT_DOCS: Readonly<Record<EventKind, EventDoc>> = {
   },
   refuse: {
     by: 'node',
-    says: 'The node rejected something. `what` is a message type, or a request from a client or operator',
+    says: 'The node rejected something. `what` is a message type, or a request from a client or operator. If the cause of the event is the delivery of a `Reject` or of a reply to `what`, the node only learned that `peer` had rejected its message',
   },
   'timer-armed': {
     by: 'node',

@@ -225,6 +225,10 @@ describe('a Paxos message', () => {
     expect(explainMessage({ ...promise, type: 'Accept', term: 403 }, [refused], 'paxos').text).toBe(
       'n2 rejected it: ballot 4.n3 is below 5.n2.',
     );
+    // The same event, caused by a Reject, means that n2 only learned of the rejection.
+    expect(explainMessage({ ...promise, type: 'Reject' }, [refused], 'paxos').text).not.toContain(
+      'n2 rejected it',
+    );
   });
 });
 

@@ -13,9 +13,10 @@ export function toEventDetail(trace: QueryableTrace, event: TraceEvent): EventDe
   return {
     id: formatEventId(event),
     event,
-    text: describeEvent(toDisplayNames(event, displayNames), protocol, (id) =>
-      toDisplayNames(findFaultStart(trace, id), displayNames),
-    ),
+    text: describeEvent(toDisplayNames(event, displayNames), protocol, {
+      findFault: (id) => toDisplayNames(findFaultStart(trace, id), displayNames),
+      findCause: (id) => readEvent(trace, id),
+    }),
   };
 }
 
