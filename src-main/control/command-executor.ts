@@ -257,6 +257,10 @@ export class CommandExecutor {
         await operator.transfer(command.node, order);
         return `${command.node} is now the leader.`;
       case 'leave-joint':
+        if (command.awaited === false) {
+          await operator.proposeLeaveJoint(order);
+          return 'The change was sent to the leader.';
+        }
         await operator.leaveJoint(order);
         return 'The cluster has left the joint configuration.';
       case 'replace-node':

@@ -157,6 +157,13 @@ export class ClusterOperator {
     }
   }
 
+  /** Like {@link proposeChange}, for leaving a joint configuration. */
+  async proposeLeaveJoint(order: CommandContext): Promise<void> {
+    this.#assertSupported('leave-joint');
+    const deadline = this.#deadline(order);
+    await this.#sendCommand(await this.#leader(deadline), { kind: 'leave-joint' }, deadline);
+  }
+
   /**
    * Leaves a joint configuration that was entered with the `joint-explicit` transition, and waits for the
    * final configuration to commit.

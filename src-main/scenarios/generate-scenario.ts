@@ -380,7 +380,7 @@ function plainAction(command: CommandOfKind): Step[] {
     case 'stable-phase':
       return stablePhase(command);
     case 'leave-joint':
-      return [{ leave: 'joint' }];
+      return [{ leave: 'joint', ...(command.awaited === false && { awaited: false }) }];
     case 'workload': {
       const { kind: _, ...workload } = command;
       return [{ workload }];

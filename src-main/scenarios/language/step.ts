@@ -201,7 +201,7 @@ const modifiers = {
     .enum(['auto', 'simple', 'joint', 'joint-explicit'], 'expected auto, simple, joint or joint-explicit')
     .optional(),
   /**
-   * If false, a membership change is sent to the leader only once, the step does not wait for the reply, and
+   * If false, a membership change or `leave` is sent to the leader only once, the step does not wait for the reply, and
    * removed nodes are not stopped.
    */
   awaited: z.literal(false, 'the only valid value is false').optional(),
@@ -322,11 +322,14 @@ export const stepSchema: z.ZodType<ScenarioStep> = z
     path: ['transition'],
     error: '"transition" applies only to a membership change (add, promote, demote, remove)',
   })
-  .refine((fields) => fields.awaited === undefined || changesMembership(fields), {
-    path: ['awaited'],
-    error:
-      '"awaited" applies here only to a membership change; for a client operation, put it inside the operation',
-  })
+  .refine(
+    (fields) => fields.awaited === undefined || changesMembership(fields) || fields.leave !== undefined,
+    {
+      path: ['awaited'],
+      error:
+        '"awaited" applies here only to a membership change; for a client operation, put it inside the operation',
+    },
+  )
   .refine((fields) => fields.timesOut === undefined || canTimeOut(fields), {
     path: ['timesOut'],
     error:

@@ -244,7 +244,8 @@ export class StepExecutor {
     if (step.point !== undefined) return this.#note({ kind: 'point' });
     if (step.answer !== undefined) return this.#note({ kind: 'answer', ...step.answer });
     if (changesMembership(step)) return this.#changeMembership(step, send);
-    if (step.leave !== undefined) return send({ kind: 'leave-joint' });
+    if (step.leave !== undefined)
+      return send({ kind: 'leave-joint', ...(step.awaited === false && { awaited: false }) });
     if (step.replace !== undefined) return send({ kind: 'replace-node', node: step.replace });
     if (step.forceNewCluster !== undefined)
       return send({ kind: 'force-new-cluster', node: step.forceNewCluster });

@@ -26,12 +26,13 @@ export type ClientReadMode = 'log' | ReadMode | 'stale';
 export type OperationTarget = Pick<SentCommandOf<'put'>, 'node' | 'only'>;
 
 export type Command =
-  | Exclude<SentCommand, { kind: 'change-membership' }>
+  | Exclude<SentCommand, { kind: 'change-membership' | 'leave-joint' }>
   /**
    * If `awaited` is false, the request is sent to the leader once and the command does not wait for the result.
    * `unstarted` lists the new members whose processes are not started.
    */
   | (SentCommandOf<'change-membership'> & { awaited?: false; unstarted?: readonly string[] })
+  | (SentCommandOf<'leave-joint'> & { awaited?: false })
   /** Changes the timers and options of every node. */
   | { kind: 'set-options'; options: AnyProtocolOptionChanges };
 

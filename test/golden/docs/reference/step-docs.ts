@@ -74,7 +74,7 @@ export const STEP_MODIFIER_DOCS: Readonly<Record<Qualifier, FieldDoc>> = {
   },
   awaited: {
     examples: ['awaited: false'],
-    says: 'for a membership change: sends the request to the leader once and does not wait for the reply. Added nodes are started, but removed nodes are not stopped',
+    says: 'for a membership change or `leave`: sends the request to the leader once and does not wait for the reply. Added nodes are started, but removed nodes are not stopped',
   },
 };
 
