@@ -4,7 +4,7 @@ version: 1
 title: A lost reply
 group: Planted bugs
 description: >-
-  A client changes a counter from 1 to 2. n1 applies the operation and crashes before it replies, so the
+  A client changes a counter from 1 to 2. n1 commits the operation and crashes before it replies, so the
   client retries. Look at what happens to the operation the second time, and at the response that the client
   gets.
 bug: retry-applies-twice
@@ -22,10 +22,12 @@ steps:
   - campaign: n1
   - wait: n1 is leader
   - put: { key: counter, value: 1, outcome: ok }
-  - kill: { node: n1, at: answer-before-send }
+  # n1 replies only when the entry is on its own disk. The followers apply it long before that.
+  - slowDisk: { node: n1, write: 10s }
   - cas: { key: counter, from: 1, to: 2, awaited: false }
-  - wait: n1 is down
-  - wait: entry 2 durable on n2
+  - wait: entry 2 applied on n2
+  - wait: entry 2 applied on n3
+  - kill: n1
   - campaign: n2
   - wait: n2 is leader
   # Entry 3 is the retried operation.

@@ -146,6 +146,26 @@ describe('The scenario of a planted bug on real processes', () => {
   });
 });
 
+describe('The client of bugs/retry-applies-twice', () => {
+  it.each([
+    ['process', 'raft'],
+    ['simulation', 'raft'],
+    ['simulation', 'paxos'],
+  ])('learns that its update failed, but only with the bug (%s, %s)', async (engine, protocol) => {
+    for (const [bug, failed] of [
+      ['retry-applies-twice', 1],
+      ['none', 0],
+    ] as const) {
+      const flags = ['--engine', engine, '--protocol', protocol, '--bug', bug, '--json'];
+      const { stdout } = await callCli('run', 'bugs/retry-applies-twice', ...flags);
+      expect(JSON.parse(stdout)).toMatchObject({
+        ok: true,
+        operations: { failed, acknowledged: 2 - failed },
+      });
+    }
+  });
+});
+
 describe('The scenario of a planted bug in the simulation', () => {
   it.each(bugs.filter(isSimulated))(
     '$name with $protocol violates $rule, and no rule without the bug',
