@@ -25,6 +25,11 @@ export const verdicts: Twin = {
       (sum, rule) => sum + rule.violations,
       check.linearizability.violations,
     );
+    for (const { id, checked, violations } of [...verdict.rules, ...(result?.rules ?? [])])
+      comparisons.assert(`${id}: violated more often than checked`, violations <= checked, {
+        violations,
+        checked,
+      });
     const recorded = trace.query('findings', {}).findings;
     const markdown = await report(files, traceFile, { format: 'markdown' });
     comparisons.equal('violations: rules, check', violations, readCount(formatCheck(check, verdict)));

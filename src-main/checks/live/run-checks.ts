@@ -8,7 +8,7 @@ import type { EventKind, EventPayload, TraceEvent } from '../../trace/model/even
 import { formatEventId } from '../../trace/model/events.ts';
 import type { NewFinding } from '../../trace/model/queries/rows.ts';
 import { createInvariantChecker, type InvariantChecker, type RuleReport } from '../model/checks.ts';
-import type { AnswerEvent, EventRef } from '../model/finding.ts';
+import { FINDINGS_MAX, type AnswerEvent, type EventRef } from '../model/finding.ts';
 import { orderFindings } from '../model/finding-order.ts';
 import { BoundedRecentEntriesMap } from '../model/recent-map.ts';
 import { LINEARIZABILITY_CHECK_ID } from '../model/rule-book.ts';
@@ -29,8 +29,6 @@ const HISTORY_KINDS: ReadonlySet<EventKind> = new Set(['invoke', 'complete', 'in
 const WINDOW = { callsAtOnce: 1_000, callsMax: 50_000, openMax: 256 };
 const SEARCH_MS_MAX = 2_000;
 const SEARCH_BYTES_MAX = 64 * 1024 * 1024;
-/** The maximum number of linearizability findings to keep. Further findings add little. */
-const FINDINGS_MAX = 16;
 
 export class IncrementalRunChecker implements CheckedEventFilter {
   readonly kinds: ReadonlySet<EventKind>;

@@ -53,7 +53,7 @@ export function addRecordedFindings(
       return {
         id,
         verdict: 'unknown',
-        checked: ofRule(id).length,
+        checked: 0,
         violations: 0,
         findings: [],
         reason: null,
@@ -78,11 +78,14 @@ function addToRule(
     (one) =>
       !found.some((other) => scope.isSame(one, other)) && !(scope.isExhaustive(rule) && hasEvidence(one)),
   );
-  const violations = Math.max(rule.violations, found.length + kept.length) + ofDisks.length;
+  const ofEvents = Math.max(rule.violations, found.length + kept.length);
+  const violations = ofEvents + ofDisks.length;
   if (violations === 0) return { ...rule, unconfirmed: ofRun.length };
   const { isBeyondCoverage: _isBeyondCoverage, reasonCode: _reasonCode, ...counts } = rule;
   const findings = [...found, ...kept, ...ofDisks].sort((a, b) => a.atNs - b.atNs);
-  return { ...counts, verdict: 'violated', violations, findings, reason: null };
+  // Each recorded finding comes from a check that the run made.
+  const checked = Math.max(rule.checked, ofEvents) + ofDisks.length;
+  return { ...counts, verdict: 'violated', checked, violations, findings, reason: null };
 }
 
 /** The evidence of a linearizability finding is the client history, even if the finding cites no event. */

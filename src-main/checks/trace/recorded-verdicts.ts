@@ -30,6 +30,8 @@ export function readRecordedVerdicts(trace: TraceConnection): { rules: RuleVerdi
         // A `verdict` event has no field for the code.
         ...(status.reason?.startsWith(OUTSIDE_CHANGE_REASON) && { reasonCode: 'outside-change' }),
         ...status,
+        // Earlier versions could count several violations for one check.
+        checked: Math.max(status.checked, status.violations),
       }),
     ),
   };

@@ -45,15 +45,16 @@ export function listCountNotes(
   { rules }: Pick<RunVerdict, 'rules'>,
   getName: (id: string) => string = String,
 ): string[] {
-  return rules.flatMap(({ id, violations, findings: { length }, unconfirmed }) => {
+  return rules.flatMap(({ id, violations, findings, unconfirmed }) => {
     if (unconfirmed !== undefined)
       return [
         `The run recorded ${pluralize(unconfirmed, 'finding')} of ${getName(id)}, which this check of the same events does not confirm.`,
       ];
-    return violations > length
-      ? [
-          `${getName(id)} was violated ${formatInteger(violations)} times; only the first ${length} findings are kept.`,
-        ]
-      : [];
+    if (violations <= findings.length) return [];
+    const ofDisks = findings.filter(({ origin }) => origin === 'disks').length;
+    const more = ofDisks === 0 ? '' : `, and ${ofDisks} from comparing the disks`;
+    return [
+      `${getName(id)} was violated ${formatInteger(violations)} times; only the first ${findings.length - ofDisks} findings are kept${more}.`,
+    ];
   });
 }

@@ -21,7 +21,7 @@ describe('Membership change safety', () => {
     run.write('n1', ['n2', 'n3'], createVoterConfiguration(['n1', 'n2', 'n3', 'n4']));
     const judged = run.judge();
     expect(judged.broken).toEqual([]);
-    expect(judged.of('configuration').checked).toBe(6);
+    expect(judged.of('configuration').checked).toBe(9);
   });
 
   it('holds if a joint configuration replaces every voter and is left after it is committed', () => {

@@ -92,6 +92,26 @@ it('does not count a finding that the same events do not confirm, and says so', 
   expect(listCountNotes(verdict)).toEqual([expect.stringMatching(/1 finding of monotonic.*not confirm/)]);
 });
 
+it('does not count a finding of the disks among the first findings that are kept', async () => {
+  const finding = createDiskFinding('state-machine-safety', 9, 'n2 lacks fig');
+  const [ofDisks] = toRunVerdict(await checkTrace(withFindings(traces.sound, finding))).findings;
+  const findings = [
+    ...Array.from({ length: 16 }, () => ({ ...ofDisks!, origin: 'trace' as const })),
+    ofDisks!,
+  ];
+  const rule = {
+    id: finding.rule,
+    verdict: 'violated',
+    checked: 50,
+    violations: 40,
+    findings,
+    reason: null,
+  } as const;
+  expect(listCountNotes({ rules: [rule] })).toEqual([
+    expect.stringContaining('only the first 16 findings are kept, and 1 from comparing the disks.'),
+  ]);
+});
+
 it('counts every violation once, whether or not the run recorded it in other words', async () => {
   const { findings, violations } = toRunVerdict(await checkTrace(traces.stale));
   expect([violations, findings.length, findings.some(({ isRecorded }) => isRecorded)]).toEqual([

@@ -32,7 +32,6 @@ export class ReportsOwnLogRule implements InvariantRule {
         if (request?.type !== 'RequestVote' || !obtainable.isKnown(request.from)) return;
         if (leaderships.find(request.from, request.term)?.firstRequest !== request.sent) return;
         if (request.last > 0 && request.lastTerm === UNKNOWN_TERM) return;
-        this.checked++;
         this.#checkNotTooRecent(request);
         this.#checkNotTooOld(request);
       },
@@ -41,6 +40,7 @@ export class ReportsOwnLogRule implements InvariantRule {
 
   #checkNotTooRecent(request: VoteRequest): void {
     const { from, term, last, lastTerm, sent } = request;
+    this.checked++;
     const obtained = this.#obtainable.findLast(from, lastTerm);
     if (last === 0 || (obtained !== undefined && last <= obtained + INDEX_TOLERANCE)) return;
     const contradiction =
@@ -56,6 +56,7 @@ export class ReportsOwnLogRule implements InvariantRule {
     const kept = this.#kept.find(from);
     // A thread may send a request that it built before the node followed the leader of that term.
     if (kept === undefined || kept.leadership.term >= term) return;
+    this.checked++;
     if (
       lastTerm > kept.term ||
       (last + INDEX_TOLERANCE >= kept.index && (lastTerm === kept.term || last === 0))

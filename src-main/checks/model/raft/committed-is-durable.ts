@@ -40,7 +40,6 @@ export class CommittedIsDurableRule implements InvariantRule {
 
   settle(): void {
     for (const commit of this.#commits) {
-      this.checked++;
       const { configuration } = commit;
       if (configuration.outgoing.length > 0) this.#judge(commit, 'outgoing');
       this.#judge(commit, 'voters');
@@ -62,6 +61,7 @@ export class CommittedIsDurableRule implements InvariantRule {
   }
 
   #judge(commit: Commit, half: Half): void {
+    this.checked++;
     const voters = commit.configuration[half];
     const needed = majoritySize(voters.length);
     let synced = 0;

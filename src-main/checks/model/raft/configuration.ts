@@ -35,12 +35,12 @@ export class MembershipChangeSafetyRule implements InvariantRule {
   #proposed(at: EventHeader, index: LogIndex): void {
     const leader = this.#watch.cluster.node(at.source);
     if (leader.role !== 'leader' || !requireKnownNode(this.#watch, this.id, leader)) return;
-    this.checked++;
     this.#requireOwnCommit(at, leader, index);
     this.#requireNothingPending(at, leader, index);
   }
 
   #requireOwnCommit(at: EventHeader, leader: TrackedNodeState, index: LogIndex): void {
+    this.checked++;
     const { id, term, commit, roleSince } = leader;
     const committed = leader.log.termAt(commit);
     if (committed === term) return;
@@ -64,6 +64,7 @@ export class MembershipChangeSafetyRule implements InvariantRule {
    * if the leader is not using that configuration yet.
    */
   #requireNothingPending(at: EventHeader, leader: TrackedNodeState, index: LogIndex): void {
+    this.checked++;
     const { configurations } = this.#watch.created;
     for (let last = configurations.length - 1; last >= 0; last--) {
       const other = configurations[last];

@@ -16,7 +16,6 @@ export class LeaderAppendOnlyRule implements InvariantRule {
     append: (event, at) => {
       const leader = this.#leader(at);
       if (leader === undefined) return;
-      this.checked++;
       if (leader.overwritten === 0) return;
       const { first } = event;
       this.#report(
@@ -38,9 +37,12 @@ export class LeaderAppendOnlyRule implements InvariantRule {
     },
   };
 
+  /** Returns the node that changed its log if it is a leader, and counts that change as checked. */
   #leader({ source }: EventHeader): TrackedNodeState | undefined {
     const node = this.#watch.cluster.node(source);
-    return node.role === 'leader' && node.known ? node : undefined;
+    if (node.role !== 'leader' || !node.known) return undefined;
+    this.checked++;
+    return node;
   }
 
   #report(leader: TrackedNodeState, at: EventHeader, did: string): void {
