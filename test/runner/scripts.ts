@@ -87,6 +87,11 @@ const CAMPAIGNS: Scripts = {
     run: ['test/campaigns/elections.ts'],
     isSeeded: true,
   },
+  'paxos-values': {
+    summary: 'compares the findings about Paxos values with what the simulated nodes really did',
+    run: ['test/campaigns/paxos-values.ts'],
+    isSeeded: true,
+  },
   waterfalls: {
     summary: 'plants a delay and a decoy, and expects the planted part of the writes to be named',
     run: ['test/campaigns/waterfalls.ts'],

@@ -17,18 +17,17 @@ const PROTOCOL_IDS = Object.keys(PROTOCOLS) as ProtocolId[];
  * Returns the text of a scenario for the lab's own nodes. Consecutive seeds cycle through the protocols, and every
  * odd seed plants a bug. A seed that ends in 5 starts with more stale reads than a check keeps as findings, if its
  * protocol has a leader. With a seed that ends in 8, two clients poll a lock instead of running a workload.
+ *
+ * @param given Replaces the protocol and the bug that the seed selects.
  */
-export function generateScenario(seed: number): string {
+export function generateScenario(seed: number, given?: { protocol: ProtocolId; bug?: string }): string {
   const random = new Random(seed);
-  const protocol = PROTOCOL_IDS[seed % PROTOCOL_IDS.length] as ProtocolId;
+  const protocol = given?.protocol ?? (PROTOCOL_IDS[seed % PROTOCOL_IDS.length] as ProtocolId);
   const hasLeader = protocol !== 'basic-paxos';
-  const readsStale = hasLeader && seed % 10 === 5;
-  const pollsLock = seed % 10 === 8;
-  const bug = readsStale
-    ? 'stale-read'
-    : seed % 2 === 1
-      ? random.pick(listSimulatedBugs(protocol))
-      : undefined;
+  const readsStale = given ? given.bug === 'stale-read' : hasLeader && seed % 10 === 5;
+  const pollsLock = !given && seed % 10 === 8;
+  const pickBug = () => (seed % 2 === 1 ? random.pick(listSimulatedBugs(protocol)) : undefined);
+  const bug = readsStale ? 'stale-read' : given ? given.bug : pickBug();
   const options = {
     snapshotEveryEntries: random.pick([40, 10_000]),
     snapshotKeepEntries: random.pick([0, 10]),

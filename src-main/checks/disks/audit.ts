@@ -16,7 +16,7 @@ import { EMPTY_LOG_HASH } from '../../consensus/chain-hash.ts';
 import { ChosenLog } from './chosen-log.ts';
 import { CommittedLog } from './committed-log.ts';
 import { readProtocolSettings } from '../trace/run-options.ts';
-import { usedClientSessions, readProtocol } from '../../trace/run-row.ts';
+import { usedClientSessions, readProtocol, readRunOptions } from '../../trace/run-row.ts';
 import { hasBallots, getVocabulary } from '../../trace/model/protocols/protocols.ts';
 import { formsQuorum } from '../../trace/model/elections/quorums.ts';
 import { readDisk, type AuditedDisk } from './disk.ts';
@@ -151,7 +151,7 @@ function compare(
   beforeNs?: Nanoseconds,
 ): DiskComparison {
   const log = hasBallots(readProtocol(trace)) ? new ChosenLog(trace) : new CommittedLog(trace, beforeNs);
-  const store = new KeyValueStore(usedClientSessions(trace));
+  const store = new KeyValueStore(skippedRetries(trace));
   const flaws = new Map<NodeId, string>();
   const strays = new Set(disks.filter(({ compacted }) => compacted > log.lastIndex).map(({ node }) => node));
   const misplaced = new Set<OperationId>();
@@ -175,6 +175,12 @@ function compare(
   }
   for (; !write.done; write = writes.next()) misplaced.add(write.value.id);
   return { flaws, strays, misplaced };
+}
+
+/** True if the nodes' state machines skipped retried operations. Applying one twice does not make the nodes differ. */
+function skippedRetries(trace: SqliteDatabase): boolean {
+  const { bug } = readRunOptions(trace) as { bug?: unknown };
+  return usedClientSessions(trace) && bug !== 'retry-applies-twice';
 }
 
 /** Compares the disks with each other. Nodes with the same applied index must have the same state. */

@@ -12,7 +12,7 @@ import type {
   TraceEvent,
 } from '../../trace/model/events.ts';
 import type { ProtocolVocabulary } from '../../trace/model/protocols/protocol-vocabulary.ts';
-import { getVocabulary } from '../../trace/model/protocols/protocols.ts';
+import { getVocabulary, hasBallots } from '../../trace/model/protocols/protocols.ts';
 import { OutsideWriteTracker } from '../../trace/model/outside-writes.ts';
 import { NodeStateTracker } from './known-nodes.ts';
 import { CommittedSequence } from './committed-sequence.ts';
@@ -20,6 +20,7 @@ import { CreatedEntryStore } from './created-entries.ts';
 import { FindingCollector, toEventRef } from './finding.ts';
 import { ForcedClusterTracker, type ForcedCluster } from './forced-clusters.ts';
 import type { AnsweredOperation, Finding } from './finding.ts';
+import { ValueVersionTracker } from './paxos/value-versions.ts';
 import { LivenessRule } from './replicated-log/liveness.ts';
 import type { HealthyMajorityPeriod } from './replicated-log/liveness.ts';
 import { StaleReadsRule } from './replicated-log/stale-reads.ts';
@@ -30,7 +31,8 @@ import { KeyValueReplayer } from './replayed-values.ts';
 import { RULE_IDS } from './rule-book.ts';
 import type { RuleId } from './rule-book.ts';
 import { explainCoverageGap, describeMissingEvidence } from './rule-needs.ts';
-import type { RuleHandlers, ProtocolSettings, InvariantRule, RuleContext } from './rule.ts';
+import { groupHandlers, type Handler } from './rule-handlers.ts';
+import type { ProtocolSettings, InvariantRule, RuleContext } from './rule.ts';
 import type { StaleReadStatistics } from './staleness.ts';
 
 interface InvariantCheckerOptions {
@@ -65,8 +67,6 @@ export interface RuleReport {
   /** Set if the verdict is unknown only because the trace's source cannot record the evidence. */
   readonly isBeyondCoverage?: true;
 }
-
-type Handler = (event: EventPayload, at: EventHeader) => void;
 
 /**
  * Creates the invariant checker for a run.
@@ -104,7 +104,7 @@ export class InvariantChecker {
     this.#livenessWanted = rules?.includes('liveness') === true;
     const wanted = new Set(rules ?? RULE_IDS.filter((id) => id !== 'exactly-once' || facts.clientSessions));
     const protocol = INVARIANT_SETS_BY_PROTOCOL[facts.protocol ?? 'raft'];
-    const { cluster, sequence, created, forced, outside, coverage, findings } = this.#watch;
+    const { cluster, sequence, created, versions, forced, outside, coverage, findings } = this.#watch;
     const common = [...protocol.safety(this.#watch, values), this.#staleReads, this.#liveness];
     const isProgram = findings instanceof ProgramFindingCollector;
     const all = isProgram ? createProgramRules(this.#watch, findings.messages, common) : common;
@@ -118,6 +118,7 @@ export class InvariantChecker {
         cluster,
         sequence,
         created,
+        ...(hasBallots(facts.protocol ?? 'raft') ? [versions] : []),
         forced,
         outside,
         ...findings.follows,
@@ -262,6 +263,7 @@ class CheckContext implements RuleContext {
   readonly cluster = new NodeStateTracker();
   readonly sequence = new CommittedSequence(this.cluster);
   readonly created = new CreatedEntryStore();
+  readonly versions = new ValueVersionTracker(this.cluster, this.created);
   readonly forced = new ForcedClusterTracker(this);
   readonly outside: OutsideWriteTracker;
   readonly findings: FindingCollector;
@@ -294,20 +296,4 @@ class CheckContext implements RuleContext {
   markUnknown(rule: RuleId, reason: string): void {
     if (!this.doubts.has(rule)) this.doubts.set(rule, reason);
   }
-}
-
-/** Groups the handlers by event kind. */
-function groupHandlers(all: readonly RuleHandlers[]): Map<EventKind, Handler[]> {
-  const table = new Map<EventKind, Handler[]>();
-  for (const on of all) {
-    for (const kind of Object.keys(on) as EventKind[]) {
-      // The cast is safe because each handler only receives events of its own kind.
-      const handler = on[kind] as Handler | undefined;
-      if (handler === undefined) continue;
-      const handlers = table.get(kind);
-      if (handlers === undefined) table.set(kind, [handler]);
-      else handlers.push(handler);
-    }
-  }
-  return table;
 }

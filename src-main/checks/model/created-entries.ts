@@ -23,11 +23,15 @@ interface EntryBatch {
 const ENTRIES_MAX = 32_768;
 
 /**
- * Stores entries by index and term. That pair identifies an entry permanently, because only the leader of a
- * term or ballot creates entries in it (Raft §5.3). In a long run only the newest entries are kept.
+ * Stores entries by index and term. In a correct run, that pair identifies an entry permanently, because only the
+ * leader of a term or ballot creates entries in it (Raft §5.3). In a long run only the newest entries are kept.
  */
 export class CreatedEntryStore {
   readonly #byTerm = new Map<Term, EntryBatch[]>();
+  /** For each term whose batches overlap or are not in index order, the batches that contain each index. */
+  readonly #reusedTerms = new Map<Term, Map<LogIndex, EntryBatch[]>>();
+  /** The arguments of {@link selectEntry}, by index and term. */
+  readonly #selected = new Map<string, CreatedEntry | undefined>();
   /** The configuration entries, in creation order. */
   readonly configurations: { readonly index: LogIndex; readonly term: Term; readonly by: EventRef }[] = [];
   readonly #max: number;
@@ -45,10 +49,17 @@ export class CreatedEntryStore {
     inherited: (event, at) => this.#take(event, at),
   };
 
-  /** Returns the batch that contains this entry. */
+  /** Returns the batch that contains this entry. Of several, it is the selected one, or else the first. */
   creationOf(index: LogIndex, term: Term): EntryBatch | undefined {
     const creations = this.#byTerm.get(term);
     if (creations === undefined) return undefined;
+    const byIndex = this.#reusedTerms.get(term);
+    if (byIndex !== undefined) {
+      const key = `${index}@${term}`;
+      const batches = byIndex.get(index) ?? [];
+      if (!this.#selected.has(key)) return batches[0];
+      return batches.find(({ first, entries }) => entries[index - first] === this.#selected.get(key));
+    }
     let low = 0;
     let high = creations.length - 1;
     while (low <= high) {
@@ -67,11 +78,21 @@ export class CreatedEntryStore {
     return creation?.entries[index - creation.first];
   }
 
-  /** True if any batch put the operation at this index and term. A faulty leader can create two different entries there. */
-  wasCreatedAt(operation: OperationId, index: LogIndex, term: Term): boolean {
-    return (
-      this.#byTerm.get(term)?.some(({ first, entries }) => entries[index - first]?.id === operation) ?? false
-    );
+  /** True if a faulty leader may have created different entries with this term at one index. */
+  isReused(term: Term): boolean {
+    return this.#reusedTerms.has(term);
+  }
+
+  /** Returns the different entries that were created with this index and term, in the order of their creation. */
+  listEntries(index: LogIndex, term: Term): CreatedEntry[] {
+    const batches = this.#reusedTerms.get(term)?.get(index) ?? [this.creationOf(index, term)];
+    const all = batches.flatMap((batch) => batch?.entries[index - batch.first] ?? []);
+    return all.filter((entry, at) => all.findIndex((other) => isSameEntry(entry, other)) === at);
+  }
+
+  /** Makes lookups return this one of {@link listEntries}, because it was committed. Pass undefined if that is unknown. */
+  selectEntry(index: LogIndex, term: Term, entry: CreatedEntry | undefined): void {
+    this.#selected.set(`${index}@${term}`, entry);
   }
 
   #take(event: PayloadOf<'append' | 'accept' | 'revealed' | 'inherited'>, at: EventHeader): void {
@@ -80,6 +101,9 @@ export class CreatedEntryStore {
     const by = toEventRef(at);
     const creation = { first, last, term, entries, by };
     const creations = this.#byTerm.get(term);
+    if (!this.isReused(term) && first <= (creations?.at(-1)?.last ?? 0))
+      this.#reusedTerms.set(term, groupByIndex(creations ?? []));
+    if (this.isReused(term)) groupByIndex([creation], this.#reusedTerms.get(term));
     if (creations === undefined) this.#byTerm.set(term, [creation]);
     else creations.push(creation);
     for (let at = 0; at < entries.length; at++) {
@@ -97,9 +121,27 @@ export class CreatedEntryStore {
       const kept = creations.filter(({ last }) => last > bound);
       if (kept.length === 0) this.#byTerm.delete(term);
       else this.#byTerm.set(term, kept);
+      if (this.isReused(term)) this.#reusedTerms.set(term, groupByIndex(kept));
       for (const { entries } of kept) this.#count += entries.length;
     }
   }
+}
+
+function groupByIndex(
+  batches: readonly EntryBatch[],
+  byIndex = new Map<LogIndex, EntryBatch[]>(),
+): Map<LogIndex, EntryBatch[]> {
+  for (const batch of batches)
+    for (let at = 0; at < batch.entries.length; at++) {
+      const index = batch.first + at;
+      if (!byIndex.has(index)) byIndex.set(index, []);
+      byIndex.get(index)?.push(batch);
+    }
+  return byIndex;
+}
+
+export function isSameEntry(one: CreatedEntry, other: CreatedEntry): boolean {
+  return one.id === other.id && one.data === other.data;
 }
 
 /**

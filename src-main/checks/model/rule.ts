@@ -10,6 +10,7 @@ import type { CreatedEntryStore } from './created-entries.ts';
 import type { FindingCollector } from './finding.ts';
 import type { ForcedCluster, ForcedClusterTracker } from './forced-clusters.ts';
 import type { OutsideWriteTracker } from '../../trace/model/outside-writes.ts';
+import type { ValueVersionTracker } from './paxos/value-versions.ts';
 import type { RuleId } from './rule-book.ts';
 import type { RuleHandlers } from './rule-handlers.ts';
 
@@ -70,6 +71,8 @@ export interface RuleContext {
   readonly cluster: NodeStateTracker;
   readonly sequence: CommittedSequence;
   readonly created: CreatedEntryStore;
+  /** For Paxos only. */
+  readonly versions: ValueVersionTracker;
   readonly forced: ForcedClusterTracker;
   readonly outside: OutsideWriteTracker;
   readonly findings: FindingCollector;

@@ -61,6 +61,15 @@ export class PaxosHistory {
     return this;
   }
 
+  /** Sends an Accept from the ballot's proposer, and lets the acceptor store its value. */
+  replicate(acceptor: string, slot: number, ballot: number): this {
+    const from = getBallotProposer(ballot) ?? '';
+    const about = { type: 'Accept', term: ballot } as const;
+    const sent = this.record(from, { kind: 'send', to: acceptor, ...about, bytes: 1, body: {} });
+    this.record(acceptor, { kind: 'deliver', message: formatEventId(sent), from, ...about });
+    return this.accept(acceptor, slot, ballot);
+  }
+
   lead(ballot: number): this {
     const id = getBallotProposer(ballot) ?? '';
     this.record(id, { kind: 'role', from: 'candidate', to: 'leader', term: ballot, reason: 'promises' });

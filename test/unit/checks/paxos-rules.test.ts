@@ -157,6 +157,54 @@ const acknowledged = (index: number): EventPayload => ({
   attempts: 1,
 });
 
+describe('two values for one slot', () => {
+  /** n1 proposes x, which reaches n2. After a restart with an empty log, it proposes y in the same ballot. */
+  function reused(isFirstWritten: boolean): PaxosHistory {
+    const history = new PaxosHistory().promise(101, 'n2').lead(101);
+    const entries = [{ id: 'x', data: '{"op":"get","key":"x"}' }];
+    history.record('n1', { kind: 'accept', first: 1, last: 1, term: 101, ballot: 101, entries });
+    if (isFirstWritten) history.write('n1', 1, 101);
+    history.replicate('n2', 1, 101).restart('n1').promise(101, 'n3').lead(101);
+    return history.accept('n1', 1, 101, 101, 'y');
+  }
+
+  it('do not form a quorum together, even in one ballot', () => {
+    expect(texts(reused(false).commit('n1', 1), 'learned-was-chosen')).toEqual([
+      expect.stringContaining('no quorum had accepted a value'),
+    ]);
+  });
+
+  it('leave only the one chosen that a quorum accepted', () => {
+    const history = reused(false).replicate('n3', 1, 101).commit('n1', 1).commit('n3', 1);
+    expect(history.judge('chosen-once').verdict).toBe('holds');
+    expect(history.judge('learned-was-chosen').verdict).toBe('holds');
+    expect(texts(history.commit('n2', 1), 'learned-was-chosen')).toEqual([
+      expect.stringMatching(/^n2 marked slot 1 .* but another value from ballot 1.n1 had been chosen/),
+    ]);
+  });
+
+  it('can both be chosen in one ballot, and then both may be learned', () => {
+    const history = reused(true).replicate('n3', 1, 101).commit('n2', 1).commit('n3', 1);
+    expect(texts(history, 'chosen-once')).toEqual([
+      expect.stringContaining('and another value from ballot 1.n1'),
+    ]);
+    expect(history.judge('learned-was-chosen').verdict).toBe('holds');
+  });
+
+  it('make the verdict unknown if a later proposer could have adopted either', () => {
+    const history = reused(false).promise(202, 'n1').lead(202).accept('n2', 1, 202, 101);
+    expect(history.judge('safe-value').verdict).toBe('holds');
+    expect(history.judge('chosen-once').verdict).toBe('unknown');
+  });
+
+  it('are not both chosen because a node learned the second and restarted', () => {
+    const history = chosen().accept('n3', 1, 303, 303, 'y');
+    history.record('n2', { kind: 'choose', first: 1, last: 1, term: 303, ballot: 303, peer: 'n3' });
+    history.write('n2', 1, 101).restart('n2', [{ first: 1, last: 1, term: 303, ballot: 303 }]);
+    expect(history.judge('chosen-once').verdict).toBe('holds');
+  });
+});
+
 describe('No lost writes', () => {
   it.each([
     [1, []],

@@ -56,19 +56,21 @@ function trace(
   events: readonly Event[],
   acknowledged: readonly (readonly [string, number | null])[],
   protocol = 'raft',
+  bug?: string,
 ): string {
   const file = path.join(folder, 'run.qlab');
   const database = new Database(file);
   database.exec(`
     CREATE TABLE run (protocol TEXT, options TEXT, nodes TEXT);
     CREATE TABLE coverage (aspect TEXT, extent TEXT);
-    CREATE TABLE event (source TEXT, incarnation INTEGER, seq INTEGER, at_ns INTEGER, kind TEXT, body TEXT);
+    CREATE TABLE event (source TEXT, incarnation INTEGER, seq INTEGER, at_ns INTEGER, kind TEXT, body TEXT, step, cause);
+    CREATE INDEX event_by_kind ON event (kind, at_ns);
     CREATE TABLE operation (id TEXT, outcome TEXT, call TEXT, log_index INTEGER);`);
   insertCoverage(database, FULL_COVERAGE);
   const run = database.prepare('INSERT INTO run VALUES (?, ?, ?)');
-  run.run(protocol, JSON.stringify({ clientSessions: true }), JSON.stringify(['n1', 'n2', 'n3']));
-  const insert = database.prepare("INSERT INTO event VALUES ('n1', 1, ?, ?, ?, ?)");
-  events.forEach(({ kind, body }, at) => insert.run(at, at, kind, JSON.stringify(body)));
+  run.run(protocol, JSON.stringify({ clientSessions: true, bug }), JSON.stringify(['n1', 'n2', 'n3']));
+  const insert = database.prepare("INSERT INTO event VALUES ('n1', 1, ?, ?, ?, ?, 0, NULL)");
+  events.forEach(({ kind, body }, at) => insert.run(at, at, kind, JSON.stringify({ kind, ...body })));
   const operation = database.prepare("INSERT INTO operation VALUES (?, 'ok', 'put', ?)");
   for (const [id, index] of acknowledged) operation.run(id, index);
   database.close();
@@ -81,10 +83,11 @@ interface Held {
   compacted?: number;
   /** The entries that the state machine has applied. Defaults to `entries`. */
   applied?: readonly Entry[];
+  sessions?: boolean;
 }
 
 /** Creates a node's disk with the real storage code. */
-function disk(node: string, { entries, compacted = 0, applied = entries }: Held): string {
+function disk(node: string, { entries, compacted = 0, applied = entries, sessions = true }: Held): string {
   const own = path.join(folder, node);
   mkdirSync(own);
   const log = new LogStore({ ...storage, folder: own, node });
@@ -108,7 +111,7 @@ function disk(node: string, { entries, compacted = 0, applied = entries }: Held)
   }
   write(log, rows);
   log.close();
-  const machine = new KeyValueStateMachine({ folder: own, sessions: true, reliedOn: () => 0 });
+  const machine = new KeyValueStateMachine({ folder: own, sessions, reliedOn: () => 0 });
   if (applied.length > 0) machine.apply(applied);
   machine.close();
   return own;
@@ -248,9 +251,12 @@ describe('an acknowledged write', () => {
         entries: [id === undefined ? { data } : { id, data }],
       },
     }));
-    // A value from a lower ballot that was never chosen.
-    const other = { first: 3, last: 3, term: 0.5, ballot: 0.5, entries: [{ id: 'c9/1', data: 'x' }] };
-    const events = [...accepted, { kind: 'accept', body: other }, committed(history)];
+    // Values from a lower and from a higher ballot that were never chosen.
+    const [lower, higher] = [0.5, 9].map((term) => ({
+      kind: 'accept',
+      body: { first: 3, last: 3, term, ballot: term, entries: [{ id: 'c9/1', data: 'x' }] },
+    }));
+    const events = [lower!, ...accepted, committed(history), higher!];
     const result = auditDiskFolders(trace(events, told, 'paxos'), disks);
     expect(result.lost).toEqual([]);
     expect(result.disks.every(({ stateFlaw }) => stateFlaw === null)).toBe(true);
@@ -273,4 +279,14 @@ describe('an acknowledged write', () => {
     expect(result.configuration).toEqual(last);
     expect(result.lost).toEqual([{ operation: 'c1/1', index: 2, holders: 2 }]);
   });
+});
+
+it('does not blame nodes that all applied a retry twice for having different states', () => {
+  const entries = [...history, put(6, 2, 'c2/2', 'a'), put(7, 2, 'c1/2', 'a')];
+  const file = trace([...appends(entries), committed(entries)], told, 'raft', 'retry-applies-twice');
+  const { disks } = auditDiskFolders(file, [
+    disk('n1', { entries, sessions: false }),
+    disk('n2', { entries }),
+  ]);
+  expect(disks.map(({ stateFlaw }) => stateFlaw)).toEqual([null, expect.stringContaining('a holds "c2/2"')]);
 });

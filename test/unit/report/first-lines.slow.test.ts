@@ -80,7 +80,7 @@ describe('the worst harm', () => {
     ['bugs/ack-before-durable', '1 acknowledged write was lost', 1],
     ['bugs/stale-read', 'A client read an outdated value (rule “Lease and ReadIndex”)', null],
     ['bugs/retry-applies-twice', expect.stringMatching(/^A client’s write was applied twice/), null],
-    ['bugs/ballot-reused', expect.not.stringContaining('lost'), null],
+    ['bugs/ballot-reused', expect.stringMatching(/^One ballot proposed two values/), null],
   ])('of %s is in the words of a client, and blames no fault', async (name, headline, lostWrites) => {
     expect(await run(name)).toMatchObject({ headline, lostWrites });
   });

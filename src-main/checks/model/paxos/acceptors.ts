@@ -3,12 +3,14 @@
  * trusting their own reports. An acceptance counts once its write completes, and a promise once the proposer
  * receives it.
  */
+import { getBallotProposer } from '../../../consensus/paxos/ballots.ts';
 import { resolveQuorumSizes, type QuorumSizes } from '../../../consensus/paxos/options.ts';
 import type { LogIndex, NodeId, Term } from '../../../consensus/replica.ts';
 import type { EventHeader, MessageId } from '../../../trace/model/events.ts';
 import { toEventRef, type EventRef } from '../finding.ts';
 import { BoundedRecentEntriesMap } from '../recent-map.ts';
 import type { RuleHandlers, PayloadOf, RuleContext } from '../rule.ts';
+import type { Version } from './value-versions.ts';
 
 /** The slots `first..last`, accepted in `ballot`. Their values were first proposed in ballot `term`. */
 interface Run {
@@ -18,19 +20,21 @@ interface Run {
   readonly ballot: Term;
 }
 
-/** A durable acceptance. `slot` and `term` together identify the value. */
-export interface DurableAcceptance {
+/** Identifies a value. `term` is the ballot in which it was first proposed. */
+export interface SlotValue {
   readonly slot: LogIndex;
   readonly term: Term;
+  readonly version: Version;
+}
+
+export interface DurableAcceptance extends SlotValue {
   readonly ballot: Term;
   readonly node: NodeId;
   readonly at: EventRef;
 }
 
 /** A value that a quorum has accepted for a slot in one ballot. */
-export interface ChosenValue {
-  readonly slot: LogIndex;
-  readonly term: Term;
+export interface ChosenValue extends SlotValue {
   readonly ballot: Term;
   readonly at: EventRef;
 }
@@ -44,10 +48,24 @@ interface Acceptor {
 
 interface SlotVotes {
   readonly votes: DurableAcceptance[];
-  choice: ChosenValue | undefined;
+  /** In the order in which they were chosen, including repeats in later ballots. */
+  readonly choices: ChosenValue[];
+  /** The nodes that last stored a value for the slot by learning it from a peer, which is no acceptance. */
+  learners?: Set<NodeId>;
 }
 
-const NONE: readonly DurableAcceptance[] = [];
+const NONE: readonly never[] = [];
+
+/** True if two values of one slot are known to be the same. */
+export function isSameValue(one: SlotValue, other: SlotValue): boolean {
+  return one.term === other.term && one.version === other.version && one.version !== undefined;
+}
+
+/** True unless two values of one slot are known to differ. */
+export function mayBeSameValue(one: SlotValue, other: SlotValue): boolean {
+  if (one.term !== other.term) return false;
+  return one.version === other.version || one.version === undefined || other.version === undefined;
+}
 
 export class AcceptorTracker {
   /**
@@ -76,15 +94,24 @@ export class AcceptorTracker {
 
   constructor(watch: RuleContext) {
     this.#watch = watch;
-    this.#slots = new BoundedRecentEntriesMap(({ votes, choice }) => {
-      this.forgottenTo = Math.max(this.forgottenTo, votes[0]?.slot ?? choice?.slot ?? 0);
+    this.#slots = new BoundedRecentEntriesMap(({ votes, choices }) => {
+      this.forgottenTo = Math.max(this.forgottenTo, votes[0]?.slot ?? choices[0]?.slot ?? 0);
     });
   }
 
   readonly on: RuleHandlers = {
     inherited: (event, at) => this.#inherit(event, at),
     'node-started': (event, at) => this.#start(event, at),
-    accept: (event, at) => this.#acceptor(at).asked.push(event),
+    accept: (event, at) => {
+      this.#acceptor(at).asked.push(event);
+      for (let slot = event.first; slot <= event.last; slot++)
+        this.#slots.get(slot)?.learners?.delete(at.source);
+    },
+    choose: ({ first, last, peer }, { source }) => {
+      if (peer === undefined) return;
+      for (let slot = Math.max(first, this.forgottenTo + 1); slot <= last; slot++)
+        (this.#slot(slot).learners ??= new Set()).add(source);
+    },
     'persist-begun': (_event, at) => {
       const acceptor = this.#acceptor(at);
       acceptor.writing = acceptor.asked;
@@ -126,9 +153,14 @@ export class AcceptorTracker {
     return this.#slots.get(slot)?.votes ?? NONE;
   }
 
-  /** Returns the first value that was chosen for the slot. */
-  choiceOf(slot: LogIndex): ChosenValue | undefined {
-    return this.#slots.get(slot)?.choice;
+  /** Returns the values that were chosen for the slot, in order. */
+  choicesFor(slot: LogIndex): readonly ChosenValue[] {
+    return this.#slots.get(slot)?.choices ?? NONE;
+  }
+
+  /** Identifies the value that the node last stored for the slot with this first ballot. */
+  valueOf(node: NodeId, slot: LogIndex, term: Term): SlotValue {
+    return { slot, term, version: this.#watch.versions.versionOf(node, slot, term) };
   }
 
   /**
@@ -139,17 +171,23 @@ export class AcceptorTracker {
     if (hash === undefined) return;
     const at = toEventRef(head);
     for (let slot = first; slot <= last; slot++)
-      this.#slots.set(slot, { votes: [], choice: { slot, term, ballot: term, at } });
+      this.#slots.set(slot, { votes: [], choices: [{ slot, term, version: 0, ballot: term, at }] });
   }
 
   /**
-   * Counts the values on a starting node's disk as accepted. The node may have crashed earlier, after writing
-   * them but before recording the write in the trace.
+   * Counts the values on a starting node's disk as accepted, unless it only learned them. The node may have crashed
+   * earlier, after writing them but before recording the write in the trace.
    */
   #start({ log }: PayloadOf<'node-started'>, at: EventHeader): void {
     this.#acceptors.set(at.source, { incarnation: at.incarnation, asked: [], writing: [] });
-    for (const { first, last, term, ballot } of log)
-      if (ballot !== undefined) this.#count([{ first, last, term, ballot }], at);
+    // A proposer that reuses a ballot does not have the promises that it received before the restart.
+    this.#promised.deleteWhere((_nodes, ballot) => getBallotProposer(ballot) === at.source);
+    for (const { first, last, term, ballot } of log) {
+      if (ballot === undefined) continue;
+      for (let slot = first; slot <= last; slot++)
+        if (this.#slots.get(slot)?.learners?.has(at.source) !== true)
+          this.#count([{ first: slot, last: slot, term, ballot }], at);
+    }
     // Do not report these values as new acceptances, because the disk does not record when they were
     // accepted.
     this.fresh = NONE;
@@ -186,7 +224,8 @@ export class AcceptorTracker {
     const fresh: DurableAcceptance[] = [];
     for (const { first, last, term, ballot } of runs) {
       for (let slot = first; slot <= last; slot++) {
-        const vote = { slot, term, ballot, node: head.source, at };
+        const version = this.#watch.versions.versionOf(head.source, slot, term);
+        const vote = { slot, term, version, ballot, node: head.source, at };
         if (this.#vote(vote)) fresh.push(vote);
       }
     }
@@ -195,20 +234,38 @@ export class AcceptorTracker {
 
   /** Counts an acceptance. Returns false if it was already counted. */
   #vote(vote: DurableAcceptance): boolean {
-    const { slot, term, ballot, node, at } = vote;
+    const { slot, term, version, ballot, node, at } = vote;
     if (slot <= this.forgottenTo) return false;
-    let known = this.#slots.get(slot);
-    if (known === undefined) {
-      known = { votes: [], choice: undefined };
-      this.#slots.set(slot, known);
-    }
-    const same = known.votes.filter((each) => each.ballot === ballot && each.term === term);
-    if (same.some((each) => each.node === node)) return false;
+    const known = this.#slot(slot);
+    const inBallot = known.votes.filter((each) => each.ballot === ballot);
+    if (inBallot.some((each) => each.node === node && mayBeSameValue(each, vote))) return false;
     known.votes.push(vote);
-    if (same.length + 1 !== (this.needed?.accept ?? Infinity)) return true;
-    const choice = { slot, term, ballot, at };
-    known.choice ??= choice;
+    if (version === undefined)
+      this.#watch.markUnknown('chosen-once', describeUnknownVersion(vote, this.#watch.words));
+    const others = inBallot.filter((each) => isSameValue(each, vote));
+    if (others.length + 1 !== (this.needed?.accept ?? Infinity)) return true;
+    const choice = { slot, term, version, ballot, at };
+    known.choices.push(choice);
     this.choices.push(choice);
     return true;
   }
+
+  #slot(slot: LogIndex): SlotVotes {
+    let known = this.#slots.get(slot);
+    if (known === undefined) {
+      known = { votes: [], choices: [] };
+      this.#slots.set(slot, known);
+    }
+    return known;
+  }
+}
+
+/** Says why a rule cannot be checked on a value whose version is unknown. */
+export function describeUnknownVersion({ slot, term }: SlotValue, { named }: RuleContext['words']): string {
+  return `${named(term)} has two values for slot ${slot}`;
+}
+
+/** Names a value, so that it can be distinguished from a different value that the sentence has already named. */
+export function nameOtherValue({ term }: SlotValue, named: SlotValue, words: RuleContext['words']): string {
+  return `${term === named.term ? 'another' : 'the'} value from ${words.named(term)}`;
 }

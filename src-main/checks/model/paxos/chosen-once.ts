@@ -1,5 +1,5 @@
 import type { RuleHandlers, InvariantRule, RuleContext } from '../rule.ts';
-import type { AcceptorTracker, ChosenValue } from './acceptors.ts';
+import { mayBeSameValue, nameOtherValue, type AcceptorTracker, type ChosenValue } from './acceptors.ts';
 
 /**
  * Checks that at most one value per slot is ever chosen (accepted by a quorum), and that it came from a
@@ -26,17 +26,17 @@ export class ChosenOnceRule implements InvariantRule {
     for (const choice of this.follows[0].choices.splice(0)) this.#judge(choice);
   }
 
-  #judge({ slot, term, ballot, at }: ChosenValue): void {
+  #judge(choice: ChosenValue): void {
     this.checked++;
-    const first = this.follows[0].choiceOf(slot);
-    if (first !== undefined && first.term !== term) {
-      const { named } = this.#watch.words;
-      const sentence = `Two values were chosen for slot ${slot}: the value from ${named(first.term)} in ${named(first.ballot)}, and the value from ${named(term)} in ${named(ballot)}`;
-      this.#watch.findings.report(this.id, sentence, at, [first.at]);
+    const { slot, term, ballot, at } = choice;
+    const { words, findings, created, hasGaps } = this.#watch;
+    const [first] = this.follows[0].choicesFor(slot);
+    if (first !== undefined && !mayBeSameValue(first, choice)) {
+      const sentence = `Two values were chosen for slot ${slot}: the value from ${words.named(first.term)} in ${words.named(first.ballot)}, and ${nameOtherValue(choice, first, words)} in ${words.named(ballot)}`;
+      findings.report(this.id, sentence, at, [first.at]);
+    } else if (created.listEntries(slot, term).length === 0) {
+      if (hasGaps) this.#watch.markUnknown(this.id, `the proposer of the value in slot ${slot} is unknown`);
+      else findings.report(this.id, `The value chosen for slot ${slot} was never proposed`, at, []);
     }
-    if (this.#watch.created.entryAt(slot, term) !== undefined) return;
-    if (this.#watch.hasGaps)
-      this.#watch.markUnknown(this.id, `the proposer of the value in slot ${slot} is unknown`);
-    else this.#watch.findings.report(this.id, `The value chosen for slot ${slot} was never proposed`, at, []);
   }
 }

@@ -1,19 +1,23 @@
-import type { LogIndex, Term } from '../../../consensus/replica.ts';
+import type { LogIndex } from '../../../consensus/replica.ts';
 import type { EventHeader } from '../../../trace/model/events.ts';
 import { toEventRef, type EventRef } from '../finding.ts';
 import { NO_ENTRY } from '../log-runs.ts';
 import { requireKnownNode, type RuleHandlers, type InvariantRule, type RuleContext } from '../rule.ts';
-import type { AcceptorTracker } from './acceptors.ts';
+import {
+  describeUnknownVersion,
+  isSameValue,
+  nameOtherValue,
+  type AcceptorTracker,
+  type SlotValue,
+} from './acceptors.ts';
 
-interface Learned {
-  readonly slot: LogIndex;
-  readonly term: Term;
+interface Learned extends SlotValue {
   readonly at: EventRef;
 }
 
 /**
  * Checks that every value that a node learns was durably accepted by a quorum in one ballot (Paxos Made
- * Simple §2.1).
+ * Simple §2.1). If two values were chosen for a slot, which violates `chosen-once`, a node may learn either.
  */
 export class LearnedValueWasChosenRule implements InvariantRule {
   readonly id = 'learned-was-chosen';
@@ -43,31 +47,42 @@ export class LearnedValueWasChosenRule implements InvariantRule {
     if (!requireKnownNode(this.#watch, this.id, node)) return;
     const by = toEventRef(at);
     for (let slot = first; slot <= last; slot++) {
-      const learned = { slot, term: node.log.termAt(slot), at: by };
-      // Defer the check if the slot is not chosen yet, because the deciding acceptance may have the same
+      const learned = { ...this.follows[0].valueOf(node.id, slot, node.log.termAt(slot)), at: by };
+      // Defer the check if the value is not chosen yet, because the deciding acceptance may have the same
       // timestamp and be processed later.
-      if (this.follows[0].choiceOf(slot) === undefined) this.#learned.push(learned);
-      else this.#judge(learned);
+      if (this.#isChosen(learned)) this.checked++;
+      else this.#learned.push(learned);
     }
     if (this.#learned.length > 0) this.#watch.settleLater(this);
   }
 
-  #judge({ slot, term, at }: Learned): void {
+  #isChosen(learned: Learned): boolean {
+    return this.follows[0].choicesFor(learned.slot).some((choice) => isSameValue(choice, learned));
+  }
+
+  #judge(learned: Learned): void {
+    const { slot, term, at } = learned;
     const [acceptors] = this.follows;
     if (slot <= acceptors.forgottenTo) return;
     this.checked++;
-    const choice = acceptors.choiceOf(slot);
-    if (choice?.term === term) return;
-    if (this.#watch.hasGaps) {
+    if (this.#isChosen(learned)) return;
+    const { words, hasGaps } = this.#watch;
+    if (hasGaps) {
       this.#watch.markUnknown(this.id, `it is unknown which nodes accepted slot ${slot}`);
       return;
     }
-    const { named } = this.#watch.words;
+    if (
+      [learned, ...acceptors.votesFor(slot)].some((each) => each.term === term && each.version === undefined)
+    ) {
+      this.#watch.markUnknown(this.id, describeUnknownVersion(learned, words));
+      return;
+    }
+    const [choice] = acceptors.choicesFor(slot);
     const instead =
       choice === undefined
         ? 'no quorum had accepted a value for that slot'
-        : `the value from ${named(choice.term)} had been chosen`;
-    const taken = term === NO_ENTRY ? 'no value' : `the value from ${named(term)}`;
+        : `${nameOtherValue(choice, learned, words)} had been chosen`;
+    const taken = term === NO_ENTRY ? 'no value' : `the value from ${words.named(term)}`;
     const sentence = `${at.source} marked slot ${slot} as chosen with ${taken}, but ${instead}`;
     this.#watch.findings.report(this.id, sentence, at, [choice?.at]);
   }

@@ -1,7 +1,7 @@
 import type { LogIndex, Term } from '../../../consensus/replica.ts';
 import type { EventHeader } from '../../../trace/model/events.ts';
 import type { ProtocolVocabulary } from '../../../trace/model/protocols/protocol-vocabulary.ts';
-import type { CreatedEntry } from '../created-entries.ts';
+import { isSameEntry, type CreatedEntry } from '../created-entries.ts';
 import { toEventRef, type EventRef } from '../finding.ts';
 import { BoundedRecentEntriesMap } from '../recent-map.ts';
 import type { RuleHandlers, PayloadOf, InvariantRule, RuleContext } from '../rule.ts';
@@ -58,7 +58,7 @@ export class OneValuePerBallotRule implements InvariantRule {
 }
 
 function isSameContent(one: CreatedEntry | undefined, other: CreatedEntry | undefined): boolean {
-  return one === undefined || other === undefined || (one.id === other.id && one.data === other.data);
+  return one === undefined || other === undefined || isSameEntry(one, other);
 }
 
 function proposedText({ term, content }: Proposed, { named }: ProtocolVocabulary): string {

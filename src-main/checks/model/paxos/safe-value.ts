@@ -2,7 +2,7 @@ import type { LogIndex, Term } from '../../../consensus/replica.ts';
 import { getBallotProposer } from '../../../consensus/paxos/ballots.ts';
 import { toEventRef, type EventRef } from '../finding.ts';
 import type { RuleHandlers, InvariantRule, RuleContext } from '../rule.ts';
-import type { AcceptorTracker, DurableAcceptance } from './acceptors.ts';
+import { mayBeSameValue, nameOtherValue, type AcceptorTracker, type DurableAcceptance } from './acceptors.ts';
 
 interface Proposal {
   readonly first: LogIndex;
@@ -52,28 +52,30 @@ export class SafeValueRule implements InvariantRule {
       this.#watch.markUnknown(this.id, `it is unknown which nodes promised ${named(ballot)}`);
       return;
     }
-    this.checked++;
+    this.checked += last - first + 1;
     if (quorum.size < needed) {
       const sentence = `${at.source} proposed in ${named(ballot)} with promises from only ${[...quorum].sort().join(', ')}, but a quorum is ${needed} nodes`;
       this.#watch.findings.report(this.id, sentence, at, []);
       return;
     }
     for (let slot = first; slot <= last; slot++) {
-      const bound = highestBelow(acceptors.votesFor(slot), ballot, quorum);
-      if (bound === undefined || bound.term === term) continue;
-      const sentence = `${at.source} proposed the value from ${named(term)} for slot ${slot} in ${named(ballot)}, but ${bound.node}, a member of its quorum, had accepted the value from ${named(bound.term)} in ${named(bound.ballot)}`;
+      const proposed = acceptors.valueOf(at.source, slot, term);
+      const highest = listHighestBelow(acceptors.votesFor(slot), ballot, quorum);
+      const [bound] = highest;
+      if (bound === undefined || highest.some((vote) => mayBeSameValue(vote, proposed))) continue;
+      const sentence = `${at.source} proposed the value from ${named(term)} for slot ${slot} in ${named(ballot)}, but ${bound.node}, a member of its quorum, had accepted ${nameOtherValue(bound, proposed, this.#watch.words)} in ${named(bound.ballot)}`;
       this.#watch.findings.report(this.id, sentence, at, [bound.at]);
     }
   }
 }
 
-function highestBelow(
+/** Returns the quorum's acceptances in its highest ballot below `ballot`. If that ballot was reused, they can differ. */
+function listHighestBelow(
   votes: readonly DurableAcceptance[],
   ballot: Term,
   quorum: ReadonlySet<string>,
-): DurableAcceptance | undefined {
-  let highest: DurableAcceptance | undefined;
-  for (const vote of votes)
-    if (vote.ballot < ballot && quorum.has(vote.node) && vote.ballot > (highest?.ballot ?? 0)) highest = vote;
-  return highest;
+): DurableAcceptance[] {
+  const below = votes.filter((vote) => vote.ballot < ballot && quorum.has(vote.node));
+  const highest = Math.max(...below.map((vote) => vote.ballot));
+  return below.filter((vote) => vote.ballot === highest);
 }

@@ -20,6 +20,12 @@ interface Acknowledgement {
   rivals?: OperationId[];
 }
 
+/** What shows that an acknowledged write was lost. */
+interface Loss {
+  readonly sentence: string;
+  readonly events: readonly (EventRef | undefined)[];
+}
+
 /**
  * Checks that every acknowledged write is in the committed sequence at the acknowledged index, compacted or
  * not, and that nothing else was ever committed there. Evaluated at the end of the run.
@@ -62,7 +68,7 @@ export class NoLostWritesRule implements InvariantRule {
   };
 
   /**
-   * The number of distinct writes that were lost. One lost write may cause several violations. The count is
+   * The number of distinct writes that were lost, which can differ from the number of violations. The count is
    * final only after `finish`.
    */
   get lostWrites(): number {
@@ -101,6 +107,7 @@ export class NoLostWritesRule implements InvariantRule {
   #reportForcedLosses(forced: ForcedCluster, received: ReadonlyMap<OperationId, EventRef>): void {
     const lost = [...forced.writes].filter(([id]) => received.has(id) && !this.#lost.has(id));
     if (lost.length === 0) return;
+    this.checked++;
     for (const [id] of lost) this.#lost.add(id);
     const writes = lost.map(([, write]) => write);
     const loss = { node: forced.at.source, writes: writes.length, isLowerBound: !forced.isFullyKnown };
@@ -118,6 +125,7 @@ export class NoLostWritesRule implements InvariantRule {
       // event.
       if (known.operation === operation || known.rivals?.includes(operation) === true) return;
       (known.rivals ??= []).push(operation);
+      this.checked++;
       const sentence = `Operations ${known.operation} and ${operation} were both acknowledged at ${this.#watch.words.entry} ${index}`;
       this.#watch.findings.report(this.id, sentence, at, [known.at]);
       return;
@@ -130,11 +138,11 @@ export class NoLostWritesRule implements InvariantRule {
 
   #judge(acknowledged: Acknowledgement): void {
     this.checked++;
-    const { findings } = this.#watch;
-    const before = findings.count(this.id);
-    this.#check(acknowledged);
-    const isBroken = findings.count(this.id) > before;
-    if (isBroken || acknowledged.rivals !== undefined) this.#noteLost(acknowledged, isBroken);
+    const loss = this.#findLoss(acknowledged);
+    const hasRivals = acknowledged.rivals !== undefined;
+    // If a rival replaced this write, the loss was reported when the rival was acknowledged.
+    if (loss !== undefined && !hasRivals) this.#report(loss, acknowledged.at);
+    if (loss !== undefined || hasRivals) this.#noteLost(acknowledged, loss !== undefined);
   }
 
   /**
@@ -155,66 +163,62 @@ export class NoLostWritesRule implements InvariantRule {
     for (const one of [operation, ...rivals]) if (one !== kept) this.#lost.add(one);
   }
 
-  #check(acknowledged: Acknowledgement): void {
-    const { operation, index, at, found } = acknowledged;
+  #findLoss(acknowledged: Acknowledgement): Loss | undefined {
+    const { operation, index, found } = acknowledged;
     const { sequence, words } = this.#watch;
     const { entry, committed } = words;
     const term = sequence.termAt(index);
     const prefix = `Operation ${operation} was acknowledged at ${entry} ${index}`;
     if (term === NO_ENTRY) {
       if (this.#watch.hasGaps || sequence.hasMissed)
-        this.#watch.markUnknown(this.id, `it is unknown whether ${entry} ${index} was ${committed}`);
-      else {
-        const last = sequence.committedBy(sequence.lastIndex);
-        this.#report(`${prefix}, but no ${entry} after ${sequence.lastIndex} was ever ${committed}`, at, [
-          last,
-        ]);
-      }
-      return;
+        return this.#doubt(`it is unknown whether ${entry} ${index} was ${committed}`);
+      const sentence = `${prefix}, but no ${entry} after ${sequence.lastIndex} was ever ${committed}`;
+      return { sentence, events: [sequence.committedBy(sequence.lastIndex)] };
     }
     const other = sequence.findConflictAt(index);
     if (other !== undefined) {
       const sentence = `${prefix}, but ${other.by.source} ${words.learned} a different ${words.value} there, from ${words.named(other.term)} instead of ${words.named(term)}`;
-      this.#report(sentence, at, [sequence.committedBy(index), other.by]);
-    } else if (found || this.#isCommittedAt(acknowledged, term, prefix))
-      this.#requireHeld(acknowledged, term, prefix);
+      return { sentence, events: [sequence.committedBy(index), other.by] };
+    }
+    return found
+      ? this.#findOnNoNode(index, term, prefix)
+      : this.#compareCommitted(acknowledged, term, prefix);
   }
 
-  /** True if the committed entry at the acknowledged index is known to be this operation. */
-  #isCommittedAt({ operation, index, at }: Acknowledgement, term: number, prefix: string): boolean {
+  /** Compares the operation with the committed entry at the acknowledged index. */
+  #compareCommitted({ operation, index }: Acknowledgement, term: number, prefix: string): Loss | undefined {
     const { sequence, created, words } = this.#watch;
     const creation = term === UNKNOWN_TERM ? undefined : created.creationOf(index, term);
-    if (creation === undefined) {
-      this.#watch.markUnknown(this.id, `the operation at ${words.entry} ${index} is unknown`);
-      return false;
-    }
+    if (creation === undefined) return this.#doubt(`the operation at ${words.entry} ${index} is unknown`);
     const id = creation.entries[index - creation.first]?.id;
-    if (id === operation) return true;
-    if (created.wasCreatedAt(operation, index, term)) {
-      this.#watch.markUnknown(this.id, `${words.named(term)} has two values for ${words.entry} ${index}`);
-      return false;
-    }
+    if (id === operation) return this.#findOnNoNode(index, term, prefix);
+    if (created.listEntries(index, term).some((entry) => entry.id === operation))
+      return this.#doubt(`${words.named(term)} has two values for ${words.entry} ${index}`);
     const actual = id === undefined ? `an internal ${words.value}` : `operation ${id}`;
     const sentence = `${prefix}, but ${actual} from ${words.named(term)} was ${words.committed} there`;
-    this.#report(sentence, at, [creation.by, sequence.committedBy(index)]);
-    return false;
+    return { sentence, events: [creation.by, sequence.committedBy(index)] };
   }
 
-  /** Reports a committed write that no node has any more. The evidence shows what each disk holds instead. */
-  #requireHeld({ index, at }: Acknowledgement, term: number, prefix: string): void {
+  /** Finds a committed write that no node has any more. The evidence shows what each disk holds instead. */
+  #findOnNoNode(index: LogIndex, term: number, prefix: string): Loss | undefined {
     const { hasGaps, cluster, sequence, words } = this.#watch;
-    if (hasGaps) return;
+    if (hasGaps) return undefined;
     const disks: (EventRef | undefined)[] = [];
     for (const node of cluster.nodes) {
-      if (!node.known || node.log.holds(index, term) || node.disk.holds(index, term)) return;
+      if (!node.known || node.log.holds(index, term) || node.disk.holds(index, term)) return undefined;
       disks.push(node.syncedBy);
     }
-    const others = [sequence.committedBy(index), ...disks];
-    this.#report(`${prefix} in ${words.named(term)}, but no node has it at the end of the run`, at, others);
+    const sentence = `${prefix} in ${words.named(term)}, but no node has it at the end of the run`;
+    return { sentence, events: [sequence.committedBy(index), ...disks] };
   }
 
-  /** Reports a finding at the latest of the given events. */
-  #report(sentence: string, at: EventRef, events: readonly (EventRef | undefined)[]): void {
+  #doubt(reason: string): undefined {
+    this.#watch.markUnknown(this.id, reason);
+    return undefined;
+  }
+
+  /** Reports a finding at the latest of the acknowledgement and the events that contradict it. */
+  #report({ sentence, events }: Loss, at: EventRef): void {
     const others = events.filter((event) => event !== undefined).toSorted((a, b) => a.atNs - b.atNs);
     const last = others[others.length - 1];
     if (last === undefined || last.atNs < at.atNs) this.#watch.findings.report(this.id, sentence, at, others);
