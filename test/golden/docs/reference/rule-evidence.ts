@@ -17,7 +17,7 @@ export const RULE_EVIDENCE_DESCRIPTIONS: Readonly<Record<RuleId, string>> = {
   'safe-value':
     'The values that the quorum had accepted, recomputed from disk writes rather than taken from replies. The quorum consists of the leader and the nodes whose complete promises it had received when it took over. A leader without such a quorum also violates the rule.',
   'chosen-once':
-    'A value counts as chosen when a quorum of disks holds it from the same ballot. The disks of nodes that have since been killed count too.',
+    'A value counts as chosen when a quorum of disks holds that same value from the same ballot. The disks of nodes that have since been killed count too.',
   'learned-was-chosen':
     'The slots that a node learns, either because its commit index increases or because it learns that a slot is chosen while an earlier slot is still undecided.',
   'state-machine-safety':
