@@ -158,6 +158,14 @@ export class AcceptorTracker {
     return this.#slots.get(slot)?.choices ?? NONE;
   }
 
+  /** True if no value is chosen for the slot, or if an acceptor is still writing this one. */
+  mayBecomeChosen({ slot, term }: SlotValue): boolean {
+    if (this.choicesFor(slot).length === 0) return true;
+    return [...this.#acceptors.values()]
+      .flatMap(({ asked, writing }) => [...asked, ...writing])
+      .some((run) => run.term === term && run.first <= slot && slot <= run.last);
+  }
+
   /** Identifies the value that the node last stored for the slot with this first ballot. */
   valueOf(node: NodeId, slot: LogIndex, term: Term): SlotValue {
     return { slot, term, version: this.#watch.versions.versionOf(node, slot, term) };

@@ -48,10 +48,10 @@ export class LearnedValueWasChosenRule implements InvariantRule {
     const by = toEventRef(at);
     for (let slot = first; slot <= last; slot++) {
       const learned = { ...this.follows[0].valueOf(node.id, slot, node.log.termAt(slot)), at: by };
-      // Defer the check if the value is not chosen yet, because the deciding acceptance may have the same
+      // Defer the check if the value may yet be chosen, because the deciding acceptance may have the same
       // timestamp and be processed later.
-      if (this.#isChosen(learned)) this.checked++;
-      else this.#learned.push(learned);
+      if (!this.#isChosen(learned) && this.follows[0].mayBecomeChosen(learned)) this.#learned.push(learned);
+      else this.#judge(learned);
     }
     if (this.#learned.length > 0) this.#watch.settleLater(this);
   }
