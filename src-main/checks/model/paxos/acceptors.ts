@@ -167,7 +167,7 @@ export class AcceptorTracker {
   }
 
   /** Identifies the value that the node last stored for the slot with this first ballot. */
-  valueOf(node: NodeId, slot: LogIndex, term: Term): SlotValue {
+  identifyValue(node: NodeId, slot: LogIndex, term: Term): SlotValue {
     return { slot, term, version: this.#watch.versions.versionOf(node, slot, term) };
   }
 

@@ -47,7 +47,7 @@ export class LearnedValueWasChosenRule implements InvariantRule {
     if (!requireKnownNode(this.#watch, this.id, node)) return;
     const by = toEventRef(at);
     for (let slot = first; slot <= last; slot++) {
-      const learned = { ...this.follows[0].valueOf(node.id, slot, node.log.termAt(slot)), at: by };
+      const learned = { ...this.follows[0].identifyValue(node.id, slot, node.log.termAt(slot)), at: by };
       // Defer the check if the value may yet be chosen, because the deciding acceptance may have the same
       // timestamp and be processed later.
       if (!this.#isChosen(learned) && this.follows[0].mayBecomeChosen(learned)) this.#learned.push(learned);

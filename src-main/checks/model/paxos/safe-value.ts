@@ -59,7 +59,7 @@ export class SafeValueRule implements InvariantRule {
       return;
     }
     for (let slot = first; slot <= last; slot++) {
-      const proposed = acceptors.valueOf(at.source, slot, term);
+      const proposed = acceptors.identifyValue(at.source, slot, term);
       const highest = listHighestBelow(acceptors.votesFor(slot), ballot, quorum);
       const [bound] = highest;
       if (bound === undefined || highest.some((vote) => mayBeSameValue(vote, proposed))) continue;
