@@ -61,6 +61,9 @@ export class WatchedNodes {
       if (slot?.ballot === one.ballot && formatValue(slot.entry) === formatValue(one.entry))
         this.#count(node, one);
     }
+    // A faulty proposer can overwrite a chosen slot. After a restart, the node takes the new value as committed.
+    for (let slot = log.start.index + 1; slot <= log.chosenTo; slot++)
+      addTo(this.committed, slot, formatValue(log.entryAt(slot)));
     const unwritten: Acceptance[] = [];
     this.#unwritten.set(node, unwritten);
     const step = replica.step.bind(replica);
