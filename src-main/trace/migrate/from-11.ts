@@ -1,4 +1,4 @@
-/** Migrates a trace from version 9, 10 or 11. These have the current tables, but found elections and outages by older rules. */
+/** Migrates a trace from version 9, 10 or 11. These have the current tables, but found elections, outages and differences between disks by older rules. */
 import { markElectionsOutdated } from '../coverage-rows.ts';
 import { replaceGroupChanges } from '../group-rows.ts';
 import { markOutages } from '../model/group-outages.ts';
@@ -45,6 +45,18 @@ export function migrateFromVersion11(database: SqliteDatabase): void {
     markElectionsOutdated(database);
   }
   correctSelectedRange(database);
+  dropFalseDifferences(database);
+}
+
+/**
+ * These versions compared the disks of a Paxos run with the value of the highest ballot, and those of any run with a
+ * state that skips retries. After a violation of one of these rules, that is not the committed state. The disks are
+ * gone, so such a finding stays only if the events also show that nodes committed different entries.
+ */
+function dropFalseDifferences(database: SqliteDatabase): void {
+  database.exec(`DELETE FROM finding WHERE rule = 'state-machine-safety' AND event IS NULL
+    AND EXISTS (SELECT 1 FROM finding WHERE rule IN ('safe-value', 'one-value-a-ballot', 'promises-kept', 'exactly-once'))
+    AND NOT EXISTS (SELECT 1 FROM finding WHERE rule = 'state-machine-safety' AND event IS NOT NULL)`);
 }
 
 /** A trace has the events of only one range, so the outages of the other ranges cannot be recomputed. */

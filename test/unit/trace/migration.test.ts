@@ -301,6 +301,19 @@ it.each([
   },
 );
 
+it.each([
+  ['v11-ballot-reused.qlab.gz', 0],
+  ['v11-learns-by-index.qlab.gz', 1],
+])('%s keeps %i findings about its disks, as many as are true', async (name, count) => {
+  const out = join(folder, 'unpacked.qlab');
+  await unpackTrace({ file: join(GOLDEN, name), name, out, part: `${out}.part` }, () => undefined);
+  const trace = openTrace(out);
+  const { findings } = trace.query('findings', {});
+  expect(findings.filter(({ event }) => event === null)).toHaveLength(count);
+  expect(findings.length).toBeGreaterThan(count);
+  trace.close();
+});
+
 describe('a trace of version 5', () => {
   it('whose leader was paused in the nanosecond of its election gets the right leaderless time, and keeps its events', () => {
     copyFileSync(join(GOLDEN, 'v5.qlab'), file);

@@ -197,7 +197,7 @@ describe('the table of metrics', () => {
   });
 
   it('shows the longest client downtime of the whole run, not that of an election', () => {
-    const unanswered = { fromNs: 1e9, toNs: 2.498e9, operation: null };
+    const unanswered = { fromNs: 1e9, toNs: 2.498e9, waitedNs: 1.498e9, operation: null };
     const a = { ...run([election(1, { downtimeMs: 400 })]), unanswered };
     const windowsOnly = { ...a, info: { ...a.info, forgotten: [{ fromNs: 0, toNs: 1e9 }] } };
     expect(rows(a, windowsOnly, /./)['longest gap between answers']).toMatchObject({
@@ -230,7 +230,11 @@ describe('the table of metrics', () => {
     const calm = run([], { operations: [{ outcome: 'ok', count: 344, p50Ms: 2, p99Ms: 3 }] });
     const outages = [{ fromNs: 0, toNs: 291e6 }] as unknown as RunMetricsInput['outages'];
     const compare = (waitNs: number): string[] => {
-      const crashed = { ...calm, outages, unanswered: { fromNs: 0, toNs: waitNs, operation: null } };
+      const crashed = {
+        ...calm,
+        outages,
+        unanswered: { fromNs: 0, toNs: waitNs, waitedNs: waitNs, operation: null },
+      };
       return selectResults(buildMetricsTable(crashed, calm)).map(({ label, a, b }) => `${label}: ${a}, ${b}`);
     };
     expect(compare(336e6)).toEqual(['Longest outage: 291 ms, 0 ms', 'New elections: 0, 0']);
