@@ -2,14 +2,14 @@
 import { haltsNode, selectClaims } from '../../api/index.ts';
 import type { ClaimedIncident, NodeId, TraceQueryFunction } from '../../api/index.ts';
 import { getTotalDurationNs } from '../../trace/model/time-intervals.ts';
-import type { Impairment } from './impairments.ts';
+import type { Impairment } from './recorded/impairments.ts';
 import type { LogEvidence } from './log-evidence.ts';
-import { findLostMajority } from './lost-majority.ts';
-import { getVoters, listImpairments, listPhases, type OutagePhase } from './outage-phases.ts';
+import { findLostMajority } from './recorded/lost-majority.ts';
+import { getVoters, listImpairments, listPhases, type OutagePhase } from './recorded/outage-phases.ts';
 import { explainClosedLink, explainFailure, explainOutage } from './process-causes.ts';
 import { QuorumModel } from '../../trace/model/faults/quorum-model.ts';
 import { readRunTimers } from './run-timers.ts';
-import { findObstacle, findSmallestSet, splitAtChanges, type Obstacle } from './smallest-set.ts';
+import { findObstacle, findSmallestSet, splitAtChanges, type Obstacle } from './recorded/smallest-set.ts';
 import type { Explanation, Suspect } from './suspect.ts';
 import { WINDOW_NS } from './time-windows.ts';
 import { askForMore, createUnknown } from './unknown-cause.ts';

@@ -43,8 +43,8 @@ import { isOutage } from './describe-claims.ts';
 import { claimLastLeader } from './claims.ts';
 import { omitSlowWrite, repeatsOutage } from './client-effect.ts';
 import { formatTotalTime } from './leaderless-time.ts';
-import { loadLongWait } from './long-waits.ts';
-import { diagnoseLongestOutage } from './longest-outage.ts';
+import { loadLongWait } from './opening/long-waits.ts';
+import { diagnoseLongestOutage } from './opening/longest-outage.ts';
 import { loadEvidence } from './evidence.ts';
 import type { RunRows } from './find-incidents.ts';
 import { findMainSlowdown, formatHeadline, isOverloadMain } from './opening/headline.ts';
@@ -57,7 +57,7 @@ import {
   formatClusterSize,
   listProducts,
 } from './log-coverage.ts';
-import { loadLongestMemberGap } from './member-gap.ts';
+import { loadLongestMemberGap } from './opening/member-gap.ts';
 import { describeOutcome } from './opening/outcome.ts';
 import { loadFirstLeaderWait } from './opening/first-leader.ts';
 import { loadFacts } from './opening/load-facts.ts';

@@ -5,8 +5,8 @@ import type { WarningAccount } from '../../../formats/model/warning-account.ts';
 import type { Backlog } from '../../../trace/model/load/backlog.ts';
 import type { DataLoss } from '../find-data-loss.ts';
 import type { IncidentRows, RunRows } from '../find-incidents.ts';
-import type { LongWait } from '../long-waits.ts';
-import type { MemberGap } from '../member-gap.ts';
+import type { LongWait } from './long-waits.ts';
+import type { MemberGap } from './member-gap.ts';
 import type { FirstLeaderWait } from './first-leader.ts';
 
 export interface RunResult extends RunRows {

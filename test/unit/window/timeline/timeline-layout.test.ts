@@ -27,8 +27,8 @@ import {
   formatElectionBreakdown,
   roundPreservingSum,
 } from '../../../../src-main/explain/wording/election-times.ts';
-import { buckets, election, fault, laneMark, message, segment } from './timeline-rows.ts';
-import { listFacts, reporting } from '../../../support/facts.ts';
+import { election, fault, laneMark, message, segment } from './timeline-rows.ts';
+import { listFacts } from '../../../support/facts.ts';
 
 const NODES = ['n1', 'n2', 'n3', 'n4', 'n5'];
 const layout = layoutTimeline({ widthPx: 1_124, heightPx: 600, nodes: NODES, faultRows: 1 });

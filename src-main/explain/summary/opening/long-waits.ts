@@ -1,11 +1,11 @@
 /** Finds the times in which clients waited for much longer than the cluster was unable to commit. */
-import { getFaultEffect, getVocabulary } from '../../api/index.ts';
-import type { ClientImpact, FaultRow, Incident, Outage, TraceQueryFunction } from '../../api/index.ts';
-import { showsStalls } from '../../trace/model/coverage/coverage.ts';
-import { WINDOW_NS } from '../causes/time-windows.ts';
-import { isActiveAt, type RunRows } from './find-incidents.ts';
-import { listOutagesDuring } from './leaderless-time.ts';
-import { findFaultyNode } from '../causes/blame-fault.ts';
+import { getFaultEffect, getVocabulary } from '../../../api/index.ts';
+import type { ClientImpact, FaultRow, Incident, Outage, TraceQueryFunction } from '../../../api/index.ts';
+import { showsStalls } from '../../../trace/model/coverage/coverage.ts';
+import { WINDOW_NS } from '../../causes/time-windows.ts';
+import { isActiveAt, type RunRows } from '../find-incidents.ts';
+import { listOutagesDuring } from '../leaderless-time.ts';
+import { findFaultyNode } from '../../causes/blame-fault.ts';
 
 type Wait = NonNullable<ClientImpact['unanswered']>;
 

@@ -4,15 +4,15 @@ import {
   selectClaims,
   type ClaimedIncident,
   type TraceQueryFunction,
-} from '../../api/index.ts';
-import { isFailedRound, sumRoundsMs } from '../elections/describe-failed-rounds.ts';
-import { pluralize } from '../wording/format.ts';
-import type { DiagnosedRun } from './log-evidence.ts';
-import { getNextCheck } from './next-checks.ts';
+} from '../../../api/index.ts';
+import { isFailedRound, sumRoundsMs } from '../../elections/describe-failed-rounds.ts';
+import { pluralize } from '../../wording/format.ts';
+import type { DiagnosedRun } from '../log-evidence.ts';
+import { getNextCheck } from '../next-checks.ts';
 import type { OutagePhase } from './outage-phases.ts';
-import { readRunTimers } from './run-timers.ts';
-import { observe, type Suspect } from './suspect.ts';
-import { createUnknown } from './unknown-cause.ts';
+import { readRunTimers } from '../run-timers.ts';
+import { observe, type Suspect } from '../suspect.ts';
+import { createUnknown } from '../unknown-cause.ts';
 
 const UNEXPLAINED_LENGTH: Suspect = {
   ...createUnknown(

@@ -6,11 +6,11 @@ import {
   isInferredFault,
   isLeaderlessProtocol,
   selectClaims,
-} from '../../api/index.ts';
-import type { ClaimedIncident, EventKind, TraceQueryFunction } from '../../api/index.ts';
-import { getTotalDurationNs, type TimeInterval } from '../../trace/model/time-intervals.ts';
-import { formatList } from '../wording/format.ts';
-import type { RunTimers } from '../../trace/model/faults/delay-estimates.ts';
+} from '../../../api/index.ts';
+import type { ClaimedIncident, EventKind, TraceQueryFunction } from '../../../api/index.ts';
+import { getTotalDurationNs, type TimeInterval } from '../../../trace/model/time-intervals.ts';
+import { formatList } from '../../wording/format.ts';
+import type { RunTimers } from '../../../trace/model/faults/delay-estimates.ts';
 import {
   blameUnstartedVoters,
   explainByCommand,
@@ -19,12 +19,12 @@ import {
   explainStalledDisk,
   explainMembershipChange,
 } from './command-causes.ts';
-import { describeCandidacies } from './disruption-causes.ts';
-import { blameFault, loadRecordedFault, type RecordedFault } from './blame-fault.ts';
+import { describeCandidacies } from '../disruption-causes.ts';
+import { blameFault, loadRecordedFault, type RecordedFault } from '../blame-fault.ts';
 import { blameForgottenEntries } from './forgotten-entries.ts';
 import type { Impairment } from './impairments.ts';
-import type { LossClaim } from './leader-loss.ts';
-import { loadEventsAround, type DiagnosedRun } from './log-evidence.ts';
+import type { LossClaim } from '../leader-loss.ts';
+import { loadEventsAround, type DiagnosedRun } from '../log-evidence.ts';
 import { findLostMajority } from './lost-majority.ts';
 import {
   AFTERMATH_TIMEOUTS,
@@ -36,13 +36,13 @@ import {
   type Prolongation,
 } from './obstacles.ts';
 import { getVoters, listImpairments, listPhases, narrowToEffect } from './outage-phases.ts';
-import { QuorumModel } from '../../trace/model/faults/quorum-model.ts';
+import { QuorumModel } from '../../../trace/model/faults/quorum-model.ts';
 import { explainLongElection, explainPreemptions } from './round-causes.ts';
-import { getSystemFamily } from './system-family.ts';
-import { readRunTimers, loadOptionsAt } from './run-timers.ts';
+import { getSystemFamily } from '../system-family.ts';
+import { readRunTimers, loadOptionsAt } from '../run-timers.ts';
 import { findSmallestSet, type Obstacle } from './smallest-set.ts';
-import type { Explanation, Observation, Suspect } from './suspect.ts';
-import { WINDOW_NS } from './time-windows.ts';
+import type { Explanation, Observation, Suspect } from '../suspect.ts';
+import { WINDOW_NS } from '../time-windows.ts';
 
 const KINDS: EventKind[] = ['role', 'transfer', 'process-exited', 'operator', 'configuration'];
 const NO_EXPLANATION: Explanation = { suspects: [], lostMajority: null };

@@ -1,8 +1,8 @@
 /** Finds the smallest set of faults that accounts for every obstacle that an outage had. */
-import type { Nanoseconds } from '../../api/index.ts';
-import type { TimeInterval } from '../../trace/model/time-intervals.ts';
+import type { Nanoseconds } from '../../../api/index.ts';
+import type { TimeInterval } from '../../../trace/model/time-intervals.ts';
 import type { Impairment } from './impairments.ts';
-import type { DelayFunction, Estimate } from '../../trace/model/faults/quorum-model.ts';
+import type { DelayFunction, Estimate } from '../../../trace/model/faults/quorum-model.ts';
 
 /** A delay that the faults of an interval caused together, and that is long enough to matter. */
 export interface Obstacle extends TimeInterval {

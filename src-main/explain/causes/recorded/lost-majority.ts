@@ -1,9 +1,9 @@
 /** Recognises an outage whose only cause is that too many nodes were down. */
-import type { LostMajority, NodeId } from '../../api/index.ts';
-import { compareNodeIds } from '../../trace/model/state/reducer.ts';
-import { listStruckTogether } from '../wording/fault-phrases.ts';
+import type { LostMajority, NodeId } from '../../../api/index.ts';
+import { compareNodeIds } from '../../../trace/model/state/reducer.ts';
+import { listStruckTogether } from '../../wording/fault-phrases.ts';
 import { isNodeDown, type Impairment } from './impairments.ts';
-import type { QuorumModel } from '../../trace/model/faults/quorum-model.ts';
+import type { QuorumModel } from '../../../trace/model/faults/quorum-model.ts';
 
 /**
  * Returns null unless all the blamed faults took nodes down, and together left no quorum. It also names the nodes

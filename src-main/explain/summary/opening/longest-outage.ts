@@ -1,9 +1,9 @@
 /** Finds the causes of the longest outage, if its incident holds other outages too. */
-import { findLongestOutage, hasServerClocks } from '../../api/index.ts';
-import type { Incident, OutageRow, TraceQueryFunction } from '../../api/index.ts';
-import { findTriggers, type RunRows } from './find-incidents.ts';
-import { describeIncident } from './incident.ts';
-import { listClaimedOutages } from './leaderless-time.ts';
+import { findLongestOutage, hasServerClocks } from '../../../api/index.ts';
+import type { Incident, OutageRow, TraceQueryFunction } from '../../../api/index.ts';
+import { findTriggers, type RunRows } from '../find-incidents.ts';
+import { describeIncident } from '../incident.ts';
+import { listClaimedOutages } from '../leaderless-time.ts';
 
 /** Returns that outage as an incident of its own. Undefined if the causes of its whole incident say more. */
 export async function diagnoseLongestOutage(

@@ -1,10 +1,10 @@
 /** Finds how long one member knew no leader, for logs that do not show how long the whole cluster had none. */
-import { hasTimesOfDay } from '../../api/index.ts';
-import type { Incident, NodeId, TraceEvent, TraceQueryFunction } from '../../api/index.ts';
-import type { TimeInterval } from '../../trace/model/time-intervals.ts';
-import { WINDOW_NS } from '../causes/time-windows.ts';
-import type { RunRows } from './find-incidents.ts';
-import { formatKnownTime, sumLeaderlessTime } from './leaderless-time.ts';
+import { hasTimesOfDay } from '../../../api/index.ts';
+import type { Incident, NodeId, TraceEvent, TraceQueryFunction } from '../../../api/index.ts';
+import type { TimeInterval } from '../../../trace/model/time-intervals.ts';
+import { WINDOW_NS } from '../../causes/time-windows.ts';
+import type { RunRows } from '../find-incidents.ts';
+import { formatKnownTime, sumLeaderlessTime } from '../leaderless-time.ts';
 
 /** From a member's line that it lost its leader to its line that names the next one. */
 export interface MemberGap extends TimeInterval {

@@ -1,9 +1,9 @@
 /** Recognises a follower that has lost entries which the Raft leader still counts as stored there. */
-import type { TraceQueryFunction } from '../../api/index.ts';
-import { blameFault, loadRecordedFault } from './blame-fault.ts';
-import type { DiagnosedRun } from './log-evidence.ts';
+import type { TraceQueryFunction } from '../../../api/index.ts';
+import { blameFault, loadRecordedFault } from '../blame-fault.ts';
+import type { DiagnosedRun } from '../log-evidence.ts';
 import type { PhaseContext } from './obstacles.ts';
-import type { Suspect } from './suspect.ts';
+import type { Suspect } from '../suspect.ts';
 
 const FORGETTING_FAULTS: readonly string[] = ['lying-disk', 'stale-disk', 'wiped-disk'];
 

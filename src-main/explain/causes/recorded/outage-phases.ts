@@ -1,5 +1,5 @@
 /** Loads the phases of an outage, and the faults that were in effect around them. */
-import { getFaultEffect, getMeasuredEndNs, haltsNode, selectClaims } from '../../api/index.ts';
+import { getFaultEffect, getMeasuredEndNs, haltsNode, selectClaims } from '../../../api/index.ts';
 import type {
   ClaimedIncident,
   ClusterState,
@@ -9,13 +9,13 @@ import type {
   NodeId,
   TraceEvent,
   TraceQueryFunction,
-} from '../../api/index.ts';
-import type { TimeInterval } from '../../trace/model/time-intervals.ts';
-import type { RunTimers } from '../../trace/model/faults/delay-estimates.ts';
+} from '../../../api/index.ts';
+import type { TimeInterval } from '../../../trace/model/time-intervals.ts';
+import type { RunTimers } from '../../../trace/model/faults/delay-estimates.ts';
 import { toImpairment, type Impairment } from './impairments.ts';
-import type { DiagnosedRun } from './log-evidence.ts';
-import type { Voters } from '../../trace/model/faults/quorum-model.ts';
-import { WINDOW_NS } from './time-windows.ts';
+import type { DiagnosedRun } from '../log-evidence.ts';
+import type { Voters } from '../../../trace/model/faults/quorum-model.ts';
+import { WINDOW_NS } from '../time-windows.ts';
 
 /** One stall, or the part of a leaderless period from the loss of one leader to that of the next. */
 export interface OutagePhase extends TimeInterval {

@@ -1,13 +1,13 @@
 /** The rules that ask what began a phase of an outage, and why no quorum could end it sooner. */
-import type { Nanoseconds, NodeId, TraceEvent } from '../../api/index.ts';
-import { STALL_NS_MIN } from '../../trace/model/outages/normal-latency.ts';
-import type { TimeInterval } from '../../trace/model/time-intervals.ts';
-import type { RunTimers } from '../../trace/model/faults/delay-estimates.ts';
+import type { Nanoseconds, NodeId, TraceEvent } from '../../../api/index.ts';
+import { STALL_NS_MIN } from '../../../trace/model/outages/normal-latency.ts';
+import type { TimeInterval } from '../../../trace/model/time-intervals.ts';
+import type { RunTimers } from '../../../trace/model/faults/delay-estimates.ts';
 import { isNodeDown, type Impairment } from './impairments.ts';
 import type { OutagePhase } from './outage-phases.ts';
-import { QuorumModel, type DelayFunction, type Estimate } from '../../trace/model/faults/quorum-model.ts';
+import { QuorumModel, type DelayFunction, type Estimate } from '../../../trace/model/faults/quorum-model.ts';
 import { findObstacle, splitAtChanges, type DelayTest, type Obstacle } from './smallest-set.ts';
-import { WINDOW_NS } from './time-windows.ts';
+import { WINDOW_NS } from '../time-windows.ts';
 
 /** A phase with what the run recorded around it. */
 export interface PhaseContext extends OutagePhase {
