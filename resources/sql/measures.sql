@@ -347,9 +347,10 @@ WITH back AS (
   WHERE kind = 'fault-ended' OR (kind = 'process-spawned' AND body ->> '$.of' > 1) OR kind = 'process-resumed'
 ),
 goal AS MATERIALIZED (SELECT back.at_ns, (SELECT max(body ->> '$.to') FROM trial c WHERE kind = 'commit' AND c.at_ns <= back.at_ns) AS entry FROM back),
+lacking AS MATERIALIZED (SELECT source, max(t.at_ns) AS since_ns FROM trial t, goal WHERE kind = 'node-started' AND body ->> '$.lastIndex' < entry GROUP BY source),
 there AS MATERIALIZED (
-  SELECT source, min(t.at_ns) AS at_ns FROM trial t, goal
-  WHERE (kind = 'apply' AND body ->> '$.to' >= entry) OR (kind = 'restore' AND body ->> '$.index' >= entry) GROUP BY source
+  SELECT source, min(t.at_ns) AS at_ns FROM trial t JOIN goal LEFT JOIN lacking USING (source)
+  WHERE t.at_ns >= coalesce(since_ns, 0) AND ((kind = 'apply' AND body ->> '$.to' >= entry) OR (kind = 'restore' AND body ->> '$.index' >= entry)) GROUP BY source
 )
 SELECT iif(count(there.at_ns) = count(*), max(0, max(there.at_ns) - goal.at_ns) / 1e6, NULL) AS catchUp,
   (end_ns - goal.at_ns) / 1e6 AS catchUpAtLeast

@@ -270,6 +270,12 @@ export const KNOWN_CORRECTIONS: readonly KnownCorrection[] = [
       hasStep(scenario, (step) => step.transfer ?? step.restart ?? step.for),
   },
   {
+    code: 'emptied-nodes',
+    measures: { catchUp: 2 },
+    text: 'a node that had lost entries counted as caught up if it had applied them before',
+    affects: ({ scenario }) => canLoseCommittedEntries(scenario),
+  },
+  {
     code: 'compare-and-set-waits',
     measures: { downtime: 3 },
     text: 'a compare-and-set that found another value did not count as an answer',

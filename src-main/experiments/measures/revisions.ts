@@ -31,6 +31,7 @@ const MEASURE_REVISIONS: MeasureRevisions = {
   commitLatencyP99: 3,
   throughput: 3,
   lostWrites: 3,
+  catchUp: 2,
   unavailableShare: 4,
   affectedRanges: 4,
   medianRecovery: 4,

@@ -9,6 +9,7 @@ import {
   IS_LOG_CHANGE_OR_WRITE,
   IS_MESSAGE_OF_ELECTION,
   IS_RESTART,
+  STARTS_WITHOUT_ENTRY,
 } from '../../trace/reader/queries/costs/cost-sql.ts';
 import { LATENCY_MEASURES } from './latency-measures.ts';
 import { LOST_WRITES_SQL } from './lost-writes-sql.ts';
@@ -245,9 +246,10 @@ FROM first_write WHERE completed_ns IS NOT NULL`,
   WHERE kind = 'fault-ended' OR ${IS_RESTART} OR kind = 'process-resumed'
 ),
 goal AS MATERIALIZED (SELECT back.at_ns, (SELECT max(body ->> '$.to') FROM trial c WHERE kind = 'commit' AND c.at_ns <= back.at_ns) AS entry FROM back),
+lacking AS MATERIALIZED (SELECT source, max(t.at_ns) AS since_ns FROM trial t, goal WHERE ${STARTS_WITHOUT_ENTRY} GROUP BY source),
 there AS MATERIALIZED (
-  SELECT source, min(t.at_ns) AS at_ns FROM trial t, goal
-  WHERE ${HAS_APPLIED_ENTRY} GROUP BY source
+  SELECT source, min(t.at_ns) AS at_ns FROM trial t JOIN goal LEFT JOIN lacking USING (source)
+  WHERE t.at_ns >= coalesce(since_ns, 0) AND (${HAS_APPLIED_ENTRY}) GROUP BY source
 )
 SELECT iif(count(there.at_ns) = count(*), max(0, max(there.at_ns) - goal.at_ns) / 1e6, NULL) AS catchUp,
   (end_ns - goal.at_ns) / 1e6 AS catchUpAtLeast

@@ -49,6 +49,17 @@ describe('a restarted node', () => {
     expect(facts[0]).toBe('n2 had not caught up when the run ended, 1.00 s after its restart.');
   });
 
+  it('needs time after it has lost its disk, even if it missed no write', async () => {
+    const idle = [{ put: { key: 'a', value: 1 } }, { after: '300ms', wipedDisk: 'n2' }];
+    const { catchUps, measures } = await summarize(
+      {},
+      [...idle, { partition: { isolate: 'n2' } }, restart, end],
+      { bug: 'wiped-node-rejoins' },
+    );
+    expect(catchUps).toMatchObject([{ node: 'n2', outcome: 'behind' }]);
+    expect(measures['catchUp']).toEqual({ atLeast: expect.closeTo(1000, 3) });
+  });
+
   it('is said to have gone down again', async () => {
     const steps = [...crash, { partition: { isolate: 'n2' } }, restart, ...crash, end];
     expect((await summarize({}, steps)).facts[0]).toBe('n2 went down again before catching up.');

@@ -24,6 +24,8 @@ export const IS_RESTART = "(kind = 'process-spawned' AND body ->> '$.of' > 1)";
 /** Selects the events after which a node's state machine includes the index `entry`. */
 export const HAS_APPLIED_ENTRY =
   "(kind = 'apply' AND body ->> '$.to' >= entry) OR (kind = 'restore' AND body ->> '$.index' >= entry)";
+/** Selects the starts of a node whose log ends before the index `entry`. What it applied earlier no longer counts. */
+export const STARTS_WITHOUT_ENTRY = "kind = 'node-started' AND body ->> '$.lastIndex' < entry";
 /** The types of the messages that bring a new leader up to date. */
 export const CATCH_UP_TYPES = "('Learn', 'Chosen', 'InstallSnapshot', 'InstallSnapshotReply')";
 /** The kinds of events at which a causal chain starts. Their own causes are unrelated to the chain. */
