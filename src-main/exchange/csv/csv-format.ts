@@ -1,9 +1,14 @@
 /** Exports a table of a trace as CSV with a header row. */
-import { getMeasureCertainty, type RunMetricName } from '../../trace/model/coverage/certainty.ts';
+import {
+  getMeasureCertainty,
+  measureCampaign,
+  type RunMetricName,
+} from '../../trace/model/coverage/certainty.ts';
 import { formatCsvRow, type CsvCell } from '../../text/csv.ts';
 import type { TraceEvent } from '../../trace/model/events.ts';
 import { formatEventId } from '../../trace/model/events.ts';
 import type { TraceConnection } from '../../trace/reader/connection.ts';
+import { readElections } from '../../trace/reader/rows.ts';
 import { getExpectedSchemaObjects } from '../../trace/schema.ts';
 import type { TraceSource, ExportWriter } from '../trace-source.ts';
 import { isEventId } from '../../formats/events/field-schema.ts';
@@ -97,7 +102,11 @@ function writeTable({ trace, redaction }: TraceSource, table: string, output: Ex
     const bounds: string[] = [];
     for (const [column, measure] of inexact) {
       const at = columns.indexOf(column);
-      if (at >= 0 && getMeasureCertainty(measure, trace.coverage, Number(cells[at])) === 'unknown')
+      // The first column of an election is its number.
+      const [election] = measure === 'campaign' ? readElections(trace.database, 1, Number(row[0])) : [];
+      const campaign = election && measureCampaign(election, trace.coverage);
+      if (campaign?.certainty === 'exact') cells[at] = campaign.ms;
+      else if (at >= 0 && getMeasureCertainty(measure, trace.coverage, Number(cells[at])) === 'unknown')
         cells[at] = null;
       else bounds.push(column);
     }

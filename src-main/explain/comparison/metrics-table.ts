@@ -7,6 +7,7 @@ import {
   getMeasuredEndNs,
   getVocabulary,
   interpolateMedian,
+  measureCampaign,
 } from '../../api/index.ts';
 import type {
   MeasureCertainty,
@@ -147,7 +148,12 @@ export function buildMetricsTable(a: RunMetricsInput, b: RunMetricsInput): Metri
               timeRow('median outage without a leader', (run) => measureLeaderless(run, interpolateMedian)),
               timeRow('longest outage without a leader', (run) => measureLeaderless(run, maximum)),
               row('median detection', medianPhase('detectionMs'), 'ms', 'detection'),
-              row('median campaign', medianPhase('campaignMs'), 'ms', 'campaign'),
+              timeRow('median campaign', (run) =>
+                measureMedianCampaign(
+                  run,
+                  run.elections.filter(({ previousLeader }) => previousLeader !== null),
+                ),
+              ),
               row('median first commit', medianPhase('firstCommitMs'), 'ms', 'firstCommit'),
             ],
           },
@@ -234,7 +240,7 @@ function ballotRows(a: RunMetricsInput, b: RunMetricsInput): MetricGroup {
  * Returns a function that computes the median duration of an election phase. Only elections that replaced a
  * leader are included, because the duration of a run's first election includes node startup.
  */
-function medianPhase(what: 'detectionMs' | 'campaignMs' | 'firstCommitMs') {
+function medianPhase(what: 'detectionMs' | 'firstCommitMs') {
   return ({ elections }: RunMetricsInput): number | null =>
     interpolateMedian(
       elections.flatMap((election) => {
@@ -242,6 +248,19 @@ function medianPhase(what: 'detectionMs' | 'campaignMs' | 'firstCommitMs') {
         return election.previousLeader === null || ms === null ? [] : [ms];
       }),
     );
+}
+
+/** Returns the median campaign of some elections of a run. It is exact only if each of the campaigns is. */
+function measureMedianCampaign(
+  { info }: RunMetricsInput,
+  elections: readonly ElectionRow[],
+): OutageTime | null {
+  const campaigns = elections.map((election) => measureCampaign(election, info.coverage));
+  const ms = interpolateMedian(campaigns.map((campaign) => campaign.ms));
+  const recorded = getMeasureCertainty('campaign', info.coverage, ms);
+  if (ms === null) return recorded === 'unknown' ? { ns: 0, certainty: recorded } : null;
+  const isExact = campaigns.every(({ certainty }) => certainty === 'exact');
+  return { ns: ms * 1e6, certainty: isExact ? 'exact' : recorded };
 }
 
 const FAILOVER_COSTS: readonly (keyof ConsensusCosts)[] = ['downtimeMs', 'changeMessages', 'changeBytes'];
@@ -300,7 +319,11 @@ function electionGroups(runA: RunMetricsInput, runB: RunMetricsInput): MetricGro
       rows: [
         row('total', getLeaderlessTimeMs, 'leaderless'),
         row('detection', ({ detectionMs }) => detectionMs, 'detection'),
-        row('campaign', ({ campaignMs }) => campaignMs, 'campaign'),
+        toTimeRow(
+          'campaign',
+          measureMedianCampaign(runA, inA ? [inA] : []),
+          measureMedianCampaign(runB, inB ? [inB] : []),
+        ),
         row('first commit', ({ firstCommitMs }) => firstCommitMs, 'firstCommit'),
         row('clients waited', ({ downtimeMs }) => downtimeMs, 'downtime'),
       ],

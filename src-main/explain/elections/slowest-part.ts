@@ -5,6 +5,7 @@ import {
   formatMilliseconds,
   getFaultEffect,
   getMeasureCertainty,
+  measureCampaign,
   hasServerClocks,
 } from '../../api/index.ts';
 import type { Coverage, ElectionRound, ElectionRounds, NodeId, ProtocolVocabulary } from '../../api/index.ts';
@@ -195,7 +196,7 @@ function describePhases({ election, missing }: ElectionRounds, { coverage }: Rou
     phases.push(
       `the detection took ${formatMeasure('detection', coverage, election.detectionMs, formatMilliseconds)}`,
     );
-  if (election && getMeasureCertainty('campaign', coverage, election.campaignMs) !== 'unknown')
+  if (election && measureCampaign(election, coverage).certainty !== 'unknown')
     phases.push(`the campaign took ${formatCampaign(election.campaignMs, election, coverage)}`);
   if (missing === 'not-recorded') {
     const lack = hasServerClocks(coverage)

@@ -3,7 +3,7 @@ import {
   formatWithCertainty,
   getLeaderlessTimeMs,
   getMeasureCertainty,
-  isLoggedCampaignExact,
+  measureCampaign,
 } from '../../../src-main/api/index.ts';
 import type {
   Coverage,
@@ -35,6 +35,10 @@ export function buildElectionsTable(
     const certainty = getMeasureCertainty(measure, coverage, value);
     return certainty === 'exact' ? value : formatWithCertainty(format(value ?? 0), certainty);
   }
+  function campaignCell(row: ElectionRow): string | number | null {
+    const { ms, certainty } = measureCampaign(row, coverage);
+    return certainty === 'exact' ? ms : cell('campaign', ms);
+  }
   return {
     columns: [
       { name: 'leader' },
@@ -55,7 +59,7 @@ export function buildElectionsTable(
         row.electedNs / 1e9,
         cell('leaderless', getLeaderlessTimeMs(row)),
         cell('detection', row.detectionMs),
-        isLoggedCampaignExact(row, coverage) ? Math.round(row.campaignMs) : cell('campaign', row.campaignMs),
+        campaignCell(row),
         cell('firstCommit', row.firstCommitMs),
         cell('downtime', row.downtimeMs),
         cell('splitVotes', row.splitVotes, formatCount),

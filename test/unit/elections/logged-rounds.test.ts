@@ -2,7 +2,13 @@
 import path from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import { getVocabulary } from '../../../src-main/api/index.ts';
+import { loadComparedRun } from '../../../src-main/explain/comparison/load-compared-run.ts';
+import {
+  buildMetricsTable,
+  formatRunMetricValue,
+} from '../../../src-main/explain/comparison/metrics-table.ts';
 import { layOutRounds } from '../../../src-main/explain/elections/rounds-table.ts';
+import { openTrace } from '../../../src-main/trace/reader/open.ts';
 import { KEPT_RUNS, readRuns } from '../../servers/causes/stored-runs.ts';
 import { ExchangeFolder, withTrace } from '../exchange/exchange-helpers.ts';
 import { importLogs } from '../server-logs/short-logs.ts';
@@ -43,6 +49,31 @@ it('shows a vote, a request that was ignored, and a campaign that one log times'
   expect(sentence).toBe('The detection took at least 1.03 s and the campaign took 6 ms');
   expect(rows).toEqual(['3 | beta | ignored | ✓ itself | ✓ | Won with 2 votes']);
   expect(rounds).toMatchObject([{ detail: 'alpha: “it still has a leader”', time: '6 ms' }]);
+});
+
+it.each([
+  { name: 'etcd-3.4-json-slow-disk-leader', shown: /^6\.00$/, exported: /^6$/, isBound: false },
+  { name: 'consul-1.7-text-full-disk', shown: /^≥ /, exported: /^\d/, isBound: true },
+])('gives the campaign of $name the same certainty in a comparison and in CSV', async (expected) => {
+  const { out } = await importLogs(folder, readRuns(path.join(KEPT_RUNS, expected.name))[0]!.logs);
+  const trace = openTrace(out);
+  const run = await loadComparedRun(async (name, params) => trace.query(name, params)).finally(() =>
+    trace.close(),
+  );
+  const rows = buildMetricsTable({ ...run, costs: null }, { ...run, costs: null }).flatMap(
+    ({ rows }) => rows,
+  );
+  for (const name of ['median campaign', 'campaign'])
+    expect(
+      formatRunMetricValue(
+        rows.findLast((row) => row.name === name)!,
+        'a',
+      ),
+    ).toMatch(expected.shown);
+  const lines = folder.exported(out, 'csv', { table: 'election' }).trimEnd().split(/\r?\n/);
+  const [names = [], cells = []] = [lines[0], lines.at(-1)].map((line) => line?.split(','));
+  expect(cells[names.indexOf('campaign_ms')]).toMatch(expected.exported);
+  expect(cells.at(-1)?.includes('campaign_ms')).toBe(expected.isBound);
 });
 
 it('leaves an answer unknown if the voter’s log is missing', async () => {

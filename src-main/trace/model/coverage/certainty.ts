@@ -133,7 +133,7 @@ export function isDetectionTimeKnown(
  * True if the campaign in server logs is exact, although such a campaign is usually a lower bound. Both of its ends must
  * be lines of the winner's log, whose timestamps have milliseconds. Timestamps in whole seconds give no such duration.
  */
-export function isLoggedCampaignExact(row: ElectionRow, coverage: Coverage): boolean {
+function isLoggedCampaignExact(row: ElectionRow, coverage: Coverage): boolean {
   const { leader, candidates, firstCandidacyNs, electedNs, campaignMs } = row;
   const wholeMs = Math.round(campaignMs);
   // The events of one log line are a few nanoseconds apart.
@@ -145,6 +145,16 @@ export function isLoggedCampaignExact(row: ElectionRow, coverage: Coverage): boo
     isWhole((electedNs - firstCandidacyNs) / 1e6) &&
     wholeMs % 1_000 !== 0
   );
+}
+
+/** Returns the campaign of an election, and whether it is exact, a lower bound or unknown. */
+export function measureCampaign(
+  row: ElectionRow,
+  coverage: Coverage,
+): { readonly ms: number; readonly certainty: MeasureCertainty } {
+  return isLoggedCampaignExact(row, coverage)
+    ? { ms: Math.round(row.campaignMs), certainty: 'exact' }
+    : { ms: row.campaignMs, certainty: getMeasureCertainty('campaign', coverage, row.campaignMs) };
 }
 
 /** Formats the campaign of an election, or a part of it. */
