@@ -49,7 +49,9 @@ export async function claimIncident(
   const claims = [
     ...(loss ? [loss] : []),
     ...(await claimFaults(ask, rows, run)),
-    ...troubles,
+    ...troubles.map((trouble) =>
+      isUndated(trouble, faults) ? { ...trouble, beganLater: true as const } : trouble,
+    ),
     ...(await claimStalls(ask, stalls, run)),
     ...(await claimPeriods(ask, rows, loss, run)),
   ].sort((a, b) => getStartNs(a) - getStartNs(b));
@@ -331,4 +333,18 @@ export async function claimLastLeader(
       evidence: [id],
     },
   ];
+}
+
+/** True for the warning in a fatal error that has no time, and is dated by the line before it. */
+function isUndated(claim: IncidentClaim, faults: readonly FaultRow[]): boolean {
+  return (
+    claim.type === 'warnings' &&
+    faults.some(
+      (fault) =>
+        fault.type === 'crash' &&
+        isUntold(fault, 'delay') &&
+        fault.targets.includes(claim.node) &&
+        isSameTime(fault.fromNs, claim.fromNs),
+    )
+  );
 }

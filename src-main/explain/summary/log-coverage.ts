@@ -65,7 +65,7 @@ export function describeLogCoverage(logs: readonly MemberLog[] | undefined, info
   return [
     info.coverage.roles === 'none'
       ? 'Leaders are unknown, because the lab found no Raft role in these logs.'
-      : isTerse && 'The logs show no changes of role, so elections may be missing.',
+      : isTerse && 'The logs may lack changes of role, so elections may be missing.',
     readLoggingSystems(info.options).some((name) => SILENT_ALARMS.test(name)) &&
       'This version of etcd may log neither the start nor the end of an alarm, so check etcdctl alarm list.',
     isPartial && `${only} ${writers.length === 1 ? `log of ${names} was` : `logs of ${names} were`} read.`,

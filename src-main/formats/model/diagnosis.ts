@@ -84,6 +84,8 @@ type ClaimedFact =
       readonly node: NodeId;
       readonly about: ServerWarningKind;
       readonly peer?: NodeId;
+      /** Set if the log ends in this warning, which has no time, so that it was logged after `fromNs`. */
+      readonly beganLater?: true;
     } & Repeated);
 
 /** A fact with the events that support it. Without such events, nothing is claimed. */

@@ -1,16 +1,17 @@
 /** Recognises a log that may have passed through grep, and restores the facts that its remaining lines imply. */
 import type { LogFact } from '../facts/facts.ts';
 import type { FactLine, ServerLog } from '../reading/server-log.ts';
+import { findUndecidedCandidacies } from './undecided-candidacies.ts';
 import { BECOMES_FOLLOWER } from './unlogged-step-downs.ts';
 
 /** The words that people search for. A complete log soon has a line with none of them. */
 const SEARCH_WORDS =
   /lead|elect|raft|term|vote|became|entering|candidate|follower|warn|error|fail|fatal|panic|seal/i;
+/** Many lines of a complete log have this word, so it shows a search only if every line has it. */
+const COMMON_SEARCH_WORD = /peer/i;
 const SAMPLED_LINES_MAX = 1_000;
 /** etcd's Raft library logs its configuration and its role within this time before it logs its start. */
 const START_LINES_US = 50_000;
-/** A candidate that loses tries again within this time. It is the longest default timeout of Consul and Vault. */
-const RETRIES_WITHIN_US = 10_500_000;
 
 const BEGIN: LogFact = { kind: 'begin' };
 const START: LogFact = { kind: 'start', term: undefined, applied: undefined, last: undefined };
@@ -19,6 +20,7 @@ const BECOMES_LEADER: LogFact = { kind: 'role', to: 'leader', term: undefined };
 export class FilterDetector {
   #lines = 0;
   #hasOtherLines = false;
+  #lacksCommonWord = false;
   #isBeginning = false;
   #lacksStart = false;
 
@@ -27,6 +29,8 @@ export class FilterDetector {
     const isSampled =
       this.#lines++ < SAMPLED_LINES_MAX || (line.facts.length === 0 && line.pattern === undefined);
     if (!this.#hasOtherLines && isSampled) this.#hasOtherLines = !SEARCH_WORDS.test(line.source.text);
+    if (!this.#lacksCommonWord && isSampled)
+      this.#lacksCommonWord = !COMMON_SEARCH_WORD.test(line.source.text);
     for (const fact of line.facts) {
       if (fact.kind === 'begin' || fact.kind === 'start') this.#isBeginning = fact.kind === 'begin';
       else if (this.#isBeginning && provesStart(fact)) this.#lacksStart = true;
@@ -34,7 +38,7 @@ export class FilterDetector {
   }
 
   get mayBeFiltered(): boolean {
-    return this.#lacksStart || !this.#hasOtherLines;
+    return this.#lacksStart || !this.#hasOtherLines || !this.#lacksCommonWord;
   }
 }
 
@@ -133,29 +137,6 @@ function* findImpliedStepDowns(log: ServerLog): Generator<CompletedLine> {
         outranked ??= [index, [...facts, BECOMES_FOLLOWER]];
     }
   }
-}
-
-/** If a filter left no line about how any election ended, drops the candidacies that may have been won. A repeated one failed. */
-function findUndecidedCandidacies(log: ServerLog): CompletedLine[] {
-  if (log.system !== 'hashicorp/raft') return [];
-  const candidacies: { readonly atUs: number; readonly without: CompletedLine }[] = [];
-  let index = -1;
-  for (const { atUs, facts } of log.lines()) {
-    index++;
-    if (facts.some(showsOutcome)) return [];
-    // A search for `term` keeps the candidacies, because no other role is logged with one.
-    if (!facts.some((fact) => fact.kind === 'role' && fact.term !== undefined)) continue;
-    candidacies.push({ atUs, without: [index, facts.filter(({ kind }) => kind !== 'role')] });
-  }
-  const gapsUs = candidacies.map(({ atUs }, at) => (candidacies[at + 1]?.atUs ?? Infinity) - atUs);
-  // The longest election timeout is twice the shortest.
-  const retryUs = gapsUs.reduce((limit, us) => Math.min(limit, 2 * us), RETRIES_WITHIN_US);
-  return candidacies.filter((_, at) => (gapsUs[at] ?? 0) > retryUs).map(({ without }) => without);
-}
-
-function showsOutcome(fact: LogFact): boolean {
-  if (fact.kind === 'role') return fact.to !== 'candidate';
-  return fact.kind === 'follower' || (fact.kind === 'because' && fact.isOutranked !== true);
 }
 
 /** True for the facts that only a Raft node that has started can log. */

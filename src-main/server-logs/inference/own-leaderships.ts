@@ -69,7 +69,7 @@ export function findOwnLeaderships(server: ServerFacts, members: MemberRegistry)
 
 /** Returns the leadership in which the log begins, if it does. */
 function findOngoingLeadership(
-  { node, firstUs, timedFacts }: ServerFacts,
+  { node, firstUs, timedFacts, mayBeFiltered }: ServerFacts,
   members: MemberRegistry,
 ): LeadershipPeriod | undefined {
   const end = timedFacts.findIndex(
@@ -81,7 +81,8 @@ function findOngoingLeadership(
   const former = [ending, timedFacts[end + 1]]
     .map(getFormerLeader)
     .find((one) => one !== undefined && members.nodeOf(one.member) === node);
-  const signs = before.filter((fact) => showsLeading(fact) || namesItself(fact, node, members));
+  const isSign = (fact: CrossServerFact): boolean => showsLeading(fact) || namesItself(fact, node, members);
+  const signs = before.filter(isSign);
   // Consul, Nomad and Vault report the loss just after the role change.
   const isLossReported =
     ending?.fact.kind === 'role' &&
@@ -98,8 +99,11 @@ function findOngoingLeadership(
   const staysInTerm =
     ending?.fact.kind === 'role' && ending.fact.to === 'follower' && last && showsLeading(last);
   const term = former?.term ?? stated ?? (staysInTerm ? ending.fact.term : undefined);
+  // A filter that left no role change may have removed the election, at any time before the first sign.
+  const mayHideElection = mayBeFiltered && signs.length > 0 && ending?.fact.kind !== 'role';
+  const firstSign = mayHideElection ? timedFacts.find(({ fact }) => isSign(fact)) : undefined;
   return {
-    ...createPeriod(node, term, firstUs),
+    ...createPeriod(node, term, firstSign?.atUs ?? firstUs),
     isOngoing: true,
     ...(ending === undefined ? {} : { toUs: ending.atUs }),
   };

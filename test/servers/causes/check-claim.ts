@@ -131,7 +131,7 @@ function checkCovered(
 }
 
 function countLines(claim: During, member: string | undefined, pattern: RegExp, context: Context): number {
-  const claimed = toInterval(context, claim);
+  const claimed = { ...toInterval(context, claim), ...(claim.beganLater && { toMs: Infinity }) };
   return context.history.lines.filter(
     (line) => line.member === member && overlaps(line, claimed, SLACK_MS) && pattern.test(line.text),
   ).length;

@@ -73,7 +73,7 @@ export function listFalseClaims(judged: readonly JudgedView[]): string[] {
 export function listRates(judged: readonly JudgedView[]): Rate[] {
   const rate = (what: string, target: number, isWhole: boolean, hasLine: boolean): Rate => {
     const answers = judged
-      .filter(({ view }) => view.files === undefined && view.cutMs === undefined)
+      .filter(({ view }) => view.files === undefined && view.cutMs === undefined && !view.isNarrow)
       .filter(({ view }) => (view.name === WHOLE) === isWhole)
       .flatMap(({ run, view, answers }) =>
         answers.map((answer) => ({ ...answer, where: `${run}/${view.name}` })),

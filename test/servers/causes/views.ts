@@ -14,6 +14,8 @@ export interface View {
   readonly files?: Logs;
   /** Set if the view has all lines from this long after the first fault began. */
   readonly cutMs?: number;
+  /** Set if the view is judged only for false claims. */
+  readonly isNarrow?: true;
 }
 
 export const WHOLE = 'whole';
@@ -27,6 +29,16 @@ const FILTERS: Readonly<Record<string, RegExp>> = {
   role: /became|entering/,
   error: /warn|error/i,
   fail: /error|fail|fatal|panic/i,
+};
+/** Searches that keep few of the lines about elections. The cause need not be found in them, but each claim must be true. */
+const NARROW_FILTERS: Readonly<Record<string, RegExp>> = {
+  candidate: /candidate/,
+  'candidate-follower': /candidate|follower/,
+  vote: /vote/,
+  voter: /vote/i,
+  election: /elect/i,
+  term: /term/,
+  peer: /peer/,
 };
 
 /** Returns the whole logs, and then the partial views. They depend only on the run and the seed. */
@@ -71,6 +83,12 @@ export function listViews(history: History, seed: number): View[] {
       lines: cutLines(lines, (actions[0]?.fromMs ?? Infinity) + cutMs),
       cutMs,
     })),
+    ...Object.entries(NARROW_FILTERS).flatMap(([name, pattern]) =>
+      [names, [pick()]].map((members): View => ({
+        ...view(`narrow-${name}`, members, ({ text }) => pattern.test(text)),
+        isNarrow: true,
+      })),
+    ),
   ].filter((candidate) => candidate.lines.length > 0);
 }
 
