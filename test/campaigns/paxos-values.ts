@@ -1,7 +1,7 @@
 /**
  * Compares the findings about Paxos values with what the simulated nodes really accepted, committed and applied.
  *
- * `npm run campaign -- paxos-values [COUNT]` runs every Paxos scenario in `bugs`, and COUNT generated scenarios, 20 by
+ * `npm run campaign -- paxos [COUNT]` runs every Paxos scenario in `bugs`, and COUNT generated scenarios, 20 by
  * default, for each variant of Paxos and each planted bug.
  */
 import { compareFindings, listGeneratedRuns, listShippedRuns } from '../paxos-values/compare-findings.ts';

@@ -87,7 +87,7 @@ const CAMPAIGNS: Scripts = {
     run: ['test/campaigns/elections.ts'],
     isSeeded: true,
   },
-  'paxos-values': {
+  paxos: {
     summary: 'compares the findings about Paxos values with what the simulated nodes really did',
     run: ['test/campaigns/paxos-values.ts'],
     isSeeded: true,

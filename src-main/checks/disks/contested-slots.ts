@@ -9,7 +9,7 @@ import { readEventsOfKinds } from '../../trace/reader/rows.ts';
 import type { SqliteDatabase } from '../../trace/sqlite.ts';
 import { CreatedEntryStore, type CreatedEntry } from '../model/created-entries.ts';
 import { NodeStateTracker } from '../model/known-nodes.ts';
-import { ValueVersionTracker } from '../model/paxos/value-versions.ts';
+import { ValueVersionTracker } from '../model/value-versions.ts';
 import { groupHandlers, type RuleHandlers } from '../model/rule-handlers.ts';
 
 export interface ProposedValue {

@@ -20,7 +20,7 @@ import { CreatedEntryStore } from './created-entries.ts';
 import { FindingCollector, toEventRef } from './finding.ts';
 import { ForcedClusterTracker, type ForcedCluster } from './forced-clusters.ts';
 import type { AnsweredOperation, Finding } from './finding.ts';
-import { ValueVersionTracker } from './paxos/value-versions.ts';
+import { ValueVersionTracker } from './value-versions.ts';
 import { LivenessRule } from './replicated-log/liveness.ts';
 import type { HealthyMajorityPeriod } from './replicated-log/liveness.ts';
 import { StaleReadsRule } from './replicated-log/stale-reads.ts';

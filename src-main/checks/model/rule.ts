@@ -10,7 +10,7 @@ import type { CreatedEntryStore } from './created-entries.ts';
 import type { FindingCollector } from './finding.ts';
 import type { ForcedCluster, ForcedClusterTracker } from './forced-clusters.ts';
 import type { OutsideWriteTracker } from '../../trace/model/outside-writes.ts';
-import type { ValueVersionTracker } from './paxos/value-versions.ts';
+import type { ValueVersionTracker } from './value-versions.ts';
 import type { RuleId } from './rule-book.ts';
 import type { RuleHandlers } from './rule-handlers.ts';
 

@@ -1,4 +1,4 @@
-/** A sample of `npm run campaign -- paxos-values`. */
+/** A sample of `npm run campaign -- paxos`. */
 import { expect, it } from 'vitest';
 import { compareFindings, listGeneratedRuns, listShippedRuns } from '../../paxos-values/compare-findings.ts';
 

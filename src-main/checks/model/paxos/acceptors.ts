@@ -10,7 +10,7 @@ import type { EventHeader, MessageId } from '../../../trace/model/events.ts';
 import { toEventRef, type EventRef } from '../finding.ts';
 import { BoundedRecentEntriesMap } from '../recent-map.ts';
 import type { RuleHandlers, PayloadOf, RuleContext } from '../rule.ts';
-import type { Version } from './value-versions.ts';
+import type { Version } from '../value-versions.ts';
 
 /** The slots `first..last`, accepted in `ballot`. Their values were first proposed in ballot `term`. */
 interface Run {

@@ -3,12 +3,12 @@
  * proposer reuses a ballot after a restart. Events name a value by its slot and its first ballot, so the versions of
  * such a value are followed through the messages that carry them. A correct run leaves this tracker empty.
  */
-import { getBallotProposer } from '../../../consensus/paxos/ballots.ts';
-import type { LogIndex, NodeId, Term } from '../../../consensus/replica.ts';
-import { splitEventId, type EventHeader, type MessageId } from '../../../trace/model/events.ts';
-import { isSameEntry, type CreatedEntry, type CreatedEntryStore } from '../created-entries.ts';
-import type { NodeStateTracker } from '../known-nodes.ts';
-import type { PayloadOf, RuleHandlers } from '../rule-handlers.ts';
+import { getBallotProposer } from '../../consensus/paxos/ballots.ts';
+import type { LogIndex, NodeId, Term } from '../../consensus/replica.ts';
+import { splitEventId, type EventHeader, type MessageId } from '../../trace/model/events.ts';
+import { isSameEntry, type CreatedEntry, type CreatedEntryStore } from './created-entries.ts';
+import type { NodeStateTracker } from './known-nodes.ts';
+import type { PayloadOf, RuleHandlers } from './rule-handlers.ts';
 
 /** Numbers the values with the same slot and first ballot, starting at 0. Undefined if the events do not show which. */
 export type Version = number | undefined;
