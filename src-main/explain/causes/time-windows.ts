@@ -10,6 +10,8 @@ export const WINDOW_NS = {
   sameLine: 1_000,
   /** The lines that a member writes about one event are at most this far apart. */
   sameEvent: 10 * MILLISECOND,
+  /** Consecutive steps of a simulation take effect within this time. */
+  sameStep: MILLISECOND,
   /** Recorded faults whose times differ by less than this are simultaneous, and share a sentence. */
   simultaneous: 50 * MILLISECOND,
   /** A line and the reaction to it, on the same member or on a peer, can be this far apart in either order. */

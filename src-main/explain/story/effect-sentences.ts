@@ -2,6 +2,7 @@
 import { haltsNode, selectClaims } from '../../api/index.ts';
 import type { DescribedSlowdown, FaultRow, Incident } from '../../api/index.ts';
 import { compareNodeIds } from '../../trace/model/state/reducer.ts';
+import { findFaultyNode } from '../causes/blame-fault.ts';
 import { WINDOW_NS } from '../causes/time-windows.ts';
 import { describeOutageEnding, formatSlowdownEffect } from '../slowdowns/describe-slowdowns.ts';
 import { listInjected } from '../summary/cause-sentences.ts';
@@ -53,7 +54,11 @@ export function describeOutage(incident: Incident, faults: readonly FaultRow[], 
   ];
   const [only, other] = triggers;
   const isIsolated =
-    loss?.how === 'lost-quorum' && only && !other && isolatesNode(only, loss.node, run.info.nodes);
+    loss?.how === 'lost-quorum' &&
+    only &&
+    !other &&
+    isolatesNode(only, loss.node, run.info.nodes) &&
+    findFaultyNode(only) === loss.node;
   const circumstances = [
     !isIsolated &&
       triggers.length > 0 &&

@@ -30,6 +30,7 @@ import {
   AFTERMATH_TIMEOUTS,
   findOnset,
   findProlongations,
+  findFollowingFault,
   isTooLong,
   type Onset,
   type PhaseContext,
@@ -69,7 +70,12 @@ export async function explainRecordedOutage(
   const { onset } = start;
   const isUnexplainedStall = first.isStall && start.suspects.length === 0 && onset === undefined;
   const suspects = isUnexplainedStall ? await explainStall(ask, first, run) : start.suspects;
-  const obstacles = [onset ?? [], findLaterOnsets(phases), prolongations].flat();
+  const obstacles = [
+    onset ?? [],
+    (onset && findFollowingFault(first, onset)) ?? [],
+    findLaterOnsets(phases),
+    prolongations,
+  ].flat();
   const blamed = findSmallestSet(obstacles).sort((a, b) => a.fromNs - b.fromNs);
   const began = onset ? findSmallestSet([onset], blamed) : [];
   const unblamed = onset?.active.filter((impairment) => !blamed.includes(impairment)) ?? [];
@@ -205,8 +211,12 @@ function blameProlonging(
   const preventing = obstacles.filter(
     (obstacle) => 'preventsElection' in obstacle && obstacle.preventsElection,
   );
-  // A fault that is not named, such as a brief pause, may be what blocked the election for exactly that long.
-  const isOwnLength = preventing.every((one) => one.isBlockedBy(blamed) || !one.isBlockedBy(one.active));
+  // A fault that is not named, such as a brief pause, may be what blocked the election for that long, or for a part of it.
+  const isOwnLength = preventing.every(
+    (one) =>
+      (one.isBlockedBy(blamed) || !one.isBlockedBy(one.active)) &&
+      !one.isBlockedBy(one.active.filter((other) => other.fault.id !== fault.id)),
+  );
   // A fault that only slowed the nodes may have let leaders be elected, and kept them from committing.
   const hasElection = preventing.some(({ fromNs, toNs }) =>
     elections.some(
@@ -230,10 +240,14 @@ async function loadPhases(
 ): Promise<{ phases: PhaseContext[]; faults: Map<Impairment, RecordedFault>; unstarted: Suspect[] }> {
   const options = await loadOptionsAt(ask, run.info, incident.atNs);
   const timers = readRunTimers({ ...run.info, options });
+  // The steps of a simulation take no time, but real faults are applied one after another.
+  const togetherNs = run.info.simulated ? WINDOW_NS.sameStep : WINDOW_NS.simultaneous;
   const loaded = [];
   for (const phase of listPhases(incident, run)) {
     const around = await loadEventsAround(ask, KINDS, phase.fromNs, WINDOW_NS.loaded);
-    const state = await ask('stateAt', { atNs: Math.round(phase.fromNs) });
+    const state = await ask('stateAt', {
+      atNs: Math.round(Math.min(phase.fromNs + WINDOW_NS.sameStep, phase.toNs - 1)),
+    });
     const voters = getVoters(state, phase.leader, run);
     const unstarted = blameUnstartedVoters(around, voters, state);
     const model = new QuorumModel(
@@ -242,7 +256,7 @@ async function loadPhases(
       unstarted.flatMap(({ node }) => node ?? []),
     );
     const events = around.filter(({ atNs }) => atNs >= phase.leaderSinceNs);
-    loaded.push({ ...phase, timers, model, events, unstarted });
+    loaded.push({ ...phase, timers, togetherNs, model, events, unstarted });
   }
   // A follower may have started its elections long before it deposed the leader.
   const candidacy = loaded[0]?.events.find((event) => event.kind === 'role' && event.to === 'candidate');

@@ -1,5 +1,5 @@
 /** The rules that ask what began a phase of an outage, and why no quorum could end it sooner. */
-import type { Nanoseconds, NodeId, TraceEvent } from '../../../api/index.ts';
+import { getFaultEffect, type Nanoseconds, type NodeId, type TraceEvent } from '../../../api/index.ts';
 import { STALL_NS_MIN } from '../../../trace/model/outages/normal-latency.ts';
 import type { TimeInterval } from '../../../trace/model/time-intervals.ts';
 import type { RunTimers } from '../../../trace/model/faults/delay-estimates.ts';
@@ -14,6 +14,8 @@ export interface PhaseContext extends OutagePhase {
   readonly model: QuorumModel;
   readonly timers: RunTimers;
   readonly impairments: readonly Impairment[];
+  /** Faults and changes that are at most this far apart were meant to happen together. */
+  readonly togetherNs: Nanoseconds;
   /** The events since the leader was elected. */
   readonly events: readonly TraceEvent[];
 }
@@ -77,7 +79,7 @@ function findAtStart(phase: PhaseContext, test: DelayTest): Obstacle | undefined
     first &&
     findObstacle(
       impairments,
-      { fromNs: first.fromNs, toNs: Math.min(first.fromNs + WINDOW_NS.simultaneous, toNs) },
+      { fromNs: first.fromNs, toNs: Math.min(first.fromNs + phase.togetherNs, toNs) },
       test,
     )
   );
@@ -86,6 +88,15 @@ function findAtStart(phase: PhaseContext, test: DelayTest): Obstacle | undefined
 /** The leader, or enough of its followers or links, were down or slow. */
 function findImpairedLeader(phase: PhaseContext, estimate: Estimate): Obstacle | undefined {
   return findAtStart(phase, toTest(phase, getLeaderDelay(phase, phase.leader), estimate));
+}
+
+/** The faults that began a phase lasted for only an instant, and others then kept the leader from its quorum. */
+export function findFollowingFault(phase: PhaseContext, onset: Onset): Obstacle | undefined {
+  const fromNs = phase.fromNs + WINDOW_NS.simultaneous;
+  const lasting = onset.active.filter(({ toNs }) => toNs > fromNs);
+  if (!onset.isCertain || fromNs >= phase.toNs || onset.isBlockedBy(lasting)) return undefined;
+  const test = toTest(phase, getLeaderDelay(phase, phase.leader), 'usualNs');
+  return findObstacle(phase.impairments, { fromNs, toNs: fromNs + 1 }, test);
 }
 
 /** The target of a leadership transfer was down or slow. */
@@ -120,14 +131,17 @@ function findDisruptiveFollower(phase: PhaseContext, estimate: Estimate): Onset 
     const test = toTest(phase, model.silence(leader, node), estimate);
     // Only the first election needs a reason. The node then ignores the leader, whose term is lower.
     const firstNs = own.at(-1)?.atNs ?? phase.fromNs;
-    const obstacle = findObstacle(
-      impairments,
-      { fromNs: firstNs - AFTERMATH_TIMEOUTS * timers.maxNs, toNs: firstNs + 1 },
-      test,
-    );
+    const before = { fromNs: firstNs - AFTERMATH_TIMEOUTS * timers.maxNs, toNs: firstNs + 1 };
+    // A restart sets the election timer again, so any other fault explains the election better.
+    const obstacle =
+      findObstacle(impairments.filter(keepsRunning), before, test) ?? findObstacle(impairments, before, test);
     if (obstacle) return { ...obstacle, isCertain: false, candidacies: own.toReversed() };
   }
   return undefined;
+}
+
+function keepsRunning({ fault }: Impairment): boolean {
+  return getFaultEffect(fault).exits === undefined;
 }
 
 /** A candidate's disk was slower than its timeout, so it kept raising its term although a leader had been elected. */
