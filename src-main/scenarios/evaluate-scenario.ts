@@ -102,7 +102,7 @@ export interface ScenarioResult {
   /** For basic Paxos: how many of each node's ballots were chosen and how many were preempted. */
   ballots?: BallotOutcomeCounts[];
   /** The longest time in which clients waited and none got an answer. Null if there was none, or it is unknown. */
-  longestDowntime: { atMs: number; ms: number } | null;
+  longestDowntime: { atMs: number; ms: number; isLowerBound?: true } | null;
   operations: { invoked: number; acknowledged: number; failed: number; unknown: number } & WriteLosses;
   /** The latency of all writes. Absent if no write was acknowledged, and with many Raft groups. */
   writeLatencyMs?: { p50: number; p99: number; isLowerBound: boolean };
@@ -472,6 +472,7 @@ function result(
     longestDowntime: unanswered && {
       atMs: unanswered.fromNs / 1e6,
       ms: unanswered.waitedNs / 1e6,
+      ...(unanswered.isOpen && { isLowerBound: true }),
     },
     operations: { ...(run.cluster ?? totals).operations, ...losses },
     messages: (run.cluster ?? totals).messages,

@@ -1,8 +1,9 @@
 /** Formats the tables and counts that `run --details` and `run --memory` add. */
 import { formatViolationCount } from '../../explain/findings/describe-findings.ts';
+import { formatWait } from '../../explain/wording/client-wait.ts';
 import type { ScenarioResult } from '../../scenarios/evaluate-scenario.ts';
 import { formatInteger, formatSize } from '../../text/amounts.ts';
-import { formatDuration, formatTimestamp } from '../../text/time-format.ts';
+import { formatTimestamp } from '../../text/time-format.ts';
 import { pluralizePlain } from '../../text/words.ts';
 import { countOutcomes } from '../../trace/model/coverage/rule-outcome.ts';
 import type { BallotOutcomeCounts } from '../../trace/model/protocols/ballots.ts';
@@ -48,9 +49,9 @@ function wholeClusterLines(result: ScenarioResult): string[] {
 
 function clientWaitLines({ longestDowntime }: ScenarioResult): string[] {
   if (longestDowntime === null) return [];
-  const { atMs, ms } = longestDowntime;
+  const { atMs, ms, isLowerBound = false } = longestDowntime;
   return [
-    `clients     waited ${formatDuration(ms * 1e6)} from ${formatTimestamp(atMs * 1e6, 3)}, their longest time without an answer`,
+    `clients     waited ${formatWait({ waitedNs: ms * 1e6, isOpen: isLowerBound })} from ${formatTimestamp(atMs * 1e6, 3)}, their longest time without an answer`,
   ];
 }
 

@@ -6,7 +6,7 @@ import { getLongestDowntimeMs } from '../charts/longest-downtime.ts';
 import { listFindings } from '../findings/check-rows.ts';
 import { findGravestRule, isSeenByClients } from '../findings/describe-harm.ts';
 import { FEW_WRITES_MIN, WRITES_MIN } from '../slowdowns/compare-writes.ts';
-import { isWaitLikeOutage } from '../wording/client-wait.ts';
+import { isWaitLikeOutage, isWaitMuchLonger } from '../wording/client-wait.ts';
 import type { ComparedRunResults, ComparedWrites } from './load-compared-run.ts';
 import { measureOutages, type MeasuredOutages, type OutageTime } from './measure-outages.ts';
 
@@ -39,6 +39,7 @@ const DIFFERENCES = [
   'violation',
   'no-leader',
   'open-outage',
+  'long-wait',
   'longest-outage',
   'outage-sum',
   'unacknowledged',
@@ -81,6 +82,7 @@ export function compareClients(runA: CheckedRun, runB: CheckedRun): ClientCompar
     violation: either(({ violation }) => typeof violation === 'object'),
     'no-leader': either((one) => one.hadNoLeader),
     'open-outage': either(({ outages }) => outages.open !== null),
+    'long-wait': either((one, other) => hasLongWait(one) && waitsLonger(one.waitMs, other.waitMs)),
     'longest-outage': either((one, other) => isLonger(one.outages.longest, other.outages.longest)),
     'outage-sum': either((one, other) => isLonger(one.outages.sum, other.outages.sum)),
     unacknowledged: either((one, other) => failsMoreWrites(one.writes, other.writes)),
@@ -134,6 +136,11 @@ function failsMoreWrites(one: ComparedWrites | null, other: ComparedWrites | nul
   if (one === null || other === null || other.sent < FEW_WRITES_MIN) return false;
   const expected = (one.sent * other.unacknowledged) / other.sent;
   return one.unacknowledged >= Math.max(NOTABLE_RATIO * expected, expected + FEW_WRITES_MIN);
+}
+
+/** True if the outages would understate what the clients saw. Summary then also gives their wait first. */
+function hasLongWait({ waitMs, outages: { sum } }: ClientResult): boolean {
+  return waitMs !== null && sum.certainty === 'exact' && isWaitMuchLonger(waitMs * 1e6, sum.ns);
 }
 
 function waitsLonger(oneMs: number | null, otherMs: number | null): boolean {

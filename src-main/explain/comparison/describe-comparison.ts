@@ -44,8 +44,10 @@ function describeDifference(kind: ClientComparison['kind'], sides: Sides): strin
       return `outages added up to ${inEach(sides, ({ outages }) => formatTime(outages.sum))}`;
     case 'unacknowledged':
       return `clients got no acknowledgement for ${inEach(sides, ({ writes }) => `${formatCount(writes?.unacknowledged ?? 0)} of ${pluralize(writes?.sent ?? 0, 'write')}`)}`;
+    case 'long-wait':
+      return withOutages(describeWaits(sides));
     case 'wait':
-      return `clients waited up to ${inEach(sides, ({ waitMs }) => formatDuration((waitMs ?? 0) * 1e6))}`;
+      return describeWaits(sides);
     case 'median':
       return describeMedians(sides);
     case 'tail':
@@ -138,6 +140,10 @@ function describeOutages(sides: Sides): string {
 
 function formatTime(time: OutageTime): string {
   return formatIfKnown(time) ?? 'an unknown time';
+}
+
+function describeWaits(sides: Sides): string {
+  return `clients waited up to ${inEach(sides, ({ waitMs }) => formatDuration((waitMs ?? 0) * 1e6))}`;
 }
 
 function describeMedians(sides: Sides): string {

@@ -83,11 +83,14 @@ export function buildMetricsTable(a: RunMetricsInput, b: RunMetricsInput): Metri
     toTimeRow(name, of(a), of(b));
   const [inA, inB] = [getVocabulary(a.info.protocol), getVocabulary(b.info.protocol)];
   const led = [inA, inB].filter(({ isLed }) => isLed);
+  const waited = `clients waited ${led.length === 2 ? 'at the failover' : 'after the last fault'}`;
   const splitVotes = [...new Set(led.map((words) => words.splitVotes))].join(' or ');
   return [
     {
       title: 'Cost',
-      rows: COSTS.map(([name, of, unit]) => row(name, (run) => getCost(run, of), unit, COST_MEASURES[of])),
+      rows: COSTS.map(([name, of, unit]) =>
+        row(of === 'downtimeMs' ? waited : name, (run) => getCost(run, of), unit, COST_MEASURES[of]),
+      ),
     },
     {
       title: 'Run',
@@ -277,7 +280,7 @@ const COSTS: readonly (readonly [name: string, of: keyof ConsensusCosts, unit: M
   ['bytes per command', 'bytes', 'mean'],
   ['round trips per write', 'roundTrips', 'mean'],
   ['fsyncs per command', 'syncs', 'mean'],
-  ['clients waited at the failover', 'downtimeMs', 'ms'],
+  ['clients waited', 'downtimeMs', 'ms'],
   ['election messages at the failover', 'changeMessages', 'count'],
   ['election bytes at the failover', 'changeBytes', 'count'],
   ['slots recovered', 'slotsRecovered', 'count'],
@@ -358,8 +361,7 @@ function measureLongestWait({ info, unanswered }: RunMetricsInput): OutageTime |
   const ms = getLongestDowntimeMs(info, unanswered);
   if (ms === 'unknown') return { ns: 0, certainty: ms };
   if (ms === null || unanswered === null) return null;
-  const isOpen = unanswered.operation === null && unanswered.toNs >= getMeasuredEndNs(info);
-  return { ns: unanswered.waitedNs, certainty: isOpen ? 'at-least' : 'exact' };
+  return { ns: unanswered.waitedNs, certainty: unanswered.isOpen ? 'at-least' : 'exact' };
 }
 
 function messageRows(a: RunMetricsInput, b: RunMetricsInput): MetricRow[] {

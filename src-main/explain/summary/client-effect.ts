@@ -5,7 +5,7 @@ import { showsStalls } from '../../trace/model/coverage/coverage.ts';
 import { sumDurationsNs } from '../../trace/model/outages/outage-tracker.ts';
 import { getTotalDurationNs } from '../../trace/model/time-intervals.ts';
 import { WINDOW_NS } from '../causes/time-windows.ts';
-import { isWaitLikeOutage } from '../wording/client-wait.ts';
+import { formatWait, isWaitLikeOutage } from '../wording/client-wait.ts';
 import { formatCount, formatList, pluralize } from '../wording/format.ts';
 import type { RunRows } from './find-incidents.ts';
 import { listOutagesDuring } from './leaderless-time.ts';
@@ -86,7 +86,7 @@ export function describeClientImpact(
   const waitNs = getWaitNs(impact);
   const waited = isLengthShown
     ? 'Clients waited during the outage. '
-    : `Clients waited ${formatDuration(waitNs)} without an answer. ${whyLong}`;
+    : `Clients waited ${formatWait({ waitedNs: waitNs, isOpen: impact.unanswered?.isOpen ?? false })} without an answer. ${whyLong}`;
   const wait = hasClientTimes(coverage) && waitNs >= WINDOW_NS.clientDowntime ? waited : '';
   if (ok === total)
     return `${wait}${total === 1 ? 'The one operation' : total === 2 ? 'Both operations' : `All ${formatCount(total)} operations`} in flight during the incident succeeded${wait ? ' in the end' : ''}.`;

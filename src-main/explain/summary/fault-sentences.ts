@@ -74,9 +74,10 @@ function describeStart(group: FaultGroup): string {
   const { first, nodes } = group;
   if (first.type === 'node-down') return formatStart(group);
   const fault = mergeGroup(first, nodes);
-  return first.isPending
-    ? `“${formatFaultTitle(fault)}” did not take effect, because it waits for a write to the disk`
-    : describeInjection(fault);
+  if (!first.isPending) return describeInjection(fault);
+  const reason =
+    'point' in fault.parameters ? 'the node did not reach that point' : 'it waits for a write to the disk';
+  return `“${formatFaultTitle(fault)}” did not take effect, because ${reason}`;
 }
 
 /** Returns a clause about the first faults that never took effect, if there are any. */

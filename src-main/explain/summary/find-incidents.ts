@@ -61,16 +61,21 @@ interface OutageDraft {
 /** Takes the faults that match and that no incident has yet. */
 type TakeFaults = (belongs: (fault: FaultRow) => boolean) => FaultRow[];
 
-/** Returns the incidents in time order. Every period, stall and fault belongs to exactly one of them. */
+/**
+ * Returns the incidents in time order. Every period, stall and fault belongs to exactly one of them.
+ *
+ * @param transfersNs The starts of the periods that were planned transfers, which continue no earlier incident.
+ */
 export function findIncidents(
   { periods, stalls, faults }: Pick<RunRows, 'periods' | 'stalls' | 'faults'>,
   coverage: Coverage,
+  transfersNs: readonly Nanoseconds[] = [],
 ): IncidentRows[] {
   // The faults of a history that is not aligned with the server logs cannot explain what the servers did.
   const related = coverage.alignment === undefined ? faults : [];
   const untaken = new Set(faults);
   const take: TakeFaults = (belongs) => related.filter((fault) => belongs(fault) && untaken.delete(fault));
-  const outages = groupOutages([...periods, ...stalls].sort(byStart), related, take, coverage);
+  const outages = groupOutages([...periods, ...stalls].sort(byStart), related, take, coverage, transfersNs);
   const loops: FaultRow[][] = [];
   for (const loop of findCrashLoops(related)) {
     // A loop that began with the crash of the leader belongs to the loss of that leader.
@@ -144,6 +149,7 @@ function groupOutages(
   faults: readonly FaultRow[],
   take: TakeFaults,
   coverage: Coverage,
+  transfersNs: readonly Nanoseconds[],
 ): OutageDraft[] {
   const drafts: OutageDraft[] = [];
   for (const [index, phase] of phases.entries()) {
@@ -164,7 +170,13 @@ function groupOutages(
     const workedNs = fromNs - (phases[index - 1]?.toNs ?? fromNs);
     // A stall under a new fault is not part of a change of leader that no fault had caused.
     const isOwnStall = !isPeriod && workedNs > 0 && draft?.faults.length === 0 && others.length > 0;
-    if (draft === undefined || isOwnStall || !continuesOutage(draft, workedNs, triggers, coverage)) {
+    const isTransfer = workedNs > 0 && transfersNs.includes(fromNs);
+    if (
+      draft === undefined ||
+      isOwnStall ||
+      isTransfer ||
+      !continuesOutage(draft, workedNs, triggers, coverage)
+    ) {
       draft = { periods: [], stalls: [], triggers: [], faults: [] };
       drafts.push(draft);
     }

@@ -1,6 +1,8 @@
 /** Loads the incidents of a run. The time bar shows them, and the summary is built from them. */
-import { findLongestOutage } from '../../api/index.ts';
+import { findLongestOutage, hasServerClocks } from '../../api/index.ts';
 import type { DescribedSlowdown, Incident, IncidentKind, TraceQueryFunction } from '../../api/index.ts';
+import { listFailovers } from '../elections/failovers.ts';
+import { markTransfers } from '../elections/mark-transfers.ts';
 import { addWriteEffects, loadSlowdowns } from '../slowdowns/add-write-effects.ts';
 import { addTroubles } from './add-troubles.ts';
 import { isOutage } from './describe-claims.ts';
@@ -47,7 +49,12 @@ export async function loadIncidents(ask: TraceQueryFunction): Promise<RunInciden
   const run = await loadRunRows(ask);
   const { info } = run;
   const troubles = await loadTroubles(ask, run);
-  const all = joinClusterStops(addTroubles(findIncidents(run, info.coverage), troubles, run), run);
+  const failovers = hasServerClocks(info.coverage) ? [] : await markTransfers(ask, listFailovers(run), run);
+  const transfersNs = failovers.filter(({ isTransfer }) => isTransfer).map(({ startedNs }) => startedNs);
+  const all = joinClusterStops(
+    addTroubles(findIncidents(run, info.coverage, transfersNs), troubles, run),
+    run,
+  );
   // The last outage decides whether the cluster recovered, so it is always listed.
   const last = all.findLast(isOutage);
   const writes = await loadSlowdowns(ask, run);

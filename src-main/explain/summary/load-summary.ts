@@ -28,6 +28,7 @@ import type {
   TraceInfo,
   TraceQueryFunction,
 } from '../../api/index.ts';
+import { formatWait } from '../wording/client-wait.ts';
 import { formatRunTime } from '../drawing/ruler.ts';
 import { sortWorstFirst } from '../summary-layout/sort-worst-first.ts';
 import { formatCount, formatList, pluralize } from '../wording/format.ts';
@@ -294,7 +295,7 @@ async function describeClients(
   const waitNs = unanswered?.waitedNs ?? 0;
   const wait =
     waitNs >= WINDOW_NS.clientDowntime
-      ? `, and clients waited up to ${formatDuration(waitNs)} without an answer`
+      ? `, and the longest wait without an answer was ${formatWait({ waitedNs: waitNs, isOpen: unanswered?.isOpen ?? false })}`
       : '';
   return [`${formatCount(acknowledged)} of ${pluralize(invoked, 'client operation')} succeeded${wait}.`];
 }

@@ -1,9 +1,9 @@
 /** Loads the times in which clients waited without an answer, for the Timeline's clients row. */
-import { formatMilliseconds, getLeaderlessTimeMs } from '../../api/index.ts';
+import { getLeaderlessTimeMs } from '../../api/index.ts';
 import type { ClientImpact, ElectionRow, OperationBucket, TraceQueryFunction } from '../../api/index.ts';
 import type { TimeInterval } from '../../trace/model/time-intervals.ts';
 import { getElectionEndNs } from '../drawing/spans.ts';
-import { isWaitLikeOutage } from '../wording/client-wait.ts';
+import { formatWait, isWaitLikeOutage } from '../wording/client-wait.ts';
 
 export interface ClientWait extends TimeInterval {
   readonly text: string;
@@ -41,12 +41,13 @@ function listSilences(buckets: readonly OperationBucket[]): TimeInterval[] {
 
 /** The label has no length if it would repeat that of the failover. */
 function labelWait(
-  { fromNs, toNs, waitedNs }: NonNullable<ClientImpact['unanswered']>,
+  wait: NonNullable<ClientImpact['unanswered']>,
   elections: readonly ElectionRow[],
 ): ClientWait[] {
+  const { fromNs, toNs, waitedNs } = wait;
   const election = elections.findLast((row) => row.startedNs < toNs && getElectionEndNs(row) > fromNs);
   if (election === undefined && waitedNs < WAIT_NS_MIN) return [];
-  const ms = waitedNs / 1e6;
-  const isRepeated = election !== undefined && isWaitLikeOutage(ms, getLeaderlessTimeMs(election));
-  return [{ fromNs, toNs, text: isRepeated ? 'clients waited' : `clients waited ${formatMilliseconds(ms)}` }];
+  const isRepeated =
+    election !== undefined && isWaitLikeOutage(waitedNs / 1e6, getLeaderlessTimeMs(election));
+  return [{ fromNs, toNs, text: isRepeated ? 'clients waited' : `clients waited ${formatWait(wait)}` }];
 }

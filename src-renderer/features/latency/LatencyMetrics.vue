@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue';
 import { formatMeasure, formatMilliseconds } from '../../../src-main/api/index.ts';
+import { formatWait } from '../../../src-main/explain/wording/client-wait.ts';
 import { getLongestDowntimeMs } from '../../../src-main/explain/charts/longest-downtime.ts';
 import MetricStrip from '../../components/MetricStrip.vue';
 import { useRunStore } from '../../stores/run.ts';
@@ -34,7 +35,7 @@ const downtime = computed(() => {
   const ms = run.info && getLongestDowntimeMs(run.info, period);
   if (ms === 'unknown') return { name, value: ms };
   if (period === null || ms === null) return { name, value: highlights.value ? 'none' : '…' };
-  return { name, value: formatMilliseconds(ms), go: () => showPeriod(period) };
+  return { name, value: formatWait(period), go: () => showPeriod(period) };
 });
 const clients = computed(() => {
   const { whole } = props.data;

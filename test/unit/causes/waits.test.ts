@@ -155,7 +155,7 @@ describe('the length of an outage', () => {
   const LOAD = { workload: { clients: 4, perSecond: 40 } };
 
   it('is a bound if the outage never ended', async () => {
-    const { headline, effects, incidents } = await run(
+    const { headline, effects, incidents, longestWait } = await run(
       {},
       [
         { after: '1s', kill: 'followers' },
@@ -166,6 +166,7 @@ describe('the length of an outage', () => {
     expect(headline).toMatch(/for at least (1\.99|2\.00) s, because/);
     expect(effects[0]!.label).toMatch(/^Outage, at least/);
     expect(incidents[0]!.outage!.certainty).toBe('at-least');
+    expect(longestWait!.isOpen).toBe(true);
   });
 
   it('is that of the longest, with its own cause, if an incident has several', async () => {
@@ -189,6 +190,19 @@ describe('the length of an outage', () => {
     expect(outcome).toMatch(/^The outages add up to at least 2\.\d\d s/);
     expect(effects[0]!.label).toMatch(/at least 2\.\d\d s in total$/);
   });
+});
+
+it('blames the partition of a disruptive node, and not the kill before it', async () => {
+  const away = [{ after: '200ms', kill: 'n2' }, { isolate: 'n2' }, { after: '500ms', restart: 'n2' }];
+  const steps = [...ELECT_N1, ...away, { after: '2s', heal: 'all' }, { after: '1s', ...END }];
+  const { headline } = await run({ protocol: 'paxos', awaitLeader: false }, steps);
+  expect(headline).toMatch(/because of a disruptive election by n2 and a partition of n2$/);
+});
+
+it('does not call the leader isolated if the partition left no quorum at all', async () => {
+  const split = { after: '200ms', partition: { groups: [['n1'], ['n2'], ['n3']] }, for: '1s' };
+  const { effects } = await run({ awaitLeader: false }, [...ELECT_N1, split, { after: '2s', ...END }]);
+  expect(effects[0]!.what).toMatch(/^n1 lost its quorum when the network was partitioned/);
 });
 
 it('blames a wiped disk for the whole outage if the leader never sends the entries again', async () => {

@@ -63,6 +63,14 @@ describe('the sentence of a comparison', () => {
     expect(say({ ...crash, verdict: null }, lossy)).toContain('it is unknown whether A lost any');
   });
 
+  it('gives the wait of clients first if the outages understate it', async () => {
+    const stranded = [put('red'), { isolate: 'n1' }, put('blue', { node: 'n1', only: true }), END];
+    const waiting = await simulate(stranded, { cluster: { nodes: 3, protocol: 'basic-paxos' } });
+    expect(say(waiting, crash)).toMatch(
+      /^Clients waited up to 2\.0\d s in A and \d+ ms in B; B had an outage of/,
+    );
+  });
+
   it('claims no difference in latency from one write', async () => {
     const [fast, slow] = [await simulate([put('red'), END]), await simulate([DELAY, put('red'), END])];
     expect(slow.writes?.p50?.ns).toBeGreaterThan(5 * (fast.writes?.p50?.ns ?? Infinity));

@@ -15,7 +15,9 @@ export function describeCatchUps(
     const restart = isOne ? `its ${last}restart` : `their ${last}restarts`;
     const time = formatMilliseconds(Math.max(...alike.map(({ ms }) => ms)));
     if (outcome === 'caught-up')
-      return `${who} caught up ${isOne ? `${time} after` : `within ${time} of`} ${restart}.`;
+      return isOne
+        ? `${who} caught up ${time} after ${restart}.`
+        : `${who} had missed entries, and caught up within ${time} of ${restart}.`;
     if (outcome === 'went-down') return `${who} went down again before catching up.`;
     if (status === 'recording') return `${who} ${isOne ? 'has' : 'have'} not caught up since ${restart}.`;
     return `${who} had not caught up when the run ended, ${isOne ? '' : 'up to '}${time} after ${restart}.`;

@@ -18,6 +18,7 @@ import { isOverload } from '../../../trace/model/load/backlog.ts';
 import { sumDurationsNs } from '../../../trace/model/outages/outage-tracker.ts';
 import { WINDOW_NS } from '../../causes/time-windows.ts';
 import { isSevere, sortLargestFirst } from '../../slowdowns/describe-slowdowns.ts';
+import { formatWait } from '../../wording/client-wait.ts';
 import { formatList, pluralize } from '../../wording/format.ts';
 import { describeLikelyMainCause, formatBecause, formatLostMajority } from '../cause-sentences.ts';
 import { hadLeaderDuring, isOutage } from '../describe-claims.ts';
@@ -195,15 +196,14 @@ export function addPlannedOutages(
 }
 
 /** Returns the clients' wait if it was longer than all outages together, which would understate the harm. */
-export function findLeadingWaitNs(result: RunResult): number | undefined {
-  const { waitedNs = 0, outageNs = 0 } = result.longWait ?? {};
-  return outageNs > 0 && waitedNs > sumOutageRowsNs(result, result.info) ? waitedNs : undefined;
+export function findLeadingWait({ longWait: wait, ...run }: RunResult): RunResult['longWait'] {
+  return wait && wait.outageNs > 0 && wait.waitedNs > sumOutageRowsNs(run, run.info) ? wait : undefined;
 }
 
 function putClientsFirst(outage: string, result: RunResult): string {
-  const waitNs = findLeadingWaitNs(result);
-  if (waitNs === undefined) return outage;
-  return `Clients waited ${formatDuration(waitNs)}, and ${outage.replace(/^(?:The|Range) /, (word) => word.toLowerCase())}`;
+  const wait = findLeadingWait(result);
+  if (wait === undefined) return outage;
+  return `Clients waited ${formatWait(wait)}, and ${outage.replace(/^(?:The|Range) /, (word) => word.toLowerCase())}`;
 }
 
 function formatSpaceAlarms(listed: readonly Incident[], { info, unlisted }: RunResult): string {

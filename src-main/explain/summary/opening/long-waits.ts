@@ -2,7 +2,7 @@
 import { getFaultEffect, getVocabulary } from '../../../api/index.ts';
 import type { ClientImpact, FaultRow, Incident, Outage, TraceQueryFunction } from '../../../api/index.ts';
 import { showsStalls } from '../../../trace/model/coverage/coverage.ts';
-import { WINDOW_NS } from '../../causes/time-windows.ts';
+import { isWaitMuchLonger } from '../../wording/client-wait.ts';
 import { isActiveAt, type RunRows } from '../find-incidents.ts';
 import { listOutagesDuring } from '../leaderless-time.ts';
 import { findFaultyNode } from '../../causes/blame-fault.ts';
@@ -36,7 +36,7 @@ export async function loadLongWait(
       const outages = listOutagesDuring(one, run);
       return { ...one, outages, outageNs: outages.reduce((sum, { durationNs }) => sum + durationNs, 0) };
     })
-    .find(({ waitedNs, outageNs }) => waitedNs - outageNs >= Math.max(WINDOW_NS.clientRetry, outageNs / 4));
+    .find(({ waitedNs, outageNs }) => isWaitMuchLonger(waitedNs, outageNs));
   return wait?.outageNs === 0 ? { ...wait, cutOffBy: await findCutOffFault(ask, wait, run) } : wait;
 }
 

@@ -18,12 +18,13 @@ import {
   listSlowdownCaveats,
   sortLargestFirst,
 } from '../../slowdowns/describe-slowdowns.ts';
+import { formatWait } from '../../wording/client-wait.ts';
 import { capitalizeClause, describeInjection } from '../../wording/fault-phrases.ts';
 import { pluralize } from '../../wording/format.ts';
 import { endsWithStall, isOutage } from '../describe-claims.ts';
 import {
   describeOmittedCause,
-  findLeadingWaitNs,
+  findLeadingWait,
   findMainSlowdown,
   findOutageSeries,
   isPlanned,
@@ -107,8 +108,10 @@ function describeAfterViolation(result: RunResult): string {
     return effect ? `${effect}, and ${end}` : end;
   }
   const outageNs = info.coverage.times === 'exact' ? sumOutageRowsNs(result, info) : 0;
+  // A run that stops at its violation may end in the middle of an ordinary change of leader.
+  const isBrief = info.coverage.times === 'exact' && outageNs < WINDOW_NS.clientDowntime;
   const end = open
-    ? describeOpenOutage(open, result)
+    ? !(isBrief && open.kind === 'leader-lost') && describeOpenOutage(open, result)
     : outageNs >= WINDOW_NS.clientDowntime && describeOutageTime(result);
   return [effect, end].filter(Boolean).join(', but ') || 'the findings show the events that led to it';
 }
@@ -187,10 +190,10 @@ function describeFurtherHarm(result: RunResult): string | undefined {
 function describeLongWait(result: RunResult): string | undefined {
   const { longWait: wait, info } = result;
   const isInHeadline =
-    findLeadingWaitNs(result) !== undefined &&
+    findLeadingWait(result) !== undefined &&
     selectMainIncidents(result.incidents, result.info).some(isOutage);
   if (wait === undefined || isInHeadline) return undefined;
-  const waited = `clients waited ${formatDuration(wait.waitedNs)}`;
+  const waited = `clients waited ${formatWait(wait)}`;
   if (wait.outages.length > 0)
     return `${waited}, although ${wait.outages.length === 1 ? 'that outage lasted' : 'the outages in that time add up to'} only ${formatDuration(wait.outageNs)}`;
   const since = `${waited} from ${formatRunTime(info, wait.fromNs)}`;

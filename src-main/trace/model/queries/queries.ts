@@ -170,6 +170,8 @@ export interface RunHighlights {
     toNs: Nanoseconds;
     /** The length of the wait: the part of the period in which an operation was in flight. */
     waitedNs: Nanoseconds;
+    /** True if the clients were still waiting at the last step, so that the length is a lower bound. */
+    isOpen: boolean;
     /** The operation whose reply ended the period, or null if it has not ended. */
     operation: OperationId | null;
   } | null;

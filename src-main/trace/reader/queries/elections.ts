@@ -5,7 +5,6 @@ import { getDiscardedRangeEndNs } from '../discarded-range.ts';
 import type { QueryableTrace } from '../queryable-trace.ts';
 import { readElections } from '../rows.ts';
 import { queryClientImpact } from './clients/client-impact.ts';
-import { readRunBounds } from './run-bounds.ts';
 
 export const ELECTIONS_MAX = 100_000;
 /** Clients need a retry or two to find a new leader, so a wait that is longer by less than this is not examined. */
@@ -31,6 +30,5 @@ function limitWaitMs(trace: QueryableTrace, election: ElectionRow): number | nul
   const { unanswered } = queryClientImpact(trace, failover);
   if (unanswered === null) return null;
   // The query does not follow a wait into the shutdown.
-  const isCutShort = unanswered.toNs === readRunBounds(trace.database).lastStepNs;
-  return isCutShort ? downtimeMs : Math.min(downtimeMs, unanswered.waitedNs / 1e6);
+  return unanswered.isOpen ? downtimeMs : Math.min(downtimeMs, unanswered.waitedNs / 1e6);
 }

@@ -33,7 +33,7 @@ export const RUN_JSON_FIELD_DOCS: Fields<ScenarioResult> = {
   ballots:
     'basic Paxos only: for each `node`, the number of ballots `chosen` and the number `outbid` (preempted)',
   longestDowntime:
-    'the longest time in which clients waited and got no answer: `atMs` and `ms`. It is null without clients, or with `--keep windows`',
+    'the longest time in which clients waited and got no answer: `atMs`, `ms`, and `isLowerBound` if they were still waiting at the last step. It is null without clients, or with `--keep windows`',
   writeLatencyMs:
     'the latency of all writes: `p50`, `p99` and `isLowerBound`; absent if no write was acknowledged, and with many groups',
   catchUps: 'the [catch-up](#catch-up) of restarted nodes; absent if there was none',

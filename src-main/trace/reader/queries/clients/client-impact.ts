@@ -9,7 +9,7 @@ import { buildValueArraySql, readColumns } from '../columns.ts';
 import { readRunBounds } from '../run-bounds.ts';
 import { countOutcomesInRange, maxOperationNs } from './operations.ts';
 
-type Wait = Omit<NonNullable<RunHighlights['unanswered']>, 'operation'>;
+type Wait = Omit<NonNullable<RunHighlights['unanswered']>, 'operation' | 'isOpen'>;
 
 /** If clients retry after a shorter pause, the same wait continues. The pause does not add to its length. */
 const IDLE_NS = 1e9;
@@ -75,7 +75,9 @@ export function findLongestUnanswered(
     ? completions.fromNs === 0 && overlaps(first) && hasFaultBefore(trace, toNs)
     : overlaps(first);
   const period = counts && isLongest(first) ? first : longest;
-  return period && { ...period, operation: answeredAt(trace, period.toNs) };
+  if (period === null) return null;
+  const operation = answeredAt(trace, period.toNs);
+  return { ...period, operation, isOpen: operation === null && period.toNs >= lastStepNs };
 }
 
 function hasFaultBefore(trace: QueryableTrace, ns: Nanoseconds): boolean {
