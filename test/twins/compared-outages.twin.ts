@@ -54,8 +54,12 @@ export const comparedOutages: Twin = {
     >;
     const showsOutages = info.protocol !== 'basic-paxos' || info.operations > 0;
     const certainty = !showsOutages ? 'unknown' : isOpen ? 'at-least' : 'exact';
-    comparisons.equal('the longest outage: Compare, SQL', longest, { ns: longestNs, certainty });
-    comparisons.equal('the sum of outages: Compare, SQL', sum, { ns: sumNs, certainty });
+    comparisons.equal(
+      'the longest outage: Compare, SQL',
+      [longest.ns, longest.certainty],
+      [longestNs, certainty],
+    );
+    comparisons.equal('the sum of outages: Compare, SQL', [sum.ns, sum.certainty], [sumNs, certainty]);
 
     const { headline, incidents } = await loadSummary(ask, null);
     const length = HEADLINE_LENGTH.exec(headline)?.[1];

@@ -201,7 +201,7 @@ export const oneAccount: Twin = {
     });
     for (const { startedNs, ms } of report.failovers)
       comparisons.equal(`failover at ${startedNs}: report, diagnose`, round(ms), getMs(startedNs));
-    const total = /Outages [a-z ]*lasted (?:at least )?(.+?) in total/.exec(writes.sentence)?.[1];
+    const total = /Outages [a-z ]*lasted (.+?) in total/.exec(writes.sentence)?.[1];
     const totalMs = summary.incidents.reduce(
       (sum, { kind, outage }) => sum + (kind === 'no-leader' ? 0 : (outage?.ms ?? 0)),
       0,

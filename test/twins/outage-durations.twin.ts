@@ -50,7 +50,9 @@ export const outageDurations: Twin = {
     }
 
     const compared = await loadComparedRun(ask);
-    const total = formatDuration(measureOutages(compared).sum.ns + getTotalDurationNs(compared.setup));
+    const { sum } = measureOutages(compared);
+    const format = (ns: number): string => formatDuration(ns, sum.isOpen ? 'down' : 'nearest');
+    const total = format(sum.ns + getTotalDurationNs(compared.setup));
     // Latency gives no time for a run without outages.
     const none = formatDuration(0);
     const { sentence } = await loadWritesAnswer(ask);
@@ -59,7 +61,7 @@ export const outageDurations: Twin = {
       readDuration(/Outages .*/.exec(sentence)?.[0] ?? none),
       total,
     );
-    compareWithSummary(summary, total, comparisons);
+    compareWithSummary(summary, total, format, comparisons);
   },
 };
 
@@ -67,6 +69,7 @@ export const outageDurations: Twin = {
 function compareWithSummary(
   { headline, outcome, effects, incidents, incidentCount }: IncidentSummary,
   total: string | undefined,
+  format: (ns: number) => string,
   comparisons: Comparisons,
 ): void {
   // A long wait for the first leader has a row, but is no part of the time in outages.
@@ -75,7 +78,7 @@ function compareWithSummary(
     const times = effects
       .filter(({ kind }) => kinds.includes(kind))
       .flatMap(({ incident }) => incidents.find(({ number }) => number === incident)?.outage?.ms ?? []);
-    return formatDuration(Math.round(times.reduce((sum, ms) => sum + ms, 0) * 1e6));
+    return format(Math.round(times.reduce((sum, ms) => sum + ms, 0) * 1e6));
   };
   comparisons.equal(
     'time in outages: the rows of Summary, Compare',

@@ -30,6 +30,7 @@ import { findSlowdowns } from './find-slowdowns.ts';
 import { loadPeriods } from './load-periods.ts';
 import { summarizeCauses } from '../summary/cause-sentences.ts';
 import { isOnlyInjected } from '../summary/incident.ts';
+import { listClaimedOutages } from '../summary/leaderless-time.ts';
 import { listLeaderDownFaults } from '../summary/leader-down.ts';
 import { narrowSuspects } from './slow-parts.ts';
 
@@ -139,7 +140,10 @@ function hasCaused({ id, targets }: Fault, { causes, faults }: Incident): boolea
 }
 
 /** True if the fault silenced a leader that had been unable to commit for longer than any election timeout. */
-function hasEnded({ id, fromNs }: Fault, { atNs, toNs, lostLeader }: Incident, run: RunRows): boolean {
+function hasEnded({ id, fromNs }: Fault, { claims, lostLeader }: Incident, run: RunRows): boolean {
+  // An incident can hold several outages.
+  const outage = listClaimedOutages(claims, run.info).findLast((one) => one.fromNs <= fromNs);
+  const { fromNs: atNs = fromNs, toNs = null } = outage ?? {};
   const won = run.elections.find(({ electedNs }) => electedNs > fromNs);
   if (won === undefined || toNs === null || won.electedNs > toNs || won.previousLeader !== lostLeader)
     return false;

@@ -25,6 +25,10 @@ const RUNS: readonly (RunId & { readonly is: RegExp })[] = [
   { kind: 'simulation', seed: 30, is: /^raft, .* 0 violations$/ },
   // A node that lost its term starts the failover, in the term of the lost leader.
   { kind: 'simulation', seed: 1, scenario: 'power-loss-lying-disk', is: /^raft, .* 300 lost writes/ },
+  // A partition begins in the second outage of an incident.
+  { kind: 'simulation', seed: 940_134, is: /^raft, .* 0 violations$/ },
+  // The last outage never ends.
+  { kind: 'simulation', seed: 1, scenario: 'bugs/prevote-deadlock', is: / 1 violations$/ },
   // Compare-and-sets fail around the failovers.
   { kind: 'simulation', seed: 18, is: /^raft, .* 0 violations$/ },
   { kind: 'simulation', seed: 2, is: /^basic-paxos, .* 0 violations$/ },
