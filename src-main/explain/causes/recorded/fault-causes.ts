@@ -30,7 +30,6 @@ import {
   AFTERMATH_TIMEOUTS,
   findOnset,
   findProlongations,
-  findFollowingFault,
   isTooLong,
   type Onset,
   type PhaseContext,
@@ -70,12 +69,7 @@ export async function explainRecordedOutage(
   const { onset } = start;
   const isUnexplainedStall = first.isStall && start.suspects.length === 0 && onset === undefined;
   const suspects = isUnexplainedStall ? await explainStall(ask, first, run) : start.suspects;
-  const obstacles = [
-    onset ?? [],
-    (onset && findFollowingFault(first, onset)) ?? [],
-    findLaterOnsets(phases),
-    prolongations,
-  ].flat();
+  const obstacles = [onset ?? [], findLaterOnsets(phases), prolongations].flat();
   const blamed = findSmallestSet(obstacles).sort((a, b) => a.fromNs - b.fromNs);
   const began = onset ? findSmallestSet([onset], blamed) : [];
   const unblamed = onset?.active.filter((impairment) => !blamed.includes(impairment)) ?? [];
@@ -240,11 +234,10 @@ async function loadPhases(
 ): Promise<{ phases: PhaseContext[]; faults: Map<Impairment, RecordedFault>; unstarted: Suspect[] }> {
   const options = await loadOptionsAt(ask, run.info, incident.atNs);
   const timers = readRunTimers({ ...run.info, options });
-  // The steps of a simulation take no time, but real faults are applied one after another.
-  const togetherNs = run.info.simulated ? WINDOW_NS.sameStep : WINDOW_NS.simultaneous;
   const loaded = [];
   for (const phase of listPhases(incident, run)) {
     const around = await loadEventsAround(ask, KINDS, phase.fromNs, WINDOW_NS.loaded);
+    // A change of the members that was made together with the fault counts too.
     const state = await ask('stateAt', {
       atNs: Math.round(Math.min(phase.fromNs + WINDOW_NS.sameStep, phase.toNs - 1)),
     });
@@ -256,7 +249,7 @@ async function loadPhases(
       unstarted.flatMap(({ node }) => node ?? []),
     );
     const events = around.filter(({ atNs }) => atNs >= phase.leaderSinceNs);
-    loaded.push({ ...phase, timers, togetherNs, model, events, unstarted });
+    loaded.push({ ...phase, timers, model, events, unstarted });
   }
   // A follower may have started its elections long before it deposed the leader.
   const candidacy = loaded[0]?.events.find((event) => event.kind === 'role' && event.to === 'candidate');

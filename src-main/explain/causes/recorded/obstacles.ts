@@ -3,6 +3,7 @@ import { getFaultEffect, type Nanoseconds, type NodeId, type TraceEvent } from '
 import { STALL_NS_MIN } from '../../../trace/model/outages/normal-latency.ts';
 import type { TimeInterval } from '../../../trace/model/time-intervals.ts';
 import type { RunTimers } from '../../../trace/model/faults/delay-estimates.ts';
+import { findFaultyNode } from '../blame-fault.ts';
 import { isNodeDown, type Impairment } from './impairments.ts';
 import type { OutagePhase } from './outage-phases.ts';
 import { QuorumModel, type DelayFunction, type Estimate } from '../../../trace/model/faults/quorum-model.ts';
@@ -14,8 +15,6 @@ export interface PhaseContext extends OutagePhase {
   readonly model: QuorumModel;
   readonly timers: RunTimers;
   readonly impairments: readonly Impairment[];
-  /** Faults and changes that are at most this far apart were meant to happen together. */
-  readonly togetherNs: Nanoseconds;
   /** The events since the leader was elected. */
   readonly events: readonly TraceEvent[];
 }
@@ -79,7 +78,7 @@ function findAtStart(phase: PhaseContext, test: DelayTest): Obstacle | undefined
     first &&
     findObstacle(
       impairments,
-      { fromNs: first.fromNs, toNs: Math.min(first.fromNs + phase.togetherNs, toNs) },
+      { fromNs: first.fromNs, toNs: Math.min(first.fromNs + WINDOW_NS.simultaneous, toNs) },
       test,
     )
   );
@@ -87,16 +86,24 @@ function findAtStart(phase: PhaseContext, test: DelayTest): Obstacle | undefined
 
 /** The leader, or enough of its followers or links, were down or slow. */
 function findImpairedLeader(phase: PhaseContext, estimate: Estimate): Obstacle | undefined {
-  return findAtStart(phase, toTest(phase, getLeaderDelay(phase, phase.leader), estimate));
+  const impairments = phase.impairments.filter((one) => !isOvertakenByExit(one, phase));
+  return findAtStart({ ...phase, impairments }, toTest(phase, getLeaderDelay(phase, phase.leader), estimate));
 }
 
-/** The faults that began a phase lasted for only an instant, and others then kept the leader from its quorum. */
-export function findFollowingFault(phase: PhaseContext, onset: Onset): Obstacle | undefined {
-  const fromNs = phase.fromNs + WINDOW_NS.simultaneous;
-  const lasting = onset.active.filter(({ toNs }) => toNs > fromNs);
-  if (!onset.isCertain || fromNs >= phase.toNs || onset.isBlockedBy(lasting)) return undefined;
-  const test = toTest(phase, getLeaderDelay(phase, phase.leader), 'usualNs');
-  return findObstacle(phase.impairments, { fromNs, toNs: fromNs + 1 }, test);
+/** True for a fault on the leader's links that began just before the leader went down, and ended before it returned. */
+function isOvertakenByExit(link: Impairment, { impairments, leader }: PhaseContext): boolean {
+  return (
+    link.part === 'link' &&
+    leader !== null &&
+    findFaultyNode(link.fault) === leader &&
+    impairments.some(
+      (down) =>
+        isNodeDown(down) &&
+        down.fault.targets.includes(leader) &&
+        Math.abs(down.fromNs - link.fromNs) < WINDOW_NS.simultaneous &&
+        down.toNs >= link.toNs,
+    )
+  );
 }
 
 /** The target of a leadership transfer was down or slow. */
