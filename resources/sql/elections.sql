@@ -81,7 +81,7 @@ committed AS MATERIALIZED (
     -- A write was waiting, but none reached this leader within a heartbeat interval.
     (SELECT leader FROM able WHERE pos = a.pos) IS a.leader AND a.elected_ns + (SELECT ns FROM idle_after) < min(a.until_ns, coalesce((
       SELECT min(p.at_ns) FROM proposal p WHERE p.source = a.leader AND p.at_ns >= a.elected_ns AND p.seq > a.seq AND coalesce(p.ballot, a.term) = a.term
-    ), (SELECT duration_ns FROM run)), coalesce((
+    ), (SELECT last_ns FROM idle_after)), coalesce((
       SELECT min(c.at_ns) FROM event c INDEXED BY event_by_kind
       WHERE c.kind = 'commit' AND c.at_ns BETWEEN a.elected_ns AND a.elected_ns + (SELECT ns FROM idle_after) AND c.source = a.leader AND c.seq > a.seq
     ), 9e15))

@@ -14,7 +14,7 @@ regained AS MATERIALIZED ( -- the same leader regained its quorum: whether it ha
   ), 0) OR (SELECT writes > 0 FROM client w WHERE w.at_ns < s.back_ns ORDER BY w.at_ns DESC, w.pos DESC LIMIT 1)
   AND s.back_ns + (SELECT ns FROM idle_after) >= min(coalesce(s.next_ns, 9e15), coalesce((
     SELECT min(p.at_ns) FROM proposal p WHERE p.source = s.leader AND p.at_ns >= s.back_ns
-  ), (SELECT duration_ns FROM run))) AS had_to_commit, (
+  ), (SELECT last_ns FROM idle_after))) AS had_to_commit, (
     SELECT e.at_ns FROM event e INDEXED BY event_by_kind
     WHERE e.kind = 'commit' AND e.at_ns >= s.back_ns AND e.at_ns <= coalesce(s.next_ns, 9e15) AND e.source = s.leader ORDER BY e.at_ns LIMIT 1
   ) AS committed_ns

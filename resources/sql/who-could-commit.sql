@@ -119,10 +119,13 @@ SELECT source, at_ns, seq, step, body ->> '$.last' AS last, body ->> '$.ballot' 
 WHERE kind = 'accept' OR (kind = 'append' AND body ->> '$.entries' IS NOT NULL);
 CREATE INDEX temp.proposal_by_source ON proposal (source, at_ns, seq);
 
--- For the lab's own nodes, a waiting write counts as the leader's work only if it reaches the leader within this time.
+-- For the lab's own nodes, a waiting write counts as the leader's work only if it reaches the leader within `ns`.
+-- The trace shows that a leader stayed idle only until `last_ns`.
 CREATE TEMP TABLE idle_after AS SELECT iif(
   EXISTS (SELECT 1 FROM change WHERE kind = 'role' AND body ->> '$.via' IS NOT NULL), 9e15, coalesce((options ->> '$.heartbeatMs') * 1e6, 9e15)
-) AS ns FROM run;
+) AS ns, max((SELECT max(at_ns) FROM change), coalesce((
+  SELECT max(at_ns) FROM event WHERE kind IN ('deliver', 'invoke', 'complete', 'request', 'commit', 'apply', 'tally', 'run-stopped')
+), 0)) AS last_ns FROM run;
 
 -- When a leader was lost, which one it was, when a leader could commit again, and when one was lost next.
 CREATE TEMP TABLE loss AS

@@ -100,7 +100,9 @@ describe('a failover', () => {
 
   it('lasts until the end if no new leader commits, in a run and in a trial', async () => {
     const { headline, outcome, recovered } = await run(neverCommits);
-    expect(headline).toMatch(/^The Raft cluster had no working leader for 8\.00 s, because n5 was killed/);
+    expect(headline).toMatch(
+      /^The Raft cluster had no working leader for at least 8\.00 s, because n5 was killed/,
+    );
     expect([recovered, outcome]).toEqual([
       'no',
       expect.stringContaining('seven leaders were elected but could not commit'),

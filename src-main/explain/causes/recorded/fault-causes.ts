@@ -237,10 +237,15 @@ async function loadPhases(
   const loaded = [];
   for (const phase of listPhases(incident, run)) {
     const around = await loadEventsAround(ask, KINDS, phase.fromNs, WINDOW_NS.loaded);
-    // A change of the members that was made together with the fault counts too.
-    const state = await ask('stateAt', {
-      atNs: Math.round(Math.min(phase.fromNs + WINDOW_NS.sameStep, phase.toNs - 1)),
-    });
+    // A change of the members that the leader began together with the fault counts too.
+    const change = around.findLast(
+      ({ kind, source, atNs }) =>
+        kind === 'configuration' &&
+        source === phase.leader &&
+        atNs > phase.fromNs &&
+        atNs <= phase.fromNs + WINDOW_NS.sameStep,
+    );
+    const state = await ask('stateAt', { atNs: Math.round(change?.atNs ?? phase.fromNs) });
     const voters = getVoters(state, phase.leader, run);
     const unstarted = blameUnstartedVoters(around, voters, state);
     const model = new QuorumModel(

@@ -194,10 +194,12 @@ describe('The cost of basic Paxos', () => {
     const trace = openDatabase(file, { readonly: true });
     const measured = readMeasuresFromTrace(trace, [...Object.values(measures), 'outage']);
     trace.close();
-    for (const [figure, measure] of Object.entries({ ...measures, downtimeMs: 'outage' }))
+    for (const [figure, measure] of Object.entries(measures))
       expect(costs[figure as keyof ConsensusCosts], measure).toBeCloseTo(Number(measured[measure]), 6);
     expect(costs.slotsRecovered).toBeGreaterThan(0);
+    // Answers to earlier writes interrupt the wait before a new request succeeds.
     expect(costs.downtimeMs).toBeGreaterThan(0);
+    expect(costs.downtimeMs).toBeLessThan(Number(measured['outage']));
     expect(costs).toMatchObject({ changeMessages: null, changeBytes: null });
 
     // This client is idle when the node is killed, and for most of the time until its next write.
