@@ -27,6 +27,8 @@ const RUNS: readonly (RunId & { readonly is: RegExp })[] = [
   { kind: 'simulation', seed: 1, scenario: 'power-loss-lying-disk', is: /^raft, .* 300 lost writes/ },
   // A partition begins in the second outage of an incident.
   { kind: 'simulation', seed: 940_134, is: /^raft, .* 0 violations$/ },
+  // The leader is killed just after other nodes.
+  { kind: 'simulation', seed: 1, scenario: 'figure-7', is: /^raft, .* 0 violations$/ },
   // The last outage never ends.
   { kind: 'simulation', seed: 1, scenario: 'bugs/prevote-deadlock', is: / 1 violations$/ },
   // Compare-and-sets fail around the failovers.
