@@ -83,11 +83,12 @@ export function describeClientImpact(
   const { ok, fail, unknown, open } = impact;
   const total = ok + fail + unknown + open;
   if (total === 0) return 'No client operation was in flight.';
-  const waitNs = getWaitNs(impact);
-  const waited = isLengthShown
-    ? 'Clients waited during the outage. '
-    : `Clients waited ${formatWait({ waitedNs: waitNs, isOpen: impact.unanswered?.isOpen ?? false })} without an answer. ${whyLong}`;
-  const wait = hasClientTimes(coverage) && waitNs >= WINDOW_NS.clientDowntime ? waited : '';
+  const { unanswered } = impact;
+  let wait = '';
+  if (unanswered && hasClientTimes(coverage) && unanswered.waitedNs >= WINDOW_NS.clientDowntime)
+    wait = isLengthShown
+      ? 'Clients waited during the outage. '
+      : `Clients waited ${formatWait(unanswered)} without an answer. ${whyLong}`;
   if (ok === total)
     return `${wait}${total === 1 ? 'The one operation' : total === 2 ? 'Both operations' : `All ${formatCount(total)} operations`} in flight during the incident succeeded${wait ? ' in the end' : ''}.`;
   const outcomes = [

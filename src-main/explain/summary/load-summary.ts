@@ -292,10 +292,9 @@ async function describeClients(
     return ['This run does not record clients, so the effect on them is unknown.'];
   const { invoked, acknowledged } = (await ask('totals', {})).operations;
   if (invoked === 0) return [];
-  const waitNs = unanswered?.waitedNs ?? 0;
   const wait =
-    waitNs >= WINDOW_NS.clientDowntime
-      ? `, and the longest wait without an answer was ${formatWait({ waitedNs: waitNs, isOpen: unanswered?.isOpen ?? false })}`
+    unanswered && unanswered.waitedNs >= WINDOW_NS.clientDowntime
+      ? `, and the longest wait without an answer was ${formatWait(unanswered)}`
       : '';
   return [`${formatCount(acknowledged)} of ${pluralize(invoked, 'client operation')} succeeded${wait}.`];
 }
