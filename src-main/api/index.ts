@@ -76,6 +76,8 @@ export {
 } from '../trace/model/elections/quorums.ts';
 export * from '../text/amounts.ts';
 export * from '../text/words.ts';
+export * from '../trace/model/fates/write-fate.ts';
+export * from '../trace/wording/format-write.ts';
 export * from '../text/time-format.ts';
 export * from '../text/utc-time.ts';
 export { getErrorMessage } from '../runtime/error-message.ts';

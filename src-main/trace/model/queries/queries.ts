@@ -3,6 +3,7 @@
  * CLI see only these types. All times are nanoseconds since the start of the run, and all time ranges are
  * half-open: [fromNs, toNs).
  */
+import type { FateTotals, WriteFates } from '../fates/write-fate.ts';
 import type { Backlog } from '../load/backlog.ts';
 import type { Latency } from '../load/latency-sample.ts';
 import type { LogIndex, NodeId, OperationId, Term } from '../../../consensus/replica.ts';
@@ -361,6 +362,13 @@ interface TraceQueries {
    */
   ballot: BallotProgress | null;
   operationStory: OperationLifecycle | null;
+  /**
+   * Returns the fate of each write among `operations`, and the stale reads among them. By default, these are the first
+   * writes and reads made by steps or by hand, and `atNs` is the end of the trace.
+   */
+  fates: WriteFates;
+  /** Counts the fates of all writes. By default, `atNs` is the end of the trace. */
+  fateCounts: FateTotals;
   /** Returns the bookmarks in time order. */
   bookmarks: { bookmarks: BookmarkRow[] };
   /**

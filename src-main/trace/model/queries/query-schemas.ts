@@ -1,6 +1,7 @@
 /** The parameters of the trace queries. `TraceQueries` in `queries.ts` describes each query and its result. */
 import { z } from 'zod';
 import { EVENT_KINDS } from '../events.ts';
+import { LISTED_FATES_MAX } from '../fates/write-fate.ts';
 import { SOURCE_NAME_LENGTH_MAX } from '../source-name.ts';
 import { TABLE_NAMES } from './table-page.ts';
 
@@ -153,6 +154,8 @@ export const querySchemas = {
     slot: z.union([z.number().int().min(1), z.literal('first')]).optional(),
   }),
   operationStory: z.strictObject({ id }),
+  fates: z.strictObject({ atNs: ns.optional(), operations: z.array(id).max(LISTED_FATES_MAX).optional() }),
+  fateCounts: z.strictObject({ atNs: ns.optional() }),
   bookmarks: nothing,
   outline: z
     .strictObject({

@@ -1,0 +1,118 @@
+/** Describes what became of one write or read, for the console, the Inspector, Latency and the terminal. */
+import {
+  capitalize,
+  formatDuration,
+  formatList,
+  formatValue,
+  formatWrite,
+  pluralize,
+} from '../../api/index.ts';
+import type { Fate, NodeId, ProtocolVocabulary, StaleRead, WriteFate, WriteStyle } from '../../api/index.ts';
+
+export interface FateWording {
+  readonly words: ProtocolVocabulary;
+  /** True if the run has ended. Only then may a text say "never". */
+  readonly isFinal: boolean;
+}
+
+const NAMED_NODES_MAX = 7;
+
+/** Returns the word for a fate, such as `chosen` for a committed write in Paxos. */
+export function nameFate(fate: Fate, words: ProtocolVocabulary): string {
+  if (fate === 'committed') return words.committed;
+  return fate === 'not-stored' ? 'not stored' : fate;
+}
+
+export function getFateTone(fate: Fate): 'ok' | 'plain' | 'fault' {
+  if (fate === 'committed') return 'ok';
+  return fate === 'removed' || fate === 'lost' ? 'fault' : 'plain';
+}
+
+/** Returns the sentences that follow the name of a write's fate: where the write is, and what its client was told. */
+export function describeFate(write: WriteFate, wording: FateWording): string {
+  if (write.fate === 'committed') return describeCommitted(write);
+  return [describeUncommitted(write, wording), describeClient(write)].filter(Boolean).join(' ');
+}
+
+function describeCommitted(write: WriteFate): string {
+  const { outcome, nodes } = write;
+  const stored = nodes.length === 0 ? 'Stored' : `Stored on ${formatNodes(nodes)}`;
+  const reply = {
+    ok: `, and acknowledged after ${formatWait(write)}`,
+    fail: write.tookEffect === false ? '' : `, although the client was told that it failed`,
+    unknown: `, but the client gave up after ${formatWait(write)} and does not know that`,
+    open: ', and not acknowledged yet',
+  }[outcome];
+  return `${stored}${reply}.${write.tookEffect === false ? ` ${describeNoEffect(write)}` : ''}`;
+}
+
+function describeNoEffect({ call }: WriteFate): string {
+  return call === 'cas'
+    ? 'It changed nothing, because the key did not have the expected value.'
+    : 'It changed nothing, because the nodes took it for a repeated operation.';
+}
+
+function describeUncommitted(write: WriteFate, { words, isFinal }: FateWording): string {
+  const { committed, value } = words;
+  const { nodes, replacedBy } = write;
+  const isReplaced = replacedBy?.isCommitted === true;
+  const rival = `another ${value} ${isFinal ? 'was' : 'has been'} ${committed} in its place`;
+  switch (write.fate) {
+    case 'pending':
+      return `Stored on ${formatNodes(nodes)}, but ${isReplaced ? rival : `not ${committed}${isFinal ? '' : ' yet'}`}.`;
+    case 'removed':
+      return `It was ${isFinal ? 'never' : 'not'} ${committed}. ${describeRemoval(write, words)}.`;
+    case 'not-stored':
+      return isFinal ? 'No node ever stored it.' : 'No node has stored it.';
+    case 'lost': {
+      const was = write.committedNs === null ? 'acknowledged' : committed;
+      return `It was ${was}, but ${isReplaced ? rival : 'no log or snapshot has it now'}.`;
+    }
+    default:
+      return `The trace does not show whether it was ${committed}.`;
+  }
+}
+
+/** Returns a clause such as `n2 and n1 replaced it with n4's entries`. */
+export function describeRemoval({ removedFrom, replacedBy }: WriteFate, words: ProtocolVocabulary): string {
+  const nodes = formatNodes(removedFrom);
+  if (replacedBy === null) return `${nodes} no longer ${removedFrom.length === 1 ? 'has' : 'have'} it`;
+  const { createdBy } = replacedBy;
+  const other = createdBy === null ? `another ${words.value}` : `${createdBy}'s ${words.value}`;
+  return `${nodes} no longer ${removedFrom.length === 1 ? 'has' : 'have'} it, and ${other} took its place`;
+}
+
+function describeClient(write: WriteFate): string {
+  const reason = write.error === null ? '' : `: ${write.error}`;
+  switch (write.outcome) {
+    case 'ok':
+      return write.fate === 'lost' ? '' : `The client got a success reply after ${formatWait(write)}.`;
+    case 'fail':
+      return `The call failed after ${formatWait(write)}${reason}.`;
+    case 'unknown':
+      return `The client gave up after ${formatWait(write)}.`;
+    case 'open':
+      return '';
+  }
+}
+
+/** Returns a sentence such as `It returned red, and missed lamp=green, which was committed 1.20 s earlier.` */
+export function describeStaleRead(
+  { result, invokedNs, missed }: StaleRead,
+  words: ProtocolVocabulary,
+  style: WriteStyle,
+): string {
+  const returned = result === null ? 'found no such key' : `returned ${formatValue(result)}`;
+  const ago = formatDuration(invokedNs - (missed.committedNs ?? invokedNs));
+  return capitalize(
+    `it ${returned}, and missed ${formatWrite(missed, style)}, which was ${words.committed} ${ago} earlier.`,
+  );
+}
+
+function formatNodes(nodes: readonly NodeId[]): string {
+  return nodes.length > NAMED_NODES_MAX ? pluralize(nodes.length, 'node') : formatList(nodes);
+}
+
+function formatWait({ invokedNs, completedNs }: WriteFate): string {
+  return formatDuration((completedNs ?? invokedNs) - invokedNs);
+}
