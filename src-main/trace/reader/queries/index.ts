@@ -30,6 +30,8 @@ import { queryOperationKinds } from './clients/operation-kinds.ts';
 import { queryOperationLifecycle } from './clients/operation-lifecycle.ts';
 import { queryElections } from './elections.ts';
 import { queryFindings, queryTraceInfo, queryTotals } from './overview.ts';
+import { queryFateCounts } from './fates/fate-counts.ts';
+import { queryFates } from './fates/fates.ts';
 import { queryFaults } from './faults.ts';
 import { queryLeaderlessPeriods, queryOutages } from './outages.ts';
 import { getClusterStateAt } from './state-at.ts';
@@ -86,6 +88,8 @@ export const queryHandlers: {
   density: queryEventDensity,
   entryStory: queryEntryLifecycle,
   operationStory: queryOperationLifecycle,
+  fates: queryFates,
+  fateCounts: queryFateCounts,
   ballot: queryBallot,
   ballots: queryBallots,
   bookmarks: queryBookmarks,

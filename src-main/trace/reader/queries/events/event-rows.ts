@@ -31,7 +31,7 @@ function findFaultStart(trace: QueryableTrace, fault: string): EventOf<'fault-st
   return event?.kind === 'fault-started' ? event : undefined;
 }
 
-function readEvent(trace: QueryableTrace, id: EventId): TraceEvent | undefined {
+export function readEvent(trace: QueryableTrace, id: EventId): TraceEvent | undefined {
   const parts = parseEventId(id);
   if (parts === undefined) return undefined;
   const row = trace

@@ -12,7 +12,7 @@ import { findDiskWriteAfterEvent } from '../entries/durable.ts';
  * The assumed maximum number of Paxos slots in one row of the `entry` table. It limits how far a lookup has
  * to scan. By default, one message carries at most 256 slots.
  */
-const SLOTS_AT_ONCE_MAX = 10_000;
+export const SLOTS_AT_ONCE_MAX = 10_000;
 
 /** The values that one node accepted for a range of slots in one ballot. */
 export interface AcceptedSlotRange extends Readonly<PaxosSlotRange> {

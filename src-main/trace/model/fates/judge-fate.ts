@@ -1,0 +1,135 @@
+/** The rule that gives a write its fate. This module does no I/O. */
+import type { OperationId } from '../../../consensus/replica.ts';
+import type { Nanoseconds } from '../events.ts';
+import type { FollowedEntry, IndexHistory } from './index-history.ts';
+import type { Fate, WriteFate } from './write-fate.ts';
+
+/** A write as its client knows it at one time. */
+export type ClientWrite = Pick<
+  WriteFate,
+  | 'operation'
+  | 'client'
+  | 'call'
+  | 'key'
+  | 'value'
+  | 'expected'
+  | 'outcome'
+  | 'error'
+  | 'invokedNs'
+  | 'completedNs'
+>;
+
+/** An entry that contains a write. A retry can add another. */
+export interface Attempt {
+  readonly entry: FollowedEntry;
+  /** Another entry that was committed at the same index, unless this one was committed after it. */
+  readonly rival: FollowedEntry | undefined;
+}
+
+export interface JudgedWrite {
+  readonly write: WriteFate;
+  /** The entries of the write that are committed and not lost, in log order. */
+  readonly committed: readonly FollowedEntry[];
+}
+
+/** Returns the attempts of an operation, in log order. */
+export function listAttempts(operation: OperationId, histories: readonly IndexHistory[]): Attempt[] {
+  return histories
+    .flatMap(({ entries, committed }) =>
+      entries
+        .filter(({ value }) => value.operation === operation)
+        .map((entry) => ({
+          entry,
+          rival: committed
+            .slice(committed.indexOf(entry) + 1)
+            .find(({ value }) => value.operation !== operation),
+        })),
+    )
+    .sort((a, b) => a.entry.value.index - b.entry.value.index);
+}
+
+/**
+ * @param isComplete False if the trace can lack log events since the write began. The absence of an event then
+ * proves nothing.
+ */
+export function judgeWrite(
+  write: ClientWrite,
+  attempts: readonly Attempt[],
+  isComplete: boolean,
+): JudgedWrite {
+  const [seen, attempt] = selectFate(attempts, write.outcome === 'ok');
+  const isProven = isComplete || seen === 'committed' || (seen === 'lost' && isDisplaced(write, attempt));
+  const fate = isProven ? seen : 'unknown';
+  const { entry, rival } = attempt ?? {};
+  const committed = attempts.filter(isCommitted).map((one) => one.entry);
+  const replacement = fate === 'committed' ? undefined : (rival ?? findOverwriter(entry));
+  return {
+    committed,
+    write: {
+      ...write,
+      fate,
+      tookEffect: fate === 'unknown' ? null : findEffect(write, attempts),
+      entry: entry?.value ?? null,
+      nodes: [...(entry?.holders ?? [])],
+      removedFrom: [...(entry?.droppedBy.keys() ?? [])],
+      mostNodes: entry?.mostHolders ?? 0,
+      replacedBy: replacement ? { ...replacement.value, isCommitted: replacement === rival } : null,
+      storedNs: entry?.storedNs ?? null,
+      committedNs: entry?.committedNs ?? null,
+      removedNs: fate === 'removed' || fate === 'lost' ? findRemovalNs(write, fate, attempt) : null,
+    },
+  };
+}
+
+/** Returns the fate, and the attempt that decides it. */
+function selectFate(attempts: readonly Attempt[], isAcknowledged: boolean): [Fate, Attempt | undefined] {
+  const committed = attempts.find(isCommitted);
+  if (committed !== undefined) return ['committed', committed];
+  const lost = attempts.find(({ entry }) => entry.committedNs !== null);
+  if (lost !== undefined) return ['lost', lost];
+  const held = attempts.filter(({ entry }) => entry.holders.size > 0);
+  const open = held.findLast(({ rival }) => rival === undefined);
+  if (open !== undefined) return ['pending', open];
+  const latest = attempts.toSorted((a, b) => findLastDropNs(a.entry) - findLastDropNs(b.entry)).at(-1);
+  if (isAcknowledged) return ['lost', held.at(-1) ?? latest];
+  if (held.length > 0) return ['pending', held.at(-1)];
+  return [latest === undefined ? 'not-stored' : 'removed', latest];
+}
+
+function isCommitted({ entry, rival }: Attempt): boolean {
+  return entry.committedNs !== null && rival === undefined && entry.holders.size > 0;
+}
+
+/** True if the loss is certain even with missing events, because no unseen retry can have been committed instead. */
+function isDisplaced({ outcome }: ClientWrite, attempt: Attempt | undefined): boolean {
+  return attempt?.rival !== undefined && attempt.entry.committedNs !== null && outcome !== 'open';
+}
+
+function findOverwriter(entry: FollowedEntry | undefined): FollowedEntry | undefined {
+  return (entry?.holders.size === 0 && entry.overwrittenBy) || undefined;
+}
+
+/** Returns null for a compare-and-set whose result depends on the earlier writes to its key. */
+function findEffect({ call, outcome }: ClientWrite, attempts: readonly Attempt[]): boolean | null {
+  const committed = attempts.map(({ entry }) => entry).filter(({ committedNs }) => committedNs !== null);
+  if (committed.length === 0) return false;
+  const applied = committed.filter(({ appliedNs, isRepeated }) => appliedNs !== null && !isRepeated);
+  if (outcome === 'ok') return applied.length > 0 || !committed.every(({ isRepeated }) => isRepeated);
+  if (applied.length === 0)
+    return outcome === 'fail' || committed.every(({ isRepeated }) => isRepeated) ? false : null;
+  if (call !== 'cas') return true;
+  return outcome === 'fail' && applied.length === 1 ? false : null;
+}
+
+function findRemovalNs(write: ClientWrite, fate: Fate, attempt: Attempt | undefined): Nanoseconds | null {
+  if (attempt === undefined) return write.completedNs;
+  const { entry, rival } = attempt;
+  const droppedNs = entry.holders.size === 0 ? findLastDropNs(entry) : Infinity;
+  if (fate === 'removed') return droppedNs;
+  const promisedNs = entry.committedNs ?? write.completedNs ?? 0;
+  return Math.max(promisedNs, Math.min(droppedNs, rival?.committedNs ?? Infinity));
+}
+
+function findLastDropNs({ droppedBy, storedNs }: FollowedEntry): Nanoseconds {
+  return Math.max(storedNs, ...droppedBy.values());
+}

@@ -1,0 +1,95 @@
+/** Implements the `fates` query. */
+import type { Nanoseconds } from '../../../model/events.ts';
+import type { ClientWrite } from '../../../model/fates/judge-fate.ts';
+import {
+  findMissedWrite,
+  replayKey,
+  selectRecentWrites,
+  type KeyChange,
+} from '../../../model/fates/key-history.ts';
+import { LISTED_FATES_MAX, MANUAL_CLIENT } from '../../../model/fates/write-fate.ts';
+import type { StaleRead, WriteFate, WriteFates } from '../../../model/fates/write-fate.ts';
+import type { QueryParams } from '../../../model/queries/queries.ts';
+import type { QueryableTrace } from '../../queryable-trace.ts';
+import { getTraceEndNs } from '../state-at.ts';
+import { IS_WRITE, judgeWrites, SELECT_OPERATIONS } from './judge-writes.ts';
+
+type Read = Omit<StaleRead, 'missed'> & { completedNs: Nanoseconds };
+
+/** Uses the index of the ids, which begin with the name of the client. */
+const IS_MANUAL = `id > '${MANUAL_CLIENT}/' AND id < '${MANUAL_CLIENT}0'`;
+const IS_LISTED = 'id IN (SELECT value FROM json_each(@ids))';
+const FIRST = `ORDER BY +invoked_ns, operation.key LIMIT ${LISTED_FATES_MAX}`;
+
+export function queryFates(trace: QueryableTrace, params: QueryParams<'fates'>): WriteFates {
+  const { atNs, isFinal } = resolveTime(trace, params.atNs);
+  const which = params.operations === undefined ? IS_MANUAL : IS_LISTED;
+  const values = { atNs, ...(params.operations && { ids: JSON.stringify(params.operations) }) };
+  const rows = trace.statement(`${SELECT_OPERATIONS} AND ${IS_WRITE} AND ${which} ${FIRST}`).all(values);
+  const reads = trace
+    .statement(
+      `SELECT id AS operation, op_key AS key, result, node, invoked_ns AS invokedNs, completed_ns AS completedNs
+      FROM operation WHERE call = 'get' AND outcome = 'ok' AND +completed_ns <= @atNs AND ${which} ${FIRST}`,
+    )
+    .all(values) as Read[];
+  const writes = judgeWrites(trace, rows as ClientWrite[], atNs).map(({ write }) => write);
+  const undecided = writes.filter(
+    ({ call, fate, tookEffect }) => call === 'cas' && fate === 'committed' && tookEffect === null,
+  );
+  const keys = new KeyHistories(trace, [...undecided, ...reads], atNs);
+  for (const write of undecided) write.tookEffect = keys.findEffect(write);
+  return { isFinal, writes, staleReads: reads.flatMap((read) => keys.findStaleRead(read) ?? []) };
+}
+
+/** Limits a time to the end of the trace, which is also the default. */
+export function resolveTime(
+  trace: QueryableTrace,
+  wantedNs = Infinity,
+): { atNs: Nanoseconds; isFinal: boolean } {
+  const endNs = getTraceEndNs(trace);
+  const hasEnded = trace.statement('SELECT status FROM run').pluck().get() === 'complete';
+  return { atNs: Math.min(wantedNs, endNs), isFinal: hasEnded && wantedNs >= endNs };
+}
+
+/** The writes to some keys, read in one pass over the operations. */
+class KeyHistories {
+  readonly #trace: QueryableTrace;
+  readonly #atNs: Nanoseconds;
+  readonly #writes: Map<string, ClientWrite[]>;
+
+  constructor(trace: QueryableTrace, operations: readonly { readonly key: string }[], atNs: Nanoseconds) {
+    this.#trace = trace;
+    this.#atNs = atNs;
+    const keys = JSON.stringify(operations.map(({ key }) => key));
+    const sql = `${SELECT_OPERATIONS} AND ${IS_WRITE} AND op_key IN (SELECT value FROM json_each(@keys)) ORDER BY +invoked_ns`;
+    const rows = operations.length === 0 ? [] : (trace.statement(sql).all({ atNs, keys }) as ClientWrite[]);
+    this.#writes = Map.groupBy(rows, ({ key }) => key);
+  }
+
+  findEffect({ key, operation, invokedNs, committedNs }: WriteFate): boolean | null {
+    const own = this.#replay(key, invokedNs, committedNs ?? this.#atNs).filter(
+      (change) => change.write.operation === operation && change.appliedNs !== Infinity,
+    );
+    if (own.some(({ tookEffect }) => tookEffect === true)) return true;
+    return own.length > 0 && own.every(({ tookEffect }) => tookEffect === false) ? false : null;
+  }
+
+  findStaleRead({ completedNs, ...read }: Read): StaleRead | undefined {
+    const missed = findMissedWrite(this.#replay(read.key, read.invokedNs, completedNs), read);
+    return missed && { ...read, missed };
+  }
+
+  #replay(key: string, fromNs: Nanoseconds, toNs: Nanoseconds): KeyChange[] {
+    const { recent, isWhole } = selectRecentWrites(this.#writes.get(key) ?? [], fromNs, toNs);
+    const judged = judgeWrites(this.#trace, recent, this.#atNs);
+    const isKnown = judged.every(({ write }) => write.fate !== 'unknown');
+    return isKnown ? replayKey(judged, isWhole && !this.#hasUnlistedWrites()) : [];
+  }
+
+  /** True for a fork, and for a trace whose older operations were discarded. */
+  #hasUnlistedWrites(): boolean {
+    const sql =
+      "SELECT 1 FROM event INDEXED BY event_by_kind WHERE kind IN ('inherited', 'forgotten') LIMIT 1";
+    return this.#trace.statement(sql).get() !== undefined;
+  }
+}
