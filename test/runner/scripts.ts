@@ -92,6 +92,11 @@ const CAMPAIGNS: Scripts = {
     run: ['test/campaigns/paxos-values.ts'],
     isSeeded: true,
   },
+  fates: {
+    summary: "compares the fate of every write with the nodes' logs and disks",
+    run: ['test/campaigns/fates.ts'],
+    isSeeded: true,
+  },
   waterfalls: {
     summary: 'plants a delay and a decoy, and expects the planted part of the writes to be named',
     run: ['test/campaigns/waterfalls.ts'],

@@ -5,8 +5,10 @@
 import type {
   EntryLifecycle,
   EventId,
+  Fate,
   LogIndex,
   MissingLifecycleStep,
+  Nanoseconds,
   NodeId,
   OperationLifecycle,
   ProtocolVocabulary,
@@ -15,7 +17,8 @@ import type {
   Term,
 } from '../../api/index.ts';
 import { formatDuration, formatTimestamp } from '../../api/index.ts';
-import { capitalize, formatCount, pluralize } from '../wording/format.ts';
+import { describeFate, describeStaleRead, getFateTone, nameFate } from '../fates/describe-fate.ts';
+import { capitalize, formatCount, formatList, pluralize } from '../wording/format.ts';
 
 export type StepDisplayStyle = 'begun' | 'plain' | 'ok' | 'fault';
 
@@ -32,9 +35,7 @@ export interface NodeEntryStatus {
 export interface EntryOutcome {
   readonly index: LogIndex;
   readonly term: Term;
-  readonly isCommitted: boolean;
-  /** True if the entry had no effect because the same operation had already been applied. */
-  readonly isRepeated: boolean;
+  readonly fate: Fate;
   readonly tone: StepDisplayStyle;
   readonly sentence: string;
   readonly nodes: readonly NodeEntryStatus[];
@@ -53,33 +54,42 @@ const HOLDINGS: Partial<Record<LifecycleStage, EntryPresence>> = {
 };
 
 export function summarizeEntryOutcome(story: EntryLifecycle, words: ProtocolVocabulary): EntryOutcome {
-  const { index, term, moments, missing } = story;
+  const { index, term, fate, missing } = story;
   const nodes = nodesOf(story);
-  const committed = moments.find(({ stage }) => stage === 'committed' || stage === 'restored');
-  const isRepeated = moments.some((moment) => moment.isRepeated === true);
-  const common = { index, term, nodes, missing, isRepeated, isCommitted: committed !== undefined };
-  if (committed !== undefined)
-    return {
-      ...common,
-      tone: 'ok',
-      sentence: `${committedSentence(committed, moments, words)}${isRepeated ? ' It had no effect, because the same operation had already been applied.' : ''}`,
-    };
-  const holders = nodes.filter(({ holding }) => holding === 'has').length;
-  const gone = moments.findLast(({ stage }) => stage === 'truncated' || stage === 'lost');
-  if (holders > 0 || gone === undefined) {
-    const has = `${pluralize(holders, 'node')} ${holders === 1 ? 'has' : 'have'} it`;
-    return { ...common, tone: 'plain', sentence: `Not ${words.committed}: ${has}.` };
-  }
   return {
-    ...common,
-    tone: 'fault',
-    sentence: `Never ${words.committed}, and no node has it. ${gone.text}.`,
+    index,
+    term,
+    fate,
+    nodes,
+    missing,
+    tone: getFateTone(fate),
+    sentence: describeEntry(story, nodes, words),
   };
+}
+
+function describeEntry(
+  story: EntryLifecycle,
+  nodes: readonly NodeEntryStatus[],
+  words: ProtocolVocabulary,
+): string {
+  const { fate, committedNs, moments } = story;
+  if (committedNs !== null) {
+    const committed = committedSentence(committedNs, moments, words);
+    if (fate === 'lost') return `${committed} It was lost later.`;
+    const isRepeated = moments.some((moment) => moment.isRepeated === true);
+    return `${committed}${isRepeated ? ' It had no effect, because the same operation had already been applied.' : ''}`;
+  }
+  if (fate === 'unknown') return `The trace does not show whether it was ${words.committed}.`;
+  const holders = nodes.filter(({ holding }) => holding === 'has').length;
+  if (fate === 'pending')
+    return `Not ${words.committed}: ${pluralize(holders, 'node')} ${holders === 1 ? 'has' : 'have'} it.`;
+  const gone = moments.findLast(({ stage }) => stage === 'truncated' || stage === 'lost');
+  return `Not ${words.committed}, and no node has it.${gone ? ` ${gone.text}.` : ''}`;
 }
 
 /** Describes when an entry was committed: `Committed at 2.204 s, 14.3 ms after n1 wrote it.` */
 function committedSentence(
-  { atNs }: LifecycleStep,
+  atNs: Nanoseconds,
   moments: readonly LifecycleStep[],
   { committed, created }: ProtocolVocabulary,
 ): string {
@@ -101,43 +111,18 @@ function nodesOf({ moments, missing }: EntryLifecycle): NodeEntryStatus[] {
   return [...fates.values()].sort((a, b) => a.node.localeCompare(b.node, 'en', { numeric: true }));
 }
 
-/** Describes whether a write took effect and whether its client knows. Returns null for a read. */
+/** Describes the fate of a write, or what a stale read missed. Returns null for any other read. */
 export function summarizeOperationOutcome(
-  { operation: { call, outcome, invokedNs, completedNs }, entries }: OperationLifecycle,
-  fates: readonly EntryOutcome[],
-  { committed, entries: places }: ProtocolVocabulary,
-): { readonly tone: StepDisplayStyle; readonly sentence: string } | null {
-  if (call === 'get') return null;
-  const effective = fates.filter(({ isCommitted, isRepeated }) => isCommitted && !isRepeated);
-  if (effective.length > 0) {
-    const twice =
-      effective.length === 1
-        ? ''
-        : ` It was ${committed} more than once, as ${places} ${effective.map(({ index }) => formatCount(index)).join(' and ')}.`;
-    const after =
-      outcome === 'ok' && completedNs !== null
-        ? `It took effect, and the client got the reply after ${formatDuration(completedNs - invokedNs)}.`
-        : COMMITTED_WRITE_TEXTS[outcome].sentence;
-    return { tone: COMMITTED_WRITE_TEXTS[outcome].tone, sentence: `${after}${twice}` };
-  }
-  if (outcome === 'ok')
-    return {
-      tone: 'fault',
-      sentence: `The client got a success reply, but the write is not ${committed}.`,
-    };
-  const isOpen = entries.length > 0 && fates.some(({ tone }) => tone === 'plain');
-  if (isOpen)
-    return { tone: 'plain', sentence: 'It may still take effect, because at least one node has it.' };
-  return { tone: 'fault', sentence: 'It did not take effect.' };
+  { fates: { writes, staleReads, isFinal }, entries }: OperationLifecycle,
+  words: ProtocolVocabulary,
+): string | null {
+  const [[write], [read]] = [writes, staleReads];
+  if (write === undefined) return read ? describeStaleRead(read, words, 'prose') : null;
+  const applied = entries.filter(
+    ({ fate, moments }) =>
+      fate === 'committed' && moments.some(({ stage, isRepeated }) => stage === 'applied' && !isRepeated),
+  );
+  const places = formatList(applied.map(({ index }) => formatCount(index)));
+  const twice = applied.length > 1 ? ` It was applied more than once, as ${words.entries} ${places}.` : '';
+  return `${capitalize(nameFate(write.fate, words))}. ${describeFate(write, { words, isFinal })}${twice}`;
 }
-
-/** The summary text for a committed write, for each outcome that the client may have observed. */
-const COMMITTED_WRITE_TEXTS = {
-  ok: { tone: 'ok', sentence: 'It took effect, and the client got the reply.' },
-  fail: {
-    tone: 'plain',
-    sentence: 'It was applied but changed nothing, and the client got a reply that reports the failure.',
-  },
-  unknown: { tone: 'fault', sentence: 'It took effect, but the client never got a reply.' },
-  open: { tone: 'ok', sentence: 'It took effect, and the client is still waiting for the reply.' },
-} as const satisfies Record<string, { tone: StepDisplayStyle; sentence: string }>;

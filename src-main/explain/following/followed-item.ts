@@ -54,12 +54,10 @@ export interface FollowedItem {
   readonly missing: readonly MissingLifecycleStep[];
   /** A subtitle, such as the command or its outcome. */
   readonly note: string | null;
-  /**
-   * The outcome of each log entry that belongs to the followed item. For a client operation, the `outcome`
-   * field summarizes these outcomes.
-   */
+  /** The outcome of each log entry that belongs to the followed item. */
   readonly fates: readonly EntryOutcome[];
-  readonly outcome: { readonly tone: StepDisplayStyle; readonly sentence: string } | null;
+  /** The fate of a write, or what a stale read missed. */
+  readonly outcome: string | null;
   /** The other log entries that any node held at the same index as the followed entry. */
   readonly others: readonly { readonly index: LogIndex; readonly term: Term }[];
   /** The client operation that created the entry. */
@@ -149,7 +147,7 @@ export function buildFollowedOperation(
     missing,
     note: `${formatOperation(operation)}: ${operation.outcome}`,
     fates,
-    outcome: summarizeOperationOutcome(story, fates, words),
+    outcome: summarizeOperationOutcome(story, words),
     others: [],
     operation: null,
     waterfall: layOutWaterfall(story),

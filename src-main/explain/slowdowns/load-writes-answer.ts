@@ -1,8 +1,10 @@
 /** Loads the two lines that open the Writes half of the Latency view, from the same result as Summary. */
-import { hasClientTimes, type Incident, type OperationId, type TraceQueryFunction } from '../../api/index.ts';
+import { getVocabulary, hasClientTimes } from '../../api/index.ts';
+import type { Incident, OperationId, TraceQueryFunction, WriteFates } from '../../api/index.ts';
 import { isOverload } from '../../trace/model/load/backlog.ts';
 import type { TimeInterval } from '../../trace/model/time-intervals.ts';
 import { describeBacklog, formatOverloadTitle } from '../../trace/wording/describe-load.ts';
+import { describeFewWrites, loadFewWrites } from '../fates/few-writes.ts';
 import { isOutage } from '../summary/describe-claims.ts';
 import type { RunRows } from '../summary/find-incidents.ts';
 import { formatTotalTime, listRowOutages, sumOutageRowsNs } from '../summary/leaderless-time.ts';
@@ -25,7 +27,11 @@ export interface WritesAnswer {
   readonly hasQueue: boolean;
   /** The write whose two parts the sentence gives, if it gives those of the whole run. */
   readonly typicalWrite: OperationId | null;
+  /** Set if the writes are so few that they are listed instead of drawn. */
+  readonly fates?: WriteFates;
 }
+
+const NO_LATENCY = { slowdown: null, tails: [], hasQueue: false, typicalWrite: null } as const;
 
 /** @param known The incidents of the run, if they are already loaded. */
 export async function loadWritesAnswer(ask: TraceQueryFunction, known?: RunIncidents): Promise<WritesAnswer> {
@@ -33,13 +39,16 @@ export async function loadWritesAnswer(ask: TraceQueryFunction, known?: RunIncid
   const { coverage } = run.info;
   if (!hasClientTimes(coverage))
     return {
+      ...NO_LATENCY,
       headline: 'The latency of writes is unknown',
       sentence: 'The history has no timestamps.',
-      slowdown: null,
-      tails: [],
-      hasQueue: false,
-      typicalWrite: null,
     };
+  const fates = slowdowns.length === 0 && (await loadFewWrites(ask, run.info));
+  if (fates) {
+    const { title, text } = describeFewWrites(fates, getVocabulary(run.info.protocol, coverage));
+    const sentence = [text, describeOutageTime(run, incidents)].filter(Boolean).join(' ');
+    return { ...NO_LATENCY, headline: title, sentence, fates };
+  }
   const [largest] = await addSlowParts(ask, sortLargestFirst(slowdowns).slice(0, 1), run);
   const latency = await ask('writeLatency', {});
   const { whole, sinceLastFault, backlog } = latency;

@@ -15,12 +15,7 @@ export function describeLeg(leg: WriteLeg): string {
   const labels: Record<WritePart, string> = {
     'client-queue': 'Waiting for a free client',
     'no-leader': 'Waiting for a working leader',
-    retry:
-      step === 'attempt'
-        ? `No answer from ${node}`
-        : step === 'request'
-          ? `To ${node}`
-          : 'Redirects and retries',
+    retry: describeRetry(leg),
     'to-and-from-leader': step === 'request' ? `To the leader, ${node}` : 'Reply to the client',
     forwarder: `${inside} ${node}${replies || ', which forwards it'}`,
     leader: `${inside} the leader, ${node}${replies}`,
@@ -37,6 +32,12 @@ export function describeLeg(leg: WriteLeg): string {
   return labels[part];
 }
 
+function describeRetry({ step, node }: WriteLeg): string {
+  if (step === 'attempt') return `No answer from ${node}`;
+  if (step === 'abandon') return `Until ${node} answered without a result`;
+  return step === 'request' ? `To ${node}` : 'Redirects and retries';
+}
+
 function describeMessage({ step, node }: WriteLeg): string {
   if (step === 'acknowledge') return `Back to ${node}, which commits`;
   if (step === 'forward') return `Forwarded to the leader, ${node}`;
@@ -46,6 +47,6 @@ function describeMessage({ step, node }: WriteLeg): string {
 function describeStalledWork({ step, sync }: WriteLeg): string {
   if (sync !== undefined) return 'A disk sync';
   if (['append', 'store', 'commit', 'apply'].includes(step)) return 'Processing';
-  if (['attempt', 'redirect', 'resend'].includes(step)) return 'A retry';
+  if (['attempt', 'abandon', 'redirect', 'resend'].includes(step)) return 'A retry';
   return `${step === 'acknowledge' ? 'Reply' : step === 'replicate' ? 'Entry' : 'Request'} in transit`;
 }

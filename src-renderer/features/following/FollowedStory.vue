@@ -63,7 +63,7 @@ const pinKey = computed(() => getCommandShortcut('follow.pin'));
         :class="!followed.waterfall && 'font-semibold'"
         data-testid="outcome"
       >
-        {{ followed.outcome.sentence }}
+        {{ followed.outcome }}
       </p>
       <MissingSteps class="mb-1.5" :steps="ownMissing" />
       <EntryOutcomes v-if="followed.fates.length > 0" :fates="followed.fates" />

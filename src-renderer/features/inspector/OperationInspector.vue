@@ -43,7 +43,7 @@ const tone = computed(() => {
 const sentence = computed(
   () =>
     story.value &&
-    buildFollowedOperation({ kind: 'operation', id: props.id }, story.value, run.words).outcome?.sentence,
+    buildFollowedOperation({ kind: 'operation', id: props.id }, story.value, run.words).outcome,
 );
 const isFollowed = computed(() => following.isFollowed({ kind: 'operation', id: props.id }));
 </script>

@@ -21,9 +21,10 @@ import { hasOperations, type LatencyData } from './latency-data.ts';
 import LatencyMetrics from './LatencyMetrics.vue';
 import { createTimeColumn } from './time-column.ts';
 import { buildOperationsSql } from './trace-sql.ts';
+import WriteList from './WriteList.vue';
 import WritesDetails from './WritesDetails.vue';
 
-/** The Writes half of the Latency view: the latency of writes over time, and the path of one of them. */
+/** The Writes half of the Latency view: the latency of writes over time, or a list of a few, and the path of one of them. */
 const props = defineProps<{
   data: LatencyData;
   answer: WritesAnswer | null;
@@ -104,7 +105,12 @@ function latencyTick(ms: number): string {
 
 <template>
   <template v-if="hasOperations(data)">
+    <template v-if="answer?.fates">
+      <p class="mb-3 text-[0.875rem] text-t2">{{ answer.sentence }}</p>
+      <WriteList :fates="answer.fates" :selected="story?.operation.id" />
+    </template>
     <ChartFrame
+      v-else
       :class="asTable && 'h-64'"
       :title="title"
       :table="table"
@@ -135,7 +141,8 @@ function latencyTick(ms: number): string {
       <ErrorMessage v-if="error" class="error-text" :text="`Could not read the write: ${error}`" />
       <ChosenWrite v-else-if="story" :story="story" />
       <p v-else-if="place.write !== null && !isLoading" class="text-t2">
-        The selected operation is not in this run. Click a line of the chart to select another.
+        The selected operation is not in this run. Click
+        {{ answer?.fates ? 'a write' : 'a line of the chart' }} to select another.
       </p>
     </div>
     <WritesDetails :data="data" :range="range ?? null" :as-table="asTable" :file="file" :sql-of="sqlOf" />

@@ -36,7 +36,7 @@ export function watchSelectedEntry(onChange: (index: LogIndex | null) => void): 
     () => {
       // A retried write may have produced several entries. Prefer the committed one.
       const fates = following.followed?.fates ?? [];
-      return (fates.find(({ isCommitted }) => isCommitted) ?? fates.at(-1))?.index;
+      return (fates.find(({ fate }) => fate === 'committed') ?? fates.at(-1))?.index;
     },
     (index, before) => {
       if (index !== undefined || before !== undefined) onChange(index ?? null);

@@ -82,6 +82,12 @@ export function listQueryExamples(trace: TraceHandle): QueryExamples {
     ),
     entryStory: [1, 2, 10, 1e6].map((index) => ({ index })),
     operationStory: ids(trace.query('operations', { ...whole, limit: 100 }).operations),
+    fates: [
+      {},
+      { atNs: middle },
+      { operations: trace.query('operations', { ...whole, limit: 100 }).operations.map(({ id }) => id) },
+    ],
+    fateCounts: [{}, { atNs: middle }],
     ballot: [1, ...spread(ballots).map(({ ballot }) => ballot)].map((ballot) => ({
       ballot,
       atNs: durationNs,

@@ -201,7 +201,7 @@ inOneWindow('desktop', 'investigating a recorded run', (look) => {
     await page.getByRole('button', { name: 'Follow the client operation' }).click();
     await page
       .getByTestId('outcome')
-      .getByText(/took effect.*\d .?s/)
+      .getByText(/^Committed\..*acknowledged after [\d.]+ .?s/)
       .waitFor();
     await takeScreenshot(window, 'timeline-entry-lost');
   });

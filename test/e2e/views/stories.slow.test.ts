@@ -36,7 +36,7 @@ inWindow('browser', 'answering a user’s question', (open) => {
     await page.getByRole('button', { name: /^Follow this operation/ }).click({ timeout: WAIT_MS });
     await page
       .getByTestId('outcome')
-      .getByText(/took effect.*[\d.]+ ms/)
+      .getByText(/^Committed\..*acknowledged after [\d.]+ ms/)
       .waitFor({ timeout: WAIT_MS });
     // To show the write, the cursor has left the live position.
     await page.getByText('PAST', { exact: true }).waitFor();

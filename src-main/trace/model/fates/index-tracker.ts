@@ -8,8 +8,9 @@ import type { EventOf, Nanoseconds, TraceEvent } from '../events.ts';
 import { findCopiedEntry, findRestoredEntry, type Copy, type FindCarriers } from './entry-copies.ts';
 import type { FollowedEntry, IndexHistory } from './index-history.ts';
 import { SortedIndexes } from './sorted-indexes.ts';
+import type { UnrecordedChanges } from './unrecorded-changes.ts';
 
-export interface TrackerOptions {
+export interface TrackerOptions extends UnrecordedChanges {
   /** In Paxos, the number of acceptors that choose a value. */
   readonly acceptQuorum: number;
   readonly findCarriers: FindCarriers;
@@ -28,6 +29,9 @@ interface TrackedIndex extends IndexHistory {
 
 interface TrackedNode {
   commit: LogIndex;
+  /** The node holds nothing after this index. */
+  last: LogIndex;
+  isLeader: boolean;
   /** The copies that are not yet known to be on disk. */
   unwritten: { readonly at: TrackedIndex; readonly copy: Copy }[];
 }
@@ -89,6 +93,7 @@ export class IndexTracker {
         this.#dropFrom(event.first, event);
         break;
       case 'commit':
+        if (this.#options.fillsGaps) this.#fillGaps(event);
         this.#commitUpTo(event.to, event);
         break;
       case 'apply':
@@ -99,6 +104,10 @@ export class IndexTracker {
         break;
       case 'snapshot':
         if (event.stage === 'installed') this.#install(event);
+        if (this.#options.dropsTail) this.#dropTail(event);
+        break;
+      case 'role':
+        this.#nodeOf(event.source).isLeader = event.to === 'leader';
         break;
       case 'node-started':
         this.#restart(event);
@@ -110,6 +119,8 @@ export class IndexTracker {
   #store(event: StoreEvent): void {
     const { source: node, incarnation, seq, first, last, term, atNs, kind } = event;
     const ballot = kind === 'append' ? term : event.ballot;
+    const tracked = this.#nodeOf(node);
+    tracked.last = Math.max(tracked.last, last);
     for (const at of this.#indexes.between(first, last)) {
       const contents = kind === 'choose' ? undefined : event.entries?.[at.index - first];
       const entry =
@@ -125,13 +136,25 @@ export class IndexTracker {
         isDurable: false,
       };
       addCopy(at, copy, atNs);
-      this.#nodeOf(node).unwritten.push({ at, copy });
+      tracked.unwritten.push({ at, copy });
       if (kind === 'choose') markCommitted(at, entry, atNs);
     }
   }
 
   #dropFrom(first: LogIndex, { source, atNs }: TraceEvent): void {
-    for (const at of this.#indexes.between(first, Infinity)) drop(at, source, atNs);
+    const node = this.#nodeOf(source);
+    for (const at of this.#indexes.between(first, node.last)) drop(at, source, atNs);
+    node.last = Math.min(node.last, first - 1);
+  }
+
+  #dropTail(event: EventOf<'snapshot'>): void {
+    const { isLeader, commit } = this.#nodeOf(event.source);
+    if (!isLeader) this.#dropFrom(Math.max(event.index, commit) + 1, event);
+  }
+
+  #fillGaps({ source, from, to, atNs }: EventOf<'commit'>): void {
+    for (const at of this.#indexes.between(from + 1, to))
+      if (!at.held.has(source)) hold(at, source, addEntry(at, 0, atNs), atNs);
   }
 
   #commitUpTo(to: LogIndex, { source, atNs }: TraceEvent): void {
@@ -176,6 +199,7 @@ export class IndexTracker {
     if (event.keepsBehind !== true) this.#dropFrom(index + 1, event);
     const node = this.#nodeOf(source);
     node.commit = Math.max(node.commit, index);
+    node.last = Math.max(node.last, index);
   }
 
   /** Replaces what the node had with what it found on its disk. */
@@ -209,7 +233,7 @@ export class IndexTracker {
   }
 
   #nodeOf(id: NodeId): TrackedNode {
-    const node = this.#nodes.get(id) ?? { commit: 0, unwritten: [] };
+    const node = this.#nodes.get(id) ?? { commit: 0, last: Infinity, isLeader: false, unwritten: [] };
     this.#nodes.set(id, node);
     return node;
   }

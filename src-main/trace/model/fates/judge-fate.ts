@@ -26,6 +26,12 @@ export interface Attempt {
   readonly rival: FollowedEntry | undefined;
 }
 
+/**
+ * What the trace shows of the logs since a write began. `partial`: only the entries that left their node, as for another
+ * system. `gapped`: events are missing or were discarded.
+ */
+export type LogEvidence = 'complete' | 'partial' | 'gapped';
+
 export interface JudgedWrite {
   readonly write: WriteFate;
   /** The entries of the write that are committed and not lost, in log order. */
@@ -35,31 +41,31 @@ export interface JudgedWrite {
 /** Returns the attempts of an operation, in log order. */
 export function listAttempts(operation: OperationId, histories: readonly IndexHistory[]): Attempt[] {
   return histories
-    .flatMap(({ entries, committed }) =>
-      entries
+    .flatMap((history) =>
+      history.entries
         .filter(({ value }) => value.operation === operation)
-        .map((entry) => ({
-          entry,
-          rival: committed
-            .slice(committed.indexOf(entry) + 1)
-            .find(({ value }) => value.operation !== operation),
-        })),
+        .map((entry) => toAttempt(entry, history)),
     )
     .sort((a, b) => a.entry.value.index - b.entry.value.index);
 }
 
-/**
- * @param isComplete False if the trace can lack log events since the write began. The absence of an event then
- * proves nothing.
- */
+function toAttempt(entry: FollowedEntry, { committed }: IndexHistory): Attempt {
+  const { operation } = entry.value;
+  const later = committed.slice(committed.indexOf(entry) + 1);
+  return { entry, rival: later.find(({ value }) => operation === null || value.operation !== operation) };
+}
+
+/** Returns the fate of a single entry, whatever became of its operation. */
+export function judgeEntry(entry: FollowedEntry, history: IndexHistory, evidence: LogEvidence): Fate {
+  return selectProvenFate([toAttempt(entry, history)], false, evidence)[0];
+}
+
 export function judgeWrite(
   write: ClientWrite,
   attempts: readonly Attempt[],
-  isComplete: boolean,
+  evidence: LogEvidence,
 ): JudgedWrite {
-  const [seen, attempt] = selectFate(attempts, write.outcome === 'ok');
-  const isProven = isComplete || seen === 'committed' || (seen === 'lost' && isDisplaced(write, attempt));
-  const fate = isProven ? seen : 'unknown';
+  const [fate, attempt] = selectProvenFate(attempts, write.outcome === 'ok', evidence);
   const { entry, rival } = attempt ?? {};
   const committed = attempts.filter(isCommitted).map((one) => one.entry);
   const replacement = fate === 'committed' ? undefined : (rival ?? findOverwriter(entry));
@@ -82,6 +88,19 @@ export function judgeWrite(
 }
 
 /** Returns the fate, and the attempt that decides it. */
+function selectProvenFate(
+  attempts: readonly Attempt[],
+  isAcknowledged: boolean,
+  evidence: LogEvidence,
+): [Fate, Attempt | undefined] {
+  const [fate, attempt] = selectFate(attempts, isAcknowledged);
+  // In a gap, a retry of an entry that was never committed may have succeeded.
+  const isDisplaced =
+    attempt?.rival !== undefined && (evidence === 'partial' || attempt.entry.committedNs !== null);
+  const isProven = evidence === 'complete' || fate === 'committed' || (fate === 'lost' && isDisplaced);
+  return [isProven ? fate : 'unknown', attempt];
+}
+
 function selectFate(attempts: readonly Attempt[], isAcknowledged: boolean): [Fate, Attempt | undefined] {
   const committed = attempts.find(isCommitted);
   if (committed !== undefined) return ['committed', committed];
@@ -98,11 +117,6 @@ function selectFate(attempts: readonly Attempt[], isAcknowledged: boolean): [Fat
 
 function isCommitted({ entry, rival }: Attempt): boolean {
   return entry.committedNs !== null && rival === undefined && entry.holders.size > 0;
-}
-
-/** True if the loss is certain even with missing events, because no unseen retry can have been committed instead. */
-function isDisplaced({ outcome }: ClientWrite, attempt: Attempt | undefined): boolean {
-  return attempt?.rival !== undefined && attempt.entry.committedNs !== null && outcome !== 'open';
 }
 
 function findOverwriter(entry: FollowedEntry | undefined): FollowedEntry | undefined {

@@ -1,6 +1,7 @@
 /** The results of the queries that follow one log entry or one client operation through the cluster. */
 import type { LogIndex, NodeId, OperationId, Term } from '../../../consensus/replica.ts';
 import type { EventId, MessageId, Nanoseconds, SourceId } from '../events.ts';
+import type { Fate, WriteFates } from '../fates/write-fate.ts';
 import type { MessageRow, OperationRow } from './rows.ts';
 import type { WritePath } from '../writes/write-path.ts';
 
@@ -76,6 +77,9 @@ export interface EntryLifecycle {
   /** The entry's command, such as `put lamp on`, or null if unknown. */
   command: string | null;
   operation: OperationId | null;
+  /** What had become of the entry by the end of the trace. */
+  fate: Fate;
+  committedNs: Nanoseconds | null;
   /** The entry's stages, in time order. */
   moments: LifecycleStep[];
   /** The messages that carried the entry, in the order in which they were sent. */
@@ -87,6 +91,8 @@ export interface EntryLifecycle {
 
 export interface OperationLifecycle extends WritePath {
   operation: OperationRow & { expected: string | null; attempts: number | null };
+  /** The fate of the write at the end of the trace, or what the read missed. */
+  fates: WriteFates;
   /** How long the operation waited for a free client before it was invoked. */
   queuedNs: number;
   /** The operation's stages, in time order. The stages of its entries are in `entries`. */

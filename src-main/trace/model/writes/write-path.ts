@@ -28,9 +28,11 @@ export type WritePart = (typeof WRITE_PARTS)[number];
 export type WriteStep =
   /** The write is due, but all clients are busy. */
   | 'queue'
-  /** A node has the request, and will not complete it. */
+  /** A node has the request, and will not answer it in time. */
   | 'attempt'
-  /** A node has rejected the request, and the next one has not read it yet. */
+  /** A node has the request, and will answer that its outcome is unknown. */
+  | 'abandon'
+  /** A node is about to reject the request, or has done so and the next one has not read it yet. */
   | 'redirect'
   | 'request'
   | 'forward'

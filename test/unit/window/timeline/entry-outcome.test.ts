@@ -1,15 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { getVocabulary } from '../../../../src-main/api/index.ts';
-import type {
-  EntryLifecycle,
-  OperationLifecycle,
-  LifecycleStep,
-  LifecycleStage,
-} from '../../../../src-main/api/index.ts';
-import {
-  summarizeEntryOutcome,
-  summarizeOperationOutcome,
-} from '../../../../src-main/explain/following/entry-outcome.ts';
+import type { EntryLifecycle, Fate, LifecycleStep, LifecycleStage } from '../../../../src-main/api/index.ts';
+import { summarizeEntryOutcome } from '../../../../src-main/explain/following/entry-outcome.ts';
 import { formatMissingSteps } from '../../../../src-main/explain/following/missing-steps.ts';
 import { reporting } from '../../../support/facts.ts';
 
@@ -17,9 +9,11 @@ function moment(where: string, stage: LifecycleStage, atMs: number): LifecycleSt
   const text = `${where} ${stage} it`;
   return { where, stage, atNs: atMs * 1e6, event: `${where}/1/${atMs}`, message: null, outcome: null, text };
 }
-function story(moments: LifecycleStep[], never: string[] = [], index = 7): EntryLifecycle {
+function story(moments: LifecycleStep[], never: string[] = [], fate: Fate = 'pending'): EntryLifecycle {
   return {
-    index,
+    index: 7,
+    fate,
+    committedNs: moments.find(({ stage }) => stage === 'committed')?.atNs ?? null,
     term: 2,
     otherTerms: [],
     command: 'put lamp on',
@@ -39,8 +33,13 @@ const committed = story(
     moment('n2', 'committed', 1_050),
   ],
   ['n3'],
+  'committed',
 );
-const removed = story([moment('n1', 'created', 1_000), moment('n1', 'truncated', 4_000)], ['n2', 'n3']);
+const removed = story(
+  [moment('n1', 'created', 1_000), moment('n1', 'truncated', 4_000)],
+  ['n2', 'n3'],
+  'removed',
+);
 const held = (of: EntryLifecycle): string =>
   summarizeEntryOutcome(of, raft)
     .nodes.map(({ node, holding }) => `${node} ${holding}`)
@@ -49,7 +48,6 @@ const held = (of: EntryLifecycle): string =>
 describe('the outcome of an entry', () => {
   it('says when it was committed and which nodes have it', () => {
     expect(summarizeEntryOutcome(committed, raft)).toMatchObject({
-      isCommitted: true,
       tone: 'ok',
       sentence: reporting(['1.01 s', '14.0 ms', 'n1'], /^committed/i),
     });
@@ -60,37 +58,13 @@ describe('the outcome of an entry', () => {
   });
 
   it('says which node removed it if no node has it any more', () => {
-    expect(summarizeEntryOutcome(removed, raft).sentence).toEqual(reporting(['n1'], /never.*truncated/i));
+    expect(summarizeEntryOutcome(removed, raft).sentence).toEqual(
+      reporting(['n1'], /not committed.*truncated/i),
+    );
     expect(held(removed)).toBe('n1 removed, n2 never, n3 never');
     expect(summarizeEntryOutcome(story([moment('n1', 'created', 1_000)]), raft).sentence).toEqual(
       reporting(['1'], /not committed/i),
     );
-  });
-});
-
-describe('the outcome of a client’s write', () => {
-  const fate = (outcome: 'ok' | 'fail' | 'unknown' | 'open', entries: EntryLifecycle[], call = 'put') => {
-    const of = {
-      operation: { call, outcome, invokedNs: 0, completedNs: 36.1e6 },
-      entries,
-    } as unknown as OperationLifecycle;
-    return summarizeOperationOutcome(
-      of,
-      entries.map((entry) => summarizeEntryOutcome(entry, raft)),
-      raft,
-    )?.sentence;
-  };
-
-  it('says whether it took effect and whether the client knows', () => {
-    expect(fate('ok', [removed, committed])).toEqual(reporting(['36.1 ms'], /took effect/i));
-    expect(fate('unknown', [committed])).toEqual(reporting([], /took effect.*never/i));
-    expect(fate('unknown', [removed])).toEqual(reporting([], /not take effect/i));
-    expect(fate('unknown', [story([moment('n1', 'created', 1_000)])])).toEqual(reporting([], /\bmay\b/i));
-    expect(fate('ok', [removed])).toEqual(reporting([], /success.*not committed/i));
-    expect(fate('ok', [committed, { ...committed, index: 9 }])).toEqual(
-      reporting(['36.1 ms', '7', '9'], /more than once/),
-    );
-    expect(fate('ok', [], 'get')).toBeUndefined();
   });
 });
 

@@ -11,6 +11,7 @@ import type {
 } from '../../../model/queries/lifecycles.ts';
 import type { QueryableTrace } from '../../queryable-trace.ts';
 import { queryEntryLifecycle, toLifecycleStep } from '../entries/entry-lifecycle.ts';
+import { queryFates } from '../fates/fates.ts';
 import { readWritePath } from '../writes/write-path.ts';
 import { readOperationEvents } from './operation-events.ts';
 import { readQueuedNs } from './queued-time.ts';
@@ -55,6 +56,7 @@ export function queryOperationLifecycle(
   const entries = entriesOf(trace, id, events);
   return {
     operation,
+    fates: queryFates(trace, { operations: [id] }),
     queuedNs: readQueuedNs(trace, id),
     moments,
     entries,
@@ -76,7 +78,7 @@ function entriesOf(trace: QueryableTrace, id: OperationId, events: readonly Trac
   // Many retries at an isolated leader must not displace the entry that was committed.
   const shown =
     all.length > ENTRIES_MAX ? all.filter((one) => one === all.find(({ term }) => term === one.term)) : all;
-  return shown.slice(-ENTRIES_MAX).flatMap((entry) => queryEntryLifecycle(trace, entry) ?? []);
+  return shown.slice(-ENTRIES_MAX).flatMap((entry) => queryEntryLifecycle(trace, entry, id) ?? []);
 }
 
 function missingOf(

@@ -9,17 +9,20 @@ import { getBallotProposer } from '../../../../consensus/paxos/ballots.ts';
 import type { LogIndex, NodeId, OperationId, Term } from '../../../../consensus/replica.ts';
 import { formatEventId } from '../../../model/events.ts';
 import type { MessageId, Nanoseconds, TraceEvent } from '../../../model/events.ts';
+import { judgeEntry } from '../../../model/fates/judge-fate.ts';
 import { describeConfigurationEntry } from '../../../model/state/members.ts';
 import type { QueryParams } from '../../../model/queries/queries.ts';
 import type { EntryLifecycle, LifecycleStep, LifecycleStage } from '../../../model/queries/lifecycles.ts';
 import type { QueryableTrace } from '../../queryable-trace.ts';
-import { findDiskWriteAfterEvent } from './durable.ts';
+import { findDiskWriteAfterEvent } from '../events/durable.ts';
 import { findMessagesCarryingEntry } from './entry-carriers.ts';
 import { findMissingLifecycleSteps } from './entry-missing.ts';
 import { toEventDetail, findEvent } from '../events/event-rows.ts';
 import { findMessageById } from '../timeline/messages.ts';
 import { findRevealedEntries } from './revealed-entries.ts';
-import { readAllNodes } from '../state-at.ts';
+import { readIndexHistories } from '../fates/index-histories.ts';
+import { readLogEvidence } from '../fates/log-evidence.ts';
+import { getTraceEndNs, readAllNodes } from '../state-at.ts';
 import { findNodeEvent, type NodeSpan } from '../events/node-events.ts';
 
 /** A period during which one node held the entry. */
@@ -42,14 +45,19 @@ interface StoredRange {
 /**
  * Implements the `entryStory` query. Returns null if no node ever held an entry at the index. If no term is
  * given, the query selects the committed entry at that index or, if none was committed, the latest one.
+ *
+ * @param operation Selects the entry if a faulty node has created several with that index and term.
  */
 export function queryEntryLifecycle(
   trace: QueryableTrace,
   { index, term: wanted }: QueryParams<'entryStory'>,
+  operation?: OperationId,
 ): EntryLifecycle | null {
   const ranges = rangesAt(trace, index);
   const terms = [...new Set(ranges.map(({ term }) => term))].sort((a, b) => b - a);
-  const term = wanted ?? terms.find((one) => wasCommitted(trace, index, one, ranges)) ?? terms[0];
+  const endNs = getTraceEndNs(trace);
+  const history = readIndexHistories(trace, [index], endNs).get(index);
+  const term = wanted ?? history?.committed.at(-1)?.value.term ?? terms[0];
   const held = ranges.filter((range) => range.term === term).map(heldOf);
   if (term === undefined || held.length === 0) return null;
   const moments = held.flatMap((one) => momentsOf(trace, index, one));
@@ -66,9 +74,15 @@ export function queryEntryLifecycle(
   const hasNoOperation = [readInternalEntryName, readOutsideEntry, readProgramEntry].some(
     (read) => read(command ?? '') !== undefined,
   );
+  const candidates = history?.entries.filter(({ value }) => value.term === term) ?? [];
+  const entry = candidates.find(({ value }) => value.operation === operation) ?? candidates[0];
+  const fate =
+    history && entry ? judgeEntry(entry, history, readLogEvidence(trace, endNs)(entry.storedNs)) : 'unknown';
   return {
     index,
     term,
+    fate,
+    committedNs: entry?.committedNs ?? null,
     otherTerms: terms.filter((other) => other !== term),
     command: command === undefined ? null : (describeConfigurationEntry(command) ?? describeCommand(command)),
     operation: hasNoOperation ? null : (revealed?.id ?? operationOf(trace, index, moments)),
@@ -78,7 +92,7 @@ export function queryEntryLifecycle(
       .filter(({ stage }) => stage === 'acknowledged')
       .map(({ event }) => findMessageById(trace, event))
       .filter((row) => row !== null),
-    missing: findMissingLifecycleSteps(trace, index, moments, messages),
+    missing: findMissingLifecycleSteps(trace, index, moments, messages, fate),
   };
 }
 
@@ -92,17 +106,6 @@ function rangesAt(trace: QueryableTrace, index: LogIndex): StoredRange[] {
 
 function heldOf({ node, term, from_ns: fromNs, to_ns: toNs }: StoredRange): EntryHoldingPeriod {
   return { node, term, fromNs, toNs };
-}
-
-function wasCommitted(
-  trace: QueryableTrace,
-  index: LogIndex,
-  term: Term,
-  ranges: readonly StoredRange[],
-): boolean {
-  return ranges
-    .filter((range) => range.term === term)
-    .some((range) => commitOf(trace, index, heldOf(range)) !== undefined);
 }
 
 /**

@@ -8,6 +8,8 @@ import type {
 } from '../../../model/queries/lifecycles.ts';
 import type { NodeState } from '../../../model/state/state.ts';
 import { getVocabulary } from '../../../model/protocols/protocols.ts';
+import type { Fate } from '../../../model/fates/write-fate.ts';
+import { resolveTime } from '../fates/fates.ts';
 import type { QueryableTrace } from '../../queryable-trace.ts';
 import { getTraceEndNs, getClusterStateAt } from '../state-at.ts';
 
@@ -31,6 +33,7 @@ export function findMissingLifecycleSteps(
   index: LogIndex,
   moments: readonly LifecycleStep[],
   messages: readonly MessageRow[],
+  fate: Fate,
 ): MissingLifecycleStep[] {
   const first = moments[0];
   if (first === undefined) return [];
@@ -38,11 +41,14 @@ export function findMissingLifecycleSteps(
   const { committed } = getVocabulary(trace.protocol);
   const hasSyncs = trace.coverage.syncs !== 'none';
   const missing: MissingLifecycleStep[] = [];
-  if (!moments.some(({ stage }) => stage === 'committed' || stage === 'restored')) {
+  if (fate === 'pending' || fate === 'removed') {
     const holders = new Set(moments.filter(({ stage }) => stage === 'durable').map(({ where }) => where));
     const members = membersAt(trace, first.atNs).length;
     const durable = hasSyncs ? `: it was durable on ${holders.size} of ${members} nodes` : '';
-    missing.push({ node: null, text: `never ${committed}${durable}` });
+    missing.push({
+      node: null,
+      text: `${resolveTime(trace).isFinal ? 'never' : 'not'} ${committed}${durable}`,
+    });
   }
   for (const node of membersAt(trace, first.atNs)) {
     const own = moments.filter(({ where }) => where === node).map(({ stage }) => stage);

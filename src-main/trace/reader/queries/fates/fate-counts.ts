@@ -5,9 +5,11 @@
 import type { LogIndex, OperationId } from '../../../../consensus/replica.ts';
 import type { Nanoseconds } from '../../../model/events.ts';
 import type { ClientWrite } from '../../../model/fates/judge-fate.ts';
+import { findUnrecordedChanges } from '../../../model/fates/unrecorded-changes.ts';
 import { FATES, MANUAL_CLIENT, type Fate, type FateTotals } from '../../../model/fates/write-fate.ts';
 import type { QueryParams } from '../../../model/queries/queries.ts';
 import type { NodeState } from '../../../model/state/state.ts';
+import { readRunOptions } from '../../../run-row.ts';
 import type { QueryableTrace } from '../../queryable-trace.ts';
 import { findLogRangeAtIndex } from '../paxos/chosen-slots.ts';
 import { getClusterStateAt } from '../state-at.ts';
@@ -45,7 +47,8 @@ function findFates(
   const creations = readCreations(trace, 0, atNs);
   const created = new Map<LogIndex, number>();
   for (const { index } of creations) created.set(index, (created.get(index) ?? 0) + 1);
-  const { nodes } = getClusterStateAt(trace, atNs);
+  const { fillsGaps, dropsTail } = findUnrecordedChanges(readRunOptions(trace.database));
+  const nodes = fillsGaps || dropsTail ? [] : getClusterStateAt(trace, atNs).nodes;
   const indexes = new Map<OperationId, LogIndex[]>();
   for (const creation of creations) {
     const { operation, index } = creation;

@@ -9,8 +9,10 @@ import type { Carrier } from '../../../model/fates/entry-copies.ts';
 import type { IndexHistory } from '../../../model/fates/index-history.ts';
 import { IndexTracker } from '../../../model/fates/index-tracker.ts';
 import { SortedIndexes } from '../../../model/fates/sorted-indexes.ts';
+import { findUnrecordedChanges } from '../../../model/fates/unrecorded-changes.ts';
 import { getVocabulary, hasBallots } from '../../../model/protocols/protocols.ts';
 import { createInitialClusterState, reduceClusterState } from '../../../model/state/reducer.ts';
+import { readRunOptions } from '../../../run-row.ts';
 import { formatEntryData } from '../../../wording/format-write.ts';
 import type { QueryableTrace } from '../../queryable-trace.ts';
 import { EVENT_COLUMNS, parseEventRow, type EventRow } from '../../rows.ts';
@@ -19,9 +21,10 @@ import { getBallotQuorums } from '../paxos/ballot-quorums.ts';
 import { SLOTS_AT_ONCE_MAX } from '../paxos/acceptances.ts';
 import { readInitialNodes } from '../state-at.ts';
 
-/** A time at which a node obtained entries, the last of which has the index `last`. */
+/** A time at which a node obtained the entries `first..last`. */
 interface Arrival {
   readonly atNs: Nanoseconds;
+  readonly first: LogIndex;
   readonly last: LogIndex;
 }
 
@@ -36,11 +39,26 @@ export function readIndexHistories(
   const rare = readRareEvents(trace, all, atNs);
   const starts = rare.filter((event) => event.kind === 'node-started');
   const nodes = new Set([...readInitialNodes(trace), ...starts.map(({ source }) => source)]);
-  const stored = [...nodes].flatMap((node) =>
-    readNodeEvents(trace, node, listArrivals(trace, node, wanted, starts, atNs), atNs),
-  );
+  const unrecorded = findUnrecordedChanges(readRunOptions(trace.database));
+  const stored = [...nodes].flatMap((node) => {
+    // A node that fills gaps can commit an index without ever storing anything there.
+    const loaded = starts
+      .filter(({ source }) => source === node)
+      .map((start) => ({
+        first: start.applied + 1,
+        last: unrecorded.fillsGaps ? Infinity : start.lastIndex,
+        atNs: start.atNs,
+      }));
+    return readNodeEvents(
+      trace,
+      node,
+      selectArrivals([...loaded, ...readArrivals(trace, node, all, atNs)], wanted),
+      atNs,
+    );
+  });
   const tracker = new IndexTracker(all, {
     acceptQuorum: hasBallots(trace.protocol) ? readAcceptQuorum(trace, starts) : Infinity,
+    ...unrecorded,
     findCarriers: (event) => findCarriers(trace, event),
     formatLabel: (data) => formatEntryData(data, 'label'),
   });
@@ -55,40 +73,38 @@ function readRareEvents(
   const rows = trace
     .statement(
       `SELECT ${EVENT_COLUMNS} FROM event INDEXED BY event_by_kind
-      WHERE kind IN ('node-started', 'truncate', 'snapshot', 'inherited', 'revealed') AND at_ns <= ? AND CASE kind
+      WHERE kind IN ('node-started', 'role', 'truncate', 'snapshot', 'inherited', 'revealed') AND at_ns <= ? AND CASE kind
         WHEN 'node-started' THEN 1
-        WHEN 'snapshot' THEN body ->> '$.stage' = 'installed'
+        WHEN 'role' THEN 'leader' IN (body ->> '$.from', body ->> '$.to')
+        WHEN 'snapshot' THEN body ->> '$.stage' IN ('saved', 'installed')
         ELSE body ->> '$.first' <= ? AND body ->> '$.last' >= ? END`,
     )
     .all(atNs, indexes.at(-1), indexes[0]) as EventRow[];
   return rows.map(parseEventRow);
 }
 
-function listArrivals(
+function readArrivals(
   trace: QueryableTrace,
   node: NodeId,
-  wanted: SortedIndexes<LogIndex>,
-  starts: readonly EventOf<'node-started'>[],
+  indexes: readonly LogIndex[],
   atNs: Nanoseconds,
 ): Arrival[] {
   const statement = trace.statement(
     `SELECT first, last, from_ns AS atNs FROM entry INDEXED BY entry_by_end
     WHERE node = ? AND last >= ? AND last < ? AND first <= ? AND from_ns <= ?`,
   );
-  const ranges = groupIndexes(wanted.between(1, Infinity)).flatMap(
-    ({ first, last }) =>
-      statement.all(node, first, last + SLOTS_AT_ONCE_MAX, last, atNs) as (Arrival & { first: LogIndex })[],
+  return groupIndexes(indexes).flatMap(
+    ({ first, last }) => statement.all(node, first, last + SLOTS_AT_ONCE_MAX, last, atNs) as Arrival[],
   );
-  for (const start of starts)
-    if (start.source === node)
-      ranges.push({ first: start.applied + 1, last: start.lastIndex, atNs: start.atNs });
-  return ranges
-    .flatMap((range) =>
-      wanted
-        .between(range.first, range.last)
-        .slice(-1)
-        .map((last) => ({ atNs: range.atNs, last })),
-    )
+}
+
+/** Returns the arrivals of wanted indexes in time order, each cut after the last such index. */
+function selectArrivals(arrivals: readonly Arrival[], wanted: SortedIndexes<LogIndex>): Arrival[] {
+  return arrivals
+    .flatMap((arrival) => {
+      const last = wanted.between(arrival.first, arrival.last).at(-1);
+      return last === undefined ? [] : { ...arrival, last };
+    })
     .sort((a, b) => a.atNs - b.atNs);
 }
 

@@ -10,6 +10,7 @@ import {
 import type { QueryableTrace } from '../../queryable-trace.ts';
 import { findEntryIndexes } from './created-entries.ts';
 import { readIndexHistories } from './index-histories.ts';
+import { readLogEvidence } from './log-evidence.ts';
 
 /** Selects the operations that were invoked by `@atNs`, as their clients knew them at that time. */
 export const SELECT_OPERATIONS = `SELECT id AS operation, client, call, op_key AS key, value, expected,
@@ -49,27 +50,9 @@ export function judgeAtIndexes(
   if (writes.length === 0) return [];
   const listIndexes = ({ operation }: ClientWrite): LogIndex[] => [...new Set(indexes.get(operation))];
   const histories = readIndexHistories(trace, writes.flatMap(listIndexes), atNs);
-  const completeSinceNs = findCompleteSinceNs(trace, atNs);
+  const evidenceSince = readLogEvidence(trace, atNs);
   return writes.map((write) => {
     const own = listIndexes(write).flatMap((index) => histories.get(index) ?? []);
-    return judgeWrite(write, listAttempts(write.operation, own), write.invokedNs > completeSinceNs);
+    return judgeWrite(write, listAttempts(write.operation, own), evidenceSince(write.invokedNs));
   });
-}
-
-/** Returns the time after which the trace has every log event up to `atNs`. */
-function findCompleteSinceNs(trace: QueryableTrace, atNs: Nanoseconds): Nanoseconds {
-  if (trace.coverage.logs !== 'full' || trace.coverage.commits !== 'full') return Infinity;
-  // Both kinds of event are recorded at the start of what is missing. A gap ends at the next event of its process.
-  const endNs = trace
-    .statement(
-      `SELECT max(coalesce(body ->> '$.toNs', (
-        SELECT at_ns FROM event WHERE source = missing.body ->> '$.of'
-          AND incarnation = missing.body ->> '$.ofIncarnation' AND seq = (missing.body ->> '$.toSeq') + 1
-      ), at_ns))
-      FROM event AS missing INDEXED BY event_by_kind
-      WHERE kind IN ('gap', 'forgotten') AND at_ns <= ? AND coalesce(body ->> '$.of', '') NOT IN ('lab', 'load')`,
-    )
-    .pluck()
-    .get(atNs) as Nanoseconds | null;
-  return endNs ?? -1;
 }

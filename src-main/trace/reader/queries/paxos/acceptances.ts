@@ -6,7 +6,7 @@ import type { LogIndex, NodeId, Term } from '../../../../consensus/replica.ts';
 import type { PaxosSlotRange } from '../../../model/protocols/ballot-progress.ts';
 import type { EventHeader, Nanoseconds } from '../../../model/events.ts';
 import type { QueryableTrace } from '../../queryable-trace.ts';
-import { findDiskWriteAfterEvent } from '../entries/durable.ts';
+import { findDiskWriteAfterEvent } from '../events/durable.ts';
 
 /**
  * The assumed maximum number of Paxos slots in one row of the `entry` table. It limits how far a lookup has

@@ -16,7 +16,7 @@ import type { QueryableTrace } from '../../queryable-trace.ts';
 import { findAcceptance, readAcceptedValues } from './acceptances.ts';
 import type { AcceptEventRef } from './acceptances.ts';
 import { getBallotQuorums } from './ballot-quorums.ts';
-import { findDiskWriteAfterEvent } from '../entries/durable.ts';
+import { findDiskWriteAfterEvent } from '../events/durable.ts';
 import { readMessageBody } from '../timeline/messages.ts';
 import { getBasicPaxosBallotProgress } from './basic-paxos-ballot.ts';
 import { buildBallotPhase } from './phases.ts';

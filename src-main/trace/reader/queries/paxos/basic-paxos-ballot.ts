@@ -11,7 +11,7 @@ import { MESSAGE_DELAY_THRESHOLDS_NS } from '../../../schema.ts';
 import type { QueryableTrace } from '../../queryable-trace.ts';
 import { getBallotQuorums } from './ballot-quorums.ts';
 import { readBallot } from './ballots.ts';
-import { findDiskWriteAfterEvent } from '../entries/durable.ts';
+import { findDiskWriteAfterEvent } from '../events/durable.ts';
 import { buildBallotPhase } from './phases.ts';
 import { getClusterStateAt } from '../state-at.ts';
 

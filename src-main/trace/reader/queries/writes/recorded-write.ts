@@ -8,7 +8,7 @@ import {
   type TraceEvent,
 } from '../../../model/events.ts';
 import type { LegPart, PathBuilder } from '../../../model/writes/path-builder.ts';
-import type { CompletedWrite } from '../../../model/writes/write-path.ts';
+import type { CompletedWrite, WriteStep } from '../../../model/writes/write-path.ts';
 import type { QueryableTrace } from '../../queryable-trace.ts';
 import { EVENT_COLUMNS, parseEventRow, type EventRow } from '../../rows.ts';
 import { findNodeEvent, readNodeEvents, type NodeSpan } from '../events/node-events.ts';
@@ -97,20 +97,27 @@ function addAttempts(
   // An attempt that reached no node has no time, so it may have come first.
   if ((write.attempts ?? 1) > requests.length) path.add(first.atNs, 'unknown', 'unknown', first.source);
   else path.add(first.atNs, 'request', first === last ? 'to-and-from-leader' : 'retry', first.source);
-  /** The nodes that have the request and have not answered. */
-  const silent = new Set<NodeId>();
+  /** The nodes that have the request and have not answered yet, each with what it will do. */
+  const waiting = new Map<NodeId, WriteStep>();
   const wait = (untilNs: Nanoseconds, next: NodeId | null): void => {
-    const node = [...silent].at(-1);
-    path.add(untilNs, node === undefined ? 'redirect' : 'attempt', 'retry', node ?? next);
+    const [node, step] = [...waiting].at(-1) ?? [next, 'redirect'];
+    path.add(untilNs, step, 'retry', node);
   };
-  for (const event of events.slice(events.indexOf(first))) {
-    if (event.kind !== 'request' && event.kind !== 'answer') continue;
+  const exchange = events.filter(({ kind }) => kind === 'request' || kind === 'answer');
+  for (const [at, event] of exchange.entries()) {
     wait(event.atNs, event.source);
     if (event === last) return;
-    if (event.kind === 'request') silent.add(event.source);
-    else silent.delete(event.source);
+    const reply = exchange.slice(at + 1).find(({ source }) => source === event.source);
+    if (event.kind === 'request') waiting.set(event.source, nameAttempt(reply, write));
+    else waiting.delete(event.source);
   }
   if (write.outcome !== 'ok') wait(Infinity, null);
+}
+
+/** @param next The node's next request or answer for the same write. */
+function nameAttempt(next: TraceEvent | undefined, { completedNs }: CompletedWrite): WriteStep {
+  if (next?.kind !== 'answer' || next.atNs > completedNs) return 'attempt';
+  return next.outcome === 'refused' ? 'redirect' : 'abandon';
 }
 
 /** Adds the legs until the leader could apply the entry. */

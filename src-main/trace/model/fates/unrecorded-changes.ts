@@ -1,0 +1,13 @@
+/** The changes that two planted bugs make to a log without recording an event. */
+export interface UnrecordedChanges {
+  /** A node other than the leader drops its uncommitted entries whenever it saves or installs a snapshot. */
+  readonly dropsTail: boolean;
+  /** A Paxos node commits past a gap, which it fills with a no-op. */
+  readonly fillsGaps: boolean;
+}
+
+/** @param options The recorded options of a run, which name its planted bug. */
+export function findUnrecordedChanges(options: object): UnrecordedChanges {
+  const { bug } = options as { bug?: unknown };
+  return { dropsTail: bug === 'snapshot-drops-log', fillsGaps: bug === 'gap-applied-over' };
+}

@@ -1,0 +1,179 @@
+/**
+ * Finds the fates of writes by watching the logs and commit indexes in the memory of simulated nodes. It uses neither
+ * the trace nor the code that derives fates from it.
+ */
+import { KeyValueStore } from '../../src-main/consensus/kv/store.ts';
+import type { SlotLog } from '../../src-main/consensus/paxos/slots.ts';
+import { getProtocol, type ProtocolId } from '../../src-main/consensus/protocols.ts';
+import type { RaftLog } from '../../src-main/consensus/raft/log.ts';
+import type { Entry, Replica } from '../../src-main/consensus/replica.ts';
+import type { InspectableReplica } from '../../src-main/consensus/status.ts';
+import { VirtualTimeline } from '../../src-main/simulation/engine/timeline.ts';
+import type { Fate } from '../../src-main/trace/model/fates/write-fate.ts';
+
+type WatchedReplica = InspectableReplica & { log: SlotLog | RaftLog };
+
+/** Equal entries are represented by one object. */
+interface Value {
+  readonly index: number;
+  readonly id: string | undefined;
+  readonly firstSeenNs: number;
+  committedNs?: number;
+}
+
+interface Acceptance {
+  readonly value: Value;
+  readonly ballot: number;
+  /** The disk write that contains it. */
+  readonly write: number;
+}
+
+const LOG_CHANGES = new Set(['append', 'accept', 'choose', 'truncate', 'commit', 'snapshot']);
+
+export class LogOracle {
+  /** What each node's log and snapshot had after each change. */
+  readonly changes: { atNs: number; node: string; values: Set<Value> }[] = [];
+  /** When each operation first changed its key on any node. */
+  readonly effects = new Map<string, number>();
+  readonly #values = new Map<string, Value>();
+  readonly #committed: Value[] = [];
+  /** For the hash of each committed log, its last value and the hash before it. Snapshots are read from these. */
+  readonly #chain = new Map<number, { value: Value; previous: number }>();
+  readonly #acceptors = new Map<Value, Map<number, Set<string>>>();
+  readonly #unwritten = new Map<string, Acceptance[]>();
+  readonly #quorum: number;
+  #readNs = () => 0;
+
+  /** @param quorum The number of Paxos acceptors that choose a value. */
+  constructor(quorum: number) {
+    this.#quorum = quorum;
+  }
+
+  /** Watches every node of the protocol that starts from now on, until the returned function is called. */
+  watch(protocolId: ProtocolId): () => void {
+    const protocol = getProtocol(protocolId);
+    const [timeline, store] = [VirtualTimeline.prototype, KeyValueStore.prototype];
+    const [create, at, apply] = [
+      Reflect.get(protocol, 'create'),
+      Reflect.get(timeline, 'at'),
+      Reflect.get(store, 'apply'),
+    ];
+    const useClock = (clock: VirtualTimeline) => (this.#readNs = () => clock.nowNs);
+    const noteEffect = (id: string) => this.effects.has(id) || this.effects.set(id, this.#readNs());
+    timeline.at = function (atNs, task) {
+      useClock(this);
+      at.call(this, atNs, task);
+    };
+    store.apply = function (entry) {
+      const applied = apply.call(this, entry);
+      if (entry.id !== undefined && applied.result.ok && !applied.repeated) noteEffect(entry.id);
+      return applied;
+    };
+    Object.assign(protocol, {
+      create: (config: Parameters<typeof create>[0]) => this.#watchNode(config.id, create(config)),
+    });
+    return () => {
+      Object.assign(protocol, { create });
+      timeline.at = at;
+      store.apply = apply;
+    };
+  }
+
+  /** Returns a function that gives the fate of a write at that time, and the nodes that have any attempt of it. */
+  at(atNs: number): (id: string, isAcknowledged: boolean) => { fate: Fate; nodes: string[] } {
+    const logs = new Map(this.changes.filter((one) => one.atNs <= atNs).map((one) => [one.node, one.values]));
+    const committed = this.#committed.filter(({ committedNs }) => committedNs! <= atNs);
+    const seen = Map.groupBy(this.#values.values(), (value) =>
+      value.firstSeenNs <= atNs ? value.id : undefined,
+    );
+    const holders = (value: Value) =>
+      [...logs].flatMap(([node, values]) => (values.has(value) ? [node] : []));
+    const isDisplaced = (value: Value) =>
+      committed.some(
+        (other, order) =>
+          other.index === value.index && other.id !== value.id && order > committed.indexOf(value),
+      );
+    return (id, isAcknowledged) => {
+      const attempts = seen.get(id) ?? [];
+      const held = attempts.filter((value) => holders(value).length > 0);
+      const intact = held.filter((value) => !isDisplaced(value));
+      const isLost =
+        attempts.some((value) => committed.includes(value)) || (isAcknowledged && intact.length === 0);
+      const nodes = held.flatMap(holders);
+      if (intact.some((value) => committed.includes(value))) return { fate: 'committed', nodes };
+      if (isLost) return { fate: 'lost', nodes };
+      if (held.length > 0) return { fate: 'pending', nodes };
+      return { fate: attempts.length > 0 ? 'removed' : 'not-stored', nodes };
+    };
+  }
+
+  #watchNode<R extends Replica>(node: string, replica: R): R {
+    const watched = replica as R & WatchedReplica;
+    const { log } = watched;
+    // A write may have reached the disk just before the crash.
+    for (const one of this.#unwritten.get(node) ?? []) {
+      const slot = (log as SlotLog).at(one.value.index);
+      if (slot?.ballot === one.ballot && this.#valueOf(slot.entry) === one.value) this.#count(node, one);
+    }
+    const unwritten: Acceptance[] = [];
+    this.#unwritten.set(node, unwritten);
+    let commitIndex = this.#look(node, watched, 0);
+    const step = replica.step.bind(replica);
+    replica.step = (input, now) => {
+      while (input.kind === 'persisted' && unwritten[0] !== undefined && unwritten[0].write <= input.id)
+        this.#count(node, unwritten.shift()!);
+      const effects = step(input, now);
+      for (const change of effects.transitions) {
+        if (change.kind !== 'accept') continue;
+        for (let slot = change.first; slot <= change.last; slot++)
+          unwritten.push({
+            value: this.#valueOf(log.entryAt(slot)),
+            ballot: change.ballot,
+            write: effects.persist!.id,
+          });
+      }
+      if (effects.transitions.some(({ kind }) => LOG_CHANGES.has(kind)))
+        commitIndex = this.#look(node, watched, commitIndex);
+      return effects;
+    };
+    return replica;
+  }
+
+  /** Reads the node's whole log, and returns its commit index. */
+  #look(node: string, { log, status }: WatchedReplica, committedBefore: number): number {
+    const values = new Set<Value>();
+    for (let link = this.#chain.get(log.start.hash); link; link = this.#chain.get(link.previous))
+      values.add(link.value);
+    for (let index = log.start.index + 1; index <= log.lastIndex; index++) {
+      const slot = 'at' in log ? log.at(index) : { entry: log.entryAt(index), chosen: false };
+      if (slot === undefined) continue;
+      const value = this.#valueOf(slot.entry);
+      values.add(value);
+      const isNew = index > committedBefore && index <= status.commitIndex;
+      if (isNew) this.#chain.set(log.hashAt(index), { value, previous: log.hashAt(index - 1) });
+      if (isNew || (slot.chosen && index > status.commitIndex)) this.#commit(value);
+    }
+    this.changes.push({ atNs: this.#readNs(), node, values });
+    return status.commitIndex;
+  }
+
+  #count(node: string, { value, ballot }: Acceptance): void {
+    const ballots = this.#acceptors.get(value) ?? new Map<number, Set<string>>();
+    const nodes = (ballots.get(ballot) ?? new Set()).add(node);
+    this.#acceptors.set(value, ballots.set(ballot, nodes));
+    if (nodes.size >= this.#quorum) this.#commit(value);
+  }
+
+  #commit(value: Value): void {
+    if (value.committedNs !== undefined) return;
+    value.committedNs = this.#readNs();
+    this.#committed.push(value);
+  }
+
+  #valueOf({ index, term, id, data }: Entry): Value {
+    const key = `${index} ${term} ${id} ${data}`;
+    const value = this.#values.get(key) ?? { index, id, firstSeenNs: this.#readNs() };
+    this.#values.set(key, value);
+    return value;
+  }
+}
