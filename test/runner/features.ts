@@ -96,7 +96,7 @@ export const FEATURES: Readonly<Record<string, Feature>> = {
   },
   checks: {
     files: `src-main/checks src-main/explain/findings src-renderer/features/checks
-      src-renderer/views/ChecksView.vue test/paxos-values`,
+      src-renderer/views/ChecksView.vue test/paxos-values test/fates`,
     tests: `unit/checks unit/cli/missing-events cluster/faults/planted-bugs cluster/traces/check-imports
       cluster/traces/trace-checks cluster/traces/twins e2e/views/checks e2e/faults/frozen-at-finding`,
   },

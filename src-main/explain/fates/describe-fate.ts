@@ -40,7 +40,7 @@ function describeCommitted(write: WriteFate): string {
   const reply = {
     ok: `, and acknowledged after ${formatWait(write)}`,
     fail: write.tookEffect === false ? '' : `, although the client was told that it failed`,
-    unknown: `, but the client gave up after ${formatWait(write)} and does not know that`,
+    unknown: `, but the client does not know that: its call ended after ${formatWait(write)}`,
     open: ', and not acknowledged yet',
   }[outcome];
   return `${stored}${reply}.${write.tookEffect === false ? ` ${describeNoEffect(write)}` : ''}`;
@@ -90,7 +90,7 @@ function describeClient(write: WriteFate): string {
     case 'fail':
       return `The call failed after ${formatWait(write)}${reason}.`;
     case 'unknown':
-      return `The client gave up after ${formatWait(write)}.`;
+      return `The call ended after ${formatWait(write)}, outcome unknown${reason}.`;
     case 'open':
       return '';
   }

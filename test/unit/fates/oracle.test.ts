@@ -7,9 +7,9 @@ it.each([
   ['a Paxos snapshot drops the tail of the log', 1143, 'committed'],
   ['a Raft snapshot drops the tail of the log', 1243, 'committed'],
   ['a node commits past a gap', 1153, 'lost'],
-  ['Raft meets random faults', 1002, 'removed'],
-  ['Multi-Paxos meets random faults', 1000, 'pending'],
-  ['basic Paxos meets random faults', 1004, 'not-stored'],
+  ['Raft meets random faults', 12, 'removed'],
+  ['Multi-Paxos meets random faults', 16, 'pending'],
+  ['basic Paxos meets random faults', 14, 'lost'],
 ])('every write has the fate that the logs show when %s', async (_name, seed, fate) => {
   const { fates, errors } = await compareWithOracle(generateFateRun(seed));
   expect(errors).toEqual([]);
