@@ -62,7 +62,7 @@ const pureParts: Readonly<Record<string, readonly string[]>> = {
   exercises: ['exercises/model'],
   scenarios: ['scenarios/given-logs'],
   runtime: ['runtime/error-message.ts', 'runtime/quantile.ts'],
-  consensus: ['consensus/members.ts', 'consensus/unsupported-commands.ts'],
+  consensus: ['consensus/members.ts', 'consensus/unsupported-commands.ts', 'consensus/kv/command.ts'],
 };
 
 /**
@@ -164,7 +164,7 @@ const belowApi = [
 
 export const layers: readonly Layer[] = [
   ...groups.flatMap((group, at) => group.map((folder) => chainLayer(folder, groups.slice(at + 1).flat()))),
-  ...['consensus/members.ts', 'consensus/unsupported-commands.ts'].map((file) => ({
+  ...(pureParts['consensus'] ?? []).map((file) => ({
     path: main(file),
     mayImport: [main('consensus')],
     typesOnlyFrom: [main('consensus')],
@@ -185,7 +185,13 @@ export const layers: readonly Layer[] = [
   },
   ...['trace/wording', 'formats/model'].map((folder) => ({
     path: main(folder),
-    mayImport: [main('trace/model'), main('text'), main('consensus'), main('consensus/members.ts')],
+    mayImport: [
+      main('trace/model'),
+      main('text'),
+      main('consensus'),
+      main('consensus/members.ts'),
+      main('consensus/kv/command.ts'),
+    ],
     typesOnlyFrom: [main('consensus')],
     packages: [],
   })),
@@ -197,6 +203,7 @@ export const layers: readonly Layer[] = [
       main('text'),
       main('consensus'),
       main('consensus/members.ts'),
+      main('consensus/kv/command.ts'),
     ],
     packages: [],
   },
