@@ -178,6 +178,7 @@ export const layers: readonly Layer[] = [
       main('consensus'),
       main('consensus/members.ts'),
       main('consensus/unsupported-commands.ts'),
+      main('consensus/kv/command.ts'),
     ],
     typesOnlyFrom: [main('consensus')],
     // This layer needs zod, because one schema validates faults from both the UI and scenarios.
