@@ -1,10 +1,14 @@
-/** Predicts what a message that a fault is holding back would do to its receiver if it were delivered now. */
+/**
+ * Predicts what a message that a fault is holding back would do to its receiver if it were delivered now. The sender
+ * may have changed since it sent the message, so a text says only what the message carries.
+ */
 import { hasBallots, getVocabulary } from '../../api/index.ts';
-import type { MessageDetail, NodeState, Term } from '../../api/index.ts';
+import type { MessageDetail, NodeState, ProtocolVocabulary, Term } from '../../api/index.ts';
 import { formatCount } from './format.ts';
 import { describeForwardedMessage } from './forwarded-messages.ts';
 import { readBooleanField, readNumberField } from './message-fields.ts';
 import { getMessageEntryRanges, isBareHeartbeatReply, type SameTermEntryRange } from './messages.ts';
+import { formatAcceptedSlots } from './paxos-messages.ts';
 
 export type ReceiverState = Pick<
   NodeState,
@@ -24,6 +28,7 @@ export function predictDeliveryEffect(
   const vote = type === 'PreVoteReply' ? 'pre-vote' : 'vote';
   const isLate = term < to.term;
   const slots = formatPositions(getMessageEntryRanges(message), words.entry, words.entries);
+  const heartbeatReply = `${node} would get ${from}’s reply to a heartbeat`;
   switch (type) {
     case 'RequestVote':
       return isLate ? describeStaleRejection(to, protocol) : predictVote(message, to, bug);
@@ -36,32 +41,32 @@ export function predictDeliveryEffect(
         ? `${node} would get ${from}’s ${vote}`
         : `${node} would learn that ${from} denied its ${vote}`;
     case 'AppendEntries':
-      return isLate ? describeStaleRejection(to, protocol) : predictAppend(message, to);
+      return isLate ? describeStaleRejection(to, protocol) : predictAppend(message, to, words);
     case 'AppendEntriesReply':
-      if (isBareHeartbeatReply(body)) return `${node} would learn that ${from} is still reachable`;
+      if (isBareHeartbeatReply(body)) return heartbeatReply;
       return readBooleanField(body, 'success')
-        ? `${node} would learn that ${from}’s log matches up to entry ${formatCount(readNumberField(body, 'matchIndex') ?? 0)}`
+        ? `${node} would learn that ${from}’s log matched up to entry ${formatCount(readNumberField(body, 'matchIndex') ?? 0)}`
         : `${node} would learn that ${from} rejected the entries, and send earlier ones`;
     case 'TimeoutNow':
       return `${node} would start an election immediately`;
     case 'Prepare':
       return isLate ? describeStaleRejection(to, protocol) : `${node} would promise ${words.named(term)}`;
     case 'Promise':
-      return `${node} would get ${from}’s promise`;
+      return `${node} would get ${from}’s promise, which reports ${slots === '' ? 'no accepted value' : `what ${from} had accepted in ${slots}`}`;
     case 'Reject':
-      return `${node} would learn that ${from} has promised ${words.named(readNumberField(body, 'promised') ?? 0)}`;
+      return `${node} would learn that ${from} had promised ${words.named(readNumberField(body, 'promised') ?? 0)}`;
     case 'Accept':
       return isLate
         ? describeStaleRejection(to, protocol)
         : `${node} would accept ${slots} in ${words.named(term)}`;
     case 'Accepted':
-      return `${node} would learn that ${from} has accepted`;
+      return `${node} would learn that ${from} accepted ${formatAcceptedSlots(body)} in ${words.named(term)}`;
     case 'Heartbeat':
       return words.isLed
-        ? describeHeartbeat(from, to)
-        : `${node} would learn which slots ${from} knows to be chosen`;
+        ? describeHeartbeat(message, words)
+        : `${node} would learn which slots ${from} knew to be chosen`;
     case 'HeartbeatReply':
-      return `${node} would learn that ${from} is still reachable`;
+      return heartbeatReply;
     case 'Learn':
       return `${node} would tell ${from} which values are chosen`;
     case 'Chosen':
@@ -69,7 +74,7 @@ export function predictDeliveryEffect(
     case 'InstallSnapshot':
       return `${node} would receive a chunk of ${from}’s snapshot`;
     case 'InstallSnapshotReply':
-      return `${node} would learn how much of the snapshot ${from} has received`;
+      return `${node} would learn how much of the snapshot ${from} had received`;
     case 'ReadIndex':
       return `${node} would send ${from} a read index`;
     case 'ReadIndexReply':
@@ -96,20 +101,22 @@ function predictVote(
     term: readNumberField(body, 'lastLogTerm') ?? 0,
     index: readNumberField(body, 'lastLogIndex') ?? 0,
   };
-  if (bug === 'longest-log-wins')
-    return others.index < own.index
-      ? `${to.id} would deny its vote: its log is longer than ${from}’s`
-      : `${to.id} would vote for ${from}`;
-  if (others.term < own.term || (others.term === own.term && others.index < own.index))
-    return `${to.id} would deny its vote: its log is more up to date than ${from}’s`;
-  return `${to.id} would vote for ${from}`;
+  const isByLength = bug === 'longest-log-wins';
+  const isBehind = isByLength || others.term === own.term ? others.index < own.index : others.term < own.term;
+  if (!isBehind) return `${to.id} would vote for ${from}`;
+  const sent =
+    others.index === 0 ? 'was empty' : `ended at entry ${formatCount(others.index)} of term ${others.term}`;
+  return `${to.id} would deny its vote: ${from}’s log ${sent} when it asked, and ${to.id}’s is ${isByLength ? 'longer' : 'more up to date'}`;
 }
 
-function predictAppend(message: MessageDetail, to: ReceiverState): string {
-  const { from, body } = message;
+function predictAppend(message: MessageDetail, to: ReceiverState, words: ProtocolVocabulary): string {
+  const { body } = message;
   const before = readNumberField(body, 'prevLogIndex') ?? 0;
   if (before > to.lastIndex)
     return `${to.id} would reject it: it is missing entry ${formatCount(to.lastIndex + 1)}`;
+  const beforeTerm = readNumberField(body, 'prevLogTerm');
+  if (beforeTerm !== undefined && differs({ first: before, last: before, term: beforeTerm }, to))
+    return `${to.id} would reject it: its entry ${formatCount(before)} is not of term ${beforeTerm}`;
   const runs = getMessageEntryRanges(message);
   if (runs.length > 0) {
     const what = formatPositions(runs, 'entry', 'entries');
@@ -118,14 +125,15 @@ function predictAppend(message: MessageDetail, to: ReceiverState): string {
     const last = runs.at(-1)?.last ?? 0;
     return last <= to.lastIndex ? `${to.id} already has ${what}` : `${to.id} would append ${what}`;
   }
-  const commit = Math.min(readNumberField(body, 'leaderCommit') ?? 0, to.lastIndex);
+  // The heartbeats of some systems name no previous entry.
+  const commit = Math.min(readNumberField(body, 'leaderCommit') ?? 0, before || to.lastIndex);
   if (commit > to.commit)
     return `${to.id} would learn that entries up to ${formatCount(commit)} are committed`;
-  return describeHeartbeat(from, to);
+  return describeHeartbeat(message, words);
 }
 
-function describeHeartbeat(from: string, { id }: ReceiverState): string {
-  return `${id} would learn that ${from} is the leader`;
+function describeHeartbeat({ from, to, term }: MessageDetail, words: ProtocolVocabulary): string {
+  return `${to} would follow ${from} as the leader of ${words.named(term)}`;
 }
 
 /** True if the receiver's log has an entry with a different term at any index in the given range. */

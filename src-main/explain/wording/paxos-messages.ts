@@ -31,7 +31,7 @@ export function listPaxosMessageFields(
         ...slot('round', 'round'),
       ];
     case 'Accepted':
-      return [{ name: 'accepted', value: rangesIn(body) }, ...slot('round', 'round')];
+      return [{ name: 'accepted', value: formatAcceptedSlots(body) }, ...slot('round', 'round')];
     case 'Reject':
       return [
         { name: 'rejected', value: readStringField(body, 'what') ?? 'unknown' },
@@ -72,7 +72,8 @@ function slotsIn(body: object): string | undefined {
   return first === undefined || last === undefined ? undefined : formatSlotRange(first, last);
 }
 
-function rangesIn(body: object): string {
+/** Formats the slots that an Accepted message acknowledges, such as `slots 5 to 7`. */
+export function formatAcceptedSlots(body: object): string {
   const ranges = (body as MessageBodyFields)['slots'];
   if (!Array.isArray(ranges) || ranges.length === 0) return 'nothing';
   return ranges

@@ -57,7 +57,18 @@ const heartbeat = {
 describe('the predicted effect of a held message', () => {
   it.each([
     ['RequestVote', { lastLogIndex: 6, lastLogTerm: 2 }, {}, reporting(['n2', 'n1'], /would vote/)],
-    ['RequestVote', { lastLogIndex: 9, lastLogTerm: 1 }, {}, reporting(['n2', 'n1'], /deny.*log/i)],
+    [
+      'RequestVote',
+      { lastLogIndex: 9, lastLogTerm: 1 },
+      {},
+      'n2 would deny its vote: n1’s log ended at entry 9 of term 1 when it asked, and n2’s is more up to date',
+    ],
+    [
+      'RequestVote',
+      { lastLogIndex: 0, lastLogTerm: 0 },
+      {},
+      'n2 would deny its vote: n1’s log was empty when it asked, and n2’s is more up to date',
+    ],
     [
       'RequestVote',
       { lastLogIndex: 6, lastLogTerm: 2 },
@@ -70,7 +81,19 @@ describe('the predicted effect of a held message', () => {
     ['AppendEntries', carrying(5, 5, 3), {}, reporting(['n2', '5'], /replace/i)],
     ['AppendEntries', carrying(5, 6, 2), {}, reporting(['n2', '5', '6'], /already/i)],
     ['AppendEntries', carrying(9, 9, 3), {}, reporting(['n2', '7'], /reject/i)],
-    ['AppendEntries', heartbeat, {}, 'n2 would learn that n1 is the leader'],
+    ['AppendEntries', heartbeat, {}, 'n2 would follow n1 as the leader of term 3'],
+    [
+      'AppendEntries',
+      { ...carrying(7, 7, 3), prevLogTerm: 3 },
+      {},
+      'n2 would reject it: its entry 6 is not of term 3',
+    ],
+    [
+      'AppendEntries',
+      { ...heartbeat, prevLogIndex: 5, leaderCommit: 9 },
+      {},
+      reporting(['n2', '5'], /commit/i),
+    ],
     ['AppendEntries', heartbeat, { term: 4 }, 'n2 would reject it: it is already in term 4'],
     ['AppendEntries', { ...heartbeat, leaderCommit: 9 }, {}, reporting(['n2', '6'], /commit/i)],
     ['AppendEntriesReply', { success: true, matchIndex: 9 }, {}, reporting(['n2', 'n1', '9'], /match/i)],
@@ -88,7 +111,7 @@ describe('the predicted effect of a held message', () => {
       );
     expect([predict(9, 1), predict(2, 3)]).toEqual([
       reporting(['n2', 'n1'], /would vote/),
-      reporting(['n2', 'n1'], /deny.*longer/),
+      expect.stringMatching(/deny.*entry 2 of term 3.*longer/),
     ]);
   });
 
@@ -100,6 +123,15 @@ describe('the predicted effect of a held message', () => {
     expect(said('Prepare', { from: 1 }, 201)).toEqual(reporting(['n2', '3', 'n2'], /reject/i));
     expect(said('Accept', carrying(7, 7, 401), 401)).toEqual(
       reporting(['n2', '7', '4', 'n1'], /accept.*slot.*ballot/i),
+    );
+    expect(said('Promise', heartbeat, 302)).toBe(
+      'n2 would get n1’s promise, which reports no accepted value',
+    );
+    expect(said('Promise', carrying(7, 8, 201), 302)).toMatch(
+      /reports what n1 had accepted in slots 7 to 8$/,
+    );
+    expect(said('Accepted', { slots: [[7, 7]] }, 302)).toBe(
+      'n2 would learn that n1 accepted slot 7 in ballot 3.n2',
     );
     // The inspector's other texts use the protocol's vocabulary too.
     expect(listMessageFields(message('Prepare', { from: 1 }, { term: 401 }), protocol)).toEqual([
