@@ -24,6 +24,7 @@ import { createLatencyCommands } from './features/latency/latency-commands.ts';
 import { createFollowCommands } from './features/following/following-commands.ts';
 import FollowPrompt from './features/following/FollowPrompt.vue';
 import { createForkCommands } from './features/fork/fork-commands.ts';
+import StopAndBeginDialog from './features/exercises/StopAndBeginDialog.vue';
 import ForkDialog from './features/fork/ForkDialog.vue';
 import { createGalleryCommands } from './features/gallery/gallery-commands.ts';
 import { createHomeCommands } from './features/home/home-commands.ts';
@@ -162,6 +163,7 @@ onUnmounted(() => {
     <CompareDialog />
     <SingleRunDialog v-if="HAS_LAB" />
     <ForkDialog />
+    <StopAndBeginDialog v-if="HAS_LAB" />
     <LogsDialog />
     <MemberNamesDialog />
     <FreeSpaceDialog v-if="HAS_LAB" />

@@ -92,6 +92,8 @@ export interface RunSummary extends Omit<z.infer<typeof savedRunSummarySchema>, 
   headline?: string;
   /** Why the lab stopped the run, if neither the user nor a scenario did. */
   stopReason?: string;
+  /** Set for a saved attempt in which the student on this computer solved an exercise. */
+  isSolved?: true;
 }
 
 export type ScenarioVerdict = z.infer<typeof scenarioVerdictSchema>;

@@ -154,9 +154,11 @@ class DesktopLab implements AppBackend {
     this.#program = new ChosenProgram(host);
     this.dataRoot = openDataRoot();
     this.#settings = new SettingsFile(this.dataRoot.settingsFile);
+    const results = new StudentResultsStore(this.dataRoot.resultsFile, this.dataRoot.trash);
     this.#runs = new RunManager(this.dataRoot, this.#reaper, {
       failed: (error) => host.log('error', error),
       obstacle: () => this.#experiments.obstacle ?? this.#stages.obstacle,
+      isSolved: (runId) => results.isSolvedIn(runId),
     });
     this.#experiments = new ExperimentService(
       this.dataRoot.experiments,
@@ -171,7 +173,6 @@ class DesktopLab implements AppBackend {
       changed: () => this.#runs.changed(),
     });
     this.#courses = new ExercisePackStore(this.dataRoot.courseFile);
-    const results = new StudentResultsStore(this.dataRoot.resultsFile, this.dataRoot.trash);
     this.#exercises = new ExerciseService(this.#runs, this.#courses, results);
     this.#reruns = new RerunManager(this.#runs, this.#reaper);
     this.#whatIfs = new WhatIfService(this.#runs, this.#reruns, this.#reaper, (runId) =>

@@ -11,6 +11,7 @@ import { expectAccessible } from './harness/accessible.ts';
 import { chooseAction } from './harness/cluster-view.ts';
 import { expectControls } from './harness/controls.ts';
 import { inAnyWindow, inEveryWindow } from './harness/every-window.ts';
+import { FaultWindow } from './harness/fault-window.ts';
 import { saveDownload } from './harness/downloads.ts';
 import { chooseInRunMenu, goTo } from './harness/navigation.ts';
 import { takeThemeScreenshots } from './harness/pictures.ts';
@@ -163,6 +164,7 @@ inAnyWindow('an exercise', (open) => {
     // Leaving a solved exercise stops its cluster.
     await goTo(page, 'Home');
     await page.getByRole('button', { name: 'Start a cluster' }).waitFor({ timeout: WAIT_MS });
+    await page.getByRole('region', { name: 'Recent' }).getByText('Solved', { exact: true }).first().waitFor();
     await press(page, 'Continue the course');
 
     await press(page, 'Hand in results');
@@ -172,6 +174,21 @@ inAnyWindow('an exercise', (open) => {
     await page.getByRole('row', { name: 'Elect a new leader immediately wrong 1 of 1' }).waitFor();
     await expectAccessible(page);
     await takeThemeScreenshots(window, 'class-answers');
+  });
+
+  it('offers to stop a running cluster, and then begins', async () => {
+    const window = await open();
+    const { page } = window;
+    await new FaultWindow(window).start();
+    await goTo(page, 'Learn');
+    await press(page, 'Begin See an election');
+    await page.getByRole('dialog', { name: /is running$/ }).waitFor();
+    await expectAccessible(page);
+    await takeThemeScreenshots(window, 'stop-and-begin');
+    await press(page, 'Cancel');
+    await press(page, 'Begin See an election');
+    await press(page, 'Stop it and begin');
+    await panel(page).getByText('There is no penalty for a wrong guess').waitFor({ timeout: WAIT_MS });
   });
 
   it('asks several questions one at a time, and ends a pack with handing in', async () => {

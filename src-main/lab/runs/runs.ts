@@ -13,22 +13,29 @@ import type { CheckableTrace } from '../traces/trace-checks.ts';
 
 type RunList = StreamSnapshot<'runs'>;
 
+interface RunManagerHooks extends Omit<LiveRunsEvents, 'changed'> {
+  /** Returns true if the student solved an exercise in the run. */
+  isSolved?(runId: RunId): boolean;
+}
+
 export class RunManager {
   readonly live: LiveRuns;
   readonly saved: SavedRuns;
-  readonly #events: Omit<LiveRunsEvents, 'changed'>;
+  readonly #events: RunManagerHooks;
   readonly #watchers = new Set<(list: RunList) => void>();
   #listing: Promise<void> | undefined;
   #listAgain = false;
 
-  constructor(root: DataRoot, reaper: ChildProcessReaper, events: Omit<LiveRunsEvents, 'changed'>) {
+  constructor(root: DataRoot, reaper: ChildProcessReaper, events: RunManagerHooks) {
     this.#events = events;
     this.saved = new SavedRuns(root, reaper, () => this.changed());
     this.live = new LiveRuns(this.saved, { ...events, changed: () => this.changed() });
   }
 
   async list(): Promise<RunList> {
-    const saved = await this.saved.list(this.live.ids);
+    const saved = (await this.saved.list(this.live.ids)).map((run): RunSummary =>
+      this.#events.isSolved?.(run.runId) ? { ...run, isSolved: true } : run,
+    );
     return {
       runs: [...this.live.summaries, ...saved.filter(({ runId }) => !this.live.has(runId))],
       ...(this.saved.incoming.length === 0 ? {} : { incoming: this.saved.incoming }),

@@ -179,8 +179,11 @@ export class ExerciseService {
     if (added !== undefined) reading?.answerQuiz(added.question, [added.choice]);
     // Save the grade only if the attempt belongs to the current student, because the app can also open other
     // people's runs. The grade of a trace that lacks events must not replace the one from the live run.
-    if (exercise && reading && this.#results.has(runId) && !(await ask('info', {})).isMissingEvents)
+    if (exercise && reading && this.#results.has(runId) && !(await ask('info', {})).isMissingEvents) {
+      const wasSolved = this.#results.isSolvedIn(runId);
       this.#results.take(runId, withWording(reading.graded, exercise));
+      if (this.#results.isSolvedIn(runId) !== wasSolved) this.#runs.changed();
+    }
     const attempt =
       exercise === undefined || reading === undefined ? null : this.#toAttempt(runId, exercise, reading);
     this.#saved = { runId, attempt };

@@ -44,8 +44,13 @@ export class StudentResultsStore {
 
   /** The exercises that the student has solved, excluding demonstrations. */
   get solved(): ReadonlySet<string> {
-    const solved = this.student.attempts.filter((attempt) => attempt.solved && attempt.played === null);
-    return new Set(solved.map(({ exercise }) => exercise));
+    return new Set(this.student.attempts.filter(isOwnSolution).map(({ exercise }) => exercise));
+  }
+
+  /** True if the student solved an exercise in this run. Unlike the other methods, it creates no results file. */
+  isSolvedIn(runId: RunId): boolean {
+    if (this.#student === undefined && !existsSync(this.#file)) return false;
+    return this.student.attempts.some((one) => one.runId === runId && isOwnSolution(one));
   }
 
   /** Returns the stored answers to the final questions in one run. */
@@ -56,7 +61,7 @@ export class StudentResultsStore {
   /** Returns the student's own runs that solved the exercise, oldest first. */
   solvedRuns(exercise: string): RunId[] {
     return this.student.attempts
-      .filter((one) => one.exercise === exercise && one.solved && one.played === null)
+      .filter((one) => one.exercise === exercise && isOwnSolution(one))
       .map(({ runId }) => runId)
       .sort();
   }
@@ -123,6 +128,11 @@ export class StudentResultsStore {
       throw error;
     }
   }
+}
+
+/** True if the attempt solved its exercise, and was not a demonstration. */
+function isOwnSolution({ solved, played }: GradedRun): boolean {
+  return solved && played === null;
 }
 
 /**

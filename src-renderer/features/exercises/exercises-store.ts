@@ -4,6 +4,7 @@ import type {
   ExerciseAttempt,
   StudentActionRecord,
   RunId,
+  RunSummary,
   FinalQuestion,
   StepQuestion,
 } from '../../../src-main/api/index.ts';
@@ -28,6 +29,12 @@ const ASK_AGAIN_MS = 500;
  */
 const LEAD_NS = 2e9;
 const TAIL_NS = 500e6;
+
+interface ExerciseRequest {
+  readonly name: string;
+  readonly shown: boolean;
+  readonly isMine: boolean;
+}
 
 /** `answers` counts the answers by question, and `hints` counts the hints read by objective. */
 function createNoted(): {
@@ -55,6 +62,8 @@ export const useExercisesStore = defineStore('exercises', () => {
   /** The exercise whose cluster is being prepared. */
   const preparing = ref<string | null>(null);
   const starting = computed(() => preparing.value !== null);
+  /** The exercise that the user wants to begin, and the live run that has to stop first. */
+  const blocked = shallowRef<{ request: ExerciseRequest; by: RunSummary } | null>(null);
   /**
    * The last exercise attempt started from this UI. It lets the UI treat the run as an exercise immediately,
    * before the attempt appears in the trace.
@@ -133,19 +142,36 @@ export const useExercisesStore = defineStore('exercises', () => {
   );
 
   /**
-   * Starts an exercise attempt, after stopping any attempt that is in progress. A live run that is not an
-   * exercise is never stopped; in that case the backend returns an error.
+   * Starts an exercise attempt, after stopping the open attempt if it is in progress. If any other run is live, it
+   * sets `blocked` instead, so that the user can decide.
    *
    * @param isMine True if `name` is one of the user's files, even if the open pack has the same name.
    */
-  async function begin(name: string, shown = false, isMine = false): Promise<void> {
+  function begin(name: string, shown = false, isMine = false): Promise<void> {
+    return start({ name, shown, isMine }, attempt.value !== null && run.live ? run.runId : null);
+  }
+
+  async function stopAndBegin(): Promise<void> {
+    if (blocked.value === null) return;
+    const { request, by } = blocked.value;
+    blocked.value = null;
+    await start(request, by.runId);
+  }
+
+  async function start(request: ExerciseRequest, runToStop: RunId | null): Promise<void> {
     if (starting.value) return;
+    const { name, shown } = request;
     preparing.value = name;
     await tried(async () => {
       await stopping;
-      if (attempt.value !== null && run.live && run.runId !== null)
-        await bridge.call('stopRun', { runId: run.runId });
-      const { runId } = await bridge.call('startExercise', { name, shown, isMine, ...settings.recording });
+      if (runToStop !== null) await bridge.call('stopRun', { runId: runToStop });
+      // The window's own list may still show a run that has just stopped as live.
+      const by = (await bridge.call('listRuns', {})).runs.find(({ status }) => status === 'live');
+      if (by !== undefined) {
+        blocked.value = { request, by };
+        return;
+      }
+      const { runId } = await bridge.call('startExercise', { ...request, ...settings.recording });
       begun.value = { runId, name, shown };
       await run.open(runId);
       view.show('cluster');
@@ -305,9 +331,11 @@ export const useExercisesStore = defineStore('exercises', () => {
     error,
     preparing,
     starting,
+    blocked,
     begun,
     isPreparing,
     begin,
+    stopAndBegin,
     leave,
     note,
     answer,

@@ -27,9 +27,11 @@ export function describeResult({
   groups,
   verification,
   stopReason,
+  isSolved,
 }: RunSummary): string {
   if (status === 'live') return 'Running now';
   if (verification?.state === 'damaged') return 'The trace is damaged';
+  if (isSolved) return 'Solved';
   const isViolated = Boolean(findings || groups?.violated);
   // The remedy that follows the reason is too long for one line.
   if (stopReason !== undefined && !isViolated) return `Stopped: ${stopReason.replace(/[:;] .*/s, '')}`;

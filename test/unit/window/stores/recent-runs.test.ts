@@ -34,6 +34,10 @@ describe('the recent runs', () => {
     expect(formatLastUse(run, new Date(Date.parse(day(7)) + 600_000))).toBe('10 minutes ago');
   });
 
+  it('list a solved exercise as solved, whatever happened to its cluster', () => {
+    expect(describeResult(saved('a', { isSolved: true, headline: 'No leader', findings: 1 }))).toBe('Solved');
+  });
+
   it('have no result unless it is known, and no count of the findings that were kept', () => {
     expect(describeResult(saved('a', { findings: 0, elections: 3 }))).toBe('');
     expect(describeResult(saved('a', { findings: 20 }))).toBe('A rule was violated');
