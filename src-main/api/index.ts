@@ -25,7 +25,9 @@ export { getLeaderlessTimeMs } from '../trace/model/elections/leaderless-periods
 export * from '../trace/model/state/state.ts';
 export {
   CONSOLE_USAGE,
+  formatConsoleLine,
   parseConsoleLine,
+  quoteConsoleWord,
   type ConsoleCommand,
 } from '../trace/model/commands/console-line.ts';
 export { columnsToRows } from '../trace/model/queries/columns.ts';
@@ -77,6 +79,7 @@ export {
 export * from '../text/amounts.ts';
 export * from '../text/words.ts';
 export * from '../trace/model/fates/write-fate.ts';
+export type * from '../trace/model/queries/manual-operations.ts';
 export * from '../trace/wording/format-write.ts';
 export * from '../text/time-format.ts';
 export * from '../text/utc-time.ts';

@@ -70,10 +70,12 @@ export const useClusterControlStore = defineStore('control', () => {
       throw new Error(typeof ready.value === 'string' ? ready.value : 'No run is open.');
     }
     const faults = run.snapshot?.state.faults ?? [];
+    const earlierError = error.value;
     pending.value++;
     try {
       const result = await bridge.call('execute', { runId, command });
-      error.value = null;
+      // A slow command must not clear the error of a command that was sent after it.
+      if (error.value === earlierError) error.value = null;
       announcer.announce(
         describeCommandResult(command, result, faults),
         SHOWN_IN_PANELS.includes(command.kind) ? 'screen-readers' : 'everyone',

@@ -8,7 +8,8 @@ import LinkMenu from '../features/cluster/actions/LinkMenu.vue';
 import NodeMenu from '../features/cluster/actions/NodeMenu.vue';
 import { createPanelCommands } from '../features/cluster/actions/panel-commands.ts';
 import { useClusterPanelsStore } from '../features/cluster/actions/panels-store.ts';
-import KeyValueConsole from '../features/cluster/KeyValueConsole.vue';
+import { useConsoleStore } from '../features/cluster/console/console-store.ts';
+import KeyValueConsole from '../features/cluster/console/KeyValueConsole.vue';
 import LoadReadout from '../features/cluster/LoadReadout.vue';
 import NodesTable from '../features/cluster/NodesTable.vue';
 import NotableEvents from '../features/cluster/NotableEvents.vue';
@@ -51,7 +52,8 @@ const givenLogs = computed(() => displayed.state?.givenLogs);
 const selection = useSelectionStore();
 const selected = computed(() => (selection.nodeId === null ? null : cluster.node(selection.nodeId)));
 const hasLatencies = computed(() => run.hasClients && run.coverage.times !== 'none');
-const hasConsole = computed(() => panels.console && run.live);
+const consoleStore = useConsoleStore();
+const hasConsole = computed(() => panels.console && (run.live || consoleStore.hasSavedLines));
 onUnmounted(defineCommands([...createPanelCommands(), ...createImageCommands('cluster')]));
 </script>
 

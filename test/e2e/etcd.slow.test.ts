@@ -25,7 +25,7 @@ inAnyWindow('a real etcd', (open) => {
     const first = await startEtcd(page);
     await expect.poll(() => page.getByTestId('run-system').innerText()).toMatch(/^etcd 3\.\d+\.\d+$/);
     await enterInConsole(page, 'put lamp on');
-    await page.getByLabel('Console output').getByText('ok', { exact: true }).waitFor(WAIT);
+    await page.getByLabel('Console output').getByText('committed', { exact: true }).waitFor(WAIT);
 
     const client = page.getByRole('group', { name: 'Your own client' });
     if (window.kind === 'browser')

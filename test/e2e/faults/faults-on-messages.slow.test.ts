@@ -255,7 +255,7 @@ inCluster('message faults', (whole) => {
     const { nodes } = await window.state();
     expect(nodes.find(({ id }) => id === leader)?.role).toBe('leader');
 
-    const answered = page.getByRole('log', { name: 'Console output' }).getByText(/^ok/);
+    const answered = page.getByRole('log', { name: 'Console output' }).getByText(/and acknowledged after/);
     await window.until('a majority has replied', async () => {
       if (await answered.isVisible()) return true;
       // Deliver replies first, because retried requests would otherwise keep them waiting.

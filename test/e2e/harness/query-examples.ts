@@ -58,6 +58,7 @@ export function listQueryExamples(trace: TraceHandle): QueryExamples {
     ),
     operations: limited,
     ballots: limited.map((range) => ({ ...range, buckets: 10 })),
+    manualOperations: [{ limit: 10 }, { atNs: 1e9, limit: 10 }],
     operationKinds: [{}],
     operationAtQuantile: [{ fromNs: 0, toNs: 1e10, quantile: 0.5, writesOnly: true }],
     operationBuckets: bucketed,

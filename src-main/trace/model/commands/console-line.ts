@@ -1,4 +1,4 @@
-/** Parses the client commands that a user types, such as `put lamp on`. */
+/** Parses and formats the client commands that a user types, such as `put lamp on`. */
 import type { NodeId } from '../../../consensus/replica.ts';
 import type { ClientReadMode, Command } from './commands.ts';
 
@@ -32,6 +32,25 @@ export function parseConsoleLine(line: string, nodes: readonly NodeId[]): Parsed
   const node = words.at(-1)?.text ?? '';
   if (!nodes.includes(node)) return noSuchNode(node, nodes);
   return restrictToNode(node, parseWords(words.slice(0, -2), line.slice(0, flag.at), nodes));
+}
+
+/** Formats a command as a user would type it. Only a scenario can name a node that is merely tried first. */
+export function formatConsoleLine(typed: ConsoleCommand): string {
+  const { kind, key, node, only } = typed;
+  const values = [
+    ...('expected' in typed ? [typed.expected] : []),
+    ...('value' in typed ? [typed.value] : []),
+  ];
+  const read = kind === 'get' ? (typed.stale === true ? 'stale' : typed.read) : undefined;
+  const words = [kind, ...[key, ...values].map(quoteConsoleWord)];
+  if (read !== undefined) words.push(`--${read}`);
+  if (node !== undefined)
+    words.push(read === 'stale' ? node : only === true ? `--to ${node}` : `(via ${node})`);
+  return words.join(' ');
+}
+
+export function quoteConsoleWord(word: string): string {
+  return /^$|^--|\s/.test(word) ? `"${word}"` : word;
 }
 
 /** Implements the `--to` option, which sends the command only to the given node. */

@@ -4,6 +4,7 @@
  * half-open: [fromNs, toNs).
  */
 import type { FateTotals, WriteFates } from '../fates/write-fate.ts';
+import type { ManualOperation } from './manual-operations.ts';
 import type { Backlog } from '../load/backlog.ts';
 import type { Latency } from '../load/latency-sample.ts';
 import type { LogIndex, NodeId, OperationId, Term } from '../../../consensus/replica.ts';
@@ -317,6 +318,8 @@ interface TraceQueries {
    * The aggregates include reads, so `writesOnly` reads every operation, and finds none in a discarded time range.
    */
   operationBuckets: { buckets: OperationBucket[] };
+  /** Returns the last operations that steps or the console made, oldest first, as they were at `atNs` or at the end. */
+  manualOperations: { operations: ManualOperation[] };
   /** Returns whether clients sent reads and writes. If `isPartial`, some time ranges were discarded. */
   operationKinds: { hasReads: boolean; hasWrites: boolean; isPartial: boolean };
   /** Returns the operation at a quantile of latency, among those that were acknowledged in the time range. */

@@ -130,6 +130,7 @@ export const querySchemas = {
     client: z.string().max(200).optional(),
   }),
   operationBuckets: z.strictObject({ ...span, buckets, writesOnly: z.boolean().optional() }),
+  manualOperations: z.strictObject({ atNs: ns.optional(), limit: z.int().min(1).max(LISTED_FATES_MAX) }),
   operationKinds: nothing,
   operationAtQuantile: z.strictObject({
     ...span,

@@ -26,6 +26,7 @@ import { queryTimelineMarkers } from './timeline/marks.ts';
 import { queryMessage, queryMessages } from './timeline/messages.ts';
 import { queryLatencies, queryOperationAtQuantile, queryOperationByLatency } from './clients/latencies.ts';
 import { queryOperationBuckets, queryOperations } from './clients/operations.ts';
+import { queryManualOperations } from './clients/manual-operations.ts';
 import { queryOperationKinds } from './clients/operation-kinds.ts';
 import { queryOperationLifecycle } from './clients/operation-lifecycle.ts';
 import { queryElections } from './elections.ts';
@@ -77,6 +78,7 @@ export const queryHandlers: {
   faults: queryFaults,
   findings: queryFindings,
   operations: queryOperations,
+  manualOperations: queryManualOperations,
   operationKinds: queryOperationKinds,
   operationAtQuantile: queryOperationAtQuantile,
   operationBuckets: queryOperationBuckets,

@@ -10,7 +10,10 @@ interface NodeAction {
 }
 
 /** Returns the commands that suit the node's state, whether or not this run allows them. */
-function listUsualActions(node: Pick<NodeState, 'status' | 'role'>, isSeparated: boolean): NodeAction[] {
+function listUsualActions(
+  node: Pick<NodeState, 'id' | 'status' | 'role'>,
+  isSeparated: boolean,
+): NodeAction[] {
   if (node.status === 'absent') return [];
   const network = isSeparated
     ? { command: 'fault.reconnect', label: 'Reconnect' }
@@ -22,6 +25,8 @@ function listUsualActions(node: Pick<NodeState, 'status' | 'role'>, isSeparated:
       ...(isSeparated ? [network] : []),
     ];
   return [
+    { command: 'cluster.write-to', label: `Write to ${node.id}…` },
+    { command: 'cluster.read-from', label: `Read from ${node.id}…` },
     { command: 'cluster.kill', label: 'Kill' },
     { command: 'cluster.pause', label: node.status === 'paused' ? 'Resume' : 'Pause' },
     network,
@@ -35,7 +40,7 @@ function listUsualActions(node: Pick<NodeState, 'status' | 'role'>, isSeparated:
  * lists those that are otherwise under "More faults". With given logs, only "Time out" starts an election.
  */
 export function listNodeActions(
-  node: Pick<NodeState, 'status' | 'role'>,
+  node: Pick<NodeState, 'id' | 'status' | 'role'>,
   {
     isSeparated,
     isExercise,

@@ -41,15 +41,11 @@ export const useClusterPanelsStore = defineStore('cluster-panels', () => {
     });
   }
 
-  /** True from a request to write until the console's input has taken the focus. */
-  const wantsToWrite = ref(false);
-
   return {
     console: panel('console'),
     logs: panel('logs'),
     operations: panel('operations'),
     events: panel('events'),
     table: panel('table'),
-    wantsToWrite,
   };
 });

@@ -102,6 +102,7 @@ function askEverything(): void {
     });
     ask('events', { ...window, limit: 10, filter: { sources: ['lab'] } });
     ask('operations', { ...window, limit: 10 });
+    ask('manualOperations', { limit: 10 });
     ask('operationKinds', {});
     ask('operationAtQuantile', { ...window, quantile: 0.5, writesOnly: true });
     for (const limit of [10, 100_000]) ask('messages', { ...window, limit, heartbeats: true });

@@ -8,6 +8,7 @@ import {
 } from '../../../../src-main/explain/wording/cluster-state.ts';
 import { defineCommands, restrictCommands } from '../../../../src-renderer/commands/registry.ts';
 import { listNodeActions } from '../../../../src-renderer/features/cluster/actions/node-actions.ts';
+import { createPanelCommands } from '../../../../src-renderer/features/cluster/actions/panel-commands.ts';
 import { createClusterCommands } from '../../../../src-renderer/features/cluster/cluster-commands.ts';
 import { getExerciseRestriction } from '../../../../src-renderer/features/exercises/exercise-controls.ts';
 import { createFaultCommands } from '../../../../src-renderer/features/faults/fault-commands.ts';
@@ -43,7 +44,9 @@ describe('the menu of a node', () => {
     const { lab } = openWindow();
     useCursorStore();
     useClusterState();
-    disposers.push(defineCommands([...createClusterCommands(), ...createFaultCommands()]));
+    disposers.push(
+      defineCommands([...createClusterCommands(), ...createFaultCommands(), ...createPanelCommands()]),
+    );
     if (tools)
       disposers.push(
         restrictCommands((command) => getExerciseRestriction(command, { tools, oneAtATime: false }, false)),
@@ -64,8 +67,8 @@ describe('the menu of a node', () => {
   }
 
   it.each([
-    ['running', 'Kill, Pause, Isolate'],
-    ['paused', 'Kill, Resume, Isolate'],
+    ['running', 'Write to n1…, Read from n1…, Kill, Pause, Isolate'],
+    ['paused', 'Write to n1…, Read from n1…, Kill, Resume, Isolate'],
     ['killed', 'Restart'],
   ] as const)('suits a node that is %s', async (status, labels) => {
     expect((await select({ status }))()).toBe(labels);
@@ -73,7 +76,7 @@ describe('the menu of a node', () => {
 
   it('offers to reconnect a node that is cut off', async () => {
     const list = await select({}, [fault('partition', ['n1>n2', 'n2>n1', 'n1>n3', 'n3>n1'])]);
-    expect(list()).toBe('Kill, Pause, Reconnect');
+    expect(list()).toBe('Write to n1…, Read from n1…, Kill, Pause, Reconnect');
   });
 
   it('isolates and reconnects each node without changing the others', async () => {
@@ -81,7 +84,7 @@ describe('the menu of a node', () => {
       const { links, shape } = createIsolation(id, ['n1', 'n2', 'n3']);
       return { ...fault('partition', links), id: `f${at + 1}`, parameters: { shape } };
     });
-    expect((await select({}, isolations))()).toBe('Kill, Pause, Reconnect');
+    expect((await select({}, isolations))()).toBe('Write to n1…, Read from n1…, Kill, Pause, Reconnect');
     const faults = useFaultsStore();
     expect(faults.nodes.filter(faults.isSeparated)).toEqual(['n1', 'n2']);
     const execute = vi.spyOn(useClusterControlStore(), 'execute').mockResolvedValue({});

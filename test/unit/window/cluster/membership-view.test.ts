@@ -15,7 +15,7 @@ import {
 import RoleGlyph from '../../../../src-renderer/components/RoleGlyph.vue';
 import { createClusterCommands } from '../../../../src-renderer/features/cluster/cluster-commands.ts';
 import { parseConsoleLine } from '../../../../src-main/trace/model/commands/console-line.ts';
-import { useConsoleStore } from '../../../../src-renderer/features/cluster/console-store.ts';
+import { useConsoleStore } from '../../../../src-renderer/features/cluster/console/console-store.ts';
 import { createPalette } from '../../../../src-main/explain/drawing/palette.ts';
 import { createDesignTokens } from '../../../../src-main/explain/drawing/tokens.ts';
 import { buildNodeModels } from '../../../../src-renderer/features/cluster/topology/node-model.ts';
@@ -404,7 +404,7 @@ describe('a read in the console', () => {
     expect(read('get lamp --fast')).toMatchObject({ kind: 'error' });
   });
 
-  it('uses the selected read mode, and labels the result with it', async () => {
+  it('uses the selected read mode', async () => {
     lab.setRuns(summary({ status: 'live', durationNs: 0 }));
     useCursorStore();
     useClusterState();
@@ -425,7 +425,6 @@ describe('a read in the console', () => {
     console_.reads = 'lease';
     await console_.enter('get lamp');
     expect(sent()).toMatchObject({ command: { kind: 'get', key: 'lamp', read: 'lease' } });
-    expect(console_.lines.at(-1)).toMatchObject({ lead: 'on', text: 'index 9 · 1.50 ms · n2 · via lease' });
     console_.reads = 'stale';
     useSelectionStore().select('node', 'n3');
     await console_.enter('get lamp');

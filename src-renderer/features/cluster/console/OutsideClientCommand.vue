@@ -1,11 +1,11 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import { toOutsideEntryTarget } from '../../../src-main/explain/following/follow-target.ts';
-import { describeClientAccess } from '../../../src-main/explain/wording/client-command.ts';
-import CopyButton from '../../components/CopyButton.vue';
-import { useRunStore } from '../../stores/run.ts';
-import { useFollowedItemStore } from '../following/following-store.ts';
-import { useViewStore } from '../../stores/view.ts';
+import { toOutsideEntryTarget } from '../../../../src-main/explain/following/follow-target.ts';
+import { describeClientAccess } from '../../../../src-main/explain/wording/client-command.ts';
+import CopyButton from '../../../components/CopyButton.vue';
+import { useRunStore } from '../../../stores/run.ts';
+import { useFollowedItemStore } from '../../following/following-store.ts';
+import { useViewStore } from '../../../stores/view.ts';
 
 /** Offers a command for the live system's own client, and links to the latest request that such a client sent. */
 const run = useRunStore();

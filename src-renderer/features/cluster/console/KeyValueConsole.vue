@@ -1,17 +1,21 @@
 <script setup lang="ts">
+import { Route } from '@lucide/vue';
 import { computed, nextTick, ref, useTemplateRef, watch } from 'vue';
-import type { ClientReadMode } from '../../../src-main/api/index.ts';
-import DockPanel from '../../components/DockPanel.vue';
-import { useClusterControlStore } from '../../stores/control.ts';
-import { useRunStore } from '../../stores/run.ts';
-import { useViewStore } from '../../stores/view.ts';
-import { useFollowedItemStore } from '../following/following-store.ts';
-import { useClusterPanelsStore } from './actions/panels-store.ts';
+import type { ClientReadMode } from '../../../../src-main/api/index.ts';
+import DockPanel from '../../../components/DockPanel.vue';
+import ErrorMessage from '../../../components/ErrorMessage.vue';
+import { useClusterControlStore } from '../../../stores/control.ts';
+import { useRunStore } from '../../../stores/run.ts';
+import { useViewStore } from '../../../stores/view.ts';
+import { useFollowedItemStore } from '../../following/following-store.ts';
+import { useClusterPanelsStore } from '../actions/panels-store.ts';
 import { useConsoleStore } from './console-store.ts';
+import { useConsoleLines } from './lines-at-cursor.ts';
 import OutsideClientCommand from './OutsideClientCommand.vue';
 
-/** A console that reads and writes keys through the cluster, like any other client. */
+/** A console that reads and writes keys through the cluster, like any other client, and shows the fate of each write. */
 const store = useConsoleStore();
+const { lines, error } = useConsoleLines();
 const control = useClusterControlStore();
 const following = useFollowedItemStore();
 const view = useViewStore();
@@ -57,29 +61,24 @@ const reads = computed(() =>
 );
 const guarantee = computed(() => READS.find(({ value }) => value === store.reads)?.promise);
 
-const TONES = {
-  input: 'text-t1',
-  ok: 'text-ok',
-  fail: 'text-fault',
-  unknown: 'text-fault',
-  note: 'text-t2',
-} as const;
+const TONES = { ok: 'text-ok', plain: 'text-t1', fault: 'text-fault' } as const;
 
+// A line that only changes its fate must not scroll the list.
 watch(
-  () => store.lines,
-  async () => {
-    await nextTick();
-    if (log.value) log.value.scrollTop = log.value.scrollHeight;
-  },
+  () => [lines.value.length, lines.value.at(-1)?.key].join(),
+  () => log.value?.scrollTo({ top: log.value.scrollHeight }),
+  { flush: 'post' },
 );
 
-watch([() => panels.wantsToWrite, input], async ([isWanted, field]) => {
-  if (!isWanted || !field) return;
-  panels.wantsToWrite = false;
-  if (text.value === '' && store.lines.length === 0) text.value = SUGGESTION;
+watch([() => store.draft, input], async ([draft, field]) => {
+  if (draft === null || !field) return;
+  store.draft = null;
+  const suggestion = text.value === '' && lines.value.length === 0 ? SUGGESTION : text.value;
+  const [before, selected, after] = draft === 'any' ? ['', suggestion, ''] : draft;
+  text.value = before + selected + after;
   await nextTick();
   field.focus();
-  field.select();
+  field.setSelectionRange(before.length, before.length + selected.length);
 });
 
 function follow(id: string): void {
@@ -96,17 +95,17 @@ function enter(): void {
 
 /** Moves through the input history, for the ↑ and ↓ keys. */
 function recall(by: -1 | 1): void {
-  const count = store.typed.length;
+  const count = store.history.length;
   if (count === 0) return;
   const next = (at.value ?? count) + by;
   at.value = next >= count ? null : Math.max(0, next);
-  text.value = at.value === null ? '' : (store.typed[at.value] ?? '');
+  text.value = at.value === null ? '' : (store.history[at.value] ?? '');
 }
 </script>
 
 <template>
   <DockPanel title="Console" is-closable @close="panels.console = false">
-    <template #controls>
+    <template v-if="run.live" #controls>
       <p v-if="reason" class="min-w-0 flex-1 text-small text-t2">Unavailable: {{ reason }}</p>
       <form
         v-else
@@ -118,11 +117,10 @@ function recall(by: -1 | 1): void {
           ref="input"
           v-model="text"
           type="text"
-          class="mono h-6 min-w-0 flex-1 bg-transparent px-1 outline-none placeholder:text-t3"
+          class="mono h-6 min-w-0 flex-1 bg-transparent px-1 outline-none"
           aria-label="Key-value command"
           autocomplete="off"
           spellcheck="false"
-          :placeholder="store.busy ? 'waiting for the cluster…' : ''"
           @keydown.esc="($event.target as HTMLElement).blur()"
           @keydown.up.prevent="recall(-1)"
           @keydown.down.prevent="recall(1)"
@@ -136,28 +134,38 @@ function recall(by: -1 | 1): void {
       </label>
     </template>
     <OutsideClientCommand v-if="run.system && !reason" />
+    <ErrorMessage v-if="error" class="px-4" :text="`Cannot read the fates of the writes: ${error}`" />
     <div
       ref="log"
-      class="mono min-h-5 flex-1 overflow-y-auto px-4 pb-2 leading-5 break-words whitespace-pre-wrap"
+      class="min-h-5 flex-1 overflow-y-auto pr-2 pb-2 pl-4 leading-5"
       role="log"
       aria-label="Console output"
       tabindex="0"
     >
-      <p class="text-t3">{{ HINT }}</p>
-      <p v-for="line in store.lines" :key="line.number">
-        <span v-if="line.tone === 'input'" class="text-t3">› </span
-        ><span :class="TONES[line.tone]">{{ line.lead }}</span
-        ><span v-if="line.text" class="text-t2">{{ line.lead ? ' ' : '' }}{{ line.text }}</span>
-        <button
-          v-if="line.operation"
-          type="button"
-          class="ml-1.5 cursor-pointer whitespace-normal text-accent underline hover:text-t1"
-          :aria-label="`Follow this operation (${line.operation}) in the Timeline`"
-          @click="follow(line.operation)"
-        >
-          follow this operation
-        </button>
+      <p v-if="lines.length === 0" class="text-t3">
+        {{ reason ? 'The console has no reads or writes up to this time.' : HINT }}
       </p>
+      <div v-for="line in lines" :key="line.key" class="flex items-start gap-2" data-testid="console-line">
+        <p class="flex min-w-0 flex-1 flex-wrap gap-x-4 py-0.5">
+          <code class="mono w-56 truncate [font-variant-ligatures:none]" :title="line.command">{{
+            line.command
+          }}</code>
+          <strong class="min-w-20 font-semibold" :class="TONES[line.tone]">{{ line.status }}</strong>
+          <span class="min-w-0 flex-[1_1_20rem] whitespace-pre-wrap text-t2 wrap-anywhere">{{
+            line.text
+          }}</span>
+        </p>
+        <button
+          type="button"
+          class="button button-bare !min-h-6 text-t2"
+          :class="line.operation === null && 'invisible'"
+          title="Follow this operation in the Timeline"
+          :aria-label="`Follow this operation (${line.command}) in the Timeline`"
+          @click="line.operation !== null && follow(line.operation)"
+        >
+          <Route class="size-4" :stroke-width="1.5" aria-hidden="true" />
+        </button>
+      </div>
     </div>
   </DockPanel>
 </template>
