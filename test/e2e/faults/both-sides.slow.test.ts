@@ -9,6 +9,7 @@ import { openClusterForm } from '../harness/home.ts';
 import type { LabWindow } from '../harness/launch.ts';
 import { chooseInRunMenu } from '../harness/navigation.ts';
 import { checkAllSizes, LIVE_ATTEMPTS_MAX } from '../harness/pictures.ts';
+import { readCursorSeconds } from '../harness/time-bar.ts';
 
 const WAIT = { timeout: 40_000 };
 
@@ -71,13 +72,13 @@ async function writeToBothSides(window: LabWindow, protocol: string, committed: 
     'pending',
     new RegExp(`^Stored on ${old} and ${neighbour}, but another .* in its place`),
   );
-  const pendingNs = await cluster.now();
 
   await typeForNode(page, old, 'Read from', 'lamp');
   await expectLine(findLine(page, `get lamp --stale ${old}`), 'stale', /no such key, and missed lamp=green/);
   await expectAccessible(page);
   await checkAllSizes(window, `both-sides-${protocol}`, LIVE_ATTEMPTS_MAX);
 
+  const pendingNs = Math.round((await readCursorSeconds(page)) * 1e9);
   await page.getByRole('button', { name: /^Heal all/ }).click();
   await expectLine(red, 'removed', new RegExp(`^It was not ${committed}\\.(?=.*${old})(?=.*${neighbour})`));
   await expectLine(green, committed, /^Stored on (n\d, ){3}n\d and n\d/);

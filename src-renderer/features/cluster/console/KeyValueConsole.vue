@@ -63,12 +63,15 @@ const guarantee = computed(() => READS.find(({ value }) => value === store.reads
 
 const TONES = { ok: 'text-ok', plain: 'text-t1', fault: 'text-fault' } as const;
 
-// A line that only changes its fate must not scroll the list.
-watch(
-  () => [lines.value.length, lines.value.at(-1)?.key].join(),
-  () => log.value?.scrollTo({ top: log.value.scrollHeight }),
-  { flush: 'post' },
-);
+// Keep the last line in view, unless the user has scrolled up and no line was added.
+watch(lines, async (now, before) => {
+  const list = log.value;
+  if (!list) return;
+  const isAtEnd = list.scrollHeight - list.scrollTop - list.clientHeight < 2;
+  if (!isAtEnd && now.at(-1)?.key === before.at(-1)?.key) return;
+  await nextTick();
+  list.scrollTop = list.scrollHeight;
+});
 
 watch([() => store.draft, input], async ([draft, field]) => {
   if (draft === null || !field) return;
