@@ -68,7 +68,7 @@ export function useConsoleLines(): { lines: ComputedRef<ConsoleLine[]>; error: R
     load,
     {
       showsOutdated: true,
-      again: () => `${run.live} ${run.info?.status} ${isExpected.value}`,
+      again: () => `${run.info?.status} ${isExpected.value}`,
       minIntervalMs: () => (run.live && cursor.playing ? getIntervalMs() : 0),
       pollMs: (): number | null =>
         isPresent.value && (isExpected.value || answer.value?.operations.length) ? getIntervalMs() : null,

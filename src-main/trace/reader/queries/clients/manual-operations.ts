@@ -1,13 +1,12 @@
 /** Implements the `manualOperations` query. */
 import { commandSchema } from '../../../model/commands/command-schema.ts';
 import type { ConsoleCommand } from '../../../model/commands/console-line.ts';
-import { MANUAL_CLIENT } from '../../../model/fates/write-fate.ts';
 import type { ClientResult } from '../../../model/queries/manual-operations.ts';
 import type { QueryParams, QueryResult } from '../../../model/queries/queries.ts';
 import type { OperationRow } from '../../../model/queries/rows.ts';
 import type { QueryableTrace } from '../../queryable-trace.ts';
 import { readEvent } from '../events/event-rows.ts';
-import { OPERATION_COLUMNS } from './operations.ts';
+import { IS_MANUAL, OPERATION_COLUMNS } from './operations.ts';
 
 type Row = OperationRow & { expected: string | null; stale: number | null };
 
@@ -15,11 +14,10 @@ export function queryManualOperations(
   trace: QueryableTrace,
   { atNs = Number.MAX_SAFE_INTEGER, limit }: QueryParams<'manualOperations'>,
 ): QueryResult<'manualOperations'> {
-  // An id begins with its client and a slash, and `0` follows the slash, so the index of ids skips the workload.
   const rows = trace
     .statement(
       `SELECT ${OPERATION_COLUMNS}, expected, stale FROM operation
-      WHERE id > '${MANUAL_CLIENT}/' AND id < '${MANUAL_CLIENT}0' AND +invoked_ns <= ?
+      WHERE ${IS_MANUAL} AND +invoked_ns <= ?
       ORDER BY +invoked_ns DESC, operation.key DESC LIMIT ?`,
     )
     .all(atNs, limit) as Row[];

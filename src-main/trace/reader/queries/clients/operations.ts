@@ -1,4 +1,5 @@
 import type { Nanoseconds } from '../../../model/events.ts';
+import { MANUAL_CLIENT } from '../../../model/fates/write-fate.ts';
 import {
   getLatencyBucketIndex,
   summarizeHistograms,
@@ -39,6 +40,8 @@ const COMPLETED = `FROM operation INDEXED BY operation_by_completion
 const NEVER_COMPLETED = `FROM operation INDEXED BY operation_by_completion
   WHERE completed_ns IS NULL AND invoked_ns < @to`;
 export const AND_IS_WRITE = `AND call <> 'get'`;
+/** Uses the index of the ids, which begin with the name of the client. */
+export const IS_MANUAL = `id > '${MANUAL_CLIENT}/' AND id < '${MANUAL_CLIENT}0'`;
 export const OPERATION_COLUMNS = `id, client, call, op_key AS key, value, invoked_ns AS invokedNs, completed_ns AS completedNs, outcome,
   log_index AS "index", node, result, error`;
 

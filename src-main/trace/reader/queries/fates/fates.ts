@@ -7,17 +7,16 @@ import {
   selectRecentWrites,
   type KeyChange,
 } from '../../../model/fates/key-history.ts';
-import { LISTED_FATES_MAX, MANUAL_CLIENT } from '../../../model/fates/write-fate.ts';
+import { LISTED_FATES_MAX } from '../../../model/fates/write-fate.ts';
 import type { StaleRead, WriteFate, WriteFates } from '../../../model/fates/write-fate.ts';
 import type { QueryParams } from '../../../model/queries/queries.ts';
 import type { QueryableTrace } from '../../queryable-trace.ts';
+import { IS_MANUAL } from '../clients/operations.ts';
 import { getTraceEndNs } from '../state-at.ts';
 import { IS_WRITE, judgeWrites, SELECT_OPERATIONS } from './judge-writes.ts';
 
 type Read = Omit<StaleRead, 'missed'> & { completedNs: Nanoseconds };
 
-/** Uses the index of the ids, which begin with the name of the client. */
-const IS_MANUAL = `id > '${MANUAL_CLIENT}/' AND id < '${MANUAL_CLIENT}0'`;
 const IS_LISTED = 'id IN (SELECT value FROM json_each(@ids))';
 const FIRST = `ORDER BY +invoked_ns, operation.key LIMIT ${LISTED_FATES_MAX}`;
 
