@@ -103,7 +103,7 @@ inEveryWindow('the console of a Raft cluster', (open) => {
     await page.goto(there.href);
     await expectLine(red, 'pending', /in its place/);
     await expectLine(green, 'committed', /acknowledged/);
-    expect(await blue.count()).toBe(0);
+    await expect.poll(() => blue.count()).toBe(0);
     await page.keyboard.press('End');
     await expectLine(red, 'removed', /^It was never committed/);
     await expectLine(blue, 'not stored', /^No node ever stored it/);

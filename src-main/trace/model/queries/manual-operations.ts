@@ -4,7 +4,7 @@ import type { CommandResult } from '../commands/commands.ts';
 import type { ConsoleCommand } from '../commands/console-line.ts';
 import type { Nanoseconds } from '../events.ts';
 
-/** What the client was told. */
+/** The outcome that the client got. */
 export type ClientResult = NonNullable<CommandResult['operation']>;
 
 /** A read or write that a scenario step or the console made. */

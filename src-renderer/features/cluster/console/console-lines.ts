@@ -113,7 +113,7 @@ function describeTyped({ command, result, error, note = '' }: TypedLine): Status
   return command ? describeResult(command, result ?? null) : { status: '', tone: 'plain', text: note };
 }
 
-/** Describes what the client was told. That does not decide the fate of a write, so a write stays `sent`. */
+/** Describes the client's outcome. That does not decide the fate of a write, so a write stays `sent`. */
 function describeResult({ kind }: ConsoleCommand, result: ClientResult | null): Status {
   if (result === null) return { status: 'sent', tone: 'plain', text: 'The client is waiting for a reply.' };
   const { outcome, value, node, error } = result;
