@@ -7,6 +7,7 @@ it.each([
   ['a Paxos snapshot drops the tail of the log', 1143, 'committed'],
   ['a Raft snapshot drops the tail of the log', 1243, 'committed'],
   ['a node commits past a gap', 1153, 'lost'],
+  ['a node fills a gap behind another gap', 2179, 'lost'],
   ['Raft meets random faults', 12, 'removed'],
   ['Multi-Paxos meets random faults', 16, 'pending'],
   ['basic Paxos meets random faults', 14, 'lost'],

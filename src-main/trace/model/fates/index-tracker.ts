@@ -31,6 +31,7 @@ interface TrackedNode {
   commit: LogIndex;
   /** The node holds nothing after this index. */
   last: LogIndex;
+  term: Term;
   isLeader: boolean;
   /** The copies that are not yet known to be on disk. */
   unwritten: { readonly at: TrackedIndex; readonly copy: Copy }[];
@@ -70,13 +71,26 @@ export class IndexTracker {
     const { first, last, term, entries, atNs } = event;
     for (const at of this.#indexes.between(first, last)) {
       const contents = entries[at.index - first];
-      if (contents === undefined || at.contents.has(identify(term, contents))) continue;
-      const entry = addEntry(at, term, atNs);
-      entry.value.createdBy = event.kind === 'inherited' ? null : event.source;
-      entry.value.operation = contents.id ?? null;
-      entry.value.label = this.#options.formatLabel(contents.data);
-      at.contents.set(identify(term, contents), entry);
+      if (contents) this.#create(at, term, contents, event.kind === 'inherited' ? null : event.source, atNs);
     }
+  }
+
+  /** Returns the entry with these contents, which is added if it is new. */
+  #create(
+    at: TrackedIndex,
+    term: Term,
+    contents: Contents,
+    creator: NodeId | null,
+    atNs: Nanoseconds,
+  ): FollowedEntry {
+    const known = at.contents.get(identify(term, contents));
+    if (known !== undefined) return known;
+    const entry = addEntry(at, term, atNs);
+    entry.value.createdBy = creator;
+    entry.value.operation = contents.id ?? null;
+    entry.value.label = this.#options.formatLabel(contents.data);
+    at.contents.set(identify(term, contents), entry);
+    return entry;
   }
 
   #feed(event: TraceEvent): void {
@@ -86,14 +100,18 @@ export class IndexTracker {
         this.#store(event);
         break;
       case 'accept':
+        this.#store(event);
+        break;
       case 'choose':
+        if (this.#options.fillsGaps && event.peer === undefined)
+          this.#fillGaps(event.first, event.last, event);
         this.#store(event);
         break;
       case 'truncate':
         this.#dropFrom(event.first, event);
         break;
       case 'commit':
-        if (this.#options.fillsGaps) this.#fillGaps(event);
+        if (this.#options.fillsGaps) this.#fillGaps(event.from + 1, event.to, event);
         this.#commitUpTo(event.to, event);
         break;
       case 'apply':
@@ -105,6 +123,9 @@ export class IndexTracker {
       case 'snapshot':
         if (event.stage === 'installed') this.#install(event);
         if (this.#options.dropsTail) this.#dropTail(event);
+        break;
+      case 'term':
+        this.#nodeOf(event.source).term = event.to;
         break;
       case 'role':
         this.#nodeOf(event.source).isLeader = event.to === 'leader';
@@ -152,9 +173,18 @@ export class IndexTracker {
     if (!isLeader) this.#dropFrom(Math.max(event.index, commit) + 1, event);
   }
 
-  #fillGaps({ source, from, to, atNs }: EventOf<'commit'>): void {
-    for (const at of this.#indexes.between(from + 1, to))
-      if (!at.held.has(source)) hold(at, source, addEntry(at, 0, atNs), atNs);
+  /** A node that learns of a choice without a peer must have the value, so any slot that it lacks was a gap. */
+  #fillGaps(first: LogIndex, last: LogIndex, { source: node, incarnation, seq, atNs }: TraceEvent): void {
+    const { term } = this.#nodeOf(node);
+    for (const at of this.#indexes.between(first, last)) {
+      if (at.held.has(node)) continue;
+      const entry = this.#create(at, term, { data: '' }, node, atNs);
+      addCopy(
+        at,
+        { node, incarnation, seq, entry, ballot: term, isAcceptance: false, isDurable: false },
+        atNs,
+      );
+    }
   }
 
   #commitUpTo(to: LogIndex, { source, atNs }: TraceEvent): void {
@@ -208,6 +238,7 @@ export class IndexTracker {
     if (untold?.includes('disk') === true || untold?.includes('log') === true) return;
     const { unwritten } = this.#nodeOf(source);
     this.#nodes.delete(source);
+    this.#nodeOf(source).term = event.term;
     for (const at of this.#indexes.between(1, Infinity)) {
       const range = log.find(({ first, last }) => first <= at.index && at.index <= last);
       if (range === undefined) {
@@ -233,7 +264,13 @@ export class IndexTracker {
   }
 
   #nodeOf(id: NodeId): TrackedNode {
-    const node = this.#nodes.get(id) ?? { commit: 0, last: Infinity, isLeader: false, unwritten: [] };
+    const node = this.#nodes.get(id) ?? {
+      commit: 0,
+      last: Infinity,
+      term: 0,
+      isLeader: false,
+      unwritten: [],
+    };
     this.#nodes.set(id, node);
     return node;
   }

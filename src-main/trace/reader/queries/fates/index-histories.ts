@@ -15,7 +15,7 @@ import { createInitialClusterState, reduceClusterState } from '../../../model/st
 import { readRunOptions } from '../../../run-row.ts';
 import { formatEntryData } from '../../../wording/format-write.ts';
 import type { QueryableTrace } from '../../queryable-trace.ts';
-import { EVENT_COLUMNS, parseEventRow, type EventRow } from '../../rows.ts';
+import { EVENT_COLUMNS, parseEventRow, readEventsOfKinds, type EventRow } from '../../rows.ts';
 import { readEvent } from '../events/event-rows.ts';
 import { getBallotQuorums } from '../paxos/ballot-quorums.ts';
 import { SLOTS_AT_ONCE_MAX } from '../paxos/acceptances.ts';
@@ -40,6 +40,10 @@ export function readIndexHistories(
   const starts = rare.filter((event) => event.kind === 'node-started');
   const nodes = new Set([...readInitialNodes(trace), ...starts.map(({ source }) => source)]);
   const unrecorded = findUnrecordedChanges(readRunOptions(trace.database));
+  const roles =
+    unrecorded.dropsTail || unrecorded.fillsGaps
+      ? readEventsOfKinds(trace.database, new Set(['term', 'role']), 0, atNs + 1)
+      : [];
   const stored = [...nodes].flatMap((node) => {
     // A node that fills gaps can commit an index without ever storing anything there.
     const loaded = starts
@@ -62,7 +66,7 @@ export function readIndexHistories(
     findCarriers: (event) => findCarriers(trace, event),
     formatLabel: (data) => formatEntryData(data, 'label'),
   });
-  return tracker.follow([...rare, ...stored].sort(compareEvents));
+  return tracker.follow([...rare, ...roles, ...stored].sort(compareEvents));
 }
 
 function readRareEvents(
@@ -73,9 +77,8 @@ function readRareEvents(
   const rows = trace
     .statement(
       `SELECT ${EVENT_COLUMNS} FROM event INDEXED BY event_by_kind
-      WHERE kind IN ('node-started', 'role', 'truncate', 'snapshot', 'inherited', 'revealed') AND at_ns <= ? AND CASE kind
+      WHERE kind IN ('node-started', 'truncate', 'snapshot', 'inherited', 'revealed') AND at_ns <= ? AND CASE kind
         WHEN 'node-started' THEN 1
-        WHEN 'role' THEN 'leader' IN (body ->> '$.from', body ->> '$.to')
         WHEN 'snapshot' THEN body ->> '$.stage' IN ('saved', 'installed')
         ELSE body ->> '$.first' <= ? AND body ->> '$.last' >= ? END`,
     )
