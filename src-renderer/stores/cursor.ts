@@ -61,6 +61,8 @@ export const useCursorStore = defineStore('cursor', () => {
   /** True if the user chose a speed during the current replay. It replaces the speeds of the parts. */
   let isRateChosen = false;
   const caption = computed(() => parts.value.findLast(({ fromNs }) => fromNs <= atNs.value)?.caption);
+  /** When the caption first appears. */
+  const captionNs = computed(() => parts.value.find((part) => part.caption === caption.value)?.fromNs ?? 0);
 
   function seek(ns: Nanoseconds): void {
     const to = Math.max(0, Math.round(ns));
@@ -224,6 +226,7 @@ export const useCursorStore = defineStore('cursor', () => {
     playing,
     direction,
     caption,
+    captionNs,
     keepsView,
     seek,
     suggest,

@@ -60,7 +60,7 @@ inOneWindow('browser', 'a small window', (look) => {
     await startCluster(page);
     await leaderAfter(page, 0);
     await page.getByRole('button', { name: 'Pause the view' }).click();
-    await page.getByRole('button', { name: 'Back to live' }).waitFor();
+    await page.getByRole('button', { name: 'Back to live' }).last().waitFor();
     await page.getByRole('button', { name: /^Speed/ }).click();
     await page.getByText('1/10,000').first().click();
     for (const [width, height] of [

@@ -64,6 +64,8 @@ const filter = timelineFilter.extend({
   notable: z.boolean().optional(),
   /** Matches only the server warnings that are about one of these kinds of trouble. */
   about: z.array(z.string().max(64)).max(64).optional(),
+  /** Selects `refuse` events by what was refused, such as `RequestVote`. */
+  what: z.array(z.string().max(40)).max(10).optional(),
 });
 export type EventFilter = z.infer<typeof filter>;
 

@@ -1,22 +1,20 @@
 <script setup lang="ts">
-import { computed } from 'vue';
+import { useElementSize } from '@vueuse/core';
+import { computed, useTemplateRef, watch } from 'vue';
 import { selectClaims } from '../../../../src-main/api/index.ts';
 import type { ElectionRow, Slowdown } from '../../../../src-main/api/index.ts';
 import { describeGivenLogsState } from '../../../../src-main/explain/elections/describe-trial-election.ts';
+import { describeNarration } from '../../../../src-main/explain/narration/describe-narration.ts';
 import { describeOngoingSlowdown } from '../../../../src-main/explain/slowdowns/describe-slowdowns.ts';
-import { isAboutLeader, isOutage } from '../../../../src-main/explain/summary/describe-claims.ts';
+import { isAboutLeader } from '../../../../src-main/explain/summary/describe-claims.ts';
 import { findCompetingProposers } from '../../../../src-main/explain/wording/ballots.ts';
-import {
-  describeClusterState,
-  describeMissingQuorum,
-} from '../../../../src-main/explain/wording/cluster-state.ts';
-import { formatList } from '../../../../src-main/explain/wording/format.ts';
 import { getRuleName } from '../../../../src-main/explain/wording/verdicts.ts';
 import { runCommand } from '../../../commands/registry.ts';
 import { useClusterControlStore } from '../../../stores/control.ts';
 import { useCursorStore } from '../../../stores/cursor.ts';
 import { useThrottledClusterStateStore } from '../../../stores/displayed.ts';
 import { useElectionsAndFaultsStore } from '../../../stores/history.ts';
+import { usePanel } from '../../../stores/panels.ts';
 import { useWritesPlaceStore } from '../../../stores/place/writes-place.ts';
 import { replayElection } from '../../../stores/replays.ts';
 import { useRunStore } from '../../../stores/run.ts';
@@ -27,6 +25,7 @@ import { useFaultsStore } from '../../faults/faults-store.ts';
 import { useHeldMessagesStore } from '../../faults/held-store.ts';
 import { useIncidentsStore } from '../../incidents/incidents-store.ts';
 import NamedText from '../../../components/NamedText.vue';
+import { useCurrentNarration } from './current-narration.ts';
 import { useCurrentSlowdown } from './current-slowdown.ts';
 
 /** Says what has just happened at the cursor, or else what state the cluster is in, and links to the next step. */
@@ -48,6 +47,7 @@ const held = useHeldMessagesStore();
 const view = useViewStore();
 const writes = useWritesPlaceStore();
 const slowdown = useCurrentSlowdown();
+const narration = useCurrentNarration();
 
 const isFrozen = computed(() => faults.frozen || held.isAwaitingMessage);
 const linkTo = (label: string, command: string): Statement['links'][number] => ({
@@ -66,14 +66,9 @@ function describeFreeze(): Statement {
   };
 }
 
-function describeContest(): Statement | null {
-  const contest = run.words.isLed ? null : findCompetingProposers(displayed.nodes);
-  return (
-    contest && {
-      text: `${formatList(contest.nodes)} are competing for slot ${contest.slot}; the highest ballot is ${run.words.number(contest.highest)}.`,
-      links: [{ label: 'Show the ballot', run: () => selection.select('ballot', String(contest.highest)) }],
-    }
-  );
+function listBallotLinks(): Statement['links'] {
+  const contest = findCompetingProposers(displayed.nodes);
+  return contest ? [{ label: 'Show the ballot', run: () => selection.select('ballot', String(contest.highest)) }] : [];
 }
 
 /** Returns the election that ends the current incident, or else the one that the current leader won. */
@@ -104,48 +99,84 @@ function listSlowdownLinks(slow: Slowdown): Statement['links'] {
 }
 
 const statement = computed<Statement>(() => {
-  const { nodes, atNs } = displayed;
-  if (run.info === null || nodes.length === 0) return { text: '', links: [] };
+  const { state, nodes, atNs } = displayed;
+  if (run.info === null || state === null || nodes.length === 0) return { text: '', links: [] };
   if (nodes.every(({ status }) => status === 'absent'))
     return {
       text: 'No node has started yet.',
       links: cursor.atEdge ? [] : [linkTo(`Go to the first ${run.words.contest}`, 'playback.next-election')],
     };
-  if (cursor.caption !== undefined) return { text: cursor.caption, links: listElectionLinks() };
+  // A caption says how a round ended, so it gives way to the next round.
+  const latest = narration.value?.happenings.at(-1);
+  const isNextRound = latest?.topic === 'candidacy' && latest.atNs > cursor.captionNs;
+  if (cursor.caption !== undefined && !isNextRound) return { text: cursor.caption, links: listElectionLinks() };
   if (isFrozen.value) return describeFreeze();
-  const given = displayed.state && describeGivenLogsState(displayed.state);
+  const given = describeGivenLogsState(state);
   if (given)
-    return { text: given, links: displayed.state?.givenLogs?.election?.isWon ? listElectionLinks() : [] };
+    return { text: given, links: state.givenLogs?.election?.isWon ? listElectionLinks() : [] };
   // The user may just have delivered enough messages for a commit, so do not claim that none was possible.
   const isInterrupted = history.interruption !== null && (history.interruption.toNs ?? Infinity) > atNs;
-  if (isInterrupted && displayed.faults.some(({ type }) => type === 'hold'))
-    return {
-      text: `Messages are held: the leader can ${run.words.toCommit} only as you deliver them.`,
-      links: [],
-    };
-  const contest = describeContest();
-  if (contest) return contest;
-  const slow = isInterrupted ? undefined : slowdown.value;
+  const isHeld = isInterrupted && displayed.faults.some(({ type }) => type === 'hold');
+  const next = run.words.isLed ? listElectionLinks() : listBallotLinks();
+  const isContested = !run.words.isLed && next.length > 0;
+  const slow = isInterrupted || isContested ? undefined : slowdown.value;
   if (slow) return { text: describeOngoingSlowdown(slow, displayed.faults), links: listSlowdownLinks(slow) };
-  // An incident that is no outage leaves open whether the cluster works.
   const { current, sentence } = incidents;
-  const describeState = current && isOutage(current) ? describeMissingQuorum : describeClusterState;
-  const state = describeState(displayed, run.info);
-  return { text: [sentence, state].filter((part) => part !== null).join(' '), links: listElectionLinks() };
+  const incident = current && sentence !== null ? { ...current, sentence } : null;
+  const text = describeNarration({ info: run.info, state, narration: narration.value, incident, isHeld });
+  return { text, links: isHeld ? [] : next };
 });
+
+const names = computed(() => [...run.nodes, ...(narration.value?.labels ?? [])]);
+const links = computed(() => [
+  ...statement.value.links,
+  ...(run.live && !cursor.atEdge ? [linkTo('Back to live', 'playback.end')] : []),
+]);
+
+/** The hint is shown until the user selects a node for the first time. */
+const isHintOpen = usePanel('nodeHint', true);
+watch(
+  () => selection.nodeId,
+  (node) => {
+    if (node !== null) isHintOpen.value = false;
+  },
+);
+const hasHint = computed(
+  () => isHintOpen.value && cursor.atEdge && control.ready === true && displayed.faults.length === 0,
+);
+
+// The row has room for two lines, or for three in a smaller font. A longer sentence would move the picture.
+const paragraph = useTemplateRef('paragraph');
+const { width } = useElementSize(paragraph);
+watch(
+  [() => statement.value.text, () => links.value.length, hasHint, width],
+  () => {
+    const element = paragraph.value;
+    if (element === null) return;
+    element.toggleAttribute('data-dense', false);
+    const lines = element.offsetHeight / parseFloat(getComputedStyle(element).lineHeight);
+    element.toggleAttribute('data-dense', lines > 2.5);
+  },
+  { flush: 'post' },
+);
 </script>
 
 <template>
-  <p class="text-title" :data-testid="isFrozen ? 'frozen' : 'cluster-sentence'">
-    <span class="mr-2"><NamedText :text="statement.text" /></span>{{ ' ' }}
+  <p
+    ref="paragraph"
+    class="text-title data-dense:-my-1 data-dense:text-body data-dense:leading-4"
+    :data-testid="isFrozen ? 'frozen' : 'cluster-sentence'"
+  >
+    <span class="mr-2"><NamedText :text="statement.text" :names="names" /></span>{{ ' ' }}
     <button
-      v-for="link in statement.links"
+      v-for="link in links"
       :key="link.label"
       type="button"
-      class="link mr-3 text-body"
+      class="link mr-3 text-body leading-4"
       @click="link.run"
     >
       {{ link.label }}
     </button>
+    <span v-if="hasHint" class="inline-block text-body leading-4 text-t2">Click a node to act on it.</span>
   </p>
 </template>

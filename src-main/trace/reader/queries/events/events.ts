@@ -67,13 +67,15 @@ export function queryEvents(trace: QueryableTrace, params: QueryParams<'events'>
  * reading all the others.
  */
 export function buildIndexedEventQueries(filter: EventFilter, wide: boolean): IndexedEventQuery[] {
-  const { kinds, sources, term, notable, about } = filter;
+  const { kinds, sources, term, notable, about, what } = filter;
   const parts: SqlCondition[] = [];
   if (sources !== undefined)
     parts.push({ sql: `source IN (${formatPlaceholders(sources)})`, values: sources });
   if (term !== undefined) parts.push({ sql: 'term = ?', values: [term] });
   if (about !== undefined)
     parts.push({ sql: `body ->> '$.about' IN (${formatPlaceholders(about)})`, values: about });
+  if (what !== undefined)
+    parts.push({ sql: `body ->> '$.what' IN (${formatPlaceholders(what)})`, values: what });
   const passing = buildEventConditions(filter, kinds && [...new Set<EventKind>(kinds)], wide);
   if (!isList(passing)) {
     if (passing.sql !== '') parts.push(passing);

@@ -1,0 +1,68 @@
+/** Writes the sentence above the cluster from a narration, the current incident and the state of the cluster. */
+import { findRunningLeader, getVocabulary, selectClaims } from '../../api/index.ts';
+import type { ClusterState, Incident, TraceInfo } from '../../api/index.ts';
+import { isOutage } from '../summary/describe-claims.ts';
+import { findCompetingProposers } from '../wording/ballots.ts';
+import { describeClusterState, describeMissingQuorum } from '../wording/cluster-state.ts';
+import { formatList } from '../wording/format.ts';
+import { joinSentences, type Happening } from './happening.ts';
+import type { Narration } from './load-narration.ts';
+import { describeStuckLeader } from './standing.ts';
+
+export interface NarratedTime {
+  readonly info: TraceInfo;
+  readonly state: ClusterState;
+  /** Null if the trace cannot be narrated, or until the narration is loaded. */
+  readonly narration: Narration | null;
+  /** The latest incident, and its sentence at this time. */
+  readonly incident: (Incident & { readonly sentence: string }) | null;
+  /** True if a hold fault keeps the leader from committing. */
+  readonly isHeld: boolean;
+}
+
+/** Earlier happenings are left out if the text would be longer than this. */
+const LENGTH_MAX = 180;
+
+export function describeNarration(time: NarratedTime): string {
+  const { info, state, narration, incident, isHeld } = time;
+  const words = getVocabulary(info.protocol, info.coverage);
+  const happenings = narration?.happenings.filter(({ text }) => text !== '') ?? [];
+  const latest = happenings.at(-1);
+  const held = isHeld && `Messages are held: the leader can ${words.toCommit} only as you deliver them.`;
+  const contest = words.isLed ? null : findCompetingProposers(state.nodes);
+  const competing = contest && `${formatList(contest.nodes)} are competing for slot ${contest.slot}`;
+  if (narration === null || latest === undefined) {
+    if (held) return joinSentences(held, narration?.pending);
+    if (contest) return `${competing}; the highest ballot is ${words.number(contest.highest)}.`;
+    // An incident that is no outage leaves open whether the cluster works.
+    const describeState = incident && isOutage(incident) ? describeMissingQuorum : describeClusterState;
+    return joinSentences(incident?.sentence, narration?.catchUp?.text, describeState(state, info), narration?.pending);
+  }
+
+  // A fault or a candidacy leaves open who leads.
+  const isLeaderOpen =
+    latest.topic === 'fault' ||
+    latest.topic === 'recovery' ||
+    (latest.topic === 'candidacy' && findRunningLeader(state.nodes) !== undefined);
+  const standing =
+    describeMissingQuorum(state, info) ??
+    (narration.pending ||
+      held ||
+      describeStuckLeader(state, info, words) ||
+      (isLeaderOpen && describeClusterState(state, info)));
+  const opening = latest.topic === 'ballot' && competing && `${competing}.`;
+  const told = opening ? [latest.text] : tellHappenings(happenings, incident);
+  const write = (): string => joinSentences(opening, ...told, narration.catchUp?.text, standing);
+  while (told.length > 1 && write().length > LENGTH_MAX) told.shift();
+  return write();
+}
+
+/** An election that ended a failover begins with the incident, which says how long the failover took. */
+function tellHappenings(happenings: readonly Happening[], incident: NarratedTime['incident']): string[] {
+  const texts = happenings.map(({ text, brief = text }, at) => (at === happenings.length - 1 ? text : brief));
+  if (incident === null || selectClaims(incident.claims, 'leader-lost').length === 0) return texts;
+  const wins = selectClaims(incident.claims, 'leader-elected');
+  const at = happenings.findIndex(({ topic, atNs }) => topic === 'elected' && wins.some((win) => win.atNs === atNs));
+  if (at < 0) return texts;
+  return at === texts.length - 1 ? [joinSentences(incident.sentence, happenings[at]?.sequel)] : [incident.sentence, ...texts.slice(at + 1)];
+}

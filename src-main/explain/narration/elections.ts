@@ -1,0 +1,187 @@
+/** Narrates the elections of Raft and Multi-Paxos, and the end of a leadership. */
+import { formsQuorum, hasBallots, readQuorums } from '../../api/index.ts';
+import type { NodeId, Term } from '../../api/index.ts';
+import type { EventOf } from '../../trace/model/events.ts';
+import { getClusterConfiguration } from '../wording/membership.ts';
+import { formatNodes, joinSentences, loadEvents, type Happening, type NarrationSource } from './happening.ts';
+import { describeRefusals, loadRefusals } from './refusals.ts';
+import { canReachQuorum, isCutOff } from './standing.ts';
+import { formatWrites } from './writes.ts';
+
+type RoleEvent = EventOf<'role'>;
+
+const VOTE_REQUESTS = ['RequestVote', 'Prepare'];
+
+export async function loadElectionHappenings(source: NarrationSource): Promise<Happening[]> {
+  const roles = await loadEvents(source, { kinds: ['role'], notable: true });
+  const wonAt = roles.findLastIndex(({ to }) => to === 'leader');
+  const happenings = await Promise.all([
+    loadStepDown(source, roles),
+    loadWin(source, roles.slice(0, wonAt + 1)),
+    loadCandidacy(source, roles.slice(wonAt + 1).filter(isCandidacy), roles),
+  ]);
+  return happenings.filter((happening) => happening !== null);
+}
+
+function isCandidacy({ to }: RoleEvent): boolean {
+  return to === 'candidate' || to === 'pre-candidate';
+}
+
+/** Returns the term that a candidate or pre-candidate asks for. */
+function getWantedTerm({ to, term }: RoleEvent): Term {
+  return to === 'pre-candidate' ? term + 1 : term;
+}
+
+/** True if an election timeout started the candidacy, or the PreVote that led to it. */
+function hasTimedOut(candidacy: RoleEvent, roles: readonly RoleEvent[]): boolean {
+  if (candidacy.reasonCode === 'election-timeout') return true;
+  if (candidacy.from !== 'pre-candidate' || candidacy.to !== 'candidate') return false;
+  const before = roles.slice(0, roles.indexOf(candidacy)).findLast(({ source }) => source === candidacy.source);
+  return before?.reasonCode === 'election-timeout';
+}
+
+/** @param candidacies Those since the latest win. */
+async function loadCandidacy(
+  source: NarrationSource,
+  candidacies: readonly RoleEvent[],
+  roles: readonly RoleEvent[],
+): Promise<Happening | null> {
+  const { words, state, info } = source;
+  const leader = state.nodes.find((node) => node.role === 'leader' && canReachQuorum(node, state, info));
+  // Nodes that are cut off from a working leader time out again and again, which is news only once.
+  const isFutile = ({ source: node }: RoleEvent): boolean => leader !== undefined && isCutOff(leader.id, node, state);
+  const [first] = candidacies;
+  const latest = candidacies.at(-1);
+  if (first === undefined || latest === undefined) return null;
+  const term = getWantedTerm(latest);
+  const isPre = latest.to === 'pre-candidate';
+  const rivals = isPre ? [latest] : candidacies.filter((one) => one.to === 'candidate' && one.term === term);
+  const candidates = rivals.map((one) => one.source);
+  const fromNs = rivals[0]?.atNs ?? latest.atNs;
+  const [votes, allRefusals] = await Promise.all([
+    loadVotes(source, isPre ? latest.source : null, term, fromNs),
+    loadRefusals(source, isPre ? ['PreVote'] : VOTE_REQUESTS, fromNs),
+  ]);
+  // A vote for a rival already explains the refusal.
+  const refusals = allRefusals.filter(
+    (one) => one.term === term && candidates.includes(one.peer) && !votes.some(({ voter }) => voter === one.source),
+  );
+  const timedOut = rivals.every((one) => hasTimedOut(one, roles)) ? ' timed out and' : '';
+  const request = isPaxos(source)
+    ? `prepared ${words.named(term)}`
+    : `asked for ${isPre ? 'pre-votes for' : 'votes in'} ${words.named(term)}`;
+  const brief = `${formatNodes(candidates)}${timedOut} ${request}.`;
+  const text = joinSentences(
+    brief,
+    describeVotes(votes, candidates, isPre ? 'agreed' : isPaxos(source) ? 'promised' : null),
+    describeRefusals(refusals, isPaxos(source) ? 'rejected it' : 'refused', source),
+    isSplit(source, votes, candidates) && 'The vote was split.',
+  );
+  const faultNs = Math.max(0, ...state.faults.map(({ startedNs }) => startedNs));
+  const firstFutile = isFutile(latest) && candidacies.find((one) => one.atNs >= faultNs && isFutile(one));
+  const atNs = firstFutile ? firstFutile.atNs : Math.max(...[latest, ...votes, ...refusals].map((one) => one.atNs));
+  return { topic: 'candidacy', subject: term, atNs, text, brief, openSinceNs: first.atNs };
+}
+
+function isPaxos({ info }: NarrationSource): boolean {
+  return hasBallots(info.protocol);
+}
+
+interface CastVote {
+  readonly voter: NodeId;
+  readonly candidate: NodeId;
+  readonly atNs: number;
+}
+
+/** A voter does not record a pre-vote, so the pre-votes are those that `preCandidate` has counted. */
+async function loadVotes(
+  source: NarrationSource,
+  preCandidate: NodeId | null,
+  term: Term,
+  fromNs: number,
+): Promise<CastVote[]> {
+  if (preCandidate === null) {
+    const votes = await loadEvents(source, { kinds: ['vote'], term }, fromNs);
+    return votes.map(({ source: voter, candidate, atNs }) => ({ voter, candidate, atNs }));
+  }
+  const tallies = await loadEvents(source, { kinds: ['tally'], sources: [preCandidate], term }, fromNs);
+  return tallies.flatMap(({ voter, granted, atNs }) => (granted ? { voter, candidate: preCandidate, atNs } : []));
+}
+
+function describeVotes(votes: readonly CastVote[], candidates: readonly NodeId[], verb: string | null): string {
+  const clauses = candidates.flatMap((candidate) => {
+    const voters = votes.filter((vote) => vote.candidate === candidate && vote.voter !== candidate);
+    if (voters.length === 0) return [];
+    const whom = candidates.length === 1 ? 'it' : candidate;
+    return `${formatNodes(voters.map(({ voter }) => voter))} ${verb ?? `voted for ${whom}`}`;
+  });
+  return clauses.length === 0 ? '' : `${clauses.join(', and ')}.`;
+}
+
+/** True if every candidate has lost so many votes to its rivals that it cannot win. */
+function isSplit({ state, info }: NarrationSource, votes: readonly CastVote[], candidates: readonly NodeId[]): boolean {
+  const voters = getClusterConfiguration(state.nodes)?.configuration ?? {
+    voters: state.nodes.map(({ id }) => id),
+    outgoing: [],
+  };
+  const canWin = (candidate: NodeId): boolean =>
+    formsQuorum(voters, readQuorums(info.options).prepare, (node) =>
+      votes.every((vote) => vote.voter !== node || vote.candidate === candidate),
+    );
+  return candidates.length > 1 && !candidates.some(canWin);
+}
+
+/** @param roles The role changes up to the latest win. */
+async function loadWin(source: NarrationSource, roles: readonly RoleEvent[]): Promise<Happening | null> {
+  const { words } = source;
+  const won = roles.at(-1);
+  if (won === undefined) return null;
+  const { source: leader, term, atNs } = won;
+  const candidacy = roles.findLast((one) => one.source === leader && one.to === 'candidate' && one.term === term);
+  const fromNs = candidacy?.atNs ?? atNs;
+  const [tallies, refusals] = await Promise.all([
+    loadEvents(source, { kinds: ['tally'], sources: [leader], term }, fromNs, atNs),
+    loadRefusals(source, VOTE_REQUESTS, fromNs, atNs),
+  ]);
+  const voters = tallies.flatMap(({ voter, granted, pre }) => (granted && !pre && voter !== leader ? voter : []));
+  const timedOut = candidacy !== undefined && hasTimedOut(candidacy, roles);
+  const votes = voters.length === 1 ? `a ${words.vote}` : words.votes;
+  const support = voters.length === 0 ? '' : ` with ${votes} from ${formatNodes(voters)}`;
+  const became = `became the leader of ${words.named(term)}`;
+  const adoption = describeAdoption(source, won);
+  const own = refusals.filter((one) => one.peer === leader && one.term === term);
+  const rest = joinSentences(describeRefusals(own, isPaxos(source) ? 'rejected it' : 'refused', source), adoption);
+  return {
+    topic: 'elected',
+    subject: term,
+    atNs,
+    text: joinSentences(`${leader}${timedOut ? ' timed out and' : ''} ${became}${support}.`, rest),
+    brief: joinSentences(`${leader} ${became}.`, adoption),
+    sequel: joinSentences(`${leader} ${timedOut ? 'had timed out and ' : ''}won ${words.named(term)}${support}.`, rest),
+  };
+}
+
+/** Names the writes of earlier ballots that a Multi-Paxos leader has proposed again. */
+function describeAdoption({ state, writes }: NarrationSource, { source: leader, term }: RoleEvent): string {
+  const log = state.nodes.find(({ id }) => id === leader)?.log ?? [];
+  const ranges = log.filter((range) => range.ballot === term && range.term !== term);
+  const adopted = writes.filter(({ entry }) =>
+    ranges.some((range) => range.term === entry?.term && range.first <= entry.index && entry.index <= range.last),
+  );
+  if (adopted.length === 0) return '';
+  return `${leader} had to adopt ${formatWrites(adopted)} from an earlier ballot.`;
+}
+
+async function loadStepDown(source: NarrationSource, roles: readonly RoleEvent[]): Promise<Happening | null> {
+  const event = roles.findLast(({ from, to }) => from === 'leader' && to !== 'leader');
+  if (event === undefined) return null;
+  const { words } = source;
+  const { source: node, atNs, reason } = event;
+  const cause = event.cause === undefined ? undefined : (await source.ask('event', { id: event.cause }))?.event;
+  const ledTerm = roles.findLast((one) => one.source === node && one.to === 'leader' && one.atNs <= atNs)?.term;
+  const why =
+    cause?.kind === 'deliver' && ledTerm !== undefined && cause.term > ledTerm
+      ? ` when it learned of ${words.named(cause.term)}`
+      : `: ${words.reason(reason).replace(/^has /, 'it had ')}`;
+  return { topic: 'step-down', subject: atNs, atNs, text: `${node} stepped down${why}.` };
+}

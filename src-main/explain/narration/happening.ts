@@ -1,0 +1,87 @@
+/** The types and helpers that all parts of a narration share. */
+import { formatList } from '../../api/index.ts';
+import type {
+  ClusterState,
+  EventFilter,
+  EventKind,
+  LogIndex,
+  Nanoseconds,
+  NodeId,
+  NodeState,
+  ProtocolVocabulary,
+  Term,
+  TraceInfo,
+  TraceQueryFunction,
+  WriteFate,
+} from '../../api/index.ts';
+import type { EventOf } from '../../trace/model/events.ts';
+import { sortNodes } from '../elections/describe-round.ts';
+
+export type Topic =
+  | 'fault'
+  | 'recovery'
+  | 'candidacy'
+  | 'elected'
+  | 'step-down'
+  | 'ballot'
+  | 'stored'
+  | 'committed'
+  | 'removed';
+
+/** One thing that has happened. Its texts are in the past tense, so they stay true. */
+export interface Happening {
+  readonly topic: Topic;
+  /** Tells the happenings of one topic apart, such as two writes or two terms. */
+  readonly subject: string | number;
+  /** The time of its latest event. */
+  readonly atNs: Nanoseconds;
+  /** Empty if the sentence of the incident describes it. */
+  readonly text: string;
+  /** A shorter text, for when a later happening follows. */
+  readonly brief?: string;
+  /** For an election: the text that follows the sentence of its failover. */
+  readonly sequel?: string;
+  /** When it began. Set only while it is in progress. */
+  readonly openSinceNs?: Nanoseconds;
+}
+
+export interface NarrationSource {
+  readonly ask: TraceQueryFunction;
+  readonly info: TraceInfo;
+  readonly words: ProtocolVocabulary;
+  /** The cluster at the time that is narrated. */
+  readonly state: ClusterState;
+  /** Earlier events are not narrated. */
+  readonly fromNs: Nanoseconds;
+  /** The writes made by steps or by hand. Empty under load. */
+  readonly writes: readonly WriteFate[];
+}
+
+/** Happenings that are at most this far apart are told together. */
+export const TOGETHER_NS = 3e9;
+const EVENTS_MAX = 100;
+
+/** Returns the latest events of some kinds, oldest first. By default, the range ends at the narrated time. */
+export async function loadEvents<Kind extends EventKind>(
+  source: NarrationSource,
+  filter: EventFilter & { kinds: Kind[] },
+  fromNs = source.fromNs,
+  untilNs = source.state.atNs,
+): Promise<EventOf<Kind>[]> {
+  const params = { fromNs, toNs: untilNs + 1, limit: EVENTS_MAX, newestFirst: true, filter };
+  const { events } = await source.ask('events', params);
+  return events.map(({ event }) => event as EventOf<Kind>).reverse();
+}
+
+export function formatNodes(nodes: readonly NodeId[]): string {
+  return formatList(sortNodes(nodes));
+}
+
+export function joinSentences(...sentences: readonly (string | false | null | undefined)[]): string {
+  return sentences.filter(Boolean).join(' ');
+}
+
+/** Returns the term of the entry that the node's log has at an index. */
+export function findEntryTerm({ log }: NodeState, index: LogIndex): Term | undefined {
+  return log.find(({ first, last }) => first <= index && index <= last)?.term;
+}
