@@ -230,8 +230,9 @@ export const FEATURES: Readonly<Record<string, Feature>> = {
   },
   'Cluster view and faults': {
     files: `src-renderer/features/cluster src-renderer/features/faults src-renderer/stores/control.ts
-      src-renderer/views/ClusterView.vue`,
-    tests: 'unit/window/cluster e2e/etcd e2e/faults e2e/views/paxos e2e/views/stories e2e/views/writes',
+      src-renderer/views/ClusterView.vue src-main/explain/narration`,
+    tests: `unit/window/cluster unit/narration e2e/etcd e2e/faults e2e/views/narration e2e/views/paxos
+      e2e/views/stories e2e/views/writes`,
   },
   Timeline: {
     files: `src-main/explain/drawing src-main/explain/timeline src-renderer/features/timeline

@@ -39,8 +39,13 @@ export async function loadBallotHappenings(source: NarrationSource): Promise<Hap
   const progressNs = events.findLast((event) => getBallot(event) === highest.ballot)?.atNs ?? highest.atNs;
   let text = progress;
   if (refusal && refusal.atNs > Math.max(progressNs, preempted?.atNs ?? 0)) {
-    const alike = refusals.filter(({ term, what, reason }) => term === refusal.term && what === refusal.what && reason === refusal.reason);
-    text = joinSentences(progress, describeRefusals(alike, `rejected ${refusal.peer}'s ${refusal.what}`, source));
+    const alike = refusals.filter(
+      ({ term, what, reason }) => term === refusal.term && what === refusal.what && reason === refusal.reason,
+    );
+    text = joinSentences(
+      progress,
+      describeRefusals(alike, `rejected ${refusal.peer}'s ${refusal.what}`, source),
+    );
   } else if (preempted && findProposal(events, highest.ballot) === undefined)
     text = joinSentences(describePreemption(source, preempted, events), progress);
   return [
@@ -61,7 +66,8 @@ function getBallot(event: SlotEvent): Term {
 
 function findProposal(events: readonly SlotEvent[], ballot: Term): BallotEvent | undefined {
   return events.find(
-    (event): event is BallotEvent => event.kind === 'ballot' && event.stage === 'proposed' && event.ballot === ballot,
+    (event): event is BallotEvent =>
+      event.kind === 'ballot' && event.stage === 'proposed' && event.ballot === ballot,
   );
 }
 
@@ -90,7 +96,11 @@ function describeProgress(source: NarrationSource, begun: BallotEvent, events: r
   );
 }
 
-function describePreemption(source: NarrationSource, event: BallotEvent, events: readonly SlotEvent[]): string {
+function describePreemption(
+  source: NarrationSource,
+  event: BallotEvent,
+  events: readonly SlotEvent[],
+): string {
   const { source: proposer, ballot, by, pauseMs = 0 } = event;
   const proposal = findProposal(events, ballot);
   const start = proposal ? `${proposer} ${describeProposal(source, proposal, events)}, but` : proposer;
@@ -99,7 +109,11 @@ function describePreemption(source: NarrationSource, event: BallotEvent, events:
 }
 
 /** Returns a predicate such as `had to adopt n2's value colour=green`. */
-function describeProposal(source: NarrationSource, proposal: BallotEvent, events: readonly SlotEvent[]): string {
+function describeProposal(
+  source: NarrationSource,
+  proposal: BallotEvent,
+  events: readonly SlotEvent[],
+): string {
   const { ballot, slot, reasonCode } = proposal;
   const accept = events.find((event) => event.kind === 'accept' && event.ballot === ballot);
   const write = accept?.kind === 'accept' ? findWrite(source, slot, accept.term) : undefined;
@@ -107,7 +121,9 @@ function describeProposal(source: NarrationSource, proposal: BallotEvent, events
   if (reasonCode === 'own-value') return `proposed its own value${label}`;
   const creator = write?.entry?.createdBy;
   if (!creator) return `had to adopt an earlier value${label}`;
-  return creator === proposal.source ? `had to keep its value${label}` : `had to adopt ${creator}'s value${label}`;
+  return creator === proposal.source
+    ? `had to keep its value${label}`
+    : `had to adopt ${creator}'s value${label}`;
 }
 
 function findWrite({ writes }: NarrationSource, slot: LogIndex, term: Term): WriteFate | undefined {

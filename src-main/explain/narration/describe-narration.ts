@@ -21,7 +21,7 @@ export interface NarratedTime {
 }
 
 /** Earlier happenings are left out if the text would be longer than this. */
-const LENGTH_MAX = 180;
+const LENGTH_MAX = 190;
 
 export function describeNarration(time: NarratedTime): string {
   const { info, state, narration, incident, isHeld } = time;
@@ -36,7 +36,12 @@ export function describeNarration(time: NarratedTime): string {
     if (contest) return `${competing}; the highest ballot is ${words.number(contest.highest)}.`;
     // An incident that is no outage leaves open whether the cluster works.
     const describeState = incident && isOutage(incident) ? describeMissingQuorum : describeClusterState;
-    return joinSentences(incident?.sentence, narration?.catchUp?.text, describeState(state, info), narration?.pending);
+    return joinSentences(
+      incident?.sentence,
+      narration?.catchUp?.text,
+      describeState(state, info),
+      narration?.pending,
+    );
   }
 
   // A fault or a candidacy leaves open who leads.
@@ -51,18 +56,32 @@ export function describeNarration(time: NarratedTime): string {
       describeStuckLeader(state, info, words) ||
       (isLeaderOpen && describeClusterState(state, info)));
   const opening = latest.topic === 'ballot' && competing && `${competing}.`;
-  const told = opening ? [latest.text] : tellHappenings(happenings, incident);
-  const write = (): string => joinSentences(opening, ...told, narration.catchUp?.text, standing);
+  const told = opening ? [latest.text] : tellHappenings(happenings, narration.catchUp?.text ?? '', incident);
+  const write = (): string => joinSentences(opening, ...told, standing);
   while (told.length > 1 && write().length > LENGTH_MAX) told.shift();
   return write();
 }
 
-/** An election that ended a failover begins with the incident, which says how long the failover took. */
-function tellHappenings(happenings: readonly Happening[], incident: NarratedTime['incident']): string[] {
+function tellHappenings(
+  happenings: readonly Happening[],
+  catchUp: string,
+  incident: NarratedTime['incident'],
+): string[] {
   const texts = happenings.map(({ text, brief = text }, at) => (at === happenings.length - 1 ? text : brief));
-  if (incident === null || selectClaims(incident.claims, 'leader-lost').length === 0) return texts;
-  const wins = selectClaims(incident.claims, 'leader-elected');
-  const at = happenings.findIndex(({ topic, atNs }) => topic === 'elected' && wins.some((win) => win.atNs === atNs));
-  if (at < 0) return texts;
-  return at === texts.length - 1 ? [joinSentences(incident.sentence, happenings[at]?.sequel)] : [incident.sentence, ...texts.slice(at + 1)];
+  // An election that ended a failover begins with the incident, which says how long the failover took.
+  const claims = incident?.claims ?? [];
+  const wins = selectClaims(claims, 'leader-lost').length > 0 ? selectClaims(claims, 'leader-elected') : [];
+  const wonAt = happenings.findIndex(
+    ({ topic, atNs }) => topic === 'elected' && wins.some((win) => win.atNs === atNs),
+  );
+  if (wonAt >= 0) {
+    texts.fill('', 0, wonAt);
+    texts[wonAt] = joinSentences(incident?.sentence, wonAt === texts.length - 1 && happenings[wonAt]?.sequel);
+  }
+  // Nodes catch up after they have removed their conflicting entries.
+  const at = Math.max(
+    0,
+    happenings.findLastIndex(({ topic }) => topic === 'step-down' || topic === 'removed'),
+  );
+  return texts.with(at, joinSentences(texts[at], catchUp));
 }

@@ -3,7 +3,14 @@ import { formsQuorum, hasBallots, readQuorums } from '../../api/index.ts';
 import type { NodeId, Term } from '../../api/index.ts';
 import type { EventOf } from '../../trace/model/events.ts';
 import { getClusterConfiguration } from '../wording/membership.ts';
-import { formatNodes, joinSentences, loadEvents, type Happening, type NarrationSource } from './happening.ts';
+import {
+  formatNodes,
+  formatReason,
+  joinSentences,
+  loadEvents,
+  type Happening,
+  type NarrationSource,
+} from './happening.ts';
 import { describeRefusals, loadRefusals } from './refusals.ts';
 import { canReachQuorum, isCutOff } from './standing.ts';
 import { formatWrites } from './writes.ts';
@@ -36,7 +43,9 @@ function getWantedTerm({ to, term }: RoleEvent): Term {
 function hasTimedOut(candidacy: RoleEvent, roles: readonly RoleEvent[]): boolean {
   if (candidacy.reasonCode === 'election-timeout') return true;
   if (candidacy.from !== 'pre-candidate' || candidacy.to !== 'candidate') return false;
-  const before = roles.slice(0, roles.indexOf(candidacy)).findLast(({ source }) => source === candidacy.source);
+  const before = roles
+    .slice(0, roles.indexOf(candidacy))
+    .findLast(({ source }) => source === candidacy.source);
   return before?.reasonCode === 'election-timeout';
 }
 
@@ -49,7 +58,8 @@ async function loadCandidacy(
   const { words, state, info } = source;
   const leader = state.nodes.find((node) => node.role === 'leader' && canReachQuorum(node, state, info));
   // Nodes that are cut off from a working leader time out again and again, which is news only once.
-  const isFutile = ({ source: node }: RoleEvent): boolean => leader !== undefined && isCutOff(leader.id, node, state);
+  const isFutile = ({ source: node }: RoleEvent): boolean =>
+    leader !== undefined && isCutOff(leader.id, node, state);
   const [first] = candidacies;
   const latest = candidacies.at(-1);
   if (first === undefined || latest === undefined) return null;
@@ -64,7 +74,8 @@ async function loadCandidacy(
   ]);
   // A vote for a rival already explains the refusal.
   const refusals = allRefusals.filter(
-    (one) => one.term === term && candidates.includes(one.peer) && !votes.some(({ voter }) => voter === one.source),
+    (one) =>
+      one.term === term && candidates.includes(one.peer) && !votes.some(({ voter }) => voter === one.source),
   );
   const timedOut = rivals.every((one) => hasTimedOut(one, roles)) ? ' timed out and' : '';
   const request = isPaxos(source)
@@ -79,7 +90,9 @@ async function loadCandidacy(
   );
   const faultNs = Math.max(0, ...state.faults.map(({ startedNs }) => startedNs));
   const firstFutile = isFutile(latest) && candidacies.find((one) => one.atNs >= faultNs && isFutile(one));
-  const atNs = firstFutile ? firstFutile.atNs : Math.max(...[latest, ...votes, ...refusals].map((one) => one.atNs));
+  const atNs = firstFutile
+    ? firstFutile.atNs
+    : Math.max(...[latest, ...votes, ...refusals].map((one) => one.atNs));
   return { topic: 'candidacy', subject: term, atNs, text, brief, openSinceNs: first.atNs };
 }
 
@@ -105,10 +118,16 @@ async function loadVotes(
     return votes.map(({ source: voter, candidate, atNs }) => ({ voter, candidate, atNs }));
   }
   const tallies = await loadEvents(source, { kinds: ['tally'], sources: [preCandidate], term }, fromNs);
-  return tallies.flatMap(({ voter, granted, atNs }) => (granted ? { voter, candidate: preCandidate, atNs } : []));
+  return tallies.flatMap(({ voter, granted, atNs }) =>
+    granted ? { voter, candidate: preCandidate, atNs } : [],
+  );
 }
 
-function describeVotes(votes: readonly CastVote[], candidates: readonly NodeId[], verb: string | null): string {
+function describeVotes(
+  votes: readonly CastVote[],
+  candidates: readonly NodeId[],
+  verb: string | null,
+): string {
   const clauses = candidates.flatMap((candidate) => {
     const voters = votes.filter((vote) => vote.candidate === candidate && vote.voter !== candidate);
     if (voters.length === 0) return [];
@@ -119,7 +138,11 @@ function describeVotes(votes: readonly CastVote[], candidates: readonly NodeId[]
 }
 
 /** True if every candidate has lost so many votes to its rivals that it cannot win. */
-function isSplit({ state, info }: NarrationSource, votes: readonly CastVote[], candidates: readonly NodeId[]): boolean {
+function isSplit(
+  { state, info }: NarrationSource,
+  votes: readonly CastVote[],
+  candidates: readonly NodeId[],
+): boolean {
   const voters = getClusterConfiguration(state.nodes)?.configuration ?? {
     voters: state.nodes.map(({ id }) => id),
     outgoing: [],
@@ -137,27 +160,37 @@ async function loadWin(source: NarrationSource, roles: readonly RoleEvent[]): Pr
   const won = roles.at(-1);
   if (won === undefined) return null;
   const { source: leader, term, atNs } = won;
-  const candidacy = roles.findLast((one) => one.source === leader && one.to === 'candidate' && one.term === term);
+  const candidacy = roles.findLast(
+    (one) => one.source === leader && one.to === 'candidate' && one.term === term,
+  );
   const fromNs = candidacy?.atNs ?? atNs;
   const [tallies, refusals] = await Promise.all([
     loadEvents(source, { kinds: ['tally'], sources: [leader], term }, fromNs, atNs),
     loadRefusals(source, VOTE_REQUESTS, fromNs, atNs),
   ]);
-  const voters = tallies.flatMap(({ voter, granted, pre }) => (granted && !pre && voter !== leader ? voter : []));
+  const voters = tallies.flatMap(({ voter, granted, pre }) =>
+    granted && !pre && voter !== leader ? voter : [],
+  );
   const timedOut = candidacy !== undefined && hasTimedOut(candidacy, roles);
   const votes = voters.length === 1 ? `a ${words.vote}` : words.votes;
   const support = voters.length === 0 ? '' : ` with ${votes} from ${formatNodes(voters)}`;
   const became = `became the leader of ${words.named(term)}`;
   const adoption = describeAdoption(source, won);
   const own = refusals.filter((one) => one.peer === leader && one.term === term);
-  const rest = joinSentences(describeRefusals(own, isPaxos(source) ? 'rejected it' : 'refused', source), adoption);
+  const rest = joinSentences(
+    describeRefusals(own, isPaxos(source) ? 'rejected it' : 'refused', source),
+    adoption,
+  );
   return {
     topic: 'elected',
     subject: term,
     atNs,
     text: joinSentences(`${leader}${timedOut ? ' timed out and' : ''} ${became}${support}.`, rest),
     brief: joinSentences(`${leader} ${became}.`, adoption),
-    sequel: joinSentences(`${leader} ${timedOut ? 'had timed out and ' : ''}won ${words.named(term)}${support}.`, rest),
+    sequel: joinSentences(
+      `${leader} ${timedOut ? 'had timed out and ' : ''}won ${words.named(term)}${support}.`,
+      rest,
+    ),
   };
 }
 
@@ -166,7 +199,9 @@ function describeAdoption({ state, writes }: NarrationSource, { source: leader, 
   const log = state.nodes.find(({ id }) => id === leader)?.log ?? [];
   const ranges = log.filter((range) => range.ballot === term && range.term !== term);
   const adopted = writes.filter(({ entry }) =>
-    ranges.some((range) => range.term === entry?.term && range.first <= entry.index && entry.index <= range.last),
+    ranges.some(
+      (range) => range.term === entry?.term && range.first <= entry.index && entry.index <= range.last,
+    ),
   );
   if (adopted.length === 0) return '';
   return `${leader} had to adopt ${formatWrites(adopted)} from an earlier ballot.`;
@@ -177,11 +212,14 @@ async function loadStepDown(source: NarrationSource, roles: readonly RoleEvent[]
   if (event === undefined) return null;
   const { words } = source;
   const { source: node, atNs, reason } = event;
-  const cause = event.cause === undefined ? undefined : (await source.ask('event', { id: event.cause }))?.event;
-  const ledTerm = roles.findLast((one) => one.source === node && one.to === 'leader' && one.atNs <= atNs)?.term;
+  const cause =
+    event.cause === undefined ? undefined : (await source.ask('event', { id: event.cause }))?.event;
+  const ledTerm = roles.findLast(
+    (one) => one.source === node && one.to === 'leader' && one.atNs <= atNs,
+  )?.term;
   const why =
     cause?.kind === 'deliver' && ledTerm !== undefined && cause.term > ledTerm
       ? ` when it learned of ${words.named(cause.term)}`
-      : `: ${words.reason(reason).replace(/^has /, 'it had ')}`;
+      : `: ${formatReason(reason, words)}`;
   return { topic: 'step-down', subject: atNs, atNs, text: `${node} stepped down${why}.` };
 }

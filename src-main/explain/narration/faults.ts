@@ -3,7 +3,14 @@ import { findRunningLeader, isNodeDown, takesNodeDown } from '../../api/index.ts
 import type { FaultRow, LogIndex, Nanoseconds, NodeId } from '../../api/index.ts';
 import { formatLinkName, listLinksBetweenGroups } from '../../trace/model/faults/links.ts';
 import { WINDOW_NS } from '../causes/time-windows.ts';
-import { findEntryTerm, formatNodes, joinSentences, loadEvents, type Happening, type NarrationSource } from './happening.ts';
+import {
+  findEntryTerm,
+  formatNodes,
+  joinSentences,
+  loadEvents,
+  type Happening,
+  type NarrationSource,
+} from './happening.ts';
 
 /** A restart or the end of a fault. */
 export interface Recovery extends Happening {
@@ -12,9 +19,14 @@ export interface Recovery extends Happening {
 }
 
 /** Returns the latest fault or exit of a node, and the latest recovery. */
-export async function loadFaultHappenings(source: NarrationSource): Promise<{ fault: Happening | null; recovery: Recovery | null }> {
+export async function loadFaultHappenings(
+  source: NarrationSource,
+): Promise<{ fault: Happening | null; recovery: Recovery | null }> {
   const { ask, state } = source;
-  const [{ faults }, starts] = await Promise.all([ask('faults', {}), loadEvents(source, { kinds: ['node-started'] })]);
+  const [{ faults }, starts] = await Promise.all([
+    ask('faults', {}),
+    loadEvents(source, { kinds: ['node-started'] }),
+  ]);
   const started = faults.findLast((fault) => fault.fromNs <= state.atNs && !takesNodeDown(fault));
   const downNs = Math.max(-1, ...state.nodes.filter(isNodeDown).map(({ statusSinceNs }) => statusSinceNs));
   const atNs = Math.max(downNs, started?.fromNs ?? -1);
@@ -30,7 +42,10 @@ export async function loadFaultHappenings(source: NarrationSource): Promise<{ fa
       incarnation > 1 ? { atNs: startedNs, targets: [node], text: null } : [],
     ),
   ].sort((a, b) => a.atNs - b.atNs);
-  return { fault: atNs < 0 ? null : { topic: 'fault', subject: atNs, atNs, text }, recovery: joinRecoveries(recoveries) };
+  return {
+    fault: atNs < 0 ? null : { topic: 'fault', subject: atNs, atNs, text },
+    recovery: joinRecoveries(recoveries),
+  };
 }
 
 /** Joins the latest recovery with those at the same time, as after _Heal all_. One without a text is a restart. */
@@ -42,11 +57,14 @@ function joinRecoveries(
   const together = recoveries.filter((one) => atNs - one.atNs < WINDOW_NS.simultaneous);
   const restarted = together.flatMap(({ text, targets }) => (text === null ? targets : []));
   const ends = [...new Set(together.flatMap(({ text }) => text ?? []))];
-  const text = joinSentences(
-    ...ends,
-    restarted.length > 0 && `${formatNodes(restarted)} restarted.`,
-  );
-  return { topic: 'recovery', subject: atNs, atNs, text, targets: together.flatMap(({ targets }) => targets) };
+  const text = joinSentences(...ends, restarted.length > 0 && `${formatNodes(restarted)} restarted.`);
+  return {
+    topic: 'recovery',
+    subject: atNs,
+    atNs,
+    text,
+    targets: together.flatMap(({ targets }) => targets),
+  };
 }
 
 /** Returns an empty text unless the fault divides the cluster into two sides. */
@@ -80,7 +98,10 @@ export interface CatchUp {
 }
 
 /** Returns null if the nodes that the recovery affected had missed no committed entry. */
-export async function loadCatchUp(source: NarrationSource, { atNs, targets }: Recovery): Promise<CatchUp | null> {
+export async function loadCatchUp(
+  source: NarrationSource,
+  { atNs, targets }: Recovery,
+): Promise<CatchUp | null> {
   const before = (await source.ask('stateAt', { atNs })).nodes;
   const [furthest] = before.toSorted((a, b) => b.commit - a.commit);
   if (furthest === undefined) return null;
@@ -93,7 +114,8 @@ export async function loadCatchUp(source: NarrationSource, { atNs, targets }: Re
       (node.lastIndex < goal || findEntryTerm(node, goal) !== findEntryTerm(furthest, goal)),
   );
   if (behind.length === 0) return null;
-  const isCaughtUp = (node: NodeId): boolean => source.state.nodes.some(({ id, commit }) => id === node && commit >= goal);
+  const isCaughtUp = (node: NodeId): boolean =>
+    source.state.nodes.some(({ id, commit }) => id === node && commit >= goal);
   const nodes = behind.map(({ id }) => id).filter(isCaughtUp);
   if (nodes.length === 0) return { text: '', goal };
   const snapshots = await loadEvents(source, { kinds: ['restore'], sources: nodes }, atNs + 1);

@@ -77,6 +77,11 @@ export function formatNodes(nodes: readonly NodeId[]): string {
   return formatList(sortNodes(nodes));
 }
 
+/** Adds the subject that some recorded reasons lack, such as `has not heard from a quorum`. */
+export function formatReason(reason: string, words: ProtocolVocabulary, subject = 'it'): string {
+  return words.reason(reason).replace(/^(?:has |(?=heard |already ))/, `${subject} had `);
+}
+
 export function joinSentences(...sentences: readonly (string | false | null | undefined)[]): string {
   return sentences.filter(Boolean).join(' ');
 }

@@ -1,6 +1,13 @@
 /** Finds the latest things that matter at one time of a run. */
 import { formatWrite, getVocabulary, LISTED_FATES_MAX, MANUAL_CLIENT } from '../../api/index.ts';
-import type { ClusterState, LogIndex, Nanoseconds, TraceInfo, TraceQueryFunction, WriteFate } from '../../api/index.ts';
+import type {
+  ClusterState,
+  LogIndex,
+  Nanoseconds,
+  TraceInfo,
+  TraceQueryFunction,
+  WriteFate,
+} from '../../api/index.ts';
 import { getResultsStartNs } from '../../trace/model/given-logs-start.ts';
 import { loadBallotHappenings } from './ballots.ts';
 import { loadElectionHappenings } from './elections.ts';
@@ -26,11 +33,17 @@ const LATER_OPERATIONS_MAX = 5_000;
 /** True if the trace records every decision of its nodes, as that of the lab's own nodes does. */
 export function canNarrate({ system, coverage }: TraceInfo): boolean {
   const { roles, votes, logs, commits, clients, faults } = coverage;
-  return system === undefined && [roles, votes, logs, commits, clients, faults].every((level) => level === 'full');
+  return (
+    system === undefined && [roles, votes, logs, commits, clients, faults].every((level) => level === 'full')
+  );
 }
 
 /** Narrates the time of `state`. The trace must have all events up to that time. */
-export async function loadNarration(ask: TraceQueryFunction, info: TraceInfo, state: ClusterState): Promise<Narration> {
+export async function loadNarration(
+  ask: TraceQueryFunction,
+  info: TraceInfo,
+  state: ClusterState,
+): Promise<Narration> {
   const { atNs } = state;
   const words = getVocabulary(info.protocol, info.coverage);
   // What happened before a discarded time range is not known to be the latest.
@@ -57,7 +70,11 @@ async function loadWrites(ask: TraceQueryFunction, atNs: Nanoseconds): Promise<W
   const { writes } = await ask('fates', { atNs });
   if (writes.length < LISTED_FATES_MAX) return writes;
   const range = { fromNs: writes.at(-1)?.invokedNs ?? 0, toNs: atNs + 1 };
-  const { operations } = await ask('operations', { ...range, client: MANUAL_CLIENT, limit: LATER_OPERATIONS_MAX });
+  const { operations } = await ask('operations', {
+    ...range,
+    client: MANUAL_CLIENT,
+    limit: LATER_OPERATIONS_MAX,
+  });
   const recent = operations.slice(-LISTED_FATES_MAX).map(({ id }) => id);
   return (await ask('fates', { atNs, operations: recent })).writes;
 }
@@ -76,7 +93,10 @@ function selectLatest(happenings: readonly Happening[]): Happening[] {
  *
  * @param goal The commit index that lagging nodes have to reach.
  */
-export function getNarrationKey({ nodes, faults, clients, operations }: ClusterState, goal: LogIndex = 0): string {
+export function getNarrationKey(
+  { nodes, faults, clients, operations }: ClusterState,
+  goal: LogIndex = 0,
+): string {
   const isLoaded = clients > 0;
   const isElecting = nodes.some(({ role }) => role === 'candidate' || role === 'pre-candidate');
   return JSON.stringify([
@@ -84,8 +104,10 @@ export function getNarrationKey({ nodes, faults, clients, operations }: ClusterS
     isLoaded || operations,
     nodes.map((node) => [
       [node.status, node.role, node.commit >= goal],
-      node.role === 'proposer' || [node.term, node.votedFor, node.votes, node.leader],
-      isLoaded ? isElecting && node.refusedLogs : [node.term, node.error, node.ownBallot, node.log, node.commit, node.lastSyncNs],
+      node.role === 'proposer' || [node.term, node.votedFor, node.votes, node.leader, node.log.at(-1)?.term],
+      isLoaded
+        ? isElecting && node.error
+        : [node.term, node.error, node.ownBallot, node.log, node.commit, node.lastSyncNs],
     ]),
   ]);
 }

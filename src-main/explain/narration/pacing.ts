@@ -17,6 +17,8 @@ export function getHoldMs(shown: Narration, next: Narration, shownForMs: number)
   if (latest === undefined || isOutdated) return 0;
   const openMs = latest.openSinceNs === undefined ? Infinity : (next.atNs - latest.openSinceNs) / 1e6;
   const isAnother =
-    FREQUENT_TOPICS.includes(latest.topic) && latest.topic === before?.topic && latest.subject !== before.subject;
+    FREQUENT_TOPICS.includes(latest.topic) &&
+    latest.topic === before?.topic &&
+    latest.subject !== before.subject;
   return Math.max(0, SETTLING_MS - openMs, isAnother ? READING_MS - shownForMs : 0);
 }

@@ -2,7 +2,7 @@
 import type { Nanoseconds, Term } from '../../api/index.ts';
 import type { EventOf } from '../../trace/model/events.ts';
 import { isRejectionByPeer } from '../../trace/model/rejections.ts';
-import { formatNodes, loadEvents, type NarrationSource } from './happening.ts';
+import { formatNodes, formatReason, loadEvents, type NarrationSource } from './happening.ts';
 
 /** `source` refused a request that `peer` had made in `term`. */
 export type Refusal = EventOf<'refuse'> & { readonly term: Term };
@@ -28,16 +28,23 @@ export async function loadRefusals(
 }
 
 /** Returns one sentence per reason, such as `n2 and n3 refused, because their logs were newer.` */
-export function describeRefusals(refusals: readonly Refusal[], verb: string, { words }: NarrationSource): string {
+export function describeRefusals(
+  refusals: readonly Refusal[],
+  verb: string,
+  { words }: NarrationSource,
+): string {
   // Reasons that differ only in a measured time, as those of leader stickiness do, count as one.
-  const groups = Map.groupBy(refusals, ({ reasonCode, reason }) => reasonCode ?? reason.replace(/\d+ ms/, ''));
+  const groups = Map.groupBy(
+    refusals,
+    ({ reasonCode, reason }) => reasonCode ?? reason.replace(/\d+ ms/, ''),
+  );
   const sentences = [...groups.values()].slice(0, REASONS_MAX).map((group) => {
     const [{ reasonCode, reason }] = group as [Refusal];
     const nodes = [...new Set(group.map(({ source }) => source))];
     const refused = `${formatNodes(nodes)} ${verb}`;
     if (reasonCode === 'log-behind')
       return `${refused}, because ${nodes.length === 1 ? 'its log was' : 'their logs were'} more up to date.`;
-    return `${refused}: ${words.reason(reason)}.`;
+    return `${refused}: ${formatReason(reason, words, nodes.length === 1 ? 'it' : 'they')}.`;
   });
   return sentences.join(' ');
 }

@@ -34,16 +34,21 @@ export function describePendingWrites(source: NarrationSource, latest: Happening
   for (const leader of listStuckLeaders(state, info)) {
     const own = pending.filter(({ entry }) => entry?.createdBy === leader.id && entry.term === leader.term);
     if (own.length === 0) continue;
-    const commit = (what: string): string => (hasBallots(info.protocol) ? `get ${what} chosen` : `commit ${what}`);
+    const commit = (what: string): string =>
+      hasBallots(info.protocol) ? `get ${what} chosen` : `commit ${what}`;
     return own.length === 1 && own[0]?.operation === latest?.subject
       ? `${leader.id} cannot ${commit('it')} without a quorum.`
       : `${leader.id} still cannot ${commit(formatWrites(own))}.`;
   }
-  const write = pending.find(({ operation }) => operation === latest?.subject) ?? pending.toSorted((a, b) => a.nodes.length - b.nodes.length).at(-1);
+  const write =
+    pending.find(({ operation }) => operation === latest?.subject) ??
+    pending.toSorted((a, b) => a.nodes.length - b.nodes.length).at(-1);
   if (write === undefined || latest?.topic === 'ballot') return '';
   const isReplaced = write.replacedBy?.isCommitted === true;
   if (write.operation === latest?.subject && !isReplaced) return `It is not ${words.committed} yet.`;
-  const rest = isReplaced ? `another ${words.value} is ${words.committed} in its place` : `is not ${words.committed}`;
+  const rest = isReplaced
+    ? `another ${words.value} is ${words.committed} in its place`
+    : `is not ${words.committed}`;
   return `${formatWrite(write, 'label')} is on ${formatShare(write.nodes.length, state)}, but ${rest}.`;
 }
 

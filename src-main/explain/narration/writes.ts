@@ -13,9 +13,9 @@ export async function loadWriteHappenings(source: NarrationSource): Promise<Happ
 
 /** Returns `lamp=red`, `a=1 and b=2` or `three writes`. */
 export function formatWrites(writes: readonly WriteFate[]): string {
-  return writes.length > NAMED_WRITES_MAX
-    ? spellCount(writes.length, 'write')
-    : formatList(writes.map((write) => formatWrite(write, 'label')));
+  const labels = writes.map((write) => formatWrite(write, 'label'));
+  const isNamed = labels.length <= NAMED_WRITES_MAX && new Set(labels).size === labels.length;
+  return isNamed ? formatList(labels) : spellCount(writes.length, 'write');
 }
 
 /** Returns a phrase such as `three of five nodes`. */
@@ -34,23 +34,28 @@ function findLatest(
 }
 
 function findStored({ writes, words, state, info }: NarrationSource): Happening | null {
-  const latest = findLatest(writes.filter(({ fate }) => fate === 'pending'), 'storedNs');
+  const latest = findLatest(
+    writes.filter(({ fate }) => fate === 'pending'),
+    'storedNs',
+  );
   const entry = latest?.write.entry;
   // In basic Paxos, the ballot says the same.
   if (!latest || !entry?.createdBy || !words.isLed) return null;
   const { write, atNs } = latest;
   const label = formatWrite(write, 'label');
   const share = formatShare(write.mostNodes, state);
-  const text =
-    !hasBallots(info.protocol)
-      ? `${entry.createdBy} received ${label} and stored it on ${share}.`
-      : `${entry.createdBy} proposed ${label} for slot ${entry.index}, and ${share} accepted it.`;
-  return { topic: 'stored', subject: write.operation, atNs, text, openSinceNs: atNs };
+  const text = !hasBallots(info.protocol)
+    ? `${entry.createdBy} received ${label} and stored it on ${share}.`
+    : `${entry.createdBy} proposed ${label} for slot ${entry.index}, and ${share} accepted it.`;
+  return { topic: 'stored', subject: write.operation, atNs, text, brief: '', openSinceNs: atNs };
 }
 
 async function loadCommitted(source: NarrationSource): Promise<Happening | null> {
   const { writes, state, info } = source;
-  const latest = findLatest(writes.filter(({ fate }) => fate === 'committed'), 'committedNs');
+  const latest = findLatest(
+    writes.filter(({ fate }) => fate === 'committed'),
+    'committedNs',
+  );
   const entry = latest?.write.entry;
   if (!latest || !entry) return null;
   const { write, atNs } = latest;
@@ -66,7 +71,11 @@ async function loadCommitted(source: NarrationSource): Promise<Happening | null>
   const commits = await loadEvents(source, { kinds: ['commit'] }, atNs, atNs);
   const leader = commits.find(({ from, to }) => from < entry.index && entry.index <= to)?.source;
   const together = writes.filter(({ fate, committedNs }) => fate === 'committed' && committedNs === atNs);
-  const labels = together.every(({ tookEffect, mostNodes }) => tookEffect !== false && mostNodes === write.mostNodes) ? formatWrites(together) : label;
+  const labels = together.every(
+    ({ tookEffect, mostNodes }) => tookEffect !== false && mostNodes === write.mostNodes,
+  )
+    ? formatWrites(together)
+    : label;
   const committed = `${leader ?? 'The leader'} committed ${labels}`;
   return { ...happening, text: `${committed} on ${share}${end}`, brief: `${committed}${end}` };
 }
@@ -86,7 +95,11 @@ async function loadRemoved(source: NarrationSource): Promise<Happening | null> {
   return { topic: 'removed', subject: write.operation, atNs, text: describeGone(source, write, alike) };
 }
 
-function describeGone({ words, info }: NarrationSource, write: WriteFate, alike: readonly WriteFate[]): string {
+function describeGone(
+  { words, info }: NarrationSource,
+  write: WriteFate,
+  alike: readonly WriteFate[],
+): string {
   const { fate, committedNs, removedFrom, replacedBy } = write;
   const labels = formatWrites(alike);
   const was = alike.length === 1 ? 'was' : 'were';
@@ -94,8 +107,9 @@ function describeGone({ words, info }: NarrationSource, write: WriteFate, alike:
     return `The cluster lost ${labels}, which had been ${committedNs === null ? 'acknowledged' : words.committed}.`;
   const uncommitted = `${labels}, which ${was} not ${words.committed}`;
   const nodes = formatNodes(removedFrom);
-  if (!hasBallots(info.protocol) || alike.length > 1 || !replacedBy?.label) return `${nodes} removed ${uncommitted}.`;
-  return `${nodes} removed ${uncommitted}, and stored ${replacedBy.label} in its place.`;
+  if (!hasBallots(info.protocol) || alike.length > 1 || !replacedBy?.label)
+    return `${nodes} removed ${uncommitted}.`;
+  return `${nodes} replaced ${uncommitted}, with ${replacedBy.label}.`;
 }
 
 /** Covers the entries of a workload, and a write that other nodes still have. */
@@ -109,7 +123,10 @@ async function loadTruncation(source: NarrationSource): Promise<Happening | null
   );
   const named = source.writes.filter(
     ({ entry, removedFrom }) =>
-      entry && first <= entry.index && entry.index <= last && nodes.every((node) => removedFrom.includes(node)),
+      entry &&
+      first <= entry.index &&
+      entry.index <= last &&
+      nodes.every((node) => removedFrom.includes(node)),
   );
   const what = named.length > 0 ? formatWrites(named) : pluralize(last - first + 1, 'entry', 'entries');
   const text = `${formatNodes(nodes)} removed ${what}, which conflicted with the leader's log.`;

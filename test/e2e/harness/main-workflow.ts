@@ -14,7 +14,10 @@ export async function followMainWorkflow(page: Page): Promise<number> {
   const story = new RegExp(`n${first.number} was killed, and n${second.number} took over`);
   await page.getByTestId('cluster-sentence').filter({ hasText: story }).waitFor({ timeout: WAIT_MS });
   await person.click(button('Replay the election'));
-  await page.getByTestId('cluster-sentence').getByRole('button', { name: 'Back to live' }).waitFor({ timeout: WAIT_MS });
+  await page
+    .getByTestId('cluster-sentence')
+    .getByRole('button', { name: 'Back to live' })
+    .waitFor({ timeout: WAIT_MS });
   await expectAccessible(page);
 
   await person.click(button('Stop run'));

@@ -29,7 +29,16 @@ export async function narrateRun(ask: TraceQueryFunction): Promise<Moment[]> {
 
 async function listTimes(ask: TraceQueryFunction, endNs: Nanoseconds): Promise<Nanoseconds[]> {
   const groups = [
-    ['role', 'tally', 'truncate', 'fault-started', 'fault-ended', 'node-started', 'process-exited', 'restore'],
+    [
+      'role',
+      'tally',
+      'truncate',
+      'fault-started',
+      'fault-ended',
+      'node-started',
+      'process-exited',
+      'restore',
+    ],
     ['vote', 'ballot', 'refuse'],
     ['append', 'accept', 'choose', 'commit'],
   ] as const;
@@ -41,4 +50,25 @@ async function listTimes(ask: TraceQueryFunction, endNs: Nanoseconds): Promise<N
     for (const [at, { event }] of events.entries()) if (at % step === 0) times.add(event.atNs);
   }
   return [...times].sort((a, b) => a - b);
+}
+
+/** Returns a scenario that cuts the leader n1 and its follower n2 off, writes to both sides, and heals. */
+export function bothSides(protocol: 'raft' | 'paxos'): object {
+  const steps = [
+    protocol === 'raft' ? { transfer: 'n1' } : { campaign: 'n1' },
+    {
+      at: '3s',
+      partition: {
+        groups: [
+          ['n1', 'n2'],
+          ['n3', 'n4', 'n5'],
+        ],
+      },
+    },
+    { at: '9s', put: { key: 'lamp', value: 'red', node: 'n1', only: true, awaited: false } },
+    { at: '15s', put: { key: 'lamp', value: 'green', node: 'n3', awaited: false } },
+    { at: '20s', heal: 'all' },
+    { at: '25s', end: 'run' },
+  ];
+  return { cluster: { nodes: 5, protocol, profile: 'workshop' }, steps };
 }

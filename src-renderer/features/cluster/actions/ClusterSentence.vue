@@ -68,7 +68,9 @@ function describeFreeze(): Statement {
 
 function listBallotLinks(): Statement['links'] {
   const contest = findCompetingProposers(displayed.nodes);
-  return contest ? [{ label: 'Show the ballot', run: () => selection.select('ballot', String(contest.highest)) }] : [];
+  return contest
+    ? [{ label: 'Show the ballot', run: () => selection.select('ballot', String(contest.highest)) }]
+    : [];
 }
 
 /** Returns the election that ends the current incident, or else the one that the current leader won. */
@@ -109,11 +111,11 @@ const statement = computed<Statement>(() => {
   // A caption says how a round ended, so it gives way to the next round.
   const latest = narration.value?.happenings.at(-1);
   const isNextRound = latest?.topic === 'candidacy' && latest.atNs > cursor.captionNs;
-  if (cursor.caption !== undefined && !isNextRound) return { text: cursor.caption, links: listElectionLinks() };
+  if (cursor.caption !== undefined && !isNextRound)
+    return { text: cursor.caption, links: listElectionLinks() };
   if (isFrozen.value) return describeFreeze();
   const given = describeGivenLogsState(state);
-  if (given)
-    return { text: given, links: state.givenLogs?.election?.isWon ? listElectionLinks() : [] };
+  if (given) return { text: given, links: state.givenLogs?.election?.isWon ? listElectionLinks() : [] };
   // The user may just have delivered enough messages for a commit, so do not claim that none was possible.
   const isInterrupted = history.interruption !== null && (history.interruption.toNs ?? Infinity) > atNs;
   const isHeld = isInterrupted && displayed.faults.some(({ type }) => type === 'hold');

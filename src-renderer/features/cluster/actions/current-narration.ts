@@ -28,7 +28,8 @@ export function useCurrentNarration(): ShallowRef<Narration | null> {
   const goal = ref<number>();
   const key = computed(() => {
     const { state } = displayed;
-    if (!state || !run.info || !canNarrate(run.info) || (run.live && visibility.value === 'hidden')) return null;
+    if (!state || !run.info || !canNarrate(run.info) || (run.live && visibility.value === 'hidden'))
+      return null;
     return cursor.atEdge ? getNarrationKey(state, goal.value) : state.atNs;
   });
   /** True if the last load found the trace file behind the displayed state. */
@@ -48,7 +49,9 @@ export function useCurrentNarration(): ShallowRef<Narration | null> {
       const recorded =
         state && state.atNs <= info.durationNs ? state : await ask('stateAt', { atNs: info.durationNs });
       isBehind =
-        run.live && state !== null && getNarrationKey(recorded, goal.value) !== getNarrationKey(state, goal.value);
+        run.live &&
+        state !== null &&
+        getNarrationKey(recorded, goal.value) !== getNarrationKey(state, goal.value);
       const narration = await loadNarration(ask, info, recorded);
       tookMs = performance.now() - startedMs;
       return narration;
@@ -73,7 +76,8 @@ export function useCurrentNarration(): ShallowRef<Narration | null> {
     clearTimeout(timer);
     // After an error, the sentence falls back to the state of the cluster.
     const next = error.value === null ? answer.value : null;
-    const holdMs = cursor.atEdge && shown.value && next ? getHoldMs(shown.value, next, performance.now() - shownAtMs) : 0;
+    const holdMs =
+      cursor.atEdge && shown.value && next ? getHoldMs(shown.value, next, performance.now() - shownAtMs) : 0;
     if (holdMs > 0) timer = setTimeout(() => show(next), holdMs);
     else show(next);
   });
