@@ -118,7 +118,9 @@ export async function loadCatchUp(
     source.state.nodes.some(({ id, commit }) => id === node && commit >= goal);
   const nodes = behind.map(({ id }) => id).filter(isCaughtUp);
   if (nodes.length === 0) return { text: '', goal };
-  const snapshots = await loadEvents(source, { kinds: ['restore'], sources: nodes }, atNs + 1);
-  const bySnapshot = nodes.every((node) => snapshots.some((event) => event.source === node));
+  const snapshots = await loadEvents(source, { kinds: ['snapshot'], notable: true, sources: nodes }, atNs);
+  const bySnapshot = nodes.every((node) =>
+    snapshots.some((event) => event.source === node && event.stage === 'installed'),
+  );
   return { text: `${formatNodes(nodes)} caught up${bySnapshot ? ' from a snapshot' : ''}.`, goal };
 }

@@ -40,10 +40,15 @@ inWindow('desktop', 'the sentence above a live cluster', (open) => {
     await enterInConsole(page, `put lamp red --to ${old}`);
     await expectSentence('red', `${old} cannot commit it without a quorum.`);
     await lab.healOne(/Heal/);
-    await expectSentence('healed', /stepped down.* removed lamp=red, which was not committed\..* caught up\./);
+    await expectSentence(
+      'healed',
+      /stepped down.* removed lamp=red, which was not committed\..* caught up\./,
+    );
 
     await sentence.getByRole('button', { name: 'Replay the election' }).click();
-    await expect.poll(() => sentence.innerText(), WAIT).toMatch(/asked for votes in term \d+\. n\d.* voted for it\./);
+    await expect
+      .poll(() => sentence.innerText(), WAIT)
+      .toMatch(/asked for votes in term \d+\. n\d.* voted for it\./);
     await takeScreenshot(window, 'narration-replay', 1);
     await sentence.getByRole('button', { name: 'Back to live' }).click();
     await expect.poll(() => sentence.innerText(), WAIT).toContain('removed lamp=red');

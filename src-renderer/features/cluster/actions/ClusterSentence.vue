@@ -5,6 +5,7 @@ import { selectClaims } from '../../../../src-main/api/index.ts';
 import type { ElectionRow, Slowdown } from '../../../../src-main/api/index.ts';
 import { describeGivenLogsState } from '../../../../src-main/explain/elections/describe-trial-election.ts';
 import { describeNarration } from '../../../../src-main/explain/narration/describe-narration.ts';
+import { joinSentences } from '../../../../src-main/explain/narration/happening.ts';
 import { describeOngoingSlowdown } from '../../../../src-main/explain/slowdowns/describe-slowdowns.ts';
 import { isAboutLeader } from '../../../../src-main/explain/summary/describe-claims.ts';
 import { findCompetingProposers } from '../../../../src-main/explain/wording/ballots.ts';
@@ -59,7 +60,11 @@ function describeFreeze(): Statement {
   const finding = cursor.atEdge ? (checks.live?.frozenAt ?? null) : null;
   const resume = control.ready === true ? [linkTo('Resume', 'held.freeze')] : [];
   if (held.isAwaitingMessage) return { text: 'The clocks run until a node sends a message…', links: resume };
-  if (finding === null) return { text: 'The cluster is frozen: its clocks are stopped.', links: resume };
+  if (finding === null) {
+    // The user can still deliver messages, and the nodes then vote and commit.
+    const since = narration.value?.happenings.at(-1)?.text;
+    return { text: joinSentences('The cluster is frozen: its clocks are stopped.', since), links: resume };
+  }
   return {
     text: `The cluster is frozen at a finding: ${getRuleName(finding.rule)}.`,
     links: [linkTo('Show finding', 'go.checks'), ...resume],
@@ -166,7 +171,7 @@ watch(
 <template>
   <p
     ref="paragraph"
-    class="text-title data-dense:-my-1 data-dense:text-body data-dense:leading-4"
+    class="min-h-10 content-center text-title data-dense:-my-1 data-dense:min-h-12 data-dense:text-body data-dense:leading-4"
     :data-testid="isFrozen ? 'frozen' : 'cluster-sentence'"
   >
     <span class="mr-2"><NamedText :text="statement.text" :names="names" /></span>{{ ' ' }}
