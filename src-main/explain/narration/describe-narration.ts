@@ -34,8 +34,9 @@ export function describeNarration(time: NarratedTime): string {
   if (narration === null || latest === undefined) {
     if (held) return joinSentences(held, narration?.pending);
     if (contest) return `${competing}; the highest ballot is ${words.number(contest.highest)}.`;
-    // An incident that is no outage leaves open whether the cluster works.
-    const describeState = incident && isOutage(incident) ? describeMissingQuorum : describeClusterState;
+    // An incident that is no outage leaves open whether the cluster works. A pending write matters more.
+    const isBrief = (incident !== null && isOutage(incident)) || Boolean(narration?.pending);
+    const describeState = isBrief ? describeMissingQuorum : describeClusterState;
     return joinSentences(
       incident?.sentence,
       narration?.catchUp?.text,

@@ -104,6 +104,8 @@ export function getNarrationKey(
     isLoaded || operations,
     nodes.map((node) => [
       [node.status, node.role, node.commit >= goal],
+      // Another PreVote changes nothing but the timer.
+      node.role === 'pre-candidate' && node.electionDeadlineNs,
       node.role === 'proposer' || [node.term, node.votedFor, node.votes, node.leader, node.log.at(-1)?.term],
       isLoaded
         ? isElecting && node.error
