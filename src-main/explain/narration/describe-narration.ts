@@ -57,13 +57,13 @@ export function describeNarration(time: NarratedTime): string {
       describeStuckLeader(state, info, words) ||
       (isLeaderOpen && describeClusterState(state, info)));
   const opening = latest.topic === 'ballot' && competing && `${competing}.`;
-  const told = opening ? [latest.text] : tellHappenings(happenings, narration.catchUp?.text ?? '', incident);
-  const write = (): string => joinSentences(opening, ...told, standing);
-  while (told.length > 1 && write().length > LENGTH_MAX) told.shift();
+  const texts = opening ? [latest.text] : listTexts(happenings, narration.catchUp?.text ?? '', incident);
+  const write = (): string => joinSentences(opening, ...texts, standing);
+  while (texts.length > 1 && write().length > LENGTH_MAX) texts.shift();
   return write();
 }
 
-function tellHappenings(
+function listTexts(
   happenings: readonly Happening[],
   catchUp: string,
   incident: NarratedTime['incident'],

@@ -137,7 +137,7 @@ function describeVotes(
   return clauses.length === 0 ? '' : `${clauses.join(', and ')}.`;
 }
 
-/** True if every candidate has lost so many votes to its rivals that it cannot win. */
+/** True if every candidate has lost too many votes to its rivals to win. */
 function isSplit(
   { state, info }: NarrationSource,
   votes: readonly CastVote[],

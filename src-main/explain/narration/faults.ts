@@ -33,11 +33,11 @@ export async function loadFaultHappenings(
   const text = started && started.fromNs > downNs ? describePartition(started, source) : '';
 
   const recoveries = [
-    ...faults.flatMap((fault) =>
-      fault.toNs === null || fault.toNs > state.atNs || !isRecovery(fault)
-        ? []
-        : { atNs: fault.toNs, targets: fault.targets, text: describeEnd(fault) },
-    ),
+    ...faults.filter(isRecovery).flatMap((fault) => {
+      // Real nodes lift a fault, and can react to that, before the lab records its end.
+      const endNs = Math.min(fault.toNs ?? Infinity, fault.liftedNs ?? Infinity);
+      return endNs > state.atNs ? [] : { atNs: endNs, targets: fault.targets, text: describeEnd(fault) };
+    }),
     ...starts.flatMap(({ source: node, incarnation, atNs: startedNs }) =>
       incarnation > 1 ? { atNs: startedNs, targets: [node], text: null } : [],
     ),

@@ -57,7 +57,7 @@ export interface NarrationSource {
   readonly writes: readonly WriteFate[];
 }
 
-/** Happenings that are at most this far apart are told together. */
+/** Happenings that are at most this far apart share a sentence. */
 export const TOGETHER_NS = 3e9;
 const EVENTS_MAX = 100;
 

@@ -21,7 +21,7 @@ inWindow('desktop', 'the sentence above a live cluster', (open) => {
     async function expectSentence(name: string, text: string | RegExp): Promise<void> {
       await expect.poll(() => sentence.innerText(), WAIT).toMatch(text);
       await takeScreenshot(window, `narration-${name}`, 1);
-      expect(await findPictureTop()).toBe(top);
+      await expect.poll(findPictureTop).toBe(top);
     }
 
     const old = await lab.leader();
