@@ -200,6 +200,7 @@ export const layers: readonly Layer[] = [
     path: main('checks/model'),
     mayImport: [
       main('trace/model'),
+      main('trace/wording'),
       main('runtime/quantile.ts'),
       main('text'),
       main('consensus'),

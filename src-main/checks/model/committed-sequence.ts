@@ -78,6 +78,11 @@ export class CommittedSequence {
     return undefined;
   }
 
+  /** Returns the first index up to `last` at which a log has another term than the committed entry. */
+  findFirstDifference(log: LogTermRanges, last: LogIndex): LogIndex | undefined {
+    return findFirstTermMismatch(this.#terms, log, 1, last);
+  }
+
   /** Returns the event that first committed the entry. */
   committedBy(index: LogIndex): EventRef | undefined {
     if (index <= this.#forgottenTo) return undefined;

@@ -90,6 +90,15 @@ export class CreatedEntryStore {
     return all.filter((entry, at) => all.findIndex((other) => isSameEntry(entry, other)) === at);
   }
 
+  /** Returns the entry of an operation at an index, whichever term created it. */
+  findOperation(operation: OperationId, index: LogIndex): CreatedEntry | undefined {
+    for (const term of this.#byTerm.keys()) {
+      const entry = this.listEntries(index, term).find(({ id }) => id === operation);
+      if (entry !== undefined) return entry;
+    }
+    return undefined;
+  }
+
   /** Makes lookups return this one of {@link listEntries}, because it was committed. Pass undefined if that is unknown. */
   selectEntry(index: LogIndex, term: Term, entry: CreatedEntry | undefined): void {
     this.#selected.set(`${index}@${term}`, entry);

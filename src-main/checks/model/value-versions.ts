@@ -74,6 +74,11 @@ export class ValueVersionTracker {
     return reused === undefined ? 0 : getVersion(reused, node);
   }
 
+  /** True if ballot `term` has proposed several values for the slot. */
+  isFollowing(slot: LogIndex, term: Term): boolean {
+    return this.#reused.get(slot)?.some((each) => each.term === term) === true;
+  }
+
   /** Like {@link versionOf}, but returns the contents. */
   entryOf(node: NodeId, slot: LogIndex, term: Term): CreatedEntry | undefined {
     const version = this.versionOf(node, slot, term);

@@ -7,10 +7,10 @@ import type { GroupOverview } from '../../trace/model/groups.ts';
 import { REDACTED_NOTE_TITLE } from '../../trace/model/note-text.ts';
 
 /**
- * The rules whose findings mention only nodes, terms, log entries and operations. The findings of all other
- * rules, including unknown ones, may contain keys and values.
+ * The rules whose findings have keys and values only in quotes or where `WRITE_WORD` finds them. The findings of all
+ * other rules, including unknown ones, may have them anywhere.
  */
-const RULES_WITHOUT_CLIENT_DATA: ReadonlySet<unknown> = new Set([
+const REDACTABLE_RULES: ReadonlySet<unknown> = new Set([
   'election-safety',
   'leader-append-only',
   'leader-completeness',
@@ -35,6 +35,8 @@ const RULES_WITHOUT_CLIENT_DATA: ReadonlySet<unknown> = new Set([
   'checks-previous-entry',
   'reports-own-log',
 ]);
+/** Matches a key or value that a finding names, as in `x = 2`. See `checks/model/name-entry.ts`. */
+const WRITE_WORD = /(?<= = |deletion of )\S+|(?<!\S)\S+(?= = )/g;
 const REDACTED_FINDING =
   'The rule was violated here. The details are redacted because they contain client data.';
 
@@ -73,7 +75,7 @@ export function redactFinding(row: AnnotationRow, redaction: Redactor): Annotati
   const { rule, text, detail } = row;
   return {
     ...withRedactedEvent(row, redaction),
-    text: RULES_WITHOUT_CLIENT_DATA.has(rule) ? redaction.sentence(String(text)) : REDACTED_FINDING,
+    text: REDACTABLE_RULES.has(rule) ? redactFindingText(String(text), redaction) : REDACTED_FINDING,
     detail: typeof detail === 'string' ? redactDetail(detail, redaction) : null,
   };
 }
@@ -110,6 +112,15 @@ export function redactGroupOverview(overview: GroupOverview, redaction: Redactor
     changes: overview.changes.map((change) => ({ ...change, leader: change.leader && node(change.leader) })),
     nodeChanges: overview.nodeChanges.map((change) => ({ ...change, node: node(change.node) })),
   };
+}
+
+function redactFindingText(text: string, redaction: Redactor): string {
+  // Straight quotes go first, because a curly quote in one value could otherwise pair with one in a quoted value.
+  const unquoted = text.replace(/".*"/s, (quoted) => redaction.hash(quoted));
+  return redaction.sentence(unquoted).replaceAll(WRITE_WORD, (word) => {
+    const [, open = '', bare = word, close = ''] = /^(\(?)(.+?)(\)?[,.:]?)$/s.exec(word) ?? [];
+    return open + redaction.hash(bare) + close;
+  });
 }
 
 function listNotesAboutServers({ remarks }: Fields): string[] {

@@ -8,6 +8,7 @@ import { resolveQuorumSizes, type QuorumSizes } from '../../../consensus/paxos/o
 import type { LogIndex, NodeId, Term } from '../../../consensus/replica.ts';
 import type { EventHeader, MessageId } from '../../../trace/model/events.ts';
 import { toEventRef, type EventRef } from '../finding.ts';
+import { formatAside, nameEntry } from '../name-entry.ts';
 import { BoundedRecentEntriesMap } from '../recent-map.ts';
 import type { RuleHandlers, PayloadOf, RuleContext } from '../rule.ts';
 import type { Version } from '../value-versions.ts';
@@ -273,7 +274,19 @@ export function describeUnknownVersion({ slot, term }: SlotValue, { named }: Rul
   return `${named(term)} has two values for slot ${slot}`;
 }
 
+/** Names a value by its command, or else by the ballot that first proposed it. */
+export function nameValue(value: SlotValue, watch: RuleContext): string {
+  return nameCommand(value, watch) ?? `the value from ${watch.words.named(value.term)}`;
+}
+
 /** Names a value, so that it can be distinguished from a different value that the sentence has already named. */
-export function nameOtherValue({ term }: SlotValue, named: SlotValue, words: RuleContext['words']): string {
-  return `${term === named.term ? 'another' : 'the'} value from ${words.named(term)}`;
+export function nameOtherValue(value: SlotValue, named: SlotValue, watch: RuleContext): string {
+  const command = nameCommand(value, watch);
+  if (command !== undefined && command !== nameCommand(named, watch)) return command;
+  const article = command !== undefined || value.term === named.term ? 'another' : 'the';
+  return `${article} value from ${watch.words.named(value.term)}${formatAside(command)}`;
+}
+
+function nameCommand({ slot, term, version }: SlotValue, { created }: RuleContext): string | undefined {
+  return version === undefined ? undefined : nameEntry(created.listEntries(slot, term)[version]);
 }

@@ -1,5 +1,11 @@
 import type { RuleHandlers, InvariantRule, RuleContext } from '../rule.ts';
-import { mayBeSameValue, nameOtherValue, type AcceptorTracker, type ChosenValue } from './acceptors.ts';
+import {
+  mayBeSameValue,
+  nameOtherValue,
+  nameValue,
+  type AcceptorTracker,
+  type ChosenValue,
+} from './acceptors.ts';
 
 /**
  * Checks that at most one value per slot is ever chosen (accepted by a quorum), and that it came from a
@@ -32,7 +38,7 @@ export class ChosenOnceRule implements InvariantRule {
     const { words, findings, created, hasGaps } = this.#watch;
     const [first] = this.follows[0].choicesFor(slot);
     if (first !== undefined && !mayBeSameValue(first, choice)) {
-      const sentence = `Two values were chosen for slot ${slot}: the value from ${words.named(first.term)} in ${words.named(first.ballot)}, and ${nameOtherValue(choice, first, words)} in ${words.named(ballot)}`;
+      const sentence = `Two values were chosen for slot ${slot}: ${nameValue(first, this.#watch)} in ${words.named(first.ballot)}, and ${nameOtherValue(choice, first, this.#watch)} in ${words.named(ballot)}`;
       findings.report(this.id, sentence, at, [first.at]);
     } else if (created.listEntries(slot, term).length === 0) {
       if (hasGaps) this.#watch.markUnknown(this.id, `the proposer of the value in slot ${slot} is unknown`);

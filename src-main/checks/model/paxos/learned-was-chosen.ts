@@ -7,6 +7,7 @@ import {
   describeUnknownVersion,
   isSameValue,
   nameOtherValue,
+  nameValue,
   type AcceptorTracker,
   type SlotValue,
 } from './acceptors.ts';
@@ -81,8 +82,8 @@ export class LearnedValueWasChosenRule implements InvariantRule {
     const instead =
       choice === undefined
         ? 'no quorum had accepted a value for that slot'
-        : `${nameOtherValue(choice, learned, words)} had been chosen`;
-    const taken = term === NO_ENTRY ? 'no value' : `the value from ${words.named(term)}`;
+        : `${nameOtherValue(choice, learned, this.#watch)} had been chosen`;
+    const taken = term === NO_ENTRY ? 'no value' : nameValue(learned, this.#watch);
     const sentence = `${at.source} marked slot ${slot} as chosen with ${taken}, but ${instead}`;
     this.#watch.findings.report(this.id, sentence, at, [choice?.at]);
   }

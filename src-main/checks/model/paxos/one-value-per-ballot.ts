@@ -1,8 +1,8 @@
 import type { LogIndex, Term } from '../../../consensus/replica.ts';
 import type { EventHeader } from '../../../trace/model/events.ts';
-import type { ProtocolVocabulary } from '../../../trace/model/protocols/protocol-vocabulary.ts';
 import { isSameEntry, type CreatedEntry } from '../created-entries.ts';
 import { toEventRef, type EventRef } from '../finding.ts';
+import { formatAside, nameEntry, nameEntryAt } from '../name-entry.ts';
 import { BoundedRecentEntriesMap } from '../recent-map.ts';
 import type { RuleHandlers, PayloadOf, InvariantRule, RuleContext } from '../rule.ts';
 
@@ -51,17 +51,27 @@ export class OneValuePerBallotRule implements InvariantRule {
     const isSame = before.term === term && isSameContent(before.content, content);
     before.content ??= content;
     if (isSame) return;
-    const { words } = this.#watch;
-    const sentence = `Two values were proposed for slot ${slot} in ${words.named(ballot)}: ${proposedText(before, words)} and ${proposedText(proposed, words)}`;
+    const both = [before, proposed];
+    const [one, other] = both.map((each) => this.#nameCommand(slot, each));
+    const names =
+      one !== undefined && other !== undefined && one !== other
+        ? [one, other]
+        : both.map((each) => this.#nameOrigin(each) + formatAside(this.#nameCommand(slot, each)));
+    const sentence = `Two values were proposed for slot ${slot} in ${this.#watch.words.named(ballot)}: ${names.join(' and ')}`;
     this.#watch.findings.report(this.id, sentence, by, [before.by]);
+  }
+
+  #nameCommand(slot: LogIndex, { term, content }: Proposed): string | undefined {
+    return content === undefined ? nameEntryAt(this.#watch, slot, term) : nameEntry(content);
+  }
+
+  #nameOrigin({ term, content }: Proposed): string {
+    return content?.id === undefined
+      ? `the value from ${this.#watch.words.named(term)}`
+      : `operation ${content.id}`;
   }
 }
 
 function isSameContent(one: CreatedEntry | undefined, other: CreatedEntry | undefined): boolean {
   return one === undefined || other === undefined || isSameEntry(one, other);
-}
-
-function proposedText({ term, content }: Proposed, { named }: ProtocolVocabulary): string {
-  if (content === undefined) return `the value from ${named(term)}`;
-  return content.id === undefined ? 'a no-op' : `operation ${content.id}`;
 }

@@ -2,7 +2,7 @@ import type { LogIndex, NodeId, Term } from '../../../consensus/replica.ts';
 import { toEventRef, type EventRef } from '../finding.ts';
 import { BoundedRecentEntriesMap } from '../recent-map.ts';
 import type { RuleHandlers, InvariantRule, RuleContext } from '../rule.ts';
-import type { AcceptorTracker } from './acceptors.ts';
+import { nameValue, type AcceptorTracker } from './acceptors.ts';
 
 /** The message types whose sender has promised to reject lower ballots. */
 const BINDING: ReadonlySet<string> = new Set(['Prepare', 'Promise', 'Accepted', 'HeartbeatReply']);
@@ -58,12 +58,13 @@ export class PromisesKeptRule implements InvariantRule {
     'persist-completed': (_event, at) => {
       const promised = this.#promised.get(at.source);
       if (promised === undefined) return;
-      for (const { slot, ballot } of this.follows[0].fresh) {
+      for (const accepted of this.follows[0].fresh) {
+        const { slot, ballot } = accepted;
         this.checked++;
         const bound = promised.get(this.#slotOf({ from: slot }));
         if (bound === undefined || ballot >= bound.ballot) continue;
         const { named } = this.#watch.words;
-        const sentence = `${at.source} accepted a value for slot ${slot} in ${named(ballot)} after it had sent ${bound.type} for the higher ${named(bound.ballot)}`;
+        const sentence = `${at.source} accepted ${nameValue(accepted, this.#watch)} for slot ${slot} in ${named(ballot)} after it had sent ${bound.type} for the higher ${named(bound.ballot)}`;
         this.#watch.findings.report(this.id, sentence, at, [bound.by]);
       }
     },

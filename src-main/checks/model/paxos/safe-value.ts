@@ -2,7 +2,13 @@ import type { LogIndex, Term } from '../../../consensus/replica.ts';
 import { getBallotProposer } from '../../../consensus/paxos/ballots.ts';
 import { toEventRef, type EventRef } from '../finding.ts';
 import type { RuleHandlers, InvariantRule, RuleContext } from '../rule.ts';
-import { mayBeSameValue, nameOtherValue, type AcceptorTracker, type DurableAcceptance } from './acceptors.ts';
+import {
+  mayBeSameValue,
+  nameOtherValue,
+  nameValue,
+  type AcceptorTracker,
+  type DurableAcceptance,
+} from './acceptors.ts';
 
 interface Proposal {
   readonly first: LogIndex;
@@ -63,7 +69,7 @@ export class SafeValueRule implements InvariantRule {
       const highest = listHighestBelow(acceptors.votesFor(slot), ballot, quorum);
       const [bound] = highest;
       if (bound === undefined || highest.some((vote) => mayBeSameValue(vote, proposed))) continue;
-      const sentence = `${at.source} proposed the value from ${named(term)} for slot ${slot} in ${named(ballot)}, but ${bound.node}, a member of its quorum, had accepted ${nameOtherValue(bound, proposed, this.#watch.words)} in ${named(bound.ballot)}`;
+      const sentence = `${at.source} proposed ${nameValue(proposed, this.#watch)} for slot ${slot} in ${named(ballot)}, but ${bound.node}, a member of its quorum, had accepted ${nameOtherValue(bound, proposed, this.#watch)} in ${named(bound.ballot)}`;
       this.#watch.findings.report(this.id, sentence, at, [bound.at]);
     }
   }

@@ -5,6 +5,7 @@ import type { TrackedNodeState } from '../known-nodes.ts';
 import { toEventRef } from '../finding.ts';
 import type { EventRef } from '../finding.ts';
 import { UNKNOWN_TERM } from '../log-runs.ts';
+import { formatAside, nameEntryAt } from '../name-entry.ts';
 import { requireKnownNode } from '../rule.ts';
 import type { PayloadOf, RuleHandlers, InvariantRule, RuleContext } from '../rule.ts';
 
@@ -85,7 +86,8 @@ export class CommittedIsDurableRule implements InvariantRule {
     const of = joint
       ? `voters in the ${half === 'outgoing' ? 'outgoing' : 'incoming'} configuration`
       : 'voters';
-    const sentence = `${leader}, the leader of term ${leaderTerm}, committed entry ${index} of term ${term} when only ${synced} of the ${voters.length} ${of} had synced it to disk; a quorum is ${majoritySize(voters.length)}`;
+    const value = formatAside(nameEntryAt(this.#watch, index, term));
+    const sentence = `${leader}, the leader of term ${leaderTerm}, committed entry ${index} of term ${term}${value} when only ${synced} of the ${voters.length} ${of} had synced it to disk; a quorum is ${majoritySize(voters.length)}`;
     const without = voters.map((voter) => {
       const node = this.#watch.cluster.find(voter);
       return node === undefined || hasSynced(node, commit) ? undefined : node.syncedBy;

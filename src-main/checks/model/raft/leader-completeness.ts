@@ -4,6 +4,7 @@ import type { ForcedCluster } from '../forced-clusters.ts';
 import type { EventRef } from '../finding.ts';
 import { toEventRef } from '../finding.ts';
 import { LogTermRanges } from '../log-runs.ts';
+import { formatAside, nameEntryAt } from '../name-entry.ts';
 import { requireKnownNode } from '../rule.ts';
 import type { PayloadOf, RuleHandlers, InvariantRule, RuleContext } from '../rule.ts';
 
@@ -112,11 +113,12 @@ export class LeaderCompletenessRule implements InvariantRule {
     const { index } = committed;
     if (committed.term < 0 || log.holds(index, committed.term)) return;
     const found = log.termAt(index);
+    const value = (of: Term): string => formatAside(nameEntryAt(this.#watch, index, of));
     const has =
       found < 0
         ? `a log that ended at entry ${log.lastIndex}`
-        : `an entry of term ${found} at index ${index}`;
-    const sentence = `${leader} was elected leader of term ${term} with ${has}, but entry ${index} of term ${committed.term} was committed by ${committed.leader}, the leader of term ${committed.leaderTerm}`;
+        : `an entry of term ${found}${value(found)} at index ${index}`;
+    const sentence = `${leader} was elected leader of term ${term} with ${has}, but entry ${index} of term ${committed.term}${value(committed.term)} was committed by ${committed.leader}, the leader of term ${committed.leaderTerm}`;
     this.#watch.findings.report(this.id, sentence, at, [elected, committed.at]);
   }
 }

@@ -3,6 +3,7 @@ import type { EventHeader } from '../../../trace/model/events.ts';
 import { toEventRef } from '../finding.ts';
 import type { EventRef } from '../finding.ts';
 import { UNKNOWN_HASH, UNKNOWN_TERM, findFirstTermMismatch } from '../log-runs.ts';
+import { formatAside, nameEntry } from '../name-entry.ts';
 import { BoundedRecentEntriesMap } from '../recent-map.ts';
 import type { RuleHandlers, InvariantRule, RuleContext } from '../rule.ts';
 
@@ -85,6 +86,10 @@ export class LogMatchingRule implements InvariantRule {
       at.source === by.source
         ? `${at.source} had two different logs up to entry ${index} of term ${term}`
         : `${at.source} and ${by.source} both have entry ${index} of term ${term}, but their logs up to that entry differ`;
-    this.#watch.findings.report(this.id, sentence, at, [by]);
+    const names = new Set(
+      this.#watch.created.listEntries(index, term).flatMap((one) => nameEntry(one) ?? []),
+    );
+    const versions = names.size < 2 ? undefined : `that entry was created as ${[...names].join(' and as ')}`;
+    this.#watch.findings.report(this.id, sentence + formatAside(versions), at, [by]);
   }
 }

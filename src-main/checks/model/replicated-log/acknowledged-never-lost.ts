@@ -4,6 +4,7 @@ import { toEventRef } from '../finding.ts';
 import type { EventRef } from '../finding.ts';
 import type { ForcedCluster } from '../forced-clusters.ts';
 import { NO_ENTRY, UNKNOWN_TERM } from '../log-runs.ts';
+import { formatAside, nameEntry, nameEntryAt, nameOperation } from '../name-entry.ts';
 import { BoundedRecentEntriesMap } from '../recent-map.ts';
 import type { PayloadOf, RuleHandlers, InvariantRule, RuleContext } from '../rule.ts';
 import { describeForcedLosses, LISTED_LOSSES_MAX } from './forced-losses.ts';
@@ -22,7 +23,8 @@ interface Acknowledgement {
 
 /** What shows that an acknowledged write was lost. */
 interface Loss {
-  readonly sentence: string;
+  /** The rest of a sentence that starts with the acknowledgement, from its first space or comma. */
+  readonly ending: string;
   readonly events: readonly (EventRef | undefined)[];
 }
 
@@ -126,7 +128,8 @@ export class NoLostWritesRule implements InvariantRule {
       if (known.operation === operation || known.rivals?.includes(operation) === true) return;
       (known.rivals ??= []).push(operation);
       this.checked++;
-      const sentence = `Operations ${known.operation} and ${operation} were both acknowledged at ${this.#watch.words.entry} ${index}`;
+      const both = [known.operation, operation].map((one) => nameOperation(this.#watch, one, index));
+      const sentence = `Operations ${both.join(' and ')} were both acknowledged at ${this.#watch.words.entry} ${index}`;
       this.#watch.findings.report(this.id, sentence, at, [known.at]);
       return;
     }
@@ -141,7 +144,7 @@ export class NoLostWritesRule implements InvariantRule {
     const loss = this.#findLoss(acknowledged);
     const hasRivals = acknowledged.rivals !== undefined;
     // If a rival replaced this write, the loss was reported when the rival was acknowledged.
-    if (loss !== undefined && !hasRivals) this.#report(loss, acknowledged.at);
+    if (loss !== undefined && !hasRivals) this.#report(loss, acknowledged);
     if (loss !== undefined || hasRivals) this.#noteLost(acknowledged, loss !== undefined);
   }
 
@@ -164,43 +167,42 @@ export class NoLostWritesRule implements InvariantRule {
   }
 
   #findLoss(acknowledged: Acknowledgement): Loss | undefined {
-    const { operation, index, found } = acknowledged;
+    const { index, found } = acknowledged;
     const { sequence, words } = this.#watch;
     const { entry, committed } = words;
     const term = sequence.termAt(index);
-    const prefix = `Operation ${operation} was acknowledged at ${entry} ${index}`;
     if (term === NO_ENTRY) {
       if (this.#watch.hasGaps || sequence.hasMissed)
         return this.#doubt(`it is unknown whether ${entry} ${index} was ${committed}`);
-      const sentence = `${prefix}, but no ${entry} after ${sequence.lastIndex} was ever ${committed}`;
-      return { sentence, events: [sequence.committedBy(sequence.lastIndex)] };
+      const ending = `, but no ${entry} after ${sequence.lastIndex} was ever ${committed}`;
+      return { ending, events: [sequence.committedBy(sequence.lastIndex)] };
     }
     const other = sequence.findConflictAt(index);
     if (other !== undefined) {
-      const sentence = `${prefix}, but ${other.by.source} ${words.learned} a different ${words.value} there, from ${words.named(other.term)} instead of ${words.named(term)}`;
-      return { sentence, events: [sequence.committedBy(index), other.by] };
+      const value = formatAside(nameEntryAt(this.#watch, index, other.term, other.by.source));
+      const ending = `, but ${other.by.source} ${words.learned} a different ${words.value}${value} there, from ${words.named(other.term)} instead of ${words.named(term)}`;
+      return { ending, events: [sequence.committedBy(index), other.by] };
     }
-    return found
-      ? this.#findOnNoNode(index, term, prefix)
-      : this.#compareCommitted(acknowledged, term, prefix);
+    return found ? this.#findOnNoNode(index, term) : this.#compareCommitted(acknowledged, term);
   }
 
   /** Compares the operation with the committed entry at the acknowledged index. */
-  #compareCommitted({ operation, index }: Acknowledgement, term: number, prefix: string): Loss | undefined {
+  #compareCommitted({ operation, index }: Acknowledgement, term: number): Loss | undefined {
     const { sequence, created, words } = this.#watch;
     const creation = term === UNKNOWN_TERM ? undefined : created.creationOf(index, term);
     if (creation === undefined) return this.#doubt(`the operation at ${words.entry} ${index} is unknown`);
-    const id = creation.entries[index - creation.first]?.id;
-    if (id === operation) return this.#findOnNoNode(index, term, prefix);
+    const entry = creation.entries[index - creation.first];
+    const id = entry?.id;
+    if (id === operation) return this.#findOnNoNode(index, term);
     if (created.listEntries(index, term).some((entry) => entry.id === operation))
       return this.#doubt(`${words.named(term)} has two values for ${words.entry} ${index}`);
     const actual = id === undefined ? `an internal ${words.value}` : `operation ${id}`;
-    const sentence = `${prefix}, but ${actual} from ${words.named(term)} was ${words.committed} there`;
-    return { sentence, events: [creation.by, sequence.committedBy(index)] };
+    const ending = `, but ${actual}${formatAside(nameEntry(entry))} from ${words.named(term)} was ${words.committed} there`;
+    return { ending, events: [creation.by, sequence.committedBy(index)] };
   }
 
   /** Finds a committed write that no node has any more. The evidence shows what each disk holds instead. */
-  #findOnNoNode(index: LogIndex, term: number, prefix: string): Loss | undefined {
+  #findOnNoNode(index: LogIndex, term: number): Loss | undefined {
     const { hasGaps, cluster, sequence, words } = this.#watch;
     if (hasGaps) return undefined;
     const disks: (EventRef | undefined)[] = [];
@@ -208,8 +210,8 @@ export class NoLostWritesRule implements InvariantRule {
       if (!node.known || node.log.holds(index, term) || node.disk.holds(index, term)) return undefined;
       disks.push(node.syncedBy);
     }
-    const sentence = `${prefix} in ${words.named(term)}, but no node has it at the end of the run`;
-    return { sentence, events: [sequence.committedBy(index), ...disks] };
+    const ending = ` in ${words.named(term)}, but no node has it at the end of the run`;
+    return { ending, events: [sequence.committedBy(index), ...disks] };
   }
 
   #doubt(reason: string): undefined {
@@ -218,7 +220,8 @@ export class NoLostWritesRule implements InvariantRule {
   }
 
   /** Reports a finding at the latest of the acknowledgement and the events that contradict it. */
-  #report({ sentence, events }: Loss, at: EventRef): void {
+  #report({ ending, events }: Loss, { operation, index, at }: Acknowledgement): void {
+    const sentence = `Operation ${nameOperation(this.#watch, operation, index)} was acknowledged at ${this.#watch.words.entry} ${index}${ending}`;
     const others = events.filter((event) => event !== undefined).toSorted((a, b) => a.atNs - b.atNs);
     const last = others[others.length - 1];
     if (last === undefined || last.atNs < at.atNs) this.#watch.findings.report(this.id, sentence, at, others);

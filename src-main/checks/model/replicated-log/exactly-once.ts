@@ -3,6 +3,7 @@ import { toEventRef } from '../finding.ts';
 import type { ForcedCluster } from '../forced-clusters.ts';
 import type { EventRef } from '../finding.ts';
 import { UNKNOWN_TERM } from '../log-runs.ts';
+import { nameOperation } from '../name-entry.ts';
 import { BoundedRecentEntriesMap } from '../recent-map.ts';
 import type { PayloadOf, RuleHandlers, InvariantRule, RuleContext } from '../rule.ts';
 
@@ -105,7 +106,7 @@ export class ExactlyOnceRule implements InvariantRule {
     }
     if (known.index === index) return;
     const { entry } = this.#watch.words;
-    const sentence = `Operation ${id} was applied twice: at ${entry} ${known.index}, and again by ${at.source} at ${entry} ${index}`;
+    const sentence = `Operation ${nameOperation(this.#watch, id, index)} was applied twice: at ${entry} ${known.index}, and again by ${at.source} at ${entry} ${index}`;
     this.#watch.findings.report(this.id, sentence, at, [known.at]);
   }
 
@@ -114,7 +115,7 @@ export class ExactlyOnceRule implements InvariantRule {
     const known = id === undefined ? undefined : this.#operations.get(id);
     this.checked++;
     if (id === undefined || known?.index !== index) return;
-    const sentence = `${at.source} skipped operation ${id} at ${this.#watch.words.entry} ${index} as a duplicate, but ${known.at.source} applied it there for the first time`;
+    const sentence = `${at.source} skipped operation ${nameOperation(this.#watch, id, index)} at ${this.#watch.words.entry} ${index} as a duplicate, but ${known.at.source} applied it there for the first time`;
     this.#watch.findings.report(this.id, sentence, at, [known.at]);
   }
 

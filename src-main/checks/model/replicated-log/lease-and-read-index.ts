@@ -5,6 +5,7 @@ import type { ForcedCluster } from '../forced-clusters.ts';
 import type { EventRef } from '../finding.ts';
 import { quoteValue } from '../replayed-values.ts';
 import type { KeyValueReplayer } from '../replayed-values.ts';
+import { formatAside, nameEntryAt } from '../name-entry.ts';
 import type { PayloadOf, RuleHandlers, InvariantRule, RuleContext } from '../rule.ts';
 
 interface InFlightRead {
@@ -90,7 +91,8 @@ export class LeaseAndReadIndexRule implements InvariantRule {
     const how = howServed(event);
     if (index < floor) {
       const { entry } = this.#watch.words;
-      const sentence = `Read ${operation} of ${key}, served ${how}, returned the state at ${entry} ${index}, but ${entry} ${floor} had been acknowledged before the read was invoked`;
+      const missed = formatAside(nameEntryAt(this.#watch, floor, this.#watch.sequence.termAt(floor)));
+      const sentence = `Read ${operation} of ${key}, served ${how}, returned the state at ${entry} ${index}, but ${entry} ${floor}${missed} had been acknowledged before the read was invoked`;
       this.#watch.findings.report(this.id, sentence, at, [floorAt, invoked]);
       return;
     }

@@ -3,6 +3,7 @@ import type { EventHeader } from '../../../trace/model/events.ts';
 import { toEventRef, type EventRef } from '../finding.ts';
 import type { TrackedNodeState } from '../known-nodes.ts';
 import { NO_ENTRY, UNKNOWN_TERM } from '../log-runs.ts';
+import { nameOperation } from '../name-entry.ts';
 import { BoundedRecentEntriesMap } from '../recent-map.ts';
 import type { InvariantRule, PayloadOf, RuleContext, RuleHandlers } from '../rule.ts';
 
@@ -93,7 +94,7 @@ export class NoLostObservedWritesRule implements InvariantRule {
       found === NO_ENTRY
         ? `ends at entry ${newest.log.lastIndex}`
         : `has an entry of ${found === UNKNOWN_TERM ? 'a later term' : `term ${found}`} there`;
-    const sentence = `Operation ${operation} was acknowledged as entry ${index} of term ${term}, but the most up-to-date log, on ${newest.id}, ${instead}`;
+    const sentence = `Operation ${nameOperation(this.#watch, operation, index)} was acknowledged as entry ${index} of term ${term}, but the most up-to-date log, on ${newest.id}, ${instead}`;
     const { roleSince = acknowledged.at } = newest;
     const last = roleSince.atNs > acknowledged.at.atNs ? roleSince : acknowledged.at;
     this.#watch.findings.report(this.id, sentence, last, [by, acknowledged.at]);

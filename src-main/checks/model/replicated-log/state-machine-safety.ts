@@ -1,9 +1,10 @@
-import type { ChainHash, LogIndex } from '../../../consensus/replica.ts';
+import type { ChainHash, LogIndex, NodeId, Term } from '../../../consensus/replica.ts';
 import type { EventHeader } from '../../../trace/model/events.ts';
 import { toEventRef } from '../finding.ts';
 import type { ForcedCluster } from '../forced-clusters.ts';
 import type { EventRef } from '../finding.ts';
-import { UNKNOWN_HASH } from '../log-runs.ts';
+import { NO_ENTRY, UNKNOWN_HASH } from '../log-runs.ts';
+import { formatAside, nameEntryAt } from '../name-entry.ts';
 import { BoundedRecentEntriesMap } from '../recent-map.ts';
 import type { RuleHandlers, InvariantRule, RuleContext } from '../rule.ts';
 
@@ -65,8 +66,28 @@ export class StateMachineSafetyRule implements InvariantRule {
       at.source === by.source
         ? `At different times, ${at.source} ${this.#watch.words.learned} ${what}`
         : `${at.source} and ${by.source} ${this.#watch.words.learned} ${what}`;
-    this.#watch.findings.report(this.id, sentence, at, [by]);
+    this.#watch.findings.report(this.id, sentence + this.#describeDifference(at, index), at, [by]);
     return false;
+  }
+
+  /** Names the first entry up to `last` that the node has and that was committed as something else, if both are known. */
+  #describeDifference({ source }: EventHeader, last: LogIndex): string {
+    const { cluster, sequence, words } = this.#watch;
+    const { known, log } = cluster.node(source);
+    const index = sequence.findFirstDifference(log, last) ?? last;
+    const first = sequence.committedBy(index)?.source;
+    if (!known || first === undefined) return '';
+    const term = log.termAt(index);
+    const isGap = term === NO_ENTRY && index <= log.lastIndex;
+    const own = isGap ? `no ${words.value}` : nameEntryAt(this.#watch, index, term, source);
+    const other = nameEntryAt(
+      this.#watch,
+      index,
+      sequence.termAt(index),
+      first === source ? undefined : first,
+    );
+    if (own === undefined || other === undefined || own === other) return '';
+    return `: at ${words.entry} ${index}, ${source} has ${own}, but ${first} had ${words.learned} ${other}`;
   }
 
   /**
@@ -84,7 +105,9 @@ export class StateMachineSafetyRule implements InvariantRule {
     const by = this.#watch.sequence.committedBy(index);
     const first = by === undefined ? 'another node' : by.source;
     const { entry, learned, named } = this.#watch.words;
-    const sentence = `${at.source} ${learned} ${entry} ${index} from ${named(otherTerm)}, but ${first} ${learned} ${entry} ${index} from ${named(term)}`;
+    const name = (of: Term, node: NodeId | undefined): string =>
+      `${entry} ${index} from ${named(of)}${formatAside(nameEntryAt(this.#watch, index, of, node))}`;
+    const sentence = `${at.source} ${learned} ${name(otherTerm, at.source)}, but ${first} ${learned} ${name(term, by?.source)}`;
     this.#watch.findings.report(this.id, sentence, at, [by]);
   }
 }
