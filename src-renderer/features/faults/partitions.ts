@@ -87,12 +87,21 @@ export function findIsolation(node: NodeId, faults: readonly ActiveFault[]): Act
   );
 }
 
-/** Splits the nodes into a minority that contains `chosen`, and the rest. */
-function halves(nodes: readonly NodeId[], chosen: NodeId): NodeGroups {
-  const minority = [chosen, ...nodes.filter((node) => node !== chosen)].slice(
-    0,
-    Math.floor(nodes.length / 2),
-  );
+/**
+ * Splits the nodes into a minority that contains `chosen`, and the rest. The minority takes the nodes that are down
+ * first. As far as that allows, it consists of neighbours in the picture's ring, so that the sides do not cross.
+ */
+function halves(nodes: readonly NodeId[], chosen: NodeId, down: readonly NodeId[] = []): NodeGroups {
+  const size = Math.floor(nodes.length / 2);
+  const ring = [...nodes, ...nodes];
+  const countDown = (arc: readonly NodeId[]): number => arc.filter((node) => down.includes(node)).length;
+  const [arc = []] = nodes
+    .map((_, at) => ring.slice(at, at + size))
+    .filter((one) => one.includes(chosen))
+    .sort((a, b) => countDown(b) - countDown(a));
+  const minority = [
+    ...new Set([chosen, ...arc.filter((node) => down.includes(node)), ...down, ...arc]),
+  ].slice(0, size);
   const kept = nodes.filter((node) => minority.includes(node));
   return [kept, nodes.filter((node) => !kept.includes(node))];
 }
@@ -106,8 +115,7 @@ export function proposePartition(
   leader: NodeId,
   down: readonly NodeId[],
 ): NodeGroups {
-  const downFirst = nodes.toSorted((a, b) => Number(down.includes(b)) - Number(down.includes(a)));
-  return nonEmptySorted(halves(downFirst, leader).map((side) => nodes.filter((node) => side.includes(node))));
+  return nonEmptySorted(halves(nodes, leader, down));
 }
 
 /** Formats groups as `n1 n2 | n3 n4 n5`. */
