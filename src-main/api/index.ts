@@ -13,7 +13,7 @@ export * from '../trace/model/state/live-snapshot.ts';
 export type * from '../trace/model/protocols/ballot-progress.ts';
 export type * from '../trace/model/protocols/ballots.ts';
 export type * from '../trace/model/queries/run-metrics.ts';
-export type * from '../trace/model/queries/log-window.ts';
+export * from '../trace/model/queries/log-window.ts';
 export type * from '../trace/model/queries/queries.ts';
 export type { TraceQueryFunction } from '../trace/model/queries/query-function.ts';
 export type * from '../trace/model/queries/timeline-rows.ts';

@@ -31,6 +31,7 @@ import { usePartitionSidesStore } from '../faults/sides-store.ts';
 import ClusterWideCauses from './ClusterWideCauses.vue';
 import { useNodeModels } from './node-models.ts';
 import { collectLinkFaults } from './topology/links.ts';
+import type { LogCell } from './topology/log-tail.ts';
 
 /**
  * A tabular alternative to the cluster diagram: one table of nodes, and one of links with their current
@@ -50,6 +51,10 @@ function describeMembership(node: NodeState): string {
   const known = getMembershipStatus(inForce.configuration, node.id);
   const standing = getMembershipLabel(node, inForce) ?? (known === 'voter' ? run.words.voter : known);
   return node.lease ? `${standing}, lease` : standing;
+}
+function formatCell({ term, value }: LogCell): string {
+  if (term === null) return '·';
+  return value === null ? run.words.number(term) : `[${run.words.number(term)} ${value}]`;
 }
 /** The links that have traffic or an active fault. */
 const links = computed(() => {
@@ -126,7 +131,7 @@ const links = computed(() => {
             {{ timer ? describeElectionTimer(timer) : node.asleepSinceNs === undefined ? '—' : ASLEEP_LABEL }}
           </td>
           <td class="mono">
-            {{ log?.map(({ term }) => (term === null ? '·' : run.words.number(term))).join(' ') || '—' }}
+            {{ log?.cells.map(formatCell).join(' ') || '—' }}
           </td>
           <td v-if="!run.isProgram" class="mono text-right">
             {{ node.snapshot ? formatCount(node.snapshot.index) : '—' }}

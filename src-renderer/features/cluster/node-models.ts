@@ -6,6 +6,7 @@ import { useCursorStore } from '../../stores/cursor.ts';
 import { useThrottledClusterStateStore } from '../../stores/displayed.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useLogCausesStore } from '../incidents/log-causes-store.ts';
+import { useShortLogs } from './picture/short-logs.ts';
 import { buildNodeModels, isTimerOff, type NodeModel } from './topology/node-model.ts';
 
 const TICK_MS = 40;
@@ -33,6 +34,7 @@ export function useNodeModels(): ComputedRef<NodeModel[]> {
   const run = useRunStore();
   const atNs = useStateTime();
   const causes = useCausesAtCursor();
+  const logs = useShortLogs();
   return computed(() =>
     buildNodeModels(
       { nodes: displayed.nodes, faults: displayed.faults },
@@ -43,6 +45,7 @@ export function useNodeModels(): ComputedRef<NodeModel[]> {
         options: run.info?.options ?? {},
       },
       causes.value,
+      logs.value,
     ),
   );
 }

@@ -1,6 +1,6 @@
 /** Draws the Cluster view as an SVG image. */
 import { h, render } from 'vue';
-import type { ClusterState } from '../../../src-main/api/index.ts';
+import type { ClusterState, NodeLogsSlice } from '../../../src-main/api/index.ts';
 import { createPalette } from '../../../src-main/explain/drawing/palette.ts';
 import { drawSvgImage } from '../../../src-main/explain/drawing/svg-image.ts';
 import type { ColourName, DesignTokens } from '../../../src-main/explain/drawing/tokens.ts';
@@ -23,6 +23,8 @@ interface ClusterImageContent {
   readonly state: ClusterState;
   /** The causes from server logs that apply at the time of the state. */
   readonly causes: readonly LogCause[];
+  /** The logs from index 1, if they are short enough to show their values. */
+  readonly logs: NodeLogsSlice | null;
   readonly traffic: TrafficFrame;
   /** The playback speed of an animation's frame, or null for a still image. */
   readonly rate: number | null;
@@ -33,7 +35,7 @@ interface ClusterImageContent {
 }
 
 export function renderClusterImage(
-  { state, causes, traffic, rate, hasClient, caption, nodeCount }: ClusterImageContent,
+  { state, causes, logs, traffic, rate, hasClient, caption, nodeCount }: ClusterImageContent,
   run: RunTraits,
   tokens: DesignTokens,
 ): string {
@@ -50,7 +52,7 @@ export function renderClusterImage(
   const flights = selectVisibleFlights(scene, traffic.flights, rate === null ? 'paused' : 'playing');
   const isLabelled = rate === null || rate < LABELLED_RATE_MAX;
   const client = hasClient ? locateClient(nodes, traffic.operation, undefined, hasOneServingNode(run)) : null;
-  const models = buildNodeModels(state, state.atNs, run, causes);
+  const models = buildNodeModels(state, state.atNs, run, causes, logs);
   const corners = centres.map(({ x, y }) => ({ x: x - box.width / 2, y: y - box.height / 2 }));
 
   const background = drawSvgImage(size.width, size.height + CAPTION_PX, (context) => {

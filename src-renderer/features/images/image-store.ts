@@ -1,6 +1,6 @@
 import { defineStore } from 'pinia';
 import { computed, ref, watch } from 'vue';
-import { toFileStem, type TraceInfo } from '../../../src-main/api/index.ts';
+import { hasShortLogs, toFileStem, type TraceInfo } from '../../../src-main/api/index.ts';
 import { downloadFile } from '../../bridge/download.ts';
 import { createPalette } from '../../../src-main/explain/drawing/palette.ts';
 import { formatRunTime } from '../../../src-main/explain/drawing/ruler.ts';
@@ -28,6 +28,7 @@ import {
 } from '../../../src-main/explain/timeline/timeline-image.ts';
 import { useIncidentsStore } from '../incidents/incidents-store.ts';
 import { useLogCausesStore } from '../incidents/log-causes-store.ts';
+import { getShortLogsParams } from '../cluster/picture/short-logs.ts';
 import { renderClusterImage } from './cluster-image.ts';
 import { parseTimeRange, planFrames, type AnimationFrame } from './plan-frames.ts';
 
@@ -130,7 +131,8 @@ export const useImageExportStore = defineStore('images', () => {
       const state = await run.query('stateAt', { atNs });
       const hasClient = canDrawClient(run) && state.operations.invoked > 0;
       const causes = selectCausesAt(diagnosis.causes, atNs);
-      const content = { state, causes, traffic, rate: isAnimated ? rate : null, hasClient, caption };
+      const logs = hasShortLogs(state) ? await run.query('logs', getShortLogsParams(atNs)) : null;
+      const content = { state, causes, logs, traffic, rate: isAnimated ? rate : null, hasClient, caption };
       return renderClusterImage({ ...content, nodeCount: info.nodes.length }, traits, tokens);
     };
   }

@@ -1,6 +1,11 @@
 <script setup lang="ts">
 import { computed, onUnmounted, ref } from 'vue';
-import { hasBallots } from '../../../src-main/api/index.ts';
+import { hasBallots, measureColumns } from '../../../src-main/api/index.ts';
+import {
+  cutValue,
+  getShownValue,
+  VALUE_COLUMNS_MAX,
+} from '../../../src-main/explain/wording/entry-values.ts';
 import { defineCommands } from '../../commands/registry.ts';
 import { useCanvasSize } from '../../components/surface.ts';
 import { createPalette } from '../../../src-main/explain/drawing/palette.ts';
@@ -12,6 +17,7 @@ import { useTimelineStore } from '../../stores/timeline.ts';
 import { formatCount as grouped } from '../../../src-main/explain/wording/format.ts';
 import { useFollowedItemStore } from '../following/following-store.ts';
 import { useLogsAtCursor } from './logs-at-cursor.ts';
+import { countPageColumns } from './log-paging.ts';
 import LogsPager from './LogsPager.vue';
 import { findAdjacentCell, getCellEntryTerm, buildLogMatrixRows } from './matrix-rows.ts';
 import type { LogMatrixCell } from './matrix-rows.ts';
@@ -23,7 +29,7 @@ import SlotsTable from './SlotsTable.vue';
 
 /**
  * A grid of all nodes' logs at the cursor, with one row per node and one column per index. Colour shows the
- * term, and committed entries are solid. For Paxos, the columns are slots, colour shows the ballot's
+ * term. Committed entries are solid and others dashed, as on the nodes. For Paxos, the columns are slots, colour shows the ballot's
  * proposer, and a log may have holes.
  */
 const run = useRunStore();
@@ -37,15 +43,34 @@ const palette = computed(() => createPalette(appearance.tokens, run.words));
 /** The minimum cell width, including the gap next to it. */
 const CELL_PX = 36;
 const DIGIT_PX = 7.5;
+/** The space around and between the term and the value of a cell. */
+const VALUE_PADDING_PX = 18;
+const termColumns = computed(() =>
+  Math.max(0, ...clusterState.nodes.map(({ term }) => run.words.number(term).length)),
+);
 /** The cell width that fits the longest term or ballot number. */
-const cellPx = computed(() => {
-  const digits = Math.max(0, ...clusterState.nodes.map(({ term }) => run.words.number(term).length));
-  return Math.max(CELL_PX, Math.ceil(digits * DIGIT_PX) + 6);
-});
+const cellPx = computed(() => Math.max(CELL_PX, Math.ceil(termColumns.value * DIGIT_PX) + 6));
 const frame = ref<HTMLElement | null>(null);
 const size = useCanvasSize(frame);
-const count = computed(() =>
-  Math.min(Math.max(Math.floor((size.value.widthPx - ROW_LABEL_WIDTH_PX - 12) / cellPx.value), 1), 200),
+/** The width of each column from index 1, while the cells show values. */
+const valueWidths = computed((): number[] => {
+  const widths: number[] = [];
+  for (const { labels = [] } of answer.value?.nodes ?? [])
+    for (const [at, label] of labels.entries()) {
+      const value = getShownValue(label);
+      const width = value === null ? 0 : measureColumns(cutValue(value, VALUE_COLUMNS_MAX)) * DIGIT_PX;
+      widths[at] = Math.max(
+        widths[at] ?? cellPx.value,
+        width && termColumns.value * DIGIT_PX + width + VALUE_PADDING_PX,
+      );
+    }
+  return widths;
+});
+const count = computed((): number =>
+  Math.min(
+    countPageColumns(valueWidths.value, cellPx.value, size.value.widthPx - ROW_LABEL_WIDTH_PX - 12),
+    200,
+  ),
 );
 const { answer, error, indexes, lastIndex, atEnds, reveal, turn, toEnds } = useLogsAtCursor(count);
 watchSelectedEntry(reveal);
@@ -62,14 +87,18 @@ const note = computed(() => {
   const more = run.system
     ? `The logs are inferred from the messages of ${run.isProgram ? 'your program' : run.system.name}.`
     : 'Underlined: the last applied entry.';
-  return `Each cell is a log entry and shows its term. Solid: the node knows it is committed. ${more}`;
+  return `Each cell is a log entry and shows its term. Solid: the node knows it is committed. Dashed: it does not. ${more}`;
 });
 
 function styleOf(cell: LogMatrixCell): Record<string, string> {
   if (cell.ballot === null) return {};
-  const fills = palette.value.term(cell.ballot);
-  const { fill, ink } = cell.committed ? fills.solid : fills.tint;
-  return { background: fill, color: ink };
+  const { hue, solid } = palette.value.term(cell.ballot);
+  return cell.committed ? { background: solid.fill, color: solid.ink } : { '--hue': hue };
+}
+
+function getColumnStyle(index: number): Record<string, string> {
+  const width = `${((valueWidths.value[index - 1] ?? cellPx.value) - 2) / 16}rem`;
+  return { width, minWidth: width };
 }
 
 function textOf({ ballot, removed }: LogMatrixCell): string {
@@ -168,10 +197,12 @@ onUnmounted(dispose);
               v-for="(index, at) in indexes"
               :key="at"
               scope="col"
-              :style="{ width: `${(cellPx - 2) / 16}rem`, minWidth: `${(cellPx - 2) / 16}rem` }"
+              :style="getColumnStyle(index)"
               class="mono h-6 p-0 text-left align-bottom font-normal whitespace-nowrap text-t3"
             >
-              <span class="block w-0" :class="at % 3 === 0 ? '' : 'sr-only'">{{ grouped(index) }}</span>
+              <span class="block w-0" :class="at % 3 === 0 || valueWidths.length > 0 ? '' : 'sr-only'">{{
+                grouped(index)
+              }}</span>
             </th>
           </tr>
         </thead>
@@ -201,13 +232,16 @@ onUnmounted(dispose);
               v-for="(cell, at) in row.cells"
               :key="at"
               :title="(!cursor.playing && cell.title) || undefined"
-              class="mono relative h-4.5 rounded-xs p-0 text-center"
+              class="mono relative h-4.5 rounded-xs p-0 text-center whitespace-nowrap"
               :class="[
                 cell.term === null && cell.removed
                   ? 'cursor-pointer text-fault line-through outline-1 -outline-offset-1 outline-dashed outline-fault'
                   : cell.term === null
-                    ? `outline-1 -outline-offset-1 outline-dashed ${cell.hole ? 'outline-t2' : 'outline-line'}`
+                    ? `outline-1 -outline-offset-1 outline-dotted ${cell.hole ? 'outline-t2' : 'outline-line'}`
                     : 'cursor-pointer hover:outline-1 hover:outline-t1',
+                cell.term !== null && !cell.committed
+                  ? 'bg-s1 outline-1 -outline-offset-1 outline-(--hue) outline-dashed'
+                  : '',
                 isFollowed(cell)
                   ? 'z-1 font-bold !outline-2 !outline-offset-1 !outline-t1 !outline-solid'
                   : '',
@@ -219,6 +253,7 @@ onUnmounted(dispose);
             >
               <s v-if="replacedIn(cell)" class="text-[0.625rem]" aria-hidden="true">{{ replacedIn(cell) }}</s>
               {{ textOf(cell) }}
+              <bdi v-if="cell.value" class="font-semibold">{{ cutValue(cell.value, VALUE_COLUMNS_MAX) }}</bdi>
               <span v-if="cell.term === null && cell.title" class="sr-only">{{ cell.title }}</span>
               <button
                 v-if="getCellEntryTerm(cell) !== null && !cursor.playing"

@@ -24,7 +24,10 @@ import { SLOT_SYMBOLS } from '../../wording/legend-symbols.ts';
 <style scoped>
 .mark-accepted,
 .mark-unknown,
-.mark-outbid,
+.mark-outbid {
+  outline: 1px dashed var(--t2);
+  outline-offset: -1px;
+}
 .mark-applied {
   background: color-mix(in srgb, var(--t2) 35%, var(--s0));
 }
@@ -35,7 +38,7 @@ import { SLOT_SYMBOLS } from '../../wording/legend-symbols.ts';
   box-shadow: inset 0 0 0 2px var(--ok);
 }
 .mark-nothing {
-  outline: 1px dashed var(--t3);
+  outline: 1px dotted var(--t3);
   outline-offset: -1px;
 }
 .mark-outbid::before {

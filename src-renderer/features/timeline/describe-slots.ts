@@ -75,11 +75,11 @@ function describeCell(
   words: ProtocolVocabulary,
 ): string {
   if (cell === undefined) return 'in a snapshot';
-  const { ballot, committed, unknownHere, outbid } = cell;
+  const { ballot, value, committed, unknownHere, outbid } = cell;
   const parts = [
     ballot === null
       ? 'nothing'
-      : `${committed ? words.committed : words.appended} in ${words.number(ballot)}`,
+      : `${value === null ? '' : `${value} `}${committed ? words.committed : words.appended} in ${words.number(ballot)}`,
     unknownHere ? `does not know that a value is ${words.committed}` : '',
     outbid && promise !== undefined ? `has since promised ${words.number(promise)}` : '',
   ];

@@ -62,3 +62,20 @@ export function getSnapshotBlock(
     title: `${node}: ${entries} ${compacted === 1 ? 'was' : 'were'} compacted into ${of}`,
   };
 }
+
+/**
+ * Returns the number of columns on a page, so that every page fits into `room`.
+ *
+ * @param widths The widths of the columns from index 1. Later columns have the width `least`.
+ */
+export function countPageColumns(widths: readonly number[], least: number, room: number): number {
+  let count = Math.floor(room / least);
+  for (let first = 0; first < widths.length; first++) {
+    let used = 0;
+    for (let at = 0; at < count; at++) {
+      used += widths[first + at] ?? least;
+      if (used > room) count = at;
+    }
+  }
+  return Math.max(count, 1);
+}

@@ -11,6 +11,7 @@ import type {
   RemovedEntry,
   Term,
 } from '../../../src-main/api/index.ts';
+import { getShownValue } from '../../../src-main/explain/wording/entry-values.ts';
 import type { SnapshotBlock } from './log-paging.ts';
 import { getSnapshotBlock } from './log-paging.ts';
 
@@ -23,6 +24,8 @@ export interface LogMatrixCell {
    * can be accepted again in a later ballot.
    */
   readonly ballot: Term | null;
+  /** Such as `lamp=red`. Null if the cell shows only its term. */
+  readonly value: string | null;
   /** The entry that was removed from this index, if any. */
   readonly removed: RemovedEntry | null;
   /** True if the node has no entry at this index but has one at a later index. */
@@ -81,10 +84,12 @@ function cellOf(
   const chosen = window.chosen?.[at] ?? null;
   const committed = term !== null && (node.known?.[at] ?? index <= node.commit);
   const ballot = term === null ? null : (node.ballots?.[at] ?? term);
+  const label = node.labels?.[index - 1] ?? null;
   const cell = {
     index,
     term,
     ballot,
+    value: getShownValue(label),
     committed,
     removed: node.removed?.[at] ?? null,
     hole: term === null && index < (node.last ?? 0),
@@ -94,10 +99,19 @@ function cellOf(
     commitMark: index === node.commit,
     appliedMark: index === node.applied,
   };
-  // Omit the command if this node holds a different value from the one that was chosen, because only the
-  // chosen command is known.
-  const command = chosen !== null && chosen !== term ? null : (window.commands[at] ?? null);
+  const command = node.labels === undefined ? findSharedCommand(window, at, term) : label;
   return { ...cell, title: titleOf(node, cell, command, words) };
+}
+
+/** Long logs have one command per index: that of the chosen value, or else of the node that has committed most. */
+function findSharedCommand(
+  { nodes, chosen, commands }: NodeLogsSlice,
+  at: number,
+  term: Term | null,
+): string | null {
+  const holders = nodes.filter(({ cells }) => (cells[at] ?? null) !== null);
+  const shared = chosen?.[at] ?? holders.sort((a, b) => b.commit - a.commit)[0]?.cells[at];
+  return shared === term ? (commands[at] ?? null) : null;
 }
 
 function titleOf(

@@ -37,6 +37,8 @@ export interface ProtocolVocabulary {
   readonly vote: string;
   readonly votes: string;
   readonly votedFor: string;
+  /** Says that a node has promised a ballot: `promised 5.n2`. Absent if the protocol has no promises. */
+  promised?(ballot: Term): string;
   readonly noVote: string;
   readonly candidates: string;
   /** The name of a voting member, as opposed to a learner. */
@@ -212,6 +214,7 @@ export const PAXOS_VOCABULARY: ProtocolVocabulary = {
   vote: 'promise',
   votes: 'promises',
   votedFor: 'promised to',
+  promised: (ballot) => `promised ${formatBallot(ballot)}`,
   noVote: 'no promise yet',
   candidates: 'prepared by',
   voter: 'acceptor',

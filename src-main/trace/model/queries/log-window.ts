@@ -1,6 +1,15 @@
 /** The result of the `logs` query: the logs of all nodes side by side at one point in time. */
 import type { LogIndex, NodeId, Term } from '../../../consensus/replica.ts';
 import type { Nanoseconds } from '../events.ts';
+import type { ClusterState } from '../state/state.ts';
+
+/** Entries show their values while no log is longer than this. */
+export const SHORT_LOG_ENTRIES_MAX = 100;
+
+/** True if entries show their values: no workload is running, and every log is short. */
+export function hasShortLogs({ clients, nodes }: Pick<ClusterState, 'clients' | 'nodes'>): boolean {
+  return clients === 0 && nodes.every(({ lastIndex }) => lastIndex <= SHORT_LOG_ENTRIES_MAX);
+}
 
 /**
  * An entry that a node used to hold, and when it was removed. It either conflicted with the leader's log or
@@ -27,6 +36,11 @@ export interface NodeLogsSlice {
      * The term of the node's entry at each log index from `firstIndex`, or null where the node has no entry.
      */
     cells: (Term | null)[];
+    /**
+     * The label of each entry that this node holds, such as `lamp=red`, or null if it is unknown. It starts at index 1,
+     * not at `firstIndex`. Present only while {@link hasShortLogs} is true.
+     */
+    labels?: (string | null)[];
     /** The last entry that was removed from each position. Absent if none was removed. */
     removed?: (RemovedEntry | null)[];
     /** The ballot in which each value was accepted. Paxos only. */

@@ -1,13 +1,11 @@
 <script setup lang="ts">
 import { computed } from 'vue';
 import type { Palette } from '../../../../src-main/explain/drawing/palette.ts';
-import { formatCount } from '../../../../src-main/explain/wording/format.ts';
-import type { LogCell } from '../topology/node-model.ts';
+import { layoutLogTail, type LogCell, type LogTail } from '../topology/log-tail.ts';
 
-/** The last entries of a log as SVG cells that show their term. The last index follows if they are not all. */
+/** The last entries of a log as SVG cells that show their term and value. The last index follows if they are not all. */
 const props = defineProps<{
-  cells: readonly LogCell[];
-  lastIndex: number;
+  log: LogTail;
   width: number;
   height: number;
   palette: Palette;
@@ -16,46 +14,48 @@ const props = defineProps<{
 }>();
 
 const hasText = computed(() => props.height >= 16);
-const pitch = computed(() => (hasText.value ? 21 : 14));
-const label = computed(() => {
-  if (!hasText.value) return '';
-  if (props.lastIndex === 0) return 'empty log';
-  return props.lastIndex > props.cells.length ? `#${formatCount(props.lastIndex)}` : '';
-});
-const shown = computed(() => {
-  const room = props.width + 3 - label.value.length * 7.2;
-  return props.cells.slice(-Math.max(1, Math.floor(room / pitch.value))).map(({ term, isCommitted }) => {
-    const { palette } = props;
-    if (term === null) return { fill: 'none', stroke: palette.t3, dash: '1 2', ink: palette.t1, text: '' };
-    const { hue, solid, tint } = palette.term(term);
-    // A ballot such as `12.n3` is shortened to its round. Term 0 means that the trace does not record the term.
-    const [round = ''] = palette.words.number(term).split('.');
-    const text = term > 0 && round.length <= 2 ? round : '';
-    return isCommitted
-      ? { ...(props.isFaded ? tint : solid), stroke: undefined, dash: undefined, text }
-      : { fill: 'none', stroke: hue, dash: '3 2', ink: palette.t1, text };
-  });
-});
+const row = computed(() => layoutLogTail(props.log, props.width, hasText.value, props.palette.words));
+const shown = computed(() => row.value.cells.map((placed) => ({ ...placed, ...getLook(placed.cell) })));
+
+function getLook({ term, isCommitted }: LogCell): {
+  fill: string;
+  ink: string;
+  stroke?: string;
+  dash?: string;
+} {
+  const { palette } = props;
+  if (term === null) return { fill: 'none', stroke: palette.t3, dash: '1 2', ink: palette.t1 };
+  const { hue, solid, tint } = palette.term(term);
+  if (!isCommitted) return { fill: 'none', stroke: hue, dash: '3 2', ink: palette.t1 };
+  return props.isFaded ? tint : solid;
+}
 </script>
 
 <template>
   <g aria-hidden="true" pointer-events="all">
-    <template v-for="(cell, at) in shown" :key="at">
+    <template v-for="(one, at) in shown" :key="at">
       <rect
-        :x="at * pitch"
-        :width="pitch - 3"
+        :x="one.x"
+        :width="one.width"
         :height="height"
         :rx="hasText ? 3 : 2"
-        :fill="cell.fill"
-        :stroke="cell.stroke"
-        :stroke-dasharray="cell.dash"
+        :fill="one.fill"
+        :stroke="one.stroke"
+        :stroke-dasharray="one.dash"
       />
-      <text v-if="hasText" :x="at * pitch + 9" :y="height / 2 + 4.3" text-anchor="middle" :fill="cell.ink">{{
-        cell.text
-      }}</text>
+      <text
+        v-if="hasText"
+        :x="one.x + one.width / 2"
+        :y="height / 2 + 4.3"
+        text-anchor="middle"
+        :fill="one.ink"
+      >
+        <tspan>{{ one.term }}</tspan>
+        <tspan v-if="one.value" font-weight="600" style="font-variant-ligatures: none">{{
+          ` ${one.value}`
+        }}</tspan>
+      </text>
     </template>
-    <text v-if="label" :x="shown.length * pitch + 1" :y="height / 2 + 4.3" :fill="palette.t3">{{
-      label
-    }}</text>
+    <text v-if="row.label" :x="row.labelX" :y="height / 2 + 4.3" :fill="palette.t3">{{ row.label }}</text>
   </g>
 </template>

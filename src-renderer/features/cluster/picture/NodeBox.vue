@@ -31,11 +31,11 @@ function onPointerOver({ target }: PointerEvent): void {
   part.value = found?.getAttribute('data-tour-part') ?? 'box';
 }
 const tooltip = computed(() => {
-  const { node, timer, isTimerOff, summary } = props.model;
+  const { node, timer, isTimerOff, summary, log } = props.model;
   if (part.value === null) return undefined;
   if (part.value === 'timer' && timer)
     return `Election timer: ${describeElectionTimer(timer)}.\nIt ${TIMER_EXPLANATION}.`;
-  if (part.value === 'log') return explainLog(node, props.palette.words);
+  if (part.value === 'log') return log ? explainLog(log, props.palette.words) : undefined;
   return `${node.id}: ${summary}${isTimerOff ? '\nIts election timer is off.' : ''}`;
 });
 </script>

@@ -1,7 +1,8 @@
 /** The marks of the Cluster view other than the role icons, for its legend and tooltips. */
 import { hasServerClocks } from '../../../../src-main/api/index.ts';
-import type { Coverage, NodeState, ProtocolVocabulary } from '../../../../src-main/api/index.ts';
+import type { Coverage, ProtocolVocabulary } from '../../../../src-main/api/index.ts';
 import { formatCount } from '../../../../src-main/explain/wording/format.ts';
+import { describeValues, type LogTail } from '../topology/log-tail.ts';
 
 interface ClusterMark {
   /** The short name, and the explanation that follows it. */
@@ -20,12 +21,14 @@ export const TIMER_EXPLANATION =
   'runs down until a message from the leader resets it. When it is empty, the node starts an election';
 
 /** Returns the tooltip of a node's log. */
-export function explainLog({ lastIndex }: NodeState, words: ProtocolVocabulary): string {
+export function explainLog(log: LogTail, words: ProtocolVocabulary): string {
+  const { lastIndex } = log;
   if (lastIndex === 0) return 'The log is empty.';
   return [
     `The log ends at ${words.entry} ${formatCount(lastIndex)}.`,
     `Each square is one ${words.entry}, and its number and colour give its ${words.term}.`,
     `A filled square is ${words.committed}. A dashed square is not known to be ${words.committed}.`,
+    ...describeValues(log, words),
   ].join('\n');
 }
 
@@ -40,7 +43,7 @@ export function getClusterMarks(words: ProtocolVocabulary, coverage: Coverage): 
   const log: ClusterMark[] = [
     {
       word: `${words.committed} ${words.entry}`,
-      means: `the number and colour give its ${words.term}; # numbers the last ${words.entry}`,
+      means: `the number and colour give its ${words.term}, and a short log also shows its value; # numbers the last ${words.entry}`,
       path: CELL,
       look: 'fill-t2',
     },

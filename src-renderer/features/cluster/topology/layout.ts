@@ -63,6 +63,8 @@ const CANDIDATES: readonly Candidate[] = [
   { form: 'compact', scale: 1, gapRem: 0.75, marginRem: 0.5 },
   { form: 'mini', scale: 1, gapRem: 0.25, marginRem: 0.5 },
 ];
+/** The additional widths to try for the values in a log. They apply under load too, so that the layout never jumps. */
+const VALUE_WIDTHS = [56, 28, 0];
 /** The least margin below the boxes in rem, which leaves room for their fault labels. */
 const BOTTOM_REM_MIN = 1.625;
 /** The maximum extent of five nodes in rem. Further apart, they would not look like one cluster. */
@@ -84,10 +86,12 @@ export function layoutTopology(
     return { x: Math.cos(angle), y: Math.sin(angle) };
   });
   for (const candidate of CANDIDATES) {
-    const layout = place(ellipse, room, rem, candidate, content);
-    const isRoomy = candidate.scale === 1 || room.height >= 36 * candidate.scale * rem;
-    if (isRoomy && !overlaps(layout.centres, layout.box, candidate.gapRem * rem) && fits(layout, room))
-      return layout;
+    if (candidate.scale > 1 && room.height < 36 * candidate.scale * rem) continue;
+    for (const forValues of content.hasLog ? VALUE_WIDTHS : [0]) {
+      const extraWidth = content.extraWidth + forValues;
+      const layout = place(ellipse, room, rem, candidate, { ...content, extraWidth });
+      if (!overlaps(layout.centres, layout.box, candidate.gapRem * rem) && fits(layout, room)) return layout;
+    }
   }
   // The pane is too low for an ellipse. Two rows, still in clockwise order, need the least height.
   const upper = Math.ceil(count / 2);

@@ -11,6 +11,7 @@ import type {
   ClusterState,
   Coverage,
   ElectionTimerReading,
+  NodeLogsSlice,
   NodeState,
   ProtocolVocabulary,
 } from '../../../../src-main/api/index.ts';
@@ -36,13 +37,7 @@ import {
 } from '../../../../src-main/explain/wording/nodes.ts';
 import { findCutOffLeaders } from '../../faults/sides-store.ts';
 import type { BoxContent } from './layout.ts';
-
-export interface LogCell {
-  readonly index: number;
-  /** Null for a gap in a Paxos log. */
-  readonly term: number | null;
-  readonly isCommitted: boolean;
-}
+import { describeValues, readLogTail, type LogTail } from './log-tail.ts';
 
 export interface NodeModel {
   readonly node: NodeState;
@@ -52,7 +47,7 @@ export interface NodeModel {
   readonly word: string;
   /** The role, or `down`, without any membership status. */
   readonly role: string;
-  /** The term or ballot with its noun, such as `term 2`. Empty if it is unknown or the node is not running. */
+  /** The term or ballot with its noun, such as `term 2` or `promised 2.n1`. Empty if it is unknown or the node is not running. */
   readonly term: string;
   /** What is unusual about the node now, in two or three words. Usually empty. */
   readonly note: string;
@@ -67,8 +62,8 @@ export interface NodeModel {
   readonly isTimerOff: boolean;
   /** A candidate's votes. Null for other nodes, and if the trace does not record every vote. */
   readonly votes: { readonly count: number; readonly quorum: number; readonly text: string } | null;
-  /** The last entries, oldest first. Null if the trace does not record the log. */
-  readonly log: readonly LogCell[] | null;
+  /** The last entries. Null if the trace does not record the log. */
+  readonly log: LogTail | null;
   /** The active faults on the node, other than those that its status already shows. */
   readonly faults: string;
   /** The causes on this node that were diagnosed from server logs, with their certainty. */
@@ -83,16 +78,19 @@ export interface RunTraits {
   readonly options: object;
 }
 
-const LOG_CELLS_MAX = 6;
 const TIMER_OFF_NS = 300e9;
 const SHOWN_AS_STATUS: ReadonlySet<string> = new Set(['pause', 'stop', 'crash']);
 
-/** @param causes The diagnosed causes that apply at this time. */
+/**
+ * @param causes The diagnosed causes that apply at this time.
+ * @param logs The logs from index 1, if they are short enough to show their values.
+ */
 export function buildNodeModels(
   { nodes, faults }: Pick<ClusterState, 'nodes' | 'faults'>,
   atNs: number,
   run: RunTraits,
   causes: readonly LogCause[] = [],
+  logs: NodeLogsSlice | null = null,
 ): NodeModel[] {
   const { words, coverage, options } = run;
   const configuration = getClusterConfiguration(nodes);
@@ -125,17 +123,20 @@ export function buildNodeModels(
     const isUp = node.status === 'running' || node.status === 'paused';
     const tally =
       votes && `${votes.count} of ${votes.quorum} ${node.role === 'candidate' ? words.votes : ''}`.trim();
+    const log = node.logUntold === true || coverage.logs === 'none' ? null : readLogTail(node, logs);
+    const promise = isUp ? namePromise(node, words) : '';
     return {
       timer,
       isTimerOff: timer !== null && isTimerOff(timer),
       role: isNodeDown(node) ? 'down' : getRoleOrStatusLabel(node, words),
-      term: isUp ? nameTerm(node, words) : '',
+      term: promise || (isUp ? nameTerm(node, words) : ''),
       note: isCutOff
         ? CANNOT_COMMIT_LABEL
         : (tally ?? getNote(node, highestIndex, detail, membership, isOutside, words)),
       summary: [
         describeNodeStatus(node, atNs, words),
         membership,
+        promise,
         isUp && (waiting ?? votes?.text ?? detail),
         ...diagnosed,
       ]
@@ -152,14 +153,16 @@ export function buildNodeModels(
       word: [isCutOff ? CANNOT_COMMIT_LABEL : getRoleOrStatusLabel(node, words), membership]
         .filter(Boolean)
         .join(' · '),
-      log: node.logUntold === true || coverage.logs === 'none' ? null : readLogTail(node),
+      log,
       description: [
         label,
+        promise,
         votes && `needs ${votes.quorum}`,
         isCutOff && CANNOT_COMMIT_LABEL,
         waiting,
         own,
         ...diagnosed,
+        ...(log ? describeValues(log, words) : []),
       ]
         .filter(Boolean)
         .join(', '),
@@ -177,18 +180,28 @@ export function measureBoxContent(
   { words, coverage }: Omit<RunTraits, 'options'>,
 ): BoxContent {
   const forName = 8.2 * Math.max(0, ...ids.map(measureColumns)) - 30;
-  const forTerm = 6 * (words.named(1).length - 'term 1'.length);
+  const forTerm = 6 * ((words.promised?.(1) ?? words.named(1)).length - 'term 1'.length);
   return {
     hasLog: coverage.logs !== 'none',
     extraWidth: Math.round(Math.min(96, Math.max(0, forName, forTerm))),
   };
 }
 
-/** Basic Paxos has no shared term, so the box shows the ballot that this node last started. */
-function nameTerm(node: NodeState, words: ProtocolVocabulary): string {
-  const term = words.isLed ? node.term : (node.ownBallot?.ballot ?? 0);
+/** Returns the highest ballot that a Paxos node has promised. A leader or candidate shows it as its own ballot instead. */
+function namePromise({ role, term }: NodeState, words: ProtocolVocabulary): string {
+  const isAcceptor = role === 'follower' || role === 'proposer';
+  return isAcceptor && term > 0 ? (words.promised?.(term) ?? '') : '';
+}
+
+/** Basic Paxos has no shared term. */
+function nameTerm({ term }: NodeState, words: ProtocolVocabulary): string {
   const named = words.named(term);
-  return term > 0 || named.endsWith(' 0') ? named : '';
+  return words.isLed && (term > 0 || named.endsWith(' 0')) ? named : '';
+}
+
+/** Returns the ballot that a basic Paxos proposer last started, to put before its stage. It ends with a space. */
+function nameOwnBallot({ ownBallot }: NodeState, words: ProtocolVocabulary): string {
+  return ownBallot === undefined || ownBallot.stage === 'chosen' ? '' : `${words.number(ownBallot.ballot)} `;
 }
 
 /** Returns the part of a node's detail line or membership status that is worth showing all the time. */
@@ -205,7 +218,7 @@ function getNote(
   if (node.transfer || node.incoming || node.asleepSinceNs !== undefined || isFarBehind(node, highestIndex))
     return detail;
   if (membership !== null) return membership;
-  if (!words.isLed) return detail;
+  if (!words.isLed) return nameOwnBallot(node, words) + detail;
   if (node.role === 'leader') return node.lease ? 'lease' : '';
   if (node.role !== 'follower') return node.role === 'learner' ? '' : detail;
   // A vote matters until the follower has heard from the winner.
@@ -236,13 +249,4 @@ function countVotes(
   const count = node.votes.length;
   const text = `${pluralize(count, node.role === 'candidate' ? words.vote : 'pre-vote')}, needs ${quorum}`;
   return { count, quorum, text };
-}
-
-function readLogTail({ log, lastIndex, compacted, commit }: NodeState): LogCell[] {
-  const cells: LogCell[] = [];
-  for (let index = Math.max(compacted, lastIndex - LOG_CELLS_MAX) + 1; index <= lastIndex; index++) {
-    const range = log.findLast(({ first, last }) => first <= index && index <= last);
-    cells.push({ index, term: range ? (range.ballot ?? range.term) : null, isCommitted: index <= commit });
-  }
-  return cells;
 }

@@ -2,14 +2,16 @@
 import { describeCommand } from '../../../../consensus/kv/command.ts';
 import type { LogIndex, Term } from '../../../../consensus/replica.ts';
 import type { Nanoseconds } from '../../../model/events.ts';
+import { findHeldEntry, type IndexHistory } from '../../../model/fates/index-history.ts';
 import { describeConfigurationEntry } from '../../../model/state/members.ts';
 import { hasBallots } from '../../../model/protocols/protocols.ts';
-import type { NodeLogsSlice, RemovedEntry } from '../../../model/queries/log-window.ts';
+import { hasShortLogs, type NodeLogsSlice, type RemovedEntry } from '../../../model/queries/log-window.ts';
 import type { QueryParams } from '../../../model/queries/queries.ts';
 import type { NodeState } from '../../../model/state/state.ts';
 import type { QueryableTrace } from '../../queryable-trace.ts';
 import { findChosenValues, findSlotsKnownAsChosen, findLogRangeAtIndex } from '../paxos/chosen-slots.ts';
 import { findRevealedEntries } from '../entries/revealed-entries.ts';
+import { readIndexHistories } from '../fates/index-histories.ts';
 import { getClusterStateAt } from '../state-at.ts';
 
 const COUNT_MAX = 1_000;
@@ -20,7 +22,8 @@ const COUNT_MAX = 1_000;
 const RUN_MAX = 1_000;
 
 export function queryLogs(trace: QueryableTrace, params: QueryParams<'logs'>): NodeLogsSlice {
-  const { nodes } = getClusterStateAt(trace, params.atNs);
+  const state = getClusterStateAt(trace, params.atNs);
+  const { nodes } = state;
   const count = Math.min(params.count, COUNT_MAX);
   const newest = Math.max(0, ...nodes.map((node) => node.lastIndex));
   const firstIndex = params.firstIndex ?? Math.max(1, newest - count + 1);
@@ -29,10 +32,8 @@ export function queryLogs(trace: QueryableTrace, params: QueryParams<'logs'>): N
   // more.
   const reach = Math.max(newest, ...gone.flatMap((removed) => [...removed.keys()]));
   const lastIndex = Math.min(firstIndex + count - 1, reach);
-  const positions = Array.from(
-    { length: Math.max(0, lastIndex - firstIndex + 1) },
-    (_, at) => firstIndex + at,
-  );
+  const positions = listIndexes(firstIndex, lastIndex);
+  const histories = hasShortLogs(state) && readIndexHistories(trace, listIndexes(1, newest), params.atNs);
   const window = {
     firstIndex,
     lastIndex,
@@ -44,6 +45,7 @@ export function queryLogs(trace: QueryableTrace, params: QueryParams<'logs'>): N
       compacted: node.compacted,
       snapshot: node.snapshot?.index ?? null,
       cells: positions.map((index) => termAt(node, index)),
+      ...(histories && { labels: listLabels(node, histories) }),
       ...(gone[at]?.size ? { removed: positions.map((index) => gone[at]?.get(index) ?? null) } : {}),
     })),
   };
@@ -64,6 +66,19 @@ export function queryLogs(trace: QueryableTrace, params: QueryParams<'logs'>): N
     chosen,
     commands: commandsOf(trace, nodes, positions, chosen),
   };
+}
+
+function listIndexes(first: LogIndex, last: LogIndex): LogIndex[] {
+  return Array.from({ length: Math.max(0, last - first + 1) }, (_, at) => first + at);
+}
+
+/** Returns the label of each entry in the node's log, from index 1. */
+function listLabels(node: NodeState, histories: ReadonlyMap<LogIndex, IndexHistory>): (string | null)[] {
+  return listIndexes(1, node.lastIndex).map((index) => {
+    const history = histories.get(index);
+    const value = history && findHeldEntry(history, node.id)?.value;
+    return value?.term === termAt(node, index) ? value.label : null;
+  });
 }
 
 /**

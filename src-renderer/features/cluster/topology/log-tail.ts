@@ -1,0 +1,150 @@
+/** The last entries of a node's log, and how they fit into its box. */
+import { measureColumns } from '../../../../src-main/api/index.ts';
+import type {
+  LogIndex,
+  NodeLogsSlice,
+  NodeState,
+  ProtocolVocabulary,
+} from '../../../../src-main/api/index.ts';
+import {
+  cutValue,
+  getShownValue,
+  VALUE_COLUMNS_MAX,
+} from '../../../../src-main/explain/wording/entry-values.ts';
+import { formatCount } from '../../../../src-main/explain/wording/format.ts';
+
+export interface LogCell {
+  readonly index: LogIndex;
+  /** Null for a gap in a Paxos log. */
+  readonly term: number | null;
+  readonly isCommitted: boolean;
+  /** Such as `lamp=red`. Null if the cell shows only its term. */
+  readonly value: string | null;
+}
+
+export interface LogTail {
+  /** Oldest first. */
+  readonly cells: readonly LogCell[];
+  readonly lastIndex: LogIndex;
+}
+
+export interface PlacedCell {
+  readonly cell: LogCell;
+  readonly x: number;
+  readonly width: number;
+  /** The term and the value, as far as they fit. */
+  readonly term: string;
+  readonly value: string;
+}
+
+const CELLS_MAX = 6;
+const CHARACTER_PX = 7.2;
+const GAP_PX = 3;
+const PADDING_PX = 4;
+/** The width of a cell that shows only its term, and of one that is too low for any text. */
+const WIDTH_PX = { term: 18, blank: 11 };
+/** A value that would be cut to fewer columns is left out. */
+const VALUE_COLUMNS_MIN = 6;
+
+/**
+ * Returns the end of a node's log. If `logs` has values, the terms come from it too. It can be a moment older than
+ * `node`, and a value must never appear on an entry that has replaced its own.
+ *
+ * @param logs The logs from index 1.
+ */
+export function readLogTail(node: NodeState, logs: NodeLogsSlice | null): LogTail {
+  const own = logs?.nodes.find((each) => each.node === node.id);
+  if (own?.labels === undefined) {
+    return listCells(node.compacted, node.lastIndex, (index) => {
+      const range = node.log.findLast(({ first, last }) => first <= index && index <= last);
+      return {
+        term: range ? (range.ballot ?? range.term) : null,
+        isCommitted: index <= node.commit,
+        value: null,
+      };
+    });
+  }
+  const { cells, ballots, known, labels, commit, compacted } = own;
+  const lastIndex = Math.max(compacted, cells.findLastIndex((term) => term !== null) + 1);
+  return listCells(compacted, lastIndex, (index) => ({
+    term: ballots?.[index - 1] ?? cells[index - 1] ?? null,
+    isCommitted: known?.[index - 1] ?? index <= commit,
+    value: getShownValue(labels[index - 1]),
+  }));
+}
+
+function listCells(
+  compacted: LogIndex,
+  lastIndex: LogIndex,
+  read: (index: LogIndex) => Omit<LogCell, 'index'>,
+): LogTail {
+  const cells: LogCell[] = [];
+  for (let index = Math.max(compacted, lastIndex - CELLS_MAX) + 1; index <= lastIndex; index++)
+    cells.push({ index, ...read(index) });
+  return { cells, lastIndex };
+}
+
+/** Describes the entries that have a value: `entry 2 of term 1: lamp=red (committed)`. */
+export function describeValues({ cells }: LogTail, words: ProtocolVocabulary): string[] {
+  return cells.flatMap(({ index, term, value, isCommitted }) =>
+    value === null || term === null
+      ? []
+      : `${words.entry} ${index} of ${words.named(term)}: ${value} (${isCommitted ? '' : 'not known to be '}${words.committed})`,
+  );
+}
+
+/** Places as many of the last cells as fit into `width`. If earlier entries are left out, `label` gives the last index. */
+export function layoutLogTail(
+  { cells, lastIndex }: LogTail,
+  width: number,
+  hasText: boolean,
+  words: ProtocolVocabulary,
+): { cells: PlacedCell[]; label: string; labelX: number } {
+  let label = hasText && lastIndex === 0 ? 'empty log' : '';
+  let fitted = fitCells(cells, width, hasText, words);
+  if (hasText && fitted.length < lastIndex) {
+    label = `#${formatCount(lastIndex)}`;
+    fitted = fitCells(cells, width - label.length * CHARACTER_PX, hasText, words);
+  }
+  let x = 0;
+  const placed = fitted.map((one) => {
+    x += one.width + GAP_PX;
+    return { ...one, x: x - one.width - GAP_PX };
+  });
+  return { cells: placed, label, labelX: x + 1 };
+}
+
+/** Takes cells from the newest on. Only the newest value is cut to fit. The row ends before an older one that does not. */
+function fitCells(
+  cells: readonly LogCell[],
+  width: number,
+  hasText: boolean,
+  words: ProtocolVocabulary,
+): Omit<PlacedCell, 'x'>[] {
+  const fitted: Omit<PlacedCell, 'x'>[] = [];
+  let room = width;
+  for (const cell of cells.toReversed()) {
+    const mayCut = fitted.every(({ value }) => value === '');
+    const one = hasText
+      ? labelCell(cell, mayCut ? room : Infinity, words)
+      : { cell, width: WIDTH_PX.blank, term: '', value: '' };
+    if (one.width > room && fitted.length > 0) break;
+    fitted.unshift(one);
+    room -= one.width + GAP_PX;
+  }
+  return fitted;
+}
+
+function labelCell(cell: LogCell, room: number, words: ProtocolVocabulary): Omit<PlacedCell, 'x'> {
+  // Term 0 means that the trace does not record the term.
+  const whole = cell.term ? words.number(cell.term) : '';
+  // Where space is short, a ballot such as `12.n3` is shortened to its round.
+  const [round = ''] = whole.split('.');
+  if (cell.value === null)
+    return { cell, width: WIDTH_PX.term, term: round.length <= 2 ? round : '', value: '' };
+  const countColumns = (term: string): number =>
+    Math.min(VALUE_COLUMNS_MAX, Math.floor((room - 2 * PADDING_PX) / CHARACTER_PX) - term.length - 1);
+  const term = countColumns(whole) >= Math.min(VALUE_COLUMNS_MAX, measureColumns(cell.value)) ? whole : round;
+  const value = cutValue(cell.value, Math.max(VALUE_COLUMNS_MIN, countColumns(term)));
+  return { cell, width: measureColumns(`${term} ${value}`) * CHARACTER_PX + 2 * PADDING_PX, term, value };
+}
