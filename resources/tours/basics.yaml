@@ -73,8 +73,8 @@ steps:
       A client is a program that uses the cluster. One asks the leader to set “lamp” to “on”. Such a change
       is called a write.
 
-      Each node keeps a log: a numbered list of entries on its disk. Each square is an entry. n2 adds the
-      write as entry 2, the second square. The digit 1 inside a square means that the cluster’s first
+      Each node keeps a log: a numbered list of entries on its disk. Each cell is an entry. n2 adds the
+      write as entry 2, which shows lamp=on. The digit 1 inside a cell means that the cluster’s first
       leader added it. Entry 1 holds no data: every new leader adds such an entry to mark its start.
 
       Only n2 has the write, so one crash could still lose it. The client must wait.
@@ -89,7 +89,7 @@ steps:
       replies.
 
       As soon as 3 of 5 nodes have stored it, counting n2 itself, the entry is committed: it can no longer
-      be lost. Its square fills in, and n2 tells the client that the write is done. We say that n2
+      be lost. Its cell fills in, and n2 tells the client that the write is done. We say that n2
       acknowledges the write.
 
       n2 does not wait for the other two, although here they are just as quick. The followers
@@ -119,7 +119,7 @@ steps:
       The timer of n1 runs out first, so n1 starts an election. It becomes a candidate: a node that wants to
       lead.
 
-      Each election has a number, called a term. Each square shows the term in which its entry was added.
+      Each election has a number, called a term. Each cell shows the term in which its entry was added.
       n1 raises its term from 1 to 2, votes for itself, and asks the others for their votes in messages called
       RequestVote. So far it has 1 of the 3 votes that it needs.
 

@@ -1,6 +1,6 @@
 <script setup lang="ts">
-import { computed, onUnmounted, ref } from 'vue';
-import { hasBallots, measureColumns } from '../../../src-main/api/index.ts';
+import { computed, onUnmounted, ref, shallowRef, watchEffect } from 'vue';
+import { hasBallots, measureColumns, type NodeLogsSlice } from '../../../src-main/api/index.ts';
 import {
   cutValue,
   getShownValue,
@@ -53,20 +53,8 @@ const cellPx = computed(() => Math.max(CELL_PX, Math.ceil(termColumns.value * DI
 const frame = ref<HTMLElement | null>(null);
 const size = useCanvasSize(frame);
 /** The width of each column from index 1, while the cells show values. */
-const valueWidths = computed((): number[] => {
-  const widths: number[] = [];
-  for (const { labels = [] } of answer.value?.nodes ?? [])
-    for (const [at, label] of labels.entries()) {
-      const value = getShownValue(label);
-      const width = value === null ? 0 : measureColumns(cutValue(value, VALUE_COLUMNS_MAX)) * DIGIT_PX;
-      widths[at] = Math.max(
-        widths[at] ?? cellPx.value,
-        width && termColumns.value * DIGIT_PX + width + VALUE_PADDING_PX,
-      );
-    }
-  return widths;
-});
-const count = computed((): number =>
+const valueWidths = shallowRef<readonly number[]>([]);
+const count = computed(() =>
   Math.min(
     countPageColumns(valueWidths.value, cellPx.value, size.value.widthPx - ROW_LABEL_WIDTH_PX - 12),
     200,
@@ -74,6 +62,8 @@ const count = computed((): number =>
 );
 const { answer, error, indexes, lastIndex, atEnds, reveal, turn, toEnds } = useLogsAtCursor(count);
 watchSelectedEntry(reveal);
+// The query depends on `count`, so the widths cannot be declared after its answer.
+watchEffect(() => (valueWidths.value = measureValueColumns(answer.value)));
 const rows = computed(() => (answer.value ? buildLogMatrixRows(answer.value, indexes.value, run.words) : []));
 /** True for Paxos, where each slot is accepted, chosen and learned independently. */
 const isSlots = computed(() => hasBallots(run.protocol));
@@ -94,6 +84,18 @@ function styleOf(cell: LogMatrixCell): Record<string, string> {
   if (cell.ballot === null) return {};
   const { hue, solid } = palette.value.term(cell.ballot);
   return cell.committed ? { background: solid.fill, color: solid.ink } : { '--hue': hue };
+}
+
+function measureValueColumns(logs: NodeLogsSlice | null): number[] {
+  const widths: number[] = [];
+  for (const { labels = [] } of logs?.nodes ?? [])
+    for (const [at, label] of labels.entries()) {
+      const value = getShownValue(label);
+      const columns =
+        value === null ? 0 : termColumns.value + measureColumns(cutValue(value, VALUE_COLUMNS_MAX));
+      widths[at] = Math.max(widths[at] ?? cellPx.value, columns * DIGIT_PX + VALUE_PADDING_PX);
+    }
+  return widths;
 }
 
 function getColumnStyle(index: number): Record<string, string> {

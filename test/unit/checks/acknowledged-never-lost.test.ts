@@ -55,7 +55,7 @@ describe('No lost writes', () => {
   it('is violated if a different operation is committed at that index', () => {
     const run = acknowledged().write('n1', ['n2'], 'c1/2 put x b').complete('c1/3', 3);
     expect(run.judge().finding('acknowledged-never-lost').text).toBe(
-      'Operation c1/3 was acknowledged at entry 3, but operation c1/2 from term 1 was committed there (Raft §8).',
+      'Operation c1/3 was acknowledged at entry 3, but operation c1/2 (x = b) from term 1 was committed there (Raft §8).',
     );
   });
 
@@ -63,7 +63,7 @@ describe('No lost writes', () => {
     const run = acknowledged().elect('n3', 2).write('n3', ['n2'], 'no-op', 'c2/1 put x b');
     const finding = run.judge().finding('acknowledged-never-lost');
     expect(finding.text).toBe(
-      'Operation c1/1 was acknowledged at entry 2, but n3 committed a different entry there, from term 2 instead of term 1 (Raft §8).',
+      'Operation c1/1 (x = a) was acknowledged at entry 2, but n3 committed a different entry (x = b) there, from term 2 instead of term 1 (Raft §8).',
     );
     expect(finding.event.startsWith('n3/')).toBe(true);
   });

@@ -90,7 +90,7 @@ describe('Commit durability', () => {
     const run = entryAtTheLeader().copy('n1', 'n2').commit('n1', 1);
     const finding = run.judge().finding('committed-is-durable');
     expect(finding.text).toBe(
-      'n1, the leader of term 1, committed entry 1 of term 1 when only 1 of the 3 voters had synced it to disk; a quorum is 2 (Raft §5.3).',
+      'n1, the leader of term 1, committed entry 1 of term 1 (a no-op) when only 1 of the 3 voters had synced it to disk; a quorum is 2 (Raft §5.3).',
     );
     // The evidence is the commit event, and the last disk event of each voter that lacks the entry.
     expect(finding.events).toEqual(['n2/1/3', 'n3/1/1', 'n1/1/8']);

@@ -34,7 +34,7 @@ describe('Exactly once', () => {
     const run = retried().decide(2, 'n1');
     const finding = run.judge().finding('exactly-once');
     expect(finding.text).toBe(
-      'Operation c1/1 was applied twice: at entry 1, and again by n1 at entry 2 (Raft dissertation §6.3).',
+      'Operation c1/1 (x = a) was applied twice: at entry 1, and again by n1 at entry 2 (Raft dissertation §6.3).',
     );
   });
 
@@ -49,7 +49,7 @@ describe('Exactly once', () => {
       .write('n1', ['n2'], 'c1/1 put x a')
       .commit('n2', 1);
     expect(run.apply('n2', 1, 1).judge().finding('exactly-once').text).toBe(
-      'n2 skipped operation c1/1 at entry 1 as a duplicate, but n1 applied it there for the first time (Raft dissertation §6.3).',
+      'n2 skipped operation c1/1 (x = a) at entry 1 as a duplicate, but n1 applied it there for the first time (Raft dissertation §6.3).',
     );
   });
 

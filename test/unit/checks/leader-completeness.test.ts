@@ -49,7 +49,7 @@ describe('Leader completeness', () => {
       .write('n1', ['n2'], 'no-op', 'c1/1 put x a');
     const finding = run.elect('n3', 2).judge().finding('leader-completeness');
     expect(finding.text).toBe(
-      'n3 was elected leader of term 2 with a log that ended at entry 0, but entry 2 of term 1 was committed by n1, the leader of term 1 (Raft §5.4).',
+      'n3 was elected leader of term 2 with a log that ended at entry 0, but entry 2 of term 1 (x = a) was committed by n1, the leader of term 1 (Raft §5.4).',
     );
     expect(finding.events).toHaveLength(2);
   });
@@ -64,7 +64,7 @@ describe('Leader completeness', () => {
     run.elect('n5', 5, 'n2', 'n3', 'n4');
     const [finding] = run.judge().findings('leader-completeness');
     expect(finding?.text).toContain(
-      'n5 was elected leader of term 5 with an entry of term 3 at index 1, but entry 1 of term 2',
+      'n5 was elected leader of term 5 with an entry of term 3 (x = b) at index 1, but entry 1 of term 2 (x = a)',
     );
   });
 

@@ -21,7 +21,7 @@ describe('Log matching', () => {
       .truncate('n1', 1);
     const finding = run.lead('n2', 1).create('n2', 'c1/2 put x b').judge().finding('log-matching');
     expect(finding.text).toMatch(
-      /^n2 and n1 both have entry 1 of term 1, but their logs up to that entry differ \(Raft §5\.3\)\.$/,
+      /^n2 and n1 both have entry 1 of term 1, but their logs up to that entry differ: it was created as x = a and as x = b \(Raft §5\.3\)\.$/,
     );
     expect(finding.events).toEqual(['n1/1/3', 'n2/1/3']);
   });

@@ -82,7 +82,9 @@ export class PaxosHistory {
    */
   accept(node: string, slot: number, ballot: number, term = ballot, operation?: string): this {
     const entries =
-      operation === undefined ? undefined : [{ id: operation, data: `{"op":"get","key":"${operation}"}` }];
+      operation === undefined
+        ? undefined
+        : [{ id: operation, data: `{"op":"put","key":"k","value":"${operation}"}` }];
     const said = { kind: 'accept', first: slot, last: slot, term, ballot } as const;
     this.record(node, entries === undefined ? said : { ...said, entries });
     return this.write(node, slot, ballot);

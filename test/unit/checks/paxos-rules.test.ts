@@ -31,7 +31,7 @@ describe('One value per ballot', () => {
     const history = new PaxosHistory().promise(101, 'n2').lead(101).accept('n1', 1, 101, 101, 'x');
     history.restart('n1').promise(101, 'n3').lead(101).accept('n1', 1, 101, 101, 'y');
     expect(texts(history, 'one-value-a-ballot')).toEqual([
-      'Two values were proposed for slot 1 in ballot 1.n1: operation x and operation y (Voting.tla, OneValuePerBallot).',
+      'Two values were proposed for slot 1 in ballot 1.n1: k = x and k = y (Voting.tla, OneValuePerBallot).',
     ]);
   });
 });
@@ -40,7 +40,7 @@ describe('Promises kept', () => {
   it('is violated by accepting a ballot below a promise, even across a restart', () => {
     const history = new PaxosHistory().promise(202, 'n3').restart('n3').accept('n3', 1, 101);
     expect(texts(history, 'promises-kept')).toEqual([
-      'n3 accepted a value for slot 1 in ballot 1.n1 after it had sent Promise for the higher ballot 2.n2 (Paxos Made Simple §2.2).',
+      'n3 accepted the value from ballot 1.n1 for slot 1 in ballot 1.n1 after it had sent Promise for the higher ballot 2.n2 (Paxos Made Simple §2.2).',
     ]);
   });
 
@@ -68,7 +68,7 @@ describe('Safe value', () => {
   it('is violated if a proposer ignores the highest-ballot value that its quorum has accepted', () => {
     const history = chosen().promise(303, 'n2').lead(303).accept('n3', 1, 303, 303, 'y');
     expect(texts(history, 'safe-value')).toEqual([
-      'n3 proposed the value from ballot 3.n3 for slot 1 in ballot 3.n3, but n2, a member of its quorum, had accepted the value from ballot 1.n1 in ballot 1.n1 (Paxos Made Simple §2.2).',
+      'n3 proposed k = y for slot 1 in ballot 3.n3, but n2, a member of its quorum, had accepted k = x in ballot 1.n1 (Paxos Made Simple §2.2).',
     ]);
   });
 
@@ -100,7 +100,7 @@ describe('Single chosen value', () => {
   it('is violated if a quorum accepts a second value', () => {
     const history = chosen().accept('n3', 1, 303, 303, 'y').accept('n2', 1, 303);
     expect(texts(history, 'chosen-once')).toEqual([
-      'Two values were chosen for slot 1: the value from ballot 1.n1 in ballot 1.n1, and the value from ballot 3.n3 in ballot 3.n3 (Paxos Made Simple §2.1).',
+      'Two values were chosen for slot 1: k = x in ballot 1.n1, and k = y in ballot 3.n3 (Paxos Made Simple §2.1).',
     ]);
   });
 
@@ -125,16 +125,14 @@ describe('Only chosen values learned', () => {
       .accept('n2', 1, 202, 101)
       .commit('n1', 1);
     expect(texts(history, 'learned-was-chosen')).toEqual([
-      'n1 marked slot 1 as chosen with the value from ballot 1.n1, but no quorum had accepted a value for that slot (Paxos Made Simple §2.1).',
+      'n1 marked slot 1 as chosen with k = x, but no quorum had accepted a value for that slot (Paxos Made Simple §2.1).',
     ]);
   });
 
   it('is violated if a node learns a value other than the chosen one', () => {
     const history = new PaxosHistory().accept('n1', 1, 101, 101, 'x');
     history.accept('n3', 1, 303, 303, 'y').accept('n2', 1, 303).commit('n1', 1);
-    expect(texts(history, 'learned-was-chosen')[0]).toContain(
-      'but the value from ballot 3.n3 had been chosen',
-    );
+    expect(texts(history, 'learned-was-chosen')[0]).toContain('but k = y had been chosen');
   });
 
   it('trusts the chosen slots that a fork inherits, even if the disks no longer show a quorum in one ballot', () => {
@@ -161,7 +159,7 @@ describe('two values for one slot', () => {
   /** n1 proposes x, which reaches n2. After a restart with an empty log, it proposes y in the same ballot. */
   function reused(isFirstWritten: boolean): PaxosHistory {
     const history = new PaxosHistory().promise(101, 'n2').lead(101);
-    const entries = [{ id: 'x', data: '{"op":"get","key":"x"}' }];
+    const entries = [{ id: 'x', data: '{"op":"put","key":"k","value":"x"}' }];
     history.record('n1', { kind: 'accept', first: 1, last: 1, term: 101, ballot: 101, entries });
     if (isFirstWritten) history.write('n1', 1, 101);
     history.replicate('n2', 1, 101).restart('n1').promise(101, 'n3').lead(101);
@@ -179,14 +177,14 @@ describe('two values for one slot', () => {
     expect(history.judge('chosen-once').verdict).toBe('holds');
     expect(history.judge('learned-was-chosen').verdict).toBe('holds');
     expect(texts(history.commit('n2', 1), 'learned-was-chosen')).toEqual([
-      expect.stringMatching(/^n2 marked slot 1 .* but another value from ballot 1.n1 had been chosen/),
+      expect.stringMatching(/^n2 marked slot 1 as chosen with k = x, but k = y had been chosen/),
     ]);
   });
 
   it('can both be chosen in one ballot, and then both may be learned', () => {
     const history = reused(true).replicate('n3', 1, 101).commit('n2', 1).commit('n3', 1);
     expect(texts(history, 'chosen-once')).toEqual([
-      expect.stringContaining('and another value from ballot 1.n1'),
+      expect.stringContaining('k = x in ballot 1.n1, and k = y in ballot 1.n1'),
     ]);
     expect(history.judge('learned-was-chosen').verdict).toBe('holds');
   });
@@ -208,7 +206,7 @@ describe('two values for one slot', () => {
 describe('No lost writes', () => {
   it.each([
     [1, []],
-    [2, ['Operation y was acknowledged at slot 2, but n3 learned a different value there']],
+    [2, ['Operation y (k = y) was acknowledged at slot 2, but n3 learned a different value there']],
   ])('judges a write in slot 2 by that slot alone, if nodes disagree about slot %i', (slot, expected) => {
     const history = new PaxosHistory().accept('n1', 1, 202, 202, 'x').accept('n1', 2, 202, 202, 'y');
     history.commit('n1', 2).record('load', acknowledged(2));
@@ -240,7 +238,7 @@ describe('a rule shared by all protocols', () => {
     [
       'state-machine-safety',
       (run: PaxosHistory) => run.accept('n3', 1, 303, 303, 'y').commit('n3', 1),
-      'n3 learned slot 1 from ballot 3.n3, but n1 learned slot 1 from ballot 1.n1 (Paxos Made Simple §2.1).',
+      'n3 learned slot 1 from ballot 3.n3 (k = y), but n1 learned slot 1 from ballot 1.n1 (k = x) (Paxos Made Simple §2.1).',
     ],
     [
       'acknowledged-never-lost',
@@ -250,7 +248,7 @@ describe('a rule shared by all protocols', () => {
     [
       'acknowledged-never-lost',
       (run: PaxosHistory) => run.record('load', acknowledged(1)),
-      'Operation y was acknowledged at slot 1, but operation x from ballot 1.n1 was chosen there (Paxos Made Simple §2.1).',
+      'Operation y was acknowledged at slot 1, but operation x (k = x) from ballot 1.n1 was chosen there (Paxos Made Simple §2.1).',
     ],
   ] as const)('describes a violation of %s in Paxos terms', (rule, breaks, text) => {
     const run = chosen();

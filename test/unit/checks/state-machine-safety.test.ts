@@ -34,7 +34,7 @@ describe('State machine safety', () => {
 
   it('is violated by different terms if no two nodes recorded a hash for the same index', () => {
     expect(twoEntriesAtOneIndex().judge().finding('state-machine-safety').text).toBe(
-      'n2 committed entry 1 from term 2, but n1 committed entry 1 from term 1 (Raft §5.4.3).',
+      'n2 committed entry 1 from term 2 (x = c), but n1 committed entry 1 from term 1 (x = a) (Raft §5.4.3).',
     );
   });
 

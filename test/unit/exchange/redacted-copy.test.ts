@@ -82,6 +82,11 @@ describe('a redacted copy of a lab run', () => {
       writeFindings(database, [
         { ...finding, rule: 'election-safety', text: 'n1 and n2 both led term 2 (Raft §5.2.1).' },
         { ...finding, rule: 'linearizability', text: 'c1 read zqxjvalue from zqxjname.' },
+        ...[
+          'Two values were chosen for slot 1: zqxjk = zqxjv in ballot 1.n2, and zqxjk = zqxjw in ballot 1.n3.',
+          'Operations c1/1 (the deletion of zqxjk) and c1/2 ("zqxj a" = zqxjv) were both acknowledged.',
+          'n1 proposed zqxjk = “zqxjv, but n2 had accepted zqxjk = "zqxja” zqxjb" in ballot 1.n1.',
+        ].map((text) => ({ ...finding, rule: 'chosen-once', text })),
       ]);
     });
     copy = await folder.copied(run, { redact: true });
@@ -103,6 +108,11 @@ describe('a redacted copy of a lab run', () => {
       expect(trace.query('findings', {}).findings.map(({ text }) => text)).toEqual([
         'n1 and n2 both led term 2 (Raft §5.2.1).',
         expect.stringContaining('The details are redacted'),
+        expect.stringMatching(
+          /^Two values .* 1: (#\w+) = (#\w+) in ballot 1.n2, and \1 = (?!\2)#\w+ in ballot/,
+        ),
+        expect.stringMatching(/^Operations c1\/1 \(the deletion of #\w+\) and c1\/2 \(#\w+ = #\w+\) were/),
+        expect.stringMatching(/^n1 proposed #\w+ = #\w+, but n2 had accepted #\w+ = #\w+ in ballot/),
       ]);
       expect(trace.query('bookmarks', {}).bookmarks).toMatchObject([
         { title: 'Redacted bookmark', note: '' },

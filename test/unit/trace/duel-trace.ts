@@ -9,7 +9,7 @@ import { resolveClusterSetup } from '../../../src-main/scenarios/cluster-setup.t
 import { createRunHeader } from '../../../src-main/scenarios/header.ts';
 import type { ScenarioResult } from '../../../src-main/scenarios/evaluate-scenario.ts';
 import { runSimulatedScenario } from '../../../src-main/scenarios/run-simulated.ts';
-import { listBuiltInScenarios, type Scenario } from '../../../src-main/scenarios/scenario.ts';
+import { loadBuiltInScenario, type Scenario } from '../../../src-main/scenarios/scenario.ts';
 
 export interface DuelTrace {
   /** A temporary folder that the caller must remove. */
@@ -19,11 +19,13 @@ export interface DuelTrace {
   readonly result: ScenarioResult;
 }
 
-export async function duelTrace(): Promise<DuelTrace> {
+export function duelTrace(): Promise<DuelTrace> {
+  return simulateBuiltInScenario('duel');
+}
+
+export async function simulateBuiltInScenario(name: string): Promise<DuelTrace> {
   const folder = mkdtempSync(path.join(tmpdir(), 'duel-'));
-  const shipped = listBuiltInScenarios().find(({ name }) => name === 'duel');
-  if (shipped === undefined) throw new Error('the scenario duel is not shipped');
-  const { scenario, text } = shipped;
+  const { scenario, text } = loadBuiltInScenario(name);
   const { title, cluster } = scenario;
   const { protocol, options } = resolveClusterSetup(scenario, {});
   const header = createRunHeader({

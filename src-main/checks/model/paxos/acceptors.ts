@@ -8,7 +8,7 @@ import { resolveQuorumSizes, type QuorumSizes } from '../../../consensus/paxos/o
 import type { LogIndex, NodeId, Term } from '../../../consensus/replica.ts';
 import type { EventHeader, MessageId } from '../../../trace/model/events.ts';
 import { toEventRef, type EventRef } from '../finding.ts';
-import { formatAside, nameEntry } from '../name-entry.ts';
+import { nameEntry } from '../name-entry.ts';
 import { BoundedRecentEntriesMap } from '../recent-map.ts';
 import type { RuleHandlers, PayloadOf, RuleContext } from '../rule.ts';
 import type { Version } from '../value-versions.ts';
@@ -282,9 +282,9 @@ export function nameValue(value: SlotValue, watch: RuleContext): string {
 /** Names a value, so that it can be distinguished from a different value that the sentence has already named. */
 export function nameOtherValue(value: SlotValue, named: SlotValue, watch: RuleContext): string {
   const command = nameCommand(value, watch);
-  if (command !== undefined && command !== nameCommand(named, watch)) return command;
-  const article = command !== undefined || value.term === named.term ? 'another' : 'the';
-  return `${article} value from ${watch.words.named(value.term)}${formatAside(command)}`;
+  if (command !== undefined)
+    return command === nameCommand(named, watch) ? `another value (also ${command})` : command;
+  return `${value.term === named.term ? 'another' : 'the'} value from ${watch.words.named(value.term)}`;
 }
 
 function nameCommand({ slot, term, version }: SlotValue, { created }: RuleContext): string | undefined {

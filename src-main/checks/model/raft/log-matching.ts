@@ -3,7 +3,7 @@ import type { EventHeader } from '../../../trace/model/events.ts';
 import { toEventRef } from '../finding.ts';
 import type { EventRef } from '../finding.ts';
 import { UNKNOWN_HASH, UNKNOWN_TERM, findFirstTermMismatch } from '../log-runs.ts';
-import { formatAside, nameEntry } from '../name-entry.ts';
+import { nameEntry } from '../name-entry.ts';
 import { BoundedRecentEntriesMap } from '../recent-map.ts';
 import type { RuleHandlers, InvariantRule, RuleContext } from '../rule.ts';
 
@@ -89,7 +89,7 @@ export class LogMatchingRule implements InvariantRule {
     const names = new Set(
       this.#watch.created.listEntries(index, term).flatMap((one) => nameEntry(one) ?? []),
     );
-    const versions = names.size < 2 ? undefined : `that entry was created as ${[...names].join(' and as ')}`;
-    this.#watch.findings.report(this.id, sentence + formatAside(versions), at, [by]);
+    const versions = names.size < 2 ? '' : `: it was created as ${[...names].join(' and as ')}`;
+    this.#watch.findings.report(this.id, sentence + versions, at, [by]);
   }
 }

@@ -26,8 +26,8 @@ export function explainLog(log: LogTail, words: ProtocolVocabulary): string {
   if (lastIndex === 0) return 'The log is empty.';
   return [
     `The log ends at ${words.entry} ${formatCount(lastIndex)}.`,
-    `Each square is one ${words.entry}, and its number and colour give its ${words.term}.`,
-    `A filled square is ${words.committed}. A dashed square is not known to be ${words.committed}.`,
+    `Each cell is one ${words.entry}, and its number and colour give its ${words.term}.`,
+    `A filled cell is ${words.committed}. A dashed cell is not known to be ${words.committed}.`,
     ...describeValues(log, words),
   ].join('\n');
 }

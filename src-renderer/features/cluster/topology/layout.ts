@@ -118,7 +118,9 @@ function place(
   const stretch = (axis: keyof Point, from: number, to: number): ((point: Point) => number) => {
     const values = shape.map((point) => point[axis]);
     const [least, most] = [Math.min(...values), Math.max(...values)];
-    const span = Math.max(0, Math.min(to - from, SPAN_REM_MAX[axis] * spread * rem));
+    // Wider boxes move apart, so that the links between them keep their length.
+    const wider = axis === 'x' ? Math.max(0, box.width - (width * scale * rem) / 16) : 0;
+    const span = Math.max(0, Math.min(to - from, SPAN_REM_MAX[axis] * spread * rem + wider));
     return (point) =>
       Math.round(
         (from + to) / 2 + (most - least < 1e-6 ? 0 : span * ((point[axis] - least) / (most - least) - 0.5)),

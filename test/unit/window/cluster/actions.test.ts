@@ -165,13 +165,26 @@ describe('the sentence about the state of a cluster', () => {
 describe('the proposed partition', () => {
   it('puts the leader in a minority, together with the nodes that are down', () => {
     expect(proposePartition(FIVE, 'n4', [])).toEqual([
-      ['n1', 'n4'],
-      ['n2', 'n3', 'n5'],
+      ['n1', 'n2', 'n5'],
+      ['n3', 'n4'],
     ]);
     expect(proposePartition(FIVE, 'n4', ['n5'])).toEqual([
       ['n1', 'n2', 'n3'],
       ['n4', 'n5'],
     ]);
+  });
+
+  it.each([3, 4, 5, 6, 7])('keeps neighbours together among %i nodes, whichever leads', (count) => {
+    const nodes = Array.from({ length: count }, (_, at) => `n${at + 1}`);
+    for (const leader of nodes) {
+      const side = proposePartition(nodes, leader, []).find((group) => group.includes(leader)) ?? [];
+      const borders = nodes.filter((id, at) => side.includes(id) !== side.includes(nodes.at(at - 1) ?? ''));
+      expect([side.length, borders.length]).toEqual([Math.floor(count / 2), 2]);
+    }
+  });
+
+  it('prefers a node that is down to a neighbour, so that the other side keeps its quorum', () => {
+    expect(proposePartition(FIVE, 'n4', ['n1'])[0]).toEqual(['n1', 'n4']);
   });
 
   it('does not count nodes that are down towards a quorum', () => {

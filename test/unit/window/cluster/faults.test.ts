@@ -65,8 +65,8 @@ describe('a partition', () => {
     const say = (links: string[]): string => describePartition({ links, shape: '' }, cluster);
     expect(listFacts(say(createPartitionFromPreset('halves', FIVE, 'n4').links))).toEqual([
       '6',
+      'n1',
       'n2',
-      'n3',
       'n5',
     ]);
     expect(listFacts(say(createPartitionFromPreset('isolate-leader', FIVE, 'n4').links))).toEqual([
@@ -84,7 +84,7 @@ describe('a partition', () => {
     );
   });
   it('has presets for halves with the leader in the minority, and for a ring in which each node reaches a majority', () => {
-    expect(createPartitionFromPreset('halves', FIVE, 'n4').shape).toBe('n1 n4 | n2 n3 n5');
+    expect(createPartitionFromPreset('halves', FIVE, 'n4').shape).toBe('n3 n4 | n1 n2 n5');
     const ring = new Set(createPartitionFromPreset('majority-ring', FIVE, 'n1').links);
     for (const to of FIVE)
       expect(
