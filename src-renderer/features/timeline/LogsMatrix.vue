@@ -247,7 +247,7 @@ onUnmounted(dispose);
                 isFollowed(cell)
                   ? 'z-1 font-bold !outline-2 !outline-offset-1 !outline-t1 !outline-solid'
                   : '',
-                cell.unknownHere ? 'ring-2 ring-ok ring-inset' : '',
+                cell.unknownHere && !cell.isOverruled ? 'ring-2 ring-ok ring-inset' : '',
               ]"
               :style="styleOf(cell)"
               :data-followed="isFollowed(cell) || undefined"

@@ -33,6 +33,8 @@ export interface LogMatrixCell {
   readonly committed: boolean;
   /** True if a value has been chosen here and this node does not know it yet. */
   readonly unknownHere: boolean;
+  /** True if the value that has been chosen here is not the one that this node holds. */
+  readonly isOverruled: boolean;
   /** True if the node has promised a higher ballot since it accepted this entry. */
   readonly outbid: boolean;
   /** True if this cell is at the node's commit index (`commitMark`) or applied index (`appliedMark`). */
@@ -94,6 +96,8 @@ function cellOf(
     removed: node.removed?.[at] ?? null,
     hole: term === null && index < (node.last ?? 0),
     unknownHere: chosen !== null && !committed,
+    isOverruled:
+      term !== null && Boolean(chosen) && (term !== chosen || differsFromKnown(window, index, label)),
     // A chosen value cannot be preempted by a later promise.
     outbid: ballot !== null && !committed && ballot < (node.promise ?? 0),
     commitMark: index === node.commit,
@@ -101,6 +105,16 @@ function cellOf(
   };
   const command = node.labels === undefined ? findSharedCommand(window, at, term) : label;
   return { ...cell, title: titleOf(node, cell, command, words) };
+}
+
+/** True if a node that knows the chosen value has another label. A reused ballot can have several values. */
+function differsFromKnown(
+  { nodes, firstIndex }: NodeLogsSlice,
+  index: LogIndex,
+  label: string | null,
+): boolean {
+  const chosen = nodes.find(({ known }) => known?.[index - firstIndex])?.labels?.[index - 1] ?? null;
+  return label !== null && chosen !== null && label !== chosen;
 }
 
 /** Long logs have one command per index: that of the chosen value, or else of the node that has committed most. */
@@ -135,7 +149,7 @@ function titleOf(
   const says = command === null ? '' : `: ${command}`;
   const state = committed ? words.committed : words.notCommitted(index <= node.durable);
   const more = [
-    unknownHere ? `, although a value has been ${words.committed}` : '',
+    unknownHere ? `, although ${cell.isOverruled ? 'another' : 'a'} value has been ${words.committed}` : '',
     outbid ? `, has since promised ${words.number(node.promise ?? 0)}` : '',
     index <= node.applied ? ', applied' : '',
   ].join('');

@@ -73,7 +73,7 @@ const tooltip = computed(() => {
     >
     <span
       v-if="value"
-      class="absolute right-1.5 -bottom-2 max-w-[90%] truncate rounded-full border border-line bg-s0 px-2 text-small font-semibold"
+      class="absolute right-1.5 -bottom-3 max-w-[90%] truncate rounded-full border border-line bg-s0 px-2 text-small font-semibold"
       data-testid="node-value"
       >{{ value }}</span
     >

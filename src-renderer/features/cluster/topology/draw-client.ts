@@ -69,7 +69,7 @@ export function formatOperationLabel(
   const write = isWorkloadValue(value ?? '') ? `write ${key}` : `${key} = ${value ?? ''}`;
   const request = call === 'put' ? write : `${call} ${key}`;
   const success = call === 'get' && result !== null && !isWorkloadValue(result) ? result : 'done';
-  const answer = outcome === 'ok' ? success : outcome === 'fail' ? 'failed' : 'no answer';
+  const answer = outcome === 'ok' ? success : outcome === 'fail' ? 'failed' : 'outcome unknown';
   const characters = [...(isAnswer ? answer : request)];
   return characters.length > LABEL_LENGTH_MAX
     ? `${characters.slice(0, LABEL_LENGTH_MAX - 1).join('')}…`

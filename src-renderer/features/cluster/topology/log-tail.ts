@@ -43,7 +43,7 @@ const GAP_PX = 3;
 const PADDING_PX = 4;
 /** The width of a cell that shows only its term, and of one that is too low for any text. */
 const WIDTH_PX = { term: 18, blank: 11 };
-/** A value that would be cut to fewer columns is left out. */
+/** A value is never cut to fewer columns. */
 const VALUE_COLUMNS_MIN = 6;
 
 /**

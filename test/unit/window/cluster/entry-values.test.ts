@@ -47,6 +47,7 @@ describe('a node', () => {
     expect(models.map(({ log }) => log?.cells[0]?.value)).toEqual(['x=2', 'x=1', 'x=2']);
     expect(rows.map(({ cells }) => cells[0]?.value)).toEqual(['x=2', 'x=1', 'x=2']);
     expect(rows[1]?.cells[0]?.title).toContain('n2, slot 1 of ballot 1.n1: x=1 (accepted');
+    expect(rows.map(({ cells }) => cells[0]?.isOverruled)).toEqual([false, true, false]);
     expect(models[1]?.description).toContain('slot 1 of ballot 1.n1: x=1 (not known to be chosen)');
     expect(models.map(({ term }) => term)).toEqual(['ballot 1.n1', 'promised 1.n1', 'promised 1.n1']);
   });

@@ -217,7 +217,7 @@ describe('a write', () => {
       (['ok', 'fail', 'unknown'] as const).map((outcome) =>
         formatOperationLabel({ ...WRITE, outcome }, true),
       ),
-    ).toEqual(['done', 'failed', 'no answer']);
+    ).toEqual(['done', 'failed', 'outcome unknown']);
   });
 });
 
