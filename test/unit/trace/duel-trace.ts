@@ -27,17 +27,26 @@ export async function simulateBuiltInScenario(name: string): Promise<DuelTrace> 
   const folder = mkdtempSync(path.join(tmpdir(), 'duel-'));
   const { scenario, text } = loadBuiltInScenario(name);
   const { title, cluster } = scenario;
+  const planted = scenario.bug && { bug: scenario.bug };
   const { protocol, options } = resolveClusterSetup(scenario, {});
   const header = createRunHeader({
     title,
     protocol,
     options,
+    ...planted,
     seed: 7,
     scenario: text,
     profile: cluster.profile,
     nodes: cluster.nodes,
   });
   const file = path.join(folder, 'run.qlab');
-  const result = await runSimulatedScenario({ scenario, header, options, folder, traceFile: file });
+  const result = await runSimulatedScenario({
+    scenario,
+    header,
+    options,
+    ...planted,
+    folder,
+    traceFile: file,
+  });
   return { folder, file, scenario, result };
 }
