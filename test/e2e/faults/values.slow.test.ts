@@ -25,7 +25,7 @@ inWindow('desktop', 'the nodes of a live cluster', (open) => {
     await expect
       .poll(() => shown.box(leader).getAttribute('aria-description'), WAIT)
       .toContain('lamp=red (not known to be committed)');
-    expect(await countNodesWith('lamp=red')()).toBe(1);
+    await expect.poll(countNodesWith('lamp=red'), WAIT).toBe(1);
 
     await shown.startLightWorkload(2);
     await expect.poll(countNodesWith('='), WAIT).toBe(0);
