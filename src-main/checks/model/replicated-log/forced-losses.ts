@@ -1,5 +1,6 @@
 /** Describes the acknowledged writes that were lost when an operator forced a new cluster. */
 import { pluralizePlain } from '../../../text/words.ts';
+import { formatValue } from '../../../trace/wording/format-write.ts';
 import type { Finding, ForcedLoss } from '../finding.ts';
 import type { DiscardedWrite, ForcedCluster } from '../forced-clusters.ts';
 import { quoteValue } from '../replayed-values.ts';
@@ -41,8 +42,9 @@ export function parseStoredForcedLoss(text: string): Pick<Finding, 'forcedLoss'>
 }
 
 function describeWrite({ index, command }: DiscardedWrite): string {
-  if (command.op !== 'put' && command.op !== 'cas') return `the deletion of ${command.key} (entry ${index})`;
+  const key = formatValue(command.key);
+  if (command.op !== 'put' && command.op !== 'cas') return `the deletion of ${key} (entry ${index})`;
   const quoted = quoteValue(command.value);
   const value = quoted.length > VALUE_LENGTH_MAX ? `${quoted.slice(0, VALUE_LENGTH_MAX)}…"` : quoted;
-  return `${command.key} = ${value} (entry ${index})`;
+  return `${key} = ${value} (entry ${index})`;
 }

@@ -38,7 +38,7 @@ const items = computed<ActionMenuItem[]>(() => [
   ...(run.live && !cursor.atEdge
     ? [
         {
-          label: 'Go live to act',
+          label: 'Back to live',
           shortcut: getCommandShortcut('playback.end'),
           run: () => runCommand('playback.end'),
           staysOpen: true,
