@@ -56,7 +56,7 @@ function describeUncommitted(write: WriteFate, { words, isFinal }: FateWording):
   const { committed, value } = words;
   const { nodes, replacedBy } = write;
   const isReplaced = replacedBy?.isCommitted === true;
-  const rival = `another ${value} ${isFinal ? 'was' : 'has been'} ${committed} in its place`;
+  const rival = `another ${value}${replacedBy?.label ? ` (${replacedBy.label})` : ''} ${isFinal ? 'was' : 'has been'} ${committed} in its place`;
   switch (write.fate) {
     case 'pending':
       return `Stored on ${formatNodes(nodes)}, but ${isReplaced ? rival : `not ${committed}${isFinal ? '' : ' yet'}`}.`;
@@ -83,14 +83,14 @@ export function describeRemoval({ removedFrom, replacedBy }: WriteFate, words: P
 }
 
 function describeClient(write: WriteFate): string {
-  const reason = write.error === null ? '' : `: ${write.error}`;
+  const reason = write.error === null ? '' : ` (${write.error})`;
   switch (write.outcome) {
     case 'ok':
       return write.fate === 'lost' ? '' : `The client got a success reply after ${formatWait(write)}.`;
     case 'fail':
       return `The call failed after ${formatWait(write)}${reason}.`;
     case 'unknown':
-      return `The call ended after ${formatWait(write)}, outcome unknown${reason}.`;
+      return `For the client, the outcome is unknown${reason}.`;
     case 'open':
       return '';
   }

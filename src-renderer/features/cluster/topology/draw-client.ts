@@ -1,6 +1,7 @@
 /** Draws the client beside the node that it talks to, with its operation on the line between them. */
 import {
   findRunningLeader,
+  formatWrite,
   isOpaqueCluster,
   stripWorkloadValuePadding,
   type NodeState,
@@ -61,12 +62,12 @@ function isWorkloadValue(value: string): boolean {
   return /^c\d+\/\d+$/.test(stripWorkloadValuePadding(value));
 }
 
-/** Returns the label of a request, such as `lamp = on`, or of its answer. */
+/** Returns the label of a request, such as `lamp=on`, or of its answer. */
 export function formatOperationLabel(
   { call, key, value, result, outcome }: OperationRow,
   isAnswer: boolean,
 ): string {
-  const write = isWorkloadValue(value ?? '') ? `write ${key}` : `${key} = ${value ?? ''}`;
+  const write = isWorkloadValue(value ?? '') ? `write ${key}` : formatWrite({ key, value }, 'label');
   const request = call === 'put' ? write : `${call} ${key}`;
   const success = call === 'get' && result !== null && !isWorkloadValue(result) ? result : 'done';
   const answer = outcome === 'ok' ? success : outcome === 'fail' ? 'failed' : 'outcome unknown';

@@ -45,6 +45,7 @@ const PADDING_PX = 4;
 const WIDTH_PX = { term: 18, blank: 11 };
 /** A value is never cut to fewer columns. */
 const VALUE_COLUMNS_MIN = 6;
+const OMITTED = '…';
 
 /**
  * Returns the end of a node's log. If `logs` has values, the terms come from it too. It can be a moment older than
@@ -114,32 +115,45 @@ export function layoutLogTail(
   return { cells: placed, label, labelX: x + 1 };
 }
 
-/** Takes cells from the newest on. Only the newest value is cut to fit. The row ends before an older one that does not. */
+/** Takes cells from the newest on. Ballots are shortened to their round if that leaves room for more values. */
 function fitCells(
   cells: readonly LogCell[],
   width: number,
   hasText: boolean,
   words: ProtocolVocabulary,
 ): Omit<PlacedCell, 'x'>[] {
-  const fitted: Omit<PlacedCell, 'x'>[] = [];
-  let room = width;
-  for (const cell of cells.toReversed()) {
-    const mayCut = fitted.every(({ value }) => value === '');
-    const one = hasText
-      ? labelCell(cell, mayCut ? room : Infinity, words)
-      : { cell, width: WIDTH_PX.blank, term: '', value: '' };
-    if (one.width > room && fitted.length > 0) break;
-    fitted.unshift(one);
-    room -= one.width + GAP_PX;
-  }
-  return fitted;
+  const fit = (format: (term: number) => string): Omit<PlacedCell, 'x'>[] => {
+    const fitted: Omit<PlacedCell, 'x'>[] = [];
+    let room = width;
+    for (const cell of cells.toReversed()) {
+      // Term 0 means that the trace does not record the term.
+      const term = cell.term ? format(cell.term) : '';
+      // Only the newest value is cut to fit. An older one is shown whole, or as an ellipsis.
+      const isNewest = fitted.every(({ value }) => value === '');
+      let one = hasText
+        ? labelCell(cell, term, isNewest ? room : Infinity)
+        : { cell, width: WIDTH_PX.blank, term: '', value: '' };
+      if (!isNewest && one.value !== '' && one.width > room)
+        one = labelCell({ ...cell, value: OMITTED }, toRound(term), Infinity);
+      if (one.width > room && fitted.length > 0) break;
+      fitted.unshift(one);
+      room -= one.width + GAP_PX;
+    }
+    return fitted;
+  };
+  const countValues = (fitted: readonly { value: string }[]): number =>
+    fitted.filter(({ value }) => value !== '' && value !== OMITTED).length;
+  const [whole, short] = [fit((term) => words.number(term)), fit((term) => toRound(words.number(term)))];
+  return countValues(short) > countValues(whole) ? short : whole;
 }
 
-function labelCell(cell: LogCell, room: number, words: ProtocolVocabulary): Omit<PlacedCell, 'x'> {
-  // Term 0 means that the trace does not record the term.
-  const whole = cell.term ? words.number(cell.term) : '';
-  // Where space is short, a ballot such as `12.n3` is shortened to its round.
-  const [round = ''] = whole.split('.');
+/** Shortens a ballot such as `12.n3` to its round. A term stays as it is. */
+function toRound(ballot: string): string {
+  return ballot.replace(/\..*/, '');
+}
+
+function labelCell(cell: LogCell, whole: string, room: number): Omit<PlacedCell, 'x'> {
+  const round = toRound(whole);
   if (cell.value === null)
     return { cell, width: WIDTH_PX.term, term: round.length <= 2 ? round : '', value: '' };
   const countColumns = (term: string): number =>

@@ -63,7 +63,7 @@ it.each([
       expect.stringContaining(`put lamp green (via n4) | ${committed} |`),
       'get lamp (via n4) | sent | The client is waiting for a reply.',
     ]);
-    expect((await readLines({}))[0]).toMatch(/\| removed \| It was never .* outcome unknown/);
+    expect((await readLines({}))[0]).toMatch(/\| removed \| It was never .* the outcome is unknown/);
     expect(await readLines({}, 1)).toEqual([expect.stringMatching(/\| ok \| n\d returned “green” after/)]);
   });
 });

@@ -77,6 +77,16 @@ describe('a node', () => {
     expect(label).toBe('#3');
     expect(labelX + 2 * 7.2).toBeLessThanOrEqual(width + 4);
   });
+
+  it.each([
+    [250, ['4.n1 colour=green', '5.n1 colour=red']],
+    [210, ['4 colour=green', '5 colour=red']],
+    [160, ['4 …', '5.n1 colour=red']],
+  ])('shows in %i units that an earlier value is still there', (width, expected) => {
+    const log = readLogTail(node('n1'), sliceOf([401, 501], ['colour=green', 'colour=red']));
+    const { cells } = layoutLogTail(log, width, true, getVocabulary('paxos'));
+    expect(cells.map(({ term, value }) => `${term} ${value}`)).toEqual(expected);
+  });
 });
 
 describe('a value', () => {

@@ -211,7 +211,7 @@ describe('a write', () => {
   });
 
   it('is labelled with its key and value, and then with its outcome', () => {
-    expect(formatOperationLabel(WRITE, false)).toBe('lamp = on');
+    expect(formatOperationLabel(WRITE, false)).toBe('lamp=on');
     expect(formatOperationLabel({ ...WRITE, value: 'c1/34........' }, false)).toBe('write lamp');
     expect(
       (['ok', 'fail', 'unknown'] as const).map((outcome) =>
