@@ -13,14 +13,17 @@ export function listOpeningSentences(account: RunAccount, result: OpenedResult):
   const { headline, outcome, alerts } = account;
   return [
     `${headline}.`,
-    ...(result.groups === undefined ? [outcome, listFacts(account, result).join(' ')] : []),
+    ...(result.groups === undefined ? [outcome, listFacts(account, result).join(' ')] : account.rangeFates),
     ...(result.findings.length === 0 ? alerts : []),
   ].filter(Boolean);
 }
 
 /** The audit of the disks, which the account does not know, has the last word on lost writes. */
-function listFacts({ facts }: RunAccount, { operations, rules = [] }: OpenedResult): readonly string[] {
+function listFacts(
+  { facts, noWriteLost }: RunAccount,
+  { operations, rules = [] }: OpenedResult,
+): readonly string[] {
   if (operations === undefined) return facts;
-  const others = facts.filter((fact) => fact !== NO_WRITE_LOST);
+  const others = noWriteLost ? facts.slice(0, -1) : facts;
   return operations.lost === 0 && haveChecksFoundAllWrites(rules) ? [...others, NO_WRITE_LOST] : others;
 }

@@ -1,6 +1,7 @@
 /** Formats the tables and counts that `run --details` and `run --memory` add. */
 import { formatViolationCount } from '../../explain/findings/describe-findings.ts';
 import { formatWait } from '../../explain/wording/client-wait.ts';
+import type { CasMismatches } from '../../explain/wording/operation-totals.ts';
 import type { ScenarioResult } from '../../scenarios/evaluate-scenario.ts';
 import { formatInteger, formatSize } from '../../text/amounts.ts';
 import { formatTimestamp } from '../../text/time-format.ts';
@@ -11,7 +12,8 @@ import { toTermTableCell } from '../../trace/model/protocols/protocol-vocabulary
 import { getVocabulary } from '../../trace/model/protocols/protocols.ts';
 import { formatTextTable } from '../table.ts';
 
-export function formatRunDetails(result: ScenarioResult): string {
+/** @param mismatches The failed operations that were answered. */
+export function formatRunDetails(result: ScenarioResult, mismatches?: CasMismatches): string {
   const { operations, backlog, messages, trace, groups } = result;
   return [
     ...(groups === undefined ? [] : [`Range ${groups.selected} only:`]),
@@ -21,7 +23,7 @@ export function formatRunDetails(result: ScenarioResult): string {
     ...leaderlessLines(result),
     ...wholeClusterLines(result),
     `rules       ${formatRuleCounts(result)}`,
-    `operations  ${backlog ? `${backlog.due - backlog.sent} never sent, ` : ''}${operations.invoked} invoked, ${operations.acknowledged} acknowledged, ${operations.failed} failed, ${operations.unknown} unknown, ${operations.lost ?? 'an unknown number'} lost${operations.underReplicated ? `, ${operations.underReplicated} on fewer disks than a quorum` : ''}`,
+    `operations  ${backlog ? `${backlog.due - backlog.sent} never sent, ` : ''}${operations.invoked} invoked, ${operations.acknowledged} acknowledged, ${operations.failed} failed${mismatches?.count ? ' or found another value' : ''}, ${operations.unknown} unknown, ${operations.lost ?? 'an unknown number'} lost${operations.underReplicated ? `, ${operations.underReplicated} on fewer disks than a quorum` : ''}`,
     `messages    ${messages.sent} sent, ${messages.delivered} delivered, ${messages.dropped} undelivered`,
     `trace       ${trace.file}: ${groups === undefined ? '' : `range ${groups.selected}, `}${pluralizePlain(trace.events, 'event')}, ${pluralizePlain(trace.gaps, 'gap')}, ${trace.complete ? 'complete' : 'incomplete'}`,
   ].join('\n');

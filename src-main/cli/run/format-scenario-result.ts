@@ -2,6 +2,7 @@
 import { describeFindingOrigin } from '../../explain/findings/describe-findings.ts';
 import { splitByRule } from '../../explain/findings/finding-groups.ts';
 import type { RunAccount } from '../../explain/summary/opening/load-run-account.ts';
+import { describeSuccesses } from '../../explain/wording/operation-totals.ts';
 import type { ScenarioResult } from '../../scenarios/evaluate-scenario.ts';
 import { flattenSteps, getClientCallName } from '../../scenarios/language/step.ts';
 import { isSkipped } from '../../scenarios/performing/expectation-result.ts';
@@ -22,6 +23,8 @@ import { formatMemoryTable, formatRunDetails } from './format-run-details.ts';
 
 interface ResultOptions {
   readonly summary?: RunAccount | undefined;
+  /** Says what the scenario shows. */
+  readonly description?: string | undefined;
   readonly details?: boolean;
   readonly memory?: boolean;
 }
@@ -29,7 +32,7 @@ interface ResultOptions {
 export function formatScenarioResult(
   scenario: Scenario,
   result: ScenarioResult,
-  { summary, details = false, memory = false }: ResultOptions = {},
+  { summary, description, details = false, memory = false }: ResultOptions = {},
 ): string {
   const sentences = [...(summary ? listOpeningSentences(summary, result) : []), ...describeRanges(result)];
   const caveats = summary ? listCaveats(summary, result) : [];
@@ -39,6 +42,7 @@ export function formatScenarioResult(
     sentences,
     table: [
       wrapSentences([`${scenario.title}: ${formatVerdict(result)} (seed ${result.seed})`]),
+      ...(description ? [formatRow('about', description)] : []),
       ...(result.failure === null ? [] : [formatRow('FAILED', result.failure)]),
       ...expectationLines(result, details),
       // The hint is not wrapped, because it has a setting to copy.
@@ -49,12 +53,15 @@ export function formatScenarioResult(
     ].join('\n'),
     caveats: [
       ...caveats,
-      ...describeOperations(result, summary?.lostWrites ?? null),
+      ...describeOperations(result, summary),
       ...describeNodesDown(result),
       ...describeUnknowns(result),
       ...describeBug(scenario, result),
     ],
-    details: [details ? formatRunDetails(result) : '', memory ? formatMemoryTable(result) : ''],
+    details: [
+      details ? formatRunDetails(result, summary?.casMismatches) : '',
+      memory ? formatMemoryTable(result) : '',
+    ],
     next: [],
   });
 }
@@ -93,16 +100,13 @@ function measuredLines(
   return rows.filter(([, text]) => text !== '').map(([label, text]) => formatRow(label, text));
 }
 
-/** @param stated The number of lost writes that the headline gives. */
-function describeOperations({ operations }: ScenarioResult, stated: number | null): string[] {
+function describeOperations({ operations }: ScenarioResult, summary: RunAccount | undefined): string[] {
   const { invoked, acknowledged, lost, underReplicated } = operations;
   const writes = (count: number): string =>
     pluralize(count, 'acknowledged write was', 'acknowledged writes were');
   return [
-    ...(acknowledged < invoked
-      ? [`${formatInteger(acknowledged)} of ${pluralize(invoked, 'client operation')} succeeded.`]
-      : []),
-    ...(lost && lost !== stated ? [`${writes(lost)} lost.`] : []),
+    ...(acknowledged < invoked ? [`${describeSuccesses(operations, summary?.casMismatches)}.`] : []),
+    ...(lost && lost !== summary?.lostWrites ? [`${writes(lost)} lost.`] : []),
     ...(lost === null && acknowledged > 0
       ? ['The run does not show whether acknowledged writes were lost.']
       : []),

@@ -3,7 +3,10 @@
  * verdict.
  */
 import { existsSync } from 'node:fs';
+import { loadRunFates, toFateFields } from '../../explain/fates/load-run-fates.ts';
 import type { RunAccount } from '../../explain/summary/opening/load-run-account.ts';
+import type { FateFields } from '../../formats/model/incidents.ts';
+import { findUserDocument } from '../../runtime/user-documents.ts';
 import type { CheckedTraceListener } from '../../scenarios/evaluate-scenario.ts';
 import { formatCliCommand } from '../../runtime/command-text.ts';
 import { findIncidentEntry } from '../../scenarios/incidents/incident-entry.ts';
@@ -44,22 +47,29 @@ export async function runScenarioCommand(
     ? undefined
     : await import('../../explain/summary/opening/load-run-account.ts');
   let summary: RunAccount | undefined;
+  let fates: FateFields | undefined;
   const summarize: CheckedTraceListener = async (ask, verdict) => {
-    summary = await trySummarize(() => summaries?.loadRunAccount(ask, verdict));
+    if (summaries) summary = await trySummarize(() => summaries.loadRunAccount(ask, verdict));
+    else
+      fates ??= await trySummarize(async () => toFateFields(await loadRunFates(ask, await ask('info', {}))));
   };
   const result = await runScenarioWithFlags({ ...source, name }, flags, program, summarize);
   if (result.failure !== null) printError(result.failure);
-  if (flags.json) printJson(result);
+  if (flags.json) printJson({ ...result, ...fates });
   else {
+    const incident = findIncidentEntry(name);
+    // An incident prints its story instead.
+    const isDescribed =
+      incident === undefined && isName(name) && findUserDocument('scenario', name) === undefined;
     printProgress('');
     print(
       formatScenarioResult(replacePlantedBug(source.scenario, parseBugFlag(flags.bug)), result, {
         ...flags,
         summary,
+        description: isDescribed ? source.scenario.description : undefined,
       }),
       VERDICT_LABELS,
     );
-    const incident = findIncidentEntry(name);
     if (incident !== undefined) print(`\n${formatIncident(incident)}`);
     const offer = flags.details ? '' : '--details adds the measured values and the counts.\n';
     printProgress(
@@ -70,6 +80,10 @@ export async function runScenarioCommand(
 }
 
 function open(name: string, protocol: string | undefined): { scenario: Scenario; text: string } {
-  const isName = isBuiltInScenarioName(name) && !existsSync(name);
-  return isName ? loadScenarioByName(name, protocol) : readScenario(name);
+  return isName(name) ? loadScenarioByName(name, protocol) : readScenario(name);
+}
+
+/** True if the argument is the name of a built-in or saved scenario, and not a file. */
+function isName(name: string): boolean {
+  return isBuiltInScenarioName(name) && !existsSync(name);
 }

@@ -1,12 +1,9 @@
 /** Loads the account of a run that `run` and `fork` print. */
-import type { RunAccount } from '../../explain/summary/opening/load-run-account.ts';
 import { getErrorMessage } from '../../runtime/error-message.ts';
 import { printWarning } from '../output.ts';
 
 /** Warns and returns undefined if that fails, because the verdict does not depend on it and must still be printed. */
-export async function trySummarize(
-  load: () => Promise<RunAccount> | undefined,
-): Promise<RunAccount | undefined> {
+export async function trySummarize<Account>(load: () => Promise<Account>): Promise<Account | undefined> {
   try {
     return await load();
   } catch (error) {

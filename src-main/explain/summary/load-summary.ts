@@ -31,7 +31,7 @@ import type {
 import { formatWait } from '../wording/client-wait.ts';
 import { formatRunTime } from '../drawing/ruler.ts';
 import { sortWorstFirst } from '../summary-layout/sort-worst-first.ts';
-import { formatCount, formatList, pluralize } from '../wording/format.ts';
+import { formatList, pluralize } from '../wording/format.ts';
 import { getRuleName } from '../wording/verdicts.ts';
 import { listFindingNotes, listFindings, type FindingListItem } from '../findings/check-rows.ts';
 import { describeSleeps } from '../../trace/wording/describe-sleeps.ts';
@@ -68,6 +68,10 @@ import { widenToAllRanges } from './opening/range-summary.ts';
 import { listUnknowns } from './unknowns.ts';
 import { addBacklog } from './opening/add-backlog.ts';
 import { listSimulationCaveats } from './opening/simulation-caveats.ts';
+import { addFatesToOpening } from './opening/add-fates.ts';
+import { addFatesToEffect } from '../fates/add-fates-to-effect.ts';
+import { loadRunFates, toFateFields, type RunFates } from '../fates/load-run-fates.ts';
+import { describeSuccesses, loadCasMismatches } from '../wording/operation-totals.ts';
 import { addFailedRounds } from './add-failed-rounds.ts';
 
 /** The limit on the incidents that get evidence and a close-up. */
@@ -82,11 +86,16 @@ export async function loadSummary(
   return summarizeIncidents(ask, await loadIncidents(ask), check && toRunVerdict(check));
 }
 
-/** Adds the evidence, the verdict and the sentences about the whole run to its incidents. */
+/**
+ * Adds the evidence, the verdict and the sentences about the whole run to its incidents.
+ *
+ * @param knownFates The fates of the run's writes, if the caller has loaded them.
+ */
 export async function summarizeIncidents(
   ask: TraceQueryFunction,
   loaded: RunIncidents,
   verdict: RunVerdict | null,
+  knownFates?: RunFates,
 ): Promise<IncidentSummary> {
   const { run, incidents: listed, unlisted, gravest, count, cutNs } = loaded;
   const { info } = run;
@@ -97,9 +106,10 @@ export async function summarizeIncidents(
   // A fault that slowed no write may still have caused a violation, so it is then not called quiet.
   const shown = findings.length > 0 ? listed.map((one) => ({ ...one, isQuiet: false })) : listed;
   const dataLoss = await findDataLoss(ask, run, verdict, findings);
+  const fates = knownFates ?? (await loadRunFates(ask, info));
   const incidents: Incident[] = [];
   for (const incident of shown.map((one) =>
-    addDataLoss(addSlowdownsToEffect(one, slowdowns, info), dataLoss),
+    addDataLoss(addSlowdownsToEffect(addFatesToEffect(one, fates, run), slowdowns, info), dataLoss),
   ))
     incidents.push(
       detailed.has(incident.number)
@@ -133,12 +143,7 @@ export async function summarizeIncidents(
     programErrors: program.errors,
     warnings,
   };
-  const cut =
-    cutNs === undefined
-      ? []
-      : [
-          `The logs have too many warnings and elections to search them all. Trouble without a lost leader may be missing after ${formatUtcTimestamp(info.startedAt, cutNs)}.`,
-        ];
+  const cut = describeCut(info, cutNs);
   const coverage = [
     ...(hasServerClocks(info.coverage) && count === 0 && !warnings.lineCounts
       ? await describeMinorWarnings(ask)
@@ -154,6 +159,7 @@ export async function summarizeIncidents(
     ...(await loadFacts(ask, result)),
     caveats: [...outcome.caveats, ...listSimulationCaveats(result)],
     lostWrites: dataLoss?.writes ?? null,
+    ...toFateFields(fates),
     alerts: [...program.mistakes, ...(findings.length > 0 ? verdictSentences : [])],
     recovered: judgeRunRecovery(result),
     claims,
@@ -178,7 +184,7 @@ export async function summarizeIncidents(
     unknowns: [...program.notices, ...cut, ...listUnknowns(info, run.faults, verdict)],
     checks: verdict && { ok: verdict.ok, violations: verdict.violations },
   };
-  return addWholeRun(ask, summary, result);
+  return addFatesToOpening(await addWholeRun(ask, summary, result), fates, result);
 }
 
 /** Adds what is true of the whole run, and not of one incident: the other ranges, and the clients' backlog. */
@@ -193,6 +199,13 @@ async function addWholeRun(
   const widened = widenToAllRanges(summary, overview, info.groups, result.violated, findMainSlowdown(result));
   const isCalm = computeGroupOutages(overview).affected === 0 && info.groups.violated.length === 0;
   return addBacklog(widened, info, isCalm && isOverloadMain(result));
+}
+
+function describeCut(info: TraceInfo, cutNs: number | undefined): string[] {
+  if (cutNs === undefined) return [];
+  return [
+    `The logs have too many warnings and elections to search them all. Trouble without a lost leader may be missing after ${formatUtcTimestamp(info.startedAt, cutNs)}.`,
+  ];
 }
 
 /** Describes the errors of a user's program, and the lab's notices about it. */
@@ -285,18 +298,19 @@ function describeIncidents(result: RunResult): string[] {
 
 async function describeClients(
   ask: TraceQueryFunction,
-  { coverage }: TraceInfo,
+  info: TraceInfo,
   unanswered: ClientImpact['unanswered'],
 ): Promise<string[]> {
-  if (coverage.clients === 'none')
+  if (info.coverage.clients === 'none')
     return ['This run does not record clients, so the effect on them is unknown.'];
-  const { invoked, acknowledged } = (await ask('totals', {})).operations;
-  if (invoked === 0) return [];
+  const { operations } = await ask('totals', {});
+  if (operations.invoked === 0) return [];
+  const mismatches = operations.failed > 0 ? await loadCasMismatches(ask, info) : undefined;
   const wait =
     unanswered && unanswered.waitedNs >= WINDOW_NS.clientDowntime
       ? `, and the longest wait without an answer was ${formatWait(unanswered)}`
       : '';
-  return [`${formatCount(acknowledged)} of ${pluralize(invoked, 'client operation')} succeeded${wait}.`];
+  return [`${describeSuccesses(operations, mismatches)}${wait}.`];
 }
 
 function describeFindings(

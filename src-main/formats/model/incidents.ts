@@ -3,6 +3,7 @@ import type { Backlog } from '../../trace/model/load/backlog.ts';
 import type { NodeId } from '../../consensus/replica.ts';
 import type { MeasureCertainty } from '../../trace/model/coverage/certainty.ts';
 import type { EventId, Nanoseconds } from '../../trace/model/events.ts';
+import type { Fate, WriteFate } from '../../trace/model/fates/write-fate.ts';
 import type { FaultRow } from '../../trace/model/queries/rows.ts';
 import type { CatchUp } from '../../trace/model/queries/run-metrics.ts';
 import type { SourceLine } from '../../trace/model/source-lines.ts';
@@ -102,12 +103,20 @@ export interface Incident {
   readonly evidence: readonly IncidentEvidence[];
 }
 
-export interface IncidentSummary extends WarningAccount, Story {
+/** What became of the writes. With many groups, both fields cover only the group in the trace. */
+export interface FateFields {
+  /** The first writes made by steps or by hand. */
+  readonly fates: readonly WriteFate[];
+  /** Counts all writes. Null only in the window, while a run under load is live. */
+  readonly fateCounts: Readonly<Record<Fate, number>> | null;
+}
+
+export interface IncidentSummary extends WarningAccount, Story, FateFields {
   /** The result without a full stop, such as `etcd had no leader for 8.2 s, mostly because of a slow disk`. */
   readonly headline: string;
   /** The one sentence below the headline. It usually says how the run ended. */
   readonly outcome: string;
-  /** The short sentences that follow the outcome. They put the next three fields into words. */
+  /** The sentences that follow the outcome: the rest of the opening, and then the next three fields in words and in order. */
   readonly facts: readonly string[];
   /** Null unless a round of the first election failed. A wait that is an incident of its own is not repeated here. */
   readonly firstLeaderWaitMs: number | null;

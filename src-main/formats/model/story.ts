@@ -9,7 +9,7 @@ export interface Effect {
   /** Unique in its run. For the first effect of an incident, it is that incident's number. */
   readonly id: string;
   readonly kind: EffectKind;
-  /** The position by gravity, starting at 1. The headline is about the first. */
+  /** The position by gravity, starting at 1. The opening describes the first. */
   readonly rank: number;
   /** The number of the incident that has the causes and the evidence, if there is one. */
   readonly incident: number | null;

@@ -11,6 +11,7 @@ import { useViewStore } from '../../stores/view.ts';
 import { useChecksStore } from '../checks/checks-store.ts';
 import { useIncidentsStore } from '../incidents/incidents-store.ts';
 import type { Viewport } from '../../../src-main/explain/drawing/viewport.ts';
+import { loadLiveFates } from '../../../src-main/explain/fates/load-run-fates.ts';
 import { getCloseUpRange, widenForCloseUp } from '../../../src-main/explain/summary/close-up.ts';
 import { summarizeIncidents } from '../../../src-main/explain/summary/load-summary.ts';
 import { findIncident } from '../../../src-main/explain/summary-layout/effect-table.ts';
@@ -45,7 +46,7 @@ export const useSummaryStore = defineStore('summary', () => {
     const ask = incidents.bindQuery();
     // A live run grows while its summary is loaded. The picture must not show more than the sentences cover.
     const { info } = loaded.run;
-    const summary = await summarizeIncidents(ask, loaded, checks.verdict);
+    const summary = await summarizeIncidents(ask, loaded, checks.verdict, await loadLiveFates(ask, info));
     return { summary, info, picture: await loadSummaryPicture(ask, info, summary) };
   }
   const isWanted = computed(() => isShown.value && visibility.value !== 'hidden');

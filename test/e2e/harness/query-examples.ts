@@ -38,6 +38,7 @@ export function listQueryExamples(trace: TraceHandle): QueryExamples {
     catchUps: [{}],
     keyMoments: [{}],
     backlog: [{}],
+    casMismatches: [{}],
     writeLatency: [{}],
     groups: [{}],
     leaderless: [{}],

@@ -111,8 +111,8 @@ describe('basic Paxos', () => {
     const restart = [{ kill: 'n3' }, { kill: 'n2' }, { after: '100ms', restart: 'n2' }, { restart: 'n3' }];
     const duel = [strand('n1', '50ms'), strand('n2', '30ms'), { after: '1500ms', ...END }];
     const steps = [{ delay: { on: 'all', by: '20ms' } }, put('n1'), ...restart, ...duel];
-    const { headline, incidents } = await run({ ...BASIC, options: { backOffMs: 0 } }, steps);
-    expect(headline).toMatch(/could not commit writes for at least .*, because of competing proposers$/);
+    const { outcome, incidents } = await run({ ...BASIC, options: { backOffMs: 0 } }, steps);
+    expect(outcome).toMatch(/could not commit writes for at least .*, because of competing proposers\.$/);
     expect(incidents.at(-1)!.causes.map(({ check }) => check)).toEqual([
       expect.stringContaining('backOffMs'),
     ]);

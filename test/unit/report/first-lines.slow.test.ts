@@ -234,10 +234,10 @@ describe('the calls of a scenario', () => {
       { after: '1s', restart: 'killed' },
       { after: '60s', get: { key: 'x' } },
     ];
-    const { headline, printed } = await run({ cluster: { nodes: 3 }, steps });
-    expect(headline).toMatch(/^The Raft cluster had no working leader for 3\.\d+ s/);
+    const { outcome, printed } = await run({ cluster: { nodes: 3 }, steps });
+    expect(outcome).toMatch(/^The Raft cluster had no working leader for 3\.\d+ s/);
     expect(printed).toMatch(
-      /put x = "1": succeeded in .* put x = "2": no answer after .* get x: returned "2"/,
+      /put x = "1": succeeded in .* put x = "2": outcome unknown after .* get x: returned "2"/,
     );
   });
 

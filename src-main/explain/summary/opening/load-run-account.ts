@@ -1,9 +1,16 @@
 /** Loads what `quorum-lab run` says about a run: the opening of its summary, and the gist of Latency. */
-import { getVocabulary, hasClientTimes, hasServerClocks, selectClaims } from '../../../api/index.ts';
+import {
+  getVocabulary,
+  hasClientTimes,
+  hasServerClocks,
+  MANUAL_CLIENT,
+  selectClaims,
+} from '../../../api/index.ts';
 import type {
   Incident,
   IncidentSummary,
   OperationRow,
+  ProtocolVocabulary,
   RunVerdict,
   TraceQueryFunction,
   WriteEffect,
@@ -17,6 +24,9 @@ import {
   sortLargestFirst,
 } from '../../slowdowns/describe-slowdowns.ts';
 import { describeAllWrites } from '../../slowdowns/describe-write-latency.ts';
+import { describeRunFates } from '../../fates/describe-notable-writes.ts';
+import { loadRunFates, type RunFates } from '../../fates/load-run-fates.ts';
+import { loadCasMismatches, type CasMismatches } from '../../wording/operation-totals.ts';
 import { describeQuietFaults } from '../../story/other-faults.ts';
 import { isOutage } from '../describe-claims.ts';
 import type { RunRows } from '../find-incidents.ts';
@@ -26,31 +36,47 @@ import { readRunTimers } from '../../causes/run-timers.ts';
 
 export interface RunAccount extends Pick<
   IncidentSummary,
-  'headline' | 'outcome' | 'facts' | 'caveats' | 'alerts' | 'lostWrites'
+  'headline' | 'outcome' | 'facts' | 'caveats' | 'alerts' | 'lostWrites' | 'noWriteLost'
 > {
   /** What the faults did to writes, beyond what the opening says. It may be empty. */
   readonly writes: string;
   /** Why the slowest election was slow. Empty if it needed no more than an election timeout. */
   readonly election: string;
-  /** The first operations of the scenario's own steps, and the number of all. */
-  readonly calls: { readonly operations: readonly OperationRow[]; readonly total: number };
+  /** With many ranges, those `facts` that say what became of the writes in the range of the trace. */
+  readonly rangeFates: readonly string[];
+  readonly calls: StepCalls;
+  readonly casMismatches: CasMismatches;
+}
+
+/** The first operations of the scenario's own steps, and the number of all. */
+export interface StepCalls {
+  readonly operations: readonly OperationRow[];
+  readonly total: number;
+  readonly fates: RunFates;
+  readonly words: ProtocolVocabulary;
 }
 
 const CALLS_MAX = 200;
-/** The name of the client that performs the steps. */
-const STEP_CLIENT = 'console';
 
 export async function loadRunAccount(ask: TraceQueryFunction, verdict: RunVerdict): Promise<RunAccount> {
   const loaded = await loadIncidents(ask);
   const { run } = loaded;
+  const { info } = run;
+  const fates = await loadRunFates(ask, info);
   // These sentences need no evidence for any incident.
-  const summary = await summarizeIncidents(ask, { ...loaded, gravest: [] }, verdict);
-  const whole = { fromNs: 0, toNs: run.info.durationNs + 1 };
+  const summary = await summarizeIncidents(ask, { ...loaded, gravest: [] }, verdict, fates);
+  const whole = { fromNs: 0, toNs: info.durationNs + 1 };
   return {
     ...summary,
-    writes: run.info.groups ? '' : await describeWrites(ask, summary, run),
-    election: run.info.groups ? '' : await describeSlowElection(ask, summary, run),
-    calls: await ask('operations', { ...whole, limit: CALLS_MAX, client: STEP_CLIENT }),
+    writes: info.groups ? '' : await describeWrites(ask, summary, run),
+    election: info.groups ? '' : await describeSlowElection(ask, summary, run),
+    rangeFates: info.groups ? describeRunFates(fates, info).map((text) => `${text}.`) : [],
+    calls: {
+      ...(await ask('operations', { ...whole, limit: CALLS_MAX, client: MANUAL_CLIENT })),
+      fates,
+      words: getVocabulary(info.protocol, info.coverage),
+    },
+    casMismatches: await loadCasMismatches(ask, info),
   };
 }
 

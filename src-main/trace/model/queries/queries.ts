@@ -217,6 +217,8 @@ export interface WriteLatency {
 interface TraceQueries {
   info: TraceInfo;
   totals: TraceTotals;
+  /** Counts the compare-and-sets that found another value. `totals` counts them as failed. */
+  casMismatches: { count: number };
   figures: RunMetrics;
   costs: ConsensusCosts;
   stateAt: ClusterState;

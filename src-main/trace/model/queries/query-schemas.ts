@@ -120,6 +120,7 @@ export const querySchemas = {
   writeTimings: z.strictObject({ ranges: z.array(z.strictObject(span)).max(200), limit: rows }),
   writeLatency: nothing,
   backlog: nothing,
+  casMismatches: nothing,
   leaderless: nothing,
   outages: nothing,
   ballots: z.strictObject({ ...span, limit: rows, buckets: buckets.optional() }),

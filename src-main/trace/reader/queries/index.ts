@@ -7,7 +7,7 @@ import { queryBallots } from './paxos/ballots.ts';
 import { queryBookmarks } from './bookmarks.ts';
 import { queryCausalChain } from './events/chain.ts';
 import { queryStateChanges } from './events/changes.ts';
-import { queryClientImpact } from './clients/client-impact.ts';
+import { queryCasMismatches, queryClientImpact } from './clients/client-impact.ts';
 import { queryWriteTimings } from './clients/write-timings.ts';
 import { queryCommits } from './timeline/commits.ts';
 import { queryCatchUps } from './costs/catch-ups.ts';
@@ -73,6 +73,7 @@ export const queryHandlers: {
   writeTimings: queryWriteTimings,
   writeLatency: queryWriteLatency,
   backlog: queryBacklog,
+  casMismatches: queryCasMismatches,
   leaderless: queryLeaderlessPeriods,
   outages: queryOutages,
   faults: queryFaults,

@@ -2,12 +2,13 @@
 import type { ThroughputResult, TracedThroughputMeasurement } from '../../../../src-main/bench/throughput.ts';
 import type { TraceBenchResult } from '../../../../src-main/bench/traces.ts';
 import type { DiagnosticResult } from '../../../../src-main/cli/diagnostic-result.ts';
+import type { FateFields } from '../../../../src-main/formats/model/incidents.ts';
 import type { ScenarioResult } from '../../../../src-main/scenarios/evaluate-scenario.ts';
 import type { SimulationReport } from '../../../../src-main/cli/run/simulate.ts';
 
 type Fields<Printed> = Readonly<Record<keyof Printed, string>>;
 
-export const RUN_JSON_FIELD_DOCS: Fields<ScenarioResult> = {
+export const RUN_JSON_FIELD_DOCS: Fields<ScenarioResult & FateFields> = {
   ok: 'true if the exit code is 0',
   engine: 'the engine that ran the scenario: `process` or `simulation`',
   protocol: 'the protocol that ran',
@@ -38,7 +39,9 @@ export const RUN_JSON_FIELD_DOCS: Fields<ScenarioResult> = {
     'the latency of all writes: `p50`, `p99` and `isLowerBound`; absent if no write was acknowledged, and with many groups',
   catchUps: 'the [catch-up](#catch-up) of restarted nodes; absent if there was none',
   operations:
-    'client operations: `invoked`, `acknowledged`, `failed` and `unknown`. `lost` counts acknowledged writes that were overwritten or are on no disk, and `underReplicated` those on fewer disks than a quorum; each is null if it cannot be determined',
+    'client operations: `invoked`, `acknowledged`, `failed` (which includes a compare-and-set that found another value) and `unknown`. `lost` counts acknowledged writes that were overwritten or are on no disk, and `underReplicated` those on fewer disks than a quorum; each is null if it cannot be determined',
+  fates: '[what became of](#the-fates-of-writes) the first 200 writes made by steps',
+  fateCounts: 'the number of all writes with each [fate](#the-fates-of-writes)',
   backlog: 'present if the clients were [behind their rate](#a-backlog) when a workload ended',
   messages:
     'the number of messages `sent`, `delivered` and `dropped`. `dropped` counts all undelivered messages, including those in flight at the end',

@@ -81,6 +81,7 @@ function askEverything(): void {
   ask('clientImpact', { fromNs: 1e9, toNs: 2e9 });
   ask('writeTimings', { ranges: [{ fromNs: 1e9, toNs: 2e9 }], limit: 100 });
   ask('backlog', {});
+  ask('casMismatches', {});
   ask('writeLatency', {});
   ask('faults', {});
   ask('slowSyncs', { fromNs: 0, toNs: 1e12 });

@@ -34,6 +34,17 @@ export function queryClientImpact(trace: QueryableTrace, range: QueryParams<'cli
   };
 }
 
+export function queryCasMismatches(trace: QueryableTrace): { count: number } {
+  const count = trace
+    .statement(
+      `SELECT count(*) FROM operation INDEXED BY operation_by_completion
+      WHERE completed_ns >= 0 AND outcome = 'fail' AND call = 'cas' AND ${IS_ANSWERED}`,
+    )
+    .pluck()
+    .get() as number;
+  return { count };
+}
+
 /**
  * Finds the longest period in which clients were waiting and got no reply, among those that overlap
  * `range`. Only operations that completed within `completions` are read. They are scanned from last

@@ -1,0 +1,163 @@
+/** Names the writes that did not end as their clients hoped or believe, and the stale reads. */
+import { formatList, formatValue, formatWrite, getVocabulary, pluralize } from '../../api/index.ts';
+import type { ProtocolVocabulary, StaleRead, TraceInfo, WriteFate } from '../../api/index.ts';
+import { getResultsStartNs } from '../../trace/model/given-logs-start.ts';
+import { compareNodeIds } from '../../trace/model/state/reducer.ts';
+import { areAllWritesListed, type RunFates } from './load-run-fates.ts';
+
+/** Writes of one kind share a sentence. The gravest kind is first. */
+const KINDS = [
+  'acknowledged-lost',
+  'committed-lost',
+  'removed-from-majority',
+  'removed',
+  'unacknowledged',
+  'pending',
+] as const;
+type Kind = (typeof KINDS)[number];
+
+const NAMED_WRITES_MAX = 3;
+const NAMED_NODES_MAX = 3;
+
+/** Returns the sentences for the opening of a summary, gravest first and without full stops. */
+export function describeRunFates(fates: RunFates, info: TraceInfo): string[] {
+  const sentences = (areAllWritesListed(fates) ? describeNotableCalls : countNotableCalls)(fates, info);
+  const range = info.groups?.selected;
+  if (range === undefined) return sentences;
+  return sentences.map((text) => `In range ${range}, ${text.charAt(0).toLowerCase()}${text.slice(1)}`);
+}
+
+/** Lost writes are named but never counted, because the checks give that number. */
+function describeNotableCalls(fates: RunFates, info: TraceInfo): string[] {
+  // The writes that build given logs are not results of the run.
+  const startNs = getResultsStartNs(info.givenLogs);
+  const select = (...wanted: WriteFate['fate'][]): WriteFate[] =>
+    fates.writes.filter(({ fate, invokedNs }) => wanted.includes(fate) && invokedNs >= startNs);
+  return [
+    ...describeNotableWrites(select('lost'), fates, info),
+    ...describeStaleReads(fates.staleReads, info),
+    ...describeNotableWrites(select('removed', 'committed'), fates, info),
+  ];
+}
+
+/** Under a workload, the writes get one count. Only steps and the console have listed reads. */
+function countNotableCalls({ totals, staleReads }: RunFates, info: TraceInfo): string[] {
+  const stale = describeStaleReads(staleReads, info);
+  // The numbers of a live run would be out of date at once.
+  if (totals === null || info.status === 'recording') return stale;
+  const { committed } = getVocabulary(info.protocol, info.coverage);
+  const { counts, unacknowledged } = totals;
+  const count = (n: number): string =>
+    `${counts.unknown > 0 ? 'at least ' : ''}${pluralize(n, 'write was', 'writes were')}`;
+  const clauses = [
+    counts.removed > 0 && `${count(counts.removed)} stored and then removed without being ${committed}`,
+    unacknowledged > 0 &&
+      `${count(unacknowledged)} ${committed} without ${unacknowledged === 1 ? 'its client' : 'their clients'} knowing`,
+  ].filter(Boolean);
+  return clauses.length === 0 ? stale : [...stale, clauses.join('; ').replace(/^at/, 'At')];
+}
+
+/**
+ * Returns one sentence, without a full stop, for each kind of notable write among `writes`.
+ *
+ * @param qualifier Follows the names of the writes, such as ` to the old leader n1`.
+ */
+export function describeNotableWrites(
+  writes: readonly WriteFate[],
+  fates: RunFates,
+  info: TraceInfo,
+  qualifier = '',
+): string[] {
+  const byKind = Map.groupBy(writes, (write) => classify(write, fates, info));
+  return KINDS.flatMap((kind) => {
+    const alike = byKind.get(kind);
+    return alike ? `${nameWrites(alike, qualifier)} ${describeKind(kind, alike, fates, info)}` : [];
+  });
+}
+
+function classify(write: WriteFate, { isFinal }: RunFates, { nodes }: TraceInfo): Kind | undefined {
+  const { fate, outcome } = write;
+  if (fate === 'lost') return outcome === 'ok' ? 'acknowledged-lost' : 'committed-lost';
+  if (fate === 'removed') return write.mostNodes > nodes.length / 2 ? 'removed-from-majority' : 'removed';
+  if (fate === 'pending') return 'pending';
+  const isUnaware =
+    outcome === 'unknown' ||
+    (outcome === 'open' && isFinal) ||
+    (outcome === 'fail' && write.tookEffect === true);
+  return fate === 'committed' && isUnaware ? 'unacknowledged' : undefined;
+}
+
+function nameWrites(writes: readonly WriteFate[], qualifier: string): string {
+  const names = [...new Set(writes.map((write) => formatWrite(write, 'prose')))].slice(0, NAMED_WRITES_MAX);
+  const noun = writes.some(({ call }) => call === 'delete') ? 'operation' : 'write';
+  if (names.length === writes.length)
+    return `The ${noun}${writes.length === 1 ? '' : 's'} ${formatList(names)}${qualifier}`;
+  const count = writes[0]?.fate === 'lost' ? `Several ${noun}s` : pluralize(writes.length, noun);
+  return `${count}${qualifier}, including ${formatList(names)},`;
+}
+
+/** Returns the predicate of a sentence. Only that of a single write has details. */
+function describeKind(kind: Kind, writes: readonly WriteFate[], fates: RunFates, info: TraceInfo): string {
+  const words = getVocabulary(info.protocol, info.coverage);
+  const { committed } = words;
+  const only = writes.length === 1 ? writes[0] : undefined;
+  const was = only ? 'was' : 'were';
+  const never = fates.isFinal ? 'never' : 'not';
+  const rival = only && nameRival(only, fates, words);
+  switch (kind) {
+    case 'acknowledged-lost':
+    case 'committed-lost': {
+      const promised = `${was} ${kind === 'acknowledged-lost' ? 'acknowledged' : committed}`;
+      // The checks do not count a write as lost while the other nodes still have it.
+      if (!writes.every(({ replacedBy }) => replacedBy?.isCommitted)) return `${promised} and then lost`;
+      return `${promised}, but ${only ? rival : `other ${words.values}`} ${was} ${committed} in ${only ? 'its' : 'their'} place`;
+    }
+    case 'removed-from-majority':
+    case 'removed': {
+      const where =
+        kind === 'removed'
+          ? formatHolders(only?.removedFrom)
+          : ` on a majority${only ? ` (${only.mostNodes} of ${info.nodes.length} nodes)` : ' of the nodes'}`;
+      return `${was} stored${where} but ${never} ${committed}, and ${rival ? `${rival} replaced it` : `${was} removed`}`;
+    }
+    case 'unacknowledged':
+      if (only?.outcome === 'fail') return `was ${committed}, but its client was told that it had failed`;
+      return `${was} ${committed}, but ${only ? 'its client was' : 'their clients were'} ${never} told`;
+    case 'pending': {
+      const stored = `${was} stored${formatHolders(only?.nodes)}`;
+      if (rival && only.replacedBy?.isCommitted)
+        return `${stored}, but ${rival} was ${committed} in its place`;
+      return `${stored} but not ${committed} ${fates.isFinal ? 'by the end of the run' : 'so far'}`;
+    }
+  }
+}
+
+function formatHolders(nodes: readonly string[] = []): string {
+  return nodes.length === 0 || nodes.length > NAMED_NODES_MAX
+    ? ''
+    : ` on ${formatList(nodes.toSorted(compareNodeIds))}`;
+}
+
+/** Names the entry that took the index of a write. */
+function nameRival(
+  { replacedBy }: WriteFate,
+  fates: RunFates,
+  words: ProtocolVocabulary,
+): string | undefined {
+  if (replacedBy === null) return undefined;
+  const { operation, createdBy } = replacedBy;
+  const write = fates.writes.find((one) => one.operation === operation);
+  if (write) return formatWrite(write, 'prose');
+  return createdBy === null ? `another ${words.value}` : `${createdBy}’s ${words.value}`;
+}
+
+function describeStaleReads([first, ...others]: readonly StaleRead[], info: TraceInfo): string[] {
+  if (first === undefined) return [];
+  const { node, result, missed } = first;
+  const { committed } = getVocabulary(info.protocol, info.coverage);
+  const which = others.length === 0 ? 'A stale read' : `The first of ${others.length + 1} stale reads`;
+  const answer = result === null ? 'found no value' : `returned ${formatValue(result)}`;
+  return [
+    `${which} ${answer}${node === null ? '' : ` on ${node}`} after ${formatWrite(missed, 'prose')} had been ${committed}`,
+  ];
+}

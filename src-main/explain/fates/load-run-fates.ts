@@ -1,0 +1,44 @@
+/** Loads what became of the writes of a whole run, for its summary and its JSON output. */
+import type { Fate, FateTotals, TraceInfo, TraceQueryFunction, WriteFates } from '../../api/index.ts';
+import type { FateFields } from '../../formats/model/incidents.ts';
+
+export interface RunFates extends WriteFates {
+  /** Null if the writes were not counted. */
+  readonly totals: FateTotals | null;
+}
+
+/** A live run with more operations than this is under load, and following its writes at every refresh would slow it. */
+const LIVE_OPERATIONS_MAX = 1_000;
+const NO_WRITES = { isFinal: false, writes: [], staleReads: [] };
+const NO_COUNTS: Record<Fate, number> = {
+  committed: 0,
+  pending: 0,
+  removed: 0,
+  'not-stored': 0,
+  lost: 0,
+  unknown: 0,
+};
+
+export async function loadRunFates(ask: TraceQueryFunction, info: TraceInfo): Promise<RunFates> {
+  if (info.operations === 0)
+    return { ...NO_WRITES, totals: { counts: NO_COUNTS, unacknowledged: 0, manual: 0 } };
+  // A live run grows between queries, so both ask about the same time.
+  const time = info.status === 'recording' ? { atNs: info.durationNs } : {};
+  return { ...(await ask('fates', time)), totals: await ask('fateCounts', time) };
+}
+
+/** Like {@link loadRunFates}, for a view that keeps reloading while the run is live. */
+export async function loadLiveFates(ask: TraceQueryFunction, info: TraceInfo): Promise<RunFates> {
+  const isLoaded = info.status === 'recording' && info.operations > LIVE_OPERATIONS_MAX;
+  return isLoaded ? { ...NO_WRITES, totals: null } : loadRunFates(ask, info);
+}
+
+/** True if `writes` has every write of the run, so that no workload made any. */
+export function areAllWritesListed({ writes, totals }: RunFates): boolean {
+  return totals !== null && Object.values(totals.counts).reduce((sum, n) => sum + n, 0) === writes.length;
+}
+
+/** Returns the fields that the JSON output of `run`, `diagnose` and `report` shares. */
+export function toFateFields({ writes, totals }: RunFates): FateFields {
+  return { fates: writes, fateCounts: totals?.counts ?? null };
+}
