@@ -140,6 +140,7 @@ export async function summarizeIncidents(
     verdict,
     violated: [...new Set(findings.map(({ rule }) => rule))],
     dataLoss,
+    fates,
     programErrors: program.errors,
     warnings,
   };
@@ -184,7 +185,7 @@ export async function summarizeIncidents(
     unknowns: [...program.notices, ...cut, ...listUnknowns(info, run.faults, verdict)],
     checks: verdict && { ok: verdict.ok, violations: verdict.violations },
   };
-  return addFatesToOpening(await addWholeRun(ask, summary, result), fates, result);
+  return addFatesToOpening(await addWholeRun(ask, summary, result), result);
 }
 
 /** Adds what is true of the whole run, and not of one incident: the other ranges, and the clients' backlog. */

@@ -1,19 +1,15 @@
 /** Adds what became of the writes to the opening of a summary. */
 import type { IncidentSummary } from '../../../api/index.ts';
 import { describeRunFates } from '../../fates/describe-notable-writes.ts';
-import { areAllWritesListed, type RunFates } from '../../fates/load-run-fates.ts';
+import { areAllWritesListed } from '../../fates/load-run-fates.ts';
 import type { RunResult } from './run-result.ts';
 
 /**
  * A run without a workload opens with its values, and the former headline follows them. They follow the outcome instead
  * if the headline is about something graver, or about all ranges.
  */
-export function addFatesToOpening(
-  summary: IncidentSummary,
-  fates: RunFates,
-  result: RunResult,
-): IncidentSummary {
-  const { info, violated, programErrors } = result;
+export function addFatesToOpening(summary: IncidentSummary, result: RunResult): IncidentSummary {
+  const { info, fates, violated, programErrors } = result;
   const texts = describeRunFates(fates, info);
   const [headline] = texts;
   if (headline === undefined) return summary;

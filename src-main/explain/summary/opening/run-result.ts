@@ -3,6 +3,7 @@ import type { DescribedSlowdown, Incident, IncidentClaim } from '../../../api/in
 import type { RunVerdict } from '../../../checks/model/run-verdict.ts';
 import type { WarningAccount } from '../../../formats/model/warning-account.ts';
 import type { Backlog } from '../../../trace/model/load/backlog.ts';
+import type { RunFates } from '../../fates/load-run-fates.ts';
 import type { DataLoss } from '../find-data-loss.ts';
 import type { IncidentRows, RunRows } from '../find-incidents.ts';
 import type { LongWait } from './long-waits.ts';
@@ -26,6 +27,7 @@ export interface RunResult extends RunRows {
   /** The ids of the violated rules. */
   readonly violated: readonly string[];
   readonly dataLoss: DataLoss | undefined;
+  readonly fates: RunFates;
   readonly programErrors: number;
   readonly warnings: WarningAccount;
 }

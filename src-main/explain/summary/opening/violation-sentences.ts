@@ -47,12 +47,15 @@ export function describeViolationEffect({
   verdict,
   violated,
   dataLoss,
+  fates,
 }: RunResult): string | undefined {
   if (dataLoss) return describeLyingDisks(dataLoss);
   const holds = (id: string): boolean =>
     verdict?.rules.some((rule) => rule.id === id && rule.verdict === 'holds' && rule.checked > 0) === true;
+  // One faulty node can give a write the fate `lost`, although the checks find that write on the other nodes.
+  const isNoneLost = holds(NO_LOST_WRITES) && !fates.totals?.counts.lost;
   if (violated.some((rule) => rule !== NO_LOST_WRITES && isSeenByClients(rule)))
-    return holds(NO_LOST_WRITES) ? 'no acknowledged write was lost' : undefined;
+    return isNoneLost ? 'no acknowledged write was lost' : undefined;
   if (holds(LINEARIZABILITY_CHECK_ID)) return 'no client saw a wrong result in this run';
   return info.operations === 0 && info.coverage.clients !== 'none'
     ? 'no client was running, so none was affected'
