@@ -40,6 +40,7 @@ export class LogOracle {
   /** For the hash of each committed log, its last value and the hash before it. Snapshots are read from these. */
   readonly #chain = new Map<number, { value: Value; previous: number }>();
   readonly #acceptors = new Map<Value, Map<number, Set<string>>>();
+  readonly #chosenSlots = new Set<number>();
   readonly #unwritten = new Map<string, Acceptance[]>();
   readonly #quorum: number;
   #readNs = () => 0;
@@ -151,7 +152,9 @@ export class LogOracle {
       values.add(value);
       const isNew = index > committedBefore && index <= status.commitIndex;
       if (isNew) this.#chain.set(log.hashAt(index), { value, previous: log.hashAt(index - 1) });
-      if (isNew || (slot.chosen && index > status.commitIndex)) this.#commit(value);
+      const isLearned = isNew || (slot.chosen && index > status.commitIndex);
+      // Once a quorum has chosen a value, only another quorum can choose a second one.
+      if (isLearned && !this.#chosenSlots.has(index)) this.#commit(value);
     }
     this.changes.push({ atNs: this.#readNs(), node, values });
     return status.commitIndex;
@@ -161,7 +164,9 @@ export class LogOracle {
     const ballots = this.#acceptors.get(value) ?? new Map<number, Set<string>>();
     const nodes = (ballots.get(ballot) ?? new Set()).add(node);
     this.#acceptors.set(value, ballots.set(ballot, nodes));
-    if (nodes.size >= this.#quorum) this.#commit(value);
+    if (nodes.size < this.#quorum) return;
+    this.#chosenSlots.add(value.index);
+    this.#commit(value);
   }
 
   #commit(value: Value): void {

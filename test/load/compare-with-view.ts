@@ -26,13 +26,14 @@ export async function compareWithLatencyView(
   if (!isSampled) comparisons.equal('trial, query', [median, commitLatencyP99], [p50, p99].map(toValue));
 
   const backlog = readBacklog(readings);
-  const { headline, sentence } = await loadWritesAnswer(ask);
+  const { headline, sentence, fates } = await loadWritesAnswer(ask);
   const text = `${headline}. ${sentence}`;
   if (backlog) comparisons.equal('backlog of trial, query', backlog, (await ask('backlog', {})).backlog);
   if (backlog) comparisons.equal('backlog of trial, view', backlog, ofView);
   if (isOverload(backlog))
     comparisons.assert('the view opens with the overload', /not sustained$/.test(headline), text);
-  if (median === null || median === undefined || slowest === null) return;
+  // A few writes are listed, and have no typical latency.
+  if (fates || median === null || median === undefined || slowest === null) return;
 
   // The last typical latency that the view states is that of the trial's window.
   const ms = typeof median === 'number' ? median : median.atLeast;

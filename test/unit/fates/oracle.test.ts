@@ -6,8 +6,8 @@ import { generateFateRun } from '../../fates/generate-writes.ts';
 it.each([
   ['a Paxos snapshot drops the tail of the log', 1143, 'committed'],
   ['a Raft snapshot drops the tail of the log', 1243, 'committed'],
-  ['a node commits past a gap', 1153, 'lost'],
-  ['a node fills a gap behind another gap', 2179, 'lost'],
+  ['a node commits past a gap', 1153, 'committed'],
+  ['a node fills a gap behind another gap', 2179, 'committed'],
   ['Raft meets random faults', 12, 'removed'],
   ['Multi-Paxos meets random faults', 16, 'pending'],
   ['basic Paxos meets random faults', 14, 'lost'],

@@ -1,11 +1,14 @@
 /** Follows writes with known ends, and checks what the Inspector and Latency say about them. */
-import { describe, expect, it } from 'vitest';
+import { rmSync } from 'node:fs';
+import { describe, expect, it, onTestFinished } from 'vitest';
 import { getVocabulary, type TraceQueryFunction } from '../../../src-main/api/index.ts';
 import { describeFate } from '../../../src-main/explain/fates/describe-fate.ts';
 import { summarizeOperationOutcome } from '../../../src-main/explain/following/entry-outcome.ts';
 import { loadWritesAnswer } from '../../../src-main/explain/slowdowns/load-writes-answer.ts';
 import { layOutWaterfall } from '../../../src-main/explain/writes/waterfall.ts';
 import { queryScenario } from '../../outages/simulate-scenario.ts';
+import { withTrace } from '../exchange/exchange-helpers.ts';
+import { simulateBuiltInScenario } from '../trace/duel-trace.ts';
 
 const SECOND = 1e9;
 const raft = getVocabulary('raft');
@@ -123,4 +126,13 @@ it.each([
       manual: 2,
     });
   });
+});
+
+it('does not call a value chosen because a faulty node has learned it', async () => {
+  const { folder, file } = await simulateBuiltInScenario('bugs/learns-by-index');
+  onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
+  expect(withTrace(file, (trace) => trace.query('fates', {}).writes.slice(0, 2))).toMatchObject([
+    { value: '1', fate: 'pending', nodes: ['n1'], replacedBy: { label: 'x=2', isCommitted: true } },
+    { value: '2', fate: 'committed' },
+  ]);
 });

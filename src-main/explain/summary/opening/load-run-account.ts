@@ -15,6 +15,7 @@ import type {
   TraceQueryFunction,
   WriteEffect,
 } from '../../../api/index.ts';
+import { FEW_WRITES_MAX } from '../../fates/few-writes.ts';
 import { formatRunTime } from '../../drawing/ruler.ts';
 import { formatFailoverTime, listFailovers, sortSlowestFirst } from '../../elections/failovers.ts';
 import { describeSlowestPart, listNotableParts } from '../../elections/slowest-part.ts';
@@ -119,7 +120,8 @@ async function describeLatency(
   const { whole } = await ask('writeLatency', {});
   const { title, text } = describeAllWrites(whole);
   // The writes that were answered say nothing about a run that ends in an outage.
-  const isTypical = whole.count > 1 && whole.p50?.isLowerBound === false && summary.recovered !== 'no';
+  const isTypical =
+    whole.count > FEW_WRITES_MAX && whole.p50?.isLowerBound === false && summary.recovered !== 'no';
   return isTypical ? `${title}. ${text}` : '';
 }
 

@@ -25,6 +25,10 @@ interface TrackedIndex extends IndexHistory {
   readonly contents: Map<string, FollowedEntry>;
   /** The acceptances that have reached a disk. */
   readonly accepted: Copy[];
+  /** True once a quorum of Paxos acceptors has chosen a value. */
+  isChosen: boolean;
+  /** The entries that some node has taken for committed. */
+  readonly learned: Set<FollowedEntry>;
 }
 
 interface TrackedNode {
@@ -55,6 +59,8 @@ export class IndexTracker {
       held: new Map(),
       contents: new Map(),
       accepted: [],
+      isChosen: false,
+      learned: new Set(),
     }));
   }
 
@@ -158,7 +164,7 @@ export class IndexTracker {
       };
       addCopy(at, copy, atNs);
       tracked.unwritten.push({ at, copy });
-      if (kind === 'choose') markCommitted(at, entry, atNs);
+      if (kind === 'choose') markLearned(at, entry, atNs);
     }
   }
 
@@ -191,7 +197,7 @@ export class IndexTracker {
     const node = this.#nodeOf(source);
     for (const at of this.#indexes.between(node.commit + 1, to)) {
       const entry = at.held.get(source);
-      if (entry !== undefined) markCommitted(at, entry, atNs);
+      if (entry !== undefined) markLearned(at, entry, atNs);
     }
     node.commit = to;
   }
@@ -219,8 +225,9 @@ export class IndexTracker {
     if (!copy.isAcceptance) return;
     at.accepted.push(copy);
     const same = at.accepted.filter(({ entry, ballot }) => entry === copy.entry && ballot === copy.ballot);
-    if (new Set(same.map(({ node }) => node)).size >= this.#options.acceptQuorum)
-      markCommitted(at, copy.entry, atNs);
+    if (new Set(same.map(({ node }) => node)).size < this.#options.acceptQuorum) return;
+    at.isChosen = true;
+    markCommitted(at, copy.entry, atNs);
   }
 
   #install(event: EventOf<'snapshot'>): void {
@@ -324,7 +331,8 @@ function hold(at: TrackedIndex, node: NodeId, entry: FollowedEntry, atNs: Nanose
 
 /** A snapshot contains what the node that took it had committed. */
 function holdInSnapshot(at: TrackedIndex, node: NodeId, taker: NodeId, atNs: Nanoseconds): void {
-  const entry = at.committed.find(({ holders }) => holders.has(taker)) ?? at.committed.at(-1);
+  const own = at.held.get(taker);
+  const entry = own !== undefined && at.learned.has(own) ? own : at.committed.at(-1);
   if (entry === undefined) drop(at, node, atNs);
   else hold(at, node, entry, atNs);
 }
@@ -333,6 +341,12 @@ function drop({ held }: TrackedIndex, node: NodeId, atNs: Nanoseconds): void {
   held.get(node)?.holders.delete(node);
   held.get(node)?.droppedBy.set(node, atNs);
   held.delete(node);
+}
+
+/** A faulty Paxos node that learns another value than the chosen one does not make that value chosen. */
+function markLearned(at: TrackedIndex, entry: FollowedEntry, atNs: Nanoseconds): void {
+  at.learned.add(entry);
+  if (!at.isChosen) markCommitted(at, entry, atNs);
 }
 
 function markCommitted({ committed }: TrackedIndex, entry: FollowedEntry, atNs: Nanoseconds): void {
