@@ -12,6 +12,7 @@ const KINDS = [
   'removed-from-majority',
   'removed',
   'unacknowledged',
+  'unacknowledged-without-effect',
   'pending',
 ] as const;
 type Kind = (typeof KINDS)[number];
@@ -84,12 +85,18 @@ function classify(write: WriteFate, { isFinal }: RunFates, { nodes }: TraceInfo)
     outcome === 'unknown' ||
     (outcome === 'open' && isFinal) ||
     (outcome === 'fail' && write.tookEffect === true);
-  return fate === 'committed' && isUnaware ? 'unacknowledged' : undefined;
+  if (fate !== 'committed' || !isUnaware) return undefined;
+  return write.tookEffect === false ? 'unacknowledged-without-effect' : 'unacknowledged';
 }
 
 function nameWrites(writes: readonly WriteFate[], qualifier: string): string {
   const names = [...new Set(writes.map((write) => formatWrite(write, 'prose')))].slice(0, NAMED_WRITES_MAX);
-  const noun = writes.some(({ call }) => call === 'delete') ? 'operation' : 'write';
+  const isConditional = writes.every(({ call }) => call === 'cas');
+  const noun = writes.some(({ call }) => call === 'delete')
+    ? 'operation'
+    : isConditional
+      ? 'compare-and-set'
+      : 'write';
   if (names.length === writes.length)
     return `The ${noun}${writes.length === 1 ? '' : 's'} ${formatList(names)}${qualifier}`;
   const count = writes[0]?.fate === 'lost' ? `Several ${noun}s` : pluralize(writes.length, noun);
@@ -123,6 +130,8 @@ function describeKind(kind: Kind, writes: readonly WriteFate[], fates: RunFates,
     case 'unacknowledged':
       if (only?.outcome === 'fail') return `was ${committed}, but its client was told that it had failed`;
       return `${was} ${committed}, but ${only ? 'its client was' : 'their clients were'} ${never} told`;
+    case 'unacknowledged-without-effect':
+      return `${was} ${committed} but changed nothing, and ${only ? 'its client was' : 'their clients were'} ${never} told`;
     case 'pending': {
       const stored = `${was} stored${formatHolders(only?.nodes)}`;
       if (rival && only.replacedBy?.isCommitted)
@@ -140,11 +149,12 @@ function formatHolders(nodes: readonly string[] = []): string {
 
 /** Names the entry that took the index of a write. */
 function nameRival(
-  { replacedBy }: WriteFate,
+  { replacedBy, entry }: WriteFate,
   fates: RunFates,
   words: ProtocolVocabulary,
 ): string | undefined {
   if (replacedBy === null) return undefined;
+  if (replacedBy.label === entry?.label) return 'another write of the same value';
   const { operation, createdBy } = replacedBy;
   const write = fates.writes.find((one) => one.operation === operation);
   if (write) return formatWrite(write, 'prose');

@@ -28,7 +28,10 @@ export function describeNarration(time: NarratedTime): string {
   const words = getVocabulary(info.protocol, info.coverage);
   const happenings = narration?.happenings.filter(({ text }) => text !== '') ?? [];
   const latest = happenings.at(-1);
-  const held = isHeld && `Messages are held: the leader can ${words.toCommit} only as you deliver them.`;
+  const held =
+    isHeld &&
+    describeMissingQuorum(state, info) === null &&
+    `Messages are held: the leader can ${words.toCommit} only as you deliver them.`;
   const contest = words.isLed ? null : findCompetingProposers(state.nodes);
   const competing = contest && `${formatList(contest.nodes)} are competing for slot ${contest.slot}`;
   if (narration === null || latest === undefined) {

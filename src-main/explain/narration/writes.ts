@@ -109,7 +109,8 @@ function describeGone(
   const nodes = formatNodes(removedFrom);
   if (!hasBallots(info.protocol) || alike.length > 1 || !replacedBy?.label)
     return `${nodes} removed ${uncommitted}.`;
-  return `${nodes} replaced ${uncommitted}, with ${replacedBy.label}.`;
+  const other = replacedBy.label === labels ? 'another write of the same value' : replacedBy.label;
+  return `${nodes} replaced ${uncommitted}, with ${other}.`;
 }
 
 /** Covers the entries of a workload, and a write that other nodes still have. */

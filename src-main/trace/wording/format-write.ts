@@ -9,14 +9,26 @@ const VALUE_LENGTH_MAX = 24;
 /** `label` gives `lamp=red`, for an entry and the text beside it. `prose` gives `lamp = red`, for all other sentences. */
 export type WriteStyle = 'label' | 'prose';
 
-/** Formats a put or compare-and-set as an assignment. A write without a value is a delete. */
-export function formatWrite(
-  { key, value }: { readonly key: string; readonly value?: string | null | undefined },
-  style: WriteStyle,
-): string {
+/** A command, or a recorded operation. */
+interface NamedWrite {
+  readonly op?: string;
+  readonly call?: string;
+  readonly key: string;
+  readonly value?: string | null | undefined;
+  readonly expected?: string | null | undefined;
+}
+
+/**
+ * Formats a put or compare-and-set as an assignment. A write without a value is a delete. The label of a compare-and-set
+ * includes its condition, as in `x=2 (if 1)`, because it may change nothing.
+ */
+export function formatWrite({ op, call = op, key, value, expected }: NamedWrite, style: WriteStyle): string {
   const name = formatText(key, KEY_LENGTH_MAX);
   if (value === undefined || value === null) return `delete ${name}`;
-  return [name, formatValue(value)].join(style === 'label' ? '=' : ' = ');
+  if (style === 'prose') return `${name} = ${formatValue(value)}`;
+  const condition =
+    call === 'cas' ? ` (if ${typeof expected === 'string' ? formatValue(expected) : 'unset'})` : '';
+  return `${name}=${formatValue(value)}${condition}`;
 }
 
 export function formatValue(value: string): string {

@@ -1,6 +1,7 @@
 /** Tests the sentence above the cluster on simulated runs. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
+import { describeNarration } from '../../../src-main/explain/narration/describe-narration.ts';
 import { parse } from 'yaml';
 import type { TraceQueryFunction } from '../../../src-main/api/index.ts';
 import {
@@ -109,6 +110,21 @@ describe('the sentence above the cluster', () => {
     ]);
     for (const { text } of moments) expect(text).not.toMatch(/committed x=2/);
   });
+
+  it('does not offer to deliver held messages to a cluster that is down', () =>
+    queryScenario(
+      {
+        cluster: { nodes: 3 },
+        steps: [{ hold: { on: 'all' } }, { kill: 'all' }, { after: '1s', end: 'run' }],
+      },
+      1,
+      async (ask) => {
+        const info = await ask('info', {});
+        const state = await ask('stateAt', { atNs: info.durationNs - 1e8 });
+        const text = describeNarration({ info, state, narration: null, incident: null, isHeld: true });
+        expect(text).toMatch(/^Only 0 of 3 voters are running/);
+      },
+    ));
 
   it('says who voted for whom in a split vote', async () => {
     await expectSentences(readScenario('split-vote'), [

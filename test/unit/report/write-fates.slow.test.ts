@@ -140,6 +140,19 @@ describe('a run without a workload', () => {
     expect(printed).not.toContain('failed');
   });
 
+  it('says that an unanswered compare-and-set changed nothing', async () => {
+    const steps = [
+      { transfer: 'n1' },
+      { put: { key: 'x', value: '1' } },
+      { hold: { on: 'to n1' } },
+      { cas: { key: 'x', from: '9', to: '2', node: 'n1', only: true, awaited: false } },
+      { after: '50ms', kill: 'n1' },
+    ];
+    const { headline, fates } = await run({ cluster: { nodes: 3 }, steps });
+    expect(headline).toMatch(/^The compare-and-set x = 2 was committed but changed nothing/);
+    expect(fates[1].entry.label).toBe('x=2 (if 9)');
+  });
+
   it('says "never" only if the run has ended', async () => {
     const scenario = writeOnBothSides('raft', { at: '22s', heal: 'all' });
     const { headline } = await queryScenario(scenario, 1, (ask) => loadSummary(asLive(ask, []), null));
