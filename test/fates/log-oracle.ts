@@ -33,7 +33,7 @@ const LOG_CHANGES = new Set(['append', 'accept', 'choose', 'truncate', 'commit',
 export class LogOracle {
   /** What each node's log and snapshot had after each change. */
   readonly changes: { atNs: number; node: string; values: Set<Value> }[] = [];
-  /** When each operation first changed its key on any node. */
+  /** When each operation first changed its key. If nodes have diverged, the first to apply an entry decides. */
   readonly effects = new Map<string, number>();
   readonly #values = new Map<string, Value>();
   readonly #committed: Value[] = [];
@@ -61,13 +61,15 @@ export class LogOracle {
     ];
     const useClock = (clock: VirtualTimeline) => (this.#readNs = () => clock.nowNs);
     const noteEffect = (id: string) => this.effects.has(id) || this.effects.set(id, this.#readNs());
+    const seen = new Set<string>();
     timeline.at = function (atNs, task) {
       useClock(this);
       at.call(this, atNs, task);
     };
     store.apply = function (entry) {
       const applied = apply.call(this, entry);
-      if (entry.id !== undefined && applied.result.ok && !applied.repeated) noteEffect(entry.id);
+      const isFirst = seen.size < seen.add(`${entry.index} ${entry.id}`).size;
+      if (isFirst && entry.id !== undefined && applied.result.ok && !applied.repeated) noteEffect(entry.id);
       return applied;
     };
     Object.assign(protocol, {

@@ -1,12 +1,5 @@
 /** Describes what became of one write or read, for the console, the Inspector, Latency and the terminal. */
-import {
-  capitalize,
-  formatDuration,
-  formatList,
-  formatValue,
-  formatWrite,
-  pluralize,
-} from '../../api/index.ts';
+import { formatDuration, formatList, formatValue, formatWrite, pluralize } from '../../api/index.ts';
 import type { Fate, NodeId, ProtocolVocabulary, StaleRead, WriteFate, WriteStyle } from '../../api/index.ts';
 
 export interface FateWording {
@@ -30,20 +23,19 @@ export function getFateTone(fate: Fate): 'ok' | 'plain' | 'fault' {
 
 /** Returns the sentences that follow the name of a write's fate: where the write is, and what its client was told. */
 export function describeFate(write: WriteFate, wording: FateWording): string {
-  if (write.fate === 'committed') return describeCommitted(write);
+  if (write.fate === 'committed') return describeCommitted(write, wording);
   return [describeUncommitted(write, wording), describeClient(write)].filter(Boolean).join(' ');
 }
 
-function describeCommitted(write: WriteFate): string {
+function describeCommitted(write: WriteFate, { isFinal }: FateWording): string {
   const { outcome, nodes } = write;
-  const stored = nodes.length === 0 ? 'Stored' : `Stored on ${formatNodes(nodes)}`;
   const reply = {
     ok: `, and acknowledged after ${formatWait(write)}`,
     fail: write.tookEffect === false ? '' : `, although the client was told that it failed`,
     unknown: `, but the client does not know that: its call ended after ${formatWait(write)}`,
-    open: ', and not acknowledged yet',
+    open: isFinal ? ', but never acknowledged' : ', and not acknowledged yet',
   }[outcome];
-  return `${stored}${reply}.${write.tookEffect === false ? ` ${describeNoEffect(write)}` : ''}`;
+  return `Stored on ${formatNodes(nodes)}${reply}.${write.tookEffect === false ? ` ${describeNoEffect(write)}` : ''}`;
 }
 
 function describeNoEffect({ call }: WriteFate): string {
@@ -73,13 +65,12 @@ function describeUncommitted(write: WriteFate, { words, isFinal }: FateWording):
   }
 }
 
-/** Returns a clause such as `n2 and n1 replaced it with n4's entries`. */
-export function describeRemoval({ removedFrom, replacedBy }: WriteFate, words: ProtocolVocabulary): string {
-  const nodes = formatNodes(removedFrom);
-  if (replacedBy === null) return `${nodes} no longer ${removedFrom.length === 1 ? 'has' : 'have'} it`;
-  const { createdBy } = replacedBy;
-  const other = createdBy === null ? `another ${words.value}` : `${createdBy}'s ${words.value}`;
-  return `${nodes} no longer ${removedFrom.length === 1 ? 'has' : 'have'} it, and ${other} took its place`;
+/** Returns a clause such as `n2 and n1 no longer have it, and n4's entry took its place`. */
+function describeRemoval({ removedFrom, replacedBy }: WriteFate, words: ProtocolVocabulary): string {
+  const gone = `${formatNodes(removedFrom)} no longer ${removedFrom.length === 1 ? 'has' : 'have'} it`;
+  if (replacedBy === null) return gone;
+  const owner = replacedBy.createdBy === null ? 'another' : `${replacedBy.createdBy}'s`;
+  return `${gone}, and ${owner} ${words.value} took its place`;
 }
 
 function describeClient(write: WriteFate): string {
@@ -104,9 +95,7 @@ export function describeStaleRead(
 ): string {
   const returned = result === null ? 'found no such key' : `returned ${formatValue(result)}`;
   const ago = formatDuration(invokedNs - (missed.committedNs ?? invokedNs));
-  return capitalize(
-    `it ${returned}, and missed ${formatWrite(missed, style)}, which was ${words.committed} ${ago} earlier.`,
-  );
+  return `It ${returned}, and missed ${formatWrite(missed, style)}, which was ${words.committed} ${ago} earlier.`;
 }
 
 function formatNodes(nodes: readonly NodeId[]): string {

@@ -20,8 +20,7 @@ const NO_COUNTS: Record<Fate, number> = {
 };
 
 export async function loadRunFates(ask: TraceQueryFunction, info: TraceInfo): Promise<RunFates> {
-  if (info.operations === 0)
-    return { ...NO_WRITES, totals: { counts: NO_COUNTS, unacknowledged: 0, manual: 0 } };
+  if (info.operations === 0) return { ...NO_WRITES, totals: { counts: NO_COUNTS, unacknowledged: 0 } };
   // A live run grows between queries, so both ask about the same time.
   const time = info.status === 'recording' ? { atNs: info.durationNs } : {};
   return { ...(await ask('fates', time)), totals: await ask('fateCounts', time) };

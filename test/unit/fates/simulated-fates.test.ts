@@ -9,32 +9,23 @@ import { layOutWaterfall } from '../../../src-main/explain/writes/waterfall.ts';
 import { queryScenario } from '../../outages/simulate-scenario.ts';
 import { withTrace } from '../exchange/exchange-helpers.ts';
 import { simulateBuiltInScenario } from '../trace/duel-trace.ts';
+import { writeToOldLeader } from '../../fates/both-sides.ts';
 
 const SECOND = 1e9;
 const raft = getVocabulary('raft');
 
-const writeOnBothSides = (protocol: string, ...more: object[]) => ({
-  cluster: { nodes: 5, profile: 'workshop', protocol, awaitLeader: false },
-  steps: [
-    { campaign: 'n1' },
-    { wait: 'n1 is leader' },
-    { put: { key: 'lamp', value: 'off' } },
-    {
-      at: '3s',
-      partition: {
-        groups: [
-          ['n1', 'n2'],
-          ['n3', 'n4', 'n5'],
-        ],
-      },
-    },
-    { at: '9s', put: { key: 'lamp', value: 'red', node: 'n1', only: true, awaited: false } },
-    { at: '21s', put: { key: 'lamp', value: 'green', node: 'n3' } },
-    ...more,
+function writeOnBothSides(protocol: string, ...reads: object[]) {
+  const green = { at: '21s', put: { key: 'lamp', value: 'green', node: 'n3' } };
+  const ending = [
     { at: '25s', heal: 'all' },
     { at: '30s', end: 'run' },
-  ],
-});
+  ];
+  return writeToOldLeader(
+    protocol,
+    [green, ...reads, ...ending],
+    [{ wait: 'n1 is leader' }, { put: { key: 'lamp', value: 'off' } }],
+  );
+}
 
 const readStory = async (ask: TraceQueryFunction, id: string) => (await ask('operationStory', { id }))!;
 
@@ -123,7 +114,6 @@ it.each([
     expect(await ask('fateCounts', {})).toMatchObject({
       counts: { committed: 2 },
       unacknowledged: 1,
-      manual: 2,
     });
   });
 });

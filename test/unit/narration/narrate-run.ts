@@ -4,6 +4,7 @@ import { describeNarration } from '../../../src-main/explain/narration/describe-
 import { loadNarration, type Narration } from '../../../src-main/explain/narration/load-narration.ts';
 import { loadIncidents } from '../../../src-main/explain/summary/load-incidents.ts';
 import { describeIncidentAt } from '../../../src-main/explain/summary/row-sentence.ts';
+import { writeToOldLeader } from '../../fates/both-sides.ts';
 
 export interface Moment {
   readonly state: ClusterState;
@@ -54,21 +55,9 @@ async function listTimes(ask: TraceQueryFunction, endNs: Nanoseconds): Promise<N
 
 /** Returns a scenario that cuts the leader n1 and its follower n2 off, writes to both sides, and heals. */
 export function bothSides(protocol: 'raft' | 'paxos'): object {
-  const steps = [
-    protocol === 'raft' ? { transfer: 'n1' } : { campaign: 'n1' },
-    {
-      at: '3s',
-      partition: {
-        groups: [
-          ['n1', 'n2'],
-          ['n3', 'n4', 'n5'],
-        ],
-      },
-    },
-    { at: '9s', put: { key: 'lamp', value: 'red', node: 'n1', only: true, awaited: false } },
+  return writeToOldLeader(protocol, [
     { at: '15s', put: { key: 'lamp', value: 'green', node: 'n3', awaited: false } },
     { at: '20s', heal: 'all' },
     { at: '25s', end: 'run' },
-  ];
-  return { cluster: { nodes: 5, protocol, profile: 'workshop' }, steps };
+  ]);
 }

@@ -7,6 +7,7 @@ import { loadSummary } from '../../../src-main/explain/summary/load-summary.ts';
 import { formatScenario, queryScenario } from '../../outages/simulate-scenario.ts';
 import { callCli } from '../../support/call-cli.ts';
 import { ExchangeFolder } from '../exchange/exchange-helpers.ts';
+import { writeToOldLeader } from '../../fates/both-sides.ts';
 
 const folder = new ExchangeFolder();
 afterAll(() => folder.remove());
@@ -31,25 +32,11 @@ async function run(scenario: string | object, ...flags: string[]) {
 }
 
 function writeOnBothSides(protocol: string, ...ending: object[]) {
-  return {
-    cluster: { nodes: 5, profile: 'workshop', protocol },
-    steps: [
-      protocol === 'raft' ? { transfer: 'n1' } : { campaign: 'n1' },
-      {
-        at: '3s',
-        partition: {
-          groups: [
-            ['n1', 'n2'],
-            ['n3', 'n4', 'n5'],
-          ],
-        },
-      },
-      { at: '9s', put: { key: 'lamp', value: 'red', node: 'n1', only: true, awaited: false } },
-      { at: '21s', put: { key: 'lamp', value: 'green', awaited: false } },
-      ...ending,
-      { at: '30s', end: 'run' },
-    ],
-  };
+  return writeToOldLeader(protocol, [
+    { at: '21s', put: { key: 'lamp', value: 'green', awaited: false } },
+    ...ending,
+    { at: '30s', end: 'run' },
+  ]);
 }
 
 describe('a run without a workload', () => {

@@ -94,7 +94,7 @@ function trace(changes: Partial<Record<QueryName, unknown>> = {}): TraceQueryFun
     backlog: { backlog: null },
     catchUps: { catchUps: [] },
     fates: { isFinal: true, writes: [], staleReads: [] },
-    fateCounts: { counts: { committed: 6, removed: 0, unknown: 0 }, unacknowledged: 0, manual: 0 },
+    fateCounts: { counts: { committed: 6, removed: 0, unknown: 0 }, unacknowledged: 0 },
     clientImpact: { ok: 5, fail: 0, unknown: 1, open: 0, unanswered: null },
     events: { events: [] },
     totals: {

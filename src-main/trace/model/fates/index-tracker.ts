@@ -8,33 +8,31 @@ import type { EventOf, Nanoseconds, TraceEvent } from '../events.ts';
 import { findCopiedEntry, findRestoredEntry, type Copy, type FindCarriers } from './entry-copies.ts';
 import type { FollowedEntry, IndexHistory } from './index-history.ts';
 import { SortedIndexes } from './sorted-indexes.ts';
+import {
+  addCopy,
+  addEntry,
+  createTrackedIndex,
+  drop,
+  holdInSnapshot,
+  markDurable,
+  markLearned,
+  selectEntry,
+  type TrackedIndex,
+} from './tracked-index.ts';
 import type { UnrecordedChanges } from './unrecorded-changes.ts';
 
-export interface TrackerOptions extends UnrecordedChanges {
+interface TrackerOptions extends UnrecordedChanges {
   /** In Paxos, the number of acceptors that choose a value. */
   readonly acceptQuorum: number;
   readonly findCarriers: FindCarriers;
   readonly formatLabel: (data: string) => string;
 }
 
-interface TrackedIndex extends IndexHistory {
-  readonly index: LogIndex;
-  /** What each node has stored here, in order. */
-  readonly copies: Map<NodeId, Copy[]>;
-  readonly held: Map<NodeId, FollowedEntry>;
-  readonly contents: Map<string, FollowedEntry>;
-  /** The acceptances that have reached a disk. */
-  readonly accepted: Copy[];
-  /** True once a quorum of Paxos acceptors has chosen a value. */
-  isChosen: boolean;
-  /** The entries that some node has taken for committed. */
-  readonly learned: Set<FollowedEntry>;
-}
-
 interface TrackedNode {
   commit: LogIndex;
   /** The node holds nothing after this index. */
   last: LogIndex;
+  /** The term and the role are followed only for {@link UnrecordedChanges}. */
   term: Term;
   isLeader: boolean;
   /** The copies that are not yet known to be on disk. */
@@ -51,17 +49,7 @@ export class IndexTracker {
 
   constructor(indexes: Iterable<LogIndex>, options: TrackerOptions) {
     this.#options = options;
-    this.#indexes = new SortedIndexes(indexes, (index) => ({
-      index,
-      entries: [],
-      committed: [],
-      copies: new Map(),
-      held: new Map(),
-      contents: new Map(),
-      accepted: [],
-      isChosen: false,
-      learned: new Set(),
-    }));
+    this.#indexes = new SortedIndexes(indexes, createTrackedIndex);
   }
 
   /** Processes all events, and returns the history of each index. */
@@ -215,19 +203,9 @@ export class IndexTracker {
   #persist({ source, cause, seq, atNs }: EventOf<'persist-completed'>): void {
     const node = this.#nodeOf(source);
     const begun = parseEventId(cause ?? '')?.seq ?? seq;
-    for (const { at, copy } of node.unwritten) if (copy.seq < begun) this.#markDurable(at, copy, atNs);
+    for (const { at, copy } of node.unwritten)
+      if (copy.seq < begun) markDurable(at, copy, this.#options.acceptQuorum, atNs);
     node.unwritten = node.unwritten.filter(({ copy }) => !copy.isDurable);
-  }
-
-  /** A value is chosen once a quorum has it on disk in one ballot, even if no node knows (Paxos Made Simple §2.2). */
-  #markDurable(at: TrackedIndex, copy: Copy, atNs: Nanoseconds): void {
-    copy.isDurable = true;
-    if (!copy.isAcceptance) return;
-    at.accepted.push(copy);
-    const same = at.accepted.filter(({ entry, ballot }) => entry === copy.entry && ballot === copy.ballot);
-    if (new Set(same.map(({ node }) => node)).size < this.#options.acceptQuorum) return;
-    at.isChosen = true;
-    markCommitted(at, copy.entry, atNs);
   }
 
   #install(event: EventOf<'snapshot'>): void {
@@ -265,7 +243,7 @@ export class IndexTracker {
     for (const { at, copy } of unwritten) {
       const found = at.copies.get(source)?.at(-1);
       if (found?.incarnation === incarnation && found.entry === copy.entry && found.ballot === copy.ballot)
-        this.#markDurable(at, copy, atNs);
+        markDurable(at, copy, this.#options.acceptQuorum, atNs);
     }
     this.#commitUpTo(applied, event);
   }
@@ -285,72 +263,4 @@ export class IndexTracker {
 
 function identify(term: Term, { id, data }: Contents): string {
   return JSON.stringify([term, id, data]);
-}
-
-function addEntry(at: TrackedIndex, term: Term, storedNs: Nanoseconds): FollowedEntry {
-  const entry: FollowedEntry = {
-    value: { index: at.index, term, createdBy: null, operation: null, label: null },
-    storedNs,
-    holders: new Set(),
-    droppedBy: new Map(),
-    mostHolders: 0,
-    committedNs: null,
-    appliedNs: null,
-    isRepeated: false,
-    overwrittenBy: null,
-  };
-  at.entries.push(entry);
-  return entry;
-}
-
-/** Returns the entry with this term. `resolve` decides if there are several, which only a faulty node can cause. */
-function selectEntry(
-  at: TrackedIndex,
-  term: Term,
-  atNs: Nanoseconds,
-  resolve: () => FollowedEntry | undefined,
-): FollowedEntry {
-  const [first, second] = at.entries.filter(({ value }) => value.term === term);
-  return (second && resolve()) ?? first ?? addEntry(at, term, atNs);
-}
-
-function addCopy(at: TrackedIndex, copy: Copy, atNs: Nanoseconds): void {
-  at.copies.set(copy.node, [...(at.copies.get(copy.node) ?? []), copy]);
-  hold(at, copy.node, copy.entry, atNs);
-}
-
-function hold(at: TrackedIndex, node: NodeId, entry: FollowedEntry, atNs: Nanoseconds): void {
-  if (at.held.get(node) === entry) return;
-  drop(at, node, atNs);
-  for (const other of at.entries) if (other.droppedBy.get(node) === atNs) other.overwrittenBy = entry;
-  at.held.set(node, entry);
-  entry.holders.add(node);
-  entry.droppedBy.delete(node);
-  entry.mostHolders = Math.max(entry.mostHolders, entry.holders.size);
-}
-
-/** A snapshot contains what the node that took it had committed. */
-function holdInSnapshot(at: TrackedIndex, node: NodeId, taker: NodeId, atNs: Nanoseconds): void {
-  const own = at.held.get(taker);
-  const entry = own !== undefined && at.learned.has(own) ? own : at.committed.at(-1);
-  if (entry === undefined) drop(at, node, atNs);
-  else hold(at, node, entry, atNs);
-}
-
-function drop({ held }: TrackedIndex, node: NodeId, atNs: Nanoseconds): void {
-  held.get(node)?.holders.delete(node);
-  held.get(node)?.droppedBy.set(node, atNs);
-  held.delete(node);
-}
-
-/** A faulty Paxos node that learns another value than the chosen one does not make that value chosen. */
-function markLearned(at: TrackedIndex, entry: FollowedEntry, atNs: Nanoseconds): void {
-  at.learned.add(entry);
-  if (!at.isChosen) markCommitted(at, entry, atNs);
-}
-
-function markCommitted({ committed }: TrackedIndex, entry: FollowedEntry, atNs: Nanoseconds): void {
-  if (entry.committedNs !== null) return;
-  entry.committedNs = atNs;
-  committed.push(entry);
 }

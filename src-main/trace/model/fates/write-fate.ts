@@ -99,6 +99,4 @@ export interface FateTotals {
   counts: Record<Fate, number>;
   /** The committed writes whose client gave up, or was still waiting when the run ended. */
   unacknowledged: number;
-  /** The writes made by steps or by hand. Any others belong to a workload. */
-  manual: number;
 }

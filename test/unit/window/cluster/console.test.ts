@@ -10,6 +10,7 @@ import { useCursorStore } from '../../../../src-renderer/stores/cursor.ts';
 import { useRunStore } from '../../../../src-renderer/stores/run.ts';
 import { queryScenario } from '../../../outages/simulate-scenario.ts';
 import { clusterState, openWindow, RUN, settle, snapshotAt, summary } from '../fake-lab.ts';
+import { writeToOldLeader } from '../../../fates/both-sides.ts';
 
 it.each([
   'put lamp red --to n2',
@@ -27,26 +28,12 @@ it.each([
   ['raft', 'committed'],
   ['paxos', 'chosen'],
 ])('shows the steps of a %s scenario as they were at each time', async (protocol, committed) => {
-  const scenario = {
-    cluster: { nodes: 5, profile: 'workshop', protocol },
-    steps: [
-      protocol === 'raft' ? { transfer: 'n1' } : { campaign: 'n1' },
-      {
-        at: '3s',
-        partition: {
-          groups: [
-            ['n1', 'n2'],
-            ['n3', 'n4', 'n5'],
-          ],
-        },
-      },
-      { at: '9s', put: { key: 'lamp', value: 'red', node: 'n1', only: true, awaited: false } },
-      { at: '10s', put: { key: 'lamp', value: 'green', node: 'n4' } },
-      { at: '11s', get: { key: 'lamp', node: 'n4' } },
-      { at: '40s', heal: 'all' },
-      { at: '45s', end: 'run' },
-    ],
-  };
+  const scenario = writeToOldLeader(protocol, [
+    { at: '10s', put: { key: 'lamp', value: 'green', node: 'n4' } },
+    { at: '11s', get: { key: 'lamp', node: 'n4' } },
+    { at: '40s', heal: 'all' },
+    { at: '45s', end: 'run' },
+  ]);
   await queryScenario(scenario, 1, async (ask) => {
     const readLines = async (at: { atNs?: number }, limit = 10): Promise<string[]> => {
       const { operations } = await ask('manualOperations', { ...at, limit });

@@ -20,7 +20,7 @@ export interface Search {
 const LATENESS_NS_MAX = 5_000_000_000;
 const REMEMBERED_MAX = 10_000;
 
-/** How far each operation has been searched. A window asks again and again about a write that nobody has committed. */
+/** How far each operation has been searched. The console keeps asking about a write that is not committed. */
 const searched = new WeakMap<
   QueryableTrace,
   Map<OperationId, { toNs: Nanoseconds; indexes: Set<LogIndex> }>

@@ -6,7 +6,7 @@ import type { LogIndex, OperationId } from '../../../../consensus/replica.ts';
 import type { Nanoseconds } from '../../../model/events.ts';
 import type { ClientWrite } from '../../../model/fates/judge-fate.ts';
 import { findUnrecordedChanges } from '../../../model/fates/unrecorded-changes.ts';
-import { FATES, MANUAL_CLIENT, type Fate, type FateTotals } from '../../../model/fates/write-fate.ts';
+import { FATES, type Fate, type FateTotals } from '../../../model/fates/write-fate.ts';
 import type { QueryParams } from '../../../model/queries/queries.ts';
 import type { NodeState } from '../../../model/state/state.ts';
 import { readRunOptions } from '../../../run-row.ts';
@@ -17,22 +17,21 @@ import { readCreations, type Creation } from './created-entries.ts';
 import { resolveTime } from './fates.ts';
 import { IS_WRITE, judgeAtIndexes, SELECT_OPERATIONS } from './judge-writes.ts';
 
-type CountedWrite = Pick<ClientWrite, 'operation' | 'client' | 'outcome'>;
+type CountedWrite = Pick<ClientWrite, 'operation' | 'outcome'>;
 
 export function queryFateCounts(trace: QueryableTrace, params: QueryParams<'fateCounts'>): FateTotals {
   const { atNs, isFinal } = resolveTime(trace, params.atNs);
   const writes = trace
-    .statement(`SELECT operation, client, outcome FROM (${SELECT_OPERATIONS} AND ${IS_WRITE})`)
+    .statement(`SELECT operation, outcome FROM (${SELECT_OPERATIONS} AND ${IS_WRITE})`)
     .all({ atNs }) as CountedWrite[];
   const fates = findFates(trace, writes, atNs);
   const counts = Object.fromEntries(FATES.map((fate) => [fate, 0])) as Record<Fate, number>;
-  const totals = { counts, unacknowledged: 0, manual: 0 };
-  for (const { operation, client, outcome } of writes) {
+  const totals = { counts, unacknowledged: 0 };
+  for (const { operation, outcome } of writes) {
     const fate = fates.get(operation) ?? 'unknown';
     counts[fate]++;
     if (fate === 'committed' && (outcome === 'unknown' || (outcome === 'open' && isFinal)))
       totals.unacknowledged++;
-    if (client === MANUAL_CLIENT) totals.manual++;
   }
   return totals;
 }

@@ -66,23 +66,34 @@ class KeyHistories {
   }
 
   findEffect({ key, operation, invokedNs, committedNs }: WriteFate): boolean | null {
-    const own = this.#replay(key, invokedNs, committedNs ?? this.#atNs).filter(
-      (change) => change.write.operation === operation && change.appliedNs !== Infinity,
+    const { changes, unknown } = this.#replay(key, invokedNs, committedNs ?? this.#atNs);
+    const own = changes.filter(
+      ({ write, appliedNs }) => write.operation === operation && appliedNs !== Infinity,
     );
+    if (own.length === 0 || unknown.length > 0) return null;
     if (own.some(({ tookEffect }) => tookEffect === true)) return true;
-    return own.length > 0 && own.every(({ tookEffect }) => tookEffect === false) ? false : null;
+    return own.every(({ tookEffect }) => tookEffect === false) ? false : null;
   }
 
   findStaleRead({ completedNs, ...read }: Read): StaleRead | undefined {
-    const missed = findMissedWrite(this.#replay(read.key, read.invokedNs, completedNs), read);
+    const { changes, unknown } = this.#replay(read.key, read.invokedNs, completedNs);
+    if (unknown.some(({ value }) => value === read.result)) return undefined;
+    const missed = findMissedWrite(changes, read);
     return missed && { ...read, missed };
   }
 
-  #replay(key: string, fromNs: Nanoseconds, toNs: Nanoseconds): KeyChange[] {
+  /** Returns the changes of a key around a time range, and the writes that may have changed it unseen. */
+  #replay(
+    key: string,
+    fromNs: Nanoseconds,
+    toNs: Nanoseconds,
+  ): { changes: KeyChange[]; unknown: WriteFate[] } {
     const { recent, isWhole } = selectRecentWrites(this.#writes.get(key) ?? [], fromNs, toNs);
     const judged = judgeWrites(this.#trace, recent, this.#atNs);
-    const isKnown = judged.every(({ write }) => write.fate !== 'unknown');
-    return isKnown ? replayKey(judged, isWhole && !this.#hasUnlistedWrites()) : [];
+    return {
+      changes: replayKey(judged, isWhole && !this.#hasUnlistedWrites()),
+      unknown: judged.map(({ write }) => write).filter(({ fate }) => fate === 'unknown'),
+    };
   }
 
   /** True for a fork, and for a trace whose older operations were discarded. */

@@ -1,0 +1,113 @@
+/** The changes that can happen at one log index: a node stores, drops or commits an entry. */
+import type { LogIndex, NodeId, Term } from '../../../consensus/replica.ts';
+import type { Nanoseconds } from '../events.ts';
+import type { Copy } from './entry-copies.ts';
+import type { FollowedEntry, IndexHistory } from './index-history.ts';
+
+export interface TrackedIndex extends IndexHistory {
+  readonly index: LogIndex;
+  /** What each node has stored here, in order. */
+  readonly copies: Map<NodeId, Copy[]>;
+  readonly held: Map<NodeId, FollowedEntry>;
+  /** The entries whose contents are recorded, by term and contents. */
+  readonly contents: Map<string, FollowedEntry>;
+  /** The acceptances that have reached a disk. */
+  readonly accepted: Copy[];
+  /** True once a quorum of Paxos acceptors has chosen a value. */
+  isChosen: boolean;
+  /** The entries that some node has taken for committed. */
+  readonly learned: Set<FollowedEntry>;
+}
+
+export function createTrackedIndex(index: LogIndex): TrackedIndex {
+  return {
+    index,
+    entries: [],
+    committed: [],
+    copies: new Map(),
+    held: new Map(),
+    contents: new Map(),
+    accepted: [],
+    isChosen: false,
+    learned: new Set(),
+  };
+}
+
+export function addEntry(at: TrackedIndex, term: Term, storedNs: Nanoseconds): FollowedEntry {
+  const entry: FollowedEntry = {
+    value: { index: at.index, term, createdBy: null, operation: null, label: null },
+    storedNs,
+    holders: new Set(),
+    droppedBy: new Map(),
+    mostHolders: 0,
+    committedNs: null,
+    appliedNs: null,
+    isRepeated: false,
+    overwrittenBy: null,
+  };
+  at.entries.push(entry);
+  return entry;
+}
+
+/** Returns the entry with this term. `resolve` decides if there are several, which only a faulty node can cause. */
+export function selectEntry(
+  at: TrackedIndex,
+  term: Term,
+  atNs: Nanoseconds,
+  resolve: () => FollowedEntry | undefined,
+): FollowedEntry {
+  const [first, second] = at.entries.filter(({ value }) => value.term === term);
+  return (second && resolve()) ?? first ?? addEntry(at, term, atNs);
+}
+
+export function addCopy(at: TrackedIndex, copy: Copy, atNs: Nanoseconds): void {
+  at.copies.set(copy.node, [...(at.copies.get(copy.node) ?? []), copy]);
+  hold(at, copy.node, copy.entry, atNs);
+}
+
+function hold(at: TrackedIndex, node: NodeId, entry: FollowedEntry, atNs: Nanoseconds): void {
+  if (at.held.get(node) === entry) return;
+  drop(at, node, atNs);
+  for (const other of at.entries) if (other.droppedBy.get(node) === atNs) other.overwrittenBy = entry;
+  at.held.set(node, entry);
+  entry.holders.add(node);
+  entry.droppedBy.delete(node);
+  entry.mostHolders = Math.max(entry.mostHolders, entry.holders.size);
+}
+
+/** A snapshot contains what the node that took it had committed. */
+export function holdInSnapshot(at: TrackedIndex, node: NodeId, taker: NodeId, atNs: Nanoseconds): void {
+  const own = at.held.get(taker);
+  const entry = own !== undefined && at.learned.has(own) ? own : at.committed.at(-1);
+  if (entry === undefined) drop(at, node, atNs);
+  else hold(at, node, entry, atNs);
+}
+
+export function drop({ held }: TrackedIndex, node: NodeId, atNs: Nanoseconds): void {
+  held.get(node)?.holders.delete(node);
+  held.get(node)?.droppedBy.set(node, atNs);
+  held.delete(node);
+}
+
+/** A faulty Paxos node that learns another value than the chosen one does not make that value chosen. */
+export function markLearned(at: TrackedIndex, entry: FollowedEntry, atNs: Nanoseconds): void {
+  at.learned.add(entry);
+  if (!at.isChosen) markCommitted(at, entry, atNs);
+}
+
+/** A value is chosen once a quorum has it on disk in one ballot, even if no node knows (Paxos Made Simple §2.2). */
+export function markDurable(at: TrackedIndex, copy: Copy, acceptQuorum: number, atNs: Nanoseconds): void {
+  copy.isDurable = true;
+  if (!copy.isAcceptance) return;
+  at.accepted.push(copy);
+  const same = at.accepted.filter(({ entry, ballot }) => entry === copy.entry && ballot === copy.ballot);
+  if (new Set(same.map(({ node }) => node)).size < acceptQuorum) return;
+  at.isChosen = true;
+  markCommitted(at, copy.entry, atNs);
+}
+
+function markCommitted({ committed }: TrackedIndex, entry: FollowedEntry, atNs: Nanoseconds): void {
+  if (entry.committedNs !== null) return;
+  entry.committedNs = atNs;
+  committed.push(entry);
+}
