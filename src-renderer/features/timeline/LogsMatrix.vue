@@ -29,8 +29,8 @@ import SlotsTable from './SlotsTable.vue';
 
 /**
  * A grid of all nodes' logs at the cursor, with one row per node and one column per index. Colour shows the
- * term. Committed entries are solid and others dashed, as on the nodes. For Paxos, the columns are slots, colour shows the ballot's
- * proposer, and a log may have holes.
+ * term. Committed entries are solid and others dashed, as on the nodes. For Paxos, the columns are slots, colour
+ * shows the ballot's proposer, and a log may have holes.
  */
 const run = useRunStore();
 const cursor = useCursorStore();
@@ -77,7 +77,7 @@ const note = computed(() => {
   const more = run.system
     ? `The logs are inferred from the messages of ${run.isProgram ? 'your program' : run.system.name}.`
     : 'Underlined: the last applied entry.';
-  return `Each cell is a log entry and shows its term. Solid: the node knows it is committed. Dashed: it does not. ${more}`;
+  return `Each cell is a log entry and its number is its term. Solid: the node knows it is committed. Dashed: it does not. ${more}`;
 });
 
 function styleOf(cell: LogMatrixCell): Record<string, string> {

@@ -82,6 +82,9 @@ inOneWindow('desktop', 'a trace with membership changes', (look) => {
     await page.keyboard.press('0');
     await page.keyboard.press('End');
     await page.keyboard.press('l');
+    // Cells with values are wide, so the compacted entries are on the page before the last.
+    await page.getByText('lamp=v20').first().waitFor({ timeout: WAIT_MS });
+    await page.getByRole('button', { name: 'Earlier entries' }).click();
     const blocks = page.getByTestId('snapshot-block');
     await expect.poll(() => blocks.count(), { timeout: WAIT_MS }).toBe(2);
     await expect

@@ -124,7 +124,7 @@ function describeResult({ kind }: ConsoleCommand, result: ClientResult | null): 
   const described = {
     ok: { status: 'ok', tone: 'ok', text: `${answer} ${after}.` },
     fail: { status: 'failed', tone: 'fault', text: `The call failed ${after}${reason}.` },
-    unknown: { status: 'outcome unknown', tone: 'fault', text: `The client gave up ${after}${reason}.` },
+    unknown: { status: 'outcome unknown', tone: 'fault', text: `The call ended ${after}${reason}.` },
   } as const;
   return kind === 'get' ? described[outcome] : { ...described[outcome], status: 'sent', tone: 'plain' };
 }
