@@ -11,13 +11,13 @@ import { findEngineObstacle } from '../scenarios/planning/engine-obstacle.ts';
 import { VirtualTimeScenarioRun, type VirtualTimeScenarioPlan } from '../scenarios/virtual-run.ts';
 import { FileError } from '../scenarios/text-file.ts';
 import type { TraceEvent } from '../trace/model/events.ts';
-import { compareEvents } from '../trace/recorder/spool-folder.ts';
 import { selectPlantedBug, getSolutionWithBonusSteps } from './exercise.ts';
 import type { Exercise } from './exercise-fields.ts';
 import { buildAttemptScenario } from './exercise-scenario.ts';
 import { Grader } from './grader.ts';
 import type { AttemptGrade } from './model/graded.ts';
 import { getRightChoice, listFinalQuestions } from './quiz.ts';
+import { compareEvents } from '../trace/reader/rows.ts';
 
 /** A named list of steps to run in place of a student. */
 export interface AttemptScript {

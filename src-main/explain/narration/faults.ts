@@ -1,16 +1,9 @@
 /** Narrates the start and the end of faults, and the nodes that caught up afterwards. */
-import { findRunningLeader, isNodeDown, takesNodeDown } from '../../api/index.ts';
+import { findLogRangeAtIndex, findRunningLeader, isNodeDown, takesNodeDown } from '../../api/index.ts';
 import type { FaultRow, LogIndex, Nanoseconds, NodeId } from '../../api/index.ts';
 import { formatLinkName, listLinksBetweenGroups } from '../../trace/model/faults/links.ts';
 import { WINDOW_NS } from '../causes/time-windows.ts';
-import {
-  findEntryTerm,
-  formatNodes,
-  joinSentences,
-  loadEvents,
-  type Happening,
-  type NarrationSource,
-} from './happening.ts';
+import { formatNodes, joinSentences, loadEvents, type Happening, type NarrationSource } from './happening.ts';
 
 /** A restart or the end of a fault. */
 export interface Recovery extends Happening {
@@ -111,7 +104,8 @@ export async function loadCatchUp(
     (node) =>
       (targets.includes(node.id) || targets.includes(formatLinkName(sender.id, node.id))) &&
       node.commit < goal &&
-      (node.lastIndex < goal || findEntryTerm(node, goal) !== findEntryTerm(furthest, goal)),
+      (node.lastIndex < goal ||
+        findLogRangeAtIndex(node, goal)?.term !== findLogRangeAtIndex(furthest, goal)?.term),
   );
   if (behind.length === 0) return null;
   const isCaughtUp = (node: NodeId): boolean =>

@@ -4,12 +4,9 @@ import type {
   ClusterState,
   EventFilter,
   EventKind,
-  LogIndex,
   Nanoseconds,
   NodeId,
-  NodeState,
   ProtocolVocabulary,
-  Term,
   TraceInfo,
   TraceQueryFunction,
   WriteFate,
@@ -84,9 +81,4 @@ export function formatReason(reason: string, words: ProtocolVocabulary, subject 
 
 export function joinSentences(...sentences: readonly (string | false | null | undefined)[]): string {
   return sentences.filter(Boolean).join(' ');
-}
-
-/** Returns the term of the entry that the node's log has at an index. */
-export function findEntryTerm({ log }: NodeState, index: LogIndex): Term | undefined {
-  return log.find(({ first, last }) => first <= index && index <= last)?.term;
 }

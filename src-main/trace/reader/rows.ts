@@ -15,6 +15,13 @@ export interface TracePosition {
   seq: number;
 }
 
+/** Compares events in trace order. */
+export function compareEvents(a: TracePosition, b: TracePosition): number {
+  if (a.atNs !== b.atNs) return a.atNs - b.atNs;
+  if (a.source !== b.source) return a.source < b.source ? -1 : 1;
+  return a.incarnation - b.incarnation || a.seq - b.seq;
+}
+
 export const EVENT_COLUMNS = 'source, incarnation, seq, at_ns, step, cause, body';
 /** Sorts events in trace order. It uses the time index, so only events with equal timestamps need sorting. */
 export const ORDER_BY_TIME = 'ORDER BY at_ns, source, incarnation, seq';

@@ -14,11 +14,16 @@ import { STEADY_STATE_EVENT_KINDS } from '../model/elections/leaderless.ts';
 import type { StoredElectionRows } from '../model/elections/availability-tracker.ts';
 import type { ElectionRow, LeaderlessPeriodRow, OutageRow } from '../model/queries/rows.ts';
 import { getDiscardedRangeEndNs } from '../reader/discarded-range.ts';
-import { readElections, readEventsOfKinds, readLeaderlessPeriods, readOutages } from '../reader/rows.ts';
+import {
+  compareEvents,
+  readElections,
+  readEventsOfKinds,
+  readLeaderlessPeriods,
+  readOutages,
+} from '../reader/rows.ts';
 import { readRunOptions } from '../run-row.ts';
 import type { SqliteDatabase, SqliteStatement } from '../sqlite.ts';
 import { ThrottledTask } from './throttled-task.ts';
-import { compareEvents } from './spool-folder.ts';
 
 const COLUMNS =
   'number, term, leader, previous_leader, lost_ns, started_ns, first_candidacy_ns, elected_ns, first_commit_ns, detection_ms, campaign_ms, first_commit_ms, downtime_ms, split_votes, candidates, voters, event';

@@ -11,10 +11,9 @@ import {
 } from '../model/state/reducer.ts';
 import type { ClusterState } from '../model/state/state.ts';
 import { getDiscardedRangeEndNs } from '../reader/discarded-range.ts';
-import { readKeyframe, readStateChangingEvents } from '../reader/rows.ts';
+import { compareEvents, readKeyframe, readStateChangingEvents } from '../reader/rows.ts';
 import type { SqliteDatabase, SqliteStatement } from '../sqlite.ts';
 import { ThrottledTask } from './throttled-task.ts';
-import { compareEvents } from './spool-folder.ts';
 
 /**
  * The maximum number of state-changing events between two keyframes (stored copies of the cluster state).

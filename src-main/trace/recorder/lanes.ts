@@ -4,11 +4,10 @@ import type { EventKind, Nanoseconds, TraceEvent } from '../model/events.ts';
 import { isLeaderlessProtocol } from '../model/protocols/protocols.ts';
 import { createInitialClusterState, reduceClusterState } from '../model/state/reducer.ts';
 import type { ClusterState, NodeState } from '../model/state/state.ts';
-import { readEventsOfKinds } from '../reader/rows.ts';
+import { compareEvents, readEventsOfKinds } from '../reader/rows.ts';
 import { readRunProtocol } from '../run-row.ts';
 import type { SqliteDatabase, SqliteStatement } from '../sqlite.ts';
 import { ThrottledTask } from './throttled-task.ts';
-import { compareEvents } from './spool-folder.ts';
 
 /** The kinds of events that can change a node's status, role, term or lease. */
 const LANE_KINDS: ReadonlySet<EventKind> = new Set<EventKind>([

@@ -4,7 +4,7 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Nanoseconds } from '../model/events.ts';
-import type { TracePosition } from '../reader/rows.ts';
+import { compareEvents } from '../reader/rows.ts';
 import { spoolFileName } from '../trace-messages.ts';
 import { SpoolReader, parseSpoolFileName } from '../spool/reader.ts';
 import type { SpooledEvent, SpoolPosition } from '../spool/reader.ts';
@@ -296,11 +296,4 @@ export class SpoolFolder {
     events.sort(compareEvents);
     return { events, progress };
   }
-}
-
-/** Compares events in trace order. */
-export function compareEvents(a: TracePosition, b: TracePosition): number {
-  if (a.atNs !== b.atNs) return a.atNs - b.atNs;
-  if (a.source !== b.source) return a.source < b.source ? -1 : 1;
-  return a.incarnation - b.incarnation || a.seq - b.seq;
 }

@@ -3,16 +3,7 @@ import type { LogIndex, NodeId, OperationId, Term } from '../../../consensus/rep
 import type { Nanoseconds } from '../events.ts';
 import type { OperationRow } from '../queries/rows.ts';
 
-/**
- * What has become of a write at one time, whatever its client was told.
- *
- * - `committed`: it is committed or chosen. With retries, any attempt counts.
- * - `pending`: it is not committed, and some node's log has it, even if that node is down.
- * - `removed`: it was in a log, was not committed, and no log has it now.
- * - `not-stored`: no node has stored it.
- * - `lost`: it was committed or acknowledged. Then another entry was committed at its index, or no log or snapshot has it.
- * - `unknown`: the trace cannot tell.
- */
+/** What has become of a write at one time, apart from its client's outcome. `resources/docs/measures.md` defines each. */
 export const FATES = ['committed', 'pending', 'removed', 'not-stored', 'lost', 'unknown'] as const;
 export type Fate = (typeof FATES)[number];
 

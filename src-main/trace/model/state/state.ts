@@ -187,6 +187,14 @@ export function getLogIndexIfRecorded(
   return node.logUntold === true ? null : node[name];
 }
 
+/** Returns the range of the node's log that contains an index, or undefined if the log has no entry there. */
+export function findLogRangeAtIndex(
+  { log }: Pick<NodeState, 'log'>,
+  index: LogIndex,
+): LogTermRange | undefined {
+  return log.find(({ first, last }) => index >= first && index <= last);
+}
+
 export interface ActiveFault {
   id: FaultId;
   type: string;

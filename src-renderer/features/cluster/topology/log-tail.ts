@@ -1,5 +1,5 @@
 /** The last entries of a node's log, and how they fit into its box. */
-import { measureColumns } from '../../../../src-main/api/index.ts';
+import { findLogRangeAtIndex, measureColumns } from '../../../../src-main/api/index.ts';
 import type {
   LogIndex,
   NodeLogsSlice,
@@ -57,7 +57,7 @@ export function readLogTail(node: NodeState, logs: NodeLogsSlice | null): LogTai
   const own = logs?.nodes.find((each) => each.node === node.id);
   if (own?.labels === undefined) {
     return listCells(node.compacted, node.lastIndex, (index) => {
-      const range = node.log.findLast(({ first, last }) => first <= index && index <= last);
+      const range = findLogRangeAtIndex(node, index);
       return {
         term: range ? (range.ballot ?? range.term) : null,
         isCommitted: index <= node.commit,

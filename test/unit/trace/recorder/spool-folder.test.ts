@@ -12,10 +12,11 @@ import {
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { compareEvents, SpoolFolder } from '../../../../src-main/trace/recorder/spool-folder.ts';
+import { SpoolFolder } from '../../../../src-main/trace/recorder/spool-folder.ts';
 import { parseSpoolFileName } from '../../../../src-main/trace/spool/reader.ts';
 import type { SpooledEvent } from '../../../../src-main/trace/spool/reader.ts';
 import { SpoolWriter } from '../../../../src-main/trace/spool/writer.ts';
+import { compareEvents } from '../../../../src-main/trace/reader/rows.ts';
 
 const RESTARTS = 40;
 const EVENTS = 1_500;

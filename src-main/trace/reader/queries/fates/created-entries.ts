@@ -1,6 +1,7 @@
 /** Finds the entries that nodes created for operations. Only the events of the creator name an entry's operation. */
 import type { LogIndex, OperationId, Term } from '../../../../consensus/replica.ts';
 import type { Nanoseconds } from '../../../model/events.ts';
+import type { TimeInterval } from '../../../model/time-intervals.ts';
 import type { QueryableTrace } from '../../queryable-trace.ts';
 
 export interface Creation {
@@ -10,10 +11,8 @@ export interface Creation {
 }
 
 /** The time range in which an operation's entries are wanted. */
-export interface Search {
+interface Search extends TimeInterval {
   readonly operation: OperationId;
-  readonly fromNs: Nanoseconds;
-  readonly toNs: Nanoseconds;
 }
 
 /** The recorder of a live run can still add events that are this much older than its latest one. */
@@ -44,7 +43,7 @@ export function findEntryIndexes(
 ): Map<OperationId, ReadonlySet<LogIndex>> {
   let known = searched.get(trace);
   if (known === undefined || known.size > REMEMBERED_MAX) searched.set(trace, (known = new Map()));
-  const ranges: { fromNs: Nanoseconds; toNs: Nanoseconds }[] = [];
+  const ranges: TimeInterval[] = [];
   const found = new Map<OperationId, Set<LogIndex>>();
   for (const { operation, fromNs, toNs } of searches) {
     const earlier = known.get(operation) ?? { toNs: fromNs, indexes: new Set<LogIndex>() };

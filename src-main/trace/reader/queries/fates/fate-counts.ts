@@ -8,21 +8,21 @@ import type { ClientWrite } from '../../../model/fates/judge-fate.ts';
 import { findUnrecordedChanges } from '../../../model/fates/unrecorded-changes.ts';
 import { FATES, type Fate, type FateTotals } from '../../../model/fates/write-fate.ts';
 import type { QueryParams } from '../../../model/queries/queries.ts';
-import type { NodeState } from '../../../model/state/state.ts';
+import { findLogRangeAtIndex, type NodeState } from '../../../model/state/state.ts';
 import { readRunOptions } from '../../../run-row.ts';
 import type { QueryableTrace } from '../../queryable-trace.ts';
-import { findLogRangeAtIndex } from '../paxos/chosen-slots.ts';
 import { getClusterStateAt } from '../state-at.ts';
 import { readCreations, type Creation } from './created-entries.ts';
 import { resolveTime } from './fates.ts';
-import { IS_WRITE, judgeAtIndexes, SELECT_OPERATIONS } from './judge-writes.ts';
+import { judgeAtIndexes, SELECT_OPERATIONS } from './judge-writes.ts';
+import { AND_IS_WRITE } from '../clients/operations.ts';
 
 type CountedWrite = Pick<ClientWrite, 'operation' | 'outcome'>;
 
 export function queryFateCounts(trace: QueryableTrace, params: QueryParams<'fateCounts'>): FateTotals {
   const { atNs, isFinal } = resolveTime(trace, params.atNs);
   const writes = trace
-    .statement(`SELECT operation, outcome FROM (${SELECT_OPERATIONS} AND ${IS_WRITE})`)
+    .statement(`SELECT operation, outcome FROM (${SELECT_OPERATIONS} ${AND_IS_WRITE})`)
     .all({ atNs }) as CountedWrite[];
   const fates = findFates(trace, writes, atNs);
   const counts = Object.fromEntries(FATES.map((fate) => [fate, 0])) as Record<Fate, number>;

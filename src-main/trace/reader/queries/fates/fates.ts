@@ -11,9 +11,9 @@ import { LISTED_FATES_MAX } from '../../../model/fates/write-fate.ts';
 import type { StaleRead, WriteFate, WriteFates } from '../../../model/fates/write-fate.ts';
 import type { QueryParams } from '../../../model/queries/queries.ts';
 import type { QueryableTrace } from '../../queryable-trace.ts';
-import { IS_MANUAL } from '../clients/operations.ts';
+import { AND_IS_WRITE, IS_MANUAL } from '../clients/operations.ts';
 import { getTraceEndNs } from '../state-at.ts';
-import { IS_WRITE, judgeWrites, SELECT_OPERATIONS } from './judge-writes.ts';
+import { judgeWrites, SELECT_OPERATIONS } from './judge-writes.ts';
 
 type Read = Omit<StaleRead, 'missed'> & { completedNs: Nanoseconds };
 
@@ -24,7 +24,7 @@ export function queryFates(trace: QueryableTrace, params: QueryParams<'fates'>):
   const { atNs, isFinal } = resolveTime(trace, params.atNs);
   const which = params.operations === undefined ? IS_MANUAL : IS_LISTED;
   const values = { atNs, ...(params.operations && { ids: JSON.stringify(params.operations) }) };
-  const rows = trace.statement(`${SELECT_OPERATIONS} AND ${IS_WRITE} AND ${which} ${FIRST}`).all(values);
+  const rows = trace.statement(`${SELECT_OPERATIONS} ${AND_IS_WRITE} AND ${which} ${FIRST}`).all(values);
   const reads = trace
     .statement(
       `SELECT id AS operation, op_key AS key, result, node, invoked_ns AS invokedNs, completed_ns AS completedNs
@@ -60,7 +60,7 @@ class KeyHistories {
     this.#trace = trace;
     this.#atNs = atNs;
     const keys = JSON.stringify(operations.map(({ key }) => key));
-    const sql = `${SELECT_OPERATIONS} AND ${IS_WRITE} AND op_key IN (SELECT value FROM json_each(@keys)) ORDER BY +invoked_ns`;
+    const sql = `${SELECT_OPERATIONS} ${AND_IS_WRITE} AND op_key IN (SELECT value FROM json_each(@keys)) ORDER BY +invoked_ns`;
     const rows = operations.length === 0 ? [] : (trace.statement(sql).all({ atNs, keys }) as ClientWrite[]);
     this.#writes = Map.groupBy(rows, ({ key }) => key);
   }

@@ -15,7 +15,7 @@ import { createInitialClusterState, reduceClusterState } from '../../../model/st
 import { readRunOptions } from '../../../run-row.ts';
 import { formatEntryData } from '../../../wording/format-write.ts';
 import type { QueryableTrace } from '../../queryable-trace.ts';
-import { EVENT_COLUMNS, parseEventRow, readEventsOfKinds, type EventRow } from '../../rows.ts';
+import { compareEvents, EVENT_COLUMNS, parseEventRow, readEventsOfKinds, type EventRow } from '../../rows.ts';
 import { readEvent } from '../events/event-rows.ts';
 import { getBallotQuorums } from '../paxos/ballot-quorums.ts';
 import { SLOTS_AT_ONCE_MAX } from '../paxos/acceptances.ts';
@@ -180,10 +180,4 @@ function findCarriers(trace: QueryableTrace, event: EventOf<'append' | 'accept' 
     .all(event.source, event.incarnation, event.seq, event.ballot) as string[];
   const reports = promises.flatMap((id) => parseEventId(id) ?? []);
   return getVocabulary(trace.protocol).isLed ? [...reports, event] : [event, ...reports];
-}
-
-function compareEvents(a: TraceEvent, b: TraceEvent): number {
-  if (a.atNs !== b.atNs) return a.atNs - b.atNs;
-  if (a.source !== b.source) return a.source < b.source ? -1 : 1;
-  return a.incarnation - b.incarnation || a.seq - b.seq;
 }

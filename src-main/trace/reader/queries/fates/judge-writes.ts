@@ -17,7 +17,6 @@ export const SELECT_OPERATIONS = `SELECT id AS operation, client, call, op_key A
     invoked_ns AS invokedNs, iif(completed_ns <= @atNs, completed_ns, NULL) AS completedNs,
     iif(completed_ns <= @atNs, outcome, 'open') AS outcome, iif(completed_ns <= @atNs, error, NULL) AS error
   FROM operation WHERE +invoked_ns <= @atNs`;
-export const IS_WRITE = "call IN ('put', 'delete', 'cas')";
 
 export function judgeWrites(
   trace: QueryableTrace,

@@ -2,7 +2,7 @@
 import type { LogIndex, NodeId, Term } from '../../../../consensus/replica.ts';
 import type { PaxosSlotRange } from '../../../model/protocols/ballot-progress.ts';
 import type { Nanoseconds } from '../../../model/events.ts';
-import type { LogTermRange, NodeState } from '../../../model/state/state.ts';
+import { findLogRangeAtIndex, type NodeState } from '../../../model/state/state.ts';
 import type { QueryableTrace } from '../../queryable-trace.ts';
 import { readAcceptedValues, wasAcceptedValueDurable } from './acceptances.ts';
 import type { AcceptedSlotRange } from './acceptances.ts';
@@ -141,8 +141,4 @@ function valueOfQuorum(
 
 function holdersOf(values: readonly AcceptedSlotRange[]): Set<NodeId> {
   return new Set(values.map(({ node }) => node));
-}
-
-export function findLogRangeAtIndex(node: NodeState, index: LogIndex): LogTermRange | undefined {
-  return node.log.find(({ first, last }) => index >= first && index <= last);
 }
