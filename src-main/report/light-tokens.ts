@@ -26,6 +26,8 @@ export const LIGHT_COLOURS: Readonly<Record<string, string>> = {
   'term-4': '#283382',
   'term-5': '#6a7fa6',
   'term-6': '#354f00',
+  'term-7': '#601030',
+  'term-8': '#ac6ccc',
   'on-term': '#ffffff',
 };
 

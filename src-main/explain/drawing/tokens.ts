@@ -23,12 +23,12 @@ const COLOURS = [
 ] as const;
 export type ColourName = (typeof COLOURS)[number];
 
-export const TERM_COLOUR_COUNT = 6;
+export const TERM_COLOUR_COUNT = 8;
 
 /** The resolved design tokens, for canvases and charts. */
 export interface DesignTokens {
   colour: Record<ColourName, string>;
-  /** Returns the colour that identifies a Raft term. The colours repeat every six terms. */
+  /** Returns the colour that identifies a Raft term. The colours repeat every eight terms. */
   term(term: number): string;
   /**
    * Returns the colour of a chart series, numbered from 1. Series reuse the colours of Raft terms, because

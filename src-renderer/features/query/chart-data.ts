@@ -20,17 +20,12 @@ interface ChartData {
   readonly omitted: number;
 }
 
-/** Each series needs a colour of its own: the colours of curves, and two greys. */
-export const SERIES_MAX = TERM_COLOUR_COUNT + 2;
+/** Each series needs a colour of its own. */
+export const SERIES_MAX = TERM_COLOUR_COUNT;
 export const BAR_GROUPS_MAX = 200;
 /** The longest label in a figure, which wraps its labels, and on screen. */
 const LABEL_LENGTH_MAX = 200;
 const SHOWN_LABEL_LENGTH_MAX = 40;
-
-function getSeriesColour(tokens: DesignTokens, at: number): string {
-  if (at < TERM_COLOUR_COUNT) return tokens.curve(at + 1);
-  return at === TERM_COLOUR_COUNT ? tokens.colour.t1 : tokens.colour.down;
-}
 
 /** Returns the default chart of a result, or null if the result has no numbers. */
 export function suggestChart(result: ResultRows): ChartChoice | null {
@@ -106,7 +101,7 @@ export function describeResultChart(
     categories: labels,
     series: series.map(({ name, points }, at) => ({
       label: toShownLabel(name),
-      colour: getSeriesColour(tokens, at),
+      colour: tokens.curve(at + 1),
       name: series.length === 1 && name === toLabel(yTitle) ? '' : name,
       points: points.map(({ x, y }) => (isBar ? { x: y ?? NaN, y: x } : { x, y: y ?? NaN })),
     })),

@@ -11,6 +11,7 @@ import {
   parseColour,
 } from '../../../src-main/explain/drawing/colour.ts';
 import type { Rgb } from '../../../src-main/explain/drawing/colour.ts';
+import { TERM_COLOUR_COUNT } from '../../../src-main/explain/drawing/tokens.ts';
 
 const CSS = readFileSync(new URL('../../../src-renderer/styles/tokens.css', import.meta.url), 'utf8');
 
@@ -22,7 +23,7 @@ function token(theme: 'dark' | 'light', name: string): Rgb {
   return colour;
 }
 const terms = (theme: 'dark' | 'light'): Rgb[] =>
-  [1, 2, 3, 4, 5, 6].map((term) => token(theme, `term-${term}`));
+  Array.from({ length: TERM_COLOUR_COUNT }, (_, at) => token(theme, `term-${at + 1}`));
 
 type Matrix = readonly (readonly [number, number, number])[];
 /**
