@@ -214,17 +214,30 @@ export type {
   WritePart,
   WriteSample,
 } from '../trace/model/writes/write-path.ts';
-export { hasGivenLogs } from '../trace/model/state/given-logs-state.ts';
+export { hasGivenLogs, reduceAnswer, startTrialElection } from '../trace/model/state/given-logs-state.ts';
 export type * from '../trace/model/state/given-logs-state.ts';
+export type { BrokenRule } from '../scenarios/given-logs/broken-rules.ts';
 export {
   describeHistoryLimits,
   describeHistoryTerm,
+  describeLargerCluster,
   describeVerdict,
 } from '../scenarios/given-logs/describe-history.ts';
 export {
+  describeAssumptions,
+  describeSafety,
+  describeVoters,
+} from '../scenarios/given-logs/describe-outlook.ts';
+export {
   searchHistory,
+  searchLargerCluster,
   type HistoryTerm,
   type HistoryVerdict,
 } from '../scenarios/given-logs/find-history.ts';
-export { toNodeId, type BrokenRule, type GivenLogs } from '../scenarios/given-logs/given-logs.ts';
-export { parsePastedLogs, type PastedLogs } from '../scenarios/given-logs/parse-pasted-logs.ts';
+export { findOutlook, type Outlook } from '../scenarios/given-logs/find-outlook.ts';
+export { toNodeId, type GivenLogs, type LogLabels } from '../scenarios/given-logs/given-logs.ts';
+export {
+  appendEmptyLogs,
+  parsePastedLogs,
+  type PastedLogs,
+} from '../scenarios/given-logs/pasted/parse-pasted-logs.ts';

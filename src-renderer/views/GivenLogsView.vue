@@ -1,6 +1,12 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import { describeVerdict } from '../../src-main/api/index.ts';
+import {
+  describeAssumptions,
+  describeLargerCluster,
+  describeSafety,
+  describeVerdict,
+  spellCount,
+} from '../../src-main/api/index.ts';
 import ErrorMessage from '../components/ErrorMessage.vue';
 import LearnPage from '../components/LearnPage.vue';
 import { GIVEN_LOGS_EXAMPLES } from '../features/given-logs/examples.ts';
@@ -10,29 +16,43 @@ import HistoryTable from '../features/given-logs/HistoryTable.vue';
 import { useRunLibraryStore } from '../features/runs/library-store.ts';
 import RunningNote from '../features/runs/RunningNote.vue';
 
-/** The page of Learn that says whether typed logs can arise, and starts a cluster that has them. */
+/** The page of Learn that answers an exam question about logs, and starts a cluster that has them. */
 const store = useGivenLogsStore();
 const library = useRunLibraryStore();
 
-const problem = computed(() => ('problem' in store.answer ? store.answer.problem : null));
-const read = computed(() => ('logs' in store.answer && store.answer.logs.length > 0 ? store.answer : null));
-const found = computed(() => read.value?.found ?? null);
-const verdict = computed(() => {
-  if (problem.value !== null) return { title: 'These logs cannot be read', reason: problem.value };
+const QUESTION = 'Can these logs happen, who can win, and what is safe?';
+
+const read = computed(() => (store.pasted?.logs.length ? store.pasted : null));
+const size = computed(() => read.value?.logs.length ?? 0);
+const found = computed(() => (store.areAnswersHidden ? null : store.found));
+const outlook = computed(() => (store.areAnswersHidden ? null : store.outlook));
+const lacksHistory = computed(
+  () => found.value?.verdict === 'not-found' || found.value?.verdict === 'undecided',
+);
+
+const answer = computed<{ title: string; reasons: readonly string[] }>(() => {
+  if (store.problem !== null) return { title: 'These logs cannot be read', reasons: [store.problem] };
   if (read.value === null)
-    return {
-      title: 'Can these logs happen, and who can be elected?',
-      reason:
-        'Type or paste the logs of an exam question. The lab looks for a history that produces them, and runs it on real nodes.',
-    };
-  return found.value ? describeVerdict(found.value) : { title: 'Searching for a history…', reason: '' };
+    return { title: QUESTION, reasons: ['Type or paste the logs of an exam question.'] };
+  if (store.areAnswersHidden)
+    return { title: QUESTION, reasons: [`The cluster has ${spellCount(size.value, 'node')}.`] };
+  if (found.value === null) return { title: 'Searching for a history…', reasons: [] };
+  const verdict = describeVerdict(found.value, size.value, read.value);
+  return outlook.value ? { ...verdict, reasons: [describeSafety(outlook.value, read.value)] } : verdict;
 });
+
 const isBlocked = computed(() => library.running !== null && !library.isGivenLogsRunning);
+
+/** While the answers are hidden, the button must not give them away, so it is there for any logs. */
+function start(): void {
+  if (read.value && store.found?.verdict === 'possible') void library.startGivenLogs(read.value.logs);
+  else store.areAnswersHidden = false;
+}
 </script>
 
 <template>
   <LearnPage>
-    <div class="grid items-start gap-x-10 gap-y-6 @2xl:grid-cols-[18rem_minmax(0,1fr)]">
+    <div class="grid items-start gap-x-8 gap-y-6 @4xl:grid-cols-[17rem_minmax(0,1fr)]">
       <div>
         <label for="given-logs" class="mb-1.5 block text-t2">One log per line: the term of each entry.</label>
         <textarea
@@ -43,7 +63,8 @@ const isBlocked = computed(() => library.running !== null && !library.isGivenLog
           wrap="off"
           spellcheck="false"
           :placeholder="'5 6 7\n5 8\n5 8'"
-          :aria-invalid="problem !== null"
+          :aria-invalid="store.problem !== null"
+          aria-describedby="given-logs-account"
         />
         <p class="mt-2 flex gap-3 text-t2">
           Examples:
@@ -57,40 +78,68 @@ const isBlocked = computed(() => library.running !== null && !library.isGivenLog
             {{ name }}
           </button>
         </p>
+        <p id="given-logs-account" class="mt-2 wrap-anywhere text-t2">{{ store.pasted?.account }}</p>
       </div>
-      <div class="flex flex-col gap-4">
-        <div>
-          <div aria-live="polite">
-            <h1 class="text-[1.5rem]/8 font-bold tracking-tight">{{ verdict.title }}</h1>
-            <p v-if="verdict.reason" class="mt-1 text-title wrap-anywhere">{{ verdict.reason }}</p>
-          </div>
-          <GivenLogsGrid
+      <div class="flex min-w-0 flex-col gap-3">
+        <div class="flex items-baseline justify-between gap-4">
+          <h1 class="text-[1.5rem]/8 font-bold tracking-tight" aria-live="polite">{{ answer.title }}</h1>
+          <button
             v-if="read"
-            class="mt-1.5"
-            :pasted="read"
-            :marked="found?.verdict === 'impossible' ? found.entries : []"
-          />
-          <p v-if="read?.note" class="mt-1 text-t2">{{ read.note }}</p>
-          <p v-else-if="read?.doubt && found && found.verdict !== 'possible'" class="mt-1 text-t2">
-            {{ read.doubt }}
+            type="button"
+            class="link shrink-0"
+            @click="store.areAnswersHidden = !store.areAnswersHidden"
+          >
+            {{ store.areAnswersHidden ? 'Show the answers' : 'Hide the answers' }}
+          </button>
+        </div>
+        <div class="-mt-2 flex flex-col gap-1 text-title wrap-anywhere" aria-live="polite">
+          <p v-if="lacksHistory">
+            {{
+              store.largerSize === undefined
+                ? 'Searching in larger clusters…'
+                : describeLargerCluster(store.largerSize, size)
+            }}
+            <button v-if="store.largerSize" type="button" class="link" @click="store.addEmptyLogs()">
+              Add {{ spellCount(store.largerSize - size, 'empty log') }}
+            </button>
+          </p>
+          <p v-for="reason in answer.reasons" :key="reason" :class="lacksHistory && 'text-body text-t2'">
+            {{ reason }}
           </p>
         </div>
-        <template v-if="read && found?.verdict === 'possible'">
+        <GivenLogsGrid
+          v-if="read"
+          :pasted="read"
+          :broken="found?.verdict === 'impossible' ? found.rules : []"
+          :outlook="outlook"
+        />
+        <p v-if="read && (outlook || read.firstIndex > 1)" class="text-t2">
+          {{ outlook && describeAssumptions(outlook) }}
+          <template v-if="read.firstIndex > 1">
+            All nodes are assumed to have the same entries before index {{ read.firstIndex }}.
+          </template>
+        </p>
+        <template v-if="read && (outlook || store.areAnswersHidden)">
           <RunningNote v-if="isBlocked" />
           <p class="flex items-center gap-3 text-t2">
             <button
               type="button"
               class="button button-primary shrink-0"
-              :disabled="isBlocked || library.obstacle !== null"
-              @click="library.startGivenLogs(read.logs)"
+              :disabled="isBlocked || library.obstacle !== null || store.found === null"
+              @click="start"
             >
               Start this cluster
             </button>
             Its timers are stopped, so you choose who starts the next election.
+            <template v-if="read.firstIndex !== 1">Index {{ read.firstIndex }} becomes its index 1.</template>
           </p>
           <ErrorMessage v-if="library.error" class="error-text" :text="library.error.text" />
-          <HistoryTable v-if="found.history.length > 0" :history="found.history" />
         </template>
+        <HistoryTable
+          v-if="read && found?.verdict === 'possible' && found.history.length > 0"
+          :history="found.history"
+          :labels="read"
+        />
       </div>
     </div>
   </LearnPage>

@@ -108,7 +108,7 @@ inWindow('browser', 'the screenshots of the manual', (open) => {
     const { page } = await open({ size: { ...SIZE, height: 480 } });
     await click(page, 'Learn');
     await click(page, 'Start from given logs');
-    await page.getByRole('textbox').fill('5 6 7\n5 8\n5 8');
+    await page.getByRole('textbox').fill('Question 2\nS1: 1 2 2 4\nS2: 1 3\nS3: 1 2 2\nS4: 1\nS5: 1 2 2');
     await page.getByRole('button', { name: 'Start this cluster' }).waitFor({ timeout: WAIT_MS });
     await takeBothThemes(page, 'given-logs', onlyView(page));
   });

@@ -1,4 +1,5 @@
 /** Formats the result of a scenario run for the terminal. */
+import type { LostCampaigns } from '../../explain/elections/load-lost-campaigns.ts';
 import { describeFindingOrigin } from '../../explain/findings/describe-findings.ts';
 import { splitByRule } from '../../explain/findings/finding-groups.ts';
 import type { RunAccount } from '../../explain/summary/opening/load-run-account.ts';
@@ -23,6 +24,7 @@ import { formatMemoryTable, formatRunDetails } from './format-run-details.ts';
 
 interface ResultOptions {
   readonly summary?: RunAccount | undefined;
+  readonly campaigns?: LostCampaigns | undefined;
   /** Says what the scenario shows. */
   readonly description?: string | undefined;
   readonly details?: boolean;
@@ -32,7 +34,7 @@ interface ResultOptions {
 export function formatScenarioResult(
   scenario: Scenario,
   result: ScenarioResult,
-  { summary, description, details = false, memory = false }: ResultOptions = {},
+  { summary, campaigns, description, details = false, memory = false }: ResultOptions = {},
 ): string {
   const sentences = [...(summary ? listOpeningSentences(summary, result) : []), ...describeRanges(result)];
   const caveats = summary ? listCaveats(summary, result) : [];
@@ -48,6 +50,7 @@ export function formatScenarioResult(
       // The hint is not wrapped, because it has a setting to copy.
       ...(result.optionHint === undefined ? [] : [`  hint     ${result.optionHint}`]),
       ...findingLines(result),
+      ...(campaigns ? campaignLines(campaigns) : []),
       ...measured,
       ...notices.map((text) => formatRow('notice', text)),
     ].join('\n'),
@@ -82,6 +85,14 @@ function listCaveats(
     ...(isOverload(backlog) && headline !== title ? [`${title}.`] : []),
     describeBacklog(backlog, engine === 'simulation'),
   ];
+}
+
+function campaignLines({ lost, isComplete }: LostCampaigns): string[] {
+  const texts = [
+    ...lost.map(({ text }) => text),
+    ...(isComplete ? [] : ['The trace has the later campaigns, which are not listed here.']),
+  ];
+  return texts.map((text) => formatRow('campaign', text));
 }
 
 /** Lists what the faults did to writes and elections, and how the calls of the steps ended. */

@@ -4,6 +4,7 @@
  */
 import { existsSync } from 'node:fs';
 import type { EndState } from '../../api/end-state.ts';
+import { loadLostCampaigns, type LostCampaigns } from '../../explain/elections/load-lost-campaigns.ts';
 import { loadEndState } from '../../explain/end-state/load-end-state.ts';
 import { loadRunFates, toFateFields } from '../../explain/fates/load-run-fates.ts';
 import type { RunAccount } from '../../explain/summary/opening/load-run-account.ts';
@@ -55,7 +56,9 @@ export async function runScenarioCommand(
   // The heading of a question's table, such as "Without Prepare", may be false of a variation.
   const why = flags.json || isVariation(flags) ? undefined : findWhyEntry(name);
   let end: EndState | undefined;
+  let campaigns: LostCampaigns | undefined;
   const summarize: CheckedTraceListener = async (ask, verdict) => {
+    if (source.scenario.cluster.logs) campaigns = await trySummarize(() => loadLostCampaigns(ask));
     if (why) end = await trySummarize(() => loadEndState(ask));
     if (summaries) summary = await trySummarize(() => summaries.loadRunAccount(ask, verdict));
     else
@@ -63,7 +66,7 @@ export async function runScenarioCommand(
   };
   const result = await runScenarioWithFlags({ ...source, name }, flags, program, summarize);
   if (result.failure !== null) printError(result.failure);
-  if (flags.json) printJson({ ...result, ...fates });
+  if (flags.json) printJson({ ...result, ...fates, ...(campaigns && { lostCampaigns: campaigns.lost }) });
   else {
     const incident = findIncidentEntry(name);
     // An incident prints its story instead, and a question its answer.
@@ -73,6 +76,7 @@ export async function runScenarioCommand(
       formatScenarioResult(replacePlantedBug(source.scenario, parseBugFlag(flags.bug)), result, {
         ...flags,
         summary,
+        campaigns,
         description: isDescribed ? source.scenario.description : undefined,
       }),
       VERDICT_LABELS,

@@ -18,24 +18,36 @@ export function describeGivenLogsState({ givenLogs, nodes, faults }: ClusterStat
     return `The nodes have the given logs${term > 0 ? `, and are in term ${term}` : ''}. There is no leader.`;
   }
   const own = nodes.find(({ id }) => id === election.candidate);
-  const isCurrent = own?.status === 'running' && own.role !== 'follower';
+  // A node that loses a PreVote is a follower again at once.
+  const hasLostPreVote = election.isPreVote && nodes.every(({ role }) => role !== 'leader');
+  const isCurrent = own?.status === 'running' && (own.role !== 'follower' || hasLostPreVote);
   const hasLaterFault = election.isWon && faults.some(({ startedNs }) => startedNs > election.startedNs);
   return isCurrent && !hasLaterFault ? describeResult(election, nodes) : undefined;
 }
 
-function describeResult(election: TrialElection, nodes: readonly NodeState[]): string {
-  const { candidate, term, isWon, granted, refused, usesGivenLogs } = election;
+/** @param isOver True if no further vote can arrive. */
+export function describeResult(election: TrialElection, nodes: readonly NodeState[], isOver = false): string {
+  const { candidate, term, isPreVote, isWon, granted, refused, usesGivenLogs } = election;
   const voters = listElectionVoters(election, nodes).length;
   const needed = resolveQuorumSize(voters, 0);
   const absent = listSilentVoters(election, nodes).filter((voter) => !isRunning(voter, nodes));
+  const round = isPreVote ? `the PreVote for term ${term}` : `the election of term ${term}`;
   const verdict = isWon
     ? `wins term ${term}`
-    : voters - refused.length - absent.length < needed
-      ? `loses the election of term ${term}`
-      : `has not won term ${term} yet`;
+    : isOver || voters - refused.length - absent.length < needed
+      ? `loses ${round}`
+      : `has not won ${isPreVote ? round : `term ${term}`} yet`;
   const votes = granted.length === 0 ? 'only its own' : `${granted.length + 1}, including its own`;
-  const result = `${candidate} ${verdict}. It needs ${pluralize(needed, 'vote')}, and gets ${votes}.`;
-  return usesGivenLogs ? result : `${result} The logs were no longer the given ones.`;
+  return [
+    `${candidate} ${verdict}. It needs ${pluralize(needed, 'vote')}, and gets ${votes}.`,
+    isOver &&
+      !isWon &&
+      granted.length + 1 >= needed &&
+      'Too few of them reached it while it was a candidate.',
+    !usesGivenLogs && 'The logs were no longer the given ones.',
+  ]
+    .filter(Boolean)
+    .join(' ');
 }
 
 function listElectionVoters({ candidate }: TrialElection, nodes: readonly NodeState[]): readonly NodeId[] {

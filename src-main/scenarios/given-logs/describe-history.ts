@@ -1,73 +1,114 @@
 /** Puts the verdict on given logs, and each term of their history, into words. */
 import { formatInteger } from '../../text/amounts.ts';
-import { formatList } from '../../text/words.ts';
+import { spellCount, spellNumber } from '../../text/words.ts';
+import { describeBrokenRule } from './broken-rules.ts';
 import { STATES_MAX, type HistoryTerm, type HistoryVerdict } from './find-history.ts';
-import { startsWith, toNodeId } from './given-logs.ts';
+import {
+  CLUSTER_LABELS,
+  GIVEN_LOGS_MAX,
+  nameNode,
+  nameNodes,
+  startsWith,
+  type LogLabels,
+} from './given-logs.ts';
 import { HIDDEN_TERMS_MAX } from './history-search.ts';
 
 export interface VerdictText {
   readonly title: string;
-  /** Whole sentences. Empty if the logs are possible. */
-  readonly reason: string;
+  /** Whole sentences, with one item for each broken rule. Empty if the logs are possible. */
+  readonly reasons: readonly string[];
 }
 
-export function describeVerdict(found: HistoryVerdict): VerdictText {
+/** @param size The number of logs. */
+export function describeVerdict(
+  found: HistoryVerdict,
+  size: number,
+  labels: LogLabels = CLUSTER_LABELS,
+): VerdictText {
+  const nodes = spellCount(size, 'node');
   switch (found.verdict) {
     case 'possible':
-      return { title: 'These logs are possible', reason: '' };
+      return { title: 'These logs are possible', reasons: [] };
     case 'impossible':
-      return { title: 'These logs are impossible', reason: found.reason };
+      return {
+        title: 'These logs are impossible',
+        reasons: [
+          ...found.rules.map((rule) => describeBrokenRule(rule, labels)),
+          'This holds for a cluster of any size.',
+        ],
+      };
     case 'not-found': {
       const obstacle =
         found.unelectedTerm === undefined
-          ? 'No order of elections leaves the nodes with exactly these logs.'
-          : `No majority could have elected the leader of term ${found.unelectedTerm}.`;
+          ? `No order of elections leaves ${nodes} with exactly these logs.`
+          : `No majority of ${nodes} could have elected the leader of term ${found.unelectedTerm}.`;
       return {
-        title: 'No history was found',
-        reason: `${obstacle} The search allows up to ${HIDDEN_TERMS_MAX} further leaders whose entries are in none of the logs, so this is not a proof.`,
+        title: `No history was found for these ${nodes}`,
+        reasons: [
+          `${obstacle} The search allows up to ${HIDDEN_TERMS_MAX} further leaders whose entries are in none of the logs, so this is not a proof.`,
+        ],
       };
     }
     case 'undecided':
       return {
-        title: 'These logs are undecided',
-        reason: `The search stopped at its limit of ${formatInteger(STATES_MAX)} states, so they may or may not be possible. Try fewer logs or fewer different terms.`,
+        title: `These logs are undecided for a cluster of ${spellNumber(size)}`,
+        reasons: [
+          `The search stopped at its limit of ${formatInteger(STATES_MAX)} states, so they may or may not be possible. Try fewer different terms.`,
+        ],
       };
   }
 }
 
+/** Describes the result of `searchLargerCluster`. The text is empty if `size` is already the largest. */
+export function describeLargerCluster(larger: number | null, size: number): string {
+  if (larger !== null) return `They are possible in a cluster of ${spellNumber(larger)} or more.`;
+  return size < GIVEN_LOGS_MAX
+    ? `No history was found with additional empty logs either, for up to ${spellCount(GIVEN_LOGS_MAX, 'node')}.`
+    : '';
+}
+
 /** Returns whole sentences that do not name the term. */
-export function describeHistoryTerm(history: readonly HistoryTerm[], at: number): string {
+export function describeHistoryTerm(
+  history: readonly HistoryTerm[],
+  at: number,
+  labels: LogLabels = CLUSTER_LABELS,
+): string {
   const current = history[at];
   if (current === undefined) return '';
   const { leader, voters, before, after } = current;
-  const votes = `the ${voters.length === 1 ? 'vote' : 'votes'} of ${formatNodes(voters)}`;
+  const votes = `the ${voters.length === 1 ? 'vote' : 'votes'} of ${nameNodes(labels, voters)}`;
   const isUnanimous = voters.length === before.length - 1;
   const isAgain = history[at - 1]?.leader === leader;
   const election = isAgain ? 'restarts and leads again' : isUnanimous ? 'leads' : `wins with ${votes}`;
   const overwritten = [...before.keys()].filter((node) => !startsWith(after[node] ?? [], before[node] ?? []));
   return [
-    `${toNodeId(leader)} ${election}.`,
-    ...describeDeliveries(current),
-    ...(overwritten.length > 0 ? [`This overwrites older entries on ${formatNodes(overwritten)}.`] : []),
+    `${nameNode(labels, leader)} ${election}.`,
+    ...describeDeliveries(current, labels),
+    ...(overwritten.length > 0
+      ? [`This overwrites older entries on ${nameNodes(labels, overwritten)}.`]
+      : []),
   ].join(' ');
 }
 
 /** Says what the history adds to the given logs, and what it does not prove. */
-export function describeHistoryLimits(history: readonly HistoryTerm[]): string {
+export function describeHistoryLimits(
+  history: readonly HistoryTerm[],
+  labels: LogLabels = CLUSTER_LABELS,
+): string {
   const last = history.at(-1);
   if (last === undefined) return '';
   const isHidden = !last.after.some((log) => log.includes(last.term));
   return [
     history.length < last.term && 'The terms that are not listed had no winner.',
     isHidden && `The cluster ends in term ${last.term}, although no entry has that term.`,
-    `Finally, ${toNodeId(last.leader)} restarts, so that there is no leader.`,
+    `Finally, ${nameNode(labels, last.leader)} restarts, so that there is no leader.`,
     'Which entries are committed depends on the history, and other histories may be possible.',
   ]
     .filter(Boolean)
     .join(' ');
 }
 
-function describeDeliveries({ leader, before, after }: HistoryTerm): string[] {
+function describeDeliveries({ leader, before, after }: HistoryTerm, labels: LogLabels): string[] {
   const getLength = (node: number): number => after[node]?.length ?? 0;
   const created = getLength(leader) - (before[leader]?.length ?? 0);
   const receivers = [...after.keys()].filter(
@@ -81,9 +122,9 @@ function describeDeliveries({ leader, before, after }: HistoryTerm): string[] {
   const partial = [...byLength].flatMap(([length, nodes]) =>
     nodes === complete
       ? []
-      : `${formatNodes(nodes)} ${nodes.length === 1 ? 'receives' : 'receive'} the log of ${toNodeId(leader)} only up to index ${length}.`,
+      : `${nameNodes(labels, nodes)} ${nodes.length === 1 ? 'receives' : 'receive'} the log of ${nameNode(labels, leader)} only up to index ${labels.firstIndex + length - 1}.`,
   );
-  const reached = complete.length === after.length - 1 ? 'every node' : formatNodes(complete);
+  const reached = complete.length === after.length - 1 ? 'every node' : nameNodes(labels, complete);
   const entries = created === 1 ? 'entry' : `${created} entries`;
   if (created === 0)
     return [
@@ -93,8 +134,4 @@ function describeDeliveries({ leader, before, after }: HistoryTerm): string[] {
   if (after.length === 1 || (complete.length === 0 && partial.length > 0))
     return [`It appends ${created === 1 ? 'one entry' : entries}.`, ...partial];
   return [`Its ${entries} ${created === 1 ? 'reaches' : 'reach'} ${reached || 'no other node'}.`, ...partial];
-}
-
-function formatNodes(nodes: readonly number[]): string {
-  return formatList(nodes.map(toNodeId));
 }

@@ -1,6 +1,7 @@
 /** Decides whether given logs can arise in Raft, and if so, by which history. */
 import type { Term } from '../../consensus/replica.ts';
-import { findBrokenRule, type BrokenRule, type GivenLogs, type LogTerms } from './given-logs.ts';
+import { findBrokenRules, type BrokenRule } from './broken-rules.ts';
+import { addEmptyLogs, GIVEN_LOGS_MAX, type GivenLogs, type LogTerms } from './given-logs.ts';
 import { HistorySearch, type FoundTerm, type Pausable } from './history-search.ts';
 import { hasPrefix, LogTree, mayVoteFor, type Log } from './log-tree.ts';
 
@@ -17,7 +18,7 @@ export interface HistoryTerm {
 
 export type HistoryVerdict =
   | { readonly verdict: 'possible'; readonly history: readonly HistoryTerm[] }
-  | ({ readonly verdict: 'impossible' } & BrokenRule)
+  | { readonly verdict: 'impossible'; readonly rules: readonly BrokenRule[] }
   /** `unelectedTerm` is the first term whose leader could not have been elected, if that is the obstacle. */
   | { readonly verdict: 'not-found'; readonly unelectedTerm: Term | undefined }
   | { readonly verdict: 'undecided' };
@@ -28,8 +29,8 @@ export const STATES_MAX = 50_000;
 const QUICK_STATES_MAX = 20_000;
 
 export function* searchHistory(logs: GivenLogs): Pausable<HistoryVerdict> {
-  const broken = findBrokenRule(logs);
-  if (broken) return { verdict: 'impossible', ...broken };
+  const rules = findBrokenRules(logs);
+  if (rules.length > 0) return { verdict: 'impossible', rules };
   const tree = new LogTree(logs);
   const goal = { until: 'given-logs', allowsPartialLogs: true, statesMax: QUICK_STATES_MAX } as const;
   const simple = yield* new HistorySearch(tree, { ...goal, allowsPartialLogs: false }).run();
@@ -43,17 +44,31 @@ export function* searchHistory(logs: GivenLogs): Pausable<HistoryVerdict> {
   return search.isExhausted ? { verdict: 'undecided' } : { verdict: 'not-found', unelectedTerm: undefined };
 }
 
-/** A scenario is parsed several times before it runs, so the latest answer is kept. */
-let latest: { readonly key: string; readonly verdict: HistoryVerdict } | undefined;
+/**
+ * Returns the smallest larger cluster in which a history is found if the other nodes have empty logs, or null. Every
+ * cluster beyond that size has one too, because a node with an empty log can vote for any candidate.
+ */
+export function* searchLargerCluster(logs: GivenLogs): Pausable<number | null> {
+  // A node that makes the size even also raises the majority by one, so its vote gains nothing.
+  for (let size = logs.length + 1 + (logs.length % 2); size <= GIVEN_LOGS_MAX; size += 2)
+    if ((yield* searchHistory(addEmptyLogs(logs, size))).verdict === 'possible') return size;
+  return null;
+}
 
-/** Runs {@link searchHistory} without a pause. */
-export function findHistory(logs: GivenLogs): HistoryVerdict {
-  const key = JSON.stringify(logs);
-  for (const search = searchHistory(logs); latest?.key !== key;) {
-    const { done, value: verdict } = search.next();
-    if (done) latest = { key, verdict };
-  }
-  return latest.verdict;
+export const findHistory = runWithoutPause(searchHistory);
+export const findLargerCluster = runWithoutPause(searchLargerCluster);
+
+/** A scenario is parsed several times before it runs, so the returned function keeps its latest answer. */
+function runWithoutPause<Result>(search: (logs: GivenLogs) => Pausable<Result>): (logs: GivenLogs) => Result {
+  let latest: { readonly key: string; readonly result: Result } | undefined;
+  return (logs) => {
+    const key = JSON.stringify(logs);
+    for (const steps = search(logs); latest?.key !== key;) {
+      const step = steps.next();
+      if (step.done) latest = { key, result: step.value };
+    }
+    return latest.result;
+  };
 }
 
 /** Walks backwards from the given logs, and delivers every entry as early as possible. */

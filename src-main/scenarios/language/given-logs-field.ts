@@ -1,13 +1,14 @@
 /** The field `logs` of a cluster: its schema, the settings that it implies, and those that it conflicts with. */
-import { uncapitalize } from '../../text/words.ts';
+import { formatList, uncapitalize } from '../../text/words.ts';
 import { z } from 'zod';
 import type { ProtocolId, ProtocolOptions } from '../../consensus/protocols.ts';
 import type { RaftOptions } from '../../consensus/raft/options.ts';
 import { TIMER_OFF_MS } from '../../control/command-deadline.ts';
 import { isRecord } from '../../text/records.ts';
-import { describeVerdict } from '../given-logs/describe-history.ts';
-import { findHistory } from '../given-logs/find-history.ts';
+import { describeLargerCluster, describeVerdict } from '../given-logs/describe-history.ts';
+import { findHistory, findLargerCluster } from '../given-logs/find-history.ts';
 import {
+  addEmptyLogs,
   GIVEN_ENTRIES_MAX,
   GIVEN_LOGS_MAX,
   GIVEN_TERM_MAX,
@@ -56,15 +57,22 @@ function findLogsFlaw(field: LogsField): FieldFlaw | undefined {
   const missing = ids.find((id) => field[id] === undefined);
   if (missing !== undefined)
     return { path: [], message: `the log of ${missing} is missing; write "${missing}: []" for an empty log` };
-  const found = findHistory(toGivenLogs(field));
+  const logs = toGivenLogs(field);
+  const found = findHistory(logs);
   if (found.verdict === 'possible') return undefined;
-  const { title, reason } = describeVerdict(found);
-  const clauses = reason.slice(0, -1);
-  const entry = found.verdict === 'impossible' ? found.entries.at(-1) : undefined;
-  return {
-    path: entry ? [toNodeId(entry.node), entry.at] : [],
-    message: `${title.toLowerCase()}${entry ? `. ${clauses}` : `: ${uncapitalize(clauses)}`}`,
-  };
+  const { title, reasons } = describeVerdict(found, logs.length);
+  const entry = found.verdict === 'impossible' ? found.rules[0]?.entries.at(-1) : undefined;
+  const sentences = [`${uncapitalize(title)}.`, ...(entry ? [] : suggestEmptyLogs(logs)), ...reasons];
+  return { path: entry ? [toNodeId(entry.node), entry.at] : [], message: sentences.join(' ').slice(0, -1) };
+}
+
+function suggestEmptyLogs(logs: GivenLogs): string[] {
+  const larger = findLargerCluster(logs);
+  const added = Object.keys(toLogsField(addEmptyLogs(logs, larger ?? 0))).slice(logs.length);
+  return [
+    describeLargerCluster(larger, logs.length),
+    larger === null ? '' : `To use that size, add ${formatList(added.map((id) => `"${id}: []"`))}.`,
+  ].filter(Boolean);
 }
 
 /** Adds the fields that `logs` implies to a cluster that has not been validated yet. */

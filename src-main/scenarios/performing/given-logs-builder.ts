@@ -51,7 +51,7 @@ export class GivenLogsBuilder {
   /** Resolves when every node is running with its log, and there is no leader and no fault. */
   async build(logs: GivenLogs): Promise<void> {
     const found = findHistory(logs);
-    if (found.verdict !== 'possible') throw new Error(describeVerdict(found).reason);
+    if (found.verdict !== 'possible') throw new Error(`${describeVerdict(found, logs.length).title}.`);
     // A fork keeps the logs of its original run, whatever its scenario says.
     if (this.#live.latest?.state.nodes.some(({ term }) => term > 0)) return;
     this.#cluster.recordOperator({ kind: 'build-logs', logs }, ORIGIN);

@@ -1,46 +1,72 @@
 import { defineStore } from 'pinia';
 import { computed, shallowRef, watch } from 'vue';
-import { parsePastedLogs, searchHistory } from '../../../src-main/api/index.ts';
+import {
+  appendEmptyLogs,
+  findOutlook,
+  parsePastedLogs,
+  searchHistory,
+  searchLargerCluster,
+} from '../../../src-main/api/index.ts';
 import type { HistoryVerdict, PastedLogs } from '../../../src-main/api/index.ts';
 import { trackPromise } from '../../bridge/activity.ts';
 import { useSessionState } from '../../stores/place/session-state.ts';
 
-export type GivenLogsAnswer =
-  | { readonly problem: string }
-  | (PastedLogs & { readonly found: HistoryVerdict | null });
-
-/** The search gives the window a turn after this long, so that typing never waits for it. */
+/** A search gives the window a turn after this long, so that typing never waits for it. */
 const SLICE_MS = 8;
 
-/** The text on the page "Start from given logs", and the answer to it. */
+/** The text on the page "Start from given logs", and the answers to it. */
 export const useGivenLogsStore = defineStore('given-logs', () => {
   const text = useSessionState('given-logs', '');
-  const pasted = computed(() => parsePastedLogs(String(text.value)));
+  const areAnswersHidden = useSessionState('given-logs-hidden', false);
+  const parsed = computed(() => parsePastedLogs(String(text.value)));
+  const problem = computed(() => ('problem' in parsed.value ? parsed.value.problem : null));
+  const pasted = computed(() => ('logs' in parsed.value ? parsed.value : null));
   /** Null while the search for the current text is running. */
   const found = shallowRef<HistoryVerdict | null>(null);
+  /** If no history was found, the result of `searchLargerCluster`. Undefined until that is known. */
+  const largerSize = shallowRef<number | null>();
+  const outlook = computed(() =>
+    pasted.value && found.value?.verdict === 'possible' ? findOutlook(pasted.value.logs) : null,
+  );
 
-  async function search(wanted: PastedLogs): Promise<void> {
-    const steps = searchHistory(wanted.logs);
+  /** Returns undefined if the text has changed. */
+  async function runInSlices<Result>(
+    steps: Generator<void, Result, void>,
+    wanted: PastedLogs,
+  ): Promise<Result | undefined> {
     for (let sliceEndMs = performance.now() + SLICE_MS; wanted === pasted.value;) {
-      const { done, value } = steps.next();
-      if (done) return void (found.value = value);
+      const step = steps.next();
+      if (step.done) return step.value;
       if (performance.now() < sliceEndMs) continue;
       await new Promise((resolve) => setTimeout(resolve));
       sliceEndMs = performance.now() + SLICE_MS;
     }
+    return undefined;
+  }
+
+  async function search(wanted: PastedLogs): Promise<void> {
+    const verdict = await runInSlices(searchHistory(wanted.logs), wanted);
+    if (verdict === undefined || wanted !== pasted.value) return;
+    found.value = verdict;
+    if (verdict.verdict === 'possible' || verdict.verdict === 'impossible') return;
+    const size = await runInSlices(searchLargerCluster(wanted.logs), wanted);
+    if (wanted === pasted.value) largerSize.value = size;
   }
 
   watch(
     pasted,
     (wanted) => {
       found.value = null;
-      if ('logs' in wanted && wanted.logs.length > 0) void trackPromise('history search', search(wanted));
+      largerSize.value = undefined;
+      if (wanted && wanted.logs.length > 0) void trackPromise('history search', search(wanted));
     },
     { immediate: true, flush: 'sync' },
   );
 
-  const answer = computed<GivenLogsAnswer>(() =>
-    'problem' in pasted.value ? pasted.value : { ...pasted.value, found: found.value },
-  );
-  return { text, answer };
+  function addEmptyLogs(): void {
+    if (pasted.value && largerSize.value)
+      text.value = appendEmptyLogs(text.value, pasted.value, largerSize.value);
+  }
+
+  return { text, areAnswersHidden, problem, pasted, found, largerSize, outlook, addEmptyLogs };
 });

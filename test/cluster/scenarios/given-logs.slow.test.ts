@@ -39,6 +39,7 @@ it.each(CASES.map((logs, at) => ({ logs, at, key: keyOf(logs) })))(
       const { result } = await folder.run(file, [], `run-${at}-${winner}`);
       expect(result).toMatchObject({ failure: null, ok: true, leaderless: [] });
       expect(result.elections.map(({ leader }) => leader)).toEqual([`n${winner + 1}`]);
+      expect(result).toMatchObject({ lostCampaigns: losers.map((node) => ({ candidate: `n${node + 1}` })) });
       const { rounds } = result.elections[0]!;
       expect(rounds.map(({ candidates }) => candidates)).toEqual(
         [...losers, winner].map((node) => [`n${node + 1}`]),
@@ -65,10 +66,18 @@ it('a fork of given logs does not wait for a leader that no timer would elect', 
   expect(forked).toMatchObject({ code: 0, stdout: expect.stringContaining('There was no leader') });
 });
 
+it('prints who refused a campaign, and why', async () => {
+  const file = folder.write('lost.yaml', scenarioOf(logsOf('1 2 / 1 2 / 1'), [{ campaign: 'n3' }]));
+  const { stdout } = await runCli('run', file, '--engine', 'simulation', '--trace', folder.trace('lost'));
+  expect(stdout.replaceAll(/\s+/g, ' ')).toContain(
+    'campaign n3 loses the election of term 3. It needs 2 votes, and gets only its own. n1 and n2 refuse: the log of n3 ends in an older term (1, not 2).',
+  );
+});
+
 it('logs without a history end with exit code 2, the reason and the line', async () => {
   const { code, stderr } = await runCli('run', folder.write('bad.yaml', scenarioOf(logsOf('1 / 2 / 3'))));
   expect(code).toBe(2);
   expect(stderr).toMatch(
-    /bad\.yaml:1:\d+: no history was found: no majority could have elected the leader of term 3/,
+    /bad\.yaml:1:\d+: no history was found for these three nodes\. They are possible in a cluster of five or more\. To use that size, add "n4: \[\]" and "n5: \[\]"\./,
   );
 });

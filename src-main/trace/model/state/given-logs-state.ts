@@ -15,7 +15,9 @@ export interface RefusedVote {
 /** The answers as the voters recorded them, even those that arrive after the candidate has won. */
 export interface TrialElection {
   readonly candidate: NodeId;
+  /** For a PreVote, the term that the candidate would enter. */
   readonly term: Term;
+  readonly isPreVote?: true;
   readonly startedNs: Nanoseconds;
   /** True if the nodes still had the given logs at the start. */
   readonly usesGivenLogs: boolean;
@@ -69,32 +71,60 @@ export function reduceTrialElection(
   nodes: readonly LoggedNode[],
 ): GivenLogsState {
   if (state.builtNs === null) return state;
-  if (event.kind === 'role' && event.to === 'candidate' && event.term >= (state.election?.term ?? 0)) {
-    const { source: candidate, term, atNs: startedNs } = event;
-    const votes = { isWon: false, granted: [], refused: [] };
-    return {
-      ...state,
-      election: { candidate, term, startedNs, usesGivenLogs: hasGivenLogs(nodes, state), ...votes },
-    };
-  }
-  const change = state.election && readAnswer(state.election, event);
-  return state.election && change ? { ...state, election: { ...state.election, ...change } } : state;
+  const started = startTrialElection(event, state, nodes);
+  const election =
+    started && started.term >= (state.election?.term ?? 0)
+      ? started
+      : state.election && reduceAnswer(state.election, event);
+  return election && election !== state.election ? { ...state, election } : state;
 }
 
-function readAnswer(election: TrialElection, event: TraceEvent): Partial<TrialElection> | undefined {
-  const { candidate, term, granted, refused } = election;
-  const { source: voter } = event;
-  if (voter === candidate)
-    return event.kind === 'role' && event.to === 'leader' && event.term === term
-      ? { isWon: true }
-      : undefined;
+/** Returns the election or PreVote that the event starts, if any. */
+export function startTrialElection(
+  event: TraceEvent,
+  start: GivenLogsStart,
+  nodes: readonly LoggedNode[],
+): TrialElection | undefined {
+  if (event.kind !== 'role' || (event.to !== 'candidate' && event.to !== 'pre-candidate')) return undefined;
+  return {
+    candidate: event.source,
+    ...(event.to === 'candidate' ? { term: event.term } : { term: event.term + 1, isPreVote: true }),
+    startedNs: event.atNs,
+    usesGivenLogs: hasGivenLogs(nodes, start),
+    isWon: false,
+    granted: [],
+    refused: [],
+  };
+}
+
+/** Returns `election` itself if the event is neither an answer to its candidate nor its victory. */
+export function reduceAnswer(election: TrialElection, event: TraceEvent): TrialElection {
+  const { candidate, term, isPreVote, granted, refused } = election;
   // A refusal records no term, so a later answer replaces one that was for an earlier request.
-  const others = refused.filter((one) => one.voter !== voter);
-  if (event.kind === 'vote' && event.candidate === candidate && event.term === term)
-    return { granted: [...granted, voter], refused: others };
-  if (event.kind !== 'refuse' || event.what !== 'RequestVote' || event.peer !== candidate) return undefined;
-  const { reason, logs } = event;
-  return granted.includes(voter)
-    ? undefined
-    : { refused: [...others, { voter, reason, ...(logs && { logs }) }] };
+  const without = (voter: NodeId): RefusedVote[] => refused.filter((one) => one.voter !== voter);
+  const grant = (voter: NodeId): TrialElection =>
+    voter === candidate || granted.includes(voter)
+      ? election
+      : { ...election, granted: [...granted, voter], refused: without(voter) };
+  const { source } = event;
+  switch (event.kind) {
+    case 'role':
+      return source === candidate && event.to === 'leader' && event.term === term
+        ? { ...election, isWon: true }
+        : election;
+    case 'vote':
+      return event.candidate === candidate && event.term === term ? grant(source) : election;
+    // A node that agrees to a PreVote records nothing, but the candidate does.
+    case 'tally':
+      return isPreVote && source === candidate && event.granted ? grant(event.voter) : election;
+    case 'refuse': {
+      const { what, peer, reason, logs } = event;
+      const isAnswer = what === (isPreVote ? 'PreVote' : 'RequestVote') && peer === candidate;
+      return isAnswer && !granted.includes(source)
+        ? { ...election, refused: [...without(source), { voter: source, reason, ...(logs && { logs }) }] }
+        : election;
+    }
+    default:
+      return election;
+  }
 }

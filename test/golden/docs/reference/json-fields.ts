@@ -8,7 +8,7 @@ import type { SimulationReport } from '../../../../src-main/cli/run/simulate.ts'
 
 type Fields<Printed> = Readonly<Record<keyof Printed, string>>;
 
-export const RUN_JSON_FIELD_DOCS: Fields<ScenarioResult & FateFields> = {
+export const RUN_JSON_FIELD_DOCS: Fields<ScenarioResult & FateFields & { lostCampaigns: unknown }> = {
   ok: 'true if the exit code is 0',
   engine: 'the engine that ran the scenario: `process` or `simulation`',
   protocol: 'the protocol that ran',
@@ -42,6 +42,8 @@ export const RUN_JSON_FIELD_DOCS: Fields<ScenarioResult & FateFields> = {
     'client operations: `invoked`, `acknowledged`, `failed` (which includes a compare-and-set that found another value) and `unknown`. `lost` counts acknowledged writes that were overwritten or are on no disk, and `underReplicated` those on fewer disks than a quorum; each is null if it cannot be determined',
   fates: '[what became of](#the-fates-of-writes) the first 200 writes made by steps',
   fateCounts: 'the number of all writes with each [fate](#the-fates-of-writes)',
+  lostCampaigns:
+    'only with [given logs](given-logs.md#in-a-scenario-or-an-exercise): the elections that a step started and that were not won, each with `candidate`, `term`, `granted`, `refused` and `text`',
   backlog: 'present if the clients were [behind their rate](#a-backlog) when a workload ended',
   messages:
     'the number of messages `sent`, `delivered` and `dropped`. `dropped` counts all undelivered messages, including those in flight at the end',

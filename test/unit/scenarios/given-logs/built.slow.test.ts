@@ -9,6 +9,8 @@ import { describeSlowestPart } from '../../../../src-main/explain/elections/slow
 import { loadSummary } from '../../../../src-main/explain/summary/load-summary.ts';
 import { MeasureCollector } from '../../../../src-main/experiments/measures/measures.ts';
 import { createShortScenario } from '../../../../src-main/lab/reruns/recorded-scenario.ts';
+import { findOutlook } from '../../../../src-main/scenarios/given-logs/find-outlook.ts';
+import { toNodeId } from '../../../../src-main/scenarios/given-logs/given-logs.ts';
 import { planScenarioRun } from '../../../../src-main/scenarios/planning/plan-scenario-run.ts';
 import { evaluateSimulatedRun, withSimulatedTrace } from '../../../../src-main/scenarios/run-simulated.ts';
 import { parseScenario } from '../../../../src-main/scenarios/scenario.ts';
@@ -60,7 +62,7 @@ async function simulate(logs: Logs, steps: object[] = []) {
   return { built: states.get('logs-built')!, last: states.get('end')!, events, options };
 }
 
-/** Asserts that the logs are built exactly, and returns the nodes that win if they time out first. */
+/** Asserts that the logs are built exactly, and returns the nodes that win if they time out first. Each election must end as the page says. */
 async function findWinners(logs: Logs): Promise<number[]> {
   const idle = await simulate(logs);
   for (const { nodes, faults } of [idle.built, idle.last]) {
@@ -73,6 +75,11 @@ async function findWinners(logs: Logs): Promise<number[]> {
     const { last } = await simulate(logs, [{ campaign: `n${node + 1}` }]);
     const hasWon = last.nodes[node]?.role === 'leader';
     expect(describeGivenLogsState(last)).toMatch(hasWon ? /^n\d wins/ : /^n\d loses/);
+    const { canWin, voters } = findOutlook(logs).candidates[node]!;
+    expect([hasWon, last.givenLogs!.election!.granted.toSorted()], keyOf(logs)).toEqual([
+      canWin,
+      voters.map(toNodeId),
+    ]);
     if (hasWon) winners.push(node);
   }
   return winners;
@@ -104,7 +111,7 @@ describe('given logs in the simulation', () => {
   });
 
   it('of random histories with one to nine nodes can too', async () => {
-    for (let count = 0; count < sized(18, 90); count++) {
+    for (let count = 0; count < sized(18, 300); count++) {
       const logs = generatePossibleLogs(SEED * 1_000 + count, 1 + (count % 9), 8);
       expect(await findWinners(logs), keyOf(logs)).toEqual(listElectable(logs));
     }
@@ -134,6 +141,8 @@ describe('given logs in the simulation', () => {
     expect(describeGivenLogsState(again.last)).toMatch(
       /^n3 wins .* The logs were no longer the given ones\.$/,
     );
+    const preVote = await simulate(EXAMPLE, [{ options: { preVote: true } }, { campaign: 'n1' }]);
+    expect(describeGivenLogsState(preVote.last)).toMatch(/^n1 loses the PreVote for term 9\./);
   });
 });
 

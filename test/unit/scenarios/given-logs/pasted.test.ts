@@ -1,12 +1,31 @@
 /** Tests logs as people type and paste them. */
-import { expect, it } from 'vitest';
-import { parsePastedLogs } from '../../../../src-main/scenarios/given-logs/parse-pasted-logs.ts';
+import { describe, expect, it } from 'vitest';
+import {
+  appendEmptyLogs,
+  parsePastedLogs,
+  type PastedLogs,
+} from '../../../../src-main/scenarios/given-logs/pasted/parse-pasted-logs.ts';
+import { generatePossibleLogs } from './raft-model.ts';
 
-const LOGS = [[3], [3, 3, 4], [3, 3, 15]];
+type Logs = readonly (readonly number[])[];
+
+function read(text: string): PastedLogs {
+  const pasted = parsePastedLogs(text);
+  if ('problem' in pasted) throw new Error(`${JSON.stringify(text)}: ${pasted.problem}`);
+  return pasted;
+}
+
+/** Asserts the reading, and that empty logs can be added to the text. */
+function expectLogs(text: string, logs: Logs) {
+  expect(read(text).logs, text).toEqual(logs);
+  const longer = appendEmptyLogs(text, read(text), logs.length + 2);
+  expect(read(longer).logs, longer).toEqual([...logs, [], []]);
+}
 
 it.each([
   '3\n3 3 4\n3 3 15',
   '\uFEFF3\r\n\r\n3,3,4\r\n3, 3, 15,\r\n',
+  '3\v3 3 4\u20283 3 15',
   '[3]\n[3, 3, 4]\n[3][3][15]',
   'S1:\t3\t\t\nS2:\t3\t3\t4\nS3:\t3\t3\t15',
   'index\t1\t2\t3\nS1\t3\nS2\t3\t3\t4\nS3\t3\t3\t15',
@@ -22,30 +41,146 @@ it.each([
   '[[3],[3,3,4],[3,3,15]]',
   '[\n  [3],\n  [3, 3, 4],\n  [3, 3, 15]\n]',
   '{\n  "S1": [3],\n  "S2": [3, 3, 4],\n  "S3": [3, 3, 15]\n}',
-  '```\n3\n3 3 4\n3 3 15\n```',
+  '```text\n3\n3 3 4\n3 3 15\n```',
+  'Question 4\n3\n3 3 4\n3 3 15',
+  'Aufgabe 4\nS1: 3\nS2: 3 3 4\nS3: 3 3 15',
+  'Problem 2 (10 points)\nThe leader of term 15 has crashed.\nS1: 3\nS2: 3 3 4\nS3: 3 3 15\na) Are entries 1, 2 safe?\n7 of 12',
+  '3 servers have these logs:\nA: 3\nB: 3 3 4\nC: 3 3 15\nC is the leader.',
+  'S1 (term 3): 3\nS2 (term 4): 3 3 4  <- 1 stale entry\nS3 3 3 15 (leader)\ncommitIndex: 2\nnextIndex: 2 3 4',
+  'leader for term 16  3\n(a) 3 3 4\n(b) 3 3 15',
+  'Leader 3\nFollower 1 3 3 4\nFollower 2 3 3 15',
+  'Follower 3\nFollower 3 3 4\nLeader 3 3 15',
+  'Server 1 has 3.\nServer 2 has the log 3, 3 and 4.\nServer 3 has T3 -> T3 -> T15',
+  'S1 -> 3\nS2 3 -> 3 -> 4\nS3 → 3 → 3 → 15',
+  'S1: 3, S2: 3 3 4, S3: 3 3 15',
+  'R1: 3\nR2: 3, 3,\n4\nR3: 3, 3, 15',
+  'Server 1 2 3\nS1 3\nS2 3 3 4\nS3 3 3 15',
+  '1 2 3 log index\nS1 3\nS2 3 3 4\nS3 3 3 15',
+  'S1 3\nS2 3 3 4\nS3 3 3 15\n   1 2 3',
+  'Server  Term  Log\nS1      3     3\nS2      4     3 3 4\nS3      15    3 3 15',
+  '|    | Term | | |\n|--- |--- |--- |--- |\n| S1 | 3 | | |\n| S2 | 3 | 3 | 4 |\n| S3 | 3 | 3 | 15 |',
+  '│ S1 │ 3 │\n+--+--+----+\n│ S2 │ 3 │ 3 │ 4 │\n├────┼───┤\n│ S3 │ 3 │ 3 │ 15 │',
+  '\\begin{tabular}{l|ccc}\n$S_1$ & 3 & & \\\\ \\hline\n$S_2$ & 3 & 3 & 4 \\\\\n$S_3$ & 3 & 3 & \\textbf{15} \\\\\n\\end{tabular}',
+  'S1 term=3 log=[3] commit=1\nS2: term=4 log=[3 3 4]\nS3 term=15 log=[3 3 15]',
+  'S1\nindex: 1\nterm: 3\nS2\nindex: 1 2 3\nterm: 3 3 4\nS3\nindex: 1 2 3\nterm: 3 3 15',
 ])('reads %j', (text) => {
-  expect(parsePastedLogs(text)).toMatchObject({ logs: LOGS });
+  expectLogs(text, [[3], [3, 3, 4], [3, 3, 15]]);
 });
 
-it('says how it has read a first line that counts up', () => {
-  expect(parsePastedLogs('  10 11 12\nS1: 3\nS2: 3 3 4')).toMatchObject({
-    logs: [[3], [3, 3, 4]],
-    note: 'Line 1 was read as the indexes of the entries. The entries before index 10 are left out, so that index is now 1.',
+describe('generated logs', () => {
+  const lines = (logs: Logs, format: (log: readonly number[], name: number) => string) =>
+    logs.map((log, at) => format(log, at + 1)).join('\n');
+  const indexes = (logs: Logs) =>
+    Array.from({ length: Math.max(2, ...logs.map(({ length }) => length)) }, (_, at) => at + 1);
+  const cells = (logs: Logs, log: readonly number[]) => indexes(logs).map((index) => log[index - 1] ?? '');
+  const pairs = (log: readonly number[], format: (term: number, index: number) => string) =>
+    log.map((term, at) => format(term, at + 1)).join(' ');
+
+  it.each<[string, (logs: Logs) => string]>([
+    [
+      'between sentences',
+      (logs) => `Look at these logs:\n${lines(logs, (log, n) => `S${n}: ${log.join(' ')}`)}\nWho can win`,
+    ],
+    ['with bold names', (logs) => lines(logs, (log, n) => `**S${n}:** ${log.join(', ')}`)],
+    ['with a dash after each name', (logs) => lines(logs, (log, n) => `S${n} - ${log.join(' ')}`)],
+    ['with each name on its own line', (logs) => lines(logs, (log, n) => `Server ${n}\n${log.join(' ')}`)],
+    [
+      'with each cell on its own line',
+      (logs) => `${indexes(logs).join('\n')}\n${lines(logs, (log, n) => [`S${n}`, ...log].join('\n'))}`,
+    ],
+    [
+      'as blocks of variables',
+      (logs) => lines(logs, (log, n) => `Node ${n}:\n  term: 20\n  log: [${log.join()}]`),
+    ],
+    [
+      'with numbers in the names of cells',
+      (logs) => lines(logs, (log, n) => [`Follower ${n}`, ...cells(logs, log)].join('\t')),
+    ],
+    [
+      'with numbered servers',
+      (logs) =>
+        `Server\t${indexes(logs).join('\t')}\n${lines(logs, (log, n) => [n, ...cells(logs, log)].join('\t'))}`,
+    ],
+    [
+      'as a Markdown table with a short rule',
+      (logs) =>
+        `| | ${indexes(logs).join(' | ')} |\n| - | - |\n${lines(logs, (log, n) => `| S${n} | ${cells(logs, log).join(' | ')} |`)}`,
+    ],
+    [
+      'as a Markdown table with other columns',
+      (logs) =>
+        `| Server | currentTerm | Log | Commit |\n|:-:|:-:|:-:|:-:|\n${lines(logs, (log, n) => `| S${n} | 20 | ${log.join(' ')} | 1 |`)}`,
+    ],
+    [
+      'as a German spreadsheet with another column',
+      (logs) =>
+        `sep=;\nKnoten;Aktueller Term;${indexes(logs)
+          .map((index) => `Eintrag ${index}`)
+          .join(';')}\n${lines(logs, (log, n) => [`K${n}`, 20, ...cells(logs, log)].join(';'))}`,
+    ],
+    [
+      'with one column for each server',
+      (logs) =>
+        [
+          ['Index', ...logs.map((_, at) => `S${at + 1}`)],
+          ...indexes(logs).map((index) => [index, ...logs.map((log) => log[index - 1] ?? '')]),
+        ]
+          .map((row) => row.join('\t'))
+          .join('\n'),
+    ],
+    [
+      'as pairs of index and term',
+      (logs) => lines(logs, (log, n) => `S${n}: ${pairs(log, (term, index) => `(${index},${term})`)}`),
+    ],
+    [
+      'as pairs of term and index',
+      (logs) => lines(logs, (log, n) => `S${n}: ${pairs(log, (term, index) => `<${term}, ${index}>`)}`),
+    ],
+  ])('are read %s', (_, write) => {
+    const cases = Array.from({ length: 40 }, (_, seed) => generatePossibleLogs(seed + 1, 3 + (seed % 5), 6));
+    // A pair can only be told from two terms if some log has several entries.
+    const usual = cases.filter((logs) => logs.filter(({ length }) => length > 2).length > 1);
+    expect(usual.length).toBeGreaterThan(20);
+    for (const logs of usual) expectLogs(write(logs), logs);
   });
-  const logs = [[1, 2], [1]];
-  expect(parsePastedLogs('1 2\n1')).toMatchObject({
-    logs,
-    doubt: expect.stringContaining('Line 1 was read as a log'),
-  });
-  expect(parsePastedLogs('leader: 1 2\nS2: 1')).toEqual({ logs, names: ['leader', 'S2'] });
 });
 
 it('keeps names, and reads empty logs', () => {
-  expect(parsePastedLogs('S1:\n(b) []\n-\nempty\nS5: empty\n[]\nServer 7: 1')).toEqual({
+  expect(read('S1:\n(b) []\n-\nempty\nS5 is empty\n[]\nServer 7: 1')).toMatchObject({
     logs: [[], [], [], [], [], [], [1]],
-    names: ['S1', 'b', '', '', 'S5', '', 'Server 7'],
+    names: ['S1', '(b)', '', '', 'S5', '', 'Server 7'],
   });
-  expect(parsePastedLogs(' \n')).toEqual({ logs: [], names: [] });
+  expectLogs('Example:\nAlice: 1 2\nBob:\nCarol: 1\nThe second log is empty', [[1, 2], [], [1]]);
+  expect(read('Follower: 1\nFollower: 1\n3) 1').names).toEqual(['', '', 'Node 3']);
+  expect(read(' \n')).toEqual({ logs: [], names: [], firstIndex: 1, account: '' });
+});
+
+it('gives each name of a shared line its own log', () => {
+  expect(read('S1 and S2: 1 2\nS3-S5: 1')).toMatchObject({
+    logs: [[1, 2], [1, 2], [1], [1], [1]],
+    names: ['S1', 'S2', 'S3', 'S4', 'S5'],
+  });
+});
+
+it.each([
+  ['  10 11 12\nS1: 3\nS2: 3 3 4', 10, 'Read as two logs, with the indexes from line 1.'],
+  ['index: 0 1\n1 1\n-', 0, 'Read as two logs, one of them empty, with the indexes from line 1.'],
+  ['S1: 7.3\nS2: 7.3 8.3', 7, 'Read as two logs, with the term as the second number of each pair.'],
+  ['Question 2\nS1: 1 2 (leader)\nS2: 1', 1, 'Read as two logs. “Question 2” and “(leader)” were skipped.'],
+  ['1 2 3\n1 2\n1', 1, 'Read as three logs. Line 1 counts as a log, not as indexes.'],
+  ['5 6 7\n5 8\n5 8', 1, 'Read as three logs.'],
+  ['leader: 1 2\nS2: 1', 1, 'Read as two logs.'],
+  ['Consider these logs:', 1, 'No log was found. “Consider these logs:” was skipped.'],
+])('says how it has read %j', (text, firstIndex, account) => {
+  expect(read(text)).toMatchObject({ firstIndex, account });
+});
+
+it.each([
+  ['S1: 1\nS3: 1 2', 'S1: 1\nS3: 1 2\nS2: []'],
+  ['leader 1\nfollower 1 2\n', 'leader 1\nfollower 1 2\nn3: []'],
+  ['1\n1 2', '1\n1 2\n[]'],
+])('adds an empty log to %j', (text, longer) => {
+  expect(appendEmptyLogs(text, read(text), 3)).toBe(longer);
 });
 
 it.each([
@@ -53,11 +188,32 @@ it.each([
   ['1\n\n1 2 x', 'Line 3: “x” is not a term.'],
   ['1 1.5', '“1.5” is not a term.'],
   ['1 -2', '“-2” is not a term.'],
+  ['S1: 1¹ 1²', '“1^1” is not a term.'],
+  ['S1: 1 1 ...\nS2: 1', '“...” is not a term.'],
+  ['S1: 1 1 (x3)\nS2: 1', '“x3” is not a term.'],
+  ['S1: 1 1\nS2: (crashed)', 'Line 2: “crashed” is not a term.'],
   ['0 1', 'no entry has term 0'],
   ['1 - 2', 'a Raft log has no gaps'],
+  ['S1\t1\t\t2\nS2\t1', 'a Raft log has no gaps'],
   ['1112', 'If these are several terms, put spaces between them.'],
+  ['1 1 2; 1 1; 1', 'Put each log on its own line.'],
+  ['S1: (1,7) (1,3)\nS2: (1,7)', 'which number of each pair is the term'],
+  ['S1: 1 1 2\n3 3\nS2: 1', 'Line 2: this line has no name'],
+  ['S1: 1 1\nS2: 1\nS1: 1 1 2\nS2: 1 1', 'Line 3: “S1” appears a second time.'],
+  ['S1: 1 1\nS2: 1\nS3 has crashed', 'Line 3: “S3” has no log.'],
+  ['Marks out of 1,50\nS1: 1 1\nS2: 1', 'Line 1: it is not clear whether “Marks out of” is a node.'],
+  ['Leader: 1 2\nOther servers: 1', 'Line 2: “Other servers” is not one node.'],
+  ['Index 1: 1 1 1\nIndex 2: 1 1 2', 'Line 1: “Index 1” is not one node.'],
+  ['index 1 2 4\nS1 1 1 1', 'Line 1: the indexes must count up by one'],
+  ['1\t1\t1\t2\n2\t1\t1\n3\t1\t1\t2', 'a term or the number of a server'],
+  ['1 2 3\n1 1 2\n1 1', 'Line 1: these numbers may be terms or indexes.'],
+  ['Server | lastLogTerm | lastLogIndex\nS1 | 2 | 3', 'Line 1: it is not clear which columns hold the logs.'],
+  ['S1 S2 S3\n1 1 1\n2   2', 'Line 3: it is not clear which column each term belongs to.'],
+  ['one line of text\nand another', 'Line 1: no log was found'],
   ['1 '.repeat(51), 'this log has 51 entries, but the limit is 50.'],
-  ['1\n'.repeat(10), 'There are 10 logs, but a cluster has at most 9 nodes.'],
+  ['1\n'.repeat(10), 'Line 10: there are 10 logs, but a cluster has at most 9 nodes.'],
+  ['text\n'.repeat(300), 'Line 201: the text is too long.'],
+  [`S1${' '.repeat(3_000)}1`, 'Line 1: the text is too long.'],
   ['['.repeat(1_000_000), 'The text is too long.'],
 ])('names the problem of text %#', (text, problem) => {
   expect(parsePastedLogs(text)).toEqual({ problem: expect.stringContaining(problem) });

@@ -90,6 +90,18 @@ export function generatePossibleLogs(seed: number, nodes: number, leaders: numbe
   return logs;
 }
 
+/** Returns logs that break no rule. They branch more often than those of a random history, and may have none. */
+export function generateBranchingLogs(seed: number, nodes: number): Log[] {
+  const random = createSeededRandom(seed);
+  const pick = (logs: Log[]) => logs[Math.floor(random() * logs.length)]!;
+  const prefixes: Log[] = [[]];
+  for (let term = 1; term <= nodes; term++) {
+    const log = [...pick(prefixes), term];
+    prefixes.push(log, ...(random() < 0.5 ? [[...log, term]] : []));
+  }
+  return Array.from({ length: nodes }, () => pick(prefixes));
+}
+
 /** Returns random logs among the small cases of three nodes that are possible, in a random order of the nodes. */
 export function samplePossibleCases(seed: number, count: number): Log[][] {
   const random = createSeededRandom(seed);

@@ -6,12 +6,17 @@ import {
   describeHistoryTerm,
   describeVerdict,
 } from '../../../../src-main/scenarios/given-logs/describe-history.ts';
-import { findHistory, searchHistory } from '../../../../src-main/scenarios/given-logs/find-history.ts';
+import {
+  findHistory,
+  findLargerCluster,
+  searchHistory,
+} from '../../../../src-main/scenarios/given-logs/find-history.ts';
+import { addEmptyLogs } from '../../../../src-main/scenarios/given-logs/given-logs.ts';
 import { expectValidHistory, FIGURE_7, generatePossibleLogs, logsOf } from './raft-model.ts';
 
 function historyOf(logs: readonly (readonly number[])[]) {
   const found = findHistory(logs);
-  if (found.verdict !== 'possible') throw new Error(describeVerdict(found).reason);
+  if (found.verdict !== 'possible') throw new Error(found.verdict);
   return found.history;
 }
 
@@ -86,7 +91,7 @@ describe('logs without a history', () => {
     [
       '1 3 2',
       'impossible',
-      'Terms never decrease within a log. On n1, an entry of term 2 follows one of term 3.',
+      'Terms never decrease within a log. On n1, an entry of term 2 at index 3 follows one of term 3.',
     ],
     [
       '1 1 2 / 1 2',
@@ -98,12 +103,35 @@ describe('logs without a history', () => {
       'impossible',
       'so its entries follow the same entries in every log. But n2 and n3 differ at index 1.',
     ],
-    ['1 / 2 / 3', 'not-found', 'No majority could have elected the leader of term 3.'],
-    ['1 3 / 1 4 / 2', 'not-found', 'No order of elections leaves the nodes with exactly these logs.'],
+    ['1 / 2 / 3', 'not-found', 'No majority of three nodes could have elected the leader of term 3.'],
+    ['1 3 / 1 4 / 2', 'not-found', 'No order of elections leaves three nodes with exactly these logs.'],
   ])('%s are %s', (text, verdict, reason) => {
     const found = findHistory(logsOf(text));
     expect(found.verdict).toBe(verdict);
-    expect(describeVerdict(found).reason).toContain(reason);
+    expect(describeVerdict(found, logsOf(text).length).reasons[0]).toContain(reason);
+  });
+
+  it('list each broken rule once, with the names and indexes of the user', () => {
+    const logs = logsOf('1 3 2 / 1 1 4 5 / 1 4 5 / 7 6');
+    const { reasons } = describeVerdict(findHistory(logs), 4, { names: ['A', 'B', 'C'], firstIndex: 11 });
+    expect(reasons.map((reason) => reason.split('. ').at(-1))).toEqual([
+      'On A, an entry of term 2 at index 13 follows one of term 3.',
+      'On n4, an entry of term 6 at index 12 follows one of term 7.',
+      'But they start at index 13 on B, and at index 12 on C.',
+      'This holds for a cluster of any size.',
+    ]);
+  });
+
+  it.each([
+    ['2 3 3 / 2 7 7', 3],
+    ['1 / 2 / 3', 5],
+    ['1 / 2 / 3 / 4 / 5', 9],
+    ['1 / 2 / 3 / 4 / 5 / 6', null],
+  ])('%s are possible in a cluster of %s or more', (text, size) => {
+    const logs = logsOf(text);
+    expect(findLargerCluster(logs)).toBe(size);
+    for (let nodes = logs.length; nodes <= 9; nodes++)
+      expect(findHistory(addEmptyLogs(logs, nodes)).verdict === 'possible').toBe(nodes >= (size ?? Infinity));
   });
 
   it('are undecided after a bounded number of short slices, if the search runs out', () => {

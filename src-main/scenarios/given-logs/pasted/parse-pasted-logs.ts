@@ -1,0 +1,155 @@
+/** Reads logs as people type or paste them, and says what was read. */
+import { formatList, pluralize, shortenMiddle, spellCount, spellNumber } from '../../../text/words.ts';
+import { findBrokenRules } from '../broken-rules.ts';
+import {
+  GIVEN_ENTRIES_MAX,
+  GIVEN_LOGS_MAX,
+  toNodeId,
+  type GivenLogs,
+  type LogLabels,
+} from '../given-logs.ts';
+import { PasteError, splitLines, type Line } from './lines.ts';
+import { readFirstIndex, readTerms, type ReadTerms } from './read-terms.ts';
+import { readRows, type Row } from './rows.ts';
+import { selectLogs, type Selection } from './select-logs.ts';
+import { flattenTables } from './tables.ts';
+import { countsUp } from './words.ts';
+
+export interface PastedLogs extends LogLabels {
+  readonly logs: GivenLogs;
+  /** Says how many logs were read, and what was skipped. Empty if the text is blank. */
+  readonly account: string;
+}
+
+const PASTED_CHARS_MAX = 10_000;
+const LINE_CHARS_MAX = 2_000;
+const LINES_MAX = 200;
+const LIMITS = `It can have up to ${GIVEN_LOGS_MAX} logs of ${GIVEN_ENTRIES_MAX} entries.`;
+const NAME_CHARS_MAX = 20;
+const QUOTE_CHARS_MAX = 40;
+const QUOTES_MAX = 4;
+
+/** Returns the logs, or sentences that name the first problem. A text without a log has no logs. */
+export function parsePastedLogs(text: string): PastedLogs | { readonly problem: string } {
+  if (text.length > PASTED_CHARS_MAX) return { problem: `The text is too long. ${LIMITS}` };
+  try {
+    const lines = flattenTables(checkSize(splitLines(text)));
+    return readLogs(selectLogs(checkSize(readRows(lines))));
+  } catch (error) {
+    if (error instanceof PasteError) return { problem: error.message };
+    throw error;
+  }
+}
+
+/** Returns the text with a line for each further node, up to `size` nodes. */
+export function appendEmptyLogs(text: string, { names }: PastedLogs, size: number): string {
+  const prefix = names.findLast((name) => /^\p{L}+ ?\d$/u.test(name))?.slice(0, -1) ?? 'n';
+  const free = Array.from({ length: 2 * GIVEN_LOGS_MAX }, (_, at) => `${prefix}${at + 1}`)
+    .slice(prefix === 'n' && !names.some((name) => /^n\d$/.test(name)) ? names.length : 0)
+    .filter((name) => !names.includes(name));
+  const lines = free
+    .slice(0, size - names.length)
+    .map((name) => (names.some(Boolean) ? `${name}: []` : '[]'));
+  return [text.replace(/[\r\n]+$/, ''), ...lines].join('\n');
+}
+
+/** The work grows with the square of both sizes, and the text is read after every key. */
+function checkSize<Lines extends readonly Line[]>(lines: Lines): Lines {
+  const excess = lines[LINES_MAX] ?? lines.find(({ text }) => text.length > LINE_CHARS_MAX);
+  if (excess) throw new PasteError(excess.number, `the text is too long. ${LIMITS}`);
+  return lines;
+}
+
+function readLogs(selection: Selection): PastedLogs {
+  const [first, second] = selection.skipped;
+  // One line without a log may be a name that is still being typed.
+  if (selection.logs.length === 0 && first && second)
+    throw new PasteError(
+      first.number,
+      'no log was found here or below. Write the term of each entry, as in “S1: 1 1 2”.',
+    );
+  const tooMany = selection.logs[GIVEN_LOGS_MAX];
+  if (tooMany)
+    throw new PasteError(
+      tooMany.number,
+      `there are ${selection.logs.length} logs, but a cluster has at most ${GIVEN_LOGS_MAX} nodes.`,
+    );
+  // Logs that are named after the lab's nodes belong to those nodes, whatever their order.
+  const byNode = selection.logs.flatMap(
+    (_, at) => selection.logs.find(({ name }) => name === toNodeId(at)) ?? [],
+  );
+  const rows = byNode.length === selection.logs.length ? byNode : selection.logs;
+  const read = readTerms(rows);
+  const firstIndex = readFirstIndex(selection.indexes) ?? read.pairs?.firstIndex;
+  const doubt = rows.some(({ name }) => name !== '')
+    ? ''
+    : checkUnnamed(rows, read.logs, firstIndex === undefined);
+  return {
+    logs: read.logs,
+    names: listNames(rows),
+    firstIndex: firstIndex ?? 1,
+    account: [...describeReading(selection, read), doubt].filter(Boolean).join(' '),
+  };
+}
+
+/** Returns names that can stand in a sentence. A name that several logs have is left out. */
+function listNames(rows: readonly Row[]): string[] {
+  const names = rows.map(({ name }) =>
+    shortenMiddle(name.replace(/^[a-z]$/, '($&)').replace(/ \(.*\)$/, ''), NAME_CHARS_MAX),
+  );
+  return names.map((name) => (names.indexOf(name) === names.lastIndexOf(name) ? name : ''));
+}
+
+/**
+ * Without names, a first row or column that counts up may hold indexes or the numbers of the servers. This refuses
+ * the text if only those numbers make the logs impossible, and otherwise returns a sentence about the first row.
+ */
+function checkUnnamed(rows: readonly Row[], logs: GivenLogs, lacksIndexes: boolean): string {
+  const [top = [], ...below] = logs;
+  const line = rows[0]?.number ?? 1;
+  const isOnlyObstacle = (without: GivenLogs): boolean =>
+    findBrokenRules(logs).length > 0 && findBrokenRules(without).length === 0;
+  const firsts = logs.map(([first = 0]) => first);
+  if (
+    firsts[0] === 1 &&
+    countsUp(firsts) &&
+    logs.length > 2 &&
+    isOnlyObstacle(logs.map((log) => log.slice(1)))
+  )
+    throw new PasteError(
+      line,
+      'the first number of each line may be a term or the number of a server. Start each log with a name, as in “S1: 1 1 2”.',
+    );
+  if (!lacksIndexes || !countsUp(top) || below.length < 2 || below.some(({ length }) => length > top.length))
+    return '';
+  if (top.length > 2 && isOnlyObstacle(below))
+    throw new PasteError(
+      line,
+      'these numbers may be terms or indexes. Start each log with a name, as in “S1: 1 1 2”.',
+    );
+  const isLikeIndexes = top[0] === 1 ? top.length > 2 : !firsts.slice(1).includes(top[0] ?? 0);
+  return isLikeIndexes ? `Line ${line} counts as a log, not as indexes.` : '';
+}
+
+function describeReading({ logs: rows, indexes, skipped }: Selection, { logs, pairs }: ReadTerms): string[] {
+  const remarks = [...skipped.map(({ text }) => text), ...rows.map(({ remark }) => remark)];
+  const texts = [...new Set(remarks.map((text) => text.replaceAll(/^[\s#|]+|[\s|]+$/g, '')))].filter(Boolean);
+  if (logs.length === 0 && texts.length === 0) return [];
+  const empty = logs.filter(({ length }) => length === 0).length;
+  const quotes = texts
+    .slice(0, QUOTES_MAX)
+    .map((text) => `“${shortenMiddle(text.replaceAll(/\s+/g, ' '), QUOTE_CHARS_MAX)}”`);
+  const more = texts.length > QUOTES_MAX ? [pluralize(texts.length - QUOTES_MAX, 'more line')] : [];
+  const details = [
+    logs.length === 0 ? 'No log was found' : `Read as ${spellCount(logs.length, 'log')}`,
+    empty > 0 && (logs.length === 1 ? 'which is empty' : `${spellNumber(empty)} of them empty`),
+    pairs && `with the term as the ${pairs.isIndexFirst ? 'second' : 'first'} number of each pair`,
+    indexes[0] && `with the indexes from line ${indexes[0].number}`,
+  ];
+  return [
+    `${details.filter(Boolean).join(', ')}.`,
+    texts.length > 0
+      ? `${formatList([...quotes, ...more])} ${texts.length === 1 ? 'was' : 'were'} skipped.`
+      : '',
+  ];
+}
