@@ -225,7 +225,7 @@ export {
 } from '../scenarios/given-logs/describe-history.ts';
 export {
   describeAssumptions,
-  describeSafety,
+  describeSafeEntries,
   describeVoters,
 } from '../scenarios/given-logs/describe-outlook.ts';
 export {

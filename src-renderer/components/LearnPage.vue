@@ -25,7 +25,7 @@ onMounted(async () => {
 <template>
   <div class="h-full overflow-y-auto px-8 pt-2 pb-9 [scrollbar-gutter:stable]" data-page-scroll tabindex="-1">
     <div class="@container mx-auto max-w-[60rem]">
-      <nav ref="tabs" aria-label="Pages of Learn" class="mb-5 flex border-b border-line">
+      <nav ref="tabs" aria-label="Pages of Learn" class="mb-5 flex flex-wrap border-b border-line">
         <button
           v-for="[name, title] in PAGES"
           :key="name"

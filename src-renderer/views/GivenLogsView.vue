@@ -3,7 +3,7 @@ import { computed } from 'vue';
 import {
   describeAssumptions,
   describeLargerCluster,
-  describeSafety,
+  describeSafeEntries,
   describeVerdict,
   spellCount,
 } from '../../src-main/api/index.ts';
@@ -38,7 +38,7 @@ const answer = computed<{ title: string; reasons: readonly string[] }>(() => {
     return { title: QUESTION, reasons: [`The cluster has ${spellCount(size.value, 'node')}.`] };
   if (found.value === null) return { title: 'Searching for a history…', reasons: [] };
   const verdict = describeVerdict(found.value, size.value, read.value);
-  return outlook.value ? { ...verdict, reasons: [describeSafety(outlook.value, read.value)] } : verdict;
+  return outlook.value ? { ...verdict, reasons: [describeSafeEntries(outlook.value, read.value)] } : verdict;
 });
 
 const isBlocked = computed(() => library.running !== null && !library.isGivenLogsRunning);
@@ -52,7 +52,9 @@ function start(): void {
 
 <template>
   <LearnPage>
-    <div class="grid items-start gap-x-8 gap-y-6 @4xl:grid-cols-[17rem_minmax(0,1fr)]">
+    <div
+      class="grid items-start gap-x-6 gap-y-6 @3xl:grid-cols-[13.5rem_minmax(0,1fr)] @4xl:grid-cols-[17rem_minmax(0,1fr)]"
+    >
       <div>
         <label for="given-logs" class="mb-1.5 block text-t2">One log per line: the term of each entry.</label>
         <textarea

@@ -15,7 +15,7 @@ export function describeVoters({ candidates }: Outlook, node: number, labels: Lo
 }
 
 /** Says which entries are safe, and who could overwrite the others. */
-export function describeSafety(
+export function describeSafeEntries(
   { candidates, safe, conflicting, threat }: Outlook,
   labels: LogLabels,
 ): string {

@@ -1,5 +1,6 @@
 <script setup lang="ts">
-import { computed } from 'vue';
+import { useElementSize } from '@vueuse/core';
+import { computed, useTemplateRef } from 'vue';
 import { describeVoters, toNodeId } from '../../../src-main/api/index.ts';
 import type { BrokenRule, Outlook, PastedLogs } from '../../../src-main/api/index.ts';
 import { createPalette } from '../../../src-main/explain/drawing/palette.ts';
@@ -16,6 +17,16 @@ const indexes = computed(() => {
   return Array.from({ length: Math.max(...logs.map(({ length }) => length)) }, (_, at) => firstIndex + at);
 });
 
+const columns = computed(() => Math.max(1, indexes.value.length));
+
+/** In rem: the width of an entry, and that of a name and an answer together. */
+const WIDTHS = { entry: 1.625, rest: 18.5 };
+const { width } = useElementSize(useTemplateRef('frame'));
+/** An answer that does not fit beside its log goes below it, so that it needs no scrolling. */
+const isBeside = computed(
+  () => width.value / appearance.tokens.rem >= columns.value * WIDTHS.entry + WIDTHS.rest,
+);
+
 const rows = computed(() => {
   const { pasted, outlook } = props;
   const hues = assignTermHues(pasted.logs.flat());
@@ -31,28 +42,33 @@ const rows = computed(() => {
       return { term, isMarked, style: { background: fill, color: ink } };
     });
     const candidate = outlook?.candidates[node];
-    const votes = outlook && candidate ? describeVoters(outlook, node, pasted) : '';
-    return { id, name, isSafeRow, cells, canWin: candidate?.canWin, votes };
+    const answer = outlook &&
+      candidate && {
+        verdict: candidate.canWin ? 'Can win' : 'Cannot win',
+        tone: candidate.canWin ? 'text-t1' : 'text-t3',
+        votes: describeVoters(outlook, node, pasted),
+      };
+    return { id, name, isSafeRow, cells, answer };
   });
 });
 </script>
 
 <template>
-  <div class="overflow-x-auto" role="region" aria-label="The given logs" tabindex="0">
+  <div ref="frame" class="@container overflow-x-auto" role="region" aria-label="The given logs" tabindex="0">
     <table class="border-collapse">
       <thead v-if="indexes.length > 0" class="text-t2">
         <tr>
-          <th scope="row" class="pr-3 text-left font-normal">Index</th>
+          <th scope="row" class="sticky left-0 bg-(--page) pr-3 text-left font-normal">Index</th>
           <th v-for="index in indexes" :key="index" scope="col" class="mono px-px font-normal">
             {{ index }}
           </th>
         </tr>
       </thead>
-      <tbody>
-        <tr v-for="row in rows" :key="row.id" :class="row.isSafeRow && 'border-t border-line *:pt-1.5'">
+      <tbody v-for="row in rows" :key="row.id">
+        <tr :class="row.isSafeRow && 'border-t border-line *:pt-1.5'">
           <th
             scope="row"
-            class="sticky left-0 bg-(--page) py-0.5 pr-3 text-left font-semibold whitespace-nowrap"
+            class="sticky left-0 z-1 bg-(--page) py-0.5 pr-3 text-left font-semibold whitespace-nowrap"
           >
             {{ row.name }}
             <span v-if="row.name !== row.id" class="ml-0.5 font-normal text-t2">{{ row.id }}</span>
@@ -66,20 +82,22 @@ const rows = computed(() => {
               {{ cell.term }}
             </div>
           </td>
-          <td
-            v-if="row.cells.length < Math.max(1, indexes.length)"
-            :colspan="Math.max(1, indexes.length - row.cells.length)"
-            class="h-7 text-t2"
-          >
+          <td v-if="row.cells.length < columns" :colspan="columns - row.cells.length" class="h-7 text-t2">
             {{ row.cells.length === 0 ? 'empty' : '' }}
           </td>
-          <td v-if="row.votes" class="sticky right-0 bg-(--page) py-0.5 pl-4">
-            <div class="flex items-center gap-3">
-              <span class="w-[4.75rem] shrink-0 font-semibold" :class="!row.canWin && 'text-t3'">
-                {{ row.canWin ? 'Can win' : 'Cannot win' }}
-              </span>
-              <span class="min-w-40 leading-4 text-t2">{{ row.votes }}</span>
-            </div>
+          <template v-if="row.answer && isBeside">
+            <td class="px-3 font-semibold whitespace-nowrap" :class="row.answer.tone">
+              {{ row.answer.verdict }}
+            </td>
+            <td class="min-w-36 py-0.5 leading-4 text-t2">{{ row.answer.votes }}</td>
+          </template>
+        </tr>
+        <tr v-if="row.answer && !isBeside">
+          <td :colspan="columns + 1" class="pb-1.5">
+            <p class="sticky left-0 max-w-[100cqw] text-t2">
+              <span class="mr-2 font-semibold" :class="row.answer.tone">{{ row.answer.verdict }}</span>
+              {{ row.answer.votes }}
+            </p>
           </td>
         </tr>
       </tbody>

@@ -8,6 +8,7 @@ import {
   type GivenLogs,
   type LogLabels,
 } from '../given-logs.ts';
+import { checkLogs } from './check-logs.ts';
 import { PasteError, splitLines, type Line } from './lines.ts';
 import { readFirstIndex, readTerms, type ReadTerms } from './read-terms.ts';
 import { readRows, type Row } from './rows.ts';
@@ -61,6 +62,7 @@ function checkSize<Lines extends readonly Line[]>(lines: Lines): Lines {
 }
 
 function readLogs(selection: Selection): PastedLogs {
+  checkLogs(selection);
   const [first, second] = selection.skipped;
   // One line without a log may be a name that is still being typed.
   if (selection.logs.length === 0 && first && second)
@@ -142,7 +144,10 @@ function describeReading({ logs: rows, indexes, skipped }: Selection, { logs, pa
   const more = texts.length > QUOTES_MAX ? [pluralize(texts.length - QUOTES_MAX, 'more line')] : [];
   const details = [
     logs.length === 0 ? 'No log was found' : `Read as ${spellCount(logs.length, 'log')}`,
-    empty > 0 && (logs.length === 1 ? 'which is empty' : `${spellNumber(empty)} of them empty`),
+    empty > 0 &&
+      (logs.length === 1
+        ? 'which is empty'
+        : `${empty === logs.length ? 'all' : spellNumber(empty)} of them empty`),
     pairs && `with the term as the ${pairs.isIndexFirst ? 'second' : 'first'} number of each pair`,
     indexes[0] && `with the indexes from line ${indexes[0].number}`,
   ];

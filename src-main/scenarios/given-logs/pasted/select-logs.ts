@@ -1,4 +1,4 @@
-/** Decides for each row whether it is a log, the indexes of the entries, or text. If that is unclear, it refuses. */
+/** Decides for each row whether it is a log, the indexes of the entries, or text. */
 import { PasteError } from './lines.ts';
 import { ENTRY, hasOnlyEntries, isMarkedEmpty, type Row } from './rows.ts';
 import {
@@ -9,8 +9,6 @@ import {
   isNodeName,
   LOG_TITLE,
   NAME_TITLE,
-  NOT_ONE_NODE,
-  NUMBERED_NAME,
   ROLE_NAME,
   VARIABLE,
 } from './words.ts';
@@ -27,9 +25,7 @@ export function selectLogs(pasted: readonly Row[]): Selection {
   const indexes = rows.filter((row) => isRowOfIndexes(row, rows));
   const others = rows.filter((row) => !indexes.includes(row));
   const logs = others.filter((row) => isLog(row, others));
-  const skipped = others.filter((row) => !logs.includes(row));
-  checkNames(logs, skipped);
-  return { logs, indexes, skipped };
+  return { logs, indexes, skipped: others.filter((row) => !logs.includes(row)) };
 }
 
 /** In "Follower 1 5 8" and "Follower 2 5 6", the first numbers count the followers. */
@@ -92,7 +88,7 @@ function isBareName(row: Row, rows: readonly Row[]): boolean {
 function isRowOfIndexes(row: Row, rows: readonly Row[]): boolean {
   if (!hasOnlyEntries(row)) return false;
   if (INDEX_TITLE.test(row.name) || INDEX_TITLE.test(row.remark.replaceAll(/^\W+|\W+$/g, ''))) return true;
-  const others = rows.filter((one) => one !== row && hasOnlyEntries(one) && !isKnownText(one));
+  const others = listOtherLogs(row, rows);
   const isOutside =
     others.every(({ number }) => number > row.number) || others.every(({ number }) => number < row.number);
   const isTitle = NAME_TITLE.test(row.name) || others.every(({ name }) => name.startsWith(`${row.name} `));
@@ -109,86 +105,48 @@ function isRowOfIndexes(row: Row, rows: readonly Row[]): boolean {
 
 function isLog(row: Row, rows: readonly Row[]): boolean {
   const { name, words, hasColon } = row;
-  const numbers = words.filter((word) => ENTRY.test(word)).length;
-  if (VARIABLE.test(name) || (INDEX_TITLE.test(name) && numbers === 0)) return false;
-  const series = listSeries(row, rows).filter((one) => hasOnlyEntries(one) || isMarkedEmpty(one));
-  const isNamedLikeLog = !HEADING.test(name) && (ROLE_NAME.test(name) || series.length > 0);
-  const others = rows.filter((one) => one !== row && hasOnlyEntries(one) && !isKnownText(one));
+  if (VARIABLE.test(name)) return false;
+  const hasSeries = listSeries(row, rows).some((one) => hasOnlyEntries(one) || isMarkedEmpty(one));
+  const isNamedLikeLog = !isKnownText(row) && (hasSeries || ROLE_NAME.test(name));
+  const isNode = isNamedLikeLog || (!isKnownText(row) && isNodeName(name));
+  const others = listOtherLogs(row, rows);
   const isAmongNamed = others.some((other) => other.name !== '');
+  // A word alone is a heading, but `Bob:` and `S2` are empty logs.
   if (words.length === 0)
-    return name !== '' && isNamedLikeLog && isAmongNamed && (hasColon || getNamePattern(name) !== 'word');
+    return isNamedLikeLog && isAmongNamed && (hasColon || getNamePattern(name) !== 'word');
   if (isMarkedEmpty(row))
-    return (
-      name === '' ||
-      isNamedLikeLog ||
-      isNodeName(row.name) ||
-      (hasColon && !HEADING.test(name) && !name.includes(' '))
-    );
-  if (!hasOnlyEntries(row)) return mayBeFaultyLog(row, isNamedLikeLog, isAmongNamed);
-  if (name === '' || isNamedLikeLog || (isNodeName(row.name) && !HEADING.test(name))) return true;
-  if (
-    numbers === 1 &&
-    (!hasColon || !/^\d+$/.test(words.join('')) || isKnownText(row) || /^term$/i.test(name))
-  )
-    return others.length === 0 && !isKnownText(row) && !name.includes(' ');
-  if (HEADING.test(name) && !hasColon && others.length > 0) return false;
-  const isOdd = others.some(
+    return name === '' || isNode || (hasColon && !isKnownText(row) && !name.includes(' '));
+  if (!hasOnlyEntries(row)) return mayBeFaultyLog(row, isNode, isAmongNamed);
+  return name === '' || isNode || isOddlyNamedLog(row, others);
+}
+
+/** Judges a row of numbers whose name is like no other: it may be a log, or a heading such as "Aufgabe 3". */
+function isOddlyNamedLog(row: Row, others: readonly Row[]): boolean {
+  const { name, words, hasColon } = row;
+  const isSingle = words.filter((word) => ENTRY.test(word)).length === 1;
+  const isWord = !name.includes(' ');
+  if (isSingle && (isKnownText(row) || /^term$/i.test(name) || !/^\d+$/.test(words.join('')))) return false;
+  if (!hasColon && (isSingle || isKnownText(row))) return others.length === 0 && (isWord || !isSingle);
+  const isBesideSeries = others.some(
     (other) => /[#@]/.test(getNamePattern(other.name)) && listSeries(other, others).length > 0,
   );
-  if (isOdd && (!hasColon || name.includes(' ') || numbers === 1 || countsUp(words) || LOG_TITLE.test(name)))
-    throw new PasteError(
-      row.number,
-      `it is not clear whether “${name}” is a node. If so, name it like the others. If not, delete this line.`,
-    );
+  const isLikeLog = hasColon && isWord && !isSingle && !countsUp(words) && !LOG_TITLE.test(name);
+  if (isBesideSeries && !isLikeLog) throw new PasteError(row.number, describeUnclearName(name));
   return true;
 }
 
+export function describeUnclearName(name: string): string {
+  return `it is not clear whether “${name}” is a node. If so, name it like the others. If not, delete this line.`;
+}
+
 /** True if a row that has other words than terms should be refused as a log, instead of skipped as a sentence. */
-function mayBeFaultyLog(row: Row, isNamedLikeLog: boolean, isAmongNamed: boolean): boolean {
+function mayBeFaultyLog(row: Row, isNode: boolean, isAmongNamed: boolean): boolean {
   const { name, text, body, words, hasColon } = row;
   if (/\?\s*$/.test(text) && /\p{L}{3}/u.test(text) && !hasColon) return false;
   if (!isKnownText(row) && /(?<![\p{L}\d.])\d+[\s,;|]+\d+(?![\p{L}\d])/u.test(body)) return true;
   const isTerse = words.some((word) => ENTRY.test(word)) && !/\p{L}{3}/u.test(body);
   if (name === '') return isTerse && !isAmongNamed;
-  return (
-    (isNamedLikeLog || isNodeName(row.name)) &&
-    (hasColon ? !ROLE_NAME.test(name) || /(?<!\p{L})\d/u.test(body) : isTerse)
-  );
-}
-
-function checkNames(logs: readonly Row[], skipped: readonly Row[]): void {
-  const named = logs.filter(({ name }) => name !== '');
-  const unnamed = logs.find((row) => row.name === '' && hasOnlyEntries(row));
-  if (unnamed && named.some((row) => row !== logs[0]))
-    throw new PasteError(
-      unnamed.number,
-      'this line has no name, unlike the other logs. Give it one, join it to its log, or delete it.',
-    );
-  const repeated = named.find(
-    (row, at) =>
-      !/^(?:follower|candidate|log|terms?)$/i.test(row.name) &&
-      named.slice(0, at).some(({ name }) => name === row.name),
-  );
-  if (repeated)
-    throw new PasteError(
-      repeated.number,
-      `“${repeated.name}” appears a second time. Write one line for each node, with its whole log.`,
-    );
-  const other = named.find(({ name }) => NOT_ONE_NODE.test(name.replace(/ \(.*/, '')));
-  if (other)
-    throw new PasteError(
-      other.number,
-      `“${other.name}” is not one node. Write one line for each node, with its whole log.`,
-    );
-  for (const { number, text } of skipped) {
-    const name = NUMBERED_NAME.exec(text.trim())?.[0] ?? /^\s*(\p{L}\d+)\b/u.exec(text)?.[1] ?? '';
-    const series = named.filter((row) => getNamePattern(row.name) === getNamePattern(name));
-    if (series.length > 0 && !series.some((row) => row.name.startsWith(name)))
-      throw new PasteError(
-        number,
-        `“${name}” has no log. Write its terms, or “${name}: []” if its log is empty.`,
-      );
-  }
+  return isNode && (hasColon ? !ROLE_NAME.test(name) || /(?<!\p{L})\d/u.test(body) : isTerse);
 }
 
 /** Returns the other rows whose names differ from this one only in a number or a letter. */
@@ -203,6 +161,11 @@ function listSeries(row: Row, rows: readonly Row[]): Row[] {
       getNamePattern(other.name) === pattern &&
       (pattern !== 'word' || other.hasColon === row.hasColon),
   );
+}
+
+/** Returns the other rows that are probably logs with entries. */
+function listOtherLogs(row: Row, rows: readonly Row[]): Row[] {
+  return rows.filter((other) => other !== row && hasOnlyEntries(other) && !isKnownText(other));
 }
 
 function isKnownText({ name }: Row): boolean {

@@ -1,14 +1,6 @@
 /** Rewrites a table that has a header as one line for each log, in the form `name: entries`. */
 import { PasteError, type Line } from './lines.ts';
-import {
-  countsUp,
-  INDEX_TITLE,
-  isNodeName,
-  LOG_TITLE,
-  NAME_TITLE,
-  NUMBERED_NAME,
-  VARIABLE,
-} from './words.ts';
+import { countsUp, INDEX_TITLE, isNodeName, LOG_TITLE, NAME_TITLE, VARIABLE } from './words.ts';
 
 /** In a table with one of the first four borders, an empty cell keeps its place. */
 const BORDERS = [/\|/, /\t/, /;/, /,/, / {2,}/, / +/];
@@ -26,7 +18,7 @@ export function flattenTables(lines: readonly Line[]): Line[] {
   const flat: Line[] = [];
   for (let at = 0; at < lines.length; at++) {
     const table = findTable(lines, at);
-    const logs = table && (readColumns(table) ?? readRows(table));
+    const logs = table && (readLogsFromColumns(table) ?? readLogsFromRows(table));
     flat.push(...(logs ?? lines.slice(at, at + 1)));
     if (logs) at += table.rows.length;
   }
@@ -64,7 +56,7 @@ function splitCells(text: string, border: RegExp): string[] {
 }
 
 /** Reads a table that has one column for each node. */
-function readColumns({ header, titles, rows, isExact }: Table): Line[] | undefined {
+function readLogsFromColumns({ header, titles, rows, isExact }: Table): Line[] | undefined {
   const [corner = ''] = titles;
   const start = isNodeName(corner) && corner !== 'i' ? 0 : 1;
   const names = titles.slice(start, titles.findLastIndex(Boolean) + 1);
@@ -100,13 +92,17 @@ function readColumns({ header, titles, rows, isExact }: Table): Line[] | undefin
 }
 
 /** Reads a table that has one row for each node, and leaves out the columns that are not a part of the log. */
-function readRows(table: Table): Line[] | undefined {
+function readLogsFromRows(table: Table): Line[] | undefined {
   const { header, titles, rows, isExact } = table;
   const [corner = ''] = titles;
   const isHeader =
-    corner === '' || NAME_TITLE.test(corner) || INDEX_TITLE.test(corner) || hasOnlyWordsAboveNames(table);
+    (corner === '' && rows.some(({ cells: [name] }) => name)) ||
+    NAME_TITLE.test(corner) ||
+    INDEX_TITLE.test(corner) ||
+    hasOnlyWordsAboveNames(table);
   // "Server 1 2 3" is a log if there is also a "Server 2".
-  if (!isHeader || (!isExact && rows.some(({ text }) => isSameSeries(text, header.text)))) return undefined;
+  const isLog = !isExact && rows.some(({ cells: [name, next = ''] }) => name === corner && /^\d/.test(next));
+  if (!isHeader || isLog) return undefined;
   const { from, to, indexes } = findLogColumns(table);
   const hasUntitled = rows.some(({ cells }) =>
     cells.slice(1, from).some((cell, at) => cell && !titles[at + 1]),
@@ -135,17 +131,6 @@ function hasOnlyWordsAboveNames({ titles, rows, isExact }: Table): boolean {
 
 function isOnlyName(cell: string): boolean {
   return !/\d\D+\d|[:=]./.test(cell.replace(/\(.*\)/, ''));
-}
-
-function isSameSeries(text: string, other: string): boolean {
-  const [word, otherWord] = [text, other].map((one) =>
-    NUMBERED_NAME.exec(one.trim())?.[0].replace(/\d+/, ''),
-  );
-  return word !== undefined && word === otherWord && parseFirstNumber(text) !== parseFirstNumber(other);
-}
-
-function parseFirstNumber(text: string): string {
-  return /\d+/.exec(text)?.[0] ?? '';
 }
 
 /** `from` is -1 if the line is not a header. `to` is undefined if the log continues to the end of each row. */

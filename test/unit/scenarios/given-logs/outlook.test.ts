@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import {
   describeAssumptions,
-  describeSafety,
+  describeSafeEntries,
   describeVoters,
 } from '../../../../src-main/scenarios/given-logs/describe-outlook.ts';
 import { findOutlook } from '../../../../src-main/scenarios/given-logs/find-outlook.ts';
@@ -18,7 +18,7 @@ it('lets the top log, a, c and d of Figure 7 win, and calls indexes 1 to 9 safe'
     'It can get all seven votes.',
     'It can get only its own vote.',
   ]);
-  expect(describeSafety(outlook, labels)).toBe(
+  expect(describeSafeEntries(outlook, labels)).toBe(
     'Indexes 1 to 9 are safe to apply. a can win, and overwrite index 10 on top, c and d. The conflicting entries of e and f are not safe: any winner would overwrite them.',
   );
   expect(describeAssumptions(outlook)).toMatch(
@@ -46,12 +46,15 @@ it.each([
   ['1 / 1 / -', 'Index 1 is safe to apply. Every future leader has that entry.'],
   ['- / -', 'There are no entries to apply.'],
 ])('says what is safe in %s', (text, sentences) => {
-  expect(describeSafety(findOutlook(logsOf(text)), CLUSTER_LABELS)).toBe(sentences);
+  expect(describeSafeEntries(findOutlook(logsOf(text)), CLUSTER_LABELS)).toBe(sentences);
 });
 
 it('uses the indexes of a pasted table', () => {
   expect(
-    describeSafety(findOutlook(logsOf('1 1 1 4 / 1 1 3 / 1 1 3 / 1 2 / 1 1')), { names: [], firstIndex: 10 }),
+    describeSafeEntries(findOutlook(logsOf('1 1 1 4 / 1 1 3 / 1 1 3 / 1 2 / 1 1')), {
+      names: [],
+      firstIndex: 10,
+    }),
   ).toBe(
     'Only index 10 is safe to apply. n4 cannot win now, but n1 can win first, and send its log only up to index 12 to n2. Then n4 can win, and overwrite index 11 on n1, n2, n3 and n5.',
   );
