@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed } from 'vue';
+import { computed, useTemplateRef } from 'vue';
 import {
   describeAssumptions,
   describeLargerCluster,
@@ -19,6 +19,7 @@ import RunningNote from '../features/runs/RunningNote.vue';
 /** The page of Learn that answers an exam question about logs, and starts a cluster that has them. */
 const store = useGivenLogsStore();
 const library = useRunLibraryStore();
+const box = useTemplateRef('box');
 
 const QUESTION = 'Can these logs happen, who can win, and what is safe?';
 
@@ -43,6 +44,12 @@ const answer = computed<{ title: string; reasons: readonly string[] }>(() => {
 
 const isBlocked = computed(() => library.running !== null && !library.isGivenLogsRunning);
 
+function addEmptyLogs(): void {
+  store.addEmptyLogs();
+  // The button disappears, and the user may want to fill in the new logs.
+  box.value?.focus();
+}
+
 /** While the answers are hidden, the button must not give them away, so it is there for any logs. */
 function start(): void {
   if (read.value && store.found?.verdict === 'possible') void library.startGivenLogs(read.value.logs);
@@ -59,6 +66,7 @@ function start(): void {
         <label for="given-logs" class="mb-1.5 block text-t2">One log per line: the term of each entry.</label>
         <textarea
           id="given-logs"
+          ref="box"
           v-model="store.text"
           class="field mono block w-full !px-3 !py-2.5 leading-6"
           rows="9"
@@ -101,7 +109,7 @@ function start(): void {
                 ? 'Searching in larger clusters…'
                 : describeLargerCluster(store.largerSize, size)
             }}
-            <button v-if="store.largerSize" type="button" class="link" @click="store.addEmptyLogs()">
+            <button v-if="store.largerSize" type="button" class="link" @click="addEmptyLogs">
               Add {{ spellCount(store.largerSize - size, 'empty log') }}
             </button>
           </p>
@@ -133,7 +141,7 @@ function start(): void {
               Start this cluster
             </button>
             Its timers are stopped, so you choose who starts the next election.
-            <template v-if="read.firstIndex !== 1">Index {{ read.firstIndex }} becomes its index 1.</template>
+            <template v-if="read.firstIndex !== 1">In the cluster, the logs start at index 1.</template>
           </p>
           <ErrorMessage v-if="library.error" class="error-text" :text="library.error.text" />
         </template>

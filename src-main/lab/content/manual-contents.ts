@@ -32,7 +32,7 @@ const PARTS: Readonly<Record<string, readonly Chapter[]>> = {
     },
     {
       'given-logs':
-        'Check whether the logs of an exam question are possible, and find out who can be elected.',
+        'Check whether the logs of an exam question are possible, who can win, and which entries are safe.',
     },
     { teaching: 'Choose exercises for a workshop, hand them out and grade your students.' },
     {

@@ -40,12 +40,12 @@ export function describeVerdict(
     case 'not-found': {
       const obstacle =
         found.unelectedTerm === undefined
-          ? `No order of elections leaves ${nodes} with exactly these logs.`
-          : `No majority of ${nodes} could have elected the leader of term ${found.unelectedTerm}.`;
+          ? 'The search found no order of elections that leaves the nodes with exactly these logs.'
+          : `The search found no majority that could have elected the leader of term ${found.unelectedTerm}.`;
       return {
         title: `No history was found for these ${nodes}`,
         reasons: [
-          `${obstacle} The search allows up to ${HIDDEN_TERMS_MAX} further leaders whose entries are in none of the logs, so this is not a proof.`,
+          `${obstacle} It allows up to ${HIDDEN_TERMS_MAX} further leaders whose entries are in none of the logs, so this is not a proof.`,
         ],
       };
     }

@@ -5,13 +5,13 @@ import { nameNode, nameNodes, type LogLabels } from './given-logs.ts';
 
 /** Names the votes that a node can get. */
 export function describeVoters({ candidates }: Outlook, node: number, labels: LogLabels): string {
-  const voters = candidates[node]?.voters ?? [];
+  const { voters = [], canWin = false } = candidates[node] ?? {};
   if (voters.length === 0)
     return candidates.length === 1 ? 'It needs only its own vote.' : 'It can get only its own vote.';
   if (voters.length === candidates.length - 1)
     return `It can get ${voters.length === 1 ? 'both' : `all ${spellNumber(candidates.length)}`} votes.`;
   const names = [...voters.map((voter) => nameNode(labels, voter)), 'its own'];
-  return `It can get the votes of ${formatList(names)}.`;
+  return `It can get ${canWin ? '' : 'only '}the votes of ${formatList(names)}.`;
 }
 
 /** Says which entries are safe, and who could overwrite the others. */
@@ -26,7 +26,7 @@ export function describeSafeEntries(
     'or',
   );
   return [
-    `${describeSafeIndexes(safe.length, threat !== undefined, labels)}.`,
+    `In a cluster of ${spellNumber(candidates.length)}, ${describeSafeIndexes(safe.length, threat !== undefined, labels)}.`,
     threat
       ? describeThreat(threat, labels.firstIndex + safe.length, labels)
       : `Every future leader has ${safe.length === 1 ? 'that entry' : 'those entries'}.`,
@@ -38,23 +38,30 @@ export function describeSafeEntries(
 }
 
 export function describeAssumptions({ candidates: { length } }: Outlook): string {
-  const majority = spellCount(Math.floor(length / 2) + 1, 'vote');
-  return `This assumes a cluster of ${spellCount(length, 'node')}, in which a winner needs ${majority}. No leader is in office, and no message is in flight. Safe means that no other entry can ever be committed at that index. It does not mean committed.`;
+  return [
+    `A winner needs ${spellNumber(Math.floor(length / 2) + 1)} of ${spellCount(length, 'vote')}.`,
+    // Hardly any question is about a cluster of one or two.
+    length < 3 && 'If the cluster has more nodes, add their logs, because the answers can change.',
+    'The answers assume that no leader is in office and no message is in flight.',
+    'Safe means that no other entry can ever be committed at that index. It does not mean committed.',
+  ]
+    .filter(Boolean)
+    .join(' ');
 }
 
 function describeSafeIndexes(count: number, hasMore: boolean, { firstIndex }: LogLabels): string {
-  if (count === 0) return 'None of these entries is safe to apply';
-  if (count === 1) return `${hasMore ? 'Only index' : 'Index'} ${firstIndex} is safe to apply`;
-  return `Indexes ${firstIndex} ${count === 2 ? 'and' : 'to'} ${firstIndex + count - 1} are safe to apply`;
+  if (count === 0) return 'none of these entries is safe to apply';
+  if (count === 1) return `${hasMore ? 'only index' : 'index'} ${firstIndex} is safe to apply`;
+  return `indexes ${firstIndex} ${count === 2 ? 'and' : 'to'} ${firstIndex + count - 1} are safe to apply`;
 }
 
 function describeThreat(
-  { leader, holders, earlier, parts }: Threat,
+  { leader, mustAppend, holders, earlier, parts }: Threat,
   index: number,
   labels: LogLabels,
 ): string {
   const name = nameNode(labels, leader);
-  const harm = `overwrite index ${index} on ${nameNodes(labels, holders)}`;
+  const harm = `overwrite index ${index} of ${nameNodes(labels, holders)}${mustAppend ? ' with a new entry' : ''}`;
   if (earlier.length === 0) return `${name} can win, and ${harm}.`;
   const deliveries = [...Map.groupBy(parts, ({ length }) => length)].map(
     ([length, alike]) =>

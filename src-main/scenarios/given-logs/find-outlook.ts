@@ -18,6 +18,8 @@ export interface Outlook {
 export interface Threat {
   /** A node that lacks the entry and can be elected. */
   readonly leader: number;
+  /** True if its log ends before that index, so that it must append an entry to overwrite it. */
+  readonly mustAppend: boolean;
   /** The nodes that have the entry. */
   readonly holders: readonly number[];
   /** The nodes that must win before `leader` can. None of them can be left out. */
@@ -46,7 +48,11 @@ export function findOutlook(logs: GivenLogs): Outlook {
   if (unsafe === undefined || leader === undefined) return outlook;
   const earlier = findEarlierWinners(given, leaders, leader);
   const holders = nodes.filter((node) => isKeptBy(node, unsafe));
-  return { ...outlook, threat: { leader, holders, earlier, parts: findParts(tree, earlier, leader) } };
+  const mustAppend = given[leader] === safe;
+  return {
+    ...outlook,
+    threat: { leader, mustAppend, holders, earlier, parts: findParts(tree, earlier, leader) },
+  };
 }
 
 /** The number of votes that a candidate needs besides its own. */

@@ -33,8 +33,9 @@ inWindow('desktop', 'Start from given logs', (open) => {
       .waitFor();
     await expect.poll(() => page.getByText('Can win', { exact: true }).count()).toBe(0);
     await click('Add one empty log');
+    await expect.poll(() => box.evaluate((field) => field === document.activeElement)).toBe(true);
     await page
-      .getByText('Only index 10 is safe to apply. S1 can win, and overwrite index 11 on S2.')
+      .getByText('only index 10 is safe to apply. S1 can win, and overwrite index 11 of S2.')
       .waitFor();
 
     await click('Figure 7');
@@ -45,7 +46,7 @@ inWindow('desktop', 'Start from given logs', (open) => {
         .getByRole('rowheader')
         .allInnerTexts();
     await expect.poll(winners).toEqual(['top n1', '(a) n2', '(c) n4', '(d) n5']);
-    await page.getByText('Indexes 1 to 9 are safe to apply.').waitFor();
+    await page.getByText('In a cluster of seven, indexes 1 to 9 are safe to apply.').waitFor();
     await checkAllSizes(window, 'given-logs');
     await click('Hide the answers');
     await expect

@@ -46,11 +46,11 @@ function mayBeAnswer({ name, number }: Row, { logs, skipped }: Selection): boole
 }
 
 /** "Leader: 2" can mean that S2 is the leader. */
-function mayNameNode({ name, words, hasColon }: Row, logs: readonly Row[]): boolean {
+function mayNameNode({ name, words, text }: Row, logs: readonly Row[]): boolean {
   const [number, ...others] = words;
   const numbered = logs.filter((row) => !ROLE_NAME.test(row.name)).map((row) => /\d+/.exec(row.name)?.[0]);
   return (
-    hasColon &&
+    /[:=]/.test(text) &&
     ROLE_NAME.test(name) &&
     others.length === 0 &&
     number !== undefined &&

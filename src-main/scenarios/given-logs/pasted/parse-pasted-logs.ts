@@ -81,7 +81,7 @@ function readLogs(selection: Selection): PastedLogs {
     (_, at) => selection.logs.find(({ name }) => name === toNodeId(at)) ?? [],
   );
   const rows = byNode.length === selection.logs.length ? byNode : selection.logs;
-  const read = readTerms(rows);
+  const read = readTerms(rows, selection.indexes.length > 0);
   const firstIndex = readFirstIndex(selection.indexes) ?? read.pairs?.firstIndex;
   const doubt = rows.some(({ name }) => name !== '')
     ? ''
@@ -94,7 +94,7 @@ function readLogs(selection: Selection): PastedLogs {
   };
 }
 
-/** Returns names that can stand in a sentence. A name that several logs have is left out. */
+/** Returns names that can be used in a sentence. A name that several logs have is left out. */
 function listNames(rows: readonly Row[]): string[] {
   const names = rows.map(({ name }) =>
     shortenMiddle(name.replace(/^[a-z]$/, '($&)').replace(/ \(.*\)$/, ''), NAME_CHARS_MAX),

@@ -14,17 +14,20 @@ export interface ReadTerms {
 type Pair = readonly [string, string];
 
 const WORD_CHARS_MAX = 20;
+/** The least width of a cell, in spaces. */
+const CELL_WIDTH = 2;
 const BRACKETED_PAIR = /[(<[]\s*(\d+)[\s,;]+(\d+)\s*[)>\]]/g;
 const JOINED_PAIR = /(\d+)[./:@](\d+)/g;
 const ONLY_TERMS = 'Write only the term of each entry, as in “1 1 2”.';
 
-export function readTerms(rows: readonly Row[]): ReadTerms {
+export function readTerms(rows: readonly Row[], hasIndexes: boolean): ReadTerms {
   const filled = rows.filter(({ words }) => words.some((word) => !NO_ENTRY.test(word)));
   const pairs = rows.map(listPairs);
   const first = rows.find((_, at) => (pairs[at]?.length ?? 0) > 1);
   if (first && filled.every((row) => listPairs(row).length > 0)) return readPairs(rows, pairs, first);
-  // A dash after every name is punctuation. After only some names, it is a missing entry.
-  const hasDash = filled.every(({ name, words }) => name !== '' && /^\p{Pd}+$/u.test(words[0] ?? ''));
+  // A dash after every name is punctuation. After only some names, or below an index, it is a missing entry.
+  const hasDash =
+    !hasIndexes && filled.every(({ name, words }) => name !== '' && /^\p{Pd}+$/u.test(words[0] ?? ''));
   return {
     logs: rows.map((row) => {
       checkGroups(row);
@@ -32,9 +35,28 @@ export function readTerms(rows: readonly Row[]): ReadTerms {
         hasDash ? 1 : 0,
         row.words.findLastIndex((word) => !NO_ENTRY.test(word)) + 1,
       );
-      return toTerms(row, /\d *([\t|,;]) *\1[\s|,;]*\d/.test(row.body) ? ['_', ...words] : words);
+      return toTerms(row, hasEmptyCell(row, filled) ? ['_', ...words] : words);
     }),
   };
+}
+
+/** True if a cell between two entries is empty, or if the entries start further right than those of another log. */
+function hasEmptyCell(row: Row, filled: readonly Row[]): boolean {
+  if (/\d *([\t|,;]) *\1[\s|,;]*\d/.test(row.body)) return true;
+  const isDrawn = row.body.includes('|');
+  // After a shorter name, spaces and tabs may only align the entries.
+  const comparable = filled.filter(({ name }) => isDrawn || name.length === row.name.length);
+  return (
+    row.name !== '' &&
+    filled.includes(row) &&
+    comparable.some((other) => measureIndent(row) >= measureIndent(other) + CELL_WIDTH)
+  );
+}
+
+function measureIndent({ body }: Row): number {
+  const [indent = ''] = /^[\s|]*/.exec(body) ?? [];
+  const borders = indent.match(/[\t|]/g)?.length ?? 0;
+  return /[\t|]/.test(body) ? borders * CELL_WIDTH : indent.length;
 }
 
 /** Returns the pairs of a row that has nothing else. */
@@ -61,7 +83,7 @@ function readPairs(rows: readonly Row[], pairs: readonly (readonly Pair[])[], lo
   };
 }
 
-/** Refuses numbers that stand in groups, which may be several logs, or entries with more than a term. */
+/** Refuses groups of numbers, which may be several logs, or entries with more than a term. */
 function checkGroups({ number, body }: Row): void {
   const hasGroups = [/[()[\]{}<>]/, /[\t|;]/, /,/].some((border) => {
     const sizes = body.split(border).flatMap((part) => part.match(/\d+/g)?.length ?? []);

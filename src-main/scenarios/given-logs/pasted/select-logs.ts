@@ -91,7 +91,10 @@ function isRowOfIndexes(row: Row, rows: readonly Row[]): boolean {
   const others = listOtherLogs(row, rows);
   const isOutside =
     others.every(({ number }) => number > row.number) || others.every(({ number }) => number < row.number);
-  const isTitle = NAME_TITLE.test(row.name) || others.every(({ name }) => name.startsWith(`${row.name} `));
+  const isTitle =
+    NAME_TITLE.test(row.name) ||
+    (/^[ijkn]$/.test(row.name) && row.number < (others[0]?.number ?? 0)) ||
+    others.every(({ name }) => name.startsWith(`${row.name} `));
   return (
     countsUp(row.words) &&
     isOutside &&

@@ -34,7 +34,8 @@ function findTable(lines: readonly Line[], at: number): Table | undefined {
   const border = BORDERS[kind];
   if (header === undefined || border === undefined) return undefined;
   const isExact = kind < EXACT_BORDERS;
-  const split = (text: string): string[] => splitCells(isExact ? text : text.trim(), border);
+  const split = (text: string): string[] =>
+    splitCells(isExact ? text : text.trim().replace(/^(?:log|entry) (?=ind)/i, ''), border);
   const rows: Table['rows'][number][] = [];
   for (const line of lines.slice(at + 1)) {
     if (!/^[\s|]*\d+[\s|]*$/.test(line.text) && (!border.test(line.text) || /:\s*\[\]$/.test(line.text)))

@@ -13,37 +13,36 @@ it('lets the top log, a, c and d of Figure 7 win, and calls indexes 1 to 9 safe'
   const labels = { names: ['top', 'a', 'b', 'c', 'd', 'e', 'f'], firstIndex: 1 };
   const outlook = findOutlook(FIGURE_7);
   expect(labels.names.filter((_, node) => outlook.candidates[node]!.canWin)).toEqual(['top', 'a', 'c', 'd']);
-  expect([1, 4, 6].map((node) => describeVoters(outlook, node, labels))).toEqual([
+  expect([1, 2, 4, 6].map((node) => describeVoters(outlook, node, labels))).toEqual([
     'It can get the votes of b, e, f and its own.',
+    'It can get only the votes of f and its own.',
     'It can get all seven votes.',
     'It can get only its own vote.',
   ]);
   expect(describeSafeEntries(outlook, labels)).toBe(
-    'Indexes 1 to 9 are safe to apply. a can win, and overwrite index 10 on top, c and d. The conflicting entries of e and f are not safe: any winner would overwrite them.',
+    'In a cluster of seven, indexes 1 to 9 are safe to apply. a can win, and overwrite index 10 of top, c and d with a new entry. The conflicting entries of e and f are not safe: any winner would overwrite them.',
   );
-  expect(describeAssumptions(outlook)).toMatch(
-    /^This assumes a cluster of seven nodes, in which a winner needs four votes/,
-  );
+  expect(describeAssumptions(outlook)).toMatch(/^A winner needs four of seven votes\. The answers assume/);
 });
 
 it.each([
   [
     '1 2 2 4 / 1 3 / 1 2 2 / 1 / 1 2 2',
-    'Only index 1 is safe to apply. n2 can win, and overwrite index 2 on n1, n3 and n5.',
+    'In a cluster of five, only index 1 is safe to apply. n2 can win, and overwrite index 2 of n1, n3 and n5.',
   ],
   [
     '1 1 4 / 1 3 / 1 3 / 2 / 1',
-    'None of these entries is safe to apply. n4 cannot win now, but n1 can win first, and send its log only up to index 2 to n2. Then n4 can win, and overwrite index 1 on n1, n2, n3 and n5.',
+    'In a cluster of five, none of these entries is safe to apply. n4 cannot win now, but n1 can win first, and send its log only up to index 2 to n2. Then n4 can win, and overwrite index 1 of n1, n2, n3 and n5.',
   ],
   [
     '1 1 4 4 / 3 3 / 1 1 2 / 1 1 5 / 1 1 4 / 1 6 / 1 1 4 4',
-    'None of these entries is safe to apply. n2 cannot win now, but n1 and n6 can win first, and send only parts of their logs. Then n2 can win, and overwrite index 1 on n1, n3, n4, n5, n6 and n7.',
+    'In a cluster of seven, none of these entries is safe to apply. n2 cannot win now, but n1 and n6 can win first, and send only parts of their logs. Then n2 can win, and overwrite index 1 of n1, n3, n4, n5, n6 and n7.',
   ],
   [
     '5 6 7 / 5 8 / 5 8',
-    'Indexes 1 and 2 are safe to apply. Every future leader has those entries. The conflicting entries of n1 are not safe: n2 or n3 would overwrite them.',
+    'In a cluster of three, indexes 1 and 2 are safe to apply. Every future leader has those entries. The conflicting entries of n1 are not safe: n2 or n3 would overwrite them.',
   ],
-  ['1 / 1 / -', 'Index 1 is safe to apply. Every future leader has that entry.'],
+  ['1 / 1 / -', 'In a cluster of three, index 1 is safe to apply. Every future leader has that entry.'],
   ['- / -', 'There are no entries to apply.'],
 ])('says what is safe in %s', (text, sentences) => {
   expect(describeSafeEntries(findOutlook(logsOf(text)), CLUSTER_LABELS)).toBe(sentences);
@@ -56,6 +55,6 @@ it('uses the indexes of a pasted table', () => {
       firstIndex: 10,
     }),
   ).toBe(
-    'Only index 10 is safe to apply. n4 cannot win now, but n1 can win first, and send its log only up to index 12 to n2. Then n4 can win, and overwrite index 11 on n1, n2, n3 and n5.',
+    'In a cluster of five, only index 10 is safe to apply. n4 cannot win now, but n1 can win first, and send its log only up to index 12 to n2. Then n4 can win, and overwrite index 11 of n1, n2, n3 and n5.',
   );
 });

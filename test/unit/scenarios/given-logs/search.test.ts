@@ -103,8 +103,8 @@ describe('logs without a history', () => {
       'impossible',
       'so its entries follow the same entries in every log. But n2 and n3 differ at index 1.',
     ],
-    ['1 / 2 / 3', 'not-found', 'No majority of three nodes could have elected the leader of term 3.'],
-    ['1 3 / 1 4 / 2', 'not-found', 'No order of elections leaves three nodes with exactly these logs.'],
+    ['1 / 2 / 3', 'not-found', 'no majority that could have elected the leader of term 3.'],
+    ['1 3 / 1 4 / 2', 'not-found', 'no order of elections that leaves the nodes with exactly these logs.'],
   ])('%s are %s', (text, verdict, reason) => {
     const found = findHistory(logsOf(text));
     expect(found.verdict).toBe(verdict);
