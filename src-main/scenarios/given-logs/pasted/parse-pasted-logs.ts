@@ -50,7 +50,7 @@ export function appendEmptyLogs(text: string, { names }: PastedLogs, size: numbe
     .filter((name) => !names.includes(name));
   const lines = free
     .slice(0, size - names.length)
-    .map((name) => (names.some(Boolean) ? `${name}: []` : '[]'));
+    .map((name) => (names.every(Boolean) ? `${name}: []` : '[]'));
   return [text.replace(/[\r\n]+$/, ''), ...lines].join('\n');
 }
 

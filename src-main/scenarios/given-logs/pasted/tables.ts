@@ -109,14 +109,21 @@ function readLogsFromRows(table: Table): Line[] | undefined {
     cells.slice(1, from).some((cell, at) => cell && !titles[at + 1]),
   );
   if (from < 0 || hasUntitled) return undefined;
-  const head = indexes.length > 0 ? { ...header, text: joinCells('index', indexes) } : undefined;
+  // The titles become a comment, so that the user sees which columns were skipped.
+  const skipped = (indexes.length > 0 ? titles.slice(1).toSpliced(from - 1, indexes.length) : titles).filter(
+    Boolean,
+  );
+  const head = [
+    ...(indexes.length > 0 ? [joinCells('index', indexes)] : []),
+    ...(skipped.length > 0 ? [`# ${skipped.join(' | ')}`] : []),
+  ].map((text) => ({ ...header, text }));
   const isNumbered = NAME_TITLE.test(corner) && countsUp(rows.map(({ cells }) => cells[0] ?? ''));
   const logs = rows.map(({ number, text, cells }): Line => {
     const [name = ''] = cells;
     const hasName = isExact ? isOnlyName(name) : isNumbered || from > 1;
     return { number, text: hasName ? joinCells(name.replace(/:$/, ''), cells.slice(from, to)) : text };
   });
-  return [head ?? { ...header, text: `# ${titles.filter(Boolean).join(' | ')}` }, ...logs];
+  return [...head, ...logs];
 }
 
 /** Recognizes a header in any language. */

@@ -16,9 +16,9 @@ export const NODE_NAME = new RegExp(
   `^(?:(?:${NODE}|[snprf])[ _-]?#?\\d+|(?:${NODE}) \\p{L}\\d*|\\(?\\p{L}\\)?)(?: \\(.*\\))?$`,
   'iu',
 );
-/** A name for a position in the logs, or for a number of nodes that cannot be counted. */
+/** A name for a position in the logs, for a total, or for a number of nodes that cannot be counted. */
 export const NOT_ONE_NODE = new RegExp(
-  `^(?:index|entry|slot|term) ?\\d+$|\\b(?:(?:${NODE}|${ROLE}|other)s|rest|both|all)\\b|\\w ?[,&/] ?\\w`,
+  `^(?:index|entry|slot|term) ?\\d+$|\\b(?:(?:${NODE}|${ROLE}|other)s|rest|both|all|total|sum)\\b|\\w ?[,&/] ?\\w`,
   'i',
 );
 /** What may follow the entries of a log without brackets around it. */

@@ -170,6 +170,11 @@ it.each([
   ['index: 0 1\n1 1\n-', 0, 'Read as two logs, one of them empty, with the indexes from line 1.'],
   ['S1: 7.3\nS2: 7.3 8.3', 7, 'Read as two logs, with the term as the second number of each pair.'],
   ['Question 2\nS1: 1 2 (leader)\nS2: 1', 1, 'Read as two logs. “Question 2” and “(leader)” were skipped.'],
+  [
+    'Server,n/a,2,3\nS1,1,1,2\nS2,1,1,',
+    2,
+    'Read as two logs, with the indexes from line 1. “n/a” was skipped.',
+  ],
   ['1 2 3\n1 2\n1', 1, 'Read as three logs. Line 1 counts as a log, not as indexes.'],
   ['Server 1 2 3 4\nServer 2 2 3', 1, 'Read as two logs.'],
   ['\t5\t6\t7\n\t5\t8', 1, 'Read as two logs.'],
@@ -184,6 +189,7 @@ it.each([
   ['S1: 1\nS3: 1 2', 'S1: 1\nS3: 1 2\nS2: []'],
   ['leader 1\nfollower 1 2\n', 'leader 1\nfollower 1 2\nn3: []'],
   ['1\n1 2', '1\n1 2\n[]'],
+  ['leader: 1 1\n1 1', 'leader: 1 1\n1 1\n[]'],
 ])('adds an empty log to %j', (text, longer) => {
   expect(appendEmptyLogs(text, read(text), 3)).toBe(longer);
 });
@@ -214,6 +220,7 @@ it.each([
   ['S1: 1 4\nS2: 1\nWho can win?\na) 1, 2\nb) 2', 'Line 4: it is not clear whether “(a)” is a node.'],
   ['Leader: 2\nS1: 1 5\nS2: 1 5 8', 'Line 1: it is not clear whether “Leader” is a node.'],
   ['Leader: 1 2\nOther servers: 1', 'Line 2: “Other servers” is not one node.'],
+  ['Server,1,2\nS1,1,1\nS2,1,1\nTotal,2,2', 'Line 4: “Total” is not one node.'],
   ['Index 1: 1 1 1\nIndex 2: 1 1 2', 'Line 1: “Index 1” is not one node.'],
   ['index 1 2 4\nS1 1 1 1', 'Line 1: the indexes must count up by one'],
   ['1\t1\t1\t2\n2\t1\t1\n3\t1\t1\t2', 'a term or the number of a server'],
