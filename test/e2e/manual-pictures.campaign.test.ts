@@ -105,7 +105,7 @@ inWindow('browser', 'the screenshots of the manual', (open) => {
   }
 
   it('show given logs', async () => {
-    const { page } = await open({ size: { ...SIZE, height: 480 } });
+    const { page } = await open({ size: { ...SIZE, height: 504 } });
     await click(page, 'Learn');
     await click(page, 'Start from given logs');
     await page.getByRole('textbox').fill('Question 2\nS1: 1 2 2 4\nS2: 1 3\nS3: 1 2 2\nS4: 1\nS5: 1 2 2');
