@@ -104,15 +104,13 @@ function readLogsFromRows(table: Table): Line[] | undefined {
   // "Server 1 2 3" is a log if there is also a "Server 2".
   const isLog = !isExact && rows.some(({ cells: [name, next = ''] }) => name === corner && /^\d/.test(next));
   if (!isHeader || isLog) return undefined;
-  const { from, to, indexes } = findLogColumns(table);
+  const { from, to, indexes, wordTitles } = findLogColumns(table);
   const hasUntitled = rows.some(({ cells }) =>
     cells.slice(1, from).some((cell, at) => cell && !titles[at + 1]),
   );
   if (from < 0 || hasUntitled) return undefined;
   // The titles become a comment, so that the user sees which columns were skipped.
-  const skipped = (indexes.length > 0 ? titles.slice(1).toSpliced(from - 1, indexes.length) : titles).filter(
-    Boolean,
-  );
+  const skipped = indexes.length > 0 ? wordTitles : titles.filter(Boolean);
   const head = [
     ...(indexes.length > 0 ? [joinCells('index', indexes)] : []),
     ...(skipped.length > 0 ? [`# ${skipped.join(' | ')}`] : []),
@@ -146,6 +144,8 @@ function findLogColumns({ header, titles, isExact }: Table): {
   from: number;
   to: number | undefined;
   indexes: readonly string[];
+  /** The titles after the corner that are not indexes. */
+  wordTitles: readonly string[];
 } {
   const numbers = titles.map((title) => /^\D*(\d+)\D*$/.exec(title)?.[1] ?? '').with(0, '');
   const indexes = numbers.filter(Boolean);
@@ -156,8 +156,9 @@ function findLogColumns({ header, titles, isExact }: Table): {
   const from = countsUp(indexes) ? numbers.findIndex(Boolean) : indexes.length > 0 ? -1 : (log ?? -1);
   const to = titled.find((at) => at > from);
   const hasOtherColumns = titled.length > (indexes.length > 0 ? 0 : 1);
-  const mentionsState = titled.some((at) =>
-    [VARIABLE, LOG_TITLE, INDEX_TITLE].some((one) => one.test(titles[at] ?? '')),
+  const wordTitles = titled.map((at) => titles[at] ?? '');
+  const mentionsState = wordTitles.some((title) =>
+    [VARIABLE, LOG_TITLE, INDEX_TITLE].some((one) => one.test(title)),
   );
   const isClear = from >= 0 && (isExact || (to === undefined && / {2}/.test(header.text)));
   if (hasOtherColumns && (isExact || mentionsState) && !isClear)
@@ -165,7 +166,7 @@ function findLogColumns({ header, titles, isExact }: Table): {
       header.number,
       'it is not clear which columns hold the logs. Write one log per line, with only the term of each entry.',
     );
-  return { from: hasOtherColumns && !isClear ? -1 : from, to, indexes };
+  return { from: hasOtherColumns && !isClear ? -1 : from, to, indexes, wordTitles };
 }
 
 function joinCells(name: string, cells: readonly string[]): string {
