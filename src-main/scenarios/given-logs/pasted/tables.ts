@@ -160,7 +160,8 @@ function findLogColumns({ header, titles, isExact }: Table): {
   const mentionsState = wordTitles.some((title) =>
     [VARIABLE, LOG_TITLE, INDEX_TITLE].some((one) => one.test(title)),
   );
-  const isClear = from >= 0 && (isExact || (to === undefined && / {2}/.test(header.text)));
+  const isInterrupted = to !== undefined && numbers.slice(to).some(Boolean);
+  const isClear = from >= 0 && !isInterrupted && (isExact || (to === undefined && / {2}/.test(header.text)));
   if (hasOtherColumns && (isExact || mentionsState) && !isClear)
     throw new PasteError(
       header.number,

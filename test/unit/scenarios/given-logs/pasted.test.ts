@@ -226,6 +226,7 @@ it.each([
   ['1\t1\t1\t2\n2\t1\t1\n3\t1\t1\t2', 'a term or the number of a server'],
   ['1 2 3\n1 1 2\n1 1', 'Line 1: these numbers may be terms or indexes.'],
   ['Server | lastLogTerm | lastLogIndex\nS1 | 2 | 3', 'Line 1: it is not clear which columns hold the logs.'],
+  ['Server,1,Term,2\nS1,1,4,1\nS2,1,4,2', 'Line 1: it is not clear which columns hold the logs.'],
   ['S1 S2 S3\n1 1 1\n2   2', 'Line 3: it is not clear which column each term belongs to.'],
   ['one line of text\nand another', 'Line 1: no log was found'],
   ['1 '.repeat(51), 'this log has 51 entries, but the limit is 50.'],
