@@ -153,6 +153,8 @@ describe.each(['paxos', 'basic-paxos'] as const)('a fork of a %s run on real pro
       });
       const dead = restoration.nodes.find(({ status }) => status === 'down')?.id ?? '';
       expect(cluster.node(dead).alive).toBe(false);
+      // A reply can arrive before the snapshot that shows the nodes running.
+      for (const id of up) await forked.node(id, ({ status }) => status === 'running');
       againNs = live.latest?.atNs ?? 0;
       await cluster.restart(dead);
       const committed = restoration.committed?.index ?? Infinity;
