@@ -1,7 +1,22 @@
 /** Names grid points in charts and sentences. */
-import type { GridPointResults } from './results.ts';
+import type { ExperimentResults, GridPointResults } from './results.ts';
 
 type Labelled = Pick<GridPointResults, 'labels'>;
+
+/** Returns the noun that the experiment file gives to a parameter, or else its name in the grid. */
+export function nameParameter(parameter: string, names: ExperimentResults['names']): string {
+  return (Object.hasOwn(names, parameter) && names[parameter]) || parameter;
+}
+
+/** Returns the same labels under the nouns of their parameters. */
+export function renameLabels(
+  labels: Labelled['labels'],
+  names: ExperimentResults['names'],
+): Labelled['labels'] {
+  return Object.fromEntries(
+    Object.entries(labels).map(([parameter, value]) => [nameParameter(parameter, names), value]),
+  );
+}
 
 /** Returns the title of a grid point in a chart, such as `150–300 ms` for a timeout range. */
 export function formatGridPointTitle({ labels }: Labelled): string {

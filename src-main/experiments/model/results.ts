@@ -190,6 +190,8 @@ export interface MeasureStatistics {
   readonly intervals: Readonly<Record<string, ConfidenceInterval>>;
   readonly max: number | null;
   readonly mean: number | null;
+  /** Only for a measure in `TRIAL_EVENTS`: the number of trials with a value above 0. */
+  readonly affected?: number;
   /** Only for a latency: the mean fraction of a trial's writes, or reads, that got no answer. Null if it is unknown. */
   readonly unansweredShare?: number | null;
   /** Set if the median trial's latency has a material wait for a free client. The two parts add up to that latency. */
@@ -350,6 +352,8 @@ export interface ExperimentResults extends ExperimentRunSummary, ResultChanges {
   readonly quantiles: readonly number[];
   /** The reported measures. The first one is the primary measure. */
   readonly measures: readonly MeasureTitleAndUnit[];
+  /** The nouns that the file gives to its parameters and measures. The titles in `measures` already use them. */
+  readonly names: Readonly<Record<string, string>>;
   /** The results of each grid point (parameter combination) that has at least one trial. */
   readonly points: readonly GridPointResults[];
   /** What the experiment found, keyed by measure. The first sentence is the main finding. */

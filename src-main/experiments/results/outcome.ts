@@ -1,4 +1,5 @@
 /** Computes an experiment's outcome from its results file alone, since its source files may have changed. */
+import { capitalize } from '../../text/words.ts';
 import type {
   MeasureTitleAndUnit,
   GridPointResults,
@@ -83,6 +84,7 @@ export function computeExperimentResults(
     description,
     seed,
     quantiles,
+    names: experiment.names,
     points,
     conclusions: byMeasure('sentences'),
     clientNotes: byMeasure('clientNotes'),
@@ -99,22 +101,24 @@ export function computeExperimentResults(
 
 export function getMeasureSummary(
   id: string,
-  { points }: Pick<ExperimentOutline, 'points'>,
+  { points, names }: Pick<ExperimentOutline, 'points' | 'names'>,
 ): MeasureTitleAndUnit {
-  const { title = id, groupTitle, unit = 'count' } = MEASURES_BY_ID.get(id) ?? {};
+  const { title: builtIn = id, groupTitle, unit = 'count' } = MEASURES_BY_ID.get(id) ?? {};
+  const name = names[id];
+  const title = name === undefined ? builtIn : capitalize(name);
   const kind = LATENCY_MEASURES.get(id)?.kind;
   if (kind === undefined) return { id, title, unit };
   const hasGroups = points.some(({ text }) => readScenarioNames(text).cluster.groups !== undefined);
   return {
     id,
-    title: (hasGroups && groupTitle) || title,
+    title: (hasGroups && name === undefined && groupTitle) || title,
     unit,
     latency: { of: kind, omitsUnanswered: hasGroups },
   };
 }
 
 export function listMeasureSummaries(
-  experiment: Pick<ExperimentOutline, 'measures' | 'points'>,
+  experiment: Pick<ExperimentOutline, 'measures' | 'points' | 'names'>,
 ): MeasureTitleAndUnit[] {
   return experiment.measures.map((id) => getMeasureSummary(id, experiment));
 }

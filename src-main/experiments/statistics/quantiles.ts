@@ -1,9 +1,9 @@
-/**
- * Confidence intervals of quantiles. A trial that timed out has the value Infinity, so it sorts last.
- * A quantile that equals Infinity is treated as unknown.
- */
+/** Statistics of sorted values. For trials that may have timed out, use `sample.ts`. */
 import { quantile, countLeading } from '../../runtime/quantile.ts';
 import { computeBinomialUpperTail, type Interval } from './binomial.ts';
+
+/** The probability that a 95% interval misses on one given side. */
+export const INTERVAL_TAIL = 0.025;
 
 /**
  * Returns the minimum sample size for a meaningful estimate of a quantile, such as 100 for the 99th
@@ -16,20 +16,15 @@ export function getMinSampleSize(share: number): number {
 
 /**
  * Returns an interval between two order statistics that contains the true quantile with a probability of at least
- * `confidence`, for any distribution. The j-th smallest value is below the quantile if at least j values are, and
+ * 95%, for any distribution. The j-th smallest value is below the quantile if at least j values are, and
  * their number is binomial. An end is infinite if the sample is too small to bound the quantile on that side.
  */
-export function computeQuantileInterval(
-  sorted: ArrayLike<number>,
-  share: number,
-  confidence: number = 0.95,
-): Interval {
+export function computeQuantileInterval(sorted: ArrayLike<number>, share: number): Interval {
   const count = sorted.length;
   if (count === 0) return { low: Number.NaN, high: Number.NaN };
-  const tail = (1 - confidence) / 2;
   /** Returns the highest rank, counted from one end, that is a bound with enough confidence, or 0 if none is. */
   const findRank = (shareBeyond: number): number =>
-    countLeading(count, (at) => computeBinomialUpperTail(count, shareBeyond, at + 1) >= 1 - tail);
+    countLeading(count, (at) => computeBinomialUpperTail(count, shareBeyond, at + 1) >= 1 - INTERVAL_TAIL);
   return {
     low: sorted[findRank(share) - 1] ?? -Infinity,
     high: sorted[count - findRank(1 - share)] ?? Infinity,

@@ -99,6 +99,17 @@ export const experimentFieldsSchema = z.strictObject({
   engine: z.enum(ENGINES, `the engine must be ${ENGINES.join(' or ')}`).default('simulation'),
   /** The measures to report. The first one is the primary measure. */
   measures: z.array(measureNameSchema).min(1, 'at least one measure is required').max(MEASURES_BY_ID.size),
+  /** The nouns by which the results call parameters and measures, such as `{ fsync: disk sync time }`. */
+  names: z
+    .record(
+      z.string(),
+      z
+        .string('expected a noun, such as "disk sync time"')
+        .trim()
+        .regex(/^\P{Cc}{1,40}$/u, 'a name must be one line of 1 to 40 characters'),
+      'expected a mapping such as { fsync: disk sync time }',
+    )
+    .default({}),
   /** Checks the safety rules in every trial, whatever the scenario expects. */
   checkRules: z.boolean('expected true or false').optional(),
   /** The quantiles to report, in percent. */

@@ -8,6 +8,7 @@ import type {
   TrialChecks,
   GridPointResults,
 } from '../model/results.ts';
+import { TRIAL_EVENTS } from '../model/trial-events.ts';
 import { computeDistanceToQuantiles } from '../statistics/distributions.ts';
 import { mean, computeQuantileInterval } from '../statistics/quantiles.ts';
 import { BaselineGridPointTrials } from './comparison.ts';
@@ -76,7 +77,11 @@ export function summarizeGridPoint(
   const without = trials.filter(({ readings }) => (readings[first] ?? null) === null);
   const figures = measures.map((id) => {
     const comparison = against?.compare(trials, id) ?? null;
-    const statistics = computeStatistics(getSortedMeasureValues(trials, id), quantiles);
+    const sorted = getSortedMeasureValues(trials, id);
+    const statistics = {
+      ...computeStatistics(sorted, quantiles),
+      ...(TRIAL_EVENTS.has(id) && { affected: sorted.filter((value) => value > 0).length }),
+    };
     return [
       id,
       { ...statistics, ...summarizeUnanswered(trials, id), ...summarizeLatencyParts(trials, id), comparison },

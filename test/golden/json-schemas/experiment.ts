@@ -19,6 +19,8 @@ export const EXPERIMENT_FIELD_DOCS: Readonly<
   trials:
     'The number of trials per configuration. `{ atMost: 1000, medianWithin: 0.05 }` continues until the median of the first measure is known to within 5%.',
   measures: 'The measures to collect from every trial. The first one is the primary measure.',
+  names:
+    'The nouns by which the results call parameters and measures, such as `{ fsync: disk sync time, leaderless: failover }`.',
   checkRules: 'With `true`, every trial checks the safety rules. A simulated trial needs no trace for that.',
   engine: '`simulation` or `process`.',
   seed: 'The seed of the first trial. Later trials use consecutive seeds, and all configurations use the same seeds.',
