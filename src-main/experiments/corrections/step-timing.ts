@@ -4,6 +4,7 @@
  */
 import type { Condition } from '../../scenarios/language/condition.ts';
 import { listNodesInFault } from '../../scenarios/language/faults.ts';
+import { isRoleTarget } from '../../scenarios/language/names.ts';
 import {
   changesMembership,
   flattenSteps,
@@ -103,14 +104,10 @@ function waitsForLeader(step: ScenarioStep): boolean {
   const nodes = [put, get, cas, step.delete].map((call) => call?.node);
   const targets = [snapshot, campaign, forgetLeader, copyDisk, release?.on, release?.from, ...nodes];
   return (
-    [...targets, ...(draft ? listNodesInFault(draft) : [])].some(isRole) ||
+    [...targets, ...(draft ? listNodesInFault(draft) : [])].some(isRoleTarget) ||
     changesMembership(step) ||
     (step.transfer ?? step.leave ?? step.replace ?? step.nemesis ?? step.stable) !== undefined
   );
-}
-
-function isRole(target: string | undefined): boolean {
-  return target === 'leader' || target === 'follower' || target === 'followers';
 }
 
 /** True if later conditions still count the events since the action before this step. */

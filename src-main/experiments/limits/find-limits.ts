@@ -1,4 +1,5 @@
 /** Finds the limits that one measure of an experiment depends on. */
+import { isFollowerTarget } from '../../scenarios/language/names.ts';
 import { profileHasLimit, type SimulationLimitId } from '../../trace/wording/simulation-limits.ts';
 import { getOperationKind } from '../measures/latency-measures.ts';
 import { groupIntoSweeps } from '../model/grid-sweeps.ts';
@@ -159,7 +160,7 @@ function treatsNodesDifferently({ cluster, steps }: ScenarioFacts): boolean {
 function mayStopLeader({ steps }: ScenarioFacts): boolean {
   return steps.some(({ stop }, at) => {
     const target = toFields(stop)['node'] ?? stop;
-    if (target === undefined || target === 'follower' || target === 'followers') return false;
+    if (typeof target !== 'string' || isFollowerTarget(target)) return false;
     const successor = steps.slice(0, at).findLast(({ transfer }) => transfer !== undefined)?.['transfer'];
     return successor === undefined || [successor, 'leader', 'all', 'random'].includes(target);
   });

@@ -6,6 +6,7 @@
 import { withDefaultReplicationOptions } from '../../consensus/log-options.ts';
 import type { ProtocolOptions } from '../../consensus/protocols.ts';
 import { listNodesInFault, type FaultFieldName } from '../../scenarios/language/faults.ts';
+import { parseFollowerCount, type NodeTarget } from '../../scenarios/language/names.ts';
 import {
   getClientCallName,
   flattenSteps,
@@ -39,13 +40,15 @@ export function checkScenarioDisruptsLeader({ steps, cluster }: Scenario): strin
   if (all.some((step) => DEPOSING.some((field) => step[field] !== undefined))) return undefined;
   const faults = all.map(getStepFault).filter((fault) => fault !== undefined);
   const followers = ['follower', ...all.flatMap(namesOfFollowers)];
+  const isAtMostOneFollower = (target: NodeTarget): boolean =>
+    followers.includes(target) || (parseFollowerCount(target) ?? Infinity) <= 1;
   const options = optionsOf(cluster);
   const { checkQuorum } = withDefaultReplicationOptions(options);
   // With PreVote and CheckQuorum, nodes that still hear from the leader reject a disruptive follower.
   const isSticky = 'preVote' in options && options.preVote && checkQuorum;
   const harmless = faults.filter(({ field, draft }) => {
     const targets = listNodesInFault(draft);
-    const isOnFollower = targets.length > 0 && targets.every((target) => followers.includes(target));
+    const isOnFollower = targets.length > 0 && targets.every(isAtMostOneFollower);
     return HARMLESS.includes(field) || (isOnFollower && (isSticky || SILENT.includes(field)));
   });
   if (harmless.length < faults.length) return undefined;

@@ -19,7 +19,7 @@ import {
   signedDurationSchema,
   positiveDurationSchema,
 } from './amounts.ts';
-import { linkSelectorSchema, type LinkSelector } from './links.ts';
+import { linkSelectorSchema, listLinkEnds, type LinkSelector } from './links.ts';
 import { faultTargetSchema, nodeNameSchema, singleNodeTargetSchema, type NodeTarget } from './names.ts';
 
 type WithoutLinks<F> = F extends LinkFault ? Omit<F, 'links'> : never;
@@ -69,7 +69,7 @@ function onNode(node: NodeTarget, fault: NodeFaultParameters): UnresolvedFault {
 
 /** A member of a partition group. `rest` means all nodes that are in no other group. */
 const grouped = z.union([z.literal('rest'), faultTargetSchema], {
-  error: 'a group may contain leader, follower, followers, random, rest or nodes such as n2',
+  error: 'a group may contain leader, follower, followers, 2 followers, random, rest or nodes such as n2',
 });
 const groups = z
   .array(z.array(grouped).min(1, 'a group needs at least one node').max(GROUP_NODES_MAX))
@@ -311,11 +311,9 @@ export const FAULT_FIELDS = Object.keys(FAULT_SCHEMAS) as readonly FaultFieldNam
 
 /** Returns the nodes that a fault refers to, so that their existence can be validated. */
 export function listNodesInFault(draft: UnresolvedFault): readonly NodeTarget[] {
-  const ofLinks = (choices: readonly LinkSelector[]): NodeTarget[] =>
-    choices.flatMap(({ from, to }) => [from, to].filter((end) => end !== undefined));
   switch (draft.kind) {
     case 'links':
-      return ofLinks(draft.on);
+      return listLinkEnds(draft.on);
     case 'node':
       return [draft.node];
     case 'regions':
@@ -330,7 +328,7 @@ export function listNodesInFault(draft: UnresolvedFault): readonly NodeTarget[] 
       if ('isolate' in shape) return [shape.isolate];
       if ('oneWay' in shape) return [shape.oneWay.from, shape.oneWay.to];
       if ('bridge' in shape) return [shape.bridge];
-      return 'links' in shape ? ofLinks(shape.links) : [];
+      return 'links' in shape ? listLinkEnds(shape.links) : [];
     }
   }
 }

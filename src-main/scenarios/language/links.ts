@@ -7,7 +7,7 @@ import type { NodeId } from '../../consensus/replica.ts';
 import { listAllLinks, listLinksBetween } from '../../trace/model/faults/links.ts';
 import type { LinkName } from '../../trace/model/faults/fault.ts';
 import { NODE_NAME_SOURCE } from '../../trace/model/node-names.ts';
-import type { NodeTarget } from './names.ts';
+import { COUNTED_FOLLOWERS_SOURCE, type NodeTarget } from './names.ts';
 import { correctPhrase, listWords, reportFlaw } from '../problems/flaw.ts';
 
 /**
@@ -20,7 +20,7 @@ export interface LinkSelector {
   readonly both: boolean;
 }
 
-const NODE = String.raw`(leader|followers?|${NODE_NAME_SOURCE}|\$[a-z][a-z0-9-]*)`;
+const NODE = String.raw`(leader|followers?|${COUNTED_FOLLOWERS_SOURCE}|${NODE_NAME_SOURCE}|\$[a-z][a-z0-9-]*)`;
 const PHRASES: readonly [RegExp, (ends: readonly string[]) => LinkSelector][] = [
   [/^all$/, () => ({ both: false })],
   [new RegExp(`^from ${NODE}$`), ([from = '']) => ({ from, both: false })],
@@ -60,6 +60,11 @@ export const linkSelectorSchema = z
       return [];
     }),
   );
+
+/** Returns the node references in the selectors. */
+export function listLinkEnds(choices: readonly LinkSelector[]): NodeTarget[] {
+  return choices.flatMap(({ from, to }) => [from, to].filter((end) => end !== undefined));
+}
 
 /** Parses a link selector. Returns an error message if it is invalid. */
 function readLinks(text: string): LinkSelector | string {

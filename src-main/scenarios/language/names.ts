@@ -27,6 +27,25 @@ export const nodeAliasSchema = z
 const NODES = new RegExp(String.raw`^(${NODE_NAME_SOURCE}|\$[a-z][a-z0-9-]{0,30})$`);
 const oneNode = z.string().regex(NODES, { error: EXPECTED_NODE_NAME, abort: true });
 
+/** Matches a number of different followers, such as `2 followers`. */
+export const COUNTED_FOLLOWERS_SOURCE = String.raw`\d{1,3} followers?`;
+const COUNTED_FOLLOWERS = new RegExp(`^${COUNTED_FOLLOWERS_SOURCE}$`);
+const countedFollowers = z.string().regex(COUNTED_FOLLOWERS, { abort: true });
+
+/** Returns the number in a target such as `2 followers`, or undefined for any other target. */
+export function parseFollowerCount(target: NodeTarget): number | undefined {
+  return COUNTED_FOLLOWERS.test(target) ? Number.parseInt(target, 10) : undefined;
+}
+
+export function isFollowerTarget(target: NodeTarget): boolean {
+  return target === 'follower' || target === 'followers' || COUNTED_FOLLOWERS.test(target);
+}
+
+/** True if the target can be resolved only while there is a leader. */
+export function isRoleTarget(target: NodeTarget | undefined): boolean {
+  return target !== undefined && (target === 'leader' || isFollowerTarget(target));
+}
+
 /**
  * The target of `resume` or `restart`. `leader`, `follower`, `killed` and `paused` are resolved when the step
  * runs.
@@ -43,9 +62,9 @@ export function createProcessTargetSchema(all: 'killed' | 'paused') {
 
 /** The target of a fault. `random` picks any running node. */
 export const faultTargetSchema = z.union(
-  [z.enum(['leader', 'follower', 'followers', 'random', 'all']), oneNode],
+  [z.enum(['leader', 'follower', 'followers', 'random', 'all']), oneNode, countedFollowers],
   {
-    error: 'the target must be leader, follower, followers, random, all or a node such as n2',
+    error: 'the target must be leader, follower, followers, 2 followers, random, all or a node such as n2',
   },
 );
 
@@ -69,9 +88,12 @@ export const aliasTargetSchema = z.union(
   },
 );
 
-export const multiNodeTargetSchema = z.union([z.enum(['leader', 'follower', 'followers', 'all']), oneNode], {
-  error: 'the target must be leader, follower, all or a node such as n2',
-});
+export const multiNodeTargetSchema = z.union(
+  [z.enum(['leader', 'follower', 'followers', 'all']), oneNode, countedFollowers],
+  {
+    error: 'the target must be leader, follower, all or a node such as n2',
+  },
+);
 
 export const transferTargetSchema = z.union([z.literal('follower'), oneNode], {
   error: 'the new leader must be follower or a node such as n2',
@@ -80,23 +102,11 @@ export const transferTargetSchema = z.union([z.literal('follower'), oneNode], {
 /** A node reference: a node id such as `n2`, an alias such as `$old`, or a keyword such as `leader`. */
 export type NodeTarget = string;
 
-const WORDS = [
-  'leader',
-  'follower',
-  'followers',
-  'random',
-  'all',
-  'killed',
-  'paused',
-  'any',
-  'rest',
-  'other',
-  ...HEALTHY_TARGETS,
-];
+const WORDS = ['leader', 'random', 'all', 'killed', 'paused', 'any', 'rest', 'other', ...HEALTHY_TARGETS];
 
 /** True if the target is a node id or an alias, as opposed to a keyword such as `leader`. */
 export function isIdOrAlias(target: NodeTarget): boolean {
-  return !WORDS.includes(target);
+  return !WORDS.includes(target) && !isFollowerTarget(target);
 }
 
 /** Matches the node aliases in a sentence. */

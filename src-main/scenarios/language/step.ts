@@ -242,7 +242,7 @@ const block: z.ZodType<ScenarioStep[]> = z.lazy(() =>
 const blocks = {
   repeat: z
     .strictObject({
-      times: z.int(createRangeErrorOptions('a number of times')).min(1).max(10_000).optional(),
+      times: z.int(createRangeErrorOptions('a number of times')).min(0).max(10_000).optional(),
       for: durationSchema.optional(),
       /**
        * The interval between the starts of two iterations of the block. An iteration that takes longer delays

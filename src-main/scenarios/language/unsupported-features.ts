@@ -12,6 +12,7 @@ import {
 import type { ParsedCondition, Condition } from './condition.ts';
 import { listNodeReferencesInStep } from './validate-steps.ts';
 import { appliesToProtocol, type Expectation } from './expectation.ts';
+import { isRoleTarget } from './names.ts';
 import { explainUnmetNeed, explainUnobservableCondition } from './needed-coverage.ts';
 import type { Coverage } from '../../trace/model/coverage/coverage.ts';
 import type { NemesisActionKind } from './nemesis.ts';
@@ -218,8 +219,7 @@ function flawOfStep(protocol: ProtocolId, step: ScenarioStep): UnsupportedFeatur
   );
 }
 
-/** Targets and expectations that require a protocol with a leader. */
-const LEADER_TARGETS: readonly (string | undefined)[] = ['leader', 'follower', 'followers'];
+/** The expectations that require a protocol with a leader. */
 const LEADER_EXPECTATIONS = [
   'leader',
   'leaderWithin',
@@ -228,8 +228,7 @@ const LEADER_EXPECTATIONS = [
 
 function flawOfLeader(protocol: ProtocolId, step: ScenarioStep): UnsupportedFeature | undefined {
   if (!isLeaderlessProtocol(protocol)) return undefined;
-  const [field, word] =
-    listNodeReferencesInStep(step).find(([, name]) => LEADER_TARGETS.includes(name)) ?? [];
+  const [field, word] = listNodeReferencesInStep(step).find(([, name]) => isRoleTarget(name)) ?? [];
   if (field === undefined) return undefined;
   const message = `${getProtocolName(protocol)} has no leader, so "${word}" is not a valid target; name a node, such as n1`;
   return { path: [field], message };

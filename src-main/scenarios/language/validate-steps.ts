@@ -13,7 +13,7 @@ import type { Configuration, MembershipChange, NodeId } from '../../consensus/re
 import { listFaultsInCondition, listNodesInCondition, type Condition } from './condition.ts';
 import { isWholeRunExpectation, type Expectation } from './expectation.ts';
 import { listNodesInFault } from './faults.ts';
-import { ALIASES_IN_TEXT, isIdOrAlias, type NodeTarget } from './names.ts';
+import { ALIASES_IN_TEXT, isIdOrAlias, parseFollowerCount, type NodeTarget } from './names.ts';
 import {
   getClientCallName,
   MEMBERSHIP_FIELDS,
@@ -205,7 +205,14 @@ class StepValidator {
   }
 
   #unknown(name: NodeTarget | undefined): Flaw | undefined {
-    if (name === undefined || !isIdOrAlias(name)) return undefined;
+    if (name === undefined) return undefined;
+    const followers = this.#present.size - 1;
+    if ((parseFollowerCount(name) ?? 0) > followers)
+      return {
+        message: `cannot choose ${name} in ${this.#described()}; choose at most ${followers}, or add nodes`,
+        word: name,
+      };
+    if (!isIdOrAlias(name)) return undefined;
     if (!name.startsWith('$'))
       return this.#present.has(name)
         ? undefined

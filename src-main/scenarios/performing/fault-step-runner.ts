@@ -2,7 +2,8 @@
 import type { NodeId } from '../../consensus/replica.ts';
 import type { Command } from '../../trace/model/commands/commands.ts';
 import type { FaultId } from '../../trace/model/events.ts';
-import type { Fault } from '../../trace/model/faults/fault.ts';
+import { findFaultConflict } from '../../trace/model/faults/conflicts.ts';
+import type { Fault, LinkName } from '../../trace/model/faults/fault.ts';
 import { PARTITION_SHAPE_LENGTH_MAX } from '../../trace/model/faults/fault-schema.ts';
 import {
   listLinksCutByBridgePartition,
@@ -13,9 +14,10 @@ import {
   listLinksBetween,
 } from '../../trace/model/faults/links.ts';
 import { RequestRejectedError } from '../../trace/model/commands/rejected-error.ts';
-import type { UnresolvedFault, PartitionShape } from '../language/faults.ts';
-import { resolveLinks } from '../language/links.ts';
-import type { ReleaseMessagesSpec } from '../language/step.ts';
+import { listNodesInFault, type UnresolvedFault, type PartitionShape } from '../language/faults.ts';
+import { listLinkEnds, resolveLinks, type LinkSelector } from '../language/links.ts';
+import { parseFollowerCount, type NodeTarget } from '../language/names.ts';
+import { getFaultName, type ReleaseMessagesSpec, type ScenarioStep } from '../language/step.ts';
 import { isZeroFault } from '../language/zero-faults.ts';
 import type { TargetResolver } from './target-resolver.ts';
 import type { FaultNameRegistry } from './fault-names.ts';
@@ -48,17 +50,21 @@ export class FaultStepRunner {
     this.#random = random;
   }
 
-  async begin(
-    draft: UnresolvedFault,
-    forMs: number | undefined,
-    name: string | undefined,
-    ask: ExecuteCommand,
-  ): Promise<FaultId[]> {
+  /** Injects the fault of a step. */
+  async begin(draft: UnresolvedFault, step: ScenarioStep, ask: ExecuteCommand): Promise<FaultId[]> {
+    const forMs = step.for;
+    const name = getFaultName(step);
     const ids: FaultId[] = [];
+    // A step that expects or allows a rejection may be about the conflict, so it does not avoid one.
+    const canStart = (fault: Fault): boolean =>
+      step.refused !== undefined ||
+      isZeroFault(fault, forMs) ||
+      findFaultConflict(fault, this.#cluster.faults) === undefined;
     // A fault of size zero resolves its targets too, so all grid points of a sweep draw the same random numbers.
-    const faults = await this.faultsOf(draft);
+    const faults = await this.#resolve(draft, canStart);
     const injected = faults.filter((fault) => !isZeroFault(fault, forMs));
-    if (injected.length < faults.length) this.#cluster.recordOperator({ kind: 'zero-fault' }, 'scenario');
+    if (injected.length < faults.length || (faults.length === 0 && selectsNoFollowers(draft)))
+      this.#cluster.recordOperator({ kind: 'zero-fault' }, 'scenario');
     for (const fault of injected) {
       const { fault: id } = await ask(commandOf(fault, forMs));
       if (id === undefined) continue;
@@ -150,47 +156,41 @@ export class FaultStepRunner {
   }
 
   /** Resolves a step's fault into concrete faults for the current state of the cluster. */
-  async faultsOf(draft: UnresolvedFault): Promise<Fault[]> {
+  async #resolve(draft: UnresolvedFault, canStart: (fault: Fault) => boolean): Promise<Fault[]> {
     switch (draft.kind) {
       case 'whole':
         return [draft.fault];
       case 'node': {
-        const nodes = await this.#cast.resolve(draft.node);
-        return nodes.map((node) => ({ ...draft.fault, node }) as Fault);
+        const toFault = (node: NodeId): Fault => ({ ...draft.fault, node }) as Fault;
+        const nodes = await this.#cast.resolveAvailable(draft.node, (node) => canStart(toFault(node)));
+        return nodes.map(toFault);
       }
       case 'links': {
-        await this.#settle(draft.on.flatMap(({ from, to }) => [from, to]));
-        const links = resolveLinks(draft.on, this.#present, (target) => this.#cast.now(target));
-        if (links.length === 0)
-          throw new RequestRejectedError('no-matching-link', 'No links currently match this selector.');
-        return [{ ...draft.fault, links } as Fault];
+        const toFault = (links: LinkName[]): Fault => ({ ...draft.fault, links }) as Fault;
+        const links = await this.#selectLinks(draft.on, (some) => canStart(toFault(some)));
+        if (links.length > 0) return [toFault(links)];
+        if (selectsNoFollowers(draft)) return [];
+        throw new RequestRejectedError('no-matching-link', 'No links currently match this selector.');
       }
-      case 'partition':
-        return [await this.#partition(draft.shape)];
+      case 'partition': {
+        const [label, links] = await this.#cuts(draft.shape, this.#present);
+        if (links.length > 0) return [{ type: 'partition', links, shape: shortenLabel(label) }];
+        if (selectsNoFollowers(draft)) return [];
+        throw new RequestRejectedError('no-matching-link', 'This partition does not separate any nodes.');
+      }
       case 'regions':
         return this.#between(draft.regions);
     }
-  }
-
-  async #partition(shape: PartitionShape): Promise<Fault> {
-    const nodes = this.#present;
-    const [label, links] = await this.#cuts(shape, nodes);
-    if (links.length === 0)
-      throw new RequestRejectedError('no-matching-link', 'This partition does not separate any nodes.');
-    // With many nodes, the list of their names is longer than a fault's label may be.
-    const isLong = label.length > PARTITION_SHAPE_LENGTH_MAX;
-    return {
-      type: 'partition',
-      links,
-      shape: isLong ? `${label.slice(0, label.lastIndexOf(' ', PARTITION_SHAPE_LENGTH_MAX - 2))} …` : label,
-    };
   }
 
   async #cuts(shape: PartitionShape, nodes: readonly NodeId[]): Promise<[shape: string, links: string[]]> {
     if ('groups' in shape) {
       const groups: NodeId[][] = [];
       for (const group of shape.groups)
-        groups.push(await this.#cast.resolveAll(group.filter((target) => target !== 'rest')));
+        groups.push(await this.#cast.resolveAll(group.filter((one) => one !== 'rest' && !isCounted(one))));
+      for (const [at, group] of shape.groups.entries())
+        for (const target of group.filter(isCounted))
+          groups[at]?.push(...(await this.#cast.resolve(target, groups.flat())));
       const rest = nodes.filter((node) => !groups.some((group) => group.includes(node)));
       for (const [at, group] of shape.groups.entries()) if (group.includes('rest')) groups[at]?.push(...rest);
       return [
@@ -213,15 +213,14 @@ export class FaultStepRunner {
     if ('ring' in shape) return ['majority ring', listLinksCutByMajorityRing(nodes)];
     if ('oneWay' in shape) {
       const from = await this.#cast.resolve(shape.oneWay.from);
-      const to = await this.#cast.resolve(shape.oneWay.to);
+      const to = await this.#cast.resolve(shape.oneWay.to, isCounted(shape.oneWay.to) ? from : []);
       return ['one way', listLinksBetween(from, to)];
     }
     if ('bridge' in shape) {
       const bridge = await this.#cast.one(shape.bridge);
       return [`bridge ${bridge}`, listLinksCutByBridgePartition(bridge, nodes)];
     }
-    await this.#settle(shape.links.flatMap(({ from, to }) => [from, to]));
-    return ['links', resolveLinks(shape.links, nodes, (target) => this.#cast.now(target))];
+    return ['links', await this.#selectLinks(shape.links, () => true)];
   }
 
   /**
@@ -246,9 +245,23 @@ export class FaultStepRunner {
     return [...links.values()];
   }
 
-  /** Waits until each node reference (such as `leader`) can be resolved to a node. */
-  async #settle(targets: readonly (string | undefined)[]): Promise<void> {
-    for (const target of targets) if (target !== undefined) await this.#cast.resolve(target);
+  /** Resolves link selectors. `follower` and `2 followers` select followers whose links are available. */
+  async #selectLinks(
+    selectors: readonly LinkSelector[],
+    areAvailable: (links: LinkName[]) => boolean,
+  ): Promise<LinkName[]> {
+    const chosen = new Map<NodeTarget, readonly NodeId[]>();
+    const lookUp = (end: NodeTarget): readonly NodeId[] => chosen.get(end) ?? this.#cast.now(end);
+    const ends = listLinkEnds(selectors);
+    // This waits for a leader, and rejects a reference that matches no node.
+    for (const target of ends) await this.#cast.resolve(target);
+    for (const target of ends.filter((end) => end === 'follower' || isCounted(end))) {
+      const own = selectors.filter(({ from, to }) => from === target || to === target);
+      const isAvailable = (node: NodeId): boolean =>
+        areAvailable(resolveLinks(own, this.#present, (end) => (end === target ? [node] : lookUp(end))));
+      chosen.set(target, await this.#cast.resolveAvailable(target, isAvailable));
+    }
+    return resolveLinks(selectors, this.#present, lookUp);
   }
 
   /** The nodes whose links to all other nodes are cut. */
@@ -264,6 +277,20 @@ export class FaultStepRunner {
   get #present(): NodeId[] {
     return this.#cluster.nodes.map(({ id }) => id);
   }
+}
+
+function isCounted(target: NodeTarget): boolean {
+  return parseFollowerCount(target) !== undefined;
+}
+
+function selectsNoFollowers(draft: UnresolvedFault): boolean {
+  return listNodesInFault(draft).some((target) => parseFollowerCount(target) === 0);
+}
+
+/** With many nodes, the list of their names is longer than the label of a partition may be. */
+function shortenLabel(label: string): string {
+  if (label.length <= PARTITION_SHAPE_LENGTH_MAX) return label;
+  return `${label.slice(0, label.lastIndexOf(' ', PARTITION_SHAPE_LENGTH_MAX - 2))} …`;
 }
 
 /**

@@ -14,6 +14,7 @@ import {
   leavesClusterRunning,
   flattenSteps,
   getClientCallName,
+  getStepFault,
   getWaitDelay,
   hasScriptedExerciseAttempt,
   type RepeatBlock,
@@ -380,6 +381,9 @@ class StepSequencer {
     place: string,
     cursor: EventCursor,
   ): Promise<boolean> {
+    // Measures start at the last fault, so the control row of a sweep marks where its fault would have been.
+    if (times === 0 && flattenSteps(steps).some((step) => getStepFault(step) !== undefined))
+      this.#cluster.recordOperator({ kind: 'zero-fault' }, 'scenario');
     const endsMs = this.#nowMs + forMs;
     const nextCursor = this.#trackRounds(cursor);
     for (let round = 1; round <= times && this.#nowMs < endsMs; round++) {

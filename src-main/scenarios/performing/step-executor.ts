@@ -18,7 +18,6 @@ import type { NemesisPlan } from '../language/nemesis.ts';
 import {
   getClientCallName,
   changesMembership,
-  getFaultName,
   getStepFault,
   type ScenarioStep,
   type WaitStepSpec,
@@ -214,7 +213,7 @@ export class StepExecutor {
     };
     const fault = getStepFault(step);
     if (fault !== undefined) {
-      const ids = await this.#faults.begin(fault.draft, step.for, getFaultName(step), ask);
+      const ids = await this.#faults.begin(fault.draft, step, ask);
       return this.#play.onFaults?.(step, ids);
     }
     const call = getClientCallName(step);

@@ -2,7 +2,8 @@
 import { allowForElection } from '../../control/command-deadline.ts';
 import { RequestRejectedError } from '../../trace/model/commands/rejected-error.ts';
 import type { NodeId } from '../../consensus/replica.ts';
-import { isHealthyTarget, type NodeTarget } from '../language/names.ts';
+import { isHealthyTarget, isRoleTarget, parseFollowerCount, type NodeTarget } from '../language/names.ts';
+import { pluralize } from '../../text/words.ts';
 import { listHealthyNodes } from './healthy-nodes.ts';
 import { findLeader, type ClusterObserver } from '../../control/live-state.ts';
 import type { ClusterOperator } from '../../control/operator.ts';
@@ -19,6 +20,8 @@ export class TargetResolver {
   readonly #signal: AbortSignal | undefined;
   /** The aliases defined by `let` steps. */
   readonly #bound = new Map<string, NodeId>();
+  /** True after a step has selected `0 followers`. A later step may then find no node to restart or resume. */
+  #hasSelectedNone = false;
 
   constructor(
     cluster: ControllableCluster,
@@ -55,19 +58,49 @@ export class TargetResolver {
   }
 
   /**
-   * Resolves a target to at least one node, waiting for a leader if the target depends on one. Rejects with
-   * {@link RequestRejectedError} if no node matches.
+   * Resolves a target, waiting for a leader if the target depends on one. Rejects with
+   * {@link RequestRejectedError} if too few nodes match.
    */
   async resolve(target: NodeTarget, except: readonly NodeId[] = []): Promise<NodeId[]> {
+    if (parseFollowerCount(target) !== undefined)
+      return this.resolveAvailable(target, (node) => !except.includes(node));
     const found = (await this.#find(target)).filter((node) => !except.includes(node));
-    if (found.length === 0)
+    const mayBeEmpty = this.#hasSelectedNone && (target === 'killed' || target === 'paused');
+    if (found.length === 0 && !mayBeEmpty)
       throw new RequestRejectedError('no-matching-node', `No node currently matches "${target}".`);
     return found;
   }
 
+  /**
+   * Like {@link resolve}, but `2 followers` selects only available followers. `follower` prefers one, and otherwise
+   * leaves it to the command to say what is wrong with the first follower.
+   */
+  async resolveAvailable(target: NodeTarget, isAvailable: (node: NodeId) => boolean): Promise<NodeId[]> {
+    const count = parseFollowerCount(target);
+    if (count === undefined) {
+      const found = await this.resolve(target);
+      const free = target === 'follower' ? this.now('followers').find(isAvailable) : undefined;
+      return free === undefined ? found : [free];
+    }
+    const running = await this.#find('followers');
+    const available = running.filter(isAvailable);
+    if (available.length < count) {
+      const taken = running.length - available.length;
+      const affected =
+        taken === 0 ? '' : `, of which ${taken} already ${taken === 1 ? 'has' : 'have'} this fault`;
+      throw new RequestRejectedError(
+        'no-matching-node',
+        `Cannot choose ${target}: the cluster has ${pluralize(running.length, 'running follower')}${affected}.`,
+      );
+    }
+    this.#hasSelectedNone ||= count === 0;
+    return available.slice(0, count);
+  }
+
   /** Like {@link resolve}, but a role selects none of the `isolated` nodes. `leader` waits for a successor. */
   async resolveConnected(target: NodeTarget, isolated: () => readonly NodeId[]): Promise<NodeId[]> {
-    if (target !== 'leader' && target !== 'follower' && target !== 'random') return this.resolve(target);
+    if (target !== 'leader' && target !== 'follower' && target !== 'random')
+      return this.resolveAvailable(target, (node) => !isolated().includes(node));
     const list = (): NodeId[] =>
       (target === 'random' ? this.up : this.now(target === 'leader' ? target : 'followers')).filter(
         (node) => this.up.includes(node) && !isolated().includes(node),
@@ -107,7 +140,7 @@ export class TargetResolver {
     if (target === 'other')
       return this.up.filter((id) => ![...this.#bound.values()].includes(id)).slice(0, 1);
     if (target.startsWith('$')) return [this.#bound.get(target)].filter((node) => node !== undefined);
-    if (target !== 'leader' && target !== 'follower' && target !== 'followers') return [target];
+    if (!isRoleTarget(target)) return [target];
     const leader = findLeader(this.#live.latest);
     if (target === 'leader') return leader === undefined ? [] : [leader];
     // With many groups, roles refer to group 0.
@@ -115,7 +148,7 @@ export class TargetResolver {
     const followers = this.up.filter(
       (id) => id !== leader && this.#live.node(id)?.role !== 'learner' && members?.includes(id) !== false,
     );
-    return target === 'follower' ? followers.slice(0, 1) : followers;
+    return followers.slice(0, target === 'follower' ? 1 : parseFollowerCount(target));
   }
 
   get #leaderMsMax(): number {
@@ -123,7 +156,7 @@ export class TargetResolver {
   }
 
   async #find(target: NodeTarget): Promise<NodeId[]> {
-    if (target !== 'leader' && target !== 'follower' && target !== 'followers') return this.now(target);
+    if (!isRoleTarget(target)) return this.now(target);
     const ending = this.#signal === undefined ? {} : { signal: this.#signal };
     const leader = await this.#operator.leader({ cause: '', msMax: this.#leaderMsMax, ...ending });
     return target === 'leader' ? [leader] : this.now(target);

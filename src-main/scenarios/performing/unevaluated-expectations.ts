@@ -54,7 +54,7 @@ function ofStep(
   isLeft: (expectation: Expectation) => boolean,
 ): string[] {
   const { expect = [], refused, repeat, parallel = [] } = step;
-  const inner = [...(repeat?.steps ?? []), ...parallel.flat()];
+  const inner = [...(repeat?.times === 0 ? [] : (repeat?.steps ?? [])), ...parallel.flat()];
   const within = inner.flatMap((each) => ofStep(each, evaluated, isLeft));
   const expected = expect.filter(isLeft).map(nameOf);
   if (evaluated.has(step)) return [...expected, ...within];
