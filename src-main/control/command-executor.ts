@@ -6,6 +6,7 @@ import type { HealResult } from '../trace/model/faults/active-faults.ts';
 import type { ControllableCluster } from '../cluster/running-cluster.ts';
 import type { MembershipChange, NodeId } from '../consensus/replica.ts';
 import type { CallResult, ClientCall } from '../node/node-messages.ts';
+import { toReadFields } from '../node/client/operation.ts';
 import { hasBehaviour } from '../simulation/schedule/version-behaviours.ts';
 import type { Command, CommandResult } from '../trace/model/commands/commands.ts';
 import { describeFault } from '../trace/wording/describe-fault.ts';
@@ -362,20 +363,16 @@ function clientCall(command: CallCommand): ClientCall {
     case 'put':
       return { call: 'put', key: command.key, value: command.value };
     case 'get':
-      return { call: 'get', key: command.key, ...howToRead(command) };
+      return {
+        call: 'get',
+        key: command.key,
+        ...toReadFields(command.stale === true ? 'stale' : command.read),
+      };
     case 'delete':
       return { call: 'delete', key: command.key };
     case 'cas':
       return { call: 'cas', key: command.key, expected: command.expected, value: command.value };
   }
-}
-
-function howToRead({
-  read,
-  stale,
-}: Extract<Command, { kind: 'get' }>): Pick<Extract<ClientCall, { call: 'get' }>, 'stale' | 'read'> {
-  if (stale === true || read === 'stale') return { stale: true };
-  return read === undefined ? {} : { read };
 }
 
 function answer(result: CallResult): CommandResult {

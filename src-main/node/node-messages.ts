@@ -235,6 +235,7 @@ export type MessageToLoadGenerator =
       keys: number;
       valueBytes: number;
       readRatio: number;
+      read?: 'log' | ReadMode | 'stale' | undefined;
       sendTo?: 'any' | 'leader' | undefined;
     }
   /** Names the current leader, if there is one, for a workload with `sendTo: leader`. */

@@ -5,6 +5,7 @@ import { isLeaderlessProtocol, getProtocolName } from '../trace/model/protocols/
 import {
   findStepUnsupportedByProtocol,
   findStepUnsupportedBySystem,
+  findUnsupportedReadMode,
   findUnobservableWait,
 } from './language/unsupported-features.ts';
 import { findGivenLogsConflict, type ResolvedCluster } from './language/given-logs-field.ts';
@@ -110,7 +111,7 @@ function resolveOptions(
  * @throws FileError if the scenario needs something that the system lacks on this machine
  */
 export function assertPlatformSupportsScenario(
-  { title, cluster, steps: allSteps, stage, bug }: Scenario,
+  { title, cluster, workload, steps: allSteps, stage, bug }: Scenario,
   source?: { readonly file: string; readonly text: string },
   system?: Pick<System, 'id' | 'name' | 'abilities' | 'coverage'>,
 ): void {
@@ -132,6 +133,7 @@ export function assertPlatformSupportsScenario(
           system.abilities,
           stage ? steps.map(omitRandomPauses) : steps,
         ) ??
+          findUnsupportedReadMode({ workload, steps }, () => system.abilities['read-modes']) ??
           findUnobservableWait(steps, system.coverage))
       : { path: ['bug'], message: noBugs };
   if (flaw !== undefined) throw new CannotRunError(title, `run: ${flaw.message}.`, locate(flaw.path));

@@ -2,6 +2,9 @@
 import { z } from 'zod';
 import type { NumberOptionSchema, OptionSchema, IntegerOptionSchema } from '../consensus/option-schema.ts';
 import { PROTOCOLS, type AllProtocolOptions } from '../consensus/protocols.ts';
+import { formatList } from '../text/words.ts';
+
+const STALE_READS_ADVICE = '; only a client can ask for stale reads, so set workload.read instead';
 
 type Given<Value> = Value extends { readonly min: number } | { readonly prepare: number }
   ? { -readonly [Field in keyof Value]?: Value[Field] | undefined }
@@ -28,7 +31,7 @@ type Fields = {
 
 export const optionsSchema = z.strictObject(
   Object.fromEntries(
-    Object.entries(forms).map(([name, form]) => [name, fieldOf(form).optional()]),
+    Object.entries(forms).map(([name, form]) => [name, fieldOf(name, form).optional()]),
   ) as unknown as Fields,
 );
 
@@ -39,12 +42,15 @@ export const OPTION_NAMES: readonly string[] = Object.entries(forms).flatMap(([n
   return kind === 'by-node' ? [`${name}.n1`] : [name];
 });
 
-function fieldOf(form: OptionSchema): z.ZodType {
+function fieldOf(name: string, form: OptionSchema): z.ZodType {
   switch (form.kind) {
     case 'on-off':
       return z.boolean('expected true or false');
     case 'choice':
-      return z.enum(form.of, `${form.of.slice(0, -1).join(', ')} or ${form.of.at(-1) ?? ''}`);
+      return z.enum(form.of, {
+        error: ({ input }) =>
+          `expected ${formatList(form.of, 'or')}${name === 'reads' && input === 'stale' ? STALE_READS_ADVICE : ''}`,
+      });
     case 'number':
       return numberOf(form);
     case 'whole':
@@ -71,22 +77,22 @@ function fieldOf(form: OptionSchema): z.ZodType {
     }
     case 'by-node':
       return z.record(
-        z.string().regex(/^n[1-9]$/, 'a node name from n1 to n9'),
+        z.string().regex(/^n[1-9]$/, 'expected a node name from n1 to n9'),
         wholeOf(form.of),
-        form.example,
+        `expected ${form.example}`,
       );
   }
 }
 
 function numberOf({ what, min, max, unit = '', becauseMax }: NumberOptionSchema) {
-  const atMost = `at most ${max}${unit}`;
+  const atMost = `expected at most ${max}${unit}`;
   return z
-    .number(what)
-    .min(min, `at least ${min}${unit}`)
+    .number(`expected ${what}`)
+    .min(min, `expected at least ${min}${unit}`)
     .max(max, becauseMax === undefined ? atMost : `${atMost}: ${becauseMax}`);
 }
 
 function wholeOf({ what, min, max }: IntegerOptionSchema) {
-  const range = `${what} from ${min} to ${max}`;
+  const range = `expected ${what} from ${min} to ${max}`;
   return z.int(range).min(min, range).max(max, range);
 }

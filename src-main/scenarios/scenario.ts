@@ -6,7 +6,7 @@ import { NODES_MIN } from '../cluster/cluster.ts';
 import { mergeOptionChanges } from '../consensus/protocol-definition.ts';
 import { getProtocol, PROTOCOLS, type ProtocolId } from '../consensus/protocols.ts';
 import { isQuiescenceBug } from '../node/groups/planted-bugs.ts';
-import { PLANTED_BUGS, listPlantedBugs } from '../node/planted-bugs.ts';
+import { listPlantedBugs } from '../node/planted-bugs.ts';
 import { getProtocolName } from '../trace/model/protocols/protocols.ts';
 import { GROUP_NODES_MAX } from '../trace/model/groups.ts';
 import { toOptionChanges, findOptionsProblem, applyOptionOverrides } from './options.ts';
@@ -28,7 +28,12 @@ import { addImpliedByLogs, findGivenLogsConflict, givenLogsSchema } from './lang
 import { createInitialNodeIds, firstNodeSchema } from './language/names.ts';
 import { validateSteps } from './language/validate-steps.ts';
 import { expectationSchema } from './language/expectation.ts';
-import { findStepUnsupportedByProtocol, type UnsupportedFeature } from './language/unsupported-features.ts';
+import {
+  explainRefusedReads,
+  findStepUnsupportedByProtocol,
+  findUnsupportedReadMode,
+  type UnsupportedFeature,
+} from './language/unsupported-features.ts';
 import {
   findStepThatNeedsGroups,
   findStepUnsupportedWithGroups,
@@ -46,6 +51,7 @@ import { getResourceFolder } from '../runtime/resources.ts';
 import { FileError, readText } from './text-file.ts';
 import { readStoredYaml, readYaml, readYamlFile, type ParsedYaml } from './yaml-file.ts';
 import { validateZones, zonesSchema } from './language/zones.ts';
+import { BUG_CHOICES } from './with-bug.ts';
 import { suggestName } from '../text/nearest-name.ts';
 import { formatCliCommand } from '../runtime/command-text.ts';
 import { listUserDocuments } from '../runtime/user-documents.ts';
@@ -123,7 +129,10 @@ export const scenarioSchema = z
       .min(1, 'list at least one engine')
       .default(() => DEFAULT_ENGINES),
     /** The bug to plant in every node. A `finding` expectation names the rule that detects it. */
-    bug: z.enum(PLANTED_BUGS, `the planted bug must be one of ${PLANTED_BUGS.join(', ')}`).optional(),
+    bug: z
+      .enum(BUG_CHOICES, `the planted bug must be one of ${BUG_CHOICES.join(', ')}`)
+      .transform((bug) => (bug === 'none' ? undefined : bug))
+      .optional(),
     workload: scenarioWorkloadSchema.default({ clients: 0, keys: 100, valueBytes: 128, readRatio: 0 }),
     /** How long a client waits for a reply. Defaults to a multiple of the maximum election timeout. */
     patience: durationSchema.optional(),
@@ -224,7 +233,13 @@ function setsClients({ workload }: ScenarioStep): boolean {
  * compatible.
  */
 function checkProtocol(
-  { cluster, steps, expect, bug }: Pick<Scenario, 'cluster' | 'steps' | 'expect' | 'bug'>,
+  {
+    cluster,
+    workload,
+    steps,
+    expect,
+    bug,
+  }: Pick<Scenario, 'cluster' | 'workload' | 'steps' | 'expect' | 'bug'>,
   context: z.RefinementCtx,
 ): void {
   const { options } = cluster;
@@ -243,7 +258,9 @@ function checkProtocol(
   if (flaw !== undefined) return report(['cluster', 'options', flaw.option], flaw.text);
   const bugProblem = explainUnsupportedBug(protocol, { cluster, bug });
   if (bugProblem !== undefined) return report(['bug'], bugProblem);
-  const lacking = findStepUnsupportedByProtocol(protocol, { steps, expect });
+  const lacking =
+    findStepUnsupportedByProtocol(protocol, { steps, expect }) ??
+    findUnsupportedReadMode({ workload, steps }, (read) => explainRefusedReads(protocol, resolved, read));
   if (lacking !== undefined) return report([...lacking.path], lacking.message);
   checkOptionSteps(profile, options, steps, context);
 }

@@ -2,7 +2,7 @@
 import { PLANTED_BUGS, type PlantedBug } from '../node/planted-bugs.ts';
 import type { Scenario } from './scenario.ts';
 
-/** The valid values of the command-line option that selects a bug. */
+/** The valid values of a scenario's field `bug`, and of the flag that overrides it. */
 export const BUG_CHOICES: readonly (PlantedBug | 'none')[] = [...PLANTED_BUGS, 'none'];
 
 /**

@@ -34,7 +34,7 @@ const REASONS: readonly (readonly [reason: string, ...measures: MeasureId[]])[] 
   ],
   ['no heartbeat was sent', 'messagesPerHeartbeat', 'bytesPerHeartbeat'],
   ['no node recovered after an entry was committed', 'catchUp'],
-  ['no stale read was answered', 'staleness'],
+  ['no read was answered', 'staleness'],
   ['no snapshot was saved', 'entriesPerSnapshot'],
   ['no range had an outage', 'medianRecovery', 'lastRecovery'],
 ];

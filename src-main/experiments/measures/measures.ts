@@ -19,7 +19,6 @@ import {
   checkScenarioHasRecovery,
   checkScenarioHasMultipleNodes,
   checkScenarioTakesSnapshots,
-  checkScenarioHasStaleReads,
   checkScenarioHasWrites,
 } from './requirements.ts';
 import { readMeasuresFromTrace } from './from-trace.ts';
@@ -212,7 +211,7 @@ const ALL: readonly MeasureDefinition[] = [
     missing: checkScenarioHasWrites,
   },
   { id: 'catchUp', title: 'Catch-up time after recovery', unit: 'ms', missing: checkScenarioHasRecovery },
-  { id: 'staleness', title: 'Maximum staleness of reads', unit: 'ms', missing: checkScenarioHasStaleReads },
+  { id: 'staleness', title: 'Maximum staleness of reads', unit: 'ms', missing: checkScenarioHasReads },
   { id: 'syncsPerDecision', title: 'Fsyncs per committed entry', unit: 'count', missing: () => undefined },
   {
     id: 'logSyncsPerDecision',

@@ -113,13 +113,6 @@ export function checkScenarioHasRecovery({ steps }: Scenario): string | undefine
   return returns ? undefined : 'no node recovers; add a step such as "restart: killed" or "heal: all"';
 }
 
-export function checkScenarioHasStaleReads({ steps }: Scenario): string | undefined {
-  const reads = flattenSteps(steps).some((step) => step.get?.read === 'stale');
-  return reads
-    ? undefined
-    : 'there are no stale reads; add a step such as "get: { key: x, read: stale, node: n2 }"';
-}
-
 export function checkScenarioTakesSnapshots({ steps, cluster }: Scenario): string | undefined {
   const { snapshotEveryEntries } = optionsOf(cluster);
   const asked = flattenSteps(steps).some((step) => step.snapshot !== undefined);

@@ -257,15 +257,17 @@ FROM goal JOIN trial_time JOIN lane ON lane.status IN ('starting', 'running') AN
 LEFT JOIN there ON there.source = lane.node
 WHERE goal.entry IS NOT NULL`,
   `WITH seen AS (
-  SELECT kind, at_ns, iif(kind = 'commit', body ->> '$.to', body ->> '$.index') AS at_index FROM trial
+  SELECT kind, at_ns, at_ns AS due_ns, iif(kind = 'commit', body ->> '$.to', body ->> '$.index') AS at_index FROM trial
   WHERE kind IN ('commit', 'answer') AND (kind = 'commit' OR (body ->> '$.read' = 'stale' AND body ->> '$.outcome' = 'ok'))
+  UNION ALL SELECT 'answer', completed_ns, invoked_ns, log_index FROM operation JOIN trial_time ON completed_ns <= end_ns
+  WHERE call = 'get' AND outcome = 'ok' AND log_index IS NOT NULL AND NOT EXISTS (SELECT 1 FROM operation WHERE stale)
 ),
 outdated AS (
-  SELECT kind, at_ns, min(at_ns) FILTER (WHERE kind = 'commit') OVER (
+  SELECT kind, at_ns, due_ns, min(at_ns) FILTER (WHERE kind = 'commit') OVER (
     ORDER BY at_index DESC NULLS FIRST, kind = 'commit' ROWS UNBOUNDED PRECEDING
   ) AS since_ns FROM seen
 )
-SELECT max(max(0, at_ns - coalesce(since_ns, at_ns))) / 1e6 AS staleness FROM outdated WHERE kind = 'answer'`,
+SELECT max(iif(since_ns < due_ns, at_ns - since_ns, 0)) / 1e6 AS staleness FROM outdated WHERE kind = 'answer'`,
   `SELECT 1.0 * count(*) / (SELECT decisions FROM decided) AS syncsPerDecision
 FROM trial WHERE kind = 'persist-completed'`,
   `SELECT 1.0 * count(*) FILTER (WHERE kind = 'persist-begun' AND earlier <> 'persist-begun') / (SELECT decisions FROM decided) AS logSyncsPerDecision

@@ -12,7 +12,10 @@ const namesSchema = z.object({
     system: z.string().optional(),
     groups: z.unknown().optional(),
   }),
-  bug: z.string().optional(),
+  bug: z
+    .string()
+    .transform((bug) => (bug === 'none' ? undefined : bug))
+    .optional(),
 });
 
 /** Returns the profile, system, groups and planted bug that a scenario names, whether or not they still exist. */

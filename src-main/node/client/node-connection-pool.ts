@@ -8,6 +8,7 @@ export class NodeConnectionPool {
   readonly #byId = new Map<NodeId, NodeConnection>();
   #lines: readonly NodeConnection[] = [];
   #turnOf = 0;
+  #balancedCalls = 0;
   #started = false;
   readonly #tried = new Set<NodeId>();
   #allTried: () => void = () => undefined;
@@ -69,6 +70,12 @@ export class NodeConnectionPool {
       if (line?.open === true) return line;
     }
     return undefined;
+  }
+
+  /** Like {@link nextOpen}, but with its own position, so that these calls do not make a search skip nodes. */
+  nextBalanced(): NodeConnection | undefined {
+    const open = this.#lines.filter((line) => line.open);
+    return open[this.#balancedCalls++ % open.length];
   }
 
   /**

@@ -29,14 +29,14 @@ interface Invocation extends ClientRequest {
   readonly preferred: NodeId | undefined;
   /** True if the next operations should go to the leader that the reply to this read names. */
   readonly followsLeader: boolean;
+  /** True if the operation may be sent only to its preferred node. */
+  readonly isBound: boolean;
   readonly invokedMs: Milliseconds;
   readonly done: (operation: ClientOperation, completion: OperationCompletion) => void;
 }
 
 /** A client call in progress. */
 export interface ClientOperation extends Invocation {
-  /** True if the operation may be sent only to its preferred node. */
-  readonly isBound: boolean;
   attempts: number;
   /** The number of attempts that were sent and not rejected. Any of them may take effect. */
   unanswered: number;
@@ -72,7 +72,7 @@ export function createClientOperation(invocation: Invocation): ClientOperation {
     invokedMs,
     invokeSeq,
     invokeId,
-    isBound: read === 'stale' || call.only === true,
+    isBound: invocation.isBound,
     attempts: 0,
     unanswered: 0,
     lates: 0,
@@ -106,6 +106,14 @@ function commandOf(call: ClientCall): KeyValueCommand {
       return expected === undefined ? { op: 'cas', key, value } : { op: 'cas', key, expected, value };
     }
   }
+}
+
+/** Returns the fields of a `get` call that request a read mode. */
+export function toReadFields(
+  read: ClientReadMode | undefined,
+): Pick<Extract<ClientCall, { call: 'get' }>, 'stale' | 'read'> {
+  if (read === 'stale') return { stale: true };
+  return read === undefined ? {} : { read };
 }
 
 /** Returns the read mode of a call. Reads that do not specify one use `defaultMode`. */

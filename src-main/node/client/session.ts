@@ -46,6 +46,16 @@ export interface SessionOptions {
   readonly random: () => number;
 }
 
+export interface CallOptions {
+  /** The node to try first. */
+  node?: NodeId;
+  cause?: EventId;
+  waitedNs?: Nanoseconds;
+  followsLeader?: true;
+  /** Such calls go to each connected node in turn, and are retried on another node even if they are stale reads. */
+  isBalanced?: true;
+}
+
 const hopsMax = 3;
 const sweepMsMin = 20;
 /**
@@ -157,25 +167,22 @@ export class ClientSession {
    * @throws RangeError if the key is missing, or the key or value is too long. Nothing is recorded in that
    *   case.
    */
-  call(
-    id: OperationId,
-    call: ClientCall,
-    done: ClientOperation['done'],
-    options: { node?: NodeId; cause?: EventId; waitedNs?: Nanoseconds; followsLeader?: true } = {},
-  ): void {
+  call(id: OperationId, call: ClientCall, done: ClientOperation['done'], options: CallOptions = {}): void {
     const data = encodeClientCall(call);
     const head = this.#recorder.record(
       createInvokeEventPayload(id, call, options.waitedNs),
       0,
       options.cause,
     );
+    const read = resolveReadMode(call, this.#reads);
     const operation = createClientOperation({
       id,
       call,
       data,
       done,
-      read: resolveReadMode(call, this.#reads),
-      preferred: options.node,
+      read,
+      preferred: options.isBalanced ? this.#ring.nextBalanced()?.id : options.node,
+      isBound: call.only === true || (read === 'stale' && !options.isBalanced),
       followsLeader: options.followsLeader ?? false,
       invokedMs: this.#clock.now(),
       invokeSeq: head.seq,

@@ -1,11 +1,12 @@
 import type { Milliseconds, NodeId } from '../../consensus/replica.ts';
 import type { Nanoseconds } from '../../trace/model/events.ts';
+import type { ClientReadMode } from '../host/ports.ts';
 import type { ClientCall } from '../node-messages.ts';
 import { OpenLoopScheduler } from './open-loop-scheduler.ts';
 import type { LatencyMeter } from './meter.ts';
-import type { OperationCompletion, ClientOperation } from './operation.ts';
+import { toReadFields, type OperationCompletion, type ClientOperation } from './operation.ts';
 import type { ClientClock } from './ports.ts';
-import type { ClientSession } from './session.ts';
+import type { CallOptions, ClientSession } from './session.ts';
 
 export interface WorkloadSettings {
   /** The number of clients, each with at most one operation in flight. 0 stops the workload. */
@@ -20,6 +21,8 @@ export interface WorkloadSettings {
   readonly valueBytes: number;
   /** The fraction of operations that are reads, from 0 to 1. */
   readonly readRatio: number;
+  /** The mode of the reads. Defaults to that of the session. */
+  readonly read?: ClientReadMode | undefined;
   /** With `leader`, each operation goes to {@link Workload.leader} while that is known. */
   readonly sendTo?: 'any' | 'leader' | undefined;
 }
@@ -165,20 +168,22 @@ export class Workload {
       if (outcome === 'ok') this.#next(client);
       else this.#clock.after(pauseAfterFailureMs, () => this.#next(client));
     };
-    const options: { waitedNs?: Nanoseconds; followsLeader?: true } =
-      waitedNs === undefined ? {} : { waitedNs };
+    const options: CallOptions = waitedNs === undefined ? {} : { waitedNs };
     // Followers serve reads too, so without writes nothing redirects the clients to the leader.
     if (this.#readsFromLeader && this.#shape.readRatio === 1) options.followsLeader = true;
     const next = this.#calls?.next(client, this.#shape);
     const call = next?.node === undefined ? this.#generateCall(id) : next.call;
+    // A stale read needs no leader, so it reaches a leader that is cut off even after the writes have moved on.
+    if (call.call === 'get' && call.stale === true && this.#shape.sendTo !== 'leader')
+      options.isBalanced = true;
     const node = (this.#shape.sendTo === 'leader' ? this.leader : undefined) ?? next?.node;
     this.#session.call(id, call, ended, node === undefined ? options : { ...options, node });
   }
 
   #generateCall(id: string): ClientCall {
-    const { keys, valueBytes, readRatio } = this.#shape;
+    const { keys, valueBytes, readRatio, read } = this.#shape;
     const key = this.#drawKey(keys);
-    if (readRatio > 0 && this.#random() < readRatio) return { call: 'get', key };
+    if (readRatio > 0 && this.#random() < readRatio) return { call: 'get', key, ...toReadFields(read) };
     return { call: 'put', key, value: id.padEnd(valueBytes, '.') };
   }
 }

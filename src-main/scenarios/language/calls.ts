@@ -1,5 +1,6 @@
 /** Schemas for client calls in steps, including the expected reply. */
 import { z } from 'zod';
+import { WORKLOAD_FIELDS } from '../../trace/model/commands/workload.ts';
 import { durationSchema } from './durations.ts';
 import { singleNodeTargetSchema } from './names.ts';
 
@@ -46,9 +47,7 @@ const readStepSchema = z
      * The read mode. Defaults to the mode set in the cluster's options. A `stale` read returns the contacted
      * node's local value, which may be out of date.
      */
-    read: z
-      .enum(['log', 'read-index', 'lease', 'stale'], 'expected log, read-index, lease or stale')
-      .optional(),
+    read: WORKLOAD_FIELDS.read.optional(),
     ...how,
     /** The expected value. Null means that the key does not exist. */
     value: z.union([value, z.null()]).optional(),

@@ -2,8 +2,9 @@
  * Finds steps that need a feature that the system, the protocol or the operating system lacks. These checks run before a
  * cluster starts.
  */
-import { getProtocol, type ProtocolId } from '../../consensus/protocols.ts';
+import { getProtocol, type ProtocolId, type ProtocolOptions } from '../../consensus/protocols.ts';
 import { validateCrashPoint } from '../../node/faults/validate-crash-point.ts';
+import type { ClientReadMode } from '../../trace/model/commands/commands.ts';
 import {
   isLeaderlessProtocol,
   getProtocolName,
@@ -93,6 +94,32 @@ export function findStepUnsupportedBySystem(
 ): UnsupportedFeature | undefined {
   const missing = getAbilities({ systemAbilities });
   return flawOfSteps(steps, (step) => flawOfAbilities(name, missing, step));
+}
+
+/** Returns the first workload whose read mode the cluster cannot serve. `explain` returns the reason for such a mode. */
+export function findUnsupportedReadMode(
+  scenario: Pick<ScenarioStep, 'workload'> & { readonly steps: readonly ScenarioStep[] },
+  explain: (read: ClientReadMode) => string | undefined,
+): UnsupportedFeature | undefined {
+  const check = ({ workload }: Pick<ScenarioStep, 'workload'>): UnsupportedFeature | undefined => {
+    const message = workload?.read && explain(workload.read);
+    return message === undefined ? undefined : { path: ['workload', 'read'], message };
+  };
+  return check(scenario) ?? flawOfSteps(scenario.steps, check);
+}
+
+/** Returns the reason why nodes with these options refuse every read in this mode, or undefined if they serve it. */
+export function explainRefusedReads(
+  protocol: ProtocolId,
+  options: ProtocolOptions,
+  read: ClientReadMode,
+): string | undefined {
+  if (read === 'log' || read === 'stale') return undefined;
+  if (isLeaderlessProtocol(protocol))
+    return `${getProtocolName(protocol)} has no leader to confirm a ${read} read; use log or stale`;
+  return read === 'lease' && !('reads' in options && options.reads === 'lease')
+    ? 'lease reads need "reads: lease" and "checkQuorum: true" in cluster.options'
+    : undefined;
 }
 
 /** Returns the first step that waits for something that the traces of a system do not record. */

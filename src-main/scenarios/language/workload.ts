@@ -33,6 +33,7 @@ export const scenarioWorkloadSchema = z
     keys: WORKLOAD_FIELDS.keys.default(100),
     valueBytes: WORKLOAD_FIELDS.valueBytes.default(128),
     readRatio: WORKLOAD_FIELDS.readRatio.default(0),
+    read: WORKLOAD_FIELDS.read.optional(),
     sendTo: WORKLOAD_FIELDS.sendTo.optional(),
   })
   .transform(addClients);

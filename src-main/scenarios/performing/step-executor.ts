@@ -268,10 +268,18 @@ export class StepExecutor {
   setWorkload(changes: NonNullable<ScenarioStep['workload']>): void {
     const own = this.#play.scenario.workload;
     const clients = countClients(this.#play.scenario, changes, this.#cluster.simulationVersion);
-    const { perSecond = own.perSecond, keys = own.keys } = changes;
+    const { perSecond = own.perSecond, keys = own.keys, read = own.read } = changes;
     const { valueBytes = own.valueBytes, readRatio = own.readRatio, sendTo = own.sendTo } = changes;
     const rate = perSecond === undefined ? {} : { perSecond };
-    const workload = { clients, ...rate, keys, valueBytes, readRatio, ...(sendTo && { sendTo }) };
+    const workload = {
+      clients,
+      ...rate,
+      keys,
+      valueBytes,
+      readRatio,
+      ...(read && { read }),
+      ...(sendTo && { sendTo }),
+    };
     void this.#createAsk()({ kind: 'workload', ...(clients === 0 ? { clients } : workload) }, { workload });
   }
 

@@ -220,6 +220,7 @@ function rewordIssue(issue: Issue, field: string, value: unknown): string {
     if (issue.origin === 'string') return `the length of ${field} must be ${limit}`;
     return `${issue.origin === 'array' ? 'the number of items in ' : ''}${field} must be ${limit}`;
   }
+  if (issue.message.startsWith('must ')) return `${field} ${issue.message}`;
   if (issue.code !== 'invalid_type' || !issue.message.startsWith('Invalid input')) return issue.message;
   const type = TYPE_NAMES[issue.expected] ?? `a ${issue.expected}`;
   if (typeof issue.path.at(-1) === 'number') return `each item must be ${type}`;

@@ -17,7 +17,10 @@ export const program = defineExternalSystem({
   adaptOptions: (options) => options,
   coverage: RAFT_COVERAGE,
   getCoverage: getProgramCoverage,
-  abilities: { delete: 'the lin-kv workload has no delete' },
+  abilities: {
+    delete: 'the lin-kv workload has no delete',
+    'read-modes': 'the lin-kv workload has no read modes',
+  },
   createCalls: (members, random, settings) =>
     new KeyValueCalls(members, random, settings?.workload ?? 'lin-kv'),
   carry: async (wire, cluster) => (await import('./carrier.ts')).carryProgram(wire, cluster),

@@ -220,7 +220,11 @@ function clientAction(fields: Fields): Action | undefined {
     case 'workload': {
       if (clients === 0) return ['stop', 'the workload'];
       const rate = perSecond === undefined ? '' : ` at ${text(perSecond)} operations per second`;
-      return ['set', `the workload to ${text(clients)} ${clients === 1 ? 'client' : 'clients'}${rate}`];
+      const reads = read === undefined ? '' : `, with ${text(read)} reads`;
+      return [
+        'set',
+        `the workload to ${text(clients)} ${clients === 1 ? 'client' : 'clients'}${rate}${reads}`,
+      ];
     }
     default:
       return undefined;

@@ -22,6 +22,8 @@ export const WORKLOAD_FIELDS = {
   valueBytes: z.number().int().min(1).max(65_536),
   /** The fraction of operations that are reads. */
   readRatio: z.number().min(0).max(1),
+  /** The mode of the reads. Defaults to the cluster's option `reads`. Stale reads go to each node in turn. */
+  read: z.enum(['log', 'read-index', 'lease', 'stale'], 'expected log, read-index, lease or stale'),
   /**
    * With `leader`, the clients of another system bypass the followers, which would forward their requests. The
    * lab's own nodes redirect clients to the leader in any case.
@@ -36,6 +38,7 @@ export const workloadRequestSchema = z.strictObject({
   keys: WORKLOAD_FIELDS.keys.optional(),
   valueBytes: WORKLOAD_FIELDS.valueBytes.optional(),
   readRatio: WORKLOAD_FIELDS.readRatio.optional(),
+  read: WORKLOAD_FIELDS.read.optional(),
   sendTo: WORKLOAD_FIELDS.sendTo.optional(),
 });
 export type WorkloadRequest = z.infer<typeof workloadRequestSchema>;

@@ -14,7 +14,7 @@ import type { DelayDistribution, Fault } from '../faults/fault.ts';
 /**
  * Something that a cluster may be unable to do: a command, an input to a replica, a fault type, or a feature
  * of a run. `crash-points` is killing a node at a named place in its code. `random-disk-delays` is a
- * slow disk whose delay is not fixed.
+ * slow disk whose delay is not fixed. `read-modes` is a workload that chooses how it reads.
  */
 export type Ability =
   | Command['kind']
@@ -22,6 +22,7 @@ export type Ability =
   | Fault['type']
   | 'crash-points'
   | 'random-disk-delays'
+  | 'read-modes'
   | 'planted-bugs'
   | 'fork'
   | 'simulation';

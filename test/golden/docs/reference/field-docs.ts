@@ -33,6 +33,7 @@ export const WORKLOAD_FIELD_DOCS: Readonly<Record<keyof Scenario['workload'], st
   keys: 'the number of distinct keys',
   valueBytes: 'the size of each value in bytes',
   readRatio: 'the fraction of operations that are reads, from 0 to 1',
+  read: 'the [mode of the reads](#choose-a-read-mode): `log`, `read-index`, `lease` or `stale`; defaults to the option `reads`',
   sendTo:
     '`any` by default. With `leader`, the clients of another system [bypass the followers](#the-leader-and-the-clients-route)',
 };
