@@ -133,7 +133,7 @@ export {
   listMarkerShares,
   SWATCH_WIDTH,
 } from '../experiments/figure/series-marks.ts';
-export { isNumericParameter } from '../experiments/questions/parse-values.ts';
+export { isQuantity } from '../experiments/questions/parse-values.ts';
 export * from '../experiments/questions/question.ts';
 export * from '../experiments/questions/question-pairs.ts';
 export * from '../experiments/questions/write-question-file.ts';

@@ -3,7 +3,7 @@ import { formatExactNumber } from '../../text/amounts.ts';
 import { THROUGHPUT_AXIS, type FigureChoice } from '../model/figure-choice.ts';
 import { TRIALS_MAX } from '../model/results.ts';
 import { getMinSampleSize } from '../statistics/quantiles.ts';
-import { isNumericParameter, parseValues } from './parse-values.ts';
+import { isQuantity, parseValues } from './parse-values.ts';
 import { getSmallestSize, getTimeoutParameter, planTrials } from './plan-trials.ts';
 import {
   formatQuestion,
@@ -100,7 +100,7 @@ function validateSetup(question: Question): void {
 }
 
 function formatValues(parameter: QuestionParameter, text: string): string {
-  if (!isNumericParameter(parameter)) return SWITCHES[parameter] ?? `[${text}]`;
+  if (!isQuantity(parameter)) return SWITCHES[parameter] ?? `[${text}]`;
   const values = parseValues(parameter, text);
   if (parameter !== 'timeout')
     return `[${values.map(({ from }) => `${from}${SUFFIXES[parameter] ?? ''}`).join(', ')}]`;

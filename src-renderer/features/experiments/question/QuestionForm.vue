@@ -3,7 +3,7 @@ import { storeToRefs } from 'pinia';
 import { computed, ref } from 'vue';
 import {
   getQuestionVerb,
-  isNumericParameter,
+  isQuantity,
   listQuestionParameters,
   listQuestionSeries,
   QUESTION_MEASURES,
@@ -52,7 +52,7 @@ const series = computed({ get: () => question.value.series, set: (next) => store
           </option>
         </select>
         <input
-          v-if="isNumericParameter(parameter)"
+          v-if="isQuantity(parameter)"
           v-model="values"
           class="field max-w-full min-w-24 field-sizing-content"
           aria-label="Values"

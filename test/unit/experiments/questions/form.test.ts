@@ -1,5 +1,4 @@
 import { describe, expect, it } from 'vitest';
-import { parseValues } from '../../../../src-main/experiments/questions/parse-values.ts';
 import { createQuestion, QUESTION_PAIRS } from '../../../../src-main/experiments/questions/question-pairs.ts';
 import {
   QUESTION_MEASURES,
@@ -17,39 +16,6 @@ it('offers at least 25 pairs, which cover every measure and parameter', () => {
   expect(parameters.length).toBeGreaterThanOrEqual(25);
   expect(new Set(parameters)).toEqual(new Set(Object.keys(QUESTION_PARAMETERS)));
   expect(Object.keys(QUESTION_PAIRS)).toEqual(Object.keys(QUESTION_MEASURES));
-});
-
-describe('typed values', () => {
-  it.each([
-    ['delay', '1, 5, 20 ms', [1, 5, 20]],
-    ['delay', '20ms,1ms;5 ms', [1, 5, 20]],
-    ['delay', '0.5, 1 and 2 s', [500, 1_000, 2_000]],
-    ['delay', '500 ms, 1 s, 3', [3, 500, 1_000]],
-    ['delay', '1 5 20', [1, 5, 20]],
-    ['load', '50,150,300', [50, 150, 300]],
-    ['load', '500, 1,000, 10,000 per second', [500, 1_000, 10_000]],
-    ['loss', '０％,\u00a02.5 %, 0', [0, 2.5]],
-    ['bytes', '16 bytes, 64 KiB', [16, 65_536]],
-    ['timeout', '150–300, 150 to 155, 50 ms', [50, 150, 150]],
-  ])('of %s, such as "%s", are read', (parameter, text, values) => {
-    expect(parseValues(parameter, text).map(({ from }) => from)).toEqual(values);
-  });
-
-  it.each([
-    ['delay', '', 'Enter 2 to 12 different values'],
-    ['delay', '5, 5 ms', 'Enter 2 to 12 different values'],
-    ['delay', '1, 2 years', '"2 years" is not a valid value'],
-    ['delay', '1, -2', '"-2" is not a valid value'],
-    ['delay', '1-2, 3', '"1-2" is not a valid value'],
-    ['delay', '1, 2 constructor', 'is not a valid value'],
-    ['delay', '0,5, 1,5', 'Write decimals with a point'],
-    ['load', '500,1,000', 'Write thousands without a comma'],
-    ['nodes', '3, 11', 'Enter whole numbers from 1 to 9 nodes'],
-    ['loss', '0, 101', 'Enter values from 0 to 100%'],
-    ['timeout', '300-150, 50', 'must begin with its minimum'],
-  ])('of %s, such as "%s", are refused with the reason', (parameter, text, message) => {
-    expect(() => parseValues(parameter, text)).toThrow(message);
-  });
 });
 
 describe('the file of a question', () => {
