@@ -5,6 +5,7 @@ import type { ReportScope } from '../../experiments/results/outcome.ts';
 import type { ExperimentResultsDatabase } from '../../experiments/results/saved-results.ts';
 import type { ExperimentOutline } from '../../experiments/trials/experiment.ts';
 import { formatShard, type Shard } from '../../experiments/trials/shard.ts';
+import { isControlScenario } from '../../experiments/trials/scenario-texts.ts';
 import { summarizeExperiment, type GridPointSummary } from '../../experiments/trials/summary.ts';
 import { quoteForShell } from '../../runtime/command-text.ts';
 import { readSystem } from '../../scenarios/system-setup.ts';
@@ -81,7 +82,18 @@ export function reportResults(
     const { sentences, limits } = concludePrimary(experiment, results);
     printJson({ ...changes, conclusion: sentences, limits, ...inJson(name, experiment, outcome, saved) });
   } else print(formatExperiment(experiment, results, outcome, text));
-  return points.every(({ trials, violated }) => trials > 0 && violated === 0) ? 0 : 1;
+  return hasPassed(experiment, points) ? 0 : 1;
+}
+
+/** True if no trial violated safety, and every row has a value, except the control rows whose steps succeeded. */
+function hasPassed(
+  { points, chosen, measures }: ExperimentOutline,
+  rows: readonly GridPointSummary[],
+): boolean {
+  const outlines = points.filter((_, at) => chosen.includes(at));
+  const isControl = ({ failure }: GridPointSummary, at: number): boolean =>
+    failure === null && isControlScenario(outlines[at]?.text ?? '', measures[0] ?? '');
+  return rows.every((row, at) => row.violated === 0 && (row.trials > 0 || isControl(row, at)));
 }
 
 /** Says that a shard is complete and returns the exit code. */

@@ -112,7 +112,11 @@ async function prepare(
   const { value, text } = readYaml(
     source.file,
     source.text,
-    createExperimentSchema(path.dirname(source.file)),
+    createExperimentSchema(path.dirname(source.file), {
+      trials: (flags.trials ?? flags.quantiles) !== undefined,
+      engine: (flags.engine ?? flags.system) !== undefined,
+      omittedMeasures: flags.without?.split(',') ?? [],
+    }),
   );
   const read = flags.system === undefined ? value : switchExperimentSystem(value, flags.system);
   const engine = flags.engine === undefined ? read.engine : parseEngineFlag(flags.engine);
@@ -123,7 +127,9 @@ async function prepare(
   );
   const { experiment: asked, notes } = await prepareExperiment(selected);
   const omitted =
-    flags.quantiles === undefined ? value.quantiles.filter((one) => !asked.quantiles.includes(one)) : [];
+    (flags.details || flags.json) && flags.quantiles === undefined
+      ? value.quantiles.filter((one) => !asked.quantiles.includes(one))
+      : [];
   const omissions = omitted.map(
     (one) => `The results leave out p${one}, which needs at least ${getMinSampleSize(one / 100)} trials.`,
   );

@@ -21,7 +21,7 @@ const REASONS: readonly (readonly [reason: string, ...measures: MeasureId[]])[] 
     'bytesPerLeaderChange',
   ],
   ['no new leader committed an entry', 'firstCommit', 'recoveryRoundTrips'],
-  ['no client was served before and after a change of leader', 'downtime'],
+  ['no leader was replaced while the clients were being served', 'downtime'],
   ['no write was acknowledged', 'commitRoundTrips', 'toleratedFailures'],
   ['no command was acknowledged', 'messagesPerCommand', 'bytesPerCommand', 'syncsPerCommand'],
   [
@@ -39,11 +39,18 @@ const REASONS: readonly (readonly [reason: string, ...measures: MeasureId[]])[] 
   ['no range had an outage', 'medianRecovery', 'lastRecovery'],
 ];
 
+/** Returns the name of the value that a trial stores if the measure does not fit its number of Raft groups. */
+export function getUndefinedMarker(measure: string): string {
+  return `${measure}Undefined`;
+}
+
 /** Returns the reason as a clause, or undefined if it is unknown. */
 export function explainAbsentValue(
   measure: string,
   readings: Readonly<Record<string, MeasuredValue>>,
 ): string | undefined {
+  if (readings[getUndefinedMarker(measure)])
+    return 'the measure is not defined for this number of Raft groups';
   const kind = getOperationKind(measure);
   if (kind === undefined) return REASONS.find(([, ...ids]) => ids.some((id) => id === measure))?.[0];
   const names = OPERATION_VALUES[kind];

@@ -36,7 +36,7 @@ const SILENT: readonly FaultFieldName[] = [
 
 export function checkScenarioDisruptsLeader({ steps, cluster }: Scenario): string | undefined {
   if (cluster.nodes < 2) return 'a single-node cluster has no other node to take over';
-  const all = flattenSteps(steps);
+  const all = listRunningSteps(steps);
   if (all.some((step) => DEPOSING.some((field) => step[field] !== undefined))) return undefined;
   const faults = all.map(getStepFault).filter((fault) => fault !== undefined);
   const followers = ['follower', ...all.flatMap(namesOfFollowers)];
@@ -49,7 +49,8 @@ export function checkScenarioDisruptsLeader({ steps, cluster }: Scenario): strin
   const harmless = faults.filter(({ field, draft }) => {
     const targets = listNodesInFault(draft);
     const isOnFollower = targets.length > 0 && targets.every(isAtMostOneFollower);
-    return HARMLESS.includes(field) || (isOnFollower && (isSticky || SILENT.includes(field)));
+    const isOnNobody = targets.length === 1 && parseFollowerCount(targets[0] ?? '') === 0;
+    return isOnNobody || HARMLESS.includes(field) || (isOnFollower && (isSticky || SILENT.includes(field)));
   });
   if (harmless.length < faults.length) return undefined;
   if (faults.length === 0) return 'no step removes the leader; add one such as "kill: leader"';
@@ -57,6 +58,13 @@ export function checkScenarioDisruptsLeader({ steps, cluster }: Scenario): strin
   const isRepeated = faults.length > 1 || all.some(({ repeat }) => repeat !== undefined);
   if (checkQuorum && (isRepeated || cluster.nodes === 2)) return undefined;
   return 'its faults do not remove the leader; add a step such as "kill: leader"';
+}
+
+/** Like `flattenSteps`, but without the blocks that are repeated 0 times. */
+function listRunningSteps(steps: readonly ScenarioStep[]): ScenarioStep[] {
+  const all = flattenSteps(steps);
+  const skipped = new Set(flattenSteps(all.filter(({ repeat }) => repeat?.times === 0)));
+  return all.filter((step) => !skipped.has(step));
 }
 
 function namesOfFollowers({ let: names = {} }: ScenarioStep): string[] {
@@ -68,7 +76,7 @@ function optionsOf({ profile, protocol, options }: Scenario['cluster']): Protoco
 }
 
 export function checkScenarioHasOperations({ steps, workload }: Scenario): string | undefined {
-  const calls = flattenSteps(steps).some(
+  const calls = listRunningSteps(steps).some(
     (step) => getClientCallName(step) !== undefined || (step.workload?.clients ?? 0) > 0,
   );
   return workload.clients > 0 || calls
@@ -81,7 +89,7 @@ export function checkScenarioHasMultipleNodes({ cluster }: Scenario): string | u
 }
 
 export function checkScenarioHasWrites(scenario: Scenario): string | undefined {
-  const calls = flattenSteps(scenario.steps).some((step) => step.put ?? step.cas ?? step.delete);
+  const calls = listRunningSteps(scenario.steps).some((step) => step.put ?? step.cas ?? step.delete);
   const hasWrites = calls || listReadRatios(scenario).some((ratio) => ratio < 1);
   return (
     checkScenarioHasOperations(scenario) ??
@@ -90,7 +98,7 @@ export function checkScenarioHasWrites(scenario: Scenario): string | undefined {
 }
 
 export function checkScenarioHasReads(scenario: Scenario): string | undefined {
-  const calls = flattenSteps(scenario.steps).some((step) => step.get);
+  const calls = listRunningSteps(scenario.steps).some((step) => step.get);
   const hasReads = calls || listReadRatios(scenario).some((ratio) => ratio > 0);
   return (
     checkScenarioHasOperations(scenario) ??
@@ -99,12 +107,12 @@ export function checkScenarioHasReads(scenario: Scenario): string | undefined {
 }
 
 function listReadRatios({ steps, workload }: Scenario): number[] {
-  return [workload.readRatio, ...flattenSteps(steps).flatMap((step) => step.workload?.readRatio ?? [])];
+  return [workload.readRatio, ...listRunningSteps(steps).flatMap((step) => step.workload?.readRatio ?? [])];
 }
 
 /** Returns an error message unless the scenario has a step that lets a failed or lagging node recover. */
 export function checkScenarioHasRecovery({ steps }: Scenario): string | undefined {
-  const returns = flattenSteps(steps).some(
+  const returns = listRunningSteps(steps).some(
     (step) =>
       [step.heal, step.resume, step.restart, step.replace].some((field) => field !== undefined) ||
       (getStepFault(step) !== undefined && step.for !== undefined) ||
@@ -115,7 +123,7 @@ export function checkScenarioHasRecovery({ steps }: Scenario): string | undefine
 
 export function checkScenarioTakesSnapshots({ steps, cluster }: Scenario): string | undefined {
   const { snapshotEveryEntries } = optionsOf(cluster);
-  const asked = flattenSteps(steps).some((step) => step.snapshot !== undefined);
+  const asked = listRunningSteps(steps).some((step) => step.snapshot !== undefined);
   return asked || snapshotEveryEntries > 0
     ? undefined
     : 'no snapshots are taken; set snapshotEveryEntries, or add "snapshot: all"';

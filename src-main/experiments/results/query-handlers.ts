@@ -92,7 +92,9 @@ function summaryOfOwn(root: string, name: string): ExperimentSummary {
 
 function summaryOf(root: string, name: string): ExperimentSummary {
   const { experiment: written } = loadExperimentByName(root, name);
-  const { title, description, engine } = written;
+  const { title, description } = written;
+  const otherEngine = written.engine === 'process' ? 'simulation' : 'process';
+  const engine = supportsEngine(written, written.engine) ? written.engine : otherEngine;
   const [first = null, ...others] = new Set(written.points.map(({ systemId }) => systemId));
   const system = others.length === 0 ? first : null;
   const experiment = system === null ? written : switchExperimentSystem(written, readSystem(undefined).id);

@@ -9,7 +9,7 @@ import { getClaimResultsFolder } from '../claims/reports.ts';
 import { applyEngineOverride, findOrCreateOutputFolder, runClaimExperiments } from '../claims/run-claims.ts';
 import { describeEnvironment } from '../../scenarios/header.ts';
 import type { ResultsId, TrialEngine } from '../model/results.ts';
-import { listSupportedQuantiles, validateTrialCount, type Experiment } from '../trials/experiment.ts';
+import { listSupportedQuantiles, type Experiment } from '../trials/experiment.ts';
 import { chooseResultsFolder, getResultsFilePath } from '../trials/results-location.ts';
 import { ResultsFile } from '../trials/results-file.ts';
 import { runExperiment, type ExperimentProgress } from '../trials/run-experiment.ts';
@@ -86,8 +86,6 @@ async function planNewRun(
   const { experiment: read, text } = loadExperimentByName(root, name);
   const quantiles = listSupportedQuantiles(trials, read);
   const { experiment } = await prepareExperiment({ ...applySelection(read, order), trials, quantiles });
-  const flaw = quantiles.length === 0 ? validateTrialCount(trials, { quantiles: [50] }) : undefined;
-  if (flaw !== undefined) throw new Error(`${flaw}.`);
   return { experiment, text, folder: chooseResultsFolder(path.join(root, name), experiment).folder };
 }
 

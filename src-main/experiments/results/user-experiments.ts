@@ -20,10 +20,13 @@ export function saveUserExperiment(root: string, file: string, text: string): st
   return importUserDocument('experiment', file, text, root);
 }
 
-/** Loads a user's or built-in experiment by name. Throws a `FileError`. */
+/** Loads a user's or built-in experiment by name. The caller chooses and checks the trials and the engine. Throws a `FileError`. */
 export function loadExperimentByName(root: string, name: string): NamedExperiment {
   const file = findUserDocument('experiment', name, root);
   if (file === undefined) return readExperiment(getBuiltInExperimentPath(name));
   const text = readText(file);
-  return { text, experiment: parseExperiment(path.basename(file), text, null) };
+  return {
+    text,
+    experiment: parseExperiment(path.basename(file), text, null, { trials: true, engine: true }),
+  };
 }

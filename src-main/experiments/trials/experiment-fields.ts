@@ -146,3 +146,12 @@ export const experimentFieldsSchema = z.strictObject({
   closedForm: splitVoteModelSchema.optional(),
 });
 export type ExperimentFields = z.infer<typeof experimentFieldsSchema>;
+
+/** The fields that flags or the window's form override. The caller checks the new values instead of the file's. */
+export interface OverriddenFields {
+  /** The number of trials, or the quantiles. */
+  readonly trials?: boolean;
+  /** The engine, or the system. */
+  readonly engine?: boolean;
+  readonly omittedMeasures?: readonly string[];
+}

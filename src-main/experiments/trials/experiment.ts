@@ -14,7 +14,12 @@ import { readSystem } from '../../scenarios/system-setup.ts';
 import { GROUPS_NEED_SIMULATION } from '../../scenarios/language/groups.ts';
 import { FileError, readText } from '../../scenarios/text-file.ts';
 import { readYaml, readYamlFile } from '../../scenarios/yaml-file.ts';
-import { DEFAULT_QUANTILES, experimentFieldsSchema, type ExperimentFields } from './experiment-fields.ts';
+import {
+  DEFAULT_QUANTILES,
+  experimentFieldsSchema,
+  type ExperimentFields,
+  type OverriddenFields,
+} from './experiment-fields.ts';
 import { buildGridPoints, type ExperimentGridPoint, type GridPointOutline } from './grid-points.ts';
 import { suggestOrList, suggestName } from '../../text/nearest-name.ts';
 
@@ -38,10 +43,13 @@ export interface Experiment extends ExperimentOutline<ExperimentGridPoint> {
  *
  * @param folder The folder for resolving relative paths, or null if the file may not refer to other files.
  */
-export function createExperimentSchema(folder: string | null): z.ZodType<Experiment> {
+export function createExperimentSchema(
+  folder: string | null,
+  overridden: OverriddenFields = {},
+): z.ZodType<Experiment> {
   return experimentFieldsSchema.transform((fields, context): Experiment => {
-    const points = buildGridPoints(fields, folder, context);
-    checkQuantiles(fields, context);
+    const points = buildGridPoints(fields, folder, overridden, context);
+    if (overridden.trials !== true) checkQuantiles(fields, context);
     return createExperimentFromGrid(fields, points);
   });
 }
@@ -69,8 +77,9 @@ export function parseExperiment(
   file: string,
   text: string,
   folder: string | null = path.dirname(path.resolve(file)),
+  overridden?: OverriddenFields,
 ): Experiment {
-  return readYaml(file, text, createExperimentSchema(folder)).value;
+  return readYaml(file, text, createExperimentSchema(folder, overridden)).value;
 }
 
 export function getBuiltInExperimentsFolder(): string {
@@ -94,12 +103,17 @@ export function findBuiltInExperiment(text: string): string | null {
   return listBuiltInExperiments().find((name) => readText(getBuiltInExperimentPath(name)) === text) ?? null;
 }
 
+/** Returns the number of trials that a quantile needs. A single trial reports its own value as the median. */
+function countTrialsForQuantile(percent: number): number {
+  return percent === 50 ? 1 : getMinSampleSize(percent / 100);
+}
+
 /** Returns the quantiles that can be estimated from this number of trials. */
 export function listSupportedQuantiles(
   trials: number,
   { quantiles }: Pick<Experiment, 'quantiles'>,
 ): number[] {
-  return quantiles.filter((percent) => getMinSampleSize(percent / 100) <= trials);
+  return quantiles.filter((percent) => countTrialsForQuantile(percent) <= trials);
 }
 
 /** Returns an error message if there are too few trials for a requested quantile, and undefined otherwise. */
@@ -107,9 +121,9 @@ export function validateTrialCount(
   trials: number,
   { quantiles }: Pick<Experiment, 'quantiles'>,
 ): string | undefined {
-  const asked = quantiles.find((quantile) => getMinSampleSize(quantile / 100) > trials);
+  const asked = quantiles.find((quantile) => countTrialsForQuantile(quantile) > trials);
   if (asked === undefined) return undefined;
-  const needed = getMinSampleSize(asked / 100);
+  const needed = countTrialsForQuantile(asked);
   return `${trials === 1 ? '1 trial is' : `${trials} trials are`} too few for the quantile p${asked}, which needs at least ${needed}; run more trials or choose other quantiles`;
 }
 
@@ -123,7 +137,7 @@ export function getMaxTrialCount({ trials }: Pick<Experiment, 'trials'>): number
  */
 export function getMinTrialCount({ trials, quantiles }: Pick<Experiment, 'trials' | 'quantiles'>): number {
   if (typeof trials === 'number') return trials;
-  return Math.max(trials.atLeast, ...quantiles.map((percent) => getMinSampleSize(percent / 100)));
+  return Math.max(trials.atLeast, ...quantiles.map(countTrialsForQuantile));
 }
 
 /** True if the quantiles are the default ones. The results then leave out those that need more trials. */
@@ -132,10 +146,8 @@ export function hasDefaultQuantiles({ quantiles }: Pick<Experiment, 'quantiles'>
 }
 
 function checkQuantiles(fields: ExperimentFields, context: z.RefinementCtx): void {
-  const message = validateTrialCount(
-    getMaxTrialCount(fields),
-    hasDefaultQuantiles(fields) ? { quantiles: [50] } : fields,
-  );
+  if (hasDefaultQuantiles(fields)) return;
+  const message = validateTrialCount(getMaxTrialCount(fields), fields);
   if (message !== undefined) context.addIssue({ code: 'custom', path: ['trials'], message });
 }
 

@@ -8,8 +8,7 @@ import { z } from 'zod';
 import type { ProtocolId, ProtocolOptions } from '../../consensus/protocols.ts';
 import { findEngineObstacle } from '../../scenarios/planning/engine-obstacle.ts';
 import { isLeaderlessProtocol, getProtocolName } from '../../trace/model/protocols/protocols.ts';
-import { getOperationKind } from '../measures/latency-measures.ts';
-import { explainMissingMeasure, fitsGroups, MEASURES_BY_ID } from '../measures/measures.ts';
+import { explainMissingMeasure, MEASURES_BY_ID } from '../measures/measures.ts';
 import { resolveClusterSetup } from '../../scenarios/cluster-setup.ts';
 import { GROUPS_NEED_SIMULATION } from '../../scenarios/language/groups.ts';
 import { deepMerge } from '../../scenarios/deep-merge.ts';
@@ -26,7 +25,7 @@ import type { RunSystem } from '../../trace/model/coverage/run-system.ts';
 import { FileError } from '../../scenarios/text-file.ts';
 import { readYamlFile } from '../../scenarios/yaml-file.ts';
 import { predictSplitVoteRate } from './expected-splits.ts';
-import type { ExperimentFields } from './experiment-fields.ts';
+import type { ExperimentFields, OverriddenFields } from './experiment-fields.ts';
 import {
   expandGrid,
   countCombinations,
@@ -75,6 +74,7 @@ export type GridPointOutline = Pick<
 export function buildGridPoints(
   fields: ExperimentFields,
   folder: string | null,
+  overridden: OverriddenFields,
   context: z.RefinementCtx,
 ): ExperimentGridPoint[] {
   const grid: ParameterGrid = fields.grid ?? {};
@@ -113,8 +113,9 @@ export function buildGridPoints(
     const message = `the scenario never uses <${idle}>, so this parameter has no effect`;
     context.addIssue({ code: 'custom', path: ['grid', idle], message });
   }
+  checkMeasures(fields, points, overridden.omittedMeasures ?? [], context);
   checkLeader(fields, points, context);
-  checkOperations(fields, points, context);
+  if (overridden.engine !== true) checkEngine(fields, points, context);
   return points;
 }
 
@@ -135,17 +136,37 @@ function checkLeader(
   context.addIssue({ code: 'custom', path: ['measures', 0], message });
 }
 
-/** Reports an error if no parameter combination has the writes or the reads that a measure needs. */
-function checkOperations(
+/** Reports an error if no grid point can give a measure. If some can, the others are control rows. */
+function checkMeasures(
   { measures }: ExperimentFields,
   points: readonly ExperimentGridPoint[],
+  omitted: readonly string[],
   context: z.RefinementCtx,
 ): void {
   for (const [at, id] of measures.entries()) {
     const reasons = points.map(({ scenario }) => explainMissingMeasure(id, scenario));
-    if (reasons.length === 0 || reasons.includes(undefined)) continue;
+    if (reasons.length === 0 || reasons.includes(undefined) || omitted.includes(id)) continue;
     const message = `the scenario cannot produce the measure ${id}: ${reasons[0]}`;
     context.addIssue({ code: 'custom', path: ['measures', at], message });
+  }
+}
+
+function checkEngine(
+  { engine }: ExperimentFields,
+  points: readonly ExperimentGridPoint[],
+  context: z.RefinementCtx,
+): void {
+  const report = (message: string): void => context.addIssue({ code: 'custom', path: ['engine'], message });
+  for (const { scenario, systemId } of points) {
+    const system = readSystem(systemId);
+    const obstacle = findEngineObstacle(scenario, system, engine);
+    if (obstacle === 'system') return report(`${system.name} cannot be simulated; set "engine: process"`);
+    if (obstacle === 'engines')
+      return report(
+        scenario.cluster.groups === undefined
+          ? `the scenario supports only the ${scenario.engines.join(' and ')} engine`
+          : GROUPS_NEED_SIMULATION,
+      );
   }
 }
 
@@ -251,30 +272,7 @@ function scenarioAt(
   const there = where.length === 0 ? '' : ` (at ${where.join(', ')})`;
   const read = parseOrFindFlaw(scenarioSchema, filled);
   if (read.flaw !== undefined) return report({ ...read.flaw, message: read.flaw.message + there });
-  const scenario = read.data;
-  for (const [at, id] of fields.measures.entries()) {
-    const missing = explainMissingMeasure(id, scenario);
-    // A sweep of `readRatio` can have rows without reads or without writes. `checkOperations` judges all rows together.
-    if (missing === undefined || (getOperationKind(id) && fitsGroups(id, scenario))) continue;
-    const message = `the scenario cannot produce the measure ${id}: ${missing}${there}`;
-    context.addIssue({ code: 'custom', path: ['measures', at], message });
-    return undefined;
-  }
-  const system = readMeasurableSystem(scenario.cluster.system);
-  const obstacle = findEngineObstacle(scenario, system, fields.engine);
-  if (obstacle === 'system') {
-    const message = `${system.name} cannot be simulated; set "engine: process"`;
-    context.addIssue({ code: 'custom', path: ['engine'], message });
-    return undefined;
-  }
-  if (obstacle === 'engines') {
-    const message =
-      scenario.cluster.groups === undefined
-        ? `the scenario supports only the ${scenario.engines.join(' and ')} engine`
-        : GROUPS_NEED_SIMULATION;
-    context.addIssue({ code: 'custom', path: ['engine'], message });
-  }
-  return { scenario, text: stringify(filled) };
+  return { scenario: read.data, text: stringify(filled) };
 }
 
 /** Returns the path in the grid of a wrong value, if a placeholder put that value into the scenario. */

@@ -25,6 +25,7 @@ import type { Experiment } from './experiment.ts';
 import { addRuleVerdicts } from './rule-checks.ts';
 import {
   getTrialGridPoint,
+  listFittingMeasures,
   needsEvaluation,
   planTrial,
   toTrialResult,
@@ -47,7 +48,9 @@ export async function runSimulatedTrial(
 ): Promise<TrialResult> {
   const point = getTrialGridPoint(experiment, key);
   const needsTrace =
-    point.scenario.cluster.groups === undefined ? requiresTrace(experiment.measures) : experiment.checkRules;
+    point.scenario.cluster.groups === undefined
+      ? requiresTrace(listFittingMeasures(experiment, point))
+      : experiment.checkRules;
   if (!needsTrace && !needsEvaluation(point)) return performTrial(experiment, key);
   return recordSimulatedTrial(experiment, key, undefined, scratch);
 }
@@ -63,7 +66,8 @@ export async function recordSimulatedTrial(
   scratch?: string,
 ): Promise<TrialResult> {
   const point = getTrialGridPoint(experiment, key);
-  const { measures, checkRules } = experiment;
+  const { checkRules } = experiment;
+  const measures = listFittingMeasures(experiment, point);
   const collector = new MeasureCollector(measures, point.options);
   const onEvent = point.scenario.cluster.groups === undefined ? createFeed(collector) : undefined;
   const measure = async (run: SimulatedTrace): Promise<TrialResult> => {
@@ -112,9 +116,11 @@ function createFeed(collector: MeasureCollector): (event: TraceEvent) => void {
 
 /** Runs a trial in memory. */
 async function performTrial(experiment: Experiment, key: TrialKey): Promise<TrialResult> {
-  const { scenario, protocol, options } = getTrialGridPoint(experiment, key);
+  const point = getTrialGridPoint(experiment, key);
+  const { scenario, protocol, options } = point;
+  const measures = listFittingMeasures(experiment, point);
   const plan = { scenario, protocol, options, bug: scenario.bug, seed: getTrialSeed(experiment.seed, key) };
-  const collector = new MeasureCollector(experiment.measures, options);
+  const collector = new MeasureCollector(measures, options);
   const nodes = createInitialNodeIds(scenario.cluster.nodes);
   const facts = { protocol, clientSessions: options.clientSessions, quorums: readQuorums(options) };
   const checker = experiment.checkRules ? new IncrementalRunChecker(facts) : undefined;
@@ -127,7 +133,7 @@ async function performTrial(experiment: Experiment, key: TrialKey): Promise<Tria
   const { performed } = await staged.perform();
   const { groups } = staged.cluster;
   const readings = groups
-    ? readGroupMeasures(experiment.measures, groups, performed.failure)
+    ? readGroupMeasures(measures, groups, performed.failure)
     : collector.read(undefined, performed.failure);
   const result = { ...toTrialResult(experiment, key, performed, readings), simulatedMs: performed.overMs };
   if (checker === undefined) return result;

@@ -1,4 +1,6 @@
 import { planScenarioRun, type ScenarioRunPlan } from '../../scenarios/planning/plan-scenario-run.ts';
+import { getUndefinedMarker } from '../measures/explain-absent-value.ts';
+import { fitsGroups } from '../measures/measures.ts';
 import type { MeasuredValue } from '../measures/metric-collector.ts';
 import type { SafetyVerdict, ScenarioResult } from '../../scenarios/evaluate-scenario.ts';
 import { appliesToRun, isWholeRunExpectation } from '../../scenarios/language/expectation.ts';
@@ -60,6 +62,11 @@ export function getTrialGridPoint({ points, title }: Experiment, { point }: Tria
   return found;
 }
 
+/** Returns the measures that are defined for the grid point's number of Raft groups. */
+export function listFittingMeasures({ measures }: Experiment, { scenario }: ExperimentGridPoint): string[] {
+  return measures.filter((id) => fitsGroups(id, scenario));
+}
+
 /** True if the scenario has an expectation about the whole run, which needs each trial's trace and disks. */
 export function needsEvaluation(point: ExperimentGridPoint): boolean {
   return point.scenario.expect.some((one) => isWholeRunExpectation(one) && appliesToRun(one, point));
@@ -93,10 +100,14 @@ export function toTrialResult(
 ): TrialResult {
   const { expectations, safety } =
     'met' in outcome ? { expectations: outcome.met, safety: undefined } : outcome;
+  const { scenario } = getTrialGridPoint(experiment, key);
+  const unfit: Record<string, MeasuredValue> = {};
+  for (const id of experiment.measures)
+    if (!fitsGroups(id, scenario)) Object.assign(unfit, { [id]: null, [getUndefinedMarker(id)]: 1 });
   const result: TrialResult = {
     ...key,
     seed: getTrialSeed(experiment.seed, key),
-    readings,
+    readings: { ...readings, ...unfit },
     failure: outcome.failure,
     unmet: expectations.filter(({ met }) => !met),
     safety: safety ?? 'unchecked',

@@ -100,3 +100,9 @@ it('compares two timeout ranges at the same heartbeat interval', () => {
   ]);
   expect(text.match(/heartbeatMs: 75\s+crash: 150ms to 225ms/g)).toHaveLength(2);
 });
+
+it('offers a file whose trials and engine the form can correct', async () => {
+  const flawed = `${text.replace('[50]', '[99]')}with: { engines: [process] }\n`;
+  writeFileSync(path.join(root, 'flawed.yaml'), flawed);
+  expect(await own()).toMatchObject([{ name: 'flawed', engine: 'process', flaw: null }]);
+});

@@ -46,7 +46,7 @@ export const SCENARIO_FIELD_DOCS: Readonly<
   group: 'the heading under which Home lists the scenario',
   engines:
     'the engines that can run the scenario. `[process]` excludes the simulation, which cannot fill disks or corrupt files',
-  bug: 'a [planted bug](planted-bugs.md) that every node runs with; the protocol must support it. If the scenario expects a `finding` for the rule that detects the bug, violations of other rules are allowed too',
+  bug: 'a [planted bug](planted-bugs.md) that every node runs with, or `none`; the protocol must support it. If the scenario expects a `finding` for the rule that detects the bug, violations of other rules are allowed too',
   stage:
     'makes the scenario a [stage for your own program](stages.md): the `hint` and the `section` of the paper to show if it fails, and the `workload` (`lin-kv` or `echo`). The program then runs without services',
   patience:

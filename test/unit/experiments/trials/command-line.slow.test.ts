@@ -65,3 +65,33 @@ describe('quorum-lab experiment', () => {
     expect(stderr).toContain('results.db is not an experiment results file');
   });
 });
+
+describe('a file with one trial and a control row', () => {
+  function run(name: string, fields: string, ...flags: string[]): ReturnType<typeof callCli> {
+    const file = path.join(folder, `${name}.yaml`);
+    writeFileSync(
+      file,
+      `{ format: quorum-lab/experiment, version: 1, title: Control, trials: 1, measures: [election], ${fields},
+      scenario: { cluster: { nodes: 3 }, steps: [<event>, { after: 1s, end: run }] } }`,
+    );
+    return callCli('experiment', file, '--out', path.join(folder, name), ...flags);
+  }
+  const grid = 'grid: { event: { nothing: { wait: 0ms }, killed: { kill: leader } } }';
+
+  it('passes, and says why the row has no value', async () => {
+    const { code, stdout } = await run('control', grid);
+    expect(code).toBe(0);
+    expect(stdout.replaceAll('\n', ' ')).toContain('no leader was replaced');
+  });
+
+  it('fails if a step of the control row fails', async () => {
+    expect((await run('broken', grid.replace('wait: 0ms', 'restart: killed'))).code).toBe(1);
+  });
+
+  it('is checked after the flags have overridden it', async () => {
+    const fields = `${grid}, quantiles: [75]`;
+    expect((await run('strict', fields)).code).toBe(2);
+    expect((await run('more', fields, '--trials', '4')).code).toBe(0);
+    expect((await run('median', fields, '--quantiles', '50')).code).toBe(0);
+  });
+});
