@@ -101,9 +101,10 @@ longest AS (
 ),
 counted AS (
   SELECT is_read, 0 AS is_open, completed_ns - due_ns AS ns FROM timed WHERE is_acknowledged
-  UNION ALL -- an answer during the shutdown is too late if it had already taken longer than every measured one
+  UNION ALL -- an answer during the shutdown is too late if it was overdue at the end, and took far longer than every measured one
   SELECT is_read, 1, max(min(coalesce(completed_ns, end_ns), end_ns) - due_ns, coalesce(ns, 0)) FROM timed LEFT JOIN longest USING (is_read)
-  WHERE NOT is_answered OR (completed_ns > end_ns AND end_ns - invoked_ns > coalesce(answer_ns, 0))
+  WHERE NOT is_answered OR (completed_ns > end_ns AND end_ns - invoked_ns > coalesce(answer_ns, 0)
+    AND completed_ns - invoked_ns > 2 * coalesce(answer_ns, 0))
 ),
 ranked AS MATERIALIZED ( -- an operation without an answer ranks as the slowest
   SELECT *, cume_dist() OVER (PARTITION BY is_read ORDER BY is_open, ns) AS share FROM counted

@@ -5,7 +5,12 @@ import { FileError } from '../../scenarios/text-file.ts';
 import type { SqliteDatabase } from '../../trace/sqlite.ts';
 import { CURRENT_REVISIONS, getMeasureRevision, type Revisions } from '../measures/revisions.ts';
 import { combineCorrections } from '../model/result-changes.ts';
-import { UNANSWERED_SHARE, type CorrectionReason, type Corrections } from '../model/results.ts';
+import {
+  UNANSWERED_READ_SHARE,
+  UNANSWERED_SHARE,
+  type CorrectionReason,
+  type Corrections,
+} from '../model/results.ts';
 import { KNOWN_CORRECTIONS, type KnownCorrection, type StoredGridPoint } from './known-corrections.ts';
 import { hasColumn } from '../trials/results-tables.ts';
 import { readScenarioNames } from '../trials/scenario-texts.ts';
@@ -89,17 +94,23 @@ function readPoints({ points }: StoredTrials): StoredGridPoint[] | undefined {
 /** Leaves out the grid points without trials, which no change can affect. */
 function readMeasuresAndPoints(database: SqliteDatabase): Omit<StoredTrials, 'revisions'> {
   const isSimulated = database.prepare('SELECT engine FROM experiment').pluck().get() === 'simulation';
+  const isAlwaysZero = `count(*) = (
+    SELECT count(*) FROM value v WHERE v.point = p.point AND measure = ? AND value = 0 AND NOT at_least
+  )`;
   const rows = database
     .prepare(
-      `SELECT scenario, count(*) = (
-        SELECT count(*) FROM value v WHERE v.point = p.point AND measure = ? AND value = 0 AND NOT at_least
-      ) FROM point p JOIN trial USING (point) GROUP BY point`,
+      `SELECT scenario, ${isAlwaysZero}, ${isAlwaysZero} FROM point p JOIN trial USING (point) GROUP BY point`,
     )
     .raw()
-    .all(UNANSWERED_SHARE) as [string, 0 | 1][];
+    .all(UNANSWERED_SHARE, UNANSWERED_READ_SHARE) as [string, 0 | 1, 0 | 1][];
   return {
     measures: database.prepare('SELECT DISTINCT measure FROM value').pluck().all() as string[],
-    points: rows.map(([text, isAnswered]) => ({ text, isSimulated, answeredEveryWrite: isAnswered === 1 })),
+    points: rows.map(([text, writes, reads]) => ({
+      text,
+      isSimulated,
+      answeredEveryWrite: writes === 1,
+      answeredEveryRead: reads === 1,
+    })),
   };
 }
 

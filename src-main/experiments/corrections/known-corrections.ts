@@ -28,6 +28,8 @@ export interface StoredGridPoint {
   readonly isSimulated: boolean;
   /** False if a trial has an `unansweredShare` above 0, or none. */
   readonly answeredEveryWrite: boolean;
+  /** The same for `unansweredReadShare`. */
+  readonly answeredEveryRead: boolean;
 }
 
 export interface KnownCorrection {
@@ -287,6 +289,18 @@ export const KNOWN_CORRECTIONS: readonly KnownCorrection[] = [
     text: 'on another system, a compare-and-set that found another value counted as the slowest write',
     affects: ({ scenario, isSimulated, answeredEveryWrite }) =>
       !isSimulated && !answeredEveryWrite && hasStep(scenario, ({ cas }) => cas),
+  },
+  {
+    code: 'writes-in-flight',
+    measures: toRevisions(4, ['commitLatency', 'commitLatencyP99', 'writeLatency', 'writeLatencyP99']),
+    text: 'a write that was only in flight at the end could count as unanswered',
+    affects: ({ answeredEveryWrite }) => !answeredEveryWrite,
+  },
+  {
+    code: 'reads-in-flight',
+    measures: toRevisions(2, ['readLatency', 'readLatencyP99']),
+    text: 'a read that was only in flight at the end could count as unanswered',
+    affects: ({ answeredEveryRead }) => !answeredEveryRead,
   },
 ];
 

@@ -27,8 +27,8 @@ const MEASURE_REVISIONS: MeasureRevisions = {
   electedBehind: 3,
   electionRoundTrips: 2,
   recoveryRoundTrips: 2,
-  commitLatency: 3,
-  commitLatencyP99: 3,
+  commitLatency: 4,
+  commitLatencyP99: 4,
   throughput: 3,
   lostWrites: 3,
   catchUp: 2,
@@ -36,8 +36,10 @@ const MEASURE_REVISIONS: MeasureRevisions = {
   affectedRanges: 4,
   medianRecovery: 4,
   lastRecovery: 4,
-  writeLatency: 3,
-  writeLatencyP99: 3,
+  writeLatency: 4,
+  writeLatencyP99: 4,
+  readLatency: 2,
+  readLatencyP99: 2,
 };
 
 export const revisionsSchema = z.object({

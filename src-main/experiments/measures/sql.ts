@@ -11,6 +11,7 @@ import {
   IS_RESTART,
   STARTS_WITHOUT_ENTRY,
 } from '../../trace/reader/queries/costs/cost-sql.ts';
+import { HANG_FACTOR } from '../../trace/model/load/latency-sample.ts';
 import { LATENCY_MEASURES } from './latency-measures.ts';
 import { LOST_WRITES_SQL } from './lost-writes-sql.ts';
 
@@ -117,9 +118,10 @@ longest AS (
 ),
 counted AS (
   SELECT is_read, 0 AS is_open, completed_ns - due_ns AS ns FROM timed WHERE is_acknowledged
-  UNION ALL -- an answer during the shutdown is too late if it had already taken longer than every measured one
+  UNION ALL -- an answer during the shutdown is too late if it was overdue at the end, and took far longer than every measured one
   SELECT is_read, 1, max(min(coalesce(completed_ns, end_ns), end_ns) - due_ns, coalesce(ns, 0)) FROM timed LEFT JOIN longest USING (is_read)
-  WHERE NOT is_answered OR (completed_ns > end_ns AND end_ns - invoked_ns > coalesce(answer_ns, 0))
+  WHERE NOT is_answered OR (completed_ns > end_ns AND end_ns - invoked_ns > coalesce(answer_ns, 0)
+    AND completed_ns - invoked_ns > ${HANG_FACTOR} * coalesce(answer_ns, 0))
 ),
 ranked AS MATERIALIZED ( -- an operation without an answer ranks as the slowest
   SELECT *, cume_dist() OVER (PARTITION BY is_read ORDER BY is_open, ns) AS share FROM counted

@@ -126,7 +126,12 @@ export function readWhatIfs(traceFile: string, runId: string): SavedWhatIf[] {
     const reasons = listCorrectionReasons({
       revisions,
       measures: [result.measure.id === 'write-latency' ? 'commitLatencyP99' : 'unavailable', 'leaderChanges'],
-      points: scenarios.map(({ text }) => ({ text, isSimulated, answeredEveryWrite: false })),
+      points: scenarios.map(({ text }) => ({
+        text,
+        isSimulated,
+        answeredEveryWrite: false,
+        answeredEveryRead: false,
+      })),
     });
     const corrections = combineCorrections(reasons);
     return { result: { ...result, ...(corrections && { corrections }) }, scenarios };

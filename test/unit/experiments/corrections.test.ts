@@ -51,7 +51,10 @@ it('applies only the corrections of steps to real processes', () => {
 it('doubts a latency only if a write had no answer or the clients had a rate', () => {
   const closed = { fields: 'workload: { clients: 1 },', measures: ['commitLatency'] };
   expect(listCodes(KILL, closed)).toEqual([]);
-  expect(listCodes(KILL, { ...closed, answeredEveryWrite: false })).toEqual(['unanswered-writes']);
+  expect(listCodes(KILL, { ...closed, answeredEveryWrite: false })).toEqual([
+    'unanswered-writes',
+    'writes-in-flight',
+  ]);
   expect(listCodes(KILL, { ...closed, fields: 'workload: { perSecond: 5 },' })).toEqual(['hidden-overload']);
 });
 
@@ -61,6 +64,12 @@ it.each([
   [DELAY, ['outage-detection', 'slow-commits', 'uncommitted-leaders']],
 ])('doubts the outages of the steps %s: %j', (steps, codes) => {
   expect(listCodes(steps, { measures: ['unavailable'] })).toEqual(codes);
+});
+
+it('doubts a read latency only if a read had no answer', () => {
+  const measures = ['readLatency'];
+  expect(listCodes(KILL, { measures, answeredEveryRead: true })).toEqual([]);
+  expect(listCodes(KILL, { measures, answeredEveryRead: false })).toEqual(['reads-in-flight']);
 });
 
 it('doubts lost writes only if a node can lack an acknowledged write as the leader', () => {

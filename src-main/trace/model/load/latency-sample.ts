@@ -17,6 +17,12 @@ export interface Latency {
 /** A smaller part of a latency is not worth a reader's attention. */
 const MATERIAL_SHARE = 0.05;
 
+/**
+ * An operation that is answered during the shutdown hung if it took this many times as long as the slowest measured
+ * one. With a smaller margin, the ordinary spread of latencies would count as hanging.
+ */
+export const HANG_FACTOR = 2;
+
 /** True if the wait for a free client is a part of this latency that must be shown. Any unit of time will do. */
 export function isQueueMaterial(queued: number, latency: number): boolean {
   return queued > MATERIAL_SHARE * latency;
@@ -38,9 +44,11 @@ export class LatencySample {
       .filter(({ isAcknowledged, endedNs }) => isAcknowledged && endedNs <= toNs)
       .sort((a, b) => getLatencyNs(a) - getLatencyNs(b));
     const longestNs = this.acknowledged.reduce((most, one) => Math.max(most, one.endedNs - one.invokedNs), 0);
+    const hangsAtEnd = ({ invokedNs, endedNs }: TimedOperation): boolean =>
+      endedNs > toNs && toNs - invokedNs > longestNs && endedNs - invokedNs > HANG_FACTOR * longestNs;
     this.unansweredNs = sortAscending(
       measured
-        .filter((one) => !one.isAnswered || (one.endedNs > toNs && toNs - one.invokedNs > longestNs))
+        .filter((one) => !one.isAnswered || hangsAtEnd(one))
         .map((one) => Math.min(one.endedNs, toNs) - getDueNs(one)),
     );
   }

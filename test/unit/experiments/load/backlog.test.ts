@@ -123,6 +123,21 @@ describe('an operation without an answer', () => {
     expect(getPercentile(refused, 0.99)).toEqual({ ns: 40 * MS, isLowerBound: true });
   });
 
+  it('is not one that was in flight at the end, and only slightly slower than the others', () => {
+    expect(getPercentile([createOperation(9_955, 50)], 0.99)).toMatchObject({
+      ns: 40 * MS,
+      isLowerBound: false,
+    });
+  });
+
+  it('is one that hung at the end, even if the shutdown answered it', () => {
+    expect(getPercentile([createOperation(9_955, 500)], 0.99)).toEqual({ ns: 45 * MS, isLowerBound: true });
+    expect(getPercentile([createOperation(9_000, 1_001)], 0.99)).toEqual({
+      ns: 1_000 * MS,
+      isLowerBound: true,
+    });
+  });
+
   it('gives its wait as a lower bound', () => {
     expect(getPercentile([createOperation(500, 5_000, false)], 0.99)).toEqual({
       ns: 5_000 * MS,
