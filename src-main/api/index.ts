@@ -125,6 +125,8 @@ export * from '../experiments/figure/figure-files.ts';
 export * from '../experiments/figure/figure.ts';
 export * from '../experiments/figure/grid-parameters.ts';
 export * from '../experiments/figure/place-labels.ts';
+export * from '../experiments/figure/point-titles.ts';
+export * from '../experiments/figure/trial-sample.ts';
 export { formatSeriesName } from '../experiments/figure/plot-statistic.ts';
 export {
   drawMarker,
@@ -138,7 +140,9 @@ export * from '../experiments/questions/question.ts';
 export * from '../experiments/questions/question-pairs.ts';
 export * from '../experiments/questions/write-question-file.ts';
 export * from '../experiments/model/figure-choice.ts';
+export * from '../experiments/model/trial-events.ts';
 export * from '../experiments/statistics/cdf.ts';
+export * from '../experiments/statistics/sample.ts';
 export { interpolateMedian } from '../runtime/quantile.ts';
 export type { Configuration } from '../consensus/replica.ts';
 export type { LogIndex, NodeId, OperationId, Role, Term } from '../consensus/replica.ts';

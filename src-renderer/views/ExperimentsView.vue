@@ -33,9 +33,12 @@ const fileField = useTemplateRef('fileField');
 const asTable = ref(false);
 
 const TITLES: Readonly<Record<string, string>> = {
+  studies: 'Ready-made',
   results: 'Earlier results',
   claims: 'Tested claims',
 };
+/** The pages that the question form links to. All others are reached from `studies`. */
+const LINKED_PAGES = ['studies', 'results'];
 const isOpen = computed(() => experiments.openId !== null);
 const summary = computed(() => experiments.byId.get(experiments.openId ?? ''));
 const study = computed(() => STUDIES.find(({ id }) => id === experiments.page));
@@ -71,6 +74,11 @@ watch(
   },
   { flush: 'post' },
 );
+
+function goBack(): void {
+  if (isOpen.value) experiments.show(experiments.page);
+  else experiments.show(LINKED_PAGES.includes(experiments.page) ? 'questions' : 'studies');
+}
 
 function showLatestPlan(): void {
   plans.page = 'result';
@@ -121,12 +129,7 @@ onUnmounted(dispose);
     tabindex="-1"
   >
     <div class="@container mx-auto max-w-[70rem]">
-      <button
-        v-if="!hasForm"
-        type="button"
-        class="link mb-2 inline-flex items-center gap-1"
-        @click="experiments.show(isOpen ? experiments.page : 'questions')"
-      >
+      <button v-if="!hasForm" type="button" class="link mb-2 inline-flex items-center gap-1" @click="goBack">
         <ArrowLeft class="size-3.5" aria-hidden="true" />
         Back
       </button>
@@ -159,18 +162,23 @@ onUnmounted(dispose);
         >
           {{ experiment.isOwn ? 'Edit' : 'Show the file' }}
         </button>
-        <button v-if="isAnswer" type="button" class="link" @click="experiments.show('questions')">
-          Ready-made
+        <button
+          v-if="!isOpen && experiments.page === 'studies'"
+          type="button"
+          class="link"
+          @click="experiments.show('claims')"
+        >
+          {{ TITLES['claims'] }}
         </button>
         <template v-if="hasForm">
           <button
-            v-for="(text, page) in TITLES"
+            v-for="page in LINKED_PAGES"
             :key="page"
             type="button"
             class="link"
             @click="experiments.show(page)"
           >
-            {{ text }}
+            {{ TITLES[page] }}
           </button>
         </template>
       </header>
@@ -195,8 +203,11 @@ onUnmounted(dispose);
       </template>
       <ClaimsPage v-else-if="experiments.page === 'claims'" />
       <component :is="study.page" v-else-if="study?.page" />
-      <template v-else-if="hasForm">
-        <h2 id="studies" class="mt-6 mb-4 font-semibold text-t2">Ready-made studies</h2>
+      <p v-else-if="hasForm" class="text-t2">
+        Click Run to simulate the question. The answer and its chart will appear here.
+      </p>
+      <template v-else-if="experiments.page === 'studies'">
+        <h2 id="studies" class="mt-2 mb-4 font-semibold text-t2">Studies</h2>
         <StudyCards />
         <OwnFiles class="mt-8 border-t border-line pt-4" />
       </template>

@@ -11,11 +11,13 @@ import { inAnyWindow, inWindow } from './harness/every-window.ts';
 import { saveDownload } from './harness/downloads.ts';
 import { exportFigure } from './harness/figures.ts';
 import { expectControls } from './harness/controls.ts';
+import { goToReadyMade } from './harness/navigation.ts';
 import { checkAllSizes } from './harness/pictures.ts';
 
 const WAIT_MS = 40_000;
 const TRIALS = 4;
 const POINTS = 6;
+const FOLD = 'Statistics and chart options';
 
 async function takeAlong(page: Page, chart: string, form: string): Promise<void> {
   await page.getByRole('button', { name: `Export: ${chart}` }).press('Enter');
@@ -28,6 +30,7 @@ inWindow('desktop', 'an experiment', (open) => {
     const { page } = window;
     await page.keyboard.press('Shift+M');
     const button = (name: string) => page.getByRole('button', { name, exact: true });
+    await button('Ready-made').press('Enter');
     const question = page.getByRole('listitem', { name: 'How long does an election take?' });
     await question.waitFor();
     await expectAccessible(page);
@@ -38,14 +41,12 @@ inWindow('desktop', 'an experiment', (open) => {
     const trials = page.getByText(`${TRIALS * POINTS} trials`, { exact: true });
     await trials.waitFor({ timeout: WAIT_MS });
     await page.getByRole('img', { name: /distributions for 6 configurations/ }).waitFor();
-    await expect
-      .poll(() => page.getByTestId('conclusion').innerText())
-      .toMatch(/^The median .* with the range 12–24 ms \(/);
+    await expect.poll(() => page.getByTestId('conclusion').innerText()).toContain('12–24 ms');
+    await expectControls(page, 12);
+    for (const section of [FOLD, 'Trials']) await button(section).press('Enter');
     await button('Open this trial').waitFor();
-    await expectControls(page, 19);
-    for (const section of ['Statistics', 'Trials']) await button(section).press('Enter');
     const points = page.getByRole('region', { name: 'Configurations' }).getByRole('row');
-    await expect.poll(() => points.count()).toBe(POINTS + 1);
+    await expect.poll(() => points.count()).toBe(POINTS + 2);
     await expectAccessible(page);
     await checkAllSizes(window, 'experiment', 1);
 
@@ -77,7 +78,7 @@ inWindow('desktop', 'an experiment', (open) => {
     expect(await figureOf('All trials')).toContain('>Trial<');
     expect(await figureOf('Breakdown by phase')).toContain('>campaign<');
 
-    await page.getByRole('button', { name: '150-300', exact: true }).press('Enter');
+    await page.getByRole('button', { name: '150–300 ms', exact: true }).press('Enter');
     await page.getByRole('spinbutton', { name: 'Longer than' }).fill('1');
     await page.getByText(`${TRIALS} of ${TRIALS} trials`).waitFor();
     await page
@@ -103,6 +104,7 @@ inWindow('desktop', 'an experiment', (open) => {
     await page.keyboard.press('Backspace');
     await page.getByRole('region', { name: 'Results' }).getByText('complete').waitFor();
     await button('Back').press('Enter');
+    await button('Ready-made').press('Enter');
     await button('Tested claims').press('Enter');
     await page
       .getByRole('list', { name: 'Claims' })
@@ -168,9 +170,9 @@ inAnyWindow('a custom experiment file', (open, kind) => {
     await page.getByRole('checkbox', { name: '7', exact: true }).uncheck();
     await page.getByRole('button', { name: 'Run', exact: true }).press('Enter');
     await page.getByText('12 trials', { exact: true }).waitFor({ timeout: WAIT_MS });
-    await page.getByText('The trials were not checked for safety.').waitFor();
     await page.getByText('5: 6 of 6 trials did not meet "no node is leader').waitFor();
-    await page.getByRole('button', { name: 'Statistics' }).click();
+    for (const name of [FOLD, 'Setup']) await page.getByRole('button', { name }).click();
+    await page.getByText('The trials were not checked for safety.').waitFor();
     const points = page.getByRole('region', { name: 'Configurations' }).getByRole('row');
     await expect.poll(() => points.last().innerText(), { timeout: WAIT_MS }).toMatch(/^\s*5\s+\d+/);
     await page.getByRole('img', { name: /against Nodes\. Medians/ }).waitFor();
@@ -181,6 +183,7 @@ inAnyWindow('a custom experiment file', (open, kind) => {
     await page.getByLabel('Trials per configuration').waitFor();
     await page.getByRole('button', { name: 'Back', exact: true }).click();
     await page.getByRole('region', { name: 'Your experiment files' }).getByText('my-study').waitFor();
+    await page.getByRole('button', { name: 'Back', exact: true }).click();
     await page.getByRole('button', { name: 'Earlier results' }).click();
     await page.getByRole('region', { name: 'Results' }).getByText('My own study').waitFor();
   });
@@ -191,7 +194,7 @@ inAnyWindow('a new experiment', (open) => {
     const window = await open();
     const { page } = window;
     const button = (name: string) => page.getByRole('button', { name, exact: true });
-    await page.keyboard.press('Shift+M');
+    await goToReadyMade(page);
     await button('New experiment').click();
     const editor = page.locator('.cm-content');
     await editor.locator('.cm-line', { hasText: '10%' }).click();
@@ -210,6 +213,7 @@ inAnyWindow('a new experiment', (open) => {
     await button('Run').click();
     await page.getByText('18 trials', { exact: true }).waitFor({ timeout: WAIT_MS });
 
+    await button(FOLD).click();
     await page.getByLabel('Metric', { exact: true }).selectOption('election');
     await page.getByLabel('Parameter', { exact: true }).selectOption('loss');
     await page.getByLabel('Statistic', { exact: true }).selectOption('max');

@@ -239,13 +239,14 @@ inWindow('browser', 'the screenshots of the manual', (open) => {
   it('show the result of an experiment', { timeout: COMPUTE_MS }, async () => {
     const { page } = await open({ size: { ...SIZE, height: 900 } });
     await goTo(page, 'Experiments');
+    await click(page, 'Ready-made');
     const question = page.getByRole('listitem', { name: 'How long does an election take?' });
     await question.getByRole('button', { name: /^Run/ }).click();
     await page.getByText(/^[\d,]+ trials$/).waitFor({ timeout: COMPUTE_MS });
     await page.getByRole('img', { name: /distributions for 6 configurations/ }).waitFor();
     await takeBothThemes(page, 'election-latency', {
       ...onlyView(page),
-      last: page.getByRole('button', { name: 'Open this trial' }),
+      last: page.getByRole('button', { name: 'Statistics and chart options' }),
     });
   });
 

@@ -80,7 +80,10 @@ function addFigureOptions(command: LabCommand): void {
     .option('--figure-measure <measure>', 'the measure that the figure shows (default: as in the window)')
     .option('--figure-chart <chart>', 'parameter, cdf or boxes; saved with the results, like the next four')
     .option('--figure-x <parameter>', 'the grid parameter on the x axis, or throughput')
-    .option('--figure-statistic <name>', 'median, a quantile of the results such as p90, mean or max')
+    .option(
+      '--figure-statistic <name>',
+      'median, a quantile of the results such as p90, mean, max, or share (of the trials above 0)',
+    )
     .option('--figure-x-scale <scale>', 'the scale of the x axis: linear, log or auto')
     .option('--figure-y-scale <scale>', 'the scale of the y axis: linear, log or auto')
     .option(

@@ -24,6 +24,7 @@ import {
   EXPERIMENT_FIGURE_KINDS,
   listFigureStatistics,
   LOG_SCALE_REFUSAL,
+  SHARE_STATISTIC,
   THROUGHPUT_AXIS,
   type AxisScale,
   type FigureChoice,
@@ -113,10 +114,15 @@ function parseChange(
     );
   const shown = points.filter((_, at) => chosen.includes(at));
   const names = listGridParameters(shown).map(({ name }) => name);
-  if (chart === 'parameter' && names.length === 0)
+  if (chart === 'parameter' && names.length === 0 && statistic !== SHARE_STATISTIC)
     throw new UsageError(
       'This figure needs a parameter for its x axis, but none varies. Select at least two configurations of the grid.',
     );
+  if (statistic === SHARE_STATISTIC && yScale === 'log')
+    throw new UsageError('--figure-statistic share has an axis from 0 to 100%. Remove --figure-y-scale.');
+  // Without the flag, the saved choice may select any of the measures.
+  const drawn = flags.figureMeasure === undefined ? measures : [flags.figureMeasure];
+  const statistics = [...new Set(drawn.flatMap((measure) => listFigureStatistics(quantiles, measure)))];
   const isThroughputMeasured = x === THROUGHPUT_AXIS && !names.includes(x);
   if (
     isThroughputMeasured &&
@@ -133,7 +139,7 @@ function parseChange(
     ...(statistic !== undefined && {
       statistic: parseChoiceFlag(
         '--figure-statistic',
-        listFigureStatistics(quantiles),
+        statistics,
         statistic === 'p50' ? 'median' : statistic,
       ),
     }),
@@ -152,7 +158,7 @@ export function writeFigure(
   const measure = asked ?? chooseMeasure(results.measures, results.figureChoice);
   const trials = points.map(({ point }) => saved.trials(point, scope.counted[point] ?? null, [measure]));
   const changed = changeFigureChoice(results.figureChoice, change);
-  const kind = chooseFigureKind(points, changed);
+  const kind = chooseFigureKind({ results, points, measure, choice: changed });
   const measures = results.measures.map(({ id }) => id);
   const x = kind === 'parameter' ? chooseXAxis(points, measures, measure, changed) : undefined;
   const xField = x === undefined ? 'measureScale' : 'parameterScale';
@@ -165,6 +171,11 @@ export function writeFigure(
     measure,
     withPublished: true,
   });
+  const statistic = chooseStatistic({ results, points, measure, choice });
+  if (change.statistic === SHARE_STATISTIC && statistic !== SHARE_STATISTIC)
+    throw new UsageError(
+      `--figure-statistic share does not apply to ${measure}. Choose another measure with --figure-measure (the results are in ${saved.file}).`,
+    );
   const dataFile = file.replace(/\.\w+$/, '.csv');
   const render = /\.pdf$/i.test(file) ? renderFigurePdf : renderFigureSvg;
   try {
@@ -182,7 +193,7 @@ export function writeFigure(
   }
   printProgress(`Wrote the figure to ${file} and its data to ${dataFile}.`);
   if (Object.keys(results.figureChoice).length > 0) {
-    const chart = x === undefined ? kind : `${chooseStatistic(results.quantiles, choice)} against ${x}`;
+    const chart = x ? `${statistic} against ${x}` : kind;
     printProgress(
       `Options that you left out come from the choice saved with the results (drawn: ${measure}, ${chart}).`,
     );

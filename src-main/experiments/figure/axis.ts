@@ -120,22 +120,32 @@ export function chooseLinearAxis(values: readonly number[]): Axis {
   return createAxis(first * step, last * step, ticks, false);
 }
 
+/** Returns an axis for fractions, labelled from 0 to 100%. */
+export function createShareAxis(): Axis {
+  const ticks = [0, 0.5, 1].map((value) => ({ value, label: `${100 * value}%` }));
+  return { ...createAxis(0, 1, [], false), ticks };
+}
+
 /** Returns an axis on which the category with the index i is at the value i. */
 export function createCategoryAxis(names: readonly string[]): Axis {
   const ticks = names.map((label, value) => ({ value, label }));
   return { ...createAxis(-0.5, Math.max(1, names.length) - 0.5, [], false), ticks };
 }
 
-/** Returns an axis that has a tick at each value of a parameter, and a margin at both ends. */
-export function chooseParameterAxis(values: readonly number[], scale = chooseParameterScale(values)): Axis {
+/** Returns an axis that has a tick at each value of a parameter, and a margin at both ends, as a share of their range. */
+export function chooseParameterAxis(
+  values: readonly number[],
+  scale = chooseParameterScale(values),
+  marginShare = 0.07,
+): Axis {
   const ticks = [...new Set(values)].sort((one, other) => one - other);
   if (scale === 'log')
     return withZeroSlot(ticks, (positive) => {
       const { min, max } = findRange(positive);
-      const margin = (max > min ? max / min : 10) ** 0.07;
+      const margin = (max > min ? max / min : 10) ** marginShare;
       return createAxis(min / margin, max * margin, positive, true);
     });
   const { min, max } = findRange(ticks);
-  const margin = (max - min || 1) * 0.07;
+  const margin = (max - min || 1) * marginShare;
   return createAxis(min - margin, max + margin, ticks, false);
 }

@@ -6,13 +6,15 @@ import {
   chooseParameterAxis,
   chooseValueAxis,
   createCategoryAxis,
+  createShareAxis,
 } from './axis.ts';
 import type { Axis } from './axis.ts';
 import { BAR_PITCH, drawBarRow, drawBarSwatch, drawStacks, groupBars, stackSeries } from './bar-marks.ts';
-import { measureFigureText, wrapText } from './drawing.ts';
+import { labelCategories } from './category-labels.ts';
+import { LINE_HEIGHT, measureFigureText, wrapText } from './drawing.ts';
 import type { Drawing, PathMark, Position, TextMark } from './drawing.ts';
 import type { Figure } from './figure.ts';
-import { labelLines, labelLowerBounds } from './line-labels.ts';
+import { labelLines, labelLowerBounds, labelPoints } from './line-labels.ts';
 import type { LabelBox } from './place-labels.ts';
 import {
   drawAxisBreak,
@@ -44,8 +46,11 @@ export interface FigureLayout {
   readonly style: FigureStyle;
   /** Default: colours for white paper. */
   readonly palette?: FigurePalette;
-  /** For a parameter: names the lines beside them instead of in a legend, if every name finds a clear place. */
-  readonly labelsLines?: boolean;
+  /**
+   * Writes the title of the y axis above the plot. For a parameter, it also names the lines beside them instead of in a
+   * legend, if every name finds a clear place.
+   */
+  readonly isOnScreen?: boolean;
 }
 
 const PAPER: FigurePalette = {
@@ -58,13 +63,14 @@ const PAPER: FigurePalette = {
 /** More series than this need dashes even in colour, because their colours and small markers look alike. */
 const SOLID_SERIES_MAX = 3;
 const SIZE = { title: 9, label: 8, small: 7.5, note: 7 };
-const LINE = 9.5;
 const MARGIN = 3;
 const BOX_ROW = 15;
 const SHADE = '#cfcfcf';
 const SHADE_WIDTH_MIN = 1.5;
 /** Series are shifted sideways by up to this much, so that equal values do not hide each other. */
 const SHIFT = 4;
+/** Leaves room on the x axis for the labels of the first and the last point. */
+const LABEL_MARGIN_SHARE = 0.15;
 
 interface Sheet {
   readonly paths: PathMark[];
@@ -72,8 +78,14 @@ interface Sheet {
 }
 
 export function drawFigure(figure: Figure, layout: FigureLayout): Drawing {
-  const { kind, series, categories } = figure;
-  if (layout.labelsLines && kind === 'parameter' && series.length > 1 && categories === undefined) {
+  const { kind, series, categories, isShare } = figure;
+  if (
+    layout.isOnScreen &&
+    kind === 'parameter' &&
+    series.length > 1 &&
+    categories === undefined &&
+    !isShare
+  ) {
     const { drawing, plot, area } = layOutFigure({ ...figure, isUndivided: true }, layout);
     const labels = labelLines(series, plot, area, SIZE.small);
     if (labels) return { ...drawing, texts: [...drawing.texts, ...labels] };
@@ -89,7 +101,7 @@ function layOutFigure(
   const { width, style, palette = PAPER } = layout;
   const sheet: Sheet = { paths: [], texts: [] };
   const write = (lines: string[], x: number, y: number, size: number, anchor: TextMark['anchor']): void =>
-    lines.forEach((text, at) => sheet.texts.push({ text, at: [x, y + at * LINE], size, anchor }));
+    lines.forEach((text, at) => sheet.texts.push({ text, at: [x, y + at * LINE_HEIGHT], size, anchor }));
   const penOf = (index: number): Pen => ({
     index,
     palette,
@@ -100,11 +112,17 @@ function layOutFigure(
   const inner = width - 2 * MARGIN;
   const title = wrapText(figure.title, SIZE.title, inner);
   write(title, width / 2, MARGIN + 7, SIZE.title, 'middle');
-  let top = MARGIN + title.length * LINE + 4;
+  let top = MARGIN + title.length * LINE_HEIGHT + 4;
   const hasLegend = kind !== 'boxes' && figure.isUndivided !== true && series.some(({ name }) => name !== '');
+  const { xAxis, yAxis } = chooseAxes(figure);
+  const yTitle = labelAxis(figure.yLabel, yAxis);
+  if (layout.isOnScreen) {
+    const lines = wrapText(yTitle, SIZE.label, inner);
+    write(lines, 0, top + 2, SIZE.label, 'start');
+    top += lines.length * LINE_HEIGHT + 1;
+  }
   if (hasLegend) top = drawLegend(sheet, figure, penOf, top, inner) + 4;
 
-  const { xAxis, yAxis } = chooseAxes(figure);
   const bars = kind === 'bars' ? groupBars(series, categories.length) : [];
   const hasRows = kind === 'boxes' || kind === 'bars';
   const rowNames = (kind === 'boxes' ? series.map(({ name }) => name) : hasRows ? categories : []).map(
@@ -113,18 +131,22 @@ function layOutFigure(
   const yTicks = hasRows ? rowNames.flat() : yAxis.ticks.map(({ label }) => label);
   const rowHeight = Math.max(
     BOX_ROW,
-    ...rowNames.map((lines) => lines.length * LINE + 2),
+    ...rowNames.map((lines) => lines.length * LINE_HEIGHT + 2),
     ...bars.map((row) => row.length * BAR_PITCH + 5),
   );
   const naturalHeight = hasRows ? Math.max(1, rowNames.length) * rowHeight : 90 + width / 7;
-  const yLabel = wrapText(labelAxis(figure.yLabel, yAxis), SIZE.label, Math.max(60, naturalHeight));
+  const yLabel = wrapText(layout.isOnScreen ? '' : yTitle, SIZE.label, Math.max(60, naturalHeight));
   const widest = (labels: string[]) =>
     Math.max(0, ...labels.map((one) => measureFigureText(one, SIZE.small)));
-  const left = MARGIN + yLabel.length * LINE + widest(yTicks) + 6;
-  const right = width - MARGIN - Math.max(5, widest(xAxis.ticks.slice(-2).map(({ label }) => label)) / 2);
+  const left = MARGIN + yLabel.length * LINE_HEIGHT + widest(yTicks) + 6;
+  const hasCategories = kind === 'parameter' && categories.length > 0;
+  const xTicks = hasCategories ? [] : xAxis.ticks;
+  const right = width - MARGIN - Math.max(5, widest(xTicks.slice(-2).map(({ label }) => label)) / 2);
+  const names = labelCategories(hasCategories ? categories : [], right - left, SIZE.small);
+  const namesExtra = names.height - LINE_HEIGHT;
   const xLabel = wrapText(labelAxis(figure.xScale?.label ?? figure.xLabel, xAxis), SIZE.label, right - left);
   const note = wrapText(figure.note, SIZE.note, inner);
-  const below = 16 + (xLabel.length + note.length) * LINE + MARGIN;
+  const below = 16 + namesExtra + (xLabel.length + note.length) * LINE_HEIGHT + MARGIN;
   const bottom =
     layout.height === undefined ? top + naturalHeight : Math.max(top + 30, layout.height - below);
   const plot: Plot = {
@@ -136,11 +158,14 @@ function layOutFigure(
     const end = Math.max(plot.x(to), plot.x(from) + SHADE_WIDTH_MIN);
     sheet.paths.push(drawRectangle(plot.x(from), top, end, bottom, SHADE));
   }
+  for (const { at, ...text } of names.texts)
+    sheet.texts.push({ ...text, at: [left + at[0], bottom + at[1]] });
   let freeFrom = -Infinity;
-  for (const { value, label } of xAxis.ticks) {
+  for (const { value, label } of xTicks) {
     const [x, half] = [plot.x(value), widest([label]) / 2];
     const isLabelled = label !== '' && x - half >= freeFrom;
-    if (kind !== 'stacks') sheet.paths.push(drawLine(x, top, x, bottom, palette.grid, 0.4));
+    if (kind !== 'stacks' && !layout.isOnScreen)
+      sheet.paths.push(drawLine(x, top, x, bottom, palette.grid, 0.4));
     if (kind !== 'stacks' || isLabelled) sheet.paths.push(drawLine(x, bottom, x, bottom + 2.5, palette.ink));
     if (!isLabelled) continue;
     write([label], x, bottom + 10, SIZE.small, 'middle');
@@ -162,16 +187,16 @@ function layOutFigure(
   );
   for (const x of (figure.marked ?? []).map((value) => plot.x(value)))
     sheet.paths.push({ ...drawLine(x, top, x, bottom, palette.ink), dashes: [0.6, 1.6] });
-  write(xLabel, (left + right) / 2, bottom + 21, SIZE.label, 'middle');
-  write(note, MARGIN, bottom + 23 + xLabel.length * LINE, SIZE.note, 'start');
+  write(xLabel, (left + right) / 2, bottom + 21 + namesExtra, SIZE.label, 'middle');
+  write(note, MARGIN, bottom + 23 + namesExtra + xLabel.length * LINE_HEIGHT, SIZE.note, 'start');
   yLabel.forEach((text, at) => {
-    const place = [MARGIN + 6 + at * LINE, (top + bottom) / 2] as const;
+    const place = [MARGIN + 6 + at * LINE_HEIGHT, (top + bottom) / 2] as const;
     sheet.texts.push({ text, at: place, size: SIZE.label, anchor: 'middle', upright: true });
   });
 
   rowNames.forEach((lines, at) => {
     const y = top + ((at + (kind === 'boxes' ? 0.42 : 0.5)) * (bottom - top)) / rowNames.length;
-    write(lines, left - 4, y + 2.6 - ((lines.length - 1) * LINE) / 2, SIZE.small, 'end');
+    write(lines, left - 4, y + 2.6 - ((lines.length - 1) * LINE_HEIGHT) / 2, SIZE.small, 'end');
     const edge = top + (at * (bottom - top)) / rowNames.length;
     if (kind === 'bars' && series.length > 1 && at > 0)
       sheet.paths.push(drawLine(left, edge, right, edge, palette.faint, 0.3));
@@ -181,10 +206,14 @@ function layOutFigure(
       ...(box ? drawBox(box, plot, penOf(at), y) : drawBarRow(row, plot, y, series.length > 1)),
     );
   });
+  const marks = drawSeries(figure, plot, penOf);
   // A figure can have more marks than a call can have arguments.
-  for (const path of drawSeries(figure, plot, penOf)) sheet.paths.push(path);
+  for (const path of marks) sheet.paths.push(path);
   const area = { left, top, width: right - left, height: bottom - top };
-  sheet.texts.push(...labelLowerBounds(series, plot, area, SIZE.small));
+  sheet.texts.push(
+    ...labelLowerBounds(series, plot, area, SIZE.small),
+    ...labelPoints(series, (at) => shiftPlot(figure, plot, at), marks, area, SIZE.small),
+  );
   return { drawing: { title: figure.title, width, height: Math.ceil(bottom + below), ...sheet }, plot, area };
 }
 
@@ -197,15 +226,24 @@ function drawBreak(
 }
 
 function chooseParameterAxes(
-  { categories, scales, xExtent, isXMeasured }: Figure,
+  { categories, scales, xExtent, xScale, isXMeasured, isShare }: Figure,
   xs: number[],
   ys: number[],
 ) {
   const chooseAxis = isXMeasured ? chooseValueAxis : chooseParameterAxis;
+  const xAxis = categories
+    ? createCategoryAxis(categories)
+    : chooseAxis(xExtent ?? xs, scales?.x, isShare ? LABEL_MARGIN_SHARE : undefined);
   return {
-    xAxis: categories ? createCategoryAxis(categories) : chooseAxis(xExtent ?? xs, scales?.x),
-    yAxis: chooseValueAxis(ys, scales?.y),
+    xAxis: xScale ? { ...xAxis, ticks: xScale.ticks } : xAxis,
+    yAxis: isShare ? createShareAxis() : chooseValueAxis(ys, scales?.y),
   };
+}
+
+/** Returns the plot of one series of a chart against a parameter. */
+function shiftPlot({ series: { length }, isXMeasured }: Figure, plot: Plot, index: number): Plot {
+  const shift = isXMeasured ? 0 : (index - (length - 1) / 2) * Math.min(SHIFT, (4 * SHIFT) / length);
+  return { ...plot, x: (value) => plot.x(value) + shift };
 }
 
 function chooseAxes(figure: Figure): { xAxis: Axis; yAxis: Axis } {
@@ -244,24 +282,15 @@ function chooseAxes(figure: Figure): { xAxis: Axis; yAxis: Axis } {
 }
 
 /** Draws the series of a figure that has no rows. */
-function drawSeries(
-  { kind, series, categories, isXMeasured }: Figure,
-  plot: Plot,
-  penOf: (index: number) => Pen,
-): PathMark[] {
+function drawSeries(figure: Figure, plot: Plot, penOf: (index: number) => Pen): PathMark[] {
+  const { kind, series, categories } = figure;
   const drawEach = (draw: typeof drawCdf): PathMark[] =>
     series.flatMap((one, at) => draw(one, plot, penOf(at), series.length));
   switch (kind) {
     case 'parameter':
-      return drawEach((one, _, pen, count) => {
-        const shift = isXMeasured ? 0 : (pen.index - (count - 1) / 2) * Math.min(SHIFT, (4 * SHIFT) / count);
-        return drawStatistics(
-          one,
-          { ...plot, x: (value) => plot.x(value) + shift },
-          pen,
-          categories === undefined,
-        );
-      });
+      return drawEach((one, _, pen) =>
+        drawStatistics(one, shiftPlot(figure, plot, pen.index), pen, categories === undefined),
+      );
     case 'cdf':
       return [...drawEach(drawCdfBackground), ...drawEach(drawCdf)];
     case 'histogram':
@@ -305,9 +334,14 @@ function drawLegend(
   const title = wrapText(legendTitle, SIZE.small, width);
   const titleX = isBeside ? left - titleWidth / 2 - 4 : MARGIN + width / 2;
   title.forEach((text, line) =>
-    sheet.texts.push({ text, at: [titleX, top + 6 + line * LINE], size: SIZE.small, anchor: 'middle' }),
+    sheet.texts.push({
+      text,
+      at: [titleX, top + 6 + line * LINE_HEIGHT],
+      size: SIZE.small,
+      anchor: 'middle',
+    }),
   );
-  let end = top + (isBeside ? 0 : title.length * LINE);
+  let end = top + (isBeside ? 0 : title.length * LINE_HEIGHT);
   let y = end;
   entries.forEach(({ lines, pen }, at) => {
     if (at % columns === 0) y = end;
@@ -318,9 +352,14 @@ function drawLegend(
     else if (kind === 'dots') sheet.paths.push(drawMarker([x + SWATCH_WIDTH - 4, middle], pen));
     else sheet.paths.push(...drawSwatch([x, middle], pen));
     lines.forEach((text, line) =>
-      sheet.texts.push({ text, at: [x + indent, y + 6 + line * LINE], size: SIZE.small, anchor: 'start' }),
+      sheet.texts.push({
+        text,
+        at: [x + indent, y + 6 + line * LINE_HEIGHT],
+        size: SIZE.small,
+        anchor: 'start',
+      }),
     );
-    end = Math.max(end, y + Math.max(1, lines.length) * LINE);
+    end = Math.max(end, y + Math.max(1, lines.length) * LINE_HEIGHT);
   });
   return end;
 }

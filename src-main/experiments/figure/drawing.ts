@@ -2,6 +2,8 @@
 
 export type Position = readonly [x: number, y: number];
 
+export const LINE_HEIGHT = 9.5;
+
 export interface PathMark {
   readonly points: readonly Position[];
   /** A colour, written `#rrggbb` if the drawing is to become a PDF. */

@@ -1,24 +1,26 @@
 /** Selects the data and the default labels of an experiment's figure. */
-import { quantile, sortAscending } from '../../runtime/quantile.ts';
 import { describeSafety, describeUnanswered } from '../model/caveats.ts';
 import { describeChangedFiles, describeCorrections } from '../model/result-changes.ts';
 import type { ExperimentFigureKind } from '../model/figure-choice.ts';
 import type { GridPointResults } from '../model/results.ts';
-import { cdfFromValues, computeConfidenceBandEdge, downsampleCurve } from '../statistics/cdf.ts';
+import { computeConfidenceBandEdge, downsampleCurve } from '../statistics/cdf.ts';
 import type { CdfCurve } from '../statistics/cdf.ts';
+import {
+  countObservedTo,
+  countValues,
+  estimateQuantile,
+  findObservedLimit,
+  type Sample,
+} from '../statistics/sample.ts';
 import { chooseValueScale } from './axis.ts';
 import { withUnit } from './figure.ts';
-import type { Figure, FigurePoint } from './figure.ts';
-import {
-  addCaveats,
-  labelParameters,
-  type FigurePlot,
-  type FigureSource,
-  type Sample,
-} from './figure-source.ts';
+import type { Figure, FigurePoint, FigureSeries } from './figure.ts';
+import { addCaveats, type FigurePlot, type FigureSource, type PointSample } from './figure-source.ts';
 import { chooseXParameter } from './grid-parameters.ts';
 import { plotStatistic } from './plot-statistic.ts';
-import { describeGridPoint, formatGridPointTitle } from '../model/grid-point-names.ts';
+import { formatPointValues, labelParameters } from './point-titles.ts';
+import { estimateObservedCdf, readTrialSample } from './trial-sample.ts';
+import { describeGridPoint, formatGridPointTitle, renameLabels } from '../model/grid-point-names.ts';
 import { pluralize } from '../../text/words.ts';
 
 /** With more curves than this, the confidence bands would overlap too much. */
@@ -29,37 +31,28 @@ type Labelled = Pick<GridPointResults, 'labels'>;
 const BOX_SHARES = [0, 0.25, 0.5, 0.75, 1];
 
 export function buildFigure(kind: ExperimentFigureKind, source: FigureSource): Figure {
-  const { results, points, trials, measure, choice } = source;
-  const samples = points.map((point): Sample => {
-    const own = trials.find((one) => one.point === point.point);
-    const open = new Set(own?.open);
-    const values = own?.values[measure]?.flatMap((value, at) => (open.has(at) ? Infinity : (value ?? [])));
-    const [cutOff] = sortAscending([...open].flatMap((at) => own?.values[measure]?.[at] ?? []));
-    const reached = sortAscending((own?.values[measure] ?? []).filter((value) => value !== null));
-    const lowerBounds = own?.trials.length === own?.total ? reached : new Float64Array();
-    return {
-      point,
-      values: sortAscending(values ?? []),
-      lowerBounds,
-      missing: (own?.trials.length ?? 0) - reached.length,
-      cutOff,
-      reached: reached.at(-1) ?? 0,
-    };
-  });
+  const { results, points, trials, measure, choice, isOnScreen } = source;
   const summary = results.measures.find(({ id }) => id === measure);
+  const samples = points.map((point): PointSample => {
+    const own = trials.find((one) => one.point === point.point);
+    const sample = readTrialSample(own, summary);
+    const loaded = own?.trials.length ?? 0;
+    return { point, sample, missing: loaded - countValues(sample), isComplete: loaded === own?.total };
+  });
   const { title = measure, unit = '', latency } = summary ?? {};
   const quantity = withUnit(title, unit);
   const limits = (results.limits[measure] ?? []).map(({ text }) => text);
+  const caveats = isOnScreen ? [] : [...(results.clientNotes[measure] ?? []), ...limits];
   const facts = [
     describeSamples(samples, results, latency ? 'Lower bounds' : 'Timed out'),
-    describeUnanswered(points, summary, formatGridPointTitle),
+    describeUnanswered(points, summary, formatPointValues),
     points.some(({ violated }) => violated > 0) && describeSafety(points),
     describeChangedFiles(results),
     describeCorrections(results, measure),
   ];
   const parameter = kind === 'parameter' ? chooseXParameter(points, choice) : undefined;
   const others = Object.keys(points[0]?.labels ?? {}).filter((name) => name !== parameter?.name);
-  const legendTitle = labelParameters(others);
+  const legendTitle = labelParameters(others, results.names);
   const { marks, ...plot } = parameter
     ? plotStatistic(samples, parameter, quantity, source)
     : plotDistributions(samples, kind === 'boxes' ? kind : 'cdf', quantity, source);
@@ -68,12 +61,24 @@ export function buildFigure(kind: ExperimentFigureKind, source: FigureSource): F
     ...(plot.kind === 'boxes' ? { yLabel: legendTitle } : { legendTitle }),
     title: results.title,
     isUndivided: others.length === 0,
-    note: [...(results.clientNotes[measure] ?? []), ...limits, ...marks, ...facts].filter(Boolean).join(' '),
+    csvNames: listCsvNames(points, parameter?.name),
+    note: [...caveats, ...marks, ...facts].filter(Boolean).join(' '),
   };
 }
 
+/** Other tools parse the CSV, so it names the series and categories with the values as the file writes them. */
+function listCsvNames(points: readonly Labelled[], x: string | undefined): Map<string, string> {
+  return new Map(
+    points.flatMap(({ labels: { [x ?? '']: value, ...labels } }): [string, string][] => {
+      const series: [string, string] = [formatPointValues({ labels }), formatGridPointTitle({ labels })];
+      if (x === undefined || value === undefined) return [series];
+      return [series, [formatPointValues({ labels: { [x]: value } }), String(value)]];
+    }),
+  );
+}
+
 function plotDistributions(
-  samples: readonly Sample[],
+  samples: readonly PointSample[],
   kind: 'cdf' | 'boxes',
   quantity: string,
   source: FigureSource,
@@ -82,10 +87,10 @@ function plotDistributions(
   // Published curves exist only for the experiment's first measure.
   const withPublished = source.withPublished && measure === results.measures[0]?.id;
   const hasBands = samples.length <= CONFIDENCE_BANDS_MAX;
-  const series = samples.map(({ point, values, cutOff, reached }) => ({
-    ...(kind === 'boxes' && cutOff !== undefined && { cutOff, reached }),
-    name: formatGridPointTitle(point),
-    points: (kind === 'boxes' ? buildBox(values) : buildCdf(values, hasBands)).map((one) =>
+  const series = samples.map(({ point, sample }) => ({
+    ...(kind === 'boxes' && findBoxEnds(sample)),
+    name: formatPointValues(point),
+    points: (kind === 'boxes' ? buildBox(sample) : buildCdf(sample, hasBands)).map((one) =>
       addCaveats(one, point, measure),
     ),
     published: ((withPublished && point.published?.quantiles) || [])
@@ -113,13 +118,22 @@ function plotDistributions(
   };
 }
 
-function buildBox(values: Float64Array): FigurePoint[] {
-  return values.length === 0 ? [] : BOX_SHARES.map((y) => ({ x: quantile(values, y), y }));
+function buildBox(sample: Sample): FigurePoint[] {
+  if (countValues(sample) === 0) return [];
+  const find = (share: number): number =>
+    share === 0 ? (sample.exact[0] ?? Infinity) : estimateQuantile(sample, share).value;
+  return BOX_SHARES.map((y) => ({ x: find(y), y }));
 }
 
-function buildCdf(values: Float64Array, hasBand: boolean): FigurePoint[] {
-  const known = [...values].filter(Number.isFinite);
-  return buildCdfPoints(cdfFromValues(known, values.length - known.length), hasBand ? values.length : null);
+function findBoxEnds(sample: Sample): Pick<FigureSeries, 'cutOff' | 'reached'> {
+  if (sample.bounds.length === 0) return {};
+  const reached = estimateQuantile(sample, 1).atLeast;
+  return { cutOff: Math.min(findObservedLimit(sample), reached), reached };
+}
+
+function buildCdf(sample: Sample, hasBand: boolean): FigurePoint[] {
+  const size = hasBand ? countObservedTo(sample, findObservedLimit(sample)) : null;
+  return buildCdfPoints(estimateObservedCdf(sample), size);
 }
 
 /** Converts a CDF to the points of a figure. With a sample size, the points have confidence bounds. */
@@ -137,20 +151,21 @@ export function buildCdfPoints(whole: CdfCurve, sampleSize: number | null): Figu
 }
 
 function describeSamples(
-  samples: readonly Sample[],
-  { engine, systems }: FigureSource['results'],
+  samples: readonly PointSample[],
+  { engine, systems, names }: FigureSource['results'],
   openHeading: string,
 ): string {
   if (samples.length === 0) return 'No trials.';
-  const sizes = samples.map(({ values }) => values.length);
+  const sizes = samples.map(({ sample }) => countValues(sample));
   const count = [...new Set([Math.min(...sizes), Math.max(...sizes)])].join(' to ');
   const trials = engine === 'simulation' ? 'simulated trials' : `trials on ${systems ?? 'real processes'}`;
-  const countTrials = (some: number, point: Labelled): string =>
-    [pluralize(some, 'trial'), describeGridPoint(point)].filter(Boolean).join(' with ');
-  const timedOut = samples.flatMap(({ point, values }) => {
-    const open = values.filter((value) => value === Infinity).length;
-    return open === 0 ? [] : [countTrials(open, point)];
-  });
+  const countTrials = (some: number, { labels }: Labelled): string =>
+    [pluralize(some, 'trial'), describeGridPoint({ labels: renameLabels(labels, names) })]
+      .filter(Boolean)
+      .join(' with ');
+  const timedOut = samples.flatMap(({ point, sample: { bounds } }) =>
+    bounds.length === 0 ? [] : [countTrials(bounds.length, point)],
+  );
   const empty = samples.flatMap(({ point, missing }) => (missing === 0 ? [] : [countTrials(missing, point)]));
   const list = (heading: string, items: string[]): string =>
     items.length > 0 ? ` ${heading}: ${items.join('; ')}.` : '';

@@ -1,15 +1,15 @@
 /** What the plots of an experiment are made from. */
-import { capitalize } from '../../text/words.ts';
 import type { FigureChoice } from '../model/figure-choice.ts';
 import type { ExperimentResults, GridPointResults, GridPointTrials } from '../model/results.ts';
+import type { Sample } from '../statistics/sample.ts';
 import type { Figure, FigurePoint } from './figure.ts';
-import type { MeasureSample } from './statistic-point.ts';
 
 export interface FigureSource {
   readonly results: Pick<
     ExperimentResults,
     | 'title'
     | 'measures'
+    | 'names'
     | 'quantiles'
     | 'engine'
     | 'systems'
@@ -25,22 +25,21 @@ export interface FigureSource {
   readonly measure: string;
   readonly withPublished: boolean;
   readonly choice: FigureChoice;
+  /** True for the chart in the window, whose page states the limits and the notes about the clients itself. */
+  readonly isOnScreen?: boolean;
 }
 
-export interface Sample extends MeasureSample {
+export interface PointSample {
   readonly point: GridPointResults;
+  readonly sample: Sample;
   /** The number of trials without a value. */
   readonly missing: number;
-  readonly cutOff: number | undefined;
-  readonly reached: number;
+  /** False if there were too many trials to load. */
+  readonly isComplete: boolean;
 }
 
 /** `marks` are the sentences of the note that explain the marks and the axes. */
 export type FigurePlot = Omit<Figure, 'title' | 'note'> & { readonly marks: readonly (string | false)[] };
-
-export function labelParameters(names: readonly string[]): string {
-  return capitalize(names.join(' · '));
-}
 
 export function addCaveats(
   point: FigurePoint,

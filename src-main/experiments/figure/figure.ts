@@ -28,6 +28,8 @@ export interface FigurePoint {
   readonly overloadedTrials?: number;
   /** Explains a lower bound, to which a dashed line then leads. The CSV ignores it. */
   readonly remark?: string;
+  /** The text beside the point, such as `4 of 30`, which takes the place of its error bar. The CSV ignores it. */
+  readonly label?: string;
 }
 
 export interface FigureSeries {
@@ -43,7 +45,7 @@ export interface FigureSeries {
   readonly published?: readonly FigurePoint[];
   /** For a CDF of which only a few points are known: connects them with straight lines instead of steps. */
   readonly isInterpolated?: boolean;
-  /** For a box: the smallest value at which a trial timed out. Absent if none did. */
+  /** For a box: the value up to which its distribution is known. Absent if no trial timed out. */
   readonly cutOff?: number;
   /** For a box with `cutOff`: the largest value that any trial reached, which is a lower bound of the maximum. */
   readonly reached?: number;
@@ -64,13 +66,17 @@ export interface Figure {
   /** For the kinds `parameter`, `cdf` and `boxes`. By default, a scale depends on the range of the values. */
   readonly scales?: { readonly x: AxisScale; readonly y?: AxisScale };
   readonly categories?: readonly string[];
+  /** The names of series and categories in the CSV, by their names in the figure. */
+  readonly csvNames?: ReadonlyMap<string, string>;
+  /** For a parameter: `y` is a fraction, and its axis runs from 0 to 100%. */
+  readonly isShare?: boolean;
   /** For lines and dots: the y axis becomes logarithmic if the values span a wide range. */
   readonly allowsLogScale?: boolean;
   /** For lines, dots and a parameter: values that the x axis must include, such as the start and the end of a run. */
   readonly xExtent?: readonly number[];
   /** For a parameter: the x values were measured, so they get neither ticks of their own nor a sideways shift. */
   readonly isXMeasured?: boolean;
-  /** For lines and dots: a label and ticks that replace those of the x axis, such as times of day. The CSV ignores it. */
+  /** For lines, dots and a parameter: a label and ticks that replace those of the x axis, such as times of day. The CSV ignores it. */
   readonly xScale?: { readonly label: string; readonly ticks: Axis['ticks'] };
   /** Ranges of the x axis to shade, such as faults. */
   readonly shaded?: readonly { readonly from: number; readonly to: number }[];
@@ -84,7 +90,10 @@ export function withUnit(label: string, unit: string): string {
 }
 
 /** Returns the plotted values, one row per point. An unknown value is left empty, and a single unnamed series has no name column. */
-export function renderFigureCsv({ kind, xLabel, yLabel, series, categories = [] }: Figure): string {
+export function renderFigureCsv(figure: Figure): string {
+  const { kind, xLabel, yLabel, series } = figure;
+  const toCsvName = (name: string): string => figure.csvNames?.get(name) ?? name;
+  const categories = figure.categories?.map(toCsvName) ?? [];
   const hasBounds = series.some(({ points }) => points.some(({ low }) => low !== undefined));
   const hasShares = series.some(({ points }) => points.some((point) => 'unansweredShare' in point));
   const hasOverloads = series.some(({ points }) => points.some(({ overloadedTrials }) => overloadedTrials));
@@ -99,8 +108,8 @@ export function renderFigureCsv({ kind, xLabel, yLabel, series, categories = [] 
       ...(hasOverloads ? [overloadedTrials] : []),
     ]);
   const rows = series.flatMap(({ name, points, published = [] }) => [
-    ...rowsOf(name, points),
-    ...rowsOf(`${name}, published`, published),
+    ...rowsOf(toCsvName(name), points),
+    ...rowsOf(`${toCsvName(name)}, published`, published),
   ]);
   const bounds = hasBounds ? ['95% lower bound', '95% upper bound'] : [];
   const header = ['Series', xLabel, kind === 'boxes' ? 'Quantile' : yLabel, ...bounds].map(toCsvHeader);

@@ -1,6 +1,13 @@
 /** Reads the parameters of a grid as x axes, and chooses the chart for a grid. */
 import { parseDuration } from '../../text/parse-duration.ts';
-import { THROUGHPUT_AXIS, type ExperimentFigureKind, type FigureChoice } from '../model/figure-choice.ts';
+import {
+  chooseStatistic,
+  SHARE_STATISTIC,
+  THROUGHPUT_AXIS,
+  type ExperimentFigureKind,
+  type FigureChoice,
+  type FigureSubject,
+} from '../model/figure-choice.ts';
 import type { GridPointResults } from '../model/results.ts';
 
 /** The maximum number of curves that can be distinguished in one chart. */
@@ -38,13 +45,14 @@ function readParameter(name: string, labels: readonly string[]): GridParameter {
   return { name, unit: '', isNumeric: false, positions: place((_, at) => at) };
 }
 
-/** Returns the parameter for the x axis, or undefined if none varies. */
-export function chooseXParameter(
-  points: readonly Labelled[],
-  { x }: FigureChoice,
-): GridParameter | undefined {
+/** Returns the parameter for the x axis. If none varies, that is the first one, with its only value as a name. */
+export function chooseXParameter(points: readonly Labelled[], { x }: FigureChoice): GridParameter {
   const parameters = listGridParameters(points);
-  return parameters.find(({ name }) => name === x) ?? parameters[0];
+  const [name = '', value] = Object.entries(points[0]?.labels ?? {})[0] ?? [];
+  return (
+    parameters.find((one) => one.name === x) ??
+    parameters[0] ?? { name, unit: '', isNumeric: false, positions: new Map([[String(value ?? ''), 0]]) }
+  );
 }
 
 /** True if the throughput can be on the x axis of a chart of this measure. */
@@ -68,19 +76,23 @@ export function chooseXAxis(
   measures: readonly string[],
   measure: string,
   choice: FigureChoice,
-): string | undefined {
+): string {
   return choice.x === THROUGHPUT_AXIS && allowsThroughputAxis(points, measures, measure)
     ? THROUGHPUT_AXIS
-    : chooseXParameter(points, choice)?.name;
+    : chooseXParameter(points, choice).name;
+}
+
+/** True if there is something to plot against a parameter. A single row only has its share of trials. */
+export function allowsParameterChart(subject: FigureSubject): boolean {
+  return listGridParameters(subject.points).length > 0 || chooseStatistic(subject) === SHARE_STATISTIC;
 }
 
 /** Returns the chosen kind of figure, or else one that can show all of these grid points readably. */
-export function chooseFigureKind(
-  points: readonly Labelled[],
-  { chart }: FigureChoice = {},
-): ExperimentFigureKind {
-  const [parameter] = listGridParameters(points);
-  if (chart !== undefined && (chart !== 'parameter' || parameter)) return chart;
-  if (parameter?.isNumeric) return 'parameter';
+export function chooseFigureKind(subject: FigureSubject): ExperimentFigureKind {
+  const { points, choice } = subject;
+  const { chart } = choice;
+  if (chart !== undefined && (chart !== 'parameter' || allowsParameterChart(subject))) return chart;
+  if (listGridParameters(points)[0]?.isNumeric || chooseStatistic(subject) === SHARE_STATISTIC)
+    return 'parameter';
   return points.length <= VISIBLE_CURVES_MAX ? 'cdf' : 'boxes';
 }

@@ -94,6 +94,44 @@ function listPositions(samples: readonly PixelPoint[], size: Size): LabelBox[] {
   });
 }
 
+/** Above or below a point and to one side of it, nearest first, and moved sideways into the plot. */
+function listCorners({ x, y }: PixelPoint, size: Size, plot: LabelBox): LabelBox[] {
+  return [GAP_PX, 2.5 * GAP_PX].flatMap((gap) => {
+    const [above, below] = [y - size.height - gap / 2, y + gap / 2];
+    const before = Math.max(x - size.width - gap, plot.left + 1);
+    const after = Math.min(x + gap, plot.left + plot.width - size.width - 1);
+    return [
+      { left: before, top: above },
+      { left: after, top: below },
+      { left: after, top: above },
+      { left: before, top: below },
+    ].map((corner) => ({ ...corner, ...size }));
+  });
+}
+
+/**
+ * Returns the position of each point's label, or null if it has none. A label is inside the plot, covers no line or
+ * other label, and is clearly closer to its own point than to any other.
+ */
+export function placePointLabels(
+  points: readonly (PixelPoint & { readonly label: Size })[],
+  lines: readonly (readonly PixelPoint[])[],
+  plot: LabelBox,
+): (LabelBox | null)[] {
+  const samples = lines.flatMap(sampleCurve);
+  const placed: (LabelBox | null)[] = [];
+  for (const point of points) {
+    const others = points.filter((other) => other !== point);
+    const isClear = (box: LabelBox): boolean =>
+      contains(plot, box) &&
+      placed.every((other) => other === null || !overlaps(box, other)) &&
+      measureDistance(box, samples) >= STEP_PX &&
+      measureDistance(box, others) >= measureDistance(box, [point]) + 1.5 * GAP_PX;
+    placed.push(listCorners(point, point.label, plot).find(isClear) ?? null);
+  }
+  return placed;
+}
+
 /**
  * Returns the position of each curve's label, or null if it has none. A label is inside the plot, covers no
  * curve or other label, and is much closer to its own curve than to any curve of another colour.

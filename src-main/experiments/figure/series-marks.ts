@@ -116,13 +116,13 @@ export function drawStatistics(
 ): PathMark[] {
   const runs = splitAtUnknown(points, plot);
   const bars: PathMark[] = [];
-  for (const [at, { x: value, y, low = y, high = y, atLeast, remark }] of points.entries()) {
+  for (const [at, { x: value, y, low = y, high = y, atLeast, remark, label }] of points.entries()) {
     const x = plot.x(value);
     const before = points[at - 1];
     if (atLeast !== undefined && remark !== undefined && isConnected && before && Number.isFinite(before.y))
       bars.push({ ...drawCurve([toPosition(before, plot), [x, plot.y(atLeast)]], pen), dashes: [2, 2] });
     if (atLeast !== undefined) bars.push(...drawLowerBound([x, plot.y(atLeast)], pen));
-    if (!Number.isFinite(y) || low === high) continue;
+    if (!Number.isFinite(y) || low === high || label !== undefined) continue;
     bars.push(drawLine(x, plot.y(low), x, plot.y(high), pen.stroke));
     for (const end of [low, high].filter(Number.isFinite))
       bars.push(drawLine(x - 2, plot.y(end), x + 2, plot.y(end), pen.stroke));

@@ -1,39 +1,41 @@
 /** Turns one statistic of a grid point into a point of a figure. */
-import { quantile } from '../../runtime/quantile.ts';
+import { SHARE_STATISTIC } from '../model/figure-choice.ts';
 import type { MeasureStatistics } from '../model/results.ts';
+import { computeClopperPearsonInterval } from '../statistics/binomial.ts';
 import { mean } from '../statistics/quantiles.ts';
+import { estimateQuantile, listLowestValues } from '../statistics/sample.ts';
+import type { PointSample } from './figure-source.ts';
 import type { FigurePoint } from './figure.ts';
 
-export interface MeasureSample {
-  /** Sorted. A trial that timed out is Infinity. */
-  readonly values: Float64Array;
-  /** Like `values`, but with the value that such a trial had reached. Empty unless all trials are loaded. */
-  readonly lowerBounds: Float64Array;
-}
-
-/** Only quantiles have a confidence interval, because theirs holds for any distribution. */
+/** Only quantiles and shares have a confidence interval, because theirs holds for any distribution. */
 export function readStatistic(
   statistic: string,
   found: MeasureStatistics,
-  { lowerBounds }: MeasureSample,
+  { sample, isComplete }: PointSample,
 ): Omit<FigurePoint, 'x'> {
-  const orBound = (y: number | null, atLeast: number) =>
-    y !== null && y < Infinity ? { y } : { y: Infinity, ...(Number.isFinite(atLeast) && { atLeast }) };
-  if (statistic === 'mean') return orBound(found.mean, mean(lowerBounds));
-  if (statistic === 'max') return orBound(found.max, quantile(lowerBounds, 1));
+  const orBound = (y: number | null, findBound: () => number): Omit<FigurePoint, 'x'> =>
+    y !== null && y < Infinity ? { y } : { y: Infinity, ...(isComplete && { atLeast: findBound() }) };
+  if (statistic === SHARE_STATISTIC) return readShare(found);
+  if (statistic === 'mean') return orBound(found.mean, () => mean(listLowestValues(sample)));
+  if (statistic === 'max') return orBound(found.max, () => estimateQuantile(sample, 1).atLeast);
   const percent = statistic === 'median' ? 50 : Number(statistic.slice(1));
   const { [`p${percent}`]: y = found.median } = found.quantiles;
   const { from, to } = found.intervals[`p${percent}`] ?? { from: found.medianFrom, to: found.medianTo };
   return {
-    ...orBound(y, quantile(lowerBounds, percent / 100)),
+    ...orBound(y, () => estimateQuantile(sample, percent / 100).atLeast),
     low: from ?? -Infinity,
     high: to ?? Infinity,
   };
 }
 
+function readShare({ affected = 0, trials }: MeasureStatistics): Omit<FigurePoint, 'x'> {
+  const label = `${affected} of ${trials}`;
+  return { y: affected / trials, ...computeClopperPearsonInterval(affected, trials), label };
+}
+
 /** Returns the sentences that explain the marks of these points. */
 export function describeStatisticMarks(statistic: string, points: readonly FigurePoint[]): string[] {
-  if (points.length === 0) return [];
+  if (points.length === 0 || statistic === SHARE_STATISTIC) return [];
   const name = { median: 'Medians', mean: 'Means', max: 'Maxima' }[statistic] ?? statistic;
   return [
     points[0]?.low === undefined

@@ -25,8 +25,6 @@ interface BoxRow {
    * bound for the true statistics.
    */
   readonly least: BoxPlotStats;
-  /** The value of each outlier, in the same order as `box.outliers`. */
-  readonly outliers: readonly number[];
   /** The number of trials that timed out. */
   readonly open: number;
   /** The quartiles and median from a published paper, drawn for comparison. Null if there are none. */
@@ -70,7 +68,7 @@ const options = computed((): ChartOptions<'bar'> => {
       const axis = chart.scales['x'];
       if (!item || !row || !axis || event.x === null) return;
       const at = event.x;
-      const hit = row.outliers.findIndex((ms) => Math.abs(placeOf(axis, ms) - at) < HIT_PX * scale);
+      const hit = row.box.outliers.findIndex((ms) => Math.abs(placeOf(axis, ms) - at) < HIT_PX * scale);
       emit('choose', item.index, hit === -1 ? null : hit);
     },
     scales: {
@@ -90,9 +88,10 @@ const options = computed((): ChartOptions<'bar'> => {
             return `median ${read('median')} ${props.unit}, quartiles ${read('quarter')} and ${read('threeQuarters')}`;
           },
           footer: ([item]) => {
-            const { outliers = [], open = 0 } = props.rows[item?.dataIndex ?? -1] ?? {};
+            const { box, open = 0 } = props.rows[item?.dataIndex ?? -1] ?? {};
+            const outliers = box?.outliers ?? [];
             return [
-              ...(open === 0 ? [] : [`${open} with only a lower bound (shown at the right edge)`]),
+              ...(open === 0 ? [] : [`${open} with only a lower bound`]),
               ...(outliers.length === 0 ? [] : [`Outliers: ${outliers.length}. Click one to see its trial`]),
             ];
           },
@@ -112,7 +111,7 @@ function drawWhiskers(chart: Chart): void {
   const axis = scales['x'];
   if (!axis) return;
   const bars = chart.getDatasetMeta(0).data;
-  for (const [at, { box, outliers, published, colour: hue }] of props.rows.entries()) {
+  for (const [at, { box, published, colour: hue }] of props.rows.entries()) {
     const bar = bars[at];
     if (!bar) continue;
     const { y, height } = bar.getProps(['y', 'height']) as { y: number; height: number };
@@ -140,7 +139,7 @@ function drawWhiskers(chart: Chart): void {
     ctx.lineWidth = 2 * scale;
     if (box.median !== Infinity) line(x(box.median), y - half, x(box.median), y + half);
     ctx.fillStyle = hue;
-    for (const ms of outliers) {
+    for (const ms of box.outliers) {
       ctx.beginPath();
       ctx.arc(x(ms), y, 2 * scale, 0, 2 * Math.PI);
       ctx.fill();

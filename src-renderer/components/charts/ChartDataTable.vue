@@ -39,7 +39,7 @@ const rows = computed(() => props.table.rows.slice(0, ROWS_MAX));
               class="cursor-pointer text-accent hover:underline"
               @click="row.go()"
             >
-              {{ formatCell(cell, table.columns[at]) }}
+              {{ row.title ?? formatCell(cell, table.columns[at]) }}
             </button>
             <template v-else>{{ formatCell(cell, table.columns[at]) }}</template>
           </td>

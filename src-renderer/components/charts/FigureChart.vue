@@ -5,7 +5,7 @@ import { drawFigure, toSvgPath, toSvgText, VISIBLE_CURVES_MAX } from '../../../s
 import type { Figure } from '../../../src-main/api/index.ts';
 import { useAppearanceStore } from '../../stores/appearance.ts';
 
-/** Shows a figure as a chart that fills its container, in the colours of the theme. */
+/** Shows a figure as a chart that fills its container, in the colours of the theme, without its title and note. */
 const props = defineProps<{ figure: Figure; label: string }>();
 const appearance = useAppearanceStore();
 const { width, height } = useElementSize(useTemplateRef<HTMLElement>('box'));
@@ -18,12 +18,12 @@ const drawing = computed(() => {
   const series = Array.from({ length: VISIBLE_CURVES_MAX }, (_, at) => tokens.curve(at + 1));
   const scale = POINTS_PER_REM / tokens.rem;
   return drawFigure(
-    { ...props.figure, title: '' },
+    { ...props.figure, title: '', note: '' },
     {
       width: width.value * scale,
       height: height.value * scale,
       style: 'colour',
-      labelsLines: true,
+      isOnScreen: true,
       palette: { ink: t1, ground: s0, grid: line, faint: t3, series },
     },
   );

@@ -12,6 +12,8 @@ export interface TableColumn {
 
 interface TableRow {
   readonly cells: readonly (string | number | null)[];
+  /** The text of the button in the first cell, if it differs from that cell in the CSV. */
+  readonly title?: string;
   /** Navigates to the row's time in the trace. If set, the first cell is a button. */
   readonly go?: () => unknown;
 }

@@ -4,11 +4,11 @@ import {
   formatConfidenceInterval,
   OPEN_INTERVAL_NOTE,
   formatMeasureAmount,
+  formatPointValues,
 } from '../../../src-main/api/index.ts';
 import FactList from '../../components/FactList.vue';
 import InspectorSection from '../../components/InspectorSection.vue';
 import { useExperimentResultsStore } from './outcome-store.ts';
-import { formatGridPointName } from './grid-points.ts';
 
 /** Shows the confidence intervals of the quantiles for the selected experiment configuration. */
 const store = useExperimentResultsStore();
@@ -25,7 +25,7 @@ const facts = computed(() =>
 <template>
   <InspectorSection v-if="store.focus && facts.length > 0" title="95% confidence intervals">
     <template #aside>
-      <span class="mono text-t2">{{ formatGridPointName(store.focus) }}</span>
+      <span class="mono text-t2">{{ formatPointValues(store.focus) }}</span>
     </template>
     <FactList :facts="facts" />
     <p v-if="isOpen" class="mt-1 text-small text-t2">{{ OPEN_INTERVAL_NOTE }}</p>

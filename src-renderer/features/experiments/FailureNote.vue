@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { computed } from 'vue';
+import { formatPointValues } from '../../../src-main/api/index.ts';
 import { formatCount, pluralize } from '../../../src-main/explain/wording/format.ts';
 import { useExperimentResultsStore } from './outcome-store.ts';
-import { formatGridPointName } from './grid-points.ts';
 
 /**
  * Reports how many trials produced no value for the experiment's main metric, and why the first of them
@@ -20,7 +20,7 @@ const where = computed(() => {
   const [first] = failed.value;
   return first === undefined || Object.keys(first.labels).length === 0
     ? ''
-    : `, at ${formatGridPointName(first)}`;
+    : `, at ${formatPointValues(first)}`;
 });
 </script>
 

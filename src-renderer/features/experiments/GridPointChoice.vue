@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { formatGridPointTitle } from '../../../src-main/api/index.ts';
+import { formatPointValues } from '../../../src-main/api/index.ts';
 import type { GridPointResults } from '../../../src-main/api/index.ts';
 
 /** Lets the user choose the grid points (configurations) to run. The model lists their indexes. */
@@ -21,7 +21,7 @@ const chosen = defineModel<number[]>({ required: true });
     </div>
     <div class="grid max-h-64 grid-cols-2 gap-x-3 overflow-y-auto px-0.5">
       <label v-for="one in grid" :key="one.point" class="flex min-h-6 cursor-pointer items-center gap-1.5">
-        <input v-model="chosen" type="checkbox" :value="one.point" /> {{ formatGridPointTitle(one) }}
+        <input v-model="chosen" type="checkbox" :value="one.point" /> {{ formatPointValues(one) }}
       </label>
     </div>
   </details>

@@ -5,30 +5,34 @@ import {
   describeSplitRates,
   describeUnanswered,
   describeGridPoint,
-  formatMeasureAmount,
+  formatRealRunSize,
 } from '../../../src-main/api/index.ts';
-import { formatSplitVotes } from '../../../src-main/explain/wording/election-times.ts';
-import CommandButton from '../../components/CommandButton.vue';
+import DisclosureHeading from '../../components/DisclosureHeading.vue';
 import { usePanel } from '../../stores/panels.ts';
 import ChangesNote from './ChangesNote.vue';
 import ExpectationsNote from './ExpectationsNote.vue';
 import FailureNote from './FailureNote.vue';
+import ChartOptions from './figure/ChartOptions.vue';
+import { useExperimentFigureStore } from './figure/figure-store.ts';
+import ResultExport from './figure/ResultExport.vue';
 import { useExperimentResultsStore } from './outcome-store.ts';
 import ResultChart from './ResultChart.vue';
 import ResultSection from './ResultSection.vue';
 import ResultStatistics from './ResultStatistics.vue';
 import RealRunButton from './setup/RealRunButton.vue';
 import ResultSetup from './setup/ResultSetup.vue';
+import SlowestTrial from './SlowestTrial.vue';
 import TrialsPanes from './TrialsPanes.vue';
 import ErrorMessage from '../../components/ErrorMessage.vue';
 
-/** The results of an experiment: one sentence, one chart and the slowest trial. The rest opens on request. */
+/** The results of an experiment: the conclusion and one chart. The rest opens on request. */
 defineProps<{
   asTable: boolean;
   /** True if the question form is above it, which has the page's main button and takes room from the chart. */
   isAnswer: boolean;
 }>();
 const store = useExperimentResultsStore();
+const chart = useExperimentFigureStore();
 const showsStatistics = usePanel('experiment.statistics');
 const showsTrials = usePanel('experiment.trials');
 const showsSetup = usePanel('experiment.setup');
@@ -52,24 +56,10 @@ const repeats = computed(() =>
     store.points.reduce((sum, point) => sum + (point.noise?.repeatsAfterSleep ?? 0), 0),
   ),
 );
-const slowest = computed(() => {
-  if (store.slowest === null) return null;
-  const { point, row, value, isOfAll } = store.slowest;
-  const votes = row.parts['splitVotes'] ?? 0;
-  const parts = [
-    store.unit === 'ms' ? 'Slowest trial' : 'Trial with the highest value',
-    isOfAll ? ': ' : ' among those loaded: ',
-    row.open ? (store.measured?.latency ? 'at least ' : 'timed out at ') : '',
-    formatMeasureAmount(value, store.unit),
-    store.points.length > 1 ? ` with ${describeGridPoint(point)}` : '',
-    votes > 0 ? `, after ${formatSplitVotes(votes)}` : '',
-  ];
-  const hasTrace = row.recorded || store.outcome?.engine === 'simulation';
-  return { text: `${parts.join('')}.`, point: point.point, trial: row.trial, hasTrace };
-});
 
 async function showTrial(point: number, value: number): Promise<void> {
   store.chooseNearestTrial(point, value);
+  showsStatistics.value = true;
   showsTrials.value = true;
   await nextTick();
   trials.value?.$el.scrollIntoView({ block: 'nearest' });
@@ -82,11 +72,7 @@ async function showTrial(point: number, value: number): Promise<void> {
     {{ store.outcome.state === 'running' ? 'The first trials are running.' : 'No trial has finished.' }}
   </p>
   <template v-else-if="store.outcome">
-    <h2
-      class="mb-1 min-h-7 font-semibold tracking-tight"
-      :class="isAnswer ? 'text-[1.1875rem] leading-7' : 'text-[0.9375rem] leading-6'"
-      data-testid="conclusion"
-    >
+    <h2 class="mb-1 min-h-7 text-[1.1875rem] leading-7 font-semibold tracking-tight" data-testid="conclusion">
       {{ conclusion[0] }}
     </h2>
     <p v-if="remarks" class="mb-1 text-t2" data-testid="remarks">{{ remarks }}</p>
@@ -96,52 +82,46 @@ async function showTrial(point: number, value: number): Promise<void> {
     <p v-if="noise" class="mt-2 border-l-2 border-fault pl-3" role="status">Warning: {{ noise }}.</p>
     <p v-if="repeats" class="mt-2 text-t2">{{ repeats }}</p>
     <ResultChart
-      :class="isAnswer ? 'h-[clamp(20rem,100vh-24.5rem,34rem)]' : 'h-[clamp(24rem,100vh-21.5rem,38rem)]'"
+      class="mt-1.5"
+      :class="isAnswer ? 'h-[clamp(22rem,100vh-24rem,30rem)]' : 'h-[clamp(24rem,100vh-19rem,36rem)]'"
+      :results="store.outcome"
       :as-table="asTable"
-      :is-main="!isAnswer"
       @choose="showTrial"
     />
-    <div v-if="limits" class="mb-1 flex flex-wrap items-center justify-end gap-x-6 gap-y-1">
-      <p class="flex-1 basis-80" data-testid="limits">{{ limits }}</p>
-      <RealRunButton v-if="realRun" :run="realRun" />
-    </div>
-    <div class="mb-2 flex flex-wrap items-center gap-x-3">
-      <p v-if="slowest" data-testid="slowest-trial">{{ slowest.text }}</p>
-      <button
-        v-if="slowest?.hasTrace"
-        type="button"
-        class="link"
-        :disabled="store.opening !== null"
-        @click="store.openTrial(slowest.point, slowest.trial)"
-      >
-        {{ store.opening === slowest.trial ? 'Opening…' : 'Open this trial' }}
-      </button>
-      <CommandButton command="experiments.table" hide-key class="button-bare ml-auto text-t2">
-        {{ asTable ? 'Show as charts' : 'Show as tables' }}
-      </CommandButton>
-      <RealRunButton v-if="realRun && !limits" class="ml-auto" :run="realRun" />
-    </div>
-    <ResultSection
-      v-model="showsStatistics"
-      title="Statistics"
-      about="Percentiles, confidence intervals and significance"
-    >
+    <p v-if="limits" class="mb-1 text-t2" data-testid="limits">{{ limits }}</p>
+    <!-- Opening scrolls this section into view. It ends before the tables, so that the chart stays near its options. -->
+    <section class="grid gap-2 py-1.5" aria-label="Chart options">
+      <div class="flex flex-wrap items-center gap-x-3 gap-y-1">
+        <DisclosureHeading v-model="showsStatistics" class="mr-auto"
+          >Statistics and chart options</DisclosureHeading
+        >
+        <RealRunButton v-if="realRun" :run="realRun" />
+        <ResultExport :results="store.outcome" :is-main="!isAnswer" />
+      </div>
+      <template v-if="showsStatistics">
+        <ChartOptions :as-table="asTable" />
+        <p v-if="chart.figure && !asTable" class="text-t2" data-testid="caption">{{ chart.figure.note }}</p>
+        <p v-if="realRun" class="text-t2">The real run would have {{ formatRealRunSize(realRun) }}.</p>
+        <SlowestTrial />
+      </template>
+    </section>
+    <template v-if="showsStatistics">
       <ResultStatistics @choose="showTrial" />
-    </ResultSection>
-    <ResultSection
-      ref="trials"
-      v-model="showsTrials"
-      title="Trials"
-      about="Every trial, ready to open and replay"
-    >
-      <TrialsPanes :as-table="asTable" :file="store.outcome.title" />
-    </ResultSection>
-    <ResultSection
-      v-model="showsSetup"
-      title="Setup"
-      about="What was measured, and where the results are saved"
-    >
-      <ResultSetup :results="store.outcome" />
-    </ResultSection>
+      <ResultSection
+        ref="trials"
+        v-model="showsTrials"
+        title="Trials"
+        about="Every trial, ready to open and replay"
+      >
+        <TrialsPanes :as-table="asTable" :file="store.outcome.title" />
+      </ResultSection>
+      <ResultSection
+        v-model="showsSetup"
+        title="Setup"
+        about="What was measured and checked, and where the results are saved"
+      >
+        <ResultSetup :results="store.outcome" />
+      </ResultSection>
+    </template>
   </template>
 </template>

@@ -1,10 +1,14 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import { formatPercent, formatPValue, formatMedianDifference } from '../../../src-main/api/index.ts';
+import {
+  formatPercent,
+  formatPointValues,
+  formatPValue,
+  formatMedianDifference,
+} from '../../../src-main/api/index.ts';
 import InspectorSection from '../../components/InspectorSection.vue';
 import { pluralize } from '../../../src-main/explain/wording/format.ts';
 import { useExperimentResultsStore } from './outcome-store.ts';
-import { formatGridPointName } from './grid-points.ts';
 
 /**
  * Compares each experiment configuration with the reference configuration and shows whether the difference is
@@ -21,7 +25,7 @@ const rows = computed(() =>
     return [
       {
         point: point.point,
-        name: formatGridPointName(point),
+        name: formatPointValues(point),
         larger: formatPercent(larger, 0),
         effect: `median ${formatMedianDifference(comparison, store.unit) ?? 'unknown'}, ${pluralize(point.trials, 'trial')}`,
         largerP: formatPValue(largerP),
@@ -40,7 +44,7 @@ const rows = computed(() =>
         Compared with
         <select v-model="store.reference" class="field mono !min-h-6.5 text-t1" aria-label="Compared with">
           <option v-for="point in store.points" :key="point.point" :value="point.point">
-            {{ formatGridPointName(point) }}
+            {{ formatPointValues(point) }}
           </option>
         </select>
       </label>
@@ -51,7 +55,7 @@ const rows = computed(() =>
     <table v-else class="table-plain [&_td]:px-1 [&_th]:px-1">
       <thead>
         <tr>
-          <th scope="col">{{ Object.keys(reference.labels).join(' · ') }}</th>
+          <th scope="col">{{ store.parametersTitle }}</th>
           <th scope="col" class="text-right">{{ isTime ? 'longer' : 'higher' }}</th>
           <th scope="col" class="text-right" title="p-value of the Mann–Whitney test">p</th>
           <th scope="col" class="text-right">max gap</th>
@@ -77,7 +81,7 @@ const rows = computed(() =>
           ? 'longer: the probability that a trial takes longer'
           : 'higher: the probability that a trial has a higher value'
       }}
-      than a trial of {{ formatGridPointName(reference) }}; 50% means no difference. max gap: the largest gap
+      than a trial of {{ formatPointValues(reference) }}; 50% means no difference. max gap: the largest gap
       between the two cumulative distributions. p: the probability of a difference this large by chance alone;
       below 0.05 is significant for one comparison. The conclusion above is stricter, because it allows for
       the number of comparisons. In the simulation all configurations use the same seeds, so p is an upper

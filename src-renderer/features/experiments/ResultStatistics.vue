@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue';
 import {
-  formatGridPointTitle,
+  formatPointValues,
   formatPercent,
   PREDICTED_SPLIT_VOTE_RATE_INFO,
   formatMeasureAmount,
@@ -34,7 +34,7 @@ const figures = computed(() => {
   return [
     {
       ...figure(
-        store.points.length > 1 ? `median, ${formatGridPointTitle(point)}` : 'median',
+        store.points.length > 1 ? `median, ${formatPointValues(point)}` : 'median',
         found?.quantiles['p50'],
       ),
       ...(loose === null
@@ -76,9 +76,9 @@ const figures = computed(() => {
   <div
     class="grid gap-x-10 @min-[68rem]:grid-cols-2 [&>section]:min-w-0 [&>section]:border-0 [&>section]:px-0"
   >
-    <ConfigurationsTable />
-    <PointComparisons />
+    <ConfigurationsTable class="col-span-full" />
     <MetricStrip class="col-span-full py-2" :figures="figures" />
+    <PointComparisons />
     <ConfidenceNote />
     <NoiseNote />
     <details v-if="predicted !== undefined" class="col-span-full max-w-3xl pb-2 text-t2">

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue';
 import {
-  formatGridPointTitle,
+  formatPointValues,
   withUnit,
   formatMeasureAmount,
   formatMeasureValue,
@@ -35,7 +35,7 @@ const appearance = useAppearanceStore();
 const BARS_MAX = 64;
 
 const name = computed(() => (store.focus ? formatGridPointName(store.focus) : ''));
-const title = computed(() => (store.focus ? formatGridPointTitle(store.focus) : ''));
+const title = computed(() => (store.focus ? formatPointValues(store.focus) : ''));
 const colour = computed(() => colourOf(store.focus?.point ?? -1) ?? appearance.tokens.colour.follower);
 const dots = computed(() =>
   store.rows.flatMap(({ trial, value, open }) => (value === null ? [] : [{ trial, value, open }])),
@@ -148,7 +148,7 @@ const isLinear = computed(() =>
           @change="store.choose(Number(($event.target as HTMLSelectElement).value))"
         >
           <option v-for="one in store.points" :key="one.point" :value="one.point">
-            {{ formatGridPointTitle(one) }}
+            {{ formatPointValues(one) }}
           </option>
         </select>
       </template>

@@ -55,7 +55,7 @@ export const useExperimentsStore = makeStoreAppWide(
     /** The id of the experiment results that are open, or null while `page` is shown. */
     const openId = usePageParam('experiments', 'results', null);
     /**
-     * `questions`, `results`, `claims`, `own` or the id of a study. Closing the open results returns to this page. On the
+     * `questions`, `studies`, `results`, `claims`, `own` or the id of a study. Closing the open results returns to this page. On the
      * page `answer`, the open results are shown below the question form.
      */
     const page = usePageParam('experiments', 'page', 'questions');

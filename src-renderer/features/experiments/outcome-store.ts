@@ -1,8 +1,18 @@
 import { useDocumentVisibility } from '@vueuse/core';
 import { defineStore } from 'pinia';
 import { computed, ref, shallowRef, watch } from 'vue';
-import { chooseMeasure, VISIBLE_CURVES_MAX } from '../../../src-main/api/index.ts';
-import type { GridPointResults, GridPointTrials, ExperimentResults } from '../../../src-main/api/index.ts';
+import {
+  chooseMeasure,
+  labelParameters,
+  readTrialSample,
+  VISIBLE_CURVES_MAX,
+} from '../../../src-main/api/index.ts';
+import type {
+  GridPointResults,
+  GridPointTrials,
+  ExperimentResults,
+  Sample,
+} from '../../../src-main/api/index.ts';
 import { findNearestIndex } from '../../../src-main/explain/charts/curves.ts';
 import type { ChartSelection } from '../../components/charts/brush.ts';
 import { useAnnouncer } from '../../stores/announcer.ts';
@@ -72,6 +82,10 @@ export const useExperimentResultsStore = defineStore('outcome', () => {
     return found === 'count' ? '' : found;
   });
   const points = computed(() => outcome.value?.points ?? []);
+  /** The heading above the names of the configurations. */
+  const parametersTitle = computed(() =>
+    labelParameters(Object.keys(points.value[0]?.labels ?? {}), outcome.value?.names ?? {}),
+  );
   /** The grid point (experiment configuration) whose individual trials are shown. */
   const focus = computed<GridPointResults | null>(
     () => points.value.find(({ point }) => point === focused.value) ?? points.value[0] ?? null,
@@ -86,15 +100,29 @@ export const useExperimentResultsStore = defineStore('outcome', () => {
    */
   const total = computed(() => trials.value.find(({ point }) => point === focus.value?.point)?.total ?? 0);
   const selected = computed(() => filterTrialsBySelection(rows.value, brush.value));
-  /** The loaded trial with the highest value. `isOfAll` is false if there are too many trials to load. */
+  /**
+   * The loaded trial with the highest value, or null if all values are equal. `isOfAll` is false if there are too many
+   * trials to load.
+   */
   const slowest = computed(() => {
     let found: { point: GridPointResults; row: TrialRow; value: number } | null = null;
+    let lowest = Infinity;
     for (const point of points.value)
-      for (const row of rowsByPoint.value.get(point.point) ?? [])
-        if (row.value !== null && row.value > (found?.value ?? -Infinity))
-          found = { point, row, value: row.value };
-    return found && { ...found, isOfAll: trials.value.every((one) => one.trials.length === one.total) };
+      for (const row of rowsByPoint.value.get(point.point) ?? []) {
+        if (row.value === null) continue;
+        lowest = Math.min(lowest, row.value);
+        if (row.value > (found?.value ?? -Infinity)) found = { point, row, value: row.value };
+      }
+    if (found === null || found.value === lowest) return null;
+    return { ...found, isOfAll: trials.value.every((one) => one.trials.length === one.total) };
   });
+
+  function readSample(point: number): Sample {
+    return readTrialSample(
+      trials.value.find((one) => one.point === point),
+      measured.value,
+    );
+  }
 
   /**
    * Returns the number of the chart colour (starting at 1) that is assigned to an experiment configuration,
@@ -229,6 +257,7 @@ export const useExperimentResultsStore = defineStore('outcome', () => {
     isFirstMeasure,
     unit,
     points,
+    parametersTitle,
     shown,
     focus,
     rows,
@@ -239,6 +268,7 @@ export const useExperimentResultsStore = defineStore('outcome', () => {
     brush,
     opening,
     refresh,
+    readSample,
     hueOf,
     toggle,
     choose,

@@ -13,7 +13,7 @@ export function useGridPointColours(): (point: number) => string | null {
   const chart = useExperimentFigureStore();
   function findSeriesHue(point: number): number | null {
     const found = store.points.find((one) => one.point === point);
-    const name = found && formatSeriesName(found, chart.parameter?.name ?? '');
+    const name = found && formatSeriesName(found, chart.parameter.name);
     const at = chart.figure?.series.findIndex((series) => series.name === name) ?? -1;
     return at === -1 ? null : (at % VISIBLE_CURVES_MAX) + 1;
   }

@@ -13,6 +13,12 @@ export async function goTo(page: Page, name: string): Promise<void> {
   await click('Views of the run', name);
 }
 
+/** Shows the ready-made experiments and the user's experiment files. */
+export async function goToReadyMade(page: Page): Promise<void> {
+  await goTo(page, 'Experiments');
+  await page.getByRole('button', { name: 'Ready-made', exact: true }).click();
+}
+
 /** Chooses an item in the Timeline's "View" menu. */
 export async function chooseInViewMenu(page: Page, name: string): Promise<void> {
   await page.getByRole('button', { name: 'View', exact: true }).click();

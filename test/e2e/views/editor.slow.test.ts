@@ -6,7 +6,7 @@ import { expectAccessible } from '../harness/accessible.ts';
 import { expectControls } from '../harness/controls.ts';
 import { inAnyWindow } from '../harness/every-window.ts';
 import { openAllScenarios } from '../harness/home.ts';
-import { goTo } from '../harness/navigation.ts';
+import { goTo, goToReadyMade } from '../harness/navigation.ts';
 import { WAIT_MS } from '../harness/person.ts';
 import { checkAllSizes, takeThemeScreenshots } from '../harness/pictures.ts';
 
@@ -113,7 +113,7 @@ inAnyWindow('the editor', (open) => {
     await click('Stop run');
     await page.getByRole('button', { name: 'Stop run' }).waitFor({ ...WAIT, state: 'detached' });
 
-    await goTo(page, 'Experiments');
+    await goToReadyMade(page);
     await click('New experiment');
     await page.getByLabel('Trials per configuration').click(WAIT);
     await page.getByLabel('Trials per configuration').fill('10');

@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { expectAccessible } from '../harness/accessible.ts';
 import { inAnyWindow } from '../harness/every-window.ts';
-import { goTo } from '../harness/navigation.ts';
+import { goTo, goToReadyMade } from '../harness/navigation.ts';
 import { checkAllSizes } from '../harness/pictures.ts';
 
 const WAIT = { timeout: 40_000 };
@@ -28,7 +28,7 @@ inAnyWindow('a load that is not sustained', (open) => {
     const window = await open();
     const { page } = window;
     const button = (name: string) => page.getByRole('button', { name, exact: true });
-    await goTo(page, 'Experiments');
+    await goToReadyMade(page);
     await button('New experiment').click();
     await page.locator('.cm-content').click();
     await page.keyboard.press('ControlOrMeta+a');
@@ -44,6 +44,7 @@ inAnyWindow('a load that is not sustained', (open) => {
       .poll(() => page.getByTestId('remarks').innerText())
       .toMatch(/^In a typical trial, 31 of 60 operations/);
     await page.getByRole('paragraph').filter({ hasText: PARTS }).waitFor();
+    await button('Statistics and chart options').click();
     await expect
       .poll(() => page.getByTestId('slowest-trial').innerText())
       .toMatch(/^Slowest trial: at least/);

@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { inWindow } from '../harness/every-window.ts';
 import { openAllScenarios } from '../harness/home.ts';
-import { goTo } from '../harness/navigation.ts';
+import { goTo, goToReadyMade } from '../harness/navigation.ts';
 import { WAIT_MS } from '../harness/person.ts';
 
 const WAIT = { timeout: WAIT_MS };
@@ -20,18 +20,20 @@ inWindow('browser', 'Reload and Back', (open) => {
     await expect.poll(() => page.evaluate(() => history.state), WAIT).toBe(300);
     await goTo(page, 'Help');
     await button('Keyboard shortcuts').click();
-    await goTo(page, 'Experiments');
+    await goToReadyMade(page);
     await button('Describe my network').click();
     await page.getByRole('spinbutton').first().fill('3');
     await page.reload();
     await expect.poll(() => page.getByRole('spinbutton').first().inputValue()).toBe('3');
+    await page.goBack();
+    await heading('Ready-made');
     await page.goBack();
     await heading('Experiments');
     await page.goBack();
     await page.locator('[data-item="command:window.palette"]').waitFor(WAIT);
     await page.evaluate(() => history.go(-2));
     await expect.poll(() => scroller.evaluate(({ scrollTop }) => scrollTop), WAIT).toBe(300);
-    await page.evaluate(() => history.go(4));
+    await page.evaluate(() => history.go(5));
     await heading('Choose timeouts for my network');
 
     await goTo(page, 'Home');

@@ -96,6 +96,7 @@ inWindow('browser', 'answering a user’s question', (open) => {
   itInCampaign('is 150–300 ms better than 150–155 ms?', async () => {
     const { page } = await open();
     await page.getByRole('button', { name: /^Experiments/ }).click();
+    await page.getByRole('button', { name: 'Ready-made' }).click();
     await page.getByRole('button', { name: 'Compare two ranges' }).click({ timeout: WAIT_MS });
     await page.getByRole('button', { name: 'Compare', exact: true }).click({ timeout: WAIT_MS });
     await page

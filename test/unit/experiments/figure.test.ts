@@ -10,9 +10,10 @@ import {
 } from '../../../src-main/experiments/figure/axis.ts';
 import { buildFigure } from '../../../src-main/experiments/figure/experiment-figure.ts';
 import { chooseFigureKind } from '../../../src-main/experiments/figure/grid-parameters.ts';
-import type {
-  ExperimentFigureKind,
-  FigureChoice,
+import {
+  chooseStatistic,
+  type ExperimentFigureKind,
+  type FigureChoice,
 } from '../../../src-main/experiments/model/figure-choice.ts';
 import { renderFigureCsv } from '../../../src-main/experiments/figure/figure.ts';
 import { MEASURES_BY_ID } from '../../../src-main/experiments/measures/measures.ts';
@@ -23,12 +24,25 @@ import type { TrialResult } from '../../../src-main/experiments/trials/trial.ts'
 type Row = [labels: Record<string, ParameterValue>, values: (number | null)[]];
 const ONE_COLUMN = { width: COLUMN_WIDTHS[1], style: 'dashes' } as const;
 
-/** Builds a figure from the values of each grid point. Infinity stands for a trial that timed out at 999. */
-function figureOf(kind: ExperimentFigureKind, rows: Row[], title = 'A study', choice: FigureChoice = {}) {
-  const experiment = { measures: ['election'], quantiles: [50, 80], trials: 5, closedForm: undefined };
+const MEASURES = {
+  election: { title: 'Election', unit: 'ms' },
+  leaderChanges: { title: 'Leader changes', unit: 'count' },
+  unavailable: { title: 'Outages', unit: 'ms' },
+  writeLatency: { title: 'Latency', unit: 'ms', latency: { of: 'write', omitsUnanswered: false } },
+} as const;
+
+/**
+ * Builds the source of a figure from the values of each grid point. Infinity stands for a trial that timed out at 999,
+ * and -5 for one that timed out at 5.
+ */
+function sourceOf(rows: Row[], choice: FigureChoice = {}, title = 'A study') {
+  const { measure = 'election' } = choice;
+  const isOpen = (value: number | null): boolean => value === Infinity || value < 0;
+  const toBound = (value: number | null) => (value === Infinity ? 999 : value && Math.abs(value));
+  const experiment = { measures: [measure], quantiles: [50, 80], trials: 5, closedForm: undefined };
   const points = rows.map(([labels, values], point) => {
     const trials = values.map((value) => ({
-      readings: { election: value === Infinity ? { atLeast: 999 } : value },
+      readings: { [measure]: isOpen(value) ? { atLeast: toBound(value) } : value },
       noise: null,
       trace: null,
       unmet: [],
@@ -44,22 +58,26 @@ function figureOf(kind: ExperimentFigureKind, rows: Row[], title = 'A study', ch
   const trials = rows.map(([, values], point) => ({
     point,
     trials: values.map((_, at) => at + 1),
-    values: { election: values.map((value) => value && Math.min(value, 999)) },
-    open: values.flatMap((value, at) => (value === Infinity ? [at] : [])),
+    values: { [measure]: values.map(toBound) },
+    open: values.flatMap((value, at) => (isOpen(value) ? [at] : [])),
     recorded: [],
     total: values.length,
   }));
-  const measures = [{ id: 'election', title: 'Election', unit: 'ms' }];
+  const measures = [{ id: measure, ...MEASURES[measure] }];
   const results = {
     title,
     measures,
     quantiles: experiment.quantiles,
     engine: 'simulation',
+    names: { pause: 'length of the pause' },
     clientNotes: {},
     limits: {},
   } as const;
-  return buildFigure(kind, { results, points, trials, measure: 'election', withPublished: true, choice });
+  return { results, points, trials, measure, withPublished: true, choice };
 }
+
+const figureOf = (kind: ExperimentFigureKind, rows: Row[], title?: string, choice?: FigureChoice) =>
+  buildFigure(kind, sourceOf(rows, choice, title));
 
 const ROWS: Row[] = [
   [{ nodes: 5, protocol: 'raft' }, [10, 20, 30, 40, 50]],
@@ -78,7 +96,7 @@ describe('the figure of an experiment', () => {
     ['cdf', ['150-300', '12-24']],
     ['boxes', [...'abcdefg']],
   ])('is of the kind %s for the values %j', (kind, values) => {
-    expect(chooseFigureKind(values.map((value) => ({ labels: { value } })))).toBe(kind);
+    expect(chooseFigureKind(sourceOf(values.map((value): Row => [{ value }, [1]])))).toBe(kind);
   });
 
   it('does not let trials without a value narrow the confidence band', () => {
@@ -117,8 +135,21 @@ describe('the figure of an experiment', () => {
     expect(arrow.points[0][0]).toBe(paths.at(-1).points[0][0]);
   });
 
+  it('does not rank a trial that timed out early as the slowest', () => {
+    const values = [10, 20, 30, 40];
+    for (const kind of ['cdf', 'boxes'] as const)
+      expect(figureOf(kind, [[{}, [...values, -1, -2, -3]]]).series[0].points.slice(0, 4)).toEqual(
+        figureOf(kind, [[{}, values]]).series[0].points.slice(0, 4),
+      );
+  });
+
+  it('ends the CDF of a latency at its smallest lower bound', () => {
+    const { points } = figureOf('cdf', [[{}, [10, 20, -25, 30]]], '', { measure: 'writeLatency' }).series[0];
+    expect(points).toMatchObject([{ y: 0.25 }, { x: 20, y: 0.5 }]);
+  });
+
   it('counts trials that timed out in the total of a CDF', () => {
-    expect(figureOf('cdf', ROWS).series[2]?.points).toMatchObject([{ x: 7, y: 0.2 }]);
+    expect(figureOf('cdf', ROWS).series[2]?.points).toMatchObject([{ x: 7, y: expect.closeTo(0.2) }]);
   });
 
   it.each(['parameter', 'cdf', 'boxes'] as const)(
@@ -176,6 +207,8 @@ describe('the figure of an experiment', () => {
     [{ figureYScale: 'log' }, /Add --figure/],
     [{ figure: 'a.svg', figureX: 'node' }, /one of nodes, protocol/],
     [{ figure: 'a.svg', figureStatistic: 'p99' }, /one of median, p80, mean, max/],
+    [{ figure: 'a.svg', figureStatistic: 'share' }, /one of median, p80, mean, max/],
+    [{ figure: 'a.svg', figureStatistic: 'share', figureYScale: 'log' }, /from 0 to 100%/],
     [{ figure: 'a.svg', figureXScale: 'ln' }, /one of linear, log, auto/],
     [{ figure: 'a.svg', figureChart: 'cdf', figureStatistic: 'max' }, /whole distributions/],
   ])('is refused for the flags %j', (flags, message) => {
@@ -220,14 +253,14 @@ describe('the choice of a figure', () => {
 
   it('is ignored where it does not fit the results', () => {
     expect(plot({ statistic: 'p99', x: 'loss' })).toEqual(plot({}));
-    expect(chooseFigureKind([{ labels: {} }], { chart: 'parameter' })).toBe('cdf');
+    expect(chooseFigureKind(sourceOf([[{}, [1]]], { chart: 'parameter' }))).toBe('cdf');
     expect(figureOf('cdf', [[{}, [0, 1, 900]]], '', { measureScale: 'log' }).scales.x).toBe('linear');
   });
 
   it('can put names on the x axis, and names the other parameter in the legend', () => {
     const figure = plot({ x: 'protocol' });
     expect(renderFigureCsv(figure)).toContain('5,raft,30');
-    expect(renderFigureSvg(drawFigure(figure, ONE_COLUMN))).toMatch(/>Nodes<.*>raft<.*>paxos<.*>Protocol</s);
+    expect(renderFigureSvg(drawFigure(figure, ONE_COLUMN))).toMatch(/>Nodes<.*>Raft<.*>Paxos<.*>Protocol</s);
   });
 
   it('keeps zero on both logarithmic axes, before a break', () => {
@@ -259,6 +292,78 @@ describe('the choice of a figure', () => {
         [1, 1, 2, 15],
       ].map(chooseStatisticScale),
     ).toEqual(['linear', 'linear', 'log']);
+  });
+});
+
+describe('the share of trials with an event', () => {
+  const withEvents = (count: number): number[] => Array.from({ length: 30 }, (_, at) => Number(at < count));
+  const sweep = (counts: number[], labels = {}): Row[] =>
+    counts.map((count, at) => [{ pause: `${50 * 2 ** at}ms`, ...labels }, withEvents(count)]);
+  const CHANGES = { measure: 'leaderChanges' };
+  const SCREEN = { width: 500, height: 200, style: 'colour', isOnScreen: true } as const;
+  const writeOnScreen = (rows: Row[]): string[] =>
+    drawFigure(buildFigure('parameter', { ...sourceOf(rows, CHANGES), isOnScreen: true }), SCREEN).texts.map(
+      ({ text }) => text,
+    );
+
+  it.each([
+    ['share', [0, 30], CHANGES],
+    ['share', [0], CHANGES],
+    ['median', [0, 0], CHANGES],
+    ['median', [20, 30], CHANGES],
+    ['median', [0, 30], { ...CHANGES, measureScale: 'log' }],
+    ['mean', [0, 30], { ...CHANGES, statistic: 'mean' }],
+    ['share', [4, 30], { measure: 'unavailable' }],
+    ['median', [0, 30], { measure: 'unavailable' }],
+    ['median', [4, 30], { statistic: 'share' }],
+  ] as const)(
+    'leads to the statistic %s for %j of 30 trials and the choice %j',
+    (statistic, counts, choice) => {
+      expect(chooseStatistic(sourceOf(sweep([...counts]), choice))).toBe(statistic);
+    },
+  );
+
+  it('counts the trials at each point, and has exact intervals in its CSV', () => {
+    const rows = sweep([0, 4, 29, 30]);
+    const counts = ['0 of 30', '4 of 30', '29 of 30', '30 of 30'];
+    expect(writeOnScreen(rows)).toEqual(
+      expect.arrayContaining([
+        'Trials with a leader change',
+        '100%',
+        '50 ms',
+        'Length of the pause',
+        ...counts,
+      ]),
+    );
+    const figure = figureOf('parameter', rows, '', CHANGES);
+    expect(drawFigure(figure, ONE_COLUMN).texts.map(({ text }) => text)).toEqual(
+      expect.arrayContaining(counts),
+    );
+    const [header, , second] = renderFigureCsv(figure).split('\r\n');
+    expect(header).toContain('Length of the pause (ms),Trials with a leader change,95% lower bound');
+    expect(second).toMatch(/,100,0\.1333\d*,0\.0375\d*,0\.3072\d*$/);
+  });
+
+  it('leaves out the counts of points that are close to those of another series', () => {
+    const rows = [...sweep([0, 10], { protocol: 'raft' }), ...sweep([0, 30], { protocol: 'paxos' })];
+    expect(writeOnScreen(rows).filter((text) => text.endsWith('of 30'))).toEqual(['10 of 30', '30 of 30']);
+  });
+
+  it.each([{}, { pause: '100ms' }])('is the chart of the single row %j', (labels) => {
+    const rows: Row[] = [[labels, withEvents(4)]];
+    expect(chooseFigureKind(sourceOf(rows, CHANGES))).toBe('parameter');
+    expect(writeOnScreen(rows)).toEqual(
+      expect.arrayContaining(['4 of 30', labels.pause ? '100 ms' : 'all trials']),
+    );
+  });
+
+  it.each([3, 7])('has room for the long names of %i categories', (count) => {
+    const rows = [...'abcdefg']
+      .slice(0, count)
+      .map((name, at): Row => [{ event: `${name} is cut off temporarily` }, withEvents(at)]);
+    expect(chooseFigureKind(sourceOf(rows, CHANGES))).toBe('parameter');
+    const { texts } = drawFigure(figureOf('parameter', rows, '', CHANGES), ONE_COLUMN);
+    expect(texts.filter(({ text }) => text.includes('temporarily'))).toHaveLength(count);
   });
 });
 

@@ -19,6 +19,7 @@ import { summarizeExperiment } from '../../../src-main/experiments/trials/summar
 import { openTrace } from '../../../src-main/trace/reader/open.ts';
 import { openDatabase } from '../../../src-main/trace/sqlite.ts';
 import { computeBoxPlot } from '../../../src-main/explain/charts/box-plot.ts';
+import { createSample } from '../../../src-main/experiments/statistics/sample.ts';
 import { cdfFromValues } from '../../../src-main/experiments/statistics/cdf.ts';
 import {
   buildBoxPlotSql,
@@ -260,14 +261,14 @@ describe('the SQL shown with an experiment chart', () => {
   it('returns the data that the chart shows', async () => {
     const [trials] = await queryHandlers.trials(root, { id: ID, measures: ['election'] });
     const values = trials?.values['election'] ?? [];
-    const shares = ask(buildDistributionsSql('election')).filter(
+    const shares = ask(buildDistributionsSql('election', true)).filter(
       ({ parameters }) => parameters === '{"nodes":3}',
     );
     expect(shares.map(({ value, share }) => ({ value, share }))).toEqual(
       cdfFromValues(values.flatMap((value) => value ?? [])),
     );
-    const box = computeBoxPlot(values);
-    expect(ask(buildBoxPlotSql('election'))[0]).toMatchObject({
+    const box = computeBoxPlot(createSample(values.flatMap((value) => value ?? [])));
+    expect(ask(buildBoxPlotSql('election', true))[0]).toMatchObject({
       quarter: box?.quarter,
       median: box?.median,
       three_quarters: box?.threeQuarters,
@@ -286,21 +287,24 @@ describe('the SQL shown with an experiment chart', () => {
 });
 
 describe('a box plot with timed-out trials', () => {
-  it('has the same quartiles in its SQL as in the chart', () => {
+  it.each([
+    [true, [100, 300, 400]],
+    [false, [100, null, null]],
+  ])('has the same quartiles in its SQL as in the chart (censored: %s)', (isCensored, quartiles) => {
     const database = openDatabase(':memory:');
-    database.exec(`CREATE TABLE point (point, parameters, trials); INSERT INTO point VALUES (0, '{}', 4);
+    database.exec(`CREATE TABLE point (point, parameters, trials); INSERT INTO point VALUES (0, '{}', 7);
       CREATE TABLE value (point, trial, measure, value, at_least);
-      INSERT INTO value VALUES (0, 1, 'election', 100, 1), (0, 2, 'election', 300, 0), (0, 3, 'election', 200, 0), (0, 4, 'election', 150, 1), (0, 5, 'election', 1, 0)`);
-    const [row] = database.prepare(buildBoxPlotSql('election')).all();
-    for (const [name, value] of Object.entries({ p25: 200, p90: null, mean: null, max: null }))
-      expect(database.prepare(buildBoxPlotSql('election', name)).get()).toHaveProperty(name, value);
+      INSERT INTO value SELECT 0, key + 1, 'election', abs(value), value < 0
+      FROM json_each('[0, 100, -150, -160, 300, 400, 500, 1]')`);
+    const select = (statistic?: string) =>
+      database.prepare(buildBoxPlotSql('election', isCensored, statistic)).get();
+    const [quarter, median, three_quarters] = quartiles;
+    expect(select()).toMatchObject({ count: 7, quarter, median, three_quarters });
+    for (const [name, value] of Object.entries({ p25: 100, mean: null, max: null, share: 6 / 7 }))
+      expect(select(name)).toHaveProperty(name, value);
     database.close();
-    expect(row).toMatchObject({ count: 4, quarter: 200, median: 300, three_quarters: null });
-    expect(computeBoxPlot([Infinity, 300, 200, Infinity])).toMatchObject({
-      quarter: 200,
-      median: 300,
-      threeQuarters: Infinity,
-    });
+    const box = computeBoxPlot(createSample([0, 100, 300, 400, 500], [150, 160], isCensored));
+    expect([box.quarter, box.median, box.threeQuarters]).toEqual(quartiles.map((value) => value ?? Infinity));
   });
 });
 

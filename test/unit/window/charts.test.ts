@@ -1,5 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { cdfFromValues, computeConfidenceBandEdge, downsampleCurve } from '../../../src-main/api/index.ts';
+import {
+  cdfFromValues,
+  computeConfidenceBandEdge,
+  createSample,
+  downsampleCurve,
+} from '../../../src-main/api/index.ts';
 import { computeBoxPlot } from '../../../src-main/explain/charts/box-plot.ts';
 import {
   selectionToPixelRect,
@@ -108,31 +113,31 @@ describe('bins', () => {
 
 describe('a box plot', () => {
   it('has whiskers to the minimum and the maximum, and lists outliers largest first', () => {
-    const box = computeBoxPlot([100, null, 12, 10, 11, 13, 14, 40]);
-    expect(box).toEqual({ low: 10, quarter: 11, median: 13, threeQuarters: 40, high: 100, outliers: [0] });
-    expect(computeBoxPlot([1, 2, 3, 4, 90, 5, 6, 7, 80])?.outliers).toEqual([4, 8]);
-    expect(computeBoxPlot([null])).toBeNull();
+    const box = computeBoxPlot(createSample([100, 12, 10, 11, 13, 14, 40]));
+    expect(box).toEqual({ low: 10, quarter: 11, median: 13, threeQuarters: 40, high: 100, outliers: [100] });
+    expect(computeBoxPlot(createSample([1, 2, 3, 4, 90, 5, 6, 7, 80]))?.outliers).toEqual([90, 80]);
+    expect(computeBoxPlot(createSample([]))).toBeNull();
   });
 });
 
 describe('a box plot with timed-out trials', () => {
-  it('ranks them last, and is unbounded if a quartile falls on one of them', () => {
-    expect(computeBoxPlot([10, Infinity, 12, Infinity])).toMatchObject({
+  it('is unbounded if they leave a quartile unknown', () => {
+    expect(computeBoxPlot(createSample([10, 12], [50, 50]))).toMatchObject({
       quarter: 10,
       median: 12,
       threeQuarters: Infinity,
     });
-    expect(computeBoxPlot([10, Infinity, Infinity, Infinity, Infinity])).toMatchObject({
+    expect(computeBoxPlot(createSample([10], [50, 50, 50, 50]))).toMatchObject({
       low: 10,
       quarter: Infinity,
       median: Infinity,
       high: Infinity,
       outliers: [],
     });
-    expect(computeBoxPlot([10, 11, 12, 13, Infinity])).toMatchObject({
+    expect(computeBoxPlot(createSample([10, 11, 12, 13], [1, 50]))).toMatchObject({
       median: 12,
       high: Infinity,
-      outliers: [4],
+      outliers: [50],
     });
   });
 });

@@ -1,6 +1,7 @@
 import { defineStore } from 'pinia';
 import { computed, ref, shallowRef, watch } from 'vue';
 import {
+  allowsParameterChart,
   allowsThroughputAxis,
   listGridParameters,
   THROUGHPUT_AXIS,
@@ -11,11 +12,18 @@ import {
   chooseXAxis,
   chooseXParameter,
 } from '../../../../src-main/api/index.ts';
-import type { ExperimentFigureKind, Figure, FigureChoice } from '../../../../src-main/api/index.ts';
+import type {
+  ExperimentFigureKind,
+  Figure,
+  FigureChoice,
+  FigureSubject,
+} from '../../../../src-main/api/index.ts';
 import { useActionWithError } from '../../../stores/attempt.ts';
 import { useBridge } from '../../../stores/bridge.ts';
 import { useExperimentsStore } from '../experiments-store.ts';
 import { useExperimentResultsStore } from '../outcome-store.ts';
+
+type ChartForm = ExperimentFigureKind | 'histogram';
 
 /** Holds the main chart of the open results, and saves the user's choice with them. */
 export const useExperimentFigureStore = defineStore('experiment-figure', () => {
@@ -40,13 +48,26 @@ export const useExperimentFigureStore = defineStore('experiment-figure', () => {
   );
 
   const choice = computed(() => edited.value ?? store.outcome?.figureChoice ?? {});
-  const form = computed<ExperimentFigureKind | 'histogram'>({
-    get: () => (isHistogram.value ? 'histogram' : chooseFigureKind(store.points, choice.value)),
+  const subject = computed((): FigureSubject => ({
+    results: store.outcome ?? { measures: [], quantiles: [] },
+    points: store.points,
+    measure: store.measure,
+    choice: choice.value,
+  }));
+  const forms = computed((): ChartForm[] => [
+    ...(allowsParameterChart(subject.value) ? (['parameter'] as const) : []),
+    'cdf',
+    'histogram',
+    'boxes',
+  ]);
+  const form = computed<ChartForm>({
+    get: () => (isHistogram.value ? 'histogram' : chooseFigureKind(subject.value)),
     set: (chart) => {
       isHistogram.value = chart === 'histogram';
       if (chart !== 'histogram') change({ chart });
     },
   });
+  const hasCurves = computed(() => form.value === 'cdf' || form.value === 'histogram');
   const measure = computed({
     get: () => store.measure,
     set: (id) => {
@@ -62,19 +83,19 @@ export const useExperimentFigureStore = defineStore('experiment-figure', () => {
     ...listGridParameters(store.points).map(({ name }) => name),
     ...(allowsThroughputAxis(store.points, measureIds.value, measure.value) ? [THROUGHPUT_AXIS] : []),
   ]);
-  const statistic = computed(() => chooseStatistic(store.outcome?.quantiles ?? [], choice.value));
+  const statistic = computed(() => chooseStatistic(subject.value));
   /** The configurations that have a curve in a CDF or a histogram. */
   const shownPoints = computed(() => store.points.filter(({ point }) => store.hueOf(point) !== null));
   /** The figure on screen. Undefined for a histogram. */
   const figure = computed(() => (form.value === 'histogram' ? undefined : build(form.value, true)));
 
-  /** @param isOnScreen True to leave out the notes about the clients and the limits, which the page shows itself. */
   function build(kind: ExperimentFigureKind, isOnScreen = false): Figure | undefined {
     const { outcome: results, trials } = store;
     if (results === null) return undefined;
     const points = kind === 'cdf' ? shownPoints.value : store.points;
     return buildFigure(kind, {
-      results: isOnScreen ? { ...results, clientNotes: {}, limits: {} } : results,
+      results,
+      isOnScreen,
       points,
       trials,
       measure: measure.value,
@@ -97,6 +118,8 @@ export const useExperimentFigureStore = defineStore('experiment-figure', () => {
     choice,
     measure,
     form,
+    forms,
+    hasCurves,
     parameter,
     xAxis,
     xAxes,

@@ -4,7 +4,7 @@ import { useExperimentsStore } from '../experiments-store.ts';
 import { useExperimentFigureStore } from '../figure/figure-store.ts';
 import { useExperimentResultsStore } from '../outcome-store.ts';
 
-/** Repeats the open simulated experiment with few trials on real processes, and says how long that takes. */
+/** Repeats the open simulated experiment with few trials on real processes. Its tooltip says how long that takes. */
 const props = defineProps<{ run: RealRun }>();
 const experiments = useExperimentsStore();
 const store = useExperimentResultsStore();
@@ -16,17 +16,13 @@ function start(): void {
 </script>
 
 <template>
-  <div class="flex items-center gap-3">
-    <span id="real-run-size" class="text-t2">{{ formatRealRunSize(run) }}</span>
-    <button
-      type="button"
-      class="button shrink-0"
-      aria-describedby="real-run-size"
-      :disabled="experiments.obstacle !== null"
-      :title="experiments.obstacle ?? undefined"
-      @click="start"
-    >
-      Run on {{ run.system === undefined ? 'real processes' : `a real ${run.system}` }}
-    </button>
-  </div>
+  <button
+    type="button"
+    class="button shrink-0"
+    :disabled="experiments.obstacle !== null"
+    :title="experiments.obstacle ?? formatRealRunSize(run)"
+    @click="start"
+  >
+    Run on {{ run.system === undefined ? 'real processes' : `a real ${run.system}` }}
+  </button>
 </template>
