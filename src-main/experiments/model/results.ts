@@ -73,6 +73,8 @@ export interface ExperimentSummary {
   })[];
   /** The maximum number of trials per grid point (parameter combination). */
   readonly trials: number;
+  /** The quantiles over the trials that it reports, in percent. */
+  readonly quantiles: readonly number[];
   readonly measures: readonly MeasureTitleAndUnit[];
   readonly isOwn: boolean;
   /** The error that prevents the experiment from running, with line and column. Null if it is valid. */

@@ -143,7 +143,9 @@ function run(): void {
           problem ??
           `${pluralize(points.length, 'configuration')}, ${pluralize(points.length * trials, 'trial')} in total.`
         }}
-        <template v-if="!problem && trials < 100">The 99th percentile needs 100 trials.</template>
+        <template v-if="!problem && trials < 100 && experiment.quantiles.includes(99)">
+          The 99th percentile needs 100 trials.
+        </template>
       </p>
     </div>
   </form>
