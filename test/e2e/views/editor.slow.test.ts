@@ -6,7 +6,7 @@ import { expectAccessible } from '../harness/accessible.ts';
 import { expectControls } from '../harness/controls.ts';
 import { inAnyWindow } from '../harness/every-window.ts';
 import { openAllScenarios } from '../harness/home.ts';
-import { goTo, goToReadyMade } from '../harness/navigation.ts';
+import { goToReadyMade } from '../harness/navigation.ts';
 import { WAIT_MS } from '../harness/person.ts';
 import { checkAllSizes, takeThemeScreenshots } from '../harness/pictures.ts';
 
