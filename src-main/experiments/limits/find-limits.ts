@@ -1,6 +1,11 @@
 /** Finds the limits that one measure of an experiment depends on. */
+import { fractionSchema } from '../../scenarios/language/amounts.ts';
 import { isFollowerTarget } from '../../scenarios/language/names.ts';
-import { profileHasLimit, type SimulationLimitId } from '../../trace/wording/simulation-limits.ts';
+import {
+  imitatesPacketLoss,
+  profileHasLimit,
+  type SimulationLimitId,
+} from '../../trace/wording/simulation-limits.ts';
 import { getOperationKind } from '../measures/latency-measures.ts';
 import { groupIntoSweeps } from '../model/grid-sweeps.ts';
 import type { GridPointResults, MeasureTitleAndUnit } from '../model/results.ts';
@@ -31,6 +36,8 @@ const NOTABLE_PAUSE_SHARE = 0.1;
 const CALM_FIELDS: ReadonlySet<string> = new Set(['at', 'after', 'wait', 'workload', 'transfer', 'end']);
 const NODE_FAULTS = ['kill', 'stop', 'pause', 'isolate', 'partition', 'slowDisk', 'slowApply', 'cpuStall'];
 const LINK_FAULTS = ['delay', 'loss', 'rate', 'clog'];
+/** The measures that include an append to the log, besides the latency and the throughput of writes. */
+const APPEND_TIMES = ['unavailable', 'leaderless', 'firstCommit', 'downtime', 'outage', 'catchUp'];
 
 /** If several limits can hide an effect, the conclusion names the first. */
 const RULES: Readonly<Record<SimulationLimitId, Rule>> = {
@@ -94,6 +101,22 @@ const RULES: Readonly<Record<SimulationLimitId, Rule>> = {
   'graceful-stop': (points, measure) =>
     isTimed(measure) && points.some(({ facts }) => mayStopLeader(facts)) ? listParameters(points) : undefined,
   'uncompared-profile': (points, measure) => (isTimed(measure) && points.length > 0 ? [] : undefined),
+  'log-store': (points, { id }) => {
+    const isSlowed = ({ facts }: LimitedPoint): boolean =>
+      toFields(facts.cluster['options'])['syncsPerAppend'] !== 1 &&
+      listFaults(facts, 'slowDisk', 'slow-disk').length > 0;
+    return (getOperationKind(id) === 'write' || APPEND_TIMES.includes(id)) && points.some(isSlowed)
+      ? []
+      : undefined;
+  },
+  'packet-loss': (points) =>
+    points
+      .flatMap(({ facts }) => listFaults(facts, 'loss', 'loss'))
+      .some(({ share, messages }) =>
+        imitatesPacketLoss({ share: fractionSchema.safeParse(share).data, messages }),
+      )
+      ? []
+      : undefined,
 };
 
 export function findLimits(points: readonly LimitedPoint[], measure: MeasureTitleAndUnit): AppliedLimit[] {
@@ -117,6 +140,14 @@ function isTimed({ id, unit }: MeasureTitleAndUnit): boolean {
 
 function hasStep(points: readonly LimitedPoint[], action: string): boolean {
   return points.some(({ facts }) => facts.steps.some((step) => action in step));
+}
+
+/** Returns the parameters of the faults that a step gives in its own field, or as `fault: { type }`. */
+function listFaults({ steps }: ScenarioFacts, field: string, type: string): ScenarioFacts['steps'] {
+  return steps.flatMap((step) => {
+    const fault = toFields(step['fault'])['type'] === type ? step['fault'] : step[field];
+    return fault === undefined ? [] : toFields(fault);
+  });
 }
 
 function ifAny(parameters: string[]): string[] | undefined {

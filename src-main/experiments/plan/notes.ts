@@ -30,6 +30,10 @@ export function listWarnings(inputs: PlanInputs, given: Layout): string[] {
     warnings.push(
       'The times are for Consul 1.20 or later. Earlier versions have no PreVote, and Consul 1.7.3 took about 1.5 times as long to fail over.',
     );
+  if (request.system === 'consul' && request.fsync !== undefined)
+    warnings.push(
+      'The plan syncs twice per append, as upgraded Consul servers do. A new server syncs once, so its writes are faster.',
+    );
   if (scraped !== undefined)
     warnings.push(
       `The round trip of ${formatMilliseconds(scraped.ms)} is a rough estimate from the scrape, because half of etcd's probes also open a connection. Measure it with ping, and give that time.`,

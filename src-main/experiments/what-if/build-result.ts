@@ -1,7 +1,10 @@
 /** Turns the trials of all settings into the answer. */
 import { findIncidentEntry } from '../../scenarios/incidents/incident-entry.ts';
 import { createInitialNodeIds } from '../../scenarios/language/names.ts';
+import { SIMULATION_LIMITS } from '../../trace/wording/simulation-limits.ts';
 import { modelErrors } from '../calibration/model-errors.ts';
+import { findLimits } from '../limits/find-limits.ts';
+import { readScenarioFacts } from '../limits/scenario-facts.ts';
 import type { WhatIfChange, WhatIfMeasure, WhatIfResult } from '../model/what-if.ts';
 import { describeModelError } from '../plan/notes.ts';
 import { getRealSystem } from '../plan/timers.ts';
@@ -71,6 +74,7 @@ export function buildResult(
     check.text,
     ...(measure.id === 'write-latency' ? describeBaselineLoad(baseline) : []),
     ...listCaveats(model, change),
+    ...listLimits(plan, measure),
     measure.unit === 'ms' &&
       violated.length > 0 &&
       `Even without a change, some runs of the model violate ${formatRuleNames(violated)}.`,
@@ -119,6 +123,18 @@ function listCaveats({ logged, famous }: IncidentModel, change: WhatIfRequest['c
   return [
     `This incident has a fix of its own, “${fix.title}”. That fix is judged by whether the same failure recurs, so its verdict can differ from those below.`,
   ];
+}
+
+/** Returns the limits of the simulation that come from the incident's own faults. */
+function listLimits({ experiment }: WhatIfPlan, { id, unit }: WhatIfMeasure): string[] {
+  const [baseline] = experiment.points;
+  if (baseline === undefined || unit !== 'ms') return [];
+  const point = { labels: {}, facts: readScenarioFacts(baseline.text), median: null, isOverloaded: false };
+  return findLimits([point], { id: id === 'write-latency' ? 'commitLatencyP99' : id, title: '', unit })
+    .filter(
+      (limit) => limit.id === 'packet-loss' || (limit.id === 'log-store' && baseline.system === undefined),
+    )
+    .map((limit) => SIMULATION_LIMITS[limit.id].text);
 }
 
 function chooseMeasure(

@@ -7,6 +7,8 @@ export type SimulationLimitId =
   | 'leader-clients'
   | 'graceful-stop'
   | 'uncompared-profile'
+  | 'log-store'
+  | 'packet-loss'
   | 'separate-links'
   | 'even-arrivals'
   | 'intact-majority'
@@ -59,6 +61,18 @@ export const SIMULATION_LIMITS: Readonly<Record<SimulationLimitId, SimulationLim
     checkedOn: null,
     profiles: ['cockroachdb', 'tikv', 'influxdb', 'vault'],
   },
+  'log-store': {
+    subject: 'the log store of a new Consul server',
+    text: 'The consul profile syncs twice per append, as upgraded servers do. For a new server, set the option "syncsPerAppend: 1".',
+    checkedOn: null,
+    profiles: ['consul'],
+  },
+  'packet-loss': {
+    subject: 'the retransmissions of TCP',
+    text: 'The lab drops whole messages. Real systems use TCP, which turns packet loss into delay.',
+    checkedOn: null,
+    isOfLab: true,
+  },
   'separate-links': {
     subject: 'a network card that all links of a node share',
     text: 'A rate limit applies to each link separately. The links of a real leader share one network card, so more followers would lower its rate.',
@@ -94,6 +108,11 @@ export const SIMULATION_LIMITS: Readonly<Record<SimulationLimitId, SimulationLim
 /** Returns the id of the system that a profile is named after. */
 export function getImitatedSystem(profile: string): string {
   return profile.replace(/-documented$/, '');
+}
+
+/** True if a `loss` fault imitates a lossy network, instead of blocking a link or some types of message. */
+export function imitatesPacketLoss({ share, messages }: { share?: unknown; messages?: unknown }): boolean {
+  return typeof share === 'number' && share > 0 && share < 1 && messages === undefined;
 }
 
 export function profileHasLimit(profile: string, id: SimulationLimitId): boolean {

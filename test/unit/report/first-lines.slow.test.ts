@@ -59,6 +59,21 @@ describe('a simulated run with the profile of etcd', () => {
       expect(/always call the leader|first transfers its leadership/.exec(text)?.[0]).toBe(limit);
   });
 });
+
+it.each([
+  [{ profile: 'consul' }, { slowDisk: { node: 'all', write: '10ms' } }, 'syncsPerAppend: 1'],
+  [
+    { profile: 'consul', options: { syncsPerAppend: 1 } },
+    { slowDisk: { node: 'all', write: '10ms' } },
+    undefined,
+  ],
+  [{}, { loss: { on: 'all', share: '10%' } }, 'packet loss into delay'],
+  [{}, { loss: { on: 'to follower', share: '100%' } }, undefined],
+])('names the limit of a run with %j and %j only if it applies', async (cluster, fault, limit) => {
+  const { printed } = await run({ cluster: { nodes: 3, ...cluster }, workload, steps: [fault] });
+  expect(/syncsPerAppend: 1|packet loss into delay/.exec(printed)?.[0]).toBe(limit);
+});
+
 const end = (after: string) => ({ after, end: 'run' });
 const etcd = { nodes: 3, profile: 'etcd' };
 const listEffects = ({ incidents }) =>

@@ -1,6 +1,7 @@
-/** Says what a simulated run leaves out, if the real system would have answered differently. */
+/** Says what a run leaves out, if the real system would have answered differently. */
 import {
   getImitatedSystem,
+  imitatesPacketLoss,
   profileHasLimit,
   SIMULATION_LIMITS,
   type SimulationLimitId,
@@ -14,7 +15,9 @@ const SLOWING_FAULTS: ReadonlySet<string> = new Set(['slow-disk', 'slow-apply', 
 const STOP_NS_MAX = 1e9;
 
 export function listSimulationCaveats({ info, incidents, faults, periods }: RunResult): string[] {
-  if (info.simulated === undefined) return [];
+  // Among the many faults of a nemesis, one kind does not decide the result.
+  const planned = /\bnemesis\b/.test(info.scenario ?? '') ? [] : faults;
+  const { syncsPerAppend }: { syncsPerAppend?: number } = info.options;
   const applies: Partial<Record<SimulationLimitId, boolean>> = {
     'leader-clients':
       !/\bsendTo\W+leader\b/.test(info.scenario ?? '') &&
@@ -31,10 +34,19 @@ export function listSimulationCaveats({ info, incidents, faults, periods }: RunR
             period.fromNs < fromNs + STOP_NS_MAX,
         ),
     ),
+    'log-store':
+      syncsPerAppend !== 1 && info.operations > 0 && planned.some(({ type }) => type === 'slow-disk'),
+    'packet-loss': planned.some(({ type, parameters }) => type === 'loss' && imitatesPacketLoss(parameters)),
   };
-  const texts = (Object.keys(applies) as SimulationLimitId[])
+  const limits = (Object.keys(applies) as SimulationLimitId[])
     .filter((id) => applies[id] && profileHasLimit(info.profile, id))
-    .map((id) => SIMULATION_LIMITS[id].text);
+    .map((id) => SIMULATION_LIMITS[id])
+    .filter(({ isOfLab }) => isOfLab ?? info.simulated !== undefined);
+  const ofSystem = limits.filter(({ checkedOn }) => checkedOn === 'system').map(({ text }) => text);
   const remedy = `To measure the real system, run the scenario with --system ${getImitatedSystem(info.profile)}.`;
-  return texts.length === 0 ? [] : [...texts, remedy];
+  return [
+    ...limits.filter(({ checkedOn }) => checkedOn !== 'system').map(({ text }) => text),
+    ...ofSystem,
+    ...(ofSystem.length > 0 ? [remedy] : []),
+  ];
 }

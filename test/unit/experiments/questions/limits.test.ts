@@ -16,6 +16,8 @@ const toPoints = (scenario, values, median = 1_000) =>
   }));
 
 const ETCD = 'cluster: { nodes: 3, profile: etcd }';
+const CONSUL = 'cluster: { nodes: 3, profile: consul, options: { syncsPerAppend: X } }';
+const SLOW_DISKS = 'steps: [{ slowDisk: { node: all, write: 10ms } }]';
 const RATE = 'workload: { perSecond: 50 }';
 const DELAY = '{ delay: { on: all, by: 10ms } }';
 const SLOW_FOLLOWER = 'steps: [{ slowDisk: { node: follower, write: X } }]';
@@ -28,7 +30,7 @@ it.each([
     'writeLatency',
     'workload: { perSecond: 5000 }, steps: [{ loss: { on: all, share: X } }]',
     [0, '1%'],
-    ['cpu-time'],
+    ['cpu-time', 'packet-loss'],
   ],
   ['readLatency', `cluster: { options: { reads: X } }, ${RATE}`, ['log', 'lease'], ['cpu-time']],
   ['readLatency', `cluster: { options: { reads: X } }, ${RATE}, steps: [${DELAY}]`, ['log', 'lease'], []],
@@ -63,8 +65,20 @@ it.each([
     ['separate-links', 'cpu-time'],
   ],
   ['election', 'cluster: { profile: X }', ['etcd', 'tikv-documented'], ['uncompared-profile']],
+  ['writeLatency', `${CONSUL}, ${SLOW_DISKS}`, [2, 1], ['log-store']],
+  ['writeLatency', `${CONSUL}, ${SLOW_DISKS}`, [1], []],
+  ['writeLatency', `${CONSUL}, steps: [${DELAY}]`, [2], []],
+  ['detection', `${CONSUL}, ${SLOW_DISKS}`, [2], []],
+  ['writeLatency', `${ETCD}, ${SLOW_DISKS}`, [2], []],
+  ['leaderChanges', 'steps: [{ loss: { on: all, share: X } }]', ['1%', '30%'], ['packet-loss']],
+  ['leaderChanges', 'steps: [{ fault: { type: loss, share: X } }]', [0.1], ['packet-loss']],
+  ['leaderChanges', 'steps: [{ loss: { on: all, share: X } }]', [0, '100%'], []],
+  ['leaderChanges', 'steps: [{ loss: { on: all, share: X, messages: RequestVote } }]', ['5%'], []],
 ])('%s in "%s" for %o has the limits %o', (measure, scenario, values, ids) => {
-  const limits = findLimits(toPoints(scenario, values), getMeasureSummary(measure, { points: [] }));
+  const limits = findLimits(
+    toPoints(scenario, values),
+    getMeasureSummary(measure, { points: [], names: {} }),
+  );
   expect(limits.map(({ id }) => id)).toEqual(ids);
 });
 
