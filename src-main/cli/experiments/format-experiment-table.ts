@@ -1,13 +1,18 @@
-/** Formats the main table of an experiment: the primary measure at each grid point, with a bar for its median. */
+/** Formats the main table of an experiment: every measure at each grid point, with a bar for the primary median. */
+import type { MeasuredRows } from '../../experiments/conclusion/describe-disagreements.ts';
 import { isOverloaded, type Row } from '../../experiments/conclusion/rows.ts';
 import { LATENCY_MEASURES } from '../../experiments/measures/latency-measures.ts';
 import { formatMeasureValue, formatMedianDifference } from '../../experiments/model/measure-amounts.ts';
+import { nameParameter } from '../../experiments/model/grid-point-names.ts';
 import {
   formatConfidenceInterval,
+  type ExperimentResults,
   type MeasureStatistics,
   type MeasureTitleAndUnit,
 } from '../../experiments/model/results.ts';
-import { formatExactNumber, formatReachedRate } from '../../text/amounts.ts';
+import { TRIAL_EVENTS } from '../../experiments/model/trial-events.ts';
+import { countValues } from '../../experiments/statistics/sample.ts';
+import { formatExactNumber, formatInteger, formatReachedRate } from '../../text/amounts.ts';
 import { measureColumns } from '../../text/measure-columns.ts';
 import { COLUMNS } from '../format-answer.ts';
 import { COLUMN_GAP, formatTextTable } from '../table.ts';
@@ -18,7 +23,13 @@ export interface TableRow extends Row {
 
 interface Column {
   readonly heading: string;
-  format(row: TableRow): string;
+  format(row: TableRow, at: number): string;
+}
+
+interface TableRequest extends Pick<ExperimentResults, 'quantiles' | 'names'> {
+  /** The other measures, with their rows in the same order. */
+  readonly others: readonly MeasuredRows[];
+  readonly showsDifference: boolean;
 }
 
 const BAR_WIDTH = { min: 6, max: 24 } as const;
@@ -27,32 +38,25 @@ const EIGHTHS = ['', '▏', '▎', '▍', '▌', '▋', '▊', '▉'];
 export function formatExperimentTable(
   rows: readonly TableRow[],
   measure: MeasureTitleAndUnit,
-  { quantiles, showsDifference }: { quantiles: readonly number[]; showsDifference: boolean },
+  { others, names, quantiles, showsDifference }: TableRequest,
 ): string {
   const unit = measure.unit === 'count' ? '' : measure.unit;
-  const format = (value: number | null = null): string => (value === null ? '-' : formatMeasureValue(value));
+  const event = TRIAL_EVENTS.get(measure.id);
   /** Without a median, the other statistics would describe only the few trials that have a value. */
   const createColumn = (heading: string, read: (statistics: MeasureStatistics) => string | null): Column => ({
     heading,
     format: ({ median, statistics }) =>
       (median === null || statistics === undefined ? null : read(statistics)) ?? '-',
   });
+  const parameters = Object.keys(rows[0]?.labels ?? {}).map((name): Column => ({
+    heading: name,
+    format: ({ labels }) => String(labels[name]),
+  }));
   const columns: Column[] = [
-    ...Object.keys(rows[0]?.labels ?? {}).map((name): Column => ({
-      heading: name,
-      format: ({ labels }) => String(labels[name]),
-    })),
+    ...parameters,
     ...(rows.some(({ backlog }) => backlog) ? [{ heading: 'sent per second', format: formatSentRate }] : []),
-    {
-      heading: unit === '' ? 'median' : `median (${unit})`,
-      format: (row) => {
-        const { median, medianAtLeast } = row;
-        if (isOverloaded(row)) return 'overloaded';
-        return median === null && medianAtLeast !== null
-          ? `≥ ${format(Math.floor(medianAtLeast))}`
-          : format(median);
-      },
-    },
+    ...(event ? [{ heading: `trials with ${event.noun}`, format: formatAffected }] : []),
+    { heading: unit === '' ? 'median' : `median (${unit})`, format: formatMedian },
     createColumn('95% interval', ({ medianFrom, medianTo }) =>
       formatConfidenceInterval({ from: medianFrom, to: medianTo }, format),
     ),
@@ -74,18 +78,81 @@ export function formatExperimentTable(
     columns.push(
       createColumn('difference', ({ comparison }) => comparison && formatMedianDifference(comparison, unit)),
     );
-  const layOut = (some: readonly Column[]): string =>
-    formatTextTable([
-      some.map(({ heading }) => heading),
-      ...rows.map((row) => some.map((column) => column.format(row))),
-    ]);
+  const [first = columns, ...more] = fitColumns(
+    rows,
+    columns,
+    parameters,
+    others.map((other) => createOtherColumn(other, names)),
+  );
+  return [addBars(rows, first), ...more.map((some) => layOut(rows, some))].join('\n\n');
+}
 
-  const withoutBars = layOut(columns);
+function format(value: number | null = null): string {
+  return value === null ? '-' : formatMeasureValue(value);
+}
+
+function formatMedian(row: Row): string {
+  const { median, medianAtLeast } = row;
+  if (isOverloaded(row)) return 'overloaded';
+  return median === null && medianAtLeast !== null
+    ? `≥ ${format(Math.floor(medianAtLeast))}`
+    : format(median);
+}
+
+function formatAffected(row: Row): string {
+  return countValues(row) === 0
+    ? '-'
+    : `${formatInteger(row.affected)} of ${formatInteger(countValues(row))}`;
+}
+
+/** The column of a further measure has its medians, or counts the trials if a median of 0 would hide some. */
+function createOtherColumn(
+  { measure: { id, unit }, rows }: MeasuredRows,
+  names: TableRequest['names'],
+): Column {
+  const event = TRIAL_EVENTS.get(id);
+  const isCounted = event && rows.some(({ median, affected }) => median === 0 && affected > 0);
+  const medians = `${nameParameter(id, names)}${unit === 'count' ? '' : ` (${unit})`}`;
+  return {
+    heading: isCounted ? `trials with ${event.noun}` : medians,
+    format: (_, at) => (rows[at] ? (isCounted ? formatAffected : formatMedian)(rows[at]) : '-'),
+  };
+}
+
+/** Adds columns to a table. Those that would make it too wide start another one. */
+function fitColumns(
+  rows: readonly TableRow[],
+  first: readonly Column[],
+  parameters: readonly Column[],
+  added: readonly Column[],
+): Column[][] {
+  const tables = [[...first]];
+  for (const column of added) {
+    const last = tables.at(-1) ?? [];
+    const barWidth = tables.length === 1 ? COLUMN_GAP.length + BAR_WIDTH.min : 0;
+    if (measureWidth(rows, [...last, column]) + barWidth <= COLUMNS) last.push(column);
+    else tables.push([...parameters, column]);
+  }
+  return tables;
+}
+
+function layOut(rows: readonly TableRow[], columns: readonly Column[]): string {
+  return formatTextTable([
+    columns.map(({ heading }) => heading),
+    ...rows.map((row, at) => columns.map((column) => column.format(row, at))),
+  ]);
+}
+
+function measureWidth(rows: readonly TableRow[], columns: readonly Column[]): number {
+  return Math.max(...layOut(rows, columns).split('\n').map(measureColumns));
+}
+
+function addBars(rows: readonly TableRow[], columns: readonly Column[]): string {
   const largest = Math.max(...rows.map(({ median }) => median ?? 0));
-  if (rows.length < 2 || largest === 0) return withoutBars;
-  const free = COLUMNS - COLUMN_GAP.length - Math.max(...withoutBars.split('\n').map(measureColumns));
+  if (rows.length < 2 || largest === 0) return layOut(rows, columns);
+  const free = COLUMNS - COLUMN_GAP.length - measureWidth(rows, columns);
   const width = Math.min(BAR_WIDTH.max, Math.max(BAR_WIDTH.min, free));
-  return layOut([
+  return layOut(rows, [
     ...columns,
     { heading: '', format: ({ median }) => drawBar(width * ((median ?? 0) / largest)) },
   ]);

@@ -3,6 +3,7 @@ import {
   ConclusionBuilder,
   type MeasureConclusion,
 } from '../../experiments/conclusion/conclusion-builder.ts';
+import type { MeasuredRows } from '../../experiments/conclusion/describe-disagreements.ts';
 import { findReferencePoint, type Row } from '../../experiments/conclusion/rows.ts';
 import {
   describeRepeatsAfterSleep,
@@ -11,14 +12,13 @@ import {
   describeUnanswered,
   describeUnmetExpectations,
 } from '../../experiments/model/caveats.ts';
-import { describeGridPoint } from '../../experiments/model/grid-point-names.ts';
+import { describeGridPoint, renameLabels } from '../../experiments/model/grid-point-names.ts';
 import { formatRealRunSize } from '../../experiments/model/real-run.ts';
 import { formatSystems } from '../../experiments/model/results.ts';
 import { getMeasureSummary, listMeasureSummaries } from '../../experiments/results/outcome.ts';
 import type { ExperimentOutline } from '../../experiments/trials/experiment.ts';
 import type { ResultsFile } from '../../experiments/trials/results-file.ts';
 import { createTrialReader, type GridPointSummary } from '../../experiments/trials/summary.ts';
-import type { TrialResult } from '../../experiments/trials/trial.ts';
 import { formatCliCommand } from '../../runtime/command-text.ts';
 import { formatInteger, formatPercent } from '../../text/amounts.ts';
 import { pluralize } from '../../text/words.ts';
@@ -26,7 +26,6 @@ import { formatAnswer } from '../format-answer.ts';
 import type { FigureRequest } from './experiment-figure.ts';
 import { formatExperimentDetails, type ExperimentOutcome } from './format-experiment-details.ts';
 import { formatExperimentTable } from './format-experiment-table.ts';
-import { getSortedValuesIncludingTimeouts } from '../../experiments/trials/values.ts';
 
 export interface TextRequest {
   /** The index of the grid point that `--against` names. */
@@ -42,6 +41,7 @@ export interface TextRequest {
 /** The conclusion about the primary measure, and its row for each grid point. */
 interface PrimaryConclusion extends MeasureConclusion {
   readonly rows: readonly Row[];
+  readonly others: readonly MeasuredRows[];
 }
 
 type StoredTrials = Pick<ResultsFile, 'counted' | 'read' | 'file'>;
@@ -58,60 +58,60 @@ export function findTableReference(
 
 export function concludePrimary(experiment: ExperimentOutline, results: StoredTrials): PrimaryConclusion {
   const read = createTrialReader(results, results.counted);
-  const builder = new ConclusionBuilder(experiment, listMeasureSummaries(experiment));
+  const measures = listMeasureSummaries(experiment);
+  const builder = new ConclusionBuilder(experiment, measures);
   for (const [at, point] of experiment.points.entries())
     if (experiment.chosen.includes(at)) builder.add(point, read(at));
   const primary = getMeasureSummary(experiment.measures[0] ?? '', experiment);
-  return { ...builder.conclude(primary, true), rows: builder.listRows(primary) };
+  const others = measures.slice(1).map((measure) => ({ measure, rows: builder.listRows(measure) }));
+  return { ...builder.conclude(primary, true), rows: builder.listRows(primary), others };
 }
 
 export function formatExperiment(
   experiment: ExperimentOutline,
   results: StoredTrials,
   { points, reference }: ExperimentOutcome,
-  { against, showsDetails, figure, hasOutFolder, selection }: TextRequest,
+  { against, showsDetails, hasOutFolder, selection }: TextRequest,
 ): string {
   const {
-    chosen,
     measures: [primary = ''],
     quantiles,
+    names,
   } = experiment;
   const measure = getMeasureSummary(primary, experiment);
-  const read = createTrialReader(results, results.counted);
   const conclusion = concludePrimary(experiment, results);
   const rows = conclusion.rows.map((row, at) => ({ ...row, statistics: points[at]?.figures[primary] }));
   const isUnsafe = points.some(({ violated }) => violated > 0);
+  const named = points.map((point) => ({ ...point, labels: renameLabels(point.labels, names) }));
+  const showsSafety = !isUnsafe && (showsDetails || points.some(({ checked }) => checked > 0));
   const caveats = [
-    describeUnanswered(points, measure, describeGridPoint),
-    describeSplitRates(points),
-    ...listWarnings(points),
+    describeUnanswered(named, measure, describeGridPoint),
+    describeSplitRates(named),
+    ...listWarnings(named),
     against !== undefined &&
-      `The differences are from the median with ${describeGridPoint(experiment.points[reference] ?? { labels: {} })}${against === reference ? '' : ', because the row of --against has none'}.`,
-    `${describeMethod(experiment, points)} ${isUnsafe ? '' : describeSafety(points)}`,
+      `The differences are from the median with ${describeGridPoint({ labels: renameLabels(experiment.points[reference]?.labels ?? {}, names) })}${against === reference ? '' : ', because the row of --against has none'}.`,
+    `${describeMethod(experiment, points)} ${showsSafety ? describeSafety(points) : ''}`,
   ];
   return formatAnswer({
     sentences: [
       ...(isUnsafe ? [describeSafety(points)] : []),
-      ...(experiment.measures.includes('lostWrites')
-        ? points.flatMap((point, at) => describeLostWrites(point, read(chosen[at] ?? 0)))
-        : []),
       ...conclusion.sentences,
       ...conclusion.limits.map(({ text }) => text),
     ],
-    table: formatExperimentTable(rows, measure, { quantiles, showsDifference: against !== undefined }),
+    table: formatExperimentTable(rows, measure, {
+      others: conclusion.others,
+      names,
+      quantiles,
+      showsDifference: against !== undefined,
+    }),
     caveats: caveats.filter((one) => typeof one === 'string'),
     details: showsDetails ? formatExperimentDetails(experiment, { points, reference }) : [],
     next: [
       ...offerRealRun(conclusion, selection),
       `Results: ${results.file}`,
-      ...(showsDetails
-        ? []
-        : [
-            `Add --details for every measure and the tests${figure ? '' : ', or --figure FILE for a chart'}.`,
-            ...(hasOutFolder
-              ? []
-              : ['To reuse these trials, also add --out with the folder of the results.']),
-          ]),
+      ...(showsDetails && !hasOutFolder
+        ? ['To reuse these trials, add --out with the folder of the results.']
+        : []),
     ],
   });
 }
@@ -125,16 +125,6 @@ function offerRealRun({ realRun }: MeasureConclusion, selection: TextRequest['se
   return selection === undefined
     ? [`${purpose}, run the experiment with ${flags}.`]
     : [`${purpose}:`, formatCliCommand(`experiment ${selection.join(' ')} ${flags}`)];
-}
-
-function describeLostWrites(point: GridPointSummary, trials: readonly TrialResult[]): string[] {
-  const count = getSortedValuesIncludingTimeouts(trials, 'lostWrites').filter((lost) => lost > 0).length;
-  const where = describeGridPoint(point);
-  return count === 0
-    ? []
-    : [
-        `Acknowledged writes were lost in ${count} of ${pluralize(trials.length, 'trial')}${where && ` with ${where}`}.`,
-      ];
 }
 
 function describeMethod(

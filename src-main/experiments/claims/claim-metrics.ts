@@ -1,18 +1,14 @@
 /** Computes a claim's metrics from the trials of its experiments. */
-import { quantile } from '../../runtime/quantile.ts';
 import { appendUnit } from '../../text/amounts.ts';
 import type { ClaimMetric } from '../model/claim.ts';
 import { computeClopperPearsonInterval } from '../statistics/binomial.ts';
 import { estimateGrowthExponent } from '../statistics/growth.ts';
-import { mean, computeQuantileInterval } from '../statistics/quantiles.ts';
+import { mean } from '../statistics/quantiles.ts';
+import { countValues, estimateQuantile, listHighestValues, listLowestValues } from '../statistics/sample.ts';
 import type { ExperimentGridPoint } from '../trials/grid-points.ts';
 import { summarizeNoise } from '../trials/noise.ts';
 import type { TrialResult } from '../trials/trial.ts';
-import {
-  getSortedValuesIncludingTimeouts,
-  getSortedMeasureValues,
-  summarizeUnanswered,
-} from '../trials/values.ts';
+import { readSample, summarizeUnanswered } from '../trials/values.ts';
 import {
   getRequiredMetricRange,
   matchesParameterLabels,
@@ -95,7 +91,7 @@ function figureOf(
     unit: getMetricUnit(form),
     from: known(taken.low),
     to: known(taken.high),
-    trials: getSortedMeasureValues(trials, form.measure).length,
+    trials: countValues(readSample(trials, form.measure)),
     ...summarizeUnanswered(trials, form.measure),
     engine,
     wanted: demanded === null ? null : describeBounds(demanded, getMetricUnit(form)),
@@ -124,7 +120,8 @@ function estimateOf(
   trials: readonly TrialResult[],
   point: Pick<ExperimentGridPoint, 'values'>,
 ): Estimate {
-  const values = getSortedMeasureValues(trials, measure);
+  const sample = readSample(trials, measure);
+  const values = listHighestValues(sample);
   const bounds = getRequiredMetricRange({ is: shareWithin }, point.values);
   if (typeof bounds === 'object' && bounds !== null) {
     // A trial that timed out never counts as within the bounds.
@@ -135,15 +132,9 @@ function estimateOf(
     const { low, high } = computeClopperPearsonInterval(within, values.length);
     return { value: share, least: share, low: 100 * low, high: 100 * high };
   }
-  const least = getSortedValuesIncludingTimeouts(trials, measure);
-  if (take === 'mean') return { ...UNKNOWN, value: mean(values), least: mean(least) };
-  const share = SHARES[take];
-  const found = { value: quantile(values, share), least: quantile(least, share) };
-  return {
-    ...UNKNOWN,
-    ...found,
-    ...(share === 0 || share === 1 ? {} : computeQuantileInterval(values, share)),
-  };
+  if (take === 'mean') return { ...UNKNOWN, value: mean(values), least: mean(listLowestValues(sample)) };
+  const { value, atLeast, low, high } = estimateQuantile(sample, SHARES[take]);
+  return { ...UNKNOWN, value, least: atLeast, ...(take !== 'min' && take !== 'max' && { low, high }) };
 }
 
 /**

@@ -4,6 +4,7 @@ import { findLimits, type LimitedPoint } from '../limits/find-limits.ts';
 import { planRealRun, type TimedPoint } from '../limits/plan-real-run.ts';
 import { readScenarioFacts } from '../limits/scenario-facts.ts';
 import { FAILOVER_TIMES } from '../measures/elections.ts';
+import { renameLabels } from '../model/grid-point-names.ts';
 import type { RealRun } from '../model/real-run.ts';
 import type { MeasureTitleAndUnit, StatedLimit } from '../model/results.ts';
 import { mean } from '../statistics/quantiles.ts';
@@ -22,6 +23,7 @@ export interface MeasureConclusion {
 }
 
 interface ConcludedPoint extends TimedPoint, Pick<Row, 'labels'> {
+  readonly isOnlySimulated: boolean;
   readonly rows: ReadonlyMap<string, Row>;
 }
 
@@ -36,11 +38,13 @@ export class ConclusionBuilder {
     this.#measures = measures;
   }
 
-  add({ labels, text }: GridPointOutline, trials: readonly TrialResult[]): void {
+  add(point: GridPointOutline, trials: readonly TrialResult[]): void {
+    const labels = renameLabels(point.labels, this.#experiment.names);
     const primary = this.#measures[0]?.id;
     this.#points.push({
       labels,
-      facts: readScenarioFacts(text),
+      isOnlySimulated: isOnlySimulated(this.#experiment, point),
+      facts: readScenarioFacts(point.text),
       trials: trials.length,
       simulatedMs: mean(trials.flatMap(({ simulatedMs }) => simulatedMs ?? [])),
       rows: new Map(this.#measures.map(({ id }) => [id, readRow(labels, trials, id, primary)])),
@@ -65,7 +69,7 @@ export class ConclusionBuilder {
       ({ id }) => engine === 'simulation' || SIMULATION_LIMITS[id].isOfLab,
     );
     const others = measure.id === primary?.id ? secondary : [];
-    const real = points.filter((point) => !isOnlySimulated(this.#experiment, point));
+    const real = points.filter((point) => !point.isOnlySimulated);
     return {
       sentences: writeConclusion(rows, measure, isComplete, {
         engine,

@@ -1,6 +1,6 @@
 /** Says what the lab's own clients added to an experiment: a load that they did not sustain, and their queue. */
 import { formatInteger } from '../../text/amounts.ts';
-import { pluralize } from '../../text/words.ts';
+import { capitalize, pluralize } from '../../text/words.ts';
 import {
   adviseOnOverload,
   describeUnsent,
@@ -9,6 +9,7 @@ import {
 } from '../../trace/wording/describe-load.ts';
 import { mean } from '../statistics/quantiles.ts';
 import type { Overload } from '../measures/summarize-load.ts';
+import { describeTrials } from './describe-incomplete.ts';
 import { describePlaces } from './describe-places.ts';
 import { describeRateSweeps, findRateSweeps, type RateSweep } from './describe-rate-sweeps.ts';
 import type { MeasureWording } from './measure-wording.ts';
@@ -45,8 +46,8 @@ export function describeOverloads(
       `The cluster ${isSimulated ? '' : 'or this machine '}is the limit.`,
     );
   const findings = sweeps.length > 0 ? describeRateSweeps(sweeps, latency) : [describeRows(rows, worst)];
-  const where = rows.length > 1 ? `trial with ${describePlaces([worst])}` : 'trial';
-  const subject = worst.overload.trials < worst.trials ? `In such a ${where}` : `In a typical ${where}`;
+  const where = rows.length > 1 || sweeps.length > 0 ? `trial ${describePlaces([worst])}` : 'trial';
+  const subject = `In a typical ${where}${worst.overload.trials < worst.trials ? ' that fell behind' : ''}`;
   return [
     ...findings,
     `${subject}, ${describeUnsent(backlog)}`,
@@ -80,7 +81,7 @@ function describeMoreClients(all: readonly Row[], worst: OverloadedRow): string 
     !overload || overload.backlog.clients === labels[parameter];
   if (trend !== 'saturated' || siblings.length < 2 || !siblings.every(isOfClients)) return undefined;
   const enough = siblings.find(({ labels, overload }) => !overload && Number(labels[parameter]) > clients);
-  if (enough) return `The load was sustained with ${describePlaces([enough])}.`;
+  if (enough) return `The load was sustained ${describePlaces([enough])}.`;
   const backlogs = siblings.flatMap(({ overload }) => overload?.backlog ?? []);
   const most = backlogs.pop();
   const [best] = backlogs.sort((a, b) => b.reachedPerSecond - a.reachedPerSecond);
@@ -104,9 +105,18 @@ function describeRows(rows: readonly OverloadedRow[], worst: OverloadedRow): str
         })
       : 'The load was not sustained',
     overloaded < trials && `in ${formatInteger(overloaded)} of ${pluralize(trials, 'trial')}`,
-    places && `with ${places}`,
+    places,
   ];
   return `${parts.filter(Boolean).join(' ')}.`;
+}
+
+/** Empty unless a few trials of a row fell behind their rate. */
+export function describeDoubtfulLoads(rows: readonly Row[]): string {
+  return describeTrials(
+    rows,
+    ({ behind }) => behind,
+    'ended with a queue of operations, and only a longer trial can show whether that load is sustained',
+  );
 }
 
 /** Counts the unsent operations of the row whose draining queue was longest at the end. Empty if there is none. */
@@ -116,7 +126,7 @@ export function describeUndrainedQueues(all: readonly Row[]): string {
   );
   const [worst] = rows.sort((a, b) => a.backlog.sent / a.backlog.due - b.backlog.sent / b.backlog.due);
   const place = worst && describePlaces([worst]);
-  return worst ? `In a typical trial${place && ` with ${place}`}, ${describeUnsent(worst.backlog)}` : '';
+  return worst ? `In a typical trial${place && ` ${place}`}, ${describeUnsent(worst.backlog)}` : '';
 }
 
 /** Gives the two parts of the latency with the longest queue. Empty if no queue is material. */
@@ -129,6 +139,6 @@ export function describeQueues(all: readonly Row[], words: MeasureWording): stri
   const [worst, ...others] = rows.sort((a, b) => b.queuedMs - a.queuedMs);
   if (worst === undefined) return '';
   const place = describePlaces([worst]);
-  const also = others.length > 0 ? ` Clients also queued with ${describePlaces(others)}.` : '';
-  return `${place ? `With ${place}, the` : 'The'} ${words.noun} has two parts: ${formatLatencyParts(worst.queuedMs, worst.answerMs)}.${also}`;
+  const also = others.length > 0 ? ` Clients also queued ${describePlaces(others)}.` : '';
+  return `${place ? `${capitalize(place)}, the` : 'The'} ${words.noun} has two parts: ${formatLatencyParts(worst.queuedMs, worst.answerMs)}.${also}`;
 }

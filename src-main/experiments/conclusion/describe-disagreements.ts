@@ -1,13 +1,18 @@
 /** Says where the median of the primary measure is not the whole answer: in the slowest trials, or in another measure. */
-import { quantile, sortAscending } from '../../runtime/quantile.ts';
 import { formatInteger } from '../../text/amounts.ts';
 import { pluralize } from '../../text/words.ts';
 import { LATENCY_MEASURES } from '../measures/latency-measures.ts';
-import { describeGridPoint } from '../model/grid-point-names.ts';
+import { describeCondition } from '../model/grid-point-names.ts';
 import type { MeasureTitleAndUnit } from '../model/results.ts';
 import { computeBinomialUpperTail } from '../statistics/binomial.ts';
 import { getMinSampleSize } from '../statistics/quantiles.ts';
-import { alignTimeouts } from '../trials/comparison.ts';
+import {
+  countAbove,
+  countObservedTo,
+  countValues,
+  estimateQuantile,
+  poolSamples,
+} from '../statistics/sample.ts';
 import { describeEffect, sortBySize, type AffectedSweep } from './describe-effects.ts';
 import { exceeds, findEffects, isNotable, type Effect, type Sweep } from './find-effects.ts';
 import { MeasureWording } from './measure-wording.ts';
@@ -38,7 +43,7 @@ export function describeTail(sweeps: readonly Sweep[], words: MeasureWording): s
   const [main] = sortBySize(sweeps).filter(({ effect }) => isNotable(effect));
   if (main === undefined) {
     const [quoted] = sweeps.flatMap(({ rows }) => {
-      const rising = rows.toSorted((one, other) => quantile(one.values, 0.95) - quantile(other.values, 0.95));
+      const rising = rows.toSorted((one, other) => getQuantile(one, 0.95) - getQuantile(other, 0.95));
       const level = LEVELS.alone / (sweeps.length * rows.length * (rows.length - 1));
       const [low, high] = [rising[0], rising.at(-1)];
       return (low && high && quoteLongerTail(high, low, words, level, RATIO_MIN)) ?? [];
@@ -67,9 +72,9 @@ function quoteLongerTail(
   level: number,
   ratio: number,
 ): string | undefined {
-  const trials = Math.min(long.values.length, short.values.length);
+  const trials = Math.min(countValues(long), countValues(short));
   const [first, second] = QUOTED_PERCENTILES.flatMap((percent) => {
-    const [longer, shorter] = [quantile(long.values, percent / 100), quantile(short.values, percent / 100)];
+    const [longer, shorter] = [getQuantile(long, percent / 100), getQuantile(short, percent / 100)];
     const isKnown = trials >= getMinSampleSize(percent / 100) && longer > 0 && longer < Infinity;
     return isKnown && longer >= ratio * shorter
       ? { name: `p${percent}`, longer: words.format(longer), shorter: words.format(shorter) }
@@ -77,19 +82,26 @@ function quoteLongerTail(
   });
   if (first === undefined || !hasLongerTail(long, short, level)) return undefined;
   const more = second ? `, and ${second.name} was ${second.longer} and ${second.shorter}` : '';
-  return `${first.name} was ${first.longer} with ${describeGridPoint(long)} and ${first.shorter} with ${describeGridPoint(short)}${more}`;
+  return `${first.name} was ${first.longer} ${describeCondition(long)} and ${first.shorter} ${describeCondition(short)}${more}`;
+}
+
+function getQuantile(row: Row, share: number): number {
+  return estimateQuantile(row, share).value;
 }
 
 /** Tests whether `one` has more than its share of the slowest trials of both rows. */
 function hasLongerTail(one: Row, other: Row, level: number): boolean {
-  const samples = alignTimeouts([one, other]).map((values) => [...values]);
-  const all = sortAscending(samples.flat());
+  const both = poolSamples([one, other]);
   return TESTED_SHARES.some((share) => {
-    const threshold = quantile(all, share);
-    const [own = 0, rest = 0] = samples.map((values) => values.filter((value) => value > threshold).length);
-    return (
-      computeBinomialUpperTail(own + rest, one.values.length / all.length, own) < level / TESTED_SHARES.length
+    const threshold = estimateQuantile(both, share).value;
+    // A trial that timed out earlier had no chance to be among the slowest.
+    const expected = countObservedTo(one, threshold) / countObservedTo(both, threshold);
+    const chance = computeBinomialUpperTail(
+      countAbove(both, threshold),
+      expected,
+      countAbove(one, threshold),
     );
+    return chance < level / TESTED_SHARES.length;
   });
 }
 
@@ -108,9 +120,9 @@ export function describeOtherMeasures(
   for (const sweep of sortBySize(candidates)) {
     const lead = sentences.has(sweep.parameter) ? undefined : compareWithPrimary(sweep, primary);
     if (lead === undefined) continue;
-    const fixed = describeGridPoint({ labels: sweep.fixed });
+    const fixed = describeCondition({ labels: sweep.fixed }, 'for');
     const effect = describeEffect(sweep, new MeasureWording(sweep.measure));
-    sentences.set(sweep.parameter, `${lead}: ${fixed && `for ${fixed}, `}the ${effect}.`);
+    sentences.set(sweep.parameter, `${lead}: ${fixed && `${fixed}, `}the ${effect}.`);
   }
   return [...sentences.values()];
 }
@@ -163,8 +175,8 @@ export function describeDeposedLeaders(rows: readonly KnownRow[], shortestTimeou
     return fastest !== undefined && fastest === shortestTimeout
       ? 'The shortest timeout need not be the best, because it is the first to depose a healthy leader when heartbeats are late.'
       : '';
-  const where = describeGridPoint(named);
-  const count = `${formatInteger(named.deposed)} of ${pluralize(named.trials, 'trial')}${where && ` with ${where}`}`;
+  const where = describeCondition(named);
+  const count = `${formatInteger(named.deposed)} of ${pluralize(named.trials, 'trial')}${where && ` ${where}`}`;
   return named === fastest && rows.some((row) => 2 * getShare(row) < getShare(named))
     ? `The fastest setting is not the best, because it deposed a healthy leader in ${count}.`
     : `A healthy leader was also deposed in ${count}.`;

@@ -1,19 +1,22 @@
 /** Puts the effects of a grid's parameters into sentences. */
-import { formatList } from '../../text/words.ts';
+import { capitalize, formatList } from '../../text/words.ts';
 import { SIMULATION_LIMITS } from '../../trace/wording/simulation-limits.ts';
 import type { AppliedLimit } from '../limits/find-limits.ts';
-import { describeGridPoint } from '../model/grid-point-names.ts';
+import { describeCondition, describeGridPoint } from '../model/grid-point-names.ts';
 import { mean } from '../statistics/quantiles.ts';
-import { exceeds, isNotable, type Effect, type Sweep } from './find-effects.ts';
+import { listHighestValues } from '../statistics/sample.ts';
+import { describePlaces, describeValue, PLACES_MAX, selectLabel } from './describe-places.ts';
+import { exceeds, isNotable, NOTABLE_RATIO_MIN, type Effect, type Sweep } from './find-effects.ts';
 import type { MeasureWording } from './measure-wording.ts';
 import type { KnownRow, Row } from './rows.ts';
 
 export type AffectedSweep = Sweep & { readonly effect: Effect };
 
-/** A longer list of names is replaced by their number. */
-const NAMES_MAX = 3;
+const LISTED_ROWS_MAX = 5;
 /** A measure that hardly varies makes any difference significant. One this small does not decide which row is best. */
 const TIE_RATIO_MAX = 1.02;
+/** An effect is much smaller than another if the logarithm of its ratio is less than this share of the other's. */
+const SMALLER_SHARE_MAX = 1 / 3;
 
 /**
  * Returns one sentence for each parameter, starting with the strongest effect. Empty if no sentence would say more
@@ -46,13 +49,13 @@ export function describeEffects(
       return describeHiddenEffect(own, words, limit, at === 0);
     if (largest === undefined)
       return `No effect of ${parameter} on the median was found${isPartial ? ' where it is known' : ''}.`;
-    const fixed = describeGridPoint({ labels: largest.fixed });
+    const fixed = describeCondition({ labels: largest.fixed }, 'for');
     const subject = at === 0 ? `median ${words.noun}` : 'median';
     const others = own.filter((sweep) => sweep !== largest);
     const effect = isNotable(largest.effect)
       ? describeEffect(largest, words, subject) + describeOtherSweeps(largest, others)
       : describeSmallEffect(largest, words, subject);
-    return `${fixed === '' ? 'The' : `For ${fixed}, the`} ${effect}.`;
+    return `${fixed === '' ? 'The' : `${capitalize(fixed)}, the`} ${effect}.`;
   });
 }
 
@@ -86,7 +89,7 @@ function describeSmallEffect(
   words: MeasureWording,
   subject: string,
 ): string {
-  const quote = (row: KnownRow): string => `${words.format(row.median)} with ${nameRow(row, parameter)}`;
+  const quote = (row: KnownRow): string => `${words.format(row.median)} ${placeRow(row, parameter)}`;
   const medians =
     words.format(low.median) === words.format(high.median)
       ? `about ${words.format(low.median)}`
@@ -110,27 +113,48 @@ export function describeEffect(
     rows,
     effect: { kind, low, high },
   } = sweep;
-  const [lowName, highName] = [nameRow(low, parameter), nameRow(high, parameter)];
+  const [lowName, highName] = [placeRow(low, parameter), placeRow(high, parameter)];
   if (kind === 'rise' || kind === 'fall') {
-    const [lowEnd, highEnd] = [low, high].map((row) => {
-      const label = String(row.labels[parameter]);
-      // A value without a unit needs the name of its parameter.
-      return `${words.format(row.median)} at ${/\d$/.test(label) ? nameRow(row, parameter) : label}`;
-    });
-    return kind === 'rise'
-      ? `${subject} rose with ${parameter}, from ${lowEnd} to ${highEnd}`
-      : `${subject} fell with increasing ${parameter}, from ${highEnd} to ${lowEnd}`;
+    const [first, last] = kind === 'rise' ? [low, high] : [high, low];
+    const from = `${words.format(first.median)} ${describeValue(first, parameter)}`;
+    return `${subject} ${kind === 'rise' ? 'rose' : 'fell'} from ${from} to ${words.format(last.median)} ${describeValue(last, parameter, 'again')}`;
   }
   if (kind === 'tendency') {
-    const [highMean, lowMean] = [mean(high.values), mean(low.values)];
+    const [highMean, lowMean] = [mean(listHighestValues(high)), mean(listHighestValues(low))];
     const means = Number.isFinite(highMean + lowMean)
       ? `, means ${words.format(highMean)} and ${words.format(lowMean)}`
       : '';
-    return `${words.noun} tended to be ${words.adjectives.higher} with ${highName} than with ${lowName} (medians ${words.format(high.median)} and ${words.format(low.median)}${means})`;
+    return `${words.noun} tended to be ${words.adjectives.higher} ${highName} than ${lowName} (medians ${words.format(high.median)} and ${words.format(low.median)}${means})`;
   }
-  if (rows.length > 2) return `${subject} was ${describeExtremes(sweep, words)}`;
+  if (rows.length > 2)
+    return `${subject} was ${describeLevels(sweep, words) ?? describeExtremes(sweep, words)}`;
   const { size, link } = words.compare(high.median, low.median);
-  return `${subject} was ${size} with ${highName} ${link} with ${lowName} (${words.format(high.median)} against ${words.format(low.median)})`;
+  const highest = `${subject} was ${words.format(high.median)} ${highName}`;
+  return low.median === 0
+    ? `${highest}, and ${words.format(0)} ${lowName}`
+    : `${highest}, ${size} ${link} ${lowName} (${words.format(low.median)})`;
+}
+
+function isTie(higher: KnownRow, lower: KnownRow): boolean {
+  return higher.median <= TIE_RATIO_MAX * lower.median || !exceeds(higher, lower);
+}
+
+/** Quotes every row, from the best, and joins those that are alike. Undefined if that would be a long list. */
+function describeLevels({ parameter, rows }: Sweep, words: MeasureWording): string | undefined {
+  const levels: KnownRow[][] = [];
+  for (const row of rows.toSorted((one, other) => one.median - other.median)) {
+    const level = levels.at(-1);
+    const first = level?.[0];
+    if (first && (row.median < NOTABLE_RATIO_MIN * first.median || isTie(row, first))) level.push(row);
+    else levels.push([row]);
+  }
+  if (rows.length > LISTED_ROWS_MAX || levels.length < 2 || levels.some(({ length }) => length > PLACES_MAX))
+    return undefined;
+  const quoted = (words.isHigherBetter ? levels.toReversed() : levels).map(
+    (level) =>
+      `${words.formatRange(level.map(({ median }) => median))} ${describePlaces(level.map((row) => selectLabel(row, parameter)))}`,
+  );
+  return `${quoted.slice(0, -1).join(', ')}, and ${quoted.at(-1)}`;
 }
 
 /** Names the best row with those that are tied with it. If all rows but one are tied, it names that one. */
@@ -138,26 +162,24 @@ function describeExtremes(
   { parameter, rows, effect: { low, high } }: AffectedSweep,
   words: MeasureWording,
 ): string {
-  const quote = (row: KnownRow): string => `${nameRow(row, parameter)} (${words.format(row.median)})`;
+  const quote = (row: KnownRow): string => `${placeRow(row, parameter)} (${words.format(row.median)})`;
   const between = rows.filter((row) => row !== low && row !== high);
-  const isTie = (higher: KnownRow, lower: KnownRow): boolean =>
-    higher.median <= TIE_RATIO_MAX * lower.median || !exceeds(higher, lower);
   const lowTies = between.filter((row) => isTie(row, low));
   const highTies = between.filter((row) => isTie(high, row));
   const [bestTies, worstTies] = words.isHigherBetter ? [highTies, lowTies] : [lowTies, highTies];
   const ties = worstTies.length === 0 && 2 * bestTies.length > between.length ? worstTies : bestTies;
   const { size, link } = words.compare(high.median, low.median);
   const names =
-    ties.length > NAMES_MAX
+    ties.length > PLACES_MAX
       ? `${ties.length} others`
       : formatList(
-          ties.map((row) => nameRow(row, parameter)),
+          ties.map((row) => describeGridPoint(selectLabel(row, parameter))),
           'or',
         );
   const tied = ties.length === 0 ? '' : `, but not clearly different with ${names}`;
   return ties === lowTies
-    ? `${words.adjectives.lowest} with ${quote(low)}${tied}, and ${size} with ${quote(high)}`
-    : `${words.adjectives.highest} with ${quote(high)}, ${size} ${link} with ${quote(low)}${tied && `; ${names} may be as ${words.adjectives.high}`}`;
+    ? `${words.adjectives.lowest} ${quote(low)}${tied}, and ${size} ${quote(high)}`
+    : `${words.adjectives.highest} ${quote(high)}, ${size} ${link} ${quote(low)}${tied && `; ${names} may be as ${words.adjectives.high}`}`;
 }
 
 /** Says whether the two rows of an effect are in the same order for the other values of the other parameters. */
@@ -165,22 +187,17 @@ function describeOtherSweeps(
   { parameter, effect: { low, high } }: AffectedSweep,
   others: readonly Sweep[],
 ): string {
-  const listOrdered = (higher: Row, lower: Row): Sweep[] =>
-    others.filter(({ rows, effect }) => {
+  const listOrdered = (higher: Row, lower: Row): (Sweep & { ratio: number })[] =>
+    others.flatMap((sweep) => {
       const [one, other] = [higher, lower].map(({ labels }) =>
-        rows.find((row) => row.labels[parameter] === labels[parameter]),
+        sweep.rows.find((row) => row.labels[parameter] === labels[parameter]),
       );
-      return (
-        effect !== null &&
-        isNotable(effect) &&
-        one !== undefined &&
-        other !== undefined &&
-        exceeds(one, other)
-      );
+      const isOrdered = sweep.effect && isNotable(sweep.effect) && one && other && exceeds(one, other);
+      return isOrdered ? { ...sweep, ratio: one.median / other.median } : [];
     });
   const name = (sweeps: readonly Sweep[]): string => {
     const [first = '', ...more] = Object.keys(sweeps[0]?.fixed ?? {});
-    return more.length > 0 || sweeps.length > NAMES_MAX
+    return more.length > 0 || sweeps.length > PLACES_MAX
       ? `${sweeps.length} of the ${others.length} other settings of ${formatList([first, ...more])}`
       : formatList(sweeps.map(({ fixed }) => describeGridPoint({ labels: fixed }))).replaceAll(
           ` ${first} = `,
@@ -191,9 +208,11 @@ function describeOtherSweeps(
   const unaffected = others.filter(({ effect, isPartial }) => !(effect && isNotable(effect)) && !isPartial);
   if (reversed.length > 0) return `; the direction was reversed for ${name(reversed)}`;
   if (unaffected.length > 0) return `; this effect was not clear for ${name(unaffected)}`;
+  const smaller = same.filter(({ ratio }) => ratio < (high.median / low.median) ** SMALLER_SHARE_MAX);
+  if (smaller.length > 0) return `; this effect was much smaller for ${name(smaller)}`;
   return same.length > 0 ? `; the direction was the same for ${name(same)}` : '';
 }
 
-function nameRow({ labels }: Row, parameter: string): string {
-  return describeGridPoint({ labels: { [parameter]: labels[parameter] ?? '' } });
+function placeRow(row: Row, parameter: string): string {
+  return describeCondition(selectLabel(row, parameter));
 }

@@ -2,7 +2,7 @@
 import { formatExactNumber, formatReachedRate } from '../../text/amounts.ts';
 import { capitalize } from '../../text/words.ts';
 import { formatLoad } from '../../trace/wording/describe-load.ts';
-import { describeGridPoint } from '../model/grid-point-names.ts';
+import { describeCondition } from '../model/grid-point-names.ts';
 import { groupIntoSweeps, type GridSweep } from '../model/grid-sweeps.ts';
 import type { MeasureWording } from './measure-wording.ts';
 import type { Row } from './rows.ts';
@@ -36,9 +36,9 @@ export function findRateSweeps(all: readonly Row[]): RateSweep[] {
     const count = rows.filter(({ overload, backlog }) => !overload && !backlog).length;
     // Clients also keep their rate if every operation fails.
     const isClear =
-      rows.slice(0, count).every(({ median }) => median !== null && median > 0) &&
-      rows.slice(count).every(({ overload, trials }) => overload?.trials === trials);
-    const strained = rows.slice(0, count).find((row) => isStrained(row, rows[0] ?? row));
+      rows.slice(0, count).every(({ median, behind }) => behind > 0 || (median !== null && median > 0)) &&
+      rows.slice(count).every(({ overload }) => overload !== undefined);
+    const strained = rows.slice(0, count).find((row) => row.behind > 0 || isStrained(row, rows[0] ?? row));
     const sustained = rows[(strained ? rows.indexOf(strained) : count) - 1];
     return isClear ? { ...sweep, rows, sustained, strained, overloaded: rows[count] } : [];
   });
@@ -86,8 +86,8 @@ export function describeRateSweeps(
     return [`Every rate was sustained, up to ${formatTopRate(first)}.`];
   return sweeps.flatMap((sweep) => {
     const { fixed, rows, sustained, overloaded } = sweep;
-    const where = describeGridPoint({ labels: fixed });
-    const limit = capitalize(`${where && `with ${where}, `}${describeLimit(sweep)}`);
+    const where = describeCondition({ labels: fixed });
+    const limit = capitalize(`${where && `${where}, `}${describeLimit(sweep)}`);
     const kept = rows.slice(0, sustained ? rows.indexOf(sustained) + 1 : 0);
     const medians = kept.flatMap(({ median }) => median ?? []);
     const typical =

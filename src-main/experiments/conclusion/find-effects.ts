@@ -1,15 +1,15 @@
 /** Tests which parameters of a grid affect a measure. */
 import { listGridParameters } from '../figure/grid-parameters.ts';
 import { groupIntoSweeps, type GridSweep } from '../model/grid-sweeps.ts';
-import { runKruskalWallisTest, runMannWhitneyTest } from '../statistics/distributions.ts';
 import { mean } from '../statistics/quantiles.ts';
-import { alignTimeouts } from '../trials/comparison.ts';
+import { createSample, listLowestValues } from '../statistics/sample.ts';
+import { testPair, testRanks } from '../statistics/sample-tests.ts';
 import { hasMedian, type KnownRow, type Row } from './rows.ts';
 
 const SIGNIFICANCE_LEVEL = 0.05;
 
 /** The ratio below which a difference is too small to be the finding, however significant it is. */
-const NOTABLE_RATIO_MIN = 1.05;
+export const NOTABLE_RATIO_MIN = 1.05;
 
 export interface Sweep extends GridSweep<KnownRow> {
   /** True if rows without a median were left out. They may hide an effect. */
@@ -52,7 +52,7 @@ export function findEffects(all: readonly Row[], totalLevel = SIGNIFICANCE_LEVEL
 /** True if an effect is large enough to be the finding. */
 export function isNotable({ kind, low, high }: Effect): boolean {
   const [lower = 0, higher = 0] = [low, high].map((row) =>
-    kind === 'tendency' ? mean(row.values) : row.median,
+    kind === 'tendency' ? mean(listLowestValues(row)) : row.median,
   );
   return higher >= NOTABLE_RATIO_MIN * lower && higher > 0;
 }
@@ -63,9 +63,8 @@ function countNeededTrials(rows: readonly KnownRow[], level: number): number | u
   for (let trials = 1; ; trials++) {
     const apart = rows.map((row, at) => ({
       ...row,
-      values: Float64Array.from({ length: trials }, (_, trial) => at * trials + trial),
+      ...createSample(Array.from({ length: trials }, (_, trial) => at * trials + trial)),
       median: at,
-      seenTo: Infinity,
       dropped: 0,
     }));
     if (findEffect(apart, level) !== null) return trials > most ? trials : undefined;
@@ -76,24 +75,23 @@ function countNeededTrials(rows: readonly KnownRow[], level: number): number | u
  * True if the values of `one` are significantly larger, whether the dropped trials are left out or count as the
  * slowest. Call it only within a sweep that has an effect.
  */
-export function exceeds(one: Row, other: Row): boolean {
-  const pairs = [[one, other]];
-  if (one.dropped + other.dropped > 0) pairs.push([one, other].map(addDroppedTrials));
+export function exceeds(one: Row, other: Row, level: number = SIGNIFICANCE_LEVEL): boolean {
+  const pairs: [Row, Row][] = [[one, other]];
+  if (one.dropped + other.dropped > 0) pairs.push([addDroppedTrials(one), addDroppedTrials(other)]);
   return pairs.every((pair) => {
-    const [ones = [], others = []] = alignTimeouts(pair);
-    const { larger, chance } = runMannWhitneyTest(ones, others);
-    return larger > 0.5 && chance < SIGNIFICANCE_LEVEL;
+    const { larger, chance } = testPair(...pair);
+    return larger > 0.5 && chance < level;
   });
 }
 
 function addDroppedTrials(row: Row): Row {
-  const values = new Float64Array(row.values.length + row.dropped).fill(Infinity);
-  values.set(row.values);
-  return { ...row, values };
+  const exact = new Float64Array(row.exact.length + row.dropped).fill(Infinity);
+  exact.set(row.exact);
+  return { ...row, exact };
 }
 
 function findEffect(rows: readonly KnownRow[], level: number): Effect | null {
-  const { chance, meanRanks } = runKruskalWallisTest(alignTimeouts(rows));
+  const { chance, meanRanks } = testRanks(rows);
   if (chance >= level) return null;
   const getRank = (row: KnownRow): number => meanRanks[rows.indexOf(row)] ?? 0;
   const byRank = rows.toSorted((one, other) => getRank(one) - getRank(other));
@@ -126,9 +124,13 @@ function findTrend(kind: Effect['kind'], rising: readonly KnownRow[]): Effect | 
 }
 
 /** Sorts the rows of a sweep. Returns none if the values of its parameter have no order. */
-function sortByParameter(rows: readonly KnownRow[]): KnownRow[] {
+export function sortByParameter(rows: readonly KnownRow[]): KnownRow[] {
+  return [...readPositions(rows)].sort(([, one], [, other]) => one - other).map(([row]) => row);
+}
+
+/** Returns the value of the parameter in each row of a sweep. Empty if those values are not numbers. */
+export function readPositions(rows: readonly KnownRow[]): Map<KnownRow, number> {
   const [parameter] = listGridParameters(rows);
-  if (parameter?.isNumeric !== true) return [];
-  const read = ({ labels }: Row): number => parameter.positions.get(String(labels[parameter.name])) ?? 0;
-  return rows.toSorted((one, other) => read(one) - read(other));
+  if (parameter?.isNumeric !== true) return new Map();
+  return new Map(rows.map((row) => [row, parameter.positions.get(String(row.labels[parameter.name])) ?? 0]));
 }

@@ -2,6 +2,7 @@ import { formatEstimate } from '../../text/amounts.ts';
 import { uncapitalize } from '../../text/words.ts';
 import { formatMeasureAmount, roundMeasure } from '../model/measure-amounts.ts';
 import type { MeasureTitleAndUnit } from '../model/results.ts';
+import { TRIAL_EVENTS, type TrialEvent } from '../model/trial-events.ts';
 
 const OF_TIME = { high: 'long', higher: 'longer', highest: 'longest', lowest: 'shortest' } as const;
 const OF_AMOUNT = { high: 'high', higher: 'higher', highest: 'highest', lowest: 'lowest' } as const;
@@ -17,6 +18,8 @@ export class MeasureWording {
   readonly noun: string;
   readonly adjectives: typeof OF_TIME | typeof OF_AMOUNT;
   readonly isHigherBetter: boolean;
+  /** Set if a value of 0 means that something did not happen. */
+  readonly event: TrialEvent | undefined;
   readonly #unit: string;
 
   constructor({ id, title, unit }: MeasureTitleAndUnit) {
@@ -26,7 +29,13 @@ export class MeasureWording {
     this.noun = `${NOUN_PREFIXES[unit] ?? ''}${name}`;
     this.adjectives = unit === 'ms' ? OF_TIME : OF_AMOUNT;
     this.isHigherBetter = id === 'throughput' || id === 'toleratedFailures';
+    this.event = TRIAL_EVENTS.get(id);
     this.#unit = unit === 'count' ? '' : unit;
+  }
+
+  /** True if the median of an event says more than the number of trials in which it happened. */
+  isTelling(median: number): boolean {
+    return median > (this.#unit === '' ? 1 : 0);
   }
 
   format(value: number): string {

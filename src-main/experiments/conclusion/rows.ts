@@ -1,20 +1,26 @@
 /** Reduces the trials of a grid point to what a conclusion needs. */
-import { quantile } from '../../runtime/quantile.ts';
-import { isOverload, type Backlog } from '../../trace/model/load/backlog.ts';
+import type { Backlog } from '../../trace/model/load/backlog.ts';
 import { DEPOSED_LEADERS, FAILOVER_TIMES } from '../measures/elections.ts';
 import { explainAbsentValue } from '../measures/explain-absent-value.ts';
 import { LATENCY_MEASURES } from '../measures/latency-measures.ts';
-import { LOAD_VALUES, readBacklog } from '../measures/load-values.ts';
-import { ENDS_IN_OUTAGE, type GridPointResults, type MeasureStatistics } from '../model/results.ts';
-import { readSample, type Sample } from '../trials/comparison.ts';
+import { LOAD_VALUES } from '../measures/load-values.ts';
+import {
+  ENDS_IN_OUTAGE,
+  ENDS_WITHOUT_QUORUM,
+  type GridPointResults,
+  type MeasureStatistics,
+} from '../model/results.ts';
+import { isExplainedByOutage } from '../measures/stored-values.ts';
+import { countAbove, countValues, estimateQuantile, type Sample } from '../statistics/sample.ts';
 import {
   findOverload,
   findTypicalBacklog,
+  readOverload,
   summarizeLatencyParts,
   type Overload,
 } from '../measures/summarize-load.ts';
 import type { TrialResult } from '../trials/trial.ts';
-import { getSortedValuesIncludingTimeouts } from '../trials/values.ts';
+import { readSample } from '../trials/values.ts';
 
 /** One measure at one grid point. */
 export interface Row
@@ -25,6 +31,8 @@ export interface Row
   /** A lower bound of the median. Null if a trial has no value. */
   readonly medianAtLeast: number | null;
   readonly trials: number;
+  /** The number of trials with a value above 0. */
+  readonly affected: number;
   /** The number of trials that ended before this measure, or the primary measure, was complete. Overloads are not counted. */
   readonly timedOut: number;
   /** The number of other trials that gave no value. */
@@ -33,15 +41,20 @@ export interface Row
   readonly dropped: number;
   /** The number of trials that have a value although a step failed. */
   readonly cutShort: number;
-  /** For the time in outages: the number of trials that ended during one. */
+  /** The number of trials that ended during an outage that can explain this measure. */
   readonly unrecovered: number;
+  /** The number of those in which no quorum was left. */
+  readonly withoutQuorum: number;
   /** For the time of a failover: the number of trials in which a healthy leader was also deposed. */
   readonly deposed: number;
   /** The distinct reasons why trials gave no value. A reason is undefined if a step failed, or if it is unknown. */
   readonly absences: readonly (string | undefined)[];
   /** The rate of the workload. Undefined for a closed loop, and if the trials did not store it. */
   readonly perSecond: number | undefined;
+  /** Set if at least half of the trials did not sustain their load. */
   readonly overload: Overload | undefined;
+  /** Otherwise, the number of trials that did not. Near the limit, a short trial can fall behind by chance. */
+  readonly behind: number;
   /** That of the median trial. */
   readonly backlog: Backlog | undefined;
 }
@@ -70,41 +83,41 @@ export function readRow(
     awaited.every((id) => typeof (readings[id] ?? 0) === 'number'),
   );
   const overloaded = trials.filter(
-    ({ readings }) =>
+    (trial) =>
       LATENCY_MEASURES.has(measure) &&
-      typeof (readings[measure] ?? 0) === 'object' &&
-      isOverload(readBacklog(readings)),
+      typeof (trial.readings[measure] ?? 0) === 'object' &&
+      readOverload(trial) !== undefined,
   );
   const absences = finished
     .filter(({ readings }) => (readings[measure] ?? null) === null)
     .map(({ readings, failure }) => (failure === null ? explainAbsentValue(measure, readings) : undefined));
   const perSecond = trials[0]?.readings[LOAD_VALUES.perSecond];
   const measured = finished.filter(({ readings }) => typeof readings[measure] === 'number').length;
-  const median = quantile(sample.values, 0.5);
-  const isKnown = Number.isFinite(median) && median <= sample.seenTo && 2 * measured >= trials.length;
+  const { value: median, atLeast } = estimateQuantile(sample, 0.5);
+  const isKnown = Number.isFinite(median) && 2 * (measured + sample.bounds.length) >= trials.length;
+  const overload = findOverload(trials);
+  const isDoubtful = overload !== undefined && 2 * overload.trials < trials.length;
+  const countStored = (name: string): number => trials.filter(({ readings }) => readings[name]).length;
   return {
     ...sample,
     labels,
     measure,
     median: isKnown ? median : null,
-    medianAtLeast:
-      sample.values.length === trials.length && trials.length > 0
-        ? quantile(getSortedValuesIncludingTimeouts(trials, measure), 0.5)
-        : null,
+    medianAtLeast: countValues(sample) === trials.length && trials.length > 0 ? atLeast : null,
     trials: trials.length,
+    affected: countAbove(sample, 0),
     timedOut: trials.length - finished.length - overloaded.length,
     missing: finished.length - measured,
     dropped: trials.filter(({ readings, failure }) => failure && (readings[measure] ?? null) === null).length,
     cutShort: finished.filter(({ readings, failure }) => failure && typeof readings[measure] === 'number')
       .length,
-    unrecovered:
-      measure === 'unavailable' ? trials.filter(({ readings }) => readings[ENDS_IN_OUTAGE]).length : 0,
-    deposed: FAILOVER_TIMES.has(measure)
-      ? trials.filter(({ readings }) => readings[DEPOSED_LEADERS]).length
-      : 0,
+    unrecovered: countStored(isExplainedByOutage(measure) ? ENDS_IN_OUTAGE : ENDS_WITHOUT_QUORUM),
+    withoutQuorum: countStored(ENDS_WITHOUT_QUORUM),
+    deposed: FAILOVER_TIMES.has(measure) ? countStored(DEPOSED_LEADERS) : 0,
     absences: [...new Set(absences)],
     perSecond: typeof perSecond === 'number' ? perSecond : undefined,
-    overload: findOverload(trials),
+    overload: isDoubtful ? undefined : overload,
+    behind: isDoubtful ? overload.trials : 0,
     backlog: findTypicalBacklog(trials),
     ...summarizeLatencyParts(trials, measure),
   };

@@ -13,7 +13,7 @@ import { findFailoverPeriod, listElectionsOfPeriod } from '../../trace/model/ele
 import { sumDurationsNs } from '../../trace/model/outages/outage-tracker.ts';
 import type { ElectionRow, LeaderlessPeriodRow } from '../../trace/model/queries/rows.ts';
 import type { IncrementalMetricCollector, MeasuredValue } from './metric-collector.ts';
-import { ENDS_IN_OUTAGE } from '../model/results.ts';
+import { ENDS_IN_OUTAGE, ENDS_WITHOUT_QUORUM } from '../model/results.ts';
 
 /** The measures of how long one failover took. */
 export const FAILOVER_TIMES: ReadonlySet<string> = new Set([
@@ -97,6 +97,7 @@ export class FailoverMetricsCollector implements IncrementalMetricCollector {
       leaderChanges: elections === 0 ? null : elections - 1,
       unavailable: this.#detector.hasStarted ? sumDurationsNs(outages, endNs) / 1e6 : null,
       [ENDS_IN_OUTAGE]: Number(outages.some((outage) => outage.toNs === null)),
+      [ENDS_WITHOUT_QUORUM]: Number(!this.#detector.hasAnyQuorum),
     };
   }
 

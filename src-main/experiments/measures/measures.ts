@@ -22,7 +22,7 @@ import {
   checkScenarioHasWrites,
 } from './requirements.ts';
 import { readMeasuresFromTrace } from './from-trace.ts';
-import { selectStoredValues } from './stored-values.ts';
+import { isExplainedByOutage, selectStoredValues } from './stored-values.ts';
 import type { MeasureId, OneGroupMeasureId } from './definitions.ts';
 
 interface MeasureDefinition {
@@ -291,6 +291,7 @@ export class MeasureCollector {
     // A load that was not sustained qualifies every measure, so the clients are always followed.
     const kinds = new Set([
       ClientMetricsCollector,
+      ...(ids.some(isExplainedByOutage) ? [FailoverMetricsCollector] : []),
       ...ids.flatMap((id) => MEASURES_BY_ID.get(id)?.gauge ?? []),
     ]);
     this.#gauges = [...kinds].map((GaugeOfKind) => new GaugeOfKind(options));

@@ -1,9 +1,17 @@
 /** Selects the values that a trial stores: its measures, and the values that qualify them. */
-import { ENDS_IN_OUTAGE } from '../model/results.ts';
+import { ENDS_IN_OUTAGE, ENDS_WITHOUT_QUORUM } from '../model/results.ts';
 import { DEPOSED_LEADERS, FAILOVER_TIMES } from './elections.ts';
 import { getOperationKind, getPartNames, LATENCY_MEASURES, OPERATION_VALUES } from './latency-measures.ts';
 import { LOAD_VALUES, readBacklog } from './load-values.ts';
 import type { MeasuredValue } from './metric-collector.ts';
+
+/**
+ * True if any outage at the end of a trial can explain the value of a measure. A trial about a failover may well end
+ * before the new leader commits, so only a lost quorum explains its value.
+ */
+export function isExplainedByOutage(id: string): boolean {
+  return id === 'unavailable' || getOperationKind(id) !== undefined;
+}
 
 /** @param all Everything that the trial has measured. */
 export function selectStoredValues(
@@ -14,12 +22,16 @@ export function selectStoredValues(
   const kinds = ids.flatMap((id) => getOperationKind(id) ?? []);
   // Clients always fall behind during an outage, which is no news in an experiment about something else.
   const needsLoad = kinds.length > 0 || readBacklog(all)?.trend === 'saturated';
+  const isNews = ids.some(
+    (id) => isExplainedByOutage(id) || (FAILOVER_TIMES.has(id) && all[ENDS_WITHOUT_QUORUM]),
+  );
+  const endsInOutage = isNews && all['unavailable'] && all[ENDS_IN_OUTAGE];
   const always = [...ids, ...latencies.map(([, { kind }]) => OPERATION_VALUES[kind].unansweredShare)];
   const ifPresent = [
     ...latencies.flatMap(([id]) => Object.values(getPartNames(id))),
     ...kinds.map((kind) => OPERATION_VALUES[kind].absent),
     ...(needsLoad ? Object.values(LOAD_VALUES) : []),
-    ...(ids.includes('unavailable') && all['unavailable'] && all[ENDS_IN_OUTAGE] ? [ENDS_IN_OUTAGE] : []),
+    ...(endsInOutage ? [ENDS_IN_OUTAGE, ENDS_WITHOUT_QUORUM].filter((name) => all[name]) : []),
     ...(ids.some((id) => FAILOVER_TIMES.has(id)) && all[DEPOSED_LEADERS] ? [DEPOSED_LEADERS] : []),
   ];
   return Object.fromEntries(

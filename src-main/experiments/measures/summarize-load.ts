@@ -4,7 +4,7 @@ import { isOverload, type Backlog } from '../../trace/model/load/backlog.ts';
 import { isQueueMaterial } from '../../trace/model/load/latency-sample.ts';
 import { getPartNames } from './latency-measures.ts';
 import { readBacklog } from './load-values.ts';
-import type { GridPointResults, MeasureStatistics } from '../model/results.ts';
+import { ENDS_IN_OUTAGE, type GridPointResults, type MeasureStatistics } from '../model/results.ts';
 import type { MeasuredValue } from './metric-collector.ts';
 
 interface Trial {
@@ -17,8 +17,15 @@ export interface Overload {
   readonly backlog: Backlog;
 }
 
+/** Returns the backlog of a trial that did not sustain its load. Clients that wait for an outage to end are no such case. */
+export function readOverload({ readings }: Trial): Backlog | undefined {
+  const backlog = readBacklog(readings);
+  const isBlockedByOutage = backlog?.trend === 'blocked' && readings[ENDS_IN_OUTAGE];
+  return isOverload(backlog) && !isBlockedByOutage ? backlog : undefined;
+}
+
 export function findOverload(trials: readonly Trial[]): Overload | undefined {
-  const backlogs = trials.flatMap(({ readings }) => readBacklog(readings) ?? []).filter(isOverload);
+  const backlogs = trials.flatMap((trial) => readOverload(trial) ?? []);
   const backlog = selectMedian(backlogs, ({ sent, due }) => sent / due);
   return backlog && { trials: backlogs.length, backlog };
 }

@@ -2,7 +2,7 @@
 import { formatPercent } from '../../text/amounts.ts';
 import { pluralizePlain } from '../../text/words.ts';
 import type { GridPointResults, MeasureTitleAndUnit, TrialChecks } from './results.ts';
-import { describeGridPoint } from './grid-point-names.ts';
+import { describeCondition } from './grid-point-names.ts';
 
 type CountedTrials = TrialChecks & Pick<GridPointResults, 'trials' | 'failed'>;
 
@@ -25,12 +25,19 @@ export function describeRepeatsAfterSleep(repeats = 0): string | undefined {
   return `The machine slept during ${pluralizePlain(repeats, 'attempt')}, which the lab discarded and repeated.`;
 }
 
-/** Returns one line for each expectation that trials of a grid point did not meet. */
+/** The lab adds these expectations itself, and both stand for a violated rule. */
+const OF_RULES: ReadonlySet<string> = new Set(['no unexpected findings', 'no violated rule']);
+
+/** Returns one line for each expectation that trials of a grid point did not meet, and one for all violated rules. */
 export function describeUnmetExpectations({ unmet, trials, failed }: CountedTrials): string[] {
   const all = pluralizePlain(trials + failed, 'trial');
-  return unmet.map(
-    (one) => `${one.trials} of ${all} did not meet "${one.text}" (trial ${one.firstTrial}: ${one.measured})`,
-  );
+  const [violation] = unmet.filter(({ text }) => OF_RULES.has(text)).sort((a, b) => b.trials - a.trials);
+  return unmet
+    .filter((one) => one === violation || !OF_RULES.has(one.text))
+    .map((one) => {
+      const miss = one === violation ? 'violated a rule' : `did not meet "${one.text}"`;
+      return `${one.trials} of ${all} ${miss} (trial ${one.firstTrial}: ${one.measured})`;
+    });
 }
 
 /** Formats a share of unanswered writes, and never rounds it to zero. */
@@ -70,7 +77,7 @@ export function describeSplitRates(
   const isNotable = points.length === 2 && Math.max(...shares) - Math.min(...shares) > NOTABLE_SPLIT_RATE_GAP;
   const parts = points.map(
     (point, at) =>
-      `${formatPercent(shares[at] ?? 0)}${at === 0 ? ' of the trials' : ''} with ${describeGridPoint(point)}`,
+      `${formatPercent(shares[at] ?? 0)}${at === 0 ? ' of the trials' : ''} ${describeCondition(point)}`,
   );
   return isNotable
     ? `A term had two or more candidates and no winner in ${parts.join(' and in ')}.`

@@ -22,8 +22,11 @@ export const UNANSWERED_SHARE = 'unansweredShare';
 /** The same for a read latency. */
 export const UNANSWERED_READ_SHARE = 'unansweredReadShare';
 
-/** A trial that measures `unavailable` stores a 1 under this name if it ends during an outage. */
+/** A trial that measures outages or the clients' operations stores a 1 under this name if it ends during an outage. */
 export const ENDS_IN_OUTAGE = 'endsInOutage';
+
+/** Such a trial, and one that measures a failover, stores a 1 under both names if it ends without a quorum. */
+export const ENDS_WITHOUT_QUORUM = 'endsWithoutQuorum';
 
 export type TrialEngine = 'simulation' | 'process';
 export type ParameterValue = string | number | boolean;
@@ -171,9 +174,9 @@ export interface StatisticalComparison {
    * point, with ties counting half. 0.5 means no difference.
    */
   readonly larger: number;
-  /** The p-value of the Mann–Whitney test. */
+  /** The p-value of the Mann–Whitney test, or of Gehan's test if a trial timed out. */
   readonly largerP: number;
-  /** The largest distance between the two cumulative distributions, from 0 to 1. */
+  /** The largest distance between the two cumulative distributions, from 0 to 1, on the range that both observed. */
   readonly distance: number;
   /** The p-value of the Kolmogorov–Smirnov test. */
   readonly distanceP: number;
@@ -302,8 +305,8 @@ export interface GridPointResults extends TrialChecks {
    */
   readonly medianNotWithin: number | null;
   /**
-   * The Kolmogorov–Smirnov distance between the measured and the published distribution. If any trial timed
-   * out, only the published quantiles below the earliest timeout are compared. Null if there is no published
+   * The Kolmogorov–Smirnov distance between the measured and the published distribution. Only the range that
+   * the trials observed is compared. Null if there is no published
    * distribution.
    */
   readonly ksDistance: number | null;

@@ -1,4 +1,5 @@
 /** Empirical cumulative distribution functions (CDFs) and their confidence bands. */
+import { countLeading } from '../../runtime/quantile.ts';
 
 export interface CurvePoint {
   readonly value: number;
@@ -19,6 +20,11 @@ export function cdfFromValues(values: readonly number[], open = 0): CdfCurve {
   const sorted = Float64Array.from(values).sort();
   const all = sorted.length + open;
   return Array.from(sorted, (value, at) => ({ value, share: (at + 1) / all }));
+}
+
+/** Returns the fraction of the samples that are at most `value`. */
+export function getCdfShare(curve: CdfCurve, value: number): number {
+  return curve[countLeading(curve.length, (at) => (curve[at]?.value ?? Infinity) <= value) - 1]?.share ?? 0;
 }
 
 /** The maximum number of points to draw. More make no visible difference at screen size. */

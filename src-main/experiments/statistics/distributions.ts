@@ -1,38 +1,16 @@
-/** Empirical distribution functions and tests that compare samples. All inputs must be sorted. */
+/** Tests that compare samples without timeouts, and their distributions. All inputs must be sorted. */
 import { sortAscending, countLeading } from '../../runtime/quantile.ts';
-import type { CdfCurve } from './cdf.ts';
 import { mean } from './quantiles.ts';
 
-/** The empirical distribution function: returns the fraction of values that are at most `value`. */
-function empiricalCdf(sorted: ArrayLike<number>, value: number): number {
-  return countUpTo(sorted, value) / sorted.length;
-}
-
-function countUpTo(sorted: ArrayLike<number>, value: number): number {
+export function countUpTo(sorted: ArrayLike<number>, value: number): number {
   return countLeading(sorted.length, (at) => (sorted[at] ?? Infinity) <= value);
 }
 
-interface KolmogorovSmirnovResult {
-  /** The largest distance between the two distribution functions, from 0 to 1. */
-  readonly distance: number;
-  /** The asymptotic p-value. */
-  readonly chance: number;
-}
-
-/** The two-sample Kolmogorov–Smirnov test. */
-export function runKolmogorovSmirnovTest(
-  one: ArrayLike<number>,
-  other: ArrayLike<number>,
-): KolmogorovSmirnovResult {
-  let distance = 0;
-  for (const values of [one, other])
-    for (let at = 0; at < values.length; at++) {
-      const value = values[at] ?? Number.NaN;
-      distance = Math.max(distance, Math.abs(empiricalCdf(one, value) - empiricalCdf(other, value)));
-    }
-  const size = Math.sqrt((one.length * other.length) / (one.length + other.length));
+/** Returns the asymptotic p-value of the largest distance between the distribution functions of two samples. */
+export function computeKolmogorovSmirnovChance(distance: number, oneSize: number, otherSize: number): number {
+  const size = Math.sqrt((oneSize * otherSize) / (oneSize + otherSize));
   // Stephens' correction makes the asymptotic distribution accurate for samples of a few dozen values.
-  return { distance, chance: computeKolmogorovTailProbability((size + 0.12 + 0.11 / size) * distance) };
+  return size > 0 ? computeKolmogorovTailProbability((size + 0.12 + 0.11 / size) * distance) : 1;
 }
 
 /** Returns the probability that the Kolmogorov distribution exceeds x (Kolmogorov, 1933). */
@@ -48,19 +26,7 @@ export function computeKolmogorovTailProbability(x: number): number {
   return Math.min(1, Math.max(0, 2 * sum));
 }
 
-/**
- * Returns the largest distance between a sample's distribution and a reference distribution of which only
- * some quantiles are known. The two are compared only at those quantiles, so the result is a lower bound on
- * the Kolmogorov–Smirnov distance.
- */
-export function computeDistanceToQuantiles(sorted: ArrayLike<number>, known: CdfCurve): number {
-  return known.reduce(
-    (most, { value, share }) => Math.max(most, Math.abs(empiricalCdf(sorted, value) - share)),
-    0,
-  );
-}
-
-interface MannWhitneyResult {
+export interface PairTestResult {
   /**
    * The effect size: the probability that a value from `one` exceeds a value from `other`, with ties counting
    * half. 0.5 means no difference.
@@ -71,7 +37,7 @@ interface MannWhitneyResult {
 }
 
 /** The Mann–Whitney U test, using the normal approximation with a correction for ties. */
-export function runMannWhitneyTest(one: ArrayLike<number>, other: ArrayLike<number>): MannWhitneyResult {
+export function runMannWhitneyTest(one: ArrayLike<number>, other: ArrayLike<number>): PairTestResult {
   const [n, m] = [one.length, other.length];
   let wins = 0;
   for (let at = 0; at < n; at++) {
@@ -86,15 +52,15 @@ export function runMannWhitneyTest(one: ArrayLike<number>, other: ArrayLike<numb
   return { larger: wins / (n * m), chance };
 }
 
-interface KruskalWallisResult {
-  /** The mean rank of each sample among all values. */
+export interface RankTestResult {
+  /** The mean rank of each sample among all values, or a score in the same order. */
   readonly meanRanks: readonly number[];
   /** The asymptotic p-value. */
   readonly chance: number;
 }
 
 /** The Kruskal–Wallis test of whether any sample tends to have larger values than another, corrected for ties. */
-export function runKruskalWallisTest(samples: readonly Float64Array[]): KruskalWallisResult {
+export function runKruskalWallisTest(samples: readonly Float64Array[]): RankTestResult {
   const all = sortAscending(samples.flatMap((sample) => [...sample]));
   const middle = (all.length + 1) / 2;
   const rank = (value: number): number => (countBelow(all, value) + countUpTo(all, value) + 1) / 2;
@@ -122,7 +88,7 @@ export function computeChiSquaredTail(x: number, degrees: number): number {
   return Math.min(1, tail);
 }
 
-function countBelow(sorted: ArrayLike<number>, value: number): number {
+export function countBelow(sorted: ArrayLike<number>, value: number): number {
   return countLeading(sorted.length, (at) => (sorted[at] ?? Infinity) < value);
 }
 

@@ -2,6 +2,7 @@
 import { countLeading, quantile, sortAscending } from '../../runtime/quantile.ts';
 import { incompleteBeta, type Interval } from './binomial.ts';
 import { cdfFromValues, type CdfCurve, type CurvePoint } from './cdf.ts';
+import { countBelow } from './distributions.ts';
 import { computeQuantileInterval, INTERVAL_TAIL } from './quantiles.ts';
 
 /** The values of one measure at one grid point. Both arrays are sorted. */
@@ -37,8 +38,21 @@ export function createSample(
   return { exact: sortAscending(exact), bounds: sortAscending(bounds), isCensored };
 }
 
+export function poolSamples(samples: readonly Sample[]): Sample {
+  return createSample(
+    samples.flatMap(({ exact }) => [...exact]),
+    samples.flatMap(({ bounds }) => [...bounds]),
+    samples.every(({ isCensored }) => isCensored),
+  );
+}
+
 export function countValues({ exact, bounds }: Sample): number {
   return exact.length + bounds.length;
+}
+
+/** Counts the trials that are known to exceed a value. */
+export function countAbove(sample: Sample, value: number): number {
+  return listLowestValues(sample).filter((one) => one > value).length;
 }
 
 /** Returns the sorted values with every timeout at its bound. */
@@ -88,10 +102,6 @@ export function findObservedLimit({ exact, bounds, isCensored }: Sample): number
 export function countObservedTo(sample: Sample, limit: number): number {
   const last = Math.min(limit, sample.exact.at(-1) ?? limit);
   return countValues(sample) - countBelow(sample.bounds, last);
-}
-
-export function countBelow(sorted: ArrayLike<number>, value: number): number {
-  return countLeading(sorted.length, (at) => (sorted[at] ?? Infinity) < value);
 }
 
 /** The product-limit estimate (Kaplan and Meier, 1958). A trial that timed out at a value was still at risk at it. */

@@ -1,37 +1,13 @@
 /** Compares the trials of two grid points (parameter combinations), one measure at a time. */
-import { quantile } from '../../runtime/quantile.ts';
 import type { StatisticalComparison } from '../model/results.ts';
-import { runKolmogorovSmirnovTest, runMannWhitneyTest } from '../statistics/distributions.ts';
+import { countValues, estimateQuantile, type Sample } from '../statistics/sample.ts';
+import { testDistance, testPair } from '../statistics/sample-tests.ts';
 import type { TrialResult } from './trial.ts';
-import { findEarliestTrialTimeout, getSortedMeasureValues } from './values.ts';
+import { readSample } from './values.ts';
 
-/**
- * A measure's sorted values over the trials, and the smallest value at which a trial timed out (`seenTo`).
- */
-export interface Sample {
-  readonly values: Float64Array;
-  readonly seenTo: number;
-}
-
-export function readSample(trials: readonly TrialResult[], measure: string): Sample {
-  return {
-    values: getSortedMeasureValues(trials, measure),
-    seenTo: findEarliestTrialTimeout(trials, measure),
-  };
-}
-
-function medianOf({ values }: Sample): number | null {
-  const median = quantile(values, 0.5);
-  return Number.isFinite(median) ? median : null;
-}
-
-/**
- * Returns the values of the samples for a rank test. A trial that timed out gives only a lower bound, so it cannot be
- * ranked against larger values. All values above the smallest such bound therefore become ties.
- */
-export function alignTimeouts(samples: readonly Sample[]): Float64Array[] {
-  const allSeenTo = Math.min(...samples.map(({ seenTo }) => seenTo));
-  return samples.map(({ values }) => values.map((value) => (value > allSeenTo ? Infinity : value)));
+function medianOf(sample: Sample): number | null {
+  const { value } = estimateQuantile(sample, 0.5);
+  return Number.isFinite(value) ? value : null;
 }
 
 /** The trials of the reference grid point: the baseline configuration that the others are compared with. */
@@ -45,10 +21,9 @@ export class BaselineGridPointTrials {
   /** Compares `trials` with the reference. Returns null if either has no values for the measure. */
   compare(trials: readonly TrialResult[], measure: string): StatisticalComparison | null {
     const [here, there] = [readSample(trials, measure), this.#samples.get(measure)];
-    if (there === undefined || here.values.length === 0 || there.values.length === 0) return null;
-    const [one = [], other = []] = alignTimeouts([here, there]);
-    const { larger, chance: largerP } = runMannWhitneyTest(one, other);
-    const { distance, chance: distanceP } = runKolmogorovSmirnovTest(one, other);
+    if (there === undefined || countValues(here) === 0 || countValues(there) === 0) return null;
+    const { larger, chance: largerP } = testPair(here, there);
+    const { distance, chance: distanceP } = testDistance(here, there);
     const medians = { median: medianOf(here), referenceMedian: medianOf(there) };
     return { ...medians, larger, largerP, distance, distanceP };
   }

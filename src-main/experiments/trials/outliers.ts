@@ -1,8 +1,8 @@
 /** Selects the trials whose traces are worth keeping. */
-import { quantile } from '../../runtime/quantile.ts';
 import { computeOutlierThreshold } from '../statistics/quantiles.ts';
+import { estimateQuantile, listHighestValues } from '../statistics/sample.ts';
 import type { TrialResult } from './trial.ts';
-import { getSortedMeasureValues } from './values.ts';
+import { readSample } from './values.ts';
 
 const FAR_OUT_MAX = 2;
 
@@ -11,9 +11,9 @@ const FAR_OUT_MAX = 2;
  * are extreme outliers, the first failed trial, and the first trial with a violation.
  */
 export function selectTracesToKeep(trials: readonly TrialResult[], measure: string): number[] {
-  const values = getSortedMeasureValues(trials, measure);
-  const median = quantile(values, 0.5);
-  const from = computeOutlierThreshold(values);
+  const sample = readSample(trials, measure);
+  const median = estimateQuantile(sample, 0.5).value;
+  const from = computeOutlierThreshold(listHighestValues(sample));
   const measured = trials.flatMap(({ number, readings }) => {
     const reading = readings[measure] ?? null;
     return reading === null ? [] : [{ number, value: typeof reading === 'number' ? reading : Infinity }];

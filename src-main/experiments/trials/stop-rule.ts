@@ -1,6 +1,5 @@
-import { quantile } from '../../runtime/quantile.ts';
-import { computeQuantileInterval } from '../statistics/quantiles.ts';
-import { getSortedMeasureValues } from './values.ts';
+import { estimateQuantile } from '../statistics/sample.ts';
+import { readSample } from './values.ts';
 import type { TrialResult } from './trial.ts';
 
 /**
@@ -12,8 +11,6 @@ export function isMedianConfidenceIntervalNarrow(
   measure: string,
   within: number,
 ): boolean {
-  const values = getSortedMeasureValues(trials, measure);
-  const median = quantile(values, 0.5);
-  const { low, high } = computeQuantileInterval(values, 0.5);
-  return median - low <= within * median && high - median <= within * median;
+  const { value: median, low, high } = estimateQuantile(readSample(trials, measure), 0.5);
+  return median < Infinity && median - low <= within * median && high - median <= within * median;
 }

@@ -1,5 +1,4 @@
 /** Summarizes an experiment's results, with one row of statistics per grid point (parameter combination). */
-import { quantile } from '../../runtime/quantile.ts';
 import { MEASURES_BY_ID } from '../measures/measures.ts';
 import { PREDICTED_SPLIT_VOTE_RATE_INFO, TRIALS_MAX } from '../model/results.ts';
 import type {
@@ -9,20 +8,26 @@ import type {
   GridPointResults,
 } from '../model/results.ts';
 import { TRIAL_EVENTS } from '../model/trial-events.ts';
-import { computeDistanceToQuantiles } from '../statistics/distributions.ts';
-import { mean, computeQuantileInterval } from '../statistics/quantiles.ts';
+import { mean } from '../statistics/quantiles.ts';
+import {
+  countAbove,
+  countValues,
+  estimateQuantile,
+  listHighestValues,
+  type Sample,
+} from '../statistics/sample.ts';
+import { computeDistanceToQuantiles } from '../statistics/sample-tests.ts';
 import { BaselineGridPointTrials } from './comparison.ts';
 import { predictSplitVoteRate } from './expected-splits.ts';
 import type { Experiment, ExperimentOutline } from './experiment.ts';
 import type { ExperimentGridPoint } from './grid-points.ts';
 import { summarizeLatencyParts, summarizeOverload } from '../measures/summarize-load.ts';
 import { summarizeNoise, type NoiseSummary } from './noise.ts';
-import type { PublishedCurve } from './published.ts';
 import type { ResultsFile } from './results-file.ts';
 import { describeUnmet } from './rule-checks.ts';
 import { isMedianConfidenceIntervalNarrow } from './stop-rule.ts';
 import type { TrialResult } from './trial.ts';
-import { findEarliestTrialTimeout, getSortedMeasureValues, summarizeUnanswered } from './values.ts';
+import { readSample, summarizeUnanswered } from './values.ts';
 
 export interface GridPointSummary extends Omit<GridPointResults, 'point' | 'system' | 'published'> {
   readonly noise: NoiseSummary | null;
@@ -71,16 +76,14 @@ export function summarizeGridPoint(
   against: BaselineGridPointTrials | null,
 ): GridPointSummary {
   const first = measures[0] ?? '';
-  const values = getSortedMeasureValues(trials, first);
-  const censored = values.filter((value) => value === Infinity).length;
-  const allSeenTo = findEarliestTrialTimeout(trials, first);
+  const primary = readSample(trials, first);
   const without = trials.filter(({ readings }) => (readings[first] ?? null) === null);
   const figures = measures.map((id) => {
     const comparison = against?.compare(trials, id) ?? null;
-    const sorted = getSortedMeasureValues(trials, id);
+    const sample = readSample(trials, id);
     const statistics = {
-      ...computeStatistics(sorted, quantiles),
-      ...(TRIAL_EVENTS.has(id) && { affected: sorted.filter((value) => value > 0).length }),
+      ...computeStatistics(sample, quantiles),
+      ...(TRIAL_EVENTS.has(id) && { affected: countAbove(sample, 0) }),
     };
     return [
       id,
@@ -89,8 +92,8 @@ export function summarizeGridPoint(
   });
   const rates = measures.flatMap((id) => {
     const name = MEASURES_BY_ID.get(id)?.rate;
-    const counts = getSortedMeasureValues(trials, id);
-    return name === undefined ? [] : [[name, counts.filter((count) => count > 0).length / counts.length]];
+    const counts = readSample(trials, id);
+    return name === undefined ? [] : [[name, countAbove(counts, 0) / countValues(counts)]];
   });
   const expected = closedForm && predictSplitVoteRate(closedForm, parameters);
   if (typeof expected === 'number') rates.push([PREDICTED_SPLIT_VOTE_RATE_INFO.rate, expected]);
@@ -100,9 +103,9 @@ export function summarizeGridPoint(
     !isMedianConfidenceIntervalNarrow(trials, first, rule.medianWithin);
   return {
     labels,
-    trials: values.length,
-    censored,
-    censoredAt: known(allSeenTo),
+    trials: countValues(primary),
+    censored: primary.bounds.length,
+    censoredAt: primary.bounds[0] ?? null,
     failed: without.length,
     failure: without[0]?.failure ?? without[0]?.unmet.map(describeUnmet)[0] ?? null,
     ...countChecks(trials),
@@ -110,7 +113,7 @@ export function summarizeGridPoint(
     figures: Object.fromEntries(figures),
     rates: Object.fromEntries(rates) as Record<string, number>,
     medianNotWithin: isLoose ? rule.medianWithin : null,
-    ksDistance: published === undefined ? null : distanceTo(published, values, allSeenTo),
+    ksDistance: published === undefined ? null : computeDistanceToQuantiles(primary, published.quantiles),
     noise: summarizeNoise(trials),
     traces: trials.flatMap(({ trace }) => trace ?? []),
   };
@@ -133,39 +136,27 @@ function countChecks(trials: readonly TrialResult[]): TrialChecks {
   };
 }
 
-/**
- * Returns the largest distance between the measured and the published distribution. Only quantiles up to the
- * earliest trial timeout (`allSeenTo`) are compared, because the measured distribution is unknown beyond it.
- */
-function distanceTo({ quantiles }: PublishedCurve, values: Float64Array, allSeenTo: number): number {
-  return computeDistanceToQuantiles(
-    values,
-    quantiles.filter(({ value }) => value <= allSeenTo),
-  );
-}
-
 function computeStatistics(
-  values: Float64Array,
+  sample: Sample,
   quantiles: readonly number[],
 ): Omit<MeasureStatistics, 'comparison'> {
-  const median = intervalOf(values, 50);
-  const ofEach = <T>(figure: (percent: number) => T): Record<string, T> =>
-    Object.fromEntries(quantiles.map((percent) => [`p${percent}`, figure(percent)]));
+  const estimate = (percent: number): ConfidenceInterval & { value: number | null } => {
+    const { value, low, high } = estimateQuantile(sample, percent / 100);
+    return { value: known(value), from: known(low), to: known(high) };
+  };
+  const median = estimate(50);
+  const estimates = quantiles.map((percent) => [`p${percent}`, estimate(percent)] as const);
+  const values = listHighestValues(sample);
   return {
     trials: values.length,
-    quantiles: ofEach((percent) => known(quantile(values, percent / 100))),
-    intervals: ofEach((percent) => intervalOf(values, percent)),
-    max: known(quantile(values, 1)),
+    quantiles: Object.fromEntries(estimates.map(([name, { value }]) => [name, value])),
+    intervals: Object.fromEntries(estimates.map(([name, { from, to }]) => [name, { from, to }])),
+    max: known(values.at(-1) ?? Number.NaN),
     mean: known(mean(values)),
-    median: known(quantile(values, 0.5)),
+    median: median.value,
     medianFrom: median.from,
     medianTo: median.to,
   };
-}
-
-function intervalOf(values: Float64Array, percent: number): ConfidenceInterval {
-  const { low, high } = computeQuantileInterval(values, percent / 100);
-  return { from: known(low), to: known(high) };
 }
 
 function known(value: number): number | null {

@@ -4,10 +4,11 @@ import { formatMilliseconds } from '../../text/time-format.ts';
 import { UNANSWERED_SHARE } from '../model/results.ts';
 import type { WhatIfMeasure, WhatIfRow } from '../model/what-if.ts';
 import { mean } from '../statistics/quantiles.ts';
+import { listLowestValues } from '../statistics/sample.ts';
 import { findOverload } from '../measures/summarize-load.ts';
 import { listViolatedRules } from '../trials/rule-checks.ts';
 import type { TrialResult } from '../trials/trial.ts';
-import { getSortedValuesIncludingTimeouts } from '../trials/values.ts';
+import { readSample } from '../trials/values.ts';
 import { validateDraft } from './scenario-draft.ts';
 import type { Variant } from './variant.ts';
 
@@ -28,7 +29,7 @@ export interface Sample {
 
 /** Returns the values in ascending order. */
 export function listReadings(trials: readonly TrialResult[], measure: string): number[] {
-  return [...getSortedValuesIncludingTimeouts(trials, measure)];
+  return [...listLowestValues(readSample(trials, measure))];
 }
 
 /** Summarizes the trials that have a value. */

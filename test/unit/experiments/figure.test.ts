@@ -117,7 +117,7 @@ describe('the figure of an experiment', () => {
       'paxos,3,,,',
       '',
     ]);
-    expect(figure.note).toContain('Timed out: 4 trials with paxos (3 nodes).');
+    expect(figure.note).toContain('Timed out: 4 trials with Paxos (3 nodes).');
   });
 
   it('knows where the trials of a box were cut off', () => {
@@ -248,7 +248,7 @@ describe('the choice of a figure', () => {
     expect(figure.series[0].points[1]).not.toHaveProperty('atLeast');
     expect(figure.series[1].points).toMatchObject([{ y: Infinity, atLeast }]);
     expect(figure.note).toContain('An arrow marks a lower bound.');
-    expect(renderFigureCsv(figure)).toMatch(/^paxos,3,+\r$/m);
+    expect(renderFigureCsv(figure)).toMatch(/^paxos,3,(,999)?,*\r$/m);
   });
 
   it('is ignored where it does not fit the results', () => {

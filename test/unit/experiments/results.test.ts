@@ -200,18 +200,16 @@ measures: [election]
     expect(printed).toMatch(/^ +5 +8 +[+-][\d.]+ ms \([+-][\d.]+%\) /m);
   });
 
-  it.each([
-    ['figure', 'figure.svg'],
-    ['out', 'study'],
-  ])('suggest --%s only if it was not given', (flag, value) => {
+  it('keep their fixed remarks for --details', () => {
     const results = ResultsFile.open(file, experiment, { text, versions: {}, machine: {} });
     const outcome = { points: summarizeExperiment(experiment, results, 0), reference: 0 };
-    const [without, given] = [{}, { [flag]: value }].map((flags) =>
+    const [plain, detailed, kept] = [{}, { details: true }, { details: true, out: 'study' }].map((flags) =>
       formatExperiment(experiment, results, outcome, parseReportFlags(experiment, flags)),
     );
     results.close();
-    expect(without).toContain(`--${flag}`);
-    expect(given).not.toContain(`--${flag}`);
+    expect(plain).not.toMatch(/--out|safety/);
+    expect(detailed).toMatch(/not checked for safety[^]*--out/);
+    expect(kept).not.toContain('--out');
   });
 
   it('have the same conclusion in the terminal and in the window', async () => {

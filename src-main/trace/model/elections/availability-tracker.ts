@@ -100,6 +100,11 @@ export class AvailabilityTracker {
     return this.#leaderless.leader;
   }
 
+  /** True if any running node can exchange messages with a quorum. */
+  get hasAnyQuorum(): boolean {
+    return this.#leaderless.hasAnyQuorum;
+  }
+
   /** The number of waits for a commit that were long enough to be stalls. */
   get longWaits(): number {
     return this.#waits.ended.length;

@@ -57,6 +57,8 @@ describe.each([
   });
 
   it.each(['usual', 'skewed'])('of %s values shows the row that was doubled', (pool) => {
-    expect(countConclusions(pool, grid, /long(er|est)? with x = 1 /, 2)).toBeGreaterThanOrEqual(900);
+    expect(
+      countConclusions(pool, grid, /^(?!No diff).*(?:long(er|est)? with|ms with|ms at|both) x = 1\b/, 2),
+    ).toBeGreaterThanOrEqual(900);
   });
 });

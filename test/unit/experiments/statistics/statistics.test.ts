@@ -8,9 +8,7 @@ import {
 import { sortAscending, quantile } from '../../../../src-main/runtime/quantile.ts';
 import {
   computeChiSquaredTail,
-  computeDistanceToQuantiles,
   runKruskalWallisTest,
-  runKolmogorovSmirnovTest,
   computeKolmogorovTailProbability,
   runMannWhitneyTest,
 } from '../../../../src-main/experiments/statistics/distributions.ts';
@@ -19,6 +17,11 @@ import {
   computeQuantileInterval,
   getMinSampleSize,
 } from '../../../../src-main/experiments/statistics/quantiles.ts';
+import { createSample } from '../../../../src-main/experiments/statistics/sample.ts';
+import {
+  computeDistanceToQuantiles,
+  testDistance,
+} from '../../../../src-main/experiments/statistics/sample-tests.ts';
 import { createSeededRandom } from '../../../../src-main/node/random.ts';
 
 const upTo = (count: number) => Array.from({ length: count }, (_, at) => at + 1);
@@ -26,6 +29,8 @@ const drawn = (seed: number, count: number, shift = 0) => {
   const random = createSeededRandom(seed);
   return sortAscending(Array.from({ length: count }, () => shift - Math.log(1 - random())));
 };
+
+const runKolmogorovSmirnovTest = (one, other) => testDistance(createSample(one), createSample(other));
 
 describe('a quantile', () => {
   it('is the smallest value that the given fraction of values does not exceed', () => {
@@ -163,7 +168,7 @@ describe('an empirical CDF', () => {
       { share: 0.1, value: 10 },
       { share: 0.5, value: 70 },
     ];
-    expect(computeDistanceToQuantiles(upTo(100), known)).toBeCloseTo(0.2, 12);
+    expect(computeDistanceToQuantiles(createSample(upTo(100)), known)).toBeCloseTo(0.2, 12);
   });
 });
 

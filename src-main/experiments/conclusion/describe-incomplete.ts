@@ -1,0 +1,73 @@
+/** Says which trials timed out, gave no value, or ended during an outage. */
+import { formatInteger } from '../../text/amounts.ts';
+import { pluralize } from '../../text/words.ts';
+import { LATENCY_MEASURES } from '../measures/latency-measures.ts';
+import type { MeasureTitleAndUnit } from '../model/results.ts';
+import { countValues } from '../statistics/sample.ts';
+import { beginWith, describePlaces } from './describe-places.ts';
+import { MeasureWording } from './measure-wording.ts';
+import type { KnownRow, Row } from './rows.ts';
+
+/** Says in which rows and how often something happened. Empty if it never did. */
+export function describeTrials(all: readonly Row[], count: (row: Row) => number, event: string): string {
+  const rows = all.filter((row) => count(row) > 0);
+  if (rows.length === 0) return '';
+  const some = rows.reduce((sum, row) => sum + count(row), 0);
+  const trials = rows.reduce((sum, row) => sum + row.trials, 0);
+  return beginWith(describePlaces(rows), `${formatInteger(some)} of ${pluralize(trials, 'trial')} ${event}`);
+}
+
+export function describeIncompleteTrials(
+  rows: readonly Row[],
+  { id }: MeasureTitleAndUnit,
+  consequence: string,
+): string {
+  const kind = LATENCY_MEASURES.get(id)?.kind;
+  const outcomes = [
+    rows.some(({ timedOut }) => timedOut > 0) &&
+      (kind ? `ended with too many ${kind}s unanswered or unsent` : 'timed out'),
+    rows.some(({ missing }) => missing > 0) && 'gave no value',
+  ];
+  return describeTrials(
+    rows,
+    ({ timedOut, missing }) => timedOut + missing,
+    outcomes.filter(Boolean).join(' or ') + explainAbsences(rows) + consequence,
+  );
+}
+
+/** Says how the incomplete trials of these rows enter their medians. */
+export function describeTreatment(rows: readonly KnownRow[]): string {
+  const bounded = rows.find(({ bounds }) => bounds.length > 0);
+  const treatments = [
+    bounded &&
+      (bounded.isCensored
+        ? 'the median allows for how long they ran'
+        : 'their lower bounds do not change the median'),
+    rows.some((row) => countValues(row) < row.trials) && 'a trial without a value is left out',
+  ].filter(Boolean);
+  return treatments.length === 0 ? '' : `; ${treatments.join(', and ')}`;
+}
+
+/** Says why no trial has a value for a measure. Empty if one has. */
+export function describeAbsentMeasure(rows: readonly Row[], measure: MeasureTitleAndUnit): string {
+  return rows.length === 0 || rows.some((row) => countValues(row) > 0)
+    ? ''
+    : `No trial gave the ${new MeasureWording(measure).noun}${explainAbsences(rows)}.`;
+}
+
+/** True if the row's result is that of an outage, and not of one failover that happened to be in progress at the end. */
+export function isInOutage({ unrecovered, withoutQuorum, trials }: Row): boolean {
+  return withoutQuorum > 0 || 2 * unrecovered > trials;
+}
+
+export function describeOutages(rows: readonly Row[], { id }: MeasureTitleAndUnit): string {
+  const isQuorumLost = rows.every(({ unrecovered, withoutQuorum }) => withoutQuorum === unrecovered);
+  const counted = id === 'unavailable' ? ', which counts only up to the last step' : '';
+  const reason = isQuorumLost ? ', because too few nodes were left to form a quorum' : counted;
+  return describeTrials(rows, ({ unrecovered }) => unrecovered, `ended during an outage${reason}`);
+}
+
+function explainAbsences(rows: readonly Row[]): string {
+  const [reason, ...otherReasons] = new Set(rows.flatMap(({ absences }) => absences));
+  return reason && otherReasons.length === 0 ? ` (${reason})` : '';
+}

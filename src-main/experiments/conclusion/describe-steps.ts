@@ -1,0 +1,114 @@
+/** Names the values of a parameter between which the result changes. */
+import { formatInteger } from '../../text/amounts.ts';
+import { formatList, pluralize } from '../../text/words.ts';
+import { describeCondition } from '../model/grid-point-names.ts';
+import type { TrialEvent } from '../model/trial-events.ts';
+import { countValues, listLowestValues } from '../statistics/sample.ts';
+import { describeEffect } from './describe-effects.ts';
+import { describeEventRows } from './describe-events.ts';
+import { beginWith, describeValue, PLACES_MAX } from './describe-places.ts';
+import { isNotable, type Sweep } from './find-effects.ts';
+import { findStep, type Step } from './find-step.ts';
+import type { MeasureWording } from './measure-wording.ts';
+import type { KnownRow } from './rows.ts';
+
+/** The steps of more series than this would not fit in a conclusion. */
+const SERIES_MAX = 4;
+
+/** Describes each series of the parameter with the most steps, starting with the earliest. Empty if there is no step. */
+export function describeSteps(sweeps: readonly Sweep[], words: MeasureWording): string[] {
+  const all = sweeps.map((sweep) => ({ sweep, step: findStep(sweep, words) }));
+  // Two values show only a difference, so a parameter with more values has the more useful steps.
+  const countRows = (series: typeof all): number =>
+    series.reduce((sum, { sweep, step }) => sum + (step ? (sweep.rows.length - 1) ** 2 : 0), 0);
+  const [series = []] = [...Map.groupBy(all, ({ sweep }) => sweep.parameter).values()].sort(
+    (one, other) => countRows(other) - countRows(one),
+  );
+  if (countRows(series) === 0) return [];
+  series.sort((one, other) => (one.step?.level.length ?? 1e9) - (other.step?.level.length ?? 1e9));
+  const sentences = series.slice(0, SERIES_MAX).flatMap(({ sweep, step }) => {
+    const [first = '', ...more] = describeSeries(sweep, step, words);
+    return [beginWith(describeCondition({ labels: sweep.fixed }), first), ...(series.length > 1 ? [] : more)];
+  });
+  const omitted = series.length - SERIES_MAX;
+  return omitted > 0
+    ? [...sentences, `The table has ${pluralize(omitted, 'more series', 'more series')}.`]
+    : sentences;
+}
+
+/** Returns a clause, and the sentences that add to it. */
+function describeSeries(sweep: Sweep, step: Step | undefined, words: MeasureWording): string[] {
+  const { parameter, rows, effect } = sweep;
+  const { event } = words;
+  if (step !== undefined)
+    return event && step.level[0]?.affected === 0
+      ? describeEventStep(step, parameter, words, event)
+      : describeMedianStep(step, parameter, words);
+  if (event && rows.some(({ median }) => median === 0))
+    return [describeEventRows(rows, words, event, effect !== null, parameter)];
+  if (effect && isNotable(effect)) return [`the ${describeEffect({ ...sweep, effect }, words)}`];
+  return [`the median ${words.noun} was ${words.formatRange(rows.map(({ median }) => median))}`];
+}
+
+function describeEventStep(
+  step: Step,
+  parameter: string,
+  words: MeasureWording,
+  event: TrialEvent,
+): string[] {
+  const [first, ...later] = step.beyond.filter(({ affected }) => affected > 0);
+  if (first === undefined) return [];
+  const place = (row: KnownRow): string => describeValue(row, parameter, 'again');
+  const count = (row: KnownRow): string =>
+    `${formatInteger(row.affected)} of ${formatInteger(countValues(row))}`;
+  // After the last row in which some trial was spared, one more row says it all.
+  const quoted = later.slice(0, later.findLastIndex((row) => row.affected < countValues(row)) + 2);
+  const counts = (
+    quoted.length > PLACES_MAX ? quoted.toSpliced(PLACES_MAX - 1, quoted.length - PLACES_MAX) : quoted
+  ).map((row) => `${count(row)} ${place(row)}`);
+  const telling = [first, ...later].filter(({ median }) => words.isTelling(median));
+  return [
+    `no trial had ${event.noun} ${describeLevel(step, parameter)}, but ${count(first)} did ${place(first)}`,
+    ...(counts.length > 0 ? [`So did ${formatList(counts)}.`] : []),
+    ...(telling.length > 0 ? [`The median ${words.noun} was ${quoteEnds(telling, parameter, words)}.`] : []),
+  ];
+}
+
+function describeMedianStep(step: Step, parameter: string, words: MeasureWording): string[] {
+  const { level, beyond } = step;
+  const [base, next] = [level[0], beyond[0]];
+  if (base === undefined || next === undefined) return [];
+  const place = (row: KnownRow): string => describeValue(row, parameter, 'again');
+  /** Counts the trials that are more than this share of the way from the level to the next row. */
+  const countPast = (row: KnownRow, share: number): number =>
+    listLowestValues(row).filter((value) => (value - base.median) / (next.median - base.median) > share)
+      .length;
+  // If the two levels are far apart, single trials can show the effect before the median does.
+  const early = countPast(base, 1 / 4) === 0 ? level.find((row) => countPast(row, 1 / 2) > 0) : undefined;
+  const spared = early ? level.slice(0, level.indexOf(early)) : level;
+  const stayed = `the median ${words.noun} was ${words.formatRange(spared.map(({ median }) => median))} ${describeLevel({ ...step, level: spared }, parameter)}`;
+  if (early === undefined) {
+    const last = beyond.at(-1) ?? next;
+    const further = last === next ? [] : [`It was ${words.format(last.median)} ${place(last)}.`];
+    return [`${stayed}, but ${words.format(next.median)} ${place(next)}`, ...further];
+  }
+  const side = `${next.median > base.median ? 'above' : 'below'} ${words.format((base.median + next.median) / 2)}`;
+  return [
+    `${stayed}, but ${formatInteger(countPast(early, 1 / 2))} of ${pluralize(countValues(early), 'trial')} were ${side} ${place(early)}`,
+    `The median was ${quoteEnds(beyond, parameter, words)}.`,
+  ];
+}
+
+/** Names the rows without the effect by the last of them: `up to a pause of 50 ms`, `with 5 nodes or more`. */
+function describeLevel({ level, isRising }: Step, parameter: string): string {
+  const edge = describeValue(level.at(-1) ?? { labels: {} }, parameter);
+  if (level.length === 1) return edge;
+  return isRising ? edge.replace(/^(?:at|with)/, 'up to') : `${edge} or more`;
+}
+
+function quoteEnds(rows: readonly KnownRow[], parameter: string, words: MeasureWording): string {
+  const ends = [...new Set([...rows.slice(0, 1), ...rows.slice(-1)])];
+  return formatList(
+    ends.map((row) => `${words.format(row.median)} ${describeValue(row, parameter, 'again')}`),
+  );
+}
