@@ -146,7 +146,7 @@ function hasStep(points: readonly LimitedPoint[], action: string): boolean {
 function listFaults({ steps }: ScenarioFacts, field: string, type: string): ScenarioFacts['steps'] {
   return steps.flatMap((step) => {
     const fault = toFields(step['fault'])['type'] === type ? step['fault'] : step[field];
-    return fault === undefined ? [] : toFields(fault);
+    return fault === undefined ? [] : [toFields(fault)];
   });
 }
 

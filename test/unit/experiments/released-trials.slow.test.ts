@@ -82,7 +82,12 @@ it.each(SAMPLES)('gets the stored values of %s again, or accepts no more trials'
 it.each([
   ['aa1083f2', 'stall', ['outage-detection'], 'message filters'],
   ['aa1083f2', 'idle', ['idle-waits'], 'idle cluster'],
-  ['517e0098', 'delay', ['implied-clients', 'unanswered-writes', 'hidden-overload'], 'too few clients'],
+  [
+    '517e0098',
+    'delay',
+    ['implied-clients', 'unanswered-writes', 'hidden-overload', 'writes-in-flight'],
+    'too few clients',
+  ],
 ])('prints the trials of %s %s with a warning, and adds none', async (release, name, codes, reason) => {
   const { out } = copySample(`${release} ${name}/whole`);
   const saying = { stderr: expect.stringContaining(reason) };
