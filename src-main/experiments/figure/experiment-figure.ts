@@ -20,7 +20,7 @@ import { chooseXParameter } from './grid-parameters.ts';
 import { plotStatistic } from './plot-statistic.ts';
 import { formatPointValues, labelParameters } from './point-titles.ts';
 import { estimateObservedCdf, readTrialSample } from './trial-sample.ts';
-import { describeGridPoint, formatGridPointTitle, renameLabels } from '../model/grid-point-names.ts';
+import { describeCondition, formatGridPointTitle, renameLabels } from '../model/grid-point-names.ts';
 import { pluralize } from '../../text/words.ts';
 
 /** With more curves than this, the confidence bands would overlap too much. */
@@ -160,9 +160,9 @@ function describeSamples(
   const count = [...new Set([Math.min(...sizes), Math.max(...sizes)])].join(' to ');
   const trials = engine === 'simulation' ? 'simulated trials' : `trials on ${systems ?? 'real processes'}`;
   const countTrials = (some: number, { labels }: Labelled): string =>
-    [pluralize(some, 'trial'), describeGridPoint({ labels: renameLabels(labels, names) })]
+    [pluralize(some, 'trial'), describeCondition({ labels: renameLabels(labels, names) })]
       .filter(Boolean)
-      .join(' with ');
+      .join(' ');
   const timedOut = samples.flatMap(({ point, sample: { bounds } }) =>
     bounds.length === 0 ? [] : [countTrials(bounds.length, point)],
   );

@@ -6,6 +6,7 @@ import {
   describeUnanswered,
   describeGridPoint,
   formatRealRunSize,
+  renameLabels,
 } from '../../../src-main/api/index.ts';
 import DisclosureHeading from '../../components/DisclosureHeading.vue';
 import { usePanel } from '../../stores/panels.ts';
@@ -39,11 +40,14 @@ const showsSetup = usePanel('experiment.setup');
 const trials = useTemplateRef<{ $el: HTMLElement }>('trials');
 
 const conclusion = computed(() => store.outcome?.conclusions[store.measure] ?? []);
+const named = computed(() =>
+  store.points.map((point) => ({ ...point, labels: renameLabels(point.labels, store.outcome?.names ?? {}) })),
+);
 const remarks = computed(() =>
   [
     ...conclusion.value.slice(1),
-    describeUnanswered(store.points, store.measured, describeGridPoint),
-    describeSplitRates(store.points),
+    describeUnanswered(named.value, store.measured, describeGridPoint),
+    describeSplitRates(named.value),
   ]
     .filter(Boolean)
     .join(' '),

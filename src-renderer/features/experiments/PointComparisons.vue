@@ -57,7 +57,13 @@ const rows = computed(() =>
         <tr>
           <th scope="col">{{ store.parametersTitle }}</th>
           <th scope="col" class="text-right">{{ isTime ? 'longer' : 'higher' }}</th>
-          <th scope="col" class="text-right" title="p-value of the Mann–Whitney test">p</th>
+          <th
+            scope="col"
+            class="text-right"
+            title="p-value of the Mann–Whitney test, or of Gehan’s test if trials timed out"
+          >
+            p
+          </th>
           <th scope="col" class="text-right">max gap</th>
           <th scope="col" class="text-right" title="p-value of the Kolmogorov–Smirnov test">p</th>
         </tr>

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import { describeGridPoint, formatMeasureAmount, renameLabels } from '../../../src-main/api/index.ts';
+import { describeCondition, formatMeasureAmount, renameLabels } from '../../../src-main/api/index.ts';
 import { formatSplitVotes } from '../../../src-main/explain/wording/election-times.ts';
 import { useExperimentResultsStore } from './outcome-store.ts';
 
@@ -16,7 +16,7 @@ const slowest = computed(() => {
     isOfAll ? ': ' : ' among those loaded: ',
     row.open ? (store.measured?.latency ? 'at least ' : 'timed out at ') : '',
     formatMeasureAmount(value, store.unit),
-    store.points.length > 1 ? ` with ${describeGridPoint({ labels })}` : '',
+    store.points.length > 1 ? ` ${describeCondition({ labels })}` : '',
     votes > 0 ? `, after ${formatSplitVotes(votes)}` : '',
   ];
   const hasTrace = row.recorded || store.outcome?.engine === 'simulation';

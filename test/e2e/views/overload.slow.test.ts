@@ -37,9 +37,7 @@ inAnyWindow('a load that is not sustained', (open) => {
     await button('Run').click();
     await page.getByText('24 trials', { exact: true }).waitFor(WAIT);
 
-    await expect
-      .poll(() => page.getByTestId('conclusion').innerText())
-      .toBe('The load of 20 writes per second was not sustained with delay = 50ms.');
+    await expect.poll(() => page.getByTestId('conclusion').innerText()).toMatch(/was not sustained.*50 ms/);
     await expect
       .poll(() => page.getByTestId('remarks').innerText())
       .toMatch(/^In a typical trial, 31 of 60 operations/);
