@@ -135,9 +135,12 @@ export {
   listMarkerShares,
   SWATCH_WIDTH,
 } from '../experiments/figure/series-marks.ts';
-export { isQuantity } from '../experiments/questions/parse-values.ts';
+export * from '../experiments/questions/create-question.ts';
+export { getEventSize, getSharedSize, listCases } from '../experiments/questions/question-cases.ts';
+export * from '../experiments/questions/question-events.ts';
 export * from '../experiments/questions/question.ts';
-export * from '../experiments/questions/question-pairs.ts';
+export * from '../experiments/questions/question-options.ts';
+export { QUESTION_SETUP_LIMITS } from '../experiments/questions/validate-question.ts';
 export * from '../experiments/questions/write-question-file.ts';
 export * from '../experiments/model/figure-choice.ts';
 export * from '../experiments/model/trial-events.ts';

@@ -2,9 +2,29 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
+import { readRow } from '../../src-main/experiments/conclusion/rows.ts';
 import { writeQuestionFile } from '../../src-main/experiments/questions/write-question-file.ts';
 import { queryHandlers } from '../../src-main/experiments/results/query-handlers.ts';
 import { runExperimentRequest } from '../../src-main/experiments/results/run.ts';
+import { parseExperiment } from '../../src-main/experiments/trials/experiment.ts';
+import { runSimulatedTrial } from '../../src-main/experiments/trials/simulated-trial.ts';
+
+export function toExperiment(question) {
+  return parseExperiment('question.yaml', writeQuestionFile(question).text, null);
+}
+
+/** Runs trials of one grid point in this thread, and returns the row of the first measure. Throws if a step fails. */
+export async function runPoint(experiment, point, count) {
+  const trials = [];
+  for (let number = 1; number <= count; number++) {
+    const trial = await runSimulatedTrial(experiment, { point, number });
+    if (trial.failure !== null) throw new Error(trial.failure);
+    trials.push(trial);
+  }
+  const [measure] = experiment.measures;
+  const affected = trials.filter(({ readings }) => readings[measure] > 0).length;
+  return { ...readRow(experiment.points[point].labels, trials, measure), affected };
+}
 
 export function ask(question, engine = 'simulation') {
   return runInNewFolder(async (root) => {

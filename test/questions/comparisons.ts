@@ -4,7 +4,7 @@ import path from 'node:path';
 
 export const COMPARISONS_FILE = path.join(import.meta.dirname, 'comparisons.json');
 
-/** Each parameter with its most natural measure, two of its default values, and the number of real trials. */
+/** Each parameter outside the "when" clause, with its most natural measure, two of its default values, and the number of real trials. */
 export const CASES = [
   { parameter: 'nodes', measure: 'election', values: '3, 9', realTrials: 40 },
   { parameter: 'delay', measure: 'writeLatency', values: '1, 50 ms', realTrials: 6 },

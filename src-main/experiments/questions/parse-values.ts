@@ -71,7 +71,14 @@ export function parseValues(name: QuantityName, text: string): TypedValue[] {
 /** Formats a value with its unit: `1,500 ms`, `150–300 ms`, `0.5%`. */
 export function formatValue(name: QuantityName, { from, to }: TypedValue): string {
   const range = to === undefined ? '' : `–${formatExactNumber(to)}`;
-  return appendUnit(formatExactNumber(from) + range, getUnit(QUANTITIES[name]));
+  const unit = getUnit(QUANTITIES[name]);
+  return appendUnit(formatExactNumber(from) + range, from === 1 ? unit.replace(/(?<=e)s$/, '') : unit);
+}
+
+/** Formats a value that is no range for an experiment file: `1500ms`, `0.5%`, `3`. */
+export function toYamlValue(name: QuantityName, { from }: TypedValue): string {
+  const unit = getUnit(QUANTITIES[name]);
+  return unit === 'ms' || unit === '%' ? `${from}${unit}` : String(from);
 }
 
 function getUnit({ units }: Quantity): string {
@@ -96,8 +103,7 @@ function readList(quantity: Quantity, text: string): TypedValue[] {
     if (!Array.isArray(asList)) return asThousands;
     if (isRising(asList) !== isRising(asThousands)) return isRising(asList) ? asList : asThousands;
   } else if (!Array.isArray(asList)) throw asThousands;
-  else if (!hasDoubtfulSeparator(quantity, text) || isRising(asList) || isRising(asList.toReversed()))
-    return asList;
+  else if (!hasDoubtfulSeparator(quantity, text) || isOrdered(asList)) return asList;
   throw new QuestionError(
     `It is unclear where each value ends. Write thousands as 1500 and decimals as 0.5, and ${CLEAR_LIST}.`,
   );
@@ -181,8 +187,9 @@ function applyUnits(quantity: Quantity, items: readonly Item[]): TypedValue[] {
   );
   const guessed = items.find((_, at) => plain[at]?.from !== shared[at]?.from);
   if (guessed === undefined) return plain;
-  const likely = findProblem(quantity, shared) === undefined ? shared : plain;
-  if (isRising(likely)) return likely;
+  const canShare = findProblem(quantity, shared) === undefined;
+  if (canShare && isRising(shared)) return shared;
+  if (!canShare && isOrdered(plain)) return plain;
   throw new QuestionError(
     `The unit of ${guessed.from} is unclear. Give every value its unit, or write all values without one.`,
   );
@@ -206,4 +213,8 @@ function compareValues(one: TypedValue, other: TypedValue): number {
 
 function isRising(values: readonly TypedValue[]): boolean {
   return values.slice(1).every((value, at) => compareValues(values[at] ?? value, value) < 0);
+}
+
+function isOrdered(values: readonly TypedValue[]): boolean {
+  return isRising(values) || isRising(values.toReversed());
 }

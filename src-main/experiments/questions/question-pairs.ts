@@ -1,33 +1,26 @@
 /** The pairs of a measure and a parameter that can be asked about, with their defaults. */
-import {
-  isAboutLeaders,
-  type Question,
-  type QuestionMeasure,
-  type QuestionParameter,
-  type QuestionSeries,
-  type QuestionSetup,
-} from './question.ts';
+import type { QuestionEvent, QuestionWho } from './question-events.ts';
+import type { Question, QuestionMeasure, QuestionParameter, QuestionSetup } from './question.ts';
 
 /**
- * What a pair adds to its trials, so that its parameter can have an effect.
+ * The settings that a pair adds to its trials, so that its parameter can have an effect.
  *
  * - `jitter`: the delay varies from message to message.
- * - `lossy`: some messages are lost.
- * - `flapping`: a follower is cut off and returns, several times.
- * - `leader-disk`: only the leader's disk is slow.
  * - `small-messages`: a message holds few entries, which limits a cluster without pipelining.
  * - `steady-load`: the clients keep a rate, so a slow operation does not hold back the next.
  */
-export type PairCondition =
-  | 'jitter'
-  | 'lossy'
-  | 'flapping'
-  | 'leader-disk'
-  | 'small-messages'
-  | 'steady-load';
+export type PairCondition = 'jitter' | 'small-messages' | 'steady-load';
 
-export interface QuestionPair {
-  readonly values: string;
+/** What the form shows until the user changes it. */
+export interface QuestionDefaults {
+  readonly who: QuestionWho;
+  readonly event: QuestionEvent;
+  readonly setup: QuestionSetup;
+}
+
+export interface QuestionPair extends Partial<Omit<QuestionDefaults, 'setup'>> {
+  /** Absent for the size of a fault, whose values belong to the event. */
+  readonly values?: string;
   readonly conditions?: readonly PairCondition[];
   readonly setup?: Partial<QuestionSetup>;
 }
@@ -41,6 +34,14 @@ const SYNCS = { values: '0, 2, 5, 10, 20, 50 ms' };
 const LOADS = { values: '50, 150, 300, 450, 600 per second', conditions: ['small-messages'] } as const;
 const SIZES = { values: '16, 1024, 16384, 65536 bytes' };
 const TIMEOUTS = { values: '25, 50, 150, 300 ms', conditions: ['jitter'] } as const;
+const LOSSY = { who: 'all', event: 'lossy' } as const;
+const SOME_NODES = 'nobody, leader, follower, twoFollowers';
+
+const SLOWDOWNS = {
+  who: { values: SOME_NODES, event: 'delayed' },
+  event: { values: 'nothing, killed, delayed, slowDisk', who: 'follower' },
+  size: { event: 'slowDisk' },
+} as const;
 
 const AFTER_A_CRASH = {
   nodes: NODES,
@@ -51,6 +52,7 @@ const AFTER_A_CRASH = {
   timeout: TIMEOUTS,
   preVote: SWITCH,
   protocol: PROTOCOLS,
+  event: { values: 'killed, paused, cutOff, transfer' },
 };
 
 export const QUESTION_PAIRS: Readonly<
@@ -59,17 +61,27 @@ export const QUESTION_PAIRS: Readonly<
   election: AFTER_A_CRASH,
   failover: { ...AFTER_A_CRASH, timeout: { ...TIMEOUTS, values: '50, 100, 150, 300 ms' } },
   leaderChanges: {
-    nodes: { ...NODES, conditions: ['lossy'] },
+    nodes: { ...NODES, ...LOSSY },
     delay: { values: '10, 50, 100, 150 ms', conditions: ['jitter'] },
     loss: LOSSES,
-    fsync: {
-      values: '10, 100, 500, 1500, 3000 ms',
-      conditions: ['leader-disk'],
-      setup: { profile: 'etcd', trials: 10 },
-    },
-    timeout: { values: '50, 100, 150, 300 ms', conditions: ['lossy'] },
-    preVote: { ...SWITCH, conditions: ['flapping'] },
-    protocol: { ...PROTOCOLS, conditions: ['lossy'] },
+    timeout: { values: '50, 100, 150, 300 ms', ...LOSSY },
+    preVote: { ...SWITCH, who: 'follower', event: 'flapping' },
+    protocol: { ...PROTOCOLS, ...LOSSY },
+    who: { values: SOME_NODES, event: 'cutOff' },
+    event: { values: 'nothing, killed, paused, cutOff', who: 'follower' },
+    size: { event: 'paused', setup: { nodes: 3, trials: 30 } },
+  },
+  unavailable: {
+    nodes: { values: '3, 4, 5', who: 'twoFollowers' },
+    delay: AFTER_A_CRASH.delay,
+    loss: { ...LOSSES, event: 'nothing' },
+    fsync: AFTER_A_CRASH.fsync,
+    timeout: { values: '50, 100, 150, 300 ms' },
+    preVote: { ...SWITCH, who: 'follower', event: 'flapping' },
+    protocol: PROTOCOLS,
+    who: { values: `${SOME_NODES}, followers` },
+    event: { values: 'nothing, killed, paused, cutOff, transfer' },
+    size: { event: 'paused' },
   },
   writeLatency: {
     nodes: NODES,
@@ -80,6 +92,7 @@ export const QUESTION_PAIRS: Readonly<
     bytes: SIZES,
     pipelining: SWITCH,
     protocol: { values: 'raft, paxos, basic-paxos' },
+    ...SLOWDOWNS,
   },
   readLatency: {
     nodes: NODES,
@@ -87,7 +100,8 @@ export const QUESTION_PAIRS: Readonly<
     loss: { ...LOSSES, conditions: ['steady-load'] },
     fsync: SYNCS,
     load: { values: '10, 50, 200, 600 per second' },
-    reads: { values: 'log, read-index, lease' },
+    reads: { values: 'log, read-index, lease, stale' },
+    ...SLOWDOWNS,
   },
   throughput: {
     nodes: NODES,
@@ -98,52 +112,41 @@ export const QUESTION_PAIRS: Readonly<
     bytes: { values: '16, 256, 2048 bytes' },
     pipelining: { ...SWITCH, conditions: ['small-messages'] },
     protocol: PROTOCOLS,
+    ...SLOWDOWNS,
+  },
+  lostWrites: {
+    event: { values: 'nothing, powerLoss, lyingDisks' },
+    who: { values: `${SOME_NODES}, all` },
+    nodes: { values: '1, 3, 5' },
+    protocol: PROTOCOLS,
+  },
+  staleness: {
+    reads: { values: 'read-index, lease, stale' },
+    who: { values: 'nobody, leader, follower' },
+    event: { values: 'nothing, cutOff, delayed' },
+    size: {},
   },
 };
 
 const OF_CRASHES: QuestionSetup = { nodes: 5, roundTripMs: 20, profile: 'raft-paper', trials: 100 };
-const OF_CLIENTS: QuestionSetup = { nodes: 3, roundTripMs: 20, profile: 'etcd', trials: 10 };
-const DEFAULT_SETUPS: Readonly<Record<QuestionMeasure, QuestionSetup>> = {
-  election: OF_CRASHES,
-  failover: OF_CRASHES,
-  leaderChanges: { ...OF_CRASHES, trials: 20 },
+const OF_FAULTS: QuestionSetup = { ...OF_CRASHES, trials: 20 };
+const OF_CLIENTS: QuestionDefaults = {
+  who: 'leader',
+  event: 'nothing',
+  setup: { nodes: 3, roundTripMs: 20, profile: 'etcd', trials: 10 },
+};
+
+export const MEASURE_DEFAULTS: Readonly<Record<QuestionMeasure, QuestionDefaults>> = {
+  election: { who: 'leader', event: 'killed', setup: OF_CRASHES },
+  failover: { who: 'leader', event: 'killed', setup: OF_CRASHES },
+  leaderChanges: { who: 'leader', event: 'nothing', setup: OF_FAULTS },
+  unavailable: { who: 'leader', event: 'killed', setup: OF_FAULTS },
   writeLatency: OF_CLIENTS,
   readLatency: OF_CLIENTS,
   throughput: OF_CLIENTS,
+  lostWrites: { who: 'all', event: 'lyingDisks', setup: { ...OF_FAULTS, nodes: 3 } },
+  staleness: { who: 'leader', event: 'cutOff', setup: { ...OF_FAULTS, nodes: 3, trials: 10 } },
 };
-
-export function listQuestionParameters(measure: QuestionMeasure): QuestionParameter[] {
-  return Object.keys(QUESTION_PAIRS[measure]) as QuestionParameter[];
-}
-
-/** Returns the second parameters that can affect a pair. */
-export function listQuestionSeries(measure: QuestionMeasure, parameter: QuestionParameter): QuestionSeries[] {
-  const needsLeader = parameter !== 'protocol';
-  const applies: Record<QuestionSeries, boolean> = {
-    nodes: true,
-    preVote: isAboutLeaders(measure) && needsLeader,
-    pipelining: (measure === 'writeLatency' || measure === 'throughput') && needsLeader,
-    protocol: parameter !== 'preVote' && parameter !== 'pipelining',
-  };
-  return (Object.keys(applies) as QuestionSeries[]).filter((name) => applies[name] && name !== parameter);
-}
-
-/** Returns the question with its default values. A parameter or series that does not apply is replaced. */
-export function createQuestion(
-  measure: QuestionMeasure,
-  wanted: QuestionParameter,
-  series: QuestionSeries | null = null,
-): Question {
-  const parameter = wanted in QUESTION_PAIRS[measure] ? wanted : 'nodes';
-  const { values = '', setup } = QUESTION_PAIRS[measure][parameter] ?? {};
-  return {
-    measure,
-    parameter,
-    values,
-    series: listQuestionSeries(measure, parameter).find((one) => one === series) ?? null,
-    setup: { ...DEFAULT_SETUPS[measure], ...setup },
-  };
-}
 
 export function hasCondition({ measure, parameter }: Question, condition: PairCondition): boolean {
   return QUESTION_PAIRS[measure][parameter]?.conditions?.includes(condition) ?? false;

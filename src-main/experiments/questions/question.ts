@@ -1,12 +1,16 @@
-/** A question of the form "How does this measure change with this parameter?" */
+/** A question of the form "How does this measure vary with this parameter when this event happens?" */
+import type { QuestionEvent, QuestionWho } from './question-events.ts';
 
 export const QUESTION_MEASURES = {
   election: 'election time',
   failover: 'failover',
   leaderChanges: 'leader changes',
+  unavailable: 'total time in outages',
   writeLatency: 'write latency',
   readLatency: 'read latency',
   throughput: 'throughput',
+  lostWrites: 'lost writes',
+  staleness: 'staleness',
 } as const;
 export type QuestionMeasure = keyof typeof QUESTION_MEASURES;
 
@@ -23,8 +27,19 @@ export const QUESTION_PARAMETERS = {
   pipelining: 'pipelining',
   reads: 'read mode',
   protocol: 'protocol',
+  who: 'the affected nodes',
+  event: 'the event',
+  size: 'the size of the fault',
 } as const;
 export type QuestionParameter = keyof typeof QUESTION_PARAMETERS;
+
+/** The values of the parameters that are settings with names. */
+export const NAMED_SETTINGS = {
+  preVote: { on: 'on', off: 'off' },
+  pipelining: { on: 'on', off: 'off' },
+  reads: { log: 'log', 'read-index': 'read-index', lease: 'lease', stale: 'stale' },
+  protocol: { raft: 'Raft', paxos: 'Paxos', 'basic-paxos': 'basic Paxos' },
+} as const satisfies Partial<Record<QuestionParameter, object>>;
 
 /** The second parameters, each of which draws one line per value. */
 export const QUESTION_SERIES = {
@@ -36,8 +51,8 @@ export const QUESTION_SERIES = {
 export type QuestionSeries = keyof typeof QUESTION_SERIES;
 
 export const QUESTION_PROFILES = {
-  'raft-paper': "the Raft paper's timers",
-  etcd: "etcd's timers",
+  'raft-paper': { text: "the Raft paper's timers", timeoutMs: { min: 150, max: 300 } },
+  etcd: { text: "etcd's timers", timeoutMs: { min: 1_000, max: 2_000 } },
 } as const;
 
 /** The settings that the user can change besides the parameters. A parameter replaces the setting that it varies. */
@@ -51,9 +66,14 @@ export interface QuestionSetup {
 export interface Question {
   readonly measure: QuestionMeasure;
   readonly parameter: QuestionParameter;
-  /** The values of the parameter as they were typed, such as `50, 150, 300 per second`. */
+  /** The values of the parameter as they were typed, such as `50, 150 ms`, or ids, such as `nothing, killed`. */
   readonly values: string;
   readonly series: QuestionSeries | null;
+  /** The "when" clause. The part that is the parameter is ignored. */
+  readonly who: QuestionWho;
+  readonly event: QuestionEvent;
+  /** The size of the event as it was typed, such as `100 ms`. */
+  readonly size: string;
   readonly setup: QuestionSetup;
 }
 
@@ -64,16 +84,21 @@ export function varies({ parameter, series }: Question, name: QuestionParameter)
   return parameter === name || series === name;
 }
 
-/** True for the measures of elections, and false for those of the clients' operations. */
-export function isAboutLeaders(measure: QuestionMeasure): boolean {
-  return measure === 'election' || measure === 'failover' || measure === 'leaderChanges';
+/** Returns the ids of a parameter whose values are names. */
+export function splitIds(values: string): string[] {
+  return values.split(', ').filter((id) => id !== '');
+}
+
+/** True for the times that one change of leader takes. */
+export function isFailoverTime(measure: QuestionMeasure): boolean {
+  return measure === 'election' || measure === 'failover';
+}
+
+/** True for the measures of the clients' speed. */
+export function isAboutSpeed(measure: QuestionMeasure): boolean {
+  return measure === 'writeLatency' || measure === 'readLatency' || measure === 'throughput';
 }
 
 export function getQuestionVerb(measure: QuestionMeasure): string {
-  return measure === 'leaderChanges' ? 'How do' : 'How does';
-}
-
-export function formatQuestion({ measure, parameter, series }: Question): string {
-  const suffix = series === null ? '' : ` for ${QUESTION_SERIES[series].text}`;
-  return `${getQuestionVerb(measure)} ${QUESTION_MEASURES[measure]} change with ${QUESTION_PARAMETERS[parameter]}${suffix}?`;
+  return measure === 'leaderChanges' || measure === 'lostWrites' ? 'How do' : 'How does';
 }

@@ -1,7 +1,12 @@
-/** Generates the tables of the question form's pairs, of the simulation's limits, and of its comparison with real processes. */
+/** Generates the tables of the question form's pairs and events, of the simulation's limits, and of its comparison with real processes. */
 import { formatMeasureAmount } from '../../../src-main/experiments/model/measure-amounts.ts';
-import { listQuestionParameters } from '../../../src-main/experiments/questions/question-pairs.ts';
+import { formatEvent, QUESTION_WHO } from '../../../src-main/experiments/questions/question-events.ts';
+import {
+  listQuestionParameters,
+  MEASURE_EVENTS,
+} from '../../../src-main/experiments/questions/question-options.ts';
 import { QUESTION_MEASURES, QUESTION_PARAMETERS } from '../../../src-main/experiments/questions/question.ts';
+import { formatList } from '../../../src-main/text/words.ts';
 import { SIMULATION_LIMITS } from '../../../src-main/trace/wording/simulation-limits.ts';
 import { agrees, readComparisons } from '../../questions/comparisons.ts';
 import { code, table } from './markdown.ts';
@@ -43,7 +48,35 @@ function formatComparison(comparison) {
   ];
 }
 
+/** Groups the events of a measure by the nodes that they can affect. */
+function formatEvents(targets) {
+  const groups = Map.groupBy(Object.keys(targets), (event) => targets[event].join());
+  return [...groups.values()]
+    .map((events) => {
+      const who = targets[events[0]];
+      const isAny = who.length === Object.keys(QUESTION_WHO).length;
+      const subject = isAny
+        ? 'any nodes'
+        : formatList(
+            who.map((id) => QUESTION_WHO[id].text),
+            'or',
+          );
+      return `**${subject}**: ${events.map((event) => formatEvent('leader', event)).join(', ')}`;
+    })
+    .join('; ');
+}
+
 export const questionTables = {
+  'question-events': () => {
+    const measures = Map.groupBy(Object.keys(QUESTION_MEASURES), (measure) => MEASURE_EVENTS[measure]);
+    return table(
+      ['measure', 'events'],
+      [...measures].map(([targets, ids]) => [
+        ids.map((id) => QUESTION_MEASURES[id]).join(', '),
+        formatEvents(targets),
+      ]),
+    );
+  },
   'question-pairs': () =>
     table(
       ['measure', 'parameters'],

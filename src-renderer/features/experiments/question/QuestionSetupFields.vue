@@ -36,7 +36,7 @@ const profile = computed({
       />
     </label>
     <select v-model="profile" class="field" aria-label="Timers">
-      <option v-for="(text, id) in QUESTION_PROFILES" :key="id" :value="id">With {{ text }}</option>
+      <option v-for="({ text }, id) in QUESTION_PROFILES" :key="id" :value="id">With {{ text }}</option>
     </select>
   </div>
 </template>

@@ -1,30 +1,73 @@
 import { describe, expect, it } from 'vitest';
-import { createQuestion, QUESTION_PAIRS } from '../../../../src-main/experiments/questions/question-pairs.ts';
-import {
-  QUESTION_MEASURES,
-  QUESTION_PARAMETERS,
-} from '../../../../src-main/experiments/questions/question.ts';
+import { createQuestion } from '../../../../src-main/experiments/questions/create-question.ts';
+import { formatQuestion } from '../../../../src-main/experiments/questions/describe-question.ts';
+import { listQuestionSeries } from '../../../../src-main/experiments/questions/question-options.ts';
+import { QUESTION_PARAMETERS } from '../../../../src-main/experiments/questions/question.ts';
 import { writeQuestionFile } from '../../../../src-main/experiments/questions/write-question-file.ts';
 import { loadExperimentByName } from '../../../../src-main/experiments/results/user-experiments.ts';
-import { parseExperiment } from '../../../../src-main/experiments/trials/experiment.ts';
+import { toExperiment } from '../../../questions/ask.ts';
 import { agrees, CASES, listProblems, readComparisons } from '../../../questions/comparisons.ts';
+import { listClauses, PAIRS } from '../../../questions/list-questions.ts';
 
-const toExperiment = (question) => parseExperiment('question.yaml', writeQuestionFile(question).text, null);
+describe('the form', () => {
+  it('offers every parameter for some measure', () => {
+    expect(new Set(PAIRS.map(([, parameter]) => parameter))).toEqual(
+      new Set(Object.keys(QUESTION_PARAMETERS)),
+    );
+  });
 
-it('offers at least 25 pairs, which cover every measure and parameter', () => {
-  const parameters = Object.values(QUESTION_PAIRS).flatMap(Object.keys);
-  expect(parameters.length).toBeGreaterThanOrEqual(25);
-  expect(new Set(parameters)).toEqual(new Set(Object.keys(QUESTION_PARAMETERS)));
-  expect(Object.keys(QUESTION_PAIRS)).toEqual(Object.keys(QUESTION_MEASURES));
+  it('can write every clause that it offers, under a title that fits a file', () => {
+    for (const question of PAIRS.flatMap((pair) => listClauses(...pair)))
+      for (const series of [null, ...listQuestionSeries(question)]) {
+        writeQuestionFile({ ...question, series });
+        expect(formatQuestion({ ...question, series })).toMatch(/^How .{20,116}$/);
+      }
+  });
+
+  it.each([
+    ['failover', 'nodes', { who: 'follower', event: 'delayed' }, { who: 'leader', event: 'killed' }],
+    ['writeLatency', 'load', { who: 'leader', event: 'killed' }, { who: 'follower', event: 'killed' }],
+    ['writeLatency', 'load', { who: 'twoFollowers', event: 'killed' }, { setup: { nodes: 5 } }],
+    ['writeLatency', 'nodes', { who: 'twoFollowers', event: 'cutOff' }, { values: '5, 7, 9' }],
+    ['writeLatency', 'protocol', { event: 'delayed' }, { values: 'raft, paxos', size: '100 ms' }],
+    ['unavailable', 'size', { event: 'killed' }, { event: 'paused' }],
+    ['unavailable', 'nodes', { event: 'transfer', series: 'protocol' }, { who: 'leader', series: null }],
+    ['leaderChanges', 'size', { event: 'slowDisk' }, { setup: { profile: 'etcd' } }],
+  ])('adapts %s by %s with %o', (measure, parameter, choices, expected) => {
+    expect(createQuestion(measure, parameter, choices)).toMatchObject(expected);
+  });
+
+  it.each([
+    [
+      'leaderChanges',
+      'size',
+      {},
+      'Pauses of 50 ms, 100 ms, 200 ms and 400 ms. Three nodes with timeouts of 150 to 300 ms. 30 simulated trials each.',
+    ],
+    [
+      'failover',
+      'timeout',
+      { values: '1 s' },
+      'An election timeout of 1,000–2,000 ms. Five nodes with a round trip of 20 ms. 100 simulated trials.',
+    ],
+    [
+      'throughput',
+      'load',
+      { values: '2k, 500', event: 'delayed', size: '0.2 s' },
+      'Loads of 500 and 2,000 per second. A delay of 200 ms. Three nodes with a round trip of 20 ms. 10 simulated trials each.',
+    ],
+  ])('repeats the values of %s by %s as they were read', (measure, parameter, choices, summary) => {
+    expect(writeQuestionFile(createQuestion(measure, parameter, choices)).summary).toBe(summary);
+  });
 });
 
 describe('the file of a question', () => {
   it('runs the same trials as the built-in experiment about load', () => {
     const listSetups = ({ points }) =>
       points.map(({ labels, scenario }) => [labels, { ...scenario, title: '' }]);
-    expect(listSetups(toExperiment(createQuestion('writeLatency', 'load', 'pipelining')))).toEqual(
-      listSetups(loadExperimentByName('unused', 'latency-and-load').experiment),
-    );
+    expect(
+      listSetups(toExperiment(createQuestion('writeLatency', 'load', { series: 'pipelining' }))),
+    ).toEqual(listSetups(loadExperimentByName('unused', 'latency-and-load').experiment));
   });
 
   it.each([
@@ -52,7 +95,7 @@ describe('the file of a question', () => {
     ]);
     expect([trials, points[0].scenario.cluster.nodes, points[0].profile]).toEqual([12, 7, 'etcd']);
     expect(description).toMatch(
-      /^Seven nodes, 3 ms apart .* etcd's other defaults and a heartbeat every 75 ms\./,
+      /^The cluster has seven nodes with etcd's other defaults and a heartbeat every 75 ms\..* takes 3 ms\./,
     );
   });
 
@@ -66,12 +109,26 @@ describe('the file of a question', () => {
       message,
     );
   });
+
+  it.each([
+    ['unavailable', 'nodes', { values: '2, 3' }, 'too small to have two followers. Enter at least 3 nodes.'],
+    ['writeLatency', 'who', { event: 'killed', setup: { nodes: 4 } }, 'no majority'],
+    ['writeLatency', 'load', { event: 'delayed', setup: { nodes: 1 } }, 'needs another node'],
+    ['unavailable', 'nodes', { event: 'paused', size: '1, 2 s' }, 'Enter one pause length'],
+    ['writeLatency', 'size', { values: '500 ms, 3 s' }, 'can replace the leader'],
+    ['unavailable', 'event', { values: '' }, 'Choose at least one value'],
+    ['failover', 'event', { values: 'nothing' }, '"nothing" does not fit this question'],
+  ])('is not written for %s by %s with %o', (measure, parameter, choices, message) => {
+    expect(() => writeQuestionFile(createQuestion(measure, parameter, choices))).toThrow(message);
+  });
 });
 
 describe('the published comparison with real processes', () => {
-  it('has every parameter, and each row agrees or shows a limit', () => {
+  it('has every parameter of the cluster, and each row agrees or shows a limit', () => {
     expect(readComparisons()).toMatchObject(CASES);
-    expect(CASES.map(({ parameter }) => parameter)).toEqual(Object.keys(QUESTION_PARAMETERS));
+    expect(CASES.map(({ parameter }) => parameter)).toEqual(
+      Object.keys(QUESTION_PARAMETERS).filter((id) => !['who', 'event', 'size'].includes(id)),
+    );
     expect(listProblems(readComparisons())).toEqual([]);
   });
 

@@ -1,0 +1,65 @@
+/** Refuses a question whose trials would fail, or would answer another question. */
+import { formatExactNumber } from '../../text/amounts.ts';
+import { TRIALS_MAX } from '../model/results.ts';
+import { getNodeRequirement, getSmallestSize, listCases, readSizes } from './question-cases.ts';
+import { listNamedValues } from './question-options.ts';
+import {
+  isAboutSpeed,
+  QUESTION_MEASURES,
+  QUESTION_PROFILES,
+  QuestionError,
+  splitIds,
+  type Question,
+} from './question.ts';
+
+export const QUESTION_SETUP_LIMITS = {
+  nodes: { name: 'The number of nodes', min: 1, max: 9 },
+  roundTripMs: { name: 'The round trip', min: 0, max: 10_000 },
+  trials: { name: 'The number of trials', min: 2, max: TRIALS_MAX },
+} as const;
+
+/** Throws {@link QuestionError}. */
+export function validateQuestion(question: Question): void {
+  validateNamedValues(question);
+  validateSetup(question);
+  if (isAboutSpeed(question.measure)) validateLeaderStays(question);
+}
+
+function validateSetup(question: Question): void {
+  const { setup } = question;
+  for (const [field, { name, min, max }] of Object.entries(QUESTION_SETUP_LIMITS)) {
+    const value = setup[field as keyof typeof QUESTION_SETUP_LIMITS];
+    const isWhole = field !== 'roundTripMs';
+    if (typeof value !== 'number' || !(value >= min && value <= max) || (isWhole && !Number.isInteger(value)))
+      throw new QuestionError(
+        `${name} must be ${isWhole ? 'a whole number ' : ''}from ${min} to ${formatExactNumber(max)}${isWhole ? '' : ' ms'}.`,
+      );
+  }
+  const { nodes, reason } = getNodeRequirement(question);
+  if (getSmallestSize(question) < nodes) throw new QuestionError(`${reason} Enter at least ${nodes} nodes.`);
+}
+
+function validateNamedValues(question: Question): void {
+  const offered = listNamedValues(question)?.map(({ id }) => id);
+  if (offered === undefined) return;
+  const ids = splitIds(question.values);
+  if (ids.length === 0) throw new QuestionError('Choose at least one value to compare.');
+  const other = ids.find((id) => !offered.includes(id));
+  if (other !== undefined)
+    throw new QuestionError(`"${other}" does not fit this question. Choose from ${offered.join(', ')}.`);
+}
+
+/** After a slow leader is replaced, the cluster is fast again, so the largest fault would look the most harmless. */
+function validateLeaderStays(question: Question): void {
+  const { profile } = question.setup;
+  const { min } = QUESTION_PROFILES[profile].timeoutMs;
+  const canDepose = listCases(question).some(
+    ({ who, event }) =>
+      (event === 'delayed' || (event === 'slowDisk' && who === 'leader' && profile === 'etcd')) &&
+      readSizes(question, event).some(({ from }) => from >= min),
+  );
+  if (canDepose)
+    throw new QuestionError(
+      `From the election timeout of ${formatExactNumber(min)} ms, this fault can replace the leader, and the ${QUESTION_MEASURES[question.measure]} would be that of the next one. Enter less, or measure leader changes.`,
+    );
+}
