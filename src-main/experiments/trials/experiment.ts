@@ -9,6 +9,7 @@ import type { ScenarioEngine } from '../../scenarios/evaluate-scenario.ts';
 import { getResourceFolder, listResourceNames } from '../../runtime/resources.ts';
 import { findEngineObstacle } from '../../scenarios/planning/engine-obstacle.ts';
 import type { ScheduleVersion } from '../../simulation/schedule/schedule.ts';
+import { nameParameter } from '../model/grid-point-names.ts';
 import { getMinSampleSize } from '../statistics/quantiles.ts';
 import { readSystem } from '../../scenarios/system-setup.ts';
 import { GROUPS_NEED_SIMULATION } from '../../scenarios/language/groups.ts';
@@ -50,6 +51,7 @@ export function createExperimentSchema(
   return experimentFieldsSchema.transform((fields, context): Experiment => {
     const points = buildGridPoints(fields, folder, overridden, context);
     if (overridden.trials !== true) checkQuantiles(fields, context);
+    checkNames(fields, context);
     return createExperimentFromGrid(fields, points);
   });
 }
@@ -143,6 +145,29 @@ export function getMinTrialCount({ trials, quantiles }: Pick<Experiment, 'trials
 /** True if the quantiles are the default ones. The results then leave out those that need more trials. */
 export function hasDefaultQuantiles({ quantiles }: Pick<Experiment, 'quantiles'>): boolean {
   return quantiles.join() === DEFAULT_QUANTILES.join();
+}
+
+function checkNames({ names, grid = {}, measures }: ExperimentFields, context: z.RefinementCtx): void {
+  const parameters = Object.keys(grid);
+  const known: string[] = [...parameters, ...measures];
+  for (const [id, name] of Object.entries(names)) {
+    const path = ['names', id];
+    if (!known.includes(id))
+      context.addIssue({
+        code: 'custom',
+        path,
+        message: `"${id}" is no parameter or measure of this file; use one of ${known.join(', ')}`,
+      });
+    else if (
+      parameters.includes(id) &&
+      parameters.some((other) => other !== id && nameParameter(other, names) === name)
+    )
+      context.addIssue({
+        code: 'custom',
+        path,
+        message: `another parameter is also called "${name}"; choose different names`,
+      });
+  }
 }
 
 function checkQuantiles(fields: ExperimentFields, context: z.RefinementCtx): void {

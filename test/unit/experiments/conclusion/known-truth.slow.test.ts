@@ -5,13 +5,21 @@ import path from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { runCliWith } from '../../../cluster/harness/run-cli.ts';
 
-async function runSweep({ measures, values, steps, trials = 6 }) {
+async function runSweep({
+  measures,
+  values,
+  steps,
+  trials = 6,
+  nodes = 3,
+  names = '',
+  profile = 'raft-paper',
+}) {
   const cwd = mkdtempSync(path.join(tmpdir(), 'conclusion-'));
   onTestFinished(() => rmSync(cwd, { recursive: true }));
   writeFileSync(
     path.join(cwd, 'sweep.yaml'),
     `{ format: quorum-lab/experiment, version: 1, title: Sweep, trials: ${trials}, quantiles: [50], traces: none,
-       measures: [${measures}], grid: { x: [${values}] }, scenario: { cluster: { nodes: 3, profile: raft-paper },
+       measures: [${measures}], names: { ${names} }, grid: { x: [${values}] }, scenario: { cluster: { nodes: ${nodes}, profile: ${profile} },
        steps: [${steps}, { after: 500ms, end: run }] } }`,
   );
   const { stdout, stderr } = await runCliWith({ cwd }, 'experiment', 'sweep.yaml', '--out', 'out');
@@ -23,7 +31,7 @@ describe('an experiment', () => {
     const steps =
       '{ workload: { clients: 1 } }, { pause: all, for: 2s }, { after: 2500ms, delay: { on: all, by: <x> } }';
     expect(await runSweep({ measures: 'throughput', values: '0, 1ms', steps })).toMatch(
-      /^In the simulation, the median write throughput was .* high(er)? with x = 0 /,
+      /^In the simulation, the median write throughput was [\d.]+ per second with x = 0, .* high(er)? /,
     );
   });
 
@@ -34,6 +42,71 @@ describe('an experiment', () => {
       steps: '{ after: 100ms, kill: <x> }',
     });
     expect(output).toContain('With x = all, 6 of 6 trials ended during an outage');
+  });
+
+  it.each(['unavailable, throughput', 'throughput', 'writeLatency'])(
+    'reports a lost quorum as an outage, and not as a load, if it measures %s',
+    async (measures) => {
+      const steps = '{ workload: { perSecond: 100 } }, { after: 200ms, kill: 2 followers }, { wait: 2s }';
+      const output = await runSweep({ measures, nodes: '<x>', values: '3, 4, 5', steps });
+      expect(output).toContain(
+        'With x = 3 and 4, 12 of 12 trials ended during an outage, because too few nodes were left to form a quorum.',
+      );
+      expect(output).not.toMatch(/sustained|overloaded|workload\.clients/);
+    },
+  );
+
+  it('does not blame the quorum for an overload or for a failover in progress', async () => {
+    const slow =
+      '{ delay: { on: all, by: 20ms } }, { workload: { perSecond: <x>, clients: 1 } }, { wait: 2s }';
+    const overloaded = await runSweep({ measures: 'writeLatency', values: '100', steps: slow });
+    expect(overloaded).toContain('was not sustained');
+    expect(overloaded).not.toContain('outage');
+    const steps = '{ wait: 100ms }, { kill: <x> }, { end: run }';
+    expect(await runSweep({ measures: 'unavailable', values: 'leader', steps })).not.toContain('quorum.');
+  });
+
+  it('names the threshold in the words of its file, and has a column for each measure', async () => {
+    const output = await runSweep({
+      measures: 'leaderChanges, unavailable',
+      names: 'x: pause length, unavailable: downtime',
+      values: '10ms, 20ms, 400ms',
+      steps: '{ after: 100ms, pause: leader, for: <x> }',
+    });
+    expect(output).toMatch(
+      /^No trial had a leader change up to a pause length of 20 ms, but 6 of 6 did at 400 ms\./,
+    );
+    expect(output).toMatch(
+      /pause length +trials with a leader change +median +95% interval +downtime \(ms\)/,
+    );
+  });
+
+  it('refuses a name for something that it lacks', async () => {
+    expect(
+      await runSweep({ measures: 'unavailable', names: 'y: size', values: '1s', steps: '{ wait: <x> }' }),
+    ).toContain('"y" is no parameter or measure of this file; use one of x, unavailable');
+  });
+
+  it('finds the same election time if a fixed end cuts some trials short', async () => {
+    const steps = '{ parallel: [[{ after: 50ms to 1s, kill: leader }], [{ after: <x>, end: run }]] }';
+    const output = await runSweep({ measures: 'election', values: '1s, 3s', steps, trials: 200 });
+    const [cut, whole] = [...output.matchAll(/ [13]s +(\d+) +\d+ to/g)].map(([, median]) => Number(median));
+    expect(output).toMatch(/^No difference was found.* With x = 1 s, \d\d of 200 trials timed out/);
+    expect(cut / whole).toBeCloseTo(1, 1);
+  });
+
+  it('asks for a longer trial if only a few trials near the limit fall behind', async () => {
+    const steps = `{ delay: { on: all, by: { exponential: { mean: 10ms } } } },
+      { after: 500ms, workload: { perSecond: <x>, clients: 2 } }, { wait: 3500ms }`;
+    const output = await runSweep({
+      measures: 'writeLatency',
+      values: '180',
+      steps,
+      trials: 12,
+      profile: 'etcd',
+    });
+    expect(output).toMatch(/\b[1-5] of 12 trials ended with a queue of operations, and only a longer trial/);
+    expect(output).not.toContain('not sustained');
   });
 
   it('does not favour a row whose slowest trials were dropped', async () => {

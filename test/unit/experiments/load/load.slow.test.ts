@@ -89,7 +89,7 @@ describe('a sweep of the distance', () => {
     const figure = createPath('.svg');
     const { text, rows } = await runExperiment(sweep({ clients: 8 }), '--figure', figure);
     expect(text).toMatch(
-      /^The load of 50 writes per second was not sustained with rtt = 100ms and rtt = 150ms\./,
+      /^The load of 50 writes per second was not sustained with rtt = 100 ms and 150 ms\./,
     );
     expect(text).toContain('Set workload.clients to 32.');
     expect(text).toContain('ranged from 40.7 ms with rtt = 20ms to 101 ms with rtt = 50ms');
