@@ -63,7 +63,7 @@ export const SIMULATION_LIMITS: Readonly<Record<SimulationLimitId, SimulationLim
   },
   'log-store': {
     subject: 'the log store of a new Consul server',
-    text: 'The consul profile syncs twice per append, as upgraded servers do. For a new server, set the option "syncsPerAppend: 1".',
+    text: 'The profile syncs twice per append, as upgraded Consul servers do. For a new server, set the option "syncsPerAppend: 1".',
     checkedOn: null,
     profiles: ['consul'],
   },
