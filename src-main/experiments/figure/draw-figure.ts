@@ -250,7 +250,10 @@ function chooseAxes(figure: Figure): { xAxis: Axis; yAxis: Axis } {
   const { kind, series, categories = [] } = figure;
   const all = series.flatMap(({ points, published = [] }) => [...points, ...published]);
   const xs = [...all.map(({ x }) => x), ...series.flatMap(({ reached }) => reached ?? [])];
-  const ys = all.flatMap(({ y, low = y, high = y, atLeast = y }) => [atLeast, low, high]);
+  // The interval of an unknown value is not drawn, so it must not stretch the axis.
+  const ys = all.flatMap(({ y, low = y, high = y, atLeast = y }) =>
+    Number.isFinite(y) ? [y, low, high] : atLeast,
+  );
   switch (kind) {
     case 'parameter':
       return chooseParameterAxes(figure, xs, ys);

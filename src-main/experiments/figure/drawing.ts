@@ -63,11 +63,11 @@ export function measureFigureText(text: string, size: number): number {
   return (width * size) / 1_000;
 }
 
-/** Breaks text into lines of at most `width`, between words if possible. Empty text has no lines. */
+/** Breaks text into lines of at most `width`, between words if possible, but not within `50 ms`. Empty text has no lines. */
 export function wrapText(text: string, size: number, width: number): string[] {
   const lines: string[] = [];
   const fits = (line: string): boolean => measureFigureText(line, size) <= width;
-  for (const word of text.match(/\S+/g) ?? []) {
+  for (const word of text.match(/\d\S* ms(?!\S)|\S+/g) ?? []) {
     const joined = `${lines.at(-1)} ${word}`;
     if (lines.length > 0 && fits(joined)) {
       lines[lines.length - 1] = joined;

@@ -251,6 +251,15 @@ describe('the choice of a figure', () => {
     expect(renderFigureCsv(figure)).toMatch(/^paxos,3,(,999)?,*\r$/m);
   });
 
+  it('does not stretch the axis to the interval of a value that is only a lower bound', () => {
+    const points = [
+      { x: 3, y: 40 },
+      { x: 5, y: Infinity, atLeast: 60, low: 900, high: Infinity },
+    ];
+    const figure = { ...plot({ measureScale: 'linear' }), series: [{ name: '', points }] };
+    expect(drawFigure(figure, ONE_COLUMN).texts.map(({ text }) => text)).toContain('60');
+  });
+
   it('is ignored where it does not fit the results', () => {
     expect(plot({ statistic: 'p99', x: 'loss' })).toEqual(plot({}));
     expect(chooseFigureKind(sourceOf([[{}, [1]]], { chart: 'parameter' }))).toBe('cdf');
