@@ -57,6 +57,14 @@ const title = computed(() => {
 });
 /** True if the form no longer asks the question that the open results answer. */
 const isOutdated = computed(() => results.outcome !== null && results.outcome.text !== form.file?.text);
+/** True if the form already says how many trials ran, and that they were simulated. */
+const isDescribedByForm = computed(
+  () =>
+    isAnswer.value &&
+    !isOutdated.value &&
+    summary.value?.engine === 'simulation' &&
+    summary.value.state === 'complete',
+);
 const source = computed(() => {
   if (summary.value === undefined) return '';
   const { systems, engine } = summary.value;
@@ -143,8 +151,10 @@ onUnmounted(dispose);
           {{ title }}
         </h1>
         <template v-if="experiments.openId !== null">
-          <span class="text-t2">{{ source }}</span>
-          <ExperimentProgress :id="experiments.openId" />
+          <template v-if="!isDescribedByForm">
+            <span class="text-t2">{{ source }}</span>
+            <ExperimentProgress :id="experiments.openId" />
+          </template>
           <EditExperiment v-if="!isAnswer" :id="experiments.openId" />
         </template>
         <template v-else-if="hasForm && running">

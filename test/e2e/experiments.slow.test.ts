@@ -10,8 +10,8 @@ import { expectAccessible } from './harness/accessible.ts';
 import { inAnyWindow, inWindow } from './harness/every-window.ts';
 import { saveDownload } from './harness/downloads.ts';
 import { exportFigure } from './harness/figures.ts';
-import { expectControls } from './harness/controls.ts';
-import { goToReadyMade } from './harness/navigation.ts';
+import { expectControls, expectWords } from './harness/controls.ts';
+import { goTo, goToReadyMade } from './harness/navigation.ts';
 import { checkAllSizes } from './harness/pictures.ts';
 
 const WAIT_MS = 40_000;
@@ -186,6 +186,27 @@ inAnyWindow('a custom experiment file', (open, kind) => {
     await page.getByRole('button', { name: 'Back', exact: true }).click();
     await page.getByRole('button', { name: 'Earlier results' }).click();
     await page.getByRole('region', { name: 'Results' }).getByText('My own study').waitFor();
+  });
+});
+
+inAnyWindow('the default answer', (open) => {
+  it('has few words and controls, and a readable chart in a small window', async () => {
+    const window = await open({ size: { width: 1440, height: 900 } });
+    const { page } = window;
+    await goTo(page, 'Experiments');
+    await page.getByText('The answer and its chart will appear here.').waitFor();
+    await page.getByRole('form', { name: 'Ask a question' }).getByRole('button', { name: 'Run' }).click();
+    await page
+      .getByRole('button', { name: 'Run on real processes', disabled: false })
+      .waitFor({ timeout: WAIT_MS });
+    await expectControls(page, 20);
+    await expectWords(page, 140);
+
+    await window.resize(1024, 700);
+    const chart = page.getByRole('img', { name: /^Trials with a leader change against/ });
+    await expect.poll(() => chart.getByText(/^\d+ of \d+$/).count()).toBe(4);
+    const findY = async (text: string) => (await chart.getByText(text, { exact: true }).boundingBox()).y;
+    await expect.poll(async () => (await findY('0%')) - (await findY('100%'))).toBeGreaterThanOrEqual(250);
   });
 });
 

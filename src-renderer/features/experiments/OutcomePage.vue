@@ -87,7 +87,7 @@ async function showTrial(point: number, value: number): Promise<void> {
     <p v-if="repeats" class="mt-2 text-t2">{{ repeats }}</p>
     <ResultChart
       class="mt-1.5"
-      :class="isAnswer ? 'h-[clamp(22rem,100vh-24rem,30rem)]' : 'h-[clamp(24rem,100vh-19rem,36rem)]'"
+      :class="isAnswer ? 'h-[clamp(22.25rem,100vh-24rem,30rem)]' : 'h-[clamp(24rem,100vh-19rem,36rem)]'"
       :results="store.outcome"
       :as-table="asTable"
       @choose="showTrial"

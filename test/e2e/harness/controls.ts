@@ -1,4 +1,4 @@
-/** Lists the controls that a user sees. */
+/** Counts the controls and the words that a user sees. */
 import type { Page } from 'playwright';
 import { expect } from 'vitest';
 import { waitForIdle } from './idle.ts';
@@ -36,4 +36,34 @@ export async function expectControls(page: Page, most: number): Promise<void> {
       { message: `more than ${most} controls are visible` },
     )
     .toEqual([]);
+}
+
+/** Asserts that the window shows at most `most` words, with numbers and the values of fields. A failure lists them. */
+export async function expectWords(page: Page, most: number): Promise<void> {
+  await waitForIdle(page);
+  await expect
+    .poll(
+      async () => {
+        const words = await listVisibleWords(page);
+        return words.length > most ? `${words.length}: ${words.join(' ')}` : '';
+      },
+      { message: `more than ${most} words are visible` },
+    )
+    .toBe('');
+}
+
+/** Leaves out announcements, which are only for screen readers or disappear after a moment. */
+function listVisibleWords(page: Page): Promise<string[]> {
+  return page
+    .locator('#app *:not(option, [role=status], [role=status] *, .sr-only)')
+    .evaluateAll((elements) =>
+      elements
+        .filter((element) => element.checkVisibility({ visibilityProperty: true }))
+        .flatMap((element) => {
+          if (element instanceof HTMLSelectElement) return element.selectedOptions[0]?.text ?? '';
+          if (element instanceof HTMLInputElement) return element.value;
+          return [...element.childNodes].flatMap((node) => (node instanceof Text ? node.data : []));
+        })
+        .flatMap((text) => text.split(/\s+/).filter((word) => /\w/.test(word))),
+    );
 }

@@ -53,11 +53,11 @@ const isYLog = computed({
 </script>
 
 <template>
-  <div class="flex min-h-7 flex-wrap items-center gap-x-6 gap-y-2 text-t2">
+  <div class="flex min-h-7 flex-wrap items-center gap-x-4 gap-y-2 text-t2">
     <select
       v-if="measures.length > 1"
       v-model="chart.measure"
-      class="field max-w-64 truncate"
+      class="field max-w-56 truncate"
       aria-label="Metric"
     >
       <option v-for="one in measures" :key="one.id" :value="one.id">{{ one.title }}</option>
@@ -109,7 +109,7 @@ const isYLog = computed({
         <input v-model="chart.showsPublished" type="checkbox" /> Published curves
       </label>
     </template>
-    <CommandButton command="experiments.table" hide-key class="button-bare text-t2">
+    <CommandButton command="experiments.table" hide-key class="shrink-0">
       {{ asTable ? 'Show as charts' : 'Show as tables' }}
     </CommandButton>
     <p v-if="chart.error" class="wrap-anywhere">{{ chart.error }}</p>
