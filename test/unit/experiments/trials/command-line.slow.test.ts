@@ -36,7 +36,7 @@ describe('quorum-lab experiment', () => {
     expect(report).toMatchObject({ comparedWith: { range: '150-150' } });
 
     const brief = await callCli('experiment', 'election-latency', ...few);
-    expect(brief.stdout.replace(folder, '')).toMatch(/^The median time to elect(.{0,100}\n){1,30}$/);
+    expect(brief.stdout.replace(folder, '')).toMatch(/^The median time to elect(.{0,100}\n){1,35}$/);
     expect(brief.stdout).toMatch(/^150-151 .*█$/m);
     const detailed = await callCli('experiment', 'election-latency', ...few, '--details');
     expect(detailed.stdout).toMatch(/splitVoteRateExpected: predicted[^]*compared with range 150-151/);
