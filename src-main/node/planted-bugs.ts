@@ -25,3 +25,6 @@ export const PLANTED_BUGS: readonly PlantedBug[] = [
   ...new Set((Object.keys(PROTOCOLS) as ProtocolId[]).flatMap(listPlantedBugs)),
   ...QUIESCENCE_BUGS,
 ];
+
+/** The valid values of a scenario's field `bug`, and of the flag that overrides it. */
+export const BUG_CHOICES: readonly (PlantedBug | 'none')[] = [...PLANTED_BUGS, 'none'];

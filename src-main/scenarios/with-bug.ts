@@ -1,9 +1,6 @@
 /** Replaces or removes the planted bug of a scenario. */
-import { PLANTED_BUGS, type PlantedBug } from '../node/planted-bugs.ts';
+import type { PlantedBug } from '../node/planted-bugs.ts';
 import type { Scenario } from './scenario.ts';
-
-/** The valid values of a scenario's field `bug`, and of the flag that overrides it. */
-export const BUG_CHOICES: readonly (PlantedBug | 'none')[] = [...PLANTED_BUGS, 'none'];
 
 /**
  * Returns the scenario with a different planted bug. With `none`, the expected findings are replaced by

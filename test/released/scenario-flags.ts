@@ -13,7 +13,7 @@ import {
   type BuiltInScenario,
 } from '../../src-main/scenarios/scenario.ts';
 import { FileError } from '../../src-main/scenarios/text-file.ts';
-import { BUG_CHOICES } from '../../src-main/scenarios/with-bug.ts';
+import { BUG_CHOICES } from '../../src-main/node/planted-bugs.ts';
 
 export interface ScenarioList {
   /** Each is `what-if`, or a flag of `run` with its value. */

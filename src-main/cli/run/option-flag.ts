@@ -9,8 +9,7 @@ import {
 } from '../../consensus/protocols.ts';
 import { findOptionsProblem, applyOptionOverrides } from '../../scenarios/options.ts';
 import { OPTION_NAMES, optionsSchema, type OptionOverrides } from '../../scenarios/options-schema.ts';
-import { BUG_CHOICES } from '../../scenarios/with-bug.ts';
-import type { PlantedBug } from '../../node/planted-bugs.ts';
+import { BUG_CHOICES, type PlantedBug } from '../../node/planted-bugs.ts';
 import { UsageError } from '../output.ts';
 import { suggestOrList, suggestName } from '../../text/nearest-name.ts';
 import { ENGINES, type ScenarioEngine } from '../../scenarios/evaluate-scenario.ts';

@@ -7,7 +7,7 @@ import {
 } from '../../../../src-main/cli/run/option-flag.ts';
 import { RAFT_DEFAULTS } from '../../../../src-main/consensus/raft/options.ts';
 import { PROTOCOLS } from '../../../../src-main/consensus/protocols.ts';
-import { BUG_CHOICES } from '../../../../src-main/scenarios/with-bug.ts';
+import { BUG_CHOICES } from '../../../../src-main/node/planted-bugs.ts';
 import { findOptionsProblem, applyOptionOverrides } from '../../../../src-main/scenarios/options.ts';
 import { optionsSchema } from '../../../../src-main/scenarios/options-schema.ts';
 import { listProfiles, readProfile, resolveProfileOptions } from '../../../../src-main/scenarios/profile.ts';
