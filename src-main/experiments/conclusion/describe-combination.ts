@@ -14,8 +14,8 @@ export function describeCombination(
   sweeps: readonly Sweep[],
   words: MeasureWording,
 ): string | undefined {
-  const { event } = words;
-  const isCounted = event !== undefined && rows.some(({ median }) => median === 0);
+  const event = words.findCountedEvent(rows);
+  const isCounted = event !== undefined;
   const worst = isCounted ? rows.filter(({ affected }) => affected > 0) : listWorstRows(rows, words);
   const others = rows.filter((row) => !worst.includes(row));
   const shared = findSharedLabels(worst);

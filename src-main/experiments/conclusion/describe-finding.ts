@@ -44,9 +44,10 @@ export function describeFinding(
   if (thresholds.length > 0) return { sentences: attribute(thresholds), tail: '', isEffect: true };
   const differ = sweeps.some(({ effect }) => effect !== null);
   const effects = describeEffects(sweeps, words, isPartial, limits);
+  const event = words.findCountedEvent(known);
   // Without a difference, `effects` can only name a limit that may hide one.
-  if (words.event && known.some(({ median }) => median === 0) && (differ || effects.length === 0)) {
-    const counts = describeCounts(known, words, words.event, { differ, isComplete });
+  if (event && (differ || effects.length === 0)) {
+    const counts = describeCounts(known, words, event, { differ, isComplete });
     return { sentences: attribute(counts), tail: '', isEffect: differ };
   }
   const isEffect = effects.length > 0;
@@ -68,7 +69,7 @@ function describeCounts(
   { differ, isComplete }: { differ: boolean; isComplete: boolean },
 ): string[] {
   const counts = beginWith(isComplete ? '' : 'so far', describeEventRows(rows, words, event, differ));
-  const mayMislead = isComplete && !differ && rows.length > 1 && rows.some(({ affected }) => affected > 0);
+  const mayMislead = isComplete && !differ && new Set(rows.map(({ affected }) => affected)).size > 1;
   return mayMislead
     ? [counts, 'Chance alone can explain the differences between the configurations.']
     : [counts];
@@ -82,7 +83,8 @@ function describeMedians(
 ): string {
   const rising = rows.toSorted((one, other) => one.median - other.median);
   const [low, high] = [rising[0], rising.at(-1)];
-  const subject = `${isComplete ? 'The' : 'So far, the'} median ${words.noun}`;
+  const statistic = rows.length > 0 && rows.every(({ trials }) => trials === 1) ? '' : 'median ';
+  const subject = `${isComplete ? 'The' : 'So far, the'} ${statistic}${words.noun}`;
   if (low === undefined || high === undefined) return `${subject} is unknown.`;
   const quote = (row: KnownRow): string => `${words.format(row.median)} ${describeCondition(row)}`.trim();
   if (low === high) return `${subject} was ${quote(low)}.`;

@@ -44,8 +44,8 @@ function describeSeries(sweep: Sweep, step: Step | undefined, words: MeasureWord
     return event && step.level[0]?.affected === 0
       ? describeEventStep(step, parameter, words, event)
       : describeMedianStep(step, parameter, words);
-  if (event && rows.some(({ median }) => median === 0))
-    return [describeEventRows(rows, words, event, effect !== null, parameter)];
+  const counted = words.findCountedEvent(rows);
+  if (counted) return [describeEventRows(rows, words, counted, effect !== null, parameter)];
   if (effect && isNotable(effect)) return [`the ${describeEffect({ ...sweep, effect }, words)}`];
   return [`the median ${words.noun} was ${words.formatRange(rows.map(({ median }) => median))}`];
 }
@@ -69,7 +69,7 @@ function describeEventStep(
   const telling = [first, ...later].filter(({ median }) => words.isTelling(median));
   return [
     `no trial had ${event.noun} ${describeLevel(step, parameter)}, but ${count(first)} did ${place(first)}`,
-    ...(counts.length > 0 ? [`So did ${formatList(counts)}.`] : []),
+    ...(counts.length > 0 ? [beginWith('', `${event.happened} in ${formatList(counts)}`)] : []),
     ...(telling.length > 0 ? [`The median ${words.noun} was ${quoteEnds(telling, parameter, words)}.`] : []),
   ];
 }

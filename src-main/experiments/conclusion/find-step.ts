@@ -34,8 +34,7 @@ export function findStep({ rows, effect }: Sweep, words: MeasureWording): Step |
   };
   if (words.event && (first.affected === 0) !== (last.affected === 0))
     return divide(first.affected === 0, (ordered) => ordered.findIndex(({ affected }) => affected > 0));
-  // A median of 0 would hide the trials in which the event happened.
-  if (words.event && rows.some(({ median }) => median === 0)) return undefined;
+  if (words.findCountedEvent(rows)) return undefined;
   const isFirstBetter = first.median < last.median !== words.isHigherBetter;
   const countLevel = (ordered: readonly KnownRow[]): number =>
     ordered.findIndex((_, at) => at >= 2 && isStepAt(ordered, at));

@@ -33,6 +33,13 @@ export class MeasureWording {
     this.#unit = unit === 'count' ? '' : unit;
   }
 
+  /** Returns the event if it is better told by counting trials, because these medians would hide how often it happened. */
+  findCountedEvent(rows: readonly { readonly median: number }[]): TrialEvent | undefined {
+    const isHidden =
+      rows.some(({ median }) => median === 0) || !rows.some(({ median }) => this.isTelling(median));
+    return isHidden && rows.length > 0 ? this.event : undefined;
+  }
+
   /** True if the median of an event says more than the number of trials in which it happened. */
   isTelling(median: number): boolean {
     return median > (this.#unit === '' ? 1 : 0);

@@ -181,7 +181,7 @@ describe('a claim', () => {
     [
       'measures: [election, mess',
       'measures: [staleness, mess',
-      /cannot produce the measure staleness: the workload has no reads/,
+      /cannot produce the measure staleness: there are no client operations/,
     ],
     ['trials: 4', 'trials: 0', /at least 1/],
   ])('is rejected if "%s" is replaced with "%s"', (right, wrong, message) => {

@@ -118,13 +118,14 @@ describe('the conclusion', () => {
   it.each([
     [
       { '50ms': 0, '100ms': 4, '200ms': 29, '400ms': 30, '800ms': 30 },
-      'No trial had a leader change at a pause of 50 ms, but 4 of 30 did at 100 ms. So did 29 of 30 at 200 ms and 30 of 30 at 400 ms.',
+      'No trial had a leader change at a pause of 50 ms, but 4 of 30 did at 100 ms. The leader changed in 29 of 30 at 200 ms and 30 of 30 at 400 ms.',
     ],
     [{ '10ms': 0, '20ms': 0 }, 'None of 60 trials had a leader change.'],
     [
       { '10ms': 0, '20ms': 1 },
       'The leader changed in 1 of 30 trials with a pause of 20 ms, but in none with a pause of 10 ms. Chance alone can explain the differences between the configurations.',
     ],
+    [{ '10ms': 24 }, 'The leader changed in 24 of 30 trials.'],
     [{ '10ms': 4 }, 'The leader changed in 4 of 30 trials.'],
   ])('counts the trials with a leader change in %o', (counts, text) => {
     const rows = Object.entries(counts).map(([pause, count]) => [
