@@ -63,7 +63,10 @@ function pick<T>(offered: readonly T[], ...wanted: (T | undefined)[]): T {
 }
 
 function getDefaultValues(clause: Clause, values = ''): string {
-  if (clause.parameter === 'size') return getEventSize(clause.measure, clause.event)?.values ?? '';
+  if (clause.parameter === 'size') {
+    const isUsual = clause.event === MEASURE_DEFAULTS[clause.measure].event;
+    return (isUsual && values) || (getEventSize(clause.measure, clause.event)?.values ?? '');
+  }
   if (clause.parameter === 'nodes') {
     const { nodes } = getNodeRequirement({ ...clause, values });
     const sizes = parseValues('nodes', values).map(({ from }) => from);

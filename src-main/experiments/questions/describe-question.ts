@@ -3,19 +3,21 @@ import { formatExactNumber } from '../../text/amounts.ts';
 import { capitalize, formatList, pluralize, spellCount } from '../../text/words.ts';
 import { formatValue, isQuantity, parseValues, type QuantityName, type TypedValue } from './parse-values.ts';
 import { getEventSize, listCases, readSizes } from './question-cases.ts';
-import { formatClause, QUESTION_WHO } from './question-events.ts';
+import { formatClause, formatEvent, QUESTION_WHO } from './question-events.ts';
 import {
   getQuestionVerb,
   isAboutSpeed,
   QUESTION_MEASURES,
   QUESTION_PARAMETERS,
   QUESTION_PROFILES,
+  QUESTION_SERIES,
   splitIds,
   varies,
   type Question,
   type QuestionParameter,
 } from './question.ts';
 
+const TITLE_CHARS_MAX = 120;
 /** As in "a cluster of 3 nodes", if that is not the name of the parameter. */
 const ITEMS: Readonly<Partial<Record<QuestionParameter, string>>> = {
   nodes: 'cluster',
@@ -28,16 +30,19 @@ export function getParameterNoun({ measure, parameter, event }: Question): strin
   return (parameter === 'size' && getEventSize(measure, event)?.noun) || QUESTION_PARAMETERS[parameter];
 }
 
+/** The second parameter is left out if the title would be too long for a file. */
 export function formatQuestion(question: Question): string {
-  const { measure, parameter, series, who, event } = question;
-  const parameters =
-    getParameterNoun(question) + (series === null ? '' : ` and ${QUESTION_PARAMETERS[series]}`);
-  const start = `${getQuestionVerb(measure)} ${QUESTION_MEASURES[measure]} vary with`;
-  if (parameter === 'event')
-    return `${start} ${parameters.replace('the event', `what happens to ${QUESTION_WHO[who].text}`)}?`;
-  if (parameter === 'who')
-    return `${start} ${parameters.replace('the affected nodes', formatClause('all', event).replace('all', 'which'))}?`;
-  return `${start} ${parameters}${event === 'nothing' ? '' : ` when ${formatClause(who, event)}`}?`;
+  const { measure, series } = question;
+  const start = `${getQuestionVerb(measure)} ${QUESTION_MEASURES[measure]} vary with ${formatVaried(question)}`;
+  const whole = series === null ? `${start}?` : `${start}, for ${QUESTION_SERIES[series].text}?`;
+  return whole.length <= TITLE_CHARS_MAX ? whole : `${start}?`;
+}
+
+function formatVaried(question: Question): string {
+  const { parameter, who, event } = question;
+  if (parameter === 'event') return `what happens to ${QUESTION_WHO[who].text}`;
+  if (parameter === 'who') return `which nodes ${formatEvent('all', event)}`;
+  return getParameterNoun(question) + (event === 'nothing' ? '' : ` when ${formatClause(who, event)}`);
 }
 
 /** Throws `QuestionError` if a value is invalid. */

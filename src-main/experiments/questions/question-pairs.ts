@@ -19,7 +19,7 @@ export interface QuestionDefaults {
 }
 
 export interface QuestionPair extends Partial<Omit<QuestionDefaults, 'setup'>> {
-  /** Absent for the size of a fault, whose values belong to the event. */
+  /** For the size of a fault, they replace the event's own values, but only for the default event. */
   readonly values?: string;
   readonly conditions?: readonly PairCondition[];
   readonly setup?: Partial<QuestionSetup>;
@@ -116,7 +116,7 @@ export const QUESTION_PAIRS: Readonly<
   },
   lostWrites: {
     event: { values: 'nothing, powerLoss, lyingDisks' },
-    who: { values: `${SOME_NODES}, all` },
+    who: { values: 'nobody, leader, followers, all' },
     nodes: { values: '1, 3, 5' },
     protocol: PROTOCOLS,
   },
@@ -124,7 +124,7 @@ export const QUESTION_PAIRS: Readonly<
     reads: { values: 'read-index, lease, stale' },
     who: { values: 'nobody, leader, follower' },
     event: { values: 'nothing, cutOff, delayed' },
-    size: {},
+    size: { values: '100, 400, 1000 ms' },
   },
 };
 
@@ -144,7 +144,7 @@ export const MEASURE_DEFAULTS: Readonly<Record<QuestionMeasure, QuestionDefaults
   writeLatency: OF_CLIENTS,
   readLatency: OF_CLIENTS,
   throughput: OF_CLIENTS,
-  lostWrites: { who: 'all', event: 'lyingDisks', setup: { ...OF_FAULTS, nodes: 3 } },
+  lostWrites: { who: 'all', event: 'lyingDisks', setup: { ...OF_FAULTS, nodes: 3, trials: 10 } },
   staleness: { who: 'leader', event: 'cutOff', setup: { ...OF_FAULTS, nodes: 3, trials: 10 } },
 };
 
