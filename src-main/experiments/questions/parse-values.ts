@@ -1,6 +1,6 @@
 /** Reads a typed list of values. A list that can be read in two ways is refused. */
 import { appendUnit, formatExactNumber } from '../../text/amounts.ts';
-import { QuestionError } from './question.ts';
+import { QuestionError } from './question-error.ts';
 
 interface Quantity {
   /** The factor of each unit, in lower case. A list without any unit has the first. */

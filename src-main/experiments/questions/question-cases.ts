@@ -12,11 +12,11 @@ import {
   isAboutSpeed,
   isFailoverTime,
   QUESTION_SERIES,
-  QuestionError,
   splitIds,
   type Question,
   type QuestionMeasure,
 } from './question.ts';
+import { QuestionError } from './question-error.ts';
 
 export type QuestionCase = Pick<Question, 'who' | 'event'>;
 type Clause = Pick<Question, 'measure' | 'parameter' | 'values' | 'who' | 'event'>;

@@ -77,9 +77,6 @@ export interface Question {
   readonly setup: QuestionSetup;
 }
 
-/** A question that cannot be asked. The message says what to change. */
-export class QuestionError extends Error {}
-
 export function varies({ parameter, series }: Question, name: QuestionParameter): boolean {
   return parameter === name || series === name;
 }

@@ -3,14 +3,8 @@ import { formatExactNumber } from '../../text/amounts.ts';
 import { TRIALS_MAX } from '../model/results.ts';
 import { getNodeRequirement, getSmallestSize, listCases, readSizes } from './question-cases.ts';
 import { listNamedValues } from './question-options.ts';
-import {
-  isAboutSpeed,
-  QUESTION_MEASURES,
-  QUESTION_PROFILES,
-  QuestionError,
-  splitIds,
-  type Question,
-} from './question.ts';
+import { isAboutSpeed, QUESTION_MEASURES, QUESTION_PROFILES, splitIds, type Question } from './question.ts';
+import { QuestionError } from './question-error.ts';
 
 export const QUESTION_SETUP_LIMITS = {
   nodes: { name: 'The number of nodes', min: 1, max: 9 },
