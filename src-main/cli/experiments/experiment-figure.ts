@@ -16,11 +16,11 @@ import {
   chooseXAxis,
   listGridParameters,
 } from '../../experiments/figure/grid-parameters.ts';
+import { chooseStatistic } from '../../experiments/model/choose-statistic.ts';
 import {
   AXIS_SCALES,
   changeFigureChoice,
   chooseMeasure,
-  chooseStatistic,
   EXPERIMENT_FIGURE_KINDS,
   listFigureStatistics,
   LOG_SCALE_REFUSAL,

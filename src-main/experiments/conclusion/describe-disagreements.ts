@@ -35,6 +35,8 @@ const QUOTED_PERCENTILES = [90, 99];
 const RATIO_MIN = 1.2;
 /** A change dwarfs that of the median if its ratio is at least this many times as large. */
 const DWARFING_FACTOR = 1.5;
+/** Medians that differ by more than this factor leave nothing for the tail to add. */
+const DWARFED_RATIO_MAX = 5;
 const DEPOSED_SHARE_MIN = 0.1;
 
 /** Describes the slowest trials, if they reverse or dwarf the result of the medians. */
@@ -54,6 +56,7 @@ export function describeTail(sweeps: readonly Sweep[], words: MeasureWording): s
   if (kind === 'tendency') return '';
   const reversed = quoteLongerTail(low, high, words, LEVELS.withEffect, RATIO_MIN);
   if (reversed !== undefined) return `The slowest trials show the opposite: ${reversed}.`;
+  if (high.median > DWARFED_RATIO_MAX * low.median) return '';
   const dwarfing = quoteLongerTail(
     high,
     low,

@@ -44,11 +44,11 @@ export function describeEffects(
     const largest = [...notable, ...affected].find((sweep) => sweep.parameter === parameter);
     const limit = findLimit(parameter);
     if (own.every(({ trialsNeeded }) => trialsNeeded))
-      return `Too few trials ran to find an effect of ${parameter}.`;
+      return `Too few trials ran to find an effect of ${toNoun(parameter)}.`;
     if (limit && !(largest && isNotable(largest.effect)))
       return describeHiddenEffect(own, words, limit, at === 0);
     if (largest === undefined)
-      return `No effect of ${parameter} on the median was found${isPartial ? ' where it is known' : ''}.`;
+      return `No effect of ${toNoun(parameter)} on the median was found${isPartial ? ' where it is known' : ''}.`;
     const fixed = describeCondition({ labels: largest.fixed }, 'for');
     const subject = at === 0 ? `median ${words.noun}` : 'median';
     const others = own.filter((sweep) => sweep !== largest);
@@ -73,15 +73,15 @@ function describeHiddenEffect(
   { id }: AppliedLimit,
   withMedians: boolean,
 ): string {
-  const parameter = sweeps[0]?.parameter;
+  const parameter = sweeps[0]?.parameter ?? '';
   const { subject, isOfLab } = SIMULATION_LIMITS[id];
   const model = isOfLab ? 'lab' : 'simulation';
   const medians = sweeps.map(({ rows }) => rows.map(({ median }) => median));
   const quoted = withMedians ? ` (median ${words.formatRange(medians.flat())})` : '';
   if (medians.every((some) => new Set(some).size === 1))
-    return `The ${model} leaves out ${subject}, so it cannot tell how the ${words.noun} depends on ${parameter}${quoted}.`;
+    return `The ${model} leaves out ${subject}, so it cannot tell how the ${words.noun} depends on ${toNoun(parameter)}${quoted}.`;
   const size = sweeps.some(({ effect }) => effect !== null) ? 'little' : 'no clear';
-  return `The ${model} leaves out ${subject}, and shows ${size} effect of ${parameter} on the ${words.noun}${quoted}${sweeps.some(({ isPartial }) => isPartial) ? ' where its median is known' : ''}.`;
+  return `The ${model} leaves out ${subject}, and shows ${size} effect of ${toNoun(parameter)} on the ${words.noun}${quoted}${sweeps.some(({ isPartial }) => isPartial) ? ' where its median is known' : ''}.`;
 }
 
 function describeSmallEffect(
@@ -94,7 +94,7 @@ function describeSmallEffect(
     words.format(low.median) === words.format(high.median)
       ? `about ${words.format(low.median)}`
       : `${quote(low)}, and ${quote(high)}`;
-  return `${subject} hardly changed with ${parameter}: it was ${medians}`;
+  return `${subject} hardly changed with ${toNoun(parameter)}: it was ${medians}`;
 }
 
 /** Returns a number that orders effects by the ratio of their medians. */
@@ -215,4 +215,10 @@ function describeOtherSweeps(
 
 function placeRow(row: Row, parameter: string): string {
   return describeCondition(selectLabel(row, parameter));
+}
+
+/** The parameters of a question's "when" clause are no nouns. */
+function toNoun(parameter: string): string {
+  if (parameter === 'who') return 'the affected nodes';
+  return parameter === 'event' ? 'the event' : parameter;
 }

@@ -44,7 +44,7 @@ export function describeFinding(
   if (thresholds.length > 0) return { sentences: attribute(thresholds), tail: '', isEffect: true };
   const differ = sweeps.some(({ effect }) => effect !== null);
   const effects = describeEffects(sweeps, words, isPartial, limits);
-  const event = words.findCountedEvent(known);
+  const event = differ && differInSize(known, words) ? undefined : words.findCountedEvent(known);
   // Without a difference, `effects` can only name a limit that may hide one.
   if (event && (differ || effects.length === 0)) {
     const counts = describeCounts(known, words, event, { differ, isComplete });
@@ -53,6 +53,16 @@ export function describeFinding(
   const isEffect = effects.length > 0;
   const medians = isEffect ? effects : [describeMedians(known, words, sweeps, { isComplete, isPartial })];
   return { sentences: attribute(medians), tail: describeTail(sweeps, words), isEffect };
+}
+
+/** True if an event happened in every trial of many rows, and in no other trial. Then only its size is worth listing. */
+function differInSize(rows: readonly KnownRow[], words: MeasureWording): boolean {
+  const hit = rows.filter(({ affected }) => affected > 0);
+  return (
+    !words.event?.isAlwaysCounted &&
+    hit.length > 2 &&
+    hit.every(({ affected, trials, median }) => affected === trials && words.isTelling(median))
+  );
 }
 
 /** Marks a finding as one about the model, unless it already begins with a reservation. */

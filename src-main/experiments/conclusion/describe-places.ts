@@ -8,6 +8,9 @@ type Labelled = Pick<Row, 'labels'>;
 /** A longer list of rows is replaced by their number. */
 export const PLACES_MAX = 3;
 
+/** The words that a list need not repeat: `with a load of 120 and 150`, `when the leader is killed or is paused`. */
+const SHARED_START = /^(?:with (?:an? .* of |\S+ = |the [^"]* (?="))?|when \S+ \S+ (?=\S))/;
+
 /** Names a few rows as a condition, such as `with 3 nodes and 4 nodes`. More are counted, and named by what they share. */
 export function describePlaces(rows: readonly Labelled[], conjunction: 'and' | 'or' = 'and'): string {
   if (rows.length > PLACES_MAX) {
@@ -15,12 +18,15 @@ export function describePlaces(rows: readonly Labelled[], conjunction: 'and' | '
     return `with ${rows.length} configurations${shared && ` of ${shared}`}`;
   }
   const conditions = rows.map((row) => describeCondition(row));
-  if (conditions.some((one) => one.includes(', '))) return conditions.join(`, ${conjunction} `);
-  // The rows share their first words: `with a load of 120, 150 and 165`.
-  const start = /^with (?:an? .* of |\S+ = )?/.exec(conditions[0] ?? '')?.[0] ?? '';
-  const isShared = conditions.every((one) => one.startsWith(start) && !one.includes(' when '));
-  const names = conditions.map((one, at) => (isShared && at > 0 ? one.slice(start.length) : one));
-  return formatList(names, conjunction);
+  const isOfEvents = conditions.some((one) => one.includes('when '));
+  // "And" would suggest that the events happen together.
+  const link = isOfEvents ? 'or' : conjunction;
+  if (rows.some(({ labels }) => Object.keys(labels).length > 1)) return conditions.join(`, ${link} `);
+  const starts = conditions.map((one) => SHARED_START.exec(one)?.[0] ?? '');
+  return formatList(
+    conditions.map((one, at) => (starts[at] === starts[at - 1] ? one.slice(starts[at]?.length) : one)),
+    link,
+  );
 }
 
 export function findSharedLabels(rows: readonly Labelled[]): Labelled {

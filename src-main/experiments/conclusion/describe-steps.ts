@@ -59,19 +59,26 @@ function describeEventStep(
   const [first, ...later] = step.beyond.filter(({ affected }) => affected > 0);
   if (first === undefined) return [];
   const place = (row: KnownRow): string => describeValue(row, parameter, 'again');
-  const count = (row: KnownRow): string =>
-    `${formatInteger(row.affected)} of ${formatInteger(countValues(row))}`;
-  // After the last row in which some trial was spared, one more row says it all.
-  const quoted = later.slice(0, later.findLastIndex((row) => row.affected < countValues(row)) + 2);
-  const counts = (
-    quoted.length > PLACES_MAX ? quoted.toSpliced(PLACES_MAX - 1, quoted.length - PLACES_MAX) : quoted
-  ).map((row) => `${count(row)} ${place(row)}`);
+  const isSame = later.length < PLACES_MAX && later.every((row) => formatCount(row) === formatCount(first));
+  const others = isSame ? later.map(place) : listCounts(later, parameter, step.isRising);
   const telling = [first, ...later].filter(({ median }) => words.isTelling(median));
   return [
-    `no trial had ${event.noun} ${describeLevel(step, parameter)}, but ${count(first)} did ${place(first)}`,
-    ...(counts.length > 0 ? [beginWith('', `${event.happened} in ${formatList(counts)}`)] : []),
+    `no trial had ${event.noun} ${describeLevel(step, parameter)}, but ${formatCount(first)} did ${place(first)}${isSame && later.length > 0 ? `, and as many ${formatList(others)}` : ''}`,
+    ...(isSame ? [] : [beginWith('', `${event.happened} in ${formatList(others)}`)]),
     ...(telling.length > 0 ? [`The median ${words.noun} was ${quoteEnds(telling, parameter, words)}.`] : []),
   ];
+}
+
+/** Counts the affected trials of the nearest rows, and of the first row from which every trial was affected. */
+function listCounts(rows: readonly KnownRow[], parameter: string, isRising: boolean): string[] {
+  const quoted = rows.slice(0, rows.findLastIndex((row) => row.affected < countValues(row)) + 2);
+  const counts = quoted.map((row) => `${formatCount(row)} ${describeValue(row, parameter, 'again')}`);
+  const last = `${counts.pop()}${quoted.length < rows.length ? (isRising ? ' or more' : ' or less') : ''}`;
+  return [...counts.slice(0, PLACES_MAX - 1), last];
+}
+
+function formatCount(row: KnownRow): string {
+  return `${formatInteger(row.affected)} of ${formatInteger(countValues(row))}`;
 }
 
 function describeMedianStep(step: Step, parameter: string, words: MeasureWording): string[] {
@@ -108,6 +115,8 @@ function describeLevel({ level, isRising }: Step, parameter: string): string {
 
 function quoteEnds(rows: readonly KnownRow[], parameter: string, words: MeasureWording): string {
   const ends = [...new Set([...rows.slice(0, 1), ...rows.slice(-1)])];
+  const medians = new Set(rows.map(({ median }) => words.format(median)));
+  if (rows.length > 1 && medians.size === 1) return `then ${[...medians].join()}`;
   return formatList(
     ends.map((row) => `${words.format(row.median)} ${describeValue(row, parameter, 'again')}`),
   );

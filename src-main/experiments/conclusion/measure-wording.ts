@@ -37,7 +37,7 @@ export class MeasureWording {
   findCountedEvent(rows: readonly { readonly median: number }[]): TrialEvent | undefined {
     const isHidden =
       rows.some(({ median }) => median === 0) || !rows.some(({ median }) => this.isTelling(median));
-    return isHidden && rows.length > 0 ? this.event : undefined;
+    return (isHidden || this.event?.isAlwaysCounted) && rows.length > 0 ? this.event : undefined;
   }
 
   /** True if the median of an event says more than the number of trials in which it happened. */

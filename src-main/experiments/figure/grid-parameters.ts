@@ -1,12 +1,11 @@
 /** Reads the parameters of a grid as x axes, and chooses the chart for a grid. */
 import { parseDuration } from '../../text/parse-duration.ts';
+import { chooseStatistic, type FigureSubject } from '../model/choose-statistic.ts';
 import {
-  chooseStatistic,
   SHARE_STATISTIC,
   THROUGHPUT_AXIS,
   type ExperimentFigureKind,
   type FigureChoice,
-  type FigureSubject,
 } from '../model/figure-choice.ts';
 import type { GridPointResults } from '../model/results.ts';
 

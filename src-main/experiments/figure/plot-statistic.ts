@@ -1,6 +1,7 @@
 /** Plots a statistic of a measure against a parameter, or against the throughput that the parameter led to. */
 import { formatExactNumber, formatReachedRate } from '../../text/amounts.ts';
-import { chooseStatistic, SHARE_STATISTIC, THROUGHPUT_AXIS } from '../model/figure-choice.ts';
+import { chooseStatistic } from '../model/choose-statistic.ts';
+import { SHARE_STATISTIC, THROUGHPUT_AXIS } from '../model/figure-choice.ts';
 import { describeGridPoint, nameParameter, renameLabels } from '../model/grid-point-names.ts';
 import type { GridPointResults } from '../model/results.ts';
 import { TRIAL_EVENTS } from '../model/trial-events.ts';

@@ -1,5 +1,4 @@
 /** How the user wants the results of an experiment to be drawn. */
-import type { ExperimentResults, GridPointResults } from './results.ts';
 import { TRIAL_EVENTS } from './trial-events.ts';
 
 export const EXPERIMENT_FIGURE_KINDS = ['parameter', 'cdf', 'boxes'] as const;
@@ -30,14 +29,6 @@ export interface FigureChoice {
   readonly measureScale?: AxisScale | undefined;
 }
 
-/** The data that a choice applies to. */
-export interface FigureSubject {
-  readonly results: Pick<ExperimentResults, 'measures' | 'quantiles'>;
-  readonly points: readonly Pick<GridPointResults, 'labels' | 'figures'>[];
-  readonly measure: string;
-  readonly choice: FigureChoice;
-}
-
 /** @param quantiles The quantiles that the results report, in percent. */
 export function listFigureStatistics(quantiles: readonly number[], measure: string): string[] {
   const others = quantiles.filter((percent) => percent !== 50).map((percent) => `p${percent}`);
@@ -50,24 +41,6 @@ export function chooseMeasure(
   { measure }: FigureChoice = {},
 ): string {
   return (measures.find(({ id }) => id === measure) ?? measures[0])?.id ?? '';
-}
-
-/** Returns the chosen statistic, or the default if the measure does not have it. */
-export function chooseStatistic(subject: FigureSubject): string {
-  const { results, measure, choice } = subject;
-  const chosen = listFigureStatistics(results.quantiles, measure).find((one) => one === choice.statistic);
-  // A share has no logarithmic scale, so a choice of one refers to the median.
-  return chosen ?? (choice.measureScale !== 'log' && prefersShare(subject) ? SHARE_STATISTIC : 'median');
-}
-
-/** True if a median of 0 would hide an event, or if a single row only has to say how often the event happened. */
-function prefersShare({ results, points, measure }: FigureSubject): boolean {
-  if (!TRIAL_EVENTS.has(measure)) return false;
-  const isCount = results.measures.find(({ id }) => id === measure)?.unit === 'count';
-  const rows = points.flatMap(({ figures }) => figures[measure] ?? []);
-  const atZero = rows.filter(({ median }) => median === 0);
-  if (points.length === 1) return isCount || atZero.length > 0;
-  return atZero.length > 0 && (isCount ? rows : atZero).some(({ affected = 0 }) => affected > 0);
 }
 
 /** Applies a change. A scale that was chosen for one parameter does not carry over to another. */

@@ -10,10 +10,10 @@ import {
 } from '../../../src-main/experiments/figure/axis.ts';
 import { buildFigure } from '../../../src-main/experiments/figure/experiment-figure.ts';
 import { chooseFigureKind } from '../../../src-main/experiments/figure/grid-parameters.ts';
-import {
-  chooseStatistic,
-  type ExperimentFigureKind,
-  type FigureChoice,
+import { chooseStatistic } from '../../../src-main/experiments/model/choose-statistic.ts';
+import type {
+  ExperimentFigureKind,
+  FigureChoice,
 } from '../../../src-main/experiments/model/figure-choice.ts';
 import { renderFigureCsv } from '../../../src-main/experiments/figure/figure.ts';
 import { MEASURES_BY_ID } from '../../../src-main/experiments/measures/measures.ts';
@@ -319,7 +319,7 @@ describe('the share of trials with an event', () => {
     ['share', [0, 30], CHANGES],
     ['share', [0], CHANGES],
     ['median', [0, 0], CHANGES],
-    ['median', [20, 30], CHANGES],
+    ['share', [20, 30], CHANGES],
     ['median', [0, 30], { ...CHANGES, measureScale: 'log' }],
     ['mean', [0, 30], { ...CHANGES, statistic: 'mean' }],
     ['share', [4, 30], { measure: 'unavailable' }],

@@ -44,7 +44,7 @@ const PLANTERS = {
     return {
       rows: ordered.map((x, at) => toRow(x, readings[at])),
       measure: isCounted ? COUNTED : {},
-      values: new RegExp(`of ${ordered[first - 1]} ms( or more)?, but .* at ${ordered[first]} ms\\.`),
+      values: new RegExp(`of ${ordered[first - 1]} ms( or more)?, but [^,]*? at ${ordered[first]} ms[.,]`),
     };
   },
   slope({ xs, between, pick, drawTimes }) {
