@@ -56,7 +56,7 @@ function describeEventStep(
   words: MeasureWording,
   event: TrialEvent,
 ): string[] {
-  const [first, ...later] = step.beyond.filter(({ affected }) => affected > 0);
+  const [first, ...later] = step.beyond;
   if (first === undefined) return [];
   const place = (row: KnownRow): string => describeValue(row, parameter, 'again');
   const isSame = later.length < PLACES_MAX && later.every((row) => formatCount(row) === formatCount(first));

@@ -1,4 +1,5 @@
 /** Names grid points in charts and sentences. */
+import { formatExactNumber } from '../../text/amounts.ts';
 import type { ExperimentResults, GridPointResults, ParameterValue } from './results.ts';
 
 type Labelled = Pick<GridPointResults, 'labels'>;
@@ -42,7 +43,10 @@ const PROTOCOL_TITLES: ReadonlyMap<string, string> = new Map([
 /** Formats the value of a parameter for a sentence: `50 ms`, `150–300 ms`, `Raft`. */
 export function formatParameterValue(parameter: string, value: ParameterValue): string {
   const name = parameter.endsWith('timeout') ? 'range' : parameter;
-  const title = formatGridPointTitle({ labels: { [name]: value } }).replace(/^([\d.]+)(ms|s)$/, '$1 $2');
+  const title = formatGridPointTitle({ labels: { [name]: value } }).replace(
+    /^(\d+(?:\.\d+)?)(ms|s)$/,
+    (_, amount: string, unit: string) => `${formatExactNumber(Number(amount))} ${unit}`,
+  );
   return (parameter === 'protocol' && PROTOCOL_TITLES.get(title)) || title;
 }
 

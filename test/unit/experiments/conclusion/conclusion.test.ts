@@ -120,6 +120,10 @@ describe('the conclusion', () => {
       { '50ms': 0, '100ms': 4, '200ms': 29, '400ms': 30, '800ms': 30 },
       'No trial had a leader change at a pause of 50 ms, but 4 of 30 did at 100 ms. The leader changed in 29 of 30 at 200 ms and 30 of 30 at 400 ms or more.',
     ],
+    [
+      { '50ms': 0, '100ms': 4, '200ms': 30, '400ms': 0, '1000ms': 30 },
+      'No trial had a leader change at a pause of 50 ms, but 4 of 30 did at 100 ms. The leader changed in 30 of 30 at 200 ms, 0 of 30 at 400 ms and 30 of 30 at 1,000 ms.',
+    ],
     [{ '10ms': 0, '20ms': 0 }, 'None of 60 trials had a leader change.'],
     [
       { '10ms': 0, '20ms': 1 },

@@ -92,7 +92,7 @@ describe('a sweep of the distance', () => {
       /^The load of 50 writes per second was not sustained with rtt = 100 ms and 150 ms\./,
     );
     expect(text).toContain('Set workload.clients to 32.');
-    expect(text).toContain('ranged from 40.7 ms with rtt = 20ms to 101 ms with rtt = 50ms');
+    expect(text).toContain('ranged from 40.7 ms with rtt = 20 ms to 101 ms with rtt = 50 ms');
     expect(text).toMatch(/100ms 39 of 50 overloaded .* 150ms 26 of 50 overloaded/);
     expect(rows.map(({ p50 }) => p50 === null)).toEqual([false, false, true, true]);
     expect(rows[3].latencyParts.answerMs).toBeCloseTo(301, -1);

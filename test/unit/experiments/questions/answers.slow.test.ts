@@ -91,7 +91,9 @@ describe('a simulated answer', () => {
       trials: 8,
       measures: ['commitLatency', 'commitLatencyP99'],
     });
-    expect(conclusion[1]).toMatch(/^The tail .* p99 write latency was \d+ times as long with 20% loss/);
+    expect(conclusion[1]).toMatch(
+      /^The tail .* p99 write latency was [\d.]+ ms with 20% loss, \d+ times as long/,
+    );
     expect(limits).toEqual([]);
   });
 });
