@@ -14,14 +14,21 @@ export function checkLogs(selection: Selection): void {
     if (problem !== undefined) throw new PasteError(row.number, problem);
   }
   for (const { number, text } of selection.skipped) {
-    const name = NUMBERED_NAME.exec(text.trim())?.[0] ?? /^\s*(\p{L}\d+)\b/u.exec(text)?.[1];
-    const series = name ? selection.logs.filter((row) => isSameSeries(row.name, name)) : [];
+    const name = readLeadingName(text);
+    const series = name
+      ? selection.logs.filter((row) => isSameSeries(readLeadingName(row.name) ?? row.name, name))
+      : [];
     if (name && series.length > 0 && !series.some((row) => row.name.startsWith(name)))
       throw new PasteError(
         number,
         `“${name}” has no log. Write its terms, or “${name}: []” if its log is empty.`,
       );
   }
+}
+
+/** Returns the `S3` of "S3 has crashed". */
+function readLeadingName(text: string): string | undefined {
+  return NUMBERED_NAME.exec(text.trim())?.[0] ?? /^\s*(\p{L}\d+)\b/u.exec(text)?.[1];
 }
 
 function findLogProblem(row: Row, selection: Selection): string | undefined {

@@ -108,6 +108,8 @@ function findProblem(words: readonly string[]): string | undefined {
   if (wrong === undefined) return undefined;
   const quoted = `“${shortenMiddle(wrong, WORD_CHARS_MAX)}”`;
   if (NO_ENTRY.test(wrong)) return 'an entry is missing before a later one, but a Raft log has no gaps.';
+  if (/^\p{L}\d*:$/u.test(wrong))
+    return `${quoted} seems to start another log. Put each log on its own line.`;
   if (!/^\d+$/.test(wrong)) return `${quoted} is not a term. ${ONLY_TERMS}`;
   if (Number(wrong) === 0) return 'the first term is 1, so no entry has term 0.';
   return `term ${quoted} is above the limit of ${GIVEN_TERM_MAX}. If these are several terms, put spaces between them.`;

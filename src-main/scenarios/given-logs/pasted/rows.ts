@@ -20,6 +20,9 @@ const SEPARATORS = /[\s,;|()[\]{}<>"'“”、]+/;
 const COMMENT = /(?:(?:^|\s)(?:#(?!\d)|\/\/|%|(?:<-+|←|--) (?=[\d ]*\p{L}{3}))).*/u;
 const BRACKETED_REMARK = /(?<=[\d\]][\s|,;]*)[([]\p{L}(?!\d)[^()[\]]*[)\]][\s|,;]*$/u;
 
+/** The name before the variables in a line of debug output, as in `node=1 term=3 log=[1 3]`. */
+const DEBUG_NAME = /^\s*(?!term|commit)(\p{L}+[= ]?\d+),?\s+(?=\w+=)(?=.*\blog=\[)/iu;
+
 /** The ways in which a name ends, in the order in which they are tried. */
 const CELL_NAME = /^[\s|]*(\p{L}[^\d\t|:=[]*(?:\d+[^\d\t|:=[]*)?)(?:: *)?[\t|]/u;
 const COLON_NAME = /^(?![\s|([]*\d+[\s,|]+[^\s:=])((?:[^:=[]|(?<=\p{L})\[[^\]]*\])*?)(?::=?|=>?)/u;
@@ -84,8 +87,10 @@ function readRow(text: string, comment: string): Omit<Row, keyof Line> {
 }
 
 function splitName(text: string): { label: string; hasColon: boolean; rest: string } {
-  const [ended, label = ''] = CELL_NAME.exec(text) ?? COLON_NAME.exec(text) ?? ARROW_NAME.exec(text) ?? [];
-  if (ended !== undefined) return { label, hasColon: true, rest: text.slice(ended.length) };
+  const [ended, label = ''] =
+    DEBUG_NAME.exec(text) ?? CELL_NAME.exec(text) ?? COLON_NAME.exec(text) ?? ARROW_NAME.exec(text) ?? [];
+  if (ended !== undefined)
+    return { label: label.replace('=', ' '), hasColon: true, rest: text.slice(ended.length) };
   // The number in "Server 1 has" must not end the name.
   const joined = text.trimStart().replace(NUMBERED_NAME, (name) => name.replace(' ', '_'));
   const { length } = (LIST_NUMBER.exec(joined) ?? WORDS.exec(joined))?.[0] ?? '';
@@ -94,10 +99,10 @@ function splitName(text: string): { label: string; hasColon: boolean; rest: stri
 
 function cleanName(label: string): string {
   const name = label
-    .replaceAll(/[|{}"“”]|(?<!\p{L})'|'(?!s\b)/gu, '')
+    .replaceAll(/[|{}"“”]|(?<![\p{L}\d])'|'(?!s\b)/gu, '')
     .replaceAll(/\s+/g, ' ')
     .replace(/^[ ,]*(?:(?:the )?log (?:of|on|at) )?/i, '')
-    .replace(/(?:['’]s|[ .](?:is|has|holds|contains|the|an|a(?= .)|log|entries|terms))*[ .]*$/i, '')
+    .replace(/(?:['’]s|[ .](?:is|has|holds|contains|the|an|a(?= .)|log|entries|with|terms))*[ .]*$/i, '')
     .replace(/^[([]?(\d+)[)\]]?$/, 'Node $1')
     .replace(/^([^(]*)\)$/, '($1)');
   return NO_ENTRY.test(name) ? '' : name;

@@ -158,6 +158,19 @@ it('keeps names, and reads empty logs', () => {
   expect(read(' \n')).toEqual({ logs: [], names: [], firstIndex: 1, account: '' });
 });
 
+it('reads the names in sentences and in debug output', () => {
+  expect(
+    read("S1's log contains entries with terms 1, 1, and 2.\nS2's log is 1 3.\nS3's log is empty."),
+  ).toMatchObject({
+    logs: [[1, 1, 2], [1, 3], []],
+    names: ['S1', 'S2', 'S3'],
+  });
+  expect(read('node=1 currentTerm=3 log=[1 3]\nnode=2 currentTerm=3 log=[1]')).toMatchObject({
+    logs: [[1, 3], [1]],
+    names: ['node 1', 'node 2'],
+  });
+});
+
 it('gives each name of a shared line its own log', () => {
   expect(read('S1 and S2: 1 2\nS3-S5: 1')).toMatchObject({
     logs: [[1, 2], [1, 2], [1], [1], [1]],
@@ -216,6 +229,8 @@ it.each([
   ['S1: 1 1 2\n3 3\nS2: 1', 'Line 2: this line has no name'],
   ['S1: 1 1\nS2: 1\nS1: 1 1 2\nS2: 1 1', 'Line 3: “S1” appears a second time.'],
   ['S1: 1 1\nS2: 1\nS3 has crashed', 'Line 3: “S3” has no log.'],
+  ['S1 now stores 1 1\nS2 now stores 1 2\nS3 stores nothing', 'Line 3: “S3” has no log.'],
+  ['A: 1 1 2, B: 1 3', 'Line 1: “B:” seems to start another log.'],
   ['Marks out of 1,50\nS1: 1 1\nS2: 1', 'Line 1: it is not clear whether “Marks out of” is a node.'],
   ['S1: 1 4\nS2: 1\nWho can win?\na) 1, 2\nb) 2', 'Line 4: it is not clear whether “(a)” is a node.'],
   ['Leader: 2\nS1: 1 5\nS2: 1 5 8', 'Line 1: it is not clear whether “Leader” is a node.'],
