@@ -25,8 +25,7 @@ const ONE_GROUP_DEFINITIONS = {
     'the number of elections after the first, including a transfer and the re-election of the same node in a higher term. 0 is a result, but a trial with a failed step has none. `leaderChangeRate` is the fraction of trials with at least one',
   commitLatency:
     "the median time from when a write was due until its reply, within one trial: any wait for a free client, plus the cluster's answer",
-  commitLatencyP99:
-    'the 99th percentile of the time from when a write was due until its reply. A trial without stale reads counts its other reads, which miss only an entry that was committed before they were sent',
+  commitLatencyP99: 'the 99th percentile of the time from when a write was due until its reply',
   writeLatency:
     'another name for `commitLatency`. With many groups, it is the median time from sending a write until its acknowledgement, over all ranges and the whole trial',
   writeLatencyP99: 'the 99th percentile of the times that `writeLatency` uses',
@@ -66,7 +65,7 @@ const ONE_GROUP_DEFINITIONS = {
   catchUp:
     'the time until all running servers have applied every entry that was committed when the last fault ended or the last server restarted',
   staleness:
-    'how outdated the stalest read was: the time from the commit of the first entry that it missed until its reply',
+    'how outdated the stalest read was: the time from the commit of the first entry that it missed until its reply. A trial without stale reads counts its other reads, which miss only an entry that was committed before they were sent',
   syncsPerDecision: 'the number of fsyncs on all servers',
   logSyncsPerDecision:
     'the number of fsyncs that changed a log; those that stored only a vote or a promise are excluded',
