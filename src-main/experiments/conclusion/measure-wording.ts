@@ -33,7 +33,7 @@ export class MeasureWording {
     this.#unit = unit === 'count' ? '' : unit;
   }
 
-  /** Returns the event if it is better told by counting trials, because these medians would hide how often it happened. */
+  /** Returns the event if its trials should be counted, because these medians would hide how often it happened. */
   findCountedEvent(rows: readonly { readonly median: number }[]): TrialEvent | undefined {
     const isHidden =
       rows.some(({ median }) => median === 0) || !rows.some(({ median }) => this.isTelling(median));
