@@ -56,7 +56,8 @@ export function summarizeQuestion(question: Question): string {
   }
   for (const event of new Set(listCases(question).map((one) => one.event))) {
     const size = getEventSize(measure, event);
-    if (size) sentences.push(describeValues(size.item, size.quantity, readSizes(question, event)));
+    if (size)
+      sentences.push(describeValues(size.item, size.quantity, readSizes(question, event), size.scope));
   }
   const hasOneRow = question.series === null && countValues(question) === 1;
   const trials = `${pluralize(setup.trials, 'simulated trial')}${hasOneRow ? '' : ' each'}.`;
@@ -70,13 +71,18 @@ function countValues(question: Question): number {
 }
 
 /** Returns `Pauses of 50 ms and 100 ms.` A unit that is a word is written once. */
-function describeValues(item: string, quantity: QuantityName, values: readonly TypedValue[]): string {
+function describeValues(
+  item: string,
+  quantity: QuantityName,
+  values: readonly TypedValue[],
+  scope?: string,
+): string {
   const hasLongUnit = quantity === 'nodes' || quantity === 'load' || quantity === 'bytes';
   const texts = values.map((value, at) =>
     hasLongUnit && at < values.length - 1 ? formatExactNumber(value.from) : formatValue(quantity, value),
   );
   const subject = values.length > 1 ? `${item}s` : `${/^[aeiou]/.test(item) ? 'an' : 'a'} ${item}`;
-  return `${capitalize(subject)} of ${formatList(texts)}.`;
+  return `${capitalize(subject)} of ${formatList(texts)}${scope ? ` ${scope}` : ''}.`;
 }
 
 /** Names the size of the cluster, and the setting that matters most for the measure. */

@@ -218,7 +218,10 @@ function planWatch(question: Question, event: EventPlan): Part {
   const watch = event.isFlapping
     ? [`{ after: ${CALM}, parallel: [${list}, [{ wait: ${seconds}s }]] }`, 'end: run']
     : [...listEventSteps(event), `{ after: ${seconds}s, end: run }`];
-  return { yaml: [...yaml, ...watch], text: `The trial watches the cluster for ${seconds} s. ${text}` };
+  return {
+    yaml: [...yaml, ...watch],
+    text: `The trial ends ${seconds} s after ${steps === undefined ? 'the first election' : 'the event begins'}. ${text}`,
+  };
 }
 
 function planBackgroundLoad(question: Question, { needsWrites }: EventPlan): Part {

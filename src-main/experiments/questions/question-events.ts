@@ -14,6 +14,7 @@ export const QUESTION_WHO = {
   leader: { text: 'the leader', target: 'leader', isPlural: false, nodesMin: 1 },
   follower: { text: 'one follower', target: 'follower', isPlural: false, nodesMin: 2 },
   twoFollowers: { text: 'two followers', target: '2 followers', isPlural: true, nodesMin: 3 },
+  threeFollowers: { text: 'three followers', target: '3 followers', isPlural: true, nodesMin: 4 },
   followers: { text: 'all followers', target: 'followers', isPlural: true, nodesMin: 2 },
   all: { text: 'all nodes', target: 'all', isPlural: true, nodesMin: 1 },
 } as const satisfies Record<string, WhoDefinition>;
@@ -30,6 +31,8 @@ export interface EventSize {
   readonly item: string;
   /** The name of the size as a parameter. */
   readonly noun: string;
+  /** The words after the values, where they could be misunderstood. */
+  readonly scope?: string;
   readonly value: string;
   /** The default values of the size as a parameter. */
   readonly values: string;
@@ -61,8 +64,7 @@ const LENGTH = {
 const lasting =
   (fault: string): EventDefinition['toSteps'] =>
   (target, size) => [size === undefined ? `${fault}: ${target}` : `{ ${fault}: ${target}, for: ${size} }`];
-const selectLinks = (direction: string, target: string): string =>
-  target === 'all' ? target : `${direction} ${target}`;
+const selectLinks = (target: string): string => (target === 'all' ? target : `of ${target}`);
 
 const EVENTS = {
   nothing: { verbs: ['has no fault', 'have no fault'], toSteps: () => ['wait: 0ms'] },
@@ -97,11 +99,12 @@ const EVENTS = {
       preposition: 'by',
       item: 'delay',
       noun: 'delay',
+      scope: 'in each direction',
       value: '100 ms',
       values: '0, 50, 100, 200, 400 ms',
     },
-    toSteps: (target, size) => [`delay: { on: ${selectLinks('to', target)}, by: ${size} }`],
-    note: 'A delayed node receives every message from the other nodes that much later.',
+    toSteps: (target, size) => [`delay: { on: ${selectLinks(target)}, by: ${size} }`],
+    note: 'Messages between a delayed node and the other nodes take that much longer in each direction.',
     needsPeers: true,
     isOngoing: true,
   },
@@ -115,7 +118,7 @@ const EVENTS = {
       value: '10%',
       values: '0, 1, 5, 10, 20%',
     },
-    toSteps: (target, size) => [`loss: { on: ${selectLinks('of', target)}, share: ${size} }`],
+    toSteps: (target, size) => [`loss: { on: ${selectLinks(target)}, share: ${size} }`],
     note: 'Messages are lost in both directions.',
     needsPeers: true,
     isOngoing: true,

@@ -47,13 +47,13 @@ function validateNamedValues(question: Question): void {
 function validateLeaderStays(question: Question): void {
   const { profile } = question.setup;
   const { min } = QUESTION_PROFILES[profile].timeoutMs;
-  const canDepose = listCases(question).some(
-    ({ who, event }) =>
-      (event === 'delayed' || (event === 'slowDisk' && who === 'leader' && profile === 'etcd')) &&
-      readSizes(question, event).some(({ from }) => from >= min),
-  );
-  if (canDepose)
-    throw new QuestionError(
-      `From the election timeout of ${formatExactNumber(min)} ms, this fault can replace the leader, and the ${QUESTION_MEASURES[question.measure]} would be that of the next one. Enter less, or measure leader changes.`,
-    );
+  for (const { who, event } of listCases(question)) {
+    const canDepose = event === 'delayed' || (event === 'slowDisk' && who === 'leader' && profile === 'etcd');
+    // A heartbeat and its answer are both delayed.
+    const limitMs = event === 'delayed' ? min / 2 : min;
+    if (canDepose && readSizes(question, event).some(({ from }) => from >= limitMs))
+      throw new QuestionError(
+        `From ${formatExactNumber(limitMs)} ms, this fault can replace the leader, and the ${QUESTION_MEASURES[question.measure]} would be that of the next one. Enter less, or measure leader changes.`,
+      );
+  }
 }

@@ -54,7 +54,7 @@ describe('the form', () => {
       'throughput',
       'load',
       { values: '2k, 500', event: 'delayed', size: '0.2 s' },
-      'Loads of 500 and 2,000 per second. A delay of 200 ms. Three nodes with a round trip of 20 ms. 10 simulated trials each.',
+      'Loads of 500 and 2,000 per second. A delay of 200 ms in each direction. Three nodes with a round trip of 20 ms. 10 simulated trials each.',
     ],
   ])('repeats the values of %s by %s as they were read', (measure, parameter, choices, summary) => {
     expect(writeQuestionFile(createQuestion(measure, parameter, choices)).summary).toBe(summary);

@@ -62,7 +62,7 @@ describe('the median', () => {
       [
         [1.5, 2.5],
         [1.5, 2.5],
-        [101, 103],
+        [200, 203],
       ],
     ],
     [
@@ -113,12 +113,16 @@ describe('the number of trials with', () => {
 
 it('affects the nodes that the clause names', () => {
   const choices = { values: Object.keys(QUESTION_WHO).join(', '), event: 'delayed', setup: { nodes: 5 } };
-  const [usual, oneWay, bothWays] = [
+  const [usual, slow] = [
     [21, 22],
-    [121, 122],
     [221, 222],
   ];
-  return expectRows('median', 1, ['writeLatency', 'who', choices], [oneWay, usual, usual, oneWay, bothWays]);
+  return expectRows('median', 1, ['writeLatency', 'who', choices], [slow, usual, usual, slow, slow, slow]);
+});
+
+it('replaces a leader whose heartbeats are delayed beyond the election timeout', () => {
+  const choices = { who: 'leader', event: 'delayed', values: '10, 400 ms' };
+  return expectRows('affected', 3, ['leaderChanges', 'size', choices], [0, 3]);
 });
 
 describe('an event of the leader', () => {
@@ -128,7 +132,7 @@ describe('an event of the leader', () => {
     paused: ['unavailable', { size: '60 ms' }, [59, 61]],
     cutOff: ['leaderChanges', {}, 1],
     flapping: ['leaderChanges', {}, 3],
-    delayed: ['writeLatency', { size: '30 ms' }, [51, 52]],
+    delayed: ['writeLatency', { size: '30 ms' }, [81, 82]],
     lossy: ['leaderChanges', { size: '100%' }, 1],
     slowDisk: ['writeLatency', { size: '500 ms' }, [500, 530]],
     transfer: ['failover', {}, [20, 50]],
