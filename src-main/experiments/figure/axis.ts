@@ -88,7 +88,8 @@ function withZeroSlot(values: readonly number[], build: (positive: number[]) => 
 }
 
 export function chooseAxisFromZero(values: readonly number[]): Axis {
-  return chooseLinearAxis([0, ...values]);
+  const isAllZero = values.length > 0 && values.every((value) => value === 0);
+  return isAllZero ? createAxis(0, 1, [0, 1], false) : chooseLinearAxis([0, ...values]);
 }
 
 /** Returns a logarithmic axis with round ends. The values must be positive. */

@@ -4,10 +4,15 @@ import { pluralize } from '../../../src-main/explain/wording/format.ts';
 import type { ChartTable } from './chart-table.ts';
 import { formatCell } from './chart-table.ts';
 
-/** Shows a chart's data as a table of at most `ROWS_MAX` rows. The CSV export contains all rows. */
+/** Shows a chart's data as a table of at most `ROWS_MAX` rows, without empty columns. The CSV export contains everything. */
 const props = defineProps<{ label: string; table: ChartTable }>();
 const ROWS_MAX = 1_000;
 const rows = computed(() => props.table.rows.slice(0, ROWS_MAX));
+const columns = computed(() =>
+  props.table.columns
+    .map((column, at) => ({ ...column, at }))
+    .filter(({ at }) => rows.value.length === 0 || rows.value.some(({ cells }) => cells[at] !== null)),
+);
 </script>
 
 <template>
@@ -15,12 +20,7 @@ const rows = computed(() => props.table.rows.slice(0, ROWS_MAX));
     <table class="table-plain">
       <thead class="sticky top-0 bg-page">
         <tr>
-          <th
-            v-for="(column, at) in table.columns"
-            :key="column.name"
-            scope="col"
-            :class="at > 0 && 'text-right'"
-          >
+          <th v-for="column in columns" :key="column.name" scope="col" :class="column.at > 0 && 'text-right'">
             {{ column.heading ?? column.name }}
           </th>
         </tr>
@@ -28,20 +28,20 @@ const rows = computed(() => props.table.rows.slice(0, ROWS_MAX));
       <tbody>
         <tr v-for="(row, number) in rows" :key="number" class="hover:bg-s2">
           <td
-            v-for="(cell, at) in row.cells"
-            :key="at"
+            v-for="column in columns"
+            :key="column.at"
             class="mono whitespace-nowrap"
-            :class="at > 0 && 'text-right'"
+            :class="column.at > 0 && 'text-right'"
           >
             <button
-              v-if="at === 0 && row.go"
+              v-if="column.at === 0 && row.go"
               type="button"
               class="cursor-pointer text-accent hover:underline"
               @click="row.go()"
             >
-              {{ row.title ?? formatCell(cell, table.columns[at]) }}
+              {{ row.title ?? formatCell(row.cells[column.at] ?? null, column) }}
             </button>
-            <template v-else>{{ formatCell(cell, table.columns[at]) }}</template>
+            <template v-else>{{ formatCell(row.cells[column.at] ?? null, column) }}</template>
           </td>
         </tr>
       </tbody>
