@@ -2,7 +2,7 @@
 import { SIMULATION_LIMITS } from '../../trace/wording/simulation-limits.ts';
 import { findLimits, type LimitedPoint } from '../limits/find-limits.ts';
 import { planRealRun, type TimedPoint } from '../limits/plan-real-run.ts';
-import { readScenarioFacts } from '../limits/scenario-facts.ts';
+import { readScenarioFacts, type ScenarioFacts } from '../limits/scenario-facts.ts';
 import { FAILOVER_TIMES } from '../measures/elections.ts';
 import { renameLabels } from '../model/grid-point-names.ts';
 import type { RealRun } from '../model/real-run.ts';
@@ -75,6 +75,7 @@ export class ConclusionBuilder {
         engine,
         limits,
         shortestTimeout: FAILOVER_TIMES.has(measure.id) ? findShortestTimeout(points) : undefined,
+        placesLeader: points.every(({ facts }) => facts.steps.some(isTransferToNode)),
         others: others.map((other) => ({ measure: other, rows: this.listRows(other) })),
       }),
       clientNotes: writeClientNotes(rows, measure, engine),
@@ -82,6 +83,10 @@ export class ConclusionBuilder {
       realRun: engine === 'simulation' && isComplete ? planRealRun(real, limits) : null,
     };
   }
+}
+
+function isTransferToNode({ transfer }: ScenarioFacts['steps'][number]): boolean {
+  return typeof transfer === 'string' && /^n\d+$/.test(transfer);
 }
 
 function findShortestTimeout(points: readonly LimitedPoint[]): number | undefined {

@@ -116,8 +116,14 @@ export function describeOtherMeasures(
 ): string[] {
   const hasEffect = sweeps.some(({ effect }) => effect !== null);
   const level = (hasEffect ? LEVELS.withEffect : LEVELS.alone) / others.length;
+  // A threshold must not suggest that all is well below it.
+  const hasThreshold = hasEffect && new MeasureWording(primary.measure).event !== undefined;
+  const selectSpared = (rows: readonly Row[]): Row[] =>
+    rows.filter((_, at) => hasThreshold && primary.rows[at]?.affected === 0);
   const candidates = others.flatMap(({ measure, rows }) =>
-    findEffects(rows, level).map((sweep) => ({ ...sweep, measure })),
+    [rows, selectSpared(rows)]
+      .flatMap((some) => findEffects(some, level))
+      .map((sweep) => ({ ...sweep, measure })),
   );
   const sentences = new Map<string, string>();
   for (const sweep of sortBySize(candidates)) {
@@ -153,10 +159,12 @@ function compareWithPrimary(
     ? { kind: 'difference', low: high, high: low }
     : { kind: 'difference', low, high };
   const reversed: Effect = { ...alike, low: alike.high, high: alike.low };
-  // More of a count is not always worse, so only times and rates can contradict each other.
-  const isComparable = [measure, primary.measure].every(({ unit }) => unit === 'ms' || unit === 'per second');
-  if (isNotable(reversed) && exceeds(reversed.high, reversed.low))
+  // More of a count is not always worse, so only times can contradict each other.
+  const isComparable = [measure, primary.measure].every(({ unit }) => unit === 'ms');
+  if (isNotable(reversed) && exceeds(reversed.high, reversed.low)) {
+    if (isInverse) return 'Another measure changed too';
     return isComparable ? 'Another measure shows the opposite' : 'Another measure moved the other way';
+  }
   const [own, other] = [primary.measure, measure].map(({ id }) => LATENCY_MEASURES.get(id));
   const isTail = own !== undefined && other?.kind === own.kind && other.share > own.share;
   if (isTail && ratio >= (DWARFING_FACTOR * high.median) / low.median)

@@ -5,7 +5,7 @@ import type { AppliedLimit } from '../limits/find-limits.ts';
 import { describeCondition, describeGridPoint } from '../model/grid-point-names.ts';
 import { mean } from '../statistics/quantiles.ts';
 import { listHighestValues } from '../statistics/sample.ts';
-import { describePlaces, describeValue, PLACES_MAX, selectLabel } from './describe-places.ts';
+import { describePlaces, describeValue, listOnce, PLACES_MAX, selectLabel } from './describe-places.ts';
 import { exceeds, isNotable, NOTABLE_RATIO_MIN, type Effect, type Sweep } from './find-effects.ts';
 import type { MeasureWording } from './measure-wording.ts';
 import type { KnownRow, Row } from './rows.ts';
@@ -81,7 +81,8 @@ function describeHiddenEffect(
   if (medians.every((some) => new Set(some).size === 1))
     return `The ${model} leaves out ${subject}, so it cannot tell how the ${words.noun} depends on ${toNoun(parameter)}${quoted}.`;
   const size = sweeps.some(({ effect }) => effect !== null) ? 'little' : 'no clear';
-  return `The ${model} leaves out ${subject}, and shows ${size} effect of ${toNoun(parameter)} on the ${words.noun}${quoted}${sweeps.some(({ isPartial }) => isPartial) ? ' where its median is known' : ''}.`;
+  const where = sweeps.some(({ isPartial }) => isPartial) ? ' where its median is known' : '';
+  return `The ${model} shows ${size} effect of ${toNoun(parameter)} on the ${words.noun}${quoted}${where}, but it leaves out ${subject}.`;
 }
 
 function describeSmallEffect(
@@ -169,13 +170,8 @@ function describeExtremes(
   const [bestTies, worstTies] = words.isHigherBetter ? [highTies, lowTies] : [lowTies, highTies];
   const ties = worstTies.length === 0 && 2 * bestTies.length > between.length ? worstTies : bestTies;
   const { size, link } = words.compare(high.median, low.median);
-  const names =
-    ties.length > PLACES_MAX
-      ? `${ties.length} others`
-      : formatList(
-          ties.map((row) => describeGridPoint(selectLabel(row, parameter))),
-          'or',
-        );
+  const tiedNames = ties.map((row) => describeGridPoint(selectLabel(row, parameter)));
+  const names = ties.length > PLACES_MAX ? `${ties.length} others` : listOnce(tiedNames, 'or');
   const tied = ties.length === 0 ? '' : `, but not clearly different with ${names}`;
   return ties === lowTies
     ? `${words.adjectives.lowest} ${quote(low)}${tied}, and ${size} ${quote(high)}`

@@ -10,6 +10,7 @@ export const PLACES_MAX = 3;
 
 /** The words that a list need not repeat: `with a load of 120 and 150`, `when the leader is killed or is paused`. */
 const SHARED_START = /^(?:with (?:an? .* of |\S+ = |the [^"]* (?="))?|when \S+ \S+ (?=\S))/;
+const SHARED_END = /(?<=\d%) (?:packet )?loss$/;
 
 /** Names a few rows as a condition, such as `with 3 nodes and 4 nodes`. More are counted, and named by what they share. */
 export function describePlaces(rows: readonly Labelled[], conjunction: 'and' | 'or' = 'and'): string {
@@ -22,11 +23,16 @@ export function describePlaces(rows: readonly Labelled[], conjunction: 'and' | '
   // "And" would suggest that the events happen together.
   const link = isOfEvents ? 'or' : conjunction;
   if (rows.some(({ labels }) => Object.keys(labels).length > 1)) return conditions.join(`, ${link} `);
-  const starts = conditions.map((one) => SHARED_START.exec(one)?.[0] ?? '');
-  return formatList(
-    conditions.map((one, at) => (starts[at] === starts[at - 1] ? one.slice(starts[at]?.length) : one)),
-    link,
-  );
+  return listOnce(conditions, link);
+}
+
+/** Lists names or conditions without repeating the words that they share. */
+export function listOnce(items: readonly string[], link: 'and' | 'or'): string {
+  const starts = items.map((one) => SHARED_START.exec(one)?.[0] ?? '');
+  const shortened = items
+    .map((one, at) => (starts[at] === starts[at - 1] ? one.slice(starts[at]?.length) : one))
+    .map((one, at) => (at < items.length - 1 ? one.replace(SHARED_END, '') : one));
+  return formatList(shortened, link);
 }
 
 export function findSharedLabels(rows: readonly Labelled[]): Labelled {

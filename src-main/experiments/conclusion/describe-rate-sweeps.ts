@@ -11,6 +11,8 @@ import type { Row } from './rows.ts';
 const SERIES_MAX = 4;
 /** The changes from the lowest rate beyond which the cluster may be falling behind. */
 const STRAIN = { latencyFactor: 2, latencyMs: 10, throughputShare: 0.95 } as const;
+/** A latency is level if a rate that is this much higher raises it by no more than that. */
+const LEVEL = { rateFactor: 1.5, latencyFactor: 1.1 } as const;
 
 export interface RateSweep extends GridSweep<Row> {
   /** The row with the highest rate that was sustained, if any. */
@@ -38,7 +40,7 @@ export function findRateSweeps(all: readonly Row[]): RateSweep[] {
     const isClear =
       rows.slice(0, count).every(({ median, behind }) => behind > 0 || (median !== null && median > 0)) &&
       rows.slice(count).every(({ overload }) => overload !== undefined);
-    const strained = rows.slice(0, count).find((row) => row.behind > 0 || isStrained(row, rows[0] ?? row));
+    const strained = findStrained(rows.slice(0, count));
     const sustained = rows[(strained ? rows.indexOf(strained) : count) - 1];
     return isClear ? { ...sweep, rows, sustained, strained, overloaded: rows[count] } : [];
   });
@@ -57,11 +59,27 @@ function getRate({ perSecond = 0 }: Row): number {
 }
 
 /** Many clients can keep a rate for a short trial while their operations pile up in the cluster. */
-function isStrained(row: Row, lowest: Row): boolean {
-  const [median, base] = [row.median ?? Number.NaN, lowest.median ?? Number.NaN];
-  return row.measure === 'throughput'
-    ? median / getRate(row) < (STRAIN.throughputShare * base) / getRate(lowest)
-    : median > Math.max(STRAIN.latencyFactor * base, base + STRAIN.latencyMs);
+function findStrained(rising: readonly Row[]): Row | undefined {
+  return rising.find(
+    (row) => row.behind > 0 || [...row.speeds.keys()].some((id) => isStrained(row, rising, id)),
+  );
+}
+
+function isStrained(row: Row, rising: readonly Row[], measure: string): boolean {
+  const getMedian = ({ speeds }: Row): number => speeds.get(measure) ?? Number.NaN;
+  const [lowest = row] = rising;
+  if (measure === 'throughput')
+    return getMedian(row) / getRate(row) < (STRAIN.throughputShare * getMedian(lowest)) / getRate(lowest);
+  // A queue grows with the rate. A latency that a much higher rate has too is that of batching.
+  const isLevel = (one: Row): boolean =>
+    Number.isFinite(getMedian(one)) &&
+    rising.some(
+      (other) =>
+        getRate(other) >= LEVEL.rateFactor * getRate(one) &&
+        getMedian(other) <= LEVEL.latencyFactor * getMedian(one),
+    );
+  const base = getMedian(rising.slice(0, rising.indexOf(row) + 1).findLast(isLevel) ?? lowest);
+  return getMedian(row) > Math.max(STRAIN.latencyFactor * base, base + STRAIN.latencyMs);
 }
 
 function getLimit({ overloaded, strained }: RateSweep): number {

@@ -14,6 +14,8 @@ import type { KnownRow } from './rows.ts';
 
 /** The steps of more series than this would not fit in a conclusion. */
 const SERIES_MAX = 4;
+/** The rows beyond a step form a slope if the last one is this many times as far from the level as the first. */
+const SLOPE_FACTOR_MIN = 1.5;
 
 /** Describes each series of the parameter with the most steps, starting with the earliest. Empty if there is no step. */
 export function describeSteps(sweeps: readonly Sweep[], words: MeasureWording): string[] {
@@ -96,6 +98,11 @@ function describeMedianStep(step: Step, parameter: string, words: MeasureWording
   const stayed = `the median ${words.noun} was ${words.formatRange(spared.map(({ median }) => median))} ${describeLevel({ ...step, level: spared }, parameter)}`;
   if (early === undefined) {
     const last = beyond.at(-1) ?? next;
+    // A slope that levels off is told from its start.
+    if (!step.isRising && (last.median - base.median) / (next.median - base.median) > SLOPE_FACTOR_MIN)
+      return [
+        `the median ${words.noun} ${last.median < base.median ? 'rose' : 'fell'} from ${words.format(last.median)} ${describeValue(last, parameter)} to ${words.format(next.median)} ${place(next)}, but stayed at ${words.formatRange(level.map(({ median }) => median))} ${place(level.at(-1) ?? base)} or more`,
+      ];
     const further = last === next ? [] : [`It was ${words.format(last.median)} ${place(last)}.`];
     return [`${stayed}, but ${words.format(next.median)} ${place(next)}`, ...further];
   }

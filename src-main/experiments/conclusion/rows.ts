@@ -25,7 +25,6 @@ import { readSample } from '../trials/values.ts';
 /** One measure at one grid point. */
 export interface Row
   extends Sample, Pick<GridPointResults, 'labels'>, Pick<MeasureStatistics, 'latencyParts'> {
-  readonly measure: string;
   /** Null if the trials that timed out or gave no value leave it unknown. */
   readonly median: number | null;
   /** A lower bound of the median. Null if a trial has no value. */
@@ -51,6 +50,8 @@ export interface Row
   readonly absences: readonly (string | undefined)[];
   /** The rate of the workload. Undefined for a closed loop, and if the trials did not store it. */
   readonly perSecond: number | undefined;
+  /** The medians of the throughput and the latencies that the trials stored, which show whether they kept that rate. */
+  readonly speeds: ReadonlyMap<string, number>;
   /** Set if at least half of the trials did not sustain their load. */
   readonly overload: Overload | undefined;
   /** Otherwise, the number of trials that did not. Near the limit, a short trial can fall behind by chance. */
@@ -101,7 +102,6 @@ export function readRow(
   return {
     ...sample,
     labels,
-    measure,
     median: isKnown ? median : null,
     medianAtLeast: countValues(sample) === trials.length && trials.length > 0 ? atLeast : null,
     trials: trials.length,
@@ -116,11 +116,26 @@ export function readRow(
     deposed: FAILOVER_TIMES.has(measure) ? countStored(DEPOSED_LEADERS) : 0,
     absences: [...new Set(absences)],
     perSecond: typeof perSecond === 'number' ? perSecond : undefined,
+    speeds: readSpeeds(trials),
     overload: isDoubtful ? undefined : overload,
     behind: isDoubtful ? overload.trials : 0,
     backlog: findTypicalBacklog(trials),
     ...summarizeLatencyParts(trials, measure),
   };
+}
+
+function readSpeeds(trials: readonly TrialResult[]): Row['speeds'] {
+  const stored = ['throughput', ...LATENCY_MEASURES.keys()].filter((id) =>
+    trials.some(({ readings }) => (readings[id] ?? null) !== null),
+  );
+  // The tail also rises with a load that is sustained, so it is only the last resort.
+  const typical = stored.filter((id) => (LATENCY_MEASURES.get(id)?.share ?? 0.5) === 0.5);
+  return new Map(
+    (typical.length > 0 ? typical : stored).map((id) => [
+      id,
+      estimateQuantile(readSample(trials, id), 0.5).value,
+    ]),
+  );
 }
 
 /** Returns the first of these grid points that has a median, which is the default reference of the comparisons. */

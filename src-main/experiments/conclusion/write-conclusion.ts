@@ -35,6 +35,8 @@ interface ConclusionContext {
   readonly limits?: readonly AppliedLimit[];
   /** If the grid varies the election timeout: the index of the fastest row among those with the shortest one. */
   readonly shortestTimeout?: number | undefined;
+  /** True if every scenario transfers leadership to a given node. */
+  readonly placesLeader?: boolean;
   /** The other measures, which are mentioned if they disagree. */
   readonly others?: readonly MeasuredRows[];
 }
@@ -47,7 +49,7 @@ export function writeConclusion(
   all: readonly Row[],
   measure: MeasureTitleAndUnit,
   isComplete: boolean,
-  { engine = 'simulation', limits = [], others = [], shortestTimeout }: ConclusionContext = {},
+  { engine = 'simulation', limits = [], others = [], shortestTimeout, placesLeader }: ConclusionContext = {},
 ): string[] {
   const rows = omitConstantLabels(all);
   const words = new MeasureWording(measure);
@@ -58,7 +60,13 @@ export function writeConclusion(
   const [answer = '', ...details] = sentences;
   const outages = rows.filter(({ unrecovered }) => unrecovered > 0);
   // The time in outages is its own answer. For other measures, an outage explains the result.
-  const leading = measure.id === 'unavailable' ? [] : outages.filter(isInOutage);
+  const isOutageTime = measure.id === 'unavailable';
+  const leading = isOutageTime ? [] : outages.filter(isInOutage);
+  // A trial that timed out has already been counted.
+  const trailing = describeOutages(
+    outages.filter((row) => !leading.includes(row) && row.unrecovered > row.timedOut),
+    measure,
+  );
   const omitted = unknown.filter(
     (row) => !isOverloaded(row) && !(leading.includes(row) && row.unrecovered === row.trials),
   );
@@ -81,6 +89,10 @@ export function writeConclusion(
     // If the other rows are alike, the rows that did not finish are the finding.
     [isEffect ? '' : omission, hasLatencies ? '' : answer].join(' ').trim(),
     ...(hasLatencies ? [] : details),
+    isOutageTime ? trailing : '',
+    placesLeader && (isOutageTime || measure.id === 'leaderChanges')
+      ? `The ${words.noun} includes the transfer with which the scenario places the leader.`
+      : '',
     describeDeposedLeaders(known, shortestTimeout === undefined ? undefined : rows[shortestTimeout]),
     tail,
     ...(isComplete ? describeOtherMeasures({ measure, rows }, sweeps, otherRows) : []),
@@ -100,11 +112,7 @@ export function writeConclusion(
     ...(known.length > 0 ? otherRows.map((other) => describeAbsentMeasure(other.rows, other.measure)) : []),
     describeQueues(rows, words),
     describeUndrainedQueues(rows),
-    // A trial that timed out has already been counted.
-    describeOutages(
-      outages.filter((row) => !leading.includes(row) && row.unrecovered > row.timedOut),
-      measure,
-    ),
+    isOutageTime ? '' : trailing,
   ].filter(Boolean);
 }
 

@@ -64,7 +64,9 @@ export function describeGridPoint({ labels }: Labelled): string {
     else if (READS_AS_AMOUNT.test(`${title} ${name}`)) assignments.push(`${title} ${name}`);
     else if (READS_AS_NOUN.test(name))
       assignments.push(
-        isAmount ? `${/^[aeio]/i.test(name) ? 'an' : 'a'} ${name} of ${title}` : `the ${name} "${title}"`,
+        isAmount
+          ? `${/^[aeio]/i.test(name) ? 'an' : 'a'} ${name} of ${typeof value === 'number' ? formatExactNumber(value) : title}`
+          : `the ${name} "${title}"`,
       );
     else if (!SELF_EXPLANATORY.has(name) || isAmount) assignments.push(`${name} = ${title}`);
     else words.push(title.includes(',') ? `"${title}"` : title);

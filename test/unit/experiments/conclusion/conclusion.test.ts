@@ -108,6 +108,12 @@ describe('the conclusion', () => {
     );
   });
 
+  it('tells a slope that levels off from its start', () => {
+    expect(conclude(sweep({ 50: 50, 100: 100, 200: 150, 400: 150, 1000: 150 }))).toBe(
+      'The median time rose from 50.0 ms at x = 50 to 100 ms at x = 100, but stayed at 150 ms at x = 200 or more.',
+    );
+  });
+
   it('names the one combination that hurts, although the other rows differ slightly', () => {
     const rows = [...sweep({ 1: 1.87, 2: 2.03 }, { y: 1 }), ...sweep({ 1: 2.01, 2: 102 }, { y: 2 })];
     expect(conclude(rows)).toBe(

@@ -64,7 +64,7 @@ describe('a simulated answer', () => {
       measures: ['throughput'],
     });
     expect(conclusion[0]).toMatch(
-      /^The simulation leaves out CPU time, and shows (little|no clear) effect of nodes /,
+      /^The simulation shows (little|no clear) effect of nodes .*, but it leaves out CPU time\.$/,
     );
     expect(limits).toEqual(['cpu-time', 'client-pause']);
   });
@@ -94,7 +94,7 @@ describe('a simulated answer', () => {
     expect(conclusion[1]).toMatch(
       /^The tail .* p99 write latency was [\d.]+ ms with 20% loss, \d+ times as long/,
     );
-    expect(limits).toEqual([]);
+    expect(limits).toEqual(['packet-loss']);
   });
 });
 
@@ -185,5 +185,44 @@ describe('a sweep of the rate', () => {
     const { printed } = await sweep({ perSecond: '<rate>', clients: 256 });
     expect(printed).toContain('The cluster may have been falling behind at 150 per second');
     expect(printed).not.toContain('was sustained');
+  });
+
+  it.each([[['writeLatency', 'throughput']], [['throughput', 'writeLatency']]])(
+    'is called sustained by %s if batching only raises the latency to a level',
+    async (measures) => {
+      const steps = [
+        { slowDisk: { node: 'all', write: '10ms' } },
+        { workload: { perSecond: '<load>' } },
+        { after: '1s', end: 'run' },
+      ];
+      const scenario = { cluster: { nodes: 3, profile: 'etcd' }, steps };
+      const { printed } = await answer({ scenario, grid: { load: [20, 500, 1_000] }, measures });
+      expect(printed).toContain('Every rate was sustained, up to 1,000 per second.');
+      expect(printed).not.toContain('the opposite');
+    },
+  );
+});
+
+describe('the time in outages', () => {
+  it('is said to include the transfer that placed the leader', async () => {
+    const steps = [{ transfer: '<leader>' }, { after: '500ms', isolate: 'n1' }, { after: '1s', end: 'run' }];
+    const scenario = { cluster: { nodes: 3 }, steps };
+    const { conclusion } = await answer({
+      scenario,
+      grid: { leader: ['n1', 'n2'] },
+      measures: ['unavailable'],
+    });
+    expect(conclusion[1]).toMatch(/includes the transfer with which the scenario places the leader/);
+  });
+
+  it('does not hide the writes that fail below its threshold', async () => {
+    const steps = [{ slowDisk: { node: 'leader', write: '<sync>' } }, { after: '8s', end: 'run' }];
+    const { printed } = await answer({
+      scenario: { cluster: { nodes: 3 }, workload: { perSecond: 20 }, steps },
+      grid: { sync: ['100ms', '700ms', '1500ms'] },
+      trials: 8,
+      measures: ['unavailable', 'throughput'],
+    });
+    expect(printed).toMatch(/^No trial had an outage up to sync = 700 ms.* throughput .* sync = 700 ms/);
   });
 });
