@@ -74,7 +74,7 @@ export const QUESTION_PAIRS: Readonly<
   unavailable: {
     nodes: { values: '3, 4, 5', who: 'twoFollowers' },
     delay: AFTER_A_CRASH.delay,
-    loss: { ...LOSSES, event: 'nothing' },
+    loss: { ...LOSSES, event: 'nothing', setup: { trials: 15 } },
     fsync: AFTER_A_CRASH.fsync,
     timeout: { values: '50, 100, 150, 300 ms' },
     preVote: { ...SWITCH, who: 'follower', event: 'flapping' },
@@ -144,8 +144,8 @@ export const MEASURE_DEFAULTS: Readonly<Record<QuestionMeasure, QuestionDefaults
   writeLatency: OF_CLIENTS,
   readLatency: OF_CLIENTS,
   throughput: OF_CLIENTS,
-  lostWrites: { who: 'all', event: 'lyingDisks', setup: { ...OF_FAULTS, nodes: 3, trials: 10 } },
-  staleness: { who: 'leader', event: 'cutOff', setup: { ...OF_FAULTS, nodes: 3, trials: 10 } },
+  lostWrites: { who: 'all', event: 'lyingDisks', setup: { ...OF_FAULTS, nodes: 3, trials: 8 } },
+  staleness: { who: 'leader', event: 'cutOff', setup: { ...OF_FAULTS, nodes: 3, trials: 7 } },
 };
 
 export function hasCondition({ measure, parameter }: Question, condition: PairCondition): boolean {
