@@ -118,13 +118,13 @@ export function describeOtherMeasures(
   const level = (hasEffect ? LEVELS.withEffect : LEVELS.alone) / others.length;
   // A threshold must not suggest that all is well below it.
   const hasThreshold = hasEffect && new MeasureWording(primary.measure).event !== undefined;
-  const selectSpared = (rows: readonly Row[]): Row[] =>
-    rows.filter((_, at) => hasThreshold && primary.rows[at]?.affected === 0);
-  const candidates = others.flatMap(({ measure, rows }) =>
-    [rows, selectSpared(rows)]
-      .flatMap((some) => findEffects(some, level))
-      .map((sweep) => ({ ...sweep, measure })),
-  );
+  const candidates = others.flatMap(({ measure, rows }) => {
+    const spared = hasThreshold ? rows.filter((_, at) => primary.rows[at]?.affected === 0) : [];
+    return [...findEffects(rows, level), ...findEffects(spared, level)].map((sweep) => ({
+      ...sweep,
+      measure,
+    }));
+  });
   const sentences = new Map<string, string>();
   for (const sweep of sortBySize(candidates)) {
     const lead = sentences.has(sweep.parameter) ? undefined : compareWithPrimary(sweep, primary);

@@ -213,7 +213,7 @@ function placeRow(row: Row, parameter: string): string {
   return describeCondition(selectLabel(row, parameter));
 }
 
-/** The parameters of a question's "when" clause are no nouns. */
+/** The parameters of a question's "when" clause are not nouns. */
 function toNoun(parameter: string): string {
   if (parameter === 'who') return 'the affected nodes';
   return parameter === 'event' ? 'the event' : parameter;

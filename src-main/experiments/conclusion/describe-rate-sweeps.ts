@@ -9,9 +9,9 @@ import type { Row } from './rows.ts';
 
 /** The limits of more series than this would not fit in a conclusion. */
 const SERIES_MAX = 4;
-/** The changes from the lowest rate beyond which the cluster may be falling behind. */
+/** The changes from the lowest rate, or from a level latency, beyond which the cluster may be falling behind. */
 const STRAIN = { latencyFactor: 2, latencyMs: 10, throughputShare: 0.95 } as const;
-/** A latency is level if a rate that is this much higher raises it by no more than that. */
+/** A latency is level if `rateFactor` times the rate raises it by at most `latencyFactor`. */
 const LEVEL = { rateFactor: 1.5, latencyFactor: 1.1 } as const;
 
 export interface RateSweep extends GridSweep<Row> {

@@ -98,7 +98,7 @@ function describeMedianStep(step: Step, parameter: string, words: MeasureWording
   const stayed = `the median ${words.noun} was ${words.formatRange(spared.map(({ median }) => median))} ${describeLevel({ ...step, level: spared }, parameter)}`;
   if (early === undefined) {
     const last = beyond.at(-1) ?? next;
-    // A slope that levels off is told from its start.
+    // If a slope levels off, the sentence follows the parameter from its lowest value.
     if (!step.isRising && (last.median - base.median) / (next.median - base.median) > SLOPE_FACTOR_MIN)
       return [
         `the median ${words.noun} ${last.median < base.median ? 'rose' : 'fell'} from ${words.format(last.median)} ${describeValue(last, parameter)} to ${words.format(next.median)} ${place(next)}, but stayed at ${words.formatRange(level.map(({ median }) => median))} ${place(level.at(-1) ?? base)} or more`,

@@ -50,7 +50,7 @@ export interface Row
   readonly absences: readonly (string | undefined)[];
   /** The rate of the workload. Undefined for a closed loop, and if the trials did not store it. */
   readonly perSecond: number | undefined;
-  /** The medians of the throughput and the latencies that the trials stored, which show whether they kept that rate. */
+  /** The medians of the throughput and the latencies that the trials stored, which show whether they kept that rate. Empty without one. */
   readonly speeds: ReadonlyMap<string, number>;
   /** Set if at least half of the trials did not sustain their load. */
   readonly overload: Overload | undefined;
@@ -116,7 +116,7 @@ export function readRow(
     deposed: FAILOVER_TIMES.has(measure) ? countStored(DEPOSED_LEADERS) : 0,
     absences: [...new Set(absences)],
     perSecond: typeof perSecond === 'number' ? perSecond : undefined,
-    speeds: readSpeeds(trials),
+    speeds: typeof perSecond === 'number' ? readSpeeds(trials) : new Map(),
     overload: isDoubtful ? undefined : overload,
     behind: isDoubtful ? overload.trials : 0,
     backlog: findTypicalBacklog(trials),

@@ -108,7 +108,7 @@ describe('the conclusion', () => {
     );
   });
 
-  it('tells a slope that levels off from its start', () => {
+  it('describes a slope that levels off, from its lowest value', () => {
     expect(conclude(sweep({ 50: 50, 100: 100, 200: 150, 400: 150, 1000: 150 }))).toBe(
       'The median time rose from 50.0 ms at x = 50 to 100 ms at x = 100, but stayed at 150 ms at x = 200 or more.',
     );
