@@ -254,9 +254,9 @@ export interface TraceCheckStatus extends CheckProgress {
 export interface HelpPageSummary {
   name: string;
   title: string;
-  /** The name of the guide that the page is listed beneath. A guide has its own name here. */
-  guide: string;
-  /** The heading that the guide is listed under, such as `Learn and teach`. */
+  /** Search ranks a guide above a reference page, and finds an appendix only by its title and introduction. */
+  kind?: 'guide' | 'reference' | 'appendix';
+  /** The heading that the page is listed under, such as `Learn and teach`. */
   part?: string;
   /** The page's line in the table of contents. */
   description?: string;

@@ -6,13 +6,17 @@ import type { ReplayContents } from '../api/replay-page.ts';
 import { MANUAL_PICTURE, readLicenceList, readManualPage } from '../runtime/manual.ts';
 import { getResourceFolder } from '../runtime/resources.ts';
 
-/** The guides that help to read a run, with their reference pages. They include every page that a view links to. */
-const GUIDES: Readonly<Record<string, readonly string[]>> = {
-  'reading-the-views': ['checks', 'faults'],
-  investigating: ['server-logs'],
-  primer: ['glossary'],
-  sharing: [],
-};
+/** The pages that help to read a run. They include every page that a view links to. */
+const PAGES = [
+  'primer',
+  'reading-the-views',
+  'investigating',
+  'sharing',
+  'faults',
+  'checks',
+  'server-logs',
+  'glossary',
+];
 const LICENCE_LISTS = ['window-licences.md', 'font-licences.md', 'worker-licences.md', 'sqlite-licences.md'];
 const LINK = /\[([^\]]+)\]\(([^)]+)\)/g;
 const LINK_TO_PAGE = /\[([^\]]+)\]\((?:\.\/)?([a-z0-9-]+)\.md(?:#[^)]*)?\)/g;
@@ -22,19 +26,14 @@ const LINK_TO_PAGE = /\[([^\]]+)\]\((?:\.\/)?([a-z0-9-]+)\.md(?:#[^)]*)?\)/g;
  * small, and links to other pages of the manual and to questions become plain text.
  */
 export function loadReplayHelp(viewerFolder: string): ReplayContents['help'] {
-  const included = Object.entries(GUIDES).flat(2);
-  const pages = Object.entries(GUIDES).flatMap(([guide, references]) =>
-    [guide, ...references].map((name) => {
-      const { title, markdown } = readManualPage(name);
-      const text = markdown
-        .replaceAll(MANUAL_PICTURE, '')
-        .replaceAll(LINK, (link, words: string, href: string) => (parseQuestionLink(href) ? words : link))
-        .replaceAll(LINK_TO_PAGE, (link, words: string, page: string) =>
-          included.includes(page) ? link : words,
-        );
-      return { name, title, guide, markdown: text };
-    }),
-  );
+  const pages = PAGES.map((name) => {
+    const { title, markdown } = readManualPage(name);
+    const text = markdown
+      .replaceAll(MANUAL_PICTURE, '')
+      .replaceAll(LINK, (link, words: string, href: string) => (parseQuestionLink(href) ? words : link))
+      .replaceAll(LINK_TO_PAGE, (link, words: string, page: string) => (PAGES.includes(page) ? link : words));
+    return { name, title, markdown: text };
+  });
   const licences = [
     '# Licences',
     'Quorum Lab:',
@@ -42,8 +41,5 @@ export function loadReplayHelp(viewerFolder: string): ReplayContents['help'] {
     'This page includes the following software and fonts:',
     ...LICENCE_LISTS.map((file) => readLicenceList(path.join(viewerFolder, file))),
   ];
-  return [
-    ...pages,
-    { name: 'licences', title: 'Licences', guide: 'licences', markdown: licences.join('\n\n') },
-  ];
+  return [...pages, { name: 'licences', title: 'Licences', markdown: licences.join('\n\n') }];
 }

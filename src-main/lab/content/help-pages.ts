@@ -20,14 +20,12 @@ const LICENCES = [
   'replay/sqlite-licences.md',
 ];
 
-/** Lists the pages of Help: the contents, each guide with its reference pages, and the licences. */
+/** Lists the pages of Help: the contents, the manual, and the licences. */
 export function listHelpPages(): HelpPageSummary[] {
   return [
-    { name: CONTENTS_PAGE, title: 'Contents', guide: CONTENTS_PAGE },
+    { name: CONTENTS_PAGE, title: 'Contents' },
     ...MANUAL_CONTENTS.map((page) => ({ ...page, title: readManualPage(page.name).title })),
-    ...(findLicenceLists().length > 0
-      ? [{ name: LICENCES_PAGE, title: 'Licences', guide: LICENCES_PAGE }]
-      : []),
+    ...(findLicenceLists().length > 0 ? [{ name: LICENCES_PAGE, title: 'Licences' }] : []),
   ];
 }
 

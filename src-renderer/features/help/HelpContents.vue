@@ -2,7 +2,7 @@
 import { computed } from 'vue';
 import { LICENCES_PAGE, SHORTCUTS_PAGE, useHelpStore } from './help-store.ts';
 
-/** Lists the guides, by part of the manual. The reference pages of a guide are listed only while one of its pages is shown. */
+/** Lists the pages, by part of the manual. A part without guides is collapsed until one of its pages is shown. */
 const props = defineProps<{ shown: string }>();
 const emit = defineEmits<{ page: [name: string] }>();
 const help = useHelpStore();
@@ -11,32 +11,35 @@ const ROW =
   'block w-full cursor-pointer rounded-md px-2.5 py-1 text-left hover:bg-s2 hover:text-t1 aria-[current]:bg-s3 aria-[current]:font-medium aria-[current]:text-t1';
 
 const parts = computed(() => {
-  const open = help.pages.find(({ name }) => name === props.shown)?.guide;
-  const listed = help.pages.filter(
-    ({ name, guide }) => name !== LICENCES_PAGE && (name === guide || guide === open),
-  );
+  const listed = help.pages.filter(({ name }) => name !== LICENCES_PAGE);
   const titles = new Set(listed.map(({ part }) => part));
-  const appendices = [
-    { name: SHORTCUTS_PAGE, title: 'Keyboard shortcuts', guide: SHORTCUTS_PAGE },
+  const others = [
+    { name: SHORTCUTS_PAGE, title: 'Keyboard shortcuts' },
     ...help.pages.filter(({ name }) => name === LICENCES_PAGE),
   ];
   return [
-    ...[...titles].map((title) => ({ title, pages: listed.filter(({ part }) => part === title) })),
-    { title: undefined, pages: appendices },
+    ...[...titles].map((title) => {
+      const pages = listed.filter(({ part }) => part === title);
+      return { title, pages, isFold: title !== undefined && pages[0]?.kind !== 'guide' };
+    }),
+    { title: undefined, pages: others, isFold: false },
   ];
 });
 </script>
 
 <template>
   <div class="flex min-h-full flex-col gap-3">
-    <div v-for="({ title, pages }, at) in parts" :key="at" class="last:mt-auto last:text-t2">
-      <p v-if="title" class="px-2.5 pb-0.5 text-small text-t3">{{ title }}</p>
+    <component
+      :is="isFold ? 'details' : 'div'"
+      v-for="({ title, pages, isFold }, at) in parts"
+      :key="at"
+      :open="(isFold && pages.some(({ name }) => name === props.shown)) || undefined"
+      class="last:mt-auto last:text-t2"
+    >
+      <summary v-if="isFold" class="cursor-pointer px-2.5 pb-0.5 text-small text-t3">{{ title }}</summary>
+      <p v-else-if="title" class="px-2.5 pb-0.5 text-small text-t3">{{ title }}</p>
       <ul :aria-label="title">
-        <li
-          v-for="page in pages"
-          :key="page.name"
-          :class="page.guide !== page.name && 'ml-3.5 border-l border-line pl-1.5 text-t2'"
-        >
+        <li v-for="page in pages" :key="page.name">
           <button
             type="button"
             :class="ROW"
@@ -47,6 +50,6 @@ const parts = computed(() => {
           </button>
         </li>
       </ul>
-    </div>
+    </component>
   </div>
 </template>

@@ -28,9 +28,7 @@ interface DemonstrationResult extends Pick<SectionResult, 'id' | 'title' | 'arou
 export type HelpSearchResult = SectionResult | DemonstrationResult;
 
 const AROUND_CHARS = 140;
-/** Pages that mention nearly every topic, and are therefore ranked lower. */
-const BROAD_PAGES: ReadonlySet<string> = new Set(['trace-format', 'json-output']);
-const PAGE_WEIGHTS = { guide: 1.6, reference: 1, broad: 0.4 };
+const PAGE_WEIGHTS = { guide: 1.6, reference: 1, appendix: 1.6 };
 /** The weight of a synonym, relative to the word that the user typed. */
 const SYNONYM_WEIGHT = 0.5;
 /**
@@ -70,7 +68,8 @@ export function indexHelp(
       bm25: { k: 1.2, b: 0.9, d: 0 },
     },
   });
-  terms.addAll([...byId.values()]);
+  // An appendix mentions nearly every topic, so only its introduction is searched.
+  terms.addAll([...byId.values()].filter(({ id, page, kind }) => kind !== 'appendix' || id === page));
   return {
     sections: byId,
     terms,
@@ -102,7 +101,8 @@ function findMatches({ terms }: HelpIndex, word: string): SearchResult[] {
  */
 export function searchHelp(index: HelpIndex, query: string, max: number): HelpSearchResult[] {
   const link = parseHelpLink(query);
-  const linked = link && index.sections.get([link.page, link.section].filter(Boolean).join('#'));
+  const linked =
+    link && (index.sections.get(`${link.page}#${link.section}`) ?? index.sections.get(link.page));
   if (linked) return [toResult(linked, [])];
   // The last word may be incomplete, so the start of a word of the manual is not a typing error.
   const typed = index.demonstrations.correctSpelling(
@@ -157,9 +157,8 @@ function hasTitle({ title }: HelpSection, typed: string): boolean {
   return title.toLowerCase() === typed.trim().toLowerCase();
 }
 
-function scoreSection({ page, isInGuide }: HelpSection, matches: readonly SearchResult[]): number {
-  const weight = PAGE_WEIGHTS[isInGuide ? 'guide' : BROAD_PAGES.has(page) ? 'broad' : 'reference'];
-  return weight * Math.sqrt(matches.length) * matches.reduce((sum, { score }) => sum + score, 0);
+function scoreSection({ kind }: HelpSection, matches: readonly SearchResult[]): number {
+  return PAGE_WEIGHTS[kind] * Math.sqrt(matches.length) * matches.reduce((sum, { score }) => sum + score, 0);
 }
 
 function toResult(section: HelpSection, terms: readonly string[]): SectionResult {

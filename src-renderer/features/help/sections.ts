@@ -7,7 +7,7 @@ export interface HelpSection {
   readonly id: string;
   readonly page: string;
   readonly pageTitle: string;
-  readonly isInGuide: boolean;
+  readonly kind: NonNullable<HelpPageSummary['kind']>;
   readonly section?: string;
   readonly title: string;
   readonly text: string;
@@ -25,11 +25,11 @@ export function toHeadingAnchor(title: string): string {
 }
 
 export function splitIntoSections(
-  { name: page, title: pageTitle, guide, description }: HelpPageSummary,
+  { name: page, title: pageTitle, kind = 'reference', description }: HelpPageSummary,
   markdown: string,
 ): HelpSection[] {
   const sections: HelpSection[] = [];
-  const common = { page, pageTitle, isInGuide: page === guide };
+  const common = { page, pageTitle, kind };
   let title = pageTitle;
   let section: string | undefined;
   let lines: string[] = [];

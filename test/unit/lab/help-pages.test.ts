@@ -14,7 +14,7 @@ it('Help lists every page except those for developers', () => {
   const files = readdirSync(folder).filter((file) => file.endsWith('.md') && file !== 'README.md');
   expect(
     [...pages.map(({ name }) => name), ...DEVELOPER_PAGES].map((name) => `${name}.md`).sort(),
-    'add each new page to a guide in `lab/content/manual-contents.ts`',
+    'add each new page to `lab/content/manual-contents.ts`',
   ).toEqual(files.sort());
 });
 
@@ -36,7 +36,7 @@ describe('a page of a released manual', () => {
     const links = [{ page }, ...(sections.match(/\S+/g) ?? []).map((section) => ({ page, section }))];
     const broken = links.filter((link) => {
       const { page: name, section } = resolveHelpLocation(link);
-      const known = splitIntoSections({ name, title: name, guide: name }, readHelpPage(name));
+      const known = splitIntoSections({ name, title: name }, readHelpPage(name));
       return section !== undefined && !known.some((one) => one.section === section);
     });
     expect(broken).toEqual([]);

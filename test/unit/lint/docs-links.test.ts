@@ -37,7 +37,7 @@ function filesIn(folder: string, ending: RegExp): string[] {
 const read = (file: string): string => readFileSync(path.join(root, file), 'utf8');
 
 function hasSection(page: string, section: string): boolean {
-  const summary = { name: page, title: page, guide: page };
+  const summary = { name: page, title: page };
   return splitIntoSections(summary, read(page)).some((known) => known.section === section);
 }
 

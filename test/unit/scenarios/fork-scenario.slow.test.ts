@@ -184,16 +184,13 @@ describe('the trace of a simulated scenario', () => {
 });
 
 describe('the manual page on forks', () => {
-  const page = readFileSync(
-    path.resolve(import.meta.dirname, '../../../resources/docs/simulation.md'),
-    'utf8',
-  );
+  const page = readFileSync(path.resolve(import.meta.dirname, '../../../resources/docs/editor.md'), 'utf8');
   const section = page.slice(page.indexOf('## Fork a run'));
   const example = (language: string) => section.split(`\`\`\`${language}\n`)[1]?.split('```')[0] ?? '';
 
   it('has valid examples of actions and of a scenario', () => {
     expect(parseScheduleActions(example('json')).map(({ kind }) => kind)).toEqual(['fault']);
-    expect(parseScenario('simulation.md', example('yaml')).steps).toHaveLength(3);
+    expect(parseScenario('editor.md', example('yaml')).steps).toHaveLength(3);
   });
 });
 

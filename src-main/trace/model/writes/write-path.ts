@@ -4,7 +4,7 @@ import type { Nanoseconds } from '../events.ts';
 import type { OperationRow } from '../queries/rows.ts';
 import type { TimeInterval } from '../time-intervals.ts';
 
-/** What a write can wait for, in the usual order. `resources/docs/slow-writes.md` defines each part. */
+/** What a write can wait for, in the usual order. `resources/docs/reading-the-views.md` defines each part. */
 export const WRITE_PARTS = [
   'client-queue',
   'no-leader',

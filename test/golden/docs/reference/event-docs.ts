@@ -20,7 +20,7 @@ export const EVENT_DOCS: Readonly<Record<EventKind, EventDoc>> = {
   },
   inherited: {
     by: 'lab',
-    says: 'The log entries that the nodes of a [forked run](simulation.md#fork-a-run) start with, including compacted ones. If `hash` is absent, the entries are Paxos values that were accepted but not known to be chosen',
+    says: 'The log entries that the nodes of a [forked run](editor.md#fork-a-run) start with, including compacted ones. If `hash` is absent, the entries are Paxos values that were accepted but not known to be chosen',
   },
   'process-spawned': {
     by: 'lab',

@@ -9,10 +9,10 @@ export const CLUSTER_FIELD_DOCS: Readonly<Record<keyof Scenario['cluster'], stri
   nodes: 'the number of nodes, from 1 to 9, or up to 50 with `groups`',
   logs: 'the [logs that the nodes start with](given-logs.md#in-a-scenario-or-an-exercise), such as `{ n1: [1, 1, 2], n2: [1], n3: [] }`. It replaces `nodes`',
   groups:
-    'the number of [Raft groups](many-groups.md), one for each key range, up to 1,000. If absent, all nodes form one group',
+    'the number of [Raft groups](scenarios.md#many-raft-groups), one for each key range, up to 1,000. If absent, all nodes form one group',
   replicas: 'with `groups`: the number of nodes that hold each range; 3 by default',
   leaderZone: 'with `groups`: the zone that the leaders prefer',
-  quiescence: 'with `groups`: if `true`, an idle group [sleeps](many-groups.md#quiescence)',
+  quiescence: 'with `groups`: if `true`, an idle group [sleeps](scenarios.md#quiescence)',
   profile: 'the profile (a named set of timers and options) to start from; see [Profiles](#profiles)',
   system:
     'the software that runs as the members, such as `etcd`, unless `--system` names another; defaults to `lab`, the lab’s own nodes. It is an id from `quorum-lab doctor`, never a path',
@@ -48,7 +48,7 @@ export const SCENARIO_FIELD_DOCS: Readonly<
     'the engines that can run the scenario. `[process]` excludes the simulation, which cannot fill disks or corrupt files',
   bug: 'a [planted bug](planted-bugs.md) that every node runs with, or `none`; the protocol must support it. If the scenario expects a `finding` for the rule that detects the bug, violations of other rules are allowed too',
   stage:
-    'makes the scenario a [stage for your own program](stages.md): the `hint` and the `section` of the paper to show if it fails, and the `workload` (`lin-kv` or `echo`). The program then runs without services',
+    'makes the scenario a [stage for your own program](own-programs.md#the-stages): the `hint` and the `section` of the paper to show if it fails, and the `workload` (`lin-kv` or `echo`). The program then runs without services',
   patience:
     'how long a client waits for a reply before the outcome becomes unknown; defaults to five times the maximum election timeout, limited to between 2 s and 20 s',
   steps: 'the steps to run; their timing starts when there is a leader, or when the given `logs` are built',

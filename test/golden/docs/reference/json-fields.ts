@@ -17,7 +17,7 @@ export const RUN_JSON_FIELD_DOCS: Fields<ScenarioResult & FateFields & { lostCam
   runId: 'the id of the run',
   failure: 'the step that failed and why, or null',
   optionHint:
-    'present if the failed run passes without [`advanceOnRestart`](raft.md#behaviour-of-real-systems)',
+    'present if the failed run passes without [`advanceOnRestart`](raft-and-paxos.md#behaviour-of-real-systems)',
   blame:
     '`program` if `failure` is the `otherwise` sentence of a step, or `setup` if a stage could not create its situation; absent in other cases',
   interrupted: 'true if the run was stopped before its steps finished; `ok` is then false',

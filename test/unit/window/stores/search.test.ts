@@ -27,8 +27,8 @@ A link \`n1>n2\` carries [nothing](links.md), _the other way_ still works.
 Every write takes longer.
 `;
 const PAGES = [
-  { name: 'getting-started', title: 'Getting started', guide: 'getting-started' },
-  { name: 'faults', title: 'Faults', guide: 'getting-started' },
+  { name: 'getting-started', title: 'Getting started', kind: 'guide' },
+  { name: 'faults', title: 'Faults', kind: 'reference' },
 ];
 const DEMONSTRATIONS: Demonstration[] = [
   {
