@@ -50,7 +50,7 @@ function addDiagnoseCommand(program: LabCommand): void {
       'diagnose a.log b.log c.log --steps',
       'diagnose logs/ --scenario incident.yaml',
     )
-    .manual('causes')
+    .manual('server-logs')
     .loads(async () => (await import('../traces/diagnose.ts')).diagnose);
 }
 
@@ -88,7 +88,7 @@ function addWhatIfCommand(program: LabCommand): void {
       'what-if run.qlab --option preVote=true',
       'what-if incidents/cloudflare-2020 --fix',
     )
-    .manual('what-if')
+    .manual('investigating')
     .loads(async () => (await import('../experiments/what-if.ts')).answerWhatIf);
 }
 

@@ -123,7 +123,7 @@ function addForkCommand(program: LabCommand): void {
     .option('--for <duration>', 'how long to run (default: 10s, or the length of the scenario or schedule)')
     .json()
     .examples('fork run.qlab --at 2s --seed 7', 'fork run.qlab --at 2s --option preVote=true')
-    .manual('simulation')
+    .manual('editor')
     .loads(async () => (await import('../run/fork.ts')).fork);
 }
 
@@ -144,6 +144,6 @@ function addSimulateCommand(program: LabCommand): void {
     .option('--replay <file>', 'run only the schedule in this file; - for standard input')
     .json()
     .examples('simulate --schedules 200', 'simulate --nodes 5 --option preVote=true')
-    .manual('simulation')
+    .manual('editor')
     .loads(async () => (await import('../run/simulate.ts')).simulate);
 }

@@ -102,7 +102,7 @@ function addExportCommand(trace: LabCommand): void {
       'trace export run.qlab --redact --out shared.qlab.gz',
       'trace export run.qlab --format csv --out events.csv',
     )
-    .manual('exchange')
+    .manual('sharing')
     .loads(async () => (await import('../traces/trace-exchange.ts')).exportTrace);
 }
 
@@ -120,6 +120,6 @@ function addImportCommand(trace: LabCommand): void {
     .option('--force', 'overwrite the output file if it exists')
     .json()
     .examples('trace import logs/ --out incident.qlab')
-    .manual('exchange')
+    .manual('sharing')
     .loads(async () => (await import('../traces/trace-exchange.ts')).importTrace);
 }
