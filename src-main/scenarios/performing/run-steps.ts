@@ -56,7 +56,14 @@ export type Blame = 'program' | 'setup';
 /** The minimum pause between iterations of a `repeat` block. */
 const ROUND_MS_MIN = 1;
 
-/** The point from which the conditions in a list of steps count events. Each action moves it forward. */
+/**
+ * The point from which the conditions in a list of steps count events. Each action moves it forward, so events
+ * during a step's wait for a leader do not count for later steps.
+ *
+ * After a `repeat` or `parallel` block, conditions count from the block's last action. Inside a block, they count from
+ * the step before it until the block acts. They count from the block's start instead if it has `at`, `when` or `after`,
+ * or follows a step that only observes.
+ */
 interface EventCursor {
   since: WaitStartPosition;
 }

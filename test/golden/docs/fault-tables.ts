@@ -46,7 +46,7 @@ function valuesOf(form: Form): string {
       : 'types';
   if (form.enum !== undefined)
     return form.enum.length > CHOICES_MAX
-      ? '[a crash point](#where-a-node-can-die)'
+      ? '[a crash point](faults.md#where-a-node-can-die)'
       : form.enum.map((choice) => code(String(choice))).join(', ');
   const { minimum = 0, exclusiveMinimum, maximum = Infinity } = form;
   if (exclusiveMinimum === 0) return `up to ${formatNumber(maximum)}`;

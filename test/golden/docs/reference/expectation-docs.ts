@@ -32,7 +32,7 @@ export const EXPECTATION_DOCS: Readonly<Record<Exclude<keyof Expectation, 'under
   log: { examples: ['log: { node: n2, terms: [1, 1, 4] }'], says: 'the node’s log entries have these terms' },
   logsIdentical: {
     examples: ['logsIdentical: true'],
-    says: 'all running members have the same log; when this is checked at the end of a run, the clients are stopped first',
+    says: 'all running nodes have the same log; when this is checked at the end of a run, the clients are stopped first',
   },
   nodeDown: {
     examples: ['nodeDown: { node: n3, saying: damaged }'],
@@ -72,7 +72,7 @@ export const EXPECTATION_DOCS: Readonly<Record<Exclude<keyof Expectation, 'under
   },
   logCompacted: {
     examples: ['logCompacted: true'],
-    says: 'every member has a snapshot and has compacted its log',
+    says: 'every node has a snapshot and has compacted its log',
   },
   acknowledged: {
     examples: ['acknowledged: 10', 'acknowledged: 90%'],
@@ -84,11 +84,11 @@ export const EXPECTATION_DOCS: Readonly<Record<Exclude<keyof Expectation, 'under
   },
   finding: {
     examples: ['finding: lease-and-read-index', 'finding: any'],
-    says: 'this [rule](checks.md) is violated, or at least one rule in a list. Any other finding fails the run',
+    says: 'this [rule](checks.md) is violated, or at least one rule in a list. Any other violation fails the run',
   },
   unavailableShare: {
     examples: ['unavailableShare: { atLeast: 7%, atMost: 15% }'],
-    says: 'with [many groups](scenarios.md#many-raft-groups): the largest share of the ranges that were unavailable at once is within these bounds',
+    says: 'with [many groups](#many-raft-groups): the largest share of the ranges that were unavailable at once is within these bounds',
   },
   rangesRecoverWithin: {
     examples: ['rangesRecoverWithin: 10s'],

@@ -9,13 +9,15 @@ export const CLUSTER_FIELD_DOCS: Readonly<Record<keyof Scenario['cluster'], stri
   nodes: 'the number of nodes, from 1 to 9, or up to 50 with `groups`',
   logs: 'the [logs that the nodes start with](given-logs.md#in-a-scenario-or-an-exercise), such as `{ n1: [1, 1, 2], n2: [1], n3: [] }`. It replaces `nodes`',
   groups:
-    'the number of [Raft groups](scenarios.md#many-raft-groups), one for each key range, up to 1,000. If absent, all nodes form one group',
-  replicas: 'with `groups`: the number of nodes that hold each range; 3 by default',
-  leaderZone: 'with `groups`: the zone that the leaders prefer',
-  quiescence: 'with `groups`: if `true`, an idle group [sleeps](scenarios.md#quiescence)',
+    'the number of [Raft groups](#many-raft-groups), one for each key range, up to 1,000. If absent, all nodes form one group',
+  replicas:
+    'with `groups`: the number of nodes that hold each range, from 1 to 9; 3 by default. They are spread over the zones',
+  leaderZone:
+    'with `groups`: the zone that the leaders prefer. A leader elsewhere transfers leadership to it, which is a short outage',
+  quiescence: 'with `groups`: if `true`, an idle group [sleeps](#quiescence)',
   profile: 'the profile (a named set of timers and options) to start from; see [Profiles](#profiles)',
   system:
-    'the software that runs as the members, such as `etcd`, unless `--system` names another; defaults to `lab`, the lab’s own nodes. It is an id from `quorum-lab doctor`, never a path',
+    'the software that runs as the nodes, such as `etcd`, unless `--system` names another; defaults to `lab`, the lab’s own nodes. It is an id from `quorum-lab doctor`, never a path',
   protocol:
     '`raft`, `paxos` or `basic-paxos`; defaults to the profile’s protocol. Options that this protocol lacks are ignored, and the run lists them',
   options: 'overrides for the profile’s options; an unsafe combination is rejected with the reason',
@@ -29,7 +31,7 @@ export const WORKLOAD_FIELD_DOCS: Readonly<Record<keyof Scenario['workload'], st
   clients:
     'the number of clients; each sends its next request as soon as it gets a reply (after a pause of 2 to 12 ms in the simulation). By default there are none, unless `perSecond` is set',
   perSecond:
-    'the total number of operations scheduled per second, whether or not earlier ones have been answered ([Measures](measures.md)). Without `clients`, it starts [enough clients for the planned delays](measures.md#how-many-clients-does-a-rate-need), unless a step starts a number of `clients` later',
+    'the total number of operations scheduled per second, whether or not earlier ones have been answered ([Measures](measures.md)). Without `clients`, it starts [enough clients for the planned delays](measures.md#the-two-parts-of-a-latency), unless a step starts a number of `clients` later',
   keys: 'the number of distinct keys',
   valueBytes: 'the size of each value in bytes',
   readRatio: 'the fraction of operations that are reads, from 0 to 1',
@@ -61,7 +63,7 @@ export const NEMESIS_FIELD_DOCS: Readonly<Record<keyof NemesisPlan, string>> = {
   lasting: 'the range from which the duration of each fault is chosen at random',
   atOnce: 'the maximum number of faults that are active at once',
   weights:
-    'restricts the nemesis to these kinds of fault, with relative weights: `{ kill: 3, partition: 4 }`',
+    'restricts the nemesis to these kinds of fault, with relative weights: `{ kill: 3, partition: 4 }`. The kinds are most [faults](faults.md) and `kill-leader`, `kill-at-point`, `isolate-leader`, `one-way`, `bridge`, `transfer`, `snapshot`, `campaign`, `membership` (demotes a voter for a time, or replaces it) and `lost-disk` (corrupts or wipes a voter’s disk)',
   stable:
     'what happens to the nodes outside the healthy majority in the final stable phase: they are killed (`crash`), isolated (`cut`), partly connected (`bridge`), treated in any of these ways (`random`), or left healthy (`healed`)',
   seed: 'a seed for the nemesis that is independent of the run’s seed',

@@ -58,7 +58,7 @@ export const STEP_MODIFIER_DOCS: Readonly<Record<Qualifier, FieldDoc>> = {
   },
   refused: {
     examples: ['refused: expected', 'refused: allowed', 'refused: node-down', 'refused: "is down"'],
-    says: 'expects the step to be rejected (`expected`), tolerates a rejection (`allowed`), or expects a rejection with the given [code](#rejections) or text. The rejection is recorded in the trace',
+    says: 'expects the step to be rejected (`expected`), tolerates a rejection (`allowed`), or expects a rejection with the given [code](#rejections), or with a message that contains the given text, ignoring case. The rejection is recorded in the trace',
   },
   timesOut: {
     examples: ['timesOut: true'],
@@ -90,12 +90,12 @@ export const STEP_DOCS: Readonly<
 > = {
   heal: {
     examples: ['heal: all', 'heal: cut'],
-    says: '`all` heals every fault, resumes paused nodes and restarts nodes that are down; a name heals only that fault. If a node cannot start from its disk, the step is rejected, but all other nodes are still healed',
+    says: '`all` heals every fault, resumes paused nodes and restarts nodes that are down; a name heals only that fault, and `heal: n3` ends `isolate: n3`. If a node cannot start from its disk, the step is rejected, but all other nodes are still healed',
   },
-  resume: { examples: ['resume: n2'], says: 'resumes a paused node' },
+  resume: { examples: ['resume: n2'], says: 'resumes a paused node, or `all` of them' },
   restart: {
     examples: ['restart: killed'],
-    says: 'restarts a node from its disk; the step is rejected if the node cannot start from it',
+    says: 'restarts a node from its disk, or `all` nodes that are down; the step is rejected if the node cannot start from it',
   },
   release: {
     examples: ['release: { on: n2, from: n1, count: 1 }', 'release: { on: n2, how: drop }'],
@@ -136,7 +136,7 @@ export const STEP_DOCS: Readonly<
   },
   add: {
     examples: ['add: { node: n6, as: voter }', 'add: { node: n6, start: false }'],
-    says: 'starts a node and adds it to the cluster, as a `learner` by default. With `start: false`, the new member is down until a `restart` or `heal: all` starts it',
+    says: 'starts a node and adds it to the cluster, as a `learner` by default. With `start: false`, the new node is down until a `restart` or `heal: all` starts it',
   },
   promote: { examples: ['promote: n6'], says: 'makes a learner a voter once it has caught up' },
   demote: { examples: ['demote: n2'], says: 'makes a voter a learner' },
@@ -170,13 +170,13 @@ export const STEP_DOCS: Readonly<
     examples: ['stable: { healthy: [n1, n3], commitWithin: 2s, noLeaderChange: 3s }'],
     says: 'checks liveness while the listed nodes form a healthy, connected majority. In this example, the cluster must commit within 2 s and then keep its leader for 3 s. The step ends when both have happened or the `liveness` rule is violated',
   },
-  nemesis: { examples: ['nemesis: { for: 40s }'], says: 'injects random faults; see below' },
+  nemesis: { examples: ['nemesis: { for: 40s }'], says: 'injects [random faults](#random-faults)' },
   repeat: {
     examples: [
       'repeat: { times: 3, every: 2s, steps: [{ kill: leader }, { restart: killed }] }',
       'repeat: { soak: true, steps: [{ nemesis: { for: 40s } }] }',
     ],
-    says: 'repeats the steps a number of `times`, or for a duration such as `for: 10s`. With `soak: true`, the steps run once, unless the command line gives `--for 10m`; they then repeat until that time has passed',
+    says: 'repeats the steps a number of `times` (0 skips them), or for a duration such as `for: 10s`. With `soak: true`, the steps run once, unless the command line gives `--for 10m`; they then repeat until that time has passed, and each round has its own faults and expectations',
   },
   parallel: {
     examples: ['parallel: [[{ kill: n1 }], [{ after: 1s, kill: n2 }]]'],

@@ -49,7 +49,7 @@ describe('Every planted bug', () => {
 
   it('has a section in the manual that names the rule', () => {
     const page = readFileSync(path.join(getResourceFolder(), 'docs/planted-bugs.md'), 'utf8');
-    const chapters = new Map(page.split(/^## /m).map((text) => [text.split('\n')[0], text]));
+    const chapters = new Map(page.split(/^#+ /m).map((text) => [text.split('\n')[0], text]));
     for (const { scenario } of listPlantedBugScenarios())
       for (const rule of scenario.expect.flatMap(({ finding }) => finding ?? []))
         expect(chapters.get(scenario.bug)).toContain(`\`${rule}\``);

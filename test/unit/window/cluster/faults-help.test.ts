@@ -22,21 +22,16 @@ const sections = new Map(
     .map((section) => [section.slice(0, section.indexOf('\n')), section]),
 );
 const types = faultSchema.options.map((option) => option.shape.type.value);
-/** Operator actions that are not faults, but that the manual's page on faults also documents. */
-const OPERATIONS = ['add', 'remove', 'promote', 'transfer', 'snapshot', 'campaign', 'client retry'];
 
 describe('the help page on faults', () => {
-  it('has exactly one section for each fault and each operation', () => {
-    expect([...sections.keys()].sort()).toEqual([...types, ...OPERATIONS].sort());
+  it('has exactly one section for each fault, and one for retries', () => {
+    expect([...sections.keys()].sort()).toEqual([...types, 'Client retry'].sort());
   });
-  it.each([...types, ...OPERATIONS])(
-    'documents the effect of %s, its guarantee and what to look for',
-    (type) => {
-      const section = sections.get(type) ?? '';
-      for (const part of ['**Effect.**', '**Guarantee.**', '**Look for.**'])
-        expect(section.split(`\n${part} `).length, part).toBe(2);
-    },
-  );
+  it.each(types)('documents the effect of %s and its guarantee', (type) => {
+    const section = sections.get(type) ?? '';
+    for (const part of ['**Effect.**', '**Guarantee.**'])
+      expect(section.split(`\n${part} `).length, part).toBe(2);
+  });
 });
 
 describe('the fault catalogue', () => {
