@@ -28,14 +28,19 @@ function addRunsCommand(program: LabCommand): void {
   program
     .command('runs')
     .summary('List the saved runs with their sizes, or free up space')
+    .description(
+      'List the saved runs with their sizes, or free up space. A run can still be opened, checked and forked ' +
+        'without its node disks. In a script, --free needs --yes or --dry-run, and exits with 2 otherwise. ' +
+        'It exits with 1 if a listed item could not be deleted.',
+    )
     .argument('[run...]', 'the ids of the runs to list or, with --free, to delete')
     .option(
       '--free',
-      'delete the trash, leftover node disks and the selected runs, after listing them and asking',
+      'delete the trash, leftover node disks, temporary files older than a day and the selected runs, after listing them and asking',
     )
     .option(
       '--older-than <days>',
-      'for --free: select the runs that have not been used for this many days; 0 selects all',
+      'for --free: select the runs that were neither changed nor opened in the window for this many days; 0 selects all',
     )
     .option('--dry-run', 'for --free: only list what would be deleted')
     .option('--yes', 'for --free: delete without asking')

@@ -58,7 +58,7 @@ const QUESTIONS = [
   ['How do I start my first 3 node raft cluster?', 'break-a-cluster#start-a-cluster'],
   ['address already in use', 'troubleshooting#the-port-or-address-is-already-in-use'],
   ['no leader elected, term keeps going up', 'troubleshooting#no-leader-is-elected'],
-  ['how to kill the leader', 'break-a-cluster#kill-the-leader-and-restart-it'],
+  ['how to kill the leader', 'break-a-cluster#inject-a-fault'],
   ['what do the colors and arrows mean', 'reading-the-views'],
   ['step through a trace one message at a time', 'reading-the-views'],
   ['How do I make my own exercise for a class?', 'writing-exercises'],

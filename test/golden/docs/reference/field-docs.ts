@@ -7,7 +7,7 @@ import type { NemesisPlan } from '../../../../src-main/scenarios/language/nemesi
 
 export const CLUSTER_FIELD_DOCS: Readonly<Record<keyof Scenario['cluster'], string>> = {
   nodes: 'the number of nodes, from 1 to 9, or up to 50 with `groups`',
-  logs: 'the [logs that the nodes start with](given-logs.md#in-a-scenario-or-an-exercise), such as `{ n1: [1, 1, 2], n2: [1], n3: [] }`. It replaces `nodes`',
+  logs: 'the [logs that the nodes start with](given-logs.md#in-a-scenario-or-an-exercise), such as `{ n1: [1, 1, 2], n2: [1], n3: [] }`. It implies `nodes`, `awaitLeader: false`, `termStartNoOp: false`, `clientSessions: false` and an election timeout of ten minutes',
   groups:
     'the number of [Raft groups](#many-raft-groups), one for each key range, up to 1,000. If absent, all nodes form one group',
   replicas:
