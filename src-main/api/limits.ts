@@ -10,3 +10,5 @@ export const MAX_EXERCISE_FILE_CHARS = 200 * 1024;
 export const MAX_API_CALL_BYTES = 256 * 1024;
 /** The maximum size of the files that a browser uploads together. */
 export const UPLOAD_BYTES_MAX = 1024 * 1024 * 1024;
+/** The maximum number of files in one upload, such as a cluster's logs including rotated ones. */
+export const UPLOAD_FILES_MAX = 200;

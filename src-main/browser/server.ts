@@ -5,7 +5,7 @@ import { createServer, type IncomingMessage, type ServerResponse } from 'node:ht
 import type { AddressInfo } from 'node:net';
 import { pipeline } from 'node:stream/promises';
 import { WebSocketServer } from 'ws';
-import { MAX_API_CALL_BYTES } from '../api/limits.ts';
+import { MAX_API_CALL_BYTES, UPLOAD_FILES_MAX } from '../api/limits.ts';
 import { formatLink, parseLink } from '../api/links.ts';
 import type { UserProgram } from '../node/node-messages.ts';
 import { formatCliCommand } from '../runtime/command-text.ts';
@@ -152,9 +152,6 @@ async function answer(
   response.end(request.method === 'HEAD' ? undefined : file.body);
 }
 
-/** The maximum number of files in one upload, such as a cluster's logs including rotated ones. */
-const FILES_MAX = 200;
-
 const USED = `This browser is not authorised, because the printed link works only once. Run "${formatCliCommand('serve')}" again to get a new link.`;
 
 /** Sends an exported file once. The file is deleted after it is sent or the browser disconnects. */
@@ -217,8 +214,8 @@ async function receiveUpload(
 
 function sentFiles(names: readonly string[], lengths: unknown): { name: string; bytes: number }[] {
   const bytes = String(lengths).split(',').map(Number);
-  if (names.length > FILES_MAX)
-    throw new Error(`Cannot upload ${names.length} files at once. Upload at most ${FILES_MAX}.`);
+  if (names.length > UPLOAD_FILES_MAX)
+    throw new Error(`Cannot upload ${names.length} files at once. Upload at most ${UPLOAD_FILES_MAX}.`);
   if (bytes.length !== names.length || !bytes.every((count) => Number.isSafeInteger(count) && count >= 0))
     throw new Error('An upload of several files must include the length of each file.');
   return names.map((name, at) => ({ name, bytes: bytes[at] ?? 0 }));

@@ -162,21 +162,34 @@ const didForm = z.union(
 
 export const checkpointSchema = z
   .strictObject({
-    did: didForm.optional(),
-    when: exerciseConditionSchema.optional(),
-    /** A condition that must stay false for the duration given in the `for` field. */
-    none: exerciseConditionSchema.optional(),
-    /** How long the condition must hold. */
-    for: durationSchema.optional(),
-    /**
-     * The time limit for reaching this checkpoint, measured from the previous checkpoint of the objective.
-     */
-    within: durationSchema.optional(),
-    times: z.int(createRangeErrorOptions('a number of times')).min(1).max(100).optional(),
-    /** A condition that must hold from the previous checkpoint until this one. */
-    while: exerciseConditionSchema.optional(),
-    /** An alias for the node that the action targets, or one for each node in the sides of a partition. */
-    as: nodeAliasSchema.or(z.array(nodeAliasSchema).min(1).max(9)).optional(),
+    did: didForm
+      .optional()
+      .describe(
+        'An action of the student that is not rejected, such as `kill` or `{ kill: leader }`, or the name of a button. Performing the button’s action in another way also counts.',
+      ),
+    when: exerciseConditionSchema.optional().describe('A condition that must become true.'),
+    none: exerciseConditionSchema
+      .optional()
+      .describe('A condition that must stay false for the time in `for`.'),
+    for: durationSchema.optional().describe('How long the condition must hold.'),
+    within: durationSchema
+      .optional()
+      .describe('The time limit, measured from the previous item. After it, the objective starts over.'),
+    times: z
+      .int(createRangeErrorOptions('a number of times'))
+      .min(1)
+      .max(100)
+      .optional()
+      .describe('How many times the item must occur.'),
+    while: exerciseConditionSchema
+      .optional()
+      .describe(
+        'A condition that must hold from the previous item until this one, or the objective starts over.',
+      ),
+    as: nodeAliasSchema
+      .or(z.array(nodeAliasSchema).min(1).max(9))
+      .optional()
+      .describe('A name for the target of the action, such as `$old`, or one for each node of a partition.'),
   })
   .refine(({ did, when, none }) => [did, when, none].filter((one) => one !== undefined).length === 1, {
     error: 'a moment must have exactly one of did, when and none',

@@ -31,7 +31,7 @@ const MIB = 2 ** 20;
  * The V8 heap limit for an external trace. SQLite's page cache, the code and the current result use
  * additional memory.
  */
-const FOREIGN_HEAP_MIB_MAX = 96;
+export const FOREIGN_HEAP_MIB_MAX = 96;
 const RSS_BYTES_MAX = 200 * MIB;
 /**
  * V8 flags for low latency. A reader works in bursts of a few milliseconds, so it uses the baseline compiler
@@ -52,7 +52,11 @@ const OPENING_MS_PER_MIB_MAX = 15;
  * inspected (see `check-external-trace.ts`).
  */
 const INSPECTED_MIB_MAX = 32;
-const QUERY_LIMITS: ProcessLimits = { rssBytesMax: RSS_BYTES_MAX, cpuMsMax: 3_000, wallMsMax: QUERY_MS_MAX };
+export const QUERY_LIMITS: ProcessLimits = {
+  rssBytesMax: RSS_BYTES_MAX,
+  cpuMsMax: 3_000,
+  wallMsMax: QUERY_MS_MAX,
+};
 
 /**
  * Returns the total resource limits for opening a trace and answering the first

@@ -19,7 +19,7 @@ const STANDARD_INPUT = /^(?:-|\/dev\/stdin|\/(?:dev|proc\/self)\/fd\/0)$/;
 const DESCRIPTOR = /^\/(?:dev|proc\/self)\/fd\/\d+$/;
 const WAITING_NOTE_MS = 5_000;
 /** Keeps an endless pipe from filling the disk. */
-const PIPE_LIMIT: SizeLimit = {
+export const PIPE_LIMIT: SizeLimit = {
   bytesMax: 8 * 2 ** 30,
   message: 'a pipe can have at most 8 GiB. Save the input in a file, and specify that file',
 };

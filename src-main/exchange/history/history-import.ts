@@ -30,7 +30,7 @@ import { SourceClock } from '../../formats/importing/source-clock.ts';
 
 const TEXT_LENGTH_MAX = 65_536;
 /** The largest value that is stored verbatim. The limit keeps an event below its maximum size of 4 MiB. */
-const WRITTEN_BYTES_MAX = 3 * 1024 * 1024;
+export const WRITTEN_BYTES_MAX = 3 * 1024 * 1024;
 const JSON_BYTES_MAX = 6;
 const PROCESSES_MAX = 1_000_000;
 /** The limit on nemesis operations, which are held in memory until their faults are derived. */

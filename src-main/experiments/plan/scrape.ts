@@ -13,8 +13,8 @@ export interface FsyncHistogram {
   readonly sources: readonly (readonly Bucket[])[];
 }
 
-const SOURCES_MAX = 100;
-const BUCKETS_MAX = 64;
+export const SOURCES_MAX = 100;
+export const BUCKETS_MAX = 64;
 
 /** The lines of one histogram from one scrape, keyed by the upper edge of their bucket in milliseconds. */
 type Snapshot = Map<number, HistogramSample>;

@@ -24,11 +24,11 @@ type ArchiveKind = 'gzip' | 'zip' | 'tar' | (typeof UNSUPPORTED_KINDS)[number];
 export class UnreadableArchiveError extends ExchangeError {}
 
 /** The limit on the bytes that one import extracts. */
-const BYTES_MAX = 8 * 2 ** 30;
+export const EXTRACTED_BYTES_MAX = 8 * 2 ** 30;
 /** Logs compress by a factor of 10 to 100. An archive that expands far more is rejected early. */
-const EXPANSION_MAX = 500;
+export const EXPANSION_MAX = 500;
 /** The size up to which any expansion is accepted. */
-const SMALL_BYTES = 256 * 2 ** 20;
+export const SMALL_BYTES = 256 * 2 ** 20;
 const LABEL_LENGTH_MAX = 200;
 
 const SIGNATURES: readonly (readonly [kind: ArchiveKind, offset: number, bytes: string])[] = [
@@ -226,7 +226,8 @@ export class ArchiveExtractor {
 
 /** Says which limit an archive exceeds, in words that follow its name. Undefined if it exceeds none. */
 export function describeExcessiveExpansion(extractedBytes: number, packedBytes: number): string | undefined {
-  if (extractedBytes > BYTES_MAX) return `expands to more than the limit of ${BYTES_MAX / 2 ** 30} GiB`;
+  if (extractedBytes > EXTRACTED_BYTES_MAX)
+    return `expands to more than the limit of ${EXTRACTED_BYTES_MAX / 2 ** 30} GiB`;
   if (extractedBytes > Math.max(SMALL_BYTES, EXPANSION_MAX * packedBytes))
     return `expands to more than ${EXPANSION_MAX} times its size`;
   return undefined;

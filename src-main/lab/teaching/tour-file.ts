@@ -12,6 +12,7 @@ import type { TraceQueryFunction } from '../../trace/model/queries/query-functio
 
 const STEPS_MAX = 100;
 const PARTS = [...TOUR_NODE_PARTS, 'legend'] as const;
+const PART_NAMES = PARTS.map((part) => `\`${part}\``).join(', ');
 const TIME = 'write a time with a unit, such as 2.5s or 250ms';
 const RUN_ID_ADVICE = 'name the run by its id, and not by a file. A tour exported from notes contains the id';
 const TARGET = `highlight a node (n1), a part of a node (n1.log), or one of ${PARTS.join(', ')}`;
@@ -24,22 +25,40 @@ const target = z.string().regex(new RegExp(`^[\\w-]{1,64}(\\.(${TOUR_NODE_PARTS.
 const stepSchema = z
   .strictObject({
     chapter: title.optional().describe('Starts a group of steps with this heading.'),
-    title,
-    text: z.string().trim().max(4000).default('').describe('Plain text. An empty line starts a paragraph.'),
+    title: title.describe('The heading of the step.'),
+    text: z
+      .string()
+      .trim()
+      .max(4000)
+      .default('')
+      .describe('Plain text. An empty line starts a paragraph, and glossary terms get a tooltip.'),
     run: runId.optional().describe('The run of this step. Defaults to the run of the tour.'),
-    view: z.enum(TOUR_VIEWS, `the view must be ${TOUR_VIEWS.join(' or ')}`).default('cluster'),
+    view: z
+      .enum(TOUR_VIEWS, `the view must be ${TOUR_VIEWS.join(' or ')}`)
+      .default('cluster')
+      .describe('`cluster` (the default) or `timeline`.'),
     at: time.describe('The time at which the cursor comes to rest.'),
     play: z
       .strictObject({ from: time, over: time.describe('How long the playback takes.') })
       .optional()
-      .describe('Plays from an earlier time up to "at".'),
-    range: z.strictObject({ from: time, to: time }).optional().describe('The range that the Timeline shows.'),
+      .describe('Plays from the time `from` up to `at`, which takes as long as `over`.'),
+    range: z
+      .strictObject({ from: time, to: time })
+      .optional()
+      .describe('The time range that the Timeline shows, with `from` and `to`.'),
     event: z.string().min(1).max(80).optional().describe('The id of the event to select.'),
-    highlight: z.array(target).max(20).default([]),
+    highlight: z
+      .array(target)
+      .max(20)
+      .default([])
+      .describe(
+        `In the Cluster view, what to outline: a node (\`n1\`), a part of one node (\`n1.log\`), or any of ${PART_NAMES}.`,
+      ),
     hide: z
       .array(z.enum(PARTS, `hide one of ${PARTS.join(', ')}`))
       .max(PARTS.length)
-      .default([]),
+      .default([])
+      .describe(`In the Cluster view, what to hide: any of ${PART_NAMES}.`),
   })
   .superRefine(({ at, play, range }, context) => {
     const refuse = (message: string, ...path: string[]): void =>

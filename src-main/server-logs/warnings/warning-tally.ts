@@ -29,7 +29,7 @@ interface Series {
 const GAP_US = 500_000;
 const SERIES_SPANS_MAX = 4 * WARNING_BINS;
 /** These limits keep the result well below the size limit of an event. */
-const MESSAGES_MAX = 300;
+export const MESSAGES_MAX = 300;
 const STORED_BYTES_MAX = 1_500_000;
 
 export class WarningTally {

@@ -5,13 +5,16 @@ import { formatInteger } from '../../text/amounts.ts';
 export type OutputStream = 'standard output' | 'standard error';
 
 const MB = 1_000_000;
-const LINES_PER_SECOND: Record<OutputStream, number> = { 'standard output': 2_000, 'standard error': 10_000 };
-const MB_PER_SECOND = 50;
+export const LINES_PER_SECOND: Record<OutputStream, number> = {
+  'standard output': 2_000,
+  'standard error': 10_000,
+};
+export const MB_PER_SECOND = 50;
 /** A node may write this much time's worth of output at once. */
-const BURST_MS = 5_000;
+export const BURST_MS = 5_000;
 const CREDIT_MS_MAX = 60_000;
-const THREADS_MAX = 2_000;
-const PROCESSES_MAX = 200;
+export const THREADS_MAX = 2_000;
+export const PROCESSES_MAX = 200;
 
 /** Detects a flood. Its methods return a predicate whose subject is the node, or undefined within the limits. */
 export class FloodGuard {

@@ -18,10 +18,10 @@ export interface ErrorOutputBudget {
 type MessageHandler = (message: ProgramMessage, line: Buffer) => void;
 
 const MB = 1_000_000;
-const OUTPUT_LIMITS = { lineBytes: 4 * MB, linesPerSecond: 10_000 };
-const UNREAD_BYTES_MAX = 4 * MB;
+export const OUTPUT_LIMITS = { lineBytes: 4 * MB, linesPerSecond: 10_000 };
+export const UNREAD_BYTES_MAX = 4 * MB;
 const ERROR_LIMITS = { lineBytes: 4_000, linesPerSecond: Infinity };
-const ERROR_BYTES_MAX = 20 * MB;
+export const ERROR_BYTES_MAX = 20 * MB;
 /** What an event costs in the trace besides its text. */
 const EVENT_BYTES = 200;
 const LAST_LINES_KEPT = 20;

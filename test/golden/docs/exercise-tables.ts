@@ -1,6 +1,6 @@
 /** Generates the manual's list of exercises, and the tables of fields of exercise, pack and tour files. */
 import { z } from 'zod';
-import { EXERCISE_ACTIONS } from '../../../src-main/exercises/checkpoints.ts';
+import { EXERCISE_ACTIONS, checkpointSchema } from '../../../src-main/exercises/checkpoints.ts';
 import { exercisePackFileSchema } from '../../../src-main/exercises/course.ts';
 import { OBJECTIVES_MAX, exerciseFields } from '../../../src-main/exercises/exercise-fields.ts';
 import { listBuiltInExercises } from '../../../src-main/exercises/exercise.ts';
@@ -32,7 +32,8 @@ const EXERCISE_FIELDS = {
   objectives: `Up to ${OBJECTIVES_MAX} [objectives](#objectives), in order.`,
   never: 'Conditions that end the attempt.',
   hints: 'Up to three hints: where to look, then what to do, then what to click.',
-  explain: 'The text that the student reads after solving the exercise.',
+  explain:
+    'The text that the student reads after solving the exercise. It should hold for every way to meet the objectives.',
   quiz: '[The final question](#the-final-question).',
   solution: 'The steps that meet the required objectives.',
   further: 'The steps that meet the [bonus objectives](#bonus-objectives).',
@@ -68,12 +69,12 @@ const TOUR_FIELDS = new Map([
 ]);
 
 /** Lists the fields of an object schema, except for the file's header. Throws if one has no description. */
-function fields(schema: z.ZodType, meanings: Readonly<Record<string, string>>): string {
+function fields(schema: z.ZodType, meanings: Readonly<Record<string, string>> = {}): string {
   if (!(schema instanceof z.ZodObject)) throw new Error('Only an object schema has fields.');
   const rows = Object.entries<z.ZodType>(schema.shape)
     .filter(([name]) => name !== 'format' && name !== 'version')
     .map(([name, field]) => {
-      const meaning = meanings[name];
+      const meaning = meanings[name] ?? field.description;
       if (meaning === undefined) throw new Error(`The field ${name} has no description.`);
       return [code(name), field.safeParse(undefined).success ? '' : 'yes', meaning];
     });
@@ -94,6 +95,8 @@ export const exerciseTables: Readonly<Record<string, TableMaker>> = {
   exercises,
   'exercise-fields': () => fields(exerciseFields, EXERCISE_FIELDS),
   'objective-fields': () => fields(exerciseFields.shape.objectives.element, OBJECTIVE_FIELDS),
+  'moment-fields': () => fields(checkpointSchema),
   'pack-fields': () => fields(exercisePackFileSchema, PACK_FIELDS),
   'tour-fields': () => fields(tourSchema, Object.fromEntries(TOUR_FIELDS)),
+  'tour-step-fields': () => fields(tourSchema.shape.steps.element),
 };

@@ -13,6 +13,7 @@ import { faultTables } from './fault-tables.ts';
 import { formatTables } from './format-tables.ts';
 import { incidentTables } from './incident-tables.ts';
 import { languageTables } from './language-tables.ts';
+import { limitTables } from './limit-tables.ts';
 import { measureTables } from './measure-tables.ts';
 import { optionTables } from './option-tables.ts';
 import { questionTables } from './question-tables.ts';
@@ -32,6 +33,7 @@ export const TABLES: Readonly<Record<string, TableMaker>> = {
   ...formatTables,
   ...incidentTables,
   ...languageTables,
+  ...limitTables,
   ...measureTables,
   ...optionTables,
   ...questionTables,
