@@ -129,24 +129,43 @@ export interface ClaimedIncident {
 }
 
 export const CAUSE_KINDS = [
+  /** A slow sync was in progress on the leader, or on the followers that it needed for a quorum. */
   'slow-disk',
+  /** Late heartbeats or a defragmentation on the leader, or a leader that stalled and then continued. */
   'overloaded',
+  /** Connections between running nodes timed out or had no route, or a node lost most of its running peers. */
   'network',
+  /** A shutdown, a fatal error, a crash or refused connections. The node does not have to start again. */
   'restart',
+  /** A kill by the kernel, or a fatal error of the runtime. */
   'out-of-memory',
+  /** A write that failed on a full disk, an almost full TiKV store, or the space alarm of etcd. */
   'out-of-space',
+  /** A clock fault or, in server logs, a CockroachDB node that exited because of its clock offset. */
   'clock',
+  /** The leader transferred its leadership. */
   'transfer',
+  /** A cluster ID or version mismatch, a TLS error, an unlisted server, or a start as a new etcd cluster. */
   'misconfiguration',
+  /** A node raised its term while the leader had a quorum, and then deposed the leader. */
   'disruptive-member',
+  /** An unreadable or missing WAL, snapshot or database, data that differs, or the corruption alarm of etcd. */
   'damaged-data',
+  /** An etcd follower has a higher revision than its leader, or a majority restarted empty. */
   'diverged-data',
+  /** An address that the machine does not have, or that differs from the one in the member list of etcd. */
   'address-changed',
+  /** A member logged its own removal, or the peers of a leader logged its removal. */
   'removed-member',
+  /** Any other fatal error before a start is complete, such as a port that is in use. */
   'failed-start',
+  /** A Vault server was sealed without a shutdown, failed to unseal, or was still sealed a minute after a start. */
   'sealed',
+  /** A Consul, Nomad or Vault server repeatedly could not store or restore a snapshot. */
   'failed-restore',
+  /** Split votes, preempted ballots or other failed rounds that no fault explains. Never from server logs. */
   'failed-rounds',
+  /** The evidence fits no other kind. */
   'unknown',
 ] as const;
 export type CauseKind = (typeof CAUSE_KINDS)[number];

@@ -8,21 +8,27 @@ import type { TimeInterval } from '../time-intervals.ts';
 export type VoteStatus =
   /** The vote reached the candidate during its candidacy. No other status counts towards a quorum. */
   | 'granted'
+  /** The voter had a newer log, another candidate or a higher term. Also used if the refusal was lost. */
   | 'refused'
   /** The voter received the request, and did not reply. */
   | 'ignored'
+  /** The request was lost, or a fault on the link dropped it. */
   | 'request-lost'
   /** The voter granted its vote, and the reply was lost. */
   | 'reply-lost'
-  /** The request or the reply was still on its way when the candidacy ended. */
+  /** The request or the reply was still in flight when the candidacy ended, as is normal in a winning round. */
   | 'late'
+  /** The voter was paused. */
   | 'paused'
+  /** The voter was down. */
   | 'down'
   /** A fault cut the link, and no lost message is recorded. */
   | 'unreachable'
   /** The request never left the candidate, which must first write its own vote to disk. */
   | 'not-sent'
+  /** The trace ends before the answer. */
   | 'pending'
+  /** The trace does not show the request or what became of it. */
   | 'unknown';
 
 /** What became of a candidate's request to one voter. The candidate is one of its own voters. */
@@ -47,14 +53,17 @@ export interface Vote {
 }
 
 export type RoundOutcome =
+  /** The candidate became leader or, in a PreVote, passed. */
   | 'won'
   /** The candidate became leader, but the failover continued because it did not commit. */
   | 'no-commit'
-  /** The voters that refused a candidate in favour of a rival would have given it a quorum. */
+  /** The voters that preferred a rival would have given the candidate a quorum, and no rival had one. */
   | 'split'
+  /** Voters had a newer log than the candidate. */
   | 'log-behind'
   /** Too many voters were down, paused or cut off. */
   | 'no-quorum'
+  /** Requests or replies were lost. */
   | 'messages-lost'
   /** The candidate gave up before enough votes had arrived. */
   | 'timed-out'
@@ -66,7 +75,9 @@ export type RoundOutcome =
   | 'interrupted'
   /** The candidate had a quorum and did not become leader. In Multi-Paxos, it must first catch up. */
   | 'unused-quorum'
+  /** The round was not over when the trace ended. */
   | 'pending'
+  /** The trace does not show why the round failed. */
   | 'unknown';
 
 /** One attempt of one node to be elected, or to pass a PreVote. */

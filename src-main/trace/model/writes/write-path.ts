@@ -4,22 +4,37 @@ import type { Nanoseconds } from '../events.ts';
 import type { OperationRow } from '../queries/rows.ts';
 import type { TimeInterval } from '../time-intervals.ts';
 
-/** What a write can wait for, in the usual order. `resources/docs/reading-the-views.md` defines each part. */
+/** What a write can wait for, in the usual order. */
 export const WRITE_PARTS = [
+  /** A free client, because all clients were busy when the write was due. */
   'client-queue',
+  /** A leader that could commit: the part of an outage in which the trace shows no work on the write. */
   'no-leader',
+  /** A node that rejected the request or did not answer, and the next attempt of the client. */
   'retry',
+  /** The request and the reply between client and leader, and any time that the client held the request. */
   'to-and-from-leader',
+  /** The node of a real system that received the request and forwarded it to the leader. */
   'forwarder',
+  /** The leader, outside its recorded syncs. */
   'leader',
+  /** A sync on the leader: of this entry, or of others that had to finish first. */
   'leader-disk',
+  /** A message to be sent. Flow control held it back, or an earlier copy was lost, rejected or overtaken. */
   'send-queue',
+  /** A message between nodes, until the receiver read it. A busy receiver looks the same as a slow link. */
   'in-transit',
+  /** The follower, outside its recorded syncs. */
   'follower',
+  /** A sync on the follower: of this entry, or of others that had to finish first. */
   'follower-disk',
+  /** The state machine of the leader, after the commit. */
   'apply',
+  /** A node that was paused. */
   'paused',
+  /** A node with the fault `cpu-stall`, or a message to it. The trace cannot separate the two. */
   'cpu-stall',
+  /** Something that the trace does not show. */
   'unknown',
 ] as const;
 export type WritePart = (typeof WRITE_PARTS)[number];
