@@ -159,7 +159,7 @@ export const CAUSE_KINDS = [
   'removed-member',
   /** Any other fatal error before a start is complete, such as a port that is in use. */
   'failed-start',
-  /** A Vault server was sealed without a shutdown, failed to unseal, or was still sealed a minute after a start. */
+  /** Vault was sealed without a shutdown, failed to unseal, or stayed sealed for a minute after a restart. */
   'sealed',
   /** A Consul, Nomad or Vault server repeatedly could not store or restore a snapshot. */
   'failed-restore',
