@@ -104,13 +104,16 @@ function addPlanCommand(program: LabCommand): void {
     .requiredOption('--zones <list>', 'the members in each zone, such as a=2,b=2,c=1', collect)
     .option(
       '--rtt <list>',
-      'round-trip times, such as a-b=2ms,a-c=40ms; a time alone applies to all other pairs',
+      'round-trip times, such as a-b=2ms,a-c=40ms; a time alone applies to all other pairs, and a-a=1ms within a zone; may be repeated',
       collect,
     )
-    .option('--clients-in <zone>', "the clients' zone (default: the leader's zone)")
+    .option(
+      '--clients-in <zone>',
+      "the clients' zone, which can be empty, such as office=0 in --zones (default: the leader's zone)",
+    )
     .option(
       '--fsync <duration-or-file>',
-      "the fsync time, or a saved scrape of etcd's /metrics (- for standard input); repeat it for each disk (default: 2ms)",
+      "the fsync time, or a saved scrape of etcd's /metrics (- for standard input); repeat it for each disk, and the longest time counts (default: 2ms)",
       collect,
     )
     .option('--fsyncs-per-second <rate>', 'the fsyncs per second on the leader (default: 50)')

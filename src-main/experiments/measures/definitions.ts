@@ -4,7 +4,7 @@
  */
 const ONE_GROUP_DEFINITIONS = {
   unavailable:
-    'the total time in [outages](#times-without-service) from the first election until the end of the trial. 0 is a result. With many groups, it is the time in which any range had an outage',
+    'the total time in [outages](#outages-and-failovers) from the first election until the end of the trial. 0 is a result. With many groups, it is the time in which any range had an outage',
   leaderless:
     'the time from when a leader could last commit until the next commit by any node. If a new leader ends this outage, it is a failover',
   election:

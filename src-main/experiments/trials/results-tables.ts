@@ -1,6 +1,6 @@
 /**
- * Defines the tables of a results file and reads their rows. `resources/docs/experiments.md` documents them
- * for use with other tools.
+ * Defines the tables of a results file and reads their rows. SQLite stores the comments in the statements, and the manual
+ * refers users to them.
  */
 import { z } from 'zod';
 import type { RunSystem } from '../../trace/model/coverage/run-system.ts';
@@ -12,6 +12,8 @@ import type { TrialResult } from './trial.ts';
 
 export const RESULTS_TABLES = [
   `CREATE TABLE experiment (
+    -- The experiment that ran. revisions is a JSON object with the schedule version and the revisions of
+    -- the measures that produced the trials.
     id INTEGER PRIMARY KEY CHECK (id = 1),
     title TEXT NOT NULL,
     engine TEXT NOT NULL,
@@ -28,6 +30,7 @@ export const RESULTS_TABLES = [
     revisions TEXT
   )`,
   `CREATE TABLE point (
+    -- One row for each configuration. system and system_version are null for the lab's own nodes.
     point INTEGER PRIMARY KEY,
     parameters TEXT NOT NULL,
     scenario TEXT NOT NULL,
@@ -36,6 +39,9 @@ export const RESULTS_TABLES = [
     system_version TEXT
   )`,
   `CREATE TABLE trial (
+    -- One row for each trial. unmet is a JSON list of sentences about unmet expectations. unmet_details
+    -- has them as objects with text, measured and, where they apply, step and rule. simulated_ms is the
+    -- length of a simulated trial in virtual time.
     point INTEGER NOT NULL REFERENCES point,
     trial INTEGER NOT NULL,
     seed INTEGER NOT NULL,
@@ -49,6 +55,18 @@ export const RESULTS_TABLES = [
     PRIMARY KEY (point, trial)
   ) WITHOUT ROWID`,
   `CREATE TABLE value (
+    -- One row for each measure of each trial. at_least is 1 if the value is only a lower bound.
+    -- Where they apply, a trial also stores these values:
+    --   unansweredShare, unansweredReadShare: the fraction of the writes, or reads, without an answer
+    --   noWrites, noReads: 1 if the clients sent no such operation
+    --   endsInOutage: 1 if the trial ended during an outage
+    --   endsWithoutQuorum: 1 if too few nodes were then running and connected to form a quorum
+    --   a latency's name with Queued or Answer: its wait for a free client, and the cluster's answer, in ms
+    --   deposedLeaders: how often a timeout deposed a connected leader, outside the measured failover
+    --   loadPerSecond: the rate of the workload
+    --   loadTrend: if operations were still queued at the end, 0 (draining), 1 (saturated) or 2 (blocked)
+    --   loadClients, loadDue, loadSent, loadReachedPerSecond, loadReadShare: the other fields of that
+    --     queue, as in the backlog of the JSON output
     point INTEGER NOT NULL,
     trial INTEGER NOT NULL,
     measure TEXT NOT NULL,
@@ -58,8 +76,9 @@ export const RESULTS_TABLES = [
   ) WITHOUT ROWID`,
 ];
 
-/** Only shards and merged results have this table. `machine` is a JSON object. */
+/** Only shards and merged results have this table. */
 export const ORIGIN_TABLE = `CREATE TABLE origin (
+    -- Where each trial ran. machine is a JSON object with host, os, cpu, cores and versions.
     point INTEGER NOT NULL,
     trial INTEGER NOT NULL,
     shard INTEGER NOT NULL,

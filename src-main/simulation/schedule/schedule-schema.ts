@@ -69,7 +69,7 @@ export const actionSchema = z.discriminatedUnion('kind', [
     kind: z.literal('fault'),
     /**
      * The fault to inject. Its nodes may be given as references relative to the leader, including at both
-     * ends of a link, as in `@0>@1`.
+     * ends of a link, as in `@0>@1`. A fault that cannot start is skipped, and the trace records why.
      */
     fault: plannedFaultSchema,
     /**

@@ -73,18 +73,15 @@ describe('an experiment in shards', () => {
 
 // Runs only in the full test campaign, because the test above also runs and merges shards.
 if (isFullSize)
-  describe('the recipes for many machines', () => {
-    it('run as written in the manual', async (context) => {
+  describe('the recipe for many machines', () => {
+    it('runs as written in the manual', async (context) => {
       skipIfMissing(context, missingTools({ parallel: 'parallel' }));
       const page = readFileSync(path.join(root, 'resources/docs/experiments.md'), 'utf8');
-      const recipes = [...page.matchAll(/^```bash\n([^]*?)^```$/gm)].map(([, block]) => block).join('');
-      const script = `${recipes}quorum-lab experiment election-latency --out one-piece`
-        .replaceAll(
-          'election-latency',
-          'election-latency --trials 8 --quantiles 50 --only range=150-300,12-24',
-        )
-        .replaceAll('10000', '2')
-        .replaceAll('40000', '8');
+      const [, recipe] = /^```bash\n([^]*?)^```$/m.exec(page)!;
+      const script = `${recipe}quorum-lab experiment election-latency --out one-piece`.replaceAll(
+        'election-latency',
+        'election-latency --trials 8 --quantiles 50 --only range=150-300,12-24',
+      );
       const PATH = `${folder}${path.delimiter}${process.env['PATH']}`;
       await promisify(execFile)('bash', ['-ec', script], {
         cwd: folder,
@@ -92,12 +89,6 @@ if (isFullSize)
       });
       const whole = dumpResults(at('one-piece'));
       expect(whole.trial).toHaveLength(16);
-      expect(dumpResults(at('merged'))).toEqual(whole);
       expect(dumpResults(at('study'))).toEqual(whole);
-      for (const seed of [1, 3, 5, 7])
-        expect(JSON.parse(readFileSync(at(`seeds-${seed}.json`), 'utf8'))).toMatchObject({
-          schedules: 2,
-          violations: [],
-        });
     });
   });

@@ -17,7 +17,7 @@ export const EXPERIMENT_FIELD_DOCS: Readonly<
   with: 'Fields that override those of a scenario that is loaded from another file. Nested mappings are merged field by field.',
   grid: 'The parameters to vary, each with a list of values or a mapping from names to values. Without a grid, there is one configuration.',
   trials:
-    'The number of trials per configuration. `{ atMost: 1000, medianWithin: 0.05 }` continues until the median of the first measure is known to within 5%.',
+    'The number of trials per configuration. On the command line, `{ atMost: 1000, medianWithin: 0.05 }` runs `atLeast` trials (30 by default), and continues until the median of the first measure is known to within 5%.',
   measures: 'The measures to collect from every trial. The first one is the primary measure.',
   names:
     'The nouns by which the results call parameters and measures, such as `{ fsync: disk sync time, leaderless: failover }`.',
@@ -27,7 +27,7 @@ export const EXPERIMENT_FIELD_DOCS: Readonly<
   quantiles:
     'The quantiles to report, in percent. For example, 90 gives the smallest value that 90% of the trials do not exceed. Of the default quantiles, those that need more trials are left out.',
   disks:
-    'With `memory`, real nodes keep their logs in memory, which suits experiments that inject their own delays. This needs `/dev/shm`, which only Linux has. On other systems the logs stay on the real disk, whose latency affects the results.',
+    'With `memory`, real nodes keep their logs in memory, which suits experiments that inject their own delays. This needs `/dev/shm`, which only Linux has. On other systems the logs stay on the real disk, whose latency affects the results. In Docker, raise `--shm-size`, or a node can run out of space.',
   traces:
     'The traces to keep: `all`, `none`, or `outliers`. For each configuration, `outliers` keeps the median trial, the two slowest if they are extreme outliers, one failed trial, and the first trial with a violation.',
   onlySimulated:
