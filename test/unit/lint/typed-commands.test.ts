@@ -42,8 +42,9 @@ describe('the typed-commands rule', () => {
 
 describe('the shipped pages', () => {
   const folder = path.resolve(import.meta.dirname, '../../../resources/docs');
-  // Install explains how to build a package from the sources.
-  const pages = readdirSync(folder).filter((name) => name.endsWith('.md') && name !== 'install.md');
+  // Install explains how to build a package from the sources. Performance says once that its commands need a checkout.
+  const exempt = ['install.md', 'performance.md'];
+  const pages = readdirSync(folder).filter((name) => name.endsWith('.md') && !exempt.includes(name));
 
   it.each(pages)('%s names only commands that work in an installed lab', (name) => {
     const text = readFileSync(path.join(folder, name), 'utf8');
