@@ -1,19 +1,18 @@
 /** The entry point of a replay page's worker, which runs queries so that the window stays responsive. */
 import { getErrorMessage } from '../runtime/error-message.ts';
-import type { QueryName, QueryParams, QueryResult } from '../trace/model/queries/queries.ts';
-import { queryHandlers } from '../trace/reader/queries/index.ts';
+import type { QueryName, QueryParams } from '../trace/model/queries/queries.ts';
+import { runQuery } from '../trace/reader/queries/index.ts';
 import { openEmbeddedTrace, type EmbeddedTrace } from './embedded-trace.ts';
 import type { MessageFromWorker, OpenMessage, QueryMessage } from './worker-messages.ts';
 
 const opened = Promise.withResolvers<EmbeddedTrace>();
 
-function runQuery<Q extends QueryName>(trace: EmbeddedTrace, name: Q, params: object): QueryResult<Q> {
-  return queryHandlers[name](trace, params as QueryParams<Q>);
-}
-
 async function answer({ id, query, params }: QueryMessage): Promise<MessageFromWorker> {
   try {
-    return { id, json: JSON.stringify(runQuery(await opened.promise, query, params)) };
+    return {
+      id,
+      json: JSON.stringify(runQuery(await opened.promise, query, params as QueryParams<QueryName>)),
+    };
   } catch (error) {
     return { id, error: `The query "${query}" failed on the trace in this page: ${getErrorMessage(error)}` };
   }

@@ -4,11 +4,14 @@ import { computed, onUnmounted, watch } from 'vue';
 import { formatDuration, replaceUnprintable, MISSING_EVENTS_NOTE } from '../../src-main/api/index.ts';
 import { formatViolationCount } from '../../src-main/explain/findings/describe-findings.ts';
 import { layoutWarningTable } from '../../src-main/explain/summary-layout/warning-table.ts';
+import { pluralize } from '../../src-main/explain/wording/format.ts';
 import { HAS_LAB } from '../bridge/replay.ts';
 import { runCommand } from '../commands/registry.ts';
 import CommandButton from '../components/CommandButton.vue';
+import ProgressBar from '../components/ProgressBar.vue';
 import { useChecksStore } from '../features/checks/checks-store.ts';
 import VerdictNote from '../features/ending/VerdictNote.vue';
+import { useIncidentsStore } from '../features/incidents/incidents-store.ts';
 import EffectTable from '../features/summary/EffectTable.vue';
 import LanePicture from '../features/summary/LanePicture.vue';
 import NamedText from '../components/NamedText.vue';
@@ -22,6 +25,10 @@ import ErrorMessage from '../components/ErrorMessage.vue';
 const run = useRunStore();
 const checks = useChecksStore();
 const store = useSummaryStore();
+const incidents = useIncidentsStore();
+const STILL_CHECKING = 'The rules are still being checked.';
+/** The part of the progress bar for the incidents. Their evidence and the picture follow. */
+const INCIDENTS_SHARE = 0.8;
 const isSlow = useTimeout(300);
 const verdict = computed(() => (run.live ? undefined : run.summary?.verdict));
 const warnings = computed(() => store.summary && store.info && layoutWarningTable(store.summary, store.info));
@@ -68,6 +75,7 @@ onUnmounted(() => {
             <p class="mr-1.5 inline">
               <NamedText :text="[store.summary.outcome, ...store.summary.facts].join(' ')" />
             </p>
+            <p v-if="store.isChecking" class="inline" data-testid="summary-checking">{{ STILL_CHECKING }}</p>
             <span v-if="HAS_LAB && run.hasServerClocks" class="inline-flex gap-3">
               <button type="button" class="link" @click="runCommand('run.add-logs')">Add logs…</button>
               <button type="button" class="link" @click="runCommand('run.name-members')">
@@ -105,7 +113,11 @@ onUnmounted(() => {
         <OtherWarnings v-if="warnings && !warnings.isProminent" :table="warnings" />
         <SummaryAppendix :summary="store.summary" :info="store.info" />
       </template>
-      <p v-else-if="isSlow && !store.error" class="text-t2">Reading the run…</p>
+      <div v-else-if="isSlow && !store.error" class="grid gap-2 text-t2" data-testid="summary-progress">
+        <p>Reading {{ incidents.progress ? pluralize(incidents.progress.count, 'incident') : 'the run' }}…</p>
+        <ProgressBar label="Reading the run" :share="(incidents.progress?.share ?? 0) * INCIDENTS_SHARE" />
+        <p v-if="store.isChecking">{{ STILL_CHECKING }}</p>
+      </div>
     </div>
   </div>
 </template>

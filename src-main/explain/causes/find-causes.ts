@@ -82,7 +82,7 @@ async function loadPreVote(
   run: DiagnosedRun,
 ): Promise<ReturnType<typeof findPreVote>> {
   if (hasServerClocks(run.info.coverage)) return findPreVote(await loadLogEvidence(ask, run, atNs), atNs);
-  const { preVote } = (await loadOptionsAt(ask, run.info, atNs)) as { preVote?: unknown };
+  const { preVote } = (await loadOptionsAt(ask, run, atNs)) as { preVote?: unknown };
   return typeof preVote === 'boolean'
     ? { isOn: preVote, reason: 'as set in the options of this run' }
     : undefined;

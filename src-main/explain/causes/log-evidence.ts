@@ -15,7 +15,7 @@ import type {
 import type { EventOf } from '../../trace/model/events.ts';
 import { getSystemFamily, type SystemFamily } from './system-family.ts';
 import { WINDOW_NS } from './time-windows.ts';
-import { loadRunEvents, type RunEvents } from './run-events.ts';
+import { loadIfFew, loadRunEvents, type RunEvents } from './run-events.ts';
 
 export interface DiagnosedRun {
   readonly info: TraceInfo;
@@ -45,24 +45,35 @@ export async function loadLogEvidence(
   atNs: Nanoseconds,
 ): Promise<LogEvidence> {
   return new LogEvidence(run, await loadRunEvents(ask, run), [
-    ...(await loadEventsAround(ask, KINDS, atNs, WINDOW_NS.loaded)),
+    ...(await loadEventsAround(ask, run, KINDS, atNs, WINDOW_NS.loaded)),
     // Refused votes have their own limit, because a member that is cut off causes very many.
-    ...(await loadEventsAround(ask, ['refuse'], atNs, WINDOW_NS.missingMember)),
+    ...(await loadEventsAround(ask, run, ['refuse'], atNs, WINDOW_NS.missingMember)),
   ]);
 }
 
-/** Returns the events that are nearest to a time, in order. */
+/**
+ * Returns the events that are nearest to a time, in order.
+ *
+ * @param run The ranges of a run's incidents overlap, so rare events are loaded only once for each such object.
+ */
 export async function loadEventsAround(
   ask: TraceQueryFunction,
+  run: object,
   kinds: EventKind[],
   atNs: Nanoseconds,
   withinNs: Nanoseconds,
 ): Promise<TraceEvent[]> {
   const middleNs = Math.max(Math.round(atNs), 0);
+  const [fromNs, toNs] = [Math.max(middleNs - withinNs, 0), middleNs + withinNs];
+  const all = (await loadIfFew(ask, run, kinds))?.map(({ event }) => event);
+  if (all)
+    return [
+      ...all.filter((event) => fromNs <= event.atNs && event.atNs < middleNs).slice(-EVENTS_MAX),
+      ...all.filter((event) => middleNs <= event.atNs && event.atNs < toNs).slice(0, EVENTS_MAX),
+    ];
   const query = { limit: EVENTS_MAX, filter: { kinds } };
-  const fromNs = Math.max(middleNs - withinNs, 0);
   const before = await ask('events', { ...query, fromNs, toNs: middleNs, newestFirst: true });
-  const after = await ask('events', { ...query, fromNs: middleNs, toNs: middleNs + withinNs });
+  const after = await ask('events', { ...query, fromNs: middleNs, toNs });
   return [...before.events.toReversed(), ...after.events].map(({ event }) => event);
 }
 

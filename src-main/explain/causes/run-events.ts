@@ -4,10 +4,12 @@ import type {
   EventDetail,
   EventId,
   EventKind,
+  QueryResult,
   ServerWarning,
   TraceEvent,
   TraceQueryFunction,
 } from '../../api/index.ts';
+import type { EventFilter } from '../../trace/model/queries/queries.ts';
 import type { TimeInterval } from '../../trace/model/time-intervals.ts';
 
 export type LoadedEvent = Pick<EventDetail, 'id' | 'event'>;
@@ -26,6 +28,36 @@ export function loadRunEvents(ask: TraceQueryFunction, run: object): Promise<Run
   const events = loaded.get(run) ?? loadWarningsAndExits(ask);
   loaded.set(run, events);
   return events;
+}
+
+/** The results of `loadSharedEvents` for each run, by the parameters of their query. */
+const shared = new WeakMap<object, Map<string, Promise<QueryResult<'events'>>>>();
+
+/** Makes a query that all incidents of a run share. It is sent only once for each `run` object. */
+export function loadSharedEvents(
+  ask: TraceQueryFunction,
+  run: object,
+  filter: EventFilter,
+  limit: number,
+): Promise<QueryResult<'events'>> {
+  const results = shared.get(run) ?? new Map<string, Promise<QueryResult<'events'>>>();
+  const key = JSON.stringify([filter, limit]);
+  const result =
+    results.get(key) ?? ask('events', { fromNs: 0, toNs: Number.MAX_SAFE_INTEGER, limit, filter });
+  shared.set(run, results.set(key, result));
+  return result;
+}
+
+/** Returns all events of some kinds in order, or undefined if they do not fit in one page. */
+export async function loadIfFew(
+  ask: TraceQueryFunction,
+  run: object,
+  kinds: EventKind[],
+): Promise<readonly LoadedEvent[] | undefined> {
+  if ((await loadSharedEvents(ask, run, { kinds }, 1)).total > PAGE_ROWS) return undefined;
+  const { events, total } = await loadSharedEvents(ask, run, { kinds }, PAGE_ROWS);
+  // A live run may have grown between the two queries.
+  return total > PAGE_ROWS ? undefined : events;
 }
 
 async function loadWarningsAndExits(ask: TraceQueryFunction): Promise<RunEvents> {

@@ -3,7 +3,8 @@ import type { TraceQueryFunction, Nanoseconds, TraceInfo } from '../../api/index
 import { isRecord } from '../../api/index.ts';
 import { readTimers, type RunTimers } from '../../trace/model/faults/delay-estimates.ts';
 import type { EventOf, LoggedSettings } from '../../trace/model/events.ts';
-import type { LogEvidence } from './log-evidence.ts';
+import type { DiagnosedRun, LogEvidence } from './log-evidence.ts';
+import { loadSharedEvents } from './run-events.ts';
 import { SECOND } from './time-windows.ts';
 
 /** The limit on the commands that are searched for changes of the options. Scenarios make them first. */
@@ -18,21 +19,16 @@ export function readRunTimers({ options, groups }: Pick<TraceInfo, 'options' | '
 /** Returns the run's options with the changes that its scenario or a fork had made by that time. */
 export async function loadOptionsAt(
   ask: TraceQueryFunction,
-  { options }: TraceInfo,
+  run: DiagnosedRun,
   atNs: Nanoseconds,
 ): Promise<object> {
-  const filter = { kinds: ['operator' as const], sources: ['lab'] };
-  const { events } = await ask('events', {
-    fromNs: 0,
-    toNs: Math.round(atNs) + 1,
-    limit: CHANGES_MAX,
-    filter,
-  });
-  return events.reduce((all: object, { event }) => {
+  const { events } = await loadSharedEvents(ask, run, { kinds: ['operator'], sources: ['lab'] }, CHANGES_MAX);
+  const earlier = events.filter(({ event }) => event.atNs <= Math.round(atNs));
+  return earlier.reduce((all: object, { event }) => {
     const changes =
       event.kind === 'operator' && !event.refused && 'options' in event.command && event.command.options;
     return isRecord(changes) ? { ...all, ...changes } : all;
-  }, options);
+  }, run.info.options);
 }
 
 /** Returns the values that the members last logged before a time, the most common first. */

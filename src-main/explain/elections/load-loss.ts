@@ -67,7 +67,7 @@ async function findHigherTermSender(
   if (stepDown?.kind !== 'role' || stepDown.from !== 'leader') return undefined;
   const next = findSuccession(period, run);
   if (next && stepDown.atNs > next.electedNs) return undefined;
-  if (hasServerClocks(run.info.coverage)) return findLoggedSender(ask, node, stepDown.atNs);
+  if (hasServerClocks(run.info.coverage)) return findLoggedSender(ask, run, node, stepDown.atNs);
   if (stepDown.cause === undefined) return undefined;
   const cause = (await ask('event', { id: stepDown.cause }))?.event;
   const term = findWonElection(period, run)?.term ?? Infinity;
@@ -77,10 +77,11 @@ async function findHigherTermSender(
 
 async function findLoggedSender(
   ask: TraceQueryFunction,
+  run: RunRows,
   leader: NodeId,
   atNs: Nanoseconds,
 ): Promise<NodeId | undefined> {
-  for (const event of await loadEventsAround(ask, ['complaint'], atNs, WINDOW_NS.reaction))
+  for (const event of await loadEventsAround(ask, run, ['complaint'], atNs, WINDOW_NS.reaction))
     if (event.kind === 'complaint' && event.source === leader && event.about === 'higher-term')
       return event.peer;
   return undefined;

@@ -9,6 +9,7 @@ import type {
   TraceQueryFunction,
 } from '../../api/index.ts';
 import { omitHistoryFaults } from '../../trace/model/given-logs-start.ts';
+import { loadEach } from '../../trace/model/queries/batch-queries.ts';
 import type { Viewport } from '../drawing/viewport.ts';
 import { getCloseUpRange } from '../summary/close-up.ts';
 import type { LaneMark, LanePicture, Span } from '../../formats/model/lane-picture.ts';
@@ -70,8 +71,8 @@ export async function loadLanePicture(
   const ids = new Set(
     shown.flatMap((incident) => incident.causes.flatMap((cause) => listCauseEvents(cause, incident))),
   );
-  for (const id of [...ids].slice(0, EVENTS_MAX)) {
-    const event = (await ask('event', { id }))?.event;
+  for (const detail of await loadEach([...ids].slice(0, EVENTS_MAX), (id) => ask('event', { id }))) {
+    const event = detail?.event;
     if (event?.kind === 'complaint')
       marks.push({
         node: event.source,

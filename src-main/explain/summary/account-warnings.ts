@@ -5,6 +5,7 @@ import type { WarningAccount, WarningGroup } from '../../formats/model/warning-a
 import { readLoggedWarnings, WARNING_BINS, sumCounts } from '../../trace/model/logged-warnings.ts';
 import type { LoggedMessage, LogLevel, WarningSpan } from '../../trace/model/logged-warnings.ts';
 import type { TimeInterval } from '../../trace/model/time-intervals.ts';
+import { loadEach } from '../../trace/model/queries/batch-queries.ts';
 import { WINDOW_NS } from '../causes/time-windows.ts';
 import { CONSEQUENCES } from './add-troubles.ts';
 import { isPlanned } from './opening/headline.ts';
@@ -47,9 +48,9 @@ export async function accountForWarnings(
     ? (await ask('events', { ...WHOLE_RUN, limit: 1, filter: { kinds: ['run-stopped'] } })).events
     : [];
   const logged = stop?.event.kind === 'run-stopped' ? readLoggedWarnings(stop.event.warnings) : undefined;
-  const scopes: Scope[] = [];
-  if (logged?.messages.length)
-    for (const incident of loaded.incidents) scopes.push(await loadScope(ask, incident, loaded));
+  const scopes = logged?.messages.length
+    ? await loadEach(loaded.incidents, (incident) => loadScope(ask, incident, loaded))
+    : [];
   const judged = (logged?.messages ?? [])
     .flatMap((message) => {
       const parts = Map.groupBy(message.spans, (span) => judgeSpan(message, span, scopes, loaded));

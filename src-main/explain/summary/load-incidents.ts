@@ -1,6 +1,7 @@
 /** Loads the incidents of a run. The time bar shows them, and the summary is built from them. */
 import { findLongestOutage, hasServerClocks } from '../../api/index.ts';
 import type { DescribedSlowdown, Incident, IncidentKind, TraceQueryFunction } from '../../api/index.ts';
+import { loadEach } from '../../trace/model/queries/batch-queries.ts';
 import { listFailovers } from '../elections/failovers.ts';
 import { markTransfers } from '../elections/mark-transfers.ts';
 import { addWriteEffects, loadSlowdowns } from '../slowdowns/add-write-effects.ts';
@@ -32,7 +33,16 @@ export interface RunIncidents {
   readonly cutNs: number | undefined;
 }
 
+export interface IncidentProgress {
+  /** The number of all incidents. */
+  readonly count: number;
+  /** An estimate of how much is loaded, from 0 to 1. */
+  readonly share: number;
+}
+
 const LISTED_MAX = 200;
+/** The queries that explain a typical failover. Only the estimate of the progress uses it. */
+const QUERIES_PER_INCIDENT = 5;
 /** The kinds that are few and grave come first, so that they are always listed. */
 const KIND_RANKS: Readonly<Record<IncidentKind, number>> = {
   'no-leader': 4,
@@ -45,7 +55,10 @@ const KIND_RANKS: Readonly<Record<IncidentKind, number>> = {
   fault: 0,
 };
 
-export async function loadIncidents(ask: TraceQueryFunction): Promise<RunIncidents> {
+export async function loadIncidents(
+  ask: TraceQueryFunction,
+  onProgress?: (progress: IncidentProgress) => void,
+): Promise<RunIncidents> {
   const run = await loadRunRows(ask);
   const { info } = run;
   const troubles = await loadTroubles(ask, run);
@@ -73,9 +86,23 @@ export async function loadIncidents(ask: TraceQueryFunction): Promise<RunInciden
   const lastIndex = ranked.findIndex(({ rows }) => rows === last);
   if (lastIndex >= LISTED_MAX) ranked.splice(LISTED_MAX - 1, 0, ...ranked.splice(lastIndex, 1));
   const gravest = ranked.slice(0, LISTED_MAX);
-  const incidents: Incident[] = [];
-  for (const { rows, number } of gravest.toSorted((a, b) => a.number - b.number))
-    incidents.push(await describeIncident(ask, rows, number, run, writes.slowdowns));
+  let answered = 0;
+  const report = (): void =>
+    onProgress?.({
+      count: all.length,
+      share: Math.min(answered / (gravest.length * QUERIES_PER_INCIDENT), 1),
+    });
+  const askAndReport: TraceQueryFunction = async (query, params) => {
+    const answer = await ask(query, params);
+    answered++;
+    report();
+    return answer;
+  };
+  if (gravest.length > 0) report();
+  const incidents = await loadEach(
+    gravest.toSorted((a, b) => a.number - b.number),
+    ({ rows, number }) => describeIncident(askAndReport, rows, number, run, writes.slowdowns),
+  );
   return {
     run,
     ...addWriteEffects(await withholdRemedies(ask, incidents, run), writes, run),

@@ -17,6 +17,7 @@ import {
   isUserProgram,
 } from '../../api/index.ts';
 import { sumDurationsNs } from '../../trace/model/outages/outage-tracker.ts';
+import { loadEach } from '../../trace/model/queries/batch-queries.ts';
 import { WINDOW_NS } from '../causes/time-windows.ts';
 import { countRecordedViolations, formatViolationCount } from '../findings/describe-findings.ts';
 import type {
@@ -107,18 +108,17 @@ export async function summarizeIncidents(
   const shown = findings.length > 0 ? listed.map((one) => ({ ...one, isQuiet: false })) : listed;
   const dataLoss = await findDataLoss(ask, run, verdict, findings);
   const fates = knownFates ?? (await loadRunFates(ask, info));
-  const incidents: Incident[] = [];
-  for (const incident of shown.map((one) =>
+  const completed = shown.map((one) =>
     addDataLoss(addSlowdownsToEffect(addFatesToEffect(one, fates, run), slowdowns, info), dataLoss),
-  ))
-    incidents.push(
-      detailed.has(incident.number)
-        ? {
-            ...(await addFailedRounds(ask, incident, run)),
-            evidence: await loadEvidence(ask, incident, incidents.at(-1), info),
-          }
-        : incident,
-    );
+  );
+  const incidents = await loadEach(completed, async (incident, at): Promise<Incident> =>
+    detailed.has(incident.number)
+      ? {
+          ...(await addFailedRounds(ask, incident, run)),
+          evidence: await loadEvidence(ask, incident, completed[at - 1], info),
+        }
+      : incident,
+  );
   const program = await describeProgramEvents(ask, info);
   const verdictSentences = describeFindings(findings, verdict, info);
   const isOpen = incidents.some(({ kind, toNs }) => kind === 'no-leader' && toNs === null);

@@ -2,7 +2,7 @@
 import { getErrorMessage } from '../../runtime/error-message.ts';
 import type { QueryResult, QueryName, QueryParams } from '../model/queries/queries.ts';
 import { TraceConnection } from './connection.ts';
-import { queryHandlers } from './queries/index.ts';
+import { runQuery } from './queries/index.ts';
 import { validateQueryResult } from './validate-result.ts';
 import { createDamagedTraceError, toTraceOpenError } from './check-trace-file.ts';
 import { readTraceStatus } from './status.ts';
@@ -50,7 +50,7 @@ class TraceReader implements TraceHandle {
     const { database } = connection;
     try {
       // Use one transaction, so that a result built from several statements sees a consistent snapshot.
-      const answer = database.transaction(() => queryHandlers[name](connection, params))();
+      const answer = database.transaction(() => runQuery(connection, name, params))();
       if (this.#foreign) validateQueryResult(answer);
       return answer;
     } catch (error) {

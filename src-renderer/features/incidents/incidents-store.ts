@@ -6,7 +6,8 @@ import { replaceUnprintable } from '../../../src-main/api/index.ts';
 import { buildStory } from '../../../src-main/explain/story/build-story.ts';
 import { findDataLoss } from '../../../src-main/explain/summary/find-data-loss.ts';
 import { describeIncidentAt } from '../../../src-main/explain/summary/row-sentence.ts';
-import { loadIncidents } from '../../../src-main/explain/summary/load-incidents.ts';
+import { loadIncidents, type IncidentProgress } from '../../../src-main/explain/summary/load-incidents.ts';
+import { batchQueries } from '../../../src-main/trace/model/queries/batch-queries.ts';
 import { useAnnouncer } from '../../stores/announcer.ts';
 import { useCursorStore } from '../../stores/cursor.ts';
 import { useLoader } from '../../stores/loader.ts';
@@ -36,8 +37,9 @@ export const useIncidentsStore = defineStore('incidents', () => {
   /** Returns a query function for a series of queries. It rejects once another run has been opened. */
   function bindQuery(): TraceQueryFunction {
     const { runId } = run;
-    return (name, params) =>
-      run.runId === runId ? run.query(name, params) : Promise.reject(new Error('The run was closed.'));
+    return batchQueries((name, params) =>
+      run.runId === runId ? run.query(name, params) : Promise.reject(new Error('The run was closed.')),
+    );
   }
 
   const liveKey = computed(() => run.snapshot && getIncidentsKey(run.snapshot));
@@ -49,6 +51,12 @@ export const useIncidentsStore = defineStore('incidents', () => {
   /** What is loaded says nothing about later times than this. */
   const knownUntilNs = computed(() => pendingNs.value[0] ?? Infinity);
   const sources = computed(() => [run.info, liveKey.value]);
+  /** Null until the incidents of the open run have been counted. */
+  const progress = shallowRef<IncidentProgress | null>(null);
+  watch(
+    () => run.runId,
+    () => (progress.value = null),
+  );
   let startedMs = 0;
   /** The earliest start of the next load that keeps to the limits of a live run. */
   let notBeforeMs = -Infinity;
@@ -63,7 +71,7 @@ export const useIncidentsStore = defineStore('incidents', () => {
     async () => {
       startedMs = performance.now();
       const ask = bindQuery();
-      const found = await loadIncidents(ask);
+      const found = await loadIncidents(ask, (latest) => (progress.value = latest));
       const { segments } = await ask('lanes', WHOLE_RUN);
       if (run.live)
         notBeforeMs =
@@ -132,6 +140,7 @@ export const useIncidentsStore = defineStore('incidents', () => {
 
   return {
     loaded,
+    progress,
     knownUntilNs,
     error,
     incidents,

@@ -1,7 +1,13 @@
 import { useDocumentVisibility, useIntervalFn } from '@vueuse/core';
 import { defineStore } from 'pinia';
 import { computed, ref, watch } from 'vue';
-import type { Effect, EventId, IncidentSummary, TraceInfo } from '../../../src-main/api/index.ts';
+import type {
+  Effect,
+  EventId,
+  IncidentSummary,
+  TraceCheckResult,
+  TraceInfo,
+} from '../../../src-main/api/index.ts';
 import { useCursorStore } from '../../stores/cursor.ts';
 import { useLoader } from '../../stores/loader.ts';
 import { useRunStore } from '../../stores/run.ts';
@@ -19,6 +25,7 @@ import {
   loadSummaryPicture,
   type LanePicture,
 } from '../../../src-main/explain/summary-layout/lane-picture.ts';
+import { cacheQueries } from './cache-queries.ts';
 import { usePageParam } from '../../stores/place/page-params.ts';
 
 const LIVE_REFRESH_MS = 5_000;
@@ -36,18 +43,23 @@ export const useSummaryStore = defineStore('summary', () => {
   const visibility = useDocumentVisibility();
   /** The summary is loaded only while a view shows it. */
   const isShown = ref(false);
+  /** The summary is built again when the check of the rules ends, mostly from the same answers. */
+  const cachedQuery = computed(() => incidents.loaded && cacheQueries(incidents.bindQuery()));
   async function load(): Promise<{
+    check: TraceCheckResult | null;
     summary: IncidentSummary;
     info: TraceInfo;
     picture: LanePicture;
   } | null> {
     const { loaded } = incidents;
-    if (loaded === null) return null;
-    const ask = incidents.bindQuery();
+    const ask = cachedQuery.value;
+    if (loaded === null || ask === null) return null;
     // A live run grows while its summary is loaded. The picture must not show more than the sentences cover.
     const { info } = loaded.run;
-    const summary = await summarizeIncidents(ask, loaded, checks.verdict, await loadLiveFates(ask, info));
-    return { summary, info, picture: await loadSummaryPicture(ask, info, summary) };
+    const fates = await loadLiveFates(ask, info);
+    const { check, verdict } = checks;
+    const summary = await summarizeIncidents(ask, loaded, verdict, fates);
+    return { check, summary, info, picture: await loadSummaryPicture(ask, info, summary) };
   }
   const isWanted = computed(() => isShown.value && visibility.value !== 'hidden');
   const sources = computed(() => [incidents.loaded, checks.check]);
@@ -76,6 +88,10 @@ export const useSummaryStore = defineStore('summary', () => {
   /** True while the summary lacks the end of the run: it is live, or its last events are still being read. */
   const isPartial = computed(
     () => run.live || info.value?.status !== run.info?.status || run.snapshot !== null,
+  );
+  /** True until the summary includes the result of the running check. */
+  const isChecking = computed(
+    () => checks.progress !== null || (answer.value !== null && answer.value.check !== checks.check),
   );
   const picture = computed(() => answer.value?.picture ?? null);
 
@@ -112,5 +128,5 @@ export const useSummaryStore = defineStore('summary', () => {
     views.show('timeline');
   }
 
-  return { summary, info, picture, isPartial, error, isShown, isOpen, toggle, getRange, show };
+  return { summary, info, picture, isPartial, isChecking, error, isShown, isOpen, toggle, getRange, show };
 });

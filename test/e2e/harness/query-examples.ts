@@ -24,6 +24,7 @@ export function listQueryExamples(trace: TraceHandle): QueryExamples {
   const { ballots } = trace.query('ballots', { ...whole, limit: 100 });
   const filters = [{}, { nodes: nodes.slice(0, 1) }, { terms: [1, 2] }, { text: 'leader' }];
   return {
+    batch: events.map((params) => ({ queries: [{ query: 'event', params }] })),
     info: [{}],
     totals: [{}],
     figures: [{}],

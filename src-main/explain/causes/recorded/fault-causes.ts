@@ -45,6 +45,8 @@ import type { Explanation, Observation, Suspect } from '../suspect.ts';
 import { WINDOW_NS } from '../time-windows.ts';
 
 const KINDS: EventKind[] = ['role', 'transfer', 'process-exited', 'operator', 'configuration'];
+/** The events that change the configuration or the incarnation of a node. */
+const MEMBER_KINDS: EventKind[] = ['run-started', 'process-spawned', 'node-started', 'configuration'];
 const NO_EXPLANATION: Explanation = { suspects: [], lostMajority: null };
 
 /** What began an outage. */
@@ -232,11 +234,11 @@ async function loadPhases(
   incident: ClaimedIncident,
   run: DiagnosedRun,
 ): Promise<{ phases: PhaseContext[]; faults: Map<Impairment, RecordedFault>; unstarted: Suspect[] }> {
-  const options = await loadOptionsAt(ask, run.info, incident.atNs);
+  const options = await loadOptionsAt(ask, run, incident.atNs);
   const timers = readRunTimers({ ...run.info, options });
   const loaded = [];
   for (const phase of listPhases(incident, run)) {
-    const around = await loadEventsAround(ask, KINDS, phase.fromNs, WINDOW_NS.loaded);
+    const around = await loadEventsAround(ask, run, KINDS, phase.fromNs, WINDOW_NS.loaded);
     // A change of the members that the leader began together with the fault counts too.
     const change = around.findLast(
       ({ kind, source, atNs }) =>
@@ -245,7 +247,10 @@ async function loadPhases(
         atNs > phase.fromNs &&
         atNs <= phase.fromNs + WINDOW_NS.sameStep,
     );
-    const state = await ask('stateAt', { atNs: Math.round(change?.atNs ?? phase.fromNs) });
+    const state = await ask('stateAt', {
+      atNs: Math.round(change?.atNs ?? phase.fromNs),
+      kinds: MEMBER_KINDS,
+    });
     const voters = getVoters(state, phase.leader, run);
     const unstarted = blameUnstartedVoters(around, voters, state);
     const model = new QuorumModel(

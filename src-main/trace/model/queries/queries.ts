@@ -215,6 +215,8 @@ export interface WriteLatency {
 
 /** Maps each query name to its result. `query-schemas.ts` defines the parameters. */
 interface TraceQueries {
+  /** Answers the first queries in order: at least one, and as many as fit in a time limit. Ask again for the rest. */
+  batch: { answers: unknown[] };
   info: TraceInfo;
   totals: TraceTotals;
   /** Counts the compare-and-sets that found another value. `totals` counts them as failed. */

@@ -20,6 +20,7 @@ export const span = { fromNs: ns, toNs: ns };
 const rows = z.number().int().min(1).max(QUERY_ROWS_MAX);
 const buckets = z.number().int().min(1).max(2_000);
 const term = z.number().int().min(0);
+const kinds = z.array(z.enum(EVENT_KINDS)).max(EVENT_KINDS.length);
 const nodeName = z.string().max(SOURCE_NAME_LENGTH_MAX);
 /** An imported cluster can have far more nodes than the lab runs, and a fault can name up to this many. */
 const nodeNames = z.array(nodeName).max(1_000);
@@ -58,7 +59,7 @@ export type TimelineFilter = z.infer<typeof timelineFilter>;
 
 const filter = timelineFilter.extend({
   sources: nodeNames.optional(),
-  kinds: z.array(z.enum(EVENT_KINDS)).max(EVENT_KINDS.length).optional(),
+  kinds: kinds.optional(),
   term: term.optional(),
   /** If true, routine events are left out (see `isNotable`). */
   notable: z.boolean().optional(),
@@ -69,13 +70,44 @@ const filter = timelineFilter.extend({
 });
 export type EventFilter = z.infer<typeof filter>;
 
+const stateAt = z.strictObject({
+  atNs: ns,
+  /** The events to replay, if the caller needs only the fields that these change. */
+  kinds: kinds.optional(),
+});
+const events = z.strictObject({
+  ...span,
+  limit: rows,
+  filter: filter.optional(),
+  newestFirst: z.boolean().optional(),
+});
+const event = z.strictObject({ id });
+const electionRounds = z.strictObject({ election: z.union([z.number().int().min(1), z.literal('open')]) });
+const clientImpact = z.strictObject(span);
+const operations = z.strictObject({
+  ...span,
+  limit: rows,
+  allOrNone: z.boolean().optional(),
+  client: z.string().max(200).optional(),
+});
+
+const batchedQuery = z.discriminatedUnion('query', [
+  z.strictObject({ query: z.literal('stateAt'), params: stateAt }),
+  z.strictObject({ query: z.literal('events'), params: events }),
+  z.strictObject({ query: z.literal('event'), params: event }),
+  z.strictObject({ query: z.literal('electionRounds'), params: electionRounds }),
+  z.strictObject({ query: z.literal('clientImpact'), params: clientImpact }),
+  z.strictObject({ query: z.literal('operations'), params: operations }),
+]);
+
 /** The parameter schema of each trace query. The trace reader does not validate the parameters again. */
 export const querySchemas = {
+  batch: z.strictObject({ queries: z.array(batchedQuery).min(1).max(QUERY_ROWS_MAX) }),
   info: nothing,
   totals: nothing,
   figures: nothing,
   costs: nothing,
-  stateAt: z.strictObject({ atNs: ns }),
+  stateAt,
   lanes: z.strictObject(span),
   messages: z.strictObject({
     ...span,
@@ -85,12 +117,7 @@ export const querySchemas = {
   }),
   traffic: z.strictObject({ ...span, buckets, limit: rows, heartbeats: z.boolean() }),
   message: z.strictObject({ id }),
-  events: z.strictObject({
-    ...span,
-    limit: rows,
-    filter: filter.optional(),
-    newestFirst: z.boolean().optional(),
-  }),
+  events,
   changes: z.strictObject({ after: z.strictObject({ id, atNs: ns }).optional(), toNs: ns, limit: rows }),
   tablePage: z.strictObject({
     table: z.enum(TABLE_NAMES),
@@ -100,7 +127,7 @@ export const querySchemas = {
     filter: filter.optional(),
     heartbeats: z.boolean().optional(),
   }),
-  event: z.strictObject({ id }),
+  event,
   chain: z.strictObject({ id, limit: z.number().int().min(1).max(200) }),
   step: z.strictObject({
     atNs: ns,
@@ -111,12 +138,12 @@ export const querySchemas = {
   }),
   elections: nothing,
   latencyParts: z.strictObject({ ...span, sample: z.number().int().min(1).optional() }),
-  electionRounds: z.strictObject({ election: z.union([z.number().int().min(1), z.literal('open')]) }),
+  electionRounds,
   electionMessages: z.strictObject({ election: z.number().int().min(1) }),
   catchUps: nothing,
   keyMoments: nothing,
   groups: nothing,
-  clientImpact: z.strictObject(span),
+  clientImpact,
   writeTimings: z.strictObject({ ranges: z.array(z.strictObject(span)).max(200), limit: rows }),
   writeLatency: nothing,
   backlog: nothing,
@@ -126,12 +153,7 @@ export const querySchemas = {
   ballots: z.strictObject({ ...span, limit: rows, buckets: buckets.optional() }),
   faults: nothing,
   findings: nothing,
-  operations: z.strictObject({
-    ...span,
-    limit: rows,
-    allOrNone: z.boolean().optional(),
-    client: z.string().max(200).optional(),
-  }),
+  operations,
   operationBuckets: z.strictObject({ ...span, buckets, writesOnly: z.boolean().optional() }),
   manualOperations: z.strictObject({ atNs: ns.optional(), limit: z.int().min(1).max(LISTED_FATES_MAX) }),
   operationKinds: nothing,

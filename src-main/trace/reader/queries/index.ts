@@ -44,14 +44,18 @@ import { queryBacklog } from './clients/backlog.ts';
 import { queryWriteLatency } from './clients/write-latency.ts';
 import { queryLatencyParts } from './writes/latency-parts.ts';
 
+/** A batch blocks other queries, and counts as one query for the reader's limits on time and memory. */
+const BATCH_MS_MAX = 100;
+
 export const queryHandlers: {
   [Q in QueryName]: (trace: QueryableTrace, params: QueryParams<Q>) => QueryResult<Q>;
 } = {
+  batch: queryBatch,
   info: queryTraceInfo,
   totals: queryTotals,
   figures: queryRunMetrics,
   costs: queryConsensusCosts,
-  stateAt: (trace, { atNs }) => getClusterStateAt(trace, atNs),
+  stateAt: (trace, { atNs, kinds }) => getClusterStateAt(trace, atNs, kinds),
   lanes: queryTimelineLanes,
   messages: queryMessages,
   traffic: queryTraffic,
@@ -99,3 +103,21 @@ export const queryHandlers: {
   outline: querySignificantEvents,
   logs: queryLogs,
 };
+
+export function runQuery<Q extends QueryName>(
+  trace: QueryableTrace,
+  name: Q,
+  params: QueryParams<Q>,
+): QueryResult<Q> {
+  return queryHandlers[name](trace, params);
+}
+
+function queryBatch(trace: QueryableTrace, { queries }: QueryParams<'batch'>): QueryResult<'batch'> {
+  const deadlineMs = performance.now() + BATCH_MS_MAX;
+  const answers: unknown[] = [];
+  for (const { query, params } of queries) {
+    answers.push(runQuery(trace, query, params));
+    if (performance.now() > deadlineMs) break;
+  }
+  return { answers };
+}

@@ -5,6 +5,7 @@ import { afterAll, afterEach, beforeAll, describe, expect, it, onTestFinished, v
 import { effectScope } from 'vue';
 import { formatDuration, getVocabulary } from '../../../../src-main/api/index.ts';
 import type { QueryName, RunSummary, TraceQueryFunction } from '../../../../src-main/api/index.ts';
+import { checkTrace } from '../../../../src-main/checks/trace/check-trace.ts';
 import { describeIncidentAt } from '../../../../src-main/explain/summary/row-sentence.ts';
 import { loadIncidents } from '../../../../src-main/explain/summary/load-incidents.ts';
 import { openTrace } from '../../../../src-main/trace/reader/open.ts';
@@ -13,6 +14,7 @@ import {
   findTimeBeforeShutdown,
   useOpeningCursor,
 } from '../../../../src-renderer/features/ending/opening-cursor.ts';
+import { useChecksStore } from '../../../../src-renderer/features/checks/checks-store.ts';
 import { useOpenTrialTrace } from '../../../../src-renderer/features/experiments/trial-trace.ts';
 import { useIncidentsStore } from '../../../../src-renderer/features/incidents/incidents-store.ts';
 import { placeIncidents } from '../../../../src-renderer/features/incidents/place-incidents.ts';
@@ -146,6 +148,23 @@ describe('a finished run', () => {
     resolve(null);
     await pass(2_000);
     expect(store.isPartial).toBe(false);
+  });
+
+  it('has a summary before the check ends, which claims no verdict until then', async () => {
+    const check = await checkTrace(failover);
+    const lab = serve(failover);
+    const store = useSummaryStore();
+    store.isShown = true;
+    await open();
+    useChecksStore().begin();
+    expect([store.isChecking, store.summary.checks, store.summary.noWriteLost]).toEqual([true, null, false]);
+    expect(store.summary.outcome).not.toContain('violation');
+    const calls = lab.calls.length;
+    lab.tellCheck({ phase: 'orders', share: 1, check });
+    expect(store.isChecking).toBe(true);
+    await pass();
+    expect([store.isChecking, store.summary.checks?.ok]).toEqual([false, true]);
+    expect(lab.calls.slice(calls).map(({ params }) => params.query)).toEqual(['findings']);
   });
 
   it('opens where the later of two quick navigations leads, and leaves its table behind when it is closed', async () => {
