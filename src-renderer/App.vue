@@ -2,6 +2,7 @@
 import { ConfigProvider } from 'reka-ui';
 import { computed, nextTick, onUnmounted, useTemplateRef, watch } from 'vue';
 import { HAS_LAB } from './bridge/replay.ts';
+import { keepFocus } from './commands/keep-focus.ts';
 import { defineCommands, listenForShortcuts } from './commands/registry.ts';
 import { createNoteCommands } from './features/notes/note-commands.ts';
 import NoteDialog from './features/notes/NoteDialog.vue';
@@ -91,28 +92,32 @@ const showsRun = computed(() => view.needsRun && run.runId !== null);
 /** True for the views that are drawings, which have a tinted background. */
 const isCanvas = computed(() => showsRun.value && view.name !== 'summary' && view.name !== 'what-if');
 
+const commands = [
+  ...createPlaybackCommands(),
+  ...createFollowCommands(),
+  ...createLatencyCommands(),
+  ...createNoteCommands(),
+  ...createDeepLinkCommands(),
+  ...createClusterCommands(),
+  ...createMembershipCommands(),
+  ...createFaultCommands(),
+  ...createAppCommands(),
+  ...createShareCommands(),
+  ...createStartComparisonCommands(),
+  ...createForkCommands(),
+  ...createWhatIfCommands(),
+  ...createLogsCommands(),
+  ...createHomeCommands(),
+  ...createStorageCommands(),
+  ...createTourCommands(),
+  ...createGalleryCommands(),
+  ...createWhyCommands(),
+  ...createPlanCommands(),
+];
 const disposers = [
-  defineCommands(createPlaybackCommands()),
-  defineCommands(createFollowCommands()),
-  defineCommands(createLatencyCommands()),
-  defineCommands(createNoteCommands()),
-  defineCommands(createDeepLinkCommands()),
-  defineCommands(createClusterCommands()),
-  defineCommands(createMembershipCommands()),
-  defineCommands(createFaultCommands()),
-  defineCommands(createAppCommands()),
-  defineCommands(createShareCommands()),
-  defineCommands(createStartComparisonCommands()),
-  defineCommands(createForkCommands()),
-  defineCommands(createWhatIfCommands()),
-  defineCommands(createLogsCommands()),
-  defineCommands(createHomeCommands()),
-  defineCommands(createStorageCommands()),
-  defineCommands(createTourCommands()),
-  defineCommands(createGalleryCommands()),
-  defineCommands(createWhyCommands()),
-  defineCommands(createPlanCommands()),
+  defineCommands(commands, 'app'),
   listenForShortcuts(window),
+  keepFocus(),
   syncUrl(),
   noteOpenedRuns(),
   announceElections(),

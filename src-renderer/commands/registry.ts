@@ -3,6 +3,7 @@ import { HAS_LAB } from '../bridge/replay.ts';
 import { useAnnouncer } from '../stores/announcer.ts';
 import { useSettingsStore } from '../stores/settings.ts';
 import { formatError } from '../../src-main/explain/wording/format.ts';
+import { hasIncidentalFocus } from './keep-focus.ts';
 import { isHandledByFocusedElement, isPasteForFocusedElement, toShortcutName } from './keys.ts';
 
 /** The command groups, in the order in which the command palette and Help list them. */
@@ -49,17 +50,22 @@ export interface CommandDefinition {
   onPaste?: (text: string) => unknown;
 }
 
+/** Whether a command is always registered, or only while the view or panel that defines it is shown. */
+type CommandScope = 'app' | 'view';
+
 export interface CommandListItem {
   id: string;
   title: string;
   group: CommandGroup;
   keys: readonly string[];
   ownKeys: readonly string[];
+  scope: CommandScope;
 }
 
 export const PASTE_KEY = 'Ctrl+V';
 
 const commands = shallowReactive(new Map<string, CommandDefinition>());
+const appCommands = new WeakSet<CommandDefinition>();
 
 /** Why a command may not be used now, although it could run. */
 export interface CommandRestriction {
@@ -97,7 +103,11 @@ export function defineCommand(definition: CommandDefinition): () => void {
 }
 
 /** Registers several commands. Returns a function that unregisters them all. */
-export function defineCommands(definitions: readonly CommandDefinition[]): () => void {
+export function defineCommands(
+  definitions: readonly CommandDefinition[],
+  scope: CommandScope = 'view',
+): () => void {
+  if (scope === 'app') for (const definition of definitions) appCommands.add(definition);
   const disposers = definitions.map(defineCommand);
   return () => {
     for (const dispose of disposers) dispose();
@@ -116,6 +126,7 @@ export const registeredCommands = computed<CommandListItem[]>(() =>
     group: definition.group,
     keys: keysOf(definition),
     ownKeys: definition.keys,
+    scope: appCommands.has(definition) ? 'app' : 'view',
   })),
 );
 
@@ -204,7 +215,8 @@ export function listenForShortcuts(target: Window): () => void {
   const onKey = (event: KeyboardEvent): void => {
     if (event.defaultPrevented || event.isComposing) return;
     const key = toShortcutName(event, isShortcutAssigned);
-    if (!key || isHandledByFocusedElement(event.target, key)) return;
+    const focused = hasIncidentalFocus(event.target) ? target.document.body : event.target;
+    if (!key || isHandledByFocusedElement(focused, key)) return;
     const id = findCommandByShortcut(key);
     if (!id) return;
     // The browser follows this key with a paste event.

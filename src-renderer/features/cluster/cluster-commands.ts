@@ -41,16 +41,6 @@ export function createClusterCommands(): CommandDefinition[] {
   });
 
   return [
-    ...selectCommands,
-    {
-      id: 'node.deselect',
-      title: 'Clear selection',
-      group: 'Cluster',
-      keys: ['Escape'],
-      needsLab: false,
-      when: () => selection.item !== null,
-      run: () => selection.clear(),
-    },
     createSelectedNodeCommand(
       'cluster.kill',
       'kill',
@@ -159,5 +149,15 @@ export function createClusterCommands(): CommandDefinition[] {
       when: () => control.ready,
       run: () => control.execute({ kind: 'workload', ...workload }),
     })),
+    ...selectCommands,
+    {
+      id: 'node.deselect',
+      title: 'Clear selection',
+      group: 'Cluster',
+      keys: ['Escape'],
+      needsLab: false,
+      when: () => selection.item !== null,
+      run: () => selection.clear(),
+    },
   ];
 }

@@ -7,7 +7,6 @@ import { computed } from 'vue';
 import { HAS_LAB } from '../../bridge/replay.ts';
 import { computeMatchScore, rankMatches } from '../../commands/match.ts';
 import {
-  COMMAND_GROUPS,
   getCommandAvailability,
   listShownShortcuts,
   registeredCommands,
@@ -18,7 +17,7 @@ import { useConnectionStore } from '../../stores/bridge.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useRunsStore } from '../../stores/runs.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
-import { useViewStore } from '../../stores/view.ts';
+import { useViewStore, type ViewName } from '../../stores/view.ts';
 import { formatDateTime } from '../../../src-main/explain/wording/format.ts';
 import { useChecksStore } from '../checks/checks-store.ts';
 import { useShowFindingOnTimeline } from '../checks/finding-on-timeline.ts';
@@ -28,6 +27,7 @@ import { useHelpStore } from '../help/help-store.ts';
 import type { HelpSearchResult } from '../help/search-index.ts';
 import { useRunLibraryStore } from '../runs/library-store.ts';
 import { QUESTIONS } from '../runs/scenario-search.ts';
+import { sortCommands } from './command-order.ts';
 import { describeKind, useOpenDemonstration } from './open-demonstration.ts';
 
 interface CommandPaletteItem {
@@ -54,11 +54,12 @@ const SETTINGS = [
 /** Returns the items that match the query, best match first. Unavailable items come last. */
 export function useCommandPaletteItems(typed: () => string): ComputedRef<CommandPaletteItem[]> {
   const help = useHelpStore();
+  const view = useViewStore();
   const toHelpItem = useHelpItem();
   const named = useNamedItems();
   return computed(() => {
     const wanted = typed();
-    const commands = currentCommandItems();
+    const commands = currentCommandItems(view.name);
     // With an empty query, list all commands and nothing else.
     const isEmpty = wanted.trim() === '';
     const items = isEmpty ? commands : [...commands, ...named.value];
@@ -93,9 +94,8 @@ function useHelpItem(): (hit: HelpSearchResult) => CommandPaletteItem {
   };
 }
 
-function currentCommandItems(): CommandPaletteItem[] {
-  return [...registeredCommands.value]
-    .sort((a, b) => COMMAND_GROUPS.indexOf(a.group) - COMMAND_GROUPS.indexOf(b.group))
+function currentCommandItems(view: ViewName): CommandPaletteItem[] {
+  return sortCommands(registeredCommands.value, view)
     .filter(({ id }) => id !== 'window.palette')
     .flatMap(({ id, title, group }): CommandPaletteItem[] => {
       const state = getCommandAvailability(id);
