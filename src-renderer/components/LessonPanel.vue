@@ -20,6 +20,7 @@ watch(
   <section
     class="@container flex w-[min(38%,25rem)] shrink-0 flex-col border-l border-line bg-s1"
     :aria-label="label"
+    data-focus-fallback=".lesson"
   >
     <div v-if="$slots['header']" class="shrink-0 px-4 @xs:px-6"><slot name="header" /></div>
     <div

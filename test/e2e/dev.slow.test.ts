@@ -24,7 +24,7 @@ it('serves the window from source and connects it to a lab', async (context) => 
     await openClusterForm(page);
     // The list of profiles comes from the lab.
     await expect
-      .poll(() => page.getByLabel('Election timeout, minimum').inputValue(), { timeout: 60_000 })
+      .poll(() => page.getByLabel('Shortest election timeout').inputValue(), { timeout: 60_000 })
       .toBe('1500');
     expect(sources).toContain('/App.vue');
   } finally {

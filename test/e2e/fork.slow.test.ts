@@ -139,9 +139,9 @@ inWindow('desktop', 'forking a run', (open) => {
     await chooseInRunMenu(page, 'Fork from here…');
     const dialog = page.getByRole('dialog', { name: 'Fork from here' });
     await dialog.getByText(/The run is replayed event by event/).waitFor();
-    await dialog.getByLabel('to', { exact: true }).fill('10');
+    await dialog.getByLabel('Longest election timeout').fill('10');
     await dialog.getByRole('alert').waitFor();
-    await dialog.getByLabel('to', { exact: true }).fill('900');
+    await dialog.getByLabel('Longest election timeout').fill('900');
     await takeScreenshot(window, 'fork-simulation-dialog');
     await dialog.getByRole('button', { name: 'Fork', exact: true }).click();
     const answer = page.getByRole('dialog', { name: 'Forked' });

@@ -20,8 +20,8 @@ defineProps<{
 }>();
 
 const TIMERS = [
-  { field: 'min', label: 'Election timeout, minimum', leastMs: TIMEOUT_LIMITS_MS.min },
-  { field: 'max', label: 'to', leastMs: TIMEOUT_LIMITS_MS.min },
+  { field: 'min', label: 'Shortest election timeout', leastMs: TIMEOUT_LIMITS_MS.min },
+  { field: 'max', label: 'Longest election timeout', leastMs: TIMEOUT_LIMITS_MS.min },
   { field: 'heartbeat', label: 'Heartbeat', leastMs: 1 },
 ] as const;
 const SWITCHES = [

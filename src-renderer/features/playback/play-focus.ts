@@ -31,7 +31,8 @@ export function usePlayButtonFocus(play: Ref<HTMLElement | null>): void {
   useEventListener(window, 'focusin', ({ target }) => {
     if (!isFromMenu || !(target instanceof Element) || target.closest('[role=menu]')) return;
     isFromMenu = false;
-    take();
+    // The action opened a dialog, which returns the focus to the menu's button.
+    if (!document.querySelector('[role=dialog]')) take();
   });
   useEventListener(window, 'click', ({ target }) => {
     // The focus must be free to enter a menu or a dialog that the click opens.

@@ -61,7 +61,7 @@ const tooltip = computed(() => {
     @pointerover="onPointerOver"
     @pointerleave="part = null"
   >
-    <span class="sr-only">{{ `${model.node.id} ${model.word} ` }}</span>
+    <span class="sr-only">{{ model.name }}</span>
     <svg :viewBox="`0 0 ${layout.units.width} ${layout.units.height}`" class="size-full" aria-hidden="true">
       <NodePicture :model="model" :layout="layout" :palette="palette" :ahead-ns="aheadNs" />
     </svg>

@@ -85,6 +85,11 @@ function listCells(
   return { cells, lastIndex };
 }
 
+/** Describes where a log ends: `log ends at entry 7`. */
+export function describeLogEnd({ lastIndex }: LogTail, words: ProtocolVocabulary): string {
+  return lastIndex === 0 ? 'empty log' : `log ends at ${words.entry} ${formatCount(lastIndex)}`;
+}
+
 /** Describes the entries that have a value: `entry 2 of term 1: lamp=red (committed)`. */
 export function describeValues({ cells }: LogTail, words: ProtocolVocabulary): string[] {
   return cells.flatMap(({ index, term, value, isCommitted }) =>

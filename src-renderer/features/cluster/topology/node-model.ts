@@ -39,14 +39,12 @@ import {
 } from '../../../../src-main/explain/wording/nodes.ts';
 import { findCutOffLeaders } from '../../faults/sides-store.ts';
 import type { BoxContent } from './layout.ts';
-import { describeValues, readLogTail, type LogTail } from './log-tail.ts';
+import { describeLogEnd, describeValues, readLogTail, type LogTail } from './log-tail.ts';
 
 export interface NodeModel {
   readonly node: NodeState;
   /** The names of all nodes, from which a shortened name must differ. */
   readonly members: readonly string[];
-  /** The role or status, with any unusual membership status. */
-  readonly word: string;
   /** The role, or `down`, without any membership status. */
   readonly role: string;
   /** The term or ballot with its noun, such as `term 2` or `promised 2.n1`. Empty if it is unknown or the node is not running. */
@@ -70,7 +68,9 @@ export interface NodeModel {
   readonly faults: string;
   /** The causes on this node that were diagnosed from server logs, with their certainty. */
   readonly causes: readonly string[];
-  /** The text for screen readers. */
+  /** The name for screen readers, such as `n1 follower, term 2, log ends at entry 7`. */
+  readonly name: string;
+  /** The details for screen readers. */
   readonly description: string;
 }
 
@@ -132,11 +132,15 @@ export function buildNodeModels(
         ? null
         : readLogTail(withoutErasedLog(node, faults), logs, run.namesNoOps);
     const promise = isUp ? namePromise(node, words) : '';
+    const term = promise || (isUp ? nameTerm(node, words) : '');
+    const word = [isCutOff ? getCutOffLabel(words) : getRoleOrStatusLabel(node, words), membership]
+      .filter(Boolean)
+      .join(' · ');
     return {
       timer,
       isTimerOff: timer !== null && isTimerOff(timer),
       role: isNodeDown(node) ? 'down' : getRoleOrStatusLabel(node, words),
-      term: promise || (isUp ? nameTerm(node, words) : ''),
+      term,
       note: isCutOff
         ? getCutOffLabel(words)
         : (tally ?? getNote(node, highestIndex, detail, membership, isOutside, words)),
@@ -157,10 +161,8 @@ export function buildNodeModels(
       votes,
       faults: own,
       causes: diagnosed,
-      word: [isCutOff ? getCutOffLabel(words) : getRoleOrStatusLabel(node, words), membership]
-        .filter(Boolean)
-        .join(' · '),
       log,
+      name: [`${node.id} ${word}`, term, log && describeLogEnd(log, words)].filter(Boolean).join(', '),
       description: [
         label,
         promise,
