@@ -3,8 +3,9 @@ import { ChevronRight } from '@lucide/vue';
 import { nextTick, useTemplateRef } from 'vue';
 
 /** The heading of a section or list item that opens on request. The opened content is scrolled into view. */
+const { level = 2 } = defineProps<{ level?: 2 | 3 }>();
 const isOpen = defineModel<boolean>({ required: true });
-const heading = useTemplateRef('heading');
+const heading = useTemplateRef<HTMLElement>('heading');
 
 async function toggle(): Promise<void> {
   isOpen.value = !isOpen.value;
@@ -14,7 +15,7 @@ async function toggle(): Promise<void> {
 </script>
 
 <template>
-  <h2 ref="heading" class="font-semibold">
+  <component :is="`h${level}`" ref="heading" class="font-semibold">
     <button
       type="button"
       class="-ml-1 flex min-h-7 cursor-pointer items-center gap-1 rounded pr-1 hover:text-accent"
@@ -24,5 +25,5 @@ async function toggle(): Promise<void> {
       <ChevronRight class="size-4 text-t2" :class="isOpen && 'rotate-90'" aria-hidden="true" />
       <slot />
     </button>
-  </h2>
+  </component>
 </template>

@@ -15,10 +15,11 @@ const run = useRunStore();
 const view = useViewStore();
 const checks = useChecksStore();
 
-const TABS: readonly ViewName[] = ['summary', 'ranges', 'cluster', 'timeline', 'latency', 'what-if', 'query'];
+const TABS: readonly ViewName[] = ['summary', 'ranges', 'cluster', 'timeline', 'latency', 'what-if'];
 
 function isSupported(name: ViewName): boolean {
   if (name === 'ranges') return run.info?.groups !== undefined;
+  if (name === 'what-if') return !run.live;
   return name !== 'cluster' || run.info === null || run.live || run.nodes.length > 0;
 }
 

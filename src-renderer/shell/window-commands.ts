@@ -60,7 +60,7 @@ export function createAppCommands(): CommandDefinition[] {
     ...PLACES.filter(([name]) => availableViews.has(name)).map(([name, keys]): CommandDefinition => ({
       id: `go.${name}`,
       title: `Go to ${VIEW_TITLES[name]}${CONTENTS[name] ?? ''}`,
-      ...(name === 'checks' ? { menu: 'Checks' } : {}),
+      ...(name === 'checks' || name === 'query' ? { menu: VIEW_TITLES[name] } : {}),
       group: 'Go to',
       keys,
       when: () => {

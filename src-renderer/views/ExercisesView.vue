@@ -119,7 +119,7 @@ const field = useTemplateRef('field');
         </span>
       </WorkshopTools>
       <MyExercises />
-      <CourseChapters />
+      <CourseChapters :next="next" />
     </template>
     <PackDialog v-if="course.course" />
     <FileInput

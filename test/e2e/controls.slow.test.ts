@@ -7,10 +7,10 @@ import { formatShortcut } from '../../src-renderer/commands/keys.ts';
 import { KEPT_RUNS, readRuns, writeLogs } from '../servers/causes/stored-runs.ts';
 import { writeTree } from '../support/write-tree.ts';
 import { actOnNode } from './harness/cluster-view.ts';
-import { expectControls } from './harness/controls.ts';
+import { expectControls, expectWords } from './harness/controls.ts';
 import { drop } from './harness/drop.ts';
 import { inAnyWindow } from './harness/every-window.ts';
-import { startCluster } from './harness/home.ts';
+import { openAllScenarios, startCluster } from './harness/home.ts';
 import { goTo } from './harness/navigation.ts';
 import { leaderAfter, WAIT_MS } from './harness/person.ts';
 
@@ -46,17 +46,31 @@ inAnyWindow('the window at 1366×768', (open) => {
   it('shows few controls, and lists every released command with its shortcuts', async () => {
     const { page } = await open({ size: { width: 1366, height: 768 } });
     const listed = new Map();
-    /** Reads the palette as soon as it has the command, because a view registers its own when it has loaded. */
+    /** Returns the ids in the palette once it has the command, because a view registers its own when it has loaded. */
     const readPalette = async (expected: string) => {
       await page.keyboard.press('Control+K');
       await page.locator(`[data-item="command:${expected}"]`).waitFor(WAIT);
-      for (const [id, keys] of await readCommands(page)) listed.set(id, keys);
+      const commands = await readCommands(page);
+      for (const [id, keys] of commands) listed.set(id, keys);
       await page.keyboard.press('Escape');
       await page.getByTestId('palette').waitFor({ state: 'detached' });
+      return commands.map(([id]) => id);
     };
 
     await page.getByRole('button', { name: 'All scenarios' }).waitFor(WAIT);
+    await expectControls(page, 16);
+    await expectWords(page, 165);
+    await openAllScenarios(page);
+    await expectControls(page, 105);
+    await goTo(page, 'Learn');
+    await page.getByRole('button', { name: 'Begin See an election' }).waitFor(WAIT);
     await expectControls(page, 25);
+    await expectWords(page, 200);
+    await page.getByRole('button', { name: 'Start from given logs' }).click();
+    await page.getByRole('button', { name: 'Figure 7' }).click();
+    await page.getByText('Can win').first().waitFor(WAIT);
+    await expectControls(page, 16);
+    await expectWords(page, 350);
 
     await startCluster(page);
     const first = await leaderAfter(page, 0);
@@ -64,11 +78,18 @@ inAnyWindow('the window at 1366×768', (open) => {
     const second = await leaderAfter(page, first.term);
     await page.keyboard.press('Escape');
     await page.getByRole('button', { name: 'Replay the election' }).waitFor(WAIT);
-    await expectControls(page, 32);
+    await expectControls(page, 29);
     await page.locator(`button[data-node="n${second.number}"]`).click();
     await page.getByTestId('action-menu').waitFor();
-    await expectControls(page, 38);
-    await readPalette('cluster.kill');
+    await expectControls(page, 36);
+    const ofCluster = await readPalette('cluster.kill');
+    expect(ofCluster.slice(0, 5)).toEqual([
+      'cluster.write',
+      'fault.divide',
+      'cluster.heal',
+      'held.freeze',
+      'cluster.kill',
+    ]);
 
     await goTo(page, 'Timeline');
     await readPalette('timeline.logs');
@@ -83,11 +104,11 @@ inAnyWindow('the window at 1366×768', (open) => {
     await page.keyboard.press('Shift+A');
     await readPalette('checks.again');
     await goTo(page, 'SQL');
-    await readPalette('query.run');
+    expect((await readPalette('query.run'))[0]).toMatch(/^query\./);
     await page.getByRole('button', { name: 'Stop run' }).click();
     await page.getByText('Saved', { exact: true }).waitFor(WAIT);
     await goTo(page, 'Experiments');
-    await readPalette('experiments.file');
+    expect((await readPalette('experiments.file'))[0]).toBe('experiments.file');
 
     // Dropped logs lead to their cause without a click.
     const [{ logs }] = readRuns(path.join(KEPT_RUNS, 'etcd-3.4-json-slow-disk-leader'));

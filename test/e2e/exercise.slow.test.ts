@@ -13,7 +13,7 @@ import { expectControls } from './harness/controls.ts';
 import { inAnyWindow, inEveryWindow } from './harness/every-window.ts';
 import { FaultWindow } from './harness/fault-window.ts';
 import { saveDownload } from './harness/downloads.ts';
-import { chooseInRunMenu, goTo } from './harness/navigation.ts';
+import { chooseInClassroomMenu, chooseInRunMenu, goTo } from './harness/navigation.ts';
 import { takeThemeScreenshots } from './harness/pictures.ts';
 
 const WAIT_MS = 40_000;
@@ -65,7 +65,7 @@ inAnyWindow('an exercise', (open) => {
     await goTo(page, 'Learn');
     await page.getByRole('heading', { name: 'The course' }).waitFor();
     await expectAccessible(page);
-    await press(page, 'For teachers');
+    await chooseInClassroomMenu(page, 'For teachers');
     await giveFiles(page, { 'pack.yaml': `${PACK}exercises: [see-an-election, duel]` });
     await page.getByRole('heading', { name: 'An evening' }).waitFor();
     await press(page, 'Begin See an election');
@@ -167,7 +167,7 @@ inAnyWindow('an exercise', (open) => {
     await page.getByRole('region', { name: 'Recent' }).getByText('Solved', { exact: true }).first().waitFor();
     await press(page, 'Continue the course');
 
-    await press(page, 'Hand in results');
+    await chooseInClassroomMenu(page, 'Hand in results');
     const results = path.join(window.home, 'results.json');
     await saveDownload(window, () => press(page, 'Save results'), results);
     await giveFiles(page, { 'results.json': readFileSync(results, 'utf8') });
@@ -243,7 +243,7 @@ inEveryWindow('exercise packs and results', (open) => {
     const window = await open();
     const { page } = window;
     await goTo(page, 'Learn');
-    await press(page, 'For teachers');
+    await chooseInClassroomMenu(page, 'For teachers');
     const give = (file: string, text: string) => giveFiles(page, { [file]: text });
 
     await give('pack.yaml', `${PACK}exercises: [duel, nobody]\n`);
@@ -280,7 +280,7 @@ inEveryWindow('exercise packs and results', (open) => {
       'A test',
     ]);
 
-    await press(page, 'Hand in results');
+    await chooseInClassroomMenu(page, 'Hand in results');
     await page.getByRole('textbox', { name: 'Name (optional)' }).fill('Ada');
     const own = path.join(window.home, 'saved.json');
     const name = await saveDownload(window, () => press(page, 'Save results'), own);

@@ -7,6 +7,7 @@ import { it } from 'vitest';
 import { isFullSize } from '../support/full-size.ts';
 import { expectAccessible } from './harness/accessible.ts';
 import { inWindow } from './harness/every-window.ts';
+import { openChapters } from './harness/navigation.ts';
 import { takeThemeScreenshots } from './harness/pictures.ts';
 
 const WAIT_MS = 40_000;
@@ -143,6 +144,7 @@ inWindow('browser', 'solving an exercise with the mouse', (open) => {
       const window = await open();
       const { page } = window;
       await press(page, 'Learn');
+      await openChapters(page);
       await press(page, `Begin ${title}`);
       await press(page, guess);
       const panel = page.getByRole('region', { name: 'Exercise', exact: true });

@@ -1,12 +1,19 @@
 <script setup lang="ts">
-import { computed } from 'vue';
+import { computed, watch } from 'vue';
 import { getProtocolName, type ListedExercise } from '../../../src-main/api/index.ts';
+import DisclosureHeading from '../../components/DisclosureHeading.vue';
 import { useDocumentsStore } from '../../stores/documents.ts';
 import { usePanel } from '../../stores/panels.ts';
+import { usePageParam } from '../../stores/place/page-params.ts';
+import { useSessionState } from '../../stores/place/session-state.ts';
 import { useCourseStore } from './course-store.ts';
 import ExerciseRow from './ExerciseRow.vue';
 
-/** The course: numbered chapters, in which each exercise is one row that opens it. A pack is one list. */
+/**
+ * The course: numbered chapters, in which each exercise is one row that opens it. At first, only the chapter of the next
+ * exercise is open. A pack is one list.
+ */
+const props = defineProps<{ next: ListedExercise | undefined }>();
 const course = useCourseStore();
 const documents = useDocumentsStore();
 const hasTeacherTools = usePanel('teacher-tools');
@@ -22,6 +29,25 @@ const chapters = computed(() => {
   return found;
 });
 
+/** Whether each chapter is open, by title, if the user or a search has decided that. */
+const chosen = useSessionState<Record<string, boolean>>('open-chapters', {});
+const isOpen = (title: string): boolean =>
+  course.isPackOpen || (chosen.value[title] ?? title === props.next?.group);
+
+const marked = usePageParam('exercises', 'exercise', null);
+watch(
+  () => course.exercises.find(({ name }) => name === marked.value),
+  (exercise) => {
+    if (exercise) chosen.value[exercise.group] = true;
+  },
+  { immediate: true },
+);
+
+function describeProgress(members: readonly ListedExercise[]): string {
+  const solved = members.filter((one) => one.solved).length;
+  return solved === 0 ? '' : `${solved} of ${members.length} solved`;
+}
+
 /** Names the protocols of a chapter, unless it uses only Raft or its title already names them. */
 function protocolsOf({ title, members }: (typeof chapters.value)[number]): string {
   const names = [...new Set(members.map(({ protocol }) => getProtocolName(protocol)))].join(', ');
@@ -30,12 +56,22 @@ function protocolsOf({ title, members }: (typeof chapters.value)[number]): strin
 </script>
 
 <template>
-  <section v-for="(chapter, number) in chapters" :key="number" class="mt-7">
-    <h3 v-if="!course.isPackOpen" class="mb-1.5 text-[0.9375rem]/5 font-semibold">
-      {{ number + 1 }}. {{ chapter.title }}
-      <span class="ml-1.5 text-body font-normal text-t2">{{ protocolsOf(chapter) }}</span>
-    </h3>
-    <ol>
+  <section v-for="(chapter, number) in chapters" :key="number" :class="number === 0 ? 'mt-5' : 'mt-2'">
+    <div v-if="!course.isPackOpen" class="flex items-center gap-2">
+      <DisclosureHeading
+        :model-value="isOpen(chapter.title)"
+        :level="3"
+        class="text-[0.9375rem]/5"
+        @update:model-value="chosen[chapter.title] = $event"
+      >
+        {{ number + 1 }}. {{ chapter.title }}
+      </DisclosureHeading>
+      <span class="text-t2">{{ protocolsOf(chapter) }}</span>
+      <span v-if="!isOpen(chapter.title)" class="ml-auto pr-1 text-t2">{{
+        describeProgress(chapter.members)
+      }}</span>
+    </div>
+    <ol v-if="isOpen(chapter.title)" class="mt-1 mb-4">
       <ExerciseRow
         v-for="(exercise, at) in chapter.members"
         :key="exercise.name"

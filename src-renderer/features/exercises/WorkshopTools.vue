@@ -1,5 +1,15 @@
 <script setup lang="ts">
-import { ref, watch } from 'vue';
+import { Check, ChevronDown } from '@lucide/vue';
+import {
+  DropdownMenuCheckboxItem,
+  DropdownMenuContent,
+  DropdownMenuItem,
+  DropdownMenuPortal,
+  DropdownMenuRoot,
+  DropdownMenuTrigger,
+} from 'reka-ui';
+import { onUnmounted, ref, watch } from 'vue';
+import { defineCommands, runCommand } from '../../commands/registry.ts';
 import ModalDialog from '../../components/ModalDialog.vue';
 import { useDocumentsStore } from '../../stores/documents.ts';
 import { usePanel } from '../../stores/panels.ts';
@@ -7,9 +17,9 @@ import { useViewStore } from '../../stores/view.ts';
 import { useCourseStore } from './course-store.ts';
 import RoomTimer from './RoomTimer.vue';
 
-/** The heading of the course (the slot), and the tools for handing in results and for teachers, on request. */
+/** The heading of the course (the slot), and a menu with the tools for packs, results and teachers. */
 const course = useCourseStore();
-defineEmits<{ open: [] }>();
+const emit = defineEmits<{ open: [] }>();
 const view = useViewStore();
 const hasTeacherTools = usePanel('teacher-tools');
 const isHandingIn = ref(false);
@@ -28,6 +38,30 @@ watch(
   (is) => (isHandingIn.value = is),
   { immediate: true },
 );
+
+const commands = [
+  {
+    id: 'course.open-pack',
+    label: 'Open a pack…',
+    title: 'Open a pack of exercises…',
+    run: () => emit('open'),
+  },
+  {
+    id: 'course.hand-in',
+    label: 'Hand in results',
+    title: 'Hand in your results',
+    isOn: () => isHandingIn.value,
+    run: () => (isHandingIn.value = !isHandingIn.value),
+  },
+  {
+    id: 'course.teacher-tools',
+    label: 'For teachers',
+    title: 'Show or hide the tools for teachers',
+    isOn: () => hasTeacherTools.value,
+    run: () => (hasTeacherTools.value = !hasTeacherTools.value),
+  },
+];
+onUnmounted(defineCommands(commands.map((command) => ({ ...command, group: 'View', keys: [] }))));
 
 const PAGES = [
   ['teaching', 'How to teach a class'],
@@ -58,18 +92,27 @@ async function next(): Promise<void> {
       >
         Back to the built-in course
       </button>
-      <button type="button" class="link" @click="$emit('open')">Open a pack…</button>
-      <button type="button" class="link" :aria-expanded="isHandingIn" @click="isHandingIn = !isHandingIn">
-        Hand in results
-      </button>
-      <button
-        type="button"
-        class="link"
-        :aria-expanded="hasTeacherTools"
-        @click="hasTeacherTools = !hasTeacherTools"
-      >
-        For teachers
-      </button>
+      <DropdownMenuRoot>
+        <DropdownMenuTrigger class="link inline-flex items-center gap-0.5">
+          Classroom
+          <ChevronDown class="size-3.5" aria-hidden="true" />
+        </DropdownMenuTrigger>
+        <DropdownMenuPortal>
+          <DropdownMenuContent class="menu" align="end" :side-offset="4">
+            <component
+              :is="isOn ? DropdownMenuCheckboxItem : DropdownMenuItem"
+              v-for="{ id, label, isOn } in commands"
+              :key="id"
+              class="menu-item !justify-start !gap-1.5 !pl-1"
+              :model-value="isOn?.()"
+              @select="runCommand(id)"
+            >
+              <Check class="size-3.5" :class="!isOn?.() && 'invisible'" aria-hidden="true" />
+              {{ label }}
+            </component>
+          </DropdownMenuContent>
+        </DropdownMenuPortal>
+      </DropdownMenuRoot>
     </div>
     <form v-if="isHandingIn" class="flex flex-wrap items-center gap-2" @submit.prevent="isSaving || handIn()">
       <p v-if="course.isHandInDue" class="w-full font-semibold">
@@ -102,7 +145,7 @@ async function next(): Promise<void> {
         type="button"
         class="button"
         title="Or drop the files anywhere on this window"
-        @click="$emit('open')"
+        @click="emit('open')"
       >
         Open results…
       </button>

@@ -233,16 +233,26 @@ function clearSearch(): void {
               }}</span>
             </summary>
             <p class="text-t2">{{ splitFirstSentence(scenario.description).rest }}</p>
-            <button
-              v-if="scenario.fix"
-              type="button"
-              class="button mt-1"
-              :disabled="isBlocked || obstacleOf({ ...scenario, name: scenario.fix.name }) !== undefined"
-              :title="unsupported[scenario.fix.name] ?? scenario.fix.title"
-              @click="library.startScenario(scenario.fix.name, how)"
-            >
-              {{ name === QUESTIONS ? `Run ${uncapitalize(scenario.fix.title)}` : 'Run with the fix' }}
-            </button>
+            <div class="mt-1 flex flex-wrap gap-2">
+              <button
+                type="button"
+                class="button"
+                :aria-label="`${scenario.isOwn ? 'Edit' : 'View'} ${scenario.title}`"
+                @click="openInEditor(scenario.name, scenario.isOwn)"
+              >
+                {{ scenario.isOwn ? 'Edit' : 'View' }}
+              </button>
+              <button
+                v-if="scenario.fix"
+                type="button"
+                class="button"
+                :disabled="isBlocked || obstacleOf({ ...scenario, name: scenario.fix.name }) !== undefined"
+                :title="unsupported[scenario.fix.name] ?? scenario.fix.title"
+                @click="library.startScenario(scenario.fix.name, how)"
+              >
+                {{ name === QUESTIONS ? `Run ${uncapitalize(scenario.fix.title)}` : 'Run with the fix' }}
+              </button>
+            </div>
             <p class="mono mt-1 text-t3">
               {{ pluralize(scenario.nodes, 'node')
               }}<template v-if="!needsProgram">
@@ -250,14 +260,6 @@ function clearSearch(): void {
               >
             </p>
           </details>
-          <button
-            type="button"
-            class="button button-bare -mr-2 shrink-0 text-t2"
-            :aria-label="`${scenario.isOwn ? 'Edit' : 'View'} ${scenario.title}`"
-            @click="openInEditor(scenario.name, scenario.isOwn)"
-          >
-            {{ scenario.isOwn ? 'Edit' : 'View' }}
-          </button>
           <button
             v-if="name === QUESTIONS"
             type="button"

@@ -3,14 +3,15 @@ import type { Locator, Page } from 'playwright';
 
 const RAIL = ['Home', 'Learn', 'Experiments', 'Run', 'Help'];
 
-/** Clicks an entry of the rail or a tab of the open run. */
+/** Clicks an entry of the rail or a tab of the open run. SQL is in the run's menu. */
 export async function goTo(page: Page, name: string): Promise<void> {
   const place = (label: string) => page.getByRole('navigation', { name: label, exact: true });
   const click = (label: string, text: string) =>
     place(label).getByRole('button', { name: text, exact: true }).click();
   if (RAIL.includes(name)) return click('Main', name);
   if (!(await place('Views of the run').isVisible())) await click('Main', 'Run');
-  await click('Views of the run', name);
+  if (name === 'SQL') await chooseInRunMenu(page, name);
+  else await click('Views of the run', name);
 }
 
 /** Shows the ready-made experiments and the user's experiment files. */
@@ -30,6 +31,20 @@ export async function chooseInViewMenu(page: Page, name: string): Promise<void> 
 export async function chooseInRunMenu(page: Page, name: string | RegExp): Promise<void> {
   await page.getByRole('button', { name: 'More actions for this run' }).click();
   await page.getByRole('menuitem', { name }).or(page.getByRole('menuitemcheckbox', { name })).click();
+}
+
+/** Chooses an item in the "Classroom" menu of Learn. */
+export async function chooseInClassroomMenu(page: Page, name: string): Promise<void> {
+  await page.getByRole('button', { name: 'Classroom' }).click();
+  await page.getByRole('menu').getByText(name, { exact: true }).click();
+  await page.getByRole('menu').waitFor({ state: 'detached' });
+}
+
+/** Opens every chapter of the course on Learn. */
+export async function openChapters(page: Page): Promise<void> {
+  await page.getByTestId('course-progress').waitFor();
+  const closed = page.getByRole('heading', { level: 3 }).getByRole('button', { expanded: false });
+  while ((await closed.count()) > 0) await closed.first().click();
 }
 
 /** Opens the dialog for a single run from the What if view. */

@@ -24,6 +24,7 @@ inAnyWindow('the editor', (open) => {
     const readFile = () => readFileSync(file, 'utf8');
 
     await openAllScenarios(page);
+    await page.getByText('Leader crash', { exact: true }).click(WAIT);
     await click('View Leader crash');
     await line('title:').dblclick(WAIT);
     await page.keyboard.type('zzz');
@@ -104,6 +105,7 @@ inAnyWindow('the editor', (open) => {
 
     await openAllScenarios(page);
     await takeThemeScreenshots(window, 'editor-list');
+    await page.getByText('Two crashes in a row', { exact: true }).click(WAIT);
     await click('Edit Two crashes in a row');
     await click('Open Timeline');
     await page.waitForURL(/view=timeline/, WAIT);

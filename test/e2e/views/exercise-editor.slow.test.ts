@@ -5,7 +5,7 @@ import { parse } from 'yaml';
 import { expectAccessible } from '../harness/accessible.ts';
 import { expectControls } from '../harness/controls.ts';
 import { inAnyWindow } from '../harness/every-window.ts';
-import { goTo } from '../harness/navigation.ts';
+import { chooseInClassroomMenu, goTo } from '../harness/navigation.ts';
 import { WAIT_MS } from '../harness/person.ts';
 import { checkAllSizes, takeThemeScreenshots } from '../harness/pictures.ts';
 
@@ -26,7 +26,7 @@ inAnyWindow('the exercise page', (open) => {
       expect.poll(() => page.getByTestId('exercise-notices').innerText(), WAIT).toBe('');
 
     await goTo(page, 'Learn');
-    await click('For teachers');
+    await chooseInClassroomMenu(page, 'For teachers');
     await click('New exercise');
     await see('Done when');
     await field('Title').click();
