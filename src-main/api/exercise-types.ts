@@ -81,6 +81,8 @@ export interface StepQuestion extends ShownQuestion, GradedQuestion {
   isPrediction: boolean;
   /** True if the question is asked on the page of the bonus task. */
   isBonus: boolean;
+  /** The number of steps that come before the question. */
+  stepsBefore: number;
   /** The number of steps finished since the outcome was shown. Null while it must not be shown. */
   stepsSinceOutcome: number | null;
 }

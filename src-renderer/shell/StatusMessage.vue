@@ -4,7 +4,10 @@ import { watch } from 'vue';
 import { useAnnouncer } from '../stores/announcer.ts';
 import { useRunStore } from '../stores/run.ts';
 
-/** The latest announcement, at the bottom edge of the view. Screen readers read it too. */
+/**
+ * The latest announcement, at the bottom edge of the view. A view with panels below its picture gives the picture the
+ * class `status-anchor`, so that the message covers none of them. Screen readers read it too.
+ */
 const run = useRunStore();
 const announcer = useAnnouncer();
 
@@ -30,7 +33,7 @@ watch(
   <p
     :class="
       announcer.text && announcer.isVisible
-        ? 'pointer-events-none absolute bottom-0 left-0 z-20 max-w-[min(100%,56rem)] rounded-tr-md border-t border-r border-line bg-s1 px-4 py-1 wrap-anywhere'
+        ? 'status-message pointer-events-none absolute left-0 z-20 max-w-[min(100%,56rem)] rounded-tr-md border-t border-r border-line bg-s1 px-4 py-1 wrap-anywhere'
         : 'sr-only'
     "
     role="status"
@@ -40,3 +43,15 @@ watch(
     {{ announcer.text }}
   </p>
 </template>
+
+<style>
+.status-anchor {
+  anchor-name: --status;
+}
+.status-message {
+  bottom: 0;
+  bottom: anchor(--status bottom, 0px);
+  position-anchor: --status;
+  position-visibility: always;
+}
+</style>

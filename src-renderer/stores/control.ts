@@ -8,9 +8,21 @@ import { useAnnouncer } from './announcer.ts';
 import { useBridge, useConnectionStore } from './bridge.ts';
 import { useCursorStore } from './cursor.ts';
 import { useRunStore } from './run.ts';
+import { useViewStore } from './view.ts';
 
 /** The commands whose result the console or the list of held messages shows. */
 const SHOWN_IN_PANELS: readonly SentCommand['kind'][] = ['put', 'get', 'delete', 'cas', 'step', 'release'];
+
+/** The commands whose result the Cluster view shows, in its picture and in the sentence above it. */
+const SHOWN_IN_CLUSTER: readonly SentCommand['kind'][] = [
+  'kill',
+  'pause',
+  'resume',
+  'restart',
+  'campaign',
+  'heal',
+  'end-fault',
+];
 
 /** Sends commands to the live run, and tracks whether it can accept them. */
 export const useClusterControlStore = defineStore('control', () => {
@@ -19,6 +31,7 @@ export const useClusterControlStore = defineStore('control', () => {
   const run = useRunStore();
   const cursor = useCursorStore();
   const announcer = useAnnouncer();
+  const view = useViewStore();
   const pending = ref(0);
   const stopping = ref(false);
   /** The last error. It is cleared when a command succeeds or the user dismisses it. */
@@ -60,6 +73,11 @@ export const useClusterControlStore = defineStore('control', () => {
     return reason === undefined ? null : `${reason}.`;
   }
 
+  /** Announces a change that the Cluster view shows by itself. There, the message is only for screen readers. */
+  function announceChange(text: string): void {
+    announcer.announce(text, view.name === 'cluster' ? 'screen-readers' : 'everyone');
+  }
+
   /**
    * Sends a command to the cluster, and rejects if it fails. The error is also stored in `error`, which the
    * UI displays. Set `shownBy` to `asker` to prevent that if the caller displays the error itself.
@@ -76,10 +94,10 @@ export const useClusterControlStore = defineStore('control', () => {
       const result = await bridge.call('execute', { runId, command });
       // A slow command must not clear the error of a command that was sent after it.
       if (error.value === earlierError) error.value = null;
-      announcer.announce(
-        describeCommandResult(command, result, faults),
-        SHOWN_IN_PANELS.includes(command.kind) ? 'screen-readers' : 'everyone',
-      );
+      const text = describeCommandResult(command, result, faults);
+      const isPartition = command.kind === 'inject' && command.fault.type === 'partition';
+      if (isPartition || SHOWN_IN_CLUSTER.includes(command.kind)) announceChange(text);
+      else announcer.announce(text, SHOWN_IN_PANELS.includes(command.kind) ? 'screen-readers' : 'everyone');
       return result;
     } catch (cause) {
       if (shownBy === 'all') error.value = formatError(cause);
@@ -113,5 +131,5 @@ export const useClusterControlStore = defineStore('control', () => {
     error.value = null;
   }
 
-  return { pending, stopping, error, ready, lacks, execute, stopRun, show, dismiss };
+  return { pending, stopping, error, ready, lacks, announceChange, execute, stopRun, show, dismiss };
 });

@@ -72,7 +72,7 @@ onUnmounted(defineCommands([...createPanelCommands(), ...createImageCommands('cl
         <ClusterSentence v-if="hasSentence" class="min-w-0 flex-[1_1_18rem]" />
         <ClusterToolbar />
       </div>
-      <div class="relative min-h-48 flex-[1_1_20rem]">
+      <div class="status-anchor relative min-h-48 flex-[1_1_20rem]">
         <div class="absolute inset-0">
           <div v-if="panels.table" class="flex h-full items-start">
             <NodesTable class="min-w-0 flex-1" />

@@ -101,7 +101,7 @@ onUnmounted(dispose);
         class="border-b border-line px-3.5 py-2"
         :text="`Could not read the run: ${error}`"
       />
-      <div class="min-h-0 flex-1">
+      <div class="min-h-0 flex-1" :class="(logsOpen || timeline.showsLegend) && 'status-anchor'">
         <TimelineTable v-if="timeline.asTable" />
         <TimelineCanvas v-else :data="data" @plot-width="plotPx = $event" />
       </div>

@@ -195,11 +195,13 @@ inAnyWindow('the default answer', (open) => {
     const { page } = window;
     await goTo(page, 'Experiments');
     await page.getByText('The answer and its chart will appear here.').waitFor();
+    await expectControls(page, 16);
+    await expectWords(page, 80);
     await page.getByRole('form', { name: 'Ask a question' }).getByRole('button', { name: 'Run' }).click();
     await page
       .getByRole('button', { name: 'Run on real processes', disabled: false })
       .waitFor({ timeout: WAIT_MS });
-    await expectControls(page, 20);
+    await expectControls(page, 19);
     await expectWords(page, 140);
 
     await window.resize(1024, 700);
@@ -207,6 +209,11 @@ inAnyWindow('the default answer', (open) => {
     await expect.poll(() => chart.getByText(/^\d+ of \d+$/).count()).toBe(4);
     const findY = async (text: string) => (await chart.getByText(text, { exact: true }).boundingBox()).y;
     await expect.poll(async () => (await findY('0%')) - (await findY('100%'))).toBeGreaterThanOrEqual(250);
+
+    await window.resize(1280, 800);
+    await page.keyboard.press('T');
+    const table = page.getByRole('region', { name: /as a table$/ });
+    await expect.poll(() => table.evaluate((it) => it.scrollWidth - it.clientWidth)).toBe(0);
   });
 });
 

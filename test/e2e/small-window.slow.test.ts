@@ -4,8 +4,10 @@
  */
 import type { Locator, Page } from 'playwright';
 import { expect, it } from 'vitest';
+import { actOnNode } from './harness/cluster-view.ts';
 import { startCluster } from './harness/home.ts';
 import { waitForIdle } from './harness/idle.ts';
+import { chooseInRunMenu } from './harness/navigation.ts';
 import { leaderAfter } from './harness/person.ts';
 import { inOneWindow } from './harness/shared-window.ts';
 import { startSampleTour } from './harness/sample.ts';
@@ -47,6 +49,47 @@ inOneWindow('browser', 'a small window', (look) => {
     await below.waitFor();
     await window.resize(1280, 800);
     await expect.poll(() => below.count()).toBe(0);
+  });
+
+  it('shows the whole legend of the cluster, and no message over the panels', async () => {
+    const window = await look();
+    const { page } = window;
+    await window.resize(1024, 700);
+    // Home must not ask the user to stop the cluster that is being started.
+    const texts = await page.evaluateHandle(() => {
+      const seen = new Set<string>();
+      const observer = new MutationObserver(() =>
+        seen.add(document.querySelector('main')?.textContent ?? ''),
+      );
+      observer.observe(document.body, { childList: true, subtree: true });
+      return { seen, observer };
+    });
+    await startCluster(page);
+    const { number } = await leaderAfter(page, 0);
+    const shown = await texts.evaluate(({ seen, observer }) => (observer.disconnect(), [...seen].join()));
+    expect(shown).not.toContain('before you start another cluster');
+
+    await chooseInRunMenu(page, 'Legend');
+    const legend = page.getByRole('region', { name: 'Legend' });
+    await expect.poll(() => legend.evaluate((it) => it.scrollHeight - it.clientHeight)).toBe(0);
+    await chooseInRunMenu(page, 'Legend');
+
+    // The picture and its sentence show a pause, so the message is only for screen readers.
+    const message = page.getByTestId('announcement');
+    const follower = `n${(number % 5) + 1}`;
+    await actOnNode(page, follower, 'Pause');
+    await message.filter({ hasText: follower }).waitFor({ state: 'attached' });
+    expect((await message.boundingBox()).width).toBeLessThan(2);
+
+    await chooseInRunMenu(page, 'Log grid');
+    await page.keyboard.press('Control+S');
+    await message.filter({ hasText: 'saved automatically' }).waitFor();
+    const { y, height } = await message.boundingBox();
+    const grid = await page.getByRole('region', { name: /of all nodes at the cursor/ }).boundingBox();
+    expect(y + height).toBeLessThanOrEqual(grid.y);
+    await chooseInRunMenu(page, 'Log grid');
+    await page.getByRole('button', { name: 'Stop run' }).click();
+    await page.getByText('Saved', { exact: true }).waitFor({ timeout: WAIT_MS });
   });
 
   it('never clips the header or the time bar while the user views the past of a live run', async () => {

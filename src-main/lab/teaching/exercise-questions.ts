@@ -42,6 +42,7 @@ export function showStepQuestions(exercise: Exercise, seat: string, graded: Atte
       ...showQuestion(exercise, question, seat, hasOutcome ? [answer, truth] : tried),
       isPrediction,
       isBonus: question.revealedAt > graded.objectives.length,
+      stepsBefore: question.askedAt,
       stepsSinceOutcome: hasOutcome ? met - question.revealedAt : null,
     };
   });

@@ -20,7 +20,13 @@ const columns = computed(() =>
     <table class="table-plain">
       <thead class="sticky top-0 bg-page">
         <tr>
-          <th v-for="column in columns" :key="column.name" scope="col" :class="column.at > 0 && 'text-right'">
+          <th
+            v-for="column in columns"
+            :key="column.name"
+            scope="col"
+            class="align-bottom !whitespace-normal"
+            :class="column.at > 0 && 'text-right'"
+          >
             {{ column.heading ?? column.name }}
           </th>
         </tr>

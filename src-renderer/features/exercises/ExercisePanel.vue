@@ -140,10 +140,10 @@ watch(isSolved, (is) => is && run.live && selection.item?.kind === 'node' && sel
       </QuestionChoices>
       <ExerciseQuiz v-else-if="page === 'quiz' && finalQuestion" :quiz="finalQuestion" />
       <template v-else-if="page === 'review'">
-        <ExerciseReview />
-        <button type="button" class="link mt-2 text-body" @click="exercises.seeSlowly()">
+        <button type="button" class="link mb-3 text-body" @click="exercises.seeSlowly()">
           Replay in slow motion
         </button>
+        <ExerciseReview />
       </template>
       <CurrentStep v-else :objectives="objectives" :is-bonus="isSolved" />
       <ol class="mt-5 grid gap-1.5 text-body text-t2 empty:hidden" aria-label="Later steps">

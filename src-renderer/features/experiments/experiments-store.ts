@@ -82,6 +82,7 @@ export const useExperimentsStore = makeStoreAppWide(
             ended?.state === 'complete'
               ? `“${ended.title}” has finished.`
               : 'The experiment was interrupted.',
+            view.name === 'experiments' && openId.value === ended?.id ? 'screen-readers' : 'everyone',
           );
         }
         // Every progress update resends the whole list, which rarely changes, so avoid needless re-rendering.

@@ -137,7 +137,7 @@ export const useFaultsStore = defineStore('faults', () => {
     if (next.links.length > 0)
       await inject({ type: 'partition', links: next.links, shape: next.shape.slice(0, 80) });
     for (const id of before) await control.execute({ kind: 'end-fault', fault: id });
-    announcer.announce(
+    control.announceChange(
       next.links.length > 0 ? `The network is partitioned: ${next.shape}.` : 'All nodes are reconnected.',
     );
   }
@@ -145,7 +145,7 @@ export const useFaultsStore = defineStore('faults', () => {
   /** Cuts off one node. Active partitions continue, so a node that was isolated earlier stays isolated. */
   async function isolate(node: NodeId): Promise<void> {
     await inject({ type: 'partition', ...createIsolation(node, nodes.value) });
-    announcer.announce(`${node} is isolated.`);
+    control.announceChange(`${node} is isolated.`);
   }
 
   /** An isolated node is never the largest group, even if every other node is alone too. */
@@ -167,7 +167,7 @@ export const useFaultsStore = defineStore('faults', () => {
     const [member] = largestGroup.value;
     if (isolation) {
       await end(isolation.id);
-      announcer.announce(`The isolation of ${node} has ended.`);
+      control.announceChange(`The isolation of ${node} has ended.`);
     } else if (member !== undefined)
       await divide(toPlan(moveNodeToGroup(groups.value, node, { kind: 'group', with: member })));
   }

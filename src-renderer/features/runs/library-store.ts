@@ -59,8 +59,12 @@ export const useRunLibraryStore = defineStore('library', () => {
   const logsDialog = useLogsDialogStore();
   const busy = ref<RunLibraryAction | null>(null);
   const error = ref<{ task: RunLibraryAction; text: string } | null>(null);
-  /** The live run. Only one cluster runs at a time. */
-  const running = computed(() => runs.runs.find(({ status }) => status === 'live') ?? null);
+  /** True from the request for the only cluster until the window shows it. */
+  const isStarting = ref(false);
+  /** The live run, unless the user is still waiting for it to open. Only one cluster runs at a time. */
+  const running = computed(() =>
+    isStarting.value ? null : (runs.runs.find(({ status }) => status === 'live') ?? null),
+  );
   /** Why no run can be opened or started now, or null. */
   const obstacle = computed(() => {
     if (connection.state === 'lost') return 'the connection to the lab is lost.';
@@ -114,45 +118,46 @@ export const useRunLibraryStore = defineStore('library', () => {
     await place.go({ runId, view: hasRanges ? 'ranges' : firstView }, choices);
   }
 
+  /** Starts a cluster and shows it. Returns true if it started. */
+  async function launch(task: RunLibraryAction, request: () => Promise<StartedRun>): Promise<boolean> {
+    const hasStarted = await attempt(task, async () => {
+      isStarting.value = running.value === null;
+      try {
+        await openStarted(await request(), 'cluster');
+      } finally {
+        isStarting.value = false;
+      }
+      return true;
+    });
+    return hasStarted ?? false;
+  }
+
   async function start(form: NewRunRequest): Promise<void> {
-    await openStarted(
-      await attempt('start', () => bridge.call('startRun', { ...form, ...settings.recording })),
-      'cluster',
-    );
+    await launch('start', () => bridge.call('startRun', { ...form, ...settings.recording }));
   }
 
   async function startScenario(name: string, how: ScenarioRunRequest): Promise<void> {
-    await openStarted(
-      await attempt('scenario', () => bridge.call('startScenario', { name, ...how, ...settings.recording })),
-      'cluster',
-    );
+    await launch('scenario', () => bridge.call('startScenario', { name, ...how, ...settings.recording }));
   }
 
   /**
    * Starts a scenario from the user's own file. `file` is the name used in error messages.
    * @returns True if the scenario started.
    */
-  async function startOwnScenario(
-    file: string,
-    text: string,
-    how: ScenarioRunRequest = {},
-  ): Promise<boolean> {
-    const answer = await attempt('scenario', () =>
+  function startOwnScenario(file: string, text: string, how: ScenarioRunRequest = {}): Promise<boolean> {
+    return launch('scenario', () =>
       bridge.call('startOwnScenario', { file, text, ...how, ...settings.recording }),
     );
-    await openStarted(answer, 'cluster');
-    return answer !== undefined;
   }
 
   /** True if the open run is live and has given logs. New logs replace such a run without asking. */
   const isGivenLogsRunning = computed(() => run.live && run.snapshot?.state.givenLogs !== undefined);
 
   async function startGivenLogs(logs: GivenLogs): Promise<void> {
-    const started = await attempt('given-logs', async () => {
+    await launch('given-logs', async () => {
       if (isGivenLogsRunning.value && run.runId !== null) await bridge.call('stopRun', { runId: run.runId });
       return bridge.call('startGivenLogs', { logs: logs.map((log) => [...log]), ...settings.recording });
     });
-    await openStarted(started, 'cluster');
   }
 
   /** Saves the run that the editor previews, and opens it. */

@@ -81,7 +81,7 @@ const note = computed(() => {
   const more = run.system
     ? `The logs are inferred from the messages of ${run.isProgram ? 'your program' : run.system.name}.`
     : 'Underlined: the last applied entry.';
-  return `Each cell is a log entry and its number is its term. Solid: the node knows it is committed. Dashed: it does not. ${more}`;
+  return `Each entry shows its term. Solid: the node knows it is committed. Dashed: it does not. ${more}`;
 });
 
 function styleOf(cell: LogMatrixCell): Record<string, string> {
@@ -328,11 +328,7 @@ onUnmounted(dispose);
       <p v-if="rows.length > 0 && lastIndex === 0" class="px-4 py-1 text-t3">
         No {{ run.words.entry }} has been {{ run.words.appended }} at this point.
       </p>
-      <p
-        v-if="!isSlots && lastIndex > 0"
-        class="sticky left-0 truncate px-4 pb-1 text-small text-t2"
-        :title="note"
-      >
+      <p v-if="!isSlots && lastIndex > 0" class="sticky left-0 px-4 pb-1 text-small text-t2">
         {{ note }}
       </p>
       <SlotLegend v-if="isSlots && !timeline.asTable && lastIndex > 0" />

@@ -14,12 +14,12 @@ const groups = computed(() => getClusterMarks(run.words, run.coverage));
 
 <template>
   <section
-    class="w-72 max-w-[40%] shrink-0 overflow-y-auto border-l border-line bg-s1 p-3"
+    class="w-80 max-w-[40%] shrink-0 overflow-y-auto border-l border-line bg-s1 px-3 py-1.5 text-small leading-4"
     tabindex="0"
     aria-label="Legend"
     data-tour="legend"
   >
-    <div class="mb-1 flex items-center justify-between">
+    <div class="flex items-center justify-between">
       <h2 class="font-semibold">Roles</h2>
       <button
         v-if="isClosable"
@@ -31,12 +31,12 @@ const groups = computed(() => getClusterMarks(run.words, run.coverage));
         <X class="size-4" :stroke-width="1.5" aria-hidden="true" />
       </button>
     </div>
-    <RoleLegend class="flex-wrap !gap-y-1" is-complete />
+    <RoleLegend class="flex-wrap !gap-y-0.5" is-complete />
     <template v-for="[heading, marks] in groups" :key="heading">
-      <h2 class="mt-4 mb-1 font-semibold">{{ heading }}</h2>
-      <ul class="grid gap-1 text-t2">
-        <li v-for="mark in marks" :key="mark.word" class="flex gap-2">
-          <svg viewBox="0 0 16 16" class="mt-px size-4 shrink-0" aria-hidden="true">
+      <h2 class="mt-2.5 mb-1 font-semibold">{{ heading }}</h2>
+      <ul class="flex flex-wrap gap-x-3 gap-y-0.5 text-t2">
+        <li v-for="mark in marks" :key="mark.word" class="flex gap-1.5" :class="mark.means && 'w-full'">
+          <svg viewBox="0 0 16 16" class="size-4 shrink-0" aria-hidden="true">
             <path :class="mark.look" :d="mark.path" />
           </svg>
           <span><span class="text-t1">{{ mark.word }}</span>{{ mark.means && `: ${mark.means}` }}</span>

@@ -72,10 +72,9 @@ export function getClusterMarks(words: ProtocolVocabulary, coverage: Coverage): 
     [
       'Messages (a sample, except in slow motion)',
       [
-        { word: `${words.vote} request`, means: '', path: DOT, look: 'fill-candidate' },
         {
           word: `${words.values} or heartbeat`,
-          means: 'a heartbeat is a smaller dot',
+          means: 'a heartbeat is smaller',
           path: DOT,
           look: 'fill-follower',
         },
@@ -86,6 +85,7 @@ export function getClusterMarks(words: ProtocolVocabulary, coverage: Coverage): 
           look: 'fill-ok',
         },
         { word: 'no', means: 'a reply that rejects', path: DOT, look: 'fill-fault' },
+        { word: `${words.vote} request`, means: '', path: DOT, look: 'fill-candidate' },
         { word: 'client request', means: '', path: DOT, look: 'fill-t1' },
         { word: 'snapshot', means: '', path: DOT, look: 'fill-learner' },
         { word: 'read request', means: '', path: DOT, look: 'fill-accent' },
@@ -109,8 +109,7 @@ export function getClusterMarks(words: ProtocolVocabulary, coverage: Coverage): 
       [
         {
           word: 'link',
-          means:
-            'click its middle to select both directions, or near one end to select the direction to that node',
+          means: 'click its middle for both directions, or near a node for the direction to that node',
           path: LINE,
           look: 'stroke-t3 opacity-60',
         },
