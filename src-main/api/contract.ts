@@ -75,10 +75,7 @@ export interface AvailableFeatures {
 }
 
 export interface RunSummary extends Omit<z.infer<typeof savedRunSummarySchema>, 'status'> {
-  /**
-   * `live` if the cluster is running, `refused` if the file cannot be opened (see `error`), and otherwise the
-   * trace's status.
-   */
+  /** `live` if the cluster is running, `refused` if the file cannot be opened, and otherwise the trace's status. */
   status: 'live' | TraceStatus | 'refused';
   /**
    * Whether the run met its scenario's expectations. Present only for a finished scenario that was run on

@@ -8,6 +8,7 @@ export const UNATTENDED_MINUTES_MAX = 10;
 const LARGE_BYTES = 5e9;
 
 export interface StorageUsage {
+  /** The size of the data folder. */
   bytes: number;
   /** The parts add up to `bytes`. */
   parts: Record<'runs' | 'experiments' | 'trash' | 'other', number>;

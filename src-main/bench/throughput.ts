@@ -39,11 +39,14 @@ interface ThroughputBenchPlan {
 }
 
 export interface ThroughputMeasurement {
+  /** The number of closed-loop clients. */
   clients: number;
+  /** Acknowledged puts per second. */
   opsPerSecond: number;
   /** The median latency from invocation to acknowledgement, measured in the client process. */
   p50Ms: number | null;
   p99Ms: number | null;
+  /** The number of acknowledged operations. */
   acknowledged: number;
   /** The number of operations that failed or have an unknown outcome. */
   failed: number;
@@ -52,22 +55,32 @@ export interface ThroughputMeasurement {
 export interface TracedThroughputMeasurement extends ThroughputMeasurement {
   /** The number of events in the whole run, including the warm-up. */
   events: number;
+  /** The number of gaps in the trace. */
   gaps: number;
 }
 
 export interface ThroughputResult {
+  /** The number of nodes. */
   nodes: number;
+  /** The size of each value. */
   valueBytes: number;
+  /** The number of keys. */
   keys: number;
+  /** The duration of each measurement. */
   seconds: number;
+  /** The warm-up time before each measurement. */
   warmUpSeconds: number;
   /** Absent for the lab's own nodes. */
   system?: RunSystem;
   protocol: ProtocolId;
+  /** The profile that set the timers and options. */
   profile: string;
+  /** The versions of the lab and its runtime. */
   versions: Record<string, string>;
   machine: { os: string; cpu: string; cores: number };
+  /** The results with tracing on, one for each number of clients. */
   traced: TracedThroughputMeasurement[];
+  /** The results with tracing off. */
   untraced: ThroughputMeasurement[];
 }
 

@@ -31,34 +31,33 @@ interface TraceBenchPlan {
 }
 
 export interface TraceBenchResult {
+  /** The number of recorded events. */
   events: number;
+  /** The size of the trace file. */
   fileBytes: number;
   bytesPerEvent: number;
   /**
-   * The rate at which the recorder turns spooled events into a finished trace, including the time to build
-   * indexes and summary tables and to fsync.
+   * The events recorded per second, from reading the per-process event files until the trace is closed. This includes
+   * building indexes and summary tables, and the fsync.
    */
   recordEventsPerSecond: number;
   /**
-   * The events recorded per second of CPU time. This is a lower bound for the rate on an otherwise idle
-   * machine.
+   * The events recorded per second of CPU time, which other load affects less. This is a lower bound for the rate on
+   * an idle machine.
    */
   recordEventsPerProcessorSecond: number;
-  /**
-   * The time from starting a reader process to its first response (`info`). The best of {@link READERS}
-   * attempts.
-   */
+  /** The time from starting a reader process to its first response, as the best of three attempts. */
   openMs: number;
   /**
-   * The 95th percentile latency of querying the cluster state at random times. Each query starts from a
-   * keyframe (a stored state snapshot) that has not been read before.
+   * The 95th percentile latency of querying the cluster state at 100 random times. Each query starts from a stored
+   * state snapshot that has not been read before.
    */
   stateAtMsP95: number;
   /** The 95th percentile latency of the Timeline queries, at the slowest zoom level. */
   windowQueryMsP95: number;
   /**
-   * The time for all Timeline queries of one time range, at zoom levels from the whole run down to
-   * microseconds.
+   * The time for all Timeline queries of one view, at eight zoom levels from the whole run down to 20 µs, and 20
+   * random positions each. It ends when the responses arrive, before they are parsed.
    */
   zooms: ZoomLevelQueryLatency[];
   /**

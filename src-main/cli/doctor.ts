@@ -31,7 +31,7 @@ const SYNCS = 50;
 export async function checkMachine(flags: { json?: boolean }): Promise<number> {
   const findings = await examine();
   const ok = findings.every((finding) => finding.ok || finding.weight === 'optional');
-  if (flags.json) printJson({ ok, findings });
+  if (flags.json) printJson<'doctor'>({ ok, findings });
   else for (const finding of findings) print(line(finding), VERDICT_LABELS);
   return ok ? 0 : 1;
 }

@@ -39,6 +39,7 @@ import type { TraceQueryFunction } from '../trace/model/queries/query-function.t
 import { print, printJson, printProgress, UsageError, printWarning } from './output.ts';
 import { withTraceReader } from './traces/trace-file.ts';
 import { MISSING_EVENTS_NOTE } from '../trace/model/missing-events.ts';
+import type { UngradedTrace } from './json/exercise-json.ts';
 
 export interface GradeOutputOptions {
   /** The CSV output file, or `-` for standard output. */
@@ -51,12 +52,6 @@ interface Found extends GradedRun {
   readonly file: string;
 }
 
-/** A trace whose missing events could change its grade either way. */
-interface Ungraded {
-  readonly file: string;
-  readonly isMissingEvents: true;
-}
-
 /** Grades the given files and folders. Returns exit code 0 if every attempt solved its exercise. */
 export async function gradeFiles(
   given: readonly string[],
@@ -64,7 +59,7 @@ export async function gradeFiles(
   { csv, each, json }: GradeOutputOptions,
 ): Promise<number> {
   const traces: Found[] = [];
-  const ungraded: Ungraded[] = [];
+  const ungraded: UngradedTrace[] = [];
   const submitted: { readonly file: string; readonly student: StudentSubmission }[] = [];
   for (const one of given)
     for (const file of filesIn(one)) {
@@ -100,7 +95,7 @@ export async function gradeFiles(
     saveFinishedText(path.resolve(csv), addBomIfNeeded(table));
     printProgress(`Wrote the table to ${csv}`);
   }
-  if (json) printJson({ results, answers, ...(ungraded.length > 0 && { ungraded }) });
+  if (json) printJson<'exercise grade'>({ results, answers, ...(ungraded.length > 0 && { ungraded }) });
   else if (csv === undefined) {
     for (const trace of traces) {
       print(formatGrade(trace.file, trace));
@@ -184,7 +179,7 @@ function filesIn(given: string): string[] {
 async function readOne(
   file: string,
   known: readonly Exercise[],
-): Promise<Found | Ungraded | StudentSubmission | string> {
+): Promise<Found | UngradedTrace | StudentSubmission | string> {
   if (!/\.json$/i.test(file)) return gradeFile(file, known);
   const text = readText(file, JSON_CHARS_MAX);
   return readDeclaredFormat(text)?.startsWith('quorum-lab/') === true
@@ -192,7 +187,7 @@ async function readOne(
     : `${file} is not a results file. Students save their results in the Exercises view.`;
 }
 
-function gradeFile(file: string, known: readonly Exercise[]): Promise<Found | Ungraded | string> {
+function gradeFile(file: string, known: readonly Exercise[]): Promise<Found | UngradedTrace | string> {
   return withTraceReader(file, async (reader) => {
     const ask: TraceQueryFunction = (query, params) => reader.query(query, params);
     const { runId, isMissingEvents } = await ask('info', {});

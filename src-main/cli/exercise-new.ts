@@ -26,7 +26,8 @@ export async function createExercise(
   assertUnused();
   writeOutput('exercise new', file, formatDraft(draft));
   const { objectives, notes } = draft;
-  if (json) return printJson({ file: path.resolve(file), objectives: objectives.length, notes });
+  if (json)
+    return printJson<'exercise new'>({ file: path.resolve(file), objectives: objectives.length, notes });
   for (const note of notes) printWarning(note);
   print(
     `Wrote ${file} with ${pluralize(objectives.length, 'objective')}. Add your own texts and a question.`,

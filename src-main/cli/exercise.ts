@@ -107,7 +107,7 @@ export async function listExercises({ pack, json }: { pack?: string; json?: true
       reason,
     };
   });
-  if (json) return printJson({ exercises });
+  if (json) return printJson<'exercise list'>({ exercises });
   print(
     formatTextTable([
       ['exercise', 'minutes', 'title'],
@@ -160,7 +160,7 @@ export async function runExercise(name: string, flags: RunFlags): Promise<number
     const place = (runId: string) => chooseRunLocation(trace, runId, engine);
     const played = await runAndRecordAttempt(exercise, part, { engine, seed, place, signal: ended.signal });
     if (played.failure !== null) printError(played.failure);
-    if (flags.json) printJson(played);
+    if (flags.json) printJson<'exercise run'>(played);
     else {
       print(formatGrade(exercise.title, played), VERDICT_LABELS);
       printProgress(`Trace: ${played.trace}`);
@@ -193,7 +193,7 @@ export async function checkExercises(name: string, flags: EngineFlags): Promise<
     if (!flags.json) print(formatProof(proof));
     else printProgress(`${proof.id}: ${proof.ok ? 'ok' : 'not ok'}`);
   }
-  if (flags.json) printJson({ exercises: proofs, skipped });
+  if (flags.json) printJson<'exercise check'>({ exercises: proofs, skipped });
   return proofs.every(({ ok }) => ok) ? 0 : 1;
 }
 

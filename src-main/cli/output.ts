@@ -2,6 +2,7 @@
 import { explainCommaInNumber } from '../text/amounts.ts';
 import { highlight, isInteractive, supportsColour, type Highlights } from './colour.ts';
 import { suggestName } from '../text/nearest-name.ts';
+import type { JsonOutputs } from './json/json-outputs.ts';
 
 /**
  * An error in the usage or input, which results in exit code 2. The message says what is wrong, where, and
@@ -37,7 +38,8 @@ export function handleOutputErrors(): void {
   process.stderr.on('error', () => undefined);
 }
 
-export function printJson(value: object): void {
+/** The type argument is required, so that the compiler ties the output to its section of the JSON reference. */
+export function printJson<Command extends keyof JsonOutputs = never>(value: JsonOutputs[Command]): void {
   // Escaping control characters does not change the data, because `\uXXXX` escapes are valid JSON.
   print(JSON.stringify(value, undefined, 2));
 }

@@ -1,6 +1,5 @@
 /** `quorum-lab runs`: lists the runs in the data folder with their sizes, and frees space. */
 import { createInterface } from 'node:readline';
-import type { RunSummary } from '../api/contract.ts';
 import {
   CLEANUP_KIND_NAMES,
   describeCleanupItems,
@@ -28,6 +27,7 @@ import {
   UsageError,
 } from './output.ts';
 import { formatTextTable } from './table.ts';
+import type { RunRow } from './json/setup-json.ts';
 
 interface RunsFlags {
   free?: boolean;
@@ -77,17 +77,9 @@ export async function manageRuns(runIds: string[], flags: RunsFlags): Promise<nu
   }
 }
 
-interface RunRow
-  extends
-    Pick<RunSummary, 'runId' | 'title' | 'status' | 'startedAt'>,
-    Pick<CleanupItem, 'bytes' | 'usedAt'> {
-  stopReason: string | null;
-  trace: string;
-}
-
 async function printRuns(root: DataRoot, runs: readonly RunRow[], json = false): Promise<void> {
   const usage = await measureDataFolder(root);
-  if (json) return printJson({ folder: root.folder, ...usage, runs });
+  if (json) return printJson<'runs'>({ folder: root.folder, ...usage, runs });
   print(
     runs.length === 0
       ? 'There are no runs yet.'
@@ -109,7 +101,7 @@ async function freeSpace(
     print(`${formatItems('kind', items, ({ kind }) => CLEANUP_KIND_NAMES[kind])}\n`);
   for (const item of kept) printWarning(escapeToOneLine(describeKeptItem(item)));
   if (dryRun || items.length === 0) {
-    if (json) printJson({ items, deleted: [], kept });
+    if (json) printJson<'runs --free'>({ items, deleted: [], kept });
     else
       print(
         items.length > 0
@@ -128,7 +120,7 @@ async function freeSpace(
   }
   const result = await storage.free(planId);
   for (const item of result.kept) printWarning(escapeToOneLine(describeKeptItem(item)));
-  if (json) printJson({ items, deleted: result.deleted, kept: [...kept, ...result.kept] });
+  if (json) printJson<'runs --free'>({ items, deleted: result.deleted, kept: [...kept, ...result.kept] });
   else print(`Deleted ${describeCleanupItems(result.deleted)}.`);
   return result.kept.length === 0 ? 0 : 1;
 }

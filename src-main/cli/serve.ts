@@ -40,7 +40,7 @@ export async function serve(words: string[], flags: ServeFlags): Promise<number>
   }).catch((error: Error) => {
     throw new UsageError(error.message, { cause: error });
   });
-  if (flags.json) printJson({ address: host.address });
+  if (flags.json) printJson<'serve'>({ address: host.address });
   else print(`Quorum Lab is at ${host.address}`);
   printProgress('This link works once, for one browser. Press Ctrl+C to stop the lab and all its clusters.');
   await new Promise<void>((resolve) => {

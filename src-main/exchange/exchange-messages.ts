@@ -82,7 +82,9 @@ export interface ImportExportProgress {
 }
 
 export interface ExportOutcome extends MissingEventsFlag {
+  /** The size of the output. */
   readonly bytes: number;
+  /** The number of events. */
   readonly events: number;
 }
 

@@ -37,9 +37,10 @@ interface ScriptedAttemptOptions {
   readonly signal?: AbortSignal;
 }
 
-interface RecordedAttemptResult extends ScriptResult {
+export interface RecordedAttemptResult extends ScriptResult {
   readonly runId: string;
   readonly seed: number;
+  /** The path of the trace. */
   readonly trace: string;
 }
 

@@ -63,7 +63,7 @@ export function addDiskFindings({ rules }: RunVerdict, audit: Partial<RunAudit>,
 
 /** The acknowledged writes that the cluster does not hold safely at the end of a run. */
 export interface WriteLosses {
-  /** The writes that were overwritten, or that no disk holds. Null if the number is unknown. */
+  /** The acknowledged writes that were overwritten, or that no disk holds. Null if the number is unknown. */
   readonly lost: number | null;
   /** The writes that still exist, but on fewer disks than a quorum. Null if the number is unknown. */
   readonly underReplicated: number | null;

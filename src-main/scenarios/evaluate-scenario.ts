@@ -40,22 +40,32 @@ import type { Scenario } from './scenario.ts';
 import { describeOmittedPauses } from './language/stage-pauses.ts';
 import type { ElectionRounds } from '../trace/model/rounds/election-rounds.ts';
 
-type RoundsResult = Pick<ElectionRounds, 'waitMs' | 'rounds' | 'missing'> & { unknownMs?: number };
+type RoundsResult = Pick<ElectionRounds, 'waitMs' | 'rounds' | 'missing'> & {
+  /** The time that the missing rounds took. */
+  unknownMs?: number;
+};
 
 export interface ScenarioResult {
+  /** True if the exit code is 0. */
   ok: boolean;
+  /** The engine that ran the scenario. */
   engine: ScenarioEngine;
   /** The software that ran as the members. For the lab's own nodes, the id is `lab`. */
   system: RunSystem;
   protocol: string;
+  /** The number of nodes. */
   nodes: number;
+  /** The seed of all random choices. */
   seed: number;
   runId: string;
   /** Describes the step that failed and why. Null if no step failed. */
   failure: string | null;
-  /** Set if a stage, or a step with `otherwise`, caused the failure. */
+  /**
+   * `program` if the program did not do what a step needed, so that `failure` is the step's `otherwise` sentence.
+   * `setup` if a stage could not create its situation, so that nothing is known against the program.
+   */
   blame?: Blame;
-  /** Names a setting without which the failed run passes. */
+  /** Present if the failed run passes without `advanceOnRestart`. */
   optionHint?: string;
   /** True if the run was stopped before all steps finished. An interrupted run is never `ok`. */
   interrupted: boolean;
@@ -68,19 +78,24 @@ export interface ScenarioResult {
    * then describe only the selected group, and all other fields the whole cluster.
    */
   groups?: GroupsResult;
+  /** The elections that a node won. */
   elections: (RoundsResult & {
     term: number;
     leader: string;
+    /** The time from the loss of the leader to the first candidacy. */
     detectionMs: number;
+    /** The time from the first candidacy until the leader was elected. */
     campaignMs: number;
+    /** The time from the election to the first commit. Null if the leader committed nothing. */
     firstCommitMs: number | null;
-    /**
-     * How long there was no working leader: the time to detect the failure, plus the election, plus the time
-     * to the first commit.
-     */
+    /** The length of the failover: the sum of `detectionMs`, `campaignMs` and `firstCommitMs`. */
     leaderlessMs: number;
+    /** How long clients waited. */
     downtimeMs: number | null;
-    /** The vote or promise requests and their replies. Null if the trace lacks some of them. */
+    /**
+     * The vote or promise requests and their replies, as the measure `messagesPerElection` counts them. Null if the
+     * trace lacks some of them.
+     */
     messages: number | null;
   })[];
   /** The election that no node had won at the end of the run. Absent if there was none. */
@@ -101,19 +116,27 @@ export interface ScenarioResult {
   downUnasked?: { node: string; atMs: number; how: string; error: string | null }[];
   /** For basic Paxos: how many of each node's ballots were chosen and how many were preempted. */
   ballots?: BallotOutcomeCounts[];
-  /** The longest time in which clients waited and none got an answer. Null if there was none, or it is unknown. */
+  /**
+   * The longest time in which clients waited and none got an answer, with `isLowerBound` if they were still waiting
+   * at the last step. Null without clients, or with `--keep windows`.
+   */
   longestDowntime: { atMs: number; ms: number; isLowerBound?: true } | null;
+  /** The numbers of client operations. `failed` includes a compare-and-set that found another value. */
   operations: { invoked: number; acknowledged: number; failed: number; unknown: number } & WriteLosses;
   /** The latency of all writes. Absent if no write was acknowledged, and with many Raft groups. */
   writeLatencyMs?: { p50: number; p99: number; isLowerBound: boolean };
-  /** The restarted nodes that had not applied all committed entries. Absent if there were none, or if that is unknown. */
+  /**
+   * The lab's own nodes that had not applied all committed entries at their last restart. Absent if there were none,
+   * or if that is unknown.
+   */
   catchUps?: CatchUp[];
-  /** Set if the clients were behind the rate of a workload when it ended. */
+  /** Set if the load was not sustained when a workload ended. With several workloads, it describes the worst one. */
   backlog?: Backlog;
+  /** The numbers of messages. `dropped` counts all undelivered messages, including those in flight at the end. */
   messages: { sent: number; delivered: number; dropped: number };
-  /** The number of violations, including those that were not kept as findings. */
+  /** The number of violations, including those that `findings` does not list. */
   violations: number;
-  /** The findings in time order. `events` are the ids of the events that prove a finding. */
+  /** The violations in time order. `events` are the ids of the events that prove one. */
   findings: {
     rule: string;
     text: string;
@@ -125,9 +148,9 @@ export interface ScenarioResult {
   }[];
   /** Present if the machine slept during the run. All other times leave the sleeps out. */
   sleeps?: { atMs: number; ms: number }[];
-  /** For a user's program: what its author should know, although it does not fail the run. */
+  /** With `--bin`, or if a read mode was refused: remarks that do not fail the run. */
   notices?: { about: string; node: string; atMs: number; text: string }[];
-  /** The verdict of every applicable rule, including `linearizability`. `unknown` never counts as a pass. */
+  /** The verdict of every applicable rule. The last is `linearizability`. `unknown` never counts as a pass. */
   rules: {
     id: string;
     verdict: 'holds' | 'violated' | 'unknown';
@@ -135,8 +158,9 @@ export interface ScenarioResult {
     violations: number;
     reason: string | null;
   }[];
-  /** The memory use of each process over the whole run. Empty for a simulation. */
+  /** The memory use of each process over the whole run. Empty for a simulation, or if the system does not report it. */
   memory: readonly ProcessMemory[];
+  /** The recorded trace, with its numbers of events, messages and gaps. */
   trace: { file: string; events: number; messages: number; complete: boolean; gaps: number };
 }
 

@@ -55,7 +55,10 @@ export interface ScenarioRunOptions extends ClusterPlan {
 }
 
 /** `endedAtFinding` is set if `endAfterFindingMs` cut the steps short. Such a run is not `ok`, and not `interrupted`. */
-export type ProcessRunResult = ScenarioResult & { endedAtFinding?: true };
+export type ProcessRunResult = ScenarioResult & {
+  /** Set if a violation ended the run early. */
+  endedAtFinding?: true;
+};
 
 const SNAPSHOTS_PER_SECOND = 30;
 

@@ -16,6 +16,7 @@ export const INDIRECT_LOADS: Readonly<Record<string, RegExp>> = {
   'src-renderer/features/inspector/inspector-registry.ts':
     /^src-renderer\/features\/inspector\/\w+Inspector\.vue$/,
   'src-renderer/views/available.ts': /^src-renderer\/views\/\w+View\.vue$/,
+  'test/cluster/json-reference.slow.test.ts': /^src-main\/.*\.ts$/,
   'test/cluster/released-data.slow.test.ts': /^src-main\/.*\.ts$/,
   'test/twins/twins.ts': /\.twin\.ts$/,
   'test/unit/causes/printed-commands.test.ts': ALL_SOURCES,

@@ -182,7 +182,8 @@ export const FEATURES: Readonly<Record<string, Feature>> = {
   },
   'command line': {
     files: 'src-main/bench src-main/cli src-main/text resources/completion',
-    tests: 'unit/cli cluster/bad-input cluster/examples-in-docs cluster/output-in-docs',
+    tests:
+      'unit/cli cluster/bad-input cluster/examples-in-docs cluster/json-reference cluster/output-in-docs',
   },
   'commands on traces': {
     files: 'src-main/cli/traces',
@@ -191,7 +192,7 @@ export const FEATURES: Readonly<Record<string, Feature>> = {
   },
   manual: {
     files: 'README.md resources/docs',
-    tests: 'cluster/examples-in-docs cluster/output-in-docs',
+    tests: 'cluster/examples-in-docs cluster/json-reference cluster/output-in-docs',
   },
   'the lab behind the window': {
     files: 'src-main/api src-main/lab',

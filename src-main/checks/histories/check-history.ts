@@ -16,7 +16,10 @@ export interface HistoryCheckResult extends LinearizabilityResult {
   readonly model: string | null;
   /** The number of keys found to be non-linearizable within the limits. Each counts as one violation. */
   readonly violatedKeys: number;
-  /** One explanation per violated key, earliest failure first, for at most `EXPLANATIONS_MAX` keys. */
+  /**
+   * One explanation per violated key, earliest failure first, for at most 16 keys. Their times are line numbers, or
+   * nanoseconds for `etcd-operations`.
+   */
   readonly explanations: readonly ViolationExplanation[];
   /** The first of `explanations`. */
   readonly explanation: ViolationExplanation | null;

@@ -21,15 +21,17 @@ export interface EvidenceEvent {
   readonly text: string;
 }
 
-/**
- * Where a finding came from. A check of the `trace` can be repeated. The other two are stored by the run:
- * `disks` is from comparing the nodes' disks with the trace, and `run` is any other finding for which the trace
- * lacks the evidence.
- */
-export type FindingOrigin = 'trace' | 'disks' | 'run';
+/** Where a finding came from. The run stores those that a later check cannot find again. */
+export type FindingOrigin =
+  /** The violation follows from the events, and every check finds it again. */
+  | 'trace'
+  /** The nodes' disks show it at the end of the run: a state differs from the log, or no disk holds an acknowledged write. */
+  | 'disks'
+  /** It was found during the run, and the trace lacks the evidence to check it again, as with `--keep windows`. */
+  | 'run';
 
 export interface FindingWithEvidence extends FindingRow, Pick<Finding, 'forcedLoss'> {
-  /** Descriptions of the finding's `events`, omitting any that are not in the trace. */
+  /** Descriptions of `events`, omitting any that are not in the trace. */
   readonly evidence: readonly EvidenceEvent[];
   readonly origin: FindingOrigin;
   /** True if the trace's table `finding` has this violation, possibly in other words. */
@@ -41,9 +43,12 @@ export interface FindingWithEvidence extends FindingRow, Pick<Finding, 'forcedLo
 export interface RuleVerdict {
   readonly id: string;
   readonly verdict: 'holds' | 'violated' | 'unknown';
-  /** The number of times the rule's condition was checked. */
+  /**
+   * The number of times the rule's condition was checked. A rule that was _not exercised_ has the verdict `holds` and
+   * `checked: 0`.
+   */
   readonly checked: number;
-  /** The number of violations. If there are many, only the first few are kept as findings. */
+  /** The number of violations. If there are many, `findings` lists only the first few. */
   readonly violations: number;
   /** The number of distinct writes that were lost. Set only if `acknowledged-never-lost` is violated. */
   readonly lostWrites?: number;
@@ -54,7 +59,7 @@ export interface RuleVerdict {
   readonly reasonCode?: 'outside-change';
   /** Set if the verdict is unknown only because the trace's source cannot record the evidence. */
   readonly isBeyondCoverage?: true;
-  /** The number of recorded findings that the check examined and did not confirm. Set only if the rule holds. */
+  /** The number of recorded violations that the check examined and did not confirm. Set only if the rule holds. */
   readonly unconfirmed?: number;
 }
 
@@ -84,7 +89,7 @@ export interface LinearizabilityVerdict extends Pick<
 
 /** Includes the findings that only the run could make. Print it through `toRunVerdict`. */
 export interface TraceCheckResult extends MissingEventsFlag {
-  /** The protocol of the run, which determines the terminology of the findings. */
+  /** The protocol of the run, which determines the terminology of the violations. */
   readonly protocol: string;
   /** The run's system. Absent for the lab's own nodes and for imports. */
   readonly system?: RunSystem;
@@ -97,18 +102,23 @@ export interface TraceCheckResult extends MissingEventsFlag {
   readonly coverage: Coverage;
   readonly rules: readonly RuleVerdict[];
   readonly linearizability: LinearizabilityVerdict;
-  /** Staleness statistics for stale reads. Null if there were none or the statistics were not saved. */
+  /**
+   * For reads that allow stale values, how far behind the answers were. Null if there were no such reads, or the
+   * statistics were not saved.
+   */
   readonly staleness: StaleReadStatistics | null;
   /**
-   * True if the result comes from the checks made while the run was live. That is the case if some of the
-   * run's events were discarded, so the result cannot be recomputed.
+   * True if the trace was recorded with `--keep windows`. The verdicts then come from the check that ran during the
+   * run, because the discarded events cannot be checked again.
    */
   readonly isToldLive: boolean;
+  /** The number of checked events. */
   readonly events: number;
   /** The time up to which the run was checked. For a live run, this is how far it had been recorded. */
   readonly untilNs: Nanoseconds;
   /** Set if the run was still being recorded. */
   readonly isRecording?: true;
+  /** The duration of the check. */
   readonly ms: number;
 }
 

@@ -88,7 +88,7 @@ export async function bench(name: string, flags: BenchFlags): Promise<number> {
       (mode, level) => printProgress(line(mode, level)),
       ended.signal,
     );
-    if (flags.json) printJson(result);
+    if (flags.json) printJson<'bench throughput'>(result);
     else print(describe(result));
     return result.traced.every(({ gaps }) => gaps === 0) ? 0 : 1;
   } finally {
@@ -104,7 +104,7 @@ async function runTraceBench({ events, seed, trace, json }: BenchFlags): Promise
     const file = trace === undefined ? path.join(folder, 'bench.qlab') : path.resolve(trace);
     const plan = { events: count, seed: parseIntegerFlag('--seed', seed, 0, 2 ** 48), folder, file };
     const result = await benchmarkTrace(plan, printProgress);
-    if (json) printJson(result);
+    if (json) printJson<'bench trace'>(result);
     else print(describeTrace(result));
     return 0;
   } finally {
@@ -117,7 +117,7 @@ async function runFaultBench({ json }: BenchFlags): Promise<number> {
   const { folder, remove } = makeFolder();
   try {
     const result = await benchmarkFaults(folder, printProgress);
-    if (json) printJson(result);
+    if (json) printJson<'bench faults'>(result);
     else print(describeFaults(result));
     const { delay, loss, oneWay, rate } = result;
     const holds =
@@ -143,7 +143,7 @@ async function runSplitVoteBench({ trials, json }: BenchFlags): Promise<number> 
       `${one.alive} of ${one.servers} servers up: ${one.splits} of ${one.trials} elections had a split vote`,
     ),
   );
-  if (json) printJson({ trials: count, clusters: counted });
+  if (json) printJson<'bench split-votes'>({ trials: count, clusters: counted });
   else print(describeSplits(counted));
   return counted.every(({ holds }) => holds) ? 0 : 1;
 }

@@ -64,7 +64,7 @@ export async function runClaimsCommand(flags: ClaimsFlags): Promise<number> {
   // The measurements of a real system are details, unless the user asked for that system.
   const showsDetails =
     flags.details === true || (flags.system !== undefined && reports.some(({ realSystem }) => realSystem));
-  if (flags.json) printJson({ claims: reports, results: folder });
+  if (flags.json) printJson<'experiment claims'>({ claims: reports, results: folder });
   else print(formatClaims(reports, folder, showsDetails));
   return reports.some(({ verdict }) => verdict === 'unknown') ? 1 : 0;
 }

@@ -22,6 +22,7 @@ import {
   concludePrimary,
   type TextRequest,
 } from './format-experiment.ts';
+import type { ConfigurationJson, ExperimentJson, StatisticsJson } from '../json/experiment-json.ts';
 
 export interface ReportRequest extends TextRequest {
   readonly isJson: boolean;
@@ -80,7 +81,12 @@ export function reportResults(
   if (text.figure) writeFigure(text.figure, saved, scope);
   if (isJson) {
     const { sentences, limits } = concludePrimary(experiment, results);
-    printJson({ ...changes, conclusion: sentences, limits, ...inJson(name, experiment, outcome, saved) });
+    printJson<'experiment'>({
+      ...changes,
+      conclusion: sentences,
+      limits,
+      ...inJson(name, experiment, outcome, saved),
+    });
   } else print(formatExperiment(experiment, results, outcome, text));
   return hasPassed(experiment, points) ? 0 : 1;
 }
@@ -104,7 +110,7 @@ export function reportShard(
 ): number {
   printChanges(changes);
   if (json)
-    printJson({
+    printJson<'experiment --shard'>({
       experiment: name,
       shard: shard.index,
       shards: shard.count,
@@ -131,7 +137,7 @@ function inJson(
   { title, engine, seed, measures, rows, points: all, chosen }: ExperimentOutline,
   { points, reference }: ExperimentOutcome,
   { file, version }: ExperimentResultsDatabase,
-): object {
+): Omit<ExperimentJson, 'conclusion' | 'limits'> {
   const [first = '', ...others] = measures;
   const systems = all.filter((_, at) => chosen.includes(at)).map(({ system }) => system);
   const [system] = systems;
@@ -145,7 +151,7 @@ function inJson(
     seed,
     measure: first,
     comparedWith: points.length > 1 ? (all[reference]?.labels ?? null) : null,
-    [rows]: points.map(({ labels, figures, rates, overload, ...rest }, at) => ({
+    [rows]: points.map(({ labels, figures, rates, overload, ...rest }, at): ConfigurationJson => ({
       // A grid parameter may be named `overload`, and then keeps its value.
       overload,
       ...labels,
@@ -160,7 +166,7 @@ function inJson(
   };
 }
 
-function flat(figures: GridPointSummary['figures'][string] | undefined): object {
+function flat(figures: GridPointSummary['figures'][string] | undefined): StatisticsJson {
   if (figures === undefined) return {};
   const { quantiles, median: _, ...rest } = figures;
   return { ...quantiles, ...rest };

@@ -59,7 +59,12 @@ export function reportMissingShards(
     ? 'Submit again with the same command, which runs only these shards.'
     : 'Run or resume these shards, then merge again.';
   printNotice(`Nothing was merged. ${remedy}`);
-  if (json) printJson({ shards: count, missing, incomplete: incomplete.map(({ shard }) => shard.index) });
+  if (json)
+    printJson<'experiment merge'>({
+      shards: count,
+      missing,
+      incomplete: incomplete.map(({ shard }) => shard.index),
+    });
   return true;
 }
 
@@ -102,7 +107,7 @@ export function submitExperiment(
   });
   const [results, logs] = [getResultsFilePath(folder), path.join(folder, 'logs')];
   if (flags.json) {
-    printJson({ shards, ...submission, results, logs });
+    printJson<'experiment --submit'>({ shards, ...submission, results, logs });
     return;
   }
   const { complete, queued, submitted, arrayJob, mergeJob } = submission;

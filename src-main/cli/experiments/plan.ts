@@ -37,7 +37,7 @@ export async function runPlanCommand(flags: PlanFlags): Promise<number> {
   const files = flags.out === undefined ? [] : saveExperiments(plan, flags.out);
   if (flags.json) {
     const { experiments: _, ...answer } = plan;
-    printJson({ ...answer, files });
+    printJson<'plan'>({ ...answer, files });
   } else print([formatPlan(plan, flags.details === true), ...formatSavedFiles(plan, files)].join('\n\n'));
   return plan.recommendation.row === null ? 1 : 0;
 }

@@ -84,7 +84,7 @@ async function answer(inputs: readonly string[], flags: WhatIfFlags): Promise<nu
       if (system === undefined) save?.(saved);
       writeAnswer(folder, result);
     }
-    if (flags.json) printJson(result);
+    if (flags.json) printJson<'what-if'>(result);
     else print(formatWhatIf(result, flags.details === true));
     if (warning !== undefined) {
       // The text of the answer has this warning already.
@@ -107,7 +107,7 @@ function reportFailure(error: unknown, { json }: WhatIfFlags): number {
   if (error instanceof InvalidChangeError || error instanceof ResultsFileError)
     throw new UsageError(error.message, { cause: error });
   if (!(error instanceof NoModelError)) throw error;
-  if (json) printJson({ reason: error.message, baseline: null, changes: [] });
+  if (json) printJson<'what-if'>({ reason: error.message, baseline: null, changes: [] });
   else print(`The lab cannot say what would have helped. ${error.message}`);
   return 1;
 }

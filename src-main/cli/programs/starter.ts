@@ -19,7 +19,7 @@ export function writeStarter(language: string, given: string | undefined, flags:
   const next = formatCliCommand(
     `test --stages --bin ${interpreter} ${/^[\w./-]+$/.test(file) ? file : `"${file}"`}`,
   );
-  if (flags.json) printJson({ file: path.resolve(file), next });
+  if (flags.json) printJson<'starter'>({ file: path.resolve(file), next });
   else print(`Wrote ${file}. It answers init and echo, which passes the first stage. Next, run:\n  ${next}`);
 }
 

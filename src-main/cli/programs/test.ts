@@ -28,6 +28,7 @@ import {
 import { readProgramFlags, type ProgramFlags } from './program-flags.ts';
 import { createTestScenario, readWorkloadFlag } from './test-scenario.ts';
 import { SCENARIO_FLAGS, type TestScenarioFlags } from '../definitions/maelstrom-flags.ts';
+import type { StageJson } from '../json/run-json.ts';
 
 interface TestFlags extends ProgramFlags, TestScenarioFlags {
   testCount: string;
@@ -128,7 +129,7 @@ async function test(program: UserProgram, flags: TestFlags, options: TestOptions
       ...new EventReporter(protocol).listeners,
     }),
   });
-  if (flags.json) printJson(result);
+  if (flags.json) printJson<'test'>(result);
   else print(formatTestResult(source.scenario.title, result));
   return result.ok;
 }
@@ -150,7 +151,7 @@ async function testStages(program: UserProgram, flags: TestFlags, options: TestO
   const passed = finished.filter(({ ok }) => ok).length;
   const ok = passed === stages.length;
   if (flags.json)
-    printJson({
+    printJson<'test --stages'>({
       ok,
       passed,
       findings: finished.flatMap(({ findings }) => findings),
@@ -185,8 +186,8 @@ function chooseStages({ stage, fromStage: from }: TestFlags): BuiltInScenario[] 
   return stages.slice(at, at + 1);
 }
 
-function toStageJson(result: StageResult): object {
-  return result.verdict === 'not-run'
-    ? { status: 'not-run', ...result, ok: false, runs: 0, findings: [], rules: [] }
-    : { status: result.ok ? 'passed' : 'failed', ...result };
+function toStageJson(result: StageResult): StageJson {
+  if (result.verdict !== 'not-run') return { status: result.ok ? 'passed' : 'failed', ...result };
+  const emptyRun = { ok: false, runs: 0, findings: [], rules: [] };
+  return { status: 'not-run', ...result, ...emptyRun };
 }

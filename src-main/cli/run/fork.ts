@@ -29,7 +29,6 @@ import { ForkRejectedError, type ForkPoint } from '../../scenarios/forking/fork-
 import { convertActionsToScenario } from '../../scenarios/forking/actions-to-scenario.ts';
 import { toOptionChanges } from '../../scenarios/options.ts';
 import type { OptionOverrides } from '../../scenarios/options-schema.ts';
-import type { ExpectationResult } from '../../scenarios/performing/expectation-result.ts';
 import { runScenario } from '../../scenarios/run-scenario.ts';
 import { parseScenario, readScenario, type Scenario } from '../../scenarios/scenario.ts';
 import { readText, JSON_CHARS_MAX } from '../../scenarios/text-file.ts';
@@ -53,8 +52,9 @@ import { toRunVerdict } from '../../checks/model/run-verdict.ts';
 import { loadRunAccount } from '../../explain/summary/opening/load-run-account.ts';
 import { checkTraceFile } from '../../trace-tasks/check-trace-file.ts';
 import { wrapSentences } from '../format-answer.ts';
-import { listOpeningSentences, type OpenedResult } from './format-opening.ts';
+import { listOpeningSentences } from './format-opening.ts';
 import { trySummarize } from './try-summarize.ts';
+import type { ForkJson } from '../json/run-json.ts';
 
 interface ForkFlags {
   at: string;
@@ -65,26 +65,6 @@ interface ForkFlags {
   seed?: string;
   for?: string;
   json?: boolean;
-}
-
-/** The printed result of a fork. */
-interface Report extends OpenedResult {
-  readonly ok: boolean;
-  readonly engine: 'process' | 'simulation';
-  readonly runId: string;
-  readonly forkedFrom: { readonly runId: string; readonly title: string; readonly atNs: number };
-  readonly trace: string;
-  /** Sentences that describe state of the original run that was not restored. */
-  readonly notRestored: readonly string[];
-  /** A sentence that describes what was verified to match the original run. */
-  readonly same: string;
-  /**
-   * Set if a simulated run could not be replayed, so the fork runs on real processes instead. It says why the
-   * replay failed.
-   */
-  readonly replayMismatch?: string;
-  readonly findings: readonly { readonly rule: string; readonly text: string }[];
-  readonly [field: string]: unknown;
 }
 
 const FOR_MS = 10_000;
@@ -104,7 +84,7 @@ export async function fork(file: string, flags: ForkFlags): Promise<number> {
       const asked = { flags, forNs, seed, options, reaper };
       return replay === undefined ? onProcesses(moment, asked) : ofSimulated(moment, replay, asked);
     });
-    if (flags.json) printJson(report);
+    if (flags.json) printJson<'fork'>(report);
     else print([...(await describeOpening(report, reaper)), describe(report)].join('\n\n'));
     return report.ok ? 0 : 1;
   } catch (error) {
@@ -158,7 +138,7 @@ function engineOf(engine: string | undefined, { info, traceFile }: ForkPoint): R
   return replay;
 }
 
-function ofSimulated(moment: ForkPoint, replay: ReplaySource, asked: Asked): Promise<Report> {
+function ofSimulated(moment: ForkPoint, replay: ReplaySource, asked: Asked): Promise<ForkJson> {
   const { scenario: file } = asked.flags;
   const actions = replay.kind === 'schedule' && file !== undefined ? actionsOf(file) : undefined;
   return forkByReplayOrRestore(
@@ -178,7 +158,7 @@ async function inSimulation(
   schedule: Schedule,
   asked: Asked,
   actions: readonly ScheduleAction[] | undefined,
-): Promise<Report> {
+): Promise<ForkJson> {
   const { flags, forNs, seed, options, reaper } = asked;
   const continuation = {
     ...(options === undefined ? {} : { options: options as AnyProtocolOptionChanges }),
@@ -210,7 +190,7 @@ async function ofScenario(
   moment: ForkPoint,
   replay: Extract<ReplaySource, { kind: 'scenario' }>,
   asked: Asked,
-): Promise<Report> {
+): Promise<ForkJson> {
   const { flags, forNs, seed, options, reaper } = asked;
   const continuation = {
     ...(options === undefined ? {} : { options: toOptionChanges(options) }),
@@ -264,7 +244,7 @@ async function onProcesses(
   moment: ForkPoint,
   asked: Asked,
   actions?: readonly ScheduleAction[],
-): Promise<Report> {
+): Promise<ForkJson> {
   const { flags, forNs, seed, options, reaper } = asked;
   const given =
     flags.scenario === undefined || actions !== undefined
@@ -355,7 +335,7 @@ function defaultScenario({ header, fork, options }: PreparedFork, forNs: number 
   return { ...idle, cluster: { ...idle.cluster, awaitLeader } };
 }
 
-function originOf({ info, atNs }: ForkPoint): Report['forkedFrom'] {
+function originOf({ info, atNs }: ForkPoint): ForkJson['forkedFrom'] {
   return { runId: info.runId, title: info.title, atNs };
 }
 
@@ -367,7 +347,7 @@ function durationNs(flag: string, text: string): number {
 }
 
 /** Returns the sentences with which `run` opens, as one paragraph. Empty if the trace cannot be summarized. */
-async function describeOpening(report: Report, reaper: ChildProcessReaper): Promise<string[]> {
+async function describeOpening(report: ForkJson, reaper: ChildProcessReaper): Promise<string[]> {
   const account = await trySummarize(async () => {
     const verdict = toRunVerdict(await checkTraceFile(report.trace, reaper));
     const reader = await TraceReaderProcess.open(report.trace, reaper);
@@ -389,8 +369,8 @@ function describe({
   notRestored,
   findings,
   ...rest
-}: Report): string {
-  const unmet = ((rest['expectations'] ?? []) as readonly ExpectationResult[]).filter(({ met }) => !met);
+}: ForkJson): string {
+  const unmet = (rest.expectations ?? []).filter(({ met }) => !met);
   return [
     `Run ${runId}, forked from "${forkedFrom.title}" at ${formatTimestamp(forkedFrom.atNs, 3)}, ${engine === 'process' ? 'on real processes' : 'in the simulation'}`,
     ...(rest.replayMismatch === undefined ? [] : ['Not replayed: the state was restored from the trace.']),
@@ -399,7 +379,7 @@ function describe({
     ...notRestored.map((sentence) => `  ${sentence}`),
     ...(findings.length === 0 ? ['No rule was violated.'] : []),
     ...findings.map(({ rule, text }) => `Violation of ${rule}: ${text}`),
-    ...(typeof rest['failure'] === 'string' ? [rest['failure']] : []),
+    ...(typeof rest.failure === 'string' ? [rest.failure] : []),
     ...unmet.map(({ text, measured }) => `Expectation not met: ${text}; ${measured}`),
     `trace ${trace}`,
   ].join('\n');

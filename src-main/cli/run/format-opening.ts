@@ -4,7 +4,7 @@ import type { RunAccount } from '../../explain/summary/opening/load-run-account.
 import type { ScenarioResult } from '../../scenarios/evaluate-scenario.ts';
 
 /** The fork of a fault schedule has no audit of the disks, and so has only its findings. */
-export type OpenedResult = Partial<Pick<ScenarioResult, 'groups' | 'operations' | 'rules'>> & {
+type OpenedResult = Partial<Pick<ScenarioResult, 'groups' | 'operations' | 'rules'>> & {
   readonly findings: readonly unknown[];
 };
 

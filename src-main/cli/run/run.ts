@@ -66,7 +66,8 @@ export async function runScenarioCommand(
   };
   const result = await runScenarioWithFlags({ ...source, name }, flags, program, summarize);
   if (result.failure !== null) printError(result.failure);
-  if (flags.json) printJson({ ...result, ...fates, ...(campaigns && { lostCampaigns: campaigns.lost }) });
+  if (flags.json)
+    printJson<'run'>({ ...result, ...fates, ...(campaigns && { lostCampaigns: campaigns.lost }) });
   else {
     const incident = findIncidentEntry(name);
     // An incident prints its story instead, and a question its answer.

@@ -23,7 +23,7 @@ function listScenarios(json: boolean): void {
       : { name, title: read.scenario.title, description: read.scenario.description, isOwn: true },
   );
   const scenarios = [...builtIn, ...own];
-  if (json) return printJson({ scenarios });
+  if (json) return printJson<'scenarios'>({ scenarios });
   print(formatTextTable([['scenario', 'title'], ...scenarios.map(({ name, title }) => [name, title])]));
   printProgress(`\nTo run one: ${formatCliCommand('run NAME')}`);
 }
@@ -31,6 +31,7 @@ function listScenarios(json: boolean): void {
 function printScenario(given: string, json: boolean): void {
   const { name, scenario, text: stored } = loadScenarioByName(given);
   const text = removeSchemaComment(stored);
-  if (json) printJson({ name, title: scenario.title, description: scenario.description, text });
+  if (json)
+    printJson<'scenarios NAME'>({ name, title: scenario.title, description: scenario.description, text });
   else print(text.trimEnd());
 }

@@ -32,6 +32,7 @@ import { print, printJson, printProgress, UsageError, parseIntegerFlag } from '.
 import { suggestOrList } from '../../text/nearest-name.ts';
 import { withInputFile } from '../traces/piped-inputs.ts';
 import { RUN_FILES } from '../../trace/run-files.ts';
+import type { ScheduleViolation, SimulationReport } from '../json/run-json.ts';
 
 interface SimulateFlags {
   schedules?: string;
@@ -44,25 +45,6 @@ interface SimulateFlags {
   out?: string;
   replay?: string;
   json?: boolean;
-}
-
-/** A violation as it appears in the report. */
-interface Violation {
-  readonly seed: number;
-  readonly rule: string;
-  readonly shrunkEvents: number;
-  /** The path of the trace of the minimized fault schedule. The schedule file is saved next to it. */
-  readonly trace: string;
-  readonly text: string;
-}
-
-export interface SimulationReport {
-  readonly violations: readonly Violation[];
-  readonly schedules: number;
-  readonly schedulesPerSecond: number;
-  readonly messages: number;
-  readonly wallSeconds: number;
-  readonly traceHash: string;
 }
 
 /** The command stops after this many violations, because more would add little. */
@@ -79,7 +61,7 @@ export async function simulate(flags: SimulateFlags): Promise<number> {
     flags.replay === undefined
       ? await runRandomSchedules(flags, place)
       : await withInputFile(flags.replay, (file) => replay(file, place), getTextLimit(JSON_CHARS_MAX));
-  if (flags.json) printJson(report);
+  if (flags.json) printJson<'simulate'>(report);
   else print(describe(report));
   return report.violations.length === 0 ? 0 : 1;
 }
@@ -94,7 +76,7 @@ async function runRandomSchedules(flags: SimulateFlags, place: TraceLocation): P
     { firstSeed, schedules, workers, request, violationsMax },
     createCampaignListener(schedules),
   );
-  const violations: Violation[] = [];
+  const violations: ScheduleViolation[] = [];
   for (const { seed, finding } of result.violations) {
     if (finding === undefined) continue;
     violations.push(await shrinkAndRecord(generateSchedule(seed, request), finding, place));
@@ -160,7 +142,7 @@ async function shrinkAndRecord(
   schedule: Schedule,
   finding: SimulationViolation,
   place: TraceLocation,
-): Promise<Violation> {
+): Promise<ScheduleViolation> {
   const shrunk = shrinkSchedule(schedule, finding);
   printProgress(
     `seed ${schedule.seed}: shrunk from ${countActionsAndClientCalls(schedule)} to ${pluralizePlain(countActionsAndClientCalls(shrunk.schedule), 'scheduled event')} in ${pluralizePlain(shrunk.runs, 'run')}`,
@@ -172,7 +154,7 @@ async function record(
   schedule: Schedule,
   finding: SimulationViolation,
   place: TraceLocation,
-): Promise<Violation> {
+): Promise<ScheduleViolation> {
   const { seed, protocol, options, voters } = schedule;
   const header = createRunHeader({
     title: `Simulation, seed ${seed}: ${finding.rule}`,
@@ -229,7 +211,7 @@ function createCampaignListener(schedules: number): CampaignListener {
   };
 }
 
-function reportOf(result: CampaignResult, violations: readonly Violation[]): SimulationReport {
+function reportOf(result: CampaignResult, violations: readonly ScheduleViolation[]): SimulationReport {
   const { schedules, messages, traceHash, wallSeconds } = result;
   return {
     violations,

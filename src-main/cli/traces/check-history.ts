@@ -40,7 +40,7 @@ export async function checkHistory(
   });
   const { verdict, keys, ms, reason, explanation, explanations, violatedKeys } = judged;
   if (json)
-    printJson({
+    printJson<'check-history'>({
       file,
       verdict,
       ...(judged.model === asked.model ? {} : { model: judged.model }),

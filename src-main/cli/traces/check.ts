@@ -42,7 +42,7 @@ export async function check(trace: string, { write, details, json, ...model }: C
     const verdict = toRunVerdict(found);
     const { ok, violations, findings } = verdict;
     if (write) await saveFindings(file, findings, reaper);
-    if (json) printJson({ trace: file, ok, violations, ...found });
+    if (json) printJson<'check'>({ trace: file, ok, violations, ...found });
     else {
       print(formatCheck(found, verdict, details), VERDICT_CELLS);
       if (file !== '-') printProgress(`\nTo view the trace: ${formatCliCommand(`serve "${trace}"`)}`);

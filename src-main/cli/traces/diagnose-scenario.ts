@@ -1,11 +1,12 @@
 /** `diagnose --scenario`: writes the scenario that reproduces an incident, and says how to use it. */
 import type { IncidentSummary } from '../../formats/model/incidents.ts';
-import type { ReproducingScenario, Reproduction } from '../../formats/model/reproduction.ts';
+import type { Reproduction } from '../../formats/model/reproduction.ts';
 import { formatCliCommand, quoteForShell } from '../../runtime/command-text.ts';
 import { pluralize } from '../../text/words.ts';
 import { parseIntegerFlag, UsageError } from '../output.ts';
 import { wrapText } from './format-diagnosis.ts';
 import { rejectExistingOutput, writeOutput } from './text-output.ts';
+import type { ScenarioOutcome } from '../json/trace-json.ts';
 
 export interface ScenarioFlags {
   scenario?: string;
@@ -17,11 +18,6 @@ interface ScenarioRequest {
   readonly file: string;
   readonly incident: number | 'worst';
 }
-
-/** The field `scenario` of the JSON output. */
-type ScenarioOutcome =
-  | ({ readonly file: string; readonly incident: number } & Omit<ReproducingScenario, 'text'>)
-  | { readonly file: null; readonly incident: number | null; readonly reason: string };
 
 /** Returns undefined if no scenario is requested. Throws {@link UsageError} for flags that cannot work. */
 export function readScenarioFlags({

@@ -49,7 +49,14 @@ export async function diagnose(inputs: readonly string[], flags: DiagnoseFlags):
   const scenario = wanted && writeScenario(wanted, summary, reproduction);
   const remedies = listRemedies(summary.incidents);
   if (json)
-    printJson({ redacted: redact, notes, ...pickMissingEventsFlag(info), ...summary, remedies, scenario });
+    printJson<'diagnose'>({
+      redacted: redact,
+      notes,
+      ...pickMissingEventsFlag(info),
+      ...summary,
+      remedies,
+      scenario,
+    });
   else {
     const offers = flags.steps ? [] : offerRemedies(remedies);
     const blocks = [

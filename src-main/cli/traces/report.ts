@@ -76,7 +76,14 @@ export async function report(trace: string, flags: ReportFlags): Promise<void> {
   });
   warnOfMissingEvents(outcome);
   if (json)
-    printJson({ file, out, format: out === null ? null : format, redacted: redact, ...outcome, ...summary });
+    printJson<'report'>({
+      file,
+      out,
+      format: out === null ? null : format,
+      redacted: redact,
+      ...outcome,
+      ...summary,
+    });
   else if (out !== '-')
     print(
       [

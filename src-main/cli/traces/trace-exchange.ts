@@ -50,7 +50,7 @@ export async function exportTrace(trace: string, flags: ExportFlags): Promise<vo
     }),
   );
   warnOfMissingEvents(outcome);
-  if (json) printJson({ file, out, format, redacted: redact, ...outcome });
+  if (json) printJson<'trace export'>({ file, out, format, redacted: redact, ...outcome });
   else
     printProgress(
       `Exported ${outcome.events} events (${outcome.bytes} bytes) to ${out === '-' ? 'standard output' : out}`,
@@ -67,7 +67,7 @@ export async function importTrace(
   const out = path.resolve(flags.out);
   const outcome = await withPipedInputs(files, (inputs) => importFiles(inputs, out, flags));
   if (flags.json) {
-    printJson({ file, ...(more.length > 0 ? { more } : {}), out, ...outcome });
+    printJson<'trace import'>({ file, ...(more.length > 0 ? { more } : {}), out, ...outcome });
     return;
   }
   print(

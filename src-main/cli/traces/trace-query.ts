@@ -57,7 +57,7 @@ async function query(file: string, sql: string, flags: QueryFlags, signal: Abort
   }
   warnOfMissingEvents(result);
   const table = [result.columns, ...result.rows];
-  if (flags.json) printJson(toJsonSqlResult(result));
+  if (flags.json) printJson<'trace query'>(toJsonSqlResult(result));
   else if (flags.format === 'csv') process.stdout.write(addBomIfNeeded(table.map(toCsvRow).join('')));
   else print(formatTextTable(table.map((row) => row.map(toTableCell))));
   if (result.isTruncated)

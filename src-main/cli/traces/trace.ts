@@ -105,7 +105,7 @@ async function info(
   const found = await reader.query('info', {});
   if (json) {
     const { durationNs, nodes, ...rest } = found;
-    printJson({
+    printJson<'trace info'>({
       file,
       ...rest,
       nodes: nodes.length,
@@ -173,7 +173,7 @@ async function state(at: string, reader: TraceReaderProcess, json: boolean): Pro
   const missing = warnOfMissingEvents(run);
   const found = await reader.query('stateAt', { atNs: parseTimeFlag('--at', at, run) });
   if (json) {
-    printJson({
+    printJson<'trace state'>({
       ...missing,
       atNs: found.atNs,
       nodes: found.nodes.map((node) => {
@@ -242,7 +242,7 @@ async function events(
     fromNs = next.goOnNs;
   }
   if (json) {
-    printJson({
+    printJson<'trace events'>({
       ...missing,
       total: found.total,
       events: found.events.map(({ id, text, event }) => ({

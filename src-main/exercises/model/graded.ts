@@ -60,8 +60,9 @@ export const gradedRunSchema = z.object({
   beganNs: ms.nullable(),
   /** The time from the end of setup until all required objectives were met. Null until then. */
   tookMs: ms.nullable(),
+  /** The verdicts of the required objectives. */
   objectives,
-  /** Optional objectives for students who finish early. */
+  /** The verdicts of the optional objectives, which never appear under `objectives`. */
   bonus: objectives.default([]),
   /** The questions that are asked before and between the steps, in the order in which they are asked. */
   questions: z

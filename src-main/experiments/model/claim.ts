@@ -36,11 +36,11 @@ export interface Claim {
 }
 
 export interface ClaimMetric {
-  /** The metric's label, such as `Downtime, median`. */
+  /** The label of the value, such as `Downtime, median`. */
   readonly text: string;
   /**
-   * The parameter values at which the metric was measured, such as `nodes 5`. Empty if the experiment has
-   * only one parameter combination or the metric covers all of them.
+   * The parameter values at which it was measured, such as `nodes 5`. Empty if the experiment has only one
+   * configuration, or the value covers all of them.
    */
   readonly at: string;
   /**
@@ -57,7 +57,7 @@ export interface ClaimMetric {
   /** Only for a write latency: the mean fraction of a trial's writes that got no answer. Null if it is unknown. */
   readonly unansweredShare?: number | null;
   readonly engine: 'process' | 'simulation';
-  /** The requirement, such as `at most 1500 ms`. Null if the metric is only reported. */
+  /** The requirement, such as `at most 1500 ms`. Null if the value is only reported. */
   readonly wanted: string | null;
   readonly met: boolean | null;
   /** Interference from the host machine during the trials, such as late timers. Null for simulated trials. */
@@ -72,7 +72,7 @@ export interface RealSystemReport {
   readonly name: string;
   /** Null if the program was not run. */
   readonly version: string | null;
-  /** These metrics are only reported. They do not affect the verdict. */
+  /** These values are only reported. They do not affect the verdict. */
   readonly measured: readonly ClaimMetric[];
   /** Sentences that explain the values, or say what was not measured and why. */
   readonly notes: readonly string[];
@@ -88,7 +88,10 @@ export interface ClaimReport extends Claim {
   /** A note on where the claim is wrong or incomplete, if any. */
   readonly comment: string | null;
   readonly measured: readonly ClaimMetric[];
-  /** Absent if the claim is not about a system that the lab can run, or if that system was left out. */
+  /**
+   * The values that were measured on the real program. Absent if the claim is not about a system that the lab can
+   * run, or if that system was left out.
+   */
   readonly realSystem?: RealSystemReport;
   /** The command that measures the claim again. */
   readonly command: string;

@@ -44,11 +44,17 @@ export interface PlanRow {
   readonly trials: number;
   /** The median write latency that a client sees, by the zone of the leader. */
   readonly writeMs: Readonly<Record<string, number>>;
-  /** Elections that slow fsyncs cause in 30 days. Null if the rate is unknown; `Plan.assumptions` says why. */
+  /**
+   * For etcd, the elections that slow fsyncs cause in 30 days. Null if the rate is unknown, and `assumptions` then
+   * says why.
+   */
   readonly needlessElectionsPerMonth: PlanRange | null;
-  /** For hashicorp/raft, the seconds in 30 days for which slow fsyncs stall writes. Otherwise null. */
+  /**
+   * For the other systems, the seconds in 30 days for which slow fsyncs stall writes. A `max` of null means that the
+   * scrape gives no upper bound.
+   */
   readonly writeStallSecondsPerMonth: PlanRange | null;
-  /** Null unless the request asks about a stall. */
+  /** Null without `--stall`. */
   readonly stall: StallEffect | null;
   /** The zones whose loss leaves no majority. */
   readonly fatalZones: readonly string[];
@@ -65,7 +71,7 @@ export interface PlanSetting {
 }
 
 export interface PlanRecommendation {
-  /** An index into `Plan.rows`, or null if no row is usable. */
+  /** An index into the plan's `rows`, or null if no row is usable. */
   readonly row: number | null;
   /** What to read first: that the cluster is outside the measured range, and each need that no setting meets. */
   readonly caveats: readonly string[];
@@ -108,6 +114,7 @@ export interface Plan {
   readonly clientsIn: string | null;
   /** The length of the stall that the request asks about, or null. */
   readonly stallMs: number | null;
+  /** Every compared setting. */
   readonly rows: readonly PlanRow[];
   readonly recommendation: PlanRecommendation;
   /** Weaknesses of the layout or the input, as sentences. */

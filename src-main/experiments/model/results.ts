@@ -164,14 +164,14 @@ export const OPEN_INTERVAL_NOTE = 'An interval has an open end if too few trials
  */
 export interface StatisticalComparison {
   /**
-   * The medians at this grid point and at the reference grid point. Null if too many trials timed out to
-   * determine the median.
+   * The medians of this configuration and of the reference. Null if too many trials timed out to determine the
+   * median.
    */
   readonly median: number | null;
   readonly referenceMedian: number | null;
   /**
-   * The probability that a random trial at this grid point has a larger value than one at the reference grid
-   * point, with ties counting half. 0.5 means no difference.
+   * The probability that a random trial of this configuration has a larger value than one of the reference, with ties
+   * counting half. 0.5 means no difference.
    */
   readonly larger: number;
   /** The p-value of the Mann–Whitney test, or of Gehan's test if a trial timed out. */
@@ -191,11 +191,13 @@ export interface MeasureStatistics {
   readonly trials: number;
   /** The requested quantiles, keyed `p10`, `p50` and so on. */
   readonly quantiles: Readonly<Record<string, number | null>>;
-  /** The confidence interval of each quantile. */
+  /** The 95% confidence interval of each quantile. A bound is null if there are too few trials. */
   readonly intervals: Readonly<Record<string, ConfidenceInterval>>;
   readonly max: number | null;
   readonly mean: number | null;
-  /** Only for a measure in `TRIAL_EVENTS`: the number of trials with a value above 0. */
+  /**
+   * For a measure such as `leaderChanges`, `unavailable` or `lostWrites`, the number of trials with a value above 0.
+   */
   readonly affected?: number;
   /** Only for a latency: the mean fraction of a trial's writes, or reads, that got no answer. Null if it is unknown. */
   readonly unansweredShare?: number | null;
@@ -207,8 +209,8 @@ export interface MeasureStatistics {
   readonly medianFrom: number | null;
   readonly medianTo: number | null;
   /**
-   * The comparison with the reference grid point (the baseline parameter combination). Null for the reference
-   * itself, if either grid point has no values, or if the experiment is not complete.
+   * The tests against the reference configuration. Null for the reference itself, if either configuration has no
+   * values, or if the experiment is not complete.
    */
   readonly comparison: StatisticalComparison | null;
 }
@@ -251,9 +253,11 @@ interface QuantileCurve {
 
 /** How the trials of one grid point compare with the expectations of their scenario. */
 export interface TrialChecks {
-  /** The number of trials with a verdict on safety. It is 0 unless the scenario expects no finding or no lost write. */
+  /**
+   * The number of trials with a verdict on safety. It is 0 unless the scenario expects `noFinding` or no lost write.
+   */
   readonly checked: number;
-  /** The number of checked trials with an unexpected finding or a lost write. */
+  /** The number of checked trials with an unexpected violation or a lost write. */
   readonly violated: number;
   /** Each unmet expectation, with the number of trials that missed it, and what the first of them measured. */
   readonly unmet: readonly {
@@ -285,23 +289,22 @@ export interface GridPointResults extends TrialChecks {
   readonly system?: TrialSystem;
   /** The number of trials that produced a value for the primary measure. */
   readonly trials: number;
-  /**
-   * The number of trials that timed out before the primary measure was complete. `censoredAt` is the smallest
-   * value at which a trial timed out.
-   */
+  /** The number of trials that timed out or gave only a lower bound of the primary measure. */
   readonly censored: number;
+  /** The smallest value, in ms, at which a trial was cut off. */
   readonly censoredAt: number | null;
   /** The number of trials that produced no value for the primary measure. */
   readonly failed: number;
   /** The reason why the first failed trial failed. */
   readonly failure: string | null;
+  /** Present if trials did not sustain their load. All fields except `trials` describe the median one. */
   readonly overload?: GridPointOverload;
   readonly figures: Readonly<Record<string, MeasureStatistics>>;
   /** Named rates, such as the fraction of trials with a split vote, and their predicted values. */
   readonly rates: Readonly<Record<string, number>>;
   /**
-   * Set if the trial limit was reached before the median was known precisely enough. The value is the
-   * requested relative precision, such as 0.05. Otherwise null.
+   * If `atMost` trials were not enough to reach `medianWithin`, that requested precision, such as 0.05. Otherwise
+   * null.
    */
   readonly medianNotWithin: number | null;
   /**
@@ -335,12 +338,15 @@ export interface Corrections {
   readonly measures: readonly string[];
   /** True if the trials ran without the planted bug of their scenario. */
   readonly ranWithoutBug: boolean;
+  /** One item for each correction that can affect the stored trials. */
   readonly reasons: readonly CorrectionReason[];
 }
 
 /** What has changed since results were stored. A field is absent if it has nothing to report. */
 export interface ResultChanges {
+  /** The built-in files that have changed since stored trials ran. */
   readonly changed?: readonly ChangedFile[];
+  /** Present if a [correction](install.md#results-after-an-upgrade) can affect stored trials. */
   readonly corrections?: Corrections;
 }
 

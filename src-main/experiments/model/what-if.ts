@@ -43,7 +43,7 @@ export interface WhatIfChange extends WhatIfRow {
   readonly verdict: WhatIfVerdict;
   /** Such as `Helps` or `No difference`. */
   readonly verdictText: string;
-  /** What the median does not show, such as `Prevents the election`. Absent in answers of earlier versions. */
+  /** What the median does not show, such as `Prevents the election`. A stored answer may lack it. */
   readonly effects?: readonly string[] | undefined;
   /** What the change costs. Null unless it helps. */
   readonly price: string | null;
@@ -98,7 +98,7 @@ export interface WhatIfResult {
   /** Sentences about what the model does, what it assumes and how accurate it is. */
   readonly assumptions: readonly string[];
   readonly settings: WhatIfSettings;
-  /** What server logs show of the model's inputs. Null for a run or a scenario, and absent in answers of earlier versions. */
+  /** What server logs show of the model's inputs. Null for a run or a scenario. A stored answer may lack it. */
   readonly inputs?: ModelInputs | null | undefined;
   /** Present if the lab needs the user's timers, or was given them. */
   readonly timers?: { readonly form: 'durations' | 'multiplier'; readonly given: string | null } | undefined;

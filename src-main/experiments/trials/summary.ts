@@ -30,7 +30,9 @@ import type { TrialResult } from './trial.ts';
 import { readSample, summarizeUnanswered } from './values.ts';
 
 export interface GridPointSummary extends Omit<GridPointResults, 'point' | 'system' | 'published'> {
+  /** How busy the machine was. */
   readonly noise: NoiseSummary | null;
+  /** The paths of the traces that were kept. */
   readonly traces: readonly string[];
 }
 

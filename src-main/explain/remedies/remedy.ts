@@ -7,7 +7,7 @@ export interface Remedy {
 }
 
 export interface RemedyStep {
-  /** What the operator does to the cluster in this step. */
+  /** What you do to the cluster in this step. */
   readonly effect: 'none' | 'backup' | 'data' | 'membership';
   readonly text: string;
   /** A clause that follows "Do this step only if". */

@@ -6,16 +6,14 @@ import type { FaultRow } from '../../trace/model/queries/rows.ts';
 import type { LoggedOutage } from '../../trace/model/faults/inferred.ts';
 import type { SourceLine } from '../../trace/model/source-lines.ts';
 
-/** `logged`: a log line or a recorded event states it. `likely`: it was inferred from such evidence. */
 export type ClaimCertainty = 'logged' | 'likely';
 
-/** An interval whose end is null lasts until the end of the run. */
 interface During {
   readonly fromNs: Nanoseconds;
+  /** Null if the trace shows no end. */
   readonly toNs: Nanoseconds | null;
 }
 
-/** `trigger`: the fault began when the leader was lost. `earlier`: it was already active then. */
 export type FaultTiming = 'trigger' | 'meanwhile' | 'earlier';
 
 /** Something that was logged `times` times, with the longest duration and the first error of those lines. */
@@ -26,9 +24,13 @@ interface Repeated extends During {
 }
 
 type ClaimedFact =
-  | ({ readonly type: 'leader-lost'; readonly atNs: Nanoseconds } & LeaderLoss)
-  /** If this is only `likely`, the node was elected at or before `atNs`. */
+  | ({
+      /** `node` ceased to lead at `atNs`. `how` says how. */
+      readonly type: 'leader-lost';
+      readonly atNs: Nanoseconds;
+    } & LeaderLoss)
   | {
+      /** `node` became leader at `atNs` or, if this is only `likely`, by then. */
       readonly type: 'leader-elected';
       readonly node: NodeId;
       readonly atNs: Nanoseconds;
@@ -38,15 +40,27 @@ type ClaimedFact =
       /** Set if the node committed nothing as the leader, so that the failover continued. */
       readonly uncommitted?: true;
     }
-  /** The node became leader at `atNs`, and the trace shows neither its loss nor a later leader. */
-  | { readonly type: 'last-leader'; readonly node: NodeId; readonly atNs: Nanoseconds }
-  /** No leader could commit at any time in this interval. The outage may have been longer. */
-  | ({ readonly type: 'leaderless' } & During)
-  /** Writes waited for much longer than normal, and none was committed. `node` is the leader, if there was one. */
-  | ({ readonly type: 'writes-stalled'; readonly node: NodeId | null } & During)
-  /** The trace shows no leader in this interval. Members whose logs are missing may have had one. */
-  | ({ readonly type: 'no-leader-seen' } & During)
+  | {
+      /** The node became leader at `atNs`, and the trace shows neither its loss nor a later leader. */
+      readonly type: 'last-leader';
+      readonly node: NodeId;
+      readonly atNs: Nanoseconds;
+    }
   | ({
+      /** No leader could commit at any time in this interval. The outage may have been longer. */
+      readonly type: 'leaderless';
+    } & During)
+  | ({
+      /** Writes waited for much longer than normal, and none was committed. `node` is the leader, if there was one. */
+      readonly type: 'writes-stalled';
+      readonly node: NodeId | null;
+    } & During)
+  | ({
+      /** The trace shows no leader in this interval. Members whose logs are missing may have had one. */
+      readonly type: 'no-leader-seen';
+    } & During)
+  | ({
+      /** `node` was down, paused or stalled. `how` says which. */
       readonly type: 'node-down';
       readonly node: NodeId;
       /** `went-down`: the logs do not show whether it crashed or was stopped. */
@@ -57,11 +71,12 @@ type ClaimedFact =
       readonly beganLater?: true;
       /** Set if no start is logged, so that the node may have been running again before `toNs`. */
       readonly endedEarlier?: true;
+      /** `trigger`: the fault began when the leader was lost. `earlier`: it was already active then. */
       readonly timing: FaultTiming;
       readonly error?: string;
     } & During)
-  /** Any other fault, such as a partition, and any fault that began before the incident. */
   | ({
+      /** Any other fault, such as a partition, and any fault that began before the incident. */
       readonly type: 'fault-active';
       readonly faultType: string;
       readonly title: string;
@@ -72,25 +87,33 @@ type ClaimedFact =
       readonly timing: FaultTiming;
     } & During)
   | ({
+      /** This was logged `times` times for `node`, with the first `error`. */
       readonly type: 'space-alarm' | 'slow-syncs' | 'crash-loop' | 'cannot-catch-up' | 'failed-elections';
       /** Null if the logs do not name the member. */
       readonly node: NodeId | null;
     } & Repeated)
-  /** The node logged that it no longer had a leader. `leader`, if it is known, may still have led the others. */
-  | ({ readonly type: 'lost-contact'; readonly node: NodeId; readonly leader: NodeId | null } & Repeated)
-  /** Any other run of warnings that `node` logged. */
   | ({
+      /** The node logged that it no longer had a leader. `leader`, if it is known, may still have led the others. */
+      readonly type: 'lost-contact';
+      readonly node: NodeId;
+      readonly leader: NodeId | null;
+    } & Repeated)
+  | ({
+      /** `node` logged another warning `times` times, with the first `error`. */
       readonly type: 'warnings';
       readonly node: NodeId;
+      /** The [kind of warning](trace-format.md#kinds-of-warning). */
       readonly about: ServerWarningKind;
       readonly peer?: NodeId;
-      /** Set if the log ends in this warning, which has no time, so that it was logged after `fromNs`. */
+      /** For `warnings`, set if the log ends in this warning, which has no time. */
       readonly beganLater?: true;
     } & Repeated);
 
 /** A fact with the events that support it. Without such events, nothing is claimed. */
 export type IncidentClaim = ClaimedFact & {
+  /** `logged`: a log line or a recorded event states the claim. `likely`: it was inferred from such evidence. */
   readonly certainty: ClaimCertainty;
+  /** The ids of the events that support the claim. */
   readonly evidence: readonly EventId[];
 };
 
@@ -104,15 +127,28 @@ export function selectClaims<Type extends IncidentClaim['type']>(
   return claims.filter((claim): claim is ClaimOf<Type> => (types as string[]).includes(claim.type));
 }
 
-/** `fault` is any other trouble that is not known to have cost a leader, such as the restart of a follower. */
 export type IncidentKind =
+  /**
+   * The loss of a leader, until a leader can commit again. It includes the faults that began with it or before it
+   * ended. A new leader that is lost within a second can be part of the same incident.
+   */
   | 'leader-lost'
+  /** Elections or requests keep failing, and the trace shows no leader. */
   | 'no-leader'
+  /** Writes stall although no leader is lost. Outages that are less than a second apart form one incident. */
   | 'writes-stalled'
+  /** The database is full, until the alarm is disarmed. */
   | 'space-alarm'
+  /** A node logs slow disk syncs. */
   | 'slow-syncs'
+  /** A node crashes repeatedly, soon after it starts. */
   | 'crash-loop'
+  /** Snapshot transfers to a node keep failing. */
   | 'cannot-catch-up'
+  /**
+   * Any other fault or series of warnings, such as the restart of a follower. Faults that begin within 100 ms of each
+   * other (1 s in server logs) form one incident.
+   */
   | 'fault';
 
 /** An incident before it is diagnosed and put into words. */
@@ -179,19 +215,23 @@ export interface CauseEvidence {
   readonly text: string;
   /** Set if this is only the start of an injected fault. */
   readonly isInjection?: true;
+  /** The ids of the events. */
   readonly events: readonly EventId[];
   readonly sourceLines: readonly SourceLine[];
 }
 
-/**
- * `began`: the incident began because of this cause, together with the others of that role. `prolonged`: the outage
- * would have ended sooner without it. `alternative`: the evidence also fits this cause instead of an earlier one.
- */
-type CauseRole = 'began' | 'prolonged' | 'alternative';
+type CauseRole =
+  /** The incident began because of this cause, together with the others of that role. */
+  | 'began'
+  /** The outage would have ended sooner without this cause. */
+  | 'prolonged'
+  /** The evidence also fits this cause instead of an earlier one. */
+  | 'alternative';
 
 /** The nodes whose absence alone caused an outage, because they left no quorum. */
 export interface LostMajority {
   readonly nodes: readonly NodeId[];
+  /** The number of voters. */
   readonly voters: number;
   /** How many of `nodes` were paused or stalled, and not down. */
   readonly paused: number;
@@ -208,7 +248,7 @@ export type RemedyId =
 
 export interface Cause {
   readonly role: CauseRole;
-  /** The injected faults that this cause stands for. */
+  /** The ids of the injected faults that this cause stands for. */
   readonly injected: readonly FaultId[];
   /** For a cause that prolonged an outage, how long it kept every member from being elected. */
   readonly preventedElectionNs?: Nanoseconds;
@@ -219,7 +259,10 @@ export interface Cause {
   readonly isRemoval?: true;
   /** For an `unknown` cause, the member that had no quorum: either its peers were down, or it was cut off from them. */
   readonly withoutQuorum?: NodeId;
-  /** For a member that cannot start, join or serve, the kind of server warning that says why. */
+  /**
+   * For a node that cannot start, join or serve, the [kind of warning](trace-format.md#kinds-of-warning) that says
+   * why.
+   */
   readonly warning?: ServerWarningKind;
   /** The member at fault, or null if the evidence does not single one out. */
   readonly node: NodeId | null;
@@ -228,8 +271,11 @@ export interface Cause {
   /** Such as `Slow disk on n1`. */
   readonly title: string;
   readonly evidence: readonly CauseEvidence[];
-  /** What to check next. For an unknown cause, the log or metric that would decide. */
+  /**
+   * What to check next, without changing anything. For an unknown cause, the log or metric that would decide. It is
+   * not displayed for an injected fault.
+   */
   readonly check: string;
-  /** Set if the lab has a guide to repairing this cause on this system. */
+  /** The id of a [remedy](server-logs.md#remedies), if the lab has one and the logs show no repair. */
   readonly remedy?: RemedyId;
 }

@@ -113,7 +113,7 @@ export interface GroupChoice {
   /** The id of the group that was imported. */
   readonly chosen: string;
   readonly count: number;
-  /** The imported group, followed by the groups with the most elections. */
+  /** Up to 50 groups: the imported one, followed by those with the most elections. */
   readonly listed: readonly RaftGroupSummary[];
 }
 

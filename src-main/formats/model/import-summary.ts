@@ -24,8 +24,10 @@ export interface SkippedFile {
 
 /** The lists are bounded, so each count may exceed the length of its list. */
 export interface ImportSummary {
+  /** Up to 200 of the `fileCount` files. */
   readonly files: readonly FileSummary[];
   readonly fileCount: number;
+  /** Up to 50 of the `skippedCount` files. */
   readonly skipped: readonly SkippedFile[];
   readonly skippedCount: number;
 }

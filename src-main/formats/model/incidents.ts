@@ -30,7 +30,10 @@ export type Recovered = 'yes' | 'no' | 'unknown';
 interface IncidentRow {
   /** Such as `05:46:19`. For server logs this is UTC, which the text does not say. */
   readonly when: string;
-  /** The time without a leader, such as `at least 6.0 s`, `none seen for 30.0 s` or `unknown`. Empty if no such time is claimed. */
+  /**
+   * How long the cluster had no working leader, such as `at least 6.0 s`, `none seen for 30.0 s` or `unknown`. Empty
+   * if no such time is claimed.
+   */
   readonly noLeader: string;
   /** Like `noLeader`, but including the time in which writes stalled. */
   readonly outage: string;
@@ -59,10 +62,13 @@ export interface Incident {
     readonly isRepetition: boolean;
     readonly isInjected?: true;
   };
+  /** Set if too many nodes were down. */
   readonly lostMajority: LostMajority | null;
   /** The remedies for members that failed after the outage had ended, and so are not among its causes. */
   readonly laterRemedies?: readonly RemedyId[];
+  /** Whether the cluster recovered from this incident. */
   readonly recovered: Recovered;
+  /** The short texts of its row in a table. */
   readonly row: IncidentRow;
   /** True for injected faults that showed no effect. They are named in `quietFaults`. */
   readonly isQuiet: boolean;
@@ -76,14 +82,18 @@ export interface Incident {
   readonly isTimed: boolean;
   /** The start in ISO 8601 format, for a run from server logs. */
   readonly utc: string | null;
-  /** The start for display. It and the next four fields are text for people. */
+  /** The start for display. It, `title` and the next four fields are text for people. */
   readonly time: string;
   readonly duration: string;
   readonly cause: string;
   readonly recovery: string;
   readonly effect: string;
+  /** Null if no leader was lost. */
   readonly lostLeader: NodeId | null;
-  /** The sum of the incident's times without a leader, or null if no leader was lost. `ms` is null if it is unknown. */
+  /**
+   * The total time without a working leader, or null if no leader was lost. `ms` is null if it is unknown. An outage
+   * that has not ended is `at-least`.
+   */
   readonly leaderless: { readonly ms: number | null; readonly certainty: MeasureCertainty } | null;
   /** Like `leaderless`, but including the time in which writes stalled. Null if the incident is no outage. */
   readonly outage: Incident['leaderless'];
@@ -99,15 +109,21 @@ export interface Incident {
     /** The longest time in which clients waited and no operation was acknowledged. */
     readonly longestWaitMs: number | null;
   } | null;
-  /** Empty if the run has so many incidents that this one is not described in detail. */
+  /** Empty if the run has too many incidents for this one to be described in detail. */
   readonly evidence: readonly IncidentEvidence[];
 }
 
 /** What became of the writes. With many groups, both fields cover only the group in the trace. */
 export interface FateFields {
-  /** The first writes made by steps or by hand. */
+  /**
+   * The first 200 writes made by steps or by hand. With many Raft groups, this and `fateCounts` cover only the group
+   * in the trace.
+   */
   readonly fates: readonly WriteFate[];
-  /** Counts all writes. Null only in the window, while a run under load is live. */
+  /**
+   * The number of all writes with each fate. `lost` also counts committed writes that were never acknowledged, so it
+   * can exceed `operations.lost` and `lostWrites`. Null only while a run under load is live.
+   */
   readonly fateCounts: Readonly<Record<Fate, number>> | null;
 }
 
@@ -116,10 +132,14 @@ export interface IncidentSummary extends WarningAccount, Story, FateFields {
   readonly headline: string;
   /** The one sentence below the headline. It usually says how the run ended. */
   readonly outcome: string;
-  /** The sentences that follow the outcome: the rest of the opening, and then the next three fields in words and in order. */
+  /** The sentences that follow the outcome. The last ones put the next three fields into words. */
   readonly facts: readonly string[];
-  /** Null unless a round of the first election failed. A wait that is an incident of its own is not repeated here. */
+  /**
+   * The wait for the first leader, if a round of that election failed. Null otherwise, or if that wait is an
+   * incident.
+   */
   readonly firstLeaderWaitMs: number | null;
+  /** The catch-up of restarted nodes. */
   readonly catchUps: readonly CatchUp[];
   /** True if the checks prove that no acknowledged write was lost. False does not mean that one was. */
   readonly noWriteLost: boolean;
@@ -129,26 +149,30 @@ export interface IncidentSummary extends WarningAccount, Story, FateFields {
   readonly lostWrites: number | null;
   /** The sentences of `summary` that report rule violations and the errors of a user's program. */
   readonly alerts: readonly string[];
-  /** Whether the cluster recovered from its incidents. Null if it had none. */
+  /**
+   * Whether the cluster recovered from its incidents. Null if it had none. It is `no` if the logs end after a node's
+   * failed start, or while a node runs a cluster of its own, even if the others have a leader. It is never `yes` if
+   * cluster ID mismatches continue to the end.
+   */
   readonly recovered: Recovered | null;
-  /** What the headline and the outcome state in addition to the claims of the incidents. */
+  /** What the headline and the outcome state in addition to the claims of the incidents, such as the last leader. */
   readonly claims: readonly IncidentClaim[];
-  /** A few sentences about the whole run. */
+  /** The sentences of _About this run_. */
   readonly summary: readonly string[];
   /** The number of incidents, which may exceed the length of the list. */
   readonly incidentCount: number;
   readonly incidents: readonly Incident[];
   /** In time order. */
   readonly slowdowns: readonly DescribedSlowdown[];
-  /** Set if the clients were behind the rate of a workload when it ended. */
+  /** Set if the load was not sustained when a workload ended. */
   readonly backlog?: Backlog;
   /** One line about the faults that showed no effect. Empty if there are none. */
   readonly quietFaults: string;
-  /** What the trace cannot show, one point per item. */
+  /** The sentences of _What could not be known_. */
   readonly unknowns: readonly string[];
-  /** In JSON output and a diagnosis, the notes that users left, in time order. */
+  /** The notes that users left, in time order. The window loads them separately. */
   readonly userNotes?: readonly UserNote[];
-  /** In JSON output, the name that the sentences use for each node id. */
+  /** The name that the sentences use for each node id. The window loads them separately. */
   readonly displayNames?: Readonly<Record<NodeId, string>>;
   /** The verdict as `quorum-lab check` gives it. Null if the trace has not been checked. */
   readonly checks: { readonly ok: boolean; readonly violations: number } | null;

@@ -20,9 +20,11 @@ export interface ModelInput<Value = number> {
 }
 
 export interface ModelInputs {
+  /** The number of nodes. */
   readonly size: ModelInput;
   /** The lower end of the random election timeout. */
   readonly electionTimeoutMs: ModelInput;
+  /** Its `value`, `min` and `max` are booleans. */
   readonly preVote: ModelInput<boolean>;
   /** How long each fault lasted, before the model shortens it. Null means that it did not end. */
   readonly faultsMs: readonly (ModelInput<number | null> & { readonly server: NodeId })[];

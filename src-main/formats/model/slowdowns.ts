@@ -7,7 +7,7 @@ import type { WritePart } from '../../trace/model/writes/write-path.ts';
 export interface Slowdown extends TimeInterval {
   /** What got worse: the typical write, only some writes, or only the number of acknowledged writes. */
   readonly kind: 'typical' | 'tail' | 'throughput';
-  /** The length, without any outages in between. */
+  /** The length, without any outages or pauses of a recurring fault. */
   readonly durationMs: number;
   /** The time that it is compared with. That is a later time if the run has no suitable earlier one. */
   readonly baseline: TimeInterval;
@@ -42,7 +42,10 @@ export interface DescribedSlowdown extends Slowdown {
   readonly title: string;
   /** The sentences that follow the title. */
   readonly text: string;
-  /** Where the writes spent most of the added time, if the trace shows that. */
+  /**
+   * Where the writes spent most of the added time, if the trace shows that. It is computed for the ten largest
+   * slowdowns, or for three above 200,000 events.
+   */
   readonly part?: WritePart;
   /** The sentence of `text` that says where the added time was spent. */
   readonly where?: string;
@@ -65,10 +68,23 @@ interface Medians {
 
 /** The gravest thing that a fault did to writes. */
 export type WriteEffect =
-  | { readonly kind: 'lost-writes' | 'outage' | 'slower-writes' | 'fewer-writes' }
-  /** The fault removed a leader that could not commit, and that no other node was about to replace. */
-  | { readonly kind: 'ended-outage' }
-  /** With `isAloneOnly`, the fault was also active during a slowdown, to which it may have contributed. */
-  | { readonly kind: 'none'; readonly isAloneOnly: boolean }
-  /** `medians` is set if the median latency rose, but not clearly enough for a slowdown. */
-  | { readonly kind: 'unknown'; readonly reason: UnknownEffectReason; readonly medians?: Medians };
+  | {
+      /** The fault lost writes, caused an outage, slowed writes down or reduced their number. */
+      readonly kind: 'lost-writes' | 'outage' | 'slower-writes' | 'fewer-writes';
+    }
+  | {
+      /** The fault removed a leader that could not commit, and that no other node was about to replace. */
+      readonly kind: 'ended-outage';
+    }
+  | {
+      /** No effect was measured. With `isAloneOnly`, the fault was also active during a slowdown, to which it may have contributed. */
+      readonly kind: 'none';
+      readonly isAloneOnly: boolean;
+    }
+  | {
+      /** `reason` says why the effect is unknown. */
+      readonly kind: 'unknown';
+      readonly reason: UnknownEffectReason;
+      /** Set for `inconclusive` if the median latency rose, but not clearly enough for a slowdown. */
+      readonly medians?: Medians;
+    };

@@ -6,15 +6,17 @@ export type EffectKind = 'lost-data' | 'outage' | 'transfer' | 'slowdown' | 'tro
 
 /** One effect on the cluster or its clients, with the faults that caused it. */
 export interface Effect {
-  /** Unique in its run. For the first effect of an incident, it is that incident's number. */
+  /** The row's id in links. For the first effect of an incident, it is that incident's number. */
   readonly id: string;
+  /** `trouble` is anything else that has a row. */
   readonly kind: EffectKind;
-  /** The position by gravity, starting at 1. The opening describes the first. */
+  /** The position by gravity, starting at 1. The first lines of Summary describe rank 1. */
   readonly rank: number;
   /** The number of the incident that has the causes and the evidence, if there is one. */
   readonly incident: number | null;
   /** The numbers of the incidents that have no row, because their faults caused this effect. */
   readonly included: readonly number[];
+  /** The ids of its faults. */
   readonly faults: readonly FaultId[];
   /** For the kind `slowdown`, its index among the slowdowns of the summary. */
   readonly slowdown?: number;
@@ -37,8 +39,9 @@ export interface OtherFaults {
 }
 
 export interface Story {
-  /** In time order. */
+  /** The rows of Summary, in time order. */
   readonly effects: readonly Effect[];
+  /** The faults that are in no row, grouped by what is known about their effect. */
   readonly otherFaults: readonly OtherFaults[];
 }
 

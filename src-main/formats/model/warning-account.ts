@@ -6,7 +6,10 @@ import type { SourceLine } from '../../trace/model/source-lines.ts';
 /** The lines that have one message, apart from its variable parts. */
 export interface WarningGroup {
   readonly message: string;
-  /** The first sample without its time and wrapper. Absent after redaction, or if it may be in another list. */
+  /**
+   * The first sample, unmasked, without its time and wrapper. Absent after redaction, or if it may be in another
+   * list.
+   */
   readonly example?: string;
   readonly level: LogLevel;
   readonly count: number;
@@ -24,7 +27,7 @@ export interface WarningGroup {
   readonly continues: boolean;
   /** The number of lines in each of equal parts of the run. Empty without times. */
   readonly histogram: readonly number[];
-  /** Lines with this message. They may be from another time, at which it is in another list. */
+  /** Up to three lines with this message. They may be from another time, at which it is in another list. */
   readonly samples: readonly SourceLine[];
   /** Why the lines are harmless. */
   readonly reason?: string;
@@ -32,13 +35,19 @@ export interface WarningGroup {
 
 /** Each line at level warning or above is in exactly one of the first three lists. */
 export interface WarningAccount {
-  /** The most notable come first. */
+  /**
+   * The _Other errors and warnings_ of server logs, the most notable first. Every warning and error is in exactly one
+   * of this list and the next two.
+   */
   readonly otherWarnings: readonly WarningGroup[];
+  /** The lines that are known from healthy servers, each with its `reason`. */
   readonly harmlessWarnings: readonly WarningGroup[];
+  /** The lines that an incident cites, or that are the usual consequences of an explained one. */
   readonly evidenceWarnings: readonly WarningGroup[];
-  /** The unknown lines below level warning that mention a failure. */
+  /** The unknown lines that mention a failure, and have a level below warning or no format. */
   readonly infoFailures: readonly WarningGroup[];
-  /** Null if the run is not from server logs, or was imported by a version that did not count them. */
+  /** The totals of the three lists. Null if the run is not from server logs, or its import did not count them. */
   readonly lineCounts: Readonly<Record<'read' | 'evidence' | 'harmless' | 'other', number>> | null;
+  /** The lines that were cut, dropped or over a limit. */
   readonly unreadLines: readonly LostLines[];
 }

@@ -46,6 +46,7 @@ interface AbortedRun extends Pick<ScenarioResult, 'findings' | 'rules' | 'notice
 
 /** The result of one run. */
 export type TestRun = (ProcessRunResult | AbortedRun) & {
+  /** The first violation, if there is one. */
   firstFinding?: FindingEvidence;
   /** The nodes at the time of the failure. Set if the run failed without a `firstFinding`. */
   atFailure?: FailureEvidence;
@@ -55,6 +56,7 @@ export type TestRun = (ProcessRunResult | AbortedRun) & {
 
 /** The result of the last run, which is the one that failed if any did. `runs` includes it. */
 export type TestResult = TestRun & {
+  /** The number of runs. */
   runs: number;
   /** The number of attempts that were repeated because the machine slept. Absent if there were none. */
   repeatsAfterSleep?: number;

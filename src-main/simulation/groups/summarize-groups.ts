@@ -11,6 +11,7 @@ interface LatencyPercentiles {
 }
 
 export interface GroupMeasures {
+  /** The number of groups. */
   count: number;
   /** The largest share of the ranges that were unavailable at the same time, from 0 to 1. */
   unavailableShareMax: number;
@@ -24,11 +25,13 @@ export interface GroupMeasures {
   longestOutageMs: number;
   /** All messages that nodes sent to each other, including `nodeHeartbeats`. */
   messages: number;
+  /** The heartbeats for node liveness. */
   nodeHeartbeats: number;
   /** The number of disk syncs. One sync can contain the writes of many groups. */
   syncs: number;
-  /** Null if no write was acknowledged. */
+  /** The latency of acknowledged writes. Null if there were none. */
   writeLatencyMs: LatencyPercentiles | null;
+  /** The same for reads. */
   readLatencyMs: LatencyPercentiles | null;
 }
 

@@ -1,6 +1,9 @@
 /** Marks an answer that comes from a trace that lacks the end of its run. */
 export interface MissingEventsFlag {
-  /** Set if the recording was interrupted or copied, and the events in its spools have not been recovered. */
+  /**
+   * Set if [events are missing](troubleshooting.md#events-are-missing-from-the-end-of-this-trace), because the
+   * recording was interrupted or copied.
+   */
   readonly isMissingEvents?: true;
 }
 

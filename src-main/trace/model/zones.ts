@@ -12,9 +12,9 @@ interface Zone {
   readonly name: string;
   /** The zone's nodes, including those that join later. A zone for the clients may have none. */
   readonly nodes: readonly NodeId[];
-  /** In the trace of one of many Raft groups, the zone's nodes outside that group. Earlier versions omit them. */
+  /** In the trace of one of many Raft groups, the zone's nodes outside that group. An older trace may lack it. */
   readonly otherNodes?: readonly NodeId[];
-  /** The round-trip time to each zone, including this one, in the order of {@link Zones.all}. */
+  /** The round-trip time to each zone, including this one, in the order of `all`. */
   readonly roundTripsMs: readonly number[];
 }
 

@@ -2,14 +2,6 @@
 import type { Argument, Option } from 'commander';
 import { createProgram, GLOBAL_OPTIONS_HEADING } from '../../../src-main/cli/definitions/create-program.ts';
 import type { LabCommand } from '../../../src-main/cli/definitions/lab-command.ts';
-import {
-  DOCTOR_JSON_FIELD_DOCS,
-  LOAD_LEVEL_JSON_FIELD_DOCS,
-  RUN_JSON_FIELD_DOCS,
-  SIMULATION_JSON_FIELD_DOCS,
-  THROUGHPUT_JSON_FIELD_DOCS,
-  TRACE_BENCH_JSON_FIELD_DOCS,
-} from './reference/json-fields.ts';
 import { code, formatList, table } from './markdown.ts';
 import type { TableMaker } from './tables.ts';
 
@@ -102,13 +94,6 @@ function formerFlags(): string {
   return table(['command', 'older flag', 'current flag'], rows);
 }
 
-function fields(described: Readonly<Record<string, string>>): string {
-  return table(
-    ['field', 'contents'],
-    Object.entries(described).map(([name, text]) => [code(name), text]),
-  );
-}
-
 export const commandTables: Readonly<Record<string, TableMaker>> = {
   commands: overview,
   'command-options': () =>
@@ -117,14 +102,4 @@ export const commandTables: Readonly<Record<string, TableMaker>> = {
       .filter((text) => text !== '')
       .join('\n\n'),
   'former-flags': formerFlags,
-  'json-doctor': () => fields(DOCTOR_JSON_FIELD_DOCS),
-  'json-run': () => fields(RUN_JSON_FIELD_DOCS),
-  'json-simulate': () => fields(SIMULATION_JSON_FIELD_DOCS),
-  'json-bench-throughput': () =>
-    [
-      fields(THROUGHPUT_JSON_FIELD_DOCS),
-      'For each number of clients:',
-      fields(LOAD_LEVEL_JSON_FIELD_DOCS),
-    ].join('\n\n'),
-  'json-bench-trace': () => fields(TRACE_BENCH_JSON_FIELD_DOCS),
 };

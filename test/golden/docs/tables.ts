@@ -12,6 +12,7 @@ import { experimentTables } from './experiment-tables.ts';
 import { faultTables } from './fault-tables.ts';
 import { formatTables } from './format-tables.ts';
 import { incidentTables } from './incident-tables.ts';
+import { formatJsonReference } from './json-tables.ts';
 import { languageTables } from './language-tables.ts';
 import { limitTables } from './limit-tables.ts';
 import { measureTables } from './measure-tables.ts';
@@ -22,6 +23,7 @@ export type TableMaker = () => string;
 
 export const TABLES: Readonly<Record<string, TableMaker>> = {
   contents: formatContents,
+  json: formatJsonReference,
   ...bugTables,
   ...calibrationTables,
   ...checkTables,

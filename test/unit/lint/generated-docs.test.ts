@@ -8,7 +8,11 @@ describe('the manual', () => {
     expect(sqlIn('measures'), 'npm run rewrite -- docs').toBe(measuresSqlText());
   });
 
-  it.each(pageNames)('has up-to-date generated tables in %s', async (name) => {
-    expect(await pageText(name), 'npm run rewrite -- docs').toBe(pageInFile(name));
-  });
+  // The JSON reference needs the compiler, so `json-reference.slow.test.ts` checks it.
+  it.each(pageNames.filter((name) => name !== 'json-output.md'))(
+    'has up-to-date generated tables in %s',
+    async (name) => {
+      expect(await pageText(name), 'npm run rewrite -- docs').toBe(pageInFile(name));
+    },
+  );
 });

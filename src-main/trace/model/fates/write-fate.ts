@@ -28,6 +28,7 @@ export interface CreatedValue {
 
 /** A write and its fate. Nothing in it lies after the time that was asked for. */
 export interface WriteFate {
+  /** The id of the operation. */
   operation: OperationId;
   client: string;
   call: 'put' | 'delete' | 'cas';
@@ -35,8 +36,9 @@ export interface WriteFate {
   value: string | null;
   /** The value that a compare-and-set expects. */
   expected: string | null;
+  /** The [fate](measures.md#the-fate-of-a-write) at the queried time, which for a command is the end of the trace. */
   fate: Fate;
-  /** What the client was told. `open` means that it is still waiting. */
+  /** The client's outcome. `open` means that it is still waiting. */
   outcome: OperationRow['outcome'];
   /** The client's reason for an outcome other than `ok`. */
   error: string | null;

@@ -2,10 +2,15 @@ export const BACKLOG_TRENDS = ['draining', 'saturated', 'blocked'] as const;
 
 /** The queue of a workload whose clients were still behind their rate when it ended. */
 export interface Backlog {
+  /**
+   * `draining`, or one of two overloads: `saturated` if all clients were busy, and `blocked` if they were waiting for
+   * an outage to end.
+   */
   readonly trend: (typeof BACKLOG_TRENDS)[number];
+  /** The workload's rate. `clients` is its number of clients. */
   readonly perSecond: number;
   readonly clients: number;
-  /** The numbers of operations, since the workload began. */
+  /** The number of operations that were due since the workload began. `sent` counts those that were sent. */
   readonly due: number;
   readonly sent: number;
   /** The rate at which the clients sent operations while all of them were busy. */

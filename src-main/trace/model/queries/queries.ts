@@ -83,7 +83,10 @@ export interface TraceInfo extends MissingEventsFlag {
   /** Every node that was ever part of the run, in numerical order. */
   nodes: NodeId[];
   seed: number;
-  /** The wall-clock start time of the run, in ISO 8601 format. */
+  /**
+   * The wall-clock start time of the run, in ISO 8601 format. For an import, it is the timestamp of the first line
+   * or, without one, the time of the import.
+   */
   startedAt: string;
   durationNs: Nanoseconds;
   /** When the scenario or the user ended the run. The shutdown, in which clients still get answers, follows. */
@@ -98,7 +101,10 @@ export interface TraceInfo extends MissingEventsFlag {
   gaps: number;
   findings: number;
   fileBytes: number;
-  /** The resolved options of the profile. */
+  /**
+   * The resolved options of the profile. For an imported trace, `options.imported` has the format, the number of
+   * lines, the source of the timestamps, what is unknown and, for server logs, a `summary` of each file.
+   */
   options: object;
   scenario: string | null;
   versions: Record<string, string>;
@@ -108,10 +114,7 @@ export interface TraceInfo extends MissingEventsFlag {
    * recorded, the corresponding count is 0 and has no meaning.
    */
   coverage: Coverage;
-  /**
-   * The time ranges whose individual events were discarded. This happens in long runs that keep only the
-   * events around findings (rule violations).
-   */
+  /** The time ranges whose individual events were discarded, with `--keep windows`. */
   forgotten: TimeInterval[];
   /** Present if the machine slept during the run. */
   sleeps?: MachineSleep[];

@@ -54,7 +54,7 @@ export interface ConsensusCosts {
 /** How long a node took, after its last restart, to apply every entry that was committed by then. */
 export interface CatchUp {
   readonly node: string;
-  /** The time of that restart. */
+  /** The time of the node's last restart. */
   readonly atMs: number;
   /** How often the node was restarted in the run. */
   readonly restarts: number;

@@ -20,7 +20,9 @@ type SqlValue = string | number | null;
 export type ExactSqlValue = SqlValue | bigint;
 
 export interface SqlResult<Value = SqlValue> extends MissingEventsFlag {
+  /** The names of the columns. */
   columns: string[];
+  /** One array of [values](sql.md#save-the-result-as-csv-or-json) per row. */
   rows: Value[][];
   /** True if the query has more rows than the limit. */
   isTruncated: boolean;

@@ -108,6 +108,7 @@ export interface Candidacy {
 export interface ElectionRound {
   /** For a PreVote, the term that the candidate would enter. */
   readonly term: Term;
+  /** Set for a PreVote. */
   readonly pre?: true;
   readonly fromNs: Nanoseconds;
   /** The start of the next round. It equals `fromNs` if the round ran beside another one, and delayed nothing. */
@@ -116,6 +117,7 @@ export interface ElectionRound {
   readonly settledNs: Nanoseconds;
   readonly ms: number;
   readonly outcome: RoundOutcome;
+  /** The names of the candidates. */
   readonly candidates: readonly NodeId[];
   /** In the order of `candidates`. */
   readonly candidacies: readonly Candidacy[];
@@ -138,7 +140,7 @@ export interface ElectionRounds {
   readonly startedNs: Nanoseconds;
   /** The duration of the failover or, if it has not ended, the time until the end of the run. */
   readonly ms: number;
-  /** The time before the first round. */
+  /** The time before the first round. It can be less than `detectionMs`, which includes failed PreVotes. */
   readonly waitMs: number;
   /** The part of the wait in which the first candidate still heard from the lost leader, which reset its timer. */
   readonly heardMs?: number;
@@ -153,6 +155,6 @@ export interface ElectionRounds {
   readonly unknownMs: number;
   /** The part of `firstCommitMs` in which the leader had no entry to commit. Absent if that is unknown. */
   readonly untilFirstEntryMs?: number;
-  /** Why rounds are missing, if any are. */
+  /** Why the trace does not show some rounds. */
   readonly missing?: 'not-recorded' | 'too-many';
 }
