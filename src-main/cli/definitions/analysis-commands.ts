@@ -118,7 +118,9 @@ function addCheckCommand(program: LabCommand): void {
     .command('check')
     .argument('<trace>', TRACE_HELP)
     .summary('Check the invariants and linearizability of a trace')
-    .description('Check the invariants of a trace and the linearizability of its client history.')
+    .description(
+      'Check the invariants of a trace and the linearizability of its client history.\n\nThe exit code is 1 if a rule was violated, or is unknown because evidence is missing. It is 0 if a rule was not exercised, or if this kind of trace never has its evidence.',
+    )
     .addOption(createModelOption())
     .option(...INITIAL_VALUE_OPTION)
     .option('--write', 'save new findings in the trace')

@@ -48,7 +48,10 @@ function addRunCommand(program: LabCommand): void {
     )
     .option('--trace <file>', 'write the trace to this file instead of the data folder')
     .option('--keep-disks <folder>', "keep the nodes' databases in this folder")
-    .option('--trace-size-max <size>', 'stop the run when its trace reaches this size, such as 500MB or 20GB')
+    .option(
+      '--trace-size-max <size>',
+      'stop the run when its trace reaches this size, such as 500MB or 20GB (1GB is 1,000MB, and 1GiB is 1,024MiB)',
+    )
     .option(
       '--keep <what>',
       'which events the trace keeps: all, or windows for details only around findings, so that a run of any length fits on disk (default: all)',
@@ -118,9 +121,15 @@ function addForkCommand(program: LabCommand): void {
       '--scenario <file>',
       'the scenario to run after the fork point; for a simulated schedule, a JSON list of actions',
     )
-    .option('--trace <file>', 'write the new trace to this file instead of the data folder')
+    .option(
+      '--trace <file>',
+      'write the new trace to this file instead of the data folder; an existing file is replaced, unless it is the original trace',
+    )
     .option('--seed <n>', 'a new seed for all random choices after the fork point')
-    .option('--for <duration>', 'how long to run (default: 10s, or the length of the scenario or schedule)')
+    .option(
+      '--for <duration>',
+      'how long to run; on real processes, the exit code is 1 if steps remain (default: 10s, or the length of the scenario or schedule)',
+    )
     .json()
     .examples('fork run.qlab --at 2s --seed 7', 'fork run.qlab --at 2s --option preVote=true')
     .manual('editor')

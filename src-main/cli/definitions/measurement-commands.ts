@@ -140,10 +140,14 @@ function addBenchCommand(program: LabCommand): void {
     .description(
       [
         'Benchmark the lab on this machine.\n',
-        '  throughput   puts per second on real processes, with and without tracing',
+        '  throughput   puts per second on real processes, with and without tracing,',
+        '               with 128-byte values and 1,000 keys; fails if a trace has gaps',
         '  trace        how fast a long trace is recorded, opened and queried',
-        '  faults       whether delay, loss, partitions and rate limits are accurate',
-        '  split-votes  whether the simulated split-vote rate matches its formula',
+        '  faults       whether delay, loss, partitions and rate limits are accurate;',
+        '               fails if one is outside its tolerance. A busy machine is less',
+        '               accurate, and timersLate in the JSON output shows how busy',
+        '  split-votes  how often the first simulated election has no winner; fails if',
+        '               that rate differs from its formula',
       ].join('\n'),
     )
     .argument('<name>', `the benchmark to run: ${formatList(BENCHMARKS, 'or')}`)
@@ -154,7 +158,11 @@ function addBenchCommand(program: LabCommand): void {
       '1,16,64,256',
     )
     .option('--seconds <n>', 'throughput: duration of each measurement, in seconds', '10')
-    .option('--warm-up <n>', 'throughput: seconds of load before each measurement; a scenario has none', '0')
+    .option(
+      '--warm-up <n>',
+      'throughput: seconds of load before each measurement, so that the processes have compiled their code; a scenario has none',
+      '0',
+    )
     .option('--system <system>', `throughput: ${SYSTEM_HELP}`)
     .option(
       '--profile <name>',

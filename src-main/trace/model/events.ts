@@ -80,15 +80,23 @@ type RecordedTransition =
 
 /** The categories of warnings that are recognized in the logs of external servers. */
 export type ServerWarningKind =
+  /** A write or fsync was slow. */
   | 'slow-disk'
+  /** A request was slow to apply. */
   | 'slow-apply'
+  /** A heartbeat was sent late. */
   | 'slow-heartbeat'
+  /** A read was slow. */
   | 'slow-read'
+  /** The database was defragmented. */
   | 'defragmentation'
+  /** Messages to `peer` were dropped, because a buffer was full. */
   | 'full-buffer'
+  /** Clocks differ, or one jumped. */
   | 'clock'
+  /** Writes are refused for lack of space. */
   | 'quota'
-  /** The space alarm was disarmed. */
+  /** The space alarm was disarmed, so writes are accepted again. */
   | 'quota-cleared'
   /** A write failed because the disk is full. */
   | 'no-space'
@@ -112,6 +120,7 @@ export type ServerWarningKind =
   | 'peer-unresolved'
   /** A leader received a higher term from `peer`, in a message that does not come from a leader. */
   | 'higher-term'
+  /** A peer belongs to another cluster. */
   | 'cluster-mismatch'
   /** TLS failed between two members. */
   | 'certificate'
@@ -121,6 +130,7 @@ export type ServerWarningKind =
   | 'snapshot-failed'
   /** The disk is almost full, and no write has failed yet. */
   | 'low-space'
+  /** The server is running out of file descriptors. */
   | 'file-limit'
   /** The server cannot read its own WAL, snapshot or database. */
   | 'damaged-data'
@@ -136,6 +146,7 @@ export type ServerWarningKind =
   | 'corruption-alarm'
   /** The fatal error of the same line came before the server had finished starting. */
   | 'failed-start'
+  /** The server could not start, because its port was in use. */
   | 'port-in-use'
   /** The machine does not have the address that the configuration or the member list gives. */
   | 'address-changed'
@@ -145,6 +156,7 @@ export type ServerWarningKind =
   | 'unlisted-server'
   /** The server itself was removed from the cluster. */
   | 'removed-member'
+  /** A peer was removed from the cluster. */
   | 'peer-removed'
   /** The server started a new cluster, as the only member. */
   | 'own-cluster'
@@ -152,6 +164,7 @@ export type ServerWarningKind =
   | 'changed-cluster'
   /** The server was started with `--force-new-cluster`, which removes all other members. */
   | 'forced-cluster'
+  /** The server cannot work with its peers, because their versions differ. */
   | 'version-mismatch'
   /** The server runs, but still waits for the cluster before it serves clients. */
   | 'not-joined'

@@ -2,12 +2,14 @@
  * Generates the reference for the trace format: tables, columns, event fields, and the queries in
  * `resources/sql`.
  */
+import { readFileSync } from 'node:fs';
 import { EVENT_FIELD_SCHEMAS } from '../../../src-main/formats/events/event-field-schemas.ts';
 import type { FieldSchemas } from '../../../src-main/formats/events/field-schema.ts';
 import { EVENT_DOCS } from './reference/event-docs.ts';
 import type { EventKind } from '../../../src-main/trace/model/events.ts';
 import { getExpectedSchemaObjects } from '../../../src-main/trace/schema.ts';
 import { TABLE_DOCS } from './reference/schema-docs.ts';
+import { readCommentedIds } from './commented-ids.ts';
 import { code, table } from './markdown.ts';
 import { queriesIn } from './sql.ts';
 import type { TableMaker } from './tables.ts';
@@ -81,10 +83,23 @@ function events(): string {
   return table(['kind', 'recorded by', 'fields', 'notes'], rows);
 }
 
+function warningKinds(): string {
+  const source = readFileSync(new URL('../../../src-main/trace/model/events.ts', import.meta.url), 'utf8');
+  const union = /^export type ServerWarningKind =[^]*?';$/m.exec(source)?.[0] ?? '';
+  const kinds = readCommentedIds(union);
+  if (kinds.length === 0 || kinds.length !== union.match(/^ {2}\| /gm)?.length)
+    throw new Error('Every ServerWarningKind needs a doc comment.');
+  return table(
+    ['`about`', 'meaning'],
+    kinds.map(({ ids, doc }) => [ids.map(code).join(', '), doc]),
+  );
+}
+
 export const formatTables: Readonly<Record<string, TableMaker>> = {
   'trace-tables': tables(false),
   'trace-densities': tables(true),
   events,
+  'warning-kinds': warningKinds,
   'ten-queries': () =>
     queriesIn('ten-queries')
       .map(({ title }) => `- ${title.replace(/:$/, '')}`)

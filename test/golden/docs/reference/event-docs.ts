@@ -124,11 +124,11 @@ export const EVENT_DOCS: Readonly<Record<EventKind, EventDoc>> = {
   restore: { by: 'node', says: 'The state machine was restored from a snapshot' },
   sleep: {
     by: 'node',
-    says: 'Runs with quiescence only: the range is idle, so the replica stopped its timer',
+    says: 'Runs with quiescence only: the range is idle, so the node stopped its timer for that range',
   },
   wake: {
     by: 'node',
-    says: 'A sleeping replica restarted its timer. `silent` is the member whose node heartbeats stopped, if that is the reason. Node heartbeats belong to no range, and are not recorded',
+    says: 'The node restarted its timer for a sleeping range. `silent` is the node whose heartbeats stopped, if that is the reason. Node heartbeats belong to no range, and are not recorded',
   },
   refuse: {
     by: 'node',
@@ -164,7 +164,7 @@ export const EVENT_DOCS: Readonly<Record<EventKind, EventDoc>> = {
   link: { by: 'node', says: 'A connection changed state. `inbound` marks a connection that the peer opened' },
   complaint: {
     by: 'node',
-    says: 'An external server logged a warning `times` times within `forNs`. [Kinds of warning](trace-format.md#kinds-of-warning) explains `about` and the other fields',
+    says: 'An external server logged a warning `times` times within `forNs`. See [Kinds of warning](trace-format.md#kinds-of-warning) for `about`, and [Bursts of warnings](trace-format.md#bursts-of-warnings) for the other fields',
   },
   said: {
     by: 'node',
@@ -188,9 +188,9 @@ export const EVENT_DOCS: Readonly<Record<EventKind, EventDoc>> = {
   },
   gap: { by: 'recorder', says: 'Some events are missing from the trace, because they could not be read' },
   'machine-slept': { by: 'lab', says: 'The machine woke up. Timestamps leave out the `forNs` that it slept' },
-  forgotten: { by: 'recorder', says: 'A time range whose detailed events were discarded; see below' },
+  forgotten: { by: 'recorder', says: 'A time range whose detailed events were discarded' },
   verdict: {
     by: 'lab',
-    says: 'The final verdict of each rule. It is recorded when the trace keeps details only around findings (`--keep windows`) and so cannot be checked again. `keys` is the number of keys that clients used',
+    says: 'The final verdict of each rule. It is recorded when the trace keeps details only around violations (`--keep windows`) and so cannot be checked again. `keys` is the number of keys that clients used',
   },
 };

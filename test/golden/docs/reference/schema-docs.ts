@@ -43,7 +43,7 @@ export const TABLE_DOCS: Readonly<Record<string, TableDoc>> = {
     columns: {
       aspect: `${COVERAGE_ASPECTS.map((aspect) => `\`${aspect}\``).join(', ')}, \`times\`, \`alignment\`, \`clusterSize\`, \`subject\`, \`excludedRules\` or \`elections\``,
       extent:
-        '`full`, `partial` or `none`; for `times`: `exact`, `approximate` or `none`; for `alignment`, which is present only if a history is not aligned with its server logs: `estimated`, `unknown` or `order-only`; for `clusterSize`, which is present only if server logs do not show the number of members: `at-least`, or `unknown` if a server may be listed twice; for `subject`, which is present only for a user’s own program: `program`; for `excludedRules`, which is present only for other systems: a JSON object that maps rule ids to reasons; for `elections`, which is present only if damage kept a migration from recomputing them: `outdated`',
+        '`full`, `partial` or `none`; for `times`: `exact`, `approximate` or `none`; for `alignment`, which is present only if a history is not aligned with its server logs: `estimated`, `unknown` or `order-only`; for `clusterSize`, which is present only if server logs do not show the number of members: `at-least`, or `unknown` if a server may be listed twice; for `subject`, which is present only for your own program: `program`; for `excludedRules`, which is present only for other systems: a JSON object that maps rule ids to reasons; for `elections`, which is present only if damage kept a migration from recomputing them: `outdated`',
     },
   },
   event: {
@@ -130,11 +130,11 @@ export const TABLE_DOCS: Readonly<Record<string, TableDoc>> = {
       applied_ns:
         'the time of the first `fault-applied`; null if no node recorded one, in which case the fault was active from `from_ns`',
       lifted_ns:
-        'the time of the first `fault-lifted`; null if no node recorded one, in which case the fault was active until `to_ns`. For link faults in traces before version 6, it is inferred from when the fault expired or its end was requested',
+        'the time of the first `fault-lifted`; null if no node recorded one, in which case the fault was active until `to_ns`',
     },
   },
   election: {
-    says: 'One row for each time a node became leader (a `role` event to `leader`). Below, _the start_ means the column `started_ns`. The three phases (detection, campaign and first commit) add up to the leaderless time.',
+    says: 'One row for each time a node became leader (a `role` event to `leader`). Below, _the start_ means the column `started_ns`. The three phases (detection, campaign and first commit) add up to the failover.',
     columns: {
       number: 'the number of the election, counted in order of term',
       term: '',
@@ -143,7 +143,7 @@ export const TABLE_DOCS: Readonly<Record<string, TableDoc>> = {
       lost_ns:
         'the last time a leader could commit; null for the first election, and if a leader could commit throughout',
       started_ns:
-        'when the leaderless time began: `lost_ns` if it is set, and otherwise `first_candidacy_ns`. If the previous leader had something to commit and committed nothing, it is the start of that leader’s election. For the first election of a run, it is the time at which a majority of the voters (in Paxos, `quorums.prepare` of them) were running, if that was earlier. The voters are those of the first configuration that a node reported, or else all nodes of the run; a joint configuration needs a majority of each half',
+        'when the failover began: `lost_ns` if it is set, and otherwise `first_candidacy_ns`. If the previous leader had something to commit and committed nothing, it is the start of that leader’s election. For the first election of a run, it is the time at which a majority of the voters (in Paxos, `quorums.prepare` of them) were running, if that was earlier. The voters are those of the first configuration that a node reported, or else all nodes of the run; a joint configuration needs a majority of each half',
       first_candidacy_ns:
         'the first time after `lost_ns` that a node became a candidate, counting from its pre-vote if that led to the candidacy. If there is no such time, a candidate itself deposed the leader, and this is the first candidacy for a term higher than the previous leader’s',
       elected_ns: 'when the node became leader',
@@ -153,9 +153,9 @@ export const TABLE_DOCS: Readonly<Record<string, TableDoc>> = {
         'the time from `started_ns` to the first candidacy; 0 if that candidacy is what deposed the previous leader',
       campaign_ms: 'the time from the first candidacy until the leader was elected',
       first_commit_ms:
-        'the time from the election to the first commit; null if the leader committed nothing. The leaderless time then ends with the election only if there was nothing to commit',
+        'the time from the election to the first commit; null if the leader committed nothing. The failover then ends with the election only if there was nothing to commit',
       downtime_ms:
-        'the client downtime: the longest gap between two consecutive acknowledgements (`complete` with `ok`) that overlaps the leaderless time of this election. Only time during which an operation was in flight counts. Null unless operations were acknowledged both before and after the election',
+        'how long clients waited: the longest time between two consecutive acknowledgements (`complete` with `ok`) that overlaps this failover. Only time during which an operation was in flight counts. Null unless operations were acknowledged both before and after the election',
       split_votes:
         'the number of terms since the previous leader that had no winner, and two or more candidates before this election was won',
       candidates: 'the nodes that were candidates between the previous leader and this election',
@@ -164,7 +164,7 @@ export const TABLE_DOCS: Readonly<Record<string, TableDoc>> = {
     },
   },
   outage: {
-    says: 'One row per [outage](measures.md#times-without-service). Rows do not overlap, but one can begin where another ends.',
+    says: 'One row per [outage](measures.md#outages-and-failovers). Rows do not overlap, but one can begin where another ends.',
     columns: {
       from_ns: '',
       to_ns: 'null while the outage lasts',
@@ -172,7 +172,7 @@ export const TABLE_DOCS: Readonly<Record<string, TableDoc>> = {
     },
   },
   leaderless: {
-    says: 'One row per period in which no leader could commit.',
+    says: 'One row per period in which the cluster had no working leader, so that no leader could commit.',
     columns: {
       from_ns: '',
       to_ns: 'null while the period is still open',
@@ -183,11 +183,11 @@ export const TABLE_DOCS: Readonly<Record<string, TableDoc>> = {
     },
   },
   finding: {
-    says: 'One row per distinct finding (a rule violation) reported by the [checks](checks.md).',
+    says: 'One row per distinct violation reported by the [checks](checks.md).',
     columns: {
       rule: 'the rule id, or `linearizability`',
       at_ns: '',
-      event: 'the event that reveals the violation; null for findings from the disk audit at the end',
+      event: 'the event that reveals the violation; null for violations from the disk audit at the end',
       text: 'a description of the violation',
       detail: 'JSON with `events`, the ids of all events that contradict each other',
     },
@@ -198,7 +198,7 @@ export const TABLE_DOCS: Readonly<Record<string, TableDoc>> = {
       id: 'UUIDv7',
       at_ns: '',
       event: 'the event that was selected when the note was saved',
-      title: 'the first line of the note, or its first words; earlier versions stored a separate title',
+      title: 'the first line of the note, or its first words',
       note: 'the text',
       from_ns: 'the start of the time range that was visible; `to_ns` is its end',
       to_ns: '',
@@ -280,7 +280,7 @@ export const TABLE_DOCS: Readonly<Record<string, TableDoc>> = {
     columns: {
       id: '',
       selected: 'the group whose events the trace holds',
-      nodes: 'the list of all nodes, including those without a replica of the selected group',
+      nodes: 'the list of all nodes, including those outside the selected group',
       end_ns: 'the time at which the run began to shut down; later changes are not recorded',
     },
   },
@@ -289,7 +289,7 @@ export const TABLE_DOCS: Readonly<Record<string, TableDoc>> = {
     columns: {
       id: 'the number of the group, from 0',
       start_key: 'the first key of the range, which ends where the next range starts',
-      members: 'the list of nodes that hold a replica',
+      members: 'the list of the group’s nodes',
       violations: 'the number of violations that the run found in the group; null if it was not checked',
     },
   },
