@@ -7,7 +7,7 @@ order: 125
 minutes: 12
 summary: Cut the power to nodes whose disks only pretend to have stored the data.
 goal: A node must fsync data to disk before it acknowledges the data.
-misconception: With several replicas, there is no need to wait for the disk.
+misconception: With copies on several nodes, there is no need to wait for the disk.
 source: Raft Figure 2, dissertation §11.7.3
 
 # The simulation does not model disks that ignore fsync.

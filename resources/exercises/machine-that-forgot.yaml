@@ -6,8 +6,8 @@ group: Disks
 order: 122
 minutes: 10
 summary: Start a node whose disk has been replaced by an empty one.
-goal: A cluster member is identified by the data on its disk, not by its name.
-misconception: A new machine with the old name can simply take the old member's place.
+goal: A node is identified by the data on its disk, not by its name.
+misconception: A new machine with the old name can simply take the old node's place.
 source: Raft dissertation §4.1, §11.7.2
 
 # The simulation does not model the loss of a disk.

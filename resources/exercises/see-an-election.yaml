@@ -42,8 +42,8 @@ hints:
   - The ring on each follower is its election timer. Watch the rings after you kill the leader.
   - Kill the leader, and do nothing else until another node shows the star.
   - >-
-    Click the node with the star, then Kill. When another node has the star, click the killed node, then
-    Restart.
+    Click the node with the star, then Kill. When another node has the star, click the node that is down,
+    then Restart.
 
 explain: |
   A leader sends heartbeats at short intervals. Each follower waits for a random election timeout. If no

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../schemas/exercise.schema.json
 format: quorum-lab/exercise
 version: 1
-title: The server that came back
+title: The node that came back
 group: Elections that go wrong
 order: 80
 minutes: 8

@@ -1,12 +1,12 @@
 # yaml-language-server: $schema=../schemas/exercise.schema.json
 format: quorum-lab/exercise
 version: 1
-title: A wiped member in a real etcd
+title: A wiped node in a real etcd
 group: Disks
 order: 123
 minutes: 10
-summary: Bring a real etcd cluster back by restarting a member that has lost its disk.
-goal: A member that rejoins with an empty disk can help elect a leader that lacks acknowledged writes.
+summary: Bring a real etcd cluster back by restarting a node that has lost its disk.
+goal: A node that rejoins with an empty disk can help elect a leader that lacks acknowledged writes.
 misconception: A production system cannot lose a write that a majority has acknowledged.
 source: Raft §5.4.1; Raft dissertation §11.7.2
 
@@ -67,22 +67,22 @@ explain: |
   to refuse its vote to a candidate that lacks the write. But n2 had forgotten the write, so it voted for n3,
   and the write is gone. The Checks tab shows the evidence. This is an operator's mistake rather than a bug in
   etcd: the lab started n2 with --initial-cluster-state existing, as if it were a newly added member. The safe
-  way is to wait for a quorum, remove the wiped member, and add it again as a new one.
+  way is to wait for a quorum, remove the wiped node, and add it again as a new one.
 
 quiz:
   ask: >-
-    In a three-node etcd cluster, one member is down with its disk intact, and a second member has lost its
+    In a three-node etcd cluster, one node is down with its disk intact, and a second node has lost its
     disk. Which action keeps every acknowledged write?
   choices:
-    - say: Start the member whose disk is intact
+    - say: Start the node whose disk is intact
       right: true
       why: >-
-        Each acknowledged write was on two disks, so one of the two intact disks has it. These two members
+        Each acknowledged write was on two disks, so one of the two intact disks has it. These two nodes
         form a quorum and elect the one with the newer log.
-    - say: Start the wiped member under its old name
-      why: It would vote for the running member, even if that member lacks acknowledged writes.
-    - say: Force a new cluster on the running member
-      why: The running member may lag behind, and the writes that it lacks would be lost.
+    - say: Start the wiped node under its old name
+      why: It would vote for the running node, even if that node lacks acknowledged writes.
+    - say: Force a new cluster on the running node
+      why: The running node may lag behind, and the writes that it lacks would be lost.
     - say: Restore the latest nightly backup
       why: Every write that was acknowledged after the backup would be lost.
 

@@ -57,7 +57,7 @@ explain: |
   A write is committed once three of the five nodes have it on disk. This majority is called a quorum. With
   two nodes down, three remain, which is just enough. With three down there is no quorum, so no write can be
   acknowledged. Any two majorities share at least one node, so each majority knows what the previous one
-  decided.
+  committed.
 
 quiz:
   ask: >-

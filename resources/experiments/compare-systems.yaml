@@ -4,7 +4,7 @@ version: 1
 title: Systems compared
 description: >-
   Measures how long clients wait during a failover, using the timers of six systems. The leader of three
-  servers is killed at a random point in its heartbeat interval. A configuration such as
+  nodes is killed at a random point in its heartbeat interval. A configuration such as
   etcd-documented replaces the system's real defaults with commonly claimed values, which do not come from
   the vendor's documentation. By default, all trials run the lab's own Raft with those
   timers and options. There are no writes before the crash, because every entry resets the election timer just

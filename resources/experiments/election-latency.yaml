@@ -3,7 +3,7 @@ format: quorum-lab/experiment
 version: 1
 title: Election latency
 description: >-
-  Measures how long five servers are without a leader after the leader crashes, for up to ten election timeout
+  Measures how long five nodes take to elect a new leader after a crash, for up to ten election timeout
   ranges with a heartbeat interval of half the minimum timeout, and overlays the published curves.
   It reproduces the setup of §9.4 of Ongaro's dissertation. The
   leader is killed at a random point in its heartbeat interval, heartbeats reach all followers at the same

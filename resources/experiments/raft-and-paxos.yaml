@@ -5,7 +5,7 @@ title: Raft and Paxos
 description: >-
   Compares the cost of a command and of a failover, using the same steps, timers and seeds. One client writes,
   and no messages are lost. With a stable leader, Raft and Paxos cost the same. In the variant "paxos,
-  everybody learns", every acceptor notifies every other server of each value that it accepts, which gives the
+  everybody learns", every acceptor notifies every other node of each value that it accepts, which gives the
   O(N²) message count found in textbooks.
 
 scenario:
@@ -22,7 +22,7 @@ scenario:
 
 grid:
   # Five nodes come first, because the window initially shows the first configurations: all protocols on five
-  # servers.
+  # nodes.
   nodes: [5, 3, 7, 9]
   protocol:
     raft: { runs: raft, lost: leader, options: {} }

@@ -4,7 +4,7 @@ title: etcd
 description: >-
   The defaults of etcd 3.6 and 3.7: a heartbeat every 100 ms, election timeouts of 1 to 2 s, PreVote,
   CheckQuorum, ReadIndex reads, up to 512 messages of at most 1 MiB in flight, and a snapshot every 10,000
-  entries with 5,000 entries retained. A member sends nothing while it writes to its disk. Versions 3.2 to 3.5
+  entries with 5,000 entries retained. A node sends nothing while it writes to its disk. Versions 3.2 to 3.5
   took a snapshot every 100,000 entries. Up to 3.4, PreVote was off by default.
 protocol: raft
 shipped:

@@ -6,7 +6,7 @@ group: Clients
 description: >-
   The leader's clock runs ten times too slowly, far beyond the drift that leases allow for. Once isolated, it
   still trusts its lease long after another leader has been elected, and returns a stale value. Look for the
-  finding in Checks.
+  violation in Checks.
 
 cluster:
   nodes: 3

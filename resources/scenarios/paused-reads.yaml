@@ -5,7 +5,7 @@ title: Paused reads
 group: Real systems
 description: >-
   The leader is paused while the others elect a new one and accept a write. A read waits at the old leader
-  until it resumes. In the default read mode of Consul and Nomad, a server that believes that it is leader
+  until it resumes. In the default read mode of Consul and Nomad, a node that believes that it is leader
   answers without asking a quorum, so it can return the old value, as Consul's manual warns. The read must win
   a race against the news of the election, so the pause is repeated ten times, and twenty times for Nomad.
   This was tried with Consul 1.7.3 and Nomad 1.11.3.

@@ -5,7 +5,7 @@ title: Power loss with lying disks
 group: Disks
 description: >-
   Every disk reports a successful fsync before the data is durable. When all machines lose power at once,
-  acknowledged writes are lost. Look at the findings in Checks.
+  acknowledged writes are lost. Look at the violations in Checks.
 
 cluster:
   nodes: 3

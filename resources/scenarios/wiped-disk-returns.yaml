@@ -1,13 +1,13 @@
 # yaml-language-server: $schema=../schemas/scenario.schema.json
 format: quorum-lab/scenario
 version: 1
-title: A wiped member returns under its old name
+title: A wiped node returns under its old name
 group: Real systems
 description: >-
   One follower is isolated while the other two nodes acknowledge writes. Then the leader crashes, and the
   second follower restarts with an empty disk under its old name. It has forgotten the writes, so it votes for
-  the follower that never had them, and a real etcd loses them all. Raft assumes that a member keeps its disk:
-  a wiped member must be removed and added again. With the system "lab", the wiped node refuses to start, and
+  the follower that never had them, and a real etcd loses them all. Raft assumes that a node keeps its disk:
+  a wiped node must be removed and added again. With the system "lab", the wiped node refuses to start, and
   the cluster waits for the old leader and loses nothing.
 
 cluster:

@@ -1,7 +1,7 @@
 -- A summary of the run:
 SELECT title, status, status_reason, printf('%.1f s', duration_ns / 1e9) AS lasted, events, messages, operations, gaps FROM run;
 
--- Each leader, with its election time, detection time, campaign time and client downtime:
+-- Each leader, with its election time, detection time, campaign time and how long clients waited:
 SELECT number, term, leader, printf('%.3f', elected_ns / 1e9) AS elected_s, round(detection_ms, 1) AS detection_ms,
   round(campaign_ms, 1) AS campaign_ms, round(downtime_ms, 1) AS downtime_ms, split_votes
 FROM election ORDER BY number;

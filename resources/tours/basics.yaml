@@ -105,8 +105,8 @@ steps:
       We kill n2: its program stops at once, and the node is down.
 
       Nobody tells the followers. They only stop hearing heartbeats, so their rings run down. For more than
-      a second, there is no leader and no write can be committed. The time bar at the bottom shows this gap
-      in red.
+      a second, there is no leader and no write can be committed. The time bar at the bottom shows this
+      outage in red.
 
       The timeouts are random, so one timer usually runs out well before the others.
 

@@ -13,7 +13,9 @@ const EARLIER_FINGERPRINTS: ReadonlySet<string> = new Set([
   'fa1ccb3a45ff9375', // leader-without-followers
   'ba53b84f6cf0e49d', // leader-without-followers, with a final question
   '8af027dad48b29ba', // lying-disk
+  '75302d6777682c98', // lying-disk, with the word "replicas"
   '1db29d2d8cff49f3', // machine-that-forgot
+  'd3e47b0503615002', // machine-that-forgot, with the word "member"
   '9615af2a4b0aa053', // majority-and-gone
   '7655b50fe6fb85d4', // nobody-can-lead
   'f78ac34fdbdad084', // one-more-node
@@ -23,13 +25,17 @@ const EARLIER_FINGERPRINTS: ReadonlySet<string> = new Set([
   'd806f8be40219c26', // planted-bug, with the names of projects
   'cded75e83a382635', // safe-write
   '1a27eef03a105589', // see-an-election
+  '8bb02699cfe39dbe', // see-an-election, with the word "killed"
   'bfec045cee105be7', // server-that-came-back
+  '78bf42191ed845c0', // server-that-came-back, with the word "server"
   '33ffc2ba72afc666', // split-vote
   'd7ae35f91e817315', // votes-by-hand
   '70d18d7cd055bdba', // who-may-lead
   'b2ffcff1b95b4eec', // wiped-etcd-member
+  'f4f59a9107452c10', // wiped-etcd-member, with the word "member"
   '43be9c2e90c9837a', // worth-of-a-majority
   '898e5279a7bbc045', // worth-of-a-majority, with a final question
+  'f0f93bb74baa51a0', // worth-of-a-majority, with the word "decided"
 ]);
 
 export function isEarlierBuiltInExercise(exercise: Exercise): boolean {

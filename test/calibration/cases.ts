@@ -35,7 +35,7 @@ function createPlanCases(
     id: `${system}-${quantity}-${members}-members-sync-${fsyncMs}`,
     system,
     quantity,
-    setting: `${members} members, ${roundTripMs} ms apart; ${fsyncMs} ms per sync; ${formatTimers(timers)}`,
+    setting: `${members} nodes, ${roundTripMs} ms apart; ${fsyncMs} ms per sync; ${formatTimers(timers)}`,
     conditions: { members, roundTripMs, fsyncMs },
     request: {
       system,
@@ -47,18 +47,18 @@ function createPlanCases(
   }));
 }
 
-const THREE_ZONES = '3 members, 40 ms apart';
+const THREE_ZONES = '3 nodes, 40 ms apart';
 
 const ELECTION_LAYOUTS = {
-  'one-site': ['3 members, 2 ms apart', withFastDisks(3, 2)],
+  'one-site': ['3 nodes, 2 ms apart', withFastDisks(3, 2)],
   'three-zones': [THREE_ZONES, withFastDisks(3, 40)],
-  'five-members': ['2 + 2 members 2 ms apart, and one 40 ms away', withFastDisks(5, 41)],
-  'three-continents': ['3 + 2 + 2 members, 70 to 210 ms apart', withFastDisks(7, 210)],
+  'five-members': ['2 + 2 nodes 2 ms apart, and one 40 ms away', withFastDisks(5, 41)],
+  'three-continents': ['3 + 2 + 2 nodes, 70 to 210 ms apart', withFastDisks(7, 210)],
 } as const;
 
 const WRITE_LAYOUTS = {
   'near-clients': [`${THREE_ZONES}; clients 2 ms away`, withFastDisks(3, 40)],
-  'far-clients': ['3 members, 20 ms apart; clients 80 ms away', withFastDisks(3, 20)],
+  'far-clients': ['3 nodes, 20 ms apart; clients 80 ms away', withFastDisks(3, 20)],
 } as const;
 
 export const CASES: readonly CalibrationCase[] = [
@@ -84,7 +84,7 @@ export const CASES: readonly CalibrationCase[] = [
     id: `etcd-stall-${ms}`,
     system: 'etcd',
     quantity: 'stall',
-    setting: `3 members, one stall of ${ms / 1000} s`,
+    setting: `3 nodes, one stall of ${ms / 1000} s`,
     conditions: withFastDisks(3, 0),
     experiment: 'etcd-stalls',
     point: ['stall', `${ms}ms`],

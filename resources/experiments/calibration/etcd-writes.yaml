@@ -3,7 +3,7 @@ format: quorum-lab/experiment
 version: 1
 title: 'Calibration: etcd writes across zones'
 description: >-
-  The lab cannot choose the leader of a real etcd, so every member is equally far from the others and from the
+  The lab cannot choose the leader of a real etcd, so every node is equally far from the others and from the
   clients. The clients write to the leader.
 scenario:
   cluster:

@@ -8,8 +8,8 @@ says: >-
 where: Real systems
 how: >-
   The lab's Raft runs with CockroachDB's real default timers and with the claimed ones. The leader of
-  three servers is killed at a random point in its heartbeat interval. Write latency is also measured with and
-  without a 100 ms delay on every message of the slowest replica.
+  three nodes is killed at a random point in its heartbeat interval. Write latency is also measured with and
+  without a 100 ms delay on every message of the slowest node.
 comment: >-
   By default, CockroachDB uses a 500 ms tick and an election timeout of 2 to 4 s. The claimed numbers would
   hold with timers about ten times shorter.
@@ -54,7 +54,7 @@ figures:
       measure: election,
     }
   - { text: Median time to detect the failure, of: crash, measure: detection }
-  - text: Write latency with a slow replica
+  - text: Write latency with a slow follower
     of: slowest
     measure: commitLatency
     timesThat: { replica: well }

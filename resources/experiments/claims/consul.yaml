@@ -9,9 +9,9 @@ says: >-
 where: Real systems
 how: >-
   The lab's Raft runs with Consul's real default timers and options, and with the claimed ones. One
-  experiment kills the leader of three servers. Another writes 17,000 entries while a follower is down, counts
+  experiment kills the leader of three nodes. Another writes 17,000 entries while a follower is down, counts
   the snapshots, and measures how long the follower takes to catch up from one. A third reads locally from
-  every server while other clients write.
+  every node while other clients write.
 comment: >-
   By default, Consul multiplies its timers by five, so the election timeout is 5 s. It is 1 s with the
   multiplier of 1 that Consul recommends for production, but an election takes much longer than that: a follower
@@ -86,7 +86,7 @@ figures:
     measure: entriesPerSnapshot
     is: { atLeast: 16384, atMost: 17000 }
   - {
-      text: Time for a server that missed all entries to catch up from a snapshot,
+      text: Time for a node that missed all entries to catch up from a snapshot,
       of: snapshots,
       measure: catchUp,
     }

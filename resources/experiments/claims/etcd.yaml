@@ -7,8 +7,8 @@ says: >-
   150 to 300 ms, it replaces a failed leader in about 1.5 s or less.
 where: Real systems
 how: >-
-  The lab's Raft runs with etcd's timers and options. The leader of three servers is killed at a random point
-  in its heartbeat interval. Write latency is also measured with all three servers up and with one follower
+  The lab's Raft runs with etcd's timers and options. The leader of three nodes is killed at a random point
+  in its heartbeat interval. Write latency is also measured with all three nodes up and with one follower
   down.
 comment: >-
   etcd's default heartbeat interval is 100 ms, not 150 to 300 ms, and each election timeout is random between
@@ -18,7 +18,7 @@ system:
   trials: 5
   with: { patience: 250ms }
   comment: >-
-    Clients give up on a request after 250 ms, which can add that much to the downtime. Otherwise a write that
+    Clients give up on a request after 250 ms, which can add that much to their wait. Otherwise a write that
     a follower forwarded to the dead leader would wait for etcd's own request timeout of 7 s.
 
 experiments:
@@ -53,18 +53,22 @@ experiments:
     measures: [commitLatency]
 
 figures:
-  - text: Median downtime
+  - text: Median time until a request succeeds
     of: crash
     measure: outage
     is: { atMost: 1500 }
-  - text: Crashes with a downtime of at most 1.5 s
+  - text: Crashes after which a request succeeds within 1.5 s
     of: crash
     measure: outage
     shareWithin: { atMost: 1500 }
     is: { atLeast: 90 }
     elseOnlyWhen: one of the surviving nodes picks a timeout in the lower half of its range
   - { text: Median time to elect a new leader, of: crash, measure: election }
-  - { text: Median downtime with the claimed heartbeat interval, of: documented, measure: outage }
+  - {
+      text: 'Median time until a request succeeds, with the claimed heartbeat interval',
+      of: documented,
+      measure: outage,
+    }
   - text: Write latency with one follower down
     of: majority
     measure: commitLatency

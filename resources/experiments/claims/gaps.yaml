@@ -7,10 +7,10 @@ says: >-
 where: Raft and Paxos compared
 how: >-
   Eight clients write while 10% of all messages are lost, many are reordered, and the leader is killed. The
-  experiment counts how often a server stores an entry without having the previous one, and how much the next
+  experiment counts how often a node stores an entry without having the previous one, and how much the next
   leader has to recover. At the end, all logs must be identical.
 comment: >-
-  Gaps are a design choice: Paxos has none if a server accepts a slot only when it has all earlier slots
+  Gaps are a design choice: Paxos has none if a node accepts a slot only when it has all earlier slots
   (acceptInOrder). Entries after a gap are never applied, so clients never see one.
 
 experiments:

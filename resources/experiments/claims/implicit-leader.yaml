@@ -3,14 +3,14 @@ format: quorum-lab/claim
 version: 1
 title: Which nodes can propose and lead
 says: >-
-  In Paxos, every server may propose values. In Raft, only the one leader of a term may.
+  In Paxos, every node may propose values. In Raft, only the one leader of a term may.
 where: Raft and Paxos compared
 how: >-
-  Five clients write to five servers, and the experiment counts the servers whose proposals were chosen. In a
-  second experiment the leader fails, and a server that missed the latest decisions starts an election.
+  Five clients write to five nodes, and the experiment counts the nodes whose proposals were chosen. In a
+  second experiment the leader fails, and a node that missed the latest entries starts an election.
 comment: >-
-  In practice, Paxos also has one leader per ballot. The real difference is which server can win. In Paxos a
-  lagging server can become the leader, and first fetches what it is missing. In Raft it loses the election.
+  In practice, Paxos also has one leader per ballot. The real difference is which node can win. In Paxos a
+  lagging node can become the leader, and first fetches what it is missing. In Raft it loses the election.
 
 experiments:
   proposing:
@@ -31,16 +31,16 @@ experiments:
     measures: [electedBehind, bytesPerLeaderChange, lostWrites]
 
 figures:
-  - text: 'Paxos: servers that proposed, out of five'
+  - text: 'Paxos: nodes that proposed, out of five'
     at: { protocol: paxos }
     measure: proposers
     is: 5
     elseOnlyWhen: there is no stable leader, as in basic Paxos
-  - text: 'Basic Paxos: servers that proposed, out of five'
+  - text: 'Basic Paxos: nodes that proposed, out of five'
     at: { protocol: basic-paxos }
     measure: proposers
     is: 5
-  - text: 'Raft: servers that proposed, out of five'
+  - text: 'Raft: nodes that proposed, out of five'
     at: { protocol: raft }
     measure: proposers
     is: 1

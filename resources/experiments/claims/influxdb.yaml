@@ -40,4 +40,8 @@ figures:
     of: writes
     measure: redirections
     is: 10
-  - { text: Median downtime after the leader of three servers crashes, of: crash, measure: outage }
+  - {
+      text: Median time until a request succeeds after the leader of three nodes crashes,
+      of: crash,
+      measure: outage,
+    }

@@ -7,9 +7,9 @@ says: >-
   design.
 where: Raft and Paxos compared
 how: >-
-  Two basic Paxos servers, 10 ms apart, propose at the same time and have one second to decide, with and
-  without random backoff. In a second experiment the leader of five servers is killed, with random election
-  timeouts of 150 to 300 ms and with a fixed timeout of 150 ms.
+  Two basic Paxos nodes, 10 ms apart, propose at the same time and have one second to choose a value, with
+  and without random backoff. In a second experiment the leader of five nodes is killed, with random
+  election timeouts of 150 to 300 ms and with a fixed timeout of 150 ms.
 comment: >-
   Basic Paxos needs random backoff for the same reason that Raft needs random election timeouts. Paxos elects
   a leader even when all timeouts are equal, because the higher of two ballots wins.
@@ -48,13 +48,13 @@ experiments:
     measures: [election, splitVotes]
 
 figures:
-  - text: Duels decided within one second, with random backoff
+  - text: Duels with a value chosen within one second, with random backoff
     of: duel
     at: { pause: random }
     measure: outage
     shareWithin: { atMost: 1000 }
     is: { atLeast: 99 }
-  - text: Duels decided within one second, without backoff
+  - text: Duels with a value chosen within one second, without backoff
     of: duel
     at: { pause: none }
     measure: outage

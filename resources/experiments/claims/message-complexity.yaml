@@ -3,12 +3,12 @@ format: quorum-lab/claim
 version: 1
 title: Message complexity
 says: >-
-  With N servers, Paxos sends O(N²) messages, whereas a Raft heartbeat costs O(N).
+  With N nodes, Paxos sends O(N²) messages, whereas a Raft heartbeat costs O(N).
 where: Raft and Paxos compared
 how: >-
-  One client writes to clusters of 3 to 9 servers, and the experiment counts the messages between servers. The
-  exponent shows how the count grows with the number of servers: 1 for O(N), 2 for O(N²). In a second
-  experiment there is one client per server, and all servers propose at once.
+  One client writes to clusters of 3 to 9 nodes, and the experiment counts the messages between nodes. The
+  exponent shows how the count grows with the number of nodes: 1 for O(N), 2 for O(N²). In a second
+  experiment there is one client per node, and all nodes propose at once.
 comment: >-
   With a single leader that collects the acknowledgements and announces the result, both protocols send 2(N -
   1) messages per command.
@@ -36,7 +36,7 @@ experiments:
     measures: [messagesPerCommand, messagesPerHeartbeat, bytesPerCommand, syncsPerCommand]
   rivals:
     scenario:
-      # A preempted server backs off for about one message delay, which is too short.
+      # A preempted node backs off for about one message delay, which is too short.
       cluster: { nodes: <servers>, profile: raft-paper, protocol: basic-paxos, options: { backOffMs: 10 } }
       steps:
         - delay: { on: all, by: 10ms }
@@ -66,13 +66,13 @@ figures:
     exponentOver: { parameter: servers, less: 1 }
     is: { atLeast: 1.8 }
     elseOnlyWhen: >-
-      every server notifies all others of what it accepted, or all servers propose at once with little backoff
-  - text: 'Paxos where every server notifies all others: growth exponent of messages per command'
+      every node notifies all others of what it accepted, or all nodes propose at once with little backoff
+  - text: 'Paxos where every node notifies all others: growth exponent of messages per command'
     at: { protocol: 'paxos, everybody learns' }
     measure: messagesPerCommand
     exponentOver: { parameter: servers }
     is: { atLeast: 1.8, atMost: 2.2 }
-  - text: 'Basic Paxos with all servers proposing: growth exponent of messages per command'
+  - text: 'Basic Paxos with all nodes proposing: growth exponent of messages per command'
     of: rivals
     measure: messagesPerCommand
     exponentOver: { parameter: servers, less: 1 }
@@ -93,8 +93,8 @@ figures:
     exponentOver: { parameter: servers, less: 1 }
     is: { atLeast: 0.8, atMost: 1.2 }
   - { text: Messages per command, measure: messagesPerCommand }
-  - { text: 'Messages per command, with all servers proposing', of: rivals, measure: messagesPerCommand }
+  - { text: 'Messages per command, with all nodes proposing', of: rivals, measure: messagesPerCommand }
   - { text: Messages per heartbeat, at: { protocol: raft }, measure: messagesPerHeartbeat }
   - { text: Messages per election, of: election, measure: messagesPerElection }
-  - { text: 'Bytes per command, five servers', at: { servers: 5 }, measure: bytesPerCommand }
-  - { text: 'Fsyncs per command, five servers', at: { servers: 5 }, measure: syncsPerCommand }
+  - { text: 'Bytes per command, five nodes', at: { servers: 5 }, measure: bytesPerCommand }
+  - { text: 'Fsyncs per command, five nodes', at: { servers: 5 }, measure: syncsPerCommand }

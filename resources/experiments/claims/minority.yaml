@@ -7,7 +7,7 @@ says: >-
   keep working. After the partition, the two catch up with the three.
 where: Failures
 how: >-
-  Five servers are partitioned into groups of two and three, with the leader in the minority. A write to the
+  Five nodes are partitioned into groups of two and three, with the leader in the minority. A write to the
   old leader must not succeed. The majority must elect a new leader and keep committing writes. After the
   partition heals, the old leader must discard its uncommitted entries, and all logs must be identical.
 comment: >-

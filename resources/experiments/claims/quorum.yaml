@@ -6,14 +6,14 @@ says: >-
   A cluster of N nodes survives up to f = ⌊(N-1)/2⌋ failed nodes.
 where: Failures
 how: >-
-  Servers are killed one after another while a client writes. Writes must continue after each of the first f
-  kills, and stop after one more. When all servers are back, writes must resume and the log must contain every
+  Nodes are killed one after another while a client writes. Writes must continue after each of the first f
+  kills, and stop after one more. When all nodes are back, writes must resume and the log must contain every
   acknowledged write.
 comment: >-
-  The claim is about crashes, which are not Byzantine failures: a crashed server is silent, whereas a
-  Byzantine server may lie. Raft and Paxos tolerate ⌊(N-1)/2⌋ crashes and no Byzantine failures. Tolerating f
-  Byzantine servers takes a different protocol and 3f + 1 servers. Paxos also allows flexible quorums: if more
-  servers must promise, fewer need to accept (see the quorums option).
+  The claim is about crashes, which are not Byzantine failures: a crashed node is silent, whereas a
+  Byzantine node may lie. Raft and Paxos tolerate ⌊(N-1)/2⌋ crashes and no Byzantine failures. Tolerating f
+  Byzantine nodes takes a different protocol and 3f + 1 nodes. Paxos also allows flexible quorums: if more
+  nodes must promise, fewer need to accept (see the quorums option).
 
 experiments:
   failures:
@@ -44,11 +44,11 @@ experiments:
     measures: [toleratedFailures, lostWrites]
 
 figures:
-  - text: Servers down while writes continued, maximum
+  - text: Nodes down while writes continued, maximum
     measure: toleratedFailures
     take: max
     is: <servers.tolerated>
-  - text: Servers down while writes continued, minimum
+  - text: Nodes down while writes continued, minimum
     measure: toleratedFailures
     take: min
     is: <servers.tolerated>

@@ -6,12 +6,12 @@ says: >-
   Raft recovers from the crash of its leader in one election timeout of 150 to 300 ms, plus one round trip.
 where: Failures
 how: >-
-  The leader of three servers is killed at a random point in its heartbeat interval, with election timeouts of
+  The leader of three nodes is killed at a random point in its heartbeat interval, with election timeouts of
   150 to 300 ms and a heartbeat every 75 ms. The experiment measures the time until a client is served again,
   with and without writes before the crash. A round trip on this machine takes well under a millisecond. In a
-  second experiment, Raft and Paxos lose the leader of five servers, with and without two lagging followers.
+  second experiment, Raft and Paxos lose the leader of five nodes, with and without two lagging followers.
 comment: >-
-  Paxos recovers as fast as Raft when all surviving servers are up to date. In Raft, a lagging server starts
+  Paxos recovers as fast as Raft when all surviving nodes are up to date. In Raft, a lagging node starts
   elections that it cannot win. In Paxos it wins, but must first fetch what it is missing.
 
 experiments:
@@ -50,13 +50,13 @@ experiments:
     measures: [outage, termsWithoutLeader, electedBehind, bytesPerLeaderChange]
 
 figures:
-  - text: Median downtime
+  - text: Median time until a request succeeds
     measure: outage
     is: { atLeast: 140, atMost: 320 }
     elseOnlyWhen: >-
       clients are writing before the crash; otherwise the election timers have been running since the last
       heartbeat
-  - text: Crashes with a downtime of at most 320 ms
+  - text: Crashes after which a request succeeds within 320 ms
     measure: outage
     shareWithin: { atMost: 320 }
     is: { atLeast: 90 }
@@ -64,7 +64,7 @@ figures:
   - { text: Median time until a follower starts an election, measure: detection }
   - { text: Median time from the start of the election to a new leader, measure: campaign }
   - { text: Median time from the new leader to its first commit, measure: firstCommit }
-  - { text: Median downtime with lagging followers, of: behind, measure: outage }
+  - { text: 'Median time until a request succeeds, with lagging followers', of: behind, measure: outage }
   - {
       text: Mean number of terms or ballots without a leader,
       of: behind,

@@ -6,12 +6,12 @@ says: >-
   TiKV keeps three or more replicas, and a large cluster works across ten or more regions.
 where: Real systems
 how: >-
-  The lab's Raft runs with TiKV's timers and three replicas in Virginia, Ireland and Tokyo, using the measured
+  The lab's Raft runs with TiKV's timers and three nodes in Virginia, Ireland and Tokyo, using the measured
   delays between these regions. Write latency is measured with the leader in each region and the client next
-  to the leader. A second experiment uses eight replicas in eight regions.
+  to the leader. A second experiment uses eight nodes in eight regions.
 onlyWhen: ten regions behave like eight, the largest number measured
 comment: >-
-  The lab measures three and eight regions, not ten, because its clusters have at most nine servers. A cluster
+  The lab measures three and eight regions, not ten, because its clusters have at most nine nodes. A cluster
   can span these regions, but every write costs a round trip to the nearest majority.
 
 experiments:

@@ -6,9 +6,9 @@ says: >-
   Electing a leader takes at most two round trips, and agreeing on a value takes two.
 where: Raft and Paxos compared
 how: >-
-  Every message between servers takes 10 ms, and the leader of five servers is killed (basic Paxos has no
+  Every message between nodes takes 10 ms, and the leader of five nodes is killed (basic Paxos has no
   leader to kill). Round trips are counted along the causal chain in the trace, as half the number of messages
-  that had to arrive in sequence. The round trip between the client and its server is not included.
+  that had to arrive in sequence. The round trip between the client and its node is not included.
 comment: >-
   A leader collects its promises or votes once, for all future entries, so a write takes one round trip in
   both Raft and Paxos. Without a leader it takes two: for every write in basic Paxos, and once per leader

@@ -6,10 +6,10 @@ source: >-
   https://github.com/ongardie/dissertation, leaderelection/benchmarks-randomness.svg and benchmarks-scale.svg
 licence: Creative Commons Attribution (CC BY)
 description: >-
-  Quantiles read from the published curves. The setup had five servers and a broadcast time (network round
+  Quantiles read from the published curves. The setup had five nodes and a broadcast time (network round
   trip plus disk write) of about 15 ms. The leader crashed at a random point in its heartbeat interval,
   heartbeats were synchronised, and two of the four followers had logs too short to win. Each curve covers
-  1,000 trials, except 150-150, which covers 100. The time runs until the other servers received the new
+  1,000 trials, except 150-150, which covers 100. The time runs until the other nodes received the new
   leader's first heartbeat.
 unit: ms
 curves:

@@ -5,7 +5,7 @@ story: >-
   One of three members is dead, and the operator adds its replacement before removing it. The replacement does
   not start. The etcd FAQ warns against this order; the entry shows that warning, not a particular outage.
 mechanism: >-
-  A fourth voter raises the quorum from two to three, but only two members run. Undoing the change needs that
+  A fourth voter raises the quorum from two to three, but only two nodes run. Undoing the change needs that
   quorum too.
 sources:
   - title: etcd FAQ, “Should I add a member before removing an unhealthy member?”
@@ -50,7 +50,7 @@ notes:
     highlight: [$dead]
   - after: { timesOut: true, add: { node: n4, as: voter, start: false } }
     title: The quorum is now three of four
-    text: Only two members run, so nothing commits. $leader has stepped down, and neither node can collect three votes.
+    text: Only two nodes run, so nothing commits. $leader has stepped down, and neither node can collect three votes.
     highlight: [$leader]
   - after: { remove: n4 }
     title: n4 cannot be removed

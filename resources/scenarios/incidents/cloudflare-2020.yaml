@@ -3,8 +3,8 @@ version: 1
 title: 'Cloudflare: a partly failed switch'
 date: November 2020
 story: >-
-  On 2 November 2020, a switch at Cloudflare failed partly. One of three etcd members could not reach the
-  leader, although both reached the third member. Elections repeated, and etcd accepted no writes until the
+  On 2 November 2020, a switch at Cloudflare failed partly. One of three etcd nodes could not reach the
+  leader, although both reached the third node. Elections repeated, and etcd accepted no writes until the
   switch recovered six minutes later. The database failovers that this triggered degraded the API for 6 hours and
   33 minutes. Jensen, Howard and Mortier show that etcd, which uses CheckQuorum, keeps its leader while such a
   link stays down.
@@ -16,13 +16,13 @@ sources:
     url: https://blog.cloudflare.com/a-byzantine-failure-in-the-real-world/
   - title: Jensen, Howard and Mortier, “Examining Raft's behaviour during partial network failures”, HAOC 2021
 established:
-  - One member could not reach the leader, both reached the third member, and elections repeated.
+  - One node could not reach the leader, both reached the third node, and elections repeated.
   - etcd runs with CheckQuorum. Jensen, Howard and Mortier show that it keeps its leader while such a link stays down.
 model:
   - We assume that the link failed more than once. The sources do not establish that.
   - PreVote is off, as it was by default before etcd 3.5. The paper suggests that PreVote might have prevented the outage. We do not know what Cloudflare changed.
   - The clients queue their writes during an interruption and send them afterwards, so the totals hardly change.
-  - The scenario shows short interruptions, which stop if the third member wins an election. It does not model the database failovers.
+  - The scenario shows short interruptions, which stop if the third node wins an election. It does not model the database failovers.
 realSystems: [etcd]
 
 scenario:
@@ -75,7 +75,7 @@ fix:
   title: Turn on PreVote
   text: >-
     With PreVote, a follower first asks whether it could win, and raises its term only if a majority agrees. The
-    third member still hears the leader and does not agree, so the leader stays. PreVote is etcd's default since
+    third node still hears the leader and does not agree, so the leader stays. PreVote is etcd's default since
     3.5.
   with:
     cluster: { options: { preVote: true } }

@@ -53,7 +53,7 @@ notes:
     highlight: [timer]
   - after: { when: deaf is over }
     title: Writes resume only when the network recovers
-    text: The cluster was unavailable for the whole 20 seconds of the partition.
+    text: The outage lasted for the whole 20 seconds of the partition.
     view: timeline
 
 fix:

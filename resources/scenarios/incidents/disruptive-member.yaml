@@ -1,8 +1,8 @@
 format: quorum-lab/incident
 version: 1
-title: 'Raft: a returning member deposes the leader'
+title: 'Raft: a returning node deposes the leader'
 story: >-
-  Diego Ongaro's dissertation describes how a member that was cut off from the cluster disrupts it when it
+  Diego Ongaro's dissertation describes how a node that was cut off from the cluster disrupts it when it
   returns. The remedy that it describes, PreVote, is etcd's default since version 3.5.
 mechanism: >-
   An isolated follower starts one election after another, and each one raises its term. When it returns, its
@@ -12,7 +12,7 @@ sources:
     url: https://github.com/ongardie/dissertation
   - title: The changelog of etcd 3.5
 established:
-  - An isolated member raises its term, and deposes the leader when it returns. PreVote prevents this.
+  - An isolated node raises its term, and deposes the leader when it returns. PreVote prevents this.
   - etcd turns on PreVote by default since version 3.5.
 model:
   - This is a known behaviour of Raft, not one particular outage. The timers and the partition of three seconds are our choice.

@@ -1,22 +1,22 @@
 format: quorum-lab/incident
 version: 1
-title: 'etcd 3.5: a member skips a committed write'
+title: 'etcd 3.5: a node skips a committed write'
 date: April 2022
 story: >-
-  etcd 3.5.0 to 3.5.2 could store the index of the last applied entry before the data of that entry. If a member
+  etcd 3.5.0 to 3.5.2 could store the index of the last applied entry before the data of that entry. If a node
   crashed in between, it skipped the entry after its restart, and its database then differed from the others.
-  Version 3.5.3 fixed the bug in April 2022. The maintainers reproduced it by killing members under high load,
+  Version 3.5.3 fixed the bug in April 2022. The maintainers reproduced it by killing nodes under high load,
   and knew of no case in production.
 mechanism: >-
-  A member crashes after it has stored its applied index, but before it has stored the data. After the restart
+  A node crashes after it has stored its applied index, but before it has stored the data. After the restart
   it never applies that entry. Every log has the write, but one state machine does not.
 sources:
   - title: etcd, “v3.5 data inconsistency postmortem”
     url: https://github.com/etcd-io/etcd/blob/main/Documentation/postmortems/v3.5-data-inconsistency.md
 established:
   - A refactoring in 3.5.0 opened a short interval in which the index was stored, but the data was not.
-  - A crash in that interval made a member skip the entry when it recovered.
-  - The maintainers reproduced the bug by killing members under high load. They knew of no case in production.
+  - A crash in that interval made a node skip the entry when it recovered.
+  - The maintainers reproduced the bug by killing nodes under high load. They knew of no case in production.
 model:
   - The lab's own nodes run with a planted bug that always stores the index first. In etcd, it took a race with a periodic commit.
   - The scenario kills n2 at exactly that point, and then makes it the leader, so that a client sees the loss.
@@ -49,7 +49,7 @@ fix:
   title: Store the index and the data atomically
   price: An upgrade to a version with the fix.
   text: >-
-    The applied index and the data are written in one transaction. After a crash, a member has either both or
+    The applied index and the data are written in one transaction. After a crash, a node has either both or
     neither, and in the second case it applies the entry again from its log.
   with:
     bug: null

@@ -16,7 +16,7 @@ established:
   - It is intended that a leader with a slow disk loses its leadership.
   - Issues 7312 and 7617 report elections on clusters with slow disks.
 model:
-  - The cluster has three members with etcd's default timers, and the leader's disk stalls once for 2.7 seconds.
+  - The cluster has three nodes with etcd's default timers, and the leader's disk stalls once for 2.7 seconds.
   - The length of the stall comes from issue 11828, whose report mentions no election. That cluster already had the 5-second election timeout of our fix.
 realSystems: [etcd]
 

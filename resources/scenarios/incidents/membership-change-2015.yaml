@@ -4,7 +4,7 @@ title: 'Raft: a flaw in single-server membership changes'
 date: '2015'
 story: >-
   In 2015, Diego Ongaro reported a flaw in the membership change of his dissertation, which adds or removes one
-  server at a time. Two leaders could each make one change, so that their majorities did not overlap. The remedy
+  node at a time. Two leaders could each make one change, so that their majorities did not overlap. The remedy
   is one more rule: a leader must first commit an entry of its own term. hashicorp/raft has this rule.
 mechanism: >-
   Two leaders of different terms each remove one node from the same configuration. The two new configurations

@@ -6,7 +6,7 @@ story: >-
   Roblox was down for 73 hours, from 28 to 31 October 2021. The outage had two causes in Consul: contention in
   a new streaming feature, and leaders that were slow to write their Raft log. This entry shows only the
   second cause. BoltDB wrote a 7.8 MB list of free pages for each append of at most 16 kB, and the operators
-  kept the slow servers from staying leader.
+  kept the slow nodes from staying leader.
 mechanism: >-
   Every write waits for the leader's disk, but in Consul, unlike in etcd, heartbeats do not. The followers see a healthy leader, so they
   never replace it, and every client waits.
@@ -16,7 +16,7 @@ sources:
 established:
   - Contention in the streaming feature raised the median latency of a write from under 300 ms to 2 s.
   - Some leaders were also slow, because BoltDB wrote a 7.8 MB list of free pages for each append of at most 16 kB.
-  - The operators kept the slow servers from staying leader.
+  - The operators kept the slow nodes from staying leader.
 model:
   - >-
     Five nodes with Consul's default timers, of which one has a disk that takes 2 s for each write (two syncs of 1 s). Roblox

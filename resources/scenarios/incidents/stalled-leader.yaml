@@ -3,8 +3,8 @@ version: 1
 title: 'hashicorp/raft: a stalled leader keeps sending heartbeats'
 date: April 2022
 story: >-
-  The storage of one server of the RobustIRC network began to hang, without any read or write error. While that
-  server was the leader, the cluster applied nothing and started no election. CockroachDB, in contrast, ends a
+  The storage of one node of the RobustIRC network began to hang, without any read or write error. While that
+  node was the leader, the cluster applied nothing and started no election. CockroachDB, in contrast, ends a
   node whose disk has stalled for 20 s.
 mechanism: >-
   The leader's disk completes no write, so nothing commits. Heartbeats do not need the disk, so no follower

@@ -25,7 +25,7 @@ wordings:
 related: [two-leaders, lost-majority, flexible-quorums]
 model:
   - >-
-    In Figure 10, the cluster grows from three servers to five, and both leaders have the same term. Here it shrinks
+    In Figure 10, the cluster grows from three nodes to five, and both leaders have the same term. Here it shrinks
     from five to three, and their terms differ.
   - Timers are off, so a step starts each election.
 label: Without joint consensus

@@ -1,6 +1,6 @@
 format: quorum-lab/incident
 version: 1
-title: Why can competing proposers keep Paxos from ever deciding?
+title: Why can competing proposers keep Paxos from ever choosing a value?
 topic: paxos
 order: 75
 answer: >-

@@ -76,7 +76,7 @@ notes:
 
 fix:
   label: With the disk check
-  text: n2 refuses to start, so n3 cannot win. The cluster is unavailable until n1 is back, but it loses nothing.
+  text: n2 refuses to start, so n3 cannot win. The outage lasts until n1 is back, but the cluster loses nothing.
   with: { bug: null, expect: [{ noFinding: true }, { that: n2 is down }, { that: n3 is candidate }] }
   notes:
     - after: { wait: n2 is connected or n2 is down }

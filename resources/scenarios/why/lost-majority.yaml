@@ -4,7 +4,7 @@ title: Can the surviving nodes continue without a majority?
 topic: raft
 order: 10
 answer: >-
-  No. A majority is counted over all members of the cluster, whether they are up or down, because a node cannot tell a
+  No. A majority is counted over all nodes of the cluster, whether they are up or down, because a node cannot tell a
   crashed node from one that is cut off and still working. Without a majority, the cluster commits nothing and elects no
   leader until enough nodes are back.
 conclusion: One of three is not a majority

@@ -1,6 +1,6 @@
 format: quorum-lab/incident
 version: 1
-title: Why does a new server catch up as a learner before it may vote?
+title: Why does a new node catch up as a learner before it may vote?
 topic: raft
 order: 85
 answer: >-

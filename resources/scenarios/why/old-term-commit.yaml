@@ -21,7 +21,7 @@ wordings:
   - Section 5.4.2, the commit restriction
 related: [no-op, uncommitted-entry, same-ballot]
 model:
-  - Figure 8 has five servers and more crashes. This run has three nodes, and loses AppendEntries messages instead.
+  - Figure 8 has five nodes and more crashes. This run has three nodes, and loses AppendEntries messages instead.
   - Timers are off, and new leaders do not append a no-op.
 label: Without the current-term rule
 

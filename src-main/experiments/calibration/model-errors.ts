@@ -17,7 +17,7 @@ const comparisonSchema = z.object({
    * leader's disk caused an election.
    */
   quantity: z.enum(['election', 'failover', 'write', 'stall']),
-  /** The layout or the length of the stall, such as "3 members, 40 ms apart". */
+  /** The layout or the length of the stall, such as "3 nodes, 40 ms apart". */
   setting: z.string(),
   /** The size of the cluster, its longest round trip, and the delay that was added to every sync. */
   conditions: z.object({ members: z.int(), roundTripMs: z.number(), fsyncMs: z.number() }),

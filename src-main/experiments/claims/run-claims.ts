@@ -18,6 +18,7 @@ import { runExperiment, type ExperimentProgress } from '../trials/run-experiment
 import type { ClaimFile, NamedClaimExperiment, RealSystemPlan } from './claim-file.ts';
 import { computeRealSystemMetrics } from './real-system.ts';
 import { findClaimChanges } from './claim-changes.ts';
+import { withEarlierWording } from './earlier-wording.ts';
 import { evaluateClaim } from './evaluate-claim.ts';
 import { formatRerunCommand, readClaimReport, writeClaimReport } from './reports.ts';
 import type { ExperimentTrialResults } from './claim-metrics.ts';
@@ -167,6 +168,28 @@ const ASKED = 'asked.sha256';
  * with a timestamp.
  */
 export function findOrCreateOutputFolder(root: string, claims: readonly ClaimFile[]): string {
+  const mark = hashClaims(claims);
+  const marks = [mark, hashClaims(claims.map(withEarlierWording))];
+  const known = existsSync(root) ? readdirSync(root).sort().reverse() : [];
+  const left = known
+    .map((name) => path.join(root, name))
+    .find((folder) => {
+      const file = path.join(folder, ASKED);
+      const isSame = existsSync(file) && marks.includes(readFileSync(file, 'utf8'));
+      return (
+        isSame &&
+        claims.some(({ claim }) => readClaimReport(folder, claim.id) === undefined) &&
+        claims.every(({ claim }) => findClaimChanges(folder, claim.id).corrections === undefined)
+      );
+    });
+  if (left !== undefined) return left;
+  const folder = path.join(root, createTimestampedFolderName(known));
+  mkdirSync(folder, { recursive: true });
+  writeFileSync(path.join(folder, ASKED), mark);
+  return folder;
+}
+
+function hashClaims(claims: readonly ClaimFile[]): string {
   const asked = createHash('sha256');
   for (const { parts, real, claim, figures } of claims)
     asked.update(
@@ -179,22 +202,5 @@ export function findOrCreateOutputFolder(root: string, claims: readonly ClaimFil
         ]),
       ]),
     );
-  const mark = asked.digest('hex');
-  const known = existsSync(root) ? readdirSync(root).sort().reverse() : [];
-  const left = known
-    .map((name) => path.join(root, name))
-    .find((folder) => {
-      const file = path.join(folder, ASKED);
-      const isSame = existsSync(file) && readFileSync(file, 'utf8') === mark;
-      return (
-        isSame &&
-        claims.some(({ claim }) => readClaimReport(folder, claim.id) === undefined) &&
-        claims.every(({ claim }) => findClaimChanges(folder, claim.id).corrections === undefined)
-      );
-    });
-  if (left !== undefined) return left;
-  const folder = path.join(root, createTimestampedFolderName(known));
-  mkdirSync(folder, { recursive: true });
-  writeFileSync(path.join(folder, ASKED), mark);
-  return folder;
+  return asked.digest('hex');
 }
