@@ -82,14 +82,9 @@ inAnyWindow('the window at 1366×768', (open) => {
     await page.locator(`button[data-node="n${second.number}"]`).click();
     await page.getByTestId('action-menu').waitFor();
     await expectControls(page, 36);
-    const ofCluster = await readPalette('cluster.kill');
-    expect(ofCluster.slice(0, 5)).toEqual([
-      'cluster.write',
-      'fault.divide',
-      'cluster.heal',
-      'held.freeze',
-      'cluster.kill',
-    ]);
+    await expect
+      .poll(async () => (await readPalette('cluster.kill')).slice(0, 5), WAIT)
+      .toEqual(['cluster.write', 'fault.divide', 'cluster.heal', 'held.freeze', 'cluster.kill']);
 
     await goTo(page, 'Timeline');
     await readPalette('timeline.logs');
@@ -104,11 +99,11 @@ inAnyWindow('the window at 1366×768', (open) => {
     await page.keyboard.press('Shift+A');
     await readPalette('checks.again');
     await goTo(page, 'SQL');
-    expect((await readPalette('query.run'))[0]).toMatch(/^query\./);
+    await expect.poll(async () => (await readPalette('query.run'))[0], WAIT).toMatch(/^query\./);
     await page.getByRole('button', { name: 'Stop run' }).click();
     await page.getByText('Saved', { exact: true }).waitFor(WAIT);
     await goTo(page, 'Experiments');
-    expect((await readPalette('experiments.file'))[0]).toBe('experiments.file');
+    await expect.poll(async () => (await readPalette('experiments.file'))[0], WAIT).toBe('experiments.file');
 
     // Dropped logs lead to their cause without a click.
     const [{ logs }] = readRuns(path.join(KEPT_RUNS, 'etcd-3.4-json-slow-disk-leader'));

@@ -11,6 +11,8 @@ const WAIT = { timeout: 60_000 };
 
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true });
 
+const readBottom = (part: Locator) => part.evaluate((it) => it.getBoundingClientRect().bottom);
+
 function expectFocus(page: Page, name: RegExp): Promise<void> {
   const readName = () =>
     page.evaluate(() => {
@@ -77,9 +79,8 @@ inWindow('browser', 'the focus', (open) => {
     await lesson.getByRole('listitem').first().getByText('You predicted').waitFor();
     await actOnNode(page, leader, 'Restart');
     await page.getByTestId('exercise-solved').waitFor(WAIT);
-    const replay = await lesson.getByRole('button', { name: /^Replay/ }).boundingBox();
-    const frame = await lesson.boundingBox();
-    expect(replay.y + replay.height).toBeLessThan(frame.y + frame.height);
+    const replay = lesson.getByRole('button', { name: /^Replay/ });
+    await expect.poll(async () => (await readBottom(lesson)) - (await readBottom(replay))).toBeGreaterThan(0);
 
     await button(page, 'Final question').press('Enter');
     await expectFocus(page, /^Lesson$/);

@@ -79,14 +79,17 @@ inOneWindow('browser', 'a small window', (look) => {
     const follower = `n${(number % 5) + 1}`;
     await actOnNode(page, follower, 'Pause');
     await message.filter({ hasText: follower }).waitFor({ state: 'attached' });
-    expect((await message.boundingBox()).width).toBeLessThan(2);
+    await expect.poll(() => message.getAttribute('class')).toBe('sr-only');
 
     await chooseInRunMenu(page, 'Log grid');
     await page.keyboard.press('Control+S');
     await message.filter({ hasText: 'saved automatically' }).waitFor();
-    const { y, height } = await message.boundingBox();
-    const grid = await page.getByRole('region', { name: /of all nodes at the cursor/ }).boundingBox();
-    expect(y + height).toBeLessThanOrEqual(grid.y);
+    const grid = page.getByRole('region', { name: /of all nodes at the cursor/ });
+    const measureGap = async () => {
+      const { y, height } = await message.boundingBox();
+      return (await grid.boundingBox()).y - y - height;
+    };
+    await expect.poll(measureGap).toBeGreaterThanOrEqual(0);
     await chooseInRunMenu(page, 'Log grid');
     await page.getByRole('button', { name: 'Stop run' }).click();
     await page.getByText('Saved', { exact: true }).waitFor({ timeout: WAIT_MS });

@@ -72,9 +72,11 @@ const shownGroup = computed({
   set: (name) => (chosenGroup.value = name),
 });
 const groups = computed(() => found.value.filter(({ name }) => name === (shownGroup.value ?? name)));
-/** The large groups, which are listed only on request, each with the noun for one of its scenarios. */
+/** The large and the specialised groups, which are listed only on request, each with the noun for one of its scenarios. */
 const FOLDED: ReadonlyMap<string, string> = new Map([
   [QUESTIONS, 'question'],
+  ['Incidents', 'scenario'],
+  ['Real systems', 'scenario'],
   [PLANTED_BUGS, 'planted bug'],
 ]);
 const isFolded = (group: string): boolean =>

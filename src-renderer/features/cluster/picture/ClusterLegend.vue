@@ -14,7 +14,7 @@ const groups = computed(() => getClusterMarks(run.words, run.coverage));
 
 <template>
   <section
-    class="w-80 max-w-[40%] shrink-0 overflow-y-auto border-l border-line bg-s1 px-3 py-1.5 text-small leading-4"
+    class="w-90 max-w-[40%] shrink-0 overflow-y-auto border-l border-line bg-s1 px-3 py-1 text-small leading-4"
     tabindex="0"
     aria-label="Legend"
     data-tour="legend"
@@ -33,8 +33,8 @@ const groups = computed(() => getClusterMarks(run.words, run.coverage));
     </div>
     <RoleLegend class="flex-wrap !gap-y-0.5" is-complete />
     <template v-for="[heading, marks] in groups" :key="heading">
-      <h2 class="mt-2.5 mb-1 font-semibold">{{ heading }}</h2>
-      <ul class="flex flex-wrap gap-x-3 gap-y-0.5 text-t2">
+      <h2 class="mt-2 mb-0.5 font-semibold">{{ heading }}</h2>
+      <ul class="flex flex-wrap gap-x-3 gap-y-px text-t2">
         <li v-for="mark in marks" :key="mark.word" class="flex gap-1.5" :class="mark.means && 'w-full'">
           <svg viewBox="0 0 16 16" class="size-4 shrink-0" aria-hidden="true">
             <path :class="mark.look" :d="mark.path" />
