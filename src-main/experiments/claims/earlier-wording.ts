@@ -8,7 +8,7 @@ import type { ClaimFile, MetricDefinition } from './claim-file.ts';
 interface ClaimWording {
   readonly claim?: Partial<Pick<Claim, 'says' | 'how'>>;
   /** By position in the claim's `figures`. */
-  readonly figures?: Readonly<Record<number, Pick<MetricDefinition, 'text' | 'elseOnlyWhen'>>>;
+  readonly figures?: Readonly<Record<number, Partial<Pick<MetricDefinition, 'text' | 'elseOnlyWhen'>>>>;
 }
 
 const EARLIER_WORDING: Readonly<Record<string, ClaimWording>> = {
