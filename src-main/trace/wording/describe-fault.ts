@@ -1,4 +1,5 @@
 /** Describes faults for users. */
+import { pluralizePlain } from '../../text/words.ts';
 import type { DelayDistribution, Fault } from '../model/faults/fault.ts';
 import { isLinkFault } from '../model/faults/fault.ts';
 
@@ -6,12 +7,21 @@ import { isLinkFault } from '../model/faults/fault.ts';
 export function describeFault(fault: Fault): string {
   if (!isLinkFault(fault)) return phrase`${describeNodeFault(fault)} on ${fault.node}`;
   const { links } = fault;
-  const shown = links.length > 4 ? `${links.length} links` : links.map(field).join(', ');
+  const shown = links.length > 4 ? describeLinkCount(links) : links.map(field).join(', ');
   const only =
     'messages' in fault && fault.messages !== undefined
       ? ` (${fault.messages.map(field).join(' and ')} only)`
       : '';
   return phrase`${describeLinkFault(fault)}${only} on ${shown}`;
+}
+
+/** Counts links as the picture draws them: one for each pair of nodes. */
+export function describeLinkCount(directions: readonly string[]): string {
+  const pairs = new Set(directions.map((link) => link.split('>').sort().join())).size;
+  const oneWay = 2 * pairs - new Set(directions).size;
+  const links = pluralizePlain(pairs, 'link');
+  if (oneWay === 0) return links;
+  return oneWay === pairs ? `${links} in one direction` : `${links}, ${oneWay} of them in one direction`;
 }
 
 /**

@@ -5,9 +5,9 @@ import {
   listLinksBetweenGroups,
   listLinksCutByMajorityRing,
   listLinksBetween,
-  pluralizePlain,
   resolveQuorumSize,
 } from '../../../src-main/api/index.ts';
+import { describeLinkCount } from '../../../src-main/trace/wording/describe-fault.ts';
 import type { ActiveFault, LinkName, NodeId } from '../../../src-main/api/index.ts';
 
 export type NodeGroups = readonly (readonly NodeId[])[];
@@ -197,15 +197,6 @@ export function describePartition(cut: PartitionPlan, cluster: PartitionedCluste
   const outcome =
     sides.length === 1 ? 'all nodes are still connected indirectly' : describeSides(sides, cluster);
   return `Blocks ${describeLinkCount(cut.links)}; ${outcome}.`;
-}
-
-/** Counts links as the picture draws them: one for each pair of nodes. */
-function describeLinkCount(directions: readonly string[]): string {
-  const pairs = new Set(directions.map((link) => link.split('>').sort().join())).size;
-  const oneWay = 2 * pairs - new Set(directions).size;
-  const links = pluralizePlain(pairs, 'link');
-  if (oneWay === 0) return links;
-  return oneWay === pairs ? `${links} in one direction` : `${links}, ${oneWay} of them in one direction`;
 }
 
 function describeSides(sides: NodeGroups, { voters, down, leader, quorums }: PartitionedCluster): string {

@@ -44,7 +44,7 @@ it('names the delay in the heading of the failover, and in the events of the fau
       'With a delay of 600 ms on all links, the votes and the first commit took 2.40 s',
     );
     const { events } = await ask('events', { fromNs: 18.7e9, toNs: 18.8e9, limit: 500 });
-    expect(events.map(({ text }) => text)).toContain('Fault f2 ends: delay of 600 ms on 20 links');
+    expect(events.map(({ text }) => text)).toContain('Fault f2 ends: delay of 600 ms on 10 links');
   });
 });
 
