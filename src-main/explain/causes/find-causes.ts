@@ -3,6 +3,7 @@ import { getWarningInterval, hasServerClocks, isLeaderlessProtocol, selectClaims
 import type { Cause, ClaimedIncident, Incident, TraceQueryFunction } from '../../api/index.ts';
 import { hasBallots } from '../../trace/model/protocols/protocols.ts';
 import { isNode } from '../../trace/model/events.ts';
+import { describeWarnings } from './describe-warnings.ts';
 import { doubtIsolation } from './doubt-isolation.ts';
 import { findLateDisruption } from './disruption-causes.ts';
 import { explainRecordedOutage } from './recorded/fault-causes.ts';
@@ -101,7 +102,8 @@ async function explain(
     const logs = await loadLogEvidence(ask, run, claim?.atNs ?? incident.atNs);
     const stop = explainClusterStop(logs, incident);
     if (stop) return addMemberFailures(logs, incident, stop);
-    const began = doubtIsolation(logs, incident, explainByLogs(logs, incident));
+    const suspects = explainByLogs(logs, incident).map((one) => addLaterSyncs(logs, incident, one));
+    const began = doubtIsolation(logs, incident, suspects);
     // What the servers logged outranks a fault whose effect is only estimated.
     if (start && began[0]?.kind === 'unknown') return recorded;
     const found = await addMissingQuorum(ask, logs, incident, began);
@@ -140,6 +142,27 @@ async function loadClaimedEvents(
     });
   }
   return observations;
+}
+
+/** Adds the slow syncs of an incident that followed those that caused it. The picture shows them too. */
+function addLaterSyncs(logs: LogEvidence, { claims }: ClaimedIncident, suspect: Suspect): Suspect {
+  const { kind, node, observations } = suspect;
+  const cited = observations
+    .flatMap(({ events }) => events)
+    .filter((one) => one.kind === 'complaint' && one.about === 'slow-disk');
+  if (kind !== 'slow-disk' || cited.length === 0) return suspect;
+  const lastNs = cited.reduce((last, { atNs }) => Math.max(last, atNs), 0);
+  const later = selectClaims(claims, 'slow-syncs')
+    .filter((claim) => claim.node === node)
+    .flatMap((claim) => logs.warnings(['slow-disk'], claim.fromNs, claim.toNs ?? Infinity, claim.node))
+    .filter(({ atNs }) => atNs > lastNs);
+  return {
+    ...suspect,
+    observations: [
+      ...observations,
+      ...describeWarnings(later).map((one) => ({ ...one, text: `Its disk stayed slow. ${one.text}` })),
+    ],
+  };
 }
 
 function explainByLogs(logs: LogEvidence, incident: ClaimedIncident): Suspect[] {

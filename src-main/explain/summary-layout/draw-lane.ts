@@ -48,7 +48,7 @@ export function drawLane(
     );
   const leaders = ofStyle('leader');
   const faults: FaultBox[] = [
-    ...marks.map((mark) => ({ ...place(mark), text: mark.text })),
+    ...joinTouching(marks.map((mark) => ({ ...place(mark), text: mark.text }))),
     ...ofStyle('dead', 'paused').map(({ x, width, segment: { status, text } }) => ({
       x,
       width,
@@ -75,6 +75,19 @@ export function drawLane(
     ...dropHidden(faults).flatMap((fault) => drawFault(fault, leaders, y)),
     ...labelFaults(faults, leaders, lane),
   ];
+}
+
+/** Joins wide boxes that follow each other and have the same text, because only the first would get a label. */
+function joinTouching(boxes: readonly FaultBox[]): FaultBox[] {
+  const joined: FaultBox[] = [];
+  for (const box of boxes) {
+    const last = joined.at(-1);
+    const isNext = last?.text === box.text && Math.abs(box.x - last.x - last.width) <= 1;
+    if (isNext && Math.min(last.width, box.width) > WIDTH_PX_MIN)
+      joined[joined.length - 1] = { ...last, width: box.x + box.width - last.x };
+    else joined.push(box);
+  }
+  return joined;
 }
 
 function toBox({ x, width }: Extent, y: number, height: number): Record<string, number> {
