@@ -5,6 +5,7 @@ import type { WhatIfChange, WhatIfResult, WhatIfVerdict } from '../../../src-mai
 import { isDiscouraged } from '../../../src-main/explain/summary-layout/what-if-table.ts';
 import { useWhatIfPlaceStore } from '../../stores/place/what-if-place.ts';
 import ChangeDetails from './ChangeDetails.vue';
+import DotsAxis from './DotsAxis.vue';
 import RunDots from './RunDots.vue';
 import { useWhatIfStore } from './what-if-store.ts';
 
@@ -83,5 +84,11 @@ const getColour = (change: WhatIfChange): string =>
       </tr>
       <ChangeDetails v-if="change === store.selected" :change="change" :columns="hasPrices ? 5 : 4" />
     </tbody>
+    <tfoot v-if="scale.unit !== 'runs'" aria-hidden="true">
+      <tr>
+        <td></td>
+        <td class="!pt-0"><DotsAxis :max="scale.max" /></td>
+      </tr>
+    </tfoot>
   </table>
 </template>
