@@ -4,6 +4,7 @@ import { computed, nextTick, onUnmounted, useTemplateRef, watch } from 'vue';
 import { HAS_LAB } from './bridge/replay.ts';
 import { keepFocus } from './commands/keep-focus.ts';
 import { defineCommands, listenForShortcuts } from './commands/registry.ts';
+import CommandButton from './components/CommandButton.vue';
 import { createNoteCommands } from './features/notes/note-commands.ts';
 import NoteDialog from './features/notes/NoteDialog.vue';
 import { createClusterCommands } from './features/cluster/cluster-commands.ts';
@@ -57,6 +58,7 @@ import DropArea from './shell/DropArea.vue';
 import NavigationRail from './shell/NavigationRail.vue';
 import NoticeBars from './shell/NoticeBars.vue';
 import OpeningNote from './shell/OpeningNote.vue';
+import ReplayPageButtons from './shell/ReplayPageButtons.vue';
 import RunHeader from './shell/RunHeader.vue';
 import StatusMessage from './shell/StatusMessage.vue';
 import ViolationBar from './shell/ViolationBar.vue';
@@ -137,10 +139,17 @@ onUnmounted(() => {
 <template>
   <ConfigProvider :nonce="nonce">
     <div class="flex h-full">
-      <NavigationRail />
+      <NavigationRail v-if="HAS_LAB" />
       <div class="flex min-w-0 flex-1 flex-col">
         <TeacherSign v-if="HAS_LAB" />
         <RunHeader v-if="showsRun" />
+        <header
+          v-else-if="!HAS_LAB"
+          class="flex h-11 shrink-0 items-center gap-2 border-b border-line bg-s1 px-2"
+        >
+          <CommandButton command="go.run" hide-key class="button-bare mr-auto">Back to the run</CommandButton>
+          <ReplayPageButtons />
+        </header>
         <NoticeBars />
         <ImportBars />
         <RaftGroups v-if="HAS_LAB && view.name === 'summary'" />

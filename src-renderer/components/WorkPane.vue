@@ -10,7 +10,7 @@ import SplitHandle from './SplitHandle.vue';
 /**
  * The layout shared by the views of a run: a toolbar, the main content, and an inspector panel that is
  * 320–480 px wide. All views share the saved inspector width. During a tour, the tour's panel takes the
- * place of the inspector.
+ * place of the inspector. On a phone, the inspector is below the content.
  */
 const props = defineProps<{
   inspectorLabel: string;
@@ -51,8 +51,8 @@ onUnmounted(
 </script>
 
 <template>
-  <div class="flex h-full min-h-0 min-w-0">
-    <div class="flex min-w-0 flex-1 flex-col">
+  <div class="flex h-full min-h-0 min-w-0 max-sm:flex-col">
+    <div class="flex min-h-0 min-w-0 flex-1 flex-col">
       <div
         v-if="$slots.toolbar"
         class="flex min-h-12 shrink-0 flex-wrap items-center gap-x-3 gap-y-1 px-4 py-2"
@@ -63,6 +63,7 @@ onUnmounted(
     </div>
     <template v-if="isOpen">
       <SplitHandle
+        class="max-sm:hidden"
         name="inspector"
         label="Inspector width"
         side="right"
@@ -70,7 +71,10 @@ onUnmounted(
         :max-rem="MAX_REM"
         :initial-rem="INITIAL_REM"
       />
-      <div class="flex min-w-0 shrink-0 flex-col bg-s1" :style="{ width }">
+      <div
+        class="flex min-w-0 shrink-0 flex-col border-line bg-s1 max-sm:h-2/5 max-sm:!w-full max-sm:border-t"
+        :style="{ width }"
+      >
         <div class="flex h-8 shrink-0 items-end justify-between gap-2 pr-1.5 pl-3.5 text-t3">
           <span class="truncate pb-1 text-small" aria-hidden="true">{{ inspectorLabel }}</span>
           <button

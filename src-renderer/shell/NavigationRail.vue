@@ -71,6 +71,6 @@ const BUTTON =
         title="The cluster is running"
       ></span>
     </button>
-    <SettingsPopover :button-class="BUTTON" />
+    <SettingsPopover :button-class="BUTTON" side="right" />
   </nav>
 </template>

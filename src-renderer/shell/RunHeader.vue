@@ -7,6 +7,7 @@ import CommandButton from '../components/CommandButton.vue';
 import { useClusterControlStore } from '../stores/control.ts';
 import { useRunStore } from '../stores/run.ts';
 import { useViewStore } from '../stores/view.ts';
+import ReplayPageButtons from './ReplayPageButtons.vue';
 import RunBadge from './RunBadge.vue';
 import RunMoreMenu from './RunMoreMenu.vue';
 import RunTabs from './RunTabs.vue';
@@ -66,6 +67,7 @@ const isLesson = computed(() => view.isGuided || view.lessonTabs !== null);
             Share
           </CommandButton>
         </template>
+        <ReplayPageButtons v-if="!HAS_LAB" />
         <RunMoreMenu />
       </div>
     </div>

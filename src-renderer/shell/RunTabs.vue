@@ -45,12 +45,12 @@ const tabs = computed(() => {
 </script>
 
 <template>
-  <nav aria-label="Views of the run" class="ml-2 flex h-11 shrink-0">
+  <nav aria-label="Views of the run" class="ml-2 flex h-11 shrink-0 max-sm:overflow-x-auto">
     <button
       v-for="{ name, hint } in tabs"
       :key="name"
       type="button"
-      class="cursor-pointer border-y-2 border-transparent px-3 font-medium text-t2 hover:text-t1 focus-visible:-outline-offset-4 aria-[current]:border-b-accent aria-[current]:text-t1"
+      class="cursor-pointer border-y-2 border-transparent px-3 font-medium whitespace-nowrap max-sm:px-2 text-t2 hover:text-t1 focus-visible:-outline-offset-4 aria-[current]:border-b-accent aria-[current]:text-t1"
       :aria-current="view.name === name ? 'page' : undefined"
       :title="hint"
       @click="runCommand(`go.${name}`)"

@@ -8,7 +8,7 @@ import StorageSettings from '../features/storage/StorageSettings.vue';
 import { TRACE_SIZE_LIMIT_CHOICES_GB, useSettingsStore } from '../stores/settings.ts';
 import { useViewStore } from '../stores/view.ts';
 
-defineProps<{ buttonClass: string }>();
+defineProps<{ buttonClass: string; side: 'right' | 'bottom' }>();
 const settings = useSettingsStore();
 const view = useViewStore();
 </script>
@@ -20,7 +20,7 @@ const view = useViewStore();
       <span>Settings</span>
     </PopoverTrigger>
     <PopoverPortal>
-      <PopoverContent class="menu w-72 !p-3" side="right" align="end" :side-offset="8" aria-label="Settings">
+      <PopoverContent class="menu w-72 !p-3" :side="side" align="end" :side-offset="8" aria-label="Settings">
         <div class="grid gap-3">
           <ChoiceRow
             v-model="settings.theme"

@@ -90,9 +90,9 @@ watch(
 </script>
 
 <template>
-  <div class="flex h-full min-h-0">
+  <div class="flex h-full min-h-0 max-[500px]:flex-col">
     <nav
-      class="flex w-64 shrink-0 flex-col pt-8 pl-5 max-[700px]:w-44 max-[700px]:pl-2"
+      class="flex w-64 shrink-0 flex-col pt-8 pl-5 max-[700px]:w-44 max-[700px]:pl-2 max-[500px]:h-40 max-[500px]:!w-full max-[500px]:border-b max-[500px]:border-line max-[500px]:pt-2 max-[500px]:pr-2"
       aria-label="Help pages"
     >
       <input

@@ -32,6 +32,7 @@ const headline = computed(() => {
 const asTable = usePanel('latency.tables');
 const showsDistribution = usePanel('latency.distribution');
 const file = computed(() => run.summary?.title ?? run.info?.title ?? 'run');
+const FAILOVER_DEFINITION = 'A failover lasts from the loss of a leader until a new leader can serve writes.';
 const OF = 'this run’s trace file (Share saves it as .qlab)';
 
 const dispose = defineCommands([
@@ -70,13 +71,16 @@ onUnmounted(dispose);
 <template>
   <WorkPane inspector-label="Inspector">
     <div class="h-full overflow-y-auto bg-page outline-none" data-page-scroll tabindex="-1">
-      <div class="@container mx-auto flex min-h-full max-w-282 flex-col px-6 pt-5 pb-1 *:shrink-0">
+      <div
+        class="@container mx-auto flex min-h-full max-w-282 flex-col px-6 pt-5 max-sm:px-4 pb-1 *:shrink-0"
+      >
         <ErrorMessage v-if="error" class="error-text mb-3" :text="`Could not read the run: ${error}`" />
         <p v-if="data === null" class="text-t2">Reading the run…</p>
         <template v-else>
           <div class="flex min-h-8 items-start justify-between gap-4">
             <h1
               v-if="headline"
+              :title="half === 'elections' ? FAILOVER_DEFINITION : undefined"
               class="text-large leading-8 font-bold tracking-tight text-balance @2xl:text-[1.625rem]"
             >
               {{ headline }}

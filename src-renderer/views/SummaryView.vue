@@ -5,8 +5,6 @@ import { formatDuration, replaceUnprintable, MISSING_EVENTS_NOTE } from '../../s
 import { formatViolationCount } from '../../src-main/explain/findings/describe-findings.ts';
 import { layoutWarningTable } from '../../src-main/explain/summary-layout/warning-table.ts';
 import { pluralize } from '../../src-main/explain/wording/format.ts';
-import { HAS_LAB } from '../bridge/replay.ts';
-import { runCommand } from '../commands/registry.ts';
 import CommandButton from '../components/CommandButton.vue';
 import ProgressBar from '../components/ProgressBar.vue';
 import { useChecksStore } from '../features/checks/checks-store.ts';
@@ -62,13 +60,13 @@ onUnmounted(() => {
     tabindex="0"
   >
     <div
-      class="mx-auto grid max-w-285 grid-cols-1 gap-3 px-7.5 py-5 wrap-anywhere break-keep select-text"
+      class="mx-auto grid max-w-285 grid-cols-1 gap-3 px-7.5 py-5 max-sm:px-4 wrap-anywhere break-keep select-text"
       data-testid="summary"
     >
       <ErrorMessage v-if="store.error" :text="store.error" />
       <template v-if="store.summary && store.info && store.picture">
         <header class="grid grid-cols-1 justify-items-start gap-1.5">
-          <h1 class="text-[1.625rem] leading-8 font-bold tracking-tight">
+          <h1 class="text-[1.625rem] leading-8 font-bold tracking-tight max-sm:text-large max-sm:leading-7">
             {{ replaceUnprintable(store.summary.headline) }}
           </h1>
           <div class="text-[0.9375rem] leading-5.5 text-t2">
@@ -76,19 +74,13 @@ onUnmounted(() => {
               <NamedText :text="[store.summary.outcome, ...store.summary.facts].join(' ')" />
             </p>
             <p v-if="store.isChecking" class="inline" data-testid="summary-checking">{{ STILL_CHECKING }}</p>
-            <span v-if="HAS_LAB && run.hasServerClocks" class="inline-flex gap-3">
-              <button type="button" class="link" @click="runCommand('run.add-logs')">Add logs…</button>
-              <button type="button" class="link" @click="runCommand('run.name-members')">
-                Name members…
-              </button>
-            </span>
           </div>
           <p v-if="store.summary.caveats.length > 0" class="text-t2" data-testid="summary-caveats">
             <NamedText :text="store.summary.caveats.join(' ')" />
           </p>
-          <p v-if="store.isPartial" class="text-t3" data-testid="summary-partial">
-            This summary covers the first {{ formatDuration(store.info.durationNs) }}.
-            {{ run.live ? 'It is updated while the run continues.' : 'Reading the rest of the run…' }}
+          <p v-if="store.isPartial && !run.live" class="text-t3" data-testid="summary-partial">
+            This summary covers the first {{ formatDuration(store.info.durationNs) }}. Reading the rest of the
+            run…
           </p>
           <VerdictNote v-if="verdict" :verdict="verdict" class="max-w-full" />
           <p v-if="!run.live && store.info.isMissingEvents" class="font-semibold text-fault">
@@ -111,7 +103,7 @@ onUnmounted(() => {
         <LanePicture :picture="store.picture" :info="store.info" />
         <EffectTable :summary="store.summary" :info="store.info" />
         <OtherWarnings v-if="warnings && !warnings.isProminent" :table="warnings" />
-        <SummaryAppendix :summary="store.summary" :info="store.info" />
+        <SummaryAppendix v-if="warnings" :warnings="warnings" :summary="store.summary" :info="store.info" />
       </template>
       <div v-else-if="isSlow && !store.error" class="grid gap-2 text-t2" data-testid="summary-progress">
         <p>Reading {{ incidents.progress ? pluralize(incidents.progress.count, 'incident') : 'the run' }}…</p>

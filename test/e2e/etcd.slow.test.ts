@@ -49,7 +49,7 @@ inAnyWindow('a real etcd', (open) => {
     await freezeAndKill(page, first.number);
     await stepUntilHeld(page, 'RequestVote');
     await page.locator('[data-held][data-type=RequestVote] button').first().click();
-    await page.locator('summary', { hasText: 'Fields' }).click();
+    await page.locator('summary', { hasText: 'Details' }).click();
     await page.getByText('seen on the wire').waitFor(WAIT);
     await expectAccessible(page);
     await stepUntilHeld(page, 'AppendEntries');

@@ -108,7 +108,8 @@ async function pasteAndAddLogs(window: LabWindow): Promise<void> {
 
   await page.keyboard.press('ControlOrMeta+v');
   await page.getByRole('heading', { name: 'Pasted logs', exact: true }).waitFor({ timeout: WAIT_MS });
-  await page.getByRole('button', { name: 'Add logs…' }).click({ timeout: WAIT_MS });
+  await page.getByText('Details', { exact: true }).click({ timeout: WAIT_MS });
+  await page.getByRole('button', { name: 'Add logs…' }).click();
   await field.fill(logOf('bob'));
   await page.getByRole('button', { name: 'Add', exact: true }).click();
   await page
@@ -133,6 +134,7 @@ async function pasteAndAddLogs(window: LabWindow): Promise<void> {
   await page.waitForURL(/select=node%3Az-rich/);
 
   await goTo(page, 'Summary');
+  await page.getByText('Details', { exact: true }).click();
   await page.getByRole('button', { name: 'Name members…' }).click();
   await page.getByRole('textbox', { name: 'bob' }).fill('<i &amp;');
   await expectAccessible(page);
@@ -236,7 +238,7 @@ inOneWindow('desktop', 'exporting and importing a trace', (look) => {
       .toMatch(/^The main cause was probably the loss of ada\..* logs of ada and bob/);
     const file = page.getByText(/^ada\.log: etcd 3\.5\.9/);
     await expect.poll(() => file.isVisible()).toBe(false);
-    await page.getByText('How these logs were read').click();
+    await page.getByText('Details', { exact: true }).click();
     await file.waitFor({ timeout: WAIT_MS });
     await expect
       .poll(() => page.getByRole('main').textContent())

@@ -14,10 +14,13 @@ import { skipIfMissing } from '../runner/missing.ts';
 import { sized } from '../support/full-size.ts';
 import { createFaultAction, MS, plainSchedule, writer } from '../unit/simulation/plain-schedule.ts';
 import { ExchangeFolder, withTrace } from '../unit/exchange/exchange-helpers.ts';
+import { report } from '../unit/report/report-helpers.ts';
 import { importLogs } from '../unit/server-logs/short-logs.ts';
 import { etcdLog } from '../unit/server-logs/written-logs.ts';
 import { sampleHeader } from '../unit/trace/sample-run.ts';
 import { brokenTrace } from './harness/broken-trace.ts';
+import { listCrampedWords } from './harness/cramped-words.ts';
+import { waitForIdle } from './harness/idle.ts';
 import { keepFailure } from './harness/keep-failure.ts';
 import { findMissingRequirement, launchChromium } from './harness/launch.ts';
 import { chooseInViewMenu, goTo } from './harness/navigation.ts';
@@ -173,6 +176,36 @@ describe('a replay page', () => {
       });
       await expect.poll(() => buttons.allTextContents(), { message: view }).toEqual([]);
     }
+  });
+
+  it.each([
+    ['the sample logs', async () => (await folder.imported(SAMPLE_LOGS)).out],
+    ['the sample run', () => sample],
+  ])('has no column that is narrower than its longest word on a phone, for %s', async (_, create) => {
+    const file = await create();
+    const page = await open(file);
+    const expectReadable = async (where: string) => {
+      await page
+        .locator('details')
+        .evaluateAll((folds) => folds.forEach((fold) => fold.setAttribute('open', '')));
+      await waitForIdle(page);
+      expect(await listCrampedWords(page), where).toEqual([]);
+    };
+    await page.setViewportSize({ width: 390, height: 844 });
+    await expectReadable('the first screen');
+    for (const view of VIEWS) {
+      await show(page, view);
+      await expectReadable(view);
+    }
+    expect(await page.getByRole('navigation', { name: 'Main' }).count()).toBe(0);
+    await page.getByRole('button', { name: 'Help', exact: true }).click();
+    await expectReadable('Help');
+    await page.getByRole('button', { name: 'Back to the run' }).click();
+    await page.getByTestId('summary').waitFor();
+
+    await page.goto('about:blank');
+    await page.setContent((await report(folder, file)).text);
+    await expectReadable('the report');
   });
 
   it('shows the stored check, and contains Help and the licences', async () => {

@@ -60,7 +60,7 @@ export function formatFailoverSubline(
   const starts = new Set(all.map(({ startedNs }) => startedNs));
   const others = leaderless.filter(({ fromNs, toNs }) => toNs !== fromNs && !starts.has(fromNs)).length;
   const transfers = sortSlowestFirst(failovers.filter(({ isTransfer }) => isTransfer));
-  const subline = [
+  return [
     failovers.length > ALL_BARS_MAX
       ? describeMedian(failovers)
       : describeRoundCounts(loaded.filter(isWonFailover)),
@@ -77,7 +77,6 @@ export function formatFailoverSubline(
   ]
     .filter(Boolean)
     .join(' ');
-  return subline || 'A failover lasts from the loss of a leader until a new leader can serve writes.';
 }
 
 const isWonFailover = ({ isFirst, isTransfer, election }: Failover): boolean =>

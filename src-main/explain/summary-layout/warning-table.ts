@@ -27,6 +27,8 @@ export interface WarningFold {
   readonly title: string;
   readonly rows: readonly WarningRow[];
   readonly lines: readonly SourceLine[];
+  /** Set for the fold with the rest of the unexplained messages. */
+  readonly continuesRows?: true;
 }
 
 export interface WarningTable {
@@ -73,7 +75,7 @@ export function layoutWarningTable(summary: IncidentSummary, info: TraceInfo, sh
       ...fold(
         `${pluralize(rest.length, 'more message is', 'more messages are')} unexplained (${pluralize(sumCounts(rest), 'line')})`,
         rest,
-      ),
+      ).map((one): WarningFold => ({ ...one, continuesRows: true })),
       ...fold(`${count(evidenceWarnings)} evidence of an incident`, evidenceWarnings),
       ...fold(`${count(harmlessWarnings)} known to be harmless`, harmlessWarnings),
       ...summary.unreadLines.map((lost) => ({

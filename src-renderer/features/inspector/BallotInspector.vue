@@ -92,7 +92,7 @@ const ending = computed(() => {
           Show {{ run.words.number(row.by) }}, which preempted it
         </button>
       </div>
-      <InspectorDetails :facts="facts" />
+      <InspectorDetails has-causes :facts="facts" />
     </template>
     <p v-else-if="!isLoading" class="text-t3">This ballot is not in the run.</p>
   </InspectorSection>

@@ -1,14 +1,11 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue';
 import type { EventDetail } from '../../../src-main/api/index.ts';
-import { formatShortcut } from '../../commands/keys.ts';
-import { getCommandShortcut, runCommand } from '../../commands/registry.ts';
 import InspectorSection from '../../components/InspectorSection.vue';
 import { useCursorStore } from '../../stores/cursor.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
 import { getMessageIdOfEvent } from '../../../src-main/explain/wording/events.ts';
 import { getDecimalsForRows } from '../../../src-main/explain/wording/time.ts';
-import { useFollowedItemStore } from '../following/following-store.ts';
 import EventRow from './EventRow.vue';
 
 /** Lists the causes and effects of an event in time order. Clicking a row moves the cursor to it. */
@@ -21,8 +18,6 @@ const props = defineProps<{
 const cursor = useCursorStore();
 const selection = useSelectionStore();
 
-const following = useFollowedItemStore();
-const pinKey = computed(() => formatShortcut(getCommandShortcut('follow.pin') ?? ''));
 const CAUSES_SHOWN = 3;
 const EFFECTS_SHOWN = 5;
 const all = ref(false);
@@ -60,17 +55,6 @@ function go(detail: EventDetail): void {
 
 <template>
   <InspectorSection title="Causes and effects">
-    <template #aside>
-      <button
-        type="button"
-        class="link"
-        :title="`Highlight them in the Timeline (${pinKey})`"
-        :aria-pressed="following.target !== null"
-        @click="runCommand('follow.pin')"
-      >
-        {{ following.target === null ? 'Pin' : 'Unpin' }}
-      </button>
-    </template>
     <ul class="-mx-3.5">
       <li v-for="row in rows" :key="row.id">
         <EventRow :detail="row" :decimals="decimals" :current="row.id === currentId" @go="go(row)" />

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue';
+import { usePanel } from '../../stores/panels.ts';
 import { useRunStore } from '../../stores/run.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
 import { useTimelineFilterStore } from '../../stores/timeline-filter.ts';
@@ -18,7 +19,7 @@ import NodesAtCursor from './NodesAtCursor.vue';
 import OperationInspector from './OperationInspector.vue';
 import StandardError from './StandardError.vue';
 
-/** Shows the inspector for the current selection, and below it the state of every node at the cursor. */
+/** Shows the inspector for the current selection, and below it a fold with the state of every node at the cursor. */
 const selection = useSelectionStore();
 const run = useRunStore();
 const timelineFilter = useTimelineFilterStore();
@@ -28,6 +29,7 @@ const node = computed(() => {
   return run.displayNames.get(source) ?? run.nodes.find((id) => id === source);
 });
 const following = useFollowedItemStore();
+const showsTable = usePanel('inspector-nodes');
 const notes = useNotesStore();
 /** Without a selection, the nodes are shown only if the panel would otherwise be empty. */
 const showsNodes = computed(() => selection.item !== null || (following.target === null && !notes.isListed));
@@ -49,7 +51,13 @@ const showsNodes = computed(() => selection.item !== null || (following.target =
   <OperationInspector v-else-if="selection.item?.kind === 'operation'" :id="selection.item.id" />
   <NodeAtCursor v-else-if="selection.item?.kind === 'node'" :id="selection.item.id" />
   <template v-if="showsNodes">
-    <NodesAtCursor />
+    <NodesAtCursor v-if="selection.item === null" />
+    <details v-else class="border-b border-line last:border-b-0" :open="showsTable">
+      <summary class="cursor-pointer px-3.5 py-2.5 text-t2" @click.prevent="showsTable = !showsTable">
+        State of all nodes
+      </summary>
+      <NodesAtCursor v-if="showsTable" class="!pt-0" />
+    </details>
     <StandardError v-if="run.isProgram" :node="node" :search="timelineFilter.filter.text" />
   </template>
 </template>

@@ -155,7 +155,7 @@ const sections = computed(() =>
           Show the full table
         </button>
       </section>
-      <InspectorDetails :facts="facts" />
+      <InspectorDetails has-causes :facts="facts" />
     </template>
     <p v-else-if="!isLoading" class="text-t3">This election is not in the run.</p>
   </InspectorSection>

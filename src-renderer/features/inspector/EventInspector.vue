@@ -107,7 +107,7 @@ function followEntry(): void {
         Show the message
       </button>
       <button v-if="entry" type="button" class="button mt-2" @click="followEntry">Follow the entry</button>
-      <InspectorDetails :facts="[...facts, ...technicalFacts]" />
+      <InspectorDetails has-causes :facts="[...facts, ...technicalFacts]" />
     </template>
     <p v-else-if="!isLoading" class="text-t3">This event is not in the run.</p>
   </InspectorSection>

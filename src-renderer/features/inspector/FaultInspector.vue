@@ -88,7 +88,7 @@ function show(): void {
         <button type="button" class="button" @click="show">Show on the Timeline</button>
         <AboutFault v-if="findFaultCatalogueEntry(fault.type)" :type="fault.type" class="px-1" />
       </div>
-      <InspectorDetails v-if="parameters.length > 0" :facts="parameters" />
+      <InspectorDetails has-causes :facts="parameters" />
     </template>
     <p v-else class="text-t3">This fault is not in this run.</p>
   </InspectorSection>

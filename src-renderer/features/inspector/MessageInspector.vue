@@ -113,7 +113,7 @@ function timeFacts({
       <section v-if="why" :aria-label="why.title">
         <p>{{ why.text }} <PaperSections :sections="why.sections" :dissertation="why.dissertation" /></p>
       </section>
-      <InspectorDetails :facts="facts" />
+      <InspectorDetails has-causes :facts="facts" />
     </template>
     <p v-else-if="!isLoading" class="text-t3">This message is not in the run.</p>
   </InspectorSection>

@@ -154,7 +154,7 @@ onUnmounted(
         @choose="show(loaded[$event])"
       />
     </ChartFrame>
-    <p v-else class="mt-1.5 text-t2">{{ subline }}</p>
+    <p v-else-if="subline" class="mt-1.5 text-t2">{{ subline }}</p>
     <section v-if="shown && table" class="mt-5 mb-1.5" aria-label="Selected election">
       <div class="mb-2 flex items-center justify-between gap-4">
         <h2 class="text-title font-semibold">{{ table.sentence }}</h2>

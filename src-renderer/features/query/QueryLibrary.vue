@@ -1,4 +1,5 @@
 <script setup lang="ts">
+import { computed, nextTick, ref, useTemplateRef } from 'vue';
 import InspectorSection from '../../components/InspectorSection.vue';
 import { useQueryStore } from './query-store.ts';
 
@@ -6,6 +7,18 @@ import { useQueryStore } from './query-store.ts';
 const query = useQueryStore();
 const ROW =
   'block w-full cursor-pointer rounded px-1.5 py-1 text-left hover:bg-s2 focus-visible:-outline-offset-2 aria-[current]:bg-s3';
+const PRESETS_SHOWN = 5;
+const showsAll = ref(false);
+const all = computed(() => query.description?.presets ?? []);
+const presets = computed(() => (showsAll.value ? all.value : all.value.slice(0, PRESETS_SHOWN)));
+const list = useTemplateRef('list');
+
+/** The button disappears, so the focus moves to the first preset that it reveals. */
+async function showAll(): Promise<void> {
+  showsAll.value = true;
+  await nextTick();
+  list.value?.querySelectorAll('button')[PRESETS_SHOWN]?.focus();
+}
 
 function choose(sql: string): void {
   query.sql = sql;
@@ -15,8 +28,8 @@ function choose(sql: string): void {
 
 <template>
   <InspectorSection title="Presets">
-    <ul class="-mx-1.5">
-      <li v-for="{ title, sql } in query.description?.presets" :key="title">
+    <ul ref="list" class="-mx-1.5">
+      <li v-for="{ title, sql } in presets" :key="title">
         <button
           type="button"
           :class="ROW"
@@ -27,6 +40,9 @@ function choose(sql: string): void {
         </button>
       </li>
     </ul>
+    <button v-if="presets.length < all.length" type="button" class="link mt-1" @click="showAll">
+      Show all {{ all.length }} presets
+    </button>
   </InspectorSection>
   <InspectorSection v-if="query.history.length > 0" title="History">
     <template #aside>
@@ -40,10 +56,13 @@ function choose(sql: string): void {
       </li>
     </ul>
   </InspectorSection>
-  <InspectorSection title="Tables">
-    <details v-for="(columns, table) in query.description?.tables" :key="table" class="mono">
-      <summary class="cursor-pointer py-1">{{ table }}</summary>
-      <p class="pb-1 pl-3.5 text-t2">{{ columns.join(', ') }}</p>
+  <InspectorSection>
+    <details>
+      <summary class="heading cursor-pointer">Tables</summary>
+      <details v-for="(columns, table) in query.description?.tables" :key="table" class="mono pl-3.5">
+        <summary class="cursor-pointer py-1">{{ table }}</summary>
+        <p class="pb-1 pl-3.5 text-t2">{{ columns.join(', ') }}</p>
+      </details>
     </details>
   </InspectorSection>
 </template>

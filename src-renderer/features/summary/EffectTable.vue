@@ -38,8 +38,11 @@ const indent = computed(() => {
   const column = table.value.columns.findIndex(({ name }) => name === 'what') + 2;
   return { gridColumn: `${hasServerClocks(props.info.coverage) ? 2 : column} / -1` };
 });
-const GRID = 'grid grid-cols-(--columns) items-baseline gap-x-4';
-const LOOKS = { when: 'mono', label: 'font-semibold', what: '', why: '' };
+/** In a narrow window, the time and the effect share the first line of a row, and each sentence has its own. */
+const GRID =
+  'grid grid-cols-(--columns) items-baseline gap-x-4 @max-2xl:flex @max-2xl:flex-wrap @max-2xl:gap-x-2.5';
+const STACKED = '@max-2xl:basis-full @max-2xl:pl-4';
+const LOOKS = { when: 'mono', label: 'font-semibold', what: STACKED, why: STACKED };
 
 function showNote(note: BookmarkRow): void {
   notes.goTo(note);
@@ -59,13 +62,14 @@ onMounted(() => {
     v-if="rows.length > 0"
     ref="section"
     aria-label="Incidents"
+    class="@container"
     :style="{ '--columns': table.template }"
   >
     <p v-if="table.caption">{{ table.caption }}</p>
     <div
       v-if="summary.effects.length > 0"
       :class="GRID"
-      class="border-b border-line py-1.5 text-t2"
+      class="border-b border-line py-1.5 text-t2 @max-2xl:!hidden"
       aria-hidden="true"
     >
       <span></span>
@@ -98,7 +102,7 @@ onMounted(() => {
         :class="[GRID, !effect && 'pt-2']"
         class="pb-2.5"
       >
-        <div class="grid grid-cols-1 gap-2" :style="indent">
+        <div class="grid grid-cols-1 gap-2" :class="STACKED" :style="indent">
           <NoteCard v-for="note in own" :key="note.id" :note="note" @show="showNote(note)" />
           <EffectDetails
             v-if="effect && store.isOpen(effect)"

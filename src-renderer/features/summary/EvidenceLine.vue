@@ -23,11 +23,13 @@ const isOpen = ref(false);
       {{ dropTimeZone(time) }}
     </button>
     <b v-if="who" class="font-semibold">{{ who }}</b>
-    <span :class="!who && 'col-span-2'"><NamedText :text="text" /></span>
+    <span class="@max-lg:col-span-full @max-lg:row-start-2 @max-lg:pb-1" :class="!who && 'col-span-2'"
+      ><NamedText :text="text"
+    /></span>
     <button
       v-if="lines.length > 0"
       type="button"
-      class="min-h-6 cursor-pointer text-accent hover:underline"
+      class="min-h-6 cursor-pointer text-accent hover:underline @max-lg:col-start-3"
       :aria-expanded="isOpen"
       @click="isOpen = !isOpen"
     >

@@ -22,7 +22,8 @@ const { answer: closeUp } = useLoader(
   { again: () => props.incident },
 );
 const causes = computed(() => listCauses(props.incident));
-const EVIDENCE = 'grid grid-cols-[max-content_fit-content(12rem)_minmax(0,1fr)_max-content] gap-x-4';
+const EVIDENCE =
+  'grid grid-cols-[max-content_fit-content(12rem)_minmax(0,1fr)_max-content] gap-x-4 @max-lg:grid-cols-[max-content_minmax(0,1fr)_max-content]';
 </script>
 
 <template>
@@ -47,11 +48,11 @@ const EVIDENCE = 'grid grid-cols-[max-content_fit-content(12rem)_minmax(0,1fr)_m
       </p>
     </template>
     <RemedySteps v-for="remedy in listRemedies([incident])" :key="remedy.id" :remedy="remedy" />
-    <LanePicture v-if="closeUp" :picture="closeUp" :info="info" />
     <details>
       <summary class="w-fit cursor-pointer py-0.75 text-t2">
         {{ incident.clients ? 'Effect on clients and sequence' : 'Sequence' }} of events
       </summary>
+      <LanePicture v-if="closeUp" :picture="closeUp" :info="info" class="mb-1.5" />
       <p v-if="incident.clients" class="mb-1">{{ incident.effect }}</p>
       <p class="mb-1"><NamedText :text="`${incident.cause} ${incident.recovery}`" /></p>
       <ul v-if="incident.evidence.length > 0" :class="EVIDENCE">

@@ -16,8 +16,8 @@ function toggle(index: number): void {
 </script>
 
 <template>
-  <table class="mb-2 w-full table-fixed border-b border-line text-left">
-    <thead class="text-t2">
+  <table class="mb-2 w-full table-fixed border-b border-line text-left max-sm:block">
+    <thead class="text-t2 max-sm:hidden">
       <tr class="*:py-1.5 *:pr-4 *:font-normal">
         <th class="w-19">Level</th>
         <th>Message</th>
@@ -27,17 +27,19 @@ function toggle(index: number): void {
         <th class="w-8"><span class="sr-only">Samples</span></th>
       </tr>
     </thead>
-    <tbody>
+    <tbody class="max-sm:block">
       <template v-for="(row, index) in rows" :key="index">
-        <tr class="border-t border-line *:py-1.5 *:not-last:pr-4">
+        <tr
+          class="border-t border-line *:py-1.5 *:not-last:pr-4 max-sm:flex max-sm:flex-wrap max-sm:items-baseline"
+        >
           <td :class="row.isError ? 'text-fault' : 'text-t2'">{{ row.level }}</td>
-          <td>
+          <td class="max-sm:order-last max-sm:basis-full max-sm:!pt-0">
             <p class="mono">{{ replaceUnprintable(row.message) }}</p>
             <p class="text-t2">{{ row.note }}</p>
           </td>
           <td class="font-semibold">{{ replaceUnprintable(row.who) }}</td>
           <td class="text-right tabular-nums">{{ formatCount(row.count) }}</td>
-          <td v-if="span">
+          <td v-if="span" class="max-sm:hidden">
             <svg
               v-if="row.sparkline"
               :viewBox="SPARKLINE_BOX"
@@ -59,7 +61,7 @@ function toggle(index: number): void {
             </button>
           </td>
         </tr>
-        <tr v-if="opened.has(index)">
+        <tr v-if="opened.has(index)" class="max-sm:grid max-sm:grid-cols-1">
           <td :colspan="span ? 6 : 5"><QuotedLines :lines="row.samples" /></td>
         </tr>
       </template>

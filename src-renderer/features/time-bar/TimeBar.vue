@@ -28,7 +28,7 @@ function goToIncident(direction: 'next' | 'previous'): void {
 
 <template>
   <section
-    class="flex h-16 shrink-0 items-stretch gap-3 border-t border-line bg-s1 pr-4 pl-2.5"
+    class="flex h-16 shrink-0 items-stretch gap-3 border-t border-line bg-s1 pr-4 pl-2.5 max-sm:h-auto max-sm:flex-wrap max-sm:justify-between max-sm:gap-y-0 max-sm:pb-1"
     aria-label="Time bar"
     @pointerdown.capture="activate"
     @click.capture="activate"

@@ -203,7 +203,7 @@ const LOOKS = {
       :aria-valuenow="Math.min(displayed.atNs, endNs) / 1e9"
       :aria-valuetext="valueText"
       aria-description="Page Up goes to the next incident, and Page Down to the previous one."
-      class="group/track relative min-w-0 flex-1 cursor-pointer touch-none outline-none select-none"
+      class="group/track relative min-w-0 flex-1 cursor-pointer touch-none outline-none select-none max-sm:order-first max-sm:ml-1.5 max-sm:h-16 max-sm:basis-full"
       @mousedown.prevent
       @pointerdown="onPointerDown"
       @pointermove="onPointerMove"

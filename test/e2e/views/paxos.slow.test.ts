@@ -97,7 +97,7 @@ inOneWindow('desktop', 'a Paxos run', (look) => {
       .getByRole('heading', { name: /^n[123] leads ballot \d+\.n[123]$/ })
       .waitFor({ timeout: WAIT_MS });
     const inspector = page.getByRole('complementary');
-    await inspector.getByText('Fields', { exact: true }).click();
+    await inspector.getByText('Details', { exact: true }).click();
     await expect.poll(() => inspector.innerText()).toContain('promises from');
     await expect.poll(() => inspector.innerText()).not.toMatch(/\bterm\b|\bvotes?\b/);
     const [promises, acceptances] = ['promises', 'acceptances'].map((name) =>
