@@ -248,6 +248,16 @@ describe('the causes of a lost leader in server logs', () => {
     });
   });
 
+  it('adds the slow syncs that followed the election to the evidence', async () => {
+    const story = [...REPLACED, sync(62, 'ada', '4s'), sync(67, 'ada', '3s')];
+    const [cause] = (await explainLoss(story))!.causes;
+    expect(cause?.evidence.map(({ text }) => text)).toEqual([
+      'One write to its disk took 4.00 s.',
+      'It timed out and started an election.',
+      'Its disk stayed slow. One write to its disk took 3.00 s.',
+    ]);
+  });
+
   it('finds a disruptive member in an excerpt that begins with its candidacy', async () => {
     const story = [
       ...stands(56, 'eve', 3),

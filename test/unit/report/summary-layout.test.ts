@@ -139,6 +139,18 @@ describe('the picture of a summary', () => {
     expect(draw(picture).texts.slice(0, 5)).toEqual(['ada', 'leader', 'down', 'bob', 'slow disk']);
   });
 
+  it('draws slow syncs that follow each other as one box', async () => {
+    const marks = [0, 1, 4].map((half) => ({
+      node: 'bob',
+      text: 'slow disk',
+      fromNs: (half * DAY) / 2,
+      toNs: ((half + 1) * DAY) / 2,
+    }));
+    const { shapes, texts } = draw({ ...(await loadLanePicture(trace(), info, [])), marks });
+    expect(shapes.filter(({ attributes }) => 'data-fault' in attributes)).toHaveLength(2);
+    expect(texts.filter((text) => text === 'slow disk')).toHaveLength(2);
+  });
+
   it('does not show a deposed leader as the leader of the term that deposed it', async () => {
     const segments = [
       segment('ada', 'leader', 0, DAY),

@@ -49,7 +49,7 @@ it('names the delay in the heading of the failover, and in the events of the fau
 });
 
 it('says that writes are slow only while they are', async () => {
-  const { slowdowns, run } = await queryScenario(SLOW_FAILOVER, 2, loadIncidents);
+  const { slowdowns, run } = await queryScenario(SLOW_FAILOVER, 2, (ask) => loadIncidents(ask));
   const describeAt = (atNs: number, recentNs?: number, measured = slowdowns): string | undefined => {
     const faults = run.faults.filter(({ fromNs, toNs }) => fromNs <= atNs && atNs < (toNs ?? Infinity));
     const slowdown = findSlowdownAt(measured, run.periods, { atNs, faults }, recentNs);
