@@ -57,6 +57,8 @@ export interface TracedThroughputMeasurement extends ThroughputMeasurement {
   events: number;
   /** The number of gaps in the trace. */
   gaps: number;
+  /** The raw result of the checks that ran during the measurement. Absent if they could not finish. */
+  verdict?: object;
 }
 
 export interface ThroughputResult {

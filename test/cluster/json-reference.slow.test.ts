@@ -54,7 +54,6 @@ it('no two commands or types share a heading', () => {
 
 it.each([
   ['run', `run leader-crash ${SIMULATED}`],
-  ['run', `run leader-crash ${SIMULATED} --protocol paxos`],
   ['run', `run incidents/add-before-remove ${SIMULATED}`],
   ['simulate', 'simulate --schedules 2'],
   ['fork', 'fork run.qlab --at 2s --for 1s'],
@@ -73,6 +72,10 @@ it.each([
   ['exercise run', `exercise run duel ${SIMULATED} --trace attempt.qlab`],
   ['exercise grade', 'exercise grade attempt.qlab'],
   ['runs', 'runs'],
+  ['plan', 'plan --zones a=1,b=1,c=1 --rtt 2ms --trials 5'],
+  ['bench throughput', 'bench throughput --clients 1 --seconds 1'],
+  ['starter', 'starter javascript'],
+  ['test --stages', 'test --stage echo --bin node raft.mjs'],
 ])('the section "%s" has every field of: %s', async (section, command) => {
   expect(listUndocumented(await readOutput(command), findShape(section))).toEqual([]);
 });

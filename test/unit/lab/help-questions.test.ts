@@ -78,6 +78,9 @@ const QUESTIONS = [
   ['change number of nodes', 'break-a-cluster'],
   ['find out why an election happened', 'troubleshooting#why-did-an-election-happen'],
   ['run from command line without gui', 'command-line'],
+  ['run in CI GitHub Actions', 'command-line#run-in-ci-with-github-actions'],
+  ['machine-readable output for a script', 'json-output'],
+  ['schema of the qlab file', 'trace-format'],
   ['open a saved trace', 'reading-the-views#open-a-trace'],
   ['why does my etcd leader keep changing', 'troubleshooting'],
 ];
