@@ -63,8 +63,10 @@ export async function loadEach<Item, Result>(
 ): Promise<Result[]> {
   const results: Result[] = [];
   for (let start = 0; start < items.length; start += TASKS_MAX) {
-    const part = items.slice(start, start + TASKS_MAX);
-    results.push(...(await Promise.all(part.map((item, at) => load(item, start + at)))));
+    const tasks = items.slice(start, start + TASKS_MAX).map((item, at) => load(item, start + at));
+    // After a failure, the caller closes the trace, so no task may still be running.
+    await Promise.allSettled(tasks);
+    results.push(...(await Promise.all(tasks)));
   }
   return results;
 }
