@@ -61,7 +61,8 @@ inAnyWindow('the window at 1366×768', (open) => {
     await expectControls(page, 16);
     await expectWords(page, 165);
     await openAllScenarios(page);
-    await expectControls(page, 105);
+    await expectControls(page, 75);
+    await expectWords(page, 800);
     await goTo(page, 'Learn');
     await page.getByRole('button', { name: 'Begin See an election' }).waitFor(WAIT);
     await expectControls(page, 25);
