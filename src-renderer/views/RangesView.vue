@@ -60,7 +60,7 @@ onUnmounted(() => {
     <ErrorMessage v-if="ranges.error" class="error-text m-6" :text="ranges.error" />
     <div
       v-else-if="shown"
-      class="mx-auto flex h-full min-h-140 max-w-360 flex-col px-6 pt-4"
+      class="mx-auto flex h-full min-h-140 max-w-360 flex-col px-6 pt-4 max-sm:px-4"
       data-testid="ranges"
     >
       <header class="select-text">
@@ -73,7 +73,7 @@ onUnmounted(() => {
         </p>
         <p v-if="ranges.obstacle" class="text-t2" data-testid="ranges-obstacle">{{ ranges.obstacle }}</p>
       </header>
-      <div class="mt-2 flex min-h-8 items-center gap-3">
+      <div class="mt-2 flex min-h-8 items-center gap-3 max-sm:flex-wrap">
         <template v-if="ranges.opening">
           <p>Simulating the run again to record range {{ ranges.opening.group }}…</p>
           <ProgressBar :label="`Opening range ${ranges.opening.group}`" :share="ranges.opening.share" />

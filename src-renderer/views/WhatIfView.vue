@@ -43,13 +43,15 @@ watch(
     aria-label="What if"
     tabindex="0"
   >
-    <div class="mx-auto grid max-w-285 grid-cols-1 gap-3.5 px-7.5 py-5 wrap-anywhere select-text">
+    <div class="mx-auto grid max-w-285 grid-cols-1 gap-3.5 px-7.5 py-5 max-sm:px-4 wrap-anywhere select-text">
       <IncidentSelect v-if="!run.live" />
       <header
         v-if="run.live || hasContent"
         class="grid grid-cols-1 justify-items-start gap-1.5 text-[0.875rem]/5 text-t2"
       >
-        <h1 class="text-[1.625rem] leading-8 font-bold tracking-tight text-balance text-t1">
+        <h1
+          class="text-[1.625rem] leading-8 font-bold tracking-tight text-balance text-t1 max-sm:text-large max-sm:leading-7"
+        >
           {{ result ? replaceUnprintable(result.headline) : 'What would have helped?' }}
         </h1>
         <template v-if="run.live">
@@ -86,7 +88,7 @@ watch(
         class="error-text"
         :text="`${store.rejectedTimers === null ? 'Your change has no result' : 'Your timers were not applied'}: ${replaceUnprintable(store.reason)}`"
       />
-      <div v-if="result" class="overflow-x-auto"><ChangeTable :result="result" class="min-w-130" /></div>
+      <div v-if="result" class="@container"><ChangeTable :result="result" /></div>
       <WhatIfActions v-if="hasContent" />
       <MethodDetails v-if="result" :result="result" />
     </div>

@@ -17,7 +17,7 @@ const runner = useGalleryRunnerStore();
 <template>
   <tr v-if="HAS_LAB || change.flags || change.notes.length > 0" class="border-t border-line">
     <td :colspan="columns">
-      <div class="flex items-baseline gap-6">
+      <div class="flex items-baseline gap-6 @max-2xl:flex-col @max-2xl:gap-1">
         <div class="grid min-w-0 flex-1 grid-cols-1 gap-1.5">
           <p v-if="change.notes.length > 0" class="text-t2">
             {{ replaceUnprintable(change.notes.join(' ')) }}
@@ -31,7 +31,7 @@ const runner = useGalleryRunnerStore();
         <button
           v-if="HAS_LAB"
           type="button"
-          class="min-h-6 min-w-48 shrink-0 text-right"
+          class="min-h-6 min-w-48 shrink-0 text-right @max-2xl:text-left"
           :class="typicalRuns.isBusy ? 'text-t2' : 'link'"
           :aria-disabled="typicalRuns.isBusy || undefined"
           @click="runCommand('what-if.watch')"

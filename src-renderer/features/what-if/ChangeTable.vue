@@ -18,6 +18,9 @@ const COLOURS: Readonly<Record<WhatIfVerdict, string>> = {
   hurts: 'text-fault',
   unsafe: 'text-violation',
 };
+/** In a narrow window, the name and the dots of a row each get the whole width, and its results follow. */
+const STACKED =
+  '@max-2xl:block @max-2xl:*:block @max-2xl:[&_tr]:flex @max-2xl:[&_tr]:flex-wrap @max-2xl:[&_tr]:py-1 @max-2xl:[&_tr>*]:!py-0.5 @max-2xl:[&_tr>:nth-child(-n+2)]:basis-full @max-2xl:[&_thead_th:not(:nth-child(2))]:sr-only';
 const store = useWhatIfStore();
 const place = useWhatIfPlaceStore();
 const scale = computed(() => {
@@ -33,6 +36,7 @@ const getColour = (change: WhatIfChange): string =>
 <template>
   <table
     class="w-full table-fixed text-left text-[0.875rem]/5 [&_:is(td,th)]:px-2.5 [&_:is(td,th)]:py-2 [&_th]:font-normal"
+    :class="STACKED"
     aria-label="Changes"
   >
     <thead class="border-b border-line align-bottom text-body text-t2">

@@ -3,6 +3,7 @@ import path from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import { ExchangeFolder } from '../../unit/exchange/exchange-helpers.ts';
 import { expectAccessible } from '../harness/accessible.ts';
+import { listCrampedWords } from '../harness/cramped-words.ts';
 import { inWindow } from '../harness/every-window.ts';
 import { runScenario } from '../harness/home.ts';
 import { goTo } from '../harness/navigation.ts';
@@ -47,6 +48,8 @@ inWindow('browser', 'the Ranges view', (open) => {
       .poll(() => table.getByRole('row').nth(1).innerText())
       .toMatch(/^Range 0\s.*n5 \(paused\)\s+unavailable.*2$/s);
     await expect.poll(() => table.getByRole('button').allInnerTexts()).toEqual(['Range 2']);
+    await replay.page.setViewportSize({ width: 390, height: 844 });
+    await expect.poll(() => listCrampedWords(replay.page)).toEqual([]);
     expect(await replay.problems.all()).toEqual([]);
   });
 });
