@@ -17,6 +17,7 @@ export type * from '../trace/model/protocols/ballots.ts';
 export type * from '../trace/model/queries/run-metrics.ts';
 export * from '../trace/model/queries/log-window.ts';
 export type * from '../trace/model/queries/queries.ts';
+export { batchQueries } from '../trace/model/queries/batch-queries.ts';
 export type { TraceQueryFunction } from '../trace/model/queries/query-function.ts';
 export type * from '../trace/model/queries/timeline-rows.ts';
 export type * from '../trace/model/queries/rows.ts';
@@ -250,3 +251,4 @@ export {
   parsePastedLogs,
   type PastedLogs,
 } from '../scenarios/given-logs/pasted/parse-pasted-logs.ts';
+export { describeLinkCount } from '../trace/wording/describe-fault.ts';

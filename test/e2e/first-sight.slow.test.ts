@@ -45,9 +45,9 @@ inAnyWindow('the views of a run at first sight', (open) => {
     await rounds.waitFor(WAIT);
     await expectControls(page, 28);
     await expectWords(page, 110);
-    expect(await page.getByRole('main').getByRole('heading', { level: 1 }).getAttribute('title')).toMatch(
-      /^A failover lasts/,
-    );
+    await expect
+      .poll(() => page.getByRole('main').getByRole('heading', { level: 1 }).getAttribute('title'))
+      .toMatch(/^A failover lasts/);
 
     await rounds.getByRole('button').first().click();
     await goTo(page, 'Timeline');

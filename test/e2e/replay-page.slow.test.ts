@@ -197,7 +197,7 @@ describe('a replay page', () => {
       await show(page, view);
       await expectReadable(view);
     }
-    expect(await page.getByRole('navigation', { name: 'Main' }).count()).toBe(0);
+    await expect.poll(() => page.getByRole('navigation', { name: 'Main' }).count()).toBe(0);
     await page.getByRole('button', { name: 'Help', exact: true }).click();
     await expectReadable('Help');
     await page.getByRole('button', { name: 'Back to the run' }).click();

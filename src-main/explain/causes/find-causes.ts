@@ -150,11 +150,11 @@ function addLaterSyncs(logs: LogEvidence, { claims }: ClaimedIncident, suspect: 
   const cited = observations
     .flatMap(({ events }) => events)
     .filter((one) => one.kind === 'complaint' && one.about === 'slow-disk');
-  if (kind !== 'slow-disk' || cited.length === 0) return suspect;
+  if (kind !== 'slow-disk' || node === null || cited.length === 0) return suspect;
   const lastNs = cited.reduce((last, { atNs }) => Math.max(last, atNs), 0);
   const later = selectClaims(claims, 'slow-syncs')
     .filter((claim) => claim.node === node)
-    .flatMap((claim) => logs.warnings(['slow-disk'], claim.fromNs, claim.toNs ?? Infinity, claim.node))
+    .flatMap((claim) => logs.warnings(['slow-disk'], claim.fromNs, claim.toNs ?? Infinity, node))
     .filter(({ atNs }) => atNs > lastNs);
   return {
     ...suspect,

@@ -1,5 +1,6 @@
 /** Partition presets, and helpers that compute the links a partition blocks and the groups that remain. */
 import {
+  describeLinkCount,
   formatIsolation,
   listLinksCutByBridgePartition,
   listLinksBetweenGroups,
@@ -7,7 +8,6 @@ import {
   listLinksBetween,
   resolveQuorumSize,
 } from '../../../src-main/api/index.ts';
-import { describeLinkCount } from '../../../src-main/trace/wording/describe-fault.ts';
 import type { ActiveFault, LinkName, NodeId } from '../../../src-main/api/index.ts';
 
 export type NodeGroups = readonly (readonly NodeId[])[];
