@@ -251,4 +251,3 @@ export {
   parsePastedLogs,
   type PastedLogs,
 } from '../scenarios/given-logs/pasted/parse-pasted-logs.ts';
-export { describeLinkCount } from '../trace/wording/describe-fault.ts';
