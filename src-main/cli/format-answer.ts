@@ -14,7 +14,7 @@ export interface Answer {
   readonly caveats: readonly string[];
   /** The blocks that `--details` adds, already laid out and escaped. Empty without that flag. */
   readonly details: readonly string[];
-  /** Files and commands to continue with. They are not wrapped, so that they can be copied. */
+  /** Files that were written, and settings to apply. They are not wrapped, so that they can be copied. */
   readonly next: readonly string[];
 }
 

@@ -63,9 +63,25 @@ export function printNotice(text: string): void {
   writeLine(process.stderr, text);
 }
 
-/** Prints a step or a hint, except with `--quiet`. */
+/** Prints a step, except with `--quiet`. */
 export function printProgress(text: string): void {
   if (verbosity !== 'quiet') writeLine(process.stderr, text);
+}
+
+/** A result, and the hints that say what else the user can do. */
+export interface Printout {
+  readonly text: string;
+  readonly hints: readonly string[];
+}
+
+export function printWithHints({ text, hints }: Printout, highlights?: Highlights): void {
+  print(text, highlights);
+  printHints(hints);
+}
+
+/** Prints hints to standard error after an empty line, except with `--quiet`. Each is one line, which can be copied. */
+export function printHints(hints: readonly string[]): void {
+  if (hints.length > 0) printProgress(['', ...hints.map(escapeToOneLine)].join('\n'));
 }
 
 /** Prints only with `--verbose`. */

@@ -17,11 +17,11 @@ import { ChildProcessReaper } from '../processes/reaper.ts';
 import { formatCliCommand } from '../runtime/command-text.ts';
 import { formatSize } from '../text/amounts.ts';
 import {
+  printHints,
   escapeToOneLine,
   parseIntegerFlag,
   print,
   printJson,
-  printProgress,
   printWarning,
   showStatus,
   UsageError,
@@ -87,7 +87,7 @@ async function printRuns(root: DataRoot, runs: readonly RunRow[], json = false):
   );
   print(`\n${root.folder}: ${describeStorageUsage(usage)}`);
   if (runs.length > 0 || usage.parts.trash > 0)
-    printProgress(`To see what can be deleted: ${formatCliCommand('runs --free')}`);
+    printHints([`To see what can be deleted: ${formatCliCommand('runs --free')}`]);
 }
 
 /** Returns the exit code, which is 1 if an item of the plan was not deleted. */

@@ -55,7 +55,7 @@ export function addDiskFindings({ rules }: RunVerdict, audit: Partial<RunAudit>,
   const isKnown = rules.some(({ id, verdict }) => id === NO_LOST_WRITES && verdict === 'violated');
   if (gone[0] !== undefined && !isKnown) {
     const text = describeWritesOnNoDisk(gone.length, gone[0].operation);
-    rows.push(createDiskFinding(NO_LOST_WRITES, durationNs, text));
+    rows.push({ ...createDiskFinding(NO_LOST_WRITES, durationNs, text), lostWrites: gone.length });
   }
   const findings = rows.map((row) => ({ ...toRecordedFinding(row), isRecorded: false }));
   return combineRuleVerdicts(addRecordedFindings(rules, findings), info);

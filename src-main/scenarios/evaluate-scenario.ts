@@ -3,6 +3,7 @@
  * processes and for the simulation.
  */
 import type { LiveVerdict } from '../checks/live/live-check-messages.ts';
+import { formatRuleNames } from '../checks/model/rule-names.ts';
 import { toRunVerdict, type RunVerdict } from '../checks/model/run-verdict.ts';
 import type { CheckProgress, FindingOrigin, TraceCheckResult } from '../checks/model/verdict.ts';
 import type { ProcessMemory } from '../cluster/memory-log.ts';
@@ -397,10 +398,15 @@ function listImplicitFailures(
 ): ExpectationResult[] {
   const failures: ExpectationResult[] = [];
   if (unexpected[0] !== undefined && expect.every(({ noFinding }) => noFinding === undefined)) {
-    const measured = [...new Set(unexpected.map(({ rule }) => rule))].join(', ');
-    failures.push({ text: 'no unexpected findings', met: false, measured, atMs: unexpected[0].atNs / 1e6 });
+    const measured = formatRuleNames(unexpected.map(({ rule }) => rule));
+    failures.push({
+      text: 'no unexpected rule is violated',
+      met: false,
+      measured,
+      atMs: unexpected[0].atNs / 1e6,
+    });
   }
-  const text = 'a complete trace';
+  const text = 'the trace is complete';
   if (status !== 'complete')
     failures.push({
       text,

@@ -1,28 +1,40 @@
 /** Evaluates a scenario's whole-run expectations against the trace and the disks after the run has ended. */
+import { formatRuleNames } from '../checks/model/rule-names.ts';
 import { describeUncheckedOperations, type RunVerdict } from '../checks/model/run-verdict.ts';
 import { isMember } from '../consensus/members.ts';
 import type { ProcessMemory } from '../cluster/memory-log.ts';
 import type { BallotOutcomeCounts } from '../trace/model/protocols/ballots.ts';
 import type { FaultId, Nanoseconds } from '../trace/model/events.ts';
-import { formatShortSize, formatExactNumber } from '../text/amounts.ts';
+import { formatShortSize } from '../text/amounts.ts';
 import { isFirstElection } from '../trace/model/elections/find-failover.ts';
 import type { ElectionRow, FaultRow, LeaderlessPeriodRow } from '../trace/model/queries/rows.ts';
 import { formatMeasurement, formatPercent } from '../text/amounts.ts';
 import { pluralizePlain } from '../text/words.ts';
+import { formatFaultKind } from '../trace/wording/fault-nouns.ts';
+import type { FaultSummary } from '../trace/wording/fault-titles.ts';
 import type { RunAudit, WriteLosses } from './check-finished-run.ts';
 import type { GroupFinding } from './combine-group-checks.ts';
 import type { GroupsResult } from './group-totals.ts';
 import { parseWriteAvailabilityExpectation, type WriteAvailabilityExpectation } from './expected-writes.ts';
+import { describeExpectation } from './language/describe-expectation.ts';
 import type { CountBounds, Expectation } from './language/expectation.ts';
-import { MEMORY_NOT_MEASURED, type ExpectationResult } from './performing/expectation-result.ts';
+import {
+  MEMORY_NOT_MEASURED,
+  type ExpectationResult,
+  type Measurement,
+} from './performing/expectation-result.ts';
 import { checkWriteLatency } from './write-latency.ts';
+
+/** A run with many Raft groups has only the times of its faults. */
+type ObservedFault = Pick<FaultRow, 'id' | 'fromNs' | 'toNs' | 'appliedNs' | 'liftedNs'> &
+  Partial<FaultSummary>;
 
 export interface FinishedRunObservations {
   readonly elections: readonly ElectionRow[];
   readonly leaderless: readonly LeaderlessPeriodRow[];
   /** Ballot counts per node in basic Paxos. Empty for protocols with a leader. */
   readonly ballots: readonly BallotOutcomeCounts[];
-  readonly faults: readonly Pick<FaultRow, 'id' | 'fromNs' | 'toNs' | 'appliedNs' | 'liftedNs'>[];
+  readonly faults: readonly ObservedFault[];
   /** Fault ids, keyed by the name that a step gave the fault. */
   readonly named: Readonly<Record<string, readonly FaultId[]>>;
   readonly audit: RunAudit;
@@ -52,6 +64,30 @@ export function evaluateExpectation(
   expectation: Expectation,
   outcome: FinishedRunObservations,
 ): ExpectationResult {
+  const findFault = (name: string): string | undefined => describeNamedFault(name, outcome);
+  return { text: describeExpectation(expectation, { findFault }), ...measure(expectation, outcome) };
+}
+
+const ORDINALS = ['first', 'second', 'third', 'fourth', 'fifth'];
+
+/**
+ * Returns a phrase such as `the second partition`. It leaves out the nodes, because an experiment counts the trials
+ * that miss an expectation by its text, and the nodes differ between trials.
+ */
+function describeNamedFault(name: string, outcome: FinishedRunObservations): string | undefined {
+  const findKind = (named: string): string | undefined => {
+    const [{ type, parameters = {} } = {}] = listNamedFaults(named, outcome);
+    return type && formatFaultKind({ type, parameters });
+  };
+  const kind = findKind(name);
+  if (kind === undefined) return undefined;
+  const alike = Object.keys(outcome.named).filter((other) => findKind(other) === kind);
+  if (alike.length === 1) return `the ${kind}`;
+  const ordinal = ORDINALS[alike.indexOf(name)];
+  return ordinal && `the ${ordinal} ${kind}`;
+}
+
+function measure(expectation: Expectation, outcome: FinishedRunObservations): Measurement {
   const { newLeaderWithin, logCompacted, finding, noFinding, gaps, memoryUnder } = expectation;
   const { leaderChanges, termsWithoutLeader, ballotsOutbid } = expectation;
   const { noLeaderChange, acknowledged, writeLatency, snapshotsInstalled } = expectation;
@@ -64,15 +100,14 @@ export function evaluateExpectation(
   if (finding !== undefined) {
     const { findings } = verdict;
     const found = findings.find(({ rule }) => finding.some((wanted) => wanted === rule));
-    const others = [...new Set(findings.map(({ rule }) => rule))].join(', ') || 'nothing';
+    const others = formatRuleNames(findings.map(({ rule }) => rule)) || 'none';
     const measured =
       found === undefined
         ? others
         : finding.length === 1
           ? describeFinding(found)
           : `${found.rule}: ${describeFinding(found)}`;
-    const whose = finding.length > 3 ? 'any expected rule' : finding.join(' or ');
-    return { text: `a violation of ${whose}`, met: found !== undefined, measured };
+    return { met: found !== undefined, measured };
   }
   if (noFinding !== undefined) {
     // An unknown verdict fails, unless this kind of run cannot decide the rule.
@@ -83,20 +118,18 @@ export function evaluateExpectation(
     const [first] = verdict.findings;
     const unchecked = describeUncheckedOperations(verdict);
     return {
-      text: 'no findings',
       met: verdict.ok,
       measured: first ? describeFinding(first) : (doubt ?? (unchecked ? `none, but ${unchecked}` : 'none')),
     };
   }
   if (acknowledged !== undefined) return checkAcknowledged(acknowledged, outcome);
-  if (gaps !== undefined)
-    return { text: 'no gaps in the trace', met: outcome.gaps === 0, measured: `${outcome.gaps}` };
+  if (gaps !== undefined) return { met: outcome.gaps === 0, measured: `${outcome.gaps}` };
   if (memoryUnder !== undefined) return checkMemory(memoryUnder, outcome.memory);
   if (leaderChanges !== undefined) return checkLeaderChanges(leaderChanges, outcome);
   if (termsWithoutLeader !== undefined) return checkLeaderlessTerms(termsWithoutLeader, outcome);
   if (ballotsOutbid !== undefined) {
     const count = outcome.ballots.reduce((sum, { outbid }) => sum + outbid, 0);
-    return checkBounds(['preempted ballot', 'preempted ballots'], count, ballotsOutbid);
+    return checkBounds(count, ballotsOutbid);
   }
   if (writeLatency !== undefined) {
     const isCounted = createDuringTest(writeLatency.during, outcome);
@@ -122,144 +155,117 @@ const NO_RANGES = { met: false, measured: 'the run has only one Raft group' };
 function checkUnavailableShare(
   { atLeast, atMost }: NonNullable<Expectation['unavailableShare']>,
   groups: GroupsResult | undefined,
-): ExpectationResult {
-  const bounds = [
-    ...(atLeast === undefined ? [] : [`at least ${formatPercent(atLeast)}`]),
-    ...(atMost === undefined ? [] : [`at most ${formatPercent(atMost)}`]),
-  ];
-  const text = `${bounds.join(' and ')} of the ranges unavailable at the peak`;
-  if (groups === undefined) return { text, ...NO_RANGES };
+): Measurement {
+  if (groups === undefined) return NO_RANGES;
   const { unavailableShareMax: share, count } = groups;
   // A percentage such as 11.1% is not exactly the fraction 111 / 1000 in floating point.
   const met = share >= (atLeast ?? 0) - 1e-9 && share <= (atMost ?? 1) + 1e-9;
-  return { text, met, measured: `${formatPercent(share)} (${Math.round(share * count)} of ${count})` };
+  return { met, measured: `${formatPercent(share)} (${Math.round(share * count)} of ${count})` };
 }
 
-function checkRecovery(withinMs: number, groups: GroupsResult | undefined): ExpectationResult {
-  const text = `every range recovers within ${formatExactNumber(withinMs)} ms`;
-  if (groups === undefined) return { text, ...NO_RANGES };
+function checkRecovery(withinMs: number, groups: GroupsResult | undefined): Measurement {
+  if (groups === undefined) return NO_RANGES;
   const { lastRecoveryMs: ms, unrecovered, affected } = groups;
-  if (ms === null)
-    return { text, met: false, measured: `${pluralizePlain(unrecovered, 'range')} did not recover` };
-  const measured = affected === 0 ? 'no range was unavailable' : `${formatMeasurement(ms)} ms`;
-  return { text, met: ms <= withinMs, measured };
+  if (ms === null) return { met: false, measured: `${pluralizePlain(unrecovered, 'range')} did not recover` };
+  const measured = affected === 0 ? 'no range had an outage' : `${formatMeasurement(ms)} ms`;
+  return { met: ms <= withinMs, measured };
 }
 
 /** A write on fewer disks than a quorum is not lost yet, but the next leader need not have it. */
-function checkWritesKept({ lost, underReplicated }: WriteLosses): ExpectationResult {
+function checkWritesKept({ lost, underReplicated }: WriteLosses): Measurement {
   const atRisk = underReplicated ? `, and ${underReplicated} on fewer disks than a quorum` : '';
   const measured = lost === null ? 'unknown' : `${lost} lost${atRisk}`;
-  return { text: 'no acknowledged writes lost', met: lost === 0 && !underReplicated, measured };
+  return { met: lost === 0 && !underReplicated, measured };
 }
 
-function checkNewLeader(withinMs: number, elections: readonly ElectionRow[]): ExpectationResult {
-  const text = `a new leader within ${formatExactNumber(withinMs)} ms of losing the old one`;
+function checkNewLeader(withinMs: number, elections: readonly ElectionRow[]): Measurement {
   const replacements = elections.flatMap((election) =>
     election.lostNs === null ? [] : [(election.electedNs - election.lostNs) / 1e6],
   );
-  if (replacements.length === 0) return { text, met: false, measured: 'no leader was replaced' };
+  if (replacements.length === 0) return { met: false, measured: 'no leader was replaced' };
   const slowest = Math.max(...replacements);
-  return { text, met: slowest <= withinMs, measured: `${formatMeasurement(slowest)} ms` };
+  return { met: slowest <= withinMs, measured: `${formatMeasurement(slowest)} ms` };
 }
 
 /** @param least A number of operations, or a percentage such as `90%`. */
-function checkAcknowledged(
-  least: number | string,
-  { operations }: FinishedRunObservations,
-): ExpectationResult {
+function checkAcknowledged(least: number | string, { operations }: FinishedRunObservations): Measurement {
   const { invoked, acknowledged } = operations;
   const isCount = typeof least === 'number';
   return {
-    text: `at least ${isCount ? pluralizePlain(least, 'operation') : `${least} of the operations`} acknowledged`,
     met: isCount ? acknowledged >= least : 100 * acknowledged >= Number.parseFloat(least) * invoked,
     measured: `${acknowledged} of ${invoked}`,
   };
 }
 
-function checkCompacted({ configuration, disks = [] }: RunAudit): ExpectationResult {
-  const text = 'every member took a snapshot and compacted its log';
+function checkCompacted({ configuration, disks = [] }: RunAudit): Measurement {
   const members = disks.filter(({ node }) => configuration !== undefined && isMember(configuration, node));
   const whole = members.filter(({ snapshot, compacted }) => snapshot === null || compacted === 0);
   if (whole.length > 0) {
-    return { text, met: false, measured: `${whole.map(({ node }) => node).join(', ')} did not` };
+    return { met: false, measured: `${whole.map(({ node }) => node).join(', ')} did not` };
   }
   const first = members.map(({ node, compacted, last }) => `${node} ${compacted + 1}–${last}`).join(', ');
-  return { text, met: members.length > 0, measured: `logs contain entries ${first}` };
+  return { met: members.length > 0, measured: `logs contain entries ${first}` };
 }
 
-function checkMemory(bytesMax: number, memory: readonly ProcessMemory[]): ExpectationResult {
-  const text = `every process uses less than ${formatShortSize(bytesMax)} of memory`;
+function checkMemory(bytesMax: number, memory: readonly ProcessMemory[]): Measurement {
   const [most] = memory.toSorted((a, b) => b.maxBytes - a.maxBytes);
-  if (most === undefined) return { text, met: true, measured: MEMORY_NOT_MEASURED };
+  if (most === undefined) return { met: true, measured: MEMORY_NOT_MEASURED };
   const measured = `${most.process} used ${formatShortSize(most.maxBytes)}`;
-  return { text, met: most.maxBytes < bytesMax, measured };
+  return { met: most.maxBytes < bytesMax, measured };
 }
 
 /**
  * Checks that the number of leader changes is within `bounds`. Every election after the first counts as a
  * leader change.
  */
-function checkLeaderChanges(bounds: CountBounds, outcome: FinishedRunObservations): ExpectationResult {
+function checkLeaderChanges(bounds: CountBounds, outcome: FinishedRunObservations): Measurement {
   const isCounted = createDuringTest(bounds.during, outcome);
   const changes = outcome.elections.filter((one) => !isFirstElection(one) && isCounted(one.electedNs));
-  return checkBounds(['leader change', 'leader changes'], changes.length, bounds);
+  return checkBounds(changes.length, bounds);
 }
 
-function checkSnapshotsInstalled(bounds: CountBounds, outcome: FinishedRunObservations): ExpectationResult {
+function checkSnapshotsInstalled(bounds: CountBounds, outcome: FinishedRunObservations): Measurement {
   const installs = outcome.audit.snapshotsInstalledNs?.filter(createDuringTest(bounds.during, outcome));
-  const result = checkBounds(['snapshot installed', 'snapshots installed'], installs?.length ?? 0, bounds);
+  const result = checkBounds(installs?.length ?? 0, bounds);
   return installs ? result : { ...result, met: false, measured: 'unknown: part of the trace was discarded' };
 }
 
 function checkLeaderlessTerms(
   bounds: CountBounds,
   { audit, elections }: FinishedRunObservations,
-): ExpectationResult {
+): Measurement {
   const won = new Set(elections.map(({ term }) => term));
-  return checkBounds(
-    ['term without a leader', 'terms without a leader'],
-    audit.contestedTerms.filter((term) => !won.has(term)).length,
-    bounds,
-  );
+  return checkBounds(audit.contestedTerms.filter((term) => !won.has(term)).length, bounds);
 }
 
 function checkWrites(
   writes: WriteAvailabilityExpectation,
   during: string,
   outcome: FinishedRunObservations,
-): ExpectationResult {
+): Measurement {
   const counted = faultTimeRanges(during, outcome).map(({ fromNs, toNs }) => ({
     fromNs: fromNs + writes.graceMs * 1e6,
     toNs,
   }));
   if (writes.mustStop && !counted.some(({ fromNs, toNs }) => toNs > fromNs))
-    return { text: writes.text, met: false, measured: 'the fault was too short to measure' };
+    return { met: false, measured: 'the fault was too short to measure' };
   return writes.meet(outcome.audit.acknowledgedNs.filter((atNs) => isIn(counted, atNs)).length);
 }
 
-function checkBounds(
-  [singular, plural]: readonly [string, string],
-  count: number,
-  { atLeast = 0, atMost = Infinity, during }: CountBounds,
-): ExpectationResult {
-  const bounds = [
-    ...(atLeast > 0 ? [`at least ${atLeast}`] : []),
-    ...(atMost < Infinity ? [`at most ${atMost}`] : []),
-  ];
-  const what = (atMost < Infinity ? atMost : atLeast) === 1 ? singular : plural;
-  const text = `${bounds.join(' and ')} ${what}${during === undefined ? '' : ` during ${during}`}`;
-  return { text, met: count >= atLeast && count <= atMost, measured: `${count}` };
+function checkBounds(count: number, { atLeast = 0, atMost = Infinity }: CountBounds): Measurement {
+  return { met: count >= atLeast && count <= atMost, measured: `${count}` };
+}
+
+function listNamedFaults(name: string, { faults, named }: FinishedRunObservations): ObservedFault[] {
+  return faults.filter(({ id }) => named[name]?.includes(id));
 }
 
 /** Returns the time ranges in which the faults with this name were active. */
-function faultTimeRanges(name: string, { faults, named, durationNs }: FinishedRunObservations): TimeRange[] {
-  const ids = named[name] ?? [];
-  return faults
-    .filter(({ id }) => ids.includes(id))
-    .map(({ fromNs, toNs, appliedNs, liftedNs }) => ({
-      fromNs: appliedNs ?? fromNs,
-      toNs: liftedNs ?? toNs ?? durationNs,
-    }));
+function faultTimeRanges(name: string, outcome: FinishedRunObservations): TimeRange[] {
+  return listNamedFaults(name, outcome).map(({ fromNs, toNs, appliedNs, liftedNs }) => ({
+    fromNs: appliedNs ?? fromNs,
+    toNs: liftedNs ?? toNs ?? outcome.durationNs,
+  }));
 }
 
 /** Returns a test of whether a fault with this name was active at a time. Without a name, every time passes. */

@@ -3,8 +3,7 @@
  * and compare-and-set count as writes.
  */
 import type { Expectation } from './language/expectation.ts';
-import type { ExpectationResult } from './performing/expectation-result.ts';
-import { formatExactNumber } from '../text/amounts.ts';
+import type { Measurement } from './performing/expectation-result.ts';
 
 /** The default grace period for operations that are still in flight when writes are expected to stop. */
 export const IN_FLIGHT_GRACE_PERIOD_MS = 500;
@@ -20,9 +19,8 @@ export interface WriteAvailabilityExpectation {
    * period are not counted.
    */
   readonly graceMs: number;
-  readonly text: string;
   /** Evaluates the expectation, given the number of writes acknowledged in the interval. */
-  meet(writes: number): ExpectationResult;
+  meet(writes: number): Measurement;
 }
 
 /** Parses a `writesStop` or `writesGoOn` expectation. Returns undefined for any other expectation. */
@@ -33,21 +31,14 @@ export function parseWriteAvailabilityExpectation({
   const given = writesStop ?? writesGoOn;
   if (given === undefined) return undefined;
   const { for: forMs, during } = given;
-  const interval = (preposition: string): string =>
-    during === undefined ? `${preposition} ${formatExactNumber(forMs ?? 0)} ms` : `during ${during}`;
   const mustStop = writesStop !== undefined;
   const atLeast = numberOr(writesGoOn?.['atLeast'], 1);
-  const text = mustStop
-    ? `no write is acknowledged ${interval('for')}`
-    : `at least ${atLeast} writes are acknowledged ${interval('in')}`;
   return {
     mustStop,
     forMs,
     during,
     graceMs: mustStop ? numberOr(writesStop['after'], IN_FLIGHT_GRACE_PERIOD_MS) : 0,
-    text,
     meet: (writes) => ({
-      text,
       met: mustStop ? writes === 0 : writes >= atLeast,
       measured: `${writes} acknowledged`,
     }),

@@ -1,10 +1,10 @@
 /** Implements the `writeLatency` expectation. */
 import type { WriteTimes } from '../checks/disks/audit-messages.ts';
 import { getQuantileRank } from '../runtime/quantile.ts';
-import { formatMeasurement, formatExactNumber } from '../text/amounts.ts';
+import { formatMeasurement } from '../text/amounts.ts';
 import { pluralizePlain } from '../text/words.ts';
 import type { Expectation } from './language/expectation.ts';
-import type { ExpectationResult } from './performing/expectation-result.ts';
+import type { Measurement } from './performing/expectation-result.ts';
 
 const PERCENTILES = { p50: 50, p99: 99, max: 100 } as const;
 
@@ -17,7 +17,7 @@ const PERCENTILES = { p50: 50, p99: 99, max: 100 } as const;
 export function checkWriteLatency(
   expected: NonNullable<Expectation['writeLatency']>,
   writes: readonly WriteTimes[] | undefined,
-): ExpectationResult {
+): Measurement {
   const waitedMs = ({ fromNs, toNs }: WriteTimes): number => (toNs - fromNs) / 1e6;
   const all = writes ?? [];
   const shortest = Float64Array.from(all, waitedMs).sort();
@@ -28,24 +28,16 @@ export function checkWriteLatency(
     const { atLeast, atMost } = bounds;
     const rank = getQuantileRank(percent / 100, all.length) - 1;
     const [low = 0, high = Infinity] = [shortest[rank], longest[rank]];
-    const limits = [
-      ...(atLeast === undefined ? [] : [`at least ${formatExactNumber(atLeast)} ms`]),
-      ...(atMost === undefined ? [] : [`at most ${formatExactNumber(atMost)} ms`]),
-    ];
     return {
-      text: `${name} ${limits.join(' and ')}`,
       met: low >= (atLeast ?? 0) && high <= (atMost ?? Infinity),
       measured: `${name} ${low === high ? '' : 'at least '}${formatMeasurement(low)} ms`,
     };
   });
-  const during = expected.during === undefined ? '' : ` during ${expected.during}`;
-  const text = `write latency${during}: ${checks.map((check) => check.text).join(', ')}`;
-  if (writes === undefined) return { text, met: false, measured: 'unknown: part of the trace was discarded' };
-  if (writes.length === 0) return { text, met: false, measured: 'no write was started' };
+  if (writes === undefined) return { met: false, measured: 'unknown: part of the trace was discarded' };
+  if (writes.length === 0) return { met: false, measured: 'no write was started' };
   const unanswered = writes.filter(({ isAnswered }) => !isAnswered).length;
   const count = `${pluralizePlain(writes.length, 'write')}${unanswered > 0 ? `, ${unanswered} unanswered` : ''}`;
   return {
-    text,
     met: checks.every(({ met }) => met),
     measured: `${checks.map(({ measured }) => measured).join(', ')}; ${count}`,
   };

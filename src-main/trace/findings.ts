@@ -13,7 +13,7 @@ export function writeFindings(database: SqliteDatabase, findings: readonly NewFi
     WHERE NOT EXISTS (SELECT 1 FROM finding WHERE rule = @rule AND event IS @event AND text = @text)`,
   );
   let written = 0;
-  for (const { rule, atNs, event, text, events } of findings)
-    written += write.run({ rule, atNs, event, text, detail: JSON.stringify({ events }) }).changes;
+  for (const { rule, atNs, event, text, events, lostWrites } of findings)
+    written += write.run({ rule, atNs, event, text, detail: JSON.stringify({ events, lostWrites }) }).changes;
   return written;
 }

@@ -2,7 +2,7 @@
 import { computed, useTemplateRef, watch } from 'vue';
 import { replaceUnprintable } from '../../src-main/api/index.ts';
 import { describeOutdatedAnswer } from '../../src-main/explain/summary-layout/what-if-table.ts';
-import { removeIncidentScope } from '../../src-main/explain/wording/incident-scope.ts';
+import { listSummaryWithScope } from '../../src-main/explain/summary-layout/what-if-table.ts';
 import { HAS_LAB } from '../bridge/replay.ts';
 import CommandButton from '../components/CommandButton.vue';
 import ProgressBar from '../components/ProgressBar.vue';
@@ -75,8 +75,8 @@ watch(
         </template>
         <div v-else-if="result">
           <p v-if="describeOutdatedAnswer(result)" class="text-fault">{{ describeOutdatedAnswer(result) }}</p>
-          <p v-for="(sentence, at) in result.summary" :key="at">
-            <NamedText :text="HAS_LAB ? removeIncidentScope(sentence) : sentence" :names="result.members" />
+          <p v-for="(sentence, at) in HAS_LAB ? result.summary : listSummaryWithScope(result)" :key="at">
+            <NamedText :text="sentence" :names="result.members" />
           </p>
         </div>
         <p v-else-if="store.reason" role="alert">{{ replaceUnprintable(store.reason) }}</p>

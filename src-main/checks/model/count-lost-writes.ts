@@ -10,9 +10,14 @@ export function describeWritesOnNoDisk(count: number, firstOperation: string): s
   return `At the end of the run, no disk holds ${pluralizePlain(count, 'acknowledged write')}, starting with operation ${firstOperation}.`;
 }
 
-/** Returns null unless at least one lost write was counted. A trace stores the count of the disks only in the text above. */
+/** Returns null unless at least one lost write was counted. */
 export function countLostWrites(rules: readonly RuleVerdict[]): number | null {
   const rule = rules.find(({ id }) => id === NO_LOST_WRITES);
-  const text = rule?.findings.find(({ origin }) => origin === 'disks')?.text ?? '';
-  return rule?.lostWrites || Number(/^At the end of the run, no disk holds (\d+) /.exec(text)?.[1]) || null;
+  const ofDisks = rule?.findings.find(({ origin }) => origin === 'disks');
+  return rule?.lostWrites || ofDisks?.lostWrites || parseStoredCount(ofDisks?.text ?? '') || null;
+}
+
+/** Traces up to version 11 have the count only in the finding's text. The pattern describes those files. */
+function parseStoredCount(text: string): number {
+  return Number(/^At the end of the run, no disk holds (\d+) /.exec(text)?.[1]);
 }

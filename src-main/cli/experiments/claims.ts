@@ -18,7 +18,7 @@ import { ResultsFileError } from '../../experiments/trials/results-file.ts';
 import { openDataRoot } from '../../lab/files/data-root.ts';
 import { formatClaims } from './format-claims.ts';
 import { runInterruptibly, createProgressReporter } from '../interruptible.ts';
-import { print, printJson, UsageError, parseIntegerFlag, printNotice } from '../output.ts';
+import { printWithHints, printJson, UsageError, parseIntegerFlag, printNotice } from '../output.ts';
 import { suggestOrList } from '../../text/nearest-name.ts';
 import { parseEngineFlag } from '../run/option-flag.ts';
 
@@ -65,7 +65,7 @@ export async function runClaimsCommand(flags: ClaimsFlags): Promise<number> {
   const showsDetails =
     flags.details === true || (flags.system !== undefined && reports.some(({ realSystem }) => realSystem));
   if (flags.json) printJson<'experiment claims'>({ claims: reports, results: folder });
-  else print(formatClaims(reports, folder, showsDetails));
+  else printWithHints(formatClaims(reports, folder, showsDetails));
   return reports.some(({ verdict }) => verdict === 'unknown') ? 1 : 0;
 }
 

@@ -10,7 +10,7 @@ import { summarizeExperiment, type GridPointSummary } from '../../experiments/tr
 import { quoteForShell } from '../../runtime/command-text.ts';
 import { readSystem } from '../../scenarios/system-setup.ts';
 import { pluralizePlain } from '../../text/words.ts';
-import { print, printJson, printNotice, printWarning } from '../output.ts';
+import { printWithHints, print, printJson, printNotice, printWarning } from '../output.ts';
 import { parseFigureFlags, writeFigure } from './experiment-figure.ts';
 import type { ExperimentFlags } from './experiment-flags.ts';
 import { selectGridPoints } from './experiment-selection.ts';
@@ -87,7 +87,7 @@ export function reportResults(
       limits,
       ...inJson(name, experiment, outcome, saved),
     });
-  } else print(formatExperiment(experiment, results, outcome, text));
+  } else printWithHints(formatExperiment(experiment, results, outcome, text));
   return hasPassed(experiment, points) ? 0 : 1;
 }
 

@@ -10,6 +10,7 @@ import { formatConfidenceInterval } from '../../experiments/model/results.ts';
 import { appendUnit } from '../../text/amounts.ts';
 import { formatList, pluralizePlain } from '../../text/words.ts';
 import { formatAnswer } from '../format-answer.ts';
+import type { Printout } from '../output.ts';
 import { formatTextTable } from '../table.ts';
 import { formatMachineNoise } from './format-experiment-details.ts';
 
@@ -21,13 +22,17 @@ const VERDICTS: Readonly<Record<ClaimReport['verdict'], string>> = {
   unknown: 'could not be judged',
 };
 
-export function formatClaims(reports: readonly ClaimReport[], folder: string, showsDetails: boolean): string {
+export function formatClaims(
+  reports: readonly ClaimReport[],
+  folder: string,
+  showsDetails: boolean,
+): Printout {
   const only = reports.length === 1 ? reports[0] : undefined;
   const counts = [...Map.groupBy(reports, ({ verdict }) => verdict)].map(
     ([verdict, { length }]) => `${length} ${VERDICTS[verdict]}`,
   );
   const reason = only?.when ?? only?.waitsFor;
-  return formatAnswer({
+  const text = formatAnswer({
     sentences: [
       only
         ? `The claim "${only.says}" ${VERDICTS[only.verdict]}${reason ? `: ${reason.replace(/\.$/, '')}` : ''}.`
@@ -47,13 +52,10 @@ export function formatClaims(reports: readonly ClaimReport[], folder: string, sh
         : "These are common claims, not the vendors' statements. They are judged on the lab's own nodes.",
     ],
     details: showsDetails ? reports.map(formatDetails) : [],
-    next: [
-      `Results: ${folder}`,
-      ...(showsDetails
-        ? []
-        : ['Add --details for every measurement, including those of real systems, and for the traces.']),
-    ],
+    next: [`Results: ${folder}`],
   });
+  const hint = 'Add --details for every measurement, including those of real systems, and for the traces.';
+  return { text, hints: showsDetails ? [] : [hint] };
 }
 
 /** Lists the measurements that decide the verdict. One that was taken at several settings has a row for each. */

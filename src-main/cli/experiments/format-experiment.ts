@@ -23,6 +23,7 @@ import { formatCliCommand } from '../../runtime/command-text.ts';
 import { formatInteger, formatPercent } from '../../text/amounts.ts';
 import { pluralize } from '../../text/words.ts';
 import { formatAnswer } from '../format-answer.ts';
+import type { Printout } from '../output.ts';
 import type { FigureRequest } from './experiment-figure.ts';
 import { formatExperimentDetails, type ExperimentOutcome } from './format-experiment-details.ts';
 import { formatExperimentTable } from './format-experiment-table.ts';
@@ -72,7 +73,7 @@ export function formatExperiment(
   results: StoredTrials,
   { points, reference }: ExperimentOutcome,
   { against, showsDetails, hasOutFolder, selection }: TextRequest,
-): string {
+): Printout {
   const {
     measures: [primary = ''],
     quantiles,
@@ -92,7 +93,7 @@ export function formatExperiment(
       `The differences are from the median with ${describeGridPoint({ labels: renameLabels(experiment.points[reference]?.labels ?? {}, names) })}${against === reference ? '' : ', because the row of --against has none'}.`,
     `${describeMethod(experiment, points)} ${showsSafety ? describeSafety(points) : ''}`,
   ];
-  return formatAnswer({
+  const text = formatAnswer({
     sentences: [
       ...(isUnsafe ? [describeSafety(points)] : []),
       ...conclusion.sentences,
@@ -106,14 +107,13 @@ export function formatExperiment(
     }),
     caveats: caveats.filter((one) => typeof one === 'string'),
     details: showsDetails ? formatExperimentDetails(experiment, { points, reference }) : [],
-    next: [
-      ...offerRealRun(conclusion, selection),
-      `Results: ${results.file}`,
-      ...(showsDetails && !hasOutFolder
-        ? ['To reuse these trials, add --out with the folder of the results.']
-        : []),
-    ],
+    next: [`Results: ${results.file}`],
   });
+  const reuse = 'To reuse these trials, add --out with the folder of the results.';
+  return {
+    text,
+    hints: [...offerRealRun(conclusion, selection), ...(showsDetails && !hasOutFolder ? [reuse] : [])],
+  };
 }
 
 function offerRealRun({ realRun }: MeasureConclusion, selection: TextRequest['selection']): string[] {

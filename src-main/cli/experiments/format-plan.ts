@@ -11,10 +11,11 @@ import {
   listPlanColumns,
 } from '../../explain/plan/describe-plan.ts';
 import { formatAnswer, formatBullets, wrapSentences } from '../format-answer.ts';
+import type { Printout } from '../output.ts';
 import { formatTextTable } from '../table.ts';
 import { pluralize } from '../../text/words.ts';
 
-export function formatPlan(plan: Plan, showsDetails: boolean): string {
+export function formatPlan(plan: Plan, showsDetails: boolean): Printout {
   const { caveats, decision, setting, effects, explanation, row } = plan.recommendation;
   const system = PLAN_SYSTEM_NAMES[plan.system];
   const recommended = plan.rows[row ?? -1];
@@ -34,7 +35,7 @@ export function formatPlan(plan: Plan, showsDetails: boolean): string {
     shown[0] === recommended &&
     caveats.length === 0 &&
     !showsDetails;
-  return formatAnswer({
+  const text = formatAnswer({
     sentences: [
       recommended ? decision : `No setting of ${system} can be recommended. ${decision}`,
       ...caveats,
@@ -58,15 +59,14 @@ export function formatPlan(plan: Plan, showsDetails: boolean): string {
       ...(setting === null || isBrief ? [] : [setting.instructions]),
     ],
     details: showsDetails ? formatDetails(plan) : [],
-    next: [
-      ...(setting === null
+    next:
+      setting === null
         ? []
-        : ['The recommended setting is:', ...setting.text.split('\n').map((line) => `    ${line}`)]),
-      ...(showsDetails
-        ? []
-        : ['Add --details for each zone, another cluster size, the assumptions and the error of the model.']),
-    ],
+        : ['The recommended setting is:', ...setting.text.split('\n').map((line) => `    ${line}`)],
   });
+  const hint =
+    'Add --details for each zone, another cluster size, the assumptions and the error of the model.';
+  return { text, hints: showsDetails ? [] : [hint] };
 }
 
 function formatDetails(plan: Plan): string[] {

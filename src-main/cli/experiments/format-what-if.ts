@@ -2,10 +2,11 @@
 import { NOT_RECOMMENDED, type WhatIfChange, type WhatIfResult } from '../../experiments/model/what-if.ts';
 import { layoutWhatIf } from '../../explain/summary-layout/what-if-table.ts';
 import { COLUMNS, formatAnswer, formatBullets } from '../format-answer.ts';
+import type { Printout } from '../output.ts';
 import { formatTextTable } from '../table.ts';
 import { wrapWithPrefix } from '../wrap-lines.ts';
 
-export function formatWhatIf(result: WhatIfResult, showsDetails: boolean): string {
+export function formatWhatIf(result: WhatIfResult, showsDetails: boolean): Printout {
   const changes = result.changes.map((one) => ({
     ...(showsDetails ? one : keepWarnings(one, result)),
     // The effects would make the table too wide, so they get a line below their row.
@@ -17,7 +18,7 @@ export function formatWhatIf(result: WhatIfResult, showsDetails: boolean): strin
   );
   const formatEffects = (effects: readonly string[] = []): string[] =>
     effects.length === 0 ? [] : [wrapWithPrefix(`${effects.join('. ')}.`, '  ', COLUMNS)];
-  return formatAnswer({
+  const text = formatAnswer({
     sentences: [`${result.headline}.`, summary.join(' ')],
     table: formatTextTable([headings, ...rows])
       .split('\n')
@@ -31,11 +32,10 @@ export function formatWhatIf(result: WhatIfResult, showsDetails: boolean): strin
           ? []
           : [`To apply "${title}", set:`, ...flags.split('\n').map((line) => `    ${line}`)],
       ),
-      ...(showsDetails
-        ? []
-        : [`The rows have ${result.method}. Add --details for their ranges, prices and assumptions.`]),
+      ...(showsDetails ? [] : [`The rows have ${result.method}.`]),
     ],
   });
+  return { text, hints: showsDetails ? [] : ['Add --details for the ranges, prices and assumptions.'] };
 }
 
 /** Leaves out the remarks on a change that the answer is not about, except those that warn against it. */

@@ -9,7 +9,14 @@ import { PlanError } from '../../experiments/plan/plan-error.ts';
 import { formatCliCommand } from '../../runtime/command-text.ts';
 import { getErrorMessage } from '../../runtime/error-message.ts';
 import { runInterruptibly } from '../interruptible.ts';
-import { parseIntegerFlag, print, printJson, UsageError, printNotice } from '../output.ts';
+import {
+  type Printout,
+  printWithHints,
+  parseIntegerFlag,
+  printJson,
+  UsageError,
+  printNotice,
+} from '../output.ts';
 import { formatPlan } from './format-plan.ts';
 import { FLAG_NAMES, readPlanRequest, type PlanFlags, SCRAPE_LIMIT } from './plan-flags.ts';
 import { withPipedInputs } from '../traces/piped-inputs.ts';
@@ -38,7 +45,7 @@ export async function runPlanCommand(flags: PlanFlags): Promise<number> {
   if (flags.json) {
     const { experiments: _, ...answer } = plan;
     printJson<'plan'>({ ...answer, files });
-  } else print([formatPlan(plan, flags.details === true), ...formatSavedFiles(plan, files)].join('\n\n'));
+  } else printWithHints(addSavedFiles(formatPlan(plan, flags.details === true), plan, files));
   return plan.recommendation.row === null ? 1 : 0;
 }
 
@@ -59,8 +66,11 @@ function saveExperiments({ experiments }: Plan, folder: string): string[] {
   }
 }
 
-function formatSavedFiles({ modelError }: Plan, files: readonly string[]): string[] {
-  if (files.length === 0) return [];
+function addSavedFiles({ text, hints }: Printout, { modelError }: Plan, files: readonly string[]): Printout {
+  if (files.length === 0) return { text, hints };
   const command = formatCliCommand(`experiment FILE --system ${modelError.measuredOn}`);
-  return [[`Saved experiments. To run one on real servers: ${command}`, ...files].join('\n  ')];
+  return {
+    text: `${text}\n\n${['Saved experiments:', ...files].join('\n  ')}`,
+    hints: [...hints, `To run an experiment on the real system: ${command}`],
+  };
 }

@@ -16,6 +16,7 @@ import { listProfileNames } from '../../scenarios/profile.ts';
 import { readMeasurableSystem } from '../../scenarios/system-setup.ts';
 import { createProgressReporter, runInterruptibly } from '../interruptible.ts';
 import {
+  printWithHints,
   parseChoiceFlag,
   parseIntegerFlag,
   print,
@@ -85,7 +86,7 @@ async function answer(inputs: readonly string[], flags: WhatIfFlags): Promise<nu
       writeAnswer(folder, result);
     }
     if (flags.json) printJson<'what-if'>(result);
-    else print(formatWhatIf(result, flags.details === true));
+    else printWithHints(formatWhatIf(result, flags.details === true));
     if (warning !== undefined) {
       // The text of the answer has this warning already.
       if (flags.json) printWarning(warning);

@@ -64,6 +64,19 @@ export function formatStageResult(result: FinishedStage, isBrief: boolean): stri
   ]);
 }
 
+export function listTestHints(result: TestResult): string[] {
+  if (result.trace === null) return [];
+  const open = formatCliCommand(`serve "${result.trace.file}"${result.firstFinding ? ' --finding' : ''}`);
+  return [`To view the ${result.firstFinding ? 'violation' : 'trace'}: ${open}`];
+}
+
+export function listStageHints(result: FinishedStage, isBrief: boolean): string[] {
+  const { ok, verdict, name, seed } = result;
+  if (ok) return isBrief ? [] : listTestHints(result);
+  const repeat = `To repeat only this stage, use --stage ${name}${verdict === 'failed' ? ` --seed ${seed}` : ''}.`;
+  return [repeat, ...listTestHints(result)];
+}
+
 /** Returns a table with the verdict of each stage. */
 export function formatStageTable(results: readonly StageResult[]): string {
   const rows = results.map((result) => {
@@ -77,34 +90,26 @@ export function formatStageTable(results: readonly StageResult[]): string {
   return formatTextTable([['Stage', 'Result', 'Reason'], ...rows]);
 }
 
-/** @param advice Paragraphs to show before the command that opens the trace. */
+/** @param advice Paragraphs to show after the facts. */
 function formatRun(heading: string, result: TestResult, advice: readonly (readonly string[])[] = []): string {
   if (result.trace === null) return joinParagraphs([[heading, result.failure], ...advice]);
-  const { firstFinding, atFailure, trace } = result;
-  const open = formatCliCommand(`serve "${trace.file}"${firstFinding ? ' --finding' : ''}`);
+  const { firstFinding, atFailure } = result;
   return joinParagraphs([
     [heading, ...listFacts(result).map(([label, text]) => `  ${label.padEnd(12)}${text}`)],
     firstFinding ? formatFinding(firstFinding, result) : [],
     atFailure ? formatNodes(atFailure) : [],
     ...advice,
-    [`To view the ${firstFinding ? 'finding' : 'trace'}: ${open}`],
   ]);
 }
 
-function formatStageAdvice({ name, verdict, hint, section, seed, attempts }: FinishedStage): string[] {
+function formatStageAdvice({ verdict, hint, section, attempts }: FinishedStage): string[] {
   if (verdict === 'inconclusive')
     return [
       `The stage could not create its situation, or record it, in ${pluralizePlain(attempts, 'attempt')}.`,
       INCONCLUSIVE_NOTE,
-      `To repeat only this stage, use --stage ${name}.`,
     ];
   if (verdict !== 'failed' || hint === null) return [];
-  return [
-    OTHER_CAUSE_NOTE,
-    `Hint: ${hint}`,
-    `Read: ${section}`,
-    `To repeat only this stage, use --stage ${name} --seed ${seed}.`,
-  ];
+  return [OTHER_CAUSE_NOTE, `Hint: ${hint}`, `Read: ${section}`];
 }
 
 function formatVerdict(verdict: FinishedStage['verdict'], { ok, runs, seed }: TestResult): string {

@@ -3,7 +3,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { formatCliCommand } from '../../runtime/command-text.ts';
 import { getResourceFolder } from '../../runtime/resources.ts';
-import { parseChoiceFlag, print, printJson, UsageError } from '../output.ts';
+import { printHints, parseChoiceFlag, print, printJson, UsageError } from '../output.ts';
 import { LANGUAGES } from '../definitions/constants.ts';
 import { explainFullDisk } from '../../runtime/full-disk.ts';
 
@@ -20,7 +20,10 @@ export function writeStarter(language: string, given: string | undefined, flags:
     `test --stages --bin ${interpreter} ${/^[\w./-]+$/.test(file) ? file : `"${file}"`}`,
   );
   if (flags.json) printJson<'starter'>({ file: path.resolve(file), next });
-  else print(`Wrote ${file}. It answers init and echo, which passes the first stage. Next, run:\n  ${next}`);
+  else {
+    print(`Wrote ${file}. It answers init and echo, which passes the first stage.`);
+    printHints(['Next, run:', `  ${next}`]);
+  }
 }
 
 function createFile(file: string, content: Buffer): void {

@@ -13,8 +13,15 @@ import type { EventKind } from '../../trace/model/events.ts';
 import { runInterruptibly } from '../interruptible.ts';
 import { createBacklogReporter } from '../run/backlog-reporter.ts';
 import { EventReporter } from '../run/event-reporter.ts';
-import { formatStageResult, formatStageTable, formatTestResult } from './format-test-result.ts';
 import {
+  formatStageResult,
+  formatStageTable,
+  formatTestResult,
+  listStageHints,
+  listTestHints,
+} from './format-test-result.ts';
+import {
+  printWithHints,
   escapeToOneLine,
   parseChoiceFlag,
   parseIntegerFlag,
@@ -130,7 +137,8 @@ async function test(program: UserProgram, flags: TestFlags, options: TestOptions
     }),
   });
   if (flags.json) printJson<'test'>(result);
-  else print(formatTestResult(source.scenario.title, result));
+  else
+    printWithHints({ text: formatTestResult(source.scenario.title, result), hints: listTestHints(result) });
   return result.ok;
 }
 
@@ -142,9 +150,11 @@ async function testStages(program: UserProgram, flags: TestFlags, options: TestO
     onUnsaved: printWarning,
     onProgress: (progress) => printProgress(formatProgress(progress)),
     onStageEnd: (result) => {
+      if (flags.json) return;
+      const isBrief = stages.length > 1;
+      printWithHints({ text: formatStageResult(result, isBrief), hints: listStageHints(result, isBrief) });
       // A blank line separates the report of a failure from the next stage.
-      const gap = flags.keepGoing === true && !result.ok ? '\n' : '';
-      if (!flags.json) print(formatStageResult(result, stages.length > 1) + gap);
+      if (flags.keepGoing === true && !result.ok) print('');
     },
   });
   const finished = results.filter((result) => result.verdict !== 'not-run');

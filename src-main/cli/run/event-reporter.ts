@@ -4,15 +4,16 @@ import {
   describeInjection,
   describePendingFault,
 } from '../../explain/wording/fault-phrases.ts';
-import { formatFaultTitle } from '../../explain/wording/faults.ts';
 import type { ScenarioRunOptions } from '../../scenarios/run-scenario.ts';
 import { formatTimestamp } from '../../text/time-format.ts';
+import { capitalize } from '../../text/words.ts';
 import { parseRecordedCommand } from '../../trace/model/commands/parse-recorded-command.ts';
 import type { EventOf, FaultId, TraceEvent } from '../../trace/model/events.ts';
 import { getFaultEffect } from '../../trace/model/faults/effects.ts';
 import { getHistoryBoundary } from '../../trace/model/given-logs-start.ts';
 import { getVocabulary } from '../../trace/model/protocols/protocols.ts';
 import { describeEvent } from '../../trace/wording/describe.ts';
+import { formatDefiniteFaultNoun } from '../../trace/wording/fault-nouns.ts';
 import { escapeToOneLine, printProgress, showStatus } from '../output.ts';
 
 /** Each kind of line has its own limit, so that many elections do not hide the first faults. */
@@ -40,8 +41,8 @@ export class EventReporter {
   readonly #protocol: string;
   readonly #isDetailed: boolean;
   readonly #counts = { faults: 0, leaders: 0 };
-  /** The titles of the active faults, other than those in {@link NODE_FAULT_VERBS}. */
-  readonly #titles = new Map<FaultId, string>();
+  /** The nouns for the active faults, other than those in {@link NODE_FAULT_VERBS}. */
+  readonly #nouns = new Map<FaultId, string>();
   readonly #disturbedNodes = new Set<string>();
   #isBuildingLogs = false;
   #isOver = false;
@@ -82,8 +83,9 @@ export class EventReporter {
       case 'fault-started':
         return this.#describeStart(event);
       case 'fault-ended': {
-        const title = this.#titles.get(event.fault);
-        return this.#titles.delete(event.fault) ? `“${title}” ended` : undefined;
+        const noun = this.#nouns.get(event.fault);
+        this.#nouns.delete(event.fault);
+        return noun && `${capitalize(noun)} ended`;
       }
       case 'process-spawned':
         return this.#disturbedNodes.has(event.node) ? `${event.node} was restarted` : undefined;
@@ -110,7 +112,7 @@ export class EventReporter {
     const verb = NODE_FAULT_VERBS[event.type];
     if (verb !== undefined) return `${event.targets.join(', ')} ${verb}`;
     const fault = { ...event, targets: [...event.targets] };
-    this.#titles.set(event.fault, formatFaultTitle(fault));
+    this.#nouns.set(event.fault, formatDefiniteFaultNoun(fault));
     if (getFaultEffect(fault).exits === 'at-write') return describePendingFault(fault);
     return capitalizeClause(describeInjection(fault), [fault]);
   }

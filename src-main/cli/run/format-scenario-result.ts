@@ -139,8 +139,8 @@ function describeUnknowns({ rules, trace }: ScenarioResult): string[] {
   ];
 }
 
-/** Says how many ranges were unavailable and for how long, and which range the trace holds. */
-function describeRanges({ groups, seed }: ScenarioResult): string[] {
+/** Says how many ranges had an outage and for how long, and which range the trace holds. */
+function describeRanges({ groups }: ScenarioResult): string[] {
   if (groups === undefined) return [];
   const { count, affected, unrecovered, unavailableShareMax, longestOutageMs, selected } = groups;
   const all = pluralize(count, 'range');
@@ -151,9 +151,9 @@ function describeRanges({ groups, seed }: ScenarioResult): string[] {
       : `${pluralize(unrecovered, 'range')} did not recover; the longest outage lasted at least ${longest}.`;
   const answer =
     affected === 0
-      ? `No range was unavailable (${all}).`
+      ? `No range had an outage (${all}).`
       : `${formatInteger(affected)} of ${all} had an outage, at most ${formatPercent(unavailableShareMax)} at once. ${recovery}`;
-  return [answer, `The trace holds range ${selected}. For another range, add --seed ${seed} --group N.`];
+  return [answer, `The trace holds range ${selected}.`];
 }
 
 /** Lists the first finding of each rule. */
@@ -166,7 +166,7 @@ function findingLines({ findings, rules }: ScenarioResult): string[] {
     ];
     return [
       formatRow(
-        'finding',
+        'violated',
         `${first.rule}${first.group === undefined ? '' : ` in range ${first.group}`}: ${first.text}`,
       ),
       ...notes.flatMap((note) => (note === undefined ? [] : [formatRow('', note)])),
@@ -211,16 +211,18 @@ function expectationLines({ expectations, findings }: ScenarioResult, details: b
   for (const { met, text } of expectations) if (met) times.set(text, (times.get(text) ?? 0) + 1);
   const listed = splitByRule(findings).map(({ first }) => first.text);
   for (const expectation of expectations.toReversed()) {
-    const { met, text, measured, judged } = expectation;
+    const { met, text, measured, judged, atMs } = expectation;
     const count = times.get(text) ?? 0;
     if (met && !times.delete(text)) continue;
-    const full = `${text}: ${listed.some((one) => measured.endsWith(one)) ? 'see the finding below' : measured}`;
+    const full = `${text}: ${listed.some((one) => measured.endsWith(one)) ? 'see the violation below' : measured}`;
     if (!met) lines.push(formatRow(judged === false ? 'unknown' : 'NOT MET', full));
     else if (isSkipped(expectation)) lines.push(formatRow('skipped', full));
-    else
-      lines.push(
-        formatRow('met', details ? `${full}${count > 1 ? ` (last of ${count} checks)` : ''}` : text),
-      );
+    else {
+      // What a step expects may no longer hold at the end of the run.
+      const when = atMs === undefined ? '' : `at ${formatTimestamp(atMs * 1e6, 2)}`;
+      const note = count > 1 ? ` (${details ? 'last of ' : ''}${count} checks)` : when && ` (${when})`;
+      lines.push(formatRow('met', `${details ? full : text}${note}`));
+    }
   }
   return lines.reverse();
 }

@@ -7,16 +7,21 @@ import { wrapSentences } from '../format-answer.ts';
 import { formatTextTable } from '../table.ts';
 
 export function formatWhy({ entry, fix }: WhyScenario, end: EndState | undefined): string {
-  const { name, title, answer, sources } = entry;
-  const other = fix ? { label: entry.label, name } : entry.fix && { ...entry.fix, name: toFixedName(name) };
+  const { title, answer, sources } = entry;
   const source = sources.map((one) => one.title).join('; ');
   return [
     `${title}\n${wrapSentences([answer, ...(fix ? [fix.text] : []), `Source: ${source}.`])}`,
     end && formatEndState((fix ?? entry).label ?? 'At the end', end),
-    other && `${other.label}: ${formatCliCommand(`run ${other.name}`)}`,
   ]
     .filter(Boolean)
     .join('\n\n');
+}
+
+/** Returns the hint that names the run with the rule, or without it, if the question has two runs. */
+export function offerOtherSide({ entry, fix }: WhyScenario): string[] {
+  const { name, label } = entry;
+  const other = fix ? { label, name } : entry.fix && { ...entry.fix, name: toFixedName(name) };
+  return other ? [`${other.label}: ${formatCliCommand(`run ${other.name}`)}`] : [];
 }
 
 function formatEndState(label: string, { positions, nodes, calls, committed }: EndState): string {

@@ -16,11 +16,11 @@ import { findIncidentEntry } from '../../scenarios/incidents/incident-entry.ts';
 import { findWhyEntry } from '../../scenarios/incidents/why-entry.ts';
 import { isBuiltInScenarioName, readScenario, type Scenario } from '../../scenarios/scenario.ts';
 import { replacePlantedBug } from '../../scenarios/with-bug.ts';
-import { formatIncident } from './format-incident.ts';
+import { offerOtherVersion, formatIncident } from './format-incident.ts';
 import { formatScenarioResult } from './format-scenario-result.ts';
-import { formatWhy } from './format-why.ts';
+import { offerOtherSide, formatWhy } from './format-why.ts';
 import { parseBugFlag } from './option-flag.ts';
-import { print, printJson, printProgress, UsageError, printError } from '../output.ts';
+import { printHints, print, printJson, printProgress, UsageError, printError } from '../output.ts';
 import { readProgramFlags, type ProgramFlags } from '../programs/program-flags.ts';
 import type { RunFlags } from './plan-requested-run.ts';
 import { runScenarioWithFlags } from './scenario-run.ts';
@@ -84,10 +84,13 @@ export async function runScenarioCommand(
     );
     if (incident !== undefined) print(`\n${formatIncident(incident)}`);
     if (why !== undefined) print(`\n${formatWhy(why, end)}`);
-    const offer = flags.details ? '' : '--details adds the measured values and the counts.\n';
-    printProgress(
-      `\n${offer}"diagnose" lists every incident. To view the trace:\n${formatCliCommand(`serve "${result.trace.file}"`)}`,
-    );
+    printHints([
+      ...(incident ? [offerOtherVersion(incident)] : []),
+      ...(why ? offerOtherSide(why) : []),
+      ...(result.groups ? [`For another range, add --seed ${result.seed} --group N.`] : []),
+      ...(flags.details ? [] : ['--details adds the measured values and the counts.']),
+      `To view the trace: ${formatCliCommand(`serve "${result.trace.file}"`)}`,
+    ]);
   }
   return result.ok ? 0 : 1;
 }

@@ -1,7 +1,7 @@
 /** `quorum-lab scenarios [NAME]`: lists the built-in scenarios and the user's, or prints one. */
 import { formatCliCommand } from '../../runtime/command-text.ts';
 import { listScenarioMetadata, RUNNABLE_FOLDERS } from '../../scenarios/scenario.ts';
-import { print, printJson, printProgress } from '../output.ts';
+import { printHints, print, printJson } from '../output.ts';
 import { formatTextTable } from '../table.ts';
 import { listUserScenarios, loadScenarioByName } from '../../scenarios/user-scenarios.ts';
 import { removeSchemaComment } from '../../text/file-formats.ts';
@@ -25,7 +25,7 @@ function listScenarios(json: boolean): void {
   const scenarios = [...builtIn, ...own];
   if (json) return printJson<'scenarios'>({ scenarios });
   print(formatTextTable([['scenario', 'title'], ...scenarios.map(({ name, title }) => [name, title])]));
-  printProgress(`\nTo run one: ${formatCliCommand('run NAME')}`);
+  printHints([`To run one: ${formatCliCommand('run NAME')}`]);
 }
 
 function printScenario(given: string, json: boolean): void {

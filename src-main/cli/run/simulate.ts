@@ -1,4 +1,5 @@
 /** `quorum-lab simulate`: runs randomly generated fault schedules in virtual time to find rule violations. */
+import { formatRuleNames } from '../../checks/model/rule-names.ts';
 import { isProtocolId, parseProtocolId, PROTOCOLS } from '../../consensus/protocols.ts';
 import { mkdirSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
@@ -26,9 +27,9 @@ import { countActionsAndClientCalls, type Schedule } from '../../simulation/sche
 import { shrinkSchedule } from '../../simulation/shrink.ts';
 import { writeSimulatedTrace } from '../../simulation/write-trace.ts';
 import { formatDuration, formatEstimatedDuration } from '../../text/time-format.ts';
-import { pluralizePlain } from '../../text/words.ts';
+import { pluralize, pluralizePlain } from '../../text/words.ts';
 import { readRandomScheduleOptions } from './option-flag.ts';
-import { print, printJson, printProgress, UsageError, parseIntegerFlag } from '../output.ts';
+import { printDetail, print, printJson, printProgress, UsageError, parseIntegerFlag } from '../output.ts';
 import { suggestOrList } from '../../text/nearest-name.ts';
 import { withInputFile } from '../traces/piped-inputs.ts';
 import { RUN_FILES } from '../../trace/run-files.ts';
@@ -63,6 +64,7 @@ export async function simulate(flags: SimulateFlags): Promise<number> {
       : await withInputFile(flags.replay, (file) => replay(file, place), getTextLimit(JSON_CHARS_MAX));
   if (flags.json) printJson<'simulate'>(report);
   else print(describe(report));
+  printDetail(`The hash of all traces is ${report.traceHash}.`);
   return report.violations.length === 0 ? 0 : 1;
 }
 
@@ -223,17 +225,25 @@ function reportOf(result: CampaignResult, violations: readonly ScheduleViolation
   };
 }
 
-function describe(report: SimulationReport): string {
-  const { violations, schedules, schedulesPerSecond, messages, wallSeconds, traceHash } = report;
+function describe({
+  violations,
+  schedules,
+  schedulesPerSecond,
+  messages,
+  wallSeconds,
+}: SimulationReport): string {
+  const all = pluralize(schedules, 'schedule');
+  const rules = formatRuleNames(violations.map(({ rule }) => rule));
   return [
-    `${pluralizePlain(schedules, 'schedule')}, ${messages} messages delivered, in ${formatDuration(wallSeconds * 1e9)} (${pluralizePlain(Math.round(schedulesPerSecond), 'schedule')} per second)`,
-    `hash of all traces ${traceHash}`,
-    ...(violations.length === 0 ? ['No rule was violated.'] : []),
+    violations.length === 0
+      ? `No rule was violated in ${all}.`
+      : `${violations.length} of ${all} violated ${rules}.`,
+    `The simulation delivered ${pluralize(messages, 'message')} in ${formatDuration(wallSeconds * 1e9)} (${pluralize(Math.round(schedulesPerSecond), 'schedule')} per second).`,
     ...violations.flatMap(({ seed, rule, shrunkEvents, trace, text }) => [
       '',
-      `seed ${seed} violates ${rule}, reproduced with ${pluralizePlain(shrunkEvents, 'scheduled event')}`,
+      `Seed ${seed} violates ${rule}, reproduced with ${pluralize(shrunkEvents, 'scheduled event')}:`,
       `  ${text}`,
-      `  trace ${trace}`,
+      `  Trace: ${trace}`,
     ]),
   ].join('\n');
 }

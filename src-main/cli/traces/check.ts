@@ -10,7 +10,7 @@ import { writeFindings } from '../../trace-tasks/trace-writer.ts';
 import { fileNeedsMigration } from '../../trace/reader/check-trace-file.ts';
 import { isCompressedTrace } from '../../trace/reader/compressed-header.ts';
 import { readModelFlags, type ModelFlags } from './model-flags.ts';
-import { print, printJson, printProgress, UsageError, showStatus } from '../output.ts';
+import { printHints, print, printJson, UsageError, showStatus } from '../output.ts';
 import { withTraceFile } from './trace-file.ts';
 import { VERDICT_CELLS } from '../verdict-colours.ts';
 import { formatCliCommand } from '../../runtime/command-text.ts';
@@ -45,7 +45,7 @@ export async function check(trace: string, { write, details, json, ...model }: C
     if (json) printJson<'check'>({ trace: file, ok, violations, ...found });
     else {
       print(formatCheck(found, verdict, details), VERDICT_CELLS);
-      if (file !== '-') printProgress(`\nTo view the trace: ${formatCliCommand(`serve "${trace}"`)}`);
+      if (file !== '-') printHints([`To view the trace: ${formatCliCommand(`serve "${trace}"`)}`]);
     }
     return ok ? 0 : 1;
   } finally {

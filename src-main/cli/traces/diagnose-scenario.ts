@@ -70,10 +70,15 @@ export function formatScenarioOutcome(outcome: ScenarioOutcome): string {
     ...list(model),
     'It assumes:',
     ...list(assumptions),
-    '',
+  ].join('\n');
+}
+
+export function listScenarioHints({ file, incident }: ScenarioOutcome): string[] {
+  if (file === null) return [];
+  return [
     'To run it once:',
     `  ${formatCliCommand(`run ${quoteForShell(file)} --engine simulation --seed 1`)}`,
     'To find out which setting would have helped, use the logs. In this file, assumptions count as facts:',
     `  ${formatCliCommand(`what-if LOGS --incident ${incident}`)}`,
-  ].join('\n');
+  ];
 }

@@ -7,14 +7,15 @@ import { listRemedies } from '../../explain/remedies/list-remedies.ts';
 import type { TraceInfo } from '../../trace/model/queries/queries.ts';
 import { startReport } from '../../trace-tasks/exchange-process.ts';
 import { showTaskProgress, runHelperProcess } from '../helper-process.ts';
-import { print, printJson } from '../output.ts';
+import { printHints, print, printJson } from '../output.ts';
 import {
+  listScenarioHints,
   formatScenarioOutcome,
   readScenarioFlags,
   writeScenario,
   type ScenarioFlags,
 } from './diagnose-scenario.ts';
-import { formatDiagnosis } from './format-diagnosis.ts';
+import { formatDiagnosis, listDiagnosisHints } from './format-diagnosis.ts';
 import { formatRemedies, offerRemedies } from './format-remedies.ts';
 import { listInputNotes, withInputTrace, type InputFlags } from './import-files.ts';
 import { withPipedInputs } from './piped-inputs.ts';
@@ -58,13 +59,16 @@ export async function diagnose(inputs: readonly string[], flags: DiagnoseFlags):
       scenario,
     });
   else {
-    const offers = flags.steps ? [] : offerRemedies(remedies);
     const blocks = [
-      formatDiagnosis(summary, info, [...notes, ...offers]),
+      formatDiagnosis(summary, info, notes),
       flags.steps && formatRemedies(remedies),
       scenario && formatScenarioOutcome(scenario),
     ];
     print(blocks.filter(Boolean).join('\n\n'));
+    printHints([
+      ...(flags.steps ? [] : offerRemedies(remedies)),
+      ...(scenario ? listScenarioHints(scenario) : listDiagnosisHints(summary, info)),
+    ]);
   }
   return scenario?.file === null ? 1 : 0;
 }

@@ -27,7 +27,8 @@ import { measureColumns, padToColumns } from '../../text/measure-columns.ts';
 import { COLUMN_GAP, joinCells } from '../table.ts';
 import { COLUMNS } from '../format-answer.ts';
 
-const LINES = 40;
+/** The height of a terminal, less the lines of the hints. */
+const LINES = 38;
 const TABLE_LINES_MAX = 15;
 /** No real headline or outcome is this long. */
 const OPENING_LINES_MAX = 8;
@@ -55,9 +56,7 @@ export function formatDiagnosis(
   const violations = checks?.violations ?? 0;
   const closing = [
     ...(otherFaults.length > 0 ? [formatOtherFaults(otherFaults, { isNumbered: true })] : []),
-    ...(violations > 0
-      ? [`The checks found ${pluralize(violations, 'violation')}. "check" lists them.`]
-      : []),
+    ...(violations > 0 ? [`The checks found ${pluralize(violations, 'violation')}.`] : []),
     ...describeOtherRangeProblems(info.groups),
     ...notes,
   ].flatMap((note) => wrapLines(note, COLUMNS, NOTE_LINES_MAX));
@@ -71,9 +70,6 @@ export function formatDiagnosis(
   if (effects.length > 0) {
     const { lines, shown } = formatTable(summary, info);
     blocks.push(lines);
-    closing.push(
-      `--json has every cause with its ${hasServerClocks(info.coverage) ? 'log lines' : 'events'}.`,
-    );
     // Incidents with the same cause have much the same evidence.
     const explained = new Set<string>();
     for (const incident of shown.flatMap((effect) => findIncident(effect, summary) ?? [])) {
@@ -89,7 +85,7 @@ export function formatDiagnosis(
       explained.add(title);
       blocks.push(details);
     }
-  } else if (summary.otherWarnings.length > 0) closing.push('--json has every message with sample lines.');
+  }
   blocks.push(...fitWarnings(summary, info, LINES - countLines([...blocks, closing]) - 1));
   // The users' own words are not cut to fit the screen.
   blocks.splice(effects.length > 0 ? 2 : 1, 0, formatUserNotes(summary.userNotes ?? []));
@@ -97,6 +93,19 @@ export function formatDiagnosis(
     .filter(({ length }) => length > 0)
     .map((lines) => lines.join('\n'))
     .join('\n\n');
+}
+
+/** Says where to find what the diagnosis leaves out. */
+export function listDiagnosisHints(
+  { effects, otherWarnings, checks }: IncidentSummary,
+  info: TraceInfo,
+): string[] {
+  return [
+    (checks?.violations ?? 0) > 0 && '"check" lists the violations.',
+    effects.length > 0
+      ? `--json has every cause with its ${hasServerClocks(info.coverage) ? 'log lines' : 'events'}.`
+      : otherWarnings.length > 0 && '--json has every message with sample lines.',
+  ].filter((hint) => hint !== false);
 }
 
 function formatUserNotes(notes: readonly UserNote[]): string[] {
@@ -109,7 +118,7 @@ function formatUserNotes(notes: readonly UserNote[]): string[] {
         .flatMap((line) => wrapIndentedLine(line, COLUMNS - 3))
         .map((line) => ` ${COLUMN_GAP}${line}`.trimEnd()),
     ]),
-    ...(more > 0 ? [`--json has ${pluralize(more, 'more note')}.`] : []),
+    ...(more > 0 ? [`${pluralize(more, 'more note is', 'more notes are')} not shown.`] : []),
   ];
 }
 

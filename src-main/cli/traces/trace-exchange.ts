@@ -9,7 +9,15 @@ import { formatImportSummary } from './format-import-summary.ts';
 import { createRunId, importFiles, type InputFlags } from './import-files.ts';
 import { withPipedInputs, resolveInput } from './piped-inputs.ts';
 import { showProgressUnlessPrinting, runHelperProcess } from '../helper-process.ts';
-import { escapeToOneLine, parseChoiceFlag, print, printJson, printProgress, UsageError } from '../output.ts';
+import {
+  printHints,
+  escapeToOneLine,
+  parseChoiceFlag,
+  print,
+  printJson,
+  printProgress,
+  UsageError,
+} from '../output.ts';
 import { withTraceFile, warnOfMissingEvents } from './trace-file.ts';
 
 interface ExportFlags {
@@ -78,7 +86,5 @@ export async function importTrace(
   for (const note of notes) if (!described.includes(note)) print(escapeToOneLine(note));
   if (summary === undefined) return;
   print(`\n${formatImportSummary(summary)}`);
-  print(
-    `\nTo see what went wrong and why, run: ${formatCliCommand('diagnose')} ${escapeToOneLine(flags.out)}`,
-  );
+  printHints([`To see what went wrong and why, run: ${formatCliCommand('diagnose')} ${flags.out}`]);
 }

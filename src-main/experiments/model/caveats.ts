@@ -25,8 +25,12 @@ export function describeRepeatsAfterSleep(repeats = 0): string | undefined {
   return `The machine slept during ${pluralizePlain(repeats, 'attempt')}, which the lab discarded and repeated.`;
 }
 
-/** The lab adds these expectations itself, and both stand for a violated rule. */
-const OF_RULES: ReadonlySet<string> = new Set(['no unexpected findings', 'no violated rule']);
+/** The lab adds these expectations itself, and each stands for a violated rule. Stored results have all three. */
+const OF_RULES: ReadonlySet<string> = new Set([
+  'no unexpected rule is violated',
+  'no unexpected findings',
+  'no violated rule',
+]);
 
 /** Returns one line for each expectation that trials of a grid point did not meet, and one for all violated rules. */
 export function describeUnmetExpectations({ unmet, trials, failed }: CountedTrials): string[] {
@@ -35,7 +39,7 @@ export function describeUnmetExpectations({ unmet, trials, failed }: CountedTria
   return unmet
     .filter((one) => one === violation || !OF_RULES.has(one.text))
     .map((one) => {
-      const miss = one === violation ? 'violated a rule' : `did not meet "${one.text}"`;
+      const miss = one === violation ? 'violated a rule' : `did not meet an expectation: ${one.text}`;
       return `${one.trials} of ${all} ${miss} (trial ${one.firstTrial}: ${one.measured})`;
     });
 }

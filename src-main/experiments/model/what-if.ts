@@ -74,6 +74,8 @@ export interface WhatIfResult {
   readonly famous: string | null;
   /** True if the user's own change was tried in place of the usual ones. */
   readonly isCustom: boolean;
+  /** The number of incidents in the run. Set only if the answer leaves some of them out. */
+  readonly incidentCount?: number | undefined;
   /** The answer, without a full stop. */
   readonly headline: string;
   /** The sentences below the headline: what happened, and how well the model matches it. */

@@ -1,4 +1,5 @@
 /** Turns the trials of all settings into the answer. */
+import { formatRuleNames } from '../../checks/model/rule-names.ts';
 import { findIncidentEntry } from '../../scenarios/incidents/incident-entry.ts';
 import { createInitialNodeIds } from '../../scenarios/language/names.ts';
 import { SIMULATION_LIMITS } from '../../trace/wording/simulation-limits.ts';
@@ -15,7 +16,7 @@ import { checkModel } from './check-model.ts';
 import { compareSamples, getSignificanceLevel, SMALLEST_DIFFERENCE } from './compare-samples.ts';
 import { describeBaselineLoad } from './describe-load.ts';
 import { NoModelError, type IncidentModel } from './incident-model.ts';
-import { formatRuleNames, judgeChange, type Judgement } from './judge-change.ts';
+import { judgeChange, type Judgement } from './judge-change.ts';
 import type { WhatIfPlan, WhatIfRequest } from './plan-experiment.ts';
 import { describeMissingRuns, listReadings, MEASURES, toRow, type Sample } from './samples.ts';
 import { toPlanSystem } from './system-settings.ts';
@@ -83,6 +84,7 @@ export function buildResult(
   ];
   return {
     incident: model.incident,
+    ...(model.incidentCount !== undefined && { incidentCount: model.incidentCount }),
     famous: change === 'fix' ? model.famous : null,
     isCustom: typeof change === 'object',
     headline: writeHeadline(

@@ -55,6 +55,7 @@ export interface IncidentModel {
   readonly names: Readonly<Record<NodeId, string>>;
   /** A sentence about what happened. Empty if that is unknown. */
   readonly description: string;
+  readonly incidentCount?: WhatIfResult['incidentCount'];
   readonly cause: CauseKind | null;
   /** The time in outages. Null if it is unknown. */
   readonly observed: WhatIfResult['observed'];

@@ -1,7 +1,6 @@
 /** Gives one change its verdict, its price and its notes. */
-import { RULE_DEFINITIONS, RULE_IDS } from '../../checks/model/rule-book.ts';
+import { formatRuleNames } from '../../checks/model/rule-names.ts';
 import { formatMilliseconds } from '../../text/time-format.ts';
-import { formatList } from '../../text/words.ts';
 import { NOT_RECOMMENDED, type WhatIfChange, type WhatIfMeasure, type WhatIfRow } from '../model/what-if.ts';
 import { listViolatedRules } from '../trials/rule-checks.ts';
 import {
@@ -198,9 +197,4 @@ function findHarm(
   return measure.id === 'write-latency' && compareSamples(before, after, 'unavailable') === 'hurts'
     ? `It causes an outage of ${formatMilliseconds(row.unavailableMs.p50 ?? 0)}.`
     : undefined;
-}
-
-export function formatRuleNames(rules: readonly string[]): string {
-  const names = new Map<string, string>(RULE_IDS.map((id) => [id, RULE_DEFINITIONS[id].name]));
-  return formatList(rules.map((rule) => (names.has(rule) ? `“${names.get(rule)}”` : rule)));
 }

@@ -42,6 +42,7 @@ const rowSchema = z.object({
 });
 export const whatIfResultSchema = z.object({
   incident: z.int().nullable(),
+  incidentCount: z.int().optional(),
   famous: z.string().nullable(),
   isCustom: z.boolean(),
   headline: z.string(),

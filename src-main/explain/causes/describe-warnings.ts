@@ -2,6 +2,8 @@
 import { formatDuration } from '../../api/index.ts';
 import type { ServerWarningKind } from '../../api/index.ts';
 import { formatCount, formatList } from '../wording/format.ts';
+import type { FailedConnections } from '../../formats/model/diagnosis.ts';
+import { describeConnections } from './describe-connections.ts';
 import type { Warning } from './log-evidence.ts';
 import { MEMBER_FAILURES } from './member-failures.ts';
 import type { Observation } from './suspect.ts';
@@ -11,7 +13,6 @@ interface Details {
   /** Such as `2.9 s`, or `up to 2.9 s` for several warnings. Undefined if they give no duration. */
   readonly took: string | undefined;
   readonly peers: string;
-  readonly noRoute: boolean;
   readonly isReceiver: boolean;
   /** The quoted error after a colon, or an empty string. */
   readonly error: string;
@@ -34,9 +35,7 @@ const SENTENCES: Partial<Record<ServerWarningKind, (details: Details) => string>
   'out-of-memory': () => 'It ran out of memory',
   fatal: ({ error }) => `It ended with a fatal error${error}`,
   'liveness-failed': () => 'Its liveness heartbeats failed',
-  'peer-timeout': ({ peers, noRoute }) =>
-    noRoute ? `It had no route to ${peers}` : `Connections to ${peers} timed out`,
-  'peer-refused': ({ peers }) => `Connections to ${peers} were refused`,
+  'peer-timeout': ({ peers }) => `It had no route to ${peers}`,
   'peer-silent': ({ peers, took }) => `It had no reply from ${peers}${took ? ` for ${took}` : ''}`,
   'peer-unresolved': ({ peers }) => `The name of ${peers} could not be resolved`,
   'higher-term': ({ peers }) => `It received a higher term from ${peers}, and stepped down`,
@@ -69,27 +68,40 @@ export function describeWarnings(warnings: readonly Warning[]): Observation[] {
   const byText = Map.groupBy(byWriter.values(), describe);
   return [...byText].map(([text, groups]) => {
     const events = groups.flat();
+    const connections = findFailedConnections(events);
     return {
       nodes: [...new Set(events.map(({ source }) => source))].sort(),
       atNs: events.reduce((first, { fromNs }) => Math.min(first, fromNs), Infinity),
       text,
+      ...(connections && { connections }),
       events,
     };
   });
 }
 
+function listPeers(group: readonly Warning[]): string[] {
+  return [...new Set(group.flatMap(({ peer }) => peer ?? []))].sort();
+}
+
+function findFailedConnections(group: readonly Warning[]): FailedConnections | undefined {
+  const about = group[0]?.about;
+  if (about === 'peer-refused') return { how: 'refused', peers: listPeers(group) };
+  const hasTimedOut = about === 'peer-timeout' && !group.every(({ noRoute }) => noRoute);
+  return hasTimedOut ? { how: 'timed-out', peers: listPeers(group) } : undefined;
+}
+
 function describe(group: readonly Warning[]): string {
+  const connections = findFailedConnections(group);
+  if (connections) return describeConnections(connections);
   const times = group.reduce((sum, one) => sum + one.times, 0);
   const worstNs = group.reduce((worst, one) => Math.max(worst, one.worstNs ?? 0), 0);
-  const peers = [...new Set(group.flatMap(({ peer }) => peer ?? []))].sort();
   const sentence = group[0] && (SENTENCES[group[0].about] ?? findFailureSentence(group[0].about));
   return `${
     sentence?.({
       times,
       took: worstNs === 0 ? undefined : `${times > 1 ? 'up to ' : ''}${formatDuration(worstNs)}`,
-      noRoute: group.every(({ noRoute }) => noRoute),
       isReceiver: group.every(({ isReceiver }) => isReceiver),
-      peers: formatList(peers) || UNNAMED_PEER,
+      peers: formatList(listPeers(group)) || UNNAMED_PEER,
       error: quoteError(group.find(({ error }) => error !== undefined)?.error),
     }) ?? 'It logged a warning'
   }.`;

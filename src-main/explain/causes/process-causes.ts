@@ -1,6 +1,7 @@
 /** Finds out from server logs why a member went down. */
 import type { Nanoseconds, NodeId, ServerWarningKind } from '../../api/index.ts';
 import type { EventOf } from '../../trace/model/events.ts';
+import { describeConnections } from './describe-connections.ts';
 import { describeWarnings } from './describe-warnings.ts';
 import type { LogEvidence, Warning } from './log-evidence.ts';
 import { blameMembers, findFailureWarnings } from './member-causes.ts';
@@ -207,8 +208,9 @@ export function explainClosedLink(
     .warnings([...UNREACHABLE_KINDS, ...MISMATCH_KINDS], closed.atNs - WINDOW_NS.reaction, untilNs)
     .some(({ peer }) => peer === node);
   if (hasOtherErrors || logs.showsRoles(node, atNs) || logs.hasLogged(node, atNs, untilNs)) return undefined;
+  const connections = { how: 'closed', peers: [node] } as const;
   return blameMissingProcess(node, [
-    observe(closed, `Its connection to ${node} was closed.`),
+    { ...observe(closed, describeConnections(connections)), connections },
     ...describeWarnings(findRefusals(logs, node, closed.atNs, untilNs)),
   ]);
 }

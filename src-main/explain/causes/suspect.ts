@@ -11,6 +11,7 @@ import type {
 } from '../../api/index.ts';
 import { formatEventId } from '../../trace/model/events.ts';
 import { formatRunTime } from '../drawing/ruler.ts';
+import type { FailedConnections } from '../../formats/model/diagnosis.ts';
 import { getBoundRounding } from '../wording/time.ts';
 import { advise } from './advise.ts';
 
@@ -20,6 +21,7 @@ export interface Observation {
   /** Set if `atNs` is only a bound. */
   readonly bound?: 'before' | 'after';
   readonly text: string;
+  readonly connections?: FailedConnections;
   readonly isInjection?: true;
   readonly events: readonly TraceEvent[];
 }
@@ -120,7 +122,7 @@ export function toCauses(suspects: readonly Suspect[], info: TraceInfo): Cause[]
         evidence: observations
           .slice(0, OBSERVATIONS_MAX)
           .toSorted((a, b) => a.atNs - b.atNs)
-          .map(({ nodes, atNs, bound, text, isInjection, events }) => ({
+          .map(({ nodes, atNs, bound, text, connections, isInjection, events }) => ({
             nodes,
             atNs: Math.max(atNs, 0),
             time:
@@ -128,6 +130,7 @@ export function toCauses(suspects: readonly Suspect[], info: TraceInfo): Cause[]
                 ? 'unknown'
                 : `${atNs < 0 ? 'before' : (bound ?? '')} ${formatRunTime(info, Math.max(atNs, 0), getBoundRounding(atNs < 0 ? 'before' : bound))}`.trim(),
             text,
+            ...(connections && { connections }),
             ...(isInjection && { isInjection }),
             events: events.slice(0, EVENTS_MAX).map(formatEventId),
             sourceLines: listSourceLines(events),

@@ -8,11 +8,12 @@ import {
   measureCampaign,
   hasServerClocks,
 } from '../../api/index.ts';
+import { formatFaultNoun } from '../../trace/wording/fault-nouns.ts';
 import type { Coverage, ElectionRound, ElectionRounds, NodeId, ProtocolVocabulary } from '../../api/index.ts';
 import { findLeadingCandidacy, isFutile } from '../../trace/model/rounds/group-rounds.ts';
 import { isEnough } from '../../trace/model/rounds/judge-candidacies.ts';
 import { capitalize, formatList } from '../wording/format.ts';
-import { formatFaultNoun, mergeAlikeFaults } from '../wording/fault-phrases.ts';
+import { mergeAlikeFaults } from '../wording/fault-phrases.ts';
 import { describeFailedRounds, isFailedRound, NOTABLE_SHARE, sumRoundsMs } from './describe-failed-rounds.ts';
 import { describeOutcome, sortNodes } from './describe-round.ts';
 import {

@@ -1,5 +1,6 @@
 /** Puts slowdowns and the effects of faults into words. */
 import { blocksLink, formatDuration, haltsNode } from '../../api/index.ts';
+import { formatDefiniteFaultNoun } from '../../trace/wording/fault-nouns.ts';
 import type {
   DescribedSlowdown,
   FaultRow,
@@ -12,7 +13,7 @@ import { delaysWrites } from '../../trace/model/faults/effects.ts';
 import { formatRunTime } from '../drawing/ruler.ts';
 import type { RunRows } from '../summary/find-incidents.ts';
 import { capitalizeClause, describeInjection, mergeAlikeFaults } from '../wording/fault-phrases.ts';
-import { describeFaultEffect, formatFaultTitle, type FaultSummary } from '../wording/faults.ts';
+import { describeFaultEffect, type FaultSummary } from '../wording/faults.ts';
 import { formatList, pluralize } from '../wording/format.ts';
 
 const SEVERE_MS = 500;
@@ -60,7 +61,7 @@ export function sortLargestFirst<T extends Slowdown>(slowdowns: readonly T[]): T
   return slowdowns.toSorted((a, b) => weigh(b) - weigh(a));
 }
 
-/** True if a typical write took half a second or more. Clients that fall behind their rate are then only a symptom. */
+/** True if a typical write took half a second or more. A load that is not sustained is then only a symptom. */
 export function isSevere({ duringMs }: Slowdown): boolean {
   return (duringMs ?? 0) >= SEVERE_MS;
 }
@@ -96,7 +97,8 @@ export function formatSlowdownEffect(slowdown: Slowdown, { is, are, fell }: type
     return duringPerSecond > beforePerSecond / 2 && unacknowledgedShare > 0
       ? `${formatShare(unacknowledgedShare)} of writes ${are} not acknowledged`
       : `Write throughput ${fell} by ${formatShare(1 - duringPerSecond / beforePerSecond)}`;
-  return `${formatSlowWrites(slowdown)} ${are} ${formatFactor((tail?.ms ?? duringMs) / beforeMs)}slower`;
+  const factor = formatFactor((tail?.ms ?? duringMs) / beforeMs);
+  return `${formatSlowWrites(slowdown)} ${are} ${factor === '2 times ' ? 'twice as slow' : `${factor}slower`}`;
 }
 
 function formatSlowWrites({ tail, through, blockedClients: clients }: Slowdown): string {
@@ -132,7 +134,7 @@ export function formatSlowdownComparison(slowdown: Slowdown, run: RunRows): stri
 export function listSlowdownCaveats({ queuedMs, unacknowledgedShare, suspects }: Slowdown): string[] {
   return [
     queuedMs !== undefined &&
-      `The clients fell behind their rate, and writes waited up to ${formatMs(queuedMs)} for a free client.`,
+      `The load was not sustained, and writes waited up to ${formatMs(queuedMs)} for a free client.`,
     unacknowledgedShare > 0 && `${formatShare(unacknowledgedShare)} of the writes failed or got no answer.`,
     suspects.length > 0 &&
       `The timing does not show ${suspects.length > 1 ? 'which of these faults' : 'whether that fault'} mattered.`,
@@ -155,9 +157,8 @@ export function describeSlowdown(slowdown: Slowdown, run: RunRows, where?: strin
     .join(' ');
 }
 
-function formatFaults(faults: readonly FaultRow[]): string {
-  const titles = new Set(mergeAlikeFaults(faults).map((fault) => `“${formatFaultTitle(fault)}”`));
-  return formatSome([...titles], NAMED_MAX);
+function formatFaults(faults: readonly FaultRow[], describe: (fault: FaultRow) => string): string {
+  return formatSome([...new Set(mergeAlikeFaults(faults).map((fault) => describe(fault)))], NAMED_MAX);
 }
 
 /** Returns the faults that caused a slowdown or may have, after the earlier ones without which they would not matter. */
@@ -180,12 +181,15 @@ export function listSlowdownFaults({ faults, suspects, fromNs, toNs }: Slowdown,
 function formatCircumstances(slowdown: Slowdown, run: RunRows): string {
   const { suspects, leader, fromNs } = slowdown;
   const faults = listSlowdownFaults(slowdown, run);
-  const during = faults.length > 0 ? ` during ${formatFaults(faults)}` : '';
+  const during =
+    faults.length > 0
+      ? ` ${faults.some(haltsNode) ? 'after' : 'while'} ${formatFaults(faults, describeInjection)}`
+      : '';
   if (leader !== undefined && suspects.length > NAMED_MAX)
     return ` after ${leader} became the leader, while ${suspects.length} faults were active`;
-  if (leader !== undefined) return `${during}${during && ','} after ${leader} became the leader`;
+  if (leader !== undefined) return `${during}${during && ', and'} after ${leader} became the leader`;
   const ended = run.faults.filter((fault) => fault.toNs === fromNs);
-  return during || (ended.length > 0 ? ` after ${formatFaults(ended)} ended` : '');
+  return during || (ended.length > 0 ? ` after ${formatFaults(ended, formatDefiniteFaultNoun)} ended` : '');
 }
 
 /** Returns what an incident's row says about writes. The row of an outage already states that effect. */
@@ -216,7 +220,9 @@ function describeWritesInRow(
   if (largest) {
     const blamed = run.faults.filter(({ id }) => largest.faults.includes(id));
     const during =
-      blamed.length > 0 && blamed.length < faults.length ? ` during ${formatFaults(blamed)}` : '';
+      blamed.length > 0 && blamed.length < faults.length
+        ? ` during ${formatFaults(blamed, formatDefiniteFaultNoun)}`
+        : '';
     const doubt = largest.suspects.length > 0 ? ', possibly for another reason' : '';
     return `${largest.title}${during}${doubt}${own.length > 1 ? `, the worst of ${pluralize(own.length, 'slowdown')}` : ''}.`;
   }

@@ -1,7 +1,7 @@
 /** Lays out the causes of an incident and their evidence. */
 import { selectClaims } from '../../api/index.ts';
 import type { Cause, CauseEvidence, EventId, Incident } from '../../api/index.ts';
-import { formatList } from '../wording/format.ts';
+import { describeConnections } from '../causes/describe-connections.ts';
 
 const ROLE_LABELS: Readonly<Record<Cause['role'], string>> = {
   began: 'Together with',
@@ -71,24 +71,21 @@ function joinLostMajority({ causes, lostMajority, why }: Incident): readonly Cau
   ];
 }
 
-/** Joins the lines that say the same, at the same time, about several members that were down. */
+/** Joins the lines that say the same, at the same time, about several nodes that were down. */
 function joinAlike(evidence: readonly CauseEvidence[], down: readonly string[]): CauseEvidence[] {
-  const findPeer = ({ text }: CauseEvidence): string | undefined =>
-    down.find((node) => text.includes(` to ${node} `));
-  const groups = Map.groupBy(evidence, (one) => {
-    const peer = findPeer(one);
-    return JSON.stringify([one.time, peer && one.nodes, one.text.split(` to ${peer} `)]);
+  const groups = Map.groupBy(evidence, ({ time, nodes, text, connections }) => {
+    const isAboutDown = connections?.peers.some((peer) => down.includes(peer));
+    return JSON.stringify([time, isAboutDown ? [nodes, connections?.how] : text]);
   });
   return [...groups.values()].flatMap((alike) => {
     const [first, second] = alike;
     if (!first || !second) return alike;
-    const peers = [...new Set(alike.flatMap((one) => findPeer(one) ?? []))];
-    const nodes = [...new Set(alike.flatMap((one) => one.nodes))];
-    const text = first.text.split(` to ${peers[0]} `).join(` to ${formatList(peers)} `);
+    const peers = [...new Set(alike.flatMap(({ connections }) => connections?.peers ?? []))];
+    const connections = first.connections && { ...first.connections, peers };
     return {
       ...first,
-      nodes,
-      text: nodes.length > 1 ? text.replace(/^Its? /, 'Each ') : text,
+      ...(connections && { connections, text: describeConnections(connections) }),
+      nodes: [...new Set(alike.flatMap(({ nodes }) => nodes))],
       events: alike.flatMap(({ events }) => events),
       sourceLines: alike.flatMap(({ sourceLines }) => sourceLines),
     };

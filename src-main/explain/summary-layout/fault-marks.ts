@@ -2,8 +2,8 @@
 import { getFaultName, haltsNode, isInferredFault, takesNodeDown } from '../../api/index.ts';
 import type { FaultRow, LaneSegment, NodeId } from '../../api/index.ts';
 import type { LaneMark, LanePicture } from '../../formats/model/lane-picture.ts';
+import { formatFaultSize, isWanDelay } from '../../trace/wording/fault-titles.ts';
 import { isolatesNode } from '../wording/fault-phrases.ts';
-import { formatFaultSize, isWanDelay } from '../wording/faults.ts';
 
 /** The labels of a member that is down, by the type of the fault. */
 const DOWN_LABELS: ReadonlyMap<string, string> = new Map([

@@ -59,7 +59,7 @@ export function layoutWhatIf(result: WhatIfResult, showsRanges: boolean = true):
             `The logs do not state your timers. Give them with --timers ${timers.form === 'multiplier' ? 'MULTIPLIER' : 'HEARTBEAT/TIMEOUT'}.`,
           ]
         : []),
-      ...result.summary,
+      ...listSummaryWithScope(result),
     ],
     headings: [
       'Change',
@@ -92,4 +92,11 @@ export function layoutWhatIf(result: WhatIfResult, showsRanges: boolean = true):
       ...skipped.map(({ title, reason }) => `${title} has no verdict. ${reason}`),
     ],
   };
+}
+
+/** Returns the summary for a place that does not show which incident is selected. */
+export function listSummaryWithScope({ summary, incident, incidentCount }: WhatIfResult): readonly string[] {
+  return incidentCount === undefined
+    ? summary
+    : summary.toSpliced(1, 0, `This answer is for incident ${incident} of ${incidentCount}.`);
 }

@@ -16,15 +16,11 @@ import type {
   ServerWarningKind,
   TraceInfo,
 } from '../../api/index.ts';
+import { formatFaultNoun } from '../../trace/wording/fault-nouns.ts';
 import { WINDOW_NS } from '../causes/time-windows.ts';
-import {
-  describeInjection,
-  formatFaultNoun,
-  listStruckTogether,
-  mergeAlikeFaults,
-} from '../wording/fault-phrases.ts';
+import { describeInjection, listStruckTogether, mergeAlikeFaults } from '../wording/fault-phrases.ts';
 import { capitalize, formatList, pluralize } from '../wording/format.ts';
-import { formatFaultTargets } from '../wording/targets.ts';
+import { formatFaultTargets } from '../../trace/wording/fault-targets.ts';
 import { MEMBERSHIP_CHANGE } from '../causes/recorded/command-causes.ts';
 import { formatFailure } from './failed-members.ts';
 import { formatFaultsHeading } from './fault-sentences.ts';

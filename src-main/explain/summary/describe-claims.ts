@@ -8,12 +8,14 @@ import {
   selectClaims,
 } from '../../api/index.ts';
 import type { ClaimOf, Incident, IncidentClaim, TraceInfo } from '../../api/index.ts';
+import { formatFaultNoun } from '../../trace/wording/fault-nouns.ts';
 import { WINDOW_NS } from '../causes/time-windows.ts';
 import { formatRunTime } from '../drawing/ruler.ts';
 import { describeUncommittedLeaders } from '../elections/describe-failed-rounds.ts';
 import { describeLeaderlessTime } from '../wording/election-times.ts';
-import { capitalize, formatList } from '../wording/format.ts';
+import { capitalize, formatList, pluralize } from '../wording/format.ts';
 import {
+  toFault,
   describeFaultDurations,
   describeFaultEnds,
   describeFaultStarts,
@@ -166,10 +168,10 @@ function describeLossAndFaults(claims: readonly IncidentClaim[], info: TraceInfo
 
 /** Names the faults that were already active, without claiming that they caused the loss. */
 function describeEarlierFaults(active: readonly ClaimOf<'fault-active'>[]): string[] {
-  const names = active.slice(-EARLIER_FAULTS_MAX).map(({ title }) => `“${title}”`);
-  if (active.length > names.length) names.push(`${active.length - names.length} more`);
+  const names = active.slice(-EARLIER_FAULTS_MAX).map((claim) => formatFaultNoun(toFault(claim)));
+  if (active.length > names.length) names.push(pluralize(active.length - names.length, 'more fault'));
   if (names.length === 0) return [];
-  return [`${formatList(names)} ${active.length === 1 ? 'was' : 'were'} already active.`];
+  return [`${capitalize(formatList(names))} had begun earlier.`];
 }
 
 /** Describes how the outage, or the trouble, ended. */

@@ -11,11 +11,12 @@ import {
 } from '../../api/index.ts';
 import type { IncidentClaim, ClaimOf, FaultRow, TraceInfo } from '../../api/index.ts';
 import { compareNodeIds } from '../../trace/model/state/reducer.ts';
+import { formatDefiniteFaultNoun } from '../../trace/wording/fault-nouns.ts';
 import { WINDOW_NS } from '../causes/time-windows.ts';
 import { formatRunTime } from '../drawing/ruler.ts';
 import { getBoundRounding } from '../wording/time.ts';
 import { capitalizeClause, describeInjection, mergeAlikeFaults } from '../wording/fault-phrases.ts';
-import { formatFaultTitle, type FaultSummary } from '../wording/faults.ts';
+import type { FaultSummary } from '../wording/faults.ts';
 import { capitalize, formatList, pluralize } from '../wording/format.ts';
 import type { TimedSentence } from './sequence-of-events.ts';
 
@@ -52,7 +53,7 @@ interface FaultGroup {
   isSpread: boolean;
 }
 
-function toFault({ faultType: type, targets, parameters }: ClaimOf<'fault-active'>): FaultSummary {
+export function toFault({ faultType: type, targets, parameters }: ClaimOf<'fault-active'>): FaultSummary {
   return { type, targets, parameters };
 }
 
@@ -70,14 +71,13 @@ function mergeGroup(first: ClaimOf<'fault-active'>, nodes: readonly string[]): F
 }
 
 /** Returns a clause such as `n1 and n2 lost power`. */
-function describeStart(group: FaultGroup): string {
-  const { first, nodes } = group;
-  if (first.type === 'node-down') return formatStart(group);
+function describeStart({ first, nodes }: FaultGroup): string {
+  if (first.type === 'node-down') return conjugate(hedge(OUTAGE_WORDS[first.how].began, first), nodes);
   const fault = mergeGroup(first, nodes);
   if (!first.isPending) return describeInjection(fault);
   const reason =
     'point' in fault.parameters ? 'the node did not reach that point' : 'it waits for a write to the disk';
-  return `“${formatFaultTitle(fault)}” did not take effect, because ${reason}`;
+  return `${formatDefiniteFaultNoun(fault)} did not take effect, because ${reason}`;
 }
 
 /** Returns a clause about the first faults that never took effect, if there are any. */
@@ -148,14 +148,6 @@ export function hedge(verb: string, { certainty }: Pick<FaultClaim, 'certainty'>
   return certainty === 'likely' ? verb.replace(/^((?:%|was|had|has) )?/, '$1probably ') : verb;
 }
 
-function formatStart({ first, nodes }: FaultGroup): string {
-  return first.type === 'node-down'
-    ? conjugate(hedge(OUTAGE_WORDS[first.how].began, first), nodes)
-    : nodes.length === first.targets.length
-      ? first.title
-      : formatFaultTitle(mergeGroup(first, nodes));
-}
-
 /** A member's last failed start stands for the outages before it. */
 export function keepLastAttempts(faults: readonly FaultClaim[]): FaultClaim[] {
   const failed = selectClaims(faults, 'node-down').filter(({ how }) => how === 'failed-start');
@@ -165,11 +157,11 @@ export function keepLastAttempts(faults: readonly FaultClaim[]): FaultClaim[] {
   );
 }
 
-/** Returns a heading for faults: `n2 and n3 were killed` or `partition n1 | n2 n3`. */
+/** Returns a heading for faults: `n2 and n3 were killed` or `n1 was isolated`. */
 export function formatFaultsHeading(faults: readonly FaultClaim[]): string {
   const [group, ...more] = groupFaults(keepLastAttempts(faults), 'fromNs');
   if (group === undefined) return '';
-  return `${formatStart(group)}${more.length === 0 ? '' : `, and ${pluralize(more.length, 'more fault')}`}`;
+  return `${describeStart(group)}${more.length === 0 ? '' : `, and ${pluralize(more.length, 'more fault')}`}`;
 }
 
 export function selectFaults(
@@ -212,7 +204,7 @@ export function describeFaultStarts(
       return when === ''
         ? `${capitalizeClause(describeStart(group), [first])}.`
         : `${capitalize(when.trim())}, ${describeStart(group)}.`;
-    return `${formatStart(group)}${when}${quoteError(first.error)}.`;
+    return `${describeStart(group)}${when}${quoteError(first.error)}.`;
   });
 }
 
@@ -230,7 +222,7 @@ export function describeFaultEnds(
     const { first, nodes, isSpread } = group;
     const when = formatWhen(first, first.toNs ?? 0, info, isSpread ? 'at about' : 'at');
     if (first.type === 'fault-active')
-      return `“${formatStart(group)}” ${first.toNs === null ? 'was still active at the end of the run' : `ended${when}`}.`;
+      return `${capitalize(formatDefiniteFaultNoun(mergeGroup(first, nodes)))} ${first.toNs === null ? 'lasted until the end of the run' : `ended${when}`}.`;
     const { state, ended } = OUTAGE_WORDS[first.how];
     if (first.toNs !== null && first.endedEarlier)
       return `${conjugate('% running again', nodes)}${formatWhen(first, first.toNs, info, 'by')}.`;

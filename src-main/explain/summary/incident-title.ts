@@ -3,7 +3,8 @@ import { EXIT_VERBS, formatDuration, selectClaims } from '../../api/index.ts';
 import type { NodeId, ClaimOf, Incident, IncidentClaim } from '../../api/index.ts';
 import { describeServerWarning } from '../../trace/wording/describe-server-warning.ts';
 import { formatList, capitalize } from '../wording/format.ts';
-import { formatFaultsHeading, hedge, selectFaults } from './fault-sentences.ts';
+import { capitalizeClause } from '../wording/fault-phrases.ts';
+import { formatFaultsHeading, hedge, selectFaults, type FaultClaim } from './fault-sentences.ts';
 
 export type Claimed = Pick<Incident, 'kind' | 'claims' | 'toNs'>;
 export type TroubleClaim = ClaimOf<(typeof TROUBLE_TYPES)[number]>;
@@ -35,6 +36,13 @@ function startWithName(phrase: string, nodes: readonly (NodeId | null)[]): Incid
   return { heading: phrase, phrase, member: other === undefined ? (member ?? undefined) : undefined };
 }
 
+function getFaultsTitle(faults: readonly FaultClaim[]): IncidentTitle {
+  const nodes = faults.map((fault) => (fault.type === 'node-down' ? fault.node : null));
+  const title = startWithName(formatFaultsHeading(faults), nodes);
+  const named = faults.map((fault) => (fault.type === 'node-down' ? { targets: [fault.node] } : fault));
+  return { ...title, heading: capitalizeClause(title.phrase, named) };
+}
+
 export function getIncidentTitle({ kind, claims }: Claimed): IncidentTitle {
   if (kind === 'leader-lost') return startWithWord(formatLossTitle(claims));
   if (kind === 'writes-stalled') return startWithWord('writes stalled');
@@ -46,11 +54,7 @@ export function getIncidentTitle({ kind, claims }: Claimed): IncidentTitle {
   const named = troubles.filter(({ type }) => type === kind);
   const faults = selectFaults(claims, 'meanwhile');
   const first = named[0] ?? (faults.length === 0 ? troubles[0] : undefined);
-  if (first === undefined)
-    return startWithName(
-      formatFaultsHeading(faults),
-      faults.map((fault) => (fault.type === 'node-down' ? fault.node : null)),
-    );
+  if (first === undefined) return getFaultsTitle(faults);
   const emptied = selectClaims(claims, 'warnings').flatMap(({ about, node }) =>
     about === 'empty-restart' ? node : [],
   );
@@ -90,7 +94,9 @@ function formatLossTitle(claims: readonly IncidentClaim[]): string {
     evidence.some((id) => loss.evidence.includes(id)),
   );
   const why =
-    loss.how === 'lost-quorum' ? formatFaultsHeading(triggers) : loss.how === 'went-down' && own?.title;
+    loss.how === 'lost-quorum'
+      ? formatFaultsHeading(triggers)
+      : loss.how === 'went-down' && own && formatFaultsHeading([own]);
   return `leader ${loss.node} ${formatLossVerb(loss)}${why ? `: ${why}` : ''}`;
 }
 

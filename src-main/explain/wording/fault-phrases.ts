@@ -1,20 +1,21 @@
-/** Says in plain words what injected faults did. `faults.ts` has their short titles. */
+/** Says in plain words what injected faults did. `trace/wording` has their titles and nouns. */
 import { getFaultEffect, type FaultRow, type NodeId } from '../../api/index.ts';
 import { spellNumber } from '../../text/words.ts';
 import type { FaultType } from '../../trace/model/faults/fault.ts';
 import { formatIsolation, listLinksBetween } from '../../trace/model/faults/links.ts';
 import { compareNodeIds } from '../../trace/model/state/reducer.ts';
 import { WINDOW_NS } from '../causes/time-windows.ts';
+import { formatFailpoint } from '../../trace/wording/failpoint-phrases.ts';
+import { findPartitionSides, formatFaultNoun, listIsolatedNodes } from '../../trace/wording/fault-nouns.ts';
 import {
   describeFaultEffect,
   formatAffectedMessages,
   formatFaultSize,
-  formatFaultTitle,
   isWanDelay,
   type FaultSummary,
-} from './faults.ts';
+} from '../../trace/wording/fault-titles.ts';
 import { capitalize, formatList } from './format.ts';
-import { formatFaultTargets } from './targets.ts';
+import { formatFaultTargets } from '../../trace/wording/fault-targets.ts';
 
 interface Words {
   /** The nodes or the links. */
@@ -26,7 +27,7 @@ interface Words {
   readonly messages: string;
 }
 
-const CLAUSES: Readonly<Partial<Record<FaultType, (words: Words) => string>>> = {
+const CLAUSES: Readonly<Partial<Record<FaultType, (words: Words, fault: FaultSummary) => string>>> = {
   partition: describePartition,
   delay: ({ who, size, messages }) => `${messages} on ${who} were delayed by ${size}`,
   loss: ({ who, size, messages }) => `${size} of the ${messages} on ${who} were lost`,
@@ -41,7 +42,7 @@ const CLAUSES: Readonly<Partial<Record<FaultType, (words: Words) => string>>> = 
   'half-open': ({ who }) => `the connections on ${who} were half-open`,
   slice: ({ who }) => `messages on ${who} arrived in small pieces`,
   'slow-close': ({ who }) => `the connections on ${who} closed late`,
-  kill: ({ who, was, size }) => `${who} ${was} killed ${size}`,
+  kill: ({ who, was }, { parameters }) => `${who} ${was} killed${formatFailpoint(parameters)}`,
   stop: ({ who, was }) => `${who} ${was} stopped`,
   pause: ({ who, was }) => `${who} ${was} paused`,
   'cpu-stall': ({ who, s, size }) => `the CPU${s} of ${who} stalled ${size}`,
@@ -61,14 +62,6 @@ const CLAUSES: Readonly<Partial<Record<FaultType, (words: Words) => string>>> = 
   'wiped-disk': ({ who, s, was }) => `the disk${s} of ${who} ${was} wiped`,
 };
 
-const NOUNS: Readonly<Partial<Record<FaultType, string>>> = {
-  'power-loss': 'a power loss',
-  'slow-apply': 'a stalled state machine',
-  'cpu-stall': 'CPU stalls',
-  'full-disk': 'a full disk',
-  'failing-sync': 'a failed sync',
-};
-
 /** The clauses of these types give the size, so they need one. A nemesis of another tool records none. */
 const SIZED: readonly string[] = [
   'delay',
@@ -81,13 +74,16 @@ const SIZED: readonly string[] = [
   'clock-drift',
 ];
 
-function describePartition({ who, size, messages }: Words): string {
-  const isolated = /^(.+) isolated$/.exec(size)?.[1]?.split(' ');
-  if (messages !== 'messages') return `${messages} on ${who} were blocked`;
-  if (isolated) return `${formatList(isolated)} ${isolated.length === 1 ? 'was' : 'were'} isolated`;
-  return size === ''
-    ? `messages on ${who} were blocked`
-    : `the network was partitioned (${size.replace(/^groups /, '')})`;
+function describePartition({ who, size, messages }: Words, fault: FaultSummary): string {
+  if (messages !== 'messages' || size === '') return `${messages} on ${who} were blocked`;
+  const conjugate = (nodes: readonly string[]): string =>
+    `${formatList(nodes)} ${nodes.length === 1 ? 'was' : 'were'}`;
+  const isolated = listIsolatedNodes(fault);
+  if (isolated) return `${conjugate(isolated)} isolated`;
+  const sides = findPartitionSides(fault);
+  return sides
+    ? `${conjugate(sides[0])} cut off from ${formatList(sides[1])}`
+    : `messages on ${who} were blocked`;
 }
 
 /**
@@ -102,19 +98,23 @@ export function describeInjection(fault: FaultSummary, members: readonly NodeId[
   const fitsTargets = targets.length > 0 && isOnLinks === (getFaultEffect(fault).cause === 'network');
   const isSizeKnown = size !== '' || !SIZED.includes(type);
   const describe = Object.hasOwn(CLAUSES, type) && fitsTargets && isSizeKnown && CLAUSES[type as FaultType];
-  if (!describe) return describePendingFault(fault);
+  if (!describe) return `${formatFaultNoun(fault)} occurred`;
   const isOne = targets.length === 1;
   const isAll = members.length > 2 && members.every((node) => targets.includes(node));
   const nodes = isAll ? `all ${spellNumber(members.length)} nodes` : formatList(targets);
   const who = isOnLinks ? formatFaultTargets(targets) : nodes;
   const words = { who, was: isOne ? 'was' : 'were', s: isOne ? '' : 's', size };
   if (isWanDelay(fault)) return `messages on ${who} had the delay from ${size}`;
-  return describe({ ...words, messages: formatAffectedMessages(fault) }).trim();
+  return describe({ ...words, messages: formatAffectedMessages(fault) }, fault).trim();
 }
 
 /** Returns the clause for a fault that has had no effect yet, such as a power loss that waits for the next write. */
-export function describePendingFault(fault: FaultSummary): string {
-  return `“${formatFaultTitle(fault)}” was injected`;
+export function describePendingFault({ type, targets, parameters }: FaultSummary): string {
+  const who = formatList(targets);
+  if (type === 'failing-sync') return `a sync on ${who} was set to fail`;
+  if (type === 'full-disk') return `the disk of ${who} was set to fill up`;
+  const effect = type === 'kill' ? `crash${formatFailpoint(parameters)}` : 'lose power during a write';
+  return `${who} ${targets.length === 1 ? 'was' : 'were'} set to ${effect}`;
 }
 
 /** Capitalizes a clause about faults, unless it begins with the name of a node. */
@@ -122,18 +122,6 @@ export function capitalizeClause(clause: string, faults: readonly Pick<FaultSumm
   const [word = ''] = clause.split(/[ ,]/);
   const isName = faults.some(({ targets }) => targets.some((target) => target.split('>').includes(word)));
   return isName ? clause : capitalize(clause);
-}
-
-/** Returns a noun phrase such as `a delay of 600 ms on all links`. */
-export function formatFaultNoun(fault: FaultSummary): string {
-  const { type, targets, parameters } = fault;
-  const size = 'messages' in parameters ? '' : formatFaultSize(fault);
-  const where = formatFaultTargets(targets);
-  if (type === 'slow-disk')
-    return `${targets.length === 1 ? 'a slow disk' : 'slow disks'} on ${formatList(targets)}`;
-  if (Object.hasOwn(NOUNS, type)) return `${NOUNS[type as FaultType]} on ${formatList(targets)}`;
-  if (type === 'delay' && size !== '') return `a delay of ${size} on ${where}`;
-  return type === 'loss' && size !== '' ? `${size} message loss on ${where}` : `“${formatFaultTitle(fault)}”`;
 }
 
 /** Joins the faults on nodes that differ only in their targets. */

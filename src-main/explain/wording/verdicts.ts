@@ -6,11 +6,14 @@ import {
   listRulesForProtocol,
 } from '../../api/index.ts';
 import type { Coverage, RuleOutcome, RuleDescription } from '../../api/index.ts';
+import { getRuleName } from '../../checks/model/rule-names.ts';
+
+export { getRuleName };
 
 const RULES: Readonly<Record<string, RuleDescription>> = {
   ...RULE_DEFINITIONS,
   [LINEARIZABILITY_CHECK_ID]: {
-    name: 'Linearizability',
+    name: getRuleName(LINEARIZABILITY_CHECK_ID),
     says: 'Every client result is consistent with a single copy of the data.',
     source: 'Herlihy and Wing 1990',
   },
@@ -28,11 +31,6 @@ export function listRuleIdsForProtocol(protocol: string, coverage?: Coverage): r
 export function getRuleDescription(id: string, protocol: string): RuleDescription {
   if (Object.hasOwn(RULE_DEFINITIONS, id)) return describeRule(id as keyof typeof RULE_DEFINITIONS, protocol);
   return { name: getRuleName(id), says: RULES[id]?.says ?? '', source: RULES[id]?.source ?? '' };
-}
-
-/** Returns a rule's display name, or its id if the rule is unknown. */
-export function getRuleName(id: string): string {
-  return (Object.hasOwn(RULES, id) ? RULES[id]?.name : undefined) ?? id;
 }
 
 /** Returns the anchor of a rule's section in the manual, or undefined if the rule is unknown. */

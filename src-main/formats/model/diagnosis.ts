@@ -213,11 +213,20 @@ export interface CauseEvidence {
   readonly atNs: Nanoseconds;
   readonly time: string;
   readonly text: string;
+  /** Set if the observation is that connections to other nodes failed. */
+  readonly connections?: FailedConnections;
   /** Set if this is only the start of an injected fault. */
   readonly isInjection?: true;
   /** The ids of the events. */
   readonly events: readonly EventId[];
   readonly sourceLines: readonly SourceLine[];
+}
+
+export interface FailedConnections {
+  /** What happened to the connections. */
+  readonly how: 'closed' | 'refused' | 'timed-out';
+  /** The nodes that could not be reached. */
+  readonly peers: readonly NodeId[];
 }
 
 type CauseRole =

@@ -36,7 +36,7 @@ export function judgeStageRun(scenario: Pick<Scenario, 'stage'>, recorded: TestR
   const unmet = run.expectations.find(({ met }) => !met);
   return judge(
     'failed',
-    unmet === undefined ? null : `Expected ${unmet.text}, but measured: ${unmet.measured}.`,
+    unmet === undefined ? null : `Expected: ${unmet.text}. Measured: ${unmet.measured}.`,
   );
 }
 

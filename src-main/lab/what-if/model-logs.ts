@@ -1,5 +1,4 @@
 /** Makes the model of an incident in server logs. */
-import { describeIncidentScope } from '../../explain/wording/incident-scope.ts';
 import { isEtcdManaged, readEtcdDistribution, readLoggingSystems } from '../../api/index.ts';
 import type { Incident, TraceQueryFunction } from '../../api/index.ts';
 import { planRequestSchema } from '../../api/plan-schema.ts';
@@ -53,17 +52,17 @@ export async function modelLogs(
     .map(
       ({ number, row }) => ` The same fault caused incident ${number}, at ${row.when}, which is included.`,
     );
-  const scope = count > included.length ? describeIncidentScope(incident.number, count) : '';
   return {
     source: 'logs',
     incident: incident.number,
+    ...(count > included.length && { incidentCount: count }),
     scenarios: [
       { text, assumptions: [...model, ...assumptions.filter((one) => !evidence.caveats.includes(one))] },
     ],
     famous: null,
     system: found.system,
     names: Object.fromEntries(nodes.flatMap(({ node, server }) => (server === null ? [] : [[node, server]]))),
-    description: describeIncident(incident) + scope + later.slice(0, 3).join(''),
+    description: describeIncident(incident) + later.slice(0, 3).join(''),
     cause: cause?.kind ?? null,
     // Logs show only the time without a leader, from when a member noticed it.
     observed: outages.length === 0 ? null : { ms: outages.reduce((a, b) => a + b), isLowerBound: true },

@@ -1,11 +1,10 @@
 /** Makes the model of an incident in a trace, for the window and for `what-if`. */
-import { describeIncidentScope } from '../../explain/wording/incident-scope.ts';
+import { formatRuleNames } from '../../checks/model/rule-names.ts';
 import { getImportFormat, hasServerClocks, isIdleFault, slowsWrites } from '../../api/index.ts';
 import type { Incident, TraceInfo, TraceQueryFunction } from '../../api/index.ts';
 import { isSafetyRule } from '../../experiments/trials/rule-checks.ts';
 import { SMALLEST_DIFFERENCE } from '../../experiments/what-if/compare-samples.ts';
 import { NoModelError, type IncidentModel } from '../../experiments/what-if/incident-model.ts';
-import { formatRuleNames } from '../../experiments/what-if/judge-change.ts';
 import { setsOtherOptions } from '../../experiments/what-if/prepare-draft.ts';
 import type { ClusterChange } from '../../experiments/what-if/variants.ts';
 import { sortWorstFirst } from '../../explain/summary-layout/sort-worst-first.ts';
@@ -125,9 +124,7 @@ async function modelRecording(
   const hint = slow
     ? ` Only outages are compared; for slow writes, choose incident ${slow.number}, at ${slow.row.when}.`
     : '';
-  const scope = only
-    ? describeIncidentScope(only.number, count)
-    : ` The model includes the rest of the run.${hint}`;
+  const scope = only ? '' : ` The model includes the rest of the run.${hint}`;
   const what =
     worst && violatedRules.length === 0
       ? `${describeIncident(worst)}${others > 0 ? scope : ''}`
@@ -139,6 +136,7 @@ async function modelRecording(
     famous: famous?.name ?? null,
     system: info.system?.id ?? findSystemOfProfile(info),
     names: Object.fromEntries(readDisplayNames(info.options)),
+    ...(only && others > 0 && { incidentCount: count }),
     description: famous?.mechanism ?? (isScenario ? `In one run: ${what}` : what),
     cause:
       (worst && selectEffectiveCauses(worst))?.find(

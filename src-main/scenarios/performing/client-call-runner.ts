@@ -4,6 +4,7 @@ import type { ClientCall } from '../../node/node-messages.ts';
 import type { Command, CommandResult } from '../../trace/model/commands/commands.ts';
 import type { Nanoseconds } from '../../trace/model/events.ts';
 import type { ClientCallName, ClientCallSpec } from '../language/calls.ts';
+import { describeNodeTarget } from '../language/describe-condition.ts';
 import type { ScenarioStep } from '../language/step.ts';
 import type { ExpectationResult } from './expectation-result.ts';
 import type { TargetResolver } from './target-resolver.ts';
@@ -28,6 +29,13 @@ export interface StepNotice {
 }
 
 const UNANSWERED = { outcome: 'unknown', value: null, error: 'no reply yet', node: null } as const;
+
+const OUTCOME_PHRASES = {
+  ok: 'succeeds',
+  fail: 'fails',
+  unknown: 'has an unknown outcome',
+  'not ok': 'does not succeed',
+};
 
 export class ClientCallRunner {
   /** Each distinct reason for which a node refused the mode of a read. */
@@ -109,13 +117,13 @@ export class ClientCallRunner {
   ): void {
     const form: Partial<ClientCallSpec<'get'>> = { ...step[field] };
     const actual = `${outcome}${outcome === 'ok' && field === 'get' ? `, ${shown(value)}` : ''}${error === null ? '' : ` (${error})`}${node === null ? '' : ` from ${node}`}`;
-    const what = `${field} ${form.key}${step.as === undefined ? '' : ` (${step.as})`}`;
+    const what = describeCall(callOf(field, step), form.node);
     const met = (result: ExpectationResult, isUndecided = outcome !== 'ok'): void =>
       this.#met(result, step, isUndecided);
     if (form.outcome !== undefined)
       met(
         {
-          text: `${what} has the outcome ${form.outcome}`,
+          text: `${what} ${OUTCOME_PHRASES[form.outcome]}`,
           met: form.outcome === 'not ok' ? outcome !== 'ok' : outcome === form.outcome,
           measured: actual,
         },
@@ -130,12 +138,21 @@ export class ClientCallRunner {
     if (form.answer !== undefined) {
       const isCurrent = value === (written ?? null);
       met({
-        text: `${what} is ${form.answer}`,
+        text: `${what} returns ${form.answer === 'current' ? 'the current' : 'a stale'} value`,
         met: outcome === 'ok' && isCurrent === (form.answer === 'current'),
         measured: `${actual}; the last acknowledged write left ${shown(written ?? null)}`,
       });
     }
   }
+}
+
+/** Returns a phrase such as `the write of "red" to x through n1`. */
+function describeCall(call: ClientCall, target = ''): string {
+  // An alias such as `$old` means nothing to someone who has not read the scenario.
+  const through = target === '' || target.startsWith('$') ? '' : ` through ${describeNodeTarget(target)}`;
+  if (call.call === 'put') return `the write of ${shown(call.value)} to ${call.key}${through}`;
+  const noun = { get: 'read', cas: 'compare-and-set', delete: 'deletion' }[call.call];
+  return `the ${noun} of ${call.key}${through}`;
 }
 
 function shown(value: string | null): string {

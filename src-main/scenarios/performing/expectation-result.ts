@@ -9,9 +9,12 @@ export interface ExpectationResult {
   judged?: false;
   /** Set if the lab cannot observe what the expectation is about in this system. `met` is then true. */
   skipped?: true;
-  /** For a failed expectation, the time of the failure since the start of the run. */
+  /** The time since the start of the run at which the expectation failed, or at which that of a step was met. */
   atMs?: number;
 }
+
+/** Whether an expectation was met, and what was observed. */
+export type Measurement = Pick<ExpectationResult, 'met' | 'measured'>;
 
 export const MEMORY_NOT_MEASURED = 'memory was not measured';
 

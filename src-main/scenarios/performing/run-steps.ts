@@ -335,7 +335,7 @@ class StepSequencer {
       const message = `Expected: ${met.text}. Measured: ${met.measured}.`;
       this.#unmet.set(step, isUndecided ? new Error(message) : new UnmetExpectationError(message));
     }
-    this.#met.push(met.met ? met : { ...met, atMs: this.#recordedMs });
+    this.#met.push(met.met && met.step === undefined ? met : { ...met, atMs: this.#recordedMs });
   }
 
   /** Runs a step that must time out. Rejects if the run stops first, which also ends the step's wait. */

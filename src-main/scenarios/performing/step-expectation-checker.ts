@@ -7,13 +7,13 @@ import { describeMembers } from '../../trace/model/state/members.ts';
 import { listLogTerms } from '../../trace/model/state/given-logs-state.ts';
 import type { NodeState } from '../../trace/model/state/state.ts';
 import { formatMeasurement, formatExactNumber } from '../../text/amounts.ts';
-import { pluralizePlain } from '../../text/words.ts';
+import { formatList, pluralizePlain } from '../../text/words.ts';
 import {
   parseWriteAvailabilityExpectation,
   IN_FLIGHT_GRACE_PERIOD_MS,
   type WriteAvailabilityExpectation,
 } from '../expected-writes.ts';
-import { describeCondition } from '../language/describe-condition.ts';
+import { describeExpectation } from '../language/describe-expectation.ts';
 import type { Expectation } from '../language/expectation.ts';
 import type { TargetResolver } from './target-resolver.ts';
 import { findCommittedConfiguration } from '../../control/committed-configuration.ts';
@@ -25,10 +25,16 @@ import {
   type ObservedClusterState,
 } from '../../control/live-state.ts';
 import { containsText } from './contains-text.ts';
-import type { ExpectationResult } from './expectation-result.ts';
+import type { ExpectationResult, Measurement } from './expectation-result.ts';
 import type { ControllableCluster } from '../../cluster/running-cluster.ts';
 import { pause } from '../../control/control-clock.ts';
 import { BEHIND_MS_MAX } from './until-recorded.ts';
+
+/** An unknown result never counts as a pass. */
+const NOT_RECORDED: Measurement = {
+  met: false,
+  measured: `unknown: the recording is more than ${BEHIND_MS_MAX / 1000} s behind the run`,
+};
 
 /** What was recorded during an interval. */
 interface ObservedInterval {
@@ -60,26 +66,43 @@ export class StepExpectationChecker {
 
   /** @param afterNs The time of the latest action. A `that` condition counts no earlier event, even if it arrives late. */
   async meet(expectation: Expectation, withinMs: number, afterNs?: Nanoseconds): Promise<ExpectationResult> {
+    const { leader, leaderWithin } = expectation;
+    if (this.#cluster.groupMembers !== undefined && (leader ?? leaderWithin) !== undefined) {
+      const ms = leaderWithin ?? withinMs;
+      const text = `every range has a leader within ${formatExactNumber(ms)} ms`;
+      return { text, ...(await this.#everyGroupLed(ms)) };
+    }
+    // Resolving any other target could draw a random node, and so change the run.
+    const findNode = (target: string): string | undefined =>
+      target.startsWith('$') ? this.#cast.now(target)[0] : undefined;
+    const text = describeExpectation(expectation, { findNode });
+    return { text, ...(await this.#measure(expectation, text, withinMs, afterNs)) };
+  }
+
+  /** @param text Labels the waits that the check records in the trace. */
+  async #measure(
+    expectation: Expectation,
+    text: string,
+    withinMs: number,
+    afterNs?: Nanoseconds,
+  ): Promise<Measurement> {
     const { leader, leaderWithin, noLeader, logsIdentical, log } = expectation;
     const { commitWithin, noLeaderChange, nodeDown, that, configuration } = expectation;
-    if (this.#cluster.groupMembers !== undefined && (leader ?? leaderWithin) !== undefined)
-      return this.#everyGroupLed(leaderWithin ?? withinMs);
     if (leader !== undefined) return this.#leader(leader, withinMs);
-    if (leaderWithin !== undefined) return this.#leaderWithin(leaderWithin);
-    if (noLeader !== undefined) return this.#noLeader(noLeader.for, noLeader.among);
+    if (leaderWithin !== undefined) return this.#leaderWithin(leaderWithin, text);
+    if (noLeader !== undefined) return this.#noLeader(noLeader.for, noLeader.among, text);
     const writes = parseWriteAvailabilityExpectation(expectation);
-    if (writes?.forMs !== undefined) return this.#writes(writes, writes.forMs);
+    if (writes?.forMs !== undefined) return this.#writes(writes, writes.forMs, text);
     if (logsIdentical !== undefined) return this.#logsIdentical(withinMs);
     if (log !== undefined) return this.#log(log.node, log.terms, withinMs);
-    if (commitWithin !== undefined) return this.#commitWithin(commitWithin);
-    if (noLeaderChange?.for !== undefined) return this.#noLeaderChange(noLeaderChange.for);
+    if (commitWithin !== undefined) return this.#commitWithin(commitWithin, text);
+    if (noLeaderChange?.for !== undefined) return this.#noLeaderChange(noLeaderChange.for, text);
     if (nodeDown !== undefined) return this.#nodeDown(nodeDown.node, nodeDown.saying, withinMs);
     if (configuration !== undefined) return this.#configuration(configuration, withinMs);
     if (that !== undefined) {
       const since = { ...captureWaitStartPosition(this.#live), afterNs };
       const met = await this.#becomesTrue((seen) => this.#conditions.holds(that, since, seen), withinMs);
       return {
-        text: describeCondition(that, (alias) => this.#cast.now(alias)[0]),
         met,
         measured: met ? 'true' : 'never became true',
       };
@@ -87,37 +110,34 @@ export class StepExpectationChecker {
     throw new Error('This expectation can only be evaluated after the run.');
   }
 
-  async #leader(expected: string, withinMs: number): Promise<ExpectationResult> {
+  async #leader(expected: string, withinMs: number): Promise<Measurement> {
     const is = (found: NodeId | undefined): boolean =>
       found !== undefined && (expected === 'any' || found === expected);
     const met = await this.#becomesTrue((seen) => is(findLeader(seen)), withinMs);
     const found = findLeader(this.#live.latest);
-    const text = expected === 'any' ? 'there is a leader' : `${expected} is the leader`;
-    return { text, met, measured: found === undefined ? 'no leader' : `${found} is the leader` };
+    return { met, measured: found === undefined ? 'no leader' : `${found} is the leader` };
   }
 
-  async #everyGroupLed(withinMs: number): Promise<ExpectationResult> {
+  async #everyGroupLed(withinMs: number): Promise<Measurement> {
     const begunNs = this.#cluster.nowNs;
     const met = await this.#becomesTrue(hasLeader, withinMs);
     const measured = met
       ? `after ${formatMeasurement((this.#cluster.nowNs - begunNs) / 1e6)} ms`
       : `${pluralizePlain(this.#live.latest?.unavailableGroups ?? 0, 'range')} without a leader`;
-    return { text: `every range has a leader within ${formatExactNumber(withinMs)} ms`, met, measured };
+    return { met, measured };
   }
 
-  async #leaderWithin(withinMs: number): Promise<ExpectationResult> {
-    const text = `a leader within ${formatExactNumber(withinMs)} ms`;
+  async #leaderWithin(withinMs: number, text: string): Promise<Measurement> {
     const seen = await this.#findWithin(withinMs, text, (shown, elected) => findLeader(shown) ?? elected[0]);
-    if (seen === undefined) return notRecorded(text);
+    if (seen === undefined) return NOT_RECORDED;
     const { found, afterMs } = seen;
     const measured = found === undefined ? 'no leader' : `${found} after ${formatMeasurement(afterMs)} ms`;
-    return { text, met: found !== undefined, measured };
+    return { met: found !== undefined, measured };
   }
 
-  async #noLeader(forMs: number, among: readonly string[] | undefined): Promise<ExpectationResult> {
+  async #noLeader(forMs: number, among: readonly string[] | undefined, text: string): Promise<Measurement> {
     const nodes = among === undefined ? undefined : await this.#cast.resolveAll(among);
-    const whom = nodes === undefined ? 'no node' : `none of ${nodes.join(', ')}`;
-    const text = `${whom} is leader for ${formatExactNumber(forMs)} ms`;
+    const whom = nodes === undefined ? 'no node' : `none of ${formatList(nodes)}`;
     const isMeant = (id: NodeId): boolean => nodes === undefined || nodes.includes(id);
     const leads = ({ id, role, status }: NodeState): boolean =>
       role === 'leader' && status === 'running' && isMeant(id);
@@ -126,19 +146,19 @@ export class StepExpectationChecker {
       text,
       ({ state }, elected) => elected.find(isMeant) ?? state.nodes.find(leads)?.id,
     );
-    if (seen === undefined) return notRecorded(text);
+    if (seen === undefined) return NOT_RECORDED;
     const { found } = seen;
-    return { text, met: found === undefined, measured: found === undefined ? whom : `${found} was leader` };
+    return { met: found === undefined, measured: found === undefined ? whom : `${found} was leader` };
   }
 
-  async #writes(writes: WriteAvailabilityExpectation, forMs: number): Promise<ExpectationResult> {
+  async #writes(writes: WriteAvailabilityExpectation, forMs: number, text: string): Promise<Measurement> {
     if (writes.mustStop) await this.#pause(writes.graceMs);
-    const seen = await this.#observeInterval(forMs, writes.text);
-    return seen === undefined ? notRecorded(writes.text) : writes.meet(seen.writes);
+    const seen = await this.#observeInterval(forMs, text);
+    return seen === undefined ? NOT_RECORDED : writes.meet(seen.writes);
   }
 
   /** Compares the logs of all running members. */
-  async #logsIdentical(withinMs: number): Promise<ExpectationResult> {
+  async #logsIdentical(withinMs: number): Promise<Measurement> {
     const met = await this.#becomesTrue(({ state }) => {
       const members = this.#members(state.nodes);
       const [first] = members;
@@ -148,7 +168,7 @@ export class StepExpectationChecker {
     const measured = members
       .map((node) => `${node.id} ${node.lastIndex}@${lastTerm(node) ?? '–'}`)
       .join(', ');
-    return { text: 'all running members have identical logs', met, measured };
+    return { met, measured };
   }
 
   #members(nodes: readonly NodeState[]): readonly NodeState[] {
@@ -158,7 +178,7 @@ export class StepExpectationChecker {
     );
   }
 
-  async #log(target: string, terms: readonly number[], withinMs: number): Promise<ExpectationResult> {
+  async #log(target: string, terms: readonly number[], withinMs: number): Promise<Measurement> {
     const id = await this.#cast.one(target);
     const termsOf = (node: NodeState | undefined): string => (node ? listLogTerms(node).join(' ') : '');
     const wanted = terms.join(' ');
@@ -167,15 +187,14 @@ export class StepExpectationChecker {
       withinMs,
     );
     const found = termsOf(this.#live.node(id)) || 'nothing';
-    return { text: `the log of ${id} has entries with terms ${wanted || '–'}`, met, measured: found };
+    return { met, measured: found };
   }
 
   /**
    * Checks that a new write is committed and acknowledged within `withinMs`. Operations that were already in
    * flight do not count.
    */
-  async #commitWithin(withinMs: number): Promise<ExpectationResult> {
-    const text = `a commit within ${formatExactNumber(withinMs)} ms`;
+  async #commitWithin(withinMs: number, text: string): Promise<Measurement> {
     const begunNs = this.#cluster.nowNs;
     const fromNs = begunNs + IN_FLIGHT_GRACE_PERIOD_MS * 1e6;
     const endNs = begunNs + withinMs * 1e6;
@@ -188,26 +207,24 @@ export class StepExpectationChecker {
       const isNew = before !== undefined && acknowledged > before.acknowledged && commit > before.commit;
       return isNew ? true : undefined;
     });
-    if (seen === undefined) return notRecorded(text);
+    if (seen === undefined) return NOT_RECORDED;
     const met = seen.found === true;
-    return { text, met, measured: met ? `after ${formatMeasurement(seen.afterMs)} ms` : 'none' };
+    return { met, measured: met ? `after ${formatMeasurement(seen.afterMs)} ms` : 'none' };
   }
 
-  async #noLeaderChange(forMs: number): Promise<ExpectationResult> {
-    const text = `no leader change for ${formatExactNumber(forMs)} ms`;
+  async #noLeaderChange(forMs: number, text: string): Promise<Measurement> {
     const { position } = captureWaitStartPosition(this.#live);
     const begunNs = this.#cluster.nowNs;
     const seen = await this.#observeInterval(forMs, text);
-    if (seen === undefined) return notRecorded(text);
+    if (seen === undefined) return NOT_RECORDED;
     const elected = this.#electedSince(position, begunNs, seen.untilNs);
     return {
-      text,
       met: elected.length === 0,
       measured: elected.length === 0 ? 'none' : `${elected.join(', ')} elected`,
     };
   }
 
-  async #nodeDown(target: string, saying: string | undefined, withinMs: number): Promise<ExpectationResult> {
+  async #nodeDown(target: string, saying: string | undefined, withinMs: number): Promise<Measurement> {
     const id = await this.#cast.one(target);
     const matches = (node: NodeState | undefined): boolean =>
       node !== undefined &&
@@ -218,14 +235,13 @@ export class StepExpectationChecker {
       withinMs,
     );
     const node = this.#live.node(id);
-    const text = `${id} is down${saying === undefined ? '' : ` with the error "${saying}"`}`;
-    return { text, met, measured: `${node?.status ?? 'unknown'}: ${node?.error ?? 'no error message'}` };
+    return { met, measured: `${node?.status ?? 'unknown'}: ${node?.error ?? 'no error message'}` };
   }
 
   async #configuration(
     { voters, learners }: { readonly voters: readonly NodeId[]; readonly learners: readonly NodeId[] },
     withinMs: number,
-  ): Promise<ExpectationResult> {
+  ): Promise<Measurement> {
     const described = (some: readonly NodeId[], others: readonly NodeId[]): string =>
       describeMembers({
         voters: [...some].sort(),
@@ -242,7 +258,7 @@ export class StepExpectationChecker {
       return known.outgoing.length > 0 ? describeMembers(known) : described(known.voters, known.learners);
     };
     const met = await this.#becomesTrue((seen) => found(seen) === wanted, withinMs);
-    return { text: `the voters are ${wanted}`, met, measured: found(this.#live.latest) };
+    return { met, measured: found(this.#live.latest) };
   }
 
   /** Returns the nodes that were elected between `fromNs` and `toNs`, looking at events after `position`. */
@@ -347,15 +363,6 @@ export class StepExpectationChecker {
   async #pause(ms: number): Promise<void> {
     await pause(this.#live.clock, ms, this.#signal);
   }
-}
-
-/**
- * Returns a failed result for an expectation that could not be evaluated because recording fell too far
- * behind. An unknown result never counts as a pass.
- */
-function notRecorded(text: string): ExpectationResult {
-  const measured = `unknown: the recording is more than ${BEHIND_MS_MAX / 1000} s behind the run`;
-  return { text, met: false, measured };
 }
 
 /** Returns the term of the last entry. For a fully compacted log, that is the snapshot's term. */

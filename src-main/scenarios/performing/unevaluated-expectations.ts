@@ -3,6 +3,7 @@
  * reported as not met.
  */
 import type { Coverage } from '../../trace/model/coverage/coverage.ts';
+import { describeExpectation } from '../language/describe-expectation.ts';
 import {
   appliesToRun,
   isWholeRunExpectation,
@@ -12,7 +13,7 @@ import {
 import { explainUnobservableExpectation } from '../language/needed-coverage.ts';
 import { blankSkippedSteps, getClientCallName, type ScenarioStep } from '../language/step.ts';
 import type { Scenario } from '../scenario.ts';
-import { describeStep, formatStepField } from './describe-step.ts';
+import { describeStep } from './describe-step.ts';
 import type { ExpectationResult } from './expectation-result.ts';
 
 export function createUnevaluatedResult(text: string): ExpectationResult {
@@ -26,7 +27,12 @@ export function skipIfUnobservable(
 ): ExpectationResult | undefined {
   const reason = explainUnobservableExpectation(expectation, coverage);
   if (reason === undefined) return undefined;
-  return { text: nameOf(expectation), met: true, measured: `not applicable: ${reason}`, skipped: true };
+  return {
+    text: describeExpectation(expectation),
+    met: true,
+    measured: `not applicable: ${reason}`,
+    skipped: true,
+  };
 }
 
 /**
@@ -45,7 +51,10 @@ export function listUnevaluatedExpectations(
     ofStep(step, evaluated, isLeft).map((text) => ({ ...createUnevaluatedResult(text), step: at + 1 })),
   );
   const atEnd = expect.filter((expectation) => !isWholeRunExpectation(expectation) && isLeft(expectation));
-  return [...inSteps, ...atEnd.map((expectation) => createUnevaluatedResult(nameOf(expectation)))];
+  return [
+    ...inSteps,
+    ...atEnd.map((expectation) => createUnevaluatedResult(describeExpectation(expectation))),
+  ];
 }
 
 function ofStep(
@@ -56,7 +65,7 @@ function ofStep(
   const { expect = [], refused, repeat, parallel = [] } = step;
   const inner = [...(repeat?.times === 0 ? [] : (repeat?.steps ?? [])), ...parallel.flat()];
   const within = inner.flatMap((each) => ofStep(each, evaluated, isLeft));
-  const expected = expect.filter(isLeft).map(nameOf);
+  const expected = expect.filter(isLeft).map((expectation) => describeExpectation(expectation));
   if (evaluated.has(step)) return [...expected, ...within];
   if (step.timesOut === true) return [`${describeStep(step)} times out`];
   const isRefused = refused !== undefined && refused !== 'allowed';
@@ -74,12 +83,4 @@ function checksReply(step: ScenarioStep): boolean {
   return ['outcome', 'value', 'answer'].some(
     (name) => (name !== 'value' || field === 'get') && (form as Record<string, unknown>)[name] !== undefined,
   );
-}
-
-/** Formats an expectation in nearly the same syntax as the scenario file. */
-function nameOf({ under: _, system: _system, ...expectation }: Expectation): string {
-  return Object.entries(expectation)
-    .filter(([, value]) => value !== undefined)
-    .map(([name, value]) => formatStepField(name, value))
-    .join(', ');
 }

@@ -13,7 +13,7 @@ import ModalDialog from '../../components/ModalDialog.vue';
 import SearchList from '../../components/SearchList.vue';
 import { useClusterControlStore } from '../../stores/control.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
-import { formatFaultTargets } from '../../../src-main/explain/wording/targets.ts';
+import { formatFaultTargets } from '../../../src-main/explain/wording/faults.ts';
 import {
   FAULT_CATALOGUE,
   FAULT_GROUPS,

@@ -13,7 +13,7 @@ import { useTimelineStore } from '../../stores/timeline.ts';
 import { useViewStore } from '../../stores/view.ts';
 import { listStruckTogether } from '../../../src-main/explain/wording/fault-phrases.ts';
 import { formatFaultTitle, listFaultParameters } from '../../../src-main/explain/wording/faults.ts';
-import { formatFaultTargets } from '../../../src-main/explain/wording/targets.ts';
+import { formatFaultTargets } from '../../../src-main/explain/wording/faults.ts';
 import AboutFault from '../faults/AboutFault.vue';
 import { findFaultCatalogueEntry } from '../faults/catalogue.ts';
 import { useFaultsStore } from '../faults/faults-store.ts';

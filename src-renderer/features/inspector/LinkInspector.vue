@@ -7,7 +7,7 @@ import { useThrottledClusterStateStore } from '../../stores/displayed.ts';
 import { useSelectionStore } from '../../stores/selection.ts';
 import { listActiveFaultsAndOutages } from '../../../src-main/explain/wording/faults.ts';
 import { formatCount } from '../../../src-main/explain/wording/format.ts';
-import { formatFaultTargets } from '../../../src-main/explain/wording/targets.ts';
+import { formatFaultTargets } from '../../../src-main/explain/wording/faults.ts';
 import FaultList from '../faults/FaultList.vue';
 import { useFaultsStore } from '../faults/faults-store.ts';
 import LinkMatrix from '../faults/LinkMatrix.vue';

@@ -168,7 +168,7 @@ function describeHarmlessRun({ info, incidents, incidentCount, slowdowns }: RunR
   )
     return `there were too few writes to tell whether ${subject} slowed them`;
   if (reasons.has('no-baseline'))
-    return `the effect of ${subject} on writes is unknown, because no normal time is comparable`;
+    return `the effect of ${subject} on writes is unknown, because no comparable time was free of faults`;
   return `the effect of ${subject} on writes is ${reasons.has('inconclusive') ? 'unclear' : 'unknown'}`;
 }
 

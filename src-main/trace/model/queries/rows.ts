@@ -158,6 +158,8 @@ export interface FindingRow {
   text: string;
   /** The events that contradict each other. The one that reveals the violation is last. */
   events: readonly EventId[];
+  /** The number of acknowledged writes that no disk holds, if the comparison of the disks found any. */
+  lostWrites?: number;
 }
 
 /** A finding that has not been written to a trace yet. */

@@ -203,17 +203,23 @@ export function queryFindings(trace: QueryableTrace): { findings: FindingRow[] }
   const rows = trace
     .statement('SELECT rule, at_ns AS atNs, event, text, detail FROM finding ORDER BY at_ns, key LIMIT ?')
     .all(FINDINGS_MAX) as (Omit<FindingRow, 'events'> & { detail: string | null })[];
-  return { findings: rows.map(({ detail, ...row }) => ({ ...row, events: eventsIn(detail, row.event) })) };
+  return { findings: rows.map(({ detail, ...row }) => ({ ...row, ...parseDetail(detail, row.event) })) };
 }
 
 /**
- * Returns the events involved in a finding. Older and external traces record only the event that reveals the
+ * Reads a finding's events and its count of lost writes. Older and external traces record only the event that reveals the
  * violation.
  */
-function eventsIn(detail: string | null, event: EventId | null): EventId[] {
-  const { events } = (JSON.parse(detail ?? 'null') ?? {}) as { events?: unknown };
+function parseDetail(
+  detail: string | null,
+  event: EventId | null,
+): Pick<FindingRow, 'events' | 'lostWrites'> {
+  const { events, lostWrites } = (JSON.parse(detail ?? 'null') ?? {}) as Record<string, unknown>;
   const ids = Array.isArray(events) ? events.filter((id) => typeof id === 'string') : [];
-  return ids.length > 0 ? ids : event === null ? [] : [event];
+  return {
+    events: ids.length > 0 ? ids : event === null ? [] : [event],
+    ...(typeof lostWrites === 'number' && lostWrites > 0 && { lostWrites }),
+  };
 }
 
 function count(trace: QueryableTrace, sql: string, ...values: number[]): number {

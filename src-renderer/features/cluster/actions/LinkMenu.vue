@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue';
-import { formatFaultTargets } from '../../../../src-main/explain/wording/targets.ts';
+import { formatFaultTargets } from '../../../../src-main/explain/wording/faults.ts';
 import { getCommandAvailability, getCommandShortcut, runCommand } from '../../../commands/registry.ts';
 import { useClusterControlStore } from '../../../stores/control.ts';
 import { useSelectionStore } from '../../../stores/selection.ts';

@@ -44,7 +44,7 @@ import {
 import { listMessageFields, explainMessage } from '../../../../src-main/explain/wording/messages.ts';
 import { listNodeDetails } from '../../../../src-main/explain/wording/node-facts.ts';
 import { getNodeDetailLine } from '../../../../src-main/explain/wording/nodes.ts';
-import { formatFaultTargets } from '../../../../src-main/explain/wording/targets.ts';
+import { formatFaultTargets } from '../../../../src-main/trace/wording/fault-targets.ts';
 import { clusterState, node, openWindow, RUN, settle, snapshotAt, summary } from '../fake-lab.ts';
 import type { FakeLab } from '../fake-lab.ts';
 import { laneMark, message, segment } from '../timeline/timeline-rows.ts';
