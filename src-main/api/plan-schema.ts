@@ -24,7 +24,7 @@ function createPositiveSchema(what: string, max: number, unit: string): z.ZodNum
   return z.number(message).gt(0, message).max(max, message);
 }
 
-const MEMBERS = `the number of members in a zone must be an integer from 0 to ${PLAN_LIMITS.members}`;
+const MEMBERS = `the number of nodes in a zone must be an integer from 0 to ${PLAN_LIMITS.members}`;
 const ROUND_TRIP = `a round-trip time must be from 0 to ${PLAN_LIMITS.roundTripMs} ms`;
 const TIMER = "etcd's timers must be whole milliseconds from 1 to 600000";
 const MULTIPLIER = `the multiplier must be an integer from 1 to ${PLAN_LIMITS.multiplier}`;
@@ -90,7 +90,7 @@ function checkConsistency(request: PlanRequest, context: z.RefinementCtx): void 
   if (repeated !== undefined) report('zones', `the zone "${repeated}" is listed twice`);
   const members = request.zones.reduce((sum, zone) => sum + zone.members, 0);
   if (members < 1 || members > PLAN_LIMITS.members)
-    report('zones', `a cluster must have 1 to ${PLAN_LIMITS.members} members, but the zones have ${members}`);
+    report('zones', `a cluster must have 1 to ${PLAN_LIMITS.members} nodes, but the zones have ${members}`);
 
   const timesByPair = new Map<string, number>();
   for (const { between, ms } of request.roundTrips) {
@@ -102,10 +102,7 @@ function checkConsistency(request: PlanRequest, context: z.RefinementCtx): void 
     timesByPair.set(pair, ms);
   }
   if (request.clientsIn !== undefined && !names.includes(request.clientsIn))
-    report(
-      'clientsIn',
-      `${unknownZone(request.clientsIn)}. For clients elsewhere, add a zone with 0 members`,
-    );
+    report('clientsIn', `${unknownZone(request.clientsIn)}. For clients elsewhere, add a zone with 0 nodes`);
 
   const isEtcd = request.system === 'etcd';
   if (request.timers?.some((timers) => 'multiplier' in timers === isEtcd) === true)

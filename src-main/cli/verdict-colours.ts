@@ -4,7 +4,7 @@ import type { Highlights } from './colour.ts';
 /** For lines that start with their verdict, as in `run`, `exercise run` and `doctor`. */
 export const VERDICT_LABELS: Highlights = {
   green: /(?<=^ {0,2})(?:met|ok)\b/gm,
-  red: /(?<=^ {0,2})(?:NOT MET|FAILED|failed|finding|MISSING)\b/gm,
+  red: /(?<=^ {0,2})(?:NOT MET|FAILED|failed|violated|MISSING)\b/gm,
   yellow: /(?<=^ {0,2})(?:unknown|notice|not yet|warning)\b/gm,
 };
 

@@ -172,8 +172,8 @@ export class CommandExecutor {
     this.#cluster.stopsAtFinding = on;
     return {
       text: on
-        ? 'The cluster will freeze at the next finding.'
-        : 'The cluster will keep running after a finding.',
+        ? 'The cluster will freeze at the next violation.'
+        : 'The cluster will keep running after a violation.',
     };
   }
 

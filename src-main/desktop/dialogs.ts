@@ -11,7 +11,7 @@ export async function chooseTraces(
 ): Promise<readonly string[]> {
   const folder = folders.last('open');
   const { filePaths } = await dialog.showOpenDialog(window, {
-    title: 'Open a trace, or select the logs of all servers',
+    title: 'Open a trace, or select the logs of all nodes',
     ...(folder !== undefined && { defaultPath: folder }),
     properties: ['openFile', 'multiSelections'],
     filters: [

@@ -152,7 +152,7 @@ function renderWarningRows(rows: readonly WarningRow[]): string[] {
   const cells = rows.map(({ level, message, who, count, note }) =>
     [level, message, who, String(count), note].map(escapeMarkdown),
   );
-  return rows.length > 0 ? [table(['Level', 'Message', 'Member', 'Lines', 'Note'], cells)] : [];
+  return rows.length > 0 ? [table(['Level', 'Message', 'Node', 'Lines', 'Note'], cells)] : [];
 }
 
 function quote(lines: readonly SourceLine[]): string[] {

@@ -253,7 +253,7 @@ async function record(
     found.signal.aborted &&
     performed?.interrupted === true &&
     performed.failure === null;
-  if (endedAtFinding) limit = 'The run ended early because of a finding.';
+  if (endedAtFinding) limit = 'The run ended early because of a violation.';
   const reason = stopReason(limit, run.signal?.aborted === true, performed, stepError);
   await frozen;
   run.onStopping?.();

@@ -29,7 +29,7 @@ interface ImportNotesInput extends ClusterMembers {
 }
 
 const COUNTED_TERMS: ImportNote = {
-  text: 'These servers do not log their terms, so the lab counts them: the first leader has term 1, the next term 2, and so on. The real terms are unknown.',
+  text: 'These nodes do not log their terms, so the lab counts them: the first leader has term 1, the next term 2, and so on. The real terms are unknown.',
 };
 
 const TITLE_LENGTH_MAX = 120;
@@ -57,7 +57,7 @@ export function buildImportNotes(cluster: ImportNotesInput, hasUnreadLogs = fals
     ...missing.map((node) => ({
       text:
         clusterSize === 'unknown'
-          ? `No log could be matched with ${node}, which may be another name of a listed server. To match them, name each file after its server’s id.`
+          ? `No log could be matched with ${node}, which may be another name of a listed node. To match them, name each file after its node’s id.`
           : hasUnreadLogs
             ? `No lines of ${node} were recognised. Its state was inferred from the other logs.`
             : `No log was provided for ${node}. Its state was inferred from the other logs.`,
@@ -89,7 +89,7 @@ export function splitImportNote(text: string): { title: string; note: string } {
 
 function remarkOnName({ node }: ServerWithLogs): ImportNote {
   return {
-    text: `The log of ${node} does not identify the member that wrote it${node === UNNAMED ? '' : ', so the node is named after its file'}.`,
+    text: `The log of ${node} does not identify the node that wrote it${node === UNNAMED ? '' : ', so the node is named after its file'}.`,
   };
 }
 
@@ -172,16 +172,16 @@ function formatUncertainty({ uncertaintyUs }: ClockOffset): string {
 function remarkOnHole({ node, fromUs, toUs }: LogGap): ImportNote {
   if (fromUs === -Infinity)
     return {
-      text: `The log of ${node} starts at ${formatUtcTime(toUs)}, but the server was active earlier. An older log file may be missing.`,
+      text: `The log of ${node} starts at ${formatUtcTime(toUs)}, but the node was active earlier. An older log file may be missing.`,
       toUs,
     };
   if (toUs === Infinity)
     return {
-      text: `The log of ${node} ends at ${formatUtcTime(fromUs)}, but the server was active later. A newer log file may be missing.`,
+      text: `The log of ${node} ends at ${formatUtcTime(fromUs)}, but the node was active later. A newer log file may be missing.`,
       fromUs,
     };
   return {
-    text: `The log of ${node} is missing lines between ${formatUtcTime(fromUs)} and ${formatUtcTime(toUs)}. Other servers responded to it during that time.`,
+    text: `The log of ${node} is missing lines between ${formatUtcTime(fromUs)} and ${formatUtcTime(toUs)}. Other nodes responded to it during that time.`,
     fromUs,
     toUs,
   };

@@ -134,7 +134,7 @@ function buildRun(job: ImportJob, store: LineStore, interleave: Interleave | und
       ...describeDistribution(chosen.logs.flatMap(({ distributionClues = [] }) => distributionClues)),
       times: untimed
         ? 'none, so only the order of the lines is known'
-        : 'as the servers logged them, aligned to a common clock',
+        : 'as the nodes logged them, aligned to a common clock',
       unknown: ['the contents of the Raft logs', 'committed entries', 'clients', 'most messages'],
       remarks: remarks.map(({ text }) => text),
     },

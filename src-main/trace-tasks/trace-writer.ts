@@ -27,7 +27,7 @@ export async function writeFindings(
   reaper: ChildProcessReaper,
 ): Promise<void> {
   if (findings.length === 0) return;
-  await write({ kind: 'findings', traceFile, runId, findings }, 'The findings were', reaper);
+  await write({ kind: 'findings', traceFile, runId, findings }, 'The violations were', reaper);
 }
 
 async function write(

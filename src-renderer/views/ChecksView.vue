@@ -93,7 +93,7 @@ onUnmounted(dispose);
           :disabled="getCommandAvailability('cluster.stop-at-finding') !== true"
           @click.prevent="runCommand('cluster.stop-at-finding')"
         />
-        Freeze at the next finding
+        Freeze at the next violation
       </label>
       <CheckingState class="ml-auto" />
     </template>
@@ -103,7 +103,7 @@ onUnmounted(dispose);
       data-page-scroll
       tabindex="0"
       role="region"
-      aria-label="Rules and findings"
+      aria-label="Rules and violations"
     >
       <!-- The findings come first in DOM order. In the two-column layout the order is reversed, so that
            the rules appear on the left. -->
@@ -114,9 +114,9 @@ onUnmounted(dispose);
         <section
           ref="list"
           class="min-w-0 @min-[76rem]:flex-1 @min-[76rem]:overflow-y-auto"
-          aria-label="Findings in time order"
+          aria-label="Violations in time order"
         >
-          <h2 class="heading px-4 pt-3">Findings</h2>
+          <h2 class="heading px-4 pt-3">Violations</h2>
           <details v-if="run.summary?.verdict?.planted" :key="run.runId ?? ''" class="px-4 pt-2">
             <summary class="cursor-pointer text-accent">A bug was planted in these nodes. Which one?</summary>
             <p class="mt-1">{{ run.summary.verdict.planted }}</p>
@@ -135,7 +135,7 @@ onUnmounted(dispose);
     </div>
 
     <template #inspector>
-      <CursorInspector hint="Click an event under a finding to see its details, causes and effects." />
+      <CursorInspector hint="Click an event under a violation to see its details, causes and effects." />
     </template>
   </WorkPane>
 </template>

@@ -222,12 +222,12 @@ onUnmounted(dispose);
             :aria-expanded="compare.panel === 'figures'"
             @click="showsPanel = compare.panel !== 'figures'"
           >
-            Metrics
+            Measures
           </button>
         </div></template
       >
     </CompareOutcome>
-    <WorkPane v-model:open="showsPanel" class="flex-1" inspector-label="Metrics and selection">
+    <WorkPane v-model:open="showsPanel" class="flex-1" inspector-label="Measures and selection">
       <div class="flex h-full min-h-0 flex-col overflow-y-auto">
         <ErrorMessage
           v-if="error"
@@ -281,7 +281,7 @@ onUnmounted(dispose);
             v-model="compare.panel"
             :label="compare.panel === 'selected' ? `Run ${compare.active.toUpperCase()}` : 'A and B'"
             :choices="[
-              { value: 'figures', label: 'Metrics' },
+              { value: 'figures', label: 'Measures' },
               { value: 'selected', label: 'Selection' },
             ]"
           />

@@ -42,10 +42,10 @@ const dispose = defineCommands([
   },
   {
     id: 'ranges.peak',
-    title: 'Ranges: go to the time with the most unavailable ranges',
+    title: 'Ranges: go to the time with the most ranges in an outage',
     group: 'View',
     keys: [],
-    when: () => Boolean(ranges.outages?.affected) || 'no range was unavailable.',
+    when: () => Boolean(ranges.outages?.affected) || 'no range had an outage.',
     run: () => ranges.seek(ranges.outages?.peak.atNs ?? 0),
   },
 ]);

@@ -99,7 +99,7 @@ export function getLaneLegendSymbols(
     {
       word: words.commitRises,
       means:
-        'solid: the node learned of new decisions; pale: it wrote to its log but learned of no decision, as when it is isolated; empty: neither happened',
+        'solid: the node learned of newly chosen values; pale: it wrote to its log but learned of no chosen value, as when it is isolated; empty: neither happened',
       tone: 'stroke-t3',
       path: 'M0 6h12',
     },
@@ -136,7 +136,7 @@ export function getLaneLegendSymbols(
 
 export const SLOW_SYNC_SYMBOL: LegendSymbol = {
   word: 'slow sync',
-  means: 'an fsync of 20 ms or more, or one that a server logged as slow, from its start to its end',
+  means: 'an fsync of 20 ms or more, or one that a node logged as slow, from its start to its end',
   tone: 'stroke-fault stroke-5',
   path: 'M0 6h12',
 };

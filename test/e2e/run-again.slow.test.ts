@@ -58,7 +58,7 @@ for (const kind of sized<WindowKind[]>(['desktop'], ['desktop', 'browser']))
       await expectAccessible(page);
       await takeThemeScreenshots(window, 'again-dialog');
       await dialog.getByRole('button', { name: 'Run and compare' }).click();
-      await page.getByRole('button', { name: 'Metrics' }).click({ timeout: WAIT_MS });
+      await page.getByRole('button', { name: 'Measures' }).click({ timeout: WAIT_MS });
       const figures = page.getByTestId('figures');
       await figures.waitFor({ timeout: WAIT_MS });
       const cost = figures.locator('tbody').first();

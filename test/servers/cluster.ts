@@ -126,7 +126,7 @@ export class Cluster {
 
   /** Resolves with the leader once all members respond and exactly one of them is the leader. */
   agreed(): Promise<Member> {
-    return until(`the members of ${this.#program.name} agree on a leader`, () => {
+    return until(`the nodes of ${this.#program.name} agree on a leader`, () => {
       const [first, ...more] = [...this.#said].filter(([, said]) => said !== null);
       return this.#said.size === this.members.length && more.length === 0 ? first?.[0] : undefined;
     });

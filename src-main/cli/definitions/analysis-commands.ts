@@ -70,7 +70,7 @@ function addWhatIfCommand(program: LabCommand): void {
       'your timers, if the logs do not state them: heartbeat/election for etcd, such as 250ms/5s, or a multiplier',
     );
   addProtocolOptionFlag(command, 'try this option instead of the usual changes')
-    .option('--nodes <count>', 'try this number of members')
+    .option('--nodes <count>', 'try this number of nodes')
     .option('--profile <name>', 'try the timers and options of this profile')
     .option('--protocol <name>', 'try this protocol')
     .option('--fix', 'for a famous incident: try its own fix')
@@ -117,13 +117,13 @@ function addCheckCommand(program: LabCommand): void {
   program
     .command('check')
     .argument('<trace>', TRACE_HELP)
-    .summary('Check the invariants and linearizability of a trace')
+    .summary('Check a trace for violations of the rules')
     .description(
-      'Check the invariants of a trace and the linearizability of its client history.\n\nThe exit code is 1 if a rule was violated, or is unknown because evidence is missing. It is 0 if a rule was not exercised, or if this kind of trace never has its evidence.',
+      'Check a trace against the rules of its protocol, and check the linearizability of its client history.\n\nThe exit code is 1 if a rule was violated, or is unknown because evidence is missing. It is 0 if a rule was not exercised, or if this kind of trace never has its evidence.',
     )
     .addOption(createModelOption())
     .option(...INITIAL_VALUE_OPTION)
-    .option('--write', 'save new findings in the trace')
+    .option('--write', 'save new violations in the trace')
     .details('the numbers of events and operations, and the rules that hold beside a violation')
     .json()
     .examples('check run.qlab', 'check run.qlab --json')

@@ -39,7 +39,7 @@ function addRunCommand(program: LabCommand): void {
     )
     .option(
       '--group <n>',
-      'with many Raft groups, write the trace of this group, counted from 0 (default: the first with a finding, or else the one with the longest outage)',
+      'with many Raft groups, write the trace of this group, counted from 0 (default: the first with a violation, or else the one with the longest outage)',
     )
     .option('--seed <n>', 'seed for all random choices')
     .option(
@@ -54,9 +54,9 @@ function addRunCommand(program: LabCommand): void {
     )
     .option(
       '--keep <what>',
-      'which events the trace keeps: all, or windows for details only around findings, so that a run of any length fits on disk (default: all)',
+      'which events the trace keeps: all, or windows for details only around violations, so that a run of any length fits on disk (default: all)',
     )
-    .option('--stop-at-finding', 'freeze the cluster and stop the run at the first finding')
+    .option('--stop-at-finding', 'freeze the cluster and stop the run at the first violation')
     .option(
       '--bug <id>',
       'run every node with this planted bug; --bug none turns off a bug that the scenario plants',
@@ -95,7 +95,7 @@ function addServeCommand(program: LabCommand): void {
       '[trace...]',
       'traces or quorum-lab:// links to open; with --bin, other words are arguments for the program',
     )
-    .option('--finding', 'open the trace at its first finding')
+    .option('--finding', 'open the trace at its first violation')
     .option('--port <n>', 'listen on this TCP port; 0 lets the system choose', '0')
     .option('--json', 'print the address as one JSON object');
   addProgramOptions(command)

@@ -101,7 +101,7 @@ function addPlanCommand(program: LabCommand): void {
     )
     .option('--system <system>', `the system to plan for: ${formatList(PLAN_SYSTEMS, 'or')}`, 'etcd')
     .formerFlag('--for <system>', '--system')
-    .requiredOption('--zones <list>', 'the members in each zone, such as a=2,b=2,c=1', collect)
+    .requiredOption('--zones <list>', 'the nodes in each zone, such as a=2,b=2,c=1', collect)
     .option(
       '--rtt <list>',
       'round-trip times, such as a-b=2ms,a-c=40ms; a time alone applies to all other pairs, and a-a=1ms within a zone; may be repeated',
@@ -125,7 +125,7 @@ function addPlanCommand(program: LabCommand): void {
     .option('--stall <duration>', "show whether one stall of the leader's disk causes an election")
     .option('--trials <count>', 'the simulated crashes for each row', String(PLAN_TRIALS))
     .option('--out <folder>', 'save the experiments behind the plan, to run them on a real system')
-    .details('the cluster sizes, the assumptions and each comparison with real servers')
+    .details('the cluster sizes, the assumptions and each comparison with a real system')
     .option('--json', 'print the plan as JSON')
     .examples('plan --zones a=1,b=1,c=1 --rtt 2ms', 'plan --system consul --zones a=2,b=2,c=1 --rtt 40ms')
     .manual('choose-timeouts')

@@ -140,7 +140,7 @@ async function runSplitVoteBench({ trials, json }: BenchFlags): Promise<number> 
   const count = parseIntegerFlag('--trials', trials, 100, SPLIT_TRIALS_MAX);
   const counted = await countSplitVotes(count, availableParallelism(), (one) =>
     printProgress(
-      `${one.alive} of ${one.servers} servers up: ${one.splits} of ${one.trials} elections had a split vote`,
+      `${one.alive} of ${one.servers} nodes up: ${one.splits} of ${one.trials} elections had a split vote`,
     ),
   );
   if (json) printJson<'bench split-votes'>({ trials: count, clusters: counted });
@@ -245,7 +245,7 @@ function describe(result: ThroughputResult): string {
     formatTextTable([heading, ...rows]),
     ...(system === undefined
       ? []
-      : ['', 'Untraced members connect directly, without the wire process between them.']),
+      : ['', 'Untraced nodes connect directly, without the wire process between them.']),
   ].join('\n');
 }
 

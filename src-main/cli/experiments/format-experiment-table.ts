@@ -93,7 +93,7 @@ function format(value: number | null = null): string {
 
 function formatMedian(row: Row): string {
   const { median, medianAtLeast } = row;
-  if (isOverloaded(row)) return 'overloaded';
+  if (isOverloaded(row)) return 'not sustained';
   return median === null && medianAtLeast !== null
     ? `≥ ${format(Math.floor(medianAtLeast))}`
     : format(median);

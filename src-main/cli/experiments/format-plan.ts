@@ -76,7 +76,7 @@ function formatDetails(plan: Plan): string[] {
       formatLayoutDetails(plan, some),
     ),
     wrapSentences(['Error of the model', modelError.summary]),
-    formatBullets('Comparisons with real servers', modelError.comparisons),
+    formatBullets('Comparisons with real systems', modelError.comparisons),
     formatBullets('Assumptions', assumptions),
   ];
 }
@@ -98,7 +98,7 @@ function formatLayoutDetails(plan: Plan, rows: readonly PlanRow[]): string {
 function formatTable(plan: Plan, rows: readonly PlanRow[], zones: readonly PlanZone[] = []): string {
   const hasOneLayout = new Set(rows.map(({ isGivenLayout }) => isGivenLayout)).size === 1;
   const columns = [
-    ...(hasOneLayout ? [] : [{ title: 'Members', format: (row: PlanRow) => formatLayout(row.zones) }]),
+    ...(hasOneLayout ? [] : [{ title: 'Nodes', format: (row: PlanRow) => formatLayout(row.zones) }]),
     {
       title: plan.system === 'etcd' ? 'Heartbeat/timeout' : 'Setting',
       format: (row: PlanRow) => formatTimers(row.timers),

@@ -79,7 +79,7 @@ function parseZone(text: string): PlanZone {
   const [, name, members] = /^([^=]+)=\s*(\d+)$/.exec(text) ?? [];
   if (name === undefined)
     throw new UsageError(
-      `--zones: "${text}" is not a zone and its number of members. Write, for example, a=2,b=1.`,
+      `--zones: "${text}" is not a zone and its number of nodes. Write, for example, a=2,b=1.`,
     );
   return { name: name.trim(), members: Number(members) };
 }

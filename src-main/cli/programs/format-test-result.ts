@@ -151,7 +151,7 @@ function formatFinding(
 ): string[] {
   const others = [...new Set(findings.map((one) => one.rule))].filter((one) => one !== rule);
   return [
-    `${violations > 1 ? `First of ${formatViolationCount({ violations })},` : 'Finding'} at ${time(atMs)}: ${rule}`,
+    `${violations > 1 ? `First of ${formatViolationCount({ violations })},` : 'Violation'} at ${time(atMs)}: ${rule}`,
     `  ${escapeToOneLine(text)}`,
     ...events.flatMap((event, at) => [
       ...(text.startsWith(event.text) ? [] : [`  ${time(event.atMs)}  ${quote(event.text)}`]),

@@ -91,7 +91,7 @@ function leaderlessLines({ protocol, leaderless }: ScenarioResult): string[] {
     .map(({ leader, atMs, ms }) => {
       const lasted = ms === null ? 'until the end' : `for ${inMs(ms)} ms, without an election`;
       const who = leader === null ? 'no node could' : `${leader} could not`;
-      return `no leader   ${who} ${getVocabulary(protocol).toCommit} from ${formatTimestamp(atMs * 1e6, 3)} ${lasted}`;
+      return `outage      ${who} ${getVocabulary(protocol).toCommit} from ${formatTimestamp(atMs * 1e6, 3)} ${lasted}`;
     });
 }
 

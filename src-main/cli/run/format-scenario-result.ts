@@ -36,7 +36,10 @@ export function formatScenarioResult(
   result: ScenarioResult,
   { summary, campaigns, description, details = false, memory = false }: ResultOptions = {},
 ): string {
-  const sentences = [...(summary ? listOpeningSentences(summary, result) : []), ...describeRanges(result)];
+  const sentences = [
+    ...(summary ? listOpeningSentences(summary, result) : []),
+    ...describeRanges(result, summary !== undefined),
+  ];
   const caveats = summary ? listCaveats(summary, result) : [];
   const measured = summary ? measuredLines(summary, scenario, listNoticeTexts(result), details) : [];
   const notices = listNoticeTexts(result).filter((text) => !caveats.some((one) => one.includes(text)));
@@ -140,7 +143,7 @@ function describeUnknowns({ rules, trace }: ScenarioResult): string[] {
 }
 
 /** Says how many ranges had an outage and for how long, and which range the trace holds. */
-function describeRanges({ groups }: ScenarioResult): string[] {
+function describeRanges({ groups, findings }: ScenarioResult, hasHeadline: boolean): string[] {
   if (groups === undefined) return [];
   const { count, affected, unrecovered, unavailableShareMax, longestOutageMs, selected } = groups;
   const all = pluralize(count, 'range');
@@ -149,11 +152,16 @@ function describeRanges({ groups }: ScenarioResult): string[] {
     unrecovered === 0
       ? `All recovered; the longest outage lasted ${longest}.`
       : `${pluralize(unrecovered, 'range')} did not recover; the longest outage lasted at least ${longest}.`;
+  const peak = formatPercent(unavailableShareMax);
+  const held = `The trace holds range ${selected}.`;
+  // Without a violation, the headline has the number of ranges and the longest outage.
+  if (hasHeadline && findings.length === 0 && affected > 0 && unrecovered === 0)
+    return [`At most ${peak} of the ranges were in an outage at once, and all recovered.`, held];
   const answer =
     affected === 0
       ? `No range had an outage (${all}).`
-      : `${formatInteger(affected)} of ${all} had an outage, at most ${formatPercent(unavailableShareMax)} at once. ${recovery}`;
-  return [answer, `The trace holds range ${selected}.`];
+      : `${formatInteger(affected)} of ${all} had an outage, at most ${peak} at once. ${recovery}`;
+  return [answer, held];
 }
 
 /** Lists the first finding of each rule. */

@@ -58,7 +58,7 @@ export function alignHistory(
     ? {
         originUs,
         alignment: undefined,
-        note: `The history is aligned with the server logs by ${source}. This assumes that the clocks of the clients and the servers agree.`,
+        note: `The history is aligned with the server logs by ${source}. This assumes that the clocks of the clients and the nodes agree.`,
       }
     : {
         originUs,
@@ -98,6 +98,6 @@ function listOrigins(
   if (loggedUs !== undefined) return fromLocalTime(loggedUs, 'the times in jepsen.log');
   if (startUs === undefined) return [];
   const doubt =
-    'Jepsen sets up the servers before it starts the history’s clock, so operations and faults appear too early by the setup time. To align the history, import it together with its jepsen.log.';
+    'Jepsen sets up the nodes before it starts the history’s clock, so operations and faults appear too early by the setup time. To align the history, import it together with its jepsen.log.';
   return [{ atUs: startUs, source: 'the start time of the test', doubt }];
 }

@@ -58,7 +58,7 @@ export function importNativeFormat(job: ImportJob): ImportedRun {
         throw createLineError(
           file,
           line.number,
-          `the file has more than ${NOTED_ROWS_MAX} notes and findings`,
+          `the file has more than ${NOTED_ROWS_MAX} notes and violations`,
           EXPORT_AGAIN,
         );
       noted.push(readNoted(file, line, fields));
@@ -67,7 +67,12 @@ export function importNativeFormat(job: ImportJob): ImportedRun {
       ended = true;
       checkCount(job, line, fields);
     } else
-      throw createLineError(file, line.number, 'the line is not an event, a finding or a note', EXPORT_AGAIN);
+      throw createLineError(
+        file,
+        line.number,
+        'the line is not an event, a violation or a note',
+        EXPORT_AGAIN,
+      );
   }
   if (header === undefined) throw new ExchangeError(`${file} is empty. ${EXPORT_AGAIN}`);
   if (!ended)

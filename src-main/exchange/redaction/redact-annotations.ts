@@ -42,7 +42,7 @@ const REDACTED_FINDING =
 
 /** Matches the import notes that name only servers and times. The others may name files and hosts. */
 const NOTE_ABOUT_SERVERS =
-  /^(?:The clock of|The log of|No log was provided for|No log could be matched with|No lines of|These servers do not log|The logs contradict each other:) /;
+  /^(?:The clock of|The log of|No log was provided for|No log could be matched with|No lines of|These (?:servers|nodes) do not log|The logs contradict each other:) /;
 /** The fields of `options.imported` that hold counts or an importer's fixed words. */
 const FIXED_IMPORT_FIELDS = ['format', 'lines', 'times', 'startedAt', 'unknown', 'workedOut'];
 

@@ -122,8 +122,11 @@ export function renderFigureCsv(figure: Figure): string {
 /** Other tools parse the CSV headers, so a measure keeps the title that it had in earlier releases. */
 const CSV_TITLES = Object.entries({
   'Terms with two or more candidates and no winner': 'Split votes',
-  'Outage after the loss of the leader': 'Leaderless time',
-  'Outage without a leader': 'Leaderless time',
+  'Time without a working leader': 'Leaderless time',
+  'Ranges in an outage at once': 'Ranges unavailable at once',
+  'Nodes whose proposals were chosen': 'Servers whose proposals were chosen',
+  'Round trips between nodes per write': 'Round trips between servers per write',
+  'Nodes down while writes succeeded': 'Servers down while writes succeeded',
   'Time that clients waited': 'Client downtime',
   'Message rate of the whole cluster': 'Messages in the whole cluster',
   'Time until a new request succeeds': 'Time until a new request is served after the crash',

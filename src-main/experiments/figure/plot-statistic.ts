@@ -99,7 +99,7 @@ function buildSeries(
     const { overload } = point;
     const remark =
       overload &&
-      `overloaded: ${formatReachedRate(overload.reachedPerSecond)} of ${formatExactNumber(overload.perSecond)}`;
+      `not sustained: ${formatReachedRate(overload.reachedPerSecond)} of ${formatExactNumber(overload.perSecond)}`;
     return [
       addCaveats({ ...plotted, ...(remark && plotted.atLeast !== undefined && { remark }) }, point, measure),
     ];

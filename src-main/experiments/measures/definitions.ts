@@ -35,14 +35,14 @@ const ONE_GROUP_DEFINITIONS = {
     'acknowledged writes per second of the measured window, including any time in which no write succeeded',
   lostWrites:
     'the number of acknowledged writes that were overwritten, or that no disk holds at the end. It is the number that `run` and Summary give',
-  messagesPerCommand: 'the number of messages between servers, including replies',
+  messagesPerCommand: 'the number of messages between nodes, including replies',
   bytesPerCommand: 'the total size of the messages that `messagesPerCommand` counts',
   syncsPerCommand:
-    'the number of fsyncs on all servers. In protocols with a leader, only fsyncs that changed a log are counted',
+    'the number of fsyncs on all nodes. In protocols with a leader, only fsyncs that changed a log are counted',
   ballotsPerDecision:
     'the number of ballots started. In protocols with a leader, each attempt to become leader counts as one',
   proposers:
-    'the number of servers whose proposed commands were chosen. A command that a new leader proposes again counts for its original proposer',
+    'the number of nodes whose proposed commands were chosen. A command that a new leader proposes again counts for its original proposer',
   electedBehind:
     'the number of committed entries that the next leader was missing when it became a candidate; in Raft, a node that is missing any cannot win',
   messagesPerHeartbeat:
@@ -61,23 +61,23 @@ const ONE_GROUP_DEFINITIONS = {
   recoveryRoundTrips: "round trips from the election timeout until the new leader's first commit",
   commitRoundTrips:
     "the median number of round trips from a client's request to its reply, not counting the round trip between the client and the leader",
-  toleratedFailures: 'the largest number of servers that were down while a write was sent and acknowledged',
+  toleratedFailures: 'the largest number of nodes that were down while a write was sent and acknowledged',
   catchUp:
-    'the time until all running servers have applied every entry that was committed when the last fault ended or the last server restarted',
+    'the time until all running nodes have applied every entry that was committed when the last fault ended or the last node restarted',
   staleness:
     'how outdated the stalest read was: the time from the commit of the first entry that it missed until its reply. A trial without stale reads counts its other reads, which miss only an entry that was committed before they were sent',
-  syncsPerDecision: 'the number of fsyncs on all servers',
+  syncsPerDecision: 'the number of fsyncs on all nodes',
   logSyncsPerDecision:
     'the number of fsyncs that changed a log; those that stored only a vote or a promise are excluded',
-  snapshots: 'the number of snapshots that the servers saved',
-  entriesPerSnapshot: 'the average number of entries between two snapshots on one server',
+  snapshots: 'the number of snapshots that the nodes saved',
+  entriesPerSnapshot: 'the average number of entries between two snapshots on one node',
   logGaps:
-    'how often a server accepted an entry without having the previous one, which is normal in Paxos. Filling a gap later is not counted',
+    'how often a node accepted an entry without having the previous one, which is normal in Paxos. Filling a gap later is not counted',
   slotsRecovered:
     'the number of slots that a new leader proposed again because it could not know whether they were chosen; always 0 in Raft',
   noOps:
-    'the number of entries without a command. Raft writes one for each new leader, and Paxos one for each slot in which no server had accepted a value',
-  redirections: 'the number of requests that a server redirected to the leader',
+    'the number of entries without a command. Raft writes one for each new leader, and Paxos one for each slot in which no node had accepted a value',
+  redirections: 'the number of requests that a node redirected to the leader',
 } as const;
 
 /** The measures of a cluster with many Raft groups. */

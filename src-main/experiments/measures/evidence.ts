@@ -70,11 +70,11 @@ const FROM_OWN_NODES: Readonly<Partial<Record<MeasureId, string>>> = {
   electionRoundTrips: 'which message caused which',
   recoveryRoundTrips: 'which message caused which',
   commitRoundTrips: 'which message caused which',
-  catchUp: 'when a member applies an entry',
+  catchUp: 'when a node applies an entry',
   staleness: 'the log index of a read',
-  snapshots: 'when a member saves a snapshot',
-  entriesPerSnapshot: 'when a member saves a snapshot',
-  redirections: 'how a member routes a request',
+  snapshots: 'when a node saves a snapshot',
+  entriesPerSnapshot: 'when a node saves a snapshot',
+  redirections: 'how a node routes a request',
 };
 
 /** Returns why a measure has no exact value for another system with this coverage, or undefined if it has one. */

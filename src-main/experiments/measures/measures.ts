@@ -72,7 +72,7 @@ const ALL: readonly MeasureDefinition[] = [
     needsAllSteps: true,
     allowsGroups: true,
   },
-  { id: 'leaderless', title: 'Outage after the loss of the leader', unit: 'ms', ...ELECTIONS },
+  { id: 'leaderless', title: 'Time without a working leader', unit: 'ms', ...ELECTIONS },
   { id: 'election', title: 'Time to elect a new leader', unit: 'ms', ...ELECTIONS },
   { id: 'detection', title: 'Time to detect the lost leader', unit: 'ms', ...ELECTIONS },
   { id: 'campaign', title: 'Time from first candidacy to new leader', unit: 'ms', ...ELECTIONS },
@@ -136,7 +136,7 @@ const ALL: readonly MeasureDefinition[] = [
   },
   {
     id: 'proposers',
-    title: 'Servers whose proposals were chosen',
+    title: 'Nodes whose proposals were chosen',
     unit: 'count',
     missing: checkScenarioHasOperations,
   },
@@ -200,13 +200,13 @@ const ALL: readonly MeasureDefinition[] = [
   },
   {
     id: 'commitRoundTrips',
-    title: 'Round trips between servers per write',
+    title: 'Round trips between nodes per write',
     unit: 'count',
     missing: (scenario) => checkScenarioHasMultipleNodes(scenario) ?? checkScenarioHasWrites(scenario),
   },
   {
     id: 'toleratedFailures',
-    title: 'Servers down while writes succeeded',
+    title: 'Nodes down while writes succeeded',
     unit: 'count',
     missing: checkScenarioHasWrites,
   },
@@ -245,7 +245,7 @@ const ALL: readonly MeasureDefinition[] = [
 const OF_GROUPS = { needsGroups: true, missing: () => undefined } as const;
 
 const GROUP_MEASURES: readonly MeasureDefinition[] = [
-  { id: 'unavailableShare', title: 'Ranges unavailable at once', unit: '%', ...OF_GROUPS },
+  { id: 'unavailableShare', title: 'Ranges in an outage at once', unit: '%', ...OF_GROUPS },
   { id: 'affectedRanges', title: 'Ranges with an outage', unit: 'count', ...OF_GROUPS },
   { id: 'medianRecovery', title: 'Outage of a range, median', unit: 'ms', ...OF_GROUPS },
   { id: 'lastRecovery', title: 'Time until the last range recovers', unit: 'ms', ...OF_GROUPS },

@@ -85,7 +85,7 @@ export function checkScenarioHasOperations({ steps, workload }: Scenario): strin
 }
 
 export function checkScenarioHasMultipleNodes({ cluster }: Scenario): string | undefined {
-  return cluster.nodes < 2 ? 'a single-node cluster sends no messages between servers' : undefined;
+  return cluster.nodes < 2 ? 'a single-node cluster sends no messages between nodes' : undefined;
 }
 
 export function checkScenarioHasWrites(scenario: Scenario): string | undefined {

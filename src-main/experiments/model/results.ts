@@ -241,7 +241,7 @@ export interface MachineNoiseMetrics {
 export const PREDICTED_SPLIT_VOTE_RATE_INFO = {
   rate: 'splitVoteRateExpected',
   assumes:
-    'predicted by the closed-form model, which assumes a first election in which all timers start together, every vote request takes the same time, and any running server can win',
+    'predicted by the closed-form model, which assumes a first election in which all timers start together, every vote request takes the same time, and any running node can win',
 } as const;
 
 /** A distribution described by some of its quantiles. */

@@ -134,7 +134,7 @@ function createFile(kind: string, { request, layout }: PlanCluster, fields: Fiel
     {
       format: 'quorum-lab/experiment',
       version: 1,
-      title: `Plan for ${members}-member ${PLAN_SYSTEM_NAMES[request.system]}: ${kind}`,
+      title: `Plan for ${members}-node ${PLAN_SYSTEM_NAMES[request.system]}: ${kind}`,
       ...fields,
     },
     { aliasDuplicateObjects: false },
@@ -145,7 +145,7 @@ function createFile(kind: string, { request, layout }: PlanCluster, fields: Fiel
       node.flow = !nested.some((item) => isMap(item) || isSeq(item));
     },
   });
-  document.commentBefore = ` To run this on real servers, add --system ${getRealSystem(request.system)}.`;
+  document.commentBefore = ` To run this on the real system, add --system ${getRealSystem(request.system)}.`;
   const isMoved =
     members === countMembers(request.zones) &&
     layout.some((zone) => zone.members !== getZoneMembers(request.zones, zone.name));
@@ -243,7 +243,7 @@ function placeLeader({ request, layout, disk }: PlanCluster): Fields[] {
         steps: [{ if: '<leader.isElsewhere>', repeat: { times: 1, steps: restartLeader } }],
       },
     },
-    { wait: '<leader.isHere>', otherwise: 'no member of the chosen zone became the leader' },
+    { wait: '<leader.isHere>', otherwise: 'no node of the chosen zone became the leader' },
     ...slowDisks,
   ];
 }

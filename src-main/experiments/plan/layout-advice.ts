@@ -15,11 +15,11 @@ export function describeLayoutChange(given: Layout, chosen: Layout): string {
     formatList(
       given.flatMap(({ name, members }) => {
         const count = sign * (getZoneMembers(chosen, name) - members);
-        return count > 0 ? `${pluralize(count, 'member')} ${preposition} zone ${name}` : [];
+        return count > 0 ? `${pluralize(count, 'node')} ${preposition} zone ${name}` : [];
       }),
     );
   const [added, removed] = [list(1, 'to'), list(-1, 'from')];
-  if (added === '' && removed === '') return `Keep your ${pluralize(countMembers(given), 'member')}.`;
+  if (added === '' && removed === '') return `Keep your ${pluralize(countMembers(given), 'node')}.`;
   if (added === '') return `Remove ${removed}.`;
   return `Add ${added}${removed === '' ? '' : `, and remove ${removed}`}. Change one member at a time.`;
 }
@@ -37,7 +37,7 @@ export function describeTolerance(given: Layout, chosen: Layout): string[] {
 export function describeToleratedFailures(given: Layout, chosen: Layout): string {
   const [before, after] = [countToleratedFailures(given), countToleratedFailures(chosen)];
   const comparison = before !== after ? ` instead of ${before}` : given === chosen ? '' : ', as before';
-  return `The cluster survives ${pluralize(after, 'failed member')}${comparison}.`;
+  return `The cluster survives ${pluralize(after, 'failed node')}${comparison}.`;
 }
 
 function describeLostTolerance(given: Layout, chosen: Layout): string[] {
@@ -55,7 +55,7 @@ function describeLostTolerance(given: Layout, chosen: Layout): string[] {
   const sentences = given.flatMap(({ name }) => {
     const [before, after] = [countSpareMembers(given, [name]), countSpareMembers(chosen, [name])];
     return after >= 0 && after < before
-      ? `Without zone ${name}, it survives ${pluralize(after, 'more failed member')} instead of ${before}.`
+      ? `Without zone ${name}, it survives ${pluralize(after, 'more failed node')} instead of ${before}.`
       : [];
   });
   if (losses.length > 0) sentences.unshift(`It no longer survives the loss ${losses.join(', or ')}.`);
@@ -68,14 +68,14 @@ export function listLayoutWarnings(given: Layout): string[] {
   const members = countMembers(given);
   if (countToleratedFailures(given) === 0)
     warnings.push(
-      `A cluster of ${pluralize(members, 'member')} stops when any member fails, so it has no failover.`,
+      `A cluster of ${pluralize(members, 'node')} stops when any node fails, so it has no failover.`,
     );
   else if (members % 2 === 0)
-    warnings.push(`${members} members survive no more failed members than ${members - 1} do.`);
+    warnings.push(`${members} nodes survive no more failed nodes than ${members - 1} do.`);
   const fatal = listFatalZones(given);
   if (fatal.length > 0 && members > 1)
     warnings.push(
-      `The loss of zone ${formatList(fatal, 'or')} stops your current cluster.${given.length < 3 ? ' Only members in three or more zones can survive the loss of any zone.' : ''}`,
+      `The loss of zone ${formatList(fatal, 'or')} stops your current cluster.${given.length < 3 ? ' Only nodes in three or more zones can survive the loss of any zone.' : ''}`,
     );
   return warnings;
 }

@@ -10,7 +10,7 @@ import { getRealSystem } from './timers.ts';
 export const FAST_FSYNC_MS = 10;
 
 const DESCRIPTIONS: Readonly<Record<keyof CalibrationConditions, (most: number, own: number) => string>> = {
-  members: (most, own) => `up to ${most} members (this plan has ${own})`,
+  members: (most, own) => `up to ${most} nodes (this plan has ${own})`,
   roundTripMs: (most, own) =>
     `round trips of up to ${formatMilliseconds(most)} (yours take ${formatMilliseconds(own)})`,
   fsyncMs: (most, own) =>

@@ -82,5 +82,5 @@ function explainUnusedScrape(request: PlanRequest): string {
   const times = [...readPeers(request).values()].sort((one, other) => one - other);
   if (times.length === 0) return '';
   const shown = formatList(times.slice(-9).map((ms) => formatMilliseconds(ms)));
-  return ` The scrape has round-trip times to peers (${shown}), but they can be used only between members in two zones, and only if no peer is missing.`;
+  return ` The scrape has round-trip times to peers (${shown}), but they can be used only between nodes in two zones, and only if no peer is missing.`;
 }

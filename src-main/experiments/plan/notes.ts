@@ -51,7 +51,7 @@ export function listWarnings(inputs: PlanInputs, given: Layout): string[] {
   const fewest = countFewestFsyncs(histogram);
   if (isShortScrape(histogram, fsyncsPerSecond))
     warnings.push(
-      `The scrape of one member has only ${pluralize(fewest, 'fsync')}, or ${formatEstimatedDuration((fewest / fsyncsPerSecond) * 1e9, 'up')} at this rate, and can miss rare stalls. Scrape a member that has run for days.`,
+      `The scrape of one node has only ${pluralize(fewest, 'fsync')}, or ${formatEstimatedDuration((fewest / fsyncsPerSecond) * 1e9, 'up')} at this rate, and can miss rare stalls. Scrape a node that has run for days.`,
     );
   return warnings;
 }
@@ -61,7 +61,7 @@ export function listAssumptions(inputs: PlanInputs, rows: readonly PlanRow[]): s
   const trials = rows.map((row) => row.trials).filter((count) => count > 0);
   const clients = request.clientsIn === undefined ? "the leader's zone" : `zone ${request.clientsIn}`;
   return [
-    `Failover is the time from the crash of a leader that serves ${WRITES_PER_SECOND} writes per second until a new leader commits. Each member is equally likely to be that leader. Clients need additional time to find the new leader${request.system === 'vault' ? ', and Vault to become active' : ''}.`,
+    `Failover is the time from the crash of a leader that serves ${WRITES_PER_SECOND} writes per second until a new leader commits. Each node is equally likely to be that leader. Clients need additional time to find the new leader${request.system === 'vault' ? ', and Vault to become active' : ''}.`,
     ...(trials.length === 0 ? [] : [describeTrials(Math.min(...trials))]),
     `Write latency is the median of ${WRITES_MEASURED} simulated writes that one client in ${clients} sends directly to the leader, one after another. It excludes queueing and processing time.`,
     describeNetwork(inputs),

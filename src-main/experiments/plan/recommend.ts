@@ -74,7 +74,7 @@ export function recommend(
   return addReason({
     row: null,
     caveats: listCaveats(given.layout),
-    decision: 'Move the members closer together, or use faster disks.',
+    decision: 'Move the nodes closer together, or use faster disks.',
     setting: null,
     effects: [],
     explanation: `No timers that ${PLAN_SYSTEM_NAMES[system]} accepts give a reliable failover with these round trips and fsyncs of up to ${formatMilliseconds(slowFsyncMs)}.`,
@@ -114,6 +114,6 @@ function describeWrites(
   return after === undefined
     ? []
     : [
-        `With ${request.fsync === undefined ? 'assumed ' : ''}fsyncs of ${formatMilliseconds(fsyncMs)} on every member, the median write takes ${after}${before === after ? '' : ` instead of ${before}`}.`,
+        `With ${request.fsync === undefined ? 'assumed ' : ''}fsyncs of ${formatMilliseconds(fsyncMs)} on every node, the median write takes ${after}${before === after ? '' : ` instead of ${before}`}.`,
       ];
 }

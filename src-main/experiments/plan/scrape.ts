@@ -53,7 +53,7 @@ export function readFsyncHistogram(text: string): FsyncHistogram {
   const count = buckets.reduce((sum, bucket) => sum + bucket.count, 0);
   if (count === 0)
     fail(
-      'The fsync histogram in the scrape has no samples. Scrape a member that has served writes, or give an fsync time such as 2ms.',
+      'The fsync histogram in the scrape has no samples. Scrape a node that has served writes, or give an fsync time such as 2ms.',
     );
   return {
     buckets,

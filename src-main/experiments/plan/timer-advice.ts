@@ -57,13 +57,13 @@ function describeRollout(
   changesMore: boolean,
   distribution: EtcdDistribution | undefined,
 ): string {
-  const same = 'All members need the same values.';
+  const same = 'All nodes need the same values.';
   if (isDeepStrictEqual(current, chosen) && !changesMore) return same;
   // Talos cannot restart etcd alone.
   const action =
     distribution === 'talos'
       ? 'Reboot one node'
-      : `Restart ${system === 'vault' ? 'and unseal ' : ''}one member`;
+      : `Restart ${system === 'vault' ? 'and unseal ' : ''}one node`;
   const restart = `${same} ${action} at a time, and wait until it has rejoined.`;
   // During the change, a follower's timeout must outlast the heartbeat interval of a leader with the other values.
   const clashes = (leader: PlanTimers, follower: PlanTimers): boolean =>

@@ -25,7 +25,7 @@ export function buildTimeoutExperiment(ranges: readonly ElectionTimeoutRange[]):
   document.set('title', `Election timeouts of ${names.join(' and ')} ms, heartbeat ${heartbeatMs} ms`);
   document.set(
     'description',
-    `How long a five-server cluster is leaderless after its leader crashes, with election timeouts of ${names.join(' and ')} ms. The heartbeat interval is ${heartbeatMs} ms with every range. A follower's timeout starts at the last heartbeat, so an election can begin up to that much sooner after the crash. ${setUpOf(document.get('description'))}`,
+    `How long a five-node cluster has no working leader after its leader crashes, with election timeouts of ${names.join(' and ')} ms. The heartbeat interval is ${heartbeatMs} ms with every range. A follower's timeout starts at the last heartbeat, so an election can begin up to that much sooner after the crash. ${setUpOf(document.get('description'))}`,
   );
   document.set('grid', {
     range: Object.fromEntries(ranges.map((range, at) => [names[at], timersOf(range, heartbeatMs)])),

@@ -90,7 +90,7 @@ export function findIntolerableStall(
   if (toleratedMs >= getToleratedStallMs(baseline.settings, system)) return undefined;
   const stallMs = [...delays.stallsMs, delays.slowestSyncMs].find((ms) => ms > toleratedMs);
   if (stallMs !== undefined)
-    return `A member or its disk stalled for ${formatMilliseconds(stallMs)}. On machines that stall, a shorter timeout causes more elections.`;
+    return `A node or its disk stalled for ${formatMilliseconds(stallMs)}. On machines that stall, a shorter timeout causes more elections.`;
   const breakMs = delays.breaksMs.find((ms) => ms === null || ms > toleratedMs);
   if (breakMs === undefined) return undefined;
   return `${breakMs === null ? 'The logs suggest a break of the network' : `The network broke for ${formatMilliseconds(breakMs)}`}. On such a network, a shorter timeout causes more elections.`;
@@ -193,7 +193,7 @@ export function listPreconditions(baseline: Variant, variant: Variant, model: In
     toPlanSystem(model.system) !== undefined &&
       after.nodes > before.nodes &&
       !isBetterLayout(toPlanZones(variant.draft).zones, toPlanZones(baseline.draft).zones) &&
-      'Add them if you need to survive more failures at once. The planner adds no members, because it does not assume that need.',
+      'Add them if you need to survive more failures at once. The planner adds no nodes, because it does not assume that need.',
     addsPreVote &&
       model.system === 'etcd' &&
       `PreVote needs etcd 3.4 or later${model.logged?.lacksPreVote ? ', so upgrade first' : ''}.`,

@@ -19,7 +19,7 @@ export function describePrice(baseline: Variant, variant: Variant, model: Incide
     ...listSizePrices(baseline, variant),
     ...listTimerPrices(baseline, variant, model),
     after.preVote && !before.preVote && 'Each election takes one more round trip.',
-    before.preVote && after.preVote === false && 'A member that rejoins can depose a healthy leader.',
+    before.preVote && after.preVote === false && 'A node that rejoins can depose a healthy leader.',
     after.checkQuorum &&
       !before.checkQuorum &&
       'A leader steps down whenever a quorum is silent for one election timeout.',

@@ -49,7 +49,7 @@ export const VERDICT_TEXTS = {
   helps: 'Helps',
   same: 'No difference',
   unclear: 'No clear difference',
-  overloaded: 'Not compared: overloaded',
+  overloaded: 'Not compared: load not sustained',
   hurts: 'Hurts',
   unsafe: 'Unsafe',
 } as const;
@@ -75,7 +75,7 @@ export function judgeChange(sample: Sample, comparison: Comparison): Judgement |
       objection !== undefined &&
       `${NOT_RECOMMENDED} ${objection.text}`,
     outcome === 'unclear' && 'The runs are too few, or vary too much, to tell whether a typical run differs.',
-    isMinor && 'For most of the outage, too few members ran for a quorum. The verdict is about the rest.',
+    isMinor && 'For most of the outage, too few nodes ran for a quorum. The verdict is about the rest.',
     row.isLowerBound && !baselineRow.isLowerBound && describeOverload(sample),
     ...listSampleNotes(sample),
     missing?.text,
@@ -170,7 +170,7 @@ function findObjection(
     if (isMinor) return { text: 'It changes too little of this outage to justify other timers.' };
     if (laterMs)
       return {
-        text: `A member last started with an election timeout of ${formatMilliseconds(laterMs)}, so the model does not have its current timers.`,
+        text: `A node last started with an election timeout of ${formatMilliseconds(laterMs)}, so the model does not have its current timers.`,
       };
     if (!isKnown(model, 'electionTimeoutMs'))
       return { text: 'The logs do not state the current timers.', dependsOn: 'your timers' };

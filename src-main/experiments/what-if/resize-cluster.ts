@@ -168,7 +168,7 @@ function describeSpared(
   if (copied.length > 0)
     return `All members had a fault at once. This assumes that the new members would have had the same as ${formatList(copied)}.`;
   if (targets.includes('all') || targets.includes('followers'))
-    return `This assumes that a fault that hit all ${targets.includes('followers') ? 'followers' : 'members'} would also have hit the new members.`;
+    return `This assumes that a fault that hit all ${targets.includes('followers') ? 'followers' : 'nodes'} would also have hit the new members.`;
   const isNamed = targets.length > 0 && named.every(({ length }) => length === 1) && targets.every(isNodeId);
   return isNamed
     ? `This assumes that whatever hit ${formatList(targets.map((node) => names[node] ?? node))} would have spared the new members.`
@@ -211,7 +211,7 @@ function removeMembers(
   const unnamed = nodes.filter((node) => !omit(draft.steps, node).flatMap(listNodesInStep).includes(node));
   const involved = nodes.length - unnamed.length;
   if (involved > size)
-    throw new InvalidChangeError(`The incident involves ${involved} members, so it needs at least as many.`);
+    throw new InvalidChangeError(`The incident involves ${involved} nodes, so it needs at least as many.`);
   // A member counts once for each other member that had a milder form of the same fault.
   const worse = common.flatMap(({ all }) =>
     all.flatMap((one) => all.filter(({ severity }) => severity > one.severity).map(({ node }) => node)),
@@ -234,7 +234,7 @@ function removeMembers(
       steps: removed.reduce(omit, draft.steps).map((step) => mapNodesInStep(step, rename)),
     },
     names: Object.fromEntries(named.map((node) => [rename(node), names[node] ?? node])),
-    notes: ['This assumes that the missing members are those that the faults affected least.'],
+    notes: ['This assumes that the missing nodes are those that the faults affected least.'],
   };
 }
 

@@ -88,7 +88,7 @@ export function createBaseline(draft: ScenarioDraft, model: IncidentModel): Vari
   const mark = (input: 'size' | 'electionTimeoutMs'): string => (isKnown(model, input) ? '' : ' assumed');
   return {
     ...variant,
-    detail: `${pluralize(nodes, 'member')}${mark('size')}, timeout ${formatMs(electionTimeoutMs.min)}${mark('electionTimeoutMs')}${when}`,
+    detail: `${pluralize(nodes, 'node')}${mark('size')}, timeout ${formatMs(electionTimeoutMs.min)}${mark('electionTimeoutMs')}${when}`,
   };
 }
 
@@ -128,7 +128,7 @@ function listUsualChanges(baseline: Variant, model: IncidentModel): UsualChange[
   // An even size tolerates no more failures than the odd size below it.
   const added = settings.nodes % 2 === 0 ? 1 : 2;
   const nodes = settings.nodes + added;
-  const title = `${SIZE_WORDS[nodes - 3] ?? 'More'} members`;
+  const title = `${SIZE_WORDS[nodes - 3] ?? 'More'} nodes`;
   return [
     turnOn('pre-vote', 'PreVote', 'preVote'),
     turnOn('check-quorum', 'CheckQuorum', 'checkQuorum'),
@@ -139,7 +139,7 @@ function listUsualChanges(baseline: Variant, model: IncidentModel): UsualChange[
       title,
       subject: title,
       detail: added === 1 ? 'one more' : 'two more',
-      change: nodes > NODES_MAX ? `The lab runs at most ${NODES_MAX} members.` : { nodes },
+      change: nodes > NODES_MAX ? `The lab runs at most ${NODES_MAX} nodes.` : { nodes },
     },
   ];
 }
@@ -224,7 +224,7 @@ function needsLeader({ transfer, campaign, wait = {} }: ScenarioStep): boolean {
 function describeChange({ nodes, protocol, profile, options = {} }: ClusterChange): string {
   const { electionTimeoutMs: timeout, heartbeatMs, preVote, checkQuorum, ...others } = options;
   return [
-    nodes !== undefined && pluralize(nodes, 'member'),
+    nodes !== undefined && pluralize(nodes, 'node'),
     protocol !== undefined && getProtocolName(protocol),
     profile !== undefined && `profile ${profile}`,
     timeout &&

@@ -75,7 +75,7 @@ function formatConditions({ model, baseline }: Comparison, best: Judgement | und
   const conditions = [
     model.logged?.isCauseInferred === true && 'the diagnosis is right',
     model.logged?.isLeaderAssumed === true && 'the leader had no fault',
-    !isKnown(model, 'size') && `the cluster had ${pluralize(nodes, 'member')}`,
+    !isKnown(model, 'size') && `the cluster had ${pluralize(nodes, 'node')}`,
     !best &&
       !isKnown(model, 'electionTimeoutMs') &&
       `the timeout was ${formatMilliseconds(electionTimeoutMs.min)}`,

@@ -47,7 +47,7 @@ const SENTENCES: Partial<Record<ServerWarningKind, (details: Details) => string>
   'corruption-alarm': ({ peers }) =>
     `The corruption alarm was raised${peers === UNNAMED_PEER ? '' : ` for ${peers}`}, which blocks all writes`,
   'peer-removed': ({ peers }) => `It applied the removal of ${peers} from the cluster`,
-  'own-cluster': () => 'It started a new cluster, and elected itself as the only member',
+  'own-cluster': () => 'It started a new cluster, and elected itself as the only node',
   'unlisted-server': () => 'It started no election, because its configuration does not list it as a voter',
   'not-unsealed': () => 'It started, and logged no unseal for at least a minute',
   'snapshot-failed': ({ times, peers, isReceiver, error }) => {

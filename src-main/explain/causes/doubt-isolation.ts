@@ -40,7 +40,7 @@ export function doubtIsolation(logs: LogEvidence, incident: ClaimedIncident, sus
     );
   if (!hadNoQuorum || werePeersRunning(logs, incident, node, firstNs)) return suspects;
 
-  const others = logs.run.info.coverage.clusterSize === undefined ? formatList(peers) : 'the other members';
+  const others = logs.run.info.coverage.clusterSize === undefined ? formatList(peers) : 'the other nodes';
   const check = `Whether ${others} are running. If they are, the firewalls, routes and DNS between them and ${node}. One log cannot tell the two cases apart, so add theirs.`;
   const rest = suspects
     .flatMap(({ observations }) => observations)

@@ -204,7 +204,7 @@ function explainBySleep({ claims }: ClaimedIncident, { info }: DiagnosedRun): Su
   if (!info.sleeps?.some(({ atNs }) => Math.abs(loss.atNs - atNs) <= WINDOW_NS.wakes)) return undefined;
   return {
     ...createUnknown(
-      'Whether it happens again while the machine stays awake. A sleep can expire the timers of the members.',
+      'Whether it happens again while the machine stays awake. A sleep can expire the timers of the nodes.',
     ),
     title: ['Unknown: the machine slept at that time', ''],
   };
@@ -213,7 +213,7 @@ function explainBySleep({ claims }: ClaimedIncident, { info }: DiagnosedRun): Su
 function explainWithoutFault({ info }: DiagnosedRun): Suspect {
   if (info.coverage.faults !== 'full')
     return createUnknown(
-      'This run does not record every fault. Check the logs of the servers and the journals of their hosts.',
+      'This run does not record every fault. Check the logs of the nodes and the journals of their hosts.',
     );
   const check = isLeaderlessProtocol(info.protocol)
     ? 'the ballots of the proposer at which the write waited'

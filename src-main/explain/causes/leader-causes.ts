@@ -337,7 +337,7 @@ function explainIsolation(logs: LogEvidence, loss: LeaderLoss): Suspect | undefi
     certainty: 'likely',
     observations: [
       ...describeLostQuorum(loss),
-      observe(won, 'It was elected by the other members.'),
+      observe(won, 'It was elected by the other nodes.'),
       observe(again, `It kept starting elections, so it was running but did not hear from ${next.leader}.`),
     ],
   };

@@ -84,7 +84,7 @@ export async function completeLostQuorum(
   if (leavesQuorum([...found.suspects, ...added]))
     added.push({
       ...createUnknown(askForMore(logs, unblamed, atNs)),
-      title: ['Unknown loss of another member', ''],
+      title: ['Unknown loss of another node', ''],
     });
   const suspects = [
     ...found.suspects.filter(({ role }) => role !== 'prolonged'),

@@ -19,7 +19,7 @@ const CHECKS: Readonly<Record<CauseKind, Checks>> = {
       'Firewalls, routes, DNS and MTU on the peer port, in both directions. To choose timers, use quorum-lab plan.',
   },
   restart: {
-    other: 'Who stopped the server, and whether the other members were running and had caught up.',
+    other: 'Who stopped the node, and whether the other nodes were running and had caught up.',
   },
   'out-of-memory': {
     other: 'The memory limit, large requests, and whether a slow disk lets entries pile up.',
@@ -29,29 +29,28 @@ const CHECKS: Readonly<Record<CauseKind, Checks>> = {
     other:
       'The free space of the data volume (df -h, df -i), and what fills it. Keep the files in the data folder.',
   },
-  clock: { other: 'Whether all members synchronize their clocks with the same time source.' },
+  clock: { other: 'Whether all nodes synchronize their clocks with the same time source.' },
   transfer: { other: 'Nothing, if the transfer was planned. Otherwise, who requested it.' },
   misconfiguration: {
-    other: 'Whether all members have the same list of peers, and valid certificates for the peer port.',
-    etcd: 'Whether all members have the same --initial-cluster and token. Keep the data folder.',
+    other: 'Whether all nodes have the same list of peers, and valid certificates for the peer port.',
+    etcd: 'Whether all nodes have the same --initial-cluster and token. Keep the data folder.',
     hashicorp:
       'Whether the list of Raft peers has dead servers, and the bootstrap and join settings of each server.',
     cockroachdb: 'The --join addresses of the node, and whether its store belongs to another cluster.',
   },
   'disruptive-member': {
-    other: 'Whether PreVote is on. Then the link and the disk of that member.',
-    etcd: 'Whether PreVote is on (--pre-vote, the default from etcd 3.5). Then the link and the disk of that member.',
-    hashicorp:
-      'Whether the server has PreVote (hashicorp/raft 1.7.0 or later). Then the link of that member.',
+    other: 'Whether PreVote is on. Then the link and the disk of that node.',
+    etcd: 'Whether PreVote is on (--pre-vote, the default from etcd 3.5). Then the link and the disk of that node.',
+    hashicorp: 'Whether the node has PreVote (hashicorp/raft 1.7.0 or later). Then the link of that node.',
   },
   'damaged-data': {
     other:
-      'Whether the other members have a quorum, and the age of the last backup. Then the kernel log, for disk errors or a power loss. Keep the data folder.',
+      'Whether the other nodes have a quorum, and the age of the last backup. Then the kernel log, for disk errors or a power loss. Keep the data folder.',
     etcd: 'etcdctl endpoint status --cluster, etcdctl alarm list, the last backup, and the kernel log for disk errors. Keep the data folder.',
   },
   'diverged-data': {
     other:
-      'Compare the keys and revisions of all members (etcdctl endpoint status --cluster -w json). Where keys are missing, check --data-dir and whether its volume is mounted. Copy every data folder before you change anything, and do not replace a member that is ahead. See “Disaster recovery” in the etcd documentation.',
+      'Compare the keys and revisions of all nodes (etcdctl endpoint status --cluster -w json). Where keys are missing, check --data-dir and whether its volume is mounted. Copy every data folder before you change anything, and do not replace a node that is ahead. See “Disaster recovery” in the etcd documentation.',
   },
   'address-changed': {
     other:
@@ -63,7 +62,7 @@ const CHECKS: Readonly<Record<CauseKind, Checks>> = {
       'The member list on another server, and who removed this one. Keep its data folder until the others are known to have a quorum.',
     etcd: 'etcdctl member list on another member, and who removed this one. A restart does not help, because a removed id cannot rejoin.',
     hashicorp:
-      'The output of operator raft list-peers on another server, and whether an operator, a leave or autopilot removed this one.',
+      'The output of operator raft list-peers on another node, and whether an operator, a leave or autopilot removed this one.',
   },
   'failed-start': {
     other:
@@ -71,17 +70,17 @@ const CHECKS: Readonly<Record<CauseKind, Checks>> = {
   },
   sealed: {
     other:
-      'vault status on that server. Then the audit log and the host journal, for who sealed or stopped it. With auto-unseal, its access to the key service.',
+      'vault status on that node. Then the audit log and the host journal, for who sealed or stopped it. With auto-unseal, its access to the key service.',
   },
   'failed-restore': {
     other:
-      'The quoted error. Then the version of that member, and the permissions and free space of its data folder.',
+      'The quoted error. Then the version of that node, and the permissions and free space of its data folder.',
   },
   'failed-rounds': {
     other:
       'Whether the range of the election timeout is wide enough, and well above a round trip plus a sync.',
   },
-  unknown: { other: 'The logs of the servers and the journals of their hosts at that time.' },
+  unknown: { other: 'The logs of the nodes and the journals of their hosts at that time.' },
 };
 
 export function getNextCheck(kind: CauseKind, family: SystemFamily): string {
@@ -90,40 +89,40 @@ export function getNextCheck(kind: CauseKind, family: SystemFamily): string {
 
 /** Replaces the check of a disruptive member if the run shows whether PreVote is on. */
 export function getDisruptionCheck({ isOn, reason }: { isOn: boolean; reason: string }): string {
-  const effect = isOn ? '' : ' With PreVote, a member that cannot win an election does not raise its term.';
-  return `The link and the disk of that member. PreVote is ${isOn ? 'on' : 'off'}, ${reason}.${effect}`;
+  const effect = isOn ? '' : ' With PreVote, a node that cannot win an election does not raise its term.';
+  return `The link and the disk of that node. PreVote is ${isOn ? 'on' : 'off'}, ${reason}.${effect}`;
 }
 
 /** The checks of causes that are more specific than their kind. */
 export const SPECIFIC_CHECKS = {
   disruptiveProposer:
     'The link and the disk of that node. Its ballot rose while it could not hear the leader.',
-  clusterStop: 'Nothing, if the stop was planned. Otherwise, what stopped several members at once.',
-  onlyMember: 'Who stopped the server. A cluster of one member is unavailable during every restart.',
+  clusterStop: 'Nothing, if the stop was planned. Otherwise, what stopped several nodes at once.',
+  onlyMember: 'Who stopped the node. A cluster of one node has an outage at every restart.',
   crash:
     'The journal of that host, for a kill by the kernel (out of memory), a liveness probe or an operator.',
-  fatal: 'The fatal error. The server will fail again if its reason is still there.',
+  fatal: 'The fatal error. The node will fail again if its reason is still there.',
   diskError: 'The health of that disk, and the kernel log of its host.',
   route:
     'Whether that machine was up, and still had the same address. Then the routes and firewalls on the way.',
-  quota: 'etcdctl alarm list, the database size of each member, and whether automatic compaction is on.',
-  certificate: 'The validity and the names of the peer certificates, and the clocks of the members.',
-  snapshotLoop: 'Also whether the leader compacts its log faster than that member installs a snapshot.',
+  quota: 'etcdctl alarm list, the database size of each node, and whether automatic compaction is on.',
+  certificate: 'The validity and the names of the peer certificates, and the clocks of the nodes.',
+  snapshotLoop: 'Also whether the leader compacts its log faster than that node installs a snapshot.',
   snapshotVersion:
-    'The version and edition of that member. It does not know a type of record in the snapshot, so it probably runs an older version than the server that wrote the snapshot.',
-  port: 'Which process listens on that port (ss -ltnp). It may be an earlier instance of this server.',
+    'The version and edition of that node. It does not know a type of record in the snapshot, so it probably runs an older version than the node that wrote the snapshot.',
+  port: 'Which process listens on that port (ss -ltnp). It may be an earlier instance of this node.',
   files: 'The limit on open files of that process (/proc/PID/limits), and the number of client connections.',
   lowSpace:
-    'The free space of the data volume on each server. Writes stop if a majority of the replicas is full.',
-  version: 'The version of each member, and whether the last upgrade skipped a version or was a downgrade.',
+    'The free space of the data volume on each node. Writes stop if a majority of the replicas is full.',
+  version: 'The version of each node, and whether the last upgrade skipped a version or was a downgrade.',
   missingData:
     'Whether --data-dir is right and its volume is mounted. If the data is lost, the member must be removed and added again.',
   unlistedServer:
-    'Whether the id or the address of that server has changed: compare them with its line “initial configuration”. It starts no election until it is listed as a voter. Keep the data folder.',
+    'Whether the id or the address of that node has changed: compare them with its line “initial configuration”. It starts no election until it is listed as a voter. Keep the data folder.',
   ownCluster:
-    'Whether that member lost its data folder, its --initial-cluster, and whether clients have written to it since. Keep the data folder.',
+    'Whether that node lost its data folder, its --initial-cluster, and whether clients have written to it since. Keep the data folder.',
   changedCluster:
-    'Whether that member lost its data folder, and its --initial-cluster-token. A member with the earlier cluster ID may hold the only copy of the data. Keep every data folder.',
+    'Whether that node lost its data folder, and its --initial-cluster-token. A node with the earlier cluster ID may hold the only copy of the data. Keep every data folder.',
   forcedCluster:
     'Whether that was intended, and whether the flag is still set. It removes all other members, which may hold newer writes. Keep every data folder.',
 } as const;

@@ -25,7 +25,7 @@ export function createUnknown(check: string, observations: readonly Observation[
 export function askForMore(logs: LogEvidence, nodes: readonly NodeId[], atNs: number): string {
   const { info } = logs.run;
   const absent = nodes.filter((node) => !logs.hasLog(node));
-  if (nodes === info.nodes && info.coverage.clusterSize !== undefined) absent.push('any other member');
+  if (nodes === info.nodes && info.coverage.clusterSize !== undefined) absent.push('any other node');
   const short = nodes.filter((node) => logs.hasLog(node) && !logs.showsRoles(node, atNs));
   const metrics = METRICS[logs.family];
   if (absent.length > 0)
@@ -37,7 +37,7 @@ export function askForMore(logs: LogEvidence, nodes: readonly NodeId[], atNs: nu
   );
   if (filtered.length > 0)
     return `The whole log of ${formatList(filtered)}, if these lines were filtered. Then the host journal and the metrics: ${metrics}`;
-  return `The host journal and the metrics of ${formatList(nodes) || 'each member'}: ${metrics}`;
+  return `The host journal and the metrics of ${formatList(nodes) || 'each node'}: ${metrics}`;
 }
 
 /** Narrows an unknown cause to the one member that all timeouts name, if it logged none itself. */

@@ -4,7 +4,7 @@ import { capitalize } from '../wording/format.ts';
 
 export const DISTRIBUTION_METRICS = [
   { value: 'operation', label: 'Operation latency' },
-  { value: 'leaderless', label: 'Outage without a leader' },
+  { value: 'leaderless', label: 'Time without a working leader' },
   { value: 'election', label: 'Detection + campaign' },
   { value: 'detection', label: 'Detection' },
   { value: 'campaign', label: 'Campaign' },

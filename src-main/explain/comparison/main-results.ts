@@ -22,11 +22,11 @@ const RESULTS: Readonly<Record<string, string>> = {
   'new elections': 'New elections',
   [ELECTIONS_SINCE_FAULT]: 'Elections since the fault',
   acknowledged: 'Acknowledged operations',
-  'longest gap between answers': 'Longest gap between answers',
+  'longest time that clients waited': 'Longest time that clients waited',
   'snapshots installed': 'Snapshots installed',
-  findings: 'Violations found',
+  violations: 'Violations found',
 };
-const CLIENT_RESULTS = ['acknowledged', 'longest gap between answers'];
+const CLIENT_RESULTS = ['acknowledged', 'longest time that clients waited'];
 const SIMILAR_DURATION_RATIO = 1.25;
 /** More changed settings than this are only counted. */
 const SETTINGS_MAX = 4;
@@ -42,7 +42,7 @@ export function selectResults(table: readonly MetricGroup[]): ComparedResult[] {
     // An election before the first fault says nothing about that fault.
     if (name === 'new elections' && rows.some((one) => one.name === ELECTIONS_SINCE_FAULT)) return [];
     // A trace without findings may never have been checked, so two zeros must not look like a verdict.
-    if (name === 'findings' && !row.a && !row.b) return [];
+    if (name === 'violations' && !row.a && !row.b) return [];
     // A longer run acknowledges more operations, even if its outage is the reason why it is longer.
     if (name === 'acknowledged' && !haveSimilarDurations(rows)) return [];
     // A few operations say nothing about how many a cluster serves, or how fast.
@@ -57,7 +57,7 @@ function isExplainedByOutages(row: MetricRow, longest: MetricRow): boolean {
   if (!longest.a && !longest.b) return row.name === 'longest outage';
   // Clients with a fixed rate catch up after an outage, so similar counts would suggest that it cost nothing.
   if (row.name === 'acknowledged') return !isNotable(row);
-  if (row.name !== 'longest gap between answers') return false;
+  if (row.name !== 'longest time that clients waited') return false;
   return (['a', 'b'] as const).every(
     (side) => row[side] === null || (longest[side] !== null && isWaitLikeOutage(row[side], longest[side])),
   );

@@ -109,7 +109,7 @@ export function buildMetricsTable(a: RunMetricsInput, b: RunMetricsInput): Metri
         ...(a.snapshotsInstalled || b.snapshotsInstalled
           ? [row('snapshots installed', ({ snapshotsInstalled }) => snapshotsInstalled ?? null)]
           : []),
-        row('findings', ({ info }) => info.findings),
+        row('violations', ({ info }) => info.findings),
         row('gaps', ({ info }) => info.gaps),
       ],
     },
@@ -148,8 +148,10 @@ export function buildMetricsTable(a: RunMetricsInput, b: RunMetricsInput): Metri
                 'count',
                 'splitVotes',
               ),
-              timeRow('median outage without a leader', (run) => measureLeaderless(run, interpolateMedian)),
-              timeRow('longest outage without a leader', (run) => measureLeaderless(run, maximum)),
+              timeRow('median time without a working leader', (run) =>
+                measureLeaderless(run, interpolateMedian),
+              ),
+              timeRow('longest time without a working leader', (run) => measureLeaderless(run, maximum)),
               row('median detection', medianPhase('detectionMs'), 'ms', 'detection'),
               timeRow('median campaign', (run) =>
                 measureMedianCampaign(
@@ -167,7 +169,7 @@ export function buildMetricsTable(a: RunMetricsInput, b: RunMetricsInput): Metri
       title: 'Operations',
       rows: [
         ...operationRows(a, b).map((one) => qualify(one.unit === 'ms' ? 'latency' : 'operations', one)),
-        timeRow('longest gap between answers', measureLongestWait),
+        timeRow('longest time that clients waited', measureLongestWait),
       ],
     },
     { title: 'Messages sent', rows: messageRows(a, b).map((one) => qualify('messages', one)) },

@@ -31,7 +31,7 @@ function describeCommitted(write: WriteFate, { isFinal }: FateWording): string {
   const { outcome, nodes } = write;
   const reply = {
     ok: `, and acknowledged after ${formatWait(write)}`,
-    fail: write.tookEffect === false ? '' : `, although the client was told that it failed`,
+    fail: write.tookEffect === false ? '' : `, although it was reported to the client as failed`,
     unknown: `, but the client does not know that: its call ended after ${formatWait(write)}`,
     open: isFinal ? ', but never acknowledged' : ', and not acknowledged yet',
   }[outcome];

@@ -117,6 +117,8 @@ function describeKind(kind: Kind, writes: readonly WriteFate[], fates: RunFates,
   const only = writes.length === 1 ? writes[0] : undefined;
   const was = only ? 'was' : 'were';
   const never = fates.isFinal ? 'never' : 'not';
+  const learned = fates.isFinal ? 'never learned' : `${only ? 'has' : 'have'} not learned`;
+  const clients = `${only ? 'its client' : 'their clients'} ${learned} the outcome`;
   const rival = only && nameRival(only, fates, words);
   switch (kind) {
     case 'acknowledged-lost':
@@ -135,10 +137,10 @@ function describeKind(kind: Kind, writes: readonly WriteFate[], fates: RunFates,
       return `${was} stored${where} but ${never} ${committed}, and ${rival ? `${rival} replaced it` : `${was} removed`}`;
     }
     case 'unacknowledged':
-      if (only?.outcome === 'fail') return `was ${committed}, but its client was told that it had failed`;
-      return `${was} ${committed}, but ${only ? 'its client was' : 'their clients were'} ${never} told`;
+      if (only?.outcome === 'fail') return `was ${committed}, but was reported to its client as failed`;
+      return `${was} ${committed}, but ${clients}`;
     case 'unacknowledged-without-effect':
-      return `${was} ${committed} but changed nothing, and ${only ? 'its client was' : 'their clients were'} ${never} told`;
+      return `${was} ${committed} but changed nothing, and ${clients}`;
     case 'pending': {
       const stored = `${was} stored${formatHolders(only?.nodes)}`;
       if (rival && only.replacedBy?.isCommitted)

@@ -48,13 +48,13 @@ export function listCountNotes(
   return rules.flatMap(({ id, violations, findings, unconfirmed }) => {
     if (unconfirmed !== undefined)
       return [
-        `The run recorded ${pluralize(unconfirmed, 'finding')} of ${getName(id)}, which this check of the same events does not confirm.`,
+        `The run recorded ${pluralize(unconfirmed, 'violation')} of ${getName(id)}, which this check of the same events does not confirm.`,
       ];
     if (violations <= findings.length) return [];
     const ofDisks = findings.filter(({ origin }) => origin === 'disks').length;
     const more = ofDisks === 0 ? '' : `, and ${ofDisks} from comparing the disks`;
     return [
-      `${getName(id)} was violated ${formatInteger(violations)} times; only the first ${findings.length - ofDisks} findings are kept${more}.`,
+      `${getName(id)} was violated ${formatInteger(violations)} times; only the first ${findings.length - ofDisks} violations are kept${more}.`,
     ];
   });
 }

@@ -51,7 +51,7 @@ export function splitByRule<F extends { readonly rule: string }>(findings: reado
 
 /** Describes the findings that are omitted from a list, such as `3 more findings of this rule`. */
 export function describeOmittedFindings(count: number): string {
-  return `${pluralizePlain(count, 'more finding')} of this rule`;
+  return `${pluralizePlain(count, 'more violation')} of this rule`;
 }
 
 /**
@@ -65,7 +65,7 @@ export function listDistinctRepeats<F extends { readonly rule: string }>({
 }
 
 /** The heading above the findings that follow the first one of a group. */
-export const RELATED_FINDINGS_HEADING = 'Related findings, probably with the same cause';
+export const RELATED_FINDINGS_HEADING = 'Related violations, probably with the same cause';
 
 function areRelated(earlier: GroupableFinding, later: GroupableFinding): boolean {
   return (

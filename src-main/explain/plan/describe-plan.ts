@@ -24,7 +24,7 @@ export function formatLayout(zones: readonly PlanZone[]): string {
 
 /** Describes the layout of a row: `3 members (a=2, b=1)`. */
 export function describeLayout({ members, zones }: PlanRow): string {
-  return `${pluralize(members, 'member')} (${formatLayout(zones)})`;
+  return `${pluralize(members, 'node')} (${formatLayout(zones)})`;
 }
 
 /** Describes the write latency of one layout's rows, which does not depend on their timers. */

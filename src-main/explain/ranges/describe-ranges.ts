@@ -21,7 +21,7 @@ function formatPart(part: number, count: number): string {
   return `${formatInteger(part)} of ${pluralize(count, 'range')}`;
 }
 
-/** Says in one line, without a full stop, how many ranges were unavailable and for how long. */
+/** Says in one line, without a full stop, how many ranges had an outage and for how long. */
 export function formatOutageHeadline(
   { outages, affected, unrecovered, longest, countsStalls, withoutMajority }: GroupOutages,
   count: number,
@@ -29,21 +29,23 @@ export function formatOutageHeadline(
   if (longest === null && !countsStalls) return 'No range lost its leader';
   if (longest === null)
     return count === 1 ? 'The range stayed available' : `All ${formatInteger(count)} ranges stayed available`;
-  const start = `${countsStalls || affected === count ? '' : 'At least '}${formatPart(affected, count)} ${affected === 1 ? 'was' : 'were'} unavailable`;
+  const subject = `${countsStalls || affected === count ? '' : 'At least '}${formatPart(affected, count)}`;
   if (unrecovered > 0)
-    return `${start}${unrecovered === affected ? ' and' : `, and ${formatInteger(unrecovered)}`} did not recover`;
+    return `${subject} had an outage${unrecovered === affected ? ' and' : `, and ${formatInteger(unrecovered)}`} did not recover`;
   if (!countsStalls)
-    return `${start}, one of them for at least ${formatDuration(longest.durationNs, 'down')}`;
+    return `${subject} had an outage, one of them for at least ${formatDuration(longest.durationNs, 'down')}`;
   const formatLongest = (lostMajority: boolean): string => {
     const own = outages.filter(({ group }) => withoutMajority.has(group) === lostMajority);
-    return `for up to ${formatDuration(own.reduce((ns, { durationNs }) => Math.max(ns, durationNs), 0))}`;
+    return `of up to ${formatDuration(own.reduce((ns, { durationNs }) => Math.max(ns, durationNs), 0))}`;
   };
-  const each = outages.length > affected ? ' at a time' : '';
+  const had = outages.length > 1 ? 'had outages' : 'had an outage';
   const lost = withoutMajority.size;
-  if (lost === 0) return `${start} ${formatLongest(false)}${each}`;
+  if (lost === 0) return `${subject} ${had} ${formatLongest(false)}`;
   const others =
-    affected > lost ? `, and ${pluralize(affected - lost, 'other')} ${formatLongest(false)}` : '';
-  return `${formatPart(lost, count)} lost ${lost === 1 ? 'its majority and was' : 'their majority and were'} unavailable ${formatLongest(true)}${each}${others}`;
+    affected > lost
+      ? `, and ${pluralize(affected - lost, 'other')} had ${affected - lost === 1 ? 'an outage' : 'outages'} ${formatLongest(false)}`
+      : '';
+  return `${formatPart(lost, count)} lost ${lost === 1 ? 'its' : 'their'} majority and ${had} ${formatLongest(true)}${others}`;
 }
 
 /** Returns the headline for violations in any range, or undefined if there are none. */
@@ -67,7 +69,7 @@ export function describeOutages(outages: GroupOutages): string[] {
       : []),
     `The peak was ${pluralize(peak.count, 'range')} (${formatPercent(unavailableShareMax)}) at ${formatTimestamp(peak.atNs)}.`,
     longest.toNs === null
-      ? `Range ${longest.group} had been unavailable for ${duration} when the run ended.`
+      ? `Range ${longest.group} had been in an outage for ${duration} when the run ended.`
       : `Range ${longest.group} had the longest outage, ${duration}.`,
     ...(unrecovered === 0 ? ['Every range recovered.'] : []),
   ];

@@ -71,7 +71,7 @@ export function describeRangeState(
   const state = {
     awake: `is led by ${range.leader}`,
     asleep: `is asleep, led by ${range.leader}`,
-    unavailable: 'is unavailable',
+    unavailable: 'is in an outage',
     starting: 'is waiting for its first leader',
   }[range.status];
   const checks =
@@ -92,7 +92,7 @@ export function describeRangeCounts({ ranges, nodes }: RangeStates): string {
     ranges.filter(({ status }) => wanted.includes(status)).length;
   const [asleep, starting] = [count('asleep'), count('starting')];
   const counts = [
-    `${pluralize(count('unavailable'), 'range')} unavailable`,
+    `${pluralize(count('unavailable'), 'range')} in an outage`,
     `${formatCount(count('awake', 'asleep'))} available${asleep > 0 ? ` (${formatCount(asleep)} asleep)` : ''}`,
     ...(starting > 0 ? [`${formatCount(starting)} starting`] : []),
   ];

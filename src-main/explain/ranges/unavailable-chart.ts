@@ -35,9 +35,9 @@ export function describeUnavailableChart(
   const faults = listNodeOutages(overview);
   return {
     kind: 'lines',
-    title: 'Unavailable ranges',
+    title: 'Ranges in an outage',
     xLabel: 'Time since the start of the run (s)',
-    yLabel: 'Unavailable ranges (%)',
+    yLabel: 'Ranges in an outage (%)',
     note: faults.length > 0 ? `Grey: a node is down or paused (${formatFaultList(faults)}).` : '',
     series: [{ name: '', label: 'unavailable', colour: colour.fault, points }],
     end: endNs / 1e9,

@@ -49,7 +49,7 @@ export function toFaults(cause: Cause, context: IncidentContext): CauseFaults {
   const { kind, node, withoutQuorum } = cause;
   if (withoutQuorum !== undefined)
     return {
-      reason: `${withoutQuorum} had no quorum, and the logs do not show whether the other members were down or it was cut off. Check whether they are running, and add their logs.`,
+      reason: `${withoutQuorum} had no quorum, and the logs do not show whether the other nodes were down or it was cut off. Check whether they are running, and add their logs.`,
     };
   if (kind === 'failed-restore')
     return { reason: 'The lab has no fault for a snapshot that cannot be restored.' };
@@ -60,8 +60,8 @@ export function toFaults(cause: Cause, context: IncidentContext): CauseFaults {
     return {
       reason: 'The lab has no fault for a misconfiguration, such as a TLS error or a wrong cluster ID.',
     };
-  if (kind === 'diverged-data') return { reason: 'The lab has no model of members whose data differs.' };
-  if (node === null) return { reason: 'The logs do not show which member was at fault.' };
+  if (kind === 'diverged-data') return { reason: 'The lab has no model of nodes whose data differs.' };
+  if (node === null) return { reason: 'The logs do not show which node was at fault.' };
   const blamed = { ...cause, node };
   switch (kind) {
     case 'transfer':
@@ -85,7 +85,7 @@ export function toFaults(cause: Cause, context: IncidentContext): CauseFaults {
       return (
         planOutages(blamed, context) ?? {
           reason:
-            'The logs do not show that the server’s process ended. The lab has no quota, and its nodes cannot keep running on a full disk.',
+            'The logs do not show that the node’s process ended. The lab has no quota, and its nodes cannot keep running on a full disk.',
         }
       );
     case 'damaged-data':
@@ -216,7 +216,7 @@ function planPartition(cause: Blamed, context: IncidentContext): CauseFaults {
 function planDisruption(cause: Blamed, context: IncidentContext): CauseFaults {
   if (context.settings.preVote)
     return {
-      reason: 'With PreVote, which this cluster seems to use, no fault of the lab makes a member disruptive.',
+      reason: 'With PreVote, which this cluster seems to use, no fault of the lab makes a node disruptive.',
     };
   const [loss] = selectClaims(context.incident.claims, 'leader-lost');
   const returnNs = loss?.reportedNs ?? loss?.atNs ?? context.incident.atNs;
@@ -234,7 +234,7 @@ function isolate(
   return {
     faults: [{ type: 'isolate', server, fromNs: signNs - unnoticedNs, toNs }],
     assumptions: [
-      `${server} was cut off from all members in both directions, from ${formatDuration(unnoticedNs)} (the longest election timeout) before the first sign in the logs.`,
+      `${server} was cut off from all nodes in both directions, from ${formatDuration(unnoticedNs)} (the longest election timeout) before the first sign in the logs.`,
     ],
   };
 }
@@ -297,7 +297,7 @@ function planPause(cause: Blamed, context: IncidentContext): CauseFaults {
   const [loss] = selectClaims(incident.claims, 'leader-lost');
   const signNs = getFirstCandidacyNs(context);
   if (loss?.node !== server || loss.reportedNs === undefined || loss.reportedNs < signNs + SECOND)
-    return { reason: 'The logs do not show how long the server was delayed.' };
+    return { reason: 'The logs do not show how long the node was delayed.' };
   return {
     faults: [
       { type: 'pause', server, fromNs: signNs - settings.electionTimeoutMs.max * 1e6, toNs: loss.reportedNs },

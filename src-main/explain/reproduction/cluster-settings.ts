@@ -120,7 +120,7 @@ function readLoggedTimers(
   );
   if (all.length === 1) return { electionTimeoutMs: createKnown(value), heartbeatMs, timersLogged: 'before' };
   caveats.push(
-    `The members logged election timeouts of ${formatList(all.map(format))}, but they all need the same one.`,
+    `The nodes logged election timeouts of ${formatList(all.map(format))}, but they all need the same one.`,
   );
   const [min, max] = [clamp(Math.min(...all), TIMEOUT_MS), clamp(Math.max(...all), TIMEOUT_MS)];
   return {
@@ -188,7 +188,7 @@ function guessTimers(
   const heartbeatMs = (profile.heartbeatMs * value) / profile.electionTimeoutMs.min;
   const text = describeTimers({ timeoutMs: value, heartbeatMs });
   if (isMultiple && max === USUAL_TIMEOUT_MS.min) {
-    model.push(`${text}, because a server timed out sooner than any higher multiplier allows.`);
+    model.push(`${text}, because a node timed out sooner than any higher multiplier allows.`);
     return { electionTimeoutMs: createKnown(value), heartbeatMs, timersLogged: 'never' };
   }
   const defaults = `the defaults of ${isK3s ? 'k3s and RKE2' : profile.title}`;
@@ -218,11 +218,11 @@ function choosePreVote(
     return { certainty: 'assumed', value, min: false, max: true };
   };
   const [logged, other] = listLoggedSetting(logs, 'preVote', Infinity);
-  if (causes[0]?.kind === 'disruptive-member') return assume(false, 'because a member deposed the leader');
+  if (causes[0]?.kind === 'disruptive-member') return assume(false, 'because a node deposed the leader');
   if (logged !== undefined)
     return assume(
       logged,
-      other === undefined ? 'as logged at a later start' : 'although the members logged different settings',
+      other === undefined ? 'as logged at a later start' : 'although the nodes logged different settings',
     );
   if (readLoggingSystems(logs.run.info.options).some((one) => /^etcd (?:2|3\.[0-4])\./.test(one)))
     return assume(false, 'which is the default before etcd 3.5. The logs do not show it');

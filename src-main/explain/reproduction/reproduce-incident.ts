@@ -98,9 +98,9 @@ export async function modelIncident(
   const firstName = (usesNames && nodes.find(({ node }) => node === first)?.server) || first;
   if (leader === undefined)
     notes.assumptions.push(`${firstName} was the leader. The logs do not show the leader.`);
-  const names = nodes.map(({ node, server }) => `${node} is ${server ?? 'an unnamed member'}`);
+  const names = nodes.map(({ node, server }) => `${node} is ${server ?? 'an unnamed node'}`);
   notes.model.unshift(
-    `${usesNames ? 'The members' : `${formatList(names)}. They`} use the profile ${profile.name}, and ${firstName} leads first.`,
+    `${usesNames ? 'The nodes' : `${formatList(names)}. They`} use the profile ${profile.name}, and ${firstName} leads first.`,
   );
 
   const timeoutNs = settings.electionTimeoutMs.max * 1e6;
@@ -189,7 +189,7 @@ function findSizeObstacle(
   size: number,
   { lostLeader, causes }: Incident,
 ): string | undefined {
-  if (size > NODES_MAX) return `The logs name ${size} members, and the lab runs at most ${NODES_MAX}.`;
+  if (size > NODES_MAX) return `The logs name ${size} nodes, and the lab runs at most ${NODES_MAX}.`;
   const faulty = [...new Set(planned.map(({ server }) => server))];
   const isDeposed = causes.some(({ kind }) => kind === 'transfer' || kind === 'disruptive-member');
   const onlyHalts = planned.every(({ type }) => type === 'kill' || type === 'stop');
@@ -199,7 +199,7 @@ function findSizeObstacle(
     !onlyHalts ||
     size - faulty.length < majoritySize(size)
     ? undefined
-    : `The logs show an outage only of ${formatList(faulty)}, which cannot cost ${size} members their quorum. Add the logs of the other members.`;
+    : `The logs show an outage only of ${formatList(faulty)}, which cannot cost ${size} nodes their quorum. Add the logs of the other nodes.`;
 }
 
 /** A slow disk can cost several leaders, and the end of a partition can cause an election. */
@@ -227,7 +227,7 @@ function planFaults(context: IncidentContext, { assumptions }: Notes): PlannedFa
       if (at === 0) return found;
       if (cause.kind === 'unknown' && cause.role === 'began')
         return {
-          reason: 'The known faults are too few to explain this outage. Add the logs of the other members.',
+          reason: 'The known faults are too few to explain this outage. Add the logs of the other nodes.',
         };
       assumptions.push(`Another cause does not matter: ${cause.title}. ${found.reason}`);
       continue;
@@ -281,7 +281,7 @@ async function listServers(
   const size = isComplete ? named.length : Math.max(named.length, USUAL_SIZE);
   assumptions.push(
     isComplete
-      ? 'Every member that the logs name was a voter at that time.'
+      ? 'Every node that the logs name was a voter at that time.'
       : `The cluster had ${size} voters. No log lists its members.`,
   );
   return {

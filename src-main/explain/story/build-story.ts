@@ -52,7 +52,7 @@ const TROUBLE_LABELS: Readonly<Partial<Record<IncidentKind, string>>> = {
   'space-alarm': 'Writes refused',
   'slow-syncs': 'Slow syncs',
   'crash-loop': 'Crash loop',
-  'cannot-catch-up': 'Lagging member',
+  'cannot-catch-up': 'Lagging node',
 };
 
 export function buildStory(facts: StoryFacts): Story {
@@ -139,7 +139,7 @@ function formatOutageLabel(incident: Incident, { info }: RunRows): string {
 /** Counts failovers as the Latency view does: one for each leader that was lost and replaced. */
 function nameOutage({ kind, claims, toNs }: Incident, info: TraceInfo): string {
   if (kind === 'writes-stalled') return 'Stalled writes';
-  if (kind === 'no-leader') return 'No leader';
+  if (kind === 'no-leader') return 'No working leader';
   const count = listSuccessors(claims).length;
   const outages = listClaimedOutages(claims, info).length;
   const hasOther =

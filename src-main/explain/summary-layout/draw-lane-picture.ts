@@ -106,7 +106,7 @@ export function drawLanePicture(
           : [];
       }),
     ],
-    text: `One lane per member${info.coverage.times === 'none' ? '' : ` from ${time(range.fromNs)} to ${time(range.toNs)}`}, which shows when it led, when it was down, and its faults. The time in which no working leader is seen is shaded.${writes ? ` Above the lanes: ${writes.title}, up to ${writes.maxText}.` : ''}`,
+    text: `One lane per node${info.coverage.times === 'none' ? '' : ` from ${time(range.fromNs)} to ${time(range.toNs)}`}, which shows when it led, when it was down, and its faults. The time in which no working leader is seen is shaded.${writes ? ` Above the lanes: ${writes.title}, up to ${writes.maxText}.` : ''}`,
   };
 }
 

@@ -49,8 +49,8 @@ const LOSSES: Readonly<Record<LineLoss, string>> = {
   cut: 'cut off, and could not be read in full',
   unformatted: 'in no known log format',
   untimed: 'left out for lack of a time',
-  unattributed: 'not attributed to a member',
-  repeated: 'at a time that another log of the member covers, and only searched for warnings',
+  unattributed: 'not attributed to a node',
+  repeated: 'at a time that another log of the node covers, and only searched for warnings',
   'over-limit': 'over a limit, and only counted',
 };
 
@@ -103,7 +103,7 @@ export function toWarningRow(group: WarningGroup, info: TraceInfo): WarningRow {
     count,
     samples,
     isError: isError(group),
-    who: members.length > NAMED_MAX ? `${members.length} members` : members.join(', '),
+    who: members.length > NAMED_MAX ? `${members.length} nodes` : members.join(', '),
     note: group.reason ?? describeTimes(group, info),
     sparkline: bars.join(''),
   };
@@ -114,7 +114,7 @@ function describeTimes(
   info: TraceInfo,
 ): string {
   if (message === OTHER_MESSAGES) return 'too many different messages to list';
-  if (members.length === 0) return 'not attributed to a member';
+  if (members.length === 0) return 'not attributed to a node';
   if (firstNs === null || lastNs === null) return '';
   if (continues && onset === 'start' && !histogram.includes(0)) return 'throughout the logs';
   const range = formatRange(firstNs, lastNs, info);

@@ -32,7 +32,7 @@ const ELECTION: ReadonlySet<string> = new Set([
   'preVotes',
   'transfer',
 ]);
-const TRANSIENT_REASON = 'Logged only while members started, stopped or transferred leadership';
+const TRANSIENT_REASON = 'Logged only while nodes started, stopped or transferred leadership';
 const LEVEL_SCORES: Readonly<Record<LogLevel, number>> = { fatal: 100, error: 20, warning: 10, info: 0 };
 const ONSET_SCORES = { incident: 12, middle: 9, start: 0 } as const;
 /** Every outage causes some messages, so they say little about its cause. Neither do those of other programs. */

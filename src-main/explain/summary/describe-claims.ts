@@ -101,18 +101,6 @@ export function endsWithRelapse({ claims, toNs }: Pick<Incident, 'claims' | 'toN
   return toNs !== null && selectClaims(claims, 'leaderless').length > 1;
 }
 
-/** True if a node had the leader's role during the outage: the old one for a while, or one that could not commit. */
-export function hadLeaderDuring({ claims, toNs, kind }: Incident, { coverage }: TraceInfo): boolean {
-  // Server logs may just lack the election.
-  if (hasServerClocks(coverage)) return false;
-  const isKept =
-    kind === 'leader-lost' && toNs !== null && selectClaims(claims, 'leader-elected').length === 0;
-  const [loss] = selectClaims(claims, 'leader-lost');
-  const isLate =
-    loss?.how !== 'went-down' && (loss?.reportedNs ?? 0) - (loss?.atNs ?? 0) > WINDOW_NS.faultApplied;
-  return isKept || isLate || countUncommittedLeaders(claims) > 0;
-}
-
 export function isAboutLeader({ kind }: Pick<Incident, 'kind'>): boolean {
   return kind === 'leader-lost' || kind === 'no-leader';
 }

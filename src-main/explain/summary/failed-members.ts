@@ -86,6 +86,6 @@ export function formatFailure(
   const failure = warning && MEMBER_FAILURES.get(warning);
   return (
     failure &&
-    `${node === subject ? 'it' : (node ?? 'a member')} ${isHedged && certainty === 'likely' ? 'probably ' : ''}${failure.predicate}`
+    `${node === subject ? 'it' : (node ?? 'a node')} ${isHedged && certainty === 'likely' ? 'probably ' : ''}${failure.predicate}`
   );
 }

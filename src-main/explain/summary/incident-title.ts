@@ -121,7 +121,7 @@ export function formatLossVerb(loss: ClaimOf<'leader-lost'>): string {
 
 /** @param alike The claims of the same type, whose members the heading names too. */
 export function formatTroubleHeading(claim: TroubleClaim, alike: readonly TroubleClaim[] = []): string {
-  const node = claim.node ?? 'a member';
+  const node = claim.node ?? 'a node';
   switch (claim.type) {
     case 'space-alarm':
       return `the space alarm was raised${claim.node === null ? '' : ` for ${node}`}`;

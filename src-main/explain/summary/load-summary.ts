@@ -234,7 +234,7 @@ function describeRun({ info, logs }: RunRows): string {
   const span =
     getMeasureCertainty('duration', coverage) === 'unknown' ? '' : ` over ${formatDuration(durationNs)}`;
   if (isClientHistory(coverage))
-    return `This is a client history${span}. It records nothing about the servers.`;
+    return `This is a client history${span}. It records nothing about the nodes.`;
   const system = getNamedSystem(info);
   if (system !== undefined)
     return `This run shows ${formatSystem(system)} in a cluster of ${pluralize(nodes.length, 'node')}${span}.`;

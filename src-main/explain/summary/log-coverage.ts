@@ -60,7 +60,7 @@ export function describeLogCoverage(logs: readonly MemberLog[] | undefined, info
   const writers = [...new Set(logs?.map(({ node }) => node))];
   const isPartial = writers.length > 0 && writers.length < info.nodes.length;
   const isTerse = logs?.every(({ shows }) => shows === 'warnings') === true;
-  const names = writers.length > NAMED_MAX ? `${writers.length} members` : formatList(writers);
+  const names = writers.length > NAMED_MAX ? `${writers.length} nodes` : formatList(writers);
   const only = info.coverage.clusterSize === 'unknown' ? 'The' : 'Only the';
   return [
     info.coverage.roles === 'none'

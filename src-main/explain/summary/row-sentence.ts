@@ -141,7 +141,7 @@ function describeClusterStop(claims: readonly IncidentClaim[], info: TraceInfo):
   const last = stops.at(-1);
   if (last === undefined) return undefined;
   const verb = stops.every(({ toNs }) => toNs !== null) ? 'restarted' : 'stopped';
-  if (stops.length === 1) return `${last.node}, the only member, was ${verb}`;
+  if (stops.length === 1) return `${last.node}, the only node, was ${verb}`;
   const elected = selectClaims(claims, 'leader-elected').findLast(({ atNs }) => atNs > last.fromNs);
   return `${formatList(stops.map(({ node }) => node))} were ${verb} together${elected ? `, and ${elected.node} was elected` : ''}`;
 }

@@ -36,9 +36,7 @@ export function formatMemberErrors(
   const members = [...new Set(groups.flatMap((group) => group.members))];
   if (members.length === 0) return undefined;
   const words =
-    members.length === 1
-      ? [product && `${product} member`, members[0]]
-      : [members.length, product, 'members'];
+    members.length === 1 ? [product && `${product} node`, members[0]] : [members.length, product, 'nodes'];
   const who = words.filter(Boolean).join(' ');
   if (groups.some(({ onset }) => onset !== 'middle') || !groups.some(isNewAndLasting))
     return `${who} logged ${formatLevelCounts(groups)} ${UNEXPLAINED}`;
@@ -57,7 +55,7 @@ function isNewAndLasting({ onset, continues }: WarningGroup): boolean {
 /** Returns the clause that must follow good news about logs, or an empty string if every line is accounted for. */
 export function formatReservation({ otherWarnings, infoFailures, unreadLines }: WarningAccount): string {
   if (otherWarnings.length > 0 && otherWarnings.every(isUnattributed))
-    return `, but the lab cannot attribute ${formatLevelCounts(otherWarnings)} to a member`;
+    return `, but the lab cannot attribute ${formatLevelCounts(otherWarnings)} to a node`;
   if (otherWarnings.length > 0) return `, but the lab cannot explain ${formatLevelCounts(otherWarnings)}`;
   if (infoFailures.length > 0)
     return `, but ${pluralize(sumCounts(infoFailures), 'line mentions', 'lines mention')} a failure`;

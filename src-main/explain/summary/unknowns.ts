@@ -36,9 +36,9 @@ export function listUnknowns(
     forgotten.length > 0 &&
       'Only some time ranges were kept in detail. Elections, faults and totals cover the whole run, but individual messages and operations do not.',
     faults.some((fault) => isInferredFault(fault) && fault.type === 'crash') &&
-      'A crash is inferred from a log that stops with no shutdown message. It is dated from when another server lost its connection, so it may have happened earlier. The logs do not show why the process ended: a kill, a lack of memory and a power loss all look the same.',
+      'A crash is inferred from a log that stops with no shutdown message. It is dated from when another node lost its connection, so it may have happened earlier. The logs do not show why the process ended: a kill, a lack of memory and a power loss all look the same.',
     faults.some(isInferredStall) &&
-      'A stall is inferred from a leader that logged nothing while it was replaced. It is dated from when another server noticed it, so it began earlier. The logs do not show why the server stalled.',
+      'A stall is inferred from a leader that logged nothing while it was replaced. It is dated from when another node noticed it, so it began earlier. The logs do not show why the node stalled.',
     ...(hasServerClocks(coverage) ? describeServerLogs(info) : []),
     system !== undefined && describeUnobservedState(system, coverage),
     ...describeMissingCoverage(coverage),
@@ -56,10 +56,10 @@ function describeServerLogs({ options, coverage }: TraceInfo): string[] {
   ];
   if (coverage.times === 'none') return sentences;
   sentences.push(
-    'Times come from the servers’ own clocks. If a line gives only whole seconds, its milliseconds are estimated from the lines around it, so times and durations can be off by up to a second.',
+    'Times come from the nodes’ own clocks. If a line gives only whole seconds, its milliseconds are estimated from the lines around it, so times and durations can be off by up to a second.',
   );
   if (local.length > 0 && local.length === files.length)
-    sentences.push('The logs state no time zone, so the times marked UTC are the servers’ local time.');
+    sentences.push('The logs state no time zone, so the times marked UTC are the nodes’ local time.');
   else if (local.length > 0 && local.length <= NOTES_MAX)
     sentences.push(
       `${formatList(local)} ${local.length === 1 ? 'states' : 'state'} no time zone. Such times are read as UTC, and then aligned with the other logs.`,

@@ -22,7 +22,7 @@ export async function withholdRemedies(
 function withholdUnsafe(incidents: readonly Incident[]): readonly Incident[] {
   const obstacle = findObstacle(incidents);
   if (obstacle !== undefined) {
-    const note = `The lab offers no steps to repair a member, because ${obstacle}. Keep every data folder: one member may hold the only copy of the data. See “Disaster recovery” in the etcd documentation.`;
+    const note = `The lab offers no steps to repair a node, because ${obstacle}. Keep every data folder: one node may hold the only copy of the data. See “Disaster recovery” in the etcd documentation.`;
     return incidents.map((incident) => withhold(incident, repairsMember, note));
   }
   if (!listRemedies(incidents).some(({ id }) => id === 'etcd-wrong-cluster')) return incidents;
@@ -44,10 +44,10 @@ function findObstacle(incidents: readonly Incident[]): string | undefined {
   if (incidents.some(({ causes }) => causes.some(({ warning }) => warning === 'forced-cluster')))
     return 'a new cluster was forced';
   if (incidents.some(({ causes }) => causes.some(({ kind }) => kind === 'diverged-data')))
-    return 'the leader may lack data that another member has';
+    return 'the leader may lack data that another node has';
   const unrepaired = incidents.flatMap(({ causes }) => causes.filter(({ remedy }) => repairsMember(remedy)));
   const faulty = [...unrepaired, ...incidents.flatMap(listFailedOutages)].flatMap(({ node }) => node ?? []);
-  return new Set(faulty).size > 1 ? 'several members may be faulty' : undefined;
+  return new Set(faulty).size > 1 ? 'several nodes may be faulty' : undefined;
 }
 
 /** @param note Is added to the check of each cause that loses its remedy. */

@@ -28,7 +28,8 @@ export function formatLeaderlessTime(election: ElectionRow, coverage: Coverage =
 
 /** Returns `493 ms without a working leader`. A node may still call itself the leader, but it cannot commit. */
 export function describeLeaderlessTime(ms: number, coverage: Coverage): string {
-  if (getMeasureCertainty('leaderless', coverage, ms) === 'unknown') return 'leaderless time unknown';
+  if (getMeasureCertainty('leaderless', coverage, ms) === 'unknown')
+    return 'an unknown time without a working leader';
   return `${formatLeaderlessMs(ms, coverage)} without a working leader`;
 }
 

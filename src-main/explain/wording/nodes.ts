@@ -24,16 +24,17 @@ export function namePromise({ role, term, log }: NodeState, words: ProtocolVocab
   return term > 0 ? words.promised(term) : '';
 }
 
-/** The label of a node that is down says how it went down. */
 const STATUS_LABELS = {
   absent: 'not started',
   starting: 'starting',
-  killed: 'killed',
+  killed: 'down',
   stopped: 'shut down',
-  failed: 'crashed',
+  failed: 'down',
 } as const;
 
-/** Describes a node's state and its duration: `leader of term 5 for 0.4 s`, `killed 0.9 s ago`. */
+const EXIT_VERBS = { killed: 'killed', stopped: 'shut down', failed: 'crashed' } as const;
+
+/** Describes a node's state and its duration: `leader of term 5 for 0.4 s`, `down, killed 0.9 s ago`. */
 export function describeNodeStatus(
   node: NodeState,
   atNs: number,
@@ -45,7 +46,7 @@ export function describeNodeStatus(
   if (node.status === 'absent') return 'not started yet';
   if (node.status === 'starting') return `starting for ${since(node.statusSinceNs)}`;
   if (node.status === 'paused') return `${words.paused} for ${since(node.statusSinceNs)}, ${standing}`;
-  return `${getRoleOrStatusLabel(node, words)} ${since(node.statusSinceNs)} ago`;
+  return `${node.status === 'stopped' ? '' : 'down, '}${EXIT_VERBS[node.status]} ${since(node.statusSinceNs)} ago`;
 }
 
 /** Describes a leadership or snapshot transfer in progress, or returns null if there is none. */

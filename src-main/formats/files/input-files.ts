@@ -109,7 +109,7 @@ class InputFinder {
     this.#entries += entries;
     if (this.#entries > ENTRIES_MAX)
       throw new ExchangeError(
-        `${label} exceeds the limit of ${formatInteger(ENTRIES_MAX)} files per import. Import only the servers' logs.`,
+        `${label} exceeds the limit of ${formatInteger(ENTRIES_MAX)} files per import. Import only the nodes' logs.`,
       );
   }
 }

@@ -29,13 +29,13 @@ export function findNameProblem(
 ): string | undefined {
   const names = new Map([...originalNames, ...requests.map(({ node, name }) => [node, name] as const)]);
   for (const { node, name } of requests) {
-    if (!originalNames.has(node)) return `This run has no member ${node}.`;
+    if (!originalNames.has(node)) return `This run has no node ${node}.`;
     if (!isNode(name)) return `The name “${name}” is reserved by the lab. Choose another name.`;
     // These characters separate the members in a list and the ends of a link.
     if (!isDisplayName(name) || /[,>]/.test(name))
       return `The name for ${originalNames.get(node)} cannot contain a comma, “>” or a control character.`;
     if ([...names].some(([other, taken]) => other !== node && (taken === name || other === name)))
-      return `“${name}” is the name or id of another member. Choose another name.`;
+      return `“${name}” is the name or id of another node. Choose another name.`;
   }
   return undefined;
 }

@@ -147,7 +147,7 @@ export class FileOpener {
     const { files, ...choices } = readLogSources(this.#saved.folderOf(addTo));
     const added = await selectNewFiles(files, given);
     if (added.length === 0)
-      throw new Error('This diagnosis already has these logs. Add the log of another member.');
+      throw new Error('This diagnosis already has these logs. Add the log of another node.');
     const before = readImportSummary((await this.#saved.query(addTo, 'info', {})).options);
     const runId = await this.#import([...files, ...added], choices, (after) => assertExtended(before, after));
     await this.#copyAnnotations(addTo, runId);
@@ -281,6 +281,6 @@ function assertExtended(before: ImportSummary | undefined, after: ImportSummary 
     throw new Error('No logs were added, because they are from another cluster. Open them separately.');
   if ((after?.fileCount ?? 0) <= (before?.fileCount ?? 0))
     throw new Error(
-      `No logs were added. ${skipped[0]?.reason ?? 'Choose the log of a member of this cluster.'}`,
+      `No logs were added. ${skipped[0]?.reason ?? 'Choose the log of a node of this cluster.'}`,
     );
 }

@@ -27,7 +27,7 @@ export function judgeStageRun(scenario: Pick<Scenario, 'stage'>, recorded: TestR
     return judge('interrupted', failure ?? 'The stage was stopped before it had finished.');
   if (firstFinding !== undefined) return judge('failed', firstFinding.text);
   if (run.endedAtFinding === true)
-    return judge('inconclusive', 'The stage ended at a finding that the complete trace does not confirm.');
+    return judge('inconclusive', 'The stage ended at a violation that the complete trace does not confirm.');
   if (run.blame === 'setup')
     return judge('inconclusive', `The stage could not create its situation. ${failure}`);
   if (failure !== null) return judge('failed', failure);

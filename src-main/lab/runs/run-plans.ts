@@ -193,7 +193,7 @@ async function planOf(
   const { stopAtFinding = false } = asked;
   const noFreezing = getAbilities({ systemAbilities: system.abilities })['stop-at-finding'];
   if (stopAtFinding && noFreezing !== undefined)
-    throw new Error(`${system.name} cannot be frozen at the first finding, because ${noFreezing}.`);
+    throw new Error(`${system.name} cannot be frozen at the first violation, because ${noFreezing}.`);
   const installed = await findSystemToRun(system, program);
   const plan = planScenarioRun(scenario, {
     text,

@@ -68,7 +68,7 @@ export async function modelRun(askById: TraceQueryFunction, request: ModelReques
 function findObstacle(info: TraceInfo): string | undefined {
   if (hasServerClocks(info.coverage)) return undefined;
   if (getImportFormat(info.options) !== undefined)
-    return 'This import does not show the cluster’s settings and faults. Use the logs of its servers.';
+    return 'This import does not show the cluster’s settings and faults. Use the logs of its nodes.';
   if (info.groups !== undefined) return MANY_GROUPS_REASON;
   if (info.givenLogs !== undefined) return GIVEN_LOGS_REASON;
   if (isUserProgram(info.system)) return OWN_PROGRAM_REASON;

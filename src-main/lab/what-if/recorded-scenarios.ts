@@ -33,7 +33,7 @@ interface RecordedScenarios extends Pick<RunExcerpt, 'getSkippedMs'> {
 }
 
 const TIMED =
-  'Each fault begins and ends at its recorded time. Before a fault, the member that led then receives the leadership, so that the fault keeps its role, unless an earlier fault still affects that member.';
+  'Each fault begins and ends at its recorded time. Before a fault, the node that led then receives the leadership, so that the fault keeps its role, unless an earlier fault still affects that node.';
 
 /**
  * @param unsent The types of message whose faults are left out.

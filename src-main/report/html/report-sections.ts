@@ -235,7 +235,7 @@ function processExits(data: ReportData): Markup | false {
     id: 'faults',
     title: 'Faults',
     caption:
-      'This run does not record faults. It shows the following server crashes and stops, and there may have been others.',
+      'This run does not record faults. It shows the following node crashes and stops, and there may have been others.',
     headings: ['event', '#at', ''],
     rows: data.exits.map(
       ({ id, text, event }) =>

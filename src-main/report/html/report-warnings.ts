@@ -17,7 +17,7 @@ export function renderWarnings({ rows, span, folds }: WarningTable): Markup | fa
         rows.length > 0 &&
         html`<h2>${OTHER_WARNINGS_TITLE}</h2>
           <div class="row headings" aria-hidden="true">
-            ${['Level', 'Message', 'Member', 'Lines', span].map((heading) => html`<span>${heading}</span>`)}
+            ${['Level', 'Message', 'Node', 'Lines', span].map((heading) => html`<span>${heading}</span>`)}
           </div>`
       }
       ${rows.map(renderRow)}

@@ -34,7 +34,7 @@ export async function selectGroup(
   });
   if (!isDeepStrictEqual(readOverview(file), { ...original, selected: group }))
     throw new Error(
-      'Simulating the run again gave different leaders or findings than the trace records, so nothing was saved. ' +
+      'Simulating the run again gave different leaders or violations than the trace records, so nothing was saved. ' +
         'Another version of Quorum Lab may have recorded the trace. Use “Run once” in What if to get a new run in which every range opens.',
     );
   return result;

@@ -86,7 +86,7 @@ function findDoubt(
   if (assumed !== undefined) return `no line states the term of ${displayNameOf(assumed.leader)}`;
   const [group, otherGroup] = [groups.get(one.witness.node), groups.get(other.witness.node)];
   if (group !== undefined && otherGroup !== undefined && group !== otherGroup)
-    return 'their logs have no member in common and may belong to different clusters';
+    return 'their logs have no node in common and may belong to different clusters';
   const findEmptyStart = ({ timedFacts }: ServerFacts): number | undefined =>
     timedFacts.find(
       ({ fact, atUs }) =>

@@ -137,7 +137,7 @@ function splitFile(
       throw createMixedLinesError(input.label);
     if (split.kind === 'interleaved') {
       store.ledger.noteLoss('unattributed', input.label, undefined, split.unattributed);
-      problem = `${input.label} mixes the lines of several servers. Lines that do not name their server, such as shutdown messages, were left out.`;
+      problem = `${input.label} mixes the lines of several nodes. Lines that do not name their node, such as shutdown messages, were left out.`;
     }
     const aliases =
       split.kind === 'interleaved' ? collectAliases(store.readLines(selection, input.label)) : [];
@@ -180,7 +180,7 @@ function* prependFacts(facts: readonly LogFact[], lines: Iterable<FactLine>): Ge
 
 function explainSkipped({ input: { label }, streams, unsupported, kills }: ScannedFile): string {
   if (kills.length > 0)
-    return `${label} is the log of a host. It was only searched for kills of the servers, whose own logs are needed too.`;
+    return `${label} is the log of a host. It was only searched for kills of the nodes, whose own logs are needed too.`;
   if (streams.some(({ isUntimed, program, writer }) => isUntimed && (program ?? writer)))
     return `${label} has no timestamps, so only its warnings are listed. Export the log with timestamps, for example with "journalctl -o short-iso-precise".`;
   return unsupported === undefined
@@ -191,7 +191,7 @@ function explainSkipped({ input: { label }, streams, unsupported, kills }: Scann
 function explainNoLogs(files: readonly ScannedFile[], inputs: readonly InputFile[]): string {
   const kill = files.flatMap(({ kills }) => kills).at(-1)?.source;
   if (kill !== undefined && files.every(({ unsupported }) => unsupported === undefined))
-    return `${kill.file} is the log of a host, so add the servers' own logs. Its last kill of a process is in line ${kill.line}: ${replaceUnprintable(kill.text)}`;
+    return `${kill.file} is the log of a host, so add the nodes' own logs. Its last kill of a process is in line ${kill.line}: ${replaceUnprintable(kill.text)}`;
   const telling =
     files.find(({ unsupported }) => unsupported !== undefined) ??
     (inputs.length === 1 ? files[0] : undefined);

@@ -87,7 +87,7 @@ export function splitByServer(lines: Iterable<AttributedLine>): ServerSplit {
 /** Returns the error for a file whose lines cannot be attributed to their servers. */
 export function createMixedLinesError(file: string): ExchangeError {
   return new ExchangeError(
-    `${file} mixes the lines of several servers, and does not say which server wrote each line. Export the log with host names, or provide a separate log for each server.`,
+    `${file} mixes the lines of several nodes, and does not say which node wrote each line. Export the log with host names, or provide a separate log for each node.`,
   );
 }
 

@@ -178,7 +178,7 @@ function refuseRecreated(resets: readonly (Reset | undefined)[]): void {
   if (!first || !resets.every((reset) => reset?.isEmpty) || !resets.some((reset) => reset?.isTermRepeated))
     return;
   throw new ExchangeError(
-    `The logs cover two clusters, or their lines were reordered: at ${formatUtcTime(first.atUs)} every server starts again in term 0 with an empty log. Import the lines before and after that time separately.`,
+    `The logs cover two clusters, or their lines were reordered: at ${formatUtcTime(first.atUs)} every node starts again in term 0 with an empty log. Import the lines before and after that time separately.`,
   );
 }
 

@@ -245,7 +245,7 @@ class Survey {
     if (member === '' || this.#met.has(member)) return;
     if (this.#met.size >= MEMBERS_MAX)
       throw new ExchangeError(
-        `${this.#log.file} mentions more members than a cluster can have. Provide the logs of one cluster.`,
+        `${this.#log.file} mentions more nodes than a cluster can have. Provide the logs of one cluster.`,
       );
     this.#met.add(member);
     this.#members.know(member);

@@ -185,7 +185,7 @@ function faultAction(fields: Fields): Action | undefined {
     case 'step':
       return ['deliver', 'the oldest held message'];
     case 'stop-at-finding':
-      return ['turn', `${on === true ? 'on' : 'off'} freezing the cluster at the next finding`];
+      return ['turn', `${on === true ? 'on' : 'off'} freezing the cluster at the next violation`];
     default:
       return undefined;
   }

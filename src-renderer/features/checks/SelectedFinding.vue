@@ -23,14 +23,14 @@ const finding = computed(() => {
 </script>
 
 <template>
-  <InspectorSection v-if="finding" title="Finding" data-testid="selected-finding">
+  <InspectorSection v-if="finding" title="Violation" data-testid="selected-finding">
     <template #aside>
       <button
         type="button"
         class="cursor-pointer text-small text-t2 underline hover:text-t1"
         @click="runCommand('go.checks')"
       >
-        All findings
+        All violations
       </button>
     </template>
     <div class="border-l-2 border-violation pl-2.5">

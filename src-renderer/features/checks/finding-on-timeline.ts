@@ -65,12 +65,14 @@ export function useShowFirstFinding(): () => Promise<void> {
 
   return async () => {
     const { runId } = run;
-    announcer.announce('Checking the run for its first finding…');
+    announcer.announce('Checking the run for its first violation…');
     try {
       const first = await findFirst();
       if (run.runId !== runId) return;
       if (first) show(first);
-      announcer.announce(first ? 'This is the first finding.' : 'The checks found no violation in this run.');
+      announcer.announce(
+        first ? 'This is the first violation.' : 'The checks found no violation in this run.',
+      );
     } catch (cause) {
       if (run.runId === runId) announcer.announceError(formatError(cause));
     }

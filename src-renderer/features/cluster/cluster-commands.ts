@@ -130,7 +130,7 @@ export function createClusterCommands(): CommandDefinition[] {
     },
     {
       id: 'cluster.stop-at-finding',
-      title: 'Toggle freezing the cluster at the next finding',
+      title: 'Toggle freezing the cluster at the next violation',
       group: 'Cluster',
       keys: [],
       when: () => {

@@ -40,7 +40,7 @@ const moment = (parting: EventSourceDivergence, side: 'a' | 'b'): string => {
     <table class="table-plain [&_td]:!px-1 [&_th]:!px-1" data-testid="figures">
       <thead>
         <tr>
-          <th scope="col"><span class="sr-only">Metric</span></th>
+          <th scope="col"><span class="sr-only">Measure</span></th>
           <th scope="col" class="text-right">A</th>
           <th scope="col" class="text-right">B</th>
           <th scope="col" class="text-right">B − A</th>

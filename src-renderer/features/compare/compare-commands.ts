@@ -76,7 +76,7 @@ export function createCompareViewCommands(
       ...command('difference', 'go to the first difference', ['X'], show.difference),
       when: () => unlike() ?? true,
     },
-    command('panel', 'show or hide the metrics', ['T'], () => {
+    command('panel', 'show or hide the measures', ['T'], () => {
       if (compare.panel !== 'figures') compare.panel = 'figures';
       else compare.panel = compare.shown[compare.active]?.selection.item ? 'selected' : null;
     }),

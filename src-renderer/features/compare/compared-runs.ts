@@ -117,9 +117,7 @@ export function useComparedRuns(
     const problems: string[] = [];
     const of = (side: ComparisonSide): Promise<ConsensusCosts | null> =>
       queryTrace(bridge, ids[side], 'costs', {}).catch((cause: unknown) => {
-        problems.push(
-          `Could not compute the cost metrics of run ${side.toUpperCase()}: ${formatError(cause)}`,
-        );
+        problems.push(`Could not compute the costs of run ${side.toUpperCase()}: ${formatError(cause)}`);
         return null;
       });
     const [a, b] = await Promise.all([of('a'), of('b')]);

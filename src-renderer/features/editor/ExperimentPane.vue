@@ -52,7 +52,7 @@ watch(
     <p>
       Each trial runs the scenario once<template v-if="parameters.length > 0"
         >, with one value of {{ formatList(parameters) }}</template
-      >. Metrics: {{ experiment.measures.map(({ title }) => title).join('; ') }}.
+      >. Measures: {{ experiment.measures.map(({ title }) => title).join('; ') }}.
     </p>
     <ErrorMessage v-if="experiments.error" class="error-text" :text="experiments.error" />
     <RunExperimentForm :experiment="experiment" />

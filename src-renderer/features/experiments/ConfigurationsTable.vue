@@ -29,7 +29,7 @@ function listColumns({ id, unit, latency }: MeasureTitleAndUnit): Column[] {
   const format = (value: number | null = null): string =>
     value === null ? '–' : formatMeasureAmount(value, unit === 'count' ? '' : unit);
   const readMedian = ({ figures, overload }: GridPointResults): string =>
-    latency && overload && figures[id]?.median === null ? 'overloaded' : format(figures[id]?.median);
+    latency && overload && figures[id]?.median === null ? 'not sustained' : format(figures[id]?.median);
   const readAffected = ({ figures: { [id]: found } }: GridPointResults): string =>
     found?.trials ? `${found.affected} of ${found.trials}` : '–';
   const columns: Column[] = [{ heading: 'p50', read: readMedian }];

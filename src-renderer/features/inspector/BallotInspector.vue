@@ -81,7 +81,7 @@ const ending = computed(() => {
       </p>
       <div class="mt-2.5 flex flex-wrap gap-2">
         <button type="button" class="button button-primary" @click="timeline.replayBallot(row)">
-          Replay this ballot
+          Replay the ballot
         </button>
         <button
           v-if="row.by"

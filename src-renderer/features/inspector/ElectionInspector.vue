@@ -137,7 +137,7 @@ const sections = computed(() =>
       <p class="mb-1.5 font-semibold">{{ capitalize(formatElectionHeadline(election, run.coverage)) }}</p>
       <div class="my-2.5 flex flex-wrap gap-2">
         <button type="button" class="button button-primary" @click="timeline.replayElection(election)">
-          Replay this election
+          Replay the election
         </button>
         <button type="button" class="button" @click="timeline.showElection(election)">
           {{ view.name === 'timeline' ? 'Zoom to it' : 'Show on the Timeline' }}

@@ -83,7 +83,7 @@ const standing = computed(() => (state.value ? getMembershipLabel(state.value, c
     </div>
     <p v-if="state.transfer" class="mb-2 text-leader">
       Transferring leadership to {{ state.transfer.to }}:
-      {{ state.transfer.asked ? 'it has been told to start an election' : 'waiting for it to catch up' }}
+      {{ state.transfer.asked ? 'it has been asked to start an election' : 'waiting for it to catch up' }}
     </p>
     <p v-if="failed" class="mb-1 text-t2">Last known state:</p>
     <dl class="grid grid-cols-[auto_1fr] gap-x-3 gap-y-0.5">

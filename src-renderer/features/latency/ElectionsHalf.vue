@@ -164,7 +164,7 @@ onUnmounted(
           class="button"
           @click="timeline.replayElection(shown.election)"
         >
-          Replay this election
+          Replay the election
         </button>
         <button
           v-else

@@ -149,7 +149,7 @@ async function choose(at: number, ms: number): Promise<void> {
     :figures="() => [charts[form], charts[form === 'cdf' ? 'histogram' : 'cdf']]"
   >
     <template #options>
-      <select v-if="half === 'elections'" v-model="subject" class="field" aria-label="Metric">
+      <select v-if="half === 'elections'" v-model="subject" class="field" aria-label="Measure">
         <option v-for="one in subjects" :key="one" :value="one">{{ getMetricLabel(one, run.words) }}</option>
       </select>
       <select v-if="!asTable" v-model="form" class="field" aria-label="Chart type">

@@ -30,7 +30,7 @@ const { answer: highlights } = usePacedLoader(
   { endNs: () => props.data.endNs, intervalMs: 0 },
 );
 const downtime = computed(() => {
-  const name = 'longest gap between answers';
+  const name = 'longest time that clients waited';
   const period = highlights.value?.unanswered ?? null;
   const ms = run.info && getLongestDowntimeMs(run.info, period);
   if (ms === 'unknown') return { name, value: ms };

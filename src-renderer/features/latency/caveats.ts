@@ -9,5 +9,5 @@ export function describeMissingTimestamps(coverage: Coverage): string | undefine
 
 export function describeDetectionBound(coverage: Coverage): string | undefined {
   if (getMeasureCertainty('detection', coverage) !== 'at-least') return undefined;
-  return 'This run does not record every fault. A leader may have hung or been partitioned before the first recorded sign of it, so detection and leaderless times are lower bounds.';
+  return 'This run does not record every fault. A leader may have hung or been partitioned before the first recorded sign of it, so detection and failover times are lower bounds.';
 }

@@ -25,7 +25,7 @@ export function listLeaderlessFigures(
   const lengthOf = ({ fromNs, toNs }: LeaderlessPeriodRow): number => (toNs ?? endNs) - fromNs;
   const describe = (
     period: LeaderlessPeriodRow,
-    name = `no leader at ${when(period.fromNs)}`,
+    name = `no working leader at ${when(period.fromNs)}`,
     ns = lengthOf(period),
   ): LeaderlessFigure[] => {
     const certainty = getMeasureCertainty('leaderless', coverage, ns / 1e6);
@@ -41,8 +41,8 @@ export function listLeaderlessFigures(
     ended.toSorted((a, b) => lengthOf(b) - lengthOf(a)).find((period) => lengthOf(period) <= middleNs) ??
     longest;
   return [
-    ...describe(middle, `no leader, median of ${formatCount(ended.length)}${scope}`, middleNs),
-    ...describe(longest, `no leader, longest${scope}`),
+    ...describe(middle, `no working leader, median of ${formatCount(ended.length)}${scope}`, middleNs),
+    ...describe(longest, `no working leader, longest${scope}`),
     ...periods.filter(({ toNs }) => toNs === null).flatMap((period) => describe(period)),
   ];
 }

@@ -22,7 +22,7 @@ export function createPlaybackCommands(): CommandDefinition[] {
     ['election', 'election', 'E', 'Shift+E'],
     ['fault', 'fault', 'G', 'Shift+G'],
     ['term', 'term', 'W', 'Shift+W'],
-    ['finding', 'finding', 'F', 'Shift+F'],
+    ['finding', 'violation', 'F', 'Shift+F'],
   ];
   const named = (kind: TimelineStepKind, word: string): string => {
     if (kind === 'election') return run.words.contest;

@@ -13,7 +13,7 @@ const entries = computed(() => {
     ['leader', true, 'leader'],
     ['follower', true, 'follower'],
     ['asleep', changes.some(({ isAsleep }) => isAsleep), 'sleeping-leader', 'sleeping-follower'],
-    ['range unavailable', true, 'unavailable'],
+    ['range in an outage', true, 'unavailable'],
     ['node down or paused', nodeChanges.some(({ status }) => status !== 'up'), 'offline'],
     ['violation', groups.some(({ violations }) => (violations ?? 0) > 0), 'violated'],
     [`range ${selected}, in the other views`, true, 'selected'],

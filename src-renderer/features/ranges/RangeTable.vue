@@ -31,7 +31,7 @@ const table = computed((): ChartTable => {
       ...(ranges.zones.size > 0 ? [{ name: 'Zones' }] : []),
       { name: 'State' },
       { name: 'Leader' },
-      { name: 'Unavailable in total', read: (ns) => formatDuration(ns) },
+      { name: 'Unavailable in total', heading: 'Time in outages', read: (ns) => formatDuration(ns) },
       { name: 'Violations', read: formatCount },
     ],
     rows: sorted.value.map(({ id, startKey, members, violations, unavailableNs }) => ({

@@ -24,7 +24,7 @@ const chart = computed(() => describeUnavailableChart(props.overview, props.outa
 const table = computed((): ChartTable => ({
   columns: [
     { name: 'time_s', heading: 'From (s)', read: (seconds) => seconds.toFixed(3) },
-    { name: 'unavailable', heading: 'Unavailable ranges', read: formatCount },
+    { name: 'unavailable', heading: 'Ranges in an outage', read: formatCount },
     { name: 'share', heading: 'Share', read: (share) => formatPercent(share) },
   ],
   rows: props.outages.steps.map(({ atNs, count }) => ({
@@ -45,7 +45,7 @@ const table = computed((): ChartTable => ({
     :figures="() => [chart]"
   >
     <TimeChart
-      label="The share of unavailable ranges over time"
+      label="The share of ranges in an outage over time"
       :chart="chart"
       :fault-rows="1"
       :format="(percent) => `${Number(percent.toFixed(1))}%`"

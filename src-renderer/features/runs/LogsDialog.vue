@@ -26,9 +26,9 @@ const field = useTemplateRef('field');
       <template v-if="!store.request?.isPossible">{{ store.error }}</template>
       <template v-else-if="pasted">Add them if they are from the same cluster. Your notes are kept.</template>
       <template v-else-if="isAdding"
-        >Paste the log of another member, or choose or drop files. Your notes are kept.</template
+        >Paste the log of another node, or choose or drop files. Your notes are kept.</template
       >
-      <template v-else>Paste the log of one member. You can add the logs of the others afterwards.</template>
+      <template v-else>Paste the log of one node. You can add the logs of the others afterwards.</template>
     </template>
     <div v-if="pasted" class="grid grid-cols-1 gap-3">
       <!-- The primary button comes first, so that it gets the focus. -->

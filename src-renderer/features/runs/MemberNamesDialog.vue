@@ -12,7 +12,7 @@ const store = useMemberNamesStore();
 <template>
   <ModalDialog
     :open="store.request !== null"
-    title="Name members"
+    title="Name nodes"
     class="top-[12vh] max-h-[80vh] w-[min(28rem,92vw)] overflow-y-auto"
     @close="store.close()"
   >

@@ -183,7 +183,7 @@ function clearSearch(): void {
           class="accent-(--accent)"
           :disabled="noFreezing !== undefined"
         />
-        Freeze the cluster at the first finding
+        Freeze the cluster at the first violation
       </label>
     </div>
     <ProgramField v-if="needsProgram" class="mt-1" />

@@ -30,8 +30,8 @@ export function createLogsCommands(): CommandDefinition[] {
     },
     {
       id: 'run.name-members',
-      title: 'Name the members of this diagnosis…',
-      menu: 'Name members…',
+      title: 'Name the nodes of this diagnosis…',
+      menu: 'Name nodes…',
       group: 'Run',
       keys: [],
       when: () => run.hasServerClocks && (library.obstacle ?? true),

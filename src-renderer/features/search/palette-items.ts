@@ -168,7 +168,7 @@ function useNamedItems(): ComputedRef<CommandPaletteItem[]> {
     checks.findings.map((finding, at): CommandPaletteItem => ({
       id: `finding:${at}`,
       title: finding.text,
-      kind: 'Finding',
+      kind: 'Violation',
       choose: () => showFinding(finding),
     })),
   );

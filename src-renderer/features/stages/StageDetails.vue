@@ -66,7 +66,7 @@ const isFailure = computed(() => result.value?.outcome === 'violated' || result.
       <h3 class="mb-1 font-semibold">
         {{
           result.outcome === 'violated'
-            ? 'Standard error just before the finding'
+            ? 'Standard error just before the violation'
             : 'The nodes when the stage ended, inferred from their messages'
         }}
       </h3>

@@ -21,7 +21,7 @@ function toggle(index: number): void {
       <tr class="*:py-1.5 *:pr-4 *:font-normal">
         <th class="w-19">Level</th>
         <th>Message</th>
-        <th class="w-[15%]">Member</th>
+        <th class="w-[15%]">Node</th>
         <th class="w-21 text-right">Lines</th>
         <th v-if="span" class="w-[20%]">{{ span }}</th>
         <th class="w-8"><span class="sr-only">Samples</span></th>

@@ -64,7 +64,7 @@ it.each([
     failure: null,
     expectations: [
       { text: 'leader: any', met: false, judged: false, step: 1 },
-      { text: 'no findings', met: false, judged: false },
+      { text: 'no rule is violated', met: false, judged: false },
     ],
   });
 });

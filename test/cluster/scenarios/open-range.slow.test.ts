@@ -60,7 +60,7 @@ it('saves nothing if the simulation differs from the trace by a nanosecond', asy
   database.exec('UPDATE group_change SET at_ns = at_ns - 1 WHERE key = 1');
   database.close();
   const before = readdirSync(lab.dataRoot.runs);
-  await expect(open(first, 2)).rejects.toThrow('gave different leaders or findings');
+  await expect(open(first, 2)).rejects.toThrow('gave different leaders or violations');
   expect(readdirSync(lab.dataRoot.runs)).toEqual(before);
 });
 

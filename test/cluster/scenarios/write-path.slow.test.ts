@@ -50,7 +50,7 @@ it("places a link delay and slow disks on the lab's processes", { timeout: SCENA
 });
 
 it(
-  'names the members of a real etcd, and never their disks',
+  'names the nodes of a real etcd, and never their disks',
   { timeout: SCENARIO_MS_MAX },
   async (context) => {
     skipIfMissing(context, missingTools({ etcd: 'etcd-server', strace: 'strace' }));

@@ -58,7 +58,7 @@ expect:
     });
     expect(result).toMatchObject({
       failure: null,
-      expectations: [{ text: 'no findings', met: true }],
+      expectations: [{ text: 'no rule is violated', met: true }],
       ok: true,
       operations: { lost: null },
       trace: { complete: true, gaps: 0 },

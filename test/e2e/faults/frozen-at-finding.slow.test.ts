@@ -7,12 +7,12 @@ import { takeScreenshot, takeThemeScreenshots } from '../harness/pictures.ts';
 
 const WAIT_MS = 30_000;
 
-inWindow('desktop', 'a run that is set to freeze at the first finding', (open) => {
+inWindow('desktop', 'a run that is set to freeze at the first violation', (open) => {
   it('freezes when a rule is violated, names the rule, links to the evidence, and can be resumed', async () => {
     const window = await open();
     const { page } = window;
     await openAllScenarios(page);
-    await page.getByLabel('Freeze the cluster at the first finding').check();
+    await page.getByLabel('Freeze the cluster at the first violation').check();
     // No planted bug is needed: the clock drift in this scenario far exceeds the bound that leases rely on.
     await page.getByRole('button', { name: 'Run Lease reads with excessive clock drift' }).click();
     const note = page.getByTestId('frozen');
@@ -20,7 +20,7 @@ inWindow('desktop', 'a run that is set to freeze at the first finding', (open) =
     await expectAccessible(page);
     await takeThemeScreenshots(window, 'frozen-at-finding');
 
-    await note.getByRole('button', { name: 'Show finding' }).click();
+    await note.getByRole('button', { name: 'Show violation' }).click();
     const finding = page.locator('[data-finding="lease-and-read-index"]').first();
     await finding.waitFor({ timeout: WAIT_MS });
     await takeScreenshot(window, 'frozen-checks');

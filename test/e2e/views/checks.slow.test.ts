@@ -31,7 +31,7 @@ async function openChecks(window: LabWindow): Promise<Page> {
   const { page } = window;
   await page.getByText('Saved', { exact: true }).waitFor({ timeout: WAIT_MS });
   await page.keyboard.press('Shift+A');
-  await page.getByRole('region', { name: 'Rules and findings' }).waitFor();
+  await page.getByRole('region', { name: 'Rules and violations' }).waitFor();
   return page;
 }
 
@@ -86,7 +86,7 @@ inAnyWindow('the Checks view for a run with a violation', (open) => {
       .filter({ hasText: /\d+ violations?/ })
       .getByRole('button', { name: 'Show the evidence' })
       .click();
-    await page.getByRole('region', { name: 'Rules and findings' }).waitFor();
+    await page.getByRole('region', { name: 'Rules and violations' }).waitFor();
   });
 });
 

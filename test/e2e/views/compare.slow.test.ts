@@ -109,7 +109,7 @@ inOneWindow('desktop', 'comparing two runs', (look) => {
         .evaluateAll((all) => all.map(({ ariaLabel }) => ariaLabel));
     await expect.poll(ranges).toSatisfy(([a, b]) => a !== undefined && a === b);
 
-    await page.getByRole('button', { name: 'Metrics' }).click();
+    await page.getByRole('button', { name: 'Measures' }).click();
     await page.getByRole('button', { name: 'First difference' }).click();
     await expect
       .poll(() => page.getByTestId('divergence').textContent(), { timeout: WAIT_MS })

@@ -119,7 +119,7 @@ inAnyWindow('the editor', (open) => {
     await click('New experiment');
     await page.getByLabel('Trials per configuration').click(WAIT);
     await page.getByLabel('Trials per configuration').fill('10');
-    await see(/Each trial runs the scenario once.*Metrics: /);
+    await see(/Each trial runs the scenario once.*Measures: /);
     await takeThemeScreenshots(window, 'editor-experiment');
     await page.getByRole('form', { name: 'Run an experiment' }).locator('[type=submit]').click(WAIT);
     await page.getByRole('button', { name: 'Back', exact: true }).waitFor(WAIT);

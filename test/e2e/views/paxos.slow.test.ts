@@ -105,7 +105,7 @@ inOneWindow('desktop', 'a Paxos run', (look) => {
     );
     await promises?.getByText('1 of 2 needed').waitFor({ timeout: WAIT_MS });
     await acceptances?.getByText('nothing proposed').waitFor();
-    await inspector.getByRole('button', { name: 'Replay this election' }).click();
+    await inspector.getByRole('button', { name: 'Replay the election' }).click();
     await promises?.getByText('Quorum reached.').waitFor({ timeout: WAIT_MS });
     await acceptances?.getByRole('button', { name: /^for slot \d+$/ }).waitFor({ timeout: WAIT_MS });
     const again = inspector.getByTestId('taken-up').filter({ hasText: 're-proposed' });

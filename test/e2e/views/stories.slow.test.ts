@@ -88,8 +88,8 @@ inWindow('browser', 'answering a user’s question', (open) => {
     const finding = page.getByTestId('selected-finding');
     await finding.getByRole('heading', { level: 3 }).waitFor({ timeout: WAIT_MS });
     await expect.poll(() => finding.innerText()).toMatch(/n\d/);
-    await finding.getByRole('button', { name: 'All findings' }).click();
-    await page.getByRole('region', { name: 'Findings in time order' }).getByRole('article').first().waitFor();
+    await finding.getByRole('button', { name: 'All violations' }).click();
+    await page.getByRole('region', { name: 'Violations in time order' }).getByRole('article').first().waitFor();
   });
 
   // Runs only in the full test campaign, because `experiments.slow.test.ts` runs the same experiment with fewer trials.

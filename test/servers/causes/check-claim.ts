@@ -250,7 +250,7 @@ const CHECKS: { readonly [Type in IncidentClaim['type']]: Check<ClaimOf<Type>> }
     );
     return length >= Math.max(2, claim.times) ? undefined : `it crashed ${length} times then`;
   },
-  'cannot-catch-up': () => 'no case makes a member need a snapshot',
+  'cannot-catch-up': () => 'no case makes a node need a snapshot',
   'failed-elections'(claim, member, context) {
     const claimed = toInterval(context, claim);
     const won = context.history.leaderships.filter(

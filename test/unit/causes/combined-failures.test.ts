@@ -61,7 +61,7 @@ describe('the remedies', () => {
     const c3 = isDamaged(200, 'c3');
     expect(await diagnoseAfter({ b2: isDamaged(50, 'b2'), c3 })).toMatchObject({
       remedies: [],
-      checks: expect.stringContaining('several members may be faulty'),
+      checks: expect.stringContaining('several nodes may be faulty'),
     });
     const repaired = isDamaged(50, 'b2') + starts(60, 'b2') + elects(61, 'b2', 'a1');
     expect((await diagnoseAfter({ b2: repaired, c3 })).remedies).toEqual(['etcd-damaged-data']);

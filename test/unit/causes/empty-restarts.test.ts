@@ -65,7 +65,7 @@ describe('members that lack the data', () => {
     ],
     ['if all were emptied', write(BEFORE, create(100, ALL), elect(102, 'a1', 2, ALL)), null],
     [
-      'if the member with the data is elected first',
+      'if the node with the data is elected first',
       write(create(100, TWO), returns(101), elect(102, 'c3', 3, ALL)),
       null,
     ],

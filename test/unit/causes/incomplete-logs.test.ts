@@ -195,7 +195,7 @@ describe('the incidents of server logs, each with its causes', () => {
       /no outage/,
     ],
     [
-      'a restart of the only member',
+      'a restart of the only node',
       write([
         ...stops(0, 'ada'),
         ...boots(36_000, 'ada', 2, '161'),

@@ -185,15 +185,15 @@ describe('the causes of a lost leader in server logs', () => {
       ['ada'],
     ],
     ['a higher term that any member may have caused', deposed(3), ['unknown'], ['ada']],
-    ['a member that skipped terms', deposed(6), ['disruptive-member eve likely'], ['ada']],
+    ['a node that skipped terms', deposed(6), ['disruptive-member eve likely'], ['ada']],
     [
-      'a member that was away for long',
+      'a node that was away for long',
       [timesOut(30, 'ada', 'eve'), ...deposed(3)],
       ['disruptive-member eve likely', 'network eve likely'],
       ['ada'],
     ],
     [
-      'a member that was away, but had answered again',
+      'a node that was away, but had answered again',
       [timesOut(30, 'ada', 'eve'), say(35, 'ada', 'peer became active', { 'peer-id': 'e3' }), ...deposed(3)],
       ['unknown'],
       ['ada'],
@@ -204,7 +204,7 @@ describe('the causes of a lost leader in server logs', () => {
       ['disruptive-member eve likely'],
       ['ada', 'eve'],
     ],
-    ['a member that returns', DISRUPTION, ['disruptive-member eve likely', 'network eve likely']],
+    ['a node that returns', DISRUPTION, ['disruptive-member eve likely', 'network eve likely']],
     [
       'a higher term that already has a leader',
       [
@@ -388,7 +388,7 @@ describe('the causes of an incident without an election', () => {
       ['unknown'],
     ],
     [
-      'a member that cannot catch up',
+      'a node that cannot catch up',
       [
         ...[30, 40, 50].map((second) =>
           say(second, 'ada', 'failed to send database snapshot', { 'remote-peer-id': 'e3' }),

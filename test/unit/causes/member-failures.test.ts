@@ -185,7 +185,7 @@ const CASES: Readonly<Record<string, readonly [log: string, answer: string, head
     'failed-start logged: no',
   ],
   'a short wait in k3s': [k3s(0, 'Waiting for etcd server to become available'), ': null'],
-  'damaged data after the stop of the only member': [
+  'damaged data after the stop of the only node': [
     ALONE + zap(100, 'info', 'received signal; shutting down') + DAMAGED,
     'restart logged: no',
     'damaged data on ada',

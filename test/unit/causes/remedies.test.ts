@@ -113,7 +113,7 @@ describe('the choice of a remedy', () => {
   });
 
   it.each([
-    ['the only member', leads('161') + begins(200) + fails(201), 'Disaster recovery'],
+    ['the only node', leads('161') + begins(200) + fails(201), 'Disaster recovery'],
     ['the data folder of RKE2', begins(0, '/var/lib/rancher/rke2/server/db/etcd') + fails(1), 'RKE2'],
     ['the journal of k3s', `May 01 10:00:01 ada k3s[7]: ${fails(1)}`, 'k3s'],
     [

@@ -108,7 +108,7 @@ it('does not count a finding of the disks among the first findings that are kept
     reason: null,
   } as const;
   expect(listCountNotes({ rules: [rule] })).toEqual([
-    expect.stringContaining('only the first 16 findings are kept, and 1 from comparing the disks.'),
+    expect.stringContaining('only the first 16 violations are kept, and 1 from comparing the disks.'),
   ]);
 });
 

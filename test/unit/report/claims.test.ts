@@ -112,7 +112,7 @@ const CASES: Record<string, { story: Happened[]; claims: string[][]; headline: R
     claims: [],
     headline: /etcd logs cover 1 min/,
   },
-  'the log of a member that lost the first election to a rival': {
+  'the log of a node that lost the first election to a rival': {
     story: [
       ...start(0, 'eve', 1, 9),
       ...campaigns(1_000, 'eve', 2),
@@ -132,7 +132,7 @@ const CASES: Record<string, { story: Happened[]; claims: string[][]; headline: R
         'leader-elected bob 23',
       ],
     ],
-    headline: /^etcd had no leader for at least 3\.00 s/,
+    headline: /^etcd had no working leader for at least 3\.00 s/,
   },
   'the log of an isolated leader, whose followers may have elected another': {
     story: [...HEALTHY, ...losesQuorum(20_000), ...idle(50_000)].filter(([, name]) => name === 'ada'),
@@ -279,7 +279,7 @@ const CASES: Record<string, { story: Happened[]; claims: string[][]; headline: R
     ],
     headline: /eve crashed 3 times/,
   },
-  'a member that cannot catch up': {
+  'a node that cannot catch up': {
     story: [...HEALTHY, ...[10_000, 30_000, 50_000].map(failedSnapshot)],
     claims: [['cannot-catch-up, recovered unknown', 'cannot-catch-up eve x3 10-50']],
     headline: /eve probably could not catch up/,

@@ -107,7 +107,7 @@ describe('the outages of a compared run', () => {
       /^B had an outage of at least 5\.00 s that did not end, and A had an outage of/,
     );
     const rows = buildMetricsTable(crash, stuck).flatMap((group) => group.rows);
-    for (const name of ['longest outage', 'longest outage without a leader'])
+    for (const name of ['longest outage', 'longest time without a working leader'])
       expect(rows.find((row) => row.name === name)).toMatchObject({
         b: expect.closeTo(5_000, 0),
         certainty: { a: 'exact', b: 'at-least' },

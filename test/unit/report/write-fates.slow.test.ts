@@ -45,7 +45,7 @@ describe('a run without a workload', () => {
     expect(headline).toBe(
       'The write x = 2 was stored on a majority (3 of 5 nodes) but never committed, and x = 3 replaced it',
     );
-    expect(outcome).toBe('The write x = 3 was committed, but its client was never told.');
+    expect(outcome).toBe('The write x = 3 was committed, but its client never learned the outcome.');
     expect(facts[0]).toMatch(/^The longest of three outages/);
     expect(printed).toContain([`${headline}.`, outcome, ...facts].join(' '));
     expect(printed).toContain('about Shows why a leader must not commit');

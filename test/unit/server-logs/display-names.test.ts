@@ -96,7 +96,7 @@ describe('the display name of a member', () => {
     ['is not made up', { stdin: anonymous }, { stdin: '(unnamed)' }],
     ['is that of a numbered file as a last resort', { 'db-2': anonymous }, { 'db-2': 'db-2' }],
     [
-      'is not the node id of another member',
+      'is not the node id of another node',
       { a: called('db.1') + leads('8e9e05c5'), b: called('db-1') + follows('91bc3c39') },
       { 'db-1': 'db.1', 'db-1-2': 'db-1 (b)' },
     ],

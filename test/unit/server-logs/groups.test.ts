@@ -128,7 +128,7 @@ describe('the logs of TiKV', () => {
 
   it('are refused if one file interleaves the stores', async () => {
     const all = formatTikvLog(elect(0, 2, 6, 'ada', 'bob'));
-    await expect(importLogs({ all })).rejects.toThrow('mixes the lines of several servers');
+    await expect(importLogs({ all })).rejects.toThrow('mixes the lines of several nodes');
   });
 
   it('list only the busiest of many regions, but can show any', async () => {

@@ -128,7 +128,7 @@ describe('a hashicorp/raft log line', () => {
       '2026-05-01T10:00:03Z [INFO]  agent.server: Adding LAN server: server="ada (Addr: tcp/10.0.0.4:8300) (DC: dc1)"',
       '10.0.0.4:8300',
     ],
-  ])('gives the name of a member for %s', (_who, text, address) => {
+  ])('gives the name of a node for %s', (_who, text, address) => {
     expect(told('hashicorp/raft', text).facts).toEqual([
       { kind: 'alias', refs: [address, 'name ada'], called: 'ada' },
     ]);

@@ -90,7 +90,7 @@ describe('A sleeping range', () => {
   });
 
   it.each([{ kill: 'leader' }, { pause: 'leader' }, { partition: { isolate: 'leader' } }])(
-    'is unavailable from the start of %j until its election, and at no other time',
+    'is in an outage from the start of %j until its election, and at no other time',
     async (fault) => {
       const { trace, faultNs } = await simulateFault(fault);
       const { elections } = trace.query('elections', {});

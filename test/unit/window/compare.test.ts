@@ -200,7 +200,7 @@ describe('the table of metrics', () => {
     const unanswered = { fromNs: 1e9, toNs: 2.498e9, waitedNs: 1.498e9, operation: null };
     const a = { ...run([election(1, { downtimeMs: 400 })]), unanswered };
     const windowsOnly = { ...a, info: { ...a.info, forgotten: [{ fromNs: 0, toNs: 1e9 }] } };
-    expect(rows(a, windowsOnly, /./)['longest gap between answers']).toMatchObject({
+    expect(rows(a, windowsOnly, /./)['longest time that clients waited']).toMatchObject({
       a: 1_498,
       b: null,
       certainty: { a: 'exact', b: 'unknown' },
@@ -238,7 +238,7 @@ describe('the table of metrics', () => {
       return selectResults(buildMetricsTable(crashed, calm)).map(({ label, a, b }) => `${label}: ${a}, ${b}`);
     };
     expect(compare(336e6)).toEqual(['Longest outage: 291 ms, 0 ms', 'New elections: 0, 0']);
-    expect(compare(3e9).at(-1)).toBe('Longest gap between answers: 3.00 s, –');
+    expect(compare(3e9).at(-1)).toBe('Longest time that clients waited: 3.00 s, –');
   });
 
   it('tells a re-election from a new leader, and does not lead with an election of the setup', () => {
@@ -274,8 +274,8 @@ describe('the table of metrics', () => {
     const period = { leader: 'n1', fromNs: 1e9, toNs: 1.8e9, endedBy: 'commit', election: null } as const;
     const found = rows(run([], {}, [period, { ...period, fromNs: 3e9, toNs: null }]), run([]), /^Elections$/);
     const certainty = { a: 'at-least', b: 'exact' };
-    expect(found['median outage without a leader']).toMatchObject({ a: 900, b: null, certainty });
-    expect(found['longest outage without a leader']).toMatchObject({ a: 1_000, b: null, certainty });
+    expect(found['median time without a working leader']).toMatchObject({ a: 900, b: null, certainty });
+    expect(found['longest time without a working leader']).toMatchObject({ a: 1_000, b: null, certainty });
     const one = run([election(1, { detectionMs: 150, campaignMs: 10, firstCommitMs: 5 })]);
     expect(rows(one, one, /^Election 1/)['total']).toMatchObject({ a: 165 });
   });

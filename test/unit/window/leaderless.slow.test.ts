@@ -114,7 +114,7 @@ function agreed({ result, measured, info, elections, leaderless, figures }: Run)
     costs: null,
   };
   const compared = buildMetricsTable(side, side).flatMap(({ rows }) => rows);
-  expect(compared.find(({ name }) => name === 'median outage without a leader')?.a).toBeCloseTo(ms, 6);
+  expect(compared.find(({ name }) => name === 'median time without a working leader')?.a).toBeCloseTo(ms, 6);
   const election = elections.find(({ number }) => number === period.election);
   if (election) expect(describeElection(election)).toContain(formatMilliseconds(ms));
   const timeline = election ? formatElectionBreakdown(election) : formatQuorumLossDuration(period);

@@ -38,7 +38,7 @@ describe('the form of a plan', () => {
   });
 
   it.each<[Partial<PlanDraft>, string, string]>([
-    [{ zones: [{ key: 0, name: 'a', members: '' }] }, 'zones', 'The number of members'],
+    [{ zones: [{ key: 0, name: 'a', members: '' }] }, 'zones', 'The number of nodes'],
     [{ roundTripMs: { '0-1': -1 } }, 'roundTrips', 'A round-trip time'],
     [{ electionMs: 5000 }, 'timers', 'Enter both'],
     [{ disk: 'scrape' }, 'fsync', 'Paste a scrape'],

@@ -65,7 +65,7 @@ describe('outages', () => {
     expect(formatOutageHeadline(outages, 3)).toMatch(/^2 of 3 ranges were unavailable for up to 3\.00\ss$/);
     expect([1, 7].map((at) => describeRangeCounts(getRangeStates(overview, outages, at * SECOND)))).toEqual([
       '0 ranges unavailable, 1 available, 2 starting.',
-      '1 range unavailable, 2 available. n1 is down.',
+      '1 range in an outage, 2 available. n1 is down.',
     ]);
   });
 

@@ -21,7 +21,7 @@ import { isSevere, sortLargestFirst } from '../../slowdowns/describe-slowdowns.t
 import { formatWait } from '../../wording/client-wait.ts';
 import { formatList, pluralize } from '../../wording/format.ts';
 import { describeLikelyMainCause, formatBecause, formatLostMajority } from '../cause-sentences.ts';
-import { hadLeaderDuring, isOutage } from '../describe-claims.ts';
+import { isOutage } from '../describe-claims.ts';
 import { formatFailure, selectOpenFailures } from '../failed-members.ts';
 import type { IncidentRows } from '../find-incidents.ts';
 import { formatGivenLogsResult } from './given-logs.ts';
@@ -217,16 +217,16 @@ function formatTrouble(incident: Incident, result: RunResult): string {
   const [cause] = incident.causes;
   if (cause?.kind === 'diverged-data')
     return cause.warning === 'empty-restart'
-      ? `A majority of the ${product ?? 'cluster'} members restarted with empty data folders${cause.node === null ? '' : `, and ${cause.node} may hold the only copy of the data`}`
-      : `${cause.node ?? 'A member'} was ahead of its leader, and may hold the only copy of the data`;
+      ? `A majority of the ${product ?? 'cluster'} nodes restarted with empty data folders${cause.node === null ? '' : `, and ${cause.node} may hold the only copy of the data`}`
+      : `${cause.node ?? 'A node'} was ahead of its leader, and may hold the only copy of the data`;
   if (cause?.warning === 'corruption-alarm')
     return `${formatSubject(result.info)} refused writes${formatBecause([incident], result)}`;
   const failure = cause && incident.faults.length === 0 && formatFailure(cause, { isHedged: true });
   if (failure)
-    return product === undefined ? failure : `${product}${cause.node === null ? ':' : ' member'} ${failure}`;
+    return product === undefined ? failure : `${product}${cause.node === null ? ':' : ' node'} ${failure}`;
   const { heading, member } = getIncidentTitle(putExplainedFirst(incident));
   const title =
-    product === undefined ? heading : `${product}${member === undefined ? ':' : ' member'} ${heading}`;
+    product === undefined ? heading : `${product}${member === undefined ? ':' : ' node'} ${heading}`;
   return `${title}${isCauseInTitle(incident) ? '' : formatBecause([incident], result, member)}`;
 }
 
@@ -345,13 +345,8 @@ function formatOutage(
     return `${subject} ${isOngoing ? 'has been unable to' : 'could not'} commit writes for ${total}`;
   const losses = [...outages, ...unlisted].filter(({ kind }) => kind === 'leader-lost').length;
   if (losses === 0 && time.ns === 0) return formatUnledMembers(claims, unseen, info);
-  // A leader that has lost its quorum still has its role.
-  const isCutOff =
-    !hasServerClocks(info.coverage) &&
-    selectClaims(claims, 'leader-lost').some(({ how }) => how === 'lost-quorum');
-  const leader = isCutOff || outages.some((one) => hadLeaderDuring(one, info)) ? 'working leader' : 'leader';
   if (unseen === undefined && known !== undefined)
-    return `${subject} ${isOngoing ? 'has had' : 'had'} no ${leader} for ${total}`;
+    return `${subject} ${isOngoing ? 'has had' : 'had'} no working leader for ${total}`;
   return `${subject} lost its leader${losses === 1 ? '' : losses === 2 ? ' twice' : ` ${losses} times`}`;
 }
 
@@ -366,8 +361,8 @@ function formatUnledMembers(
   );
   const nodes = [...new Set(signs.flatMap(({ node }) => node ?? []))];
   const product = findProduct(info);
-  const named = [product && `${product} member`, nodes[0]].filter(Boolean).join(' ');
-  const who = nodes.length === 1 ? named : [nodes.length, product, 'members'].filter(Boolean).join(' ');
+  const named = [product && `${product} node`, nodes[0]].filter(Boolean).join(' ');
+  const who = nodes.length === 1 ? named : [nodes.length, product, 'nodes'].filter(Boolean).join(' ');
   const hadLeader = signs.some(({ type }) => type === 'lost-contact');
   const what = hadLeader
     ? `lost contact with ${nodes.length === 1 ? 'its' : 'their'} leader`

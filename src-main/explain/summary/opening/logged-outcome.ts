@@ -22,11 +22,11 @@ import { spellCount } from '../../../text/words.ts';
 const DAY = new Intl.DateTimeFormat('en-GB', { day: 'numeric', month: 'long', timeZone: 'UTC' });
 const OTHER_KINDS: Readonly<Partial<Record<Incident['kind'], string>>> = {
   'leader-lost': 'the loss of a leader',
-  'no-leader': 'a time without a leader',
+  'no-leader': 'a time without a working leader',
   'writes-stalled': 'stalled writes',
   'space-alarm': 'a space alarm',
   'crash-loop': 'a crash loop',
-  'cannot-catch-up': 'a member that probably could not catch up',
+  'cannot-catch-up': 'a node that probably could not catch up',
   'slow-syncs': 'slow syncs',
 };
 
@@ -36,8 +36,8 @@ export function describeLoggedOutcome(result: RunResult, coverage: readonly stri
   if (isLoggingSystemUnknown(info))
     return [
       incidents.length > 0
-        ? 'No line shows a supported server, so the lab cannot judge the health of a cluster.'
-        : 'No line shows a supported server, so the lab only lists the errors and warnings, and cannot judge health.',
+        ? 'No line shows a supported system, so the lab cannot judge the health of a cluster.'
+        : 'No line shows a supported system, so the lab only lists the errors and warnings, and cannot judge health.',
     ];
   const main = selectMainIncidents(incidents, info);
   const others = incidents.filter((one) => !main.includes(one) && !isPlanned(one, info));

@@ -110,7 +110,7 @@ function describeAfterViolation(result: RunResult): string {
   const end = open
     ? !(isBrief && open.kind === 'leader-lost') && describeOpenOutage(open, result)
     : outageNs >= WINDOW_NS.clientDowntime && describeOutageTime(result);
-  return [effect, end].filter(Boolean).join(', but ') || 'the findings show the events that led to it';
+  return [effect, end].filter(Boolean).join(', but ') || 'the checks list the events that led to it';
 }
 
 function describeOutageTime(result: RunResult): string {

@@ -120,7 +120,7 @@ function checkUnnamed(rows: readonly Row[], logs: GivenLogs, lacksIndexes: boole
   )
     throw new PasteError(
       line,
-      'the first number of each line may be a term or the number of a server. Start each log with a name, as in “S1: 1 1 2”.',
+      'the first number of each line may be a term or the number of a node. Start each log with a name, as in “S1: 1 1 2”.',
     );
   if (!lacksIndexes || !countsUp(top) || below.length < 2 || below.some(({ length }) => length > top.length))
     return '';

@@ -188,7 +188,7 @@ export function formatAspectList(aspects: readonly CoverageAspect[], conjunction
 }
 
 export const OUTDATED_ELECTIONS_NOTE =
-  'The elections were not recomputed, because the trace is damaged. Elections and leaderless periods follow the definitions of an earlier version, and may be missing.';
+  'The elections were not recomputed, because the trace is damaged. Elections and outages follow the definitions of an earlier version, and may be missing.';
 
 const TIME_NOTES: Readonly<Record<TimestampAccuracy, readonly string[]>> = {
   exact: [],
@@ -196,7 +196,7 @@ const TIME_NOTES: Readonly<Record<TimestampAccuracy, readonly string[]>> = {
   none: ['The source has no timestamps, so durations are unknown.'],
 };
 
-const NOT_RELATED = 'Operations and faults cannot be related in time to server events.';
+const NOT_RELATED = 'Operations and faults cannot be related in time to node events.';
 const ALIGNMENT_NOTES: Readonly<Record<HistoryAlignment, string>> = {
   estimated: `The alignment of the client history with the server logs is only an estimate. ${NOT_RELATED}`,
   unknown: `The alignment of the client history with the server logs is unknown, so the history is shown after the logs. ${NOT_RELATED}`,

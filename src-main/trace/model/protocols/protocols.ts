@@ -59,7 +59,7 @@ export const PROTOCOL_INFO = {
   'basic-paxos': {
     name: 'Basic Paxos',
     about:
-      'Every node proposes, and each slot is decided independently. Two proposers can keep preempting each other (livelock).',
+      'Every node proposes, and the value of each slot is chosen independently. Two proposers can keep preempting each other (livelock).',
     hasBallots: true,
     nobodyLeads: true,
     words: BASIC_PAXOS_VOCABULARY,

@@ -66,8 +66,8 @@ function describeFreeze(): Statement {
     return { text: joinSentences('The cluster is frozen: its clocks are stopped.', since), links: resume };
   }
   return {
-    text: `The cluster is frozen at a finding: ${getRuleName(finding.rule)}.`,
-    links: [linkTo('Show finding', 'go.checks'), ...resume],
+    text: `The cluster is frozen at a violation: ${getRuleName(finding.rule)}.`,
+    links: [linkTo('Show violation', 'go.checks'), ...resume],
   };
 }
 

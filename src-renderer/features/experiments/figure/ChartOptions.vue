@@ -58,7 +58,7 @@ const isYLog = computed({
       v-if="measures.length > 1"
       v-model="chart.measure"
       class="field max-w-56 truncate"
-      aria-label="Metric"
+      aria-label="Measure"
     >
       <option v-for="one in measures" :key="one.id" :value="one.id">{{ one.title }}</option>
     </select>

@@ -54,13 +54,13 @@ async function changeZones(change: () => void): Promise<void> {
   <form ref="form" class="grid max-w-4xl gap-3" aria-label="Your cluster" novalidate @submit.prevent="submit">
     <p class="text-t2">
       Describe your cluster. The lab searches for the shortest safe timeout, and simulates it. It does not
-      contact your servers.
+      contact your cluster.
     </p>
     <fieldset class="grid min-w-0 gap-3" :disabled="progress !== null">
       <PlanFormRow label="System" :fields="['system']">
         <ChoiceRow v-model="draft.system" label="System" bare :choices="SYSTEMS" />
       </PlanFormRow>
-      <PlanFormRow label="Zones and members" :fields="['zones']">
+      <PlanFormRow label="Zones and nodes" :fields="['zones']">
         <div v-for="(zone, at) in draft.zones" :key="zone.key" class="flex items-center gap-1">
           <input
             v-model="zone.name"
@@ -75,7 +75,7 @@ async function changeZones(change: () => void): Promise<void> {
             min="0"
             :max="PLAN_LIMITS.members"
             class="field mono w-13 text-right"
-            :aria-label="`Members in zone ${at + 1}`"
+            :aria-label="`Nodes in zone ${at + 1}`"
           />
           <button
             v-if="draft.zones.length > 1"
@@ -115,7 +115,7 @@ async function changeZones(change: () => void): Promise<void> {
           <option :value="null">In the leader’s zone</option>
           <option v-for="zone in draft.zones" :key="zone.key" :value="zone.key">In {{ zone.name }}</option>
         </select>
-        <span class="text-small text-t3">For clients elsewhere, add a zone with 0 members.</span>
+        <span class="text-small text-t3">For clients elsewhere, add a zone with 0 nodes.</span>
       </PlanFormRow>
       <PlanFormRow
         label="Disk"

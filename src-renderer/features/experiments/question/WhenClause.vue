@@ -53,7 +53,7 @@ function formatOption(id: QuestionEvent): string {
     v-else-if="hasSubject"
     v-model="who"
     class="field field-sizing-content font-semibold"
-    aria-label="Who"
+    aria-label="Affected nodes"
   >
     <option v-for="id in listQuestionWho(question)" :key="id" :value="id">{{ QUESTION_WHO[id].text }}</option>
   </select>

@@ -8,7 +8,7 @@ defineProps<{ results: ExperimentResults }>();
 <template>
   <div class="grid max-w-3xl gap-2 py-2 text-t2">
     <p v-if="results.description">{{ results.description }}</p>
-    <p>Metrics: {{ results.measures.map(({ title }) => title).join('; ') }}.</p>
+    <p>Measures: {{ results.measures.map(({ title }) => title).join('; ') }}.</p>
     <p>{{ describeSafety(results.points) }}</p>
     <p v-if="results.published">
       Published curves: {{ results.published.title }}. {{ results.published.source }}.

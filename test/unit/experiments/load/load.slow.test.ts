@@ -244,7 +244,7 @@ describe('one run', () => {
     expect(JSON.parse(stdout)).toMatchObject({
       headline: expect.stringMatching(/^The load was not sustained/),
       baseline: { isLowerBound: true },
-      changes: [{ verdictText: 'Not compared: overloaded' }],
+      changes: [{ verdictText: 'Not compared: load not sustained' }],
     });
   });
 });

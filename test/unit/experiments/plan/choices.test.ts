@@ -35,9 +35,9 @@ describe('the flags of a plan', () => {
 
   it.each<[Partial<PlanFlags>, string]>([
     [{ system: 'zookeeper' }, '--system must be one of etcd, consul, nomad, vault'],
-    [{ zones: ['a'] }, '--zones: "a" is not a zone and its number of members'],
+    [{ zones: ['a'] }, '--zones: "a" is not a zone and its number of nodes'],
     [{ zones: ['a=1,a=2'] }, '--zones: the zone "a" is listed twice'],
-    [{ zones: ['a=0'] }, '--zones: a cluster must have 1 to 9 members, but the zones have 0'],
+    [{ zones: ['a=0'] }, '--zones: a cluster must have 1 to 9 nodes, but the zones have 0'],
     [{ zones: ['a=5,b=5'] }, 'the zones have 10'],
     [{ rtt: ['a-c=1ms'] }, '--rtt: "a-c" is not two zones joined by a hyphen. The zones are a, b.'],
     [{ rtt: ['a-b=40'] }, '--rtt: "40" is not a duration'],

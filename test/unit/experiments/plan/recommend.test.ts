@@ -45,7 +45,7 @@ describe('the recommendation of a plan', () => {
     [{}, /^3 with .*=1000: Keep the default timers. Keep your 3 members.*stall longer than 900 ms/],
     [{ zones: ['a=1'] }, /^3 with .*Add 2 members to zone a.*Your current cluster has no failover/],
     [{ zones: ['a=2'] }, /^3 with .*Add 1 member to zone a.*Your current cluster has no failover/],
-    [{ zones: ['a=4'] }, /^3 with .*Remove 1 member from zone a.*1 failed member, as before/],
+    [{ zones: ['a=4'] }, /^3 with .*Remove 1 member from zone a.*1 failed node, as before/],
     [
       { zones: ['a=3,b=1,c=1'], rtt: ['1ms'] },
       /^5 with .*Add 1 member to zone b, and remove 1 member from zone a/,

@@ -49,7 +49,7 @@ it('exits with 1 for a violation after a merge and after resuming, and reports o
     '--json',
   );
   expect(merged.code).toBe(1);
-  const unmet = ['no acknowledged writes lost', 'no findings'].map((text) => ({
+  const unmet = ['no acknowledged write is lost', 'no rule is violated'].map((text) => ({
     text,
     trials: 2,
     firstTrial: 1,

@@ -29,7 +29,7 @@ it.each([
   ['etcd-3.4-text-rolling-restart', []],
   ['nomad-1.11-json-kill-leader', []],
   ['vault-2.0-json-seal-leader', []],
-])('tells a break of the network from a member that is down in %s', async (name, breaksMs) => {
+])('tells a break of the network from a node that is down in %s', async (name, breaksMs) => {
   const files = writeLogs(folder.file(name), readRuns(`${KEPT_RUNS}/${name}`)[0]!.logs);
   expect((await modelInputs(files, { format: 'auto' }, {})).model.delays.breaksMs).toEqual(breaksMs);
 });

@@ -71,7 +71,7 @@ it.each([
 it.each([
   ['{ slowDisk: { node: X, write: 3s }, for: 6s }', '{ slowDisk: { node: n3, write: 2ms }, for: 6s }'],
   ['{ kill: X, for: 10s }', '{ kill: n3, for: 100ms }'],
-])('gives new members the fault of a member that hardly had %s, in any order', async (severe, mild) => {
+])('gives new members the fault of a node that hardly had %s, in any order', async (severe, mild) => {
   const others = ['n1', 'n2'].map((node) => severe.replace('X', node));
   for (const at of [0, 1, 2])
     expect(

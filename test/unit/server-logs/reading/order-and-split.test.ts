@@ -52,7 +52,7 @@ describe('splitting by server', () => {
   it('refuses merged lines that cannot be attributed', () => {
     const lines = HOSTS.flatMap((host) => STORIES[1]?.lines(host, 0) ?? []).sort((a, b) => a.atMs - b.atMs);
     expect(() => readLogTexts(folder, [lines.map(({ text }) => text).join('\n')])).toThrow(
-      '1.log mixes the lines of several servers',
+      '1.log mixes the lines of several nodes',
     );
   });
 

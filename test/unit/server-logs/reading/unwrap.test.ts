@@ -28,7 +28,7 @@ describe('unwrapping', () => {
   it.each([
     'ran a command with the argument 2026-05-01 10:00:03 I | raft: c4 became leader at term 7',
     `range request for key ${LEADS}`,
-  ])('does not take a line that a message quotes for the server’s own: %s', (msg) => {
+  ])('does not take a line that a message quotes for the node’s own: %s', (msg) => {
     const found = unwrapLine(JSON.stringify({ level: 'warn', ts: '2026-05-01T10:00:00Z', msg }));
     expect(found?.line.message).toBe(msg);
     expect(found && recognizeLine(found.line)).toBeUndefined();
