@@ -82,7 +82,7 @@ export function formatExperimentTable(
     rows,
     columns,
     parameters,
-    others.map((other) => createOtherColumn(other, names)),
+    others.map((other) => createOtherColumn(other)),
   );
   return [addBars(rows, first), ...more.map((some) => layOut(rows, some))].join('\n\n');
 }
@@ -106,13 +106,10 @@ function formatAffected(row: Row): string {
 }
 
 /** The column of a further measure has its medians, or counts the trials if a median of 0 would hide some. */
-function createOtherColumn(
-  { measure: { id, unit }, rows }: MeasuredRows,
-  names: TableRequest['names'],
-): Column {
+function createOtherColumn({ measure: { id, title, unit }, rows }: MeasuredRows): Column {
   const event = TRIAL_EVENTS.get(id);
   const isCounted = event && rows.some(({ median, affected }) => median === 0 && affected > 0);
-  const medians = `${nameParameter(id, names)}${unit === 'count' ? '' : ` (${unit})`}`;
+  const medians = `${title.toLowerCase()}${unit === 'count' ? '' : ` (${unit})`}`;
   return {
     heading: isCounted ? `trials with ${event.noun}` : medians,
     format: (_, at) => (rows[at] ? (isCounted ? formatAffected : formatMedian)(rows[at]) : '-'),

@@ -57,7 +57,7 @@ const PARTS: Readonly<Record<string, Part>> = {
       scenarios: 'The fields, steps and expectations of a scenario, profiles, zones and many Raft groups.',
       faults: 'Every fault, with an example step.',
       'planted-bugs': 'Deliberate protocol bugs, and scenarios that reproduce published outages.',
-      'raft-and-paxos': "The timeouts and options of the lab's Raft, Multi-Paxos and Basic Paxos.",
+      'protocol-options': "The timeouts and options of the lab's Raft, Multi-Paxos and Basic Paxos.",
       checks: 'The safety and liveness rules, linearizability, and their verdicts.',
       measures: 'The definitions of outages, failovers, election latency and the other measures.',
       experiments: 'The fields of an experiment, its statistics, and studies on many machines.',

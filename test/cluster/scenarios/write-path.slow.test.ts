@@ -49,19 +49,10 @@ it("places a link delay and slow disks on the lab's processes", { timeout: SCENA
   expect(listSteps(disks, 'follower-disk', 200)).toContain('store');
 });
 
-it(
-  'names the nodes of a real etcd, and never their disks',
-  { timeout: SCENARIO_MS_MAX },
-  async (context) => {
-    skipIfMissing(context, missingTools({ etcd: 'etcd-server', strace: 'strace' }));
-    const { forwarded, disks } = await run('etcd', { system: 'etcd' });
-    expect(listSteps(forwarded, 'in-transit', 100)).toEqual([
-      'forward',
-      'replicate',
-      'acknowledge',
-      'notify',
-    ]);
-    expect(listSteps(disks, 'follower', 200)).toEqual(['store']);
-    expect(disks.filter(({ part }) => part.endsWith('disk'))).toEqual([]);
-  },
-);
+it('names the nodes of a real etcd, and never their disks', { timeout: SCENARIO_MS_MAX }, async (context) => {
+  skipIfMissing(context, missingTools({ etcd: 'etcd-server', strace: 'strace' }));
+  const { forwarded, disks } = await run('etcd', { system: 'etcd' });
+  expect(listSteps(forwarded, 'in-transit', 100)).toEqual(['forward', 'replicate', 'acknowledge', 'notify']);
+  expect(listSteps(disks, 'follower', 200)).toEqual(['store']);
+  expect(disks.filter(({ part }) => part.endsWith('disk'))).toEqual([]);
+});

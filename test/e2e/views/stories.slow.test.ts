@@ -89,7 +89,11 @@ inWindow('browser', 'answering a user’s question', (open) => {
     await finding.getByRole('heading', { level: 3 }).waitFor({ timeout: WAIT_MS });
     await expect.poll(() => finding.innerText()).toMatch(/n\d/);
     await finding.getByRole('button', { name: 'All violations' }).click();
-    await page.getByRole('region', { name: 'Violations in time order' }).getByRole('article').first().waitFor();
+    await page
+      .getByRole('region', { name: 'Violations in time order' })
+      .getByRole('article')
+      .first()
+      .waitFor();
   });
 
   // Runs only in the full test campaign, because `experiments.slow.test.ts` runs the same experiment with fewer trials.

@@ -87,7 +87,9 @@ describe('an outage', () => {
     const scenario = { ...toScenario(cluster, [{ pause: 'n1' }], 9), patience: '7s' };
     const { summary } = await diagnoseScenario(scenario, 1);
     expect(summary.outcome).toBe('The cluster recovered, and n2 was the leader at the end.');
-    expect(summary.headline).toMatch(/^Clients waited 7\.\d+ s, and the Raft cluster had no working leader for /);
+    expect(summary.headline).toMatch(
+      /^Clients waited 7\.\d+ s, and the Raft cluster had no working leader for /,
+    );
   });
 
   it('does not become normal by lasting for most of the run', async () => {

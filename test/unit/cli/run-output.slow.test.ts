@@ -48,7 +48,9 @@ describe('run', () => {
   it('prints the fault and one duration on one screen', () => {
     expectToFit(crash);
     expect(crash.stderr).toMatch(/n\d was killed\./);
-    expect(crash.stdout).toMatch(/^The Raft cluster had no working leader for \d+ ms, because n\d was killed\./);
+    expect(crash.stdout).toMatch(
+      /^The Raft cluster had no working leader for \d+ ms, because n\d was killed\./,
+    );
     const [result, writes] = crash.stdout.replace('2,000 ms', '').split('  writes   ');
     expect(result.match(/\d ms/g)).toHaveLength(1);
     expect(writes).toMatch(/^A typical write took/);

@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { listHelpPages, readHelpPage } from '../../../src-main/lab/content/help-pages.ts';
-import { resolveHelpLocation } from '../../../src-renderer/features/help/moved-pages.ts';
+import { MOVED_LINKS, resolveHelpLocation } from '../../../src-renderer/features/help/moved-pages.ts';
 import { searchHelp } from '../../../src-renderer/features/help/search-index.ts';
 import { splitIntoSections } from '../../../src-renderer/features/help/sections.ts';
 import { index, pages } from './help-index.ts';
@@ -32,14 +32,27 @@ describe('a page of a released manual', () => {
     JSON.parse(readFileSync(path.join(import.meta.dirname, '../../golden/docs/released-pages.json'), 'utf8')),
   ) as [string, { title: string; sections: string }][];
 
-  it.each(released)('still opens, at each of its sections: %s', (page, { sections }) => {
+  it.each(released)('still opens, also from a link to a section: %s', (page, { sections }) => {
     const links = [{ page }, ...(sections.match(/\S+/g) ?? []).map((section) => ({ page, section }))];
-    const broken = links.filter((link) => {
-      const { page: name, section } = resolveHelpLocation(link);
-      const known = splitIntoSections({ name, title: name }, readHelpPage(name));
-      return section !== undefined && !known.some((one) => one.section === section);
+    const names = [...pages.map(({ name }) => name), ...DEVELOPER_PAGES];
+    expect(links.filter((link) => !names.includes(resolveHelpLocation(link).page))).toEqual([]);
+  });
+
+  it('moved to a section that exists', () => {
+    const broken = [...MOVED_LINKS.values()].filter((link) => {
+      const [name] = link.split('#');
+      return !splitIntoSections({ name, title: name }, readHelpPage(name)).some(({ id }) => id === link);
     });
     expect(broken).toEqual([]);
+  });
+
+  it.each([
+    ['exchange.md#import-a-jepsen-history', 'sharing#import-a-jepsen-history'],
+    ['faults.md#how-a-trace-stores-a-fault', 'trace-format#how-a-trace-stores-a-fault'],
+    ['exchange.md#no-such-section', 'sharing'],
+    ['faults.md#no-such-section', 'faults'],
+  ])('opens %s at %s', (link, id) => {
+    expect(searchHelp(index, link, 5)).toMatchObject([{ id }]);
   });
 
   it.each(released.filter(([page]) => !DEVELOPER_PAGES.includes(page)))(

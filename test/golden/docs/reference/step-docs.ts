@@ -128,7 +128,7 @@ export const STEP_DOCS: Readonly<
   forgetLeader: { examples: ['forgetLeader: n2'], says: 'makes the node forget the current leader' },
   forceNewCluster: {
     examples: ['forceNewCluster: n2'],
-    says: 'after the [loss of a quorum](raft-and-paxos.md#recovery-from-a-lost-quorum), removes all other nodes and makes this node a new cluster of one',
+    says: 'after the [loss of a quorum](protocol-options.md#recovery-from-a-lost-quorum), removes all other nodes and makes this node a new cluster of one',
   },
   transfer: {
     examples: ['transfer: n3', 'transfer: follower'],
