@@ -113,6 +113,20 @@ inWindow('browser', 'the screenshots of the manual', (open) => {
     await takeBothThemes(page, 'given-logs', onlyView(page));
   });
 
+  it('show the end of a question of Why?', async () => {
+    const { page } = await open({ size: { ...SIZE, height: 560 } });
+    await click(page, 'Learn');
+    await click(page, 'Why?');
+    await page.getByRole('tab', { name: /two phases/ }).click();
+    await click(page, 'Watch');
+    for (const step of ['1 of 3', '2 of 3']) {
+      await page.getByRole('region', { name: 'Tour' }).getByText(step).waitFor({ timeout: WAIT_MS });
+      await click(page, 'Next');
+    }
+    await page.getByRole('region', { name: 'With Prepare' }).waitFor({ timeout: WAIT_MS });
+    await takeBothThemes(page, 'why', withoutRail(page));
+  });
+
   it('show Home and the editor', async () => {
     const { page } = await open({ size: SIZE });
     await page.getByRole('group', { name: 'First steps' }).waitFor({ timeout: WAIT_MS });

@@ -3,7 +3,6 @@ import type { MeasuredRows } from '../../experiments/conclusion/describe-disagre
 import { isOverloaded, type Row } from '../../experiments/conclusion/rows.ts';
 import { LATENCY_MEASURES } from '../../experiments/measures/latency-measures.ts';
 import { formatMeasureValue, formatMedianDifference } from '../../experiments/model/measure-amounts.ts';
-import { nameParameter } from '../../experiments/model/grid-point-names.ts';
 import {
   formatConfidenceInterval,
   type ExperimentResults,
@@ -82,7 +81,7 @@ export function formatExperimentTable(
     rows,
     columns,
     parameters,
-    others.map((other) => createOtherColumn(other)),
+    others.map((other) => createOtherColumn(other, names)),
   );
   return [addBars(rows, first), ...more.map((some) => layOut(rows, some))].join('\n\n');
 }
@@ -106,10 +105,10 @@ function formatAffected(row: Row): string {
 }
 
 /** The column of a further measure has its medians, or counts the trials if a median of 0 would hide some. */
-function createOtherColumn({ measure: { id, title, unit }, rows }: MeasuredRows): Column {
+function createOtherColumn({ measure: { id, title, unit }, rows }: MeasuredRows, names: TableRequest['names']): Column {
   const event = TRIAL_EVENTS.get(id);
   const isCounted = event && rows.some(({ median, affected }) => median === 0 && affected > 0);
-  const medians = `${title.toLowerCase()}${unit === 'count' ? '' : ` (${unit})`}`;
+  const medians = `${names[id] ?? title.toLowerCase()}${unit === 'count' ? '' : ` (${unit})`}`;
   return {
     heading: isCounted ? `trials with ${event.noun}` : medians,
     format: (_, at) => (rows[at] ? (isCounted ? formatAffected : formatMedian)(rows[at]) : '-'),

@@ -256,7 +256,7 @@ export function renderSettingsSection(data: ReportData): Markup | false {
   return renderFold(
     'settings',
     'Settings and scenario',
-    html`<h3>${coverage.setup === 'none' ? 'Source of the run' : 'Replica options'}</h3>
+    html`<h3>${coverage.setup === 'none' ? 'Source of the run' : 'Node options'}</h3>
       <pre>${JSON.stringify(options, null, 2)}</pre>
       ${
         scenario !== null &&
