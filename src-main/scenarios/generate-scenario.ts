@@ -9,11 +9,12 @@ import type {
 import type { EventId, Nanoseconds, TraceEvent } from '../trace/model/events.ts';
 import { formatEventId } from '../trace/model/events.ts';
 import type { Fault } from '../trace/model/faults/fault.ts';
+import { findPartitionGroups } from '../trace/model/faults/links.ts';
 import { isLeaderlessProtocol } from '../trace/model/protocols/protocols.ts';
 import type { TraceInfo } from '../trace/model/queries/queries.ts';
 import { describeGeneratedScenario } from '../trace/wording/generated-scenario.ts';
 import { RoleSelector, type Step } from './role-selector.ts';
-import { findPartitionGroups, RunStateTracker, TRACKED_EVENT_KINDS } from './run-state-tracker.ts';
+import { RunStateTracker, TRACKED_EVENT_KINDS } from './run-state-tracker.ts';
 import { getAbilities, type Abilities } from '../trace/model/coverage/abilities.ts';
 import { toLogsField } from './language/given-logs-field.ts';
 import { createInitialNodeIds } from './language/names.ts';

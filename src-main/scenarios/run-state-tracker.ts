@@ -4,7 +4,7 @@
  */
 import type { NodeId } from '../consensus/replica.ts';
 import type { EventKind, FaultId, TraceEvent } from '../trace/model/events.ts';
-import { listLinksBetweenGroups, parseLinkName, formatLinkName } from '../trace/model/faults/links.ts';
+import { findPartitionGroups, parseLinkName } from '../trace/model/faults/links.ts';
 import { blocksMessages } from '../trace/model/faults/effects.ts';
 
 /** The event kinds that {@link RunStateTracker} needs. */
@@ -112,23 +112,4 @@ export class RunStateTracker {
   #leaves(node: NodeId): void {
     if (this.#leader?.node === node) this.#leader = undefined;
   }
-}
-
-/**
- * Returns the groups that the blocked links divide the nodes into, or undefined if the links do not form a
- * clean partition.
- */
-export function findPartitionGroups(
-  links: readonly string[],
-  nodes: readonly NodeId[],
-): NodeId[][] | undefined {
-  const groups = new Map<string, NodeId[]>();
-  for (const node of nodes) {
-    const cutFrom = nodes.filter((other) => links.includes(formatLinkName(node, other))).join(' ');
-    groups.set(cutFrom, [...(groups.get(cutFrom) ?? []), node]);
-  }
-  const found = [...groups.values()];
-  const cuts = listLinksBetweenGroups(found, nodes);
-  const isSame = cuts.length === links.length && cuts.every((cut) => links.includes(cut));
-  return isSame ? found : undefined;
 }

@@ -109,7 +109,7 @@ inAnyWindow('the window at 1366×768', (open) => {
     // Dropped logs lead to their cause without a click.
     const [{ logs }] = readRuns(path.join(KEPT_RUNS, 'etcd-3.4-json-slow-disk-leader'));
     await drop(page, ...writeLogs(path.join(folder, 'dropped'), logs));
-    await page.getByRole('heading', { name: /had no leader.*slow disk/ }).waitFor(WAIT);
+    await page.getByRole('heading', { name: /had no working leader.*slow disk/ }).waitFor(WAIT);
 
     await page.keyboard.press('Shift+D');
     await page.getByRole('option').first().click();

@@ -135,7 +135,7 @@ async function pasteAndAddLogs(window: LabWindow): Promise<void> {
 
   await goTo(page, 'Summary');
   await page.getByText('Details', { exact: true }).click();
-  await page.getByRole('button', { name: 'Name members…' }).click();
+  await page.getByRole('button', { name: 'Name nodes…' }).click();
   await page.getByRole('textbox', { name: 'bob' }).fill('<i &amp;');
   await expectAccessible(page);
   await takeScreenshot(window, 'name-members');

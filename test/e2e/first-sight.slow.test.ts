@@ -21,7 +21,7 @@ inAnyWindow('the views of a run at first sight', (open) => {
     await expectControls(page, 31);
     await expectWords(page, 195);
     await page.getByText('Details', { exact: true }).click();
-    for (const name of ['Add logs…', 'Name members…', 'Show what was checked'])
+    for (const name of ['Add logs…', 'Name nodes…', 'Show what was checked'])
       await page.getByRole('button', { name }).waitFor();
     await page.getByText(/known to be harmless$/).waitFor();
     await expectAccessible(page);

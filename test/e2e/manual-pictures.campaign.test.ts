@@ -198,7 +198,7 @@ inWindow('browser', 'the screenshots of the manual', (open) => {
   it('show a comparison of two runs', async () => {
     const page = await openTrace(simulate('run', 'leader-crash', '--profile', 'etcd'));
     await drop(page, simulate('run', 'leader-crash'));
-    await page.getByRole('heading', { name: /no leader for \d+\sms/ }).waitFor({ timeout: WAIT_MS });
+    await page.getByRole('heading', { name: /no working leader for \d+\sms/ }).waitFor({ timeout: WAIT_MS });
     await page.keyboard.press('Shift+D');
     await page.getByRole('option').first().click();
     await page.getByRole('region', { name: 'Main results' }).waitFor({ timeout: WAIT_MS });

@@ -105,7 +105,10 @@ function formatAffected(row: Row): string {
 }
 
 /** The column of a further measure has its medians, or counts the trials if a median of 0 would hide some. */
-function createOtherColumn({ measure: { id, title, unit }, rows }: MeasuredRows, names: TableRequest['names']): Column {
+function createOtherColumn(
+  { measure: { id, title, unit }, rows }: MeasuredRows,
+  names: TableRequest['names'],
+): Column {
   const event = TRIAL_EVENTS.get(id);
   const isCounted = event && rows.some(({ median, affected }) => median === 0 && affected > 0);
   const medians = `${names[id] ?? title.toLowerCase()}${unit === 'count' ? '' : ` (${unit})`}`;

@@ -88,7 +88,7 @@ function addMembers(
     const models = [...new Set(added.map(toOld))].map((node) => names[node] ?? node);
     const isEveryLink = links.length === nodes.length * (nodes.length - 1);
     if (!isEveryLink && !isCommon(at))
-      notes.add(`The new members have the same links as ${formatList(models)}.`);
+      notes.add(`The new nodes have the same links as ${formatList(models)}.`);
     return all
       .flatMap((from) => all.filter((to) => to !== from).map((to) => [from, to] as const))
       .filter(([from, to]) => isEveryLink || links.some(([a, b]) => a === toOld(from) && b === toOld(to)));
@@ -103,10 +103,10 @@ function addMembers(
     if (groups.flat().includes('rest')) return join();
     const largest = groups.reduce((best, group) => (group.length >= best.length ? group : best));
     if (largest.length === 1 && nodes.length > 2) {
-      notes.add('The partition cuts every link, so it also isolates the new members.');
+      notes.add('The partition cuts every link, so it also isolates the new nodes.');
       return groups;
     }
-    if (!isCommon(at)) notes.add(`The new members are on the larger side of the partition${unlessZoned}.`);
+    if (!isCommon(at)) notes.add(`The new nodes are on the larger side of the partition${unlessZoned}.`);
     return join(largest);
   };
   const extendRegions = (regions: Record<NodeId, string>): Record<NodeId, string> => {
@@ -144,7 +144,7 @@ function addMembers(
   const lost = [...new Set(inZones.map(({ zone }) => zone))];
   const spared =
     lost.length > 0
-      ? `All members of zone ${formatList(lost)} had a fault at once, so the new members there get it too.`
+      ? `All members of zone ${formatList(lost)} had a fault at once, so the new nodes there get it too.`
       : describeSpared(scenario, names, faults, common);
   const sparesAdded = faults.some(
     ({ startStep, draft: fault }) =>
@@ -163,16 +163,16 @@ function describeSpared(
   const named = faults.map(({ draft }) => listNodesInFault(draft));
   const targets = [...new Set(named.flat())].sort();
   if (flattenSteps(scenario.steps).some(({ nemesis }) => nemesis !== undefined) || targets.includes('random'))
-    return 'Random faults can also hit the new members.';
+    return 'Random faults can also hit the new nodes.';
   const copied = [...new Set(common.map(({ typical: { node } }) => names[node] ?? node))];
   if (copied.length > 0)
-    return `All members had a fault at once. This assumes that the new members would have had the same as ${formatList(copied)}.`;
+    return `All members had a fault at once. This assumes that the new nodes would have had the same as ${formatList(copied)}.`;
   if (targets.includes('all') || targets.includes('followers'))
-    return `This assumes that a fault that hit all ${targets.includes('followers') ? 'followers' : 'nodes'} would also have hit the new members.`;
+    return `This assumes that a fault that hit all ${targets.includes('followers') ? 'followers' : 'nodes'} would also have hit the new nodes.`;
   const isNamed = targets.length > 0 && named.every(({ length }) => length === 1) && targets.every(isNodeId);
   return isNamed
-    ? `This assumes that whatever hit ${formatList(targets.map((node) => names[node] ?? node))} would have spared the new members.`
-    : 'This assumes that the new members would have had no fault of their own.';
+    ? `This assumes that whatever hit ${formatList(targets.map((node) => names[node] ?? node))} would have spared the new nodes.`
+    : 'This assumes that the new nodes would have had no fault of their own.';
 }
 
 /** Returns the zone that the planner chooses for each added member. */
@@ -187,7 +187,7 @@ function placeMembers(
 }
 
 function describePlaces(placed: Readonly<Record<NodeId, string>>): string {
-  return `The new members are in ${formatList([...new Set(Object.values(placed))])}.`;
+  return `The new nodes are in ${formatList([...new Set(Object.values(placed))])}.`;
 }
 
 /** Removes the members that the faults affect least. The last members take their ids, because ids have no gaps. */

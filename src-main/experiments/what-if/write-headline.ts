@@ -82,7 +82,7 @@ function formatConditions({ model, baseline }: Comparison, best: Judgement | und
     !isKnown(model, 'preVote') &&
       variant?.settings.preVote !== preVote &&
       `PreVote was ${preVote ? 'on' : 'off'}`,
-    variant?.sparesAdded === true && 'the fault had spared the new members',
+    variant?.sparesAdded === true && 'the fault had spared the new nodes',
     ...(variant ? listTimerConditions(baseline.variant, variant, model) : []),
   ].filter((one) => one !== false);
   return conditions.length === 0 ? '' : `, if ${formatList(conditions)}`;

@@ -34,18 +34,15 @@ export function formatOutageHeadline(
     return `${subject} had an outage${unrecovered === affected ? ' and' : `, and ${formatInteger(unrecovered)}`} did not recover`;
   if (!countsStalls)
     return `${subject} had an outage, one of them for at least ${formatDuration(longest.durationNs, 'down')}`;
-  const formatLongest = (lostMajority: boolean): string => {
+  const describe = (lostMajority: boolean): string => {
     const own = outages.filter(({ group }) => withoutMajority.has(group) === lostMajority);
-    return `of up to ${formatDuration(own.reduce((ns, { durationNs }) => Math.max(ns, durationNs), 0))}`;
+    const longestNs = own.reduce((ns, { durationNs }) => Math.max(ns, durationNs), 0);
+    return `had ${own.length === 1 ? 'an outage of' : 'outages of up to'} ${formatDuration(longestNs)}`;
   };
-  const had = outages.length > 1 ? 'had outages' : 'had an outage';
   const lost = withoutMajority.size;
-  if (lost === 0) return `${subject} ${had} ${formatLongest(false)}`;
-  const others =
-    affected > lost
-      ? `, and ${pluralize(affected - lost, 'other')} had ${affected - lost === 1 ? 'an outage' : 'outages'} ${formatLongest(false)}`
-      : '';
-  return `${formatPart(lost, count)} lost ${lost === 1 ? 'its' : 'their'} majority and ${had} ${formatLongest(true)}${others}`;
+  if (lost === 0) return `${subject} ${describe(false)}`;
+  const others = affected > lost ? `, and ${pluralize(affected - lost, 'other')} ${describe(false)}` : '';
+  return `${formatPart(lost, count)} lost ${lost === 1 ? 'its' : 'their'} majority and ${describe(true)}${others}`;
 }
 
 /** Returns the headline for violations in any range, or undefined if there are none. */

@@ -6,7 +6,12 @@ import { formatIsolation, listLinksBetween } from '../../trace/model/faults/link
 import { compareNodeIds } from '../../trace/model/state/reducer.ts';
 import { WINDOW_NS } from '../causes/time-windows.ts';
 import { formatFailpoint } from '../../trace/wording/failpoint-phrases.ts';
-import { findPartitionSides, formatFaultNoun, listIsolatedNodes } from '../../trace/wording/fault-nouns.ts';
+import {
+  findPartitionSides,
+  formatFaultNoun,
+  listIsolatedNodes,
+  listPartitionParts,
+} from '../../trace/wording/fault-nouns.ts';
 import {
   describeFaultEffect,
   formatAffectedMessages,
@@ -81,8 +86,10 @@ function describePartition({ who, size, messages }: Words, fault: FaultSummary):
   const isolated = listIsolatedNodes(fault);
   if (isolated) return `${conjugate(isolated)} isolated`;
   const sides = findPartitionSides(fault);
-  return sides
-    ? `${conjugate(sides[0])} cut off from ${formatList(sides[1])}`
+  if (sides) return `${conjugate(sides[0])} cut off from ${formatList(sides[1])}`;
+  const parts = listPartitionParts(fault);
+  return parts
+    ? `the network was partitioned into ${spellNumber(parts.length)} parts`
     : `messages on ${who} were blocked`;
 }
 

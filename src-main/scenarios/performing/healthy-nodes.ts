@@ -1,9 +1,9 @@
 /** Resolves the targets `healthy-node` and `healthy-follower`, for steps and for the grader of exercises. */
 import { majoritySize } from '../../consensus/members.ts';
 import type { NodeId } from '../../consensus/replica.ts';
+import { findPartitionGroups } from '../../trace/model/faults/links.ts';
 import { findRunningLeader, type ClusterState } from '../../trace/model/state/state.ts';
 import type { HealthyTarget } from '../language/names.ts';
-import { findPartitionGroups } from '../run-state-tracker.ts';
 
 /** Returns the running voters that no partition cuts off from the majority. The leader comes last. */
 export function listHealthyNodes(

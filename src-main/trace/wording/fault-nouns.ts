@@ -2,7 +2,7 @@
 import { formatList } from '../../text/words.ts';
 import type { FaultType } from '../model/faults/fault.ts';
 import { getFaultName } from '../model/faults/inferred.ts';
-import { formatIsolation } from '../model/faults/links.ts';
+import { findPartitionGroups, formatIsolation } from '../model/faults/links.ts';
 import { compareNodeIds } from '../model/state/reducer.ts';
 import { formatFailpoint } from './failpoint-phrases.ts';
 import { formatFaultTargets } from './fault-targets.ts';
@@ -109,16 +109,15 @@ export function listIsolatedNodes(fault: FaultSummary): string[] | undefined {
   return nodes.length > 0 && shape === formatIsolation(nodes) ? nodes : undefined;
 }
 
-/** Returns the smaller and the larger side, if the fault cuts exactly the links between two sets of nodes. */
-export function findPartitionSides({ targets }: FaultSummary): [string[], string[]] | undefined {
-  const links = new Set(targets);
+/** Returns the parts that cannot reach each other, smallest first. Undefined if the links cut no such parts. */
+export function listPartitionParts({ targets }: FaultSummary): string[][] | undefined {
   const ends = [...new Set(targets.flatMap((link) => link.split('>')))].sort(compareNodeIds);
-  const far = ends.filter((node) => links.has(`${ends[0]}>${node}`));
-  const near = ends.filter((node) => !far.includes(node));
-  const isSplit =
-    far.length > 0 &&
-    links.size === 2 * near.length * far.length &&
-    near.every((one) => far.every((other) => links.has(`${one}>${other}`) && links.has(`${other}>${one}`)));
-  if (!isSplit) return undefined;
-  return far.length < near.length ? [far, near] : [near, far];
+  const parts = findPartitionGroups(targets, ends);
+  return parts && parts.length > 1 ? parts.sort((a, b) => a.length - b.length) : undefined;
+}
+
+/** Returns the parts if there are exactly two. */
+export function findPartitionSides(fault: FaultSummary): [string[], string[]] | undefined {
+  const [smaller, larger, third] = listPartitionParts(fault) ?? [];
+  return smaller && larger && !third ? [smaller, larger] : undefined;
 }

@@ -128,7 +128,10 @@ export const MOVED_LINKS: ReadonlyMap<string, string> = new Map(
 
 /** The pages whose former titles, in lowercase, a search would not find. */
 const FORMER_TITLES: ReadonlyMap<string, string> = new Map([
+  ['diagnosing a failure', 'server-logs'],
   ['finding a cause', 'investigating'],
+  ['how accurate are the profiles?', 'performance'],
+  ['reading the views', 'reading-the-views'],
   ['teaching with exercises', 'teaching'],
   ['well-known incidents', 'incidents'],
 ]);

@@ -61,7 +61,7 @@ const lists = computed(() => {
     <div class="mt-1.5 grid grid-cols-1 gap-4 pl-3.5">
       <div v-if="HAS_LAB && run.hasServerClocks" class="flex gap-2">
         <button type="button" class="button" @click="runCommand('run.add-logs')">Add logs…</button>
-        <button type="button" class="button" @click="runCommand('run.name-members')">Name members…</button>
+        <button type="button" class="button" @click="runCommand('run.name-members')">Name nodes…</button>
       </div>
       <section v-if="hasPassed || isUnchecked">
         <h2 class="mb-1 font-semibold">Rules</h2>

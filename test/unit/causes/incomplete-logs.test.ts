@@ -202,7 +202,7 @@ describe('the incidents of server logs, each with its causes', () => {
         [37_000, 'ada', 'a1 became leader at term 3'],
       ]),
       ['restart ada logged'],
-      /no leader for at least 36/,
+      /no working leader for at least 36/,
     ],
     [
       'a filter that keeps only the first line of a start',

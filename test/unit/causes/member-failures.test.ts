@@ -174,7 +174,7 @@ const CASES: Readonly<Record<string, readonly [log: string, answer: string, head
   'a new address in k3s': [
     k3s(0, `${NOT_LISTED}ada-1=10.0.0.9`),
     'address-changed logged: unknown',
-    'member ada-1 ',
+    'node ada-1 ',
   ],
   'another name in k3s': [
     [0, 10, 20, 30].map((second) => k3s(second, `${NOT_LISTED}eve-1=10.0.0.1`)).join(''),

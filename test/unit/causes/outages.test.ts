@@ -127,9 +127,9 @@ describe('an outage', () => {
   });
 
   it.each([
-    ['one hung disk', [hang('leader')], /^[12] of 3 ranges w\w+ unavailable and did not recover/],
-    ['hung disks everywhere', [hang('all')], /^3 of 3 ranges were unavailable and did not recover/],
-    ['a silent node', [{ delay: { on: 'from leader', by: '30s' } }], /unavailable for up to [1-4]\.\d+ s$/],
+    ['one hung disk', [hang('leader')], /^[12] of 3 ranges had an outage and did not recover/],
+    ['hung disks everywhere', [hang('all')], /^3 of 3 ranges had an outage and did not recover/],
+    ['a silent node', [{ delay: { on: 'from leader', by: '30s' } }], /had an outage of [1-4]\.\d+ s$/],
   ])('of ranges includes %s', async (_, steps, headline) => {
     expect((await run({ nodes: 5, groups: 3, profile: 'cockroachdb' }, steps, 6, 20)).headline).toMatch(
       headline,

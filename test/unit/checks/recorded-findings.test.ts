@@ -89,7 +89,7 @@ it.each([
 it('does not count a finding that the same events do not confirm, and says so', async () => {
   const verdict = toRunVerdict(await checkTrace(withFindings(traces.sound, citing('monotonic', 'n1/1/2'))));
   expect(verdict).toMatchObject({ ok: true, violations: 0, findings: [] });
-  expect(listCountNotes(verdict)).toEqual([expect.stringMatching(/1 finding of monotonic.*not confirm/)]);
+  expect(listCountNotes(verdict)).toEqual([expect.stringMatching(/1 violation of monotonic.*not confirm/)]);
 });
 
 it('does not count a finding of the disks among the first findings that are kept', async () => {

@@ -58,8 +58,7 @@ describe('the screen of a diagnosis', () => {
       '   05:46:19.000  a  One sync of its log took 6.9 s.',
       '   What to check: The disk.',
       '',
-      'The checks found 2 violations. "check" lists them.',
-      '--json has every cause with its log lines.',
+      'The checks found 2 violations.',
     ]);
   });
 

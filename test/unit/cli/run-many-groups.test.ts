@@ -61,7 +61,7 @@ describe('run with many groups', () => {
     const text = formatScenarioResult(oneLost.scenario, result, { details: true }).replaceAll('\n', ' ');
     expect(result).toMatchObject({ engine: 'simulation', groups: { count: 6, checked: 6, selected: 4 } });
     expect(text).toMatch(new RegExp(`^${result.groups?.affected} of 6 ranges had an outage.* All recovered`));
-    expect(text).toContain('The trace holds range 4. For another range, add --seed 1 --group N.');
+    expect(text).toContain('The trace holds range 4.');
     expect(text).toContain('Range 4 only:');
 
     const finding = {

@@ -45,9 +45,9 @@ it('an interrupted scenario lists the expectations that were not evaluated', asy
   expect(met(performed)).toEqual([
     ['there is a leader', true, true],
     ['get: { key: a, value: 1 }', false, false],
-    ['leaderWithin: 2000 ms', false, false],
+    ['there is a leader within 2,000 ms', false, false],
     ['stop: n1 is rejected', false, false],
-    ['logsIdentical: true', false, false],
+    ['all running nodes have identical logs', false, false],
   ]);
   expect(performed.met.map(({ step }) => step)).toEqual([1, 2, 2, 3, undefined]);
 });
@@ -55,7 +55,7 @@ it('an interrupted scenario lists the expectations that were not evaluated', asy
 it('an expectation over a period that is cut short is not met, even if it held until then', async () => {
   const performed = await run('  - expect: [{ noLeaderChange: 60s }]', 5_000);
   expect(performed.interrupted).toBe(true);
-  expect(met(performed)).toEqual([['noLeaderChange: { for: 60000 ms }', false, false]]);
+  expect(met(performed)).toEqual([['the leader does not change for 60,000 ms', false, false]]);
 });
 
 it('a scenario without expectations is also marked as interrupted', async () => {

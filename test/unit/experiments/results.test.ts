@@ -194,7 +194,7 @@ measures: [election]
   it('are printed with the size of the effect and the number of trials', () => {
     const results = ResultsFile.open(file, experiment, { text, versions: {}, machine: {} });
     const outcome = { points: summarizeExperiment(experiment, results, 0), reference: 0 };
-    const printed = formatExperiment(experiment, results, outcome, { showsDetails: true });
+    const printed = formatExperiment(experiment, results, outcome, { showsDetails: true }).text;
     results.close();
     expect(printed).toMatch(/^nodes +trials +median +longer +p/m);
     expect(printed).toMatch(/^ +5 +8 +[+-][\d.]+ ms \([+-][\d.]+%\) /m);
@@ -203,8 +203,8 @@ measures: [election]
   it('keep their fixed remarks for --details', () => {
     const results = ResultsFile.open(file, experiment, { text, versions: {}, machine: {} });
     const outcome = { points: summarizeExperiment(experiment, results, 0), reference: 0 };
-    const [plain, detailed, kept] = [{}, { details: true }, { details: true, out: 'study' }].map((flags) =>
-      formatExperiment(experiment, results, outcome, parseReportFlags(experiment, flags)),
+    const [plain, detailed, kept] = [{}, { details: true }, { details: true, out: 'study' }].map(
+      (flags) => formatExperiment(experiment, results, outcome, parseReportFlags(experiment, flags)).text,
     );
     results.close();
     expect(plain).not.toMatch(/--out|safety/);
@@ -216,7 +216,9 @@ measures: [election]
     const { conclusions } = await completeOutcome();
     const results = ResultsFile.open(file, experiment, { text, versions: {}, machine: {} });
     const outcome = { points: summarizeExperiment(experiment, results, 0), reference: 0 };
-    const [answer] = formatExperiment(experiment, results, outcome, { showsDetails: false }).split('\n\n');
+    const [answer] = formatExperiment(experiment, results, outcome, { showsDetails: false }).text.split(
+      '\n\n',
+    );
     results.close();
     expect(answer.replaceAll('\n', ' ')).toBe(conclusions.election.join(' '));
   });

@@ -52,7 +52,7 @@ const PLACES: [files: string[], types: string[]][] = [
     ['trace/wording/describe-fault.ts'],
     WITH_PARAMETERS.filter((type) => type !== 'power-loss' && type !== 'bit-rot'),
   ],
-  [['explain/wording/faults.ts'], WITH_PARAMETERS],
+  [['trace/wording/fault-titles.ts'], WITH_PARAMETERS],
   [
     [
       ...IN_BOTH_ENGINES,

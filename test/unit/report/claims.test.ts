@@ -186,7 +186,7 @@ const CASES: Record<string, { story: Happened[]; claims: string[][]; headline: R
         'leader-elected bob 23',
       ],
     ],
-    headline: /no leader/,
+    headline: /no working leader/,
   },
   'a cluster that never has a leader': {
     story: [2, 3, 4].flatMap((term): Happened[] => [
@@ -481,7 +481,7 @@ describe('the outages in server logs', () => {
       ];
     });
     const { headline, incidents } = await summarize(await importLogs([...HEALTHY, ...story.flat()]));
-    expect(headline).toMatch(/no leader for at least 11 min 3\d s/);
+    expect(headline).toMatch(/no working leader for at least 11 min 3\d s/);
     expect([incidents.length, incidents.at(-1).number]).toEqual([200, 230]);
   });
 });

@@ -158,7 +158,7 @@ describe('a failover', () => {
   it('is not counted as two because of an earlier transfer, and repeats no injected fault', async () => {
     const steps = [{ transfer: 'follower' }, { after: '2s', kill: 'leader' }, end('2s')];
     const { headline, screen } = await run({ cluster: { nodes: 3 }, workload, steps });
-    expect(headline).toMatch(/no leader for \d+ ms, because n\d was killed$/);
+    expect(headline).toMatch(/no working leader for \d+ ms, because n\d was killed$/);
     expect(screen).not.toMatch(/logged|The fault/);
   });
 
@@ -200,7 +200,7 @@ describe('slow commits', () => {
   it.each([
     ['200ms', /^Writes were 320 times slower for 5\.00 s$/],
     ['400ms', /^Writes were \d+ times slower for 5\.00 s$/],
-    ['60s', /^The Raft cluster (could not commit|had no leader)/],
+    ['60s', /^The Raft cluster (could not commit|had no working leader)/],
   ])('of a leader whose syncs take %s have the right headline', async (write, headline) => {
     const cluster = write === '400ms' ? etcd : { nodes: 3 };
     const steps = [{ after: '1s', slowDisk: { node: 'leader', write }, for: '5s' }, end('7s')];

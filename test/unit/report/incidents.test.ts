@@ -77,7 +77,7 @@ describe('the incidents of a lab run', () => {
       second,
       formatTimestamp(incidents[1].atNs),
       leader,
-      `“kill ${first}”`,
+      first,
     ]);
     expect(listFacts(incidents[1].recovery)).not.toContain(leader);
     expect(incidents[1].recovery).toMatch(/no leader/i);
@@ -94,7 +94,7 @@ describe('the incidents of a lab run', () => {
     expect(transfer.title).toMatch(/transfer/);
     expect(partition.faults).toMatchObject([{ type: 'partition' }]);
     expect(listFacts(partition.title)).toEqual([partition.lostLeader, partition.lostLeader]);
-    expect(partition.title).toMatch(/quorum.*partition/);
+    expect(partition.title).toMatch(/quorum.*isolated/);
   });
 
   it('include a cluster that never elects a leader, and yield the headline to a violation', async () => {
@@ -107,7 +107,7 @@ describe('the incidents of a lab run', () => {
     expect(incidents).toMatchObject([
       { kind: 'no-leader', recovered: 'no', faults: [{ type: 'partition' }] },
     ]);
-    expect(headline).toMatch(/no leader.*partition/);
+    expect(headline).toMatch(/no working leader.*partition/);
     const info = withTrace(file, (trace) => trace.query('info', {}));
     expect(incidents[0].leaderless).toEqual({ ms: 2_000, certainty: 'at-least' });
     const result = { info, incidents, incidentCount: 1, claims: [], verdict: null, programErrors: 0 };

@@ -92,7 +92,7 @@ describe('the story of a recorded run', () => {
       ],
       { cluster: { nodes: 3, profile: 'raft-paper', awaitLeader: false } },
     );
-    expect(rows.map(({ label }) => label.split(',')[0])).toEqual(['No leader', 'Failover']);
+    expect(rows.map(({ label }) => label.split(',')[0])).toEqual(['No working leader', 'Failover']);
     const { total, sentence } = await readLatency(file);
     expect(rows[1].label).toBe(`Failover, ${total}`);
     expect(sentence).toContain(`Outages after the first election lasted ${total} in total.`);

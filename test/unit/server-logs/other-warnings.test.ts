@@ -55,7 +55,7 @@ describe('warnings that no table knows', () => {
     expect(list(summary.infoFailures)).toEqual(['info 1 Failed to reach the licence server']);
     expect(summary.incidents).toEqual([]);
     expect(summary.headline).toBe(
-      'etcd member elm began to log errors at 10:06:50 UTC that the lab cannot explain',
+      'etcd node elm began to log errors at 10:06:50 UTC that the lab cannot explain',
     );
     expect(formatDiagnosis(summary, info, [])).toMatch(/error +20× +failed to rotate: permission denied/);
   });

@@ -38,8 +38,8 @@ it('does not take a field of the message for the host of the server', async () =
 });
 
 it.each([
-  ['go.etcd.io/etcd/server/v3/etcdserver.openBackend()', /^etcd member/, ['damaged-data']],
-  ['github.com/hashicorp/consul/agent/consul.NewServer()', /^Consul member/, ['damaged-data']],
+  ['go.etcd.io/etcd/server/v3/etcdserver.openBackend()', /^etcd node/, ['damaged-data']],
+  ['github.com/hashicorp/consul/agent/consul.NewServer()', /^Consul node/, ['damaged-data']],
   ['go.etcd.io/etcd/client/v3.New()', /^elm crashed/, ['damaged-data']],
 ])('finds the program of a lone panic from the frame %s', async (frame, headline, causes) => {
   const found = await read(

@@ -148,7 +148,7 @@ describe('a clean range', () => {
     expect(summary).toMatchObject({ alerts: [], checks: { ok: true }, recovered: 'unknown' });
     // The stored trace is of version 8, which did not record the stalls of the other ranges.
     expect(summary.outcome).toContain('Run its scenario again');
-    expect(summary.headline).toMatch(/^At least 1 of 6 ranges was unavailable.* 5\.78 s/);
+    expect(summary.headline).toMatch(/^At least 1 of 6 ranges had an outage.* 5\.78 s/);
     expect(summary.caveats.join(' ')).toContain(
       'no violation in any range. The details below are about range 2',
     );
@@ -157,8 +157,8 @@ describe('a clean range', () => {
 
 describe('a stored run in which the disk of a leader hangs', () => {
   it.each([
-    ['v9.qlab.gz', /^2 of 2 ranges were unavailable and did not recover$/],
-    ['v8-hung-disk.qlab.gz', /^At least 1 of 2 ranges was unavailable and did not recover$/],
+    ['v9.qlab.gz', /^2 of 2 ranges had an outage and did not recover$/],
+    ['v8-hung-disk.qlab.gz', /^At least 1 of 2 ranges had an outage and did not recover$/],
   ])('has its stall in %s', async (name, headline) => {
     const stored = await folder.unpacked(`${GOLDEN}/${name}`);
     expect(withTrace(stored, (trace) => trace.query('outages', {}).outages)).toMatchObject([

@@ -27,22 +27,22 @@ describe('the leaderless times of a run', () => {
   it('are listed if there are few', () => {
     expect(describePeriods([])).toEqual([]);
     expect(describePeriods([1_739, 4_147])).toEqual([
-      'no leader at 10.0 s: 1.74 s',
-      'no leader at 20.0 s: 4.15 s',
+      'no working leader at 10.0 s: 1.74 s',
+      'no working leader at 20.0 s: 4.15 s',
     ]);
   });
 
   it('are summarized if there are many, without the period that has not ended', () => {
     expect(describePeriods([300, 900, 100, 200, null])).toEqual([
-      'no leader, median of 4 that ended: 250 ms',
-      'no leader, longest that ended: 900 ms',
-      'no leader at 50.0 s: at least 10.0 s',
+      'no working leader, median of 4 that ended: 250 ms',
+      'no working leader, longest that ended: 900 ms',
+      'no working leader at 50.0 s: at least 10.0 s',
     ]);
   });
 
   it('are lower bounds if faults are not recorded, and are left out if the bound says nothing', () => {
     expect(describePeriods([1_739, 3], { ...FULL_COVERAGE, faults: 'none' })).toEqual([
-      'no leader at 10.0 s: at least 1.73 s',
+      'no working leader at 10.0 s: at least 1.73 s',
     ]);
   });
 });

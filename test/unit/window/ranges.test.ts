@@ -62,7 +62,7 @@ describe('outages', () => {
     const overview = createOverview(3, 3, failover);
     const outages = computeGroupOutages(overview);
     expect(outages).toMatchObject({ affected: 2, unavailableShareMax: 2 / 3, lastRecoveryMs: 3_000 });
-    expect(formatOutageHeadline(outages, 3)).toMatch(/^2 of 3 ranges were unavailable for up to 3\.00\ss$/);
+    expect(formatOutageHeadline(outages, 3)).toMatch(/^2 of 3 ranges had outages of up to 3\.00\ss$/);
     expect([1, 7].map((at) => describeRangeCounts(getRangeStates(overview, outages, at * SECOND)))).toEqual([
       '0 ranges unavailable, 1 available, 2 starting.',
       '1 range in an outage, 2 available. n1 is down.',
@@ -73,9 +73,9 @@ describe('outages', () => {
     [
       'together',
       7,
-      '1 of 2 ranges lost its majority and was unavailable for up to 9.00 s, and 1 other for up to 2.00 s',
+      '1 of 2 ranges lost its majority and had an outage of 9.00 s, and 1 other had an outage of 2.00 s',
     ],
-    ['one after the other', 6, '2 of 2 ranges were unavailable for up to 9.00 s'],
+    ['one after the other', 6, '2 of 2 ranges had outages of up to 9.00 s'],
   ])('tell whether a majority was lost if two replicas are down %s', (_, restartAt, headline) => {
     const overview = createOverview(2, 5, [
       [1, 0, 'n1'],
@@ -96,7 +96,7 @@ describe('outages', () => {
   it('include a range that never has a leader, and one that does not recover', () => {
     const outages = computeGroupOutages(createOverview(4, 3, [...failover, [9, 2, null]]));
     expect(outages).toMatchObject({ lastRecoveryMs: null, longest: { group: 3, durationNs: 20 * SECOND } });
-    expect(formatOutageHeadline(outages, 4)).toBe('4 of 4 ranges were unavailable, and 2 did not recover');
+    expect(formatOutageHeadline(outages, 4)).toBe('4 of 4 ranges had an outage, and 2 did not recover');
   });
 
   it.each([1, 2, 3, 4, 5])('agree with the SQL of the chart and with the states (seed %i)', (seed) => {

@@ -219,7 +219,7 @@ describe('the report page', () => {
     expect(text).toContain(`href="quorum-lab://run/${RUN}/timeline?at=1250000000`);
     expect(text).toMatch(/nodes[^<]*\b1\.25 s/i);
     expect(text).toMatch(/<td class="leader">\s*leader\s*<\/td>/);
-    expect(text).toMatch(/<td class="down">\s*killed\s*<\/td>/);
+    expect(text).toMatch(/<td class="down">\s*down\s*<\/td>/);
   });
 
   it('describes the run, with metrics for its operations and messages', async () => {

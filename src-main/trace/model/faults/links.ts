@@ -65,3 +65,22 @@ export function listLinksCutByMajorityRing(nodes: readonly NodeId[]): LinkName[]
 export function formatIsolation(nodes: readonly NodeId[]): string {
   return `${nodes.join(' ')} isolated`;
 }
+
+/**
+ * Returns the groups that the blocked links divide the nodes into, or undefined if the links do not form a
+ * clean partition.
+ */
+export function findPartitionGroups(
+  links: readonly string[],
+  nodes: readonly NodeId[],
+): NodeId[][] | undefined {
+  const groups = new Map<string, NodeId[]>();
+  for (const node of nodes) {
+    const cutFrom = nodes.filter((other) => links.includes(formatLinkName(node, other))).join(' ');
+    groups.set(cutFrom, [...(groups.get(cutFrom) ?? []), node]);
+  }
+  const found = [...groups.values()];
+  const cuts = listLinksBetweenGroups(found, nodes);
+  const isSame = cuts.length === links.length && cuts.every((cut) => links.includes(cut));
+  return isSame ? found : undefined;
+}

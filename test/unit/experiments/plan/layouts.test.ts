@@ -85,7 +85,7 @@ it('states what either layout survives, and every failure that it gives up', () 
   for (const given of ALL)
     for (const chosen of [given, countByBruteForce(findAlternativeLayout(given.layout, [], undefined))]) {
       const text = describeTolerance(given.layout, chosen.layout).join(' ');
-      const [, after, before = after] = /survives (\d) failed members?(?: instead of (\d))?/.exec(text)!;
+      const [, after, before = after] = /survives (\d) failed nodes?(?: instead of (\d))?/.exec(text)!;
       expect([Number(before), Number(after)], text).toEqual([given.tolerated, chosen.tolerated]);
       expect(listNames(/stops with the loss of zone ([^.]*)/.exec(text)?.[1])).toEqual(chosen.fatal);
       expect(text.includes('any one zone')).toBe(chosen.fatal.length === 0);
@@ -113,7 +113,7 @@ it('states what either layout survives, and every failure that it gives up', () 
       );
 
       const steps = [
-        ...describeLayoutChange(given.layout, chosen.layout).matchAll(/(\d) members? (to|from) zone (.)/g),
+        ...describeLayoutChange(given.layout, chosen.layout).matchAll(/(\d) nodes? (to|from) zone (.)/g),
       ];
       const followed = given.layout.map(({ name, members }) => {
         const [, count = 0, direction] = steps.find((step) => step[3] === name) ?? [];

@@ -75,13 +75,13 @@ describe('quorum-lab plan', () => {
     expect(stdout).toMatch(/multiplier 1 .* yours, unsuitable\n/);
     expect(stdout).toContain("The setting multiplier 1 is unsuitable. The leader's lease of 500 ms");
     expect(stdout).toMatch(
-      /For comparison: 5 members[^]*\nError of the model\nVault was not measured[^]*\nAssumptions\n/,
+      /For comparison: 5 nodes[^]*\nError of the model\nVault was not measured[^]*\nAssumptions\n/,
     );
   });
 
   it('fits one screen, and starts with the decision', async () => {
     const { stdout } = await plan('--zones a=1,b=1,c=1 --rtt 2ms --trials 3');
-    expect(stdout).toMatch(/^Keep the default timers\. Keep your 3 members\.\n(.{0,100}\n){1,29}$/);
+    expect(stdout).toMatch(/^Keep the default timers\. Keep your 3 nodes\.\n(.{0,100}\n){1,29}$/);
   });
 
   it.each([
@@ -107,7 +107,7 @@ describe('a plan', () => {
       { ...createRequest('etcd', 3), stallMs: 49_000 },
       { threads: 1, trials: 3 },
     );
-    expect(answer?.recommendation.decision).toContain('to 50000 ms. Keep your 3 members');
+    expect(answer?.recommendation.decision).toContain('to 50000 ms. Keep your 3 nodes');
   });
 
   it('has no failover for one member, and stops when it is cancelled', async () => {

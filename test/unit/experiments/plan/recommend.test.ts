@@ -42,13 +42,13 @@ const choose = (flags: Partial<PlanFlags>, scrape?: string) =>
 
 describe('the recommendation of a plan', () => {
   it.each<[Partial<PlanFlags>, RegExp]>([
-    [{}, /^3 with .*=1000: Keep the default timers. Keep your 3 members.*stall longer than 900 ms/],
-    [{ zones: ['a=1'] }, /^3 with .*Add 2 members to zone a.*Your current cluster has no failover/],
-    [{ zones: ['a=2'] }, /^3 with .*Add 1 member to zone a.*Your current cluster has no failover/],
-    [{ zones: ['a=4'] }, /^3 with .*Remove 1 member from zone a.*1 failed node, as before/],
+    [{}, /^3 with .*=1000: Keep the default timers. Keep your 3 nodes.*stall longer than 900 ms/],
+    [{ zones: ['a=1'] }, /^3 with .*Add 2 nodes to zone a.*Your current cluster has no failover/],
+    [{ zones: ['a=2'] }, /^3 with .*Add 1 node to zone a.*Your current cluster has no failover/],
+    [{ zones: ['a=4'] }, /^3 with .*Remove 1 node from zone a.*1 failed node, as before/],
     [
       { zones: ['a=3,b=1,c=1'], rtt: ['1ms'] },
-      /^5 with .*Add 1 member to zone b, and remove 1 member from zone a/,
+      /^5 with .*Add 1 node to zone b, and remove 1 node from zone a/,
     ],
     [{ rtt: ['240ms'], timers: ['20ms/2500ms'] }, /interval=250 --election-timeout=2500:/],
     [{ rtt: ['210ms'], timers: ['20ms/3500ms'] }, /interval=250 --election-timeout=3500:/],

@@ -43,8 +43,8 @@ it('keeps expectations with a colon whole, also in a file that has only their se
   database.close();
   const [older, newer] = await addTrial(2);
   expect(newer?.unmet).toMatchObject([
-    { text: 'get x returns "owner: b"' },
-    { text: 'get x returns "owner: c"' },
+    { text: 'the read of x returns "owner: b"' },
+    { text: 'the read of x returns "owner: c"' },
     { rule: 'election-safety' },
   ]);
   expect(older?.unmet).toEqual(written?.unmet);

@@ -63,7 +63,7 @@ it('puts the conditions into the headline', async () => {
     /, if the timers were the same before the restart, your fsyncs take under 200 ms and your round trips under 100 ms$/,
   );
   expect((await answer(fromLogs({ size: assume(3) }), { 'more-members': 0 })).headline).toBe(
-    'Five members would have prevented this outage, if the cluster had 3 members and the fault had spared the new members',
+    'Five nodes would have prevented this outage, if the cluster had 3 nodes and the fault had spared the new nodes',
   );
 });
 
@@ -101,7 +101,7 @@ it('states the conditions of a shorter timeout if the headline names another cha
 });
 
 it.each([
-  [1_000, '--heartbeat-interval=100 --election-timeout=1000', /Restart one member/],
+  [1_000, '--heartbeat-interval=100 --election-timeout=1000', /Restart one node/],
   [1_500, null, /chooses a timeout of 1.00 s.*no setting to paste/],
   [3_000, null, /^There is no setting to paste/],
 ])('prints your own timeout of %d ms only if the planner chooses it', async (min, flags, note) => {

@@ -148,14 +148,13 @@ it('prints the advice and every warning on one screen, and the assumptions only 
     'shorter-timeout': 700,
     'more-members': violating('election-safety'),
   });
-  const brief = formatWhatIf(result, false);
+  const brief = formatWhatIf(result, false).text;
   expect(brief).toMatch(/^PreVote would have(.{0,100}\n){1,29}.{1,100}$/);
   for (const text of ['--pre-vote=true', 'Shorter timeout. Not recommended.', '40 of 40 runs violated'])
     expect(brief).toContain(text);
-  expect([brief, formatWhatIf(result, true)].map((text) => text.includes('A difference counts'))).toEqual([
-    false,
-    true,
-  ]);
+  expect(
+    [brief, formatWhatIf(result, true).text].map((text) => text.includes('A difference counts')),
+  ).toEqual([false, true]);
 });
 
 it.each([

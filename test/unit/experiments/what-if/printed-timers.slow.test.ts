@@ -17,7 +17,7 @@ it.each(TIMER_CASES)('prints $flags for $name', async (one) => {
     { 'shorter-timeout': 0, 'longer-timeout': 0 },
   );
   expect(result.changes.flatMap(({ flags }) => flags ?? [])).toEqual(one.flags === null ? [] : [one.flags]);
-  expect(formatWhatIf(result, true)).toContain(
+  expect(formatWhatIf(result, true).text).toContain(
     one.flags?.replaceAll('\n', '\n    ') ?? 'Helps, not recommended',
   );
   if (one.flags === null) expect(result.find('shorter-timeout')?.isWithinLimits).toBe(false);

@@ -128,7 +128,7 @@ it('removes unaffected members, and keeps the names of the others', async () => 
   );
   expect(steps).toEqual([{ partition: { groups: [['n2'], ['n1', 'n3']] } }, { kill: 'n3' }]);
   expect(names).toEqual({ n1: 'fir', n2: 'n4', n3: 'n5' });
-  await expect(resize('{ kill: n4 }, { kill: n5 }', 1, five)).rejects.toThrow('involves 2 members');
+  await expect(resize('{ kill: n4 }, { kill: n5 }', 1, five)).rejects.toThrow('involves 2 nodes');
 });
 
 it('reads no members from captions, keys, values or aliases, and renames none there', async () => {

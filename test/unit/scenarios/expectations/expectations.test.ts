@@ -31,7 +31,7 @@ it('ballotsOutbid counts the preempted ballots of all proposers', () => {
     outbid.map((one, at) => ({ node: `n${at + 1}`, chosen: 1, outbid: one }));
   const met = (...outbid: number[]) =>
     evaluateExpectation(expectation, { ballots: ballots(...outbid) } as unknown as FinishedRunObservations);
-  expect(met(3, 2)).toEqual({ text: 'at least 5 preempted ballots', met: true, measured: '5' });
+  expect(met(3, 2)).toEqual({ text: 'at least 5 ballots are preempted', met: true, measured: '5' });
   expect(met(3, 1)).toMatchObject({ met: false, measured: '4' });
   expect(met()).toMatchObject({ met: false, measured: '0' });
 });

@@ -238,7 +238,7 @@ it.each([
   ['Server,1,2\nS1,1,1\nS2,1,1\nTotal,2,2', 'Line 4: “Total” is not one node.'],
   ['Index 1: 1 1 1\nIndex 2: 1 1 2', 'Line 1: “Index 1” is not one node.'],
   ['index 1 2 4\nS1 1 1 1', 'Line 1: the indexes must count up by one'],
-  ['1\t1\t1\t2\n2\t1\t1\n3\t1\t1\t2', 'a term or the number of a server'],
+  ['1\t1\t1\t2\n2\t1\t1\n3\t1\t1\t2', 'a term or the number of a node'],
   ['1 2 3\n1 1 2\n1 1', 'Line 1: these numbers may be terms or indexes.'],
   ['Server | lastLogTerm | lastLogIndex\nS1 | 2 | 3', 'Line 1: it is not clear which columns hold the logs.'],
   ['Server,1,Term,2\nS1,1,4,1\nS2,1,4,2', 'Line 1: it is not clear which columns hold the logs.'],

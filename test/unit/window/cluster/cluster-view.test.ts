@@ -231,7 +231,7 @@ describe('the list of active problems', () => {
     ).toEqual([
       {
         key: 'n1',
-        text: 'n1 killed',
+        text: 'n1 down',
         untilNs: null,
         fault: null,
         remedy: { title: 'Restart', command: { kind: 'restart', node: 'n1' } },

@@ -175,7 +175,7 @@ describe('a frozen cluster', () => {
   it('is listed as a single problem, next to any others', () => {
     const list = listActiveFaultsAndOutages(nodes, [freeze('f1', 'n1'), freeze('f2', 'n2'), hold]);
     expect(list.map(({ text, remedy }) => [text, remedy?.command])).toEqual([
-      ['n3 killed', { kind: 'restart', node: 'n3' }],
+      ['n3 down', { kind: 'restart', node: 'n3' }],
       ['frozen (step by step)', { kind: 'stepping', on: false }],
     ]);
   });

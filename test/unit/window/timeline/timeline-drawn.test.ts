@@ -98,7 +98,7 @@ describe('the lane of a process', () => {
     const [line, cross] = drawn.filter(({ call }) => call === 'stroke');
     expect(line).toMatchObject({ strokeStyle: colour.down, dash: [2, 4] });
     expect(cross).toMatchObject({ strokeStyle: colour.fault, dash: [] });
-    expect(drawn.find(({ call }) => call === 'fillText')?.args[0]).toBe('killed');
+    expect(drawn.find(({ call }) => call === 'fillText')?.args[0]).toBe('down');
   });
 
   it('is striped from end to end and outlined if the process is paused', () => {

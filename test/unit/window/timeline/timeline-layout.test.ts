@@ -74,7 +74,7 @@ describe('lanes', () => {
   it('are labelled with the term and any unusual role or status', () => {
     expect(formatSegmentLabel(segment({ term: 4 }))).toBe('term 4');
     expect(formatSegmentLabel(segment({ term: 4, role: 'candidate' }))).toBe('candidate · term 4');
-    expect(formatSegmentLabel(segment({ status: 'killed' }))).toBe('killed');
+    expect(formatSegmentLabel(segment({ status: 'killed' }))).toBe('down');
   });
 
   it('are clipped to the view, and a leader is twice as high as a follower', () => {
