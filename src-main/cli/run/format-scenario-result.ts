@@ -156,7 +156,7 @@ function describeRanges({ groups, findings }: ScenarioResult, hasHeadline: boole
   const held = `The trace holds range ${selected}.`;
   // Without a violation, the headline has the number of ranges and the longest outage.
   if (hasHeadline && findings.length === 0 && affected > 0 && unrecovered === 0)
-    return [`At most ${peak} of the ranges were in an outage at once, and all recovered.`, held];
+    return [`At the peak, ${peak} of the ranges were in an outage. All recovered.`, held];
   const answer =
     affected === 0
       ? `No range had an outage (${all}).`
