@@ -105,13 +105,16 @@ function formatAffected(row: Row): string {
 }
 
 /** The column of a further measure has its medians, or counts the trials if a median of 0 would hide some. */
+/** The ids of these measures are the usual words for them, and much shorter than their titles. */
+const PHASES: readonly string[] = ['detection', 'campaign'];
+
 function createOtherColumn(
   { measure: { id, title, unit }, rows }: MeasuredRows,
   names: TableRequest['names'],
 ): Column {
   const event = TRIAL_EVENTS.get(id);
   const isCounted = event && rows.some(({ median, affected }) => median === 0 && affected > 0);
-  const medians = `${names[id] ?? title.toLowerCase()}${unit === 'count' ? '' : ` (${unit})`}`;
+  const medians = `${names[id] ?? (PHASES.includes(id) ? id : title.toLowerCase())}${unit === 'count' ? '' : ` (${unit})`}`;
   return {
     heading: isCounted ? `trials with ${event.noun}` : medians,
     format: (_, at) => (rows[at] ? (isCounted ? formatAffected : formatMedian)(rows[at]) : '-'),

@@ -22,7 +22,7 @@ export const BUG_DESCRIPTIONS: Readonly<Record<PlantedBug, BugDescription>> = {
   },
   'ack-before-durable': {
     mistake: 'A follower acknowledges entries before they are on its disk.',
-    seen: '[etcd](https://github.com/etcd-io/etcd/issues/14370) had a similar bug, in which a single-member cluster replied to its client too early.',
+    seen: '[etcd](https://github.com/etcd-io/etcd/issues/14370) had a similar bug, in which a single-node cluster replied to its client too early.',
   },
   'adopts-any-value': {
     mistake:

@@ -102,11 +102,11 @@ export type ServerWarningKind =
   | 'no-space'
   /** A write failed with an I/O error. */
   | 'disk-error'
-  /** The kernel or the runtime ended the server for lack of memory. */
+  /** The kernel or the runtime ended the node for lack of memory. */
   | 'out-of-memory'
   /** The process logged an error that ends it. The same line may also be a warning that names the cause. */
   | 'fatal'
-  /** The server's own work, such as a turn of its Raft loop, was late. */
+  /** The node's own work, such as a turn of its Raft loop, was late. */
   | 'slow-processing'
   /** A CockroachDB node could not renew its liveness record. */
   | 'liveness-failed'
@@ -122,57 +122,57 @@ export type ServerWarningKind =
   | 'higher-term'
   /** A peer belongs to another cluster. */
   | 'cluster-mismatch'
-  /** TLS failed between two members. */
+  /** TLS failed between two nodes. */
   | 'certificate'
-  /** The members disagree about who belongs to the cluster, or the server is not a voter. */
+  /** The nodes disagree about who belongs to the cluster, or the node is not a voter. */
   | 'membership'
-  /** A snapshot could not be sent to `peer`, or be installed on the server itself. */
+  /** A snapshot could not be sent to `peer`, or be installed on the node itself. */
   | 'snapshot-failed'
   /** The disk is almost full, and no write has failed yet. */
   | 'low-space'
-  /** The server is running out of file descriptors. */
+  /** The node is running out of file descriptors. */
   | 'file-limit'
-  /** The server cannot read its own WAL, snapshot or database. */
+  /** The node cannot read its own WAL, snapshot or database. */
   | 'damaged-data'
-  /** The server started without data, although its cluster knows it as a member that has run before. */
+  /** The node started without data, although its cluster knows it as a member that has run before. */
   | 'missing-data'
-  /** The server's data differs from that of `peer`. Either may be the damaged one. */
+  /** The node's data differs from that of `peer`. Either may be the damaged one. */
   | 'data-mismatch'
   /** The leader found that `peer` has a higher revision than its own. */
   | 'follower-ahead'
-  /** The server is one of a majority that started again with empty data folders. */
+  /** The node is one of a majority that started again with empty data folders. */
   | 'empty-restart'
-  /** etcd refuses all writes, because the data of a member is damaged. */
+  /** etcd refuses all writes, because the data of a node is damaged. */
   | 'corruption-alarm'
-  /** The fatal error of the same line came before the server had finished starting. */
+  /** The fatal error of the same line came before the node had finished starting. */
   | 'failed-start'
-  /** The server could not start, because its port was in use. */
+  /** The node could not start, because its port was in use. */
   | 'port-in-use'
   /** The machine does not have the address that the configuration or the member list gives. */
   | 'address-changed'
-  /** The server advertises another address than the member list has for it. */
+  /** The node advertises another address than the member list has for it. */
   | 'unlisted-address'
-  /** The server is not in its own Raft configuration, so it starts no election. */
+  /** The node is not in its own Raft configuration, so it starts no election. */
   | 'unlisted-server'
-  /** The server itself was removed from the cluster. */
+  /** The node itself was removed from the cluster. */
   | 'removed-member'
   /** A peer was removed from the cluster. */
   | 'peer-removed'
-  /** The server started a new cluster, as the only member. */
+  /** The node started a new cluster, as the only node. */
   | 'own-cluster'
-  /** The server restarted with another cluster ID, which some of its peers reject. */
+  /** The node restarted with another cluster ID, which some of its peers reject. */
   | 'changed-cluster'
-  /** The server was started with `--force-new-cluster`, which removes all other members. */
+  /** The node was started with `--force-new-cluster`, which removes all other members. */
   | 'forced-cluster'
-  /** The server cannot work with its peers, because their versions differ. */
+  /** The node cannot work with its peers, because their versions differ. */
   | 'version-mismatch'
-  /** The server runs, but still waits for the cluster before it serves clients. */
+  /** The node runs, but still waits for the cluster before it serves clients. */
   | 'not-joined'
-  /** A Vault server was sealed without a shutdown, or failed to unseal. */
+  /** A Vault node was sealed without a shutdown, or failed to unseal. */
   | 'sealed'
-  /** A Vault server restarted, and was not unsealed promptly. */
+  /** A Vault node restarted, and was not unsealed promptly. */
   | 'not-unsealed'
-  /** A request failed because the server knew no leader. This is a consequence, never a cause. */
+  /** A request failed because the node knew no leader. This is a consequence, never a cause. */
   | 'no-leader';
 
 /**
@@ -427,17 +427,17 @@ type NodeEvent =
        * when it ends, so the interval can begin before the first line.
        */
       readonly coversNs?: Nanoseconds;
-      /** The member that the warnings are about, if that is not the server that logged them. */
+      /** The member that the warnings are about, if that is not the node that logged them. */
       readonly peer?: NodeId;
       /** For `peer-timeout`: there was no route to the peer. Unlike a timeout, a paused process cannot cause this. */
       readonly noRoute?: boolean;
-      /** For `snapshot-failed`: the server was receiving the snapshot. Otherwise it was sending it, to `peer` if known. */
+      /** For `snapshot-failed`: the node was receiving the snapshot. Otherwise it was sending it, to `peer` if known. */
       readonly isReceiver?: boolean;
       /** For `snapshot-failed`: the receiver could not store or restore the snapshot, or did not know a type in it. */
       readonly restore?: 'failed' | 'unknown-type';
       /** Set if a line of the burst also reports the end of the process or of a leadership. */
       readonly ends?: 'process' | 'leadership';
-      /** The error of the first warning, as the server worded it. */
+      /** The error of the first warning, as the node worded it. */
       readonly error?: string;
     };
 

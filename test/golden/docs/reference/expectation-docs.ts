@@ -88,7 +88,7 @@ export const EXPECTATION_DOCS: Readonly<Record<Exclude<keyof Expectation, 'under
   },
   unavailableShare: {
     examples: ['unavailableShare: { atLeast: 7%, atMost: 15% }'],
-    says: 'with [many groups](#many-raft-groups): the largest share of the ranges that were unavailable at once is within these bounds',
+    says: 'with [many groups](#many-raft-groups): the largest share of the ranges that were in an outage at once is within these bounds',
   },
   rangesRecoverWithin: {
     examples: ['rangesRecoverWithin: 10s'],
