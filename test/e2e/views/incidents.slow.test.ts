@@ -30,7 +30,6 @@ inAnyWindow('the gallery of incidents', (open) => {
     // Recording and checking ten runs is CPU-bound, so only the test's own timeout limits this wait.
     await progress.waitFor({ state: 'detached', timeout: 0 });
     await page.getByRole('row', { name: /PreVote.*Helps/ }).waitFor();
-    await expect.poll(() => page.getByTestId('dots-axis').locator('text').count()).toBeGreaterThan(1);
     await expectAccessible(page);
     await button('Watch a typical run of each').press('Enter');
 

@@ -33,6 +33,7 @@ inSharedWindow('desktop', 'What if', (share) => {
       await page.getByRole('heading', { name: /PreVote/ }).waitFor({ timeout: COMPUTE_MS });
       const table = page.getByRole('table', { name: 'Changes' });
       await table.getByRole('button', { name: /^PreVote/, expanded: true }).waitFor();
+      await expect.poll(() => page.getByTestId('dots-axis').locator('text').count()).toBeGreaterThan(1);
       await expectAccessible(page);
       await checkAllSizes(window, 'what-if');
 
