@@ -1,6 +1,6 @@
 /** Tests the What if view on the logs of a real cluster. */
 import path from 'node:path';
-import { afterAll, it } from 'vitest';
+import { afterAll, expect, it } from 'vitest';
 import { readLines, toLogs } from '../../servers/causes/log-lines.ts';
 import { KEPT_RUNS, readRuns, writeLogs } from '../../servers/causes/stored-runs.ts';
 import { isFullSize } from '../../support/full-size.ts';
