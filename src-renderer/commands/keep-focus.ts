@@ -25,6 +25,8 @@ export function keepFocus(): () => void {
   /** The first node after the removed part of `path`. */
   let next: Node | null = null;
   let isByPointer = false;
+  /** True if a dialog or menu took the focus. A field that only gave it up must not get it back. */
+  let isInOverlay = false;
 
   function restore(): void {
     const [lost] = path;
@@ -40,16 +42,19 @@ export function keepFocus(): () => void {
     const removal = records.find(({ removedNodes }) => path.some((one) => [...removedNodes].includes(one)));
     if (removal) next = removal.nextSibling;
     // Dialogs and menus are children of the body.
-    if (removal ?? records.some(({ target }) => target === document.body)) setTimeout(restore);
+    if (removal ?? (isInOverlay && records.some(({ target }) => target === document.body)))
+      setTimeout(restore);
   });
 
   const listeners = new AbortController();
   const options = { capture: true, signal: listeners.signal };
   window.addEventListener('pointerdown', () => (isByPointer = true), options);
   window.addEventListener('keydown', () => (isByPointer = false), options);
-  document.getElementById('app')?.addEventListener(
+  window.addEventListener(
     'focusin',
     (event) => {
+      isInOverlay = event.target instanceof Element && event.target.closest('#app') === null;
+      if (isInOverlay) return;
       incidental = null;
       path = event.composedPath().filter((target) => target instanceof HTMLElement);
       observer.disconnect();
