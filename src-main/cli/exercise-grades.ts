@@ -36,7 +36,7 @@ import { isTraceName } from '../formats/model/exchange-formats.ts';
 import { readDeclaredFormat } from '../text/file-formats.ts';
 import { formatTimestamp } from '../text/time-format.ts';
 import type { TraceQueryFunction } from '../trace/model/queries/query-function.ts';
-import { print, printJson, printProgress, UsageError, printWarning } from './output.ts';
+import { escapeToOneLine, print, printJson, printProgress, UsageError, printWarning } from './output.ts';
 import { withTraceReader } from './traces/trace-file.ts';
 import { MISSING_EVENTS_NOTE } from '../trace/model/missing-events.ts';
 import type { UngradedTrace } from './json/exercise-json.ts';
@@ -95,6 +95,9 @@ export async function gradeFiles(
     saveFinishedText(path.resolve(csv), addBomIfNeeded(table));
     printProgress(`Wrote the table to ${csv}`);
   }
+  if (csv !== undefined)
+    for (const { file } of traces.filter(({ played }) => played !== null))
+      printWarning(`A script played ${escapeToOneLine(file)}, so the table does not count it as solved.`);
   if (json) printJson<'exercise grade'>({ results, answers, ...(ungraded.length > 0 && { ungraded }) });
   else if (csv === undefined) {
     for (const trace of traces) {

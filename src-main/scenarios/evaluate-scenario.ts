@@ -110,6 +110,10 @@ export interface ScenarioResult {
     leader: string | null;
     /** The length of the period, or null if it lasted until the end of the run. */
     ms: number | null;
+    /**
+     * Normally `commit`, even if a new leader made it. If there was nothing to commit, `election` or `quorum` says
+     * how the cluster got a working leader. Null if the period never ended.
+     */
     endedBy: LeaderlessPeriodRow['endedBy'];
     term: number | null;
   }[];

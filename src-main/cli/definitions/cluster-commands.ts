@@ -56,7 +56,10 @@ function addRunCommand(program: LabCommand): void {
       '--keep <what>',
       'which events the trace keeps: all, or windows for details only around violations, so that a run of any length fits on disk (default: all)',
     )
-    .option('--stop-at-finding', 'freeze the cluster and stop the run at the first violation')
+    .option(
+      '--stop-at-finding',
+      'freeze the cluster and stop the run at the first violation; needs real processes',
+    )
     .option(
       '--bug <id>',
       'run every node with this planted bug; --bug none turns off a bug that the scenario plants',

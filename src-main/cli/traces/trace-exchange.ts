@@ -61,7 +61,7 @@ export async function exportTrace(trace: string, flags: ExportFlags): Promise<vo
   if (json) printJson<'trace export'>({ file, out, format, redacted: redact, ...outcome });
   else
     printProgress(
-      `Exported ${outcome.events} events (${outcome.bytes} bytes) to ${out === '-' ? 'standard output' : out}`,
+      `Exported ${outcome.events} ${redact ? 'redacted ' : ''}events (${outcome.bytes} bytes) to ${out === '-' ? 'standard output' : out}`,
     );
 }
 

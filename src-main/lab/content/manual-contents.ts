@@ -71,7 +71,7 @@ const PARTS: Readonly<Record<string, Part>> = {
     pages: {
       'json-output': 'The fields that commands print for scripts.',
       'trace-format': 'The tables and events of a trace file.',
-      performance: 'How fast the lab is, and how well its answers match real systems.',
+      performance: 'The throughput of the lab, and how well its answers match real systems.',
     },
   },
 };

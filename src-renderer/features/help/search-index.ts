@@ -63,7 +63,7 @@ export function indexHelp(
     searchOptions: {
       tokenize: (term) => [term],
       processTerm: (term) => term,
-      boost: { title: 1.5, description: 1, pageTitle: 0.4 },
+      boost: { title: 2.2, description: 1, pageTitle: 0.4 },
       // Without a minimum score for each match, a long section does not win only because it has many words.
       bm25: { k: 1.2, b: 0.9, d: 0 },
     },

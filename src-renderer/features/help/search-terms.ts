@@ -37,6 +37,8 @@ const SYNONYMS: readonly (readonly string[])[] = [
   'start begin create',
   'write create make',
   'kill crash',
+  'expect assert',
+  'prevent avoid helped',
   'chart graph plot figure',
   'image picture screenshot png',
   'compare difference vs versus',
