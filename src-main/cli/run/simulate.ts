@@ -4,6 +4,7 @@ import { isProtocolId, parseProtocolId, PROTOCOLS } from '../../consensus/protoc
 import { mkdirSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import path from 'node:path';
+import { formatCliCommand } from '../../runtime/command-text.ts';
 import { saveFinishedText } from '../../runtime/finished-work.ts';
 import { createRunHeader } from '../../scenarios/header.ts';
 import { readText, JSON_CHARS_MAX, getTextLimit } from '../../scenarios/text-file.ts';
@@ -29,7 +30,14 @@ import { writeSimulatedTrace } from '../../simulation/write-trace.ts';
 import { formatDuration, formatEstimatedDuration } from '../../text/time-format.ts';
 import { pluralize, pluralizePlain } from '../../text/words.ts';
 import { readRandomScheduleOptions } from './option-flag.ts';
-import { printDetail, print, printJson, printProgress, UsageError, parseIntegerFlag } from '../output.ts';
+import {
+  printWithHints,
+  printDetail,
+  printJson,
+  printProgress,
+  UsageError,
+  parseIntegerFlag,
+} from '../output.ts';
 import { suggestOrList } from '../../text/nearest-name.ts';
 import { withInputFile } from '../traces/piped-inputs.ts';
 import { RUN_FILES } from '../../trace/run-files.ts';
@@ -63,7 +71,7 @@ export async function simulate(flags: SimulateFlags): Promise<number> {
       ? await runRandomSchedules(flags, place)
       : await withInputFile(flags.replay, (file) => replay(file, place), getTextLimit(JSON_CHARS_MAX));
   if (flags.json) printJson<'simulate'>(report);
-  else print(describe(report));
+  else printWithHints({ text: describe(report), hints: offerReplay(report) });
   printDetail(`The hash of all traces is ${report.traceHash}.`);
   return report.violations.length === 0 ? 0 : 1;
 }
@@ -168,7 +176,7 @@ async function record(
   });
   const trace = place.traceFile(header.runId, `seed-${seed}-${finding.rule}`);
   await writeSimulatedTrace(schedule, trace, header);
-  saveFinishedText(trace.replace(/\.qlab$/, '.schedule.json'), `${JSON.stringify(schedule, undefined, 2)}\n`);
+  saveFinishedText(toScheduleFile(trace), `${JSON.stringify(schedule, undefined, 2)}\n`);
   return {
     seed,
     rule: finding.rule,
@@ -246,4 +254,16 @@ function describe({
       `  Trace: ${trace}`,
     ]),
   ].join('\n');
+}
+
+function offerReplay({ violations: [first] }: SimulationReport): string[] {
+  return first
+    ? [
+        `To repeat seed ${first.seed}: ${formatCliCommand(`simulate --replay "${toScheduleFile(first.trace)}"`)}`,
+      ]
+    : [];
+}
+
+function toScheduleFile(trace: string): string {
+  return trace.replace(/\.qlab$/, '.schedule.json');
 }

@@ -27,8 +27,8 @@ import { measureColumns, padToColumns } from '../../text/measure-columns.ts';
 import { COLUMN_GAP, joinCells } from '../table.ts';
 import { COLUMNS } from '../format-answer.ts';
 
-/** The height of a terminal, less the lines of the hints. */
-const LINES = 38;
+/** The height of a terminal, less a line for the hint. */
+const LINES = 39;
 const TABLE_LINES_MAX = 15;
 /** No real headline or outcome is this long. */
 const OPENING_LINES_MAX = 8;

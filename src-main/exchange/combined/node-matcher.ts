@@ -35,7 +35,7 @@ export class NodeMatcher {
       notes.push(`The history and the logs use different node names. In this run, ${list(renamed)}.`);
     if (unmatched.length > 0)
       notes.push(
-        `Some faults target nodes that the logs do not name: ${list(unmatched)}. To match them, put each server’s log in a folder that is named after it.`,
+        `Some faults target nodes that the logs do not name: ${list(unmatched)}. To match them, put each node’s log in a folder that is named after it.`,
       );
     return notes;
   }

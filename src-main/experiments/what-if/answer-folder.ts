@@ -73,11 +73,13 @@ export function readEarlierAnswer(
 function answersRequest(answer: WhatIfResult, { change }: WhatIfRequest, plan: WhatIfPlan): boolean {
   const { model, experiment, changes } = plan;
   const isCustom = typeof change === 'object';
+  // An answer stores its change only as text, in which earlier releases wrote `5 members`.
+  const detail = answer.changes[0]?.detail.replace(/^(\d+) member/, '$1 node');
   return (
     answer.incident === model.incident &&
     answer.famous === (change === 'fix' ? model.famous : null) &&
     answer.isCustom === isCustom &&
-    (!isCustom || answer.changes[0]?.detail === changes[0]?.detail) &&
+    (!isCustom || detail === changes[0]?.detail) &&
     (answer.timers?.given ?? null) === (model.logged?.timers?.given ?? null) &&
     answer.engine === experiment.engine &&
     answer.trials === getMaxTrialCount(experiment)

@@ -152,7 +152,8 @@ export function toTerms(text: string, names: CompoundNames): string[] {
  * is about the `protocols` if it uses their words and is not about the user's own system. Otherwise it is `unclear`.
  */
 export function guessSubject(typed: string): 'protocols' | 'unclear' | 'task' {
-  if (/\bhow (?:to|(?:do|can) i)\b|^\s*where\b|\bmy own\b/i.test(typed)) return 'task';
+  if (/\bhow (?:to|(?:do|can) i)\b|^\s*where\b|\b(?:my own|scenarios?|runs|traces?)\b/i.test(typed))
+    return 'task';
   const isPersonal = /\bmy\b/i.test(typed);
   const isQuestion =
     /\?|\b(?:why|what|when|which|how)\b|^\s*(?:can|could|do|does|is|are|must|should|will)\b/i.test(typed);

@@ -43,6 +43,10 @@ const PRECEDENCE = {
 };
 /** The number of sections that a demonstration competes with. */
 const TOP_SECTIONS = 3;
+/** The best section follows this many demonstrations at the latest, in case the user asked about a task. */
+const LEADING_DEMONSTRATIONS_MAX = 2;
+/** Each further section of one page counts this much less, so that the first results cover several pages. */
+const SAME_PAGE_WEIGHT = 0.8;
 
 /** False for the contents and the licences, which would match almost every query. */
 export function isSearchable({ name }: HelpPageSummary): boolean {
@@ -120,7 +124,7 @@ export function searchHelp(index: HelpIndex, query: string, max: number): HelpSe
   for (const [before, { demonstration, fit }] of found.entries()) {
     const { kind, name, title, summary } = demonstration;
     const sectionsBefore = fit < minFit ? bars.length : bars.findLastIndex((bar) => bar >= fit) + 1;
-    results.splice(before + sectionsBefore, 0, {
+    results.splice(before + Math.max(sectionsBefore, before < LEADING_DEMONSTRATIONS_MAX ? 0 : 1), 0, {
       id: `${kind}:${name}`,
       title,
       around: around(summary, []),
@@ -136,13 +140,16 @@ function searchSections(index: HelpIndex, typed: string, max: number): SectionRe
   for (const word of new Set(toSearchWords(typed)))
     for (const match of findMatches(index, word))
       matchesById.set(match.id, [...(matchesById.get(match.id) ?? []), match]);
-  return [...index.sections.values()]
+  const scored = [...index.sections.values()]
     .map((section) => {
       const matches = matchesById.get(section.id) ?? [];
       const isNamed = section.id === section.page && hasTitle(section, typed);
       return { section, matches, score: isNamed ? Infinity : scoreSection(section, matches) };
     })
     .filter(({ score }) => score > 0)
+    .sort((one, other) => other.score - one.score);
+  return [...Map.groupBy(scored, ({ section }) => section.page).values()]
+    .flatMap((ofPage) => ofPage.map((one, at) => ({ ...one, score: one.score * SAME_PAGE_WEIGHT ** at })))
     .sort((one, other) => other.score - one.score)
     .slice(0, max)
     .map(({ section, matches }) =>

@@ -37,6 +37,8 @@ const SYNONYMS: readonly (readonly string[])[] = [
   'start begin create',
   'write create make',
   'kill crash',
+  'waterfall breakdown',
+  'request operation call',
   'expect assert',
   'prevent avoid helped',
   'chart graph plot figure',

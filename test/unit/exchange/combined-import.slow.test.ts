@@ -199,7 +199,7 @@ describe('a history with server logs', () => {
     }));
     const { out, notes } = await importFiles(...uploads);
     expect(readRun(out)).toMatchObject({ faults: [expect.stringMatching(/^n1 /)], leaders: LEADERS });
-    expect(notes).toContainEqual(expect.stringContaining('match no server in the logs: n1.'));
+    expect(notes).toContainEqual(expect.stringContaining('the logs do not name: n1.'));
   });
 
   it.each([

@@ -203,13 +203,16 @@ measures: [election]
   it('keep their fixed remarks for --details', () => {
     const results = ResultsFile.open(file, experiment, { text, versions: {}, machine: {} });
     const outcome = { points: summarizeExperiment(experiment, results, 0), reference: 0 };
-    const [plain, detailed, kept] = [{}, { details: true }, { details: true, out: 'study' }].map(
-      (flags) => formatExperiment(experiment, results, outcome, parseReportFlags(experiment, flags)).text,
+    const [plain, detailed, kept] = [{}, { details: true }, { details: true, out: 'study' }].map((flags) =>
+      formatExperiment(experiment, results, outcome, parseReportFlags(experiment, flags)),
     );
     results.close();
-    expect(plain).not.toMatch(/--out|safety/);
-    expect(detailed).toMatch(/not checked for safety[^]*--out/);
-    expect(kept).not.toContain('--out');
+    expect(JSON.stringify(plain)).not.toMatch(/--out|safety/);
+    expect(detailed).toEqual({
+      text: expect.stringContaining('not checked for safety'),
+      hints: [expect.stringContaining('--out')],
+    });
+    expect(kept.hints).toEqual([]);
   });
 
   it('have the same conclusion in the terminal and in the window', async () => {

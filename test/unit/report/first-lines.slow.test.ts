@@ -233,7 +233,7 @@ describe('slow commits', () => {
       end('6s'),
     ];
     expect((await run({ cluster: etcd, workload, steps })).outcome).toContain(
-      'during “slow disk 100 ms on n3” and “kill n2”',
+      'after syncs on n3 were delayed by 100 ms and n2 was killed',
     );
   });
 });

@@ -41,7 +41,7 @@ describe('the effect of a fault', () => {
     };
     const { summary } = await diagnoseScenario(scenario, 1);
     expect(summary.headline).toBe('Writes were 150 times slower for 10.0 s');
-    expect(summary.caveats.join()).toContain('The clients fell behind their rate');
+    expect(summary.caveats.join()).toContain('The load was not sustained');
     expect(summary.slowdowns).toMatchObject([
       { beforeMs: expect.closeTo(2, 0), duringMs: expect.closeTo(301, 0), part: 'in-transit' },
     ]);
@@ -57,7 +57,7 @@ describe('the effect of a fault', () => {
       const summary = await loadSummary(ask, null);
       expect(summary.headline).toBe('Writes were 29 times slower for 3.00 s');
       expect(summary.slowdowns).toMatchObject([{ duringMs: expect.closeTo(55, 0), part: 'follower-disk' }]);
-      expect(summary.outcome).toContain('during “slow disk 40 ms on n1, n2”');
+      expect(summary.outcome).toContain('while syncs on n1 and n2 were delayed by 40 ms');
       expect(listEffects(summary)).toEqual(['none', 'slower-writes']);
       expect(summary.quietFaults).toBe(
         'No measured effect on writes by itself: slow disk 40 ms on n1 (incident 1).',

@@ -78,8 +78,9 @@ it('counts what the disks show as violations, as a later check does, and names t
   const audit = { disks: [disk], lost: [{ operation: 'c1/1', index: 2, holders: 0 }] };
   const { result, text, check } = await evaluate(audit, [{ finding: 'state-machine-safety' }]);
   expect(result).toMatchObject({ ok: false, violations: 2, operations: { lost: 1, underReplicated: 0 } });
-  expect(text).toMatch(/NOT MET +no unexpected rule is violated: acknowledged-never-lost$/m);
+  expect(text).toMatch(/NOT MET +no unexpected rule is violated: “No lost writes”$/m);
   expect(text).toMatch(/2 violated/);
+  expect(check.findings.at(-1)).toMatchObject({ rule: 'acknowledged-never-lost', lostWrites: 1 });
   expect(check.findings.map(({ text: one, origin }) => [one, origin])).toEqual(
     result.findings.map(({ text: one }) => [one, 'disks']),
   );

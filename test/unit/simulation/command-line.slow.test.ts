@@ -25,9 +25,11 @@ describe('quorum-lab simulate', () => {
     const out = path.join(folder, 'out');
     const found = await runCli('simulate', '--bug', 'ack-before-durable', '--schedules', '50', '--out', out);
     expect(found.code).toBe(1);
-    const trace = /trace (\S+\.qlab)/.exec(found.stdout)?.[1] ?? '';
+    expect(found.stdout).toMatch(/^1 of \d+ schedules? violated “[^”]+”\.\n/);
+    const trace = /Trace: (\S+\.qlab)/.exec(found.stdout)?.[1] ?? '';
     expect(existsSync(trace)).toBe(true);
     const schedule = trace.replace(/qlab$/, 'schedule.json');
+    expect(found.stderr).toContain(`simulate --replay "${schedule}"`);
     const again = await runCli('simulate', '--replay', schedule, '--out', out, '--json');
     expect(again.code).toBe(1);
     const report = JSON.parse(again.stdout) as {

@@ -93,7 +93,7 @@ describe('a sweep of the distance', () => {
     );
     expect(text).toContain('Set workload.clients to 32.');
     expect(text).toContain('ranged from 40.7 ms with rtt = 20 ms to 101 ms with rtt = 50 ms');
-    expect(text).toMatch(/100ms 39 of 50 overloaded .* 150ms 26 of 50 overloaded/);
+    expect(text).toMatch(/100ms 39 of 50 not sustained .* 150ms 26 of 50 not sustained/);
     expect(rows.map(({ p50 }) => p50 === null)).toEqual([false, false, true, true]);
     expect(rows[3].latencyParts.answerMs).toBeCloseTo(301, -1);
     expect(rows[3].measures.throughput.p50).toBeCloseTo(26, 0);
@@ -218,9 +218,7 @@ describe('one run', () => {
     });
     expect(diagnosis.backlog).toBeUndefined();
     expect(diagnosis.slowdowns[0].duringMs).toBeCloseTo(101, 0);
-    expect(text).toMatch(
-      /The clients fell behind their rate, and writes waited up to 3\.6\d s for a free client\./,
-    );
+    expect(text).toMatch(/The load was not sustained, and writes waited up to 3\.6\d s for a free client\./);
     expect(text).not.toContain('Throughput fell');
     const { stdout } = await callCli('what-if', file, '--nodes', '5', '--trials', '2');
     expect(toOneLine(stdout)).toMatch(/two parts: 3\.6\d s waiting for a free client/);

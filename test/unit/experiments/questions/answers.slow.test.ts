@@ -23,14 +23,20 @@ async function answer(fields, ...flags) {
   };
   writeFileSync(file, JSON.stringify({ ...head, ...fields }));
   const command = ['experiment', file, '--out', path.join(folder, id)];
-  const { stdout } = await callCli(...command, ...flags);
+  const { stdout, stderr } = await callCli(...command, ...flags);
   const { conclusion, limits, title } = JSON.parse((await callCli(...command, '--json')).stdout);
   const window = await queryHandlers.outcome(folder, { id });
   const [measure] = fields.measures;
   expect([window.conclusions[measure], window.limits[measure]]).toEqual([conclusion, limits]);
   const printed = stdout.replace(/\s+/g, ' ');
   expect(printed).toContain([...conclusion, ...limits.map(({ text }) => text)].join(' '));
-  return { conclusion, title, printed, limits: limits.map((limit) => limit.id) };
+  return {
+    conclusion,
+    title,
+    printed,
+    hints: stderr.replace(/\s+/g, ' '),
+    limits: limits.map((limit) => limit.id),
+  };
 }
 
 const writeFor = (after, workload, nodes = 3) => ({
@@ -48,11 +54,9 @@ describe('a simulated answer', () => {
     const figure = path.join(folder, 'bytes.svg');
     const scenario = writeFor('100ms', { clients: 2, valueBytes: '<size>' });
     const fields = { scenario, grid: { size: [16, 65_536] }, measures: ['commitLatency'] };
-    const { conclusion, printed } = await answer(fields, '--figure', figure);
+    const { conclusion, hints } = await answer(fields, '--figure', figure);
     expect(conclusion[0]).toMatch(/^The simulation leaves out the cost of bytes, so it cannot tell/);
-    expect(printed).toMatch(
-      /about \d+ seconds\): .* experiment .* --engine process --trials 4 --quantiles 50/,
-    );
+    expect(hints).toMatch(/about \d+ seconds\): .* experiment .* --engine process --trials 4 --quantiles 50/);
     expect(readFileSync(figure, 'utf8')).toContain('no time for bytes');
   });
 
@@ -71,13 +75,14 @@ describe('a simulated answer', () => {
 
   it('says that a real etcd leader transfers its leadership before it stops', async () => {
     const scenario = crash({ nodes: 3, profile: 'etcd' }, { after: '1s', stop: 'leader' });
-    const { conclusion, printed } = await answer({
+    const { conclusion, printed, hints } = await answer({
       title: 'When <leader> stops',
       scenario,
       measures: ['election'],
     });
     expect(conclusion[0]).toMatch(/^In the simulation, the median time to elect a new leader was/);
-    expect(printed).toMatch(/"transfer: follower".*"When <leader> stops" ran.* --system etcd /);
+    expect(printed).toMatch(/"transfer: follower".*"When <leader> stops" ran/);
+    expect(hints).toContain(' --system etcd ');
   });
 
   it('mentions the tail of the writes under packet loss', async () => {
@@ -152,7 +157,9 @@ describe('a sweep of the rate', () => {
     );
     expect(conclusion[0]).toBe('A load of 80 writes per second was sustained, and 150 was not.');
     expect(limits).toEqual(['cpu-time', 'even-arrivals']);
-    expect(readFileSync(figure, 'utf8')).toMatch(/Acknowledged writes per second.*overloaded: 9\d of 150/s);
+    expect(readFileSync(figure, 'utf8')).toMatch(
+      /Acknowledged writes per second.*not sustained: 9\d of 150/s,
+    );
     const [, ...rows] = readFileSync(figure.replace('.svg', '.csv'), 'utf8').trim().split(/\r?\n/);
     const points = rows.map((row) => row.split(',').slice(1, 3));
     expect(points.map(([x, y]) => [Math.round(x / 10), y !== ''])).toEqual([

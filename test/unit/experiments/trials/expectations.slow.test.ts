@@ -74,8 +74,10 @@ scenario:
     'unmet',
   );
   expect(code).toBe(0);
-  expect(stdout).toContain('2 of 2 trials did not meet "no node is leader');
-  expect(stdout).toContain('2 of 2 trials did not meet "at least 5 leader changes" (trial 1: 0)');
+  expect(stdout).toContain('2 of 2 trials did not meet an expectation: no node is the leader');
+  expect(stdout.replaceAll('\n', ' ')).toContain(
+    '2 of 2 trials did not meet an expectation: the leader changes at least 5 times (trial 1: 0)',
+  );
   expect(stdout.replaceAll('\n', ' ')).toContain('No safety violation in 2 checked trials.');
 });
 
@@ -133,7 +135,7 @@ scenario:
   );
   expect(trial).toMatchObject({
     safety: 'holds',
-    unmet: [{ text: expect.stringContaining('ranges unavailable') }],
+    unmet: [{ text: expect.stringContaining('ranges have an outage') }],
   });
   expect(trial.readings['unansweredShare']).toBeCloseTo(0.5, 1);
 });

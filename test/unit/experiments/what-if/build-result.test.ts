@@ -141,6 +141,12 @@ it.each(listIncidentEntries())('runs exactly the scenarios of $name', async ({ n
   );
 });
 
+it('says in the terminal which of several incidents it answers for', async () => {
+  const result = await answer(createModel({ incident: 2, incidentCount: 3 }), {});
+  expect(result.summary.join(' ')).not.toContain('incident 2');
+  expect(layoutWhatIf(result, false).summary).toContain('This answer is for incident 2 of 3.');
+});
+
 it('prints the advice and every warning on one screen, and the assumptions only with the details', async () => {
   const model = createModel({ delays: { ...createModel().delays, stallsMs: [7_000] } }, SLOW_TIMERS);
   const result = await answer(model, {

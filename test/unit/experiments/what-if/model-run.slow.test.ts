@@ -61,7 +61,7 @@ it('blames the disk in the logs of a stalled leader', async () => {
 });
 
 it('says which of several incidents it answers for', async () => {
-  expect((await modelLogs('etcd-3.4-text-partition-leader')).description).toContain('incident 2 of 2');
+  expect(await modelLogs('etcd-3.4-text-partition-leader')).toMatchObject({ incident: 2, incidentCount: 2 });
 });
 
 it('uses fixed times if a step waits for the election that a change prevents', async () => {
