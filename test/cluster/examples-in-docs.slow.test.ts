@@ -28,6 +28,7 @@ const pages = listUserDocuments()
   .flatMap(({ file: page, text }) => {
     const commands = [...text.matchAll(/^```sh\n([^]*?)^```$/gm)]
       .flatMap(([, block = '']) => block.trim().split('\n'))
+      .map((line) => line.replace(/ \| jq .*/, ''))
       .filter((line) => !FORM.test(line));
     return commands.length === 0 ? [] : [{ page, commands }];
   });

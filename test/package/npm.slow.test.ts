@@ -101,7 +101,7 @@ describe('the npm package', () => {
       page.on('pageerror', (error) => errors.push(error));
       await page.goto(pathToFileURL(file).href);
       // Summary shows this only after the page's worker has answered a query.
-      await page.getByTestId('checks-line').waitFor();
+      await page.getByTestId('summary-details').waitFor();
       expect(errors).toEqual([]);
     } finally {
       await browser.close();

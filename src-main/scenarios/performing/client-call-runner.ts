@@ -117,7 +117,7 @@ export class ClientCallRunner {
   ): void {
     const form: Partial<ClientCallSpec<'get'>> = { ...step[field] };
     const actual = `${outcome}${outcome === 'ok' && field === 'get' ? `, ${shown(value)}` : ''}${error === null ? '' : ` (${error})`}${node === null ? '' : ` from ${node}`}`;
-    const what = describeCall(callOf(field, step), form.node);
+    const what = describeCall(field, step);
     const met = (result: ExpectationResult, isUndecided = outcome !== 'ok'): void =>
       this.#met(result, step, isUndecided);
     if (form.outcome !== undefined)
@@ -147,7 +147,9 @@ export class ClientCallRunner {
 }
 
 /** Returns a phrase such as `the write of "red" to x through n1`. */
-function describeCall(call: ClientCall, target = ''): string {
+export function describeCall(field: ClientCallName, step: ScenarioStep): string {
+  const call = callOf(field, step);
+  const target = step[field]?.node ?? '';
   // An alias such as `$old` means nothing to someone who has not read the scenario.
   const through = target === '' || target.startsWith('$') ? '' : ` through ${describeNodeTarget(target)}`;
   if (call.call === 'put') return `the write of ${shown(call.value)} to ${call.key}${through}`;

@@ -13,6 +13,7 @@ import {
 import { explainUnobservableExpectation } from '../language/needed-coverage.ts';
 import { blankSkippedSteps, getClientCallName, type ScenarioStep } from '../language/step.ts';
 import type { Scenario } from '../scenario.ts';
+import { describeCall } from './client-call-runner.ts';
 import { describeStep } from './describe-step.ts';
 import type { ExpectationResult } from './expectation-result.ts';
 
@@ -69,18 +70,16 @@ function ofStep(
   if (evaluated.has(step)) return [...expected, ...within];
   if (step.timesOut === true) return [`${describeStep(step)} times out`];
   const isRefused = refused !== undefined && refused !== 'allowed';
-  const own = isRefused
-    ? [`${describeStep(step)} is rejected`]
-    : checksReply(step)
-      ? [describeStep(step)]
-      : [];
+  const own = isRefused ? [`${describeStep(step)} is rejected`] : describeExpectedReply(step);
   return [...own, ...expected, ...within];
 }
 
-function checksReply(step: ScenarioStep): boolean {
+function describeExpectedReply(step: ScenarioStep): string[] {
   const field = getClientCallName(step);
-  const form: object = (field === undefined ? undefined : step[field]) ?? {};
-  return ['outcome', 'value', 'answer'].some(
+  if (field === undefined) return [];
+  const form: object = step[field] ?? {};
+  const isChecked = ['outcome', 'value', 'answer'].some(
     (name) => (name !== 'value' || field === 'get') && (form as Record<string, unknown>)[name] !== undefined,
   );
+  return isChecked ? [`${describeCall(field, step)} gets the expected reply`] : [];
 }

@@ -63,7 +63,7 @@ it.each([
     interrupted: true,
     failure: null,
     expectations: [
-      { text: 'leader: any', met: false, judged: false, step: 1 },
+      { text: 'there is a leader', met: false, judged: false, step: 1 },
       { text: 'no rule is violated', met: false, judged: false },
     ],
   });

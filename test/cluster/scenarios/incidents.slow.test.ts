@@ -77,12 +77,12 @@ it(
   async () => {
     const name = 'incidents/etcd-slow-disk';
     const flags = ['--engine', 'simulation', '--seed', '3', '--trace', folder.trace()];
-    const { code, stdout } = await runCliWith({ timeout: RUN_MS_MAX }, 'run', name, ...flags);
+    const { code, stdout, stderr } = await runCliWith({ timeout: RUN_MS_MAX }, 'run', name, ...flags);
     expect(code).toBe(0);
     expect(stdout.replaceAll('\n', ' ')).toContain(
       'The leader sends no heartbeats while it waits for its disk.',
     );
-    expect(stdout).toContain(`run ${name}-fixed`);
+    expect(stderr).toContain(`run ${name}-fixed`);
 
     const trace = openTrace(folder.trace());
     onTestFinished(() => trace.close());

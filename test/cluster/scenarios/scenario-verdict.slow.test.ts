@@ -53,8 +53,8 @@ it.each([
     2,
     {
       ok: false,
-      text: 'Not as expected: get a returns "2" (ok, "1" from n1).',
-      firstUnmet: { text: 'get a returns "2"', atNs: expect.any(Number) as number },
+      text: 'Not as expected: the read of a returns "2" (ok, "1" from n1).',
+      firstUnmet: { text: 'the read of a returns "2"', atNs: expect.any(Number) as number },
     },
   ],
 ])('a finished scenario is reported %s', async (_, value, verdict) => {
@@ -67,6 +67,6 @@ it('a scenario that the user stops fails, and lists the expectations that were n
   const { verdict } = (await lab.call('stopRun', { runId })) as RunSummary;
   expect(verdict).toEqual({
     ok: false,
-    text: 'The run was stopped before all steps had finished. Not evaluated: get: { key: a, value: 1 }; no findings.',
+    text: 'The run was stopped before all steps had finished. Not evaluated: the read of a gets the expected reply; no rule is violated.',
   });
 });

@@ -49,7 +49,7 @@ it('prints the answer and the table of the run', { timeout: SCENARIO_MS_MAX }, a
       '-q',
     );
     expect(stdout.replaceAll('\n', ' ')).toContain(twoPhases.answer);
-    return stdout.slice(stdout.indexOf('Source:')).replace(/: \S*(npm|quorum-lab).* run /, ': run ');
+    return stdout.slice(stdout.indexOf('Source:'));
   };
   expect(await run('why/two-phases')).toBe(`Source: Paxos Made Simple, §2.2.
 
@@ -63,10 +63,8 @@ Call               Reply         Result
 x=red at n1        acknowledged  lost
 y=blue at n3       acknowledged  chosen
 local get x at n3  no value
-
-With Prepare: run why/two-phases-fixed
 `);
   expect(await run('why/two-phases-fixed')).toMatch(
-    /With Prepare +Slot 1 +Slot 2\n.*\[1\.n3 x=red\] +\[2\.n3 y=blue\]\n.*local get x at n3 +red\n\nWithout Prepare: run why\/two-phases\n$/s,
+    /With Prepare +Slot 1 +Slot 2\n.*\[1\.n3 x=red\] +\[2\.n3 y=blue\]\n.*local get x at n3 +red\n$/s,
   );
 });

@@ -81,8 +81,8 @@ it('names the members of an excerpt, and keeps the names when a log is added', a
     return (await lab.call('nameMembers', { runId, names: all.filter((one) => one.name) })).runId;
   };
   const readShown = async (runId: string) => readDisplayNames((await queryRun(runId)('info', {})).options);
-  await expect(name(excerpt, { [IDS.bob]: 'x', [IDS.eve]: 'x' })).rejects.toThrow('another member');
-  await expect(name(excerpt, { [IDS.bob]: IDS.eve })).rejects.toThrow('another member');
+  await expect(name(excerpt, { [IDS.bob]: 'x', [IDS.eve]: 'x' })).rejects.toThrow('another node');
+  await expect(name(excerpt, { [IDS.bob]: IDS.eve })).rejects.toThrow('another node');
   await expect(name(excerpt, { [IDS.bob]: 'lab' })).rejects.toThrow('reserved');
   await expect(name(excerpt, { [IDS.bob]: 'a>b' })).rejects.toThrow('cannot contain');
 

@@ -90,9 +90,9 @@ describe('the diagnose command', () => {
     const file = folder.file('again.yaml');
     const args = ['diagnose', logs, '--scenario', file, '--redact'];
     const written = await runCli(...args, '--incident', '2');
-    expect(written).toMatchObject({ code: 0, stdout: expect.stringContaining('what-if ') });
+    expect(written).toMatchObject({ code: 0, stderr: expect.stringContaining('what-if ') });
     expect(readFileSync(file, 'utf8')).toMatch(/n1 is server-1[^]*slowDisk/);
-    expect(readFileSync(file, 'utf8') + written.stdout).not.toMatch(/zq[a-z]{3}\b/);
+    expect(readFileSync(file, 'utf8') + written.stdout + written.stderr).not.toMatch(/zq[a-z]{3}\b/);
     const [again, missing, ran] = await Promise.all([
       runCli(...args),
       runCli(...args, '--force', '--incident', '9'),

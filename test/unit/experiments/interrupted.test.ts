@@ -44,7 +44,7 @@ it('an interrupted scenario lists the expectations that were not evaluated', asy
   expect(performed).toMatchObject({ failure: null, interrupted: true });
   expect(met(performed)).toEqual([
     ['there is a leader', true, true],
-    ['get: { key: a, value: 1 }', false, false],
+    ['the read of a gets the expected reply', false, false],
     ['there is a leader within 2,000 ms', false, false],
     ['stop: n1 is rejected', false, false],
     ['all running nodes have identical logs', false, false],
