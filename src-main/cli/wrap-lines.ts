@@ -18,14 +18,23 @@ export function wrapLines(text: string, width: number, linesMax: number = Infini
     .matchAll(/( *)([^ ]+)/g)) {
     const word = whole.length > WORD_LENGTH_MAX ? `${whole.slice(0, width - 1)}…` : whole;
     if (line === '' || measureColumns(line + gap + word) <= width) line += gap + word;
-    else if (lines.length + 1 >= linesMax)
-      return [...lines, `${measureColumns(line) < width ? line : line.replace(/ [^ ]+$/, '')}…`];
+    else if (lines.length + 1 >= linesMax) return endWithEllipsis([...lines, line], width);
     else {
       lines.push(line);
       line = word;
     }
   }
   return line === '' ? lines : [...lines, line];
+}
+
+/** Ends the lines after their last whole sentence or, if they have none, after their last word. */
+function endWithEllipsis(lines: readonly string[], width: number): string[] {
+  const whole = /^[^]*[\p{L}\d)]\.(?=\s|$)/u.exec(lines.join('\n'))?.[0].split('\n');
+  const last = whole?.at(-1);
+  if (whole && last !== undefined && measureColumns(last) + 2 <= width)
+    return [...whole.slice(0, -1), `${last} …`];
+  const line = lines.at(-1) ?? '';
+  return [...lines.slice(0, -1), `${measureColumns(line) < width ? line : line.replace(/ [^ ]+$/, '')}…`];
 }
 
 /** Breaks a text into lines. The first starts with `prefix`, and the others are indented as far. */

@@ -91,7 +91,7 @@ inWindow('desktop', 'an experiment', (open) => {
     await page.getByRole('region', { name: 'Rounds' }).getByText(/^Won/).waitFor();
 
     // One failover has no distribution until a curve is overlaid.
-    await expect.poll(() => page.getByLabel('Metric', { exact: true }).count()).toBe(0);
+    await expect.poll(() => page.getByLabel('Measure', { exact: true }).count()).toBe(0);
     await page.keyboard.press('Shift+Y');
     await page.getByRole('button', { name: '150-300 ms' }).press('Enter');
     await page.getByRole('button', { name: 'Done' }).press('Enter');
@@ -170,7 +170,7 @@ inAnyWindow('a custom experiment file', (open, kind) => {
     await page.getByRole('checkbox', { name: '7', exact: true }).uncheck();
     await page.getByRole('button', { name: 'Run', exact: true }).press('Enter');
     await page.getByText('12 trials', { exact: true }).waitFor({ timeout: WAIT_MS });
-    await page.getByText('5: 6 of 6 trials did not meet "no node is leader').waitFor();
+    await page.getByText('5: 6 of 6 trials did not meet an expectation: no node is the leader').waitFor();
     for (const name of [FOLD, 'Setup']) await page.getByRole('button', { name }).click();
     await page.getByText('The trials were not checked for safety.').waitFor();
     const points = page.getByRole('region', { name: 'Configurations' }).getByRole('row');
@@ -242,7 +242,7 @@ inAnyWindow('a new experiment', (open) => {
     await page.getByText('18 trials', { exact: true }).waitFor({ timeout: WAIT_MS });
 
     await button(FOLD).click();
-    await page.getByLabel('Metric', { exact: true }).selectOption('election');
+    await page.getByLabel('Measure', { exact: true }).selectOption('election');
     await page.getByLabel('Parameter', { exact: true }).selectOption('loss');
     await page.getByLabel('Statistic', { exact: true }).selectOption('max');
     const logScale = page.getByRole('group', { name: 'Y axis' }).getByLabel('Log scale');

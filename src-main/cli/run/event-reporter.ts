@@ -41,7 +41,7 @@ export class EventReporter {
   readonly #protocol: string;
   readonly #isDetailed: boolean;
   readonly #counts = { faults: 0, leaders: 0 };
-  /** The nouns for the active faults, other than those in {@link NODE_FAULT_VERBS}. */
+  /** The nouns for the active faults whose end is reported. */
   readonly #nouns = new Map<FaultId, string>();
   readonly #disturbedNodes = new Set<string>();
   #isBuildingLogs = false;
@@ -112,8 +112,10 @@ export class EventReporter {
     const verb = NODE_FAULT_VERBS[event.type];
     if (verb !== undefined) return `${event.targets.join(', ')} ${verb}`;
     const fault = { ...event, targets: [...event.targets] };
-    this.#nouns.set(event.fault, formatDefiniteFaultNoun(fault));
-    if (getFaultEffect(fault).exits === 'at-write') return describePendingFault(fault);
+    const { exits } = getFaultEffect(fault);
+    // The restart of the node reports the end of a fault that took it down.
+    if (exits === undefined) this.#nouns.set(event.fault, formatDefiniteFaultNoun(fault));
+    if (exits === 'at-write') return describePendingFault(fault);
     return capitalizeClause(describeInjection(fault), [fault]);
   }
 

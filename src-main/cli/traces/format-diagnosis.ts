@@ -17,7 +17,7 @@ import {
 import type { Incident, IncidentSummary } from '../../formats/model/incidents.ts';
 import type { Effect, UserNote } from '../../formats/model/story.ts';
 import { formatInteger } from '../../text/amounts.ts';
-import { formatList, pluralize, shortenMiddle } from '../../text/words.ts';
+import { pluralize, shortenMiddle } from '../../text/words.ts';
 import { hasServerClocks } from '../../trace/model/coverage/coverage.ts';
 import type { TraceInfo } from '../../trace/model/queries/queries.ts';
 import { escapeToOneLine } from '../output.ts';
@@ -184,10 +184,10 @@ function formatTable(summary: IncidentSummary, info: TraceInfo): { lines: string
       .flatMap((effect) => findShownCause(effect, summary) ?? [])
       .some((one) => !one.isRepetition);
     const rows = shown.map((one) => [
-      `${one.incident ?? ''}`,
+      formatNumbers(one),
       formatCell(one, 'when', summary),
       one.label,
-      `${one.what}${formatIncluded(one)}`,
+      one.what,
       hasWhy ? formatCell(one, 'why', summary) : '',
     ]);
     const lines = formatColumns(
@@ -202,9 +202,9 @@ function formatTable(summary: IncidentSummary, info: TraceInfo): { lines: string
   }
 }
 
-function formatIncluded({ included }: Effect): string {
-  if (included.length === 0) return '';
-  return ` (With ${included.length === 1 ? 'incident' : 'incidents'} ${formatList(included.map(String))}.)`;
+/** Lists the incident of a row, and then those that it includes, such as the fault that caused it. */
+function formatNumbers({ incident, included }: Effect): string {
+  return (incident === null ? included : [incident, ...included]).join(', ');
 }
 
 /** Returns nothing for an injected fault whose row already says everything. */

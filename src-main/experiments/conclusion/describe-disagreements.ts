@@ -136,6 +136,12 @@ export function describeOtherMeasures(
   return [...sentences.values()];
 }
 
+/** The measures that a measure is the sum of. */
+const PARTS: ReadonlyMap<string, readonly string[]> = new Map([
+  ['election', ['detection', 'campaign']],
+  ['leaderless', ['election', 'detection', 'campaign', 'firstCommit']],
+]);
+
 /** Returns the opening words of the sentence, or undefined if the primary measure shows the same. */
 function compareWithPrimary(
   { effect, measure }: AffectedSweep & Pick<MeasuredRows, 'measure'>,
@@ -163,6 +169,8 @@ function compareWithPrimary(
   const isComparable = [measure, primary.measure].every(({ unit }) => unit === 'ms');
   if (isNotable(reversed) && exceeds(reversed.high, reversed.low)) {
     if (isInverse) return 'Another measure changed too';
+    if (PARTS.get(primary.measure.id)?.includes(measure.id))
+      return 'One part of that time moved the other way';
     return isComparable ? 'Another measure shows the opposite' : 'Another measure moved the other way';
   }
   const [own, other] = [primary.measure, measure].map(({ id }) => LATENCY_MEASURES.get(id));

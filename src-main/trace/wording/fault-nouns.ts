@@ -26,7 +26,10 @@ const NOUNS: Readonly<Record<FaultType, (words: Words, fault: FaultSummary) => N
     const amount = size === '' ? '' : isWanDelay(fault) ? ` like that from ${size}` : ` of ${size}`;
     return ['a', `delay${amount}${messages === 'messages' ? '' : ` for ${messages}`}${on}`];
   },
-  loss: ({ on, size, messages }) => ['', `${size} ${messages.replace(/s$/, '')} loss${on}`.trim()],
+  loss: ({ on, size, messages }) =>
+    messages === 'messages'
+      ? ['', `${size} message loss${on}`.trim()]
+      : ['the', `loss of ${size === '' || size === '100%' ? '' : `${size} of the `}${messages}${on}`],
   duplicate: ({ on, messages }) => ['', `duplication of ${messages}${on}`],
   corrupt: ({ on, messages }) => ['', `corruption of ${messages}${on}`],
   reorder: ({ on, messages }) => ['', `reordering of ${messages}${on}`],

@@ -16,7 +16,7 @@ inWindow('desktop', 'a run that is set to freeze at the first violation', (open)
     // No planted bug is needed: the clock drift in this scenario far exceeds the bound that leases rely on.
     await page.getByRole('button', { name: 'Run Lease reads with excessive clock drift' }).click();
     const note = page.getByTestId('frozen');
-    await note.getByText('frozen at a finding: Lease and ReadIndex.').waitFor({ timeout: WAIT_MS });
+    await note.getByText('frozen at a violation: Lease and ReadIndex.').waitFor({ timeout: WAIT_MS });
     await expectAccessible(page);
     await takeThemeScreenshots(window, 'frozen-at-finding');
 

@@ -88,7 +88,7 @@ inOneWindow('desktop', 'a Paxos run', (look) => {
     await go(page, { view: 'latency', at });
     await page.getByRole('region', { name: 'Rounds' }).waitFor();
     await go(page, { view: 'latency', at, metric: 'leaderless' });
-    await expectNoRaftTerms(page, page.getByLabel('Metric'));
+    await expectNoRaftTerms(page, page.getByLabel('Measure'));
     await page.getByRole('radio', { name: 'Writes' }).click();
     await page.getByRole('button', { name: 'Distribution', exact: true }).click();
     await expectNoRaftTerms(page, page.getByText('p99 latency'));

@@ -142,7 +142,7 @@ inAnyWindow('a live Paxos cluster', (open) => {
     await leader.click({ timeout: LIVE_MS });
     await page.keyboard.press('K');
     await boxes
-      .filter({ hasText: /killed/ })
+      .filter({ hasText: /down/ })
       .first()
       .waitFor({ timeout: LIVE_MS });
     await leader.waitFor({ timeout: LIVE_MS });

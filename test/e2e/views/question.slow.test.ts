@@ -16,7 +16,7 @@ inAnyWindow('a question', (open) => {
     await form.getByText('Pauses of 50 ms, 100 ms, 200 ms and 400 ms.').waitFor();
     await form.getByLabel('Values', { exact: true }).fill('1, 2 s');
     await form.getByText('Pauses of 1,000 ms and 2,000 ms.').waitFor();
-    await form.getByLabel('Who').selectOption('two followers');
+    await form.getByLabel('Affected nodes').selectOption('two followers');
     await form.getByLabel('Event').selectOption('lose messages');
     await form.getByText('Loss rates of 0%, 1%, 5%, 10% and 20%.').waitFor();
 
@@ -69,7 +69,7 @@ inAnyWindow('a question', (open) => {
       .poll(() => page.getByTestId('limits').innerText())
       .toMatch(/^The simulation charges no CPU time/);
     const chart = page.getByRole('img', { name: /against Acknowledged writes per second/ });
-    for (const text of ['pipelining on', 'pipelining off', /^overloaded: 4\d\d of 600$/])
+    for (const text of ['pipelining on', 'pipelining off', /^not sustained: 4\d\d of 600$/])
       await chart.getByText(text, { exact: true }).waitFor();
     await expectAccessible(page);
     await checkAllSizes(window, 'question');

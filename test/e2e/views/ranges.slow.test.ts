@@ -23,7 +23,7 @@ inWindow('browser', 'the Ranges view', (open) => {
     await runScenario(page, 'A lease that outlasts its sleep');
     await expect.poll(() => read('ranges'), WAIT).toContain('The run found violations in range 0.');
     await page.getByRole('button', { name: 'Go to the peak' }).click();
-    await expect.poll(() => read('range-counts')).toMatch(/[1-3] ranges? unavailable.* n\d is paused/);
+    await expect.poll(() => read('range-counts')).toMatch(/[1-3] ranges? in an outage.* n\d is paused/);
     await expectAccessible(page);
     await takeThemeScreenshots(window, 'ranges');
     const seconds = await readCursorSeconds(page);

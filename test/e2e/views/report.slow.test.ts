@@ -95,7 +95,7 @@ inOneWindow('desktop', 'a report', (look) => {
     expect(titles).toContainEqual(expect.stringMatching(/^n\d\b.*\.$/));
     expect(titles).toContain('1. Kill & silence');
     // This heading is inside a folded section.
-    expect(titles).toContain('Replica options');
+    expect(titles).toContain('Node options');
     expect(titles).toContain('2. A new leader');
     expect(window.electron?.windows()).toHaveLength(1);
   });
@@ -150,7 +150,7 @@ inWindow('browser', 'a report', (open) => {
     const worst = await shown.locator('.effect > [open] .mono').first().textContent();
     const notes = [`Kill & silence\n${NOTE}`, 'A new leader\nElected.'];
     await expect.poll(() => shown.locator('.note > :last-child').allTextContents()).toEqual(notes);
-    const settings = shown.getByText('Replica options');
+    const settings = shown.getByText('Node options');
     await expect.poll(() => settings.isVisible()).toBe(false);
     await shown.close();
 

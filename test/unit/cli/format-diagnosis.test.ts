@@ -106,3 +106,13 @@ describe('the screen of a diagnosis', () => {
     expect(text).toContain(String.raw`x\u001b[2J\nWhat to check: nothing`);
   });
 });
+
+it('numbers a row with the incidents that it includes, and cuts a long text after a sentence', () => {
+  const what = `a stalled. ${'Then more happened, '.repeat(99)}`;
+  const effects = [
+    { kind: 'outage', rank: 1, incident: 3, included: [2], when: '05:46:19', label: 'Failover', what },
+  ];
+  expect(format([incident(3, 'a', 'Slow.')], { effects })).toMatch(
+    /^3, 2 +05:46:19 +Failover +a stalled\. … /m,
+  );
+});
