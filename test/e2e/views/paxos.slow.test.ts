@@ -141,10 +141,7 @@ inAnyWindow('a live Paxos cluster', (open) => {
     const leader = boxes.filter({ hasText: 'leader' }).first();
     await leader.click({ timeout: LIVE_MS });
     await page.keyboard.press('K');
-    await boxes
-      .filter({ hasText: /down/ })
-      .first()
-      .waitFor({ timeout: LIVE_MS });
+    await boxes.filter({ hasText: /down/ }).first().waitFor({ timeout: LIVE_MS });
     await leader.waitFor({ timeout: LIVE_MS });
     await page.getByRole('button', { name: 'Timeline', exact: true }).first().click();
     await showLogs(page);
