@@ -217,7 +217,7 @@ export const FEATURES: Readonly<Record<string, Feature>> = {
       src-renderer/views/available.ts src-renderer/wording src-renderer/features/help
       src-renderer/features/search src-renderer/views/HelpView.vue`,
     tests:
-      'e2e/controls e2e/focus e2e/gallery e2e/keyboard-journey e2e/small-window e2e/views/places e2e/window',
+      'e2e/controls e2e/first-sight e2e/focus e2e/gallery e2e/keyboard-journey e2e/small-window e2e/views/places e2e/window',
   },
   'Home, samples and tours': {
     files: `src-main/lab/content src-renderer/features/home src-renderer/features/tour

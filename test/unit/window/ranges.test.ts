@@ -64,7 +64,7 @@ describe('outages', () => {
     expect(outages).toMatchObject({ affected: 2, unavailableShareMax: 2 / 3, lastRecoveryMs: 3_000 });
     expect(formatOutageHeadline(outages, 3)).toMatch(/^2 of 3 ranges had outages of up to 3\.00\ss$/);
     expect([1, 7].map((at) => describeRangeCounts(getRangeStates(overview, outages, at * SECOND)))).toEqual([
-      '0 ranges unavailable, 1 available, 2 starting.',
+      '0 ranges in an outage, 1 available, 2 starting.',
       '1 range in an outage, 2 available. n1 is down.',
     ]);
   });
