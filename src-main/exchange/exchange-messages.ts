@@ -101,7 +101,7 @@ export interface ImportOutcome {
   readonly notes?: readonly string[];
   /** Present if the server logs hold several Raft groups. */
   readonly groups?: GroupChoice;
-  /** The requested names whose members were found. */
+  /** The requested names whose nodes were found. */
   readonly names?: readonly GivenName[];
   readonly runId: string;
   /** For a history with server logs, the format of the history. */

@@ -51,7 +51,7 @@ export interface ScenarioResult {
   ok: boolean;
   /** The engine that ran the scenario. */
   engine: ScenarioEngine;
-  /** The software that ran as the members. For the lab's own nodes, the id is `lab`. */
+  /** The software that ran as the nodes. For the lab's own nodes, the id is `lab`. */
   system: RunSystem;
   protocol: string;
   /** The number of nodes. */

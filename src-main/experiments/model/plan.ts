@@ -22,7 +22,7 @@ interface StallEffect {
 /** The predictions for one cluster size and one timer setting. */
 export interface PlanRow {
   readonly members: number;
-  /** The members in each zone. */
+  /** The nodes in each zone. */
   readonly zones: readonly PlanZone[];
   /** False for the layout that the plan adds for comparison. */
   readonly isGivenLayout: boolean;
@@ -34,7 +34,7 @@ export interface PlanRow {
   /** The command-line flags or the configuration line that sets these timers. */
   readonly flags: string;
   /**
-   * The time from the crash of the leader until a new leader commits, if each member is equally likely to be
+   * The time from the crash of the leader until a new leader commits, if each node is equally likely to be
    * the leader. Both quantiles are null if the cluster cannot survive the crash or was not simulated.
    */
   readonly failoverMs: FailoverQuantiles;

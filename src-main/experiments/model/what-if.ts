@@ -106,7 +106,7 @@ export interface WhatIfResult {
   readonly timers?: { readonly form: 'durations' | 'multiplier'; readonly given: string | null } | undefined;
   /** Set for a saved answer that a later correction of the lab can affect. */
   readonly corrections?: Corrections;
-  /** The names that the sentences use for the members. */
+  /** The names that the sentences use for the nodes. */
   readonly members: readonly string[];
 }
 

@@ -6,7 +6,7 @@ import { computeBinomialUpperTail } from '../statistics/binomial.ts';
 
 export interface FirstElectionParameters {
   readonly servers: number;
-  /** The number of servers that are running. */
+  /** The number of nodes that are running. */
   readonly alive: number;
   /** The one-way latency, as a fraction of the width of the election timeout range. */
   readonly latency: number;

@@ -12,7 +12,7 @@ import { parseOrFindFlaw } from '../../scenarios/problems/schema-flaw.ts';
 const election = z
   .strictObject({
     servers: z.int(createRangeErrorOptions('a number of servers')).min(1).max(99),
-    /** The number of servers that are running. */
+    /** The number of nodes that are running. */
     alive: z.int(createRangeErrorOptions('a number of servers')).min(1).max(99),
     /** The time from an election timeout until the vote request arrives. */
     latencyMs: z.number(createRangeErrorOptions('a number of milliseconds')).gt(0),

@@ -55,7 +55,7 @@ export interface ImportedRun extends MissingEventsFlag {
   /** Notes for the user. */
   readonly notes?: readonly string[];
   readonly groups?: GroupChoice | undefined;
-  /** The requested names whose members were found. */
+  /** The requested names whose nodes were found. */
   readonly names?: readonly GivenName[];
   /** Present if the run had many Raft groups. */
   readonly overview?: GroupOverview | undefined;

@@ -56,7 +56,7 @@ type ClaimedFact =
       readonly node: NodeId | null;
     } & During)
   | ({
-      /** The trace shows no leader in this interval. Members whose logs are missing may have had one. */
+      /** The trace shows no leader in this interval. Nodes whose logs are missing may have had one. */
       readonly type: 'no-leader-seen';
     } & During)
   | ({
@@ -89,7 +89,7 @@ type ClaimedFact =
   | ({
       /** This was logged `times` times for `node`, with the first `error`. */
       readonly type: 'space-alarm' | 'slow-syncs' | 'crash-loop' | 'cannot-catch-up' | 'failed-elections';
-      /** Null if the logs do not name the member. */
+      /** Null if the logs do not name the node. */
       readonly node: NodeId | null;
     } & Repeated)
   | ({
@@ -181,7 +181,7 @@ export const CAUSE_KINDS = [
   'clock',
   /** The leader transferred its leadership. */
   'transfer',
-  /** A cluster ID or version mismatch, a TLS error, an unlisted server, or a start as a new etcd cluster. */
+  /** A cluster ID or version mismatch, a TLS error, an unlisted node, or a start as a new etcd cluster. */
   'misconfiguration',
   /** A node raised its term while the leader had a quorum, and then deposed the leader. */
   'disruptive-member',
@@ -191,7 +191,7 @@ export const CAUSE_KINDS = [
   'diverged-data',
   /** An address that the machine does not have, or that differs from the one in the member list of etcd. */
   'address-changed',
-  /** A member logged its own removal, or the peers of a leader logged its removal. */
+  /** A node logged its own removal, or the peers of a leader logged its removal. */
   'removed-member',
   /** Any other fatal error before a start is complete, such as a port that is in use. */
   'failed-start',
@@ -208,7 +208,7 @@ export type CauseKind = (typeof CAUSE_KINDS)[number];
 
 /** One observation in plain words. */
 export interface CauseEvidence {
-  /** The members that made the observation. */
+  /** The nodes that made the observation. */
   readonly nodes: readonly NodeId[];
   readonly atNs: Nanoseconds;
   readonly time: string;
@@ -259,21 +259,21 @@ export interface Cause {
   readonly role: CauseRole;
   /** The ids of the injected faults that this cause stands for. */
   readonly injected: readonly FaultId[];
-  /** For a cause that prolonged an outage, how long it kept every member from being elected. */
+  /** For a cause that prolonged an outage, how long it kept every node from being elected. */
   readonly preventedElectionNs?: Nanoseconds;
   readonly kind: CauseKind;
   /** Set for a cause of the kind `failed-rounds` if split votes took most of their time. */
   readonly isSplitVote?: true;
   /** Set for a cause of the kind `transfer` if the leader gave way because it was removed from the voters. */
   readonly isRemoval?: true;
-  /** For an `unknown` cause, the member that had no quorum: either its peers were down, or it was cut off from them. */
+  /** For an `unknown` cause, the node that had no quorum: either its peers were down, or it was cut off from them. */
   readonly withoutQuorum?: NodeId;
   /**
    * For a node that cannot start, join or serve, the [kind of warning](trace-format.md#kinds-of-warning) that says
    * why.
    */
   readonly warning?: ServerWarningKind;
-  /** The member at fault, or null if the evidence does not single one out. */
+  /** The node at fault, or null if the evidence does not single one out. */
   readonly node: NodeId | null;
   /** `unknown` only if the kind is `unknown`. */
   readonly certainty: ClaimCertainty | 'unknown';

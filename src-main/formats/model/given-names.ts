@@ -8,13 +8,13 @@ export const GIVEN_NAME_LENGTH_MAX = 64;
 export interface NameRequest {
   readonly node: NodeId;
   readonly name: string;
-  /** The member's id or address in the logs. It overrides `node`, which can change when logs are added. */
+  /** The node's id or address in the logs. It overrides `node`, which can change when logs are added. */
   readonly ref?: string;
 }
 
 /** A request that an import has matched to a member. */
 export interface GivenName extends Required<NameRequest> {
-  /** The display name that the member would have otherwise. */
+  /** The display name that the node would have otherwise. */
   readonly originalName: string;
 }
 

@@ -9,7 +9,7 @@ export interface FileSummary {
   readonly system: string;
   /** Null if the file does not state a version. */
   readonly version: string | null;
-  /** The time of the first line in ISO 8601 format, on the server's own clock. Empty without timestamps. */
+  /** The time of the first line in ISO 8601 format, on the node's own clock. Empty without timestamps. */
   readonly from: string;
   readonly to: string;
   /** Present if the file states no time zone. Its times are then local, although they end in `Z`. */

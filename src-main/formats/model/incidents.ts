@@ -64,7 +64,7 @@ export interface Incident {
   };
   /** Set if too many nodes were down. */
   readonly lostMajority: LostMajority | null;
-  /** The remedies for members that failed after the outage had ended, and so are not among its causes. */
+  /** The remedies for nodes that failed after the outage had ended, and so are not among its causes. */
   readonly laterRemedies?: readonly RemedyId[];
   /** Whether the cluster recovered from this incident. */
   readonly recovered: Recovered;

@@ -51,7 +51,7 @@ export interface ModelEvidence {
 export interface ReproducingScenario {
   /** The scenario file, in YAML. */
   readonly text: string;
-  /** Which node of the scenario stands for which server. `server` is null if the logs do not name it. */
+  /** Which node of the scenario stands for which node of the logs. `server` is null if the logs do not name it. */
   readonly nodes: readonly { readonly node: NodeId; readonly server: NodeId | null }[];
   readonly settings: ReproducedSettings;
   readonly inputs: ModelInputs;

@@ -21,7 +21,7 @@ export interface Slowdown extends TimeInterval {
   readonly unacknowledgedShare: number;
   /** For the kind `tail`, the fraction of the writes that were slow, and their median latency. */
   readonly tail?: { readonly share: number; readonly ms: number };
-  /** For the kind `tail`, the member through which the slow writes went, if the other members were fast. */
+  /** For the kind `tail`, the node through which the slow writes went, if the other nodes were fast. */
   readonly through?: NodeId;
   /** For the kind `tail`, how many of the clients spent most of the time waiting for slow writes. */
   readonly blockedClients?: { readonly count: number; readonly of: number };

@@ -13,9 +13,9 @@ export interface WarningGroup {
   readonly example?: string;
   readonly level: LogLevel;
   readonly count: number;
-  /** Empty if the lines were not attributed to a member, as those of another program are not. */
+  /** Empty if the lines were not attributed to a node, as those of another program are not. */
   readonly members: readonly NodeId[];
-  /** Null if the lines have no member or no times. */
+  /** Null if the lines have no node or no times. */
   readonly firstNs: number | null;
   readonly lastNs: number | null;
   /** The same times in ISO 8601 format. */
@@ -40,7 +40,7 @@ export interface WarningAccount {
    * of this list and the next two.
    */
   readonly otherWarnings: readonly WarningGroup[];
-  /** The lines that are known from healthy servers, each with its `reason`. */
+  /** The lines that are known from healthy nodes, each with its `reason`. */
   readonly harmlessWarnings: readonly WarningGroup[];
   /** The lines that an incident cites, or that are the usual consequences of an explained one. */
   readonly evidenceWarnings: readonly WarningGroup[];

@@ -13,13 +13,13 @@ interface LatencyPercentiles {
 export interface GroupMeasures {
   /** The number of groups. */
   count: number;
-  /** The largest share of the ranges that were unavailable at the same time, from 0 to 1. */
+  /** The largest share of the ranges that were in an outage at the same time, from 0 to 1. */
   unavailableShareMax: number;
   /** The longest outage of a range. It is 0 if there was none, and null if a range did not recover. */
   lastRecoveryMs: number | null;
   /** The number of ranges with at least one outage. */
   affected: number;
-  /** The number of ranges that were unavailable at the end of the run. */
+  /** The number of ranges that were in an outage at the end of the run. */
   unrecovered: number;
   /** The longest outage, counted until the end of the run for a range that did not recover. */
   longestOutageMs: number;

@@ -26,11 +26,11 @@ export interface GroupOutages extends Pick<GroupOverview, 'countsStalls'> {
   readonly steps: readonly UnavailableStep[];
   /** The first step with the largest count. */
   readonly peak: UnavailableStep;
-  /** The largest share of the ranges that were unavailable at the same time, from 0 to 1. */
+  /** The largest share of the ranges that were in an outage at the same time, from 0 to 1. */
   readonly unavailableShareMax: number;
   /** The number of ranges with at least one outage. */
   readonly affected: number;
-  /** The number of ranges that were unavailable at the end of the run. */
+  /** The number of ranges that were in an outage at the end of the run. */
   readonly unrecovered: number;
   /** The ranges in which too many replicas were down or paused for a majority, at some time in an outage. */
   readonly withoutMajority: ReadonlySet<number>;

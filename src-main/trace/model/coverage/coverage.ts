@@ -57,11 +57,11 @@ const CLUSTER_SIZES = ['at-least', 'unknown'] as const;
 
 export type Coverage = Readonly<Record<CoverageAspect, CoverageLevel>> & {
   readonly times: TimestampAccuracy;
-  /** Absent if the times of clients and faults can be compared with those of the servers. */
+  /** Absent if the times of clients and faults can be compared with those of the nodes. */
   readonly alignment?: HistoryAlignment;
   /**
-   * Present if server logs do not show the number of members. `at-least`: the cluster may have more nodes than the
-   * run. `unknown`: in addition, the run may list one server under two names.
+   * Present if server logs do not show the number of nodes. `at-least`: the cluster may have more nodes than the
+   * run. `unknown`: in addition, the run may list one node under two names.
    */
   readonly clusterSize?: (typeof CLUSTER_SIZES)[number];
   /**
@@ -69,7 +69,7 @@ export type Coverage = Readonly<Record<CoverageAspect, CoverageLevel>> & {
    * empty, for every system that the lab observes from outside.
    */
   readonly excludedRules?: Readonly<Record<string, string>>;
-  /** Present if the members are a user's own program, which is checked against additional rules. */
+  /** Present if the nodes are a user's own program, which is checked against additional rules. */
   readonly subject?: 'program';
 };
 

@@ -68,7 +68,7 @@ export type TraceStatus = 'complete' | 'recording' | 'truncated';
 export interface TraceInfo extends MissingEventsFlag {
   /** Set if the nodes run a user's program, and no term or role has been inferred from its messages. */
   hasNoRaft?: true;
-  /** Set if damage kept a migration from recomputing the elections and leaderless periods. */
+  /** Set if damage kept a migration from recomputing the elections and outages. */
   hasOutdatedElections?: true;
   runId: string;
   title: string;
