@@ -15,7 +15,12 @@ import { formatDefiniteFaultNoun } from '../../trace/wording/fault-nouns.ts';
 import { WINDOW_NS } from '../causes/time-windows.ts';
 import { formatRunTime } from '../drawing/ruler.ts';
 import { getBoundRounding } from '../wording/time.ts';
-import { capitalizeClause, describeInjection, mergeAlikeFaults } from '../wording/fault-phrases.ts';
+import {
+  capitalizeClause,
+  conjugate,
+  describeInjection,
+  mergeAlikeFaults,
+} from '../wording/fault-phrases.ts';
 import type { FaultSummary } from '../wording/faults.ts';
 import { capitalize, formatList, pluralize } from '../wording/format.ts';
 import type { TimedSentence } from './sequence-of-events.ts';
@@ -137,10 +142,6 @@ function describeGroups(
   if (more === 0) return sentences;
   const text = `The ${time === 'fromNs' ? 'start' : 'end'} of ${pluralize(more, 'more fault')} is not described here.`;
   return [...sentences, { atNs: Math.max(...sentences.map(({ atNs }) => atNs)), text }];
-}
-
-function conjugate(phrase: string, nodes: readonly string[]): string {
-  return `${formatList(nodes)} ${phrase.replace('%', nodes.length === 1 ? 'was' : 'were')}`;
 }
 
 /** Adds `probably` to the verb of an inferred claim: `probably crashed`, `was probably deposed`. */

@@ -6,12 +6,7 @@ import { formatIsolation, listLinksBetween } from '../../trace/model/faults/link
 import { compareNodeIds } from '../../trace/model/state/reducer.ts';
 import { WINDOW_NS } from '../causes/time-windows.ts';
 import { formatFailpoint } from '../../trace/wording/failpoint-phrases.ts';
-import {
-  findPartitionSides,
-  formatFaultNoun,
-  listIsolatedNodes,
-  listPartitionParts,
-} from '../../trace/wording/fault-nouns.ts';
+import { formatFaultNoun, listIsolatedNodes, listPartitionParts } from '../../trace/wording/fault-nouns.ts';
 import {
   describeFaultEffect,
   formatAffectedMessages,
@@ -81,16 +76,19 @@ const SIZED: readonly string[] = [
 
 function describePartition({ who, size, messages }: Words, fault: FaultSummary): string {
   if (messages !== 'messages' || size === '') return `${messages} on ${who} were blocked`;
-  const conjugate = (nodes: readonly string[]): string =>
-    `${formatList(nodes)} ${nodes.length === 1 ? 'was' : 'were'}`;
   const isolated = listIsolatedNodes(fault);
-  if (isolated) return `${conjugate(isolated)} isolated`;
-  const sides = findPartitionSides(fault);
-  if (sides) return `${conjugate(sides[0])} cut off from ${formatList(sides[1])}`;
+  if (isolated) return conjugate('% isolated', isolated);
   const parts = listPartitionParts(fault);
-  return parts
-    ? `the network was partitioned into ${spellNumber(parts.length)} parts`
+  if (parts.length > 2) return `the network was partitioned into ${spellNumber(parts.length)} parts`;
+  const [smaller, larger] = parts;
+  return smaller && larger
+    ? `${conjugate('% cut off from', smaller)} ${formatList(larger)}`
     : `messages on ${who} were blocked`;
+}
+
+/** Puts the nodes before a phrase, in which `%` stands for `was` or `were`. */
+export function conjugate(phrase: string, nodes: readonly string[]): string {
+  return `${formatList(nodes)} ${phrase.replace('%', nodes.length === 1 ? 'was' : 'were')}`;
 }
 
 /**
@@ -121,7 +119,7 @@ export function describePendingFault({ type, targets, parameters }: FaultSummary
   if (type === 'failing-sync') return `a sync on ${who} was set to fail`;
   if (type === 'full-disk') return `the disk of ${who} was set to fill up`;
   const effect = type === 'kill' ? `crash${formatFailpoint(parameters)}` : 'lose power during a write';
-  return `${who} ${targets.length === 1 ? 'was' : 'were'} set to ${effect}`;
+  return conjugate(`% set to ${effect}`, targets);
 }
 
 /** Capitalizes a clause about faults, unless it begins with the name of a node. */

@@ -34,7 +34,7 @@ export function describeStep(step: ScenarioStep): string {
 const BLOCKS = ['nemesis', 'repeat', 'parallel', 'expect'];
 
 /** Formats one field, for example `leaderWithin: 2000 ms`. */
-export function formatStepField(name: string, value: unknown): string {
+function formatStepField(name: string, value: unknown): string {
   const isTime = typeof value === 'number' && TIMES.test(name);
   return `${name}: ${isTime ? `${value} ms` : formatValue(value)}`;
 }

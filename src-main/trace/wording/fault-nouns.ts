@@ -97,30 +97,26 @@ function formatPartition({ on, messages }: Words, fault: FaultSummary): Noun {
   if (messages !== 'messages') return ['the', `blocking of ${messages}${on}`];
   const isolated = listIsolatedNodes(fault);
   if (isolated) return ['the', `isolation of ${formatList(isolated)}`];
-  const sides = findPartitionSides(fault);
-  return [
-    'a',
-    sides ? `partition of ${formatList(sides[0])} from ${formatList(sides[1])}` : `partition${on}`,
-  ];
+  const [smaller, larger, third] = listPartitionParts(fault);
+  return smaller && larger && !third
+    ? ['a', `partition of ${formatList(smaller)} from ${formatList(larger)}`]
+    : ['a', `partition${on}`];
 }
 
 /** Returns the nodes that a partition was made to isolate, or undefined for any other partition. */
 export function listIsolatedNodes(fault: FaultSummary): string[] | undefined {
   const shape = formatFaultSize(fault);
-  const ends = new Set(fault.targets.flatMap((link) => link.split('>')));
-  const nodes = shape.split(' ').filter((word) => ends.has(word));
+  const ends = listLinkEnds(fault);
+  const nodes = shape.split(' ').filter((word) => ends.includes(word));
   return nodes.length > 0 && shape === formatIsolation(nodes) ? nodes : undefined;
 }
 
-/** Returns the parts that cannot reach each other, smallest first. Undefined if the links cut no such parts. */
-export function listPartitionParts({ targets }: FaultSummary): string[][] | undefined {
-  const ends = [...new Set(targets.flatMap((link) => link.split('>')))].sort(compareNodeIds);
-  const parts = findPartitionGroups(targets, ends);
-  return parts && parts.length > 1 ? parts.sort((a, b) => a.length - b.length) : undefined;
+/** Returns the parts that cannot reach each other, smallest first. Empty if the links cut no such parts. */
+export function listPartitionParts(fault: FaultSummary): string[][] {
+  const parts = findPartitionGroups(fault.targets, listLinkEnds(fault)) ?? [];
+  return parts.length > 1 ? parts.sort((a, b) => a.length - b.length) : [];
 }
 
-/** Returns the parts if there are exactly two. */
-export function findPartitionSides(fault: FaultSummary): [string[], string[]] | undefined {
-  const [smaller, larger, third] = listPartitionParts(fault) ?? [];
-  return smaller && larger && !third ? [smaller, larger] : undefined;
+function listLinkEnds({ targets }: FaultSummary): string[] {
+  return [...new Set(targets.flatMap((link) => link.split('>')))].sort(compareNodeIds);
 }
