@@ -71,11 +71,6 @@ export interface ReplicaConfig<Options, Bug> {
   readonly now: Milliseconds;
   /** A deliberately injected ("planted") bug that replaces one of the protocol's rules. */
   readonly bug?: Bug;
-  /**
-   * If true, every new snapshot ends the transfer of an older one. Only simulated runs from before schedule
-   * version 3 set this, so that they replay unchanged.
-   */
-  readonly restartsSnapshotTransfers?: boolean;
 }
 
 export interface Protocol<Options extends TimerSettings, Bug extends string> {

@@ -53,7 +53,6 @@ export interface OutgoingSnapshot<Metadata extends SnapshotMetadata = SnapshotMe
 interface SnapshotSender {
   readonly snapshot: SnapshotMetadata | null;
   readonly log: { readonly start: { readonly index: LogIndex } };
-  readonly restartsSnapshotTransfers: boolean;
 }
 
 /**
@@ -61,8 +60,7 @@ interface SnapshotSender {
  * that snapshot. Switching to each newer snapshot would starve a receiver behind a slow link.
  */
 export function canFinishTransfer(sender: SnapshotSender, { mark }: OutgoingSnapshot): boolean {
-  if (mark.index === sender.snapshot?.index) return true;
-  return !sender.restartsSnapshotTransfers && mark.index >= sender.log.start.index;
+  return mark.index === sender.snapshot?.index || mark.index >= sender.log.start.index;
 }
 
 /** Returns the request to save a snapshot, which names the images that transfers in progress still read. */

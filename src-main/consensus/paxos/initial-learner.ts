@@ -58,7 +58,6 @@ export function createLearnerState(
     incoming: null,
     sending: new Map(),
     savingSnapshot: 0,
-    restartsSnapshotTransfers: config.restartsSnapshotTransfers ?? false,
     out: createEffectBuffer(),
   };
 }

@@ -122,8 +122,6 @@ export interface LearnerState {
   readonly sending: Map<NodeId, OutgoingSnapshot<PaxosSnapshotMetadata>>;
   /** The index of the snapshot that the state machine is saving, or 0 if there is none. */
   savingSnapshot: LogIndex;
-  /** See `ReplicaConfig`. */
-  readonly restartsSnapshotTransfers: boolean;
 
   readonly out: EffectBuffer;
 }

@@ -82,7 +82,6 @@ export function createRaftState(config: RaftConfig): RaftState {
     lastReadContext: 0,
     incoming: null,
     savingSnapshot: 0,
-    restartsSnapshotTransfers: config.restartsSnapshotTransfers ?? false,
     out: createEffectBuffer(),
     metaChanged: false,
   };

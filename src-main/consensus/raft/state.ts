@@ -188,8 +188,6 @@ export interface RaftState {
   incoming: IncomingSnapshot | null;
   /** The index of the snapshot that the state machine is saving, or 0 if there is none. */
   savingSnapshot: LogIndex;
-  /** See `ReplicaConfig`. */
-  readonly restartsSnapshotTransfers: boolean;
 
   readonly out: EffectBuffer;
   /** True if the term or the vote changed while handling the current input, so they must be persisted. */

@@ -247,7 +247,6 @@ export class SimNode implements ConnectionTarget {
       applied: machine.applied,
       random: streams.of(`replica ${this.id}`, of),
       now: this.#time.now(),
-      restartsSnapshotTransfers: !hasBehaviour(this.#world.version, 'continuesSnapshotTransfers'),
       ...(bug === undefined ? undefined : { bug }),
     });
     const replica = this.#host?.wrap(core, streams.of(`host ${this.id}`, of)) ?? core;
