@@ -37,8 +37,8 @@ export interface ControllableCluster {
   readonly system?: Pick<System, 'id' | 'coverage'>;
   /** What the cluster's system cannot do. Use `getAbilities(cluster)` to include its protocol. */
   readonly systemAbilities?: Abilities;
-  /** The schedule version that selects how the simulation behaves. Absent on real processes. */
-  readonly simulationVersion?: number;
+  /** Absent on real processes. */
+  readonly isSimulated?: true;
   /** The members of each Raft group, if the cluster has many. */
   readonly groupMembers?: readonly (readonly NodeId[])[];
   /** All nodes that have not been removed. */

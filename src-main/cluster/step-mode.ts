@@ -26,7 +26,7 @@ interface SteppedNodes {
 }
 
 /** The faults of an engine. A simulated engine answers synchronously. */
-export interface StepModeFaults {
+interface StepModeFaults {
   readonly acting: readonly InjectedFault[];
   /** Starts all of the faults or none. A fault on a node that is down takes effect when the node starts. */
   injectAll(faults: readonly Fault[], cause?: EventId): Promise<FaultId[]> | FaultId[];

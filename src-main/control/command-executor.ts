@@ -7,7 +7,6 @@ import type { ControllableCluster } from '../cluster/running-cluster.ts';
 import type { MembershipChange, NodeId } from '../consensus/replica.ts';
 import type { CallResult, ClientCall } from '../node/node-messages.ts';
 import { toReadFields } from '../node/client/operation.ts';
-import { hasBehaviour } from '../simulation/schedule/version-behaviours.ts';
 import type { Command, CommandResult } from '../trace/model/commands/commands.ts';
 import { describeFault } from '../trace/wording/describe-fault.ts';
 import type { Fault } from '../trace/model/faults/fault.ts';
@@ -35,10 +34,7 @@ type ReplicaCommand = Exclude<
   | Extract<Command, { kind: 'heal' | 'workload' | 'stop-at-finding' }>
 >;
 
-/**
- * Command parameters that are left out of the trace. Adding them would change the recorded events, and
- * replays of older runs must produce exactly the same events.
- */
+/** Parameters that only scenario steps set. They are not part of a `Command`, so the trace does not record them. */
 export interface CommandParametersOmittedFromTrace {
   /**
    * For a membership change, the new nodes whose processes must be started. If set, the processes of removed
@@ -226,8 +222,7 @@ export class CommandExecutor {
       case 'release': {
         const { node, which, how } = command;
         const messages = await this.#cluster.release(node, which, how, cause);
-        const isExact = hasBehaviour(this.#cluster.simulationVersion, 'releasesExactCount');
-        if (isExact && typeof which !== 'string' && messages < which.length)
+        if (typeof which !== 'string' && messages < which.length)
           throw new RequestRejectedError(
             'too-few-held-messages',
             `Only ${messages} of ${which.length} selected messages were released, because ${node} no longer holds the others.`,

@@ -4,7 +4,6 @@
  * before a command completes, the command is retried on the new leader.
  */
 import { isJointConfiguration, isMember, isVoter } from '../consensus/members.ts';
-import { hasBehaviour } from '../simulation/schedule/version-behaviours.ts';
 import { RequestRejectedError } from '../trace/model/commands/rejected-error.ts';
 import { assertRunning } from '../trace/model/commands/node-preconditions.ts';
 import { changeConfiguration, isChangeRejected } from '../consensus/configuration.ts';
@@ -145,8 +144,7 @@ export class ClusterOperator {
         continue;
       }
       asked = true;
-      if (hasBehaviour(this.#cluster.simulationVersion, 'ignoresOldConfigurations'))
-        fromIndex = inForce.index ?? -1;
+      fromIndex = inForce.index ?? -1;
       const command = { kind: 'change-membership', changes, transition } as const;
       if (!(await this.#ask(leader, command, deadline))) continue;
       await this.#until(deadline, `the change on ${leader} is not committed`, (snapshot) => {
@@ -301,10 +299,9 @@ export class ClusterOperator {
    * nothing, if the changes are invalid.
    */
   async setOptions(options: AnyProtocolOptionChanges, order: CommandContext): Promise<void> {
-    const { protocol, options: current, simulationVersion } = this.#cluster;
+    const { protocol, options: current } = this.#cluster;
     const flaw = getProtocol(protocol).options.validateChanges(current, options);
-    if (flaw !== undefined && hasBehaviour(simulationVersion, 'rejectsInvalidOptions'))
-      throw new RequestRejectedError('invalid-options', `The option ${flaw}.`);
+    if (flaw !== undefined) throw new RequestRejectedError('invalid-options', `The option ${flaw}.`);
     const deadline = this.#deadline(order);
     const { cause } = order;
     const running = this.#cluster.nodes.filter(({ id }) => this.#isUp(id)).map(({ id }) => id);

@@ -1,5 +1,4 @@
 /** Decides how many clients a workload has if its file gives only a rate. */
-import { hasBehaviour } from '../simulation/schedule/version-behaviours.ts';
 import { getFaultEffect, slowsWrites, type AnyFault } from '../trace/model/faults/effects.ts';
 import type { DelayedPart } from '../trace/model/faults/effect-table.ts';
 import { flattenSteps, getStepFault, listFaultsInStep, type ScenarioStep } from './language/step.ts';
@@ -16,18 +15,13 @@ const SYNCS_PER_OPERATION = 4;
 /** A random delay counts with its 84th percentile, because its mean can be well above its median. */
 const DELAY_Z_SCORE = 1;
 
-/**
- * Returns the number of clients of the scenario's workload, or of the workload that a step sets.
- *
- * @param version The version of the simulation. Undefined for real processes and for the current version.
- */
+/** Returns the number of clients of the scenario's workload, or of the workload that a step sets. */
 export function countClients(
   scenario: PlannedRun,
   { clients, perSecond = 0, impliesClients }: NonNullable<ScenarioStep['workload']>,
-  version?: number,
 ): number {
   if (impliesClients === undefined) return clients;
-  const plannedMs = hasBehaviour(version, 'impliesClientsForDelays') ? estimateOperationMs(scenario) : 0;
+  const plannedMs = estimateOperationMs(scenario);
   const own = scenario.workload;
   const ownClients = own.impliesClients ? countClientsForRate(own.perSecond ?? 0, plannedMs) : own.clients;
   return Math.max(countClientsForRate(perSecond, plannedMs), ownClients);

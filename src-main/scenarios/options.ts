@@ -64,17 +64,14 @@ export function splitOptionsByProtocolSupport<Options extends object>(
   };
 }
 
-/**
- * Converts option overrides into the option changes that are sent to running replicas. Options with nested
- * values are placed last. Do not change this field order: the changes are recorded as JSON, and a replay must
- * produce exactly the same JSON text as the original run.
- */
+/** Converts option overrides into the changes that are sent to running replicas, which have no undefined fields. */
 export function toOptionChanges(overrides: OptionOverrides): AnyProtocolOptionChanges {
-  const fields = Object.entries(withoutUndefined<object>(overrides));
-  const plain = fields.filter(([, value]) => typeof value !== 'object');
-  const records = fields.filter(([, value]) => typeof value === 'object');
-  const definedRecords = records.map(([name, value]) => [name, withoutUndefined(value as object)]);
-  return Object.fromEntries([...plain, ...definedRecords]) as AnyProtocolOptionChanges;
+  return Object.fromEntries(
+    Object.entries(withoutUndefined<object>(overrides)).map(([name, value]) => [
+      name,
+      typeof value === 'object' ? withoutUndefined(value as object) : value,
+    ]),
+  ) as AnyProtocolOptionChanges;
 }
 
 /**

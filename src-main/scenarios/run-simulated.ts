@@ -41,10 +41,7 @@ export type SimulatedRunOptions = Pick<
   ScenarioRunOptions,
   'scenario' | 'header' | 'options' | 'bug' | 'folder' | 'traceFile' | 'signal' | 'onChecked'
 > &
-  Pick<
-    VirtualTimeScenarioPlan,
-    'forMs' | 'forks' | 'version' | 'onSimulated' | 'onStep' | 'onClusterEvent'
-  > & {
+  Pick<VirtualTimeScenarioPlan, 'forMs' | 'forks' | 'onSimulated' | 'onStep' | 'onClusterEvent'> & {
     /**
      * With many Raft groups, the one whose trace is written. By default, it is the group with the first finding, or
      * else the one with the longest outage.

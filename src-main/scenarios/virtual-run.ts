@@ -4,8 +4,7 @@ import type { NodeId } from '../consensus/replica.ts';
 import type { PlantedBug } from '../node/planted-bugs.ts';
 import { getErrorMessage } from '../runtime/error-message.ts';
 import { isSimulatedBug } from '../simulation/schedule/bias.ts';
-import type { SimulatedEnvironment, ForkOrigin, ScheduleVersion } from '../simulation/schedule/schedule.ts';
-import { hasBehaviour } from '../simulation/schedule/version-behaviours.ts';
+import type { SimulatedEnvironment, ForkOrigin } from '../simulation/schedule/schedule.ts';
 import {
   formatEventId,
   type EventHeader,
@@ -40,8 +39,6 @@ export interface VirtualTimeScenarioPlan extends Pick<StepRunConfig, 'onStep' | 
   readonly bug?: PlantedBug | undefined;
   /** Network and disk latencies while no fault is active. Defaults to loopback speed and a fast disk. */
   readonly environment?: SimulatedEnvironment;
-  /** Set to replay a run that an earlier version of the simulation recorded. */
-  readonly version?: ScheduleVersion;
   readonly signal?: AbortSignal;
   /**
    * The amount of virtual time after which the run is stopped. For a soak test, this is how long the steps
@@ -120,7 +117,7 @@ export class VirtualTimeScenarioRun {
   constructor(plan: VirtualTimeScenarioPlan, onEvent: (event: TraceEvent) => void) {
     this.#plan = plan;
     this.#onEvent = onEvent;
-    const { nodes, protocol = 'raft', options, seed, environment, version, bug } = plan;
+    const { nodes, protocol = 'raft', options, seed, environment, bug } = plan;
     if (bug !== undefined && !isSimulatedBug(bug))
       throw new RangeError(`The bug ${bug} needs real disks, so it cannot be simulated. Use real processes.`);
     const groups = resolveGroupPlan(plan.scenario.cluster);
@@ -136,7 +133,6 @@ export class VirtualTimeScenarioRun {
         protocol,
         options,
         seed,
-        version,
         zones: resolveZones(plan.scenario.cluster),
         groups: groups && { plan: groups, isChecked, onGroupEvent: this.#takeFromGroup },
         operationTimeoutMs: getOperationTimeoutMs(options, plan.scenario),
@@ -257,10 +253,8 @@ export class VirtualTimeScenarioRun {
    */
   #advance(): void {
     this.#isWoken = false;
-    // A step may be waiting for an event that it has just recorded. It normally sees that event after the next task,
-    // and the trials of stored experiments depend on this order. In an idle cluster, that task can be seconds away.
-    const isStalled = this.#hasChanges && this.#live.waited && this.cluster.isIdle;
-    if (isStalled && hasBehaviour(this.cluster.simulationVersion, 'continuesWhenIdle')) this.#publish();
+    // A step may be waiting for an event that it has just caused. It must see that event before time advances.
+    if (this.#hasChanges && this.#live.waited) this.#publish();
     const untilMs = performance.now() + YIELD_INTERVAL_MS;
     for (let advanced = 1; !this.#isWoken; advanced++) {
       this.cluster.advance();

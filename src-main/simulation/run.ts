@@ -93,7 +93,7 @@ class Run {
       return;
     }
     this.#liveness = new LivenessChecker(stable, begun.healthy, begun.isCalm);
-    this.#probe(stable, begun.healthy);
+    this.#probe(stable);
   }
 
   #endStablePhase(): void {
@@ -105,7 +105,7 @@ class Run {
    * Adds a client that writes during the final phase of the run, so that the liveness check has commits to
    * observe.
    */
-  #probe({ settleWithinNs, calmNs, probeNs }: LivenessCheckPhase, healthy: readonly string[]): void {
+  #probe({ settleWithinNs, calmNs, probeNs }: LivenessCheckPhase): void {
     const calls = Math.ceil((settleWithinNs + calmNs) / probeNs);
     const plan = {
       id: LIVENESS_PROBE_CLIENT_ID,
@@ -119,6 +119,6 @@ class Run {
       attemptNs: this.#schedule.options.electionTimeoutMs.max * 1e6,
       attemptsMax: 10_000,
     };
-    this.#simulation.addClient(plan, healthy).start();
+    this.#simulation.addClient(plan).start();
   }
 }

@@ -42,6 +42,8 @@ export interface SimulationReport {
   readonly wallSeconds: number;
   /** A SHA-256 hash over every event of every schedule, for checking that two runs were identical. */
   readonly traceHash: string;
+  /** Present if `--replay` found no violation in a schedule from another version of Quorum Lab. A sentence that says so. */
+  readonly otherVersion?: string;
 }
 
 export interface ScheduleViolation {

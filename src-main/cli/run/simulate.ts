@@ -23,7 +23,11 @@ import {
   RANDOM_CLUSTER_SIZES,
   type ScheduleRequest,
 } from '../../simulation/schedule/generate.ts';
-import { parseSchedule } from '../../simulation/schedule/read.ts';
+import {
+  describeOtherVersion,
+  parseStoredSchedule,
+  type StoredSchedule,
+} from '../../simulation/schedule/read.ts';
 import { countActionsAndClientCalls, type Schedule } from '../../simulation/schedule/schedule.ts';
 import { shrinkSchedule } from '../../simulation/shrink.ts';
 import { writeSimulatedTrace } from '../../simulation/write-trace.ts';
@@ -96,16 +100,18 @@ async function runRandomSchedules(flags: SimulateFlags, place: TraceLocation): P
 
 async function replay(file: string, place: TraceLocation): Promise<SimulationReport> {
   const text = readText(file, JSON_CHARS_MAX);
-  let schedule: Schedule;
+  let stored: StoredSchedule;
   try {
-    schedule = parseSchedule(text);
+    stored = parseStoredSchedule(text);
   } catch (error) {
     throw new UsageError(`${file} is not a valid schedule: ${(error as Error).message}`, { cause: error });
   }
+  const { schedule, storedVersion } = stored;
   const startedMs = performance.now();
   const { finding, messages, hash } = runSchedule(schedule);
   const wallSeconds = (performance.now() - startedMs) / 1_000;
   const violations = finding === undefined ? [] : [await record(schedule, finding, place)];
+  const otherVersion = finding === undefined ? describeOtherVersion(storedVersion) : undefined;
   return {
     violations,
     schedules: 1,
@@ -113,6 +119,7 @@ async function replay(file: string, place: TraceLocation): Promise<SimulationRep
     messages,
     wallSeconds,
     traceHash: hash,
+    ...(otherVersion !== undefined && { otherVersion }),
   };
 }
 
@@ -239,6 +246,7 @@ function describe({
   schedulesPerSecond,
   messages,
   wallSeconds,
+  otherVersion,
 }: SimulationReport): string {
   const all = pluralize(schedules, 'schedule');
   const rules = formatRuleNames(violations.map(({ rule }) => rule));
@@ -246,6 +254,7 @@ function describe({
     violations.length === 0
       ? `No rule was violated in ${all}.`
       : `${violations.length} of ${all} violated ${rules}.`,
+    ...(otherVersion === undefined ? [] : [otherVersion]),
     `The simulation delivered ${pluralize(messages, 'message')} in ${formatDuration(wallSeconds * 1e9)} (${pluralize(Math.round(schedulesPerSecond), 'schedule')} per second).`,
     ...violations.flatMap(({ seed, rule, shrunkEvents, trace, text }) => [
       '',

@@ -4,7 +4,6 @@
  */
 import { withDefaultReplicationOptions } from '../../consensus/log-options.ts';
 import type { WorkloadSettings } from '../../node/client/workload.ts';
-import { hasBehaviour } from '../../simulation/schedule/version-behaviours.ts';
 import type { RecordedCommand } from '../../trace/model/commands/commands.ts';
 import { createOperatorEvent, RequestRejectedError } from '../../trace/model/commands/rejected-error.ts';
 import type { HealResult } from '../../trace/model/faults/active-faults.ts';
@@ -36,7 +35,6 @@ import {
   SCHEDULE_VERSION,
   type SimulatedEnvironment,
   type Schedule,
-  type ScheduleVersion,
 } from '../../simulation/schedule/schedule.ts';
 import type {
   EventId,
@@ -73,8 +71,6 @@ interface SimulatedClusterConfig {
   /** Set for a run with many Raft groups. */
   readonly groups?: Pick<MultiGroupSettings, 'plan' | 'isChecked' | 'onGroupEvent'> | undefined;
   readonly operationTimeoutMs: number;
-  /** Selects how the simulation behaves. Defaults to the current version. */
-  readonly version?: ScheduleVersion | undefined;
 }
 
 interface SimulatedClusterCallbacks {
@@ -91,7 +87,7 @@ const MS = 1e6;
 export class SimulatedCluster implements ControllableCluster {
   readonly clock: ControlClock;
   readonly protocol: ProtocolId;
-  readonly simulationVersion: ScheduleVersion;
+  readonly isSimulated = true;
   /** The simulation, if it has many Raft groups. */
   readonly groups?: MultiGroupSimulation;
   readonly groupMembers?: readonly (readonly NodeId[])[];
@@ -102,7 +98,6 @@ export class SimulatedCluster implements ControllableCluster {
 
   constructor(plan: SimulatedClusterConfig, events: SimulatedClusterCallbacks) {
     const schedule = scheduleOf(plan);
-    this.simulationVersion = schedule.version;
     const listener = toJournalListener((event) => events.event(event));
     const failed = (node: NodeId, error: unknown): void => events.failed(node, error);
     if (plan.groups === undefined) this.#simulation = new Simulation(schedule, listener, failed, plan.zones);
@@ -114,8 +109,7 @@ export class SimulatedCluster implements ControllableCluster {
       this.#simulation = this.groups;
     }
     this.protocol = plan.protocol;
-    this.#book.refusesWipedDisk =
-      hasBehaviour(schedule.version, 'refusesWipedDisk') && plan.bug !== 'wiped-node-rejoins';
+    this.#book.refusesWipedDisk = plan.bug !== 'wiped-node-rejoins';
     const { timeline } = this.#simulation;
     this.clock = {
       nowMs: () => timeline.nowNs / MS,
@@ -134,14 +128,12 @@ export class SimulatedCluster implements ControllableCluster {
     this.#load = new SimulatedLoadGenerator(
       this.#simulation,
       { timeoutMs, reads, asksAny: isLeaderlessProtocol(plan.protocol), retries },
-      schedule.version,
       () => events.woken(),
     );
   }
 
   start(simulated: SimulatedScenarioSettings): void {
-    const version = this.simulationVersion;
-    this.#simulation.start(hasBehaviour(version, 'recordsVersion') ? { ...simulated, version } : simulated);
+    this.#simulation.start({ ...simulated, version: SCHEDULE_VERSION });
   }
 
   /** Schedules `task` for the given time in the run. */
@@ -170,11 +162,6 @@ export class SimulatedCluster implements ControllableCluster {
   /** Switches all randomness to a new seed. */
   reseed(seed: number): void {
     this.#single.streams.reseed(seed);
-  }
-
-  /** True if nothing is scheduled for more than a heartbeat interval, as in a cluster without a leader or clients. */
-  get isIdle(): boolean {
-    return this.#simulation.timeline.idleNs > this.options.heartbeatMs * MS;
   }
 
   /** Advances virtual time to the next scheduled task. Throws if there is none. */
@@ -264,8 +251,7 @@ export class SimulatedCluster implements ControllableCluster {
   async addNode(id: NodeId, cause?: EventId, staysDown = false): Promise<void> {
     assertCanJoin(id, [...this.#simulation.nodes.keys()]);
     const node = this.#single.admit(id);
-    if (this.#stepping.on && hasBehaviour(this.simulationVersion, 'stepsLikeProcesses'))
-      await this.#stepping.include(id, cause);
+    if (this.#stepping.on) await this.#stepping.include(id, cause);
     if (!staysDown) node.start(cause);
   }
 
@@ -325,7 +311,7 @@ export class SimulatedCluster implements ControllableCluster {
   }
 
   get #stepping(): MessageStepModeController {
-    return (this.#stepMode ??= createStepMode(this.#single, this.simulationVersion));
+    return (this.#stepMode ??= createStepMode(this.#single));
   }
 }
 
@@ -349,11 +335,10 @@ function scheduleOf({
   seed,
   bug,
   environment = QUICK,
-  version = SCHEDULE_VERSION,
 }: SimulatedClusterConfig): Schedule {
   return {
     format: SCHEDULE_FORMAT,
-    version,
+    version: SCHEDULE_VERSION,
     seed,
     protocol,
     bug: bug ?? null,

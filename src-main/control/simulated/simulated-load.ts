@@ -10,7 +10,6 @@ import type { Simulation } from '../../simulation/engine/simulation.ts';
 import { MultiGroupSimulation } from '../../simulation/groups/multi-group-simulation.ts';
 import { drawWorkloadKey } from '../../simulation/groups/placement.ts';
 import { RoutingSession } from '../../simulation/groups/routing-session.ts';
-import { hasBehaviour } from '../../simulation/schedule/version-behaviours.ts';
 import type { EventId } from '../../trace/model/events.ts';
 
 /**
@@ -26,12 +25,7 @@ export class SimulatedLoadGenerator {
   readonly #woken: () => void;
 
   /** @param woken Called when a client operation completes, so that the code waiting for it can continue. */
-  constructor(
-    simulation: Simulation | MultiGroupSimulation,
-    plan: ClientSessionSettings,
-    version: number,
-    woken: () => void,
-  ) {
+  constructor(simulation: Simulation | MultiGroupSimulation, plan: ClientSessionSettings, woken: () => void) {
     const { streams } = simulation;
     const clock = new VirtualClientClock(simulation.timeline);
     const random = streams.of('workload');
@@ -43,11 +37,7 @@ export class SimulatedLoadGenerator {
     const drawKey = isRouted
       ? (keys: number) => drawWorkloadKey(simulation.groups.length, keys, random)
       : undefined;
-    this.#workload = new Workload(this.#session, clock, random, {
-      restMs,
-      drawKey,
-      readsFromLeader: hasBehaviour(version, 'readsFromLeader'),
-    });
+    this.#workload = new Workload(this.#session, clock, random, { restMs, drawKey });
     // A journal has nothing to flush.
     this.#console = new ClientConsole(this.#session, clock, { flush: () => undefined });
     this.#woken = woken;

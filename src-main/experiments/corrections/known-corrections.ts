@@ -2,7 +2,7 @@
  * Explains each schedule version and each revision of a measure, and says which stored trials it can affect. A number
  * without an entry affects all trials, with a general reason.
  */
-import { countClients } from '../../scenarios/implied-clients.ts';
+import { estimateOperationMs } from '../../scenarios/implied-clients.ts';
 import {
   changesMembership,
   flattenSteps,
@@ -10,6 +10,7 @@ import {
   listFaultsInStep,
   type ScenarioStep,
 } from '../../scenarios/language/step.ts';
+import { countClientsForRate } from '../../scenarios/language/workload.ts';
 import { readProfile } from '../../scenarios/profile.ts';
 import type { Scenario } from '../../scenarios/scenario.ts';
 import {
@@ -119,7 +120,9 @@ export const KNOWN_CORRECTIONS: readonly KnownCorrection[] = [
     text: 'the rate implied too few clients for the delays of the scenario',
     affects: ({ scenario }) =>
       listWorkloads(scenario).some(
-        (one) => countClients(scenario, one, 4) !== countClients(scenario, one, 5),
+        ({ impliesClients, perSecond = 0 }) =>
+          impliesClients &&
+          countClientsForRate(perSecond) !== countClientsForRate(perSecond, estimateOperationMs(scenario)),
       ),
   },
   {
@@ -154,6 +157,11 @@ export const KNOWN_CORRECTIONS: readonly KnownCorrection[] = [
     text: 'clients that only read stayed with the first node that answered, which could be a follower',
     affects: ({ scenario }) =>
       listWorkloads(scenario).some(({ readRatio = scenario.workload.readRatio }) => readRatio === 1),
+  },
+  {
+    code: 'protocol-fixes',
+    schedule: 6,
+    text: 'the protocols had bugs that have since been fixed, and a simulated wait could end too late',
   },
   {
     code: 'late-candidates',

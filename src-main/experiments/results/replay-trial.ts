@@ -1,6 +1,6 @@
 /** Simulates a stored trial again, to record the trace that was not kept. */
 import { isDeepStrictEqual } from 'node:util';
-import { SCHEDULE_VERSIONS } from '../../simulation/schedule/schedule.ts';
+import { SCHEDULE_VERSION } from '../../simulation/schedule/schedule.ts';
 import { formatList } from '../../text/words.ts';
 import type { Experiment } from '../trials/experiment.ts';
 import { recordSimulatedTrial } from '../trials/simulated-trial.ts';
@@ -15,19 +15,16 @@ export interface TrialReplay {
   readonly unchanged: readonly string[];
 }
 
-/** Throws a user-facing error if the conditions under which the trial ran are unknown. */
+/** Throws a user-facing error if another version of the simulation ran the trial, or its conditions are unknown. */
 export function planReplay(saved: ExperimentResultsDatabase, trial: TrialResult): TrialReplay {
-  const experiment = adaptToStoredTrial(loadExperimentForReplay(saved), trial);
-  const { measures: corrected = [], reasons = [] } = saved.findCorrections() ?? {};
-  const unchanged = experiment.measures.filter((id) => id in trial.readings && !corrected.includes(id));
-  const scheduleVersion = SCHEDULE_VERSIONS.find((known) => known === saved.revisions.schedule);
-  // The first two releases have different schedule versions, and only a value shows which of them ran a trial.
-  const isAmbiguous = unchanged.length === 0 && reasons.some(({ code }) => code === 'first-releases');
-  if (scheduleVersion === undefined || isAmbiguous)
+  if (saved.revisions.schedule !== SCHEDULE_VERSION)
     throw new Error(
       'This trial cannot be replayed, because another version of the simulation ran it. Run the experiment again.',
     );
-  return { experiment: { ...experiment, scheduleVersion }, trial, unchanged };
+  const experiment = adaptToStoredTrial(loadExperimentForReplay(saved), trial);
+  const corrected = saved.findCorrections()?.measures ?? [];
+  const unchanged = experiment.measures.filter((id) => id in trial.readings && !corrected.includes(id));
+  return { experiment, trial, unchanged };
 }
 
 /** Records the trial in `file`. Throws a user-facing error if the replay is not the run that was measured. */

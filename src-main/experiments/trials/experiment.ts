@@ -8,7 +8,6 @@ import { assertPlatformSupportsScenario } from '../../scenarios/cluster-setup.ts
 import type { ScenarioEngine } from '../../scenarios/evaluate-scenario.ts';
 import { getResourceFolder, listResourceNames } from '../../runtime/resources.ts';
 import { findEngineObstacle } from '../../scenarios/planning/engine-obstacle.ts';
-import type { ScheduleVersion } from '../../simulation/schedule/schedule.ts';
 import { nameParameter } from '../model/grid-point-names.ts';
 import { getMinSampleSize } from '../statistics/quantiles.ts';
 import { readSystem } from '../../scenarios/system-setup.ts';
@@ -34,10 +33,7 @@ export interface ExperimentOutline<Point extends GridPointOutline = GridPointOut
   readonly chosen: readonly number[];
 }
 
-export interface Experiment extends ExperimentOutline<ExperimentGridPoint> {
-  /** Set to record a stored trial with the version of the simulation that ran it. */
-  readonly scheduleVersion?: ScheduleVersion;
-}
+export type Experiment = ExperimentOutline<ExperimentGridPoint>;
 
 /**
  * Returns the schema that parses an experiment and expands its grid.

@@ -5,7 +5,6 @@ import type { MeasuredValue } from '../measures/metric-collector.ts';
 import type { SafetyVerdict, ScenarioResult } from '../../scenarios/evaluate-scenario.ts';
 import { appliesToRun, isWholeRunExpectation } from '../../scenarios/language/expectation.ts';
 import type { StepsOutcome } from '../../scenarios/performing/run-steps.ts';
-import type { SimulatedRunOptions } from '../../scenarios/run-simulated.ts';
 import type { Experiment } from './experiment.ts';
 import type { ExperimentGridPoint } from './grid-points.ts';
 import type { MachineTimingNoise } from './noise.ts';
@@ -73,22 +72,18 @@ export function needsEvaluation(point: ExperimentGridPoint): boolean {
 }
 
 /** Returns what a trial with a trace runs, on either engine. */
-export function planTrial(
-  experiment: Experiment,
-  key: TrialKey,
-): ScenarioRunPlan & Pick<SimulatedRunOptions, 'version'> {
+export function planTrial(experiment: Experiment, key: TrialKey): ScenarioRunPlan {
   const setup = getTrialGridPoint(experiment, key);
   const { scenario, text, system, labels } = setup;
   const where = Object.entries(labels).map(([name, label]) => `${name} ${label}`);
   const title = [experiment.title, ...where, `trial ${key.number}`].join(', ').slice(0, 120);
-  const plan = planScenarioRun(scenario, {
+  return planScenarioRun(scenario, {
     title,
     text,
     seed: getTrialSeed(experiment.seed, key),
     setup,
     system,
   });
-  return { ...plan, ...(experiment.scheduleVersion && { version: experiment.scheduleVersion }) };
 }
 
 /** Converts the outcome of a run, evaluated or not, to the result of a trial without noise or a kept trace. */

@@ -40,6 +40,7 @@ import { replacePlantedBug } from '../../scenarios/with-bug.ts';
 import type { System } from '../../systems/system.ts';
 import { SYSTEMS } from '../../systems/systems.ts';
 import { getNamedSystem, isUserProgram } from '../../trace/model/coverage/run-system.ts';
+import { describeOtherVersion, type StoredSchedule } from '../../simulation/schedule/read.ts';
 import type { ScheduleAction, Schedule } from '../../simulation/schedule/schedule.ts';
 import { PROTOCOL_IDS, getProtocolName } from '../../trace/model/protocols/protocols.ts';
 import type { TraceInfo } from '../../trace/model/queries/queries.ts';
@@ -104,7 +105,7 @@ export async function prepareRerun(
     return ofScenario(ask, info, replay, from, { ...other, changes: asked.options }, system, program);
   if (asked.options !== undefined)
     throw new Error(`“${info.title}” is a random schedule. It has its own options, which cannot be changed.`);
-  return ofSchedule(info, replay.schedule, other);
+  return ofSchedule(info, replay, other);
 }
 
 async function ofScenario(
@@ -223,7 +224,7 @@ function optionsIn({ options, protocol }: TraceInfo): { bug?: string; options: P
  */
 function ofSchedule(
   info: TraceInfo,
-  schedule: Schedule,
+  { schedule, storedVersion }: StoredSchedule,
   { protocol, profile, seed }: RerunSettings,
 ): PreparedRerun {
   if (profile !== info.profile)
@@ -251,7 +252,9 @@ function ofSchedule(
     seed,
     nodes: voters.length,
     simulated: true,
-    notes: ignoredOptions === undefined ? [] : [`${ignoredOptions}.`],
+    notes: [ignoredOptions && `${ignoredOptions}.`, describeOtherVersion(storedVersion)].filter(
+      (note) => note !== undefined,
+    ),
     run: { kind: 'simulation', header, schedule: { ...schedule, protocol, options, seed } },
   };
 }

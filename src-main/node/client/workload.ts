@@ -49,8 +49,6 @@ interface WorkloadOptions {
   readonly restMs?: () => Milliseconds;
   /** Returns a random one of about `keys` keys. By default, the keys are `k0`, `k1` and so on. */
   readonly drawKey?: ((keys: number) => string) | undefined;
-  /** False to replay earlier runs, in which clients that only read stayed with the first node that answered. */
-  readonly readsFromLeader?: boolean;
 }
 
 /**
@@ -71,7 +69,6 @@ export class Workload {
   readonly #restMs: (() => Milliseconds) | undefined;
   readonly #drawKey: (keys: number) => string;
   readonly #calls: CallSource | undefined;
-  readonly #readsFromLeader: boolean;
   #shape: WorkloadSettings = { clients: 0, keys: 1, valueBytes: 0, readRatio: 0 };
   /**
    * The number of operations started by client n, at index n - 1. It is kept while the client is idle, so
@@ -91,7 +88,7 @@ export class Workload {
     session: Pick<ClientSession, 'call'>,
     clock: ClientClock,
     random: () => number,
-    { firstNumber = 1, restMs, calls, drawKey, readsFromLeader = true }: WorkloadOptions = {},
+    { firstNumber = 1, restMs, calls, drawKey }: WorkloadOptions = {},
   ) {
     this.#session = session;
     this.#clock = clock;
@@ -100,7 +97,6 @@ export class Workload {
     this.#restMs = restMs;
     this.#drawKey = drawKey ?? ((keys) => `k${Math.floor(random() * keys)}`);
     this.#calls = calls;
-    this.#readsFromLeader = readsFromLeader;
   }
 
   /** The total number of operations started by all clients. */
@@ -170,7 +166,7 @@ export class Workload {
     };
     const options: CallOptions = waitedNs === undefined ? {} : { waitedNs };
     // Followers serve reads too, so without writes nothing redirects the clients to the leader.
-    if (this.#readsFromLeader && this.#shape.readRatio === 1) options.followsLeader = true;
+    if (this.#shape.readRatio === 1) options.followsLeader = true;
     const next = this.#calls?.next(client, this.#shape);
     const call = next?.node === undefined ? this.#generateCall(id) : next.call;
     // A stale read needs no leader, so it reaches a leader that is cut off even after the writes have moved on.

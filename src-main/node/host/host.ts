@@ -46,8 +46,6 @@ interface ReplicaRunnerOptions<P extends PackedMessage> {
   readonly failpoints?: Failpoints;
   /** Returns the number of connected peers. By default, there are none. */
   readonly countPeers?: () => number;
-  /** Set to replay an older simulation, whose clients retried a read in an unsupported mode until it timed out. */
-  readonly retriesUnsupportedReads?: boolean;
 }
 
 type TimerTransition = Extract<ReplicaTransition, { kind: 'timer' }>;
@@ -106,7 +104,7 @@ export class ReplicaRunner<P extends PackedMessage = PackedMessage> {
     this.#countPeers = parts.countPeers;
     this.#outbox = new Outbox(parts.recorder, parts.network, this.#failpoints);
     this.#clients = new WaitingClients(this.#outbox);
-    this.#reads = new WaitingReads(this.#outbox, parts.machine, parts.retriesUnsupportedReads ?? false);
+    this.#reads = new WaitingReads(this.#outbox, parts.machine);
   }
 
   /**

@@ -16,15 +16,13 @@ export class WaitingReads<P extends PackedMessage> {
   readonly #outbox: Outbox<P>;
   readonly #machine: StateMachine;
   readonly #asked = new Map<ReadId, IncomingClientRequest>();
-  readonly #retriesUnsupported: boolean;
   #confirmed: Confirmed[] = [];
   /** The leader that this node knows. A reply names it, because no redirect tells a client that only reads. */
   leader: NodeId | null = null;
 
-  constructor(outbox: Outbox<P>, machine: StateMachine, retriesUnsupported: boolean) {
+  constructor(outbox: Outbox<P>, machine: StateMachine) {
     this.#outbox = outbox;
     this.#machine = machine;
-    this.#retriesUnsupported = retriesUnsupported;
   }
 
   add(request: IncomingClientRequest): void {
@@ -63,7 +61,7 @@ export class WaitingReads<P extends PackedMessage> {
     if (request === undefined) return;
     this.#asked.delete(id);
     const { client, read } = request;
-    const outcome = reply.kind === 'unsupported' && !this.#retriesUnsupported ? 'fail' : 'refused';
+    const outcome = reply.kind === 'unsupported' ? 'fail' : 'refused';
     const leader = 'leader' in reply ? (reply.leader ?? null) : null;
     const reasonCode = reply.kind === 'redirect' ? reply.reasonCode : undefined;
     const operation: OperationId = id;

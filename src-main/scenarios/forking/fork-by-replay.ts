@@ -9,7 +9,7 @@ import { moveIntoPlace } from '../../runtime/finished-work.ts';
 import { forkSchedule, type ForkChanges } from '../../simulation/fork/fork-schedule.ts';
 import type { SimulationForkResult } from '../../simulation/fork/fork-request.ts';
 import { ReplayMismatchError } from '../../simulation/fork/same-prefix.ts';
-import { parseSchedule } from '../../simulation/schedule/read.ts';
+import { parseStoredSchedule, type StoredSchedule } from '../../simulation/schedule/read.ts';
 import type { Schedule } from '../../simulation/schedule/schedule.ts';
 import type { TraceInfo } from '../../trace/model/queries/queries.ts';
 import { removeSideFiles } from '../../trace/side-files.ts';
@@ -37,7 +37,7 @@ const SIMULATION_MS_MAX = 300_000;
 
 /** The input from which a simulated run is replayed. */
 export type ReplaySource =
-  | { readonly kind: 'schedule'; readonly schedule: Schedule }
+  | ({ readonly kind: 'schedule' } & StoredSchedule)
   | { readonly kind: 'scenario'; readonly scenario: Scenario; readonly forMs?: number };
 
 /**
@@ -53,7 +53,7 @@ export function readReplaySource({
   if (scenario === null || (simulated === undefined && profile !== 'simulation')) return undefined;
   try {
     return simulated === undefined
-      ? { kind: 'schedule', schedule: parseSchedule(scenario) }
+      ? { kind: 'schedule', ...parseStoredSchedule(scenario) }
       : { kind: 'scenario', scenario: readStoredScenario('scenario', scenario), ...simulated };
   } catch (error) {
     throw new ForkRejectedError(

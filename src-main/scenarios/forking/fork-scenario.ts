@@ -3,15 +3,10 @@
  */
 import { z } from 'zod';
 import { assertSamePrefix, ReplayMismatchError } from '../../simulation/fork/same-prefix.ts';
-import {
-  SCHEDULE_VERSION,
-  SCHEDULE_VERSIONS,
-  type ScheduleVersion,
-} from '../../simulation/schedule/schedule.ts';
 import type { Nanoseconds } from '../../trace/model/events.ts';
 import { TraceConnection } from '../../trace/reader/connection.ts';
 import { optionsSchema } from '../options-schema.ts';
-import { evaluateSimulatedRun, recordSimulatedScenario, type SimulatedRunOptions } from '../run-simulated.ts';
+import { evaluateSimulatedRun, recordSimulatedScenario } from '../run-simulated.ts';
 import { EndedBeforeForkError, type SimulatedForkCommand } from '../virtual-run.ts';
 import type { ForkScenarioResult, ForkScenarioRequest } from './fork-messages.ts';
 import { planFromHeader } from './plan-from-header.ts';
@@ -20,7 +15,7 @@ import { planFromHeader } from './plan-from-header.ts';
 export async function forkScenario(request: ForkScenarioRequest): Promise<ForkScenarioResult> {
   const { traceFile, fork, file } = request;
   const { atNs } = fork.from;
-  const plan = planReplay(request);
+  const plan = planFromHeader(request, traceFile);
   const earlier = forksBefore(traceFile, atNs);
   const run = await recordSimulatedScenario({ ...plan, forks: [...earlier, fork] }).catch(
     async (error: unknown) => {
@@ -35,12 +30,6 @@ export async function forkScenario(request: ForkScenarioRequest): Promise<ForkSc
   );
   const sameEvents = assertSamePrefix(traceFile, file, atNs);
   return { sameEvents, result: await evaluateSimulatedRun(run) };
-}
-
-/** Returns the settings with which the simulation repeats the run in `traceFile`, without its forks. */
-export function planReplay(request: Omit<ForkScenarioRequest, 'kind' | 'fork'>): SimulatedRunOptions {
-  const { traceFile } = request;
-  return { ...planFromHeader(request, traceFile), version: readSimulationVersion(traceFile) };
 }
 
 /**
@@ -60,26 +49,6 @@ const forkForm = z.strictObject({
   scenario: z.string().optional(),
   forMs: z.number().optional(),
 });
-
-/**
- * Returns the version of the simulation that recorded the trace. For an unknown version it returns the current
- * one, whose replay then differs from the trace.
- */
-function readSimulationVersion(traceFile: string): ScheduleVersion {
-  const trace = new TraceConnection(traceFile, { anyVersion: true });
-  try {
-    const recorded: unknown = trace
-      .statement(
-        `SELECT coalesce(body ->> '$.simulated.version', 2) FROM event INDEXED BY event_by_kind
-        WHERE kind = 'run-started' ORDER BY at_ns LIMIT 1`,
-      )
-      .pluck()
-      .get();
-    return SCHEDULE_VERSIONS.find((known) => known === recorded) ?? SCHEDULE_VERSION;
-  } finally {
-    trace.close();
-  }
-}
 
 /** Returns the earlier forks recorded in the trace up to `atNs`. Throws if one cannot be parsed. */
 function forksBefore(traceFile: string, atNs: Nanoseconds): SimulatedForkCommand[] {

@@ -6,7 +6,7 @@ import { TraceConnection } from '../../trace/reader/connection.ts';
 import type { ScenarioResult } from '../evaluate-scenario.ts';
 import { runSimulatedScenario } from '../run-simulated.ts';
 import type { SelectGroupRequest } from './fork-messages.ts';
-import { planReplay } from './fork-scenario.ts';
+import { planFromHeader } from './plan-from-header.ts';
 
 /** The part of the progress bar that the simulation fills. Writing and checking the trace take the rest. */
 const SIMULATING_SHARE = 0.9;
@@ -25,7 +25,7 @@ export async function selectGroup(
   const original = readOverview(traceFile);
   let reported = 0;
   const result = await runSimulatedScenario({
-    ...planReplay(request),
+    ...planFromHeader(request, traceFile),
     group,
     onSimulated: (atNs) => {
       const percent = Math.floor(100 * SIMULATING_SHARE * Math.min(1, atNs / (original?.endNs || 1)));

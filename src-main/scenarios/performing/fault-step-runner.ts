@@ -23,7 +23,6 @@ import type { TargetResolver } from './target-resolver.ts';
 import type { FaultNameRegistry } from './fault-names.ts';
 import { untilCaughtUp } from './until-recorded.ts';
 import type { ClusterObserver } from '../../control/live-state.ts';
-import { hasBehaviour } from '../../simulation/schedule/version-behaviours.ts';
 import type { ControllableCluster } from '../../cluster/running-cluster.ts';
 import type { ExecuteCommand } from '../../control/command-executor.ts';
 
@@ -106,9 +105,8 @@ export class FaultStepRunner {
       await ask({ kind: 'release', node, which: 'all', how });
       return;
     }
-    const { simulationVersion } = this.#cluster;
     // On real processes, the observed state can still list messages that were released, and lack newly held ones.
-    if (simulationVersion === undefined) {
+    if (!this.#cluster.isSimulated) {
       await untilCaughtUp(this.#live, this.#cluster, signal);
       if (signal?.aborted === true) return;
     }
@@ -128,8 +126,7 @@ export class FaultStepRunner {
         `Too few matching messages are held for ${node}: found ${which.length}${skip === 0 ? '' : ` after skipping ${skip}`}, need ${count ?? 'at least 1'}.`,
       );
     // The copies of a duplicated message share an id, and one command releases only one of them.
-    const isSplit =
-      new Set(which).size < which.length && hasBehaviour(simulationVersion, 'releasesExactCount');
+    const isSplit = new Set(which).size < which.length;
     for (const ids of isSplit ? which.map((id) => [id]) : [which])
       await ask({ kind: 'release', node, which: ids, how });
   }

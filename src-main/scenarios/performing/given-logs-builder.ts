@@ -233,7 +233,7 @@ export class GivenLogsBuilder {
 
   /** On real processes, the observed state lags behind the cluster. */
   async #catchUp(): Promise<void> {
-    if (this.#cluster.simulationVersion !== undefined) return;
+    if (this.#cluster.isSimulated) return;
     if (await untilCaughtUp(this.#live, this.#cluster, this.#limits.signal)) return;
     throw new CommandTimeoutError('The recording did not catch up with the cluster.');
   }

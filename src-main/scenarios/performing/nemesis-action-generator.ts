@@ -6,7 +6,6 @@ import { withDefaultReplicationOptions } from '../../consensus/log-options.ts';
 import type { ProtocolId, ProtocolOptions } from '../../consensus/protocols.ts';
 import type { NodeId } from '../../consensus/replica.ts';
 import { listCrashPoints } from '../../node/faults/crash-points.ts';
-import { hasBehaviour } from '../../simulation/schedule/version-behaviours.ts';
 import type { FailpointName } from '../../trace/model/faults/failpoint-names.ts';
 import type { DelayDistribution, Fault } from '../../trace/model/faults/fault.ts';
 import {
@@ -34,8 +33,6 @@ export interface NemesisClusterState {
   /** Unused names for a new node. */
   readonly free: readonly NodeId[];
   readonly options: ProtocolOptions;
-  /** Undefined on real processes. */
-  readonly simulationVersion?: number | undefined;
 }
 
 /** A generated action: a fault or an operator command. */
@@ -221,10 +218,7 @@ export class NemesisActionGenerator {
     }
   }
 
-  #onLinks(
-    kind: NemesisActionKind,
-    { nodes, leader, simulationVersion }: NemesisClusterState,
-  ): Fault | undefined {
+  #onLinks(kind: NemesisActionKind, { nodes, leader }: NemesisClusterState): Fault | undefined {
     if (nodes.length < 2) return undefined;
     const some = (): string[] => {
       const links = listAllLinks(nodes);
@@ -238,10 +232,9 @@ export class NemesisActionGenerator {
       case 'isolate-leader': {
         if (leader === undefined) return undefined;
         const rest = nodes.filter((id) => id !== leader);
-        const sides = hasBehaviour(simulationVersion, 'isolatesOnlyLeader') ? [[leader], rest] : [[leader]];
         return {
           type: 'partition',
-          links: listLinksBetweenGroups(sides, [leader, ...rest]),
+          links: listLinksBetweenGroups([[leader], rest], [leader, ...rest]),
           shape: `${leader} isolated`,
         };
       }

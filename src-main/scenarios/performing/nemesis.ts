@@ -5,7 +5,6 @@
 import { createVoterConfiguration } from '../../consensus/configuration.ts';
 import { isQuorum, listVoters } from '../../consensus/members.ts';
 import { allowForElection } from '../../control/command-deadline.ts';
-import { hasBehaviour } from '../../simulation/schedule/version-behaviours.ts';
 import { RequestRejectedError } from '../../trace/model/commands/rejected-error.ts';
 import type { ProtocolOptions } from '../../consensus/protocols.ts';
 import type { NodeId } from '../../consensus/replica.ts';
@@ -66,10 +65,8 @@ export class Nemesis {
   }
 
   async perform(plan: NemesisPlan, random: () => number): Promise<void> {
-    const { protocol, systemAbilities, simulationVersion } = this.#cluster;
-    const isSimulated = simulationVersion !== undefined;
-    const engine =
-      isSimulated && hasBehaviour(simulationVersion, 'drawsOnlySupportedFaults') ? 'simulation' : undefined;
+    const { protocol, systemAbilities, isSimulated } = this.#cluster;
+    const engine = isSimulated ? 'simulation' : undefined;
     const missing = getAbilities({ protocol, systemAbilities, engine });
     const generator = new NemesisActionGenerator(random, plan.weights, protocol, missing);
     const { clock } = this.#live;
@@ -245,7 +242,6 @@ export class Nemesis {
       exchangeable,
       free,
       options: this.#options,
-      simulationVersion: this.#cluster.simulationVersion,
     };
   }
 

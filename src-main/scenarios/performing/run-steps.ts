@@ -1,6 +1,5 @@
 /** Runs a scenario's steps in order on a real or simulated cluster. */
 import { getErrorMessage } from '../../runtime/error-message.ts';
-import { hasBehaviour } from '../../simulation/schedule/version-behaviours.ts';
 import { RequestRejectedError } from '../../trace/model/commands/rejected-error.ts';
 import type { RecordedCommand } from '../../trace/model/commands/commands.ts';
 import type { EventId, FaultId, Nanoseconds } from '../../trace/model/events.ts';
@@ -110,8 +109,6 @@ class StepSequencer {
   readonly #live: ClusterObserver;
   readonly #actor: StepExecutor;
   readonly #random: () => number;
-  /** False in the replay of an older run, whose conditions count from the start of a step or of a list of steps. */
-  readonly #countsFromAction: boolean;
   readonly #met: ExpectationResult[] = [];
   /** The steps and expectations that have been fully evaluated. */
   readonly #evaluated = new Set<object>();
@@ -126,7 +123,6 @@ class StepSequencer {
     this.#play = play;
     this.#cluster = cluster;
     this.#live = live;
-    this.#countsFromAction = hasBehaviour(cluster.simulationVersion, 'countsEventsFromAction');
     this.#random = getScenarioRandomStream(play, 'scenario', 0);
     this.#actor = new StepExecutor(play, cluster, live, this.#random, (...result) => this.#take(...result));
   }
@@ -228,10 +224,9 @@ class StepSequencer {
         const acts = !onlyObserves(step) && !isUnawaitedCall(step);
         const action = new StepAction(this.#live, this.#cluster);
         const isBlock = (step.repeat ?? step.parallel) !== undefined;
-        if (acts && !this.#countsFromAction) cursor.since = captureWaitStartPosition(this.#live);
-        else if (isBlock && (!followsAction || isDelayed(step))) cursor.since = action.position;
+        if (isBlock && (!followsAction || isDelayed(step))) cursor.since = action.position;
         if (await this.#step(step, place, cursor, action)) return true;
-        if (acts && !isBlock && this.#countsFromAction) cursor.since = action.position;
+        if (acts && !isBlock) cursor.since = action.position;
         followsAction = acts;
         this.#stopIfUnmet(step);
         this.#recordCaption(step);
@@ -295,8 +290,7 @@ class StepSequencer {
         branches.map((branch, at) => this.#steps(branch.steps, `${place}.${at + 1}.`, branch)),
       );
       for (const branch of branches)
-        if ((branch.since.afterNs ?? 0) > (cursor.since.afterNs ?? 0) && this.#countsFromAction)
-          cursor.since = branch.since;
+        if ((branch.since.afterNs ?? 0) > (cursor.since.afterNs ?? 0)) cursor.since = branch.since;
       return ended.includes(true);
     }
     if (step.expect !== undefined) {
@@ -423,7 +417,6 @@ class StepSequencer {
   #trackRounds(cursor: EventCursor): () => EventCursor {
     let previous: WaitStartPosition | undefined;
     return () => {
-      if (!this.#countsFromAction) return { since: captureWaitStartPosition(this.#live) };
       if (cursor.since === previous)
         cursor.since = { ...captureWaitStartPosition(this.#live), afterNs: previous.afterNs };
       previous = cursor.since;

@@ -267,7 +267,7 @@ export class StepExecutor {
   /** Changes the workload. Omitted fields default to the scenario's top-level workload. */
   setWorkload(changes: NonNullable<ScenarioStep['workload']>): void {
     const own = this.#play.scenario.workload;
-    const clients = countClients(this.#play.scenario, changes, this.#cluster.simulationVersion);
+    const clients = countClients(this.#play.scenario, changes);
     const { perSecond = own.perSecond, keys = own.keys, read = own.read } = changes;
     const { valueBytes = own.valueBytes, readRatio = own.readRatio, sendTo = own.sendTo } = changes;
     const rate = perSecond === undefined ? {} : { perSecond };

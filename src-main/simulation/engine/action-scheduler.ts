@@ -12,8 +12,6 @@ import type {
   PlannedCommand,
   NodeRef,
 } from '../schedule/schedule.ts';
-import { isLegacyFault } from '../version-1/actions.ts';
-import type { LegacyFaults } from '../version-1/faults.ts';
 import type { SimulatedFaults } from './simulated-faults.ts';
 import { resolveFaultTargets } from './resolve-fault-targets.ts';
 import type { SimNode } from './sim-node.ts';
@@ -22,7 +20,6 @@ import type { VirtualTimeline } from './timeline.ts';
 interface ActionSchedulerDependencies {
   readonly timeline: VirtualTimeline;
   readonly book: SimulatedFaults;
-  readonly oldFaults: LegacyFaults;
   readonly nodes: ReadonlyMap<NodeId, SimNode>;
   readonly resolve: (node: NodeRef) => NodeId;
   /** Returns the current leader as an operator would see it, or undefined if there is none. */
@@ -70,10 +67,6 @@ export class ActionScheduler {
   #act(action: ScheduleAction): void {
     if (action.kind === 'fork' && action.endsStablePhase) this.#isClosed = false;
     if (this.#isClosed && action.kind !== 'fork') return;
-    if (isLegacyFault(action)) {
-      this.#world.oldFaults.begin(action);
-      return;
-    }
     switch (action.kind) {
       case 'fault':
         this.#inject(action);

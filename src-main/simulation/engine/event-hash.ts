@@ -58,15 +58,6 @@ function hashPayload(hash: ContentHash, event: EventPayload): void {
       hash.word(event.bytes);
       hashBody(hash, event.type, event.body);
       return;
-    case 'run-started':
-      // Later versions change few runs. The others keep the hashes that they had in version 3.
-      hashFields(
-        hash,
-        (event.simulated?.version ?? 0) > 3
-          ? { ...event, simulated: { ...event.simulated, version: 3 } }
-          : event,
-      );
-      return;
     case 'arrive':
       hash.text(event.message);
       return;
@@ -156,8 +147,7 @@ function hashFields(hash: ContentHash, record: object): void {
   const fields = record as Readonly<Record<string, unknown>>;
   for (const field in fields) {
     const value = fields[field];
-    // Traces of earlier releases have no rejection codes, and their hashes must stay the same.
-    if (value === undefined || field === 'refusedCode') continue;
+    if (value === undefined) continue;
     hash.text(field);
     if (PROSE_FIELDS.has(field)) continue;
     if (NESTED_FIELDS.has(field) && typeof value === 'object' && value !== null) hashFields(hash, value);

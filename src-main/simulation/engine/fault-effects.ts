@@ -2,11 +2,8 @@
  * Applies faults to simulated nodes, and approximates connection faults, because the simulation has no real
  * connections.
  */
-import { getQuantileForZScore } from '../../trace/model/faults/distribution.ts';
 import type { EventId } from '../../trace/model/events.ts';
 import type { MessageFault, LinkFault, NodeFault } from '../../trace/model/faults/fault.ts';
-import type { ScheduleVersion } from '../schedule/schedule.ts';
-import { hasBehaviour } from '../schedule/version-behaviours.ts';
 import type { SimNode } from './sim-node.ts';
 import type { VirtualTimeline } from './timeline.ts';
 
@@ -31,23 +28,18 @@ export type FaultableNode = Pick<
   | 'resume'
   | 'stall'
   | 'wipe'
-  | 'drift'
-  | 'slowDisk'
-  | 'endSlowDisk'
+  | 'cancelDrift'
   | 'holdApply'
   | 'releaseApply'
   | 'setFaults'
   | 'setLinkFaults'
 >;
 
-/** About 95% of the values of a standard normal variable are within this distance of 0. */
-const WIDEST_Z = 2;
-
 /** Applies a fault to a node. Returns a function that undoes it, if one is needed. */
 export function applyNodeFault(
   fault: NodeFault,
   node: FaultableNode,
-  { timeline, version }: { readonly timeline: VirtualTimeline; readonly version: ScheduleVersion },
+  timeline: VirtualTimeline,
   cause: EventId | undefined,
 ): UndoFault | undefined {
   switch (fault.type) {
@@ -69,20 +61,10 @@ export function applyNodeFault(
     case 'slow-apply':
       node.holdApply();
       return () => node.releaseApply();
-    case 'slow-disk': {
-      // The node samples the delay of each write itself.
-      if (hasBehaviour(version, 'samplesDiskDelays')) return undefined;
-      const time = {
-        min: getQuantileForZScore(fault.write, -WIDEST_Z) * 1e6,
-        max: getQuantileForZScore(fault.write, WIDEST_Z) * 1e6,
-      };
-      node.slowDisk(time);
-      return () => node.endSlowDisk(time);
-    }
     case 'clock-drift':
       // A `clock-drift` fault gives its rate relative to real time, so cancel the simulated machine's own
       // background drift.
-      node.drift(1, 0);
+      node.cancelDrift();
       return undefined;
     case 'cpu-stall':
       return repeatEvery(timeline, fault.everyMs * 1e6, () => node.stall(fault.busyMs * 1e6));

@@ -13,10 +13,7 @@ export class SimulatedLink {
   readonly zoneLatencyNs: Nanoseconds;
   readonly #timeline: VirtualTimeline;
   readonly #random: RandomStream;
-  readonly #usual: LinkQuality;
-  /** The latency and loss settings imposed by active faults. The last one in the list applies. */
-  readonly #faults: LinkQuality[] = [];
-  #cuts = 0;
+  readonly #quality: LinkQuality;
   #calm = false;
   /** The time at which the connection was last reset. The reason for the reset is stored in `#brokenBy`. */
   #brokenNs: Nanoseconds = -1;
@@ -31,7 +28,7 @@ export class SimulatedLink {
     this.zoneLatencyNs = zoneLatencyNs;
     this.#timeline = timeline;
     this.#random = random;
-    this.#usual =
+    this.#quality =
       zoneLatencyNs === 0 ? usual : { ...usual, delayNs: { min: zoneLatencyNs, max: zoneLatencyNs } };
   }
 
@@ -41,10 +38,6 @@ export class SimulatedLink {
    */
   get lastNs(): Nanoseconds {
     return this.#lastNs;
-  }
-
-  get isCut(): boolean {
-    return this.#cuts > 0;
   }
 
   /** Drops all messages in flight. */
@@ -58,34 +51,9 @@ export class SimulatedLink {
     return sentNs <= this.#brokenNs ? this.#brokenBy : undefined;
   }
 
-  /**
-   * Blocks the link until it is healed. Only legacy (version 1) schedules use this method. In newer
-   * schedules, the receiving node's inbound message filter blocks the link instead.
-   */
-  cut(): void {
-    this.#cuts++;
-  }
-
-  heal(): void {
-    this.#cuts--;
-  }
-
-  /**
-   * Overrides the link's latency and loss settings until `recover` is called. Only legacy (version 1)
-   * schedules use this.
-   */
-  worsen(quality: LinkQuality): void {
-    this.#faults.push(quality);
-  }
-
   /** Turns off random message loss, duplication and long delays. */
   calm(): void {
     this.#calm = true;
-  }
-
-  recover(quality: LinkQuality): void {
-    const at = this.#faults.indexOf(quality);
-    if (at >= 0) this.#faults.splice(at, 1);
   }
 
   /**
@@ -93,10 +61,8 @@ export class SimulatedLink {
    * message is dropped.
    */
   carry(arrive: SimulationTask): string | undefined {
-    if (this.#cuts > 0) return 'the link is blocked';
     const random = this.#random;
-    const quality = this.#faults[this.#faults.length - 1] ?? this.#usual;
-    const { delayNs, loss, duplicate, straggle } = quality;
+    const { delayNs, loss, duplicate, straggle } = this.#quality;
     if (loss > 0 && !this.#calm && random() < loss) return 'lost in transit';
     let delay = delayNs.min + random() * (delayNs.max - delayNs.min);
     if (straggle > 0 && !this.#calm && random() < straggle) {

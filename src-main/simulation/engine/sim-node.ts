@@ -7,6 +7,7 @@ import {
   type ProtocolOptions,
 } from '../../consensus/protocols.ts';
 import type { ConfigurationEntry, ReplicaStatus, InspectableReplica } from '../../consensus/status.ts';
+import { ArmedCrashPoints } from '../../node/faults/armed-crash-points.ts';
 import { CRASH_POINT_MATCHERS } from '../../node/faults/crash-points.ts';
 import { getQuantileForZScore, sampleStandardNormal } from '../../trace/model/faults/distribution.ts';
 import { InboundFaultFilters } from '../../node/faults/inbound-filters.ts';
@@ -21,10 +22,7 @@ import type { HeldMessageAction, HeldMessageSelector } from '../../node/node-mes
 import { getErrorMessage } from '../../runtime/error-message.ts';
 import type { EventId, EventPayload, ExitReason, Nanoseconds } from '../../trace/model/events.ts';
 import type { InjectedFault } from '../../trace/model/faults/fault.ts';
-import type { ScheduleVersion, SimulatedEnvironment } from '../schedule/schedule.ts';
-import { hasBehaviour } from '../schedule/version-behaviours.ts';
-import type { LegacyCrashPoint } from '../version-1/actions.ts';
-import { LegacyAwareCrashPoints } from '../version-1/points.ts';
+import type { SimulatedEnvironment } from '../schedule/schedule.ts';
 import type { EventJournal, ProcessEventJournal } from './journal.ts';
 import { SimulatedProcessLifecycle } from './lifetime.ts';
 import type { SimulatedLinks } from './links.ts';
@@ -35,12 +33,7 @@ import { MachineClock, toProcessClock, VirtualClock } from './virtual-clock.ts';
 import { VirtualDisk } from './virtual-disk.ts';
 import { PersistentStateMachineData, VirtualStateMachine } from './virtual-state-machine.ts';
 import { VirtualNetwork, type MessageArrivalHandler } from './virtual-network.ts';
-import {
-  VirtualDiskWriter,
-  type DiskSync,
-  type SimulatedPowerLoss,
-  type WriteLatencyRange,
-} from './virtual-writer.ts';
+import { VirtualDiskWriter, type DiskSync, type SimulatedPowerLoss } from './virtual-writer.ts';
 
 /** The environment that all nodes of a run share. */
 export interface SimNodeEnvironment {
@@ -49,7 +42,6 @@ export interface SimNodeEnvironment {
   readonly streams: RandomStreams;
   readonly links: SimulatedLinks;
   readonly environment: SimulatedEnvironment;
-  readonly version: ScheduleVersion;
   readonly protocol: ProtocolId;
   /** Returns the current protocol options, which a node receives when it starts. */
   readonly options: () => ProtocolOptions;
@@ -106,13 +98,12 @@ export class SimNode implements ConnectionTarget {
   #state: PersistentStateMachineData;
   #incarnation = 0;
   #life: Incarnation | undefined;
-  readonly #writeTimes: WriteLatencyRange[] = [];
   #slowApply = 0;
   /** The node's clock with faults applied. */
   readonly #time: ClockWithFaults;
   #faults: readonly InjectedFault[] = [];
   #linkFaults: readonly InjectedFault[] = [];
-  readonly #points: LegacyAwareCrashPoints;
+  readonly #points: ArmedCrashPoints;
   readonly #diskFaults = new InjectedDiskFaults();
 
   /** @param configuration The initial membership, as this node knows it. */
@@ -126,7 +117,7 @@ export class SimNode implements ConnectionTarget {
     this.#time = new ClockWithFaults(() => this.clock.now());
     this.#disk = new VirtualDisk(formatStorageId(id, 1), world.protocol);
     this.#state = new PersistentStateMachineData(world.sessions);
-    this.#points = new LegacyAwareCrashPoints(id, CRASH_POINT_MATCHERS[world.protocol], () =>
+    this.#points = new ArmedCrashPoints(id, CRASH_POINT_MATCHERS[world.protocol], () =>
       this.#life?.lifetime.dieNow(() => this.kill(false)),
     );
   }
@@ -214,8 +205,6 @@ export class SimNode implements ConnectionTarget {
       record: (payload, caused, atNs) => recorder.record(payload, 0, caused, atNs),
     });
     doors.set(this.#linkFaults);
-    const writeTime = (): WriteLatencyRange =>
-      this.#writeTimes[this.#writeTimes.length - 1] ?? environment.writeNs;
     const writes = streams.of(`disk ${this.id}`, of);
     const delays = streams.of(`slow disk ${this.id}`, of);
     const failpoints = this.#points;
@@ -227,7 +216,7 @@ export class SimNode implements ConnectionTarget {
       this.#disk,
       lifetime,
       writes,
-      writeTime,
+      environment.writeNs,
       (isRestore) =>
         (shared ? 0 : this.#sampleWriteDelay(delays)) +
         (isRestore ? getRestoreDelayMs(this.#faults) * 1e6 : 0),
@@ -253,8 +242,7 @@ export class SimNode implements ConnectionTarget {
     const network = new VirtualNetwork(this.id, links, isNode, receive);
     const ports = { clock, disk: writer, network, recorder, machine, door: doors, failpoints };
     const countPeers = (): number => this.#world.countPeers?.(this.id) ?? 0;
-    const retriesUnsupportedReads = !hasBehaviour(this.#world.version, 'failsUnsupportedReads');
-    const host = new ReplicaRunner({ replica, countPeers, retriesUnsupportedReads, ...ports });
+    const host = new ReplicaRunner({ replica, countPeers, ...ports });
     recorder.record(createNodeStartedEvent(of, replica, facts, machine.applied, disk), 0);
     return { lifetime, replica, host, clock, writer, recorder, machine, doors };
   }
@@ -324,24 +312,6 @@ export class SimNode implements ConnectionTarget {
     this.#world.timeline.after(ns, () => lifetime.unstall());
   }
 
-  /**
-   * Kills the node the `nth` time that it reaches the crash point `point`, and then calls `died`. Only legacy
-   * (version 1) schedules use this method.
-   */
-  killAt(point: LegacyCrashPoint, nth: number, power: boolean, died: () => void): void {
-    this.#points.armLegacy(point, nth, () =>
-      this.#life?.lifetime.dieNow(() => {
-        this.kill(power);
-        died();
-      }),
-    );
-  }
-
-  /** Disables all crash points that were set by a legacy (version 1) schedule. */
-  disarmLegacyCrashPoints(): void {
-    this.#points.disarmLegacy();
-  }
-
   /** Replaces the node's disk with an empty one. The node must be down. */
   wipe(): void {
     this.#disks++;
@@ -359,20 +329,10 @@ export class SimNode implements ConnectionTarget {
     this.#life?.lifetime.resume();
   }
 
-  /** Sets the rate of the node's clock and moves it forward by `stepMs`. */
-  drift(rate: number, stepMs: number): void {
-    this.clock.drift(rate);
-    this.clock.step(stepMs);
+  /** Makes the machine's clock run at exactly the rate of real time. */
+  cancelDrift(): void {
+    this.clock.drift(1);
     this.#life?.clock.reset();
-  }
-
-  slowDisk(time: WriteLatencyRange): void {
-    this.#writeTimes.push(time);
-  }
-
-  endSlowDisk(time: WriteLatencyRange): void {
-    const at = this.#writeTimes.indexOf(time);
-    if (at >= 0) this.#writeTimes.splice(at, 1);
   }
 
   holdApply(): void {
@@ -408,7 +368,7 @@ export class SimNode implements ConnectionTarget {
   /** Returns the time by which a `slow-disk` fault delays the next sync, or 0 if there is no such fault. */
   #sampleWriteDelay(random: RandomStream): Nanoseconds {
     const fault = this.#faults.find((active) => active.fault.type === 'slow-disk')?.fault;
-    if (fault?.type !== 'slow-disk' || !hasBehaviour(this.#world.version, 'samplesDiskDelays')) return 0;
+    if (fault?.type !== 'slow-disk') return 0;
     return getQuantileForZScore(fault.write, sampleStandardNormal(random)) * 1e6;
   }
 
@@ -431,7 +391,6 @@ export class SimNode implements ConnectionTarget {
     if (life === undefined) return;
     this.#life = undefined;
     life.lifetime.end();
-    this.#points.disarmLegacy();
     life.writer.end(power);
     if (power) {
       this.#disk.losePower();

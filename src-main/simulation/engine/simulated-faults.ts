@@ -15,7 +15,6 @@ import {
 import { parseLinkName } from '../../trace/model/faults/links.ts';
 import { assertPaused, assertRunning } from '../../trace/model/commands/node-preconditions.ts';
 import { createOperatorEvent, RequestRejectedError } from '../../trace/model/commands/rejected-error.ts';
-import type { ScheduleVersion } from '../schedule/schedule.ts';
 import { takesNodeDown } from '../../trace/model/faults/effects.ts';
 import { applyNodeFault, toMessageLevelFault, type FaultableNode, type UndoFault } from './fault-effects.ts';
 import type { SimulatedLinks } from './links.ts';
@@ -29,7 +28,6 @@ interface SimulatedFaultsContext<Node extends FaultableNode = SimNode> {
   /** Returns a node. Throws {@link RequestRejectedError} if it is unknown or was removed. */
   readonly node: (id: NodeId) => Node;
   readonly record: (payload: EventPayload, cause?: EventId) => EventId;
-  readonly version: ScheduleVersion;
 }
 
 interface FaultPlan {
@@ -57,11 +55,6 @@ export class SimulatedFaults<Node extends FaultableNode = SimNode> {
 
   get acting(): readonly InjectedFault[] {
     return this.#active.acting;
-  }
-
-  /** Returns an id for a fault that another class records. */
-  newId(): FaultId {
-    return this.#active.newId();
   }
 
   /**
@@ -201,7 +194,7 @@ export class SimulatedFaults<Node extends FaultableNode = SimNode> {
     }));
     acting.undo = isLinkFault(fault)
       ? this.#disturb(acting.id, fault)
-      : applyNodeFault(fault, this.#world.node(fault.node), this.#world, cause);
+      : applyNodeFault(fault, this.#world.node(fault.node), this.#world.timeline, cause);
     if (forNs !== undefined && !countsDown) this.#endAfter(forNs, acting.id);
     return acting;
   }

@@ -20,9 +20,6 @@ import type {
   SimulatedScenarioSettings,
 } from '../../trace/model/events.ts';
 import type { ClientPlan, NodeRef, Schedule } from '../schedule/schedule.ts';
-import { hasBehaviour } from '../schedule/version-behaviours.ts';
-import { LegacyClient } from '../version-1/client.ts';
-import { LegacyFaults } from '../version-1/faults.ts';
 import { SimulatedClients } from './clients.ts';
 import { SimulatedFaults } from './simulated-faults.ts';
 import { EventJournal, type JournalListener, type ProcessEventJournal } from './journal.ts';
@@ -52,7 +49,6 @@ export class Simulation {
   readonly #schedule: Schedule;
   readonly #zones: Zones | undefined;
   readonly #timetable: ActionScheduler;
-  readonly #oldFaults: LegacyFaults;
   readonly #lab: ProcessEventJournal;
   readonly #world: SimNodeEnvironment;
   #calmNs: Nanoseconds = 0;
@@ -95,7 +91,6 @@ export class Simulation {
       streams: this.streams,
       links: this.links,
       environment,
-      version: schedule.version,
       options: () => this.#options,
       sessions: options.clientSessions && bug !== 'retry-applies-twice',
       protocol: schedule.protocol,
@@ -107,30 +102,20 @@ export class Simulation {
       wentDown: (node, cause) => this.book.wentDown(node, cause),
       failed: (node, error) => failed(node, error, formatEventId(this.#lastLab)),
     };
-    const faultWorld = {
+    this.book = new SimulatedFaults({
       timeline: this.timeline,
       links: this.links,
       nodes: this.nodes,
       record: this.record,
       node: this.node,
-      version: schedule.version,
-    };
-    const mayLose = (node: SimNode): boolean => canQuorumSurviveDiskLoss(this.nodes, node, this.votersNeeded);
-    this.book = new SimulatedFaults(faultWorld);
-    this.#oldFaults = new LegacyFaults({
-      ...faultWorld,
-      newId: () => this.book.newId(),
-      resolve: this.resolve,
-      mayLose,
     });
     this.#timetable = new ActionScheduler({
       timeline: this.timeline,
       book: this.book,
-      oldFaults: this.#oldFaults,
       nodes: this.nodes,
       resolve: this.resolve,
       leader: () => this.leader,
-      mayLose,
+      mayLose: (node) => canQuorumSurviveDiskLoss(this.nodes, node, this.votersNeeded),
       join: (id, cause) => this.join(id, cause),
       setOptions: (changes, cause) => this.setOptions(changes, cause),
       reseed: (seed) => this.streams.reseed(seed),
@@ -160,22 +145,9 @@ export class Simulation {
   /**
    * Adds a client with its own connections. The client tries another node after `attemptNs` without a reply,
    * and an operation times out after `attemptsMax * attemptNs`.
-   *
-   * @param ring The nodes that the client tries in turn. Used only for legacy (version 1) schedules. Defaults
-   *   to the initial voters.
    */
-  addClient(plan: ClientPlan, ring = this.#schedule.voters): SimClient | LegacyClient {
+  addClient(plan: ClientPlan): SimClient {
     const random = this.streams.of(`client ${plan.id}`);
-    if (!hasBehaviour(this.#schedule.version, 'usesRealClients')) {
-      const { timeline, links, nodes, resolve } = this;
-      return new LegacyClient(plan, ring, random, {
-        timeline,
-        links,
-        nodes,
-        resolve,
-        recorder: this.clients.recorder,
-      });
-    }
     const attemptMs = plan.attemptNs / 1e6;
     const session = this.clients.connect(
       plan.id,
@@ -195,7 +167,6 @@ export class Simulation {
   stabilize(): void {
     this.#calmNs = this.timeline.nowNs;
     this.#timetable.close();
-    this.#oldFaults.endAll();
     this.book.endAll();
     this.links.calm();
   }

@@ -21,11 +21,6 @@ export class VirtualTimeline {
     return this.#nowNs;
   }
 
-  /** The time until the next task, or Infinity if there is none. */
-  get idleNs(): Nanoseconds {
-    return (this.#heap[0]?.atNs ?? Infinity) - this.#nowNs;
-  }
-
   /** Schedules `task` for the given time, or for now if that time has passed. */
   at(atNs: Nanoseconds, task: SimulationTask): void {
     const scheduled = { atNs: Math.max(Math.round(atNs), this.#nowNs), order: ++this.#order, task };

@@ -39,11 +39,6 @@ export class MachineClock {
     this.#rate = rate;
   }
 
-  /** Moves the clock forward. */
-  step(ms: Milliseconds): void {
-    this.#shown += ms;
-  }
-
   /**
    * Returns the earliest time, not before now, at which the clock will read at least `at` at its current
    * rate.

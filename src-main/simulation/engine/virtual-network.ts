@@ -34,7 +34,7 @@ export function receiveMessage(
   link: SimulatedLink,
   sentNs: Nanoseconds,
 ): void {
-  const reason = link.isCut ? 'the link is blocked' : link.lostWith(sentNs);
+  const reason = link.lostWith(sentNs);
   if (reason === undefined) receiver?.arrive(addLatency(envelope, link.zoneLatencyNs));
   else receiver?.drop(envelope, reason);
 }

@@ -17,7 +17,7 @@ export interface SimulatedPowerLoss {
   readonly die: () => void;
 }
 
-export interface WriteLatencyRange {
+interface WriteLatencyRange {
   readonly min: Nanoseconds;
   readonly max: Nanoseconds;
 }
@@ -36,7 +36,7 @@ export class VirtualDiskWriter implements Disk {
   readonly #disk: VirtualDisk;
   readonly #lifetime: SimulatedProcessLifecycle;
   readonly #random: RandomStream;
-  readonly #time: () => WriteLatencyRange;
+  readonly #time: WriteLatencyRange;
   readonly #delayNs: (isRestore: boolean) => Nanoseconds;
   readonly #failpoints: Failpoints;
   readonly #loses: () => SimulatedPowerLoss | undefined;
@@ -48,7 +48,7 @@ export class VirtualDiskWriter implements Disk {
     disk: VirtualDisk,
     lifetime: SimulatedProcessLifecycle,
     random: RandomStream,
-    time: () => WriteLatencyRange,
+    time: WriteLatencyRange,
     delayNs: (isRestore: boolean) => Nanoseconds,
     failpoints: Failpoints,
     loses: () => SimulatedPowerLoss | undefined,
@@ -80,7 +80,7 @@ export class VirtualDiskWriter implements Disk {
 
   #begin(batch: readonly PersistRequest[], done: () => void): void {
     if (this.#failpoints.armed) this.#failpoints.pass({ at: 'write-begin', batch });
-    const { min, max } = this.#time();
+    const { min, max } = this.#time;
     const takes = min + this.#random() * (max - min);
     if (takes === 0) {
       this.#commit(batch);

@@ -2,15 +2,9 @@
 import { formatEventId, type EventId, type Nanoseconds } from '../../trace/model/events.ts';
 import { TraceConnection } from '../../trace/reader/connection.ts';
 
-/** Versions word a rejection differently, and older ones record no code, so only its presence is compared. */
-const BODY = "iif(kind = 'operator', json_remove(json_replace(body, '$.refused', 1), '$.refusedCode'), body)";
+/** The version of the simulation is only a label, so it is not compared. */
+const BODY = "iif(kind = 'run-started', json_remove(body, '$.simulated.version'), body)";
 const COLUMNS = `source, incarnation, seq, at_ns, step, cause, kind, ${BODY}`;
-/**
- * Older traces do not record routine timer resets, so a replay numbers its events differently. Such a trace is
- * compared without these resets and without event ids.
- */
-const COLUMNS_WITHOUT_IDS = `source, incarnation, at_ns, step, kind, json_remove(${BODY}, '$.message', '$.routine')`;
-const IS_ROUTINE = "kind = 'timer-armed' AND body ->> '$.routine' IS 1";
 
 /**
  * Thrown if this version of the app cannot reproduce the recorded run. The message says where the replay
@@ -43,12 +37,9 @@ function samePrefix(recorded: string, replayed: string, atNs: Nanoseconds): numb
   try {
     // The replayed trace is attached read-only, like the recorded trace.
     database.prepare('ATTACH ? AS replayed').run(replayed);
-    const isOlder =
-      database.prepare(`SELECT 1 FROM main.event WHERE ${IS_ROUTINE} LIMIT 1`).get() === undefined;
-    const columns = isOlder ? COLUMNS_WITHOUT_IDS : COLUMNS;
-    const compared = `at_ns <= :atNs AND source <> 'recorder'${isOlder ? ` AND NOT (${IS_ROUTINE} AND step > 0)` : ''}`;
-    const here = `SELECT ${columns} FROM replayed.event WHERE ${compared}`;
-    const there = `SELECT ${columns} FROM main.event WHERE ${compared}`;
+    const compared = "at_ns <= :atNs AND source <> 'recorder'";
+    const here = `SELECT ${COLUMNS} FROM replayed.event WHERE ${compared}`;
+    const there = `SELECT ${COLUMNS} FROM main.event WHERE ${compared}`;
     const row = database
       .prepare(
         `SELECT source, incarnation, seq FROM (

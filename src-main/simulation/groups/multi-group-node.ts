@@ -15,7 +15,6 @@ import {
   type SimNodeEnvironment,
 } from '../engine/sim-node.ts';
 import { MachineClock, toProcessClock } from '../engine/virtual-clock.ts';
-import type { WriteLatencyRange } from '../engine/virtual-writer.ts';
 import type { LabProjection } from './lab-projection.ts';
 import { NodeHeartbeats } from './node-heartbeats.ts';
 import { SharedDiskQueue } from './shared-disk-queue.ts';
@@ -199,19 +198,10 @@ export class MultiGroupNode implements FaultableNode {
     this.#forEach((replica) => replica.wipe());
   }
 
-  drift(rate: number, stepMs: number): void {
-    this.#clock.drift(rate);
-    this.#clock.step(stepMs);
+  cancelDrift(): void {
+    this.#clock.drift(1);
     this.heartbeats?.clock.reset();
-    this.#forEach((replica) => replica.drift(rate, 0));
-  }
-
-  slowDisk(time: WriteLatencyRange): void {
-    this.#forEach((replica) => replica.slowDisk(time));
-  }
-
-  endSlowDisk(time: WriteLatencyRange): void {
-    this.#forEach((replica) => replica.endSlowDisk(time));
+    this.#forEach((replica) => replica.cancelDrift());
   }
 
   holdApply(): void {

@@ -8,7 +8,6 @@ import type { RecordedCommand } from '../../trace/model/commands/commands.ts';
 import { createOperatorEvent } from '../../trace/model/commands/rejected-error.ts';
 import { findWorstBacklog } from '../../trace/model/load/find-backlog.ts';
 import { OperationLog } from '../../trace/model/load/operation-log.ts';
-import { hasBehaviour } from '../schedule/version-behaviours.ts';
 import { createMissingNodeError } from '../../trace/model/commands/node-preconditions.ts';
 import { LinkCuts } from '../../trace/model/elections/link-cuts.ts';
 import {
@@ -83,7 +82,6 @@ export class MultiGroupSimulation {
   readonly faultTimes = new Map<FaultId, { fromNs: Nanoseconds; toNs: Nanoseconds | null }>();
   /** The client operations of all groups. */
   readonly operationLog = new OperationLog();
-  readonly #version: number;
   readonly #settings: MultiGroupSettings;
   readonly #zones: Zones | undefined;
   readonly #journal: EventJournal;
@@ -98,7 +96,7 @@ export class MultiGroupSimulation {
 
   /** @param schedule Gives the nodes, the options and the environment. Its clients and actions are not used. */
   constructor(schedule: Schedule, settings: MultiGroupSettings, zones: Zones | undefined) {
-    const { seed, environment, version, protocol, voters, bug } = schedule;
+    const { seed, environment, protocol, voters, bug } = schedule;
     if (protocol !== 'raft') throw new RangeError('Only Raft can run with many groups.');
     const { plan, failed } = settings;
     const { timeline, nodes, node, record } = this;
@@ -110,12 +108,11 @@ export class MultiGroupSimulation {
     this.streams = streams;
     this.placements = placements;
     this.unavailable = plan.count;
-    this.#version = version;
     this.#settings = settings;
     this.#zones = zones;
     this.#journal = new EventJournal(timeline, settings.onClusterEvent);
     this.#lab = this.#journal.source('lab', 1);
-    this.book = new SimulatedFaults({ timeline, links, nodes, node, record, version });
+    this.book = new SimulatedFaults({ timeline, links, nodes, node, record });
     const nodeWorld: MultiGroupNodeEnvironment = {
       timeline,
       streams,
@@ -139,7 +136,6 @@ export class MultiGroupSimulation {
       timeline,
       links,
       environment,
-      version,
       protocol,
       node,
       options: () => options,
@@ -220,8 +216,7 @@ export class MultiGroupSimulation {
   /** Records the clients' backlog, which the trace of one group could not show otherwise. Call it after `end`. */
   recordBacklog(): void {
     const backlog = findWorstBacklog(this.operationLog, 0, this.#endNs ?? this.timeline.nowNs);
-    if (backlog && hasBehaviour(this.#version, 'recordsBacklogOfGroups'))
-      this.record(createOperatorEvent({ kind: 'backlog', ...backlog }, 'scenario'));
+    if (backlog) this.record(createOperatorEvent({ kind: 'backlog', ...backlog }, 'scenario'));
   }
 
   #listChanges(): GroupChange[] {

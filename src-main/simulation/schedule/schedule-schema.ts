@@ -1,6 +1,5 @@
 /** The schemas of a schedule's parts. `schedule.ts` derives its types from them. */
 import { z } from 'zod';
-import { createLegacyFaultSchemas } from '../version-1/schemas.ts';
 import { plannedFaultSchema } from './planned-fault.ts';
 
 const ns = z.number().nonnegative();
@@ -10,7 +9,7 @@ const node = z.string().min(1);
 const transition = z.enum(['auto', 'simple', 'joint', 'joint-explicit']);
 
 /** The latency and reliability of a directed link. */
-const quality = z.strictObject({
+export const linkQualitySchema = z.strictObject({
   delayNs: range,
   /** The fraction of messages that are lost, from 0 to 1. */
   loss: share,
@@ -61,8 +60,6 @@ const command = z.discriminatedUnion('kind', [
 
 const at = { atNs: ns };
 
-export const legacyFaultSchemas = createLegacyFaultSchemas(quality);
-
 export const actionSchema = z.discriminatedUnion('kind', [
   z.strictObject({
     ...at,
@@ -78,7 +75,6 @@ export const actionSchema = z.discriminatedUnion('kind', [
      */
     forNs: ns.optional(),
   }),
-  ...legacyFaultSchemas,
   /** Starts a node that is not in any configuration. */
   z.strictObject({ ...at, kind: z.literal('join'), node }),
   z.strictObject({ ...at, kind: z.literal('operator'), command }),
@@ -127,12 +123,12 @@ const stable = z.strictObject({
 
 /** The behaviour of links, disks and clocks while no fault is active. */
 const environment = z.strictObject({
-  links: quality,
+  links: linkQualitySchema,
   /**
    * The latency and reliability of the links between clients and nodes. Duplicate messages are discarded, as
    * on a real connection.
    */
-  clientLinks: quality,
+  clientLinks: linkQualitySchema,
   /** The range of durations of a disk write. If both bounds are 0, a write is durable immediately. */
   writeNs: range,
   /** The delay between the arrival of an input at a node and the node processing it. */

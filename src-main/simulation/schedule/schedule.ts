@@ -10,13 +10,10 @@ import type { scheduleFields } from './schedule-schema.ts';
 
 export const SCHEDULE_FORMAT = 'quorum-lab-schedule';
 /**
- * The versions of the schedule format. A version also selects how the simulation behaves, so that a stored
- * schedule or simulated trace replays exactly. `version-behaviours.ts` lists the differences.
+ * The version of the simulation. It labels schedules, simulated traces and the results of experiments, and selects no
+ * behaviour. Raise it if a release changes the events of a run.
  */
-export const SCHEDULE_VERSIONS = [1, 2, 3, 4, 5] as const;
-export type ScheduleVersion = (typeof SCHEDULE_VERSIONS)[number];
-/** The version of new schedules and of newly simulated scenarios. */
-export const SCHEDULE_VERSION: ScheduleVersion = 5;
+export const SCHEDULE_VERSION = 6;
 
 /**
  * A node name, or a reference that is resolved when the action runs. `@0` is the leader, or the first node if
@@ -48,7 +45,7 @@ export type ScheduleAction =
 
 export interface Schedule extends Omit<Fields, 'actions'> {
   readonly format: typeof SCHEDULE_FORMAT;
-  readonly version: ScheduleVersion;
+  readonly version: typeof SCHEDULE_VERSION;
   readonly seed: number;
   readonly protocol: ProtocolId;
   readonly bug: string | null;

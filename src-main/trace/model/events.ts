@@ -508,7 +508,7 @@ type OperationEvent =
 export interface SimulatedScenarioSettings {
   /** The run's time limit, or the duration of a soak test. */
   readonly forMs?: number;
-  /** The schedule version, which selects how the simulation behaves. If absent, it is 2. */
+  /** The version of the simulation that recorded the run. If absent, it is 2. */
   readonly version?: number;
 }
 

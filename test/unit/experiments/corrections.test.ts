@@ -8,11 +8,14 @@ import {
 import { listCorrectionReasons } from '../../../src-main/experiments/corrections/corrections.ts';
 import { KNOWN_CORRECTIONS } from '../../../src-main/experiments/corrections/known-corrections.ts';
 
+/** Schedule version 6 affects every trial, so the corrections that exempt some are tested without it. */
+const TARGET = { ...CURRENT_REVISIONS, schedule: 5 };
+
 /** Returns the reasons for trials that ran with schedule version 3 and the first revision of each measure. */
 function listReasons(steps: string, { cluster = '', fields = '', measures = [] as string[], ...point } = {}) {
   const text = `{ format: quorum-lab/scenario, version: 1, title: A, cluster: { ${cluster} nodes: 5 }, ${fields} steps: [${steps}] }`;
   const points = [{ text, isSimulated: true, answeredEveryWrite: true, ...point }];
-  return listCorrectionReasons({ revisions: { schedule: 3, measures: {} }, measures, points });
+  return listCorrectionReasons({ revisions: { schedule: 3, measures: {} }, measures, points }, TARGET);
 }
 
 function listCodes(steps: string, options?: object): string[] {
@@ -89,7 +92,7 @@ it('doubts the times of released Raft trials only if they have a compare-and-set
     const text = `{ format: quorum-lab/scenario, version: 1, title: A, cluster: { nodes: 5, protocol: ${protocol} }, steps: [${steps}] }`;
     const points = [{ text, isSimulated: true, answeredEveryWrite: true }];
     const revisions = { schedule: 5, measures: released };
-    return listCorrectionReasons({ revisions, measures: [measure], points }).map(({ code }) => code);
+    return listCorrectionReasons({ revisions, measures: [measure], points }, TARGET).map(({ code }) => code);
   };
   const [load, cas] = ['{ workload: { clients: 2 } }', '{ cas: { key: a, from: b, to: c } }'];
   for (const measure of Object.keys(released)) {
@@ -103,6 +106,15 @@ it('doubts the times of released Raft trials only if they have a compare-and-set
   expect(listFor('paxos', `${load}, ${KILL}`, 'leaderless')).toEqual(['waiting-writes']);
   expect(listFor('paxos', `${load}, ${KILL}`, 'election')).toEqual([]);
   expect(listFor('paxos', `${load}, ${KILL}, ${KILL}`, 'election')).toEqual(['idle-leaders']);
+});
+
+it.each([true, false])('doubts every trial of schedule version 5 (simulated: %s)', (isSimulated) => {
+  const text =
+    '{ format: quorum-lab/scenario, version: 1, title: A, cluster: { nodes: 3 }, steps: [wait: 1s] }';
+  const points = [{ text, isSimulated, answeredEveryWrite: true, answeredEveryRead: true }];
+  expect(listCorrectionReasons({ revisions: TARGET, measures: [], points })).toMatchObject([
+    { code: 'protocol-fixes', measures: [] },
+  ]);
 });
 
 it('names no specific reason if it cannot read the scenario', () => {

@@ -16,6 +16,7 @@ import { ExchangeFolder } from '../exchange/exchange-helpers.ts';
 
 const GOLDEN = path.resolve(import.meta.dirname, '../../golden');
 const SAMPLES = globSync(['{results,shards}/*.db', 'releases/**/results.db'], { cwd: GOLDEN }).sort();
+const FIXES = 'the protocols had bugs';
 
 const folder = new ExchangeFolder();
 afterAll(() => folder.remove());
@@ -80,12 +81,12 @@ it.each(SAMPLES)('gets the stored values of %s again, or accepts no more trials'
 });
 
 it.each([
-  ['aa1083f2', 'stall', ['outage-detection'], 'message filters'],
-  ['aa1083f2', 'idle', ['idle-waits'], 'idle cluster'],
+  ['aa1083f2', 'stall', ['protocol-fixes', 'outage-detection'], 'message filters'],
+  ['aa1083f2', 'idle', ['idle-waits', 'protocol-fixes'], 'idle cluster'],
   [
     '517e0098',
     'delay',
-    ['implied-clients', 'unanswered-writes', 'hidden-overload', 'writes-in-flight'],
+    ['implied-clients', 'protocol-fixes', 'unanswered-writes', 'hidden-overload', 'writes-in-flight'],
     'too few clients',
   ],
 ])('prints the trials of %s %s with a warning, and adds none', async (release, name, codes, reason) => {
@@ -97,22 +98,21 @@ it.each([
   expect(JSON.parse(printed.stdout).corrections.reasons).toMatchObject(codes.map((code) => ({ code })));
 });
 
-it.each(['closed-loop', 'stall', 'idle'])('adds trials to %s, which no change affects', async (name) => {
+it.each(['closed-loop', 'stall', 'idle'])('adds no trials to %s of an earlier simulation', async (name) => {
   const { out, file } = copySample(`517e0098 ${name}/whole`);
-  const { code, stdout } = await runExperiment(name, out, '--trials=4');
-  expect([code, JSON.parse(stdout).corrections]).toEqual([0, undefined]);
-  expect(open(file).revisions).toEqual(CURRENT_REVISIONS);
+  expect(await runExperiment(name, out, '--trials=4')).toMatchObject({
+    code: 2,
+    stderr: expect.stringContaining(FIXES),
+  });
+  expect(open(file).revisions.schedule).toBeLessThan(CURRENT_REVISIONS.schedule);
 });
 
-it('merges shards of different versions, unless a correction between them affects the older one', async () => {
-  const [newer, merged] = [folder.file('newer'), folder.file('merged')];
+it('does not merge a shard of an earlier simulation with a new one', async () => {
+  const newer = folder.file('newer');
   await runExperiment('closed-loop', newer, '--shard=2/2');
-  const { out, file } = copySample('aa1083f2 closed-loop/shard-1');
-  const merge = () => callCli('experiment', 'merge', out, newer, '--out', merged);
-  expect((await merge()).code).toBe(0);
-  expect(open(path.join(merged, 'results.db')).revisions).toEqual(CURRENT_REVISIONS);
-  edit(file, `UPDATE value SET value = 0.1 WHERE measure = 'unansweredShare'`);
-  expect(await merge()).toMatchObject({ code: 2, stderr: expect.stringContaining('without an answer') });
+  const { out } = copySample('aa1083f2 closed-loop/shard-1');
+  const merge = await callCli('experiment', 'merge', out, newer, '--out', folder.file('merged'));
+  expect(merge).toMatchObject({ code: 2, stderr: expect.stringContaining(FIXES) });
 });
 
 it('carries the revisions of old shards into their merge', async () => {
@@ -127,22 +127,23 @@ it.each([
   ['$.measures.downtime', ['downtime']],
 ])('notices another number in %s that no rule explains', (field, measures) => {
   const { file } = copySample('results/v2.db');
+  edit(file, `UPDATE experiment SET revisions = '${JSON.stringify(CURRENT_REVISIONS)}'`);
   edit(file, `UPDATE experiment SET revisions = json_set(revisions, '${field}', 99)`);
   const saved = open(file);
   expect(saved.findCorrections()?.reasons).toMatchObject([{ code: 'other-version', measures }]);
   expect(acceptsTrials(saved)).toBe(false);
 });
 
-it('replays a trial with the schedule version that ran it', async () => {
-  const { id } = copySample('aa1083f2 idle/whole');
-  const trace = openDatabase(await queryHandlers.trace(root, { id, point: 0, trial: 1 }), { readonly: true });
-  onTestFinished(() => void trace.close());
-  const electionMs = trace.prepare('SELECT detection_ms + campaign_ms FROM election WHERE number = 2');
-  expect(electionMs.pluck().get()).toBeCloseTo(4_001, -1);
+it('asks to run the experiment again for a trial of an earlier simulation', async () => {
+  const { id } = copySample('517e0098 idle/whole');
+  await expect(queryHandlers.trace(root, { id, point: 0, trial: 1 })).rejects.toThrow(
+    'another version of the simulation ran it. Run the experiment again.',
+  );
 });
 
 it('refuses a replay that does not give the stored value', async () => {
   const { id, out, file } = copySample('517e0098 idle/whole');
+  edit(file, `UPDATE experiment SET revisions = '${JSON.stringify(CURRENT_REVISIONS)}'`);
   edit(file, 'UPDATE value SET value = value + 1');
   await expect(queryHandlers.trace(root, { id, point: 0, trial: 1 })).rejects.toThrow(
     'its value of election',

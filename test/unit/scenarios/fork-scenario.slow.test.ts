@@ -2,10 +2,9 @@
  * Tests forks of a simulated scenario. A fork is identical to the original run up to the fork time, and
  * applies the requested changes from then on.
  */
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { gunzipSync } from 'node:zlib';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { readReplaySource } from '../../../src-main/scenarios/forking/fork-by-replay.ts';
 import { forkScenario } from '../../../src-main/scenarios/forking/fork-scenario.ts';
@@ -18,6 +17,7 @@ import {
   type SimulatedForkCommand,
 } from '../../../src-main/scenarios/virtual-run.ts';
 import { parseScheduleActions } from '../../../src-main/simulation/schedule/read.ts';
+import { SCHEDULE_VERSION } from '../../../src-main/simulation/schedule/schedule.ts';
 import type { TraceEvent } from '../../../src-main/trace/model/events.ts';
 import { openDatabase } from '../../../src-main/trace/sqlite.ts';
 
@@ -122,64 +122,27 @@ describe('the trace of a simulated scenario', () => {
     const started = trace
       .prepare("SELECT body ->> '$.simulated' FROM event WHERE kind = 'run-started'")
       .pluck();
-    expect(started.get()).toBe('{"version":5}');
+    expect(started.get()).toBe(JSON.stringify({ version: SCHEDULE_VERSION }));
     trace.close();
   });
 
-  it('replays with the old behaviour if version 2 of the simulation recorded it', async () => {
-    const traceFile = path.join(folder, 'released.qlab');
-    const packed = path.resolve(import.meta.dirname, '../../golden/traces/v6-simulated.qlab.gz');
-    writeFileSync(traceFile, gunzipSync(readFileSync(packed)));
-    const trace = openDatabase(traceFile, { readonly: true });
-    const scenario = trace.prepare('SELECT scenario FROM run').pluck().get() as string;
-    trace.close();
-    const header = createRunHeader({
-      title: 'Fork',
-      profile: 'raft-paper',
+  it('of another version is forked in the simulation if its events repeat', async () => {
+    const plan = { title: 'A leader dies', profile: 'raft-paper', options, nodes: 3, seed: 5 };
+    const header = createRunHeader({ ...plan, scenario: first });
+    const traceFile = path.join(folder, 'first.qlab');
+    await recordSimulatedScenario({
+      scenario: parseScenario('first', first),
+      header,
       options,
-      nodes: 3,
-      seed: 1,
-      scenario,
+      folder,
+      traceFile,
     });
-    const ask = { kind: 'fork-scenario', header } as const;
-    // The fork point is after every step but `end`. A fork throws if an earlier event differs.
-    const second = path.join(folder, 'second.qlab');
-    const once = await forkScenario({ ...ask, traceFile, fork: fork(0.6 * SECOND), file: second });
-    const third = path.join(folder, 'third.qlab');
-    const twice = await forkScenario({ ...ask, traceFile: second, fork: fork(0.62 * SECOND), file: third });
-    expect(once.sameEvents).toBeGreaterThan(200);
-    expect(twice.sameEvents).toBeGreaterThan(once.sameEvents);
-  });
-
-  // Version 5 would start more clients, wait for the third leader, and fail the read at once.
-  it('replays with the old behaviour if version 4 of the simulation recorded it', async () => {
-    const traceFile = path.join(folder, 'released.qlab');
-    const packed = path.resolve(import.meta.dirname, '../../golden/traces/v10-simulated.qlab.gz');
-    writeFileSync(traceFile, gunzipSync(readFileSync(packed)));
-    const trace = openDatabase(traceFile, { readonly: true });
-    const scenario = trace.prepare('SELECT scenario FROM run').pluck().get() as string;
-    const endNs = trace
-      .prepare("SELECT at_ns FROM event WHERE kind = 'operator' AND body ->> '$.command.kind' = 'end'")
-      .pluck()
-      .get() as number;
-    const atNs = endNs - 0.01 * SECOND;
-    const events = trace.prepare('SELECT count(*) FROM event WHERE at_ns <= ?').pluck().get(atNs);
+    const trace = openDatabase(traceFile);
+    trace.exec("UPDATE event SET body = json_set(body, '$.simulated.version', 5) WHERE kind = 'run-started'");
     trace.close();
-    const header = createRunHeader({
-      title: 'Fork',
-      profile: 'raft-paper',
-      options,
-      nodes: 5,
-      seed: 1,
-      scenario,
-    });
-    const ask = { kind: 'fork-scenario', header } as const;
-    const second = path.join(folder, 'second.qlab');
-    const once = await forkScenario({ ...ask, traceFile, fork: fork(atNs), file: second });
-    expect(once.sameEvents).toBe(events);
-    const third = path.join(folder, 'third.qlab');
-    const twice = await forkScenario({ ...ask, traceFile: second, fork: fork(atNs + 1e6), file: third });
-    expect(twice.sameEvents).toBeGreaterThan(once.sameEvents);
+    const file = path.join(folder, 'second.qlab');
+    const forked = await forkScenario({ kind: 'fork-scenario', header, traceFile, fork: fork(SECOND), file });
+    expect(forked.sameEvents).toBeGreaterThan(100);
   });
 });
 

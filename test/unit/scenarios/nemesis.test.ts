@@ -54,15 +54,10 @@ describe('the actions that a nemesis generates', () => {
     for (const kind of NEMESIS_ACTION_KINDS) expect(dice.draw(kind, view)).toBeDefined();
   });
 
-  it('cut only the links of the leader to isolate it, except in version 2 of the simulation', () => {
+  it('cut only the links of the leader to isolate it', () => {
     const dice = new NemesisActionGenerator(createSeededRandom(2), undefined, 'raft');
     const links = ['n2>n1', 'n2>n3', 'n2>n4', 'n2>n5', 'n1>n2', 'n3>n2', 'n4>n2', 'n5>n2'];
-    for (const simulationVersion of [undefined, 3])
-      expect(dice.draw('isolate-leader', { ...view, simulationVersion })).toMatchObject({ fault: { links } });
-    expect(dice.draw('isolate-leader', { ...view, simulationVersion: 2 })).toHaveProperty(
-      'fault.links.length',
-      20,
-    );
+    expect(dice.draw('isolate-leader', view)).toMatchObject({ fault: { links } });
   });
 
   it('never take down a node that the majority needs', () => {

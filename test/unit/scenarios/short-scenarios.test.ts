@@ -2,10 +2,7 @@ import { expect, it } from 'vitest';
 import { resolveClusterSetup } from '../../../src-main/scenarios/cluster-setup.ts';
 import { createInitialNodeIds } from '../../../src-main/scenarios/language/names.ts';
 import { parseScenario } from '../../../src-main/scenarios/scenario.ts';
-import {
-  VirtualTimeScenarioRun,
-  type VirtualTimeScenarioPlan,
-} from '../../../src-main/scenarios/virtual-run.ts';
+import { VirtualTimeScenarioRun } from '../../../src-main/scenarios/virtual-run.ts';
 import type { TraceEvent } from '../../../src-main/trace/model/events.ts';
 
 const TIMER_OFF = 'awaitLeader: false, options: { electionTimeoutMs: { min: 600000, max: 600000 } }';
@@ -16,11 +13,7 @@ const read = (steps: string, cluster = '', more = '') =>
     `format: quorum-lab/scenario\nversion: 1\ntitle: x\ncluster: { nodes: 5, ${cluster} }\nsteps: [${steps}]\n${more}`,
   );
 
-async function simulate(
-  steps: string,
-  cluster = '',
-  overrides: Pick<VirtualTimeScenarioPlan, 'version'> & { profile?: string } = {},
-) {
+async function simulate(steps: string, cluster = '', overrides: { profile?: string } = {}) {
   const scenario = read(steps, cluster);
   const events: TraceEvent[] = [];
   const endsMs: number[] = [];
@@ -40,7 +33,6 @@ async function simulate(
   expect(performed.met.filter(({ met }) => !met)).toEqual([]);
   return {
     events,
-    hash: run.cluster.hash,
     lastStepMs: Math.round(endsMs.at(-1)! - endsMs.at(-2)!),
     totalMs: Math.round(endsMs.at(-1)! - endsMs[0]!),
   };
@@ -98,12 +90,9 @@ it('adds a node without waiting for a quorum', async () => {
     expect: [configuration: { voters: [n1, n2, n3, n4, n5], learners: [n6] }]`);
 });
 
-it('ends a wait on time in an idle cluster, and replays an earlier version unchanged', async () => {
+it('ends a wait on time in an idle cluster', async () => {
   const steps = 'wait: 50ms, expect: [noLeader: 1s], wait: no leader, end: run';
   expect((await simulate(steps, TIMER_OFF)).totalMs).toBe(1_000);
-  expect((await simulate(steps, TIMER_OFF, { version: 3 })).totalMs).toBeGreaterThan(4_000);
-  const busy = 'wait: a leader, kill: leader, wait: leader elected, end: run';
-  expect((await simulate(busy)).hash).toBe((await simulate(busy, '', { version: 3 })).hash);
 });
 
 it.each(['n3', '$old'])('heals only the isolation of %s by that name', async (node) => {

@@ -8,7 +8,6 @@ import { createInitialNodeIds } from '../../../src-main/scenarios/language/names
 import { runSteps } from '../../../src-main/scenarios/performing/run-steps.ts';
 import { parseScenario } from '../../../src-main/scenarios/scenario.ts';
 import { VirtualTimeScenarioRun } from '../../../src-main/scenarios/virtual-run.ts';
-import type { ScheduleVersion } from '../../../src-main/simulation/schedule/schedule.ts';
 import { formatEventId, type TraceEvent } from '../../../src-main/trace/model/events.ts';
 import { isNotable } from '../../../src-main/trace/model/notable.ts';
 import {
@@ -29,13 +28,11 @@ function createPlan(steps: string, cluster = '') {
   return { ...resolveClusterSetup(scenario, {}), scenario, nodes: createInitialNodeIds(5), seed: 1 };
 }
 
-async function simulate(steps: string, cluster?: string, version: ScheduleVersion = 5) {
+async function simulate(steps: string, cluster?: string) {
   const events: TraceEvent[] = [];
-  const run = new VirtualTimeScenarioRun({ ...createPlan(steps, cluster), version }, (event) =>
-    events.push(event),
-  );
+  const run = new VirtualTimeScenarioRun(createPlan(steps, cluster), (event) => events.push(event));
   const { performed } = await run.perform();
-  return { ...performed, events, hash: run.cluster.hash };
+  return { ...performed, events };
 }
 
 /** Like {@link simulate}, but the steps take the cluster for a real one, and see its events late. */
@@ -60,7 +57,7 @@ async function simulateWithLag(steps: string, fields?: string) {
   };
   cluster.start({});
   poll();
-  Object.assign(cluster, { simulationVersion: undefined });
+  Object.assign(cluster, { isSimulated: undefined });
   const performing = runSteps(plan, cluster, live);
   for (;;) {
     const outcome = await Promise.race([
@@ -144,13 +141,6 @@ describe.each(ENGINES)('with %s, a condition', (_, run) => {
   });
 });
 
-it('version 4 counts the election that a step waited for, and other runs have the same hash', async () => {
-  const twice = await simulate('kill: leader, kill: leader, wait: leader elected', '', 4);
-  expect(countLeaders(twice.events)).toBe(2);
-  const once = 'kill: leader, wait: leader elected';
-  expect((await simulate(once)).hash).toBe((await simulate(once, '', 4)).hash);
-});
-
 describe('release', () => {
   const TIMER_OFF =
     'awaitLeader: false, options: { electionTimeoutMs: { min: 600000, max: 600000 }, heartbeatMs: 100000 }';
@@ -170,10 +160,9 @@ describe('release', () => {
     expect(new Set(listReleased(result.events).slice(0, 2)).size).toBe(2);
   });
 
-  it('delivers both copies of a duplicated message, except in version 4', async () => {
+  it('delivers both copies of a duplicated message', async () => {
     const steps = `${HOLD}, duplicate: { on: n1>n2, share: 100% }, ${PUT}, release: { on: n2, count: 2 }`;
     expect(listReleased((await simulate(steps, TIMER_OFF)).events)).toHaveLength(2);
-    expect(listReleased((await simulate(steps, TIMER_OFF, 4)).events)).toHaveLength(1);
   });
 
   it('is rejected if the node no longer holds a message', async () => {
@@ -211,10 +200,5 @@ describe('a read in a mode that the cluster does not allow', () => {
     );
     expectSuccess(result);
     expect(result.notices).toHaveLength(1);
-  });
-
-  it('is retried until it times out in version 4', async () => {
-    const { events } = await simulate('get: { key: x, read: lease }', '', 4);
-    expect(findRead(events)).not.toMatchObject({ attempts: 1 });
   });
 });

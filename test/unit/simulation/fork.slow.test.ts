@@ -156,23 +156,6 @@ describe('the trace of a simulation', () => {
     expect(result.events).toBe(runSchedule(forked).events);
   });
 
-  it('can be forked if it was recorded without routine timer resets', async () => {
-    const schedule = generateSchedule(7);
-    const traceFile = path.join(folder, 'older.qlab');
-    const { endedNs } = await writeSimulatedTrace(schedule, traceFile, header(schedule));
-    const trace = openDatabase(traceFile);
-    const removed = trace.prepare("DELETE FROM event WHERE body ->> '$.routine' AND step > 0").run();
-    trace.exec("UPDATE event SET body = json_remove(body, '$.routine'), seq = seq + 1000000");
-    trace.close();
-    expect(removed.changes).toBeGreaterThan(0);
-    const atNs = Math.round(endedNs / 2);
-    const request = { kind: 'fork', traceFile, atNs, header: header(schedule) } as const;
-    const fork = (of: Schedule, name: string) =>
-      forkTrace({ ...request, schedule: forkSchedule(of, from(atNs), {}), file: path.join(folder, name) });
-    expect((await fork(schedule, 'newer.qlab')).sameEvents).toBeGreaterThan(0);
-    await expect(fork(generateSchedule(8), 'unrelated.qlab')).rejects.toThrow('The replay differs');
-  });
-
   it('cannot be forked if it does not match its schedule, and the error names the first differing event', async () => {
     const schedule = generateSchedule(7);
     const traceFile = path.join(folder, 'other.qlab');

@@ -50,7 +50,7 @@ export function plainSchedule(plan: Plan = {}): Schedule {
   const { seed = 1, nodes = 3, options = {}, actions = [], clients = [writer('c1', 60)] } = plan;
   return {
     format: 'quorum-lab-schedule',
-    version: 3,
+    version: SCHEDULE_VERSION,
     seed,
     protocol: 'raft',
     bug: null,

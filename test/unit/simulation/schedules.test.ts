@@ -102,8 +102,8 @@ describe('a schedule file', () => {
       const planned = [{ atNs: 1, kind: 'fault', fault }];
       expect(() => parseSchedule(JSON.stringify({ ...schedule, actions: planned }))).toThrow(why);
     }
-    expect(() => parseSchedule(JSON.stringify({ ...schedule, version: 6 }))).toThrow(
-      'version: only schedule versions 1 to 5 are supported',
+    expect(() => parseSchedule(JSON.stringify({ ...schedule, version: 7 }))).toThrow(
+      'version: only schedule versions 1 to 6 are supported',
     );
     const options = { ...schedule.options, reads: 'lease', checkQuorum: false };
     expect(() => parseSchedule(JSON.stringify({ ...schedule, options }))).toThrow('checkQuorum is off');

@@ -132,7 +132,7 @@ export class ActiveFaults<Extra extends object> {
     createExtra: (id: FaultId) => Extra,
   ): TrackedFault<Extra> {
     if (!isLinkFault(fault) && haltsNode(fault)) this.#endOutside(fault.node);
-    const id = this.newId();
+    const id = this.#newId();
     this.#target.record(
       {
         kind: 'fault-started',
@@ -156,7 +156,7 @@ export class ActiveFaults<Extra extends object> {
   startOutside(node: NodeId, type: string, parameters: object): void {
     if (this.on(node).some(({ fault }) => takesNodeDown(fault))) return;
     this.#endOutside(node);
-    const id = this.newId();
+    const id = this.#newId();
     this.#outside.set(node, id);
     this.#target.record({
       kind: 'fault-started',
@@ -233,7 +233,7 @@ export class ActiveFaults<Extra extends object> {
     if (this.#faults.delete(id)) this.#target.record({ kind: 'fault-ended', fault: id }, cause);
   }
 
-  newId(): FaultId {
+  #newId(): FaultId {
     return `f${++this.#count}`;
   }
 
