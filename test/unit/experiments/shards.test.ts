@@ -279,19 +279,16 @@ describe('the shards that a released version stored', () => {
     expect(hosts).toEqual(['node-1', 'node-2', 'node-1', 'node-2']);
   });
 
-  it('are resumed after the scenario was reworded, but not after its steps changed', () => {
+  it('are recognized after the scenario was reworded, but accept no more trials', () => {
     const file = path.join(copyShard(1), 'results.db');
-    const resume = (changed: string): number => {
+    const resume = (changed: string): void => {
       const head = { text: changed, ...describeEnvironment(), shard: { index: 1, count: 2 } };
-      const results = ResultsFile.open(file, parse(changed), head);
-      const { size } = results.done(0);
-      results.close();
-      return size;
+      ResultsFile.open(file, parse(changed), head).close();
     };
     const reworded = text
       .replace('A crash', 'One crash')
       .replace('The leader is killed.', 'Kills the leader.');
-    expect(resume(`# A comment.\n${reworded}`)).toBe(2);
-    expect(() => resume(reworded.replace('100ms', '200ms'))).toThrow('an earlier version of');
+    expect(() => resume(`# A comment.\n${reworded}`)).toThrow('cannot be mixed with new ones');
+    expect(() => resume(reworded.replace('100ms', '200ms'))).toThrow('an earlier version of "');
   });
 });

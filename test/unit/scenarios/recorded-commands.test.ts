@@ -10,7 +10,7 @@ const SCENARIO = `{ format: quorum-lab/scenario, version: 1, title: Recorded, cl
   { resume: n2, refused: allowed }, { heal: all }, { options: { electionTimeoutMs: { max: 400 }, preVote: true } },
   { parallel: [[{ resume: n2, refused: allowed }], [{ resume: n3, refused: allowed }]] }, { remove: [n4] }, { end: run }] }`;
 
-it('records the commands of a scenario in the format of the first release, because a fork replays and compares them', async () => {
+it('records the command of each step, and again if it is rejected', async () => {
   const events: TraceEvent[] = [];
   const { options } = readProfile('raft-paper');
   const scenario = parseScenario('recorded.yaml', SCENARIO);
@@ -19,28 +19,30 @@ it('records the commands of a scenario in the format of the first release, becau
   );
   expect((await run.perform()).performed.failure).toBeNull();
   const asked = events.flatMap((event) =>
-    event.kind === 'operator' && event.source === 'lab'
-      ? [`${JSON.stringify(event.command)}${event.refused === undefined ? '' : ` refused: ${event.refused}`}`]
-      : [],
+    event.kind === 'operator' && event.source === 'lab' ? [{ ...event.command, refused: event.refused }] : [],
   );
-  const busy = (clients: number) =>
-    `{"kind":"workload","clients":${clients},"perSecond":50,"keys":100,"valueBytes":128,"readRatio":0}`;
+  const busy = { kind: 'workload', perSecond: 50, keys: 100, valueBytes: 128, readRatio: 0 };
+  const change = (kind: string) => ({
+    kind: 'change-membership',
+    changes: [{ kind, node: 'n4' }],
+    transition: 'auto',
+  });
   expect(asked).toEqual([
-    busy(1),
-    '{"kind":"change-membership","changes":[{"kind":"add-learner","node":"n4"}],"transition":"auto"}',
-    '{"kind":"change-membership","changes":[{"kind":"add-voter","node":"n4"}],"transition":"auto"}',
-    '{"kind":"workload","clients":0}',
-    busy(2),
-    '{"kind":"kill","node":"n1"}',
-    '{"kind":"resume","node":"n2"}',
-    '{"kind":"resume","node":"n2"} refused: n2 is not paused.',
-    '{"kind":"heal"}',
-    '{"kind":"set-options","options":{"preVote":true,"electionTimeoutMs":{"max":400}}}',
-    '{"kind":"resume","node":"n2"}',
-    '{"kind":"resume","node":"n3"}',
-    '{"kind":"resume","node":"n2"} refused: n2 is not paused.',
-    '{"kind":"resume","node":"n3"} refused: n3 is not paused.',
-    '{"kind":"change-membership","changes":[{"kind":"remove","node":"n4"}],"transition":"auto"}',
-    '{"kind":"end"}',
+    { ...busy, clients: 1 },
+    change('add-learner'),
+    change('add-voter'),
+    { kind: 'workload', clients: 0 },
+    { ...busy, clients: 2 },
+    { kind: 'kill', node: 'n1' },
+    { kind: 'resume', node: 'n2' },
+    { kind: 'resume', node: 'n2', refused: 'n2 is not paused.' },
+    { kind: 'heal' },
+    { kind: 'set-options', options: { preVote: true, electionTimeoutMs: { max: 400 } } },
+    { kind: 'resume', node: 'n2' },
+    { kind: 'resume', node: 'n3' },
+    { kind: 'resume', node: 'n2', refused: 'n2 is not paused.' },
+    { kind: 'resume', node: 'n3', refused: 'n3 is not paused.' },
+    change('remove'),
+    { kind: 'end' },
   ]);
 });

@@ -95,6 +95,14 @@ it('ends a wait on time in an idle cluster', async () => {
   expect((await simulate(steps, TIMER_OFF)).totalMs).toBe(1_000);
 });
 
+it('ends a wait at the event that the previous step caused, even if the next task is seconds away', async () => {
+  const timersOff =
+    'awaitLeader: false, options: { heartbeatMs: 300000, electionTimeoutMs: { min: 600000, max: 600000 } }';
+  const steps = `campaign: n1, wait: n1 is leader, kill: n3, { after: 1s, restart: n3 }, wait: n3 is connected, end: run`;
+  const { events } = await simulate(steps, timersOff);
+  expect(events.at(-1)!.atNs / 1e9).toBeCloseTo(1, 1);
+});
+
 it.each(['n3', '$old'])('heals only the isolation of %s by that name', async (node) => {
   const { events } = await simulate(`let: { $old: n3 }, isolate: n2, isolate: ${node}, heal: ${node}`);
   expect(events.flatMap((one) => (one.kind === 'fault-ended' ? one.fault : []))).toEqual(['f2']);

@@ -2,8 +2,13 @@ import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { generateSchedule } from '../../../src-main/simulation/schedule/generate.ts';
 import { runCli } from '../../cluster/harness/run-cli.ts';
 import { callCli } from '../../support/call-cli.ts';
+import { MS, plainSchedule } from './plain-schedule.ts';
+
+/** A stable phase that violates liveness, because no cluster commits within a nanosecond. */
+const HOPELESS_PHASE = { ...generateSchedule(1).stable, atNs: 1 * MS, commitWithinNs: 1 };
 
 let folder: string;
 beforeAll(() => (folder = mkdtempSync(path.join(tmpdir(), 'quorum-lab-test-'))));
@@ -37,6 +42,22 @@ describe('quorum-lab simulate', () => {
     };
     expect(report.violations).toMatchObject([{ rule: 'committed-is-durable', trace }]);
     expect(report.violations[0]?.shrunkEvents).toBeLessThanOrEqual(200);
+  });
+
+  it('says that a schedule is from another version only if it finds no violation', async () => {
+    const replay = (schedule: object, ...flags: string[]) => {
+      const file = path.join(folder, 'stored.json');
+      writeFileSync(file, JSON.stringify(schedule));
+      return callCli('simulate', '--replay', file, '--out', path.join(folder, 'stored'), ...flags);
+    };
+    const notice = 'from another version of Quorum Lab (schedule version 5;';
+    const older = { ...plainSchedule(), version: 5 };
+    expect(await replay(older)).toMatchObject({ code: 0, stdout: expect.stringContaining(notice) });
+    expect(JSON.parse((await replay(older, '--json')).stdout).otherVersion).toContain(notice);
+    expect(JSON.parse((await replay(plainSchedule(), '--json')).stdout)).not.toHaveProperty('otherVersion');
+    const violated = await replay({ ...older, stable: HOPELESS_PHASE });
+    expect(violated.code).toBe(1);
+    expect(violated.stdout).not.toContain('another version');
   });
 
   it.each([

@@ -1,11 +1,12 @@
 /** A baseline schedule without faults, which tests extend, and helpers to inspect its run. */
 import { resolveRaftOptions, type RaftOptionsInput } from '../../../src-main/consensus/raft/options.ts';
 import { runSchedule, type ScheduleRunResult } from '../../../src-main/simulation/run.ts';
-import type {
-  ScheduleAction,
-  ClientPlan,
-  LinkQuality,
-  Schedule,
+import {
+  SCHEDULE_VERSION,
+  type ScheduleAction,
+  type ClientPlan,
+  type LinkQuality,
+  type Schedule,
 } from '../../../src-main/simulation/schedule/schedule.ts';
 import type { TraceEvent } from '../../../src-main/trace/model/events.ts';
 
