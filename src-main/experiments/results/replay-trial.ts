@@ -6,7 +6,7 @@ import type { Experiment } from '../trials/experiment.ts';
 import { recordSimulatedTrial } from '../trials/simulated-trial.ts';
 import type { TrialResult } from '../trials/trial.ts';
 import type { ExperimentResultsDatabase } from './saved-results.ts';
-import { adaptToStoredTrial, loadExperimentForReplay } from './stored-experiment.ts';
+import { loadExperimentForReplay } from './stored-experiment.ts';
 
 export interface TrialReplay {
   readonly experiment: Experiment;
@@ -21,7 +21,7 @@ export function planReplay(saved: ExperimentResultsDatabase, trial: TrialResult)
     throw new Error(
       'This trial cannot be replayed, because another version of the simulation ran it. Run the experiment again.',
     );
-  const experiment = adaptToStoredTrial(loadExperimentForReplay(saved), trial);
+  const experiment = loadExperimentForReplay(saved);
   const corrected = saved.findCorrections()?.measures ?? [];
   const unchanged = experiment.measures.filter((id) => id in trial.readings && !corrected.includes(id));
   return { experiment, trial, unchanged };

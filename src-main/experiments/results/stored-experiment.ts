@@ -1,11 +1,9 @@
 /** Reconstructs an experiment from its results file, independently of its source files. */
-import { DEFAULT_BEHAVIOUR_OPTIONS, type BehaviourOptions } from '../../consensus/raft/behaviour-options.ts';
 import { readStoredScenario } from '../../scenarios/scenario.ts';
 import { formatChangedFiles } from '../model/result-changes.ts';
 import { switchExperimentEngine, type Experiment } from '../trials/experiment.ts';
 import { hashExperimentInputs, listChangedProfiles } from '../trials/fingerprint.ts';
 import { getGridPointSetup, type ExperimentGridPoint } from '../trials/grid-points.ts';
-import type { TrialResult } from '../trials/trial.ts';
 import { readSystem } from '../../scenarios/system-setup.ts';
 import { FileError } from '../../scenarios/text-file.ts';
 import type { ExperimentResultsDatabase } from './saved-results.ts';
@@ -30,8 +28,8 @@ export function loadStoredExperiment(saved: ExperimentResultsDatabase): Experime
 }
 
 /**
- * Like {@link loadStoredExperiment}, with the options that the saved trials ran with, so that a trial can be
- * simulated again. Throws a user-facing error if a profile has changed and its earlier options are unknown.
+ * Like {@link loadStoredExperiment}, but only with the options that the saved trials ran with, so that a trial can be
+ * simulated again. Throws a user-facing error if a profile has changed these options since.
  */
 export function loadExperimentForReplay(saved: ExperimentResultsDatabase): Experiment {
   const changed = listChangedProfiles(saved.scenarios, saved.asked?.profiles);
@@ -42,54 +40,15 @@ export function loadExperimentForReplay(saved: ExperimentResultsDatabase): Exper
   );
 }
 
-/** Returns the simulated experiment with the options that its trials ran with, or undefined if they are unknown. */
+/** Returns the stored experiment, or undefined if today's profiles give other options than its trials ran with. */
 export function findRecordedExperiment(saved: ExperimentResultsDatabase): Experiment | undefined {
   try {
     const stored = loadStoredExperiment(saved);
     const current = { ...stored, measures: saved.asked?.measures ?? stored.measures };
-    const earlier = [withoutRestartAdvance, withSingleSyncs, withoutBehaviour].map((revert) => ({
-      ...current,
-      points: current.points.map(revert),
-    }));
-    return [current, ...earlier].find((one) => hashExperimentInputs(one) === saved.head.fingerprint);
+    return hashExperimentInputs(current) === saved.head.fingerprint ? current : undefined;
   } catch (error) {
     // A stored scenario is invalid if its profile was removed, or now conflicts with its options.
     if (error instanceof FileError) return undefined;
     throw error;
   }
-}
-
-/** Removes the planted bug if the trial is from older results, so that a replay shows the run that was measured. */
-export function adaptToStoredTrial(experiment: Experiment, { safety }: TrialResult): Experiment {
-  if (safety !== undefined) return experiment;
-  const points = experiment.points.map((point) => ({
-    ...point,
-    scenario: { ...point.scenario, bug: undefined },
-  }));
-  return { ...experiment, points };
-}
-
-/** Returns the grid point as it was before a profile set `advanceOnRestart`. */
-function withoutRestartAdvance(point: ExperimentGridPoint): ExperimentGridPoint {
-  return withBehaviour(point, { advanceOnRestart: false });
-}
-
-/** Returns the grid point as it was before the profiles counted their syncs. */
-function withSingleSyncs(point: ExperimentGridPoint): ExperimentGridPoint {
-  return withBehaviour(withoutRestartAdvance(point), { syncsPerAppend: 1, syncsPerVote: 1 });
-}
-
-/** Returns the grid point as it was before the profiles set the behaviour of their systems. */
-function withoutBehaviour(point: ExperimentGridPoint): ExperimentGridPoint {
-  const { overlapPersistence = true } = point.scenario.cluster.options;
-  const { options } = withBehaviour(point, DEFAULT_BEHAVIOUR_OPTIONS);
-  return { ...point, options: { ...options, overlapPersistence } };
-}
-
-/** Only Raft has behaviour options, so a grid point of another protocol stays as it is. */
-function withBehaviour(
-  point: ExperimentGridPoint,
-  behaviour: Partial<BehaviourOptions>,
-): ExperimentGridPoint {
-  return point.protocol === 'raft' ? { ...point, options: { ...point.options, ...behaviour } } : point;
 }

@@ -26,7 +26,7 @@ const folder = new ExchangeFolder();
 afterAll(() => folder.remove());
 
 /** Writes results in which the grid points from `point` on ran with other options, and edits the stored settings with SQL. */
-function saveResults(point: number, options: object, asked: string): { file: string; earlier: Experiment } {
+function saveResults(point: number, options: object, asked: string): string {
   const points = experiment.points.map((one, at) =>
     at >= point ? { ...one, options: { ...one.options, ...options } } : one,
   );
@@ -36,7 +36,7 @@ function saveResults(point: number, options: object, asked: string): { file: str
   const database = openDatabase(file);
   database.exec(`UPDATE experiment SET asked = ${asked}`);
   database.close();
-  return { file, earlier };
+  return file;
 }
 
 function loadForReplay(file: string): Experiment {
@@ -49,35 +49,27 @@ function loadForReplay(file: string): Experiment {
 }
 
 it('names the profile that has changed, and neither resumes nor replays its trials', () => {
-  const { file } = saveResults(0, { heartbeatMs: 70 }, `json_set(asked, '$.profiles.raft-paper', 'earlier')`);
+  const file = saveResults(0, { heartbeatMs: 70 }, `json_set(asked, '$.profiles.raft-paper', 'earlier')`);
   const change = 'the profile raft-paper has changed';
   expect(() => ResultsFile.open(file, experiment, HEAD)).toThrow(`(${change})`);
   expect(chooseResultsFolder(path.join(file, '../..'), experiment).leftBehind?.change).toBe(change);
   expect(() => loadForReplay(file)).toThrow(change);
 });
 
-it('names the profile of results from before the behaviour options, and replays them without those', () => {
+it('names the profiles of results from before the behaviour options', () => {
   const options = { ...DEFAULT_BEHAVIOUR_OPTIONS, overlapPersistence: true };
-  const { file, earlier } = saveResults(1, options, `json_remove(asked, '$.profiles')`);
+  const file = saveResults(1, options, `json_remove(asked, '$.profiles')`);
   expect(() => ResultsFile.open(file, experiment, HEAD)).toThrow(
     '(the profiles consul and etcd have changed)',
   );
-  expect(loadForReplay(file).points[1]?.options).toEqual(earlier.points[1]?.options);
 });
 
-it('replays results from before the counts of syncs with one sync per write', () => {
-  const options = { syncsPerAppend: 1, syncsPerVote: 1, advanceOnRestart: false };
-  const { file, earlier } = saveResults(1, options, `json_set(asked, '$.profiles.consul', 'earlier')`);
-  expect(loadForReplay(file).points[1]?.options).toEqual(earlier.points[1]?.options);
-});
-
-it('replays results from before advanceOnRestart without it', () => {
-  const asked = `json_set(asked, '$.profiles.etcd', 'earlier')`;
-  const { file, earlier } = saveResults(2, { advanceOnRestart: false }, asked);
-  expect(loadForReplay(file).points[2]?.options).toEqual(earlier.points[2]?.options);
+it('replays a trial if the change of a profile leaves its options as they were', () => {
+  const file = saveResults(0, {}, `json_set(asked, '$.profiles.etcd', 'earlier')`);
+  expect(loadForReplay(file).points[2]?.options).toEqual(experiment.points[2]?.options);
 });
 
 it('blames no profile if only the seed has changed', () => {
-  const { file } = saveResults(0, {}, 'asked');
+  const file = saveResults(0, {}, 'asked');
   expect(() => ResultsFile.open(file, { ...experiment, seed: 99 }, HEAD)).toThrow('(its file, its seed or');
 });

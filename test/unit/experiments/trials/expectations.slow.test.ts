@@ -6,7 +6,6 @@ import { afterAll, expect, it } from 'vitest';
 import { parseExperiment } from '../../../../src-main/experiments/trials/experiment.ts';
 import { runProcessTrial } from '../../../../src-main/experiments/trials/process-trial.ts';
 import { runSimulatedTrial } from '../../../../src-main/experiments/trials/simulated-trial.ts';
-import { adaptToStoredTrial } from '../../../../src-main/experiments/results/stored-experiment.ts';
 import { openDatabase } from '../../../../src-main/trace/sqlite.ts';
 import { callCli } from '../../../support/call-cli.ts';
 
@@ -81,13 +80,11 @@ scenario:
   expect(stdout.replaceAll('\n', ' ')).toContain('No safety violation in 2 checked trials.');
 });
 
-it('plants the bug of the scenario, except in the replay of an older trial', async () => {
+it('plants the bug of the scenario', async () => {
   const experiment = parse(
     'measures: [leaderChanges]\nscenario: incidents/stale-reads-2014\nwith: { expect: [{ noFinding: true }] }',
   );
-  const { safety, ...older } = await runSimulatedTrial(experiment, FIRST);
-  expect(safety).toBe('violated');
-  expect((await runSimulatedTrial(adaptToStoredTrial(experiment, older), FIRST)).safety).toBe('holds');
+  expect((await runSimulatedTrial(experiment, FIRST)).safety).toBe('violated');
 });
 
 it('runs a bug that needs real disks only on real processes, and checks that trial', async () => {
