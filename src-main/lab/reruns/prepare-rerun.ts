@@ -41,7 +41,7 @@ import type { System } from '../../systems/system.ts';
 import { SYSTEMS } from '../../systems/systems.ts';
 import { getNamedSystem, isUserProgram } from '../../trace/model/coverage/run-system.ts';
 import { describeOtherVersion, type StoredSchedule } from '../../simulation/schedule/read.ts';
-import type { ScheduleAction, Schedule } from '../../simulation/schedule/schedule.ts';
+import { SCHEDULE_VERSION, type ScheduleAction, type Schedule } from '../../simulation/schedule/schedule.ts';
 import { PROTOCOL_IDS, getProtocolName } from '../../trace/model/protocols/protocols.ts';
 import type { TraceInfo } from '../../trace/model/queries/queries.ts';
 import type { RunHeader } from '../../trace/trace-messages.ts';
@@ -155,6 +155,11 @@ async function ofScenario(
     ...(isByHand && system.abilities.campaign !== undefined && system.abilities.transfer !== undefined
       ? [
           `The lab cannot choose the leader of ${target}. Steps that kill, stop or pause a node, or isolate the leader, select it by role. Other steps keep their node names.`,
+        ]
+      : []),
+    ...(replay !== undefined && replay.version !== SCHEDULE_VERSION
+      ? [
+          'Another version of Quorum Lab simulated the original run, so the new run can differ even with the same settings.',
         ]
       : []),
     ...describeSetup(setup, profile === system.profile ? info.profile : profile),

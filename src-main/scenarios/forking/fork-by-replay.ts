@@ -11,6 +11,7 @@ import type { SimulationForkResult } from '../../simulation/fork/fork-request.ts
 import { ReplayMismatchError } from '../../simulation/fork/same-prefix.ts';
 import { parseStoredSchedule, type StoredSchedule } from '../../simulation/schedule/read.ts';
 import type { Schedule } from '../../simulation/schedule/schedule.ts';
+import type { SimulatedScenarioSettings } from '../../trace/model/events.ts';
 import type { TraceInfo } from '../../trace/model/queries/queries.ts';
 import { removeSideFiles } from '../../trace/side-files.ts';
 import type { RunHeader } from '../../trace/trace-messages.ts';
@@ -38,11 +39,11 @@ const SIMULATION_MS_MAX = 300_000;
 /** The input from which a simulated run is replayed. */
 export type ReplaySource =
   | ({ readonly kind: 'schedule' } & StoredSchedule)
-  | { readonly kind: 'scenario'; readonly scenario: Scenario; readonly forMs?: number };
+  | ({ readonly kind: 'scenario'; readonly scenario: Scenario } & SimulatedScenarioSettings);
 
 /**
  * Returns the input needed to replay a simulated run, or undefined for a run on real processes. Throws {@link
- * ForkRejectedError} if this version of Quorum Lab cannot replay the run.
+ * ForkRejectedError} if the schedule or scenario in the trace cannot be parsed.
  */
 export function readReplaySource({
   title,

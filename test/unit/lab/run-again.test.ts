@@ -19,6 +19,7 @@ import { writeSimulatedTrace } from '../../../src-main/simulation/write-trace.ts
 import type { Command } from '../../../src-main/trace/model/commands/commands.ts';
 import { openTrace, type TraceHandle } from '../../../src-main/trace/reader/open.ts';
 import { TraceRecording } from '../../../src-main/trace/recorder/recording.ts';
+import { openDatabase } from '../../../src-main/trace/sqlite.ts';
 import { createFaultAction, MS, plainSchedule } from '../simulation/plain-schedule.ts';
 import { elect, sampleHeader, SampleRun, startNode } from '../trace/sample-run.ts';
 import { addSystems } from '../../support/add-systems.ts';
@@ -43,6 +44,12 @@ function open(trace: string): TraceHandle {
   const one = openTrace(trace);
   opened.push(one);
   return one;
+}
+
+function edit(sql: string): void {
+  const database = openDatabase(file);
+  database.exec(sql);
+  database.close();
 }
 
 function again(asked: Omit<RerunRequest, 'runId'>, title?: string): Promise<PreparedRerun> {
@@ -122,6 +129,12 @@ describe('a simulated scenario, run again with Paxos', () => {
     });
   });
 
+  it('says so if another version simulated the original run', async () => {
+    await simulateScenario(CRASH, 42);
+    edit("UPDATE event SET body = json_set(body, '$.simulated.version', 5) WHERE kind = 'run-started'");
+    expect((await again({})).notes).toEqual([expect.stringContaining('Another version of Quorum Lab')]);
+  });
+
   it('is rejected with a reason if Paxos does not support a step', async () => {
     await simulateScenario(CRASH.replace('- { wait', '- { add: { node: n4, as: voter } }\n  - { wait'), 1);
     await expect(again({ protocol: 'paxos' })).rejects.toThrow(
@@ -149,6 +162,12 @@ describe('a random schedule, run again with Paxos', () => {
     expect(trace.query('info', {})).toMatchObject({ protocol: 'paxos', nodes: ['n1', 'n2', 'n3'] });
     const [fault] = trace.query('faults', {}).faults;
     expect(fault).toMatchObject({ type: 'kill', targets: ['n2'], fromNs: 900 * MS });
+  });
+
+  it('says so if the schedule is from another version', async () => {
+    await write(plainSchedule());
+    edit("UPDATE run SET scenario = json_set(scenario, '$.version', 5)");
+    expect((await again({})).notes).toEqual([expect.stringContaining('another version of Quorum Lab')]);
   });
 
   it('is rejected if it is a fork, because only the original can be run again', async () => {

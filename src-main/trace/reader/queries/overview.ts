@@ -122,15 +122,21 @@ function readSleeps(trace: QueryableTrace): MachineSleep[] {
 export function readStartSettings(trace: QueryableTrace): Pick<TraceInfo, 'simulated' | 'zones'> {
   const row = trace
     .statement(
-      `SELECT body -> '$.simulated' AS simulated, body ->> '$.simulated.forMs' AS forMs, body -> '$.zones' AS zones
+      `SELECT body -> '$.simulated' AS simulated, body ->> '$.simulated.forMs' AS forMs,
+        body ->> '$.simulated.version' AS version, body -> '$.zones' AS zones
       FROM event INDEXED BY event_by_kind
       WHERE kind = 'run-started' AND NOT ${buildOversizedValueCondition('body')} AND json_valid(body) ORDER BY at_ns LIMIT 1`,
     )
-    .get() as { simulated: string | null; forMs: unknown; zones: string | null } | undefined;
+    .get() as
+    | { simulated: string | null; forMs: unknown; version: unknown; zones: string | null }
+    | undefined;
   const zones: unknown = JSON.parse(row?.zones ?? 'null');
   return {
     ...(typeof row?.simulated === 'string' && {
-      simulated: typeof row.forMs === 'number' ? { forMs: row.forMs } : {},
+      simulated: {
+        ...(typeof row.forMs === 'number' && { forMs: row.forMs }),
+        ...(typeof row.version === 'number' && { version: row.version }),
+      },
     }),
     ...(isZones(zones) && { zones }),
   };
