@@ -3,10 +3,11 @@
  * processes instead.
  */
 import { execFile } from 'node:child_process';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { promisify } from 'node:util';
+import { gunzipSync } from 'node:zlib';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import type { ForkResponse } from '../../../src-main/api/contract.ts';
 import { createAppBackend } from '../../../src-main/lab/lab.ts';
@@ -59,6 +60,11 @@ async function recordScenario(claimedMs: number): Promise<void> {
   trace.close();
 }
 
+function unpackStoredTrace(name: string): void {
+  const packed = path.resolve(import.meta.dirname, `../../golden/traces/${name}.qlab.gz`);
+  writeFileSync(traceFile, gunzipSync(readFileSync(packed)));
+}
+
 async function fork(...flags: string[]): Promise<Record<string, unknown>> {
   const args = [cli, 'fork', traceFile, '--at', '1s', '--json', ...flags];
   const { stdout, stderr } = await promisify(execFile)(process.execPath, args);
@@ -72,6 +78,11 @@ async function fork(...flags: string[]): Promise<Record<string, unknown>> {
 it('quorum-lab fork restores a scenario whose replay ends before the fork point', async () => {
   await recordScenario(100);
   expect(await fork('--for', '200ms')).toMatchObject({ sameCommitted: ['n1'] });
+});
+
+it('quorum-lab fork restores a scenario that an earlier release simulated', async () => {
+  unpackStoredTrace('v10-simulated');
+  expect(await fork('--for', '200ms')).toMatchObject({ committed: { index: 6 } });
 });
 
 it('quorum-lab fork restores a schedule with its planted bug and a killed node, and performs the given actions on real processes', async () => {
@@ -103,16 +114,28 @@ it('quorum-lab fork restores a schedule with its planted bug and a killed node, 
   expect(faults).toEqual([{ type: 'kill', targets: JSON.stringify([report['leader']]) }]);
 });
 
-it('the window gets a live cluster and the reason why the replay failed', async () => {
-  await recordScenario(2_000);
+async function forkInWindow(atMs: number): Promise<ForkResponse> {
   const lab = createAppBackend({ kind: 'browser', log: () => undefined });
   try {
     const runId = await lab.openFile(traceFile);
-    const answer = (await lab.call('forkRun', { runId, atNs: 1_000 * MS })) as ForkResponse;
+    const answer = (await lab.call('forkRun', { runId, atNs: atMs * MS })) as ForkResponse;
     expect(answer.live).toBe(true);
-    expect(answer.replayMismatch).toMatch(/^The replay differs from the trace at event /);
-    expect(answer.same).toContain('identical on n1');
+    expect(answer.replayMismatch).toMatch(/^The replay differs from the trace at event .* on real processes/);
+    return answer;
   } finally {
     await lab.close();
   }
+}
+
+it('the window gets a live cluster and the reason why the replay failed', async () => {
+  await recordScenario(2_000);
+  expect((await forkInWindow(1_000)).same).toContain('identical on n1');
+});
+
+it.each([
+  ['a scenario that an earlier release simulated', 'v6-simulated', 580],
+  ['a random schedule of version 1', 'v3-schedule', 600],
+])('the window gets a live cluster for %s', async (_, name, atMs) => {
+  unpackStoredTrace(name);
+  expect((await forkInWindow(atMs)).same).toContain('identical on');
 });
