@@ -98,7 +98,7 @@ export class NodeProcess {
       folder,
       sessions: options.clientSessions && bug !== 'retry-applies-twice',
       storesApart: bug === 'applied-not-atomic',
-      reliedOn: () => this.#log.snapshotIndex,
+      log: this.#log,
       failpoints,
     });
     this.#clock = new ProcessClock(() => this.#host.turn());

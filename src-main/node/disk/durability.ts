@@ -147,8 +147,13 @@ export class LogSyncManager {
     return this.#syncedFrames;
   }
 
+  /** False if a fault has skipped the fsync of a transaction that was reported as durable. */
+  get isSynced(): boolean {
+    return this.#reallySynced === undefined;
+  }
+
   get checkpointsOff(): boolean {
-    return this.#faults.checkpointsOff || this.#reallySynced !== undefined;
+    return this.#faults.checkpointsOff || !this.isSynced;
   }
 
   /** Prepares for a checkpoint, after which the write-ahead log starts again from the beginning. */

@@ -7,7 +7,7 @@ import { NO_FAILPOINTS } from '../host/failpoints.ts';
 import type { Failpoints } from '../host/failpoints.ts';
 import type { StateMachine, StateMachineResult } from '../host/ports.ts';
 import { DirtySet } from './dirty-set.ts';
-import { SnapshotFolder } from './snapshot-folder.ts';
+import { SnapshotFolder, type LogSnapshots } from './snapshot-folder.ts';
 import { StateFile } from './state-file.ts';
 
 interface KeyValueStateMachineOptions {
@@ -15,11 +15,7 @@ interface KeyValueStateMachineOptions {
   readonly folder: string;
   /** If true, a retried operation is applied only once (dissertation §6.3). */
   readonly sessions: boolean;
-  /**
-   * Returns the index of the snapshot that the log depends on, or 0 if there is none. That snapshot is never
-   * deleted.
-   */
-  readonly reliedOn: () => LogIndex;
+  readonly log: LogSnapshots;
   /**
    * Enables a deliberately injected bug: the applied index is stored before the state, in a separate
    * transaction.
@@ -60,15 +56,15 @@ export class KeyValueStateMachine implements StateMachine {
   constructor({
     folder,
     sessions,
-    reliedOn,
+    log,
     storesApart = false,
     failpoints = NO_FAILPOINTS,
   }: KeyValueStateMachineOptions) {
     this.#failpoints = failpoints;
     mkdirSync(folder, { recursive: true });
     this.#store = new KeyValueStore(sessions);
-    this.#snapshots = new SnapshotFolder(folder, reliedOn, () => this.applied);
-    const snapshot = reliedOn();
+    this.#snapshots = new SnapshotFolder(folder, log, () => this.applied);
+    const snapshot = log.snapshotIndex;
     // Verify the snapshot at startup, so that damage is found now and not only when a follower needs it.
     const image = snapshot === 0 ? undefined : this.#snapshots.read(snapshot);
     this.#file = new StateFile(folder, storesApart);

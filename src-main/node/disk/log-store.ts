@@ -80,6 +80,7 @@ export class LogStore implements Disk {
   readonly #facts: DiskSummaryTracker;
   readonly #lastRows = new LastRowDigestTracker();
   #storageId = '';
+  #oldestNeeded: LogIndex = 0;
 
   /**
    * Opens and verifies the store.
@@ -117,6 +118,7 @@ export class LogStore implements Disk {
     this.#durability.begin(this.#database, this.#lastRows.digest);
     syncFolder(folder);
     this.#facts.load(this.rows);
+    this.#trackSyncedSnapshot();
     this.#begin = this.#database.prepare('BEGIN IMMEDIATE');
     this.#commit = this.#database.prepare('COMMIT');
     for (const space of spaces) {
@@ -151,6 +153,7 @@ export class LogStore implements Disk {
     const frames = this.#durability.committed(digest);
     if (frames > checkpointFrames && !this.#durability.checkpointsOff) this.#checkpoint();
     for (const persist of batch) this.#facts.absorb(persist);
+    this.#trackSyncedSnapshot();
     if (this.#failpoints.armed) this.#failpoints.pass({ at: 'write-durable', batch });
     done();
   }
@@ -163,6 +166,11 @@ export class LogStore implements Disk {
   /** The index of the latest snapshot, which the log depends on, or 0 if there is none. */
   get snapshotIndex(): LogIndex {
     return this.#facts.snapshotIndex;
+  }
+
+  /** The index of the oldest snapshot that may still be needed, even after a power loss. */
+  get oldestNeeded(): LogIndex {
+    return this.#oldestNeeded;
   }
 
   durable(): DurableStateSummary {
@@ -185,6 +193,10 @@ export class LogStore implements Disk {
     this.#durability.release();
     this.#database.close();
     this.#durability.close();
+  }
+
+  #trackSyncedSnapshot(): void {
+    if (this.#durability.isSynced) this.#oldestNeeded = this.snapshotIndex;
   }
 
   #run({ deletes, puts }: PersistRequest): void {

@@ -17,26 +17,28 @@ const namePattern = /^snapshot-(\d+)\.bin$/;
 const snapshotRemedy =
   "The node was stopped, because this snapshot is its only copy of the compacted entries. Restore the node's folder from a copy made while it was stopped. Alternatively, start the node with an empty folder and a new storage id, remove it from the cluster and add it again as a learner.";
 
-/**
- * Manages a node's snapshot files, named `snapshot-<index>.bin`. Besides the latest ones, it keeps
- * the snapshot that the log depends on, and those that are being sent.
- */
+/** The snapshots that a node's log depends on. Both indexes are 0 if there is none. */
+export interface LogSnapshots {
+  /** The snapshot that replaces the compacted part of the log. */
+  readonly snapshotIndex: LogIndex;
+  /** The snapshot that the log would depend on after a power loss. It is older while fsync does nothing. */
+  readonly oldestNeeded: LogIndex;
+}
+
+/** Manages a node's snapshot files, named `snapshot-<index>.bin`. */
 export class SnapshotFolder {
   readonly #folder: string;
-  readonly #reliedOn: () => LogIndex;
+  readonly #log: LogSnapshots;
   readonly #applied: () => LogIndex;
   /** The indexes of the stored snapshots, in ascending order. */
   readonly #indexes: LogIndex[] = [];
   /** The snapshots that this process has written or fully verified. */
   readonly #verified = new Set<LogIndex>();
 
-  /**
-   * @param reliedOn Returns the index of the snapshot that the log depends on, or 0 if there is none.
-   * @param applied Returns the state machine's applied index.
-   */
-  constructor(folder: string, reliedOn: () => LogIndex, applied: () => LogIndex) {
+  /** @param applied Returns the state machine's applied index. */
+  constructor(folder: string, log: LogSnapshots, applied: () => LogIndex) {
     this.#folder = folder;
-    this.#reliedOn = reliedOn;
+    this.#log = log;
     this.#applied = applied;
     mkdirSync(folder, { recursive: true });
     for (const file of readdirSync(folder)) {
@@ -87,7 +89,7 @@ export class SnapshotFolder {
     offset: number,
     bytesMax: number,
   ): { readonly data: Uint8Array; readonly total: number } | undefined {
-    if (!this.#indexes.includes(index) && index !== this.#reliedOn()) return undefined;
+    if (!this.#indexes.includes(index) && index !== this.#log.snapshotIndex) return undefined;
     // Verify the whole snapshot before sending the first chunk. Otherwise, a follower would detect any damage
     // only after receiving all chunks, on every attempt.
     if (!this.#verified.has(index)) this.read(index);
@@ -119,8 +121,8 @@ export class SnapshotFolder {
   }
 
   #removeOld(sending: readonly LogIndex[]): void {
-    const needed = new Set([this.#reliedOn(), ...sending]);
-    for (const index of selectObsoleteSnapshots(this.#indexes, this.#applied(), (one) => needed.has(one))) {
+    const use = { oldestNeeded: this.#log.oldestNeeded, applied: this.#applied(), sending };
+    for (const index of selectObsoleteSnapshots(this.#indexes, use)) {
       // A busy file stays in the list, so the next snapshot removes it.
       if (!tryRemoveFile(this.#fileOf(index), NO_RETRIES)) continue;
       this.#indexes.splice(this.#indexes.indexOf(index), 1);

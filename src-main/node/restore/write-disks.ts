@@ -68,8 +68,8 @@ function writeStates(nodes: readonly ReconstructedNode[], folder: string, sessio
 }
 
 function keepSnapshot(folder: string, index: LogIndex, store: KeyValueStore): void {
-  const itsOwn = (): LogIndex => index;
-  new SnapshotFolder(folder, itsOwn, itsOwn).keep(index, [store.image()]);
+  const log = { snapshotIndex: index, oldestNeeded: index };
+  new SnapshotFolder(folder, log, () => index).keep(index, [store.image()]);
 }
 
 function writeState(folder: string, { applied, pairs, sessions }: KeyValueStore): void {

@@ -25,8 +25,12 @@ export class PersistentStateMachineData {
   /**
    * Restores the state from the snapshot at `index` if the state is older than that snapshot. This happens if
    * the process died after saving the snapshot but before restoring it.
+   *
+   * @throws Error if the snapshot is missing. A real node refuses to start then.
    */
   catchUp(index: LogIndex): void {
+    if (index > 0 && !this.images.has(index))
+      throw new Error(`the snapshot at entry ${index}, which the log depends on, is missing`);
     if (this.store.applied < index) this.loseStore(index);
   }
 
@@ -119,8 +123,8 @@ export class VirtualStateMachine implements StateMachine {
   #keep(index: LogIndex, image: Uint8Array, sending: readonly LogIndex[] = []): void {
     const { images, store } = this.#stored;
     images.set(index, image);
-    const isNeeded = (one: LogIndex): boolean => one >= this.#disk.oldestNeeded || sending.includes(one);
-    for (const old of selectObsoleteSnapshots(images.keys(), store.applied, isNeeded)) images.delete(old);
+    const use = { oldestNeeded: this.#disk.oldestNeeded, applied: store.applied, sending };
+    for (const old of selectObsoleteSnapshots(images.keys(), use)) images.delete(old);
   }
 }
 

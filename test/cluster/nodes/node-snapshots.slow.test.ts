@@ -9,9 +9,13 @@ import type { OperationCompletion } from '../../../src-main/node/client/operatio
 import type { ClientCall } from '../../../src-main/node/node-messages.ts';
 import { createSeededRandom } from '../../../src-main/node/random.ts';
 import { TEST_SEED } from '../../support/seed.ts';
+import { temporaryFolders } from '../../unit/node/disk-folder.ts';
 import { JournalRecorder } from '../../unit/node/fake-ports.ts';
 import { NodeCluster, relaxedOptions, until } from '../harness/node-cluster.ts';
 import type { SpooledPayload } from '../harness/node-cluster.ts';
+import { runCli } from '../harness/run-cli.ts';
+
+const folderOf = temporaryFolders();
 
 const compacting: RaftOptions = {
   ...relaxedOptions,
@@ -217,6 +221,14 @@ describe('A node with a compacted log', () => {
     const { nodes, id } = await stoppedNode('stop');
     const kept = readdirSync(nodes.folderOf(id)).filter((name) => name.startsWith('snapshot-'));
     expect(kept).toHaveLength(2);
+  });
+});
+
+describe('A node with a slow disk', () => {
+  it('restarts, however many snapshots it saved during one write of its log', async () => {
+    const scenario = path.join(import.meta.dirname, 'snapshots-on-slow-disk.yaml');
+    const { stdout } = await runCli('run', scenario, '--json', '--trace', path.join(folderOf(), 'run.qlab'));
+    expect(JSON.parse(stdout)).toMatchObject({ ok: true, failure: null });
   });
 });
 

@@ -10,7 +10,7 @@ import { KeyValueStateMachine } from '../../../src-main/node/disk/key-value-mach
 import { LogStore } from '../../../src-main/node/disk/log-store.ts';
 import { insertCoverage } from '../../../src-main/trace/coverage-rows.ts';
 import { FULL_COVERAGE } from '../../../src-main/trace/model/coverage/coverage.ts';
-import { storage, temporaryFolders, write } from './disk-folder.ts';
+import { NO_SNAPSHOT, storage, temporaryFolders, write } from './disk-folder.ts';
 
 const newFolder = temporaryFolders();
 let folder: string;
@@ -111,7 +111,7 @@ function disk(node: string, { entries, compacted = 0, applied = entries, session
   }
   write(log, rows);
   log.close();
-  const machine = new KeyValueStateMachine({ folder: own, sessions, reliedOn: () => 0 });
+  const machine = new KeyValueStateMachine({ folder: own, sessions, log: NO_SNAPSHOT });
   if (applied.length > 0) machine.apply(applied);
   machine.close();
   return own;

@@ -105,7 +105,7 @@ export class DiskCluster {
         throw new PowerLost();
       },
     });
-    const machine = new KeyValueStateMachine({ folder, sessions: true, reliedOn: () => log.snapshotIndex });
+    const machine = new KeyValueStateMachine({ folder, sessions: true, log });
     const clock = new FakeClock();
     clock.ms = this.#now;
     const replica = createRaft({

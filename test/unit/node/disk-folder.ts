@@ -88,3 +88,6 @@ export function flipped(bytes: Uint8Array, at: number, mask: number): Buffer {
   copy[at] = (copy[at] ?? 0) ^ mask;
   return copy;
 }
+
+/** A log that depends on no snapshot. */
+export const NO_SNAPSHOT = { snapshotIndex: 0, oldestNeeded: 0 };

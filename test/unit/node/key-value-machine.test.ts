@@ -6,12 +6,16 @@ import { DamagedDiskError } from '../../../src-main/node/disk/disk-errors.ts';
 import { KeyValueStateMachine } from '../../../src-main/node/disk/key-value-machine.ts';
 import type { FailpointSite } from '../../../src-main/node/host/failpoints.ts';
 import { openDatabase } from '../../../src-main/trace/sqlite.ts';
-import { flipped, temporaryFolders } from './disk-folder.ts';
+import { NO_SNAPSHOT, flipped, temporaryFolders } from './disk-folder.ts';
 
 const folderOf = temporaryFolders();
 
 function open(folder: string, snapshot = 0): KeyValueStateMachine {
-  return new KeyValueStateMachine({ folder, sessions: true, reliedOn: () => snapshot });
+  return new KeyValueStateMachine({
+    folder,
+    sessions: true,
+    log: { snapshotIndex: snapshot, oldestNeeded: snapshot },
+  });
 }
 
 function entries(first: number, ...commands: object[]): Entry[] {
@@ -72,7 +76,7 @@ describe('The on-disk key-value state machine', () => {
       const machine = new KeyValueStateMachine({
         folder,
         sessions: true,
-        reliedOn: () => 0,
+        log: NO_SNAPSHOT,
         storesApart,
         failpoints: dying,
       });
@@ -165,7 +169,7 @@ describe('Client sessions on disk', () => {
   });
 
   it('are ignored if they are disabled', () => {
-    const machine = new KeyValueStateMachine({ folder: folderOf(), sessions: false, reliedOn: () => 0 });
+    const machine = new KeyValueStateMachine({ folder: folderOf(), sessions: false, log: NO_SNAPSHOT });
     expect(machine.apply(fromClient(1, 'c1', [1, 1], swap))).toMatchObject([{ ok: true }, { ok: false }]);
     machine.close();
   });
@@ -320,33 +324,31 @@ describe('Snapshots on disk', () => {
     to.close();
   });
 
-  it('are pruned to the latest two and the one that the log depends on', () => {
+  it('are pruned to the latest two and all from the one that the synced log depends on', () => {
     const folder = folderOf();
-    let reliedOn = 0;
-    const machine = new KeyValueStateMachine({ folder, sessions: true, reliedOn: () => reliedOn });
-    const kept = (): string[] =>
-      readdirSync(folder)
-        .filter((name) => name.startsWith('snapshot'))
-        .sort();
-    for (let index = 1; index <= 5; index++) {
+    const log = { snapshotIndex: 0, oldestNeeded: 0 };
+    const machine = new KeyValueStateMachine({ folder, sessions: true, log });
+    const saveNext = (): number[] => {
+      const index = machine.applied + 1;
       machine.apply(entries(index, put('a', String(index))));
       machine.saveSnapshot(index);
-      if (index === 2) reliedOn = 2;
-    }
-    expect(kept()).toEqual(['snapshot-2.bin', 'snapshot-4.bin', 'snapshot-5.bin']);
-    expect(machine.readChunk(3, 0, 10)).toBeUndefined();
+      return [1, 2, 3, 4, 5, 6].filter((one) => existsSync(path.join(folder, `snapshot-${one}.bin`)));
+    };
+    for (let index = 1; index <= 4; index++) saveNext();
+    Object.assign(log, { snapshotIndex: 4, oldestNeeded: 2 });
+    expect(saveNext()).toEqual([2, 3, 4, 5]);
+    expect(machine.readChunk(1, 0, 10)).toBeUndefined();
     expect(machine.readChunk(2, 0, 10)?.data).toHaveLength(10);
-    reliedOn = 5;
-    machine.apply(entries(6, put('a', '6')));
-    machine.saveSnapshot(6);
-    expect(kept()).toEqual(['snapshot-5.bin', 'snapshot-6.bin']);
+    Object.assign(log, { snapshotIndex: 5, oldestNeeded: 5 });
+    expect(saveNext()).toEqual([5, 6]);
     machine.close();
   });
 
   it('from a leader are kept until they are restored, however many arrive first', () => {
     const leader = open(folderOf());
     const folder = folderOf();
-    const follower = open(folder);
+    const log = { ...NO_SNAPSHOT };
+    const follower = new KeyValueStateMachine({ folder, sessions: true, log });
     const indexes = [1, 2, 3, 4];
     for (const index of indexes) {
       leader.apply(entries(index, put('a', String(index))));
@@ -357,6 +359,7 @@ describe('Snapshots on disk', () => {
       follower.restoreSnapshot(index);
       expect(follower.read(get('a'))).toMatchObject({ value: String(index) });
     }
+    Object.assign(log, { snapshotIndex: 4, oldestNeeded: 4 });
     follower.apply(entries(5, put('a', '5')));
     follower.saveSnapshot(5);
     const kept = readdirSync(folder).filter((name) => name.startsWith('snapshot'));

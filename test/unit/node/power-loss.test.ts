@@ -12,6 +12,7 @@ import {
   copyAsKilled,
   logRow,
   metaRow,
+  snapshotRow,
   storage,
   temporaryFolders,
   write,
@@ -136,6 +137,18 @@ describe('A disk that loses power', () => {
       log.abandon();
     },
   );
+
+  it('needs the snapshot of its last real fsync until another real fsync follows', () => {
+    const { log, faults } = openWith(folderOf());
+    write(log, [metaRow(1, 'n1'), logRow(1), logRow(2), snapshotRow(1, 0)]);
+    faults.set([{ id: 'f1', fault: { type: 'lying-disk', node: 'n1' } }]);
+    write(log, [snapshotRow(2, 0)]);
+    expect([log.snapshotIndex, log.oldestNeeded]).toEqual([2, 1]);
+    faults.set([]);
+    write(log, [logRow(3)]);
+    expect(log.oldestNeeded).toBe(2);
+    log.close();
+  });
 
   it('keeps the writes that it lied about once a real fsync has followed', () => {
     const folder = folderOf();

@@ -108,7 +108,7 @@ describe('the real and the virtual state machine', () => {
     const disk = new VirtualDisk(storage.storageId, 'raft');
     const stored = new PersistentStateMachineData(sessions);
     const virtual = new VirtualStateMachine(stored, disk, () => false, NO_FAILPOINTS);
-    const options = { folder: folderOf(), sessions, reliedOn: () => disk.snapshotIndex };
+    const options = { folder: folderOf(), sessions, log: disk };
     let real = new KeyValueStateMachine(options);
     const onBoth = <T>(request: (machine: StateMachine) => T): T => {
       const answer = request(virtual);
