@@ -1,24 +1,32 @@
 /** Chunked snapshot transfer between nodes. The receiver tells the sender which offset to send next. */
-import type { LogIndex, StateMachineRequest, Milliseconds, NodeId, SnapshotMetadata } from './replica.ts';
+import type {
+  LogIndex,
+  StateMachineRequest,
+  Milliseconds,
+  NodeId,
+  ReplicaTransition,
+  SnapshotMetadata,
+} from './replica.ts';
 
-export interface IncomingSnapshot {
-  readonly mark: SnapshotMetadata;
+export interface IncomingSnapshot<Metadata extends SnapshotMetadata = SnapshotMetadata> {
+  readonly mark: Metadata;
   /** The size of the whole snapshot in bytes. */
   readonly total: number;
   readonly parts: Uint8Array[];
   received: number;
   /** True once all chunks have arrived and the state machine is storing them. */
   keeping: boolean;
-  /**
-   * The node that sent the latest chunk, to which replies go. `round` is the number of that sender's
-   * heartbeat round.
-   */
+  /** The node that sent the latest chunk, to which replies go. Replies echo that chunk's offset and round. */
   from: NodeId;
+  offset: number;
   round: number;
 }
 
-export function createIncomingSnapshot(mark: SnapshotMetadata, total: number): IncomingSnapshot {
-  return { mark, total, parts: [], received: 0, keeping: false, from: '', round: 0 };
+export function createIncomingSnapshot<Metadata extends SnapshotMetadata>(
+  mark: Metadata,
+  total: number,
+): IncomingSnapshot<Metadata> {
+  return { mark, total, parts: [], received: 0, keeping: false, from: '', offset: 0, round: 0 };
 }
 
 /**
@@ -36,6 +44,11 @@ export function appendChunk(incoming: IncomingSnapshot, offset: number, data: Ui
   incoming.parts.push(data);
   incoming.received += data.length;
   return true;
+}
+
+export function describeReceivedChunk({ mark, from, received, total }: IncomingSnapshot): ReplicaTransition {
+  const { index, term, hash } = mark;
+  return { kind: 'snapshot', stage: 'receiving', index, term, hash, peer: from, bytes: received, total };
 }
 
 export interface OutgoingSnapshot<Metadata extends SnapshotMetadata = SnapshotMetadata> {
@@ -84,6 +97,17 @@ export function requestNextChunk(
 ): StateMachineRequest {
   outgoing.busySince = now;
   return { kind: 'read-chunk', index: outgoing.mark.index, offset: outgoing.offset, bytesMax, peer };
+}
+
+/**
+ * True if a reply is about the chunk in flight. Only such a reply may cause the next chunk. Otherwise, each
+ * duplicate would start another stream of chunks.
+ */
+export function answersPendingChunk(
+  { mark, offset }: OutgoingSnapshot,
+  reply: { readonly lastIndex: LogIndex; readonly offset: number },
+): boolean {
+  return reply.lastIndex === mark.index && reply.offset === offset;
 }
 
 /** True if no chunk is pending, or if the pending chunk has timed out and should be sent again. */

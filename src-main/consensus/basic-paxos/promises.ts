@@ -19,6 +19,17 @@ export function recordPromise(basic: BasicPaxosState, slot: LogIndex, ballot: Te
 }
 
 /**
+ * Raises the promise of each slot that was learned beyond a gap, in the same disk write. The acceptor still votes in
+ * such a slot, so a lower ballot could otherwise replace the chosen value.
+ */
+export function promiseLearnedBallots(basic: BasicPaxosState, entries: readonly Entry[]): void {
+  for (const { index } of entries) {
+    const ballot = index > basic.log.chosenTo ? (basic.log.at(index)?.ballot ?? 0) : 0;
+    if (ballot > getPromisedBallot(basic, index)) recordPromise(basic, index, ballot);
+  }
+}
+
+/**
  * Tracks the highest ballot of any slot. It is persisted, so that a restarted proposer never reuses a ballot.
  */
 export function trackHighestBallot(basic: BasicPaxosState, ballot: Term): void {

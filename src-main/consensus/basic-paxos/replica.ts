@@ -21,7 +21,7 @@ import { mayVote, listOtherMembers, recordRejection } from '../paxos/learner-sta
 import type { Heartbeat, PaxosMessage } from '../paxos/messages.ts';
 import { markPersisted } from '../paxos/persistence.ts';
 import { handleInstallSnapshotReply } from '../paxos/snapshot-sending.ts';
-import { handleInstallSnapshot } from '../paxos/snapshot.ts';
+import { handleInstallSnapshot } from '../paxos/snapshot-receiving.ts';
 import type { SlotLog } from '../paxos/slots.ts';
 import { invariant } from '../invariant.ts';
 import type { ReplicaConfig } from '../protocol-definition.ts';
@@ -31,7 +31,12 @@ import { handleAccept, handlePrepare } from './acceptor.ts';
 import { handleOperatorCommand } from './operator-commands.ts';
 import { resolveBasicPaxosOptions, type BasicPaxosOptionsInput } from './options.ts';
 import { createDecisionLogicWithBug, type BasicPaxosBug } from './planted-bugs.ts';
-import { deletePromisesOfChosenSlots, trackHighestBallot, restorePromises } from './promises.ts';
+import {
+  deletePromisesOfChosenSlots,
+  promiseLearnedBallots,
+  trackHighestBallot,
+  restorePromises,
+} from './promises.ts';
 import {
   sendPrepareOrAccept,
   recordAcceptance,
@@ -242,7 +247,8 @@ function handle(basic: BasicPaxosState, message: PaxosMessage): void {
     case 'Learn':
       return handleLearnRequest(basic, message);
     case 'Chosen':
-      return handleChosenMessage(basic, message);
+      handleChosenMessage(basic, message);
+      return promiseLearnedBallots(basic, message.body.entries);
     case 'InstallSnapshot':
       handleInstallSnapshot(basic, message);
       return;

@@ -12,11 +12,11 @@ import { parsePaxosMessage, type PaxosMessage } from './messages.ts';
 import { takePersistRequest } from './persistence.ts';
 import { handleSnapshotChunkRead } from './snapshot-sending.ts';
 import {
-  handleSnapshotStored,
+  abandonObsoleteTransfers,
   handleSnapshotRejected,
-  handleSnapshotSaved,
-  snapshotIfDue,
-} from './snapshot.ts';
+  handleSnapshotStored,
+} from './snapshot-receiving.ts';
+import { handleSnapshotSaved, snapshotIfDue } from './snapshot.ts';
 
 /**
  * Validates an incoming message. Returns undefined and records a rejection if it is not a valid Paxos
@@ -63,13 +63,15 @@ export function handleStateMachineResponse(learner: LearnerState, answer: StateM
       return false;
     case 'snapshot-restored':
       learner.applied = Math.max(learner.applied, answer.index);
-      learner.restoring = false;
+      // A later snapshot may have been installed in the meantime.
+      learner.restoring = answer.index < learner.handedOut;
       return false;
   }
 }
 
 /** Collects the effects of the current step. */
 export function collectEffects(learner: LearnerState): ReplicaEffects {
+  abandonObsoleteTransfers(learner);
   const apply = takeChosen(learner);
   const applyHash = apply.length === 0 ? 0 : learner.log.hashAt(learner.handedOut);
   return takeEffects(learner.out, takePersistRequest(learner), apply, applyHash);

@@ -55,7 +55,7 @@ export function createLearnerState(
     promiseChanged: false,
     freshlyChosen: [],
     asked: null,
-    incoming: null,
+    incoming: [],
     sending: new Map(),
     savingSnapshot: 0,
     out: createEffectBuffer(),

@@ -39,9 +39,7 @@ export interface PaxosSnapshotMetadata extends SnapshotMetadata {
   readonly ballot: Term;
 }
 
-export interface IncomingPaxosSnapshot extends IncomingSnapshot {
-  readonly mark: PaxosSnapshotMetadata;
-}
+export type IncomingPaxosSnapshot = IncomingSnapshot<PaxosSnapshotMetadata>;
 
 type LearnerOptions = Pick<
   ReplicationOptions,
@@ -115,9 +113,10 @@ export interface LearnerState {
   promiseChanged: boolean;
   /** The slots marked as chosen since the last call to `extendChosenPrefix`. */
   freshlyChosen: Slot[];
-  /** The target and time of the last catch-up request. */
-  asked: { readonly of: NodeId; at: Milliseconds } | null;
-  incoming: IncomingPaxosSnapshot | null;
+  /** The target, the time and the first slot of the last catch-up request. */
+  asked: { readonly of: NodeId; readonly at: Milliseconds; readonly from: LogIndex } | null;
+  /** Snapshots that are being received. Several peers can send different ones at the same time. */
+  incoming: IncomingPaxosSnapshot[];
   /** Snapshots that are being sent, by recipient. */
   readonly sending: Map<NodeId, OutgoingSnapshot<PaxosSnapshotMetadata>>;
   /** The index of the snapshot that the state machine is saving, or 0 if there is none. */

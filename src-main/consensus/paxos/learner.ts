@@ -61,16 +61,19 @@ export function mayStoreSlot({ log, options }: LearnerState, index: LogIndex): b
 
 /**
  * Requests missing chosen values from one node at a time. It starts with the given node (`first`), which is
- * known to have them. If no reply arrives, it tries the other nodes one by one.
+ * known to have them. If no reply arrives, it tries the other nodes one by one. Only progress or a timeout ends a
+ * request, so duplicated replies cause no further requests.
  */
 export function requestCatchUp(learner: LearnerState, first: NodeId): void {
-  const { asked, now, options, id, log, promise } = learner;
+  const { asked, incoming, now, options, id, log, promise } = learner;
+  const from = log.chosenTo + 1;
+  const isPending = asked?.from === from;
   // Allow more time while a snapshot is arriving, because each chunk can be slow.
-  const timeoutMs = learner.incoming === null ? options.heartbeatMs : options.electionTimeoutMs.min;
-  if (asked !== null && now - asked.at < timeoutMs) return;
-  const of = asked === null ? first : nextOf(listOtherMembers(learner), asked.of);
-  learner.asked = { of, at: now };
-  learner.out.send.push({ type: 'Learn', from: id, to: of, term: promise, body: { from: log.chosenTo + 1 } });
+  const timeoutMs = incoming.length === 0 ? options.heartbeatMs : options.electionTimeoutMs.min;
+  if (isPending && now - asked.at < timeoutMs) return;
+  const of = isPending ? nextOf(listOtherMembers(learner), asked.of) : first;
+  learner.asked = { of, at: now, from };
+  learner.out.send.push({ type: 'Learn', from: id, to: of, term: promise, body: { from } });
 }
 
 function nextOf(others: readonly NodeId[], node: NodeId): NodeId {
@@ -121,7 +124,6 @@ function chosenFrom({ log, options }: LearnerState, from: LogIndex): AcceptedEnt
 }
 
 export function handleChosenMessage(learner: LearnerState, { from: sender, body }: ChosenMessage): void {
-  learner.asked = null;
   storeChosenValues(learner, body.entries, sender);
   if (learner.log.chosenTo < body.chosenTo) requestCatchUp(learner, sender);
 }

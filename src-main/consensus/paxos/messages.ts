@@ -105,6 +105,8 @@ interface InstallSnapshotBody {
 
 export interface InstallSnapshotReplyBody {
   readonly lastIndex: LogIndex;
+  /** The `offset` of the chunk that this message replies to. */
+  readonly offset: number;
   /** The offset of the first missing byte. */
   readonly next: number;
   readonly installed: boolean;
@@ -210,6 +212,7 @@ function validateBody(type: string, term: Term, fields: Fields): string | undefi
       return requireValid(
         type,
         isNonNegativeInteger(fields['lastIndex']) &&
+          isNonNegativeInteger(fields['offset']) &&
           isNonNegativeInteger(fields['next']) &&
           typeof fields['installed'] === 'boolean',
       );

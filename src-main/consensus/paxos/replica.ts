@@ -31,7 +31,7 @@ import { markPersisted } from './persistence.ts';
 import { handleProposals } from './proposals.ts';
 import { handleReadIndex, handleReadIndexReply, holdsLease, handleReads } from './reads.ts';
 import { handleInstallSnapshotReply } from './snapshot-sending.ts';
-import { handleInstallSnapshot } from './snapshot.ts';
+import { handleInstallSnapshot } from './snapshot-receiving.ts';
 import type { SlotLog } from './slots.ts';
 import { resetElectionTimer, type PaxosState } from './state.ts';
 

@@ -5,6 +5,7 @@
 import { invariant } from '../invariant.ts';
 import type { StateMachineResponse, NodeId } from '../replica.ts';
 import {
+  answersPendingChunk,
   canFinishTransfer,
   shouldSendChunk,
   requestNextChunk,
@@ -68,17 +69,12 @@ export function handleInstallSnapshotReply(
   const { lastIndex, next, installed, reason } = body;
   const outgoing = learner.sending.get(from);
   if (outgoing?.mark.index !== lastIndex) return;
+  if (!installed && !answersPendingChunk(outgoing, body)) return;
   if (installed || reason !== undefined) {
     learner.sending.delete(from);
     recordSnapshotStage(learner, from, outgoing, installed ? 'sent' : 'abandoned', reason);
     return;
   }
-  // Ignore a duplicate reply that requests the chunk already in flight.
-  if (
-    next === outgoing.offset &&
-    !shouldSendChunk(outgoing, learner.now, learner.options.electionTimeoutMs.min)
-  )
-    return;
   outgoing.offset = next;
   askForChunk(learner, from, outgoing);
 }

@@ -4,7 +4,7 @@ import { invariant } from '../invariant.ts';
 import { advanceFollowerCommit } from './commit.ts';
 import { formatLogPosition } from './log.ts';
 import { activateAppendedConfiguration } from './membership.ts';
-import type { AppendEntries, AppendEntriesReplyBody } from './messages.ts';
+import type { AppendEntries, AppendEntriesReplyBody, InstallSnapshot } from './messages.ts';
 import { appendEntry, recordAppendedEntries, truncateLog } from './persistence.ts';
 import { becomeFollower, changeLeader } from './roles.ts';
 import { recordRejection, type RaftState } from './state.ts';
@@ -111,7 +111,7 @@ function reply(
   answer: Omit<AppendEntriesReplyBody, 'round' | 'disk'>,
 ): void {
   const { id: from, term, storageId } = raft;
-  const { round } = message.body;
+  const round = getRoundToAcknowledge(raft, message);
   const body = storageId === undefined ? { ...answer, round } : { ...answer, round, disk: storageId };
   const envelope = { type: 'AppendEntriesReply', from, to: message.from, term } as const;
   if (!mayAnswerBeforeWrite(raft, message)) raft.rules.sendAppendReply(raft, { ...envelope, body });
@@ -120,6 +120,18 @@ function reply(
     const matchIndex = Math.min(body.matchIndex, raft.durableIndex);
     raft.out.send.push({ ...envelope, body: { ...body, matchIndex } });
   }
+}
+
+/**
+ * Returns the heartbeat round for a reply, or 0 if the request is from an earlier term. The reply carries the
+ * current term, and rounds restart in each term. So a node that leads again would otherwise mistake the reply for
+ * the answer to a message of its new term.
+ */
+export function getRoundToAcknowledge(
+  raft: RaftState,
+  { term, body }: AppendEntries | InstallSnapshot,
+): number {
+  return term === raft.term ? body.round : 0;
 }
 
 /** True for a heartbeat under `heartbeatsBypassDisk`, unless the term that the reply carries is not durable yet. */

@@ -14,7 +14,7 @@ import {
   type ConfigurationChangeResult,
 } from '../configuration.ts';
 import { appendEntry, recordAppendedEntries } from './persistence.ts';
-import { createReplicationProgress } from './progress.ts';
+import { FIRST_ROUND, createReplicationProgress } from './progress.ts';
 import {
   incrementHeartbeatRound,
   emitFollowerProgressTransition,
@@ -174,7 +174,7 @@ function dropPeer(raft: RaftState, peer: NodeId): void {
  */
 function firstRoundOf(raft: RaftState, peer: NodeId): number {
   const parted = raft.droppedInRound.get(peer);
-  if (parted === undefined) return 0;
+  if (parted === undefined) return FIRST_ROUND;
   if (raft.round === parted) incrementHeartbeatRound(raft);
   return raft.round;
 }

@@ -53,7 +53,7 @@ export interface AppendEntriesReplyBody {
   readonly prevLogIndex: LogIndex;
   /** The follower's durable log matches the leader's up to this index. 0 in a rejection. */
   readonly matchIndex: LogIndex;
-  /** The heartbeat round number copied from the request, or 0 in an unsolicited reply. */
+  /** The heartbeat round number copied from the request, or 0 if the request is from an earlier term. */
   readonly round: number;
   /**
    * Where the leader should retry: the first entry of `conflictTerm`, or the index after the end of the
@@ -87,6 +87,8 @@ export interface InstallSnapshotBody {
 
 export interface InstallSnapshotReplyBody {
   readonly lastIndex: LogIndex;
+  /** The `offset` of the chunk that this message replies to. */
+  readonly offset: number;
   /** The next offset that the follower needs, or `total` once everything has arrived. */
   readonly next: number;
   /** True if the follower's log or snapshot durably holds everything up to `lastIndex`. */
@@ -268,9 +270,10 @@ function validateInstallSnapshot(fields: Fields): string | undefined {
 }
 
 function validateInstallSnapshotReply(fields: Fields): string | undefined {
-  const { lastIndex, next, installed, round, disk } = fields;
+  const { lastIndex, offset, next, installed, round, disk } = fields;
   const sound =
     isNonNegativeInteger(lastIndex) &&
+    isNonNegativeInteger(offset) &&
     isNonNegativeInteger(next) &&
     typeof installed === 'boolean' &&
     isNonNegativeInteger(round) &&

@@ -5,8 +5,11 @@
 import type { OutgoingSnapshot } from '../snapshot-chunks.ts';
 import type { LogIndex, Milliseconds, NodeId, FollowerProgressState, SnapshotMetadata } from '../replica.ts';
 
+/** The number of a leader's first round of heartbeats in its term. */
+export const FIRST_ROUND = 1;
+
 /** An AppendEntries message that carries entries and has not been acknowledged yet. */
-interface InFlightMessage {
+export interface InFlightMessage {
   readonly last: LogIndex;
   readonly bytes: number;
 }
@@ -28,8 +31,8 @@ export interface ReplicationProgress {
   /** The latest heartbeat round that the follower acknowledged. */
   answeredRound: number;
   /**
-   * The first heartbeat round whose replies count. Earlier replies may acknowledge data on a disk that has
-   * since been replaced.
+   * The first heartbeat round whose replies count. A reply with round 0 answers a message of an earlier term.
+   * Other early replies may acknowledge data on a disk that has since been replaced.
    */
   readonly sinceRound: number;
   /** The snapshot that is being sent to the follower. */
@@ -44,7 +47,7 @@ export function createReplicationProgress(
   peer: NodeId,
   next: LogIndex,
   now: Milliseconds,
-  sinceRound = 0,
+  sinceRound = FIRST_ROUND,
 ): ReplicationProgress {
   return {
     peer,

@@ -11,6 +11,7 @@ import type {
   StateMachineResponse,
   Message,
   Milliseconds,
+  Term,
 } from '../replica.ts';
 import { invariant } from '../invariant.ts';
 import { takeEffects } from '../effect-buffer.ts';
@@ -207,7 +208,7 @@ function receive(raft: RaftState, unread: Message): void {
     recordRejection(raft, type, from, message);
     return;
   }
-  if (message.type === 'RequestVote' && term > raft.term) {
+  if (message.type === 'RequestVote' && isSubjectToStickiness(raft, term)) {
     const stickiness = checkLeaderStickiness(raft, message);
     if (stickiness !== undefined) {
       recordRejection(raft, type, from, stickiness);
@@ -217,6 +218,14 @@ function receive(raft: RaftState, unread: Message): void {
   if (term > raft.term && !hasProspectiveTerm(message))
     stepDownToTerm(raft, term, `${type} for term ${term} from ${from}`);
   handle(raft, message);
+}
+
+/**
+ * True if leader stickiness applies to a RequestVote for this term. Another message can bring the new term before
+ * the request does, so a lease needs the check for as long as the node can still grant a vote.
+ */
+function isSubjectToStickiness(raft: RaftState, term: Term): boolean {
+  return term > raft.term || (term === raft.term && raft.votedFor === null && raft.options.reads === 'lease');
 }
 
 /**

@@ -21,6 +21,7 @@ import {
   createReplicationProgress,
   removeAcknowledgedMessages,
   addInFlightMessage,
+  type InFlightMessage,
   type ReplicationProgress,
 } from './progress.ts';
 import { onHeartbeatRoundAcknowledged, recordHeartbeatRoundSent, updateLease } from './reads.ts';
@@ -179,8 +180,10 @@ export function updateMatchIndex(raft: RaftState, progress: ReplicationProgress,
 function backUp(raft: RaftState, progress: ReplicationProgress, message: AppendEntriesReply): boolean {
   const { prevLogIndex, conflictIndex, conflictTerm, reason } = message.body;
   recordRejection(raft, 'AppendEntries', progress.peer, reason ?? 'no reason given');
-  // Rejections can be late or duplicated. Entries that the follower has already acknowledged remain valid.
-  if (prevLogIndex <= progress.match || progress.state === 'snapshot') return false;
+  // Rejections can be late or duplicated. Entries that the follower has already acknowledged remain valid, and a
+  // rejection never moves `next` forwards.
+  if (prevLogIndex <= progress.match || prevLogIndex >= progress.next || progress.state === 'snapshot')
+    return false;
   if (progress.state === 'probe' && prevLogIndex !== progress.next - 1) return false;
   const hint = Math.min(prevLogIndex, hintOf(raft, prevLogIndex, conflictIndex, conflictTerm));
   progress.next = Math.max(progress.match + 1, hint);
@@ -224,12 +227,12 @@ export function sendPendingEntries(raft: RaftState, progress: ReplicationProgres
       sendSnapshot(raft, progress);
       return true;
     }
-    const last = endOfBatch(raft, first);
+    const { last, bytes } = measureBatch(raft, first);
     sendAppendEntries(raft, progress, first - 1, raft.log.slice(first, last));
     sent = true;
     if (progress.state === 'probe') progress.probeSent = true;
     else {
-      addInFlightMessage(progress, last, batchWeight);
+      addInFlightMessage(progress, last, bytes);
       progress.next = last + 1;
     }
   }
@@ -254,19 +257,18 @@ export function sendNewlyDurableEntries(raft: RaftState): void {
   for (const progress of raft.progress.values()) sendPendingEntries(raft, progress);
 }
 
-/** The estimated size of the most recent batch of entries. `endOfBatch` sets it as a second return value. */
-let batchWeight = 0;
-
-function endOfBatch(raft: RaftState, first: LogIndex): LogIndex {
+/** Returns the last entry and the estimated size of the largest message whose entries start at `first`. */
+function measureBatch(raft: RaftState, first: LogIndex): InFlightMessage {
   const { maxEntriesPerMessage, maxBytesPerMessage } = raft.options;
   const end = Math.min(getLastSendableIndex(raft), first + maxEntriesPerMessage - 1);
-  batchWeight = 0;
-  for (let index = first; index <= end; index++) {
-    const weight = estimateEntrySize(raft.log.entryAt(index));
-    if (batchWeight > 0 && batchWeight + weight > maxBytesPerMessage) return index - 1;
-    batchWeight += weight;
+  let last = first;
+  let bytes = estimateEntrySize(raft.log.entryAt(first));
+  for (; last < end; last++) {
+    const more = bytes + estimateEntrySize(raft.log.entryAt(last + 1));
+    if (more > maxBytesPerMessage) break;
+    bytes = more;
   }
-  return end;
+  return { last, bytes };
 }
 
 /**

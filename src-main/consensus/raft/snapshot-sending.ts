@@ -3,7 +3,12 @@
  * follower requests.
  */
 import type { StateMachineResponse } from '../replica.ts';
-import { canFinishTransfer, shouldSendChunk, requestNextChunk } from '../snapshot-chunks.ts';
+import {
+  answersPendingChunk,
+  canFinishTransfer,
+  shouldSendChunk,
+  requestNextChunk,
+} from '../snapshot-chunks.ts';
 import type { InstallSnapshotReply } from './messages.ts';
 import { enterProbeState, enterSnapshotState, type ReplicationProgress } from './progress.ts';
 import {
@@ -76,7 +81,7 @@ export function handleInstallSnapshotReply(raft: RaftState, message: InstallSnap
     return;
   }
   const { sending } = progress;
-  if (sending?.mark.index !== lastIndex) return;
+  if (sending === null || !answersPendingChunk(sending, message.body)) return;
   if (reason !== undefined) recordSnapshotStage(raft, progress, 'abandoned', reason);
   sending.offset = next;
   askForChunk(raft, progress);

@@ -4,14 +4,15 @@ import {
   createIncomingSnapshot,
   isSameSnapshot,
   appendChunk,
+  describeReceivedChunk,
   requestSave,
   type IncomingSnapshot,
 } from '../snapshot-chunks.ts';
-import { followLeader } from './append.ts';
+import { followLeader, getRoundToAcknowledge } from './append.ts';
 import { advanceFollowerCommit } from './commit.ts';
 import { formatLogPosition } from './log.ts';
 import { getConfigurationAtIndex, restoreConfiguration } from './membership.ts';
-import type { InstallSnapshot } from './messages.ts';
+import type { InstallSnapshot, InstallSnapshotReplyBody } from './messages.ts';
 import { compactLog, dropEntriesAfter, replaceLogWithSnapshot } from './persistence.ts';
 import { recordRejection, sendReply, type RaftState } from './state.ts';
 
@@ -23,30 +24,34 @@ export function snapshotIfDue(raft: RaftState): void {
 }
 
 export function handleSnapshotCommand(raft: RaftState): void {
+  const refusal = checkSnapshotCommand(raft);
+  if (refusal === undefined) save(raft);
+  else recordRejection(raft, 'snapshot', raft.id, refusal);
+}
+
+function checkSnapshotCommand(raft: RaftState): string | undefined {
   const index = raft.snapshot?.index ?? 0;
-  if (raft.savingSnapshot > 0)
-    recordRejection(
-      raft,
-      'snapshot',
-      raft.id,
-      `a snapshot at entry ${raft.savingSnapshot} is already being saved`,
-    );
-  else if (raft.applied <= index)
-    recordRejection(
-      raft,
-      'snapshot',
-      raft.id,
-      index === 0
-        ? 'nothing has been applied yet'
-        : `nothing has been applied since the snapshot at entry ${index}`,
-    );
-  else save(raft);
+  if (raft.savingSnapshot > 0) return `a snapshot at entry ${raft.savingSnapshot} is already being saved`;
+  if (raft.applied <= index)
+    return index === 0
+      ? 'nothing has been applied yet'
+      : `nothing has been applied since the snapshot at entry ${index}`;
+  return knowsAppliedConfiguration(raft) ? undefined : 'no configuration has been applied yet';
+}
+
+/**
+ * False for a node that has joined the cluster and has not yet applied a configuration entry. Its snapshot would
+ * list no members, and so would every node that installs it.
+ */
+function knowsAppliedConfiguration(raft: RaftState): boolean {
+  return getConfigurationAtIndex(raft, raft.applied).voters.length > 0;
 }
 
 function save(raft: RaftState): void {
   // Skip if a save is already in progress, or if the state machine is not past the start of the log. The
   // latter happens when it is about to restore a snapshot from the leader.
   if (raft.savingSnapshot > 0 || raft.applied <= raft.log.start.index) return;
+  if (!knowsAppliedConfiguration(raft)) return;
   raft.savingSnapshot = raft.applied;
   const transfers = [...raft.progress.values()].map(({ sending }) => sending);
   raft.out.machine.push(requestSave(raft, raft.applied, transfers));
@@ -72,31 +77,30 @@ export function handleSnapshotSaved(
 
 /** Handles a snapshot chunk. The message's term must not be higher than the replica's. */
 export function handleInstallSnapshot(raft: RaftState, message: InstallSnapshot): void {
-  const { lastIndex, lastTerm, hash, configuration, offset, data, total, round } = message.body;
+  const { lastIndex, lastTerm, hash, configuration, offset, data, total } = message.body;
+  const echo = { lastIndex, offset, round: getRoundToAcknowledge(raft, message) };
   if (message.term < raft.term) {
-    answer(
-      raft,
-      message.from,
-      { lastIndex, next: 0, installed: false, round },
-      `term ${message.term} is older than the current term ${raft.term}`,
-    );
+    const reason = `term ${message.term} is older than the current term ${raft.term}`;
+    answer(raft, message.from, { ...echo, next: 0, installed: false }, reason);
     return;
   }
   if (!followLeader(raft, message)) return;
   if (holds(raft, lastIndex, lastTerm)) {
     // The log already has the snapshot's last entry, so only the commit index needs to advance.
     advanceFollowerCommit(raft, lastIndex, lastIndex);
-    answer(raft, message.from, { lastIndex, next: total, installed: true, round });
+    answer(raft, message.from, { ...echo, next: total, installed: true });
     return;
   }
+  if (isReceivingLaterSnapshot(raft, lastIndex)) return;
   const mark = { index: lastIndex, term: lastTerm, hash, configuration };
   const incoming = startOrResumeTransfer(raft, mark, total);
   incoming.from = message.from;
-  incoming.round = round;
+  incoming.offset = offset;
+  incoming.round = echo.round;
   if (incoming.keeping) return;
-  if (appendChunk(incoming, offset, data)) recordReceiving(raft, incoming);
+  if (appendChunk(incoming, offset, data)) raft.out.transitions.push(describeReceivedChunk(incoming));
   if (incoming.received < total) {
-    answer(raft, message.from, { lastIndex, next: incoming.received, installed: false, round });
+    answer(raft, message.from, { ...echo, next: incoming.received, installed: false });
     return;
   }
   incoming.keeping = true;
@@ -105,6 +109,11 @@ export function handleInstallSnapshot(raft: RaftState, message: InstallSnapshot)
 
 function holds(raft: RaftState, index: LogIndex, term: number): boolean {
   return index <= raft.commitIndex || (raft.log.knows(index) && raft.log.termAt(index) === term);
+}
+
+/** True if the leader of this term has moved on to a later snapshot, so that a chunk of this one is merely late. */
+function isReceivingLaterSnapshot({ incoming }: RaftState, index: LogIndex): boolean {
+  return incoming !== null && incoming.round > 0 && incoming.mark.index > index;
 }
 
 function startOrResumeTransfer(raft: RaftState, mark: SnapshotMetadata, total: number): IncomingSnapshot {
@@ -119,20 +128,6 @@ function startOrResumeTransfer(raft: RaftState, mark: SnapshotMetadata, total: n
   return raft.incoming;
 }
 
-function recordReceiving(raft: RaftState, { mark, from, received, total }: IncomingSnapshot): void {
-  const { index, term, hash } = mark;
-  raft.out.transitions.push({
-    kind: 'snapshot',
-    stage: 'receiving',
-    index,
-    term,
-    hash,
-    peer: from,
-    bytes: received,
-    total,
-  });
-}
-
 /**
  * Called when a snapshot received from the leader is durable. The snapshot replaces the log in one disk
  * write, and the state machine is restored once that write is durable too.
@@ -144,8 +139,8 @@ export function handleSnapshotStored(raft: RaftState, index: LogIndex): void {
   // Do not install the snapshot if the replica started an election while the snapshot was being stored,
   // because its vote requests describe the existing log.
   if (raft.role !== 'follower' && raft.role !== 'learner') return;
-  const { mark, from, round, total } = incoming;
-  const reply = { lastIndex: index, next: total, installed: true, round };
+  const { mark, from, offset, round, total } = incoming;
+  const reply = { lastIndex: index, offset, next: total, installed: true, round };
   if (holds(raft, index, mark.term)) {
     advanceFollowerCommit(raft, index, index);
     answer(raft, from, reply);
@@ -174,15 +169,22 @@ export function handleSnapshotRejected(raft: RaftState, index: LogIndex, reason:
   const { incoming } = raft;
   if (incoming?.mark.index !== index) return;
   raft.incoming = null;
-  const { term, hash } = incoming.mark;
-  raft.out.transitions.push({ kind: 'snapshot', stage: 'abandoned', index, term, hash, reason });
-  answer(raft, incoming.from, { lastIndex: index, next: 0, installed: false, round: incoming.round }, reason);
+  const { mark, from, offset, round } = incoming;
+  raft.out.transitions.push({
+    kind: 'snapshot',
+    stage: 'abandoned',
+    index,
+    term: mark.term,
+    hash: mark.hash,
+    reason,
+  });
+  answer(raft, from, { lastIndex: index, offset, next: 0, installed: false, round }, reason);
 }
 
 function answer(
   raft: RaftState,
   to: string,
-  body: { lastIndex: LogIndex; next: number; installed: boolean; round: number },
+  body: Omit<InstallSnapshotReplyBody, 'reason' | 'disk'>,
   reason?: string,
 ): void {
   const { storageId } = raft;

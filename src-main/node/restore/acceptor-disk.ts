@@ -120,12 +120,9 @@ export class AcceptorDiskReconstructor {
         if (event.stage === 'begun') this.#promise(event.slot, event.ballot);
         break;
       case 'accept':
-        // Accepting a value also promises its ballot. All slots in this event were accepted in the same
-        // ballot.
-        for (let slot = event.first; slot <= event.last; slot++) this.#promise(slot, event.ballot);
-        this.#hold(event);
-        break;
       case 'choose':
+        // Accepting or learning a value also promises its ballot. All slots in this event have the same ballot.
+        for (let slot = event.first; slot <= event.last; slot++) this.#promise(slot, event.ballot);
         this.#hold(event);
         break;
       case 'commit':

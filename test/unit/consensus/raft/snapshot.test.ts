@@ -147,7 +147,7 @@ describe('Figure 13 receiving a snapshot', () => {
   it('§7 acknowledges each chunk with the next offset', () => {
     const replica = new SingleReplica({ term: 2 });
     expect(answersIn(replica.installSnapshot('n2', 2, chunk(0, 4)))).toEqual([
-      { lastIndex: 5, next: 4, installed: false, round: 3 },
+      { lastIndex: 5, offset: 0, next: 4, installed: false, round: 3 },
     ]);
     expect(answersIn(replica.installSnapshot('n2', 2, chunk(4, 8)))).toMatchObject([{ next: 8 }]);
     const last = replica.installSnapshot('n2', 2, chunk(8, 10));
@@ -197,7 +197,7 @@ describe('Figure 13 receiving a snapshot', () => {
     ]);
     expect(effects.machine).toEqual([{ kind: 'restore-snapshot', index: 5 }]);
     expect(effects.send).toEqual([]);
-    expect(answersIn(effects)).toEqual([{ lastIndex: 5, next: 10, installed: true, round: 3 }]);
+    expect(answersIn(effects)).toEqual([{ lastIndex: 5, offset: 0, next: 10, installed: true, round: 3 }]);
     expect(replica.status).toMatchObject({ lastIndex: 5, commitIndex: 5 });
     replica.machine({ kind: 'snapshot-restored', index: 5 });
     expect(replica.status.appliedIndex).toBe(5);
@@ -219,7 +219,7 @@ describe('Figure 13 receiving a snapshot', () => {
   it('§7 keeps the later entries if the log already has the snapshot’s last entry', () => {
     const replica = new SingleReplica({ terms: [1, 1, 1, 2, 2, 2], term: 2 });
     const effects = replica.installSnapshot('n2', 2, chunk(0, 4));
-    expect(answersIn(effects)).toEqual([{ lastIndex: 5, next: 10, installed: true, round: 3 }]);
+    expect(answersIn(effects)).toEqual([{ lastIndex: 5, offset: 0, next: 10, installed: true, round: 3 }]);
     expect(replica.status).toMatchObject({ lastIndex: 6, commitIndex: 5 });
   });
 
@@ -243,7 +243,7 @@ describe('Figure 13 receiving a snapshot', () => {
     replica.installSnapshot('n2', 2, chunk(0, 10));
     const refused = replica.machine({ kind: 'snapshot-refused', index: 5, reason: 'damaged' });
     expect(answersIn(refused)).toEqual([
-      { lastIndex: 5, next: 0, installed: false, round: 3, reason: 'damaged' },
+      { lastIndex: 5, offset: 0, next: 0, installed: false, round: 3, reason: 'damaged' },
     ]);
     expect(answersIn(replica.installSnapshot('n2', 2, chunk(0, 4)))).toMatchObject([{ next: 4 }]);
   });
@@ -290,7 +290,7 @@ describe('Figure 13 sending a snapshot', () => {
   }
 
   function answer(leader: SingleReplica, next: number, installed = false): ReplicaEffects {
-    return leader.snapshotReply('n2', 3, { lastIndex: 5, next, installed, round: 1 });
+    return leader.snapshotReply('n2', 3, { lastIndex: 5, offset: 0, next, installed, round: 1 });
   }
 
   it('§7 sends the snapshot one chunk at a time to a follower that needs compacted entries', () => {
@@ -302,6 +302,13 @@ describe('Figure 13 sending a snapshot', () => {
     expect(answer(leader, 4).machine).toEqual([{ ...request, offset: 4 }]);
     expect(chunksIn(read(leader, 4))).toEqual([[4, 8]]);
     expect(leader.propose('y').send.filter(({ to }) => to === 'n2')).toEqual([]);
+  });
+
+  it('sends no chunk for a duplicated reply', () => {
+    const { leader } = sending();
+    read(leader, 0);
+    expect(answer(leader, 4).machine).toHaveLength(1);
+    expect(answer(leader, 4).machine).toEqual([]);
   });
 
   it('continues from the offset that the follower requests', () => {
