@@ -124,10 +124,9 @@ describe.each(RELEASES.flatMap((one) => [false, true].map((isChanged) => ({ ...o
         ...changes,
       });
       expect(await read('throughput/shard-1')).toMatchObject({ done: 2, ...corrections });
-      if (isChanged)
-        await expect(
-          lab.call('openTrial', { resultsId: 'failover/whole', point: 0, trial: 1 }),
-        ).rejects.toThrow('cannot be replayed, because the profile nomad has changed');
+      await expect(
+        lab.call('openTrial', { resultsId: 'failover/whole', point: 0, trial: 1 }),
+      ).rejects.toThrow('cannot be replayed, because another version of the simulation ran it');
 
       expect(await lab.call('listExercises', {})).toMatchObject({
         title: 'Week 1',

@@ -143,6 +143,7 @@ it('asks to run the experiment again for a trial of an earlier simulation', asyn
 
 it('refuses a replay that does not give the stored value', async () => {
   const { id, out, file } = copySample('517e0098 idle/whole');
+  edit(file, 'ALTER TABLE experiment ADD COLUMN revisions TEXT');
   edit(file, `UPDATE experiment SET revisions = '${JSON.stringify(CURRENT_REVISIONS)}'`);
   edit(file, 'UPDATE value SET value = value + 1');
   await expect(queryHandlers.trace(root, { id, point: 0, trial: 1 })).rejects.toThrow(

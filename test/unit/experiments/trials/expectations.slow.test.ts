@@ -57,10 +57,13 @@ it('exits with 1 for a violation after a merge and after resuming, and reports o
     points: [{ failed: 0, checked: 2, violated: 2, unmet }],
   });
 
-  convertToOlderResults('unsafe');
   const resumed = await runStudy(UNSAFE, 'unsafe', '--trials', '3');
   expect(resumed.code).toBe(1);
-  expect(resumed.stdout).toContain('Safety was violated in 1 of 1 checked trial. Not checked: 2 trials.');
+  expect(resumed.stdout).toContain('Safety was violated in 3 of 3 checked trials.');
+
+  convertToOlderResults('unsafe');
+  const older = await runStudy(UNSAFE, 'unsafe', '--trials', '3', '--json');
+  expect(JSON.parse(older.stdout)).toMatchObject({ points: [{ checked: 0 }] });
 });
 
 it('counts the other unmet expectations, which do not change the exit code', async () => {
