@@ -146,13 +146,10 @@ describe.skipIf(process.platform === 'win32')('a Slurm job', () => {
     expect(dumpResults(at('study')).trial).toHaveLength(12);
   });
 
-  it('merges the shards that a released version stored', async () => {
+  it('is not submitted to complete the shards of an earlier simulation', () => {
     const stored = path.join(root, 'test/golden/shards');
     cpSync(path.join(stored, 'crashes.yaml'), at('small.yaml'));
     cpSync(path.join(stored, 'v1-1-of-2.db'), at('study/shards/1/results.db'));
-    submit(2);
-    expect(slurm.readOption(1, 'array')).toBe('2');
-    expect(await slurm.run(1, 2)).toMatchObject({ code: 0 });
-    expect(await slurm.run(2)).toMatchObject({ code: 0 });
+    expect(() => submit(2)).toThrow('cannot be mixed with new ones');
   });
 });

@@ -12,7 +12,7 @@ import { RELEASES_FOLDER } from '../../../released/stored-releases.ts';
 const root = mkdtempSync(path.join(tmpdir(), 'released-question-'));
 afterAll(() => rmSync(root, { recursive: true }));
 
-it('keeps an earlier file beside a new question of the same name, and resumes its results', async () => {
+it('keeps an earlier file beside a new question of the same name, and opens but does not resume its results', async () => {
   cpSync(path.join(RELEASES_FOLDER, '4c86a97e/question'), root, { recursive: true });
   const file = path.join(root, 'failover-by-nodes.yaml');
   const text = readFileSync(file, 'utf8');
@@ -26,10 +26,8 @@ it('keeps an earlier file beside a new question of the same name, and resumes it
   const id = 'failover-by-nodes/stopped';
   expect(await queryHandlers.results(root)).toMatchObject([{ id, state: 'interrupted', done: 9 }]);
   const { signal } = new AbortController();
-  await runExperimentRequest({ root, order: { id }, signal, begun: () => {}, progress: () => {} });
-  const { points } = await queryHandlers.outcome(root, { id });
-  expect(points.map(({ trials, figures }) => [trials, figures.leaderless.median > 150])).toEqual([
-    [30, true],
-    [30, true],
-  ]);
+  await expect(
+    runExperimentRequest({ root, order: { id }, signal, begun: () => {}, progress: () => {} }),
+  ).rejects.toThrow('cannot be mixed with new ones');
+  expect(await queryHandlers.outcome(root, { id })).toMatchObject({ done: 9 });
 });
