@@ -3,9 +3,9 @@ import { createInvariantChecker } from '../checks/model/checks.ts';
 import { getErrorMessage } from '../runtime/error-message.ts';
 import type { EventHeader, EventPayload, Nanoseconds, TraceEvent } from '../trace/model/events.ts';
 import type { SimulationViolation } from './engine/finding.ts';
-import { LivenessChecker, LIVENESS_PROBE_CLIENT_ID } from './engine/stable-liveness.ts';
+import { FloodLimit } from './engine/flood-limit.ts';
+import { LivenessCheck } from './engine/liveness-check.ts';
 import { Simulation } from './engine/simulation.ts';
-import { beginStablePhase } from './engine/stable-phase.ts';
 import type { Schedule, LivenessCheckPhase } from './schedule/schedule.ts';
 
 export interface ScheduleRunResult {
@@ -33,7 +33,7 @@ class Run {
   readonly #keep: ((event: TraceEvent) => void) | undefined;
   readonly #checks: ReturnType<typeof createInvariantChecker>;
   readonly #simulation: Simulation;
-  #liveness: LivenessChecker | undefined;
+  #liveness: LivenessCheck | undefined;
   #finding: SimulationViolation | undefined;
   #endsNs: Nanoseconds;
 
@@ -52,17 +52,18 @@ class Run {
 
   run(): ScheduleRunResult {
     const simulation = this.#simulation;
-    const { stable } = this.#schedule;
+    const { stable, environment } = this.#schedule;
     simulation.start();
-    if (stable !== null) simulation.timeline.at(stable.atNs, () => this.#beginStablePhase());
+    if (stable !== null) simulation.timeline.at(stable.atNs, () => this.#beginLivenessCheck(stable));
     for (const action of this.#schedule.actions)
       if (action.kind === 'fork' && action.endsStablePhase)
-        simulation.timeline.at(action.atNs, () => this.#endStablePhase());
+        simulation.timeline.at(action.atNs, () => (this.#liveness = undefined));
     const { timeline } = simulation;
-    while (
-      this.#finding === undefined &&
-      timeline.next(Math.min(this.#endsNs, this.#liveness?.endsNs ?? Infinity))
-    );
+    const flood = new FloodLimit(simulation, environment.links.delayNs.max);
+    while (this.#finding === undefined && timeline.next(this.#endsNs)) {
+      const problem = flood.check();
+      if (problem !== undefined) this.#report('liveness', problem);
+    }
     const finding = this.#finish(timeline.nowNs);
     simulation.record({ kind: 'run-stopped', reason: finding?.rule ?? 'the schedule has ended' });
     const { hash, delivered, events } = simulation.journal;
@@ -71,6 +72,7 @@ class Run {
 
   #take(payload: EventPayload, head: EventHeader): void {
     this.#keep?.({ ...head, ...payload });
+    this.#simulation.triggers.feed(payload, head);
     this.#liveness?.feed(payload, head);
     if (!this.#checks.wants(payload)) return;
     this.#checks.feedParts(payload, head);
@@ -78,47 +80,28 @@ class Run {
   }
 
   #finish(nowNs: Nanoseconds): SimulationViolation | undefined {
-    this.#finding ??= this.#liveness?.finish(nowNs);
     if (this.#finding !== undefined) return this.#finding;
     this.#checks.finish(nowNs);
     return this.#checks.findings[0];
   }
 
-  #beginStablePhase(): void {
-    const { stable } = this.#schedule;
-    if (stable === null) return;
-    const begun = beginStablePhase(this.#simulation, stable, this.#simulation.options);
-    if (begun === undefined) {
-      this.#endsNs = this.#simulation.timeline.nowNs + stable.calmNs;
-      return;
-    }
-    this.#liveness = new LivenessChecker(stable, begun.healthy, begun.isCalm);
-    this.#probe(stable);
+  #beginLivenessCheck(plan: LivenessCheckPhase): void {
+    this.#liveness = new LivenessCheck(this.#simulation, plan);
+    this.#continueLivenessCheck(this.#liveness.run());
   }
 
-  #endStablePhase(): void {
-    this.#liveness = undefined;
-    this.#endsNs = this.#schedule.untilNs;
+  /** The run ends with the check, unless a fork has cancelled it. */
+  #continueLivenessCheck(steps: ReturnType<LivenessCheck['run']>): void {
+    if (this.#liveness === undefined) return;
+    const { timeline } = this.#simulation;
+    const { done, value } = steps.next();
+    if (done === true) {
+      if (value !== undefined) this.#report(value.rule, value.text);
+      this.#endsNs = timeline.nowNs;
+    } else timeline.after(value, () => this.#continueLivenessCheck(steps));
   }
 
-  /**
-   * Adds a client that writes during the final phase of the run, so that the liveness check has commits to
-   * observe.
-   */
-  #probe({ settleWithinNs, calmNs, probeNs }: LivenessCheckPhase): void {
-    const calls = Math.ceil((settleWithinNs + calmNs) / probeNs);
-    const plan = {
-      id: LIVENESS_PROBE_CLIENT_ID,
-      calls: Array.from({ length: calls }, (_, at) => ({
-        number: at + 1,
-        afterNs: probeNs,
-        call: 'put' as const,
-        key: LIVENESS_PROBE_CLIENT_ID,
-        read: 'log' as const,
-      })),
-      attemptNs: this.#schedule.options.electionTimeoutMs.max * 1e6,
-      attemptsMax: 10_000,
-    };
-    this.#simulation.addClient(plan).start();
+  #report(rule: string, text: string): void {
+    this.#finding ??= { rule, atNs: this.#simulation.timeline.nowNs, text, events: [] };
   }
 }

@@ -87,7 +87,13 @@ class Search {
    */
   simplify(): void {
     const { environment } = this.schedule;
-    const calm = (links: LinkQuality): LinkQuality => ({ ...links, loss: 0, duplicate: 0, straggle: 0 });
+    const calm = (links: LinkQuality): LinkQuality => ({
+      ...links,
+      loss: 0,
+      duplicate: 0,
+      straggle: 0,
+      ...(links.echoes !== undefined && { echoes: 0 }),
+    });
     const links = calm(environment.links);
     const clientLinks = calm(environment.clientLinks);
     if (JSON.stringify([links, clientLinks]) === JSON.stringify([environment.links, environment.clientLinks]))

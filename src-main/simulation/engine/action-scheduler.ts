@@ -11,17 +11,20 @@ import type {
   PlannedMembershipChange,
   PlannedCommand,
   NodeRef,
+  NodeResolver,
 } from '../schedule/schedule.ts';
 import type { SimulatedFaults } from './simulated-faults.ts';
 import { resolveFaultTargets } from './resolve-fault-targets.ts';
 import type { SimNode } from './sim-node.ts';
 import type { VirtualTimeline } from './timeline.ts';
+import type { Triggers } from './triggers.ts';
 
 interface ActionSchedulerDependencies {
   readonly timeline: VirtualTimeline;
+  readonly triggers: Triggers;
   readonly book: SimulatedFaults;
   readonly nodes: ReadonlyMap<NodeId, SimNode>;
-  readonly resolve: (node: NodeRef) => NodeId;
+  readonly resolve: NodeResolver;
   /** Returns the current leader as an operator would see it, or undefined if there is none. */
   readonly leader: () => SimNode | undefined;
   /** True if the cluster would still have a quorum of intact disks after losing this node's disk. */
@@ -35,6 +38,7 @@ interface ActionSchedulerDependencies {
   readonly record: (payload: EventPayload, cause?: EventId) => EventId;
 }
 
+type Resolve = (ref: NodeRef) => NodeId;
 type Of<K extends ScheduleAction['kind']> = ScheduleAction & { readonly kind: K };
 
 /**
@@ -53,7 +57,12 @@ export class ActionScheduler {
   }
 
   schedule(actions: readonly ScheduleAction[]): void {
-    for (const action of actions) this.#world.timeline.at(action.atNs, () => this.#act(action));
+    const { timeline, triggers } = this.#world;
+    for (const action of actions) {
+      const when = 'when' in action ? action.when : undefined;
+      const act = (origin?: NodeId): void => this.#act(action, (ref) => this.#world.resolve(ref, origin));
+      timeline.at(action.atNs, when === undefined ? act : () => triggers.wait(when, act));
+    }
   }
 
   /**
@@ -64,18 +73,18 @@ export class ActionScheduler {
     this.#isClosed = true;
   }
 
-  #act(action: ScheduleAction): void {
+  #act(action: ScheduleAction, resolve: Resolve): void {
     if (action.kind === 'fork' && action.endsStablePhase) this.#isClosed = false;
     if (this.#isClosed && action.kind !== 'fork') return;
     switch (action.kind) {
       case 'fault':
-        this.#inject(action);
+        this.#inject(action, resolve);
         return;
       case 'join':
         this.#world.join(action.node, this.#ask({ kind: 'join', node: action.node }));
         return;
       case 'operator':
-        this.#operate(action.command, ATTEMPTS_MAX);
+        this.#operate(action.command, resolve, ATTEMPTS_MAX);
         return;
       case 'options':
         this.#world.setOptions(action.options, this.#ask({ kind: 'set-options', options: action.options }));
@@ -90,8 +99,8 @@ export class ActionScheduler {
     }
   }
 
-  #inject({ fault: planned, forNs }: Of<'fault'>): void {
-    const { book, resolve } = this.#world;
+  #inject({ fault: planned, forNs }: Of<'fault'>, resolve: Resolve): void {
+    const { book } = this.#world;
     const fault = resolveFaultTargets(planned, resolve);
     const refused = this.#checkDiskWipe(fault) ?? book.findRejection(fault);
     const command = { kind: 'inject', fault, ...(forNs !== undefined && { forMs: forNs / 1e6 }) };
@@ -107,23 +116,24 @@ export class ActionScheduler {
     return new RequestRejectedError('disk-needed', `The disk of ${fault.node} is needed for a quorum.`);
   }
 
-  #operate(command: PlannedCommand, attempts: number): void {
+  #operate(command: PlannedCommand, resolve: Resolve, attempts: number): void {
     if (this.#isClosed) return;
-    const node = 'node' in command ? this.#node(command.node) : this.#world.leader();
+    const node = 'node' in command ? this.#world.nodes.get(resolve(command.node)) : this.#world.leader();
     if (node === undefined || !node.running) {
-      if (attempts > 1) this.#world.timeline.after(RETRY_NS, () => this.#operate(command, attempts - 1));
+      if (attempts > 1)
+        this.#world.timeline.after(RETRY_NS, () => this.#operate(command, resolve, attempts - 1));
       return;
     }
-    const input = this.#input(command);
+    const input = this.#input(command, resolve);
     node.operator(input, this.#ask({ ...input, node: node.id }));
   }
 
-  #input(command: PlannedCommand): OperatorInput {
+  #input(command: PlannedCommand, resolve: Resolve): OperatorInput {
     switch (command.kind) {
       case 'change-membership':
-        return { ...command, changes: command.changes.map((change) => this.#change(change)) };
+        return { ...command, changes: command.changes.map((change) => this.#change(change, resolve)) };
       case 'transfer-leadership':
-        return { kind: command.kind, to: this.#world.resolve(command.to) };
+        return { kind: command.kind, to: resolve(command.to) };
       case 'leave-joint':
         return command;
       default:
@@ -135,11 +145,11 @@ export class ActionScheduler {
    * Converts a membership change from the schedule into the format of an operator command, resolving its node
    * reference to a node id. A node that is being added is registered with the id of its current disk.
    */
-  #change({
-    kind,
-    node: ref,
-  }: PlannedMembershipChange): Extract<OperatorInput, { kind: 'change-membership' }>['changes'][number] {
-    const node = this.#world.resolve(ref);
+  #change(
+    { kind, node: ref }: PlannedMembershipChange,
+    resolve: Resolve,
+  ): Extract<OperatorInput, { kind: 'change-membership' }>['changes'][number] {
+    const node = resolve(ref);
     if (kind === 'remove') return { kind, node };
     const storage = this.#world.nodes.get(node)?.storageId;
     return storage === undefined ? { kind, node } : { kind, node, storage };
@@ -147,9 +157,5 @@ export class ActionScheduler {
 
   #ask(command: object, rejection?: RequestRejectedError): EventId {
     return this.#world.record(createOperatorEvent(command, 'schedule', rejection));
-  }
-
-  #node(ref: NodeRef): SimNode | undefined {
-    return this.#world.nodes.get(this.#world.resolve(ref));
   }
 }

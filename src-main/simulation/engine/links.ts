@@ -1,4 +1,4 @@
-import type { NodeId } from '../../consensus/replica.ts';
+import type { Message, NodeId, Term } from '../../consensus/replica.ts';
 import type { Nanoseconds } from '../../trace/model/events.ts';
 import type { LinkQuality } from '../schedule/schedule.ts';
 import type { RandomStream, RandomStreams } from './streams.ts';
@@ -14,6 +14,7 @@ export class SimulatedLink {
   readonly #timeline: VirtualTimeline;
   readonly #random: RandomStream;
   readonly #quality: LinkQuality;
+  readonly #termsByType = new Map<string, Term>();
   #calm = false;
   /** The time at which the connection was last reset. The reason for the reset is stored in `#brokenBy`. */
   #brokenNs: Nanoseconds = -1;
@@ -66,15 +67,30 @@ export class SimulatedLink {
     if (loss > 0 && !this.#calm && random() < loss) return 'lost in transit';
     let delay = delayNs.min + random() * (delayNs.max - delayNs.min);
     if (straggle > 0 && !this.#calm && random() < straggle) {
-      delay *= 1 + random() * (STRAGGLER_TIMES - 1);
+      delay = this.#drawLateDelay(delay);
       this.#timeline.after(delay, arrive);
     } else {
       this.#lastNs = Math.max(this.#lastNs, Math.round(this.#timeline.nowNs + delay));
       this.#timeline.at(this.#lastNs, arrive);
     }
     if (duplicate > 0 && !this.#calm && random() < duplicate)
-      this.#timeline.after(delay * (1 + random() * STRAGGLER_TIMES), arrive);
+      this.#timeline.after(this.#drawLateDelay(delay), arrive);
     return undefined;
+  }
+
+  /** Schedules the late copies of a message, if it is the first of its type and term on this link. */
+  echo({ type, term }: Message, arrive: SimulationTask): void {
+    const { echoes = 0, delayNs } = this.#quality;
+    if (echoes === 0 || this.#calm || this.#termsByType.get(type) === term) return;
+    this.#termsByType.set(type, term);
+    for (let copy = 0; copy < echoes; copy++) this.#timeline.after(this.#drawLateDelay(delayNs.max), arrive);
+  }
+
+  #drawLateDelay(usualNs: Nanoseconds): Nanoseconds {
+    const { lateNs } = this.#quality;
+    const random = this.#random();
+    if (lateNs === undefined) return usualNs * (1 + random * (STRAGGLER_TIMES - 1));
+    return usualNs + lateNs.min * (lateNs.max / lateNs.min) ** random;
   }
 }
 

@@ -2,7 +2,7 @@
  * Determines whether a set of nodes can make progress. To do so, the set must contain a quorum of every
  * configuration that may be active. Nodes whose disk was replaced do not count.
  */
-import { isJointConfiguration } from '../../consensus/members.ts';
+import { isJointConfiguration, isMember } from '../../consensus/members.ts';
 import type { Configuration, NodeId } from '../../consensus/replica.ts';
 import type { SimNode } from './sim-node.ts';
 
@@ -56,13 +56,25 @@ export function hasQuorumInAllConfigurations(
   needed: QuorumSizeFunction,
 ): boolean {
   return configurations.every((configuration) => {
-    const isReal = (id: NodeId): boolean => {
-      const disk = nodes.get(id)?.storageId;
-      return some.has(id) && disk === (configuration.storage[id] ?? disk);
-    };
+    const isReal = (id: NodeId): boolean => some.has(id) && hasOwnDisk(nodes, configuration, id);
     const holds = (half: readonly NodeId[]): boolean => half.filter(isReal).length >= needed(half.length);
     return (
       holds(configuration.voters) && (!isJointConfiguration(configuration) || holds(configuration.outgoing))
     );
   });
+}
+
+/** Returns the nodes that are members of some or of every active configuration, with the disk that it records. */
+export function listIntactMembers(nodes: Nodes, of: 'some' | 'every'): NodeId[] {
+  const configurations = findActiveConfigurations(nodes);
+  return [...nodes.keys()].filter((id) =>
+    configurations[of](
+      (configuration) => isMember(configuration, id) && hasOwnDisk(nodes, configuration, id),
+    ),
+  );
+}
+
+function hasOwnDisk(nodes: Nodes, { storage }: Configuration, id: NodeId): boolean {
+  const disk = nodes.get(id)?.storageId;
+  return disk === (storage[id] ?? disk);
 }

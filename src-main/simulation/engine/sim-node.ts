@@ -144,6 +144,11 @@ export class SimNode implements ConnectionTarget {
     return this.alive && !this.paused;
   }
 
+  /** The state of the node's state machine. */
+  get store(): KeyValueStore {
+    return this.#state.store;
+  }
+
   /** The status of the replica, or undefined while the node is down. */
   get status(): ReplicaStatus | undefined {
     return this.#life?.replica.status;
@@ -162,8 +167,8 @@ export class SimNode implements ConnectionTarget {
   start(cause?: EventId): void {
     const of = ++this.#incarnation;
     this.#world.record({ kind: 'process-spawned', node: this.id, pid: of, of }, cause);
-    this.#state.catchUp(this.#disk.snapshotIndex);
     try {
+      this.#state.catchUp(this.#disk.snapshotIndex);
       this.#life = this.#begin(of);
     } catch (error) {
       this.#exited('failed', undefined, getErrorMessage(error));

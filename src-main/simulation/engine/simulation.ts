@@ -19,7 +19,7 @@ import type {
   Nanoseconds,
   SimulatedScenarioSettings,
 } from '../../trace/model/events.ts';
-import type { ClientPlan, NodeRef, Schedule } from '../schedule/schedule.ts';
+import type { ClientPlan, NodeResolver, Schedule } from '../schedule/schedule.ts';
 import { SimulatedClients } from './clients.ts';
 import { SimulatedFaults } from './simulated-faults.ts';
 import { EventJournal, type JournalListener, type ProcessEventJournal } from './journal.ts';
@@ -29,6 +29,7 @@ import { SimClient } from './sim-client.ts';
 import { formatStorageId, SimNode, type SimNodeEnvironment } from './sim-node.ts';
 import { RandomStreams } from './streams.ts';
 import { VirtualTimeline } from './timeline.ts';
+import { Triggers } from './triggers.ts';
 import { ActionScheduler } from './action-scheduler.ts';
 import type { Zones } from '../../trace/model/zones.ts';
 import { receiveMessage } from './virtual-network.ts';
@@ -36,6 +37,8 @@ import { receiveMessage } from './virtual-network.ts';
 /** The simulation of one schedule: a cluster and its clients in virtual time. */
 export class Simulation {
   readonly timeline = new VirtualTimeline();
+  /** They fire only if the listener passes the events on to them. */
+  readonly triggers = new Triggers(this.timeline);
   readonly journal: EventJournal;
   readonly links: SimulatedLinks;
   readonly streams: RandomStreams;
@@ -51,6 +54,7 @@ export class Simulation {
   readonly #timetable: ActionScheduler;
   readonly #lab: ProcessEventJournal;
   readonly #world: SimNodeEnvironment;
+  readonly #plannedClients: SimClient[] = [];
   #calmNs: Nanoseconds = 0;
   #options: ProtocolOptions;
 
@@ -111,6 +115,7 @@ export class Simulation {
     });
     this.#timetable = new ActionScheduler({
       timeline: this.timeline,
+      triggers: this.triggers,
       book: this.book,
       nodes: this.nodes,
       resolve: this.resolve,
@@ -160,7 +165,14 @@ export class Simulation {
       },
       random,
     );
-    return new SimClient(plan, session, this.timeline, this.resolve);
+    const client = new SimClient(plan, session, this);
+    this.#plannedClients.push(client);
+    return client;
+  }
+
+  /** Lets the clients finish their calls in flight, but start no more. */
+  stopClients(): void {
+    for (const client of this.#plannedClients) client.stop();
   }
 
   /** Ends all faults and makes the network reliable from now on. Messages in flight are dropped. */
@@ -195,11 +207,11 @@ export class Simulation {
     return leader;
   }
 
-  /** Resolves a {@link NodeRef} to a node id. */
-  readonly resolve = (ref: NodeRef): NodeId => {
+  readonly resolve: NodeResolver = (ref, origin) => {
     if (!ref.startsWith('@')) return ref;
+    if (ref === '@0' && origin !== undefined) return origin;
     const { voters } = this.#schedule;
-    const first = Math.max(0, voters.indexOf(this.leader?.id ?? ''));
+    const first = Math.max(0, voters.indexOf(origin ?? this.leader?.id ?? ''));
     return voters[(first + Number(ref.slice(1))) % voters.length] ?? ref;
   };
 

@@ -1,16 +1,15 @@
 /**
- * The final phase of a run, in which liveness is checked. A random majority is healthy and connected, and the
- * other nodes are crashed, isolated or partly connected. Healing everything would hide bugs that show only
- * under a partial failure.
+ * Sets up the faults under which liveness is checked. In the stable phase, a random majority is healthy and
+ * connected, and the other nodes are crashed, isolated or partly connected. Healing everything at once would hide
+ * bugs that show only under a partial failure. The recovery then heals them too.
  */
 import { isJointConfiguration, isVoter } from '../../consensus/members.ts';
 import type { NodeId } from '../../consensus/replica.ts';
-import type { ProtocolOptions } from '../../consensus/protocols.ts';
 import type { LinkName } from '../../trace/model/faults/fault.ts';
 import { listLinksBetween } from '../../trace/model/faults/links.ts';
 import { RandomChoices } from '../schedule/random-choices.ts';
 import type { MinorityNodeFailureMode, LivenessCheckPhase } from '../schedule/schedule.ts';
-import { findActiveConfigurations, hasQuorumInAllConfigurations } from './majorities.ts';
+import { findActiveConfigurations, hasQuorumInAllConfigurations, listIntactMembers } from './majorities.ts';
 import type { SimNode } from './sim-node.ts';
 import type { Simulation } from './simulation.ts';
 
@@ -21,20 +20,20 @@ interface StablePhaseSetup {
    * to stay unchanged.
    */
   readonly isCalm: boolean;
+  /** True if one of the other nodes stays connected to some healthy nodes. */
+  readonly isBridged: boolean;
 }
 
 /**
- * Starts the stable phase, in which a healthy majority must make progress. Returns undefined if progress
- * cannot be required, either because no quorum has intact disks or because elections could take arbitrarily
- * long.
+ * Starts the stable phase, in which a healthy majority must make progress. Returns undefined if the plan
+ * has no such phase, if no quorum has intact disks, or if elections could take arbitrarily long.
  */
 export function beginStablePhase(
   simulation: Simulation,
   plan: LivenessCheckPhase,
-  options: ProtocolOptions,
 ): StablePhaseSetup | undefined {
-  simulation.stabilize();
-  const { nodes } = simulation;
+  if (plan.rest.length === 0) return undefined;
+  const { nodes, options } = simulation;
   const dice = new RandomChoices(simulation.streams.of('stable phase'));
   const configurations = findActiveConfigurations(nodes);
   const healthy = pickMajority(dice, [...nodes.keys()], (some) =>
@@ -48,30 +47,58 @@ export function beginStablePhase(
     origin: 'schedule',
   });
   const cuts = new Set<LinkName>();
+  let isBridged = false;
   rest.forEach((id, at) => {
     const how = plan.rest[at % plan.rest.length] ?? 'cut';
+    isBridged ||= how === 'bridge';
     if (how !== 'crash') for (const link of pickBlockedLinks(dice, id, nodes, healthy, how)) cuts.add(link);
     else if (nodes.get(id)?.alive === true) simulation.book.inject({ type: 'kill', node: id }, cause);
   });
   if (cuts.size > 0)
     simulation.book.inject({ type: 'partition', links: [...cuts], shape: 'unhealthy nodes isolated' }, cause);
-  const usesPreVote = 'preVote' in options && options.preVote;
-  if (!usesPreVote && !agree(nodes, healthy)) return undefined;
+  if (!canElectInTime(simulation, healthy)) return undefined;
   // A node that does not know it was removed keeps starting elections, which disrupts the leader unless the
   // others use leader stickiness.
   const isQuiet =
     configurations.every((configuration) => !isJointConfiguration(configuration)) &&
     configurations.length === 1 &&
     [...healthy].every((id) => configurations.every((configuration) => isVoter(configuration, id)));
-  return { healthy: [...healthy], isCalm: isQuiet || (usesPreVote && options.checkQuorum) };
+  const isCalm = isQuiet || ('preVote' in options && options.preVote && options.checkQuorum);
+  return { healthy: [...healthy], isCalm, isBridged };
 }
 
 /**
- * True if all healthy nodes use the same configuration. If they do not, and PreVote is off, there is no bound
- * on election time: a node with an outdated configuration can keep starting elections that it cannot win, and
+ * Heals all faults and returns the members, which must all recover. Nodes that were removed or lost their disks are
+ * isolated, because they could disrupt the others. Returns undefined if progress cannot be required.
+ */
+export function beginRecovery(simulation: Simulation): NodeId[] | undefined {
+  const { nodes, book } = simulation;
+  const cause =
+    book.acting.length === 0
+      ? undefined
+      : simulation.record({ kind: 'operator', command: { kind: 'heal' }, origin: 'schedule' });
+  book.endAll(cause);
+  const members = listIntactMembers(nodes, 'some');
+  const outsiders = [...nodes.keys()].filter((id) => !members.includes(id));
+  const links = [...listLinksBetween(members, outsiders), ...listLinksBetween(outsiders, members)];
+  if (links.length > 0) book.inject({ type: 'partition', links, shape: 'former members isolated' }, cause);
+  const healthy = new Set(members);
+  const hasQuorum = hasQuorumInAllConfigurations(
+    nodes,
+    findActiveConfigurations(nodes),
+    healthy,
+    simulation.votersNeeded,
+  );
+  return hasQuorum && canElectInTime(simulation, healthy) ? members : undefined;
+}
+
+/**
+ * True if PreVote is on, or if all healthy nodes use the same configuration. Otherwise, there is no bound on
+ * election time: a node with an outdated configuration can keep starting elections that it cannot win, and
  * each one disrupts the other nodes.
  */
-function agree(nodes: ReadonlyMap<NodeId, SimNode>, healthy: ReadonlySet<NodeId>): boolean {
+function canElectInTime({ nodes, options }: Simulation, healthy: ReadonlySet<NodeId>): boolean {
+  if ('preVote' in options && options.preVote) return true;
   const known = new Set<string>();
   for (const id of healthy) {
     const configuration = nodes.get(id)?.configuration.configuration;

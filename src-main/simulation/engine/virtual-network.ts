@@ -73,7 +73,10 @@ export class VirtualNetwork implements Network {
     if (!this.#isNode(to)) return `unknown node ${to}`;
     const sentNs = this.#links.nowNs;
     const link = this.#linkTo(to);
-    return link.carry(() => this.#receive(to, envelope, link, sentNs));
+    const arrive = (): void => this.#receive(to, envelope, link, sentNs);
+    const lost = link.carry(arrive);
+    if (lost === undefined) link.echo(envelope.message, arrive);
+    return lost;
   }
 
   answer(client: ClientLink, answer: ClientReply): void {

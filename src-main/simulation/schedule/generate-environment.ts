@@ -74,7 +74,7 @@ export function generateClients(
   }));
 }
 
-function generateCall(
+export function generateCall(
   dice: RandomChoices,
   options: ProtocolOptions,
   keys: number,

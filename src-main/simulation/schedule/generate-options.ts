@@ -8,6 +8,7 @@ type OptionGenerator = (
   dice: RandomChoices,
   voters: readonly NodeId[],
   given: Partial<ProtocolOptions>,
+  preferred?: object,
 ) => ProtocolOptions;
 
 /**
@@ -24,6 +25,7 @@ function generateRaftOptions(
   dice: RandomChoices,
   voters: readonly NodeId[],
   given: Partial<ProtocolOptions>,
+  preferred: object = {},
 ): ProtocolOptions {
   const timers = generateTimers(dice);
   const reads = dice.weighted({ log: 1, 'read-index': 1.5, lease: 1 });
@@ -45,7 +47,7 @@ function generateRaftOptions(
     clientSessions: true,
   };
   const every = { off: 10_000, often: dice.integer(3, 8), some: dice.integer(8, 40) };
-  const options = { ...drawn, snapshotEveryEntries: every[drawn.snapshotEveryEntries] };
+  const options = { ...drawn, snapshotEveryEntries: every[drawn.snapshotEveryEntries], ...preferred };
   return PROTOCOLS.raft.options.resolve({ ...reconcile(options, given), ...given });
 }
 
@@ -53,6 +55,7 @@ function generatePaxosOptions(
   dice: RandomChoices,
   voters: readonly NodeId[],
   given: Partial<ProtocolOptions>,
+  preferred: object = {},
 ): ProtocolOptions {
   const timers = generateTimers(dice);
   const reads = dice.weighted({ log: 1, 'read-index': 1.5, lease: 1 });
@@ -68,13 +71,18 @@ function generatePaxosOptions(
     learning: dice.chance(0.2) ? ('everybody' as const) : ('proposer' as const),
   };
   const quorums = 'quorums' in given ? { prepare: 0, accept: 0, ...given.quorums } : drawn.quorums;
-  return PROTOCOLS.paxos.options.resolve({ ...reconcile(drawn, given), ...given, quorums });
+  return PROTOCOLS.paxos.options.resolve({
+    ...reconcile(prefer(drawn, preferred), given),
+    ...given,
+    quorums,
+  });
 }
 
 function generateBasicPaxosOptions(
   dice: RandomChoices,
   voters: readonly NodeId[],
   given: Partial<ProtocolOptions>,
+  preferred: object = {},
 ): ProtocolOptions {
   const timers = generateTimers(dice);
   const { maxEntriesPerMessage, maxBytesPerMessage, maxUncommittedBytes } = generateLimits(dice);
@@ -88,7 +96,7 @@ function generateBasicPaxosOptions(
     backOffMs: dice.pick([20, 50, 50, 200]),
   };
   const quorums = 'quorums' in given ? { prepare: 0, accept: 0, ...given.quorums } : drawn.quorums;
-  return PROTOCOLS['basic-paxos'].options.resolve({ ...drawn, ...given, quorums });
+  return PROTOCOLS['basic-paxos'].options.resolve({ ...prefer(drawn, preferred), ...given, quorums });
 }
 
 /** Generates the options that both Paxos variants share. */
@@ -110,6 +118,11 @@ function generateAcceptorOptions(dice: RandomChoices, voters: number) {
 function generateQuorums(dice: RandomChoices, voters: number): QuorumSizes {
   const accept = dice.integer(1, voters);
   return { accept, prepare: Math.min(voters, voters - accept + dice.pick([1, 1, 2])) };
+}
+
+/** Replaces those drawn options for which there is a preference. */
+function prefer<Options extends object>(drawn: Options, preferred: object): Options {
+  return { ...drawn, ...Object.fromEntries(Object.entries(preferred).filter(([name]) => name in drawn)) };
 }
 
 /** Adjusts the randomly generated options where they conflict with the options that the caller specified. */

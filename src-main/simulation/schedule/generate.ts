@@ -1,5 +1,6 @@
 import { withDefaultReplicationOptions } from '../../consensus/log-options.ts';
 import type { ProtocolId, ProtocolOptions } from '../../consensus/protocols.ts';
+import type { NodeId } from '../../consensus/replica.ts';
 import { listCrashPoints } from '../../node/faults/crash-points.ts';
 import { RandomStreams } from '../engine/streams.ts';
 import { getScheduleBias, type ScheduleBias, type SimulatedBug } from './bias.ts';
@@ -22,6 +23,7 @@ import {
 } from './generate-operator-actions.ts';
 import { RANDOM_PROTOCOL_OPTION_GENERATORS } from './generate-options.ts';
 import { generateClients, generateEnvironment } from './generate-environment.ts';
+import { generateStorm, generateStormOptions, pickStormClusterSize } from './storm/generate-storm.ts';
 import { SCHEDULE_FORMAT, SCHEDULE_VERSION } from './schedule.ts';
 import type { ScheduleAction, MinorityNodeFailureMode, Schedule, LivenessCheckPhase } from './schedule.ts';
 import { getAbilities, type Abilities } from '../../trace/model/coverage/abilities.ts';
@@ -37,6 +39,12 @@ export interface ScheduleRequest {
 }
 
 const MS = 1e6;
+
+/** The fraction of the default search's schedules that are storms. */
+const STORM_SHARE = 0.8;
+
+/** The liveness check has at most this many waits, and none is longer than `settleWithinNs`. */
+const LIVENESS_WAITS = 8;
 
 /** The cluster sizes to pick from by default. Repeated sizes are more likely. */
 export const RANDOM_CLUSTER_SIZES: readonly number[] = [2, 3, 3, 3, 4, 5, 5, 5, 6, 7];
@@ -54,47 +62,108 @@ const DEFAULT_WEIGHTS: Readonly<Record<FaultKind, number>> = {
   operator: 2,
 };
 
-/** Generates the schedule for a seed. The same seed and request always give the same schedule. */
-export function generateSchedule(
-  seed: number,
-  { protocol = 'raft', nodes, options: given = {}, bug }: ScheduleRequest = {},
-): Schedule {
+/**
+ * Generates the schedule for a seed. The same seed and request always give the same schedule. Most schedules are
+ * storms, unless a planted bug is requested.
+ */
+export function generateSchedule(seed: number, request: ScheduleRequest = {}): Schedule {
+  const isStorm = request.bug === undefined && new RandomStreams(seed).of('draw kind')() < STORM_SHARE;
+  return isStorm ? generateStormSchedule(seed, request) : generateMixedSchedule(seed, request);
+}
+
+/** Generates a schedule with a few faults of any kind, and few client calls. */
+export function generateMixedSchedule(seed: number, request: ScheduleRequest = {}): Schedule {
+  const { protocol = 'raft', nodes, options: given = {}, bug } = request;
   const streams = new RandomStreams(seed);
   const bias: ScheduleBias = bug === undefined ? {} : getScheduleBias(protocol, bug);
   const dice = new RandomChoices(streams.of('draw options'));
-  const count = nodes ?? dice.pick(bias.nodes ?? RANDOM_CLUSTER_SIZES);
-  const voters = Array.from({ length: count }, (_, at) => `n${at + 1}`);
+  const voters = listVoters(nodes ?? dice.pick(bias.nodes ?? RANDOM_CLUSTER_SIZES));
   const options = RANDOM_PROTOCOL_OPTION_GENERATORS[protocol](dice, voters, { ...bias.options, ...given });
   const environment = { ...generateEnvironment(dice, options), ...bias.environment };
-  const timeoutNs = options.electionTimeoutMs.max * MS;
-  const chaosNs = Math.round(timeoutNs * (bias.timeouts ?? dice.between(5, 9)));
-  const setting: FaultGenerationContext = {
+  const setting = createContext(streams, protocol, options, voters);
+  const chaosNs = Math.round(setting.timeoutNs * (bias.timeouts ?? dice.between(5, 9)));
+  return assemble(seed, request, {
+    options,
+    voters,
+    environment,
+    clients: generateClients(new RandomChoices(streams.of('draw clients')), options, chaosNs, bias),
+    actions: generateActions(setting, chaosNs, bias, getAbilities({ protocol })),
+    stable: generateStablePhase(
+      new RandomChoices(streams.of('draw stable')),
+      options,
+      voters.length,
+      chaosNs,
+      bias,
+    ),
+  });
+}
+
+function generateStormSchedule(seed: number, request: ScheduleRequest): Schedule {
+  const { protocol = 'raft', nodes, options: given = {} } = request;
+  const streams = new RandomStreams(seed);
+  const dice = new RandomChoices(streams.of('draw options'));
+  const voters = listVoters(nodes ?? pickStormClusterSize(dice, protocol));
+  const options = RANDOM_PROTOCOL_OPTION_GENERATORS[protocol](
+    dice,
+    voters,
+    given,
+    generateStormOptions(dice, given),
+  );
+  const { durationNs, ...storm } = generateStorm(createContext(streams, protocol, options, voters), protocol);
+  const stable = generateStablePhase(dice, options, voters.length, durationNs, {});
+  // The faults of a stable phase can clear a state in which the storm has left a node stuck.
+  return assemble(seed, request, {
+    options,
+    voters,
+    ...storm,
+    stable: dice.chance(0.3) ? stable : { ...stable, rest: [] },
+  });
+}
+
+function listVoters(count: number): NodeId[] {
+  return Array.from({ length: count }, (_, at) => `n${at + 1}`);
+}
+
+function createContext(
+  streams: RandomStreams,
+  protocol: ProtocolId,
+  options: ProtocolOptions,
+  voters: readonly NodeId[],
+): FaultGenerationContext {
+  return {
     dice: new RandomChoices(streams.of('draw actions')),
     options,
     nodeRefs: voters.map((_, at) => `@${at}`),
     deathPoints: listCrashPoints(protocol),
-    timeoutNs,
+    timeoutNs: options.electionTimeoutMs.max * MS,
   };
-  const stable = generateStablePhase(
-    new RandomChoices(streams.of('draw stable')),
-    options,
-    count,
-    chaosNs,
-    bias,
-  );
+}
+
+type GeneratedParts = Pick<Schedule, 'options' | 'voters' | 'environment' | 'clients' | 'actions'> & {
+  readonly stable: LivenessCheckPhase;
+};
+
+/** Drops the actions that come too late or that the protocol lacks, and sorts the others. */
+function assemble(
+  seed: number,
+  { protocol = 'raft', bug }: ScheduleRequest,
+  parts: GeneratedParts,
+): Schedule {
+  const { atNs, settleWithinNs } = parts.stable;
+  const refused = getAbilities({ protocol });
   return {
     format: SCHEDULE_FORMAT,
     version: SCHEDULE_VERSION,
     seed,
     protocol,
     bug: bug ?? null,
-    options,
-    voters,
-    environment,
-    clients: generateClients(new RandomChoices(streams.of('draw clients')), options, chaosNs, bias),
-    actions: generateActions(setting, chaosNs, bias, getAbilities({ protocol })),
-    stable,
-    untilNs: chaosNs + stable.settleWithinNs + stable.calmNs,
+    ...parts,
+    actions: parts.actions
+      .filter(
+        (action) => action.atNs < atNs && !(action.kind === 'operator' && action.command.kind in refused),
+      )
+      .sort((left, right) => left.atNs - right.atNs),
+    untilNs: atNs + LIVENESS_WAITS * settleWithinNs,
   };
 }
 
@@ -125,11 +194,7 @@ function generateActions(
     if (kind === 'membership') spare++;
     actions.push(...generateAction(setting, kind, atNs, `n${spare}`));
   }
-  return actions
-    .filter(
-      (action) => action.atNs < chaosNs && !(action.kind === 'operator' && action.command.kind in refused),
-    )
-    .sort((left, right) => left.atNs - right.atNs);
+  return actions;
 }
 
 function generateAction(

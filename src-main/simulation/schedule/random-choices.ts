@@ -16,6 +16,11 @@ export class RandomChoices {
     return min + this.#random() * (max - min);
   }
 
+  /** Like {@link between}, but every order of magnitude is equally likely. */
+  scale(min: number, max: number): number {
+    return min * (max / min) ** this.#random();
+  }
+
   /** Returns a random integer from `min` to `max`, inclusive. */
   integer(min: number, max: number): number {
     return min + Math.floor(this.#random() * (max - min + 1));

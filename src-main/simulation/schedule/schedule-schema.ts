@@ -17,7 +17,36 @@ export const linkQualitySchema = z.strictObject({
   duplicate: share,
   /** The fraction of messages that take up to ten times as long and may be overtaken. */
   straggle: share,
+  /** If set, stragglers and duplicates are late by a time in this range, in which every time scale is equally likely. */
+  lateNs: z.strictObject({ min: ns.positive(), max: ns }).optional(),
+  /** The number of late copies of a node's first message of each type and term. Most other messages are routine. */
+  echoes: z.int().min(0).max(16).optional(),
 });
+
+export const TRIGGER_EVENTS = [
+  'candidacy',
+  'vote',
+  'elected',
+  'deposed',
+  'term',
+  'proposal',
+  'store',
+  'truncate',
+  'commit',
+  'configuration',
+  'snapshot',
+  'reads',
+  'replaced',
+  'outdated',
+] as const;
+
+/**
+ * Once an action or a call is due, it waits for the next such event on any node, and then for `afterNs`. Its node
+ * references count from that node instead of the leader. An action is skipped if no event comes within `withinNs`.
+ */
+const when = z
+  .strictObject({ event: z.enum(TRIGGER_EVENTS), withinNs: ns.optional(), afterNs: ns })
+  .optional();
 
 const call = z.strictObject({
   /** The operation number. The operation's id is `client/number`. */
@@ -34,6 +63,7 @@ const call = z.strictObject({
   read: z.enum(['log', 'read-index', 'lease', 'stale']),
   /** The node to try first. Other nodes are found through redirects. */
   node: node.optional(),
+  when,
 });
 
 const client = z.strictObject({
@@ -74,10 +104,11 @@ export const actionSchema = z.discriminatedUnion('kind', [
      * until the run's final, stable phase.
      */
     forNs: ns.optional(),
+    when,
   }),
   /** Starts a node that is not in any configuration. */
   z.strictObject({ ...at, kind: z.literal('join'), node }),
-  z.strictObject({ ...at, kind: z.literal('operator'), command }),
+  z.strictObject({ ...at, kind: z.literal('operator'), command, when }),
   /** Changes the options of all nodes. Nodes that are down use them after they restart. */
   z.strictObject({ ...at, kind: z.literal('options'), options: z.looseObject({}) }),
   /** Marks the point at which this run diverges from the run that it was forked from. */
@@ -106,9 +137,9 @@ const stable = z.strictObject({
   atNs: ns,
   /**
    * What happens in the run's final phase to a node outside the healthy majority: it crashes, is isolated
-   * (`cut`), or can reach only part of the majority (`bridge`).
+   * (`cut`), or can reach only part of the majority (`bridge`). If the list is empty, all nodes heal at once.
    */
-  rest: z.array(z.enum(['crash', 'cut', 'bridge'])).min(1),
+  rest: z.array(z.enum(['crash', 'cut', 'bridge'])),
   /** A write must commit within this time. */
   commitWithinNs: ns,
   /**

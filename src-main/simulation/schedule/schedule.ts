@@ -4,6 +4,7 @@
  */
 import type { z } from 'zod';
 import type { AnyProtocolOptionChanges, ProtocolId, ProtocolOptions } from '../../consensus/protocols.ts';
+import type { NodeId } from '../../consensus/replica.ts';
 import type { DeepReadonly } from '../../text/records.ts';
 import type { Fault } from '../../trace/model/faults/fault.ts';
 import type { scheduleFields } from './schedule-schema.ts';
@@ -21,6 +22,9 @@ export const SCHEDULE_VERSION = 6;
  */
 export type NodeRef = string;
 
+/** Resolves a {@link NodeRef} to a node id. References count from `origin`, which defaults to the leader. */
+export type NodeResolver = (ref: NodeRef, origin?: NodeId) => NodeId;
+
 type Fields = DeepReadonly<z.infer<z.ZodObject<typeof scheduleFields>>>;
 type ActionOf<Kind> = Extract<Fields['actions'][number], { kind: Kind }>;
 
@@ -28,6 +32,8 @@ export type SimulatedEnvironment = Fields['environment'];
 export type LinkQuality = SimulatedEnvironment['links'];
 export type ClientPlan = Fields['clients'][number];
 export type PlannedCall = ClientPlan['calls'][number];
+export type Trigger = NonNullable<PlannedCall['when']>;
+export type TriggerEvent = Trigger['event'];
 export type PlannedCommand = ActionOf<'operator'>['command'];
 export type PlannedMembershipChange = Extract<
   PlannedCommand,
