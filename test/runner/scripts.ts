@@ -54,6 +54,10 @@ const CAMPAIGNS: Scripts = {
     run: ['test/campaigns/simulation.ts'],
     isSeeded: true,
   },
+  mutants: {
+    summary: 'changes the protocols in small ways, and counts the changes that the default search finds',
+    run: ['test/campaigns/mutants/search.ts'],
+  },
   groups: {
     summary: 'runs many Raft groups under random faults, and measures how their cost grows',
     run: ['test/campaigns/groups.ts'],
