@@ -157,7 +157,7 @@ export class LivenessCheck {
     const index = this.#acknowledged;
     const listBehind = (): NodeId[] =>
       listIntactMembers(nodes, 'every').filter(
-        (id) => healthy.includes(id) && nodes.get(id)!.store.applied < index,
+        (id) => healthy.includes(id) && (nodes.get(id)?.store.applied ?? 0) < index,
       );
     this.#snapshotBytes = 0;
     for (let bytes = -1; this.#snapshotBytes > bytes;) {
