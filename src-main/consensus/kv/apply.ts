@@ -6,9 +6,8 @@ export interface KeyValueResult {
   /** The key's value after the command, or null if the key does not exist. */
   readonly value: string | null;
   /**
-   * The reason why the command failed; present exactly when `ok` is false. Do not reword these messages:
-   * client sessions store them in snapshots, so new wording would change snapshot sizes, and saved simulation
-   * schedules would replay differently.
+   * The reason why the command failed; present exactly when `ok` is false. Client sessions store it, so its
+   * wording affects the size of snapshots.
    */
   readonly reason?: string;
   /**

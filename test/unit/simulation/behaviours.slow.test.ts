@@ -1,4 +1,4 @@
-/** Random schedules never draw the behaviour options, because a seed must keep its schedule. These tests set them. */
+/** Only some storms draw the behaviour options. These tests set them in every schedule, in fixed combinations. */
 import { expect, it } from 'vitest';
 import { runSchedule } from '../../../src-main/simulation/run.ts';
 import { generateSchedule } from '../../../src-main/simulation/schedule/generate.ts';
