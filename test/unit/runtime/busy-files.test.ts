@@ -114,11 +114,7 @@ it('removeEmptyFolder fails at once if the folder has a file', () => {
 });
 
 it('a node does not wait for a busy old snapshot, and removes it later', () => {
-  const snapshots = new SnapshotFolder(
-    folder,
-    () => 0,
-    () => 100,
-  );
+  const snapshots = new SnapshotFolder(folder, { snapshotIndex: 8, oldestNeeded: 8 }, () => 100);
   let isBusy = true;
   refuse((change) => isBusy && change === 'delete');
   for (let index = 1; index < 9; index++) snapshots.keep(index, []);
