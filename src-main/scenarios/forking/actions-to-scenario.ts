@@ -51,6 +51,10 @@ export function convertActionsToScenario(
 }
 
 function stepOf(action: ScheduleAction, resolve: (ref: NodeRef) => NodeId): object {
+  if ('when' in action && action.when !== undefined)
+    throw new ForkRejectedError(
+      `An action that waits for the event "${action.when.event}" cannot be performed on real processes. Remove its "when" field, so that it happens at its time.`,
+    );
   if (action.kind === 'options') return { options: action.options };
   if (action.kind === 'fault') {
     const lasting = action.forNs === undefined ? {} : { for: durationText(action.forNs) };

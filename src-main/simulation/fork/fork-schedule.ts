@@ -19,8 +19,8 @@ import type { ScheduleAction, ForkOrigin, Schedule, LivenessCheckPhase } from '.
 export interface ForkChanges {
   readonly options?: AnyProtocolOptionChanges;
   /**
-   * The actions that replace the original run's actions after the fork point. Each one must be scheduled
-   * after the fork point.
+   * The actions that replace the original run's actions after the fork point, including those that still wait for
+   * an event. Each one must be scheduled after the fork point.
    */
   readonly actions?: readonly ScheduleAction[];
   /** The new seed for all randomness. */
@@ -55,7 +55,7 @@ export function forkSchedule(schedule: Schedule, from: ForkOrigin, continuation:
   const isOther = options !== undefined || instead !== undefined || seed !== undefined;
   const { stable } = schedule;
   const isStable = stable !== null && stable.atNs <= from.atNs;
-  const fork: ScheduleAction = {
+  const fork: ScheduleAction & { kind: 'fork' } = {
     atNs: forkNs,
     kind: 'fork',
     from,
@@ -66,7 +66,9 @@ export function forkSchedule(schedule: Schedule, from: ForkOrigin, continuation:
   return {
     ...schedule,
     actions: [
-      ...before,
+      ...(instead !== undefined || fork.endsStablePhase
+        ? before.map((action) => endWait(action, forkNs))
+        : before),
       fork,
       ...(options === undefined ? [] : [{ atNs: forkNs, kind: 'options', options } as const]),
       ...[...after].sort((left, right) => left.atNs - right.atNs),
@@ -78,6 +80,13 @@ export function forkSchedule(schedule: Schedule, from: ForkOrigin, continuation:
       lastNs === 0 ? 0 : lastNs + FORK_EXTRA_RUN_TIME_NS,
     ),
   };
+}
+
+/** Makes an action that still waits for its event at `endNs` give up then. */
+function endWait(action: ScheduleAction, endNs: Nanoseconds): ScheduleAction {
+  if (!('when' in action) || action.when === undefined) return action;
+  const withinNs = Math.min(action.when.withinNs ?? Infinity, endNs - action.atNs);
+  return { ...action, when: { ...action.when, withinNs } };
 }
 
 /** Returns the options that were in effect at the given time. */

@@ -2,11 +2,12 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { convertActionsToScenario } from '../../../src-main/scenarios/forking/actions-to-scenario.ts';
 import { createRunHeader } from '../../../src-main/scenarios/header.ts';
 import { forkSchedule, type ForkChanges } from '../../../src-main/simulation/fork/fork-schedule.ts';
 import { forkTrace } from '../../../src-main/simulation/fork/fork-trace.ts';
 import { runSchedule } from '../../../src-main/simulation/run.ts';
-import { generateSchedule } from '../../../src-main/simulation/schedule/generate.ts';
+import { generateMixedSchedule } from '../../../src-main/simulation/schedule/generate.ts';
 import { parseSchedule } from '../../../src-main/simulation/schedule/read.ts';
 import type { Schedule } from '../../../src-main/simulation/schedule/schedule.ts';
 import { listAllLinks } from '../../../src-main/trace/model/faults/links.ts';
@@ -20,6 +21,7 @@ import {
   runWithTrace,
   type TracedRun,
 } from './plain-schedule.ts';
+import { listStorms } from './sample-schedules.ts';
 
 const from = (atNs: number) => ({ runId: 'r', title: 'the first run', atNs });
 const upTo = ({ trace }: TracedRun, atNs: number) => trace.filter((event) => event.atNs <= atNs);
@@ -36,8 +38,9 @@ function continuations(schedule: Schedule, atNs: number): ForkChanges[] {
 
 describe('a forked simulation', () => {
   it('matches the original run event by event up to the fork point, and differs afterwards', () => {
-    for (const seed of [3, 21, 22, 40, 57, 58]) {
-      const schedule = generateSchedule(seed);
+    const mixed = [3, 21, 22, 40, 57, 58].map((seed) => generateMixedSchedule(seed));
+    for (const schedule of [...mixed, ...listStorms(2)]) {
+      const { seed } = schedule;
       const whole = runWithTrace(schedule);
       for (const share of [0.15, 0.5, 0.85]) {
         const atNs = Math.round(whole.endedNs * share);
@@ -51,19 +54,46 @@ describe('a forked simulation', () => {
     }
   });
 
-  it('continues like the original run if nothing is changed', () => {
-    const schedule = generateSchedule(12);
-    const whole = runWithTrace(schedule);
-    const atNs = Math.round(whole.endedNs / 2);
-    const fork = runWithTrace(forkSchedule(schedule, from(atNs), {}));
-    const others = ({ source }: { source: string }): boolean => source !== 'lab';
-    expect(fork.trace.filter(others)).toEqual(whole.trace.filter(others));
-    const [forked] = eventsOf(fork, 'operator').filter((event) => 'from' in event.command);
-    expect(forked).toMatchObject({ atNs: atNs + 1, command: { kind: 'fork', from: { runId: 'r', atNs } } });
+  it.each([generateMixedSchedule(12), ...listStorms(1)])(
+    'continues like the original run if nothing is changed (%#)',
+    (schedule) => {
+      const whole = runWithTrace(schedule);
+      const atNs = Math.round(whole.endedNs / 2);
+      const fork = runWithTrace(forkSchedule(schedule, from(atNs), {}));
+      const others = ({ source }: { source: string }): boolean => source !== 'lab';
+      expect(fork.trace.filter(others)).toEqual(whole.trace.filter(others));
+      const [forked] = eventsOf(fork, 'operator').filter((event) => 'from' in event.command);
+      expect(forked).toMatchObject({ atNs: atNs + 1, command: { kind: 'fork', from: { runId: 'r', atNs } } });
+    },
+  );
+
+  it('replaces an action that still waits for its event, like any later action', () => {
+    const when = { event: 'elected', afterNs: 0 } as const;
+    const waiting = { atNs: 900 * MS, kind: 'fault', fault: { type: 'pause', node: '@0' }, when } as const;
+    const kill = createFaultAction(1_200 * MS, { type: 'kill', node: '@0' }, 900 * MS);
+    const schedule = plainSchedule({ actions: [waiting, kill], untilMs: 4_000 });
+    const listFaults = (changes: ForkChanges): string[] =>
+      eventsOf(runWithTrace(forkSchedule(schedule, from(1_000 * MS), changes)), 'fault-started').map(
+        ({ type }) => type,
+      );
+    expect(listFaults({})).toContain('pause');
+    expect(listFaults({ actions: [kill] })).not.toContain('pause');
+  });
+
+  it('cannot continue on real processes with an action that waits for an event', () => {
+    const when = { event: 'elected', afterNs: 0 } as const;
+    const action = { atNs: 900 * MS, kind: 'fault', fault: { type: 'pause', node: '@0' }, when } as const;
+    const prepared = {
+      header: { nodes: ['n1', 'n2', 'n3'], title: 'a fork', protocol: 'raft' },
+      fork: { restoration: { leader: 'n1' }, from: from(500 * MS) },
+    } as unknown as Parameters<typeof convertActionsToScenario>[1];
+    expect(() => convertActionsToScenario([action], prepared)).toThrow(
+      'waits for the event "elected" cannot be performed on real processes',
+    );
   });
 
   it('can be forked again, before or after the first fork point', () => {
-    const first = forkSchedule(generateSchedule(5), from(400 * MS), { seed: 9 });
+    const first = forkSchedule(generateMixedSchedule(5), from(400 * MS), { seed: 9 });
     const whole = runWithTrace(first);
     for (const atNs of [200 * MS, 900 * MS]) {
       const fork = runWithTrace(forkSchedule(first, from(atNs), { options: { heartbeatMs: 20 } }));
@@ -86,7 +116,7 @@ describe('a forked simulation', () => {
   });
 
   it('allows new faults if it is forked in the stable phase, and then does not check liveness', () => {
-    const schedule = generateSchedule(12);
+    const schedule = generateMixedSchedule(12);
     const stableNs = schedule.stable?.atNs ?? NaN;
     const atNs = stableNs + 1 * MS;
     const links = listAllLinks(schedule.voters);
@@ -134,7 +164,7 @@ describe('the trace of a simulation', () => {
   };
 
   it('stores its schedule, so that a fork of it starts with the same events', async () => {
-    const schedule = generateSchedule(7);
+    const schedule = generateMixedSchedule(7);
     const traceFile = path.join(folder, 'first.qlab');
     const { endedNs, events } = await writeSimulatedTrace(schedule, traceFile, header(schedule));
     const held = parseSchedule(scenarioOf(traceFile));
@@ -157,9 +187,9 @@ describe('the trace of a simulation', () => {
   });
 
   it('cannot be forked if it does not match its schedule, and the error names the first differing event', async () => {
-    const schedule = generateSchedule(7);
+    const schedule = generateMixedSchedule(7);
     const traceFile = path.join(folder, 'other.qlab');
-    const { endedNs } = await writeSimulatedTrace(generateSchedule(8), traceFile, header(schedule));
+    const { endedNs } = await writeSimulatedTrace(generateMixedSchedule(8), traceFile, header(schedule));
     const atNs = Math.round(endedNs / 4);
     const file = path.join(folder, 'none.qlab');
     const forked = forkSchedule(schedule, from(atNs), {});
