@@ -21,7 +21,8 @@ SELECT at_ns, lead(at_ns) OVER later AS next_ns, lead(waited_ns) OVER later - wa
 FROM client WHERE is_acknowledged OR is_mismatch WINDOW later AS (ORDER BY pos);
 CREATE INDEX temp.acknowledged_by_time ON acknowledged (at_ns);
 
-CREATE TEMP TABLE elected AS
+-- Each election, before it is joined with the failed elections that precede it.
+CREATE TEMP TABLE tenure AS
 WITH
 half AS (
   SELECT * FROM (
@@ -44,7 +45,7 @@ majority_up AS MATERIALIZED (
   ) AS at_ns FROM half
 ),
 in_order AS MATERIALIZED (
-  SELECT o.*, row_number() OVER by_term AS number, lag(leader) OVER by_term AS previous_leader, lag(term, 1, 0) OVER by_term AS previous_term,
+  SELECT o.*, CAST(row_number() OVER by_term AS INTEGER) AS number, lag(leader) OVER by_term AS previous_leader, lag(term, 1, 0) OVER by_term AS previous_term,
     min(elected_ns) OVER (ORDER BY term DESC GROUPS BETWEEN UNBOUNDED PRECEDING AND 1 PRECEDING) AS replaced_ns,
     (SELECT e.at_ns FROM ending e WHERE e.node = o.leader AND e.pos > o.pos ORDER BY e.pos LIMIT 1) AS ended_ns,
     (SELECT iif(coalesce(l.back_pos, 9e15) < o.pos, NULL, coalesce((SELECT max(x.at_ns) FROM late x WHERE x.pos = l.pos AND x.at_ns < o.elected_ns), l.since_ns))
@@ -87,17 +88,23 @@ committed AS MATERIALIZED (
     ), 9e15))
   ) AS had_to_commit
   FROM asked a
-),
-failover AS MATERIALIZED ( -- after a leader that was lost before its first commit, the same failover continues
-  SELECT *, first_value(own_start_ns) OVER same AS started_ns, first_value(first_candidacy_ns) OVER same AS noticed_ns FROM (
-    SELECT *, sum(NOT continues) OVER (ORDER BY number) AS failover FROM (
-      SELECT *, number > 2 AND lag(first_commit_ns IS NULL) OVER by_number
-        AND (lag(had_to_commit) OVER by_number OR lag(elected_ns) OVER by_number > elected_ns)
-        AND lag(max(own_start_ns, first_candidacy_ns)) OVER by_number <= elected_ns AS continues
-      FROM committed WINDOW by_number AS (ORDER BY number)
-    )
-  ) WINDOW same AS (PARTITION BY failover ORDER BY number)
 )
+SELECT *, number > 2 AND lag(first_commit_ns IS NULL) OVER by_number
+  AND (lag(had_to_commit) OVER by_number OR lag(elected_ns) OVER by_number > elected_ns) AS follows_failure
+FROM committed WINDOW by_number AS (ORDER BY number);
+CREATE INDEX temp.tenure_by_number ON tenure (number);
+
+CREATE TEMP TABLE elected AS
+WITH RECURSIVE
+-- After a leader that was lost before its first commit, the same failover continues, unless it began after this election.
+chain (number, started_ns, noticed_ns) AS (
+  SELECT number, own_start_ns, first_candidacy_ns FROM tenure WHERE number = 1
+  UNION ALL SELECT t.number,
+    iif(t.follows_failure AND max(started_ns, noticed_ns) <= t.elected_ns, started_ns, t.own_start_ns),
+    iif(t.follows_failure AND max(started_ns, noticed_ns) <= t.elected_ns, noticed_ns, t.first_candidacy_ns)
+  FROM chain c JOIN tenure t ON t.number = c.number + 1
+),
+failover AS MATERIALIZED (SELECT * FROM chain JOIN tenure USING (number))
 SELECT number, term, leader, previous_leader, iif(previous_leader IS NULL, NULL, lost_ns) AS lost_ns, started_ns, noticed_ns AS first_candidacy_ns,
   elected_ns, first_commit_ns,
   (max(started_ns, noticed_ns) - started_ns) / 1e6 AS detection_ms,

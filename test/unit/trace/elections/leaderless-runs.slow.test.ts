@@ -3,25 +3,29 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { expect, it } from 'vitest';
-import { generateSchedule } from '../../../../src-main/simulation/schedule/generate.ts';
+import { generateMixedSchedule } from '../../../../src-main/simulation/schedule/generate.ts';
 import { writeSimulatedTrace } from '../../../../src-main/simulation/write-trace.ts';
 import { sized } from '../../../support/full-size.ts';
+import { listStorms } from '../../simulation/sample-schedules.ts';
 import { expectSqlToAgree } from './independent-sql.ts';
 import { sampleHeader } from '../sample-run.ts';
 
 const RUNS = sized(30, 200);
 const PAXOS_RUNS = sized(10, 100);
+const STORMS = sized(4, 40);
 /** A seed in which a leader commits and steps down at the same timestamp. */
 const AT_ONCE = 900;
 
 it(`leaderless time and its phases match the manual’s SQL in ${RUNS} runs`, async () => {
   const folder = mkdtempSync(path.join(tmpdir(), 'leaderless-'));
   const ends = new Map<unknown, number>();
+  const mixed = [...Array.from({ length: RUNS + PAXOS_RUNS }, (_, at) => at + 1), AT_ONCE].map((seed) =>
+    generateMixedSchedule(seed, { protocol: seed > RUNS && seed !== AT_ONCE ? 'paxos' : 'raft' }),
+  );
   try {
-    for (const seed of [...Array.from({ length: RUNS + PAXOS_RUNS }, (_, at) => at + 1), AT_ONCE]) {
+    for (const schedule of [...mixed, ...listStorms(STORMS), ...listStorms(STORMS, { protocol: 'paxos' })]) {
+      const { seed, protocol } = schedule;
       const file = path.join(folder, `${seed}.qlab`);
-      const protocol = seed > RUNS && seed !== AT_ONCE ? 'paxos' : 'raft';
-      const schedule = generateSchedule(seed, { protocol });
       await writeSimulatedTrace(schedule, file, {
         ...sampleHeader([...schedule.voters]),
         protocol,
