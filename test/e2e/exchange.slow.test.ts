@@ -3,7 +3,7 @@ import os from 'node:os';
 import path from 'node:path';
 import type { Page } from 'playwright';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { generateSchedule } from '../../src-main/simulation/schedule/generate.ts';
+import { generateMixedSchedule } from '../../src-main/simulation/schedule/generate.ts';
 import { writeSimulatedTrace } from '../../src-main/simulation/write-trace.ts';
 import { isCompressedTrace } from '../../src-main/trace/reader/compressed-header.ts';
 import { openDatabase } from '../../src-main/trace/sqlite.ts';
@@ -33,7 +33,7 @@ let events = 0;
 beforeAll(async () => {
   folder = mkdtempSync(path.join(os.tmpdir(), 'quorum-lab-exchange-'));
   trace = path.join(folder, 'sample.qlab');
-  await writeSimulatedTrace(generateSchedule(7), trace, sampleHeader());
+  await writeSimulatedTrace(generateMixedSchedule(7), trace, sampleHeader());
   const id = '01890a5d-ac96-774b-bcce-000000000001';
   const bookmark = { id, atNs: 5, event: null, title: 'Mark', note: NOTE, fromNs: null, toNs: null };
   const createdAt = '2026-01-02T03:04:05.000Z';

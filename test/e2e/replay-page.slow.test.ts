@@ -5,7 +5,7 @@ import type { Browser, Page } from 'playwright';
 import { afterAll, afterEach, beforeEach, describe, expect, it, beforeAll } from 'vitest';
 import type { ReplayHost } from '../../src-main/api/index.ts';
 import { readSampleTrace } from '../../src-main/lab/content/sample.ts';
-import { generateSchedule } from '../../src-main/simulation/schedule/generate.ts';
+import { generateMixedSchedule } from '../../src-main/simulation/schedule/generate.ts';
 import { writeSimulatedTrace } from '../../src-main/simulation/write-trace.ts';
 import type { QueryName } from '../../src-main/trace/model/queries/queries.ts';
 import { queryHandlers } from '../../src-main/trace/reader/queries/index.ts';
@@ -83,7 +83,7 @@ async function show(page: Page, view: string): Promise<void> {
 }
 
 async function protocolTrace(protocol: 'paxos' | 'basic-paxos'): Promise<string> {
-  const schedule = generateSchedule(13, { protocol });
+  const schedule = generateMixedSchedule(13, { protocol });
   const file = folder.file('qlab');
   await writeSimulatedTrace(schedule, file, { ...sampleHeader([...schedule.voters]), protocol });
   return file;

@@ -7,7 +7,7 @@ import os from 'node:os';
 import path from 'node:path';
 import { checkTrace } from '../../../src-main/checks/trace/check-trace.ts';
 import { runSchedule } from '../../../src-main/simulation/run.ts';
-import { generateSchedule } from '../../../src-main/simulation/schedule/generate.ts';
+import { generateMixedSchedule } from '../../../src-main/simulation/schedule/generate.ts';
 import type { Schedule } from '../../../src-main/simulation/schedule/schedule.ts';
 import { writeSimulatedTrace } from '../../../src-main/simulation/write-trace.ts';
 import { sampleHeader } from '../../unit/trace/sample-run.ts';
@@ -17,7 +17,7 @@ const SEEDS_MAX = 500;
 
 function* schedulesThatShowIt(): Generator<Schedule> {
   for (let seed = 1; seed < SEEDS_MAX; seed++) {
-    const schedule = generateSchedule(seed, { bug: BUG });
+    const schedule = generateMixedSchedule(seed, { bug: BUG });
     if (runSchedule(schedule).finding?.rule === 'lease-and-read-index') yield schedule;
   }
 }

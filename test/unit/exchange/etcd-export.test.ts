@@ -3,7 +3,7 @@ import { diffConfigurations } from '../../../src-main/exchange/etcd/etcd-changes
 import { EtcdLineGenerator } from '../../../src-main/exchange/etcd/etcd-line-generator.ts';
 import type { EtcdLine, EtcdMessage } from '../../../src-main/formats/etcd-raft/etcd-mapping.ts';
 import { EMPTY_CONFIGURATION, createVoterConfiguration } from '../../../src-main/consensus/configuration.ts';
-import { generateSchedule } from '../../../src-main/simulation/schedule/generate.ts';
+import { generateMixedSchedule } from '../../../src-main/simulation/schedule/generate.ts';
 import { writeSimulatedTrace } from '../../../src-main/simulation/write-trace.ts';
 import { History } from '../checks/history.ts';
 import { sampleHeader } from '../trace/sample-run.ts';
@@ -146,7 +146,7 @@ describe('the lines of a whole run', () => {
   let written: Written[] = [];
   beforeAll(async () => {
     const file = folder.file('qlab');
-    await writeSimulatedTrace(generateSchedule(7), file, sampleHeader());
+    await writeSimulatedTrace(generateMixedSchedule(7), file, sampleHeader());
     written = folder
       .exported(file, 'etcd-ndjson')
       .trimEnd()

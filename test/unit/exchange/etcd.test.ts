@@ -1,6 +1,6 @@
 import { afterAll, describe, expect, it } from 'vitest';
 import { createInvariantChecker } from '../../../src-main/checks/model/checks.ts';
-import { generateSchedule } from '../../../src-main/simulation/schedule/generate.ts';
+import { generateMixedSchedule } from '../../../src-main/simulation/schedule/generate.ts';
 import { writeSimulatedTrace } from '../../../src-main/simulation/write-trace.ts';
 import { sampleHeader } from '../trace/sample-run.ts';
 import { MEMBERS, line, message } from './etcd-lines.ts';
@@ -136,7 +136,7 @@ describe('an etcd-io/raft trace', () => {
 describe('a trace exported in the etcd-io/raft format', () => {
   it('is imported again with the same leaders and terms', async () => {
     const file = folder.file('qlab');
-    await writeSimulatedTrace(generateSchedule(7), file, sampleHeader());
+    await writeSimulatedTrace(generateMixedSchedule(7), file, sampleHeader());
     const { out } = await folder.imported(folder.exportedFile(file, 'etcd-ndjson'));
     const elections = [file, out].map((trace) =>
       withTrace(trace, (open) =>

@@ -1,7 +1,7 @@
 import { copyFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { generateSchedule } from '../../../src-main/simulation/schedule/generate.ts';
+import { generateMixedSchedule } from '../../../src-main/simulation/schedule/generate.ts';
 import { writeSimulatedTrace } from '../../../src-main/simulation/write-trace.ts';
 import { listExportableTables } from '../../../src-main/exchange/csv/csv-format.ts';
 import { EXPORT_FORMATS } from '../../../src-main/formats/model/exchange-formats.ts';
@@ -65,7 +65,7 @@ beforeAll(async () => {
     );
   database.close();
   simulated = folder.file('qlab');
-  await writeSimulatedTrace(generateSchedule(7), simulated, sampleHeader());
+  await writeSimulatedTrace(generateMixedSchedule(7), simulated, sampleHeader());
 });
 afterAll(() => folder.remove());
 

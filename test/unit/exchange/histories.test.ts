@@ -4,7 +4,7 @@ import { checkTrace } from '../../../src-main/checks/trace/check-trace.ts';
 import { toRunVerdict } from '../../../src-main/checks/model/run-verdict.ts';
 import { EdnError, EdnSet, EdnKeyword, readEdn, writeEdn } from '../../../src-main/formats/history/edn.ts';
 import type { OperationRow } from '../../../src-main/trace/model/queries/rows.ts';
-import { generateSchedule } from '../../../src-main/simulation/schedule/generate.ts';
+import { generateMixedSchedule } from '../../../src-main/simulation/schedule/generate.ts';
 import { writeSimulatedTrace } from '../../../src-main/simulation/write-trace.ts';
 import { openDatabase } from '../../../src-main/trace/sqlite.ts';
 import { sampleHeader } from '../trace/sample-run.ts';
@@ -14,7 +14,7 @@ const folder = new ExchangeFolder();
 let simulated: string;
 beforeAll(async () => {
   simulated = folder.file('qlab');
-  await writeSimulatedTrace(generateSchedule(7), simulated, sampleHeader());
+  await writeSimulatedTrace(generateMixedSchedule(7), simulated, sampleHeader());
 });
 afterAll(() => folder.remove());
 

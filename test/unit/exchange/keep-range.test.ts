@@ -1,7 +1,7 @@
 import { statSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { checkTrace } from '../../../src-main/checks/trace/check-trace.ts';
-import { generateSchedule } from '../../../src-main/simulation/schedule/generate.ts';
+import { generateMixedSchedule } from '../../../src-main/simulation/schedule/generate.ts';
 import { writeSimulatedTrace } from '../../../src-main/simulation/write-trace.ts';
 import type { TimeInterval } from '../../../src-main/trace/model/time-intervals.ts';
 import type { TraceHandle } from '../../../src-main/trace/reader/open.ts';
@@ -15,7 +15,7 @@ let durationNs: number;
 let range: TimeInterval;
 beforeAll(async () => {
   run = folder.file('qlab');
-  await writeSimulatedTrace(generateSchedule(7), run, sampleHeader());
+  await writeSimulatedTrace(generateMixedSchedule(7), run, sampleHeader());
   ({ durationNs } = withTrace(run, (trace) => trace.query('info', {})));
   range = { fromNs: Math.round(durationNs * 0.4), toNs: Math.round(durationNs * 0.5) };
   copy = await folder.copied(run, { range });

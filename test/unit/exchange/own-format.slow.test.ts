@@ -1,7 +1,7 @@
 import { existsSync, readFileSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { generateSchedule } from '../../../src-main/simulation/schedule/generate.ts';
+import { generateMixedSchedule } from '../../../src-main/simulation/schedule/generate.ts';
 import { writeSimulatedTrace } from '../../../src-main/simulation/write-trace.ts';
 import { exportTrace } from '../../../src-main/exchange/export.ts';
 import { TraceRecording } from '../../../src-main/trace/recorder/recording.ts';
@@ -15,7 +15,10 @@ let simulated: string;
 let exported: string;
 beforeAll(async () => {
   simulated = folder.file('qlab');
-  await writeSimulatedTrace(generateSchedule(7), simulated, { ...sampleHeader(), title: 'Simulated, "7"' });
+  await writeSimulatedTrace(generateMixedSchedule(7), simulated, {
+    ...sampleHeader(),
+    title: 'Simulated, "7"',
+  });
   note(simulated);
   exported = folder.exportedFile(simulated, 'ndjson');
 });

@@ -3,7 +3,7 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { checkTrace } from '../../../src-main/checks/trace/check-trace.ts';
-import { generateSchedule } from '../../../src-main/simulation/schedule/generate.ts';
+import { generateMixedSchedule } from '../../../src-main/simulation/schedule/generate.ts';
 import { writeSimulatedTrace } from '../../../src-main/simulation/write-trace.ts';
 import { applyBookmarkChange } from '../../../src-main/trace/bookmarks.ts';
 import { writeFindings } from '../../../src-main/trace/findings.ts';
@@ -62,7 +62,7 @@ describe('a redacted copy of a lab run', () => {
   let copy: string;
   beforeAll(async () => {
     run = folder.file('qlab');
-    const schedule = generateSchedule(7);
+    const schedule = generateMixedSchedule(7);
     await writeSimulatedTrace(schedule, run, {
       ...sampleHeader([...schedule.voters]),
       title: 'zqxjtitle',

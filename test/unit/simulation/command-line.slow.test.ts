@@ -2,13 +2,13 @@ import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { generateSchedule } from '../../../src-main/simulation/schedule/generate.ts';
+import { generateMixedSchedule } from '../../../src-main/simulation/schedule/generate.ts';
 import { runCli } from '../../cluster/harness/run-cli.ts';
 import { callCli } from '../../support/call-cli.ts';
 import { MS, plainSchedule } from './plain-schedule.ts';
 
 /** A stable phase that violates liveness, because no cluster commits within a nanosecond. */
-const HOPELESS_PHASE = { ...generateSchedule(1).stable, atNs: 1 * MS, commitWithinNs: 1 };
+const HOPELESS_PHASE = { ...generateMixedSchedule(1).stable, atNs: 1 * MS, commitWithinNs: 1 };
 
 let folder: string;
 beforeAll(() => (folder = mkdtempSync(path.join(tmpdir(), 'quorum-lab-test-'))));

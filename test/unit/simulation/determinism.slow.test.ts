@@ -1,21 +1,22 @@
 import { describe, expect, it } from 'vitest';
 import { runCampaign } from '../../../src-main/simulation/campaign/campaign.ts';
 import { runSchedule } from '../../../src-main/simulation/run.ts';
-import { generateSchedule } from '../../../src-main/simulation/schedule/generate.ts';
+import { generateMixedSchedule } from '../../../src-main/simulation/schedule/generate.ts';
 import { RandomStreams } from '../../../src-main/simulation/engine/streams.ts';
 import { createFaultAction, MS, plainSchedule, runWithTrace } from './plain-schedule.ts';
+import { listMixedSchedules, listStorms } from './sample-schedules.ts';
 
 describe('a schedule', () => {
   it('produces the same trace every time, event by event', () => {
-    for (const seed of [7, 8, 9]) {
-      const [first, second] = [runWithTrace(generateSchedule(seed)), runWithTrace(generateSchedule(seed))];
+    for (const schedule of [...listMixedSchedules(3), ...listStorms(3)]) {
+      const [first, second] = [runWithTrace(schedule), runWithTrace(schedule)];
       expect(second.trace).toEqual(first.trace);
       expect(second.hash).toBe(first.hash);
     }
   });
 
   it('produces a different hash if its environment or seed differs', () => {
-    const schedule = generateSchedule(7);
+    const schedule = generateMixedSchedule(7);
     const { hash } = runSchedule(schedule);
     const { environment } = schedule;
     const slower = { ...schedule, environment: { ...environment, turnNs: environment.turnNs + 1 } };
@@ -24,7 +25,8 @@ describe('a schedule', () => {
   });
 
   it('has the same hash whether or not its trace is kept', () => {
-    expect(runWithTrace(generateSchedule(11)).hash).toBe(runSchedule(generateSchedule(11)).hash);
+    for (const schedule of [generateMixedSchedule(11), ...listStorms(1)])
+      expect(runWithTrace(schedule).hash).toBe(runSchedule(schedule).hash);
   });
 
   it('runs identically up to the time of a removed action', () => {

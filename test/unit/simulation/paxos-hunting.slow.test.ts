@@ -3,7 +3,7 @@ import type { ProtocolId } from '../../../src-main/consensus/protocols.ts';
 import { runCampaign } from '../../../src-main/simulation/campaign/campaign.ts';
 import { runSchedule } from '../../../src-main/simulation/run.ts';
 import { listSimulatedBugs, type SimulatedBug } from '../../../src-main/simulation/schedule/bias.ts';
-import { generateSchedule } from '../../../src-main/simulation/schedule/generate.ts';
+import { generateMixedSchedule, generateSchedule } from '../../../src-main/simulation/schedule/generate.ts';
 import { parseSchedule } from '../../../src-main/simulation/schedule/read.ts';
 import type { Schedule } from '../../../src-main/simulation/schedule/schedule.ts';
 import { sized } from '../../support/full-size.ts';
@@ -32,7 +32,9 @@ describe.each(PROTOCOLS)('random schedules of %s', (protocol) => {
   it('use only commands that the protocol supports', () => {
     const asked = new Set<string>();
     for (let seed = 1; seed <= 200; seed++)
-      for (const action of generateSchedule(seed, { protocol }).actions)
+      for (const action of [generateMixedSchedule, generateSchedule].flatMap(
+        (generate) => generate(seed, { protocol }).actions,
+      ))
         asked.add(action.kind === 'operator' ? action.command.kind : action.kind);
     expect([...asked].sort()).toEqual(ASKED[protocol]);
   });

@@ -3,7 +3,7 @@ import { createInvariantChecker } from '../../../src-main/checks/model/checks.ts
 import { getBallotProposer } from '../../../src-main/consensus/paxos/ballots.ts';
 import { toJournalListener } from '../../../src-main/simulation/engine/journal.ts';
 import { Simulation } from '../../../src-main/simulation/engine/simulation.ts';
-import { generateSchedule } from '../../../src-main/simulation/schedule/generate.ts';
+import type { Schedule } from '../../../src-main/simulation/schedule/schedule.ts';
 import { AvailabilityTracker } from '../../../src-main/trace/model/elections/availability-tracker.ts';
 import {
   createInitialClusterState,
@@ -11,29 +11,40 @@ import {
 } from '../../../src-main/trace/model/state/reducer.ts';
 import type { TraceEvent } from '../../../src-main/trace/model/events.ts';
 import { sized } from '../../support/full-size.ts';
+import { listMixedSchedules, listStorms } from './sample-schedules.ts';
 
-const SEEDS = Array.from({ length: sized(20, 60) }, (_, at) => at + 1);
+const SCHEDULES = [
+  ...listMixedSchedules(sized(20, 60), { protocol: 'paxos' }),
+  ...listStorms(sized(10, 30), { protocol: 'paxos' }),
+];
 
 /** Runs a random schedule without its final phase, which checks liveness after all faults are healed. */
-function run(seed: number): { readonly simulation: Simulation; readonly events: readonly TraceEvent[] } {
+function run(schedule: Schedule): {
+  readonly simulation: Simulation;
+  readonly events: readonly TraceEvent[];
+} {
   const events: TraceEvent[] = [];
-  const schedule = generateSchedule(seed, { protocol: 'paxos' });
-  const simulation = new Simulation(
+  const simulation: Simulation = new Simulation(
     schedule,
-    toJournalListener((event) => events.push(event)),
+    toJournalListener((event) => {
+      events.push(event);
+      simulation.triggers.feed(event, event);
+    }),
     (_node, error) => {
       throw error instanceof Error ? error : new Error(String(error));
     },
   );
   simulation.start();
-  while (simulation.timeline.next(schedule.untilNs));
+  const { stable, untilNs } = schedule;
+  while (simulation.timeline.next(stable === null ? untilNs : stable.atNs + stable.settleWithinNs));
   return { simulation, events };
 }
 
 it('replaying the events of a Paxos run reproduces the state of its replicas, including gaps and ballots', () => {
   let compared = 0;
-  for (const seed of SEEDS) {
-    const { simulation, events } = run(seed);
+  for (const schedule of SCHEDULES) {
+    const { simulation, events } = run(schedule);
+    const { seed } = schedule;
     const state = events.reduce(reduceClusterState, createInitialClusterState([]));
     for (const { id, status } of simulation.nodes.values()) {
       if (status === undefined) continue;
@@ -52,12 +63,12 @@ it('replaying the events of a Paxos run reproduces the state of its replicas, in
       compared++;
     }
   }
-  expect(compared).toBeGreaterThan(SEEDS.length);
+  expect(compared).toBeGreaterThan(SCHEDULES.length);
 });
 
 it('all rules also hold if the events of a run are checked in trace order', () => {
-  for (const seed of SEEDS) {
-    const { simulation, events } = run(seed);
+  for (const schedule of SCHEDULES) {
+    const { simulation, events } = run(schedule);
     const checks = createInvariantChecker({ facts: { protocol: 'paxos', ...simulation.options } });
     const byTime = [...events].sort(
       (one, other) =>
@@ -73,10 +84,10 @@ it('all rules also hold if the events of a run are checked in trace order', () =
 });
 
 it('leader changes are detected as in Raft, with ballots instead of terms', () => {
-  for (const seed of SEEDS) {
+  for (const schedule of SCHEDULES) {
     const detector = new AvailabilityTracker();
     const leaders: [number, string][] = [];
-    for (const event of run(seed).events) {
+    for (const event of run(schedule).events) {
       detector.feed(event);
       if (event.kind === 'role' && event.to === 'leader') leaders.push([event.term, event.source]);
     }

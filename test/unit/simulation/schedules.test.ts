@@ -3,14 +3,16 @@ import { describe, expect, it } from 'vitest';
 import { withDefaultReplicationOptions } from '../../../src-main/consensus/log-options.ts';
 import { isQuiescenceBug } from '../../../src-main/node/groups/planted-bugs.ts';
 import { SIMULATED_BUGS } from '../../../src-main/simulation/schedule/bias.ts';
-import { generateSchedule } from '../../../src-main/simulation/schedule/generate.ts';
+import { generateMixedSchedule, generateSchedule } from '../../../src-main/simulation/schedule/generate.ts';
 import { parseSchedule } from '../../../src-main/simulation/schedule/read.ts';
 import { FAILPOINT_NAMES } from '../../../src-main/trace/model/faults/failpoint-names.ts';
+import { listMixedSchedules, listStorms } from './sample-schedules.ts';
 
-const drawn = Array.from({ length: 400 }, (_, at) => generateSchedule(at + 1));
+const drawn = listMixedSchedules(400);
+const storms = listStorms(100);
 
 describe('generated schedules', () => {
-  it('cover the fault types, options and cluster sizes', () => {
+  it('cover the fault types, options and cluster sizes, even without storms', () => {
     const actions = drawn.flatMap((schedule) => schedule.actions);
     expect(new Set(actions.map(({ kind }) => kind))).toEqual(new Set(['fault', 'join', 'operator']));
     const faults = actions.flatMap((action) => (action.kind === 'fault' ? [action.fault] : []));
@@ -51,7 +53,9 @@ describe('generated schedules', () => {
   });
 
   it('keep clock drift within the bound that leases depend on', () => {
-    const leases = drawn.filter(({ options }) => withDefaultReplicationOptions(options).reads === 'lease');
+    const leases = [...drawn, ...storms].filter(
+      ({ options }) => withDefaultReplicationOptions(options).reads === 'lease',
+    );
     for (const { options, actions, environment } of leases) {
       const { clockDriftBound } = withDefaultReplicationOptions(options);
       expect(environment.drift).toBeLessThanOrEqual(clockDriftBound);
@@ -77,14 +81,18 @@ describe('generated schedules', () => {
 
   it('survive a JSON round trip, with any planted bug', () => {
     const bugs = SIMULATED_BUGS.filter((bug) => !isQuiescenceBug(bug));
-    const some = [...drawn.slice(0, 50), ...bugs.map((bug) => generateSchedule(3, { bug }))];
+    const some = [
+      ...drawn.slice(0, 50),
+      ...storms.slice(0, 50),
+      ...bugs.map((bug) => generateSchedule(3, { bug })),
+    ];
     for (const schedule of some) expect(parseSchedule(JSON.stringify(schedule))).toEqual(schedule);
   });
 });
 
 describe('a schedule file', () => {
   it('is rejected with the path of the invalid field', () => {
-    const schedule = generateSchedule(1);
+    const schedule = generateMixedSchedule(1);
     expect(() => parseSchedule('{')).toThrow('invalid JSON');
     expect(() => parseSchedule(JSON.stringify({ ...schedule, voters: [] }))).toThrow('voters');
     const actions = [{ atNs: 1, kind: 'explode' }];

@@ -4,7 +4,7 @@ import { getProtocol } from '../../../src-main/consensus/protocols.ts';
 import { validateCrashPoint } from '../../../src-main/node/faults/validate-crash-point.ts';
 import { createSeededRandom } from '../../../src-main/node/random.ts';
 import { NemesisActionGenerator } from '../../../src-main/scenarios/performing/nemesis-action-generator.ts';
-import { generateSchedule } from '../../../src-main/simulation/schedule/generate.ts';
+import { generateMixedSchedule, generateSchedule } from '../../../src-main/simulation/schedule/generate.ts';
 import {
   explainMissingFault,
   getAbilities,
@@ -22,10 +22,10 @@ describe.each(['raft', 'paxos', 'basic-paxos'] as const)('with %s', (protocol) =
   }
 
   it('random schedules contain only faults of the simulation', () => {
-    const actions = Array.from(
-      { length: 100 },
-      (_, seed) => generateSchedule(seed, { protocol }).actions,
-    ).flat();
+    const actions = Array.from({ length: 100 }, (_, seed) => [
+      ...generateMixedSchedule(seed, { protocol }).actions,
+      ...generateSchedule(seed, { protocol }).actions,
+    ]).flat();
     const faults = actions.flatMap((action) => (action.kind === 'fault' ? action.fault : []));
     expectSupported(faults, getAbilities({ protocol, engine: 'simulation' }));
   });

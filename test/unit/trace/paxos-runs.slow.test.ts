@@ -3,7 +3,7 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { generateSchedule } from '../../../src-main/simulation/schedule/generate.ts';
+import { generateMixedSchedule } from '../../../src-main/simulation/schedule/generate.ts';
 import { writeSimulatedTrace } from '../../../src-main/simulation/write-trace.ts';
 import { exportTrace } from '../../../src-main/exchange/export.ts';
 import type {
@@ -26,7 +26,7 @@ beforeEach(() => {
 afterEach(() => rmSync(folder, { recursive: true }));
 
 async function record(seed: number): Promise<void> {
-  const schedule = generateSchedule(seed, { protocol: 'paxos' });
+  const schedule = generateMixedSchedule(seed, { protocol: 'paxos' });
   await writeSimulatedTrace(schedule, file, { ...sampleHeader([...schedule.voters]), protocol: 'paxos' });
 }
 

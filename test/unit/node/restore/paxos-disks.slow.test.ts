@@ -6,13 +6,12 @@ import { PaxosClusterDiskReconstructor } from '../../../../src-main/node/restore
 import type { RestoredNode } from '../../../../src-main/node/restore/restore-messages.ts';
 import { toJournalListener } from '../../../../src-main/simulation/engine/journal.ts';
 import { Simulation } from '../../../../src-main/simulation/engine/simulation.ts';
-import { generateSchedule } from '../../../../src-main/simulation/schedule/generate.ts';
 import {
   createInitialClusterState,
   reduceClusterState,
 } from '../../../../src-main/trace/model/state/reducer.ts';
+import { listMixedSchedules, listStorms } from '../../simulation/sample-schedules.ts';
 
-const SEEDS = Array.from({ length: 40 }, (_, at) => at + 1);
 const MOMENTS = 20;
 
 interface Moment {
@@ -32,20 +31,21 @@ function disksOf(protocol: Kind, written = new Map<string, RestoredNode>()): Pax
 
 /** Yields the state at evenly spaced times in random simulated runs with faults. */
 function* moments(protocol: Kind): Generator<Moment> {
-  for (const seed of SEEDS) {
+  for (const schedule of [...listMixedSchedules(40, { protocol }), ...listStorms(20, { protocol })]) {
     const disks = disksOf(protocol);
     const state = createInitialClusterState([]);
-    const schedule = generateSchedule(seed, { protocol });
+    const faultsEndNs = schedule.stable?.atNs ?? schedule.untilNs;
     const recorded = toJournalListener((event) => {
+      simulation.triggers.feed(event, event);
       disks.feed(event);
       reduceClusterState(state, event);
     });
-    const simulation = new Simulation(schedule, recorded, (_node, error) => {
+    const simulation: Simulation = new Simulation(schedule, recorded, (_node, error) => {
       throw error instanceof Error ? error : new Error(String(error));
     });
     simulation.start();
     for (let moment = 1; moment <= MOMENTS; moment++) {
-      while (simulation.timeline.next((schedule.untilNs * moment) / MOMENTS));
+      while (simulation.timeline.next((faultsEndNs * moment) / MOMENTS));
       const nodes = state.nodes.flatMap((node) =>
         node.status === 'running' && node.configuration !== null
           ? [

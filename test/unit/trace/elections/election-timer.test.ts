@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { generateSchedule } from '../../../../src-main/simulation/schedule/generate.ts';
+import { generateMixedSchedule } from '../../../../src-main/simulation/schedule/generate.ts';
 import { readElectionTimer } from '../../../../src-main/trace/model/state/election-timer.ts';
 import type { TraceEvent } from '../../../../src-main/trace/model/events.ts';
 import type { Fault } from '../../../../src-main/trace/model/faults/fault.ts';
@@ -31,7 +31,7 @@ function replay(
 
 describe.each(['raft', 'paxos'] as const)('the election timer in %s', (protocol) => {
   const plain = plainSchedule({ nodes: 5, actions: [KILL] });
-  const { options } = generateSchedule(1, { protocol });
+  const { options } = generateMixedSchedule(1, { protocol });
   const timers = { electionTimeoutMs: { min: 150, max: 300 }, heartbeatMs: 50 };
   const { trace } = runWithTrace(
     protocol === 'raft'

@@ -5,7 +5,7 @@ import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { getBallotProposer } from '../../../../src-main/consensus/paxos/ballots.ts';
 import { runSchedule } from '../../../../src-main/simulation/run.ts';
-import { generateSchedule } from '../../../../src-main/simulation/schedule/generate.ts';
+import { generateMixedSchedule } from '../../../../src-main/simulation/schedule/generate.ts';
 import { writeSimulatedTrace } from '../../../../src-main/simulation/write-trace.ts';
 import type { TraceEvent } from '../../../../src-main/trace/model/events.ts';
 import { openTrace, type TraceHandle } from '../../../../src-main/trace/reader/open.ts';
@@ -24,7 +24,7 @@ afterEach(() => {
 
 /** Simulates a run, opens its trace, and returns its events in order. */
 async function record(seed: number): Promise<TraceEvent[]> {
-  const schedule = generateSchedule(seed, { protocol: 'paxos' });
+  const schedule = generateMixedSchedule(seed, { protocol: 'paxos' });
   const file = path.join(folder, 'run.qlab');
   const { options, voters } = schedule;
   await writeSimulatedTrace(schedule, file, { ...sampleHeader([...voters]), protocol: 'paxos', options });

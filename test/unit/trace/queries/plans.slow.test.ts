@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { generateLongSchedule, runLongSchedule } from '../../../../src-main/simulation/long-run.ts';
-import { generateSchedule } from '../../../../src-main/simulation/schedule/generate.ts';
+import { generateMixedSchedule } from '../../../../src-main/simulation/schedule/generate.ts';
 import { SimulatedEventSpoolWriter } from '../../../../src-main/simulation/spools.ts';
 import { writeSimulatedTrace } from '../../../../src-main/simulation/write-trace.ts';
 import type { QueryName, QueryParams } from '../../../../src-main/trace/model/queries/queries.ts';
@@ -127,7 +127,7 @@ function askEverything(): void {
 }
 
 async function traceOf(protocol: 'paxos' | 'basic-paxos'): Promise<TraceConnection> {
-  const schedule = generateSchedule(13, { protocol });
+  const schedule = generateMixedSchedule(13, { protocol });
   const file = join(folder, `${protocol}.qlab`);
   await writeSimulatedTrace(schedule, file, { ...sampleHeader([...schedule.voters]), protocol });
   const paxos = new TraceConnection(file);
