@@ -10,7 +10,7 @@ import { generateEnvironment } from '../generate-environment.ts';
 import type { FaultGenerationContext } from '../generate-faults.ts';
 import type { RandomChoices } from '../random-choices.ts';
 import type { Schedule, SimulatedEnvironment } from '../schedule.ts';
-import { generateLateLinks, generateReplays } from './old-messages.ts';
+import { generateLateLinks, generateCopies } from './old-messages.ts';
 import { generateReflexes } from './reflexes.ts';
 import { generateStormClients } from './storm-clients.ts';
 import { listStormEvents, type StormContext } from './storm-context.ts';
@@ -55,7 +55,7 @@ export function generateStorm(
     ...setting,
     timeoutNs,
     hopNs: Math.ceil(timeoutNs / dice.scale(40, 400)),
-    durationNs: Math.round(timeoutNs * dice.between(8, 24)),
+    durationNs: Math.round(timeoutNs * dice.between(5, 22)),
     hasLeader,
     events: listStormEvents(protocol, options),
     refused: getAbilities({ protocol }),
@@ -63,8 +63,9 @@ export function generateStorm(
   return {
     environment: generateStormEnvironment(storm),
     clients: generateStormClients(storm),
-    actions: [...generateReplays(storm), ...generateWaves(storm), ...generateReflexes(storm)],
-    durationNs: storm.durationNs,
+    actions: [...generateCopies(storm), ...generateWaves(storm), ...generateReflexes(storm)],
+    // Old messages keep arriving after the last wave. No later fault can then hide what they do.
+    durationNs: storm.durationNs + Math.round(timeoutNs * dice.between(0, 4)),
   };
 }
 

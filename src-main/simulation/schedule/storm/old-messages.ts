@@ -21,10 +21,15 @@ export function generateLateLinks({ dice, hopNs, timeoutNs, hasLeader }: StormCo
   };
 }
 
-/** A replayed message can reach a node while its links lose every new one. */
-export function generateReplays({ dice, nodeRefs, timeoutNs, durationNs }: StormContext): ScheduleAction[] {
+/**
+ * Generates the faults that copy messages throughout a storm. A duplicate arrives at once. A replayed message can
+ * reach a node while its links lose every new one.
+ */
+export function generateCopies({ dice, nodeRefs, timeoutNs, durationNs }: StormContext): ScheduleAction[] {
   const links = listAllLinks(nodeRefs);
-  if (links.length === 0 || !dice.chance(0.6)) return [];
+  const kind = links.length === 0 ? 'none' : dice.weighted({ none: 3, duplicate: 1, replay: 6 });
+  if (kind === 'none') return [];
+  if (kind === 'duplicate') return [createFaultAction(0, { type: kind, links, share: dice.between(0.5, 1) })];
   const share = dice.pick([0.3, 1]);
   const latestNs = timeoutNs * dice.scale(1, 6);
   const forNs = Math.round(timeoutNs / 2);

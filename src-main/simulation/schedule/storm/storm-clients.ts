@@ -6,6 +6,8 @@ import { pickEvent, randomHops, type StormContext } from './storm-context.ts';
 type Calls = Pick<ClientPlan, 'calls' | 'attemptNs' | 'attemptsMax'>;
 type CallContent = () => Pick<PlannedCall, 'call' | 'key' | 'read'>;
 
+const BURSTS_MAX = 6;
+
 export function generateStormClients(storm: StormContext): ClientPlan[] {
   const { dice, options, timeoutNs, hasLeader } = storm;
   const keys = dice.integer(1, 2);
@@ -21,13 +23,15 @@ export function generateStormClients(storm: StormContext): ClientPlan[] {
     ...some(0, hasLeader ? 3 : 6, mix(0), pickEvent(storm)),
   ];
   const read = 'reads' in options ? options.reads : 'log';
-  if (read === 'log') return name(writers());
+  const bursts = hasLeader && dice.chance(0.25) ? generateBursts(storm, mix(0)) : [];
+  if (read === 'log') return name([...writers(), ...bursts]);
   const get: CallContent = () => ({ call: 'get', key: 'k1', read });
   // Without writes, a node stays up to date while it is cut off, so it can still win an election.
   const isQuiet = dice.chance(0.5);
   const reads = isQuiet ? get : mix(1);
   return name([
     ...(isQuiet ? [] : writers()),
+    ...bursts,
     ...some(1, 3, reads),
     ...some(0, 2, reads, pickEvent(storm)),
     // These look for stale reads: one writes at each new leader, and two then read at the one that it has replaced.
@@ -35,6 +39,14 @@ export function generateStormClients(storm: StormContext): ClientPlan[] {
     generateAimedCalls(storm, get, 'outdated', 0, 4 * timeoutNs),
     generateAimedCalls(storm, get, 'outdated', 8, 4 * timeoutNs),
   ]);
+}
+
+/** Many clients write at once at a leader that has been replaced, which leaves it with a long stale tail. */
+function generateBursts(storm: StormContext, write: CallContent): Calls[] {
+  return Array.from({ length: storm.dice.integer(4, 12) }, () => {
+    const client = generateAimedCalls(storm, write, 'replaced', 0, storm.timeoutNs / 10);
+    return { ...client, calls: client.calls.slice(0, BURSTS_MAX) };
+  });
 }
 
 function name(clients: readonly Calls[]): ClientPlan[] {

@@ -10,9 +10,9 @@ const WAVES_MAX = 30;
 const WAVE_EVENTS: readonly TriggerEvent[] = ['commit', 'commit', 'proposal', 'reads', 'elected'];
 
 export function generateWaves(storm: StormContext): ScheduleAction[] {
-  const { dice, options, hopNs, timeoutNs, durationNs } = storm;
+  const { dice, options, hopNs, timeoutNs, durationNs, hasLeader } = storm;
   const isSticky = 'checkQuorum' in options && options.checkQuorum;
-  const kinds = [0, 1].map(() => dice.weighted({ cut: 4, late: 2.5, clog: 0.7, lossy: 1.3 }));
+  const kinds = [0, 1].map(() => dice.weighted({ cut: 4, late: 2.5, clog: 0.7, lossy: hasLeader ? 1.3 : 6 }));
   const companion = dice.chance(0.4) ? pickMove(storm) : undefined;
   const election = pickElectionCommand(storm, isSticky);
   // With leader stickiness, a leader outlasts the loss of one link, while the node behind it keeps campaigning.
