@@ -6,6 +6,7 @@ import type { SimulationViolation } from './engine/finding.ts';
 import { FloodLimit } from './engine/flood-limit.ts';
 import { LivenessCheck } from './engine/liveness-check.ts';
 import { Simulation } from './engine/simulation.ts';
+import { SnapshotCheck } from './engine/snapshot-check.ts';
 import type { Schedule, LivenessCheckPhase } from './schedule/schedule.ts';
 
 export interface ScheduleRunResult {
@@ -33,6 +34,7 @@ class Run {
   readonly #keep: ((event: TraceEvent) => void) | undefined;
   readonly #checks: ReturnType<typeof createInvariantChecker>;
   readonly #simulation: Simulation;
+  readonly #snapshots: SnapshotCheck;
   #liveness: LivenessCheck | undefined;
   #finding: SimulationViolation | undefined;
   #endsNs: Nanoseconds;
@@ -48,6 +50,7 @@ class Run {
       const text = `${node}: ${getErrorMessage(error)}`;
       this.#finding ??= { rule: 'replica-failed', atNs: this.#simulation.timeline.nowNs, text, events: [at] };
     });
+    this.#snapshots = new SnapshotCheck(this.#simulation.nodes);
   }
 
   run(): ScheduleRunResult {
@@ -74,6 +77,8 @@ class Run {
     this.#keep?.({ ...head, ...payload });
     this.#simulation.triggers.feed(payload, head);
     this.#liveness?.feed(payload, head);
+    const problem = this.#snapshots.check(payload, head);
+    if (problem !== undefined) this.#report('state-machine-safety', problem);
     if (!this.#checks.wants(payload)) return;
     this.#checks.feedParts(payload, head);
     if (this.#checks.findings.length > 0) this.#finding ??= this.#checks.findings[0];
