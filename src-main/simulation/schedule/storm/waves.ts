@@ -21,7 +21,7 @@ export function generateWaves(storm: StormContext): ScheduleAction[] {
     gradual: 2,
     one: isSticky && election === undefined ? dice.pick([1, 4, 16]) : 0.7,
   };
-  // A leader that only cannot receive keeps its followers, unless they are told to start an election.
+  // A leader that only cannot receive keeps its followers, unless a command starts an election.
   const directions = { both: 4, in: election === undefined ? 0.3 : 4, out: 0.7 };
   const shortestNs =
     election === undefined ? timeoutNs : dice.scale(Math.min(15 * hopNs, timeoutNs / 4), timeoutNs);

@@ -14,7 +14,7 @@ steps:
   - wait: n1 is leader
   - put: { key: x, value: old, node: n1, outcome: ok }
   - wait: 150ms
-  # n1 appends ten entries that reach nobody.
+  # n1 appends ten entries that reach no follower.
   - isolate: n1
   - repeat: { times: 10, steps: [{ put: { key: y, value: lost, node: n1, only: true, awaited: false } }] }
   - wait: 150ms
