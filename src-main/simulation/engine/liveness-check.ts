@@ -19,8 +19,9 @@ type LivenessSteps = Generator<Nanoseconds, string | undefined>;
 type LivenessVerdict = Pick<SimulationViolation, 'rule' | 'text'>;
 
 const PROBE_KEY = 'probe';
-/** An idle link carries one message per heartbeat interval. This many more allow for the window's edges and drift. */
-const IDLE_MESSAGES_SLACK = 3;
+/** An idle link carries one message per heartbeat interval. These allow for a fast clock and the window's edges. */
+const IDLE_RATE_MAX = 1.1;
+const IDLE_MESSAGES_SLACK = 2;
 
 export class LivenessCheck {
   readonly #simulation: Simulation;
@@ -128,7 +129,8 @@ export class LivenessCheck {
         read: 'log',
       })),
       attemptNs: this.#timeoutNs,
-      attemptsMax: 10_000,
+      // Without sessions, a write is not retried, so it must time out if it went to an isolated leader.
+      attemptsMax: this.#simulation.options.clientSessions ? 10_000 : 1,
     });
     this.#probe.start();
     const isMet = yield* this.#wait(commitWithinNs, () => this.#acknowledged > 0);
@@ -170,7 +172,7 @@ export class LivenessCheck {
   /** Waits for one election timeout in which no link carries more than heartbeats. */
   *#awaitIdleLinks(nodes: readonly NodeId[]): LivenessSteps {
     const { settleWithinNs } = this.#plan;
-    const idleMax = Math.ceil(this.#timeoutNs / this.#heartbeatNs) + IDLE_MESSAGES_SLACK;
+    const idleMax = Math.ceil((IDLE_RATE_MAX * this.#timeoutNs) / this.#heartbeatNs) + IDLE_MESSAGES_SLACK;
     for (let waitedNs = this.#timeoutNs; ; waitedNs += this.#timeoutNs) {
       const sent = new Map<string, number>();
       this.#traffic = { nodes, sent };

@@ -40,7 +40,8 @@ export type FaultKind =
 type Shape = 'isolated-leader' | 'leader-in-minority' | 'split' | 'one-way' | 'ring' | 'bridge' | 'random';
 
 export function generatePartition(setting: FaultGenerationContext, atNs: Nanoseconds): ScheduleAction[] {
-  const { dice } = setting;
+  const { dice, nodeRefs } = setting;
+  if (nodeRefs.length === 1) return [];
   const shape = dice.weighted<Shape>({
     'isolated-leader': 2,
     'leader-in-minority': 3,
@@ -102,6 +103,7 @@ export function listBidirectionalLinks(left: readonly NodeRef[], right: readonly
 export function generateLinkFaults(setting: FaultGenerationContext, atNs: Nanoseconds): ScheduleAction[] {
   const { dice, nodeRefs, timeoutNs } = setting;
   const all = listAllLinks(nodeRefs);
+  if (all.length === 0) return [];
   const links = dice.chance(0.5) ? all : dice.sample(all, dice.integer(1, all.length));
   const slowestNs = timeoutNs * dice.between(0.05, 1);
   const later = (): number => toRoundedMs(slowestNs * dice.between(1, 5));

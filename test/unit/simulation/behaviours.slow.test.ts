@@ -19,3 +19,13 @@ it.each([
   for (let seed = 1; seed <= SCHEDULES; seed++)
     expect(runSchedule(generateSchedule(seed, { options })).finding, `seed ${seed}`).toBeUndefined();
 });
+
+it.each([
+  { nodes: 1 },
+  { nodes: 1, protocol: 'basic-paxos' },
+  { options: { clientSessions: false } },
+  { options: { heartbeatMs: 8 } },
+] as const)('the default search accuses no correct cluster with %j', (request) => {
+  for (let seed = 1; seed <= SCHEDULES; seed++)
+    expect(runSchedule(generateSchedule(seed, request)).finding, `seed ${seed}`).toBeUndefined();
+});
