@@ -25,6 +25,7 @@ jobs:
           - scenarios
           - soak
           - simulation
+          - mutants
           - twins
           - rewrites
           - groups

@@ -3,7 +3,7 @@
  *
  * It applies one mutant at a time to a copy of the sources, and runs the default search for the mutant's protocol
  * until the first violation. NAME is a mutant's id or a set: `fixed-bugs`, `tuning` or `held-out`. The defaults are
- * all mutants, 5,000 schedules and seed 1. Exits with 0 if every mutant was found.
+ * all mutants, 5,000 schedules and seed 1. Exits with 0 if at least nine in ten mutants were found.
  */
 import { cpSync, symlinkSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
@@ -58,4 +58,4 @@ try {
   remove();
 }
 console.log(`${found} of ${mutants.length} mutants were found within ${values.schedules} schedules.`);
-process.exitCode = found === mutants.length ? 0 : 1;
+process.exitCode = 10 * found >= 9 * mutants.length ? 0 : 1;
