@@ -8,6 +8,8 @@ import type {
   SnapshotMetadata,
 } from './replica.ts';
 
+type SnapshotTransition = Extract<ReplicaTransition, { kind: 'snapshot' }>;
+
 export interface IncomingSnapshot<Metadata extends SnapshotMetadata = SnapshotMetadata> {
   readonly mark: Metadata;
   /** The size of the whole snapshot in bytes. */
@@ -46,9 +48,19 @@ export function appendChunk(incoming: IncomingSnapshot, offset: number, data: Ui
   return true;
 }
 
-export function describeReceivedChunk({ mark, from, received, total }: IncomingSnapshot): ReplicaTransition {
+export function describeReceivedChunk({ mark, from, received, total }: IncomingSnapshot): SnapshotTransition {
   const { index, term, hash } = mark;
   return { kind: 'snapshot', stage: 'receiving', index, term, hash, peer: from, bytes: received, total };
+}
+
+export function describeInstalledSnapshot({ mark, from, total }: IncomingSnapshot): SnapshotTransition {
+  const { index, term, hash } = mark;
+  return { kind: 'snapshot', stage: 'installed', index, term, hash, peer: from, bytes: total };
+}
+
+export function describeAbandonedSnapshot({ mark }: IncomingSnapshot, reason: string): SnapshotTransition {
+  const { index, term, hash } = mark;
+  return { kind: 'snapshot', stage: 'abandoned', index, term, hash, reason };
 }
 
 export interface OutgoingSnapshot<Metadata extends SnapshotMetadata = SnapshotMetadata> {
@@ -74,6 +86,22 @@ interface SnapshotSender {
  */
 export function canFinishTransfer(sender: SnapshotSender, { mark }: OutgoingSnapshot): boolean {
   return mark.index === sender.snapshot?.index || mark.index >= sender.log.start.index;
+}
+
+/** Returns the reason why the operator's command cannot save a snapshot now, or undefined if it can. */
+export function explainCannotSave(
+  replica: Pick<SnapshotSender, 'snapshot'> & {
+    readonly applied: LogIndex;
+    readonly savingSnapshot: LogIndex;
+  },
+  unit: 'entry' | 'slot',
+): string | undefined {
+  const { snapshot, applied, savingSnapshot } = replica;
+  if (savingSnapshot > 0) return `a snapshot at ${unit} ${savingSnapshot} is already being saved`;
+  if (applied > (snapshot?.index ?? 0)) return undefined;
+  return snapshot === null
+    ? 'nothing has been applied yet'
+    : `nothing has been applied since the snapshot at ${unit} ${snapshot.index}`;
 }
 
 /** Returns the request to save a snapshot, which names the images that transfers in progress still read. */

@@ -6,6 +6,8 @@ import type { LogIndex, NodeId } from '../replica.ts';
 import {
   appendChunk,
   createIncomingSnapshot,
+  describeAbandonedSnapshot,
+  describeInstalledSnapshot,
   describeReceivedChunk,
   isSameSnapshot,
 } from '../snapshot-chunks.ts';
@@ -65,9 +67,8 @@ export function abandonObsoleteTransfers(learner: LearnerState): void {
 }
 
 function abandon(learner: LearnerState, incoming: IncomingPaxosSnapshot, reason: string): void {
-  const { index, term, hash } = incoming.mark;
   forget(learner, incoming);
-  learner.out.transitions.push({ kind: 'snapshot', stage: 'abandoned', index, term, hash, reason });
+  learner.out.transitions.push(describeAbandonedSnapshot(incoming, reason));
 }
 
 function forget(learner: LearnerState, incoming: IncomingPaxosSnapshot): void {
@@ -98,8 +99,9 @@ export function handleSnapshotStored(learner: LearnerState, index: LogIndex): bo
   return true;
 }
 
-function install(learner: LearnerState, { mark, from: peer, total: bytes }: IncomingPaxosSnapshot): void {
-  const { index, term, hash, ballot } = mark;
+function install(learner: LearnerState, incoming: IncomingPaxosSnapshot): void {
+  const { mark, from: peer } = incoming;
+  const { index, ballot } = mark;
   learner.proposer.taught(
     ballot,
     `the snapshot from ${peer} covers values from ballot ${formatBallot(ballot)}`,
@@ -109,16 +111,7 @@ function install(learner: LearnerState, { mark, from: peer, total: bytes }: Inco
   installSnapshotMetadata(learner);
   learner.handedOut = index;
   learner.restoring = true;
-  learner.out.transitions.push({
-    kind: 'snapshot',
-    stage: 'installed',
-    index,
-    term,
-    hash,
-    peer,
-    bytes,
-    keepsBehind: true,
-  });
+  learner.out.transitions.push({ ...describeInstalledSnapshot(incoming), keepsBehind: true });
   learner.out.machine.push({ kind: 'restore-snapshot', index });
 }
 

@@ -1,6 +1,6 @@
 /** Saving a Paxos snapshot and compacting the log. Each node saves its own snapshots. */
 import type { LogIndex, StateMachineResponse, Term } from '../replica.ts';
-import { requestSave } from '../snapshot-chunks.ts';
+import { explainCannotSave, requestSave } from '../snapshot-chunks.ts';
 import { recordRejection, type LearnerState } from './learner-state.ts';
 import { compactLog, dropSlotsAfter } from './persistence.ts';
 
@@ -12,24 +12,9 @@ export function snapshotIfDue(learner: LearnerState): void {
 }
 
 export function handleSnapshotCommand(learner: LearnerState): void {
-  const index = learner.snapshot?.index ?? 0;
-  if (learner.savingSnapshot > 0)
-    recordRejection(
-      learner,
-      'snapshot',
-      learner.id,
-      `a snapshot at slot ${learner.savingSnapshot} is already being saved`,
-    );
-  else if (learner.applied <= index)
-    recordRejection(
-      learner,
-      'snapshot',
-      learner.id,
-      index === 0
-        ? 'nothing has been applied yet'
-        : `nothing has been applied since the snapshot at slot ${index}`,
-    );
-  else save(learner);
+  const refusal = explainCannotSave(learner, 'slot');
+  if (refusal === undefined) save(learner);
+  else recordRejection(learner, 'snapshot', learner.id, refusal);
 }
 
 function save(learner: LearnerState): void {

@@ -4,7 +4,10 @@ import {
   createIncomingSnapshot,
   isSameSnapshot,
   appendChunk,
+  describeAbandonedSnapshot,
+  describeInstalledSnapshot,
   describeReceivedChunk,
+  explainCannotSave,
   requestSave,
   type IncomingSnapshot,
 } from '../snapshot-chunks.ts';
@@ -24,19 +27,11 @@ export function snapshotIfDue(raft: RaftState): void {
 }
 
 export function handleSnapshotCommand(raft: RaftState): void {
-  const refusal = checkSnapshotCommand(raft);
+  const refusal =
+    explainCannotSave(raft, 'entry') ??
+    (knowsAppliedConfiguration(raft) ? undefined : 'no configuration has been applied yet');
   if (refusal === undefined) save(raft);
   else recordRejection(raft, 'snapshot', raft.id, refusal);
-}
-
-function checkSnapshotCommand(raft: RaftState): string | undefined {
-  const index = raft.snapshot?.index ?? 0;
-  if (raft.savingSnapshot > 0) return `a snapshot at entry ${raft.savingSnapshot} is already being saved`;
-  if (raft.applied <= index)
-    return index === 0
-      ? 'nothing has been applied yet'
-      : `nothing has been applied since the snapshot at entry ${index}`;
-  return knowsAppliedConfiguration(raft) ? undefined : 'no configuration has been applied yet';
 }
 
 /**
@@ -119,11 +114,10 @@ function isReceivingLaterSnapshot({ incoming }: RaftState, index: LogIndex): boo
 function startOrResumeTransfer(raft: RaftState, mark: SnapshotMetadata, total: number): IncomingSnapshot {
   const { incoming } = raft;
   if (incoming !== null && isSameSnapshot(incoming, mark, total)) return incoming;
-  if (incoming !== null) {
-    const { index, term, hash } = incoming.mark;
-    const reason = `replaced by a snapshot at entry ${mark.index}`;
-    raft.out.transitions.push({ kind: 'snapshot', stage: 'abandoned', index, term, hash, reason });
-  }
+  if (incoming !== null)
+    raft.out.transitions.push(
+      describeAbandonedSnapshot(incoming, `replaced by a snapshot at entry ${mark.index}`),
+    );
   raft.incoming = createIncomingSnapshot(mark, total);
   return raft.incoming;
 }
@@ -146,20 +140,11 @@ export function handleSnapshotStored(raft: RaftState, index: LogIndex): void {
     answer(raft, from, reply);
     return;
   }
-  const { term, hash } = mark;
   raft.snapshot = mark;
   replaceLogWithSnapshot(raft, mark);
   raft.commitIndex = index;
   raft.handedOut = index;
-  raft.out.transitions.push({
-    kind: 'snapshot',
-    stage: 'installed',
-    index,
-    term,
-    hash,
-    peer: from,
-    bytes: total,
-  });
+  raft.out.transitions.push(describeInstalledSnapshot(incoming));
   restoreConfiguration(raft, { index, configuration: mark.configuration });
   raft.out.machine.push({ kind: 'restore-snapshot', index });
   answer(raft, from, reply);
@@ -169,15 +154,8 @@ export function handleSnapshotRejected(raft: RaftState, index: LogIndex, reason:
   const { incoming } = raft;
   if (incoming?.mark.index !== index) return;
   raft.incoming = null;
-  const { mark, from, offset, round } = incoming;
-  raft.out.transitions.push({
-    kind: 'snapshot',
-    stage: 'abandoned',
-    index,
-    term: mark.term,
-    hash: mark.hash,
-    reason,
-  });
+  const { from, offset, round } = incoming;
+  raft.out.transitions.push(describeAbandonedSnapshot(incoming, reason));
   answer(raft, from, { lastIndex: index, offset, next: 0, installed: false, round }, reason);
 }
 
