@@ -75,7 +75,6 @@ class Run {
 
   #take(payload: EventPayload, head: EventHeader): void {
     this.#keep?.({ ...head, ...payload });
-    this.#simulation.triggers.feed(payload, head);
     this.#liveness?.feed(payload, head);
     const problem = this.#snapshots.check(payload, head);
     if (problem !== undefined) this.#report('state-machine-safety', problem);

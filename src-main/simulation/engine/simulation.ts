@@ -37,7 +37,6 @@ import { receiveMessage } from './virtual-network.ts';
 /** The simulation of one schedule: a cluster and its clients in virtual time. */
 export class Simulation {
   readonly timeline = new VirtualTimeline();
-  /** They fire only if the listener passes the events on to them. */
   readonly triggers = new Triggers(this.timeline);
   readonly journal: EventJournal;
   readonly links: SimulatedLinks;
@@ -72,7 +71,10 @@ export class Simulation {
     this.protocol = getProtocol(schedule.protocol);
     this.#schedule = schedule;
     this.#zones = zones;
-    this.journal = new EventJournal(this.timeline, listener);
+    this.journal = new EventJournal(this.timeline, (payload, head) => {
+      this.triggers.feed(payload, head);
+      listener(payload, head);
+    });
     this.streams = new RandomStreams(seed);
     this.links = new SimulatedLinks(
       this.timeline,

@@ -24,12 +24,9 @@ function run(schedule: Schedule): {
   readonly events: readonly TraceEvent[];
 } {
   const events: TraceEvent[] = [];
-  const simulation: Simulation = new Simulation(
+  const simulation = new Simulation(
     schedule,
-    toJournalListener((event) => {
-      events.push(event);
-      simulation.triggers.feed(event, event);
-    }),
+    toJournalListener((event) => events.push(event)),
     (_node, error) => {
       throw error instanceof Error ? error : new Error(String(error));
     },

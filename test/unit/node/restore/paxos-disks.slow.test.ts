@@ -36,11 +36,10 @@ function* moments(protocol: Kind): Generator<Moment> {
     const state = createInitialClusterState([]);
     const faultsEndNs = schedule.stable?.atNs ?? schedule.untilNs;
     const recorded = toJournalListener((event) => {
-      simulation.triggers.feed(event, event);
       disks.feed(event);
       reduceClusterState(state, event);
     });
-    const simulation: Simulation = new Simulation(schedule, recorded, (_node, error) => {
+    const simulation = new Simulation(schedule, recorded, (_node, error) => {
       throw error instanceof Error ? error : new Error(String(error));
     });
     simulation.start();
